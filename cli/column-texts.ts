@@ -5,12 +5,12 @@
  * Upstream: pkg/printers/internalversion/printers.go
  */
 import { descriptionOf } from '../engine/api/descriptions.ts'
-import { lendColumnTexts } from '../engine/api/table.ts'
+import { setColumnDescriptions } from '../engine/api/table.ts'
 
-type Texts = Readonly<Record<string, string>>
+type Descriptions = Readonly<Record<string, string>>
 
 /** Each value is either a description or a `group.version.Type.field` whose description is used. */
-const COMMON: Texts = {
+const COMMON: Descriptions = {
   Name: 'meta.v1.ObjectMeta.name',
   Age: 'meta.v1.ObjectMeta.creationTimestamp',
   'Created At': 'meta.v1.ObjectMeta.creationTimestamp',
@@ -19,7 +19,7 @@ const COMMON: Texts = {
 }
 
 /** Shared by core and events.k8s.io Events. */
-const EVENT: Texts = {
+const EVENT: Descriptions = {
   'Last Seen': 'core.v1.Event.lastTimestamp',
   Type: 'core.v1.Event.type',
   Reason: 'core.v1.Event.reason',
@@ -31,7 +31,7 @@ const EVENT: Texts = {
   Count: 'core.v1.Event.count',
 }
 
-const OWN: Readonly<Record<string, Texts>> = {
+const BY_RESOURCE: Readonly<Record<string, Descriptions>> = {
   'certificatesigningrequests.certificates.k8s.io': {
     Requestor: 'Base64-encoded PKCS#10 CSR data',
     RequestedDuration: 'certificates.v1.CertificateSigningRequestSpec.expirationSeconds',
@@ -285,14 +285,15 @@ const OWN: Readonly<Record<string, Texts>> = {
 const FIELD = /^([a-z]+\.v\d\.\w+)\.(\w+)$/
 
 /** Strips enum value lists and the immutability note of roleRef, which upstream's columns omit. */
-const LEFT_BEHIND = /\n\nPossible enum values:[\s\S]*|(?<=return an error\.) This field is immutable\.$/
+const OMITTED_SUFFIXES = /\n\nPossible enum values:[\s\S]*|(?<=return an error\.) This field is immutable\.$/
 
-const fieldText = (type: string, field: string): string => (descriptionOf(type, field) ?? '').replace(LEFT_BEHIND, '')
+const fieldDescription = (type: string, field: string): string =>
+  (descriptionOf(type, field) ?? '').replace(OMITTED_SUFFIXES, '')
 
-function textOf(resource: string, column: string): string {
-  const said = OWN[resource]?.[column] ?? COMMON[column] ?? ''
-  const [, type, field] = FIELD.exec(said) ?? []
-  return type ? fieldText(type, field!) : said
+function columnDescription(resource: string, column: string): string {
+  const entry = BY_RESOURCE[resource]?.[column] ?? COMMON[column] ?? ''
+  const [, type, field] = FIELD.exec(entry) ?? []
+  return type ? fieldDescription(type, field!) : entry
 }
 
-export const bringColumnTexts = (): void => lendColumnTexts(textOf)
+export const registerColumnDescriptions = (): void => setColumnDescriptions(columnDescription)

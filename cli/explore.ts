@@ -2,9 +2,9 @@
  * `kubefold explore`: searches for a run that violates a cluster property. Each run injects random faults and user actions, then repairs
  * the faults and waits for recovery. A counterexample is shrunk and printed so that it can be replayed.
  */
-import { calmIn, deedsIn, sceneOf } from '../engine/check/properties/arbitraries.ts'
+import { actionsFor, healAllFaults, sceneOf } from '../engine/check/properties/arbitraries.ts'
 import { PROPERTIES } from '../engine/check/properties/cluster.ts'
-import { type Property, sentenceOf } from '../engine/check/properties/property.ts'
+import { descriptionOfProperty, type Property } from '../engine/check/properties/property.ts'
 import { type SearchReport, search } from '../engine/check/properties/search.ts'
 import { EXIT, type ParsedArgs, type Subcommand, UsageError } from './command.ts'
 import { DEPLOYMENTS, initialHistory, sharedRun } from './explore/history.ts'
@@ -22,7 +22,7 @@ function propertiesFor(args: ParsedArgs): readonly Property[] {
   const only = args.text('only')?.toLowerCase()
   if (only === undefined) return PROPERTIES
   const selected = PROPERTIES.filter(
-    (property) => !('sometimes' in property) && sentenceOf(property).toLowerCase().includes(only),
+    (property) => !('sometimes' in property) && descriptionOfProperty(property).toLowerCase().includes(only),
   )
   if (selected.length > 0) return [...selected, ...PROPERTIES.filter((property) => 'sometimes' in property)]
   throw new UsageError(`--only: no property contains "${only}". Use --list to see the properties`)
@@ -31,7 +31,7 @@ function propertiesFor(args: ParsedArgs): readonly Property[] {
 function list(args: ParsedArgs): number {
   const rows = PROPERTIES.map((property) => ({
     kind: kindOf(property),
-    sentence: sentenceOf(property),
+    sentence: descriptionOfProperty(property),
     because: property.because,
   }))
   if (args.isSet('json')) console.log(JSON.stringify(rows, null, 2))
@@ -56,8 +56,8 @@ function runSearch(args: ParsedArgs, properties: readonly Property[]): SearchRep
   const report = search({
     begin,
     properties,
-    deeds: deedsIn(scene),
-    calm: calmIn(scene),
+    deeds: actionsFor(scene),
+    calm: healAllFaults(scene),
     worlds: WORLDS,
     runs,
     seed: seedOf(args),

@@ -2,7 +2,7 @@ import { once } from 'node:events'
 import type { AddressInfo } from 'node:net'
 import { Worker } from 'node:worker_threads'
 import { expect, test } from 'vitest'
-import { fetchAtOnce } from './internet.ts'
+import { fetchSync } from './internet.ts'
 
 /** The server runs in a worker thread, because the fetch blocks the main one. */
 const SERVER = `
@@ -17,8 +17,8 @@ server.listen(0, '127.0.0.1', () => parentPort.postMessage(server.address()))`
 test('fetches synchronously, and reports a refused connection', async () => {
   const server = new Worker(SERVER, { eval: true })
   const [{ port }] = (await once(server, 'message')) as [AddressInfo]
-  expect(fetchAtOnce(`http://127.0.0.1:${port}/pod.yaml`)).toEqual({ code: 200, body: 'kind: Pod' })
-  expect(fetchAtOnce(`http://127.0.0.1:${port}/none.yaml`)).toEqual({ code: 404, body: 'kind: Pod' })
+  expect(fetchSync(`http://127.0.0.1:${port}/pod.yaml`)).toEqual({ code: 200, body: 'kind: Pod' })
+  expect(fetchSync(`http://127.0.0.1:${port}/none.yaml`)).toEqual({ code: 404, body: 'kind: Pod' })
   await server.terminate()
-  expect(fetchAtOnce(`http://127.0.0.1:${port}/pod.yaml`)).toEqual({ error: 'refused' })
+  expect(fetchSync(`http://127.0.0.1:${port}/pod.yaml`)).toEqual({ error: 'refused' })
 })

@@ -1,5 +1,5 @@
 /** The entry point of the built library. It adds a prebuilt default cluster, the disk, and the texts of `kubectl explain`. */
-import { lendDescriptions } from '../engine/api/descriptions.ts'
+import { setDescriptionProvider } from '../engine/api/descriptions.ts'
 import { type check as checkInMemory, loadWorld, type World } from '../engine/index.ts'
 import { checkOn } from '../engine/library/check.ts'
 import { clusterFactory } from '../engine/library/cluster.ts'
@@ -20,6 +20,6 @@ export const check: typeof checkInMemory = (input, options) =>
 
 let texts: ReturnType<typeof installedDescriptions> | undefined
 
-lendDescriptions(() => (texts ??= installedDescriptions()))
+setDescriptionProvider(() => (texts ??= installedDescriptions()))
 
 export * from '../engine/index.ts'

@@ -7,7 +7,7 @@ import { EPOCH, minutes } from '../engine/std/time.ts'
 import { EXIT, type ParsedArgs, type Subcommand, UsageError } from './command.ts'
 import { bringDescriptions } from './descriptions.ts'
 import { liveWorld } from './live-world.ts'
-import { makeCertificates } from './serve/certificates.ts'
+import { generateCertificates } from './serve/certificates.ts'
 import { kubeconfigText, useKubeconfigCommand, writeKubeconfig } from './serve/kubeconfig.ts'
 import { type Listener, listen } from './serve/listener.ts'
 import { readTokenFile } from './serve/token-file.ts'
@@ -62,7 +62,7 @@ async function run(args: ParsedArgs): Promise<number> {
   const tokenFile = args.text('token-auth-file')
   const tokens = tokenFile ? readTokenFile(tokenFile) : new Map()
   const world = worldAtCurrentTime(args)
-  const certificates = await makeCertificates()
+  const certificates = await generateCertificates()
   const live = liveWorld(world, speed)
   const listener = await listen({ live, tokens }, certificates, port).catch((error) => {
     live.stop()

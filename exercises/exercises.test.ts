@@ -7,7 +7,7 @@ import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { beginExercise, gradingOf, typeLine } from '../engine/check/grading/begin.ts'
 import { type Exercise, readExercise } from '../engine/check/grading/exercise.ts'
-import { gradeWorld, sceneProblem } from '../engine/check/grading/grade.ts'
+import { gradeWorld, verifyScene } from '../engine/check/grading/grade.ts'
 import type { World } from '../engine/cluster/world.ts'
 import '../engine/parts/index.ts'
 
@@ -58,7 +58,7 @@ function prove(folder: string): void {
 
   test(`${exercise.id}: the scene is as told, and nothing is met at the start`, () => {
     const world = usual()
-    expect(sceneProblem(exercise, world)).toBeUndefined()
+    expect(verifyScene(exercise, world)).toBeUndefined()
     expect(graded(exercise, world, world).tasks.filter(({ state }) => state === 'met')).toEqual([])
   })
 

@@ -4,7 +4,7 @@ import { dirname, resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { describe, expect, it } from 'vitest'
 import { parse } from 'yaml'
-import { rememberedByText } from '../engine/std/remembered.ts'
+import { memoizeByString } from '../engine/std/remembered.ts'
 import { exercisesFrom, exerciseWorld } from './site/worker/exercise.ts'
 import { countOfBlocks, deedsIn, printedBy, withPrinted } from './transcript.ts'
 import '../engine/parts/index.ts'
@@ -37,7 +37,7 @@ const read = (file: string): string => readFileSync(resolve(LESSONS, file), 'utf
 const frontMatter = (text: string): FrontMatter => parse(/^---\n([\s\S]*?)\n---/.exec(text)![1]!)
 
 /** The same is typed in both languages, so it is played once. */
-const played = rememberedByText((asked: string): readonly string[] => {
+const played = memoizeByString((asked: string): readonly string[] => {
   const [id, deeds] = JSON.parse(asked) as readonly [string, ReturnType<typeof deedsIn>]
   return printedBy(deeds, exerciseWorld(EXERCISES, id, EXERCISES.get(id)!.exercise.seed)!)
 })

@@ -28,7 +28,7 @@ const SYSTEMS: Readonly<Record<string, string>> = {
 const PROCESSORS = ['arm64', 'x64', 'ia32', 'arm', 'riscv64', 'ppc64', 's390x', 'loong64', 'mips64el', 'wasm32']
 
 /** The paths at which Node looks for a package, from the dependent's folder upwards. */
-function* places(from: string, name: string): Generator<string> {
+function* candidates(from: string, name: string): Generator<string> {
   for (let at = from; ; at = at.slice(0, Math.max(0, at.lastIndexOf('node_modules/') - 1))) {
     yield `${at ? `${at}/` : ''}node_modules/${name}`
     if (at === '') return
@@ -48,7 +48,7 @@ function missing(packages: Readonly<Record<string, LockedPackage>>): [string, Lo
   const found: [string, LockedPackage][] = []
   for (const [path, { optionalDependencies = {} }] of Object.entries(packages))
     for (const [name, version] of path === '' ? [] : Object.entries(optionalDependencies)) {
-      if ([...places(path, name)].some((place) => packages[place])) continue
+      if ([...candidates(path, name)].some((place) => packages[place])) continue
       const entry = entryFor(name, version)
       if (entry) found.push([`node_modules/${name}`, entry])
       else console.error(`cannot add ${name} ${version}: its name does not identify a platform`)

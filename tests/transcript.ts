@@ -7,7 +7,7 @@
  *     pod/web created
  *     +10s
  */
-import { askedWith, TYPED_INSIDE } from '../engine/cluster/terminal/terminal.ts'
+import { foregroundPrompt, TYPED_INSIDE } from '../engine/cluster/terminal/terminal.ts'
 import { terminalOf } from '../engine/cluster/world.ts'
 import { type Cluster, minutes, seconds } from '../engine/index.ts'
 import { lastKey, sortedEntries } from '../engine/std/sorted.ts'
@@ -61,14 +61,14 @@ function play(cluster: Cluster, step: Step): string {
     cluster.advance(millisOf(step.text))
     return `${step.text}\n`
   }
-  const asked = askedWith(terminalOf(cluster.world(), TERMINAL))
+  const asked = foregroundPrompt(terminalOf(cluster.world(), TERMINAL))
   const before = lastKey(terminalOf(cluster.world(), TERMINAL).printed) ?? 0
   for (const line of step.lines) cluster.run(line)
   const printed = sortedEntries(terminalOf(cluster.world(), TERMINAL).printed, before + 1)
     .map(([, { stream, text }]) => (stream === 'typed' ? '' : text))
     .join('')
   // A shell that asks for the next line has its prompt shown with that.
-  const next = askedWith(terminalOf(cluster.world(), TERMINAL)) ?? ''
+  const next = foregroundPrompt(terminalOf(cluster.world(), TERMINAL)) ?? ''
   // So are the prompts between lines that belong together.
   const between = asked === undefined ? 0 : '> '.length * (step.lines.length - 1)
   const trimmed = printed

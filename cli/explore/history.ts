@@ -1,7 +1,14 @@
 /** The initial world of a run, a cluster with one Deployment, as a history that the playground can replay. */
-import { calmIn, sceneOf } from '../../engine/check/properties/arbitraries.ts'
-import type { Found } from '../../engine/check/properties/search.ts'
-import { beginHistory, doNow, type History, passTime, type Shared, sharedFrom } from '../../engine/cluster/history.ts'
+import { healAllFaults, sceneOf } from '../../engine/check/properties/arbitraries.ts'
+import type { Counterexample } from '../../engine/check/properties/search.ts'
+import {
+  advanceHistory,
+  applyAction,
+  beginHistory,
+  type History,
+  type Shared,
+  sharedFrom,
+} from '../../engine/cluster/history.ts'
 import { presetWorld } from '../../engine/cluster/presets/named.ts'
 import { type Millis, minutes } from '../../engine/std/time.ts'
 
@@ -20,24 +27,24 @@ export function initialHistory(preset: string, seed: number): History {
   if (found) return found
   const empty = beginHistory(preset, seed, presetWorld(preset, seed)!)
   const typed = SETUP_COMMANDS.reduce(
-    (history, line) => doNow(history, { type: 'line/entered', terminal: 'main', line }),
+    (history, line) => applyAction(history, { type: 'line/entered', terminal: 'main', line }),
     empty,
   )
-  const warmedUp = passTime(typed, typed.world.now + WARM_UP)
+  const warmedUp = advanceHistory(typed, typed.world.now + WARM_UP)
   cache.set(name, warmedUp)
   return warmedUp
 }
 
 /** A counterexample in the form of a share link, up to the moment of the violation. */
-export function sharedRun(preset: string, { seed, plan, broken }: Found): Shared {
+export function sharedRun(preset: string, { seed, plan, broken }: Counterexample): Shared {
   let history = initialHistory(preset, seed)
   const scene = sceneOf(history.world, DEPLOYMENTS)
   const until = broken[0]?.at ?? history.world.now
   for (const { after, fact } of plan) {
     if (history.world.now + after > until) break
-    history = doNow(passTime(history, history.world.now + after), fact)
+    history = applyAction(advanceHistory(history, history.world.now + after), fact)
   }
   const planned = plan.reduce((time, { after }) => time + after, initialHistory(preset, seed).world.now)
-  if (planned <= until) history = calmIn(scene).reduce((reached, fact) => doNow(reached, fact), history)
+  if (planned <= until) history = healAllFaults(scene).reduce((reached, fact) => applyAction(reached, fact), history)
   return { ...sharedFrom(history), until: Math.max(until, history.world.now) }
 }

@@ -1,6 +1,6 @@
 /** The result of `kubefold explore`, as text and as JSON. */
-import { type Property, sentenceOf } from '../../engine/check/properties/property.ts'
-import { type SearchReport, tell } from '../../engine/check/properties/search.ts'
+import { descriptionOfProperty, type Property } from '../../engine/check/properties/property.ts'
+import { formatCounterexample, type SearchReport } from '../../engine/check/properties/search.ts'
 import type { Shared } from '../../engine/cluster/history.ts'
 import { linkFor } from '../../lessons/site/page/link.ts'
 import { columns } from '../command.ts'
@@ -33,7 +33,10 @@ interface Coverage {
 const coverage = ({ report, properties }: Exploration): readonly Coverage[] =>
   properties
     .filter((property) => 'sometimes' in property)
-    .map((property) => ({ sentence: sentenceOf(property), runs: report.seen[sentenceOf(property)] ?? 0 }))
+    .map((property) => ({
+      sentence: descriptionOfProperty(property),
+      runs: report.seen[descriptionOfProperty(property)] ?? 0,
+    }))
 
 const rounded = (value: number): number => Math.round(value * 10) / 10
 
@@ -56,7 +59,7 @@ async function foundText(exploration: Exploration): Promise<string> {
   }
   const link = shared ? await linkFor(shared, page) : ''
   return [
-    tell(report.found),
+    formatCounterexample(report.found),
     `Shrunk in ${report.found.shrinks} steps. To reproduce it:\n  ${commandFor(exploration)}`,
     `To replay it in the browser:\n  ${link}`,
   ].join('\n\n')

@@ -7,54 +7,54 @@
 import type { WebSocket } from 'ws'
 import { isStatus } from '../../engine/api/status.ts'
 import type { Pod } from '../../engine/api/types.generated.ts'
-import type { KubeletQuestion } from '../../engine/apiserver/subresources/kubelet.ts'
+import type { KubeletRequest } from '../../engine/apiserver/subresources/kubelet.ts'
 import { logText, uidOf } from '../../engine/cluster/kubelet-answers.ts'
 import { act } from '../../engine/cluster/run.ts'
 import { getObject } from '../../engine/etcd/store.ts'
 import { typeIntoContainer } from '../../engine/node/session.ts'
 import type { LiveWorld } from '../live-world.ts'
-import { CHANNEL, endStream, sendOn, shown } from './channels.ts'
+import { CHANNEL, endStream, sendOn, translateNewlines } from './channels.ts'
 import { isRunning } from './logs.ts'
-import { listenToClient } from './typing.ts'
+import { forwardStdin } from './typing.ts'
 
-const containerIn = (live: LiveWorld, { namespace, pod, container }: KubeletQuestion) =>
+const containerIn = (live: LiveWorld, { namespace, pod, container }: KubeletRequest) =>
   (getObject(live.now().server.store, 'pods', `${namespace}/${pod}`) as Pod | undefined)?.spec?.containers.find(
     ({ name }) => name === container,
   )
 
-function printedOf(live: LiveWorld, question: KubeletQuestion): string {
-  const text = logText(live.now(), question, {})
+function currentLog(live: LiveWorld, request: KubeletRequest): string {
+  const text = logText(live.now(), request, {})
   return isStatus(text) ? '' : text
 }
 
-export function runAttach(connection: WebSocket, question: KubeletQuestion, live: LiveWorld): void {
-  const { node: machine, container: name } = question
-  const container = containerIn(live, question)
+export function runAttach(connection: WebSocket, request: KubeletRequest, live: LiveWorld): void {
+  const { node: machine, container: name } = request
+  const container = containerIn(live, request)
   const isTerminal = container?.tty === true
-  const print = (text: string) => sendOn(connection, CHANNEL.stdout, shown(text, isTerminal))
-  let told = printedOf(live, question).length
+  const print = (text: string) => sendOn(connection, CHANNEL.stdout, translateNewlines(text, isTerminal))
+  let sentLength = currentLog(live, request).length
 
-  function tell(): void {
-    const text = printedOf(live, question)
-    print(text.slice(told))
-    told = Math.max(told, text.length)
-    if (isRunning(live.now(), question)) return
-    leave()
+  function flush(): void {
+    const text = currentLog(live, request)
+    print(text.slice(sentLength))
+    sentLength = Math.max(sentLength, text.length)
+    if (isRunning(live.now(), request)) return
+    unsubscribe()
     endStream(connection, 0)
   }
-  if (container?.stdin && question.parameters.stdin === 'true')
-    listenToClient(connection, {
+  if (container?.stdin && request.parameters.stdin === 'true')
+    forwardStdin(connection, {
       isTerminal,
       endsInput: container.stdinOnce === true,
       type: (text) =>
         live.change((world) => [
-          act(world, { ...typeIntoContainer(uidOf(world, question), name, text), machine }),
+          act(world, { ...typeIntoContainer(uidOf(world, request), name, text), machine }),
           undefined,
         ]),
       echo: print,
     })
-  const leave = live.listen(tell)
+  const unsubscribe = live.listen(flush)
   connection.on('error', () => {})
-  connection.on('close', leave)
-  tell()
+  connection.on('close', unsubscribe)
+  flush()
 }

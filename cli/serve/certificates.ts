@@ -30,13 +30,13 @@ const dates = () => ({
 
 const COMMON = { keyType: 'ec', algorithm: 'sha256' } as const
 
-const named = (...names: readonly (readonly [name: string, value: string])[]) =>
+const subjectAttributes = (...names: readonly (readonly [name: string, value: string])[]) =>
   names.map(([name, value]) => ({ name, value }))
 
 const GROUPS = ['kubeadm:cluster-admins', 'system:masters']
 
-async function make(
-  attributes: ReturnType<typeof named>,
+async function generateKeyPair(
+  attributes: ReturnType<typeof subjectAttributes>,
   extensions: NonNullable<Parameters<typeof generate>[1]>['extensions'],
   authority?: KeyPair,
 ): Promise<KeyPair> {
@@ -56,13 +56,13 @@ const NAMES = [
 ]
 const ADDRESSES = ['127.0.0.1', '::1', '10.96.0.1']
 
-export async function makeCertificates(): Promise<Certificates> {
-  const authority = await make(named(['commonName', 'kubernetes']), [
+export async function generateCertificates(): Promise<Certificates> {
+  const authority = await generateKeyPair(subjectAttributes(['commonName', 'kubernetes']), [
     { name: 'basicConstraints', cA: true, critical: true },
     { name: 'keyUsage', keyCertSign: true, digitalSignature: true, cRLSign: true, critical: true },
   ])
-  const server = await make(
-    named(['commonName', 'kube-apiserver']),
+  const server = await generateKeyPair(
+    subjectAttributes(['commonName', 'kube-apiserver']),
     [
       { name: 'basicConstraints', cA: false },
       { name: 'keyUsage', digitalSignature: true, critical: true },
@@ -77,8 +77,11 @@ export async function makeCertificates(): Promise<Certificates> {
     ],
     authority,
   )
-  const administrator = await make(
-    named(...GROUPS.map((group) => ['organizationName', group] as const), ['commonName', 'kubernetes-admin']),
+  const administrator = await generateKeyPair(
+    subjectAttributes(...GROUPS.map((group) => ['organizationName', group] as const), [
+      'commonName',
+      'kubernetes-admin',
+    ]),
     [
       { name: 'basicConstraints', cA: false },
       { name: 'keyUsage', digitalSignature: true, critical: true },

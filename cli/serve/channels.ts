@@ -15,11 +15,11 @@ export function sendOn(connection: WebSocket, channel: number, text: string, enc
 }
 
 /** Converts line feeds to CRLF for a TTY. */
-export const shown = (text: string, isTerminal: boolean): string =>
+export const translateNewlines = (text: string, isTerminal: boolean): string =>
   isTerminal ? text.replaceAll(/\r?\n/g, '\r\n') : text
 
 /** The Status that reports the exit code on the error channel. */
-function endStatus(code: number) {
+function exitStatus(code: number) {
   if (code === 0) return { metadata: {}, status: 'Success' }
   return {
     metadata: {},
@@ -30,17 +30,17 @@ function endStatus(code: number) {
   }
 }
 
-const NORMAL = 1000
+const CLOSE_NORMAL = 1000
 
 /** The original protocol, which reports only failures, as plain text. */
 export const OLDEST_PROTOCOL = 'channel.k8s.io'
 
-function endText({ protocol }: WebSocket, code: number): string {
-  const status = endStatus(code)
+function exitMessage({ protocol }: WebSocket, code: number): string {
+  const status = exitStatus(code)
   return protocol === OLDEST_PROTOCOL ? (status.message ?? '') : JSON.stringify(status)
 }
 
 export function endStream(connection: WebSocket, code: number): void {
-  sendOn(connection, CHANNEL.error, endText(connection, code))
-  connection.close(NORMAL)
+  sendOn(connection, CHANNEL.error, exitMessage(connection, code))
+  connection.close(CLOSE_NORMAL)
 }

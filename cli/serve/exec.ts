@@ -5,65 +5,65 @@
  * Left out: terminal resizing.
  */
 import type { WebSocket } from 'ws'
-import type { KubeletQuestion } from '../../engine/apiserver/subresources/kubelet.ts'
+import type { KubeletRequest } from '../../engine/apiserver/subresources/kubelet.ts'
 import { uidOf } from '../../engine/cluster/kubelet-answers.ts'
 import { act } from '../../engine/cluster/run.ts'
 import { machineOf } from '../../engine/cluster/world.ts'
 import type { MachineFact } from '../../engine/node/fact.ts'
 import { closeSession, openSession, sessionState, typeIntoSession } from '../../engine/node/session.ts'
 import type { LiveWorld } from '../live-world.ts'
-import { CHANNEL, type Encoding, endStream, sendOn, shown } from './channels.ts'
-import { listenToClient } from './typing.ts'
+import { CHANNEL, type Encoding, endStream, sendOn, translateNewlines } from './channels.ts'
+import { forwardStdin } from './typing.ts'
 
 /** The WebSocket close code for an internal error. */
-const BROKE = 1011
+const CLOSE_INTERNAL_ERROR = 1011
 
 /** `kubectl cp` streams a tar archive, which is binary: one character per byte. */
 const encodingOf = (command: readonly string[]): Encoding => (/(^| )tar /.test(command.join(' ')) ? 'latin1' : 'utf8')
 
-let opened = 0
+let openRedirect = 0
 
-export function runExec(connection: WebSocket, question: KubeletQuestion, live: LiveWorld): void {
-  const { node: machine, container, parameters } = question
-  const [pod, session] = [uidOf(live.now(), question), `http-${++opened}`]
+export function runExec(connection: WebSocket, request: KubeletRequest, live: LiveWorld): void {
+  const { node: machine, container, parameters } = request
+  const [pod, session] = [uidOf(live.now(), request), `http-${++openRedirect}`]
   const isTerminal = parameters.tty === 'true'
-  function happen(fact: MachineFact): void {
+  function dispatch(fact: MachineFact): void {
     try {
       live.change((world) => [act(world, { ...fact, machine }), undefined])
-    } catch (problem) {
-      connection.close(BROKE, String(problem).slice(0, 100))
+    } catch (error) {
+      connection.close(CLOSE_INTERNAL_ERROR, String(error).slice(0, 100))
     }
   }
   const command = parameters.command as readonly string[]
   const encoding = encodingOf(command)
   const send = (channel: number, text: string) =>
-    sendOn(connection, channel, shown(text, isTerminal), channel === CHANNEL.stdout ? encoding : 'utf8')
-  const told = { stdout: 0, stderr: 0 }
+    sendOn(connection, channel, translateNewlines(text, isTerminal), channel === CHANNEL.stdout ? encoding : 'utf8')
+  const sent = { stdout: 0, stderr: 0 }
 
-  function tell(): void {
+  function flush(): void {
     const state = sessionState(machineOf(live.now(), machine), pod, session)
-    send(CHANNEL.stdout, state.stdout.slice(told.stdout))
-    send(isTerminal ? CHANNEL.stdout : CHANNEL.stderr, state.stderr.slice(told.stderr))
-    told.stdout = Math.max(told.stdout, state.stdout.length)
-    told.stderr = Math.max(told.stderr, state.stderr.length)
+    send(CHANNEL.stdout, state.stdout.slice(sent.stdout))
+    send(isTerminal ? CHANNEL.stdout : CHANNEL.stderr, state.stderr.slice(sent.stderr))
+    sent.stdout = Math.max(sent.stdout, state.stdout.length)
+    sent.stderr = Math.max(sent.stderr, state.stderr.length)
     if (state.code === undefined) return
-    leave()
+    unsubscribe()
     endStream(connection, state.code)
   }
 
-  listenToClient(connection, {
+  forwardStdin(connection, {
     isTerminal,
     endsInput: true,
     encoding,
-    type: (text) => happen(typeIntoSession(pod, session, text)),
+    type: (text) => dispatch(typeIntoSession(pod, session, text)),
     echo: (text) => send(CHANNEL.stdout, text),
   })
   connection.on('error', () => {})
   connection.on('close', () => {
-    leave()
-    happen(closeSession(pod, session))
+    unsubscribe()
+    dispatch(closeSession(pod, session))
   })
-  const leave = live.listen(tell)
-  happen(openSession(pod, container, session, command, isTerminal))
-  tell()
+  const unsubscribe = live.listen(flush)
+  dispatch(openSession(pod, container, session, command, isTerminal))
+  flush()
 }

@@ -2,7 +2,7 @@
 import { createServer as createHttps } from 'node:https'
 import { type AddressInfo, createServer as createPlain, type Socket } from 'node:net'
 import type { Certificates } from './certificates.ts'
-import { type Gate, handleRequest } from './gate.ts'
+import { handleRequest, type ServerContext } from './gate.ts'
 import { handleUpgrade } from './upgrade.ts'
 
 export interface Listener {
@@ -18,7 +18,7 @@ const HANDSHAKE = 22
 
 const PLAIN_HTTP = 'HTTP/1.0 400 Bad Request\r\n\r\nClient sent an HTTP request to an HTTPS server.\n'
 
-function secureServer(gate: Gate, { authority, server }: Certificates) {
+function secureServer(ctx: ServerContext, { authority, server }: Certificates) {
   const secure = createHttps({
     key: server.key,
     cert: server.cert,
@@ -30,8 +30,8 @@ function secureServer(gate: Gate, { authority, server }: Certificates) {
     headersTimeout: 60_000,
     keepAliveTimeout: 120_000,
   })
-  secure.on('request', (incoming, outgoing) => void handleRequest(gate, incoming, outgoing))
-  secure.on('upgrade', (incoming, socket, head) => handleUpgrade(gate, incoming, socket as Socket, head))
+  secure.on('request', (incoming, outgoing) => void handleRequest(ctx, incoming, outgoing))
+  secure.on('upgrade', (incoming, socket, head) => handleUpgrade(ctx, incoming, socket as Socket, head))
   secure.on('clientError', (_error, socket) => {
     if (socket.writable) socket.end('HTTP/1.1 400 Bad Request\r\nConnection: close\r\n\r\n')
   })
@@ -40,7 +40,7 @@ function secureServer(gate: Gate, { authority, server }: Certificates) {
 }
 
 /** Peeks at the first byte, and hands TLS connections to the HTTPS server. */
-function greet(socket: Socket, secure: ReturnType<typeof secureServer>): void {
+function routeConnection(socket: Socket, secure: ReturnType<typeof secureServer>): void {
   socket.on('error', () => {})
   socket.once('data', (first: Buffer) => {
     if (first[0] !== HANDSHAKE) return void socket.end(PLAIN_HTTP)
@@ -51,13 +51,13 @@ function greet(socket: Socket, secure: ReturnType<typeof secureServer>): void {
   })
 }
 
-export function listen(gate: Gate, certificates: Certificates, port: number): Promise<Listener> {
-  const secure = secureServer(gate, certificates)
+export function listen(ctx: ServerContext, certificates: Certificates, port: number): Promise<Listener> {
+  const secure = secureServer(ctx, certificates)
   const sockets = new Set<Socket>()
   const front = createPlain((socket) => {
     sockets.add(socket)
     socket.on('close', () => sockets.delete(socket))
-    greet(socket, secure)
+    routeConnection(socket, secure)
   })
   const close = () =>
     new Promise<void>((resolve) => {
@@ -67,8 +67,8 @@ export function listen(gate: Gate, certificates: Certificates, port: number): Pr
   return new Promise((resolve, reject) => {
     front.on('error', reject)
     front.listen(port, HOST, () => {
-      const { port: chosen } = front.address() as AddressInfo
-      resolve({ url: `https://${HOST}:${chosen}`, port: chosen, close })
+      const { port: boundPort } = front.address() as AddressInfo
+      resolve({ url: `https://${HOST}:${boundPort}`, port: boundPort, close })
     })
   })
 }

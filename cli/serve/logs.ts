@@ -1,8 +1,8 @@
 /** Serves container logs over HTTP, either once or followed until the container exits. */
 import type { ServerResponse } from 'node:http'
 import { isStatus } from '../../engine/api/status.ts'
-import type { KubeletQuestion } from '../../engine/apiserver/subresources/kubelet.ts'
-import { follows, logOptions, logText, uidOf } from '../../engine/cluster/kubelet-answers.ts'
+import type { KubeletRequest } from '../../engine/apiserver/subresources/kubelet.ts'
+import { isFollowing, logOptions, logText, uidOf } from '../../engine/cluster/kubelet-answers.ts'
 import type { World } from '../../engine/cluster/world.ts'
 import { recordIn } from '../../engine/node/kubelet/resting-pod.ts'
 import type { LogOptions } from '../../engine/node/log.ts'
@@ -12,55 +12,55 @@ import type { LiveWorld } from '../live-world.ts'
 const HEADERS = { 'Content-Type': 'text/plain', 'Cache-Control': 'no-cache, private' }
 
 /** False once the container has exited or its Pod is gone. */
-export function isRunning(world: World, question: KubeletQuestion): boolean {
-  const machine = getSorted(world.machines, question.node)
-  const record = machine && recordIn(machine, uidOf(world, question))
+export function isRunning(world: World, request: KubeletRequest): boolean {
+  const machine = getSorted(world.machines, request.node)
+  const record = machine && recordIn(machine, uidOf(world, request))
   return (
-    record?.runtime.containers.some(({ name, state }) => name === question.container && state === 'running') ?? false
+    record?.runtime.containers.some(({ name, state }) => name === request.container && state === 'running') ?? false
   )
 }
 
 /** The destination of a log: an HTTP response or a WebSocket. */
-export interface Reader {
+export interface LogSink {
   readonly write: (text: string) => void
   readonly end: () => void
-  readonly whenGone: (then: () => void) => void
+  readonly onClose: (callback: () => void) => void
 }
 
-function textIn(world: World, question: KubeletQuestion, options: LogOptions): string {
-  const text = logText(world, question, options)
+function textIn(world: World, request: KubeletRequest, options: LogOptions): string {
+  const text = logText(world, request, options)
   return isStatus(text) ? '' : text
 }
 
 /** Sends the log as of the request, then any later output if following. */
-export function tellLog(reader: Reader, question: KubeletQuestion, seen: World, live: LiveWorld): void {
-  const selected = logOptions(question, seen)
-  const first = textIn(seen, question, selected)
-  if (first) reader.write(first)
-  if (!follows(question)) {
-    reader.end()
+export function streamLog(sink: LogSink, request: KubeletRequest, snapshot: World, live: LiveWorld): void {
+  const selected = logOptions(request, snapshot)
+  const first = textIn(snapshot, request, selected)
+  if (first) sink.write(first)
+  if (!isFollowing(request)) {
+    sink.end()
     return
   }
   const { tailLines: _tail, limitBytes: _limit, ...options } = selected
-  let told = textIn(seen, question, options).length
-  const tell = () => {
+  let sentLength = textIn(snapshot, request, options).length
+  const flush = () => {
     const world = live.now()
-    const text = textIn(world, question, options)
-    if (text.length > told) reader.write(text.slice(told))
-    told = Math.max(told, text.length)
-    if (!isRunning(world, question)) reader.end()
+    const text = textIn(world, request, options)
+    if (text.length > sentLength) sink.write(text.slice(sentLength))
+    sentLength = Math.max(sentLength, text.length)
+    if (!isRunning(world, request)) sink.end()
   }
-  reader.whenGone(live.listen(tell))
-  tell()
+  sink.onClose(live.listen(flush))
+  flush()
 }
 
-export function sendLog(response: ServerResponse, question: KubeletQuestion, seen: World, live: LiveWorld): void {
+export function sendLog(response: ServerResponse, request: KubeletRequest, snapshot: World, live: LiveWorld): void {
   response.writeHead(200, HEADERS)
   response.flushHeaders()
-  const reader: Reader = {
+  const sink: LogSink = {
     write: (text) => response.write(text),
     end: () => response.end(),
-    whenGone: (then) => response.on('close', then),
+    onClose: (callback) => response.on('close', callback),
   }
-  tellLog(reader, question, seen, live)
+  streamLog(sink, request, snapshot, live)
 }

@@ -7,7 +7,7 @@ import { PROTOBUF_TYPE } from '../../engine/apiserver/http/body.ts'
 import { readProtobuf, writeProtobuf } from '../../engine/apiserver/http/protobuf.ts'
 import { presetWorld } from '../../engine/cluster/presets/named.ts'
 import { type LiveWorld, liveWorld } from '../live-world.ts'
-import { type Certificates, makeCertificates } from './certificates.ts'
+import { type Certificates, generateCertificates } from './certificates.ts'
 import { type Listener, listen } from './listener.ts'
 import { readTokens } from './token-file.ts'
 import '../../engine/parts/index.ts'
@@ -17,7 +17,7 @@ let live: LiveWorld
 let listener: Listener
 
 beforeAll(async () => {
-  certificates = await makeCertificates()
+  certificates = await generateCertificates()
   live = liveWorld(presetWorld('one-node', 1)!, 20)
   const tokens = readTokens('sesame,jane,1,"system:masters"', 'tokens.csv')
   listener = await listen({ live, tokens }, certificates, 0)
@@ -28,7 +28,7 @@ afterAll(async () => {
   await listener.close()
 })
 
-interface Answer {
+interface TestResponse {
   readonly code: number
   readonly headers: IncomingMessage['headers']
   readonly body: Buffer
@@ -44,7 +44,11 @@ function optionsFor(path: string, options: RequestOptions): RequestOptions {
   return { host: '127.0.0.1', port: listener.port, path, ca: certificates.authority.cert, ...options }
 }
 
-function ask(path: string, options: RequestOptions = asAdministrator(), body?: string | Buffer): Promise<Answer> {
+function send(
+  path: string,
+  options: RequestOptions = asAdministrator(),
+  body?: string | Buffer,
+): Promise<TestResponse> {
   return new Promise((resolve, reject) => {
     const request = httpsRequest(optionsFor(path, options), (response) => {
       const pieces: Buffer[] = []
@@ -60,8 +64,8 @@ function ask(path: string, options: RequestOptions = asAdministrator(), body?: s
   })
 }
 
-const post = (path: string, type: string, body: string | Buffer): Promise<Answer> =>
-  ask(path, { ...asAdministrator(), method: 'POST', headers: { 'Content-Type': type } }, body)
+const post = (path: string, type: string, body: string | Buffer): Promise<TestResponse> =>
+  send(path, { ...asAdministrator(), method: 'POST', headers: { 'Content-Type': type } }, body)
 
 const PODS = '/api/v1/namespaces/default/pods'
 
@@ -74,23 +78,23 @@ const pod = (name: string, ...command: readonly string[]) => ({
 
 async function untilRunning(name: string): Promise<void> {
   await expect
-    .poll(async () => ((await ask(`${PODS}/${name}`)).json().status as { phase: string }).phase, { timeout: 20_000 })
+    .poll(async () => ((await send(`${PODS}/${name}`)).json().status as { phase: string }).phase, { timeout: 20_000 })
     .toBe('Running')
 }
 
 test('authenticates certificates, tokens and anonymous requests', async () => {
-  expect((await ask('/api/v1/nodes')).json()).toMatchObject({ kind: 'NodeList' })
+  expect((await send('/api/v1/nodes')).json()).toMatchObject({ kind: 'NodeList' })
   const jane = { headers: { authorization: 'Bearer sesame' } }
-  expect((await ask('/api/v1/nodes', jane)).code).toBe(200)
-  expect((await ask('/api/v1/nodes', {})).json()).toMatchObject({ code: 403, reason: 'Forbidden' })
-  expect((await ask('/api/v1/nodes', { headers: { authorization: 'Bearer wrong' } })).code).toBe(401)
+  expect((await send('/api/v1/nodes', jane)).code).toBe(200)
+  expect((await send('/api/v1/nodes', {})).json()).toMatchObject({ code: 403, reason: 'Forbidden' })
+  expect((await send('/api/v1/nodes', { headers: { authorization: 'Bearer wrong' } })).code).toBe(401)
 })
 
 test('accepts and returns protobuf', async () => {
   const map = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'greeting' }, data: { hello: 'wörld' } }
   const path = '/api/v1/namespaces/default/configmaps'
   expect((await post(path, PROTOBUF_TYPE, Buffer.from(writeProtobuf(map)!, 'latin1'))).json()).toMatchObject(map)
-  const answer = await ask(`${path}/greeting`, { ...asAdministrator(), headers: { accept: PROTOBUF_TYPE } })
+  const answer = await send(`${path}/greeting`, { ...asAdministrator(), headers: { accept: PROTOBUF_TYPE } })
   expect(readProtobuf(answer.body.toString('latin1'))).toMatchObject({ value: map })
 })
 
@@ -102,7 +106,7 @@ test('rejects oversized and malformed bodies and keeps serving', async () => {
   expect((await post(PODS, type, noise)).json()).toMatchObject({ code: 400, reason: 'BadRequest' })
   expect((await post(PODS, PROTOBUF_TYPE, noise)).json()).toMatchObject({ code: 400, reason: 'BadRequest' })
   expect((await post(PODS, 'text/plain', 'hello')).code).toBe(415)
-  expect((await ask('/version')).json()).toMatchObject({ gitVersion: 'v1.36.3' })
+  expect((await send('/version')).json()).toMatchObject({ gitVersion: 'v1.36.3' })
 })
 
 test('answers plain HTTP with an error', async () => {
@@ -116,7 +120,7 @@ test('answers plain HTTP with an error', async () => {
 })
 
 test('streams one watch event per line until the timeout', async () => {
-  const watching = ask(`/api/v1/namespaces/default/configmaps?watch=1&timeoutSeconds=20`)
+  const watching = send(`/api/v1/namespaces/default/configmaps?watch=1&timeoutSeconds=20`)
   await post('/api/v1/namespaces/default/configmaps', 'application/json', '{"metadata":{"name":"news"}}')
   const lines = (await watching).body.toString().trim().split('\n')
   const events = lines.map((line) => JSON.parse(line) as { type: string; object: { metadata: { name: string } } })
@@ -133,9 +137,9 @@ test('a log is read, and followed until the container ends', async () => {
     }),
   )
   await untilRunning('talker')
-  expect((await ask(`${PODS}/talker/log`)).body.toString()).toBe('one\n')
-  expect((await ask(`${PODS}/talker/log?follow=true`)).body.toString()).toBe('one\ntwo\n')
-  expect((await ask(`${PODS}/nobody/log`)).json()).toMatchObject({ code: 404 })
+  expect((await send(`${PODS}/talker/log`)).body.toString()).toBe('one\n')
+  expect((await send(`${PODS}/talker/log?follow=true`)).body.toString()).toBe('one\ntwo\n')
+  expect((await send(`${PODS}/nobody/log`)).json()).toMatchObject({ code: 404 })
   expect(await logBySocket('talker')).toBe('one\ntwo\n')
 })
 
@@ -154,20 +158,20 @@ function logBySocket(name: string): Promise<string> {
   return new Promise((resolve, reject) => socket.on('close', () => resolve(text)).on('error', reject))
 }
 
-type Said = Readonly<Record<number, string>>
+type ChannelText = Readonly<Record<number, string>>
 
-const exec = (name: string, command: readonly string[], stdin?: string): Promise<Said> =>
+const exec = (name: string, command: readonly string[], stdin?: string): Promise<ChannelText> =>
   stream(
     `${name}/exec`,
-    command.map((word) => `command=${encodeURIComponent(word)}`),
+    command.map((arg) => `command=${encodeURIComponent(arg)}`),
     stdin,
   )
 
 /** Opens a stream and collects the text of each channel. */
-function stream(door: string, parameters: readonly string[], stdin?: string): Promise<Said> {
+function stream(subresource: string, parameters: readonly string[], stdin?: string): Promise<ChannelText> {
   const query = [...parameters, 'stdout=1', 'stderr=1', ...(stdin === undefined ? [] : ['stdin=true'])]
-  const socket = socketAt(`${door}?${query.join('&')}`, 'v5.channel.k8s.io')
-  const said: Record<number, string> = {}
+  const socket = socketAt(`${subresource}?${query.join('&')}`, 'v5.channel.k8s.io')
+  const channels: Record<number, string> = {}
   return new Promise((resolve, reject) => {
     socket.on('open', () => {
       if (stdin === undefined) return
@@ -175,9 +179,9 @@ function stream(door: string, parameters: readonly string[], stdin?: string): Pr
       socket.send(Buffer.from([255, 0]))
     })
     socket.on('message', (data: Buffer) => {
-      said[data[0]!] = (said[data[0]!] ?? '') + data.subarray(1).toString()
+      channels[data[0]!] = (channels[data[0]!] ?? '') + data.subarray(1).toString()
     })
-    socket.on('close', () => resolve(said))
+    socket.on('close', () => resolve(channels))
     socket.on('error', reject)
   })
 }
@@ -203,8 +207,8 @@ test('attach forwards stdin to the main process', async () => {
     JSON.stringify({ ...pod('prompt'), spec: { restartPolicy: 'Never', containers } }),
   )
   await untilRunning('prompt')
-  const said = await stream('prompt/attach', [], 'hostname\r\u0004')
-  expect(said[1]).toBe('hostname\r\nprompt\r\n/ # ')
+  const channels = await stream('prompt/attach', [], 'hostname\r\u0004')
+  expect(channels[1]).toBe('hostname\r\nprompt\r\n/ # ')
 })
 
 test('proxies requests to Pods and Services', async () => {
@@ -220,8 +224,8 @@ test('proxies requests to Pods and Services', async () => {
   const spec = { selector: { app: 'server' }, ports: [{ name: 'web', port: 8000, targetPort: 80 }] }
   const SERVICES = '/api/v1/namespaces/default/services'
   await post(SERVICES, 'application/json', JSON.stringify({ metadata: { name: 'front' }, spec }))
-  await expect.poll(async () => (await ask(`${SERVICES}/front:web/proxy/`)).code, { timeout: 20_000 }).toBe(200)
-  expect((await ask(`${PODS}/server:80/proxy/`)).body.toString()).toContain('Welcome to nginx!')
-  expect((await ask(`${SERVICES}/front:8000/proxy`)).headers.location).toBe(`${SERVICES}/front:8000/proxy/`)
-  expect((await ask(`${PODS}/server:81/proxy/`)).json()).toMatchObject({ code: 503, reason: 'ServiceUnavailable' })
+  await expect.poll(async () => (await send(`${SERVICES}/front:web/proxy/`)).code, { timeout: 20_000 }).toBe(200)
+  expect((await send(`${PODS}/server:80/proxy/`)).body.toString()).toContain('Welcome to nginx!')
+  expect((await send(`${SERVICES}/front:8000/proxy`)).headers.location).toBe(`${SERVICES}/front:8000/proxy/`)
+  expect((await send(`${PODS}/server:81/proxy/`)).json()).toMatchObject({ code: 503, reason: 'ServiceUnavailable' })
 })

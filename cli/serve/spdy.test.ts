@@ -1,6 +1,6 @@
 import { constants, deflateSync } from 'node:zlib'
 import { expect, test } from 'vitest'
-import { dictionary, speakSpdy } from './spdy.ts'
+import { createSpdySession, dictionary } from './spdy.ts'
 
 const number = (value: number): Buffer => {
   const bytes = Buffer.alloc(4)
@@ -8,12 +8,12 @@ const number = (value: number): Buffer => {
   return bytes
 }
 
-const words = (...texts: readonly string[]): Buffer =>
+const lengthPrefixed = (...texts: readonly string[]): Buffer =>
   Buffer.concat(texts.flatMap((text) => [number(text.length), Buffer.from(text)]))
 
 /** Builds the client's first SYN_STREAM frame. */
-function opening(id: number, headers: Readonly<Record<string, string>>): Buffer {
-  const block = Buffer.concat([number(Object.keys(headers).length), words(...Object.entries(headers).flat())])
+function synStream(id: number, headers: Readonly<Record<string, string>>): Buffer {
+  const block = Buffer.concat([number(Object.keys(headers).length), lengthPrefixed(...Object.entries(headers).flat())])
   const packed = deflateSync(block, { dictionary, finishFlush: constants.Z_SYNC_FLUSH })
   const body = Buffer.concat([number(id), number(0), Buffer.from([0, 0]), packed])
   return Buffer.concat([Buffer.from([0x80, 3, 0, 1]), number(body.length), body])
@@ -21,18 +21,18 @@ function opening(id: number, headers: Readonly<Record<string, string>>): Buffer 
 
 test('a stream is opened, bytes go both ways, and each side ends its half', async () => {
   const sent: Buffer[] = []
-  let heard = ''
-  const take = speakSpdy(
+  let received = ''
+  const feed = createSpdySession(
     (bytes) => sent.push(bytes),
     ({ headers, duplex }) => {
       duplex.on('data', (piece: Buffer) => {
-        heard += piece.toString()
+        received += piece.toString()
       })
-      duplex.on('end', () => duplex.end(`${headers.get('streamtype')} ${headers.get('port')}: ${heard}`))
+      duplex.on('end', () => duplex.end(`${headers.get('streamtype')} ${headers.get('port')}: ${received}`))
     },
   )
   const whole = Buffer.concat([
-    opening(1, { streamType: 'data', port: '80' }),
+    synStream(1, { streamType: 'data', port: '80' }),
     number(1),
     number(5),
     Buffer.from('hello'),
@@ -40,7 +40,7 @@ test('a stream is opened, bytes go both ways, and each side ends its half', asyn
     number(0x01000000),
   ])
   // Message boundaries do not align with frames.
-  for (let at = 0; at < whole.length; at += 7) take(whole.subarray(at, at + 7))
+  for (let at = 0; at < whole.length; at += 7) feed(whole.subarray(at, at + 7))
   await expect.poll(() => Buffer.concat(sent).toString('latin1')).toContain('data 80: hello')
   expect(sent[0]!.subarray(0, 4)).toEqual(Buffer.from([0x80, 3, 0, 2]))
   await expect.poll(() => sent.at(-1)).toEqual(Buffer.concat([number(1), number(0x01000000)]))

@@ -13,12 +13,12 @@ export interface SpdyStream {
   readonly duplex: Duplex
 }
 
-const WORDS =
+const DICTIONARY_WORDS =
   'options head post put delete trace accept accept-charset accept-encoding accept-language accept-ranges age allow authorization cache-control connection content-base content-encoding content-language content-length content-location content-md5 content-range content-type date etag expect expires from host if-match if-modified-since if-none-match if-range if-unmodified-since last-modified location max-forwards pragma proxy-authenticate proxy-authorization range referer retry-after server te trailer transfer-encoding upgrade user-agent vary via warning www-authenticate method get status 200_OK version HTTP/1.1 url public set-cookie keep-alive origin'
-const REST =
+const DICTIONARY_TAIL =
   '100101201202205206300302303304305306307402405406407408409410411412413414415416417502504505203 Non-Authoritative Information204 No Content301 Moved Permanently400 Bad Request401 Unauthorized403 Forbidden404 Not Found500 Internal Server Error501 Not Implemented503 Service UnavailableJan Feb Mar Apr May Jun Jul Aug Sept Oct Nov Dec 00:00:00 Mon, Tue, Wed, Thu, Fri, Sat, Sun, GMTchunked,text/html,image/png,image/jpg,image/gif,application/xml,application/xhtml+xml,text/plain,text/javascript,publicprivatemax-age=gzip,deflate,sdchcharset=utf-8charset=iso-8859-1,utf-,*,enq=0.'
 
-function sized(text: string): Buffer {
+function lengthPrefixed(text: string): Buffer {
   const length = Buffer.alloc(4)
   length.writeUInt32BE(Buffer.byteLength(text))
   return Buffer.concat([length, Buffer.from(text)])
@@ -26,23 +26,23 @@ function sized(text: string): Buffer {
 
 /** The zlib dictionary for headers, defined by the protocol. */
 export const dictionary = Buffer.concat([
-  ...WORDS.split(' ').map((word) => sized(word.replace('_', ' '))),
-  Buffer.from(REST),
+  ...DICTIONARY_WORDS.split(' ').map((word) => lengthPrefixed(word.replace('_', ' '))),
+  Buffer.from(DICTIONARY_TAIL),
 ])
 
 /** All header blocks of a connection form one zlib stream, so earlier blocks are needed to decode later ones. */
 function headerReader(): (block: Buffer) => ReadonlyMap<string, string> {
-  let [compressed, told] = [Buffer.alloc(0), 0]
+  let [compressed, consumed] = [Buffer.alloc(0), 0]
   return (block) => {
     compressed = Buffer.concat([compressed, block])
     const text = inflateSync(compressed, { dictionary, finishFlush: constants.Z_SYNC_FLUSH })
-    const own = text.subarray(told)
-    told = text.length
-    return pairsIn(own)
+    const decoded = text.subarray(consumed)
+    consumed = text.length
+    return parseHeaderBlock(decoded)
   }
 }
 
-function pairsIn(text: Buffer): ReadonlyMap<string, string> {
+function parseHeaderBlock(text: Buffer): ReadonlyMap<string, string> {
   let at = 4
   const next = (): string => {
     const end = at + 4 + text.readUInt32BE(at)
@@ -71,16 +71,16 @@ const NO_HEADERS = Buffer.from([0, 4, 0, 0xfb, 0xff, 0, 0, 0, 0, 0, 0, 0, 0xff, 
 /** The zlib stream header. */
 const ZLIB = Buffer.from([0x78, 1])
 
-const LENGTH = 0xffffff
+const LENGTH_MASK = 0xffffff
 
 /** Starts a session that calls `onStream` for each new stream. Returns the function that consumes incoming bytes. */
-export function speakSpdy(
+export function createSpdySession(
   send: (bytes: Buffer) => void,
   onStream: (stream: SpdyStream) => void,
 ): (bytes: Buffer) => void {
   const streams = new Map<number, Duplex>()
   const readHeaders = headerReader()
-  let [waiting, hasReplied] = [Buffer.alloc(0), false]
+  let [buffered, hasReplied] = [Buffer.alloc(0), false]
 
   const newStream = (id: number): Duplex =>
     new Duplex({
@@ -106,7 +106,7 @@ export function speakSpdy(
     streams.delete(id)
   }
 
-  function take(first: number, flags: number, body: Buffer): void {
+  function handleFrame(first: number, flags: number, body: Buffer): void {
     const isControl = first >>> 31 === 1
     const type = isControl ? first & 0xffff : 0
     if (!isControl && body.length > 0) streams.get(first)?.push(body)
@@ -117,13 +117,13 @@ export function speakSpdy(
   }
 
   return (bytes) => {
-    waiting = Buffer.concat([waiting, bytes])
-    while (waiting.length >= 8) {
-      const size = 8 + (waiting.readUInt32BE(4) & LENGTH)
-      if (waiting.length < size) return
-      const [first, flags, body] = [waiting.readUInt32BE(0), waiting[4]!, waiting.subarray(8, size)]
-      waiting = waiting.subarray(size)
-      take(first, flags, body)
+    buffered = Buffer.concat([buffered, bytes])
+    while (buffered.length >= 8) {
+      const size = 8 + (buffered.readUInt32BE(4) & LENGTH_MASK)
+      if (buffered.length < size) return
+      const [first, flags, body] = [buffered.readUInt32BE(0), buffered[4]!, buffered.subarray(8, size)]
+      buffered = buffered.subarray(size)
+      handleFrame(first, flags, body)
     }
   }
 }

@@ -5,7 +5,7 @@
  */
 import { END_OF_INPUT, INTERRUPT } from '../../engine/std/control-keys.ts'
 
-export interface TerminalSide {
+export interface TerminalCallbacks {
   /** Sends input to the program. */
   readonly type: (text: string) => void
   readonly echo: (text: string) => void
@@ -14,25 +14,25 @@ export interface TerminalSide {
 const KILL_LINE = '\u0015'
 const BACKSPACES = ['\u007f', '\b']
 
-export function newTerminalLine({ type, echo }: TerminalSide): (keys: string) => void {
+export function createLineDiscipline({ type, echo }: TerminalCallbacks): (keys: string) => void {
   let line = ''
   const erase = (count: number) => {
     echo('\b \b'.repeat(count))
     line = line.slice(0, line.length - count)
   }
-  const hand = (text: string) => {
+  const submit = (text: string) => {
     line = ''
     type(text)
   }
   const press = (key: string): void => {
     if (key === '\r' || key === '\n') {
       echo('\r\n')
-      hand(`${line}\n`)
+      submit(`${line}\n`)
     } else if (key === INTERRUPT) {
       echo('^C\r\n')
-      hand(INTERRUPT)
+      submit(INTERRUPT)
     } else if (key === END_OF_INPUT) {
-      if (line === '') hand(END_OF_INPUT)
+      if (line === '') submit(END_OF_INPUT)
     } else if (BACKSPACES.includes(key)) erase(Math.min(1, line.length))
     else if (key === KILL_LINE) erase(line.length)
     else if (key >= ' ') {

@@ -3,27 +3,27 @@ import { StringDecoder } from 'node:string_decoder'
 import type { WebSocket } from 'ws'
 import { END_OF_INPUT } from '../../engine/std/control-keys.ts'
 import { CHANNEL, type Encoding } from './channels.ts'
-import { newTerminalLine, type TerminalSide } from './terminal-line.ts'
+import { createLineDiscipline, type TerminalCallbacks } from './terminal-line.ts'
 
-export interface Typing extends TerminalSide {
+export interface StdinOptions extends TerminalCallbacks {
   readonly isTerminal: boolean
   /** Whether closing the client's stdin closes the program's. */
   readonly endsInput: boolean
   readonly encoding?: Encoding
 }
 
-export function listenToClient(connection: WebSocket, typing: Typing): void {
-  const line = newTerminalLine(typing)
+export function forwardStdin(connection: WebSocket, options: StdinOptions): void {
+  const line = createLineDiscipline(options)
   // A multibyte character may span two messages.
-  const decoder = new StringDecoder(typing.encoding ?? 'utf8')
+  const decoder = new StringDecoder(options.encoding ?? 'utf8')
   let hasEnded = false
   const end = () => {
-    if (typing.endsInput && !hasEnded) typing.type(END_OF_INPUT)
+    if (options.endsInput && !hasEnded) options.type(END_OF_INPUT)
     hasEnded = true
   }
   connection.on('message', (data: Buffer) => {
     const [channel, rest] = [data[0], data.subarray(1)]
-    if (channel === CHANNEL.stdin) (typing.isTerminal ? line : typing.type)(decoder.write(rest))
+    if (channel === CHANNEL.stdin) (options.isTerminal ? line : options.type)(decoder.write(rest))
     if (channel === CHANNEL.close && rest[0] === CHANNEL.stdin) end()
   })
   connection.on('close', end)

@@ -11,14 +11,14 @@ import { type WebSocket, WebSocketServer } from 'ws'
 import type { Status } from '../../engine/api/status.ts'
 import type { HttpResponse } from '../../engine/apiserver/http/message.ts'
 import { badRequest } from '../../engine/apiserver/refusals.ts'
-import type { KubeletQuestion } from '../../engine/apiserver/subresources/kubelet.ts'
+import type { KubeletRequest } from '../../engine/apiserver/subresources/kubelet.ts'
 import type { World } from '../../engine/cluster/world.ts'
 import type { LiveWorld } from '../live-world.ts'
 import { runAttach } from './attach.ts'
 import { OLDEST_PROTOCOL } from './channels.ts'
 import { runExec } from './exec.ts'
-import { ask, broke, type Gate, reportBug, userOf } from './gate.ts'
-import { type Reader, tellLog } from './logs.ts'
+import { authenticate, dispatchRequest, internalError, reportBug, type ServerContext } from './gate.ts'
+import { type LogSink, streamLog } from './logs.ts'
 import { runPortForward } from './port-forward.ts'
 import { httpRequestFrom, statusResponse } from './wire.ts'
 
@@ -50,20 +50,20 @@ const offeredBy = ({ headers }: IncomingMessage): readonly string[] =>
     .map((offered) => offered.trim())
 
 /** Logs are sent unframed, also to clients that offer no subprotocol. */
-const OF_DOORS: Readonly<Record<string, readonly string[]>> = { portforward: [TUNNEL], log: [BYTES, ''] }
+const SUBRESOURCE_PROTOCOLS: Readonly<Record<string, readonly string[]>> = { portforward: [TUNNEL], log: [BYTES, ''] }
 
-const protocolsFor = ({ door }: KubeletQuestion): readonly string[] => OF_DOORS[door] ?? PROTOCOLS
+const protocolsFor = ({ door }: KubeletRequest): readonly string[] => SUBRESOURCE_PROTOCOLS[door] ?? PROTOCOLS
 
 const isWebSocket = ({ headers }: IncomingMessage): boolean => headers.upgrade?.toLowerCase() === 'websocket'
 
 const notModelled = (what: string): Status => badRequest(`${what} is not modelled by kubefold`)
 
 /** Returns the error if the stream cannot be opened. */
-function refusal(incoming: IncomingMessage, question: KubeletQuestion): Status | undefined {
+function validateUpgrade(incoming: IncomingMessage, question: KubeletRequest): Status | undefined {
   if (!isWebSocket(incoming)) return notModelled('SPDY, which kubectl before 1.31 speaks,')
-  const known = protocolsFor(question)
-  if (!offeredBy(incoming).some((offered) => known.includes(offered)))
-    return badRequest(`a sub-protocol must be one of ${known.join(', ')}`)
+  const supported = protocolsFor(question)
+  if (!offeredBy(incoming).some((offered) => supported.includes(offered)))
+    return badRequest(`a sub-protocol must be one of ${supported.join(', ')}`)
   if (question.door !== 'exec') return undefined
   const { command } = question.parameters
   if (!Array.isArray(command) || command.length === 0)
@@ -71,45 +71,45 @@ function refusal(incoming: IncomingMessage, question: KubeletQuestion): Status |
   return undefined
 }
 
-function runLog(connection: WebSocket, question: KubeletQuestion, live: LiveWorld, seen: World): void {
-  const reader: Reader = {
+function runLog(connection: WebSocket, question: KubeletRequest, live: LiveWorld, seen: World): void {
+  const sink: LogSink = {
     write: (text) => connection.send(Buffer.from(text)),
     end: () => connection.close(1000),
-    whenGone: (then) => connection.on('close', then),
+    onClose: (callback) => connection.on('close', callback),
   }
-  tellLog(reader, question, seen, live)
+  streamLog(sink, question, seen, live)
 }
 
-type Run = (connection: WebSocket, question: KubeletQuestion, live: LiveWorld, seen: World) => void
+type StreamHandler = (connection: WebSocket, question: KubeletRequest, live: LiveWorld, seen: World) => void
 
-const RUNS: Readonly<Record<string, Run>> = {
+const STREAM_HANDLERS: Readonly<Record<string, StreamHandler>> = {
   log: runLog,
   exec: runExec,
   attach: runAttach,
   portforward: runPortForward,
 }
 
-function upgrade(gate: Gate, incoming: IncomingMessage, socket: Socket, head: Buffer): void {
-  const { response, question, seen } = ask(
-    gate,
+function upgrade(ctx: ServerContext, incoming: IncomingMessage, socket: Socket, head: Buffer): void {
+  const { response, question, seen } = dispatchRequest(
+    ctx,
     httpRequestFrom(incoming, Buffer.alloc(0)),
-    userOf(incoming, gate.tokens),
+    authenticate(incoming, ctx.tokens),
   )
   if (response.code !== 200 || !question) return writeResponse(socket, response)
-  const refused = refusal(incoming, question)
-  if (refused) return writeResponse(socket, statusResponse(refused))
+  const rejection = validateUpgrade(incoming, question)
+  if (rejection) return writeResponse(socket, statusResponse(rejection))
   incoming.headers['sec-websocket-protocol'] = offeredBy(incoming).join(',').replace(TUNNEL, TUNNEL_ALIAS)
   sockets.handleUpgrade(incoming, socket, head, (connection) =>
-    RUNS[question.door]!(connection, question, gate.live, seen!),
+    STREAM_HANDLERS[question.door]!(connection, question, ctx.live, seen!),
   )
 }
 
-export function handleUpgrade(gate: Gate, incoming: IncomingMessage, socket: Socket, head: Buffer): void {
+export function handleUpgrade(ctx: ServerContext, incoming: IncomingMessage, socket: Socket, head: Buffer): void {
   socket.on('error', () => {})
   try {
-    upgrade(gate, incoming, socket, head)
-  } catch (problem) {
-    reportBug(incoming, problem)
-    writeResponse(socket, statusResponse(broke(problem)))
+    upgrade(ctx, incoming, socket, head)
+  } catch (error) {
+    reportBug(incoming, error)
+    writeResponse(socket, statusResponse(internalError(error)))
   }
 }

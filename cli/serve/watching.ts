@@ -9,25 +9,25 @@ import type { Draft } from '../../engine/api/object.ts'
 import { PROTOBUF_TYPE } from '../../engine/apiserver/http/body.ts'
 import type { HttpResponse } from '../../engine/apiserver/http/message.ts'
 import { writeWatchFrame } from '../../engine/apiserver/http/protobuf.ts'
-import { representEvents, type ShownEvent } from '../../engine/apiserver/http/represent-event.ts'
+import { type TransformedEvent, transformWatchEvents } from '../../engine/apiserver/http/represent-event.ts'
 import { nextEvents, type Watch } from '../../engine/apiserver/watch.ts'
 import type { LiveWorld } from '../live-world.ts'
 
-type Opened = NonNullable<HttpResponse['watch']>
+type OpenedWatch = NonNullable<HttpResponse['watch']>
 
 /** A stream uses protobuf only if its objects have a protobuf form. */
-const isBinary = ({ form }: Opened): boolean => form.mediaType === PROTOBUF_TYPE && form.transform === undefined
+const isBinary = ({ form }: OpenedWatch): boolean => form.mediaType === PROTOBUF_TYPE && form.transform === undefined
 
-function written(opened: Opened, { type, object }: ShownEvent): string {
+function encodeEvent(opened: OpenedWatch, { type, object }: TransformedEvent): string {
   if (!isBinary(opened)) return `${JSON.stringify({ type, object })}\n`
   return writeWatchFrame(type, object as Draft) ?? ''
 }
 
-const contentType = (opened: Opened): string =>
+const contentType = (opened: OpenedWatch): string =>
   isBinary(opened) ? `${PROTOBUF_TYPE};stream=watch` : 'application/json'
 
 /** The polling interval that drives bookmarks and timeouts while nothing is written. */
-const LOOK_EVERY = 1000
+const POLL_INTERVAL = 1000
 
 export function streamWatch(response: ServerResponse, answer: HttpResponse, live: LiveWorld): void {
   const opened = answer.watch!
@@ -36,15 +36,15 @@ export function streamWatch(response: ServerResponse, answer: HttpResponse, live
   let revision = -1
   let isWaiting = false
 
-  function tell(isDue = false): void {
+  function flush(isDue = false): void {
     const world = live.now()
     if (isWaiting || response.writableEnded || (!isDue && world.server.store.revision === revision)) return
     revision = world.server.store.revision
     const [next, events] = nextEvents(watch, world.server.store, world.now)
-    const shown = representEvents(events, watch, opened.form, world.now, opened.include)
+    const represented = transformWatchEvents(events, watch, opened.form, world.now, opened.include)
     watch = next
     if (events.length > 0) {
-      const text = shown.map((event) => written(opened, event)).join('')
+      const text = represented.map((event) => encodeEvent(opened, event)).join('')
       isWaiting = !response.write(text, encoding)
     }
     if (watch.ended) response.end()
@@ -55,13 +55,13 @@ export function streamWatch(response: ServerResponse, answer: HttpResponse, live
   response.flushHeaders()
   response.on('drain', () => {
     isWaiting = false
-    tell(true)
+    flush(true)
   })
-  const leave = live.listen(() => tell())
-  const timer = setInterval(() => tell(true), LOOK_EVERY)
+  const unsubscribe = live.listen(() => flush())
+  const timer = setInterval(() => flush(true), POLL_INTERVAL)
   response.on('close', () => {
-    leave()
+    unsubscribe()
     clearInterval(timer)
   })
-  tell(true)
+  flush(true)
 }

@@ -3,7 +3,7 @@ import type { IncomingMessage, ServerResponse } from 'node:http'
 import { gzipSync } from 'node:zlib'
 import type { Draft } from '../../engine/api/object.ts'
 import type { Status } from '../../engine/api/status.ts'
-import { MOST_BYTES, PROTOBUF_TYPE } from '../../engine/apiserver/http/body.ts'
+import { MAX_BODY_BYTES, PROTOBUF_TYPE } from '../../engine/apiserver/http/body.ts'
 import { jsonText } from '../../engine/apiserver/http/json-text.ts'
 import type { HttpRequest, HttpResponse } from '../../engine/apiserver/http/message.ts'
 
@@ -14,7 +14,7 @@ export function readBytes(request: IncomingMessage): Promise<Buffer | undefined>
     let length = 0
     request.on('data', (piece: Buffer) => {
       length += piece.length
-      if (length <= MOST_BYTES) pieces.push(piece)
+      if (length <= MAX_BODY_BYTES) pieces.push(piece)
       else resolve(undefined)
     })
     request.on('end', () => resolve(Buffer.concat(pieces)))
@@ -43,16 +43,16 @@ function bytesOf(request: IncomingMessage, response: HttpResponse): Buffer {
 }
 
 /** As upstream, only larger responses are compressed. */
-const COMPRESSED_FROM = 128 * 1024
+const GZIP_THRESHOLD = 128 * 1024
 
-export function sendResponse(request: IncomingMessage, response: ServerResponse, answer: HttpResponse): void {
-  const bytes = bytesOf(request, answer)
-  const compressed = bytes.length > COMPRESSED_FROM && /\bgzip\b/.test(String(request.headers['accept-encoding'] ?? ''))
+export function sendResponse(request: IncomingMessage, response: ServerResponse, result: HttpResponse): void {
+  const bytes = bytesOf(request, result)
+  const compressed = bytes.length > GZIP_THRESHOLD && /\bgzip\b/.test(String(request.headers['accept-encoding'] ?? ''))
   const sent = compressed ? gzipSync(bytes, { level: 1 }) : bytes
-  response.writeHead(answer.code, {
-    ...(answer.headers as Record<string, string | string[]>),
+  response.writeHead(result.code, {
+    ...(result.headers as Record<string, string | string[]>),
     ...(compressed && { 'Content-Encoding': 'gzip', Vary: 'Accept-Encoding' }),
-    ...(answer.code !== 204 && { 'Content-Length': sent.length }),
+    ...(result.code !== 204 && { 'Content-Length': sent.length }),
   })
   response.end(sent)
 }

@@ -1,5 +1,5 @@
 /** Reads the state and the new output of the simulated terminal. */
-import { askedWith, isAtPrompt, type PrintedText } from '../../engine/cluster/terminal/terminal.ts'
+import { foregroundPrompt, isAtPrompt, type PrintedText } from '../../engine/cluster/terminal/terminal.ts'
 import { terminalOf, type World } from '../../engine/cluster/world.ts'
 import { lastKey, sortedEntries } from '../../engine/std/sorted.ts'
 
@@ -10,7 +10,7 @@ export const isQuiet = (world: World): boolean => isAtPrompt(terminalOf(world, T
 export const lastCode = (world: World): number => terminalOf(world, TERMINAL).shell.tasks[0]!.scope.lastCode
 
 /** The prompt of a shell in a container, if one is waiting for input. */
-export const askedIn = (world: World): string | undefined => askedWith(terminalOf(world, TERMINAL))
+export const askedIn = (world: World): string | undefined => foregroundPrompt(terminalOf(world, TERMINAL))
 
 /** Whether a multi-line command is still incomplete. */
 export const isPending = (world: World): boolean => terminalOf(world, TERMINAL).pending !== ''

@@ -5,7 +5,7 @@
  * Upstream: encoding/json/encode.go (omitempty), the json tags of staging/src/k8s.io/api
  */
 import type { FieldType, TypeName } from './schema.ts'
-import { writtenFieldsOf } from './written-fields.ts'
+import { serializedFieldsOf } from './written-fields.ts'
 
 type Fields = Readonly<Record<string, unknown>>
 type Complete = (value: unknown, before: unknown) => unknown
@@ -13,11 +13,11 @@ type Complete = (value: unknown, before: unknown) => unknown
 const isObject = (value: unknown): value is Fields => typeof value === 'object' && value !== null
 
 /** How far to look ahead in the old list for an item that moved after removals. */
-const GONE = 4
+const LOOKAHEAD = 4
 
 /** The item's index in the old list, or `start` if it is not found. */
-function placeIn(known: readonly unknown[], item: unknown, start: number): number {
-  for (let at = start; at < start + GONE; at++) if (known[at] === item) return at
+function indexInPrevious(previous: readonly unknown[], item: unknown, start: number): number {
+  for (let at = start; at < start + LOOKAHEAD; at++) if (previous[at] === item) return at
   return start
 }
 
@@ -25,16 +25,16 @@ function placeIn(known: readonly unknown[], item: unknown, start: number): numbe
 function completeList(complete: Complete): Complete {
   return (value, before) => {
     if (!Array.isArray(value)) return value
-    const known: readonly unknown[] = Array.isArray(before) ? before : []
+    const previous: readonly unknown[] = Array.isArray(before) ? before : []
     let items: unknown[] | undefined
     let at = 0
     for (let i = 0; i < value.length; i++) {
-      at = placeIn(known, value[i], at)
-      if (value[i] === known[at] && value[i] !== undefined) {
+      at = indexInPrevious(previous, value[i], at)
+      if (value[i] === previous[at] && value[i] !== undefined) {
         at++
         continue
       }
-      const item = complete(value[i], known[at])
+      const item = complete(value[i], previous[at])
       if (item !== value[i]) (items ??= value.slice())[i] = item
     }
     return items ?? value
@@ -44,10 +44,10 @@ function completeList(complete: Complete): Complete {
 function completeMap(complete: Complete): Complete {
   return (value, before) => {
     if (!isObject(value)) return value
-    const known: Fields = isObject(before) ? before : {}
+    const previous: Fields = isObject(before) ? before : {}
     let changed: Record<string, unknown> | undefined
     for (const name in value) {
-      const item = value[name] === known[name] ? value[name] : complete(value[name], known[name])
+      const item = value[name] === previous[name] ? value[name] : complete(value[name], previous[name])
       if (item !== value[name]) (changed ??= { ...value })[name] = item
     }
     return changed ?? value
@@ -78,10 +78,10 @@ const structs = new Map<TypeName, Struct>()
 
 /** Types are recursive, so members are resolved on first use. */
 function structOf(type: TypeName): Struct {
-  const known = structs.get(type)
-  if (known) return known
+  const previous = structs.get(type)
+  if (previous) return previous
   const members = new Map<string, Member>()
-  const fields = writtenFieldsOf(type)
+  const fields = serializedFieldsOf(type)
   const always = fields.flatMap(({ name, absent }) => (absent === undefined ? [] : [[name, absent] as const]))
   const struct = { members, always }
   structs.set(type, struct)
@@ -100,13 +100,13 @@ function completeStruct(type: TypeName): Complete {
   return (value, before) => {
     if (!isObject(value)) return value
     struct ??= structOf(type)
-    const known: Fields = isObject(before) ? before : {}
+    const previous: Fields = isObject(before) ? before : {}
     let changed: Record<string, unknown> | undefined
     for (const name in value) {
       const inner = value[name]
       const member = struct.members.get(name)
-      if (!member || (inner === known[name] && inner !== undefined)) continue
-      const complete = completeMember(member, inner, known[name])
+      if (!member || (inner === previous[name] && inner !== undefined)) continue
+      const complete = completeMember(member, inner, previous[name])
       if (complete === inner) continue
       changed ??= { ...value }
       if (complete === undefined) delete changed[name]

@@ -7,10 +7,10 @@ const configMaps = servedKind('configmaps')!
 const read = (text: string) => decodeBody({ text }, configMaps, 'Strict')
 
 test('kind and apiVersion default to those of the endpoint', () => {
-  const wanted = { object: { apiVersion: 'v1', kind: 'ConfigMap', metadata: {} }, strictErrors: [] }
-  expect(read('{}')).toEqual(wanted)
-  expect(read('null')).toEqual(wanted)
-  expect(decodeBody({ value: {} }, configMaps, 'Strict')).toEqual(wanted)
+  const expected = { object: { apiVersion: 'v1', kind: 'ConfigMap', metadata: {} }, strictErrors: [] }
+  expect(read('{}')).toEqual(expected)
+  expect(read('null')).toEqual(expected)
+  expect(decodeBody({ value: {} }, configMaps, 'Strict')).toEqual(expected)
 })
 
 test.each([

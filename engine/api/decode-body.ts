@@ -17,7 +17,7 @@ import type { CustomKind, TypeName } from './schema.ts'
 import { joinGroupVersion, kindOfObject, splitGroupVersion } from './schema-table.ts'
 
 /** The kind that an endpoint accepts. It is also the default for a body that has none. */
-export interface Expected {
+export interface ExpectedKind {
   readonly group: string
   readonly version: string
   readonly kind: string
@@ -34,7 +34,7 @@ export type DecodedBody =
   | { readonly object: Draft; readonly strictErrors: readonly string[] }
   | { readonly problem: string }
 
-interface Identity {
+interface TypeMeta {
   readonly apiVersion: string
   readonly kind: string
 }
@@ -42,7 +42,7 @@ interface Identity {
 const SCHEME = '"pkg/runtime/scheme.go:111"'
 
 /** Kinds that are registered in every group version. */
-const EVERYWHERE: Readonly<Record<string, string>> = {
+const COMMON_KINDS: Readonly<Record<string, string>> = {
   Status: 'v1.Status',
   DeleteOptions: 'v1.DeleteOptions',
   CreateOptions: 'v1.CreateOptions',
@@ -66,15 +66,15 @@ export function summaryOf(text: string): string {
   return `${hexOf(bytes.slice(0, SUMMARY_LENGTH))}${isLong ? ' ...' : ''}`
 }
 
-const unrecognized = ({ kind }: Pick<Expected, 'kind'>, why: string, text: string): string =>
-  `the object provided is unrecognized (must be of type ${kind}): ${why} (${summaryOf(text)})`
+const unrecognized = ({ kind }: Pick<ExpectedKind, 'kind'>, detail: string, text: string): string =>
+  `the object provided is unrecognized (must be of type ${kind}): ${detail} (${summaryOf(text)})`
 
-const cannotHandle = ({ apiVersion, kind }: Identity, expected: Expected, why: string): string =>
-  `${kind} in version "${splitGroupVersion(apiVersion)[0]}" cannot be handled as a ${expected.kind}: ${why}`
+const cannotHandle = ({ apiVersion, kind }: TypeMeta, expected: ExpectedKind, detail: string): string =>
+  `${kind} in version "${splitGroupVersion(apiVersion)[0]}" cannot be handled as a ${expected.kind}: ${detail}`
 
 const HEAD = 'struct { APIVersion string "json:\\"apiVersion,omitempty\\""; Kind string "json:\\"kind,omitempty\\"" }'
 
-function wordFor(value: unknown): string {
+function jsonTypeName(value: unknown): string {
   if (Array.isArray(value)) return 'array'
   if (isExactNumber(value)) return 'number'
   const word = typeof value
@@ -82,31 +82,36 @@ function wordFor(value: unknown): string {
 }
 
 /** The error from reading kind and apiVersion, if any. */
-function headProblem(value: unknown): string | undefined {
+function typeMetaError(value: unknown): string | undefined {
   if (value === null || value === undefined) return undefined
-  if (wordFor(value) !== 'object') return `json: cannot unmarshal ${wordFor(value)} into Go value of type ${HEAD}`
+  if (jsonTypeName(value) !== 'object')
+    return `json: cannot unmarshal ${jsonTypeName(value)} into Go value of type ${HEAD}`
   for (const [name, inner] of Object.entries(value))
     if ((name === 'apiVersion' || name === 'kind') && inner !== null && typeof inner !== 'string')
-      return `json: cannot unmarshal ${wordFor(inner)} into Go struct field .${name} of type string`
+      return `json: cannot unmarshal ${jsonTypeName(inner)} into Go struct field .${name} of type string`
   return undefined
 }
 
 /** The same error as a full message, for a value parsed from `text`. */
-export function headRefusal(value: unknown, kind: string, text: string): string | undefined {
-  const mistake = headProblem(value)
-  return mistake && unrecognized({ kind }, `couldn't get version/kind; json parse error: ${mistake}`, text)
+export function unrecognizedTypeError(value: unknown, kind: string, text: string): string | undefined {
+  const error = typeMetaError(value)
+  return error && unrecognized({ kind }, `couldn't get version/kind; json parse error: ${error}`, text)
 }
 
 /** Custom resources must specify kind and apiVersion. */
-function unsaid({ apiVersion, kind }: Partial<Identity>, { custom }: Expected, text: string): string | undefined {
+function missingTypeMetaError(
+  { apiVersion, kind }: Partial<TypeMeta>,
+  { custom }: ExpectedKind,
+  text: string,
+): string | undefined {
   if (!custom || (apiVersion && kind)) return undefined
   return `Object '${kind ? 'apiVersion' : 'Kind'}' is missing in '${text}'`
 }
 
 /** The body's kind and apiVersion, defaulted from the endpoint. */
-function identityOf(value: unknown, expected: Expected): Identity | { readonly problem: string } {
-  const mistake = headProblem(value)
-  if (mistake) return { problem: `couldn't get version/kind; json parse error: ${mistake}` }
+function typeMetaOf(value: unknown, expected: ExpectedKind): TypeMeta | { readonly problem: string } {
+  const error = typeMetaError(value)
+  if (error) return { problem: `couldn't get version/kind; json parse error: ${error}` }
   const { apiVersion, kind } = (value ?? {}) as { apiVersion?: string; kind?: string }
   if (apiVersion && apiVersion.split('/').length > 2)
     return { problem: `unexpected GroupVersion string: ${apiVersion}` }
@@ -114,16 +119,16 @@ function identityOf(value: unknown, expected: Expected): Identity | { readonly p
 }
 
 /** `v1.Pod` */
-const goNameOf = ({ apiVersion, kind }: Identity): string => `${splitGroupVersion(apiVersion)[0]}.${kind}`
+const goNameOf = ({ apiVersion, kind }: TypeMeta): string => `${splitGroupVersion(apiVersion)[0]}.${kind}`
 
 /** Upstream's internal type, such as `core.Pod`. Both Event groups share one. */
-export function internalName({ type, kind }: Pick<Expected, 'type' | 'kind'>): string {
+export function internalName({ type, kind }: Pick<ExpectedKind, 'type' | 'kind'>): string {
   const group = type.slice(0, type.indexOf('.'))
   return `${group === 'events' ? 'core' : group}.${kind}`
 }
 
 /** Group versions that are no longer served but are still registered upstream, with their kinds. */
-const FORMER: Readonly<Record<string, string>> = {
+const UNSERVED_VERSIONS: Readonly<Record<string, string>> = {
   'admissionregistration.k8s.io/v1alpha1':
     'MutatingAdmissionPolicy MutatingAdmissionPolicyBinding ValidatingAdmissionPolicy ValidatingAdmissionPolicyBinding',
   'admissionregistration.k8s.io/v1beta1':
@@ -159,33 +164,34 @@ const FORMER: Readonly<Record<string, string>> = {
   'storage.k8s.io/v1beta1': 'CSIDriver CSINode CSIStorageCapacity StorageClass VolumeAttachment VolumeAttributesClass',
 }
 
-const wasOnce = ({ apiVersion, kind }: Identity): boolean => FORMER[apiVersion]?.split(' ').includes(kind) === true
+const isUnservedVersion = ({ apiVersion, kind }: TypeMeta): boolean =>
+  UNSERVED_VERSIONS[apiVersion]?.split(' ').includes(kind) === true
 
 /** Kinds that are registered without being a resource: lists and the common kinds. */
-const isRegistered = ({ apiVersion, kind }: Identity): boolean =>
-  EVERYWHERE[kind] !== undefined ||
+const isRegistered = ({ apiVersion, kind }: TypeMeta): boolean =>
+  COMMON_KINDS[kind] !== undefined ||
   (apiVersion === 'v1' && kind === 'List') ||
   (kind.endsWith('List') && kindOfObject(apiVersion, kind.slice(0, -'List'.length))?.verbs.includes('list') === true)
 
-const notRegistered = ({ apiVersion, kind }: Identity): string =>
+const notRegistered = ({ apiVersion, kind }: TypeMeta): string =>
   `no kind "${kind}" is registered for version "${apiVersion}" in scheme ${SCHEME}`
 
-const otherVersion = (said: string, wanted: string): string =>
-  `the API version in the data (${said}) does not match the expected API version (${wanted})`
+const versionMismatch = (actual: string, expectedVersion: string): string =>
+  `the API version in the data (${actual}) does not match the expected API version (${expectedVersion})`
 
 /** The error for a kind that the endpoint does not accept. */
-function refusalOf(identity: Identity, expected: Expected): string | undefined {
-  const { apiVersion, kind } = identity
-  const wanted = joinGroupVersion(expected.group, expected.version)
-  if (apiVersion === wanted && (kind === expected.kind || expected.custom)) return undefined
+function checkKind(typeMeta: TypeMeta, expected: ExpectedKind): string | undefined {
+  const { apiVersion, kind } = typeMeta
+  const expectedVersion = joinGroupVersion(expected.group, expected.version)
+  if (apiVersion === expectedVersion && (kind === expected.kind || expected.custom)) return undefined
   if (apiVersion === expected.formerly && kind === expected.kind) return undefined
-  if (expected.custom) return otherVersion(apiVersion, wanted)
+  if (expected.custom) return versionMismatch(apiVersion, expectedVersion)
   const known = kindOfObject(apiVersion, kind)
-  if (kind === expected.kind && wasOnce(identity)) return otherVersion(apiVersion, wanted)
-  if (!known && !isRegistered(identity)) return cannotHandle(identity, expected, notRegistered(identity))
-  if (known && internalName(known) === internalName(expected)) return otherVersion(apiVersion, wanted)
-  const go = EVERYWHERE[kind] ?? goNameOf(identity)
-  return cannotHandle(identity, expected, `converting (${go}) to (${internalName(expected)}): unknown conversion`)
+  if (kind === expected.kind && isUnservedVersion(typeMeta)) return versionMismatch(apiVersion, expectedVersion)
+  if (!known && !isRegistered(typeMeta)) return cannotHandle(typeMeta, expected, notRegistered(typeMeta))
+  if (known && internalName(known) === internalName(expected)) return versionMismatch(apiVersion, expectedVersion)
+  const go = COMMON_KINDS[kind] ?? goNameOf(typeMeta)
+  return cannotHandle(typeMeta, expected, `converting (${go}) to (${internalName(expected)}): unknown conversion`)
 }
 
 interface Parsed {
@@ -194,29 +200,31 @@ interface Parsed {
   readonly duplicates?: Duplicates
 }
 
-function parse(body: Body, expected: Expected): Parsed | { readonly problem: string } {
+function parse(body: Body, expected: ExpectedKind): Parsed | { readonly problem: string } {
   if ('value' in body) return { value: body.value, text: () => JSON.stringify(body.value) ?? '' }
   const parsed = parseJson(body.text)
-  const why = 'problem' in parsed && `couldn't get version/kind; json parse error: ${parsed.problem}`
-  return why ? { problem: unrecognized(expected, why, body.text) } : { ...(parsed as Parsed), text: () => body.text }
+  const detail = 'problem' in parsed && `couldn't get version/kind; json parse error: ${parsed.problem}`
+  return detail
+    ? { problem: unrecognized(expected, detail, body.text) }
+    : { ...(parsed as Parsed), text: () => body.text }
 }
 
 /** The error for a patch that changes the kind. */
-export function kindChange(value: unknown, expected: Expected): string | undefined {
-  const identity = identityOf(value, expected)
-  if ('problem' in identity) return identity.problem
-  const { apiVersion, kind } = identity
+export function kindChange(value: unknown, expected: ExpectedKind): string | undefined {
+  const typeMeta = typeMetaOf(value, expected)
+  if ('problem' in typeMeta) return typeMeta.problem
+  const { apiVersion, kind } = typeMeta
   if (kind === expected.kind && splitGroupVersion(apiVersion)[1] === expected.group && kindOfObject(apiVersion, kind))
     return undefined
-  const known = kindOfObject(apiVersion, kind) || isRegistered(identity)
-  if (!known) return notRegistered(identity)
-  return `converting (${EVERYWHERE[kind] ?? goNameOf(identity)}) to (${internalName(expected)}): unknown conversion`
+  const known = kindOfObject(apiVersion, kind) || isRegistered(typeMeta)
+  if (!known) return notRegistered(typeMeta)
+  return `converting (${COMMON_KINDS[kind] ?? goNameOf(typeMeta)}) to (${internalName(expected)}): unknown conversion`
 }
 
 type Metadata = { readonly managedFields?: unknown } | null
 
 /** An empty managedFields list resets ownership. Decoding drops empty lists, so it is rewritten as one empty entry. */
-function forgettingOwners(value: unknown): unknown {
+function preserveManagedFieldsReset(value: unknown): unknown {
   const metadata = (value as Draft | null | undefined)?.metadata as Metadata | undefined
   const owners = metadata?.managedFields
   if (!Array.isArray(owners) || owners.length > 0) return value
@@ -224,7 +232,7 @@ function forgettingOwners(value: unknown): unknown {
 }
 
 /** This DaemonSet annotation is an integer in the internal type, so it must parse. */
-function uncounted({ metadata }: Draft): string | undefined {
+function templateGenerationError({ metadata }: Draft): string | undefined {
   const { annotations = {} } = (metadata ?? {}) as { readonly annotations?: Readonly<Record<string, string>> }
   const count = annotations['deprecated.daemonset.template.generation']
   return count === undefined || /^[+-]?\d+$/.test(count)
@@ -233,34 +241,34 @@ function uncounted({ metadata }: Draft): string | undefined {
 }
 
 /** A value as an object of the expected kind. */
-export function readAs(
-  { type, custom: kind }: Pick<Expected, 'type' | 'custom'>,
+export function decodeAs(
+  { type, custom: kind }: Pick<ExpectedKind, 'type' | 'custom'>,
   value: unknown,
   mode: FieldValidation,
   duplicates?: Duplicates,
 ): Decoded {
-  const given = forgettingOwners(value)
-  if (kind) return readCustom(given, kind, mode, duplicates)
-  const decoded = decode(given, type, mode, duplicates)
-  const error = type === 'apps.v1.DaemonSet' ? (decoded.error ?? uncounted(decoded.object)) : undefined
+  const input = preserveManagedFieldsReset(value)
+  if (kind) return readCustom(input, kind, mode, duplicates)
+  const decoded = decode(input, type, mode, duplicates)
+  const error = type === 'apps.v1.DaemonSet' ? (decoded.error ?? templateGenerationError(decoded.object)) : undefined
   return error === undefined ? decoded : { ...decoded, error }
 }
 
 /** Returns the decoded object or an error message. */
-export function decodeBody(body: Body, expected: Expected, mode: FieldValidation): DecodedBody {
+export function decodeBody(body: Body, expected: ExpectedKind, mode: FieldValidation): DecodedBody {
   const parsed = parse(body, expected)
   if ('problem' in parsed) return parsed
-  const identity = identityOf(parsed.value, expected)
-  if ('problem' in identity) return { problem: unrecognized(expected, identity.problem, parsed.text()) }
-  const missing = unsaid((parsed.value ?? {}) as Partial<Identity>, expected, parsed.text())
+  const typeMeta = typeMetaOf(parsed.value, expected)
+  if ('problem' in typeMeta) return { problem: unrecognized(expected, typeMeta.problem, parsed.text()) }
+  const missing = missingTypeMetaError((parsed.value ?? {}) as Partial<TypeMeta>, expected, parsed.text())
   if (missing) return { problem: unrecognized(expected, missing, parsed.text()) }
-  const refusal = refusalOf(identity, expected)
-  if (refusal) return { problem: refusal }
-  const { object, strictErrors, error } = readAs(expected, parsed.value, mode, parsed.duplicates)
-  if (error !== undefined) return { problem: cannotHandle(identity, expected, error) }
-  return { object: named(object, identity), strictErrors }
+  const kindError = checkKind(typeMeta, expected)
+  if (kindError) return { problem: kindError }
+  const { object, strictErrors, error } = decodeAs(expected, parsed.value, mode, parsed.duplicates)
+  if (error !== undefined) return { problem: cannotHandle(typeMeta, expected, error) }
+  return { object: withTypeMeta(object, typeMeta), strictErrors }
 }
 
 /** Sets kind and apiVersion, keeping the reference if they are already set. */
-const named = (object: Draft, { apiVersion, kind }: Identity): Draft =>
+const withTypeMeta = (object: Draft, { apiVersion, kind }: TypeMeta): Draft =>
   object.apiVersion === apiVersion && object.kind === kind ? object : { ...object, apiVersion, kind }

@@ -65,16 +65,16 @@ interface Step {
   readonly response: { readonly body: unknown }
 }
 
-const conversation = (file: string): Step =>
+const firstStepOf = (file: string): Step =>
   JSON.parse(readFileSync(join(directory, 'api/discovery', file), 'utf8')).steps[0] as Step
 
 recorded('discovery is what a real server answers', () => {
   const lists = readdirSync(join(directory, 'api/discovery')).filter((file) => /^apis?_.*v\d\.json$/.test(file))
   expect(lists.length).toBeGreaterThan(3)
   for (const file of lists) {
-    const { request, response } = conversation(file)
+    const { request, response } = firstStepOf(file)
     const [version, group] = splitGroupVersion(request.path.replace(/^\/apis?\//, ''))
     expect(apiResourceList(group, version), file).toEqual(response.body)
   }
-  expect(aggregatedDiscovery('/api')).toEqual(conversation('aggregated_api.json').response.body)
+  expect(aggregatedDiscovery('/api')).toEqual(firstStepOf('aggregated_api.json').response.body)
 })

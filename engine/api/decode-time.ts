@@ -43,7 +43,7 @@ const ELEMENTS: Readonly<Record<TimeFormat, readonly Element[]>> = {
 
 const quoted = (text: string): string => JSON.stringify(text)
 
-const doesNotFit = (text: string, layout: string, rest: string, element: string): ReadTime => ({
+const parseError = (text: string, layout: string, rest: string, element: string): ReadTime => ({
   problem: `parsing time ${quoted(text)} as ${quoted(layout)}: cannot parse ${quoted(rest)} as ${quoted(element)}`,
 })
 
@@ -54,10 +54,10 @@ const outOfRange = (text: string, what: string): ReadTime => ({
 /** Consumes one element. Returns the remaining text or an error. */
 function takeElement(text: string, rest: string, element: Element, layout: string): string | ReadTime {
   const { before, layout: part, take, limits } = element
-  if (!rest.startsWith(before)) return doesNotFit(text, layout, rest, before)
+  if (!rest.startsWith(before)) return parseError(text, layout, rest, before)
   const found = take.exec(rest.slice(before.length))?.[1]
   if (found === undefined || (part === '2006' && !/^\d{4}$/.test(found)))
-    return doesNotFit(text, layout, rest.slice(before.length), part)
+    return parseError(text, layout, rest.slice(before.length), part)
   if (limits && (Number(found) < limits[1] || Number(found) > limits[2])) return outOfRange(text, limits[0])
   return rest.slice(before.length + found.length)
 }
@@ -67,7 +67,7 @@ const afterSeconds = (rest: string, format: TimeFormat): string =>
   format === 'time' ? rest.replace(/^[.,]\d+/, '') : rest
 
 /** Undefined when every element fits. */
-function problemWith(text: string, format: TimeFormat): ReadTime | undefined {
+function checkLayout(text: string, format: TimeFormat): ReadTime | undefined {
   let rest = text
   for (const element of ELEMENTS[format]) {
     const left = takeElement(text, rest, element, LAYOUTS[format])
@@ -76,10 +76,10 @@ function problemWith(text: string, format: TimeFormat): ReadTime | undefined {
   }
   if (rest) return { problem: `parsing time ${quoted(text)}: extra text: ${quoted(rest)}` }
   if (!isDayOfMonth(text)) return outOfRange(text, 'day')
-  return zoneIsFar(text) ? outOfRange(text, 'time zone offset hour') : undefined
+  return isZoneOutOfRange(text) ? outOfRange(text, 'time zone offset hour') : undefined
 }
 
-const zoneIsFar = (text: string): boolean => Number(/[+-](\d\d):\d\d$/.exec(text)?.[1] ?? 0) > 24
+const isZoneOutOfRange = (text: string): boolean => Number(/[+-](\d\d):\d\d$/.exec(text)?.[1] ?? 0) > 24
 
 function isDayOfMonth(text: string): boolean {
   const unix = parseUnix(`${text.slice(0, 10)}T00:00:00Z`)
@@ -92,7 +92,7 @@ const CANONICAL: Readonly<Record<TimeFormat, RegExp>> = {
 }
 
 /** Go's zero time is serialised as null. */
-const NO_TIME = '0001-01-01T00:00:00'
+const ZERO_TIME = '0001-01-01T00:00:00'
 
 function canonical(text: string, format: TimeFormat): string {
   const clock = text.replace(/T(\d):/, 'T0$1:').replace(',', '.')
@@ -104,9 +104,9 @@ function canonical(text: string, format: TimeFormat): string {
 /** Returns the canonical text, null for the zero time, or an error. */
 export function readTime(text: string, format: TimeFormat): ReadTime {
   if (!CANONICAL[format].test(text)) {
-    const problem = problemWith(text, format)
+    const problem = checkLayout(text, format)
     if (problem) return problem
     text = canonical(text, format)
   }
-  return { text: text.startsWith(NO_TIME) && !/\.\d*[1-9]/.test(text) ? null : text }
+  return { text: text.startsWith(ZERO_TIME) && !/\.\d*[1-9]/.test(text) ? null : text }
 }

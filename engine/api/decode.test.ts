@@ -69,8 +69,8 @@ test.each([
     { containers: [{ resources: { limits: [] } }] },
     'array into Go struct field ResourceRequirements.spec.containers.resources.limits of type v1.ResourceList',
   ],
-])('%j does not fit', (spec, wanted) => {
-  expect(errorOf(pod(spec))).toBe(`json: cannot unmarshal ${wanted}`)
+])('%j does not fit', (spec, expected) => {
+  expect(errorOf(pod(spec))).toBe(`json: cannot unmarshal ${expected}`)
 })
 
 test('the first type error is reported, unless a custom unmarshaler fails', () => {

@@ -16,7 +16,7 @@ import { readTime, type TimeFormat } from './decode-time.ts'
 import type { Draft } from './object.ts'
 import type { Field, FieldType, Scalar, TypeName } from './schema.ts'
 import { typeOf } from './schema-table.ts'
-import { type WrittenField, writtenFieldsOf } from './written-fields.ts'
+import { type SerializedField, serializedFieldsOf } from './written-fields.ts'
 
 /** How to treat unknown and duplicate fields. */
 export type FieldValidation = 'Strict' | 'Warn' | 'Ignore'
@@ -29,7 +29,7 @@ export interface Decoded {
 }
 
 /** The decoder's position, in both path notations that errors use, and the errors so far. */
-interface State {
+interface DecodeState {
   /** The path in Go's type errors: no indexes, but embedded struct names. */
   readonly fields: string[]
   /** The struct whose field is being read. */
@@ -45,11 +45,11 @@ interface State {
 }
 
 /** Decodes one value. Null and mistyped values become the zero value. */
-type Read = (value: unknown, state: State) => unknown
+type Decoder = (value: unknown, state: DecodeState) => unknown
 
-interface FieldReader extends WrittenField {
+interface FieldReader extends SerializedField {
   readonly embedded: string | undefined
-  readonly read: Read
+  readonly read: Decoder
 }
 
 interface StructReader {
@@ -60,21 +60,21 @@ interface StructReader {
 
 const MAX_STRICT_ERRORS = 100
 
-function saveStrict(state: State, kind: 'unknown' | 'duplicate', name: string): void {
+function saveStrict(state: DecodeState, kind: 'unknown' | 'duplicate', name: string): void {
   const { strictErrors, path } = state
   if (!strictErrors || strictErrors.size >= MAX_STRICT_ERRORS) return
-  const place = path.length > 0 ? `${path.join('')}.${name}` : name
-  strictErrors.add(`${kind} field ${JSON.stringify(place)}`)
+  const location = path.length > 0 ? `${path.join('')}.${name}` : name
+  strictErrors.add(`${kind} field ${JSON.stringify(location)}`)
 }
 
-const place = ({ struct, fields }: State): string =>
+const location = ({ struct, fields }: DecodeState): string =>
   struct ? `Go struct field ${[struct, ...fields].join('.')}` : 'Go value'
 
-const mismatch = (state: State, value: string, go: string): string =>
-  `json: cannot unmarshal ${value} into ${place(state)} of type ${go}`
+const mismatch = (state: DecodeState, value: string, go: string): string =>
+  `json: cannot unmarshal ${value} into ${location(state)} of type ${go}`
 
 /** Go's name for a JSON value's type. */
-function wordFor(value: unknown): string {
+function jsonTypeName(value: unknown): string {
   if (typeof value === 'boolean') return 'bool'
   if (typeof value === 'string') return 'string'
   if (typeof value === 'number' || isExactNumber(value)) return 'number'
@@ -87,25 +87,25 @@ const numberText = (value: unknown): string | undefined =>
 const isObject = (value: unknown): value is Draft =>
   typeof value === 'object' && value !== null && !Array.isArray(value) && !isExactNumber(value)
 
-const doesNotFit = (value: unknown, state: State, go: string, empty: unknown): unknown => {
-  state.saved ??= mismatch(state, wordFor(value), go)
+const saveTypeError = (value: unknown, state: DecodeState, go: string, empty: unknown): unknown => {
+  state.saved ??= mismatch(state, jsonTypeName(value), go)
   return empty
 }
 
-const stops = (state: State, problem: string, empty: unknown): unknown => {
-  state.fatal ??= problem
+const saveFatalError = (state: DecodeState, error: string, empty: unknown): unknown => {
+  state.fatal ??= error
   return empty
 }
 
 const readString =
-  (go: string): Read =>
+  (go: string): Decoder =>
   (value, state) =>
-    typeof value === 'string' ? value : value === null ? '' : doesNotFit(value, state, go, '')
+    typeof value === 'string' ? value : value === null ? '' : saveTypeError(value, state, go, '')
 
 const readBoolean =
-  (go: string): Read =>
+  (go: string): Decoder =>
   (value, state) =>
-    typeof value === 'boolean' ? value : value === null ? false : doesNotFit(value, state, go, false)
+    typeof value === 'boolean' ? value : value === null ? false : saveTypeError(value, state, go, false)
 
 const LIMITS: Readonly<Record<'int32' | 'int64', readonly [bigint, bigint]>> = {
   int32: [-(2n ** 31n), 2n ** 31n - 1n],
@@ -116,45 +116,45 @@ const isInt32 = (value: unknown): boolean => typeof value === 'number' && (value
 
 function integerFrom(text: string, size: 'int32' | 'int64'): number | undefined {
   if (!/^-?\d+$/.test(text)) return undefined
-  const [least, most] = LIMITS[size]
+  const [min, max] = LIMITS[size]
   const integer = BigInt(text)
-  return integer >= least && integer <= most ? Number(integer) : undefined
+  return integer >= min && integer <= max ? Number(integer) : undefined
 }
 
 const readInteger =
-  (size: 'int32' | 'int64', go: string): Read =>
+  (size: 'int32' | 'int64', go: string): Decoder =>
   (value, state) => {
     if (isInt32(value)) return value
     const text = numberText(value)
-    if (text === undefined) return value === null ? 0 : doesNotFit(value, state, go, 0)
+    if (text === undefined) return value === null ? 0 : saveTypeError(value, state, go, 0)
     const integer = integerFrom(text, size)
     if (integer === undefined) state.saved ??= mismatch(state, `number ${text}`, go)
     return integer ?? 0
   }
 
 const readDouble =
-  (go: string): Read =>
+  (go: string): Decoder =>
   (value, state) => {
     const text = numberText(value)
-    if (text === undefined) return value === null ? 0 : doesNotFit(value, state, go, 0)
+    if (text === undefined) return value === null ? 0 : saveTypeError(value, state, go, 0)
     const number = Number(text)
     if (!Number.isFinite(number)) state.saved ??= mismatch(state, `number ${text}`, go)
     return number
   }
 
 /** Bytes may also be given as an array of numbers. */
-function readNumbers(list: readonly unknown[], state: State): string {
-  const strange = list.find((one) => typeof one !== 'number' || (one & 255) !== one)
-  if (strange === undefined) return encodeBase64(list as readonly number[])
-  const text = numberText(strange)
-  state.saved ??= mismatch(state, text === undefined ? wordFor(strange) : `number ${text}`, 'uint8')
+function readNumbers(list: readonly unknown[], state: DecodeState): string {
+  const invalidByte = list.find((one) => typeof one !== 'number' || (one & 255) !== one)
+  if (invalidByte === undefined) return encodeBase64(list as readonly number[])
+  const text = numberText(invalidByte)
+  state.saved ??= mismatch(state, text === undefined ? jsonTypeName(invalidByte) : `number ${text}`, 'uint8')
   return ''
 }
 
-function readBytes(value: unknown, state: State): unknown {
+function readBytes(value: unknown, state: DecodeState): unknown {
   if (value === null) return ''
   if (Array.isArray(value)) return readNumbers(value, state)
-  if (typeof value !== 'string') return doesNotFit(value, state, '[]uint8', '')
+  if (typeof value !== 'string') return saveTypeError(value, state, '[]uint8', '')
   const bytes = readBase64(value)
   if ('text' in bytes) return bytes.text
   state.saved ??= `illegal base64 data at input byte ${bytes.corruptAt}`
@@ -162,29 +162,29 @@ function readBytes(value: unknown, state: State): unknown {
 }
 
 /** A Quantity parses any JSON value as text. */
-function readQuantityValue(value: unknown, state: State): unknown {
+function readQuantityValue(value: unknown, state: DecodeState): unknown {
   if (value === null) return '0'
   const text = typeof value === 'string' ? value : (numberText(value) ?? '?')
   const quantity = readQuantity(text.trim())
-  return typeof quantity === 'string' ? stops(state, quantity, '0') : quantityText(quantity)
+  return typeof quantity === 'string' ? saveFatalError(state, quantity, '0') : quantityText(quantity)
 }
 
 const readTimeValue =
-  (format: TimeFormat): Read =>
+  (format: TimeFormat): Decoder =>
   (value, state) => {
     if (value === null) return null
-    if (typeof value !== 'string') return stops(state, mismatch(state, wordFor(value), 'string'), null)
+    if (typeof value !== 'string') return saveFatalError(state, mismatch(state, jsonTypeName(value), 'string'), null)
     const time = readTime(value, format)
-    return 'problem' in time ? stops(state, time.problem, null) : time.text
+    return 'problem' in time ? saveFatalError(state, time.problem, null) : time.text
   }
 
-function readIntOrString(value: unknown, state: State): unknown {
+function readIntOrString(value: unknown, state: DecodeState): unknown {
   if (typeof value === 'string' || isInt32(value)) return value
   if (value === null) return 0
   const text = numberText(value)
   const integer = text === undefined ? undefined : integerFrom(text, 'int32')
   if (integer !== undefined) return integer
-  return stops(state, mismatch(state, text === undefined ? wordFor(value) : `number ${text}`, 'int32'), 0)
+  return saveFatalError(state, mismatch(state, text === undefined ? jsonTypeName(value) : `number ${text}`, 'int32'), 0)
 }
 
 const readAny = (value: unknown): unknown => withPlainNumbers(value)
@@ -192,38 +192,40 @@ const readAny = (value: unknown): unknown => withPlainNumbers(value)
 const SCHEMA_TYPE = 'apiextensions.v1.JSONSchemaProps'
 
 /** The JSONSchemaProps union types, whose custom unmarshalers are not strict. */
-const ALTERNATIVES: Readonly<Record<string, Read>> = {
+const UNION_DECODERS: Readonly<Record<string, Decoder>> = {
   'v1.JSONSchemaPropsOrArray': (value, state) => {
-    if (Array.isArray(value)) return value.length > 0 ? readApart({ list: { type: SCHEMA_TYPE } }, value, state) : null
-    return isObject(value) ? readApart({ type: SCHEMA_TYPE }, value, state) : null
+    if (Array.isArray(value))
+      return value.length > 0 ? readIsolated({ list: { type: SCHEMA_TYPE } }, value, state) : null
+    return isObject(value) ? readIsolated({ type: SCHEMA_TYPE }, value, state) : null
   },
   'v1.JSONSchemaPropsOrBool': (value, state) => {
     if (typeof value === 'boolean') return value
     return isObject(value)
-      ? readApart({ type: SCHEMA_TYPE }, value, state)
-      : stops(state, 'boolean or JSON schema expected', false)
+      ? readIsolated({ type: SCHEMA_TYPE }, value, state)
+      : saveFatalError(state, 'boolean or JSON schema expected', false)
   },
   'v1.JSONSchemaPropsOrStringArray': (value, state) => {
-    if (Array.isArray(value)) return value.length > 0 ? readApart({ list: { scalar: 'string' } }, value, state) : null
-    return isObject(value) ? readApart({ type: SCHEMA_TYPE }, value, state) : null
+    if (Array.isArray(value))
+      return value.length > 0 ? readIsolated({ list: { scalar: 'string' } }, value, state) : null
+    return isObject(value) ? readIsolated({ type: SCHEMA_TYPE }, value, state) : null
   },
 }
 
 /** Decodes as a custom unmarshaler would: unknown fields are dropped silently and any error is fatal. */
-function readApart(is: FieldType, value: unknown, state: State): unknown {
+function readIsolated(is: FieldType, value: unknown, state: DecodeState): unknown {
   const inner = freshState(undefined, undefined)
   inner.fields.push(...state.fields)
   inner.struct = state.struct
   const result = readerOf(is)(value, inner)
-  const problem = inner.fatal ?? inner.saved
-  return problem === undefined ? result : stops(state, inStruct(problem, state), result)
+  const error = inner.fatal ?? inner.saved
+  return error === undefined ? result : saveFatalError(state, inStruct(error, state), result)
 }
 
 /** A nested error names the outer struct. */
-const inStruct = (problem: string, { struct }: State): string =>
-  problem.replace(/(Go struct field )[^.]+\./, `$1${struct}.`)
+const inStruct = (error: string, { struct }: DecodeState): string =>
+  error.replace(/(Go struct field )[^.]+\./, `$1${struct}.`)
 
-const SCALAR_READERS: Readonly<Record<Scalar, (go: string) => Read>> = {
+const SCALAR_READERS: Readonly<Record<Scalar, (go: string) => Decoder>> = {
   string: readString,
   boolean: readBoolean,
   int32: (go) => readInteger('int32', go),
@@ -234,7 +236,7 @@ const SCALAR_READERS: Readonly<Record<Scalar, (go: string) => Read>> = {
   time: () => readTimeValue('time'),
   microTime: () => readTimeValue('microTime'),
   intOrString: () => readIntOrString,
-  any: (go) => ALTERNATIVES[go] ?? readAny,
+  any: (go) => UNION_DECODERS[go] ?? readAny,
 }
 
 const SCALAR_GO: Readonly<Record<Scalar, string>> = {
@@ -259,12 +261,12 @@ export function goTypeOf(is: FieldType): string {
   return 'map' in is ? `map[string]${goTypeOf(is.map)}` : SCALAR_GO[is.scalar]
 }
 
-function readList(is: FieldType & { readonly list: FieldType }): Read {
+function readList(is: FieldType & { readonly list: FieldType }): Decoder {
   const read = readerOf(is.list)
   const go = goTypeOf(is)
   return (value, state) => {
     if (value === null) return null
-    if (!Array.isArray(value)) return doesNotFit(value, state, go, null)
+    if (!Array.isArray(value)) return saveTypeError(value, state, go, null)
     let items: unknown[] | undefined
     for (let i = 0; i < value.length; i++) {
       state.path.push(`[${i}]`)
@@ -277,32 +279,32 @@ function readList(is: FieldType & { readonly list: FieldType }): Read {
   }
 }
 
-const step = ({ path }: State, name: string): string => (path.length > 0 ? `.${name}` : name)
+const step = ({ path }: DecodeState, name: string): string => (path.length > 0 ? `.${name}` : name)
 
 /** Visits each entry and reports duplicate keys at their position. */
 function eachEntry(
   value: Draft,
-  state: State,
+  state: DecodeState,
   visit: (name: string, inner: unknown) => void,
-  knows?: (name: string) => boolean,
+  isKnownField?: (name: string) => boolean,
 ): void {
-  const again = state.duplicates?.get(value)
+  const repeats = state.duplicates?.get(value)
   let position = 0
   for (const name in value) {
     visit(name, value[name])
     position++
-    for (const duplicate of again ?? [])
-      if (duplicate.position === position && (!knows || knows(duplicate.name)))
+    for (const duplicate of repeats ?? [])
+      if (duplicate.position === position && (!isKnownField || isKnownField(duplicate.name)))
         saveStrict(state, 'duplicate', duplicate.name)
   }
 }
 
-function readMap(is: FieldType & { readonly map: FieldType }): Read {
+function readMap(is: FieldType & { readonly map: FieldType }): Decoder {
   const read = readerOf(is.map)
   const go = goTypeOf(is)
   return (value, state) => {
     if (value === null) return null
-    if (!isObject(value)) return doesNotFit(value, state, go, null)
+    if (!isObject(value)) return saveTypeError(value, state, go, null)
     let changed: Record<string, unknown> | undefined
     eachEntry(value, state, (name, inner) => {
       state.path.push(step(state, name))
@@ -314,7 +316,7 @@ function readMap(is: FieldType & { readonly map: FieldType }): Read {
   }
 }
 
-function readField(reader: FieldReader, value: unknown, state: State, goName: string): unknown {
+function readField(reader: FieldReader, value: unknown, state: DecodeState, goName: string): unknown {
   const { struct, fields, path } = state
   const depth = fields.length
   if (reader.embedded !== undefined) fields.push(reader.embedded)
@@ -329,7 +331,7 @@ function readField(reader: FieldReader, value: unknown, state: State, goName: st
 }
 
 /** Keeps the input's field order, then appends always-present fields. */
-function readFields({ goName, fields, always }: StructReader, value: Draft, state: State): Draft {
+function readFields({ goName, fields, always }: StructReader, value: Draft, state: DecodeState): Draft {
   let result: Record<string, unknown> | undefined
   const change = (): Record<string, unknown> => (result ??= { ...value })
   eachEntry(
@@ -348,35 +350,35 @@ function readFields({ goName, fields, always }: StructReader, value: Draft, stat
   return result ?? value
 }
 
-function readStruct(type: TypeName): Read {
+function readStruct(type: TypeName): Decoder {
   const go = goTypeOf({ type })
   return (value, state) => {
     const reader = structReader(type)
     if (value === null) return readFields(reader, {}, state)
     return isObject(value)
       ? readFields(reader, value, state)
-      : doesNotFit(value, state, go, readFields(reader, {}, state))
+      : saveTypeError(value, state, go, readFields(reader, {}, state))
   }
 }
 
-function readerOf(is: FieldType): Read {
+function readerOf(is: FieldType): Decoder {
   if ('type' in is) return readStruct(is.type)
   if ('list' in is) return readList(is)
   if ('map' in is) return readMap(is)
   return SCALAR_READERS[is.scalar](goTypeOf(is))
 }
 
-function fieldReader(written: WrittenField, { embedded }: Field): FieldReader {
+function fieldReader(written: SerializedField, { embedded }: Field): FieldReader {
   return { ...written, embedded, read: readerOf(written.is) }
 }
 
 const structReaders = new Map<TypeName, StructReader>()
 
 function structReader(type: TypeName): StructReader {
-  const known = structReaders.get(type)
-  if (known) return known
+  const cached = structReaders.get(type)
+  if (cached) return cached
   const { goName, fields } = typeOf(type)
-  const readers = writtenFieldsOf(type).map((written) => fieldReader(written, fields[written.name]!))
+  const readers = serializedFieldsOf(type).map((written) => fieldReader(written, fields[written.name]!))
   const reader: StructReader = {
     goName,
     fields: new Map(readers.map((field) => [field.name, field])),
@@ -386,7 +388,7 @@ function structReader(type: TypeName): StructReader {
   return reader
 }
 
-const freshState = (duplicates: Duplicates | undefined, strictErrors: Set<string> | undefined): State => ({
+const freshState = (duplicates: Duplicates | undefined, strictErrors: Set<string> | undefined): DecodeState => ({
   fields: [],
   struct: '',
   path: [],

@@ -10,10 +10,10 @@ import type { TypeName } from './schema.ts'
 /** Type → field → text; a type's own text is at ''. */
 export type Descriptions = Readonly<Record<TypeName, Readonly<Record<string, string>>>>
 
-const lent: { way: () => Descriptions } = { way: () => ({}) }
+const registry: { way: () => Descriptions } = { way: () => ({}) }
 
-export function lendDescriptions(way: () => Descriptions): void {
-  lent.way = way
+export function setDescriptionProvider(provider: () => Descriptions): void {
+  registry.way = provider
 }
 
-export const descriptionOf = (type: TypeName, field = ''): string | undefined => lent.way()[type]?.[field]
+export const descriptionOf = (type: TypeName, field = ''): string | undefined => registry.way()[type]?.[field]

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { lendDescriptions } from './descriptions.ts'
+import { setDescriptionProvider } from './descriptions.ts'
 import { aggregatedDiscovery, apiGroup, apiGroupList, apiResourceList, storageVersionHash } from './discovery.ts'
 import { openapiDocument, openapiIndex } from './openapi.ts'
-import { openapiSecond } from './openapi-v2.ts'
+import { openapiV2Document } from './openapi-v2.ts'
 import { allServed, servedKind } from './schema-table.ts'
 import '../parts/index.ts'
 
@@ -55,7 +55,7 @@ test('every reference in an OpenAPI document resolves', () => {
 })
 
 test('the OpenAPI v2 document is self-contained and has no v3-only keywords', () => {
-  const document = tree(openapiSecond())
+  const document = tree(openapiV2Document())
   const text = JSON.stringify(document)
   const references = [...text.matchAll(/"#\/definitions\/([^"]+)"/g)]
   expect(references.length).toBeGreaterThan(900)
@@ -74,7 +74,7 @@ test('the OpenAPI v2 document is self-contained and has no v3-only keywords', ()
 })
 
 test('the OpenAPI v3 document has the fieldValidation parameter and field descriptions', () => {
-  lendDescriptions(() => ({ 'apps.v1.DeploymentSpec': { replicas: 'How many.' } }))
+  setDescriptionProvider(() => ({ 'apps.v1.DeploymentSpec': { replicas: 'How many.' } }))
   const document = tree(openapiDocument('apps', 'v1'))
   const patch = document.paths!['/apis/apps/v1/namespaces/{namespace}/deployments/{name}']!.patch!
   expect(patch['x-kubernetes-group-version-kind']).toEqual({ group: 'apps', version: 'v1', kind: 'Deployment' })

@@ -115,14 +115,14 @@ export const apiVersions = (serverAddress: string): Json => ({
 const responseKind = ({ group, version, kind, custom }: ServedKind): Json =>
   custom ? { group, version, kind } : { group: '', version: '', kind }
 
-const doorKind = (served: ServedKind, { group = '', version = '', kind }: Subresource): Json =>
+const subresourceKindOf = (served: ServedKind, { group = '', version = '', kind }: Subresource): Json =>
   served.custom && !group ? responseKind(served) : { group, version, kind }
 
 function aggregatedResource(served: ServedKind): Json {
   const { plural, singular, namespaced, verbs, subresources } = served
   const inner = subresources?.map((sub) => ({
     subresource: sub.name,
-    responseKind: doorKind(served, sub),
+    responseKind: subresourceKindOf(served, sub),
     verbs: sub.verbs,
   }))
   return {

@@ -4,27 +4,27 @@
  *
  * Upstream: the protobuf storage encoding
  */
-import { every } from './filling.ts'
+import { defaultEach } from './filling.ts'
 import type { FieldType, TypeName } from './schema.ts'
-import { isNotEmpty, writtenFieldsOf } from './written-fields.ts'
+import { isNotEmpty, serializedFieldsOf } from './written-fields.ts'
 
 type Fields = Readonly<Record<string, unknown>>
 
 const isCollection = (is: FieldType): boolean => 'list' in is || 'map' in is
 
-function inside(is: FieldType, value: unknown): unknown {
+function normalizeChild(is: FieldType, value: unknown): unknown {
   if ('type' in is) return withoutEmptyLists(is.type, value as object)
-  return 'list' in is ? every((item) => inside(is.list, item))(value as readonly unknown[]) : value
+  return 'list' in is ? defaultEach((item) => normalizeChild(is.list, item))(value as readonly unknown[]) : value
 }
 
 export function withoutEmptyLists<T extends object>(type: TypeName, value: T): T {
-  const given = value as Fields
+  const fields = value as Fields
   let changed: Record<string, unknown> | undefined
-  for (const { name, is, absent } of writtenFieldsOf(type)) {
-    const before = given[name]
+  for (const { name, is, absent } of serializedFieldsOf(type)) {
+    const before = fields[name]
     if (typeof before !== 'object' || before === null) continue
-    const after = absent === null && isCollection(is) && !isNotEmpty(before) ? null : inside(is, before)
-    if (after !== before) (changed ??= { ...given })[name] = after
+    const after = absent === null && isCollection(is) && !isNotEmpty(before) ? null : normalizeChild(is, before)
+    if (after !== before) (changed ??= { ...fields })[name] = after
   }
   return (changed ?? value) as T
 }

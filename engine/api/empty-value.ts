@@ -16,21 +16,21 @@ const EMPTY_SCALARS: Readonly<Record<string, unknown>> = {
 
 function emptyOf(is: FieldType): unknown {
   if ('scalar' in is) return EMPTY_SCALARS[is.scalar] ?? null
-  return 'type' in is ? emptyValueOf(is.type) : null
+  return 'type' in is ? zeroValueOf(is.type) : null
 }
 
 type Value = Readonly<Record<string, unknown>>
 
-const known = new Map<TypeName, Value>()
+const cache = new Map<TypeName, Value>()
 
 const isWritten = ([, field]: readonly [string, Field]): boolean => field.presence === 'always'
 
 /** Contains only always-present fields. Memoized per type. */
-export function emptyValueOf(name: TypeName): Value {
-  let value = known.get(name)
+export function zeroValueOf(name: TypeName): Value {
+  let value = cache.get(name)
   if (!value) {
     const written = Object.entries(typeOf(name).fields).filter(isWritten)
-    known.set(name, (value = Object.fromEntries(written.map(([field, { is }]) => [field, emptyOf(is)]))))
+    cache.set(name, (value = Object.fromEntries(written.map(([field, { is }]) => [field, emptyOf(is)]))))
   }
   return value
 }

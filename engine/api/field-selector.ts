@@ -12,7 +12,7 @@ export interface FieldRequirement {
 
 export type FieldSelector = readonly FieldRequirement[]
 
-export interface FieldSelectorMistake {
+export interface FieldSelectorError {
   readonly mistake: string
 }
 
@@ -43,17 +43,17 @@ function splitTerm(term: string): Term | undefined {
   return undefined
 }
 
-type Unescaped = { readonly value: string } | FieldSelectorMistake
+type Unescaped = { readonly value: string } | FieldSelectorError
 
 const ESCAPABLE = '\\,='
 
 function unescaped(text: string): Unescaped {
   let value = ''
   for (let i = 0; i < text.length; i++) {
-    const letter = text.charAt(i)
-    if (letter !== '\\') {
-      if (ESCAPABLE.includes(letter)) return { mistake: `unescaped character in value: ${letter.charCodeAt(0)}` }
-      value += letter
+    const char = text.charAt(i)
+    if (char !== '\\') {
+      if (ESCAPABLE.includes(char)) return { mistake: `unescaped character in value: ${char.charCodeAt(0)}` }
+      value += char
       continue
     }
     const next = text.charAt(++i)
@@ -64,7 +64,7 @@ function unescaped(text: string): Unescaped {
 }
 
 /** Terms are sorted first, as upstream, which determines the error that is reported. */
-export function parseFieldSelector(text: string): FieldSelector | FieldSelectorMistake {
+export function parseFieldSelector(text: string): FieldSelector | FieldSelectorError {
   const requirements: FieldRequirement[] = []
   for (const term of [...termsOf(text)].sort()) {
     if (term === '') continue
@@ -73,8 +73,8 @@ export function parseFieldSelector(text: string): FieldSelector | FieldSelectorM
     const [field, operator, escaped] = split
     const result = unescaped(escaped)
     if ('mistake' in result) return { mistake: `invalid field selector: ${result.mistake}` }
-    const isNothing = field === '' && result.value === ''
-    if (!isNothing) requirements.push({ field, equal: operator !== '!=', value: result.value })
+    const isEmptyTerm = field === '' && result.value === ''
+    if (!isEmptyTerm) requirements.push({ field, equal: operator !== '!=', value: result.value })
   }
   return requirements
 }

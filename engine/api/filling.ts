@@ -4,9 +4,9 @@
  *
  * Upstream: pkg/apis/<group>/v1/defaults.go, zz_generated.defaults.go
  */
-import { forgetful } from '../std/remembered.ts'
+import { boundedWeakCache } from '../std/remembered.ts'
 
-export type Fill<T> = (value: T) => T
+export type Defaulter<T> = (value: T) => T
 
 /** Defaults for absent fields. A function receives the object and may return undefined for no default. */
 export type Defaults<T> = {
@@ -14,82 +14,89 @@ export type Defaults<T> = {
 }
 
 /** Defaulters for fields that are present. */
-export type Inner<T> = { readonly [K in keyof T]?: Fill<NonNullable<T[K]>> }
+export type NestedDefaulters<T> = { readonly [K in keyof T]?: Defaulter<NonNullable<T[K]>> }
 
 const isAbsent = (value: unknown): boolean => value === undefined || value === null
 
 type Fields = Record<string, unknown>
 
 function fillAbsent(value: Fields, defaults: Fields, names: readonly string[]): Fields {
-  let filled = value
+  let defaulted = value
   for (const name of names) {
     if (!isAbsent(value[name])) continue
-    const given = defaults[name]
-    const chosen = typeof given === 'function' ? given(filled) : given
+    const declared = defaults[name]
+    const chosen = typeof declared === 'function' ? declared(defaulted) : declared
     if (chosen === undefined) continue
-    if (filled === value) filled = { ...value }
-    filled[name] = chosen
+    if (defaulted === value) defaulted = { ...value }
+    defaulted[name] = chosen
   }
-  return filled
+  return defaulted
 }
 
-function fillInner(value: Fields, inner: Readonly<Record<string, Fill<unknown>>>, names: readonly string[]): Fields {
-  let filled = value
+function fillInner(
+  value: Fields,
+  inner: Readonly<Record<string, Defaulter<unknown>>>,
+  names: readonly string[],
+): Fields {
+  let defaulted = value
   for (const name of names) {
-    const before = filled[name]
+    const before = defaulted[name]
     if (isAbsent(before)) continue
     const after = inner[name]!(before)
     if (after === before) continue
-    if (filled === value) filled = { ...value }
-    filled[name] = after
+    if (defaulted === value) defaulted = { ...value }
+    defaulted[name] = after
   }
-  return filled
+  return defaulted
 }
 
 /** Defaults an object's own fields, then its nested values. */
-export function filling<T extends object>(defaults: Defaults<NoInfer<T>>, inner: Inner<NoInfer<T>> = {}): Fill<T> {
+export function defaulter<T extends object>(
+  defaults: Defaults<NoInfer<T>>,
+  inner: NestedDefaulters<NoInfer<T>> = {},
+): Defaulter<T> {
   const ownNames = Object.keys(defaults)
   const innerNames = Object.keys(inner)
   return (value) =>
     fillInner(
       fillAbsent(value as Fields, defaults as Fields, ownNames),
-      inner as Readonly<Record<string, Fill<unknown>>>,
+      inner as Readonly<Record<string, Defaulter<unknown>>>,
       innerNames,
     ) as T
 }
 
-export const inTurn =
-  <T>(...fills: readonly Fill<T>[]): Fill<T> =>
+export const composeDefaulters =
+  <T>(...fills: readonly Defaulter<T>[]): Defaulter<T> =>
   (value) =>
-    fills.reduce((filled, fill) => fill(filled), value)
+    fills.reduce((defaulted, fill) => fill(defaulted), value)
 
-export const every =
-  <T>(fill: Fill<NoInfer<T>>): Fill<readonly T[]> =>
+export const defaultEach =
+  <T>(fill: Defaulter<NoInfer<T>>): Defaulter<readonly T[]> =>
   (list) => {
-    let filled: T[] | undefined
+    let defaulted: T[] | undefined
     for (let index = 0; index < list.length; index++) {
       const after = fill(list[index]!)
-      if (after !== list[index]) (filled ??= list.slice())[index] = after
+      if (after !== list[index]) (defaulted ??= list.slice())[index] = after
     }
-    return filled ?? list
+    return defaulted ?? list
   }
 
 const stored = new WeakSet<object>()
 
 /** Marks a value that came from the store, and so is already defaulted. */
-export const rememberStored = (part: object): void => void stored.add(part)
+export const markDefaulted = (part: object): void => void stored.add(part)
 
 /** Memoizes a defaulter, including for its own results. */
-export function once<T extends object>(fill: Fill<T>): Fill<T> {
-  const known = forgetful<T, T>()
+export function once<T extends object>(fill: Defaulter<T>): Defaulter<T> {
+  const cache = boundedWeakCache<T, T>()
   return (value) => {
     if (stored.has(value)) return value
-    const before = known.get(value)
+    const before = cache.get(value)
     if (before) return before
-    const filled = fill(value)
-    known.set(value, filled)
-    known.set(filled, filled)
-    return filled
+    const defaulted = fill(value)
+    cache.set(value, defaulted)
+    cache.set(defaulted, defaulted)
+    return defaulted
   }
 }
 

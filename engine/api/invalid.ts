@@ -3,20 +3,20 @@
  *
  * Upstream: staging/src/k8s.io/apimachinery/pkg/api/errors/errors.go (NewInvalid)
  */
-import type { Problem } from './problem.ts'
+import type { FieldError } from './problem.ts'
 import { failure, type Status } from './status.ts'
 
-const said = ({ field, message }: Problem): string => `${field}: ${message}`
+const formatError = ({ field, message }: FieldError): string => `${field}: ${message}`
 
 /** Removes duplicates and puts several errors in brackets. */
-function allSaid(problems: readonly Problem[]): string {
-  const texts = [...new Set(problems.map(said))]
+function formatErrors(errors: readonly FieldError[]): string {
+  const texts = [...new Set(errors.map(formatError))]
   return texts.length === 1 ? texts[0]! : `[${texts.join(', ')}]`
 }
 
-export function invalidStatus(kind: string, name: string, problems: readonly Problem[], group = ''): Status {
-  const causes = problems.map(({ type, field, message }) => ({ reason: type, message, field }))
+export function invalidStatus(kind: string, name: string, errors: readonly FieldError[], group = ''): Status {
+  const causes = errors.map(({ type, field, message }) => ({ reason: type, message, field }))
   const qualified = group ? `${kind}.${group}` : kind
-  const message = `${qualified} "${name}" is invalid: ${allSaid(problems)}`
+  const message = `${qualified} "${name}" is invalid: ${formatErrors(errors)}`
   return failure(422, 'Invalid', message, { ...(name && { name }), ...(group && { group }), kind, causes })
 }

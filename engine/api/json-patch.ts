@@ -17,12 +17,13 @@ export interface Operation {
 }
 
 /** Undefined means that the operation failed. */
-type Changed = Json | undefined
+type PatchResult = Json | undefined
 
 /** An operation on the container that a path points into. */
-type Change = (container: Json, key: string) => Changed
+type Change = (container: Json, key: string) => PatchResult
 
-const decoded = (part: string): string => (part.includes('~') ? part.replaceAll('~1', '/').replaceAll('~0', '~') : part)
+const unescapeSegment = (part: string): string =>
+  part.includes('~') ? part.replaceAll('~1', '/').replaceAll('~0', '~') : part
 
 const INTEGER = /^[+-]?\d+$/
 
@@ -33,27 +34,27 @@ function indexIn(length: number, key: string): number | undefined {
   return index < 0 ? index + length : index
 }
 
-function child(container: Json, key: string): Changed {
+function child(container: Json, key: string): PatchResult {
   if (!Array.isArray(container)) return isMap(container) ? container[key] : undefined
   const index = indexIn(container.length, key)
   return index === undefined ? undefined : container[index]
 }
 
-function replaced(container: Json, key: string, value: Json): Changed {
+function replaceIn(container: Json, key: string, value: Json): PatchResult {
   if (isMap(container)) return { ...container, [key]: value }
   if (!Array.isArray(container)) return undefined
   const index = indexIn(container.length, key)
   return index === undefined ? undefined : container.with(index, value)
 }
 
-function added(container: Json, key: string, value: Json): Changed {
-  if (!Array.isArray(container)) return replaced(container, key, value)
+function addTo(container: Json, key: string, value: Json): PatchResult {
+  if (!Array.isArray(container)) return replaceIn(container, key, value)
   if (key === '-') return [...container, value]
   const index = indexIn(container.length + 1, key)
   return index === undefined ? undefined : container.toSpliced(index, 0, value)
 }
 
-function removed(container: Json, key: string): Changed {
+function removeFrom(container: Json, key: string): PatchResult {
   if (Array.isArray(container)) {
     const index = indexIn(container.length, key)
     return index === undefined ? undefined : container.toSpliced(index, 1)
@@ -63,23 +64,23 @@ function removed(container: Json, key: string): Changed {
   return rest
 }
 
-function changedAt(document: Json, parts: readonly string[], change: Change): Changed {
-  const key = decoded(parts[0]!)
+function applyAtSegments(document: Json, parts: readonly string[], change: Change): PatchResult {
+  const key = unescapeSegment(parts[0]!)
   if (parts.length === 1) return change(document, key)
   const inner = child(document, key)
   if (inner === undefined || inner === null) return undefined
-  const changed = changedAt(inner, parts.slice(1), change)
-  return changed === undefined ? undefined : replaced(document, key, changed)
+  const changed = applyAtSegments(inner, parts.slice(1), change)
+  return changed === undefined ? undefined : replaceIn(document, key, changed)
 }
 
 /** The part before the first slash is dropped, whatever it is. */
-function changed(document: Json, path: string | undefined, change: Change): Changed {
+function changed(document: Json, path: string | undefined, change: Change): PatchResult {
   const parts = (path ?? '').split('/').slice(1)
-  return parts.length === 0 ? undefined : changedAt(document, parts, change)
+  return parts.length === 0 ? undefined : applyAtSegments(document, parts, change)
 }
 
 /** Undefined for an invalid path, null for a missing or null value. */
-function valueAt(document: Json, path: string | undefined): Changed {
+function valueAt(document: Json, path: string | undefined): PatchResult {
   let found: Json = null
   const seen = changed(document, path, (container, key) => {
     if (Array.isArray(container) && indexIn(container.length, key) === undefined) return undefined
@@ -89,45 +90,45 @@ function valueAt(document: Json, path: string | undefined): Changed {
   return seen === undefined ? undefined : found
 }
 
-const adding =
+const addValue =
   (value: Json): Change =>
   (container, key) =>
-    added(container, key, value)
+    addTo(container, key, value)
 
-function replacing(document: Json, { path, value = null }: Operation): Changed {
+function applyReplace(document: Json, { path, value = null }: Operation): PatchResult {
   if (path === '') return value
-  return changed(document, path, (container, key) => replaced(container, key, value))
+  return changed(document, path, (container, key) => replaceIn(container, key, value))
 }
 
-function moving(document: Json, { from, path }: Operation): Changed {
+function applyMove(document: Json, { from, path }: Operation): PatchResult {
   const value = valueAt(document, from)
   if (value === undefined) return undefined
-  const without = changed(document, from, removed)
-  return without === undefined ? undefined : changed(without, path, adding(value))
+  const without = changed(document, from, removeFrom)
+  return without === undefined ? undefined : changed(without, path, addValue(value))
 }
 
-function copying(document: Json, { from, path }: Operation): Changed {
+function applyCopy(document: Json, { from, path }: Operation): PatchResult {
   const value = valueAt(document, from)
-  return value === undefined ? undefined : changed(document, path, adding(value))
+  return value === undefined ? undefined : changed(document, path, addValue(value))
 }
 
-function testing(document: Json, { path, value = null }: Operation): Changed {
+function applyTest(document: Json, { path, value = null }: Operation): PatchResult {
   const found = path === '' ? document : valueAt(document, path)
   return found !== undefined && equalJson(found, value) ? document : undefined
 }
 
-const OPERATIONS: Readonly<Record<string, (document: Json, operation: Operation) => Changed>> = {
-  add: (document, { path, value = null }) => changed(document, path, adding(value)),
-  remove: (document, { path }) => changed(document, path, removed),
-  replace: replacing,
-  move: moving,
-  copy: copying,
-  test: testing,
+const OPERATIONS: Readonly<Record<string, (document: Json, operation: Operation) => PatchResult>> = {
+  add: (document, { path, value = null }) => changed(document, path, addValue(value)),
+  remove: (document, { path }) => changed(document, path, removeFrom),
+  replace: applyReplace,
+  move: applyMove,
+  copy: applyCopy,
+  test: applyTest,
 }
 
 /** The patched document; undefined if one of the operations does not apply. */
 export function jsonPatch(document: Json, operations: readonly Operation[]): Json | undefined {
-  let result: Changed = document
+  let result: PatchResult = document
   for (const operation of operations) {
     result = OPERATIONS[operation.op ?? '']?.(result, operation)
     if (result === undefined) return undefined

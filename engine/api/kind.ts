@@ -8,10 +8,10 @@
 import type { Draw } from '../std/draw.ts'
 import type { Millis } from '../std/time.ts'
 import type { Draft, Key, KubeObject, ResourceName } from './object.ts'
-import type { Problem } from './problem.ts'
+import type { FieldError } from './problem.ts'
 import type { Status } from './status.ts'
 
-export interface Author {
+export interface UserInfo {
   readonly name: string
   readonly uid?: string
   readonly groups?: readonly string[]
@@ -27,7 +27,7 @@ export interface KindContext {
   /** An index lookup, such as `services` by `nodePort`. If it is absent, use `list`. */
   readonly by?: <T extends KubeObject>(resource: ResourceName, index: string, value: string) => readonly T[]
   readonly dryRun: boolean
-  readonly user: Author
+  readonly user: UserInfo
 }
 
 export interface Column {
@@ -72,23 +72,23 @@ export interface KindStrategy<T extends KubeObject = KubeObject> {
   readonly metadataLast?: true
   /** Finalizers need not be domain-qualified. */
   readonly plainFinalizers?: true
-  readonly validate?: (object: T) => readonly Problem[]
+  readonly validate?: (object: T) => readonly FieldError[]
   /** Validation that runs before metadata validation. `subresource` is absent on create. */
-  readonly validateFirst?: (object: T, context: KindContext, door?: string) => readonly Problem[]
-  readonly validateUpdate?: (object: T, old: T, subresource: string) => readonly Problem[]
+  readonly validateFirst?: (object: T, context: KindContext, subresource?: string) => readonly FieldError[]
+  readonly validateUpdate?: (object: T, old: T, subresource: string) => readonly FieldError[]
   readonly warnings?: (object: T, old: T | undefined) => readonly string[]
   /** Whether the desired state changed. Absent if the kind has no generation. */
   readonly bumpsGeneration?: (object: T, old: T) => boolean
   /** AllowCreateOnUpdate. */
   readonly createsOnUpdate?: true
   /** A status update changes nothing else, not even labels. */
-  readonly statusAlone?: true
+  readonly isStatusOnly?: true
   /** Rejects unconditional updates. */
   readonly needsResourceVersion?: true
   /** Returns the object as marked for deletion. It stays until its finalizers are removed. */
   readonly ending?: (object: T, now: Millis) => T
   /** The grace period for a delete, given the requested one. Undefined deletes immediately. */
-  readonly gracePeriodSeconds?: (object: T, asked: number | undefined) => number | undefined
+  readonly gracePeriodSeconds?: (object: T, requested: number | undefined) => number | undefined
   /** Selectable fields other than metadata.name and metadata.namespace. */
   readonly fields?: Readonly<Record<string, (object: T) => string>>
   readonly columns?: readonly Column[]

@@ -9,116 +9,127 @@ import { byteLength } from '../std/byte-length.ts'
 import { goQuote } from '../std/go-text.ts'
 import { equalJson } from './equal.ts'
 import type { ObjectMeta, OwnerReference } from './object.ts'
-import type { Problem } from './problem.ts'
+import type { FieldError } from './problem.ts'
 import type { Format } from './validate/check.ts'
 import { asPrefix, dnsLabel, labelValue, qualifiedName } from './validate/formats.ts'
-import { asWritten } from './validate/internal-form.ts'
+import { withJsonTags } from './validate/internal-form.ts'
 import { forbidden, invalid, required, tooLong } from './validate/problems.ts'
 
-const NONE: readonly Problem[] = []
+const NONE: readonly FieldError[] = []
 
-const said = (field: string, value: unknown, details: readonly string[]): readonly Problem[] =>
+const toFieldErrors = (field: string, value: unknown, details: readonly string[]): readonly FieldError[] =>
   details.length === 0 ? NONE : details.map((detail) => invalid(field, value, detail))
 
 export type Metadata = Partial<ObjectMeta>
 
 /** Total size of all annotations of an object. */
-const MOST_ANNOTATION_BYTES = 256 * 1024
+const MAX_ANNOTATION_BYTES = 256 * 1024
 
-function nameProblems(meta: Metadata, format: Format): readonly Problem[] {
-  const problems: Problem[] = []
+function validateName(meta: Metadata, format: Format): readonly FieldError[] {
+  const errors: FieldError[] = []
   if (meta.generateName)
-    problems.push(...said('metadata.generateName', meta.generateName, format(asPrefix(meta.generateName))))
-  if (!meta.name) problems.push(required('metadata.name', 'name or generateName is required'))
-  else problems.push(...said('metadata.name', meta.name, format(meta.name)))
-  return problems
+    errors.push(...toFieldErrors('metadata.generateName', meta.generateName, format(asPrefix(meta.generateName))))
+  if (!meta.name) errors.push(required('metadata.name', 'name or generateName is required'))
+  else errors.push(...toFieldErrors('metadata.name', meta.name, format(meta.name)))
+  return errors
 }
 
-function namespaceProblems({ namespace }: Metadata, namespaced: boolean): readonly Problem[] {
+function validateNamespace({ namespace }: Metadata, namespaced: boolean): readonly FieldError[] {
   const field = 'metadata.namespace'
   if (!namespaced) return namespace ? [forbidden(field, 'not allowed on this type')] : NONE
-  return namespace ? said(field, namespace, dnsLabel(namespace)) : [required(field)]
+  return namespace ? toFieldErrors(field, namespace, dnsLabel(namespace)) : [required(field)]
 }
 
-type Texts = Readonly<Record<string, string>>
+type StringMap = Readonly<Record<string, string>>
 
-export function labelProblems(labels: Texts | undefined, field: string): readonly Problem[] {
+export function validateLabels(labels: StringMap | undefined, field: string): readonly FieldError[] {
   if (!labels) return NONE
-  let problems = NONE
+  let errors = NONE
   for (const key in labels) {
-    const found = [...said(field, key, qualifiedName(key)), ...said(field, labels[key], labelValue(labels[key]!))]
-    if (found.length > 0) problems = [...problems, ...found]
+    const found = [
+      ...toFieldErrors(field, key, qualifiedName(key)),
+      ...toFieldErrors(field, labels[key], labelValue(labels[key]!)),
+    ]
+    if (found.length > 0) errors = [...errors, ...found]
   }
-  return problems
+  return errors
 }
 
-export function annotationProblems(annotations: Texts | undefined, field: string): readonly Problem[] {
+export function validateAnnotations(annotations: StringMap | undefined, field: string): readonly FieldError[] {
   if (!annotations) return NONE
-  const problems: Problem[] = []
+  const errors: FieldError[] = []
   let size = 0
   for (const key of Object.keys(annotations)) {
-    problems.push(...said(field, key, qualifiedName(key.toLowerCase())).map((problem) => quoting(problem, key)))
+    errors.push(
+      ...toFieldErrors(field, key, qualifiedName(key.toLowerCase())).map((error) => withOriginalKey(error, key)),
+    )
     size += byteLength(key) + byteLength(annotations[key]!)
   }
-  return size > MOST_ANNOTATION_BYTES ? [...problems, tooLong(field, MOST_ANNOTATION_BYTES)] : problems
+  return size > MAX_ANNOTATION_BYTES ? [...errors, tooLong(field, MAX_ANNOTATION_BYTES)] : errors
 }
 
 /** Annotation keys are validated in lower case but quoted as written. */
-const quoting = (problem: Problem, key: string): Problem => ({
-  ...problem,
-  message: problem.message.replace(/^Invalid value: "[^"]*"/, () => `Invalid value: ${goQuote(key)}`),
+const withOriginalKey = (error: FieldError, key: string): FieldError => ({
+  ...error,
+  message: error.message.replace(/^Invalid value: "[^"]*"/, () => `Invalid value: ${goQuote(key)}`),
 })
 
 const OWNER_FIELD = 'metadata.ownerReferences'
 
-function ownerProblems(owner: OwnerReference): readonly Problem[] {
-  const problems: Problem[] = []
+function validateOwnerReference(owner: OwnerReference): readonly FieldError[] {
+  const errors: FieldError[] = []
   const { apiVersion = '' } = owner
   const parts = apiVersion.split('/')
   const isVersion = parts.length < 3 && parts.at(-1) !== ''
-  if (!isVersion) problems.push(invalid(`${OWNER_FIELD}.apiVersion`, apiVersion, 'version must not be empty'))
+  if (!isVersion) errors.push(invalid(`${OWNER_FIELD}.apiVersion`, apiVersion, 'version must not be empty'))
   for (const key of ['kind', 'name', 'uid'] as const)
-    if (!owner[key]) problems.push(invalid(`${OWNER_FIELD}.${key}`, owner[key] ?? '', 'must not be empty'))
+    if (!owner[key]) errors.push(invalid(`${OWNER_FIELD}.${key}`, owner[key] ?? '', 'must not be empty'))
   if (owner.apiVersion === 'v1' && owner.kind === 'Event')
-    problems.push(invalid(OWNER_FIELD, owner, '/v1, Kind=Event is disallowed from being an owner'))
-  return problems
+    errors.push(invalid(OWNER_FIELD, owner, '/v1, Kind=Event is disallowed from being an owner'))
+  return errors
 }
 
-function ownersProblems(owners: readonly OwnerReference[] | undefined): readonly Problem[] {
+function validateOwnerReferences(owners: readonly OwnerReference[] | undefined): readonly FieldError[] {
   if (!owners) return NONE
-  const problems: Problem[] = []
+  const errors: FieldError[] = []
   let controller: OwnerReference | undefined
   for (const owner of owners) {
-    problems.push(...ownerProblems(owner))
+    errors.push(...validateOwnerReference(owner))
     if (!owner.controller) continue
-    if (controller) problems.push(twoControllers(owners, controller, owner))
+    if (controller) errors.push(multipleControllersError(owners, controller, owner))
     controller = owner
   }
-  return problems
+  return errors
 }
 
-const twoControllers = (owners: readonly OwnerReference[], first: OwnerReference, second: OwnerReference): Problem =>
+const multipleControllersError = (
+  owners: readonly OwnerReference[],
+  first: OwnerReference,
+  second: OwnerReference,
+): FieldError =>
   invalid(
     OWNER_FIELD,
-    owners.map((owner) => asWritten('meta.v1.OwnerReference', owner)),
+    owners.map((owner) => withJsonTags('meta.v1.OwnerReference', owner)),
     'Only one reference can have Controller set to true. ' +
       `Found "true" in references for ${first.kind}/${first.name} and ${second.kind}/${second.name}`,
   )
 
 const STANDARD_FINALIZERS: ReadonlySet<string> = new Set(['kubernetes', 'orphan', 'foregroundDeletion'])
 
-function finalizerProblems(finalizers: readonly string[] | undefined): readonly Problem[] {
+function validateFinalizers(finalizers: readonly string[] | undefined): readonly FieldError[] {
   if (!finalizers) return NONE
-  const problems = finalizers.flatMap((finalizer) => said('metadata.finalizers', finalizer, qualifiedName(finalizer)))
-  if (!finalizers.includes('orphan') || !finalizers.includes('foregroundDeletion')) return problems
+  const errors = finalizers.flatMap((finalizer) =>
+    toFieldErrors('metadata.finalizers', finalizer, qualifiedName(finalizer)),
+  )
+  if (!finalizers.includes('orphan') || !finalizers.includes('foregroundDeletion')) return errors
   return [
-    ...problems,
+    ...errors,
     invalid('metadata.finalizers', finalizers, 'finalizer orphan and foregroundDeletion cannot be both set'),
   ]
 }
 
 /** Most kinds require non-standard finalizers to be domain-qualified. */
-function ownFinalizerProblems({ finalizers }: Metadata, { plainFinalizers }: MetadataRules): readonly Problem[] {
+function validateFinalizerNames({ finalizers }: Metadata, { plainFinalizers }: MetadataRules): readonly FieldError[] {
   if (!finalizers || plainFinalizers) return NONE
   const detail = 'name is neither a standard finalizer name nor is it fully qualified'
   return finalizers.flatMap((finalizer, index) =>
@@ -130,15 +141,15 @@ function ownFinalizerProblems({ finalizers }: Metadata, { plainFinalizers }: Met
 
 const FIELD_MANAGER_BYTES = 128
 
-export function fieldManagerProblems(manager: string, field: string): readonly Problem[] {
+export function validateFieldManager(manager: string, field: string): readonly FieldError[] {
   if (byteLength(manager) > FIELD_MANAGER_BYTES) return [tooLong(field, FIELD_MANAGER_BYTES)]
   let position = 0
-  for (const letter of manager) {
-    if (/[^\p{L}\p{M}\p{N}\p{P}\p{S} ]/u.test(letter)) {
-      const code = letter.codePointAt(0)!.toString(16).toUpperCase().padStart(4, '0')
+  for (const char of manager) {
+    if (/[^\p{L}\p{M}\p{N}\p{P}\p{S} ]/u.test(char)) {
+      const code = char.codePointAt(0)!.toString(16).toUpperCase().padStart(4, '0')
       return [invalid(field, manager, `invalid character U+${code} (at position ${position})`)]
     }
-    position += byteLength(letter)
+    position += byteLength(char)
   }
   return NONE
 }
@@ -149,33 +160,33 @@ export interface MetadataRules {
   readonly plainFinalizers: boolean
 }
 
-const generationProblems = ({ generation }: Metadata): readonly Problem[] =>
+const validateGeneration = ({ generation }: Metadata): readonly FieldError[] =>
   generation !== undefined && generation < 0
     ? [invalid('metadata.generation', generation, 'must be greater than or equal to 0')]
     : NONE
 
-const marksProblems = (meta: Metadata): readonly Problem[] => [
-  ...labelProblems(meta.labels, 'metadata.labels'),
-  ...annotationProblems(meta.annotations, 'metadata.annotations'),
-  ...ownersProblems(meta.ownerReferences),
+const validateMutableMetadata = (meta: Metadata): readonly FieldError[] => [
+  ...validateLabels(meta.labels, 'metadata.labels'),
+  ...validateAnnotations(meta.annotations, 'metadata.annotations'),
+  ...validateOwnerReferences(meta.ownerReferences),
 ]
 
-export const metadataProblems = (meta: Metadata, rules: MetadataRules): readonly Problem[] => [
-  ...nameProblems(meta, rules.name),
-  ...namespaceProblems(meta, rules.namespaced),
-  ...generationProblems(meta),
-  ...marksProblems(meta),
-  ...finalizerProblems(meta.finalizers),
-  ...ownFinalizerProblems(meta, rules),
+export const validateObjectMeta = (meta: Metadata, rules: MetadataRules): readonly FieldError[] => [
+  ...validateName(meta, rules.name),
+  ...validateNamespace(meta, rules.namespaced),
+  ...validateGeneration(meta),
+  ...validateMutableMetadata(meta),
+  ...validateFinalizers(meta.finalizers),
+  ...validateFinalizerNames(meta, rules),
 ]
 
 const IMMUTABLE = 'field is immutable'
 
-function immutable(meta: Metadata, old: Metadata, key: keyof ObjectMeta): readonly Problem[] {
+function immutable(meta: Metadata, old: Metadata, key: keyof ObjectMeta): readonly FieldError[] {
   return equalJson(meta[key], old[key]) ? NONE : [invalid(`metadata.${key}`, meta[key] ?? '', IMMUTABLE)]
 }
 
-function newFinalizerProblems(meta: Metadata, old: Metadata): readonly Problem[] {
+function validateNoNewFinalizers(meta: Metadata, old: Metadata): readonly FieldError[] {
   if (!old.deletionTimestamp) return NONE
   const added = (meta.finalizers ?? []).filter((finalizer) => !old.finalizers?.includes(finalizer)).sort()
   if (added.length === 0) return NONE
@@ -197,16 +208,20 @@ const IMMUTABLE_FIELDS = [
   'deletionGracePeriodSeconds',
 ] as const
 
-const decreased = (meta: Metadata, old: Metadata): readonly Problem[] =>
+const validateGenerationUpdate = (meta: Metadata, old: Metadata): readonly FieldError[] =>
   (meta.generation ?? 0) < (old.generation ?? 0)
     ? [invalid('metadata.generation', meta.generation ?? 0, 'must not be decremented')]
     : NONE
 
-export const metadataUpdateProblems = (meta: Metadata, old: Metadata, rules: MetadataRules): readonly Problem[] => [
-  ...newFinalizerProblems(meta, old),
+export const validateObjectMetaUpdate = (
+  meta: Metadata,
+  old: Metadata,
+  rules: MetadataRules,
+): readonly FieldError[] => [
+  ...validateNoNewFinalizers(meta, old),
   ...(meta.resourceVersion ? NONE : [invalid('metadata.resourceVersion', '', 'must be specified for an update')]),
-  ...decreased(meta, old),
+  ...validateGenerationUpdate(meta, old),
   ...IMMUTABLE_FIELDS.flatMap((key) => immutable(meta, old, key)),
-  ...marksProblems(meta),
-  ...ownFinalizerProblems(meta, rules),
+  ...validateMutableMetadata(meta),
+  ...validateFinalizerNames(meta, rules),
 ]

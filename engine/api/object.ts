@@ -4,7 +4,7 @@
  *
  * Upstream: staging/src/k8s.io/apimachinery/pkg/apis/meta/v1/types.go
  */
-import { rememberedWhile } from '../std/remembered.ts'
+import { memoizeWithDependency } from '../std/remembered.ts'
 
 /** A group-qualified resource name: `pods`, `deployments.apps`. */
 export type ResourceName = string
@@ -84,7 +84,7 @@ export const controllerOf = ({ metadata }: KubeObject): OwnerReference | undefin
   metadata.ownerReferences?.find((owner) => owner.controller)
 
 /** Memoized, so that dependents that share a reference also share the key string. */
-export const keyOfOwner = rememberedWhile((owner: OwnerReference, namespace: string | undefined) =>
+export const keyOfOwner = memoizeWithDependency((owner: OwnerReference, namespace: string | undefined) =>
   keyFor(namespace, owner.name),
 )
 

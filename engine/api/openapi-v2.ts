@@ -16,25 +16,26 @@ interface Document {
 }
 
 /** Keywords that are dropped in v2. */
-const NEWER: ReadonlySet<string> = new Set(['default', 'nullable'])
+const V3_ONLY_KEYWORDS: ReadonlySet<string> = new Set(['default', 'nullable'])
 
 /** Property names are not keywords, so a property named `default` is kept. */
-const spelledFields = (fields: Json): Json =>
-  Object.fromEntries(Object.entries(fields).map(([name, schema]) => [name, spelled(schema)]))
+const convertProperties = (fields: Json): Json =>
+  Object.fromEntries(Object.entries(fields).map(([name, schema]) => [name, convertSchema(schema)]))
 
-function spelledEntry([name, value]: readonly [string, unknown]): readonly (readonly [string, unknown])[] {
-  if (NEWER.has(name)) return []
+function convertKeyword([name, value]: readonly [string, unknown]): readonly (readonly [string, unknown])[] {
+  if (V3_ONLY_KEYWORDS.has(name)) return []
   if (name === '$ref') return [[name, String(value).replace('#/components/schemas/', '#/definitions/')]]
-  if (name === 'properties') return [[name, spelledFields(value as Json)]]
+  if (name === 'properties') return [[name, convertProperties(value as Json)]]
   // v3 wraps a $ref that has siblings in allOf.
-  if (name === 'allOf' && (value as readonly Json[]).length === 1) return Object.entries(spelled((value as Json[])[0]!))
-  return [[name, spelled(value)]]
+  if (name === 'allOf' && (value as readonly Json[]).length === 1)
+    return Object.entries(convertSchema((value as Json[])[0]!))
+  return [[name, convertSchema(value)]]
 }
 
-function spelled<T>(value: T): T {
-  if (Array.isArray(value)) return value.map(spelled) as T
+function convertSchema<T>(value: T): T {
+  if (Array.isArray(value)) return value.map(convertSchema) as T
   if (typeof value !== 'object' || value === null) return value
-  return Object.fromEntries(Object.entries(value).flatMap(spelledEntry)) as T
+  return Object.fromEntries(Object.entries(value).flatMap(convertKeyword)) as T
 }
 
 const KIND = 'x-kubernetes-group-version-kind'
@@ -47,21 +48,21 @@ const definitionOf = (schema: Json): Json =>
   KIND in schema && schema['x-kubernetes-preserve-unknown-fields'] ? { type: 'object', [KIND]: schema[KIND] } : schema
 
 const definitions = (schemas: Json): Json =>
-  Object.fromEntries(Object.entries(spelledFields(schemas)).map(([name, one]) => [name, definitionOf(one as Json)]))
+  Object.fromEntries(Object.entries(convertProperties(schemas)).map(([name, one]) => [name, definitionOf(one as Json)]))
 
 /** In v2, a parameter's type is inline. */
 const plainParameter = ({ schema, ...parameter }: Json): Json => ({ ...parameter, ...(schema as Json) })
 
-function spelledOperation(operation: unknown): unknown {
+function convertOperation(operation: unknown): unknown {
   if (Array.isArray(operation)) return operation.map(plainParameter)
   const { parameters, ...rest } = operation as { readonly parameters: readonly Json[] }
   return { ...rest, parameters: parameters.map(plainParameter) }
 }
 
-const spelledPath = (path: unknown): Json =>
-  Object.fromEntries(Object.entries(path as Json).map(([name, value]) => [name, spelledOperation(value)]))
+const convertPath = (path: unknown): Json =>
+  Object.fromEntries(Object.entries(path as Json).map(([name, value]) => [name, convertOperation(value)]))
 
-export function openapiSecond(kinds: readonly ServedKind[] = allServed()): Json {
+export function openapiV2Document(kinds: readonly ServedKind[] = allServed()): Json {
   const versions = new Map(kinds.map(({ group, version }) => [`${group}/${version}`, [group, version] as const]))
   const documents = [...versions.values()].map((of) => openapiDocument(...of, kinds) as unknown as Document)
   const all = (part: (document: Document) => Json) => Object.assign({}, ...documents.map(part)) as Json
@@ -69,7 +70,7 @@ export function openapiSecond(kinds: readonly ServedKind[] = allServed()): Json 
     swagger: '2.0',
     info: { title: 'Kubernetes', version: '1.36' },
     paths: Object.fromEntries(
-      Object.entries(all(({ paths }) => paths)).map(([path, item]) => [path, spelledPath(item)]),
+      Object.entries(all(({ paths }) => paths)).map(([path, item]) => [path, convertPath(item)]),
     ),
     definitions: definitions(all(({ components }) => components.schemas)),
     securityDefinitions: {

@@ -64,23 +64,23 @@ function anyName(go: string | undefined): string {
 }
 
 /** Union types, which have empty schemas. */
-const isChoice = (name: string): boolean => name.startsWith(PREFIXES.apiextensions!) && !name.endsWith('Props')
+const isUnionType = (name: string): boolean => name.startsWith(PREFIXES.apiextensions!) && !name.endsWith('Props')
 
 const EMPTY: Readonly<Partial<Record<Scalar, unknown>>> = { string: '', boolean: false, int32: 0, int64: 0, double: 0 }
 
 /** List items, map values and always-present fields default to their zero value. */
-function withDefault(schema: Json, is: FieldType, isCertain: boolean): Json {
-  if (!isCertain) return schema
+function withDefault(schema: Json, is: FieldType, isAlwaysPresent: boolean): Json {
+  if (!isAlwaysPresent) return schema
   if ('type' in is) return { ...schema, default: {} }
   return 'scalar' in is && EMPTY[is.scalar] !== undefined ? { ...schema, default: EMPTY[is.scalar] } : schema
 }
 
-function valueSchema(is: FieldType, isCertain: boolean): Json {
+function valueSchema(is: FieldType, isAlwaysPresent: boolean): Json {
   if ('list' in is) return { type: 'array', items: itemSchema(is.list) }
   if ('map' in is) return { type: 'object', additionalProperties: itemSchema(is.map) }
-  if ('type' in is) return withDefault({ allOf: [reference(openapiName(is.type))] }, is, isCertain)
+  if ('type' in is) return withDefault({ allOf: [reference(openapiName(is.type))] }, is, isAlwaysPresent)
   const plain = PLAIN_SCALARS[is.scalar]
-  if (plain) return withDefault({ ...plain, ...(is.enum && { enum: is.enum }) }, is, isCertain)
+  if (plain) return withDefault({ ...plain, ...(is.enum && { enum: is.enum }) }, is, isAlwaysPresent)
   return { allOf: [reference(SCALAR_NAMES[is.scalar] ?? anyName(is.go))] }
 }
 
@@ -100,7 +100,7 @@ const listExtensions = ({ listType, listKeys, patch, patchKey, atomic }: Field):
 })
 
 /** The description is a lazy getter, because most clients never read it. */
-const described = (schema: Json, type: string, field?: string): Json =>
+const withDescription = (schema: Json, type: string, field?: string): Json =>
   Object.defineProperty({ ...schema }, 'description', { enumerable: true, get: () => descriptionOf(type, field) })
 
 const fieldSchema = (field: Field): Json => ({
@@ -118,7 +118,10 @@ interface GroupVersionKind extends Json {
 function typeSchema(name: TypeName, kind: GroupVersionKind | undefined): Json {
   const { fields, atomic } = typeOf(name)
   const required = Object.keys(fields).filter((field) => fields[field]!.required)
-  const properties = Object.entries(fields).map(([field, how]) => [field, described(fieldSchema(how), name, field)])
+  const properties = Object.entries(fields).map(([field, definition]) => [
+    field,
+    withDescription(fieldSchema(definition), name, field),
+  ])
   const schema = {
     type: 'object',
     ...(properties.length > 0 && { properties: Object.fromEntries(properties) }),
@@ -126,20 +129,20 @@ function typeSchema(name: TypeName, kind: GroupVersionKind | undefined): Json {
     ...(kind && { 'x-kubernetes-group-version-kind': [kind] }),
     ...(atomic && { 'x-kubernetes-map-type': 'atomic' }),
   }
-  return described(schema, name)
+  return withDescription(schema, name)
 }
 
-function referredIn(is: FieldType, found: Set<TypeName>, scalars: Set<string>): void {
-  if ('list' in is) referredIn(is.list, found, scalars)
-  else if ('map' in is) referredIn(is.map, found, scalars)
-  else if ('type' in is) reach(is.type, found, scalars)
+function collectReferences(is: FieldType, found: Set<TypeName>, scalars: Set<string>): void {
+  if ('list' in is) collectReferences(is.list, found, scalars)
+  else if ('map' in is) collectReferences(is.map, found, scalars)
+  else if ('type' in is) collectType(is.type, found, scalars)
   else if (!PLAIN_SCALARS[is.scalar]) scalars.add(SCALAR_NAMES[is.scalar] ?? anyName(is.go))
 }
 
-function reach(type: TypeName, found: Set<TypeName>, scalars: Set<string>): void {
+function collectType(type: TypeName, found: Set<TypeName>, scalars: Set<string>): void {
   if (found.has(type)) return
   found.add(type)
-  for (const { is } of Object.values(typeOf(type).fields)) referredIn(is, found, scalars)
+  for (const { is } of Object.values(typeOf(type).fields)) collectReferences(is, found, scalars)
 }
 
 const gvkOf = ({ group, version, kind }: ServedKind): GroupVersionKind => ({ group, version, kind })
@@ -167,15 +170,15 @@ const listSchema = (served: ServedKind): Json => ({
 function customSchema(served: ServedKind): Json {
   const schema = (served.custom?.schema?.openAPIV3Schema ?? { type: 'object' }) as Json
   const common = ['apiVersion', 'kind', 'metadata'].map((name) => {
-    const field = typeOf(LIKE_ANY).fields[name]!
-    return [name, described({ ...fieldSchema(field), default: undefined }, LIKE_ANY, name)]
+    const field = typeOf(SAMPLE_TYPE).fields[name]!
+    return [name, withDescription({ ...fieldSchema(field), default: undefined }, SAMPLE_TYPE, name)]
   })
   const properties = { ...(schema.properties as Json | undefined), ...Object.fromEntries(common) }
   return { ...schema, properties, 'x-kubernetes-group-version-kind': [gvkOf(served)] }
 }
 
 /** Supplies the standard descriptions of apiVersion, kind and metadata. */
-const LIKE_ANY = 'core.v1.ConfigMap'
+const SAMPLE_TYPE = 'core.v1.ConfigMap'
 
 const query = (name: string, type = 'string'): Json => ({ name, in: 'query', schema: { type, uniqueItems: true } })
 const inPath = (name: string): Json => ({
@@ -262,28 +265,33 @@ function pathsOf(served: ServedKind): readonly Path[] {
   const collection = `${root}/${namespaced ? 'namespaces/{namespace}/' : ''}${plural}`
   const scope = namespaced ? [inPath('namespace')] : []
   const named = [inPath('name'), ...scope]
-  const everywhere: readonly Path[] =
+  const allNamespaces: readonly Path[] =
     namespaced && isListed(served) ? [[`${root}/${plural}`, operations(['list'], ON_COLLECTION, gvkOf(served))]] : []
   const all: readonly Path[] = [
-    ...everywhere,
+    ...allNamespaces,
     [collection, { ...operations(verbs, ON_COLLECTION, gvkOf(served)), parameters: scope }],
     [`${collection}/{name}`, { ...operations(verbs, ON_ITEM, gvkOf(served)), parameters: named }],
-    ...subresources.map(({ name, verbs: doors, kind, group: owner = group, version: inside = version }): Path => {
-      const gvk = { group: owner, version: inside, kind }
-      return [`${collection}/{name}/${name}`, { ...operations(doors, ON_SUBRESOURCE, gvk), parameters: named }]
-    }),
+    ...subresources.map(
+      ({ name, verbs: subresourceVerbs, kind, group: owner = group, version: inside = version }): Path => {
+        const gvk = { group: owner, version: inside, kind }
+        return [
+          `${collection}/{name}/${name}`,
+          { ...operations(subresourceVerbs, ON_SUBRESOURCE, gvk), parameters: named },
+        ]
+      },
+    ),
   ]
   return all.filter(([, item]) => METHODS.some((method) => item[method]))
 }
 
 /** Types that every document includes. */
-const EVERYWHERE = ['meta.v1.DeleteOptions', 'meta.v1.Status', 'meta.v1.ListMeta']
+const COMMON_TYPES = ['meta.v1.DeleteOptions', 'meta.v1.Status', 'meta.v1.ListMeta']
 
 function rootTypes(kinds: readonly ServedKind[]): readonly TypeName[] {
   const inner = kinds.flatMap((served) => (served.subresources ?? []).map((sub) => subresourceType(served, sub)))
   const isInTable = (type: TypeName) => !type.endsWith('Options') && type !== 'meta.v1.PartialObjectMetadata'
   const own = kinds.map(({ type, custom }) => (custom ? 'meta.v1.ObjectMeta' : type))
-  return [...EVERYWHERE, ...own, ...inner.filter(isInTable)]
+  return [...COMMON_TYPES, ...own, ...inner.filter(isInTable)]
 }
 
 /** The kinds of resources and subresources, by type. */
@@ -303,14 +311,14 @@ function schemasOf(kinds: readonly ServedKind[], all: readonly ServedKind[]): Js
   const known = kindsByType(all)
   const types = new Set<TypeName>()
   const scalars = new Set<string>()
-  for (const type of rootTypes(kinds)) reach(type, types, scalars)
+  for (const type of rootTypes(kinds)) collectType(type, types, scalars)
   const entries: (readonly [string, Json])[] = [...types].map((type) => [
     openapiName(type),
     typeSchema(type, known.get(type)),
   ])
   for (const served of kinds.filter(isListed)) entries.push([`${nameOfKind(served)}List`, listSchema(served)])
   for (const served of kinds.filter(({ custom }) => custom)) entries.push([nameOfKind(served), customSchema(served)])
-  for (const name of scalars) entries.push([name, isChoice(name) ? {} : described(NAMED_SCALARS[name]!, name)])
+  for (const name of scalars) entries.push([name, isUnionType(name) ? {} : withDescription(NAMED_SCALARS[name]!, name)])
   return Object.fromEntries(entries.sort(([a], [b]) => (a < b ? -1 : 1)))
 }
 

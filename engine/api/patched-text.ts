@@ -35,9 +35,9 @@ const touchedByMerge = (patch: unknown): Touched =>
 const nameOrder = (names: readonly string[]): readonly string[] => names.toSorted()
 
 function typeOrder(names: readonly string[], type: TypeName): readonly string[] {
-  const known = Object.keys(typeOf(type).fields)
-  const place = (name: string): number => (known.includes(name) ? known.indexOf(name) : known.length)
-  return names.toSorted((a, b) => place(a) - place(b))
+  const declared = Object.keys(typeOf(type).fields)
+  const position = (name: string): number => (declared.includes(name) ? declared.indexOf(name) : declared.length)
+  return names.toSorted((a, b) => position(a) - position(b))
 }
 
 /** Treats a JSONSchemaProps union as a schema. */

@@ -3,5 +3,5 @@ import type { Format } from './validate/check.ts'
 
 export const pathSegment: Format = (name) => {
   if (name === '.' || name === '..') return [`may not be '${name}'`]
-  return ['/', '%'].filter((letter) => name.includes(letter)).map((letter) => `may not contain '${letter}'`)
+  return ['/', '%'].filter((char) => name.includes(char)).map((char) => `may not contain '${char}'`)
 }

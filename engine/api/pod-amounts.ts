@@ -4,40 +4,40 @@
  *
  * Upstream: staging/src/k8s.io/component-helpers/resource/helpers.go
  */
-import { type Amount, addAmounts, compareAmounts } from './amounts.ts'
+import { addAmounts, compareAmounts, type QuantityString } from './amounts.ts'
 import type { Container, Pod } from './types.generated.ts'
 
-export type Amounts = Readonly<Record<string, Amount>>
+export type ResourceAmounts = Readonly<Record<string, QuantityString>>
 
-type Which = 'requests' | 'limits'
+type RequirementKind = 'requests' | 'limits'
 
-const NOTHING: Amounts = {}
+const NOTHING: ResourceAmounts = {}
 
-const amountsOf = ({ resources }: Pick<Container, 'resources'>, which: Which): Amounts =>
-  (resources?.[which] as Amounts | undefined) ?? NOTHING
+const amountsOf = ({ resources }: Pick<Container, 'resources'>, kind: RequirementKind): ResourceAmounts =>
+  (resources?.[kind] as ResourceAmounts | undefined) ?? NOTHING
 
-export const sumOfAmounts = (one: Amounts, other: Amounts): Amounts => {
-  const sum: Record<string, Amount> = { ...one }
+export const addResourceLists = (one: ResourceAmounts, other: ResourceAmounts): ResourceAmounts => {
+  const sum: Record<string, QuantityString> = { ...one }
   for (const [name, amount] of Object.entries(other))
     sum[name] = sum[name] === undefined ? amount : addAmounts(sum[name], amount)
   return sum
 }
 
-const greatest = (one: Amounts, other: Amounts): Amounts => {
-  const most: Record<string, Amount> = { ...one }
+const maxResourceList = (one: ResourceAmounts, other: ResourceAmounts): ResourceAmounts => {
+  const max: Record<string, QuantityString> = { ...one }
   for (const [name, amount] of Object.entries(other))
-    if (most[name] === undefined || compareAmounts(most[name], amount) < 0) most[name] = amount
-  return most
+    if (max[name] === undefined || compareAmounts(max[name], amount) < 0) max[name] = amount
+  return max
 }
 
-export function wholePodAmounts({ spec }: Pod, which: Which): Amounts {
+export function effectivePodResources({ spec }: Pod, kind: RequirementKind): ResourceAmounts {
   let [sidecars, peak] = [NOTHING, NOTHING]
   for (const container of spec?.initContainers ?? []) {
-    const meanwhile = sumOfAmounts(sidecars, amountsOf(container, which))
-    peak = greatest(peak, meanwhile)
-    if (container.restartPolicy === 'Always') sidecars = meanwhile
+    const concurrent = addResourceLists(sidecars, amountsOf(container, kind))
+    peak = maxResourceList(peak, concurrent)
+    if (container.restartPolicy === 'Always') sidecars = concurrent
   }
-  const running = (spec?.containers ?? []).reduce((sum, one) => sumOfAmounts(sum, amountsOf(one, which)), sidecars)
-  const whole = { ...greatest(running, peak), ...amountsOf(spec ?? {}, which) }
-  return spec?.overhead ? sumOfAmounts(whole, spec.overhead as Amounts) : whole
+  const running = (spec?.containers ?? []).reduce((sum, one) => addResourceLists(sum, amountsOf(one, kind)), sidecars)
+  const total = { ...maxResourceList(running, peak), ...amountsOf(spec ?? {}, kind) }
+  return spec?.overhead ? addResourceLists(total, spec.overhead as ResourceAmounts) : total
 }

@@ -3,7 +3,7 @@
  *
  * Upstream: staging/src/k8s.io/apimachinery/pkg/util/validation/field/errors.go
  */
-export type ProblemType =
+export type FieldErrorType =
   | 'FieldValueRequired'
   | 'FieldValueInvalid'
   | 'FieldValueForbidden'
@@ -15,8 +15,8 @@ export type ProblemType =
   | 'FieldValueNotFound'
   | 'InternalError'
 
-export interface Problem {
-  readonly type: ProblemType
+export interface FieldError {
+  readonly type: FieldErrorType
   /** `spec.containers[0].image` */
   readonly field: string
   /** The text after the field path: `Invalid value: "x": must be …`. */

@@ -5,7 +5,7 @@
  * Upstream: staging/src/k8s.io/apimachinery/pkg/api/resource
  * Left out: values beyond the exact range of a double.
  */
-import { rememberedByText } from '../std/remembered.ts'
+import { memoizeByString } from '../std/remembered.ts'
 
 const SUFFIX: Readonly<Record<string, number>> = {
   n: 1e-9,
@@ -32,7 +32,7 @@ const QUANTITY = /^([+-]?[0-9.]+)(?:[eE]([+-]?\d+))?([a-zA-Z]*)$/
 export const amountOf = (quantity: string | number | undefined): number =>
   quantity === undefined ? 0 : read(String(quantity))
 
-const read = rememberedByText((quantity) => {
+const read = memoizeByString((quantity) => {
   const match = QUANTITY.exec(quantity)
   if (!match) return 0
   const [, digits, exponent, suffix] = match

@@ -6,12 +6,12 @@
  * Left out: alpha and beta APIs, which v1.36 disables by default.
  */
 
-import { remembered } from '../std/remembered.ts'
+import { memoize } from '../std/remembered.ts'
 import type { ResourceName } from './object.ts'
 import generated from './schema.generated.json' with { type: 'json' }
 import type { Field, FieldType, ObjectType, ServedKind, Subresource, TypeName } from './schema.ts'
 import otherGroups from './schema-seldom.generated.json' with { type: 'json' }
-import { type Home, typeFromLine, typeNameOf } from './schema-text.ts'
+import { type GroupVersionContext, typeFromLine, typeNameOf } from './schema-text.ts'
 
 /** Types and enumerations by group and version: `core.v1`. */
 export interface GeneratedTypes {
@@ -36,11 +36,11 @@ const groupVersionOf = (name: TypeName): string => name.slice(0, name.lastIndexO
 /** A lookup in one of the two tables. It returns null for an unknown type. */
 function typesFrom(table: GeneratedTypes): (name: TypeName) => ObjectType | null {
   /** Unparsed lines by type name. */
-  const linesOf = once((groupVersion: string): ReadonlyMap<string, string> => {
+  const linesOf = memoizeByKey((groupVersion: string): ReadonlyMap<string, string> => {
     const lines = table.types[groupVersion]?.split('\n') ?? []
     return new Map(lines.map((line) => [`${groupVersion}.${/^\w+/.exec(line)![0]}`, line]))
   })
-  const homeOf = once((groupVersion: string): Home => {
+  const contextOf = memoizeByKey((groupVersion: string): GroupVersionContext => {
     const lines = table.enums[groupVersion]?.split('\n') ?? []
     const enums = Object.fromEntries(lines.map((line) => line.split('|')).map(([name, ...values]) => [name, values]))
     return { groupVersion, version: groupVersion.slice(groupVersion.indexOf('.') + 1), enums }
@@ -48,26 +48,26 @@ function typesFrom(table: GeneratedTypes): (name: TypeName) => ObjectType | null
   return (name) => {
     const groupVersion = groupVersionOf(name)
     const line = linesOf(groupVersion).get(name)
-    return line === undefined ? null : typeFromLine(line, homeOf(groupVersion))
+    return line === undefined ? null : typeFromLine(line, contextOf(groupVersion))
   }
 }
 
 /** Memoizes a function of a string. */
-function once<T>(compute: (key: string) => T): (key: string) => T {
-  const known = new Map<string, T>()
+function memoizeByKey<T>(compute: (key: string) => T): (key: string) => T {
+  const cache = new Map<string, T>()
   return (key) => {
-    const found = known.get(key)
+    const found = cache.get(key)
     if (found !== undefined) return found
-    const made = compute(key)
-    known.set(key, made)
-    return made
+    const computed = compute(key)
+    cache.set(key, computed)
+    return computed
   }
 }
 
-const commonType = once(typesFrom(SCHEMA))
-const seldomType = typesFrom(OTHER_GROUPS)
+const commonType = memoizeByKey(typesFrom(SCHEMA))
+const extraType = typesFrom(OTHER_GROUPS)
 
-const findType = once((name: TypeName): ObjectType | null => commonType(name) ?? seldomType(name))
+const findType = memoizeByKey((name: TypeName): ObjectType | null => commonType(name) ?? extraType(name))
 
 /** Whether a type is in the main table, which includes everything that a Pod contains. */
 export const isCommonType = (name: TypeName): boolean => commonType(name) !== null
@@ -90,7 +90,7 @@ export const allTypes = (): readonly TypeName[] =>
 
 const ALL_VERBS = ['create', 'delete', 'deletecollection', 'get', 'list', 'patch', 'update', 'watch']
 
-const words = (text: string): readonly string[] => (text === '*' ? ALL_VERBS : text.split(' '))
+const splitList = (text: string): readonly string[] => (text === '*' ? ALL_VERBS : text.split(' '))
 
 function subresourceFrom(line: string, owner: string): Subresource {
   const [name, kind, groupVersion, verbs] = line.split('|')
@@ -99,7 +99,7 @@ function subresourceFrom(line: string, owner: string): Subresource {
     name: name!,
     kind: kind || owner,
     ...(group !== undefined && version !== undefined && { group, version }),
-    verbs: words(verbs!),
+    verbs: splitList(verbs!),
   }
 }
 
@@ -122,9 +122,9 @@ function kindFrom([line, ...subresources]: readonly string[], groupVersion: stri
     singular: singular!,
     namespaced: scope === 'n',
     type: type!,
-    ...(shortNames && { shortNames: words(shortNames) }),
-    ...(categories && { categories: words(categories) }),
-    verbs: words(verbs!),
+    ...(shortNames && { shortNames: splitList(shortNames) }),
+    ...(categories && { categories: splitList(categories) }),
+    verbs: splitList(verbs!),
     ...(subresources.length > 0 && { subresources: subresources.map((text) => subresourceFrom(text, kind)) }),
   }
 }
@@ -137,7 +137,7 @@ export const allServed = (): readonly ServedKind[] =>
     kinds.map((lines) => kindFrom(lines, groupVersion)),
   ))
 
-export const resourceNameOf = remembered(
+export const resourceNameOf = memoize(
   ({ plural, group }: ServedKind): ResourceName => (group ? `${plural}.${group}` : plural),
 )
 

@@ -42,7 +42,7 @@ const MARKS: Readonly<Record<string, Pick<Field, 'required' | 'presence'>>> = {
 }
 
 /** The context for parsing the types of one group version. */
-export interface Home {
+export interface GroupVersionContext {
   /** `core.v1` */
   readonly groupVersion: string
   readonly version: string
@@ -50,25 +50,26 @@ export interface Home {
   readonly enums: Readonly<Record<string, readonly string[]>>
 }
 
-const WORD =
+const FIELD_TOKEN =
   /^([^:!?+^*=@~%&#|]+)([!?+^*]*)(?::([[{]*)([\w.]+))?((?:=[^=@~%&#|]*)*)(@[\w,]*)?(~\w*)?(%{0,2})(&?)(?:#(\d+))?(?:\|(.*))?$/
 
-const goName = (word: string, { version }: Home): string => (/[.{[]/.test(word) ? word : `${version}.${word}`)
+const goName = (token: string, { version }: GroupVersionContext): string =>
+  /[.{[]/.test(token) ? token : `${version}.${token}`
 
-function leafType(code: string, go: string | undefined, home: Home): FieldType {
+function leafType(code: string, go: string | undefined, context: GroupVersionContext): FieldType {
   if (code.includes('.')) return { type: code }
-  if (/^[A-Z]/.test(code)) return { type: `${home.groupVersion}.${code}` }
+  if (/^[A-Z]/.test(code)) return { type: `${context.groupVersion}.${code}` }
   const scalar = SCALARS[code]!
-  const values = go === undefined ? undefined : home.enums[go]
+  const values = go === undefined ? undefined : context.enums[go]
   return { scalar, ...(values && { enum: values }), ...(go !== undefined && { go }) }
 }
 
 /** `names` has the Go name of each level that has one, outermost first; levels without are empty. */
-function typeFrom(wrappers: string, code: string, names: readonly string[], home: Home): FieldType {
+function typeFrom(wrappers: string, code: string, names: readonly string[], context: GroupVersionContext): FieldType {
   const [first, ...rest] = names
-  const go = first ? goName(first, home) : undefined
-  if (!wrappers) return leafType(code, go, home)
-  const inner = typeFrom(wrappers.slice(1), code, rest, home)
+  const go = first ? goName(first, context) : undefined
+  if (!wrappers) return leafType(code, go, context)
+  const inner = typeFrom(wrappers.slice(1), code, rest, context)
   return { ...(wrappers[0] === '[' ? { list: inner } : { map: inner }), ...(go !== undefined && { go }) }
 }
 
@@ -89,10 +90,11 @@ const patchShape = (key: string | undefined, retains: string): Pick<Field, 'patc
 
 const defaultOf = (text: string): string | number => (/^\d+$/.test(text) ? Number(text) : text)
 
-function fieldFrom(word: string, home: Home, before: number): readonly [name: string, field: Field] {
-  const [, name, marks, wrappers = '', code = 's', names, keys, key, retains, atomic, number, value] = WORD.exec(word)!
+function fieldFrom(token: string, context: GroupVersionContext, before: number): readonly [name: string, field: Field] {
+  const [, name, marks, wrappers = '', code = 's', names, keys, key, retains, atomic, number, value] =
+    FIELD_TOKEN.exec(token)!
   const field: Field = {
-    is: typeFrom(wrappers, code, names!.split('=').slice(1), home),
+    is: typeFrom(wrappers, code, names!.split('=').slice(1), context),
     ...MARKS[marks!],
     number: number === undefined ? before + 1 : Number(number),
     ...listShape(keys),
@@ -104,17 +106,17 @@ function fieldFrom(word: string, home: Home, before: number): readonly [name: st
 }
 
 /** Parses a line such as `PodSpec volumes:[Volume@name~name% …`. A `&` after the name marks an atomic type. */
-export function typeFromLine(line: string, home: Home): ObjectType {
-  const [head, ...words] = line.split(' ')
+export function typeFromLine(line: string, context: GroupVersionContext): ObjectType {
+  const [head, ...tokens] = line.split(' ')
   const fields: Record<string, Field> = {}
   let before = 0
   let embedded = ''
-  for (const word of words) {
-    if (word[0] === '>') {
-      embedded = word.slice(1)
+  for (const token of tokens) {
+    if (token[0] === '>') {
+      embedded = token.slice(1)
       continue
     }
-    const [name, field] = fieldFrom(word, home, before)
+    const [name, field] = fieldFrom(token, context, before)
     fields[name] = embedded ? { ...field, embedded } : field
     before = field.number
   }

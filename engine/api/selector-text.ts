@@ -6,13 +6,13 @@
 
 import { byKey, isInteger, type Operator, type Requirement, type Selector } from './selector.ts'
 import { labelValue, qualifiedName } from './validate/formats.ts'
-import { printed } from './validate/problems.ts'
+import { formatErrorValue } from './validate/problems.ts'
 
-export interface SelectorMistake {
+export interface SelectorError {
   readonly mistake: string
 }
 
-export const isMistake = (parsed: Selector | SelectorMistake): parsed is SelectorMistake => 'mistake' in parsed
+export const isSelectorError = (parsed: Selector | SelectorError): parsed is SelectorError => 'mistake' in parsed
 
 type TokenType = 'identifier' | 'end' | 'error' | 'in' | 'notin' | Symbol
 type Symbol = ')' | '(' | ',' | '!' | '==' | '=' | '!=' | '>' | '<'
@@ -59,9 +59,10 @@ interface Cursor {
   next: number
 }
 
-const mistake = (text: string): SelectorMistake => ({ mistake: text })
-const expected = (found: Token, what: string): SelectorMistake => mistake(`found '${found.text}', expected: ${what}`)
-const failed = (value: object): value is SelectorMistake => 'mistake' in value
+const selectorError = (text: string): SelectorError => ({ mistake: text })
+const expected = (found: Token, what: string): SelectorError =>
+  selectorError(`found '${found.text}', expected: ${what}`)
+const failed = (value: object): value is SelectorError => 'mistake' in value
 
 /** As keys or values, `in` and `notin` are ordinary identifiers. */
 const asValue = (token: Token): Token =>
@@ -86,14 +87,14 @@ const OPERATORS: Readonly<Partial<Record<TokenType, Operator>>> = {
   '<': 'lt',
 }
 
-function parseOperator(cursor: Cursor): Operator | SelectorMistake {
+function parseOperator(cursor: Cursor): Operator | SelectorError {
   const token = rawPeek(cursor)
   consume(cursor)
   return OPERATORS[token.type] ?? expected(token, 'in, notin, =, ==, !=, gt, lt')
 }
 
 /** Consecutive commas denote the empty value. */
-function parseIdentifiers(cursor: Cursor): readonly string[] | SelectorMistake {
+function parseIdentifiers(cursor: Cursor): readonly string[] | SelectorError {
   const values = new Set<string>()
   for (;;) {
     const token = consume(cursor)
@@ -113,9 +114,9 @@ function parseIdentifiers(cursor: Cursor): readonly string[] | SelectorMistake {
   }
 }
 
-function parseValues(cursor: Cursor): readonly string[] | SelectorMistake {
+function parseValues(cursor: Cursor): readonly string[] | SelectorError {
   const open = consume(cursor)
-  if (open.type !== '(') return mistake(`found '${open.text}' expected: '('`)
+  if (open.type !== '(') return selectorError(`found '${open.text}' expected: '('`)
   const first = peek(cursor)
   if (first.type === ')') {
     consume(cursor)
@@ -127,7 +128,7 @@ function parseValues(cursor: Cursor): readonly string[] | SelectorMistake {
   return values
 }
 
-function parseExactValue(cursor: Cursor): readonly string[] | SelectorMistake {
+function parseExactValue(cursor: Cursor): readonly string[] | SelectorError {
   const next = peek(cursor)
   if (next.type === 'end' || next.type === ',') return ['']
   const token = consume(cursor)
@@ -135,7 +136,7 @@ function parseExactValue(cursor: Cursor): readonly string[] | SelectorMistake {
 }
 
 const invalidAt = (path: string, value: unknown, details: readonly string[]): string | undefined =>
-  details.length > 0 ? `${path}: Invalid value: ${printed(value)}: ${details.join('; ')}` : undefined
+  details.length > 0 ? `${path}: Invalid value: ${formatErrorValue(value)}: ${details.join('; ')}` : undefined
 
 const OPERAND: Readonly<Partial<Record<Operator, (values: readonly string[]) => string | undefined>>> = {
   gt: ([value]) =>
@@ -144,53 +145,54 @@ const OPERAND: Readonly<Partial<Record<Operator, (values: readonly string[]) => 
 }
 
 /** Validates the values of a syntactically correct requirement. */
-function requirementMistake({ key, operator, values }: Requirement): string | undefined {
-  const mistakes = [OPERAND[operator]?.(values)]
-  values.forEach((value, index) => void mistakes.push(invalidAt(`values[${index}][${key}]`, value, labelValue(value))))
-  const said = mistakes.filter((text) => text !== undefined)
-  return said.length > 1 ? `[${said.join(', ')}]` : said[0]
+function validateRequirement({ key, operator, values }: Requirement): string | undefined {
+  const errors = [OPERAND[operator]?.(values)]
+  values.forEach((value, index) => void errors.push(invalidAt(`values[${index}][${key}]`, value, labelValue(value))))
+  const messages = errors.filter((text) => text !== undefined)
+  return messages.length > 1 ? `[${messages.join(', ')}]` : messages[0]
 }
 
-const ends = (token: Token): boolean => token.type === 'end' || token.type === ','
+const endsRequirement = (token: Token): boolean => token.type === 'end' || token.type === ','
 
-function parseRequirement(cursor: Cursor): Requirement | SelectorMistake {
+function parseRequirement(cursor: Cursor): Requirement | SelectorError {
   let token = consume(cursor)
   const absent = token.type === '!'
   if (absent) token = consume(cursor)
   if (token.type !== 'identifier') return expected(token, 'identifier')
-  const wrongKey = invalidAt('<nil>', token.text, qualifiedName(token.text))
-  if (wrongKey) return mistake(wrongKey)
-  if (absent || ends(peek(cursor))) return { key: token.text, operator: absent ? '!' : 'exists', values: [] }
+  const keyError = invalidAt('<nil>', token.text, qualifiedName(token.text))
+  if (keyError) return selectorError(keyError)
+  if (absent || endsRequirement(peek(cursor))) return { key: token.text, operator: absent ? '!' : 'exists', values: [] }
   return parseComparison(token.text, cursor)
 }
 
-function parseComparison(key: string, cursor: Cursor): Requirement | SelectorMistake {
+function parseComparison(key: string, cursor: Cursor): Requirement | SelectorError {
   const operator = parseOperator(cursor)
   if (typeof operator !== 'string') return operator
   const values = operator === 'in' || operator === 'notin' ? parseValues(cursor) : parseExactValue(cursor)
   if (failed(values)) return values
   const requirement = { key, operator, values }
-  const wrong = requirementMistake(requirement)
-  return wrong ? mistake(wrong) : requirement
+  const error = validateRequirement(requirement)
+  return error ? selectorError(error) : requirement
 }
 
-const begins = (token: Token): boolean => token.type === 'identifier' || token.type === '!'
+const beginsRequirement = (token: Token): boolean => token.type === 'identifier' || token.type === '!'
 
-function parseTokens(cursor: Cursor): Selector | SelectorMistake {
+function parseTokens(cursor: Cursor): Selector | SelectorError {
   const requirements: Requirement[] = []
   for (;;) {
     const token = peek(cursor)
     if (token.type === 'end') return requirements.sort(byKey)
-    if (!begins(token)) return expected(token, "!, identifier, or 'end of string'")
+    if (!beginsRequirement(token)) return expected(token, "!, identifier, or 'end of string'")
     const requirement = parseRequirement(cursor)
-    if (failed(requirement)) return mistake(`unable to parse requirement: ${requirement.mistake}`)
+    if (failed(requirement)) return selectorError(`unable to parse requirement: ${requirement.mistake}`)
     requirements.push(requirement)
     const separator = consume(cursor)
-    if (!ends(separator)) return expected(separator, "',' or 'end of string'")
-    if (separator.type === ',' && !begins(peek(cursor))) return expected(peek(cursor), "identifier after ','")
+    if (!endsRequirement(separator)) return expected(separator, "',' or 'end of string'")
+    if (separator.type === ',' && !beginsRequirement(peek(cursor)))
+      return expected(peek(cursor), "identifier after ','")
   }
 }
 
 /** `app=web,tier in (a, b),!old` */
-export const parseSelector = (text: string): Selector | SelectorMistake =>
+export const parseSelector = (text: string): Selector | SelectorError =>
   parseTokens({ tokens: tokensOf(text), next: 0 })

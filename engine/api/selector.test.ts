@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
 import { matchesLabels, matchesSelector, type Selector, selectorText } from './selector.ts'
-import { isMistake, parseSelector } from './selector-text.ts'
+import { isSelectorError, parseSelector } from './selector-text.ts'
 
 const parsed = (text: string): Selector => {
   const selector = parseSelector(text)
-  if (isMistake(selector)) throw new Error(selector.mistake)
+  if (isSelectorError(selector)) throw new Error(selector.mistake)
   return selector
 }
 

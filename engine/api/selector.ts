@@ -3,7 +3,7 @@
  *
  * Upstream: staging/src/k8s.io/apimachinery/pkg/labels/selector.go, apis/meta/v1/helpers.go
  */
-import { remembered } from '../std/remembered.ts'
+import { memoize } from '../std/remembered.ts'
 
 export type Operator = 'in' | 'notin' | '=' | '==' | '!=' | 'gt' | 'lt' | 'exists' | '!'
 
@@ -39,7 +39,7 @@ function compares(operator: 'gt' | 'lt', value: string | undefined, bound: strin
   return operator === 'gt' ? Number(value) > Number(bound) : Number(value) < Number(bound)
 }
 
-function holds({ key, operator, values }: Requirement, labels: Labels): boolean {
+function matchesRequirement({ key, operator, values }: Requirement, labels: Labels): boolean {
   const value = labels[key]
   switch (operator) {
     case 'exists':
@@ -60,7 +60,7 @@ function holds({ key, operator, values }: Requirement, labels: Labels): boolean 
 const NO_LABELS: Labels = {}
 
 export function matchesLabels(selector: Selector, labels: Labels | undefined): boolean {
-  for (const requirement of selector) if (!holds(requirement, labels ?? NO_LABELS)) return false
+  for (const requirement of selector) if (!matchesRequirement(requirement, labels ?? NO_LABELS)) return false
   return true
 }
 
@@ -68,18 +68,18 @@ const EXPRESSION: Readonly<Record<string, Operator>> = { In: 'in', NotIn: 'notin
 
 export const byKey = (a: Requirement, b: Requirement): number => (a.key < b.key ? -1 : a.key > b.key ? 1 : 0)
 
-const exactly = (labels: Labels): Requirement[] =>
+const equalityRequirements = (labels: Labels): Requirement[] =>
   Object.entries(labels).map(([key, value]) => ({ key, operator: '=', values: [value] }))
 
 /** Requirements of a map of labels, as a Service or ReplicationController has it. */
-export const selectorOfLabels = (labels: Labels): Selector => exactly(labels).sort(byKey)
+export const selectorOfLabels = (labels: Labels): Selector => equalityRequirements(labels).sort(byKey)
 
-const requirementsOf = remembered((selector: LabelSelector): Selector | undefined => {
-  const requirements = exactly(selector.matchLabels ?? {})
+const requirementsOf = memoize((selector: LabelSelector): Selector | undefined => {
+  const requirements = equalityRequirements(selector.matchLabels ?? {})
   for (const { key, operator, values } of selector.matchExpressions ?? []) {
-    const meant = EXPRESSION[operator]
-    if (!meant) return undefined
-    requirements.push({ key, operator: meant, values: values ?? [] })
+    const mapped = EXPRESSION[operator]
+    if (!mapped) return undefined
+    requirements.push({ key, operator: mapped, values: values ?? [] })
   }
   return requirements.sort(byKey)
 })

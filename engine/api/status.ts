@@ -51,8 +51,8 @@ export interface Status {
 }
 
 export function failure(code: number, reason: Reason, message: string, details?: StatusDetails): Status {
-  const said = { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Failure', message } as const
-  return { ...said, ...(reason && { reason }), ...(details && { details }), code }
+  const base = { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Failure', message } as const
+  return { ...base, ...(reason && { reason }), ...(details && { details }), code }
 }
 
 export const isStatus = (value: unknown): value is Status =>

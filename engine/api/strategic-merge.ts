@@ -14,18 +14,18 @@ type Json = unknown
 type JsonMap = { readonly [key: string]: Json }
 type List = readonly Json[]
 
-export interface PatchMistake {
+export interface PatchError {
   readonly code: 400 | 500
   readonly mistake: string
 }
 
 /** Holds the first error of one patch. */
-interface Trouble {
-  mistake?: PatchMistake
+interface ErrorSink {
+  mistake?: PatchError
 }
 
-const note = (trouble: Trouble, mistake: string, code: 400 | 500 = 500): void => {
-  trouble.mistake ??= { code, mistake }
+const reportError = (sink: ErrorSink, mistake: string, code: 400 | 500 = 500): void => {
+  sink.mistake ??= { code, mistake }
 }
 
 const DOLLAR = '$'.charCodeAt(0)
@@ -35,7 +35,7 @@ const ORDER_PREFIX = '$setElementOrder/'
 const DELETE_PREFIX = '$deleteFromPrimitiveList/'
 
 /** A field's element type, patch strategy and merge key. */
-interface Rule {
+interface PatchMeta {
   readonly inside: TypeName | undefined
   readonly merges: boolean
   /** The patch strategy is `replace`. */
@@ -49,20 +49,20 @@ const insideOf = (is: FieldType): TypeName | undefined => {
   return 'map' in is ? insideOf(is.map) : undefined
 }
 
-const FREE: Rule = { inside: undefined, merges: false, replaces: false, key: undefined }
+const DEFAULT_PATCH_META: PatchMeta = { inside: undefined, merges: false, replaces: false, key: undefined }
 
-const ruleOf = (field: Field): Rule => ({
+const ruleOf = (field: Field): PatchMeta => ({
   inside: insideOf(field.is),
   merges: field.patch?.startsWith('merge') ?? false,
   replaces: field.patch === 'replace',
   key: field.patchKey,
 })
 
-const rules = new Map<Field, Rule>()
+const rules = new Map<Field, PatchMeta>()
 
-function ruleFor(type: TypeName | undefined, name: string): Rule {
+function ruleFor(type: TypeName | undefined, name: string): PatchMeta {
   const field: Field | undefined = type && hasType(type) ? typeOf(type).fields[name] : undefined
-  if (!field) return FREE
+  if (!field) return DEFAULT_PATCH_META
   let rule = rules.get(field)
   if (!rule) rules.set(field, (rule = ruleOf(field)))
   return rule
@@ -71,7 +71,7 @@ function ruleFor(type: TypeName | undefined, name: string): Rule {
 const isDirective = (key: string): boolean => key === PATCH || key === RETAIN_KEYS || key.startsWith(ORDER_PREFIX)
 
 /** A map with a `$patch` directive is ignored where the original has no value. */
-const isDirected = (value: Json): boolean => isMap(value) && PATCH in value
+const hasPatchDirective = (value: Json): boolean => isMap(value) && PATCH in value
 
 /** Whether a patch value has no nulls or `$patch` directives, so that it can be used as it is. */
 function isPlain(value: Json): boolean {
@@ -83,13 +83,13 @@ function isPlain(value: Json): boolean {
 }
 
 /** A patch value for a new field, without nulls and `$patch` maps. Other directives remain as unknown fields. */
-const plain = (value: Json): Json => (isPlain(value) ? value : stripped(value))
+const asNewValue = (value: Json): Json => (isPlain(value) ? value : stripDirectives(value))
 
-function stripped(value: Json): Json {
-  if (Array.isArray(value)) return value.filter((item) => !isDirected(item)).map(plain)
+function stripDirectives(value: Json): Json {
+  if (Array.isArray(value)) return value.filter((item) => !hasPatchDirective(item)).map(asNewValue)
   if (!isMap(value)) return value
-  const entries = Object.entries(value).filter(([, inner]) => inner !== null && !isDirected(inner))
-  return Object.fromEntries(entries.map(([key, inner]) => [key, plain(inner)]))
+  const entries = Object.entries(value).filter(([, inner]) => inner !== null && !hasPatchDirective(inner))
+  return Object.fromEntries(entries.map(([key, inner]) => [key, asNewValue(inner)]))
 }
 
 const badPatchType = (type: Json, patch: JsonMap): string =>
@@ -106,14 +106,14 @@ const hasDirectives = (patch: JsonMap): boolean => {
 }
 
 /** Fast path for patches without directives. */
-function mergeFields(original: JsonMap, patch: JsonMap, type: TypeName | undefined, trouble: Trouble): JsonMap {
+function mergeFields(original: JsonMap, patch: JsonMap, type: TypeName | undefined, sink: ErrorSink): JsonMap {
   let result: Record<string, Json> | undefined
   for (const key in patch) {
     const value = patch[key]
     const before = original[key]
     const isNew = before === undefined || before === null
-    if (isNew && isDirected(value)) continue
-    const after = isNew ? plain(value) : mergeValues(before, value, ruleFor(type, key), trouble)
+    if (isNew && hasPatchDirective(value)) continue
+    const after = isNew ? asNewValue(value) : mergeValues(before, value, ruleFor(type, key), sink)
     if (value === null ? !(key in original) : after === before) continue
     result ??= { ...original }
     if (value === null) delete result[key]
@@ -122,16 +122,16 @@ function mergeFields(original: JsonMap, patch: JsonMap, type: TypeName | undefin
   return result ?? original
 }
 
-function mergeMaps(original: JsonMap, patch: JsonMap, type: TypeName | undefined, trouble: Trouble): JsonMap {
-  if (!hasDirectives(patch)) return mergeFields(original, patch, type, trouble)
+function mergeMaps(original: JsonMap, patch: JsonMap, type: TypeName | undefined, sink: ErrorSink): JsonMap {
+  if (!hasDirectives(patch)) return mergeFields(original, patch, type, sink)
   const directive = patch[PATCH]
   if (directive === 'replace') return without(patch, PATCH)
   if (directive === 'delete') return {}
-  if (directive !== undefined) note(trouble, badPatchType(directive, patch))
-  const result: Record<string, Json> = { ...retained(original, patch, trouble) }
-  const ordered = applyOrders(result, patch, type, trouble)
+  if (directive !== undefined) reportError(sink, badPatchType(directive, patch))
+  const result: Record<string, Json> = { ...applyRetainKeys(original, patch, sink) }
+  const ordered = applyOrders(result, patch, type, sink)
   for (const key of Object.keys(patch))
-    if (!isDirective(key) && !ordered.has(key)) mergeField(result, key, patch[key], type, trouble)
+    if (!isDirective(key) && !ordered.has(key)) mergeField(result, key, patch[key], type, sink)
   return changesNothing(original, patch, result) ? original : result
 }
 
@@ -149,12 +149,12 @@ function changesNothing(original: JsonMap, patch: JsonMap, result: JsonMap): boo
 }
 
 /** `$retainKeys` clears all unlisted keys, and must list every key that the patch sets. */
-function retained(original: JsonMap, patch: JsonMap, trouble: Trouble): JsonMap {
+function applyRetainKeys(original: JsonMap, patch: JsonMap, sink: ErrorSink): JsonMap {
   const kept = patch[RETAIN_KEYS]
   if (kept === undefined) return original
   const set = Object.keys(patch).filter((key) => !isDirective(key) && patch[key] !== null)
   if (!Array.isArray(kept) || set.some((key) => !kept.includes(key)))
-    note(trouble, 'invalid patch format of retainKeys', 400)
+    reportError(sink, 'invalid patch format of retainKeys', 400)
   const names: List = Array.isArray(kept) ? kept : []
   return Object.fromEntries(Object.entries(original).filter(([key]) => names.includes(key)))
 }
@@ -164,14 +164,14 @@ function mergeField(
   name: string,
   patch: Json,
   type: TypeName | undefined,
-  trouble: Trouble,
+  sink: ErrorSink,
 ): void {
   const original = result[name]
   if (name.startsWith(DELETE_PREFIX)) deleteScalars(result, name.slice(DELETE_PREFIX.length), patch)
   else if (patch === null) delete result[name]
   else if (original !== undefined && original !== null)
-    result[name] = mergeValues(original, patch, ruleFor(type, name), trouble)
-  else if (!isDirected(patch)) result[name] = plain(patch)
+    result[name] = mergeValues(original, patch, ruleFor(type, name), sink)
+  else if (!hasPatchDirective(patch)) result[name] = asNewValue(patch)
 }
 
 function deleteScalars(result: Record<string, Json>, name: string, patch: Json): void {
@@ -179,11 +179,11 @@ function deleteScalars(result: Record<string, Json>, name: string, patch: Json):
   if (Array.isArray(list) && Array.isArray(patch)) result[name] = list.filter((item) => !patch.includes(item))
 }
 
-function mergeValues(original: Json, patch: Json, rule: Rule, trouble: Trouble): Json {
-  if (isMap(original) && isMap(patch)) return rule.replaces ? patch : mergeMaps(original, patch, rule.inside, trouble)
+function mergeValues(original: Json, patch: Json, rule: PatchMeta, sink: ErrorSink): Json {
+  if (isMap(original) && isMap(patch)) return rule.replaces ? patch : mergeMaps(original, patch, rule.inside, sink)
   if (Array.isArray(original) && Array.isArray(patch))
-    return rule.merges ? mergeLists(original, patch, rule, trouble) : patch
-  return plain(patch)
+    return rule.merges ? mergeLists(original, patch, rule, sink) : patch
+  return asNewValue(patch)
 }
 
 const keyIn = (item: Json, key: string | undefined): Json => (key === undefined ? item : (item as JsonMap)[key])
@@ -192,7 +192,7 @@ const noMergeKey = (item: JsonMap, key: string): string =>
   `map: ${goValue(item)} does not contain declared merge key: ${key}`
 
 /** Applies list items that are `$patch` directives. */
-function specialItems(original: List, patch: List, key: string, trouble: Trouble): readonly [List, List] {
+function applyListDirectives(original: List, patch: List, key: string, sink: ErrorSink): readonly [List, List] {
   let left = original
   let replaces = false
   const rest: Json[] = []
@@ -200,23 +200,23 @@ function specialItems(original: List, patch: List, key: string, trouble: Trouble
     const directive = item[PATCH]
     if (directive === undefined) rest.push(item)
     else if (directive === 'replace') replaces = true
-    else if (directive !== 'delete') note(trouble, badPatchType(directive, item))
-    else if (!(key in item)) note(trouble, noMergeKey(item, key))
+    else if (directive !== 'delete') reportError(sink, badPatchType(directive, item))
+    else if (!(key in item)) reportError(sink, noMergeKey(item, key))
     else left = left.filter((candidate) => !equalJson(keyIn(candidate, key), item[key]))
   }
   return replaces ? [rest, []] : [left, rest]
 }
 
-function mergeItems(original: List, patch: List, key: string, inside: TypeName | undefined, trouble: Trouble): List {
+function mergeItems(original: List, patch: List, key: string, inside: TypeName | undefined, sink: ErrorSink): List {
   const result = [...original]
   for (const item of patch as readonly JsonMap[]) {
     if (!(key in item)) {
-      note(trouble, noMergeKey(item, key))
+      reportError(sink, noMergeKey(item, key))
       continue
     }
     const at = result.findIndex((candidate) => equalJson(keyIn(candidate, key), item[key]))
     if (at < 0) result.push(item)
-    else result[at] = mergeMaps(result[at] as JsonMap, item, inside, trouble)
+    else result[at] = mergeMaps(result[at] as JsonMap, item, inside, sink)
   }
   return result
 }
@@ -224,7 +224,7 @@ function mergeItems(original: List, patch: List, key: string, inside: TypeName |
 /**
  * The index of each patch item in the original. Undefined unless all exist in the same order and have no directives.
  */
-function places(original: List, patch: List, key: string): readonly number[] | undefined {
+function existingIndexes(original: List, patch: List, key: string): readonly number[] | undefined {
   const found: number[] = []
   let at = 0
   for (const item of patch) {
@@ -236,33 +236,33 @@ function places(original: List, patch: List, key: string): readonly number[] | u
   return found
 }
 
-function mergeInPlace(original: List, patch: List, at: readonly number[], rule: Rule, trouble: Trouble): List {
+function mergeInPlace(original: List, patch: List, at: readonly number[], rule: PatchMeta, sink: ErrorSink): List {
   let result: Json[] | undefined
   for (const [index, item] of patch.entries()) {
     const before = original[at[index]!] as JsonMap
-    const after = mergeMaps(before, item as JsonMap, rule.inside, trouble)
+    const after = mergeMaps(before, item as JsonMap, rule.inside, sink)
     if (after !== before) (result ??= original.slice())[at[index]!] = after
   }
   return result ?? original
 }
 
-function mergeLists(original: List, patch: List, rule: Rule, trouble: Trouble): List {
-  const at = rule.key === undefined || !original.every(isMap) ? undefined : places(original, patch, rule.key)
-  return at ? mergeInPlace(original, patch, at, rule, trouble) : mergeInOrder(original, patch, rule, trouble)
+function mergeLists(original: List, patch: List, rule: PatchMeta, sink: ErrorSink): List {
+  const at = rule.key === undefined || !original.every(isMap) ? undefined : existingIndexes(original, patch, rule.key)
+  return at ? mergeInPlace(original, patch, at, rule, sink) : mergeInOrder(original, patch, rule, sink)
 }
 
-function mergeInOrder(original: List, patch: List, rule: Rule, trouble: Trouble): List {
+function mergeInOrder(original: List, patch: List, rule: PatchMeta, sink: ErrorSink): List {
   if (![...original, ...patch].some(isMap))
     return inOrder([...new Set([...original, ...patch])], patch, original, undefined)
   const { key } = rule
   if (key === undefined) {
-    note(trouble, `cannot merge lists without merge key for ${rule.inside ?? ''}`)
+    reportError(sink, `cannot merge lists without merge key for ${rule.inside ?? ''}`)
     return original
   }
-  const [left, rest] = specialItems(original, patch, key, trouble)
-  const items = mergeItems(left, rest, key, rule.inside, trouble)
-  const nameless = items.find((item) => !(key in (item as JsonMap)))
-  if (nameless) note(trouble, noMergeKey(nameless as JsonMap, key))
+  const [left, rest] = applyListDirectives(original, patch, key, sink)
+  const items = mergeItems(left, rest, key, rule.inside, sink)
+  const keyless = items.find((item) => !(key in (item as JsonMap)))
+  if (keyless) reportError(sink, noMergeKey(keyless as JsonMap, key))
   const merged = inOrder(items, rest, left, key)
   return merged.length === original.length && merged.every((item, i) => item === original[i]) ? original : merged
 }
@@ -274,23 +274,23 @@ const sortedBy = (items: List, order: List, key: string | undefined): List =>
   [...items].sort((a, b) => positionIn(order, a, key) - positionIn(order, b, key))
 
 /** Patched items follow the patch's order. The others are interleaved by the server's order. */
-function inOrder(merged: List, wanted: List, server: List, key: string | undefined): List {
-  const isWanted = (item: Json) => positionIn(wanted, item, key) >= 0
-  const named = sortedBy(merged.filter(isWanted), wanted, key)
+function inOrder(merged: List, patchOrder: List, server: List, key: string | undefined): List {
+  const isInPatch = (item: Json) => positionIn(patchOrder, item, key) >= 0
+  const named = sortedBy(merged.filter(isInPatch), patchOrder, key)
   const others = sortedBy(
-    merged.filter((item) => !isWanted(item)),
+    merged.filter((item) => !isInPatch(item)),
     server,
     key,
   )
   return interleaved(others, named, (item) => positionIn(server, item, key))
 }
 
-function interleaved(left: List, right: List, place: (item: Json) => number): List {
+function interleaved(left: List, right: List, positionOf: (item: Json) => number): List {
   const result: Json[] = []
   let i = 0
   let j = 0
   while (i < left.length && j < right.length) {
-    const [l, r] = [place(left[i]), place(right[j])]
+    const [l, r] = [positionOf(left[i]), positionOf(right[j])]
     result.push(l >= 0 && r >= 0 && l < r ? left[i++] : right[j++])
   }
   return [...result, ...left.slice(i), ...right.slice(j)]
@@ -301,7 +301,7 @@ function applyOrders(
   result: Record<string, Json>,
   patch: JsonMap,
   type: TypeName | undefined,
-  trouble: Trouble,
+  sink: ErrorSink,
 ): ReadonlySet<string> {
   const done = new Set<string>()
   for (const directive of Object.keys(patch)) {
@@ -309,7 +309,7 @@ function applyOrders(
     const name = directive.slice(ORDER_PREFIX.length)
     done.add(name)
     const order = (patch[directive] ?? []) as List
-    applyOrder(result, name, patch[name] as List | undefined, order, ruleFor(type, name), trouble)
+    applyOrder(result, name, patch[name] as List | undefined, order, ruleFor(type, name), sink)
   }
   return done
 }
@@ -319,33 +319,33 @@ function applyOrder(
   name: string,
   patch: List | undefined,
   order: List,
-  rule: Rule,
-  trouble: Trouble,
+  rule: PatchMeta,
+  sink: ErrorSink,
 ): void {
   const original = result[name] as List | undefined
-  if (patch) checkOrder(patch, order, rule.key, trouble)
+  if (patch) checkOrder(patch, order, rule.key, sink)
   if (!original && !patch) return
-  const merged = patch ? mergeLists(original ?? [], patch, rule, trouble) : (original as List)
+  const merged = patch ? mergeLists(original ?? [], patch, rule, sink) : (original as List)
   result[name] = inOrder(merged, order, original ?? [], rule.key)
 }
 
 /** The patch's items must be in `$setElementOrder` order. */
-function checkOrder(patch: List, order: List, key: string | undefined, trouble: Trouble): void {
+function checkOrder(patch: List, order: List, key: string | undefined, sink: ErrorSink): void {
   const kept = patch.filter((item) => !isMap(item) || item[PATCH] === undefined)
   let next = 0
   for (const item of order) if (next < kept.length && equalJson(keyIn(kept[next], key), keyIn(item, key))) next++
   if (next < kept.length)
-    note(
-      trouble,
+    reportError(
+      sink,
       `The order in patch list:\n${goValue(patch)}\n doesn't match $setElementOrder list:\n${goValue(order)}\n`,
     )
 }
 
-export function strategicMerge(original: JsonMap, patch: JsonMap, type: TypeName): JsonMap | PatchMistake {
-  const trouble: Trouble = {}
-  const result = mergeMaps(original, patch, type, trouble)
-  return trouble.mistake ?? result
+export function strategicMerge(original: JsonMap, patch: JsonMap, type: TypeName): JsonMap | PatchError {
+  const sink: ErrorSink = {}
+  const result = mergeMaps(original, patch, type, sink)
+  return sink.mistake ?? result
 }
 
-export const isPatchMistake = (result: JsonMap | PatchMistake): result is PatchMistake =>
+export const isPatchError = (result: JsonMap | PatchError): result is PatchError =>
   'mistake' in result && 'code' in result && !('metadata' in result)

@@ -31,32 +31,32 @@ export interface Table {
 }
 
 /** Returns a column's description, or an empty string if descriptions are not loaded. */
-export type ColumnTexts = (resource: ResourceName, column: string) => string
+export type ColumnDescriptions = (resource: ResourceName, column: string) => string
 
-const lent: { texts: ColumnTexts } = { texts: () => '' }
+const registry: { texts: ColumnDescriptions } = { texts: () => '' }
 
 /** Only HTTP clients need descriptions, so the HTTP server registers them. */
-export function lendColumnTexts(texts: ColumnTexts): void {
-  lent.texts = texts
+export function setColumnDescriptions(texts: ColumnDescriptions): void {
+  registry.texts = texts
 }
 
-const PLAIN_COLUMNS: readonly Column[] = [
+const DEFAULT_COLUMNS: readonly Column[] = [
   { name: 'Name', type: 'string', format: 'name' },
   { name: 'Created At', type: 'date' },
 ]
 
-const plainRow = ({ metadata }: KubeObject): readonly Cell[] => [metadata.name, metadata.creationTimestamp]
+const defaultRow = ({ metadata }: KubeObject): readonly Cell[] => [metadata.name, metadata.creationTimestamp]
 
 const definitionOf = (column: Column, resource: ResourceName): ColumnDefinition => ({
   name: column.name,
   type: column.type,
   format: column.format ?? '',
-  description: column.about ?? lent.texts(resource, column.name),
+  description: column.about ?? registry.texts(resource, column.name),
   priority: column.wide ? 1 : 0,
 })
 
-export const columnsOf = ({ resource, columns = PLAIN_COLUMNS }: AnyStrategy): readonly ColumnDefinition[] =>
+export const columnsOf = ({ resource, columns = DEFAULT_COLUMNS }: AnyStrategy): readonly ColumnDefinition[] =>
   columns.map((column) => definitionOf(column, resource))
 
 export const cellsOf = (strategy: AnyStrategy, object: KubeObject, nowUnix: Millis): readonly Cell[] =>
-  strategy.row ? strategy.row(object as never, nowUnix) : plainRow(object)
+  strategy.row ? strategy.row(object as never, nowUnix) : defaultRow(object)

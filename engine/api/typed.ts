@@ -5,12 +5,12 @@
  * Upstream: the types of k8s.io/api and their json tags.
  */
 
-import { isList, isMap, sortedKeysOf, type Tree, type TreeMap } from '../std/tree.ts'
+import { isList, isMap, type JsonObject, type JsonValue, sortedKeysOf } from '../std/tree.ts'
 import { decode } from './decode.ts'
 import type { Field, FieldType, TypeName } from './schema.ts'
 import { kindOfObject, typeOf } from './schema-table.ts'
 
-const isEmptyValue = (value: Tree): boolean =>
+const isEmptyValue = (value: JsonValue): boolean =>
   value === null ||
   value === '' ||
   value === 0 ||
@@ -19,7 +19,7 @@ const isEmptyValue = (value: Tree): boolean =>
   (isMap(value) && Object.keys(value).length === 0)
 
 /** The serialised zero value of an always-present field. */
-function zeroOf(is: FieldType): Tree {
+function zeroOf(is: FieldType): JsonValue {
   if ('type' in is) return typedAs({}, is.type)
   if ('list' in is || 'map' in is) return null
   if (is.scalar === 'boolean') return false
@@ -27,7 +27,7 @@ function zeroOf(is: FieldType): Tree {
   return ['int32', 'int64', 'double', 'intOrString'].includes(is.scalar) ? 0 : is.scalar === 'quantity' ? '0' : ''
 }
 
-function typedValue(value: Tree, is: FieldType): Tree {
+function typedValue(value: JsonValue, is: FieldType): JsonValue {
   if ('type' in is) return isMap(value) ? typedAs(value, is.type) : value
   if ('list' in is) return isList(value) ? value.map((item) => typedValue(item, is.list)) : value
   if ('map' in is)
@@ -40,7 +40,7 @@ function typedValue(value: Tree, is: FieldType): Tree {
 /** omitempty does not apply to structs. */
 const isStruct = (is: FieldType): boolean => 'type' in is || ('scalar' in is && is.scalar === 'intOrString')
 
-function fieldValue(value: Tree | undefined, field: Field): Tree | undefined {
+function fieldValue(value: JsonValue | undefined, field: Field): JsonValue | undefined {
   if (value === undefined || value === null) return field.presence === 'always' ? zeroOf(field.is) : undefined
   const typed = typedValue(value, field.is)
   return field.presence === undefined && !isStruct(field.is) && isEmptyValue(typed) ? undefined : typed
@@ -49,8 +49,8 @@ function fieldValue(value: Tree | undefined, field: Field): Tree | undefined {
 /** Fields tagged `omitzero`. */
 const OMITTED_WHEN_ZERO = new Set(['creationTimestamp'])
 
-function typedAs(value: TreeMap, type: TypeName): TreeMap {
-  const result: Record<string, Tree> = {}
+function typedAs(value: JsonObject, type: TypeName): JsonObject {
+  const result: Record<string, JsonValue> = {}
   for (const [name, field] of Object.entries(typeOf(type).fields)) {
     if (value[name] === undefined && OMITTED_WHEN_ZERO.has(name)) continue
     const typed = fieldValue(value[name], field)
@@ -60,37 +60,37 @@ function typedAs(value: TreeMap, type: TypeName): TreeMap {
 }
 
 /** Objects that are not of a built-in kind are returned unchanged. */
-export function typedObject(object: TreeMap): TreeMap {
+export function typedObject(object: JsonObject): JsonObject {
   const kind = kindOfObject(String(object.apiVersion), String(object.kind))
   return kind ? typedAs(object, kind.type) : object
 }
 
-const sorted = (value: Tree): Tree => {
+const sorted = (value: JsonValue): JsonValue => {
   if (isList(value)) return value.map(sorted)
   return isMap(value) ? Object.fromEntries(sortedKeysOf(value).map((key) => [key, sorted(value[key]!)])) : value
 }
 
 /** Matches third-party API groups: dotted, and not under k8s.io. */
-const FOREIGN = /^(?!.*\.k8s\.io\/).*\..*\//
+const THIRD_PARTY_GROUP = /^(?!.*\.k8s\.io\/).*\..*\//
 
 /** Orders fields as the API server does: structs in declaration order, and maps and custom resources alphabetically. */
-export function asWritten(body: TreeMap): TreeMap {
+export function inServerFieldOrder(body: JsonObject): JsonObject {
   const { apiVersion, kind, items } = body
-  const isOfMany = isList(items) && typeof kind === 'string' && kind.endsWith('List')
-  const served = kindOfObject(String(apiVersion), isOfMany ? kind.slice(0, -4) : String(kind))
-  if (served && isOfMany)
+  const isListKind = isList(items) && typeof kind === 'string' && kind.endsWith('List')
+  const served = kindOfObject(String(apiVersion), isListKind ? kind.slice(0, -4) : String(kind))
+  if (served && isListKind)
     return { ...body, items: items.map((item) => (isMap(item) ? typedAs(item, served.type) : item)) }
   if (served) return typedAs(body, served.type)
-  const first = isOfMany ? items[0] : body
-  const isCustom = FOREIGN.test(String(apiVersion)) && isMap(first) && isMap(first.metadata)
-  return isCustom ? (sorted(body) as TreeMap) : body
+  const first = isListKind ? items[0] : body
+  const isCustom = THIRD_PARTY_GROUP.test(String(apiVersion)) && isMap(first) && isMap(first.metadata)
+  return isCustom ? (sorted(body) as JsonObject) : body
 }
 
-export const isBuiltIn = (object: TreeMap): boolean =>
+export const isBuiltIn = (object: JsonObject): boolean =>
   kindOfObject(String(object.apiVersion), String(object.kind)) !== undefined
 
 /** The decoding error of a built-in object, if any. */
-export function typeProblem(object: TreeMap): string | undefined {
+export function decodeErrorOf(object: JsonObject): string | undefined {
   const kind = kindOfObject(String(object.apiVersion), String(object.kind))
   return kind && decode(object, kind.type, 'Ignore').error
 }

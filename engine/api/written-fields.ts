@@ -6,7 +6,7 @@
 import type { Field, FieldType, Scalar, TypeName } from './schema.ts'
 import { typeOf } from './schema-table.ts'
 
-export interface WrittenField {
+export interface SerializedField {
   readonly name: string
   readonly is: FieldType
   /** Whether this value is serialised. */
@@ -40,30 +40,30 @@ const EMPTY_SCALARS: Readonly<Record<Scalar, unknown>> = {
 }
 
 /** Go's serialised zero value. */
-function emptyValue(is: FieldType): unknown {
+function zeroValue(is: FieldType): unknown {
   if ('type' in is) {
-    const always = writtenFieldsOf(is.type).filter(({ absent }) => absent !== undefined)
+    const always = serializedFieldsOf(is.type).filter(({ absent }) => absent !== undefined)
     return Object.fromEntries(always.map(({ name, absent }) => [name, absent]))
   }
   return 'scalar' in is ? EMPTY_SCALARS[is.scalar] : null
 }
 
-function writtenField(name: string, { is, presence }: Field): WrittenField {
+function serializedField(name: string, { is, presence }: Field): SerializedField {
   return {
     name,
     is,
     isWritten: presence || !isPlain(is) ? (value) => value !== undefined : isNotEmpty,
-    absent: presence === 'null' ? null : presence === 'always' ? emptyValue(is) : undefined,
+    absent: presence === 'null' ? null : presence === 'always' ? zeroValue(is) : undefined,
   }
 }
 
-const known = new Map<TypeName, readonly WrittenField[]>()
+const cache = new Map<TypeName, readonly SerializedField[]>()
 
-export function writtenFieldsOf(type: TypeName): readonly WrittenField[] {
-  let fields = known.get(type)
+export function serializedFieldsOf(type: TypeName): readonly SerializedField[] {
+  let fields = cache.get(type)
   if (!fields) {
-    fields = Object.entries(typeOf(type).fields).map(([name, field]) => writtenField(name, field))
-    known.set(type, fields)
+    fields = Object.entries(typeOf(type).fields).map(([name, field]) => serializedField(name, field))
+    cache.set(type, fields)
   }
   return fields
 }

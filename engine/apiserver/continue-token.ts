@@ -23,35 +23,35 @@ export const continueToken = ({ version, start }: ContinueToken): string =>
     .replaceAll('/', '_')
     .replace(/=+$/, '')
 
-export interface TokenMistake {
+export interface TokenError {
   readonly mistake: string
 }
 
-const wrong = (text: string): TokenMistake => ({ mistake: `continue key is not valid: ${text}` })
+const invalidToken = (text: string): TokenError => ({ mistake: `continue key is not valid: ${text}` })
 
 type Json = { readonly v?: unknown; readonly rv?: unknown; readonly start?: unknown }
 
 /** Invalid UTF-8 is reported by its first byte, as in Go. */
-function parsed(bytes: readonly number[]): Json | TokenMistake {
+function parseToken(bytes: readonly number[]): Json | TokenError {
   const text = utf8TextOf(bytes)
   const [first = 0] = bytes
   if (text === undefined && first >= 0x80) {
-    const letter = goQuote(String.fromCharCode(first)).slice(1, -1)
-    return wrong(`invalid character '${letter}' looking for beginning of value`)
+    const char = goQuote(String.fromCharCode(first)).slice(1, -1)
+    return invalidToken(`invalid character '${char}' looking for beginning of value`)
   }
   const read = parseJson(text ?? String.fromCharCode(...bytes))
-  if ('problem' in read) return wrong(read.problem)
+  if ('problem' in read) return invalidToken(read.problem)
   const value = withPlainNumbers(read.value) ?? {}
   const kind = Array.isArray(value) ? 'array' : typeof value === 'boolean' ? 'bool' : typeof value
   return kind === 'object'
     ? (value as Json)
-    : wrong(`json: cannot unmarshal ${kind} into Go value of type storage.continueToken`)
+    : invalidToken(`json: cannot unmarshal ${kind} into Go value of type storage.continueToken`)
 }
 
 /** The offset of the first invalid base64 character, or of a dangling last one. */
 function illegalAt(token: string): number | undefined {
-  const foreign = token.search(/[^A-Za-z0-9_-]/)
-  if (foreign >= 0) return foreign
+  const offset = token.search(/[^A-Za-z0-9_-]/)
+  if (offset >= 0) return offset
   return token.length % 4 === 1 ? token.length - 1 : undefined
 }
 
@@ -60,17 +60,17 @@ const isClean = (start: string): boolean => !`/${start}`.includes('/../') && !st
 
 const withoutRoot = (start: string): string => (start.startsWith('/') ? start.slice(1) : start)
 
-export function readContinueToken(token: string): ContinueToken | TokenMistake {
+export function readContinueToken(token: string): ContinueToken | TokenError {
   const illegal = illegalAt(token)
-  if (illegal !== undefined) return wrong(`illegal base64 data at input byte ${illegal}`)
+  if (illegal !== undefined) return invalidToken(`illegal base64 data at input byte ${illegal}`)
   const canonical = token.replaceAll('-', '+').replaceAll('_', '/')
-  const json = parsed(decodeBase64(canonical.padEnd(Math.ceil(token.length / 4) * 4, '=')))
+  const json = parseToken(decodeBase64(canonical.padEnd(Math.ceil(token.length / 4) * 4, '=')))
   if ('mistake' in json) return json
-  if (json.v !== TOKEN_VERSION) return wrong(`server does not recognize this encoded version ${json.v ?? ''}`)
+  if (json.v !== TOKEN_VERSION) return invalidToken(`server does not recognize this encoded version ${json.v ?? ''}`)
   if (json.rv === undefined || json.rv === 0)
-    return wrong(`incorrect encoded start resourceVersion (version ${TOKEN_VERSION})`)
+    return invalidToken(`incorrect encoded start resourceVersion (version ${TOKEN_VERSION})`)
   const start = String(json.start ?? '')
-  if (start === '') return wrong(`encoded start key empty (version ${TOKEN_VERSION})`)
+  if (start === '') return invalidToken(`encoded start key empty (version ${TOKEN_VERSION})`)
   const key = withoutRoot(start)
-  return isClean(key) ? { version: Number(json.rv), start: key } : wrong(start)
+  return isClean(key) ? { version: Number(json.rv), start: key } : invalidToken(start)
 }

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { KubeObject } from '../api/object.ts'
 import type { CustomResourceDefinition } from '../api/types.generated.ts'
-import { drawing } from '../std/draw.ts'
+import { drawForSeed } from '../std/draw.ts'
 import { handle } from './handle.ts'
 import type { Request, Response } from './request.ts'
 import { newApiServer } from './server.ts'
@@ -48,18 +48,18 @@ const RESOURCE = 'customresourcedefinitions.apiextensions.k8s.io'
 /** A server with an established CRD for Things. */
 function client() {
   let server = newApiServer()
-  const ask = (request: Partial<Request> & Pick<Request, 'verb'>): Response => {
+  const send = (request: Partial<Request> & Pick<Request, 'verb'>): Response => {
     const whole = { resource: 'things.example.com', user: ADMIN, userAgent: 'test/1', ...request } as Request
-    const [next, response] = handle(server, whole, { now: 0, draw: drawing(1) })
+    const [next, response] = handle(server, whole, { now: 0, draw: drawForSeed(1) })
     server = next
     return response
   }
-  const made = ask({ verb: 'create', resource: RESOURCE, body: definition }).body as CustomResourceDefinition
+  const created = send({ verb: 'create', resource: RESOURCE, body: definition }).body as CustomResourceDefinition
   const conditions = ['NamesAccepted', 'Established'].map((type) => ({ type, status: 'True' }))
-  const status = { ...made.status, acceptedNames: NAMES, conditions }
-  const body = { ...made, status }
-  ask({ verb: 'update', resource: RESOURCE, subresource: 'status', name: made.metadata.name, body })
-  return { ask, store: () => server.store }
+  const status = { ...created.status, acceptedNames: NAMES, conditions }
+  const body = { ...created, status }
+  send({ verb: 'update', resource: RESOURCE, subresource: 'status', name: created.metadata.name, body })
+  return { ask: send, store: () => server.store }
 }
 
 const thing = (name: string, spec: object, version = 'v1') => ({
@@ -72,18 +72,18 @@ const thing = (name: string, spec: object, version = 'v1') => ({
 const specOf = ({ body }: Response): unknown => (body as KubeObject & { readonly spec: unknown }).spec
 
 test('each version prunes to its schema, and writes use the storage version', () => {
-  const { ask } = client()
-  ask({ verb: 'create', body: thing('x', { a: '1', items: [{ k: 'one' }] }) })
-  expect(specOf(ask({ verb: 'get', name: 'x', version: 'v1beta1' }))).toEqual({ a: '1' })
+  const { ask: send } = client()
+  send({ verb: 'create', body: thing('x', { a: '1', items: [{ k: 'one' }] }) })
+  expect(specOf(send({ verb: 'get', name: 'x', version: 'v1beta1' }))).toEqual({ a: '1' })
   const body = { spec: { a: '2' } }
-  expect(specOf(ask({ verb: 'patch', patchType: 'merge', name: 'x', version: 'v1beta1', body }))).toEqual({ a: '2' })
-  expect(ask({ verb: 'get', name: 'x' }).body).toMatchObject({ apiVersion: 'example.com/v1', spec: { a: '2' } })
+  expect(specOf(send({ verb: 'patch', patchType: 'merge', name: 'x', version: 'v1beta1', body }))).toEqual({ a: '2' })
+  expect(send({ verb: 'get', name: 'x' }).body).toMatchObject({ apiVersion: 'example.com/v1', spec: { a: '2' } })
 })
 
 test('field managers share a list by its x-kubernetes-list-map-keys', () => {
-  const { ask } = client()
+  const { ask: send } = client()
   const apply = (manager: string, spec: object, force = false) =>
-    ask({
+    send({
       verb: 'patch',
       patchType: 'apply',
       name: 'x',
@@ -110,13 +110,13 @@ test('field managers share a list by its x-kubernetes-list-map-keys', () => {
 })
 
 test('a watch ends when its CRD changes', () => {
-  const { ask, store } = client()
-  const { watch } = ask({ verb: 'watch' })
-  ask({ verb: 'create', body: thing('x', {}) })
+  const { ask: send, store } = client()
+  const { watch } = send({ verb: 'watch' })
+  send({ verb: 'create', body: thing('x', {}) })
   const [going, events] = nextEvents(watch!, store(), 0)
   expect([going.ended, events.map(({ type }) => type)]).toEqual([false, ['ADDED']])
   const body = [{ op: 'replace', path: '/spec/versions/1/served', value: false }]
-  ask({ verb: 'patch', patchType: 'json', resource: RESOURCE, name: 'things.example.com', body })
+  send({ verb: 'patch', patchType: 'json', resource: RESOURCE, name: 'things.example.com', body })
   expect(nextEvents(going, store(), 0)[0].ended).toBe(true)
-  expect(ask({ verb: 'get', name: 'x', version: 'v1beta1' }).code).toBe(404)
+  expect(send({ verb: 'get', name: 'x', version: 'v1beta1' }).code).toBe(404)
 })

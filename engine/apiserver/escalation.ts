@@ -10,24 +10,24 @@ import type { KubeObject } from '../api/object.ts'
 import { isStatus, type Status } from '../api/status.ts'
 import { getObject, type Store } from '../etcd/store.ts'
 import { goQuote } from '../std/go-text.ts'
-import { type Exchange, objectOf, type Stage } from './exchange.ts'
+import { objectOf, type RequestContext, type Stage } from './exchange.ts'
 import { isAllowed } from './permission.ts'
 import {
   type BindingObject,
   CLUSTER_ROLE_BINDINGS,
   CLUSTER_ROLES,
-  covers,
   grantsFor,
   MASTERS,
   type PolicyRule,
   ROLE_BINDINGS,
   ROLES,
   type RoleObject,
+  ruleAllows,
 } from './rbac.ts'
 import { forbidden, notFound } from './refusals.ts'
 
 /** One verb on one resource or path. */
-interface Atom {
+interface Permission {
   readonly verb: string
   readonly group: string
   /** With its subresource. */
@@ -38,7 +38,12 @@ interface Atom {
 
 const NAMELESS: readonly (string | undefined)[] = [undefined]
 
-const onResources = ({ apiGroups = [], resources = [], verbs, resourceNames = [] }: PolicyRule): readonly Atom[] =>
+const onResources = ({
+  apiGroups = [],
+  resources = [],
+  verbs,
+  resourceNames = [],
+}: PolicyRule): readonly Permission[] =>
   apiGroups.flatMap((group) =>
     resources.flatMap((resource) =>
       verbs.flatMap((verb) =>
@@ -52,18 +57,29 @@ const onResources = ({ apiGroups = [], resources = [], verbs, resourceNames = []
     ),
   )
 
-const onPaths = ({ nonResourceURLs = [], verbs }: PolicyRule): readonly Atom[] =>
+const onPaths = ({ nonResourceURLs = [], verbs }: PolicyRule): readonly Permission[] =>
   nonResourceURLs.flatMap((path) => verbs.map((verb) => ({ verb, group: '', resource: '', path })))
 
-const isHeld = (held: readonly PolicyRule[], user: Exchange['request']['user'], atom: Atom): boolean => {
-  const [resource = '', ...below] = atom.resource.split('/')
-  const asked = { namespace: '', ...atom, user, resource, subresource: below.join('/'), name: atom.name ?? '' }
-  return held.some((rule) => covers(rule, asked))
+const isHeld = (
+  held: readonly PolicyRule[],
+  user: RequestContext['request']['user'],
+  permission: Permission,
+): boolean => {
+  const [resource = '', ...below] = permission.resource.split('/')
+  const attributes = {
+    namespace: '',
+    ...permission,
+    user,
+    resource,
+    subresource: below.join('/'),
+    name: permission.name ?? '',
+  }
+  return held.some((rule) => ruleAllows(rule, attributes))
 }
 
 const quoted = (values: readonly string[]): string => `[${values.map(goQuote).join(' ')}]`
 
-function described({ group, resource, name, path }: Atom, verbs: readonly string[]): string {
+function formatRule({ group, resource, name, path }: Permission, verbs: readonly string[]): string {
   const what =
     path === undefined
       ? `APIGroups:${quoted([group])}, Resources:${quoted([resource])}`
@@ -72,50 +88,55 @@ function described({ group, resource, name, path }: Atom, verbs: readonly string
 }
 
 /** Groups verbs by resource. */
-const thingOf = ({ verb, group, resource, name, path }: Atom): string =>
+const groupingKeyOf = ({ verb, group, resource, name, path }: Permission): string =>
   JSON.stringify(path === undefined ? [group, resource, name] : [path, verb])
 
 /** One line per resource, with its missing verbs. */
-function summary(missing: readonly Atom[]): string {
-  const lines = [...new Set(missing.map(thingOf))].map((thing) => {
-    const atoms = missing.filter((atom) => thingOf(atom) === thing)
-    return described(
-      atoms[0]!,
-      atoms.map(({ verb }) => verb),
+function summary(missing: readonly Permission[]): string {
+  const lines = [...new Set(missing.map(groupingKeyOf))].map((key) => {
+    const permissions = missing.filter((permission) => groupingKeyOf(permission) === key)
+    return formatRule(
+      permissions[0]!,
+      permissions.map(({ verb }) => verb),
     )
   })
   return lines.sort().join('\n')
 }
 
 /** The error message for permissions that the user would grant but does not hold. */
-function excess({ request, store }: Exchange, rules: readonly PolicyRule[]): string | undefined {
+function confirmNoEscalation({ request, store }: RequestContext, rules: readonly PolicyRule[]): string | undefined {
   const { user, namespace = '' } = request
   const held = grantsFor(store, user, namespace).flatMap((grant) => grant.rules)
   const missing = rules
     .flatMap((rule) => [...onResources(rule), ...onPaths(rule)])
-    .filter((atom) => !isHeld(held, user, atom))
+    .filter((permission) => !isHeld(held, user, permission))
   if (missing.length === 0) return undefined
   const who = `user ${goQuote(user.name)} (groups=${quoted(user.groups)})`
   return `${who} is attempting to grant RBAC permissions not currently held:\n${summary(missing)}`
 }
 
-const ANYTHING: readonly PolicyRule[] = [
+const FULL_AUTHORITY: readonly PolicyRule[] = [
   { verbs: ['*'], apiGroups: ['*'], resources: ['*'] },
   { verbs: ['*'], nonResourceURLs: ['*'] },
 ]
 
-const may = ({ request, resource, store }: Exchange, verb: string, plural: string, name: string): boolean => {
+const isPermitted = (
+  { request, resource, store }: RequestContext,
+  verb: string,
+  plural: string,
+  name: string,
+): boolean => {
   const { user, namespace = '' } = request
   return isAllowed(store, { user, verb, group: resource.group, resource: plural, subresource: '', namespace, name })
 }
 
 type Role = RoleObject & { readonly aggregationRule?: unknown }
 
-function excessOfRole(exchange: Exchange): string | undefined {
-  const { rules, aggregationRule } = objectOf(exchange) as Role
-  if (may(exchange, 'escalate', exchange.resource.plural, exchange.request.name ?? '')) return undefined
-  const found = excess(exchange, rules ?? [])
-  if (found || !aggregationRule || excess(exchange, ANYTHING) === undefined) return found
+function checkRole(ctx: RequestContext): string | undefined {
+  const { rules, aggregationRule } = objectOf(ctx) as Role
+  if (isPermitted(ctx, 'escalate', ctx.resource.plural, ctx.request.name ?? '')) return undefined
+  const found = confirmNoEscalation(ctx, rules ?? [])
+  if (found || !aggregationRule || confirmNoEscalation(ctx, FULL_AUTHORITY) === undefined) return found
   return 'must have cluster-admin privileges to use the aggregationRule'
 }
 
@@ -124,35 +145,35 @@ const roleOf = (store: Store, { roleRef: { kind, name } }: BindingObject, namesp
     | RoleObject
     | undefined
 
-function excessOfBinding(exchange: Exchange): string | undefined | Status {
-  const { request, resource, store } = exchange
-  const binding = objectOf(exchange) as BindingObject
+function checkBinding(ctx: RequestContext): string | undefined | Status {
+  const { request, resource, store } = ctx
+  const binding = objectOf(ctx) as BindingObject
   const { kind, name } = binding.roleRef ?? {}
-  if (may(exchange, 'bind', kind === 'Role' ? 'roles' : 'clusterroles', name)) return undefined
+  if (isPermitted(ctx, 'bind', kind === 'Role' ? 'roles' : 'clusterroles', name)) return undefined
   const role = roleOf(store, binding, request.namespace)
-  return role ? excess(exchange, role.rules ?? []) : notFound(resource, name)
+  return role ? confirmNoEscalation(ctx, role.rules ?? []) : notFound(resource, name)
 }
 
-const RULES: Readonly<Record<string, (exchange: Exchange) => string | undefined | Status>> = {
-  [ROLES]: excessOfRole,
-  [CLUSTER_ROLES]: excessOfRole,
-  [ROLE_BINDINGS]: excessOfBinding,
-  [CLUSTER_ROLE_BINDINGS]: excessOfBinding,
+const RULES: Readonly<Record<string, (ctx: RequestContext) => string | undefined | Status>> = {
+  [ROLES]: checkRole,
+  [CLUSTER_ROLES]: checkRole,
+  [ROLE_BINDINGS]: checkBinding,
+  [CLUSTER_ROLE_BINDINGS]: checkBinding,
 }
 
 const content = ({ metadata, ...rest }: KubeObject): object => {
-  const { ownerReferences, finalizers, managedFields, ...said } = metadata
-  return { ...rest, metadata: said }
+  const { ownerReferences, finalizers, managedFields, ...otherMetadata } = metadata
+  return { ...rest, metadata: otherMetadata }
 }
 
 /** Changes to only ownerReferences and finalizers are allowed, for garbage collection. */
-const isOnItsWayOut = ({ old, object }: Exchange): boolean =>
+const isOnlyMutatingGcFields = ({ old, object }: RequestContext): boolean =>
   old !== undefined && equalJson(content(old), content(object!))
 
-export const refuseEscalation: Stage = (exchange) => {
-  const rule = RULES[exchange.resource.name]
-  if (!rule || exchange.request.user.groups.includes(MASTERS) || isOnItsWayOut(exchange)) return exchange
-  const found = rule(exchange)
-  if (found === undefined) return exchange
-  return isStatus(found) ? found : forbidden(exchange.resource, objectOf(exchange).metadata.name, found)
+export const refuseEscalation: Stage = (ctx) => {
+  const rule = RULES[ctx.resource.name]
+  if (!rule || ctx.request.user.groups.includes(MASTERS) || isOnlyMutatingGcFields(ctx)) return ctx
+  const found = rule(ctx)
+  if (found === undefined) return ctx
+  return isStatus(found) ? found : forbidden(ctx.resource, objectOf(ctx).metadata.name, found)
 }

@@ -10,9 +10,9 @@ import type { Status } from '../api/status.ts'
 import type { Store } from '../etcd/store.ts'
 import type { Request, Response } from './request.ts'
 import type { Resource } from './resources.ts'
-import type { ApiServer, AtServer } from './server.ts'
+import type { ApiServer, ServerContext } from './server.ts'
 
-export interface Exchange {
+export interface RequestContext {
   readonly request: Request
   readonly resource: Resource
   /** The requested version of the resource. */
@@ -35,15 +35,15 @@ export interface Exchange {
   readonly refused: Status | undefined
 }
 
-export type Stage = (exchange: Exchange, server: ApiServer, at: AtServer) => Exchange | Status
+export type Stage = (ctx: RequestContext, server: ApiServer, at: ServerContext) => RequestContext | Status
 
-export const warned = (exchange: Exchange, warnings: readonly string[]): Exchange =>
-  warnings.length === 0 ? exchange : { ...exchange, warnings: [...exchange.warnings, ...warnings] }
+export const withWarnings = (ctx: RequestContext, warnings: readonly string[]): RequestContext =>
+  warnings.length === 0 ? ctx : { ...ctx, warnings: [...ctx.warnings, ...warnings] }
 
-export const isDryRun = ({ request }: Exchange): boolean => request.options?.dryRun === true
+export const isDryRun = ({ request }: RequestContext): boolean => request.options?.dryRun === true
 
 /** The written object. Stages after `decode` may rely on it. */
-export function objectOf(exchange: Exchange): KubeObject {
-  if (!exchange.object) throw new Error(`no object in a ${exchange.request.verb} of ${exchange.resource.name}`)
-  return exchange.object
+export function objectOf(ctx: RequestContext): KubeObject {
+  if (!ctx.object) throw new Error(`no object in a ${ctx.request.verb} of ${ctx.resource.name}`)
+  return ctx.object
 }

@@ -13,7 +13,7 @@ import { resourceNameOf } from '../api/schema-table.ts'
 
 type Parts = Readonly<Record<string, unknown>> & KubeObject & Draft
 
-interface Facts {
+interface StrategyOptions {
   /** The resource does not track metadata.generation. */
   readonly noGeneration?: true
   readonly createsOnUpdate?: true
@@ -27,10 +27,10 @@ const specText =
   (object: KubeObject): string =>
     String((object as { readonly spec?: Draft }).spec?.[name] ?? '')
 
-const ROLE: Facts = { noGeneration: true, createsOnUpdate: true, nameFormat: pathSegment }
-const POLICY: Facts = { needsResourceVersion: true }
+const ROLE: StrategyOptions = { noGeneration: true, createsOnUpdate: true, nameFormat: pathSegment }
+const POLICY: StrategyOptions = { needsResourceVersion: true }
 
-const FACTS: Readonly<Record<ResourceName, Facts>> = {
+const STRATEGY_OPTIONS: Readonly<Record<ResourceName, StrategyOptions>> = {
   endpoints: { noGeneration: true, createsOnUpdate: true },
   persistentvolumes: { noGeneration: true },
   persistentvolumeclaims: { noGeneration: true },
@@ -65,7 +65,7 @@ const FACTS: Readonly<Record<ResourceName, Facts>> = {
 }
 
 /** The spec, or everything except metadata and status if there is none. */
-function wanted(object: Parts): unknown {
+function desiredStateOf(object: Parts): unknown {
   if ('spec' in object) return object.spec
   const { metadata, status, ...rest } = object
   return rest
@@ -77,7 +77,7 @@ const withPart = (object: Parts, name: 'spec' | 'status', value: unknown): Parts
   return value === undefined ? rest : { ...rest, [name]: value }
 }
 
-const known = new Map<ResourceName, AnyStrategy>()
+const strategyCache = new Map<ResourceName, AnyStrategy>()
 
 const withoutStatus = (object: KubeObject & Draft): Parts =>
   withPart(object, 'status', 'status' in object ? {} : undefined)
@@ -85,36 +85,36 @@ const withoutStatus = (object: KubeObject & Draft): Parts =>
 type Create = NonNullable<AnyStrategy['prepareCreate']>
 
 /** Runs the kind's own hook after the generic one. */
-const inTurn =
+const chainHooks =
   (first: Create, second: Create | undefined): Create =>
   (object, context) =>
     second ? second(first(object, context) as typeof object, context) : first(object, context)
 
-function made(served: ServedKind, plain: Partial<AnyStrategy> = {}): AnyStrategy {
+function buildStrategy(served: ServedKind, overrides: Partial<AnyStrategy> = {}): AnyStrategy {
   const resource = resourceNameOf(served)
-  const { noGeneration, ...facts } = FACTS[resource] ?? {}
+  const { noGeneration, ...options } = STRATEGY_OPTIONS[resource] ?? {}
   const hasStatus = served.subresources?.some(({ name }) => name === 'status')
   return {
     resource,
-    ...facts,
-    ...plain,
+    ...options,
+    ...overrides,
     ...(hasStatus && {
-      prepareCreate: inTurn(withoutStatus, plain.prepareCreate),
-      prepareUpdate: (object: Parts, old: Parts, door: string, context: KindContext) => {
-        const isStatus = door === 'status' || door === 'approval'
+      prepareCreate: chainHooks(withoutStatus, overrides.prepareCreate),
+      prepareUpdate: (object: Parts, old: Parts, subresource: string, context: KindContext) => {
+        const isStatus = subresource === 'status' || subresource === 'approval'
         const prepared = isStatus ? withPart(object, 'spec', old.spec) : withPart(object, 'status', old.status)
-        return plain.prepareUpdate?.(prepared, old, door, context) ?? prepared
+        return overrides.prepareUpdate?.(prepared, old, subresource, context) ?? prepared
       },
     }),
     ...(!noGeneration && {
-      bumpsGeneration: (object: Parts, old: Parts) => !equalJson(wanted(object), wanted(old)),
+      bumpsGeneration: (object: Parts, old: Parts) => !equalJson(desiredStateOf(object), desiredStateOf(old)),
     }),
   } as AnyStrategy
 }
 
-export function genericStrategy(served: ServedKind, plain?: Partial<AnyStrategy>): AnyStrategy {
+export function genericStrategy(served: ServedKind, overrides?: Partial<AnyStrategy>): AnyStrategy {
   const name = resourceNameOf(served)
-  const strategy = known.get(name) ?? made(served, plain)
-  known.set(name, strategy)
+  const strategy = strategyCache.get(name) ?? buildStrategy(served, overrides)
+  strategyCache.set(name, strategy)
   return strategy
 }

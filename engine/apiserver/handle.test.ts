@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { KubeObject } from '../api/object.ts'
-import { drawing } from '../std/draw.ts'
+import { drawForSeed } from '../std/draw.ts'
 import { handle } from './handle.ts'
 import type { ObjectList, Request, Response } from './request.ts'
 import { type ApiServer, newApiServer } from './server.ts'
@@ -24,7 +24,7 @@ function client(): Client {
   let now = 0
   const ask: Client['ask'] = (request) => {
     const whole = { resource: 'configmaps', namespace: 'ns', user: ADMIN, userAgent: 'test/1', ...request } as Request
-    const [next, response] = handle(server, whole, { now: (now += 10), draw: drawing(1) })
+    const [next, response] = handle(server, whole, { now: (now += 10), draw: drawForSeed(1) })
     server = next
     return response
   }
@@ -201,6 +201,6 @@ test('an empty apply that creates an object records its manager and time', () =>
   const { ask } = client()
   const body = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'a' }, data: {} }
   const options = { fieldManager: 'a' }
-  const made = objectOf(ask({ verb: 'patch', name: 'a', patchType: 'apply', body, options }))
-  expect(made.metadata.managedFields).toMatchObject([{ manager: 'a', time: expect.any(String) }])
+  const created = objectOf(ask({ verb: 'patch', name: 'a', patchType: 'apply', body, options }))
+  expect(created.metadata.managedFields).toMatchObject([{ manager: 'a', time: expect.any(String) }])
 })

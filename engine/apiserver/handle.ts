@@ -5,10 +5,10 @@
  * Upstream: staging/src/k8s.io/apiserver/pkg/server/handler.go
  * Left out: enforcement of API Priority and Fairness.
  */
-import { lookedAt } from './bootstrap/look.ts'
+import { ensureBootstrappedFor } from './bootstrap/look.ts'
 import { dispatch } from './dispatch.ts'
 import type { Request, Response } from './request.ts'
-import type { ApiServer, AtServer } from './server.ts'
+import type { ApiServer, ServerContext } from './server.ts'
 
-export const handle = (server: ApiServer, request: Request, at: AtServer): readonly [ApiServer, Response] =>
-  dispatch(request.trusted ? server : lookedAt(server, request, at), request, at)
+export const handle = (server: ApiServer, request: Request, at: ServerContext): readonly [ApiServer, Response] =>
+  dispatch(request.trusted ? server : ensureBootstrappedFor(server, request, at), request, at)

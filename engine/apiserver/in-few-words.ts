@@ -8,40 +8,40 @@ import type { KubeObject } from '../api/object.ts'
 import type { ServedKind } from '../api/schema.ts'
 import type { Pod } from '../api/types.generated.ts'
 import { getObject } from '../etcd/store.ts'
-import { withOwnNames, withoutOwnNames } from '../kinds/core/pod/own-names.ts'
-import type { Exchange } from './exchange.ts'
+import { compactDerivedNames, expandDerivedNames } from '../kinds/core/pod/own-names.ts'
+import type { RequestContext } from './exchange.ts'
 import type { Resource } from './resources.ts'
 import { storedName } from './resources.ts'
-import { asServed, inStoredForm, isPod, withOwnersSpelledOut } from './versions.ts'
+import { asServed, inStoredForm, isPod, withExpandedManagedFields } from './versions.ts'
 
-export const spelledOut = <T extends KubeObject>(object: T): T =>
-  isPod(object) ? (withOwnNames(object as KubeObject as Pod) as KubeObject as T) : object
+export const expandStored = <T extends KubeObject>(object: T): T =>
+  isPod(object) ? (expandDerivedNames(object as KubeObject as Pod) as KubeObject as T) : object
 
 /** A stored object as a client sees it. */
-export const asSeen = <T extends KubeObject>(resource: Resource, served: ServedKind, object: T): T =>
-  withOwnersSpelledOut(served, spelledOut(asServed(resource, served, object)))
+export const expandForClient = <T extends KubeObject>(resource: Resource, served: ServedKind, object: T): T =>
+  withExpandedManagedFields(served, expandStored(asServed(resource, served, object)))
 
 /** Reuses unchanged top-level fields by reference, so that they are not treated as changes. */
-function sharingWith(before: KubeObject | undefined, object: KubeObject): KubeObject {
+function shareUnchangedFields(before: KubeObject | undefined, object: KubeObject): KubeObject {
   if (!before) return object
   const shared: Record<string, unknown> = { ...object }
   for (const name in shared) {
-    const known = before[name as keyof KubeObject]
-    if (equalJson(shared[name], known)) shared[name] = known
+    const previous = before[name as keyof KubeObject]
+    if (equalJson(shared[name], previous)) shared[name] = previous
   }
   return shared as unknown as KubeObject
 }
 
 /** Compacts a client's object for storage. */
-export const inFewWords = (object: KubeObject, before: KubeObject | undefined): KubeObject =>
-  isPod(object) ? sharingWith(before, withoutOwnNames(object as Pod) as KubeObject) : object
+export const compactForStorage = (object: KubeObject, before: KubeObject | undefined): KubeObject =>
+  isPod(object) ? shareUnchangedFields(before, compactDerivedNames(object as Pod) as KubeObject) : object
 
 /** A stored object as the requester sees it. */
-export const asAnswered = <T extends KubeObject>({ request, resource, served }: Exchange, object: T): T =>
-  (request.trusted ? asServed : asSeen)(resource, served, object)
+export const asSeenByRequester = <T extends KubeObject>({ request, resource, served }: RequestContext, object: T): T =>
+  (request.trusted ? asServed : expandForClient)(resource, served, object)
 
 /** Only objects from external clients need compacting. */
-export function asStored({ resource, request, store, key }: Exchange, object: KubeObject): KubeObject {
+export function asStored({ resource, request, store, key }: RequestContext, object: KubeObject): KubeObject {
   const stored = inStoredForm(resource, object)
-  return request.trusted ? stored : inFewWords(stored, getObject(store, storedName(resource.name), key!))
+  return request.trusted ? stored : compactForStorage(stored, getObject(store, storedName(resource.name), key!))
 }

@@ -3,11 +3,11 @@ import { controllerOf, type KubeObject, type OwnerReference, type ResourceName }
 import type { PodSpec } from '../api/types.generated.ts'
 import type { IndexRule, IndexRules } from '../etcd/store.ts'
 import { claimNameOf } from '../kinds/core/persistentvolumeclaim/claim-name.ts'
-import { remembered, rememberedWhile } from '../std/remembered.ts'
+import { memoize, memoizeWithDependency } from '../std/remembered.ts'
 
 const NO_VALUES: readonly string[] = []
 
-const uidsOf = remembered((references: readonly OwnerReference[]) => references.map(({ uid }) => uid))
+const uidsOf = memoize((references: readonly OwnerReference[]) => references.map(({ uid }) => uid))
 
 const owners: IndexRule = {
   name: 'owner',
@@ -23,7 +23,7 @@ const orphans: IndexRule = {
 }
 
 /** Memoized, because Pods from one template share their labels. */
-const labelTexts = rememberedWhile((all: Readonly<Record<string, string>>, namespace: string) =>
+const labelTexts = memoizeWithDependency((all: Readonly<Record<string, string>>, namespace: string) =>
   Object.entries(all).map(([name, value]) => `${namespace}/${name}=${value}`),
 )
 
@@ -53,18 +53,18 @@ const service: IndexRule = {
   },
 }
 
-type Mounting = KubeObject & { readonly spec?: PodSpec }
+type WithPodSpec = KubeObject & { readonly spec?: PodSpec }
 
-const EVERY_POD_HAS = 'kube-root-ca.crt'
+const ROOT_CA_CONFIG_MAP = 'kube-root-ca.crt'
 
 /**
  * The ConfigMaps, Secrets and PVCs that a Pod mounts, as `configmaps/ns/name`. kube-root-ca.crt is omitted because
  * every Pod has it.
  */
-function used({ metadata, spec }: Mounting): readonly string[] {
+function mountedObjectsOf({ metadata, spec }: WithPodSpec): readonly string[] {
   const found = new Set<string>()
   const add = (resource: string, name: string | undefined) => {
-    if (name !== undefined && name !== EVERY_POD_HAS) found.add(`${resource}/${metadata.namespace}/${name}`)
+    if (name !== undefined && name !== ROOT_CA_CONFIG_MAP) found.add(`${resource}/${metadata.namespace}/${name}`)
   }
   for (const volume of spec?.volumes ?? []) {
     add('configmaps', volume.configMap?.name)
@@ -81,17 +81,19 @@ function used({ metadata, spec }: Mounting): readonly string[] {
 /** Only volumes are indexed, because environment variables are not updated after a container starts. */
 const uses: IndexRule = {
   name: 'uses',
-  source: (object) => (object as Mounting).spec?.volumes,
-  values: (object) => used(object as Mounting),
+  source: (object) => (object as WithPodSpec).spec?.volumes,
+  values: (object) => mountedObjectsOf(object as WithPodSpec),
 }
 
-type Attaching = KubeObject & { readonly spec?: { readonly source?: { readonly persistentVolumeName?: string } } }
+type WithVolumeSource = KubeObject & {
+  readonly spec?: { readonly source?: { readonly persistentVolumeName?: string } }
+}
 
 /** VolumeAttachments by PersistentVolume. */
 const attached: IndexRule = {
   name: 'uses',
-  source: (object) => (object as Attaching).spec,
-  values: (object) => [`persistentvolumes/${(object as Attaching).spec?.source?.persistentVolumeName}`],
+  source: (object) => (object as WithVolumeSource).spec,
+  values: (object) => [`persistentvolumes/${(object as WithVolumeSource).spec?.source?.persistentVolumeName}`],
 }
 
 type WithPorts = KubeObject & { readonly spec?: { readonly ports?: readonly { readonly nodePort?: number }[] } }
@@ -105,14 +107,14 @@ const nodePort: IndexRule = {
   ],
 }
 
-type Selecting = KubeObject & { readonly spec?: { readonly selector?: Readonly<Record<string, string>> } }
+type WithSelector = KubeObject & { readonly spec?: { readonly selector?: Readonly<Record<string, string>> } }
 
 /** Services by the first label that they select: a Pod is looked up by each of its labels. */
 const selector: IndexRule = {
   name: 'selector',
-  source: (object) => (object as Selecting).spec?.selector,
+  source: (object) => (object as WithSelector).spec?.selector,
   values: (object) =>
-    Object.entries((object as Selecting).spec?.selector ?? {})
+    Object.entries((object as WithSelector).spec?.selector ?? {})
       .slice(0, 1)
       .map(([name, value]) => `${object.metadata.namespace ?? ''}/${name}=${value}`),
 }

@@ -5,7 +5,7 @@
  * Left out: signature verification. Any certificate that names the cluster CA as its issuer is accepted.
  */
 import { getObject, type Store } from '../etcd/store.ts'
-import { isToken, said, usableToken } from '../kinds/core/secret/bootstrap-token.ts'
+import { isBootstrapToken, tokenField, usableToken } from '../kinds/core/secret/bootstrap-token.ts'
 import { readCertificate } from '../std/certificate.ts'
 import { instantOf, type Millis } from '../std/time.ts'
 import type { User } from './request.ts'
@@ -14,17 +14,22 @@ const TOKEN = /^([a-z0-9]{6})\.([a-z0-9]{16})$/
 
 export function userOfBootstrapToken(store: Store, text: string, now: Millis): User | undefined {
   const [, id, secret] = TOKEN.exec(text) ?? []
-  const kept = id && getObject(store, 'secrets', `kube-system/bootstrap-token-${id}`)
-  if (!kept || !isToken(kept) || usableToken(kept, 'authentication', now)?.secret !== secret) return undefined
-  const extra = said(kept, 'auth-extra-groups').split(',').filter(Boolean)
+  const tokenSecret = id && getObject(store, 'secrets', `kube-system/bootstrap-token-${id}`)
+  if (
+    !tokenSecret ||
+    !isBootstrapToken(tokenSecret) ||
+    usableToken(tokenSecret, 'authentication', now)?.secret !== secret
+  )
+    return undefined
+  const extra = tokenField(tokenSecret, 'auth-extra-groups').split(',').filter(Boolean)
   return { name: `system:bootstrap:${id}`, groups: ['system:bootstrappers', ...extra] }
 }
 
-const AUTHORITY = 'kubernetes'
+const CLUSTER_CA = 'kubernetes'
 
 /** `text` is in PEM. */
 export function userOfCertificate(text: string, now: Millis): User | undefined {
   const found = readCertificate(text)
-  if (found?.issuer !== AUTHORITY || (instantOf(found.until) ?? now) < now) return undefined
+  if (found?.issuer !== CLUSTER_CA || (instantOf(found.until) ?? now) < now) return undefined
   return { name: found.commonName, groups: found.organizations }
 }

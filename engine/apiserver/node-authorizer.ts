@@ -18,7 +18,7 @@ export const nodeOf = ({ name, groups }: User): string | undefined =>
   name.startsWith(PREFIX) && groups.includes('system:nodes') ? name.slice(PREFIX.length) : undefined
 
 /** Per resource, the Pod spec fields that reference it and the key that holds the name. */
-const NAMED_BY: Readonly<Record<string, Readonly<Record<string, string>>>> = {
+const REFERENCE_FIELDS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   secrets: { secretKeyRef: 'name', secretRef: 'name', secret: 'secretName', imagePullSecrets: 'name' },
   configmaps: { configMapKeyRef: 'name', configMapRef: 'name', configMap: 'name' },
   persistentvolumeclaims: { persistentVolumeClaim: 'claimName' },
@@ -27,17 +27,17 @@ const NAMED_BY: Readonly<Record<string, Readonly<Record<string, string>>>> = {
 type Named = Readonly<Record<string, unknown>>
 
 /** Whether a nested field references the named object, or any object if no name is given. */
-function names(value: unknown, fields: Readonly<Record<string, string>>, name?: string, field = ''): boolean {
-  if (Array.isArray(value)) return value.some((item) => names(item, fields, name, field))
+function references(value: unknown, fields: Readonly<Record<string, string>>, name?: string, field = ''): boolean {
+  if (Array.isArray(value)) return value.some((item) => references(item, fields, name, field))
   if (typeof value !== 'object' || value === null) return false
-  const held = value as Named
+  const object = value as Named
   const by = fields[field]
-  if (by !== undefined && (name === undefined || (held[by] ?? held.name) === name)) return true
-  return Object.entries(held).some(([key, part]) => names(part, fields, name, key))
+  if (by !== undefined && (name === undefined || (object[by] ?? object.name) === name)) return true
+  return Object.entries(object).some(([key, part]) => references(part, fields, name, key))
 }
 
 /** Whether a Pod's spec names an object of the kind. */
-export const refersTo = (spec: Pod['spec'], resource: string): boolean => names(spec, NAMED_BY[resource]!)
+export const refersTo = (spec: Pod['spec'], resource: string): boolean => references(spec, REFERENCE_FIELDS[resource]!)
 
 /** Whether the Pod mirrors a static Pod. */
 export const isMirror = ({ metadata }: KubeObject): boolean => metadata.annotations?.[MIRROR] !== undefined
@@ -48,7 +48,9 @@ const podsOf = (store: Store, node: string): readonly Pod[] =>
 function usedBy(pod: Pod, resource: string, namespace: string, name: string): boolean {
   const { metadata, spec } = pod
   if (metadata.namespace !== namespace || isMirror(pod)) return false
-  return resource === 'serviceaccounts' ? spec.serviceAccountName === name : names(spec, NAMED_BY[resource]!, name)
+  return resource === 'serviceaccounts'
+    ? spec.serviceAccountName === name
+    : references(spec, REFERENCE_FIELDS[resource]!, name)
 }
 
 function isOnNode(store: Store, node: string, { resource, namespace, name }: Attributes): boolean {
@@ -61,61 +63,67 @@ function isOnNode(store: Store, node: string, { resource, namespace, name }: Att
 }
 
 /** May be empty. */
-type Refusal = string
+type DenialReason = string
 
 /** Undefined means allowed. */
-type Verdict = Refusal | undefined
+type Decision = DenialReason | undefined
 
-type Judge = (store: Store, node: string, asked: Attributes) => Verdict
+type NodeRule = (store: Store, node: string, attributes: Attributes) => Decision
 
 const READ = ['get', 'list', 'watch']
 
-const related: Judge = (store, node, asked) => {
-  if (asked.name === '') return 'No Object name found'
-  return isOnNode(store, node, asked) ? undefined : `no relationship found between node '${node}' and this object`
+const authorizeRelated: NodeRule = (store, node, attributes) => {
+  if (attributes.name === '') return 'No Object name found'
+  return isOnNode(store, node, attributes) ? undefined : `no relationship found between node '${node}' and this object`
 }
 
-const reading: Judge = (store, node, asked) => {
-  if (!READ.includes(asked.verb)) return 'can only read resources of this type'
-  if (asked.subresource) return 'cannot read subresource'
-  return asked.namespace ? related(store, node, asked) : 'can only read namespaced object of this type'
+const authorizeRead: NodeRule = (store, node, attributes) => {
+  if (!READ.includes(attributes.verb)) return 'can only read resources of this type'
+  if (attributes.subresource) return 'cannot read subresource'
+  return attributes.namespace
+    ? authorizeRelated(store, node, attributes)
+    : 'can only read namespaced object of this type'
 }
 
-const getting: Judge = (store, node, asked) => {
-  if (asked.verb !== 'get') return 'can only get individual resources of this type'
-  return asked.subresource ? 'cannot get subresource' : related(store, node, asked)
+const authorizeGet: NodeRule = (store, node, attributes) => {
+  if (attributes.verb !== 'get') return 'can only get individual resources of this type'
+  return attributes.subresource ? 'cannot get subresource' : authorizeRelated(store, node, attributes)
 }
 
-const writingClaimStatus: Judge = (store, node, asked) =>
-  asked.verb === 'update' || asked.verb === 'patch'
-    ? related(store, node, asked)
+const authorizeStatusUpdate: NodeRule = (store, node, attributes) =>
+  attributes.verb === 'update' || attributes.verb === 'patch'
+    ? authorizeRelated(store, node, attributes)
     : 'can only get/update/patch this type'
 
-const makingToken: Judge = (store, node, asked) => {
-  if (asked.verb !== 'create' || asked.name === '') return 'can only create tokens for individual service accounts'
-  return asked.subresource === 'token'
-    ? related(store, node, asked)
+const authorizeCreateToken: NodeRule = (store, node, attributes) => {
+  if (attributes.verb !== 'create' || attributes.name === '')
+    return 'can only create tokens for individual service accounts'
+  return attributes.subresource === 'token'
+    ? authorizeRelated(store, node, attributes)
     : 'can only create token subresource of serviceaccount'
 }
 
 const LEASE_VERBS = ['get', 'create', 'update', 'patch', 'delete']
 
 /** The name is unknown on create, so the NodeRestriction plugin checks it. */
-const isForeign = (node: string, { verb, name }: Attributes): boolean => verb !== 'create' && name !== node
+const isOtherNode = (node: string, { verb, name }: Attributes): boolean => verb !== 'create' && name !== node
 
-const lease: Judge = (_store, node, asked) => {
-  if (!LEASE_VERBS.includes(asked.verb)) return 'can only get, create, update, patch, or delete a node lease'
-  if (asked.namespace !== 'kube-node-lease') return 'can only access leases in the "kube-node-lease" system namespace'
-  return isForeign(node, asked) ? 'can only access node lease with the same name as the requesting node' : undefined
+const authorizeLease: NodeRule = (_store, node, attributes) => {
+  if (!LEASE_VERBS.includes(attributes.verb)) return 'can only get, create, update, patch, or delete a node lease'
+  if (attributes.namespace !== 'kube-node-lease')
+    return 'can only access leases in the "kube-node-lease" system namespace'
+  return isOtherNode(node, attributes)
+    ? 'can only access node lease with the same name as the requesting node'
+    : undefined
 }
 
-const csiNode: Judge = (_store, node, asked) => {
-  if (!LEASE_VERBS.includes(asked.verb)) return 'can only get, create, update, patch, or delete a CSINode'
-  if (asked.subresource) return 'cannot authorize CSINode subresources'
-  return isForeign(node, asked) ? 'can only access CSINode with the same name as the requesting node' : undefined
+const authorizeCsiNode: NodeRule = (_store, node, attributes) => {
+  if (!LEASE_VERBS.includes(attributes.verb)) return 'can only get, create, update, patch, or delete a CSINode'
+  if (attributes.subresource) return 'cannot authorize CSINode subresources'
+  return isOtherNode(node, attributes) ? 'can only access CSINode with the same name as the requesting node' : undefined
 }
 
-const ownNode: Judge = (_store, node, { verb, subresource, name }) => {
+const authorizeNode: NodeRule = (_store, node, { verb, subresource, name }) => {
   if (subresource === '' && READ.includes(verb)) {
     if (name === node) return undefined
     return `node '${node}' cannot read ${name ? `'${name}'` : 'all nodes'}, only its own Node object`
@@ -131,29 +139,33 @@ const POD_WRITES: Readonly<Record<string, readonly string[]>> = {
   eviction: ['create'],
 }
 
-const ownPods: Judge = (store, node, asked) => {
-  const { verb, subresource, name } = asked
+const authorizePod: NodeRule = (store, node, attributes) => {
+  const { verb, subresource, name } = attributes
   if (POD_WRITES[subresource]?.includes(verb)) return undefined
   if (subresource !== '' || !READ.includes(verb)) return ''
-  if (verb === 'get' || name !== '') return related(store, node, asked)
-  return asked.fieldSelector === `spec.nodeName=${node}`
+  if (verb === 'get' || name !== '') return authorizeRelated(store, node, attributes)
+  return attributes.fieldSelector === `spec.nodeName=${node}`
     ? undefined
     : 'can only list/watch pods with spec.nodeName field selector'
 }
 
-const JUDGES: Readonly<Record<string, Judge>> = {
-  '/secrets': reading,
-  '/configmaps': reading,
-  '/persistentvolumeclaims': (store, node, asked) =>
-    (asked.subresource === 'status' ? writingClaimStatus : getting)(store, node, asked),
-  '/persistentvolumes': getting,
-  '/serviceaccounts': (store, node, asked) =>
-    (asked.verb === 'get' && !asked.subresource ? reading : makingToken)(store, node, asked),
-  'coordination.k8s.io/leases': lease,
-  'storage.k8s.io/csinodes': csiNode,
-  '/nodes': ownNode,
-  '/pods': ownPods,
+const NODE_RULES: Readonly<Record<string, NodeRule>> = {
+  '/secrets': authorizeRead,
+  '/configmaps': authorizeRead,
+  '/persistentvolumeclaims': (store, node, attributes) =>
+    (attributes.subresource === 'status' ? authorizeStatusUpdate : authorizeGet)(store, node, attributes),
+  '/persistentvolumes': authorizeGet,
+  '/serviceaccounts': (store, node, attributes) =>
+    (attributes.verb === 'get' && !attributes.subresource ? authorizeRead : authorizeCreateToken)(
+      store,
+      node,
+      attributes,
+    ),
+  'coordination.k8s.io/leases': authorizeLease,
+  'storage.k8s.io/csinodes': authorizeCsiNode,
+  '/nodes': authorizeNode,
+  '/pods': authorizePod,
 }
 
 /** The rule for a resource, or undefined if the system:node role decides. */
-export const judgeOf = ({ group, resource }: Attributes): Judge | undefined => JUDGES[`${group}/${resource}`]
+export const nodeRuleFor = ({ group, resource }: Attributes): NodeRule | undefined => NODE_RULES[`${group}/${resource}`]

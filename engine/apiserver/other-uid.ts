@@ -5,12 +5,12 @@
  */
 import type { ResourceName } from '../api/object.ts'
 import type { Status } from '../api/status.ts'
-import type { Exchange } from './exchange.ts'
+import type { RequestContext } from './exchange.ts'
 import { conflict } from './refusals.ts'
 import type { Resource } from './resources.ts'
 
 /** Resources with historical etcd prefixes. */
-const KEPT_UNDER: Readonly<Record<ResourceName, string>> = {
+const SPECIAL_PREFIXES: Readonly<Record<ResourceName, string>> = {
   nodes: 'minions',
   replicationcontrollers: 'controllers',
   services: 'services/specs',
@@ -19,18 +19,20 @@ const KEPT_UNDER: Readonly<Record<ResourceName, string>> = {
 }
 
 /** The apiextensions and aggregator servers include the group in their keys. */
-const isApart = ({ group, stored }: Resource): boolean =>
+const hasGroupPrefix = ({ group, stored }: Resource): boolean =>
   stored.custom !== undefined || group === 'apiextensions.k8s.io' || group === 'apiregistration.k8s.io'
 
-const folderOf = (resource: Resource): string =>
-  isApart(resource) ? `${resource.group}/${resource.plural}` : (KEPT_UNDER[resource.name] ?? resource.plural)
+const etcdPrefixOf = (resource: Resource): string =>
+  hasGroupPrefix(resource)
+    ? `${resource.group}/${resource.plural}`
+    : (SPECIAL_PREFIXES[resource.name] ?? resource.plural)
 
-export function otherUid({ resource, request }: Exchange, uid: string, stored: string): Status {
-  const key = `/registry/${folderOf(resource)}/${request.namespace ? `${request.namespace}/` : ''}${request.name}`
-  const why = `Precondition failed: UID in precondition: ${uid}, UID in object meta: ${stored}`
+export function uidPreconditionError({ resource, request }: RequestContext, uid: string, stored: string): Status {
+  const key = `/registry/${etcdPrefixOf(resource)}/${request.namespace ? `${request.namespace}/` : ''}${request.name}`
+  const detail = `Precondition failed: UID in precondition: ${uid}, UID in object meta: ${stored}`
   return conflict(
     resource,
     request.name ?? '',
-    `StorageError: invalid object, Code: 4, Key: ${key}, ResourceVersion: 0, AdditionalErrorMsg: ${why}`,
+    `StorageError: invalid object, Code: 4, Key: ${key}, ResourceVersion: 0, AdditionalErrorMsg: ${detail}`,
   )
 }

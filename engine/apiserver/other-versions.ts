@@ -9,10 +9,10 @@
 import { changedSet, removedSet } from '../api/apply/compare.ts'
 import { difference } from '../api/apply/field-set.ts'
 import { type Entries, setOfEntry, withSet } from '../api/apply/managed-fields.ts'
-import { hasStrangeFields } from '../api/custom/custom.ts'
+import { hasUnknownFields as hasStrangeFields } from '../api/custom/custom.ts'
 import type { KubeObject, ManagedFieldsEntry } from '../api/object.ts'
 import type { ServedKind } from '../api/schema.ts'
-import type { Exchange } from './exchange.ts'
+import type { RequestContext } from './exchange.ts'
 import { apiVersionOf, type Resource, shapeOf } from './resources.ts'
 import { asServed, withAllFields } from './versions.ts'
 
@@ -24,29 +24,32 @@ function inVersion(resource: Resource, served: ServedKind, object: KubeObject): 
   return asServed(resource, served, toStored ? toStored(object as never) : object)
 }
 
-function afterWrite({ resource, old, object }: Exchange, entry: ManagedFieldsEntry): ManagedFieldsEntry | undefined {
+function afterWrite(
+  { resource, old, object }: RequestContext,
+  entry: ManagedFieldsEntry,
+): ManagedFieldsEntry | undefined {
   const served = versionOf(resource, entry)
   if (!served) return undefined
   const [before, after] = [old!, object!].map((one) => withAllFields(inVersion(resource, served, one)))
   const shape = shapeOf(served)
-  const left = difference(setOfEntry(entry), changedSet(before, after, shape))
-  return withSet(entry, difference(left, removedSet(before, after, shape)))
+  const remaining = difference(setOfEntry(entry), changedSet(before, after, shape))
+  return withSet(entry, difference(remaining, removedSet(before, after, shape)))
 }
 
-function isBeyond({ resource, old, object }: Exchange, entry: ManagedFieldsEntry): boolean {
+function hasUnknownFields({ resource, old, object }: RequestContext, entry: ManagedFieldsEntry): boolean {
   const kind = versionOf(resource, entry)?.custom
   if (!kind) return false
   return [old!, object!].some((one) => hasStrangeFields(kind, one))
 }
 
 /** Removes the fields that this write changed from managers that use other versions. */
-export function settledElsewhere(exchange: Exchange, entries: Entries): Entries | undefined {
-  const own = apiVersionOf(exchange.served)
+export function updateOtherVersionManagers(ctx: RequestContext, entries: Entries): Entries | undefined {
+  const own = apiVersionOf(ctx.served)
   if (entries.every(({ apiVersion }) => apiVersion === own)) return entries
-  if (entries.some((entry) => isBeyond(exchange, entry))) return undefined
-  return entries.flatMap((entry) => (entry.apiVersion === own ? [entry] : (afterWrite(exchange, entry) ?? [])))
+  if (entries.some((entry) => hasUnknownFields(ctx, entry))) return undefined
+  return entries.flatMap((entry) => (entry.apiVersion === own ? [entry] : (afterWrite(ctx, entry) ?? [])))
 }
 
 /** Drops entries whose version is not served. */
-export const ofKnownVersions = ({ resource }: Exchange, entries: Entries): Entries =>
+export const dropUnservedVersions = ({ resource }: RequestContext, entries: Entries): Entries =>
   entries.every((entry) => versionOf(resource, entry)) ? entries : entries.filter((entry) => versionOf(resource, entry))

@@ -6,28 +6,29 @@
  * Left out: webhook authorization.
  */
 import { getObject, type Store } from '../etcd/store.ts'
-import { judgeOf, nodeOf } from './node-authorizer.ts'
-import { type Attributes, CLUSTER_ROLES, covers, isGranted, MASTERS, type RoleObject } from './rbac.ts'
+import { nodeOf, nodeRuleFor } from './node-authorizer.ts'
+import { type Attributes, CLUSTER_ROLES, isGranted, MASTERS, type RoleObject, ruleAllows } from './rbac.ts'
 
 /** Permissions common to all kubelets come from the unbound system:node ClusterRole. */
-function coversNodes(store: Store, asked: Attributes): boolean {
+function isAllowedByNodeRole(store: Store, attributes: Attributes): boolean {
   const role = getObject(store, CLUSTER_ROLES, 'system:node') as RoleObject | undefined
-  return (role?.rules ?? []).some((rule) => covers(rule, asked))
+  return (role?.rules ?? []).some((rule) => ruleAllows(rule, attributes))
 }
 
 /** The Node authorizer's denial reason, which may be empty. Undefined if allowed. */
-function objectionToNode(store: Store, node: string, asked: Attributes): string | undefined {
-  const judge = judgeOf(asked)
-  if (judge) return judge(store, node, asked)
-  return coversNodes(store, asked) ? undefined : ''
+function nodeDenialReason(store: Store, node: string, attributes: Attributes): string | undefined {
+  const nodeRule = nodeRuleFor(attributes)
+  if (nodeRule) return nodeRule(store, node, attributes)
+  return isAllowedByNodeRole(store, attributes) ? undefined : ''
 }
 
 /** The denial reason, which may be empty. Undefined if allowed. */
-export function objectionTo(store: Store, asked: Attributes): string | undefined {
-  if (asked.user.groups.includes(MASTERS)) return undefined
-  const node = nodeOf(asked.user)
-  const objection = node === undefined ? '' : objectionToNode(store, node, asked)
-  return objection === undefined || isGranted(store, asked) ? undefined : objection
+export function denialReasonFor(store: Store, attributes: Attributes): string | undefined {
+  if (attributes.user.groups.includes(MASTERS)) return undefined
+  const node = nodeOf(attributes.user)
+  const reason = node === undefined ? '' : nodeDenialReason(store, node, attributes)
+  return reason === undefined || isGranted(store, attributes) ? undefined : reason
 }
 
-export const isAllowed = (store: Store, asked: Attributes): boolean => objectionTo(store, asked) === undefined
+export const isAllowed = (store: Store, attributes: Attributes): boolean =>
+  denialReasonFor(store, attributes) === undefined

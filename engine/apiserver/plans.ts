@@ -5,63 +5,72 @@
  */
 
 import { isStatus } from '../api/status.ts'
-import type { Exchange, Stage } from './exchange.ts'
+import type { RequestContext, Stage } from './exchange.ts'
 import type { Verb } from './request.ts'
-import type { ApiServer, AtServer } from './server.ts'
-import { accept } from './stages/accept.ts'
+import type { ApiServer, ServerContext } from './server.ts'
+import { decodeTrusted } from './stages/accept.ts'
 import { admit, admitValidating } from './stages/admit.ts'
-import { answerCreated, answerDeleted, answerObject } from './stages/answer.ts'
+import { respondCreated, respondDeleted, respondWithObject } from './stages/answer.ts'
 import { apply } from './stages/apply.ts'
 import { authorize } from './stages/authorize.ts'
 import { checkUid, checkVersion } from './stages/check-version.ts'
 import { decode as decodeStrictly } from './stages/decode.ts'
-import { checkPreconditions, remove } from './stages/delete.ts'
+import { checkPreconditions, deleteObject } from './stages/delete.ts'
 import { deleteCollection } from './stages/delete-collection.ts'
-import { oncePerBody } from './stages/draft.ts'
-import { fill } from './stages/fill.ts'
-import { find, lookUp, mayCreate } from './stages/find.ts'
-import { forgetDisabled as dropDisabledFields } from './stages/forget-disabled.ts'
-import { checkListOptions, checkVersionAsked, list } from './stages/list.ts'
+import { cachePerBody } from './stages/draft.ts'
+import { applyDefaults } from './stages/fill.ts'
+import { checkCreateOnUpdate, find, lookUp } from './stages/find.ts'
+import { dropDisabledFields } from './stages/forget-disabled.ts'
+import { checkListOptions, checkRequestedVersion, list } from './stages/list.ts'
 import { checkOptions as checkAllOptions } from './stages/options.ts'
-import { own } from './stages/own.ts'
+import { updateManagedFields } from './stages/own.ts'
 import { patch } from './stages/patch.ts'
 import { insert, replace } from './stages/persist.ts'
-import { checkName, forgetSystemFields, placeInNamespace } from './stages/place.ts'
-import { identify, prepareCreate, prepareUpdate } from './stages/prepare.ts'
-import { understand } from './stages/understand.ts'
+import { checkName, ensureNamespace, wipeSystemFields } from './stages/place.ts'
+import { assignIdentity, prepareCreate, prepareUpdate } from './stages/prepare.ts'
+import { rejectMalformed } from './stages/understand.ts'
 import { validateUpdate as validateChanged, validateCreate as validateNew } from './stages/validate.ts'
-import { warnOfOrphans as addOrphanWarning } from './stages/warn-of-orphans.ts'
+import { warnOnJobOrphans as addOrphanWarning } from './stages/warn-of-orphans.ts'
 import { watch } from './stages/watch.ts'
 
-export type Plan = readonly Stage[]
+export type Pipeline = readonly Stage[]
 
-const pass: Stage = (exchange) => exchange
+const pass: Stage = (ctx) => ctx
 
 /** Runs a stage for external clients only. Trusted requests run `otherwise`. */
-const forPeople =
-  (look: Stage, otherwise: Stage = pass): Stage =>
-  (exchange, server, at) =>
-    (exchange.request.trusted ? otherwise : look)(exchange, server, at)
+const unlessTrusted =
+  (stage: Stage, otherwise: Stage = pass): Stage =>
+  (ctx, server, at) =>
+    (ctx.request.trusted ? otherwise : stage)(ctx, server, at)
 
-const checkOptions = forPeople(checkAllOptions)
-const decode = forPeople(decodeStrictly, accept)
-const forgetDisabled = forPeople(dropDisabledFields)
-const warnOfOrphans = forPeople(addOrphanWarning)
-const validateCreate = forPeople(validateNew)
-const validateUpdate = forPeople(validateChanged)
+const checkOptions = unlessTrusted(checkAllOptions)
+const decode = unlessTrusted(decodeStrictly, decodeTrusted)
+const forgetDisabled = unlessTrusted(dropDisabledFields)
+const warnOnJobOrphans = unlessTrusted(addOrphanWarning)
+const validateCreate = unlessTrusted(validateNew)
+const validateUpdate = unlessTrusted(validateChanged)
 
 /** Assigns the name and uid, validates and stores. */
-const CREATING: Plan = [identify, validateCreate, admitValidating, insert, answerCreated]
+const CREATE_STAGES: Pipeline = [assignIdentity, validateCreate, admitValidating, insert, respondCreated]
 
 /** Decodes, defaults and mutates the request body. */
-const DRAFTING: Plan = [decode, placeInNamespace, forgetSystemFields, fill, own, admit, forgetDisabled, prepareCreate]
+const PREPARE_STAGES: Pipeline = [
+  decode,
+  ensureNamespace,
+  wipeSystemFields,
+  applyDefaults,
+  updateManagedFields,
+  admit,
+  forgetDisabled,
+  prepareCreate,
+]
 
-const draft = oncePerBody((exchange, server, at) => run(DRAFTING, exchange, server, at))
+const draft = cachePerBody((ctx, server, at) => runPipeline(PREPARE_STAGES, ctx, server, at))
 
-const CREATING_OTHERWISE: Plan = [own, admit, forgetDisabled, prepareCreate, ...CREATING]
+const CREATE_ON_UPDATE_STAGES: Pipeline = [updateManagedFields, admit, forgetDisabled, prepareCreate, ...CREATE_STAGES]
 
-export const UPDATING: Plan = [
-  own,
+export const UPDATE_STAGES: Pipeline = [
+  updateManagedFields,
   admit,
   checkVersion,
   forgetDisabled,
@@ -69,44 +78,48 @@ export const UPDATING: Plan = [
   validateUpdate,
   admitValidating,
   replace,
-  answerObject,
+  respondWithObject,
 ]
 
 /** Updates the object, or creates it if it does not exist. */
-const creatingOrUpdating: Stage = (exchange, server, at) =>
-  run(exchange.old ? UPDATING : CREATING_OTHERWISE, exchange, server, at)
+const createOrUpdate: Stage = (ctx, server, at) =>
+  runPipeline(ctx.old ? UPDATE_STAGES : CREATE_ON_UPDATE_STAGES, ctx, server, at)
 
-const patchOrApply: Stage = (exchange, server, at) =>
-  (exchange.request.patchType === 'apply' ? apply : patch)(exchange, server, at)
+const patchOrApply: Stage = (ctx, server, at) => (ctx.request.patchType === 'apply' ? apply : patch)(ctx, server, at)
 
-const MERGING: Plan = [patchOrApply, decode, placeInNamespace, checkName, fill, creatingOrUpdating]
+const PATCH_STAGES: Pipeline = [patchOrApply, decode, ensureNamespace, checkName, applyDefaults, createOrUpdate]
 
-export const PLANS: Readonly<Record<Verb, Plan>> = {
-  get: [authorize, understand, forPeople(checkVersionAsked), find, answerObject],
-  list: [authorize, understand, checkListOptions, list],
-  watch: [authorize, understand, watch],
-  create: [authorize, understand, checkOptions, draft, ...CREATING],
+export const PIPELINES: Readonly<Record<Verb, Pipeline>> = {
+  get: [authorize, rejectMalformed, unlessTrusted(checkRequestedVersion), find, respondWithObject],
+  list: [authorize, rejectMalformed, checkListOptions, list],
+  watch: [authorize, rejectMalformed, watch],
+  create: [authorize, rejectMalformed, checkOptions, draft, ...CREATE_STAGES],
   update: [
     authorize,
-    understand,
+    rejectMalformed,
     checkOptions,
     decode,
-    placeInNamespace,
+    ensureNamespace,
     checkName,
     lookUp,
-    mayCreate,
+    checkCreateOnUpdate,
     checkUid,
-    fill,
-    creatingOrUpdating,
+    applyDefaults,
+    createOrUpdate,
   ],
-  patch: [authorize, understand, checkOptions, lookUp, ...MERGING],
-  delete: [authorize, understand, warnOfOrphans, find, checkPreconditions, admit, remove, answerDeleted],
-  deletecollection: [authorize, understand, warnOfOrphans, checkListOptions, list, deleteCollection],
+  patch: [authorize, rejectMalformed, checkOptions, lookUp, ...PATCH_STAGES],
+  delete: [authorize, rejectMalformed, warnOnJobOrphans, find, checkPreconditions, admit, deleteObject, respondDeleted],
+  deletecollection: [authorize, rejectMalformed, warnOnJobOrphans, checkListOptions, list, deleteCollection],
 }
 
 /** Runs a pipeline. A rejected request keeps the warnings collected so far. */
-export function run(stages: Plan, exchange: Exchange, server: ApiServer, at: AtServer): Exchange {
-  let current = exchange
+export function runPipeline(
+  stages: Pipeline,
+  ctx: RequestContext,
+  server: ApiServer,
+  at: ServerContext,
+): RequestContext {
+  let current = ctx
   for (const stage of stages) {
     const next = stage(current, server, at)
     if (next === current) continue

@@ -5,7 +5,7 @@
  */
 import type { KubeObject, ResourceName } from '../api/object.ts'
 import { type Collection, collectionOf, getObject, listObjects, type Store } from '../etcd/store.ts'
-import { remembered } from '../std/remembered.ts'
+import { memoize } from '../std/remembered.ts'
 import type { User } from './request.ts'
 
 export interface Attributes {
@@ -73,10 +73,10 @@ const coversName = ({ resourceNames }: PolicyRule, name: string): boolean =>
 const coversPath = ({ nonResourceURLs = [] }: PolicyRule, path: string): boolean =>
   nonResourceURLs.some((url) => url === '*' || url === path || (url.endsWith('*') && path.startsWith(url.slice(0, -1))))
 
-export function covers(rule: PolicyRule, asked: Attributes): boolean {
-  if (!has(rule.verbs, asked.verb)) return false
-  if (asked.path !== undefined) return coversPath(rule, asked.path)
-  return has(rule.apiGroups, asked.group) && coversResource(rule, asked) && coversName(rule, asked.name)
+export function ruleAllows(rule: PolicyRule, attributes: Attributes): boolean {
+  if (!has(rule.verbs, attributes.verb)) return false
+  if (attributes.path !== undefined) return coversPath(rule, attributes.path)
+  return has(rule.apiGroups, attributes.group) && coversResource(rule, attributes) && coversName(rule, attributes.name)
 }
 
 const serviceAccountName = (namespace: string | undefined, name: string): string =>
@@ -106,56 +106,59 @@ export interface Grant {
 
 /** A user's rules in a namespace, from ClusterRoleBindings and the namespace's RoleBindings. */
 export function grantsFor(store: Store, user: User, namespace: string): readonly Grant[] {
-  const everywhere = listObjects(store, CLUSTER_ROLE_BINDINGS)
-  const here = namespace ? listObjects(store, ROLE_BINDINGS, namespace) : []
-  return ([...everywhere, ...here] as readonly KubeObject[] as readonly BindingObject[])
+  const clusterBindings = listObjects(store, CLUSTER_ROLE_BINDINGS)
+  const namespaceBindings = namespace ? listObjects(store, ROLE_BINDINGS, namespace) : []
+  return ([...clusterBindings, ...namespaceBindings] as readonly KubeObject[] as readonly BindingObject[])
     .filter((binding) => bindsUser(binding, user))
     .map((binding) => ({ binding, rules: roleOf(store, binding)?.rules ?? NO_RULES }))
 }
 
 /** The grant that allows it, if one does. */
-export const grantFor = (store: Store, asked: Attributes): Grant | undefined =>
-  grantsFor(store, asked.user, asked.namespace).find(({ rules }) => rules.some((rule) => covers(rule, asked)))
+export const grantFor = (store: Store, attributes: Attributes): Grant | undefined =>
+  grantsFor(store, attributes.user, attributes.namespace).find(({ rules }) =>
+    rules.some((rule) => ruleAllows(rule, attributes)),
+  )
 
 /**
  * A decision cache, valid while the RBAC collections are reference-equal. Components repeat the same few checks very
  * often.
  */
-interface Decided {
+interface DecisionCache {
   readonly policy: readonly Collection[]
   readonly decisions: Map<string, boolean>
 }
 
 const POLICY = [ROLES, ROLE_BINDINGS, CLUSTER_ROLES, CLUSTER_ROLE_BINDINGS]
-const MOST_DECISIONS = 50_000
+const MAX_DECISIONS = 50_000
 
-let decided: Decided = { policy: [], decisions: new Map() }
+let decisionCache: DecisionCache = { policy: [], decisions: new Map() }
 
 function decisionsUnder(store: Store): Map<string, boolean> {
-  const { policy, decisions } = decided
-  if (decisions.size < MOST_DECISIONS && POLICY.every((resource, i) => policy[i] === collectionOf(store, resource)))
+  const { policy, decisions } = decisionCache
+  if (decisions.size < MAX_DECISIONS && POLICY.every((resource, i) => policy[i] === collectionOf(store, resource)))
     return decisions
-  decided = { policy: POLICY.map((resource) => collectionOf(store, resource)), decisions: new Map() }
-  return decided.decisions
+  decisionCache = { policy: POLICY.map((resource) => collectionOf(store, resource)), decisions: new Map() }
+  return decisionCache.decisions
 }
 
-const identityOf = remembered((user: User): string => `${user.name}|${user.groups.join()}`)
+const identityOf = memoize((user: User): string => `${user.name}|${user.groups.join()}`)
 
 /** The cache key omits the object name. */
-const question = ({ user, verb, group, resource, subresource, namespace, path = '' }: Attributes): string =>
+const cacheKeyOf = ({ user, verb, group, resource, subresource, namespace, path = '' }: Attributes): string =>
   `${identityOf(user)}|${verb}|${group}|${resource}|${subresource}|${namespace}|${path}`
 
-const hasGrant = (store: Store, asked: Attributes): boolean => grantFor(store, asked) !== undefined
+const hasGrant = (store: Store, attributes: Attributes): boolean => grantFor(store, attributes) !== undefined
 
 /** Checks the cached name-independent decision first, since component rules rarely use resourceNames. */
-export function isGranted(store: Store, asked: Attributes): boolean {
+export function isGranted(store: Store, attributes: Attributes): boolean {
   const decisions = decisionsUnder(store)
-  const anyName = question(asked)
-  if (decisions.get(anyName) ?? remember(decisions, anyName, hasGrant(store, { ...asked, name: '' }))) return true
-  return asked.name !== '' && hasGrant(store, asked)
+  const anyName = cacheKeyOf(attributes)
+  if (decisions.get(anyName) ?? cacheDecision(decisions, anyName, hasGrant(store, { ...attributes, name: '' })))
+    return true
+  return attributes.name !== '' && hasGrant(store, attributes)
 }
 
-function remember(decisions: Map<string, boolean>, key: string, decision: boolean): boolean {
+function cacheDecision(decisions: Map<string, boolean>, key: string, decision: boolean): boolean {
   decisions.set(key, decision)
   return decision
 }

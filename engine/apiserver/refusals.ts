@@ -4,22 +4,22 @@
  * Upstream: staging/src/k8s.io/apimachinery/pkg/api/errors/errors.go
  */
 import type { KubeObject } from '../api/object.ts'
-import type { Problem } from '../api/problem.ts'
+import type { FieldError } from '../api/problem.ts'
 import { failure, type Status, type StatusDetails } from '../api/status.ts'
 
-export interface About {
+export interface GroupResource {
   readonly group: string
   readonly plural: string
 }
 
-export interface AboutKind {
+export interface GroupKind {
   readonly group: string
   readonly kind: string
 }
 
 const qualified = (name: string, group: string): string => (group ? `${name}.${group}` : name)
 
-export const qualifiedResource = ({ plural, group }: About): string => qualified(plural, group)
+export const qualifiedResource = ({ plural, group }: GroupResource): string => qualified(plural, group)
 
 const detailsOf = (name: string, group: string, kind: string): StatusDetails => ({
   ...(name && { name }),
@@ -27,55 +27,56 @@ const detailsOf = (name: string, group: string, kind: string): StatusDetails => 
   ...(kind && { kind }),
 })
 
-const aboutOne = (about: About, name: string): StatusDetails => detailsOf(name, about.group, about.plural)
+const resourceDetails = (resource: GroupResource, name: string): StatusDetails =>
+  detailsOf(name, resource.group, resource.plural)
 
-export const notFound = (about: About, name: string): Status =>
-  failure(404, 'NotFound', `${qualifiedResource(about)} "${name}" not found`, aboutOne(about, name))
+export const notFound = (resource: GroupResource, name: string): Status =>
+  failure(404, 'NotFound', `${qualifiedResource(resource)} "${name}" not found`, resourceDetails(resource, name))
 
-export const alreadyExists = (about: About, { metadata: { name, deletionTimestamp } }: KubeObject): Status =>
+export const alreadyExists = (resource: GroupResource, { metadata: { name, deletionTimestamp } }: KubeObject): Status =>
   failure(
     409,
     'AlreadyExists',
-    `${deletionTimestamp ? 'object is being deleted: ' : ''}${qualifiedResource(about)} "${name}" already exists`,
-    aboutOne(about, name),
+    `${deletionTimestamp ? 'object is being deleted: ' : ''}${qualifiedResource(resource)} "${name}" already exists`,
+    resourceDetails(resource, name),
   )
 
-export const conflict = (about: About, name: string, why: string): Status =>
+export const conflict = (resource: GroupResource, name: string, detail: string): Status =>
   failure(
     409,
     'Conflict',
-    `Operation cannot be fulfilled on ${qualifiedResource(about)} "${name}": ${why}`,
-    aboutOne(about, name),
+    `Operation cannot be fulfilled on ${qualifiedResource(resource)} "${name}": ${detail}`,
+    resourceDetails(resource, name),
   )
 
 export const MODIFIED = 'the object has been modified; please apply your changes to the latest version and try again'
 
-export const forbidden = (about: About, name: string, why: string): Status => {
-  const subject = qualifiedResource(about) + (name ? ` "${name}"` : '')
-  return failure(403, 'Forbidden', `${subject} is forbidden: ${why}`, aboutOne(about, name))
+export const forbidden = (resource: GroupResource, name: string, detail: string): Status => {
+  const subject = qualifiedResource(resource) + (name ? ` "${name}"` : '')
+  return failure(403, 'Forbidden', `${subject} is forbidden: ${detail}`, resourceDetails(resource, name))
 }
 
 /** The name of a new object in errors. It falls back to generateName. */
-export const calledBefore = ({ metadata: { name, generateName } }: KubeObject): string =>
+export const nameOrGenerateName = ({ metadata: { name, generateName } }: KubeObject): string =>
   name || generateName || 'Unknown'
 
 export const badRequest = (message: string): Status => failure(400, 'BadRequest', message)
 
 /** A plain Go error: code 500 without a reason. */
-export const unforeseen = (message: string): Status => failure(500, '', message)
+export const unknownError = (message: string): Status => failure(500, '', message)
 
-export const internalError = (why: string): Status =>
-  failure(500, 'InternalError', `Internal error occurred: ${why}`, { causes: [{ message: why }] })
+export const internalError = (detail: string): Status =>
+  failure(500, 'InternalError', `Internal error occurred: ${detail}`, { causes: [{ message: detail }] })
 
 /** `field: message`, each once, in brackets when there are several. */
-export function problemsText(problems: readonly Problem[]): string {
-  const said = [...new Set(problems.map(({ field, message }) => (field ? `${field}: ${message}` : message)))]
-  return said.length === 1 ? said[0]! : `[${said.join(', ')}]`
+export function formatFieldErrors(errors: readonly FieldError[]): string {
+  const messages = [...new Set(errors.map(({ field, message }) => (field ? `${field}: ${message}` : message)))]
+  return messages.length === 1 ? messages[0]! : `[${messages.join(', ')}]`
 }
 
-export function invalid({ group, kind }: AboutKind, name: string, problems: readonly Problem[]): Status {
-  const causes = problems.map(({ type, field, message }) => ({ reason: type, message, field }))
-  const message = `${qualified(kind, group)} "${name}" is invalid: ${problemsText(problems)}`
+export function invalid({ group, kind }: GroupKind, name: string, errors: readonly FieldError[]): Status {
+  const causes = errors.map(({ type, field, message }) => ({ reason: type, message, field }))
+  const message = `${qualified(kind, group)} "${name}" is invalid: ${formatFieldErrors(errors)}`
   return failure(422, 'Invalid', message, { ...detailsOf(name, group, kind), causes })
 }
 
@@ -98,8 +99,8 @@ export const unsupportedMediaType = (accepted: readonly string[]): Status =>
     `the body of the request was in an unknown format - accepted media types include: ${accepted.join(', ')}`,
   )
 
-export const futureVersion = (asked: string, current: number): Status =>
-  failure(504, 'Timeout', `Timeout: Too large resource version: ${asked}, current: ${current}`, {
+export const tooLargeResourceVersion = (requested: string, current: number): Status =>
+  failure(504, 'Timeout', `Timeout: Too large resource version: ${requested}, current: ${current}`, {
     causes: [{ reason: 'ResourceVersionTooLarge', message: 'Too large resource version' }],
     retryAfterSeconds: 1,
   })

@@ -23,7 +23,7 @@ export const ANONYMOUS: User = { name: 'system:anonymous', groups: ['system:unau
 const AUTHENTICATED = 'system:authenticated'
 
 /** Adds system:authenticated to every user except the anonymous one. */
-export const withGroup = (user: User): User =>
+export const withAuthenticatedGroup = (user: User): User =>
   user.groups.includes(AUTHENTICATED) || user.name === ANONYMOUS.name
     ? user
     : { ...user, groups: [...user.groups, AUTHENTICATED] }
@@ -52,7 +52,7 @@ export interface Options {
  * The precomputed result of a status patch. It is used if the stored status still equals `of`; otherwise the patch is
  * applied.
  */
-export interface Foreseen {
+export interface PrecomputedStatus {
   readonly uid: string
   readonly of: object
   readonly status: object
@@ -66,7 +66,7 @@ export interface Request {
   readonly name?: string
   readonly body?: Draft | readonly Draft[]
   readonly patchType?: PatchType
-  readonly foreseen?: Foreseen
+  readonly foreseen?: PrecomputedStatus
   /** The body already has all always-present fields. Only trusted requests set this. */
   readonly isComplete?: true
   readonly options?: Options

@@ -19,7 +19,7 @@ import { allServed, resourceNameOf } from '../api/schema-table.ts'
 import type { CustomResourceDefinition } from '../api/types.generated.ts'
 import { getObject, listObjects, type Store } from '../etcd/store.ts'
 import { strategyFor } from '../kinds/index.ts'
-import { plainKind } from '../kinds/plain.ts'
+import { partialStrategyOf } from '../kinds/plain.ts'
 import { genericStrategy } from './generic-strategy.ts'
 
 export interface Resource {
@@ -51,7 +51,7 @@ function resourceOf(versions: readonly ServedKind[]): Resource {
   const preferred = versions[0]!
   const { group, plural, kind, namespaced } = preferred
   const name = resourceNameOf(preferred)
-  const strategy = strategyFor(name) ?? genericStrategy(preferred, plainKind(name))
+  const strategy = strategyFor(name) ?? genericStrategy(preferred, partialStrategyOf(name))
   return {
     name,
     group,
@@ -72,30 +72,30 @@ function versionsByName(): ReadonlyMap<ResourceName, readonly ServedKind[]> {
   const found = new Map<ResourceName, ServedKind[]>()
   for (const served of allServed()) {
     const name = resourceNameOf(served)
-    const known = found.get(name)
-    if (known) known.push(served)
+    const cached = found.get(name)
+    if (cached) cached.push(served)
     else found.set(name, [served])
   }
   return found
 }
 
-const known = new Map<ResourceName, Resource>()
+const cached = new Map<ResourceName, Resource>()
 
 export function resourceNamed(name: ResourceName): Resource | undefined {
-  const found = known.get(name)
+  const found = cached.get(name)
   if (found) return found
   versions ??= versionsByName()
   const served = versions.get(name)
   if (!served) return undefined
   const resource = resourceOf(served)
-  known.set(name, resource)
+  cached.set(name, resource)
   return resource
 }
 
 export const servedIn = (resource: Resource, version: string | undefined): ServedKind | undefined =>
   version === undefined ? resource.versions[0] : resource.versions.find((served) => served.version === version)
 
-export const DEFINITIONS: ResourceName = 'customresourcedefinitions.apiextensions.k8s.io'
+export const CRD_RESOURCE: ResourceName = 'customresourcedefinitions.apiextensions.k8s.io'
 
 /** The resource that a CRD defines, in the given or preferred version. */
 export const definedResource = (definition: KubeObject, version?: string): Resource | undefined =>
@@ -105,13 +105,13 @@ export const definedResource = (definition: KubeObject, version?: string): Resou
 export function resourceIn(store: Store, name: ResourceName, version?: string): Resource | undefined {
   const builtIn = resourceNamed(name)
   if (builtIn) return builtIn
-  const definition = getObject(store, DEFINITIONS, name)
+  const definition = getObject(store, CRD_RESOURCE, name)
   return definition && definedResource(definition, version)
 }
 
 /** All served kinds and versions, as listed by discovery. */
 export function kindsIn(store: Store): readonly ServedKind[] {
-  const definitions = listObjects(store, DEFINITIONS) as readonly CustomResourceDefinition[]
+  const definitions = listObjects(store, CRD_RESOURCE) as readonly CustomResourceDefinition[]
   return definitions.length === 0 ? allServed() : [...allServed(), ...discovered(definitions)]
 }
 

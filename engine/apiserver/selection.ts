@@ -6,7 +6,7 @@
 import { type FieldSelector, matchesFields, parseFieldSelector } from '../api/field-selector.ts'
 import type { KubeObject, ResourceName } from '../api/object.ts'
 import { matchesLabels, type Selector } from '../api/selector.ts'
-import { isMistake, parseSelector } from '../api/selector-text.ts'
+import { isSelectorError, parseSelector } from '../api/selector-text.ts'
 import { isStatus, type Status } from '../api/status.ts'
 import { badRequest } from './refusals.ts'
 import type { Options } from './request.ts'
@@ -17,7 +17,7 @@ export interface Selection {
   readonly fields: FieldSelector
 }
 
-const NOTHING_SAID: Selection = { labels: [], fields: [] }
+const EVERYTHING: Selection = { labels: [], fields: [] }
 
 const OBJECT_FIELDS: Readonly<Record<string, (object: KubeObject) => string>> = {
   'metadata.name': ({ metadata }) => metadata.name,
@@ -28,36 +28,38 @@ const readerOf = (resource: Resource, field: string): ((object: never) => string
   OBJECT_FIELDS[field] ?? resource.strategy.fields?.[field]
 
 /** The error for an unsupported field differs between kinds. */
-const REFUSALS: Readonly<Record<ResourceName, (field: string) => string>> = {
+const UNSUPPORTED_FIELD_MESSAGES: Readonly<Record<ResourceName, (field: string) => string>> = {
   'jobs.batch': (field) => `field label "${field}" not supported for Job`,
   'resourceslices.resource.k8s.io': (field) =>
     `field label not supported for resource.k8s.io/v1, Kind=ResourceSlice: ${field}`,
 }
 
-const plain = (field: string): string => `field label not supported: ${field}`
+const unsupportedFieldMessage = (field: string): string => `field label not supported: ${field}`
 
-const unknown = (field: string): string =>
+const unknownFieldMessage = (field: string): string =>
   `"${field}" is not a known field selector: only "metadata.name", "metadata.namespace"`
 
-function refusalFor(resource: Resource, field: string): Status {
-  const words = REFUSALS[resource.name] ?? (resource.strategy.fields ? plain : unknown)
-  return badRequest(words(field))
+function unsupportedFieldError(resource: Resource, field: string): Status {
+  const formatMessage =
+    UNSUPPORTED_FIELD_MESSAGES[resource.name] ??
+    (resource.strategy.fields ? unsupportedFieldMessage : unknownFieldMessage)
+  return badRequest(formatMessage(field))
 }
 
 function parseLabels(text: string): Selector | Status {
   const parsed = parseSelector(text)
-  return isMistake(parsed) ? badRequest(parsed.mistake) : parsed
+  return isSelectorError(parsed) ? badRequest(parsed.mistake) : parsed
 }
 
 function parseFields(text: string, resource: Resource): FieldSelector | Status {
   const parsed = parseFieldSelector(text)
   if ('mistake' in parsed) return badRequest(parsed.mistake)
-  const stranger = parsed.find(({ field }) => !readerOf(resource, field))
-  return stranger ? refusalFor(resource, stranger.field) : parsed
+  const unsupported = parsed.find(({ field }) => !readerOf(resource, field))
+  return unsupported ? unsupportedFieldError(resource, unsupported.field) : parsed
 }
 
 /** Selector syntax errors, which are reported before other option errors. */
-export function unreadableSelector({ labelSelector = '', fieldSelector = '' }: Options): Status | undefined {
+export function selectorSyntaxError({ labelSelector = '', fieldSelector = '' }: Options): Status | undefined {
   const labels = parseLabels(labelSelector)
   if (isStatus(labels)) return labels
   const fields = parseFieldSelector(fieldSelector)
@@ -65,7 +67,7 @@ export function unreadableSelector({ labelSelector = '', fieldSelector = '' }: O
 }
 
 export function selectionOf(options: Options | undefined, resource: Resource): Selection | Status {
-  if (!options?.labelSelector && !options?.fieldSelector) return NOTHING_SAID
+  if (!options?.labelSelector && !options?.fieldSelector) return EVERYTHING
   const labels = parseLabels(options.labelSelector ?? '')
   if (isStatus(labels)) return labels
   const fields = parseFields(options.fieldSelector ?? '', resource)

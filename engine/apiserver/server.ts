@@ -11,7 +11,7 @@ import type { Millis } from '../std/time.ts'
 import type { HttpRequest } from './http/message.ts'
 import type { User } from './request.ts'
 import { storedName } from './resources.ts'
-import type { Told } from './told.ts'
+import type { AuditAndEncryptionState } from './told.ts'
 
 /** Tracks the bootstrap objects, which are created on first access. See bootstrap/. */
 export interface Bootstrap {
@@ -29,39 +29,39 @@ export interface ApiServer {
   /** Set once an admission policy or webhook has been written, which enables dynamic admission. */
   readonly isGuarded?: true
   /** The audit and encryption configuration, read from files at startup. */
-  readonly told?: Told
+  readonly told?: AuditAndEncryptionState
 }
 
 /** A request to an aggregated API server. */
-export interface BehindQuestion {
+export interface AggregatedRequest {
   readonly api: APIService
   readonly user: User
   readonly http: HttpRequest
-  readonly call?: AtServer['call']
+  readonly call?: ServerContext['call']
 }
 
 /** A request for a component's own endpoint, such as /metrics. */
-export interface PageQuestion {
+export interface ComponentRequest {
   readonly program: 'kube-apiserver' | 'kubelet'
   /** The machine that runs the component. Absent for the API server. */
   readonly machine?: string
   readonly path: string
 }
 
-export interface BehindAnswer {
+export interface AggregatedResponse {
   readonly code: number
   readonly body: string | Draft
   readonly contentType?: string
 }
 
 /** The API server's external dependencies, in addition to time and randomness. */
-export interface AtServer extends At {
+export interface ServerContext extends At {
   /** Resolves a static bearer token to a user. */
   readonly tokens?: (token: string) => User | undefined
   /** Calls a kubelet or a webhook. Returns undefined if it is unreachable. */
   readonly call?: (service: string, request: unknown) => unknown
   /** Serves aggregated APIs and component endpoints. */
-  readonly behind?: (question: BehindQuestion | PageQuestion) => BehindAnswer
+  readonly behind?: (request: AggregatedRequest | ComponentRequest) => AggregatedResponse
   /** Whether a control plane component is running. */
   readonly runs?: (program: string) => boolean
   /** Adds fields that are computed on read. Not applied to trusted requests. */
@@ -77,7 +77,7 @@ export const newApiServer = (store: Store = emptyStore(), bootstrap?: Bootstrap)
 let last = { resource: '', namespace: '', prefix: '', text: ' /', named: emptySorted<number>(), count: 0 }
 
 /** Caches the last lookup, because a ReplicaSet creates its Pods consecutively. */
-function namesOf({ named }: ApiServer, resource: string, namespace = '', prefix: string): typeof last {
+function nameCounterOf({ named }: ApiServer, resource: string, namespace = '', prefix: string): typeof last {
   const isSame = last.prefix === prefix && last.resource === resource && last.namespace === namespace
   if (isSame && last.named === named) return last
   const text = isSame ? last.text : `${resource} ${namespace}/${prefix}`
@@ -85,11 +85,11 @@ function namesOf({ named }: ApiServer, resource: string, namespace = '', prefix:
   return last
 }
 
-export const namesMade = (...of: Parameters<typeof namesOf>): number => namesOf(...of).count
+export const generatedNameCount = (...of: Parameters<typeof nameCounterOf>): number => nameCounterOf(...of).count
 
-export function countingName(...of: Parameters<typeof namesOf>): ApiServer {
+export function incrementNameCounter(...of: Parameters<typeof nameCounterOf>): ApiServer {
   const [server] = of
-  const before = namesOf(...of)
+  const before = nameCounterOf(...of)
   const count = before.count + 1
   const named = setSorted(server.named, before.text, count)
   last = { ...before, named, count }
@@ -112,6 +112,6 @@ export function identityOf(
   { namespace, name, generateName }: Named,
 ): readonly (string | number)[] {
   const key = keyFor(namespace, name || generateName || '')
-  const before = generateName ? namesMade(server, resource, namespace, generateName) : 0
+  const before = generateName ? generatedNameCount(server, resource, namespace, generateName) : 0
   return [resource, key, before, timesRemoved(server.store, storedName(resource), key)]
 }

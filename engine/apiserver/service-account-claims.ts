@@ -30,72 +30,76 @@ export interface Claims {
 }
 
 /** The claims of a legacy, non-expiring token stored in a Secret. */
-type Plain = Readonly<Record<string, string>>
+type LegacyClaims = Readonly<Record<string, string>>
 
-const PLAIN = 'kubernetes.io/serviceaccount/'
+const LEGACY_PREFIX = 'kubernetes.io/serviceaccount/'
 
-const urlText = (text: string): string =>
+const base64Url = (text: string): string =>
   base64OfText(text).replaceAll('+', '-').replaceAll('/', '_').replace(/=+$/, '')
 
 /** The key id, with the length of a real one. */
-export const KEY = 'the-key-of-this-cluster-which-nobody-has-me'
+export const KEY_ID = 'the-key-of-this-cluster-which-nobody-has-me'
 
-const HEADER = urlText(JSON.stringify({ alg: 'RS256', kid: KEY }))
+const HEADER = base64Url(JSON.stringify({ alg: 'RS256', kid: KEY_ID }))
 
-const LETTERS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_'
+const BASE64_URL_ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_'
 
 /** A 256-byte signature, the size of an RS256 one. */
 export function signature(draw: Draw, body: string): string {
   const own = draw('token signature', body)
   let text = ''
-  for (let i = 0; i < 341; i++) text += LETTERS[Math.floor(draw('letter', own, i) * LETTERS.length)]
+  for (let i = 0; i < 341; i++)
+    text += BASE64_URL_ALPHABET[Math.floor(draw('letter', own, i) * BASE64_URL_ALPHABET.length)]
   return `${text}A`
 }
 
-export function signed(claims: Claims | Plain, draw: Draw): string {
-  const body = `${HEADER}.${urlText(JSON.stringify(claims))}`
+export function signToken(claims: Claims | LegacyClaims, draw: Draw): string {
+  const body = `${HEADER}.${base64Url(JSON.stringify(claims))}`
   return `${body}.${signature(draw, body)}`
 }
 
 /** A legacy token for the named Secret. */
-export const secretToken = ({ namespace, name, uid }: Account, secret: string, draw: Draw): string =>
-  signed(
+export const legacyToken = ({ namespace, name, uid }: Account, secret: string, draw: Draw): string =>
+  signToken(
     {
       iss: 'kubernetes/serviceaccount',
-      [`${PLAIN}namespace`]: namespace,
-      [`${PLAIN}secret.name`]: secret,
-      [`${PLAIN}service-account.name`]: name,
-      [`${PLAIN}service-account.uid`]: uid,
+      [`${LEGACY_PREFIX}namespace`]: namespace,
+      [`${LEGACY_PREFIX}secret.name`]: secret,
+      [`${LEGACY_PREFIX}service-account.name`]: name,
+      [`${LEGACY_PREFIX}service-account.uid`]: uid,
       sub: `system:serviceaccount:${namespace}:${name}`,
     },
     draw,
   )
 
 /** Converts legacy claims to the current format. */
-const endless = (plain: Plain): Claims => ({
-  iss: plain.iss!,
+const fromLegacyClaims = (legacy: LegacyClaims): Claims => ({
+  iss: legacy.iss!,
   aud: [AUDIENCE],
   exp: Number.MAX_SAFE_INTEGER,
   iat: 0,
   nbf: 0,
-  sub: plain.sub!,
+  sub: legacy.sub!,
   'kubernetes.io': {
-    namespace: plain[`${PLAIN}namespace`]!,
-    serviceaccount: { name: plain[`${PLAIN}service-account.name`]!, uid: plain[`${PLAIN}service-account.uid`]! },
-    secret: { name: plain[`${PLAIN}secret.name`]! },
+    namespace: legacy[`${LEGACY_PREFIX}namespace`]!,
+    serviceaccount: {
+      name: legacy[`${LEGACY_PREFIX}service-account.name`]!,
+      uid: legacy[`${LEGACY_PREFIX}service-account.uid`]!,
+    },
+    secret: { name: legacy[`${LEGACY_PREFIX}secret.name`]! },
   },
 })
 
 /** Returns the claims if the signature is valid. */
 export function claimsOf(token: string, draw: Draw): Claims | undefined {
-  const [header, payload = '', proof] = token.split('.')
-  if (header !== HEADER || proof !== signature(draw, `${header}.${payload}`)) return undefined
+  const [header, payload = '', tokenSignature] = token.split('.')
+  if (header !== HEADER || tokenSignature !== signature(draw, `${header}.${payload}`)) return undefined
   const text = payload.replaceAll('-', '+').replaceAll('_', '/')
   const claims = JSON.parse(textOfBase64(text.padEnd(Math.ceil(text.length / 4) * 4, '='))) as Claims
-  return 'kubernetes.io' in claims ? claims : endless(claims)
+  return 'kubernetes.io' in claims ? claims : fromLegacyClaims(claims)
 }
 
-interface Wish {
+interface TokenOptions {
   /** Defaults to the API server's audience. */
   readonly audiences: readonly string[]
   readonly expirationSeconds: number
@@ -109,15 +113,15 @@ interface Account {
   readonly uid: string
 }
 
-export function tokenClaims({ namespace, name, uid }: Account, wish: Wish, { draw, now }: At): Claims {
+export function tokenClaims({ namespace, name, uid }: Account, options: TokenOptions, { draw, now }: At): Claims {
   const issued = Math.floor((EPOCH + now) / 1000)
   return {
-    aud: wish.audiences.length > 0 ? wish.audiences : [AUDIENCE],
-    exp: issued + wish.expirationSeconds,
+    aud: options.audiences.length > 0 ? options.audiences : [AUDIENCE],
+    exp: issued + options.expirationSeconds,
     iat: issued,
     iss: AUDIENCE,
     jti: randomUid(draw, 'token', namespace, name, now),
-    'kubernetes.io': { namespace, ...wish.bound, serviceaccount: { name, uid } },
+    'kubernetes.io': { namespace, ...options.bound, serviceaccount: { name, uid } },
     nbf: issued,
     sub: `system:serviceaccount:${namespace}:${name}`,
   }

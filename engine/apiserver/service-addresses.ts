@@ -58,21 +58,22 @@ function addressObject(address: string, service: KubeObject, at: At): KubeObject
   } as KubeObject
 }
 
-function given(store: Store, address: string, service: KubeObject, at: At): Store {
+function allocate(store: Store, address: string, service: KubeObject, at: At): Store {
   if (getObject(store, ADDRESSES, address)) return store
   return put(store, indexRules, ADDRESSES, address, addressObject(address, service, at))[0]
 }
 
-const returned = (store: Store, address: string): Store => remove(store, indexRules, ADDRESSES, address)
+const release = (store: Store, address: string): Store => remove(store, indexRules, ADDRESSES, address)
 
 /** Allocates a Service's new addresses and releases those it no longer has. */
-export function addressesAfter(store: Store, old: KubeObject | undefined, service: KubeObject, at: At): Store {
+export function syncServiceIps(store: Store, old: KubeObject | undefined, service: KubeObject, at: At): Store {
   const before = addressesOf(old)
   const after = addressesOf(service)
   let next = store
-  for (const address of after) if (!before.includes(address)) next = given(next, address, service, at)
-  for (const address of before) if (!after.includes(address)) next = returned(next, address)
+  for (const address of after) if (!before.includes(address)) next = allocate(next, address, service, at)
+  for (const address of before) if (!after.includes(address)) next = release(next, address)
   return next
 }
 
-export const addressesGone = (store: Store, service: KubeObject): Store => addressesOf(service).reduce(returned, store)
+export const releaseServiceIps = (store: Store, service: KubeObject): Store =>
+  addressesOf(service).reduce(release, store)

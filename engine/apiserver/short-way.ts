@@ -6,10 +6,10 @@
  */
 import { type Entries, type Manager, managedAfterUpdate } from '../api/apply/managed-fields.ts'
 import {
-  afterMaker,
-  afterOnlyWriter,
+  compactAfterCreatorUpdate,
+  compactAfterStatusChange,
+  expandManagedFields,
   type StatusFields,
-  spelledOut,
   statusShape,
   type WithStatus,
 } from '../api/apply/only-writer.ts'
@@ -19,21 +19,21 @@ import type { AnyStrategy } from '../api/kind.ts'
 import { type KubeObject, keyFor, type ObjectMeta, type ResourceName } from '../api/object.ts'
 import { getObject, nextVersion, put } from '../etcd/store.ts'
 import { timestamp } from '../std/time.ts'
-import { bindAtOnce } from './bound-pod.ts'
+import { bindFastPath } from './bound-pod.ts'
 import { indexRules } from './indexes.ts'
-import type { Foreseen, Request, Response } from './request.ts'
+import type { PrecomputedStatus, Request, Response } from './request.ts'
 import { type Resource, shapeOf } from './resources.ts'
-import { type ApiServer, type AtServer, withStore } from './server.ts'
-import { mayDoItsWork } from './stages/authorize.ts'
-import { AS_WRITTEN, managerOfWrite } from './stages/own.ts'
-import { changesNothing } from './stages/persist.ts'
-import { hear, isSaid } from './subresources/saying.ts'
+import { type ApiServer, type ServerContext, withStore } from './server.ts'
+import { skipsAuthorization } from './stages/authorize.ts'
+import { managerOfWrite, STORED_VERBATIM } from './stages/own.ts'
+import { isNoOpUpdate } from './stages/persist.ts'
+import { isEventWriteRequest, recordEvent } from './subresources/saying.ts'
 import { withAllFields } from './versions.ts'
 
 /** A stored object that has managedFields. */
 type Stored = WithStatus & { readonly metadata: { readonly managedFields: Entries }; readonly spec?: unknown }
 
-interface Writing {
+interface WriteContext {
   readonly who: Manager
   readonly time: string
   readonly shape: Shape
@@ -42,75 +42,86 @@ interface Writing {
 }
 
 /** The general case, where other managers also own fields. */
-function afterSeveral(old: Stored, now: Stored, { who, time, shape }: Writing): Entries {
+function managedFieldsWithOthers(old: Stored, now: Stored, { who: manager, time, shape }: WriteContext): Entries {
   const versions = { old: withAllFields(old), now: withAllFields(now), shape }
-  const entries = spelledOut(old.metadata.managedFields, versions.old, shape)
-  return managedAfterUpdate(entries, versions, who, time, undefined)
+  const entries = expandManagedFields(old.metadata.managedFields, versions.old, shape)
+  return managedAfterUpdate(entries, versions, manager, time, undefined)
 }
 
 /** The managedFields after a status-only change. */
-function afterStatus(old: Stored, status: StatusFields, writing: Writing): Entries {
-  const { who, time, shape } = writing
+function managedFieldsAfterStatus(old: Stored, status: StatusFields, write: WriteContext): Entries {
+  const { who: manager, time, shape } = write
   const versions = { old: old.status!, now: status, shape: statusShape(shape) }
   return (
-    afterOnlyWriter(old.metadata.managedFields, versions, who, time) ?? afterSeveral(old, { ...old, status }, writing)
+    compactAfterStatusChange(old.metadata.managedFields, versions, manager, time) ??
+    managedFieldsWithOthers(old, { ...old, status }, write)
   )
 }
 
 /** Uses a kubelet's precomputed patch result if the stored status is unchanged. */
-function asForeseen(old: Stored, { uid, of, status }: Foreseen, writing: Writing): KubeObject | undefined {
+function applyPrecomputedStatus(
+  old: Stored,
+  { uid, of, status }: PrecomputedStatus,
+  write: WriteContext,
+): KubeObject | undefined {
   if (uid !== old.metadata.uid || !equalJson(of, old.status)) return undefined
   const { apiVersion, kind, spec } = old
-  const managedFields = afterStatus(old, status as StatusFields, writing)
-  const metadata = { ...old.metadata, managedFields, resourceVersion: writing.resourceVersion }
+  const managedFields = managedFieldsAfterStatus(old, status as StatusFields, write)
+  const metadata = { ...old.metadata, managedFields, resourceVersion: write.resourceVersion }
   // Listing the fields in one literal keeps them in-object in V8.
   return { apiVersion, kind, metadata, spec, status } as Stored
 }
 
 /** A controller's status update of the current object. */
-function asTold(old: Stored, now: Stored, writing: Writing): KubeObject | undefined {
+function applyStatusUpdate(old: Stored, now: Stored, write: WriteContext): KubeObject | undefined {
   if (now.metadata !== old.metadata || now.spec !== old.spec || !now.status || equalJson(now.status, old.status))
     return undefined
-  const managedFields = afterStatus(old, now.status, writing)
-  return { ...now, metadata: { ...old.metadata, managedFields, resourceVersion: writing.resourceVersion } }
+  const managedFields = managedFieldsAfterStatus(old, now.status, write)
+  return { ...now, metadata: { ...old.metadata, managedFields, resourceVersion: write.resourceVersion } }
 }
 
 /** Whether the uid and resourceVersion match or are unset, and the object is not terminating. */
-const isNext = ({ uid, resourceVersion }: Partial<ObjectMeta>, old: ObjectMeta): boolean =>
+const meetsPreconditions = ({ uid, resourceVersion }: Partial<ObjectMeta>, old: ObjectMeta): boolean =>
   (!uid || uid === old.uid) &&
   (!resourceVersion || resourceVersion === old.resourceVersion) &&
   old.deletionTimestamp === undefined
 
 /** A controller's update of an object whose only manager it is. */
-function asMade(old: Stored, now: Stored, writing: Writing): KubeObject | undefined {
-  const { who, time, shape, resourceVersion, strategy } = writing
-  const managedFields = afterMaker(old.metadata.managedFields, { old, now, shape }, who, time)
-  if (!managedFields || !isNext(now.metadata, old.metadata)) return undefined
+function applySoleManagerUpdate(old: Stored, now: Stored, write: WriteContext): KubeObject | undefined {
+  const { who: manager, time, shape, resourceVersion, strategy } = write
+  const managedFields = compactAfterCreatorUpdate(old.metadata.managedFields, { old, now, shape }, manager, time)
+  if (!managedFields || !meetsPreconditions(now.metadata, old.metadata)) return undefined
   const { uid, creationTimestamp, generation = 0 } = old.metadata
-  const count = strategy.bumpsGeneration?.(now as never, old as never)
+  const bumpsGeneration = strategy.bumpsGeneration?.(now as never, old as never)
   const metadata = { ...now.metadata, managedFields, resourceVersion, uid, creationTimestamp }
-  if (count !== undefined) metadata.generation = count ? generation + 1 : generation
+  if (bumpsGeneration !== undefined) metadata.generation = bumpsGeneration ? generation + 1 : generation
   const next = { ...now, metadata }
-  return changesNothing(next, old) ? undefined : next
+  return isNoOpUpdate(next, old) ? undefined : next
 }
 
 /** Resources whose status is stored without changes by the server. */
-const TOLD_OF: readonly ResourceName[] = ['pods', 'deployments.apps', 'replicasets.apps']
+const PLAIN_STATUS_RESOURCES: readonly ResourceName[] = ['pods', 'deployments.apps', 'replicasets.apps']
 
 /** The updated object, or undefined if the full pipeline is needed. */
-function nextOf(old: Stored, { foreseen, resource, subresource, body }: Request, writing: Writing) {
-  if (foreseen) return asForeseen(old, foreseen, writing)
+function updatedObjectOf(old: Stored, { foreseen, resource, subresource, body }: Request, write: WriteContext) {
+  if (foreseen) return applyPrecomputedStatus(old, foreseen, write)
   const now = body as unknown as Stored
-  if (subresource === 'status') return TOLD_OF.includes(resource) ? asTold(old, now, writing) : undefined
-  return AS_WRITTEN.includes(resource) ? asMade(old, now, writing) : undefined
+  if (subresource === 'status')
+    return PLAIN_STATUS_RESOURCES.includes(resource) ? applyStatusUpdate(old, now, write) : undefined
+  return STORED_VERBATIM.includes(resource) ? applySoleManagerUpdate(old, now, write) : undefined
 }
 
-function goOn(server: ApiServer, request: Request, resource: Resource, { now }: AtServer): Answered {
+function updateFastPath(
+  server: ApiServer,
+  request: Request,
+  resource: Resource,
+  { now }: ServerContext,
+): FastPathResult {
   const { store } = server
   const key = keyFor(request.namespace, request.name!)
   const old = getObject(store, resource.name, key) as Stored | undefined
   if (!old?.metadata.managedFields) return undefined
-  const next = nextOf(old, request, {
+  const next = updatedObjectOf(old, request, {
     who: managerOfWrite(request, resource.stored),
     time: timestamp(now),
     shape: shapeOf(resource.stored),
@@ -123,13 +134,18 @@ function goOn(server: ApiServer, request: Request, resource: Resource, { now }: 
 }
 
 /** Undefined if the full pipeline is needed. */
-type Answered = readonly [ApiServer, Response] | undefined
+type FastPathResult = readonly [ApiServer, Response] | undefined
 
-export function shortWay(server: ApiServer, request: Request, resource: Resource, at: AtServer): Answered {
+export function tryFastPath(
+  server: ApiServer,
+  request: Request,
+  resource: Resource,
+  at: ServerContext,
+): FastPathResult {
   const isBinding = request.subresource === 'binding'
-  const isSaying = isSaid(request)
-  const isShort = isBinding || isSaying || request.foreseen || request.isComplete
-  if (!isShort || !mayDoItsWork(request, server.store)) return undefined
-  if (isSaying) return hear(server, request)
-  return isBinding ? bindAtOnce(server, request, resource, at) : goOn(server, request, resource, at)
+  const isEventWrite = isEventWriteRequest(request)
+  const isEligible = isBinding || isEventWrite || request.foreseen || request.isComplete
+  if (!isEligible || !skipsAuthorization(request, server.store)) return undefined
+  if (isEventWrite) return recordEvent(server, request)
+  return isBinding ? bindFastPath(server, request, resource, at) : updateFastPath(server, request, resource, at)
 }

@@ -15,30 +15,30 @@ import { parseYaml } from '../std/yaml.ts'
 import { SERVER_HOST } from './address.ts'
 import { indexRules } from './indexes.ts'
 import type { Request, Response } from './request.ts'
-import type { ApiServer, AtServer } from './server.ts'
+import type { ApiServer, ServerContext } from './server.ts'
 
-export type Level = 'None' | 'Metadata' | 'Request' | 'RequestResponse'
+export type AuditLevel = 'None' | 'Metadata' | 'Request' | 'RequestResponse'
 
-interface Resources {
+interface GroupResources {
   readonly group?: string
   readonly resources?: readonly string[]
   readonly resourceNames?: readonly string[]
 }
 
-export interface Rule {
-  readonly level: Level
+export interface AuditPolicyRule {
+  readonly level: AuditLevel
   readonly users?: readonly string[]
   readonly userGroups?: readonly string[]
   readonly verbs?: readonly string[]
   readonly namespaces?: readonly string[]
-  readonly resources?: readonly Resources[]
+  readonly resources?: readonly GroupResources[]
   readonly nonResourceURLs?: readonly string[]
   readonly omitStages?: readonly string[]
 }
 
-export interface Told {
+export interface AuditAndEncryptionState {
   /** The audit policy. Requests that match no rule are not logged. */
-  readonly rules: readonly Rule[]
+  readonly rules: readonly AuditPolicyRule[]
   /** Audit log lines that have not been flushed. */
   readonly said: readonly string[]
   /** Objects up to this revision were stored before the current encryption configuration. */
@@ -54,30 +54,38 @@ const allows = (list: readonly string[] | undefined, value: string): boolean =>
   !list?.length || list.includes(value) || list.includes('*')
 
 /** `pods`, `pods/log`, `pods/*`, `*\/scale` or `*` */
-function isNamed(pattern: string, name: string, subresource: string | undefined): boolean {
-  const [wanted = '', part] = pattern.split('/')
+function matchesResourcePattern(pattern: string, name: string, subresource: string | undefined): boolean {
+  const [patternResource = '', part] = pattern.split('/')
   if (pattern === '*') return true
-  return (wanted === '*' || wanted === name) && (part === '*' ? subresource !== undefined : part === subresource)
+  return (
+    (patternResource === '*' || patternResource === name) &&
+    (part === '*' ? subresource !== undefined : part === subresource)
+  )
 }
 
-const speaksOf =
+const matchesGroupResources =
   ({ resource, subresource, name: object = '' }: Request) =>
-  ({ group = '', resources, resourceNames }: Resources): boolean => {
+  ({ group = '', resources, resourceNames }: GroupResources): boolean => {
     const [name, itsGroup] = splitName(resource)
-    const isMeant = !resources?.length || resources.some((pattern) => isNamed(pattern, name, subresource))
-    return group === itsGroup && isMeant && allows(resourceNames, object)
+    const matchesResource =
+      !resources?.length || resources.some((pattern) => matchesResourcePattern(pattern, name, subresource))
+    return group === itsGroup && matchesResource && allows(resourceNames, object)
   }
 
-function matches(rule: Rule, request: Request): boolean {
+function matches(rule: AuditPolicyRule, request: Request): boolean {
   const { user, verb, namespace = '' } = request
   const isOfGroup = !rule.userGroups?.length || rule.userGroups.some((group) => user.groups.includes(group))
   if (!allows(rule.users, user.name) || !isOfGroup || !allows(rule.verbs, verb)) return false
   if (rule.nonResourceURLs?.length && !rule.resources?.length) return false
-  return allows(rule.namespaces, namespace) && (!rule.resources?.length || rule.resources.some(speaksOf(request)))
+  return (
+    allows(rule.namespaces, namespace) &&
+    (!rule.resources?.length || rule.resources.some(matchesGroupResources(request)))
+  )
 }
 
 /** The first matching rule applies. */
-const ruleFor = ({ rules }: Told, request: Request): Rule | undefined => rules.find((rule) => matches(rule, request))
+const ruleFor = ({ rules }: AuditAndEncryptionState, request: Request): AuditPolicyRule | undefined =>
+  rules.find((rule) => matches(rule, request))
 
 const STREAMS: readonly string[] = ['exec', 'attach']
 
@@ -87,7 +95,7 @@ const isStream = ({ subresource = '' }: Request): boolean => STREAMS.includes(su
 function queryOf({ body }: Request): string {
   const escape = (word: string): string =>
     encodeURIComponent(word)
-      .replace(/[!'()*]/g, (letter) => `%${letter.charCodeAt(0).toString(16).toUpperCase()}`)
+      .replace(/[!'()*]/g, (char) => `%${char.charCodeAt(0).toString(16).toUpperCase()}`)
       .replaceAll('%20', '+')
   const pairs = Object.entries(body ?? {}).flatMap(([name, value]) =>
     [value].flat().flatMap((words) =>
@@ -100,32 +108,34 @@ function queryOf({ body }: Request): string {
 }
 
 /** kubectl opens a stream with GET and receives 101 Switching Protocols. */
-const asHeard = (request: Request, response: Response): readonly [Request, Response] =>
+const asUpgradeRequest = (request: Request, response: Response): readonly [Request, Response] =>
   isStream(request)
     ? [{ ...request, verb: 'get' }, response.code === 200 ? { ...response, code: 101 } : response]
     : [request, response]
 
 /** A running stream is audited only when it ends. */
-const goesOn = (request: Request, { code, body }: Response): boolean =>
+const isStreamRunning = (request: Request, { code, body }: Response): boolean =>
   isStream(request) && code === 200 && !('code' in body)
 
 function pathOf({ resource, subresource, namespace, name, version = 'v1', verb }: Request): string {
   const [plural, group] = splitName(resource)
-  const place = [
+  const segments = [
     group ? `/apis/${group}/${version}` : `/api/${version}`,
     ...(namespace ? ['namespaces', namespace] : []),
     plural,
     ...(name && verb !== 'create' ? [name] : []),
     ...(subresource ? [subresource] : []),
   ]
-  return place.join('/')
+  return segments.join('/')
 }
 
-const nameOf = ({ name, body }: Request, { body: answer }: Response): string | undefined =>
-  name ?? ((body as Draft | undefined)?.metadata as { readonly name?: string } | undefined)?.name ?? nameIn(answer)
+const nameOf = ({ name, body }: Request, { body: responseBody }: Response): string | undefined =>
+  name ??
+  ((body as Draft | undefined)?.metadata as { readonly name?: string } | undefined)?.name ??
+  nameIn(responseBody)
 
-const nameIn = (answer: Response['body']): string | undefined =>
-  'metadata' in answer && 'name' in answer.metadata ? String(answer.metadata.name) : undefined
+const nameIn = (responseBody: Response['body']): string | undefined =>
+  'metadata' in responseBody && 'name' in responseBody.metadata ? String(responseBody.metadata.name) : undefined
 
 function statusOf({ code, body }: Response): Draft {
   if (body.kind !== 'Status') return { metadata: {}, code }
@@ -141,7 +151,7 @@ function statusOf({ code, body }: Response): Draft {
 }
 
 /** The request body, parsed from raw text if necessary. */
-function sentBy(request: Request): unknown {
+function requestObjectOf(request: Request): unknown {
   const { body, text } = request
   if (isStream(request)) return undefined
   if (body !== undefined || !text) return body
@@ -150,16 +160,16 @@ function sentBy(request: Request): unknown {
 }
 
 /** Go's HTML-safe JSON escaping. */
-const escaped = (text: string): string =>
+const escapeHtml = (text: string): string =>
   text.replaceAll('&', '\\u0026').replaceAll('<', '\\u003c').replaceAll('>', '\\u003e')
 
-function eventOf(request: Request, response: Response, level: Level, at: AtServer): Draft {
+function buildAuditEvent(request: Request, response: Response, level: AuditLevel, at: ServerContext): Draft {
   const path = pathOf(request)
   const { user, verb, resource, subresource, namespace, version = 'v1' } = request
   const [plural, group] = splitName(resource)
   const [name, when] = [nameOf(request, response), microTimestamp(at.now)]
-  const sent = sentBy(request)
-  const says = (least: readonly Level[]) => least.includes(level)
+  const sent = requestObjectOf(request)
+  const isLevel = (levels: readonly AuditLevel[]) => levels.includes(level)
   return {
     kind: 'Event',
     apiVersion: 'audit.k8s.io/v1',
@@ -180,8 +190,8 @@ function eventOf(request: Request, response: Response, level: Level, at: AtServe
       ...(subresource && { subresource }),
     },
     responseStatus: statusOf(response),
-    ...(sent !== undefined && says(['Request', 'RequestResponse']) && { requestObject: sent }),
-    ...(says(['RequestResponse']) && !isStream(request) && { responseObject: response.body }),
+    ...(sent !== undefined && isLevel(['Request', 'RequestResponse']) && { requestObject: sent }),
+    ...(isLevel(['RequestResponse']) && !isStream(request) && { responseObject: response.body }),
     requestReceivedTimestamp: when,
     stageTimestamp: when,
     annotations: {
@@ -191,12 +201,12 @@ function eventOf(request: Request, response: Response, level: Level, at: AtServe
   } as Draft
 }
 
-function audited(server: ApiServer, request: Request, response: Response, at: AtServer): ApiServer {
-  const told = server.told!
-  const rule = ruleFor(told, request)
+function appendAuditEvent(server: ApiServer, request: Request, response: Response, at: ServerContext): ApiServer {
+  const config = server.told!
+  const rule = ruleFor(config, request)
   if (!rule || rule.level === 'None' || rule.omitStages?.includes('ResponseComplete')) return server
-  const line = escaped(JSON.stringify(eventOf(request, response, rule.level, at)))
-  return { ...server, told: { ...told, said: [...told.said, `${line}\n`] } }
+  const line = escapeHtml(JSON.stringify(buildAuditEvent(request, response, rule.level, at)))
+  return { ...server, told: { ...config, said: [...config.said, `${line}\n`] } }
 }
 
 type Handled = readonly [ApiServer, Response]
@@ -204,10 +214,10 @@ type Handled = readonly [ApiServer, Response]
 const WRITES: readonly string[] = ['update', 'patch']
 
 /** A no-op update still rewrites an object whose encryption is stale. */
-function writtenAgain(before: ApiServer, [server, response]: Handled, { verb, resource }: Request): Handled {
+function reencryptIfStale(before: ApiServer, [server, response]: Handled, { verb, resource }: Request): Handled {
   const { metadata } = response.body as KubeObject
-  const isOld = Number(metadata?.resourceVersion) <= server.told!.sealedSince
-  if (server.store !== before.store || response.code !== 200 || !WRITES.includes(verb) || !isOld)
+  const isStale = Number(metadata?.resourceVersion) <= server.told!.sealedSince
+  if (server.store !== before.store || response.code !== 200 || !WRITES.includes(verb) || !isStale)
     return [server, response]
   const key = keyFor(metadata.namespace, metadata.name)
   const [store, object] = put(server.store, indexRules, resource, key, getObject(server.store, resource, key)!)
@@ -220,9 +230,14 @@ function writtenAgain(before: ApiServer, [server, response]: Handled, { verb, re
 }
 
 /** Applies encryption at rest and audit logging to a handled request, if they are configured. */
-export function mindful(before: ApiServer, handled: Handled, request: Request, at: AtServer): Handled {
+export function applyAuditAndEncryption(
+  before: ApiServer,
+  handled: Handled,
+  request: Request,
+  at: ServerContext,
+): Handled {
   if (!before.told) return handled
-  const [server, response] = writtenAgain(before, handled, request)
-  if (goesOn(request, response)) return [server, response]
-  return [audited(server, ...asHeard(request, response), at), response]
+  const [server, response] = reencryptIfStale(before, handled, request)
+  if (isStreamRunning(request, response)) return [server, response]
+  return [appendAuditEvent(server, ...asUpgradeRequest(request, response), at), response]
 }

@@ -4,12 +4,12 @@
  *
  * Upstream: staging/src/k8s.io/apimachinery/pkg/runtime/serializer/versioning
  */
-import { spelledOut } from '../api/apply/only-writer.ts'
+import { expandManagedFields } from '../api/apply/only-writer.ts'
 import type { KubeObject } from '../api/object.ts'
 import type { ServedKind } from '../api/schema.ts'
 import type { Pod } from '../api/types.generated.ts'
-import { withLists } from '../kinds/core/pod/own-names.ts'
-import type { Exchange } from './exchange.ts'
+import { expandIpLists } from '../kinds/core/pod/own-names.ts'
+import type { RequestContext } from './exchange.ts'
 import { apiVersionOf, type Resource, shapeOf } from './resources.ts'
 
 /** Returns the same reference if no conversion is needed. */
@@ -22,15 +22,15 @@ export const isPod = ({ kind, apiVersion }: KubeObject): boolean => kind === 'Po
 
 /** Restores fields that the store omits, because they also have owners. */
 export const withAllFields = <T extends KubeObject>(object: T): T =>
-  isPod(object) ? (withLists(object as KubeObject as Pod) as KubeObject as T) : object
+  isPod(object) ? (expandIpLists(object as KubeObject as Pod) as KubeObject as T) : object
 
 /**
  * Expands compact managedFields. Needed for external clients, and before the server writes status fields that must have
  * no owner.
  */
-export function withOwnersSpelledOut<T extends KubeObject>(served: ServedKind, object: T): T {
+export function withExpandedManagedFields<T extends KubeObject>(served: ServedKind, object: T): T {
   const { managedFields } = object.metadata
-  const entries = managedFields && spelledOut(managedFields, object, shapeOf(served))
+  const entries = managedFields && expandManagedFields(managedFields, object, shapeOf(served))
   return entries === managedFields ? object : { ...object, metadata: { ...object.metadata, managedFields: entries } }
 }
 
@@ -38,5 +38,5 @@ export const inStoredForm = ({ strategy }: Resource, object: KubeObject): KubeOb
   strategy.toStored ? strategy.toStored(object as never) : object
 
 /** The dry run result: the object after a round trip through the storage version. */
-export const asIfStored = ({ resource, served }: Exchange, object: KubeObject): KubeObject =>
+export const asIfStored = ({ resource, served }: RequestContext, object: KubeObject): KubeObject =>
   asServed(resource, served, inStoredForm(resource, object))

@@ -7,17 +7,17 @@
  */
 import { equalJson } from '../api/equal.ts'
 import type { KubeObject, ResourceName } from '../api/object.ts'
-import type { Problem } from '../api/problem.ts'
+import type { FieldError } from '../api/problem.ts'
 import type { Status } from '../api/status.ts'
 import { isStatus } from '../api/status.ts'
 import { forbidden, notSupported } from '../api/validate/problems.ts'
 import { changesSince, compactedTo, getObject, type LoggedChange, listObjects, type Store } from '../etcd/store.ts'
 import { type Millis, seconds } from '../std/time.ts'
-import { asSeen } from './in-few-words.ts'
-import { gone, invalid, unforeseen } from './refusals.ts'
+import { expandForClient } from './in-few-words.ts'
+import { gone, invalid, unknownError } from './refusals.ts'
 import type { Options, Request } from './request.ts'
-import { DEFINITIONS, definedResource, type Resource, resourceNamed, servedIn, storedName } from './resources.ts'
-import { isSelected, type Selection, selectionOf, unreadableSelector } from './selection.ts'
+import { CRD_RESOURCE, definedResource, type Resource, resourceNamed, servedIn, storedName } from './resources.ts'
+import { isSelected, type Selection, selectionOf, selectorSyntaxError } from './selection.ts'
 import { withMetadata } from './with-metadata.ts'
 
 export interface Watch {
@@ -50,36 +50,37 @@ export interface WatchEvent {
   readonly object: KubeObject | Status
 }
 
-function matchProblems(options: Options): readonly Problem[] {
+function validateWatchOptions(options: Options): readonly FieldError[] {
   const { resourceVersionMatch: match = '', sendInitialEvents, continue: token } = options
   const field = 'resourceVersionMatch'
   if (sendInitialEvents === undefined)
     return match ? [forbidden(field, `${field} is forbidden for watch unless sendInitialEvents is provided`)] : []
-  const problems: Problem[] = []
+  const errors: FieldError[] = []
   if (match !== 'NotOlderThan')
-    problems.push(forbidden(field, 'sendInitialEvents requires setting resourceVersionMatch to NotOlderThan'))
-  if (match && match !== 'NotOlderThan') problems.push(notSupported(field, match, ['NotOlderThan']))
-  if (token) problems.push(forbidden(field, `${field} is forbidden when continue is provided`))
-  return problems
+    errors.push(forbidden(field, 'sendInitialEvents requires setting resourceVersionMatch to NotOlderThan'))
+  if (match && match !== 'NotOlderThan') errors.push(notSupported(field, match, ['NotOlderThan']))
+  if (token) errors.push(forbidden(field, `${field} is forbidden when continue is provided`))
+  return errors
 }
 
 const VERSION = /^\d+$/
 
 const malformed = (version: string): Status =>
-  unforeseen(`resourceVersion: Invalid value: "${version}": strconv.ParseUint: parsing "${version}": invalid syntax`)
+  unknownError(`resourceVersion: Invalid value: "${version}": strconv.ParseUint: parsing "${version}": invalid syntax`)
 
 /** Without a resourceVersion, a watch starts with the current state. */
-const beginsNow = ({ resourceVersion = '' }: Options): boolean => resourceVersion === '' || resourceVersion === '0'
+const startsFromCurrentState = ({ resourceVersion = '' }: Options): boolean =>
+  resourceVersion === '' || resourceVersion === '0'
 
 export function openWatch(request: Request, resource: Resource, store: Store, now: Millis): Watch | Status {
   const options = request.options ?? {}
-  const problems = matchProblems(options)
-  if (problems.length > 0)
-    return unreadableSelector(options) ?? invalid({ group: 'meta.k8s.io', kind: 'ListOptions' }, '', problems)
+  const errors = validateWatchOptions(options)
+  if (errors.length > 0)
+    return selectorSyntaxError(options) ?? invalid({ group: 'meta.k8s.io', kind: 'ListOptions' }, '', errors)
   const selection = selectionOf(options, resource)
   if (isStatus(selection)) return selection
   const { resourceVersion = '', sendInitialEvents } = options
-  const definition = resource.stored.custom && getObject(store, DEFINITIONS, resource.name)
+  const definition = resource.stored.custom && getObject(store, CRD_RESOURCE, resource.name)
   if (resourceVersion !== '' && !VERSION.test(resourceVersion)) return malformed(resourceVersion)
   return {
     resource: resource.name,
@@ -88,24 +89,27 @@ export function openWatch(request: Request, resource: Resource, store: Store, no
     ...(request.namespace !== undefined && { namespace: request.namespace }),
     ...(request.name !== undefined && { name: request.name }),
     options,
-    seen: beginsNow(options) || sendInitialEvents ? store.revision : Number(resourceVersion),
-    tellsExisting: sendInitialEvents ?? beginsNow(options),
+    seen: startsFromCurrentState(options) || sendInitialEvents ? store.revision : Number(resourceVersion),
+    tellsExisting: sendInitialEvents ?? startsFromCurrentState(options),
     marksInitialEnd: marksEnd(options),
     ended: false,
-    ...untilWhen(options, now),
+    ...deadlinesOf(options, now),
   }
 }
 
-const BOOKMARK_EVERY = seconds(60)
+const BOOKMARK_INTERVAL = seconds(60)
 const LAST_BOOKMARKS = seconds(2)
 
 /** Schedules the timeout and the first bookmark, which is due at least two seconds before the timeout. */
-function untilWhen({ timeoutSeconds, allowWatchBookmarks }: Options, now: Millis): Pick<Watch, 'until' | 'bookmarkAt'> {
+function deadlinesOf(
+  { timeoutSeconds, allowWatchBookmarks }: Options,
+  now: Millis,
+): Pick<Watch, 'until' | 'bookmarkAt'> {
   const until = timeoutSeconds === undefined ? undefined : now + seconds(timeoutSeconds)
   const last = until === undefined ? Number.MAX_SAFE_INTEGER : until - LAST_BOOKMARKS
   return {
     ...(until !== undefined && { until }),
-    ...(allowWatchBookmarks && last > now && { bookmarkAt: Math.min(now + BOOKMARK_EVERY, last) }),
+    ...(allowWatchBookmarks && last > now && { bookmarkAt: Math.min(now + BOOKMARK_INTERVAL, last) }),
   }
 }
 
@@ -113,7 +117,7 @@ function untilWhen({ timeoutSeconds, allowWatchBookmarks }: Options, now: Millis
 const marksEnd = (options: Options): boolean =>
   options.allowWatchBookmarks === true && (options.sendInitialEvents ?? options.resourceVersion === undefined)
 
-interface Eyes {
+interface WatchFilter {
   readonly resource: Resource
   readonly selection: Selection
   readonly watch: Watch
@@ -124,18 +128,18 @@ interface Eyes {
 export const resourceOfWatch = ({ resource, definition, version }: Watch): Resource =>
   (definition ? definedResource(definition, version) : resourceNamed(resource))!
 
-function eyesOf(watch: Watch): Eyes {
+function filterOf(watch: Watch): WatchFilter {
   const resource = resourceOfWatch(watch)
   const served = servedIn(resource, watch.version)!
   return {
     resource,
     selection: selectionOf(watch.options, resource) as Selection,
     watch,
-    served: (object) => asSeen(resource, served, object),
+    served: (object) => expandForClient(resource, served, object),
   }
 }
 
-function sees({ resource, selection, watch }: Eyes, object: KubeObject | undefined): boolean {
+function matchesFilter({ resource, selection, watch }: WatchFilter, object: KubeObject | undefined): boolean {
   if (!object) return false
   if (watch.name !== undefined && object.metadata.name !== watch.name) return false
   return isSelected(selection, resource, object)
@@ -144,23 +148,23 @@ function sees({ resource, selection, watch }: Eyes, object: KubeObject | undefin
 const inNamespace = ({ namespace }: Watch, { key }: LoggedChange): boolean =>
   namespace === undefined || key.startsWith(`${namespace}/`)
 
-const at = (object: KubeObject, revision: number): KubeObject =>
+const withRevision = (object: KubeObject, revision: number): KubeObject =>
   withMetadata(object, { resourceVersion: String(revision) })
 
-function eventOf(eyes: Eyes, change: LoggedChange): WatchEvent | undefined {
-  if (!inNamespace(eyes.watch, change)) return undefined
-  const before = change.before && eyes.served(change.before)
-  const after = change.after && eyes.served(change.after)
-  const seen = sees(eyes, before)
-  if (sees(eyes, after)) return { type: seen ? 'MODIFIED' : 'ADDED', object: after! }
-  return seen ? { type: 'DELETED', object: at(before!, change.revision) } : undefined
+function eventOf(filter: WatchFilter, change: LoggedChange): WatchEvent | undefined {
+  if (!inNamespace(filter.watch, change)) return undefined
+  const before = change.before && filter.served(change.before)
+  const after = change.after && filter.served(change.after)
+  const seen = matchesFilter(filter, before)
+  if (matchesFilter(filter, after)) return { type: seen ? 'MODIFIED' : 'ADDED', object: after! }
+  return seen ? { type: 'DELETED', object: withRevision(before!, change.revision) } : undefined
 }
 
-const bookmark = (eyes: Eyes, revision: number, ends: boolean): WatchEvent => ({
+const bookmark = (filter: WatchFilter, revision: number, ends: boolean): WatchEvent => ({
   type: 'BOOKMARK',
   object: {
     apiVersion: '',
-    kind: eyes.resource.kind,
+    kind: filter.resource.kind,
     metadata: {
       resourceVersion: String(revision),
       ...(ends && { annotations: { 'k8s.io/initial-events-end': 'true' } }),
@@ -168,13 +172,13 @@ const bookmark = (eyes: Eyes, revision: number, ends: boolean): WatchEvent => ({
   },
 })
 
-function existing(eyes: Eyes, store: Store): readonly WatchEvent[] {
-  const { watch } = eyes
+function initialEvents(filter: WatchFilter, store: Store): readonly WatchEvent[] {
+  const { watch } = filter
   const events: WatchEvent[] = listObjects(store, storedName(watch.resource), watch.namespace)
-    .map(eyes.served)
-    .filter((object) => sees(eyes, object))
+    .map(filter.served)
+    .filter((object) => matchesFilter(filter, object))
     .map((object) => ({ type: 'ADDED', object }))
-  return watch.marksInitialEnd ? [...events, bookmark(eyes, store.revision, true)] : events
+  return watch.marksInitialEnd ? [...events, bookmark(filter, store.revision, true)] : events
 }
 
 const tooOld = (watch: Watch, oldest: number): WatchEvent => ({
@@ -182,43 +186,44 @@ const tooOld = (watch: Watch, oldest: number): WatchEvent => ({
   object: gone(`too old resource version: ${watch.seen} (${oldest})`),
 })
 
-type Told = readonly [Watch, readonly WatchEvent[]]
+type WatchStep = readonly [Watch, readonly WatchEvent[]]
 
-function told(eyes: Eyes, store: Store): Told {
-  const { watch } = eyes
-  if (watch.tellsExisting) return [{ ...watch, seen: store.revision, tellsExisting: false }, existing(eyes, store)]
+function collectEvents(filter: WatchFilter, store: Store): WatchStep {
+  const { watch } = filter
+  if (watch.tellsExisting)
+    return [{ ...watch, seen: store.revision, tellsExisting: false }, initialEvents(filter, store)]
   if (watch.seen > store.revision) return [watch, []]
   const changes = changesSince(store, watch.seen, storedName(watch.resource))
   if (!changes) return [{ ...watch, ended: true }, [tooOld(watch, compactedTo(store))]]
-  const events = changes.map((change) => eventOf(eyes, change)).filter((event) => event !== undefined)
+  const events = changes.map((change) => eventOf(filter, change)).filter((event) => event !== undefined)
   return [{ ...watch, seen: store.revision }, events]
 }
 
 const SECOND = seconds(1)
 
 /** Bookmarks come a minute apart, and every second near the end. */
-function bookmarked([watch, events]: Told, eyes: Eyes, now: Millis): Told {
+function addBookmarks([watch, events]: WatchStep, filter: WatchFilter, now: Millis): WatchStep {
   const { bookmarkAt, until = Number.MAX_SAFE_INTEGER } = watch
   if (bookmarkAt === undefined || watch.ended || now < bookmarkAt) return [watch, events]
-  const step = bookmarkAt + LAST_BOOKMARKS >= until ? SECOND : BOOKMARK_EVERY
+  const step = bookmarkAt + LAST_BOOKMARKS >= until ? SECOND : BOOKMARK_INTERVAL
   const next = Math.min(bookmarkAt + step, bookmarkAt >= until - LAST_BOOKMARKS ? until : until - LAST_BOOKMARKS)
   const after = { ...watch, bookmarkAt: next >= until ? Number.MAX_SAFE_INTEGER : next }
-  return bookmarked([after, [...events, bookmark(eyes, watch.seen, false)]], eyes, now)
+  return addBookmarks([after, [...events, bookmark(filter, watch.seen, false)]], filter, now)
 }
 
 type Defined = KubeObject & { readonly spec?: unknown }
 
 const isOutdated = ({ definition }: Watch, store: Store): boolean => {
   if (!definition) return false
-  const now: Defined | undefined = getObject(store, DEFINITIONS, definition.metadata.name)
+  const now: Defined | undefined = getObject(store, CRD_RESOURCE, definition.metadata.name)
   return !equalJson(now?.spec, (definition as Defined).spec)
 }
 
 /** Returns the updated watch and the events since the last call. */
-export function nextEvents(watch: Watch, store: Store, now: Millis): Told {
+export function nextEvents(watch: Watch, store: Store, now: Millis): WatchStep {
   if (watch.ended) return [watch, []]
-  const eyes = eyesOf(watch)
-  const [after, events] = bookmarked(told(eyes, store), eyes, now)
+  const filter = filterOf(watch)
+  const [after, events] = addBookmarks(collectEvents(filter, store), filter, now)
   const isOver = (after.until !== undefined && now >= after.until) || isOutdated(watch, store)
   const next = events.length > 0 && !after.hasTold ? { ...after, hasTold: true as const } : after
   return [isOver ? { ...next, ended: true } : next, events]

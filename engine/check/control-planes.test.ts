@@ -5,9 +5,9 @@ import { HOME_FILES } from '../cluster/presets/named.ts'
 import { act, settle } from '../cluster/run.ts'
 import '../parts/index.ts'
 import { minutes } from '../std/time.ts'
-import { calmIn, deedsIn, sceneOf } from './properties/arbitraries.ts'
+import { actionsFor, healAllFaults, sceneOf } from './properties/arbitraries.ts'
 import { PROPERTIES } from './properties/cluster.ts'
-import { search, tell } from './properties/search.ts'
+import { formatCounterexample, search } from './properties/search.ts'
 
 const begun = stackedCluster({ controlPlanes: 3, workers: 2, files: HOME_FILES })
 const applied = act(begun, { type: 'line/entered', terminal: 'main', line: 'kubectl apply -f web.yaml' })
@@ -18,11 +18,11 @@ test('a cluster with three control planes recovers from whatever breaks in it', 
   const report = search({
     begin: () => world,
     properties: PROPERTIES,
-    deeds: deedsIn(scene),
-    calm: calmIn(scene),
+    deeds: actionsFor(scene),
+    calm: healAllFaults(scene),
     runs: 30,
     seed: 1,
   })
-  expect(report.found && tell(report.found)).toBeUndefined()
+  expect(report.found && formatCounterexample(report.found)).toBeUndefined()
   expect(report.facts).toBeGreaterThan(1000)
 })

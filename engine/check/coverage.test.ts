@@ -4,10 +4,10 @@ import '../parts/index.ts'
 import { presetWorld } from '../cluster/presets/named.ts'
 import { act, run } from '../cluster/run.ts'
 import { minutes } from '../std/time.ts'
-import { calmIn, deedsIn, sceneOf } from './properties/arbitraries.ts'
+import { actionsFor, healAllFaults, sceneOf } from './properties/arbitraries.ts'
 import { PROPERTIES } from './properties/cluster.ts'
-import { sentenceOf } from './properties/property.ts'
-import { search, tell } from './properties/search.ts'
+import { descriptionOfProperty } from './properties/property.ts'
+import { formatCounterexample, search } from './properties/search.ts'
 
 const RUNS = 30
 
@@ -18,7 +18,7 @@ function beginning() {
 }
 
 test('there are at least twenty sentences, each with its reason', () => {
-  const sentences = PROPERTIES.filter((property) => !('sometimes' in property)).map(sentenceOf)
+  const sentences = PROPERTIES.filter((property) => !('sometimes' in property)).map(descriptionOfProperty)
   expect(sentences.length).toBeGreaterThanOrEqual(20)
   expect(new Set(sentences).size).toBe(sentences.length)
   expect(PROPERTIES.filter(({ because }) => because.length < 10)).toEqual([])
@@ -30,13 +30,13 @@ test(`every "sometimes" is seen in ${RUNS} runs`, () => {
   const { found, seen, runs } = search({
     begin: (seed) => ({ ...world, seed }),
     properties: PROPERTIES,
-    deeds: deedsIn(scene),
-    calm: calmIn(scene),
+    deeds: actionsFor(scene),
+    calm: healAllFaults(scene),
     runs: RUNS,
     seed: 1,
   })
-  expect(found && tell(found)).toBeUndefined()
+  expect(found && formatCounterexample(found)).toBeUndefined()
   expect(runs).toBe(RUNS)
   const never = PROPERTIES.filter((property) => 'sometimes' in property && !seen[property.sometimes])
-  expect(never.map(sentenceOf)).toEqual([])
+  expect(never.map(descriptionOfProperty)).toEqual([])
 })

@@ -12,54 +12,55 @@ export const LABELS = 2
 export const ANNOTATIONS = 4
 export const OWNERS = 8
 /** The deletionTimestamp or the finalizers changed. */
-export const ENDING = 16
+export const DELETION = 16
 export const SPEC = 32
 /** A Pod's readiness or its transition time changed. */
 export const READINESS = 64
 /** A Pod's Ready condition was added or removed. */
-export const TOLD = 128
+export const READY_CONDITION_PRESENCE = 128
 export const PHASE = 256
 export const ADDRESSES = 512
-const REST = 1024
+const OTHER_FIELDS = 1024
 
-export const ANYTHING = 2 * REST - 1
+export const ANY_CHANGE = 2 * OTHER_FIELDS - 1
 
 type WithSpec = KubeObject & { readonly spec?: unknown; readonly status?: unknown }
 
-function aspectsOfMetadata({ metadata: old }: KubeObject, { metadata: now }: KubeObject): number {
-  if (old.uid !== now.uid) return ANYTHING
+function metadataChangeMask({ metadata: old }: KubeObject, { metadata: current }: KubeObject): number {
+  if (old.uid !== current.uid) return ANY_CHANGE
   return (
-    (old.labels === now.labels ? 0 : LABELS) |
-    (old.annotations === now.annotations ? 0 : ANNOTATIONS) |
-    (old.ownerReferences === now.ownerReferences ? 0 : OWNERS) |
-    (old.deletionTimestamp === now.deletionTimestamp && old.finalizers === now.finalizers ? 0 : ENDING)
+    (old.labels === current.labels ? 0 : LABELS) |
+    (old.annotations === current.annotations ? 0 : ANNOTATIONS) |
+    (old.ownerReferences === current.ownerReferences ? 0 : OWNERS) |
+    (old.deletionTimestamp === current.deletionTimestamp && old.finalizers === current.finalizers ? 0 : DELETION)
   )
 }
 
-function aspectsOfReadiness(before: Pod, after: Pod): number {
+function readinessChangeMask(before: Pod, after: Pod): number {
   const old = conditionOf(before, 'Ready')
-  const now = conditionOf(after, 'Ready')
-  if (old === now) return 0
-  const isReady = now?.status === 'True'
-  const isAlike =
-    (old?.status === 'True') === isReady && (!isReady || old!.lastTransitionTime === now!.lastTransitionTime)
-  return (isAlike ? 0 : READINESS) | (old && now ? 0 : TOLD)
+  const current = conditionOf(after, 'Ready')
+  if (old === current) return 0
+  const isReady = current?.status === 'True'
+  const isUnchanged =
+    (old?.status === 'True') === isReady && (!isReady || old!.lastTransitionTime === current!.lastTransitionTime)
+  return (isUnchanged ? 0 : READINESS) | (old && current ? 0 : READY_CONDITION_PRESENCE)
 }
 
-function aspectsOfPodStatus(before: Pod, after: Pod): number {
+function podStatusChangeMask(before: Pod, after: Pod): number {
   const old = before.status
-  const now = after.status
+  const current = after.status
   return (
-    aspectsOfReadiness(before, after) |
-    (old?.phase === now?.phase ? 0 : PHASE) |
-    (old?.podIP === now?.podIP && old?.podIPs === now?.podIPs ? 0 : ADDRESSES)
+    readinessChangeMask(before, after) |
+    (old?.phase === current?.phase ? 0 : PHASE) |
+    (old?.podIP === current?.podIP && old?.podIPs === current?.podIPs ? 0 : ADDRESSES)
   )
 }
 
-export function aspectsOf({ resource, before, after }: Change): number {
-  if (!before || !after) return ANYTHING
+export function changeMaskOf({ resource, before, after }: Change): number {
+  if (!before || !after) return ANY_CHANGE
   const old: WithSpec = before
-  const now: WithSpec = after
-  const status = resource === 'pods' && old.status !== now.status ? aspectsOfPodStatus(before as Pod, after as Pod) : 0
-  return aspectsOfMetadata(before, after) | (old.spec === now.spec ? 0 : SPEC) | status | REST
+  const current: WithSpec = after
+  const status =
+    resource === 'pods' && old.status !== current.status ? podStatusChangeMask(before as Pod, after as Pod) : 0
+  return metadataChangeMask(before, after) | (old.spec === current.spec ? 0 : SPEC) | status | OTHER_FIELDS
 }

@@ -7,9 +7,9 @@ import type { KubeObject } from '../api/object.ts'
 import type { Status } from '../api/status.ts'
 import type { At } from '../std/at.ts'
 import type { Millis } from '../std/time.ts'
-import type { Ask, Change, EventNote, View } from './controller.ts'
+import type { ApiRequest, Change, EventSpec, View } from './controller.ts'
 
-export interface AtClient extends At {
+export interface ClientContext extends At {
   readonly view: View
 }
 
@@ -18,13 +18,13 @@ export type ClientFact =
   | { readonly type: 'changes/delivered'; readonly changes: readonly Change[] }
   | { readonly type: 'response/arrived'; readonly tag: string; readonly object?: KubeObject; readonly status?: Status }
 
-export type Order<Fact> =
-  | { readonly do: 'ask'; readonly ask: Ask; readonly tag?: string }
-  | ({ readonly do: 'record' } & EventNote)
+export type Effect<Fact> =
+  | { readonly do: 'ask'; readonly ask: ApiRequest; readonly tag?: string }
+  | ({ readonly do: 'record' } & EventSpec)
   | { readonly do: 'after'; readonly delay: Millis; readonly fact: Fact }
 
 export type Component<Slice, Fact> = (
   slice: Slice,
   fact: Fact | ClientFact,
-  at: AtClient,
-) => readonly [Slice, readonly Order<Fact>[]]
+  at: ClientContext,
+) => readonly [Slice, readonly Effect<Fact>[]]

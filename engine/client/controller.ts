@@ -5,11 +5,11 @@
 import type { Draft, Key, KubeObject, ResourceName } from '../api/object.ts'
 import { servedKind } from '../api/schema-table.ts'
 import type { Reason } from '../api/status.ts'
-import type { Foreseen, Options, PatchType, Verb } from '../apiserver/request.ts'
+import type { Options, PatchType, PrecomputedStatus, Verb } from '../apiserver/request.ts'
 import type { EventSource } from '../kinds/core/event/brief.ts'
 import type { Draw } from '../std/draw.ts'
 import type { Sorted } from '../std/sorted.ts'
-import type { Parts } from '../std/sorted-differences.ts'
+import type { Subtrees } from '../std/sorted-differences.ts'
 import type { Millis } from '../std/time.ts'
 
 /**
@@ -24,13 +24,13 @@ export interface View {
   /**
    * Performs a GET on an aggregated API, such as the metrics API. Set only for controllers that declare they need it.
    */
-  readonly answerTo?: AnswerTo | undefined
+  readonly getAggregated?: AggregatedApiGetter | undefined
   readonly get: <T extends KubeObject>(this: View, resource: ResourceName, key: Key) => T | undefined
   readonly list: <T extends KubeObject>(this: View, resource: ResourceName, namespace?: string) => readonly T[]
   /** All objects of a resource, reference-equal until one changes. Use only as a memoization key. */
   readonly version?: (this: View, resource: ResourceName) => Sorted<KubeObject>
   /** The subtrees of that map that `by` would read, also for memoization. */
-  readonly parts?: (this: View, resource: ResourceName, index: IndexName, value: string) => Parts<KubeObject>
+  readonly parts?: (this: View, resource: ResourceName, index: IndexName, value: string) => Subtrees<KubeObject>
   /** By an index that the store keeps: `owner` (uid of any owner), `node` (name), `label` (`ns/key=value`), `service` (`ns/name`, for slices), `selector` (`ns/key=value`, for Services: their selector's first label), `orphan` (namespace, for what no controller owns and one may adopt). */
   readonly by: <T extends KubeObject>(
     this: View,
@@ -40,12 +40,12 @@ export interface View {
   ) => readonly T[]
 }
 
-export type AnswerTo = (path: string) => { readonly code: number; readonly body: unknown } | undefined
+export type AggregatedApiGetter = (path: string) => { readonly code: number; readonly body: unknown } | undefined
 
 export type IndexName = 'owner' | 'node' | 'label' | 'service' | 'uses' | 'selector' | 'orphan'
 
 /** An API request without a user. The controller's identity is added when it is sent. */
-export interface Ask {
+export interface ApiRequest {
   readonly verb: Exclude<Verb, 'list' | 'watch'>
   readonly resource: ResourceName
   readonly subresource?: string
@@ -53,7 +53,7 @@ export interface Ask {
   readonly name?: string
   readonly body?: Draft | KubeObject
   readonly patchType?: PatchType
-  readonly foreseen?: Foreseen
+  readonly foreseen?: PrecomputedStatus
   readonly isComplete?: true
   readonly options?: Options
 }
@@ -66,16 +66,16 @@ export type Command =
    */
   | {
       readonly do: 'ask'
-      readonly ask: Ask
+      readonly ask: ApiRequest
       /** The ServiceAccount to use, when one controller models several upstream controllers. */
       readonly as?: string
       readonly tolerate?: readonly Reason[]
       readonly batch?: number
-      readonly onRefusal?: EventNote
+      readonly onRefusal?: EventSpec
       /**
        * Recorded on success. `%s` in the message is replaced by the object's name, which the server may have generated.
        */
-      readonly onSuccess?: EventNote
+      readonly onSuccess?: EventSpec
       /**
        * Replaces the rest of the plan if this request or its batch fails. `%s` is replaced by the first error message.
        * End with `retry` to requeue the key.
@@ -86,7 +86,7 @@ export type Command =
       /** If this status update fails, it is retried once on the latest object and the plan continues. */
       readonly insists?: true
     }
-  | ({ readonly do: 'record' } & EventNote)
+  | ({ readonly do: 'record' } & EventSpec)
   | { readonly do: 'lookAgain'; readonly after: Millis }
   /** Requeues the key with backoff. */
   | { readonly do: 'retry' }
@@ -94,7 +94,7 @@ export type Command =
   | { readonly do: 'remember'; readonly value: unknown }
 
 /** An Event to record. In an error Event, `%s` is replaced by the Status message. */
-export interface EventNote {
+export interface EventSpec {
   readonly about: KubeObject
   readonly type: 'Normal' | 'Warning'
   readonly reason: string
@@ -129,7 +129,7 @@ export interface Controller {
   /** The ServiceAccount name, if it differs from `name`. */
   readonly identity?: string
   /** The controller runs inside the API server and uses its identity. */
-  readonly ofServer?: true
+  readonly runsInApiServer?: true
   /** `source.component` of its Events; the name when absent. */
   readonly eventSource?: string
   readonly workers: number
@@ -138,23 +138,23 @@ export interface Controller {
   /** A separate process that only cloud clusters run. */
   readonly inCloud?: true
   /** Reads aggregated APIs, such as the metrics API. */
-  readonly asksBeyond?: true
+  readonly readsAggregatedApis?: true
   /** A resource whose changes are batched before keys are queued, if a batch period is configured. */
-  readonly gathers?: ResourceName
+  readonly batchedResource?: ResourceName
   /** Resources for which the controller ignores its own writes. */
-  readonly ignoresOwn?: readonly ResourceName[]
+  readonly ignoresOwnWrites?: readonly ResourceName[]
   /** Matches changes that do not wake the controller; it sees them at its next sync. */
   readonly canWait?: (change: Change) => boolean
   /** Whether changes with this mask can be skipped in a cluster that has only ever held these kinds. */
-  readonly sleepsAmong?: (kinds: readonly ResourceName[], changed: ResourceName, aspects: number) => boolean
+  readonly isIdleForKinds?: (kinds: readonly ResourceName[], changed: ResourceName, changeMask: number) => boolean
   /** Whether a change can be skipped because the controller has nothing to manage yet. */
-  readonly sleepsThrough?: (change: Change, view: View) => boolean
+  readonly skipsWhileIdle?: (change: Change, view: View) => boolean
   /** Per resource, the change mask bits that matter (see change-mask.ts). Other changes enqueue nothing. */
-  readonly goesBy?: Readonly<Record<ResourceName, number>>
+  readonly predicates?: Readonly<Record<ResourceName, number>>
   /** Event handlers: they map a change to the keys to enqueue. */
   readonly watches: Readonly<Record<ResourceName, (change: Change, view: View) => readonly Key[]>>
   readonly reconcile: (view: View, key: Key, memory: unknown) => readonly Command[]
 }
 
 /** The key of a resource in `watches`. */
-export const watchedAs = (resource: ResourceName): ResourceName => (servedKind(resource) ? resource : CUSTOM)
+export const watchKeyOf = (resource: ResourceName): ResourceName => (servedKind(resource) ? resource : CUSTOM)

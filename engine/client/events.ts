@@ -7,108 +7,134 @@
  * exists and has not been edited.
  */
 import type { KubeObject } from '../api/object.ts'
-import { sayingsAbout } from '../etcd/diary.ts'
+import { eventRecordsFor } from '../etcd/diary.ts'
 import type { Store } from '../etcd/store.ts'
-import type { BriefEvent, EventSource, Words } from '../kinds/core/event/brief.ts'
-import { briefAt, placesOf, type Sayings } from '../kinds/core/event/sayings.ts'
+import type { CompactEvent, EventSource, EventTemplate } from '../kinds/core/event/brief.ts'
+import { compactEventAt, offsetsOfSource, type PackedEvents } from '../kinds/core/event/sayings.ts'
 import type { Millis } from '../std/time.ts'
-import type { EventNote } from './controller.ts'
-import { asTold, isFirst, isSimilar, isSpam, placeOfSame, type Said, type Wording } from './correlation.ts'
+import type { EventSpec } from './controller.ts'
+import {
+  aggregateEvent,
+  type EventHistory,
+  type EventMessage,
+  findDuplicateOffset,
+  isFirstOfReason,
+  isSimilar,
+  isSpam,
+} from './correlation.ts'
 
-export interface Moment {
+export interface RecordContext {
   readonly now: Millis
   readonly seed: number
 }
 
 /** A pending write to the event store. */
-export interface Recording {
+export interface EventWrite {
   readonly about: KubeObject
-  readonly brief: BriefEvent
+  readonly brief: CompactEvent
   /** The earlier Event that this one repeats. */
-  readonly before: BriefEvent | undefined
+  readonly before: CompactEvent | undefined
 }
 
-const MOST_WORDS = 10_000
-const spoken = new Map<string, Words>()
+const MAX_TEMPLATES = 10_000
+const templateCache = new Map<string, EventTemplate>()
 
-const isWorded = (
-  words: Words,
-  { about, type, reason, action = '', fieldPath = '' }: EventNote,
+const matchesTemplate = (
+  template: EventTemplate,
+  { about, type, reason, action = '', fieldPath = '' }: EventSpec,
   seed: number,
 ): boolean =>
-  words.reason === reason &&
-  words.fieldPath === fieldPath &&
-  words.seed === seed &&
-  words.type === type &&
-  words.action === action &&
-  words.kind === about.kind &&
-  words.apiVersion === about.apiVersion &&
-  words.isNamespaced === (about.metadata.namespace !== undefined)
+  template.reason === reason &&
+  template.fieldPath === fieldPath &&
+  template.seed === seed &&
+  template.type === type &&
+  template.action === action &&
+  template.kind === about.kind &&
+  template.apiVersion === about.apiVersion &&
+  template.isNamespaced === (about.metadata.namespace !== undefined)
 
 /** Interns Event templates, so that all Pods share one object per message. */
-function wordsOf(note: EventNote, seed: number): Words {
-  const { about, type, reason, message, action = '', fieldPath = '' } = note
-  const known = spoken.get(message)
-  if (known && isWorded(known, note, seed)) return known
+function internTemplate(event: EventSpec, seed: number): EventTemplate {
+  const { about, type, reason, message, action = '', fieldPath = '' } = event
+  const cached = templateCache.get(message)
+  if (cached && matchesTemplate(cached, event, seed)) return cached
   const { apiVersion, kind } = about
   const isNamespaced = about.metadata.namespace !== undefined
-  const words = { type, reason, message, action, apiVersion, kind, isNamespaced, fieldPath, seed }
-  if (spoken.size >= MOST_WORDS) spoken.clear()
-  spoken.set(message, words)
-  return words
+  const template = { type, reason, message, action, apiVersion, kind, isNamespaced, fieldPath, seed }
+  if (templateCache.size >= MAX_TEMPLATES) templateCache.clear()
+  templateCache.set(message, template)
+  return template
 }
 
 /** A repeated Event carries the latest message. */
-const again = (brief: BriefEvent, { words, filling }: Wording, now: Millis): BriefEvent => ({
-  ...brief,
-  words,
+const incrementEvent = (
+  compact: CompactEvent,
+  { words: template, filling }: EventMessage,
+  now: Millis,
+): CompactEvent => ({
+  ...compact,
+  words: template,
   filling,
-  count: brief.count + 1,
+  count: compact.count + 1,
   last: now,
 })
 
 /** A series keeps its first message and continues while the object's resourceVersion is unchanged. */
-function recordingInSeries({ sayings, places }: Said, first: Recording, now: Millis): Recording {
-  const { words, version } = first.brief
-  const before = places
-    .map((place) => briefAt(sayings, place))
-    .find((said) => said.version === version && isSimilar(said.words, words))
-  return before ? { about: first.about, brief: again(before, before, now), before } : first
+function buildSeriesWrite(
+  { sayings: records, places: offsets }: EventHistory,
+  first: EventWrite,
+  now: Millis,
+): EventWrite {
+  const { words: template, version } = first.brief
+  const before = offsets
+    .map((offset) => compactEventAt(records, offset))
+    .find((history) => history.version === version && isSimilar(history.words, template))
+  return before ? { about: first.about, brief: incrementEvent(before, before, now), before } : first
 }
 
 /** Correlates an Event with earlier ones. Returns undefined if the spam filter drops it. */
-function recordingAgain(
-  sayings: Sayings,
-  first: Recording,
-  { type }: EventNote,
-  { now }: Moment,
-): Recording | undefined {
-  const { about, brief } = first
-  const { source } = brief
-  const said = { sayings, places: placesOf(source, sayings) }
-  if (source.series) return recordingInSeries(said, first, now)
-  if (isSpam(said, type, now)) return undefined
-  const told = asTold(brief, said, now)
-  const place = placeOfSame(told, said)
-  if (place === undefined) return { about, brief: { ...brief, words: told.words }, before: undefined }
-  const before = briefAt(sayings, place)
-  return { about, brief: again(before, told, now), before }
+function correlateEvent(
+  records: PackedEvents,
+  first: EventWrite,
+  { type }: EventSpec,
+  { now }: RecordContext,
+): EventWrite | undefined {
+  const { about, brief: compact } = first
+  const { source } = compact
+  const history = { sayings: records, places: offsetsOfSource(source, records) }
+  if (source.series) return buildSeriesWrite(history, first, now)
+  if (isSpam(history, type, now)) return undefined
+  const aggregated = aggregateEvent(compact, history, now)
+  const offset = findDuplicateOffset(aggregated, history)
+  if (offset === undefined) return { about, brief: { ...compact, words: aggregated.words }, before: undefined }
+  const before = compactEventAt(records, offset)
+  return { about, brief: incrementEvent(before, aggregated, now), before }
 }
 
 /** Builds the write for a new or repeated Event. Returns undefined if the spam filter drops it. */
-export function recordingOf(
+export function buildEventWrite(
   { diary, revision }: Store,
-  note: EventNote,
+  event: EventSpec,
   source: EventSource,
-  moment: Moment,
-): Recording | undefined {
-  const { about, filling = null } = note
-  const { now, seed } = moment
-  const sayings = sayingsAbout(diary, about)
+  ctx: RecordContext,
+): EventWrite | undefined {
+  const { about, filling = null } = event
+  const { now, seed } = ctx
+  const records = eventRecordsFor(diary, about)
   const version = Number(about.metadata.resourceVersion ?? 0)
-  const made = revision + 1
-  const words = wordsOf(note, seed)
-  const brief = { source, words, filling, version, at: now, revision: made, count: 1, last: now, made }
-  const first: Recording = { about, brief, before: undefined }
-  return isFirst(sayings, note.reason) ? first : recordingAgain(sayings, first, note, moment)
+  const nextRevision = revision + 1
+  const template = internTemplate(event, seed)
+  const compact = {
+    source,
+    words: template,
+    filling,
+    version,
+    at: now,
+    revision: nextRevision,
+    count: 1,
+    last: now,
+    made: nextRevision,
+  }
+  const first: EventWrite = { about, brief: compact, before: undefined }
+  return isFirstOfReason(records, event.reason) ? first : correlateEvent(records, first, event, ctx)
 }

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import type { KubeObject } from '../api/object.ts'
 import { indexRules } from '../apiserver/indexes.ts'
 import { emptyStore, put, remove, type Store } from '../etcd/store.ts'
-import { following } from './following.ts'
+import { incrementalAggregate } from './following.ts'
 import { viewOf } from './view.ts'
 
 interface Counted extends KubeObject {
@@ -28,7 +28,7 @@ const changed = (store: Store, { number, app, cpus }: { number: number; app: str
     : put(store, indexRules, 'pods', `demo/pod-${number}`, object(`pod-${number}`, app, cpus))[0]
 
 const newSum = () =>
-  following<Counted, Counted, { cpus: number }>({
+  incrementalAggregate<Counted, Counted, { cpus: number }>({
     resource: 'pods',
     found: () => ['label', 'demo/app=a'],
     isAbout: (_, { metadata }) => metadata.labels?.app === 'a',
@@ -40,13 +40,13 @@ const newSum = () =>
 
 test('an incremental aggregate equals a full recomputation, even for an older store', () => {
   fc.assert(
-    fc.property(fc.array(changes, { minLength: 1, maxLength: 5 }), fc.array(fc.nat(4)), (rounds, looks) => {
+    fc.property(fc.array(changes, { minLength: 1, maxLength: 5 }), fc.array(fc.nat(4)), (rounds, reads) => {
       const sumOf = newSum()
       const subject = object('subject', 'none', 1)
       const stores = [emptyStore()]
       for (const round of rounds) stores.push(round.reduce(changed, stores.at(-1)!))
-      for (const look of [...stores.keys(), ...looks]) {
-        const view = viewOf(stores[look % stores.length]!, { now: 0, draw: () => 0 })
+      for (const index of [...stores.keys(), ...reads]) {
+        const view = viewOf(stores[index % stores.length]!, { now: 0, draw: () => 0 })
         expect(sumOf(view, subject)).toEqual(newSum()(view, subject))
       }
     }),

@@ -4,16 +4,16 @@
  */
 
 import type { KubeObject, ResourceName } from '../api/object.ts'
-import { forgetful } from '../std/remembered.ts'
+import { boundedWeakCache } from '../std/remembered.ts'
 import { emptySorted } from '../std/sorted.ts'
-import { type Parts, visitDifferences, visitPartDifferences } from '../std/sorted-differences.ts'
+import { type Subtrees, visitDifferences, visitSubtreeDifferences } from '../std/sorted-differences.ts'
 import type { IndexName, View } from './controller.ts'
 
 /** An object whose spec selects the aggregated objects. */
-type Asking = KubeObject & { readonly spec: object }
+type SelectingObject = KubeObject & { readonly spec: object }
 
 /** `Sum` is mutated in place and must not depend on the order of changes. */
-export interface Followed<Subject extends Asking, T extends KubeObject, Sum> {
+export interface AggregateSpec<Subject extends SelectingObject, T extends KubeObject, Sum> {
   readonly resource: ResourceName
   /** An index lookup that returns a superset of the selected objects. */
   readonly found: (subject: Subject) => readonly [index: IndexName, value: string]
@@ -24,61 +24,62 @@ export interface Followed<Subject extends Asking, T extends KubeObject, Sum> {
   readonly basis?: (view: View) => unknown
 }
 
-interface Known<Sum> {
+interface CachedAggregate<Sum> {
   readonly uid: string
   readonly place: readonly [index: IndexName, value: string]
-  parts: Parts<KubeObject>
+  parts: Subtrees<KubeObject>
   readonly basis: unknown
   readonly sum: Sum
 }
 
-export function following<Subject extends Asking, T extends KubeObject, Sum>(
-  followed: Followed<Subject, T, Sum>,
+export function incrementalAggregate<Subject extends SelectingObject, T extends KubeObject, Sum>(
+  spec: AggregateSpec<Subject, T, Sum>,
 ): (view: View, subject: Subject) => Sum {
-  const { resource, found, isAbout, begin, change } = followed
-  const memory = forgetful<object, Known<Sum>>()
-  const anew = (view: View, subject: Subject, basis: unknown): Sum => {
-    const place = found(subject)
-    const objects = view.by<T>(resource, ...place).filter((object) => isAbout(subject, object))
+  const { resource, found, isAbout, begin, change } = spec
+  const cache = boundedWeakCache<object, CachedAggregate<Sum>>()
+  const fromScratch = (view: View, subject: Subject, basis: unknown): Sum => {
+    const lookup = found(subject)
+    const objects = view.by<T>(resource, ...lookup).filter((object) => isAbout(subject, object))
     const sum = begin(view, subject, objects)
-    const parts = view.parts?.(resource, ...place)
-    if (parts) memory.set(subject.spec, { uid: subject.metadata.uid, place, parts, basis, sum })
+    const parts = view.parts?.(resource, ...lookup)
+    if (parts) cache.set(subject.spec, { uid: subject.metadata.uid, place: lookup, parts, basis, sum })
     return sum
   }
   return (view, subject) => {
-    const basis = followed.basis?.(view)
-    const known = memory.get(subject.spec)
-    if (known?.uid !== subject.metadata.uid || known.basis !== basis || !view.parts) return anew(view, subject, basis)
-    const parts = view.parts(resource, ...known.place)
-    visitPartDifferences(known.parts, parts, (_, before, after) => {
+    const basis = spec.basis?.(view)
+    const cached = cache.get(subject.spec)
+    if (cached?.uid !== subject.metadata.uid || cached.basis !== basis || !view.parts)
+      return fromScratch(view, subject, basis)
+    const parts = view.parts(resource, ...cached.place)
+    visitSubtreeDifferences(cached.parts, parts, (_, before, after) => {
       const was = before && isAbout(subject, before as T) ? (before as T) : undefined
       const is = after && isAbout(subject, after as T) ? (after as T) : undefined
-      if (was || is) change(view, known.sum, was, is)
+      if (was || is) change(view, cached.sum, was, is)
     })
-    known.parts = parts
-    return known.sum
+    cached.parts = parts
+    return cached.sum
   }
 }
 
 /**
  * An incremental aggregate over all objects of a resource. `change` mutates it in place and must be order-independent.
  */
-export function tallying<T extends KubeObject, Tally>(
+export function resourceAggregate<T extends KubeObject, Tally>(
   resource: ResourceName,
   begin: () => Tally,
-  change: (tally: Tally, before: T | undefined, after: T | undefined) => void,
+  change: (aggregate: Tally, before: T | undefined, after: T | undefined) => void,
 ): (view: View) => Tally {
-  let known = emptySorted<KubeObject>()
-  const tally = begin()
+  let cached = emptySorted<KubeObject>()
+  const aggregate = begin()
   return (view) => {
     const objects = view.version?.(resource)
     if (!objects) {
-      const anew = begin()
-      for (const object of view.list<T>(resource)) change(anew, undefined, object)
-      return anew
+      const fromScratch = begin()
+      for (const object of view.list<T>(resource)) change(fromScratch, undefined, object)
+      return fromScratch
     }
-    visitDifferences(known, objects, (_, before, after) => change(tally, before as T, after as T))
-    known = objects
-    return tally
+    visitDifferences(cached, objects, (_, before, after) => change(aggregate, before as T, after as T))
+    cached = objects
+    return aggregate
   }
 }

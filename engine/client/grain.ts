@@ -8,8 +8,8 @@
 import type { Millis } from '../std/time.ts'
 
 const NODES_PER_MILLISECOND = 50
-const COARSEST: Millis = 100
+const MAX_QUANTUM: Millis = 100
 
 /** 1 ms below 100 nodes. */
-export const grainOf = (nodes: number): Millis =>
-  Math.max(1, Math.min(Math.floor(nodes / NODES_PER_MILLISECOND), COARSEST))
+export const timeQuantumOf = (nodes: number): Millis =>
+  Math.max(1, Math.min(Math.floor(nodes / NODES_PER_MILLISECOND), MAX_QUANTUM))

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { addKey, EMPTY_QUEUE, failKey, finishKey, forgiveKey, takeKey } from './queue.ts'
+import { addKey, EMPTY_QUEUE, failKey, finishKey, forgetKey, takeKey } from './queue.ts'
 
 const add = (...keys: string[]) => keys.reduce(addKey, EMPTY_QUEUE)
 
@@ -22,5 +22,5 @@ test('retries wait twice as long each time, until the key is forgotten', () => {
   const [once, first] = failKey(EMPTY_QUEUE, 'a')
   const [twice, second] = failKey(once, 'a')
   expect([first, second, failKey(twice, 'a')[1]]).toEqual([5, 10, 20])
-  expect(failKey(forgiveKey(twice, 'a'), 'a')[1]).toBe(5)
+  expect(failKey(forgetKey(twice, 'a'), 'a')[1]).toBe(5)
 })

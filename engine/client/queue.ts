@@ -31,7 +31,7 @@ export const EMPTY_QUEUE: WorkQueue = {
   failures: emptySorted(),
 }
 
-function inLine({ line, lastNumber, states, failures }: WorkQueue, key: Key, working: number): WorkQueue {
+function enqueue({ line, lastNumber, states, failures }: WorkQueue, key: Key, working: number): WorkQueue {
   const number = lastNumber + 1
   return {
     line: setSorted(line, number, key),
@@ -44,12 +44,12 @@ function inLine({ line, lastNumber, states, failures }: WorkQueue, key: Key, wor
 
 export function addKey(queue: WorkQueue, key: Key): WorkQueue {
   const state = getSorted(queue.states, key)
-  if (state === undefined) return inLine(queue, key, queue.working)
+  if (state === undefined) return enqueue(queue, key, queue.working)
   return state === 'taken' ? { ...queue, states: setSorted(queue.states, key, 'wanted') } : queue
 }
 
 /** Whether the key is queued or dirty, so that a future sync is certain. */
-export function isExpected({ states }: WorkQueue, key: Key): boolean {
+export function isKeyPending({ states }: WorkQueue, key: Key): boolean {
   const state = getSorted(states, key)
   return state === 'waits' || state === 'wanted'
 }
@@ -70,19 +70,19 @@ export function takeKey({
 
 export function finishKey(queue: WorkQueue, key: Key): WorkQueue {
   const working = queue.working - 1
-  if (getSorted(queue.states, key) === 'wanted') return inLine(queue, key, working)
+  if (getSorted(queue.states, key) === 'wanted') return enqueue(queue, key, working)
   return { ...queue, states: deleteSorted(queue.states, key), working }
 }
 
-const FIRST_RETRY: Millis = 5
-const LONGEST_RETRY: Millis = 1_000_000
+const BASE_DELAY: Millis = 5
+const MAX_DELAY: Millis = 1_000_000
 
 /** Counts a failure and returns the exponential backoff: 5 ms, 10 ms, 20 ms … 1,000 s. */
 export function failKey(queue: WorkQueue, key: Key): readonly [WorkQueue, Millis] {
   const failed = getSorted(queue.failures, key) ?? 0
-  const delay = Math.min(FIRST_RETRY * 2 ** failed, LONGEST_RETRY)
+  const delay = Math.min(BASE_DELAY * 2 ** failed, MAX_DELAY)
   return [{ ...queue, failures: setSorted(queue.failures, key, failed + 1) }, delay]
 }
 
-export const forgiveKey = (queue: WorkQueue, key: Key): WorkQueue =>
+export const forgetKey = (queue: WorkQueue, key: Key): WorkQueue =>
   queue.failures.size === 0 ? queue : { ...queue, failures: deleteSorted(queue.failures, key) }

@@ -20,25 +20,28 @@ export interface ControllerSettings {
 
 export const CONTROLLER_SETTINGS: ControllerSettings = { rate: { perSecond: 20, burst: 30 }, endpointBatch: 0 }
 
-export interface Bucket {
+export interface TokenBucket {
   readonly tokens: number
   readonly filledAt: Millis
 }
 
 /** Refills completely on first use. */
-export const NO_TOKENS_YET: Bucket = { tokens: 0, filledAt: -1_000_000_000 }
+export const INITIAL_BUCKET: TokenBucket = { tokens: 0, filledAt: -1_000_000_000 }
 
-export const filled = (bucket: Bucket, { perSecond, burst }: RateLimit, now: Millis): Bucket => ({
+export const refillBucket = (bucket: TokenBucket, { perSecond, burst }: RateLimit, now: Millis): TokenBucket => ({
   tokens: Math.min(burst, bucket.tokens + ((now - bucket.filledAt) * perSecond) / 1000),
   filledAt: now,
 })
 
-export const withoutTokens = (bucket: Bucket, count: number): Bucket => ({ ...bucket, tokens: bucket.tokens - count })
+export const takeTokens = (bucket: TokenBucket, count: number): TokenBucket => ({
+  ...bucket,
+  tokens: bucket.tokens - count,
+})
 
 /** The batch size: the requests allowed now or within one time quantum. */
-export const mostAtOnce = ({ tokens }: Bucket, { perSecond, burst }: RateLimit, grain: Millis): number =>
-  Math.floor(Math.max(1, tokens, Math.min(burst, (perSecond * grain) / 1000)))
+export const maxBatchSize = ({ tokens }: TokenBucket, { perSecond, burst }: RateLimit, quantum: Millis): number =>
+  Math.floor(Math.max(1, tokens, Math.min(burst, (perSecond * quantum) / 1000)))
 
 /** The delay until `count` tokens are available. */
-export const waitFor = ({ tokens }: Bucket, { perSecond }: RateLimit, count: number): Millis =>
+export const delayForTokens = ({ tokens }: TokenBucket, { perSecond }: RateLimit, count: number): Millis =>
   Math.max(0, Math.ceil(((count - tokens) * 1000) / perSecond))

@@ -17,22 +17,22 @@ import {
   type Store,
 } from '../etcd/store.ts'
 import type { At } from '../std/at.ts'
-import type { AnswerTo, View } from './controller.ts'
+import type { AggregatedApiGetter, View } from './controller.ts'
 
-export interface AtView extends At {
-  readonly answerTo?: AnswerTo | undefined
+export interface ViewContext extends At {
+  readonly getAggregated?: AggregatedApiGetter | undefined
 }
 
-interface Look extends View {
+interface StoreView extends View {
   readonly store: Store
   readonly told: Store
 }
 
-const storeOf = (view: View): Store => (view as Look).store
+const storeOf = (view: View): Store => (view as StoreView).store
 
 /** A view is created for every fact, so views share their methods and read state from `this`. */
 function heard(this: View): View {
-  return viewOf((this as Look).told, this)
+  return viewOf((this as StoreView).told, this)
 }
 
 function get<T extends KubeObject>(this: View, resource: ResourceName, key: Key): T | undefined {
@@ -55,9 +55,9 @@ function by<T extends KubeObject>(this: View, resource: ResourceName, index: str
   return objectsByIndex(storeOf(this), resource, index, value) as readonly T[]
 }
 
-export function viewOf(store: Store, { now, draw, answerTo }: AtView, told = store): View {
-  const look: Look = { now, draw, answerTo, store, told, heard, get, version, parts, list, by }
-  return look
+export function viewOf(store: Store, { now, draw, getAggregated }: ViewContext, observed = store): View {
+  const view: StoreView = { now, draw, getAggregated, store, told: observed, heard, get, version, parts, list, by }
+  return view
 }
 
 /** Applies an own write before its watch event arrives. */

@@ -1,7 +1,7 @@
 /** Handles `machine/added`: a new machine boots, and its kubelet registers it as a Node. */
 import { type MachineSpecification, newMachine } from '../node/slice.ts'
 import { firstSorted, hasSorted } from '../std/sorted.ts'
-import { later } from './control.ts'
+import { scheduleFact } from './control.ts'
 import { atOf, type World, withMachine } from './world.ts'
 
 /** Nothing happens if a machine of that name exists. */
@@ -10,5 +10,5 @@ export function addMachine(world: World, specification: MachineSpecification): W
   if (hasSorted(world.machines, name)) return world
   const imageSettings = firstSorted(world.machines)?.[1].imageSettings
   const machine = { ...newMachine(specification, atOf(world).draw), ...(imageSettings && { imageSettings }) }
-  return later(withMachine(world, name, machine), 0, { type: 'kubelet/started', machine: name })
+  return scheduleFact(withMachine(world, name, machine), 0, { type: 'kubelet/started', machine: name })
 }

@@ -10,36 +10,36 @@ import type { APIService, Node, Pod, Service } from '../api/types.generated.ts'
 import type { HttpRequest } from '../apiserver/http/message.ts'
 import { parseUrl } from '../apiserver/http/url.ts'
 import type { User } from '../apiserver/request.ts'
-import type { BehindAnswer, BehindQuestion, PageQuestion } from '../apiserver/server.ts'
-import { type ProxyAnswer, type ProxyQuestion, targetBehind } from '../apiserver/subresources/proxy.ts'
+import type { AggregatedRequest, AggregatedResponse, ComponentRequest } from '../apiserver/server.ts'
+import { type ProxyCall, type ProxyResponse, pickServiceEndpoint } from '../apiserver/subresources/proxy.ts'
 import { getObject, listObjects } from '../etcd/store.ts'
 import type { MetricsServerState } from '../images/metrics-server.ts'
 import { uidOnMachine } from '../kinds/core/pod/pod-state.ts'
-import { answerMetrics, type Measurable } from '../metrics/api.ts'
+import { handleMetricsRequest, type MetricsSource } from '../metrics/api.ts'
 import { listenerOn } from '../node/kubelet/local-request.ts'
 import { recordIn, recordsIn } from '../node/kubelet/resting-pod.ts'
 import type { Machine } from '../node/slice.ts'
 import { part } from '../std/part.ts'
 import { getSorted, hasSorted } from '../std/sorted.ts'
-import { passOn } from './proxied-request.ts'
+import { proxyToPod } from './proxied-request.ts'
 import { atOf, storeOf, type World } from './world.ts'
 
 const HTTPS_PORT = 443
 
-const UNAVAILABLE: BehindAnswer = { code: 503, body: 'service unavailable\n' }
+const UNAVAILABLE: AggregatedResponse = { code: 503, body: 'service unavailable\n' }
 
-const placeOf = ({ spec }: APIService): string => `${spec!.service!.namespace}/${spec!.service!.name}`
+const serviceKeyOf = ({ spec }: APIService): string => `${spec!.service!.namespace}/${spec!.service!.name}`
 
 const serviceOf = (world: World, api: APIService): Service | undefined =>
-  getObject(storeOf(world), 'services', placeOf(api)) as Service | undefined
+  getObject(storeOf(world), 'services', serviceKeyOf(api)) as Service | undefined
 
-function answering(world: World, node: string): Machine | undefined {
+function reachableMachine(world: World, node: string): Machine | undefined {
   const machine = getSorted(world.machines, node)
   return machine?.kubelet.running && !hasSorted(world.faults.down, node) ? machine : undefined
 }
 
 /** The data available to a metrics-server whose first scrape was at `firstAt`. */
-function measurable(world: World, firstAt: number): Measurable {
+function metricsSourceOf(world: World, firstAt: number): MetricsSource {
   const store = storeOf(world)
   return {
     now: world.now,
@@ -47,11 +47,11 @@ function measurable(world: World, firstAt: number): Measurable {
     nodes: () => listObjects(store, 'nodes') as readonly KubeObject[] as readonly Node[],
     pods: (namespace) => listObjects(store, 'pods', namespace) as readonly KubeObject[] as readonly Pod[],
     podsOn: (node) => {
-      const machine = answering(world, node)
+      const machine = reachableMachine(world, node)
       return machine && recordsIn(machine).map((record) => ({ record, milliCpu: machine.capacity.milliCpu }))
     },
     placed: (pod) => {
-      const machine = answering(world, pod.spec.nodeName ?? '')
+      const machine = reachableMachine(world, pod.spec.nodeName ?? '')
       const record = machine && recordIn(machine, uidOnMachine(pod))
       return record && { record, milliCpu: machine.capacity.milliCpu }
     },
@@ -66,7 +66,7 @@ function metricsSince(world: World, pod: Pod, port: number): number | undefined 
   return server?.program === 'metrics-server' ? (server.state as MetricsServerState).firstAt : undefined
 }
 
-function parsed(text: string): unknown {
+function parseJsonOrText(text: string): unknown {
   try {
     return JSON.parse(text)
   } catch {
@@ -74,11 +74,11 @@ function parsed(text: string): unknown {
   }
 }
 
-const listed = (headers: HttpRequest['headers']) =>
+const headerPairs = (headers: HttpRequest['headers']) =>
   Object.entries(headers).flatMap(([name, value]) => [value].flat().map((text) => [name, text] as const))
 
 /** The front-proxy headers that pass the authenticated user to the extension API server. */
-const saying = ({ name, groups }: User) => [
+const remoteUserHeaders = ({ name, groups }: User) => [
   ['X-Remote-User', name] as const,
   ...groups.map((group) => ['X-Remote-Group', group] as const),
 ]
@@ -86,17 +86,20 @@ const saying = ({ name, groups }: User) => [
 const network = part<typeof import('./traffic.ts')>('network')
 
 /** Handles a request that the API server delegates to an extension API server or to a component's HTTP endpoint. */
-export const answerInstead = (world: World, question: BehindQuestion | PageQuestion): BehindAnswer =>
-  'program' in question ? network().answerServer(world, question) : answerBehind(world, question)
+export const handleDelegatedRequest = (
+  world: World,
+  query: AggregatedRequest | ComponentRequest,
+): AggregatedResponse =>
+  'program' in query ? network().serveForApiServer(world, query) : proxyToApiService(world, query)
 
 /**
  * Proxies a request to the APIService's backend. Changes to the backend's state are kept only if the caller provides
  * `call`.
  */
-function answerBehind(world: World, { api, user, http, call }: BehindQuestion): BehindAnswer {
+function proxyToApiService(world: World, { api, user, http, call }: AggregatedRequest): AggregatedResponse {
   const service = serviceOf(world, api)
   const port = api.spec!.service!.port ?? HTTPS_PORT
-  const target = service && targetBehind(storeOf(world), service, String(port), atOf(world))
+  const target = service && pickServiceEndpoint(storeOf(world), service, String(port), atOf(world))
   if (!target || isStatus(target)) return UNAVAILABLE
   const namespace = service.metadata.namespace ?? ''
   const pod = getObject(storeOf(world), 'pods', `${namespace}/${target.pod}`) as Pod | undefined
@@ -104,11 +107,15 @@ function answerBehind(world: World, { api, user, http, call }: BehindQuestion): 
   const { method, path, body } = http
   if (firstAt !== undefined) {
     const url = parseUrl(path)
-    return answerMetrics(measurable(world, firstAt), url?.path ?? path, url?.query.get('labelSelector')?.[0] ?? '')
+    return handleMetricsRequest(
+      metricsSourceOf(world, firstAt),
+      url?.path ?? path,
+      url?.query.get('labelSelector')?.[0] ?? '',
+    )
   }
-  const headers = [...listed(http.headers), ...saying(user)]
+  const headers = [...headerPairs(http.headers), ...remoteUserHeaders(user)]
   const request = { scheme: 'https', port: String(port), path, asked: path, method, headers, body: String(body) }
-  const question: ProxyQuestion = { namespace, ...target, request }
-  const answer = (call?.('proxy', question) as ProxyAnswer | Status | undefined) ?? passOn(world, question)[1]
-  return isStatus(answer) ? UNAVAILABLE : { code: answer.code, body: parsed(answer.body) as string }
+  const query: ProxyCall = { namespace, ...target, request }
+  const answer = (call?.('proxy', query) as ProxyResponse | Status | undefined) ?? proxyToPod(world, query)[1]
+  return isStatus(answer) ? UNAVAILABLE : { code: answer.code, body: parseJsonOrText(answer.body) as string }
 }

@@ -4,20 +4,20 @@
  */
 import { handle } from '../apiserver/handle.ts'
 import type { Request, Response } from '../apiserver/request.ts'
-import { mindful } from '../apiserver/told.ts'
+import { applyAuditAndEncryption } from '../apiserver/told.ts'
 import { part } from '../std/part.ts'
-import { askOthers, isForOthers } from './proxied-request.ts'
+import { isEgressCall, performEgressCall } from './proxied-request.ts'
 import { atOf, type World } from './world.ts'
 
 const controlPlane = part<typeof import('./control-plane/index.ts')>('control-plane')
 
 export function sendGuarded(world: World, request: Request): readonly [World, Response] {
-  const problem = world.controlPlane && controlPlane().problemFor(world, request)
-  if (problem) return [world, problem]
-  const desk = { world }
-  const call = (service: string, question: unknown): unknown =>
-    isForOthers(service) ? askOthers(desk, service, question) : undefined
+  const failure = world.controlPlane && controlPlane().unavailableResponse(world, request)
+  if (failure) return [world, failure]
+  const ctx = { world }
+  const call = (service: string, query: unknown): unknown =>
+    isEgressCall(service) ? performEgressCall(ctx, service, query) : undefined
   const at = { ...atOf(world), call }
-  const [server, response] = mindful(world.server, handle(world.server, request, at), request, at)
-  return [server === desk.world.server ? desk.world : { ...desk.world, server }, response]
+  const [server, response] = applyAuditAndEncryption(world.server, handle(world.server, request, at), request, at)
+  return [server === ctx.world.server ? ctx.world : { ...ctx.world, server }, response]
 }

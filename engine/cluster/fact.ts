@@ -4,7 +4,7 @@
  * request produces an error response, which is also a fact.
  */
 import type { Key } from '../api/object.ts'
-import type { Ask } from '../client/controller.ts'
+import type { ApiRequest } from '../client/controller.ts'
 import type { ImageSettings } from '../images/registry/image-settings.ts'
 import type { MachineFact } from '../node/fact.ts'
 import type { MachineSpecification } from '../node/slice.ts'
@@ -25,15 +25,15 @@ export type ControllerFact =
   | { readonly type: 'request/arrived'; readonly client: string; readonly key: Key; readonly asks: number }
 
 /** A request from the scheduler or a kubelet reaches the API server. */
-export interface AskFact {
+export interface RequestFact {
   readonly type: 'ask/arrived'
   readonly from: string
-  readonly ask: Ask
+  readonly ask: ApiRequest
   readonly tag?: string
 }
 
 /** User input at a terminal or in the editor. */
-export type PersonFact =
+export type UserFact =
   /** `inPause`: the clock is paused, so programs start without delay. */
   | { readonly type: 'line/entered'; readonly terminal: string; readonly line: string; readonly inPause?: true }
   | { readonly type: 'key/pressed'; readonly terminal: string; readonly press: 'interrupt' | 'endOfInput' }
@@ -47,7 +47,7 @@ export type PersonFact =
  * An operation or fault at the cloud provider. `rent` creates an instance, `giveBack` deletes one, and `mend` clears
  * faults.
  */
-export type CloudDeed =
+export type CloudOperation =
   | { readonly do: 'rent' }
   | { readonly do: 'stop' | 'start' | 'giveBack'; readonly machine: string }
   /** The provider's API fails every request with the message `saying` until `mend`. */
@@ -80,7 +80,7 @@ export type FaultFact =
   | { readonly type: 'machine/booted'; readonly machine: string }
   | { readonly type: 'link/cut'; readonly between: readonly [string, string] }
   | { readonly type: 'link/healed'; readonly between: readonly [string, string] }
-  | { readonly type: 'cloud/touched'; readonly deed: CloudDeed }
+  | { readonly type: 'cloud/touched'; readonly deed: CloudOperation }
   | { readonly type: 'calm/restored' }
 
 /** Sets how container images behave, on all machines. It replaces earlier settings. */
@@ -101,8 +101,8 @@ export type Fact =
   | ControllerFact
   | HttpFact
   | ControlPlaneFact
-  | AskFact
-  | PersonFact
+  | RequestFact
+  | UserFact
   | FaultFact
   | (SchedulerFact & { readonly client: 'kube-scheduler' })
   | (MachineFact & { readonly machine: string })

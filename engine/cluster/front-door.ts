@@ -4,19 +4,19 @@
  */
 import { jsonText } from '../apiserver/http/json-text.ts'
 import { type HttpRequest, type HttpResponse, header } from '../apiserver/http/message.ts'
-import { newsOf } from '../apiserver/http/represent-event.ts'
+import { pollWatch } from '../apiserver/http/represent-event.ts'
 import { serveHttp, type Tokens } from '../apiserver/http/serve-http.ts'
 import type { User } from '../apiserver/request.ts'
-import type { AtServer } from '../apiserver/server.ts'
+import type { ServerContext } from '../apiserver/server.ts'
 import { CLOUD_API } from '../controllers/cloud/asking.ts'
 import { readCloud } from '../controllers/cloud/cloud.ts'
 import type { HttpRequest as ProgramRequest, HttpResponse as ProgramResponse } from '../std/http.ts'
-import { announce } from './announce.ts'
-import { lentBy } from './present.ts'
-import { askOthers, isForOthers } from './proxied-request.ts'
+import { dispatchWatchEvents } from './announce.ts'
+import { serverHooksOf } from './present.ts'
+import { isEgressCall, performEgressCall } from './proxied-request.ts'
 import { atOf, type World } from './world.ts'
 
-export { askProvider } from './provider.ts'
+export { callCloudProvider } from './provider.ts'
 
 export interface HttpFact {
   readonly type: 'http/arrived'
@@ -31,20 +31,24 @@ const NO_TOKENS: Tokens = () => undefined
 
 type Served = readonly [World, HttpResponse]
 
-type Asked = Omit<HttpFact, 'type'> & { readonly tokens?: Tokens }
+type IncomingRequest = Omit<HttpFact, 'type'> & { readonly tokens?: Tokens }
 
 const withServer = (world: World, server: World['server']): World =>
   server === world.server ? world : { ...world, server }
 
-function serve(world: World, { request, tokens = NO_TOKENS, ...shown }: Asked, call?: AtServer['call']): Served {
-  const at: AtServer = { ...atOf(world), ...lentBy(world), ...(call && { call }) }
-  const [server, response] = serveHttp(world.server, request, { tokens, ...shown }, at)
+function serve(
+  world: World,
+  { request, tokens = NO_TOKENS, ...credentials }: IncomingRequest,
+  call?: ServerContext['call'],
+): Served {
+  const at: ServerContext = { ...atOf(world), ...serverHooksOf(world), ...(call && { call }) }
+  const [server, response] = serveHttp(world.server, request, { tokens, ...credentials }, at)
   return [withServer(world, server), response]
 }
 
 type Headers = HttpResponse['headers']
 
-const listed = (headers: Headers): readonly (readonly [name: string, value: string])[] =>
+const headerPairs = (headers: Headers): readonly (readonly [name: string, value: string])[] =>
   Object.entries(headers).flatMap(([name, value]) => [value].flat().map((text) => [name, String(text)] as const))
 
 /** The response to plain HTTP on a TLS port. */
@@ -55,7 +59,7 @@ const NO_WATCH = { code: 501, body: 'kubefold does not model watches from inside
  * Serves a GET from the API server or the cloud provider, for controllers that depend on data outside the store.
  * Returns undefined if there is no cloud provider.
  */
-export const answering =
+export const readerFor =
   (world: World, user: User) =>
   (path: string): { readonly code: number; readonly body: unknown } | undefined =>
     path.startsWith(CLOUD_API)
@@ -63,39 +67,43 @@ export const answering =
       : serve(world, { request: { method: 'GET', path, headers: {}, body: '' }, user })[1]
 
 /** Like `serve`, but the API server can also call webhooks and proxy to Pods, which can change their state. */
-function serveWithOthers(world: World, asked: Asked): Served {
-  const desk = { world }
-  const call: AtServer['call'] = (service, question) =>
-    isForOthers(service) ? askOthers(desk, service, question) : undefined
-  const [after, response] = serve(world, asked, call)
-  return [desk.world.server === world.server ? withServer(desk.world, after.server) : desk.world, response]
+function serveWithCallouts(world: World, incoming: IncomingRequest): Served {
+  const ctx = { world }
+  const call: ServerContext['call'] = (service, query) =>
+    isEgressCall(service) ? performEgressCall(ctx, service, query) : undefined
+  const [after, response] = serve(world, incoming, call)
+  return [ctx.world.server === world.server ? withServer(ctx.world, after.server) : ctx.world, response]
 }
 
 /**
  * Serves a request from a program in a Pod or from curl. Its writes are dispatched to watchers with the current fact.
  */
-export function answerProgram(
+export function serveProgramRequest(
   world: World,
-  asked: ProgramRequest,
+  incoming: ProgramRequest,
   tokens = NO_TOKENS,
 ): readonly [World, ProgramResponse] {
-  if (!asked.isSecure) return [world, NOT_SECURE]
-  const headers = Object.fromEntries(asked.headers.map(([name, value]) => [name.toLowerCase(), value]))
-  const request: HttpRequest = { method: asked.method, path: asked.path, headers, body: asked.body }
-  const { certificate } = asked
-  const shown = { request, tokens, ...(certificate && { certificate }) }
-  const [after, { code, headers: said, body = '', watch }] = serveWithOthers(world, shown)
-  if (watch && !asked.looksAgain) return [world, NO_WATCH]
+  if (!incoming.isSecure) return [world, NOT_SECURE]
+  const headers = Object.fromEntries(incoming.headers.map(([name, value]) => [name.toLowerCase(), value]))
+  const request: HttpRequest = { method: incoming.method, path: incoming.path, headers, body: incoming.body }
+  const { certificate } = incoming
+  const credentials = { request, tokens, ...(certificate && { certificate }) }
+  const [after, { code, headers: responseHeaders, body = '', watch }] = serveWithCallouts(world, credentials)
+  if (watch && !incoming.looksAgain) return [world, NO_WATCH]
   if (watch)
     return [
       after,
-      { code, headers: listed(said), body: JSON.stringify({ events: newsOf(watch, after.server.store, after.now) }) },
+      {
+        code,
+        headers: headerPairs(responseHeaders),
+        body: JSON.stringify({ events: pollWatch(watch, after.server.store, after.now) }),
+      },
     ]
   return [
     after,
     {
       code,
-      headers: listed(said),
+      headers: headerPairs(responseHeaders),
       body: typeof body === 'string' ? body : jsonText(request.path, header(request, 'user-agent'), body),
     },
   ]
@@ -104,13 +112,17 @@ export function answerProgram(
 export const onHttpFact = (world: World, fact: HttpFact): World => serve(world, fact)[0]
 
 /** Reduces the fact and also returns the response. The world is unchanged if nothing was written. */
-export function answerHttp(world: World, fact: HttpFact, call?: AtServer['call']): Served {
+export function answerHttp(world: World, fact: HttpFact, call?: ServerContext['call']): Served {
   const [after, response] = serve(world, fact, call)
-  return after === world ? [world, response] : [announce(world, { ...after, happened: world.happened + 1 }), response]
+  return after === world
+    ? [world, response]
+    : [dispatchWatchEvents(world, { ...after, happened: world.happened + 1 }), response]
 }
 
 /** Like `answerHttp`, and the API server also calls the webhooks and aggregated APIs that run in the cluster. */
 export function answerHttpWithWebhooks(world: World, fact: HttpFact): Served {
-  const [after, response] = serveWithOthers(world, fact)
-  return after === world ? [world, response] : [announce(world, { ...after, happened: world.happened + 1 }), response]
+  const [after, response] = serveWithCallouts(world, fact)
+  return after === world
+    ? [world, response]
+    : [dispatchWatchEvents(world, { ...after, happened: world.happened + 1 }), response]
 }

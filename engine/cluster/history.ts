@@ -20,7 +20,7 @@ import { act, run } from './run.ts'
 import type { World } from './world.ts'
 
 /** An external action, with the number of facts that preceded it. */
-export interface Deed {
+export interface UserAction {
   readonly at: Millis
   readonly happened: number
   readonly fact: Fact
@@ -31,7 +31,7 @@ export interface History {
   /** The preset and seed rebuild the initial world. */
   readonly preset: string
   readonly seed: number
-  readonly deeds: readonly Deed[]
+  readonly deeds: readonly UserAction[]
   /** Checkpoints, by time. */
   readonly kept: Sorted<World, Millis>
 }
@@ -44,55 +44,56 @@ export const beginHistory = (preset: string, seed: number, world: World): Histor
   kept: setSorted(emptySorted<World, Millis>(), world.now, world),
 })
 
-const MOST_KEPT = 600
-const KEEP_EVERY: Millis = 250
+const MAX_CHECKPOINTS = 600
+const CHECKPOINT_INTERVAL: Millis = 250
 
 /** Adds a checkpoint at intervals. Drops every second one when there are too many. */
-function keep(history: History): History {
+function checkpoint(history: History): History {
   const { world, kept } = history
-  if (world.now < (lastKey(kept) ?? 0) + KEEP_EVERY) return history
+  if (world.now < (lastKey(kept) ?? 0) + CHECKPOINT_INTERVAL) return history
   const more = setSorted(kept, world.now, world)
-  return { ...history, kept: more.size > MOST_KEPT ? thinned(more) : more }
+  return { ...history, kept: more.size > MAX_CHECKPOINTS ? thinCheckpoints(more) : more }
 }
 
-function thinned(kept: Sorted<World, Millis>): Sorted<World, Millis> {
+function thinCheckpoints(kept: Sorted<World, Millis>): Sorted<World, Millis> {
   return sortedKeys(kept)
     .filter((_instant, index) => index % 2 === 1)
     .reduce((rest, instant) => deleteSorted(rest, instant), kept)
 }
 
 /** Advances the simulation to `until`, running at most `facts` facts. */
-export const passTime = (history: History, until: Millis, facts?: number): History =>
-  keep({ ...history, world: run(history.world, until, facts) })
+export const advanceHistory = (history: History, until: Millis, facts?: number): History =>
+  checkpoint({ ...history, world: run(history.world, until, facts) })
 
 /** Records an action and the world that resulted from it. */
-export const withDeed = (history: History, fact: Fact, after: World): History => {
+export const recordAction = (history: History, fact: Fact, after: World): History => {
   const { now, happened } = history.world
-  return keep({ ...history, world: after, deeds: [...history.deeds, { at: now, happened, fact }] })
+  return checkpoint({ ...history, world: after, deeds: [...history.deeds, { at: now, happened, fact }] })
 }
 
 /** Applies an action now. */
-export const doNow = (history: History, fact: Fact): History => withDeed(history, fact, act(history.world, fact))
+export const applyAction = (history: History, fact: Fact): History =>
+  recordAction(history, fact, act(history.world, fact))
 
-function latestKept(kept: Sorted<World, Millis>, instant: Millis): World {
+function latestCheckpoint(kept: Sorted<World, Millis>, instant: Millis): World {
   const instants = sortedKeys(kept)
   const found = instants.findLast((at) => at <= instant) ?? instants[0]!
   return getSorted(kept, found)!
 }
 
 /** Replays actions up to `until`. */
-function replay(world: World, deeds: readonly Deed[], until: Millis): World {
-  for (const deed of deeds) {
-    if (deed.at > until || deed.happened < world.happened) continue
-    world = run(world, deed.at, deed.happened - world.happened)
-    world = act({ ...world, now: deed.at }, deed.fact)
+function replay(world: World, deeds: readonly UserAction[], until: Millis): World {
+  for (const action of deeds) {
+    if (action.at > until || action.happened < world.happened) continue
+    world = run(world, action.at, action.happened - world.happened)
+    world = act({ ...world, now: action.at }, action.fact)
   }
   return run(world, until)
 }
 
 /** The world at a past time. Does not change the history. */
 export const worldAt = (history: History, instant: Millis): World =>
-  instant >= history.world.now ? history.world : replay(latestKept(history.kept, instant), history.deeds, instant)
+  instant >= history.world.now ? history.world : replay(latestCheckpoint(history.kept, instant), history.deeds, instant)
 
 /** Rewinds to a past time and discards everything after it. */
 export function branchAt(history: History, instant: Millis): History {
@@ -100,11 +101,11 @@ export function branchAt(history: History, instant: Millis): History {
   const world = worldAt(history, instant)
   let { kept } = history
   for (const at of sortedKeys(kept)) if (at > instant) kept = deleteSorted(kept, at)
-  return { ...history, world, kept, deeds: history.deeds.filter((deed) => deed.happened < world.happened) }
+  return { ...history, world, kept, deeds: history.deeds.filter((action) => action.happened < world.happened) }
 }
 
 /** The time of the earliest checkpoint. */
-export const beginningOf = (history: History): Millis => firstSorted(history.kept)![0]
+export const startTimeOf = (history: History): Millis => firstSorted(history.kept)![0]
 
 /** The contents of a share link. `deeds` holds the user actions. */
 export interface Shared {
@@ -113,7 +114,7 @@ export interface Shared {
   readonly preset: string
   readonly seed: number
   readonly until: Millis
-  readonly deeds: readonly Deed[]
+  readonly deeds: readonly UserAction[]
 }
 
 export const sharedFrom = ({ preset, seed, world, deeds }: History): Shared => ({
@@ -128,12 +129,12 @@ export const sharedFrom = ({ preset, seed, world, deeds }: History): Shared => (
 export type Unreadable = 'cut' | 'other-version' | 'edited'
 
 /** Limits the duration of a record, so that a replay always ends. */
-const LONGEST: Millis = hours(24 * 30)
+const MAX_DURATION: Millis = hours(24 * 30)
 
-const isInstant = (value: unknown): value is Millis => typeof value === 'number' && value >= 0 && value <= LONGEST
+const isInstant = (value: unknown): value is Millis => typeof value === 'number' && value >= 0 && value <= MAX_DURATION
 
-const isDeed = (value: unknown): value is Deed => {
-  const { at, happened, fact } = (value ?? {}) as Partial<Deed>
+const isUserAction = (value: unknown): value is UserAction => {
+  const { at, happened, fact } = (value ?? {}) as Partial<UserAction>
   return isInstant(at) && typeof happened === 'number' && typeof fact?.type === 'string'
 }
 
@@ -147,8 +148,8 @@ export function readShared(text: string): Shared | Unreadable {
   }
   if (![1, 2].includes(value.version as number)) return 'other-version'
   const { preset, seed, until, deeds } = value
-  const isWhole = typeof preset === 'string' && typeof seed === 'number' && isInstant(until)
-  if (!isWhole || !Array.isArray(deeds) || !deeds.every(isDeed)) return 'edited'
+  const isValid = typeof preset === 'string' && typeof seed === 'number' && isInstant(until)
+  if (!isValid || !Array.isArray(deeds) || !deeds.every(isUserAction)) return 'edited'
   return { version: 2, preset, seed, until, deeds }
 }
 
@@ -156,14 +157,14 @@ export function readShared(text: string): Shared | Unreadable {
  * Replays a shared record from its preset. A later release may need more or fewer facts for the same time span, so the recorded count
  * only orders an action among the facts of its own instant.
  */
-export function openShared(shared: Shared, beginning: World): History {
-  let history = beginHistory(shared.preset, shared.seed, beginning)
+export function openShared(shared: Shared, initial: World): History {
+  let history = beginHistory(shared.preset, shared.seed, initial)
   let drift = 0
-  for (const deed of shared.deeds) {
-    history = passTime(history, deed.at - 1)
-    history = passTime(history, deed.at, deed.happened + drift - history.world.happened)
-    drift = history.world.happened - deed.happened
-    history = doNow({ ...history, world: { ...history.world, now: deed.at } }, deed.fact)
+  for (const action of shared.deeds) {
+    history = advanceHistory(history, action.at - 1)
+    history = advanceHistory(history, action.at, action.happened + drift - history.world.happened)
+    drift = history.world.happened - action.happened
+    history = applyAction({ ...history, world: { ...history.world, now: action.at } }, action.fact)
   }
-  return passTime(history, shared.until)
+  return advanceHistory(history, shared.until)
 }

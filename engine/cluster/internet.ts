@@ -11,19 +11,19 @@ import type { World } from './world.ts'
 
 export type Page = HttpResponse | FetchFailure
 
-const NOBODY: Page = { error: 'no-such-host', why: 'the simulation has no internet' }
+const OFFLINE: Page = { error: 'no-such-host', why: 'the simulation has no internet' }
 
-const lent: { way: (address: string) => Page } = { way: () => NOBODY }
+const provider: { way: (address: string) => Page } = { way: () => OFFLINE }
 
-export function lendInternet(way: (address: string) => Page): void {
-  lent.way = way
+export function setInternetFetcher(fetcher: (address: string) => Page): void {
+  provider.way = fetcher
 }
 
 /** A fetched response is used once, because the next fetch may differ. */
-export function pageAt(desk: { world: World }, address: string): Page {
-  const { [address]: page, ...others } = desk.world.pages ?? {}
-  if (!page) return lent.way(address)
-  desk.world = { ...desk.world, pages: others }
+export function fetchUrl(ctx: { world: World }, address: string): Page {
+  const { [address]: page, ...others } = ctx.world.pages ?? {}
+  if (!page) return provider.way(address)
+  ctx.world = { ...ctx.world, pages: others }
   return page
 }
 
@@ -33,11 +33,11 @@ export const withPage = (world: World, address: string, page: Page): World => ({
 })
 
 /** Whether a host is public. Cluster domains and reserved example domains are never fetched. */
-export const isOfInternet = (host: string): boolean =>
+export const isPublicHost = (host: string): boolean =>
   /\.[a-z]{2,}$/i.test(host) && !/\.(?:svc|local|internal|localhost|test|example|invalid)$/i.test(host)
 
 /** Builds a URL such as `https://k8s.io/examples/pods/simple-pod.yaml`. */
-export function addressOf(host: string, port: number, { isSecure, path }: HttpRequest): string {
-  const usual = port === (isSecure ? 443 : 80)
-  return `http${isSecure ? 's' : ''}://${host}${usual ? '' : `:${port}`}${path}`
+export function buildUrl(host: string, port: number, { isSecure, path }: HttpRequest): string {
+  const isDefaultPort = port === (isSecure ? 443 : 80)
+  return `http${isSecure ? 's' : ''}://${host}${isDefaultPort ? '' : `:${port}`}${path}`
 }

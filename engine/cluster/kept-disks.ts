@@ -3,7 +3,7 @@
  * on a machine, so the same lookup finds them.
  */
 
-import { type DiskWork, directoryOf } from '../controllers/csi/disks.ts'
+import { type DiskOperation, directoryOf } from '../controllers/csi/disks.ts'
 import { type Files, noFiles, textFile } from '../images/file-tree.ts'
 import { deleteSorted, setSorted, visitSorted } from '../std/sorted.ts'
 import { filesElsewhere } from './asking-servers.ts'
@@ -13,13 +13,13 @@ import type { World } from './world.ts'
 const dataOf = (directory: string): string => `${directory}/vol_data.json`
 
 function without(disks: Files, directory: string): Files {
-  let left = disks
-  visitSorted(disks, (_, path) => void (path.startsWith(directory) && (left = deleteSorted(left, path))))
-  return left
+  let remaining = disks
+  visitSorted(disks, (_, path) => void (path.startsWith(directory) && (remaining = deleteSorted(remaining, path))))
+  return remaining
 }
 
 /** Copies the disk's current contents from wherever it is. */
-function copied(world: World, from: string, directory: string, disks: Files): Files {
+function copyDisk(world: World, from: string, directory: string, disks: Files): Files {
   let files = setSorted(disks, dataOf(directory), textFile('{}', 0o644, world.now))
   visitSorted(
     filesElsewhere(world, '', dataOf(from)),
@@ -31,8 +31,8 @@ function copied(world: World, from: string, directory: string, disks: Files): Fi
   return files
 }
 
-export function keepDisk(world: World, goes: boolean, { driver, handle, from }: DiskWork): World {
+export function applyDiskOperation(world: World, isDelete: boolean, { driver, handle, from }: DiskOperation): World {
   const at = (volumeHandle: string): string => directoryOf({ driver, volumeHandle })
   const disks = without(world.disks ?? noFiles, at(handle))
-  return { ...world, disks: goes || from === undefined ? disks : copied(world, at(from), at(handle), disks) }
+  return { ...world, disks: isDelete || from === undefined ? disks : copyDisk(world, at(from), at(handle), disks) }
 }

@@ -7,7 +7,7 @@
 
 import type { Status } from '../api/status.ts'
 import { badRequest } from '../apiserver/refusals.ts'
-import { type KubeletQuestion, silentKubelet } from '../apiserver/subresources/kubelet.ts'
+import { type KubeletRequest, kubeletUnreachableError } from '../apiserver/subresources/kubelet.ts'
 import { getObject } from '../etcd/store.ts'
 import { uidOnMachine } from '../kinds/core/pod/pod-state.ts'
 import { recordIn } from '../node/kubelet/resting-pod.ts'
@@ -18,30 +18,30 @@ import { instantOf } from '../std/time.ts'
 import type { World } from './world.ts'
 
 /** The error for an unreachable kubelet; undefined if it is reachable. */
-export function unreachable(world: World, question: KubeletQuestion): Status | undefined {
-  const { node } = question
+export function kubeletDialError(world: World, query: KubeletRequest): Status | undefined {
+  const { node } = query
   const machine = getSorted(world.machines, node)
   const isDown = !machine || hasSorted(world.faults.down, node)
   if (!isDown && machine.kubelet.running) return undefined
-  const why = isDown ? 'no route to host' : 'connection refused'
-  return silentKubelet(question, machine?.identity.address ?? node, why)
+  const cause = isDown ? 'no route to host' : 'connection refused'
+  return kubeletUnreachableError(query, machine?.identity.address ?? node, cause)
 }
 
-export function uidOf(world: World, { namespace, pod }: KubeletQuestion): string {
+export function uidOf(world: World, { namespace, pod }: KubeletRequest): string {
   const found = getObject(world.server.store, 'pods', `${namespace}/${pod}`)
   return found ? uidOnMachine(found) : ''
 }
 
-const numberIn = (parameters: KubeletQuestion['parameters'], name: string): number | undefined => {
+const numberIn = (parameters: KubeletRequest['parameters'], name: string): number | undefined => {
   const text = parameters[name]
   return typeof text === 'string' && /^\d+$/.test(text) ? Number(text) : undefined
 }
 
 export const isOn = (value: unknown): boolean => value !== undefined && value !== 'false' && value !== '0'
 
-export const follows = ({ parameters }: KubeletQuestion): boolean => isOn(parameters.follow)
+export const isFollowing = ({ parameters }: KubeletRequest): boolean => isOn(parameters.follow)
 
-export function logOptions({ parameters }: KubeletQuestion, world: World): LogOptions {
+export function logOptions({ parameters }: KubeletRequest, world: World): LogOptions {
   const [tailLines, limitBytes] = [numberIn(parameters, 'tailLines'), numberIn(parameters, 'limitBytes')]
   const sinceSeconds = numberIn(parameters, 'sinceSeconds')
   const sinceTime =
@@ -56,16 +56,16 @@ export function logOptions({ parameters }: KubeletQuestion, world: World): LogOp
 }
 
 /** Whether the log is complete because its container is not running. */
-export function isLogAtEnd(world: World, question: KubeletQuestion): boolean {
-  const record = recordIn(getSorted(world.machines, question.node)!, uidOf(world, question))
-  const latest = record && latestContainer(record.runtime, question.container)
-  return latest?.state !== 'running' || isOn(question.parameters.previous)
+export function isLogAtEnd(world: World, query: KubeletRequest): boolean {
+  const record = recordIn(getSorted(world.machines, query.node)!, uidOf(world, query))
+  const latest = record && latestContainer(record.runtime, query.container)
+  return latest?.state !== 'running' || isOn(query.parameters.previous)
 }
 
-export function logText(world: World, question: KubeletQuestion, options: LogOptions): string | Status {
-  const silent = unreachable(world, question)
-  if (silent) return silent
-  const machine = getSorted(world.machines, question.node)!
-  const answer = readContainerLog(machine, uidOf(world, question), question.container, options)
-  return 'problem' in answer ? badRequest(answer.problem) : answer.text
+export function logText(world: World, query: KubeletRequest, options: LogOptions): string | Status {
+  const dialError = kubeletDialError(world, query)
+  if (dialError) return dialError
+  const machine = getSorted(world.machines, query.node)!
+  const result = readContainerLog(machine, uidOf(world, query), query.container, options)
+  return 'problem' in result ? badRequest(result.problem) : result.text
 }

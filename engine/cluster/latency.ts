@@ -10,7 +10,7 @@ export const deliveryLatency = (at: At, client: string): Millis =>
   1 + Math.floor(at.draw('delivery', client, at.now) * 3)
 
 /** kube-proxy's `minSyncPeriod`. Until the next sync, its rules can still route to deleted Pods. */
-export const PROXIES_REST: Millis = seconds(1)
+export const PROXY_MIN_SYNC_PERIOD: Millis = seconds(1)
 
 /** From sending a request to receiving its response. */
 export const requestLatency = (at: At, client: string): Millis => 1 + Math.floor(at.draw('request', client, at.now) * 3)

@@ -11,8 +11,8 @@ import { getObject, listObjects } from '../etcd/store.ts'
 import { recordIn } from '../node/kubelet/resting-pod.ts'
 import { leaseFor } from '../node/network/flannel.ts'
 import { podAt } from '../node/network/machine-network.ts'
-import type { Machines } from '../node/network/machines.ts'
-import { type Judgement, judge, type PolicedPod, selects } from '../node/network/policies.ts'
+import type { NetworkTopology } from '../node/network/machines.ts'
+import { evaluatePolicies, type PodWithPolicies, type PolicyDecision, selectsPod } from '../node/network/policies.ts'
 import type { Machine } from '../node/slice.ts'
 import { parseIpv4 } from '../std/ipv4.ts'
 import { getSorted, sortedValues, visitSorted } from '../std/sorted.ts'
@@ -36,41 +36,46 @@ function isEnforcing(machine: Machine): boolean {
   return found
 }
 
-interface Placed extends PolicedPod {
+interface PodOnNode extends PodWithPolicies {
   readonly node: string
 }
 
 /** The Pod with this Pod IP. `near` is any machine that knows the other nodes' Pod CIDRs. */
-function podWith(world: World, near: string, address: string, network: Machines['network']): Placed | undefined {
-  const around = network(near)
-  const node = (around && leaseFor(around, address)?.node) ?? near
+function findPodByIp(
+  world: World,
+  near: string,
+  address: string,
+  network: NetworkTopology['network'],
+): PodOnNode | undefined {
+  const nearNetwork = network(near)
+  const node = (nearNetwork && leaseFor(nearNetwork, address)?.node) ?? near
   const machine = getSorted(world.machines, node)
   const link = machine && podAt(machine.network, address)
-  const known = link && getSorted(machine.pods, link.uid)?.pod
-  if (!known) return undefined
-  const { namespace, name } = known.metadata
+  const localPod = link && getSorted(machine.pods, link.uid)?.pod
+  if (!localPod) return undefined
+  const { namespace, name } = localPod.metadata
   const store = storeOf(world)
-  const pod = (getObject(store, 'pods', `${namespace}/${name}`) ?? known) as Pod
+  const pod = (getObject(store, 'pods', `${namespace}/${name}`) ?? localPod) as Pod
   const policies = listObjects(store, POLICIES, namespace) as readonly NetworkPolicy[]
   return {
     node,
     pod,
     namespaceLabels: getObject(store, 'namespaces', namespace!)?.metadata.labels,
-    policies: policies.filter((policy) => selects(policy, pod)),
+    policies: policies.filter((policy) => selectsPod(policy, pod)),
   }
 }
 
 /** The IPs of the Pods on a node that a policy selects; undefined if the agent does not run there. */
-export function policedOn(world: World, node: string): readonly string[] | undefined {
+export function policySelectedIps(world: World, node: string): readonly string[] | undefined {
   const machine = getSorted(world.machines, node)!
   if (!isEnforcing(machine)) return undefined
   return sortedValues(machine.network.pods)
     .map(({ address }) => address)
-    .filter((address) => podWith(world, node, address, () => undefined)!.policies.length > 0)
+    .filter((address) => findPodByIp(world, node, address, () => undefined)!.policies.length > 0)
     .sort((one, other) => parseIpv4(one)! - parseIpv4(other)!)
 }
 
-const nobody = (node: string, { pod, policies }: PolicedPod): Judgement => {
+const unenforcedVerdict = (node: string, { pod, policies }: PodWithPolicies): PolicyDecision => {
   const names = policies.map(({ metadata }) => metadata.name).join(', ')
   return {
     allowed: true,
@@ -79,14 +84,19 @@ const nobody = (node: string, { pod, policies }: PolicedPod): Judgement => {
 }
 
 /** Evaluates a new connection. Only the agents on the source and destination nodes take part. */
-export function judging(world: World, network: Machines['network']): NonNullable<Machines['judge']> {
+export function policyEvaluator(
+  world: World,
+  network: NetworkTopology['network'],
+): NonNullable<NetworkTopology['judge']> {
   return (node, hook, packet) => {
-    const source = podWith(world, node, packet.source, network)
-    const target = podWith(world, node, packet.destination, network)
-    const concerned = [source, hook === 'POSTROUTING' ? target : undefined].find(
+    const source = findPodByIp(world, node, packet.source, network)
+    const target = findPodByIp(world, node, packet.destination, network)
+    const selected = [source, hook === 'POSTROUTING' ? target : undefined].find(
       (one) => one && one.node === node && one.policies.length > 0,
     )
-    if (!concerned) return undefined
-    return isEnforcing(getSorted(world.machines, node)!) ? judge({ packet, source, target }) : nobody(node, concerned)
+    if (!selected) return undefined
+    return isEnforcing(getSorted(world.machines, node)!)
+      ? evaluatePolicies({ packet, source, target })
+      : unenforcedVerdict(node, selected)
   }
 }

@@ -8,23 +8,23 @@
 import type { Pod, ServiceCIDR } from '../api/types.generated.ts'
 import { SERVER_HOST, SERVER_PORT } from '../apiserver/address.ts'
 import { collectionOf, getObject } from '../etcd/store.ts'
-import type { Answer, Query } from '../images/dns/message.ts'
+import type { DnsResponse, Query } from '../images/dns/message.ts'
 import { lookUp, parseResolvConf } from '../images/dns/resolver.ts'
 import type { FetchFailure } from '../images/program.ts'
 import { daemonAt } from '../node/daemons.ts'
 import { dnsViewOf } from '../node/dns/dns-view-of.ts'
 import { resolve, type Upstream } from '../node/dns/server.ts'
-import { hostsFile, resolverFile } from '../node/kubelet/host-names.ts'
+import { hostsFile, resolvConf } from '../node/kubelet/host-names.ts'
 import { recordIn } from '../node/kubelet/resting-pod.ts'
 import { type Echo, echo } from '../node/network/echo.ts'
-import { flannelSees, leasesOf } from '../node/network/flannel.ts'
-import { type MachineNetwork, WIRE } from '../node/network/machine-network.ts'
-import type { Machines } from '../node/network/machines.ts'
-import type { Place } from '../node/network/packet.ts'
+import { leasesOf, withFlannelLeases } from '../node/network/flannel.ts'
+import { type MachineNetwork, NODE_NETWORK } from '../node/network/machine-network.ts'
+import type { NetworkTopology } from '../node/network/machines.ts'
+import type { NetworkLocation } from '../node/network/packet.ts'
 import type { Protocol } from '../node/network/rule.ts'
 import { machineTables } from '../node/network/tables.ts'
 import { type Connection, connect } from '../node/network/trace.ts'
-import { choiceOn, type Proxying } from '../node/proxy/choice.ts'
+import { type ProxyState, proxyConfigOf } from '../node/proxy/choice.ts'
 import { iptablesShown, proxyTables } from '../node/proxy/mode.ts'
 import type { ProxyNode } from '../node/proxy/objects.ts'
 import { proxyViewOf } from '../node/proxy/proxy-view.ts'
@@ -34,16 +34,16 @@ import type { KernelRules } from '../node/turn.ts'
 import type { HttpRequest } from '../std/http.ts'
 import { getSorted, hasSorted, type Sorted, visitSorted } from '../std/sorted.ts'
 import { type Millis, seconds } from '../std/time.ts'
-import { hostBehind } from './balancing.ts'
-import { judging, policedOn } from './network-policies.ts'
-import { atOf, cohortOf, linkName, machineOf, storeOf, type World } from './world.ts'
+import { pickBackendNode } from './balancing.ts'
+import { policyEvaluator, policySelectedIps } from './network-policies.ts'
+import { atOf, linkName, machineOf, sharedInformerOf, storeOf, type World } from './world.ts'
 
 const NAMES = new WeakMap<object, ReadonlyMap<string, string>>()
 
 /** Machine names by node IP. */
 function namesByAddress(machines: Sorted<Machine>): ReadonlyMap<string, string> {
-  const known = NAMES.get(machines)
-  if (known) return known
+  const cached = NAMES.get(machines)
+  if (cached) return cached
   const names = new Map<string, string>()
   visitSorted(machines, ({ identity }, name) => void names.set(identity.address, name))
   NAMES.set(machines, names)
@@ -54,7 +54,10 @@ function namesByAddress(machines: Sorted<Machine>): ReadonlyMap<string, string> 
 function networkOf(world: World, name: string): MachineNetwork | undefined {
   const machine = getSorted(world.machines, name)
   if (!machine || hasSorted(world.faults.down, name)) return undefined
-  return flannelSees(machine.network, leasesOf(collectionOf(cohortOf(world, 'kube-proxies').seen, 'nodes').objects))
+  return withFlannelLeases(
+    machine.network,
+    leasesOf(collectionOf(sharedInformerOf(world, 'kube-proxies').seen, 'nodes').objects),
+  )
 }
 
 /** The hostNetwork Pod that listens on this port. */
@@ -70,7 +73,7 @@ function serverOnHost(machine: Machine, port: number): string | undefined {
 export const isApiServer = (address: string, port: number): boolean => address === SERVER_HOST && port === SERVER_PORT
 
 /** The Pod or host daemon that listens on a port. */
-function serverAt(world: World, place: Place, address: string, port: number): string | undefined {
+function serverAt(world: World, place: NetworkLocation, address: string, port: number): string | undefined {
   const machine = place.of === 'outside' ? undefined : getSorted(world.machines, place.node)
   if (!machine || place.of === 'outside') return undefined
   if (place.of === 'machine') return serverOnHost(machine, port) ?? daemonAt(machine, address, port)
@@ -78,30 +81,33 @@ function serverAt(world: World, place: Place, address: string, port: number): st
 }
 
 /** A Pod's network namespace: its own, or the host's. */
-export function placeOfPod(world: World, { machine, pod }: { readonly machine: string; readonly pod: string }): Place {
+export function placeOfPod(
+  world: World,
+  { machine, pod }: { readonly machine: string; readonly pod: string },
+): NetworkLocation {
   if (pod === HOST) return { of: 'machine', node: machine }
-  const kept = getSorted(getSorted(world.machines, machine)!.pods, pod)
-  return kept?.pod.spec.hostNetwork ? { of: 'machine', node: machine } : { of: 'pod', node: machine, uid: pod }
+  const record = getSorted(getSorted(world.machines, machine)!.pods, pod)
+  return record?.pod.spec.hostNetwork ? { of: 'machine', node: machine } : { of: 'pod', node: machine, uid: pod }
 }
 
-const RANGES = 'servicecidrs.networking.k8s.io'
+const SERVICE_CIDRS = 'servicecidrs.networking.k8s.io'
 
 const hasPolicies = (world: World): boolean =>
   (getSorted(storeOf(world).collections, 'networkpolicies.networking.k8s.io')?.objects.size ?? 0) > 0
 
 /** kube-proxy's mode and cached view on a machine. Only nftables mode needs the Service CIDRs. */
-export function proxyingOn(world: World, name: string): Proxying {
+export function proxyingOn(world: World, name: string): ProxyState {
   const machine = machineOf(world, name)
-  const choice = choiceOn(machine)
+  const choice = proxyConfigOf(machine)
   const node: ProxyNode = { name, address: machine.identity.address }
-  const range = choice.mode === 'nftables' ? getObject(storeOf(world), RANGES, 'kubernetes') : undefined
+  const range = choice.mode === 'nftables' ? getObject(storeOf(world), SERVICE_CIDRS, 'kubernetes') : undefined
   const serviceCidrs = (range as ServiceCIDR | undefined)?.spec?.cidrs
-  const view = proxyViewOf(cohortOf(world, 'kube-proxies').seen)
+  const view = proxyViewOf(sharedInformerOf(world, 'kube-proxies').seen)
   return { ...choice, view, node: serviceCidrs ? { ...node, serviceCidrs } : node }
 }
 
 /** The network interface that packet traces use. */
-export function machinesOf(world: World): Machines {
+export function machinesOf(world: World): NetworkTopology {
   const network = (name: string) => networkOf(world, name)
   return {
     network,
@@ -115,8 +121,8 @@ export function machinesOf(world: World): Machines {
       place.of === 'outside' ? isApiServer(address, port) : serverAt(world, place, address, port) !== undefined,
     isCut: (from, to) => hasSorted(world.faults.cut, linkName([from, to])),
     draw: atOf(world).draw,
-    ...(world.cloud && { outsideRoute: (packet) => hostBehind(world, packet) }),
-    ...(hasPolicies(world) && { judge: judging(world, network) }),
+    ...(world.cloud && { outsideRoute: (packet) => pickBackendNode(world, packet) }),
+    ...(hasPolicies(world) && { judge: policyEvaluator(world, network) }),
   }
 }
 
@@ -125,7 +131,7 @@ export function rulesOf(world: World, name: string): KernelRules {
   const proxy = proxyingOn(world, name)
   const shown = iptablesShown(proxy.mode, proxy.view, proxy.node)
   const tables = machineTables(networkOf(world, name)!, shown)
-  return { tables, proxy, policed: policedOn(world, name) }
+  return { tables, proxy, policed: policySelectedIps(world, name) }
 }
 
 type WithData = { readonly data?: Readonly<Record<string, string>> }
@@ -136,23 +142,30 @@ const DEFAULT_COREFILE = '.:53 {\n    kubernetes cluster.local in-addr.arpa ip6.
 const PUBLIC_NAME = /\.(?:com|org|net|info|edu|gov|dev|app|cloud|[a-z]{2})\.?$/i
 
 /** The nodes' resolver, which does not know cluster names. */
-const askElsewhere = ({ name }: Query): Answer =>
-  PUBLIC_NAME.test(name) ? NO_ANSWER : { ...NO_ANSWER, rcode: 'NXDOMAIN', flags: ['qr', 'rd', 'ra'] }
+const queryNodeResolver = ({ name }: Query): DnsResponse =>
+  PUBLIC_NAME.test(name) ? SERVFAIL : { ...SERVFAIL, rcode: 'NXDOMAIN', flags: ['qr', 'rd', 'ra'] }
 
-const isElsewhere = (nameserver: string): boolean => nameserver === WIRE.gateway || nameserver === '/etc/resolv.conf'
+const isNodeResolver = (nameserver: string): boolean =>
+  nameserver === NODE_NETWORK.gateway || nameserver === '/etc/resolv.conf'
 
 /** CoreDNS's response, from its cache of the cluster and its Corefile. */
-function dnsAnswer(world: World, query: Query): Answer {
-  const { seen } = cohortOf(world, 'coredns')
+function dnsAnswer(world: World, query: Query): DnsResponse {
+  const { seen } = sharedInformerOf(world, 'coredns')
   const map = getObject(seen, 'configmaps', 'kube-system/coredns') as WithData | undefined
   const corefile = map?.data?.Corefile ?? DEFAULT_COREFILE
-  const upstream: Upstream = (question, servers) => (servers.some(isElsewhere) ? askElsewhere(question) : NO_ANSWER)
+  const upstream: Upstream = (forwarded, servers) =>
+    servers.some(isNodeResolver) ? queryNodeResolver(forwarded) : SERVFAIL
   return resolve({ view: dnsViewOf(seen), corefile, upstream, draw: atOf(world).draw }, query)
 }
 
 /** Sends a DNS query to a nameserver; undefined if there is no response. */
-export function askName(world: World, from: Place, nameserver: string, query: Query): Answer | undefined {
-  if (isElsewhere(nameserver)) return askElsewhere(query)
+export function queryNameserver(
+  world: World,
+  from: NetworkLocation,
+  nameserver: string,
+  query: Query,
+): DnsResponse | undefined {
+  if (isNodeResolver(nameserver)) return queryNodeResolver(query)
   const attempt = `${query.name} ${query.type} ${world.happened}`
   const { answeredBy } = connect(machinesOf(world), from, nameserver, 53, 'udp', { attempt })
   return answeredBy ? dnsAnswer(world, query) : undefined
@@ -163,10 +176,10 @@ const IPV4 = /^\d+\.\d+\.\d+\.\d+$/
 export const isAddress = (host: string): boolean => IPV4.test(host)
 
 /** The resolver tries twice, for five seconds each. */
-const RESOLVING_GIVES_UP: Millis = seconds(10)
+const DNS_TIMEOUT: Millis = seconds(10)
 
 /** The kernel sends seven SYNs with exponential backoff. */
-const CONNECTING_GIVES_UP: Millis = seconds(131)
+const CONNECT_TIMEOUT: Millis = seconds(131)
 
 type Found = { readonly address: string } | FetchFailure
 
@@ -178,33 +191,33 @@ function addressInHosts(hosts: string, name: string): string | undefined {
 }
 
 /** Stands in for the host session during the first login, which resolves names before the session is recorded. */
-const NEWCOMER = { pod: { metadata: { name: '' }, spec: { hostNetwork: true } } as Pod, status: { podIP: '' } }
+const FIRST_LOGIN = { pod: { metadata: { name: '' }, spec: { hostNetwork: true } } as Pod, status: { podIP: '' } }
 
 /** Resolves a host name as a program in a Pod does. */
-export function findAddress(
+export function resolveHost(
   world: World,
   from: { readonly machine: string; readonly pod: string },
   host: string,
 ): Found {
   if (IPV4.test(host)) return { address: host }
   const machine = getSorted(world.machines, from.machine)!
-  const record = recordIn(machine, from.pod) ?? (from.pod === HOST ? NEWCOMER : undefined)
+  const record = recordIn(machine, from.pod) ?? (from.pod === HOST ? FIRST_LOGIN : undefined)
   if (!record) return { error: 'no-such-host' }
   const { pod, status } = record
-  const written = addressInHosts(hostsFile(pod, status.podIP ?? '', machine.name, machine.identity), host)
-  if (written) return { address: written }
-  const config = parseResolvConf(resolverFile(pod, machine.identity))
+  const fromHosts = addressInHosts(hostsFile(pod, status.podIP ?? '', machine.name, machine.identity), host)
+  if (fromHosts) return { address: fromHosts }
+  const config = parseResolvConf(resolvConf(pod, machine.identity))
   const place = placeOfPod(world, from)
-  let silent = false
-  const ask = (query: Query): Answer => {
-    const answer = askName(world, place, config.nameservers[0] ?? '', query)
-    silent ||= answer === undefined
-    return answer ?? NO_ANSWER
+  let timedOut = false
+  const sendQuery = (query: Query): DnsResponse => {
+    const answer = queryNameserver(world, place, config.nameservers[0] ?? '', query)
+    timedOut ||= answer === undefined
+    return answer ?? SERVFAIL
   }
-  const { addresses } = lookUp(host, config, ask)
+  const { addresses } = lookUp(host, config, sendQuery)
   const address = addresses.find((text) => IPV4.test(text))
   if (address) return { address }
-  return { error: 'no-such-host', after: silent ? RESOLVING_GIVES_UP : 0 }
+  return { error: 'no-such-host', after: timedOut ? DNS_TIMEOUT : 0 }
 }
 
 /** Sends a ping or traceroute probe from a Pod. No server has to listen. */
@@ -214,12 +227,12 @@ export function echoFrom(
   host: string,
   protocol: Protocol,
 ): Echo | FetchFailure {
-  const found = findAddress(world, from, host)
+  const found = resolveHost(world, from, host)
   if ('error' in found) return found
   return echo(machinesOf(world), placeOfPod(world, from), found.address, protocol, { attempt: world.happened })
 }
 
-const NO_ANSWER: Answer = { rcode: 'SERVFAIL', flags: [], answer: [], authority: [], additional: [] }
+const SERVFAIL: DnsResponse = { rcode: 'SERVFAIL', flags: [], answer: [], authority: [], additional: [] }
 
 const ERRORS: Readonly<Record<string, FetchFailure['error']>> = {
   rejected: 'refused',
@@ -231,7 +244,7 @@ const ERRORS: Readonly<Record<string, FetchFailure['error']>> = {
 export const failureOf = ({ verdict, errorAfterMillis }: Connection, address: string): FetchFailure => ({
   error: ERRORS[verdict.outcome] ?? 'timeout',
   address,
-  after: Math.min(errorAfterMillis, CONNECTING_GIVES_UP),
+  after: Math.min(errorAfterMillis, CONNECT_TIMEOUT),
 })
 
 /** The server that a connection reached, with the addresses that it sees. */
@@ -251,12 +264,12 @@ export const arrivedAt = ({ remote, local }: Reached, request: HttpRequest): Htt
   ...(request.isSecure && { dialled: request.local }),
 })
 
-interface Named {
+interface Resolved {
   /** The resolved IP address. */
   readonly address: string
 }
 
-export type Destination = (Reached | { readonly isApiServer: true }) & Named
+export type Destination = (Reached | { readonly isApiServer: true }) & Resolved
 
 export function reachedServer(world: World, { reached, verdict }: Connection): Reached | undefined {
   if (verdict.outcome !== 'answered' || !reached || reached.place.of === 'outside') return undefined
@@ -275,10 +288,10 @@ export function destinationOf(
   port: number,
   { protocol, attempt }: { readonly protocol: 'tcp' | 'udp'; readonly attempt: string },
 ): Destination | FetchFailure {
-  const found = findAddress(world, from, host)
+  const found = resolveHost(world, from, host)
   if ('error' in found) return found
-  const made = connect(machinesOf(world), placeOfPod(world, from), found.address, port, protocol, { attempt })
-  const isOutside = made.verdict.outcome === 'answered' && made.reached?.place.of === 'outside'
-  const reached = isOutside ? ({ isApiServer: true } as const) : reachedServer(world, made)
-  return reached ? { ...reached, ...found } : failureOf(made, found.address)
+  const connection = connect(machinesOf(world), placeOfPod(world, from), found.address, port, protocol, { attempt })
+  const isOutside = connection.verdict.outcome === 'answered' && connection.reached?.place.of === 'outside'
+  const reached = isOutside ? ({ isApiServer: true } as const) : reachedServer(world, connection)
+  return reached ? { ...reached, ...found } : failureOf(connection, found.address)
 }

@@ -7,11 +7,11 @@
 
 import type { KubeObject } from '../api/object.ts'
 import type { Lease, Node } from '../api/types.generated.ts'
-import type { AtServer } from '../apiserver/server.ts'
+import type { ServerContext } from '../apiserver/server.ts'
 import { leaseAsOf, nodeAsOf } from '../node/heartbeat.ts'
 import { part } from '../std/part.ts'
 import { getSorted, hasSorted, sortedValues } from '../std/sorted.ts'
-import { answerInstead } from './aggregated.ts'
+import { handleDelegatedRequest } from './aggregated.ts'
 import type { World } from './world.ts'
 
 const controlPlane = part<typeof import('./control-plane/index.ts')>('control-plane')
@@ -19,22 +19,22 @@ const controlPlane = part<typeof import('./control-plane/index.ts')>('control-pl
 const NODE_LEASES = 'kube-node-lease'
 
 /** The hooks through which the API server accesses the rest of the world. */
-export const lentBy = (world: World): Pick<AtServer, 'present' | 'behind' | 'runs'> => ({
-  present: presentIn(world),
+export const serverHooksOf = (world: World): Pick<ServerContext, 'present' | 'behind' | 'runs'> => ({
+  present: withCurrentHeartbeats(world),
   runs: (program) => isRunning(world, program),
-  behind: (question) => answerInstead(world, question),
+  behind: (query) => handleDelegatedRequest(world, query),
 })
 
 /** With a control plane on machines, one running instance is sufficient. */
 const isRunning = ({ controlPlane: plane, faults }: World, program: string): boolean =>
   plane ? sortedValues(plane.running).some((running) => program in running) : !hasSorted(faults.down, program)
 
-const presentIn =
-  (world: World): NonNullable<AtServer['present']> =>
+const withCurrentHeartbeats =
+  (world: World): NonNullable<ServerContext['present']> =>
   (resource, object): KubeObject => {
     const { name, namespace } = object.metadata
     if (world.controlPlane && resource === 'leases.coordination.k8s.io' && namespace === 'kube-system')
-      return controlPlane().renewed(world, object as Lease)
+      return controlPlane().withRenewTime(world, object as Lease)
     const isLease = resource === 'leases.coordination.k8s.io' && namespace === NODE_LEASES
     if (!isLease && resource !== 'nodes') return object
     const machine = getSorted(world.machines, name)

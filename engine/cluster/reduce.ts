@@ -6,8 +6,8 @@
 import { part } from '../std/part.ts'
 import { hasSorted } from '../std/sorted.ts'
 import { addMachine } from './add-machine.ts'
-import { announce } from './announce.ts'
-import { onAskArrived, onCohortDelivered, onMachineFact, onSchedulerFact } from './components.ts'
+import { dispatchWatchEvents } from './announce.ts'
+import { onMachineFact, onRequestArrived, onSchedulerFact, onSharedInformerDelivery } from './components.ts'
 import { configureImages } from './configure-images.ts'
 import { onControllerFact } from './control.ts'
 import type { Fact } from './fact.ts'
@@ -16,20 +16,20 @@ import type { World } from './world.ts'
 
 const network = part<typeof import('./traffic.ts')>('network')
 const controlPlane = part<typeof import('./control-plane/index.ts')>('control-plane')
-const person = part<typeof import('./terminal/person.ts')>('person')
+const userInput = part<typeof import('./terminal/person.ts')>('person')
 
-function happen(world: World, fact: Fact): World {
+function applyFact(world: World, fact: Fact): World {
   switch (fact.type) {
     case 'changes/delivered':
       return hasSorted(world.cohorts, fact.client)
-        ? onCohortDelivered(world, fact.client)
+        ? onSharedInformerDelivery(world, fact.client)
         : onControllerFact(world, fact)
     case 'key/taken':
     case 'key/due':
     case 'request/arrived':
       return onControllerFact(world, fact)
     case 'ask/arrived':
-      return onAskArrived(world, fact)
+      return onRequestArrived(world, fact)
     case 'control-plane/happened':
       return controlPlane().onControlPlaneEvent(world, fact.event)
     case 'images/configured':
@@ -43,7 +43,7 @@ function happen(world: World, fact: Fact): World {
     case 'file/saved':
     case 'page/fetched':
     case 'program/woke':
-      return person().onPersonFact(world, fact)
+      return userInput().onUserFact(world, fact)
     case 'component/crashed':
     case 'component/started':
     case 'watch/stalled':
@@ -63,7 +63,11 @@ function happen(world: World, fact: Fact): World {
 }
 
 export function reduce(world: World, fact: Fact): World {
-  const happened = happen(world, fact)
-  const after = happened.controlPlane ? controlPlane().follow(world, happened) : happened
-  return announce(world, { ...after, happened: world.happened + 1 }, 'client' in fact ? fact.client : undefined)
+  const happened = applyFact(world, fact)
+  const after = happened.controlPlane ? controlPlane().syncControlPlane(world, happened) : happened
+  return dispatchWatchEvents(
+    world,
+    { ...after, happened: world.happened + 1 },
+    'client' in fact ? fact.client : undefined,
+  )
 }

@@ -9,7 +9,7 @@ import { reduce } from './reduce.ts'
 import type { World } from './world.ts'
 
 /** Runs the next fact and returns it with the new world; undefined if the agenda is empty. */
-export function stepTold(world: World): readonly [World, Fact] | undefined {
+export function stepWithFact(world: World): readonly [World, Fact] | undefined {
   const next = takeNext(world.agenda)
   if (!next) return undefined
   const { item, due, rest } = next
@@ -17,7 +17,7 @@ export function stepTold(world: World): readonly [World, Fact] | undefined {
 }
 
 /** Runs the next fact, if there is one. */
-export const step = (world: World): World => stepTold(world)?.[0] ?? world
+export const step = (world: World): World => stepWithFact(world)?.[0] ?? world
 
 export const nextFact = (world: World): Fact | undefined => takeNext(world.agenda)?.item
 
@@ -29,9 +29,9 @@ export const act = (world: World, fact: Fact): World => reduce(world, fact)
  * `until`.
  */
 export function run(world: World, until: Millis, facts = Number.POSITIVE_INFINITY): World {
-  let left = facts
+  let remaining = facts
   for (let due = nextDue(world.agenda); due !== undefined && due <= until; due = nextDue(world.agenda)) {
-    if (left-- <= 0) return world
+    if (remaining-- <= 0) return world
     world = step(world)
   }
   return world.now < until ? { ...world, now: until } : world

@@ -2,7 +2,7 @@
  * Saves a world as JSON and loads it again. Versions of the store share most of their structure, so every object that occurs more
  * than once is written once and referred to by number. The envelope names the format, and older formats are migrated on loading.
  */
-import { remembered } from '../std/remembered.ts'
+import { memoize } from '../std/remembered.ts'
 import type { World } from './world.ts'
 
 const FORMAT = 'kubefold world 2'
@@ -31,8 +31,8 @@ function collect(root: Node): readonly unknown[] {
   const numbers = new Map<Node, number>()
   const nodes: unknown[] = []
   const visit = (node: Node): number => {
-    const known = numbers.get(node)
-    if (known !== undefined) return known
+    const cached = numbers.get(node)
+    if (cached !== undefined) return cached
     const part = (value: unknown) => (isNode(value) ? [visit(value)] : value)
     const written = Array.isArray(node)
       ? node.map(part)
@@ -62,7 +62,7 @@ const hexOf = (text: string): string => checksumOf(text).toString(16).padStart(8
 const digestOf = (text: string): string => hexOf(text) + hexOf(`~${text}`)
 
 /** Memoized, so shared nodes are hashed once. */
-const nodeDigest: (node: Node) => string = remembered((node: Node): string => {
+const nodeDigest: (node: Node) => string = memoize((node: Node): string => {
   const part = (value: unknown) => (isNode(value) ? nodeDigest(value) : JSON.stringify(value))
   return digestOf(
     Array.isArray(node)
@@ -88,7 +88,7 @@ function restore(nodes: readonly unknown[]): unknown {
   return built.at(-1)
 }
 
-function parsed(text: string): Partial<Saved> {
+function parseEnvelope(text: string): Partial<Saved> {
   try {
     const saved: unknown = JSON.parse(text)
     return isNode(saved) ? (saved as Partial<Saved>) : {}
@@ -99,7 +99,7 @@ function parsed(text: string): Partial<Saved> {
 
 /** Returns the world, or an error message. */
 export function loadWorld(text: string): World | string {
-  const { format, nodes, checksum } = parsed(text)
+  const { format, nodes, checksum } = parseEnvelope(text)
   if (typeof format !== 'string' || !Array.isArray(nodes)) return 'This is not a saved world, or it was cut short.'
   const migrate = MIGRATIONS.get(format)
   if (!migrate) return `This world was saved as "${format}"; this version reads "${FORMAT}".`

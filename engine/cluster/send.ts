@@ -1,15 +1,15 @@
 /** Sends requests from built-in components to the API server under a client identity. */
 import { handle } from '../apiserver/handle.ts'
 import type { Request, Response, User } from '../apiserver/request.ts'
-import type { Ask, EventNote } from '../client/controller.ts'
-import { recordingOf } from '../client/events.ts'
+import type { ApiRequest, EventSpec } from '../client/controller.ts'
+import { buildEventWrite } from '../client/events.ts'
 import { requestOf } from '../client/informed.ts'
 import type { EventSource } from '../kinds/core/event/brief.ts'
 import { part } from '../std/part.ts'
 import { atOf, storeOf, type World } from './world.ts'
 
 /** A client's identity. The user agent becomes the field manager. */
-export interface Speaker {
+export interface ClientIdentity {
   readonly user: User
   readonly userAgent: string
   readonly source: EventSource
@@ -24,15 +24,15 @@ export function send(world: World, request: Request): readonly [World, Response]
 }
 
 /** Sends a request as a built-in component. */
-export const ask = (world: World, speaker: Speaker, wanted: Ask): readonly [World, Response] =>
-  send(world, requestOf(wanted, speaker.user, speaker.userAgent))
+export const sendAs = (world: World, identity: ClientIdentity, request: ApiRequest): readonly [World, Response] =>
+  send(world, requestOf(request, identity.user, identity.userAgent))
 
 /** Records an Event, unless the spam filter drops it. */
-export function record(world: World, { user, userAgent, source }: Speaker, note: EventNote): World {
-  const recording = recordingOf(storeOf(world), note, note.source ?? source, world)
+export function recordEvent(world: World, { user, userAgent, source }: ClientIdentity, event: EventSpec): World {
+  const recording = buildEventWrite(storeOf(world), event, event.source ?? source, world)
   if (!recording) return world
-  const { namespace = 'default', name } = note.about.metadata
+  const { namespace = 'default', name } = event.about.metadata
   const verb = recording.before ? 'patch' : 'create'
-  const wanted: Ask = { verb, resource: 'events', namespace, name, body: recording as never }
-  return send(world, requestOf(wanted, user, userAgent))[0]
+  const request: ApiRequest = { verb, resource: 'events', namespace, name, body: recording as never }
+  return send(world, requestOf(request, user, userAgent))[0]
 }

@@ -12,7 +12,7 @@ export function reduceStrictly(world: World, fact: Fact): World {
   const after = reduce(world, fact)
   try {
     return freezePlain(after)
-  } catch (refused) {
-    throw new Error(`after ${fact.type}: ${(refused as Error).message}`)
+  } catch (error) {
+    throw new Error(`after ${fact.type}: ${(error as Error).message}`)
   }
 }

@@ -3,17 +3,17 @@
  * facts always give the same bytes. Each component owns one slice; only the cluster layer combines them.
  */
 import type { ApiServer } from '../apiserver/server.ts'
-import type { Informed } from '../client/informed.ts'
+import type { ControllerState } from '../client/informed.ts'
 import type { ControllerSettings } from '../client/rate-limit.ts'
 import type { Cloud } from '../controllers/cloud/cloud.ts'
 import type { Store } from '../etcd/store.ts'
 import type { Files } from '../images/file-tree.ts'
 import type { Machine } from '../node/machine.ts'
-import type { OwnImage } from '../node/podman/own-image.ts'
+import type { LocalImage } from '../node/podman/own-image.ts'
 import type { Scheduler } from '../scheduler/scheduler.ts'
 import type { Agenda } from '../std/agenda.ts'
 import type { At } from '../std/at.ts'
-import { drawing } from '../std/draw.ts'
+import { drawForSeed } from '../std/draw.ts'
 import { emptySorted, getNamed, getSorted, type Sorted, setSorted } from '../std/sorted.ts'
 import type { Millis } from '../std/time.ts'
 import type { ControlPlane } from './control-plane/slice.ts'
@@ -22,21 +22,21 @@ import type { Page } from './internet.ts'
 import type { Terminal } from './terminal/terminal.ts'
 
 /** An informer cache shared by all clients of one type, such as all kubelets. */
-export interface Cohort {
+export interface SharedInformer {
   readonly seen: Store
   readonly delivering: boolean
   /** The earliest next delivery. Models kube-proxy's `minSyncPeriod`. */
   readonly restsUntil?: Millis
 }
 
-export interface Lost {
+export interface PendingLoss {
   readonly count: number
   /** The request takes effect and only the response is lost. */
   readonly answer: boolean
 }
 
 /** A crash that follows a number of writes. */
-export interface Doomed {
+export interface PendingCrash {
   /** The writes that the client still survives; negative while it is crashing. */
   readonly writes: number
   readonly restartAfter: Millis
@@ -46,8 +46,8 @@ export interface Faults {
   /** Powered-off machines and stopped components. `for good` marks a deleted cloud instance. */
   readonly down: Sorted<true | 'for good'>
   readonly stalled: Sorted<true>
-  readonly losing: Sorted<Lost>
-  readonly doomed: Sorted<Doomed>
+  readonly losing: Sorted<PendingLoss>
+  readonly doomed: Sorted<PendingCrash>
   /** Partitioned links, by `linkName`. */
   readonly cut: Sorted<true>
 }
@@ -59,10 +59,10 @@ export interface World {
   readonly happened: number
   readonly agenda: Agenda<Fact>
   readonly server: ApiServer
-  readonly controllers: Sorted<Informed>
+  readonly controllers: Sorted<ControllerState>
   readonly controllerSettings: ControllerSettings
   /** The shared informers: `kube-scheduler`, `kubelets`, `kube-proxies` and `coredns`. */
-  readonly cohorts: Sorted<Cohort>
+  readonly cohorts: Sorted<SharedInformer>
   readonly scheduler: Scheduler
   readonly machines: Sorted<Machine>
   readonly terminals: Sorted<Terminal>
@@ -72,7 +72,7 @@ export interface World {
   /** Absent if the control plane runs outside the nodes. */
   readonly controlPlane?: ControlPlane
   /** Images built or pulled on the user's workstation. */
-  readonly ownImages?: readonly OwnImage[]
+  readonly ownImages?: readonly LocalImage[]
   /** The contents of disks that are not on any machine. */
   readonly disks?: Files
   /** Responses fetched from the internet and not yet consumed, by URL. */
@@ -90,28 +90,28 @@ export const NO_FAULTS: Faults = {
 export const linkName = ([one, other]: readonly [string, string]): string =>
   one < other ? `${one} ${other}` : `${other} ${one}`
 
-export const atOf = (world: World): At => ({ now: world.now, draw: drawing(world.seed) })
+export const atOf = (world: World): At => ({ now: world.now, draw: drawForSeed(world.seed) })
 
 export const storeOf = (world: World): Store => world.server.store
 
-export const cohortOf = (world: World, name: string): Cohort => {
-  const cohort = getNamed(world.cohorts, name)
-  if (!cohort) throw new Error(`unknown client: ${name}`)
-  return cohort
+export const sharedInformerOf = (world: World, name: string): SharedInformer => {
+  const informer = getNamed(world.cohorts, name)
+  if (!informer) throw new Error(`unknown client: ${name}`)
+  return informer
 }
 
-export const withCohort = (world: World, name: string, cohort: Cohort): World => ({
+export const withSharedInformer = (world: World, name: string, informer: SharedInformer): World => ({
   ...world,
-  cohorts: setSorted(world.cohorts, name, cohort),
+  cohorts: setSorted(world.cohorts, name, informer),
 })
 
-export const controllerOfWorld = (world: World, name: string): Informed => {
+export const controllerStateOf = (world: World, name: string): ControllerState => {
   const controller = getNamed(world.controllers, name)
   if (!controller) throw new Error(`unknown controller: ${name}`)
   return controller
 }
 
-export const withController = (world: World, name: string, controller: Informed): World => ({
+export const withController = (world: World, name: string, controller: ControllerState): World => ({
   ...world,
   controllers: setSorted(world.controllers, name, controller),
 })

@@ -1,7 +1,7 @@
 /** Lets a controller skip the changes that cannot concern it, such as Pod updates in a cluster without Jobs. */
 import { controllerOf, isDeleting, type KubeObject, type OwnerReference, type ResourceName } from '../api/object.ts'
 import type { Pod } from '../api/types.generated.ts'
-import { ENDING, OWNERS } from '../client/aspects.ts'
+import { DELETION, OWNERS } from '../client/aspects.ts'
 import type { Change, Controller, View } from '../client/controller.ts'
 
 /** The object's controller reference, unless the change modified its owners. */
@@ -15,7 +15,7 @@ const hasAny = (view: View, resource: ResourceName): boolean =>
   (view.version ? view.version(resource).size : view.list(resource).length) > 0
 
 /** The watch events that the controller handles. */
-interface Concerns {
+interface WatchFilter {
   /** Only objects of the primary resource that are being deleted. */
   readonly deleted?: true
   /** Only objects of the primary resource that match. */
@@ -34,7 +34,7 @@ interface Concerns {
 export function skipWhileIdle(
   controller: Controller,
   resource: ResourceName,
-  { deleted, only, owner: kind, owned = [], any = [], always = [] }: Concerns = {},
+  { deleted, only, owner: kind, owned = [], any = [], always = [] }: WatchFilter = {},
 ): Controller {
   const sleepsThrough = (change: Change, view: View): boolean => {
     const { resource: changed, after } = change
@@ -43,8 +43,9 @@ export function skipWhileIdle(
     return owner ? owner.kind !== kind : !always.includes(changed) && !hasAny(view, resource)
   }
   // Owner and deletion changes are never skipped: an object may carry the finalizer of an owner that never existed.
-  const sleepsAmong = (kinds: readonly ResourceName[], changed: ResourceName, aspects: number): boolean =>
-    !kinds.includes(resource) && (any.includes(changed) || (owned.includes(changed) && !(aspects & (OWNERS | ENDING))))
+  const sleepsAmong = (kinds: readonly ResourceName[], changed: ResourceName, changeMask: number): boolean =>
+    !kinds.includes(resource) &&
+    (any.includes(changed) || (owned.includes(changed) && !(changeMask & (OWNERS | DELETION))))
   const watched = [resource, ...owned, ...any, ...always]
   const unlisted = Object.keys(controller.watches).filter((name) => !watched.includes(name))
   if (unlisted.length > 0)
@@ -52,7 +53,7 @@ export function skipWhileIdle(
       `${controller.name} watches ${unlisted.join(', ')}: add that to its filters in controllers/index.ts`,
     )
   const watches = Object.fromEntries(watched.map((name) => [name, controller.watches[name]!]))
-  return { ...controller, sleepsAmong, sleepsThrough, watches }
+  return { ...controller, isIdleForKinds: sleepsAmong, skipsWhileIdle: sleepsThrough, watches }
 }
 
 /** Whether a Pod has ResourceClaims or an extended resource claim. */

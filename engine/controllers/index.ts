@@ -6,8 +6,8 @@
  */
 
 import { type Controller, CUSTOM } from '../client/controller.ts'
-import { bringsTemplates } from '../kinds/core/persistentvolumeclaim/claim-name.ts'
-import { alike } from '../std/alike.ts'
+import { hasEphemeralVolumes } from '../kinds/core/persistentvolumeclaim/claim-name.ts'
+import { withUniformShape } from '../std/alike.ts'
 import { definitionController } from './apiextensions/controller.ts'
 import { availabilityController } from './apiservice/controller.ts'
 import { bootstrapSigner, tokenCleaner } from './bootstrap/controller.ts'
@@ -39,16 +39,16 @@ import { replicaSetController } from './replicaset/controller.ts'
 import { replicationControllerController } from './replication/controller.ts'
 import { resourceClaimController } from './resourceclaim/controller.ts'
 import { resourceQuotaController } from './resourcequota/controller.ts'
-import { COUNTED } from './resourcequota/counted.ts'
+import { QUOTA_RESOURCES } from './resourcequota/counted.ts'
 import { rootCaPublisher, serviceAccountController } from './serviceaccount/controller.ts'
 import { tokensController } from './serviceaccount/tokens-controller.ts'
-import { serviceRangeController } from './servicecidrs/controller.ts'
+import { serviceCidrController } from './servicecidrs/controller.ts'
 import { statefulSetController } from './statefulset/controller.ts'
 import { taintEvictionController } from './tainteviction/controller.ts'
 import { ttlController } from './ttl/controller.ts'
 import { ttlAfterFinishedController } from './ttlafterfinished/controller.ts'
 import { policyStatusController } from './validatingadmissionpolicystatus/controller.ts'
-import { attachmentController } from './volume/attachdetach.ts'
+import { attachDetachController } from './volume/attachdetach.ts'
 import { ephemeralVolumeController } from './volume/ephemeral.ts'
 import { expandController } from './volume/expand.ts'
 import { volumeBinder } from './volume/persistentvolume/controller.ts'
@@ -61,7 +61,7 @@ import {
 const CLAIMS = 'persistentvolumeclaims'
 const VOLUMES = 'persistentvolumes'
 
-export const controllers: readonly Controller[] = alike<Controller>([
+export const controllers: readonly Controller[] = withUniformShape<Controller>([
   deploymentController,
   replicaSetController,
   skipWhileIdle(daemonSetController, 'daemonsets.apps', {
@@ -83,7 +83,7 @@ export const controllers: readonly Controller[] = alike<Controller>([
   }),
   skipWhileIdle(volumeBinder, CLAIMS, { always: [VOLUMES] }),
   skipWhileIdle(expandController, CLAIMS),
-  skipWhileIdle(attachmentController, VOLUMES, {
+  skipWhileIdle(attachDetachController, VOLUMES, {
     any: ['pods', 'nodes', CLAIMS, 'volumeattachments.storage.k8s.io'],
   }),
   skipWhileIdle(localPathProvisioner, CLAIMS, {
@@ -94,7 +94,7 @@ export const controllers: readonly Controller[] = alike<Controller>([
   }),
   skipWhileIdle(snapshotController, 'customresourcedefinitions.apiextensions.k8s.io', { any: [CUSTOM, CLAIMS] }),
   skipWhileIdle(ephemeralVolumeController, 'pods', {
-    only: bringsTemplates,
+    only: hasEphemeralVolumes,
     always: [CLAIMS],
   }),
   skipWhileIdle(resourceClaimController, 'pods', {
@@ -125,13 +125,13 @@ export const controllers: readonly Controller[] = alike<Controller>([
   skipWhileIdle(flowSchemaController, 'flowschemas.flowcontrol.apiserver.k8s.io', {
     always: ['prioritylevelconfigurations.flowcontrol.apiserver.k8s.io'],
   }),
-  skipWhileIdle(resourceQuotaController, 'resourcequotas', { any: COUNTED }),
+  skipWhileIdle(resourceQuotaController, 'resourcequotas', { any: QUOTA_RESOURCES }),
   skipWhileIdle(tokensController, 'secrets', {
     any: ['serviceaccounts'],
   }),
   skipWhileIdle(bootstrapSigner, 'secrets', { any: ['configmaps'] }),
   skipWhileIdle(tokenCleaner, 'secrets'),
-  skipWhileIdle(serviceRangeController, 'servicecidrs.networking.k8s.io', { any: ['ipaddresses.networking.k8s.io'] }),
+  skipWhileIdle(serviceCidrController, 'servicecidrs.networking.k8s.io', { any: ['ipaddresses.networking.k8s.io'] }),
   skipWhileIdle(aggregationController, 'clusterroles.rbac.authorization.k8s.io'),
   skipWhileIdle(cloudControllerManager, 'nodes', { always: ['services'] }),
   skipWhileIdle(ingressController, 'ingresses.networking.k8s.io', { any: ['services'] }),

@@ -3,8 +3,8 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { KubeObject } from '../api/object.ts'
 import { indexRules } from '../apiserver/indexes.ts'
-import { aspectsOf } from '../client/aspects.ts'
-import { minds } from '../client/informed.ts'
+import { changeMaskOf } from '../client/aspects.ts'
+import { matchesPredicate } from '../client/informed.ts'
 import { viewOf } from '../client/view.ts'
 import type { LoggedChange } from '../etcd/store.ts'
 import { emptyStore, put, type Store } from '../etcd/store.ts'
@@ -67,14 +67,14 @@ const write = (store: Store, resource: string, key: string, object: KubeObject):
   put(store, indexRules, resource, key, object)[0]
 
 const app = { matchLabels: { app: 'web' } }
-const begun = write(emptyStore(), 'services', 'demo/owner', selecting('Service', { app: 'web' }))
-const owned = write(begun, 'replicasets.apps', 'demo/owner', selecting('ReplicaSet', app))
+const withService = write(emptyStore(), 'services', 'demo/owner', selecting('Service', { app: 'web' }))
+const owned = write(withService, 'replicasets.apps', 'demo/owner', selecting('ReplicaSet', app))
 const stateful = write(owned, 'statefulsets.apps', 'demo/owner', selecting('StatefulSet', app))
 const node = { apiVersion: 'v1', kind: 'Node', metadata: { ...metadata, name: 'node' } }
 const view = viewOf(write(stateful, 'nodes', 'node', node), { now: 0, draw: () => 0 })
 
 test('an event that fails the predicate of a controller maps to no keys', () => {
-  let notAsked = 0
+  let skipped = 0
   fc.assert(
     fc.property(
       versions,
@@ -85,13 +85,13 @@ test('an event that fails the predicate of a controller maps to no keys', () => 
         const change: LoggedChange = { revision: 1, resource: 'pods', key: 'demo/a', before: pod(old), after: pod(now) }
         for (const controller of controllers) {
           const keysOf = controller.watches.pods
-          if (!keysOf || minds(controller, 'pods', aspectsOf(change))) continue
-          notAsked++
+          if (!keysOf || matchesPredicate(controller, 'pods', changeMaskOf(change))) continue
+          skipped++
           expect([controller.name, keysOf(change, view)]).toEqual([controller.name, []])
         }
       },
     ),
     { numRuns: 2000 },
   )
-  expect(notAsked).toBeGreaterThan(1000)
+  expect(skipped).toBeGreaterThan(1000)
 })

@@ -1,31 +1,31 @@
 /** The log of recent writes, one entry per revision with no gaps. Old entries are compacted a block at a time. */
-import { EMPTY_ROW, entryAt, type Row, rowSize, withLast } from '../std/row.ts'
+import { type AppendList, appendListSize, EMPTY_APPEND_LIST, entryAt, withLast } from '../std/row.ts'
 
-export type ChangeLog<Change> = Row<Change>
+export type ChangeLog<Change> = AppendList<Change>
 
-const MOST_BLOCKS = 320
+const MAX_BLOCKS = 320
 
-export const EMPTY_LOG = EMPTY_ROW
+export const EMPTY_LOG = EMPTY_APPEND_LIST
 
-export const logSize = rowSize
+export const logSize = appendListSize
 
 export function withChange<Change>(log: ChangeLog<Change>, change: Change): ChangeLog<Change> {
   const { blocks, latest } = withLast(log, change)
-  return { blocks: blocks.length > MOST_BLOCKS ? blocks.slice(1) : blocks, latest }
+  return { blocks: blocks.length > MAX_BLOCKS ? blocks.slice(1) : blocks, latest }
 }
 
 /** The matching entries among the last `count`, oldest first. Undefined if they have been compacted. */
 export function latestChanges<Change, Wanted extends Change>(
   log: ChangeLog<Change>,
   count: number,
-  isWanted: (change: Change) => change is Wanted,
+  predicate: (change: Change) => change is Wanted,
 ): readonly Wanted[] | undefined {
   const size = logSize(log)
   if (count > size) return undefined
-  const wanted: Wanted[] = []
+  const matches: Wanted[] = []
   for (let index = size - count; index < size; index++) {
     const change = entryAt(log, index)
-    if (isWanted(change)) wanted.push(change)
+    if (predicate(change)) matches.push(change)
   }
-  return wanted
+  return matches
 }

@@ -3,95 +3,109 @@
  * reads.
  */
 import type { Key, KubeObject } from '../api/object.ts'
-import { eventAtLength, keyOfBrief, type Subject, subjectOf } from '../kinds/core/event/at-length.ts'
-import type { BriefEvent } from '../kinds/core/event/brief.ts'
-import { briefAt, FIRST, PLACES, placeOf, type Sayings } from '../kinds/core/event/sayings.ts'
+import { eventKeyOf, expandEvent, type InvolvedObject, involvedObjectOf } from '../kinds/core/event/at-length.ts'
+import type { CompactEvent } from '../kinds/core/event/brief.ts'
+import {
+  compactEventAt,
+  HEADER_SLOTS,
+  offsetOfRevision,
+  type PackedEvents,
+  SLOTS_PER_EVENT,
+} from '../kinds/core/event/sayings.ts'
 import { deleteSorted, emptySorted, getSorted, type Sorted, setSorted, visitSorted } from '../std/sorted.ts'
 import { visitDifferences } from '../std/sorted-differences.ts'
-import { type Diary, type DiaryPages, EMPTY_DIARY } from './diary.ts'
+import { EMPTY_EVENT_STORE, type EventBuckets, type EventStore } from './diary.ts'
 
-export { eventAtLength, subjectOf }
+export { expandEvent, involvedObjectOf }
 
-interface Said {
+interface CompactEntry {
   /** The location in the store: creation second and bucket id. */
   readonly second: number
   readonly id: string
-  readonly subject: Subject
-  readonly brief: BriefEvent
+  readonly subject: InvolvedObject
+  readonly brief: CompactEvent
 }
 
 /** A compact Event, or a full Event written by a user. */
-type Line = Said | KubeObject
+type IndexEntry = CompactEntry | KubeObject
 
-const isSaid = (line: Line): line is Said => 'brief' in line
+const isCompact = (entry: IndexEntry): entry is CompactEntry => 'brief' in entry
 
-const eventOf = (line: Line): KubeObject => (isSaid(line) ? eventAtLength(line.brief, line.subject) : line)
+const eventOf = (entry: IndexEntry): KubeObject => (isCompact(entry) ? expandEvent(entry.brief, entry.subject) : entry)
 
-const NO_PAGES: DiaryPages = emptySorted()
-const NO_PAGE: Sayings = []
+const NO_BUCKETS: EventBuckets = emptySorted()
+const EMPTY_BUCKET: PackedEvents = []
 
-function isIn(others: Sayings, sayings: Sayings, at: number): boolean {
-  const same = placeOf(others, sayings[at + 5] as number)
-  for (let place = 0; place < PLACES; place++) if (others[same + place] !== sayings[at + place]) return false
+function containsRecord(others: PackedEvents, records: PackedEvents, at: number): boolean {
+  const same = offsetOfRevision(others, records[at + 5] as number)
+  for (let field = 0; field < SLOTS_PER_EVENT; field++) if (others[same + field] !== records[at + field]) return false
   return true
 }
 
 /** The records that are in `page` but not identically in `other`. */
-function onlyOn(page: Sayings = NO_PAGE, other: Sayings = NO_PAGE, second: number, id: string): readonly Said[] {
+function recordsOnlyIn(
+  page: PackedEvents = EMPTY_BUCKET,
+  other: PackedEvents = EMPTY_BUCKET,
+  second: number,
+  id: string,
+): readonly CompactEntry[] {
   const [namespace, name] = page as readonly string[]
   const subject = { uid: id.includes('/') ? '' : id, namespace: namespace!, name: name! }
-  const said: Said[] = []
-  for (let at = FIRST; at < page.length; at += PLACES)
-    if (!isIn(other, page, at)) said.push({ second, id, subject, brief: briefAt(page, at) })
-  return said
+  const compact: CompactEntry[] = []
+  for (let at = HEADER_SLOTS; at < page.length; at += SLOTS_PER_EVENT)
+    if (!containsRecord(other, page, at)) compact.push({ second, id, subject, brief: compactEventAt(page, at) })
+  return compact
 }
 
-let last = { diary: EMPTY_DIARY, lines: emptySorted<Line>() }
+let last = { diary: EMPTY_EVENT_STORE, lines: emptySorted<IndexEntry>() }
 
-function linesOf(diary: Diary): Sorted<Line> {
-  let { lines } = last
-  const come: (readonly [Key, Line])[] = []
+function keyIndexOf(eventStore: EventStore): Sorted<IndexEntry> {
+  let { lines: entries } = last
+  const added: (readonly [Key, IndexEntry])[] = []
   const drop = (key: Key) => {
-    lines = deleteSorted(lines, key)
+    entries = deleteSorted(entries, key)
   }
-  visitDifferences(last.diary.pages, diary.pages, (second, old = NO_PAGES, now = NO_PAGES) =>
+  visitDifferences(last.diary.pages, eventStore.pages, (second, old = NO_BUCKETS, now = NO_BUCKETS) =>
     visitDifferences(old, now, (id, before, after) => {
-      for (const { brief, subject } of onlyOn(before, after, second, id)) drop(keyOfBrief(brief, subject))
-      for (const said of onlyOn(after, before, second, id)) come.push([keyOfBrief(said.brief, said.subject), said])
+      for (const { brief, subject } of recordsOnlyIn(before, after, second, id)) drop(eventKeyOf(brief, subject))
+      for (const compact of recordsOnlyIn(after, before, second, id))
+        added.push([eventKeyOf(compact.brief, compact.subject), compact])
     }),
   )
-  visitDifferences(last.diary.written, diary.written, (key, _, event) => (event ? come.push([key, event]) : drop(key)))
-  for (const [key, line] of come) lines = setSorted(lines, key, line)
-  last = { diary, lines }
-  return lines
+  visitDifferences(last.diary.written, eventStore.written, (key, _, event) =>
+    event ? added.push([key, event]) : drop(key),
+  )
+  for (const [key, entry] of added) entries = setSorted(entries, key, entry)
+  last = { diary: eventStore, lines: entries }
+  return entries
 }
 
-export function eventAt(diary: Diary, key: Key): KubeObject | undefined {
-  const line = getSorted(linesOf(diary), key)
-  return line && eventOf(line)
+export function eventAt(eventStore: EventStore, key: Key): KubeObject | undefined {
+  const entry = getSorted(keyIndexOf(eventStore), key)
+  return entry && eventOf(entry)
 }
 
 /** Visits Events with `from <= key < to` in order, until `visit` returns false. */
 export const visitEvents = (
-  diary: Diary,
+  eventStore: EventStore,
   visit: (event: KubeObject, key: Key) => boolean,
   from?: Key,
   to?: Key,
-): boolean => visitSorted(linesOf(diary), (line, key) => visit(eventOf(line), key), from, to)
+): boolean => visitSorted(keyIndexOf(eventStore), (entry, key) => visit(eventOf(entry), key), from, to)
 
 /** Replaces or deletes the Event under a key. */
-export function withEvent(diary: Diary, key: Key, event: KubeObject | undefined): Diary {
-  const line = getSorted(linesOf(diary), key)
+export function withEvent(eventStore: EventStore, key: Key, event: KubeObject | undefined): EventStore {
+  const entry = getSorted(keyIndexOf(eventStore), key)
   return {
-    pages: line && isSaid(line) ? without(diary.pages, line) : diary.pages,
-    written: event ? setSorted(diary.written, key, event) : deleteSorted(diary.written, key),
+    pages: entry && isCompact(entry) ? removeRecord(eventStore.pages, entry) : eventStore.pages,
+    written: event ? setSorted(eventStore.written, key, event) : deleteSorted(eventStore.written, key),
   }
 }
 
-function without(pages: Diary['pages'], { second, id, brief }: Said): Diary['pages'] {
+function removeRecord(pages: EventStore['pages'], { second, id, brief }: CompactEntry): EventStore['pages'] {
   const ofSecond = getSorted(pages, second)!
   const page = getSorted(ofSecond, id)!
-  const rest = page.toSpliced(placeOf(page, brief.revision), PLACES)
-  const others = rest.length > FIRST ? setSorted(ofSecond, id, rest) : deleteSorted(ofSecond, id)
+  const rest = page.toSpliced(offsetOfRevision(page, brief.revision), SLOTS_PER_EVENT)
+  const others = rest.length > HEADER_SLOTS ? setSorted(ofSecond, id, rest) : deleteSorted(ofSecond, id)
   return others.size > 0 ? setSorted(pages, second, others) : deleteSorted(pages, second)
 }

@@ -10,8 +10,8 @@
 
 import { type Key, type KubeObject, keyOf, type ResourceName } from '../api/object.ts'
 import type { StoredObject } from '../api/resource-types.ts'
-import type { BriefEvent } from '../kinds/core/event/brief.ts'
-import { remembered } from '../std/remembered.ts'
+import type { CompactEvent } from '../kinds/core/event/brief.ts'
+import { memoize } from '../std/remembered.ts'
 import {
   deleteSorted,
   emptySorted,
@@ -28,10 +28,10 @@ import {
   sortedPicked,
   visitSorted,
 } from '../std/sorted.ts'
-import { type Parts, partsBetween, visitDifferences } from '../std/sorted-differences.ts'
+import { type Subtrees, subtreesBetween, visitDifferences } from '../std/sorted-differences.ts'
 import { type ChangeLog, EMPTY_LOG, latestChanges, logSize, withChange } from './change-log.ts'
-import { type Diary, EMPTY_DIARY, EVENTS, type SaidChange, withBrief } from './diary.ts'
-import { eventAt, eventAtLength, subjectOf, visitEvents, withEvent } from './read-diary.ts'
+import { type CompactEventChange, EMPTY_EVENT_STORE, EVENTS, type EventStore, putCompactEvent } from './diary.ts'
+import { eventAt, expandEvent, involvedObjectOf, visitEvents, withEvent } from './read-diary.ts'
 
 export interface LoggedChange {
   readonly revision: number
@@ -59,9 +59,9 @@ export interface Store {
   readonly revision: number
   /** All resources except Events, which are in the event store (`diary`). */
   readonly collections: Sorted<Collection>
-  readonly diary: Diary
+  readonly diary: EventStore
   /** Watchers that fall behind this log must relist. */
-  readonly history: ChangeLog<LoggedChange | SaidChange>
+  readonly history: ChangeLog<LoggedChange | CompactEventChange>
   /** Deletion counts by name, such as `deployments.apps default/web`. Generated names are not tracked. */
   readonly removals: Sorted<number>
 }
@@ -81,35 +81,35 @@ const EMPTY_COLLECTION: Collection = { objects: emptySorted(), indexes: {} }
 export const emptyStore = (): Store => ({
   revision: 0,
   collections: emptySorted(),
-  diary: EMPTY_DIARY,
+  diary: EMPTY_EVENT_STORE,
   history: EMPTY_LOG,
   removals: emptySorted(),
 })
 
-export type Seen = ReadonlyMap<ResourceName, Collection>
+export type ReadSet = ReadonlyMap<ResourceName, Collection>
 
-let seenMeanwhile: Map<ResourceName, Collection> | undefined
+let activeReadSet: Map<ResourceName, Collection> | undefined
 
 export function collectionOf(store: Store, resource: ResourceName): Collection {
   const collection = getNamed(store.collections, resource) ?? EMPTY_COLLECTION
-  seenMeanwhile?.set(resource, collection)
+  activeReadSet?.set(resource, collection)
   return collection
 }
 
 /** Runs `fn` and returns the collections it read, for cache invalidation. */
-export function seeing<T>(workOut: () => T): readonly [T, Seen] {
-  const seen = new Map<ResourceName, Collection>()
-  seenMeanwhile = seen
+export function trackReads<T>(fn: () => T): readonly [T, ReadSet] {
+  const reads = new Map<ResourceName, Collection>()
+  activeReadSet = reads
   try {
-    return [workOut(), seen]
+    return [fn(), reads]
   } finally {
-    seenMeanwhile = undefined
+    activeReadSet = undefined
   }
 }
 
 /** Whether all the collections that were read are unchanged. */
-export function isAsSeen(store: Store, seen: Seen): boolean {
-  for (const [resource, collection] of seen) if (collectionOf(store, resource) !== collection) return false
+export function isReadSetCurrent(store: Store, reads: ReadSet): boolean {
+  for (const [resource, collection] of reads) if (collectionOf(store, resource) !== collection) return false
   return true
 }
 
@@ -177,8 +177,8 @@ export function keysByIndex(store: Store, resource: ResourceName, index: string,
 }
 
 /** Memoized, because large key sets are read often and rarely change. */
-const manyKeys = remembered((keys: KeySet): readonly Key[] => sortedKeys(keys))
-const keysOf = (keys: KeySet): readonly Key[] => (isLeaf(keys) ? keys.keys : manyKeys(keys))
+const cachedKeys = memoize((keys: KeySet): readonly Key[] => sortedKeys(keys))
+const keysOf = (keys: KeySet): readonly Key[] => (isLeaf(keys) ? keys.keys : cachedKeys(keys))
 
 export function objectsByIndex<R extends ResourceName>(
   store: Store,
@@ -195,20 +195,20 @@ export function objectsByIndex<R extends ResourceName>(
  * The subtrees that hold an index lookup's objects. Small results get their own exactly sized leaf, because callers
  * retain them.
  */
-export function partsByIndex(store: Store, resource: ResourceName, index: string, value: string): Parts<KubeObject> {
+export function partsByIndex(store: Store, resource: ResourceName, index: string, value: string): Subtrees<KubeObject> {
   const { objects, indexes } = collectionOf(store, resource)
   const keys = indexes[index] && getSorted(indexes[index], value)
   if (!keys) return []
-  if (keys.height > 0) return partsBetween(objects, firstSorted(keys)![0], lastKey(keys)!)
+  if (keys.height > 0) return subtreesBetween(objects, firstSorted(keys)![0], lastKey(keys)!)
   return [leaf(keys.keys, sortedPicked(objects, keys.keys).slice())]
 }
 
 const NO_KEYS: KeySet = emptySorted()
 
-type Altering = (keys: KeySet, key: Key) => KeySet
+type KeySetUpdate = (keys: KeySet, key: Key) => KeySet
 
 /** The owner and label indexes usually hold the same Pods, so they share one key set. */
-function shared(change: Altering): Altering {
+function shareResult(change: KeySetUpdate): KeySetUpdate {
   let last = { keys: NO_KEYS, key: '', after: NO_KEYS }
   return (keys, key) => {
     if (last.keys !== keys || last.key !== key) last = { keys, key, after: change(keys, key) }
@@ -216,8 +216,8 @@ function shared(change: Altering): Altering {
   }
 }
 
-const withKey = shared((keys, key) => setSorted(keys, key, key))
-const withoutKey = shared((keys, key) => deleteSorted(keys, key))
+const withKey = shareResult((keys, key) => setSorted(keys, key, key))
+const withoutKey = shareResult((keys, key) => deleteSorted(keys, key))
 
 const addEntry = (index: Index, value: string, key: Key): Index =>
   setSorted(index, value, withKey(getSorted(index, value) ?? NO_KEYS, key))
@@ -231,7 +231,7 @@ function dropEntry(index: Index, value: string, key: Key): Index {
 
 const NO_VALUES: readonly string[] = []
 
-function reindexed(index: Index, key: Key, before: readonly string[], after: readonly string[]): Index {
+function updateIndex(index: Index, key: Key, before: readonly string[], after: readonly string[]): Index {
   for (const value of before) if (!after.includes(value)) index = dropEntry(index, value, key)
   for (const value of after) if (!before.includes(value)) index = addEntry(index, value, key)
   return index
@@ -252,13 +252,13 @@ function reindex(
   for (const rule of rules) {
     if (unchanged(rule, before, after)) continue
     const index = indexes[rule.name] ?? emptySorted<KeySet>()
-    const changed = reindexed(
+    const writeChange = updateIndex(
       index,
       key,
       before ? rule.values(before) : NO_VALUES,
       after ? rule.values(after) : NO_VALUES,
     )
-    if (changed !== index) (next ??= { ...indexes })[rule.name] = changed
+    if (writeChange !== index) (next ??= { ...indexes })[rule.name] = writeChange
   }
   return next ?? indexes
 }
@@ -299,9 +299,9 @@ function changeOf(
   return after ? { revision, resource, key, before, after } : { revision, resource, key, before }
 }
 
-type Change = LoggedChange | SaidChange
+type Change = LoggedChange | CompactEventChange
 
-const after = (store: Store, change: Change, collections: Sorted<Collection>, diary: Diary): Store => ({
+const after = (store: Store, change: Change, collections: Sorted<Collection>, diary: EventStore): Store => ({
   revision: change.revision,
   collections,
   diary,
@@ -309,20 +309,20 @@ const after = (store: Store, change: Change, collections: Sorted<Collection>, di
   removals: store.removals,
 })
 
-function changed(
+function writeChange(
   store: Store,
   rules: IndexRules,
   resource: ResourceName,
-  told: Key,
+  requestedKey: Key,
   object: KubeObject | undefined,
 ): Store {
   const { revision, collections, diary } = store
   if (resource === EVENTS) {
-    const change = changeOf(revision + 1, resource, told, eventAt(diary, told), object)
-    return after(store, change, collections, withEvent(diary, told, object))
+    const change = changeOf(revision + 1, resource, requestedKey, eventAt(diary, requestedKey), object)
+    return after(store, change, collections, withEvent(diary, requestedKey, object))
   }
   const collection = collectionOf(store, resource)
-  const key = keyInSorted(collection.objects, told)
+  const key = keyInSorted(collection.objects, requestedKey)
   const before = getSorted(collection.objects, key)
   const next = withObject(collection, rules(resource), key, before, object)
   const change = changeOf(revision + 1, resource, key, before, object)
@@ -346,15 +346,20 @@ export function put(
   object: KubeObject,
 ): readonly [Store, KubeObject] {
   const written = withVersion(object, nextVersion(store))
-  return [changed(store, rules, resource, key, written), written]
+  return [writeChange(store, rules, resource, key, written), written]
 }
 
 /** Stores a new or repeated compact Event. */
-export function say(store: Store, about: KubeObject, before: BriefEvent | undefined, brief: BriefEvent): Store {
+export function storeEvent(
+  store: Store,
+  about: KubeObject,
+  before: CompactEvent | undefined,
+  brief: CompactEvent,
+): Store {
   const revision = store.revision + 1
-  const said = brief.revision === revision ? brief : { ...brief, revision }
-  const change = before ? { revision, about, before, after: said } : { revision, about, after: said }
-  return after(store, change, store.collections, withBrief(store.diary, about, before, said))
+  const event = brief.revision === revision ? brief : { ...brief, revision }
+  const change = before ? { revision, about, before, after: event } : { revision, about, after: event }
+  return after(store, change, store.collections, putCompactEvent(store.diary, about, before, event))
 }
 
 const nameOf = (resource: ResourceName, key: Key): string => `${resource} ${key}`
@@ -372,33 +377,33 @@ function withRemoval(store: Store, resource: ResourceName, key: Key, { metadata 
 /** Removes an object under the next revision. The history keeps it as it last was. */
 export function remove(store: Store, rules: IndexRules, resource: ResourceName, key: Key): Store {
   const before = getObject(store, resource, key)
-  return before ? withRemoval(changed(store, rules, resource, key, undefined), resource, key, before) : store
+  return before ? withRemoval(writeChange(store, rules, resource, key, undefined), resource, key, before) : store
 }
 
 /** Memoized, so that every reader gets a reference-equal change. */
-const spelledOut = remembered(({ revision, about, before, after: now }: SaidChange): LoggedChange => {
-  const subject = subjectOf(about)
-  const event = eventAtLength(now, subject)
-  return changeOf(revision, EVENTS, keyOf(event), before && eventAtLength(before, subject), event)
+const expandEventChange = memoize(({ revision, about, before, after: now }: CompactEventChange): LoggedChange => {
+  const subject = involvedObjectOf(about)
+  const event = expandEvent(now, subject)
+  return changeOf(revision, EVENTS, keyOf(event), before && expandEvent(before, subject), event)
 })
 
-const isNews = (change: Change): change is LoggedChange => 'resource' in change && change.resource !== EVENTS
+const isObjectChange = (change: Change): change is LoggedChange => 'resource' in change && change.resource !== EVENTS
 
 /** Changes after `revision`, oldest first, optionally for one resource. Undefined if the log has been compacted. */
 export function changesSince(
   store: Store,
   revision: number,
-  wanted?: ResourceName,
+  onlyResource?: ResourceName,
 ): readonly LoggedChange[] | undefined {
-  const isWanted = (change: Change): change is Change =>
-    wanted === undefined || wanted === ('about' in change ? EVENTS : change.resource)
-  const changes = latestChanges(store.history, store.revision - revision, isWanted)
-  return changes?.map((change) => ('about' in change ? spelledOut(change) : change))
+  const matches = (change: Change): change is Change =>
+    onlyResource === undefined || onlyResource === ('about' in change ? EVENTS : change.resource)
+  const changes = latestChanges(store.history, store.revision - revision, matches)
+  return changes?.map((change) => ('about' in change ? expandEventChange(change) : change))
 }
 
 /** Like `changesSince`, without Events, which no built-in component watches. */
-export const newsSince = (store: Store, revision: number): readonly LoggedChange[] | undefined =>
-  latestChanges(store.history, store.revision - revision, isNews)
+export const objectChangesSince = (store: Store, revision: number): readonly LoggedChange[] | undefined =>
+  latestChanges(store.history, store.revision - revision, isObjectChange)
 
 /** One resource at an earlier revision, without indexes. Undefined if that revision has been compacted. */
 export function storeAt(store: Store, resource: ResourceName, revision: number): Store | undefined {

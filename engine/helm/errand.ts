@@ -7,30 +7,30 @@
  * Left out: hook logs, `--cleanup-on-fail`.
  */
 import type { Progress } from '../kubectl/command.ts'
-import { say } from '../kubectl/session.ts'
+import { writeStdout } from '../kubectl/session.ts'
 import { fail, isFault, orFault } from '../lang/go-template/fault.ts'
 import type { Millis } from '../std/time.ts'
-import { treeAt } from '../std/tree.ts'
-import { type Hook, objectsIn } from './manifests.ts'
+import { jsonAtPath } from '../std/tree.ts'
+import { type Hook, parseManifest } from './manifests.ts'
 import {
-  applyItem,
-  changeItems,
-  current,
-  deleteItem,
-  type Item,
-  isKept,
-  itemsOf,
-  owned,
+  applyResource,
+  buildResources,
+  deleteResource,
+  getLive,
+  hasKeepPolicy,
   type Propagation,
+  type ResourceInfo,
+  updateResources,
+  withOwnershipMetadata,
 } from './objects.ts'
-import { doneOf, type Readiness, readinessOf } from './readiness.ts'
-import { forget, historyOrNone, type Release, releaseOf, told, update } from './releases.ts'
-import { instantText, log, type Waits, type Work } from './work.ts'
+import { completionStatusOf, type Readiness, readinessOf } from './readiness.ts'
+import { deleteRelease, getRelease, historyOrNone, type Release, updateRelease, withStatus } from './releases.ts'
+import { currentTimestamp, type HelmContext, type HelmContinuation, log } from './work.ts'
 
-export type Deed = 'install' | 'upgrade' | 'rollback' | 'uninstall' | 'test'
+export type ActionType = 'install' | 'upgrade' | 'rollback' | 'uninstall' | 'test'
 
-export interface Errand {
-  readonly deed: Deed
+export interface ActionState {
+  readonly deed: ActionType
   readonly name: string
   readonly namespace: string
   readonly revision: number
@@ -49,55 +49,59 @@ export interface Errand {
   readonly says?: string
 }
 
-type Step = (work: Work, errand: Errand) => Errand | 'done'
+type Step = (ctx: HelmContext, action: ActionState) => ActionState | 'done'
 
-const nowOf = ({ session }: Work): Millis => session.client.now
+const nowOf = ({ session }: HelmContext): Millis => session.client.now
 
-export const begin = (
-  work: Work,
-  errand: Pick<Errand, 'deed' | 'name' | 'namespace' | 'revision' | 'before' | 'failure'> & Partial<Errand>,
-): Errand => ({ step: 0, since: nowOf(work), hooks: 0, isMade: false, ...errand })
+export const startAction = (
+  ctx: HelmContext,
+  action: Pick<ActionState, 'deed' | 'name' | 'namespace' | 'revision' | 'before' | 'failure'> & Partial<ActionState>,
+): ActionState => ({ step: 0, since: nowOf(ctx), hooks: 0, isMade: false, ...action })
 
-const releaseFor = (work: Work, { namespace, name, revision }: Errand): Release =>
-  releaseOf(work, namespace, name, revision)
+const releaseFor = (ctx: HelmContext, { namespace, name, revision }: ActionState): Release =>
+  getRelease(ctx, namespace, name, revision)
 
-export const itemsFor = (work: Work, release: Release): readonly Item[] =>
-  itemsOf(work, objectsIn(release.manifest), release.namespace).map((item) => owned(item, release))
+export const releaseResources = (ctx: HelmContext, release: Release): readonly ResourceInfo[] =>
+  buildResources(ctx, parseManifest(release.manifest), release.namespace).map((item) =>
+    withOwnershipMetadata(item, release),
+  )
 
-interface Looked extends Readiness {
-  readonly item: Item
+interface ResourceStatus extends Readiness {
+  readonly item: ResourceInfo
 }
 
-const isOver = (work: Work, { since }: Errand): boolean => nowOf(work) - since >= work.flags.number('timeout')
+const hasTimedOut = (ctx: HelmContext, { since }: ActionState): boolean =>
+  nowOf(ctx) - since >= ctx.flags.number('timeout')
 
-const problemText = ({ item: { resource, namespace, name }, status, message }: Looked): string =>
+const formatNotReady = ({ item: { resource, namespace, name }, status, message }: ResourceStatus): string =>
   `resource ${resource.kind}/${namespace}/${name} not ready. status: ${status}, message: ${message}`
 
 /** Whether all objects are ready. Throws a fault if one has failed and none is in progress, or on timeout. */
-function haveSettled(work: Work, errand: Errand, looked: readonly Looked[]): boolean {
-  const late = isOver(work, errand)
-  if (!late && looked.some(({ status }) => status !== 'Current' && status !== 'Failed')) return false
-  const problems = looked.filter(({ status }) => status !== 'Current').map(problemText)
-  if (late && problems.length > 0) problems.push('context deadline exceeded')
-  return problems.length === 0 || fail(problems.join('\n'))
+function checkReady(ctx: HelmContext, action: ActionState, statuses: readonly ResourceStatus[]): boolean {
+  const timedOut = hasTimedOut(ctx, action)
+  if (!timedOut && statuses.some(({ status }) => status !== 'Current' && status !== 'Failed')) return false
+  const errors = statuses.filter(({ status }) => status !== 'Current').map(formatNotReady)
+  if (timedOut && errors.length > 0) errors.push('context deadline exceeded')
+  return errors.length === 0 || fail(errors.join('\n'))
 }
 
-const waitsForObjects = ({ flags }: Work): boolean =>
+const waitsForObjects = ({ flags }: HelmContext): boolean =>
   flags.text('wait') !== 'hookOnly' ||
   (flags.names.includes('rollback-on-failure') && flags.on('rollback-on-failure')) ||
   flags.names.includes('atomic')
 
-const untilReady: Step = (work, errand) => {
-  if (!waitsForObjects(work)) return 'done'
-  const withJobs = work.flags.names.includes('wait-for-jobs')
-  const looked = itemsFor(work, releaseFor(work, errand))
-    .filter(({ object }) => treeAt(object, 'spec', 'paused') !== true)
+const waitUntilReady: Step = (ctx, action) => {
+  if (!waitsForObjects(ctx)) return 'done'
+  const withJobs = ctx.flags.names.includes('wait-for-jobs')
+  const statuses = releaseResources(ctx, releaseFor(ctx, action))
+    .filter(({ object }) => jsonAtPath(object, 'spec', 'paused') !== true)
     .map((item) => {
-      const there = current(work, item)
-      const readiness = withJobs && item.resource.kind === 'Job' ? doneOf(there) : readinessOf(there, nowOf(work))
+      const live = getLive(ctx, item)
+      const readiness =
+        withJobs && item.resource.kind === 'Job' ? completionStatusOf(live) : readinessOf(live, nowOf(ctx))
       return { item, ...readiness }
     })
-  return haveSettled(work, errand, looked) ? 'done' : errand
+  return checkReady(ctx, action, statuses) ? 'done' : action
 }
 
 const byWeight = (a: Hook, b: Hook): number => (a.weight ?? 0) - (b.weight ?? 0) || (a.name < b.name ? -1 : 1)
@@ -105,176 +109,194 @@ const byWeight = (a: Hook, b: Hook): number => (a.weight ?? 0) - (b.weight ?? 0)
 const hooksFor = ({ hooks = [] }: Release, event: string): readonly Hook[] =>
   hooks.filter(({ events }) => events.includes(event)).toSorted(byWeight)
 
-const BEFORE = 'before-hook-creation'
+const BEFORE_HOOK_CREATION = 'before-hook-creation'
 
-const isDeletedWhen = ({ delete_policies = [BEFORE], kind }: Hook, policy: string): boolean =>
+const hasDeletePolicy = ({ delete_policies = [BEFORE_HOOK_CREATION], kind }: Hook, policy: string): boolean =>
   kind !== 'CustomResourceDefinition' && delete_policies.includes(policy)
 
 function withRun(release: Release, hook: Hook, run: Hook['last_run']): Release {
-  const hooks = (release.hooks ?? []).map((one) =>
-    one.path === hook.path && one.name === hook.name ? { ...one, last_run: { ...one.last_run, ...run } } : one,
+  const hooks = (release.hooks ?? []).map((item) =>
+    item.path === hook.path && item.name === hook.name ? { ...item, last_run: { ...item.last_run, ...run } } : item,
   )
   return { ...release, hooks }
 }
 
-const itemsOfHook = (work: Work, release: Release, hook: Hook): readonly Item[] =>
-  itemsOf(work, objectsIn(hook.manifest), release.namespace)
+const hookResources = (ctx: HelmContext, release: Release, hook: Hook): readonly ResourceInfo[] =>
+  buildResources(ctx, parseManifest(hook.manifest), release.namespace)
 
-const dropHook = (work: Work, release: Release, hook: Hook): void => {
-  for (const item of itemsOfHook(work, release, hook)) deleteItem(work, item)
+const deleteHook = (ctx: HelmContext, release: Release, hook: Hook): void => {
+  for (const item of hookResources(ctx, release, hook)) deleteResource(ctx, item)
 }
 
 /** Creates the hook's objects, after deleting those of its previous run. */
-function startHook(work: Work, errand: Errand, release: Release, hook: Hook): Errand {
-  const items = itemsOfHook(work, release, hook)
-  const old = isDeletedWhen(hook, BEFORE) ? items.filter((item) => current(work, item)) : []
+function startHook(ctx: HelmContext, action: ActionState, release: Release, hook: Hook): ActionState {
+  const items = hookResources(ctx, release, hook)
+  const old = hasDeletePolicy(hook, BEFORE_HOOK_CREATION) ? items.filter((item) => getLive(ctx, item)) : []
   if (old.length > 0) {
-    for (const item of old) deleteItem(work, item)
-    return errand
+    for (const item of old) deleteResource(ctx, item)
+    return action
   }
-  update(work, withRun(release, hook, { started_at: instantText(work), phase: 'Running' }))
-  for (const item of items) applyItem(work, item)
-  return { ...errand, isMade: true, since: nowOf(work) }
+  updateRelease(ctx, withRun(release, hook, { started_at: currentTimestamp(ctx), phase: 'Running' }))
+  for (const item of items) applyResource(ctx, item)
+  return { ...action, isMade: true, since: nowOf(ctx) }
 }
 
-function endHook(work: Work, errand: Errand, release: Release, hook: Hook, phase: 'Succeeded' | 'Failed'): Errand {
-  const over = withRun(release, hook, { completed_at: instantText(work), phase })
-  update(work, over)
-  if (isDeletedWhen(hook, phase === 'Succeeded' ? 'hook-succeeded' : 'hook-failed')) dropHook(work, release, hook)
-  return { ...errand, isMade: false, hooks: errand.hooks + 1, since: nowOf(work) }
+function endHook(
+  ctx: HelmContext,
+  action: ActionState,
+  release: Release,
+  hook: Hook,
+  phase: 'Succeeded' | 'Failed',
+): ActionState {
+  const updated = withRun(release, hook, { completed_at: currentTimestamp(ctx), phase })
+  updateRelease(ctx, updated)
+  if (hasDeletePolicy(hook, phase === 'Succeeded' ? 'hook-succeeded' : 'hook-failed')) deleteHook(ctx, release, hook)
+  return { ...action, isMade: false, hooks: action.hooks + 1, since: nowOf(ctx) }
 }
 
-const hooksOf =
+const hookStep =
   (event: string, failure = ''): Step =>
-  (work, errand) => {
-    if (work.flags.names.includes('no-hooks')) return 'done'
-    const release = releaseFor(work, errand)
-    const hook = hooksFor(release, event)[errand.hooks]
+  (ctx, action) => {
+    if (ctx.flags.names.includes('no-hooks')) return 'done'
+    const release = releaseFor(ctx, action)
+    const hook = hooksFor(release, event)[action.hooks]
     if (!hook) return 'done'
-    if (!errand.isMade) return startHook(work, errand, release, hook)
-    const looked = itemsOfHook(work, release, hook).map((item) => ({ item, ...doneOf(current(work, item)) }))
-    const settled = orFault(() => haveSettled(work, errand, looked))
-    if (!isFault(settled)) return settled ? endHook(work, errand, release, hook, 'Succeeded') : errand
-    endHook(work, errand, release, hook, 'Failed')
+    if (!action.isMade) return startHook(ctx, action, release, hook)
+    const statuses = hookResources(ctx, release, hook).map((item) => ({
+      item,
+      ...completionStatusOf(getLive(ctx, item)),
+    }))
+    const settled = orFault(() => checkReady(ctx, action, statuses))
+    if (!isFault(settled)) return settled ? endHook(ctx, action, release, hook, 'Succeeded') : action
+    endHook(ctx, action, release, hook, 'Failed')
     return fail(failure + settled.fault, settled)
   }
 
-const change: Step = (work, errand) => {
-  const before = errand.before > 0 ? itemsFor(work, releaseOf(work, errand.namespace, errand.name, errand.before)) : []
-  const wanted = itemsFor(work, releaseFor(work, errand))
-  if (errand.deed !== 'install') changeItems(work, before, wanted)
-  else for (const item of wanted) applyItem(work, item)
+const applyResources: Step = (ctx, action) => {
+  const before =
+    action.before > 0 ? releaseResources(ctx, getRelease(ctx, action.namespace, action.name, action.before)) : []
+  const desired = releaseResources(ctx, releaseFor(ctx, action))
+  if (action.deed !== 'install') updateResources(ctx, before, desired)
+  else for (const item of desired) applyResource(ctx, item)
   return 'done'
 }
 
-const DONE: Readonly<Partial<Record<Deed, string>>> = { install: 'Install complete', upgrade: 'Upgrade complete' }
+const SUCCESS_DESCRIPTIONS: Readonly<Partial<Record<ActionType, string>>> = {
+  install: 'Install complete',
+  upgrade: 'Upgrade complete',
+}
 
 /** An upgrade supersedes the revision that it started from, even a failed one. */
-const isReplaced = ({ deed, before }: Errand, { version }: Release): boolean => deed === 'upgrade' && version === before
+const isReplaced = ({ deed, before }: ActionState, { version }: Release): boolean =>
+  deed === 'upgrade' && version === before
 
 /** Marks the new revision as deployed and the previous ones as superseded. */
-const conclude: Step = (work, errand) => {
-  for (const old of historyOrNone(work, errand.namespace, errand.name))
-    if (old.version !== errand.revision && (old.info.status === 'deployed' || isReplaced(errand, old)))
-      update(work, told(old, 'superseded'))
-  const release = releaseFor(work, errand)
-  const own = work.flags.names.includes('description') ? work.flags.text('description') : undefined
-  update(work, told(release, 'deployed', own ?? DONE[errand.deed]))
+const markDeployed: Step = (ctx, action) => {
+  for (const old of historyOrNone(ctx, action.namespace, action.name))
+    if (old.version !== action.revision && (old.info.status === 'deployed' || isReplaced(action, old)))
+      updateRelease(ctx, withStatus(old, 'superseded'))
+  const release = releaseFor(ctx, action)
+  const description = ctx.flags.names.includes('description') ? ctx.flags.text('description') : undefined
+  updateRelease(ctx, withStatus(release, 'deployed', description ?? SUCCESS_DESCRIPTIONS[action.deed]))
   return 'done'
 }
 
 const CASCADES: Readonly<Record<string, Propagation>> = { foreground: 'Foreground', orphan: 'Orphan' }
 
 /** Objects are deleted in the reverse of the install order. */
-const inReverse = (items: readonly Item[]): readonly Item[] => items.toReversed()
+const inUninstallOrder = (items: readonly ResourceInfo[]): readonly ResourceInfo[] => items.toReversed()
 
-const remove: Step = (work, errand) => {
-  const release = releaseFor(work, errand)
-  const items = inReverse(itemsFor(work, release))
-  const cascade = work.flags.names.includes('cascade') ? CASCADES[work.flags.text('cascade')] : undefined
-  for (const item of items.filter(({ object }) => !isKept(object))) deleteItem(work, item, cascade)
-  const kept = items.filter(({ object }) => isKept(object))
+const deleteResources: Step = (ctx, action) => {
+  const release = releaseFor(ctx, action)
+  const items = inUninstallOrder(releaseResources(ctx, release))
+  const cascade = ctx.flags.names.includes('cascade') ? CASCADES[ctx.flags.text('cascade')] : undefined
+  for (const item of items.filter(({ object }) => !hasKeepPolicy(object))) deleteResource(ctx, item, cascade)
+  const kept = items.filter(({ object }) => hasKeepPolicy(object))
   if (kept.length === 0) return 'done'
   const names = kept.map(({ resource, name }) => `[${resource.kind}] ${name}\n`).join('')
-  say(work.session, `These resources were kept due to the resource policy:\n${names}\n`)
+  writeStdout(ctx.session, `These resources were kept due to the resource policy:\n${names}\n`)
   return 'done'
 }
 
-const untilGone: Step = (work, errand) => {
-  if (work.flags.text('wait') === 'hookOnly') return 'done'
-  const left = itemsFor(work, releaseFor(work, errand)).filter(({ object }) => !isKept(object))
-  const there = left.filter((item) => current(work, item))
-  if (there.length === 0) return 'done'
-  return isOver(work, errand) ? fail('context deadline exceeded') : errand
+const waitUntilDeleted: Step = (ctx, action) => {
+  if (ctx.flags.text('wait') === 'hookOnly') return 'done'
+  const deleted = releaseResources(ctx, releaseFor(ctx, action)).filter(({ object }) => !hasKeepPolicy(object))
+  const live = deleted.filter((item) => getLive(ctx, item))
+  if (live.length === 0) return 'done'
+  return hasTimedOut(ctx, action) ? fail('context deadline exceeded') : action
 }
 
-const purge: Step = (work, errand) => {
-  const history = historyOrNone(work, errand.namespace, errand.name)
-  if (!work.flags.names.includes('keep-history')) for (const release of history) forget(work, release)
+const purge: Step = (ctx, action) => {
+  const history = historyOrNone(ctx, action.namespace, action.name)
+  if (!ctx.flags.names.includes('keep-history')) for (const release of history) deleteRelease(ctx, release)
   else
     for (const release of history) {
-      const isLast = release.version === errand.revision
-      if (isLast) update(work, told(release, 'uninstalled', 'Uninstallation complete'))
-      else if (release.info.status === 'deployed') update(work, told(release, 'superseded'))
+      const isLast = release.version === action.revision
+      if (isLast) updateRelease(ctx, withStatus(release, 'uninstalled', 'Uninstallation complete'))
+      else if (release.info.status === 'deployed') updateRelease(ctx, withStatus(release, 'superseded'))
     }
   return 'done'
 }
 
-const STEPS: Readonly<Record<Deed, readonly Step[]>> = {
+const STEPS: Readonly<Record<ActionType, readonly Step[]>> = {
   install: [
-    hooksOf('pre-install', 'failed pre-install: '),
-    change,
-    untilReady,
-    hooksOf('post-install', 'failed post-install: '),
-    conclude,
+    hookStep('pre-install', 'failed pre-install: '),
+    applyResources,
+    waitUntilReady,
+    hookStep('post-install', 'failed post-install: '),
+    markDeployed,
   ],
   upgrade: [
-    hooksOf('pre-upgrade', 'pre-upgrade hooks failed: '),
-    change,
-    untilReady,
-    hooksOf('post-upgrade', 'post-upgrade hooks failed: '),
-    conclude,
+    hookStep('pre-upgrade', 'pre-upgrade hooks failed: '),
+    applyResources,
+    waitUntilReady,
+    hookStep('post-upgrade', 'post-upgrade hooks failed: '),
+    markDeployed,
   ],
-  rollback: [hooksOf('pre-rollback'), change, untilReady, hooksOf('post-rollback'), conclude],
-  uninstall: [hooksOf('pre-delete'), remove, untilGone, hooksOf('post-delete'), purge],
-  test: [hooksOf('test')],
+  rollback: [hookStep('pre-rollback'), applyResources, waitUntilReady, hookStep('post-rollback'), markDeployed],
+  uninstall: [hookStep('pre-delete'), deleteResources, waitUntilDeleted, hookStep('post-delete'), purge],
+  test: [hookStep('test')],
 }
 
-const PERIOD: Millis = 500
+const POLL_INTERVAL: Millis = 500
 
-const FAILED: Readonly<Partial<Record<Deed, (name: string) => string>>> = {
+const FAILURE_PREFIXES: Readonly<Partial<Record<ActionType, (name: string) => string>>> = {
   install: (name) => `Release "${name}" failed: `,
   upgrade: (name) => `Upgrade "${name}" failed: `,
   rollback: (name) => `Rollback "${name}" failed: `,
 }
 
 /** Marks the release as failed, and rolls it back if --rollback-on-failure is set. */
-function afterFailure(work: Work, errand: Errand, fault: string, undo: Undo): Errand {
-  const describe = FAILED[errand.deed]
-  if (describe) update(work, told(releaseFor(work, errand), 'failed', describe(errand.name) + fault))
-  if (errand.deed === 'upgrade') log(work, 'WARN', 'upgrade failed', { name: errand.name, error: fault })
-  const undone = errand.because === undefined && undoesFailure(work) ? undo(work, errand, fault) : undefined
-  return undone ?? fail(errand.failure + (errand.because ?? fault))
+function handleFailure(ctx: HelmContext, action: ActionState, fault: string, undo: FailureHandler): ActionState {
+  const describe = FAILURE_PREFIXES[action.deed]
+  if (describe) updateRelease(ctx, withStatus(releaseFor(ctx, action), 'failed', describe(action.name) + fault))
+  if (action.deed === 'upgrade') log(ctx, 'WARN', 'upgrade failed', { name: action.name, error: fault })
+  const rollback = action.because === undefined && rollsBackOnFailure(ctx) ? undo(ctx, action, fault) : undefined
+  return rollback ?? fail(action.failure + (action.because ?? fault))
 }
 
-const undoesFailure = ({ flags }: Work): boolean =>
+const rollsBackOnFailure = ({ flags }: HelmContext): boolean =>
   flags.names.includes('rollback-on-failure') || flags.names.includes('atomic')
 
 /** Starts the action that reverts a failed one. */
-export type Undo = (work: Work, errand: Errand, fault: string) => Errand | undefined
+export type FailureHandler = (ctx: HelmContext, action: ActionState, fault: string) => ActionState | undefined
 
 /** Runs steps until one has to wait. Returns undefined when the action is complete. */
-export function goOnWith(work: Work, begun: Errand, undo: Undo): Waits | undefined {
-  let errand = begun
+export function advanceAction(
+  ctx: HelmContext,
+  initial: ActionState,
+  undo: FailureHandler,
+): HelmContinuation | undefined {
+  let action = initial
   for (;;) {
-    const step = STEPS[errand.deed][errand.step]
-    if (!step) return errand.because === undefined ? undefined : fail(errand.failure + errand.because)
-    const next = orFault(() => step(work, errand))
-    if (isFault(next)) errand = afterFailure(work, errand, next.fault, undo)
-    else if (next === 'done') errand = { ...errand, step: errand.step + 1, hooks: 0, isMade: false, since: nowOf(work) }
-    else if (next.hooks > errand.hooks) errand = next
-    else return { waits: next, lookAgainAfter: PERIOD }
+    const step = STEPS[action.deed][action.step]
+    if (!step) return action.because === undefined ? undefined : fail(action.failure + action.because)
+    const next = orFault(() => step(ctx, action))
+    if (isFault(next)) action = handleFailure(ctx, action, next.fault, undo)
+    else if (next === 'done') action = { ...action, step: action.step + 1, hooks: 0, isMade: false, since: nowOf(ctx) }
+    else if (next.hooks > action.hooks) action = next
+    else return { waits: next, lookAgainAfter: POLL_INTERVAL }
   }
 }
 
-export const isErrand = (progress: Progress): progress is Progress & Errand => 'deed' in progress
+export const isActionState = (progress: Progress): progress is Progress & ActionState => 'deed' in progress

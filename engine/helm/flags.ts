@@ -2,7 +2,7 @@
 import type { Flags } from '../kubectl/flags.ts'
 
 export const UNSIGNED = 'chart signatures are not simulated'
-const NO_POST = 'the simulation cannot run post-renderer plugins'
+const NO_POST_RENDERER = 'the simulation cannot run post-renderer plugins'
 
 export const GLOBAL_FLAGS: Flags = {
   'burst-limit': { kind: 'int', default: '100', help: 'how many requests may be sent at once' },
@@ -101,7 +101,7 @@ export const RENDER_FLAGS: Flags = {
     help: 'labels for the release Secret',
     notModelled: 'release Secrets have no custom labels',
   },
-  'post-renderer': { kind: 'string', help: 'a plugin that changes what is rendered', notModelled: NO_POST },
+  'post-renderer': { kind: 'string', help: 'a plugin that changes what is rendered', notModelled: NO_POST_RENDERER },
   'render-subchart-notes': { kind: 'bool', help: 'also print the notes of subcharts' },
   'rollback-on-failure': { kind: 'bool', help: 'roll back on failure; implies --wait' },
   atomic: { kind: 'bool', help: 'deprecated', deprecated: 'use --rollback-on-failure instead' },

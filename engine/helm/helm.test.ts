@@ -19,9 +19,9 @@ test('renders complete charts like Helm', () => {
   const { run } = cluster({ nodes: 1, files })
   const cases = Object.entries(printed)
   expect(cases.length).toBeGreaterThan(10)
-  for (const [line, wanted] of cases) {
+  for (const [line, expected] of cases) {
     const words = line.split(' ').map((word) => `'${word}'`)
     const { out, err } = run(`helm template ${words.join(' ')}`)
-    expect([line, ...lines((out + err).trimEnd())]).toEqual([line, ...lines(wanted.trimEnd())])
+    expect([line, ...lines((out + err).trimEnd())]).toEqual([line, ...lines(expected.trimEnd())])
   }
 })

@@ -9,29 +9,29 @@ import type { Client } from '../kubectl/client.ts'
 import type { Progress } from '../kubectl/command.ts'
 import { findCommand } from '../kubectl/find-command.ts'
 import { type FlagValues, parseFlags } from '../kubectl/flags.ts'
-import type { Outcome, Running } from '../kubectl/outcome.ts'
-import { nothingSaid, say } from '../kubectl/session.ts'
+import type { Outcome, RunningCommand } from '../kubectl/outcome.ts'
+import { emptyOutput, writeStdout } from '../kubectl/session.ts'
 import { suggestions } from '../kubectl/suggest.ts'
 import { fail, isFault, orFault } from '../lang/go-template/fault.ts'
 import { goQuote } from '../std/go-text.ts'
 import { CHART_COMMANDS } from './commands/charts.ts'
-import { LOOK_COMMANDS } from './commands/look.ts'
+import { INSPECT_COMMANDS } from './commands/look.ts'
 import { RELEASE_COMMANDS } from './commands/releases.ts'
 import { CONNECTION_NAMES, GLOBAL_FLAGS } from './flags.ts'
 import { helpText } from './help.ts'
-import type { HelmCommand, Waits, Work } from './work.ts'
+import type { HelmCommand, HelmContext, HelmContinuation } from './work.ts'
 
 const VERSION = 'v4.2.0'
 
-const version = ({ flags, session }: Work): void =>
-  say(
+const version = ({ flags, session }: HelmContext): void =>
+  writeStdout(
     session,
     flags.on('short')
       ? `${VERSION}\n`
       : `version.BuildInfo{Version:"${VERSION}", GitCommit:"", GitTreeState:"clean", GoVersion:"go1.26.3", KubeClientVersion:"v1.36"}\n`,
   )
 
-function environment({ args, session, flags }: Work): void {
+function environment({ args, session, flags }: HelmContext): void {
   const home = session.client.env.HOME ?? ''
   const lines = {
     HELM_BIN: 'helm',
@@ -43,12 +43,15 @@ function environment({ args, session, flags }: Work): void {
   }
   const [name] = args
   const all = Object.entries(lines).map(([key, value]) => `${key}="${value}"\n`)
-  say(session, name === undefined ? all.join('') : `${(lines as Readonly<Record<string, string>>)[name] ?? ''}\n`)
+  writeStdout(
+    session,
+    name === undefined ? all.join('') : `${(lines as Readonly<Record<string, string>>)[name] ?? ''}\n`,
+  )
 }
 
 const COMMANDS: readonly HelmCommand[] = [
   ...CHART_COMMANDS,
-  ...LOOK_COMMANDS,
+  ...INSPECT_COMMANDS,
   ...RELEASE_COMMANDS,
   { name: 'env', usage: '', short: 'helm client environment information', takes: [0, 1], flags: {}, run: environment },
   {
@@ -70,57 +73,57 @@ export const ROOT: HelmCommand = {
   commands: [...COMMANDS].sort((a, b) => (a.name < b.name ? -1 : 1)),
 }
 
-const counted = (count: number): string => `${count} argument${count === 1 ? '' : 's'}`
+const formatArgCount = (count: number): string => `${count} argument${count === 1 ? '' : 's'}`
 
-function countProblem([least, most]: HelmCommand['takes'], count: number): string | undefined {
-  if (count >= least && count <= most) return undefined
-  if (most === 0) return 'accepts no arguments'
-  if (least === most) return `requires ${counted(least)}`
-  return count < least ? `requires at least ${counted(least)}` : `accepts at most ${counted(most)}`
+function validateArgCount([min, max]: HelmCommand['takes'], count: number): string | undefined {
+  if (count >= min && count <= max) return undefined
+  if (max === 0) return 'accepts no arguments'
+  if (min === max) return `requires ${formatArgCount(min)}`
+  return count < min ? `requires at least ${formatArgCount(min)}` : `accepts at most ${formatArgCount(max)}`
 }
 
 export const usageLine = (path: string, { usage }: HelmCommand): string => `${path}${usage && ` ${usage}`} [flags]`
 
 function checkArguments(path: string, command: HelmCommand, args: readonly string[]): void {
   if (command === ROOT && args.length > 0) {
-    const near = suggestions(
+    const similar = suggestions(
       args[0]!,
       COMMANDS.map(({ name }) => name),
     )
-    const question = near.length > 0 ? `\n\nDid you mean this?\n${near.map((name) => `\t${name}\n`).join('')}` : ''
-    fail(`unknown command ${goQuote(args[0]!)} for "helm"${question}\nRun 'helm --help' for usage.`)
+    const hint = similar.length > 0 ? `\n\nDid you mean this?\n${similar.map((name) => `\t${name}\n`).join('')}` : ''
+    fail(`unknown command ${goQuote(args[0]!)} for "helm"${hint}\nRun 'helm --help' for usage.`)
   }
-  const problem = countProblem(command.takes, args.length)
-  if (problem) fail(`${goQuote(path)} ${problem}\n\nUsage:  ${usageLine(path, command)}`)
+  const error = validateArgCount(command.takes, args.length)
+  if (error) fail(`${goQuote(path)} ${error}\n\nUsage:  ${usageLine(path, command)}`)
 }
 
 /** Adapts Helm's flags to the names that kubectl's connection code reads. */
 function connectionFlags(flags: FlagValues): FlagValues {
-  const named = (name: string): string | undefined => CONNECTION_NAMES[name]
-  const usual: Readonly<Record<string, string>> = { 'cache-dir': '$HOME/.kube/cache', 'request-timeout': '0' }
+  const helmNameOf = (name: string): string | undefined => CONNECTION_NAMES[name]
+  const defaults: Readonly<Record<string, string>> = { 'cache-dir': '$HOME/.kube/cache', 'request-timeout': '0' }
   return {
     ...flags,
-    text: (name) => (named(name) ? flags.text(named(name)!) : (usual[name] ?? '')),
-    list: (name) => (named(name) ? flags.list(named(name)!) : []),
+    text: (name) => (helmNameOf(name) ? flags.text(helmNameOf(name)!) : (defaults[name] ?? '')),
+    list: (name) => (helmNameOf(name) ? flags.list(helmNameOf(name)!) : []),
     given: () => false,
     on: () => false,
   }
 }
 
-function workFor(argv: readonly string[], client: Client): readonly [HelmCommand, string, Work] | string {
+function prepareCommand(argv: readonly string[], client: Client): readonly [HelmCommand, string, HelmContext] | string {
   const { command, path, words, flags } = findCommand(argv, ROOT, 'helm', GLOBAL_FLAGS)
   const line = parseFlags(flags, words)
   if ('problem' in line) return fail(line.problem)
   if (line.help || (command.commands && (command !== ROOT || line.args.length === 0)))
     return helpText(path, command, GLOBAL_FLAGS)
   checkArguments(path, command, line.args)
-  const missing = line.given.find((name) => flags[name]?.notModelled)
-  if (missing) fail(`--${missing} is not modelled: ${flags[missing]!.notModelled}`)
+  const unsupported = line.given.find((name) => flags[name]?.notModelled)
+  if (unsupported) fail(`--${unsupported} is not modelled: ${flags[unsupported]!.notModelled}`)
   const session = {
     client,
     commandPath: path,
     flags: connectionFlags(line.values),
-    said: nothingSaid(),
+    said: emptyOutput(),
     agent: `Helm/${VERSION.slice(1)}`,
   }
   for (const name of line.given.filter((given) => flags[given]?.deprecated))
@@ -128,27 +131,28 @@ function workFor(argv: readonly string[], client: Client): readonly [HelmCommand
   return [command, path, { session, args: line.args, flags: line.values }]
 }
 
-function outcomeOf(work: Work, argv: readonly string[], run: () => unknown): Outcome {
-  const ending = orFault(() => [run()] as const)
-  const { out, err, errorsFirst } = work.session.said
+function outcomeOf(ctx: HelmContext, argv: readonly string[], run: () => unknown): Outcome {
+  const result = orFault(() => [run()] as const)
+  const { out, err, errorsFirst } = ctx.session.said
   const first = errorsFirst ? ({ errorsFirst: true } as const) : {}
-  if (isFault(ending)) return { out, err: `${err}Error: ${ending.fault}\n`, code: 1, ...first }
-  const waits = ending[0] as Waits | undefined
+  if (isFault(result)) return { out, err: `${err}Error: ${result.fault}\n`, code: 1, ...first }
+  const waits = result[0] as HelmContinuation | undefined
   if (!waits) return { out, err, code: 0, ...first }
   return { out, err, ...first, running: { argv, progress: waits.waits, lookAgainAfter: waits.lookAgainAfter } }
 }
 
 function start(argv: readonly string[], client: Client, progress?: Progress): Outcome {
-  const made = orFault(() => ({ made: workFor(argv, client) }))
-  if (isFault(made)) return { out: '', err: `Error: ${made.fault}\n`, code: 1 }
-  if (typeof made.made === 'string') return { out: made.made, err: '', code: 0 }
-  const [command, , work] = made.made
-  if (progress) work.session.said.err = ''
-  return outcomeOf(work, argv, () => (progress ? command.follow?.(work, progress) : command.run?.(work)))
+  const prepared = orFault(() => ({ made: prepareCommand(argv, client) }))
+  if (isFault(prepared)) return { out: '', err: `Error: ${prepared.fault}\n`, code: 1 }
+  if (typeof prepared.made === 'string') return { out: prepared.made, err: '', code: 0 }
+  const [command, , ctx] = prepared.made
+  if (progress) ctx.session.said.err = ''
+  return outcomeOf(ctx, argv, () => (progress ? command.follow?.(ctx, progress) : command.run?.(ctx)))
 }
 
 /** Runs one command line, without the word `helm`. */
 export const helm = (argv: readonly string[], client: Client): Outcome => start(argv, client)
 
 /** Resumes a running command. */
-export const helmFollow = (running: Running, client: Client): Outcome => start(running.argv, client, running.progress)
+export const resumeHelm = (running: RunningCommand, client: Client): Outcome =>
+  start(running.argv, client, running.progress)

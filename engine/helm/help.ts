@@ -20,17 +20,17 @@ const TYPES: Readonly<Record<Flag['kind'], string>> = {
 }
 
 function flagsText(flags: Flags): string {
-  const shown = Object.keys(flags)
+  const visible = Object.keys(flags)
     .filter((name) => !flags[name]!.deprecated && !flags[name]!.notModelled)
     .sort()
-  const left = shown.map((name) => {
+  const left = visible.map((name) => {
     const { short, kind } = flags[name]!
     return `  ${short ? `-${short}, ` : '    '}--${name}${TYPES[kind] && ` ${TYPES[kind]}`}`
   })
   const width = Math.max(...left.map((text) => text.length)) + 3
-  const lines = shown.map((name, at) => {
-    const { help, default: usual } = flags[name]!
-    return `${left[at]!.padEnd(width)}${help}${usual ? ` (default ${usual})` : ''}\n`
+  const lines = visible.map((name, at) => {
+    const { help, default: defaultValue } = flags[name]!
+    return `${left[at]!.padEnd(width)}${help}${defaultValue ? ` (default ${defaultValue})` : ''}\n`
   })
   return lines.join('')
 }
@@ -40,7 +40,7 @@ function commandsText(commands: readonly HelmCommand[]): string {
   return commands.map(({ name, short }) => `  ${name.padEnd(width)} ${short}\n`).join('')
 }
 
-export function helpText(path: string, command: HelmCommand, everywhere: Flags): string {
+export function helpText(path: string, command: HelmCommand, globalFlags: Flags): string {
   const { name, aliases = [], usage, short, flags, commands } = command
   const own: Flags = { ...flags, help: { kind: 'bool', short: 'h', help: `help for ${name}` } }
   const line = commands ? `${path} [command]` : `${path}${usage && ` ${usage}`} [flags]`
@@ -49,7 +49,7 @@ export function helpText(path: string, command: HelmCommand, everywhere: Flags):
     aliases.length > 0 ? `\nAliases:\n  ${[name, ...aliases].join(', ')}\n` : '',
     commands ? `\nAvailable Commands:\n${commandsText(commands)}` : '',
     `\nFlags:\n${flagsText(own)}`,
-    `\nGlobal Flags:\n${flagsText(everywhere)}`,
+    `\nGlobal Flags:\n${flagsText(globalFlags)}`,
     commands ? `\nUse "${path} [command] --help" for more information about a command.\n` : '',
   ].join('')
 }

@@ -4,16 +4,16 @@
  * Upstream: helm.sh/helm/v4/pkg/release/v1/util
  */
 import { fail } from '../lang/go-template/fault.ts'
-import { isMap, type TreeMap, treeAt } from '../std/tree.ts'
+import { isMap, type JsonObject, jsonAtPath } from '../std/tree.ts'
 import { parseYaml } from '../std/yaml.ts'
 import type { Files } from './chart/chart.ts'
-import { countOf } from './functions/numbers.ts'
+import { toInt } from './functions/numbers.ts'
 
 export interface Manifest {
   /** `web/templates/service.yaml` */
   readonly path: string
   readonly text: string
-  readonly object: TreeMap
+  readonly object: JsonObject
 }
 
 /** A hook, as it is stored in a release. */
@@ -98,23 +98,23 @@ function readManifest(path: string, text: string): Manifest {
 
 export const kindOf = ({ object }: Manifest): string => String(object.kind ?? '')
 
-const EVENTS: Readonly<Record<string, string>> = { 'test-success': 'test' }
+const EVENT_ALIASES: Readonly<Record<string, string>> = { 'test-success': 'test' }
 
-const KNOWN =
+const HOOK_EVENTS =
   /^(pre-install|post-install|pre-delete|post-delete|pre-upgrade|post-upgrade|pre-rollback|post-rollback|test)$/
 
-const wordsIn = (value: unknown): readonly string[] =>
+const splitAnnotation = (value: unknown): readonly string[] =>
   typeof value === 'string' ? value.split(',').map((word) => word.trim().toLowerCase()) : []
 
 function hookOf(manifest: Manifest): Hook | undefined {
-  const annotations = treeAt(manifest.object, 'metadata', 'annotations')
-  const asked = (name: string): unknown => treeAt(annotations, `helm.sh/${name}`)
-  const events = wordsIn(asked('hook')).map((word) => EVENTS[word] ?? word)
-  if (!events.every((event) => KNOWN.test(event))) return undefined
-  const weight = countOf(String(asked('hook-weight') ?? ''))
-  const policies = wordsIn(asked('hook-delete-policy'))
+  const annotations = jsonAtPath(manifest.object, 'metadata', 'annotations')
+  const annotation = (name: string): unknown => jsonAtPath(annotations, `helm.sh/${name}`)
+  const events = splitAnnotation(annotation('hook')).map((word) => EVENT_ALIASES[word] ?? word)
+  if (!events.every((event) => HOOK_EVENTS.test(event))) return undefined
+  const weight = toInt(String(annotation('hook-weight') ?? ''))
+  const policies = splitAnnotation(annotation('hook-delete-policy'))
   return {
-    name: String(treeAt(manifest.object, 'metadata', 'name') ?? ''),
+    name: String(jsonAtPath(manifest.object, 'metadata', 'name') ?? ''),
     kind: kindOf(manifest),
     path: manifest.path,
     manifest: manifest.text,
@@ -126,15 +126,15 @@ function hookOf(manifest: Manifest): Hook | undefined {
 }
 
 export const isHook = ({ object }: Manifest): boolean =>
-  typeof treeAt(object, 'metadata', 'annotations', 'helm.sh/hook') === 'string'
+  typeof jsonAtPath(object, 'metadata', 'annotations', 'helm.sh/hook') === 'string'
 
-export interface Sorted {
+export interface SortedManifests {
   readonly manifests: readonly Manifest[]
   readonly hooks: readonly Hook[]
 }
 
 /** Parses rendered files into sorted manifests and hooks. */
-export function sortManifests(files: Files): Sorted {
+export function sortManifests(files: Files): SortedManifests {
   const all = Object.keys(files)
     .sort()
     .flatMap((path) => splitManifests(files[path]!).map((text) => readManifest(path, text)))
@@ -152,7 +152,7 @@ export const manifestText = (manifests: readonly Manifest[]): string =>
   manifests.map(({ path, text }) => sourceText(path, text)).join('')
 
 /** Parses a release's manifest back into objects. */
-export const objectsIn = (text: string): readonly TreeMap[] =>
+export const parseManifest = (text: string): readonly JsonObject[] =>
   splitManifests(text)
     .map((part) => readManifest('', part).object)
     .filter((object) => Object.keys(object).length > 0)

@@ -6,59 +6,63 @@
  * Left out: client-side apply, `--force-replace`.
  */
 import { pathOf, type Resource, resourceForKind } from '../kubectl/discovery.ts'
-import { isNotFound, isRefusal, messageOf, type Refusal } from '../kubectl/refusal.ts'
-import { ask } from '../kubectl/session.ts'
+import { isKubectlError, isNotFound, type KubectlError, messageOf } from '../kubectl/refusal.ts'
+import { requestObject } from '../kubectl/session.ts'
 import { fail } from '../lang/go-template/fault.ts'
 import { goQuote } from '../std/go-text.ts'
-import { isMap, type TreeMap, treeAt, withTreeAt } from '../std/tree.ts'
-import { faultOf, find, type Work } from './work.ts'
+import { isMap, type JsonObject, jsonAtPath, withJsonAtPath } from '../std/tree.ts'
+import { faultOf, type HelmContext, requestOrUndefined } from './work.ts'
 
-export interface Item {
+export interface ResourceInfo {
   readonly resource: Resource
   readonly name: string
   /** Empty for cluster-scoped objects. */
   readonly namespace: string
-  readonly object: TreeMap
+  readonly object: JsonObject
 }
 
-const textAt = (object: TreeMap, ...path: readonly string[]): string => {
-  const value = treeAt(object, ...path)
+const textAt = (object: JsonObject, ...path: readonly string[]): string => {
+  const value = jsonAtPath(object, ...path)
   return typeof value === 'string' ? value : ''
 }
 
-function itemOf(work: Work, object: TreeMap, home: string): Item {
+function buildResource(ctx: HelmContext, object: JsonObject, defaultNamespace: string): ResourceInfo {
   const [apiVersion, kind, name] = [
     textAt(object, 'apiVersion'),
     textAt(object, 'kind'),
     textAt(object, 'metadata', 'name'),
   ]
   if (kind === '') fail(`Object 'Kind' is missing in '${JSON.stringify(object)}'`)
-  const resource = resourceForKind(work.session, apiVersion, kind)
-  if (isRefusal(resource)) return fail(faultOf(resource).fault)
+  const resource = resourceForKind(ctx.session, apiVersion, kind)
+  if (isKubectlError(resource)) return fail(faultOf(resource).fault)
   const named = textAt(object, 'metadata', 'namespace')
   if (!resource)
     return fail(
       `resource mapping not found for name: ${goQuote(name)} namespace: ${goQuote(named)} from "": no matches for kind ${goQuote(kind)} in version ${goQuote(apiVersion)}\nensure CRDs are installed first`,
     )
-  const namespace = resource.namespaced ? named || home : ''
-  const placed = namespace ? (withTreeAt(object, ['metadata', 'namespace'], namespace) as TreeMap) : object
-  return { resource, name, namespace, object: placed }
+  const namespace = resource.namespaced ? named || defaultNamespace : ''
+  const namespaced = namespace ? (withJsonAtPath(object, ['metadata', 'namespace'], namespace) as JsonObject) : object
+  return { resource, name, namespace, object: namespaced }
 }
 
-const unpacked = (object: TreeMap): readonly TreeMap[] =>
+const flattenList = (object: JsonObject): readonly JsonObject[] =>
   /List$/.test(String(object.kind)) && Array.isArray(object.items)
-    ? (object.items as TreeMap[]).flatMap(unpacked)
+    ? (object.items as JsonObject[]).flatMap(flattenList)
     : [object]
 
-export const itemsOf = (work: Work, objects: readonly TreeMap[], home: string): readonly Item[] =>
-  objects.flatMap(unpacked).map((object) => itemOf(work, object, home))
+export const buildResources = (
+  ctx: HelmContext,
+  objects: readonly JsonObject[],
+  defaultNamespace: string,
+): readonly ResourceInfo[] => objects.flatMap(flattenList).map((object) => buildResource(ctx, object, defaultNamespace))
 
-export const pathTo = ({ resource, namespace, name }: Item): string => pathOf(resource, namespace || undefined, name)
+export const pathTo = ({ resource, namespace, name }: ResourceInfo): string =>
+  pathOf(resource, namespace || undefined, name)
 
-export const current = (work: Work, item: Item): TreeMap | undefined =>
-  find(work, { method: 'GET', path: pathTo(item) })
+export const getLive = (ctx: HelmContext, item: ResourceInfo): JsonObject | undefined =>
+  requestOrUndefined(ctx, { method: 'GET', path: pathTo(item) })
 
-export const sameItem = (a: Item, b: Item): boolean =>
+export const isSameResource = (a: ResourceInfo, b: ResourceInfo): boolean =>
   a.resource.kind === b.resource.kind &&
   a.resource.group === b.resource.group &&
   a.name === b.name &&
@@ -73,101 +77,114 @@ const MANAGED_BY = 'app.kubernetes.io/managed-by'
 const RELEASE_NAME = 'meta.helm.sh/release-name'
 const RELEASE_NAMESPACE = 'meta.helm.sh/release-namespace'
 
-export function owned(item: Item, { name, namespace }: Owner): Item {
-  const labels = { ...((treeAt(item.object, 'metadata', 'labels') ?? {}) as TreeMap), [MANAGED_BY]: 'Helm' }
+export function withOwnershipMetadata(item: ResourceInfo, { name, namespace }: Owner): ResourceInfo {
+  const labels = { ...((jsonAtPath(item.object, 'metadata', 'labels') ?? {}) as JsonObject), [MANAGED_BY]: 'Helm' }
   const annotations = {
-    ...((treeAt(item.object, 'metadata', 'annotations') ?? {}) as TreeMap),
+    ...((jsonAtPath(item.object, 'metadata', 'annotations') ?? {}) as JsonObject),
     [RELEASE_NAME]: name,
     [RELEASE_NAMESPACE]: namespace,
   }
-  const metadata = { ...((item.object.metadata ?? {}) as TreeMap), labels, annotations }
+  const metadata = { ...((item.object.metadata ?? {}) as JsonObject), labels, annotations }
   return { ...item, object: { ...item.object, metadata } }
 }
 
-function wrongValue(object: TreeMap, place: 'labels' | 'annotations', key: string, wanted: string): string | undefined {
-  const map = treeAt(object, 'metadata', place)
+function requireValue(
+  object: JsonObject,
+  field: 'labels' | 'annotations',
+  key: string,
+  desired: string,
+): string | undefined {
+  const map = jsonAtPath(object, 'metadata', field)
   const value = isMap(map) ? map[key] : undefined
-  if (value === wanted) return undefined
-  const what = place === 'labels' ? 'label' : 'annotation'
+  if (value === desired) return undefined
+  const label = field === 'labels' ? 'label' : 'annotation'
   return value === undefined
-    ? `${what} validation error: missing key ${goQuote(key)}: must be set to ${goQuote(wanted)}`
-    : `${what} validation error: key ${goQuote(key)} must equal ${goQuote(wanted)}: current value is ${goQuote(String(value))}`
+    ? `${label} validation error: missing key ${goQuote(key)}: must be set to ${goQuote(desired)}`
+    : `${label} validation error: key ${goQuote(key)} must equal ${goQuote(desired)}: current value is ${goQuote(String(value))}`
 }
 
 /** Fails if an existing object does not belong to the release. */
-export function checkOwners(work: Work, items: readonly Item[], owner: Owner): void {
+export function checkOwnership(ctx: HelmContext, items: readonly ResourceInfo[], owner: Owner): void {
   for (const item of items) {
-    const there = current(work, item)
-    const problems =
-      there &&
+    const live = getLive(ctx, item)
+    const errors =
+      live &&
       [
-        wrongValue(there, 'labels', MANAGED_BY, 'Helm'),
-        wrongValue(there, 'annotations', RELEASE_NAME, owner.name),
-        wrongValue(there, 'annotations', RELEASE_NAMESPACE, owner.namespace),
+        requireValue(live, 'labels', MANAGED_BY, 'Helm'),
+        requireValue(live, 'annotations', RELEASE_NAME, owner.name),
+        requireValue(live, 'annotations', RELEASE_NAMESPACE, owner.namespace),
       ].filter(Boolean)
-    if (problems && problems.length > 0)
+    if (errors && errors.length > 0)
       fail(
-        `${item.resource.kind} ${goQuote(item.name)} in namespace ${goQuote(item.namespace)} exists and cannot be imported into the current release: invalid ownership metadata; ${problems.join('; ')}`,
+        `${item.resource.kind} ${goQuote(item.name)} in namespace ${goQuote(item.namespace)} exists and cannot be imported into the current release: invalid ownership metadata; ${errors.join('; ')}`,
       )
   }
 }
 
 /** `default/web apps/v1, Kind=Deployment` */
-function called({ resource, name, namespace }: Item): string {
+function formatResource({ resource, name, namespace }: ResourceInfo): string {
   const version = resource.group ? `${resource.group}/${resource.version}` : `/${resource.version}`
   return `${namespace}/${name} ${version}, Kind=${resource.kind}`
 }
 
-const isConflict = (refusal: Refusal): boolean => refusal.by === 'server' && refusal.status.code === 409
+const isConflict = (error: KubectlError): boolean => error.by === 'server' && error.status.code === 409
 
 export const MANAGER = 'helm'
 
-export function applyItem(work: Work, item: Item): TreeMap {
-  const answer = ask(work.session, {
+export function applyResource(ctx: HelmContext, item: ResourceInfo): JsonObject {
+  const response = requestObject(ctx.session, {
     method: 'PATCH',
     path: pathTo(item),
     query: {
       fieldManager: MANAGER,
       fieldValidation: 'Strict',
-      force: String(work.flags.names.includes('force-conflicts')),
+      force: String(ctx.flags.names.includes('force-conflicts')),
     },
     contentType: 'application/apply-patch+yaml',
     body: item.object,
   })
-  if (!isRefusal(answer)) return answer
-  const what = isConflict(answer) ? 'conflict occurred while applying object' : 'server-side apply failed for object'
-  return fail(`${what} ${called(item)}: ${messageOf(answer)}`)
+  if (!isKubectlError(response)) return response
+  const label = isConflict(response) ? 'conflict occurred while applying object' : 'server-side apply failed for object'
+  return fail(`${label} ${formatResource(item)}: ${messageOf(response)}`)
 }
 
 export type Propagation = 'Background' | 'Foreground' | 'Orphan'
 
-export function deleteItem(work: Work, item: Item, propagationPolicy: Propagation = 'Background'): void {
+export function deleteResource(
+  ctx: HelmContext,
+  item: ResourceInfo,
+  propagationPolicy: Propagation = 'Background',
+): void {
   const body = { kind: 'DeleteOptions', apiVersion: 'v1', propagationPolicy }
-  const answer = ask(work.session, { method: 'DELETE', path: pathTo(item), body })
-  if (isRefusal(answer) && !isNotFound(answer)) fail(messageOf(answer))
+  const response = requestObject(ctx.session, { method: 'DELETE', path: pathTo(item), body })
+  if (isKubectlError(response) && !isNotFound(response)) fail(messageOf(response))
 }
 
 /** Objects annotated with `helm.sh/resource-policy: keep` are not deleted with their release. */
-export const isKept = (object: TreeMap): boolean =>
-  treeAt(object, 'metadata', 'annotations', 'helm.sh/resource-policy') === 'keep'
+export const hasKeepPolicy = (object: JsonObject): boolean =>
+  jsonAtPath(object, 'metadata', 'annotations', 'helm.sh/resource-policy') === 'keep'
 
 /** Applies the desired objects and deletes those that were removed. Update errors are reported together. */
-export function changeItems(work: Work, before: readonly Item[], wanted: readonly Item[]): void {
-  const problems: string[] = []
-  for (const item of wanted) {
-    const isNew = !current(work, item)
+export function updateResources(
+  ctx: HelmContext,
+  before: readonly ResourceInfo[],
+  desired: readonly ResourceInfo[],
+): void {
+  const errors: string[] = []
+  for (const item of desired) {
+    const isNew = !getLive(ctx, item)
     try {
-      applyItem(work, item)
+      applyResource(ctx, item)
     } catch (thrown) {
       const { fault } = thrown as { readonly fault?: string }
       if (fault === undefined) throw thrown
       if (isNew) fail(`failed to create resource: ${fault}`)
-      problems.push(fault)
+      errors.push(fault)
     }
   }
-  if (problems.length > 0) fail(problems.join(' && '))
-  for (const item of before.filter((old) => !wanted.some((other) => sameItem(old, other)))) {
-    const there = current(work, item)
-    if (there && !isKept(there)) deleteItem(work, item)
+  if (errors.length > 0) fail(errors.join(' && '))
+  for (const item of before.filter((old) => !desired.some((other) => isSameResource(old, other)))) {
+    const live = getLive(ctx, item)
+    if (live && !hasKeepPolicy(live)) deleteResource(ctx, item)
   }
 }

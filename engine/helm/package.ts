@@ -7,13 +7,13 @@ import type { FileContent } from '../kubectl/client.ts'
 import { fail } from '../lang/go-template/fault.ts'
 import { textOfUtf8, utf8Bytes } from '../std/base64.ts'
 import { gunzip, gzip, isGzip } from '../std/gzip.ts'
-import type { Tree } from '../std/tree.ts'
-import { ARCHIVE_END, bytesIn, fileMember, lettersFor, membersOf } from '../std/ustar.ts'
+import type { JsonValue } from '../std/tree.ts'
+import { ARCHIVE_END, binaryStringOf, bytesIn, fileMember, membersOf } from '../std/ustar.ts'
 import { formatYaml } from '../std/yaml.ts'
 import type { Chart, Files, Metadata } from './chart/chart.ts'
 
 /** An archive's top-level directory name and the files in it. */
-export interface Unpacked {
+export interface ChartArchive {
   readonly name: string
   readonly files: Files
 }
@@ -21,7 +21,7 @@ export interface Unpacked {
 /** `packChart` writes one character per byte; an archive that was read as UTF-8 text has escaped bytes instead. */
 const archiveBytes = (text: string): readonly number[] => (text[1] === '\udc8b' ? utf8Bytes(text) : bytesIn(text))
 
-export function unpacked(path: string, content: FileContent): Unpacked {
+export function unpackChart(path: string, content: FileContent): ChartArchive {
   const bytes = typeof content === 'string' ? archiveBytes(content) : content
   if (!isGzip(bytes)) {
     const isYaml = /\.ya?ml$/.test(path)
@@ -32,7 +32,7 @@ export function unpacked(path: string, content: FileContent): Unpacked {
     )
   }
   const archive = gunzip(bytes)
-  const members = archive ? membersOf(lettersFor(archive)).filter(({ kind }) => kind === '0' || kind === '\0') : []
+  const members = archive ? membersOf(binaryStringOf(archive)).filter(({ kind }) => kind === '0' || kind === '\0') : []
   if (members.length === 0) return fail('no files in chart archive')
   const files = members.flatMap(({ name, bytes }) =>
     Object.entries(chartFiles(name.slice(name.indexOf('/') + 1), bytesIn(bytes))),
@@ -46,29 +46,33 @@ const SUBCHART_ARCHIVE = /^((?:charts\/[^/]+\/)*charts\/)[^/._][^/]*\.tgz$/
 export function chartFiles(path: string, content: FileContent): Files {
   const folder = SUBCHART_ARCHIVE.exec(path)?.[1]
   if (folder === undefined) return { [path]: typeof content === 'string' ? content : textOfUtf8(content) }
-  const { name, files } = unpacked(path, content)
+  const { name, files } = unpackChart(path, content)
   return Object.fromEntries(Object.entries(files).map(([inner, text]) => [`${folder}${name}/${inner}`, text]))
 }
 
 /** The files at the start of an archive. Templates, other files and subcharts follow. */
-const FIRST = ['Chart.yaml', 'Chart.lock', 'values.yaml', 'values.schema.json']
+const LEADING_FILES = ['Chart.yaml', 'Chart.lock', 'values.yaml', 'values.schema.json']
 
 const rank = (path: string): number => {
-  const at = FIRST.indexOf(path)
+  const at = LEADING_FILES.indexOf(path)
   if (at >= 0) return at
-  return path.startsWith('templates/') ? FIRST.length : path.startsWith('charts/') ? FIRST.length + 2 : FIRST.length + 1
+  return path.startsWith('templates/')
+    ? LEADING_FILES.length
+    : path.startsWith('charts/')
+      ? LEADING_FILES.length + 2
+      : LEADING_FILES.length + 1
 }
 
 /**
  * Returns the archive as one character per byte. Chart.yaml is rewritten from `metadata`, whose versions flags can
  * override.
  */
-export function packed({ raw, metadata }: Pick<Chart, 'raw' | 'metadata'>): string {
-  const files = { ...raw, 'Chart.yaml': formatYaml(metadata as unknown as Tree) }
+export function packChart({ raw, metadata }: Pick<Chart, 'raw' | 'metadata'>): string {
+  const files = { ...raw, 'Chart.yaml': formatYaml(metadata as unknown as JsonValue) }
   const members = Object.entries(files)
     .toSorted(([one], [other]) => rank(one) - rank(other))
     .map(([path, text]) => fileMember(`${metadata.name}/${path}`, 0o644, text))
-  return lettersFor(gzip(bytesIn(members.join('') + ARCHIVE_END)))
+  return binaryStringOf(gzip(bytesIn(members.join('') + ARCHIVE_END)))
 }
 
 export const packageName = ({ name, version }: Metadata): string => `${name}-${version}.tgz`

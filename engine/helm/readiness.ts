@@ -4,14 +4,14 @@
  * Upstream: github.com/fluxcd/cli-utils/pkg/kstatus/status
  */
 import { instantOf } from '../std/time.ts'
-import { isList, type TreeMap, treeAt } from '../std/tree.ts'
+import { isList, type JsonObject, jsonAtPath } from '../std/tree.ts'
 
 export interface Readiness {
   readonly status: 'Current' | 'InProgress' | 'Failed' | 'Terminating' | 'NotFound'
   readonly message: string
 }
 
-const progress = (message: string): Readiness => ({ status: 'InProgress', message })
+const inProgress = (message: string): Readiness => ({ status: 'InProgress', message })
 const ready = (message: string): Readiness => ({ status: 'Current', message })
 const failed = (message: string): Readiness => ({ status: 'Failed', message })
 
@@ -22,165 +22,177 @@ interface Condition {
   readonly message?: string
 }
 
-function conditionsOf(object: TreeMap): readonly Condition[] {
-  const conditions = treeAt(object, 'status', 'conditions')
+function conditionsOf(object: JsonObject): readonly Condition[] {
+  const conditions = jsonAtPath(object, 'status', 'conditions')
   return isList(conditions) ? (conditions as unknown as readonly Condition[]) : []
 }
 
-const conditionOf = (object: TreeMap, type: string): Condition | undefined =>
+const conditionOf = (object: JsonObject, type: string): Condition | undefined =>
   conditionsOf(object).find((condition) => condition.type === type)
 
-const isTrue = (object: TreeMap, type: string): boolean => conditionOf(object, type)?.status === 'True'
+const isTrue = (object: JsonObject, type: string): boolean => conditionOf(object, type)?.status === 'True'
 
-const count = (object: TreeMap, part: 'spec' | 'status', field: string, otherwise = 0): number =>
-  Number(treeAt(object, part, field) ?? otherwise)
+const count = (object: JsonObject, part: 'spec' | 'status', field: string, fallback = 0): number =>
+  Number(jsonAtPath(object, part, field) ?? fallback)
 
 /** Returns InProgress with the message of the first unmet check. */
-const firstMissing = (steps: readonly (readonly [is: boolean, message: string])[]): Readiness | undefined => {
+const firstUnmet = (steps: readonly (readonly [is: boolean, message: string])[]): Readiness | undefined => {
   const step = steps.find(([isMissing]) => isMissing)
-  return step && progress(step[1])
+  return step && inProgress(step[1])
 }
 
-function ofDeployment(object: TreeMap): Readiness {
+function deploymentStatus(object: JsonObject): Readiness {
   if (conditionOf(object, 'Progressing')?.reason === 'ProgressDeadlineExceeded')
     return failed('Progress deadline exceeded')
-  const wanted = count(object, 'spec', 'replicas', 1)
-  const is = (field: string): number => count(object, 'status', field)
-  const [replicas, updated, available] = [is('replicas'), is('updatedReplicas'), is('availableReplicas')]
+  const desired = count(object, 'spec', 'replicas', 1)
+  const statusCount = (field: string): number => count(object, 'status', field)
+  const [replicas, updated, available] = [
+    statusCount('replicas'),
+    statusCount('updatedReplicas'),
+    statusCount('availableReplicas'),
+  ]
   const hasNewSet = conditionOf(object, 'Progressing')?.reason === 'NewReplicaSetAvailable'
   return (
-    firstMissing([
-      [wanted > replicas, `Replicas: ${replicas}/${wanted}`],
-      [wanted > updated, `Updated: ${updated}/${wanted}`],
-      [replicas > wanted, `Pending termination: ${replicas - wanted}`],
+    firstUnmet([
+      [desired > replicas, `Replicas: ${replicas}/${desired}`],
+      [desired > updated, `Updated: ${updated}/${desired}`],
+      [replicas > desired, `Pending termination: ${replicas - desired}`],
       [updated > available, `Available: ${available}/${updated}`],
-      [wanted > is('readyReplicas'), `Ready: ${is('readyReplicas')}/${wanted}`],
+      [desired > statusCount('readyReplicas'), `Ready: ${statusCount('readyReplicas')}/${desired}`],
       [!hasNewSet, 'ReplicaSet not Available'],
       [!isTrue(object, 'Available'), 'Deployment not Available'],
     ]) ?? ready(`Deployment is available. Replicas: ${replicas}`)
   )
 }
 
-function ofStatefulSet(object: TreeMap): Readiness {
-  if (treeAt(object, 'spec', 'updateStrategy', 'type') === 'OnDelete')
+function statefulSetStatus(object: JsonObject): Readiness {
+  if (jsonAtPath(object, 'spec', 'updateStrategy', 'type') === 'OnDelete')
     return ready('StatefulSet is using the ondelete update strategy')
-  const wanted = count(object, 'spec', 'replicas', 1)
-  const is = (field: string): number => count(object, 'status', field)
-  const isMixed = treeAt(object, 'status', 'currentRevision') !== treeAt(object, 'status', 'updateRevision')
+  const desired = count(object, 'spec', 'replicas', 1)
+  const statusCount = (field: string): number => count(object, 'status', field)
+  const isMixed = jsonAtPath(object, 'status', 'currentRevision') !== jsonAtPath(object, 'status', 'updateRevision')
   return (
-    firstMissing([
-      [wanted > is('replicas'), `Replicas: ${is('replicas')}/${wanted}`],
-      [wanted > is('readyReplicas'), `Ready: ${is('readyReplicas')}/${wanted}`],
-      [is('replicas') > wanted, `Pending termination: ${is('replicas') - wanted}`],
-      [wanted > is('currentReplicas'), `current: ${is('currentReplicas')}/${wanted}`],
+    firstUnmet([
+      [desired > statusCount('replicas'), `Replicas: ${statusCount('replicas')}/${desired}`],
+      [desired > statusCount('readyReplicas'), `Ready: ${statusCount('readyReplicas')}/${desired}`],
+      [statusCount('replicas') > desired, `Pending termination: ${statusCount('replicas') - desired}`],
+      [desired > statusCount('currentReplicas'), `current: ${statusCount('currentReplicas')}/${desired}`],
       [isMixed, 'Waiting for updated revision to match current'],
-    ]) ?? ready(`All replicas scheduled as expected. Replicas: ${is('replicas')}`)
+    ]) ?? ready(`All replicas scheduled as expected. Replicas: ${statusCount('replicas')}`)
   )
 }
 
-function ofDaemonSet(object: TreeMap): Readiness {
-  const is = (field: string): number => count(object, 'status', field)
-  const wanted = is('desiredNumberScheduled')
+function daemonSetStatus(object: JsonObject): Readiness {
+  const statusCount = (field: string): number => count(object, 'status', field)
+  const desired = statusCount('desiredNumberScheduled')
   const step = (name: string, field: string): readonly [boolean, string] => [
-    wanted > is(field),
-    `${name}: ${is(field)}/${wanted}`,
+    desired > statusCount(field),
+    `${name}: ${statusCount(field)}/${desired}`,
   ]
   return (
-    firstMissing([
-      [treeAt(object, 'status', 'observedGeneration') === undefined, 'DaemonSet status.observedGeneration not found'],
+    firstUnmet([
+      [
+        jsonAtPath(object, 'status', 'observedGeneration') === undefined,
+        'DaemonSet status.observedGeneration not found',
+      ],
       step('Current', 'currentNumberScheduled'),
       step('Updated', 'updatedNumberScheduled'),
       step('Available', 'numberAvailable'),
       step('Ready', 'numberReady'),
-    ]) ?? ready(`All replicas scheduled as expected. Replicas: ${wanted}`)
+    ]) ?? ready(`All replicas scheduled as expected. Replicas: ${desired}`)
   )
 }
 
-function ofReplicaSet(object: TreeMap): Readiness {
-  const wanted = count(object, 'spec', 'replicas', 1)
-  const is = (field: string): number => count(object, 'status', field)
+function replicaSetStatus(object: JsonObject): Readiness {
+  const desired = count(object, 'spec', 'replicas', 1)
+  const statusCount = (field: string): number => count(object, 'status', field)
   return (
-    firstMissing([
+    firstUnmet([
       [isTrue(object, 'ReplicaFailure'), 'Replica Failure condition. Check Pods'],
-      [wanted > is('fullyLabeledReplicas'), `Labelled: ${is('fullyLabeledReplicas')}/${wanted}`],
-      [wanted > is('availableReplicas'), `Available: ${is('availableReplicas')}/${wanted}`],
-      [wanted > is('readyReplicas'), `Ready: ${is('readyReplicas')}/${wanted}`],
-      [is('replicas') > wanted, `Pending termination: ${is('replicas') - wanted}`],
-    ]) ?? ready(`ReplicaSet is available. Replicas: ${is('replicas')}`)
+      [desired > statusCount('fullyLabeledReplicas'), `Labelled: ${statusCount('fullyLabeledReplicas')}/${desired}`],
+      [desired > statusCount('availableReplicas'), `Available: ${statusCount('availableReplicas')}/${desired}`],
+      [desired > statusCount('readyReplicas'), `Ready: ${statusCount('readyReplicas')}/${desired}`],
+      [statusCount('replicas') > desired, `Pending termination: ${statusCount('replicas') - desired}`],
+    ]) ?? ready(`ReplicaSet is available. Replicas: ${statusCount('replicas')}`)
   )
 }
 
 /** How long a Pod can be unschedulable before it counts as failed. */
-const SCHEDULING = 15_000
+const SCHEDULE_WINDOW = 15_000
 
-function ofPod(object: TreeMap, now: number): Readiness {
-  const phase = treeAt(object, 'status', 'phase') ?? ''
+function podStatus(object: JsonObject, now: number): Readiness {
+  const phase = jsonAtPath(object, 'status', 'phase') ?? ''
   if (phase === 'Succeeded') return ready('Pod has completed successfully')
   if (phase === 'Failed') return ready('Pod has completed, but not successfully')
   if (phase === 'Running' && isTrue(object, 'Ready')) return ready('Pod is Ready')
   if (phase === 'Running') {
-    const statuses = treeAt(object, 'status', 'containerStatuses')
+    const statuses = jsonAtPath(object, 'status', 'containerStatuses')
     const looping = (isList(statuses) ? statuses : []).filter(
-      (status) => treeAt(status, 'state', 'waiting', 'reason') === 'CrashLoopBackOff',
+      (status) => jsonAtPath(status, 'state', 'waiting', 'reason') === 'CrashLoopBackOff',
     )
-    const names = looping.map((status) => treeAt(status, 'name')).join(',')
-    return names ? failed(`Containers in CrashLoop state: ${names}`) : progress('Pod is running but is not Ready')
+    const names = looping.map((status) => jsonAtPath(status, 'name')).join(',')
+    return names ? failed(`Containers in CrashLoop state: ${names}`) : inProgress('Pod is running but is not Ready')
   }
-  if (conditionOf(object, 'PodScheduled')?.reason !== 'Unschedulable') return progress('Pod is in the Pending phase')
-  const age = now - (instantOf(String(treeAt(object, 'metadata', 'creationTimestamp'))) ?? now)
-  return age < SCHEDULING ? progress('Pod has not been scheduled') : failed('Pod could not be scheduled')
+  if (conditionOf(object, 'PodScheduled')?.reason !== 'Unschedulable') return inProgress('Pod is in the Pending phase')
+  const age = now - (instantOf(String(jsonAtPath(object, 'metadata', 'creationTimestamp'))) ?? now)
+  return age < SCHEDULE_WINDOW ? inProgress('Pod has not been scheduled') : failed('Pod could not be scheduled')
 }
 
-function ofJob(object: TreeMap): Readiness {
-  const wanted = count(object, 'spec', 'completions', count(object, 'spec', 'parallelism', 1))
-  const is = (field: string): number => count(object, 'status', field)
-  if (isTrue(object, 'Complete')) return ready(`Job Completed. succeeded: ${is('succeeded')}/${wanted}`)
-  if (isTrue(object, 'Failed')) return failed(`Job Failed. failed: ${is('failed')}/${wanted}`)
-  if (treeAt(object, 'status', 'startTime') === undefined) return progress('Job not started')
-  return ready(`Job in progress. success:${is('succeeded')}, active: ${is('active')}, failed: ${is('failed')}`)
+function jobStatus(object: JsonObject): Readiness {
+  const desired = count(object, 'spec', 'completions', count(object, 'spec', 'parallelism', 1))
+  const statusCount = (field: string): number => count(object, 'status', field)
+  if (isTrue(object, 'Complete')) return ready(`Job Completed. succeeded: ${statusCount('succeeded')}/${desired}`)
+  if (isTrue(object, 'Failed')) return failed(`Job Failed. failed: ${statusCount('failed')}/${desired}`)
+  if (jsonAtPath(object, 'status', 'startTime') === undefined) return inProgress('Job not started')
+  return ready(
+    `Job in progress. success:${statusCount('succeeded')}, active: ${statusCount('active')}, failed: ${statusCount('failed')}`,
+  )
 }
 
-function ofClaim(object: TreeMap): Readiness {
-  const phase = treeAt(object, 'status', 'phase') ?? 'unknown'
-  return phase === 'Bound' ? ready('PVC is Bound') : progress(`PVC is not Bound. phase: ${phase}`)
+function pvcStatus(object: JsonObject): Readiness {
+  const phase = jsonAtPath(object, 'status', 'phase') ?? 'unknown'
+  return phase === 'Bound' ? ready('PVC is Bound') : inProgress(`PVC is not Bound. phase: ${phase}`)
 }
 
-const ofDefinition = (object: TreeMap): Readiness =>
-  isTrue(object, 'Established') ? ready('CRD is established') : progress('Install in progress')
+const crdStatus = (object: JsonObject): Readiness =>
+  isTrue(object, 'Established') ? ready('CRD is established') : inProgress('Install in progress')
 
-const BY_KIND: Readonly<Record<string, (object: TreeMap, now: number) => Readiness>> = {
-  Deployment: ofDeployment,
-  StatefulSet: ofStatefulSet,
-  DaemonSet: ofDaemonSet,
-  ReplicaSet: ofReplicaSet,
-  Pod: ofPod,
-  Job: ofJob,
-  PersistentVolumeClaim: ofClaim,
-  CustomResourceDefinition: ofDefinition,
+const BY_KIND: Readonly<Record<string, (object: JsonObject, now: number) => Readiness>> = {
+  Deployment: deploymentStatus,
+  StatefulSet: statefulSetStatus,
+  DaemonSet: daemonSetStatus,
+  ReplicaSet: replicaSetStatus,
+  Pod: podStatus,
+  Job: jobStatus,
+  PersistentVolumeClaim: pvcStatus,
+  CustomResourceDefinition: crdStatus,
 }
 
-export function readinessOf(object: TreeMap | undefined, now: number): Readiness {
+export function readinessOf(object: JsonObject | undefined, now: number): Readiness {
   if (!object) return { status: 'NotFound', message: 'Resource not found' }
   const kind = String(object.kind)
-  if (treeAt(object, 'metadata', 'deletionTimestamp') !== undefined)
+  if (jsonAtPath(object, 'metadata', 'deletionTimestamp') !== undefined)
     return { status: 'Terminating', message: 'Resource scheduled for deletion' }
-  const [wanted, seen] = [treeAt(object, 'metadata', 'generation'), treeAt(object, 'status', 'observedGeneration')]
-  if (wanted !== undefined && seen !== undefined && wanted !== seen)
-    return progress(`${kind} generation is ${wanted}, but latest observed generation is ${seen}`)
-  if (isTrue(object, 'Reconciling')) return progress(conditionOf(object, 'Reconciling')!.message ?? '')
+  const [desired, observed] = [
+    jsonAtPath(object, 'metadata', 'generation'),
+    jsonAtPath(object, 'status', 'observedGeneration'),
+  ]
+  if (desired !== undefined && observed !== undefined && desired !== observed)
+    return inProgress(`${kind} generation is ${desired}, but latest observed generation is ${observed}`)
+  if (isTrue(object, 'Reconciling')) return inProgress(conditionOf(object, 'Reconciling')!.message ?? '')
   if (isTrue(object, 'Stalled')) return failed(conditionOf(object, 'Stalled')!.message ?? '')
   return Object.hasOwn(BY_KIND, kind) ? BY_KIND[kind]!(object, now) : ready('Resource is current')
 }
 
 /** The status of a hook's object. Pods and Jobs must run to completion. */
-export function doneOf(object: TreeMap | undefined): Readiness {
-  const [kind, phase] = [object?.kind, treeAt(object, 'status', 'phase')]
+export function completionStatusOf(object: JsonObject | undefined): Readiness {
+  const [kind, phase] = [object?.kind, jsonAtPath(object, 'status', 'phase')]
   if (object && kind === 'Job') {
     if (isTrue(object, 'Complete')) return ready('Job Completed')
-    const done = ofJob(object)
-    return done.status === 'Failed' ? done : progress('Job in progress')
+    const done = jobStatus(object)
+    return done.status === 'Failed' ? done : inProgress('Job in progress')
   }
   if (kind !== 'Pod') return ready('Resource is current')
   if (phase === 'Succeeded') return ready('Pod succeeded')
-  return phase === 'Failed' ? failed('Pod failed') : progress('Pod in progress')
+  return phase === 'Failed' ? failed('Pod failed') : inProgress('Pod in progress')
 }

@@ -5,50 +5,51 @@
  */
 import { discover, groupVersion, pathOf, resourceForKind } from '../kubectl/discovery.ts'
 import { readFile } from '../kubectl/paths.ts'
-import { isRefusal } from '../kubectl/refusal.ts'
+import { isKubectlError } from '../kubectl/refusal.ts'
 import { functions } from '../lang/go-template/call.ts'
 import { fail, isFault, orFault } from '../lang/go-template/fault.ts'
 import { isMap, METHODS, PRINTED, TYPE, type Value, type ValueMap } from '../lang/go-template/values.ts'
 import { type Chart, type Files, readValues } from './chart/chart.ts'
-import { missingParts, valuesOf, withWantedParts } from './chart/parts.ts'
-import { type ReleaseFacts, render, type Surroundings } from './chart/render.ts'
-import { problemsWith } from './chart/schema.ts'
-import { type Meaning, setInto, setLiterally, typedValue } from './chart/set.ts'
-import { merged, type Table } from './chart/tables.ts'
-import { readConstraint, readVersion, satisfies } from './chart/versions.ts'
+import { coalesceValues, missingDependencies, processDependencies } from './chart/parts.ts'
+import { type ReleaseOptions, type RenderEnvironment, render } from './chart/render.ts'
+import { validateAgainstSchema } from './chart/schema.ts'
+import { parseInto, parseLiteralInto, typedValue, type ValueParser } from './chart/set.ts'
+import { mergeMaps, type Table } from './chart/tables.ts'
+import { parseConstraint, parseSemver, satisfies } from './chart/versions.ts'
 import { fromJson } from './functions/formats.ts'
 import { KNOWN_VERSIONS } from './known-versions.ts'
 import { type Hook, type Manifest, sortManifests, sourceText } from './manifests.ts'
-import { faultOf, find, type Work } from './work.ts'
+import { faultOf, type HelmContext, requestOrUndefined } from './work.ts'
 
-function readText(work: Work, path: string): string {
-  const text = path.trim() === '-' ? work.session.client.stdin : readFile(work.session.client, path)
+function readText(ctx: HelmContext, path: string): string {
+  const text = path.trim() === '-' ? ctx.session.client.stdin : readFile(ctx.session.client, path)
   return text === undefined ? fail(`open ${path}: no such file or directory`) : String(text)
 }
 
 /** Runs a function and prefixes the message of any fault. */
-export function within<Result>(words: string, run: () => Result): Result {
+export function withErrorPrefix<Result>(prefix: string, run: () => Result): Result {
   const result = orFault(run)
-  return isFault(result) ? fail(words + result.fault, result) : result
+  return isFault(result) ? fail(prefix + result.fault, result) : result
 }
 
 /** Merges the values files in order, then applies the --set flags. */
-export function valuesGiven(work: Work): ValueMap {
-  const { flags } = work
-  const files = flags.list('values').map((path) => readValues(readText(work, path), `failed to parse ${path}`))
-  let table = files.reduce<ValueMap>(merged, {}) as Table
+export function mergeUserValues(ctx: HelmContext): ValueMap {
+  const { flags } = ctx
+  const files = flags.list('values').map((path) => readValues(readText(ctx, path), `failed to parse ${path}`))
+  let table = files.reduce<ValueMap>(mergeMaps, {}) as Table
   for (const line of flags.list('set-json')) {
-    if (line.trim().startsWith('{')) table = merged(table, jsonTable(line)) as Table
-    else if (isFault(orFault(() => setInto(table, line, 'json')))) fail(`failed parsing --set-json data ${line}`)
+    if (line.trim().startsWith('{')) table = mergeMaps(table, jsonTable(line)) as Table
+    else if (isFault(orFault(() => parseInto(table, line, 'json')))) fail(`failed parsing --set-json data ${line}`)
   }
-  const each = (name: string, meaning: Meaning): void => {
-    for (const line of flags.list(name)) within(`failed parsing --${name} data: `, () => setInto(table, line, meaning))
+  const each = (name: string, parseValue: ValueParser): void => {
+    for (const line of flags.list(name))
+      withErrorPrefix(`failed parsing --${name} data: `, () => parseInto(table, line, parseValue))
   }
   each('set', typedValue)
   each('set-string', (text) => text)
-  each('set-file', (path) => readText(work, path))
+  each('set-file', (path) => readText(ctx, path))
   for (const line of flags.list('set-literal'))
-    within('failed parsing --set-literal data: ', () => setLiterally(table, line))
+    withErrorPrefix('failed parsing --set-literal data: ', () => parseLiteralInto(table, line))
   return table
 }
 
@@ -88,38 +89,44 @@ export function capabilitiesWith(version: string, apiVersions: readonly string[]
 }
 
 /** The Kubernetes version that `helm template` assumes. */
-const USUAL = 'v1.36.0'
+const DEFAULT_KUBE_VERSION = 'v1.36.0'
 
-const aloneWith = (work: Work): Value => {
-  const { flags } = work
-  const wanted = flags.names.includes('kube-version') ? flags.text('kube-version') : USUAL
-  const more = flags.names.includes('api-versions') ? flags.list('api-versions') : []
-  return capabilitiesWith(wanted.startsWith('v') ? wanted : `v${wanted}`, [...KNOWN_VERSIONS, ...more])
+const defaultCapabilities = (ctx: HelmContext): Value => {
+  const { flags } = ctx
+  const kubeVersion = flags.names.includes('kube-version') ? flags.text('kube-version') : DEFAULT_KUBE_VERSION
+  const extraVersions = flags.names.includes('api-versions') ? flags.list('api-versions') : []
+  return capabilitiesWith(kubeVersion.startsWith('v') ? kubeVersion : `v${kubeVersion}`, [
+    ...KNOWN_VERSIONS,
+    ...extraVersions,
+  ])
 }
 
-function clusterWith(work: Work): Value {
-  const version = find(work, { method: 'GET', path: '/version' })
-  const resources = discover(work.session)
-  if (isRefusal(resources)) return fail(faultOf(resources).fault)
+function clusterCapabilities(ctx: HelmContext): Value {
+  const version = requestOrUndefined(ctx, { method: 'GET', path: '/version' })
+  const resources = discover(ctx.session)
+  if (isKubectlError(resources)) return fail(faultOf(resources).fault)
   const names = resources.flatMap((resource) => [groupVersion(resource), `${groupVersion(resource)}/${resource.kind}`])
   return capabilitiesWith(String(version?.gitVersion), [...new Set(names)])
 }
 
-function lookedUp(work: Work, apiVersion: string, kind: string, namespace: string, name: string): Value {
-  const resource = resourceForKind(work.session, apiVersion, kind)
-  if (isRefusal(resource) || !resource)
+function lookupObject(ctx: HelmContext, apiVersion: string, kind: string, namespace: string, name: string): Value {
+  const resource = resourceForKind(ctx.session, apiVersion, kind)
+  if (isKubectlError(resource) || !resource)
     return fail(`unable to get apiresource from unstructured: ${apiVersion}, Kind=${kind}`)
-  const found = find(work, { method: 'GET', path: pathOf(resource, namespace || undefined, name || undefined) })
+  const found = requestOrUndefined(ctx, {
+    method: 'GET',
+    path: pathOf(resource, namespace || undefined, name || undefined),
+  })
   return found ? fromJson(found) : {}
 }
 
-export function surroundingsOf(work: Work, asksCluster: boolean): Surroundings {
-  const { client } = work.session
+export function renderEnvironmentOf(ctx: HelmContext, usesCluster: boolean): RenderEnvironment {
+  const { client } = ctx.session
   return {
     draw: client.draw,
     nowUnix: client.nowUnix,
-    capabilities: asksCluster ? clusterWith(work) : aloneWith(work),
-    lookup: asksCluster ? (...asked) => lookedUp(work, ...asked) : () => ({}),
+    capabilities: usesCluster ? clusterCapabilities(ctx) : defaultCapabilities(ctx),
+    lookup: usesCluster ? (...args) => lookupObject(ctx, ...args) : () => ({}),
   }
 }
 
@@ -130,18 +137,18 @@ export interface Rendered {
   readonly notes: string
 }
 
-export function checkParts(chart: Chart): void {
-  const missing = missingParts(chart)
+export function checkDependencies(chart: Chart): void {
+  const missing = missingDependencies(chart)
   if (missing.length > 0)
     fail(
       `an error occurred while checking for chart dependencies. You may need to run 'helm dependency build' to fetch missing dependencies: found in Chart.yaml, but missing in charts/ directory: ${missing.join(', ')}`,
     )
 }
 
-function checkVersion({ metadata: { kubeVersion } }: Chart, capabilities: Value): void {
+function checkKubeVersion({ metadata: { kubeVersion } }: Chart, capabilities: Value): void {
   const version = isMap(capabilities) && isMap(capabilities.KubeVersion) ? String(capabilities.KubeVersion.Version) : ''
-  const constraint = kubeVersion ? readConstraint(kubeVersion) : undefined
-  const found = readVersion(version)
+  const constraint = kubeVersion ? parseConstraint(kubeVersion) : undefined
+  const found = parseSemver(version)
   if (kubeVersion && !(constraint && found && satisfies(constraint, found)))
     fail(`chart requires kubeVersion: ${kubeVersion} which is incompatible with Kubernetes ${version}`)
 }
@@ -154,28 +161,29 @@ function notesIn(files: Files, chart: Chart, all: boolean): string {
   return paths.map((path) => files[path]!).join('\n')
 }
 
-export interface Wish {
-  readonly release: ReleaseFacts
+export interface RenderOptions {
+  readonly release: ReleaseOptions
   readonly values: ValueMap
-  readonly surroundings: Surroundings
+  readonly surroundings: RenderEnvironment
   readonly withAllNotes?: boolean
-  readonly isUnchecked?: boolean
+  readonly skipsSchemaValidation?: boolean
   /** Receives the rendered output if it is not valid YAML. */
-  readonly onUnreadable?: (text: string) => void
+  readonly onInvalidYaml?: (text: string) => void
 }
 
-export function rendered(whole: Chart, wish: Wish): Rendered {
-  const { release, values: given, surroundings, withAllNotes = false, isUnchecked = false } = wish
-  const chart = withWantedParts(whole, given)
-  const values = valuesOf(chart, given)
-  const problems = isUnchecked ? '' : problemsWith(chart, values)
-  if (problems) fail(`values don't meet the specifications of the schema(s) in the following chart(s):\n${problems}`)
-  checkVersion(chart, surroundings.capabilities)
+export function renderRelease(loaded: Chart, options: RenderOptions): Rendered {
+  const { release, values: supplied, surroundings, withAllNotes = false, skipsSchemaValidation = false } = options
+  const chart = processDependencies(loaded, supplied)
+  const values = coalesceValues(chart, supplied)
+  const schemaErrors = skipsSchemaValidation ? '' : validateAgainstSchema(chart, values)
+  if (schemaErrors)
+    fail(`values don't meet the specifications of the schema(s) in the following chart(s):\n${schemaErrors}`)
+  checkKubeVersion(chart, surroundings.capabilities)
   const files = render(chart, values, release, surroundings)
   const objects = Object.fromEntries(Object.entries(files).filter(([path]) => !path.endsWith(NOTES)))
   const sorted = orFault(() => sortManifests(objects))
   if (!isFault(sorted)) return { chart, ...sorted, notes: notesIn(files, chart, withAllNotes) }
   const texts = Object.entries(objects).filter(([, text]) => text.trim() !== '')
-  wish.onUnreadable?.(texts.map(([path, text]) => sourceText(path, text)).join(''))
+  options.onInvalidYaml?.(texts.map(([path, text]) => sourceText(path, text)).join(''))
   return fail(sorted.fault)
 }

@@ -5,28 +5,28 @@
  */
 
 /** Pads or truncates a cell. Newlines have no width and are preserved. */
-function fitted(text: string, width: number): string {
+function fitCell(text: string, width: number): string {
   if (text.replaceAll('\n', '').length <= width) return text.padEnd(width)
   let end = 0
-  for (let room = width - '...'.length; room > 0; end++) if (text[end] !== '\n') room--
+  for (let remaining = width - '...'.length; remaining > 0; end++) if (text[end] !== '\n') remaining--
   return `${text.slice(0, end)}...`
 }
 
-const widest = (cell: string): number => Math.max(...cell.split('\n').map((line) => line.length))
+const cellWidth = (cell: string): number => Math.max(...cell.split('\n').map((line) => line.length))
 
 /** A multi-line cell makes the row span several lines. */
 function rowLines(row: readonly string[], widths: readonly number[]): string {
-  const cells = row.map((cell, at) => fitted(cell, widths[at]!).split('\n'))
+  const cells = row.map((cell, at) => fitCell(cell, widths[at]!).split('\n'))
   const count = Math.max(...cells.map((lines) => lines.length))
   return Array.from({ length: count }, (_item, line) =>
-    cells.map((lines, at) => fitted(lines[line] ?? '', widths[at]!)).join('\t'),
+    cells.map((lines, at) => fitCell(lines[line] ?? '', widths[at]!)).join('\t'),
   ).join('\n')
 }
 
-export function tableText(rows: readonly (readonly string[])[], most = Number.POSITIVE_INFINITY): string {
+export function tableText(rows: readonly (readonly string[])[], maxWidth = Number.POSITIVE_INFINITY): string {
   const columns = rows[0]?.length ?? 0
   const widths = Array.from({ length: columns }, (_item, at) =>
-    Math.min(most, Math.max(...rows.map((row) => widest(row[at]!)))),
+    Math.min(maxWidth, Math.max(...rows.map((row) => cellWidth(row[at]!)))),
   )
   return `${rows.map((row) => rowLines(row, widths)).join('\n')}\n`
 }

@@ -5,28 +5,28 @@
 import type { Progress } from '../kubectl/command.ts'
 import type { Flags, FlagValues } from '../kubectl/flags.ts'
 import { connectionOf } from '../kubectl/kubeconfig.ts'
-import { isNotFound, isRefusal, messageOf, type Refusal } from '../kubectl/refusal.ts'
-import { ask, complain, type Question, type Session } from '../kubectl/session.ts'
+import { isKubectlError, isNotFound, type KubectlError, messageOf } from '../kubectl/refusal.ts'
+import { type RestRequest, requestObject, type Session, writeStderr } from '../kubectl/session.ts'
 import { type Fault, fail } from '../lang/go-template/fault.ts'
 import { goQuote } from '../std/go-text.ts'
 import type { Millis } from '../std/time.ts'
-import type { TreeMap } from '../std/tree.ts'
+import type { JsonObject } from '../std/tree.ts'
 import { formatTime } from './functions/dates.ts'
 
-export interface Work {
+export interface HelmContext {
   readonly session: Session
   readonly args: readonly string[]
   readonly flags: FlagValues
 }
 
 /** The result of a command that is still running: its saved state and the delay until it is resumed. */
-export interface Waits {
+export interface HelmContinuation {
   readonly waits: Progress
   readonly lookAgainAfter: Millis
 }
 
 /** A command finishes immediately or returns a continuation. */
-type Run = ((work: Work) => void) | ((work: Work) => Waits | undefined)
+type Run = ((ctx: HelmContext) => void) | ((ctx: HelmContext) => HelmContinuation | undefined)
 
 export interface HelmCommand {
   readonly name: string
@@ -39,36 +39,37 @@ export interface HelmCommand {
   readonly takes: readonly [least: number, most: number]
   readonly commands?: readonly HelmCommand[]
   readonly run?: Run
-  readonly follow?: (work: Work, progress: Progress) => Waits | undefined
+  readonly follow?: (ctx: HelmContext, progress: Progress) => HelmContinuation | undefined
 }
 
 /** Logs in the text format of Go's log/slog. */
 export function log(
-  { session }: Work,
+  { session }: HelmContext,
   level: 'WARN' | 'ERROR',
   message: string,
-  more: Readonly<Record<string, string>> = {},
+  attributes: Readonly<Record<string, string>> = {},
 ): void {
-  const worded = (text: string): string => (/[\s"=]/.test(text) || text === '' ? goQuote(text) : text)
-  const pairs = Object.entries(more).map(([key, value]) => ` ${key}=${worded(value)}`)
-  complain(session, `level=${level} msg=${worded(message)}${pairs.join('')}\n`)
+  const quoteIfNeeded = (text: string): string => (/[\s"=]/.test(text) || text === '' ? goQuote(text) : text)
+  const pairs = Object.entries(attributes).map(([key, value]) => ` ${key}=${quoteIfNeeded(value)}`)
+  writeStderr(session, `level=${level} msg=${quoteIfNeeded(message)}${pairs.join('')}\n`)
 }
 
-export const faultOf = (refusal: Refusal): Fault => ({
-  fault: refusal.by === 'network' ? `kubernetes cluster unreachable: ${refusal.message}` : messageOf(refusal),
+export const faultOf = (error: KubectlError): Fault => ({
+  fault: error.by === 'network' ? `kubernetes cluster unreachable: ${error.message}` : messageOf(error),
 })
 
 /** Sends a request and returns the object. Returns undefined on NotFound and throws a fault on other errors. */
-export function find(work: Work, question: Question): TreeMap | undefined {
-  const answer = ask(work.session, question)
-  if (!isRefusal(answer)) return answer
-  return isNotFound(answer) ? undefined : fail(faultOf(answer).fault)
+export function requestOrUndefined(ctx: HelmContext, request: RestRequest): JsonObject | undefined {
+  const response = requestObject(ctx.session, request)
+  if (!isKubectlError(response)) return response
+  return isNotFound(response) ? undefined : fail(faultOf(response).fault)
 }
 
-export function namespaceOf({ session, flags }: Work): string {
+export function namespaceOf({ session, flags }: HelmContext): string {
   const connection = connectionOf(session.client, session.flags)
-  return isRefusal(connection) ? fail(messageOf(connection)) : flags.text('namespace') || connection.namespace
+  return isKubectlError(connection) ? fail(messageOf(connection)) : flags.text('namespace') || connection.namespace
 }
 
 /** The current time in the format that releases store, without trailing zeros. */
-export const instantText = ({ session }: Work): string => formatTime('2006-01-02T15:04:05.999Z', session.client.nowUnix)
+export const currentTimestamp = ({ session }: HelmContext): string =>
+  formatTime('2006-01-02T15:04:05.999Z', session.client.nowUnix)

@@ -7,7 +7,7 @@ import { EPOCH, unixTimestamp } from '../std/time.ts'
 import type { ProgramHost } from './program.ts'
 
 /** `05/Jan/2026:09:00:00 +0000` */
-export function logTime(now: number): string {
+export function formatLogTime(now: number): string {
   const [date = '', time = ''] = unixTimestamp(EPOCH + now)
     .slice(0, -1)
     .split('T')
@@ -15,8 +15,8 @@ export function logTime(now: number): string {
   return `${day}/${MONTHS[Number(month) - 1]}/${year}:${time} +0000`
 }
 
-export function accessLine(request: HttpRequest, response: HttpResponse, host: ProgramHost): string {
+export function formatAccessLogLine(request: HttpRequest, response: HttpResponse, host: ProgramHost): string {
   const agent = headerOf(request, 'user-agent', '-')
   const [client] = request.remote.split(':')
-  return `${client} - - [${logTime(host.now())}] "${request.method} ${request.path} HTTP/1.1" ${response.code} ${response.body.length} "-" "${agent}" "-"\n`
+  return `${client} - - [${formatLogTime(host.now())}] "${request.method} ${request.path} HTTP/1.1" ${response.code} ${response.body.length} "-" "${agent}" "-"\n`
 }

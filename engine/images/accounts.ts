@@ -5,17 +5,17 @@ export const userName = (uid: number): string => USERS[uid] ?? String(uid)
 
 type Readable = { readonly read: (path: string) => unknown }
 
-function rowsIn({ read }: Readable, path: string): readonly (readonly string[])[] {
+function readEntries({ read }: Readable, path: string): readonly (readonly string[])[] {
   const text = read(path)
   return typeof text === 'string' ? text.split('\n').map((line) => line.split(':')) : []
 }
 
 /** Returns the name for a uid or gid from the passwd or group file at `path`. */
-export const nameIn = (files: Readable, path: string, id: number): string | undefined =>
-  rowsIn(files, path).find(([, , number]) => number === String(id))?.[0]
+export const lookupName = (files: Readable, path: string, id: number): string | undefined =>
+  readEntries(files, path).find(([, , number]) => number === String(id))?.[0]
 
 /** Looks up a user in /etc/passwd by name or uid. */
-export function accountNamed(files: Readable, wanted: string) {
-  const [, , uid, gid] = rowsIn(files, '/etc/passwd').find(([name, , id]) => name === wanted || id === wanted) ?? []
+export function lookupUser(files: Readable, user: string) {
+  const [, , uid, gid] = readEntries(files, '/etc/passwd').find(([name, , id]) => name === user || id === user) ?? []
   return uid === undefined ? undefined : { uid: Number(uid), gid: Number(gid), groups: [Number(gid)] }
 }

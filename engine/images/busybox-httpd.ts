@@ -8,37 +8,37 @@
 import type { HttpResponse } from '../std/http.ts'
 import { pathOf } from '../std/http.ts'
 import type { ProgramHost } from './program.ts'
-import { serving } from './web-server.ts'
+import { httpServer } from './web-server.ts'
 
 const HTML = ['Content-type', 'text/html'] as const
 
-const TYPES: Readonly<Record<string, string>> = { css: 'text/css', html: 'text/html', js: 'text/javascript' }
+const CONTENT_TYPES: Readonly<Record<string, string>> = { css: 'text/css', html: 'text/html', js: 'text/javascript' }
 
-const MISSING: HttpResponse = {
+const NOT_FOUND: HttpResponse = {
   code: 404,
   headers: [['Connection', 'close'], HTML],
   body: '<HTML><HEAD><TITLE>404 Not Found</TITLE></HEAD>\n<BODY><H1>404 Not Found</H1>\nThe requested URL was not found\n</BODY></HTML>\n',
 }
 
-const valueOf = ({ argv }: ProgramHost, flag: string): string | undefined =>
+const flagValue = ({ argv }: ProgramHost, flag: string): string | undefined =>
   argv.includes(flag) ? argv[argv.indexOf(flag) + 1] : undefined
 
-function instead(host: ProgramHost) {
-  const home = valueOf(host, '-h') ?? '.'
+function earlyExit(host: ProgramHost) {
+  const home = flagValue(host, '-h') ?? '.'
   if (home !== '.' && !host.files().stat(home))
     return { stderr: `httpd: can't change directory to '${home}': No such file or directory\n`, exit: 1 }
   return host.argv.includes('-f') ? undefined : { exit: 0 }
 }
 
-export const busyboxHttpd = serving({
-  ports: (host) => [Number((valueOf(host, '-p') ?? '80').replace(/^.*:/, ''))],
-  instead,
+export const busyboxHttpd = httpServer({
+  ports: (host) => [Number((flagValue(host, '-p') ?? '80').replace(/^.*:/, ''))],
+  instead: earlyExit,
   answer: (request, host) => {
-    const path = `${valueOf(host, '-h') ?? host.workingDirectory}${pathOf(request)}`
+    const path = `${flagValue(host, '-h') ?? host.workingDirectory}${pathOf(request)}`
     const file = path.endsWith('/') ? `${path}index.html` : path
     const text = host.files().read(file)
-    if (typeof text !== 'string') return MISSING
-    const type = TYPES[file.replace(/^.*\./, '')] ?? 'text/plain'
+    if (typeof text !== 'string') return NOT_FOUND
+    const type = CONTENT_TYPES[file.replace(/^.*\./, '')] ?? 'text/plain'
     return {
       code: 200,
       headers: [

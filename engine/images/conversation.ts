@@ -2,43 +2,43 @@
 import { END_OF_INPUT } from '../std/control-keys.ts'
 import type { Program, ProgramHost, ProgramOutput } from './program.ts'
 
-export interface Speaker<State> {
+export interface Repl<State> {
   /** Handles the arguments. Returns the initial state, or the final output of a non-interactive run. */
   readonly begin: (host: ProgramHost) => { readonly state: State; readonly says?: string } | ProgramOutput
   readonly prompt: (state: State, host: ProgramHost) => string
   readonly hear: (state: State, line: string, host: ProgramHost) => readonly [State, ProgramOutput]
 }
 
-export interface Talk<State> {
+export interface ReplSession<State> {
   readonly state: State
   /** Input received since the last newline. */
   readonly unfinished: string
 }
 
 /** Prompts are printed only on a TTY. */
-const shown = <State>({ prompt }: Speaker<State>, state: State, host: ProgramHost): string =>
+const promptText = <State>({ prompt }: Repl<State>, state: State, host: ProgramHost): string =>
   host.isAtTerminal ? prompt(state, host) : ''
 
-function listen<State>(
-  speaker: Speaker<State>,
-  talk: Talk<State>,
-  typed: string,
+function handleInput<State>(
+  repl: Repl<State>,
+  session: ReplSession<State>,
+  chunk: string,
   host: ProgramHost,
-): readonly [Talk<State>, ProgramOutput] {
-  const [text = '', ...after] = (talk.unfinished + typed).split(END_OF_INPUT)
+): readonly [ReplSession<State>, ProgramOutput] {
+  const [text = '', ...after] = (session.unfinished + chunk).split(END_OF_INPUT)
   const lines = text.split('\n')
   const unfinished = lines.pop()!
   const hasEnded = after.length > 0
-  let [state, stdout, stderr] = [talk.state, '', '']
+  let [state, stdout, stderr] = [session.state, '', '']
   for (const line of hasEnded && unfinished !== '' ? [...lines, unfinished] : lines) {
-    const [next, output] = speaker.hear(state, line, host)
+    const [next, output] = repl.hear(state, line, host)
     state = next
     stdout += output.stdout ?? ''
     // A TTY interleaves stdout and stderr.
     if (host.isAtTerminal) stdout += output.stderr ?? ''
     else stderr += output.stderr ?? ''
-    if (output.exit !== undefined) return [talk, { stdout, stderr, exit: output.exit }]
-    stdout += shown(speaker, state, host)
+    if (output.exit !== undefined) return [session, { stdout, stderr, exit: output.exit }]
+    stdout += promptText(repl, state, host)
   }
   return [
     { state, unfinished },
@@ -46,17 +46,20 @@ function listen<State>(
   ]
 }
 
-export const conversing = <State>(speaker: Speaker<State>): Program<Talk<State> | null> => ({
+export const replProgram = <State>(repl: Repl<State>): Program<ReplSession<State> | null> => ({
   reads: true,
-  run: (talk, input, host) => {
+  run: (session, input, host) => {
     if (input.type === 'signal') return [null, { exit: 130 }]
-    if (!talk) {
-      const begun = speaker.begin(host)
-      if (!('state' in begun)) return [null, begun]
+    if (!session) {
+      const started = repl.begin(host)
+      if (!('state' in started)) return [null, started]
       if (!host.hasInput) return [null, { exit: 0 }]
-      const { state, says = '' } = begun
-      return [{ state, unfinished: '' }, { stdout: (host.isAtTerminal ? says : '') + shown(speaker, state, host) }]
+      const { state, says: greeting = '' } = started
+      return [
+        { state, unfinished: '' },
+        { stdout: (host.isAtTerminal ? greeting : '') + promptText(repl, state, host) },
+      ]
     }
-    return input.type === 'stdin' ? listen(speaker, talk, input.text, host) : [talk, {}]
+    return input.type === 'stdin' ? handleInput(repl, session, input.text, host) : [session, {}]
   },
 })

@@ -2,19 +2,19 @@
  * The CoreDNS process: it opens its ports and serves /health and /ready. The `dns` module resolves queries from
  * CoreDNS's view of the cluster.
  */
-import { plain, serving } from './web-server.ts'
+import { httpServer, textResponse } from './web-server.ts'
 
-const ANSWERS: Readonly<Record<string, string>> = { '/health': 'OK', '/ready': 'OK' }
+const HEALTH_RESPONSES: Readonly<Record<string, string>> = { '/health': 'OK', '/ready': 'OK' }
 
 /** The startup log. */
 export const BANNER = '.:53\nCoreDNS-1.13.1\nlinux/amd64, go1.25.2, 1db4568\n'
 
-export const coredns = serving({
+export const coredns = httpServer({
   ports: [53, 8080, 8181, 9153],
   banner: BANNER,
   answer: ({ path }) => {
-    const text = ANSWERS[path]
-    return text === undefined ? plain('404 page not found\n', 404) : plain(text)
+    const text = HEALTH_RESPONSES[path]
+    return text === undefined ? textResponse('404 page not found\n', 404) : textResponse(text)
   },
   ends: { SIGTERM: 0, SIGINT: 0 },
 })

@@ -5,23 +5,23 @@
  * Upstream: curl 7.88
  * Left out: file uploads, multiple URLs, the progress meter. A server without TLS also responds to https.
  */
-import { absolutePath, type Command, type CommandHost, type Finished } from '../shell/command.ts'
+import { absolutePath, type Command, type CommandHost, type CommandResult } from '../shell/command.ts'
 import type { HttpRequest, HttpResponse } from '../std/http.ts'
 import { type Millis, seconds } from '../std/time.ts'
 import {
-  type Asked,
   addressOf,
-  asking,
+  buildHttpRequest,
   type Caller,
-  explained,
-  headLines,
-  requestTo,
+  type ClientResult,
+  explanationSuffix,
+  failureDelay,
+  networkCommand,
+  parseUrl,
+  responseHeaderLines,
   type Url,
-  urlOf,
-  waitFor,
 } from './http-clients.ts'
 import { type FetchFailure, isFetchFailure } from './program.ts'
-import { certificateLines, mistrustOf } from './trust.ts'
+import { certificateLines, tlsVerifyError } from './trust.ts'
 
 /** Options that take a value, mapped to their short form or null. */
 const WITH_VALUE: Readonly<Record<string, string | null>> = {
@@ -65,8 +65,8 @@ const WITHOUT_VALUE: Readonly<Record<string, string | null>> = {
   verbose: 'v',
 }
 
-const longNameOf = (options: Readonly<Record<string, string | null>>, letter: string): string | undefined =>
-  Object.keys(options).find((name) => options[name] === letter)
+const longNameOf = (options: Readonly<Record<string, string | null>>, char: string): string | undefined =>
+  Object.keys(options).find((name) => options[name] === char)
 
 interface Options {
   /** The last value given for each option; an empty string for boolean options. */
@@ -77,32 +77,32 @@ interface Options {
 }
 
 /** Expands short options: `-sSo /dev/null` becomes `--silent --show-error --output /dev/null`. */
-function spelledOut(argument: string): readonly string[] {
+function expandShortOptions(argument: string): readonly string[] {
   if (!/^-[^-]/.test(argument)) return [argument]
-  const words: string[] = []
+  const args: string[] = []
   for (let at = 1; at < argument.length; at++) {
-    const letter = argument[at]!
-    const valued = longNameOf(WITH_VALUE, letter)
-    words.push(`--${valued ?? longNameOf(WITHOUT_VALUE, letter) ?? ` ${letter}`}`)
+    const char = argument[at]!
+    const valued = longNameOf(WITH_VALUE, char)
+    args.push(`--${valued ?? longNameOf(WITHOUT_VALUE, char) ?? ` ${char}`}`)
     if (!valued) continue
-    if (at + 1 < argument.length) words.push(argument.slice(at + 1))
+    if (at + 1 < argument.length) args.push(argument.slice(at + 1))
     break
   }
-  return words
+  return args
 }
 
-function readOptions(argv: readonly string[]): Options {
+function parseOptions(argv: readonly string[]): Options {
   const values = new Map<string, string>()
   const [headers, urls]: [string[], string[]] = [[], []]
   const read = { values, headers, urls }
   for (let at = 1; at < argv.length; at++) {
-    const [first = '', ...more] = spelledOut(argv[at]!)
+    const [first = '', ...more] = expandShortOptions(argv[at]!)
     if (!first.startsWith('--')) {
       urls.push(first)
       continue
     }
-    for (const [index, word] of [first, ...more].entries()) {
-      const name = word.slice(2)
+    for (const [index, arg] of [first, ...more].entries()) {
+      const name = arg.slice(2)
       if (name in WITHOUT_VALUE) values.set(name, '')
       else if (name in WITH_VALUE) {
         const value = more[index] ?? argv[++at]
@@ -117,62 +117,70 @@ function readOptions(argv: readonly string[]): Options {
   return read
 }
 
-function requestOf({ values, headers }: Options, url: Url, certificate: string | undefined): HttpRequest {
+function buildRequest({ values, headers }: Options, url: Url, certificate: string | undefined): HttpRequest {
   const body = values.get('data') ?? values.get('data-raw') ?? ''
-  const usual = values.has('head') ? 'HEAD' : body ? 'POST' : 'GET'
-  const own = [
+  const defaultMethod = values.has('head') ? 'HEAD' : body ? 'POST' : 'GET'
+  const defaultHeaders = [
     ['User-Agent', values.get('user-agent') ?? 'curl/7.88.1'],
     ['Accept', '*/*'],
   ] as const
-  const request = requestTo(url, { method: values.get('request') ?? usual, body, headers: own, lines: headers })
+  const request = buildHttpRequest(url, {
+    method: values.get('request') ?? defaultMethod,
+    body,
+    headers: defaultHeaders,
+    lines: headers,
+  })
   return certificate ? { ...request, certificate } : request
 }
 
 /** Loads the client certificate. The private key must be readable too and may be in the same file. */
-function ownCertificate({ values }: Options, { files, directory }: CommandHost): string | Finished | undefined {
-  const [shown, key = shown] = [values.get('cert'), values.get('key')]
-  if (shown === undefined) return undefined
+function loadClientCertificate(
+  { values }: Options,
+  { files, directory }: CommandHost,
+): string | CommandResult | undefined {
+  const [certPath, key = certPath] = [values.get('cert'), values.get('key')]
+  if (certPath === undefined) return undefined
   const textAt = (path: string): string => {
     const text = files.read(absolutePath(directory, path))
     return typeof text === 'string' ? text : ''
   }
-  const certificate = textAt(shown)
+  const certificate = textAt(certPath)
   if (!certificate.includes('BEGIN CERTIFICATE'))
-    return { err: `curl: (58) could not load PEM client certificate from ${shown}\n`, code: 58 }
+    return { err: `curl: (58) could not load PEM client certificate from ${certPath}\n`, code: 58 }
   if (!textAt(key!).includes('PRIVATE KEY'))
     return { err: `curl: (58) unable to set private key file: '${key}' type PEM\n`, code: 58 }
   return certificate
 }
 
 /** The trace that -v writes to stderr. */
-function conversation(
+function formatTrace(
   request: HttpRequest,
   url: Url,
-  answer: HttpResponse | FetchFailure,
+  response: HttpResponse | FetchFailure,
   {
     now,
-    mistrust,
+    mistrust: tlsError,
     isVerified,
   }: { readonly now: Millis; readonly mistrust: string | undefined; readonly isVerified: boolean },
 ): string {
-  const address = addressOf(url, answer)
-  if (isFetchFailure(answer) && answer.error === 'no-such-host')
+  const address = addressOf(url, response)
+  if (isFetchFailure(response) && response.error === 'no-such-host')
     return `* Could not resolve host: ${url.host}\n* Closing connection 0\n`
   const trying = `*   Trying ${address}:${url.port}...\n`
-  if (isFetchFailure(answer))
-    return `${trying}* connect to ${address} port ${url.port} failed: ${REASONS[answer.error]}\n* Closing connection 0\n`
+  if (isFetchFailure(response))
+    return `${trying}* connect to ${address} port ${url.port} failed: ${REASONS[response.error]}\n* Closing connection 0\n`
   const connected = `${trying}* Connected to ${url.host} (${address}) port ${url.port} (#0)\n`
-  if (mistrust) return `${connected}* ${mistrust}\n* Closing connection 0\n`
-  const asked = [
+  if (tlsError) return `${connected}* ${tlsError}\n* Closing connection 0\n`
+  const requestLines = [
     `${request.method} ${request.path} HTTP/1.1`,
     ...request.headers.map(([name, value]) => `${name}: ${value}`),
     '',
   ]
   return [
     connected,
-    ...certificateLines(answer.certificate, isVerified),
-    ...asked.map((line) => `> ${line}\n`),
-    ...headLines(answer, now).map((line) => `< ${line}\n`),
+    ...certificateLines(response.certificate, isVerified),
+    ...requestLines.map((line) => `> ${line}\n`),
+    ...responseHeaderLines(response, now).map((line) => `< ${line}\n`),
     `* Connection #0 to host ${url.host} left intact\n`,
   ].join('')
 }
@@ -184,64 +192,70 @@ const REASONS: Readonly<Record<string, string>> = {
 }
 
 /** Expands `--write-out` variables such as `%{http_code}`. Unknown variables are empty, as in real curl. */
-function summary(format: string, known: Readonly<Record<string, string>>): string {
+function formatWriteOut(format: string, variables: Readonly<Record<string, string>>): string {
   return format
-    .replace(/%\{(\w+)\}/g, (_whole, name: string) => known[name] ?? '')
-    .replace(/\\([ntr])/g, (_whole, letter: string) => ({ n: '\n', t: '\t', r: '\r' })[letter]!)
+    .replace(/%\{(\w+)\}/g, (_whole, name: string) => variables[name] ?? '')
+    .replace(/\\([ntr])/g, (_whole, char: string) => ({ n: '\n', t: '\t', r: '\r' })[char]!)
 }
 
-function problemOf({ host, port }: Url, { error, why }: FetchFailure, waited: Millis, late: boolean): Finished {
-  if (late) return { err: `curl: (28) Connection timed out after ${waited + 1} milliseconds\n`, code: 28 }
-  if (error === 'no-such-host') return { err: `curl: (6) Could not resolve host: ${host}${explained(why)}\n`, code: 6 }
+function connectionError(
+  { host, port }: Url,
+  { error, why }: FetchFailure,
+  waited: Millis,
+  timedOut: boolean,
+): CommandResult {
+  if (timedOut) return { err: `curl: (28) Connection timed out after ${waited + 1} milliseconds\n`, code: 28 }
+  if (error === 'no-such-host')
+    return { err: `curl: (6) Could not resolve host: ${host}${explanationSuffix(why)}\n`, code: 6 }
   const code = error === 'timeout' ? 28 : 7
-  const words = `Failed to connect to ${host} port ${port} after ${waited} ms: Couldn't connect to server`
-  return { err: `curl: (${code}) ${words}\n`, code }
+  const args = `Failed to connect to ${host} port ${port} after ${waited} ms: Couldn't connect to server`
+  return { err: `curl: (${code}) ${args}\n`, code }
 }
 
-function notSaved(target: string, failure: string): Finished {
+function writeError(target: string, failure: string): CommandResult {
   const warning = `Warning: Failed to open the file ${target}: ${failure}\n`
   return { err: `${warning}curl: (23) Failure writing output to destination\n`, code: 23 }
 }
 
 /** The response headers, if -i or -I is set. */
-const headText = ({ values }: Options, answer: HttpResponse, { now }: CommandHost): string =>
+const formatHeaders = ({ values }: Options, response: HttpResponse, { now }: CommandHost): string =>
   values.has('include') || values.has('head')
-    ? headLines(answer, now())
+    ? responseHeaderLines(response, now())
         .map((line) => `${line}\r\n`)
         .join('')
     : ''
 
-function answered(options: Options, url: Url, answer: HttpResponse, command: CommandHost): Finished {
+function handleResponse(options: Options, url: Url, response: HttpResponse, command: CommandHost): CommandResult {
   const { values } = options
   const { files, directory } = command
-  if ((values.has('fail') || values.has('fail-with-body')) && answer.code >= 400) {
-    const err = `curl: (22) The requested URL returned error: ${answer.code}\n`
-    return { err, code: 22, ...(values.has('fail-with-body') && { out: answer.body }) }
+  if ((values.has('fail') || values.has('fail-with-body')) && response.code >= 400) {
+    const err = `curl: (22) The requested URL returned error: ${response.code}\n`
+    return { err, code: 22, ...(values.has('fail-with-body') && { out: response.body }) }
   }
-  const text = headText(options, answer, command) + (values.has('head') ? '' : answer.body)
+  const text = formatHeaders(options, response, command) + (values.has('head') ? '' : response.body)
   const target = values.has('remote-name') ? url.path.slice(url.path.lastIndexOf('/') + 1) : values.get('output')
   if (target === undefined || target === '-') return { out: text }
   const failed = target === '/dev/null' ? undefined : files.write(absolutePath(directory, target), text)
-  return failed ? notSaved(target, failed.failure) : {}
+  return failed ? writeError(target, failed.failure) : {}
 }
 
 /** `-s` suppresses error messages unless `-S` is also set. */
 const isSilent = ({ values }: Options): boolean => values.has('silent') && !values.has('show-error')
 
 /** Returns the TLS verification error, or undefined if the server is trusted or `--insecure` is set. */
-function mistrusts(
+function verifyServer(
   { values }: Options,
   { isSecure, host }: Url,
-  answer: HttpResponse | FetchFailure,
+  response: HttpResponse | FetchFailure,
   { files, directory }: CommandHost,
 ): string | undefined {
-  if (!isSecure || isFetchFailure(answer) || values.has('insecure')) return undefined
+  if (!isSecure || isFetchFailure(response) || values.has('insecure')) return undefined
   const path = values.get('cacert')
   const authorities = path === undefined ? undefined : files.read(absolutePath(directory, path))
-  return mistrustOf(answer.certificate, host, typeof authorities === 'object' ? '' : authorities)
+  return tlsVerifyError(response.certificate, host, typeof authorities === 'object' ? '' : authorities)
 }
 
-const untrusted = (why: string): Finished => ({
+const tlsErrorResult = (why: string): CommandResult => ({
   err: `curl: (60) ${why}
 More details here: https://curl.se/docs/sslcerts.html
 
@@ -253,87 +267,93 @@ how to fix it, please visit the web page mentioned above.
 })
 
 /** Fails if the server accepted the connection but responds after `--max-time`. */
-function tooLate({ values }: Options, { after = 0 }: HttpResponse): Asked | undefined {
+function responseTimeout({ values }: Options, { after = 0 }: HttpResponse): ClientResult | undefined {
   const limit = seconds(Number(values.get('max-time') ?? Number.POSITIVE_INFINITY))
   if (after <= limit) return undefined
   const err = `curl: (28) Operation timed out after ${limit + 1} milliseconds with 0 bytes received\n`
   return { err, code: 28, delay: limit }
 }
 
-function fetched(options: Options, url: Url, answer: HttpResponse | FetchFailure, command: CommandHost): Asked {
-  if (!isFetchFailure(answer))
+function handleResult(
+  options: Options,
+  url: Url,
+  response: HttpResponse | FetchFailure,
+  command: CommandHost,
+): ClientResult {
+  if (!isFetchFailure(response))
     return (
-      tooLate(options, answer) ?? {
-        ...answered(options, url, answer, command),
-        ...(answer.after && { delay: answer.after }),
+      responseTimeout(options, response) ?? {
+        ...handleResponse(options, url, response, command),
+        ...(response.after && { delay: response.after }),
       }
     )
   const limit = options.values.get('max-time') ?? options.values.get('connect-timeout')
-  const [delay, late] = waitFor(answer, limit)
-  return { ...problemOf(url, answer, delay, late), delay }
+  const [delay, timedOut] = failureDelay(response, limit)
+  return { ...connectionError(url, response, delay, timedOut), delay }
 }
 
 /** Applies `--resolve HOST:PORT:ADDRESS`, which bypasses DNS. */
-function dialled({ values }: Options, { host, port }: Url): string {
-  const known = `${host}:${port}:`
-  const given = values.get('resolve')
-  return given?.startsWith(known) ? given.slice(known.length) : host
+function resolveOverride({ values }: Options, { host, port }: Url): string {
+  const variables = `${host}:${port}:`
+  const override = values.get('resolve')
+  return override?.startsWith(variables) ? override.slice(variables.length) : host
 }
 
 const HELP = "curl: try 'curl --help' or 'curl --manual' for more information\n"
 
 /** The redirect target with `-L`. A bare path refers to the same server. */
-function nextUrl({ values }: Options, url: Url, answer: HttpResponse | FetchFailure): Url | undefined {
-  if (!values.has('location') || isFetchFailure(answer) || answer.code < 300 || answer.code > 399) return undefined
-  const place = answer.headers?.find(([name]) => name === 'Location')?.[1]
-  return place?.startsWith('/') ? { ...url, path: place } : urlOf(place)
+function redirectTarget({ values }: Options, url: Url, response: HttpResponse | FetchFailure): Url | undefined {
+  if (!values.has('location') || isFetchFailure(response) || response.code < 300 || response.code > 399)
+    return undefined
+  const target = response.headers?.find(([name]) => name === 'Location')?.[1]
+  return target?.startsWith('/') ? { ...url, path: target } : parseUrl(target)
 }
 
-const MOST_HOPS = 50
+const MAX_REDIRECTS = 50
 
-export const curl: (host: Caller) => Command = asking((host, command) => {
-  const options = readOptions(command.argv)
+export const curl: (host: Caller) => Command = networkCommand((host, command) => {
+  const options = parseOptions(command.argv)
   if (options.problem) return { err: `curl: ${options.problem}\n${HELP}`, code: 2 }
-  const url = urlOf(options.urls[0])
-  return url ? visit(options, url, host, command, MOST_HOPS) : { err: HELP, code: 2 }
+  const url = parseUrl(options.urls[0])
+  return url ? transfer(options, url, host, command, MAX_REDIRECTS) : { err: HELP, code: 2 }
 })
 
-function visit(options: Options, url: Url, host: Caller, command: CommandHost, hops: number): Asked {
-  if (hops < 0) return { err: `curl: (47) Maximum (${MOST_HOPS}) redirects followed\n`, code: 47 }
-  const certificate = url.isSecure ? ownCertificate(options, command) : undefined
+function transfer(options: Options, url: Url, host: Caller, command: CommandHost, hops: number): ClientResult {
+  if (hops < 0) return { err: `curl: (47) Maximum (${MAX_REDIRECTS}) redirects followed\n`, code: 47 }
+  const certificate = url.isSecure ? loadClientCertificate(options, command) : undefined
   if (typeof certificate === 'object') return certificate
-  const request = requestOf(options, url, certificate)
-  const place = dialled(options, url)
-  const fetchedFrom = host.fetch(place, url.port, request)
-  const answer = place === url.host ? fetchedFrom : { address: place, ...fetchedFrom }
-  const mistrust = mistrusts(options, url, answer, command)
-  const next = mistrust ? undefined : nextUrl(options, url, answer)
+  const request = buildRequest(options, url, certificate)
+  const target = resolveOverride(options, url)
+  const fetchedFrom = host.fetch(target, url.port, request)
+  const response = target === url.host ? fetchedFrom : { address: target, ...fetchedFrom }
+  const tlsError = verifyServer(options, url, response, command)
+  const next = tlsError ? undefined : redirectTarget(options, url, response)
   if (next) {
-    const { out = '', ...rest } = visit(options, next, host, command, hops - 1)
-    return { ...rest, out: headText(options, answer as HttpResponse, command) + out }
+    const { out = '', ...rest } = transfer(options, next, host, command, hops - 1)
+    return { ...rest, out: formatHeaders(options, response as HttpResponse, command) + out }
   }
-  const finished = mistrust ? untrusted(mistrust) : fetched(options, url, answer, command)
-  const { out = '', err = '', ...ended }: Asked = finished
+  const finished = tlsError ? tlsErrorResult(tlsError) : handleResult(options, url, response, command)
+  const { out = '', err = '', ...ended }: ClientResult = finished
   const isVerified = !options.values.has('insecure')
-  const told = options.values.has('verbose')
-    ? conversation(request, url, answer, { now: command.now(), mistrust, isVerified })
+  const trace = options.values.has('verbose')
+    ? formatTrace(request, url, response, { now: command.now(), mistrust: tlsError, isVerified })
     : ''
-  const code = isFetchFailure(answer) ? '000' : String(answer.code)
-  const known = {
+  const code = isFetchFailure(response) ? '000' : String(response.code)
+  const variables = {
     http_code: code,
     response_code: code,
-    redirect_url: isFetchFailure(answer) ? '' : (answer.headers?.find(([name]) => name === 'Location')?.[1] ?? ''),
-    remote_ip: addressOf(url, answer),
+    redirect_url: isFetchFailure(response) ? '' : (response.headers?.find(([name]) => name === 'Location')?.[1] ?? ''),
+    remote_ip: addressOf(url, response),
     remote_port: String(url.port),
-    size_download: isFetchFailure(answer) ? '0' : String(answer.body.length),
+    size_download: isFetchFailure(response) ? '0' : String(response.body.length),
     time_total: ((ended.delay ?? 0) / 1000).toFixed(6),
     exitcode: String(ended.code ?? 0),
     method: request.method,
   }
   return {
     ...ended,
-    ...(told && { first: told }),
-    out: out + summary(options.values.get('write-out') ?? '', known),
+    ...(trace && { first: trace }),
+    out: out + formatWriteOut(options.values.get('write-out') ?? '', variables),
     err: isSilent(options) ? '' : err,
   }
 }

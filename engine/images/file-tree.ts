@@ -68,33 +68,33 @@ export interface Mount {
   readonly single?: true
 }
 
-export type FileProblem = 'ENOENT' | 'ENOTDIR' | 'EISDIR' | 'EROFS' | 'EEXIST' | 'ENOTEMPTY' | 'EBUSY' | 'EACCES'
+export type Errno = 'ENOENT' | 'ENOTDIR' | 'EISDIR' | 'EROFS' | 'EEXIST' | 'ENOTEMPTY' | 'EBUSY' | 'EACCES'
 
 /** The file operations available to a process. Paths are absolute. */
 export interface FileTree {
   readonly stat: (path: string) => FileNode | undefined
   /** Like `stat`, but does not follow a final symlink. */
   readonly lstat: (path: string) => FileNode | undefined
-  readonly read: (path: string) => string | FileProblemFound
-  readonly list: (path: string) => readonly string[] | FileProblemFound
-  readonly write: (path: string, text: string, mode?: number, size?: number) => FileProblemFound | undefined
-  readonly makeDirectory: (path: string) => FileProblemFound | undefined
-  readonly makeLink: (path: string, target: string) => FileProblemFound | undefined
-  readonly remove: (path: string) => FileProblemFound | undefined
+  readonly read: (path: string) => string | FileError
+  readonly list: (path: string) => readonly string[] | FileError
+  readonly write: (path: string, text: string, mode?: number, size?: number) => FileError | undefined
+  readonly makeDirectory: (path: string) => FileError | undefined
+  readonly makeLink: (path: string, target: string) => FileError | undefined
+  readonly remove: (path: string) => FileError | undefined
   readonly mounts: readonly Mount[]
 }
 
-export interface FileProblemFound {
-  readonly problem: FileProblem
+export interface FileError {
+  readonly problem: Errno
 }
 
-export const isProblem = (value: unknown): value is FileProblemFound =>
+export const isFileError = (value: unknown): value is FileError =>
   typeof value === 'object' && value !== null && 'problem' in value
 
-const problem = (found: FileProblem): FileProblemFound => ({ problem: found })
+const problem = (found: Errno): FileError => ({ problem: found })
 
 /** `/a/./b/../c/` → `/a/c`; the root is ''. */
-export function normalPath(path: string): string {
+export function normalizePath(path: string): string {
   const parts: string[] = []
   for (const part of path.split('/')) {
     if (part === '..') parts.pop()
@@ -109,7 +109,7 @@ export const parentOf = (path: string): string => path.slice(0, Math.max(0, path
 export const ancestors = (path: string): readonly string[] => (path === '' ? [] : [...ancestors(parentOf(path)), path])
 
 /** Adds a text file and its parent directories. */
-export const withText = (files: Files, [path, text]: readonly [path: string, text: string]): Files =>
+export const withTextFile = (files: Files, [path, text]: readonly [path: string, text: string]): Files =>
   setSorted(
     ancestors(parentOf(path)).reduce((all, part) => setSorted(all, part, directory()), files),
     path,
@@ -129,8 +129,8 @@ export function mountFor(mounts: readonly Mount[], path: string): Mount {
 
 function nodeAt(mounts: readonly Mount[], path: string): FileNode | undefined {
   const mount = mountFor(mounts, path)
-  const inside = path.slice(mount.at.length)
-  if (inside !== '') return getSorted(mount.files, inside) ?? mountParent(mounts, path)
+  const relativePath = path.slice(mount.at.length)
+  if (relativePath !== '') return getSorted(mount.files, relativePath) ?? mountParent(mounts, path)
   return getSorted(mount.files, '') ?? ROOT
 }
 
@@ -138,19 +138,19 @@ function nodeAt(mounts: readonly Mount[], path: string): FileNode | undefined {
 const mountParent = (mounts: readonly Mount[], path: string): FileNode | undefined =>
   mounts.some((mount) => mount.at.startsWith(`${path}/`)) ? ROOT : undefined
 
-const MOST_LINKS = 20
+const MAX_SYMLINKS = 20
 
 /** Resolves symlinks in a path. Returns undefined for a symlink loop. */
-export function resolved(mounts: readonly Mount[], path: string, followLast: boolean): string | undefined {
+export function resolveSymlinks(mounts: readonly Mount[], path: string, followLast: boolean): string | undefined {
   let current = ''
-  let rest = normalPath(path).split('/').slice(1)
+  let rest = normalizePath(path).split('/').slice(1)
   for (let links = 0; rest.length > 0; ) {
     const next = `${current}/${rest[0]}`
     const node = nodeAt(mounts, next)
     if (node?.kind === 'link' && (followLast || rest.length > 1)) {
-      if (++links > MOST_LINKS) return undefined
+      if (++links > MAX_SYMLINKS) return undefined
       const target = node.text.startsWith('/') ? node.text : `${current}/${node.text}`
-      rest = [...normalPath(target).split('/').slice(1), ...rest.slice(1)]
+      rest = [...normalizePath(target).split('/').slice(1), ...rest.slice(1)]
       current = ''
     } else {
       current = next
@@ -174,13 +174,13 @@ function entriesOf(mounts: readonly Mount[], path: string): string[] {
   return [...names].sort()
 }
 
-export function put(mount: Mount, path: string, node: FileNode): FileProblemFound | undefined {
+export function put(mount: Mount, path: string, node: FileNode): FileError | undefined {
   if (mount.readOnly) return problem('EROFS')
   mount.files = setSorted(mount.files, path.slice(mount.at.length), node)
   return undefined
 }
 
-function takeAway(mounts: readonly Mount[], path: string, node: FileNode): FileProblemFound | undefined {
+function removeNode(mounts: readonly Mount[], path: string, node: FileNode): FileError | undefined {
   const mount = mountFor(mounts, path)
   if (mount.at === path) return problem('EBUSY')
   if (node.kind === 'directory' && entriesOf(mounts, path).length > 0) return problem('ENOTEMPTY')
@@ -199,10 +199,10 @@ export interface Owner {
 const ROOT_OWNER: Owner = { uid: 0, gid: 0 }
 
 /** The setgid bit: new entries inherit the directory's group. */
-const SET_GROUP = 0o2000
+const SETGID = 0o2000
 
 /** Checks the write permission bits; root bypasses them. A volume root without its own node is writable by everyone. */
-function mayWrite({ at }: Mount, node: FileNode, { uid, gid, groups = [] }: Owner): boolean {
+function canWrite({ at }: Mount, node: FileNode, { uid, gid, groups = [] }: Owner): boolean {
   if (uid === 0 || (node === ROOT && at !== '')) return true
   if (uid === node.uid) return (node.mode & 0o200) !== 0
   return (node.mode & (gid === node.gid || groups.includes(node.gid) ? 0o020 : 0o002)) !== 0
@@ -216,10 +216,10 @@ export function fileTree(mounts: readonly Mount[], now: () => Millis, owner: Own
   const owned = (node: FileNode, parent: FileNode): FileNode => ({
     ...node,
     uid: owner.uid,
-    gid: parent.mode & SET_GROUP ? parent.gid : owner.gid,
+    gid: parent.mode & SETGID ? parent.gid : owner.gid,
   })
   const find = (path: string, follow = true) => {
-    const real = resolved(mounts, path, follow)
+    const real = resolveSymlinks(mounts, path, follow)
     return real === undefined ? undefined : { real, node: nodeAt(mounts, real) }
   }
   const read = (path: string) => {
@@ -240,10 +240,10 @@ export function fileTree(mounts: readonly Mount[], now: () => Millis, owner: Own
     if (!parent) return problem('ENOENT')
     if (parent.kind !== 'directory') return problem('ENOTDIR')
     const mount = mountFor(mounts, found.real)
-    if (!mount.readOnly && !mayWrite(mount, found.node ?? parent, owner)) return problem('EACCES')
-    const { size: _before, ...kept } = found.node ?? owned(textFile(''), parent)
+    if (!mount.readOnly && !canWrite(mount, found.node ?? parent, owner)) return problem('EACCES')
+    const { size: _before, ...existing } = found.node ?? owned(textFile(''), parent)
     const node = {
-      ...kept,
+      ...existing,
       text,
       modified: now(),
       ...(mode !== undefined && { mode }),
@@ -251,22 +251,22 @@ export function fileTree(mounts: readonly Mount[], now: () => Millis, owner: Own
     return put(mount, found.real, size === undefined ? node : { ...node, size })
   }
   const make = (path: string, node: FileNode) => {
-    const real = resolved(mounts, path, true)
+    const real = resolveSymlinks(mounts, path, true)
     if (real === undefined) return problem('ENOENT')
     if (nodeAt(mounts, real)) return problem('EEXIST')
     const parent = nodeAt(mounts, parentOf(real))
     if (!parent) return problem('ENOENT')
     if (parent.kind !== 'directory') return problem('ENOTDIR')
     const mount = mountFor(mounts, real)
-    if (!mount.readOnly && !mayWrite(mount, parent, owner)) return problem('EACCES')
+    if (!mount.readOnly && !canWrite(mount, parent, owner)) return problem('EACCES')
     return put(mount, real, owned(node, parent))
   }
   const remove = (path: string) => {
     const found = find(path, false)
     if (!found?.node) return problem('ENOENT')
     const parent = nodeAt(mounts, parentOf(found.real))
-    const isHeld = parent && !mayWrite(mountFor(mounts, found.real), parent, owner)
-    return isHeld ? problem('EACCES') : takeAway(mounts, found.real, found.node)
+    const isDenied = parent && !canWrite(mountFor(mounts, found.real), parent, owner)
+    return isDenied ? problem('EACCES') : removeNode(mounts, found.real, found.node)
   }
   return {
     stat: (path) => find(path)?.node,

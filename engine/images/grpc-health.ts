@@ -10,16 +10,16 @@ export const HEALTH_CHECK = '/grpc.health.v1.Health/Check'
 
 export const isHealthCheck = ({ path }: HttpRequest): boolean => path === HEALTH_CHECK
 
-const STATUS = 'Grpc-Status'
+const STATUS_HEADER = 'Grpc-Status'
 
-export type Health = 'SERVING' | 'NOT_SERVING'
+export type ServingStatus = 'SERVING' | 'NOT_SERVING'
 
-export const healthy = (health: Health = 'SERVING'): HttpResponse => ({
+export const healthCheckResponse = (health: ServingStatus = 'SERVING'): HttpResponse => ({
   code: 200,
-  headers: [[STATUS, '0']],
+  headers: [[STATUS_HEADER, '0']],
   body: health,
 })
 
 /** Returns undefined if the response is not a gRPC response. */
-export const healthIn = ({ headers = [], body }: HttpResponse): string | undefined =>
-  headers.some(([name]) => name === STATUS) ? body : undefined
+export const servingStatusOf = ({ headers = [], body }: HttpResponse): string | undefined =>
+  headers.some(([name]) => name === STATUS_HEADER) ? body : undefined

@@ -5,9 +5,9 @@
 
 import type { HttpRequest, HttpResponse } from '../std/http.ts'
 import { pathOf, queryOf } from '../std/http.ts'
-import { accessLine } from './access-log.ts'
+import { formatAccessLogLine } from './access-log.ts'
 import type { ProgramHost } from './program.ts'
-import { page, plain, serving } from './web-server.ts'
+import { htmlResponse, httpServer, textResponse } from './web-server.ts'
 
 const PAGE = `<html ng-app="redis">
   <head><title>Guestbook</title></head>
@@ -20,7 +20,7 @@ const PAGE = `<html ng-app="redis">
 
 const REDIS_PORT = 6379
 
-function redisAnswer(host: ProgramHost, server: string, line: string): HttpResponse {
+function callRedis(host: ProgramHost, server: string, line: string): HttpResponse {
   const request: HttpRequest = {
     method: 'GET',
     path: `/?c=${encodeURIComponent(line)}`,
@@ -29,24 +29,25 @@ function redisAnswer(host: ProgramHost, server: string, line: string): HttpRespo
     remote: '',
     local: `${server}:${REDIS_PORT}`,
   }
-  const answer = host.fetch(server, REDIS_PORT, request)
-  return 'error' in answer ? plain(`php_network_getaddresses: ${server}: ${answer.error}\n`, 500) : answer
+  const response = host.fetch(server, REDIS_PORT, request)
+  return 'error' in response ? textResponse(`php_network_getaddresses: ${server}: ${response.error}\n`, 500) : response
 }
 
 /** `guestbook.php?cmd=set&key=messages&value=,hello` */
-function guestbook(request: HttpRequest, host: ProgramHost): HttpResponse {
+function handleGuestbook(request: HttpRequest, host: ProgramHost): HttpResponse {
   const query = queryOf(request)
   const key = query.get('key') ?? 'messages'
   if (query.get('cmd') === 'set') {
-    const answer = redisAnswer(host, 'redis-leader', `SET ${key} ${query.get('value') ?? ''}`)
-    return answer.code === 200 ? plain('{"message": "Updated"}') : answer
+    const response = callRedis(host, 'redis-leader', `SET ${key} ${query.get('value') ?? ''}`)
+    return response.code === 200 ? textResponse('{"message": "Updated"}') : response
   }
-  const answer = redisAnswer(host, 'redis-follower', `GET ${key}`)
-  return answer.code === 200 ? plain(`{"data": ${JSON.stringify(answer.body.trimEnd())}}`) : answer
+  const response = callRedis(host, 'redis-follower', `GET ${key}`)
+  return response.code === 200 ? textResponse(`{"data": ${JSON.stringify(response.body.trimEnd())}}`) : response
 }
 
-export const guestbookFrontend = serving({
+export const guestbookFrontend = httpServer({
   ports: () => [80],
-  answer: (request, host) => (pathOf(request) === '/guestbook.php' ? guestbook(request, host) : page(PAGE)),
-  log: accessLine,
+  answer: (request, host) =>
+    pathOf(request) === '/guestbook.php' ? handleGuestbook(request, host) : htmlResponse(PAGE),
+  log: formatAccessLogLine,
 })

@@ -3,17 +3,17 @@
  */
 import type { Millis } from '../std/time.ts'
 
-interface Habit {
+interface UsageProfile {
   /** Idle CPU usage in millicores. */
   readonly idle: number
   readonly mebibytes: number
   readonly request?: Millis
 }
 
-const USUAL: Habit = { idle: 1, mebibytes: 4 }
-const USUAL_REQUEST: Millis = 0.2
+const DEFAULT_PROFILE: UsageProfile = { idle: 1, mebibytes: 4 }
+const DEFAULT_REQUEST_CPU_TIME: Millis = 0.2
 
-const HABITS: Readonly<Record<string, Habit>> = {
+const PROFILES: Readonly<Record<string, UsageProfile>> = {
   coredns: { idle: 2, mebibytes: 14 },
   httpd: { idle: 1, mebibytes: 9 },
   'guestbook-frontend': { idle: 1, mebibytes: 15, request: 3 },
@@ -31,7 +31,8 @@ const HABITS: Readonly<Record<string, Habit>> = {
   shell: { idle: 0, mebibytes: 0 },
 }
 
-export const habitOf = (program: string): Habit => HABITS[program] ?? USUAL
+export const usageProfileOf = (program: string): UsageProfile => PROFILES[program] ?? DEFAULT_PROFILE
 
 /** The CPU time that one request takes. */
-export const workFor = (program: string): Millis => habitOf(program).request ?? USUAL_REQUEST
+export const cpuTimePerRequest = (program: string): Millis =>
+  usageProfileOf(program).request ?? DEFAULT_REQUEST_CPU_TIME

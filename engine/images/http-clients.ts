@@ -6,14 +6,20 @@
  * Upstream: busybox 1.36
  * Left out: redirects in wget, file uploads. A server without TLS also responds to https.
  */
-import { absolutePath, type Command, type CommandHost, type CommandOutput, type Finished } from '../shell/command.ts'
-import { dateText } from '../shell/commands/time.ts'
+import {
+  absolutePath,
+  type Command,
+  type CommandHost,
+  type CommandOutput,
+  type CommandResult,
+} from '../shell/command.ts'
+import { strftime } from '../shell/commands/time.ts'
 import type { HttpRequest, HttpResponse } from '../std/http.ts'
 import { type Millis, seconds } from '../std/time.ts'
 import { type FetchFailure, isFetchFailure, type ProgramHost } from './program.ts'
 
 /** Dial errors as Go's net package formats them. */
-export const DIALLED: Readonly<Record<FetchFailure['error'], string>> = {
+export const GO_DIAL_ERRORS: Readonly<Record<FetchFailure['error'], string>> = {
   refused: 'connect: connection refused',
   unreachable: 'connect: no route to host',
   timeout: 'i/o timeout',
@@ -21,7 +27,7 @@ export const DIALLED: Readonly<Record<FetchFailure['error'], string>> = {
 }
 
 /** Formats kubefold's explanation as a suffix to the program's own error. */
-export const explained = (why: string | undefined): string => (why === undefined ? '' : ` (${why})`)
+export const explanationSuffix = (why: string | undefined): string => (why === undefined ? '' : ` (${why})`)
 
 export interface Url {
   readonly host: string
@@ -32,7 +38,7 @@ export interface Url {
 
 const URL = /^(?:https?:\/\/)?([^/:?]+)(?::(\d+))?([/?].*)?$/
 
-export function urlOf(text: string | undefined): Url | undefined {
+export function parseUrl(text: string | undefined): Url | undefined {
   const match = URL.exec(text ?? '')
   if (!match) return undefined
   const [, host = '', port, path = '/'] = match
@@ -49,22 +55,25 @@ export function urlOf(text: string | undefined): Url | undefined {
 type Headers = HttpRequest['headers']
 
 /** Merges the client's default headers with user-supplied lines (`Host: shop.example`), which override them. */
-function withHeaders(own: Headers, lines: readonly string[]): Headers {
-  const named = lines.map((line) => {
+function withHeaders(defaults: Headers, lines: readonly string[]): Headers {
+  const custom = lines.map((line) => {
     const [name = '', ...value] = line.split(':')
     return [name, value.join(':').trim()] as const
   })
-  return [...own.filter(([name]) => !named.some(([other]) => other.toLowerCase() === name.toLowerCase())), ...named]
+  return [
+    ...defaults.filter(([name]) => !custom.some(([other]) => other.toLowerCase() === name.toLowerCase())),
+    ...custom,
+  ]
 }
 
-interface Sending extends Pick<HttpRequest, 'method' | 'body'> {
+interface RequestOptions extends Pick<HttpRequest, 'method' | 'body'> {
   /** The client's default headers, sent after `Host`. */
   readonly headers: Headers
   /** User-supplied header lines. */
   readonly lines: readonly string[]
 }
 
-export const requestTo = (url: Url, { method, body, headers, lines }: Sending): HttpRequest => ({
+export const buildHttpRequest = (url: Url, { method, body, headers, lines }: RequestOptions): HttpRequest => ({
   method,
   path: url.path,
   headers: withHeaders([['Host', url.port === 80 ? url.host : `${url.host}:${url.port}`], ...headers], lines),
@@ -75,12 +84,12 @@ export const requestTo = (url: Url, { method, body, headers, lines }: Sending): 
 })
 
 /** The IP address that the request was sent to. */
-export const addressOf = ({ host }: Url, answer: HttpResponse | FetchFailure): string =>
-  answer.address ?? (host === 'localhost' ? '127.0.0.1' : host)
+export const addressOf = ({ host }: Url, response: HttpResponse | FetchFailure): string =>
+  response.address ?? (host === 'localhost' ? '127.0.0.1' : host)
 
 function wgetRequest(url: Url, argv: readonly string[]): HttpRequest {
   const body = longValue(argv, 'post-data')
-  return requestTo(url, {
+  return buildHttpRequest(url, {
     method: body === undefined ? 'GET' : 'POST',
     body: body ?? '',
     headers: [['User-Agent', optionValue(argv, 'U') ?? longValue(argv, 'user-agent') ?? 'Wget']],
@@ -115,14 +124,14 @@ const operandsOf = (argv: readonly string[], withValue: string): readonly string
     return (!arg.startsWith('-') || arg === '-') && !isValue
   })
 
-export interface Asked extends Finished {
+export interface ClientResult extends CommandResult {
   /** How long the command blocks on a slow or unresponsive server. */
   readonly delay?: Millis
   /** Written to stderr before the response arrives. */
   readonly first?: string
 }
 
-const endOf = ({ out, err, code }: Finished): CommandOutput => ({
+const toCommandOutput = ({ out, err, code }: CommandResult): CommandOutput => ({
   ...(out && { stdout: out }),
   ...(err && { stderr: err }),
   exit: code ?? 0,
@@ -131,21 +140,21 @@ const endOf = ({ out, err, code }: Finished): CommandOutput => ({
 /** The source of a request: a container or the user's workstation. */
 export type Caller = Pick<ProgramHost, 'fetch'>
 
-export const asking =
-  (run: (host: Caller, command: CommandHost) => Asked) =>
+export const networkCommand =
+  (run: (host: Caller, command: CommandHost) => ClientResult) =>
   (host: Caller): Command => ({
     run: (state, input, command) => {
       if (input.type === 'signal') return [null, { exit: 130 }]
-      if (input.type === 'woke') return [null, endOf(state as Finished)]
-      const asked = run(host, command)
-      const { first, delay = first ? 1 : 0 } = asked
-      if (delay === 0) return [null, endOf(asked)]
-      return [asked, { ...(first && { stderr: first }), wakeAt: command.now() + delay }]
+      if (input.type === 'woke') return [null, toCommandOutput(state as CommandResult)]
+      const result = run(host, command)
+      const { first, delay = first ? 1 : 0 } = result
+      if (delay === 0) return [null, toCommandOutput(result)]
+      return [result, { ...(first && { stderr: first }), wakeAt: command.now() + delay }]
     },
   })
 
 /** The C library's error messages. */
-export const ERRNO: Readonly<Record<FetchFailure['error'], string>> = {
+export const LIBC_ERRORS: Readonly<Record<FetchFailure['error'], string>> = {
   refused: 'Connection refused',
   unreachable: 'No route to host',
   timeout: 'Connection timed out',
@@ -153,12 +162,12 @@ export const ERRNO: Readonly<Record<FetchFailure['error'], string>> = {
 }
 
 /** Returns how long a failure takes with a timeout of `limit` seconds, and whether the timeout expired. */
-export function waitFor({ after = 0 }: FetchFailure, limit: string | undefined): readonly [Millis, boolean] {
-  const most = limit === undefined ? Number.POSITIVE_INFINITY : seconds(Number(limit))
-  return after > most ? [most, true] : [after, false]
+export function failureDelay({ after = 0 }: FetchFailure, limit: string | undefined): readonly [Millis, boolean] {
+  const timeout = limit === undefined ? Number.POSITIVE_INFINITY : seconds(Number(limit))
+  return after > timeout ? [timeout, true] : [after, false]
 }
 
-export const STATUS_WORDS: Readonly<Record<number, string>> = {
+export const STATUS_TEXTS: Readonly<Record<number, string>> = {
   200: 'OK',
   301: 'Moved Permanently',
   302: 'Found',
@@ -173,22 +182,29 @@ export const STATUS_WORDS: Readonly<Record<number, string>> = {
 }
 
 /** The status line and headers of a response, ending with an empty line. */
-export function headLines({ code, headers = [], body }: HttpResponse, now: Millis): readonly string[] {
+export function responseHeaderLines({ code, headers = [], body }: HttpResponse, now: Millis): readonly string[] {
   const length = headers.some(([name]) => name === 'Content-Length') ? [] : [`Content-Length: ${body.length}`]
   const lines = headers.map(([name, value]) => `${name}: ${value}`)
-  const isNamed = headers[0]?.[0] === 'Server'
-  const date = `Date: ${dateText(now, '%a, %d %b %Y %T GMT')}`
-  const status = `HTTP/1.1 ${code} ${STATUS_WORDS[code] ?? ''}`
-  return [status, ...lines.slice(0, Number(isNamed)), date, ...lines.slice(Number(isNamed)), ...length, '']
+  const hasServerHeader = headers[0]?.[0] === 'Server'
+  const date = `Date: ${strftime(now, '%a, %d %b %Y %T GMT')}`
+  const status = `HTTP/1.1 ${code} ${STATUS_TEXTS[code] ?? ''}`
+  return [
+    status,
+    ...lines.slice(0, Number(hasServerHeader)),
+    date,
+    ...lines.slice(Number(hasServerHeader)),
+    ...length,
+    '',
+  ]
 }
 
-function wgetFailed({ argv }: CommandHost, { host }: Url, failure: FetchFailure): Asked {
-  const [delay, late] = waitFor(failure, optionValue(argv, 'T') ?? longValue(argv, 'timeout'))
-  if (late) return { err: 'wget: download timed out\n', code: 1, delay }
+function wgetFailed({ argv }: CommandHost, { host }: Url, failure: FetchFailure): ClientResult {
+  const [delay, timedOut] = failureDelay(failure, optionValue(argv, 'T') ?? longValue(argv, 'timeout'))
+  if (timedOut) return { err: 'wget: download timed out\n', code: 1, delay }
   if (failure.error === 'no-such-host')
-    return { err: `wget: bad address '${host}'${explained(failure.why)}\n`, code: 1, delay }
+    return { err: `wget: bad address '${host}'${explanationSuffix(failure.why)}\n`, code: 1, delay }
   const address = failure.address ?? host
-  return { err: `wget: can't connect to remote host (${address}): ${ERRNO[failure.error]}\n`, code: 1, delay }
+  return { err: `wget: can't connect to remote host (${address}): ${LIBC_ERRORS[failure.error]}\n`, code: 1, delay }
 }
 
 const BAR = '*'.repeat(32)
@@ -202,51 +218,56 @@ function progress(name: string, { body }: HttpResponse): readonly [before: strin
     : [`saving to '${name}'\n`, `${bar}'${name}' saved\n`]
 }
 
-function wgetFinished({ argv, files, directory }: CommandHost, url: Url, answer: HttpResponse): Asked {
-  if (answer.code >= 400)
-    return { err: `wget: server returned error: HTTP/1.1 ${answer.code} ${STATUS_WORDS[answer.code] ?? ''}\n`, code: 1 }
+function wgetFinished({ argv, files, directory }: CommandHost, url: Url, response: HttpResponse): ClientResult {
+  if (response.code >= 400)
+    return {
+      err: `wget: server returned error: HTTP/1.1 ${response.code} ${STATUS_TEXTS[response.code] ?? ''}\n`,
+      code: 1,
+    }
   if (argv.includes('--spider')) return { err: 'remote file exists\n' }
   const target =
     optionValue(argv, 'O') ??
     longValue(argv, 'output-document') ??
     (url.path.slice(url.path.lastIndexOf('/') + 1) || 'index.html')
-  const [first, err] = progress(target, answer)
-  if (target === '-') return { first, out: answer.body, err }
-  const failed = files.write(absolutePath(directory, target), answer.body)
+  const [first, err] = progress(target, response)
+  if (target === '-') return { first, out: response.body, err }
+  const failed = files.write(absolutePath(directory, target), response.body)
   return failed ? { err: `wget: can't open '${target}': ${failed.failure}\n`, code: 1 } : { first, err }
 }
 
-const UNCHECKED = 'wget: note: TLS certificate validation not implemented\n'
+const TLS_NOT_VALIDATED = 'wget: note: TLS certificate validation not implemented\n'
 
-const isGiven = (argv: readonly string[], letter: string, name: string): boolean =>
-  argv.some((word) => word === `--${name}` || new RegExp(`^-[a-zS]*${letter}`).test(word))
+const hasOption = (argv: readonly string[], letter: string, name: string): boolean =>
+  argv.some((arg) => arg === `--${name}` || new RegExp(`^-[a-zS]*${letter}`).test(arg))
 
 /** Applies `-q`: drops the progress output and keeps errors. */
-const quietly = ({ first: _first, err, ...asked }: Asked): Asked => (asked.code ? { ...asked, err: err ?? '' } : asked)
+const withoutProgress = ({ first: _first, err, ...result }: ClientResult): ClientResult =>
+  result.code ? { ...result, err: err ?? '' } : result
 
-function connecting(argv: readonly string[], url: Url, answer: HttpResponse | FetchFailure): string {
-  if (isFetchFailure(answer) && answer.error === 'no-such-host') return ''
-  const note = url.isSecure && !argv.includes('--no-check-certificate') ? UNCHECKED : ''
-  return `Connecting to ${url.host} (${addressOf(url, answer)}:${url.port})\n${note}`
+function connectingMessage(argv: readonly string[], url: Url, response: HttpResponse | FetchFailure): string {
+  if (isFetchFailure(response) && response.error === 'no-such-host') return ''
+  const note = url.isSecure && !argv.includes('--no-check-certificate') ? TLS_NOT_VALIDATED : ''
+  return `Connecting to ${url.host} (${addressOf(url, response)}:${url.port})\n${note}`
 }
 
 /** The headers that `-S` prints, even with `-q`. */
-function serverResponse({ argv, now }: CommandHost, answer: HttpResponse | FetchFailure): string {
-  if (isFetchFailure(answer) || !isGiven(argv, 'S', 'server-response')) return ''
-  const lines = headLines(answer, now())
-  return (answer.code >= 400 ? lines.slice(0, 1) : lines).map((line) => `  ${line}\n`).join('')
+function serverResponse({ argv, now }: CommandHost, response: HttpResponse | FetchFailure): string {
+  if (isFetchFailure(response) || !hasOption(argv, 'S', 'server-response')) return ''
+  const lines = responseHeaderLines(response, now())
+  return (response.code >= 400 ? lines.slice(0, 1) : lines).map((line) => `  ${line}\n`).join('')
 }
 
-export const wget = asking((host, command) => {
+export const wget = networkCommand((host, command) => {
   const { argv } = command
-  const url = urlOf(operandsOf(argv, 'OTUPt')[0])
+  const url = parseUrl(operandsOf(argv, 'OTUPt')[0])
   if (!url) return { err: 'wget: missing URL\n', code: 1 }
-  const answer = host.fetch(url.host, url.port, wgetRequest(url, argv))
-  const finished = isFetchFailure(answer)
-    ? wgetFailed(command, url, answer)
-    : { ...wgetFinished(command, url, answer), ...(answer.after && { delay: answer.after }) }
-  const isQuiet = isGiven(argv, 'q', 'quiet')
-  const told = isQuiet ? quietly(finished) : finished
-  const first = (isQuiet ? '' : connecting(argv, url, answer)) + serverResponse(command, answer) + (told.first ?? '')
-  return first ? { ...told, first } : told
+  const response = host.fetch(url.host, url.port, wgetRequest(url, argv))
+  const finished = isFetchFailure(response)
+    ? wgetFailed(command, url, response)
+    : { ...wgetFinished(command, url, response), ...(response.after && { delay: response.after }) }
+  const isQuiet = hasOption(argv, 'q', 'quiet')
+  const output = isQuiet ? withoutProgress(finished) : finished
+  const first =
+    (isQuiet ? '' : connectingMessage(argv, url, response)) + serverResponse(command, response) + (output.first ?? '')
+  return first ? { ...output, first } : output
 })

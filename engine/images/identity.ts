@@ -4,9 +4,9 @@
  * Upstream: coreutils 9.1, hostname 3.23
  * Left out: setting the hostname; details of other users beyond the name and IDs in /etc/passwd.
  */
-import type { Finished } from '../shell/command.ts'
-import { type Arguments, type Grammar, readArguments, usage } from '../shell/commands/arguments.ts'
-import { accountNamed, nameIn } from './accounts.ts'
+import type { CommandResult } from '../shell/command.ts'
+import { type Arguments, type OptionSpec, parseArguments, usageError } from '../shell/commands/arguments.ts'
+import { lookupName, lookupUser } from './accounts.ts'
 
 /** The identity of a machine or container. */
 export interface Identity {
@@ -17,63 +17,63 @@ export interface Identity {
   readonly read: (path: string) => unknown
 }
 
-export type Tell = (identity: Identity, argv: readonly string[]) => Finished
+export type IdentityCommand = (identity: Identity, argv: readonly string[]) => CommandResult
 
-const reading =
-  (grammar: Grammar, tell: (identity: Identity, read: Arguments) => Finished): Tell =>
+const withArguments =
+  (grammar: OptionSpec, run: (identity: Identity, read: Arguments) => CommandResult): IdentityCommand =>
   (identity, argv) => {
-    const read = readArguments(argv, grammar)
-    return typeof read === 'string' ? usage(read, 1) : tell(identity, read)
+    const read = parseArguments(argv, grammar)
+    return typeof read === 'string' ? usageError(read, 1) : run(identity, read)
   }
 
-const line = (text: string | number): Finished => ({ out: `${text}\n` })
+const line = (text: string | number): CommandResult => ({ out: `${text}\n` })
 
-const NAMES: Grammar = { flags: 'fdsiI', long: { fqdn: 'f', domain: 'd', short: 's', 'ip-address': 'i' } }
+const HOSTNAME_GRAMMAR: OptionSpec = { flags: 'fdsiI', long: { fqdn: 'f', domain: 'd', short: 's', 'ip-address': 'i' } }
 
-export const hostname = reading(NAMES, ({ hostname: own, read }, { flags, operands }) => {
+export const hostname = withArguments(HOSTNAME_GRAMMAR, ({ hostname: self, read }, { flags, operands }) => {
   if (operands.length > 0) return { err: 'hostname: kubefold does not model setting the name\n', code: 1 }
   const hosts = read('/etc/hosts')
   const lines = typeof hosts === 'string' ? hosts.split('\n') : []
-  const [address = own, whole = own] =
-    lines.map((one) => one.split(/\s+/)).find((words) => words.includes(own, 1)) ?? []
+  const [address = self, fqdn = self] =
+    lines.map((one) => one.split(/\s+/)).find((words) => words.includes(self, 1)) ?? []
   if (flags.has('i') || flags.has('I')) return line(address)
-  if (flags.has('d')) return whole.includes('.') ? line(whole.slice(whole.indexOf('.') + 1)) : {}
-  return line(flags.has('f') ? whole : flags.has('s') ? own.split('.')[0]! : own)
+  if (flags.has('d')) return fqdn.includes('.') ? line(fqdn.slice(fqdn.indexOf('.') + 1)) : {}
+  return line(flags.has('f') ? fqdn : flags.has('s') ? self.split('.')[0]! : self)
 })
 
-const USERS = '/etc/passwd'
-const GROUPS = '/etc/group'
+const PASSWD_FILE = '/etc/passwd'
+const GROUP_FILE = '/etc/group'
 
-const NUMBERS: Grammar = { flags: 'ugGnr', long: { user: 'u', group: 'g', groups: 'G', name: 'n', real: 'r' } }
+const ID_GRAMMAR: OptionSpec = { flags: 'ugGnr', long: { user: 'u', group: 'g', groups: 'G', name: 'n', real: 'r' } }
 
-export const id = reading(NUMBERS, (own, { flags, operands: [other] }) => {
-  const user = other === undefined ? own.user : accountNamed(own, other)
+export const id = withArguments(ID_GRAMMAR, (self, { flags, operands: [other] }) => {
+  const user = other === undefined ? self.user : lookupUser(self, other)
   if (!user) return { err: `id: '${other}': no such user\n`, code: 1 }
-  const alone = (path: string, number: number) => (flags.has('n') && nameIn(own, path, number)) || number
-  if (flags.has('u')) return line(alone(USERS, user.uid))
-  if (flags.has('g')) return line(alone(GROUPS, user.gid))
-  if (flags.has('G')) return line(user.groups.map((group) => alone(GROUPS, group)).join(' '))
-  const named = (path: string, number: number): string => {
-    const name = nameIn(own, path, number)
+  const nameOrId = (path: string, number: number) => (flags.has('n') && lookupName(self, path, number)) || number
+  if (flags.has('u')) return line(nameOrId(PASSWD_FILE, user.uid))
+  if (flags.has('g')) return line(nameOrId(GROUP_FILE, user.gid))
+  if (flags.has('G')) return line(user.groups.map((group) => nameOrId(GROUP_FILE, group)).join(' '))
+  const idWithName = (path: string, number: number): string => {
+    const name = lookupName(self, path, number)
     return name === undefined ? String(number) : `${number}(${name})`
   }
-  const groups = user.groups.map((group) => named(GROUPS, group)).join(',')
-  return line(`uid=${named(USERS, user.uid)} gid=${named(GROUPS, user.gid)} groups=${groups}`)
+  const groups = user.groups.map((group) => idWithName(GROUP_FILE, group)).join(',')
+  return line(`uid=${idWithName(PASSWD_FILE, user.uid)} gid=${idWithName(GROUP_FILE, user.gid)} groups=${groups}`)
 })
 
-export const whoami = reading({}, (own) => {
-  const name = nameIn(own, USERS, own.user.uid)
-  return name ? line(name) : { err: `whoami: unknown uid ${own.user.uid}\n`, code: 1 }
+export const whoami = withArguments({}, (self) => {
+  const name = lookupName(self, PASSWD_FILE, self.user.uid)
+  return name ? line(name) : { err: `whoami: unknown uid ${self.user.uid}\n`, code: 1 }
 })
 
-const SYSTEM: Grammar = {
+const UNAME_GRAMMAR: OptionSpec = {
   flags: 'asnrvmpio',
   long: { all: 'a', 'kernel-name': 's', nodename: 'n', 'kernel-release': 'r', 'kernel-version': 'v', machine: 'm' },
 }
 
 /** Fields are printed in a fixed order. `-a` omits the two that are unknown. */
-export const uname = reading(SYSTEM, ({ hostname: n, kernelVersion }, { flags }) => {
-  const facts = {
+export const uname = withArguments(UNAME_GRAMMAR, ({ hostname: n, kernelVersion }, { flags }) => {
+  const fields = {
     s: 'Linux',
     n,
     r: kernelVersion(),
@@ -83,6 +83,8 @@ export const uname = reading(SYSTEM, ({ hostname: n, kernelVersion }, { flags })
     i: 'unknown',
     o: 'GNU/Linux',
   }
-  const told = Object.entries(facts).filter(([letter]) => (flags.has('a') ? !'pi'.includes(letter) : flags.has(letter)))
-  return line(told.map(([, fact]) => fact).join(' ') || facts.s)
+  const selected = Object.entries(fields).filter(([letter]) =>
+    flags.has('a') ? !'pi'.includes(letter) : flags.has(letter),
+  )
+  return line(selected.map(([, field]) => field).join(' ') || fields.s)
 })

@@ -10,29 +10,34 @@ import type { Ingress } from '../api/types.generated.ts'
 import type { View } from '../client/controller.ts'
 import { serversOf } from '../controllers/ingress/backends.ts'
 import { certificateFor } from '../controllers/ingress/certificates.ts'
-import { INGRESSES, isFor, OWN_CONTROLLER } from '../controllers/ingress/mine.ts'
+import { INGRESSES, isManagedBy, OWN_CONTROLLER } from '../controllers/ingress/mine.ts'
 import { routeFor } from '../controllers/ingress/routes.ts'
 import { withoutPort } from '../std/host.ts'
 import type { HttpRequest, HttpResponse } from '../std/http.ts'
 import { headerOf, pathOf } from '../std/http.ts'
-import { passingOn, passTo, problem } from './passing-on.ts'
+import { errorResponse, proxyTo, reverseProxy } from './passing-on.ts'
 import type { ProgramHost } from './program.ts'
 
-function passOn(view: View, ingresses: readonly Ingress[], request: HttpRequest, host: ProgramHost): HttpResponse {
+function routeRequest(
+  view: View,
+  ingresses: readonly Ingress[],
+  request: HttpRequest,
+  host: ProgramHost,
+): HttpResponse {
   const [name, path] = [withoutPort(headerOf(request, 'host')), pathOf(request)]
   const route = routeFor(ingresses, name, path)
-  if (!route?.backend.service) return problem(404, `no Ingress rule matches ${name}${path}`)
+  if (!route?.backend.service) return errorResponse(404, `no Ingress rule matches ${name}${path}`)
   const servers = serversOf(view, route.ingress.metadata.namespace!, route.backend.service)
-  return typeof servers === 'string' ? problem(503, servers) : passTo(servers, request, host)
+  return typeof servers === 'string' ? errorResponse(503, servers) : proxyTo(servers, request, host)
 }
 
 function answer(port: number, request: HttpRequest, host: ProgramHost): HttpResponse {
   const view = host.watchedView()
-  const ingresses = view.list<Ingress>(INGRESSES).filter((ingress) => isFor(OWN_CONTROLLER, view, ingress))
-  const answered = passOn(view, ingresses, request, host)
+  const ingresses = view.list<Ingress>(INGRESSES).filter((ingress) => isManagedBy(OWN_CONTROLLER, view, ingress))
+  const response = routeRequest(view, ingresses, request, host)
   return port === 443
-    ? { ...answered, certificate: certificateFor(view, ingresses, withoutPort(request.dialled ?? request.local)) }
-    : answered
+    ? { ...response, certificate: certificateFor(view, ingresses, withoutPort(request.dialled ?? request.local)) }
+    : response
 }
 
-export const ingressController = passingOn({ ports: [80, 443], isSecure: (port) => port === 443, answer })
+export const ingressController = reverseProxy({ ports: [80, 443], isSecure: (port) => port === 443, answer })

@@ -9,54 +9,54 @@ import type { Container, Ingress } from '../api/types.generated.ts'
 import type { View } from '../client/controller.ts'
 import { serversOf } from '../controllers/ingress/backends.ts'
 import { certificateFor } from '../controllers/ingress/certificates.ts'
-import { INGRESSES, isFor, NGINX_CONTROLLER } from '../controllers/ingress/mine.ts'
-import { type Matches, matchesPath, type Route, routeFor } from '../controllers/ingress/routes.ts'
+import { INGRESSES, isManagedBy, NGINX_CONTROLLER } from '../controllers/ingress/mine.ts'
+import { matchesPath, type PathMatcher, type Route, routeFor } from '../controllers/ingress/routes.ts'
 import { withoutPort } from '../std/host.ts'
 import type { HttpRequest, HttpResponse } from '../std/http.ts'
 import { headerOf, pathOf } from '../std/http.ts'
 import { errorPage } from './nginx/sites.ts'
-import { passingOn, passTo } from './passing-on.ts'
+import { proxyTo, reverseProxy } from './passing-on.ts'
 import type { Program, ProgramHost } from './program.ts'
 
 const PREFIX = 'nginx.ingress.kubernetes.io/'
 
-const noteOn = ({ metadata }: Ingress, name: string): string | undefined => metadata.annotations?.[PREFIX + name]
+const annotationOf = ({ metadata }: Ingress, name: string): string | undefined => metadata.annotations?.[PREFIX + name]
 
-const isOn = (ingress: Ingress, name: string): boolean => noteOn(ingress, name) === 'true'
+const isEnabled = (ingress: Ingress, name: string): boolean => annotationOf(ingress, name) === 'true'
 
-const nameIn = (request: HttpRequest): string => withoutPort(headerOf(request, 'host'))
+const hostOf = (request: HttpRequest): string => withoutPort(headerOf(request, 'host'))
 
 const patternOf = (path: string): RegExp => new RegExp(`^${path}`, 'i')
 
 /** Paths are regular expressions if `use-regex` or `rewrite-target` is set. */
-const matches: Matches = (rule, asked, ingress) =>
-  isOn(ingress, 'use-regex') || noteOn(ingress, 'rewrite-target') !== undefined
-    ? patternOf(rule.path ?? '/').test(asked)
-    : matchesPath(rule, asked, ingress)
+const matches: PathMatcher = (rule, requestPath, ingress) =>
+  isEnabled(ingress, 'use-regex') || annotationOf(ingress, 'rewrite-target') !== undefined
+    ? patternOf(rule.path ?? '/').test(requestPath)
+    : matchesPath(rule, requestPath, ingress)
 
 /** Applies `rewrite-target`, where `$2` stands for the second capture group of the path. */
-function rewritten(request: HttpRequest, { ingress, path = '/' }: Route): HttpRequest {
-  const target = noteOn(ingress, 'rewrite-target')
+function rewritePath(request: HttpRequest, { ingress, path = '/' }: Route): HttpRequest {
+  const target = annotationOf(ingress, 'rewrite-target')
   if (!target) return request
-  const found = patternOf(path).exec(pathOf(request)) ?? []
+  const groups = patternOf(path).exec(pathOf(request)) ?? []
   const [, query] = request.path.split('?')
-  const made = target.replace(/\$(\d)/g, (_all, number) => found[Number(number)] ?? '')
-  return { ...request, path: query === undefined ? made : `${made}?${query}` }
+  const newPath = target.replace(/\$(\d)/g, (_all, number) => groups[Number(number)] ?? '')
+  return { ...request, path: query === undefined ? newPath : `${newPath}?${query}` }
 }
 
 /** The canary header takes precedence; otherwise `canary-weight` percent of requests go to the canary. */
 function isForCanary(ingress: Ingress, request: HttpRequest, { draw }: ProgramHost): boolean {
-  const header = noteOn(ingress, 'canary-by-header')
-  const told = header ? headerOf(request, header.toLowerCase()) : ''
-  const value = noteOn(ingress, 'canary-by-header-value')
-  if (told && (value === undefined ? told === 'always' : told === value)) return true
-  if (told === 'never') return false
-  return draw('canary', request.remote, request.path) * 100 < Number(noteOn(ingress, 'canary-weight') ?? 0)
+  const header = annotationOf(ingress, 'canary-by-header')
+  const headerValue = header ? headerOf(request, header.toLowerCase()) : ''
+  const value = annotationOf(ingress, 'canary-by-header-value')
+  if (headerValue && (value === undefined ? headerValue === 'always' : headerValue === value)) return true
+  if (headerValue === 'never') return false
+  return draw('canary', request.remote, request.path) * 100 < Number(annotationOf(ingress, 'canary-weight') ?? 0)
 }
 
 /** A canary Ingress replaces only the backend. All other settings come from the main Ingress. */
 function backendOf(main: Route, ingresses: readonly Ingress[], request: HttpRequest, host: ProgramHost): Route {
-  const canary = routeFor(ingresses, nameIn(request), pathOf(request), matches)
+  const canary = routeFor(ingresses, hostOf(request), pathOf(request), matches)
   return canary && isForCanary(canary.ingress, request, host) ? canary : main
 }
 
@@ -64,28 +64,35 @@ const redirect = (request: HttpRequest): HttpResponse => ({
   ...errorPage(308),
   headers: [
     ['Content-Type', 'text/html'],
-    ['Location', `https://${nameIn(request)}${request.path}`],
+    ['Location', `https://${hostOf(request)}${request.path}`],
   ],
 })
 
 /** A host listed in `spec.tls` redirects to HTTPS unless `ssl-redirect` is false. */
-function wantsTls(ingress: Ingress, host: string): boolean {
-  if (isOn(ingress, 'force-ssl-redirect')) return true
-  return noteOn(ingress, 'ssl-redirect') !== 'false' && !!ingress.spec.tls?.some(({ hosts }) => hosts?.includes(host))
+function requiresTls(ingress: Ingress, host: string): boolean {
+  if (isEnabled(ingress, 'force-ssl-redirect')) return true
+  return (
+    annotationOf(ingress, 'ssl-redirect') !== 'false' && !!ingress.spec.tls?.some(({ hosts }) => hosts?.includes(host))
+  )
 }
 
-function passOn(view: View, ingresses: readonly Ingress[], request: HttpRequest, host: ProgramHost): HttpResponse {
-  const canaries = ingresses.filter((ingress) => isOn(ingress, 'canary'))
+function routeRequest(
+  view: View,
+  ingresses: readonly Ingress[],
+  request: HttpRequest,
+  host: ProgramHost,
+): HttpResponse {
+  const canaries = ingresses.filter((ingress) => isEnabled(ingress, 'canary'))
   const others = ingresses.filter((ingress) => !canaries.includes(ingress))
-  const route = routeFor(others, nameIn(request), pathOf(request), matches)
+  const route = routeFor(others, hostOf(request), pathOf(request), matches)
   if (!route) return errorPage(404)
-  if (!request.isSecure && wantsTls(route.ingress, nameIn(request))) return redirect(request)
+  if (!request.isSecure && requiresTls(route.ingress, hostOf(request))) return redirect(request)
   const { ingress, backend } = backendOf(route, canaries, request, host)
   const servers = backend.service && serversOf(view, ingress.metadata.namespace!, backend.service)
-  return typeof servers === 'object' ? passTo(servers, rewritten(request, route), host) : errorPage(503)
+  return typeof servers === 'object' ? proxyTo(servers, rewritePath(request, route), host) : errorPage(503)
 }
 
-const MODELLED: ReadonlySet<string> = new Set([
+const SUPPORTED_ANNOTATIONS: ReadonlySet<string> = new Set([
   'canary',
   'canary-by-header',
   'canary-by-header-value',
@@ -96,16 +103,16 @@ const MODELLED: ReadonlySet<string> = new Set([
   'use-regex',
 ])
 
-interface Review {
+interface AdmissionReview {
   readonly apiVersion: string
   readonly kind: string
   readonly request: { readonly uid: string; readonly object: Ingress | null }
 }
 
-function reviewed({ body }: HttpRequest): HttpResponse {
-  const { apiVersion, kind, request } = JSON.parse(body) as Review
+function handleAdmissionReview({ body }: HttpRequest): HttpResponse {
+  const { apiVersion, kind, request } = JSON.parse(body) as AdmissionReview
   const warnings = Object.keys(request.object?.metadata.annotations ?? {})
-    .filter((name) => name.startsWith(PREFIX) && !MODELLED.has(name.slice(PREFIX.length)))
+    .filter((name) => name.startsWith(PREFIX) && !SUPPORTED_ANNOTATIONS.has(name.slice(PREFIX.length)))
     .map((name) => `kubefold does not model the annotation ${name}: it has no effect`)
   const response = { uid: request.uid, allowed: true, ...(warnings.length > 0 && { warnings }) }
   return {
@@ -118,32 +125,32 @@ function reviewed({ body }: HttpRequest): HttpResponse {
 const WEBHOOK_PORT = 8443
 
 function answer(port: number, request: HttpRequest, host: ProgramHost): HttpResponse {
-  if (port === WEBHOOK_PORT) return reviewed(request)
+  if (port === WEBHOOK_PORT) return handleAdmissionReview(request)
   const view = host.watchedView()
-  const ingresses = view.list<Ingress>(INGRESSES).filter((ingress) => isFor(NGINX_CONTROLLER, view, ingress))
-  const answered = passOn(view, ingresses, request, host)
+  const ingresses = view.list<Ingress>(INGRESSES).filter((ingress) => isManagedBy(NGINX_CONTROLLER, view, ingress))
+  const response = routeRequest(view, ingresses, request, host)
   return port === 443
-    ? { ...answered, certificate: certificateFor(view, ingresses, withoutPort(request.dialled ?? request.local)) }
-    : answered
+    ? { ...response, certificate: certificateFor(view, ingresses, withoutPort(request.dialled ?? request.local)) }
+    : response
 }
 
-const server = passingOn({ ports: [80, 443, WEBHOOK_PORT], isSecure: (port) => port === 443, answer })
+const server = reverseProxy({ ports: [80, 443, WEBHOOK_PORT], isSecure: (port) => port === 443, answer })
 
-const LINE = '-'.repeat(79)
+const RULE = '-'.repeat(79)
 
-const versionOf = ({ image = '' }: Container): string => `${LINE}
+const versionBanner = ({ image = '' }: Container): string => `${RULE}
 NGINX Ingress controller
   Release:       ${/:(v[\w.-]+)/.exec(image)?.[1] ?? 'latest'}
   Repository:    https://github.com/kubernetes/ingress-nginx
 
-${LINE}
+${RULE}
 
 `
 
 export const ingressNginx: Program<string> = {
   run: (state, input, host) => {
     if (input.type !== 'start') return server.run(state, input, host)
-    const stdout = versionOf(host.container)
+    const stdout = versionBanner(host.container)
     if (host.argv.includes('--version')) return ['', { stdout, exit: 0 }]
     const [next, output] = server.run(state, input, host)
     return [next, { stdout, ...output }]

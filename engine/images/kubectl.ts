@@ -6,19 +6,19 @@
  * error.
  */
 import type { HttpRequest, HttpResponse } from '../kubectl/client.ts'
-import { kubectlCommand, type Send, STARTS_FOR } from '../kubectl/in-shell.ts'
+import { kubectlCommand, type Send, STARTUP_DELAY } from '../kubectl/in-shell.ts'
 import { encodeQuery } from '../kubectl/query.ts'
 import { bodyText } from '../kubectl/session.ts'
 import type { Command, CommandInput } from '../shell/command.ts'
 import type { HttpRequest as ProgramRequest, HttpResponse as ProgramResponse } from '../std/http.ts'
-import { DIALLED, urlOf } from './http-clients.ts'
+import { GO_DIAL_ERRORS, parseUrl } from './http-clients.ts'
 import { isFetchFailure, type ProgramHost } from './program.ts'
 
-const FOR_KUBELETS = /\/(?:log|exec|attach|portforward)$/
+const KUBELET_SUBRESOURCES = /\/(?:log|exec|attach|portforward)$/
 
 const notModelled = (path: string): HttpResponse => {
-  const what = path.slice(path.lastIndexOf('/') + 1)
-  return { code: 501, body: `kubefold does not model "${what}" of a Pod from inside a container` }
+  const subresource = path.slice(path.lastIndexOf('/') + 1)
+  return { code: 501, body: `kubefold does not model "${subresource}" of a Pod from inside a container` }
 }
 
 function headersOf({ headers = {}, credentials }: HttpRequest): ProgramRequest['headers'] {
@@ -31,7 +31,7 @@ function headersOf({ headers = {}, credentials }: HttpRequest): ProgramRequest['
 
 const isJson = (text: string): boolean => text.startsWith('{')
 
-function answered({ code, headers = [], body, after }: ProgramResponse): HttpResponse {
+function toApiResponse({ code, headers = [], body, after }: ProgramResponse): HttpResponse {
   const warnings = headers
     .filter(([name]) => name.toLowerCase() === 'warning')
     .map(([, text]) => /^299 - "(.*)"$/s.exec(text)?.[1]?.replaceAll('\\"', '"') ?? text)
@@ -44,12 +44,12 @@ function answered({ code, headers = [], body, after }: ProgramResponse): HttpRes
   }
 }
 
-const sendFrom =
+const podTransport =
   (host: ProgramHost): Send =>
   (request) => {
-    if (FOR_KUBELETS.test(request.path)) return notModelled(request.path)
-    const server = urlOf(request.server)!
-    const answer = host.fetch(server.host, server.port, {
+    if (KUBELET_SUBRESOURCES.test(request.path)) return notModelled(request.path)
+    const server = parseUrl(request.server)!
+    const response = host.fetch(server.host, server.port, {
       method: request.method,
       path: request.path + encodeQuery(request.query ?? {}),
       headers: headersOf(request),
@@ -60,9 +60,9 @@ const sendFrom =
       ...(request.credentials.clientCertificate && { certificate: request.credentials.clientCertificate }),
       looksAgain: true,
     })
-    if (!isFetchFailure(answer)) return answered(answer)
-    const body = `dial tcp ${server.host}:${server.port}: ${DIALLED[answer.error]}`
-    return { code: 0, body, ...(answer.after && { after: answer.after }) }
+    if (!isFetchFailure(response)) return toApiResponse(response)
+    const body = `dial tcp ${server.host}:${server.port}: ${GO_DIAL_ERRORS[response.error]}`
+    return { code: 0, body, ...(response.after && { after: response.after }) }
   }
 
 interface Started {
@@ -70,15 +70,15 @@ interface Started {
 }
 
 /** Adds a startup delay, so that faults and other writes can interleave between two kubectl calls of a script. */
-const slowly = (command: Command): Command => ({
-  run: (known, input, host) => {
-    if (!known && input.type === 'signal') return [known, { exit: 130 }]
-    if (!known) return [{ state: undefined }, { wakeAt: host.now() + STARTS_FOR }]
-    const { state } = known as Started
+const withStartupDelay = (command: Command): Command => ({
+  run: (previous, input, host) => {
+    if (!previous && input.type === 'signal') return [previous, { exit: 130 }]
+    if (!previous) return [{ state: undefined }, { wakeAt: host.now() + STARTUP_DELAY }]
+    const { state } = previous as Started
     const first: CommandInput = state === undefined && input.type === 'woke' ? { type: 'start' } : input
     const [next, output] = command.run(state, first, host)
     return [{ state: next }, output]
   },
 })
 
-export const kubectl = (host: ProgramHost): Command => slowly(kubectlCommand(sendFrom(host)) as Command)
+export const kubectl = (host: ProgramHost): Command => withStartupDelay(kubectlCommand(podTransport(host)) as Command)

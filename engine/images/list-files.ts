@@ -5,15 +5,15 @@
  * Left out: colors, sorting other than by name, multi-column output (it prints one name per line, as it does into a
  * pipe).
  */
-import { absolutePath, type CommandHost, type Finished } from '../shell/command.ts'
+import { absolutePath, type CommandHost, type CommandResult } from '../shell/command.ts'
 import { MONTHS } from '../std/months.ts'
 import { EPOCH, unixTimestamp } from '../std/time.ts'
-import { nameIn } from './accounts.ts'
-import { type FileNode, isProblem } from './file-tree.ts'
+import { lookupName } from './accounts.ts'
+import { type FileNode, isFileError } from './file-tree.ts'
 import type { ProgramHost } from './program.ts'
 import { BUSYBOX_PATH } from './registry/image-files.ts'
 
-interface Wanted {
+interface LsOptions {
   readonly long: boolean
   readonly all: boolean
   readonly itself: boolean
@@ -22,7 +22,7 @@ interface Wanted {
   readonly numeric: boolean
 }
 
-function wantedOf(argv: readonly string[]): Wanted | string {
+function parseOptions(argv: readonly string[]): LsOptions | string {
   const letters = argv
     .filter((arg) => /^-[^-]/.test(arg))
     .join('')
@@ -40,20 +40,20 @@ function wantedOf(argv: readonly string[]): Wanted | string {
   }
 }
 
-const bits = (mode: number): string => (mode & 4 ? 'r' : '-') + (mode & 2 ? 'w' : '-') + (mode & 1 ? 'x' : '-')
+const formatBits = (mode: number): string => (mode & 4 ? 'r' : '-') + (mode & 2 ? 'w' : '-') + (mode & 1 ? 'x' : '-')
 
 /** The setuid, setgid and sticky bits replace the x. */
-const special = (text: string, set: boolean, letter: string): string =>
+const withSpecialBit = (text: string, set: boolean, letter: string): string =>
   set ? text.slice(0, 2) + (text[2] === 'x' ? letter : letter.toUpperCase()) : text
 
-export function modeText({ kind, mode }: FileNode): string {
+export function formatMode({ kind, mode }: FileNode): string {
   const type = kind === 'directory' ? 'd' : kind === 'link' ? 'l' : '-'
-  const owner = special(bits(mode >> 6), (mode & 0o4000) !== 0, 's')
-  const group = special(bits(mode >> 3), (mode & 0o2000) !== 0, 's')
-  return type + owner + group + special(bits(mode), (mode & 0o1000) !== 0, 't')
+  const owner = withSpecialBit(formatBits(mode >> 6), (mode & 0o4000) !== 0, 's')
+  const group = withSpecialBit(formatBits(mode >> 3), (mode & 0o2000) !== 0, 's')
+  return type + owner + group + withSpecialBit(formatBits(mode), (mode & 0o1000) !== 0, 't')
 }
 
-function dateText(modified: number): string {
+function formatDate(modified: number): string {
   const [date = '', time = ''] = unixTimestamp(EPOCH + modified).split('T')
   const [, month, day] = date.split('-')
   return `${MONTHS[Number(month) - 1]} ${String(Number(day)).padStart(2)} ${time.slice(0, 5)}`
@@ -64,22 +64,22 @@ const directorySize = (entries: number): number => 40 + 20 * entries
 
 interface Listing {
   readonly host: ProgramHost
-  readonly wanted: Wanted
+  readonly wanted: LsOptions
 }
 
-const statOf = ({ host, wanted }: Listing, path: string): FileNode | undefined =>
-  wanted.follow ? host.files().stat(path) : host.files().lstat(path)
+const statOf = ({ host, wanted: options }: Listing, path: string): FileNode | undefined =>
+  options.follow ? host.files().stat(path) : host.files().lstat(path)
 
 const entriesOf = ({ host }: Listing, path: string): readonly string[] => {
   const names = host.files().list(path)
-  return isProblem(names) ? [] : names
+  return isFileError(names) ? [] : names
 }
 
-function linksOf(listing: Listing, path: string): number {
-  const inside = entriesOf(listing, path).filter(
+function linkCount(listing: Listing, path: string): number {
+  const children = entriesOf(listing, path).filter(
     (name) => listing.host.files().lstat(`${path}/${name}`)?.kind === 'directory',
   )
-  return 2 + inside.length
+  return 2 + children.length
 }
 
 type Cells = readonly string[]
@@ -88,12 +88,12 @@ function longLine(listing: Listing, path: string, name: string, node: FileNode):
   const { numeric } = listing.wanted
   const isDirectory = node.kind === 'directory'
   const named = (file: string, id: number): string =>
-    (numeric ? undefined : nameIn(listing.host.files(), file, id)) ?? String(id)
+    (numeric ? undefined : lookupName(listing.host.files(), file, id)) ?? String(id)
   const [user, group] = [named('/etc/passwd', node.uid), named('/etc/group', node.gid)]
   const size = isDirectory ? directorySize(entriesOf(listing, path).length) : (node.size ?? node.text.length)
-  const links = isDirectory ? linksOf(listing, path) : 1
-  const shown = `${name}${node.kind === 'link' ? ` -> ${node.text}` : ''}`
-  return [modeText(node), String(links), user, group, String(size), dateText(node.modified), shown]
+  const links = isDirectory ? linkCount(listing, path) : 1
+  const displayName = `${name}${node.kind === 'link' ? ` -> ${node.text}` : ''}`
+  return [formatMode(node), String(links), user, group, String(size), formatDate(node.modified), displayName]
 }
 
 const cellsOf = (listing: Listing, path: string, name: string, node: FileNode): Cells =>
@@ -102,12 +102,12 @@ const cellsOf = (listing: Listing, path: string, name: string, node: FileNode): 
 const BUSYBOX_WIDTHS = [0, 4, 8, 8, 9]
 
 /** The indexes of the right-aligned columns. */
-const NUMBERS: readonly number[] = [1, 4]
+const NUMERIC_COLUMNS: readonly number[] = [1, 4]
 
 const hasBusybox = (host: ProgramHost): boolean => host.files().lstat(BUSYBOX_PATH) !== undefined
 
 /** Aligns a group of rows in columns. */
-function laidOut({ host }: Listing, rows: readonly Cells[]): string[] {
+function alignColumns({ host }: Listing, rows: readonly Cells[]): string[] {
   const isBusybox = hasBusybox(host)
   const widthOf = (at: number) =>
     isBusybox ? (BUSYBOX_WIDTHS[at] ?? 0) : Math.max(...rows.map((cells) => cells[at]!.length))
@@ -115,7 +115,11 @@ function laidOut({ host }: Listing, rows: readonly Cells[]): string[] {
   return rows.map((cells) =>
     cells
       .map((cell, at) =>
-        cells.length === 1 ? cell : NUMBERS.includes(at) ? cell.padStart(widths[at]!) : cell.padEnd(widths[at]!),
+        cells.length === 1
+          ? cell
+          : NUMERIC_COLUMNS.includes(at)
+            ? cell.padStart(widths[at]!)
+            : cell.padEnd(widths[at]!),
       )
       .join(' '),
   )
@@ -128,66 +132,69 @@ function totalOf(listing: Listing, path: string, names: readonly string[]): numb
 }
 
 function directoryLines(listing: Listing, path: string): string[] {
-  const { wanted } = listing
-  const inside = entriesOf(listing, path).filter((name) => wanted.all || !name.startsWith('.'))
-  const lines = wanted.long ? [`total ${totalOf(listing, path, inside)}`] : []
+  const { wanted: options } = listing
+  const children = entriesOf(listing, path).filter((name) => options.all || !name.startsWith('.'))
+  const lines = options.long ? [`total ${totalOf(listing, path, children)}`] : []
   const rows: Cells[] = []
-  if (wanted.all)
+  if (options.all)
     for (const name of ['.', '..']) {
       const real = absolutePath(path, name)
-      rows.push(cellsOf(listing, real === '/' ? '' : real, name, listing.host.files().stat(real) ?? NO_DIRECTORY))
+      rows.push(cellsOf(listing, real === '/' ? '' : real, name, listing.host.files().stat(real) ?? DEFAULT_DIRECTORY))
     }
-  for (const name of inside) {
+  for (const name of children) {
     const node = statOf(listing, `${path}/${name}`)
     if (node) rows.push(cellsOf(listing, `${path}/${name}`, name, node))
   }
-  return [...lines, ...laidOut(listing, rows)]
+  return [...lines, ...alignColumns(listing, rows)]
 }
 
-const NO_DIRECTORY: FileNode = { kind: 'directory', mode: 0o755, uid: 0, gid: 0, text: '', modified: 0 }
+const DEFAULT_DIRECTORY: FileNode = { kind: 'directory', mode: 0o755, uid: 0, gid: 0, text: '', modified: 0 }
 
 /** Lists a directory and, with -R, its subdirectories, each under a heading. */
-function treeLines(listing: Listing, path: string, shown: string, titled: boolean): string[] {
-  const lines = [...(titled ? [`${shown}:`] : []), ...directoryLines(listing, path)]
+function treeLines(listing: Listing, path: string, displayName: string, titled: boolean): string[] {
+  const lines = [...(titled ? [`${displayName}:`] : []), ...directoryLines(listing, path)]
   if (!listing.wanted.recursive) return lines
   for (const name of entriesOf(listing, path)) {
     if (!listing.wanted.all && name.startsWith('.')) continue
     if (listing.host.files().lstat(`${path}/${name}`)?.kind !== 'directory') continue
-    lines.push('', ...treeLines(listing, `${path}/${name}`, `${shown === '/' ? '' : shown}/${name}`, true))
+    lines.push('', ...treeLines(listing, `${path}/${name}`, `${displayName === '/' ? '' : displayName}/${name}`, true))
   }
   return lines
 }
 
-export function listFiles(host: ProgramHost, command: CommandHost): Finished {
-  const wanted = wantedOf(command.argv.slice(1))
-  if (typeof wanted === 'string') return { err: `ls: unrecognized option: ${wanted}\n`, code: 1 }
-  const listing: Listing = { host, wanted }
-  const asked = command.argv.slice(1).filter((arg) => !/^-[^-]/.test(arg))
-  const operands = asked.length > 0 ? asked : ['.']
-  const paths = operands.map((shown) => {
-    const path = absolutePath(command.directory, shown)
-    return { shown, path: path === '/' ? '' : path }
+export function listFiles(host: ProgramHost, command: CommandHost): CommandResult {
+  const options = parseOptions(command.argv.slice(1))
+  if (typeof options === 'string') return { err: `ls: unrecognized option: ${options}\n`, code: 1 }
+  const listing: Listing = { host, wanted: options }
+  const args = command.argv.slice(1).filter((arg) => !/^-[^-]/.test(arg))
+  const operands = args.length > 0 ? args : ['.']
+  const paths = operands.map((displayName) => {
+    const path = absolutePath(command.directory, displayName)
+    return { shown: displayName, path: path === '/' ? '' : path }
   })
   const found = paths.map((operand) => ({
     ...operand,
-    node: operand.path === '' ? NO_DIRECTORY : statOf(listing, operand.path),
+    node: operand.path === '' ? DEFAULT_DIRECTORY : statOf(listing, operand.path),
   }))
   const missing = found.filter(({ node }) => !node)
-  const opened = ({ path, node }: (typeof found)[number]) =>
-    !wanted.itself && host.files().stat(path || '/') && isDirectory(host, path, node)
-  const files = found.filter((operand) => operand.node && !opened(operand))
-  const directories = found.filter((operand) => operand.node && opened(operand))
+  const listsContents = ({ path, node }: (typeof found)[number]) =>
+    !options.itself && host.files().stat(path || '/') && isDirectory(host, path, node)
+  const files = found.filter((operand) => operand.node && !listsContents(operand))
+  const directories = found.filter((operand) => operand.node && listsContents(operand))
   const isBusybox = hasBusybox(host)
-  const rows = files.map(({ path, shown, node }) => cellsOf(listing, path, shown, node!))
-  const lines = laidOut(listing, rows)
-  for (const { path, shown } of directories) {
+  const rows = files.map(({ path, shown: displayName, node }) => cellsOf(listing, path, displayName, node!))
+  const lines = alignColumns(listing, rows)
+  for (const { path, shown: displayName } of directories) {
     if (lines.length > 0) lines.push('')
-    lines.push(...treeLines(listing, path, shown, operands.length > 1 || wanted.recursive))
+    lines.push(...treeLines(listing, path, displayName, operands.length > 1 || options.recursive))
   }
   return {
     out: lines.map((text) => `${text}\n`).join(''),
     err: missing
-      .map(({ shown }) => `ls: ${isBusybox ? shown : `cannot access '${shown}'`}: No such file or directory\n`)
+      .map(
+        ({ shown: displayName }) =>
+          `ls: ${isBusybox ? displayName : `cannot access '${displayName}'`}: No such file or directory\n`,
+      )
       .join(''),
     errorsFirst: true,
     code: missing.length === 0 ? 0 : isBusybox ? 1 : 2,

@@ -9,8 +9,8 @@ import type { Node } from '../api/types.generated.ts'
 import { klogLine } from '../std/klog.ts'
 import { EPOCH, type Millis } from '../std/time.ts'
 import type { Program, ProgramHost, ProgramOutput } from './program.ts'
-import { PERIOD, periodOf } from './request-period.ts'
-import { plain } from './web-server.ts'
+import { METRICS_PERIOD, metricsPeriodStart } from './request-period.ts'
+import { textResponse } from './web-server.ts'
 
 export interface MetricsServerState {
   /** The time of the first scrape. */
@@ -21,29 +21,29 @@ export interface MetricsServerState {
 }
 
 const PORT = 10250
-const TRUST = '--kubelet-insecure-tls'
+const INSECURE_TLS_FLAG = '--kubelet-insecure-tls'
 
-const logLine = (level: 'E' | 'I', now: Millis, where: string, text: string): string =>
-  klogLine(level, EPOCH + now, where, text)
+const logLine = (level: 'E' | 'I', now: Millis, source: string, text: string): string =>
+  klogLine(level, EPOCH + now, source, text)
 
 const addressOf = ({ status }: Node): string =>
   status?.addresses?.find(({ type }) => type === 'InternalIP')?.address ?? ''
 
-function complaint(host: ProgramHost): string {
+function scrapeErrors(host: ProgramHost): string {
   const nodes = host.nodeView().list<Node>('nodes')
   const lines = nodes.map((node) => {
     const address = addressOf(node)
-    const why = `tls: failed to verify certificate: x509: cannot validate certificate for ${address} because it doesn't contain any IP SANs`
-    const problem = JSON.stringify(`Get "https://${address}:${PORT}/metrics/resource": ${why}`)
-    const text = `"Failed to scrape node" err=${problem} node="${node.metadata.name}"`
+    const reason = `tls: failed to verify certificate: x509: cannot validate certificate for ${address} because it doesn't contain any IP SANs`
+    const error = JSON.stringify(`Get "https://${address}:${PORT}/metrics/resource": ${reason}`)
+    const text = `"Failed to scrape node" err=${error} node="${node.metadata.name}"`
     return logLine('E', host.now(), 'scraper.go:149', text)
   })
   return lines.join('')
 }
 
-function begin(host: ProgramHost): readonly [MetricsServerState, ProgramOutput] {
+function start(host: ProgramHost): readonly [MetricsServerState, ProgramOutput] {
   const now = host.now()
-  const state = { firstAt: periodOf(now) + PERIOD, trusts: host.argv.includes(TRUST) }
+  const state = { firstAt: metricsPeriodStart(now) + METRICS_PERIOD, trusts: host.argv.includes(INSECURE_TLS_FLAG) }
   const stderr =
     logLine('I', now, 'serving.go:380', 'Generated self-signed cert (/tmp/apiserver.crt, /tmp/apiserver.key)') +
     logLine('I', now, 'secure_serving.go:211', `Serving securely on [::]:${PORT}`)
@@ -55,12 +55,12 @@ const NOT_READY = '[+]ping ok\n[-]metric-storage-ready failed: reason withheld\n
 export const metricsServer: Program<MetricsServerState> = {
   ignoresEnvironment: true,
   run: (state, input, host) => {
-    if (!state) return begin(host)
+    if (!state) return start(host)
     if (input.type === 'signal') return [state, { exit: 0 }]
-    if (input.type === 'woke') return [state, { stderr: complaint(host), wakeAt: host.now() + PERIOD }]
+    if (input.type === 'woke') return [state, { stderr: scrapeErrors(host), wakeAt: host.now() + METRICS_PERIOD }]
     if (input.type !== 'http') return [state, {}]
-    if (input.request.path !== '/readyz' || state.isReady) return [state, { response: plain('ok') }]
-    if (!state.trusts || host.now() < state.firstAt) return [state, { response: plain(NOT_READY, 500) }]
-    return [{ ...state, isReady: true }, { response: plain('ok') }]
+    if (input.request.path !== '/readyz' || state.isReady) return [state, { response: textResponse('ok') }]
+    if (!state.trusts || host.now() < state.firstAt) return [state, { response: textResponse(NOT_READY, 500) }]
+    return [{ ...state, isReady: true }, { response: textResponse('ok') }]
   },
 }

@@ -7,7 +7,7 @@ import type { Command } from '../shell/command.ts'
 const APT = /^(-[yqf]+|--(yes|assume-yes|force-yes|quiet|no-install-recommends|allow-[a-z-]+))$/
 
 /** For each program, the options that are implemented or would have no effect here. */
-const MODELLED: Readonly<Record<string, RegExp>> = {
+const SUPPORTED_OPTIONS: Readonly<Record<string, RegExp>> = {
   apk: /^(-[qU]+|--(no-cache|update|update-cache|quiet))$/,
   apt: APT,
   'apt-get': APT,
@@ -35,23 +35,28 @@ const MODELLED: Readonly<Record<string, RegExp>> = {
 /** Programs whose options do not all start with a hyphen. */
 const OPTION: Readonly<Record<string, RegExp>> = { dd: /=|^-/, dig: /^[-+]./ }
 
-const isOption = (name: string, word: string): boolean => (OPTION[name] ?? /^-./).test(word)
+const isOption = (name: string, arg: string): boolean => (OPTION[name] ?? /^-./).test(arg)
 
-export const passedOverText = (program: string, options: readonly string[]): string =>
+export const ignoredOptionsWarning = (program: string, options: readonly string[]): string =>
   `${program}: kubefold does not model ${options.join(' ')}; ignored\n`
 
 /** Wraps a command so that it first warns about the options it ignores. */
-export function tellingOfOptions(name: string, command: Command): Command {
-  if (!Object.hasOwn(MODELLED, name)) return command
+export function warnAboutIgnoredOptions(name: string, command: Command): Command {
+  if (!Object.hasOwn(SUPPORTED_OPTIONS, name)) return command
   return {
     ...command,
     run: (state, input, host) => {
       const [next, output] = command.run(state, input, host)
-      const others =
-        input.type === 'start' ? host.argv.filter((word) => isOption(name, word) && !MODELLED[name]!.test(word)) : []
-      if (others.length === 0) return [next, output]
-      const said = passedOverText(name, others)
-      return [next, { ...output, stderr: said + (output.stderr ?? ''), ...(!output.stderr && { errorsFirst: true }) }]
+      const ignored =
+        input.type === 'start'
+          ? host.argv.filter((arg) => isOption(name, arg) && !SUPPORTED_OPTIONS[name]!.test(arg))
+          : []
+      if (ignored.length === 0) return [next, output]
+      const warning = ignoredOptionsWarning(name, ignored)
+      return [
+        next,
+        { ...output, stderr: warning + (output.stderr ?? ''), ...(!output.stderr && { errorsFirst: true }) },
+      ]
     },
   }
 }

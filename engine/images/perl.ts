@@ -7,7 +7,7 @@ import { seconds } from '../std/time.ts'
 import type { Program } from './program.ts'
 
 /** Guard digits, so that the last digit rounds correctly. */
-const SPARE_DIGITS = 10
+const GUARD_DIGITS = 10
 
 /** arctan(1/x), times `unit`. */
 function arctangent(x: bigint, unit: bigint): bigint {
@@ -21,14 +21,14 @@ function arctangent(x: bigint, unit: bigint): bigint {
 }
 
 /** Computes π to `digits` significant digits with Machin's formula. */
-export function piText(digits: number): string {
-  const unit = 10n ** BigInt(digits - 1 + SPARE_DIGITS)
+export function computePi(digits: number): string {
+  const unit = 10n ** BigInt(digits - 1 + GUARD_DIGITS)
   const pi = 4n * (4n * arctangent(5n, unit) - arctangent(239n, unit))
-  const rounded = String((pi + 5n * 10n ** BigInt(SPARE_DIGITS - 1)) / 10n ** BigInt(SPARE_DIGITS))
+  const rounded = String((pi + 5n * 10n ** BigInt(GUARD_DIGITS - 1)) / 10n ** BigInt(GUARD_DIGITS))
   return digits === 1 ? rounded : `${rounded[0]}.${rounded.slice(1)}`
 }
 
-const MOST_DIGITS = 10_000
+const MAX_DIGITS = 10_000
 
 const digitsOf = (argv: readonly string[]): number => Number(/\bprint bpi\((\d+)\)/.exec(argv.join(' '))?.[1] ?? 0)
 
@@ -37,9 +37,9 @@ export const perl: Program<null> = {
   run: (_state, input, host) => {
     const digits = digitsOf(host.argv)
     if (input.type === 'signal') return [null, { exit: 143 }]
-    if (digits < 1 || digits > MOST_DIGITS)
-      return [null, { stderr: `perl: kubefold supports only \`print bpi(N)\`, with N up to ${MOST_DIGITS}\n`, exit: 1 }]
+    if (digits < 1 || digits > MAX_DIGITS)
+      return [null, { stderr: `perl: kubefold supports only \`print bpi(N)\`, with N up to ${MAX_DIGITS}\n`, exit: 1 }]
     if (input.type === 'start') return [null, { wakeAt: host.now() + seconds(digits / 500) }]
-    return [null, input.type === 'woke' ? { stdout: `${piText(digits)}\n`, exit: 0 } : {}]
+    return [null, input.type === 'woke' ? { stdout: `${computePi(digits)}\n`, exit: 0 } : {}]
   },
 }

@@ -6,20 +6,23 @@
  * Left out: contention between concurrent requests.
  */
 import { milliOf } from '../api/quantity-units.ts'
-import { accessLine } from './access-log.ts'
-import { workFor } from './habits.ts'
+import { formatAccessLogLine } from './access-log.ts'
+import { cpuTimePerRequest } from './habits.ts'
 import type { ProgramHost } from './program.ts'
-import { page, serving } from './web-server.ts'
+import { htmlResponse, httpServer } from './web-server.ts'
 
 /** The fraction of a CPU available to one request. */
-const speedOf = (host: ProgramHost): number => {
+const cpuShareOf = (host: ProgramHost): number => {
   const limit = host.container.resources?.limits?.cpu as string | undefined
   return limit === undefined ? 1 : Math.min(1, milliOf(limit) / 1000)
 }
 
-export const phpApache = serving({
+export const phpApache = httpServer({
   ports: [80],
   banner: "AH00558: apache2: Could not reliably determine the server's fully qualified domain name\n",
-  answer: (_request, host) => ({ ...page('OK!'), after: Math.round(workFor('php-apache') / speedOf(host)) }),
-  log: accessLine,
+  answer: (_request, host) => ({
+    ...htmlResponse('OK!'),
+    after: Math.round(cpuTimePerRequest('php-apache') / cpuShareOf(host)),
+  }),
+  log: formatAccessLogLine,
 })

@@ -10,7 +10,7 @@ import type { View } from '../client/controller.ts'
 import type { Draw } from '../std/draw.ts'
 import type { HttpRequest, HttpResponse } from '../std/http.ts'
 import type { Millis } from '../std/time.ts'
-import type { Answer, Query } from './dns/message.ts'
+import type { DnsResponse, Query } from './dns/message.ts'
 import type { FileTree } from './file-tree.ts'
 
 export type SignalName = 'SIGTERM' | 'SIGKILL' | 'SIGINT' | 'SIGHUP' | 'SIGUSR1' | 'SIGUSR2' | 'SIGQUIT'
@@ -45,17 +45,17 @@ export interface ProgramHost {
   /** Whether this is PID 1 of the container, which ignores signals that it has no handler for. */
   readonly isFirst: boolean
   /** Whether this is a foreground child of a shell that is PID 1. */
-  readonly isOfFirst?: true
+  readonly isChildOfInit?: true
   /** Whether stdin is open. Otherwise the process reads EOF at once. */
   readonly hasInput: boolean
   /** Whether the output goes to a TTY. */
   readonly isAtTerminal: boolean
   /** Writes to the stdout of PID 1, which is the container log. */
-  readonly writeToFirst: (text: string) => void
+  readonly writeToInitStdout: (text: string) => void
   /** Sends a request from this container's network namespace. */
   readonly fetch: (host: string, port: number, request: HttpRequest) => HttpResponse | FetchFailure
   /** Sends a DNS query. Returns undefined on timeout. */
-  readonly ask?: (nameserver: string, query: Query) => Answer | undefined
+  readonly ask?: (nameserver: string, query: Query) => DnsResponse | undefined
   /** Whether any container of the Pod listens on the port. */
   readonly isListening: (port: number) => boolean
   /** The spec of the container that the process runs in. */
@@ -77,7 +77,7 @@ export interface FetchFailure {
   readonly why?: string
 }
 
-export const isFetchFailure = (answer: HttpResponse | FetchFailure): answer is FetchFailure => 'error' in answer
+export const isFetchFailure = (result: HttpResponse | FetchFailure): result is FetchFailure => 'error' in result
 
 export interface ProgramOutput {
   readonly stdout?: string
@@ -108,7 +108,7 @@ export interface Program<State = unknown, Host extends ProgramHost = ProgramHost
   /** The program reads stdin. */
   readonly reads?: true
   /** A mount under this path changes startup, so `beginning` does not apply. */
-  readonly readsBelow?: string
+  readonly configDir?: string
   readonly run: (state: State | undefined, input: ProgramInput, host: Host) => readonly [State, ProgramOutput]
 }
 
@@ -123,10 +123,10 @@ export const SIGNAL_NUMBERS: Readonly<Record<SignalName, number>> = {
 }
 
 /** The default action for a signal without a handler: PID 1 ignores it, and any other process terminates. */
-export const unhandled = (signal: SignalName, host: ProgramHost): ProgramOutput =>
+export const defaultSignalAction = (signal: SignalName, host: ProgramHost): ProgramOutput =>
   host.isFirst ? {} : { exit: 128 + SIGNAL_NUMBERS[signal] }
 
-export const environmentOf = (host: ProgramHost, name: string): string | undefined => {
+export const getEnv = (host: ProgramHost, name: string): string | undefined => {
   for (let i = host.environment.length - 1; i >= 0; i--)
     if (host.environment[i]![0] === name) return host.environment[i]![1]
   return undefined

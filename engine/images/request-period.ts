@@ -2,6 +2,6 @@
 import { type Millis, seconds } from '../std/time.ts'
 
 /** Requests are counted per metrics-server scrape interval. */
-export const PERIOD: Millis = seconds(15)
+export const METRICS_PERIOD: Millis = seconds(15)
 
-export const periodOf = (now: Millis): Millis => Math.floor(now / PERIOD) * PERIOD
+export const metricsPeriodStart = (now: Millis): Millis => Math.floor(now / METRICS_PERIOD) * METRICS_PERIOD

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
-import { readSchedulerFile } from './scheduler-file.ts'
+import { parseSchedulerConfig } from './scheduler-file.ts'
 
 const HEAD = 'apiVersion: kubescheduler.config.k8s.io/v1\nkind: KubeSchedulerConfiguration\n'
 const CLIENT = 'clientConnection: { kubeconfig: /etc/kubernetes/scheduler.conf }\n'
 
 /** Invalid files, each with the error that a real kube-scheduler reported. */
-const WRONG: readonly (readonly [string, string])[] = [
+const INVALID_CONFIGS: readonly (readonly [string, string])[] = [
   [
     `${HEAD}${CLIENT}profile: []\nextenders: [{ urlPrefix: http://a, filterverb: x }]`,
     'strict decoding error: unknown field "extenders[0].filterverb", unknown field "profile"',
@@ -37,6 +37,8 @@ const WRONG: readonly (readonly [string, string])[] = [
 ]
 
 test('invalid scheduler configurations fail with the upstream errors', () => {
-  expect(WRONG.map(([text]) => readSchedulerFile(text))).toEqual(WRONG.map(([, problem]) => ({ problem })))
-  expect(readSchedulerFile(HEAD + CLIENT)).toHaveProperty('found')
+  expect(INVALID_CONFIGS.map(([text]) => parseSchedulerConfig(text))).toEqual(
+    INVALID_CONFIGS.map(([, problem]) => ({ problem })),
+  )
+  expect(parseSchedulerConfig(HEAD + CLIENT)).toHaveProperty('found')
 })

@@ -4,114 +4,118 @@
  * Upstream: cmd/kube-scheduler/app/options, pkg/scheduler/apis/config/validation
  * Left out: validation of `pluginConfig`; checking that the kubeconfig points to this cluster.
  */
-import { isMap, type Tree, type TreeMap } from '../std/tree.ts'
+import { isMap, type JsonObject, type JsonValue } from '../std/tree.ts'
 import { parseYaml } from '../std/yaml.ts'
-import type { Read } from './server-files.ts'
+import type { ParseResult } from './server-files.ts'
 
 const VERSION = 'kubescheduler.config.k8s.io/v1'
 const KIND = 'KubeSchedulerConfiguration'
 const SCHEME = 'pkg/runtime/scheme.go:111'
 
-const TOP = `apiVersion kind parallelism leaderElection clientConnection enableProfiling enableContentionProfiling percentageOfNodesToScore
+const TOP_LEVEL_FIELDS = `apiVersion kind parallelism leaderElection clientConnection enableProfiling enableContentionProfiling percentageOfNodesToScore
   podInitialBackoffSeconds podMaxBackoffSeconds profiles extenders delayCacheUntilActive`
-const PROFILE = 'schedulerName percentageOfNodesToScore plugins pluginConfig'
-const POINTS =
+const PROFILE_FIELDS = 'schedulerName percentageOfNodesToScore plugins pluginConfig'
+const EXTENSION_POINTS =
   'preEnqueue queueSort preFilter filter postFilter preScore score reserve permit preBind bind postBind multiPoint'
-const PLUGINS = `PrioritySort SchedulingGates NodeUnschedulable NodeName TaintToleration NodeAffinity NodePorts NodeResourcesFit
+const IN_TREE_PLUGINS = `PrioritySort SchedulingGates NodeUnschedulable NodeName TaintToleration NodeAffinity NodePorts NodeResourcesFit
   VolumeRestrictions NodeVolumeLimits VolumeBinding VolumeZone PodTopologySpread InterPodAffinity DynamicResources DefaultPreemption
   NodeResourcesBalancedAllocation ImageLocality NodeDeclaredFeatures DefaultBinder`
-const EXTENDER = `urlPrefix filterVerb preemptVerb prioritizeVerb weight bindVerb enableHTTPS tlsConfig httpTimeout nodeCacheCapable
+const EXTENDER_FIELDS = `urlPrefix filterVerb preemptVerb prioritizeVerb weight bindVerb enableHTTPS tlsConfig httpTimeout nodeCacheCapable
   managedResources ignorable`
 
-const listAt = (tree: TreeMap, field: string): readonly Tree[] => {
+const listAt = (tree: JsonObject, field: string): readonly JsonValue[] => {
   const value = tree[field]
   return Array.isArray(value) ? value : []
 }
 
-const isAmong = (known: string, name: string): boolean => known.split(/\s+/).includes(name)
+const isAmong = (allowed: string, name: string): boolean => allowed.split(/\s+/).includes(name)
 
-const mapAt = (tree: Tree | undefined, field: string): TreeMap => {
+const mapAt = (tree: JsonValue | undefined, field: string): JsonObject => {
   const value = isMap(tree) ? tree[field] : undefined
   return isMap(value) ? value : {}
 }
 
 /** Strict decoding errors for unknown fields, with their paths. */
-const strangeIn = (tree: Tree, known: string, place: string): readonly string[] =>
+const unknownFieldsIn = (tree: JsonValue, allowed: string, path: string): readonly string[] =>
   isMap(tree)
     ? Object.keys(tree)
-        .filter((name) => !isAmong(known, name))
-        .map((name) => `unknown field "${place}${name}"`)
+        .filter((name) => !isAmong(allowed, name))
+        .map((name) => `unknown field "${path}${name}"`)
     : []
 
-const strangeFields = (tree: TreeMap): readonly string[] =>
+const unknownFields = (tree: JsonObject): readonly string[] =>
   [
-    ...strangeIn(tree, TOP, ''),
-    ...listAt(tree, 'extenders').flatMap((one, at) => strangeIn(one, EXTENDER, `extenders[${at}].`)),
-    ...listAt(tree, 'profiles').flatMap((one, at) => [
-      ...strangeIn(one, PROFILE, `profiles[${at}].`),
-      ...strangeIn(mapAt(one, 'plugins'), POINTS, `profiles[${at}].plugins.`),
+    ...unknownFieldsIn(tree, TOP_LEVEL_FIELDS, ''),
+    ...listAt(tree, 'extenders').flatMap((item, index) =>
+      unknownFieldsIn(item, EXTENDER_FIELDS, `extenders[${index}].`),
+    ),
+    ...listAt(tree, 'profiles').flatMap((item, index) => [
+      ...unknownFieldsIn(item, PROFILE_FIELDS, `profiles[${index}].`),
+      ...unknownFieldsIn(mapAt(item, 'plugins'), EXTENSION_POINTS, `profiles[${index}].plugins.`),
     ]),
   ].sort()
 
-const nameIn = (profile: Tree): string => String((isMap(profile) && profile.schedulerName) || 'default-scheduler')
+const schedulerNameOf = (profile: JsonValue): string =>
+  String((isMap(profile) && profile.schedulerName) || 'default-scheduler')
 
-const sameNames = (profiles: readonly Tree[]): readonly string[] =>
-  profiles.flatMap((profile, at) =>
-    profiles.findIndex((one) => nameIn(one) === nameIn(profile)) < at
-      ? `profiles[${at}].schedulerName: Duplicate value: {}`
+const duplicateProfileErrors = (profiles: readonly JsonValue[]): readonly string[] =>
+  profiles.flatMap((profile, index) =>
+    profiles.findIndex((item) => schedulerNameOf(item) === schedulerNameOf(profile)) < index
+      ? `profiles[${index}].schedulerName: Duplicate value: {}`
       : [],
   )
 
 /** The plugin type that upstream names in the error for an extension point, such as `FilterPlugin`. */
-const sortOf = (point: string): string =>
+const pluginTypeOf = (point: string): string =>
   point === 'multiPoint' ? 'PreFilterPlugin' : `${point[0]!.toUpperCase()}${point.slice(1)}Plugin`
 
 /** Only in-tree plugins exist; an out-of-tree plugin requires a custom scheduler binary. */
-function missingPlugin(profiles: readonly Tree[]): string | undefined {
+function missingPlugin(profiles: readonly JsonValue[]): string | undefined {
   for (const profile of profiles)
     for (const [point, set] of Object.entries(mapAt(profile, 'plugins')))
-      for (const one of isMap(set) ? listAt(set, 'enabled') : []) {
-        const name = String(isMap(one) ? one.name : '')
-        const where = `initializing profiles: creating profile for scheduler name ${nameIn(profile)}`
-        if (!isAmong(PLUGINS, name)) return `${where}: ${sortOf(point)} ${JSON.stringify(name)} does not exist`
+      for (const item of isMap(set) ? listAt(set, 'enabled') : []) {
+        const name = String(isMap(item) ? item.name : '')
+        const where = `initializing profiles: creating profile for scheduler name ${schedulerNameOf(profile)}`
+        if (!isAmong(IN_TREE_PLUGINS, name))
+          return `${where}: ${pluginTypeOf(point)} ${JSON.stringify(name)} does not exist`
       }
   return undefined
 }
 
-function extenderProblems(extenders: readonly Tree[]): readonly string[] {
+function validateExtenders(extenders: readonly JsonValue[]): readonly string[] {
   const maps = extenders.filter(isMap)
-  const weightless = maps.flatMap(({ prioritizeVerb, weight = 0 }, at) =>
+  const weightErrors = maps.flatMap(({ prioritizeVerb, weight = 0 }, index) =>
     prioritizeVerb && Number(weight) <= 0
-      ? `extenders[${at}].weight: Invalid value: ${weight}: must have a positive weight applied to it`
+      ? `extenders[${index}].weight: Invalid value: ${weight}: must have a positive weight applied to it`
       : [],
   )
   const binders = maps.filter(({ bindVerb }) => bindVerb).length
-  const says = `"found ${binders} extenders implementing bind": only one extender can implement bind`
-  return binders > 1 ? [...weightless, `extenders: Invalid value: ${says}`] : weightless
+  const detail = `"found ${binders} extenders implementing bind": only one extender can implement bind`
+  return binders > 1 ? [...weightErrors, `extenders: Invalid value: ${detail}`] : weightErrors
 }
 
-const all = (problems: readonly string[]): string => (problems.length > 1 ? `[${problems.join(', ')}]` : problems[0]!)
+const aggregate = (errors: readonly string[]): string => (errors.length > 1 ? `[${errors.join(', ')}]` : errors[0]!)
 
-const hasKubeconfig = ({ clientConnection }: TreeMap): boolean =>
+const hasKubeconfig = ({ clientConnection }: JsonObject): boolean =>
   isMap(clientConnection!) && !!clientConnection.kubeconfig
 
-const NO_CLUSTER =
+const NO_KUBECONFIG =
   'invalid configuration: no configuration has been provided, try setting KUBERNETES_MASTER environment variable'
 
 /** Returns the configuration or kube-scheduler's error message. */
-export function readSchedulerFile(text: string): Read<TreeMap> {
+export function parseSchedulerConfig(text: string): ParseResult<JsonObject> {
   const parsed = parseYaml(text)
   if (!parsed.ok) return { problem: `yaml: ${parsed.problem.says}` }
-  const tree = isMap(parsed.value) ? parsed.value : ({} as TreeMap)
+  const tree = isMap(parsed.value) ? parsed.value : ({} as JsonObject)
   const { apiVersion, kind } = tree
   if (!kind) return { problem: `Object 'Kind' is missing in '${text}'` }
   if (apiVersion !== VERSION || kind !== KIND)
     return { problem: `no kind "${kind}" is registered for version "${apiVersion}" in scheme "${SCHEME}"` }
-  const strange = strangeFields(tree)
-  if (strange.length > 0) return { problem: `strict decoding error: ${strange.join(', ')}` }
+  const unknown = unknownFields(tree)
+  if (unknown.length > 0) return { problem: `strict decoding error: ${unknown.join(', ')}` }
   const profiles = listAt(tree, 'profiles')
-  const wrong = [...sameNames(profiles), ...extenderProblems(listAt(tree, 'extenders'))]
-  if (wrong.length > 0) return { problem: all(wrong) }
-  const problem = hasKubeconfig(tree) ? missingPlugin(profiles) : NO_CLUSTER
+  const errors = [...duplicateProfileErrors(profiles), ...validateExtenders(listAt(tree, 'extenders'))]
+  if (errors.length > 0) return { problem: aggregate(errors) }
+  const problem = hasKubeconfig(tree) ? missingPlugin(profiles) : NO_KUBECONFIG
   return problem === undefined ? { found: tree } : { problem }
 }

@@ -1,7 +1,7 @@
 /** Small simulated programs: one that crashes, `stress`, and simple listeners. */
 import { seconds, timestamp } from '../std/time.ts'
-import { environmentOf, type Program, type ProgramHost } from './program.ts'
-import { page, plain, serving } from './web-server.ts'
+import { getEnv, type Program, type ProgramHost } from './program.ts'
+import { htmlResponse, httpServer, textResponse } from './web-server.ts'
 
 /** Starts and exits with an error after a second, to demonstrate CrashLoopBackOff. */
 export const crash: Program<null> = {
@@ -15,15 +15,15 @@ export const crash: Program<null> = {
 /** A setuid-root binary that prints its effective uid: root, unless `allowPrivilegeEscalation` is false. */
 export const nonewprivs: Program<null> = {
   run: (_state, _input, host) => {
-    const mayRise = host.container.securityContext?.allowPrivilegeEscalation ?? true
-    return [null, { stdout: `Effective uid: ${mayRise ? 0 : host.user.uid}\n`, exit: 0 }]
+    const canEscalate = host.container.securityContext?.allowPrivilegeEscalation ?? true
+    return [null, { stdout: `Effective uid: ${canEscalate ? 0 : host.user.uid}\n`, exit: 0 }]
   },
 }
 
 /** The value of a flag: `--vm-bytes 250M`, `-port=8080`. */
-function argument(host: ProgramHost, ...names: readonly string[]): string | undefined {
-  for (const [i, word] of host.argv.entries()) {
-    const [name, value] = word.split('=')
+function flagValue(host: ProgramHost, ...names: readonly string[]): string | undefined {
+  for (const [i, arg] of host.argv.entries()) {
+    const [name, value] = arg.split('=')
     if (names.includes(name!)) return value ?? host.argv[i + 1]
   }
   return undefined
@@ -31,7 +31,7 @@ function argument(host: ProgramHost, ...names: readonly string[]): string | unde
 
 const UNITS: Readonly<Record<string, number>> = { K: 2 ** 10, M: 2 ** 20, G: 2 ** 30, Mi: 2 ** 20, Gi: 2 ** 30, '': 1 }
 
-function bytesOf(text: string | undefined): number {
+function parseBytes(text: string | undefined): number {
   const [, digits = '0', unit = ''] = /^(\d+)([A-Za-z]*)$/.exec(text ?? '') ?? []
   return Number(digits) * (UNITS[unit] ?? 1)
 }
@@ -42,7 +42,7 @@ export const stress: Program<null> = {
   run: (_state, input, host) => {
     if (input.type === 'signal') return [null, { exit: 143 }]
     if (input.type !== 'start') return [null, {}]
-    const memory = bytesOf(argument(host, '--vm-bytes', '-mem-total'))
+    const memory = parseBytes(flagValue(host, '--vm-bytes', '-mem-total'))
     return [
       null,
       {
@@ -57,45 +57,47 @@ export const stress: Program<null> = {
  * The process of a controller or agent whose logic is simulated elsewhere. It only serves health checks on the
  * configured port.
  */
-export const agent = serving({
+export const agent = httpServer({
   ports: (host) =>
-    [environmentOf(host, 'HEALTH_PORT') ?? argument(host, '--health-port')].flatMap((port) => Number(port ?? 0) || []),
+    [getEnv(host, 'HEALTH_PORT') ?? flagValue(host, '--health-port')].flatMap((port) => Number(port ?? 0) || []),
   banner: (host) => `time=${JSON.stringify(timestamp(host.now()))} level=info msg="started"\n`,
-  answer: () => plain('ok'),
+  answer: () => textResponse('ok'),
   needsEnvironment: true,
 })
 
 /** A server whose protocol is not modeled; it only accepts connections. */
-export const listener = (port: number, ready: string, answer = plain('', 400)): Program<string> =>
-  serving({ ports: [port], banner: `${ready}\n`, answer: () => answer, ends: { SIGTERM: 0, SIGINT: 0 } })
+export const listener = (port: number, ready: string, answer = textResponse('', 400)): Program<string> =>
+  httpServer({ ports: [port], banner: `${ready}\n`, answer: () => answer, ends: { SIGTERM: 0, SIGINT: 0 } })
 
-export const httpd = serving({
+export const httpd = httpServer({
   ports: [80],
   banner: "AH00558: httpd: Could not reliably determine the server's fully qualified domain name\n",
   answer: ({ path }, host) => {
     const text = host.files().read(`/usr/local/apache2/htdocs${path.endsWith('/') ? `${path}index.html` : path}`)
-    return typeof text === 'string' ? page(text) : page('<html><body><h1>It works!</h1></body></html>\n')
+    return typeof text === 'string'
+      ? htmlResponse(text)
+      : htmlResponse('<html><body><h1>It works!</h1></body></html>\n')
   },
 })
 
 /** hashicorp/http-echo: responds with a fixed text. */
-export const httpEcho = serving({
-  ports: (host) => [Number(argument(host, '-listen', '--listen')?.replace(/^.*:/, '') ?? 5678)],
-  banner: (host) => `Server is listening on ${argument(host, '-listen', '--listen') ?? ':5678'}\n`,
-  answer: (_request, host) => plain(`${argument(host, '-text', '--text') ?? 'hello world'}\n`),
+export const httpEcho = httpServer({
+  ports: (host) => [Number(flagValue(host, '-listen', '--listen')?.replace(/^.*:/, '') ?? 5678)],
+  banner: (host) => `Server is listening on ${flagValue(host, '-listen', '--listen') ?? ':5678'}\n`,
+  answer: (_request, host) => textResponse(`${flagValue(host, '-text', '--text') ?? 'hello world'}\n`),
 })
 
 /**
  * The node agent that enforces NetworkPolicies. Enforcement depends only on it running; see
  * engine/cluster/network-policies.ts.
  */
-export const kubeNetworkPolicies = serving({
+export const kubeNetworkPolicies = httpServer({
   ports: [9080],
-  answer: ({ path }) => (path === '/metrics' ? plain('') : plain('404 page not found\n', 404)),
+  answer: ({ path }) => (path === '/metrics' ? textResponse('') : textResponse('404 page not found\n', 404)),
 })
 
-export const serveHostname = serving({
+export const serveHostname = httpServer({
   ports: [9376],
   banner: 'Serving on port 9376.\n',
-  answer: (_request, host) => plain(host.hostname),
+  answer: (_request, host) => textResponse(host.hostname),
 })

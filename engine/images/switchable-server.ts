@@ -11,7 +11,7 @@
 import { type HttpRequest, type HttpResponse, pathOf, queryOf } from '../std/http.ts'
 import { seconds } from '../std/time.ts'
 import {
-  environmentOf,
+  getEnv,
   type Program,
   type ProgramHost,
   type ProgramInput,
@@ -19,7 +19,7 @@ import {
   SIGNAL_NUMBERS,
   type SignalName,
 } from './program.ts'
-import { plain } from './web-server.ts'
+import { textResponse } from './web-server.ts'
 
 interface State {
   readonly mode: 'web' | 'hog' | 'signals' | 'crash'
@@ -34,15 +34,15 @@ interface State {
 
 type Step = readonly [State, ProgramOutput]
 
-const number = (host: ProgramHost, name: string): number => Number(environmentOf(host, name) || '0')
+const envNumber = (host: ProgramHost, name: string): number => Number(getEnv(host, name) || '0')
 
-const portOf = (host: ProgramHost): number => Number(environmentOf(host, 'PORT') || '80')
+const portOf = (host: ProgramHost): number => Number(getEnv(host, 'PORT') || '80')
 
 const MODES = ['web', 'hog', 'signals', 'crash'] as const
 
 function start(host: ProgramHost): Step {
-  const asked = host.argv[1] ?? 'web'
-  const mode = MODES.find((candidate) => candidate === asked)
+  const requestedMode = host.argv[1] ?? 'web'
+  const mode = MODES.find((candidate) => candidate === requestedMode)
   const state: State = {
     mode: mode ?? 'web',
     startedAt: host.now(),
@@ -52,16 +52,16 @@ function start(host: ProgramHost): Step {
     draining: false,
     leaving: null,
   }
-  if (!mode) return [state, { stderr: `app: unknown command ${asked}\n`, exit: 2 }]
+  if (!mode) return [state, { stderr: `app: unknown command ${requestedMode}\n`, exit: 2 }]
   if (mode === 'signals') return [state, { stdout: 'started\n' }]
   if (mode === 'crash') return [state, { wakeAt: host.now() + seconds(Number(host.argv[2] ?? '0')) }]
-  if (mode === 'hog') return eat(state, host)
-  const delay = number(host, 'START_DELAY')
+  if (mode === 'hog') return allocate(state, host)
+  const delay = envNumber(host, 'START_DELAY')
   return delay > 0 ? [state, { wakeAt: host.now() + seconds(delay) }] : listen(state, host)
 }
 
 function listen(state: State, host: ProgramHost): Step {
-  const ports = ['PORT', 'TCP_PORT', 'GRPC_PORT'].map((name) => number(host, name)).filter((port) => port > 0)
+  const ports = ['PORT', 'TCP_PORT', 'GRPC_PORT'].map((name) => envNumber(host, name)).filter((port) => port > 0)
   const main = portOf(host)
   const stdout = `listening on :${main}\n`
   if (host.isListening(main))
@@ -75,19 +75,19 @@ function listen(state: State, host: ProgramHost): Step {
 const STEP_MB = 8
 const MB = 1024 ** 2
 /** The program's baseline memory usage. */
-const OWN_MEMORY = 3 * MB
+const BASE_MEMORY = 3 * MB
 
-function eat(state: State, host: ProgramHost): Step {
+function allocate(state: State, host: ProgramHost): Step {
   const took = state.took + STEP_MB
   if (state.took >= Number(host.argv[2] ?? '0')) return [state, {}]
   return [
     { ...state, took },
-    { stdout: `took ${took} MB\n`, memory: took * MB + OWN_MEMORY, wakeAt: host.now() + 50 },
+    { stdout: `took ${took} MB\n`, memory: took * MB + BASE_MEMORY, wakeAt: host.now() + 50 },
   ]
 }
 
 function wake(state: State, host: ProgramHost): Step {
-  if (state.mode === 'hog') return eat(state, host)
+  if (state.mode === 'hog') return allocate(state, host)
   if (state.mode === 'crash') {
     const code = Number(host.argv[3] ?? '0')
     return [state, { stdout: `leaving with ${code}\n`, exit: code }]
@@ -96,7 +96,7 @@ function wake(state: State, host: ProgramHost): Step {
   return state.draining ? [state, { exit: 0 }] : listen(state, host)
 }
 
-const SIGNAL_WORDS: Partial<Readonly<Record<SignalName, string>>> = {
+const SIGNAL_DESCRIPTIONS: Partial<Readonly<Record<SignalName, string>>> = {
   SIGTERM: 'terminated',
   SIGINT: 'interrupt',
   SIGHUP: 'hangup',
@@ -109,11 +109,11 @@ const SIGNAL_WORDS: Partial<Readonly<Record<SignalName, string>>> = {
 const GO_EXIT = 2
 
 function onSignal(state: State, signal: SignalName, host: ProgramHost): Step {
-  const stdout = `got ${SIGNAL_WORDS[signal] ?? SIGNAL_NUMBERS[signal]}\n`
+  const stdout = `got ${SIGNAL_DESCRIPTIONS[signal] ?? SIGNAL_NUMBERS[signal]}\n`
   if (state.mode === 'signals') return [state, { stdout }]
   const handles = state.mode === 'web' && state.listening && (signal === 'SIGTERM' || signal === 'SIGINT')
   if (!handles) return [state, { exit: GO_EXIT }]
-  const term = environmentOf(host, 'TERM') || 'exit'
+  const term = getEnv(host, 'TERM') || 'exit'
   if (term === 'ignore') return [state, { stdout }]
   if (!term.startsWith('drain:')) return [state, { stdout, exit: 0 }]
   return [
@@ -123,23 +123,25 @@ function onSignal(state: State, signal: SignalName, host: ProgramHost): Step {
 }
 
 function health(state: State, host: ProgramHost): HttpResponse {
-  if (state.sick) return plain('sick\n', 500)
-  const delay = number(host, 'READY_DELAY')
-  return delay > 0 && host.now() - state.startedAt < seconds(delay) ? plain('not yet\n', 503) : plain('ok\n')
+  if (state.sick) return textResponse('sick\n', 500)
+  const delay = envNumber(host, 'READY_DELAY')
+  return delay > 0 && host.now() - state.startedAt < seconds(delay)
+    ? textResponse('not yet\n', 503)
+    : textResponse('ok\n')
 }
 
 const identity = ({ method, local, remote, path }: HttpRequest, host: ProgramHost): string =>
-  `host=${host.hostname} version=${environmentOf(host, 'VERSION') || '1'} local=${local} remote=${remote} method=${method} path=${path}\n`
+  `host=${host.hostname} version=${getEnv(host, 'VERSION') || '1'} local=${local} remote=${remote} method=${method} path=${path}\n`
 
 /** The request headers, sorted by name. */
-function headerLists(request: HttpRequest): readonly (readonly [string, string])[] {
+function sortedHeaders(request: HttpRequest): readonly (readonly [string, string])[] {
   return [...request.headers].sort(([one], [other]) => (one < other ? -1 : 1))
 }
 
 const HANDLERS: Readonly<Record<string, (state: State, request: HttpRequest, host: ProgramHost) => Step>> = {
   '/healthz': (state, _request, host) => [state, { response: health(state, host) }],
-  '/sick': (state) => [{ ...state, sick: true }, { response: plain('now sick\n') }],
-  '/well': (state) => [{ ...state, sick: false }, { response: plain('now well\n') }],
+  '/sick': (state) => [{ ...state, sick: true }, { response: textResponse('now sick\n') }],
+  '/well': (state) => [{ ...state, sick: false }, { response: textResponse('now well\n') }],
   '/exit': (state, request, host) => {
     const leaving = Number(queryOf(request).get('code') ?? '0')
     return [
@@ -149,13 +151,13 @@ const HANDLERS: Readonly<Record<string, (state: State, request: HttpRequest, hos
   },
   '/sleep': (state, request) => {
     const after = seconds(Number(queryOf(request).get('s') ?? '0'))
-    return [state, { response: { ...plain('slept\n'), ...(after > 0 && { after }) } }]
+    return [state, { response: { ...textResponse('slept\n'), ...(after > 0 && { after }) } }]
   },
   '/headers': (state, request) => {
-    const lists = headerLists(request)
+    const lists = sortedHeaders(request)
     const body = lists.map(([name, value]) => `${name}: ${value}\n`).join('')
     const stdout = lists.map(([name, value]) => `header ${name} [${value}]\n`).join('')
-    return [state, { response: plain(body), stdout }]
+    return [state, { response: textResponse(body), stdout }]
   },
 }
 
@@ -163,7 +165,7 @@ function serve(state: State, request: HttpRequest, host: ProgramHost): Step {
   const handler = HANDLERS[pathOf(request)]
   if (handler) return handler(state, request, host)
   const stdout = `${request.method} ${pathOf(request)} from ${request.remote}\n`
-  return [state, { response: plain(identity(request, host)), stdout }]
+  return [state, { response: textResponse(identity(request, host)), stdout }]
 }
 
 function step(state: State | undefined, input: ProgramInput, host: ProgramHost): Step {

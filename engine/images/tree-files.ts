@@ -5,9 +5,9 @@
 
 import type { FileFailure, ShellFiles } from '../shell/command.ts'
 import { byteLength } from '../std/byte-length.ts'
-import { type FileNode, type FileProblem, type FileTree, isProblem, mountFor, put, resolved } from './file-tree.ts'
+import { type Errno, type FileNode, type FileTree, isFileError, mountFor, put, resolveSymlinks } from './file-tree.ts'
 
-export const PROBLEM_WORDS: Readonly<Record<FileProblem, string>> = {
+export const ERRNO_MESSAGES: Readonly<Record<Errno, string>> = {
   ENOENT: 'No such file or directory',
   ENOTDIR: 'Not a directory',
   EISDIR: 'Is a directory',
@@ -19,15 +19,15 @@ export const PROBLEM_WORDS: Readonly<Record<FileProblem, string>> = {
 }
 
 const failureOf = (value: unknown): FileFailure | undefined =>
-  isProblem(value) ? { failure: PROBLEM_WORDS[value.problem] } : undefined
+  isFileError(value) ? { failure: ERRNO_MESSAGES[value.problem] } : undefined
 
-function replaced({ mounts }: FileTree, path: string, node: FileNode) {
-  const real = resolved(mounts, path, true)!
+function replaceNode({ mounts }: FileTree, path: string, node: FileNode) {
+  const real = resolveSymlinks(mounts, path, true)!
   return put(mountFor(mounts, real), real, node)
 }
 
 /** `ownerOf` returns the owner as displayed, such as `learner learner`. */
-export const treeFiles = (tree: FileTree, ownerOf: (node: FileNode) => string): ShellFiles => ({
+export const toShellFiles = (tree: FileTree, ownerOf: (node: FileNode) => string): ShellFiles => ({
   read: (path) => {
     const text = tree.read(path)
     return failureOf(text) ?? (text as string)
@@ -38,11 +38,11 @@ export const treeFiles = (tree: FileTree, ownerOf: (node: FileNode) => string): 
     return failureOf(names) ?? (names as readonly string[])
   },
   stat: (path) => {
-    const own = tree.lstat(path)
-    const node = tree.stat(path) ?? own
-    if (!own || !node) return undefined
+    const entry = tree.lstat(path)
+    const node = tree.stat(path) ?? entry
+    if (!entry || !node) return undefined
     const { kind, mode, size = byteLength(node.text), modified } = node
-    return { kind, mode, size, modified, owner: ownerOf(own), ...(own.kind === 'link' && { target: own.text }) }
+    return { kind, mode, size, modified, owner: ownerOf(entry), ...(entry.kind === 'link' && { target: entry.text }) }
   },
   makeDirectory: (path) => failureOf(tree.makeDirectory(path)),
   link: (path, target) => failureOf(tree.makeLink(path, target)),
@@ -50,11 +50,11 @@ export const treeFiles = (tree: FileTree, ownerOf: (node: FileNode) => string): 
   chown: (path, uid, gid) => {
     const node = tree.stat(path)
     const changed = { ...(uid !== undefined && { uid }), ...(gid !== undefined && { gid }) }
-    return node ? failureOf(replaced(tree, path, { ...node, ...changed })) : undefined
+    return node ? failureOf(replaceNode(tree, path, { ...node, ...changed })) : undefined
   },
   chmod: (path, mode) => {
     const node = tree.stat(path)
-    if (node?.kind === 'directory') return failureOf(replaced(tree, path, { ...node, mode }))
+    if (node?.kind === 'directory') return failureOf(replaceNode(tree, path, { ...node, mode }))
     const text = tree.read(path)
     return failureOf(text) ?? failureOf(tree.write(path, text as string, mode))
   },

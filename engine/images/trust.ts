@@ -6,12 +6,12 @@
  */
 
 import { certificateDate } from '../shell/commands/openssl/text.ts'
-import { type Certificate, readCertificate, vouchesFor } from '../std/certificate.ts'
+import { type Certificate, matchesHostname, readCertificate } from '../std/certificate.ts'
 
 const UNKNOWN_ISSUER = 'SSL certificate problem: unable to get local issuer certificate'
 
-function namesProblem(certificate: Certificate, host: string): string | undefined {
-  if (vouchesFor(certificate, host)) return undefined
+function verifyHostname(certificate: Certificate, host: string): string | undefined {
+  if (matchesHostname(certificate, host)) return undefined
   return certificate.names.length > 0
     ? `SSL: no alternative certificate subject name matches target host name '${host}'`
     : `SSL: certificate subject name '${certificate.commonName}' does not match target host name '${host}'`
@@ -21,31 +21,33 @@ function namesProblem(certificate: Certificate, host: string): string | undefine
 export const KNOWN_AUTHORITY = 'known authority'
 
 /** Returns the verification error, if any. `authorities` is the client's CA bundle. */
-export function mistrustOf(
-  shown: string | undefined,
+export function tlsVerifyError(
+  pem: string | undefined,
   host: string,
   authorities: string | undefined,
 ): string | undefined {
-  if (shown === KNOWN_AUTHORITY) return undefined
-  const found = readCertificate(shown ?? '')
-  if (!found) return authorities === undefined ? UNKNOWN_ISSUER : undefined
+  if (pem === KNOWN_AUTHORITY) return undefined
+  const certificate = readCertificate(pem ?? '')
+  if (!certificate) return authorities === undefined ? UNKNOWN_ISSUER : undefined
   const authority = readCertificate(authorities ?? '')
-  const vouches = authority?.isAuthority === true && authority.commonName === found.issuer
-  if (vouches || authorities?.trim() === shown!.trim()) return namesProblem(found, host)
-  return found.issuer === found.commonName ? 'SSL certificate problem: self-signed certificate' : UNKNOWN_ISSUER
+  const isSignedByCa = authority?.isAuthority === true && authority.commonName === certificate.issuer
+  if (isSignedByCa || authorities?.trim() === pem!.trim()) return verifyHostname(certificate, host)
+  return certificate.issuer === certificate.commonName
+    ? 'SSL certificate problem: self-signed certificate'
+    : UNKNOWN_ISSUER
 }
 
 /** The certificate details that `curl -v` prints. */
-export function certificateLines(shown: string | undefined, isVerified: boolean): readonly string[] {
-  const found = readCertificate(shown ?? '')
-  if (!found) return []
+export function certificateLines(pem: string | undefined, isVerified: boolean): readonly string[] {
+  const certificate = readCertificate(pem ?? '')
+  if (!certificate) return []
   return [
     '* SSL connection using TLSv1.3 / TLS_AES_256_GCM_SHA384\n',
     '* Server certificate:\n',
-    `*  subject: CN=${found.commonName}\n`,
-    `*  start date: ${certificateDate(found.from)}\n`,
-    `*  expire date: ${certificateDate(found.until)}\n`,
-    `*  issuer: CN=${found.issuer}\n`,
+    `*  subject: CN=${certificate.commonName}\n`,
+    `*  start date: ${certificateDate(certificate.from)}\n`,
+    `*  expire date: ${certificateDate(certificate.until)}\n`,
+    `*  issuer: CN=${certificate.issuer}\n`,
     isVerified
       ? '*  SSL certificate verify ok.\n'
       : '*  SSL certificate verify result: self-signed certificate (18), continuing anyway.\n',

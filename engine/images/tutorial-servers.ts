@@ -10,24 +10,24 @@
 import { linkLocal, macOf } from '../std/hardware.ts'
 import { type HttpRequest, headerOf, pathOf } from '../std/http.ts'
 import { microTimestamp } from '../std/time.ts'
-import { accessLine, logTime } from './access-log.ts'
-import { addressOf } from './dig.ts'
+import { formatAccessLogLine, formatLogTime } from './access-log.ts'
+import { resolveAddress } from './dig.ts'
 import { errorPage } from './nginx/sites.ts'
-import { environmentOf, isFetchFailure, type Program, type ProgramHost, unhandled } from './program.ts'
-import { plain, serving } from './web-server.ts'
+import { defaultSignalAction, getEnv, isFetchFailure, type Program, type ProgramHost } from './program.ts'
+import { httpServer, textResponse } from './web-server.ts'
 
 /** Google's hello-app. */
 export const helloApp = (version: string): Program<string> =>
-  serving({
+  httpServer({
     ports: [8080],
     banner: 'Server listening on port 8080\n',
-    answer: (_request, host) => plain(`Hello, world!\nVersion: ${version}\nHostname: ${host.hostname}\n`),
+    answer: (_request, host) => textResponse(`Hello, world!\nVersion: ${version}\nHostname: ${host.hostname}\n`),
     log: ({ path }) => `Serving request: ${path}\n`,
     ends: { SIGTERM: 2, SIGINT: 2 },
   })
 
 /** The backend of "Connect a Frontend to a Backend Using Services". */
-export const helloBackend = serving({ ports: [80], answer: () => plain('{"message":"Hello"}\n') })
+export const helloBackend = httpServer({ ports: [80], answer: () => textResponse('{"message":"Hello"}\n') })
 
 const BACKEND = 'hello'
 
@@ -36,18 +36,18 @@ const notFound = `nginx: [emerg] host not found in upstream "${BACKEND}" in /etc
 /**
  * The frontend of that tutorial: nginx proxying to the `hello` Service. It does not start unless that name resolves.
  */
-export const helloFrontend = serving({
+export const helloFrontend = httpServer({
   ports: () => [80],
   needsEnvironment: true,
-  instead: (host) => (addressOf(host, BACKEND) ? undefined : { stderr: notFound, exit: 1 }),
+  instead: (host) => (resolveAddress(host, BACKEND) ? undefined : { stderr: notFound, exit: 1 }),
   answer: (request, host) => {
     const answer = host.fetch(BACKEND, 80, request)
     return isFetchFailure(answer) ? errorPage(502) : answer
   },
-  log: accessLine,
+  log: formatAccessLogLine,
 })
 
-interface Bootcamp {
+interface BootcampState {
   readonly since: number
   readonly requests: number
 }
@@ -56,22 +56,22 @@ interface Bootcamp {
 const milliTime = (now: number): string => `${microTimestamp(now).slice(0, -4)}Z`
 
 /** Counts requests. Like any Node.js program that runs as PID 1, it ignores SIGTERM. */
-export const bootcamp = (version: number): Program<Bootcamp> => ({
-  run: (known, input, host) => {
+export const bootcamp = (version: number): Program<BootcampState> => ({
+  run: (previous, input, host) => {
     const now = host.now()
-    const state = known ?? { since: now, requests: 0 }
+    const state = previous ?? { since: now, requests: 0 }
     if (input.type === 'start') {
       const stdout = `Kubernetes Bootcamp App Started At: ${milliTime(now)} | Running On:  ${host.hostname} \n\n`
       return [state, { stdout, listens: [8080] }]
     }
-    if (input.type === 'signal') return [state, unhandled(input.signal, host)]
+    if (input.type === 'signal') return [state, defaultSignalAction(input.signal, host)]
     if (input.type !== 'http') return [state, {}]
     const requests = state.requests + 1
     const uptime = (now - state.since) / 1000
     return [
       { ...state, requests },
       {
-        response: plain(`Hello Kubernetes bootcamp! | Running on: ${host.hostname} | v=${version}\n`),
+        response: textResponse(`Hello Kubernetes bootcamp! | Running on: ${host.hostname} | v=${version}\n`),
         stdout: `Running On: ${host.hostname} | Total Requests: ${requests} | App Uptime: ${uptime} seconds | Log Time: ${milliTime(now)}\n`,
       },
     ]
@@ -84,18 +84,18 @@ const byName = (headers: Headers): Headers => [...headers].sort(([one], [other])
 
 const isHost = ([name]: Headers[number]): boolean => name.toLowerCase() === 'host'
 
-const portFrom = (host: ProgramHost, name: string, usual: number): readonly number[] => [
-  Number(environmentOf(host, name) || usual),
+const portFrom = (host: ProgramHost, name: string, fallback: number): readonly number[] => [
+  Number(getEnv(host, name) || fallback),
 ]
 
-export const echoServer = serving({
+export const echoServer = httpServer({
   needsEnvironment: true,
   ports: (host) => portFrom(host, 'PORT', 8080),
   banner: (host) => `Echo server listening on port ${portFrom(host, 'PORT', 8080)[0]}.\n`,
   answer: ({ method, path, headers, body }, host) => {
     const lines = byName(headers.filter((header) => !isHost(header))).map(([name, value]) => `${name}: ${value}\n`)
-    const asked = `HTTP/1.1 ${method} ${path}\n\nHost: ${headers.find(isHost)?.[1] ?? ''}\n${lines.join('')}`
-    return plain(`Request served by ${host.hostname}\n\n${asked}${body && `\n${body}`}`)
+    const requestText = `HTTP/1.1 ${method} ${path}\n\nHost: ${headers.find(isHost)?.[1] ?? ''}\n${lines.join('')}`
+    return textResponse(`Request served by ${host.hostname}\n\n${requestText}${body && `\n${body}`}`)
   },
   log: ({ remote, method, path }) => `${remote} | ${method} ${path}\n`,
 })
@@ -106,26 +106,28 @@ function ownAddresses(host: ProgramHost, { local }: HttpRequest): readonly strin
 }
 
 /** The raw request, with Host and User-Agent first. */
-function wireText({ method, path, headers, body }: HttpRequest): string {
+function formatRawRequest({ method, path, headers, body }: HttpRequest): string {
   const first = ['host', 'user-agent'].flatMap((name) => headers.filter(([other]) => other.toLowerCase() === name))
   const rest = byName(headers.filter((header) => !first.includes(header)))
   const lines = [...first, ...rest].map(([name, value]) => `${name}: ${value}\r\n`).join('')
   return `${method} ${path} HTTP/1.1\r\n${lines}\r\n${body}`
 }
 
-export const whoami = serving({
+export const whoami = httpServer({
   needsEnvironment: true,
   ports: (host) => portFrom(host, 'WHOAMI_PORT_NUMBER', 80),
   banner: (host) => `Starting up on port ${portFrom(host, 'WHOAMI_PORT_NUMBER', 80)[0]}\n`,
   answer: (request, host) => {
     const addresses = ownAddresses(host, request).map((address) => `IP: ${address}\n`)
-    return plain(`Hostname: ${host.hostname}\n${addresses.join('')}RemoteAddr: ${request.remote}\n${wireText(request)}`)
+    return textResponse(
+      `Hostname: ${host.hostname}\n${addresses.join('')}RemoteAddr: ${request.remote}\n${formatRawRequest(request)}`,
+    )
   },
 })
 
 const NO_BODY = '-no body in request-'
 
-const lowered = (headers: Headers, indent: string): string =>
+const formatLowercaseHeaders = (headers: Headers, indent: string): string =>
   byName(headers.map(([name, value]) => [name.toLowerCase(), value]))
     .map(([name, value]) => `${indent}${name}=${value}\n`)
     .join('')
@@ -150,7 +152,7 @@ SERVER VALUES:
 server_version=nginx: 1.10.0 - lua: 10001
 
 HEADERS RECEIVED:
-${lowered(request.headers, '')}BODY:
+${formatLowercaseHeaders(request.headers, '')}BODY:
 ${request.body || NO_BODY}`
 
 const newEcho = (request: HttpRequest, host: ProgramHost): string => `
@@ -173,35 +175,35 @@ Request Information:
 	request_uri=${uriOf(request)}
 
 Request Headers:
-${lowered(request.headers, '\t')}
+${formatLowercaseHeaders(request.headers, '\t')}
 Request Body:
 	${request.body || NO_BODY}
 
 `
 
 /** `registry.k8s.io/echoserver`, whose response format changed in 1.5. */
-export const oldEchoServer = serving({
+export const oldEchoServer = httpServer({
   ports: [8080],
-  answer: (request) => plain(oldEcho(request)),
-  log: accessLine,
+  answer: (request) => textResponse(oldEcho(request)),
+  log: formatAccessLogLine,
 })
-export const newEchoServer = serving({
+export const newEchoServer = httpServer({
   ports: [8080],
-  answer: (request, host) => plain(newEcho(request, host)),
-  log: accessLine,
+  answer: (request, host) => textResponse(newEcho(request, host)),
+  log: formatAccessLogLine,
 })
 
 const requestId = (host: ProgramHost, { remote }: HttpRequest): string =>
   [0, 1, 2, 3]
     .map((part) => Math.floor(host.draw('request', host.hostname, remote, host.now(), part) * 2 ** 32))
-    .map((drawn) => drawn.toString(16).padStart(8, '0'))
+    .map((random) => random.toString(16).padStart(8, '0'))
     .join('')
 
-export const nginxHello = serving({
+export const nginxHello = httpServer({
   ports: [80],
   answer: (request, host) =>
-    plain(
-      `Server address: ${request.local}\nServer name: ${host.hostname}\nDate: ${logTime(host.now())}\nURI: ${pathOf(request)}\nRequest ID: ${requestId(host, request)}\n`,
+    textResponse(
+      `Server address: ${request.local}\nServer name: ${host.hostname}\nDate: ${formatLogTime(host.now())}\nURI: ${pathOf(request)}\nRequest ID: ${requestId(host, request)}\n`,
     ),
-  log: accessLine,
+  log: formatAccessLogLine,
 })

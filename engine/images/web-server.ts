@@ -6,7 +6,7 @@
 import type { HttpRequest, HttpResponse } from '../std/http.ts'
 import type { Program, ProgramHost, ProgramOutput, SignalName } from './program.ts'
 
-export interface Serving<Host extends ProgramHost = ProgramHost> {
+export interface HttpServerOptions<Host extends ProgramHost = ProgramHost> {
   readonly ports: readonly number[] | ((host: Host) => readonly number[])
   /** The startup log. */
   readonly banner?: string | ((host: Host) => string)
@@ -24,9 +24,10 @@ export interface Serving<Host extends ProgramHost = ProgramHost> {
 }
 
 /** Whether the command line ends with an option such as `-t` or `-s reload`, which does not start a server. */
-export const isAsked = (argv: readonly string[]): boolean => /^-/.test(argv.at(-1) ?? '') || argv.at(-2) === '-s'
+export const isControlCommand = (argv: readonly string[]): boolean =>
+  /^-/.test(argv.at(-1) ?? '') || argv.at(-2) === '-s'
 
-const ENDS: Partial<Readonly<Record<SignalName, number>>> = { SIGTERM: 0, SIGINT: 0, SIGQUIT: 0 }
+const DEFAULT_EXIT_CODES: Partial<Readonly<Record<SignalName, number>>> = { SIGTERM: 0, SIGINT: 0, SIGQUIT: 0 }
 
 const UP = 'up'
 
@@ -34,34 +35,39 @@ const UP = 'up'
 export const isProbe = ({ headers }: HttpRequest): boolean =>
   headers.some(([name, value]) => name === 'User-Agent' && value.startsWith('kube-probe/'))
 
-const opened = (listens: readonly number[], stdout: string | undefined): ProgramOutput =>
+const listenOutput = (listens: readonly number[], stdout: string | undefined): ProgramOutput =>
   stdout === undefined ? { listens } : { listens, stdout }
 
 /** Precomputes the startup output if the ports and the banner are constant. */
-const beginningOf = <Host extends ProgramHost>({
+const precomputeStart = <Host extends ProgramHost>({
   ports,
   banner,
-}: Serving<Host>): readonly [string, ProgramOutput] | undefined =>
-  typeof ports === 'function' || typeof banner === 'function' ? undefined : [UP, opened(ports, banner)]
+}: HttpServerOptions<Host>): readonly [string, ProgramOutput] | undefined =>
+  typeof ports === 'function' || typeof banner === 'function' ? undefined : [UP, listenOutput(ports, banner)]
 
-function begin<Host extends ProgramHost>({ ports, banner, instead }: Serving<Host>, host: Host): ProgramOutput {
-  const other = instead?.(host)
-  if (other) return other
-  const wanted = typeof ports === 'function' ? ports(host) : ports
-  const taken = wanted.find(host.isListening)
+function start<Host extends ProgramHost>(
+  { ports, banner, instead }: HttpServerOptions<Host>,
+  host: Host,
+): ProgramOutput {
+  const earlyOutput = instead?.(host)
+  if (earlyOutput) return earlyOutput
+  const requested = typeof ports === 'function' ? ports(host) : ports
+  const taken = requested.find(host.isListening)
   if (taken !== undefined)
     return { stderr: `bind() to 0.0.0.0:${taken} failed (98: Address already in use)\n`, exit: 1 }
-  return opened(wanted, typeof banner === 'function' ? banner(host) : banner)
+  return listenOutput(requested, typeof banner === 'function' ? banner(host) : banner)
 }
 
-export const serving = <Host extends ProgramHost = ProgramHost>(server: Serving<Host>): Program<string, Host> => {
-  const { answer, log, ends = ENDS, needsEnvironment } = server
-  const beginning = beginningOf(server)
+export const httpServer = <Host extends ProgramHost = ProgramHost>(
+  server: HttpServerOptions<Host>,
+): Program<string, Host> => {
+  const { answer, log, ends = DEFAULT_EXIT_CODES, needsEnvironment } = server
+  const beginning = precomputeStart(server)
   return {
     ...(!needsEnvironment && { ignoresEnvironment: true as const }),
     ...(beginning && { beginning }),
     run: (state, input, host) => {
-      if (input.type === 'start') return [UP, begin(server, host)]
+      if (input.type === 'start') return [UP, start(server, host)]
       if (input.type === 'signal') {
         const code = ends[input.signal]
         return [UP, code === undefined ? {} : { exit: code }]
@@ -76,9 +82,9 @@ export const serving = <Host extends ProgramHost = ProgramHost>(server: Serving<
 
 const HTML = [['Content-Type', 'text/html']] as const
 
-export const page = (body: string, code = 200): HttpResponse => ({ code, headers: HTML, body })
+export const htmlResponse = (body: string, code = 200): HttpResponse => ({ code, headers: HTML, body })
 
-export const plain = (body: string, code = 200): HttpResponse => ({
+export const textResponse = (body: string, code = 200): HttpResponse => ({
   code,
   headers: [['Content-Type', 'text/plain']],
   body,
@@ -87,4 +93,5 @@ export const plain = (body: string, code = 200): HttpResponse => ({
 const TAG = /^\s*<(?:!doctype html|html|head|script|iframe|h1|div|font|table|a|style|title|b|body|br|p|!--)[\s>]/i
 
 /** Detects the content type from the body, like Go's http.DetectContentType. */
-export const sniffed = (body: string): HttpResponse => (TAG.test(body) ? page(body) : plain(body))
+export const sniffedResponse = (body: string): HttpResponse =>
+  TAG.test(body) ? htmlResponse(body) : textResponse(body)

@@ -6,31 +6,32 @@
  */
 
 import { type HttpRequest, type HttpResponse, pathOf } from '../std/http.ts'
-import { environmentOf, isFetchFailure, type ProgramHost } from './program.ts'
-import { page, serving } from './web-server.ts'
+import { getEnv, isFetchFailure, type ProgramHost } from './program.ts'
+import { htmlResponse, httpServer } from './web-server.ts'
 
-const INSTALL = '/wp-admin/install.php'
+const INSTALL_PATH = '/wp-admin/install.php'
 
-const titled = (title: string, text: string, code = 200): HttpResponse =>
-  page(
+const htmlPage = (title: string, text: string, code = 200): HttpResponse =>
+  htmlResponse(
     `<!DOCTYPE html>\n<html lang="en-US">\n<head>\n<title>${title}</title>\n</head>\n<body>\n${text}\n</body>\n</html>\n`,
     code,
   )
 
 /** WORDPRESS_DB_HOST is a host with an optional port: `wordpress-mysql`, `db:3306`. */
-function findsDatabase(host: ProgramHost): boolean {
-  const [name = 'mysql', port = '3306'] = environmentOf(host, 'WORDPRESS_DB_HOST')?.split(':') ?? []
+function canReachDatabase(host: ProgramHost): boolean {
+  const [name = 'mysql', port = '3306'] = getEnv(host, 'WORDPRESS_DB_HOST')?.split(':') ?? []
   const request = { method: 'GET', path: '/', headers: [], body: '', remote: '', local: `${name}:${port}` }
   return !isFetchFailure(host.fetch(name, Number(port), request))
 }
 
 function answer(request: HttpRequest, host: ProgramHost): HttpResponse {
-  if (!findsDatabase(host)) return titled('Database Error', '<h1>Error establishing a database connection</h1>', 500)
-  if (pathOf(request) !== INSTALL) return { code: 302, headers: [['Location', INSTALL]], body: '' }
-  return titled('WordPress &rsaquo; Installation', '<h1>Welcome</h1>\n<p>kubefold models WordPress up to here.</p>')
+  if (!canReachDatabase(host))
+    return htmlPage('Database Error', '<h1>Error establishing a database connection</h1>', 500)
+  if (pathOf(request) !== INSTALL_PATH) return { code: 302, headers: [['Location', INSTALL_PATH]], body: '' }
+  return htmlPage('WordPress &rsaquo; Installation', '<h1>Welcome</h1>\n<p>kubefold models WordPress up to here.</p>')
 }
 
-export const wordpress = serving({
+export const wordpress = httpServer({
   ports: [80],
   banner: "AH00558: apache2: Could not reliably determine the server's fully qualified domain name\n",
   answer,

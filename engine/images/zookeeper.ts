@@ -6,15 +6,15 @@
  * Left out: leader election (the member that receives a request coordinates it), watches, sessions, sequential and
  * ephemeral znodes, ACLs. Data is stored as JSON.
  */
-import type { Finished } from '../shell/command.ts'
-import { dateText } from '../shell/commands/time.ts'
+import type { CommandResult as Finished } from '../shell/command.ts'
+import { strftime } from '../shell/commands/time.ts'
 import type { HttpRequest } from '../std/http.ts'
 import type { Millis } from '../std/time.ts'
-import { ancestors, isProblem } from './file-tree.ts'
+import { ancestors, isFileError } from './file-tree.ts'
 import { isFetchFailure, type Program, type ProgramHost, type ProgramOutput, type SignalName } from './program.ts'
-import { plain } from './web-server.ts'
+import { textResponse } from './web-server.ts'
 
-interface Entry {
+interface Znode {
   readonly data: string
   readonly created: number
   readonly createdAt: Millis
@@ -23,10 +23,10 @@ interface Entry {
   readonly version: number
 }
 
-interface Stored {
+interface DataTree {
   /** The zxid of the last transaction. */
   readonly last: number
-  readonly entries: Readonly<Record<string, Entry>>
+  readonly entries: Readonly<Record<string, Znode>>
 }
 
 interface Settings {
@@ -37,11 +37,11 @@ interface Settings {
   readonly others: readonly string[]
 }
 
-const FIRST_CHANGE = 0x100000001
+const FIRST_ZXID = 0x100000001
 
-const ROOT: Entry = { data: '', created: 0, createdAt: 0, changed: 0, changedAt: 0, version: 0 }
+const ROOT: Znode = { data: '', created: 0, createdAt: 0, changed: 0, changedAt: 0, version: 0 }
 
-const NOTHING: Stored = { last: FIRST_CHANGE, entries: { '/zookeeper': ROOT } }
+const INITIAL_TREE: DataTree = { last: FIRST_ZXID, entries: { '/zookeeper': ROOT } }
 
 function write(host: ProgramHost, path: string, text: string): void {
   const files = host.files()
@@ -49,17 +49,17 @@ function write(host: ProgramHost, path: string, text: string): void {
   files.write(path, text)
 }
 
-const logPath = ({ dataDirectory }: Settings): string => `${dataDirectory}/version-2/log.${FIRST_CHANGE.toString(16)}`
+const logPath = ({ dataDirectory }: Settings): string => `${dataDirectory}/version-2/log.${FIRST_ZXID.toString(16)}`
 
-function stored(host: ProgramHost, settings: Settings): Stored {
+function loadTree(host: ProgramHost, settings: Settings): DataTree {
   const text = host.files().read(logPath(settings))
-  return isProblem(text) || text === '' ? NOTHING : (JSON.parse(text) as Stored)
+  return isFileError(text) || text === '' ? INITIAL_TREE : (JSON.parse(text) as DataTree)
 }
 
-const keep = (host: ProgramHost, settings: Settings, now: Stored): void =>
-  write(host, logPath(settings), JSON.stringify(now))
+const saveTree = (host: ProgramHost, settings: Settings, tree: DataTree): void =>
+  write(host, logPath(settings), JSON.stringify(tree))
 
-const asked = (path: string, body = ''): HttpRequest => ({
+const peerRequest = (path: string, body = ''): HttpRequest => ({
   method: 'POST',
   path,
   headers: [],
@@ -69,49 +69,53 @@ const asked = (path: string, body = ''): HttpRequest => ({
 })
 
 /** Fetches a peer's data. Returns undefined if it is unreachable. */
-function storedAt(host: ProgramHost, { serverPort }: Settings, member: string): Stored | undefined {
-  const answer = host.fetch(member, serverPort, asked('/stored'))
-  return isFetchFailure(answer) || answer.code !== 200 ? undefined : (JSON.parse(answer.body) as Stored)
+function fetchTree(host: ProgramHost, { serverPort }: Settings, member: string): DataTree | undefined {
+  const answer = host.fetch(member, serverPort, peerRequest('/stored'))
+  return isFetchFailure(answer) || answer.code !== 200 ? undefined : (JSON.parse(answer.body) as DataTree)
 }
 
 interface Ensemble {
-  readonly latest: Stored
+  readonly latest: DataTree
   readonly reached: readonly string[]
   readonly hasMajority: boolean
 }
 
 function ensembleOf(host: ProgramHost, settings: Settings): Ensemble {
-  let latest = stored(host, settings)
+  let latest = loadTree(host, settings)
   const reached = settings.others.filter((member) => {
-    const there = storedAt(host, settings, member)
-    if (there && there.last > latest.last) latest = there
-    return there !== undefined
+    const peerTree = fetchTree(host, settings, member)
+    if (peerTree && peerTree.last > latest.last) latest = peerTree
+    return peerTree !== undefined
   })
   return { latest, reached, hasMajority: 2 * (reached.length + 1) > settings.others.length + 1 }
 }
 
-interface Said {
+interface CommandResult {
   readonly text: string
-  readonly next?: Stored
+  readonly next?: DataTree
 }
 
 const parentOf = (path: string): string => path.slice(0, path.lastIndexOf('/')) || '/'
 
-const childrenOf = ({ entries }: Stored, path: string): readonly string[] =>
+const childrenOf = ({ entries }: DataTree, path: string): readonly string[] =>
   Object.keys(entries).filter((other) => other !== path && parentOf(other) === path)
 
-const timeText = (at: Millis): string => dateText(at, '%a %b %d %T UTC %Y')
+const formatTime = (at: Millis): string => strftime(at, '%a %b %d %T UTC %Y')
 
-const numberText = (change: number): string => `0x${change.toString(16)}`
+const formatZxid = (change: number): string => `0x${change.toString(16)}`
 
-function statText(now: Stored, path: string, { created, createdAt, changed, changedAt, version, data }: Entry): string {
-  const children = childrenOf(now, path)
-  const last = Math.max(created, ...children.map((child) => now.entries[child]!.created))
-  return `cZxid = ${numberText(created)}
-ctime = ${timeText(createdAt)}
-mZxid = ${numberText(changed)}
-mtime = ${timeText(changedAt)}
-pZxid = ${numberText(last)}
+function formatStat(
+  tree: DataTree,
+  path: string,
+  { created, createdAt, changed, changedAt, version, data }: Znode,
+): string {
+  const children = childrenOf(tree, path)
+  const last = Math.max(created, ...children.map((child) => tree.entries[child]!.created))
+  return `cZxid = ${formatZxid(created)}
+ctime = ${formatTime(createdAt)}
+mZxid = ${formatZxid(changed)}
+mtime = ${formatTime(changedAt)}
+pZxid = ${formatZxid(last)}
 cversion = ${children.length}
 dataVersion = ${version}
 aclVersion = 0
@@ -121,61 +125,65 @@ numChildren = ${children.length}
 `
 }
 
-type Verb = (now: Stored, path: string, data: string, at: Millis) => Said
+type ZkCommand = (tree: DataTree, path: string, data: string, at: Millis) => CommandResult
 
-const missing = (path: string): Said => ({ text: `Node does not exist: ${path}\n` })
+const noNode = (path: string): CommandResult => ({ text: `Node does not exist: ${path}\n` })
 
-const withEntry = ({ entries }: Stored, last: number, path: string, entry: Entry): Stored => ({
+const withEntry = ({ entries }: DataTree, last: number, path: string, entry: Znode): DataTree => ({
   last,
   entries: { ...entries, [path]: entry },
 })
 
-const VERBS: Readonly<Record<string, Verb>> = {
-  create: (now, path, data, at) => {
-    if (now.entries[path]) return { text: `Node already exists: ${path}\n` }
-    if (parentOf(path) !== '/' && !now.entries[parentOf(path)]) return missing(path)
-    const last = now.last + 1
+const COMMANDS: Readonly<Record<string, ZkCommand>> = {
+  create: (tree, path, data, at) => {
+    if (tree.entries[path]) return { text: `Node already exists: ${path}\n` }
+    if (parentOf(path) !== '/' && !tree.entries[parentOf(path)]) return noNode(path)
+    const last = tree.last + 1
     const entry = { data, created: last, createdAt: at, changed: last, changedAt: at, version: 0 }
-    return { text: `Created ${path}\n`, next: withEntry(now, last, path, entry) }
+    return { text: `Created ${path}\n`, next: withEntry(tree, last, path, entry) }
   },
-  set: (now, path, data, at) => {
-    const old = now.entries[path]
-    if (!old) return missing(path)
-    const last = now.last + 1
+  set: (tree, path, data, at) => {
+    const old = tree.entries[path]
+    if (!old) return noNode(path)
+    const last = tree.last + 1
     const entry = { ...old, data, changed: last, changedAt: at, version: old.version + 1 }
-    const next = withEntry(now, last, path, entry)
-    return { text: statText(next, path, entry), next }
+    const next = withEntry(tree, last, path, entry)
+    return { text: formatStat(next, path, entry), next }
   },
-  get: (now, path) => {
-    const entry = now.entries[path]
-    return entry ? { text: `${entry.data}\n${statText(now, path, entry)}` } : missing(path)
+  get: (tree, path) => {
+    const entry = tree.entries[path]
+    return entry ? { text: `${entry.data}\n${formatStat(tree, path, entry)}` } : noNode(path)
   },
-  ls: (now, path) => {
-    if (path !== '/' && !now.entries[path]) return missing(path)
-    const names = childrenOf(now, path).map((child) => child.slice(child.lastIndexOf('/') + 1))
+  ls: (tree, path) => {
+    if (path !== '/' && !tree.entries[path]) return noNode(path)
+    const names = childrenOf(tree, path).map((child) => child.slice(child.lastIndexOf('/') + 1))
     return { text: `[${names.toReversed().join(', ')}]\n` }
   },
-  delete: (now, path) => {
-    if (!now.entries[path]) return missing(path)
-    if (childrenOf(now, path).length > 0) return { text: `Node not empty: ${path}\n` }
-    const { [path]: _gone, ...entries } = now.entries
-    return { text: '', next: { last: now.last + 1, entries } }
+  delete: (tree, path) => {
+    if (!tree.entries[path]) return noNode(path)
+    if (childrenOf(tree, path).length > 0) return { text: `Node not empty: ${path}\n` }
+    const { [path]: _gone, ...entries } = tree.entries
+    return { text: '', next: { last: tree.last + 1, entries } }
   },
 }
 
 /** Reads and writes both require a quorum. */
-function obey(host: ProgramHost, settings: Settings, [verb = '', path = '/', ...words]: readonly string[]): string {
+function executeCommand(
+  host: ProgramHost,
+  settings: Settings,
+  [verb = '', path = '/', ...words]: readonly string[],
+): string {
   const { latest, reached, hasMajority } = ensembleOf(host, settings)
   if (!hasMajority) return `KeeperErrorCode = ConnectionLoss for ${path}\n`
-  const { text, next } = VERBS[verb]!(latest, path, words.join(' '), host.now())
+  const { text, next } = COMMANDS[verb]!(latest, path, words.join(' '), host.now())
   if (!next) return text
-  keep(host, settings, next)
-  for (const member of reached) host.fetch(member, settings.serverPort, asked('/keep', JSON.stringify(next)))
+  saveTree(host, settings, next)
+  for (const member of reached) host.fetch(member, settings.serverPort, peerRequest('/keep', JSON.stringify(next)))
   return text
 }
 
-const option = (argv: readonly string[], name: string, otherwise: string): string =>
-  argv.find((word) => word.startsWith(`--${name}=`))?.slice(name.length + 3) ?? otherwise
+const option = (argv: readonly string[], name: string, fallback: string): string =>
+  argv.find((word) => word.startsWith(`--${name}=`))?.slice(name.length + 3) ?? fallback
 
 const configuration = (
   argv: readonly string[],
@@ -206,12 +214,12 @@ log4j.appender.CONSOLE.layout.ConversionPattern=%d{ISO8601} [myid:%X{myid}] - %-
 /** Splits the Pod's FQDN, `zk-0.zk-hs.default.svc.cluster.local`, into the hostname and the rest. */
 function namesOf(host: ProgramHost): readonly [name: string, domain: string] {
   const hosts = host.files().read('/etc/hosts')
-  const words = isProblem(hosts) ? [] : hosts.split(/\s+/)
+  const words = isFileError(hosts) ? [] : hosts.split(/\s+/)
   const full = words.find((word) => word.startsWith(`${host.hostname}.`)) ?? host.hostname
   return [host.hostname, full.slice(host.hostname.length)]
 }
 
-function begin(host: ProgramHost): readonly [Settings | undefined, ProgramOutput] {
+function start(host: ProgramHost): readonly [Settings | undefined, ProgramOutput] {
   const [name, domain] = namesOf(host)
   const [, set, ordinal] = /^(.*)-(\d+)$/.exec(name) ?? []
   if (set === undefined) return [undefined, { stdout: `Failed to parse name and ordinal of Pod\n`, exit: 1 }]
@@ -228,8 +236,8 @@ function begin(host: ProgramHost): readonly [Settings | undefined, ProgramOutput
   write(host, `${directory}/zoo.cfg`, configuration(argv, members.length > 1 ? members : []))
   write(host, `${directory}/log4j.properties`, LOGGING)
   write(host, `${settings.dataDirectory}/myid`, `${id}\n`)
-  keep(host, settings, ensembleOf(host, settings).latest)
-  const when = dateText(host.now(), '%F %T,000')
+  saveTree(host, settings, ensembleOf(host, settings).latest)
+  const when = strftime(host.now(), '%F %T,000')
   const line = (where: string, text: string) => `${when} [myid:${id}] - INFO  [${where}] - ${text}\n`
   const stdout =
     line('main:QuorumPeerConfig@134', `Reading configuration from: ${directory}/zoo.cfg`) +
@@ -239,19 +247,19 @@ function begin(host: ProgramHost): readonly [Settings | undefined, ProgramOutput
 }
 
 function answer(host: ProgramHost, settings: Settings, { path, body }: HttpRequest): string {
-  if (path === '/do') return obey(host, settings, JSON.parse(body) as readonly string[])
-  if (path === '/keep') keep(host, settings, JSON.parse(body) as Stored)
-  return JSON.stringify(stored(host, settings))
+  if (path === '/do') return executeCommand(host, settings, JSON.parse(body) as readonly string[])
+  if (path === '/keep') saveTree(host, settings, JSON.parse(body) as DataTree)
+  return JSON.stringify(loadTree(host, settings))
 }
 
-const ENDS: Partial<Readonly<Record<SignalName, number>>> = { SIGTERM: 143, SIGINT: 130 }
+const EXIT_CODES: Partial<Readonly<Record<SignalName, number>>> = { SIGTERM: 143, SIGINT: 130 }
 
 export const zookeeper: Program<Settings | undefined> = {
   run: (settings, input, host) => {
-    if (input.type === 'start' || !settings) return begin(host)
-    if (input.type === 'signal') return [settings, { exit: ENDS[input.signal] ?? 137 }]
+    if (input.type === 'start' || !settings) return start(host)
+    if (input.type === 'signal') return [settings, { exit: EXIT_CODES[input.signal] ?? 137 }]
     if (input.type !== 'http') return [settings, {}]
-    return [settings, { response: plain(answer(host, settings, input.request)) }]
+    return [settings, { response: textResponse(answer(host, settings, input.request)) }]
   },
 }
 
@@ -262,19 +270,19 @@ WATCHER::
 WatchedEvent state:SyncConnected type:None path:null
 `
 
-const USAGE = `ZooKeeper -server host:port cmd args\n${Object.keys(VERBS)
+const USAGE = `ZooKeeper -server host:port cmd args\n${Object.keys(COMMANDS)
   .map((verb) => `\t${verb} path\n`)
   .join('')}`
 
-function commandLine(host: ProgramHost): Finished {
+function runCli(host: ProgramHost): Finished {
   const words = host.argv.slice(host.argv[1] === '-server' ? 3 : 1)
-  if (!Object.hasOwn(VERBS, words[0] ?? '')) return { out: GREETING + USAGE, code: 1 }
-  const said = host.fetch('127.0.0.1', 2181, asked('/do', JSON.stringify(words)))
-  if (isFetchFailure(said)) return { out: 'Connecting to localhost:2181\nConnection refused\n', code: 1 }
-  return { out: GREETING + said.body }
+  if (!Object.hasOwn(COMMANDS, words[0] ?? '')) return { out: GREETING + USAGE, code: 1 }
+  const response = host.fetch('127.0.0.1', 2181, peerRequest('/do', JSON.stringify(words)))
+  if (isFetchFailure(response)) return { out: 'Connecting to localhost:2181\nConnection refused\n', code: 1 }
+  return { out: GREETING + response.body }
 }
 
-const once = (run: (host: ProgramHost) => Finished): Program<null> => ({
+const oneShot = (run: (host: ProgramHost) => Finished): Program<null> => ({
   run: (_state, input, host) => {
     if (input.type !== 'start') return [null, {}]
     const { out = '', code = 0 } = run(host)
@@ -284,6 +292,6 @@ const once = (run: (host: ProgramHost) => Finished): Program<null> => ({
 
 export const ZOOKEEPER = {
   zookeeper,
-  'zookeeper-cli': once(commandLine),
-  'zookeeper-ready': once((host) => ({ code: host.isListening(Number(host.argv[1] ?? 2181)) ? 0 : 1 })),
+  'zookeeper-cli': oneShot(runCli),
+  'zookeeper-ready': oneShot((host) => ({ code: host.isListening(Number(host.argv[1] ?? 2181)) ? 0 : 1 })),
 } as const

@@ -13,7 +13,7 @@ export const AGE: Column = { name: 'Age', type: 'string' }
 
 export const text = (name: string): Column => ({ name, type: 'string' })
 export const integer = (name: string): Column => ({ name, type: 'integer' })
-export const truth = (name: string): Column => ({ name, type: 'boolean' })
+export const booleanColumn = (name: string): Column => ({ name, type: 'boolean' })
 export const wide = (name: string): Column => ({ name, type: 'string', wide: true })
 
 export const NONE = '<none>'
@@ -60,14 +60,14 @@ const REQUIREMENT: Readonly<Record<string, (key: string, values: string) => stri
 }
 
 /** A selector in the notation of `-l`; `<none>` when it selects everything or is absent. */
-export function selectorText(selector: Selector | undefined, nothing = NONE): string {
+export function selectorText(selector: Selector | undefined, emptyText = NONE): string {
   const labels = Object.entries(selector?.matchLabels ?? {}).map(([key, value]) => ({ key, said: `${key}=${value}` }))
   const expressions = (selector?.matchExpressions ?? []).map(({ key, operator, values }) => ({
     key,
     said: REQUIREMENT[operator]?.(key, [...(values ?? [])].sort().join(',')) ?? '<error>',
   }))
   const all = [...labels, ...expressions].sort((a, b) => (a.key < b.key ? -1 : a.key > b.key ? 1 : 0))
-  return all.length === 0 ? nothing : all.map(({ said }) => said).join(',')
+  return all.length === 0 ? emptyText : all.map(({ said }) => said).join(',')
 }
 
 interface NamedImage {

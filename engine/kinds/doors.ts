@@ -8,27 +8,27 @@ import { equalJson } from '../api/equal.ts'
 import { withField } from '../api/filling.ts'
 import type { KubeObject } from '../api/object.ts'
 
-interface Halves {
+interface SpecAndStatus {
   readonly spec?: unknown
   readonly status?: unknown
 }
 
-type TwoHalves = KubeObject & Halves
+type ObjectWithStatus = KubeObject & SpecAndStatus
 
 /** Resets the status on create. */
 export const withoutStatus =
-  <T extends TwoHalves>(initial: NonNullable<T['status']>) =>
+  <T extends ObjectWithStatus>(initial: NonNullable<T['status']>) =>
   (object: T): T =>
     withField(object, 'status', initial)
 
 /** Restores the half that this subresource cannot change. */
-export const twoDoors = <T extends TwoHalves>(object: T, old: T, subresource: string): T =>
+export const preserveSpecOrStatus = <T extends ObjectWithStatus>(object: T, old: T, subresource: string): T =>
   subresource === 'status' ? withField(object, 'spec', old.spec) : withField(object, 'status', old.status)
 
-export const specChanged = (object: Halves, old: Halves): boolean => !equalJson(object.spec, old.spec)
+export const specChanged = (object: SpecAndStatus, old: SpecAndStatus): boolean => !equalJson(object.spec, old.spec)
 
 /** Increments the generation if `isChange`, even if the changed fields are later dropped. */
-export const counted = <T extends KubeObject>(object: T, old: T, isChange: boolean): T =>
+export const bumpGenerationIf = <T extends KubeObject>(object: T, old: T, isChange: boolean): T =>
   isChange ? { ...object, metadata: { ...object.metadata, generation: (old.metadata.generation ?? 0) + 1 } } : object
 
 export const EMPTY_STATUS = {}

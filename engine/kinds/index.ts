@@ -5,7 +5,7 @@
 
 import type { AnyStrategy } from '../api/kind.ts'
 import type { ResourceName } from '../api/object.ts'
-import { alike } from '../std/alike.ts'
+import { withUniformShape } from '../std/alike.ts'
 import { mutatingAdmissionPolicyKind, validatingAdmissionPolicyKind } from './admissionregistration/policy/kind.ts'
 import {
   mutatingAdmissionPolicyBindingKind,
@@ -54,7 +54,7 @@ import { priorityClassKind } from './scheduling/priorityclass/kind.ts'
 import { storageClassKind } from './storage/storageclass/kind.ts'
 
 /** The registry erases each strategy's type, and passes it only objects of its own kind. */
-const strategies: readonly AnyStrategy[] = alike([
+const strategies: readonly AnyStrategy[] = withUniformShape([
   clusterRoleBindingKind,
   clusterRoleKind,
   componentStatusKind,

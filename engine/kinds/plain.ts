@@ -7,11 +7,11 @@
  */
 
 import { equalJson } from '../api/equal.ts'
-import { every, type Fill, filling, withField } from '../api/filling.ts'
+import { type Defaulter, defaultEach, defaulter, withField } from '../api/filling.ts'
 import type { AnyStrategy, Cell, Column, KindContext } from '../api/kind.ts'
 import type { KubeObject, ResourceName } from '../api/object.ts'
 import { pathSegment } from '../api/path-segment.ts'
-import type { Problem } from '../api/problem.ts'
+import type { FieldError } from '../api/problem.ts'
 import type {
   APIService,
   CertificateSigningRequest,
@@ -44,13 +44,13 @@ import { humanDuration } from '../std/human-duration.ts'
 import { timestamp } from '../std/time.ts'
 import { validateAPIService, validateAPIServiceStatus } from './apiregistration/validate.ts'
 import { validateSigningRequest, validateSigningRequestUpdate } from './certificates/validate.ts'
-import { AGE, age, integer, NAME, NONE, text, truth, UNSET } from './columns.ts'
-import { storage } from './core/persistentvolume/kind.ts'
-import { counted, specChanged } from './doors.ts'
-import { observed, validateFlowSchema, validatePriorityLevel } from './flowcontrol/validate.ts'
+import { AGE, age, booleanColumn, integer, NAME, NONE, text, UNSET } from './columns.ts'
+import { volumeSourceDefaults } from './core/persistentvolume/kind.ts'
+import { bumpGenerationIf, specChanged } from './doors.ts'
+import { validateFlowControlStatus, validateFlowSchema, validatePriorityLevel } from './flowcontrol/validate.ts'
 import { ipAddressRules } from './networking/ipaddress/kind.ts'
-import { validateServiceRange, validateServiceRangeUpdate } from './networking/validate-addresses.ts'
-import { preparedSlice, validateSlice, validateSliceUpdate } from './resource/slice.ts'
+import { validateServiceCidr, validateServiceCidrUpdate } from './networking/validate-addresses.ts'
+import { prepareResourceSlice, validateSlice, validateSliceUpdate } from './resource/slice.ts'
 import {
   claimAccess,
   templateAccess,
@@ -60,7 +60,7 @@ import {
   validateTemplate,
   validateTemplateUpdate,
 } from './resource/validate.ts'
-import { STATUS_ALONE } from './status-alone.ts'
+import { RESETS_METADATA_ON_STATUS } from './status-alone.ts'
 import {
   validateAttachment,
   validateAttachmentUpdate,
@@ -75,7 +75,7 @@ import {
 } from './storage/validate.ts'
 
 /** Builds a table with these columns between Name and Age. */
-const shown = <T extends KubeObject>(columns: readonly Column[], cells: (object: T) => readonly Cell[]) => ({
+const tableOf = <T extends KubeObject>(columns: readonly Column[], cells: (object: T) => readonly Cell[]) => ({
   columns: [NAME, ...columns, AGE],
   row: (object: T, nowUnix: number): readonly Cell[] => [
     object.metadata.name,
@@ -84,7 +84,7 @@ const shown = <T extends KubeObject>(columns: readonly Column[], cells: (object:
   ],
 })
 
-const BY_NAME = shown<KubeObject>([], () => [])
+const NAME_AND_AGE = tableOf<KubeObject>([], () => [])
 
 const conditionOf = (
   list: readonly { readonly type?: string; readonly status?: string }[] | undefined,
@@ -92,23 +92,23 @@ const conditionOf = (
 ): string | undefined => list?.find((condition) => condition.type === type)?.status
 
 /** A status update does not validate the spec. */
-const throughSpec =
-  <T>(check: (object: T) => readonly Problem[], ofStatus: (object: T) => readonly Problem[] = () => []) =>
-  (object: T, _old: T, door: string): readonly Problem[] =>
-    door === 'status' ? ofStatus(object) : check(object)
+const validateBySubresource =
+  <T>(check: (object: T) => readonly FieldError[], checkStatus: (object: T) => readonly FieldError[] = () => []) =>
+  (object: T, _old: T, subresource: string): readonly FieldError[] =>
+    subresource === 'status' ? checkStatus(object) : check(object)
 
 const csiDriver = {
-  withoutDisabled: filling<CSIDriver>(
+  withoutDisabled: defaulter<CSIDriver>(
     {},
     { spec: (spec) => withField(spec, 'preventPodSchedulingIfMissing', undefined) },
   ),
-  prepareUpdate: (driver: CSIDriver, old: CSIDriver) => counted(driver, old, specChanged(driver, old)),
+  prepareUpdate: (driver: CSIDriver, old: CSIDriver) => bumpGenerationIf(driver, old, specChanged(driver, old)),
   validate: validateDriver,
   validateUpdate: validateDriverUpdate,
-  defaults: filling<CSIDriver>(
+  defaults: defaulter<CSIDriver>(
     {},
     {
-      spec: filling<CSIDriverSpec>({
+      spec: defaulter<CSIDriverSpec>({
         attachRequired: true,
         podInfoOnMount: false,
         storageCapacity: false,
@@ -127,13 +127,13 @@ const csiDriver = {
           'spec.serviceAccountTokenInSecrets is unset; if supported by this CSI driver, set to true to prevent possible logging of tokens in volume attributes',
         ]
       : [],
-  ...shown<CSIDriver>(
+  ...tableOf<CSIDriver>(
     [
-      truth('AttachRequired'),
-      truth('PodInfoOnMount'),
-      truth('StorageCapacity'),
+      booleanColumn('AttachRequired'),
+      booleanColumn('PodInfoOnMount'),
+      booleanColumn('StorageCapacity'),
       text('TokenRequests'),
-      truth('RequiresRepublish'),
+      booleanColumn('RequiresRepublish'),
       text('Modes'),
     ],
     ({ spec }) => [
@@ -150,27 +150,27 @@ const csiDriver = {
 const csiNode = {
   validate: validateNodeDrivers,
   validateUpdate: validateNodeDriversUpdate,
-  ...shown<CSINode>([integer('Drivers')], ({ spec }) => [spec.drivers?.length ?? 0]),
+  ...tableOf<CSINode>([integer('Drivers')], ({ spec }) => [spec.drivers?.length ?? 0]),
 }
 
-const serviceRange = {
-  ...STATUS_ALONE,
-  validate: validateServiceRange,
-  validateUpdate: validateServiceRangeUpdate,
-  ...shown<ServiceCIDR>([text('CIDRs')], ({ spec }) => [(spec?.cidrs ?? []).join(',')]),
+const serviceCidr = {
+  ...RESETS_METADATA_ON_STATUS,
+  validate: validateServiceCidr,
+  validateUpdate: validateServiceCidrUpdate,
+  ...tableOf<ServiceCIDR>([text('CIDRs')], ({ spec }) => [(spec?.cidrs ?? []).join(',')]),
 }
 
 const volumeAttachment = {
-  ...STATUS_ALONE,
-  defaults: filling<VolumeAttachment>(
+  ...RESETS_METADATA_ON_STATUS,
+  defaults: defaulter<VolumeAttachment>(
     {},
-    { spec: filling({}, { source: filling({}, { inlineVolumeSpec: filling({}, storage) }) }) },
+    { spec: defaulter({}, { source: defaulter({}, { inlineVolumeSpec: defaulter({}, volumeSourceDefaults) }) }) },
   ),
   validate: validateAttachment,
   validateUpdate: validateAttachmentUpdate,
   prepareCreate: (object: VolumeAttachment) => ({ ...object, status: { attached: false } }),
-  ...shown<VolumeAttachment>(
-    [{ ...text('Attacher'), format: 'name' }, text('PV'), text('Node'), truth('Attached')],
+  ...tableOf<VolumeAttachment>(
+    [{ ...text('Attacher'), format: 'name' }, text('PV'), text('Node'), booleanColumn('Attached')],
     ({ spec, status }) => [
       spec.attacher,
       spec.source.persistentVolumeName ?? '',
@@ -180,38 +180,38 @@ const volumeAttachment = {
   ),
 }
 
-const KEPT_WHILE_USED = 'kubernetes.io/vac-protection'
+const VAC_PROTECTION_FINALIZER = 'kubernetes.io/vac-protection'
 
 const volumeAttributesClass = {
   prepareCreate: (object: VolumeAttributesClass) => {
     const { finalizers = [] } = object.metadata
-    if (finalizers.includes(KEPT_WHILE_USED)) return object
-    return { ...object, metadata: { ...object.metadata, finalizers: [...finalizers, KEPT_WHILE_USED] } }
+    if (finalizers.includes(VAC_PROTECTION_FINALIZER)) return object
+    return { ...object, metadata: { ...object.metadata, finalizers: [...finalizers, VAC_PROTECTION_FINALIZER] } }
   },
   validate: validateAttributes,
   validateUpdate: validateAttributesUpdate,
-  ...shown<VolumeAttributesClass>([text('DriverName')], ({ driverName }) => [driverName]),
+  ...tableOf<VolumeAttributesClass>([text('DriverName')], ({ driverName }) => [driverName]),
 }
 
-const toleration = filling<DeviceToleration>({ operator: 'Equal' })
+const toleration = defaulter<DeviceToleration>({ operator: 'Equal' })
 
-const deviceRequest = filling<ExactDeviceRequest>(
+const deviceRequest = defaulter<ExactDeviceRequest>(
   { allocationMode: 'ExactCount', count: ({ allocationMode }) => (allocationMode === 'ExactCount' ? 1 : undefined) },
-  { tolerations: every(toleration) },
+  { tolerations: defaultEach(toleration) },
 )
 
-const claimSpec = filling<ResourceClaimSpec>(
+const claimSpec = defaulter<ResourceClaimSpec>(
   {},
   {
-    devices: filling<DeviceClaim>(
+    devices: defaulter<DeviceClaim>(
       {},
       {
-        requests: every(
-          filling<DeviceRequest>(
+        requests: defaultEach(
+          defaulter<DeviceRequest>(
             {},
             {
               exactly: deviceRequest,
-              firstAvailable: every(deviceRequest as unknown as Fill<DeviceSubRequest>),
+              firstAvailable: defaultEach(deviceRequest as unknown as Defaulter<DeviceSubRequest>),
             },
           ),
         ),
@@ -221,20 +221,23 @@ const claimSpec = filling<ResourceClaimSpec>(
 )
 
 const resourceClaim = {
-  ...STATUS_ALONE,
+  ...RESETS_METADATA_ON_STATUS,
   validateFirst: claimAccess,
   validate: validateClaim,
   validateUpdate: validateClaimUpdate,
-  defaults: filling<ResourceClaim>({}, { spec: claimSpec }),
-  ...shown<ResourceClaim>([text('State')], (claim) => [claimState(claim)]),
+  defaults: defaulter<ResourceClaim>({}, { spec: claimSpec }),
+  ...tableOf<ResourceClaim>([text('State')], (claim) => [claimState(claim)]),
 }
 
 const resourceClaimTemplate = {
   validateFirst: templateAccess,
   validate: validateTemplate,
   validateUpdate: validateTemplateUpdate,
-  defaults: filling<ResourceClaimTemplate>({}, { spec: filling<ResourceClaimTemplateSpec>({}, { spec: claimSpec }) }),
-  ...BY_NAME,
+  defaults: defaulter<ResourceClaimTemplate>(
+    {},
+    { spec: defaulter<ResourceClaimTemplateSpec>({}, { spec: claimSpec }) },
+  ),
+  ...NAME_AND_AGE,
 }
 
 /** The STATE column of a ResourceClaim. */
@@ -247,9 +250,9 @@ function claimState({ metadata, status }: ResourceClaim): string {
 }
 
 const resourceSlice = {
-  prepareCreate: (slice: ResourceSlice, { now }: KindContext) => preparedSlice(slice, timestamp(now)),
-  prepareUpdate: (slice: ResourceSlice, old: ResourceSlice, _door: string, { now }: KindContext) =>
-    counted(preparedSlice(slice, timestamp(now)), old, specChanged(slice, old)),
+  prepareCreate: (slice: ResourceSlice, { now }: KindContext) => prepareResourceSlice(slice, timestamp(now)),
+  prepareUpdate: (slice: ResourceSlice, old: ResourceSlice, _subresource: string, { now }: KindContext) =>
+    bumpGenerationIf(prepareResourceSlice(slice, timestamp(now)), old, specChanged(slice, old)),
   validate: validateSlice,
   validateUpdate: validateSliceUpdate,
   warnings: ({ spec: { driver } }: ResourceSlice) =>
@@ -260,21 +263,21 @@ const resourceSlice = {
     'spec.nodeName': ({ spec }: ResourceSlice) => spec.nodeName ?? '',
     'spec.driver': ({ spec }: ResourceSlice) => spec.driver,
   },
-  ...shown<ResourceSlice>([text('Node'), text('Driver'), text('Pool')], ({ spec }) => [
+  ...tableOf<ResourceSlice>([text('Node'), text('Driver'), text('Pool')], ({ spec }) => [
     spec.nodeName ?? '',
     spec.driver,
     spec.pool.name,
   ]),
 }
 
-const withPrecedence: Fill<FlowSchemaSpec> = (spec) =>
+const withPrecedence: Defaulter<FlowSchemaSpec> = (spec) =>
   spec.matchingPrecedence ? spec : { ...spec, matchingPrecedence: 1000 }
 
 const flowSchema = {
-  ...STATUS_ALONE,
+  ...RESETS_METADATA_ON_STATUS,
   validate: validateFlowSchema,
-  validateUpdate: throughSpec(validateFlowSchema, observed),
-  defaults: filling<FlowSchema>({}, { spec: withPrecedence }),
+  validateUpdate: validateBySubresource(validateFlowSchema, validateFlowControlStatus),
+  defaults: defaulter<FlowSchema>({}, { spec: withPrecedence }),
   columns: [
     NAME,
     text('PriorityLevel'),
@@ -296,32 +299,32 @@ const flowSchema = {
 }
 
 /** Zero counts as unset. */
-const queuing: Fill<QueuingConfiguration> = (given) => ({
-  ...given,
-  queues: given.queues || 64,
-  handSize: given.handSize || 8,
-  queueLengthLimit: given.queueLengthLimit || 50,
+const queuing: Defaulter<QueuingConfiguration> = (config) => ({
+  ...config,
+  queues: config.queues || 64,
+  handSize: config.handSize || 8,
+  queueLengthLimit: config.queueLengthLimit || 50,
 })
 
 const priorityLevel = {
-  ...STATUS_ALONE,
+  ...RESETS_METADATA_ON_STATUS,
   validate: validatePriorityLevel,
-  validateUpdate: throughSpec(validatePriorityLevel, observed),
-  defaults: filling<PriorityLevelConfiguration>(
+  validateUpdate: validateBySubresource(validatePriorityLevel, validateFlowControlStatus),
+  defaults: defaulter<PriorityLevelConfiguration>(
     {},
     {
-      spec: filling<PriorityLevelConfigurationSpec>(
+      spec: defaulter<PriorityLevelConfigurationSpec>(
         {},
         {
-          limited: filling<LimitedPriorityLevelConfiguration>(
+          limited: defaulter<LimitedPriorityLevelConfiguration>(
             { nominalConcurrencyShares: 30, lendablePercent: 0 },
-            { limitResponse: filling<LimitResponse>({}, { queuing }) },
+            { limitResponse: defaulter<LimitResponse>({}, { queuing }) },
           ),
         },
       ),
     },
   ),
-  ...shown<PriorityLevelConfiguration>(
+  ...tableOf<PriorityLevelConfiguration>(
     ['Type', 'NominalConcurrencyShares', 'Queues', 'HandSize', 'QueueLengthLimit'].map(text),
     ({ spec }) => {
       const queues = spec?.limited?.limitResponse?.queuing
@@ -338,15 +341,15 @@ const priorityLevel = {
 
 /** The CONDITION column of a CertificateSigningRequest, such as `Approved,Issued`. */
 export function requestState({ status }: CertificateSigningRequest): string {
-  const said = (status?.conditions ?? []).map(({ type }) => type)
-  const decision = said.includes('Denied') ? 'Denied' : said.includes('Approved') ? 'Approved' : 'Pending'
-  return [decision, ...(said.includes('Failed') ? ['Failed'] : []), ...(status?.certificate ? ['Issued'] : [])].join(
+  const types = (status?.conditions ?? []).map(({ type }) => type)
+  const decision = types.includes('Denied') ? 'Denied' : types.includes('Approved') ? 'Approved' : 'Pending'
+  return [decision, ...(types.includes('Failed') ? ['Failed'] : []), ...(status?.certificate ? ['Issued'] : [])].join(
     ',',
   )
 }
 
 /** Fills in missing condition timestamps. */
-function withTimes(object: CertificateSigningRequest, now: string): CertificateSigningRequest {
+function withConditionTimes(object: CertificateSigningRequest, now: string): CertificateSigningRequest {
   const { conditions } = object.status ?? {}
   if (!conditions?.some((one) => !one.lastUpdateTime || !one.lastTransitionTime)) return object
   const timed = conditions.map((one) => ({
@@ -358,7 +361,7 @@ function withTimes(object: CertificateSigningRequest, now: string): CertificateS
 }
 
 /** Overwrites the requester fields with the authenticated user. */
-function withAuthor(object: CertificateSigningRequest, { user }: KindContext): CertificateSigningRequest {
+function withRequester(object: CertificateSigningRequest, { user }: KindContext): CertificateSigningRequest {
   const { username: _name, uid: _uid, groups: _groups, extra: _extra, ...spec } = object.spec
   const { name, uid, groups, extra } = user
   return {
@@ -379,12 +382,12 @@ const signingRequest = {
   prepareUpdate: (
     object: CertificateSigningRequest,
     old: CertificateSigningRequest,
-    _door: string,
+    _subresource: string,
     { now }: KindContext,
-  ) => withTimes({ ...object, spec: old.spec }, timestamp(now)),
+  ) => withConditionTimes({ ...object, spec: old.spec }, timestamp(now)),
   validate: validateSigningRequest,
   validateUpdate: validateSigningRequestUpdate,
-  prepareCreate: withAuthor,
+  prepareCreate: withRequester,
   fields: { 'spec.signerName': ({ spec }: CertificateSigningRequest) => spec.signerName },
   columns: [NAME, AGE, ...['SignerName', 'Requestor', 'RequestedDuration', 'Condition'].map(text)],
   row: (object: CertificateSigningRequest, nowUnix: number): readonly Cell[] => [
@@ -404,12 +407,12 @@ const availableText = (condition: { readonly status?: string; readonly reason?: 
 
 /** A local APIService is always available. */
 const apiService = {
-  ...STATUS_ALONE,
-  defaults: filling<APIService>({}, { spec: filling({}, { service: filling({ port: 443 }) }) }),
+  ...RESETS_METADATA_ON_STATUS,
+  defaults: defaulter<APIService>({}, { spec: defaulter({}, { service: defaulter({ port: 443 }) }) }),
   nameFormat: pathSegment,
   plainFinalizers: true,
   validate: validateAPIService,
-  validateUpdate: throughSpec(validateAPIService, validateAPIServiceStatus),
+  validateUpdate: validateBySubresource(validateAPIService, validateAPIServiceStatus),
   prepareCreate: (object: APIService, { now }: KindContext) => ({
     ...object,
     status: object.spec?.service
@@ -426,25 +429,25 @@ const apiService = {
           ],
         },
   }),
-  ...shown<APIService>([text('Service'), text('Available')], ({ spec, status }) => [
+  ...tableOf<APIService>([text('Service'), text('Available')], ({ spec, status }) => [
     spec?.service ? `${spec.service.namespace}/${spec.service.name}` : 'Local',
     availableText(status?.conditions?.find(({ type }) => type === 'Available')),
   ]),
 }
 
-const PLAIN_KINDS: Readonly<Record<ResourceName, object>> = {
+const PARTIAL_STRATEGIES: Readonly<Record<ResourceName, object>> = {
   'csidrivers.storage.k8s.io': csiDriver,
   'csinodes.storage.k8s.io': csiNode,
   'csistoragecapacities.storage.k8s.io': { validate: validateCapacity, validateUpdate: validateCapacityUpdate },
   'volumeattachments.storage.k8s.io': volumeAttachment,
   'volumeattributesclasses.storage.k8s.io': volumeAttributesClass,
   'ipaddresses.networking.k8s.io': ipAddressRules,
-  'servicecidrs.networking.k8s.io': serviceRange,
+  'servicecidrs.networking.k8s.io': serviceCidr,
   'deviceclasses.resource.k8s.io': {
     nameFormat: longName,
     validate: validateClass,
     validateUpdate: validateClass,
-    ...BY_NAME,
+    ...NAME_AND_AGE,
   },
   'resourceclaimtemplates.resource.k8s.io': resourceClaimTemplate,
   'resourceclaims.resource.k8s.io': resourceClaim,
@@ -456,4 +459,5 @@ const PLAIN_KINDS: Readonly<Record<ResourceName, object>> = {
 }
 
 /** The additions to a kind's generic strategy. */
-export const plainKind = (resource: ResourceName): Partial<AnyStrategy> | undefined => PLAIN_KINDS[resource]
+export const partialStrategyOf = (resource: ResourceName): Partial<AnyStrategy> | undefined =>
+  PARTIAL_STRATEGIES[resource]

@@ -5,13 +5,16 @@
  */
 import type { KubeObject } from '../api/object.ts'
 
-export function statusAlone<T extends KubeObject>(object: T, old: T, door: string): T {
-  if (door !== 'status') return object
-  const { labels: _, annotations: __, finalizers: ___, ownerReferences: ____, ...own } = object.metadata
+export function resetObjectMetaForStatus<T extends KubeObject>(object: T, old: T, subresource: string): T {
+  if (subresource !== 'status') return object
+  const { labels: _, annotations: __, finalizers: ___, ownerReferences: ____, ...rest } = object.metadata
   const { labels, annotations, finalizers, ownerReferences } = old.metadata
-  const kept = Object.entries({ labels, annotations, finalizers, ownerReferences })
-  return { ...object, metadata: { ...own, ...Object.fromEntries(kept.filter(([, value]) => value !== undefined)) } }
+  const preserved = Object.entries({ labels, annotations, finalizers, ownerReferences })
+  return {
+    ...object,
+    metadata: { ...rest, ...Object.fromEntries(preserved.filter(([, value]) => value !== undefined)) },
+  }
 }
 
 /** For kinds without a `prepareUpdate` of their own. */
-export const STATUS_ALONE = { statusAlone: true, prepareUpdate: statusAlone } as const
+export const RESETS_METADATA_ON_STATUS = { isStatusOnly: true, prepareUpdate: resetObjectMetaForStatus } as const

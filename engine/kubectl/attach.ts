@@ -4,11 +4,18 @@
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/{run,debug,attach}
  */
-import { isList, type Tree, type TreeMap, treeAt } from '../std/tree.ts'
-import { type Ending, goOn, type Invocation, type Progress } from './command.ts'
-import { fallSilent, isRefusal, messageOf, type Refusal, refuse, refusedByServer } from './refusal.ts'
-import { ACCEPT_TYPED, ask, complain, type Session, say, send, statusOf } from './session.ts'
-import { type Connection, canUseTerminal, connectionTo, converse, stayConnected, typedIn } from './stream.ts'
+import { isList, type JsonObject, type JsonValue, jsonAtPath } from '../std/tree.ts'
+import { type CommandResult, continueWith, type Invocation, type Progress } from './command.ts'
+import { exitError, isKubectlError, type KubectlError, kubectlError, messageOf, serverError } from './refusal.ts'
+import { ACCEPT_TYPED, requestObject, type Session, send, statusOf, writeStderr, writeStdout } from './session.ts'
+import {
+  canUseTerminal,
+  connectionTo,
+  pollAndPrint,
+  readStdin,
+  type StreamConnection,
+  stayConnected,
+} from './stream.ts'
 
 export const ATTACH_NOTES = `All commands and output from this session will be recorded in container logs, including credentials and sensitive information passed through the command prompt.
 If you don't see a command prompt, try pressing enter.
@@ -34,148 +41,148 @@ export interface Attachment {
 }
 
 /** The hint on how to reattach, printed when an interactive session ends. */
-export function farewell(
+export function reattachMessage(
   attachment: Pick<Attachment, 'namespace' | 'name' | 'container' | 'stdin' | 'tty' | 'quiet' | 'isEphemeral'>,
 ): string {
   const { name, container, namespace, stdin, tty, quiet, isEphemeral } = attachment
-  const way = `'kubectl attach ${name} -c ${container} -n ${namespace} -i -t'`
+  const command = `'kubectl attach ${name} -c ${container} -n ${namespace} -i -t'`
   if (!stdin || !tty || quiet) return ''
   return isEphemeral
-    ? `Session ended, the ephemeral container will not be restarted but may be reattached using ${way} if it is still running\n`
-    : `Session ended, resume using ${way} command\n`
+    ? `Session ended, the ephemeral container will not be restarted but may be reattached using ${command} if it is still running\n`
+    : `Session ended, resume using ${command} command\n`
 }
 
-interface Stage {
+interface AttachState {
   readonly attachment: Attachment
   readonly step: 'starting' | 'attached' | 'ending'
-  readonly connection?: Connection
+  readonly connection?: StreamConnection
   /** The prompt that the container printed before the attach. */
   readonly prompt?: string
   /** Input buffered until the stream is open. */
   readonly typed?: string
 }
 
-const COMPLETED = ['Succeeded', 'Failed']
+const TERMINAL_PHASES = ['Succeeded', 'Failed']
 
 const podPath = ({ namespace, name }: Attachment): string => `/api/v1/namespaces/${namespace}/pods/${name}`
 
 const STATUSES = ['containerStatuses', 'ephemeralContainerStatuses']
 
-function stateOf(pod: TreeMap, container: string): Tree | undefined {
+function stateOf(pod: JsonObject, container: string): JsonValue | undefined {
   const statuses = STATUSES.flatMap((field) => {
-    const found = treeAt(pod, 'status', field)
+    const found = jsonAtPath(pod, 'status', field)
     return isList(found) ? found : []
   })
-  return treeAt(
-    statuses.find((status) => treeAt(status, 'name') === container),
+  return jsonAtPath(
+    statuses.find((status) => jsonAtPath(status, 'name') === container),
     'state',
   )
 }
 
-export const beginAttachment = (session: Session, attachment: Attachment): Ending =>
-  follow(session, { attachment, step: 'starting', typed: typedIn(session) })
+export const beginAttachment = (session: Session, attachment: Attachment): CommandResult =>
+  follow(session, { attachment, step: 'starting', typed: readStdin(session) })
 
-export const followAttachment = ({ session }: Invocation, progress: Progress): Ending => {
-  const stage = progress as Stage
-  const typed = (stage.typed ?? '') + typedIn(session)
+export const followAttachment = ({ session }: Invocation, progress: Progress): CommandResult => {
+  const stage = progress as AttachState
+  const typed = (stage.typed ?? '') + readStdin(session)
   return follow(session, { ...stage, typed })
 }
 
-function follow(session: Session, stage: Stage): Ending {
+function follow(session: Session, stage: AttachState): CommandResult {
   const { attachment, step } = stage
-  if (step === 'attached') return converseOn(session, stage, stage.connection!)
-  const pod = ask(session, { method: 'GET', path: podPath(attachment), accept: ACCEPT_TYPED })
-  if (isRefusal(pod)) return pod
+  if (step === 'attached') return pumpStreams(session, stage, stage.connection!)
+  const pod = requestObject(session, { method: 'GET', path: podPath(attachment), accept: ACCEPT_TYPED })
+  if (isKubectlError(pod)) return pod
   const state = stateOf(pod, attachment.container)
-  const terminated = treeAt(state, 'terminated')
-  if (step === 'ending') return terminated ? ended(session, attachment, terminated) : goOn(stage, 100)
-  if (COMPLETED.includes(String(treeAt(pod, 'status', 'phase')))) return tellLog(session, attachment)
-  if (treeAt(state, 'running') || terminated) return join(session, stage)
+  const terminated = jsonAtPath(state, 'terminated')
+  if (step === 'ending') return terminated ? reportExit(session, attachment, terminated) : continueWith(stage, 100)
+  if (TERMINAL_PHASES.includes(String(jsonAtPath(pod, 'status', 'phase')))) return printLog(session, attachment)
+  if (jsonAtPath(state, 'running') || terminated) return attach(session, stage)
   if (session.client.now > attachment.until)
-    return removed(session, attachment) ?? refuse('timed out waiting for the condition')
+    return deletePodIfRequested(session, attachment) ?? kubectlError('timed out waiting for the condition')
   return { goesOn: stage, lookAgainAfter: 100, ...(attachment.stdin && { readsInput: true }) }
 }
 
 /** Fetches the container's log. */
-function logOf(session: Session, attachment: Attachment): string | Refusal {
-  const answer = send(session, {
+function fetchLog(session: Session, attachment: Attachment): string | KubectlError {
+  const response = send(session, {
     method: 'GET',
     path: `${podPath(attachment)}/log`,
     query: { container: attachment.container },
     accept: 'application/json, */*',
   })
-  if (isRefusal(answer)) return answer
-  if (answer.code >= 400) return refusedByServer(statusOf(answer))
-  return typeof answer.body === 'string' ? answer.body : ''
+  if (isKubectlError(response)) return response
+  if (response.code >= 400) return serverError(statusOf(response))
+  return typeof response.body === 'string' ? response.body : ''
 }
 
 /** Prints the container's log when attaching is not possible. */
-function tellLog(session: Session, attachment: Attachment): Ending {
-  const log = logOf(session, attachment)
-  if (isRefusal(log)) return removed(session, attachment) ?? log
-  say(session, log)
+function printLog(session: Session, attachment: Attachment): CommandResult {
+  const log = fetchLog(session, attachment)
+  if (isKubectlError(log)) return deletePodIfRequested(session, attachment) ?? log
+  writeStdout(session, log)
   return leave(session, attachment)
 }
 
-function join(session: Session, stage: Stage): Ending {
+function attach(session: Session, stage: AttachState): CommandResult {
   const { attachment } = stage
-  const log = logOf(session, attachment)
-  if (isRefusal(log)) complain(session, `warning: couldn't fetch pre-attach logs: ${messageOf(log)}\n`)
+  const log = fetchLog(session, attachment)
+  if (isKubectlError(log)) writeStderr(session, `warning: couldn't fetch pre-attach logs: ${messageOf(log)}\n`)
   // An unterminated last line is a prompt, so it is printed after the attach notices.
-  const [, lines = '', prompt = ''] = isRefusal(log) ? [] : /^(.*\n)?(.*)$/s.exec(log)!
-  say(session, lines)
+  const [, lines = '', prompt = ''] = isKubectlError(log) ? [] : /^(.*\n)?(.*)$/s.exec(log)!
+  writeStdout(session, lines)
   const tty = canUseTerminal(session, attachment.tty)
-  if (!attachment.quiet) complain(session, ATTACH_NOTES)
+  if (!attachment.quiet) writeStderr(session, ATTACH_NOTES)
   const connection = connectionTo('attach', attachment, { stdin: attachment.stdin, tty })
   return { ...stayConnected({ ...stage, step: 'attached', connection, prompt }, connection), lookAgainAfter: 1 }
 }
 
-function converseOn(session: Session, stage: Stage, before: Connection): Ending {
+function pumpStreams(session: Session, stage: AttachState, before: StreamConnection): CommandResult {
   const { attachment, typed = '', prompt = '' } = stage
-  say(session, prompt)
-  const exchanged = converse(session, before, typed)
-  if (isRefusal(exchanged)) {
-    const warning = `warning: couldn't attach to pod/${attachment.name}, falling back to streaming logs: ${messageOf(exchanged)}\n`
-    complain(session, warning)
-    return tellLog(session, attachment)
+  writeStdout(session, prompt)
+  const result = pollAndPrint(session, before, typed)
+  if (isKubectlError(result)) {
+    const warning = `warning: couldn't attach to pod/${attachment.name}, falling back to streaming logs: ${messageOf(result)}\n`
+    writeStderr(session, warning)
+    return printLog(session, attachment)
   }
-  const { code, connection } = exchanged
+  const { code, connection } = result
   return code === undefined
     ? stayConnected({ attachment, step: 'attached', connection }, connection)
     : finish(session, stage)
 }
 
-const leave = (session: Session, attachment: Attachment): Ending =>
-  attachment.tellsEnd ? follow(session, { attachment, step: 'ending' }) : removed(session, attachment)
+const leave = (session: Session, attachment: Attachment): CommandResult =>
+  attachment.tellsEnd ? follow(session, { attachment, step: 'ending' }) : deletePodIfRequested(session, attachment)
 
-function finish(session: Session, { attachment }: Stage): Ending {
-  say(session, farewell(attachment))
+function finish(session: Session, { attachment }: AttachState): CommandResult {
+  writeStdout(session, reattachMessage(attachment))
   return leave(session, attachment)
 }
 
-function removed(session: Session, attachment: Attachment): Refusal | undefined {
+function deletePodIfRequested(session: Session, attachment: Attachment): KubectlError | undefined {
   if (!attachment.removes) return undefined
   const { grace } = attachment
-  const gone = ask(session, {
+  const deleted = requestObject(session, {
     method: 'DELETE',
     path: podPath(attachment),
     ...(grace !== undefined && { contentType: 'application/json', body: { gracePeriodSeconds: grace } }),
   })
-  if (isRefusal(gone)) return gone
-  say(
+  if (isKubectlError(deleted)) return deleted
+  writeStdout(
     session,
     `pod "${attachment.name}" ${grace === 0 ? 'force deleted' : 'deleted'} from ${attachment.namespace} namespace\n`,
   )
   return undefined
 }
 
-function ended(session: Session, attachment: Attachment, terminated: Tree): Ending {
-  const code = Number(treeAt(terminated, 'exitCode') ?? 0)
-  const problem = removed(session, attachment)
-  if (problem || code === 0) return problem
-  complain(
+function reportExit(session: Session, attachment: Attachment, terminated: JsonValue): CommandResult {
+  const code = Number(jsonAtPath(terminated, 'exitCode') ?? 0)
+  const error = deletePodIfRequested(session, attachment)
+  if (error || code === 0) return error
+  writeStderr(
     session,
-    `pod ${attachment.namespace}/${attachment.name} terminated (${String(treeAt(terminated, 'reason'))})\n`,
+    `pod ${attachment.namespace}/${attachment.name} terminated (${String(jsonAtPath(terminated, 'reason'))})\n`,
   )
-  return fallSilent(code)
+  return exitError(code)
 }

@@ -6,14 +6,14 @@
 import type { Millis } from '../std/time.ts'
 import type { Completion } from './completion.ts'
 import type { Flags, FlagValues } from './flags.ts'
-import type { Refusal } from './refusal.ts'
+import type { KubectlError } from './refusal.ts'
 import type { Session } from './session.ts'
 
 /** Serializable state from which a long-running command resumes. */
 export type Progress = object
 
 /** The result of a command that is still running: its saved state and the maximum delay until it is resumed. */
-export interface GoesOn {
+export interface Continuation {
   readonly goesOn: Progress
   readonly lookAgainAfter: Millis
   /** A program to run first in the same terminal. `follow` receives its result as `ended`. */
@@ -25,7 +25,7 @@ export interface GoesOn {
   readonly readsInput?: boolean | 'keys'
 }
 
-export type Ending = undefined | Refusal | GoesOn
+export type CommandResult = undefined | KubectlError | Continuation
 
 export interface Invocation {
   /** `kubectl create secret tls` */
@@ -38,7 +38,7 @@ export interface Invocation {
 }
 
 /** The result of a program that a command started. */
-export interface EndedProgram {
+export interface ProgramResult {
   readonly code: number
   readonly output: string
 }
@@ -67,21 +67,25 @@ export interface Command {
   readonly hidden?: true
   readonly deprecated?: string
   /** If absent, the command only has subcommands and prints its help. */
-  readonly run?: (invocation: Invocation) => Ending
+  readonly run?: (invocation: Invocation) => CommandResult
   /** Resumes the command from the state that `run` or the previous `follow` returned. */
-  readonly follow?: (invocation: Invocation, progress: Progress, ended?: EndedProgram) => Ending
+  readonly follow?: (invocation: Invocation, progress: Progress, ended?: ProgramResult) => CommandResult
   /** Returns completions for the next argument. */
   readonly complete?: (invocation: Invocation, prefix: string) => readonly string[] | Completion | undefined
   /** `--help` shows an empty line. */
   readonly hasNoHelp?: true
   /** A parent command that exits with 0 when it is run without a subcommand. */
-  readonly helpIsEnough?: true
+  readonly succeedsWithoutSubcommand?: true
   /** The stream that help is printed to when the subcommand is missing. */
   readonly helpOn?: 'out'
   /** The exit code for errors. Defaults to 1. */
   readonly exit?: number
 }
 
-export const goOn = (goesOn: Progress, lookAgainAfter: Millis = 1000): GoesOn => ({ goesOn, lookAgainAfter })
+export const continueWith = (goesOn: Progress, lookAgainAfter: Millis = 1000): Continuation => ({
+  goesOn,
+  lookAgainAfter,
+})
 
-export const isGoingOn = (ending: Ending): ending is GoesOn => ending !== undefined && 'goesOn' in ending
+export const isContinuation = (result: CommandResult): result is Continuation =>
+  result !== undefined && 'goesOn' in result

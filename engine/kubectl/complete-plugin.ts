@@ -5,16 +5,16 @@
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/plugin/plugin_completion.go
  */
 import type { Client } from './client.ts'
-import type { Command, EndedProgram } from './command.ts'
+import type { Command, ProgramResult } from './command.ts'
 import { type Completion, completionOutcome, NO_FILES } from './completion.ts'
 import { commandNamed } from './find-command.ts'
-import type { Outcome, Running } from './outcome.ts'
+import type { Outcome, RunningCommand } from './outcome.ts'
 import { baseName } from './paths.ts'
 
-export const described = (name: string, about: string): string => `${name}\t${about}`
+export const withDescription = (name: string, description: string): string => `${name}\t${description}`
 
 /** Plugins do not inherit the global flags. */
-export const CLEARED = '[Debug] Cleared global flags for plugin completion\n'
+export const CLEARED_FLAGS_MESSAGE = '[Debug] Cleared global flags for plugin completion\n'
 
 /** The command path of each plugin: `kubectl-deep-er_and` is `deep er-and`. */
 const pluginPaths = ({ programs }: Client): readonly (readonly string[])[] =>
@@ -30,8 +30,8 @@ export function pluginCommands(
   path: readonly string[],
   client: Client,
 ): readonly { readonly name: string; readonly short: string }[] {
-  const below = pluginPaths(client).filter((words) => path.every((word, index) => words[index] === word))
-  const names = new Set(below.flatMap((words) => words[path.length] ?? []))
+  const children = pluginPaths(client).filter((words) => path.every((word, index) => words[index] === word))
+  const names = new Set(children.flatMap((words) => words[path.length] ?? []))
   return [...names]
     .filter((name) => path.length > 0 || !commandNamed(commands, name))
     .map((name) => ({ name, short: `The command ${name} is a plugin installed by the user` }))
@@ -47,7 +47,7 @@ function pluginDepth(root: Command, words: readonly string[], client: Client): n
 }
 
 /** Completes a line that starts with a plugin's name. Returns undefined for other lines. */
-export function pluginLine(
+export function completePluginLine(
   root: Command,
   words: readonly string[],
   client: Client,
@@ -57,14 +57,16 @@ export function pluginLine(
   const prefix = words.at(-1) ?? ''
   const depth = pluginDepth(root, before, client)
   if (depth === 0) return undefined
-  const below = depth < before.length ? [] : pluginCommands(root, before, client)
-  const offered = below.filter(({ name }) => name.startsWith(prefix)).map(({ name, short }) => described(name, short))
+  const children = depth < before.length ? [] : pluginCommands(root, before, client)
+  const offered = children
+    .filter(({ name }) => name.startsWith(prefix))
+    .map(({ name, short }) => withDescription(name, short))
   const name = before
     .slice(0, depth)
     .map((word) => word.replaceAll('-', '_'))
     .join('-')
   const helper = `kubectl_complete-${name}`
-  const err = `${CLEARED}[Debug] About to look for: ${helper}\n`
+  const err = `${CLEARED_FLAGS_MESSAGE}[Debug] About to look for: ${helper}\n`
   const program = client.programs?.().find((path) => baseName(path) === helper)
   if (program === undefined) {
     const missing = `[Debug] Plugin kubectl-${name} does not provide a matching completion executable\n`
@@ -84,14 +86,16 @@ export function pluginLine(
 }
 
 /** Parses the completion executable's output. The last line can be a directive. */
-function saidBy({ code, output }: EndedProgram): Completion {
+function parseCompletionOutput({ code, output }: ProgramResult): Completion {
   const lines = code === 0 ? output.split('\n').filter((line) => line !== '') : []
-  const hint = /^:(\d+)$/.exec(lines.at(-1) ?? '')
-  return hint ? { words: lines.slice(0, -1), directive: Number(hint[1]) } : { words: lines, directive: 0 }
+  const directiveMatch = /^:(\d+)$/.exec(lines.at(-1) ?? '')
+  return directiveMatch
+    ? { words: lines.slice(0, -1), directive: Number(directiveMatch[1]) }
+    : { words: lines, directive: 0 }
 }
 
-export function pluginCompleted({ argv, progress }: Running, ended: EndedProgram | undefined): Outcome {
-  const { words, directive } = ended ? saidBy(ended) : { words: [], directive: NO_FILES }
+export function finishPluginCompletion({ argv, progress }: RunningCommand, ended: ProgramResult | undefined): Outcome {
+  const { words, directive } = ended ? parseCompletionOutput(ended) : { words: [], directive: NO_FILES }
   const { offered } = progress as { readonly offered: readonly string[] }
   return completionOutcome({ words: [...offered, ...words], directive }, '', argv[0] === '__complete')
 }

@@ -4,18 +4,18 @@
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/util/completion/completion.go
  */
-import type { TreeMap } from '../std/tree.ts'
+import type { JsonObject } from '../std/tree.ts'
 import type { Command, Invocation } from './command.ts'
 import { type Completion, FILTER_EXTENSIONS, NO_COMPLETION, NO_FILES, NO_SPACE } from './completion.ts'
 import { listAt } from './describe/text.ts'
 import { discover, preferredOnly, resourceFor, resourceName } from './discovery.ts'
 import { loadConfig } from './kubeconfig.ts'
-import { podFor } from './pods.ts'
-import { isRefusal } from './refusal.ts'
+import { podForObject } from './pods.ts'
+import { isKubectlError } from './refusal.ts'
 import type { Session } from './session.ts'
-import { findObjects, getListing, itemsOf, nameAt, namespaceOf } from './targets.ts'
+import { findObjects, itemsOf, listObjects, nameAt, namespaceOf } from './targets.ts'
 
-const words = (list: readonly string[], prefix: string): Completion => ({
+const matchPrefix = (list: readonly string[], prefix: string): Completion => ({
   words: list.filter((word) => word.startsWith(prefix)),
   directive: NO_FILES,
 })
@@ -23,7 +23,7 @@ const words = (list: readonly string[], prefix: string): Completion => ({
 /** The names of the resource types that support a verb. */
 export function typeNames({ session }: Invocation, verb = 'get'): readonly string[] {
   const resources = discover(session)
-  if (isRefusal(resources)) return []
+  if (isKubectlError(resources)) return []
   return preferredOnly(resources)
     .filter((resource) => resource.verbs.includes(verb))
     .sort((a, b) => (`${a.group} ${a.plural}` < `${b.group} ${b.plural}` ? -1 : 1))
@@ -39,20 +39,20 @@ export const objectNames = (invocation: Invocation, types: string, namespace?: s
 
 function namesOf({ session, flags }: Invocation, type: string, namespace?: string): readonly string[] {
   const resource = resourceFor(session, type, 5)
-  if (isRefusal(resource)) return []
+  if (isKubectlError(resource)) return []
   const listing = {
     resource,
     namespace: resource.namespaced ? (namespace ?? namespaceOf(session)) : undefined,
     labelSelector: flags.given('selector') ? flags.text('selector') : '',
     fieldSelector: '',
   }
-  const list = getListing(session, listing, {}, CHUNK)
-  return isRefusal(list) ? [] : itemsOf(list, resource).map(nameAt)
+  const list = listObjects(session, listing, {}, CHUNK)
+  return isKubectlError(list) ? [] : itemsOf(list, resource).map(nameAt)
 }
 
-const configNames = (invocation: Invocation, part: 'contexts' | 'clusters' | 'users'): readonly string[] => {
+const configNames = (invocation: Invocation, section: 'contexts' | 'clusters' | 'users'): readonly string[] => {
   const config = loadConfig(invocation.session.client, invocation.flags)
-  return isRefusal(config) ? [] : Object.keys(config[part])
+  return isKubectlError(config) ? [] : Object.keys(config[section])
 }
 
 const GET_OUTPUTS = [
@@ -72,17 +72,17 @@ const GET_OUTPUTS = [
   'wide',
 ]
 
-function objectNamed(session: Session, ...args: readonly string[]): TreeMap | undefined {
+function objectNamed(session: Session, ...args: readonly string[]): JsonObject | undefined {
   const found = findObjects(session, { args })
-  return isRefusal(found) ? undefined : found.targets[0]?.object
+  return isKubectlError(found) ? undefined : found.targets[0]?.object
 }
 
 /** Resolves `NAME` or `TYPE/NAME` to a Pod. Like upstream, it then fetches that Pod by name. */
-function podNamed(session: Session, name: string): TreeMap | undefined {
+function podNamed(session: Session, name: string): JsonObject | undefined {
   if (!name.includes('/')) return objectNamed(session, 'pod', name)
   const owner = objectNamed(session, name)
-  const choice = owner && podFor(session, owner, namespaceOf(session), false)
-  return !choice || isRefusal(choice) ? undefined : objectNamed(session, 'pod', nameAt(choice.pod))
+  const choice = owner && podForObject(session, owner, namespaceOf(session), false)
+  return !choice || isKubectlError(choice) ? undefined : objectNamed(session, 'pod', nameAt(choice.pod))
 }
 
 /** The containers of the Pod that the first argument refers to. */
@@ -104,7 +104,7 @@ function portPairs({ args, session }: Invocation, prefix: string): readonly stri
 }
 
 /** Completions that are specific to one command's flag. */
-const OWN: Readonly<Record<string, (invocation: Invocation) => readonly string[]>> = {
+const COMMAND_FLAG_VALUES: Readonly<Record<string, (invocation: Invocation) => readonly string[]>> = {
   'get output': () => GET_OUTPUTS,
   'kustomize load-restrictor': () => ['LoadRestrictionsNone', 'LoadRestrictionsRootOnly'],
   'exec container': containerNames,
@@ -119,21 +119,21 @@ const IN_KUBECONFIG: Readonly<Record<string, 'contexts' | 'clusters' | 'users'>>
 
 /** Completes a flag's value. Most flags have no completions. */
 export function completeFlagValue(invocation: Invocation, command: Command, flag: string, prefix: string): Completion {
-  const own = OWN[`${command.name} ${flag}`]
-  if (own) return words(own(invocation), prefix)
+  const valuesOf = COMMAND_FLAG_VALUES[`${command.name} ${flag}`]
+  if (valuesOf) return matchPrefix(valuesOf(invocation), prefix)
   switch (flag) {
     case 'subresource':
       if (command.name === 'can-i') break
       return { words: ['status', 'scale', 'resize'], directive: NO_FILES }
     case 'namespace':
-      return words(objectNames(invocation, 'namespaces'), prefix)
+      return matchPrefix(objectNames(invocation, 'namespaces'), prefix)
     case 'filename':
       return { words: ['json', 'yaml', 'yml'], directive: FILTER_EXTENSIONS }
     default:
   }
   // A command's own flag shadows the global flag of the same name.
-  const part = flag in command.flags ? undefined : IN_KUBECONFIG[flag]
-  return part ? words(configNames(invocation, part), prefix) : { words: [], directive: 0 }
+  const section = flag in command.flags ? undefined : IN_KUBECONFIG[flag]
+  return section ? matchPrefix(configNames(invocation, section), prefix) : { words: [], directive: 0 }
 }
 
 /**
@@ -141,24 +141,24 @@ export function completeFlagValue(invocation: Invocation, command: Command, flag
  * completed.
  */
 function typesFor(invocation: Invocation, types: readonly string[], prefix: string): readonly string[] {
-  if (types.length > 0) return words(types, prefix).words
+  if (types.length > 0) return matchPrefix(types, prefix).words
   const before = prefix.slice(0, prefix.lastIndexOf(',') + 1)
-  return words(typeNames(invocation), prefix.slice(before.length)).words.map((name) => before + name)
+  return matchPrefix(typeNames(invocation), prefix.slice(before.length)).words.map((name) => before + name)
 }
 
 /** The object names of one type, except those already on the command line. */
-const namesBut = (
+const namesExcept = (
   invocation: Invocation,
   type: string,
-  taken: readonly string[],
-  shown = (name: string): string => name,
+  excluded: readonly string[],
+  format = (name: string): string => name,
 ): readonly string[] =>
   objectNames(invocation, type)
-    .map(shown)
-    .filter((name) => !taken.includes(name))
+    .map(format)
+    .filter((name) => !excluded.includes(name))
 
 /** The types that a command accepts, and whether it takes only one object. */
-interface Wanted {
+interface TypeFilter {
   readonly types?: readonly string[]
   readonly single?: boolean
 }
@@ -167,18 +167,20 @@ interface Wanted {
 export function typeThenNames(
   invocation: Invocation,
   prefix: string,
-  { types = [], single = false }: Wanted = {},
+  { types = [], single = false }: TypeFilter = {},
 ): Completion {
   const { args } = invocation
   const [first = '/'] = args
   if (!first.includes('/'))
-    return single && args.length > 1 ? NO_COMPLETION : words(namesBut(invocation, first, args.slice(1)), prefix)
+    return single && args.length > 1
+      ? NO_COMPLETION
+      : matchPrefix(namesExcept(invocation, first, args.slice(1)), prefix)
   if (single && args.length > 0) return NO_COMPLETION
   const slash = prefix.indexOf('/')
   if (slash >= 0) {
     const type = prefix.slice(0, slash)
-    return words(
-      namesBut(invocation, type, args, (name) => `${type}/${name}`),
+    return matchPrefix(
+      namesExcept(invocation, type, args, (name) => `${type}/${name}`),
       prefix,
     )
   }
@@ -193,7 +195,7 @@ export const someTypesThenNames =
   (invocation: Invocation, prefix: string): Completion =>
     typeThenNames(invocation, prefix, { types, single })
 
-const WITH_PODS = [
+const TYPES_WITH_PODS = [
   'daemonsets/',
   'deployments/',
   'pods/',
@@ -206,24 +208,24 @@ const WITH_PODS = [
 
 /** Completes a Pod, then one of its containers. */
 export const podThenContainer = (invocation: Invocation, prefix: string): Completion =>
-  invocation.args.length === 1 ? words(containerNames(invocation), prefix) : podThenNothing(invocation, prefix)
+  invocation.args.length === 1 ? matchPrefix(containerNames(invocation), prefix) : completePod(invocation, prefix)
 
 /** Completes a Pod, then one of its ports. */
 export const podThenPort = (invocation: Invocation, prefix: string): Completion =>
-  invocation.args.length === 1 ? words(portPairs(invocation, prefix), prefix) : podThenNothing(invocation, prefix)
+  invocation.args.length === 1 ? matchPrefix(portPairs(invocation, prefix), prefix) : completePod(invocation, prefix)
 
 /** Completes a Pod or a type that has Pods. If only types match, no space is appended, because a name must follow. */
-export function podThenNothing(invocation: Invocation, prefix: string): Completion {
+export function completePod(invocation: Invocation, prefix: string): Completion {
   if (invocation.args.length > 0) return NO_COMPLETION
   if (prefix.includes('/')) return typeThenNames(invocation, prefix)
-  const pods = words(objectNames(invocation, 'pods'), prefix).words
+  const pods = matchPrefix(objectNames(invocation, 'pods'), prefix).words
   const directive = pods.length > 0 ? NO_FILES : NO_FILES | NO_SPACE
-  return { words: [...pods, ...words(WITH_PODS, prefix).words], directive }
+  return { words: [...pods, ...matchPrefix(TYPES_WITH_PODS, prefix).words], directive }
 }
 
 /** Runs the command's own completion. Without one, the shell completes file names. */
 export function completeArguments(invocation: Invocation, command: Command, prefix: string): Completion {
-  const offered = command.complete?.(invocation, prefix)
-  if (offered === undefined) return { words: [], directive: 0 }
-  return 'words' in offered ? offered : words(offered, prefix)
+  const candidates = command.complete?.(invocation, prefix)
+  if (candidates === undefined) return { words: [], directive: 0 }
+  return 'words' in candidates ? candidates : matchPrefix(candidates, prefix)
 }

@@ -6,23 +6,23 @@
  */
 import type { Client } from './client.ts'
 import type { Command, Invocation } from './command.ts'
-import { CLEARED, described, pluginCommands, pluginLine } from './complete-plugin.ts'
+import { CLEARED_FLAGS_MESSAGE, completePluginLine, pluginCommands, withDescription } from './complete-plugin.ts'
 import { completeArguments, completeFlagValue } from './complete-values.ts'
 import { type Completion, completionOutcome, NO_COMPLETION, NO_FILES } from './completion.ts'
-import { type FoundCommand, findCommand, firstWord } from './find-command.ts'
-import { aloneValue, type FlagKind, type Flags, flagByShort, HELP, parseFlags, switchedOn } from './flags.ts'
+import { type FoundCommand, findCommand, firstPositionalIndex } from './find-command.ts'
+import { enabledFlags, type FlagKind, type Flags, flagByShort, HELP, noOptDefaultOf, parseFlags } from './flags.ts'
 import type { Outcome } from './outcome.ts'
-import { nothingSaid, type Session } from './session.ts'
+import { emptyOutput, type Session } from './session.ts'
 
-const visible = (command: Command): boolean => !command.hidden && !command.deprecated
+const isVisible = (command: Command): boolean => !command.hidden && !command.deprecated
 
 function subcommands(root: Command, command: Command, prefix: string, client: Client): readonly string[] {
-  const own = (command.commands ?? []).filter(visible)
+  const own = (command.commands ?? []).filter(isVisible)
   const all = command === root ? [...own, ...pluginCommands(root, [], client)] : own
   return all
     .filter(({ name }) => name.startsWith(prefix))
     .sort((a, b) => (a.name < b.name ? -1 : 1))
-    .map(({ name, short }) => described(name, short))
+    .map(({ name, short }) => withDescription(name, short))
 }
 
 /** Adds the `help` command, which completes command names, to the tree. */
@@ -42,35 +42,35 @@ function withHelp(commands: Command, client: Client): Command {
 }
 
 /** The resolved command, and the names of the flags that are already set (`given`). */
-interface Line extends FoundCommand {
+interface ParsedLine extends FoundCommand {
   readonly root: Command
   readonly given: readonly string[]
 }
 
-const REPEATED: readonly FlagKind[] = ['stringSlice', 'stringArray', 'pairs']
+const REPEATABLE_KINDS: readonly FlagKind[] = ['stringSlice', 'stringArray', 'pairs']
 
 /** Completes flag names, global flags first. If required flags are missing, only they are offered. */
-function flagNames({ root, command, flags, given }: Line, prefix: string): readonly string[] {
+function flagNames({ root, command, flags, given }: ParsedLine, prefix: string): readonly string[] {
   const all: Flags = { ...flags, help: { kind: 'bool', short: 'h', help: `help for ${command.name}` } }
   const isOwn = (name: string): boolean => command === root || name in command.flags || name === 'help'
-  const open = Object.keys(all)
+  const available = Object.keys(all)
     .filter((name) => !all[name]!.hidden && !all[name]!.deprecated)
-    .filter((name) => !given.includes(name) || REPEATED.includes(all[name]!.kind))
+    .filter((name) => !given.includes(name) || REPEATABLE_KINDS.includes(all[name]!.kind))
     .sort()
-  const offered = [...open.filter((name) => !isOwn(name)), ...open.filter(isOwn)].flatMap((name) => {
+  const candidates = [...available.filter((name) => !isOwn(name)), ...available.filter(isOwn)].flatMap((name) => {
     const { short, help } = all[name]!
     const words = [`--${name}`, ...(short ? [`-${short}`] : [])]
-    return words.filter((word) => word.startsWith(prefix)).map((word) => described(word, help))
+    return words.filter((word) => word.startsWith(prefix)).map((word) => withDescription(word, help))
   })
   const required = requiredFlags(command, given, prefix)
-  return required.length > 0 ? required : offered
+  return required.length > 0 ? required : candidates
 }
 
 /** The required flags that are not set yet. */
 const requiredFlags = ({ flags }: Command, given: readonly string[], prefix: string): readonly string[] =>
   Object.keys(flags)
     .filter((name) => flags[name]!.required && !given.includes(name) && `--${name}`.startsWith(prefix))
-    .map((name) => described(`--${name}`, flags[name]!.help))
+    .map((name) => withDescription(`--${name}`, flags[name]!.help))
 
 /** The word being completed: the value of `flag` if that is set, otherwise an argument. */
 interface LastWord {
@@ -98,56 +98,64 @@ function lastWord({ command, flags, words }: FoundCommand, prefix: string): Last
       problem: `Subcommand '${command.name}' does not support flag '${long ?? short}'`,
     }
   if (equals >= 0) return { flag: name!, prefix: prefix.slice(equals + 1), settled: words }
-  return aloneValue(flag) !== undefined
+  return noOptDefaultOf(flag) !== undefined
     ? { prefix, settled: words }
     : { flag: name!, prefix, settled: words.slice(0, -1) }
 }
 
-const NOTHING: Completion = { words: [], directive: 0 }
+const DEFAULT_COMPLETION: Completion = { words: [], directive: 0 }
 
-interface Completed {
+interface CompletionResult {
   readonly completion: Completion
   readonly err: string
 }
 
-const failed = (problem: string): Completed => ({ completion: NOTHING, err: `[Debug] [Error] ${problem}\n` })
+const completionError = (problem: string): CompletionResult => ({
+  completion: DEFAULT_COMPLETION,
+  err: `[Debug] [Error] ${problem}\n`,
+})
 
 /** Completes a flag value, a flag name, a subcommand or an argument. */
-function offers(line: Line, invocation: Invocation, { flag, prefix }: LastWord, client: Client): Completion {
+function completeWord(
+  line: ParsedLine,
+  invocation: Invocation,
+  { flag, prefix }: LastWord,
+  client: Client,
+): Completion {
   const { root, command, given } = line
   const endsFlags = invocation.dashAt >= 0
   if (flag !== undefined && !endsFlags) return completeFlagValue(invocation, command, flag, prefix)
   if (prefix.startsWith('-') && !endsFlags) return { words: flagNames(line, prefix), directive: NO_FILES }
-  const opensOthers =
+  const expectsSubcommand =
     command.commands !== undefined && invocation.args.length === 0 && !given.some((name) => name in command.flags)
-  const below = opensOthers ? subcommands(root, command, prefix, client) : []
+  const children = expectsSubcommand ? subcommands(root, command, prefix, client) : []
   const { words, directive } = completeArguments(invocation, command, prefix)
   return {
-    words: [...below, ...requiredFlags(command, given, prefix), ...words],
-    directive: opensOthers && !command.complete ? NO_FILES : directive,
+    words: [...children, ...requiredFlags(command, given, prefix), ...words],
+    directive: expectsSubcommand && !command.complete ? NO_FILES : directive,
   }
 }
 
 /** Computes the completions for the last word. */
-function completionsFor(root: Command, words: readonly string[], client: Client): Completed {
+function completionsFor(root: Command, words: readonly string[], client: Client): CompletionResult {
   const prefix = words.at(-1) ?? ''
   const before = words.slice(0, -1)
   const found = findCommand(before, root)
-  const flags = switchedOn(found.flags, client.env)
+  const flags = enabledFlags(found.flags, client.env)
   const { command, path } = found
-  if (command === root && firstWord(flags, found.words) >= 0) {
-    const { completion, err } = failed(`unable to find a command for arguments: [${before.join(' ')}]`)
-    return { completion, err: (before[0]!.startsWith('-') ? '' : CLEARED) + err }
+  if (command === root && firstPositionalIndex(flags, found.words) >= 0) {
+    const { completion, err } = completionError(`unable to find a command for arguments: [${before.join(' ')}]`)
+    return { completion, err: (before[0]!.startsWith('-') ? '' : CLEARED_FLAGS_MESSAGE) + err }
   }
   const last = lastWord({ ...found, flags }, prefix)
   const line = parseFlags(flags, last.settled)
   if ('problem' in line)
-    return failed(`Error while parsing flags from args [${last.settled.join(' ')}]: ${line.problem}`)
-  if (last.problem && line.dashAt < 0) return failed(last.problem)
+    return completionError(`Error while parsing flags from args [${last.settled.join(' ')}]: ${line.problem}`)
+  if (last.problem && line.dashAt < 0) return completionError(last.problem)
   if (line.help) return { completion: NO_COMPLETION, err: '' }
-  const session: Session = { client, commandPath: '__complete', flags: line.values, said: nothingSaid() }
+  const session: Session = { client, commandPath: '__complete', flags: line.values, said: emptyOutput() }
   const invocation = { path, args: line.args, dashAt: line.dashAt, flags: line.values, session }
-  const completion = offers({ ...found, flags, root, given: line.given }, invocation, last, client)
+  const completion = completeWord({ ...found, flags, root, given: line.given }, invocation, last, client)
   return { completion, err: session.said.err }
 }
 
@@ -159,7 +167,7 @@ export function completeLine(
   withDescriptions: boolean,
 ): Outcome {
   const root = withHelp(commands, client)
-  const plugin = pluginLine(root, words, client, withDescriptions)
+  const plugin = completePluginLine(root, words, client, withDescriptions)
   if (plugin) return plugin
   const { completion, err } = completionsFor(root, words, client)
   const outcome = completionOutcome(completion, err, withDescriptions)

@@ -9,13 +9,13 @@
 import { goQuote } from '../std/go-text.ts'
 import { goJsonOf } from '../std/go-value.ts'
 import { klogLine, type LogLevel } from '../std/klog.ts'
-import { rememberedByText } from '../std/remembered.ts'
-import { isList, isMap, type Tree, treeAt } from '../std/tree.ts'
+import { memoizeByString } from '../std/remembered.ts'
+import { isList, isMap, type JsonValue, jsonAtPath } from '../std/tree.ts'
 import { connectionOf } from './kubeconfig.ts'
 import { baseDirectory } from './paths.ts'
-import { isRefusal, type Refusal, refuse, refusedByServer } from './refusal.ts'
-import { PROCESS } from './request-log.ts'
-import { complain, type Session, send, statusOf, timeLimit, warn } from './session.ts'
+import { isKubectlError, type KubectlError, kubectlError, serverError } from './refusal.ts'
+import { KUBECTL_PID } from './request-log.ts'
+import { type Session, send, statusOf, timeoutQuery, warn, writeStderr } from './session.ts'
 
 /** A resource as the API serves it. */
 export interface Resource {
@@ -34,11 +34,11 @@ export interface Resource {
 const DISCOVERY_ACCEPT =
   'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList,application/json;g=apidiscovery.k8s.io;v=v2beta1;as=APIGroupDiscoveryList,application/json'
 
-const texts = (value: Tree | undefined): readonly string[] => (isList(value) ? (value as readonly string[]) : [])
+const texts = (value: JsonValue | undefined): readonly string[] => (isList(value) ? (value as readonly string[]) : [])
 
-function resourceOf(group: string, version: string, entry: Tree): Resource {
-  const text = (...path: string[]): string => String(treeAt(entry, ...path) ?? '')
-  const subresources = treeAt(entry, 'subresources')
+function resourceOf(group: string, version: string, entry: JsonValue): Resource {
+  const text = (...path: string[]): string => String(jsonAtPath(entry, ...path) ?? '')
+  const subresources = jsonAtPath(entry, 'subresources')
   return {
     group,
     version,
@@ -46,26 +46,26 @@ function resourceOf(group: string, version: string, entry: Tree): Resource {
     singular: text('singularResource') || text('responseKind', 'kind').toLowerCase(),
     kind: text('responseKind', 'kind'),
     namespaced: text('scope') === 'Namespaced',
-    shortNames: texts(treeAt(entry, 'shortNames')),
-    categories: texts(treeAt(entry, 'categories')),
-    verbs: texts(treeAt(entry, 'verbs')),
+    shortNames: texts(jsonAtPath(entry, 'shortNames')),
+    categories: texts(jsonAtPath(entry, 'categories')),
+    verbs: texts(jsonAtPath(entry, 'verbs')),
     subresources: (isList(subresources) ? subresources : []).map((sub) => ({
-      name: String(treeAt(sub, 'subresource')),
-      kind: String(treeAt(sub, 'responseKind', 'kind') ?? ''),
-      verbs: texts(treeAt(sub, 'verbs')),
+      name: String(jsonAtPath(sub, 'subresource')),
+      kind: String(jsonAtPath(sub, 'responseKind', 'kind') ?? ''),
+      verbs: texts(jsonAtPath(sub, 'verbs')),
     })),
   }
 }
 
 function resourcesIn(document: unknown): readonly Resource[] {
-  const groups = treeAt(document, 'items')
+  const groups = jsonAtPath(document, 'items')
   return (isList(groups) ? groups : []).flatMap((group) => {
-    const versions = treeAt(group, 'versions')
+    const versions = jsonAtPath(group, 'versions')
     return (isList(versions) ? versions : []).flatMap((version) => {
-      const resources = treeAt(version, 'resources')
-      const name = String(treeAt(group, 'metadata', 'name') ?? '')
+      const resources = jsonAtPath(version, 'resources')
+      const name = String(jsonAtPath(group, 'metadata', 'name') ?? '')
       return (isList(resources) ? resources : []).map((entry) =>
-        resourceOf(name, String(treeAt(version, 'version')), entry),
+        resourceOf(name, String(jsonAtPath(version, 'version')), entry),
       )
     })
   })
@@ -78,67 +78,67 @@ const cachePath = (session: Session, server: string): string => {
 }
 
 export const klog = (session: Session, level: LogLevel, where: string, text: string): void =>
-  complain(session, klogLine(level, session.client.nowUnix, where, text, PROCESS))
+  writeStderr(session, klogLine(level, session.client.nowUnix, where, text, KUBECTL_PID))
 
 /** Logs the error that client-go prints for each discovery attempt that cannot reach the server. */
-export function complainUnreachable(session: Session, refusal: Refusal): void {
-  if (refusal.by !== 'network') return
+export function logDiscoveryError(session: Session, error: KubectlError): void {
+  if (error.by !== 'network') return
   klog(
     session,
     'E',
     'memcache.go:265',
-    `"Unhandled Error" err=${goQuote(`couldn't get current server API group list: ${refusal.message}`)}`,
+    `"Unhandled Error" err=${goQuote(`couldn't get current server API group list: ${error.message}`)}`,
   )
 }
 
-const memory = new WeakMap<object, readonly Resource[]>()
+const sessionCache = new WeakMap<object, readonly Resource[]>()
 
 /** The kubectl invocations that have already fetched discovery. They do not fetch it again on a miss. */
-const fresh = new WeakSet<object>()
+const refreshedSessions = new WeakSet<object>()
 
 /** The default discovery timeout. --request-timeout overrides it. */
 const DISCOVERY_TIMEOUT = { timeout: '32s' }
 
-function fetchResources(session: Session): readonly Resource[] | Refusal {
+function fetchResources(session: Session): readonly Resource[] | KubectlError {
   const documents: unknown[] = []
   for (const path of ['/api', '/apis']) {
     const response = send(session, {
       method: 'GET',
       path,
-      query: { ...DISCOVERY_TIMEOUT, ...timeLimit(session) },
+      query: { ...DISCOVERY_TIMEOUT, ...timeoutQuery(session) },
       accept: DISCOVERY_ACCEPT,
     })
-    if (isRefusal(response)) return response
-    if (response.code >= 400) return refusedByServer(statusOf(response))
+    if (isKubectlError(response)) return response
+    if (response.code >= 400) return serverError(statusOf(response))
     documents.push(response.body)
   }
   const resources = documents.flatMap(resourcesIn)
-  remember(session, resources)
-  fresh.add(session.said)
+  writeCache(session, resources)
+  refreshedSessions.add(session.said)
   return resources
 }
 
-function remember(session: Session, resources: readonly Resource[]): void {
+function writeCache(session: Session, resources: readonly Resource[]): void {
   const connection = connectionOf(session.client, session.flags)
-  if (isRefusal(connection)) return
+  if (isKubectlError(connection)) return
   const path = cachePath(session, connection.server)
   session.client.files.makeDirectory(baseDirectory(path))
-  session.client.files.write(path, goJsonOf(resources as unknown as Tree, { keepOrder: true }))
-  memory.set(session.said, resources)
+  session.client.files.write(path, goJsonOf(resources as unknown as JsonValue, { keepOrder: true }))
+  sessionCache.set(session.said, resources)
 }
 
 /** Memoized, because every kubectl invocation reads the same cache file. */
-const resourcesInCache = rememberedByText((text) => JSON.parse(text) as readonly Resource[])
+const parseCacheFile = memoizeByString((text) => JSON.parse(text) as readonly Resource[])
 
-function remembered(session: Session): readonly Resource[] | undefined {
-  const known = memory.get(session.said)
-  if (known) return known
+function readCache(session: Session): readonly Resource[] | undefined {
+  const cached = sessionCache.get(session.said)
+  if (cached) return cached
   const connection = connectionOf(session.client, session.flags)
-  if (isRefusal(connection)) return undefined
+  if (isKubectlError(connection)) return undefined
   const text = session.client.files.read(cachePath(session, connection.server))
   if (typeof text !== 'string') return undefined
-  const resources = resourcesInCache(text)
-  memory.set(session.said, resources)
+  const resources = parseCacheFile(text)
+  sessionCache.set(session.said, resources)
   return resources
 }
 
@@ -146,16 +146,16 @@ function remembered(session: Session): readonly Resource[] | undefined {
  * Returns all resources, from the cache if possible. `attempts` is the number of times client-go would try, which
  * determines how often a connection error is logged.
  */
-export function discover(session: Session, attempts = 1): readonly Resource[] | Refusal {
-  const known = remembered(session)
-  if (known) return known
+export function discover(session: Session, attempts = 1): readonly Resource[] | KubectlError {
+  const cached = readCache(session)
+  if (cached) return cached
   const resources = fetchResources(session)
-  if (isRefusal(resources)) for (let i = 0; i < attempts; i++) complainUnreachable(session, resources)
+  if (isKubectlError(resources)) for (let i = 0; i < attempts; i++) logDiscoveryError(session, resources)
   return resources
 }
 
 /** Bypasses and refreshes the cache. */
-export const discoverAgain = (session: Session): readonly Resource[] | Refusal => fetchResources(session)
+export const refreshDiscovery = (session: Session): readonly Resource[] | KubectlError => fetchResources(session)
 
 export const resourceName = ({ plural, group }: Resource): string => (group ? `${plural}.${group}` : plural)
 
@@ -187,76 +187,82 @@ export function preferredOnly(resources: readonly Resource[]): readonly Resource
 const isNamed = ({ plural, singular, kind, shortNames }: Resource, name: string): boolean =>
   [plural, singular, kind.toLowerCase()].includes(name.toLowerCase()) || shortNames.includes(name)
 
-interface Asked {
+interface PartialResource {
   readonly name: string
   readonly group?: string
   readonly version?: string
 }
 
 /** The possible interpretations of `deployments.v1.apps`, most specific first. */
-function readings(text: string): readonly Asked[] {
+function parseResourceArg(text: string): readonly PartialResource[] {
   const [name = '', first, ...rest] = text.split('.')
   if (first === undefined) return [{ name }]
   const exact = rest.length > 0 ? [{ name, version: first, group: rest.join('.') }] : []
   return [...exact, { name, group: [first, ...rest].join('.') }]
 }
 
-const isAsked = (resource: Resource, asked: Asked): boolean =>
-  isNamed(resource, asked.name) &&
-  (asked.version === undefined || resource.version === asked.version) &&
-  (asked.group === undefined || resource.group === asked.group || resource.group.startsWith(`${asked.group}.`))
+const matchesPartial = (resource: Resource, partial: PartialResource): boolean =>
+  isNamed(resource, partial.name) &&
+  (partial.version === undefined || resource.version === partial.version) &&
+  (partial.group === undefined || resource.group === partial.group || resource.group.startsWith(`${partial.group}.`))
 
 /** Upstream drops the version when it expands a short name. */
 const preferredOf = (resources: readonly Resource[], { group, plural }: Resource): Resource | undefined =>
   resources.find((resource) => resource.group === group && resource.plural === plural)
 
 export const findResource = (resources: readonly Resource[], text: string): Resource | undefined => {
-  for (const asked of readings(text)) {
-    const exactPlural = resources.find((resource) => resource.plural === asked.name && isAsked(resource, asked))
-    const found = exactPlural ?? resources.find((resource) => isAsked(resource, asked))
-    if (found) return found.shortNames.includes(asked.name) ? preferredOf(resources, found) : found
+  for (const partial of parseResourceArg(text)) {
+    const exactPlural = resources.find(
+      (resource) => resource.plural === partial.name && matchesPartial(resource, partial),
+    )
+    const found = exactPlural ?? resources.find((resource) => matchesPartial(resource, partial))
+    if (found) return found.shortNames.includes(partial.name) ? preferredOf(resources, found) : found
   }
   return undefined
 }
 
 /** Warns if a short name is ambiguous. It resolves to the resource that the server lists first. */
-function warnOfOthers(session: Session, resources: readonly Resource[], text: string): void {
+function warnAmbiguousShortName(session: Session, resources: readonly Resource[], text: string): void {
   const named = resources.filter(({ shortNames }) => shortNames.includes(text))
-  const isWhole = resources.some(({ plural, singular }) => plural === text || singular === text)
-  const names = isWhole ? [] : [...new Set(named.map(resourceName))].slice(1)
+  const isFullName = resources.some(({ plural, singular }) => plural === text || singular === text)
+  const names = isFullName ? [] : [...new Set(named.map(resourceName))].slice(1)
   for (const name of names)
     warn(session, `short name ${goQuote(text)} could also match lower priority resource ${name}`)
 }
 
 /** Resolves a plural, singular, short name or kind, with an optional version and group. */
-export function resourceFor(session: Session, text: string, attempts = 4): Resource | Refusal {
+export function resourceFor(session: Session, text: string, attempts = 4): Resource | KubectlError {
   const resources = discover(session, attempts)
-  if (isRefusal(resources)) return resources
-  warnOfOthers(session, resources, text)
-  const [exact] = readings(text)
-  if (resources.some((resource) => isAsked(resource, exact!))) return findResource(resources, text)!
-  const again = fresh.has(session.said) ? resources : discoverAgain(session)
-  const late = isRefusal(again) ? undefined : findResource(again, text)
-  return late ?? refuse(`the server doesn't have a resource type ${goQuote(text.split('.')[0]!)}`)
+  if (isKubectlError(resources)) return resources
+  warnAmbiguousShortName(session, resources, text)
+  const [exact] = parseResourceArg(text)
+  if (resources.some((resource) => matchesPartial(resource, exact!))) return findResource(resources, text)!
+  const refreshed = refreshedSessions.has(session.said) ? resources : refreshDiscovery(session)
+  const found = isKubectlError(refreshed) ? undefined : findResource(refreshed, text)
+  return found ?? kubectlError(`the server doesn't have a resource type ${goQuote(text.split('.')[0]!)}`)
 }
 
 /** The resource of an object's apiVersion and kind. */
-export function resourceForKind(session: Session, apiVersion: string, kind: string): Resource | Refusal | undefined {
+export function resourceForKind(
+  session: Session,
+  apiVersion: string,
+  kind: string,
+): Resource | KubectlError | undefined {
   const { group, version } = splitGroupVersion(apiVersion)
   const matches = (resource: Resource): boolean =>
     resource.group === group && resource.version === version && resource.kind === kind
   const resources = discover(session)
-  if (isRefusal(resources)) return resources
+  if (isKubectlError(resources)) return resources
   const found = resources.find(matches)
-  if (found || fresh.has(session.said)) return found
-  const again = discoverAgain(session)
-  return isRefusal(again) ? again : again.find(matches)
+  if (found || refreshedSessions.has(session.said)) return found
+  const refreshed = refreshDiscovery(session)
+  return isKubectlError(refreshed) ? refreshed : refreshed.find(matches)
 }
 
 /** Expands a category such as `all`, in the server's order. Undefined if there is no such category. */
-export function categoryOf(session: Session, name: string): readonly string[] | Refusal | undefined {
+export function expandCategory(session: Session, name: string): readonly string[] | KubectlError | undefined {
   const resources = discover(session)
-  if (isRefusal(resources)) return undefined
+  if (isKubectlError(resources)) return undefined
   const members = preferredOnly(resources).filter((resource) => resource.categories.includes(name))
   return members.length === 0 ? undefined : members.map(resourceName)
 }

@@ -8,25 +8,25 @@
 import { goQuote } from '../std/go-text.ts'
 import { goJsonOf } from '../std/go-value.ts'
 import type { Millis } from '../std/time.ts'
-import { isMap, sameTree, type TreeMap } from '../std/tree.ts'
+import { isMap, type JsonObject, jsonEquals } from '../std/tree.ts'
 import { formatYaml, parseYaml } from '../std/yaml.ts'
-import { type EndedProgram, type Ending, goOn, type Invocation, type Progress } from './command.ts'
+import { type CommandResult, continueWith, type Invocation, type ProgramResult, type Progress } from './command.ts'
 import { fieldValidationOf } from './commands/create/generator.ts'
 import { absolutePath, readFile } from './paths.ts'
 import { formatKyaml } from './printers/kyaml.ts'
-import { isRefusal, messageOf, type Refusal, refuse, severalRefusals } from './refusal.ts'
-import { complain, type Session, say } from './session.ts'
+import { combineErrors, isKubectlError, type KubectlError, kubectlError, messageOf } from './refusal.ts'
+import { type Session, writeStderr, writeStdout } from './session.ts'
 import { namespaceOf, planTargets, type Target } from './targets.ts'
-import { validator } from './validation.ts'
+import { createValidator } from './validation.ts'
 
 /** The reason that an edit was rejected, shown above the object when the editor reopens. */
-export interface Reason {
+export interface EditReason {
   readonly head: string
   readonly details: readonly string[]
 }
 
 /** The serializable state of an edit while the editor runs. */
-export interface Edit {
+export interface EditState {
   readonly file: string
   readonly heading: string
   /** The object's name in errors: `configmaps "a"`. */
@@ -39,10 +39,10 @@ export interface Edit {
 }
 
 /** The delay before the editor reopens. A non-interactive editor can loop forever, so this leaves time for Ctrl-C. */
-const OPENS_AFTER: Millis = 100
+const REOPEN_DELAY: Millis = 100
 
 /** The result of a save: success, a fatal error, or the reasons to reopen the editor. */
-export type Verdict = undefined | Refusal | readonly Reason[]
+export type EditResult = undefined | KubectlError | readonly EditReason[]
 
 export const HEADING =
   "# Please edit the object below. Lines beginning with a '#' will be ignored,\n# and an empty file will abort the edit. If an error occurs while saving this file will be\n# reopened with the relevant failures.\n#\n"
@@ -54,7 +54,7 @@ const withoutComments = (text: string): string =>
     .join('\n')
 
 /** Formats a reason as comment lines. */
-function told({ head, details }: Reason): string {
+function formatReason({ head, details }: EditReason): string {
   const lines = [`${head}${details.length > 0 ? ':' : ''}`, ...details.map((detail) => `* ${detail}`), '']
   return lines.map((line) => `${`# ${line.replaceAll('\n', '\n# ')}`.trimEnd()}\n`).join('')
 }
@@ -65,7 +65,7 @@ function editorOf({ client: { env } }: Session): { readonly words: readonly stri
   return isLine ? { words: ['/bin/bash', '-c', editor], isLine } : { words: editor.split(' '), isLine }
 }
 
-function runEditor(session: Session, state: Progress, edit: Edit, text: string): Ending {
+function runEditor(session: Session, state: Progress, edit: EditState, text: string): CommandResult {
   session.client.files.write(absolutePath(session.client, edit.file), text)
   const { words, isLine } = editorOf(session)
   const runs = isLine ? ['sh', '-c', `${words.at(-1)} ${goQuote(edit.file)}`] : [...words, edit.file]
@@ -79,11 +79,11 @@ const fileFor = ({ client }: Session, extension: string): string =>
 /** Opens the editor on the objects, as a List if there are several. `state` is saved for the command to resume with. */
 export function openEditor(
   { flags, session }: Invocation,
-  objects: readonly TreeMap[],
+  objects: readonly JsonObject[],
   about: string,
   state: Progress = {},
   heading: string = HEADING,
-): Ending {
+): CommandResult {
   const shown = objects.length === 1 ? objects[0]! : { apiVersion: 'v1', items: objects, kind: 'List', metadata: {} }
   const output = flags.text('output')
   const isJson = output === 'json'
@@ -94,93 +94,93 @@ export function openEditor(
 }
 
 /** Reports where the user's changes were saved, and returns the error. */
-function keeping({ session }: Invocation, { file }: Edit, refusal: Refusal): Refusal {
-  complain(session, `A copy of your changes has been stored to ${goQuote(file)}\n`)
-  return refusal
+function preservedFileError({ session }: Invocation, { file }: EditState, error: KubectlError): KubectlError {
+  writeStderr(session, `A copy of your changes has been stored to ${goQuote(file)}\n`)
+  return error
 }
 
-function againWith(progress: Progress, saved: string, reasons: readonly Reason[]): Ending {
-  const { edit } = progress as { readonly edit: Edit }
-  const shows = edit.heading + reasons.map(told).join('') + saved
-  return goOn({ ...progress, edit: { ...edit, refused: saved, shows } }, OPENS_AFTER)
+function reopenWith(progress: Progress, saved: string, reasons: readonly EditReason[]): CommandResult {
+  const { edit } = progress as { readonly edit: EditState }
+  const shows = edit.heading + reasons.map(formatReason).join('') + saved
+  return continueWith({ ...progress, edit: { ...edit, refused: saved, shows } }, REOPEN_DELAY)
 }
 
 /** Parses and validates the saved content. Returns an error message if it is invalid. */
-function shapeProblem(invocation: Invocation, saved: string): string | undefined {
+function validateEdited(invocation: Invocation, saved: string): string | undefined {
   const parsed = parseYaml(saved, { allowsRepeated: true })
   if (!parsed.ok) return `yaml: ${parsed.problem.says}`
   const validation = fieldValidationOf(invocation.flags)
-  if (isRefusal(validation)) return messageOf(validation)
-  const refusal = validator(invocation.session, validation)(parsed.value, 'edited-file')
-  return refusal && messageOf(refusal)
+  if (isKubectlError(validation)) return messageOf(validation)
+  const error = createValidator(invocation.session, validation)(parsed.value, 'edited-file')
+  return error && messageOf(error)
 }
 
-function isSame(a: string, b: string): boolean {
+function isSameYaml(a: string, b: string): boolean {
   const [one, other] = [parseYaml(a, { allowsRepeated: true }), parseYaml(b, { allowsRepeated: true })]
-  return one.ok && other.ok && sameTree(one.value, other.value)
+  return one.ok && other.ok && jsonEquals(one.value, other.value)
 }
 
-function objectsIn({ session }: Invocation, { file }: Edit): readonly Target[] | Refusal {
+function objectsIn({ session }: Invocation, { file }: EditState): readonly Target[] | KubectlError {
   const plan = planTargets(session, { args: [], filenames: [file] })
-  if (isRefusal(plan)) return plan
-  return plan.is === 'targets' ? (severalRefusals(plan.refusals) ?? plan.targets) : []
+  if (isKubectlError(plan)) return plan
+  return plan.is === 'targets' ? (combineErrors(plan.refusals) ?? plan.targets) : []
 }
 
-function elsewhere({ session }: Invocation, targets: readonly Target[]): Refusal | undefined {
-  const home = namespaceOf(session)
-  const stray = targets.find(({ namespace }) => namespace !== '' && namespace !== home)?.namespace
-  return stray === undefined
+function validateNamespace({ session }: Invocation, targets: readonly Target[]): KubectlError | undefined {
+  const current = namespaceOf(session)
+  const mismatched = targets.find(({ namespace }) => namespace !== '' && namespace !== current)?.namespace
+  return mismatched === undefined
     ? undefined
-    : refuse(
-        `the namespace from the provided object ${goQuote(stray)} does not match the namespace ${goQuote(home)}. You must pass '--namespace=${stray}' to perform this operation.`,
+    : kubectlError(
+        `the namespace from the provided object ${goQuote(mismatched)} does not match the namespace ${goQuote(current)}. You must pass '--namespace=${mismatched}' to perform this operation.`,
       )
 }
 
-function failedEditor(invocation: Invocation, edit: Edit, code: number): Refusal {
+function editorError(invocation: Invocation, edit: EditState, code: number): KubectlError {
   const { words, isLine } = editorOf(invocation.session)
-  const what = code === 127 && !isLine ? 'unable to launch the editor' : 'there was a problem with the editor'
-  const refusal = refuse(`${what} ${goQuote(words.join(' '))}`)
-  return edit.refused === undefined ? refusal : keeping(invocation, edit, refusal)
+  const summary = code === 127 && !isLine ? 'unable to launch the editor' : 'there was a problem with the editor'
+  const error = kubectlError(`${summary} ${goQuote(words.join(' '))}`)
+  return edit.refused === undefined ? error : preservedFileError(invocation, edit, error)
 }
 
 /** Processes the saved file once the editor exits. `accept` performs the command's action on the edited objects. */
 export function afterEditor(
   invocation: Invocation,
   progress: Progress,
-  ended: EndedProgram | undefined,
-  accept: (objects: readonly Target[], edit: Edit) => Verdict,
-): Ending {
+  ended: ProgramResult | undefined,
+  accept: (objects: readonly Target[], edit: EditState) => EditResult,
+): CommandResult {
   const { session } = invocation
-  const { edit: known } = progress as { readonly edit: Edit }
-  const { shows, ...edit } = known
-  if (!ended) return shows === undefined ? goOn(progress) : runEditor(session, progress, edit, shows)
-  say(session, ended.output)
-  if (ended.code !== 0) return failedEditor(invocation, edit, ended.code)
+  const { edit: stored } = progress as { readonly edit: EditState }
+  const { shows, ...edit } = stored
+  if (!ended) return shows === undefined ? continueWith(progress) : runEditor(session, progress, edit, shows)
+  writeStdout(session, ended.output)
+  if (ended.code !== 0) return editorError(invocation, edit, ended.code)
   const text = readFile(session.client, edit.file)
   const saved = withoutComments(typeof text === 'string' ? text : '')
-  if (edit.refused !== undefined && (saved === edit.refused || isSame(saved, edit.refused)))
-    return keeping(invocation, edit, refuse('Edit cancelled, no valid changes were saved.'))
-  const problem = shapeProblem(invocation, saved)
-  if (problem !== undefined) {
-    complain(session, `error: ${edit.about} is invalid\n`)
-    const details = [`<nil>: Invalid value: "The edited file failed validation": ${problem}`]
-    return againWith(progress, saved, [{ head: `${edit.about} was not valid`, details }])
+  if (edit.refused !== undefined && (saved === edit.refused || isSameYaml(saved, edit.refused)))
+    return preservedFileError(invocation, edit, kubectlError('Edit cancelled, no valid changes were saved.'))
+  const validationError = validateEdited(invocation, saved)
+  if (validationError !== undefined) {
+    writeStderr(session, `error: ${edit.about} is invalid\n`)
+    const details = [`<nil>: Invalid value: "The edited file failed validation": ${validationError}`]
+    return reopenWith(progress, saved, [{ head: `${edit.about} was not valid`, details }])
   }
-  const forget = (): void => session.client.files.remove(absolutePath(session.client, edit.file))
-  if (isSame(saved, edit.original)) {
-    forget()
-    complain(session, 'Edit cancelled, no changes made.\n')
+  const removeTempFile = (): void => session.client.files.remove(absolutePath(session.client, edit.file))
+  if (isSameYaml(saved, edit.original)) {
+    removeTempFile()
+    writeStderr(session, 'Edit cancelled, no changes made.\n')
     return undefined
   }
   const objects = objectsIn(invocation, edit)
-  if (isRefusal(objects)) {
+  if (isKubectlError(objects)) {
     const head = `The edited file had a syntax error: ${messageOf(objects)}`
-    return againWith(progress, saved, [{ head, details: [] }])
+    return reopenWith(progress, saved, [{ head, details: [] }])
   }
-  const verdict = elsewhere(invocation, objects) ?? accept(objects, edit)
-  if (isRefusal(verdict)) return verdict.by === 'silence' ? verdict : keeping(invocation, edit, verdict)
-  if (verdict && verdict.length > 0) return againWith(progress, saved, verdict)
-  forget()
+  const result = validateNamespace(invocation, objects) ?? accept(objects, edit)
+  if (isKubectlError(result)) return result.by === 'silence' ? result : preservedFileError(invocation, edit, result)
+  if (result && result.length > 0) return reopenWith(progress, saved, result)
+  removeTempFile()
   return undefined
 }
 
@@ -188,10 +188,10 @@ export const resourceText = ({ resource }: Target): string =>
   resource.group ? `${resource.plural}.${resource.group}` : resource.plural
 
 /** `configmaps "a"` */
-export const aboutTarget = (target: Target): string => `${resourceText(target)} ${goQuote(target.name)}`
+export const formatTargetRef = (target: Target): string => `${resourceText(target)} ${goQuote(target.name)}`
 
 /** Restores managedFields, which is hidden from the editor. */
-export function withManagersOf(edited: TreeMap, original: TreeMap): TreeMap {
+export function restoreManagedFields(edited: JsonObject, original: JsonObject): JsonObject {
   const [metadata, before] = [edited.metadata, original.metadata]
   if (!isMap(metadata) || !isMap(before) || before.managedFields === undefined) return edited
   return { ...edited, metadata: { ...metadata, managedFields: before.managedFields } }

@@ -7,14 +7,14 @@ import type { Command } from './command.ts'
 import { type Flags, flagByShort } from './flags.ts'
 import { GLOBAL_FLAGS } from './global-flags.ts'
 
-interface Findable {
+interface CommandNode {
   readonly name: string
   readonly aliases?: readonly string[]
   readonly flags: Flags
-  readonly commands?: readonly Findable[]
+  readonly commands?: readonly CommandNode[]
 }
 
-export interface FoundCommand<Kind extends Findable = Command> {
+export interface FoundCommand<Kind extends CommandNode = Command> {
   readonly command: Kind
   /** The canonical command path, such as `kubectl create configmap`. */
   readonly path: string
@@ -23,7 +23,7 @@ export interface FoundCommand<Kind extends Findable = Command> {
 }
 
 /** Whether a flag consumes the next argument. Unknown flags do. */
-function takesNext(flags: Flags, word: string): boolean {
+function consumesNextArg(flags: Flags, word: string): boolean {
   if (word.includes('=')) return false
   const name = word.startsWith('--') ? word.slice(2) : flagByShort(flags, word.at(-1)!)
   const flag = name === undefined ? undefined : flags[name]
@@ -32,29 +32,29 @@ function takesNext(flags: Flags, word: string): boolean {
 }
 
 /** The index of the first argument that is neither a flag nor a flag's value. */
-export function firstWord(flags: Flags, words: readonly string[]): number {
+export function firstPositionalIndex(flags: Flags, words: readonly string[]): number {
   for (let at = 0; at < words.length; at++) {
     const word = words[at]!
     if (word === '--') return -1
     if (!word.startsWith('-') || word === '-') return at
-    if (takesNext(flags, word)) at++
+    if (consumesNextArg(flags, word)) at++
   }
   return -1
 }
 
-export const commandNamed = <Kind extends Findable>(commands: readonly Kind[], name: string): Kind | undefined =>
+export const commandNamed = <Kind extends CommandNode>(commands: readonly Kind[], name: string): Kind | undefined =>
   commands.find((command) => command.name === name || command.aliases?.includes(name))
 
 /** `persistentFlags` are inherited by every command. */
-export function findCommand<Kind extends Findable>(
+export function findCommand<Kind extends CommandNode>(
   words: readonly string[],
   command: Kind,
   path: string = command.name,
-  everywhere: Flags = GLOBAL_FLAGS,
+  persistentFlags: Flags = GLOBAL_FLAGS,
 ): FoundCommand<Kind> {
-  const flags = { ...everywhere, ...command.flags }
-  const at = command.commands ? firstWord(flags, words) : -1
+  const flags = { ...persistentFlags, ...command.flags }
+  const at = command.commands ? firstPositionalIndex(flags, words) : -1
   const next = at < 0 ? undefined : commandNamed(command.commands as readonly Kind[], words[at]!)
   if (!next) return { command, path, words, flags }
-  return findCommand([...words.slice(0, at), ...words.slice(at + 1)], next, `${path} ${next.name}`, everywhere)
+  return findCommand([...words.slice(0, at), ...words.slice(at + 1)], next, `${path} ${next.name}`, persistentFlags)
 }

@@ -47,7 +47,7 @@ export const SUBRESOURCE_FLAG: Flags = {
 }
 
 /** The flags of commands that modify objects. */
-export const changeFlags = (manager: string): Flags => ({
+export const mutationFlags = (manager: string): Flags => ({
   ...DRY_RUN_FLAG,
   ...fieldManagerFlag(manager),
   ...PRINT_FLAGS,

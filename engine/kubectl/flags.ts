@@ -44,7 +44,7 @@ export interface Flag {
 export type Flags = Readonly<Record<string, Flag>>
 
 /** Drops feature-gated flags whose environment variable is not set. */
-export const switchedOn = (flags: Flags, env: Readonly<Record<string, string>>): Flags =>
+export const enabledFlags = (flags: Flags, env: Readonly<Record<string, string>>): Flags =>
   Object.fromEntries(
     Object.entries(flags).filter(([, { switchedBy }]) => switchedBy === undefined || env[switchedBy] === 'true'),
   )
@@ -62,7 +62,7 @@ export interface FlagValues {
   readonly names: readonly string[]
 }
 
-const ZERO: Readonly<Record<FlagKind, FlagValue>> = {
+const ZERO_VALUES: Readonly<Record<FlagKind, FlagValue>> = {
   string: '',
   bool: false,
   int: 0,
@@ -76,18 +76,18 @@ const ZERO: Readonly<Record<FlagKind, FlagValue>> = {
 
 const LIMIT: Readonly<Partial<Record<FlagKind, bigint>>> = { int: 2n ** 63n, int64: 2n ** 63n, int32: 2n ** 31n }
 
-const parseProblem = (parser: string, text: string, what: string): { readonly problem: string } => ({
-  problem: `strconv.${parser}: parsing ${goQuote(text)}: ${what}`,
+const strconvError = (parser: string, text: string, reason: string): { readonly problem: string } => ({
+  problem: `strconv.${parser}: parsing ${goQuote(text)}: ${reason}`,
 })
 
 type Parsed = FlagValue | { readonly problem: string }
 
 function parseInteger(kind: FlagKind, text: string): Parsed {
   if (!/^[+-]?(0x[0-9a-fA-F]+|0o[0-7]+|0b[01]+|[0-9]+)$/.test(text))
-    return parseProblem('ParseInt', text, 'invalid syntax')
+    return strconvError('ParseInt', text, 'invalid syntax')
   const value = BigInt(text.replace(/^[+-]/, '')) * (text.startsWith('-') ? -1n : 1n)
   const limit = LIMIT[kind]!
-  return value >= limit || value < -limit ? parseProblem('ParseInt', text, 'value out of range') : Number(value)
+  return value >= limit || value < -limit ? strconvError('ParseInt', text, 'value out of range') : Number(value)
 }
 
 const TRUE = /^(1|t|T|TRUE|true|True)$/
@@ -109,7 +109,7 @@ function parseValue(
     case 'string':
       return text
     case 'bool':
-      return TRUE.test(text) || (FALSE.test(text) ? false : parseProblem('ParseBool', text, 'invalid syntax'))
+      return TRUE.test(text) || (FALSE.test(text) ? false : strconvError('ParseBool', text, 'invalid syntax'))
     case 'duration': {
       const duration = parseDuration(text)
       return typeof duration === 'number' ? duration : { problem: duration }
@@ -120,10 +120,10 @@ function parseValue(
       return [...((before as readonly string[] | undefined) ?? []), text]
     case 'pairs': {
       const pairs = text.split('=').length === 2 ? [text] : splitCommas(text)
-      const wrong = pairs.find((pair) => !pair.includes('='))
-      return wrong === undefined
+      const invalid = pairs.find((pair) => !pair.includes('='))
+      return invalid === undefined
         ? [...((before as readonly string[] | undefined) ?? []), ...pairs]
-        : { problem: malformed ?? `${wrong} must be formatted as key=value` }
+        : { problem: malformed ?? `${invalid} must be formatted as key=value` }
     }
     default:
       return parseInteger(kind, text)
@@ -131,11 +131,11 @@ function parseValue(
 }
 
 export function defaultOf(flag: Flag): FlagValue {
-  if (flag.default === undefined) return ZERO[flag.kind]
+  if (flag.default === undefined) return ZERO_VALUES[flag.kind]
   if (flag.kind === 'stringSlice' || flag.kind === 'stringArray' || flag.kind === 'pairs')
     return splitCommas(flag.default.replace(/^\[|\]$/g, ''))
   const parsed = parseValue(flag, flag.default, undefined)
-  return typeof parsed === 'object' && 'problem' in parsed ? ZERO[flag.kind] : parsed
+  return typeof parsed === 'object' && 'problem' in parsed ? ZERO_VALUES[flag.kind] : parsed
 }
 
 export interface ParsedLine {
@@ -147,17 +147,18 @@ export interface ParsedLine {
   readonly help: boolean
 }
 
-export interface FlagProblem {
+export interface FlagError {
   readonly problem: string
 }
 
 /** The flag's value when it has no argument. If undefined, the flag consumes the next argument. */
-export const aloneValue = (flag: Flag): string | undefined => flag.alone ?? (flag.kind === 'bool' ? 'true' : undefined)
+export const noOptDefaultOf = (flag: Flag): string | undefined =>
+  flag.alone ?? (flag.kind === 'bool' ? 'true' : undefined)
 
 export const HELP: Flag = { kind: 'bool', short: 'h', help: 'help for this command' }
 
 /** The mutable state of one parse. */
-interface Reading {
+interface ParserState {
   readonly flags: Flags
   readonly words: readonly string[]
   readonly values: Map<string, FlagValue>
@@ -165,54 +166,54 @@ interface Reading {
   at: number
 }
 
-function setFlag(reading: Reading, name: string, text: string): FlagProblem | undefined {
-  const flag = reading.flags[name] ?? HELP
-  const before = reading.given.includes(name) ? reading.values.get(name) : undefined
+function setFlag(parser: ParserState, name: string, text: string): FlagError | undefined {
+  const flag = parser.flags[name] ?? HELP
+  const before = parser.given.includes(name) ? parser.values.get(name) : undefined
   const parsed = parseValue(flag, text, before)
   if (typeof parsed === 'object' && 'problem' in parsed) {
     const shown = flag.short ? `-${flag.short}, --${name}` : `--${name}`
     return { problem: `invalid argument ${goQuote(text)} for ${goQuote(shown)} flag: ${parsed.problem}` }
   }
-  reading.values.set(name, parsed)
-  if (!reading.given.includes(name)) reading.given.push(name)
+  parser.values.set(name, parsed)
+  if (!parser.given.includes(name)) parser.given.push(name)
   return undefined
 }
 
-function readLong(reading: Reading, word: string): FlagProblem | undefined {
+function parseLongArg(parser: ParserState, word: string): FlagError | undefined {
   const body = word.slice(2)
   if (body === '' || body.startsWith('-') || body.startsWith('=')) return { problem: `bad flag syntax: ${word}` }
   const equals = body.indexOf('=')
   const name = equals < 0 ? body : body.slice(0, equals)
-  const flag = name === 'help' ? HELP : Object.hasOwn(reading.flags, name) ? reading.flags[name] : undefined
+  const flag = name === 'help' ? HELP : Object.hasOwn(parser.flags, name) ? parser.flags[name] : undefined
   if (!flag) return { problem: `unknown flag: --${name}` }
-  if (equals >= 0) return setFlag(reading, name, body.slice(equals + 1))
-  const alone = aloneValue(flag)
-  if (alone !== undefined) return setFlag(reading, name, alone)
-  if (reading.at >= reading.words.length) return { problem: `flag needs an argument: ${word}` }
-  return setFlag(reading, name, reading.words[reading.at++]!)
+  if (equals >= 0) return setFlag(parser, name, body.slice(equals + 1))
+  const alone = noOptDefaultOf(flag)
+  if (alone !== undefined) return setFlag(parser, name, alone)
+  if (parser.at >= parser.words.length) return { problem: `flag needs an argument: ${word}` }
+  return setFlag(parser, name, parser.words[parser.at++]!)
 }
 
 export const flagByShort = (flags: Flags, short: string): string | undefined =>
   Object.keys(flags).find((name) => flags[name]!.short === short) ?? (short === 'h' ? 'help' : undefined)
 
-function readShorts(reading: Reading, word: string): FlagProblem | undefined {
+function parseShortArg(parser: ParserState, word: string): FlagError | undefined {
   for (let at = 1; at < word.length; at++) {
     const short = word[at]!
-    const name = flagByShort(reading.flags, short)
-    if (!name) return { problem: `unknown shorthand flag: ${quoteLetter(short)} in -${word.slice(at)}` }
+    const name = flagByShort(parser.flags, short)
+    if (!name) return { problem: `unknown shorthand flag: ${quoteChar(short)} in -${word.slice(at)}` }
     const rest = word.slice(at + 1)
-    const alone = aloneValue(reading.flags[name] ?? HELP)
-    if (rest.startsWith('=')) return setFlag(reading, name, rest.slice(1))
-    if (alone === undefined && rest !== '') return setFlag(reading, name, rest)
-    if (alone === undefined && reading.at >= reading.words.length)
-      return { problem: `flag needs an argument: ${quoteLetter(short)} in -${word.slice(at)}` }
-    const problem = setFlag(reading, name, alone ?? reading.words[reading.at++]!)
+    const alone = noOptDefaultOf(parser.flags[name] ?? HELP)
+    if (rest.startsWith('=')) return setFlag(parser, name, rest.slice(1))
+    if (alone === undefined && rest !== '') return setFlag(parser, name, rest)
+    if (alone === undefined && parser.at >= parser.words.length)
+      return { problem: `flag needs an argument: ${quoteChar(short)} in -${word.slice(at)}` }
+    const problem = setFlag(parser, name, alone ?? parser.words[parser.at++]!)
     if (problem || alone === undefined) return problem
   }
   return undefined
 }
 
-const quoteLetter = (letter: string): string => `'${letter}'`
+const quoteChar = (char: string): string => `'${char}'`
 
 const valuesOf = (flags: Flags, values: ReadonlyMap<string, FlagValue>, given: readonly string[]): FlagValues => {
   const value = (name: string): FlagValue => values.get(name) ?? defaultOf(flags[name]!)
@@ -227,26 +228,26 @@ const valuesOf = (flags: Flags, values: ReadonlyMap<string, FlagValue>, given: r
 }
 
 /** Parses the arguments after the command's name. */
-export function parseFlags(flags: Flags, words: readonly string[]): ParsedLine | FlagProblem {
-  const reading: Reading = { flags, words, values: new Map(), given: [], at: 0 }
+export function parseFlags(flags: Flags, words: readonly string[]): ParsedLine | FlagError {
+  const parser: ParserState = { flags, words, values: new Map(), given: [], at: 0 }
   const args: string[] = []
   let dashAt = -1
-  while (reading.at < words.length) {
-    const word = words[reading.at++]!
+  while (parser.at < words.length) {
+    const word = words[parser.at++]!
     if (word === '--') {
       dashAt = args.length
-      args.push(...words.slice(reading.at))
+      args.push(...words.slice(parser.at))
       break
     }
     if (word.length < 2 || !word.startsWith('-')) {
       args.push(word)
       continue
     }
-    const problem = word.startsWith('--') ? readLong(reading, word) : readShorts(reading, word)
+    const problem = word.startsWith('--') ? parseLongArg(parser, word) : parseShortArg(parser, word)
     if (problem) return problem
   }
-  const values = valuesOf(flags, reading.values, reading.given)
-  return { args, dashAt, values, given: reading.given, help: reading.values.get('help') === true }
+  const values = valuesOf(flags, parser.values, parser.given)
+  return { args, dashAt, values, given: parser.given, help: parser.values.get('help') === true }
 }
 
 /** The default value as help prints it. */

@@ -1,9 +1,9 @@
 /** Go type names and pointer addresses that appear in upstream's messages. */
-import type { TreeMap } from '../std/tree.ts'
+import type { JsonObject } from '../std/tree.ts'
 import type { Client } from './client.ts'
 
 /** `*v1.Deployment` */
-export const goTypeOf = (object: TreeMap): string =>
+export const goTypeOf = (object: JsonObject): string =>
   `*${String(object.apiVersion).split('/').at(-1)}.${String(object.kind)}`
 
 /** A simulated memory address, for messages in which Go prints a pointer. */

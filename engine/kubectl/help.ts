@@ -18,19 +18,19 @@ const GROUPS: readonly CommandGroup[] = [
   'Settings Commands',
 ]
 
-const listed = (commands: readonly Command[], width: number): string =>
+const formatCommandList = (commands: readonly Command[], width: number): string =>
   commands.map((command) => `  ${command.name.padEnd(width)}${command.short}\n`).join('')
 
-const visible = (commands: readonly Command[]): readonly Command[] =>
+const visibleCommands = (commands: readonly Command[]): readonly Command[] =>
   commands.filter((command) => !command.hidden && command.name !== 'help' && command.name !== 'options')
 
 const byName = (a: Command, b: Command): number => (a.name < b.name ? -1 : 1)
 
 function subcommandList(commands: readonly Command[]): string {
-  const shown = [...visible(commands)].sort(byName)
+  const shown = [...visibleCommands(commands)].sort(byName)
   if (shown.length === 0) return ''
   const width = Math.max(11, ...shown.map((command) => command.name.length)) + 3
-  return `Available Commands:\n${listed(shown, width)}\n`
+  return `Available Commands:\n${formatCommandList(shown, width)}\n`
 }
 
 const flagText = (name: string, flags: Flags): string => {
@@ -49,7 +49,7 @@ const optionsText = (flags: Flags): string => {
 const FOOTER = 'Use "kubectl options" for a list of global command-line options (applies to all commands).\n'
 
 const footer = (path: string, command: Command): string =>
-  (visible(command.commands ?? []).length > 0
+  (visibleCommands(command.commands ?? []).length > 0
     ? `Use "${path} <command> --help" for more information about a given command.\n`
     : '') + FOOTER
 
@@ -80,12 +80,12 @@ export function rootHelpText(commands: readonly Command[]): string {
   const width = Math.max(...commands.map((command) => command.name.length)) + 3
   const groups = GROUPS.map((group) => {
     const members = commands.filter((command) => command.group === group)
-    return `${group}:\n${listed(members, width)}\n`
+    return `${group}:\n${formatCommandList(members, width)}\n`
   })
-  const others = [...visible(commands)]
+  const others = [...visibleCommands(commands)]
     .filter((command) => !command.group || command.group === 'Other Commands')
     .sort(byName)
-  return `kubectl controls the Kubernetes cluster manager.\n\n Find more information at: https://kubernetes.io/docs/reference/kubectl/\n\n${groups.join('')}Subcommands provided by plugins:\n\nOther Commands:\n${listed(others, width)}\nUsage:\n  kubectl [flags] [options]\n\nUse "kubectl <command> --help" for more information about a given command.\n${FOOTER}`
+  return `kubectl controls the Kubernetes cluster manager.\n\n Find more information at: https://kubernetes.io/docs/reference/kubectl/\n\n${groups.join('')}Subcommands provided by plugins:\n\nOther Commands:\n${formatCommandList(others, width)}\nUsage:\n  kubectl [flags] [options]\n\nUse "kubectl <command> --help" for more information about a given command.\n${FOOTER}`
 }
 
 export const globalOptionsText = (): string =>

@@ -13,19 +13,19 @@ import {
 import { END_OF_INPUT, INTERRUPT } from '../std/control-keys.ts'
 import { EPOCH, type Millis } from '../std/time.ts'
 import type { Client, HttpRequest, HttpResponse } from './client.ts'
-import type { EndedProgram } from './command.ts'
-import { kubectl, kubectlFollow } from './kubectl.ts'
-import type { Outcome, Running } from './outcome.ts'
+import type { ProgramResult } from './command.ts'
+import { kubectl, resumeKubectl } from './kubectl.ts'
+import type { Outcome, RunningCommand } from './outcome.ts'
 
 export type Send = (request: HttpRequest) => HttpResponse
 
 /** Thrown when a response has not arrived yet. The request had no effect, so the command is retried later. */
-const UNANSWERED = { isUnanswered: true } as const
+const RESPONSE_PENDING = { isUnanswered: true } as const
 
-const LOOKS_AGAIN = 500
+const RETRY_INTERVAL = 500
 
 /** The startup time of kubectl or helm before its first request. */
-export const STARTS_FOR: Millis = 60
+export const STARTUP_DELAY: Millis = 60
 
 /** The time of the first request of the user's previous program. It spaces out consecutive commands in a script. */
 export interface LastStart {
@@ -33,17 +33,17 @@ export interface LastStart {
 }
 
 /** The time at which a program started now sends its first request. */
-function firstRequest(now: Millis, person: LastStart): Millis {
-  person.lastStart = Math.max(now, (person.lastStart ?? Number.NEGATIVE_INFINITY) + STARTS_FOR)
-  return person.lastStart
+function scheduleFirstRequest(now: Millis, user: LastStart): Millis {
+  user.lastStart = Math.max(now, (user.lastStart ?? Number.NEGATIVE_INFINITY) + STARTUP_DELAY)
+  return user.lastStart
 }
 
 /** Wraps a transport so that a delayed response is returned only after its latency has elapsed. */
-const patient =
+const withLatency =
   (send: Send, waited: number): Send =>
   (request) => {
     const response = send(request)
-    if ((response.after ?? 0) > waited) throw UNANSWERED
+    if ((response.after ?? 0) > waited) throw RESPONSE_PENDING
     return response
   }
 
@@ -53,7 +53,7 @@ interface State {
   readonly waitsSince?: number
   /** Standard input has reached EOF. Reading again would return immediately and loop forever. */
   readonly isOver?: boolean
-  readonly running?: Running
+  readonly running?: RunningCommand
 }
 
 /** Whether the arguments make the command read standard input. Arguments after `--` are ignored. */
@@ -61,12 +61,12 @@ const readsInput = (argv: readonly string[], isTerminal: boolean): boolean =>
   argv
     .slice(0, argv.includes('--') ? argv.indexOf('--') : undefined)
     .some(
-      (word, at) =>
-        word === '-' ||
-        word.endsWith('/dev/stdin') ||
-        word === '-f-' ||
-        word === '--filename=-' ||
-        (word === '-i' && argv[1] === 'exec' && at > 1 && !isTerminal),
+      (arg, at) =>
+        arg === '-' ||
+        arg.endsWith('/dev/stdin') ||
+        arg === '-f-' ||
+        arg === '--filename=-' ||
+        (arg === '-i' && argv[1] === 'exec' && at > 1 && !isTerminal),
     )
 
 function makeDirectories(files: CommandHost['files'], path: string): void {
@@ -76,11 +76,11 @@ function makeDirectories(files: CommandHost['files'], path: string): void {
 }
 
 /** The executables on the PATH. Duplicate directories are skipped. */
-function programsOn({ files, directory, environment }: CommandHost): readonly string[] {
-  const places = [...new Set((environment.PATH ?? '').split(':'))].map((place) => absolutePath(directory, place))
-  return places.flatMap((place) => {
-    const names = files.list(place)
-    const paths = isFileFailure(names) ? [] : names.map((name) => `${place}/${name}`)
+function executablesOnPath({ files, directory, environment }: CommandHost): readonly string[] {
+  const directories = [...new Set((environment.PATH ?? '').split(':'))].map((entry) => absolutePath(directory, entry))
+  return directories.flatMap((entry) => {
+    const names = files.list(entry)
+    const paths = isFileFailure(names) ? [] : names.map((name) => `${entry}/${name}`)
     return paths.filter((path) => ((files.stat(path)?.mode ?? 0) & 0o111) !== 0)
   })
 }
@@ -97,7 +97,7 @@ function clientFor(host: CommandHost, send: Send, stdin: string): Client {
     stdin,
     isTerminal: host.isTerminal.input,
     printsToTerminal: host.isTerminal.output,
-    programs: () => programsOn(host),
+    programs: () => executablesOnPath(host),
     files: {
       read: (path) => {
         const text = files.read(absolutePath(directory, path))
@@ -114,35 +114,35 @@ function clientFor(host: CommandHost, send: Send, stdin: string): Client {
   }
 }
 
-function settled(
+function toShellOutput(
   outcome: Outcome,
   { input, isOver = false }: State,
   host: CommandHost,
 ): readonly [State, CommandOutput] {
-  const said = {
+  const output = {
     ...(outcome.out && { stdout: outcome.out }),
     ...(outcome.err && { stderr: outcome.err }),
     ...(outcome.errorsFirst && { errorsFirst: true as const }),
   }
-  if (!outcome.running) return [{ input }, { ...said, exit: outcome.code ?? 0 }]
+  if (!outcome.running) return [{ input }, { ...output, exit: outcome.code ?? 0 }]
   const state = { input, running: outcome.running }
   const { runs, becomes = false } = outcome.running
-  if (runs) return [state, { ...said, runs: { argv: runs, capture: !becomes, mayBeMissing: true } }]
+  if (runs) return [state, { ...output, runs: { argv: runs, capture: !becomes, mayBeMissing: true } }]
   const reads = Boolean(outcome.running.readsInput) && !isOver
   const wakeAt = host.now() + Math.max(outcome.running.lookAgainAfter, 1)
   return [
     { ...state, input: '', isOver },
-    { ...said, ...(reads && { reads }), wakeAt },
+    { ...output, ...(reads && { reads }), wakeAt },
   ]
 }
 
 /** An API client program: kubectl or helm. */
 export interface Program {
   readonly start: (argv: readonly string[], client: Client) => Outcome
-  readonly follow: (running: Running, client: Client, ended?: EndedProgram) => Outcome
+  readonly follow: (running: RunningCommand, client: Client, ended?: ProgramResult) => Outcome
 }
 
-function goOn(
+function resume(
   program: Program,
   state: State,
   input: CommandInput,
@@ -154,30 +154,30 @@ function goOn(
   const ended = input.type === 'ended' ? { code: input.code, output: input.output } : undefined
   // On a raw TTY, Ctrl-D is an ordinary key and not EOF.
   const isOver = state.isOver || (input.type === 'input' && input.end && state.running?.readsInput !== 'keys')
-  return settled(program.follow(state.running!, client, ended), { input: typed, isOver }, host)
+  return toShellOutput(program.follow(state.running!, client, ended), { input: typed, isOver }, host)
 }
 
 /** Without a `user`, there is no startup delay between programs. */
-export const speaking = (program: Program, about: string, send: Send, person?: LastStart): Command<State> => ({
+export const toShellCommand = (program: Program, about: string, send: Send, user?: LastStart): Command<State> => ({
   about,
-  run: (known, input, host) => {
-    const startsAt = input.type === 'start' && person ? firstRequest(host.now(), person) : 0
+  run: (saved, input, host) => {
+    const startsAt = input.type === 'start' && user ? scheduleFirstRequest(host.now(), user) : 0
     if (startsAt > host.now()) return [{ input: '' }, { wakeAt: startsAt }]
-    const { waitsSince = host.now(), ...state }: State = known ?? { input: '' }
+    const { waitsSince = host.now(), ...state }: State = saved ?? { input: '' }
     try {
-      return proceed(program, known && state, input, host, patient(send, host.now() - waitsSince))
+      return step(program, saved && state, input, host, withLatency(send, host.now() - waitsSince))
     } catch (thrown) {
-      if (thrown !== UNANSWERED) throw thrown
+      if (thrown !== RESPONSE_PENDING) throw thrown
       const read = input.type === 'input' ? { input: state.input + input.text, isOver: input.end } : {}
-      return [{ ...state, ...read, waitsSince }, { wakeAt: host.now() + LOOKS_AGAIN }]
+      return [{ ...state, ...read, waitsSince }, { wakeAt: host.now() + RETRY_INTERVAL }]
     }
   },
 })
 
 export const kubectlCommand = (send: Send): Command<State> =>
-  speaking({ start: kubectl, follow: kubectlFollow }, 'Manage the Kubernetes cluster.', send)
+  toShellCommand({ start: kubectl, follow: resumeKubectl }, 'Manage the Kubernetes cluster.', send)
 
-function proceed(
+function step(
   program: Program,
   state: State | undefined,
   input: CommandInput,
@@ -185,12 +185,12 @@ function proceed(
   send: Send,
 ): readonly [State, CommandOutput] {
   if (input.type === 'signal' && state?.running?.readsInput === 'keys')
-    return goOn(program, state, { type: 'input', text: INTERRUPT, end: false }, host, send)
+    return resume(program, state, { type: 'input', text: INTERRUPT, end: false }, host, send)
   if (input.type === 'signal') return [state ?? { input: '' }, { exit: 130 }]
   if (state?.running?.becomes && input.type === 'ended') return [state, { exit: input.code }]
-  if (state?.running) return goOn(program, state, input, host, send)
+  if (state?.running) return resume(program, state, input, host, send)
   const text = (state?.input ?? '') + (input.type === 'input' ? input.text : '')
   const complete = input.type === 'input' ? input.end : state?.isOver || !readsInput(host.argv, host.isTerminal.input)
   if (!complete) return [{ input: text }, { reads: true }]
-  return settled(program.start(host.argv.slice(1), clientFor(host, send, text)), { input: text }, host)
+  return toShellOutput(program.start(host.argv.slice(1), clientFor(host, send, text)), { input: text }, host)
 }

@@ -8,15 +8,15 @@
  */
 import { base64OfText, encodeBase64, textOfBase64 } from '../std/base64.ts'
 import { goQuote } from '../std/go-text.ts'
-import { rememberedByText } from '../std/remembered.ts'
-import { isList, isMap, type Tree, type TreeMap, treeAt } from '../std/tree.ts'
+import { memoizeByString } from '../std/remembered.ts'
+import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath } from '../std/tree.ts'
 import { parseYaml } from '../std/yaml.ts'
 import type { Client, Credentials } from './client.ts'
 import type { FlagValues } from './flags.ts'
 import { absolutePath, baseDirectory, joinPath } from './paths.ts'
-import { isRefusal, type Refusal, refuse, refuseAfterAsking, refuseBare } from './refusal.ts'
+import { bareError, isKubectlError, type KubectlError, kubectlError, promptEofError } from './refusal.ts'
 
-export type Entries = Readonly<Record<string, TreeMap>>
+export type Entries = Readonly<Record<string, JsonObject>>
 
 export interface Kubeconfig {
   readonly clusters: Entries
@@ -39,55 +39,55 @@ const FIELDS = {
 } as const
 
 /** The field names of an entry type. */
-export const fieldsOf = (part: 'cluster' | 'user' | 'context'): readonly string[] => FIELDS[part].split(' ')
+export const fieldsOf = (section: 'cluster' | 'user' | 'context'): readonly string[] => FIELDS[section].split(' ')
 
 /** Fields that are written even when they are empty. */
-const ALWAYS: Readonly<Record<'cluster' | 'user' | 'context', TreeMap>> = {
+const REQUIRED_FIELDS: Readonly<Record<'cluster' | 'user' | 'context', JsonObject>> = {
   cluster: { server: '' },
   user: {},
   context: { cluster: '', user: '' },
 }
 
-function ordered(map: TreeMap, fields: string): TreeMap {
-  const known = fields.split(' ').filter((field) => field in map)
-  return Object.fromEntries(known.map((field) => [field, map[field]!]))
+function ordered(map: JsonObject, fields: string): JsonObject {
+  const present = fields.split(' ').filter((field) => field in map)
+  return Object.fromEntries(present.map((field) => [field, map[field]!]))
 }
 
-const inOrder = (part: 'cluster' | 'user' | 'context', map: TreeMap): TreeMap => {
-  const result = ordered({ ...ALWAYS[part], ...map }, FIELDS[part])
+const inOrder = (section: 'cluster' | 'user' | 'context', map: JsonObject): JsonObject => {
+  const result = ordered({ ...REQUIRED_FIELDS[section], ...map }, FIELDS[section])
   return isMap(result.exec) ? { ...result, exec: ordered(result.exec, FIELDS.exec) } : result
 }
 
-const entriesOf = (list: Tree | undefined, part: 'cluster' | 'user' | 'context'): Entries => {
-  const entries: Record<string, TreeMap> = {}
+const entriesOf = (list: JsonValue | undefined, section: 'cluster' | 'user' | 'context'): Entries => {
+  const entries: Record<string, JsonObject> = {}
   for (const item of isList(list) ? list : []) {
-    const name = treeAt(item, 'name')
-    const value = treeAt(item, part)
+    const name = jsonAtPath(item, 'name')
+    const value = jsonAtPath(item, section)
     if (typeof name === 'string') entries[name] ??= isMap(value) ? value : {}
   }
   return entries
 }
 
-export function configFromTree(tree: Tree, file: string): Kubeconfig {
+export function parseConfig(tree: JsonValue, file: string): Kubeconfig {
   const parts = {
-    clusters: entriesOf(treeAt(tree, 'clusters'), 'cluster'),
-    users: entriesOf(treeAt(tree, 'users'), 'user'),
-    contexts: entriesOf(treeAt(tree, 'contexts'), 'context'),
+    clusters: entriesOf(jsonAtPath(tree, 'clusters'), 'cluster'),
+    users: entriesOf(jsonAtPath(tree, 'users'), 'user'),
+    contexts: entriesOf(jsonAtPath(tree, 'contexts'), 'context'),
   }
-  const origins = Object.entries(parts).flatMap(([part, entries]) =>
-    Object.keys(entries).map((name) => [`${part}/${name}`, file]),
+  const origins = Object.entries(parts).flatMap(([section, entries]) =>
+    Object.keys(entries).map((name) => [`${section}/${name}`, file]),
   )
-  const current = treeAt(tree, 'current-context')
+  const current = jsonAtPath(tree, 'current-context')
   return { ...parts, currentContext: typeof current === 'string' ? current : '', origins: Object.fromEntries(origins) }
 }
 
-const listOf = (entries: Entries, part: 'cluster' | 'user' | 'context'): Tree => {
+const listOf = (entries: Entries, section: 'cluster' | 'user' | 'context'): JsonValue => {
   const names = Object.keys(entries).sort()
-  return names.length === 0 ? null : names.map((name) => ({ name, [part]: inOrder(part, entries[name]!) }))
+  return names.length === 0 ? null : names.map((name) => ({ name, [section]: inOrder(section, entries[name]!) }))
 }
 
 /** Serializes a kubeconfig, in the field order of the Go struct. */
-export const configTree = (config: Kubeconfig): TreeMap => ({
+export const serializeConfig = (config: Kubeconfig): JsonObject => ({
   kind: 'Config',
   apiVersion: 'v1',
   clusters: listOf(config.clusters, 'cluster'),
@@ -96,7 +96,7 @@ export const configTree = (config: Kubeconfig): TreeMap => ({
   'current-context': config.currentContext,
 })
 
-const merged = (first: Kubeconfig, second: Kubeconfig): Kubeconfig => ({
+const mergeConfigs = (first: Kubeconfig, second: Kubeconfig): Kubeconfig => ({
   clusters: { ...first.clusters, ...second.clusters, ...first.clusters },
   users: { ...first.users, ...second.users, ...first.users },
   contexts: { ...first.contexts, ...second.contexts, ...first.contexts },
@@ -107,41 +107,41 @@ const merged = (first: Kubeconfig, second: Kubeconfig): Kubeconfig => ({
 /** The files to load, in order of precedence: --kubeconfig, KUBECONFIG, or ~/.kube/config. */
 export function configFiles(client: Client, flags: FlagValues): readonly string[] {
   if (flags.text('kubeconfig')) return [flags.text('kubeconfig')]
-  const named = (client.env.KUBECONFIG ?? '').split(':').filter((file) => file !== '')
-  return named.length > 0 ? named : [`${client.env.HOME ?? ''}/.kube/config`]
+  const configured = (client.env.KUBECONFIG ?? '').split(':').filter((file) => file !== '')
+  return configured.length > 0 ? configured : [`${client.env.HOME ?? ''}/.kube/config`]
 }
 
 /** Memoized, because every command reads the same files, and a long-running command rereads them on each resume. */
-const parsedOf = rememberedByText((text) => parseYaml(text))
+const parseYamlCached = memoizeByString((text) => parseYaml(text))
 
-export function readConfigFile(client: Client, file: string): Kubeconfig | Refusal | undefined {
+export function readConfigFile(client: Client, file: string): Kubeconfig | KubectlError | undefined {
   const content = client.files.read(absolutePath(client, file))
   if (content === undefined) return undefined
-  const parsed = parsedOf(typeof content === 'string' ? content : '')
-  if (!parsed.ok) return refuse(`error loading config file ${goQuote(file)}: yaml: ${parsed.problem.says}`)
-  for (const part of ['clusters', 'contexts', 'users']) {
-    const value = treeAt(parsed.value, part)
+  const parsed = parseYamlCached(typeof content === 'string' ? content : '')
+  if (!parsed.ok) return kubectlError(`error loading config file ${goQuote(file)}: yaml: ${parsed.problem.says}`)
+  for (const section of ['clusters', 'contexts', 'users']) {
+    const value = jsonAtPath(parsed.value, section)
     if (typeof value === 'string')
-      return refuse(
-        `error loading config file ${goQuote(file)}: json: cannot unmarshal string into Go struct field Config.${part} of type []v1.Named${part[0]!.toUpperCase()}${part.slice(1, -1)}`,
+      return kubectlError(
+        `error loading config file ${goQuote(file)}: json: cannot unmarshal string into Go struct field Config.${section} of type []v1.Named${section[0]!.toUpperCase()}${section.slice(1, -1)}`,
       )
   }
-  const kind = treeAt(parsed.value, 'kind')
+  const kind = jsonAtPath(parsed.value, 'kind')
   if (typeof kind === 'string' && kind !== 'Config')
-    return refuse(
-      `error loading config file ${goQuote(file)}: no kind ${goQuote(kind)} is registered for version ${goQuote(String(treeAt(parsed.value, 'apiVersion')))} in scheme "pkg/runtime/scheme.go:111"`,
+    return kubectlError(
+      `error loading config file ${goQuote(file)}: no kind ${goQuote(kind)} is registered for version ${goQuote(String(jsonAtPath(parsed.value, 'apiVersion')))} in scheme "pkg/runtime/scheme.go:111"`,
     )
-  return configFromTree(parsed.value, file)
+  return parseConfig(parsed.value, file)
 }
 
 /** Loads the merged kubeconfig, without flag overrides. */
-export function loadConfig(client: Client, flags: FlagValues): Kubeconfig | Refusal {
+export function loadConfig(client: Client, flags: FlagValues): Kubeconfig | KubectlError {
   let config = EMPTY_CONFIG
   for (const file of configFiles(client, flags)) {
     const next = readConfigFile(client, file)
-    if (next === undefined && flags.text('kubeconfig')) return refuse(`stat ${file}: no such file or directory`)
-    if (isRefusal(next)) return next
-    if (next) config = merged(config, next)
+    if (next === undefined && flags.text('kubeconfig')) return kubectlError(`stat ${file}: no such file or directory`)
+    if (isKubectlError(next)) return next
+    if (next) config = mergeConfigs(config, next)
   }
   return config
 }
@@ -153,15 +153,15 @@ export interface Connection {
   readonly impersonation: Readonly<Record<string, string | readonly string[]>>
 }
 
-interface Chosen {
-  readonly context: TreeMap
-  readonly cluster: TreeMap
-  readonly user: TreeMap
+interface ResolvedContext {
+  readonly context: JsonObject
+  readonly cluster: JsonObject
+  readonly user: JsonObject
   readonly userName: string
   readonly clusterName: string
 }
 
-const textOf = (map: TreeMap, field: string): string => {
+const textOf = (map: JsonObject, field: string): string => {
   const value = map[field]
   return typeof value === 'string' ? value : ''
 }
@@ -170,16 +170,22 @@ const textOf = (map: TreeMap, field: string): string => {
  * Reports a --context, --cluster or --user that is not in the kubeconfig. Upstream's message differs if the command
  * resolves its namespace first.
  */
-function missingEntry(config: Kubeconfig, flags: FlagValues, seeksNamespace: boolean): Refusal | undefined {
+function missingEntry(
+  config: Kubeconfig,
+  flags: FlagValues,
+  resolvesNamespaceFirst: boolean,
+): KubectlError | undefined {
   const [context, cluster, user] = ['context', 'cluster', 'user'].map((flag) => flags.text(flag))
   if (context && !config.contexts[context])
-    return seeksNamespace
-      ? refuseBare(`Error in configuration: context was not found for specified context: ${context}`)
-      : refuse(`context ${goQuote(context)} does not exist`)
-  if (user && !config.users[user]) return refuse(`auth info ${goQuote(user)} does not exist`)
+    return resolvesNamespaceFirst
+      ? bareError(`Error in configuration: context was not found for specified context: ${context}`)
+      : kubectlError(`context ${goQuote(context)} does not exist`)
+  if (user && !config.users[user]) return kubectlError(`auth info ${goQuote(user)} does not exist`)
   if (cluster && !config.clusters[cluster])
-    return refuse(
-      seeksNamespace ? `no server found for cluster ${goQuote(cluster)}` : `cluster ${goQuote(cluster)} does not exist`,
+    return kubectlError(
+      resolvesNamespaceFirst
+        ? `no server found for cluster ${goQuote(cluster)}`
+        : `cluster ${goQuote(cluster)} does not exist`,
     )
   return undefined
 }
@@ -189,14 +195,14 @@ const CONNECTS_FIRST =
   /^(apply|create(?! token)( \S+)*|replace|diff|run|expose|autoscale|cordon|uncordon|drain|wait|explain|top nodes?|auth (can-i|whoami)|certificate \S+|api-resources|api-versions|cluster-info( dump)?|version|proxy|set env)$/
 
 /** The kubeconfig error that those commands report before any other validation. */
-export function earlyProblem(client: Client, command: string, flags: FlagValues): Refusal | undefined {
+export function validateOverrides(client: Client, command: string, flags: FlagValues): KubectlError | undefined {
   if (!CONNECTS_FIRST.test(command) || !['context', 'cluster', 'user'].some((flag) => flags.text(flag)))
     return undefined
   const config = loadConfig(client, flags)
-  return isRefusal(config) ? undefined : missingEntry(config, flags, false)
+  return isKubectlError(config) ? undefined : missingEntry(config, flags, false)
 }
 
-function choose(config: Kubeconfig, flags: FlagValues): Chosen | Refusal {
+function resolveContext(config: Kubeconfig, flags: FlagValues): ResolvedContext | KubectlError {
   const missing = missingEntry(config, flags, flags.text('namespace') === '')
   if (missing) return missing
   const contextName = flags.text('context') || config.currentContext
@@ -209,51 +215,62 @@ function choose(config: Kubeconfig, flags: FlagValues): Chosen | Refusal {
 }
 
 /** The path of a file from a flag, or from an entry relative to its kubeconfig. Empty if neither is set. */
-function fileNamed(config: Kubeconfig, entry: TreeMap, field: string, origin: string, flags: FlagValues): string {
+function resolveFilePath(
+  config: Kubeconfig,
+  entry: JsonObject,
+  field: string,
+  origin: string,
+  flags: FlagValues,
+): string {
   if (flags.text(field)) return flags.text(field)
   const path = textOf(entry, field)
   return path && joinPath(baseDirectory(config.origins[origin] ?? ''), path)
 }
 
 /** Validates that referenced files are readable and that at most one authentication method is set. */
-function problemsOf(client: Client, config: Kubeconfig, chosen: Chosen, flags: FlagValues): string[] {
-  const problems: string[] = []
-  const check = (label: string, entry: TreeMap, field: string, origin: string, shownName: string): void => {
-    const path = fileNamed(config, entry, field, origin, flags)
+function validateContext(client: Client, config: Kubeconfig, resolved: ResolvedContext, flags: FlagValues): string[] {
+  const errors: string[] = []
+  const check = (label: string, entry: JsonObject, field: string, origin: string, shownName: string): void => {
+    const path = resolveFilePath(config, entry, field, origin, flags)
     if (path && client.files.read(absolutePath(client, path)) === undefined)
-      problems.push(`unable to read ${label} ${path} for ${shownName} due to open ${path}: no such file or directory`)
+      errors.push(`unable to read ${label} ${path} for ${shownName} due to open ${path}: no such file or directory`)
   }
-  const { user, cluster, userName, clusterName } = chosen
+  const { user, cluster, userName, clusterName } = resolved
   const has = (field: string): boolean => Boolean(flags.text(field) || textOf(user, field) || user[`${field}-data`])
   if (has('client-certificate')) {
     if (!has('client-key'))
-      problems.push(
+      errors.push(
         `client-key-data or client-key must be specified for ${userName} to use the clientCert authentication method.`,
       )
     check('client-cert', user, 'client-certificate', `users/${userName}`, userName)
     check('client-key', user, 'client-key', `users/${userName}`, userName)
   }
-  const ways = [
+  const methods = [
     ...(flags.text('token') || user.token ? ['token'] : []),
     ...(['username', 'password'].some((field) => flags.text(field) || user[field]) ? ['basicAuth'] : []),
   ]
-  if (ways.length > 1)
-    problems.push(
-      `more than one authentication method found for ${userName}; found [${ways.join(' ')}], only one is allowed`,
+  if (methods.length > 1)
+    errors.push(
+      `more than one authentication method found for ${userName}; found [${methods.join(' ')}], only one is allowed`,
     )
   check('certificate-authority', cluster, 'certificate-authority', `clusters/${clusterName}`, clusterName)
-  return problems
+  return errors
 }
 
 /** The user's client certificate, PEM-encoded. */
-function certificateOf(client: Client, config: Kubeconfig, { user, userName }: Chosen, flags: FlagValues): string {
+function certificateOf(
+  client: Client,
+  config: Kubeconfig,
+  { user, userName }: ResolvedContext,
+  flags: FlagValues,
+): string {
   const data = textOf(user, 'client-certificate-data')
   if (data) return textOfBase64(data)
-  const path = fileNamed(config, user, 'client-certificate', `users/${userName}`, flags)
+  const path = resolveFilePath(config, user, 'client-certificate', `users/${userName}`, flags)
   return path && String(client.files.read(absolutePath(client, path)) ?? '')
 }
 
-function impersonationOf(flags: FlagValues, user: TreeMap): Connection['impersonation'] {
+function impersonationOf(flags: FlagValues, user: JsonObject): Connection['impersonation'] {
   const as = flags.text('as') || textOf(user, 'as')
   const groups = flags.list('as-group')
   const headers: Record<string, string | readonly string[]> = {}
@@ -267,13 +284,13 @@ function impersonationOf(flags: FlagValues, user: TreeMap): Connection['imperson
   return headers
 }
 
-function credentialsOf(client: Client, config: Kubeconfig, flags: FlagValues, chosen: Chosen): Credentials {
-  const { user, userName } = chosen
+function credentialsOf(client: Client, config: Kubeconfig, flags: FlagValues, resolved: ResolvedContext): Credentials {
+  const { user, userName } = resolved
   const pick = (flag: string, field: string): string => flags.text(flag) || textOf(user, field)
   const token = pick('token', 'token')
   const username = pick('username', 'username')
   const password = pick('password', 'password')
-  const clientCertificate = certificateOf(client, config, chosen, flags)
+  const clientCertificate = certificateOf(client, config, resolved, flags)
   return {
     user: userName,
     ...(token && { token }),
@@ -283,7 +300,7 @@ function credentialsOf(client: Client, config: Kubeconfig, flags: FlagValues, ch
   }
 }
 
-const identifies = (user: TreeMap, credentials: Credentials): boolean =>
+const canIdentifyUser = (user: JsonObject, credentials: Credentials): boolean =>
   Boolean(
     credentials.token ||
       credentials.username ||
@@ -293,59 +310,58 @@ const identifies = (user: TreeMap, credentials: Credentials): boolean =>
       user.tokenFile,
   )
 
-const BELONGINGS = '/var/run/secrets/kubernetes.io/serviceaccount'
+const SERVICE_ACCOUNT_DIR = '/var/run/secrets/kubernetes.io/serviceaccount'
 
 /** The in-cluster configuration: a process in a Pod uses the Pod's ServiceAccount token and namespace. */
-function inCluster(client: Client, flags: FlagValues): Connection | undefined {
-  const { KUBERNETES_SERVICE_HOST: host, KUBERNETES_SERVICE_PORT: port, POD_NAMESPACE: own } = client.env
-  const token = client.files.read(`${BELONGINGS}/token`)
+function inClusterConfig(client: Client, flags: FlagValues): Connection | undefined {
+  const { KUBERNETES_SERVICE_HOST: host, KUBERNETES_SERVICE_PORT: port, POD_NAMESPACE: podNamespace } = client.env
+  const token = client.files.read(`${SERVICE_ACCOUNT_DIR}/token`)
   if (!host || !port || typeof token !== 'string') return undefined
-  const place = own || String(client.files.read(`${BELONGINGS}/namespace`) ?? '').trim()
+  const namespace = podNamespace || String(client.files.read(`${SERVICE_ACCOUNT_DIR}/namespace`) ?? '').trim()
   return {
     server: `https://${host}:${port}`,
-    namespace: flags.text('namespace') || place || 'default',
+    namespace: flags.text('namespace') || namespace || 'default',
     credentials: { user: '', token: flags.text('token') || token },
     impersonation: impersonationOf(flags, {}),
   }
 }
 
 /** Parses the server URL. Without a scheme, only `host:port` is allowed. */
-function addressOf(named: string): string | Refusal {
-  if (/^[a-z][a-z0-9+.-]*:\/\/[^/ ]+(\/|$)/i.test(named)) return named
-  const [host = '', ...path] = named.split('/')
-  if (path.join('/') !== '') return refuse(`host must be a URL or a host:port pair: ${goQuote(named)}`)
+function parseServerUrl(configured: string): string | KubectlError {
+  if (/^[a-z][a-z0-9+.-]*:\/\/[^/ ]+(\/|$)/i.test(configured)) return configured
+  const [host = '', ...path] = configured.split('/')
+  if (path.join('/') !== '') return kubectlError(`host must be a URL or a host:port pair: ${goQuote(configured)}`)
   return host.includes(' ')
-    ? refuseBare('Unable to connect to the server: invalid character " " in host name')
-    : `http://${named}`
+    ? bareError('Unable to connect to the server: invalid character " " in host name')
+    : `http://${configured}`
 }
 
 /** Resolves the server, namespace, credentials and impersonation headers. */
-export function connectionOf(client: Client, flags: FlagValues): Connection | Refusal {
+export function connectionOf(client: Client, flags: FlagValues): Connection | KubectlError {
   const config = loadConfig(client, flags)
-  if (isRefusal(config)) return config
+  if (isKubectlError(config)) return config
   const timeout = flags.text('request-timeout')
   if (!/^(\d+|(\d+(\.\d+)?(ns|us|µs|ms|s|m|h))+)$/.test(timeout))
-    return refuse(
+    return kubectlError(
       'Invalid timeout value. Timeout must be a single integer in seconds, or an integer followed by a corresponding time unit (e.g. 1s | 2m | 3h)',
     )
-  const chosen = choose(config, flags)
-  if (isRefusal(chosen)) return chosen
-  const problems = problemsOf(client, config, chosen, flags)
-  if (problems.length === 1) return refuse(problems[0]!)
-  if (problems.length > 1)
-    return refuseBare(`Error in configuration: \n${problems.map((text) => `* ${text}`).join('\n')}`)
-  const named = flags.text('server') || textOf(chosen.cluster, 'server')
-  const around = named ? undefined : inCluster(client, flags)
-  if (around) return around
-  const server = addressOf(named || 'localhost:8080')
-  if (isRefusal(server)) return server
-  const credentials = credentialsOf(client, config, flags, chosen)
-  if (server.startsWith('https:') && !identifies(chosen.user, credentials))
-    return refuseAfterAsking('Please enter Username: ')
-  const impersonation = impersonationOf(flags, chosen.user)
-  const namespace = flags.text('namespace') || textOf(chosen.context, 'namespace') || 'default'
+  const resolved = resolveContext(config, flags)
+  if (isKubectlError(resolved)) return resolved
+  const errors = validateContext(client, config, resolved, flags)
+  if (errors.length === 1) return kubectlError(errors[0]!)
+  if (errors.length > 1) return bareError(`Error in configuration: \n${errors.map((text) => `* ${text}`).join('\n')}`)
+  const configured = flags.text('server') || textOf(resolved.cluster, 'server')
+  const inClusterConnection = configured ? undefined : inClusterConfig(client, flags)
+  if (inClusterConnection) return inClusterConnection
+  const server = parseServerUrl(configured || 'localhost:8080')
+  if (isKubectlError(server)) return server
+  const credentials = credentialsOf(client, config, flags, resolved)
+  if (server.startsWith('https:') && !canIdentifyUser(resolved.user, credentials))
+    return promptEofError('Please enter Username: ')
+  const impersonation = impersonationOf(flags, resolved.user)
+  const namespace = flags.text('namespace') || textOf(resolved.context, 'namespace') || 'default'
   if (impersonation['impersonate-user'] === undefined && Object.keys(impersonation).length > 0)
-    return refuse(`requesting uid, groups or user-extra for ${chosen.userName} without impersonating a user`)
+    return kubectlError(`requesting uid, groups or user-extra for ${resolved.userName} without impersonating a user`)
   return { server, namespace, credentials, impersonation }
 }
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { Client, HttpRequest, HttpResponse } from './client.ts'
-import { kubectl, kubectlFollow } from './kubectl.ts'
+import { kubectl, resumeKubectl } from './kubectl.ts'
 import '../parts/index.ts'
 
 const POD = {
@@ -35,16 +35,16 @@ const DISCOVERY = {
   ],
 }
 
-type Answer = (request: HttpRequest) => unknown
+type Handler = (request: HttpRequest) => unknown
 
-function clientWith(answer: Answer, now = 0): { readonly client: Client; readonly sent: string[] } {
+function clientWith(handler: Handler, now = 0): { readonly client: Client; readonly sent: string[] } {
   const files = new Map<string, string>()
   const sent: string[] = []
   const send = (request: HttpRequest): HttpResponse => {
     sent.push(`${request.method} ${request.path}`)
     if (request.path === '/api') return { code: 200, body: DISCOVERY }
     if (request.path === '/apis') return { code: 200, body: { kind: 'APIGroupDiscoveryList', items: [] } }
-    const body = answer(request)
+    const body = handler(request)
     return body === undefined ? { code: 404, body: notFound } : { code: 200, body }
   }
   const client: Client = {
@@ -75,33 +75,33 @@ const notFound = {
   code: 404,
 }
 
-const nothing: Answer = () => undefined
+const alwaysNotFound: Handler = () => undefined
 
 test('rejects an unknown command and suggests similar ones', () => {
-  const { err, code } = kubectl(['gett', 'pods'], clientWith(nothing).client)
+  const { err, code } = kubectl(['gett', 'pods'], clientWith(alwaysNotFound).client)
   expect(err).toBe('error: unknown command "gett" for "kubectl"\n\nDid you mean this?\n\tset\n\tget\n')
   expect(code).toBe(1)
 })
 
 test('reports an unknown command before parsing its flags', () => {
-  const { err } = kubectl(['convert', '-f', 'pod.yaml', '--output-version', 'v1'], clientWith(nothing).client)
+  const { err } = kubectl(['convert', '-f', 'pod.yaml', '--output-version', 'v1'], clientWith(alwaysNotFound).client)
   expect(err).toBe('error: unknown command "convert" for "kubectl"\n')
 })
 
 test('rejects an unknown flag and points to --help', () => {
-  const { err } = kubectl(['get', '--frob'], clientWith(nothing).client)
+  const { err } = kubectl(['get', '--frob'], clientWith(alwaysNotFound).client)
   expect(err).toBe("error: unknown flag: --frob\nSee 'kubectl get --help' for usage.\n")
 })
 
 test('a client dry run of a generator sends no request', () => {
-  const { client, sent } = clientWith(nothing)
+  const { client, sent } = clientWith(alwaysNotFound)
   const { out } = kubectl(['create', 'configmap', 'c', '--from-literal=a=1', '--dry-run=client', '-o', 'yaml'], client)
   expect(out).toBe('apiVersion: v1\ndata:\n  a: "1"\nkind: ConfigMap\nmetadata:\n  name: c\n')
   expect(sent).toEqual([])
 })
 
 test('prints the error message of the server', () => {
-  const { err, code } = kubectl(['get', 'pod', 'web'], clientWith(nothing).client)
+  const { err, code } = kubectl(['get', 'pod', 'web'], clientWith(alwaysNotFound).client)
   expect(err).toBe('Error from server (NotFound): pods "web" not found\n')
   expect(code).toBe(1)
 })
@@ -114,21 +114,21 @@ test('a short name and a jsonpath find a field', () => {
 test('wait resumes from serialized state until the condition is met', () => {
   const ready = { ...POD, status: { conditions: [{ type: 'Ready', status: 'True' }] } }
   const watch =
-    (type: string, object: unknown): Answer =>
+    (type: string, object: unknown): Handler =>
     (request) =>
       request.query?.watch ? { events: [{ type, object }] } : POD
   const argv = ['wait', '--for=condition=Ready', 'pod/web', '--timeout=10s']
   const first = kubectl(argv, clientWith(watch('ADDED', POD)).client)
   expect(first.code).toBeUndefined()
-  const kept = JSON.parse(JSON.stringify(first.running)) as NonNullable<typeof first.running>
-  const last = kubectlFollow(kept, clientWith(watch('MODIFIED', ready), 1000).client)
+  const restored = JSON.parse(JSON.stringify(first.running)) as NonNullable<typeof first.running>
+  const last = resumeKubectl(restored, clientWith(watch('MODIFIED', ready), 1000).client)
   expect(last).toMatchObject({ out: 'pod/web condition met\n', code: 0 })
 })
 
 test('wait fails after its timeout', () => {
-  const quiet: Answer = (request) => (request.query?.watch ? { events: [{ type: 'ADDED', object: POD }] } : POD)
+  const neverReady: Handler = (request) => (request.query?.watch ? { events: [{ type: 'ADDED', object: POD }] } : POD)
   const argv = ['wait', '--for=condition=Ready', 'pod/web', '--timeout=10s']
-  const first = kubectl(argv, clientWith(quiet).client)
-  const last = kubectlFollow(first.running!, clientWith(quiet, 10_000).client)
+  const first = kubectl(argv, clientWith(neverReady).client)
+  const last = resumeKubectl(first.running!, clientWith(neverReady, 10_000).client)
   expect(last).toMatchObject({ err: 'error: timed out waiting for the condition on pods/web\n', code: 1 })
 })

@@ -6,22 +6,29 @@
  */
 import { goQuote } from '../std/go-text.ts'
 import type { Client } from './client.ts'
-import { type Command, type EndedProgram, type Ending, type Invocation, isGoingOn } from './command.ts'
+import { type Command, type CommandResult, type Invocation, isContinuation, type ProgramResult } from './command.ts'
 import { COMMANDS } from './commands/index.ts'
 import { completeLine } from './complete.ts'
-import { pluginCompleted } from './complete-plugin.ts'
-import { type FoundCommand, findCommand, firstWord } from './find-command.ts'
-import { type Flags, type FlagValues, type ParsedLine, parseFlags, switchedOn } from './flags.ts'
+import { finishPluginCompletion } from './complete-plugin.ts'
+import { type FoundCommand, findCommand, firstPositionalIndex } from './find-command.ts'
+import { enabledFlags, type Flags, type FlagValues, type ParsedLine, parseFlags } from './flags.ts'
 import { GLOBAL_FLAGS, isProfile } from './global-flags.ts'
 import { helpText, rootHelpText } from './help.ts'
-import { earlyProblem } from './kubeconfig.ts'
-import type { Outcome, Running } from './outcome.ts'
-import { preferred } from './preferences.ts'
-import { exitCodeOf, isRefusal, type Refusal, refusalText, refuse, usageRefusal } from './refusal.ts'
-import { nothingSaid, type Session } from './session.ts'
+import { validateOverrides } from './kubeconfig.ts'
+import type { Outcome, RunningCommand } from './outcome.ts'
+import { applyPreferences } from './preferences.ts'
+import {
+  exitCodeOf,
+  formatKubectlError,
+  isKubectlError,
+  type KubectlError,
+  kubectlError,
+  usageError,
+} from './refusal.ts'
+import { emptyOutput, type Session } from './session.ts'
 import { suggestions } from './suggest.ts'
 
-export type { Outcome, Running } from './outcome.ts'
+export type { Outcome, RunningCommand } from './outcome.ts'
 
 export const ROOT: Command = {
   name: 'kubectl',
@@ -31,30 +38,30 @@ export const ROOT: Command = {
   commands: COMMANDS,
 }
 
-function unknownCommand(word: string): Refusal {
-  const near = suggestions(
+function unknownCommand(word: string): KubectlError {
+  const similar = suggestions(
     word,
     COMMANDS.filter((command) => !command.hidden).map((command) => command.name),
   )
-  const question = near.length > 0 ? `\n\nDid you mean this?\n${near.map((name) => `\t${name}`).join('\n')}` : ''
-  return refuse(`unknown command ${goQuote(word)} for "kubectl"${question}`)
+  const hint = similar.length > 0 ? `\n\nDid you mean this?\n${similar.map((name) => `\t${name}`).join('\n')}` : ''
+  return kubectlError(`unknown command ${goQuote(word)} for "kubectl"${hint}`)
 }
 
-function outcomeOf(session: Session, ending: Ending, argv: readonly string[], command: Command): Outcome {
+function outcomeOf(session: Session, result: CommandResult, argv: readonly string[], command: Command): Outcome {
   const { out, err, warned } = session.said
-  if (isRefusal(ending)) {
-    const asks = ending.by === 'kubectl' ? (ending.asked ?? '') : ''
+  if (isKubectlError(result)) {
+    const prompt = result.by === 'kubectl' ? (result.asked ?? '') : ''
     return {
-      out: out + asks,
-      err: err + refusalText(ending),
+      out: out + prompt,
+      err: err + formatKubectlError(result),
       code:
-        command.exit !== undefined && ending.by !== 'silence' && exitCodeOf(ending) === 1
+        command.exit !== undefined && result.by !== 'silence' && exitCodeOf(result) === 1
           ? command.exit
-          : exitCodeOf(ending),
+          : exitCodeOf(result),
     }
   }
-  if (isGoingOn(ending)) {
-    const { goesOn, lookAgainAfter, runs, readsInput } = ending
+  if (isContinuation(result)) {
+    const { goesOn, lookAgainAfter, runs, readsInput } = result
     return {
       out,
       err,
@@ -75,21 +82,21 @@ function outcomeOf(session: Session, ending: Ending, argv: readonly string[], co
   return { out, err, code: 0 }
 }
 
-const missingFlags = (flags: Flags, line: ParsedLine): Refusal | undefined => {
+const validateRequiredFlags = (flags: Flags, line: ParsedLine): KubectlError | undefined => {
   const missing = Object.keys(flags)
     .filter((name) => flags[name]!.required && !line.given.includes(name))
     .sort()
-  return missing.length === 0 ? undefined : refuse(`required flag(s) ${missing.map(goQuote).join(', ')} not set`)
+  return missing.length === 0 ? undefined : kubectlError(`required flag(s) ${missing.map(goQuote).join(', ')} not set`)
 }
 
-const notModelled = (flags: Flags, line: ParsedLine): Refusal | undefined => {
+const notModelled = (flags: Flags, line: ParsedLine): KubectlError | undefined => {
   const name = line.given.find((given) => flags[given]?.notModelled)
-  return name === undefined ? undefined : refuse(`--${name} is not modelled: ${flags[name]!.notModelled}`)
+  return name === undefined ? undefined : kubectlError(`--${name} is not modelled: ${flags[name]!.notModelled}`)
 }
 
-function deprecations(flags: Flags, line: ParsedLine): string {
-  const old = line.given.filter((name) => flags[name]?.deprecated)
-  return old.map((name) => `Flag --${name} has been deprecated, ${flags[name]!.deprecated}\n`).join('')
+function deprecationWarnings(flags: Flags, line: ParsedLine): string {
+  const deprecated = line.given.filter((name) => flags[name]?.deprecated)
+  return deprecated.map((name) => `Flag --${name} has been deprecated, ${flags[name]!.deprecated}\n`).join('')
 }
 
 /** A command that is ready to run: its flags are parsed and validated, and help was not requested. */
@@ -98,35 +105,35 @@ interface Prepared {
   readonly invocation: Invocation
 }
 
-const plain = (out: string, err: string, code: number): Outcome => ({ out, err, code })
+const finished = (out: string, err: string, code: number): Outcome => ({ out, err, code })
 
 function prepare(argv: readonly string[], client: Client, isConnected = false): Prepared | Outcome {
   const found = findCommand(argv, ROOT)
   const { command, path, words } = found
-  const flags = switchedOn(found.flags, client.env)
-  const unknown = command === ROOT ? words[firstWord(flags, words)] : undefined
-  if (unknown !== undefined) return plain('', refusalText(unknownCommand(unknown)), 1)
+  const flags = enabledFlags(found.flags, client.env)
+  const unknown = command === ROOT ? words[firstPositionalIndex(flags, words)] : undefined
+  if (unknown !== undefined) return finished('', formatKubectlError(unknownCommand(unknown)), 1)
   const line = parseFlags(flags, words)
   if ('problem' in line) {
     const exit = command.exit ?? 1
     const help = command.name === 'diff' ? `'${path} -h' for help and examples` : `'${path} --help' for usage.`
-    return plain('', `error: ${line.problem}\nSee ${help}\n`, exit)
+    return finished('', `error: ${line.problem}\nSee ${help}\n`, exit)
   }
-  if (line.help) return plain(command === ROOT ? rootHelpText(COMMANDS) : helpText(path, command), '', 0)
+  if (line.help) return finished(command === ROOT ? rootHelpText(COMMANDS) : helpText(path, command), '', 0)
   const session: Session = {
     client,
     commandPath: path,
     flags: connectionFlags(command, line.values),
-    said: nothingSaid(),
+    said: emptyOutput(),
     ...(isConnected && { isConnected }),
   }
-  session.said.err += deprecations(flags, line)
-  const refusal =
-    missingFlags(flags, line) ??
+  session.said.err += deprecationWarnings(flags, line)
+  const error =
+    validateRequiredFlags(flags, line) ??
     notModelled(flags, line) ??
-    ('profile' in command.flags ? undefined : profileProblem(line)) ??
-    (line.given.includes('client') ? undefined : earlyProblem(client, path.replace('kubectl ', ''), session.flags))
-  if (refusal) return outcomeOf(session, refusal, argv, command)
+    ('profile' in command.flags ? undefined : validateProfile(line)) ??
+    (line.given.includes('client') ? undefined : validateOverrides(client, path.replace('kubectl ', ''), session.flags))
+  if (error) return outcomeOf(session, error, argv, command)
   return { found, invocation: { path, args: line.args, dashAt: line.dashAt, flags: line.values, session } }
 }
 
@@ -142,8 +149,8 @@ export function connectionFlags(command: Command, values: FlagValues): FlagValue
   }
 }
 
-const profileProblem = (line: ParsedLine): Refusal | undefined =>
-  isProfile(line.values.text('profile')) ? undefined : refuse(`unknown profile '${line.values.text('profile')}'`)
+const validateProfile = (line: ParsedLine): KubectlError | undefined =>
+  isProfile(line.values.text('profile')) ? undefined : kubectlError(`unknown profile '${line.values.text('profile')}'`)
 
 const isOutcome = (value: Prepared | Outcome): value is Outcome => 'out' in value
 
@@ -151,12 +158,12 @@ const isOutcome = (value: Prepared | Outcome): value is Outcome => 'out' in valu
 function runGroup({ found, invocation }: Prepared): Outcome {
   const { command, path } = found
   const { args } = invocation
-  if (command === ROOT) return plain(rootHelpText(COMMANDS), '', 0)
+  if (command === ROOT) return finished(rootHelpText(COMMANDS), '', 0)
   const text = helpText(path, command)
-  if (command.helpIsEnough) return plain(text, '', 0)
+  if (command.succeedsWithoutSubcommand) return finished(text, '', 0)
   if (args.length > 0)
-    return plain('', refusalText(usageRefusal(path, `unknown command ${goQuote(args.join(' '))}`)), 1)
-  return command.helpOn === 'out' ? plain(text, '', 1) : plain('', text, 1)
+    return finished('', formatKubectlError(usageError(path, `unknown command ${goQuote(args.join(' '))}`)), 1)
+  return command.helpOn === 'out' ? finished(text, '', 1) : finished('', text, 1)
 }
 
 /** Finds the plugin with the longest name that matches the arguments. The first `own` words name a built-in command. */
@@ -173,20 +180,20 @@ function pluginFor(argv: readonly string[], client: Client, own: number): readon
 }
 
 /** Plugins can add subcommands only to `create`. */
-const takesPlugin = ({ command, words }: FoundCommand): boolean =>
+const acceptsPlugin = ({ command, words }: FoundCommand): boolean =>
   command === ROOT || (command.name === 'create' && words.length > 0 && !words[0]!.startsWith('-'))
 
 function runPlugin(argv: readonly string[], client: Client): Outcome | undefined {
   const found = findCommand(argv, ROOT)
   const isRoot = found.command === ROOT
-  if (!takesPlugin(found) || firstWord(found.flags, found.words) < 0) return undefined
+  if (!acceptsPlugin(found) || firstPositionalIndex(found.flags, found.words) < 0) return undefined
   if (isRoot && argv[0]!.startsWith('-'))
-    return plain('', `Error: flags cannot be placed before plugin name: ${argv[0]}\n`, 1)
+    return finished('', `Error: flags cannot be placed before plugin name: ${argv[0]}\n`, 1)
   const runs = pluginFor(argv, client, isRoot ? 0 : 1)
   return runs && { out: '', err: '', running: { argv, progress: {}, lookAgainAfter: 0, runs, becomes: true } }
 }
 
-const inOrder = ({ said }: Session, outcome: Outcome): Outcome =>
+const withStreamOrder = ({ said }: Session, outcome: Outcome): Outcome =>
   said.errorsFirst ? { ...outcome, errorsFirst: true } : outcome
 
 const isCompletion = ([verb]: readonly string[]): boolean => verb === '__complete' || verb === '__completeNoDesc'
@@ -194,16 +201,20 @@ const isCompletion = ([verb]: readonly string[]): boolean => verb === '__complet
 /** Runs one command line, without the word `kubectl`. */
 export function kubectl(argv: readonly string[], client: Client): Outcome {
   const completes = isCompletion(argv)
-  const { argv: meant, warnings, problem } = preferred(ROOT, completes ? argv.slice(1) : argv, client, completes)
-  if (problem) return plain('', problem, 1)
-  if (completes && argv.length === 1) return plain('', 'error: requires at least 1 arg(s), only received 0\n', 1)
-  if (completes) return completeLine(ROOT, meant, client, argv[0] === '__complete')
-  const outcome = runLine(meant, client)
+  const {
+    argv: expanded,
+    warnings,
+    problem,
+  } = applyPreferences(ROOT, completes ? argv.slice(1) : argv, client, completes)
+  if (problem) return finished('', problem, 1)
+  if (completes && argv.length === 1) return finished('', 'error: requires at least 1 arg(s), only received 0\n', 1)
+  if (completes) return completeLine(ROOT, expanded, client, argv[0] === '__complete')
+  const outcome = runLine(expanded, client)
   return warnings ? { ...outcome, err: warnings + outcome.err } : outcome
 }
 
 /** Implements `kubectl help TOPIC`. */
-function helpAbout(topic: readonly string[]): readonly [out: string, err: string] {
+function helpForTopic(topic: readonly string[]): readonly [out: string, err: string] {
   const { command, path } = findCommand(topic, ROOT)
   if (command !== ROOT) return [helpText(path, command), '']
   const text = rootHelpText(COMMANDS)
@@ -213,7 +224,7 @@ function helpAbout(topic: readonly string[]): readonly [out: string, err: string
 }
 
 function runLine(argv: readonly string[], client: Client): Outcome {
-  if (argv[0] === 'help') return plain(...helpAbout(argv.slice(1)), 0)
+  if (argv[0] === 'help') return finished(...helpForTopic(argv.slice(1)), 0)
   const plugin = runPlugin(argv, client)
   if (plugin) return plugin
   const prepared = prepare(argv, client)
@@ -221,17 +232,17 @@ function runLine(argv: readonly string[], client: Client): Outcome {
   const { found, invocation } = prepared
   if (!found.command.run) return runGroup(prepared)
   const { session } = invocation
-  return inOrder(session, outcomeOf(session, found.command.run(invocation), argv, found.command))
+  return withStreamOrder(session, outcomeOf(session, found.command.run(invocation), argv, found.command))
 }
 
 /** Resumes a running command. */
-export function kubectlFollow(running: Running, client: Client, ended?: EndedProgram): Outcome {
-  if (isCompletion(running.argv)) return pluginCompleted(running, ended)
+export function resumeKubectl(running: RunningCommand, client: Client, ended?: ProgramResult): Outcome {
+  if (isCompletion(running.argv)) return finishPluginCompletion(running, ended)
   const prepared = prepare(running.argv, client, true)
   if (isOutcome(prepared)) return prepared
   const { found, invocation } = prepared
   const { session } = invocation
   Object.assign(session.said, { err: '', errorsFirst: undefined, warned: running.warned ?? [] })
-  const ending = found.command.follow?.(invocation, running.progress, ended)
-  return inOrder(session, outcomeOf(session, ending, running.argv, found.command))
+  const result = found.command.follow?.(invocation, running.progress, ended)
+  return withStreamOrder(session, outcomeOf(session, result, running.argv, found.command))
 }

@@ -6,114 +6,117 @@
  */
 import { mergePatch } from '../api/merge-patch.ts'
 import { kindOfObject } from '../api/schema-table.ts'
-import { isPatchMistake, strategicMerge } from '../api/strategic-merge.ts'
+import { isPatchError, strategicMerge } from '../api/strategic-merge.ts'
 import { goQuote } from '../std/go-text.ts'
-import { isList, isMap, sameTree, type Tree, type TreeMap } from '../std/tree.ts'
-import { isRefusal, type Refusal, refuse } from './refusal.ts'
+import { isList, isMap, type JsonObject, type JsonValue, jsonEquals } from '../std/tree.ts'
+import { isKubectlError, type KubectlError, kubectlError } from './refusal.ts'
 
-interface Step {
+interface PatchOperation {
   readonly op: string
   readonly path: string | undefined
   readonly from: string
-  readonly value: Tree | undefined
+  readonly value: JsonValue | undefined
 }
 
-const pathParts = (path: string): readonly string[] =>
+const parsePointer = (path: string): readonly string[] =>
   path
     .split('/')
     .slice(1)
     .map((part) => part.replaceAll('~1', '/').replaceAll('~0', '~'))
 
 /** The container that holds the last segment of a path, or undefined. */
-function holderAt(document: Tree, parts: readonly string[]): Tree | undefined {
-  let here: Tree | undefined = document
-  for (const part of parts.slice(0, -1)) here = isList(here) ? here[Number(part)] : isMap(here) ? here[part] : undefined
-  return here
+function containerAt(document: JsonValue, parts: readonly string[]): JsonValue | undefined {
+  let current: JsonValue | undefined = document
+  for (const part of parts.slice(0, -1))
+    current = isList(current) ? current[Number(part)] : isMap(current) ? current[part] : undefined
+  return current
 }
 
 /** Rebuilds the document with `change` applied to the container of the path's last segment. */
-function changed(
-  document: Tree,
+function updateContainer(
+  document: JsonValue,
   [part, ...rest]: readonly string[],
-  change: (holder: Tree, key: string) => Tree,
-): Tree {
+  change: (container: JsonValue, key: string) => JsonValue,
+): JsonValue {
   if (part === undefined) return document
   if (rest.length === 0) return change(document, part)
   if (isList(document))
-    return document.map((item, index) => (index === Number(part) ? changed(item, rest, change) : item))
-  return isMap(document) ? { ...document, [part]: changed(document[part]!, rest, change) } : document
+    return document.map((item, index) => (index === Number(part) ? updateContainer(item, rest, change) : item))
+  return isMap(document) ? { ...document, [part]: updateContainer(document[part]!, rest, change) } : document
 }
 
-const indexIn = (list: readonly Tree[], key: string): number =>
+const indexIn = (list: readonly JsonValue[], key: string): number =>
   Number(key) < 0 ? list.length + Number(key) : Number(key)
 
-const valueAt = (document: Tree, parts: readonly string[]): Tree | undefined => {
+const valueAt = (document: JsonValue, parts: readonly string[]): JsonValue | undefined => {
   if (parts.length === 0) return document
-  const holder = holderAt(document, parts)
+  const container = containerAt(document, parts)
   const key = parts.at(-1)!
-  return isList(holder) ? holder[indexIn(holder, key)] : isMap(holder) ? holder[key] : undefined
+  return isList(container) ? container[indexIn(container, key)] : isMap(container) ? container[key] : undefined
 }
 
-function add(document: Tree, path: string, value: Tree): Tree | Refusal {
-  const parts = pathParts(path)
+function add(document: JsonValue, path: string, value: JsonValue): JsonValue | KubectlError {
+  const parts = parsePointer(path)
   if (parts.length === 0) return value
-  const holder = holderAt(document, parts)
+  const container = containerAt(document, parts)
   const key = parts.at(-1)!
-  if (!isList(holder) && !isMap(holder))
-    return refuse(`add operation does not apply: doc is missing path: "${path}": missing value`)
-  if (isList(holder) && key !== '-' && !/^-?\d+$/.test(key))
-    return refuse(`error in add for path: '${path}': strconv.Atoi: parsing "${key}": invalid syntax`)
-  if (isList(holder) && indexIn(holder, key === '-' ? '0' : key) > holder.length)
-    return refuse(`error in add for path: '${path}': Unable to access invalid index: ${key}: invalid index referenced`)
-  return changed(document, parts, (owner, last) => {
-    if (!isList(owner)) return { ...(owner as TreeMap), [last]: value }
+  if (!isList(container) && !isMap(container))
+    return kubectlError(`add operation does not apply: doc is missing path: "${path}": missing value`)
+  if (isList(container) && key !== '-' && !/^-?\d+$/.test(key))
+    return kubectlError(`error in add for path: '${path}': strconv.Atoi: parsing "${key}": invalid syntax`)
+  if (isList(container) && indexIn(container, key === '-' ? '0' : key) > container.length)
+    return kubectlError(
+      `error in add for path: '${path}': Unable to access invalid index: ${key}: invalid index referenced`,
+    )
+  return updateContainer(document, parts, (owner, last) => {
+    if (!isList(owner)) return { ...(owner as JsonObject), [last]: value }
     const at = last === '-' ? owner.length : indexIn(owner, last)
     return [...owner.slice(0, at), value, ...owner.slice(at)]
   })
 }
 
-function remove(document: Tree, path: string): Tree | Refusal {
-  const parts = pathParts(path)
-  const holder = holderAt(document, parts)
+function remove(document: JsonValue, path: string): JsonValue | KubectlError {
+  const parts = parsePointer(path)
+  const container = containerAt(document, parts)
   const key = parts.at(-1)!
-  if (holder === undefined || (!isList(holder) && !isMap(holder)))
-    return refuse(`remove operation does not apply: doc is missing path: "${path}": missing value`)
-  if (isMap(holder) && !(key in holder))
-    return refuse(`error in remove for path: '${path}': Unable to remove nonexistent key: ${key}: missing value`)
-  if (isList(holder) && !/^-?\d+$/.test(key))
-    return refuse(`error in remove for path: '${path}': strconv.Atoi: parsing "${key}": invalid syntax`)
-  if (isList(holder) && indexIn(holder, key) >= holder.length)
-    return refuse(
+  if (container === undefined || (!isList(container) && !isMap(container)))
+    return kubectlError(`remove operation does not apply: doc is missing path: "${path}": missing value`)
+  if (isMap(container) && !(key in container))
+    return kubectlError(`error in remove for path: '${path}': Unable to remove nonexistent key: ${key}: missing value`)
+  if (isList(container) && !/^-?\d+$/.test(key))
+    return kubectlError(`error in remove for path: '${path}': strconv.Atoi: parsing "${key}": invalid syntax`)
+  if (isList(container) && indexIn(container, key) >= container.length)
+    return kubectlError(
       `error in remove for path: '${path}': Unable to access invalid index: ${key}: invalid index referenced`,
     )
-  return changed(document, parts, (owner, last) => {
+  return updateContainer(document, parts, (owner, last) => {
     if (isList(owner)) return owner.filter((_item, index) => index !== indexIn(owner, last))
-    const { [last]: _gone, ...rest } = owner as TreeMap
+    const { [last]: _gone, ...rest } = owner as JsonObject
     return rest
   })
 }
 
-function replace(document: Tree, path: string, value: Tree): Tree | Refusal {
-  const parts = pathParts(path)
+function replace(document: JsonValue, path: string, value: JsonValue): JsonValue | KubectlError {
+  const parts = parsePointer(path)
   if (parts.length === 0) return value
-  const holder = holderAt(document, parts)
-  if (!isList(holder) && !isMap(holder))
-    return refuse(`replace operation does not apply: doc is missing path: ${path}: missing value`)
+  const container = containerAt(document, parts)
+  if (!isList(container) && !isMap(container))
+    return kubectlError(`replace operation does not apply: doc is missing path: ${path}: missing value`)
   const key = parts.at(-1)!
-  if (isList(holder) && indexIn(holder, key) >= holder.length)
-    return refuse(`replace operation does not apply: doc is missing key: ${path}: missing value`)
-  return changed(document, parts, (owner, last) =>
+  if (isList(container) && indexIn(container, key) >= container.length)
+    return kubectlError(`replace operation does not apply: doc is missing key: ${path}: missing value`)
+  return updateContainer(document, parts, (owner, last) =>
     isList(owner)
       ? owner.map((item, index) => (index === indexIn(owner, last) ? value : item))
-      : { ...(owner as TreeMap), [last]: value },
+      : { ...(owner as JsonObject), [last]: value },
   )
 }
 
-function applyStep(document: Tree, { op, path, from, value }: Step): Tree | Refusal {
+function applyOperation(document: JsonValue, { op, path, from, value }: PatchOperation): JsonValue | KubectlError {
   if (path === undefined)
-    return refuse(`${op} operation failed to decode path: operation missing path field: missing value`)
+    return kubectlError(`${op} operation failed to decode path: operation missing path field: missing value`)
   if (!path.startsWith('/') && path !== '')
-    return refuse(`${op} operation does not apply: doc is missing path: ${goQuote(path)}: missing value`)
+    return kubectlError(`${op} operation does not apply: doc is missing path: ${goQuote(path)}: missing value`)
   switch (op) {
     case 'add':
       return add(document, path, value ?? null)
@@ -122,66 +125,70 @@ function applyStep(document: Tree, { op, path, from, value }: Step): Tree | Refu
     case 'replace':
       return replace(document, path, value ?? null)
     case 'test': {
-      const found = valueAt(document, pathParts(path))
-      if (found === undefined && !isMap(holderAt(document, pathParts(path))))
-        return refuse(`test operation does not apply: is missing path: ${path}: missing value`)
-      return sameTree(found ?? null, value ?? null) ? document : refuse(`testing value ${path} failed: test failed`)
+      const found = valueAt(document, parsePointer(path))
+      if (found === undefined && !isMap(containerAt(document, parsePointer(path))))
+        return kubectlError(`test operation does not apply: is missing path: ${path}: missing value`)
+      return jsonEquals(found ?? null, value ?? null)
+        ? document
+        : kubectlError(`testing value ${path} failed: test failed`)
     }
     case 'move':
     case 'copy': {
-      const moved = valueAt(document, pathParts(from))
-      if (holderAt(document, pathParts(from)) === undefined)
-        return refuse(`${op} operation does not apply: doc is missing from path: ${from}: missing value`)
+      const moved = valueAt(document, parsePointer(from))
+      if (containerAt(document, parsePointer(from)) === undefined)
+        return kubectlError(`${op} operation does not apply: doc is missing from path: ${from}: missing value`)
       if (moved === undefined && op === 'move')
-        return refuse(
-          `error in move for path: '${pathParts(from).at(-1)}': Unable to remove nonexistent key: ${pathParts(from).at(-1)}: missing value`,
+        return kubectlError(
+          `error in move for path: '${parsePointer(from).at(-1)}': Unable to remove nonexistent key: ${parsePointer(from).at(-1)}: missing value`,
         )
       const rest = op === 'move' ? remove(document, from) : document
-      return isRefusal(rest) ? rest : add(rest, path, moved ?? null)
+      return isKubectlError(rest) ? rest : add(rest, path, moved ?? null)
     }
     default:
-      return refuse(`Unexpected kind: ${op}`)
+      return kubectlError(`Unexpected kind: ${op}`)
   }
 }
 
-const goKind = (value: Tree): string => (isMap(value) ? 'object' : isList(value) ? 'array' : typeof value)
+const goKind = (value: JsonValue): string => (isMap(value) ? 'object' : isList(value) ? 'array' : typeof value)
 
-function applyJsonPatch(document: TreeMap, patch: Tree): Tree | Refusal {
-  if (!isList(patch)) return refuse(`json: cannot unmarshal ${goKind(patch)} into Go value of type jsonpatch.Patch`)
-  let result: Tree = document
+function applyJsonPatch(document: JsonObject, patch: JsonValue): JsonValue | KubectlError {
+  if (!isList(patch))
+    return kubectlError(`json: cannot unmarshal ${goKind(patch)} into Go value of type jsonpatch.Patch`)
+  let result: JsonValue = document
   for (const item of patch) {
     const step = isMap(item) ? item : {}
-    const next = applyStep(result, {
+    const next = applyOperation(result, {
       op: String(step.op ?? 'unknown'),
       path: step.path === undefined ? undefined : String(step.path),
       from: String(step.from ?? ''),
       value: step.value,
     })
-    if (isRefusal(next)) return next
+    if (isKubectlError(next)) return next
     result = next
   }
   return result
 }
 
 /** Formats a group and version as Go does here, with a slash even for the core group. */
-const groupVersionText = ({ apiVersion }: TreeMap): string => {
+const groupVersionText = ({ apiVersion }: JsonObject): string => {
   const text = String(apiVersion ?? '')
   return text.includes('/') ? text : `/${text}`
 }
 
 export type PatchKind = 'strategic' | 'merge' | 'json'
 
-export function applyPatch(object: TreeMap, patch: Tree, kind: PatchKind): Tree | Refusal {
+export function applyPatch(object: JsonObject, patch: JsonValue, kind: PatchKind): JsonValue | KubectlError {
   if (kind === 'json') return applyJsonPatch(object, patch)
   if (kind === 'merge' && isList(patch))
-    return refuse('json: cannot unmarshal array into Go value of type unstructured.detector')
-  if (kind === 'merge') return isMap(patch) ? (mergePatch(object, patch) as Tree) : refuse('Invalid JSON Patch')
+    return kubectlError('json: cannot unmarshal array into Go value of type unstructured.detector')
+  if (kind === 'merge')
+    return isMap(patch) ? (mergePatch(object, patch) as JsonValue) : kubectlError('Invalid JSON Patch')
   const served = kindOfObject(String(object.apiVersion), String(object.kind))
   if (!served)
-    return refuse(
+    return kubectlError(
       `strategic merge patch is not supported for ${groupVersionText(object)}, Kind=${String(object.kind)} locally, try --type merge`,
     )
-  if (!isMap(patch)) return refuse('invalid JSON document')
+  if (!isMap(patch)) return kubectlError('invalid JSON document')
   const merged = strategicMerge(object, patch, served.type)
-  return isPatchMistake(merged) ? refuse(merged.mistake) : (merged as TreeMap)
+  return isPatchError(merged) ? kubectlError(merged.mistake) : (merged as JsonObject)
 }

@@ -8,16 +8,16 @@
 import { decode } from '../api/decode.ts'
 import { goQuote } from '../std/go-text.ts'
 import { goJsonOf } from '../std/go-value.ts'
-import { isList, isMap, type TreeMap } from '../std/tree.ts'
-import { lettersFor } from '../std/ustar.ts'
+import { isList, isMap, type JsonObject } from '../std/tree.ts'
+import { binaryStringOf } from '../std/ustar.ts'
 import { parseYaml, splitYaml, type YamlPart } from '../std/yaml.ts'
 import type { Client, FileContent } from './client.ts'
 import { cleanPath, listFiles, readFile } from './paths.ts'
-import { isRefusal, type Refusal, refuse } from './refusal.ts'
-import { isWebAddress, readWebPage } from './web-page.ts'
+import { isKubectlError, type KubectlError, kubectlError } from './refusal.ts'
+import { isHttpUrl, readUrl } from './web-page.ts'
 
 export interface Manifest {
-  readonly object: TreeMap
+  readonly object: JsonObject
   /** `app/pod.yaml`, or STDIN. */
   readonly source: string
 }
@@ -25,12 +25,12 @@ export interface Manifest {
 /** The objects that were read, and the errors for the rest. */
 export interface Manifests {
   readonly manifests: readonly Manifest[]
-  readonly refusals: readonly Refusal[]
+  readonly refusals: readonly KubectlError[]
 }
 
 export const FILE_EXTENSIONS = ['.json', '.yaml', '.yml']
 
-const textOf = (content: FileContent): string => (typeof content === 'string' ? content : lettersFor(content))
+const textOf = (content: FileContent): string => (typeof content === 'string' ? content : binaryStringOf(content))
 
 function expandPattern(client: Client, pattern: string): readonly string[] {
   const slash = pattern.lastIndexOf('/')
@@ -55,27 +55,27 @@ function filesIn(client: Client, directory: string, recursive: boolean): readonl
 }
 
 /** Expands one `-f` argument into files. */
-function filesFor(client: Client, name: string, recursive: boolean): readonly string[] | Refusal {
-  if (isWebAddress(name)) return [name]
+function filesFor(client: Client, name: string, recursive: boolean): readonly string[] | KubectlError {
+  if (isHttpUrl(name)) return [name]
   if (readFile(client, name) !== undefined) return [name]
   if (listFiles(client, name)) {
     const found = filesIn(client, name, recursive)
     return found.length > 0
       ? found
-      : refuse(`error reading [${name}]: recognized file extensions are [${FILE_EXTENSIONS.join(' ')}]`)
+      : kubectlError(`error reading [${name}]: recognized file extensions are [${FILE_EXTENSIONS.join(' ')}]`)
   }
   const matches = /[*?[]/.test(name) ? expandPattern(client, name) : []
-  if (matches.length === 0) return refuse(`the path ${goQuote(name)} does not exist`)
+  if (matches.length === 0) return kubectlError(`the path ${goQuote(name)} does not exist`)
   return matches.flatMap((match) => (listFiles(client, match) ? filesIn(client, match, recursive) : [match]))
 }
 
 const LIST_KIND = /List$/
 
 /** Expands a `List` into its items. */
-function unpacked(object: TreeMap, source: string): readonly Manifest[] {
+function flattenList(object: JsonObject, source: string): readonly Manifest[] {
   const { kind, items } = object
   if (typeof kind !== 'string' || !LIST_KIND.test(kind) || !isList(items)) return [{ object, source }]
-  return items.flatMap((item) => (isMap(item) ? unpacked(item, source) : []))
+  return items.flatMap((item) => (isMap(item) ? flattenList(item, source) : []))
 }
 
 /** Go's name for the type of a JSON value. */
@@ -85,10 +85,10 @@ export function jsonKind(value: unknown): string {
 }
 
 /** Validates a document before it is decoded, as `apply` does. */
-export type Mapper = (object: unknown, source: string) => Refusal | undefined
+export type DocumentValidator = (object: unknown, source: string) => KubectlError | undefined
 
-export function decodeProblem(object: unknown, source: string): Refusal | undefined {
-  const undecodable = (why: string): Refusal => refuse(`unable to decode ${goQuote(source)}: ${why}`)
+export function validateDecodable(object: unknown, source: string): KubectlError | undefined {
+  const undecodable = (reason: string): KubectlError => kubectlError(`unable to decode ${goQuote(source)}: ${reason}`)
   if (!isMap(object))
     return undecodable(`json: cannot unmarshal ${jsonKind(object)} into Go value of type unstructured.detector`)
   const { apiVersion, kind } = object
@@ -97,41 +97,41 @@ export function decodeProblem(object: unknown, source: string): Refusal | undefi
     return undecodable(
       `json: cannot unmarshal ${jsonKind(apiVersion)} into Go struct field metadataOnlyObject.TypeMeta.apiVersion of type string`,
     )
-  const wrong = metadataProblem(object)
-  return wrong === undefined ? undefined : undecodable(wrong)
+  const decodeError = validateMetadata(object)
+  return decodeError === undefined ? undefined : undecodable(decodeError)
 }
 
 const TYPE_META =
   'struct { APIVersion string "json:\\"apiVersion,omitempty\\""; Kind string "json:\\"kind,omitempty\\"" }'
 
 /** The errors of commands that decode into typed objects, which must first read apiVersion and kind. */
-export const typeMetaProblem: Mapper = (object, source) => {
-  const wrong = (value: unknown, into: string): Refusal =>
-    refuse(
+export const validateTypeMeta: DocumentValidator = (object, source) => {
+  const decodeError = (value: unknown, into: string): KubectlError =>
+    kubectlError(
       `unable to decode ${goQuote(source)}: couldn't get version/kind; json parse error: json: cannot unmarshal ${jsonKind(value)} into Go ${into}`,
     )
-  if (!isMap(object)) return wrong(object, `value of type ${TYPE_META}`)
+  if (!isMap(object)) return decodeError(object, `value of type ${TYPE_META}`)
   const field = ['apiVersion', 'kind'].find((name) => object[name] !== undefined && typeof object[name] !== 'string')
-  return field === undefined ? undefined : wrong(object[field], `struct field .${field} of type string`)
+  return field === undefined ? undefined : decodeError(object[field], `struct field .${field} of type string`)
 }
 
 /** kubectl decodes the metadata of every object, whatever its kind. */
-function metadataProblem({ metadata }: TreeMap): string | undefined {
+function validateMetadata({ metadata }: JsonObject): string | undefined {
   if (metadata === undefined) return undefined
   const { error } = decode({ metadata }, 'core.v1.ConfigMap', 'Ignore')
   return error?.replace('ConfigMap.metadata', 'metadataOnlyObject.metadata')
 }
 
-const JSON_PIECES = /"(?:[^"\\]|\\.)*"|[{}]/g
+const JSON_TOKENS = /"(?:[^"\\]|\\.)*"|[{}]/g
 
 /** Splits concatenated JSON objects, such as the output of `jq`. */
-function objectsIn(part: YamlPart): readonly YamlPart[] {
+function splitJsonObjects(part: YamlPart): readonly YamlPart[] {
   if (!/^\s*\{/.test(part.text)) return [part]
   const objects: YamlPart[] = []
   let [depth, from] = [0, 0]
-  for (const { 0: piece, index } of part.text.matchAll(JSON_PIECES)) {
-    depth += piece === '{' ? 1 : piece === '}' ? -1 : 0
-    if (depth > 0 || piece !== '}') continue
+  for (const { 0: token, index } of part.text.matchAll(JSON_TOKENS)) {
+    depth += token === '{' ? 1 : token === '}' ? -1 : 0
+    if (depth > 0 || token !== '}') continue
     objects.push({ ...part, text: part.text.slice(from, index + 1) })
     from = index + 1
   }
@@ -139,17 +139,19 @@ function objectsIn(part: YamlPart): readonly YamlPart[] {
 }
 
 /** Reads the documents of a YAML or JSON stream. */
-export function readStream(text: string, source: string, check: Mapper): Manifests {
+export function readStream(text: string, source: string, check: DocumentValidator): Manifests {
   const manifests: Manifest[] = []
-  const refusals: Refusal[] = []
-  for (const part of splitYaml(text).flatMap(objectsIn)) {
+  const refusals: KubectlError[] = []
+  for (const part of splitYaml(text).flatMap(splitJsonObjects)) {
     if (part.onSeparatorLine !== undefined) {
-      refusals.push(refuse(`error parsing ${source}: invalid Yaml document separator: ${part.onSeparatorLine}`))
+      refusals.push(kubectlError(`error parsing ${source}: invalid Yaml document separator: ${part.onSeparatorLine}`))
       break
     }
     const parsed = parseYaml(part.text, { allowsRepeated: true })
     if (!parsed.ok) {
-      refusals.push(refuse(`error parsing ${source}: error converting YAML to JSON: yaml: ${parsed.problem.says}`))
+      refusals.push(
+        kubectlError(`error parsing ${source}: error converting YAML to JSON: yaml: ${parsed.problem.says}`),
+      )
       break
     }
     if (parsed.empty || parsed.value === null) continue
@@ -158,37 +160,41 @@ export function readStream(text: string, source: string, check: Mapper): Manifes
       refusals.push(invalid)
       break
     }
-    const problem = decodeProblem(parsed.value, source)
-    if (problem) refusals.push(problem)
-    else manifests.push(...unpacked(parsed.value as TreeMap, source))
+    const error = validateDecodable(parsed.value, source)
+    if (error) refusals.push(error)
+    else manifests.push(...flattenList(parsed.value as JsonObject, source))
   }
   return { manifests, refusals }
 }
 
 export interface ManifestOptions {
   readonly recursive: boolean
-  readonly check?: Mapper
+  readonly check?: DocumentValidator
 }
 
-function contentOf(client: Client, file: string): FileContent | Refusal {
+function contentOf(client: Client, file: string): FileContent | KubectlError {
   if (file === '-') return client.stdin ?? ''
-  return isWebAddress(file) ? readWebPage(client, file) : readFile(client, file)!
+  return isHttpUrl(file) ? readUrl(client, file) : readFile(client, file)!
 }
 
 /** Reads all `-f` arguments in order. A missing path fails the whole command. */
-export function readManifests(client: Client, names: readonly string[], options: ManifestOptions): Manifests | Refusal {
+export function readManifests(
+  client: Client,
+  names: readonly string[],
+  options: ManifestOptions,
+): Manifests | KubectlError {
   const check = options.check ?? (() => undefined)
   const all: Manifests[] = []
   const files: string[] = []
   for (const name of names) {
     const found = name === '-' ? ['-'] : filesFor(client, name, options.recursive)
-    if (isRefusal(found)) return found
+    if (isKubectlError(found)) return found
     files.push(...found)
   }
   for (const file of files) {
     const content = contentOf(client, file)
-    if (isRefusal(content)) return content
+    if (isKubectlError(content)) return content
     all.push(readStream(textOf(content), file === '-' ? 'STDIN' : file, check))
   }
-  return { manifests: all.flatMap((one) => one.manifests), refusals: all.flatMap((one) => one.refusals) }
+  return { manifests: all.flatMap((result) => result.manifests), refusals: all.flatMap((result) => result.refusals) }
 }

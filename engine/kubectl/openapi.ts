@@ -6,43 +6,43 @@
  * Left out: documents in the disk cache. A cache file is only a marker; a process that does not have the document in
  * memory fetches it again.
  */
-import { isList, type Tree, treeAt } from '../std/tree.ts'
+import { isList, type JsonValue, jsonAtPath } from '../std/tree.ts'
 import { baseDirectory } from './paths.ts'
-import { isRefusal, type Refusal, refusedByServer } from './refusal.ts'
+import { isKubectlError, type KubectlError, serverError } from './refusal.ts'
 import { type Session, send, statusOf } from './session.ts'
 
 const TIMEOUT = { timeout: '32s' }
 
-export function openapiIndex(session: Session): unknown | Refusal {
+export function fetchOpenApiIndex(session: Session): unknown | KubectlError {
   const response = send(session, {
     method: 'GET',
     path: '/openapi/v3',
     query: TIMEOUT,
     accept: 'application/json, */*',
   })
-  if (isRefusal(response)) return response
+  if (isKubectlError(response)) return response
   return response.code < 400 ? response.body : {}
 }
 
 /** Fetches the OpenAPI v2 document, which covers all groups. */
-export function openapiWhole(session: Session): unknown | Refusal {
+export function fetchOpenApiV2(session: Session): unknown | KubectlError {
   const accept = 'application/com.github.proto-openapi.spec.v2@v1.0+protobuf'
   const response = send(session, { method: 'GET', path: '/openapi/v2', query: TIMEOUT, accept })
-  if (isRefusal(response)) return response
-  return response.code < 400 ? response.body : refusedByServer(statusOf(response))
+  if (isKubectlError(response)) return response
+  return response.code < 400 ? response.body : serverError(statusOf(response))
 }
 
 /** The URL of a group version's document, or undefined if the server has none. */
-export function documentAddress(index: unknown, group: string, version: string): string | undefined {
-  const address = treeAt(index, 'paths', group ? `apis/${group}/${version}` : `api/${version}`, 'serverRelativeURL')
-  return typeof address === 'string' ? address : undefined
+export function documentUrlOf(index: unknown, group: string, version: string): string | undefined {
+  const url = jsonAtPath(index, 'paths', group ? `apis/${group}/${version}` : `api/${version}`, 'serverRelativeURL')
+  return typeof url === 'string' ? url : undefined
 }
 
 const documents = new Map<string, unknown>()
 
-const cacheFile = (session: Session, address: string): string => {
+const cacheFile = (session: Session, url: string): string => {
   const directory = session.flags.text('cache-dir').replace('$HOME', session.client.env.HOME ?? '')
-  return `${directory}/http/${address.replace(/[^\w.-]/g, '_')}`
+  return `${directory}/http/${url.replace(/[^\w.-]/g, '_')}`
 }
 
 const parametersOf = (query: string): Readonly<Record<string, string>> =>
@@ -53,32 +53,34 @@ const parametersOf = (query: string): Readonly<Record<string, string>> =>
       .map((pair) => [pair.split('=')[0]!, pair.slice(pair.indexOf('=') + 1)]),
   )
 
-export function openapiDocument(session: Session, address: string): unknown | Refusal {
-  const file = cacheFile(session, address)
-  const isKept = session.client.files.read(file) !== undefined
-  if (isKept && documents.has(address)) return documents.get(address)
-  const [path = '', query = ''] = address.split('?')
+export function fetchOpenApiDocument(session: Session, url: string): unknown | KubectlError {
+  const file = cacheFile(session, url)
+  const isCached = session.client.files.read(file) !== undefined
+  if (isCached && documents.has(url)) return documents.get(url)
+  const [path = '', query = ''] = url.split('?')
   const response = send(session, {
     method: 'GET',
     path,
     query: { ...parametersOf(query), ...TIMEOUT },
     accept: 'application/json',
   })
-  if (isRefusal(response)) return response
-  if (response.code >= 400) return refusedByServer(statusOf(response))
-  if (!isKept) {
+  if (isKubectlError(response)) return response
+  if (response.code >= 400) return serverError(statusOf(response))
+  if (!isCached) {
     session.client.files.makeDirectory(baseDirectory(file))
     session.client.files.write(file, 'kept')
   }
-  documents.set(address, response.body)
+  documents.set(url, response.body)
   return response.body
 }
 
 /** Whether a document has a schema for the kind. */
 export function describesKind(document: unknown, kind: string): boolean {
-  const schemas = Object.values((treeAt(document, 'components', 'schemas') ?? {}) as Readonly<Record<string, Tree>>)
+  const schemas = Object.values(
+    (jsonAtPath(document, 'components', 'schemas') ?? {}) as Readonly<Record<string, JsonValue>>,
+  )
   return schemas.some((schema) => {
-    const kinds = treeAt(schema, 'x-kubernetes-group-version-kind')
-    return isList(kinds) && kinds.some((one) => treeAt(one, 'kind') === kind)
+    const kinds = jsonAtPath(schema, 'x-kubernetes-group-version-kind')
+    return isList(kinds) && kinds.some((gvk) => jsonAtPath(gvk, 'kind') === kind)
   })
 }

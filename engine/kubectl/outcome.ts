@@ -5,7 +5,7 @@ import type { Millis } from '../std/time.ts'
 import type { Progress } from './command.ts'
 
 /** The serializable state needed to resume a running command. */
-export interface Running {
+export interface RunningCommand {
   readonly argv: readonly string[]
   readonly progress: Progress
   readonly lookAgainAfter: Millis
@@ -26,5 +26,5 @@ export interface Outcome {
   readonly errorsFirst?: true
   /** Absent while the command is running. */
   readonly code?: number
-  readonly running?: Running
+  readonly running?: RunningCommand
 }

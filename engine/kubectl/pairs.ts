@@ -4,7 +4,7 @@
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/util/helpers.go
  */
 import { goQuote } from '../std/go-text.ts'
-import { isRefusal, type Refusal, refuse } from './refusal.ts'
+import { isKubectlError, type KubectlError, kubectlError } from './refusal.ts'
 
 export interface SplitArguments {
   readonly resources: readonly string[]
@@ -12,14 +12,14 @@ export interface SplitArguments {
 }
 
 /** Splits the arguments at the first pair. No resource can follow it. */
-export function splitPairs(args: readonly string[], what: string): SplitArguments | Refusal {
+export function splitPairs(args: readonly string[], pairType: string): SplitArguments | KubectlError {
   const resources: string[] = []
   const pairs: string[] = []
   for (const arg of args) {
     const isPair = arg.includes('=') ? arg.indexOf('=') > 0 : arg.endsWith('-')
     if (pairs.length === 0 && !isPair) resources.push(arg)
     else if (isPair) pairs.push(arg)
-    else return refuse(`all resources must be specified before ${what} changes: ${arg}`)
+    else return kubectlError(`all resources must be specified before ${pairType} changes: ${arg}`)
   }
   return { resources, pairs }
 }
@@ -30,7 +30,11 @@ export interface Changes {
 }
 
 /** `key=value` sets, `key-` removes. */
-export function parsePairs(pairs: readonly string[], what: string, supportsRemove: boolean): Changes | Refusal {
+export function parsePairs(
+  pairs: readonly string[],
+  pairType: string,
+  supportsRemove: boolean,
+): Changes | KubectlError {
   const set: Record<string, string> = {}
   const remove: string[] = []
   const invalid: string[] = []
@@ -40,13 +44,13 @@ export function parsePairs(pairs: readonly string[], what: string, supportsRemov
     else if (supportsRemove && pair.endsWith('-') && pair !== '-' && equals < 0) remove.push(pair.slice(0, -1))
     else invalid.push(pair)
   }
-  return invalid.length > 0 ? refuse(`invalid ${what} format: ${invalid.join(', ')}`) : { set, remove }
+  return invalid.length > 0 ? kubectlError(`invalid ${pairType} format: ${invalid.join(', ')}`) : { set, remove }
 }
 
 const LABEL_VALUE = /^(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])?$/
 
 /** Returns the error message for an invalid label value, or undefined. */
-export function labelValueProblem(value: string): string | undefined {
+export function validateLabelValue(value: string): string | undefined {
   if (value.length > 63) return 'must be no more than 63 bytes'
   return LABEL_VALUE.test(value)
     ? undefined
@@ -54,17 +58,17 @@ export function labelValueProblem(value: string): string | undefined {
 }
 
 /** Labels are stricter than annotations: a pair has exactly one `=` and a valid label value. */
-export function parseLabels(pairs: readonly string[]): Changes | Refusal {
+export function parseLabels(pairs: readonly string[]): Changes | KubectlError {
   for (const pair of pairs) {
     if (!pair.includes('=')) continue
     const parts = pair.split('=')
-    if (parts.length !== 2) return refuse(`invalid label spec: ${pair}`)
-    const problem = labelValueProblem(parts[1]!)
-    if (problem) return refuse(`invalid label value: ${goQuote(pair)}: ${problem}`)
+    if (parts.length !== 2) return kubectlError(`invalid label spec: ${pair}`)
+    const error = validateLabelValue(parts[1]!)
+    if (error) return kubectlError(`invalid label value: ${goQuote(pair)}: ${error}`)
   }
   const changes = parsePairs(pairs, 'label', true)
-  if (isRefusal(changes)) return changes
+  if (isKubectlError(changes)) return changes
   return changes.remove.some((key) => key in changes.set)
-    ? refuse('can not both modify and remove a label in the same command')
+    ? kubectlError('can not both modify and remove a label in the same command')
     : changes
 }

@@ -8,7 +8,7 @@
 export function encodeQuery(query: Readonly<Record<string, string>>): string {
   const encode = (text: string): string =>
     encodeURIComponent(text)
-      .replace(/[!'()*]/g, (letter) => `%${letter.charCodeAt(0).toString(16).toUpperCase()}`)
+      .replace(/[!'()*]/g, (char) => `%${char.charCodeAt(0).toString(16).toUpperCase()}`)
       .replaceAll('%20', '+')
   const pairs = Object.keys(query)
     .sort()

@@ -6,30 +6,35 @@
  */
 import type { Status, StatusCause } from '../api/status.ts'
 import { goQuote } from '../std/go-text.ts'
-import type { WatchPlace } from './watch.ts'
+import type { WatchCursor } from './watch.ts'
 
-export type Refusal = { readonly refused: true; readonly exit?: number } & (
+export type KubectlError = { readonly refused: true; readonly exit?: number } & (
   | {
       readonly by: 'kubectl'
       readonly message: string
       readonly bare?: true
       readonly asked?: string
       /** A watch position from which the missing object can be awaited. */
-      readonly awaits?: WatchPlace
+      readonly awaits?: WatchCursor
     }
   | { readonly by: 'server'; readonly status: Status; readonly message: string }
   | { readonly by: 'network'; readonly server: string; readonly message: string; readonly isRefused: boolean }
-  | { readonly by: 'several'; readonly refusals: readonly Refusal[] }
+  | { readonly by: 'several'; readonly refusals: readonly KubectlError[] }
   | { readonly by: 'silence' }
 )
 
-export const isRefusal = (value: unknown): value is Refusal =>
+export const isKubectlError = (value: unknown): value is KubectlError =>
   typeof value === 'object' && value !== null && (value as { refused?: unknown }).refused === true
 
-export const refuse = (message: string, exit = 1): Refusal => ({ refused: true, by: 'kubectl', message, exit })
+export const kubectlError = (message: string, exit = 1): KubectlError => ({
+  refused: true,
+  by: 'kubectl',
+  message,
+  exit,
+})
 
 /** An error that is printed without the `error:` prefix. */
-export const refuseBare = (message: string, exit = 1): Refusal => ({
+export const bareError = (message: string, exit = 1): KubectlError => ({
   refused: true,
   by: 'kubectl',
   message,
@@ -38,7 +43,7 @@ export const refuseBare = (message: string, exit = 1): Refusal => ({
 })
 
 /** The EOF error after a prompt that has no input to read. */
-export const refuseAfterAsking = (asked: string): Refusal => ({
+export const promptEofError = (asked: string): KubectlError => ({
   refused: true,
   by: 'kubectl',
   message: 'EOF',
@@ -47,9 +52,9 @@ export const refuseAfterAsking = (asked: string): Refusal => ({
 })
 
 /** Exits with a code and no message. */
-export const fallSilent = (exit = 1): Refusal => ({ refused: true, by: 'silence', exit })
+export const exitError = (exit = 1): KubectlError => ({ refused: true, by: 'silence', exit })
 
-export const refusedByServer = (status: Status, message = status.message ?? ''): Refusal => ({
+export const serverError = (status: Status, message = status.message ?? ''): KubectlError => ({
   refused: true,
   by: 'server',
   status,
@@ -57,39 +62,39 @@ export const refusedByServer = (status: Status, message = status.message ?? ''):
 })
 
 /** Returns undefined for no errors, the error itself for one, and an aggregate for several. */
-export function severalRefusals(refusals: readonly Refusal[]): Refusal | undefined {
+export function combineErrors(refusals: readonly KubectlError[]): KubectlError | undefined {
   return refusals.length < 2 ? refusals[0] : { refused: true, by: 'several', refusals, exit: 1 }
 }
 
 /** Aggregates even a single error, so that each is printed on its own line without the `error:` prefix. */
-export const aggregate = (refusals: readonly Refusal[]): Refusal | undefined =>
+export const aggregateErrors = (refusals: readonly KubectlError[]): KubectlError | undefined =>
   refusals.length === 0 ? undefined : { refused: true, by: 'several', refusals, exit: 1 }
 
-export const usageRefusal = (commandPath: string, message: string): Refusal =>
-  refuse(`${message}\nSee '${commandPath} -h' for help and examples`)
+export const usageError = (commandPath: string, message: string): KubectlError =>
+  kubectlError(`${message}\nSee '${commandPath} -h' for help and examples`)
 
 /** Prefixes an error's message. */
-export function withContext(refusal: Refusal, context: string): Refusal {
-  if (refusal.by === 'kubectl' || refusal.by === 'server') return { ...refusal, message: context + refusal.message }
-  return refusal
+export function withContext(error: KubectlError, context: string): KubectlError {
+  if (error.by === 'kubectl' || error.by === 'server') return { ...error, message: context + error.message }
+  return error
 }
 
 /** Like `reduce`, but stops at the first error. */
-export function fold<Item, Result extends object>(
+export function reduceUntilError<Item, Result extends object>(
   items: readonly Item[],
   start: Result,
-  next: (result: Result, item: Item) => Result | Refusal,
-): Result | Refusal {
+  next: (result: Result, item: Item) => Result | KubectlError,
+): Result | KubectlError {
   let result = start
   for (const item of items) {
     const step = next(result, item)
-    if (isRefusal(step)) return step
+    if (isKubectlError(step)) return step
     result = step
   }
   return result
 }
 
-export const isNotFound = (refusal: Refusal): boolean => refusal.by === 'server' && refusal.status.reason === 'NotFound'
+export const isNotFound = (error: KubectlError): boolean => error.by === 'server' && error.status.reason === 'NotFound'
 const causeText = ({ field = '', message }: StatusCause): string => `${field}: ${message}`
 
 /** `The Pod "x" is invalid: spec.containers: Required value`, or one line for each cause. */
@@ -108,41 +113,43 @@ function serverText(status: Status, message: string): string {
 }
 
 /** The method and URL at the start of a network error, which kubectl omits when it cannot connect. */
-const ASKED = /^[A-Z][a-z]+ "[^"]*": /
+const REQUEST_PREFIX = /^[A-Z][a-z]+ "[^"]*": /
 
-const networkText = (refusal: Refusal & { by: 'network' }): string =>
-  refusal.isRefused
-    ? `The connection to the server ${refusal.server} was refused - did you specify the right host or port?`
-    : `Unable to connect to the server: ${refusal.message.replace(ASKED, '')}`
+const networkText = (error: KubectlError & { by: 'network' }): string =>
+  error.isRefused
+    ? `The connection to the server ${error.server} was refused - did you specify the right host or port?`
+    : `Unable to connect to the server: ${error.message.replace(REQUEST_PREFIX, '')}`
 
 /** The message without a prefix, for use in a list or another message. */
-export function messageOf(refusal: Refusal): string {
-  if (refusal.by === 'server') return refusal.message
-  if (refusal.by === 'kubectl') return refusal.message
-  if (refusal.by === 'network') return refusal.message
-  return refusal.by === 'several' ? refusal.refusals.map(messageOf).join(', ') : ''
+export function messageOf(error: KubectlError): string {
+  if (error.by === 'server') return error.message
+  if (error.by === 'kubectl') return error.message
+  if (error.by === 'network') return error.message
+  return error.by === 'several' ? error.refusals.map(messageOf).join(', ') : ''
 }
 
 /** Formats an error for standard error, with a trailing newline. */
-export function refusalText(refusal: Refusal): string {
-  switch (refusal.by) {
+export function formatKubectlError(error: KubectlError): string {
+  switch (error.by) {
     case 'silence':
       return ''
     case 'server':
-      return `${refusal.status.reason === 'Invalid' ? invalidText(refusal.status) : serverText(refusal.status, refusal.message)}\n`
+      return `${error.status.reason === 'Invalid' ? invalidText(error.status) : serverText(error.status, error.message)}\n`
     case 'network':
-      return `${networkText(refusal)}\n`
+      return `${networkText(error)}\n`
     case 'several':
-      return refusal.refusals.map((one) => (one.by === 'kubectl' ? `${one.message}\n` : listedText(one))).join('')
+      return error.refusals
+        .map((item) => (item.by === 'kubectl' ? `${item.message}\n` : formatListedError(item)))
+        .join('')
     case 'kubectl': {
-      const prefix = refusal.bare || refusal.message.startsWith('error: ') ? '' : 'error: '
-      const text = prefix + refusal.message
+      const prefix = error.bare || error.message.startsWith('error: ') ? '' : 'error: '
+      const text = prefix + error.message
       return text.endsWith('\n') ? text : `${text}\n`
     }
   }
 }
 
-const listedText = (refusal: Refusal): string =>
-  refusal.by === 'server' ? `${serverText(refusal.status, refusal.message)}\n` : refusalText(refusal)
+const formatListedError = (error: KubectlError): string =>
+  error.by === 'server' ? `${serverText(error.status, error.message)}\n` : formatKubectlError(error)
 
-export const exitCodeOf = (refusal: Refusal): number => refusal.exit ?? 1
+export const exitCodeOf = (error: KubectlError): number => error.exit ?? 1

@@ -12,10 +12,10 @@ import { encodeQuery } from './query.ts'
 import type { Session } from './session.ts'
 
 /** An arbitrary process ID for klog lines. */
-export const PROCESS = 4711
+export const KUBECTL_PID = 4711
 
-const REQUESTS = 6
-const CERTIFICATES = 3
+const REQUEST_LEVEL = 6
+const CERTIFICATE_LEVEL = 3
 
 export const STATUS_TEXTS: Readonly<Record<number, string>> = {
   200: 'OK',
@@ -37,29 +37,31 @@ export const STATUS_TEXTS: Readonly<Record<number, string>> = {
 }
 
 /** The kubectl invocations that have already logged their kubeconfig. */
-const begun = new WeakSet<object>()
+const startupLogged = new WeakSet<object>()
 
-function beginning({ client, flags }: Session, { credentials }: HttpRequest, write: Write): string {
+function startupLog({ client, flags }: Session, { credentials }: HttpRequest, write: Write): string {
   const found = configFiles(client, flags).filter((file) => client.files.read(file) !== undefined)
-  const loaded = found.map((file) => write(REQUESTS, 'loader.go:407', `Config loaded from file:  ${file}`))
+  const loaded = found.map((file) => write(REQUEST_LEVEL, 'loader.go:407', `Config loaded from file:  ${file}`))
   const rotating = '"Starting client certificate rotation controller" logger="tls-transport-cache"'
-  return loaded.join('') + (credentials.clientCertificate ? write(CERTIFICATES, 'cert_rotation.go:141', rotating) : '')
+  return (
+    loaded.join('') + (credentials.clientCertificate ? write(CERTIFICATE_LEVEL, 'cert_rotation.go:141', rotating) : '')
+  )
 }
 
 type Write = (level: number, where: string, text: string) => string
 
 /** The log lines for a request at the current verbosity. */
-export function logOf(session: Session, request: HttpRequest, { code }: HttpResponse): string {
+export function formatRequestLog(session: Session, request: HttpRequest, { code }: HttpResponse): string {
   const { client, flags, isConnected, said } = session
   const write: Write = (level, where, text) =>
-    flags.number('v') < level ? '' : klogLine('I', client.nowUnix, where, text, PROCESS)
+    flags.number('v') < level ? '' : klogLine('I', client.nowUnix, where, text, KUBECTL_PID)
   if (isConnected) return ''
-  const first = begun.has(said) ? '' : beginning(session, request, write)
-  begun.add(said)
+  const first = startupLogged.has(said) ? '' : startupLog(session, request, write)
+  startupLogged.add(said)
   const { method, server, path, query = {} } = request
   const status = code === 0 ? '' : `${code} ${STATUS_TEXTS[code] ?? ''}`.trimEnd()
-  const took = 1 + Math.floor(client.draw('request', method, path, client.now) * 9)
+  const latency = 1 + Math.floor(client.draw('request', method, path, client.now) * 9)
   const url = `${server}${path}${encodeQuery(query)}`
-  const words = `"Response" verb="${method}" url="${url}" status="${status}" milliseconds=${code === 0 ? 0 : took}`
-  return first + write(REQUESTS, 'round_trippers.go:632', words)
+  const message = `"Response" verb="${method}" url="${url}" status="${status}" milliseconds=${code === 0 ? 0 : latency}`
+  return first + write(REQUEST_LEVEL, 'round_trippers.go:632', message)
 }

@@ -5,14 +5,14 @@
 import { isFailure, type Status } from '../api/status.ts'
 import { formatDuration, parseDuration } from '../std/duration.ts'
 import { goQuote } from '../std/go-text.ts'
-import type { Tree, TreeMap } from '../std/tree.ts'
-import { plainTree, treeAt } from '../std/tree.ts'
+import type { JsonObject, JsonValue } from '../std/tree.ts'
+import { jsonAtPath, toPlainJson } from '../std/tree.ts'
 import type { Client, HttpRequest, HttpResponse, RequestHeaders } from './client.ts'
 import type { FlagValues } from './flags.ts'
 import { type Connection, connectionOf } from './kubeconfig.ts'
 import { encodeQuery } from './query.ts'
-import { isRefusal, messageOf, type Refusal, refuse, refusedByServer } from './refusal.ts'
-import { logOf } from './request-log.ts'
+import { isKubectlError, type KubectlError, kubectlError, messageOf, serverError } from './refusal.ts'
+import { formatRequestLog } from './request-log.ts'
 
 export interface Session {
   readonly client: Client
@@ -27,26 +27,26 @@ export interface Session {
   readonly agent?: string
 }
 
-export const nothingSaid = (): Session['said'] => ({ out: '', err: '', warned: [] })
+export const emptyOutput = (): Session['said'] => ({ out: '', err: '', warned: [] })
 
-export const say = (session: Session, text: string): void => {
+export const writeStdout = (session: Session, text: string): void => {
   session.said.out += text
 }
 
-export const complain = ({ said }: Session, text: string): void => {
+export const writeStderr = ({ said }: Session, text: string): void => {
   said.err += text
   said.errorsFirst ??= said.out === ''
 }
 
-export const warn = (session: Session, text: string): void => complain(session, `Warning: ${text}\n`)
+export const warn = (session: Session, text: string): void => writeStderr(session, `Warning: ${text}\n`)
 
-export interface Question {
+export interface RestRequest {
   readonly method: HttpRequest['method']
   readonly path: string
   readonly query?: Readonly<Record<string, string | undefined>>
   readonly accept?: string
   readonly contentType?: string
-  readonly body?: Tree
+  readonly body?: JsonValue
   /** Request a connection upgrade to a stream. */
   readonly streams?: true
 }
@@ -58,68 +58,68 @@ export const ACCEPT_TYPED = 'application/json'
 
 const VERSION = 'v1.36.3'
 
-function headersOf(session: Session, question: Question, connection: Connection): RequestHeaders {
+function headersOf(session: Session, options: RestRequest, connection: Connection): RequestHeaders {
   return {
-    accept: question.accept ?? 'application/json',
-    ...(question.contentType && { 'content-type': question.contentType }),
+    accept: options.accept ?? 'application/json',
+    ...(options.contentType && { 'content-type': options.contentType }),
     ...(!session.agent && { 'kubectl-command': session.commandPath }),
     'user-agent': session.agent ?? `kubectl/${VERSION} (linux/amd64) kubernetes/0000000`,
-    ...(question.streams && { connection: 'Upgrade', upgrade: 'websocket' }),
+    ...(options.streams && { connection: 'Upgrade', upgrade: 'websocket' }),
     ...connection.impersonation,
   }
 }
 
 /** --request-timeout is also sent to the server, as the `timeout` parameter. */
-export function timeLimit({ flags }: Session): Record<string, string> {
+export function timeoutQuery({ flags }: Session): Record<string, string> {
   const text = flags.text('request-timeout')
   const limit = parseDuration(/^\d+$/.test(text) ? `${text}s` : text)
   return typeof limit === 'number' && limit > 0 ? { timeout: formatDuration(limit) } : {}
 }
 
-const queryOf = (query: Question['query']): Record<string, string> =>
+const queryOf = (query: RestRequest['query']): Record<string, string> =>
   Object.fromEntries(Object.entries(query ?? {}).filter((entry): entry is [string, string] => entry[1] !== undefined))
 
 /** The result of the version check, cached per invocation. */
-const compared = new WeakMap<object, Refusal | 'same'>()
+const versionChecks = new WeakMap<object, KubectlError | 'same'>()
 
-function compareVersions(session: Session): Refusal | 'same' {
-  compared.set(session.said, 'same')
-  const answer = send(session, { method: 'GET', path: '/version', query: { timeout: '32s' } })
-  if (isRefusal(answer)) return refuse(`couldn't read version from server: ${messageOf(answer)}`)
-  const served = String(treeAt(answer.body, 'gitVersion'))
+function checkServerVersion(session: Session): KubectlError | 'same' {
+  versionChecks.set(session.said, 'same')
+  const response = send(session, { method: 'GET', path: '/version', query: { timeout: '32s' } })
+  if (isKubectlError(response)) return kubectlError(`couldn't read version from server: ${messageOf(response)}`)
+  const served = String(jsonAtPath(response.body, 'gitVersion'))
   return served === VERSION
     ? 'same'
-    : refuse(`server version (${goQuote(served)}) differs from client version (${goQuote(VERSION)})`)
+    : kubectlError(`server version (${goQuote(served)}) differs from client version (${goQuote(VERSION)})`)
 }
 
 /** With --match-server-version, checks the server's version before the first request. */
-function versionProblem(session: Session): Refusal | undefined {
+function validateServerVersion(session: Session): KubectlError | undefined {
   if (!session.flags.given('match-server-version')) return undefined
-  const known = compared.get(session.said) ?? compareVersions(session)
-  compared.set(session.said, known)
-  return known === 'same' ? undefined : known
+  const result = versionChecks.get(session.said) ?? checkServerVersion(session)
+  versionChecks.set(session.said, result)
+  return result === 'same' ? undefined : result
 }
 
 /** Sends a request. Returns the raw response, or a configuration or network error. */
-export function send(session: Session, question: Question): HttpResponse | Refusal {
-  const problem = versionProblem(session)
-  if (problem) return problem
+export function send(session: Session, options: RestRequest): HttpResponse | KubectlError {
+  const versionError = validateServerVersion(session)
+  if (versionError) return versionError
   const connection = connectionOf(session.client, session.flags)
-  if (isRefusal(connection)) return connection
+  if (isKubectlError(connection)) return connection
   const request: HttpRequest = {
-    method: question.method,
-    path: question.path,
-    query: { ...timeLimit(session), ...queryOf(question.query) },
-    headers: headersOf(session, question, connection),
+    method: options.method,
+    path: options.path,
+    query: { ...timeoutQuery(session), ...queryOf(options.query) },
+    headers: headersOf(session, options, connection),
     server: connection.server,
     credentials: connection.credentials,
-    ...(question.body !== undefined && { body: plainTree(question.body) }),
+    ...(options.body !== undefined && { body: toPlainJson(options.body) }),
   }
   const scheme = connection.server.slice(0, connection.server.indexOf(':'))
-  if (!/^https?$/.test(scheme)) return unreachable(connection, question, `unsupported protocol scheme "${scheme}"`)
+  if (!/^https?$/.test(scheme)) return networkError(connection, options, `unsupported protocol scheme "${scheme}"`)
   const response = session.client.send(request)
-  if (session.flags.given('v')) complain(session, logOf(session, request, response))
-  if (response.code === 0) return unreachable(connection, question, String(response.body))
+  if (session.flags.given('v')) writeStderr(session, formatRequestLog(session, request, response))
+  if (response.code === 0) return networkError(connection, options, String(response.body))
   for (const text of new Set(response.warnings)) {
     if (session.said.warned.includes(text)) continue
     session.said.warned = [...session.said.warned, text]
@@ -134,11 +134,11 @@ export function bodyText(body: unknown): string {
   return typeof body === 'string' ? body : JSON.stringify(body)
 }
 
-export function unreachable(
+export function networkError(
   { server }: Pick<Connection, 'server'>,
-  { method, path, query }: Question,
+  { method, path, query }: RestRequest,
   reason: string,
-): Refusal {
+): KubectlError {
   const host = server.replace(/^https?:\/\//, '').replace(/\/.*$/, '')
   const verb = method[0] + method.slice(1).toLowerCase()
   const message = `${verb} "${server}${path}${encodeQuery(queryOf(query))}": ${reason}`
@@ -146,27 +146,27 @@ export function unreachable(
 }
 
 /** Sends a request and returns the response object. An HTTP error status becomes a KubectlError. */
-export function ask(session: Session, question: Question): TreeMap | Refusal {
-  const response = send(session, question)
-  if (isRefusal(response)) return response
-  if (response.code < 400 && typeof response.body === 'object') return response.body as TreeMap
-  if (response.code < 400) return {} as TreeMap
+export function requestObject(session: Session, options: RestRequest): JsonObject | KubectlError {
+  const response = send(session, options)
+  if (isKubectlError(response)) return response
+  if (response.code < 400 && typeof response.body === 'object') return response.body as JsonObject
+  if (response.code < 400) return {} as JsonObject
   const status = statusOf(response)
-  if (isFailure(response.body) || !WITHOUT_STATUS[response.code]) return refusedByServer(status)
-  return refusedByServer({ ...status, message: `${status.message}${aboutText(question)}` })
+  if (isFailure(response.body) || !GENERIC_STATUSES[response.code]) return serverError(status)
+  return serverError({ ...status, message: `${status.message}${describeRequest(options)}` })
 }
 
 const PATH = /^\/apis?(?:\/([^/]+))?\/v[^/]+(?:\/namespaces\/[^/]+(?=\/))?\/([^/]+)(?:\/([^/]+))?/
 
 /** Describes the request for an error without a Status body: ` (get trees.example.com)`. */
-function aboutText({ method, path }: Question): string {
+function describeRequest({ method, path }: RestRequest): string {
   const [, group, resource, name] = PATH.exec(path) ?? []
   const kind = group ? `${resource}.${group}` : resource
   return resource ? ` (${method.toLowerCase()} ${kind}${name ? ` ${name}` : ''})` : ''
 }
 
 /** The reasons and messages of error responses that have no Status body. */
-const WITHOUT_STATUS: Readonly<Record<number, readonly [reason: Status['reason'], message: string]>> = {
+const GENERIC_STATUSES: Readonly<Record<number, readonly [reason: Status['reason'], message: string]>> = {
   404: ['NotFound', 'the server could not find the requested resource'],
   405: ['MethodNotAllowed', 'the server does not allow this method on the requested resource'],
   401: ['Unauthorized', 'the server has asked for the client to provide credentials'],
@@ -181,8 +181,8 @@ const WITHOUT_STATUS: Readonly<Record<number, readonly [reason: Status['reason']
 export function statusOf(response: HttpResponse): Status {
   if (isFailure(response.body)) return response.body
   const { code } = response
-  const [reason, words] = WITHOUT_STATUS[code] ?? []
+  const [reason, genericMessage] = GENERIC_STATUSES[code] ?? []
   const message =
-    words ?? (typeof response.body === 'string' && response.body !== '' ? response.body.trim() : 'unknown')
+    genericMessage ?? (typeof response.body === 'string' && response.body !== '' ? response.body.trim() : 'unknown')
   return { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Failure', message, ...(reason && { reason }), code }
 }

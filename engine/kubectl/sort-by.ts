@@ -4,12 +4,12 @@
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/get/sorter.go
  */
 
-import { findResults, isProblem, parseJsonPath, relaxedJsonPath } from '../lang/jsonpath/jsonpath.ts'
+import { findResults, isJsonPathError, parseJsonPath, relaxedJsonPath } from '../lang/jsonpath/jsonpath.ts'
 import { goType } from '../std/go-value.ts'
 import { compareQuantities, parseQuantity } from '../std/quantity.ts'
-import { isList, isMap, type Tree } from '../std/tree.ts'
+import { isList, isMap, type JsonValue } from '../std/tree.ts'
 import { klog } from './discovery.ts'
-import { fallSilent, type Refusal, refuse } from './refusal.ts'
+import { exitError, type KubectlError, kubectlError } from './refusal.ts'
 import type { Session } from './session.ts'
 
 const CHUNK = /(\d+|\D+)/g
@@ -32,42 +32,45 @@ function textLess(a: string, b: string): boolean {
   return left !== undefined && right !== undefined ? compareQuantities(left, right) < 0 : naturalLess(a, b)
 }
 
-function less(a: Tree, b: Tree): boolean {
+function less(a: JsonValue, b: JsonValue): boolean {
   if (typeof a === 'string' && typeof b === 'string') return textLess(a, b)
   return Number(a) < Number(b)
 }
 
 /** Only strings and numbers are sortable. kubectl exits as soon as it has to compare two other values. */
-const isUnsortable = (value: Tree | undefined): boolean => typeof value === 'boolean' || isList(value) || isMap(value)
+const isUnsortable = (value: JsonValue | undefined): boolean =>
+  typeof value === 'boolean' || isList(value) || isMap(value)
 
 /** Sorts by a field. Items that lack it come first. */
-export function sortedBy<T>(
+export function sortByField<T>(
   session: Session,
   items: readonly T[],
-  objectOf: (item: T) => Tree,
+  objectOf: (item: T) => JsonValue,
   field: string,
-): readonly T[] | Refusal {
+): readonly T[] | KubectlError {
   if (items.length === 0) return items
   const relaxed = relaxedJsonPath(field)
-  const path = parseJsonPath(isProblem(relaxed) ? field : relaxed)
-  if (isProblem(path)) return refuse(path.problem)
-  const keyed: { item: T; value: Tree | undefined }[] = []
+  const path = parseJsonPath(isJsonPathError(relaxed) ? field : relaxed)
+  if (isJsonPathError(path)) return kubectlError(path.problem)
+  const keyed: { item: T; value: JsonValue | undefined }[] = []
   for (const item of items) {
     const found = findResults(path, objectOf(item), { allowMissingKeys: true })
-    if (isProblem(found)) return refuse(found.problem)
+    if (isJsonPathError(found)) return kubectlError(found.problem)
     keyed.push({ item, value: found[0]?.[0] })
   }
   if (keyed.length > 0 && keyed.every(({ value }) => value === undefined))
-    return refuse(`couldn't find any field with path "${isProblem(relaxed) ? field : relaxed}" in the list of objects`)
-  const [odd, ...others] = keyed.filter(({ value }) => isUnsortable(value))
-  if (odd && others.length > 0) {
-    const what = `Field ${isProblem(relaxed) ? field : relaxed} in [][][]reflect.Value is an unsortable type: interface`
-    klog(session, 'F', 'sorter.go:375', `${what}, err: unsortable type: ${goType(odd.value)}`)
-    return fallSilent()
+    return kubectlError(
+      `couldn't find any field with path "${isJsonPathError(relaxed) ? field : relaxed}" in the list of objects`,
+    )
+  const [unsortable, ...others] = keyed.filter(({ value }) => isUnsortable(value))
+  if (unsortable && others.length > 0) {
+    const message = `Field ${isJsonPathError(relaxed) ? field : relaxed} in [][][]reflect.Value is an unsortable type: interface`
+    klog(session, 'F', 'sorter.go:375', `${message}, err: unsortable type: ${goType(unsortable.value)}`)
+    return exitError()
   }
-  const before = (a: Tree | undefined, b: Tree | undefined): boolean =>
+  const isBefore = (a: JsonValue | undefined, b: JsonValue | undefined): boolean =>
     a === undefined ? b !== undefined : b !== undefined && less(a, b)
   return keyed
-    .sort((a, b) => (before(a.value, b.value) ? -1 : before(b.value, a.value) ? 1 : 0))
+    .sort((a, b) => (isBefore(a.value, b.value) ? -1 : isBefore(b.value, a.value) ? 1 : 0))
     .map(({ item }) => item)
 }

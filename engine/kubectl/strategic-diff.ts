@@ -8,7 +8,7 @@
 import type { Field, TypeName } from '../api/schema.ts'
 import { typeOf } from '../api/schema-table.ts'
 import { goValue } from '../std/go-value.ts'
-import { isList, isMap, sameTree, sortedKeysOf, type Tree, type TreeMap } from '../std/tree.ts'
+import { isList, isMap, type JsonObject, type JsonValue, jsonEquals, sortedKeysOf } from '../std/tree.ts'
 
 interface DiffOptions {
   readonly ignoreDeletions?: true
@@ -16,7 +16,7 @@ interface DiffOptions {
 }
 
 /** A field's patch strategy and merge key. */
-interface Rule {
+interface PatchMeta {
   readonly inside: TypeName | undefined
   readonly merges: boolean
   readonly replaces: boolean
@@ -24,20 +24,20 @@ interface Rule {
   readonly key: string
 }
 
-const NO_RULE: Rule = { inside: undefined, merges: false, replaces: false, retainsKeys: false, key: '' }
+const NO_PATCH_META: PatchMeta = { inside: undefined, merges: false, replaces: false, retainsKeys: false, key: '' }
 
-function insideOf(field: Field): TypeName | undefined {
+function elementTypeOf(field: Field): TypeName | undefined {
   let is = field.is
   while ('list' in is || 'map' in is) is = 'list' in is ? is.list : is.map
   return 'type' in is ? is.type : undefined
 }
 
-function ruleFor(type: TypeName | undefined, name: string): Rule {
+function patchMetaFor(type: TypeName | undefined, name: string): PatchMeta {
   const field = type === undefined ? undefined : typeOf(type).fields[name]
-  if (!field) return NO_RULE
+  if (!field) return NO_PATCH_META
   const patch = field.patch ?? ''
   return {
-    inside: insideOf(field),
+    inside: elementTypeOf(field),
     merges: patch.includes('merge'),
     replaces: patch === 'replace',
     retainsKeys: patch.includes('retainKeys'),
@@ -45,19 +45,19 @@ function ruleFor(type: TypeName | undefined, name: string): Rule {
   }
 }
 
-type Draft = Record<string, Tree>
+type Draft = Record<string, JsonValue>
 
 /** The patch from one map to another. Empty if they are equal. */
 function diffMaps(
-  original: TreeMap,
-  modified: TreeMap,
+  original: JsonObject,
+  modified: JsonObject,
   type: TypeName | undefined,
   options: DiffOptions,
   retainsKeys = false,
 ): Draft {
   const patch: Draft = {}
   for (const key of sortedKeysOf(modified))
-    diffKey(patch, key, original[key], modified[key]!, ruleFor(type, key), options)
+    diffKey(patch, key, original[key], modified[key]!, patchMetaFor(type, key), options)
   if (!options.ignoreDeletions) for (const key of sortedKeysOf(original)) if (!(key in modified)) patch[key] = null
   if (!retainsKeys) return patch
   const dropped = Object.keys(original).some((key) => !(key in modified))
@@ -69,9 +69,9 @@ function diffMaps(
 function diffKey(
   patch: Draft,
   key: string,
-  before: Tree | undefined,
-  after: Tree,
-  rule: Rule,
+  before: JsonValue | undefined,
+  after: JsonValue,
+  meta: PatchMeta,
   options: DiffOptions,
 ): void {
   const take = (): void => {
@@ -83,26 +83,26 @@ function diffKey(
   }
   if (isMap(before) && isMap(after)) {
     // A field with the replace strategy is always sent, even if it is unchanged.
-    if (rule.replaces) {
+    if (meta.replaces) {
       take()
       return
     }
-    const inner = diffMaps(before, after, rule.inside, options, rule.retainsKeys)
+    const inner = diffMaps(before, after, meta.inside, options, meta.retainsKeys)
     if (Object.keys(inner).length > 0) patch[key] = inner
     return
   }
-  if (isList(before) && isList(after) && rule.merges) diffLists(patch, key, before, after, rule, options)
-  else if (!sameTree(before, after)) take()
+  if (isList(before) && isList(after) && meta.merges) diffLists(patch, key, before, after, meta, options)
+  else if (!jsonEquals(before, after)) take()
 }
 
-const keyText = (item: Tree, key: string): string => goValue(isMap(item) ? item[key] : item)
+const keyText = (item: JsonValue, key: string): string => goValue(isMap(item) ? item[key] : item)
 
 function diffLists(
   patch: Draft,
   key: string,
-  before: readonly Tree[],
-  after: readonly Tree[],
-  rule: Rule,
+  before: readonly JsonValue[],
+  after: readonly JsonValue[],
+  meta: PatchMeta,
   options: DiffOptions,
 ): void {
   if (before.length === 0) {
@@ -110,86 +110,92 @@ function diffLists(
     return
   }
   const first = before[0] ?? after[0]
-  if (isMap(first)) diffListsOfMaps(patch, key, before, after, rule, options)
+  if (isMap(first)) diffListsOfMaps(patch, key, before, after, meta, options)
   else diffListsOfScalars(patch, key, before, after, options)
 }
 
 function diffListsOfScalars(
   patch: Draft,
   key: string,
-  before: readonly Tree[],
-  after: readonly Tree[],
+  before: readonly JsonValue[],
+  after: readonly JsonValue[],
   options: DiffOptions,
 ): void {
   const added = options.ignoreChangesAndAdditions
     ? []
-    : after.filter((item) => !before.some((other) => sameTree(item, other)))
-  const removed = options.ignoreDeletions ? [] : before.filter((item) => !after.some((other) => sameTree(item, other)))
+    : after.filter((item) => !before.some((other) => jsonEquals(item, other)))
+  const removed = options.ignoreDeletions
+    ? []
+    : before.filter((item) => !after.some((other) => jsonEquals(item, other)))
   if (added.length > 0) patch[key] = added
   if (removed.length > 0) patch[`$deleteFromPrimitiveList/${key}`] = removed
-  const changed = !options.ignoreChangesAndAdditions && !sameTree(before, after)
+  const changed = !options.ignoreChangesAndAdditions && !jsonEquals(before, after)
   if (removed.length > 0 || changed) patch[`$setElementOrder/${key}`] = after
 }
 
 function diffListsOfMaps(
   patch: Draft,
   key: string,
-  before: readonly Tree[],
-  after: readonly Tree[],
-  rule: Rule,
+  before: readonly JsonValue[],
+  after: readonly JsonValue[],
+  meta: PatchMeta,
   options: DiffOptions,
 ): void {
-  const changed: Tree[] = []
+  const changed: JsonValue[] = []
   for (const item of after) {
-    const known = before.find((other) => keyText(other, rule.key) === keyText(item, rule.key))
-    if (known === undefined && !options.ignoreChangesAndAdditions) changed.push(item)
-    if (!isMap(known) || !isMap(item)) continue
-    const inner = diffMaps(known, item, rule.inside, options, rule.retainsKeys)
-    if (Object.keys(inner).length > 0) changed.push({ ...inner, [rule.key]: item[rule.key]! })
+    const existing = before.find((other) => keyText(other, meta.key) === keyText(item, meta.key))
+    if (existing === undefined && !options.ignoreChangesAndAdditions) changed.push(item)
+    if (!isMap(existing) || !isMap(item)) continue
+    const inner = diffMaps(existing, item, meta.inside, options, meta.retainsKeys)
+    if (Object.keys(inner).length > 0) changed.push({ ...inner, [meta.key]: item[meta.key]! })
   }
-  const gone = options.ignoreDeletions
+  const removed = options.ignoreDeletions
     ? []
-    : before.filter((item) => !after.some((other) => keyText(other, rule.key) === keyText(item, rule.key)))
-  const deletions = [...gone]
-    .sort((a, b) => (keyText(a, rule.key) < keyText(b, rule.key) ? -1 : 1))
-    .map((item) => ({ $patch: 'delete', [rule.key]: (item as TreeMap)[rule.key]! }))
+    : before.filter((item) => !after.some((other) => keyText(other, meta.key) === keyText(item, meta.key)))
+  const deletions = [...removed]
+    .sort((a, b) => (keyText(a, meta.key) < keyText(b, meta.key) ? -1 : 1))
+    .map((item) => ({ $patch: 'delete', [meta.key]: (item as JsonObject)[meta.key]! }))
   const list = [...changed, ...deletions]
-  const sameOrder = isSameOrder(before, after, rule.key)
+  const sameOrder = isSameOrder(before, after, meta.key)
   if (list.length > 0) patch[key] = list
-  const orders = list.length > 0 || (!options.ignoreChangesAndAdditions && !sameOrder)
-  if (orders) patch[`$setElementOrder/${key}`] = after.map((item) => ({ [rule.key]: (item as TreeMap)[rule.key]! }))
+  const needsOrder = list.length > 0 || (!options.ignoreChangesAndAdditions && !sameOrder)
+  if (needsOrder)
+    patch[`$setElementOrder/${key}`] = after.map((item) => ({ [meta.key]: (item as JsonObject)[meta.key]! }))
 }
 
 /** Whether both lists have the same merge keys in the same order. */
-function isSameOrder(before: readonly Tree[], after: readonly Tree[], key: string): boolean {
+function isSameOrder(before: readonly JsonValue[], after: readonly JsonValue[], key: string): boolean {
   if (before.length !== after.length) return false
   return before.every((item, index) => keyText(item, key) === keyText(after[index]!, key))
 }
 
-export const twoWayPatch = (original: TreeMap, modified: TreeMap, type: TypeName | undefined): TreeMap =>
-  diffMaps(original, modified, type, {})
+export const createTwoWayMergePatch = (
+  original: JsonObject,
+  modified: JsonObject,
+  type: TypeName | undefined,
+): JsonObject => diffMaps(original, modified, type, {})
 
 /** Merges the patch of deletions with the patch of changes. */
-function joinPatches(deletions: TreeMap, changes: TreeMap, type: TypeName | undefined): TreeMap {
+function joinPatches(deletions: JsonObject, changes: JsonObject, type: TypeName | undefined): JsonObject {
   const joined: Draft = { ...deletions }
   for (const key of sortedKeysOf(changes)) {
     const before = joined[key]
     const after = changes[key]!
-    const rule = ruleFor(type, key)
-    if (isMap(before) && isMap(after)) joined[key] = joinPatches(before, after, rule.inside)
-    else if (isList(before) && isList(after) && rule.merges && rule.key) joined[key] = joinLists(before, after, rule)
+    const meta = patchMetaFor(type, key)
+    if (isMap(before) && isMap(after)) joined[key] = joinPatches(before, after, meta.inside)
+    else if (isList(before) && isList(after) && meta.merges && meta.key) joined[key] = joinLists(before, after, meta)
     else joined[key] = after
   }
   return joined
 }
 
-function joinLists(deletions: readonly Tree[], changes: readonly Tree[], rule: Rule): Tree[] {
+function joinLists(deletions: readonly JsonValue[], changes: readonly JsonValue[], meta: PatchMeta): JsonValue[] {
   const rest = deletions.filter(
-    (item) => !changes.some((other) => keyText(other, rule.key) === keyText(item, rule.key)),
+    (item) => !changes.some((other) => keyText(other, meta.key) === keyText(item, meta.key)),
   )
   const merged = changes.map((item) => {
-    const known = deletions.find((other) => keyText(other, rule.key) === keyText(item, rule.key))
-    return isMap(known) && isMap(item) ? joinPatches(known, item, rule.inside) : item
+    const existing = deletions.find((other) => keyText(other, meta.key) === keyText(item, meta.key))
+    return isMap(existing) && isMap(item) ? joinPatches(existing, item, meta.inside) : item
   })
   return [...rest, ...merged]
 }
@@ -198,33 +204,33 @@ function joinLists(deletions: readonly Tree[], changes: readonly Tree[], rule: R
  * A three-way patch: the changes from the live object, plus deletions of fields that were applied before and are no
  * longer desired.
  */
-export function threeWayPatch(
-  lastApplied: TreeMap,
-  wanted: TreeMap,
-  current: TreeMap,
+export function createThreeWayMergePatch(
+  lastApplied: JsonObject,
+  desired: JsonObject,
+  current: JsonObject,
   type: TypeName | undefined,
-): TreeMap {
-  const changes = diffMaps(current, wanted, type, { ignoreDeletions: true })
-  const deletions = diffMaps(lastApplied, wanted, type, { ignoreChangesAndAdditions: true })
+): JsonObject {
+  const changes = diffMaps(current, desired, type, { ignoreDeletions: true })
+  const deletions = diffMaps(lastApplied, desired, type, { ignoreChangesAndAdditions: true })
   return joinPatches(deletions, changes, type)
 }
 
 /** A JSON merge patch from one object to another. */
-export function mergeDiff(original: TreeMap, modified: TreeMap): TreeMap {
+export function createJsonMergePatch(original: JsonObject, modified: JsonObject): JsonObject {
   const patch: Draft = {}
   for (const key of sortedKeysOf(modified)) {
     const [before, after] = [original[key], modified[key]!]
     if (isMap(before) && isMap(after)) {
-      const inner = mergeDiff(before, after)
+      const inner = createJsonMergePatch(before, after)
       if (Object.keys(inner).length > 0) patch[key] = inner
-    } else if (before === undefined || !sameTree(before, after)) patch[key] = after
+    } else if (before === undefined || !jsonEquals(before, after)) patch[key] = after
   }
   for (const key of sortedKeysOf(original)) if (!(key in modified)) patch[key] = null
   return patch
 }
 
 /** Keeps only the nulls of a patch, or everything except them. */
-function keepNulls(patch: TreeMap, nulls: boolean): TreeMap {
+function keepNulls(patch: JsonObject, nulls: boolean): JsonObject {
   const kept: Draft = {}
   for (const key of sortedKeysOf(patch)) {
     const value = patch[key]!
@@ -236,15 +242,22 @@ function keepNulls(patch: TreeMap, nulls: boolean): TreeMap {
   return kept
 }
 
-const joinPlain = (first: TreeMap, second: TreeMap): TreeMap => {
+const mergeJsonPatches = (first: JsonObject, second: JsonObject): JsonObject => {
   const joined: Draft = { ...first }
   for (const key of Object.keys(second)) {
     const [before, after] = [joined[key], second[key]!]
-    joined[key] = isMap(before) && isMap(after) ? joinPlain(before, after) : after
+    joined[key] = isMap(before) && isMap(after) ? mergeJsonPatches(before, after) : after
   }
   return joined
 }
 
 /** A three-way JSON merge patch, for kinds without merge keys such as custom resources. */
-export const threeWayMergePatch = (lastApplied: TreeMap, wanted: TreeMap, current: TreeMap): TreeMap =>
-  joinPlain(keepNulls(mergeDiff(current, wanted), false), keepNulls(mergeDiff(lastApplied, wanted), true))
+export const createThreeWayJsonMergePatch = (
+  lastApplied: JsonObject,
+  desired: JsonObject,
+  current: JsonObject,
+): JsonObject =>
+  mergeJsonPatches(
+    keepNulls(createJsonMergePatch(current, desired), false),
+    keepNulls(createJsonMergePatch(lastApplied, desired), true),
+  )

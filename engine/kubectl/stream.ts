@@ -4,12 +4,12 @@
  *
  * Upstream: staging/src/k8s.io/client-go/tools/remotecommand
  */
-import type { Ending, GoesOn, Progress } from './command.ts'
-import { isRefusal, type Refusal, refuse, refusedByServer } from './refusal.ts'
-import { complain, type Session, say, send, statusOf } from './session.ts'
+import type { CommandResult, Continuation, Progress } from './command.ts'
+import { isKubectlError, type KubectlError, kubectlError, serverError } from './refusal.ts'
+import { type Session, send, statusOf, writeStderr, writeStdout } from './session.ts'
 
 /** The response body of one poll: new output, and the exit code if the process has exited. */
-interface Streamed {
+interface StreamResponse {
   readonly stdout?: string
   readonly stderr?: string
   /** Absent while the process is running. */
@@ -18,7 +18,7 @@ interface Streamed {
   readonly stream?: string
 }
 
-export interface Connection {
+export interface StreamConnection {
   readonly path: string
   readonly query: Readonly<Record<string, string>>
   readonly stream?: string
@@ -27,21 +27,21 @@ export interface Connection {
 }
 
 /** The output of one poll, with the exit code or the connection to continue on. */
-export interface Exchanged {
+export interface StreamResult {
   readonly out: string
   readonly err: string
   readonly code?: number
-  readonly connection: Connection
+  readonly connection: StreamConnection
 }
 
 /** Builds a connection to a Pod's exec or attach subresource. With a TTY, stderr is merged into stdout. */
 export const connectionTo = (
-  door: 'exec' | 'attach',
+  subresource: 'exec' | 'attach',
   pod: { readonly namespace: string; readonly name: string; readonly container: string },
   streams: { readonly stdin: boolean; readonly tty: boolean },
   command: readonly string[] = [],
-): Connection => ({
-  path: `/api/v1/namespaces/${pod.namespace}/pods/${pod.name}/${door}`,
+): StreamConnection => ({
+  path: `/api/v1/namespaces/${pod.namespace}/pods/${pod.name}/${subresource}`,
   query: {
     ...(command.length > 0 && { command: command.join('\u0000') }),
     container: pod.container,
@@ -53,8 +53,8 @@ export const connectionTo = (
 })
 
 /** Sends input and returns the new output without printing it. */
-export function exchange(session: Session, connection: Connection, typed: string): Exchanged | Refusal {
-  const answer = send(session, {
+export function pollStream(session: Session, connection: StreamConnection, typed: string): StreamResult | KubectlError {
+  const response = send(session, {
     method: 'POST',
     path: connection.path,
     query: connection.query,
@@ -62,9 +62,14 @@ export function exchange(session: Session, connection: Connection, typed: string
     streams: true,
     body: { stdin: typed, ...(connection.stream && { stream: connection.stream }) },
   })
-  if (isRefusal(answer)) return answer
-  if (answer.code >= 400) return refusedStream(refusedByServer(statusOf(answer)))
-  const { stdout = '', stderr = '', code, stream } = (typeof answer.body === 'object' ? answer.body : {}) as Streamed
+  if (isKubectlError(response)) return response
+  if (response.code >= 400) return streamError(serverError(statusOf(response)))
+  const {
+    stdout = '',
+    stderr = '',
+    code,
+    stream,
+  } = (typeof response.body === 'object' ? response.body : {}) as StreamResponse
   return {
     out: stdout,
     err: stderr,
@@ -74,59 +79,71 @@ export function exchange(session: Session, connection: Connection, typed: string
 }
 
 /** Maps the server's error for a stream request. BadRequest is reported as a failed connection upgrade. */
-function refusedStream(refusal: Refusal): Refusal {
-  if (refusal.by !== 'server' || refusal.status.reason === 'NotFound') return refusal
-  return refuse(
-    refusal.status.reason === 'BadRequest' ? `unable to upgrade connection: ${refusal.message}` : refusal.message,
+function streamError(error: KubectlError): KubectlError {
+  if (error.by !== 'server' || error.status.reason === 'NotFound') return error
+  return kubectlError(
+    error.status.reason === 'BadRequest' ? `unable to upgrade connection: ${error.message}` : error.message,
   )
 }
 
 /** Like `pollStream`, but prints the output. */
-export function converse(session: Session, connection: Connection, typed: string): Exchanged | Refusal {
-  const exchanged = exchange(session, connection, typed)
-  if (isRefusal(exchanged)) return exchanged
-  say(session, exchanged.out)
-  complain(session, exchanged.err)
-  return exchanged
+export function pollAndPrint(
+  session: Session,
+  connection: StreamConnection,
+  typed: string,
+): StreamResult | KubectlError {
+  const result = pollStream(session, connection, typed)
+  if (isKubectlError(result)) return result
+  writeStdout(session, result.out)
+  writeStderr(session, result.err)
+  return result
 }
 
-export const typedIn = ({ client }: Session): string => (typeof client.stdin === 'string' ? client.stdin : '')
+export const readStdin = ({ client }: Session): string => (typeof client.stdin === 'string' ? client.stdin : '')
 
 /** Polls again after 100 ms, or as soon as there is input. */
-export const stayConnected = (progress: unknown, connection: Connection): GoesOn => ({
+export const stayConnected = (progress: unknown, connection: StreamConnection): Continuation => ({
   goesOn: progress as Progress,
   lookAgainAfter: 100,
   readsInput: connection.query.stdin === 'true' && (connection.query.tty === 'true' ? 'keys' : true),
 })
 
-interface Conversation {
-  readonly connection: Connection
+interface StreamState {
+  readonly connection: StreamConnection
   /** Input that was read before the stream opened. */
   readonly typed?: string
 }
 
 /** Streams until the process exits, then passes its exit code to `onExit`. */
-export function talkOn(session: Session, progress: unknown, end: (code: number) => Ending): Ending {
-  const { connection: before, typed = '' } = progress as Conversation
-  const exchanged = converse(session, before, typed + typedIn(session))
-  if (isRefusal(exchanged)) return exchanged
-  const { code, connection } = exchanged
+export function continueStream(
+  session: Session,
+  progress: unknown,
+  onExit: (code: number) => CommandResult,
+): CommandResult {
+  const { connection: before, typed = '' } = progress as StreamState
+  const result = pollAndPrint(session, before, typed + readStdin(session))
+  if (isKubectlError(result)) return result
+  const { code, connection } = result
   if (code === undefined) return stayConnected({ connection }, connection)
-  say(session, connection.farewell ?? '')
-  return end(code)
+  writeStdout(session, connection.farewell ?? '')
+  return onExit(code)
 }
 
 /** Starts streaming. Pending notices on standard error are flushed first, so that they precede the output. */
-export function talk(session: Session, connection: Connection, end: (code: number) => Ending): Ending {
-  const conversation: Conversation = { connection, typed: typedIn(session) }
-  if (session.said.err !== '') return { ...stayConnected(conversation, connection), lookAgainAfter: 1 }
-  return talkOn(session, { connection }, end)
+export function startStream(
+  session: Session,
+  connection: StreamConnection,
+  onExit: (code: number) => CommandResult,
+): CommandResult {
+  const state: StreamState = { connection, typed: readStdin(session) }
+  if (session.said.err !== '') return { ...stayConnected(state, connection), lookAgainAfter: 1 }
+  return continueStream(session, { connection }, onExit)
 }
 
 /** Whether a TTY can be used. Warns if one is requested but standard input is not a terminal. */
-export function canUseTerminal(session: Session, isWanted: boolean): boolean {
+export function canUseTerminal(session: Session, isRequested: boolean): boolean {
   const isTerminal = session.client.isTerminal ?? false
-  if (isWanted && !isTerminal)
-    complain(session, 'Unable to use a TTY - input is not a terminal or the right kind of file\n')
-  return isWanted && isTerminal
+  if (isRequested && !isTerminal)
+    writeStderr(session, 'Unable to use a TTY - input is not a terminal or the right kind of file\n')
+  return isRequested && isTerminal
 }

@@ -17,7 +17,7 @@ export function editDistance(a: string, b: string): number {
 }
 
 /** Common names for a command in other tools, like cobra's SuggestFor. */
-const OTHER_WORDS: Readonly<Record<string, readonly string[]>> = {
+const SUGGEST_FOR: Readonly<Record<string, readonly string[]>> = {
   delete: ['remove', 'rm'],
   describe: ['inspect'],
   get: ['list', 'ls'],
@@ -27,7 +27,7 @@ const OTHER_WORDS: Readonly<Record<string, readonly string[]>> = {
 export const suggestions = (typed: string, names: readonly string[]): readonly string[] =>
   names.filter(
     (name) =>
-      OTHER_WORDS[name]?.includes(typed.toLowerCase()) ||
+      SUGGEST_FOR[name]?.includes(typed.toLowerCase()) ||
       editDistance(typed.toLowerCase(), name.toLowerCase()) <= 2 ||
       name.toLowerCase().startsWith(typed.toLowerCase()),
   )

@@ -5,17 +5,32 @@
  * Upstream: staging/src/k8s.io/cli-runtime/pkg/resource/builder.go
  */
 import { type Labels, matchesLabels } from '../api/selector.ts'
-import { isMistake, parseSelector } from '../api/selector-text.ts'
+import { isSelectorError, parseSelector } from '../api/selector-text.ts'
 import { isBuiltIn } from '../api/typed.ts'
 import { goQuote } from '../std/go-text.ts'
-import { type TreeMap, treeAt, withTreeAt } from '../std/tree.ts'
-import { categoryOf, pathOf, type Resource, resourceFor, resourceForKind } from './discovery.ts'
+import { type JsonObject, jsonAtPath, withJsonAtPath } from '../std/tree.ts'
+import { expandCategory, pathOf, type Resource, resourceFor, resourceForKind } from './discovery.ts'
 import type { Flags, FlagValues } from './flags.ts'
 import { connectionOf } from './kubeconfig.ts'
 import { buildKustomization } from './kustomize/build.ts'
-import { type Manifest, type Manifests, type Mapper, readManifests, readStream, typeMetaProblem } from './manifests.ts'
-import { isNotFound, isRefusal, messageOf, type Refusal, refuse, severalRefusals, withContext } from './refusal.ts'
-import { ask, type Question, type Session } from './session.ts'
+import {
+  type DocumentValidator,
+  type Manifest,
+  type Manifests,
+  readManifests,
+  readStream,
+  validateTypeMeta,
+} from './manifests.ts'
+import {
+  combineErrors,
+  isKubectlError,
+  isNotFound,
+  type KubectlError,
+  kubectlError,
+  messageOf,
+  withContext,
+} from './refusal.ts'
+import { type RestRequest, requestObject, type Session } from './session.ts'
 
 /**
  * One object that a command operates on, like upstream's resource.Info. With --local, `resource` is guessed from the
@@ -28,11 +43,11 @@ export interface Target {
   readonly namespace: string
   /** The file that it was read from. Empty if it was named in an argument. */
   readonly source: string
-  readonly object: TreeMap
+  readonly object: JsonObject
 }
 
 /** A list request for one resource type, with optional selectors. */
-export interface Listing {
+export interface ListRequest {
   readonly resource: Resource
   /** Undefined for all namespaces. */
   readonly namespace: string | undefined
@@ -40,16 +55,16 @@ export interface Listing {
   readonly fieldSelector: string
 }
 
-export type Plan =
+export type TargetPlan =
   | {
       readonly is: 'targets'
       readonly targets: readonly Target[]
-      readonly refusals: readonly Refusal[]
+      readonly refusals: readonly KubectlError[]
       /** Whether the arguments name a single item: one name, or one file regardless of its content. */
       readonly single: boolean
       readonly fromFiles: boolean
     }
-  | { readonly is: 'listings'; readonly listings: readonly Listing[] }
+  | { readonly is: 'listings'; readonly listings: readonly ListRequest[] }
 
 export interface TargetOptions {
   readonly args: readonly string[]
@@ -68,12 +83,12 @@ export interface TargetOptions {
   readonly defaultType?: string
   /** Do not contact the server. */
   readonly local?: boolean
-  readonly check?: Mapper
+  readonly check?: DocumentValidator
   /** If set, selecting multiple objects fails with this message. */
-  readonly bulkProblem?: string
+  readonly bulkError?: string
 }
 
-const MISSING = `You must provide one or more resources by argument or filename.
+const MISSING_RESOURCE = `You must provide one or more resources by argument or filename.
 Example resource specifications include:
    '-f rsrc.yaml'
    '--filename=rsrc.json'
@@ -99,63 +114,64 @@ export const FILENAME_FLAGS = (help: string): Flags => ({
 })
 
 /** The arguments, classified into types, names and type/name pairs. */
-interface Words {
+interface ResourceArgs {
   readonly types: readonly string[]
   readonly names: readonly string[]
   readonly pairs: readonly (readonly [type: string, name: string])[]
 }
 
-function pairOf(word: string): readonly [string, string] | Refusal {
-  const parts = word.split('/')
-  if (parts.length > 2) return refuse('arguments in resource/name form may not have more than one slash')
+function parseTypeName(arg: string): readonly [string, string] | KubectlError {
+  const parts = arg.split('/')
+  if (parts.length > 2) return kubectlError('arguments in resource/name form may not have more than one slash')
   const [type = '', name = ''] = parts
-  if (!type || !name) return refuse('arguments in resource/name form must have a single resource and name')
+  if (!type || !name) return kubectlError('arguments in resource/name form must have a single resource and name')
   return [type, name]
 }
 
-function pairsOf(words: readonly string[]): Words | Refusal {
+function parseTypeNames(parsedArgs: readonly string[]): ResourceArgs | KubectlError {
   const pairs: (readonly [string, string])[] = []
-  for (const word of words) {
-    const pair = pairOf(word)
-    if (isRefusal(pair)) return pair
+  for (const arg of parsedArgs) {
+    const pair = parseTypeName(arg)
+    if (isKubectlError(pair)) return pair
     pairs.push(pair)
   }
   return { types: [], names: [], pairs }
 }
 
-const splitTypes = (word: string): readonly string[] => word.split(',')
+const splitTypes = (arg: string): readonly string[] => arg.split(',')
 
-function expandCategories(session: Session, word: string): readonly string[] {
-  const types = splitTypes(word).flatMap((type) => {
-    const members = categoryOf(session, type)
-    return members === undefined || isRefusal(members) ? [type] : members
+function expandCategories(session: Session, arg: string): readonly string[] {
+  const types = splitTypes(arg).flatMap((type) => {
+    const members = expandCategory(session, type)
+    return members === undefined || isKubectlError(members) ? [type] : members
   })
   return [...new Set(types)]
 }
 
-function sortWords(
+function parseResourceArgs(
   session: Session,
   args: readonly string[],
   { defaultType, typeIsKnown }: TargetOptions,
-): Words | Refusal {
+): ResourceArgs | KubectlError {
   if (args.length === 0) return { types: [], names: [], pairs: [] }
-  const slashed = args.filter((word) => word.includes('/')).length
-  if (defaultType !== undefined) return sortNames(args, defaultType)
+  const slashed = args.filter((arg) => arg.includes('/')).length
+  if (defaultType !== undefined) return parseNamesWithDefaultType(args, defaultType)
   const multiple = args.length >= 2 && !args[0]!.includes('/') ? splitTypes(args[0]!) : []
-  if (multiple.length > 1) return pairsOf(multiple.flatMap((type) => args.slice(1).map((name) => `${type}/${name}`)))
-  if (slashed === args.length) return pairsOf(args)
-  if (slashed > 0) return refuse(NO_SEPARATE_TYPE)
+  if (multiple.length > 1)
+    return parseTypeNames(multiple.flatMap((type) => args.slice(1).map((name) => `${type}/${name}`)))
+  if (slashed === args.length) return parseTypeNames(args)
+  if (slashed > 0) return kubectlError(NO_SEPARATE_TYPE)
   const types = typeIsKnown ? [args[0]!] : expandCategories(session, args[0]!)
   return { types, names: args.slice(1), pairs: [] }
 }
 
 /** Parses `web` or `deploy/web`, using the default type where none is given. */
-function sortNames(args: readonly string[], defaultType: string): Words | Refusal {
-  return pairsOf(args.map((word) => (word.includes('/') ? word : `${defaultType}/${word}`)))
+function parseNamesWithDefaultType(args: readonly string[], defaultType: string): ResourceArgs | KubectlError {
+  return parseTypeNames(args.map((arg) => (arg.includes('/') ? arg : `${defaultType}/${arg}`)))
 }
 
 /** The values of -f, -k and -R. */
-export const filesOf = (flags: FlagValues): Pick<TargetOptions, 'filenames' | 'kustomize' | 'recursive'> => ({
+export const filenameOptionsOf = (flags: FlagValues): Pick<TargetOptions, 'filenames' | 'kustomize' | 'recursive'> => ({
   filenames: flags.list('filename'),
   kustomize: flags.text('kustomize'),
   recursive: flags.on('recursive'),
@@ -164,33 +180,36 @@ export const filesOf = (flags: FlagValues): Pick<TargetOptions, 'filenames' | 'k
 const hasSelector = (options: TargetOptions): boolean => Boolean(options.labelSelector || options.fieldSelector)
 
 /** Resolves the arguments into named objects or list requests. It uses discovery but fetches no objects. */
-export function planTargets(session: Session, options: TargetOptions): Plan | Refusal {
+export function planTargets(session: Session, options: TargetOptions): TargetPlan | KubectlError {
   const filenames = options.filenames ?? []
   const fromFiles = filenames.length > 0 || Boolean(options.kustomize)
-  if (filenames.length > 0 && options.kustomize) return refuse('only one of -f or -k can be specified')
-  if (options.local && !fromFiles && options.args.length >= 0) return refuse(MISSING_LOCAL)
-  const words = sortWords(session, options.args, options)
-  if (isRefusal(words)) return words
-  if (options.all && hasSelector(options)) return refuse("setting 'all' parameter but found a non empty selector. ")
-  if (fromFiles) return planFiles(session, options, words)
+  if (filenames.length > 0 && options.kustomize) return kubectlError('only one of -f or -k can be specified')
+  if (options.local && !fromFiles && options.args.length >= 0) return kubectlError(MISSING_LOCAL)
+  const parsedArgs = parseResourceArgs(session, options.args, options)
+  if (isKubectlError(parsedArgs)) return parsedArgs
+  if (options.all && hasSelector(options))
+    return kubectlError("setting 'all' parameter but found a non empty selector. ")
+  if (fromFiles) return planFiles(session, options, parsedArgs)
   const selects =
-    hasSelector(options) || options.all || (options.typeMeansAll && words.types.length > 0 && words.names.length === 0)
-  if (selects && options.bulkProblem) return refuse(options.bulkProblem)
-  if (selects) return planListings(session, options, words)
-  return planNamed(session, options, words)
+    hasSelector(options) ||
+    options.all ||
+    (options.typeMeansAll && parsedArgs.types.length > 0 && parsedArgs.names.length === 0)
+  if (selects && options.bulkError) return kubectlError(options.bulkError)
+  if (selects) return planListings(session, options, parsedArgs)
+  return planNamed(session, options, parsedArgs)
 }
 
-function planListings(session: Session, options: TargetOptions, words: Words): Plan | Refusal {
-  if (words.names.length > 0) return refuse('name cannot be provided when a selector is specified')
-  if (words.pairs.length > 0)
-    return refuse('selectors and the all flag cannot be used when passing resource/name arguments')
-  if (words.types.length === 0) return refuse('at least one resource must be specified to use a selector')
+function planListings(session: Session, options: TargetOptions, parsedArgs: ResourceArgs): TargetPlan | KubectlError {
+  if (parsedArgs.names.length > 0) return kubectlError('name cannot be provided when a selector is specified')
+  if (parsedArgs.pairs.length > 0)
+    return kubectlError('selectors and the all flag cannot be used when passing resource/name arguments')
+  if (parsedArgs.types.length === 0) return kubectlError('at least one resource must be specified to use a selector')
   const connection = connectionOf(session.client, session.flags)
-  const listings: Listing[] = []
-  for (const type of words.types) {
+  const listings: ListRequest[] = []
+  for (const type of parsedArgs.types) {
     const resource = resourceFor(session, type)
-    if (isRefusal(resource)) return resource
-    if (isRefusal(connection)) return connection
+    if (isKubectlError(resource)) return resource
+    if (isKubectlError(connection)) return connection
     listings.push({
       resource,
       namespace: options.allNamespaces || !resource.namespaced ? undefined : connection.namespace,
@@ -201,47 +220,54 @@ function planListings(session: Session, options: TargetOptions, words: Words): P
   return { is: 'listings', listings }
 }
 
-function planNamed(session: Session, options: TargetOptions, words: Words): Plan | Refusal {
-  const pairs = [...words.pairs, ...words.names.map((name) => [words.types[0]!, name] as const)]
-  if (pairs.some(([, name]) => name === '')) return refuse('resource name may not be empty')
+function planNamed(session: Session, options: TargetOptions, parsedArgs: ResourceArgs): TargetPlan | KubectlError {
+  const pairs = [...parsedArgs.pairs, ...parsedArgs.names.map((name) => [parsedArgs.types[0]!, name] as const)]
+  if (pairs.some(([, name]) => name === '')) return kubectlError('resource name may not be empty')
   if (pairs.length === 0) {
-    if (words.types.length === 0) return refuse(MISSING)
-    for (const type of words.types) {
+    if (parsedArgs.types.length === 0) return kubectlError(MISSING_RESOURCE)
+    for (const type of parsedArgs.types) {
       const resource = resourceFor(session, type)
-      if (isRefusal(resource)) return resource
+      if (isKubectlError(resource)) return resource
     }
-    return refuse('resource(s) were provided, but no name was specified')
+    return kubectlError('resource(s) were provided, but no name was specified')
   }
   const connection = connectionOf(session.client, session.flags)
   const targets: Target[] = []
   for (const [type, name] of pairs) {
     const resource = resourceFor(session, type)
-    if (isRefusal(resource)) return resource
-    if (isRefusal(connection)) return connection
+    if (isKubectlError(resource)) return resource
+    if (isKubectlError(connection)) return connection
     if (options.allNamespaces && resource.namespaced)
-      return refuse('a resource cannot be retrieved by name across all namespaces')
+      return kubectlError('a resource cannot be retrieved by name across all namespaces')
     targets.push({ resource, name, namespace: resource.namespaced ? connection.namespace : '', source: '', object: {} })
   }
   return { is: 'targets', targets, refusals: [], single: pairs.length === 1, fromFiles: false }
 }
 
-function readKustomized(session: Session, directory: string, check: Mapper = () => undefined): Manifests | Refusal {
+function readKustomized(
+  session: Session,
+  directory: string,
+  check: DocumentValidator = () => undefined,
+): Manifests | KubectlError {
   const text = buildKustomization(session, directory)
-  return isRefusal(text) ? text : readStream(text, directory, check)
+  return isKubectlError(text) ? text : readStream(text, directory, check)
 }
 
 /** Filters the objects from manifests by a label selector. */
-function pickedBy(text: string | undefined, targets: readonly Target[]): readonly Target[] | Refusal {
+function filterBySelector(text: string | undefined, targets: readonly Target[]): readonly Target[] | KubectlError {
   if (!text) return targets
   const selector = parseSelector(text)
-  if (isMistake(selector)) return refuse(selector.mistake)
-  return targets.filter(({ object }) => matchesLabels(selector, treeAt(object, 'metadata', 'labels') as Labels))
+  if (isSelectorError(selector)) return kubectlError(selector.mistake)
+  return targets.filter(({ object }) => matchesLabels(selector, jsonAtPath(object, 'metadata', 'labels') as Labels))
 }
 
-function planFiles(session: Session, options: TargetOptions, words: Words): Plan | Refusal {
-  if (words.types.length > 0)
-    return refuse('when paths, URLs, or stdin is provided as input, you may not specify resource arguments as well')
-  if (words.pairs.length > 0) return refuse('resource/name arguments cannot be provided when a path is specified')
+function planFiles(session: Session, options: TargetOptions, parsedArgs: ResourceArgs): TargetPlan | KubectlError {
+  if (parsedArgs.types.length > 0)
+    return kubectlError(
+      'when paths, URLs, or stdin is provided as input, you may not specify resource arguments as well',
+    )
+  if (parsedArgs.pairs.length > 0)
+    return kubectlError('resource/name arguments cannot be provided when a path is specified')
   const filenames = options.filenames ?? []
   const read = options.kustomize
     ? readKustomized(session, options.kustomize, options.check)
@@ -250,30 +276,30 @@ function planFiles(session: Session, options: TargetOptions, words: Words): Plan
         ...(options.check && { check: options.check }),
       })
   // A kustomize error is reported like an unreadable file.
-  if (isRefusal(read) && options.kustomize)
+  if (isKubectlError(read) && options.kustomize)
     return { is: 'targets', targets: [], refusals: [read], single: false, fromFiles: true }
-  if (isRefusal(read)) return read
+  if (isKubectlError(read)) return read
   const targets: Target[] = []
-  const refusals: Refusal[] = [...read.refusals]
+  const refusals: KubectlError[] = [...read.refusals]
   for (const manifest of read.manifests) {
     const target = options.local ? localTarget(manifest) : mapManifest(session, manifest)
-    if (isRefusal(target)) refusals.push(target)
+    if (isKubectlError(target)) refusals.push(target)
     else targets.push(target)
   }
-  const picked = pickedBy(options.labelSelector, targets)
-  if (isRefusal(picked)) return picked
+  const selected = filterBySelector(options.labelSelector, targets)
+  if (isKubectlError(selected)) return selected
   const files = new Set(read.manifests.map(({ source }) => source))
   const single = files.size === 1 && filenames.length < 2 && filenames[0] !== '-'
-  return { is: 'targets', targets: picked, refusals, single, fromFiles: true }
+  return { is: 'targets', targets: selected, refusals, single, fromFiles: true }
 }
 
-const textAt = (object: TreeMap, ...path: string[]): string => {
-  const value = treeAt(object, ...path)
+const textAt = (object: JsonObject, ...path: string[]): string => {
+  const value = jsonAtPath(object, ...path)
   return typeof value === 'string' ? value : ''
 }
 
 /** Guesses a resource from its kind, without discovery. */
-export function guessResource(object: TreeMap): Resource {
+export function guessResource(object: JsonObject): Resource {
   const apiVersion = textAt(object, 'apiVersion')
   const slash = apiVersion.indexOf('/')
   const kind = textAt(object, 'kind')
@@ -305,22 +331,22 @@ const localTarget = ({ object, source }: Manifest): Target => ({
   object,
 })
 
-function mapManifest(session: Session, { object, source }: Manifest): Target | Refusal {
+function mapManifest(session: Session, { object, source }: Manifest): Target | KubectlError {
   const apiVersion = textAt(object, 'apiVersion')
   const kind = textAt(object, 'kind')
   const name = textAt(object, 'metadata', 'name')
   const named = textAt(object, 'metadata', 'namespace')
   const resource = resourceForKind(session, apiVersion, kind)
-  if (isRefusal(resource)) return unrecognized(session, resource, source)
+  if (isKubectlError(resource)) return unrecognized(session, resource, source)
   if (!resource)
-    return refuse(
+    return kubectlError(
       `resource mapping not found for name: ${goQuote(name)} namespace: ${goQuote(named)} from ${goQuote(source)}: no matches for kind ${goQuote(kind)} in version ${goQuote(apiVersion)}\nensure CRDs are installed first`,
     )
   const connection = connectionOf(session.client, session.flags)
-  if (isRefusal(connection)) return connection
+  if (isKubectlError(connection)) return connection
   if (!resource.namespaced) return { resource, name, namespace: '', source, object }
   if (named && session.flags.given('namespace') && named !== connection.namespace)
-    return refuse(
+    return kubectlError(
       `the namespace from the provided object ${goQuote(named)} does not match the namespace ${goQuote(connection.namespace)}. You must pass '--namespace=${named}' to perform this operation.`,
     )
   const namespace = named || connection.namespace
@@ -329,12 +355,12 @@ function mapManifest(session: Session, { object, source }: Manifest): Target | R
     name,
     namespace,
     source,
-    object: withTreeAt(object, ['metadata', 'namespace'], namespace) as TreeMap,
+    object: withJsonAtPath(object, ['metadata', 'namespace'], namespace) as JsonObject,
   }
 }
 
-const unrecognized = (_session: Session, refusal: Refusal, source: string): Refusal =>
-  refusal.by === 'network' ? refuse(`unable to recognize ${goQuote(source)}: ${messageOf(refusal)}`) : refusal
+const unrecognized = (_session: Session, error: KubectlError, source: string): KubectlError =>
+  error.by === 'network' ? kubectlError(`unable to recognize ${goQuote(source)}: ${messageOf(error)}`) : error
 
 export const targetPath = ({ resource, namespace, name }: Target, subresource?: string): string =>
   pathOf(resource, namespace || undefined, name, subresource)
@@ -343,76 +369,80 @@ export const targetPath = ({ resource, namespace, name }: Target, subresource?: 
 export function getTarget(
   session: Session,
   target: Target,
-  question: Partial<Question> = {},
+  question: Partial<RestRequest> = {},
   subresource?: string,
-): TreeMap | Refusal {
-  if (target.name === '') return refuse('resource name may not be empty')
-  const object = ask(session, { method: 'GET', path: targetPath(target, subresource), ...question })
+): JsonObject | KubectlError {
+  if (target.name === '') return kubectlError('resource name may not be empty')
+  const object = requestObject(session, { method: 'GET', path: targetPath(target, subresource), ...question })
   const { namespace } = target
-  if (!isRefusal(object) || !isNotFound(object) || namespace === '' || namespace === 'default') return object
-  const home = ask(session, { method: 'GET', path: `/api/v1/namespaces/${namespace}`, ...question })
-  return isRefusal(home) && isNotFound(home) ? home : object
+  if (!isKubectlError(object) || !isNotFound(object) || namespace === '' || namespace === 'default') return object
+  const namespaceResult = requestObject(session, {
+    method: 'GET',
+    path: `/api/v1/namespaces/${namespace}`,
+    ...question,
+  })
+  return isKubectlError(namespaceResult) && isNotFound(namespaceResult) ? namespaceResult : object
 }
 
-export const CHUNK = '500'
+export const DEFAULT_CHUNK_SIZE = '500'
 
 /** Fetches all pages of a list. */
-export function getListing(
+export function listObjects(
   session: Session,
-  listing: Listing,
-  question: Partial<Question> = {},
+  listing: ListRequest,
+  question: Partial<RestRequest> = {},
   limit?: string,
-): TreeMap | Refusal {
+): JsonObject | KubectlError {
   const query = {
     ...(listing.fieldSelector && { fieldSelector: listing.fieldSelector }),
     ...(listing.labelSelector && { labelSelector: listing.labelSelector }),
     ...(limit && { limit }),
   }
-  let whole: TreeMap | undefined
+  let combined: JsonObject | undefined
   for (let next: string | undefined; ; ) {
-    const page = ask(session, {
+    const page = requestObject(session, {
       method: 'GET',
       path: pathOf(listing.resource, listing.namespace),
       ...question,
       query: { ...(next && { continue: next }), ...query, ...question.query },
     })
-    if (isRefusal(page)) return listRefusal(page, listing)
-    whole = whole ? joinPages(whole, page) : page
+    if (isKubectlError(page)) return listError(page, listing)
+    combined = combined ? joinPages(combined, page) : page
     next = textAt(page, 'metadata', 'continue') || undefined
-    if (next === undefined) return whole
+    if (next === undefined) return combined
   }
 }
 
 /** Adds the resource and selectors to a list error. */
-function listRefusal(refusal: Refusal, { resource, labelSelector, fieldSelector }: Listing): Refusal {
-  if (refusal.by !== 'server' || (refusal.status.reason !== 'NotFound' && refusal.status.reason !== 'BadRequest'))
-    return refusal
+function listError(error: KubectlError, { resource, labelSelector, fieldSelector }: ListRequest): KubectlError {
+  if (error.by !== 'server' || (error.status.reason !== 'NotFound' && error.status.reason !== 'BadRequest'))
+    return error
   const { group, version, plural } = resource
   const name = goQuote(`${group ? `${group}/` : '/'}${version}, Resource=${plural}`)
-  if (!labelSelector && !fieldSelector) return withContext(refusal, `Unable to list ${name}: `)
+  if (!labelSelector && !fieldSelector) return withContext(error, `Unable to list ${name}: `)
   return withContext(
-    refusal,
+    error,
     `Unable to find ${name} that match label selector ${goQuote(labelSelector)}, field selector ${goQuote(fieldSelector)}: `,
   )
 }
 
-const joinPages = (whole: TreeMap, page: TreeMap): TreeMap => {
-  const part = 'rows' in whole ? 'rows' : 'items'
+const joinPages = (combined: JsonObject, page: JsonObject): JsonObject => {
+  const part = 'rows' in combined ? 'rows' : 'items'
   const items = [
-    ...((whole[part] as readonly TreeMap[] | null) ?? []),
-    ...((page[part] as readonly TreeMap[] | null) ?? []),
+    ...((combined[part] as readonly JsonObject[] | null) ?? []),
+    ...((page[part] as readonly JsonObject[] | null) ?? []),
   ]
-  return { ...whole, metadata: page.metadata!, [part]: items }
+  return { ...combined, metadata: page.metadata!, [part]: items }
 }
 
 /** The objects of a list, each with its apiVersion and kind. */
-export function itemsOf(list: TreeMap, resource: Resource): readonly TreeMap[] {
+export function itemsOf(list: JsonObject, resource: Resource): readonly JsonObject[] {
   const apiVersion = resource.group ? `${resource.group}/${resource.version}` : resource.version
-  const items = (list.items as readonly TreeMap[] | null | undefined) ?? []
+  const items = (list.items as readonly JsonObject[] | null | undefined) ?? []
   return items.map((item) => ({ apiVersion, kind: resource.kind, ...item }))
 }
 
-export const targetOf = (resource: Resource, object: TreeMap, source = ''): Target => ({
+export const targetOf = (resource: Resource, object: JsonObject, source = ''): Target => ({
   resource,
   name: textAt(object, 'metadata', 'name'),
   namespace: textAt(object, 'metadata', 'namespace'),
@@ -420,56 +450,56 @@ export const targetOf = (resource: Resource, object: TreeMap, source = ''): Targ
   object,
 })
 
-export interface Found {
+export interface FoundObjects {
   readonly targets: readonly Target[]
-  readonly refusals: readonly Refusal[]
+  readonly refusals: readonly KubectlError[]
   readonly single: boolean
 }
 
 interface FindOptions extends TargetOptions {
   readonly latest?: boolean
-  readonly question?: Partial<Question>
+  readonly question?: Partial<RestRequest>
   readonly limit?: string | undefined
 }
 
 /** Like `findObjects`, for commands that decode into typed objects. Custom resources are rejected. */
-export function findTypedObjects(session: Session, options: FindOptions): Found | Refusal {
-  const found = findObjects(session, { check: typeMetaProblem, ...options })
-  const foreign = isRefusal(found) ? undefined : found.targets.find(({ object }) => !isBuiltIn(object))
-  if (!foreign) return found
-  const { source, object } = foreign
-  const place = source && `unable to decode ${goQuote(source)}: `
-  return refuse(
-    `${place}no kind ${goQuote(String(object.kind))} is registered for version ${goQuote(String(object.apiVersion))} in scheme "pkg/runtime/scheme.go:111"`,
+export function findTypedObjects(session: Session, options: FindOptions): FoundObjects | KubectlError {
+  const found = findObjects(session, { check: validateTypeMeta, ...options })
+  const unregistered = isKubectlError(found) ? undefined : found.targets.find(({ object }) => !isBuiltIn(object))
+  if (!unregistered) return found
+  const { source, object } = unregistered
+  const prefix = source && `unable to decode ${goQuote(source)}: `
+  return kubectlError(
+    `${prefix}no kind ${goQuote(String(object.kind))} is registered for version ${goQuote(String(object.apiVersion))} in scheme "pkg/runtime/scheme.go:111"`,
   )
 }
 
 /** Fetches named objects and expands lists. Objects from files are not fetched unless `latest` is set. */
-export function findObjects(session: Session, options: FindOptions): Found | Refusal {
+export function findObjects(session: Session, options: FindOptions): FoundObjects | KubectlError {
   const plan = planTargets(session, options)
-  if (isRefusal(plan)) return plan
+  if (isKubectlError(plan)) return plan
   const targets: Target[] = []
-  const refusals: Refusal[] = plan.is === 'targets' ? [...plan.refusals] : []
+  const refusals: KubectlError[] = plan.is === 'targets' ? [...plan.refusals] : []
   if (plan.is === 'listings') {
     for (const listing of plan.listings) {
-      const list = getListing(session, listing, options.question, options.limit)
-      if (isRefusal(list)) refusals.push(list)
+      const list = listObjects(session, listing, options.question, options.limit)
+      if (isKubectlError(list)) refusals.push(list)
       else targets.push(...itemsOf(list, listing.resource).map((object) => targetOf(listing.resource, object)))
     }
     return { targets, refusals, single: false }
   }
   for (const target of plan.targets) {
     const object = plan.fromFiles && !options.latest ? target.object : getTarget(session, target, options.question)
-    if (isRefusal(object)) refusals.push(object)
+    if (isKubectlError(object)) refusals.push(object)
     else targets.push({ ...target, object })
   }
   return { targets, refusals, single: plan.single }
 }
 
-export interface FindChoices {
+export interface VisitOptions {
   /** Fetch the live object even if it comes from a file. */
   readonly latest?: boolean
-  readonly question?: Partial<Question>
+  readonly question?: Partial<RestRequest>
   readonly limit?: string | undefined
   /** Do not fetch named objects. */
   readonly local?: boolean
@@ -478,32 +508,32 @@ export interface FindChoices {
 /** Visits the objects in order. Each is processed before the next is fetched. */
 export function visitObjects(
   session: Session,
-  plan: Plan,
-  choices: FindChoices,
-  visit: (target: Target) => Refusal | undefined,
-): readonly Refusal[] {
-  const refusals: Refusal[] = plan.is === 'targets' ? [...plan.refusals] : []
-  const note = (refusal: Refusal | undefined): void => void (refusal && refusals.push(refusal))
+  plan: TargetPlan,
+  options: VisitOptions,
+  visit: (target: Target) => KubectlError | undefined,
+): readonly KubectlError[] {
+  const refusals: KubectlError[] = plan.is === 'targets' ? [...plan.refusals] : []
+  const collect = (error: KubectlError | undefined): void => void (error && refusals.push(error))
   for (const listing of plan.is === 'listings' ? plan.listings : []) {
-    const list = getListing(session, listing, choices.question, choices.limit)
-    if (isRefusal(list)) note(list)
-    else for (const object of itemsOf(list, listing.resource)) note(visit(targetOf(listing.resource, object)))
+    const list = listObjects(session, listing, options.question, options.limit)
+    if (isKubectlError(list)) collect(list)
+    else for (const object of itemsOf(list, listing.resource)) collect(visit(targetOf(listing.resource, object)))
   }
   for (const target of plan.is === 'targets' ? plan.targets : []) {
-    const asks = choices.latest || (plan.is === 'targets' && !plan.fromFiles)
-    const object = asks && !choices.local ? getTarget(session, target, choices.question) : target.object
-    note(isRefusal(object) ? object : visit({ ...target, object }))
+    const needsFetch = options.latest || (plan.is === 'targets' && !plan.fromFiles)
+    const object = needsFetch && !options.local ? getTarget(session, target, options.question) : target.object
+    collect(isKubectlError(object) ? object : visit({ ...target, object }))
   }
   return refusals
 }
 
 /** The result of a command that continued after errors. */
-export const endWith = (refusals: readonly Refusal[]): Refusal | undefined => severalRefusals(refusals)
+export const endWith = (refusals: readonly KubectlError[]): KubectlError | undefined => combineErrors(refusals)
 
 /** The effective namespace of the command. */
 export function namespaceOf(session: Session): string {
   const connection = connectionOf(session.client, session.flags)
-  return isRefusal(connection) ? session.flags.text('namespace') || 'default' : connection.namespace
+  return isKubectlError(connection) ? session.flags.text('namespace') || 'default' : connection.namespace
 }
 
-export const nameAt = (object: TreeMap): string => textAt(object, 'metadata', 'name')
+export const nameAt = (object: JsonObject): string => textAt(object, 'metadata', 'name')

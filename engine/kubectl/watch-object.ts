@@ -4,15 +4,15 @@
  *
  * Upstream: staging/src/k8s.io/client-go/tools/watch/until.go
  */
-import type { TreeMap } from '../std/tree.ts'
-import { treeAt } from '../std/tree.ts'
+import type { JsonObject } from '../std/tree.ts'
+import { jsonAtPath } from '../std/tree.ts'
 import { pathOf } from './discovery.ts'
-import { isRefusal, type Refusal } from './refusal.ts'
+import { isKubectlError, type KubectlError } from './refusal.ts'
 import type { Session } from './session.ts'
 import type { Target } from './targets.ts'
-import { FIRST, type WatchEvent, watchOn } from './watch.ts'
+import { INITIAL_EVENTS_QUERY, pollWatch, type WatchEvent } from './watch.ts'
 
-export interface ObjectPlace {
+export interface ObjectWatchCursor {
   /** The path of the collection. */
   readonly path: string
   readonly name: string
@@ -20,33 +20,33 @@ export interface ObjectPlace {
   readonly seen: string
 }
 
-export const placeOf = ({ resource, namespace, name }: Target): ObjectPlace => ({
+export const objectCursorFor = ({ resource, namespace, name }: Target): ObjectWatchCursor => ({
   path: pathOf(resource, namespace || undefined),
   name,
   seen: '',
 })
 
-export interface ObjectNews {
+export interface ObjectWatchBatch {
   readonly events: readonly WatchEvent[]
-  readonly place: ObjectPlace
+  readonly place: ObjectWatchCursor
 }
 
-const isNews = ({ type }: WatchEvent): boolean => type !== 'BOOKMARK'
+const isNotBookmark = ({ type }: WatchEvent): boolean => type !== 'BOOKMARK'
 
 /** Returns the object's events since the last poll. The first poll returns its current state. */
-export function newsOf(session: Session, place: ObjectPlace): ObjectNews | Refusal {
-  const news = watchOn(session, {
-    path: place.path,
+export function pollObjectWatch(session: Session, cursor: ObjectWatchCursor): ObjectWatchBatch | KubectlError {
+  const batch = pollWatch(session, {
+    path: cursor.path,
     query: {
-      fieldSelector: `metadata.name=${place.name}`,
-      ...(place.seen === '' ? FIRST : { allowWatchBookmarks: 'true' }),
+      fieldSelector: `metadata.name=${cursor.name}`,
+      ...(cursor.seen === '' ? INITIAL_EVENTS_QUERY : { allowWatchBookmarks: 'true' }),
       timeoutSeconds: '480',
     },
     accept: 'application/json',
-    resourceVersion: place.seen,
+    resourceVersion: cursor.seen,
   })
-  if (isRefusal(news)) return news
-  return { events: news.events.filter(isNews), place: { ...place, seen: news.place.resourceVersion } }
+  if (isKubectlError(batch)) return batch
+  return { events: batch.events.filter(isNotBookmark), place: { ...cursor, seen: batch.place.resourceVersion } }
 }
 
-export const versionOf = (object: TreeMap): string => String(treeAt(object, 'metadata', 'resourceVersion') ?? '')
+export const versionOf = (object: JsonObject): string => String(jsonAtPath(object, 'metadata', 'resourceVersion') ?? '')

@@ -6,29 +6,29 @@
  */
 import { goQuote } from '../std/go-text.ts'
 import type { Client, HttpResponse } from './client.ts'
-import { type Refusal, refuse } from './refusal.ts'
+import { type KubectlError, kubectlError } from './refusal.ts'
 import { STATUS_TEXTS } from './request-log.ts'
-import { unreachable } from './session.ts'
+import { networkError } from './session.ts'
 
-export const isWebAddress = (name: string): boolean => /^https?:\/\//.test(name)
+export const isHttpUrl = (name: string): boolean => /^https?:\/\//.test(name)
 
-const partsOf = (address: string): readonly [server: string, path: string] => {
-  const [, server = '', path = ''] = /^(\w+:\/\/[^/?#]*)([^#]*)/.exec(address) ?? []
+const splitUrl = (url: string): readonly [server: string, path: string] => {
+  const [, server = '', path = ''] = /^(\w+:\/\/[^/?#]*)([^#]*)/.exec(url) ?? []
   return [server, path || '/']
 }
 
-export function getPage(client: Client, address: string): HttpResponse {
-  const [server, path] = partsOf(address)
+export function httpGet(client: Client, url: string): HttpResponse {
+  const [server, path] = splitUrl(url)
   return client.send({ method: 'GET', path, server, credentials: { user: '' } })
 }
 
-export function readWebPage(client: Client, address: string): string | Refusal {
-  const { code, body } = getPage(client, address)
+export function readUrl(client: Client, url: string): string | KubectlError {
+  const { code, body } = httpGet(client, url)
   if (code === 0) {
-    const [server, path] = partsOf(address)
-    return unreachable({ server }, { method: 'GET', path }, String(body))
+    const [server, path] = splitUrl(url)
+    return networkError({ server }, { method: 'GET', path }, String(body))
   }
   if (code === 200) return String(body)
   const status = `${code} ${STATUS_TEXTS[code] ?? ''}`.trim()
-  return refuse(`unable to read URL ${goQuote(address)}, server reported ${status}, status code=${code}`)
+  return kubectlError(`unable to read URL ${goQuote(url)}, server reported ${status}, status code=${code}`)
 }

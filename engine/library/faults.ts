@@ -2,7 +2,7 @@
 import { keyFor } from '../api/object.ts'
 import type { Pod } from '../api/types.generated.ts'
 import { type Fault, injectionFacts, recoveryFacts, targetsOf, targetTypeOf } from '../check/spec/faults.ts'
-import { later } from '../cluster/control.ts'
+import { scheduleFact } from '../cluster/control.ts'
 import type { Fact } from '../cluster/fact.ts'
 import { act } from '../cluster/run.ts'
 import { linkName, machineOf, type World } from '../cluster/world.ts'
@@ -104,7 +104,7 @@ function inject(call: string, world: World, kind: Fault['fault'], target: string
   requireKnown(call, targetTypeOf(kind), target, targetsOf(world, kind))
   const fault = { fault: kind, target, duration: millisOf(`${call}: the duration`, duration) }
   return recoveryFacts(fault).reduce(
-    (next, fact) => later(next, fault.duration, fact),
+    (next, fact) => scheduleFact(next, fault.duration, fact),
     actAll(world, injectionFacts(world, fault)),
   )
 }

@@ -6,62 +6,65 @@
  * Left out: staggering of scrapes across kubelets.
  */
 import type { Node, Pod } from '../api/types.generated.ts'
-import { PERIOD, periodOf } from '../images/request-period.ts'
+import { METRICS_PERIOD, metricsPeriodStart } from '../images/request-period.ts'
 import { containerNamed } from '../node/kubelet/container-kind.ts'
 import type { PodRecord } from '../node/kubelet/pod-record.ts'
 import type { ContainerRecord } from '../node/runtime/runtime.ts'
 import { type Millis, seconds, timestamp } from '../std/time.ts'
-import { cpuText, memoryText, sumOfUse, type Use, useOfContainer } from './use.ts'
+import { containerUsage, formatKibibytes, formatNanoCores, type ResourceUsage, sumUsage } from './use.ts'
 
-const LEAST_WINDOW = seconds(10)
+const MIN_WINDOW = seconds(10)
 
 /** The time of the latest scrape, or undefined before the first. */
-export const askedAt = (firstAt: Millis, now: Millis): Millis | undefined =>
-  periodOf(now) >= firstAt ? periodOf(now) : undefined
+export const lastScrapeAt = (firstAt: Millis, now: Millis): Millis | undefined =>
+  metricsPeriodStart(now) >= firstAt ? metricsPeriodStart(now) : undefined
 
 /** A container's measurement window, or undefined if it is too short. */
 function windowOf({ startedAt }: ContainerRecord, firstAt: Millis, at: Millis): Millis | undefined {
-  const before = at - PERIOD
-  if (startedAt <= before) return before >= firstAt ? PERIOD : undefined
-  return at - startedAt >= LEAST_WINDOW ? at - startedAt : undefined
+  const before = at - METRICS_PERIOD
+  if (startedAt <= before) return before >= firstAt ? METRICS_PERIOD : undefined
+  return at - startedAt >= MIN_WINDOW ? at - startedAt : undefined
 }
 
-interface Measured {
+interface ContainerSample {
   readonly name: string
   readonly window: Millis
-  readonly use: Use
+  readonly use: ResourceUsage
 }
 
 /** A Pod's record and its node's CPU capacity. */
-export interface PlacedPod {
+export interface PodOnNode {
   readonly record: PodRecord
   readonly milliCpu: number
 }
 
 /** A sample for each running container, or undefined if any has none yet. */
-function measuredIn(
-  { record: { pod, runtime, processes }, milliCpu }: PlacedPod,
+function containerSamples(
+  { record: { pod, runtime, processes }, milliCpu }: PodOnNode,
   firstAt: Millis,
   at: Millis,
-): readonly Measured[] | undefined {
-  const measured = runtime.containers
+): readonly ContainerSample[] | undefined {
+  const samples = runtime.containers
     .filter(({ state }) => state === 'running')
     .flatMap((container) => {
       const spec = containerNamed(pod, container.name)
       const window = windowOf(container, firstAt, at)
       if (!spec || window === undefined) return []
       const own = processes.filter((instance) => instance.container === container.id)
-      return [{ name: container.name, window, use: useOfContainer(spec, own, at - PERIOD, milliCpu) }]
+      return [{ name: container.name, window, use: containerUsage(spec, own, at - METRICS_PERIOD, milliCpu) }]
     })
   const running = runtime.containers.filter(({ state }) => state === 'running').length
-  return running > 0 && measured.length === running ? measured.reverse() : undefined
+  return running > 0 && samples.length === running ? samples.reverse() : undefined
 }
 
-const usageOf = ({ milliCpu, bytes }: Use) => ({ cpu: cpuText(milliCpu), memory: memoryText(bytes) })
+const usageOf = ({ milliCpu, bytes }: ResourceUsage) => ({
+  cpu: formatNanoCores(milliCpu),
+  memory: formatKibibytes(bytes),
+})
 
 const durationText = (window: Millis): string => `${window / 1000}s`
 
-const headOf = ({ metadata }: Pod | Node, now: Millis) => ({
+const metadataOf = ({ metadata }: Pod | Node, now: Millis) => ({
   name: metadata.name,
   ...(metadata.namespace !== undefined && { namespace: metadata.namespace }),
   creationTimestamp: timestamp(now),
@@ -70,16 +73,16 @@ const headOf = ({ metadata }: Pod | Node, now: Millis) => ({
 
 export const GROUP_VERSION = 'metrics.k8s.io/v1beta1'
 
-export function podMetrics(placed: PlacedPod, firstAt: Millis, at: Millis, now: Millis) {
-  const measured = measuredIn(placed, firstAt, at)
+export function podMetrics(placed: PodOnNode, firstAt: Millis, at: Millis, now: Millis) {
+  const samples = containerSamples(placed, firstAt, at)
   return (
-    measured && {
+    samples && {
       kind: 'PodMetrics',
       apiVersion: GROUP_VERSION,
-      metadata: headOf(placed.record.pod, now),
+      metadata: metadataOf(placed.record.pod, now),
       timestamp: timestamp(at),
-      window: durationText(Math.max(...measured.map(({ window }) => window))),
-      containers: measured.map(({ name, use }) => ({ name, usage: usageOf(use) })),
+      window: durationText(Math.max(...samples.map(({ window }) => window))),
+      containers: samples.map(({ name, use }) => ({ name, usage: usageOf(use) })),
     }
   )
 }
@@ -87,19 +90,19 @@ export function podMetrics(placed: PlacedPod, firstAt: Millis, at: Millis, now: 
 const MEBIBYTE = 2 ** 20
 
 /** The usage of the operating system, the kubelet and the container runtime. */
-export const SYSTEM: Use = { milliCpu: 42, bytes: 610 * MEBIBYTE }
+export const SYSTEM_USAGE: ResourceUsage = { milliCpu: 42, bytes: 610 * MEBIBYTE }
 
-export function nodeMetrics(node: Node, pods: readonly PlacedPod[], firstAt: Millis, at: Millis, now: Millis) {
-  if (at - PERIOD < firstAt) return undefined
-  const ofPods = pods.flatMap((placed) => (measuredIn(placed, firstAt, at) ?? []).map(({ use }) => use))
-  const { milliCpu, bytes } = sumOfUse([SYSTEM, ...ofPods])
+export function nodeMetrics(node: Node, pods: readonly PodOnNode[], firstAt: Millis, at: Millis, now: Millis) {
+  if (at - METRICS_PERIOD < firstAt) return undefined
+  const ofPods = pods.flatMap((placed) => (containerSamples(placed, firstAt, at) ?? []).map(({ use }) => use))
+  const { milliCpu, bytes } = sumUsage([SYSTEM_USAGE, ...ofPods])
   const usage = usageOf({ milliCpu: Math.min(milliCpu, pods[0]?.milliCpu ?? milliCpu), bytes })
   return {
     kind: 'NodeMetrics',
     apiVersion: GROUP_VERSION,
-    metadata: headOf(node, now),
+    metadata: metadataOf(node, now),
     timestamp: timestamp(at),
-    window: durationText(PERIOD),
+    window: durationText(METRICS_PERIOD),
     usage,
   }
 }

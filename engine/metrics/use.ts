@@ -7,12 +7,12 @@
 
 import { milliOf } from '../api/quantity-units.ts'
 import type { Container } from '../api/types.generated.ts'
-import { habitOf, workFor } from '../images/habits.ts'
-import { PERIOD } from '../images/request-period.ts'
+import { cpuTimePerRequest, usageProfileOf } from '../images/habits.ts'
+import { METRICS_PERIOD } from '../images/request-period.ts'
 import type { Process } from '../node/runtime/process.ts'
 import type { Millis } from '../std/time.ts'
 
-export interface Use {
+export interface ResourceUsage {
   readonly milliCpu: number
   readonly bytes: number
 }
@@ -23,58 +23,67 @@ const MEBIBYTE = 2 ** 20
 function busyCores({ program, argv, state }: Process): number {
   if (program === 'shell') return (state as { readonly isBusy?: true } | null)?.isBusy ? 1 : 0
   if (program !== 'stress') return 0
-  const at = argv.findIndex((word) => /^(?:-c|--?cpus?)(?:=|$)/.test(word))
+  const at = argv.findIndex((arg) => /^(?:-c|--?cpus?)(?:=|$)/.test(arg))
   return at < 0 ? 0 : Number(argv[at]!.split('=')[1] ?? argv[at + 1] ?? 0)
 }
 
 /** The requests served in the period that starts at `since`. */
-const answeredIn = ({ answered }: Process, since: Millis): number => {
+const requestsIn = ({ answered }: Process, since: Millis): number => {
   if (!answered) return 0
   const ago = answered.since - since
-  return ago === 0 ? answered.now : ago === PERIOD ? answered.before : 0
+  return ago === 0 ? answered.now : ago === METRICS_PERIOD ? answered.before : 0
 }
 
 /** CPU usage excluding the cost of requests. */
 const steadyMilliCpu = (instance: Process): number =>
-  instance.milliCpu ?? habitOf(instance.program).idle + busyCores(instance) * 1000
+  instance.milliCpu ?? usageProfileOf(instance.program).idle + busyCores(instance) * 1000
 
-function useOfProcess(instance: Process, since: Millis): Use {
-  const { mebibytes } = habitOf(instance.program)
-  const work = (answeredIn(instance, since) * workFor(instance.program) * 1000) / PERIOD
+function processUsage(instance: Process, since: Millis): ResourceUsage {
+  const { mebibytes } = usageProfileOf(instance.program)
+  const work = (requestsIn(instance, since) * cpuTimePerRequest(instance.program) * 1000) / METRICS_PERIOD
   return {
     milliCpu: steadyMilliCpu(instance) + work,
     bytes: Math.max(mebibytes * MEBIBYTE, instance.memory),
   }
 }
 
-export const sumOfUse = (uses: readonly Use[]): Use => ({
-  milliCpu: uses.reduce((sum, { milliCpu }) => sum + milliCpu, 0),
-  bytes: uses.reduce((sum, { bytes }) => sum + bytes, 0),
+export const sumUsage = (usages: readonly ResourceUsage[]): ResourceUsage => ({
+  milliCpu: usages.reduce((sum, { milliCpu }) => sum + milliCpu, 0),
+  bytes: usages.reduce((sum, { bytes }) => sum + bytes, 0),
 })
 
-const mostOf = ({ resources }: Container, ofMachine: number): number => {
+const cpuCapOf = ({ resources }: Container, nodeMilliCpu: number): number => {
   const limit = resources?.limits?.cpu as string | undefined
-  return Math.min(ofMachine, limit === undefined ? ofMachine : milliOf(limit))
+  return Math.min(nodeMilliCpu, limit === undefined ? nodeMilliCpu : milliOf(limit))
 }
 
 /** A container's cumulative CPU time, in milliseconds. */
-export function workOfContainer(
+export function containerCpuTime(
   spec: Container,
   processes: readonly Process[],
   age: Millis,
-  ofMachine: number,
+  nodeMilliCpu: number,
 ): Millis {
   const steady = processes.reduce((sum, instance) => sum + steadyMilliCpu(instance), 0)
-  const requests = processes.reduce((sum, { program, answered }) => sum + (answered?.all ?? 0) * workFor(program), 0)
-  return Math.min((steady * age) / 1000 + requests, (mostOf(spec, ofMachine) * age) / 1000)
+  const requests = processes.reduce(
+    (sum, { program, answered }) => sum + (answered?.all ?? 0) * cpuTimePerRequest(program),
+    0,
+  )
+  return Math.min((steady * age) / 1000 + requests, (cpuCapOf(spec, nodeMilliCpu) * age) / 1000)
 }
 
 /** A container's usage in the period that starts at `since`. CPU is capped by its limit and the node's capacity. */
-export function useOfContainer(spec: Container, processes: readonly Process[], since: Millis, most: number): Use {
-  const { milliCpu, bytes } = sumOfUse(processes.map((instance) => useOfProcess(instance, since)))
-  return { milliCpu: Math.min(milliCpu, mostOf(spec, most)), bytes }
+export function containerUsage(
+  spec: Container,
+  processes: readonly Process[],
+  since: Millis,
+  nodeMilliCpu: number,
+): ResourceUsage {
+  const { milliCpu, bytes } = sumUsage(processes.map((instance) => processUsage(instance, since)))
+  return { milliCpu: Math.min(milliCpu, cpuCapOf(spec, nodeMilliCpu)), bytes }
 }
 
-export const cpuText = (milliCpu: number): string => (milliCpu === 0 ? '0' : `${Math.round(milliCpu * 1_000_000)}n`)
+export const formatNanoCores = (milliCpu: number): string =>
+  milliCpu === 0 ? '0' : `${Math.round(milliCpu * 1_000_000)}n`
 
-export const memoryText = (bytes: number): string => `${Math.round(bytes / 1024)}Ki`
+export const formatKibibytes = (bytes: number): string => `${Math.round(bytes / 1024)}Ki`

@@ -11,7 +11,7 @@ import type { Millis } from '../std/time.ts'
 import { logsOnly } from './kubelet/container-process.ts'
 import { NONE, type PodRecord } from './kubelet/pod-record.ts'
 import { recordIn } from './kubelet/resting-pod.ts'
-import { unplugAll } from './network/host-local.ts'
+import { detachAllPods } from './network/host-local.ts'
 import type { ContainerRecord, PodRuntime } from './runtime/runtime.ts'
 import { bootIdOf, type Machine } from './slice.ts'
 
@@ -22,19 +22,19 @@ export const crashMachine = (machine: Machine, at: At): Machine => ({
 })
 
 /** Marks a container as containerd does when it cannot recover its task. */
-const lost = (container: ContainerRecord, now: Millis): ContainerRecord =>
+const markLost = (container: ContainerRecord, now: Millis): ContainerRecord =>
   container.state === 'exited'
     ? container
     : { ...container, state: 'exited', exitCode: 255, reason: 'Unknown', finishedAt: now }
 
-const allLost = (runtime: PodRuntime, now: Millis): PodRuntime => ({
+const markAllLost = (runtime: PodRuntime, now: Millis): PodRuntime => ({
   sandboxes: runtime.sandboxes.map((sandbox) => ({ ...sandbox, ready: false })),
-  containers: runtime.containers.map((container) => lost(container, now)),
+  containers: runtime.containers.map((container) => markLost(container, now)),
 })
 
-const forgotten = (record: PodRecord, now: Millis): PodRecord => ({
+const resetAfterReboot = (record: PodRecord, now: Millis): PodRecord => ({
   ...record,
-  runtime: allLost(record.runtime, now),
+  runtime: markAllLost(record.runtime, now),
   processes: logsOnly(record.processes),
   probes: NONE,
   stopping: NONE,
@@ -43,7 +43,7 @@ const forgotten = (record: PodRecord, now: Millis): PodRecord => ({
 /** Reboots the machine. The kubelet is started separately. */
 export function bootMachine(machine: Machine, at: At): Machine {
   let { pods } = machine
-  for (const uid of sortedKeys(pods)) pods = setSorted(pods, uid, forgotten(recordIn(machine, uid)!, at.now))
+  for (const uid of sortedKeys(pods)) pods = setSorted(pods, uid, resetAfterReboot(recordIn(machine, uid)!, at.now))
   const identity = { ...machine.identity, bootId: bootIdOf(at.draw, machine.name, machine.identity.bootId) }
-  return { ...machine, identity, pods, network: unplugAll(machine.network) }
+  return { ...machine, identity, pods, network: detachAllPods(machine.network) }
 }

@@ -7,13 +7,13 @@ import type { Machine } from './slice.ts'
 
 export type Daemon = 'kubelet' | 'kube-proxy'
 
-interface Open {
+interface DaemonPort {
   readonly daemon: Daemon
   readonly address: '127.0.0.1' | '::'
   readonly port: number
 }
 
-const OPEN: readonly Open[] = [
+const DAEMON_PORTS: readonly DaemonPort[] = [
   { daemon: 'kubelet', address: '127.0.0.1', port: 10_248 },
   { daemon: 'kube-proxy', address: '127.0.0.1', port: 10_249 },
   { daemon: 'kubelet', address: '::', port: 10_250 },
@@ -21,11 +21,13 @@ const OPEN: readonly Open[] = [
 ]
 
 /** In a kubeadm cluster kube-proxy runs as a Pod, so it is not listed. */
-export const openOn = ({ kubelet, bare }: Machine): readonly Open[] =>
-  kubelet.running ? OPEN.filter(({ daemon }) => daemon === 'kubelet' || !bare) : []
+export const daemonPortsOn = ({ kubelet, bare }: Machine): readonly DaemonPort[] =>
+  kubelet.running ? DAEMON_PORTS.filter(({ daemon }) => daemon === 'kubelet' || !bare) : []
 
 /** Returns the daemon that listens on the given address and port. */
-export const daemonAt = (machine: Machine, asked: string, port: number): Daemon | undefined =>
-  openOn(machine).find((one) => one.port === port && (one.address === '::' || asked.startsWith('127.')))?.daemon
+export const daemonAt = (machine: Machine, address: string, port: number): Daemon | undefined =>
+  daemonPortsOn(machine).find(
+    (listener) => listener.port === port && (listener.address === '::' || address.startsWith('127.')),
+  )?.daemon
 
 export const isDaemon = (name: string): name is Daemon => name === 'kubelet' || name === 'kube-proxy'

@@ -6,7 +6,7 @@
 import type { SignalName } from '../images/program.ts'
 import type { Millis } from '../std/time.ts'
 import type { ServiceName } from './host/service.ts'
-import type { ProbeAnswer, ProbeKind } from './kubelet/probe-worker.ts'
+import type { ProbeKind, ProbeResult } from './kubelet/probe-worker.ts'
 
 export type MachineFact =
   /** The kubelet starts and registers its Node. */
@@ -104,7 +104,7 @@ export type MachineFact =
       readonly container: string
       readonly probe: ProbeKind
       readonly askedAt: Millis
-      readonly answer: ProbeAnswer
+      readonly answer: ProbeResult
     }
 
 export type HookName = 'postStart' | 'preStop'

@@ -9,20 +9,22 @@ import type { Lease, Node } from '../api/types.generated.ts'
 import { type Millis, microTimestamp, minutes, seconds, timestamp } from '../std/time.ts'
 import type { Machine } from './slice.ts'
 
-export const RENEWAL: Millis = seconds(10)
+export const LEASE_RENEW_INTERVAL: Millis = seconds(10)
 export const LEASE_SECONDS = 40
-const REPORTS: Millis = minutes(5)
+const STATUS_REPORT_INTERVAL: Millis = minutes(5)
 
 /** The time of the latest heartbeat up to `now`, or undefined before the first. */
-function lastBeat({ kubelet }: Machine, period: Millis, now: Millis): Millis | undefined {
+function lastHeartbeat({ kubelet }: Machine, period: Millis, now: Millis): Millis | undefined {
   const until = kubelet.running ? now : (kubelet.stoppedAt ?? now)
   const since = kubelet.startedAt
   return until < since ? undefined : since + Math.floor((until - since) / period) * period
 }
 
-export const leaseRenewTime = (machine: Machine, now: Millis): Millis | undefined => lastBeat(machine, RENEWAL, now)
+export const leaseRenewTime = (machine: Machine, now: Millis): Millis | undefined =>
+  lastHeartbeat(machine, LEASE_RENEW_INTERVAL, now)
 
-export const heartbeatTime = (machine: Machine, now: Millis): Millis | undefined => lastBeat(machine, REPORTS, now)
+export const heartbeatTime = (machine: Machine, now: Millis): Millis | undefined =>
+  lastHeartbeat(machine, STATUS_REPORT_INTERVAL, now)
 
 /** Returns the Lease with its current renewTime, or the same object if it is up to date. */
 export function leaseAsOf(lease: Lease, machine: Machine, now: Millis): Lease {
@@ -32,7 +34,7 @@ export function leaseAsOf(lease: Lease, machine: Machine, now: Millis): Lease {
   return { ...lease, spec: { ...lease.spec, renewTime } }
 }
 
-const OWN_CONDITIONS: ReadonlySet<string> = new Set(['MemoryPressure', 'DiskPressure', 'PIDPressure', 'Ready'])
+const KUBELET_CONDITIONS: ReadonlySet<string> = new Set(['MemoryPressure', 'DiskPressure', 'PIDPressure', 'Ready'])
 
 /** Returns the Node with the current lastHeartbeatTime in its conditions. */
 export function nodeAsOf(node: Node, machine: Machine, now: Millis): Node {
@@ -40,14 +42,14 @@ export function nodeAsOf(node: Node, machine: Machine, now: Millis): Node {
   const conditions = node.status?.conditions
   if (beat === undefined || !conditions) return node
   const lastHeartbeatTime = timestamp(beat)
-  const isOld = conditions.some(
-    ({ type, lastHeartbeatTime: told }) => OWN_CONDITIONS.has(type) && String(told) < lastHeartbeatTime,
+  const isStale = conditions.some(
+    ({ type, lastHeartbeatTime: reported }) => KUBELET_CONDITIONS.has(type) && String(reported) < lastHeartbeatTime,
   )
-  if (!isOld) return node
-  const beaten = conditions.map((condition) =>
-    OWN_CONDITIONS.has(condition.type) && String(condition.lastHeartbeatTime) < lastHeartbeatTime
+  if (!isStale) return node
+  const updated = conditions.map((condition) =>
+    KUBELET_CONDITIONS.has(condition.type) && String(condition.lastHeartbeatTime) < lastHeartbeatTime
       ? { ...condition, lastHeartbeatTime }
       : condition,
   )
-  return { ...node, status: { ...node.status, conditions: beaten } } as Node
+  return { ...node, status: { ...node.status, conditions: updated } } as Node
 }

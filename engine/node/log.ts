@@ -10,8 +10,8 @@ import { containerIdIn, statusOfContainer } from '../kinds/core/pod/own-names.ts
 import { setSorted } from '../std/sorted.ts'
 import { type Millis, microTimestamp } from '../std/time.ts'
 import type { PodRecord } from './kubelet/pod-record.ts'
-import { keptOf, recordIn } from './kubelet/resting-pod.ts'
-import { NO_OUTPUT, type Output, printed } from './runtime/process.ts'
+import { recordIn, toStoredPod } from './kubelet/resting-pod.ts'
+import { appendOutput, NO_OUTPUT, type Output } from './runtime/process.ts'
 import { containerById, processById, withProcess } from './runtime/runtime.ts'
 import type { Machine } from './slice.ts'
 
@@ -23,9 +23,9 @@ export interface LogOptions {
   readonly limitBytes?: number
 }
 
-export type LogAnswer = { readonly text: string } | { readonly problem: string }
+export type LogResult = { readonly text: string } | { readonly problem: string }
 
-const bad = (problem: string): LogAnswer => ({ problem })
+const logError = (problem: string): LogResult => ({ problem })
 
 /** Selects the container instance whose log is requested, or returns the error. */
 function logContainer(
@@ -41,8 +41,8 @@ function logContainer(
   if (state?.terminated) return { id: state.terminated.containerID ?? '' }
   if (ended) return { id: ended }
   const reason = state?.waiting?.reason
-  const why = reason === 'ErrImagePull' || reason === 'ImagePullBackOff' ? waitingFor(reason) : reason
-  return { problem: `container "${name}" in pod "${pod}" is waiting to start: ${why}` }
+  const detail = reason === 'ErrImagePull' || reason === 'ImagePullBackOff' ? waitingFor(reason) : reason
+  return { problem: `container "${name}" in pod "${pod}" is waiting to start: ${detail}` }
 }
 
 const waitingFor = (reason: string): string =>
@@ -60,7 +60,7 @@ function linesOf({ pieces }: Output): Line[] {
   return lines
 }
 
-function written(output: Output, options: LogOptions): string {
+function formatLog(output: Output, options: LogOptions): string {
   let lines = linesOf(output)
   if (options.sinceTime !== undefined) lines = lines.filter(({ at }) => at >= options.sinceTime!)
   if (options.tailLines !== undefined) lines = options.tailLines === 0 ? [] : lines.slice(-options.tailLines)
@@ -69,7 +69,7 @@ function written(output: Output, options: LogOptions): string {
 }
 
 /** Formats a log in the CRI log file format: timestamp, stream, and F or P for a full or partial line. */
-export function linesWithStreams(record: PodRecord, id: string): string {
+export function formatCriLog(record: PodRecord, id: string): string {
   const { pieces } = processById(record.processes, id)?.output ?? NO_OUTPUT
   return pieces
     .flatMap(({ at, stream, text }) =>
@@ -81,22 +81,22 @@ export function linesWithStreams(record: PodRecord, id: string): string {
 }
 
 export const logOfContainer = (record: PodRecord, id: string, options: LogOptions): string =>
-  written(processById(record.processes, id)?.output ?? NO_OUTPUT, options)
+  formatLog(processById(record.processes, id)?.output ?? NO_OUTPUT, options)
 
 /** RFC 3339 with nine digits, as the runtime writes it. */
 const nanoTimestamp = (at: Millis): string => `${microTimestamp(at).slice(0, -1)}000Z`
 
-export function readLog(record: PodRecord, container: string, options: LogOptions = {}): LogAnswer {
+export function readLog(record: PodRecord, container: string, options: LogOptions = {}): LogResult {
   const { name } = record.pod.metadata
   const status = statusOfContainer(record.status, container)
-  if (!status) return bad(`container "${container}" in pod "${name}" is not available`)
+  if (!status) return logError(`container "${container}" in pod "${name}" is not available`)
   const found = logContainer(status, name, options.previous ?? false)
   if ('problem' in found) return found
   const id = containerIdIn(record.pod, container, found.id)
   const output = processById(record.processes, id)?.output
   if (!output && containerById(record.runtime, id)) return { text: '' }
   return output
-    ? { text: written(output, options) }
+    ? { text: formatLog(output, options) }
     : { text: `unable to retrieve container logs for containerd://${id}` }
 }
 
@@ -105,9 +105,9 @@ export function readContainerLog(
   pod: string,
   container: string,
   options: LogOptions = {},
-): LogAnswer {
+): LogResult {
   const record = recordIn(machine, pod)
-  return record ? readLog(record, container, options) : bad(`pod "${pod}" not found`)
+  return record ? readLog(record, container, options) : logError(`pod "${pod}" not found`)
 }
 
 /** Appends text to the log of a running container. */
@@ -116,7 +116,7 @@ export function withOutput(machine: Machine, pod: string, container: string, tex
   const running = record?.runtime.containers.find(({ name, state }) => name === container && state === 'running')
   const first = record && running && processById(record.processes, running.id)
   if (!first) return machine
-  const said = { ...first, output: printed(first.output, at, 'stderr', text) }
-  const kept = keptOf({ ...record, processes: withProcess(record.processes, said) })
-  return { ...machine, pods: setSorted(machine.pods, pod, kept) }
+  const logged = { ...first, output: appendOutput(first.output, at, 'stderr', text) }
+  const stored = toStoredPod({ ...record, processes: withProcess(record.processes, logged) })
+  return { ...machine, pods: setSorted(machine.pods, pod, stored) }
 }

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import type { Pod, PodStatus } from '../api/types.generated.ts'
-import type { ClientFact, Order } from '../client/component.ts'
+import type { ClientFact, Effect } from '../client/component.ts'
 import type { View } from '../client/controller.ts'
 import { emptyAgenda, nextDue, schedule, takeNext } from '../std/agenda.ts'
-import { drawing } from '../std/draw.ts'
+import { drawForSeed } from '../std/draw.ts'
 import { sortedSize, sortedValues } from '../std/sorted.ts'
 import { bootMachine, crashMachine } from './boot.ts'
 import type { MachineFact } from './fact.ts'
@@ -11,10 +11,10 @@ import { leaseRenewTime } from './heartbeat.ts'
 import type { PodRecord } from './kubelet/pod-record.ts'
 import { readContainerLog } from './log.ts'
 import { type Machine, machine, newMachine } from './machine.ts'
-import { flannelStarts } from './network/flannel.ts'
+import { withFlannelStarted } from './network/flannel.ts'
 import '../parts/index.ts'
 
-const draw = drawing(1)
+const draw = drawForSeed(1)
 
 const pod = (container: object, more: object = {}): Pod => ({
   apiVersion: 'v1',
@@ -37,12 +37,12 @@ const pod = (container: object, more: object = {}): Pod => ({
 })
 
 /** A single machine with a fake API server that accepts every request and records the last status. */
-function lone(objects: Readonly<Record<string, object>> = {}) {
-  const made = newMachine({ name: 'node-1', address: '172.18.0.3' }, draw)
+function singleMachine(objects: Readonly<Record<string, object>> = {}) {
+  const initial = newMachine({ name: 'node-1', address: '172.18.0.3' }, draw)
   let slice: Machine = {
-    ...made,
-    network: flannelStarts(made.network, '10.244.1.0/24'),
-    kubelet: { ...made.kubelet, running: true, registered: true, readyAt: 0 },
+    ...initial,
+    network: withFlannelStarted(initial.network, '10.244.1.0/24'),
+    kubelet: { ...initial.kubelet, running: true, registered: true, readyAt: 0 },
   }
   let agenda = emptyAgenda<MachineFact | ClientFact>()
   let now = 0
@@ -57,20 +57,21 @@ function lone(objects: Readonly<Record<string, object>> = {}) {
     list: () => [],
     by: () => Object.entries(objects).flatMap(([key, object]) => (key.startsWith('pods ') ? [object] : [])),
   } as View
-  const obey = (order: Order<MachineFact>) => {
-    if (order.do === 'record') events.push(`${order.reason}: ${order.message}`)
-    else if (order.do === 'after') agenda = schedule(agenda, Math.round(now + order.delay), order.fact)
+  const applyEffect = (effect: Effect<MachineFact>) => {
+    if (effect.do === 'record') events.push(`${effect.reason}: ${effect.message}`)
+    else if (effect.do === 'after') agenda = schedule(agenda, Math.round(now + effect.delay), effect.fact)
     else {
-      if (order.ask.resource === 'pods' && order.ask.verb === 'delete') deleted = true
-      if (order.ask.resource === 'pods' && order.ask.verb === 'patch') status = order.ask.foreseen!.status as PodStatus
-      if (order.tag) agenda = schedule(agenda, now + 1, { type: 'response/arrived', tag: order.tag })
+      if (effect.ask.resource === 'pods' && effect.ask.verb === 'delete') deleted = true
+      if (effect.ask.resource === 'pods' && effect.ask.verb === 'patch')
+        status = effect.ask.foreseen!.status as PodStatus
+      if (effect.tag) agenda = schedule(agenda, now + 1, { type: 'response/arrived', tag: effect.tag })
     }
   }
   const happen = (fact: MachineFact | ClientFact) => {
     facts++
-    const [next, orders] = machine(slice, fact, { now, draw, view })
+    const [next, effects] = machine(slice, fact, { now, draw, view })
     slice = next
-    orders.forEach(obey)
+    effects.forEach(applyEffect)
   }
   return {
     happen,
@@ -96,20 +97,20 @@ function lone(objects: Readonly<Record<string, object>> = {}) {
 }
 
 test('pulls, starts and terminates a Pod, and releases its resources', () => {
-  const world = lone()
+  const world = singleMachine()
   const first = pod({ image: 'nginx:1.27' })
   world.deliver(undefined, first)
   world.run(10_000)
   expect(world.get().status.phase).toBe('Running')
   expect(world.get().status.podIP).toBe('10.244.1.2')
-  const going = {
+  const deleting = {
     ...first,
     metadata: { ...first.metadata, generation: 2, deletionTimestamp: 'x', deletionGracePeriodSeconds: 30 },
   }
-  world.deliver(first, going as Pod)
+  world.deliver(first, deleting as Pod)
   world.run(20_000)
   expect(world.get().deleted).toBe(true)
-  world.deliver(going as Pod, undefined)
+  world.deliver(deleting as Pod, undefined)
   const { slice, events } = world.get()
   expect(sortedSize(slice.pods)).toBe(0)
   expect(slice.held.pods).toBe(0)
@@ -118,7 +119,7 @@ test('pulls, starts and terminates a Pod, and releases its resources', () => {
 })
 
 test('schedules no work for an idle Pod with a passing probe', () => {
-  const world = lone()
+  const world = singleMachine()
   world.deliver(
     undefined,
     pod({ image: 'nginx:1.27', readinessProbe: { httpGet: { path: '/', port: 80 }, periodSeconds: 1 } }),
@@ -129,7 +130,7 @@ test('schedules no work for an idle Pod with a passing probe', () => {
 })
 
 test('backs off a crashing container for ten seconds, then twenty', () => {
-  const world = lone()
+  const world = singleMachine()
   world.deliver(undefined, pod({ command: ['sh', '-c', 'exit 3'] }))
   world.run(45_000)
   const { restartCount, lastState } = world.get().status.containerStatuses![0]!
@@ -139,7 +140,7 @@ test('backs off a crashing container for ten seconds, then twenty', () => {
 })
 
 test('reports the Docker Hub error for an unknown image', () => {
-  const world = lone()
+  const world = singleMachine()
   world.deliver(undefined, pod({ image: 'nosuchimage:1' }))
   world.run(5_000)
   expect(world.get().status.containerStatuses?.[0]?.state?.waiting?.reason).toBe('ErrImagePull')
@@ -150,7 +151,7 @@ test('reports the Docker Hub error for an unknown image', () => {
 
 test('starts a container only once its ConfigMap exists', () => {
   const objects: Record<string, object> = {}
-  const world = lone(objects)
+  const world = singleMachine(objects)
   const env = [{ name: 'A', valueFrom: { configMapKeyRef: { name: 'cm', key: 'a' } } }]
   world.deliver(undefined, pod({ command: ['sh', '-c', 'echo $A; sleep 600'], env }))
   world.run(5_000)
@@ -162,7 +163,7 @@ test('starts a container only once its ConfigMap exists', () => {
 
 test('restarts Pods after a power loss, and leaves a gap in Lease renewals', () => {
   const running = pod({ image: 'nginx:1.27' })
-  const world = lone({ 'pods default/p': running })
+  const world = singleMachine({ 'pods default/p': running })
   world.deliver(undefined, running)
   world.run(10_000)
   world.change((slice) => crashMachine(slice, { now: 10_000, draw }))
@@ -180,7 +181,7 @@ test('restarts Pods after a power loss, and leaves a gap in Lease renewals', () 
 
 test('keeps containers ready across a kubelet restart, and resumes probing', () => {
   const running = pod({ image: 'nginx:1.27', readinessProbe: { httpGet: { path: '/', port: 80 }, periodSeconds: 1 } })
-  const world = lone({ 'pods default/p': running })
+  const world = singleMachine({ 'pods default/p': running })
   world.deliver(undefined, running)
   world.run(30_000)
   world.happen({ type: 'kubelet/stopped' })
@@ -198,17 +199,17 @@ test('keeps containers ready across a kubelet restart, and resumes probing', () 
 })
 
 test('machine state survives a JSON round trip at any time', () => {
-  const world = lone()
+  const world = singleMachine()
   world.deliver(undefined, pod({ command: ['sh', '-c', 'while true; do echo tick; sleep 1; done'] }))
-  let looked = 0
+  let checks = 0
   for (let until = 100; until < 8_000; until += 100) {
     world.run(until)
     const { slice } = world.get()
     expect(JSON.parse(JSON.stringify(slice))).toEqual(slice)
     world.change(() => JSON.parse(JSON.stringify(slice)) as Machine)
-    looked++
+    checks++
   }
-  expect(looked).toBe(79)
+  expect(checks).toBe(79)
   const log = readContainerLog(world.get().slice, 'u1', 'main')
   expect('text' in log && log.text.split('tick').length).toBeGreaterThan(4)
 })
@@ -219,7 +220,7 @@ test('waits for a PVC to be bound, and keeps its data for the next Pod', () => {
     'persistentvolumeclaims default/c': claim,
     'persistentvolumes disk': { metadata: { name: 'disk' }, spec: { hostPath: { path: '/srv/disk' } } },
   }
-  const world = lone(objects)
+  const world = singleMachine(objects)
   const volumes = [{ name: 'v', persistentVolumeClaim: { claimName: 'c' } }]
   const volumeMounts = [{ name: 'v', mountPath: '/v' }]
   const writer = pod({ command: ['sh', '-c', 'echo a >> /v/x; cat /v/x; sleep 600'], volumeMounts }, { volumes })

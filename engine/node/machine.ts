@@ -5,7 +5,7 @@
  * Upstream: pkg/kubelet/kubelet.go (syncLoop)
  */
 
-import type { AtClient, ClientFact, Component } from '../client/component.ts'
+import type { ClientContext, ClientFact, Component } from '../client/component.ts'
 import type { MachineFact } from './fact.ts'
 import { host } from './host-part.ts'
 import { signalContainer } from './kubelet/container-process.ts'
@@ -14,85 +14,92 @@ import { onSandboxStopped } from './kubelet/end-pod.ts'
 import { onHookFinished } from './kubelet/hook-result.ts'
 import { type PodRecord, withWorker } from './kubelet/pod-record.ts'
 import { onPodChange } from './kubelet/pod-watch.ts'
-import { onDue, onRelisted, wake } from './kubelet/pod-worker.ts'
-import { onProbeAnswered, onProbeDue } from './kubelet/probes.ts'
+import { onRelisted, onSyncDue, requestSync } from './kubelet/pod-worker.ts'
+import { onProbeDue, onProbeResult } from './kubelet/probes.ts'
 import { onProcessWoke } from './kubelet/process-finished.ts'
 import { onImagePulled, onPullFailed } from './kubelet/pull-result.ts'
 import { onVolumesRefreshed, refreshVolumes } from './kubelet/refresh-volumes.ts'
 import { onResizeRetried } from './kubelet/resize.ts'
 import { onContainerStarted } from './kubelet/start-containers.ts'
-import { mirrorAnswered, mirrored, onForgotten } from './kubelet/static-pods.ts'
+import { ensureMirror, onMirrorResponse, onStaticPodForgotten } from './kubelet/static-pods.ts'
 import { onGraceEnded } from './kubelet/stop-container.ts'
-import { mount, onSandboxCreated } from './kubelet/sync-pod.ts'
-import { statusAnswered, tellAgain } from './kubelet/tell-status.ts'
+import { onSandboxCreated, waitForVolumes } from './kubelet/sync-pod.ts'
+import { onStatusResponse, retryStatusUpdate } from './kubelet/tell-status.ts'
 import { newTurn } from './new-turn.ts'
-import { kubeletStarted, kubeletStopped, NODE_CREATED, nodeAnswered, onNodeChange, tellNode } from './node.ts'
+import {
+  kubeletStarted,
+  kubeletStopped,
+  NODE_CREATED,
+  onNodeChange,
+  onNodeCreateResponse,
+  updateNodeStatus,
+} from './node.ts'
 import { containerById } from './runtime/runtime.ts'
 import { onContainerTyped, onSessionClosed, onSessionOpened, onSessionTyped } from './session.ts'
 import type { Machine } from './slice.ts'
-import { forgetRecord, keepRecord, recordOf, type Turn } from './turn.ts'
+import { deleteRecord, type NodeContext, recordOf, storeRecord } from './turn.ts'
 
 export type { Machine } from './slice.ts'
 export { newMachine } from './slice.ts'
 
 type PodFact = Extract<MachineFact, { readonly pod: string }>
 
-type OnPod = {
-  [Type in PodFact['type']]: (turn: Turn, record: PodRecord, fact: Extract<PodFact, { type: Type }>) => PodRecord
+type PodHandlers = {
+  [Type in PodFact['type']]: (ctx: NodeContext, record: PodRecord, fact: Extract<PodFact, { type: Type }>) => PodRecord
 }
 
 const withContainerOf =
   <Fact extends { readonly container: string }>(
-    react: (
-      turn: Turn,
+    handler: (
+      ctx: NodeContext,
       record: PodRecord,
       container: NonNullable<ReturnType<typeof containerById>>,
       fact: Fact,
     ) => PodRecord,
   ) =>
-  (turn: Turn, record: PodRecord, fact: Fact): PodRecord => {
+  (ctx: NodeContext, record: PodRecord, fact: Fact): PodRecord => {
     const container = containerById(record.runtime, fact.container)
-    return container ? react(turn, record, container, fact) : record
+    return container ? handler(ctx, record, container, fact) : record
   }
 
-const ON_POD: OnPod = {
-  'pod/due': (turn, record, { at }) => onDue(turn, record, at),
+const POD_HANDLERS: PodHandlers = {
+  'pod/due': (ctx, record, { at }) => onSyncDue(ctx, record, at),
   'pod/relisted': onRelisted,
-  'pod/forgotten': (_turn, record) => record,
-  'mirror/missed': (turn, record) => mirrored(turn, record),
-  'resize/retried': (turn, record) => wake(turn, onResizeRetried(turn, record)),
-  'status/retried': tellAgain,
-  'volumes/refreshed': (turn, record) => onVolumesRefreshed(turn, record),
-  'deadline/passed': (turn, record) => (record.worker.phase === 'syncing' ? wake(turn, record) : record),
-  'disk/measured': (turn, record) => onDiskMeasured(turn, record),
-  'mount/retried': (turn, record, { at }) => {
+  'pod/forgotten': (_ctx, record) => record,
+  'mirror/missed': (ctx, record) => ensureMirror(ctx, record),
+  'resize/retried': (ctx, record) => requestSync(ctx, onResizeRetried(ctx, record)),
+  'status/retried': retryStatusUpdate,
+  'volumes/refreshed': (ctx, record) => onVolumesRefreshed(ctx, record),
+  'deadline/passed': (ctx, record) => (record.worker.phase === 'syncing' ? requestSync(ctx, record) : record),
+  'disk/measured': (ctx, record) => onDiskMeasured(ctx, record),
+  'mount/retried': (ctx, record, { at }) => {
     const { step } = record.worker
     return step?.is === 'mounting' && step.retryAt === at
-      ? mount(turn, withWorker(record, { step: null }), step.tries + 1)
+      ? waitForVolumes(ctx, withWorker(record, { step: null }), step.tries + 1)
       : record
   },
   'sandbox/created': onSandboxCreated,
   'sandbox/stopped': onSandboxStopped,
   'container/started': withContainerOf(onContainerStarted),
-  'process/woke': (turn, record, { process, at }) => onProcessWoke(turn, record, process, at),
+  'process/woke': (ctx, record, { process, at }) => onProcessWoke(ctx, record, process, at),
   'grace/ended': withContainerOf(onGraceEnded),
-  'process/killed': withContainerOf((turn, record, container, { signal = 'SIGKILL' }) =>
-    signalContainer(turn, record, container, signal),
+  'process/killed': withContainerOf((ctx, record, container, { signal = 'SIGKILL' }) =>
+    signalContainer(ctx, record, container, signal),
   ),
-  'container/typed': (turn, record, { container, text }) => onContainerTyped(turn, record, container, text),
-  'session/opened': (turn, record, fact) => onSessionOpened(turn, record, fact),
-  'session/typed': (turn, record, { session, text }) => onSessionTyped(turn, record, session, text),
-  'session/closed': (_turn, record, { session }) => onSessionClosed(record, session),
-  'hook/finished': withContainerOf((turn, record, container, { hook, problem }) =>
-    onHookFinished(turn, record, container, hook, problem),
+  'container/typed': (ctx, record, { container, text }) => onContainerTyped(ctx, record, container, text),
+  'session/opened': (ctx, record, fact) => onSessionOpened(ctx, record, fact),
+  'session/typed': (ctx, record, { session, text }) => onSessionTyped(ctx, record, session, text),
+  'session/closed': (_ctx, record, { session }) => onSessionClosed(record, session),
+  'hook/finished': withContainerOf((ctx, record, container, { hook, problem }) =>
+    onHookFinished(ctx, record, container, hook, problem),
   ),
-  'probe/due': (turn, record, { container, probe, at }) => onProbeDue(turn, record, container, probe, at),
-  'probe/answered': (turn, record, { container, probe, askedAt, answer }) =>
-    onProbeAnswered(turn, record, container, probe, askedAt, answer),
+  'probe/due': (ctx, record, { container, probe, at }) => onProbeDue(ctx, record, container, probe, at),
+  'probe/answered': (ctx, record, { container, probe, askedAt, answer }) =>
+    onProbeResult(ctx, record, container, probe, askedAt, answer),
 }
 
 /** Facts that the container runtime handles even while the kubelet is down. */
-const OF_RUNTIME: ReadonlySet<string> = new Set([
+const RUNTIME_FACTS: ReadonlySet<string> = new Set([
   'process/woke',
   'process/killed',
   'grace/ended',
@@ -101,74 +108,74 @@ const OF_RUNTIME: ReadonlySet<string> = new Set([
 ])
 
 /** Whether both the kubelet and the container runtime are up. */
-const isWatching = ({ machine }: Turn): boolean => machine.kubelet.running && machine.runtimeUp
+const canSyncPods = ({ machine }: NodeContext): boolean => machine.kubelet.running && machine.runtimeUp
 
-function onPodFact(turn: Turn, fact: PodFact): void {
-  const record = recordOf(turn, fact.pod)
-  if (!record || (!isWatching(turn) && !OF_RUNTIME.has(fact.type))) return
+function onPodFact(ctx: NodeContext, fact: PodFact): void {
+  const record = recordOf(ctx, fact.pod)
+  if (!record || (!canSyncPods(ctx) && !RUNTIME_FACTS.has(fact.type))) return
   if (fact.type === 'pod/forgotten') {
-    forgetRecord(turn, fact.pod)
-    if (turn.machine.manifests) onForgotten(turn, record.pod)
+    deleteRecord(ctx, fact.pod)
+    if (ctx.machine.manifests) onStaticPodForgotten(ctx, record.pod)
     return
   }
-  const react = ON_POD[fact.type] as (turn: Turn, record: PodRecord, fact: PodFact) => PodRecord
-  const next = react(turn, record, fact)
-  if (next !== record) keepRecord(turn, next)
+  const handler = POD_HANDLERS[fact.type] as (ctx: NodeContext, record: PodRecord, fact: PodFact) => PodRecord
+  const next = handler(ctx, record, fact)
+  if (next !== record) storeRecord(ctx, next)
 }
 
-function onDelivered(turn: Turn, { changes }: Extract<ClientFact, { type: 'changes/delivered' }>): void {
+function onWatchEvents(ctx: NodeContext, { changes }: Extract<ClientFact, { type: 'changes/delivered' }>): void {
   for (const change of changes) {
-    if (change.resource === 'nodes') onNodeChange(turn, change)
-    if (!isWatching(turn)) continue
-    if (change.resource === 'pods') onPodChange(turn, change)
-    if (change.resource === 'configmaps' || change.resource === 'secrets') refreshVolumes(turn, change)
+    if (change.resource === 'nodes') onNodeChange(ctx, change)
+    if (!canSyncPods(ctx)) continue
+    if (change.resource === 'pods') onPodChange(ctx, change)
+    if (change.resource === 'configmaps' || change.resource === 'secrets') refreshVolumes(ctx, change)
   }
 }
 
 /** Routes an API response by its tag: a Pod's UID, the Node's creation, or a mirror Pod. */
-function onResponse(turn: Turn, fact: Extract<ClientFact, { type: 'response/arrived' }>): void {
-  const record = recordOf(turn, fact.tag)
-  if (record) keepRecord(turn, statusAnswered(turn, record, fact))
-  else if (fact.tag === NODE_CREATED) nodeAnswered(turn, fact)
-  else if (turn.machine.manifests) mirrorAnswered(turn, fact)
+function onResponse(ctx: NodeContext, fact: Extract<ClientFact, { type: 'response/arrived' }>): void {
+  const record = recordOf(ctx, fact.tag)
+  if (record) storeRecord(ctx, onStatusResponse(ctx, record, fact))
+  else if (fact.tag === NODE_CREATED) onNodeCreateResponse(ctx, fact)
+  else if (ctx.machine.manifests) onMirrorResponse(ctx, fact)
 }
 
-function happen(turn: Turn, fact: MachineFact | ClientFact): void {
+function dispatch(ctx: NodeContext, fact: MachineFact | ClientFact): void {
   switch (fact.type) {
     case 'changes/delivered':
-      onDelivered(turn, fact)
+      onWatchEvents(ctx, fact)
       break
     case 'response/arrived':
-      onResponse(turn, fact)
+      onResponse(ctx, fact)
       break
     case 'kubelet/started':
-      kubeletStarted(turn)
+      kubeletStarted(ctx)
       break
     case 'kubelet/stopped':
-      kubeletStopped(turn)
+      kubeletStopped(ctx)
       break
     case 'node/statusDue':
-      tellNode(turn)
+      updateNodeStatus(ctx)
       break
     case 'files/changed':
     case 'login/opened':
     case 'service/asked':
     case 'node/judged':
-      host().onHostFact(turn, fact)
+      host().onHostFact(ctx, fact)
       break
     case 'image/pulled':
-      onImagePulled(turn, fact.image)
+      onImagePulled(ctx, fact.image)
       break
     case 'image/pullFailed':
-      onPullFailed(turn, fact.image, fact.message)
+      onPullFailed(ctx, fact.image, fact.message)
       break
     default:
-      onPodFact(turn, fact)
+      onPodFact(ctx, fact)
   }
 }
 
-export const machine: Component<Machine, MachineFact> = (slice, fact, at: AtClient) => {
-  const turn = newTurn(slice, at)
-  happen(turn, fact)
-  return [turn.machine, turn.orders]
+export const machine: Component<Machine, MachineFact> = (slice, fact, at: ClientContext) => {
+  const ctx = newTurn(slice, at)
+  dispatch(ctx, fact)
+  return [ctx.machine, ctx.orders]
 }

@@ -1,12 +1,12 @@
 /** Sends a strategic merge patch for the kubelet's own Node. */
 import type { Draft } from '../api/object.ts'
-import type { Foreseen } from '../apiserver/request.ts'
-import type { Ask } from '../client/controller.ts'
-import type { Turn } from './turn.ts'
+import type { PrecomputedStatus } from '../apiserver/request.ts'
+import type { ApiRequest } from '../client/controller.ts'
+import type { NodeContext } from './turn.ts'
 
-export function askOfNode(turn: Turn, subresource: string, body: Draft, foreseen?: Foreseen): void {
+export function patchNode(turn: NodeContext, subresource: string, body: Draft, foreseen?: PrecomputedStatus): void {
   const { name } = turn.machine
-  const ask: Ask = {
+  const ask: ApiRequest = {
     verb: 'patch',
     patchType: 'strategic',
     resource: 'nodes',

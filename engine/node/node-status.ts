@@ -9,7 +9,7 @@
 import { cpuQuantity } from '../api/quantity-units.ts'
 import type { Node } from '../api/types.generated.ts'
 import { UNINITIALIZED } from '../kinds/core/node/node.ts'
-import { remembered } from '../std/remembered.ts'
+import { memoize } from '../std/remembered.ts'
 import type { Millis } from '../std/time.ts'
 import { timestamp } from '../std/time.ts'
 import { type ImageOnDisk, imagesBySize } from './runtime/image-store.ts'
@@ -19,17 +19,17 @@ export type NodeStatus = NonNullable<Node['status']>
 type NodeCondition = NonNullable<NodeStatus['conditions']>[number]
 
 /** The hard eviction threshold for memory, which is subtracted from allocatable. For disk it is 10%. */
-const KEPT_MEMORY = 100 * 1024 ** 2
+const MEMORY_EVICTION_THRESHOLD = 100 * 1024 ** 2
 
 const KIB = 1024
 
 const kibibytes = (bytes: number): string => `${Math.floor(bytes / KIB)}Ki`
 
-export const allocatableMemory = ({ capacity }: Machine): number => capacity.memoryBytes - KEPT_MEMORY
+export const allocatableMemory = ({ capacity }: Machine): number => capacity.memoryBytes - MEMORY_EVICTION_THRESHOLD
 
 export const allocatableEphemeral = ({ capacity }: Machine): number => Math.floor(capacity.ephemeralBytes * 0.9)
 
-const amounts = (machine: Machine, memory: string, ephemeral: string): Readonly<Record<string, string>> => ({
+const resourceList = (machine: Machine, memory: string, ephemeral: string): Readonly<Record<string, string>> => ({
   cpu: cpuQuantity(machine.capacity.milliCpu),
   'ephemeral-storage': ephemeral,
   'hugepages-1Gi': '0',
@@ -63,12 +63,12 @@ export const isNetworkReady = ({ network }: Machine): boolean => network.overlay
 
 export function nodeConditions(machine: Machine, now: Millis): readonly NodeCondition[] {
   const { startedAt, readyAt, trouble } = machine.kubelet
-  const fine = (type: string, reason: string, message: string) =>
+  const noPressure = (type: string, reason: string, message: string) =>
     condition(type, 'False', reason, message, startedAt, now)
   return [
-    fine('MemoryPressure', 'KubeletHasSufficientMemory', 'kubelet has sufficient memory available'),
-    fine('DiskPressure', 'KubeletHasNoDiskPressure', 'kubelet has no disk pressure'),
-    fine('PIDPressure', 'KubeletHasSufficientPID', 'kubelet has sufficient PID available'),
+    noPressure('MemoryPressure', 'KubeletHasSufficientMemory', 'kubelet has sufficient memory available'),
+    noPressure('DiskPressure', 'KubeletHasNoDiskPressure', 'kubelet has no disk pressure'),
+    noPressure('PIDPressure', 'KubeletHasSufficientPID', 'kubelet has sufficient PID available'),
     readyAt !== null && !trouble
       ? condition('Ready', 'True', 'KubeletReady', 'kubelet is posting ready status', readyAt, now)
       : condition(
@@ -85,7 +85,7 @@ export function nodeConditions(machine: Machine, now: Millis): readonly NodeCond
 const handler = (name: string) => ({ name, features: { recursiveReadOnlyMounts: true, userNamespaces: false } })
 
 /** Shared by all Nodes. */
-const ABILITIES = {
+const NODE_FEATURES = {
   runtimeHandlers: [handler(''), handler('runc')],
   features: { supplementalGroupsPolicy: true },
   declaredFeatures: [
@@ -97,16 +97,16 @@ const ABILITIES = {
 }
 
 /** With an external cloud provider, the cloud controller manager sets the IP address. */
-const ownAddress = ({ taints, identity: { address } }: Machine) =>
+const internalAddresses = ({ taints, identity: { address } }: Machine) =>
   taints.some(({ key }) => key === UNINITIALIZED) ? [] : [{ type: 'InternalIP', address }]
 
-const listing = remembered(({ repository, digest, names, sizeBytes }: ImageOnDisk) => ({
+const imageStatus = memoize(({ repository, digest, names, sizeBytes }: ImageOnDisk) => ({
   names: [`${repository}@${digest}`, ...names],
   sizeBytes,
 }))
 
 /** The status fields, other than conditions, that can change between updates. */
-export const changingStatus = ({ identity, kubelet, images, labels }: Machine): NodeStatus => ({
+export const mutableStatus = ({ identity, kubelet, images, labels }: Machine): NodeStatus => ({
   nodeInfo: {
     machineID: identity.machineId,
     systemUUID: identity.machineId,
@@ -119,18 +119,18 @@ export const changingStatus = ({ identity, kubelet, images, labels }: Machine): 
     operatingSystem: labels['kubernetes.io/os'] ?? 'linux',
     architecture: labels['kubernetes.io/arch'] ?? 'amd64',
   },
-  ...(images.size > 0 && { images: imagesBySize(images).map(listing) }),
+  ...(images.size > 0 && { images: imagesBySize(images).map(imageStatus) }),
 })
 
 export function nodeStatus(machine: Machine, now: Millis): NodeStatus {
   const { ephemeralBytes, memoryBytes } = machine.capacity
   return {
-    capacity: amounts(machine, kibibytes(memoryBytes), kibibytes(ephemeralBytes)),
-    allocatable: amounts(machine, kibibytes(allocatableMemory(machine)), String(allocatableEphemeral(machine))),
+    capacity: resourceList(machine, kibibytes(memoryBytes), kibibytes(ephemeralBytes)),
+    allocatable: resourceList(machine, kibibytes(allocatableMemory(machine)), String(allocatableEphemeral(machine))),
     conditions: nodeConditions(machine, now),
-    addresses: [...ownAddress(machine), { type: 'Hostname', address: machine.name }],
+    addresses: [...internalAddresses(machine), { type: 'Hostname', address: machine.name }],
     daemonEndpoints: { kubeletEndpoint: { Port: 10250 } },
-    ...changingStatus(machine),
-    ...ABILITIES,
+    ...mutableStatus(machine),
+    ...NODE_FEATURES,
   } as NodeStatus
 }

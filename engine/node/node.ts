@@ -7,77 +7,78 @@
 
 import type { Draft, KubeObject } from '../api/object.ts'
 import type { Node, Pod, PodStatus } from '../api/types.generated.ts'
-import type { Foreseen } from '../apiserver/request.ts'
+import type { PrecomputedStatus } from '../apiserver/request.ts'
 import type { ClientFact } from '../client/component.ts'
-import type { Ask, Change } from '../client/controller.ts'
+import type { ApiRequest, Change } from '../client/controller.ts'
 import { isPodTerminal } from '../kinds/core/pod/pod-state.ts'
 import { visitSorted } from '../std/sorted.ts'
 import { type Millis, microTimestamp, seconds, timestamp } from '../std/time.ts'
 import { LEASE_SECONDS, leaseRenewTime } from './heartbeat.ts'
 import { host } from './host-part.ts'
-import { offerAll } from './kubelet/extended-resources.ts'
-import { added } from './kubelet/pod-changes.ts'
-import { IDLE_WORKER, isOver, NONE, type PodRecord } from './kubelet/pod-record.ts'
-import { wake } from './kubelet/pod-worker.ts'
-import { resumed } from './kubelet/probe-worker.ts'
+import { syncExtendedResources } from './kubelet/extended-resources.ts'
+import { handlePodAddition } from './kubelet/pod-changes.ts'
+import { IDLE_WORKER, isFinished, NONE, type PodRecord } from './kubelet/pod-record.ts'
+import { requestSync } from './kubelet/pod-worker.ts'
+import { resumeProbeWorkers } from './kubelet/probe-worker.ts'
 import { withStoredReadiness } from './kubelet/reconcile-readiness.ts'
-import { withDelivered } from './kubelet/resize.ts'
-import { readManifests, withStatic } from './kubelet/static-pods.ts'
-import { FLANNEL_CONDITION, flannelAnnotations, flannelStarts } from './network/flannel.ts'
-import { askOfNode } from './node-patch.ts'
-import { changingStatus, isNetworkReady, type NodeStatus, nodeConditions, nodeStatus } from './node-status.ts'
+import { withUpdatedPod } from './kubelet/resize.ts'
+import { readManifests, withStaticPods } from './kubelet/static-pods.ts'
+import { FLANNEL_CONDITION, flannelAnnotations, withFlannelStarted } from './network/flannel.ts'
+import { patchNode } from './node-patch.ts'
+import { isNetworkReady, mutableStatus, type NodeStatus, nodeConditions, nodeStatus } from './node-status.ts'
 import type { Kubelet } from './slice.ts'
-import { after, forgetRecord, keepRecord, record as recordEvent, recordOf, type Turn } from './turn.ts'
+import { deleteRecord, type NodeContext, record as recordEvent, recordOf, scheduleAfter, storeRecord } from './turn.ts'
 
-const withKubelet = (turn: Turn, change: Partial<Kubelet>): void => {
-  turn.machine = { ...turn.machine, kubelet: { ...turn.machine.kubelet, ...change } }
+const updateKubelet = (ctx: NodeContext, change: Partial<Kubelet>): void => {
+  ctx.machine = { ...ctx.machine, kubelet: { ...ctx.machine.kubelet, ...change } }
 }
 
 /** As upstream, Node Events use the Node's name as its UID. */
-const nodeReference = ({ machine }: Turn): KubeObject => ({
+const nodeReference = ({ machine }: NodeContext): KubeObject => ({
   apiVersion: 'v1',
   kind: 'Node',
   metadata: { name: machine.name, uid: machine.name, resourceVersion: '', creationTimestamp: '' },
 })
 
-const say = (turn: Turn, reason: string, message: string): void =>
-  recordEvent(turn, nodeReference(turn), 'Normal', reason, message)
+const recordNodeEvent = (ctx: NodeContext, reason: string, message: string): void =>
+  recordEvent(ctx, nodeReference(ctx), 'Normal', reason, message)
 
-const FINE = ['NodeHasSufficientMemory', 'NodeHasNoDiskPressure', 'NodeHasSufficientPID'] as const
+const NO_PRESSURE_REASONS = ['NodeHasSufficientMemory', 'NodeHasNoDiskPressure', 'NodeHasSufficientPID'] as const
 
-export function kubeletStarted(turn: Turn): void {
-  const { services, bare, kubelet } = turn.machine
-  if (kubelet.running) return register(turn)
-  if ((services || bare) && !host().mayBegin(turn)) return
-  const { now } = turn.at
-  withKubelet(turn, {
+export function kubeletStarted(ctx: NodeContext): void {
+  const { services, bare, kubelet } = ctx.machine
+  if (kubelet.running) return register(ctx)
+  if ((services || bare) && !host().prepareKubeletStart(ctx)) return
+  const { now } = ctx.at
+  updateKubelet(ctx, {
     running: true,
     startedAt: now,
     stoppedAt: null,
-    readyAt: isNetworkReady(turn.machine) ? now : null,
+    readyAt: isNetworkReady(ctx.machine) ? now : null,
   })
-  say(turn, 'Starting', 'Starting kubelet.')
-  for (const reason of FINE) say(turn, reason, `Node ${turn.machine.name} status is now: ${reason}`)
-  say(turn, 'NodeAllocatableEnforced', 'Updated Node Allocatable limit across pods')
-  register(turn)
-  takeUpPods(turn)
+  recordNodeEvent(ctx, 'Starting', 'Starting kubelet.')
+  for (const reason of NO_PRESSURE_REASONS)
+    recordNodeEvent(ctx, reason, `Node ${ctx.machine.name} status is now: ${reason}`)
+  recordNodeEvent(ctx, 'NodeAllocatableEnforced', 'Updated Node Allocatable limit across pods')
+  register(ctx)
+  resumePods(ctx)
 }
 
-function register(turn: Turn): void {
-  const { name } = turn.machine
-  turn.orders.push({
+function register(ctx: NodeContext): void {
+  const { name } = ctx.machine
+  ctx.orders.push({
     do: 'ask',
-    ask: { verb: 'create', resource: 'nodes', name, body: nodeBody(turn) },
+    ask: { verb: 'create', resource: 'nodes', name, body: nodeBody(ctx) },
     tag: NODE_CREATED,
   })
 }
 
-export function kubeletStopped(turn: Turn): void {
-  turn.orders.push({ do: 'ask', ask: leasePatch(turn.machine.name, leaseRenewTime(turn.machine, turn.at.now)) })
-  withKubelet(turn, { running: false, stoppedAt: turn.at.now })
+export function kubeletStopped(ctx: NodeContext): void {
+  ctx.orders.push({ do: 'ask', ask: leasePatch(ctx.machine.name, leaseRenewTime(ctx.machine, ctx.at.now)) })
+  updateKubelet(ctx, { running: false, stoppedAt: ctx.at.now })
 }
 
-const LABELS = (name: string): Readonly<Record<string, string>> => ({
+const defaultLabels = (name: string): Readonly<Record<string, string>> => ({
   'beta.kubernetes.io/arch': 'amd64',
   'beta.kubernetes.io/os': 'linux',
   'kubernetes.io/arch': 'amd64',
@@ -87,8 +88,8 @@ const LABELS = (name: string): Readonly<Record<string, string>> => ({
 
 const NOT_READY = { key: 'node.kubernetes.io/not-ready', effect: 'NoSchedule' }
 
-function nodeBody(turn: Turn): Draft {
-  const { machine, at } = turn
+function nodeBody(ctx: NodeContext): Draft {
+  const { machine, at } = ctx
   const ready = machine.kubelet.readyAt !== null
   const taints = ready ? machine.taints : [NOT_READY, ...machine.taints]
   return {
@@ -96,7 +97,7 @@ function nodeBody(turn: Turn): Draft {
     kind: 'Node',
     metadata: {
       name: machine.name,
-      labels: { ...LABELS(machine.name), ...machine.labels },
+      labels: { ...defaultLabels(machine.name), ...machine.labels },
       annotations: { 'volumes.kubernetes.io/controller-managed-attach-detach': 'true' },
     },
     spec: taints.length > 0 ? { taints } : {},
@@ -105,17 +106,17 @@ function nodeBody(turn: Turn): Draft {
 }
 
 /** Resumes after a kubelet restart: resets the pod workers, and terminates Pods that were deleted in the meantime. */
-export function takeUpPods(turn: Turn): void {
+export function resumePods(ctx: NodeContext): void {
   // Pulls end with the kubelet that asked for them. Otherwise both the old and the new one would create a container.
-  if (turn.machine.pulls.length > 0) turn.machine = { ...turn.machine, pulls: [] }
-  const bound = turn.at.view.by<Pod>('pods', 'node', turn.machine.name)
-  const pods = turn.machine.manifests ? withStatic(turn, bound) : bound
-  const wanted = new Map(pods.map((pod) => [pod.metadata.uid, pod]))
+  if (ctx.machine.pulls.length > 0) ctx.machine = { ...ctx.machine, pulls: [] }
+  const bound = ctx.at.view.by<Pod>('pods', 'node', ctx.machine.name)
+  const pods = ctx.machine.manifests ? withStaticPods(ctx, bound) : bound
+  const desired = new Map(pods.map((pod) => [pod.metadata.uid, pod]))
   const uids: string[] = []
-  visitSorted(turn.machine.pods, (_record, uid) => void uids.push(uid))
-  for (const uid of uids) takeUp(turn, withoutUnstarted(recordOf(turn, uid)!), wanted.get(uid))
-  for (const [uid, pod] of wanted) if (!recordOf(turn, uid)) keepRecord(turn, added(turn, pod))
-  if (turn.machine.manifests) readManifests(turn)
+  visitSorted(ctx.machine.pods, (_record, uid) => void uids.push(uid))
+  for (const uid of uids) resumePod(ctx, withoutUnstarted(recordOf(ctx, uid)!), desired.get(uid))
+  for (const [uid, pod] of desired) if (!recordOf(ctx, uid)) storeRecord(ctx, handlePodAddition(ctx, pod))
+  if (ctx.machine.manifests) readManifests(ctx)
 }
 
 /** Containers that were created but not started are created again. */
@@ -125,27 +126,27 @@ function withoutUnstarted(record: PodRecord): PodRecord {
   return isUnchanged ? record : { ...record, runtime: { ...record.runtime, containers } }
 }
 
-function takeUp(turn: Turn, record: PodRecord, pod: Pod | undefined): void {
-  if (isOver(record)) {
-    if (!pod) forgetRecord(turn, record.pod.metadata.uid)
+function resumePod(ctx: NodeContext, record: PodRecord, pod: Pod | undefined): void {
+  if (isFinished(record)) {
+    if (!pod) deleteRecord(ctx, record.pod.metadata.uid)
     return
   }
   const ending = !pod || pod.metadata.deletionTimestamp !== undefined || isPodTerminal(pod)
   // A terminated Pod has already released its resources.
   const hasStopped = record.worker.phase === 'terminated'
   const fresh: PodRecord = {
-    ...(pod ? withDelivered(turn, record, pod) : record),
+    ...(pod ? withUpdatedPod(ctx, record, pod) : record),
     status: withoutAddress(record.status),
     worker: { ...IDLE_WORKER, phase: hasStopped ? 'terminated' : ending ? 'terminating' : 'syncing' },
     seen: record.runtime,
     relistAt: null,
     telling: false,
     removed: !pod,
-    probes: resumed(record.probes, turn.at.now),
+    probes: resumeProbeWorkers(record.probes, ctx.at.now),
     stopping: NONE,
     failures: NONE,
   }
-  keepRecord(turn, wake(turn, pod ? withStoredReadiness(fresh, pod) : fresh))
+  storeRecord(ctx, requestSync(ctx, pod ? withStoredReadiness(fresh, pod) : fresh))
 }
 
 /** After a restart, the Pod IP is known only if the sandbox still exists. */
@@ -159,7 +160,7 @@ const LEASE_NAMESPACE = 'kube-node-lease'
  * Sets or clears the Lease's renewTime. A Lease that is being renewed is stored without it, to avoid a write every ten
  * seconds; it is set when renewal stops.
  */
-export const leasePatch = (name: string, renewedAt: Millis | undefined): Ask => ({
+export const leasePatch = (name: string, renewedAt: Millis | undefined): ApiRequest => ({
   verb: 'patch',
   patchType: 'merge',
   resource: 'leases.coordination.k8s.io',
@@ -168,8 +169,8 @@ export const leasePatch = (name: string, renewedAt: Millis | undefined): Ask => 
   body: { spec: { renewTime: renewedAt === undefined ? null : microTimestamp(renewedAt) } },
 })
 
-function createLease(turn: Turn, node: KubeObject): void {
-  const { name } = turn.machine
+function createLease(ctx: NodeContext, node: KubeObject): void {
+  const { name } = ctx.machine
   const owner = { apiVersion: 'v1', kind: 'Node', name, uid: node.metadata.uid }
   const body = {
     apiVersion: 'coordination.k8s.io/v1',
@@ -177,7 +178,7 @@ function createLease(turn: Turn, node: KubeObject): void {
     metadata: { name, namespace: LEASE_NAMESPACE, ownerReferences: [owner] },
     spec: { holderIdentity: name, leaseDurationSeconds: LEASE_SECONDS },
   }
-  turn.orders.push({
+  ctx.orders.push({
     do: 'ask',
     ask: { verb: 'create', resource: 'leases.coordination.k8s.io', namespace: LEASE_NAMESPACE, name, body },
   })
@@ -186,91 +187,95 @@ function createLease(turn: Turn, node: KubeObject): void {
 /** The tag of the request that creates the Node. */
 export const NODE_CREATED = 'node create'
 
-export function nodeAnswered(turn: Turn, { object, status }: Extract<ClientFact, { type: 'response/arrived' }>): void {
+export function onNodeCreateResponse(
+  ctx: NodeContext,
+  { object, status }: Extract<ClientFact, { type: 'response/arrived' }>,
+): void {
   if (status && status.reason !== 'AlreadyExists') {
-    after(turn, seconds(7), { type: 'kubelet/started' })
+    scheduleAfter(ctx, seconds(7), { type: 'kubelet/started' })
     return
   }
-  withKubelet(turn, { registered: true })
-  if (object) createLease(turn, object)
+  updateKubelet(ctx, { registered: true })
+  if (object) createLease(ctx, object)
   else {
-    turn.orders.push({ do: 'ask', ask: leasePatch(turn.machine.name, undefined) })
-    tellBoot(turn)
-    tellNode(turn)
+    ctx.orders.push({ do: 'ask', ask: leasePatch(ctx.machine.name, undefined) })
+    recordReboot(ctx)
+    updateNodeStatus(ctx)
   }
 }
 
 /** Records a Rebooted Event if the Node has a different boot ID. */
-function tellBoot(turn: Turn): void {
-  const { name, identity } = turn.machine
-  const known = turn.at.view.get<Node>('nodes', name)?.status?.nodeInfo?.bootID
-  if (!known || known === identity.bootId) return
+function recordReboot(ctx: NodeContext): void {
+  const { name, identity } = ctx.machine
+  const stored = ctx.at.view.get<Node>('nodes', name)?.status?.nodeInfo?.bootID
+  if (!stored || stored === identity.bootId) return
   const message = `Node ${name} has been rebooted, boot id: ${identity.bootId}`
-  recordEvent(turn, nodeReference(turn), 'Warning', 'Rebooted', message)
+  recordEvent(ctx, nodeReference(ctx), 'Warning', 'Rebooted', message)
 }
 
 /** Handles a Node update. Once the Pod CIDR is assigned, Flannel starts and the Node becomes Ready. */
-export function onNodeChange(turn: Turn, { after: node }: Change): void {
+export function onNodeChange(ctx: NodeContext, { after: node }: Change): void {
   if (!node) return
-  withNodeUid(turn, node)
+  syncNodeUid(ctx, node)
   const { spec, status } = node as Node
-  if (Object.keys(status?.capacity ?? {}).length > Object.keys(status?.allocatable ?? {}).length) offerAll(turn, node)
+  if (Object.keys(status?.capacity ?? {}).length > Object.keys(status?.allocatable ?? {}).length)
+    syncExtendedResources(ctx, node)
   const podCidr = spec?.podCIDR
-  const { network, kubelet, bare } = turn.machine
+  const { network, kubelet, bare } = ctx.machine
   if (podCidr === undefined || network.podCidr === podCidr || !kubelet.running || bare) return
-  startFlannel(turn, podCidr)
-  withKubelet(turn, { readyAt: turn.at.now })
-  tellNode(turn)
+  startFlannel(ctx, podCidr)
+  updateKubelet(ctx, { readyAt: ctx.at.now })
+  updateNodeStatus(ctx)
 }
 
-export function startFlannel(turn: Turn, podCidr: string): void {
-  turn.machine = { ...turn.machine, network: flannelStarts(turn.machine.network, podCidr) }
-  askOfNode(turn, '', { metadata: { annotations: flannelAnnotations(turn.machine.network) } })
-  const when = timestamp(turn.at.now)
+export function startFlannel(ctx: NodeContext, podCidr: string): void {
+  ctx.machine = { ...ctx.machine, network: withFlannelStarted(ctx.machine.network, podCidr) }
+  patchNode(ctx, '', { metadata: { annotations: flannelAnnotations(ctx.machine.network) } })
+  const when = timestamp(ctx.at.now)
   const conditions = [{ ...FLANNEL_CONDITION, lastHeartbeatTime: when, lastTransitionTime: when }]
-  askOfNode(turn, 'status', { status: { conditions } })
+  patchNode(ctx, 'status', { status: { conditions } })
 }
 
-function withNodeUid(turn: Turn, { metadata }: KubeObject): void {
-  if (turn.machine.kubelet.nodeUid === metadata.uid) return
-  withKubelet(turn, { nodeUid: metadata.uid })
-  if (turn.machine.manifests) readManifests(turn)
+function syncNodeUid(ctx: NodeContext, { metadata }: KubeObject): void {
+  if (ctx.machine.kubelet.nodeUid === metadata.uid) return
+  updateKubelet(ctx, { nodeUid: metadata.uid })
+  if (ctx.machine.manifests) readManifests(ctx)
 }
 
 /** Precomputes the result of a status patch, valid if the Node is unchanged. */
-function foreseenOf({ metadata, status = {} }: Node, told: NodeStatus): Foreseen {
-  const [old, now] = [status.conditions ?? [], told.conditions ?? []]
-  const kept = old.map((known) => now.find(({ type }) => type === known.type) ?? known)
-  const conditions = [...kept, ...now.filter((made) => !kept.includes(made))]
-  return { uid: metadata.uid, of: status, status: { ...status, ...told, conditions } }
+function precomputeStatusPatch({ metadata, status = {} }: Node, patch: NodeStatus): PrecomputedStatus {
+  const [old, now] = [status.conditions ?? [], patch.conditions ?? []]
+  const merged = old.map((stored) => now.find(({ type }) => type === stored.type) ?? stored)
+  const conditions = [...merged, ...now.filter((condition) => !merged.includes(condition))]
+  return { uid: metadata.uid, of: status, status: { ...status, ...patch, conditions } }
 }
 
 /** Patches the Node's conditions, node info and images. */
-export function tellNode(turn: Turn): void {
-  const node = turn.at.view.get<Node>('nodes', turn.machine.name)
-  const known = node?.status?.conditions ?? []
+export function updateNodeStatus(ctx: NodeContext): void {
+  const node = ctx.at.view.get<Node>('nodes', ctx.machine.name)
+  const stored = node?.status?.conditions ?? []
   // An unchanged condition keeps its transition time, even across kubelet restarts.
-  const conditions = nodeConditions(turn.machine, turn.at.now).map((made) => {
-    const before = known.find(({ type, status }) => type === made.type && status === made.status)
-    return before ? { ...made, lastTransitionTime: before.lastTransitionTime! } : made
+  const conditions = nodeConditions(ctx.machine, ctx.at.now).map((condition) => {
+    const before = stored.find(({ type, status }) => type === condition.type && status === condition.status)
+    return before ? { ...condition, lastTransitionTime: before.lastTransitionTime! } : condition
   })
-  withKubelet(turn, { statusDue: false })
-  const status = { ...changingStatus(turn.machine), conditions }
-  askOfNode(turn, 'status', { status }, node && foreseenOf(node, status))
+  updateKubelet(ctx, { statusDue: false })
+  const status = { ...mutableStatus(ctx.machine), conditions }
+  patchNode(ctx, 'status', { status }, node && precomputeStatusPatch(node, status))
   const ready = conditions.at(-1)!.status
-  if ((known.find(({ type }) => type === 'Ready')?.status ?? ready) === ready) return
+  if ((stored.find(({ type }) => type === 'Ready')?.status ?? ready) === ready) return
   const reason = ready === 'True' ? 'NodeReady' : 'NodeNotReady'
-  say(turn, reason, `Node ${turn.machine.name} status is now: ${reason}`)
+  recordNodeEvent(ctx, reason, `Node ${ctx.machine.name} status is now: ${reason}`)
 }
 
 /** The kubelet's nodeStatusUpdateFrequency. */
 const STATUS_PERIOD: Millis = seconds(10)
 
 /** Schedules a Node status update at the next period. */
-export function nodeChanged(turn: Turn): void {
-  const { kubelet } = turn.machine
+export function scheduleNodeStatusUpdate(ctx: NodeContext): void {
+  const { kubelet } = ctx.machine
   if (kubelet.statusDue || !kubelet.registered) return
-  withKubelet(turn, { statusDue: true })
-  const next = STATUS_PERIOD - ((turn.at.now - kubelet.startedAt) % STATUS_PERIOD)
-  after(turn, next, { type: 'node/statusDue' })
+  updateKubelet(ctx, { statusDue: true })
+  const next = STATUS_PERIOD - ((ctx.at.now - kubelet.startedAt) % STATUS_PERIOD)
+  scheduleAfter(ctx, next, { type: 'node/statusDue' })
 }

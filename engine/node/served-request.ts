@@ -1,8 +1,8 @@
 /** Serves an HTTP request that has reached a Pod on this machine, and counts it for CPU metrics. */
 
-import type { Order } from '../client/component.ts'
+import type { Effect } from '../client/component.ts'
 import type { FetchFailure } from '../images/program.ts'
-import { PERIOD, periodOf } from '../images/request-period.ts'
+import { METRICS_PERIOD, metricsPeriodStart } from '../images/request-period.ts'
 import type { HttpRequest, HttpResponse } from '../std/http.ts'
 import type { Millis } from '../std/time.ts'
 import type { MachineFact } from './fact.ts'
@@ -11,51 +11,62 @@ import { listenerOn } from './kubelet/local-request.ts'
 import type { PodRecord } from './kubelet/pod-record.ts'
 import { recordIn } from './kubelet/resting-pod.ts'
 import { newTurn } from './new-turn.ts'
-import type { Answered } from './runtime/process.ts'
+import type { RequestCounts } from './runtime/process.ts'
 import { withProcess } from './runtime/runtime.ts'
 import type { Machine } from './slice.ts'
-import { type AtMachine, keepRecord, recordOf, type Turn } from './turn.ts'
+import { type AtMachine, type NodeContext, recordOf, storeRecord } from './turn.ts'
 
-function oneMore(answered: Answered | undefined, now: Millis): Answered {
-  const since = periodOf(now)
+function countRequest(answered: RequestCounts | undefined, now: Millis): RequestCounts {
+  const since = metricsPeriodStart(now)
   const all = (answered?.all ?? 0) + 1
   if (answered?.since === since) return { ...answered, now: answered.now + 1, all }
-  return { since, now: 1, before: answered?.since === since - PERIOD ? answered.now : 0, all }
+  return { since, now: 1, before: answered?.since === since - METRICS_PERIOD ? answered.now : 0, all }
 }
 
 /** Delivers a request to the process on the port and updates its request counts. */
-function askAndCount(turn: Turn, record: PodRecord, port: number, request: HttpRequest): HttpResponse | FetchFailure {
-  const { record: after, answer } = askPod(turn, record, port, request)
+function serveAndCount(
+  ctx: NodeContext,
+  record: PodRecord,
+  port: number,
+  request: HttpRequest,
+): HttpResponse | FetchFailure {
+  const { record: after, answer } = askPod(ctx, record, port, request)
   const server = listenerOn(after, port)
-  const answered = server && oneMore(server.answered, turn.at.now)
+  const answered = server && countRequest(server.answered, ctx.at.now)
   const processes = answered ? withProcess(after.processes, { ...server, answered }) : after.processes
-  keepRecord(turn, { ...after, processes })
+  storeRecord(ctx, { ...after, processes })
   return answer
 }
 
-export interface Served {
+export interface ServeResult {
   readonly machine: Machine
-  readonly orders: readonly Order<MachineFact>[]
+  readonly orders: readonly Effect<MachineFact>[]
   readonly answer: HttpResponse | FetchFailure
 }
 
-export function serveRequest(machine: Machine, pod: string, port: number, request: HttpRequest, at: AtMachine): Served {
-  const turn = newTurn(machine, at)
-  const record = recordOf(turn, pod)
+export function serveRequest(
+  machine: Machine,
+  pod: string,
+  port: number,
+  request: HttpRequest,
+  at: AtMachine,
+): ServeResult {
+  const ctx = newTurn(machine, at)
+  const record = recordOf(ctx, pod)
   if (!record) return { machine, orders: [], answer: { error: 'refused' } }
-  const answer = askAndCount(turn, record, port, request)
-  return { machine: turn.machine, orders: turn.orders, answer }
+  const answer = serveAndCount(ctx, record, port, request)
+  return { machine: ctx.machine, orders: ctx.orders, answer }
 }
 
 /** Serves a request to a Pod on the machine that is currently handling a fact. */
-export function askDuringTurn(
-  turn: Turn,
+export function serveInContext(
+  ctx: NodeContext,
   uid: string,
   port: number,
   request: HttpRequest,
 ): HttpResponse | FetchFailure {
-  const asked = recordOf(turn, uid)
-  return asked ? askAndCount(turn, asked, port, request) : { error: 'refused' }
+  const record = recordOf(ctx, uid)
+  return record ? serveAndCount(ctx, record, port, request) : { error: 'refused' }
 }
 
 /** Whether a process in a pod of this machine listens on a port. */

@@ -6,13 +6,13 @@
  */
 import type { MachineFact } from './fact.ts'
 import { containerNamed } from './kubelet/container-kind.ts'
-import { execute, give } from './kubelet/container-process.ts'
+import { deliverInput, execute } from './kubelet/container-process.ts'
 import type { PodRecord } from './kubelet/pod-record.ts'
 import { recordIn } from './kubelet/resting-pod.ts'
-import { type Process, textOf } from './runtime/process.ts'
+import { outputText, type Process } from './runtime/process.ts'
 import { containerById, NO_PROCESSES, processById, withoutProcess, withProcess } from './runtime/runtime.ts'
 import type { Machine } from './slice.ts'
-import type { Turn } from './turn.ts'
+import type { NodeContext } from './turn.ts'
 
 export const openSession = (
   pod: string,
@@ -56,17 +56,17 @@ export interface SessionState {
 const processId = (session: string): string => `session ${session}`
 
 /** A TTY merges stdout and stderr. */
-const saidBy = ({ output }: Process, isAtTerminal: boolean): Pick<SessionState, 'stdout' | 'stderr'> =>
+const streamsOf = ({ output }: Process, isAtTerminal: boolean): Pick<SessionState, 'stdout' | 'stderr'> =>
   isAtTerminal
-    ? { stdout: textOf(output), stderr: '' }
-    : { stdout: textOf(output, 'stdout'), stderr: textOf(output, 'stderr') }
+    ? { stdout: outputText(output), stderr: '' }
+    : { stdout: outputText(output, 'stdout'), stderr: outputText(output, 'stderr') }
 
 /** A session's output and exit code. The code is 137 if its container is gone. */
 export function sessionState(machine: Machine, pod: string, session: string): SessionState {
   const instance = processById(recordIn(machine, pod)?.processes ?? NO_PROCESSES, processId(session))
   if (!instance) return { stdout: '', stderr: '', code: 137 }
   const { purpose, exiting } = instance
-  return { ...saidBy(instance, purpose.is === 'session' && purpose.terminal === true), code: exiting }
+  return { ...streamsOf(instance, purpose.is === 'session' && purpose.terminal === true), code: exiting }
 }
 
 /** The running container of that name, by id. */
@@ -82,7 +82,7 @@ export function containerState(machine: Machine, pod: string, id: string): Sessi
   const container = record && containerById(record.runtime, id)
   if (!instance || !container) return { stdout: '', stderr: '', code: 137 }
   return {
-    ...saidBy(instance, containerNamed(record.pod, container.name)?.tty === true),
+    ...streamsOf(instance, containerNamed(record.pod, container.name)?.tty === true),
     code: container.state === 'exited' ? container.exitCode : undefined,
   }
 }
@@ -90,7 +90,7 @@ export function containerState(machine: Machine, pod: string, id: string): Sessi
 export const NOT_STARTED = 126
 
 export function onSessionOpened(
-  turn: Turn,
+  ctx: NodeContext,
   record: PodRecord,
   {
     container,
@@ -107,12 +107,12 @@ export function onSessionOpened(
   const running = runningNamed(record, container)
   if (!running) return record
   const id = processId(session)
-  const begun = execute(turn, record, running, id, { is: 'session', session, ...(terminal && { terminal }) }, argv)
-  return 'problem' in begun ? notStarted(turn, record, running.id, id, argv, begun.problem) : begun
+  const execution = execute(ctx, record, running, id, { is: 'session', session, ...(terminal && { terminal }) }, argv)
+  return 'problem' in execution ? withFailedExec(ctx, record, running.id, id, argv, execution.problem) : execution
 }
 
-function notStarted(
-  turn: Turn,
+function withFailedExec(
+  ctx: NodeContext,
   record: PodRecord,
   container: string,
   id: string,
@@ -131,21 +131,21 @@ function notStarted(
     state: null,
     ports: [],
     memory: 0,
-    output: { pieces: [{ at: turn.at.now, stream: 'stderr' as const, text }], length: text.length },
+    output: { pieces: [{ at: ctx.at.now, stream: 'stderr' as const, text }], length: text.length },
     exiting: NOT_STARTED,
   }
   return { ...record, processes: withProcess(record.processes, instance) }
 }
 
-export const onSessionTyped = (turn: Turn, record: PodRecord, session: string, text: string): PodRecord =>
-  give(turn, record, processId(session), { type: 'stdin', text })
+export const onSessionTyped = (ctx: NodeContext, record: PodRecord, session: string, text: string): PodRecord =>
+  deliverInput(ctx, record, processId(session), { type: 'stdin', text })
 
-const runningNamed = (record: PodRecord, wanted: string) =>
-  record.runtime.containers.find(({ name, state }) => name === wanted && state === 'running')
+const runningNamed = (record: PodRecord, containerName: string) =>
+  record.runtime.containers.find(({ name, state }) => name === containerName && state === 'running')
 
-export function onContainerTyped(turn: Turn, record: PodRecord, container: string, text: string): PodRecord {
+export function onContainerTyped(ctx: NodeContext, record: PodRecord, container: string, text: string): PodRecord {
   const running = runningNamed(record, container)
-  return running ? give(turn, record, running.id, { type: 'stdin', text }) : record
+  return running ? deliverInput(ctx, record, running.id, { type: 'stdin', text }) : record
 }
 
 export const onSessionClosed = (record: PodRecord, session: string): PodRecord => ({

@@ -6,7 +6,7 @@
  * node-pressure eviction, image garbage collection.
  */
 import type { Pod } from '../api/types.generated.ts'
-import { type Files, noFiles, withText } from '../images/file-tree.ts'
+import { type Files, noFiles, withTextFile } from '../images/file-tree.ts'
 import type { RegistryImage } from '../images/registry/image-content.ts'
 import type { ImageSettings } from '../images/registry/image-settings.ts'
 import type { Draw } from '../std/draw.ts'
@@ -14,8 +14,8 @@ import { emptySorted, type Sorted } from '../std/sorted.ts'
 import type { Millis } from '../std/time.ts'
 import type { Services } from './host/service.ts'
 import type { PodRecord } from './kubelet/pod-record.ts'
-import type { KeptPod } from './kubelet/resting-pod.ts'
-import { type MachineNetwork, machineNetwork, WIRE } from './network/machine-network.ts'
+import type { StoredPod } from './kubelet/resting-pod.ts'
+import { type MachineNetwork, machineNetwork, NODE_NETWORK } from './network/machine-network.ts'
 import type { ImageOnDisk } from './runtime/image-store.ts'
 
 export interface MachineIdentity {
@@ -39,7 +39,7 @@ export interface Capacity {
 }
 
 /** A queued image pull. Pulls are serialized. */
-export interface Pull {
+export interface ImagePull {
   readonly image: string
   readonly pod: string
   readonly container: string
@@ -62,15 +62,15 @@ export interface Machine {
   readonly runtimeUp: boolean
   /** By digest. */
   readonly images: Sorted<ImageOnDisk>
-  readonly pulls: readonly Pull[]
+  readonly pulls: readonly ImagePull[]
   /** Images available to this machine in addition to the public ones. */
   readonly mirror: readonly RegistryImage[]
   /** Set by the fact `images/configured`, and the same on all machines. A machine that is added later copies it. */
   readonly imageSettings?: ImageSettings
   /** By uid; see `recordIn`. */
-  readonly pods: Sorted<KeptPod>
+  readonly pods: Sorted<StoredPod>
   /** The total requests of the admitted Pods. */
-  readonly held: Held
+  readonly held: RequestedResources
   /** The UIDs of Pods with a deferred resize. */
   readonly waitingForRoom: readonly string[]
   /** The host filesystem. */
@@ -92,7 +92,7 @@ export interface Machine {
 }
 
 /** Requested resources, as integers. */
-export interface Held {
+export interface RequestedResources {
   readonly milliCpu: number
   readonly memoryBytes: number
   readonly ephemeralBytes: number
@@ -159,7 +159,7 @@ export const newMachine = (specification: MachineSpecification, draw: Draw): Mac
     address: specification.address,
     osImage: 'Debian GNU/Linux 12 (bookworm)',
     kernelVersion: KERNEL_VERSION,
-    nameserver: WIRE.gateway,
+    nameserver: NODE_NETWORK.gateway,
     searchDomain: 'example.internal',
   },
   capacity: {
@@ -187,10 +187,10 @@ export const newMachine = (specification: MachineSpecification, draw: Draw): Mac
   pods: emptySorted(),
   held: { milliCpu: 0, memoryBytes: 0, ephemeralBytes: 0, pods: 0 },
   waitingForRoom: [],
-  files: Object.entries(specification.files ?? {}).reduce(withText, noFiles),
+  files: Object.entries(specification.files ?? {}).reduce(withTextFile, noFiles),
   ...(specification.files && { manifests: [] }),
   ...(specification.bare && { bare: true }),
-  network: machineNetwork(specification.name, specification.address, WIRE),
+  network: machineNetwork(specification.name, specification.address, NODE_NETWORK),
   ...(specification.isStandIn && { isStandIn: true }),
 })
 

@@ -3,10 +3,10 @@
  * call of the reducer and is never stored.
  */
 import type { KubeObject } from '../api/object.ts'
-import type { AtClient, Order } from '../client/component.ts'
+import type { ClientContext, Effect } from '../client/component.ts'
 import type { View } from '../client/controller.ts'
-import { grainOf } from '../client/grain.ts'
-import type { Answer, Query } from '../images/dns/message.ts'
+import { timeQuantumOf } from '../client/grain.ts'
+import type { DnsResponse, Query } from '../images/dns/message.ts'
 import type { Files } from '../images/file-tree.ts'
 import type { FetchFailure } from '../images/program.ts'
 import type { HttpRequest, HttpResponse } from '../std/http.ts'
@@ -14,10 +14,10 @@ import { deleteSorted, setSorted } from '../std/sorted.ts'
 import type { Millis } from '../std/time.ts'
 import type { MachineFact } from './fact.ts'
 import type { PodRecord } from './kubelet/pod-record.ts'
-import { keptOf, recordIn } from './kubelet/resting-pod.ts'
+import { recordIn, toStoredPod } from './kubelet/resting-pod.ts'
 import type { Echo } from './network/echo.ts'
 import type { Protocol, Tables } from './network/rule.ts'
-import type { Proxying } from './proxy/choice.ts'
+import type { ProxyState } from './proxy/choice.ts'
 import { HOST, type Machine, relistPhase } from './slice.ts'
 
 /** Sends a request from a process to another host. The cluster provides the implementation. */
@@ -27,7 +27,7 @@ export type Dial = (
   port: number,
   request: HttpRequest,
   /** The caller's context, so that a request can loop back to the same machine. */
-  asking: Turn,
+  caller: NodeContext,
 ) => HttpResponse | FetchFailure
 
 /** Sends a DNS query from a Pod. Returns undefined if no server responds. */
@@ -35,10 +35,10 @@ export type Resolve = (
   from: { readonly machine: string; readonly pod: string },
   nameserver: string,
   query: Query,
-) => Answer | undefined
+) => DnsResponse | undefined
 
 /** Sends a `ping` or `traceroute` probe. */
-export type AskEcho = (
+export type SendEcho = (
   from: { readonly machine: string; readonly pod: string },
   host: string,
   protocol: Protocol,
@@ -48,17 +48,17 @@ export type AskEcho = (
 export interface KernelRules {
   /** The iptables tables. */
   readonly tables: Tables
-  readonly proxy: Proxying
+  readonly proxy: ProxyState
   /** The IPs of local Pods that a NetworkPolicy selects. Undefined if policies are not enforced. */
   readonly policed: readonly string[] | undefined
 }
 
-export interface Outside {
+export interface ClusterAccess {
   readonly dial: Dial
   /** Opens a TCP connection and sends nothing. Undefined if it succeeds. */
   readonly connect: (from: Parameters<Dial>[0], host: string, port: number) => FetchFailure | undefined
   readonly resolve: Resolve
-  readonly echo: AskEcho
+  readonly echo: SendEcho
   /** The cluster state, for programs that watch the API server. */
   readonly look: () => View
   readonly rules: (machine: string) => KernelRules
@@ -68,9 +68,9 @@ export interface Outside {
   readonly filesElsewhere: (machine: string, path: string) => Files
 }
 
-export interface AtMachine extends AtClient {
+export interface AtMachine extends ClientContext {
   /** The network outside the machine. Lazy, because most facts do not need it. */
-  readonly outside?: () => Outside
+  readonly outside?: () => ClusterAccess
 }
 
 /**
@@ -79,69 +79,69 @@ export interface AtMachine extends AtClient {
  */
 export interface PodWorker {
   /** Runs the step that belongs to the worker's phase. */
-  readonly run: (turn: Turn, record: PodRecord) => PodRecord
+  readonly run: (ctx: NodeContext, record: PodRecord) => PodRecord
   /** Continues the current step once no container is stopping. */
-  readonly goOnAfterStopping: (turn: Turn, record: PodRecord) => PodRecord
+  readonly goOnAfterStopping: (ctx: NodeContext, record: PodRecord) => PodRecord
 }
 
-export interface Turn {
+export interface NodeContext {
   machine: Machine
   readonly at: AtMachine
-  readonly orders: Order<MachineFact>[]
+  readonly orders: Effect<MachineFact>[]
   readonly podWorker: PodWorker
 }
 
-export const recordOf = (turn: Turn, uid: string): PodRecord | undefined => recordIn(turn.machine, uid)
+export const recordOf = (ctx: NodeContext, uid: string): PodRecord | undefined => recordIn(ctx.machine, uid)
 
-export function keepRecord(turn: Turn, record: PodRecord): void {
+export function storeRecord(ctx: NodeContext, record: PodRecord): void {
   if (record.pod.metadata.uid === HOST) {
-    turn.machine = { ...turn.machine, host: record }
+    ctx.machine = { ...ctx.machine, host: record }
     return
   }
-  const pods = setSorted(turn.machine.pods, record.pod.metadata.uid, keptOf(record))
-  if (pods !== turn.machine.pods) turn.machine = { ...turn.machine, pods }
+  const pods = setSorted(ctx.machine.pods, record.pod.metadata.uid, toStoredPod(record))
+  if (pods !== ctx.machine.pods) ctx.machine = { ...ctx.machine, pods }
 }
 
-export function forgetRecord(turn: Turn, uid: string): void {
-  turn.machine = { ...turn.machine, pods: deleteSorted(turn.machine.pods, uid) }
+export function deleteRecord(ctx: NodeContext, uid: string): void {
+  ctx.machine = { ...ctx.machine, pods: deleteSorted(ctx.machine.pods, uid) }
 }
 
-export const after = (turn: Turn, delay: Millis, fact: MachineFact): void =>
-  void turn.orders.push({ do: 'after', delay, fact })
+export const scheduleAfter = (ctx: NodeContext, delay: Millis, fact: MachineFact): void =>
+  void ctx.orders.push({ do: 'after', delay, fact })
 
-export const at = (turn: Turn, due: Millis, fact: MachineFact): void =>
-  after(turn, Math.max(0, due - turn.at.now), fact)
+export const at = (ctx: NodeContext, due: Millis, fact: MachineFact): void =>
+  scheduleAfter(ctx, Math.max(0, due - ctx.at.now), fact)
 
 /** Records an Event. `argument` replaces `%s` in the message. */
 export const record = (
-  turn: Turn,
+  ctx: NodeContext,
   about: KubeObject,
   type: 'Normal' | 'Warning',
   reason: string,
   message: string,
   fieldPath = '',
-  filling?: string,
+  argument?: string,
 ): void =>
-  void turn.orders.push(
-    filling === undefined
+  void ctx.orders.push(
+    argument === undefined
       ? { do: 'record', about, type, reason, message, fieldPath }
-      : { do: 'record', about, type, reason, message, fieldPath, filling },
+      : { do: 'record', about, type, reason, message, fieldPath, filling: argument },
   )
 
 const RELIST_PERIOD: Millis = 1000
 
 /** The time of the next PLEG relist. */
-export function nextRelist(turn: Turn): Millis {
-  const phase = relistPhase(turn.machine.name, turn.at.draw)
-  return Math.floor((turn.at.now - phase) / RELIST_PERIOD + 1) * RELIST_PERIOD + phase
+export function nextRelist(ctx: NodeContext): Millis {
+  const phase = relistPhase(ctx.machine.name, ctx.at.draw)
+  return Math.floor((ctx.at.now - phase) / RELIST_PERIOD + 1) * RELIST_PERIOD + phase
 }
 
 /** The time of the last PLEG relist. */
-export const lastRelist = (turn: Turn): Millis => nextRelist(turn) - RELIST_PERIOD
+export const lastRelist = (ctx: NodeContext): Millis => nextRelist(ctx) - RELIST_PERIOD
 
 /** A duration within 25% of `middle`, rounded up so that it ends on the cluster's time quantum. */
-export function around({ at }: Turn, middle: Millis, ...purpose: readonly (string | number)[]): Millis {
+export function randomLatency({ at }: NodeContext, middle: Millis, ...purpose: readonly (string | number)[]): Millis {
   const end = at.now + Math.round(middle * (0.75 + 0.5 * at.draw('latency', ...purpose)))
-  const grain = grainOf(at.view.version?.('nodes').size ?? 0)
-  return Math.ceil(end / grain) * grain - at.now
+  const quantum = timeQuantumOf(at.view.version?.('nodes').size ?? 0)
+  return Math.ceil(end / quantum) * quantum - at.now
 }

@@ -1,24 +1,24 @@
 /** Hooks through which a configured scheduler adds extenders and opportunistic batching to the scheduling cycle. */
-import type { AtClient } from '../client/component.ts'
-import type { Outcome, Situation } from './attempt.ts'
-import type { Incoming } from './incoming.ts'
+import type { ClientContext } from '../client/component.ts'
+import type { CycleState, ScheduleOutcome } from './attempt.ts'
+import type { PodInfo } from './incoming.ts'
 import type { Candidate } from './preemption.ts'
 
 export interface Failed {
   readonly error: string
 }
 
-export interface Advice {
+export interface SchedulerHooks {
   /** Replaces the default `schedulePod`. */
-  readonly attempt: (situation: Situation, incoming: Incoming) => Outcome
+  readonly attempt: (situation: CycleState, incoming: PodInfo) => ScheduleOutcome
   /** Lets extenders filter the preemption candidates. */
   readonly spare: (
-    situation: Situation,
-    incoming: Incoming,
+    situation: CycleState,
+    incoming: PodInfo,
     candidates: readonly Candidate[],
   ) => readonly Candidate[] | Failed
 }
 
-export interface AtScheduler extends AtClient {
-  readonly advice?: Advice
+export interface SchedulerContext extends ClientContext {
+  readonly advice?: SchedulerHooks
 }

@@ -7,16 +7,16 @@
 import type { KubeObject } from '../api/object.ts'
 import { type LabelSelector, type Labels, matchesSelector, selectorOf } from '../api/selector.ts'
 import type { View } from '../client/controller.ts'
-import type { Looks } from './cache/footprint.ts'
-import type { PodAffinity, PodAffinityTerm, PreferredPods } from './objects.ts'
+import type { PodAttributes } from './cache/footprint.ts'
+import type { PodAffinity, PodAffinityTerm, WeightedPodAffinityTerm } from './objects.ts'
 
 const NO_TERMS: readonly PodAffinityTerm[] = []
-const NO_PREFERENCES: readonly PreferredPods[] = []
+const NO_PREFERENCES: readonly WeightedPodAffinityTerm[] = []
 
 export const requiredTerms = (affinity: PodAffinity | undefined): readonly PodAffinityTerm[] =>
   affinity?.requiredDuringSchedulingIgnoredDuringExecution ?? NO_TERMS
 
-export const preferredTerms = (affinity: PodAffinity | undefined): readonly PreferredPods[] =>
+export const preferredTerms = (affinity: PodAffinity | undefined): readonly WeightedPodAffinityTerm[] =>
   affinity?.preferredDuringSchedulingIgnoredDuringExecution ?? NO_PREFERENCES
 
 const NO_LABELS: Labels = {}
@@ -24,19 +24,26 @@ const NO_LABELS: Labels = {}
 export const namespaceLabels = (view: View, namespace: string): Labels =>
   view.get<KubeObject>('namespaces', namespace)?.metadata.labels ?? NO_LABELS
 
-const isEverything = (selector: LabelSelector): boolean => selectorOf(selector)?.length === 0
+const isEmptySelector = (selector: LabelSelector): boolean => selectorOf(selector)?.length === 0
 
-export type Seen = Pick<Looks, 'namespace' | 'labels'>
+export type TermTarget = Pick<PodAttributes, 'namespace' | 'labels'>
 
 /** A term without `namespaces` or `namespaceSelector` applies only to the namespace of the Pod that declares it. */
-function meansNamespace(term: PodAffinityTerm, home: string, namespace: string, labels: Labels): boolean {
+function matchesNamespace(term: PodAffinityTerm, ownNamespace: string, namespace: string, labels: Labels): boolean {
   const { namespaces, namespaceSelector } = term
-  if (!namespaces?.length && !namespaceSelector) return namespace === home
+  if (!namespaces?.length && !namespaceSelector) return namespace === ownNamespace
   if (namespaces?.includes(namespace)) return true
   return (
-    namespaceSelector !== undefined && (isEverything(namespaceSelector) || matchesSelector(namespaceSelector, labels))
+    namespaceSelector !== undefined &&
+    (isEmptySelector(namespaceSelector) || matchesSelector(namespaceSelector, labels))
   )
 }
 
-export const means = (term: PodAffinityTerm, home: string, seen: Seen, labelsOfItsNamespace: Labels): boolean =>
-  matchesSelector(term.labelSelector, seen.labels) && meansNamespace(term, home, seen.namespace, labelsOfItsNamespace)
+export const termMatches = (
+  term: PodAffinityTerm,
+  ownNamespace: string,
+  target: TermTarget,
+  targetNamespaceLabels: Labels,
+): boolean =>
+  matchesSelector(term.labelSelector, target.labels) &&
+  matchesNamespace(term, ownNamespace, target.namespace, targetNamespaceLabels)

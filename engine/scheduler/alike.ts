@@ -2,75 +2,73 @@
  * Pod equivalence classes. Pods from one template share their spec objects, so a value computed for one Pod can be
  * reused for the next if every field that affects scheduling is reference-equal.
  */
-import { forgetful } from '../std/remembered.ts'
+import { boundedWeakCache } from '../std/remembered.ts'
 import type { Container, Pod, PodSpec } from './objects.ts'
 
-function sameContainers(one: readonly Container[] | undefined, other: readonly Container[] | undefined): boolean {
-  if (one === other) return true
-  return (
-    one !== undefined && one.length === other?.length && one.every((container, at) => isSame(container, other[at]!))
-  )
+function sameContainers(a: readonly Container[] | undefined, b: readonly Container[] | undefined): boolean {
+  if (a === b) return true
+  return a !== undefined && a.length === b?.length && a.every((container, at) => isSameContainer(container, b[at]!))
 }
 
-const isSame = (one: Container, other: Container): boolean =>
-  one.image === other.image &&
-  one.resources === other.resources &&
-  one.ports === other.ports &&
-  one.restartPolicy === other.restartPolicy &&
-  one.restartPolicyRules === other.restartPolicyRules
+const isSameContainer = (a: Container, b: Container): boolean =>
+  a.image === b.image &&
+  a.resources === b.resources &&
+  a.ports === b.ports &&
+  a.restartPolicy === b.restartPolicy &&
+  a.restartPolicyRules === b.restartPolicyRules
 
-const wantTheSame = (one: PodSpec, other: PodSpec): boolean =>
-  one === other ||
-  (one.priority === other.priority &&
-    one.tolerations === other.tolerations &&
-    one.nodeSelector === other.nodeSelector &&
-    one.affinity === other.affinity &&
-    one.overhead === other.overhead &&
-    one.resources === other.resources &&
-    one.resourceClaims === other.resourceClaims &&
-    sameContainers(one.containers, other.containers) &&
-    sameContainers(one.initContainers, other.initContainers))
+const haveSameRequirements = (a: PodSpec, b: PodSpec): boolean =>
+  a === b ||
+  (a.priority === b.priority &&
+    a.tolerations === b.tolerations &&
+    a.nodeSelector === b.nodeSelector &&
+    a.affinity === b.affinity &&
+    a.overhead === b.overhead &&
+    a.resources === b.resources &&
+    a.resourceClaims === b.resourceClaims &&
+    sameContainers(a.containers, b.containers) &&
+    sameContainers(a.initContainers, b.initContainers))
 
 /** Whether two Pods with the same labels are equal in every field that the scheduler reads, except name and node. */
-const isAlike = (one: Pod, other: Pod): boolean =>
-  one.metadata.namespace === other.metadata.namespace &&
-  one.metadata.deletionTimestamp === other.metadata.deletionTimestamp &&
-  wantTheSame(one.spec, other.spec)
+const isEquivalent = (a: Pod, b: Pod): boolean =>
+  a.metadata.namespace === b.metadata.namespace &&
+  a.metadata.deletionTimestamp === b.metadata.deletionTimestamp &&
+  haveSameRequirements(a.spec, b.spec)
 
 /** Cached results for equivalent Pods. `pod` is the first member, which shares its spec with the other pending Pods. */
-interface Family {
+interface EquivalenceClass {
   readonly pod: Pod
   readonly answers: unknown[]
 }
 
-const families = forgetful<object, Family>()
+const classes = boundedWeakCache<object, EquivalenceClass>()
 
-function findFamily(pod: Pod): Family {
+function findClass(pod: Pod): EquivalenceClass {
   const key = pod.metadata.labels ?? pod.spec.containers
-  const known = families.get(key)
-  if (known && isAlike(known.pod, pod)) return known
-  const fresh: Family = { pod, answers: [] }
-  families.set(key, fresh)
+  const cached = classes.get(key)
+  if (cached && isEquivalent(cached.pod, pod)) return cached
+  const fresh: EquivalenceClass = { pod, answers: [] }
+  classes.set(key, fresh)
   return fresh
 }
 
 /** One-entry cache: a scheduling cycle looks up the same Pod many times. */
-let last: { readonly pod: Pod; readonly family: Family } | undefined
+let last: { readonly pod: Pod; readonly family: EquivalenceClass } | undefined
 
 /** Returns the same object for equivalent Pods, until a different Pod with the same labels replaces the entry. */
-export function familyOf(pod: Pod): Family {
-  if (last?.pod !== pod) last = { pod, family: findFamily(pod) }
+export function equivalenceClassOf(pod: Pod): EquivalenceClass {
+  if (last?.pod !== pod) last = { pod, family: findClass(pod) }
   return last.family
 }
 
-let questions = 0
+let nextMemoIndex = 0
 
 /** Memoizes `compute` per equivalence class. The result must not depend on the Pod's name, node or status. */
-export function rememberedForAlike<Answer>(compute: (pod: Pod) => Answer): (pod: Pod) => Answer {
-  const question = questions++
+export function memoizeByEquivalence<Answer>(compute: (pod: Pod) => Answer): (pod: Pod) => Answer {
+  const memoIndex = nextMemoIndex++
   return (pod) => {
-    const { answers } = familyOf(pod)
-    answers[question] ??= compute(pod)
-    return answers[question] as Answer
+    const { answers } = equivalenceClassOf(pod)
+    answers[memoIndex] ??= compute(pod)
+    return answers[memoIndex] as Answer
   }
 }

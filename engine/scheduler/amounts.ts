@@ -5,10 +5,10 @@
  * Upstream: pkg/scheduler/framework/types.go (Resource), staging/src/k8s.io/apimachinery/pkg/api/resource
  */
 import { milliValueOfQuantity, quantityOf, valueOfQuantity } from '../std/quantity.ts'
-import { rememberedByText } from '../std/remembered.ts'
+import { memoizeByString } from '../std/remembered.ts'
 import type { Quantities } from './objects.ts'
 
-export interface Amounts {
+export interface Resources {
   /** Millicores. */
   readonly cpu: number
   /** Bytes. */
@@ -19,62 +19,63 @@ export interface Amounts {
   readonly others: Readonly<Record<string, number>>
 }
 
-const NO_OTHERS: Readonly<Record<string, number>> = {}
+const NO_SCALARS: Readonly<Record<string, number>> = {}
 
-export const NOTHING: Amounts = { cpu: 0, memory: 0, ephemeralStorage: 0, others: NO_OTHERS }
+export const ZERO_RESOURCES: Resources = { cpu: 0, memory: 0, ephemeralStorage: 0, others: NO_SCALARS }
 
-const readMilli = rememberedByText((text) => milliValueOfQuantity(quantityOf(text)))
-const readWhole = rememberedByText((text) => valueOfQuantity(quantityOf(text)))
+const parseMilli = memoizeByString((text) => milliValueOfQuantity(quantityOf(text)))
+const parseWhole = memoizeByString((text) => valueOfQuantity(quantityOf(text)))
 
-export const milliUnits = (quantity: string | number): number => readMilli(String(quantity))
-export const wholeUnits = (quantity: string | number): number => readWhole(String(quantity))
+export const milliUnits = (quantity: string | number): number => parseMilli(String(quantity))
+export const wholeUnits = (quantity: string | number): number => parseWhole(String(quantity))
 
 export const unitsOf = (resource: string, quantity: string | number): number =>
   resource === 'cpu' ? milliUnits(quantity) : wholeUnits(quantity)
 
-const OWN_FIELD: ReadonlySet<string> = new Set(['cpu', 'memory', 'ephemeral-storage', 'pods'])
+const NON_SCALAR_RESOURCES: ReadonlySet<string> = new Set(['cpu', 'memory', 'ephemeral-storage', 'pods'])
 
-export type Numbers = Readonly<Record<string, number>>
+export type ResourceValues = Readonly<Record<string, number>>
 
-export function numbersOf(quantities: Quantities | undefined): Numbers {
+export function parseResourceList(quantities: Quantities | undefined): ResourceValues {
   const numbers: Record<string, number> = {}
   for (const resource in quantities) numbers[resource] = unitsOf(resource, quantities[resource]!)
   return numbers
 }
 
-function othersOf(numbers: Numbers): Numbers {
+function scalarsOf(numbers: ResourceValues): ResourceValues {
   let others: Record<string, number> | undefined
-  for (const resource in numbers) if (!OWN_FIELD.has(resource)) (others ??= {})[resource] = numbers[resource]!
-  return others ?? NO_OTHERS
+  for (const resource in numbers)
+    if (!NON_SCALAR_RESOURCES.has(resource)) (others ??= {})[resource] = numbers[resource]!
+  return others ?? NO_SCALARS
 }
 
-export const amountsOf = (numbers: Numbers): Amounts => ({
+export const resourcesOf = (numbers: ResourceValues): Resources => ({
   cpu: numbers['cpu'] ?? 0,
   memory: numbers['memory'] ?? 0,
   ephemeralStorage: numbers['ephemeral-storage'] ?? 0,
-  others: othersOf(numbers),
+  others: scalarsOf(numbers),
 })
 
-function addOthers(a: Numbers, b: Numbers, sign: 1 | -1): Numbers {
-  if (b === NO_OTHERS) return a
+function addScalars(a: ResourceValues, b: ResourceValues, sign: 1 | -1): ResourceValues {
+  if (b === NO_SCALARS) return a
   const sum: Record<string, number> = { ...a }
   for (const resource in b) sum[resource] = (sum[resource] ?? 0) + sign * b[resource]!
   return sum
 }
 
-export const addAmounts = (a: Amounts, b: Amounts, sign: 1 | -1 = 1): Amounts => ({
+export const addResources = (a: Resources, b: Resources, sign: 1 | -1 = 1): Resources => ({
   cpu: a.cpu + sign * b.cpu,
   memory: a.memory + sign * b.memory,
   ephemeralStorage: a.ephemeralStorage + sign * b.ephemeralStorage,
-  others: addOthers(a.others, b.others, sign),
+  others: addScalars(a.others, b.others, sign),
 })
 
 /** Looks up a resource by its API name. */
-export function amountOf(amounts: Amounts, resource: string): number {
-  if (resource === 'cpu') return amounts.cpu
-  if (resource === 'memory') return amounts.memory
-  return resource === 'ephemeral-storage' ? amounts.ephemeralStorage : (amounts.others[resource] ?? 0)
+export function resourceValue(resources: Resources, resource: string): number {
+  if (resource === 'cpu') return resources.cpu
+  if (resource === 'memory') return resources.memory
+  return resource === 'ephemeral-storage' ? resources.ephemeralStorage : (resources.others[resource] ?? 0)
 }
 
-export const isNothing = ({ cpu, memory, ephemeralStorage, others }: Amounts): boolean =>
+export const isZero = ({ cpu, memory, ephemeralStorage, others }: Resources): boolean =>
   cpu === 0 && memory === 0 && ephemeralStorage === 0 && Object.keys(others).length === 0

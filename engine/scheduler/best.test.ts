@@ -1,17 +1,17 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { best } from './best.ts'
+import { selectHost } from './best.ts'
 
 test('ties are broken by heap order', () => {
-  expect(best([471, 471, 471, 471, 471])).toBe(0)
-  expect(best([469, 471, 471, 471, 471])).toBe(1)
-  expect(best([469, 469, 471, 471, 471])).toBe(3)
+  expect(selectHost([471, 471, 471, 471, 471])).toBe(0)
+  expect(selectHost([469, 471, 471, 471, 471])).toBe(1)
+  expect(selectHost([469, 469, 471, 471, 471])).toBe(3)
 })
 
 /** Reference implementation: builds a real heap, as upstream does, and returns its root. */
 function topOfHeap(scores: readonly number[]): number {
   const heap = scores.map((_, index) => index)
-  const score = (place: number) => scores[heap[place]!] ?? Number.NEGATIVE_INFINITY
+  const score = (position: number) => scores[heap[position]!] ?? Number.NEGATIVE_INFINITY
   const sink = (parent: number): void => {
     const left = 2 * parent + 1
     const child = score(left + 1) > score(left) ? left + 1 : left
@@ -28,7 +28,7 @@ function topOfHeap(scores: readonly number[]): number {
 test('the selected node is the root of a max-heap of the scores', () => {
   fc.assert(
     fc.property(fc.array(fc.nat(5), { minLength: 1, maxLength: 200 }), (scores) => {
-      expect(best(scores)).toBe(topOfHeap(scores))
+      expect(selectHost(scores)).toBe(topOfHeap(scores))
     }),
   )
 })

@@ -7,34 +7,34 @@
  */
 
 /** The pre-order rank of each heap position. The relative order of two positions does not depend on the heap size. */
-let passed = walk(1023)
+let cachedRanks = preorderRanks(1023)
 
-function walk(size: number): Int32Array {
+function preorderRanks(size: number): Int32Array {
   const order = new Int32Array(size)
   let next = 0
-  const pass = (place: number): void => {
-    if (place >= size) return
-    order[place] = next++
-    pass(2 * place + 1)
-    pass(2 * place + 2)
+  const visit = (position: number): void => {
+    if (position >= size) return
+    order[position] = next++
+    visit(2 * position + 1)
+    visit(2 * position + 2)
   }
-  pass(0)
+  visit(0)
   return order
 }
 
 /** Returns the ranks of at least `count` positions. The lowest rank wins a tie. */
-export function turnsOf(count: number): Int32Array {
-  if (passed.length < count) passed = walk(2 * count + 1)
-  return passed
+export function tieBreakRanks(count: number): Int32Array {
+  if (cachedRanks.length < count) cachedRanks = preorderRanks(2 * count + 1)
+  return cachedRanks
 }
 
 /** Returns the index of the winning score. */
-export function best(scores: ArrayLike<number>, count: number = scores.length): number {
-  const turns = turnsOf(count)
+export function selectHost(scores: ArrayLike<number>, count: number = scores.length): number {
+  const ranks = tieBreakRanks(count)
   let top = 0
   for (let i = 1; i < count; i++) {
-    const better = scores[i]! - scores[top]!
-    if (better > 0 || (better === 0 && turns[i]! < turns[top]!)) top = i
+    const difference = scores[i]! - scores[top]!
+    if (difference > 0 || (difference === 0 && ranks[i]! < ranks[top]!)) top = i
   }
   return top
 }

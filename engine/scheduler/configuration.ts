@@ -6,14 +6,14 @@
  * plugins at extension points other than multiPoint, filter, score and postFilter. `unsupported` reports the ignored
  * settings.
  */
-export interface PluginChoice {
+export interface PluginEntry {
   readonly name: string
   readonly weight?: number
 }
 
 export interface PluginSet {
-  readonly enabled?: readonly PluginChoice[]
-  readonly disabled?: readonly PluginChoice[]
+  readonly enabled?: readonly PluginEntry[]
+  readonly disabled?: readonly PluginEntry[]
 }
 
 export interface ProfileConfiguration {
@@ -49,9 +49,9 @@ export interface Configuration {
   readonly extenders?: readonly Extender[]
 }
 
-const FOLLOWED_POINTS: ReadonlySet<string> = new Set(['multiPoint', 'filter', 'score', 'postFilter'])
+const SUPPORTED_EXTENSION_POINTS: ReadonlySet<string> = new Set(['multiPoint', 'filter', 'score', 'postFilter'])
 
-const FOLLOWED_SETTINGS: ReadonlySet<string> = new Set([
+const CONFIGURABLE_PLUGINS: ReadonlySet<string> = new Set([
   'InterPodAffinity',
   'NodeAffinity',
   'NodeResourcesBalancedAllocation',
@@ -63,9 +63,9 @@ const FOLLOWED_SETTINGS: ReadonlySet<string> = new Set([
 export const unsupported = ({ profiles = [] }: Configuration): readonly string[] =>
   profiles.flatMap(({ plugins = {}, pluginConfig = [] }) => [
     ...Object.keys(plugins)
-      .filter((point) => !FOLLOWED_POINTS.has(point))
+      .filter((point) => !SUPPORTED_EXTENSION_POINTS.has(point))
       .map((point) => `plugins of the extension point ${point} are not modelled`),
     ...pluginConfig
-      .filter(({ name }) => !FOLLOWED_SETTINGS.has(name))
+      .filter(({ name }) => !CONFIGURABLE_PLUGINS.has(name))
       .map(({ name }) => `settings of the plugin ${name} are not modelled`),
   ])

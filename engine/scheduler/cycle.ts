@@ -7,132 +7,149 @@
 
 import type { View } from '../client/controller.ts'
 import { deleteSorted, setSorted } from '../std/sorted.ts'
-import type { AtScheduler } from './advice.ts'
-import { attempt, type Fit, type Situation, type Unfit } from './attempt.ts'
-import { footprintOf } from './cache/footprint.ts'
-import { assume } from './cache/snapshot.ts'
-import { beginEviction } from './eviction.ts'
-import { fail, type Step } from './failure.ts'
-import { type Incoming, incomingOf } from './incoming.ts'
+import type { SchedulerContext } from './advice.ts'
+import { type CycleState, type FitError, type ScheduleResult, schedulePod } from './attempt.ts'
+import { cachedPodOf } from './cache/footprint.ts'
+import { assumePod } from './cache/snapshot.ts'
+import { prepareCandidate } from './eviction.ts'
+import { handleSchedulingFailure, type Step } from './failure.ts'
+import { type PodInfo, podInfoOf } from './incoming.ts'
 import type { Pod } from './objects.ts'
-import { bind, type Orders, recordFailed } from './orders.ts'
-import { claimsDevices, NOTHING_TO_DEALLOCATE } from './plugins/dynamic-resources.ts'
+import { bind, type Effects, recordFailed } from './orders.ts'
+import { hasResourceClaims, NOTHING_TO_DEALLOCATE } from './plugins/dynamic-resources.ts'
 import { hasVolumes } from './plugins/volumes.ts'
 import type { Candidate } from './preemption.ts'
 import { DEFAULT_PREEMPTION, DYNAMIC_RESOURCES, type Profile } from './profile.ts'
-import { type QueuedPod, takePod } from './queue.ts'
-import { countReasons, noNodesText, tallyOfReasons } from './refusal.ts'
-import { giveBack, reserve, withReserved } from './reserving.ts'
-import { makeRoom } from './room.ts'
+import { popPod, type QueuedPod } from './queue.ts'
+import { countReasons, formatNoNodesAvailable, formatReasonCounts } from './refusal.ts'
+import { deallocateClaims, reserve, withAssumedObjects } from './reserving.ts'
+import { tryPreemption } from './room.ts'
 import type { Scheduler } from './slice.ts'
 import { profileOf } from './waking.ts'
 
 /** Assumes the Pod and binds it, after reserving its volumes and devices if it has any. */
-function bound(slice: Scheduler, incoming: Incoming, { node, slot, start }: Fit, view: View): Step {
-  const { key, pod } = incoming
+function assumeAndBind(slice: Scheduler, podInfo: PodInfo, { node, slot, start }: ScheduleResult, view: View): Step {
+  const { key, pod } = podInfo
   const nominations = slice.nominations.size > 0 ? deleteSorted(slice.nominations, key) : slice.nominations
-  const snapshot = assume(slice.snapshot, key, node, footprintOf(pod), slot)
+  const snapshot = assumePod(slice.snapshot, key, node, cachedPodOf(pod), slot)
   const placed = { ...slice, start, nominations, snapshot }
-  const bringsSomething = slice.classes || claimsDevices(pod) || hasVolumes(pod)
-  const reserved = bringsSomething ? reserve(placed, incoming, node, view) : undefined
+  const needsReserve = slice.classes || hasResourceClaims(pod) || hasVolumes(pod)
+  const reserved = needsReserve ? reserve(placed, podInfo, node, view) : undefined
   return reserved ?? [placed, [bind(pod, key, node)]]
 }
 
 /** `0/3 nodes are available: 1 Insufficient cpu, 2 node(s) were unschedulable.` */
-export function unfitText(nodes: number, { beforehand, verdicts, absent }: Unfit): string {
-  if (beforehand) return noNodesText(nodes, beforehand.refusal.reasons.join(', '))
+export function formatFitError(nodes: number, { beforehand, verdicts, absent }: FitError): string {
+  if (beforehand) return formatNoNodesAvailable(nodes, beforehand.refusal.reasons.join(', '))
   const counts = new Map<string, number>()
   for (const { refusal } of verdicts.values()) countReasons(counts, refusal, 1)
   if (absent) countReasons(counts, absent.refusal, nodes - verdicts.size)
-  return noNodesText(nodes, tallyOfReasons(counts))
+  return formatNoNodesAvailable(nodes, formatReasonCounts(counts))
 }
 
 /** The result of PostFilter: a preemption candidate, or a message explaining why there is none. */
-interface Remedy {
+interface PostFilterResult {
   readonly candidate?: Candidate
   readonly says: string
   /** Clear the Pod's nominated node. */
   readonly forgets?: boolean
-  readonly orders?: Orders | undefined
+  readonly orders?: Effects | undefined
 }
 
-function remedy(situation: Situation, incoming: Incoming, unfit: Unfit, at: AtScheduler): Remedy {
-  const { postFilters } = situation.profile
-  const { beforehand } = unfit
+function runPostFilterPlugins(
+  state: CycleState,
+  podInfo: PodInfo,
+  fitError: FitError,
+  at: SchedulerContext,
+): PostFilterResult {
+  const { postFilters } = state.profile
+  const { beforehand } = fitError
   // If an earlier PreFilter plugin rejected the Pod, the PostFilter plugins find no cycle state. DynamicResources runs
   // last, so the state exists if it rejected the Pod.
   if (beforehand && beforehand.plugin !== DYNAMIC_RESOURCES) return { says: postFilters.length > 0 ? 'not found' : '' }
-  const { says, orders }: Remedy =
-    situation.profile.claims && !beforehand ? giveBack(situation, incoming.pod, unfit) : { says: NOTHING_TO_DEALLOCATE }
-  const said = postFilters.includes(DYNAMIC_RESOURCES) ? [says] : []
-  if (!postFilters.includes(DEFAULT_PREEMPTION)) return { says: said.join(), orders }
-  const tried = makeRoom(situation, incoming, unfit, at)
-  if ('candidate' in tried) return { candidate: tried.candidate, says: '', orders }
-  const all = [...(tried.failed ? [] : said), `preemption: ${tried.says}`]
-  return { says: all.join(', '), forgets: tried.eligible, orders }
+  const { says: message, orders: effects }: PostFilterResult =
+    state.profile.claims && !beforehand
+      ? deallocateClaims(state, podInfo.pod, fitError)
+      : { says: NOTHING_TO_DEALLOCATE }
+  const messages = postFilters.includes(DYNAMIC_RESOURCES) ? [message] : []
+  if (!postFilters.includes(DEFAULT_PREEMPTION)) return { says: messages.join(), orders: effects }
+  const preemption = tryPreemption(state, podInfo, fitError, at)
+  if ('candidate' in preemption) return { candidate: preemption.candidate, says: '', orders: effects }
+  const all = [...(preemption.failed ? [] : messages), `preemption: ${preemption.says}`]
+  return { says: all.join(', '), forgets: preemption.eligible, orders: effects }
 }
 
-function promise(slice: Scheduler, { key, priority }: Incoming, node: string): Scheduler {
+function setNomination(slice: Scheduler, { key, priority }: PodInfo, node: string): Scheduler {
   const nominations = node
     ? setSorted(slice.nominations, key, { node, priority })
     : deleteSorted(slice.nominations, key)
   return { ...slice, nominations }
 }
 
-function miss(
+function handleFitError(
   slice: Scheduler,
   queued: QueuedPod,
-  situation: Situation,
-  incoming: Incoming,
-  unfit: Unfit,
-  at: AtScheduler,
+  state: CycleState,
+  podInfo: PodInfo,
+  fitError: FitError,
+  at: SchedulerContext,
 ): Step {
   const { view } = at
-  if (unfit.error !== undefined)
-    return fail(slice, queued, incoming.pod, { reason: 'SchedulerError', message: unfit.error, refusedBy: [] }, view)
-  const { candidate, says, forgets, orders = [] } = remedy(situation, incoming, unfit, at)
-  const text = unfitText(situation.snapshot.facts.size, unfit)
-  const failure = { reason: 'Unschedulable', message: says ? `${text} ${says}` : text, refusedBy: unfit.refusedBy }
-  const searched = { ...slice, start: unfit.start }
+  if (fitError.error !== undefined)
+    return handleSchedulingFailure(
+      slice,
+      queued,
+      podInfo.pod,
+      { reason: 'SchedulerError', message: fitError.error, refusedBy: [] },
+      view,
+    )
+  const { candidate, says: message, forgets, orders: effects = [] } = runPostFilterPlugins(state, podInfo, fitError, at)
+  const text = formatFitError(state.snapshot.facts.size, fitError)
+  const failure = {
+    reason: 'Unschedulable',
+    message: message ? `${text} ${message}` : text,
+    refusedBy: fitError.refusedBy,
+  }
+  const searched = { ...slice, start: fitError.start }
   const [evicting, evictions] = candidate
-    ? beginEviction(searched, incoming.pod, incoming.key, candidate, view)
+    ? prepareCandidate(searched, podInfo.pod, podInfo.key, candidate, view)
     : [searched, []]
   const nominated = candidate?.node ?? (forgets ? '' : undefined)
-  const promised = nominated === undefined ? evicting : promise(evicting, incoming, nominated)
-  const [waiting, told] = fail(promised, queued, incoming.pod, failure, view, nominated)
-  return [waiting, [...orders, ...evictions, ...told]]
+  const withNomination = nominated === undefined ? evicting : setNomination(evicting, podInfo, nominated)
+  const [waiting, reports] = handleSchedulingFailure(withNomination, queued, podInfo.pod, failure, view, nominated)
+  return [waiting, [...effects, ...evictions, ...reports]]
 }
 
 const NO_NODES = { reason: 'Unschedulable', message: 'no nodes available to schedule pods', refusedBy: [] }
 
-export const situationOf = (slice: Scheduler, profile: Profile, view: View): Situation => ({
+export const cycleStateOf = (slice: Scheduler, profile: Profile, view: View): CycleState => ({
   profile,
-  view: slice.reservations.size > 0 ? withReserved(view, slice.reservations) : view,
+  view: slice.reservations.size > 0 ? withAssumedObjects(view, slice.reservations) : view,
   snapshot: slice.snapshot,
   services: slice.services,
   nominations: slice.nominations,
   start: slice.start,
 })
 
-function tryPod(slice: Scheduler, queued: QueuedPod, pod: Pod, at: AtScheduler): Step {
+function schedulingCycle(slice: Scheduler, queued: QueuedPod, pod: Pod, at: SchedulerContext): Step {
   const { view } = at
   const profile = profileOf(slice, pod)!
-  if (slice.snapshot.facts.size === 0) return fail(slice, queued, pod, NO_NODES, view)
-  const situation = situationOf(slice, profile, view)
-  const incoming = incomingOf(pod, queued.key)
-  const outcome = at.advice ? at.advice.attempt(situation, incoming) : attempt(situation, incoming)
+  if (slice.snapshot.facts.size === 0) return handleSchedulingFailure(slice, queued, pod, NO_NODES, view)
+  const state = cycleStateOf(slice, profile, view)
+  const podInfo = podInfoOf(pod, queued.key)
+  const outcome = at.advice ? at.advice.attempt(state, podInfo) : schedulePod(state, podInfo)
   return outcome.fits
-    ? bound(slice, incoming, outcome, situation.view)
-    : miss(slice, queued, situation, incoming, outcome, at)
+    ? assumeAndBind(slice, podInfo, outcome, state.view)
+    : handleFitError(slice, queued, state, podInfo, outcome, at)
 }
 
-export function runCycle(slice: Scheduler, at: AtScheduler): Step {
-  const taken = takePod(slice.queue)
+export function scheduleOne(slice: Scheduler, at: SchedulerContext): Step {
+  const taken = popPod(slice.queue)
   if (!taken) return [slice, []]
   const { queue, queued } = taken
   const pod = at.view.get<Pod>('pods', queued.key)
   const popped = { ...slice, queue }
   if (!pod || pod.metadata.uid !== queued.uid || pod.spec.nodeName) return [popped, []]
   if (pod.metadata.deletionTimestamp) return [popped, [recordFailed(pod, `skip schedule deleting pod: ${queued.key}`)]]
-  return tryPod(popped, queued, pod, at)
+  return schedulingCycle(popped, queued, pod, at)
 }

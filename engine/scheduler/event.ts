@@ -4,7 +4,7 @@
  * Upstream: pkg/scheduler/framework/events.go, staging/src/k8s.io/kube-scheduler/framework/types.go
  */
 import type { KubeObject } from '../api/object.ts'
-import type { NodeFacts } from './cache/node-facts.ts'
+import type { NodeInfo } from './cache/node-facts.ts'
 import type { Pod } from './objects.ts'
 
 export type NodeChange =
@@ -29,8 +29,8 @@ export type PodChange =
 export interface NodeEvent {
   readonly of: 'Node'
   readonly change: NodeChange
-  readonly before?: NodeFacts
-  readonly after?: NodeFacts
+  readonly before?: NodeInfo
+  readonly after?: NodeInfo
 }
 
 export interface PodEvent {
@@ -41,7 +41,7 @@ export interface PodEvent {
 }
 
 /** Storage and DRA kinds that affect scheduling. */
-export type Belonging =
+export type StorageOrDeviceKind =
   | 'PersistentVolumeClaim'
   | 'PersistentVolume'
   | 'StorageClass'
@@ -52,16 +52,16 @@ export type Belonging =
   | 'ResourceSlice'
   | 'DeviceClass'
 
-export interface BelongingEvent {
-  readonly of: Belonging
+export interface StorageOrDeviceEvent {
+  readonly of: StorageOrDeviceKind
   readonly change: 'Add' | 'Update' | 'Delete'
   readonly before?: KubeObject
   readonly after?: KubeObject
 }
 
-export type Event = NodeEvent | PodEvent
+export type NodeOrPodEvent = NodeEvent | PodEvent
 
-export type News = Event | BelongingEvent
+export type ClusterEvent = NodeOrPodEvent | StorageOrDeviceEvent
 
 const GROUPS: Readonly<Record<string, string>> = {
   StorageClass: 'storage',
@@ -74,9 +74,10 @@ const GROUPS: Readonly<Record<string, string>> = {
 }
 
 /** `NodeUpdateNodeTaint`, `AssignedPodDelete`, `storage.k8s.io/StorageClassAdd` */
-export const eventName = ({ of, change }: News): string => `${GROUPS[of] ? `${GROUPS[of]}.k8s.io/` : ''}${of}${change}`
+export const eventName = ({ of, change }: ClusterEvent): string =>
+  `${GROUPS[of] ? `${GROUPS[of]}.k8s.io/` : ''}${of}${change}`
 
-const NODE_CHANGES: readonly (readonly [NodeChange, (keyof NodeFacts)[]])[] = [
+const NODE_CHANGES: readonly (readonly [NodeChange, (keyof NodeInfo)[]])[] = [
   ['UpdateNodeAllocatable', ['allocatable', 'allowedPods']],
   ['UpdateNodeLabel', ['labels']],
   ['UpdateNodeTaint', ['taints', 'unschedulable']],
@@ -84,7 +85,7 @@ const NODE_CHANGES: readonly (readonly [NodeChange, (keyof NodeFacts)[]])[] = [
 ]
 
 /** Splits a Node update into events, in upstream's order. */
-export const nodeEvents = (before: NodeFacts, after: NodeFacts): readonly Event[] =>
+export const nodeEvents = (before: NodeInfo, after: NodeInfo): readonly NodeOrPodEvent[] =>
   NODE_CHANGES.filter(([, fields]) => fields.some((field) => before[field] !== after[field])).map(([change]) => ({
     of: 'Node',
     change,
@@ -92,32 +93,32 @@ export const nodeEvents = (before: NodeFacts, after: NodeFacts): readonly Event[
     after,
   }))
 
-const sameText = (a: unknown, b: unknown): boolean => a === b || JSON.stringify(a) === JSON.stringify(b)
+const sameJson = (a: unknown, b: unknown): boolean => a === b || JSON.stringify(a) === JSON.stringify(b)
 
 function scaledDown(before: Pod, after: Pod): boolean {
   if (before.spec.containers === after.spec.containers && before.spec.resources === after.spec.resources) return false
-  return !sameText(resourcesOf(before), resourcesOf(after))
+  return !sameJson(resourcesOf(before), resourcesOf(after))
 }
 
 const resourcesOf = ({ spec }: Pod): unknown => [spec.resources, spec.containers.map(({ resources }) => resources)]
 
 /** The ResourceClaims generated from the Pod's templates. */
-export const madeClaimsOf = ({ status }: Pod): unknown => status?.resourceClaimStatuses
+export const generatedClaimsOf = ({ status }: Pod): unknown => status?.resourceClaimStatuses
 
 const POD_CHANGES: readonly (readonly [PodChange, (before: Pod, after: Pod) => boolean])[] = [
-  ['UpdatePodLabel', (before, after) => !sameText(before.metadata.labels, after.metadata.labels)],
+  ['UpdatePodLabel', (before, after) => !sameJson(before.metadata.labels, after.metadata.labels)],
   ['UpdatePodScaleDown', scaledDown],
   [
     'UpdatePodSchedulingGatesEliminated',
     (before, after) =>
       (before.spec.schedulingGates ?? []).length > 0 && (after.spec.schedulingGates ?? []).length === 0,
   ],
-  ['UpdatePodToleration', (before, after) => !sameText(before.spec.tolerations, after.spec.tolerations)],
-  ['UpdatePodGeneratedResourceClaim', (before, after) => madeClaimsOf(before) !== madeClaimsOf(after)],
+  ['UpdatePodToleration', (before, after) => !sameJson(before.spec.tolerations, after.spec.tolerations)],
+  ['UpdatePodGeneratedResourceClaim', (before, after) => generatedClaimsOf(before) !== generatedClaimsOf(after)],
 ]
 
 /** Classifies a Pod update. Any other change is a generic `Update`. */
 export function podChanges(before: Pod, after: Pod): readonly PodChange[] {
-  const changes = POD_CHANGES.filter(([, happened]) => happened(before, after)).map(([change]) => change)
+  const changes = POD_CHANGES.filter(([, hasChanged]) => hasChanged(before, after)).map(([change]) => change)
   return changes.length > 0 ? changes : ['Update']
 }

@@ -8,7 +8,7 @@ import type { Key } from '../api/object.ts'
 import type { View } from '../client/controller.ts'
 import { deleteSorted, getSorted, setSorted, sortedEntries } from '../std/sorted.ts'
 import type { Pod } from './objects.ts'
-import { clearNomination, deletePod, evictionTag, type Orders, recordPreempted, writeStatus } from './orders.ts'
+import { clearNomination, deletePod, type Effects, evictionTag, recordPreempted, writeStatus } from './orders.ts'
 import type { Candidate, Victim } from './preemption.ts'
 import type { Scheduler } from './slice.ts'
 
@@ -18,49 +18,54 @@ const DISRUPTED = {
   reason: 'PreemptionByScheduler',
 } as const
 
-function evict(pod: Pod, preemptor: Pod, key: Key, node: string, view: View): Orders {
+function evict(pod: Pod, preemptor: Pod, key: Key, node: string, view: View): Effects {
   if (pod.metadata.deletionTimestamp) return []
   const schedulerName = preemptor.spec.schedulerName ?? 'default-scheduler'
   const message = `${schedulerName}: preempting to accommodate a higher priority pod`
-  const marks = writeStatus(pod, view, { ...DISRUPTED, message })
-  return [...marks, deletePod(pod, evictionTag(key)), recordPreempted(pod, preemptor, node)]
+  const statusPatches = writeStatus(pod, view, { ...DISRUPTED, message })
+  return [...statusPatches, deletePod(pod, evictionTag(key)), recordPreempted(pod, preemptor, node)]
 }
 
 /** Clears the nominations of lower-priority Pods on the same node. */
-function withdrawPromises(slice: Scheduler, node: string, priority: number, view: View): readonly [Scheduler, Orders] {
-  const losers = sortedEntries(slice.nominations).filter(
-    ([, promise]) => promise.node === node && promise.priority < priority,
+function clearLowerPriorityNominations(
+  slice: Scheduler,
+  node: string,
+  priority: number,
+  view: View,
+): readonly [Scheduler, Effects] {
+  const lowerPriority = sortedEntries(slice.nominations).filter(
+    ([, nomination]) => nomination.node === node && nomination.priority < priority,
   )
-  const nominations = losers.reduce((left, [key]) => deleteSorted(left, key), slice.nominations)
-  const orders = losers.flatMap(([key]) => {
+  const nominations = lowerPriority.reduce((remaining, [key]) => deleteSorted(remaining, key), slice.nominations)
+  const effects = lowerPriority.flatMap(([key]) => {
     const pod = view.get<Pod>('pods', key)
     return pod?.status?.nominatedNodeName ? [clearNomination(pod)] : []
   })
-  return [{ ...slice, nominations }, orders]
+  return [{ ...slice, nominations }, effects]
 }
 
-const isStaying = ({ pod }: Victim): boolean => pod.metadata.deletionTimestamp === undefined
+const isNotTerminating = ({ pod }: Victim): boolean => pod.metadata.deletionTimestamp === undefined
 
-export function beginEviction(
+export function prepareCandidate(
   slice: Scheduler,
   preemptor: Pod,
   key: Key,
   { node, victims }: Candidate,
   view: View,
-): readonly [Scheduler, Orders] {
-  const staying = victims.filter(isStaying)
-  const last = staying.at(-1)
-  const others = staying.slice(0, -1)
+): readonly [Scheduler, Effects] {
+  const toEvict = victims.filter(isNotTerminating)
+  const last = toEvict.at(-1)
+  const others = toEvict.slice(0, -1)
   if (!last) return [slice, []]
-  const [freed, withdrawn] = withdrawPromises(slice, node, preemptor.spec.priority ?? 0, view)
+  const [freed, withdrawn] = clearLowerPriorityNominations(slice, node, preemptor.spec.priority ?? 0, view)
   if (others.length === 0) return [freed, [...withdrawn, ...evict(last.pod, preemptor, key, node, view)]]
   const eviction = { awaited: others.length, last: { key: last.key, uid: last.pod.metadata.uid }, node }
-  const orders = others.flatMap(({ pod }) => evict(pod, preemptor, key, node, view))
-  return [{ ...freed, evictions: setSorted(freed.evictions, key, eviction) }, [...withdrawn, ...orders]]
+  const effects = others.flatMap(({ pod }) => evict(pod, preemptor, key, node, view))
+  return [{ ...freed, evictions: setSorted(freed.evictions, key, eviction) }, [...withdrawn, ...effects]]
 }
 
 /** Handles the response to a victim's deletion. After the final response, it evicts the last victim. */
-export function evictionAnswered(slice: Scheduler, key: Key, view: View): readonly [Scheduler, Orders] {
+export function handleEvictionResponse(slice: Scheduler, key: Key, view: View): readonly [Scheduler, Effects] {
   const eviction = getSorted(slice.evictions, key)
   if (!eviction) return [slice, []]
   if (eviction.awaited > 1) {

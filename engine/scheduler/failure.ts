@@ -2,18 +2,24 @@
 
 import type { Key } from '../api/object.ts'
 import type { View } from '../client/controller.ts'
-import { unassume } from './cache/snapshot.ts'
+import { forgetPod } from './cache/snapshot.ts'
 import { priorityOf } from './incoming.ts'
 import type { Pod } from './objects.ts'
-import { type Orders, recordFailed, writeStatus } from './orders.ts'
+import { type Effects, recordFailed, writeStatus } from './orders.ts'
 import { type QueuedPod, withPod } from './queue.ts'
 import { backoffLimits, type Scheduler } from './slice.ts'
-import { requeue, wake } from './waking.ts'
+import { moveAllToActiveOrBackoffQueue, requeue } from './waking.ts'
 
-export type Step = readonly [Scheduler, Orders]
+export type Step = readonly [Scheduler, Effects]
 
 /** Requeues the Pod: into backoff after an error, otherwise into the unschedulable pool. */
-function putAside(slice: Scheduler, queued: QueuedPod, pod: Pod, refusedBy: readonly string[], view: View): Scheduler {
+function addUnschedulable(
+  slice: Scheduler,
+  queued: QueuedPod,
+  pod: Pod,
+  refusedBy: readonly string[],
+  view: View,
+): Scheduler {
   const missed = refusedBy.length > 0
   const counts = missed ? { misses: queued.misses + 1, errors: 0 } : { errors: queued.errors + 1 }
   const failed: QueuedPod = { ...queued, ...counts, refusedBy, since: view.now, line: 'unschedulable', event: FAILURE }
@@ -27,7 +33,7 @@ const notScheduled = (reason: string, message: string) =>
   ({ type: 'PodScheduled', status: 'False', reason, message }) as const
 
 /** Requeues the Pod and reports the failure. `nominated` is its new nominated node, or '' to clear it. */
-export function fail(
+export function handleSchedulingFailure(
   slice: Scheduler,
   queued: QueuedPod,
   pod: Pod,
@@ -35,24 +41,24 @@ export function fail(
   view: View,
   nominated?: string,
 ): Step {
-  const waiting = putAside(slice, queued, pod, failure.refusedBy, view)
+  const waiting = addUnschedulable(slice, queued, pod, failure.refusedBy, view)
   const condition = notScheduled(failure.reason, failure.message)
   return [waiting, [recordFailed(pod, failure.message), ...writeStatus(pod, view, condition, nominated)]]
 }
 
 /** After a failed binding, forgets the assumed Pod and retries it with backoff. */
-export function bindingFailed(slice: Scheduler, key: Key, says: string, view: View): Step {
+export function handleBindingFailure(slice: Scheduler, key: Key, says: string, view: View): Step {
   const pod = view.get<Pod>('pods', key)
-  const snapshot = unassume(slice.snapshot, key)
+  const snapshot = forgetPod(slice.snapshot, key)
   if (snapshot === slice.snapshot) return [slice, []]
   const freed = { ...slice, snapshot }
   if (!pod || pod.spec.nodeName) return [freed, []]
-  const woken = wake(freed, { of: 'AssignedPod', change: 'Delete', before: pod }, view)
+  const woken = moveAllToActiveOrBackoffQueue(freed, { of: 'AssignedPod', change: 'Delete', before: pod }, view)
   // The ordinal is part of the key in the queue. Pods that fail at the same instant must not share one.
   const known = { ...woken, queue: { ...woken.queue, lastOrdinal: woken.queue.lastOrdinal + 1 } }
-  return fail(
+  return handleSchedulingFailure(
     known,
-    returning(pod, key, known, view),
+    newQueuedPod(pod, key, known, view),
     pod,
     { reason: 'SchedulerError', message: says, refusedBy: [] },
     view,
@@ -60,7 +66,7 @@ export function bindingFailed(slice: Scheduler, key: Key, says: string, view: Vi
 }
 
 /** The queue entry was dropped when the Pod was popped, so its counters restart. */
-const returning = (pod: Pod, key: Key, { queue }: Scheduler, view: View): QueuedPod => ({
+const newQueuedPod = (pod: Pod, key: Key, { queue }: Scheduler, view: View): QueuedPod => ({
   key,
   uid: pod.metadata.uid,
   priority: priorityOf(pod),

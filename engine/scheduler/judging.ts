@@ -3,17 +3,17 @@
  * every node. `cachedEvaluator` is the fast path.
  */
 
-import type { Place } from './cache/places.ts'
-import type { Incoming } from './incoming.ts'
+import type { NodeState } from './cache/places.ts'
+import type { PodInfo } from './incoming.ts'
 import type { Picked } from './picking.ts'
 import type { AnyPlugin, Cluster, Scores } from './plugin.ts'
-import type { Profile, Weighted } from './profile.ts'
-import { isRefusal, type Refusal } from './refusal.ts'
+import type { Profile, WeightedPlugin } from './profile.ts'
+import { type FilterFailure, isFilterFailure } from './refusal.ts'
 
 /** The plugin that rejected a node, and its status. */
-export interface Verdict {
+export interface PluginStatus {
   readonly plugin: string
-  readonly refusal: Refusal
+  readonly refusal: FilterFailure
 }
 
 /** A Filter plugin that was not skipped, with its PreFilter state. */
@@ -22,93 +22,101 @@ export interface Filter {
   readonly prepared: unknown
 }
 
-export interface Judge {
+export interface NodeEvaluator {
   /**
    * The fast path to the best node, or undefined if full filtering and scoring are needed. It stays valid when the Pods
    * on the nodes change.
    */
   readonly pick: ((cluster: Cluster, start: number, enough: number) => Picked | undefined) | undefined
   /** Filters the node at a slot, and returns the first failure. */
-  readonly verdict: (slot: number) => Verdict | undefined
+  readonly verdict: (slot: number) => PluginStatus | undefined
   /** The total score of each given node. */
   readonly totals: (feasible: readonly number[]) => Scores
 }
 
 /** Returns a status if a plugin rejects the Pod outright. */
-export function prepareFilters(
+export function runPreFilterPlugins(
   { filters: plugins }: Pick<Profile, 'filters'>,
-  incoming: Incoming,
+  podInfo: PodInfo,
   cluster: Cluster,
-): readonly Filter[] | Verdict {
+): readonly Filter[] | PluginStatus {
   const filters: Filter[] = []
   for (const plugin of plugins) {
-    const prepared = plugin.prepare ? plugin.prepare(incoming, cluster) : true
-    if (isRefusal(prepared)) return { plugin: plugin.name, refusal: prepared }
+    const prepared = plugin.prepare ? plugin.prepare(podInfo, cluster) : true
+    if (isFilterFailure(prepared)) return { plugin: plugin.name, refusal: prepared }
     if (prepared !== undefined) filters.push({ plugin, prepared })
   }
   return filters
 }
 
-export function firstRefusal(filters: readonly Filter[], incoming: Incoming, place: Place): Verdict | undefined {
+export function runFilterPlugins(
+  filters: readonly Filter[],
+  podInfo: PodInfo,
+  nodeState: NodeState,
+): PluginStatus | undefined {
   for (const { plugin, prepared } of filters) {
-    const refusal = plugin.filter!(incoming, place, prepared)
-    if (refusal) return { plugin: plugin.name, refusal }
+    const status = plugin.filter!(podInfo, nodeState, prepared)
+    if (status) return { plugin: plugin.name, refusal: status }
   }
   return undefined
 }
 
 /** A Score plugin that was not skipped, with its PreScore state. */
-export interface Opinion extends Weighted {
+export interface ActiveScorer extends WeightedPlugin {
   readonly rated: unknown
 }
 
-export function opinions(scorers: readonly Weighted[], incoming: Incoming, cluster: Cluster): readonly Opinion[] {
-  const held: Opinion[] = []
+export function runPreScorePlugins(
+  scorers: readonly WeightedPlugin[],
+  podInfo: PodInfo,
+  cluster: Cluster,
+): readonly ActiveScorer[] {
+  const active: ActiveScorer[] = []
   for (const { plugin, weight } of scorers) {
-    const rated = plugin.rate ? plugin.rate(incoming, cluster) : true
-    if (rated !== undefined) held.push({ plugin, weight, rated })
+    const rated = plugin.rate ? plugin.rate(podInfo, cluster) : true
+    if (rated !== undefined) active.push({ plugin, weight, rated })
   }
-  return held
+  return active
 }
 
 /** One plugin's weighted score for each feasible node. */
-export interface Contribution {
+export interface PluginScores {
   readonly plugin: AnyPlugin
   readonly weighted: Scores
 }
 
-export function contributions(
+export function runScorePlugins(
   { scorers }: Profile,
-  incoming: Incoming,
+  podInfo: PodInfo,
   cluster: Cluster,
   feasible: readonly number[],
-): readonly Contribution[] {
-  return opinions(scorers, incoming, cluster).map(({ plugin, weight, rated }) => {
+): readonly PluginScores[] {
+  return runPreScorePlugins(scorers, podInfo, cluster).map(({ plugin, weight, rated }) => {
     const scores = new Float64Array(feasible.length)
     if (plugin.scoreAll) plugin.scoreAll(scores, feasible, rated)
-    else feasible.forEach((slot, i) => void (scores[i] = plugin.score!(incoming, cluster.places[slot]!, rated)))
+    else feasible.forEach((slot, i) => void (scores[i] = plugin.score!(podInfo, cluster.places[slot]!, rated)))
     plugin.spread?.(scores, feasible.length, rated, cluster)
     return { plugin, weighted: scores.map((points) => points * weight) }
   })
 }
 
-export function sumOf(said: readonly Contribution[], count: number): Scores {
+export function sumScores(results: readonly PluginScores[], count: number): Scores {
   const totals: Scores = new Float64Array(count)
-  for (const { weighted } of said) for (let i = 0; i < count; i++) totals[i]! += weighted[i]!
+  for (const { weighted } of results) for (let i = 0; i < count; i++) totals[i]! += weighted[i]!
   return totals
 }
 
 export const totalsFor =
-  (profile: Profile, incoming: Incoming, cluster: Cluster): Judge['totals'] =>
+  (profile: Profile, podInfo: PodInfo, cluster: Cluster): NodeEvaluator['totals'] =>
   (feasible) =>
-    sumOf(contributions(profile, incoming, cluster, feasible), feasible.length)
+    sumScores(runScorePlugins(profile, podInfo, cluster, feasible), feasible.length)
 
-export function plainJudge(profile: Profile, incoming: Incoming, cluster: Cluster): Judge | Verdict {
-  const filters = prepareFilters(profile, incoming, cluster)
+export function uncachedEvaluator(profile: Profile, podInfo: PodInfo, cluster: Cluster): NodeEvaluator | PluginStatus {
+  const filters = runPreFilterPlugins(profile, podInfo, cluster)
   if ('refusal' in filters) return filters
   return {
     pick: undefined,
-    verdict: (slot) => firstRefusal(filters, incoming, cluster.places[slot]!),
-    totals: totalsFor(profile, incoming, cluster),
+    verdict: (slot) => runFilterPlugins(filters, podInfo, cluster.places[slot]!),
+    totals: totalsFor(profile, podInfo, cluster),
   }
 }

@@ -3,7 +3,7 @@
  *
  * Upstream: staging/src/k8s.io/component-helpers/scheduling/corev1/nodeaffinity/nodeaffinity.go
  */
-import type { NodeFacts } from './cache/node-facts.ts'
+import type { NodeInfo } from './cache/node-facts.ts'
 import type { NodeSelector, NodeSelectorRequirement, NodeSelectorTerm, Pod } from './objects.ts'
 
 const NO_VALUES: readonly string[] = []
@@ -15,9 +15,9 @@ function compares(value: string | undefined, bound: string | undefined, sign: 1 
   return sign * (Number(value) - Number(bound)) > 0
 }
 
-type Test = (value: string | undefined, values: readonly string[]) => boolean
+type Operator = (value: string | undefined, values: readonly string[]) => boolean
 
-const TESTS: Readonly<Record<string, Test>> = {
+const OPERATORS: Readonly<Record<string, Operator>> = {
   In: (value, values) => value !== undefined && values.includes(value),
   NotIn: (value, values) => value === undefined || !values.includes(value),
   Exists: (value) => value !== undefined,
@@ -26,35 +26,40 @@ const TESTS: Readonly<Record<string, Test>> = {
   Lt: (value, values) => compares(value, values[0], -1),
 }
 
-const holds = ({ operator, values }: NodeSelectorRequirement, value: string | undefined): boolean =>
-  TESTS[operator]?.(value, values ?? NO_VALUES) ?? false
+const matchesRequirement = ({ operator, values }: NodeSelectorRequirement, value: string | undefined): boolean =>
+  OPERATORS[operator]?.(value, values ?? NO_VALUES) ?? false
 
 /** An empty term matches no node. */
-export function termHolds({ matchExpressions, matchFields }: NodeSelectorTerm, node: NodeFacts): boolean {
+export function matchesNodeTerm({ matchExpressions, matchFields }: NodeSelectorTerm, node: NodeInfo): boolean {
   if (!matchExpressions?.length && !matchFields?.length) return false
-  const labelsHold = (matchExpressions ?? []).every((requirement) => holds(requirement, node.labels[requirement.key]))
-  return labelsHold && (matchFields ?? []).every((requirement) => holds(requirement, fieldOf(node, requirement.key)))
+  const labelsMatch = (matchExpressions ?? []).every((requirement) =>
+    matchesRequirement(requirement, node.labels[requirement.key]),
+  )
+  return (
+    labelsMatch &&
+    (matchFields ?? []).every((requirement) => matchesRequirement(requirement, fieldOf(node, requirement.key)))
+  )
 }
 
-const fieldOf = (node: NodeFacts, field: string): string | undefined =>
+const fieldOf = (node: NodeInfo, field: string): string | undefined =>
   field === 'metadata.name' ? node.name : undefined
 
-export const selectsNode = ({ nodeSelectorTerms }: NodeSelector, node: NodeFacts): boolean =>
-  nodeSelectorTerms.some((term) => termHolds(term, node))
+export const selectsNode = ({ nodeSelectorTerms }: NodeSelector, node: NodeInfo): boolean =>
+  nodeSelectorTerms.some((term) => matchesNodeTerm(term, node))
 
-function hasLabels(node: NodeFacts, wanted: Readonly<Record<string, string>>): boolean {
-  for (const label in wanted) if (node.labels[label] !== wanted[label]) return false
+function hasLabels(node: NodeInfo, selector: Readonly<Record<string, string>>): boolean {
+  for (const label in selector) if (node.labels[label] !== selector[label]) return false
   return true
 }
 
-export function wantsNode({ spec }: Pod, node: NodeFacts): boolean {
+export function matchesRequiredNodeAffinity({ spec }: Pod, node: NodeInfo): boolean {
   if (spec.nodeSelector && !hasLabels(node, spec.nodeSelector)) return false
   const required = spec.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution
   return required === undefined || selectsNode(required, node)
 }
 
 /** A cache key that is equal for Pods with identical node selectors and required node affinity. */
-export function nodeWishText({ spec }: Pod): string {
+export function nodeAffinityKey({ spec }: Pod): string {
   const required = spec.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution
   return spec.nodeSelector || required ? JSON.stringify([spec.nodeSelector ?? null, required ?? null]) : ''
 }

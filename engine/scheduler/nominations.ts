@@ -7,12 +7,12 @@
  */
 import type { Key } from '../api/object.ts'
 import { type Sorted, sortedEntries } from '../std/sorted.ts'
-import { footprintOf } from './cache/footprint.ts'
-import { type Place, placeAt } from './cache/places.ts'
-import { place, type Snapshot } from './cache/snapshot.ts'
-import type { Tallies } from './cache/tally.ts'
-import type { Incoming } from './incoming.ts'
-import { firstRefusal, type Judge, prepareFilters, type Verdict } from './judging.ts'
+import { cachedPodOf } from './cache/footprint.ts'
+import { type NodeState, nodeStateAt } from './cache/places.ts'
+import { addPod, type Snapshot } from './cache/snapshot.ts'
+import type { PodCounter } from './cache/tally.ts'
+import type { PodInfo } from './incoming.ts'
+import { type NodeEvaluator, type PluginStatus, runFilterPlugins, runPreFilterPlugins } from './judging.ts'
 import type { Pod } from './objects.ts'
 import type { Cluster } from './plugin.ts'
 import type { Profile } from './profile.ts'
@@ -25,74 +25,76 @@ export interface Nomination {
 /** By Pod key. */
 export type Nominations = Sorted<Nomination>
 
-const NOBODY: ReadonlyMap<string, readonly Key[]> = new Map()
+const NO_NOMINEES: ReadonlyMap<string, readonly Key[]> = new Map()
 
 /** The other nominated Pods of equal or higher priority, by node. */
-export function nominees(nominations: Nominations, incoming: Incoming): ReadonlyMap<string, readonly Key[]> {
-  if (nominations.size === 0) return NOBODY
+export function nominatedPodsByNode(nominations: Nominations, podInfo: PodInfo): ReadonlyMap<string, readonly Key[]> {
+  if (nominations.size === 0) return NO_NOMINEES
   const byNode = new Map<string, Key[]>()
   for (const [key, { node, priority }] of sortedEntries(nominations))
-    if (priority >= incoming.priority && key !== incoming.key) byNode.set(node, [...(byNode.get(node) ?? []), key])
+    if (priority >= podInfo.priority && key !== podInfo.key) byNode.set(node, [...(byNode.get(node) ?? []), key])
   return byNode
 }
 
 /** Returns the cluster with a different snapshot. */
-export type Supposing = (cluster: Cluster, snapshot: Snapshot) => Cluster
+export type Simulator = (cluster: Cluster, snapshot: Snapshot) => Cluster
 
-export const supposing =
-  (tallies: (snapshot: Snapshot) => Tallies): Supposing =>
+export const simulator =
+  (tallies: (snapshot: Snapshot) => PodCounter): Simulator =>
   (cluster, snapshot) => ({ ...cluster, snapshot, tallies: tallies(snapshot) })
 
 /** Runs PreFilter and Filter for one node of a simulated cluster. */
-export function verdictSupposing(
+export function filterSimulatedNode(
   profile: Profile,
-  incoming: Incoming,
+  podInfo: PodInfo,
   cluster: Cluster,
   slot: number,
-): Verdict | undefined {
-  const filters = prepareFilters(profile, incoming, cluster)
+): PluginStatus | undefined {
+  const filters = runPreFilterPlugins(profile, podInfo, cluster)
   if ('refusal' in filters) return filters
-  return firstRefusal(filters, incoming, placeAt(cluster.snapshot, slot)!)
+  return runFilterPlugins(filters, podInfo, nodeStateAt(cluster.snapshot, slot)!)
 }
 
 function withNominees(snapshot: Snapshot, keys: readonly Key[], node: string, cluster: Cluster): Snapshot {
   for (const key of keys) {
     const pod = cluster.view.get<Pod>('pods', key)
-    if (pod) snapshot = place(snapshot, key, node, footprintOf(pod))
+    if (pod) snapshot = addPod(snapshot, key, node, cachedPodOf(pod))
   }
   return snapshot
 }
 
 /** The node must pass both with and without its nominated Pods, because they may never be bound. */
-export function verdictWithNominees(
+export function runFilterPluginsWithNominatedPods(
   profile: Profile,
-  incoming: Incoming,
+  podInfo: PodInfo,
   cluster: Cluster,
-  at: Place,
+  at: NodeState,
   keys: readonly Key[],
-  suppose: Supposing,
-): Verdict | undefined {
-  const crowded = suppose(cluster, withNominees(cluster.snapshot, keys, at.facts.name, cluster))
-  const withThem = verdictSupposing(profile, incoming, crowded, at.slot)
+  suppose: Simulator,
+): PluginStatus | undefined {
+  const simulated = suppose(cluster, withNominees(cluster.snapshot, keys, at.facts.name, cluster))
+  const withThem = filterSimulatedNode(profile, podInfo, simulated, at.slot)
   // Always run this pass: the cached Pod counts follow the last snapshot used, and the other nodes need the real one.
-  const withoutThem = verdictSupposing(profile, incoming, cluster, at.slot)
+  const withoutThem = filterSimulatedNode(profile, podInfo, cluster, at.slot)
   return withThem ?? withoutThem
 }
 
 /** Wraps the evaluator's filter to account for nominated Pods. */
-export function regarding(
+export function withNominatedPods(
   nominations: Nominations,
-  judge: Judge,
+  evaluator: NodeEvaluator,
   profile: Profile,
-  incoming: Incoming,
+  podInfo: PodInfo,
   cluster: Cluster,
-  { suppose }: { readonly suppose: Supposing },
-): Judge['verdict'] {
-  const byNode = nominees(nominations, incoming)
-  if (byNode.size === 0) return judge.verdict
+  { suppose }: { readonly suppose: Simulator },
+): NodeEvaluator['verdict'] {
+  const byNode = nominatedPodsByNode(nominations, podInfo)
+  if (byNode.size === 0) return evaluator.verdict
   return (slot) => {
     const at = cluster.places[slot]!
     const keys = byNode.get(at.facts.name)
-    return keys ? verdictWithNominees(profile, incoming, cluster, at, keys, suppose) : judge.verdict(slot)
+    return keys
+      ? runFilterPluginsWithNominatedPods(profile, podInfo, cluster, at, keys, suppose)
+      : evaluator.verdict(slot)
   }
 }

@@ -53,14 +53,14 @@ export interface NodeSelector {
   readonly nodeSelectorTerms: readonly NodeSelectorTerm[]
 }
 
-export interface PreferredNodes {
+export interface PreferredSchedulingTerm {
   readonly weight: number
   readonly preference: NodeSelectorTerm
 }
 
 export interface NodeAffinity {
   readonly requiredDuringSchedulingIgnoredDuringExecution?: NodeSelector
-  readonly preferredDuringSchedulingIgnoredDuringExecution?: readonly PreferredNodes[]
+  readonly preferredDuringSchedulingIgnoredDuringExecution?: readonly PreferredSchedulingTerm[]
 }
 
 export interface PodAffinityTerm {
@@ -72,14 +72,14 @@ export interface PodAffinityTerm {
   readonly mismatchLabelKeys?: readonly string[]
 }
 
-export interface PreferredPods {
+export interface WeightedPodAffinityTerm {
   readonly weight: number
   readonly podAffinityTerm: PodAffinityTerm
 }
 
 export interface PodAffinity {
   readonly requiredDuringSchedulingIgnoredDuringExecution?: readonly PodAffinityTerm[]
-  readonly preferredDuringSchedulingIgnoredDuringExecution?: readonly PreferredPods[]
+  readonly preferredDuringSchedulingIgnoredDuringExecution?: readonly WeightedPodAffinityTerm[]
 }
 
 export interface Affinity {

@@ -1,14 +1,14 @@
 /** The scheduler's effects: bindings, status patches, victim deletions and Events. */
 import type { KubeObject } from '../api/object.ts'
-import type { Order } from '../client/component.ts'
+import type { Effect } from '../client/component.ts'
 import type { View } from '../client/controller.ts'
 import { timestamp } from '../std/time.ts'
 import type { SchedulerFact } from './fact.ts'
 import type { Pod, PodCondition } from './objects.ts'
 
-export type Orders = readonly Order<SchedulerFact>[]
+export type Effects = readonly Effect<SchedulerFact>[]
 
-type SchedulerOrder = Order<SchedulerFact>
+type SchedulerEffect = Effect<SchedulerFact>
 
 const EVICTION = 'for '
 
@@ -26,7 +26,7 @@ export const reservationTag = (pod: string): string => RESERVATION + pod
 export const reservingPodOf = (tag: string): string | undefined =>
   tag.startsWith(RESERVATION) ? tag.slice(RESERVATION.length) : undefined
 
-export function bind({ metadata }: Pod, key: string, node: string): SchedulerOrder {
+export function bind({ metadata }: Pod, key: string, node: string): SchedulerEffect {
   const { name, namespace = '', uid } = metadata
   const body = {
     apiVersion: 'v1',
@@ -38,7 +38,7 @@ export function bind({ metadata }: Pod, key: string, node: string): SchedulerOrd
   return { do: 'ask', tag: key, ask }
 }
 
-export function patchStatus({ metadata }: KubeObject, status: Readonly<Record<string, unknown>>): SchedulerOrder {
+export function patchStatus({ metadata }: KubeObject, status: Readonly<Record<string, unknown>>): SchedulerEffect {
   const { name, namespace = '', uid } = metadata
   const body = { metadata: { uid }, status }
   return {
@@ -52,43 +52,48 @@ type NewCondition = Pick<PodCondition, 'type' | 'status'> & Required<Pick<PodCon
 const conditionOf = ({ status }: Pod, type: string): PodCondition | undefined =>
   status?.conditions?.find((condition) => condition.type === type)
 
-const says = (known: PodCondition | undefined, wanted: NewCondition, generation: number | undefined): boolean =>
-  known?.status === wanted.status &&
-  known.reason === wanted.reason &&
-  known.message === wanted.message &&
-  known.observedGeneration === generation
+const conditionEquals = (
+  current: PodCondition | undefined,
+  desired: NewCondition,
+  generation: number | undefined,
+): boolean =>
+  current?.status === desired.status &&
+  current.reason === desired.reason &&
+  current.message === desired.message &&
+  current.observedGeneration === generation
 
 /**
  * Patches a condition and, if given, `nominatedNodeName` ('' clears it). Returns no effect if the status is already up
  * to date.
  */
-export function writeStatus(pod: Pod, view: View, wanted: NewCondition, nominatedNodeName?: string): Orders {
-  const known = conditionOf(pod, wanted.type)
+export function writeStatus(pod: Pod, view: View, desired: NewCondition, nominatedNodeName?: string): Effects {
+  const current = conditionOf(pod, desired.type)
   const generation = pod.metadata.generation
-  const nominatesAnew = nominatedNodeName !== undefined && nominatedNodeName !== (pod.status?.nominatedNodeName ?? '')
-  if (says(known, wanted, generation) && !nominatesAnew) return []
-  const since = known?.status === wanted.status ? known.lastTransitionTime : undefined
+  const nominationChanged =
+    nominatedNodeName !== undefined && nominatedNodeName !== (pod.status?.nominatedNodeName ?? '')
+  if (conditionEquals(current, desired, generation) && !nominationChanged) return []
+  const since = current?.status === desired.status ? current.lastTransitionTime : undefined
   const condition = {
-    ...wanted,
+    ...desired,
     ...(generation !== undefined && { observedGeneration: generation }),
     lastProbeTime: null,
     lastTransitionTime: since ?? timestamp(view.now),
   }
-  const nomination = nominatesAnew ? { nominatedNodeName: nominatedNodeName || null } : {}
+  const nomination = nominationChanged ? { nominatedNodeName: nominatedNodeName || null } : {}
   return [patchStatus(pod, { conditions: [condition], ...nomination })]
 }
 
-export const clearNomination = (pod: Pod): SchedulerOrder => patchStatus(pod, { nominatedNodeName: null })
+export const clearNomination = (pod: Pod): SchedulerEffect => patchStatus(pod, { nominatedNodeName: null })
 
-export const nominate = (pod: Pod, node: string): SchedulerOrder => patchStatus(pod, { nominatedNodeName: node })
+export const nominate = (pod: Pod, node: string): SchedulerEffect => patchStatus(pod, { nominatedNodeName: node })
 
-export function deletePod({ metadata }: KubeObject, tag: string): SchedulerOrder {
+export function deletePod({ metadata }: KubeObject, tag: string): SchedulerEffect {
   const { name, namespace = '', uid } = metadata
   const options = { preconditions: { uid } }
   return { do: 'ask', tag, ask: { verb: 'delete', resource: 'pods', namespace, name, options } }
 }
 
-export const recordScheduled = (about: Pod, node: string): SchedulerOrder => ({
+export const recordScheduled = (about: Pod, node: string): SchedulerEffect => ({
   do: 'record',
   about,
   type: 'Normal',
@@ -98,22 +103,22 @@ export const recordScheduled = (about: Pod, node: string): SchedulerOrder => ({
   filling: node,
 })
 
-const LONGEST_NOTE = 1024
+const NOTE_LENGTH_LIMIT = 1024
 const ELLIPSIS = ' ...'
 
-const shortened = (text: string): string =>
-  text.length > LONGEST_NOTE ? text.slice(0, LONGEST_NOTE - ELLIPSIS.length) + ELLIPSIS : text
+const truncateMessage = (text: string): string =>
+  text.length > NOTE_LENGTH_LIMIT ? text.slice(0, NOTE_LENGTH_LIMIT - ELLIPSIS.length) + ELLIPSIS : text
 
-export const recordFailed = (about: Pod, message: string): SchedulerOrder => ({
+export const recordFailed = (about: Pod, message: string): SchedulerEffect => ({
   do: 'record',
   about,
   type: 'Warning',
   reason: 'FailedScheduling',
   action: 'Scheduling',
-  message: shortened(message),
+  message: truncateMessage(message),
 })
 
-export const recordPreempted = (about: Pod, preemptor: Pod, node: string): SchedulerOrder => ({
+export const recordPreempted = (about: Pod, preemptor: Pod, node: string): SchedulerEffect => ({
   do: 'record',
   about,
   type: 'Normal',

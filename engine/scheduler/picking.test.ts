@@ -1,25 +1,25 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { View } from '../client/controller.ts'
-import { drawing } from '../std/draw.ts'
+import { drawForSeed } from '../std/draw.ts'
 import { setSorted } from '../std/sorted.ts'
-import { attempt, type Fit, type Situation } from './attempt.ts'
-import { footprintOf } from './cache/footprint.ts'
-import { nodeFacts } from './cache/node-facts.ts'
-import { addNode, assume, displace } from './cache/snapshot.ts'
-import { situationOf } from './cycle.ts'
-import { incomingOf } from './incoming.ts'
+import { type CycleState, type ScheduleResult, schedulePod } from './attempt.ts'
+import { cachedPodOf } from './cache/footprint.ts'
+import { nodeInfoOf } from './cache/node-facts.ts'
+import { addNode, assumePod, removePod } from './cache/snapshot.ts'
+import { cycleStateOf } from './cycle.ts'
+import { podInfoOf } from './incoming.ts'
 import type { Node, Pod } from './objects.ts'
-import { plainly } from './plainly.ts'
+import { uncachedAlgorithm } from './plainly.ts'
 import { newScheduler } from './scheduler.ts'
 import { profileOf } from './waking.ts'
 
-const view: View = { now: 0, draw: drawing(1), get: () => undefined, list: () => [], by: () => [] }
+const view: View = { now: 0, draw: drawForSeed(1), get: () => undefined, list: () => [], by: () => [] }
 
 const metadata = (name: string) => ({ name, uid: name, resourceVersion: '1', creationTimestamp: '' })
 
 /** Some nodes have the Pod's image. Its score grows with the number of nodes that have it. */
-const nodeNumber = (index: number, cpu: number, hasImage: boolean): Node => ({
+const makeNode = (index: number, cpu: number, hasImage: boolean): Node => ({
   apiVersion: 'v1',
   kind: 'Node',
   metadata: { ...metadata(`n${index}`), labels: { 'kubernetes.io/hostname': `n${index}` } },
@@ -35,7 +35,7 @@ const TEMPLATES = [0, 1, 2].map((app) => ({
   resources: { requests: { cpu: `${100 + 150 * app}m` } },
 }))
 
-function podNumber(index: number, app: number): Pod {
+function makePod(index: number, app: number): Pod {
   const { labels, resources } = TEMPLATES[app]!
   return {
     apiVersion: 'v1',
@@ -45,52 +45,52 @@ function podNumber(index: number, app: number): Pod {
   }
 }
 
-function beginning(cpus: readonly number[], having: number): Situation {
+function initialState(cpus: readonly number[], withImage: number): CycleState {
   const slice = newScheduler()
   const snapshot = cpus.reduce(
-    (all, cpu, index) => addNode(all, nodeFacts(nodeNumber(index, cpu, index % 4 < having))),
+    (all, cpu, index) => addNode(all, nodeInfoOf(makeNode(index, cpu, index % 4 < withImage))),
     slice.snapshot,
   )
   const services = TEMPLATES.reduce(
     (all, { labels }) => setSorted(all, `default/${labels.app}`, labels),
     slice.services,
   )
-  return situationOf({ ...slice, snapshot, services }, profileOf(slice, podNumber(0, 0))!, view)
+  return cycleStateOf({ ...slice, snapshot, services }, profileOf(slice, makePod(0, 0))!, view)
 }
 
 /**
  * Schedules Pods in sequence, removes some, and compares both implementations at each step. Returns how often the fast
  * path was used.
  */
-function play(begun: Situation, apps: readonly number[]): number {
-  let [situation, quickly] = [begun, 0]
+function play(initial: CycleState, apps: readonly number[]): number {
+  let [state, fastPathHits] = [initial, 0]
   for (const [index, app] of apps.entries()) {
-    const pod = podNumber(index, app)
-    const incoming = incomingOf(pod)
-    const plain = attempt(situation, incoming, plainly)
-    const picked = attempt(situation, incoming)
-    expect({ ...picked, found: undefined }).toEqual({ ...plain, found: undefined })
-    if (!plain.fits) continue
-    if (!(picked as Fit).found) quickly++
-    const assumed = assume(situation.snapshot, incoming.key, plain.node, footprintOf(pod))
-    const snapshot = index % 7 === 3 ? displace(assumed, incoming.key, plain.node) : assumed
-    situation = { ...situation, snapshot, start: plain.start }
+    const pod = makePod(index, app)
+    const podInfo = podInfoOf(pod)
+    const reference = schedulePod(state, podInfo, uncachedAlgorithm)
+    const picked = schedulePod(state, podInfo)
+    expect({ ...picked, found: undefined }).toEqual({ ...reference, found: undefined })
+    if (!reference.fits) continue
+    if (!(picked as ScheduleResult).found) fastPathHits++
+    const assumed = assumePod(state.snapshot, podInfo.key, reference.node, cachedPodOf(pod))
+    const snapshot = index % 7 === 3 ? removePod(assumed, podInfo.key, reference.node) : assumed
+    state = { ...state, snapshot, start: reference.start }
   }
-  return quickly
+  return fastPathHits
 }
 
 test('the fast path selects the same node as the reference implementation', () => {
-  let quickly = 0
+  let fastPathHits = 0
   const cpus = fc.oneof(
     fc.array(fc.constantFrom(1, 2, 4), { minLength: 1, maxLength: 260 }),
     fc.integer({ min: 1, max: 260 }).map((count) => Array<number>(count).fill(4)),
   )
   const apps = fc.array(fc.nat(2), { minLength: 5, maxLength: 60 })
   fc.assert(
-    fc.property(cpus, apps, fc.constantFrom(0, 0, 1, 4), (cpus, apps, having) => {
-      quickly += play(beginning(cpus, having), apps)
+    fc.property(cpus, apps, fc.constantFrom(0, 0, 1, 4), (cpus, apps, withImage) => {
+      fastPathHits += play(initialState(cpus, withImage), apps)
     }),
     { numRuns: 60 },
   )
-  expect(quickly).toBeGreaterThan(50)
+  expect(fastPathHits).toBeGreaterThan(50)
 })

@@ -2,7 +2,7 @@
  * Selects a node in a single pass. It applies to most Pods: those whose score depends only on cached per-node results
  * and on the number of matching Pods on each node. A property test compares it with the reference implementation.
  */
-import { turnsOf } from './best.ts'
+import { tieBreakRanks } from './best.ts'
 import type { ByCount, Cluster } from './plugin.ts'
 
 export interface Picked {
@@ -11,7 +11,7 @@ export interface Picked {
   readonly evaluated: number
 }
 
-export interface Field {
+export interface ScoreTable {
   /** Each node's score by slot, excluding the count-based score. Negative if the node is infeasible. */
   readonly points: Int32Array
   /** One more plugin's raw score for each node. `worth` maps a raw score to its final value. */
@@ -22,18 +22,18 @@ export interface Field {
 }
 
 /** Computes a node's score on a cache miss. */
-type Look = (slot: number) => unknown
+type Evaluate = (slot: number) => unknown
 
 export const UNKNOWN = -2
 
 /** A shared array of zeros. */
-let nobody = new Int32Array(0)
+let zeros = new Int32Array(0)
 
 /**
  * The best node for each matching-Pod count. Nodes with equal counts get the same count-based score, so only the best
  * of them can win. `goodness` encodes the remaining score and the tie-break rank in one number.
  */
-interface Tops {
+interface BestByCount {
   readonly goodness: number[]
   readonly slots: number[]
   /** The numbers of feasible and of evaluated nodes. */
@@ -41,46 +41,58 @@ interface Tops {
   readonly evaluated: number
 }
 
-const NOBODY = Number.NEGATIVE_INFINITY
+const NO_NODE = Number.NEGATIVE_INFINITY
 
 /** Stops at the first feasible node beyond the limit, like `findFeasible`. */
-function goRound(field: Field, look: Look, { order, tallies }: Cluster, start: number, enough: number): Tops {
-  const { points, said = nobody, worth, byCount } = field
-  const counts = byCount ? tallies(byCount.counted).bySlot : nobody
+function scanNodes(
+  table: ScoreTable,
+  evaluate: Evaluate,
+  { order, tallies }: Cluster,
+  start: number,
+  limit: number,
+): BestByCount {
+  const { points, said: rawScores = zeros, worth, byCount } = table
+  const counts = byCount ? tallies(byCount.counted).bySlot : zeros
   const { length } = order
-  const turnOf = turnsOf(length)
-  const goodness = [NOBODY]
+  const ranks = tieBreakRanks(length)
+  const sortKeys = [NO_NODE]
   const slots = [0]
   let found = 0
   let evaluated = 0
   for (let at = start % length; evaluated < length; evaluated++, at = at + 1 < length ? at + 1 : 0) {
     const slot = order[at]!
-    if (points[slot] === UNKNOWN) look(slot)
+    if (points[slot] === UNKNOWN) evaluate(slot)
     if (points[slot]! < 0) continue
-    if (found === enough) break
+    if (found === limit) break
     const count = counts[slot]!
-    const own = (points[slot]! + worth[said[slot]!]!) * turnOf.length - turnOf[found++]!
-    if (count < goodness.length && own <= goodness[count]!) continue
-    for (; goodness.length <= count; slots.push(0)) goodness.push(NOBODY)
-    goodness[count] = own
+    const sortKey = (points[slot]! + worth[rawScores[slot]!]!) * ranks.length - ranks[found++]!
+    if (count < sortKeys.length && sortKey <= sortKeys[count]!) continue
+    for (; sortKeys.length <= count; slots.push(0)) sortKeys.push(NO_NODE)
+    sortKeys[count] = sortKey
     slots[count] = slot
   }
-  return { goodness, slots, found, evaluated }
+  return { goodness: sortKeys, slots, found, evaluated }
 }
 
 /** Undefined if no node is feasible. */
-export function pick(field: Field, look: Look, cluster: Cluster, start: number, enough: number): Picked | undefined {
-  const { byCount, weight, points } = field
-  if (nobody.length < points.length) nobody = new Int32Array(points.length)
-  const { goodness, slots, found, evaluated } = goRound(field, look, cluster, start, enough)
+export function pick(
+  table: ScoreTable,
+  evaluate: Evaluate,
+  cluster: Cluster,
+  start: number,
+  limit: number,
+): Picked | undefined {
+  const { byCount, weight, points } = table
+  if (zeros.length < points.length) zeros = new Int32Array(points.length)
+  const { goodness: sortKeys, slots, found, evaluated } = scanNodes(table, evaluate, cluster, start, limit)
   if (found === 0) return undefined
-  const perPoint = turnsOf(cluster.order.length).length
-  const fewest = goodness.findIndex((top) => top > NOBODY)
-  const pointsOf = byCount?.points(found, fewest, goodness.length - 1)
+  const perPoint = tieBreakRanks(cluster.order.length).length
+  const fewest = sortKeys.findIndex((top) => top > NO_NODE)
+  const pointsOf = byCount?.points(found, fewest, sortKeys.length - 1)
   let best = fewest
-  for (let count = fewest; count < goodness.length; count++) {
-    goodness[count]! += pointsOf ? weight * perPoint * pointsOf(count) : 0
-    if (goodness[count]! > goodness[best]!) best = count
+  for (let count = fewest; count < sortKeys.length; count++) {
+    sortKeys[count]! += pointsOf ? weight * perPoint * pointsOf(count) : 0
+    if (sortKeys[count]! > sortKeys[best]!) best = count
   }
   return { slot: slots[best]!, evaluated }
 }

@@ -1,11 +1,11 @@
 /** The uncached reference implementation that tests compare the fast path with. */
-import { clusterOf, type Way } from './attempt.ts'
-import { plainTallies } from './cache/tally.ts'
-import { plainJudge } from './judging.ts'
-import { supposing } from './nominations.ts'
+import { type Algorithm, clusterOf } from './attempt.ts'
+import { uncachedPodCounter } from './cache/tally.ts'
+import { uncachedEvaluator } from './judging.ts'
+import { simulator } from './nominations.ts'
 
-export const plainly: Way = {
-  suppose: supposing(plainTallies),
-  cluster: clusterOf(plainTallies),
-  judge: plainJudge,
+export const uncachedAlgorithm: Algorithm = {
+  suppose: simulator(uncachedPodCounter),
+  cluster: clusterOf(uncachedPodCounter),
+  judge: uncachedEvaluator,
 }

@@ -7,36 +7,36 @@
  * and devices.
  */
 import type { View } from '../client/controller.ts'
-import type { Changes, Place, Places } from './cache/places.ts'
+import type { ChangeLog, NodeState, NodeStates } from './cache/places.ts'
 import type { Snapshot } from './cache/snapshot.ts'
-import type { Description, Tallies } from './cache/tally.ts'
-import type { BelongingEvent, Event } from './event.ts'
-import type { Incoming } from './incoming.ts'
-import type { Refusal } from './refusal.ts'
+import type { PodCounter, PodMatcher } from './cache/tally.ts'
+import type { NodeOrPodEvent, StorageOrDeviceEvent } from './event.ts'
+import type { PodInfo } from './incoming.ts'
+import type { FilterFailure } from './refusal.ts'
 import type { Services } from './services.ts'
 
 /** Access to objects other than Nodes and Pods. */
-export interface Surroundings {
+export interface Handle {
   readonly services: Services
   readonly view: View
 }
 
 /** The cluster state that plugins read during a scheduling cycle. */
-export interface Cluster extends Surroundings {
+export interface Cluster extends Handle {
   readonly snapshot: Snapshot
-  readonly places: Places
-  readonly changes: Changes
+  readonly places: NodeStates
+  readonly changes: ChangeLog
   /** The slots of all nodes, in search order. */
   readonly order: Int32Array
-  readonly tallies: Tallies
+  readonly tallies: PodCounter
 }
 
 export type Scores = Float64Array
 
 export interface ByCount {
-  readonly counted: Description
+  readonly counted: PodMatcher
   /** Returns the score for a Pod count, given the number of feasible nodes and their minimum and maximum counts. */
-  readonly points: (feasible: number, fewest: number, most: number) => (count: number) => number
+  readonly points: (feasible: number, min: number, max: number) => (count: number) => number
 }
 
 /** `Prepared` is the PreFilter state and `Rated` the PreScore state. */
@@ -48,18 +48,18 @@ export interface Plugin<Prepared = unknown, Rated = unknown> {
    */
   readonly looksAt: 'node' | 'place' | 'cluster'
   /** PreEnqueue: returns the reason if the Pod is gated. */
-  readonly holds?: (pod: Incoming['pod'], view: View) => string | undefined
+  readonly holds?: (pod: PodInfo['pod'], view: View) => string | undefined
   /** PreFilter: a failure status ends the cycle, and undefined skips Filter. Without this hook, Filter always runs. */
-  readonly prepare?: (incoming: Incoming, cluster: Cluster) => Prepared | Refusal | undefined
+  readonly prepare?: (podInfo: PodInfo, cluster: Cluster) => Prepared | FilterFailure | undefined
   /** PreFilterResult: restricts the search to these node names. */
-  readonly only?: (incoming: Incoming) => readonly string[] | undefined
-  readonly filter?: (incoming: Incoming, place: Place, prepared: Prepared) => Refusal | undefined
+  readonly only?: (podInfo: PodInfo) => readonly string[] | undefined
+  readonly filter?: (podInfo: PodInfo, nodeState: NodeState, prepared: Prepared) => FilterFailure | undefined
   /**
    * PreScore: undefined skips Score. Without this hook, Score always runs. A node-scoped plugin may depend only on the
    * Pod's signature.
    */
-  readonly rate?: (incoming: Incoming, cluster: Cluster) => Rated | undefined
-  readonly score?: (incoming: Incoming, place: Place, rated: Rated) => number
+  readonly rate?: (podInfo: PodInfo, cluster: Cluster) => Rated | undefined
+  readonly score?: (podInfo: PodInfo, nodeState: NodeState, rated: Rated) => number
   /** Scores all feasible nodes from 0 to 100. Cluster-scoped plugins use it instead of Score and NormalizeScore. */
   readonly scoreAll?: (scores: Scores, feasible: readonly number[], rated: Rated) => void
   /** A fast path for scores that depend only on the number of matching Pods on a node. */
@@ -72,27 +72,27 @@ export interface Plugin<Prepared = unknown, Rated = unknown> {
    * Extra inputs of a cluster-scoped plugin's PreFilter and PreScore, besides the Pod template, Services, nodes and
    * their Pods. Results are reused for the template while this value is unchanged. Undefined means there are never any.
    */
-  readonly goesBy?: (incoming: Incoming, around: Surroundings) => unknown
+  readonly predicates?: (podInfo: PodInfo, handle: Handle) => unknown
   /** QueueingHint: whether the event may make a Pod that this plugin rejected schedulable. */
-  readonly wakes?: (event: Event, pod: Incoming['pod'], around: Surroundings) => boolean
+  readonly queueingHint?: (event: NodeOrPodEvent, pod: PodInfo['pod'], handle: Handle) => boolean
   /** QueueingHint for storage and DRA events. */
-  readonly wakesFor?: (event: BelongingEvent, pod: Incoming['pod']) => boolean
+  readonly storageOrDeviceHint?: (event: StorageOrDeviceEvent, pod: PodInfo['pod']) => boolean
 }
 
 // biome-ignore lint/suspicious/noExplicitAny: a table holds plugins whose preparations have nothing in common
 export type AnyPlugin = Plugin<any, any>
 
-export const HIGHEST_SCORE = 100
+export const MAX_NODE_SCORE = 100
 
 /**
  * Scales scores so that the highest is 100. If `reversed`, the lowest is best. Upstream:
  * plugins/helper/normalize_score.go
  */
-export function stretch(scores: Scores, count: number, reversed: boolean): void {
+export function defaultNormalizeScore(scores: Scores, count: number, reversed: boolean): void {
   let highest = 0
   for (let i = 0; i < count; i++) if (scores[i]! > highest) highest = scores[i]!
   for (let i = 0; i < count; i++) {
-    const share = highest === 0 ? 0 : Math.trunc((HIGHEST_SCORE * scores[i]!) / highest)
-    scores[i] = reversed ? HIGHEST_SCORE - share : share
+    const share = highest === 0 ? 0 : Math.trunc((MAX_NODE_SCORE * scores[i]!) / highest)
+    scores[i] = reversed ? MAX_NODE_SCORE - share : share
   }
 }

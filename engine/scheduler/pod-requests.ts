@@ -6,81 +6,81 @@
  * Left out: in-place resize status. The scheduler counts the requests in the spec, not the resources that the kubelet
  * has allocated.
  */
-import { type Numbers, numbersOf, unitsOf } from './amounts.ts'
+import { parseResourceList, type ResourceValues, unitsOf } from './amounts.ts'
 import type { Container, Pod, PodSpec, Quantities } from './objects.ts'
 
 type Sum = Record<string, number>
 
 const NONE: readonly Container[] = []
 
-function addTo(sum: Sum, numbers: Numbers): void {
+function addTo(sum: Sum, numbers: ResourceValues): void {
   for (const resource in numbers) sum[resource] = (sum[resource] ?? 0) + numbers[resource]!
 }
 
-function raiseTo(sum: Sum, numbers: Numbers): void {
+function raiseTo(sum: Sum, numbers: ResourceValues): void {
   for (const resource in numbers) sum[resource] = Math.max(sum[resource] ?? 0, numbers[resource]!)
 }
 
 /** `defaults` applies to resources that the container does not request. */
-const requestsOf = (container: Container, missing: Numbers): Numbers => ({
-  ...missing,
-  ...numbersOf(container.resources?.requests),
+const requestsOf = (container: Container, defaults: ResourceValues): ResourceValues => ({
+  ...defaults,
+  ...parseResourceList(container.resources?.requests),
 })
 
 /** The peak requests while the init containers run. */
-function initRequests(spec: PodSpec, missing: Numbers, sidecars: Sum): Sum {
+function initRequests(spec: PodSpec, defaults: ResourceValues, sidecars: Sum): Sum {
   const peak: Sum = {}
   for (const container of spec.initContainers ?? NONE) {
-    const requests = requestsOf(container, missing)
-    const meanwhile: Sum = { ...sidecars }
-    addTo(meanwhile, requests)
-    raiseTo(peak, meanwhile)
+    const requests = requestsOf(container, defaults)
+    const concurrent: Sum = { ...sidecars }
+    addTo(concurrent, requests)
+    raiseTo(peak, concurrent)
     if (container.restartPolicy === 'Always') addTo(sidecars, requests)
   }
   return peak
 }
 
-function containerRequests(spec: PodSpec, missing: Numbers): Sum {
+function containerRequests(spec: PodSpec, defaults: ResourceValues): Sum {
   const sidecars: Sum = {}
-  const peak = initRequests(spec, missing, sidecars)
+  const peak = initRequests(spec, defaults, sidecars)
   const sum: Sum = sidecars
-  for (const container of spec.containers) addTo(sum, requestsOf(container, missing))
+  for (const container of spec.containers) addTo(sum, requestsOf(container, defaults))
   raiseTo(sum, peak)
   return sum
 }
 
-const forWholePod = (resource: string): boolean =>
+const isPodLevelResource = (resource: string): boolean =>
   resource === 'cpu' || resource === 'memory' || resource.startsWith('hugepages-')
 
-function podLevelRequests(requests: Quantities | undefined): Numbers | undefined {
+function podLevelRequests(requests: Quantities | undefined): ResourceValues | undefined {
   let numbers: Record<string, number> | undefined
   for (const resource in requests)
-    if (forWholePod(resource)) (numbers ??= {})[resource] = unitsOf(resource, requests[resource]!)
+    if (isPodLevelResource(resource)) (numbers ??= {})[resource] = unitsOf(resource, requests[resource]!)
   return numbers
 }
 
-function totalRequests(spec: PodSpec, missing: Numbers, podLevel: Numbers | undefined): Sum {
-  const sum = { ...containerRequests(spec, missing), ...podLevel }
-  if (spec.overhead) addTo(sum, numbersOf(spec.overhead))
+function totalRequests(spec: PodSpec, defaults: ResourceValues, podLevel: ResourceValues | undefined): Sum {
+  const sum = { ...containerRequests(spec, defaults), ...podLevel }
+  if (spec.overhead) addTo(sum, parseResourceList(spec.overhead))
   return sum
 }
 
-const NO_DEFAULTS: Numbers = {}
+const NO_DEFAULTS: ResourceValues = {}
 
 /** The scoring defaults for a container without requests: 100m and 200 MiB. */
-const SCORING_DEFAULTS: Numbers = { cpu: 100, memory: 200 * 1024 * 1024 }
+const SCORING_DEFAULTS: ResourceValues = { cpu: 100, memory: 200 * 1024 * 1024 }
 
-function missingDefaults(requests: Numbers, podLevel: Numbers | undefined): Numbers {
+function missingDefaults(requests: ResourceValues, podLevel: ResourceValues | undefined): ResourceValues {
   if (!podLevel) return SCORING_DEFAULTS
   return Object.fromEntries(Object.entries(SCORING_DEFAULTS).filter(([resource]) => !(resource in requests)))
 }
 
 export interface PodRequests {
-  readonly requests: Numbers
+  readonly requests: ResourceValues
   /** Includes the scoring defaults. */
-  readonly counted: Numbers
+  readonly counted: ResourceValues
   /** Like `counted`, but ignoring Pod-level requests, as upstream does for the Pod being scheduled. */
-  readonly scored: Numbers
+  readonly scored: ResourceValues
 }
 
 export function podRequests({ spec }: Pod): PodRequests {

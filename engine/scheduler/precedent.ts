@@ -2,63 +2,63 @@
  * Reuses the fast-path node selector across Pods of one template, skipping PreFilter and PreScore while their inputs
  * are unchanged. A property test checks that the results are identical.
  */
-import { forgetful } from '../std/remembered.ts'
-import type { Situation } from './attempt.ts'
-import type { Incoming } from './incoming.ts'
-import type { Judge } from './judging.ts'
+import { boundedWeakCache } from '../std/remembered.ts'
+import type { CycleState } from './attempt.ts'
+import type { PodInfo } from './incoming.ts'
+import type { NodeEvaluator } from './judging.ts'
 import type { Pod } from './objects.ts'
 import type { AnyPlugin } from './plugin.ts'
 
 /** The inputs that invalidate the whole cache. */
-type Circumstances = Pick<Situation, 'profile' | 'services'> & Pick<Situation['snapshot'], 'facts' | 'choosy'>
+type CacheInputs = Pick<CycleState, 'profile' | 'services'> & Pick<CycleState['snapshot'], 'facts' | 'choosy'>
 
-interface Precedent {
+interface CacheEntry {
   readonly pod: Pod
-  readonly pick: Judge['pick'] & object
+  readonly pick: NodeEvaluator['pick'] & object
   /** The extra inputs that plugins declared. */
   readonly bases: readonly { readonly plugin: AnyPlugin; readonly basis: unknown }[]
 }
 
-let circumstances: Circumstances | undefined
+let inputs: CacheInputs | undefined
 
 /** Keyed by the spec object that Pods of a template share. */
-let precedents = forgetful<Pod['spec'], Precedent>()
+let cache = boundedWeakCache<Pod['spec'], CacheEntry>()
 
-const isSame = ({ profile, services, snapshot }: Situation): boolean =>
-  circumstances?.facts === snapshot.facts &&
-  circumstances.services === services &&
-  circumstances.choosy === snapshot.choosy &&
-  circumstances.profile === profile
+const hasSameInputs = ({ profile, services, snapshot }: CycleState): boolean =>
+  inputs?.facts === snapshot.facts &&
+  inputs.services === services &&
+  inputs.choosy === snapshot.choosy &&
+  inputs.profile === profile
 
 /** Assumes that both Pods have the same spec. */
-const isOfOneTemplate = ({ spec, metadata: one }: Pod, { metadata: other }: Pod): boolean =>
+const haveSameTemplate = ({ spec, metadata: a }: Pod, { metadata: b }: Pod): boolean =>
   spec.nodeName === undefined &&
-  one.labels === other.labels &&
-  one.ownerReferences === other.ownerReferences &&
-  one.namespace === other.namespace &&
-  one.deletionTimestamp === other.deletionTimestamp
+  a.labels === b.labels &&
+  a.ownerReferences === b.ownerReferences &&
+  a.namespace === b.namespace &&
+  a.deletionTimestamp === b.deletionTimestamp
 
 /** Returns the selector cached for the Pod's template, if it is still valid. */
-export function precedentFor(situation: Situation, incoming: Incoming): Precedent['pick'] | undefined {
-  if (!isSame(situation)) return undefined
-  const { pod } = incoming
+export function getCachedSelector(state: CycleState, podInfo: PodInfo): CacheEntry['pick'] | undefined {
+  if (!hasSameInputs(state)) return undefined
+  const { pod } = podInfo
   if (pod.status?.nominatedNodeName) return undefined
-  const known = precedents.get(pod.spec)
-  if (!known || !isOfOneTemplate(known.pod, pod)) return undefined
-  for (const { plugin, basis } of known.bases) if (plugin.goesBy!(incoming, situation) !== basis) return undefined
-  return known.pick
+  const cached = cache.get(pod.spec)
+  if (!cached || !haveSameTemplate(cached.pod, pod)) return undefined
+  for (const { plugin, basis } of cached.bases) if (plugin.predicates!(podInfo, state) !== basis) return undefined
+  return cached.pick
 }
 
-export function setPrecedent(situation: Situation, incoming: Incoming, pick: Precedent['pick']): void {
-  const { profile, services, snapshot } = situation
-  if (!isSame(situation)) {
-    circumstances = { profile, services, facts: snapshot.facts, choosy: snapshot.choosy }
-    precedents = forgetful()
+export function cacheSelector(state: CycleState, podInfo: PodInfo, pick: CacheEntry['pick']): void {
+  const { profile, services, snapshot } = state
+  if (!hasSameInputs(state)) {
+    inputs = { profile, services, facts: snapshot.facts, choosy: snapshot.choosy }
+    cache = boundedWeakCache()
   }
-  const { pod } = incoming
+  const { pod } = podInfo
   const bases = profile.all.flatMap((plugin) => {
-    const basis = plugin.goesBy?.(incoming, situation)
+    const basis = plugin.predicates?.(podInfo, state)
     return basis === undefined ? [] : { plugin, basis }
   })
-  precedents.set(pod.spec, { pod, pick, bases })
+  cache.set(pod.spec, { pod, pick, bases })
 }

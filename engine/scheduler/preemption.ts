@@ -11,31 +11,38 @@ import { type LabelSelector, matchesLabels, selectorOf } from '../api/selector.t
 import type { Draw } from '../std/draw.ts'
 import { getSorted } from '../std/sorted.ts'
 import { instantOf, type Millis } from '../std/time.ts'
-import type { AtScheduler } from './advice.ts'
-import type { Situation, Unfit, Way } from './attempt.ts'
-import type { Footprint } from './cache/footprint.ts'
-import { placeAt } from './cache/places.ts'
-import { displace, place, type Snapshot } from './cache/snapshot.ts'
-import type { Incoming } from './incoming.ts'
-import type { Verdict } from './judging.ts'
-import { nominees, verdictSupposing, verdictWithNominees } from './nominations.ts'
+import type { SchedulerContext } from './advice.ts'
+import type { Algorithm, CycleState, FitError } from './attempt.ts'
+import type { CachedPod } from './cache/footprint.ts'
+import { nodeStateAt } from './cache/places.ts'
+import { addPod, removePod, type Snapshot } from './cache/snapshot.ts'
+import type { PodInfo } from './incoming.ts'
+import type { PluginStatus } from './judging.ts'
+import { filterSimulatedNode, nominatedPodsByNode, runFilterPluginsWithNominatedPods } from './nominations.ts'
 import type { Pod } from './objects.ts'
 import type { Cluster } from './plugin.ts'
-import { countReasons, isRefusal, noNodesText, type Refusal, tallyOfReasons, unresolvable } from './refusal.ts'
+import {
+  countReasons,
+  type FilterFailure,
+  formatNoNodesAvailable,
+  formatReasonCounts,
+  isFilterFailure,
+  unresolvable,
+} from './refusal.ts'
 
 const NOT_HELPFUL = unresolvable('Preemption is not helpful for scheduling')
 
-const NOBODY: ReadonlyMap<number, Refusal> = new Map()
+const NO_STATUSES: ReadonlyMap<number, FilterFailure> = new Map()
 
 /** The message when there is no candidate. `statuses` covers the nodes on which preemption was simulated. */
-export function whyInVain(nodes: number, refusals = NOBODY): string {
+export function formatPreemptionFailure(nodes: number, refusals = NO_STATUSES): string {
   const counts = new Map<string, number>()
   for (const refusal of refusals.values()) countReasons(counts, refusal, 1)
   countReasons(counts, NOT_HELPFUL, nodes - refusals.size)
-  return noNodesText(nodes, tallyOfReasons(counts))
+  return formatNoNodesAvailable(nodes, formatReasonCounts(counts))
 }
 
-export interface Budget extends KubeObject {
+export interface PodDisruptionBudget extends KubeObject {
   readonly spec?: { readonly selector?: LabelSelector }
   readonly status?: {
     readonly disruptionsAllowed?: number
@@ -46,7 +53,7 @@ export interface Budget extends KubeObject {
 export interface Victim {
   readonly key: Key
   readonly pod: Pod
-  readonly footprint: Footprint
+  readonly footprint: CachedPod
   readonly priority: number
   /** Undefined if the Pod has not started. */
   readonly started: Millis | undefined
@@ -73,7 +80,7 @@ const byImportance = (a: Victim, b: Victim): number => b.priority - a.priority |
  * Sorts by priority, then start time. Upstream uses the current time for Pods that have not started, which reverses
  * their order.
  */
-function inOrder(victims: readonly Victim[]): readonly Victim[] {
+function sortByImportance(victims: readonly Victim[]): readonly Victim[] {
   const started = victims.filter((victim) => victim.started !== undefined)
   const notStarted = victims.filter((victim) => victim.started === undefined)
   return [...started, ...notStarted.reverse()].sort(byImportance)
@@ -81,7 +88,7 @@ function inOrder(victims: readonly Victim[]): readonly Victim[] {
 
 /** All Pods on a node, as potential victims. */
 export function podsOn(snapshot: Snapshot, slot: number, { view }: Pick<Cluster, 'view'>): readonly Victim[] {
-  const { pods, footprints } = placeAt(snapshot, slot)!.usage
+  const { pods, footprints } = nodeStateAt(snapshot, slot)!.usage
   return footprints.flatMap((footprint, index) => {
     const key = pods[index]!
     const pod = view.get<Pod>('pods', key)
@@ -90,10 +97,10 @@ export function podsOn(snapshot: Snapshot, slot: number, { view }: Pick<Cluster,
   })
 }
 
-const victimsOn = (snapshot: Snapshot, slot: number, incoming: Incoming, cluster: Cluster): readonly Victim[] =>
-  inOrder(podsOn(snapshot, slot, cluster).filter(({ priority }) => priority < incoming.priority))
+const victimsOn = (snapshot: Snapshot, slot: number, podInfo: PodInfo, cluster: Cluster): readonly Victim[] =>
+  sortByImportance(podsOn(snapshot, slot, cluster).filter(({ priority }) => priority < podInfo.priority))
 
-const covers = (budget: Budget, pod: Pod): boolean => {
+const covers = (budget: PodDisruptionBudget, pod: Pod): boolean => {
   if (budget.metadata.namespace !== pod.metadata.namespace) return false
   const selector = selectorOf(budget.spec?.selector)
   if (!selector || selector.length === 0 || !pod.metadata.labels) return false
@@ -101,66 +108,69 @@ const covers = (budget: Budget, pod: Pod): boolean => {
 }
 
 /** Returns the victims whose eviction, in this order, would violate a PodDisruptionBudget. */
-function violators(victims: readonly Victim[], budgets: readonly Budget[]): ReadonlySet<Victim> {
-  const left = budgets.map(({ status }) => status?.disruptionsAllowed ?? 0)
-  const breaking = new Set<Victim>()
+function filterPodsWithPdbViolation(
+  victims: readonly Victim[],
+  budgets: readonly PodDisruptionBudget[],
+): ReadonlySet<Victim> {
+  const remaining = budgets.map(({ status }) => status?.disruptionsAllowed ?? 0)
+  const violating = new Set<Victim>()
   for (const victim of victims)
     budgets.forEach((budget, index) => {
-      if (covers(budget, victim.pod) && --left[index]! < 0) breaking.add(victim)
+      if (covers(budget, victim.pod) && --remaining[index]! < 0) violating.add(victim)
     })
-  return breaking
+  return violating
 }
 
-interface Trial {
-  readonly situation: Situation
+interface DryRun {
+  readonly situation: CycleState
   readonly cluster: Cluster
-  readonly incoming: Incoming
-  readonly budgets: readonly Budget[]
-  readonly way: Way
+  readonly incoming: PodInfo
+  readonly budgets: readonly PodDisruptionBudget[]
+  readonly way: Algorithm
 }
 
 /** Filters the node against a simulated snapshot. */
-function verdictAfter(
-  { situation, cluster, incoming, way }: Trial,
+function filterSnapshot(
+  { situation: state, cluster, incoming: podInfo, way: algorithm }: DryRun,
   snapshot: Snapshot,
   slot: number,
-): Verdict | undefined {
-  const supposed = way.suppose(cluster, snapshot)
-  const { profile, nominations } = situation
-  const at = placeAt(snapshot, slot)!
-  const keys = nominees(nominations, incoming).get(at.facts.name)
+): PluginStatus | undefined {
+  const simulated = algorithm.suppose(cluster, snapshot)
+  const { profile, nominations } = state
+  const at = nodeStateAt(snapshot, slot)!
+  const keys = nominatedPodsByNode(nominations, podInfo).get(at.facts.name)
   return keys
-    ? verdictWithNominees(profile, incoming, supposed, at, keys, way.suppose)
-    : verdictSupposing(profile, incoming, supposed, slot)
+    ? runFilterPluginsWithNominatedPods(profile, podInfo, simulated, at, keys, algorithm.suppose)
+    : filterSimulatedNode(profile, podInfo, simulated, slot)
 }
 
 /** Reprieves as many victims as possible: first those that would violate a PodDisruptionBudget, then by priority. */
-function reprieve(trial: Trial, emptied: Snapshot, slot: number, potential: readonly Victim[]): Candidate {
-  const breaking = violators(potential, trial.budgets)
-  const asked = [
-    ...potential.filter((victim) => breaking.has(victim)),
-    ...potential.filter((victim) => !breaking.has(victim)),
+function reprieve(dryRun: DryRun, emptied: Snapshot, slot: number, potential: readonly Victim[]): Candidate {
+  const violating = filterPodsWithPdbViolation(potential, dryRun.budgets)
+  const ordered = [
+    ...potential.filter((victim) => violating.has(victim)),
+    ...potential.filter((victim) => !violating.has(victim)),
   ]
-  const { name } = placeAt(emptied, slot)!.facts
+  const { name } = nodeStateAt(emptied, slot)!.facts
   const victims: Victim[] = []
   let snapshot = emptied
-  for (const victim of asked) {
-    const restored = place(snapshot, victim.key, name, victim.footprint)
-    if (verdictAfter(trial, restored, slot)) victims.push(victim)
+  for (const victim of ordered) {
+    const restored = addPod(snapshot, victim.key, name, victim.footprint)
+    if (filterSnapshot(dryRun, restored, slot)) victims.push(victim)
     else snapshot = restored
   }
-  const violations = victims.filter((victim) => breaking.has(victim)).length
+  const violations = victims.filter((victim) => violating.has(victim)).length
   return { slot, node: name, victims: victims.sort(byImportance), violations }
 }
 
-function tryNode(trial: Trial, slot: number): Candidate | Refusal {
-  const { snapshot } = trial.situation
-  const potential = victimsOn(snapshot, slot, trial.incoming, trial.cluster)
+function selectVictimsOnNode(dryRun: DryRun, slot: number): Candidate | FilterFailure {
+  const { snapshot } = dryRun.situation
+  const potential = victimsOn(snapshot, slot, dryRun.incoming, dryRun.cluster)
   if (potential.length === 0) return NO_VICTIMS
-  const { name } = placeAt(snapshot, slot)!.facts
-  const emptied = potential.reduce((rest, { key }) => displace(rest, key, name), snapshot)
-  const verdict = verdictAfter(trial, emptied, slot)
-  return verdict ? verdict.refusal : reprieve(trial, emptied, slot, potential)
+  const { name } = nodeStateAt(snapshot, slot)!.facts
+  const emptied = potential.reduce((rest, { key }) => removePod(rest, key, name), snapshot)
+  const verdict = filterSnapshot(dryRun, emptied, slot)
+  return verdict ? verdict.refusal : reprieve(dryRun, emptied, slot, potential)
 }
 
 const highestPriority = ({ victims }: Candidate): number => victims[0]?.priority ?? Number.NEGATIVE_INFINITY
@@ -185,14 +195,14 @@ const COSTS: readonly ((candidate: Candidate) => number)[] = [
   (candidate) => -earliestStart(candidate),
 ]
 
-function cheapest(candidates: readonly Candidate[]): readonly Candidate[] {
-  return COSTS.reduce((left, cost) => {
-    const least = Math.min(...left.map(cost))
-    return left.filter((candidate) => cost(candidate) === least)
+function lowestCostCandidates(candidates: readonly Candidate[]): readonly Candidate[] {
+  return COSTS.reduce((remaining, cost) => {
+    const lowest = Math.min(...remaining.map(cost))
+    return remaining.filter((candidate) => cost(candidate) === lowest)
   }, candidates)
 }
 
-export type Preemption =
+export type PreemptionResult =
   | { readonly candidate: Candidate }
   /**
    * If not `eligible`, the Pod keeps its nomination. `failed` marks an error, whose message replaces the other
@@ -209,77 +219,96 @@ export const isBeingPreempted = ({ metadata, status }: Pod): boolean =>
   ) ??
     false)
 
-function whyNotEligible({ situation, cluster, incoming }: Trial, unfit: Unfit): string | undefined {
-  if (incoming.pod.spec.preemptionPolicy === 'Never') return 'not eligible due to preemptionPolicy=Never.'
-  const nominated = incoming.pod.status?.nominatedNodeName
-  const slot = nominated ? getSorted(situation.snapshot.slots, nominated) : undefined
-  if (slot === undefined || unfit.verdicts.get(slot)?.refusal.unresolvable) return undefined
-  const leaving = victimsOn(situation.snapshot, slot, incoming, cluster).some(({ pod }) => isBeingPreempted(pod))
-  return leaving ? 'not eligible due to a terminating pod on the nominated node.' : undefined
+function checkEligibility(
+  { situation: state, cluster, incoming: podInfo }: DryRun,
+  fitError: FitError,
+): string | undefined {
+  if (podInfo.pod.spec.preemptionPolicy === 'Never') return 'not eligible due to preemptionPolicy=Never.'
+  const nominated = podInfo.pod.status?.nominatedNodeName
+  const slot = nominated ? getSorted(state.snapshot.slots, nominated) : undefined
+  if (slot === undefined || fitError.verdicts.get(slot)?.refusal.unresolvable) return undefined
+  const hasTerminatingVictim = victimsOn(state.snapshot, slot, podInfo, cluster).some(({ pod }) =>
+    isBeingPreempted(pod),
+  )
+  return hasTerminatingVictim ? 'not eligible due to a terminating pod on the nominated node.' : undefined
 }
 
-const LEAST_CANDIDATES = 100
+const MIN_CANDIDATES = 100
 
 /** Rotates the nodes by a random offset. */
-function trialOrder(slots: readonly number[], drawn: number): readonly number[] {
-  const offset = Math.floor(drawn * slots.length)
+function rotateRandomly(slots: readonly number[], random: number): readonly number[] {
+  const offset = Math.floor(random * slots.length)
   return [...slots.slice(offset), ...slots.slice(0, offset)]
 }
 
-const enough = (slots: readonly number[]): number =>
-  Math.min(slots.length, Math.max(LEAST_CANDIDATES, Math.trunc(slots.length / 10)))
+const calculateNumCandidates = (slots: readonly number[]): number =>
+  Math.min(slots.length, Math.max(MIN_CANDIDATES, Math.trunc(slots.length / 10)))
 
-interface Tried {
+interface DryRunResult {
   readonly candidates: readonly Candidate[]
-  readonly refusals: ReadonlyMap<number, Refusal>
+  readonly refusals: ReadonlyMap<number, FilterFailure>
   /** Nodes that pass the plugins without victims, because an extender rejected them. */
   readonly unwilling: readonly string[]
 }
 
-function tryNodes(trial: Trial, slots: readonly number[]): Tried {
+function dryRunPreemption(dryRun: DryRun, slots: readonly number[]): DryRunResult {
   const candidates: Candidate[] = []
-  const refusals = new Map<number, Refusal>()
-  const unwilling: string[] = []
+  const refusals = new Map<number, FilterFailure>()
+  const withoutVictims: string[] = []
   for (const slot of slots) {
-    const tried = tryNode(trial, slot)
-    if (isRefusal(tried)) refusals.set(slot, tried)
-    else if (tried.victims.length > 0) candidates.push(tried)
-    else unwilling.push(tried.node)
-    if (candidates.length >= enough(slots) && candidates.some(({ violations }) => violations === 0)) break
+    const result = selectVictimsOnNode(dryRun, slot)
+    if (isFilterFailure(result)) refusals.set(slot, result)
+    else if (result.victims.length > 0) candidates.push(result)
+    else withoutVictims.push(result.node)
+    if (candidates.length >= calculateNumCandidates(slots) && candidates.some(({ violations }) => violations === 0))
+      break
   }
-  return { candidates, refusals, unwilling }
+  return { candidates, refusals, unwilling: withoutVictims }
 }
 
 export const noVictims = (node: string): string => `expected at least one victim pod on node "${node}"`
 
 /** Formats errors like upstream's aggregate error. */
-const allOf = (errors: readonly string[]): string => (errors.length === 1 ? errors[0]! : `[${errors.join(', ')}]`)
+const aggregateErrors = (errors: readonly string[]): string =>
+  errors.length === 1 ? errors[0]! : `[${errors.join(', ')}]`
 
-const failed = (says: string): Preemption => ({ says, eligible: false, failed: true })
+const failed = (message: string): PreemptionResult => ({ says: message, eligible: false, failed: true })
 
-function among(candidates: readonly Candidate[], { uid, resourceVersion }: Pod['metadata'], draw: Draw): Preemption {
+function selectCandidate(
+  candidates: readonly Candidate[],
+  { uid, resourceVersion }: Pod['metadata'],
+  draw: Draw,
+): PreemptionResult {
   if (candidates.length === 0) return { says: 'no candidate node for preemption', eligible: false }
-  const equal = cheapest(candidates)
-  return { candidate: equal[Math.floor(draw('preemption', 'which', uid, resourceVersion) * equal.length)]! }
+  const tied = lowestCostCandidates(candidates)
+  return { candidate: tied[Math.floor(draw('preemption', 'which', uid, resourceVersion) * tied.length)]! }
 }
 
 export function preempt(
-  situation: Situation,
-  incoming: Incoming,
-  unfit: Unfit,
-  way: Way,
-  budgets: readonly Budget[],
-  { draw, advice }: Pick<AtScheduler, 'draw' | 'advice'>,
-): Preemption {
-  const trial: Trial = { situation, cluster: way.cluster(situation), incoming, budgets, way }
-  const ineligible = whyNotEligible(trial, unfit)
+  state: CycleState,
+  podInfo: PodInfo,
+  fitError: FitError,
+  algorithm: Algorithm,
+  budgets: readonly PodDisruptionBudget[],
+  { draw, advice }: Pick<SchedulerContext, 'draw' | 'advice'>,
+): PreemptionResult {
+  const dryRun: DryRun = {
+    situation: state,
+    cluster: algorithm.cluster(state),
+    incoming: podInfo,
+    budgets,
+    way: algorithm,
+  }
+  const ineligible = checkEligibility(dryRun, fitError)
   if (ineligible) return { says: ineligible, eligible: false }
-  const slots = [...unfit.verdicts].filter(([, { refusal }]) => !refusal.unresolvable).map(([slot]) => slot)
-  const { uid, resourceVersion } = incoming.pod.metadata
-  const order = trialOrder(slots, draw('preemption', 'first', uid, resourceVersion))
-  const { candidates, refusals, unwilling } = tryNodes(trial, order)
-  if (candidates.length === 0 && unwilling.length > 0) return failed(allOf(unwilling.map(noVictims)))
-  if (candidates.length === 0) return { says: whyInVain(situation.snapshot.facts.size, refusals), eligible: true }
-  const left = advice ? advice.spare(situation, incoming, candidates) : candidates
-  return 'error' in left ? failed(left.error) : among(left, incoming.pod.metadata, draw)
+  const slots = [...fitError.verdicts].filter(([, { refusal }]) => !refusal.unresolvable).map(([slot]) => slot)
+  const { uid, resourceVersion } = podInfo.pod.metadata
+  const order = rotateRandomly(slots, draw('preemption', 'first', uid, resourceVersion))
+  const { candidates, refusals, unwilling: withoutVictims } = dryRunPreemption(dryRun, order)
+  if (candidates.length === 0 && withoutVictims.length > 0)
+    return failed(aggregateErrors(withoutVictims.map(noVictims)))
+  if (candidates.length === 0)
+    return { says: formatPreemptionFailure(state.snapshot.facts.size, refusals), eligible: true }
+  const remaining = advice ? advice.spare(state, podInfo, candidates) : candidates
+  return 'error' in remaining ? failed(remaining.error) : selectCandidate(remaining, podInfo.pod.metadata, draw)
 }

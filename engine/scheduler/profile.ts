@@ -30,7 +30,7 @@ export const EXTENDER = 'Extender'
 
 export const POST_FILTERS: readonly string[] = [DYNAMIC_RESOURCES, DEFAULT_PREEMPTION]
 
-export interface Row {
+export interface PluginRegistration {
   readonly name: string
   /** The score weight. Defaults to 1. */
   readonly weight?: number
@@ -39,7 +39,7 @@ export interface Row {
 }
 
 /** In the order of upstream's default profile. */
-export const DEFAULT: readonly Row[] = [
+export const DEFAULT_PLUGINS: readonly PluginRegistration[] = [
   { name: 'SchedulingGates', make: () => schedulingGates },
   { name: 'NodeUnschedulable', make: () => nodeUnschedulable },
   { name: 'NodeName', make: () => nodeName },
@@ -62,7 +62,7 @@ export const DEFAULT: readonly Row[] = [
 
 export const DEFAULT_SCHEDULER = 'default-scheduler'
 
-export interface Weighted {
+export interface WeightedPlugin {
   readonly plugin: AnyPlugin
   readonly weight: number
 }
@@ -74,26 +74,26 @@ export interface Profile {
   /** PreEnqueue plugins. */
   readonly holding: readonly AnyPlugin[]
   readonly filters: readonly AnyPlugin[]
-  readonly scorers: readonly Weighted[]
+  readonly scorers: readonly WeightedPlugin[]
   readonly postFilters: readonly string[]
   /** The profile includes the full DynamicResources plugin. */
   readonly claims?: true
 }
 
 /** The enabled plugins: multiPoint, then each separately configurable extension point. */
-export interface Lineup {
-  readonly everywhere: readonly Weighted[]
-  readonly filtering: readonly Weighted[]
-  readonly scoring: readonly Weighted[]
+export interface EnabledPlugins {
+  readonly everywhere: readonly WeightedPlugin[]
+  readonly filtering: readonly WeightedPlugin[]
+  readonly scoring: readonly WeightedPlugin[]
   readonly postFilters: readonly string[]
 }
 
-const pluginsOf = (weighted: readonly Weighted[]): readonly AnyPlugin[] => weighted.map(({ plugin }) => plugin)
+const pluginsOf = (weighted: readonly WeightedPlugin[]): readonly AnyPlugin[] => weighted.map(({ plugin }) => plugin)
 
-export function profileOfPlugins(
+export function buildProfile(
   schedulerName: string,
   percentageOfNodesToScore: number,
-  { everywhere, filtering, scoring, postFilters }: Lineup,
+  { everywhere, filtering, scoring, postFilters }: EnabledPlugins,
 ): Profile {
   const all = pluginsOf(everywhere)
   return {

@@ -2,12 +2,12 @@
 
 import type { Configuration } from './configuration.ts'
 import { profilesOf as configuredProfilesOf } from './configured/profiles.ts'
-import { DEFAULT, DEFAULT_SCHEDULER, POST_FILTERS, type Profiles, profileOfPlugins } from './profile.ts'
+import { buildProfile, DEFAULT_PLUGINS, DEFAULT_SCHEDULER, POST_FILTERS, type Profiles } from './profile.ts'
 
 function defaultProfiles(): Profiles {
-  const plugins = DEFAULT.flatMap(({ make, weight = 1 }) => (make ? { plugin: make({}), weight } : []))
+  const plugins = DEFAULT_PLUGINS.flatMap(({ make, weight = 1 }) => (make ? { plugin: make({}), weight } : []))
   const lineup = { everywhere: plugins, filtering: plugins, scoring: plugins, postFilters: POST_FILTERS }
-  return new Map([[DEFAULT_SCHEDULER, profileOfPlugins(DEFAULT_SCHEDULER, 0, lineup)]])
+  return new Map([[DEFAULT_SCHEDULER, buildProfile(DEFAULT_SCHEDULER, 0, lineup)]])
 }
 
 let byDefault: Profiles | undefined

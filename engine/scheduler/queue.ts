@@ -18,7 +18,7 @@ import {
 } from '../std/sorted.ts'
 import { type Millis, seconds } from '../std/time.ts'
 
-export type Line = 'active' | 'backoff' | 'errors' | 'unschedulable'
+export type Subqueue = 'active' | 'backoff' | 'errors' | 'unschedulable'
 
 export interface QueuedPod {
   readonly key: Key
@@ -36,14 +36,14 @@ export interface QueuedPod {
   readonly refusedBy: readonly string[]
   /** Set while a PreEnqueue plugin gates the Pod. */
   readonly held?: { readonly plugin: string; readonly why: string }
-  readonly line: Line
+  readonly line: Subqueue
   /** The upstream name of the event that moved the Pod to this subqueue. */
   readonly event: string
 }
 
 export interface Queue {
   readonly pods: Sorted<QueuedPod>
-  readonly lines: Readonly<Record<Line, Sorted<Key>>>
+  readonly lines: Readonly<Record<Subqueue, Sorted<Key>>>
   readonly lastOrdinal: number
 }
 
@@ -61,15 +61,15 @@ export interface BackoffLimits {
 /** Backoff expiry is rounded to one second, so that priority orders the Pods within each window. */
 const WINDOW = seconds(1)
 
-const wholeWindow = (instant: Millis): Millis => Math.floor(instant / WINDOW) * WINDOW
+const alignToWindow = (instant: Millis): Millis => Math.floor(instant / WINDOW) * WINDOW
 
 function backoffEnd({ since, misses, errors }: QueuedPod, { first, longest }: BackoffLimits): Millis {
   const failures = errors > 0 ? errors : misses
-  return failures === 0 ? since : wholeWindow(since + Math.min(first * 2 ** (failures - 1), longest))
+  return failures === 0 ? since : alignToWindow(since + Math.min(first * 2 ** (failures - 1), longest))
 }
 
 export const isBackingOff = (pod: QueuedPod, limits: BackoffLimits, now: Millis): boolean =>
-  pod.misses + pod.errors > 0 && backoffEnd(pod, limits) >= wholeWindow(now)
+  pod.misses + pod.errors > 0 && backoffEnd(pod, limits) >= alignToWindow(now)
 
 const HIGHEST_PRIORITY = 2 ** 31
 
@@ -81,16 +81,16 @@ const TEN_DIGITS = 1_000_000_000
 /** Caches the key prefix, which Pods with the same priority and timestamp share. */
 let last = { priority: Number.NaN, since: 0, text: '' }
 
-function byImportance({ priority, since, ordinal }: QueuedPod): string {
+function prioritySortKey({ priority, since, ordinal }: QueuedPod): string {
   if (last.priority !== priority || last.since !== since)
     last = { priority, since, text: digits(HIGHEST_PRIORITY - priority, 10) + digits(since, 14) }
   return last.text + (TEN_DIGITS + ordinal)
 }
 
-const rankIn: Readonly<Record<Line, (pod: QueuedPod, limits: BackoffLimits) => string>> = {
-  active: byImportance,
-  backoff: (pod, limits) => digits(backoffEnd(pod, limits), 14) + byImportance(pod),
-  errors: (pod, limits) => digits(backoffEnd(pod, limits), 14) + byImportance(pod),
+const sortKeyIn: Readonly<Record<Subqueue, (pod: QueuedPod, limits: BackoffLimits) => string>> = {
+  active: prioritySortKey,
+  backoff: (pod, limits) => digits(backoffEnd(pod, limits), 14) + prioritySortKey(pod),
+  errors: (pod, limits) => digits(backoffEnd(pod, limits), 14) + prioritySortKey(pod),
   unschedulable: ({ key }) => key,
 }
 
@@ -99,12 +99,12 @@ export const queuedPod = (queue: Queue, key: Key): QueuedPod | undefined => getS
 export function withoutPod(queue: Queue, key: Key, limits: BackoffLimits): Queue {
   const pod = getSorted(queue.pods, key)
   if (!pod) return queue
-  const line = deleteSorted(queue.lines[pod.line], rankIn[pod.line](pod, limits))
-  return { ...queue, pods: deleteSorted(queue.pods, key), lines: withLine(queue, pod.line, line) }
+  const subqueue = deleteSorted(queue.lines[pod.line], sortKeyIn[pod.line](pod, limits))
+  return { ...queue, pods: deleteSorted(queue.pods, key), lines: withSubqueue(queue, pod.line, subqueue) }
 }
 
-function withLine({ lines }: Queue, line: Line, pods: Sorted<Key>): Queue['lines'] {
-  if (line !== 'active') return { ...lines, [line]: pods }
+function withSubqueue({ lines }: Queue, subqueue: Subqueue, pods: Sorted<Key>): Queue['lines'] {
+  if (subqueue !== 'active') return { ...lines, [subqueue]: pods }
   return { active: pods, backoff: lines.backoff, errors: lines.errors, unschedulable: lines.unschedulable }
 }
 
@@ -113,33 +113,33 @@ export function withPod(queue: Queue, pod: QueuedPod, limits: BackoffLimits): Qu
   const pods = setSorted(queue.pods, pod.key, pod)
   const isNew = pods.size > queue.pods.size
   const cleared = isNew ? queue : withoutPod(queue, pod.key, limits)
-  const line = setSorted(cleared.lines[pod.line], rankIn[pod.line](pod, limits), pod.key)
-  return { pods, lines: withLine(cleared, pod.line, line), lastOrdinal: queue.lastOrdinal }
+  const subqueue = setSorted(cleared.lines[pod.line], sortKeyIn[pod.line](pod, limits), pod.key)
+  return { pods, lines: withSubqueue(cleared, pod.line, subqueue), lastOrdinal: queue.lastOrdinal }
 }
 
-export type Newcomer = Pick<QueuedPod, 'key' | 'uid' | 'priority' | 'since' | 'line' | 'event'>
+export type NewQueuedPod = Pick<QueuedPod, 'key' | 'uid' | 'priority' | 'since' | 'line' | 'event'>
 
-export function withNewcomer(queue: Queue, newcomer: Newcomer, limits: BackoffLimits): Queue {
+export function addNewPod(queue: Queue, entry: NewQueuedPod, limits: BackoffLimits): Queue {
   const ordinal = queue.lastOrdinal + 1
-  const pod: QueuedPod = { ...newcomer, ordinal, misses: 0, errors: 0, refusedBy: [] }
+  const pod: QueuedPod = { ...entry, ordinal, misses: 0, errors: 0, refusedBy: [] }
   return withPod({ ...queue, lastOrdinal: ordinal }, pod, limits)
 }
 
-export function takePod(queue: Queue): { readonly queue: Queue; readonly queued: QueuedPod } | undefined {
-  const line = queue.lines.active.size > 0 ? 'active' : 'backoff'
-  const next = firstSorted(queue.lines[line])
+export function popPod(queue: Queue): { readonly queue: Queue; readonly queued: QueuedPod } | undefined {
+  const subqueue = queue.lines.active.size > 0 ? 'active' : 'backoff'
+  const next = firstSorted(queue.lines[subqueue])
   if (!next) return undefined
   const key = next[1]
   const queued = getSorted(queue.pods, key)!
-  const lines = withLine(queue, line, deleteSorted(queue.lines[line], next[0]))
+  const lines = withSubqueue(queue, subqueue, deleteSorted(queue.lines[subqueue], next[0]))
   return { queue: { pods: deleteSorted(queue.pods, key), lines, lastOrdinal: queue.lastOrdinal }, queued }
 }
 
-const podsIn = ({ pods, lines }: Queue, line: Line): readonly QueuedPod[] =>
-  sortedValues(lines[line]).map((key) => getSorted(pods, key)!)
+const podsIn = ({ pods, lines }: Queue, subqueue: Subqueue): readonly QueuedPod[] =>
+  sortedValues(lines[subqueue]).map((key) => getSorted(pods, key)!)
 
-export const waitingPods = (queue: Queue): readonly QueuedPod[] => podsIn(queue, 'unschedulable')
+export const unschedulablePods = (queue: Queue): readonly QueuedPod[] => podsIn(queue, 'unschedulable')
 
 /** Pods whose backoff has expired. */
-export const rested = (queue: Queue, limits: BackoffLimits, now: Millis): readonly QueuedPod[] =>
+export const backoffCompletedPods = (queue: Queue, limits: BackoffLimits, now: Millis): readonly QueuedPod[] =>
   [...podsIn(queue, 'backoff'), ...podsIn(queue, 'errors')].filter((pod) => !isBackingOff(pod, limits, now))

@@ -4,93 +4,93 @@
  * with the reference implementation.
  */
 
-import type { NodeFacts } from './cache/node-facts.ts'
-import type { Changes, Place } from './cache/places.ts'
-import type { Incoming } from './incoming.ts'
+import type { NodeInfo } from './cache/node-facts.ts'
+import type { ChangeLog, NodeState } from './cache/places.ts'
+import type { PodInfo } from './incoming.ts'
 import {
+  type ActiveScorer,
   type Filter,
-  firstRefusal,
-  type Judge,
-  type Opinion,
-  opinions,
-  plainJudge,
-  prepareFilters,
+  type NodeEvaluator,
+  type PluginStatus,
+  runFilterPlugins,
+  runPreFilterPlugins,
+  runPreScorePlugins,
   totalsFor,
-  type Verdict,
+  uncachedEvaluator,
 } from './judging.ts'
 import { pick, UNKNOWN } from './picking.ts'
 import type { AnyPlugin, Cluster } from './plugin.ts'
-import type { Profile, Weighted } from './profile.ts'
+import type { Profile, WeightedPlugin } from './profile.ts'
 
 /** The cached results for one Pod signature, indexed by slot. */
-interface Memory {
+interface ResultCache {
   /** The slot capacity. */
   readonly size: number
   /** The change log. `read` is the offset consumed so far. */
-  changes: Changes
+  changes: ChangeLog
   read: number
   /** The per-node filters with their PreFilter state, or the status if PreFilter rejected the Pod. */
-  readonly filters: readonly Filter[] | Verdict
+  readonly filters: readonly Filter[] | PluginStatus
   /** The filters that must rerun when only the node's Pods changed. */
   readonly ofPods: readonly Filter[]
   /** The Node record of each node that passed. Node-scoped results are valid while it is unchanged. */
-  readonly suitable: (NodeFacts | undefined)[]
+  readonly suitable: (NodeInfo | undefined)[]
   /** Scorers without NormalizeScore. */
-  readonly simple: readonly Opinion[]
+  readonly simple: readonly ActiveScorer[]
   /** Scorers with NormalizeScore. */
-  readonly relative: readonly Relative[]
+  readonly relative: readonly NormalizedScorer[]
   /** The statuses of rejected nodes. */
-  readonly verdicts: Map<number, Verdict>
+  readonly verdicts: Map<number, PluginStatus>
   /** The weighted sum of the simple scorers, or REJECTED or UNKNOWN. */
   readonly fixed: Int32Array
   /** Incremented whenever a raw score appears that no other node has. */
   novelties: number
 }
 
-interface Relative extends Opinion {
+interface NormalizedScorer extends ActiveScorer {
   readonly points: Int32Array
   /** The number of nodes with each raw score. A scorer with one distinct score cannot affect the result. */
   readonly nodesWith: Map<number, number>
 }
 
-const REFUSED = -1
+const REJECTED = -1
 
-const MOST_SIGNATURES = 200
-const ROOM_TO_GROW = 1.25
+const MAX_SIGNATURES = 200
+const GROWTH_FACTOR = 1.25
 
-const looksAtCluster = ({ looksAt }: AnyPlugin): boolean => looksAt === 'cluster'
+const isClusterScoped = ({ looksAt }: AnyPlugin): boolean => looksAt === 'cluster'
 
 /** A profile's plugins, partitioned into per-node and cluster-scoped. */
-interface Divided {
+interface PartitionedPlugins {
   readonly ofPlace: Pick<Profile, 'filters' | 'scorers'>
   readonly ofCluster: Pick<Profile, 'filters' | 'scorers'>
-  readonly memories: Map<string, Memory>
+  readonly memories: Map<string, ResultCache>
 }
 
-const divided = new WeakMap<Profile, Divided>()
+const partitions = new WeakMap<Profile, PartitionedPlugins>()
 
-function divide({ filters, scorers }: Profile): Divided {
+function partitionPlugins({ filters, scorers }: Profile): PartitionedPlugins {
   const part = (has: (plugin: AnyPlugin) => boolean) => ({
     filters: filters.filter(has),
-    scorers: scorers.filter(({ plugin }: Weighted) => has(plugin)),
+    scorers: scorers.filter(({ plugin }: WeightedPlugin) => has(plugin)),
   })
-  return { ofPlace: part((plugin) => !looksAtCluster(plugin)), ofCluster: part(looksAtCluster), memories: new Map() }
+  return { ofPlace: part((plugin) => !isClusterScoped(plugin)), ofCluster: part(isClusterScoped), memories: new Map() }
 }
 
-function dividedOf(profile: Profile): Divided {
-  const known = divided.get(profile)
-  if (known) return known
-  const fresh = divide(profile)
-  divided.set(profile, fresh)
+function partitionOf(profile: Profile): PartitionedPlugins {
+  const cached = partitions.get(profile)
+  if (cached) return cached
+  const fresh = partitionPlugins(profile)
+  partitions.set(profile, fresh)
   return fresh
 }
 
-function newMemory({ ofPlace }: Divided, incoming: Incoming, cluster: Cluster): Memory {
+function newResultCache({ ofPlace }: PartitionedPlugins, podInfo: PodInfo, cluster: Cluster): ResultCache {
   const { changes, snapshot } = cluster
-  const size = Math.ceil(snapshot.nextSlot * ROOM_TO_GROW)
-  const held = opinions(ofPlace.scorers, incoming, cluster)
-  const relative = held.filter(({ plugin }) => plugin.spread)
-  const filters = prepareFilters(ofPlace, incoming, cluster)
+  const size = Math.ceil(snapshot.nextSlot * GROWTH_FACTOR)
+  const active = runPreScorePlugins(ofPlace.scorers, podInfo, cluster)
+  const relative = active.filter(({ plugin }) => plugin.spread)
+  const filters = runPreFilterPlugins(ofPlace, podInfo, cluster)
   return {
     size,
     changes,
@@ -98,9 +98,9 @@ function newMemory({ ofPlace }: Divided, incoming: Incoming, cluster: Cluster): 
     filters,
     ofPods: 'refusal' in filters ? [] : filters.filter(({ plugin }) => plugin.looksAt === 'place'),
     suitable: [],
-    simple: held.filter(({ plugin }) => !plugin.spread),
-    relative: relative.map((opinion) => ({
-      ...opinion,
+    simple: active.filter(({ plugin }) => !plugin.spread),
+    relative: relative.map((scorer) => ({
+      ...scorer,
       points: new Int32Array(size).fill(UNKNOWN),
       nodesWith: new Map(),
     })),
@@ -111,68 +111,68 @@ function newMemory({ ofPlace }: Divided, incoming: Incoming, cluster: Cluster): 
 }
 
 /** Invalidates the slots that changed since the last read. */
-function catchUp(memory: Memory, changes: Changes): void {
-  const { fixed, size } = memory
-  if (memory.changes !== changes || changes.length - memory.read > size) fixed.fill(UNKNOWN)
-  else for (let i = memory.read; i < changes.length; i++) fixed[changes[i]!] = UNKNOWN
-  memory.changes = changes
-  memory.read = changes.length
+function invalidateChanged(cache: ResultCache, changes: ChangeLog): void {
+  const { fixed, size } = cache
+  if (cache.changes !== changes || changes.length - cache.read > size) fixed.fill(UNKNOWN)
+  else for (let i = cache.read; i < changes.length; i++) fixed[changes[i]!] = UNKNOWN
+  cache.changes = changes
+  cache.read = changes.length
 }
 
-function recall(plugins: Divided, incoming: Incoming, cluster: Cluster): Memory {
+function cacheFor(plugins: PartitionedPlugins, podInfo: PodInfo, cluster: Cluster): ResultCache {
   const { memories } = plugins
-  const known = memories.get(incoming.signature)
-  if (known && known.size >= cluster.snapshot.nextSlot) {
-    catchUp(known, cluster.changes)
-    return known
+  const cached = memories.get(podInfo.signature)
+  if (cached && cached.size >= cluster.snapshot.nextSlot) {
+    invalidateChanged(cached, cluster.changes)
+    return cached
   }
-  if (memories.size >= MOST_SIGNATURES) memories.delete(memories.keys().next().value!)
-  const fresh = newMemory(plugins, incoming, cluster)
-  memories.set(incoming.signature, fresh)
+  if (memories.size >= MAX_SIGNATURES) memories.delete(memories.keys().next().value!)
+  const fresh = newResultCache(plugins, podInfo, cluster)
+  memories.set(podInfo.signature, fresh)
   return fresh
 }
 
 /** Runs the per-node plugins and caches their results. */
-function look(memory: Memory, incoming: Incoming, place: Place): Verdict | undefined {
-  const { slot, facts } = place
-  const { suitable, relative, simple } = memory
+function evaluateNode(cache: ResultCache, podInfo: PodInfo, nodeState: NodeState): PluginStatus | undefined {
+  const { slot, facts } = nodeState
+  const { suitable, relative, simple } = cache
   const isSuitable = suitable[slot] === facts
-  const verdict = firstRefusal(isSuitable ? memory.ofPods : (memory.filters as readonly Filter[]), incoming, place)
-  if (verdict) memory.verdicts.set(slot, verdict)
-  memory.fixed[slot] = verdict ? REFUSED : pointsOf(simple, incoming, place)
+  const verdict = runFilterPlugins(isSuitable ? cache.ofPods : (cache.filters as readonly Filter[]), podInfo, nodeState)
+  if (verdict) cache.verdicts.set(slot, verdict)
+  cache.fixed[slot] = verdict ? REJECTED : sumSimpleScores(simple, podInfo, nodeState)
   if (isSuitable && !verdict) return undefined
   suitable[slot] = verdict ? undefined : facts
-  for (const opinion of relative)
-    keep(memory, opinion, slot, verdict ? UNKNOWN : opinion.plugin.score!(incoming, place, opinion.rated))
+  for (const scorer of relative)
+    recordScore(cache, scorer, slot, verdict ? UNKNOWN : scorer.plugin.score!(podInfo, nodeState, scorer.rated))
   return verdict
 }
 
-function pointsOf(simple: readonly Opinion[], incoming: Incoming, place: Place): number {
+function sumSimpleScores(simple: readonly ActiveScorer[], podInfo: PodInfo, nodeState: NodeState): number {
   let sum = 0
-  for (const { plugin, weight, rated } of simple) sum += weight * plugin.score!(incoming, place, rated)
+  for (const { plugin, weight, rated } of simple) sum += weight * plugin.score!(podInfo, nodeState, rated)
   return sum
 }
 
-function keep(memory: Memory, { points, nodesWith }: Relative, slot: number, now: number): void {
+function recordScore(cache: ResultCache, { points, nodesWith }: NormalizedScorer, slot: number, now: number): void {
   const before = points[slot]!
   if (before === now) return
   points[slot] = now
   if (now !== UNKNOWN) {
     const equals = nodesWith.get(now) ?? 0
-    if (equals === 0) memory.novelties++
+    if (equals === 0) cache.novelties++
     nodesWith.set(now, equals + 1)
   }
-  const left = (nodesWith.get(before) ?? 0) - 1
-  if (left > 0) nodesWith.set(before, left)
+  const remaining = (nodesWith.get(before) ?? 0) - 1
+  if (remaining > 0) nodesWith.set(before, remaining)
   else nodesWith.delete(before)
 }
 
-const isDecisive = ({ nodesWith }: Relative): boolean => nodesWith.size > 1
+const isDecisive = ({ nodesWith }: NormalizedScorer): boolean => nodesWith.size > 1
 
-const NOTHING_SAID: readonly number[] = [0]
+const NO_SCORES: readonly number[] = [0]
 
 /** Maps each raw score that occurs to its normalized, weighted value. */
-function worthOf({ plugin, weight, rated, nodesWith }: Relative, cluster: Cluster): readonly number[] {
+function normalizedScores({ plugin, weight, rated, nodesWith }: NormalizedScorer, cluster: Cluster): readonly number[] {
   const worth: number[] = []
   const occurring = [...nodesWith.keys()]
   const points = Float64Array.from(occurring)
@@ -185,41 +185,41 @@ function worthOf({ plugin, weight, rated, nodesWith }: Relative, cluster: Cluste
  * The fast path supports per-node scores, at most one count-based scorer, and at most one normalized scorer, which must
  * be absolute.
  */
-function pickingFor(
-  memory: Memory,
-  incoming: Incoming,
-  [opinion, ...others]: readonly Opinion[],
+function fastPathFor(
+  cache: ResultCache,
+  podInfo: PodInfo,
+  [scorer, ...others]: readonly ActiveScorer[],
   cluster: Cluster,
-): Judge['pick'] {
-  const { fixed, relative, novelties } = memory
-  const byCount = opinion?.plugin.byCount?.(opinion.rated)
+): NodeEvaluator['pick'] {
+  const { fixed, relative, novelties } = cache
+  const byCount = scorer?.plugin.byCount?.(scorer.rated)
   const [one, ...more] = relative.filter(isDecisive)
-  if (others.length + more.length > 0 || (opinion && !byCount) || (one && !one.plugin.isAbsolute)) return undefined
-  const worth = one ? worthOf(one, cluster) : NOTHING_SAID
-  const field = { points: fixed, said: one?.points, worth, byCount, weight: opinion?.weight ?? 0 }
+  if (others.length + more.length > 0 || (scorer && !byCount) || (one && !one.plugin.isAbsolute)) return undefined
+  const worth = one ? normalizedScores(one, cluster) : NO_SCORES
+  const field = { points: fixed, said: one?.points, worth, byCount, weight: scorer?.weight ?? 0 }
   return (now, start, enough) => {
-    catchUp(memory, now.changes)
-    const picked = pick(field, (slot) => look(memory, incoming, now.places[slot]!), now, start, enough)
-    return memory.novelties === novelties ? picked : undefined
+    invalidateChanged(cache, now.changes)
+    const picked = pick(field, (slot) => evaluateNode(cache, podInfo, now.places[slot]!), now, start, enough)
+    return cache.novelties === novelties ? picked : undefined
   }
 }
 
 /** Falls back to the uncached evaluator if a cluster-scoped filter applies. */
-export function rememberingJudge(profile: Profile, incoming: Incoming, cluster: Cluster): Judge | Verdict {
-  const { ofCluster } = dividedOf(profile)
-  const filters = prepareFilters(ofCluster, incoming, cluster)
-  const memory = recall(dividedOf(profile), incoming, cluster)
-  if ('refusal' in memory.filters || 'refusal' in filters || filters.length > 0)
-    return plainJudge(profile, incoming, cluster)
-  const { fixed, verdicts } = memory
-  const verdict = (slot: number): Verdict | undefined => {
-    const known = fixed[slot]!
-    if (known >= 0) return undefined
-    return known === REFUSED ? verdicts.get(slot) : look(memory, incoming, cluster.places[slot]!)
+export function cachedEvaluator(profile: Profile, podInfo: PodInfo, cluster: Cluster): NodeEvaluator | PluginStatus {
+  const { ofCluster } = partitionOf(profile)
+  const filters = runPreFilterPlugins(ofCluster, podInfo, cluster)
+  const cache = cacheFor(partitionOf(profile), podInfo, cluster)
+  if ('refusal' in cache.filters || 'refusal' in filters || filters.length > 0)
+    return uncachedEvaluator(profile, podInfo, cluster)
+  const { fixed, verdicts } = cache
+  const verdict = (slot: number): PluginStatus | undefined => {
+    const cached = fixed[slot]!
+    if (cached >= 0) return undefined
+    return cached === REJECTED ? verdicts.get(slot) : evaluateNode(cache, podInfo, cluster.places[slot]!)
   }
   return {
-    pick: pickingFor(memory, incoming, opinions(ofCluster.scorers, incoming, cluster), cluster),
+    pick: fastPathFor(cache, podInfo, runPreScorePlugins(ofCluster.scorers, podInfo, cluster), cluster),
     verdict,
-    totals: totalsFor(profile, incoming, cluster),
+    totals: totalsFor(profile, podInfo, cluster),
   }
 }

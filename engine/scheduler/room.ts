@@ -5,19 +5,25 @@
  * Upstream: pkg/scheduler/framework/preemption/preemption.go
  */
 
-import type { AtScheduler } from './advice.ts'
-import { remembering, type Situation, type Unfit } from './attempt.ts'
-import type { Incoming } from './incoming.ts'
-import type { Budget, Preemption } from './preemption.ts'
-import { preempt, whyInVain } from './preemption.ts'
+import type { SchedulerContext } from './advice.ts'
+import { type CycleState, cachedAlgorithm, type FitError } from './attempt.ts'
+import type { PodInfo } from './incoming.ts'
+import type { PodDisruptionBudget, PreemptionResult } from './preemption.ts'
+import { formatPreemptionFailure, preempt } from './preemption.ts'
 
-const isPlainlyInVain = ({ spec, status }: Incoming['pod'], { verdicts }: Unfit): boolean =>
+const cannotHelp = ({ spec, status }: PodInfo['pod'], { verdicts }: FitError): boolean =>
   spec.preemptionPolicy !== 'Never' &&
   !status?.nominatedNodeName &&
-  [...verdicts.values()].every(({ refusal }) => refusal.unresolvable)
+  [...verdicts.values()].every(({ refusal: failure }) => failure.unresolvable)
 
-export function makeRoom(situation: Situation, incoming: Incoming, unfit: Unfit, at: AtScheduler): Preemption {
-  if (isPlainlyInVain(incoming.pod, unfit)) return { says: whyInVain(situation.snapshot.facts.size), eligible: true }
-  const budgets = situation.view.list<Budget>('poddisruptionbudgets.policy')
-  return preempt(situation, incoming, unfit, remembering, budgets, at)
+export function tryPreemption(
+  state: CycleState,
+  podInfo: PodInfo,
+  fitError: FitError,
+  at: SchedulerContext,
+): PreemptionResult {
+  if (cannotHelp(podInfo.pod, fitError))
+    return { says: formatPreemptionFailure(state.snapshot.facts.size), eligible: true }
+  const budgets = state.view.list<PodDisruptionBudget>('poddisruptionbudgets.policy')
+  return preempt(state, podInfo, fitError, cachedAlgorithm, budgets, at)
 }

@@ -5,9 +5,9 @@
  */
 import type { Key, KubeObject } from '../api/object.ts'
 import type { Change, View } from '../client/controller.ts'
-import { drawing } from '../std/draw.ts'
+import { drawForSeed } from '../std/draw.ts'
 import type { Node, Pod } from './objects.ts'
-import type { Orders } from './orders.ts'
+import type { Effects } from './orders.ts'
 import { newScheduler, type Scheduler, scheduler } from './scheduler.ts'
 
 declare const process: {
@@ -16,7 +16,7 @@ declare const process: {
 }
 declare const console: { readonly log: (text: string) => void }
 
-const argument = (index: number, otherwise: number): number => Number(process.argv[index] ?? otherwise)
+const argument = (index: number, fallback: number): number => Number(process.argv[index] ?? fallback)
 
 const NODES = argument(2, 5_000)
 const PODS = argument(3, 50_000)
@@ -32,7 +32,7 @@ const metadata = (name: string, namespace?: string) => ({
   creationTimestamp: '2026-01-05T09:00:00Z',
 })
 
-function nodeNumber(index: number): Node {
+function makeNode(index: number): Node {
   const name = `node-${index}`
   const zone = ZONES > 0 ? { 'topology.kubernetes.io/zone': `zone-${index % ZONES}` } : {}
   const labels = { 'kubernetes.io/hostname': name, 'kubernetes.io/os': 'linux', ...zone }
@@ -70,7 +70,7 @@ const templates = Array.from({ length: DEPLOYMENTS }, (_, owner) => ({
 }))
 
 /** Each Pod has its own containers, because each mounts its own token volume. */
-function podNumber(index: number): Pod {
+function makePod(index: number): Pod {
   const owner = index % DEPLOYMENTS
   const { labels, ownerReferences, resources } = templates[owner]!
   return {
@@ -93,7 +93,7 @@ const objects = new Map<string, Map<Key, KubeObject>>(
 
 const view: View = {
   now: 0,
-  draw: drawing(1),
+  draw: drawForSeed(1),
   get: (resource, key) => objects.get(resource)?.get(key) as never,
   list: (resource) => [...(objects.get(resource)?.values() ?? [])] as never,
   by: () => [],
@@ -117,53 +117,53 @@ let slice: Scheduler = newScheduler()
 
 const cpu = (): number => process.cpuUsage().user + process.cpuUsage().system
 
-type Asked = Extract<Orders[number], { readonly do: 'ask' }>
+type RequestEffect = Extract<Effects[number], { readonly do: 'ask' }>
 
-const isTurn = (order: Orders[number]): boolean => order.do === 'after' && order.fact.type === 'cycle/due'
+const isCycleTimer = (effect: Effects[number]): boolean => effect.do === 'after' && effect.fact.type === 'cycle/due'
 
 function deliver(changes: readonly Change[]): boolean {
-  const [next, orders] = scheduler(slice, { type: 'changes/delivered', changes }, at)
+  const [next, effects] = scheduler(slice, { type: 'changes/delivered', changes }, at)
   slice = next
-  return orders.some(isTurn)
+  return effects.some(isCycleTimer)
 }
 
 /** Runs scheduling cycles until the queue is empty. */
-function turnAll(due: boolean): readonly Asked[] {
-  const asked: Asked[] = []
+function drainQueue(due: boolean): readonly RequestEffect[] {
+  const requests: RequestEffect[] = []
   while (due) {
-    const [next, orders] = scheduler(slice, { type: 'cycle/due' }, at)
+    const [next, effects] = scheduler(slice, { type: 'cycle/due' }, at)
     slice = next
-    due = orders.some(isTurn)
-    for (const order of orders) if (order.do === 'ask') asked.push(order)
+    due = effects.some(isCycleTimer)
+    for (const effect of effects) if (effect.do === 'ask') requests.push(effect)
   }
-  return asked
+  return requests
 }
 
 /** Applies a binding and delivers the response. */
-function answer({ ask, tag = '' }: Asked): Change {
-  const news = bound(`default/${ask.name}`, (ask.body as { readonly target: { readonly name: string } }).target.name)
+function respond({ ask, tag = '' }: RequestEffect): Change {
+  const event = bound(`default/${ask.name}`, (ask.body as { readonly target: { readonly name: string } }).target.name)
   slice = scheduler(slice, { type: 'response/arrived', tag }, at)[0]
-  return news
+  return event
 }
 
 for (let i = 0; i < DEPLOYMENTS; i++) created('replicasets.apps', `default/web-${i}`, replicaSet(i))
-deliver(Array.from({ length: NODES }, (_, index) => created('nodes', `node-${index}`, nodeNumber(index))))
+deliver(Array.from({ length: NODES }, (_, index) => created('nodes', `node-${index}`, makeNode(index))))
 
-const pods = Array.from({ length: PODS }, (_, index) => podNumber(index))
-const began = cpu()
-let turning = 0
+const pods = Array.from({ length: PODS }, (_, index) => makePod(index))
+const startTime = cpu()
+let cycleTime = 0
 let placed = 0
 for (let from = 0; from < PODS; from += BATCH) {
   const batch = pods.slice(from, from + BATCH)
   const due = deliver(batch.map((pod) => created('pods', `default/${pod.metadata.name}`, pod)))
   const before = cpu()
-  const asked = turnAll(due)
-  turning += cpu() - before
-  placed += asked.length
-  deliver(asked.map(answer))
+  const requests = drainQueue(due)
+  cycleTime += cpu() - before
+  placed += requests.length
+  deliver(requests.map(respond))
 }
 const perPod = (spent: number): string => `${(spent / PODS).toFixed(1)} µs`
 console.log(
   `${NODES} nodes, ${PODS} pods of ${DEPLOYMENTS} deployments, ${ZONES} zones: ${placed} placed; ` +
-    `per pod ${perPod(turning)} in the scheduling cycle, ${perPod(cpu() - began)} with watch events and responses`,
+    `per pod ${perPod(cycleTime)} in the scheduling cycle, ${perPod(cpu() - startTime)} with watch events and responses`,
 )

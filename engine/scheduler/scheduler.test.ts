@@ -4,16 +4,16 @@ import type { Key, KubeObject } from '../api/object.ts'
 import type { ClientFact } from '../client/component.ts'
 import type { Change, View } from '../client/controller.ts'
 import { type Agenda, emptyAgenda, schedule, takeNext } from '../std/agenda.ts'
-import { drawing } from '../std/draw.ts'
+import { drawForSeed } from '../std/draw.ts'
 import type { Millis } from '../std/time.ts'
-import { attempt } from './attempt.ts'
-import { situationOf } from './cycle.ts'
+import { schedulePod } from './attempt.ts'
+import { cycleStateOf } from './cycle.ts'
 import type { SchedulerFact } from './fact.ts'
-import { incomingOf } from './incoming.ts'
+import { podInfoOf } from './incoming.ts'
 import type { Node, Pod } from './objects.ts'
-import type { Orders } from './orders.ts'
-import { plainly } from './plainly.ts'
-import { takePod } from './queue.ts'
+import type { Effects } from './orders.ts'
+import { uncachedAlgorithm } from './plainly.ts'
+import { popPod } from './queue.ts'
 import { newScheduler, type Scheduler, scheduler } from './scheduler.ts'
 import { profileOf } from './waking.ts'
 
@@ -36,7 +36,7 @@ class World {
       [...this.objects].filter(([key]) => key.startsWith(`${resource} `)).map(([, object]) => object)
     return {
       now: this.now,
-      draw: drawing(1),
+      draw: drawForSeed(1),
       get: (resource, key) => this.objects.get(`${resource} ${key}`) as never,
       list: (resource) => inside(resource) as never,
       by: () => [],
@@ -51,20 +51,20 @@ class World {
     this.agenda = schedule(this.agenda, this.now, { type: 'changes/delivered', changes })
   }
 
-  private obey(orders: Orders): void {
-    for (const order of orders) {
-      if (order.do === 'after') this.agenda = schedule(this.agenda, this.now + order.delay, order.fact)
-      else if (order.do === 'record') {
-        const { about, message, filling = '' } = order
+  private obey(effects: Effects): void {
+    for (const effect of effects) {
+      if (effect.do === 'after') this.agenda = schedule(this.agenda, this.now + effect.delay, effect.fact)
+      else if (effect.do === 'record') {
+        const { about, message, filling = '' } = effect
         const text = message.replace('%k', `default/${about.metadata.name}`).replace('%s', filling)
         this.said.push(`${about.metadata.name}: ${text}`)
       } else {
         this.carryOut(
-          order.ask.subresource ?? order.ask.verb,
-          `${order.ask.namespace}/${order.ask.name}`,
-          order.ask.body,
+          effect.ask.subresource ?? effect.ask.verb,
+          `${effect.ask.namespace}/${effect.ask.name}`,
+          effect.ask.body,
         )
-        if (order.tag) this.agenda = schedule(this.agenda, this.now, { type: 'response/arrived', tag: order.tag })
+        if (effect.tag) this.agenda = schedule(this.agenda, this.now, { type: 'response/arrived', tag: effect.tag })
       }
     }
   }
@@ -88,9 +88,9 @@ class World {
       this.agenda = rest
       if (this.forgetful) this.slice = JSON.parse(JSON.stringify(this.slice))
       if (fact.type === 'cycle/due') this.check(this.slice, this.view())
-      const [slice, orders] = scheduler(this.slice, fact, { now: due, draw: drawing(1), view: this.view() })
+      const [slice, effects] = scheduler(this.slice, fact, { now: due, draw: drawForSeed(1), view: this.view() })
       this.slice = slice
-      this.obey(orders)
+      this.obey(effects)
     }
     this.now = end
   }
@@ -105,7 +105,7 @@ const metadata = (name: string, namespace?: string, labels?: Record<string, stri
   creationTimestamp: '2026-01-05T09:00:00Z',
 })
 
-interface NodeWish {
+interface NodeOptions {
   readonly cpu: number
   readonly zone: number
   readonly taint: 'none' | 'PreferNoSchedule' | 'NoSchedule'
@@ -113,7 +113,7 @@ interface NodeWish {
   readonly image: boolean
 }
 
-function nodeOf(name: string, { cpu, zone, taint, cordoned, image }: NodeWish): Node {
+function nodeOf(name: string, { cpu, zone, taint, cordoned, image }: NodeOptions): Node {
   const labels = { 'kubernetes.io/hostname': name, ...(zone > 0 && { 'topology.kubernetes.io/zone': `z${zone}` }) }
   return {
     apiVersion: 'v1',
@@ -127,7 +127,7 @@ function nodeOf(name: string, { cpu, zone, taint, cordoned, image }: NodeWish): 
   }
 }
 
-interface PodWish {
+interface PodOptions {
   readonly app: number
   readonly cpu: number
   readonly priority: number
@@ -136,7 +136,7 @@ interface PodWish {
   readonly rule: 'none' | 'spread' | 'spread softly' | 'near' | 'away' | 'rather away'
 }
 
-const RULES: Readonly<Record<PodWish['rule'], (app: string) => object>> = {
+const RULES: Readonly<Record<PodOptions['rule'], (app: string) => object>> = {
   none: () => ({}),
   spread: (app) => spreadOver(app, 'DoNotSchedule'),
   'spread softly': (app) => spreadOver(app, 'ScheduleAnyway'),
@@ -157,7 +157,7 @@ const spreadOver = (app: string, whenUnsatisfiable: string) => ({
   topologySpreadConstraints: [{ maxSkew: 1, whenUnsatisfiable, ...term(app) }],
 })
 
-function podOf(name: string, { app, cpu, priority, tolerates, port, rule }: PodWish): Pod {
+function podOf(name: string, { app, cpu, priority, tolerates, port, rule }: PodOptions): Pod {
   const label = `app-${app}`
   return {
     apiVersion: 'v1',
@@ -181,7 +181,7 @@ function podOf(name: string, { app, cpu, priority, tolerates, port, rule }: PodW
   }
 }
 
-const nodeWish = fc.record<NodeWish>({
+const nodeOptions = fc.record<NodeOptions>({
   cpu: fc.integer({ min: 1, max: 4 }),
   zone: fc.nat(3),
   taint: fc.constantFrom('none', 'none', 'PreferNoSchedule', 'NoSchedule'),
@@ -189,7 +189,7 @@ const nodeWish = fc.record<NodeWish>({
   image: fc.boolean(),
 })
 
-const podWish = fc.record<PodWish>({
+const podOptions = fc.record<PodOptions>({
   app: fc.nat(2),
   cpu: fc.constantFrom(0, 100, 700, 1500),
   priority: fc.constantFrom(0, 0, 10),
@@ -198,25 +198,25 @@ const podWish = fc.record<PodWish>({
   rule: fc.constantFrom('none', 'none', 'spread', 'spread softly', 'near', 'away', 'rather away'),
 })
 
-type Act =
-  | { readonly does: 'node'; readonly which: number; readonly wish: NodeWish | undefined }
-  | { readonly does: 'pod'; readonly which: number; readonly wish: PodWish | undefined }
+type Action =
+  | { readonly does: 'node'; readonly which: number; readonly wish: NodeOptions | undefined }
+  | { readonly does: 'pod'; readonly which: number; readonly wish: PodOptions | undefined }
 
-const act: fc.Arbitrary<Act> = fc.oneof(
+const action: fc.Arbitrary<Action> = fc.oneof(
   fc.record({
     does: fc.constant('node' as const),
     which: fc.nat(5),
-    wish: fc.option(nodeWish, { nil: undefined, freq: 4 }),
+    wish: fc.option(nodeOptions, { nil: undefined, freq: 4 }),
   }),
   fc.record({
     does: fc.constant('pod' as const),
     which: fc.nat(15),
-    wish: fc.option(podWish, { nil: undefined, freq: 6 }),
+    wish: fc.option(podOptions, { nil: undefined, freq: 6 }),
   }),
 )
 
-function perform(world: World, acts: readonly Act[]): void {
-  for (const { does, which, wish } of acts) {
+function perform(world: World, actions: readonly Action[]): void {
+  for (const { does, which, wish } of actions) {
     if (does === 'node') world.write('nodes', `n${which}`, wish && nodeOf(`n${which}`, wish))
     else if (!wish) world.write('pods', `default/p${which}`, undefined)
     else if (!world.objects.has(`pods default/p${which}`))
@@ -225,48 +225,51 @@ function perform(world: World, acts: readonly Act[]): void {
   }
 }
 
-const PLAIN_NODE: NodeWish = { cpu: 1, zone: 1, taint: 'none', cordoned: false, image: false }
-const PLAIN_POD: PodWish = { app: 0, cpu: 700, priority: 0, tolerates: false, port: false, rule: 'none' }
-const LONER: PodWish = { ...PLAIN_POD, cpu: 0, rule: 'away' }
+const PLAIN_NODE: NodeOptions = { cpu: 1, zone: 1, taint: 'none', cordoned: false, image: false }
+const PLAIN_POD: PodOptions = { app: 0, cpu: 700, priority: 0, tolerates: false, port: false, rule: 'none' }
+const ANTI_AFFINE_POD: PodOptions = { ...PLAIN_POD, cpu: 0, rule: 'away' }
 
 /** p0 preempts p2 and is nominated to its node, while p1 is still pending. */
-const PROMISED: readonly Act[] = [
-  { does: 'pod', which: 0, wish: { ...LONER, priority: 10 } },
-  { does: 'pod', which: 1, wish: LONER },
+const NOMINATION_SCENARIO: readonly Action[] = [
+  { does: 'pod', which: 0, wish: { ...ANTI_AFFINE_POD, priority: 10 } },
+  { does: 'pod', which: 1, wish: ANTI_AFFINE_POD },
   { does: 'node', which: 0, wish: PLAIN_NODE },
-  { does: 'pod', which: 2, wish: { ...LONER, rule: 'none' } },
+  { does: 'pod', which: 2, wish: { ...ANTI_AFFINE_POD, rule: 'none' } },
   { does: 'node', which: 1, wish: PLAIN_NODE },
   { does: 'pod', which: 3, wish: undefined },
 ]
 
 test('cached plugin results never change a scheduling decision', () => {
-  let looked = 0
+  let comparisons = 0
   fc.assert(
-    fc.property(fc.array(act, { minLength: 5, maxLength: 40 }), (acts) => {
+    fc.property(fc.array(action, { minLength: 5, maxLength: 40 }), (actions) => {
       const world = new World()
       world.check = (slice, view) => {
-        const key = takePod(slice.queue)?.queued.key
+        const key = popPod(slice.queue)?.queued.key
         const pod = key && view.get<Pod>('pods', key)
         if (!pod || slice.snapshot.facts.size === 0) return
-        const situation = situationOf(slice, profileOf(slice, pod)!, view)
-        const [quick, plain] = [attempt(situation, incomingOf(pod)), attempt(situation, incomingOf(pod), plainly)]
-        expect({ ...quick, found: undefined }).toEqual({ ...plain, found: undefined })
-        looked++
+        const state = cycleStateOf(slice, profileOf(slice, pod)!, view)
+        const [cached, reference] = [
+          schedulePod(state, podInfoOf(pod)),
+          schedulePod(state, podInfoOf(pod), uncachedAlgorithm),
+        ]
+        expect({ ...cached, found: undefined }).toEqual({ ...reference, found: undefined })
+        comparisons++
       }
-      perform(world, acts)
+      perform(world, actions)
     }),
-    { examples: [[[...PROMISED]]] },
+    { examples: [[[...NOMINATION_SCENARIO]]] },
   )
-  expect(looked).toBeGreaterThan(100)
+  expect(comparisons).toBeGreaterThan(100)
 })
 
 test('serializing the state before every fact does not change behavior', () => {
   fc.assert(
-    fc.property(fc.array(act, { minLength: 5, maxLength: 30 }), (acts) => {
+    fc.property(fc.array(action, { minLength: 5, maxLength: 30 }), (actions) => {
       const [one, other] = [new World(), new World()]
       other.forgetful = true
-      perform(one, acts)
-      perform(other, acts)
+      perform(one, actions)
+      perform(other, actions)
       expect(other.said).toEqual(one.said)
       expect(JSON.parse(JSON.stringify(other.slice))).toEqual(JSON.parse(JSON.stringify(one.slice)))
     }),
@@ -276,9 +279,9 @@ test('serializing the state before every fact does not change behavior', () => {
 
 test('node usage returns to zero when all Pods are deleted', () => {
   fc.assert(
-    fc.property(fc.array(act, { maxLength: 30 }), (acts) => {
+    fc.property(fc.array(action, { maxLength: 30 }), (actions) => {
       const world = new World()
-      perform(world, acts)
+      perform(world, actions)
       for (let which = 0; which <= 15; which++) world.write('pods', `default/p${which}`, undefined)
       world.runUntil(world.now + 1)
       const { usage, assumed, strays, choosy } = world.slice.snapshot
@@ -329,7 +332,7 @@ test('a failed binding forgets the assumed Pod and requeues it', () => {
   world.runUntil(0)
   const pod = podOf('a', PLAIN_POD)
   world.objects.set('pods default/a', pod)
-  const at = { now: 0, draw: drawing(1), view: world.view() }
+  const at = { now: 0, draw: drawForSeed(1), view: world.view() }
   const change = { resource: 'pods', key: 'default/a', before: undefined, after: pod }
   const [informed] = scheduler(world.slice, { type: 'changes/delivered', changes: [change] }, at)
   const [assumed] = scheduler(informed, { type: 'cycle/due' }, at)
@@ -342,8 +345,8 @@ test('a failed binding forgets the assumed Pod and requeues it', () => {
     message: 'no',
     code: 500,
   } as const
-  const [failed, orders] = scheduler(assumed, { type: 'response/arrived', tag: 'default/a', status }, at)
+  const [failed, effects] = scheduler(assumed, { type: 'response/arrived', tag: 'default/a', status }, at)
   expect(failed.snapshot.assumed.size).toBe(0)
   expect(failed.queue.lines.errors.size).toBe(1)
-  expect(orders.map((order) => order.do)).toContain('record')
+  expect(effects.map((effect) => effect.do)).toContain('record')
 })

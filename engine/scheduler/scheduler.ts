@@ -7,136 +7,146 @@
 
 import type { Key, ResourceName } from '../api/object.ts'
 import { isFailure } from '../api/status.ts'
-import type { AtClient, ClientFact, Component } from '../client/component.ts'
+import type { ClientContext, ClientFact, Component } from '../client/component.ts'
 import type { View } from '../client/controller.ts'
-import { grainOf } from '../client/grain.ts'
+import { timeQuantumOf } from '../client/grain.ts'
 import { getSorted } from '../std/sorted.ts'
 import type { Millis } from '../std/time.ts'
-import { runCycle } from './cycle.ts'
-import { evictionAnswered } from './eviction.ts'
+import { scheduleOne } from './cycle.ts'
+import { handleEvictionResponse } from './eviction.ts'
 import type { Clock, SchedulerFact } from './fact.ts'
-import { bindingFailed } from './failure.ts'
-import { isNews, LEARNED, learn } from './news.ts'
+import { handleBindingFailure } from './failure.ts'
+import { handleWatchEvent, isRelevantEvent, WATCHED_RESOURCES } from './news.ts'
 import type { Pod } from './objects.ts'
-import { type Orders, preemptorOf, recordScheduled, reservingPodOf } from './orders.ts'
-import { type QueuedPod, rested, waitingPods } from './queue.ts'
-import { reservationAnswered as onReservationWritten, reservationChecked, reservationFailed } from './reserving.ts'
+import { type Effects, preemptorOf, recordScheduled, reservingPodOf } from './orders.ts'
+import { backoffCompletedPods, type QueuedPod, unschedulablePods } from './queue.ts'
+import {
+  handleReservationFailure,
+  handleReservationResponse as onReservationWritten,
+  pollReservation,
+} from './reserving.ts'
 import { backoffLimits, type Scheduler } from './slice.ts'
 import { requeue } from './waking.ts'
 
-type Step = readonly [Scheduler, Orders]
+type Step = readonly [Scheduler, Effects]
 
 export { newScheduler, type Scheduler } from './slice.ts'
 
-export const SCHEDULER_WATCHES: readonly ResourceName[] = LEARNED
+export const SCHEDULER_WATCHES: readonly ResourceName[] = WATCHED_RESOURCES
 
 /** Other watch events need not be delivered. */
-export const isNewsToScheduler = isNews
+export const isSchedulerEvent = isRelevantEvent
 
-const NO_ORDERS: Orders = []
+const NO_EFFECTS: Effects = []
 
 /** The simulated duration of one scheduling cycle. */
 const CYCLE: Millis = 1
-const BACKOFF_CLOCK: Millis = 1_000
-const WAITING_CLOCK: Millis = 30_000
-const LONGEST_WAIT: Millis = 300_000
+const BACKOFF_FLUSH_INTERVAL: Millis = 1_000
+const UNSCHEDULABLE_FLUSH_INTERVAL: Millis = 30_000
+const MAX_UNSCHEDULABLE_DURATION: Millis = 300_000
 
-type Handle<Fact> = (slice: Scheduler, fact: Fact, at: AtClient) => Step
+type Handler<Fact> = (slice: Scheduler, fact: Fact, at: ClientContext) => Step
 
-function requeueAll(slice: Scheduler, pods: readonly QueuedPod[], event: string, { view }: AtClient): Step {
+function requeueAll(slice: Scheduler, pods: readonly QueuedPod[], event: string, { view }: ClientContext): Step {
   for (const queued of pods) {
     const pod = view.get<Pod>('pods', queued.key)
     if (pod) slice = { ...slice, queue: requeue(slice, queued, pod, event, view) }
   }
-  return [slice, NO_ORDERS]
+  return [slice, NO_EFFECTS]
 }
 
-const flushBackoff: Handle<SchedulerFact> = (slice, _, at) =>
-  requeueAll(slice, rested(slice.queue, backoffLimits(slice), at.now), 'BackoffComplete', at)
+const flushBackoff: Handler<SchedulerFact> = (slice, _, at) =>
+  requeueAll(slice, backoffCompletedPods(slice.queue, backoffLimits(slice), at.now), 'BackoffComplete', at)
 
 /**
  * Retries Pods that have been unschedulable for five minutes, in case a queueing hint missed an event, as upstream
  * does.
  */
-const flushWaiting: Handle<SchedulerFact> = (slice, _, at) => {
-  const forgotten = waitingPods(slice.queue).filter(({ since, held }) => !held && at.now - since > LONGEST_WAIT)
-  return requeueAll(slice, forgotten, 'UnschedulableTimeout', at)
+const flushUnschedulable: Handler<SchedulerFact> = (slice, _, at) => {
+  const expired = unschedulablePods(slice.queue).filter(
+    ({ since, held }) => !held && at.now - since > MAX_UNSCHEDULABLE_DURATION,
+  )
+  return requeueAll(slice, expired, 'UnschedulableTimeout', at)
 }
 
-const OWN: Readonly<Record<Clock, Handle<SchedulerFact>>> = {
-  'cycle/due': (slice, _, at) => runCycle(slice, at),
+const TIMER_HANDLERS: Readonly<Record<Clock, Handler<SchedulerFact>>> = {
+  'cycle/due': (slice, _, at) => scheduleOne(slice, at),
   'backoff/flushed': flushBackoff,
-  'unschedulable/flushed': flushWaiting,
+  'unschedulable/flushed': flushUnschedulable,
 }
 
 type Delivered = Extract<ClientFact, { type: 'changes/delivered' }>
 type Arrived = Extract<ClientFact, { type: 'response/arrived' }>
 
-const hear: Handle<Delivered> = (slice, { changes }, { view }) => [
-  changes.reduce((known, change) => learn(known, change, view), slice),
-  NO_ORDERS,
+const handleWatchEvents: Handler<Delivered> = (slice, { changes }, { view }) => [
+  changes.reduce((state, change) => handleWatchEvent(state, change, view), slice),
+  NO_EFFECTS,
 ]
 
-function bindingAnswered(slice: Scheduler, key: Key, { status }: Arrived, view: View): Step {
+function handleBindingResponse(slice: Scheduler, key: Key, { status }: Arrived, view: View): Step {
   if (isFailure(status))
-    return bindingFailed(slice, key, `running Bind plugin "DefaultBinder": ${status.message}`, view)
+    return handleBindingFailure(slice, key, `running Bind plugin "DefaultBinder": ${status.message}`, view)
   const pod = view.get<Pod>('pods', key)
   const node = getSorted(slice.snapshot.assumed, key)?.node ?? pod?.spec.nodeName
-  return [slice, pod && node ? [recordScheduled(pod, node)] : NO_ORDERS]
+  return [slice, pod && node ? [recordScheduled(pod, node)] : NO_EFFECTS]
 }
 
 /** Handles the response to a PreBind write. */
-const reservationAnswered = (slice: Scheduler, key: Key, { status, object }: Arrived, view: View): Step =>
+const handlePreBindResponse = (slice: Scheduler, key: Key, { status, object }: Arrived, view: View): Step =>
   isFailure(status)
-    ? reservationFailed(slice, key, status.message ?? '', view)
+    ? handleReservationFailure(slice, key, status.message ?? '', view)
     : onReservationWritten(slice, key, object, view)
 
-const answer: Handle<Arrived> = (slice, fact, { view }) => {
+const handleResponse: Handler<Arrived> = (slice, fact, { view }) => {
   const reserving = reservingPodOf(fact.tag)
-  if (reserving !== undefined) return reservationAnswered(slice, reserving, fact, view)
+  if (reserving !== undefined) return handlePreBindResponse(slice, reserving, fact, view)
   const preemptor = preemptorOf(fact.tag)
   return preemptor === undefined
-    ? bindingAnswered(slice, fact.tag, fact, view)
-    : evictionAnswered(slice, preemptor, view)
+    ? handleBindingResponse(slice, fact.tag, fact, view)
+    : handleEvictionResponse(slice, preemptor, view)
 }
 
-const untilNext = (clock: Millis, now: Millis): Millis => clock - (now % clock)
+const untilNext = (interval: Millis, now: Millis): Millis => interval - (now % interval)
 
 /** Runs a time quantum's worth of cycles at once, then sleeps for their total duration. */
-function rest({ queue: { lines }, snapshot }: Scheduler): Millis {
-  const turns = grainOf(snapshot.facts.size) / CYCLE
-  return (lines.active.size + lines.backoff.size) % turns === 0 ? turns * CYCLE : 0
+function nextCycleDelay({ queue: { lines }, snapshot }: Scheduler): Millis {
+  const cycles = timeQuantumOf(snapshot.facts.size) / CYCLE
+  return (lines.active.size + lines.backoff.size) % cycles === 0 ? cycles * CYCLE : 0
 }
 
 /**
  * A timer runs only while its queue has Pods. `fired` names the timer that just expired, which is restarted or stopped.
  */
-export function withAlarms(step: Step, just: string, now: Millis): Step {
+export function withTimers(step: Step, fired: string, now: Millis): Step {
   const slice = step[0]
-  const orders = step[1].slice()
+  const effects = step[1].slice()
   const runs = (type: Clock, isNeeded: boolean, delay: Millis): boolean => {
-    const isSet = slice.coming[type] && type !== just
-    if (isNeeded && !isSet) orders.push({ do: 'after', delay, fact: { type } })
+    const isSet = slice.coming[type] && type !== fired
+    if (isNeeded && !isSet) effects.push({ do: 'after', delay, fact: { type } })
     return isSet || isNeeded
   }
   const { active, backoff, errors, unschedulable } = slice.queue.lines
   const coming = {
-    'cycle/due': runs('cycle/due', active.size + backoff.size > 0, just === 'cycle/due' ? rest(slice) : 0),
-    'backoff/flushed': runs('backoff/flushed', backoff.size + errors.size > 0, untilNext(BACKOFF_CLOCK, now)),
-    'unschedulable/flushed': runs('unschedulable/flushed', unschedulable.size > 0, untilNext(WAITING_CLOCK, now)),
+    'cycle/due': runs('cycle/due', active.size + backoff.size > 0, fired === 'cycle/due' ? nextCycleDelay(slice) : 0),
+    'backoff/flushed': runs('backoff/flushed', backoff.size + errors.size > 0, untilNext(BACKOFF_FLUSH_INTERVAL, now)),
+    'unschedulable/flushed': runs(
+      'unschedulable/flushed',
+      unschedulable.size > 0,
+      untilNext(UNSCHEDULABLE_FLUSH_INTERVAL, now),
+    ),
   }
-  return [{ ...slice, coming }, orders]
+  return [{ ...slice, coming }, effects]
 }
 
-function happen(slice: Scheduler, fact: SchedulerFact | ClientFact, at: AtClient): Step {
-  if (fact.type === 'changes/delivered') return hear(slice, fact, at)
-  if (fact.type === 'response/arrived') return answer(slice, fact, at)
-  if (fact.type === 'reservation/checked') return reservationChecked(slice, fact.pod, at.view)
-  return OWN[fact.type](slice, fact, at)
+function dispatch(slice: Scheduler, fact: SchedulerFact | ClientFact, at: ClientContext): Step {
+  if (fact.type === 'changes/delivered') return handleWatchEvents(slice, fact, at)
+  if (fact.type === 'response/arrived') return handleResponse(slice, fact, at)
+  if (fact.type === 'reservation/checked') return pollReservation(slice, fact.pod, at.view)
+  return TIMER_HANDLERS[fact.type](slice, fact, at)
 }
 
 /** The timers need updating only if the queue changed or one of them fired. */
 export const scheduler: Component<Scheduler, SchedulerFact> = (slice, fact, at) => {
-  const step = happen(slice, fact, at)
-  return step[0].queue === slice.queue && !(fact.type in OWN) ? step : withAlarms(step, fact.type, at.now)
+  const step = dispatch(slice, fact, at)
+  return step[0].queue === slice.queue && !(fact.type in TIMER_HANDLERS) ? step : withTimers(step, fact.type, at.now)
 }

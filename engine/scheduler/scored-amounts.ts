@@ -3,23 +3,23 @@
  *
  * Upstream: pkg/scheduler/framework/plugins/noderesources/resource_allocation.go
  */
-import { type Amounts, amountOf } from './amounts.ts'
-import type { Place } from './cache/places.ts'
+import { type Resources, resourceValue } from './amounts.ts'
+import type { NodeState } from './cache/places.ts'
 
-const isCountedApart = (resource: string): boolean => resource === 'cpu' || resource === 'memory'
+const isCpuOrMemory = (resource: string): boolean => resource === 'cpu' || resource === 'memory'
 
-const isOther = (resource: string): boolean => !isCountedApart(resource) && resource !== 'ephemeral-storage'
+const isScalar = (resource: string): boolean => !isCpuOrMemory(resource) && resource !== 'ephemeral-storage'
 
 /**
  * The node's allocatable amount. It is 0 for a scalar resource that the Pod does not request, which excludes it from
  * scoring.
  */
-export const capacityFor = (pod: Amounts, resource: string, { facts }: Place): number =>
-  amountOf(pod, resource) === 0 && isOther(resource) ? 0 : amountOf(facts.allocatable, resource)
+export const capacityFor = (pod: Resources, resource: string, { facts }: NodeState): number =>
+  resourceValue(pod, resource) === 0 && isScalar(resource) ? 0 : resourceValue(facts.allocatable, resource)
 
 /** CPU and memory come from `counted`; other resources from the actual requests. */
-export const takenOf = (resource: string, { usage }: Place, counted: Amounts): number =>
-  amountOf(isCountedApart(resource) ? counted : usage.requests, resource)
+export const requestedOnNode = (resource: string, { usage }: NodeState, counted: Resources): number =>
+  resourceValue(isCpuOrMemory(resource) ? counted : usage.requests, resource)
 
 interface Ignored {
   readonly ignoredResources?: readonly string[]
@@ -27,7 +27,7 @@ interface Ignored {
 }
 
 /** Whether the configuration tells the scheduler to ignore this extended resource. */
-export function isLeftToOthers({ ignoredResources, ignoredResourceGroups }: Ignored, resource: string): boolean {
+export function isIgnoredResource({ ignoredResources, ignoredResourceGroups }: Ignored, resource: string): boolean {
   if (!resource.includes('/')) return false
   const group = resource.slice(0, resource.indexOf('/'))
   return (ignoredResources?.includes(resource) || ignoredResourceGroups?.includes(group)) ?? false

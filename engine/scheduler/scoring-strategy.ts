@@ -4,9 +4,9 @@
  *
  * Upstream: pkg/scheduler/framework/plugins/noderesources/least_allocated.go
  */
-import { type Amounts, amountOf } from './amounts.ts'
-import type { Place } from './cache/places.ts'
-import { capacityFor, takenOf } from './scored-amounts.ts'
+import { type Resources, resourceValue } from './amounts.ts'
+import type { NodeState } from './cache/places.ts'
+import { capacityFor, requestedOnNode } from './scored-amounts.ts'
 
 export interface WeightedResource {
   readonly name: string
@@ -20,24 +20,27 @@ export const leastAllocated: Rating = (requested, capacity) =>
   requested > capacity ? 0 : Math.trunc(((capacity - requested) * 100) / capacity)
 
 /** The weighted mean of the per-resource scores, with the Pod added to the node. */
-export type ResourceScorer = (pod: Amounts, place: Place) => number
+export type ResourceScorer = (pod: Resources, nodeState: NodeState) => number
 
 export const CPU_AND_MEMORY: readonly WeightedResource[] = [{ name: 'cpu' }, { name: 'memory' }]
 
 export function weightedMean(
   resources = CPU_AND_MEMORY,
   rating = leastAllocated,
-  counts = (_points: number): boolean => true,
+  isCounted = (_points: number): boolean => true,
   round = Math.trunc,
 ): ResourceScorer {
-  return (pod, place) => {
+  return (pod, nodeState) => {
     let sum = 0
     let weights = 0
     for (const { name, weight = 1 } of resources) {
-      const capacity = capacityFor(pod, name, place)
+      const capacity = capacityFor(pod, name, nodeState)
       if (capacity === 0) continue
-      const points = rating(takenOf(name, place, place.usage.counted) + amountOf(pod, name), capacity)
-      if (!counts(points)) continue
+      const points = rating(
+        requestedOnNode(name, nodeState, nodeState.usage.counted) + resourceValue(pod, name),
+        capacity,
+      )
+      if (!isCounted(points)) continue
       sum += points * weight
       weights += weight
     }

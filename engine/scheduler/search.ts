@@ -5,61 +5,66 @@
  * Upstream: pkg/scheduler/schedule_one.go
  */
 import { getSorted } from '../std/sorted.ts'
-import { best } from './best.ts'
-import type { Incoming } from './incoming.ts'
-import type { Judge } from './judging.ts'
+import { selectHost } from './best.ts'
+import type { PodInfo } from './incoming.ts'
+import type { NodeEvaluator } from './judging.ts'
 import type { Cluster } from './plugin.ts'
 import type { Profile } from './profile.ts'
 
-const FEWEST_TO_FIND = 100
+const MIN_FEASIBLE_NODES = 100
 
 /** The number of feasible nodes after which the search stops. */
-export function nodesToFind(percentage: number, nodes: number): number {
-  if (nodes < FEWEST_TO_FIND) return nodes
+export function numFeasibleNodesToFind(percentage: number, nodes: number): number {
+  if (nodes < MIN_FEASIBLE_NODES) return nodes
   const share = percentage || Math.max(5, 50 - Math.trunc(nodes / 125))
-  return Math.max(FEWEST_TO_FIND, Math.trunc((nodes * share) / 100))
+  return Math.max(MIN_FEASIBLE_NODES, Math.trunc((nodes * share) / 100))
 }
 
-export interface Found {
+export interface SearchResult {
   /** Slots, in search order. */
   readonly feasible: readonly number[]
   readonly evaluated: number
 }
 
 /** The candidate slots, if a PreFilterResult restricts them. */
-export function namedSlots({ snapshot }: Cluster, { filters }: Profile, incoming: Incoming): Int32Array | undefined {
+export function namedSlots({ snapshot }: Cluster, { filters }: Profile, podInfo: PodInfo): Int32Array | undefined {
   let names: readonly string[] | undefined
   for (const { only } of filters) {
-    const named = only?.(incoming)
-    if (named) names = names ? common(names, named) : named
+    const named = only?.(podInfo)
+    if (named) names = names ? intersect(names, named) : named
   }
   return names && Int32Array.from(names.flatMap((name) => getSorted(snapshot.slots, name) ?? []))
 }
 
-const common = (some: readonly string[], others: readonly string[]): readonly string[] =>
+const intersect = (some: readonly string[], others: readonly string[]): readonly string[] =>
   some.filter((name) => others.includes(name))
 
 /**
  * Searches from `start`, wrapping around, and stops at the first feasible node beyond `limit`. Nodes rejected just
  * before that one still count as evaluated.
  */
-export function findFeasible(candidates: Int32Array, start: number, enough: number, verdict: Judge['verdict']): Found {
+export function findFeasible(
+  candidates: Int32Array,
+  start: number,
+  limit: number,
+  verdict: NodeEvaluator['verdict'],
+): SearchResult {
   const count = candidates.length
-  const feasible: number[] = new Array(Math.min(enough, count))
+  const feasible: number[] = new Array(Math.min(limit, count))
   let found = 0
-  let refused = 0
+  let rejected = 0
   for (let i = 0, at = count > 0 ? start % count : 0; i < count; i++, at = at + 1 === count ? 0 : at + 1) {
     const slot = candidates[at]!
-    if (verdict(slot)) refused++
-    else if (found === enough) break
+    if (verdict(slot)) rejected++
+    else if (found === limit) break
     else feasible[found++] = slot
   }
   feasible.length = found
-  return { feasible, evaluated: found + refused }
+  return { feasible, evaluated: found + rejected }
 }
 
 /** Returns the slot of the best node. A single feasible node is not scored. */
-export function chooseBest({ scorers }: Profile, judge: Judge, feasible: readonly number[]): number {
+export function chooseBest({ scorers }: Profile, evaluator: NodeEvaluator, feasible: readonly number[]): number {
   if (feasible.length === 1 || scorers.length === 0) return feasible[0]!
-  return feasible[best(judge.totals(feasible), feasible.length)]!
+  return feasible[selectHost(evaluator.totals(feasible), feasible.length)]!
 }

@@ -32,14 +32,15 @@ function servicesIn(services: Services, namespace: string): readonly Labels[] {
   return groups.get(namespace) ?? []
 }
 
-const hasAll = (wanted: Labels, labels: Labels): boolean => {
-  for (const name in wanted) if (labels[name] !== wanted[name]) return false
+const hasAll = (selector: Labels, labels: Labels): boolean => {
+  for (const name in selector) if (labels[name] !== selector[name]) return false
   return true
 }
 
 /** Merges the selectors of all Services that select these labels. */
 export function serviceSelector(services: Services, namespace: string, labels: Labels): Selector {
   let merged: Labels = {}
-  for (const wanted of servicesIn(services, namespace)) if (hasAll(wanted, labels)) merged = { ...merged, ...wanted }
+  for (const selector of servicesIn(services, namespace))
+    if (hasAll(selector, labels)) merged = { ...merged, ...selector }
   return selectorOfLabels(merged)
 }

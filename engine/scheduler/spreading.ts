@@ -16,13 +16,13 @@ import {
   selectorText,
 } from '../api/selector.ts'
 import type { View } from '../client/controller.ts'
-import { forgetful, rememberedWhile } from '../std/remembered.ts'
-import { familyOf } from './alike.ts'
-import type { NodeFacts } from './cache/node-facts.ts'
-import { type Choice, type Description, EVERY_NODE } from './cache/tally.ts'
-import { nodeWishText, wantsNode } from './node-selecting.ts'
+import { boundedWeakCache, memoizeWithDependency } from '../std/remembered.ts'
+import { equivalenceClassOf } from './alike.ts'
+import type { NodeInfo } from './cache/node-facts.ts'
+import { EVERY_NODE, type NodeMatcher, type PodMatcher } from './cache/tally.ts'
+import { matchesRequiredNodeAffinity, nodeAffinityKey } from './node-selecting.ts'
 import type { Pod, TopologySpreadConstraint } from './objects.ts'
-import type { Surroundings } from './plugin.ts'
+import type { Handle } from './plugin.ts'
 import { type Services, serviceSelector } from './services.ts'
 import { hasUntolerated } from './tolerating.ts'
 
@@ -32,9 +32,9 @@ export interface Constraint {
   readonly maxSkew: number
   readonly minDomains: number
   readonly label: string
-  readonly counted: Description
+  readonly counted: PodMatcher
   readonly countsItself: boolean
-  readonly choice: Choice
+  readonly choice: NodeMatcher
 }
 
 export type Mode = 'DoNotSchedule' | 'ScheduleAnyway'
@@ -49,31 +49,32 @@ const NO_LABELS: Labels = {}
 
 const labelsOf = ({ metadata }: Pod): Labels => metadata.labels ?? NO_LABELS
 
-const NOBODY: Description = { text: 'spread;nobody', fits: () => false }
+const NO_PODS: PodMatcher = { text: 'spread;nobody', fits: () => false }
 
 /** An empty selector matches no Pods, as upstream. */
-function description(namespace: string, selector: Selector | undefined): Description {
-  if (selector === undefined || selector.length === 0) return NOBODY
+function podMatcherFor(namespace: string, selector: Selector | undefined): PodMatcher {
+  if (selector === undefined || selector.length === 0) return NO_PODS
   const exact = selector.findLast(({ operator }) => operator === '=')
   return {
     text: `spread;${namespace};${selectorText(selector)}`,
-    fits: (looks) => !looks.leaving && looks.namespace === namespace && matchesLabels(selector, looks.labels),
+    fits: (attributes) =>
+      !attributes.leaving && attributes.namespace === namespace && matchesLabels(selector, attributes.labels),
     ...(exact && { label: `${exact.key}=${exact.values[0]}` }),
   }
 }
 
-function choiceOf(pod: Pod, rule: TopologySpreadConstraint, needed: readonly string[]): Choice {
-  const byWish = rule.nodeAffinityPolicy !== 'Ignore' && nodeWishText(pod) !== ''
-  const byTaints = rule.nodeTaintsPolicy === 'Honor'
-  const wish = byWish ? nodeWishText(pod) : ''
-  const taints = byTaints ? JSON.stringify(pod.spec.tolerations ?? []) : ''
-  if (!byWish && !byTaints && needed.length === 0) return EVERY_NODE
+function nodeMatcherFor(pod: Pod, rule: TopologySpreadConstraint, needed: readonly string[]): NodeMatcher {
+  const honorsAffinity = rule.nodeAffinityPolicy !== 'Ignore' && nodeAffinityKey(pod) !== ''
+  const honorsTaints = rule.nodeTaintsPolicy === 'Honor'
+  const affinityKey = honorsAffinity ? nodeAffinityKey(pod) : ''
+  const taints = honorsTaints ? JSON.stringify(pod.spec.tolerations ?? []) : ''
+  if (!honorsAffinity && !honorsTaints && needed.length === 0) return EVERY_NODE
   return {
-    text: `${needed.join()};${wish};${taints}`,
+    text: `${needed.join()};${affinityKey};${taints}`,
     has: (node) =>
       needed.every((label) => node.labels[label] !== undefined) &&
-      (!byWish || wantsNode(pod, node)) &&
-      !(byTaints && hasUntolerated(node.taints, pod.spec.tolerations)),
+      (!honorsAffinity || matchesRequiredNodeAffinity(pod, node)) &&
+      !(honorsTaints && hasUntolerated(node.taints, pod.spec.tolerations)),
   }
 }
 
@@ -87,9 +88,9 @@ function constraintOf(
     maxSkew: rule.maxSkew,
     minDomains: rule.minDomains ?? 1,
     label: rule.topologyKey,
-    counted: description(pod.metadata.namespace ?? '', selector),
+    counted: podMatcherFor(pod.metadata.namespace ?? '', selector),
     countsItself: selector !== undefined && matchesLabels(selector, labelsOf(pod)),
-    choice: choiceOf(pod, rule, needed),
+    choice: nodeMatcherFor(pod, rule, needed),
   }
 }
 
@@ -111,13 +112,15 @@ const WORKLOADS: Readonly<Record<string, string>> = {
   'apps/v1/StatefulSet': 'statefulsets.apps',
 }
 
-type Written = LabelSelector | Labels | undefined
+type OwnerSelector = LabelSelector | Labels | undefined
 
-const isOld = (pod: Pod): boolean => ownerOf(pod)?.resource === 'replicationcontrollers'
+const isOwnedByReplicationController = (pod: Pod): boolean => ownerOf(pod)?.resource === 'replicationcontrollers'
 
-function workloadSelector(pod: Pod, written: Written): Selector {
-  if (!written) return []
-  return isOld(pod) ? selectorOfLabels(written as Labels) : (selectorOf(written) ?? [])
+function workloadSelector(pod: Pod, ownerSelector: OwnerSelector): Selector {
+  if (!ownerSelector) return []
+  return isOwnedByReplicationController(pod)
+    ? selectorOfLabels(ownerSelector as Labels)
+    : (selectorOf(ownerSelector) ?? [])
 }
 
 interface Owner {
@@ -126,7 +129,7 @@ interface Owner {
 }
 
 /** All Pods of a workload share one `ownerReferences` array. */
-const ownerAmong = rememberedWhile(
+const ownerAmong = memoizeWithDependency(
   (owners: readonly OwnerReference[], namespace: string | undefined): Owner | undefined => {
     const owner = owners.find(({ controller }) => controller)
     const resource = owner && WORKLOADS[`${owner.apiVersion}/${owner.kind}`]
@@ -137,13 +140,13 @@ const ownerAmong = rememberedWhile(
 const ownerOf = ({ metadata: { ownerReferences, namespace } }: Pod): Owner | undefined =>
   ownerReferences && ownerAmong(ownerReferences, namespace)
 
-const writtenBy = (owner: Owner | undefined, view: View): Written =>
+const ownerSelectorOf = (owner: Owner | undefined, view: View): OwnerSelector =>
   owner && view.get<Workload>(owner.resource, owner.key)?.spec?.selector
 
 /** The owner's selector, used as a cache key. */
 export function workloadBasis(pod: Pod, view: View): unknown {
   const owner = ownerOf(pod)
-  return owner && (writtenBy(owner, view) ?? null)
+  return owner && (ownerSelectorOf(owner, view) ?? null)
 }
 
 const labelsNeeded = (rules: readonly TopologySpreadConstraint[]): readonly string[] =>
@@ -160,34 +163,34 @@ export function ownConstraints(pod: Pod, mode: Mode): readonly Constraint[] | un
 const NO_CONSTRAINTS: readonly Constraint[] = []
 
 /** Cached default constraints for a Pod template, with their inputs. */
-interface Standing {
+interface CacheEntry {
   readonly family: object
   readonly rules: readonly TopologySpreadConstraint[]
   readonly services: Services
   readonly owner: Owner | undefined
   /** The version number of the owner's collection at the last check. */
   look: number
-  readonly written: Written
+  readonly written: OwnerSelector
   readonly constraints: readonly Constraint[]
 }
 
-const standings = forgetful<object, Standing>()
+const cache = boundedWeakCache<object, CacheEntry>()
 
-let lastLook: { readonly version: object | undefined; readonly ordinal: number } = { version: undefined, ordinal: 0 }
+let lastVersion: { readonly version: object | undefined; readonly ordinal: number } = { version: undefined, ordinal: 0 }
 
 /** Maps a collection version to a number, because retaining the version would keep all of its objects alive. */
-function lookAt(version: object | undefined): number {
-  if (lastLook.version !== version) lastLook = { version, ordinal: lastLook.ordinal + 1 }
-  return lastLook.ordinal
+function versionNumber(version: object | undefined): number {
+  if (lastVersion.version !== version) lastVersion = { version, ordinal: lastVersion.ordinal + 1 }
+  return lastVersion.ordinal
 }
 
 /** Whether the owner's selector is unchanged. The lookup is skipped if its whole collection is unchanged. */
-function isStanding(standing: Standing, view: View): boolean {
-  const { owner, look, written } = standing
+function isStillValid(entry: CacheEntry, view: View): boolean {
+  const { owner, look: checkedVersion, written: ownerSelector } = entry
   const version = owner && view.version?.(owner.resource)
-  standing.look = lookAt(version)
-  if (version && standing.look === look) return true
-  return writtenBy(owner, view) === written
+  entry.look = versionNumber(version)
+  if (version && entry.look === checkedVersion) return true
+  return ownerSelectorOf(owner, view) === ownerSelector
 }
 
 /** Applies the profile's default constraints. Returns none if no Service or owner selects the Pod. */
@@ -195,27 +198,27 @@ export function defaultConstraints(
   pod: Pod,
   rules: readonly TopologySpreadConstraint[],
   everyLabelNeeded: boolean,
-  { services, view }: Surroundings,
+  { services, view }: Handle,
 ): readonly Constraint[] {
   if (rules.length === 0) return NO_CONSTRAINTS
   const labels = labelsOf(pod)
   const template = pod.metadata.ownerReferences ?? labels
-  const last = standings.get(template)
-  const family = familyOf(pod)
+  const last = cache.get(template)
+  const family = equivalenceClassOf(pod)
   const isSame = last?.rules === rules && last.services === services && last.family === family
-  if (isSame && isStanding(last, view)) return last.constraints
+  if (isSame && isStillValid(last, view)) return last.constraints
   const owner = ownerOf(pod)
-  const written = writtenBy(owner, view)
+  const ownerSelector = ownerSelectorOf(owner, view)
   const selector = [
     ...serviceSelector(services, pod.metadata.namespace ?? '', labels),
-    ...workloadSelector(pod, written),
+    ...workloadSelector(pod, ownerSelector),
   ]
   const needed = everyLabelNeeded ? labelsNeeded(rules) : []
   const constraints =
     selector.length > 0 ? rules.map((rule) => constraintOf(pod, rule, selector, needed)) : NO_CONSTRAINTS
-  standings.set(template, { family, rules, services, owner, look: 0, written, constraints })
+  cache.set(template, { family, rules, services, owner, look: 0, written: ownerSelector, constraints })
   return constraints
 }
 
-export const hasLabels = (node: NodeFacts, constraints: readonly Constraint[]): boolean =>
+export const hasLabels = (node: NodeInfo, constraints: readonly Constraint[]): boolean =>
   constraints.every(({ label }) => node.labels[label] !== undefined)

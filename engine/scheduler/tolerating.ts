@@ -20,10 +20,10 @@ export const isTolerated = (taint: Taint, tolerations: readonly Toleration[] = N
   return false
 }
 
-const forbids = ({ effect }: Taint): boolean => effect === 'NoSchedule' || effect === 'NoExecute'
+const blocksScheduling = ({ effect }: Taint): boolean => effect === 'NoSchedule' || effect === 'NoExecute'
 
 /** Considers only NoSchedule and NoExecute taints. */
 export function hasUntolerated(taints: readonly Taint[], tolerations?: readonly Toleration[]): boolean {
-  for (const taint of taints) if (forbids(taint) && !isTolerated(taint, tolerations)) return true
+  for (const taint of taints) if (blocksScheduling(taint) && !isTolerated(taint, tolerations)) return true
   return false
 }

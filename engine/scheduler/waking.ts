@@ -7,14 +7,14 @@
 
 import type { View } from '../client/controller.ts'
 import { hasSorted } from '../std/sorted.ts'
-import { type Event, eventName, type News } from './event.ts'
+import { type ClusterEvent, eventName, type NodeOrPodEvent } from './event.ts'
 import type { Pod } from './objects.ts'
 import type { AnyPlugin } from './plugin.ts'
 import { withDevices } from './plugins/devices.ts'
-import { claimsDevices } from './plugins/dynamic-resources.ts'
+import { hasResourceClaims } from './plugins/dynamic-resources.ts'
 import { DEFAULT_PREEMPTION, type Profile } from './profile.ts'
 import { profilesOf } from './profiles.ts'
-import { isBackingOff, type Line, type Queue, type QueuedPod, waitingPods, withPod } from './queue.ts'
+import { isBackingOff, type Queue, type QueuedPod, type Subqueue, unschedulablePods, withPod } from './queue.ts'
 import { backoffLimits, type Scheduler } from './slice.ts'
 
 /** The Pod's profile, with the full DynamicResources plugin if the Pod may need devices. */
@@ -23,22 +23,28 @@ export function profileOf(
   pod: Pod,
 ): Profile | undefined {
   const profile = profilesOf(configuration).get(pod.spec.schedulerName ?? 'default-scheduler')
-  return profile && (classes || claimsDevices(pod)) ? withDevices(profile, pod) : profile
+  return profile && (classes || hasResourceClaims(pod)) ? withDevices(profile, pod) : profile
 }
 
-const FOR_PREEMPTION = { plugin: DEFAULT_PREEMPTION, why: 'waiting for the preemption for this pod to be finished' }
+const PREEMPTION_GATE = { plugin: DEFAULT_PREEMPTION, why: 'waiting for the preemption for this pod to be finished' }
 
 /** Returns the gating plugin and its reason, if the Pod is gated. */
-export function holdOn(slice: Scheduler, profile: Profile, pod: Pod, key: string, view: View): QueuedPod['held'] {
+export function runPreEnqueuePlugins(
+  slice: Scheduler,
+  profile: Profile,
+  pod: Pod,
+  key: string,
+  view: View,
+): QueuedPod['held'] {
   for (const { name, holds } of profile.holding) {
     const why = holds!(pod, view)
     if (why !== undefined) return { plugin: name, why }
   }
-  return hasSorted(slice.evictions, key) ? FOR_PREEMPTION : undefined
+  return hasSorted(slice.evictions, key) ? PREEMPTION_GATE : undefined
 }
 
 /** Omits `held` instead of setting it to undefined, to keep the state serializable. */
-function heldBy({ held: _, ...pod }: QueuedPod, held: QueuedPod['held']): QueuedPod {
+function withGate({ held: _, ...pod }: QueuedPod, held: QueuedPod['held']): QueuedPod {
   return held ? { ...pod, held } : pod
 }
 
@@ -46,28 +52,34 @@ function heldBy({ held: _, ...pod }: QueuedPod, held: QueuedPod['held']): Queued
 export function requeue(slice: Scheduler, pod: QueuedPod, object: Pod, event: string, view: View): Queue {
   const limits = backoffLimits(slice)
   const profile = profileOf(slice, object)!
-  const held = holdOn(slice, profile, object, pod.key, view)
-  const resting: Line = pod.errors > 0 ? 'errors' : 'backoff'
-  const line = held ? 'unschedulable' : isBackingOff(pod, limits, view.now) ? resting : 'active'
-  return withPod(slice.queue, { ...heldBy(pod, held), line, event }, limits)
+  const held = runPreEnqueuePlugins(slice, profile, object, pod.key, view)
+  const backoffQueue: Subqueue = pod.errors > 0 ? 'errors' : 'backoff'
+  const line = held ? 'unschedulable' : isBackingOff(pod, limits, view.now) ? backoffQueue : 'active'
+  return withPod(slice.queue, { ...withGate(pod, held), line, event }, limits)
 }
 
-const isOfNodeOrPod = (news: News): news is Event =>
-  news.of === 'Node' || news.of === 'AssignedPod' || news.of === 'UnschedulablePod'
+const isNodeOrPodEvent = (event: ClusterEvent): event is NodeOrPodEvent =>
+  event.of === 'Node' || event.of === 'AssignedPod' || event.of === 'UnschedulablePod'
 
-function wakes(plugin: AnyPlugin | undefined, news: News, pod: Pod, slice: Scheduler, view: View): boolean {
-  if (!isOfNodeOrPod(news)) return plugin?.wakesFor?.(news, pod) ?? false
-  return plugin?.wakes?.(news, pod, { services: slice.services, view }) ?? false
+function runQueueingHint(
+  plugin: AnyPlugin | undefined,
+  event: ClusterEvent,
+  pod: Pod,
+  slice: Scheduler,
+  view: View,
+): boolean {
+  if (!isNodeOrPodEvent(event)) return plugin?.storageOrDeviceHint?.(event, pod) ?? false
+  return plugin?.queueingHint?.(event, pod, { services: slice.services, view }) ?? false
 }
 
 /** Preemption gates a Pod until its victims are deleted, so any Pod deletion may lift the gate. */
-const endsPreemption = ({ of, change }: News): boolean => of === 'AssignedPod' && change === 'Delete'
+const endsPreemption = ({ of, change }: ClusterEvent): boolean => of === 'AssignedPod' && change === 'Delete'
 
 /** A Pod that no plugin rejected is always requeued. */
-export function isWorthwhile(
+export function isPodWorthRequeuing(
   slice: Scheduler,
   { refusedBy, held }: QueuedPod,
-  event: News,
+  event: ClusterEvent,
   pod: Pod,
   view: View,
 ): boolean {
@@ -75,23 +87,23 @@ export function isWorthwhile(
   const byName = (name: string) => plugins.find((plugin) => plugin.name === name)
   if (held?.plugin === DEFAULT_PREEMPTION) {
     if (!endsPreemption(event)) return false
-  } else if (held) return wakes(byName(held.plugin), event, pod, slice, view)
-  return refusedBy.length === 0 || refusedBy.some((name) => wakes(byName(name), event, pod, slice, view))
+  } else if (held) return runQueueingHint(byName(held.plugin), event, pod, slice, view)
+  return refusedBy.length === 0 || refusedBy.some((name) => runQueueingHint(byName(name), event, pod, slice, view))
 }
 
 /** Requeues the unschedulable Pods that the event may help. `preCheck` filters them first. */
-export function wake(
+export function moveAllToActiveOrBackoffQueue(
   slice: Scheduler,
-  event: News,
+  event: ClusterEvent,
   view: View,
-  mayHelp: (pod: QueuedPod) => boolean = () => true,
+  preCheck: (pod: QueuedPod) => boolean = () => true,
 ): Scheduler {
   if (slice.queue.lines.unschedulable.size === 0) return slice
   const name = eventName(event)
-  for (const waiting of waitingPods(slice.queue)) {
-    const pod = view.get<Pod>('pods', waiting.key)
-    if (!pod || !mayHelp(waiting) || !isWorthwhile(slice, waiting, event, pod, view)) continue
-    slice = { ...slice, queue: requeue(slice, waiting, pod, name, view) }
+  for (const queued of unschedulablePods(slice.queue)) {
+    const pod = view.get<Pod>('pods', queued.key)
+    if (!pod || !preCheck(queued) || !isPodWorthRequeuing(slice, queued, event, pod, view)) continue
+    slice = { ...slice, queue: requeue(slice, queued, pod, name, view) }
   }
   return slice
 }

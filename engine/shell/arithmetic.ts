@@ -4,7 +4,7 @@
  * Left out: numbers beyond 2^53, bases other than 8, 10 and 16.
  */
 
-export interface Names {
+export interface VariableAccess {
   readonly get: (name: string) => string
   readonly set: (name: string, value: string) => void
 }
@@ -15,29 +15,29 @@ const TOKEN =
 interface Cursor {
   readonly tokens: readonly string[]
   at: number
-  readonly names: Names
+  readonly names: VariableAccess
 }
 
-export interface ArithmeticProblem {
+export interface ArithmeticError {
   readonly arithmetic: string
 }
 
-const problem = (arithmetic: string): ArithmeticProblem => ({ arithmetic })
+const arithmeticError = (arithmetic: string): ArithmeticError => ({ arithmetic })
 
-function tokensOf(text: string): string[] {
+function tokenize(text: string): string[] {
   const tokens: string[] = []
   TOKEN.lastIndex = 0
   while (TOKEN.lastIndex < text.trimEnd().length) {
     const rest = text.slice(TOKEN.lastIndex).trim()
     const match = TOKEN.exec(text)
-    if (!match) throw problem(`${text.trim()}: syntax error: operand expected (error token is "${rest}")`)
+    if (!match) throw arithmeticError(`${text.trim()}: syntax error: operand expected (error token is "${rest}")`)
     tokens.push(match[1]!)
   }
   return tokens
 }
 
 /** Binary operators, from the lowest to the highest precedence. */
-const LEVELS: readonly (readonly string[])[] = [
+const PRECEDENCE_LEVELS: readonly (readonly string[])[] = [
   ['||'],
   ['&&'],
   ['|'],
@@ -51,9 +51,9 @@ const LEVELS: readonly (readonly string[])[] = [
   ['**'],
 ]
 
-function divided(left: number, right: number, how: (left: number, right: number) => number): number {
-  if (right === 0) throw problem('division by 0')
-  return how(left, right)
+function divide(left: number, right: number, operation: (left: number, right: number) => number): number {
+  if (right === 0) throw arithmeticError('division by 0')
+  return operation(left, right)
 }
 
 const OPERATORS: Readonly<Record<string, (left: number, right: number) => number>> = {
@@ -73,40 +73,40 @@ const OPERATORS: Readonly<Record<string, (left: number, right: number) => number
   '+': (left, right) => left + right,
   '-': (left, right) => left - right,
   '*': (left, right) => left * right,
-  '/': (left, right) => divided(left, right, (a, b) => Math.trunc(a / b)),
-  '%': (left, right) => divided(left, right, (a, b) => a % b),
+  '/': (left, right) => divide(left, right, (a, b) => Math.trunc(a / b)),
+  '%': (left, right) => divide(left, right, (a, b) => a % b),
   '**': (left, right) => left ** right,
 }
 
-const valueOf = (text: string): number => {
+const parseInteger = (text: string): number => {
   const value = /^-?0[0-7]+$/.test(text) ? Number.parseInt(text, 8) : Number(text === '' ? 0 : text)
   return Number.isInteger(value) ? value : 0
 }
 
-function binary(cursor: Cursor, level: number): number {
-  const operators = LEVELS[level]
-  if (!operators) return unary(cursor)
-  let left = binary(cursor, level + 1)
+function evaluateBinary(cursor: Cursor, level: number): number {
+  const operators = PRECEDENCE_LEVELS[level]
+  if (!operators) return evaluateUnary(cursor)
+  let left = evaluateBinary(cursor, level + 1)
   while (operators.includes(cursor.tokens[cursor.at] ?? '')) {
     const operator = cursor.tokens[cursor.at++]!
-    left = OPERATORS[operator]!(left, binary(cursor, level + 1))
+    left = OPERATORS[operator]!(left, evaluateBinary(cursor, level + 1))
   }
   return left
 }
 
-function unary(cursor: Cursor): number {
+function evaluateUnary(cursor: Cursor): number {
   const token = cursor.tokens[cursor.at]
   if (token === '-' || token === '+' || token === '!' || token === '~') {
     cursor.at++
-    const value = unary(cursor)
+    const value = evaluateUnary(cursor)
     return token === '-' ? -value : token === '!' ? Number(value === 0) : token === '~' ? ~value : value
   }
   if (token === '++' || token === '--') {
     cursor.at++
     const name = cursor.tokens[cursor.at++] ?? ''
-    return assign(cursor, name, valueOf(cursor.names.get(name)) + (token === '++' ? 1 : -1))
+    return assign(cursor, name, parseInteger(cursor.names.get(name)) + (token === '++' ? 1 : -1))
   }
-  return operand(cursor)
+  return evaluateOperand(cursor)
 }
 
 function assign(cursor: Cursor, name: string, value: number): number {
@@ -114,16 +114,16 @@ function assign(cursor: Cursor, name: string, value: number): number {
   return value
 }
 
-function operand(cursor: Cursor): number {
+function evaluateOperand(cursor: Cursor): number {
   const token = cursor.tokens[cursor.at++]
-  if (token === undefined) throw problem('syntax error: operand expected')
+  if (token === undefined) throw arithmeticError('syntax error: operand expected')
   if (token === '(') {
-    const value = expression(cursor)
-    if (cursor.tokens[cursor.at++] !== ')') throw problem("missing `)'")
+    const value = evaluateExpression(cursor)
+    if (cursor.tokens[cursor.at++] !== ')') throw arithmeticError("missing `)'")
     return value
   }
-  if (!/^[A-Za-z_]/.test(token)) return valueOf(token)
-  const value = valueOf(cursor.names.get(token))
+  if (!/^[A-Za-z_]/.test(token)) return parseInteger(token)
+  const value = parseInteger(cursor.names.get(token))
   const next = cursor.tokens[cursor.at]
   if (next !== '++' && next !== '--') return value
   cursor.at++
@@ -131,36 +131,36 @@ function operand(cursor: Cursor): number {
   return value
 }
 
-function expression(cursor: Cursor): number {
+function evaluateExpression(cursor: Cursor): number {
   const [name, operator] = [cursor.tokens[cursor.at] ?? '', cursor.tokens[cursor.at + 1] ?? '']
   if (/^[A-Za-z_]/.test(name) && /^([-+*/%&|^]|<<|>>)?=$/.test(operator)) {
     cursor.at += 2
-    const right = expression(cursor)
+    const right = evaluateExpression(cursor)
     const compute = OPERATORS[operator.slice(0, -1)]
-    return assign(cursor, name, compute ? compute(valueOf(cursor.names.get(name)), right) : right)
+    return assign(cursor, name, compute ? compute(parseInteger(cursor.names.get(name)), right) : right)
   }
-  const value = binary(cursor, 0)
+  const value = evaluateBinary(cursor, 0)
   if (cursor.tokens[cursor.at] !== '?') return value
   cursor.at++
-  const yes = expression(cursor)
+  const yes = evaluateExpression(cursor)
   cursor.at++
-  const no = expression(cursor)
+  const no = evaluateExpression(cursor)
   return value !== 0 ? yes : no
 }
 
 /** Returns the value or an error. */
-export function evaluate(text: string, names: Names): number | ArithmeticProblem {
+export function evaluate(text: string, names: VariableAccess): number | ArithmeticError {
   try {
-    const cursor: Cursor = { tokens: tokensOf(text), at: 0, names }
+    const cursor: Cursor = { tokens: tokenize(text), at: 0, names }
     if (cursor.tokens.length === 0) return 0
-    let value = expression(cursor)
+    let value = evaluateExpression(cursor)
     while (cursor.tokens[cursor.at] === ',') {
       cursor.at++
-      value = expression(cursor)
+      value = evaluateExpression(cursor)
     }
     return value
   } catch (thrown) {
-    if (typeof thrown === 'object' && thrown !== null && 'arithmetic' in thrown) return thrown as ArithmeticProblem
+    if (typeof thrown === 'object' && thrown !== null && 'arithmetic' in thrown) return thrown as ArithmeticError
     throw thrown
   }
 }

@@ -14,13 +14,13 @@ const elementName = (name: string, key: string | number): string => `${name}[${k
 
 /** Returns the elements in order. A scalar behaves like an array with one element. */
 export function elementsOf(variables: Variables, name: string): Elements {
-  const own = variables[name]
-  if (!own) return []
-  if (!own.array) return [['0', own.value]]
+  const variable = variables[name]
+  if (!variable) return []
+  if (!variable.array) return [['0', variable.value]]
   const start = `${name}[`
   const keys = Object.keys(variables).filter((key) => key.startsWith(start))
   const found = keys.map((key) => [key.slice(start.length, -1), variables[key]!.value] as const)
-  return own.array === 'keyed' ? found : found.toSorted(([a], [b]) => Number(a) - Number(b))
+  return variable.array === 'keyed' ? found : found.toSorted(([a], [b]) => Number(a) - Number(b))
 }
 
 /** The value of a variable without a subscript: for an array, element 0. */
@@ -35,20 +35,20 @@ export function keyOf(variables: Variables, name: string, index: string, calcula
   return String(number < 0 ? last + 1 + number : number)
 }
 
-const declared = (variables: Variables, name: string, kind?: Variable['array']): Variables => ({
+const declareArray = (variables: Variables, name: string, kind?: Variable['array']): Variables => ({
   ...variables,
   [name]: { value: '', array: kind ?? variables[name]?.array ?? 'indexed' },
 })
 
 export const withElement = (variables: Variables, name: string, key: string, value: string): Variables => ({
-  ...declared(variables, name),
+  ...declareArray(variables, name),
   [elementName(name, key)]: { value },
 })
 
-const without = (variables: Variables, name: string): Variables =>
+const withoutElements = (variables: Variables, name: string): Variables =>
   Object.fromEntries(Object.entries(variables).filter(([key]) => !key.startsWith(`${name}[`)))
 
-const NAMED = /^\[([^\]]+)\]=(.*)$/s
+const KEYED_ELEMENT = /^\[([^\]]+)\]=(.*)$/s
 
 /** Assigns `name=(a b)` or `name=([x]=a [y]=b)`, or appends with `name+=(c)`. */
 export function withList(
@@ -57,10 +57,10 @@ export function withList(
   values: readonly string[],
   { adds = false, kind }: { readonly adds?: boolean; readonly kind?: Variable['array'] } = {},
 ): Variables {
-  let next = declared(adds ? variables : without(variables, name), name, kind)
+  let next = declareArray(adds ? variables : withoutElements(variables, name), name, kind)
   let at = adds ? Number(elementsOf(variables, name).at(-1)?.[0] ?? -1) + 1 : 0
   for (const text of values) {
-    const [, key = String(at), value = text] = NAMED.exec(text) ?? []
+    const [, key = String(at), value = text] = KEYED_ELEMENT.exec(text) ?? []
     next = { ...next, [elementName(name, key)]: { value } }
     at = Number(key) + 1
   }

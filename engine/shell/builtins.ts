@@ -7,20 +7,20 @@
 import { evaluate } from './arithmetic.ts'
 import { withList } from './arrays.ts'
 import { absolutePath, type FileFailure, isFileFailure } from './command.ts'
-import { formatted } from './format.ts'
-import type { Work } from './interpreter/context.ts'
+import { sprintf } from './format.ts'
+import type { Interpreter } from './interpreter/context.ts'
 import { endTask } from './interpreter/exit.ts'
-import { complain, write } from './interpreter/pipes.ts'
+import { printError, write } from './interpreter/pipes.ts'
 import { isRunning, jobsOf, startShell } from './interpreter/tasks.ts'
-import { exportedVariables, setVariable, variable } from './interpreter/variables.ts'
-import { type Invocation, readInvocation } from './invocation.ts'
+import { exportedVariables, getVariable, setVariable } from './interpreter/variables.ts'
+import { type Invocation, parseInvocation } from './invocation.ts'
 import { parseScript } from './parse.ts'
 import { runText } from './run-text.ts'
 import type { ShellOptions, Task } from './state.ts'
 import { testArguments } from './test-words.ts'
 
 export type Builtin = (
-  work: Work,
+  work: Interpreter,
   task: Task,
   args: readonly string[],
   assignments: Readonly<Record<string, string>>,
@@ -28,22 +28,22 @@ export type Builtin = (
 
 const source: Builtin = (work, task, [path, ...args]) => {
   if (path === undefined) {
-    complain(work, task, 'source: filename argument required')
+    printError(work, task, 'source: filename argument required')
     return 2
   }
   const text = work.host.files.read(absolutePath(task.scope.directory, path))
   if (!isFileFailure(text)) return runText(work, task, text, args.length > 0 ? args : undefined)
-  complain(work, task, `${path}: ${text.failure}`)
+  printError(work, task, `${path}: ${text.failure}`)
   return 1
 }
 
 const cd: Builtin = (work, task, [to]) => {
-  const home = variable(work, task, 'HOME') ?? '/'
-  const target = to === '-' ? (variable(work, task, 'OLDPWD') ?? home) : (to ?? home)
+  const home = getVariable(work, task, 'HOME') ?? '/'
+  const target = to === '-' ? (getVariable(work, task, 'OLDPWD') ?? home) : (to ?? home)
   const path = absolutePath(task.scope.directory, target)
   const stat = work.host.files.stat(path)
   if (path !== '/' && stat?.kind !== 'directory') {
-    complain(work, task, `cd: ${target}: ${stat ? 'Not a directory' : 'No such file or directory'}`)
+    printError(work, task, `cd: ${target}: ${stat ? 'Not a directory' : 'No such file or directory'}`)
     return 1
   }
   setVariable(task, 'OLDPWD', task.scope.directory)
@@ -63,7 +63,7 @@ const declare =
       }
       const at = arg.indexOf('=')
       const name = at < 0 ? arg : arg.slice(0, at)
-      setVariable(task, name, at < 0 ? (variable(work, task, name) ?? '') : arg.slice(at + 1), exported || undefined)
+      setVariable(task, name, at < 0 ? (getVariable(work, task, name) ?? '') : arg.slice(at + 1), exported || undefined)
     }
     if (args.length === 0) for (const line of exportLines(task)) write(work, task, 1, line)
     return 0
@@ -77,7 +77,7 @@ const exportLines = (task: Task): readonly string[] =>
 const local: Builtin = (work, task, args) => {
   const call = task.frames.findLast((frame) => frame.is === 'call')
   if (call?.is !== 'call') {
-    complain(work, task, 'local: can only be used in a function')
+    printError(work, task, 'local: can only be used in a function')
     return 1
   }
   for (const arg of args) {
@@ -104,18 +104,18 @@ const OPTIONS: Readonly<Record<string, keyof ShellOptions>> = {
   x: 'xtrace',
 }
 
-const NAMES: ReadonlySet<string> = new Set<keyof ShellOptions>([...Object.values(OPTIONS), 'pipefail'])
+const OPTION_NAMES: ReadonlySet<string> = new Set<keyof ShellOptions>([...Object.values(OPTIONS), 'pipefail'])
 
 /** Options that are accepted and ignored, because they do not affect a script's output. */
-const WITHOUT_EFFECT = /^([bhmB]|notify|hashall|monitor|braceexpand|posix)$/
+const IGNORED_OPTIONS = /^([bhmB]|notify|hashall|monitor|braceexpand|posix)$/
 
-const UNMODELLED = /^([fnvCET]|noglob|noexec|verbose|noclobber|errtrace|functrace)$/
+const UNSUPPORTED_OPTIONS = /^([fnvCET]|noglob|noexec|verbose|noclobber|errtrace|functrace)$/
 
 /** Returns an error message, or undefined on success. */
 function setOption(task: Task, name: string, on: boolean): string | undefined {
-  if (NAMES.has(name)) task.scope.options = { ...task.scope.options, [name]: on }
-  else if (UNMODELLED.test(name)) return `kubefold does not model the option ${name}`
-  else if (!WITHOUT_EFFECT.test(name)) return `${name}: invalid option name`
+  if (OPTION_NAMES.has(name)) task.scope.options = { ...task.scope.options, [name]: on }
+  else if (UNSUPPORTED_OPTIONS.test(name)) return `kubefold does not model the option ${name}`
+  else if (!IGNORED_OPTIONS.test(name)) return `${name}: invalid option name`
   return undefined
 }
 
@@ -127,9 +127,9 @@ const set: Builtin = (work, task, args) => {
     const names = [...arg.slice(1)].map((letter) =>
       letter === 'o' ? (rest.shift() ?? '') : (OPTIONS[letter] ?? letter),
     )
-    const problem = names.map((name) => setOption(task, name, arg.startsWith('-'))).find(Boolean)
-    if (problem === undefined) continue
-    complain(work, task, `set: ${problem}`)
+    const error = names.map((name) => setOption(task, name, arg.startsWith('-'))).find(Boolean)
+    if (error === undefined) continue
+    printError(work, task, `set: ${error}`)
     return 2
   }
   if (rest.length > 0 || args.includes('--')) task.scope.positional = rest
@@ -147,16 +147,20 @@ const isLoop = (frame: Task['frames'][number]): boolean => frame.is === 'while' 
 
 /** Unwinds frames for `break`, which pops the loop, and `continue`, which keeps it. */
 const leaveLoop =
-  (whole: boolean): Builtin =>
+  (isBreak: boolean): Builtin =>
   (work, task, [levels = '1']) => {
-    let left = Number(levels)
+    let remaining = Number(levels)
     if (!task.frames.some(isLoop)) {
-      complain(work, task, `${whole ? 'break' : 'continue'}: only meaningful in a \`for', \`while', or \`until' loop`)
+      printError(
+        work,
+        task,
+        `${isBreak ? 'break' : 'continue'}: only meaningful in a \`for', \`while', or \`until' loop`,
+      )
       return 0
     }
-    for (let top = task.frames.at(-1); top && left > 0; top = task.frames.at(-1)) {
+    for (let top = task.frames.at(-1); top && remaining > 0; top = task.frames.at(-1)) {
       if (top.is === 'restore') task.channels = top.channels
-      if (isLoop(top) && --left === 0 && !whole) {
+      if (isLoop(top) && --remaining === 0 && !isBreak) {
         if (top.is === 'while') top.condition = false
         break
       }
@@ -167,13 +171,13 @@ const leaveLoop =
   }
 
 const returnFrom: Builtin = (_work, task, [code]) => {
-  const wanted = code === undefined ? task.scope.lastCode : Number(code)
+  const requested = code === undefined ? task.scope.lastCode : Number(code)
   const at = task.frames.findLastIndex((frame) => frame.is === 'call')
   for (let top = task.frames.at(-1); top && task.frames.length > Math.max(at + 1, 0); top = task.frames.at(-1)) {
     if (top.is === 'restore') task.channels = top.channels
     task.frames.pop()
   }
-  task.scope.lastCode = wanted & 255
+  task.scope.lastCode = requested & 255
   return undefined
 }
 
@@ -195,19 +199,19 @@ const read: Builtin = (work, task, args) => {
 const testAs =
   (name: string): Builtin =>
   (work, task, args) => {
-    const answer = testArguments(args, { files: work.host.files, directory: task.scope.directory })
-    if (typeof answer !== 'string') return answer ? 0 : 1
-    complain(work, task, `${name}: ${answer}`)
+    const result = testArguments(args, { files: work.host.files, directory: task.scope.directory })
+    if (typeof result !== 'string') return result ? 0 : 1
+    printError(work, task, `${name}: ${result}`)
     return 2
   }
 
 const test = testAs('test')
 
-const between = testAs('[')
+const bracketTest = testAs('[')
 
 const bracket: Builtin = (work, task, args) => {
-  if (args.at(-1) === ']') return between(work, task, args.slice(0, -1), {})
-  complain(work, task, "[: missing `]'")
+  if (args.at(-1) === ']') return bracketTest(work, task, args.slice(0, -1), {})
+  printError(work, task, "[: missing `]'")
   return 2
 }
 
@@ -215,28 +219,28 @@ const echo: Builtin = (work, task, args) => {
   const flags = args.findIndex((arg) => !/^-[neE]+$/.test(arg))
   const words = flags < 0 ? [] : args.slice(flags)
   const options = args.slice(0, flags < 0 ? args.length : flags).join('')
-  const reads = options.includes('e') || (work.host.echoesEscapes && !options.includes('E'))
-  const text = reads ? formatted('%b', [words.join(' ')]).text : words.join(' ')
+  const interpretsEscapes = options.includes('e') || (work.host.echoesEscapes && !options.includes('E'))
+  const text = interpretsEscapes ? sprintf('%b', [words.join(' ')]).text : words.join(' ')
   write(work, task, 1, options.includes('n') ? text : `${text}\n`)
   return 0
 }
 
 const printf: Builtin = (work, task, [format, ...args]) => {
   if (format === undefined) {
-    complain(work, task, 'printf: usage: printf format [arguments]')
+    printError(work, task, 'printf: usage: printf format [arguments]')
     return 2
   }
-  const { text, problem } = formatted(format, args)
+  const { text, problem: error } = sprintf(format, args)
   write(work, task, 1, text)
-  if (problem) complain(work, task, `printf: ${problem}`)
-  return problem ? 1 : 0
+  if (error) printError(work, task, `printf: ${error}`)
+  return error ? 1 : 0
 }
 
 /** Finds a program in the first PATH directory that has it. */
-function programPath({ host }: Work, { scope }: Task, name: string): string | undefined {
-  if (!host.command(name) && BUILTINS[name] !== nested) return undefined
-  const places = (scope.variables.PATH?.value ?? '').split(':').map((at) => `${at}/${name}`)
-  return places.find((path) => host.files.stat(path)?.kind === 'file') ?? `/usr/bin/${name}`
+function programPath({ host }: Interpreter, { scope }: Task, name: string): string | undefined {
+  if (!host.command(name) && BUILTINS[name] !== childShell) return undefined
+  const candidates = (scope.variables.PATH?.value ?? '').split(':').map((at) => `${at}/${name}`)
+  return candidates.find((path) => host.files.stat(path)?.kind === 'file') ?? `/usr/bin/${name}`
 }
 
 const typeOf: Builtin = (work, task, args) => {
@@ -248,7 +252,7 @@ const typeOf: Builtin = (work, task, args) => {
     else if (BUILTINS[name]) write(work, task, 1, `${name} is a shell builtin\n`)
     else if (work.host.command(name)) write(work, task, 1, `${name} is ${programPath(work, task, name)}\n`)
     else {
-      complain(work, task, `type: ${name}: not found`)
+      printError(work, task, `type: ${name}: not found`)
       code = 1
     }
   }
@@ -256,7 +260,7 @@ const typeOf: Builtin = (work, task, args) => {
 }
 
 const command: Builtin = (work, task, args, assignments) => {
-  if (args[0] !== '-v' && args[0] !== '-V') return startWithout(work, task, args, assignments)
+  if (args[0] !== '-v' && args[0] !== '-V') return startIgnoringFunction(work, task, args, assignments)
   const name = args[1] ?? ''
   if (task.scope.functions[name] || BUILTINS[name]) write(work, task, 1, `${name}\n`)
   else if (work.host.command(name)) write(work, task, 1, `${programPath(work, task, name)}\n`)
@@ -264,8 +268,8 @@ const command: Builtin = (work, task, args, assignments) => {
   return 0
 }
 
-function startWithout(
-  work: Work,
+function startIgnoringFunction(
+  work: Interpreter,
   task: Task,
   args: readonly string[],
   assignments: Readonly<Record<string, string>>,
@@ -298,7 +302,7 @@ const alias: Builtin = (work, task, args) => {
     const name = at < 0 ? arg : arg.slice(0, at)
     const text = arg.slice(at + 1)
     if (at < 0 && name in all) show(name)
-    else if (at < 0) complain(work, task, `alias: ${name}: not found`)
+    else if (at < 0) printError(work, task, `alias: ${name}: not found`)
     else {
       task.scope.aliases = { ...task.scope.aliases, [name]: text }
       script += `${name}() { ${text.split(' ', 1)[0] === name ? 'command ' : ''}${text} "$@"; }\n`
@@ -315,12 +319,12 @@ const unalias: Builtin = (work, task, args) => {
 }
 
 /** Resolves a job spec (`%1`) or a PID to a task ID. */
-const taskNamed = (work: Work, word: string): number =>
+const resolveJob = (work: Interpreter, word: string): number =>
   word.startsWith('%') ? (jobsOf(work)[Number(word.slice(1)) - 1]?.id ?? -1) : Number(word) - 1000
 
 const wait: Builtin = (work, task, args) => {
-  const wanted = args.map((arg) => taskNamed(work, arg))
-  const children = args.length > 0 ? wanted : jobsOf(work).map(({ id }) => id)
+  const requested = args.map((arg) => resolveJob(work, arg))
+  const children = args.length > 0 ? requested : jobsOf(work).map(({ id }) => id)
   task.frames.push({ is: 'wait', children })
   return undefined
 }
@@ -342,33 +346,37 @@ const SIGNALS: Readonly<Record<string, string>> = {
 }
 
 /** `-9`, `-KILL`, `-SIGKILL`, `-s KILL` */
-function signalIn(args: readonly string[]): string {
+function parseSignal(args: readonly string[]): string {
   const at = args.indexOf('-s')
-  const given = at < 0 ? args.find((text) => text.startsWith('-'))?.slice(1) : args[at + 1]
-  const name = (given ?? 'TERM').toUpperCase().replace(/^SIG/, '')
+  const spec = at < 0 ? args.find((text) => text.startsWith('-'))?.slice(1) : args[at + 1]
+  const name = (spec ?? 'TERM').toUpperCase().replace(/^SIG/, '')
   return `SIG${SIGNALS[name] ?? name}`
 }
 
 /** `kill -0` sends no signal and only checks that the process exists. */
 const PROBE = 'SIG0'
 
-const MODELLED_SIGNALS = [PROBE, ...Object.values(SIGNALS).map((name) => `SIG${name}`)]
+const SUPPORTED_SIGNALS = [PROBE, ...Object.values(SIGNALS).map((name) => `SIG${name}`)]
 
 const kill: Builtin = (work, task, args) => {
-  const signal = signalIn(args)
+  const signal = parseSignal(args)
   const targets = args.filter((text, at) => !text.startsWith('-') && args[at - 1] !== '-s')
-  if (!MODELLED_SIGNALS.includes(signal) || targets.length === 0) {
-    complain(work, task, 'kill: kubefold models "kill [-SIGNAL] PID" with 0, HUP, INT, QUIT, KILL, TERM, USR1 and USR2')
+  if (!SUPPORTED_SIGNALS.includes(signal) || targets.length === 0) {
+    printError(
+      work,
+      task,
+      'kill: kubefold models "kill [-SIGNAL] PID" with 0, HUP, INT, QUIT, KILL, TERM, USR1 and USR2',
+    )
     return 2
   }
-  const absent = targets.filter((target) => !isSignalled(work, task, target, signal))
-  for (const target of absent) complain(work, task, `kill: (${target}) - No such process`)
+  const absent = targets.filter((target) => !sendSignal(work, task, target, signal))
+  for (const target of absent) printError(work, task, `kill: (${target}) - No such process`)
   return absent.length > 0 ? 1 : 0
 }
 
 /** Returns false if there is no such process. */
-function isSignalled(work: Work, task: Task, target: string, signal: string): boolean {
-  const id = taskNamed(work, target)
+function sendSignal(work: Interpreter, task: Task, target: string, signal: string): boolean {
+  const id = resolveJob(work, target)
   const job = id === task.id ? undefined : work.tasks.get(id)
   if (!job) return work.host.kill?.(Number(target), signal) ?? false
   return signal === PROBE ? isRunning(job) : work.tasks.delete(id)
@@ -382,39 +390,39 @@ const trap: Builtin = (_work, task, [script = '', ...signals]) => {
   return 0
 }
 
-const letNumbers: Builtin = (work, task, args) => {
+const letBuiltin: Builtin = (work, task, args) => {
   let value: ReturnType<typeof evaluate> = 0
   for (const arg of args)
     value = evaluate(arg, {
-      get: (name) => variable(work, task, name) ?? '',
+      get: (name) => getVariable(work, task, name) ?? '',
       set: (name, text) => setVariable(task, name, text),
     })
   if (typeof value === 'number') return value === 0 ? 1 : 0
-  complain(work, task, `let: ${value.arithmetic}`)
+  printError(work, task, `let: ${value.arithmetic}`)
   return 1
 }
 
 /** The script of a nested shell that reads its commands from stdin. */
-const WHAT_IS_READ = 'eval "$(cat)"'
+const STDIN_SCRIPT = 'eval "$(cat)"'
 
-function scriptFor(work: Work, task: Task, { from, rest: [first = ''] }: Invocation): string | FileFailure {
+function scriptFor(work: Interpreter, task: Task, { from, rest: [first = ''] }: Invocation): string | FileFailure {
   if (from === 'word') return first
   if (from === 'file') return work.host.files.read(absolutePath(task.scope.directory, first))
   const isTyped = work.host.interactive && task.channels[0]?.to === 'terminal'
-  return isTyped ? { failure: 'nested interactive shells are not supported: pass -c SCRIPT or a file' } : WHAT_IS_READ
+  return isTyped ? { failure: 'nested interactive shells are not supported: pass -c SCRIPT or a file' } : STDIN_SCRIPT
 }
 
 /** Starts a child shell: `sh -c`, `bash script`, `… | sh`. */
-const nested: Builtin = (work, task, args, assignments) => {
-  const invocation = readInvocation(args)
+const childShell: Builtin = (work, task, args, assignments) => {
+  const invocation = parseInvocation(args)
   const { prelude, from, rest, unknown } = invocation
   if (unknown) {
-    complain(work, task, `-${unknown}: invalid option`)
+    printError(work, task, `-${unknown}: invalid option`)
     return 2
   }
   const text = scriptFor(work, task, invocation)
   if (isFileFailure(text)) {
-    complain(work, task, from === 'file' ? `${rest[0]}: ${text.failure}` : text.failure)
+    printError(work, task, from === 'file' ? `${rest[0]}: ${text.failure}` : text.failure)
     return from === 'file' ? 127 : 2
   }
   const parsed = parseScript(prelude + text)
@@ -473,8 +481,8 @@ export const BUILTINS: Readonly<Record<string, Builtin>> = {
   jobs,
   kill,
   trap,
-  let: letNumbers,
-  sh: nested,
-  bash: nested,
-  ash: nested,
+  let: letBuiltin,
+  sh: childShell,
+  bash: childShell,
+  ash: childShell,
 }

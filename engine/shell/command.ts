@@ -17,7 +17,7 @@ export interface FileStat {
 }
 
 /** The file type without following symlinks. */
-export const ownKind = ({ kind, target }: FileStat): FileStat['kind'] => (target === undefined ? kind : 'link')
+export const lstatKind = ({ kind, target }: FileStat): FileStat['kind'] => (target === undefined ? kind : 'link')
 
 /**
  * The shell's file system interface. Paths are absolute. A failure is an errno message such as `No such file or
@@ -99,14 +99,14 @@ export interface Command<State = unknown> {
   readonly about?: string
 }
 
-export interface Finished {
+export interface CommandResult {
   readonly out?: string
   readonly err?: string
   readonly code?: number
   readonly errorsFirst?: true
 }
 
-const outputOf = ({ out, err, code, errorsFirst }: Finished): CommandOutput => ({
+const toOutput = ({ out, err, code, errorsFirst }: CommandResult): CommandOutput => ({
   ...(out && { stdout: out }),
   ...(err && { stderr: err }),
   ...(errorsFirst && { errorsFirst }),
@@ -114,13 +114,13 @@ const outputOf = ({ out, err, code, errorsFirst }: Finished): CommandOutput => (
 })
 
 /** Builds a command that completes immediately and does not read stdin. */
-export const atOnce = (run: (host: CommandHost) => Finished, about?: string): Command => ({
-  run: (_state, _input, host) => [null, outputOf(run(host))],
+export const simpleCommand = (run: (host: CommandHost) => CommandResult, about?: string): Command => ({
+  run: (_state, _input, host) => [null, toOutput(run(host))],
   ...(about && { about }),
 })
 
 /** Builds a command that either runs a child and exits with its code, or completes immediately. */
-export const handingOver = (run: (host: CommandHost) => CommandOutput, about: string): Command => ({
+export const wrapperCommand = (run: (host: CommandHost) => CommandOutput, about: string): Command => ({
   about,
   run: (_state, input, host) => {
     if (input.type === 'signal') return [null, { exit: 130 }]
@@ -129,16 +129,16 @@ export const handingOver = (run: (host: CommandHost) => CommandOutput, about: st
 })
 
 /** Builds a command that first reads stdin to EOF if `needsInput` returns true. */
-export const afterInput = (
+export const bufferedCommand = (
   needsInput: (host: CommandHost) => boolean,
-  run: (input: string, host: CommandHost) => Finished,
+  run: (input: string, host: CommandHost) => CommandResult,
   about?: string,
 ): Command<string> => ({
   run: (state, input, host) => {
     if (input.type === 'signal') return ['', { exit: 130 }]
-    if (!needsInput(host)) return ['', outputOf(run('', host))]
+    if (!needsInput(host)) return ['', toOutput(run('', host))]
     const text = (state ?? '') + (input.type === 'input' ? input.text : '')
-    return input.type === 'input' && input.end ? ['', outputOf(run(text, host))] : [text, { reads: true }]
+    return input.type === 'input' && input.end ? ['', toOutput(run(text, host))] : [text, { reads: true }]
   },
   ...(about && { about }),
 })

@@ -19,12 +19,12 @@ export interface Expansion {
   /** The outputs of the command substitutions, in source order. */
   readonly outputs: string[]
   /** The number of process substitutions written to /dev/fd so far. */
-  filesMade: number
+  processSubstitutionCount: number
   readonly files: ShellFiles
   readonly directory: string
 }
 
-export interface ExpansionProblem {
+export interface ExpansionError {
   readonly expansion: string
 }
 
@@ -49,7 +49,7 @@ interface Piece {
 
 const trimmedOutput = (text: string): string => text.replace(/\n+$/, '')
 
-function plain(word: Word, expansion: Expansion): string {
+function expandToString(word: Word, expansion: Expansion): string {
   return word
     .map((part) =>
       piecesOf(part, expansion)
@@ -61,9 +61,9 @@ function plain(word: Word, expansion: Expansion): string {
 
 /** Expands a word without field splitting: an assignment value, a redirection target, a `case` subject. */
 export const expandText = (word: Word, expansion: Expansion): string =>
-  withHome(plain(word, expansion), word, expansion)
+  expandTilde(expandToString(word, expansion), word, expansion)
 
-function withHome(text: string, word: Word, expansion: Expansion): string {
+function expandTilde(text: string, word: Word, expansion: Expansion): string {
   const first = word[0]
   if (first?.is !== 'text' || first.quoted || !/^~(\/|$)/.test(first.text)) return text
   return (expansion.get('HOME') ?? '~') + text.slice(1)
@@ -77,10 +77,10 @@ function parameterText(name: string, expansion: Expansion): string | undefined {
   return expansion.get(name)
 }
 
-function operate(name: string, operation: Operation, expansion: Expansion): string {
+function applyOperation(name: string, operation: Operation, expansion: Expansion): string {
   const value = parameterText(name, expansion)
-  const word = plain(operation.word, expansion)
-  const second = operation.second ? plain(operation.second, expansion) : ''
+  const word = expandToString(operation.word, expansion)
+  const second = operation.second ? expandToString(operation.second, expansion) : ''
   const missing = value === undefined || (operation.colon && value === '')
   switch (operation.kind) {
     case '-':
@@ -91,14 +91,20 @@ function operate(name: string, operation: Operation, expansion: Expansion): stri
       if (missing) expansion.set(name, word)
       return missing ? word : value
     case '?':
-      if (missing) throw { expansion: `${name}: ${word || 'parameter null or not set'}` } satisfies ExpansionProblem
+      if (missing) throw { expansion: `${name}: ${word || 'parameter null or not set'}` } satisfies ExpansionError
       return value
     default:
-      return transformed(value ?? '', operation, word, second, expansion)
+      return transformValue(value ?? '', operation, word, second, expansion)
   }
 }
 
-function transformed(value: string, operation: Operation, word: string, second: string, expansion: Expansion): string {
+function transformValue(
+  value: string,
+  operation: Operation,
+  word: string,
+  second: string,
+  expansion: Expansion,
+): string {
   switch (operation.kind) {
     case 'length':
       return String(value.length)
@@ -120,11 +126,11 @@ function transformed(value: string, operation: Operation, word: string, second: 
     case ',,':
       return value.toLowerCase()
     default:
-      return sliced(value, calculate(word, expansion), operation.second ? calculate(second, expansion) : undefined)
+      return substring(value, calculate(word, expansion), operation.second ? calculate(second, expansion) : undefined)
   }
 }
 
-function sliced(value: string, offset: number, length: number | undefined): string {
+function substring(value: string, offset: number, length: number | undefined): string {
   const start = offset < 0 ? Math.max(0, value.length + offset) : offset
   if (length === undefined) return value.slice(start)
   return value.slice(start, length < 0 ? value.length + length : start + length)
@@ -133,15 +139,15 @@ function sliced(value: string, offset: number, length: number | undefined): stri
 function calculate(text: string, expansion: Expansion): number {
   const value = evaluate(text, { get: (name) => expansion.get(name) ?? '', set: expansion.set })
   if (typeof value === 'number') return value
-  throw { expansion: value.arithmetic } satisfies ExpansionProblem
+  throw { expansion: value.arithmetic } satisfies ExpansionError
 }
 
 /** bash numbers process substitutions downward from this descriptor. */
 const FIRST_DESCRIPTOR = 63
 
 /** Writes the output of a process substitution to /dev/fd and returns the path. */
-function fileWith(text: string, expansion: Expansion): string {
-  const path = `/dev/fd/${FIRST_DESCRIPTOR - expansion.filesMade++}`
+function writeProcessSubstitution(text: string, expansion: Expansion): string {
+  const path = `/dev/fd/${FIRST_DESCRIPTOR - expansion.processSubstitutionCount++}`
   for (const directory of ['/dev', '/dev/fd']) expansion.files.makeDirectory(directory)
   expansion.files.write(path, text)
   return path
@@ -153,11 +159,10 @@ function allElements(part: Parameter, expansion: Expansion): readonly string[] {
   const texts = expansion.elements(name).map(([key, value]) => (keys ? key : value))
   if (!operation) return texts
   if (operation.kind === 'length') return [String(texts.length)]
-  const [word, second] = [operation.word, operation.second ?? []].map((one) => plain(one, expansion)) as [
-    string,
-    string,
-  ]
-  if (operation.kind !== 'slice') return texts.map((text) => transformed(text, operation, word, second, expansion))
+  const [word, second] = [operation.word, operation.second ?? []].map((operand) =>
+    expandToString(operand, expansion),
+  ) as [string, string]
+  if (operation.kind !== 'slice') return texts.map((text) => transformValue(text, operation, word, second, expansion))
   const from = calculate(word, expansion)
   return texts.slice(from, second === '' ? undefined : from + calculate(second, expansion))
 }
@@ -169,7 +174,7 @@ function elementTexts(part: Parameter, index: string, expansion: Expansion): rea
   if (index === '*' && quoted) return [allElements(part, expansion).join(' ')]
   if (index === '@' || index === '*') return allElements(part, expansion)
   const element = `${name}[${expansion.keyOf(name, index)}]`
-  return [operation ? operate(element, operation, expansion) : (expansion.get(element) ?? '')]
+  return [operation ? applyOperation(element, operation, expansion) : (expansion.get(element) ?? '')]
 }
 
 function piecesOf(part: WordPart, expansion: Expansion): readonly Piece[] {
@@ -179,17 +184,19 @@ function piecesOf(part: WordPart, expansion: Expansion): readonly Piece[] {
     case 'text':
       return [piece(part.text, false)]
     case 'substitution':
-      if (part.isFile) return [piece(fileWith(expansion.outputs.shift() ?? '', expansion), false)]
+      if (part.isFile) return [piece(writeProcessSubstitution(expansion.outputs.shift() ?? '', expansion), false)]
       return [piece(trimmedOutput(expansion.outputs.shift() ?? ''), true)]
     case 'arithmetic':
-      return [piece(String(calculate(plain(part.text, expansion), expansion)), true)]
+      return [piece(String(calculate(expandToString(part.text, expansion), expansion)), true)]
     case 'parameter':
       if (part.index)
-        return elementTexts(part, plain(part.index, expansion), expansion).map((text) => piece(text, true))
+        return elementTexts(part, expandToString(part.index, expansion), expansion).map((text) => piece(text, true))
       if (part.name === '@' && !part.operation) return expansion.positional.map((text) => piece(text, true))
       return [
         piece(
-          part.operation ? operate(part.name, part.operation, expansion) : (parameterText(part.name, expansion) ?? ''),
+          part.operation
+            ? applyOperation(part.name, part.operation, expansion)
+            : (parameterText(part.name, expansion) ?? ''),
           true,
         ),
       ]
@@ -235,10 +242,10 @@ function appendSplit(fields: Field[], text: string): void {
 }
 
 const hasPattern = (field: Field): boolean =>
-  [...field.text].some((letter, index) => '*?['.includes(letter) && !field.quoted[index])
+  [...field.text].some((char, index) => '*?['.includes(char) && !field.quoted[index])
 
 /** Expands a glob to sorted paths, or to the pattern itself if nothing matches. */
-function filesOf(field: Field, expansion: Expansion): readonly string[] {
+function expandGlob(field: Field, expansion: Expansion): readonly string[] {
   if (!hasPattern(field)) return [field.text]
   const parts = field.text.split('/')
   let found = [field.text.startsWith('/') ? '/' : '']
@@ -271,17 +278,17 @@ const BRACES = /^(.*?)\{([^{}]*,[^{}]*|(?:-?\d+\.\.-?\d+|[a-zA-Z]\.\.[a-zA-Z])(?
  * Brace expansion (`a{b,c}d`, `{1..3}`, `{a..e..2}`). It runs first, and only on words without quotes or other
  * expansions.
  */
-function braceWords(word: Word): readonly Word[] {
+function expandBraces(word: Word): readonly Word[] {
   const [only, ...more] = word
   if (only?.is !== 'text' || only.quoted || more.length > 0) return [word]
-  return braced(only.text).map((text) => [{ ...only, text }])
+  return expandBraceText(only.text).map((text) => [{ ...only, text }])
 }
 
-function braced(text: string): readonly string[] {
+function expandBraceText(text: string): readonly string[] {
   const match = BRACES.exec(text)
   if (!match) return [text]
   const [, before = '', inside = '', after = ''] = match
-  return choices(inside).flatMap((choice) => braced(`${before}${choice}${after}`))
+  return choices(inside).flatMap((choice) => expandBraceText(`${before}${choice}${after}`))
 }
 
 function choices(inside: string): readonly string[] {
@@ -300,13 +307,15 @@ function choices(inside: string): readonly string[] {
 /** Expands words to arguments. */
 export const expandWords = (words: readonly Word[], expansion: Expansion): readonly string[] =>
   words
-    .flatMap(braceWords)
+    .flatMap(expandBraces)
     .flatMap((word) =>
-      fieldsOf(word, expansion).flatMap((field) => filesOf({ ...field, ...homed(field, word, expansion) }, expansion)),
+      fieldsOf(word, expansion).flatMap((field) =>
+        expandGlob({ ...field, ...expandTildeInField(field, word, expansion) }, expansion),
+      ),
     )
 
-function homed(field: Field, word: Word, expansion: Expansion): Partial<Field> {
-  const text = withHome(field.text, word, expansion)
+function expandTildeInField(field: Field, word: Word, expansion: Expansion): Partial<Field> {
+  const text = expandTilde(field.text, word, expansion)
   if (text === field.text) return {}
   return { text, quoted: Array.from({ length: text.length }, () => true) }
 }

@@ -13,22 +13,22 @@ const ESCAPES: Readonly<Record<string, string>> = {
   '"': '"',
 }
 
-const unescaped = (text: string): string =>
-  text.replace(/\\(?:x([0-9a-fA-F]{1,2})|0?([0-7]{1,3})|(.))/g, (whole, hexadecimal, octal, letter) => {
+const decodeEscapes = (text: string): string =>
+  text.replace(/\\(?:x([0-9a-fA-F]{1,2})|0?([0-7]{1,3})|(.))/g, (whole, hexadecimal, octal, char) => {
     if (hexadecimal) return String.fromCharCode(Number.parseInt(hexadecimal, 16))
     if (octal) return String.fromCharCode(Number.parseInt(octal, 8))
-    return ESCAPES[letter] ?? whole
+    return ESCAPES[char] ?? whole
   })
 
-const PLACE = /%(%|([-+ 0#]*)(\d*)(?:\.(\d+))?([diouxXcsbqeEfgG]))/g
+const SPECIFIER = /%(%|([-+ 0#]*)(\d*)(?:\.(\d+))?([diouxXcsbqeEfgG]))/g
 
-function padded(text: string, flags: string, width: string): string {
+function pad(text: string, flags: string, width: string): string {
   const size = Number(width)
   if (flags.includes('-')) return text.padEnd(size)
   return flags.includes('0') ? text.padStart(size, '0') : text.padStart(size)
 }
 
-function numberText(argument: string, kind: string, precision: string | undefined): string {
+function formatNumber(argument: string, kind: string, precision: string | undefined): string {
   const value = argument.startsWith("'") ? argument.charCodeAt(1) : Number(argument || 0)
   if (kind === 'x') return Math.trunc(value).toString(16)
   if (kind === 'X') return Math.trunc(value).toString(16).toUpperCase()
@@ -38,35 +38,35 @@ function numberText(argument: string, kind: string, precision: string | undefine
   return String(Math.trunc(value))
 }
 
-function filled(kind: string, argument: string, precision: string | undefined): string {
+function formatArgument(kind: string, argument: string, precision: string | undefined): string {
   if (kind === 's') return precision === undefined ? argument : argument.slice(0, Number(precision))
-  if (kind === 'b') return unescaped(argument)
+  if (kind === 'b') return decodeEscapes(argument)
   if (kind === 'c') return argument.charAt(0)
   if (kind === 'q') return /^[\w./:-]+$/.test(argument) ? argument : `'${argument.replaceAll("'", "'\\''")}'`
-  return numberText(argument, kind, precision)
+  return formatNumber(argument, kind, precision)
 }
 
-export interface Formatted {
+export interface PrintfResult {
   readonly text: string
   readonly problem?: string
 }
 
-export function formatted(format: string, args: readonly string[]): Formatted {
-  const left = [...args]
+export function sprintf(format: string, args: readonly string[]): PrintfResult {
+  const remaining = [...args]
   let text = ''
   let problem: string | undefined
-  const plain = unescaped(format)
+  const plain = decodeEscapes(format)
   do {
-    const before = left.length
-    text += plain.replace(PLACE, (_whole, percent, flags, width, precision, kind) => {
+    const before = remaining.length
+    text += plain.replace(SPECIFIER, (_whole, percent, flags, width, precision, kind) => {
       if (percent === '%') return '%'
-      const argument = left.shift() ?? ''
+      const argument = remaining.shift() ?? ''
       if ('diouxX'.includes(kind) && argument !== '' && Number.isNaN(Number(argument)) && !argument.startsWith("'"))
         problem = `${argument}: invalid number`
-      const value = problem === undefined ? filled(kind, argument, precision) : '0'
-      return padded(value, flags, width)
+      const value = problem === undefined ? formatArgument(kind, argument, precision) : '0'
+      return pad(value, flags, width)
     })
-    if (left.length === before) break
-  } while (left.length > 0)
+    if (remaining.length === before) break
+  } while (remaining.length > 0)
   return problem === undefined ? { text } : { text, problem }
 }

@@ -14,7 +14,7 @@ export interface Invocation {
   readonly unknown?: string
 }
 
-const KNOWN = /^[abcefhiklmnoprstuvxBCDEHOPT]$/
+const VALID_OPTION = /^[abcefhiklmnoprstuvxBCDEHOPT]$/
 
 /** `-euo pipefail` */
 const takesName = (option = ''): boolean => /^[-+]\w*o$/.test(option)
@@ -36,13 +36,13 @@ function sourceOf(letters: readonly string[], [first]: readonly string[]): Invoc
   return letters.includes('s') || first === undefined || first === '-' ? 'input' : 'file'
 }
 
-export function readInvocation(args: readonly string[]): Invocation {
+export function parseInvocation(args: readonly string[]): Invocation {
   const isOption = (arg: string, at: number) => takesName(args[at - 1]) || (args[at - 1] !== '--' && /^[-+]./.test(arg))
   const end = args.findIndex((arg, at) => !isOption(arg, at))
   const options = args.slice(0, end < 0 ? args.length : end)
   const rest = end < 0 ? [] : args.slice(end)
   const [settings, letters] = [settingsIn(options), lettersIn(options)]
-  const unknown = letters.find((letter) => !KNOWN.test(letter))
+  const unknown = letters.find((letter) => !VALID_OPTION.test(letter))
   return {
     prelude: settings.length > 0 ? `set ${settings.join(' ')}\n` : '',
     from: sourceOf(letters, rest),

@@ -18,10 +18,10 @@ export type Token =
 
 /** Thrown by the lexer and parser, and caught in `parseScript`. */
 export const INCOMPLETE = { incomplete: true } as const
-export interface SyntaxProblem {
+export interface ShellSyntaxError {
   readonly problem: string
 }
-export const syntaxProblem = (problem: string): SyntaxProblem => ({ problem })
+export const syntaxError = (problem: string): ShellSyntaxError => ({ problem })
 
 /** Longest first. */
 const OPERATORS = [
@@ -47,7 +47,7 @@ const OPERATORS = [
   ')',
 ]
 
-interface Pending {
+interface PendingHereDocument {
   readonly token: number
   readonly end: string
   readonly stripTabs: boolean
@@ -129,12 +129,12 @@ function readDoubleQuoted(reader: Reader, parts: WordPart[]): void {
 /** Reads quoted text with expansions up to `end` (not consumed); '' reads to the end of the text. */
 function readUntil(reader: Reader, parts: WordPart[], end: string, inDoubleQuotes: boolean): void {
   while (reader.at < reader.text.length) {
-    const letter = peek(reader)
-    if (end !== '' && letter === end) return
-    if (letter === '\\') readEscapeInQuotes(reader, parts, inDoubleQuotes)
-    else if (letter === '$' || letter === '`') readExpansion(reader, parts, true)
+    const char = peek(reader)
+    if (end !== '' && char === end) return
+    if (char === '\\') readEscapeInQuotes(reader, parts, inDoubleQuotes)
+    else if (char === '$' || char === '`') readExpansion(reader, parts, true)
     else {
-      addText(parts, letter, true)
+      addText(parts, char, true)
       reader.at++
     }
   }
@@ -152,14 +152,14 @@ function readEscapeInQuotes(reader: Reader, parts: WordPart[], inDoubleQuotes: b
 }
 
 /** Finds the matching closing bracket, skipping quoted text. Throws INCOMPLETE if there is none. */
-function closing(text: string, from: number, open: string, close: string): number {
+function findClosingBracket(text: string, from: number, open: string, close: string): number {
   let depth = 1
   for (let i = from; i < text.length; i++) {
-    const letter = text.charAt(i)
-    if (letter === '\\') i++
-    else if (letter === "'" || letter === '"') i = skipQuoted(text, i)
-    else if (letter === open) depth++
-    else if (letter === close && --depth === 0) return i
+    const char = text.charAt(i)
+    if (char === '\\') i++
+    else if (char === "'" || char === '"') i = skipQuoted(text, i)
+    else if (char === open) depth++
+    else if (char === close && --depth === 0) return i
   }
   throw INCOMPLETE
 }
@@ -174,9 +174,9 @@ function skipQuoted(text: string, from: number): number {
 }
 
 /** Parses the body of a substitution. `$(<FILE)` is rewritten to `cat <FILE`. */
-function scriptOf(parseScript: ScriptParser, text: string): Script {
+function parseSubstitutionBody(parseScript: ScriptParser, text: string): Script {
   const parsed = parseScript(text.replace(/^\s*<(?![<(])/, 'cat <'))
-  if ('error' in parsed) throw syntaxProblem(parsed.error)
+  if ('error' in parsed) throw syntaxError(parsed.error)
   if ('incomplete' in parsed) throw INCOMPLETE
   return parsed.script
 }
@@ -199,25 +199,25 @@ function readBackQuoted(reader: Reader, parts: WordPart[], quoted: boolean): voi
   const end = skipQuoted(reader.text, reader.at)
   parts.push({
     is: 'substitution',
-    script: scriptOf(reader.parseScript, reader.text.slice(reader.at + 1, end)),
+    script: parseSubstitutionBody(reader.parseScript, reader.text.slice(reader.at + 1, end)),
     quoted,
   })
   reader.at = end + 1
 }
 
 function readSubstitution(reader: Reader, parts: WordPart[], quoted: boolean): void {
-  const isFile = isFileOfOutput(reader)
-  const end = closing(reader.text, reader.at + 2, '(', ')')
-  const script = scriptOf(reader.parseScript, reader.text.slice(reader.at + 2, end))
+  const isFile = isProcessSubstitution(reader)
+  const end = findClosingBracket(reader.text, reader.at + 2, '(', ')')
+  const script = parseSubstitutionBody(reader.parseScript, reader.text.slice(reader.at + 2, end))
   parts.push({ is: 'substitution', script, quoted: quoted || isFile, ...(isFile && { isFile }) })
   reader.at = end + 1
 }
 
 /** `<(…)` */
-const isFileOfOutput = (reader: Reader): boolean => startsWith(reader, '<(')
+const isProcessSubstitution = (reader: Reader): boolean => startsWith(reader, '<(')
 
 function readArithmetic(reader: Reader, parts: WordPart[], quoted: boolean): void {
-  const end = closing(reader.text, reader.at + 3, '(', ')')
+  const end = findClosingBracket(reader.text, reader.at + 3, '(', ')')
   if (reader.text.charAt(end + 1) !== ')') return readSubstitution(reader, parts, quoted)
   parts.push({ is: 'arithmetic', text: quotedWord(reader.parseScript, reader.text.slice(reader.at + 3, end)), quoted })
   reader.at = end + 2
@@ -241,7 +241,7 @@ function innerWord(parseScript: ScriptParser, text: string, quoted: boolean): Wo
 
 const OPERATION = /^(:?[-=?+]|##?|%%?|\/\/?|\^\^?|,,?|:)/
 
-function operationOf(parseScript: ScriptParser, text: string, quoted: boolean): Operation | undefined {
+function parseOperation(parseScript: ScriptParser, text: string, quoted: boolean): Operation | undefined {
   const kind = OPERATION.exec(text)?.[1]
   if (!kind) return undefined
   const rest = text.slice(kind.length)
@@ -266,26 +266,27 @@ function operationOf(parseScript: ScriptParser, text: string, quoted: boolean): 
 const ELEMENT = /^([#!]?)([A-Za-z_]\w*)\[([^\]]+)\]/
 
 /** `${name[2]}`, `${name[@]}`, `${#name[@]}`, `${!name[@]}`. */
-function elementIn(parseScript: ScriptParser, inside: string, quoted: boolean): WordPart | undefined {
+function parseArrayElement(parseScript: ScriptParser, inside: string, quoted: boolean): WordPart | undefined {
   const [whole = '', mark, name = '', index = ''] = ELEMENT.exec(inside) ?? []
   if (whole === '') return undefined
-  const operation = mark === '#' ? LENGTH : operationOf(parseScript, inside.slice(whole.length), quoted)
-  const wanted = { ...(operation && { operation }), ...(mark === '!' && { keys: true as const }) }
-  return { is: 'parameter', name, quoted, index: quotedWord(parseScript, index), ...wanted }
+  const operation = mark === '#' ? LENGTH : parseOperation(parseScript, inside.slice(whole.length), quoted)
+  const modifiers = { ...(operation && { operation }), ...(mark === '!' && { keys: true as const }) }
+  return { is: 'parameter', name, quoted, index: quotedWord(parseScript, index), ...modifiers }
 }
 
 function readBraced(reader: Reader, parts: WordPart[], quoted: boolean): void {
-  const end = closing(reader.text, reader.at + 2, '{', '}')
+  const end = findClosingBracket(reader.text, reader.at + 2, '{', '}')
   const inside = reader.text.slice(reader.at + 2, end)
   reader.at = end + 1
-  const element = elementIn(reader.parseScript, inside, quoted)
+  const element = parseArrayElement(reader.parseScript, inside, quoted)
   if (element) return void parts.push(element)
   const length = /^#([A-Za-z_]\w*|[0-9@*])$/.exec(inside)
   if (length) return void parts.push({ is: 'parameter', name: length[1]!, quoted, operation: LENGTH })
   const name = /^([A-Za-z_]\w*|[0-9]+|[@*#?$!-])/.exec(inside)?.[0]
-  const operation = name === undefined ? undefined : operationOf(reader.parseScript, inside.slice(name.length), quoted)
+  const operation =
+    name === undefined ? undefined : parseOperation(reader.parseScript, inside.slice(name.length), quoted)
   if (name === undefined || (inside.length > name.length && !operation))
-    throw syntaxProblem(`\${${inside}}: bad substitution`)
+    throw syntaxError(`\${${inside}}: bad substitution`)
   parts.push({ is: 'parameter', name, quoted, ...(operation && { operation }) })
 }
 
@@ -293,13 +294,13 @@ const LENGTH: Operation = { kind: 'length', colon: false, word: [] }
 
 /** Reads one part of an unquoted word. */
 function readPart(reader: Reader, parts: WordPart[]): void {
-  const letter = peek(reader)
-  if (letter === "'") return readSingleQuoted(reader, parts)
-  if (letter === '"') return readDoubleQuoted(reader, parts)
-  if (letter === '$' || letter === '`') return readExpansion(reader, parts, false)
-  if (isFileOfOutput(reader)) return readSubstitution(reader, parts, true)
-  if (letter !== '\\') {
-    addText(parts, letter, false)
+  const char = peek(reader)
+  if (char === "'") return readSingleQuoted(reader, parts)
+  if (char === '"') return readDoubleQuoted(reader, parts)
+  if (char === '$' || char === '`') return readExpansion(reader, parts, false)
+  if (isProcessSubstitution(reader)) return readSubstitution(reader, parts, true)
+  if (char !== '\\') {
+    addText(parts, char, false)
     reader.at++
     return
   }
@@ -313,7 +314,7 @@ const ENDS_WORD = /[\s;&|<>()]/
 function readWord(reader: Reader): Token {
   const { at, line } = reader
   const parts: WordPart[] = []
-  while (reader.at < reader.text.length && (isFileOfOutput(reader) || !ENDS_WORD.test(peek(reader))))
+  while (reader.at < reader.text.length && (isProcessSubstitution(reader) || !ENDS_WORD.test(peek(reader))))
     readPart(reader, parts)
   return { is: 'word', word: parts, raw: reader.text.slice(at, reader.at), at, line }
 }
@@ -330,7 +331,7 @@ function skipBlank(reader: Reader): void {
 }
 
 /** Reads the bodies of the here-documents that were started on the previous line. */
-function readHereDocuments(reader: Reader, pending: Pending[], tokens: Token[]): void {
+function readHereDocuments(reader: Reader, pending: PendingHereDocument[], tokens: Token[]): void {
   for (const { token, end, stripTabs, quoted } of pending.splice(0)) {
     const lines: string[] = []
     for (;;) {
@@ -356,13 +357,13 @@ function readOperator(reader: Reader, tokens: Token[]): void {
   const text = OPERATORS.find((operator) => startsWith(reader, operator))!
   reader.at += text.length
   const redirect = text.startsWith('<') || text.startsWith('>')
-  const touches = last?.is === 'word' && last.at + last.raw.length === at && /^\d+$/.test(last.raw)
-  if (redirect && touches) tokens.pop()
-  const descriptor = redirect && touches ? { descriptor: Number(last.raw) } : {}
+  const hasDescriptor = last?.is === 'word' && last.at + last.raw.length === at && /^\d+$/.test(last.raw)
+  if (redirect && hasDescriptor) tokens.pop()
+  const descriptor = redirect && hasDescriptor ? { descriptor: Number(last.raw) } : {}
   tokens.push({ is: 'operator', text, at, line, ...descriptor })
 }
 
-function noteHereDocument(tokens: readonly Token[], pending: Pending[]): void {
+function queueHereDocument(tokens: readonly Token[], pending: PendingHereDocument[]): void {
   const operator = tokens.at(-2)
   const last = tokens.at(-1)
   if (last?.is !== 'word' || operator?.is !== 'operator' || (operator.text !== '<<' && operator.text !== '<<-')) return
@@ -371,10 +372,10 @@ function noteHereDocument(tokens: readonly Token[], pending: Pending[]): void {
 }
 
 /** Tokenizes a script. Throws INCOMPLETE or a ShellSyntaxError. */
-export function tokensOf(parseScript: ScriptParser, text: string): readonly Token[] {
+export function tokenize(parseScript: ScriptParser, text: string): readonly Token[] {
   const reader: Reader = { text, at: 0, line: 1, parseScript }
   const tokens: Token[] = []
-  const pending: Pending[] = []
+  const pending: PendingHereDocument[] = []
   for (;;) {
     skipBlank(reader)
     const { at, line } = reader
@@ -384,11 +385,11 @@ export function tokensOf(parseScript: ScriptParser, text: string): readonly Toke
       reader.at++
       reader.line++
       readHereDocuments(reader, pending, tokens)
-    } else if (!isFileOfOutput(reader) && OPERATORS.some((operator) => startsWith(reader, operator)))
+    } else if (!isProcessSubstitution(reader) && OPERATORS.some((operator) => startsWith(reader, operator)))
       readOperator(reader, tokens)
     else {
       tokens.push(readWord(reader))
-      noteHereDocument(tokens, pending)
+      queueHereDocument(tokens, pending)
     }
   }
   if (pending.length > 0) throw INCOMPLETE

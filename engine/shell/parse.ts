@@ -1,6 +1,6 @@
 /** A recursive-descent parser for shell scripts, with one function per grammar construct. */
-import { INCOMPLETE, quotedWord, type SyntaxProblem, syntaxProblem, type Token, tokensOf } from './lex.ts'
-import type { Assignment, Item, Node, Parsed, Pipeline, Redirect, Script, Word } from './syntax.ts'
+import { INCOMPLETE, quotedWord, type ShellSyntaxError, syntaxError, type Token, tokenize } from './lex.ts'
+import type { Assignment, Item, Node, ParseResult, Pipeline, Redirect, Script, Word } from './syntax.ts'
 
 interface Cursor {
   readonly text: string
@@ -8,7 +8,7 @@ interface Cursor {
   at: number
 }
 
-const now = (cursor: Cursor): Token => cursor.tokens[cursor.at]!
+const peek = (cursor: Cursor): Token => cursor.tokens[cursor.at]!
 
 const isOperator = (token: Token, text: string): boolean => token.is === 'operator' && token.text === text
 
@@ -17,24 +17,24 @@ const plainWord = (token: Token): string | undefined =>
   token.is === 'word' && token.word.every((part) => part.is === 'text' && !part.quoted) ? token.raw : undefined
 
 function skipNewlines(cursor: Cursor): void {
-  while (now(cursor).is === 'newline') cursor.at++
+  while (peek(cursor).is === 'newline') cursor.at++
 }
 
 function unexpected(token: Token): never {
   if (token.is === 'end') throw INCOMPLETE
-  const what = token.is === 'newline' ? 'newline' : token.is === 'word' ? token.raw : token.text
-  throw syntaxProblem(`syntax error near unexpected token \`${what}'`)
+  const tokenText = token.is === 'newline' ? 'newline' : token.is === 'word' ? token.raw : token.text
+  throw syntaxError(`syntax error near unexpected token \`${tokenText}'`)
 }
 
 function expectWord(cursor: Cursor, word: string): void {
   skipNewlines(cursor)
-  if (plainWord(now(cursor)) !== word) unexpected(now(cursor))
+  if (plainWord(peek(cursor)) !== word) unexpected(peek(cursor))
   cursor.at++
 }
 
 function expectOperator(cursor: Cursor, text: string): void {
   skipNewlines(cursor)
-  if (!isOperator(now(cursor), text)) unexpected(now(cursor))
+  if (!isOperator(peek(cursor), text)) unexpected(peek(cursor))
   cursor.at++
 }
 
@@ -47,9 +47,9 @@ function parseList(cursor: Cursor): Script {
   const items: Item[] = []
   for (;;) {
     skipNewlines(cursor)
-    if (endsList(now(cursor))) return items
+    if (endsList(peek(cursor))) return items
     items.push(parseItem(cursor))
-    const token = now(cursor)
+    const token = peek(cursor)
     if (token.is === 'newline' || isOperator(token, ';') || isOperator(token, '&')) cursor.at++
     else if (!endsList(token)) unexpected(token)
   }
@@ -58,29 +58,29 @@ function parseList(cursor: Cursor): Script {
 /** Parses a non-empty list, such as a loop body. */
 function parseBody(cursor: Cursor): Script {
   const script = parseList(cursor)
-  if (script.length === 0) unexpected(now(cursor))
+  if (script.length === 0) unexpected(peek(cursor))
   return script
 }
 
 function parseItem(cursor: Cursor): Item {
-  const start = now(cursor).at
+  const start = peek(cursor).at
   const pipelines: { after: '' | '&&' | '||'; pipeline: Pipeline }[] = [{ after: '', pipeline: parsePipeline(cursor) }]
   for (;;) {
-    const token = now(cursor)
+    const token = peek(cursor)
     if (!isOperator(token, '&&') && !isOperator(token, '||')) break
     cursor.at++
     skipNewlines(cursor)
     pipelines.push({ after: (token as { text: '&&' | '||' }).text, pipeline: parsePipeline(cursor) })
   }
-  const text = cursor.text.slice(start, now(cursor).at).trim()
-  return { pipelines, background: isOperator(now(cursor), '&'), text }
+  const text = cursor.text.slice(start, peek(cursor).at).trim()
+  return { pipelines, background: isOperator(peek(cursor), '&'), text }
 }
 
 function parsePipeline(cursor: Cursor): Pipeline {
-  const negated = plainWord(now(cursor)) === '!'
+  const negated = plainWord(peek(cursor)) === '!'
   if (negated) cursor.at++
   const commands = [parseCommand(cursor)]
-  while (isOperator(now(cursor), '|')) {
+  while (isOperator(peek(cursor), '|')) {
     cursor.at++
     skipNewlines(cursor)
     commands.push(parseCommand(cursor))
@@ -100,7 +100,7 @@ const COMPOUND: Readonly<Record<string, (cursor: Cursor) => Node>> = {
 }
 
 function parseCommand(cursor: Cursor): Node {
-  const token = now(cursor)
+  const token = peek(cursor)
   const compound = COMPOUND[plainWord(token) ?? '']
   if (compound) {
     cursor.at++
@@ -119,16 +119,16 @@ const isFunctionDefinition = ({ tokens, at }: Cursor): boolean =>
   isOperator(tokens[at + 2]!, ')')
 
 function parseFunction(cursor: Cursor): Node {
-  const name = plainWord(now(cursor))!
+  const name = plainWord(peek(cursor))!
   cursor.at += 3
   skipNewlines(cursor)
   return { is: 'function', name, body: parseCommand(cursor) }
 }
 
 function parseFunctionKeyword(cursor: Cursor): Node {
-  const name = plainWord(now(cursor)) ?? unexpected(now(cursor))
+  const name = plainWord(peek(cursor)) ?? unexpected(peek(cursor))
   cursor.at++
-  if (isOperator(now(cursor), '(')) cursor.at += 2
+  if (isOperator(peek(cursor), '(')) cursor.at += 2
   skipNewlines(cursor)
   return { is: 'function', name, body: parseCommand(cursor) }
 }
@@ -142,11 +142,11 @@ function parseIf(cursor: Cursor): Node {
     branches.push({ condition, body: parseBody(cursor) })
   }
   branch()
-  while (plainWord(now(cursor)) === 'elif') {
+  while (plainWord(peek(cursor)) === 'elif') {
     cursor.at++
     branch()
   }
-  if (plainWord(now(cursor)) === 'else') {
+  if (plainWord(peek(cursor)) === 'else') {
     cursor.at++
     otherwise = parseBody(cursor)
   }
@@ -167,76 +167,76 @@ function parseWhile(cursor: Cursor, until: boolean): Node {
   return { is: 'while', until, condition, body, redirects: parseRedirects(cursor) }
 }
 
-const only = (node: Node, text = ''): Item => ({
+const singleCommandItem = (node: Node, text = ''): Item => ({
   text,
   pipelines: [{ after: '', pipeline: { negated: false, commands: [node] } }],
   background: false,
 })
 
-const calculation = (text: string): Item =>
-  only({ is: 'arithmetic', text: [{ is: 'text', text, quoted: true }], redirects: [] }, `((${text}))`)
+const arithmeticItem = (text: string): Item =>
+  singleCommandItem({ is: 'arithmetic', text: [{ is: 'text', text, quoted: true }], redirects: [] }, `((${text}))`)
 
 /**
  * Rewrites `for ((i = 0; i < 3; i++))` as a `while` loop. The initializer and the step always succeed, so that they do
  * not trigger `set -e`.
  */
-function parseCountingFor(cursor: Cursor): Node {
-  const [first = '', condition = '', step = ''] = arithmeticHere(cursor).split(';')
-  const always = (text: string): readonly Item[] => (text.trim() ? [calculation(`${text}, 1`)] : [])
-  const test = calculation(condition.trim() || '1')
-  if (isOperator(now(cursor), ';')) cursor.at++
+function parseArithmeticFor(cursor: Cursor): Node {
+  const [first = '', condition = '', step = ''] = consumeArithmetic(cursor).split(';')
+  const alwaysSucceeding = (text: string): readonly Item[] => (text.trim() ? [arithmeticItem(`${text}, 1`)] : [])
+  const test = arithmeticItem(condition.trim() || '1')
+  if (isOperator(peek(cursor), ';')) cursor.at++
   const body = parseDo(cursor)
-  const loop = only({
+  const loop = singleCommandItem({
     is: 'while',
     until: false,
     condition: [test],
-    again: [...always(step), test],
+    again: [...alwaysSucceeding(step), test],
     body,
     redirects: [],
   })
-  return { is: 'group', body: [...always(first), loop], redirects: parseRedirects(cursor) }
+  return { is: 'group', body: [...alwaysSucceeding(first), loop], redirects: parseRedirects(cursor) }
 }
 
 function parseFor(cursor: Cursor): Node {
-  if (isOperator(now(cursor), '((')) return parseCountingFor(cursor)
-  const name = plainWord(now(cursor)) ?? unexpected(now(cursor))
+  if (isOperator(peek(cursor), '((')) return parseArithmeticFor(cursor)
+  const name = plainWord(peek(cursor)) ?? unexpected(peek(cursor))
   cursor.at++
   skipNewlines(cursor)
   let words: Word[] | null = null
-  if (plainWord(now(cursor)) === 'in') {
+  if (plainWord(peek(cursor)) === 'in') {
     cursor.at++
     words = []
-    for (let token = now(cursor); token.is === 'word'; token = now(cursor)) {
+    for (let token = peek(cursor); token.is === 'word'; token = peek(cursor)) {
       words.push(token.word)
       cursor.at++
     }
   }
-  if (isOperator(now(cursor), ';')) cursor.at++
+  if (isOperator(peek(cursor), ';')) cursor.at++
   const body = parseDo(cursor)
   return { is: 'for', name, words, body, redirects: parseRedirects(cursor) }
 }
 
 function parseCase(cursor: Cursor): Node {
-  const subject = wordHere(cursor)
+  const subject = consumeWord(cursor)
   expectWord(cursor, 'in')
   const clauses: { patterns: Word[]; body: Script }[] = []
-  for (skipNewlines(cursor); plainWord(now(cursor)) !== 'esac'; skipNewlines(cursor)) {
-    if (isOperator(now(cursor), '(')) cursor.at++
-    const patterns = [wordHere(cursor)]
-    while (isOperator(now(cursor), '|')) {
+  for (skipNewlines(cursor); plainWord(peek(cursor)) !== 'esac'; skipNewlines(cursor)) {
+    if (isOperator(peek(cursor), '(')) cursor.at++
+    const patterns = [consumeWord(cursor)]
+    while (isOperator(peek(cursor), '|')) {
       cursor.at++
-      patterns.push(wordHere(cursor))
+      patterns.push(consumeWord(cursor))
     }
     expectOperator(cursor, ')')
     clauses.push({ patterns, body: parseList(cursor) })
-    if (isOperator(now(cursor), ';;')) cursor.at++
+    if (isOperator(peek(cursor), ';;')) cursor.at++
   }
   cursor.at++
   return { is: 'case', subject, clauses, redirects: parseRedirects(cursor) }
 }
 
-function wordHere(cursor: Cursor): Word {
-  const token = now(cursor)
+function consumeWord(cursor: Cursor): Word {
+  const token = peek(cursor)
   if (token.is !== 'word') return unexpected(token)
   cursor.at++
   return token.word
@@ -264,11 +264,11 @@ const endOf = (token: Token): number =>
   token.at + (token.is === 'word' ? token.raw : token.is === 'operator' ? token.text : '').length
 
 /** After `=~`, adjacent tokens form one regular expression, including parentheses. */
-function parseExpression(cursor: Cursor): Word {
-  const word = [...wordOf(now(cursor))]
-  while (cursor.tokens[cursor.at + 1]!.at === endOf(now(cursor)) && cursor.tokens[cursor.at + 1]!.is !== 'newline') {
+function parseRegExp(cursor: Cursor): Word {
+  const word = [...wordOf(peek(cursor))]
+  while (cursor.tokens[cursor.at + 1]!.at === endOf(peek(cursor)) && cursor.tokens[cursor.at + 1]!.is !== 'newline') {
     cursor.at++
-    word.push(...wordOf(now(cursor)))
+    word.push(...wordOf(peek(cursor)))
   }
   return word
 }
@@ -276,11 +276,11 @@ function parseExpression(cursor: Cursor): Word {
 /** Parses `[[ … ]]`, where `&&`, `||`, `<`, `>` and parentheses are ordinary words. */
 function parseTest(cursor: Cursor): Node {
   const words: Word[] = []
-  while (plainWord(now(cursor)) !== ']]') {
-    const token = now(cursor)
+  while (plainWord(peek(cursor)) !== ']]') {
+    const token = peek(cursor)
     if (token.is === 'end') throw INCOMPLETE
     const isExpression = plainWord(cursor.tokens[cursor.at - 1]!) === '=~'
-    if (token.is !== 'newline') words.push(isExpression ? parseExpression(cursor) : wordOf(token))
+    if (token.is !== 'newline') words.push(isExpression ? parseRegExp(cursor) : wordOf(token))
     cursor.at++
   }
   cursor.at++
@@ -288,16 +288,16 @@ function parseTest(cursor: Cursor): Node {
 }
 
 /** Reads `(( … ))` from the source text, because its operators differ from the shell's. */
-function arithmeticHere(cursor: Cursor): string {
-  const from = now(cursor).at + 2
+function consumeArithmetic(cursor: Cursor): string {
+  const from = peek(cursor).at + 2
   const end = cursor.text.indexOf('))', from)
   if (end < 0) throw INCOMPLETE
-  while (now(cursor).is !== 'end' && now(cursor).at < end + 2) cursor.at++
+  while (peek(cursor).is !== 'end' && peek(cursor).at < end + 2) cursor.at++
   return cursor.text.slice(from, end)
 }
 
 function parseArithmeticCommand(cursor: Cursor): Node {
-  const text: Word = [{ is: 'text', text: arithmeticHere(cursor), quoted: true }]
+  const text: Word = [{ is: 'text', text: consumeArithmetic(cursor), quoted: true }]
   return { is: 'arithmetic', text, redirects: parseRedirects(cursor) }
 }
 
@@ -320,20 +320,20 @@ const KINDS: Readonly<Record<string, Redirect['kind']>> = {
 }
 
 function parseRedirect(cursor: Cursor): readonly Redirect[] {
-  const token = now(cursor)
+  const token = peek(cursor)
   if (token.is !== 'operator') return []
   if (token.text === '&>') {
     cursor.at++
     const one: Word = [{ is: 'text', text: '1', quoted: true }]
     return [
-      { descriptor: 1, kind: '>', target: wordHere(cursor) },
+      { descriptor: 1, kind: '>', target: consumeWord(cursor) },
       { descriptor: 2, kind: '>&', target: one },
     ]
   }
   const kind = KINDS[token.text]
   if (!kind) return []
   cursor.at++
-  return [{ descriptor: token.descriptor ?? (kind.startsWith('<') ? 0 : 1), kind, target: wordHere(cursor) }]
+  return [{ descriptor: token.descriptor ?? (kind.startsWith('<') ? 0 : 1), kind, target: consumeWord(cursor) }]
 }
 
 const ASSIGNMENT = /^([A-Za-z_]\w*)(\+?)=/
@@ -344,7 +344,7 @@ const ELEMENT = /^([A-Za-z_]\w*)\[([^\]]+)\](\+?)=(.*)$/s
 function elementAssignment(raw: string): Assignment | undefined {
   const [, name, index = '', plus, rest = ''] = ELEMENT.exec(raw) ?? []
   if (name === undefined) return undefined
-  const [value] = tokensOf(parseScript, rest)
+  const [value] = tokenize(parseScript, rest)
   return {
     name,
     index: quotedWord(parseScript, index),
@@ -370,27 +370,27 @@ function parseElements(cursor: Cursor, token: Token): readonly Word[] | undefine
   if (token.is !== 'word' || !isOperator(next, '(') || next.at !== token.at + token.raw.length) return undefined
   const list: Word[] = []
   cursor.at += 2
-  for (skipNewlines(cursor); !isOperator(now(cursor), ')'); skipNewlines(cursor)) list.push(wordHere(cursor))
+  for (skipNewlines(cursor); !isOperator(peek(cursor), ')'); skipNewlines(cursor)) list.push(consumeWord(cursor))
   return list
 }
 
 /** Builtins whose arguments may be array assignments. */
-const DECLARES = /^(?:declare|local|readonly|typeset)$/
+const DECLARATION_BUILTINS = /^(?:declare|local|readonly|typeset)$/
 
 const isKeyed = ([part]: Word): boolean => part?.is === 'text' && part.text === '-A'
 
 const mayAssign = (words: readonly Word[]): boolean => {
   const [first] = words[0] ?? []
-  return words.length === 0 || (first?.is === 'text' && DECLARES.test(first.text))
+  return words.length === 0 || (first?.is === 'text' && DECLARATION_BUILTINS.test(first.text))
 }
 
 function parseSimple(cursor: Cursor): Node {
-  const { line } = now(cursor)
+  const { line } = peek(cursor)
   const assignments: Assignment[] = []
   const words: Word[] = []
   const redirects: Redirect[] = []
   for (;;) {
-    const token = now(cursor)
+    const token = peek(cursor)
     const assignment = mayAssign(words) ? assignmentOf(token) : undefined
     const list = assignment && parseElements(cursor, token)
     if (assignment && list && words.length > 0) words.push([{ is: 'text', text: assignment.name, quoted: true }])
@@ -405,20 +405,20 @@ function parseSimple(cursor: Cursor): Node {
     }
     cursor.at++
   }
-  if (assignments.length + words.length + redirects.length === 0) unexpected(now(cursor))
+  if (assignments.length + words.length + redirects.length === 0) unexpected(peek(cursor))
   return { is: 'simple', assignments, words, redirects, line }
 }
 
 /** Parses a complete script. */
-export function parseScript(text: string): Parsed {
+export function parseScript(text: string): ParseResult {
   try {
-    const cursor: Cursor = { text, tokens: tokensOf(parseScript, text), at: 0 }
+    const cursor: Cursor = { text, tokens: tokenize(parseScript, text), at: 0 }
     const script = parseList(cursor)
-    if (now(cursor).is !== 'end') unexpected(now(cursor))
+    if (peek(cursor).is !== 'end') unexpected(peek(cursor))
     return { script }
   } catch (thrown) {
     if (thrown === INCOMPLETE) return { incomplete: true }
-    const { problem } = thrown as Partial<SyntaxProblem>
+    const { problem } = thrown as Partial<ShellSyntaxError>
     if (problem === undefined) throw thrown
     return { error: problem }
   }

@@ -3,11 +3,11 @@
 const SPECIAL = /[.+^${}()|\\/]/
 
 /** An invalid range such as `[z-a]` matches nothing. */
-function settled(set: string): string {
-  return isRegular(set) ? set : '(?!)'
+function validCharacterClass(set: string): string {
+  return isValidRegExp(set) ? set : '(?!)'
 }
 
-export function isRegular(source: string): boolean {
+export function isValidRegExp(source: string): boolean {
   try {
     return Boolean(new RegExp(source))
   } catch {
@@ -19,16 +19,16 @@ export function isRegular(source: string): boolean {
 export function patternSource(pattern: string, quoted: readonly boolean[] = []): string {
   let source = ''
   for (let i = 0; i < pattern.length; i++) {
-    const letter = pattern.charAt(i)
-    const close = letter === '[' ? pattern.indexOf(']', i + 2) : -1
-    if (quoted[i]) source += letter.replace(/[.*+?^${}()|[\]\\/]/, '\\$&')
-    else if (letter === '*') source += '[^]*'
-    else if (letter === '?') source += '[^]'
+    const char = pattern.charAt(i)
+    const close = char === '[' ? pattern.indexOf(']', i + 2) : -1
+    if (quoted[i]) source += char.replace(/[.*+?^${}()|[\]\\/]/, '\\$&')
+    else if (char === '*') source += '[^]*'
+    else if (char === '?') source += '[^]'
     else if (close > 0) {
       const set = pattern.slice(i, close + 1).replace(/^\[!/, '[^')
-      source += settled(set.replace(/\\/g, '\\\\'))
+      source += validCharacterClass(set.replace(/\\/g, '\\\\'))
       i = close
-    } else source += letter === '[' ? '\\[' : letter.replace(SPECIAL, '\\$&')
+    } else source += char === '[' ? '\\[' : char.replace(SPECIAL, '\\$&')
   }
   return source
 }

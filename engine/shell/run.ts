@@ -8,7 +8,7 @@
 
 import type { Millis } from '../std/time.ts'
 import { advanceNode } from './interpreter/commands.ts'
-import type { ShellHost, ShellInput, ShellOutput, Work } from './interpreter/context.ts'
+import type { Interpreter, ShellHost, ShellInput, ShellOutput } from './interpreter/context.ts'
 import {
   advanceCall,
   advanceFor,
@@ -21,15 +21,15 @@ import {
   advanceWait,
   advanceWhile,
 } from './interpreter/control-flow.ts'
-import { exits, saysGoodbye } from './interpreter/exit.ts'
+import { exits, runExitTrap } from './interpreter/exit.ts'
 import { startCommand } from './interpreter/lookup.ts'
 import { hasReader, hasWriter, isCapture, isTerminal } from './interpreter/pipes.ts'
 import { advanceProgram, interruptProgram } from './interpreter/programs.ts'
 import { abandon, isRunning, jobsOf, scriptFrame, topOf } from './interpreter/tasks.ts'
-import { type Frame, MAIN, type Shell, type Task } from './state.ts'
+import { type Frame, MAIN_TASK, type Shell, type Task } from './state.ts'
 
 /** The step budget of one time slice, and the simulated time that the slice takes. */
-const STEPS_AT_ONCE = 20_000
+const STEP_BUDGET = 20_000
 
 export const TIME_FOR_STEPS: Millis = 10
 
@@ -39,7 +39,7 @@ const copyTask = (task: Task): Task => ({
   frames: task.frames.map((frame) => ({ ...frame })),
 })
 
-function workOn(shell: Shell, host: ShellHost): Work {
+function createInterpreter(shell: Shell, host: ShellHost): Interpreter {
   const tasks = Object.values(shell.tasks).map((task): [number, Task] => [task.id, copyTask(task)])
   return {
     startCommand,
@@ -51,113 +51,122 @@ function workOn(shell: Shell, host: ShellHost): Work {
     nextId: shell.nextId,
     typed: shell.typed,
     typedEnd: shell.typedEnd,
-    budget: STEPS_AT_ONCE,
+    budget: STEP_BUDGET,
   }
 }
 
-function finished(work: Work): Shell {
-  const { nextId, typed, typedEnd, name } = work
-  const held = [...work.pipes].filter(([id]) => isCapture(id) || hasReader(work, id) || hasWriter(work, id))
-  return { tasks: Object.fromEntries(work.tasks), pipes: Object.fromEntries(held), nextId, typed, typedEnd, name }
+function snapshot(interpreter: Interpreter): Shell {
+  const { nextId, typed, typedEnd, name } = interpreter
+  const openPipes = [...interpreter.pipes].filter(
+    ([id]) => isCapture(id) || hasReader(interpreter, id) || hasWriter(interpreter, id),
+  )
+  return {
+    tasks: Object.fromEntries(interpreter.tasks),
+    pipes: Object.fromEntries(openPipes),
+    nextId,
+    typed,
+    typedEnd,
+    name,
+  }
 }
 
-function advanceTop(work: Work, task: Task, frame: Frame): boolean {
+function advanceTop(interpreter: Interpreter, task: Task, frame: Frame): boolean {
   switch (frame.is) {
     case 'script':
-      return advanceScript(work, task, frame)
+      return advanceScript(interpreter, task, frame)
     case 'pipeline':
-      return advancePipeline(work, task, frame)
+      return advancePipeline(interpreter, task, frame)
     case 'node':
-      return advanceNode(work, task, frame)
+      return advanceNode(interpreter, task, frame)
     case 'if':
-      return advanceIf(work, task, frame)
+      return advanceIf(interpreter, task, frame)
     case 'while':
-      return advanceWhile(work, task, frame)
+      return advanceWhile(interpreter, task, frame)
     case 'for':
-      return advanceFor(work, task, frame)
+      return advanceFor(interpreter, task, frame)
     case 'subshell':
-      return advanceSubshell(work, task, frame)
+      return advanceSubshell(interpreter, task, frame)
     case 'read':
-      return advanceRead(work, task, frame)
+      return advanceRead(interpreter, task, frame)
     case 'restore':
-      return advanceRestore(work, task, frame)
+      return advanceRestore(interpreter, task, frame)
     case 'call':
-      return advanceCall(work, task, frame)
+      return advanceCall(interpreter, task, frame)
     case 'wait':
-      return advanceWait(work, task, frame)
+      return advanceWait(interpreter, task, frame)
     case 'program':
-      return advanceProgram(work, task, frame)
+      return advanceProgram(interpreter, task, frame)
   }
 }
 
 /** Runs one task until it blocks. Returns whether it made progress. */
-function advanceTask(work: Work, task: Task): boolean {
-  let moved = false
-  while (isRunning(task) && work.budget > 0) {
+function advanceTask(interpreter: Interpreter, task: Task): boolean {
+  let progressed = false
+  while (isRunning(task) && interpreter.budget > 0) {
     const frame = topOf(task)
     if (!frame) break
-    if (!advanceTop(work, task, frame)) return moved
-    work.budget--
-    moved = true
+    if (!advanceTop(interpreter, task, frame)) return progressed
+    interpreter.budget--
+    progressed = true
   }
-  const isOver = task.frames.length === 0 && isRunning(task) && !exits.has(work)
-  if (isOver && !(task.id === MAIN && work.host.interactive) && saysGoodbye(work, task)) return true
-  if (task.frames.length === 0 && task.id !== MAIN && isRunning(task)) {
+  const isOver = task.frames.length === 0 && isRunning(task) && !exits.has(interpreter)
+  if (isOver && !(task.id === MAIN_TASK && interpreter.host.interactive) && runExitTrap(interpreter, task)) return true
+  if (task.frames.length === 0 && task.id !== MAIN_TASK && isRunning(task)) {
     task.code = task.scope.lastCode
     return true
   }
-  return moved
+  return progressed
 }
 
-function advanceAll(work: Work): void {
-  for (let moved = true; moved && work.budget > 0; ) {
-    moved = false
-    for (const task of [...work.tasks.values()]) {
+function advanceAll(interpreter: Interpreter): void {
+  for (let progressed = true; progressed && interpreter.budget > 0; ) {
+    progressed = false
+    for (const task of [...interpreter.tasks.values()]) {
       // An earlier task may have killed this one.
-      const isThere = work.tasks.has(task.id) && isRunning(task)
-      if (isThere && advanceTask(work, task)) moved = true
+      const exists = interpreter.tasks.has(task.id) && isRunning(task)
+      if (exists && advanceTask(interpreter, task)) progressed = true
     }
   }
 }
 
-function interrupt(work: Work): void {
-  work.typed = ''
-  for (const task of [...work.tasks.values()]) {
+function interrupt(interpreter: Interpreter): void {
+  interpreter.typed = ''
+  for (const task of [...interpreter.tasks.values()]) {
     const top = topOf(task)
     if (task.job !== undefined) continue
-    const code = top?.is === 'program' ? interruptProgram(work, task, top) : 130
+    const code = top?.is === 'program' ? interruptProgram(interpreter, task, top) : 130
     if (code === undefined) continue
-    if (task.id === MAIN) abandon(work, task, code)
-    else work.tasks.delete(task.id)
+    if (task.id === MAIN_TASK) abandon(interpreter, task, code)
+    else interpreter.tasks.delete(task.id)
   }
 }
 
-function take(work: Work, input: ShellInput): void {
-  if (input.type === 'typed') work.typed += input.text
-  if (input.type === 'endOfInput') work.typedEnd = true
-  if (input.type === 'interrupt') interrupt(work)
+function applyInput(interpreter: Interpreter, input: ShellInput): void {
+  if (input.type === 'typed') interpreter.typed += input.text
+  if (input.type === 'endOfInput') interpreter.typedEnd = true
+  if (input.type === 'interrupt') interrupt(interpreter)
   if (input.type === 'trapped') {
-    const main = work.tasks.get(MAIN)!
-    main.frames.splice(firstFree(main), 0, scriptFrame(input.script))
+    const main = interpreter.tasks.get(MAIN_TASK)!
+    main.frames.splice(trapFrameIndex(main), 0, scriptFrame(input.script))
   }
 }
 
 /** A trap runs after the foreground command, so its frame goes between that command and the enclosing script. */
-function firstFree(task: Task): number {
+function trapFrameIndex(task: Task): number {
   const script = task.frames.findLastIndex((frame) => frame.is === 'script')
   return script < 0 ? task.frames.length : script + 1
 }
 
-const waitsForTyping = (task: Task): boolean => {
+const waitsForTerminal = (task: Task): boolean => {
   const top = topOf(task)
   const reads = top?.is === 'read' || (top?.is === 'program' && top.waits === 'input')
   return isRunning(task) && reads && isTerminal(task.channels[0])
 }
 
-function wakeAtOf(work: Work): Millis | undefined {
-  if (work.budget <= 0) return undefined
+function wakeAtOf(interpreter: Interpreter): Millis | undefined {
+  if (interpreter.budget <= 0) return undefined
   let earliest: Millis | undefined
-  for (const task of work.tasks.values()) {
+  for (const task of interpreter.tasks.values()) {
     const top = topOf(task)
     if (!isRunning(task) || top?.is !== 'program' || top.wakeAt <= 0) continue
     earliest = Math.min(earliest ?? top.wakeAt, top.wakeAt)
@@ -165,34 +174,34 @@ function wakeAtOf(work: Work): Millis | undefined {
   return earliest
 }
 
-function doneCode(work: Work): number | undefined {
-  const exit = exits.get(work)
+function doneCode(interpreter: Interpreter): number | undefined {
+  const exit = exits.get(interpreter)
   if (exit !== undefined) return exit
-  const main = work.tasks.get(MAIN)!
+  const main = interpreter.tasks.get(MAIN_TASK)!
   return main.frames.length === 0 ? main.scope.lastCode : undefined
 }
 
-function announceJobs(work: Work): void {
-  if (!work.host.interactive) return
-  for (const [index, task] of jobsOf(work).entries()) {
+function announceJobs(interpreter: Interpreter): void {
+  if (!interpreter.host.interactive) return
+  for (const [index, task] of jobsOf(interpreter).entries()) {
     if (isRunning(task)) continue
-    work.printed.push({ stream: 'stdout', text: `[${index + 1}]+  Done                    ${task.job}\n` })
-    work.tasks.delete(task.id)
+    interpreter.printed.push({ stream: 'stdout', text: `[${index + 1}]+  Done                    ${task.job}\n` })
+    interpreter.tasks.delete(task.id)
   }
 }
 
 /** Runs the shell until every task is blocked. */
 export function resume(shell: Shell, input: ShellInput, host: ShellHost): readonly [Shell, ShellOutput] {
-  const work = workOn(shell, host)
-  take(work, input)
-  advanceAll(work)
-  announceJobs(work)
+  const interpreter = createInterpreter(shell, host)
+  applyInput(interpreter, input)
+  advanceAll(interpreter)
+  announceJobs(interpreter)
   const output: ShellOutput = {
-    printed: work.printed,
-    wakeAt: wakeAtOf(work),
-    reads: [...work.tasks.values()].some(waitsForTyping),
-    isBusy: work.budget <= 0,
-    done: doneCode(work),
+    printed: interpreter.printed,
+    wakeAt: wakeAtOf(interpreter),
+    reads: [...interpreter.tasks.values()].some(waitsForTerminal),
+    isBusy: interpreter.budget <= 0,
+    done: doneCode(interpreter),
   }
-  return [finished(work), output]
+  return [snapshot(interpreter), output]
 }

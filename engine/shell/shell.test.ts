@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { afterInput, type Command, type ShellFiles } from './command.ts'
+import { bufferedCommand, type Command, type ShellFiles } from './command.ts'
 import type { ShellHost } from './interpreter/context.ts'
 import { parseScript } from './parse.ts'
 import { resume, TIME_FOR_STEPS } from './run.ts'
@@ -12,12 +12,12 @@ const sleep: Command<number> = {
   },
 }
 
-const cat = afterInput(
+const cat = bufferedCommand(
   () => true,
   (input) => ({ out: input }),
 )
 
-const upper = afterInput(
+const upper = bufferedCommand(
   () => true,
   (input) => ({ out: input.toUpperCase() }),
 )
@@ -40,7 +40,7 @@ function memoryFiles(files: Map<string, string>): ShellFiles {
 }
 
 /** Runs a script to completion, serializing the shell to JSON and back whenever it blocks. */
-function play(text: string, files = new Map<string, string>()) {
+function runScript(text: string, files = new Map<string, string>()) {
   const parsed = parseScript(text)
   if (!('script' in parsed)) return { out: '', err: JSON.stringify(parsed), code: -1, now: 0 }
   let now = 1000
@@ -59,7 +59,7 @@ function play(text: string, files = new Map<string, string>()) {
     parsed.script,
   )
   let [out, err] = ['', '']
-  for (let turns = 0; turns < 100; turns++) {
+  for (let slices = 0; slices < 100; slices++) {
     const [next, output] = resume(shell, { type: 'go' }, host)
     for (const { stream, text } of output.printed) stream === 'stdout' ? (out += text) : (err += text)
     if (output.done !== undefined) return { out, err, code: output.done, now: now - 1000 }
@@ -166,23 +166,26 @@ const SCRIPTS: readonly (readonly [what: string, script: string, out: string])[]
   ['eval', 'eval "echo $A" \'$A\'', 'x x\n'],
 ]
 
-for (const [what, script, out] of SCRIPTS)
-  test(`the shell: ${what}`, () => {
-    const result = play(script)
+for (const [name, script, out] of SCRIPTS)
+  test(`the shell: ${name}`, () => {
+    const result = runScript(script)
     expect(result.err).toBe('')
     expect(result.out).toBe(out)
   })
 
 test('a loop resumes after each sleep and advances the clock', () => {
-  expect(play('for i in 1 2; do sleep 3; echo $i; done')).toMatchObject({ out: '1\n2\n', now: 6000 })
+  expect(runScript('for i in 1 2; do sleep 3; echo $i; done')).toMatchObject({ out: '1\n2\n', now: 6000 })
 })
 
 test('a background job runs concurrently and wait blocks until it exits', () => {
-  expect(play('sleep 5 & sleep 1; echo first; wait; echo second')).toMatchObject({ out: 'first\nsecond\n', now: 5000 })
+  expect(runScript('sleep 5 & sleep 1; echo first; wait; echo second')).toMatchObject({
+    out: 'first\nsecond\n',
+    now: 5000,
+  })
 })
 
 test('a pipeline streams through a command that waits', () => {
-  expect(play('{ echo a; sleep 2; echo b; } | cat; echo end')).toMatchObject({ out: 'a\nb\nend\n', now: 2000 })
+  expect(runScript('{ echo a; sleep 2; echo b; } | cat; echo end')).toMatchObject({ out: 'a\nb\nend\n', now: 2000 })
 })
 
 test('unterminated input is incomplete, and syntax errors name the token', () => {
@@ -193,7 +196,7 @@ test('unterminated input is incomplete, and syntax errors name the token', () =>
 })
 
 test('a loop that never waits lets time pass instead of hanging', () => {
-  const result = play('while true; do :; done')
+  const result = runScript('while true; do :; done')
   expect(result.code).toBe(-2)
   expect(result.now).toBeGreaterThan(50)
 })

@@ -109,9 +109,9 @@ export interface Shell {
   readonly name: string
 }
 
-export const MAIN = 0
+export const MAIN_TASK = 0
 
-export interface ShellStart {
+export interface ShellInit {
   /** The prefix of error messages: `bash`, `sh`. */
   readonly name: string
   readonly environment: Readonly<Record<string, string>>
@@ -122,7 +122,7 @@ export interface ShellStart {
 export const variablesOf = (environment: Readonly<Record<string, string>>): Readonly<Record<string, Variable>> =>
   Object.fromEntries(Object.entries(environment).map(([key, value]) => [key, { value, exported: true as const }]))
 
-export function newScope({ name, environment, directory, positional }: ShellStart): Scope {
+export function newScope({ name, environment, directory, positional }: ShellInit): Scope {
   return {
     name,
     variables: variablesOf(environment),
@@ -135,35 +135,35 @@ export function newScope({ name, environment, directory, positional }: ShellStar
   }
 }
 
-export function newShell(start: ShellStart): Shell {
+export function newShell(start: ShellInit): Shell {
   const channels: Channels = {
     0: { to: 'terminal', stream: 'stdout' },
     1: { to: 'terminal', stream: 'stdout' },
     2: { to: 'terminal', stream: 'stderr' },
   }
-  const main: Task = { id: MAIN, scope: newScope(start), frames: [], channels, code: null }
-  return { tasks: { [MAIN]: main }, pipes: {}, nextId: 1, typed: '', typedEnd: false, name: start.name }
+  const main: Task = { id: MAIN_TASK, scope: newScope(start), frames: [], channels, code: null }
+  return { tasks: { [MAIN_TASK]: main }, pipes: {}, nextId: 1, typed: '', typedEnd: false, name: start.name }
 }
 
 /** Pushes a script onto the main task. Earlier frames resume after it. */
 export function withScript(shell: Shell, script: Script): Shell {
-  const main = shell.tasks[MAIN]!
+  const main = shell.tasks[MAIN_TASK]!
   const frames: Frame[] = [...main.frames, { is: 'script', script, item: 0, pipeline: 0 }]
-  return { ...shell, tasks: { ...shell.tasks, [MAIN]: { ...main, frames } } }
+  return { ...shell, tasks: { ...shell.tasks, [MAIN_TASK]: { ...main, frames } } }
 }
 
-export const directoryOf = (shell: Shell): string => shell.tasks[MAIN]!.scope.directory
+export const directoryOf = (shell: Shell): string => shell.tasks[MAIN_TASK]!.scope.directory
 
-export const isIdle = (shell: Shell): boolean => shell.tasks[MAIN]!.frames.length === 0
+export const isIdle = (shell: Shell): boolean => shell.tasks[MAIN_TASK]!.frames.length === 0
 
 /** Whether the foreground command is waiting for input. */
 export function readsInput(shell: Shell): boolean {
-  const top = shell.tasks[MAIN]!.frames.at(-1)
+  const top = shell.tasks[MAIN_TASK]!.frames.at(-1)
   return top?.is === 'read' || (top?.is === 'program' && top.waits === 'input')
 }
 
 /** Takes the next line of type-ahead input from an idle shell. */
-export function typedAhead(shell: Shell): { readonly line: string; readonly rest: Shell } | undefined {
+export function takeTypeAhead(shell: Shell): { readonly line: string; readonly rest: Shell } | undefined {
   const end = isIdle(shell) ? shell.typed.indexOf('\n') : -1
   if (end < 0) return undefined
   return { line: shell.typed.slice(0, end), rest: { ...shell, typed: shell.typed.slice(end + 1) } }

@@ -125,7 +125,7 @@ export interface Item {
 
 export type Script = readonly Item[]
 
-export type Parsed =
+export type ParseResult =
   | { readonly script: Script }
   /** More input is needed: an unterminated quote, loop or here-document. */
   | { readonly incomplete: true }

@@ -1,6 +1,6 @@
 /** Conditional expressions on strings, numbers and files: `test`, `[ ]` and `[[ ]]`. */
 import { absolutePath, type ShellFiles } from './command.ts'
-import { regularSource } from './commands/grep.ts'
+import { toRegExpSource } from './commands/grep.ts'
 import { type Expansion, expandPattern, expandText, substitutionsIn } from './expand.ts'
 import type { Word } from './syntax.ts'
 
@@ -59,7 +59,7 @@ interface Cursor {
 }
 
 /** Parses the right operand, without evaluating it if the left one decided the result. */
-function unless(cursor: Cursor, isDecided: boolean, read: (cursor: Cursor) => boolean): boolean {
+function shortCircuit(cursor: Cursor, isDecided: boolean, read: (cursor: Cursor) => boolean): boolean {
   const { isOver = false } = cursor
   cursor.isOver = isOver || isDecided
   const value = read(cursor)
@@ -68,62 +68,62 @@ function unless(cursor: Cursor, isDecided: boolean, read: (cursor: Cursor) => bo
 }
 
 /** Throws an error message if the expression is invalid. */
-function or(cursor: Cursor): boolean {
-  let value = and(cursor)
+function evaluateOr(cursor: Cursor): boolean {
+  let value = evaluateAnd(cursor)
   while (['-o', '||'].includes(cursor.written(cursor.at) ?? '')) {
     cursor.at++
-    const right = unless(cursor, value, and)
+    const right = shortCircuit(cursor, value, evaluateAnd)
     value = value || right
   }
   return value
 }
 
-function and(cursor: Cursor): boolean {
-  let value = not(cursor)
+function evaluateAnd(cursor: Cursor): boolean {
+  let value = evaluateNot(cursor)
   while (['-a', '&&'].includes(cursor.written(cursor.at) ?? '')) {
     cursor.at++
-    const right = unless(cursor, !value, not)
+    const right = shortCircuit(cursor, !value, evaluateNot)
     value = value && right
   }
   return value
 }
 
-function not(cursor: Cursor): boolean {
+function evaluateNot(cursor: Cursor): boolean {
   const word = cursor.written(cursor.at)
   if (word === '!') {
     cursor.at++
     const before = cursor.asked.length
-    const value = !not(cursor)
+    const value = !evaluateNot(cursor)
     if (cursor.asked.length === before + 1) cursor.asked[before] = `! ${cursor.asked[before]}`
     return value
   }
   if (word === '(') {
     cursor.at++
-    const value = or(cursor)
+    const value = evaluateOr(cursor)
     cursor.at++
     return value
   }
-  return primary(cursor)
+  return evaluatePrimary(cursor)
 }
 
 const isBinary = (operator: string | undefined): operator is string =>
   operator !== undefined && (operator in NUMERIC || operator in TEXTUAL || operator === '=~')
 
 /** Consumes and evaluates one unary, binary or string test. */
-function primary(cursor: Cursor): boolean {
+function evaluatePrimary(cursor: Cursor): boolean {
   const { length, scope, asked } = cursor
   const at = cursor.at
   const [first = '', operator] = [cursor.written(at), cursor.written(at + 1)]
   const kind = isBinary(operator) && length > at + 2 ? 'binary' : first in UNARY && length > at + 1 ? 'unary' : 'text'
   cursor.at += kind === 'binary' ? 3 : kind === 'unary' ? 2 : 1
   if (cursor.isOver) return false
-  if (kind === 'binary') return binary(cursor, at, operator!)
+  if (kind === 'binary') return evaluateBinary(cursor, at, operator!)
   const value = length > at ? cursor.text(kind === 'unary' ? at + 1 : at) : ''
   asked.push(`${kind === 'unary' ? first : '-n'} ${value}`)
   return kind === 'unary' ? UNARY[first]!(value, scope) : value !== ''
 }
 
-function binary(cursor: Cursor, at: number, operator: string): boolean {
+function evaluateBinary(cursor: Cursor, at: number, operator: string): boolean {
   const left = cursor.text(at)
   const special = cursor.compare(left, operator, at + 2)
   const right = cursor.text(at + 2)
@@ -142,7 +142,7 @@ export function testArguments(words: readonly string[], scope: TestScope): boole
   const written = (at: number): string | undefined => words[at]
   const cursor: Cursor = { length: words.length, written, text, at: 0, scope, compare: () => undefined, asked: [] }
   try {
-    const value = or(cursor)
+    const value = evaluateOr(cursor)
     return cursor.at < words.length ? `${words[cursor.at]}: binary operator expected` : value
   } catch (thrown) {
     if (typeof thrown === 'string') return thrown
@@ -151,25 +151,29 @@ export function testArguments(words: readonly string[], scope: TestScope): boole
 }
 
 /** The result of `[[ ]]`, the tests that were evaluated, and the capture groups of `=~`. */
-export interface Tested {
+export interface TestResult {
   readonly holds: boolean
   readonly asked: readonly string[]
   readonly groups?: readonly string[]
 }
 
-const writtenWord = ([part, ...more]: Word = []): string | undefined =>
+const literalText = ([part, ...more]: Word = []): string | undefined =>
   part?.is === 'text' && !part.quoted && more.length === 0 ? part.text : undefined
 
 /**
  * Evaluates `[[ ]]`, where the right side of `==` is a glob and that of `=~` a regular expression. `onExpand` is called
  * for each expanded word.
  */
-export function testWords(words: readonly Word[], expansion: Expansion, seen?: (word: Word) => void): Tested {
+export function evaluateConditional(
+  words: readonly Word[],
+  expansion: Expansion,
+  onExpand?: (word: Word) => void,
+): TestResult {
   const texts = new Map<number, string>()
   const text = (at: number): string => {
-    const known = texts.get(at)
-    if (known !== undefined) return known
-    seen?.(words[at]!)
+    const cached = texts.get(at)
+    if (cached !== undefined) return cached
+    onExpand?.(words[at]!)
     const found = expandText(words[at]!, expansion)
     texts.set(at, found)
     return found
@@ -179,7 +183,7 @@ export function testWords(words: readonly Word[], expansion: Expansion, seen?: (
     const outputs = [...expansion.outputs]
     const plain = text(right)
     if (operator === '=~') {
-      const found = new RegExp(regularSource(plain, true)).exec(left)
+      const found = new RegExp(toRegExpSource(plain, true)).exec(left)
       groups = found ? found.map((group) => group ?? '') : []
       return found !== null
     }
@@ -187,17 +191,17 @@ export function testWords(words: readonly Word[], expansion: Expansion, seen?: (
     const matches = new RegExp(expandPattern(words[right]!, { ...expansion, outputs })).test(left)
     return operator === '!=' ? !matches : matches
   }
-  const written = (at: number): string | undefined => writtenWord(words[at])
+  const written = (at: number): string | undefined => literalText(words[at])
   const cursor: Cursor = { length: words.length, written, text, at: 0, scope: expansion, compare, asked: [] }
   try {
-    return { holds: words.length > 0 && or(cursor), asked: cursor.asked, ...(groups && { groups }) }
+    return { holds: words.length > 0 && evaluateOr(cursor), asked: cursor.asked, ...(groups && { groups }) }
   } catch (thrown) {
     throw typeof thrown === 'string' ? { expansion: thrown } : thrown
   }
 }
 
 /** Thrown when a word needs a command substitution that has not run yet. */
-const UNKNOWN = { isUnknown: true } as const
+const PENDING_SUBSTITUTION = { isUnknown: true } as const
 
 /**
  * The words that evaluation reaches with the outputs known so far, including the first one whose substitution has not
@@ -205,14 +209,14 @@ const UNKNOWN = { isUnknown: true } as const
  */
 export function wordsTested(words: readonly Word[], expansion: Expansion): readonly Word[] {
   const used: Word[] = []
-  const see = (word: Word): void => {
+  const record = (word: Word): void => {
     used.push(word)
-    if (substitutionsIn([word]).length > expansion.outputs.length) throw UNKNOWN
+    if (substitutionsIn([word]).length > expansion.outputs.length) throw PENDING_SUBSTITUTION
   }
   try {
-    testWords(words, { ...expansion, set: () => undefined }, see)
+    evaluateConditional(words, { ...expansion, set: () => undefined }, record)
   } catch (thrown) {
-    if (thrown !== UNKNOWN) throw thrown
+    if (thrown !== PENDING_SUBSTITUTION) throw thrown
   }
   return used
 }

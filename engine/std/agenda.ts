@@ -3,7 +3,7 @@
  * one millisecond. The order is total, so runs are deterministic. An item must not be scheduled before the last one
  * taken.
  */
-import { EMPTY_ROW, entriesOf, type Row, withLast } from './row.ts'
+import { type AppendList, EMPTY_APPEND_LIST, entriesOf, withLast } from './row.ts'
 import {
   deleteSorted,
   emptySorted,
@@ -17,7 +17,7 @@ import {
 import type { Millis } from './time.ts'
 
 /** The items due in one millisecond, in insertion order. */
-type Moment<T> = Row<T>
+type Bucket<T> = AppendList<T>
 
 export interface Agenda<T> {
   readonly size: number
@@ -27,22 +27,22 @@ export interface Agenda<T> {
   /** The number of items taken from `present`. */
   readonly taken: number
   /** Buckets for the current and next few milliseconds, where most items are scheduled. */
-  readonly soon: readonly Moment<T>[]
-  readonly later: Sorted<Moment<T>, Millis>
+  readonly soon: readonly Bucket<T>[]
+  readonly later: Sorted<Bucket<T>, Millis>
 }
 
 const SOON: Millis = 4
 
-const NOTHING: readonly never[] = []
+const EMPTY: readonly never[] = []
 
-const NOTHING_SOON: readonly Moment<never>[] = Array.from({ length: SOON }, () => EMPTY_ROW)
+const EMPTY_BUCKETS: readonly Bucket<never>[] = Array.from({ length: SOON }, () => EMPTY_APPEND_LIST)
 
 export const emptyAgenda = <T>(): Agenda<T> => ({
   size: 0,
   due: 0,
-  present: NOTHING,
+  present: EMPTY,
   taken: 0,
-  soon: NOTHING_SOON,
+  soon: EMPTY_BUCKETS,
   later: emptySorted(),
 })
 
@@ -58,7 +58,7 @@ export function schedule<T>(agenda: Agenda<T>, due: Millis, item: T): Agenda<T> 
         present,
         taken,
         soon,
-        later: setSorted(later, due, withLast(getSorted(later, due) ?? EMPTY_ROW, item)),
+        later: setSorted(later, due, withLast(getSorted(later, due) ?? EMPTY_APPEND_LIST, item)),
       }
 }
 
@@ -69,11 +69,11 @@ export function nextDue<T>({ due, present, taken, soon, later }: Agenda<T>): Mil
 }
 
 /** Advances to the next non-empty bucket; undefined if the agenda is empty. */
-function opened<T>(agenda: Agenda<T>): Agenda<T> | undefined {
+function advance<T>(agenda: Agenda<T>): Agenda<T> | undefined {
   const due = nextDue(agenda)
   if (due === undefined) return undefined
   const passed = due - agenda.due
-  const soon: Moment<T>[] = NOTHING_SOON.slice()
+  const soon: Bucket<T>[] = EMPTY_BUCKETS.slice()
   for (let i = passed; i < SOON; i++) soon[i - passed] = agenda.soon[i]!
   let { later } = agenda
   for (let next = firstSorted(later); next && next[0] < due + SOON; next = firstSorted(later)) {
@@ -81,7 +81,7 @@ function opened<T>(agenda: Agenda<T>): Agenda<T> | undefined {
     later = deleteSorted(later, next[0])
   }
   const present = entriesOf(soon[0]!)
-  soon[0] = EMPTY_ROW
+  soon[0] = EMPTY_APPEND_LIST
   return { size: agenda.size, due, present, taken: 0, soon, later }
 }
 
@@ -93,7 +93,7 @@ interface Taken<T> {
 
 /** Removes the earliest item. */
 export function takeNext<T>(agenda: Agenda<T>): Taken<T> | undefined {
-  const open = agenda.taken < agenda.present.length ? agenda : opened(agenda)
+  const open = agenda.taken < agenda.present.length ? agenda : advance(agenda)
   if (!open) return undefined
   const { size, due, present, taken, soon, later } = open
   return { item: present[taken]!, due, rest: { size: size - 1, due, present, taken: taken + 1, soon, later } }
@@ -102,8 +102,8 @@ export function takeNext<T>(agenda: Agenda<T>): Taken<T> | undefined {
 /** All items in order. The event loop does not use this. */
 export const upcoming = <T>({ due, present, taken, soon, later }: Agenda<T>): (readonly [Millis, T])[] => [
   ...present.slice(taken).map((item) => [due, item] as const),
-  ...[...soon.map((moment, ahead) => [due + ahead, moment] as const), ...sortedEntries(later)].flatMap(([at, moment]) =>
-    entriesOf(moment).map((item) => [at, item] as const),
+  ...[...soon.map((bucket, ahead) => [due + ahead, bucket] as const), ...sortedEntries(later)].flatMap(([at, bucket]) =>
+    entriesOf(bucket).map((item) => [at, item] as const),
   ),
 ]
 

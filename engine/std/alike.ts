@@ -4,7 +4,7 @@
  */
 
 /** Copies the values so that each has every field that any of them has. */
-export function alike<T extends object>(values: readonly T[]): readonly T[] {
+export function withUniformShape<T extends object>(values: readonly T[]): readonly T[] {
   const fields: Record<string, undefined> = {}
   for (const value of values) for (const name in value) fields[name] = undefined
   return values.map((value) => ({ ...fields, ...value }))

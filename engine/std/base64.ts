@@ -1,9 +1,9 @@
 /** Base64 and UTF-8 codecs that depend on neither Buffer nor atob. */
-const LETTERS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/'
+const ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/'
 
 const VALUES: readonly number[] = (() => {
   const values = new Array<number>(128).fill(-1)
-  for (let i = 0; i < LETTERS.length; i++) values[LETTERS.charCodeAt(i)] = i
+  for (let i = 0; i < ALPHABET.length; i++) values[ALPHABET.charCodeAt(i)] = i
   return values
 })()
 
@@ -14,17 +14,17 @@ export const base64Length = (text: string): number =>
 /**
  * Bytes that are not valid UTF-8 are kept in strings as lone surrogates from this base, so a file can hold any bytes.
  */
-const NO_LETTER = 0xdc00
+const RAW_BYTE_BASE = 0xdc00
 
-const isNoLetter = (code: number): boolean => code >= NO_LETTER + 0x80 && code <= NO_LETTER + 0xff
+const isRawByte = (code: number): boolean => code >= RAW_BYTE_BASE + 0x80 && code <= RAW_BYTE_BASE + 0xff
 
 export function utf8Bytes(text: string): readonly number[] {
   const bytes: number[] = []
-  for (const letter of text) {
-    const code = letter.codePointAt(0)!
+  for (const char of text) {
+    const code = char.codePointAt(0)!
     if (code < 0x80) bytes.push(code)
     else if (code < 0x800) bytes.push(0xc0 | (code >> 6), 0x80 | (code & 63))
-    else if (isNoLetter(code)) bytes.push(code - NO_LETTER)
+    else if (isRawByte(code)) bytes.push(code - RAW_BYTE_BASE)
     else if (code < 0x10000) bytes.push(0xe0 | (code >> 12), 0x80 | ((code >> 6) & 63), 0x80 | (code & 63))
     else bytes.push(0xf0 | (code >> 18), 0x80 | ((code >> 12) & 63), 0x80 | ((code >> 6) & 63), 0x80 | (code & 63))
   }
@@ -36,9 +36,9 @@ export function encodeBase64(bytes: readonly number[]): string {
   for (let i = 0; i < bytes.length; i += 3) {
     const [a, b, c] = [bytes[i]!, bytes[i + 1], bytes[i + 2]]
     const bits = (a << 16) | ((b ?? 0) << 8) | (c ?? 0)
-    text += LETTERS.charAt(bits >> 18) + LETTERS.charAt((bits >> 12) & 63)
-    text += b === undefined ? '=' : LETTERS.charAt((bits >> 6) & 63)
-    text += c === undefined ? '=' : LETTERS.charAt(bits & 63)
+    text += ALPHABET.charAt(bits >> 18) + ALPHABET.charAt((bits >> 12) & 63)
+    text += b === undefined ? '=' : ALPHABET.charAt((bits >> 6) & 63)
+    text += c === undefined ? '=' : ALPHABET.charAt(bits & 63)
   }
   return text
 }
@@ -63,22 +63,22 @@ export function decodeBase64(text: string): readonly number[] {
 }
 
 /** The length of the UTF-8 sequence that starts with this byte; 0 if it is invalid. */
-function letterLength(byte: number): number {
+function sequenceLength(byte: number): number {
   if (byte < 0x80) return 1
   if (byte < 0xc2 || byte > 0xf4) return 0
   return byte < 0xe0 ? 2 : byte < 0xf0 ? 3 : 4
 }
 
-const LEAST_CODE = [0, 0, 0x80, 0x800, 0x10000]
+const MIN_CODE_POINT = [0, 0, 0x80, 0x800, 0x10000]
 
-function letterAt(bytes: readonly number[], at: number, length: number): string | undefined {
+function decodeCharAt(bytes: readonly number[], at: number, length: number): string | undefined {
   let code = length === 1 ? bytes[at]! : bytes[at]! & (0xff >> (length + 1))
   for (let i = 1; i < length; i++) {
     const byte = bytes[at + i]
     if (byte === undefined || (byte & 0xc0) !== 0x80) return undefined
     code = (code << 6) | (byte & 63)
   }
-  if (code < LEAST_CODE[length]! || (code >= 0xd800 && code < 0xe000) || code > 0x10ffff) return undefined
+  if (code < MIN_CODE_POINT[length]! || (code >= 0xd800 && code < 0xe000) || code > 0x10ffff) return undefined
   return String.fromCodePoint(code)
 }
 
@@ -86,10 +86,10 @@ function letterAt(bytes: readonly number[], at: number, length: number): string 
 export function textOfUtf8(bytes: readonly number[]): string {
   let text = ''
   for (let at = 0; at < bytes.length; ) {
-    const length = letterLength(bytes[at]!)
-    const letter = length === 0 ? undefined : letterAt(bytes, at, length)
-    text += letter ?? String.fromCharCode(NO_LETTER + bytes[at]!)
-    at += letter === undefined ? 1 : length
+    const length = sequenceLength(bytes[at]!)
+    const char = length === 0 ? undefined : decodeCharAt(bytes, at, length)
+    text += char ?? String.fromCharCode(RAW_BYTE_BASE + bytes[at]!)
+    at += char === undefined ? 1 : length
   }
   return text
 }

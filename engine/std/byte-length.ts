@@ -4,12 +4,12 @@ export function byteLength(text: string): number {
   for (let i = 0; i < text.length; i++) {
     const code = text.charCodeAt(i)
     if (code < 0x80) continue
-    if (isByte(text, i)) continue
+    if (isRawByte(text, i)) continue
     length += code < 0x800 || (code >= 0xd800 && code < 0xe000) ? 1 : 2
   }
   return length
 }
 
 /** A lone low surrogate represents one raw byte (see `base64.ts`). */
-const isByte = (text: string, at: number): boolean =>
+const isRawByte = (text: string, at: number): boolean =>
   (text.charCodeAt(at) & 0xfc00) === 0xdc00 && (text.charCodeAt(at - 1) & 0xfc00) !== 0xd800

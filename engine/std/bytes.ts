@@ -2,10 +2,10 @@
 import { decodeBase64, textOfUtf8 } from './base64.ts'
 
 /** The lone surrogates that represent invalid UTF-8 bytes. */
-const NO_LETTERS = /[\udc80-\udcff]/u
+const RAW_BYTES = /[\udc80-\udcff]/u
 
 /** Whether the string is valid UTF-8. */
-export const isText = (text: string): boolean => !NO_LETTERS.test(text)
+export const isText = (text: string): boolean => !RAW_BYTES.test(text)
 
 /** Decodes UTF-8; undefined if the bytes are invalid. */
 export function utf8TextOf(bytes: readonly number[]): string | undefined {
@@ -17,9 +17,9 @@ const NOT_BASE64 = /[^A-Za-z0-9+/]/
 
 /** Decodes base64 as strictly as Go does. Returns the bytes, or the offset of the invalid character. */
 export function strictBase64(text: string): readonly number[] | { readonly corruptAt: number } {
-  const whole = text.replace(/[\r\n]/g, '')
-  const body = whole.replace(/={1,2}$/, '')
-  const wrong = body.search(NOT_BASE64)
-  if (wrong >= 0) return { corruptAt: wrong }
-  return whole.length % 4 === 0 ? decodeBase64(whole) : { corruptAt: body.length - (body.length % 4) }
+  const compact = text.replace(/[\r\n]/g, '')
+  const body = compact.replace(/={1,2}$/, '')
+  const invalidAt = body.search(NOT_BASE64)
+  if (invalidAt >= 0) return { corruptAt: invalidAt }
+  return compact.length % 4 === 0 ? decodeBase64(compact) : { corruptAt: body.length - (body.length % 4) }
 }

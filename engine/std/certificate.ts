@@ -13,9 +13,9 @@ import { type Millis, timestamp } from './time.ts'
 export type Subject = readonly (readonly [attribute: string, value: string])[]
 
 /** A common name with an optional organization, or a full subject. */
-type Whom = { readonly commonName: string; readonly organization?: string } | { readonly subject: Subject }
+type SubjectOptions = { readonly commonName: string; readonly organization?: string } | { readonly subject: Subject }
 
-interface Terms {
+interface IssueOptions {
   /** If unset, the certificate is a self-signed CA. */
   readonly issuer?: string
   readonly names: readonly string[]
@@ -24,7 +24,7 @@ interface Terms {
   readonly key: readonly number[]
 }
 
-export type CertificateWish = Whom & Terms
+export type CertificateOptions = SubjectOptions & IssueOptions
 
 export interface Certificate {
   readonly commonName: string
@@ -57,14 +57,14 @@ const EXTENSION_REQUEST = [0x2a, 0x86, 0x48, 0x86, 0xf7, 13, 1, 9, 14]
 const RSA = derOf(SEQUENCE, derOf(OBJECT, [0x2a, 0x86, 0x48, 0x86, 0xf7, 13, 1, 1, 1]), [5, 0])
 const SHA256_WITH_RSA = derOf(SEQUENCE, derOf(OBJECT, [0x2a, 0x86, 0x48, 0x86, 0xf7, 13, 1, 1, 11]), [5, 0])
 
-const partOf = ([attribute, value]: Subject[number]): readonly number[] =>
+const encodeRdn = ([attribute, value]: Subject[number]): readonly number[] =>
   derOf(SET, derOf(SEQUENCE, derOf(OBJECT, [0x55, 4, ATTRIBUTES[attribute]!]), derOf(TEXT, utf8Bytes(value))))
 
-const nameOf = (subject: Subject): readonly number[] => derOf(SEQUENCE, ...subject.map(partOf))
+const nameOf = (subject: Subject): readonly number[] => derOf(SEQUENCE, ...subject.map(encodeRdn))
 
-function subjectFor(whom: Whom): Subject {
-  if ('subject' in whom) return whom.subject
-  const { commonName, organization } = whom
+function subjectFor(identity: SubjectOptions): Subject {
+  if ('subject' in identity) return identity.subject
+  const { commonName, organization } = identity
   return [...(organization ? [['O', organization] as const] : []), ['CN', commonName]]
 }
 
@@ -96,10 +96,10 @@ export const pemText = (title: string, bytes: readonly number[]): string =>
 
 const DAY: Millis = 24 * 60 * 60 * 1000
 
-export function certificateText(wish: CertificateWish): string {
-  const { issuer, names, from, days, key } = wish
+export function certificateText(options: CertificateOptions): string {
+  const { issuer, names, from, days, key } = options
   const isAuthority = issuer === undefined
-  const name = nameOf(subjectFor(wish))
+  const name = nameOf(subjectFor(options))
   const body = derOf(
     SEQUENCE,
     derOf(0xa0, [2, 1, 2]),
@@ -118,41 +118,41 @@ export function certificateText(wish: CertificateWish): string {
 export function certificateRequestText({
   key,
   names = [],
-  ...whom
-}: Whom & Pick<Terms, 'key'> & Partial<Pick<Terms, 'names'>>): string {
-  const asked =
+  ...identity
+}: SubjectOptions & Pick<IssueOptions, 'key'> & Partial<Pick<IssueOptions, 'names'>>): string {
+  const requested =
     names.length > 0 ? [derOf(SEQUENCE, derOf(OBJECT, EXTENSION_REQUEST), derOf(SET, extensionsOf(names, false)))] : []
   const body = derOf(
     SEQUENCE,
     derOf(2, [0]),
-    nameOf(subjectFor(whom)),
+    nameOf(subjectFor(identity)),
     derOf(SEQUENCE, RSA, derOf(BITS, [0, ...key])),
-    derOf(0xa0, ...asked),
+    derOf(0xa0, ...requested),
   )
   return pemText('CERTIFICATE REQUEST', derOf(SEQUENCE, body, SHA256_WITH_RSA, derOf(BITS, [0, ...key])))
 }
 
-const inside = (value: DerValue | undefined): readonly DerValue[] => derValues(value?.bytes ?? [])
+const childrenOf = (value: DerValue | undefined): readonly DerValue[] => derValues(value?.bytes ?? [])
 
 const NAMES = new Map(Object.entries(ATTRIBUTES).map(([name, number]) => [number, name]))
 
 const subjectIn = (name: DerValue | undefined): Subject =>
-  inside(name)
-    .flatMap(inside)
-    .map(inside)
+  childrenOf(name)
+    .flatMap(childrenOf)
+    .map(childrenOf)
     .flatMap(([identifier, value]) => {
       const attribute = NAMES.get(identifier?.bytes[2] ?? 0)
       return attribute ? [[attribute, textOfUtf8(value?.bytes ?? [])] as const] : []
     })
 
-const saidIn = (subject: Subject, wanted: string): readonly string[] =>
-  subject.filter(([attribute]) => attribute === wanted).map(([, value]) => value)
+const attributeValues = (subject: Subject, key: string): readonly string[] =>
+  subject.filter(([attribute]) => attribute === key).map(([, value]) => value)
 
-const extensionIn = (extensions: DerValue | undefined, wanted: readonly number[]): readonly DerValue[] => {
-  const found = inside(extensions)
-    .map(inside)
-    .find(([identifier]) => identifier?.bytes.join() === wanted.join())
-  return inside(inside(found?.at(-1))[0])
+const extensionIn = (extensions: DerValue | undefined, key: readonly number[]): readonly DerValue[] => {
+  const found = childrenOf(extensions)
+    .map(childrenOf)
+    .find(([identifier]) => identifier?.bytes.join() === key.join())
+  return childrenOf(childrenOf(found?.at(-1))[0])
 }
 
 const namesIn = (extensions: DerValue | undefined): readonly string[] =>
@@ -169,8 +169,8 @@ function timestampIn(value: DerValue | undefined): string {
 
 /** Parses the first PEM block of type `title`. */
 function bodyIn(text: string, title: string): readonly DerValue[] {
-  const written = new RegExp(`-----BEGIN ${title}-----([^-]*)-----END ${title}-----`).exec(text)?.[1] ?? ''
-  return inside(inside(derValues(decodeBase64(written.replaceAll(/\s/g, '')))[0])[0])
+  const encoded = new RegExp(`-----BEGIN ${title}-----([^-]*)-----END ${title}-----`).exec(text)?.[1] ?? ''
+  return childrenOf(childrenOf(derValues(decodeBase64(encoded.replaceAll(/\s/g, '')))[0])[0])
 }
 
 const fieldsIn = (text: string): readonly DerValue[] => bodyIn(text, 'CERTIFICATE').filter(({ tag }) => tag !== 0xa0)
@@ -185,7 +185,7 @@ const KEY_BODY = /-----BEGIN [A-Z ]*PRIVATE KEY-----([^-]*)-----END/
 
 /** Whether a private key matches a certificate. Only RSA keys, which contain the public modulus, are checked. */
 export function isKeyOf(keyText: string, certificate: string): boolean {
-  const [algorithm, bits] = inside(fieldsIn(certificate)[5])
+  const [algorithm, bits] = childrenOf(fieldsIn(certificate)[5])
   if (!algorithm || !bits || derOf(SEQUENCE, algorithm.bytes).join() !== RSA.join()) return true
   const third = Math.floor(bits.bytes.length / 3)
   const key = decodeBase64(KEY_BODY.exec(keyText)?.[1]?.replaceAll(/\s/g, '') ?? '')
@@ -197,14 +197,14 @@ export function readCertificate(text: string): Certificate | undefined {
   const fields = fieldsIn(text)
   const [, , issuer, validity, subject] = fields
   if (!subject) return undefined
-  const [from, until] = inside(validity).map(timestampIn)
-  const [extensions] = inside(fields.find(({ tag }) => tag === 0xa3))
-  const said = subjectIn(subject)
+  const [from, until] = childrenOf(validity).map(timestampIn)
+  const [extensions] = childrenOf(fields.find(({ tag }) => tag === 0xa3))
+  const attributes = subjectIn(subject)
   return {
-    commonName: saidIn(said, 'CN')[0] ?? '',
-    organizations: saidIn(said, 'O'),
-    subject: said,
-    issuer: saidIn(subjectIn(issuer), 'CN')[0] ?? '',
+    commonName: attributeValues(attributes, 'CN')[0] ?? '',
+    organizations: attributeValues(attributes, 'O'),
+    subject: attributes,
+    issuer: attributeValues(subjectIn(issuer), 'CN')[0] ?? '',
     isAuthority: extensionIn(extensions, CONSTRAINTS)[0]?.tag === BOOLEAN,
     names: namesIn(extensions),
     from: from ?? '',
@@ -222,10 +222,14 @@ export interface CertificateRequest {
 export function readCertificateRequest(text: string): CertificateRequest | undefined {
   const [, subject, key, attributes] = bodyIn(text, 'CERTIFICATE REQUEST')
   if (!subject) return undefined
-  const [, asked] = inside(inside(attributes)[0])
-  return { subject: subjectIn(subject), names: namesIn(inside(asked)[0]), key: inside(key)[1]?.bytes.slice(1) ?? [] }
+  const [, requested] = childrenOf(childrenOf(attributes)[0])
+  return {
+    subject: subjectIn(subject),
+    names: namesIn(childrenOf(requested)[0]),
+    key: childrenOf(key)[1]?.bytes.slice(1) ?? [],
+  }
 }
 
 /** Matches a host against the SANs, or against the common name if there are no SANs. */
-export const vouchesFor = ({ names, commonName }: Certificate, host: string): boolean =>
+export const matchesHostname = ({ names, commonName }: Certificate, host: string): boolean =>
   (names.length > 0 ? names : [commonName]).some((name) => name === host || name === wildcardOf(host))

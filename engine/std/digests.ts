@@ -16,6 +16,6 @@ export const sha256 = digestWith(sha256Bytes)
 export const sha512 = digestWith(sha512Bytes)
 
 /** HMAC-SHA256. */
-export const signature = (key: string, text: string): readonly number[] => [
+export const hmacSha256 = (key: string, text: string): readonly number[] => [
   ...hmac(sha256Bytes, Uint8Array.from(utf8Bytes(key)), Uint8Array.from(utf8Bytes(text))),
 ]

@@ -37,34 +37,34 @@ function hashPurpose(seed: number, purpose: readonly Purpose[]): number {
 
 export const draw = (seed: number, ...purpose: readonly Purpose[]): number => hashPurpose(seed, purpose) / 0x100000000
 
-const drawingAnew =
+const bindSeed =
   (seed: number): Draw =>
   (...purpose) =>
     hashPurpose(seed, purpose) / 0x100000000
 
-let last = { seed: 0, draw: drawingAnew(0) }
+let last = { seed: 0, draw: bindSeed(0) }
 
 /** Binds a seed. The result is cached, because every fact needs it. */
-export function drawing(seed: number): Draw {
-  if (last.seed !== seed) last = { seed, draw: drawingAnew(seed) }
+export function drawForSeed(seed: number): Draw {
+  if (last.seed !== seed) last = { seed, draw: bindSeed(seed) }
   return last.draw
 }
 
 /** Overrides the draws of a seed until another seed is used. For replaying recorded randomness. */
-export const loadDie = (seed: number, draw: Draw): void => {
+export const overrideDraw = (seed: number, draw: Draw): void => {
   last = { seed, draw }
 }
 
 export const pick = <T>(list: readonly T[], drawn: number): T => list[Math.floor(drawn * list.length)]!
 
 /** Upstream's alphabet for generated names and template hashes. It has no vowels, so it cannot spell words. */
-const SUFFIX_LETTERS = 'bcdfghjklmnpqrstvwxz2456789'
+const SUFFIX_ALPHABET = 'bcdfghjklmnpqrstvwxz2456789'
 
 /** The five-character suffix for `generateName`. Upstream: apimachinery util/rand. */
 export function randomSuffix(draw: Draw, ...purpose: readonly Purpose[]): string {
   let suffix = ''
   for (let i = 0; i < 5; i++)
-    suffix += SUFFIX_LETTERS.charAt(Math.floor(draw('suffix', i, ...purpose) * SUFFIX_LETTERS.length))
+    suffix += SUFFIX_ALPHABET.charAt(Math.floor(draw('suffix', i, ...purpose) * SUFFIX_ALPHABET.length))
   return suffix
 }
 

@@ -17,8 +17,8 @@ const QUOTED: Readonly<Record<string, string>> = {
 /** The characters that `%q` escapes: quotes, control characters, separators and other invisible characters. */
 const TO_QUOTE = /["\\]|[\p{Cc}\p{Cf}\p{Co}\p{Cs}\p{Zl}\p{Zp}]|(?! )\p{Zs}/gu
 
-function escaped(letter: string): string {
-  const code = letter.codePointAt(0)!
+function escapeChar(char: string): string {
+  const code = char.codePointAt(0)!
   if (code < 0x80) return `\\x${code.toString(16).padStart(2, '0')}`
   return code > 0xffff ? `\\U${code.toString(16).padStart(8, '0')}` : `\\u${code.toString(16).padStart(4, '0')}`
 }
@@ -26,7 +26,7 @@ function escaped(letter: string): string {
 const PLAIN = /^[ !#-[\]-~]*$/
 
 export const goQuote = (text: string): string =>
-  PLAIN.test(text) ? `"${text}"` : `"${text.replace(TO_QUOTE, (letter) => QUOTED[letter] ?? escaped(letter))}"`
+  PLAIN.test(text) ? `"${text}"` : `"${text.replace(TO_QUOTE, (char) => QUOTED[char] ?? escapeChar(char))}"`
 
 const HTML = /[<>&\u2028\u2029]/g
 
@@ -34,5 +34,5 @@ const HTML = /[<>&\u2028\u2029]/g
 export const goJson = (value: unknown, indent = ''): string =>
   JSON.stringify(value, undefined, indent).replace(
     HTML,
-    (letter) => `\\u${letter.charCodeAt(0).toString(16).padStart(4, '0')}`,
+    (char) => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`,
   )

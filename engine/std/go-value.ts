@@ -1,6 +1,6 @@
 /** Formats values as Go's fmt and encoding/json do, for kubectl's templates and JSONPath errors. */
 import { goJson, goQuote } from './go-text.ts'
-import { isList, isMap, sortedKeysOf, type Tree } from './tree.ts'
+import { isList, isMap, type JsonValue, sortedKeysOf } from './tree.ts'
 
 const MAX_INTEGER = 2 ** 63
 
@@ -39,7 +39,7 @@ export function goValue(value: unknown): string {
 }
 
 /** fmt's %#v for a decoded JSON value. */
-export function goSyntax(value: Tree): string {
+export function goSyntax(value: JsonValue): string {
   if (value === null) return 'interface {}(nil)'
   if (typeof value === 'string') return goQuote(value)
   if (typeof value === 'number' || typeof value === 'bigint') return goNumber(value)
@@ -59,9 +59,10 @@ export interface JsonStyle {
 }
 
 /** encoding/json of a tree. Unlike JSON.stringify it keeps exact integers and never reorders keys that look like numbers. */
-export const goJsonOf = (value: Tree, style: JsonStyle = {}): string => jsonAt(value, style, style.indent ? '\n' : '')
+export const goJsonOf = (value: JsonValue, style: JsonStyle = {}): string =>
+  jsonAt(value, style, style.indent ? '\n' : '')
 
-function jsonAt(value: Tree, style: JsonStyle, newline: string): string {
+function jsonAt(value: JsonValue, style: JsonStyle, newline: string): string {
   if (typeof value === 'string') return goJson(value)
   if (typeof value === 'number' || typeof value === 'bigint') return jsonNumber(value)
   const inner = newline && newline + style.indent

@@ -4,7 +4,7 @@
  * Upstream: Go's net package, as Kubernetes' components use it.
  * Left out: IPv6; clusters are single-stack.
  */
-import { rememberedByText } from './remembered.ts'
+import { memoizeByString } from './remembered.ts'
 
 export type Ipv4 = number
 
@@ -47,7 +47,7 @@ export const networkOf = (address: Ipv4, length: number): Ipv4 => (address & mas
 /**
  * Parses `10.244.0.0/16`; a bare address is a /32. Throws on invalid input, because CIDRs come from validated objects.
  */
-export const parseCidr = rememberedByText((text): Cidr => {
+export const parseCidr = memoizeByString((text): Cidr => {
   const [address = '', length = '32'] = text.split('/')
   const parsed = parseIpv4(address)
   if (parsed === undefined) throw new Error(`invalid IPv4 CIDR: ${text}`)

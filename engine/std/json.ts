@@ -47,13 +47,13 @@ function skipSpace(reader: Reader): void {
 }
 
 /** The first UTF-8 byte of a character, which is all that Go reports. */
-function firstByte(letter: number): number {
-  if (letter < 0x80) return letter
-  if (letter < 0x800) return 0xc0 | (letter >> 6)
-  return letter < 0x10000 ? 0xe0 | (letter >> 12) : 0xf0 | (letter >> 18)
+function firstByte(char: number): number {
+  if (char < 0x80) return char
+  if (char < 0x800) return 0xc0 | (char >> 6)
+  return char < 0x10000 ? 0xe0 | (char >> 12) : 0xf0 | (char >> 18)
 }
 
-const NAMED_LETTERS: Readonly<Record<string, string>> = {
+const NAMED_ESCAPES: Readonly<Record<string, string>> = {
   "'": "'\\''",
   '"': "'\"'",
   '\\': "'\\\\'",
@@ -66,21 +66,19 @@ const NAMED_LETTERS: Readonly<Record<string, string>> = {
   '\u0007': "'\\a'",
 }
 
-function quotedLetter(code: number): string {
-  const letter = String.fromCharCode(code)
-  const named = NAMED_LETTERS[letter]
+function quoteChar(code: number): string {
+  const char = String.fromCharCode(code)
+  const named = NAMED_ESCAPES[char]
   if (named) return named
   if (code < SPACE || code === 0x7f) return `'\\x${code.toString(16).padStart(2, '0')}'`
-  return code >= 0x80 && code < 0xa0 ? `'\\u00${code.toString(16)}'` : `'${letter}'`
+  return code >= 0x80 && code < 0xa0 ? `'\\u00${code.toString(16)}'` : `'${char}'`
 }
 
 /** Records the first error: an unexpected end of input or character. */
 function fail(reader: Reader, context: string): undefined {
-  const letter = reader.text.codePointAt(reader.at)
+  const char = reader.text.codePointAt(reader.at)
   reader.problem ??=
-    letter === undefined
-      ? 'unexpected end of JSON input'
-      : `invalid character ${quotedLetter(firstByte(letter))} ${context}`
+    char === undefined ? 'unexpected end of JSON input' : `invalid character ${quoteChar(firstByte(char))} ${context}`
   return undefined
 }
 
@@ -112,14 +110,14 @@ function readHex(reader: Reader): number {
 
 /** Reads an escape sequence after its backslash. */
 function readEscape(reader: Reader): string {
-  const letter = reader.text[reader.at] ?? ''
-  const known = ESCAPES[letter]
-  if (known === undefined && letter !== 'u') {
+  const char = reader.text[reader.at] ?? ''
+  const existing = ESCAPES[char]
+  if (existing === undefined && char !== 'u') {
     fail(reader, 'in string escape code')
     return ''
   }
   reader.at++
-  return known ?? String.fromCharCode(readHex(reader))
+  return existing ?? String.fromCharCode(readHex(reader))
 }
 
 /** Reads a string after its opening quote. A lone surrogate becomes U+FFFD. */
@@ -182,10 +180,10 @@ function readLiteral(reader: Reader, [word, value]: readonly [string, boolean | 
   return value
 }
 
-function noteDuplicate(reader: Reader, object: object, name: string, position: number): void {
+function recordDuplicate(reader: Reader, object: object, name: string, position: number): void {
   reader.duplicates ??= new Map()
-  const known = reader.duplicates.get(object)
-  if (known) known.push({ name, position })
+  const existing = reader.duplicates.get(object)
+  if (existing) existing.push({ name, position })
   else reader.duplicates.set(object, [{ name, position }])
 }
 
@@ -212,35 +210,35 @@ function readObject(reader: Reader): object | undefined {
   const object: Record<string, unknown> = {}
   let position = 0
   skipSpace(reader)
-  if (closes(reader, '}')) return object
+  if (consume(reader, '}')) return object
   for (;;) {
     const name = readName(reader)
     if (name === undefined) return undefined
-    if (Object.hasOwn(object, name)) noteDuplicate(reader, object, name, position)
+    if (Object.hasOwn(object, name)) recordDuplicate(reader, object, name, position)
     else position++
     put(object, name, readValue(reader))
     if (reader.problem) return undefined
     skipSpace(reader)
-    if (closes(reader, '}')) return object
-    if (!closes(reader, ',')) return fail(reader, 'after object key:value pair')
+    if (consume(reader, '}')) return object
+    if (!consume(reader, ',')) return fail(reader, 'after object key:value pair')
   }
 }
 
 function readArray(reader: Reader): readonly unknown[] | undefined {
   const items: unknown[] = []
   skipSpace(reader)
-  if (closes(reader, ']')) return items
+  if (consume(reader, ']')) return items
   for (;;) {
     items.push(readValue(reader))
     if (reader.problem) return undefined
     skipSpace(reader)
-    if (closes(reader, ']')) return items
-    if (!closes(reader, ',')) return fail(reader, 'after array element')
+    if (consume(reader, ']')) return items
+    if (!consume(reader, ',')) return fail(reader, 'after array element')
   }
 }
 
-function closes(reader: Reader, letter: string): boolean {
-  const found = reader.text[reader.at] === letter
+function consume(reader: Reader, char: string): boolean {
+  const found = reader.text[reader.at] === char
   if (found) reader.at++
   return found
 }
@@ -258,15 +256,15 @@ function readNested(reader: Reader, read: (reader: Reader) => unknown): unknown 
 
 function readValue(reader: Reader): unknown {
   skipSpace(reader)
-  const letter = reader.text[reader.at] ?? ''
-  if (letter === '"') {
+  const char = reader.text[reader.at] ?? ''
+  if (char === '"') {
     reader.at++
     return readString(reader)
   }
-  if (letter === '{') return readNested(reader, readObject)
-  if (letter === '[') return readNested(reader, readArray)
-  if (letter === '-' || (letter >= '0' && letter <= '9')) return readNumber(reader)
-  const literal = LITERALS[letter]
+  if (char === '{') return readNested(reader, readObject)
+  if (char === '[') return readNested(reader, readArray)
+  if (char === '-' || (char >= '0' && char <= '9')) return readNumber(reader)
+  const literal = LITERALS[char]
   return literal ? readLiteral(reader, literal) : fail(reader, 'looking for beginning of value')
 }
 
@@ -285,11 +283,11 @@ export function parseJson(text: string): ParsedJson {
 export function withPlainNumbers(value: unknown): unknown {
   if (typeof value !== 'object' || value === null) return value
   if (isExactNumber(value)) return value.valueOf()
-  if (Array.isArray(value)) return mapped(value, value.map(withPlainNumbers))
+  if (Array.isArray(value)) return reuseIfUnchanged(value, value.map(withPlainNumbers))
   const entries = Object.entries(value)
   const plain = entries.map(([name, inner]) => [name, withPlainNumbers(inner)] as const)
   return plain.every(([, inner], i) => inner === entries[i]![1]) ? value : Object.fromEntries(plain)
 }
 
-const mapped = (before: readonly unknown[], after: readonly unknown[]): readonly unknown[] =>
+const reuseIfUnchanged = (before: readonly unknown[], after: readonly unknown[]): readonly unknown[] =>
   after.every((item, i) => item === before[i]) ? before : after

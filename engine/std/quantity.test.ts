@@ -3,13 +3,13 @@ import { expect, test } from 'vitest'
 import {
   addQuantities,
   compareQuantities,
-  FORMAT_PROBLEM,
+  FORMAT_ERROR,
   milliValueOfQuantity,
   quantityOf,
   quantityText,
   readQuantity,
   roundedQuantity,
-  SUFFIX_PROBLEM,
+  SUFFIX_ERROR,
   subtractQuantities,
   valueOfQuantity,
 } from './quantity.ts'
@@ -37,14 +37,14 @@ test.each([
   ['m', '0'],
   ['.', '0'],
   ['-1.5', '-1500m'],
-  ['', FORMAT_PROBLEM],
-  ['1..5', FORMAT_PROBLEM],
-  [' 1', FORMAT_PROBLEM],
-  ['1K', SUFFIX_PROBLEM],
-  ['1e', SUFFIX_PROBLEM],
-  ['1Mi1', SUFFIX_PROBLEM],
-])('%j is written %j', (text, wanted) => {
-  expect(canonical(text)).toBe(wanted)
+  ['', FORMAT_ERROR],
+  ['1..5', FORMAT_ERROR],
+  [' 1', FORMAT_ERROR],
+  ['1K', SUFFIX_ERROR],
+  ['1e', SUFFIX_ERROR],
+  ['1Mi1', SUFFIX_ERROR],
+])('%j is written %j', (text, expected) => {
+  expect(canonical(text)).toBe(expected)
 })
 
 const suffixes = ['', 'n', 'u', 'm', 'k', 'M', 'G', 'Ki', 'Mi', 'Gi', 'e3', 'E-2']

@@ -16,9 +16,9 @@ export interface Quantity {
   readonly text?: string
 }
 
-export const FORMAT_PROBLEM =
+export const FORMAT_ERROR =
   "quantities must match the regular expression '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'"
-export const SUFFIX_PROBLEM = "unable to parse quantity's suffix"
+export const SUFFIX_ERROR = "unable to parse quantity's suffix"
 
 const DECIMAL_SUFFIXES = ['n', 'u', 'm', '', 'k', 'M', 'G', 'T', 'P', 'E']
 const BINARY_SUFFIXES = ['', 'Ki', 'Mi', 'Gi', 'Ti', 'Pi', 'Ei']
@@ -35,13 +35,13 @@ const SUFFIXES: ReadonlyMap<string, Suffix> = new Map<string, Suffix>([
 ])
 
 function suffixOf(text: string): Suffix | undefined {
-  const known = SUFFIXES.get(text)
-  if (known) return known
+  const cached = SUFFIXES.get(text)
+  if (cached) return cached
   return /^[eE][+-]?\d+$/.test(text) ? { power: Number(text.slice(1)), format: 'DecimalExponent' } : undefined
 }
 
 /** Every group may be empty, even the number: `m` parses as zero. */
-const WRITTEN = /^([+-]?)(\d*)(?:\.(\d*))?([eEinumkKMGTP]*[+-]?\d*)$/
+const QUANTITY_PATTERN = /^([+-]?)(\d*)(?:\.(\d*))?([eEinumkKMGTP]*[+-]?\d*)$/
 
 const MAX_INT64 = 9_223_372_036_854_775_807n
 /** The smallest exponent. Smaller values round up to 1n. */
@@ -57,7 +57,7 @@ const roundedUp = (amount: bigint, divisor: bigint): bigint => {
   return whole * divisor === amount ? whole : amount < 0n ? whole - 1n : whole + 1n
 }
 
-interface Written {
+interface QuantityParts {
   readonly negative: boolean
   /** Without leading zeros; `0` if none remain. */
   readonly digits: string
@@ -66,29 +66,29 @@ interface Written {
 }
 
 /** Upstream's heuristic for strings that are printed back unchanged. */
-function countsAsCanonical({ digits, decimals, suffix }: Written, exponent: number): boolean {
+function countsAsCanonical({ digits, decimals, suffix }: QuantityParts, exponent: number): boolean {
   const shifted = digits + decimals
   if (suffix.format === 'BinarySI') return (Number(digits.slice(-3)) & 7) !== 0
   return exponent % 3 === 0 && !shifted.endsWith('000') && shifted[0] !== '0'
 }
 
 /** The int64 fast path; undefined if there are too many digits. */
-function small(written: Written, text: string): Quantity | undefined {
-  const { negative, digits, decimals, suffix } = written
+function parseInt64(parts: QuantityParts, text: string): Quantity | undefined {
+  const { negative, digits, decimals, suffix } = parts
   const isBinary = suffix.format === 'BinarySI'
-  const room = isBinary
+  const spareDigits = isBinary
     ? 14 - digits.length - Math.trunc((suffix.power * 3) / 10)
     : 18 - digits.length - decimals.length
   const exponent = (isBinary ? 0 : suffix.power) - decimals.length
-  if (room < 0 || exponent < NANO || (isBinary && decimals)) return undefined
+  if (spareDigits < 0 || exponent < NANO || (isBinary && decimals)) return undefined
   const unsigned = BigInt(digits + decimals) << BigInt(isBinary ? suffix.power : 0)
   if (unsigned > MAX_INT64) return undefined
   const quantity = { amount: exact(negative ? -unsigned : unsigned), exponent, format: suffix.format }
-  return countsAsCanonical(written, exponent) ? { ...quantity, text } : quantity
+  return countsAsCanonical(parts, exponent) ? { ...quantity, text } : quantity
 }
 
 /** The arbitrary-precision path. Rounds up to 10^-9 and caps binary values at the int64 maximum. */
-function large({ negative, digits, decimals, suffix }: Written): Quantity {
+function parseBig({ negative, digits, decimals, suffix }: QuantityParts): Quantity {
   const isBinary = suffix.format === 'BinarySI'
   let amount = BigInt(digits + decimals) << BigInt(isBinary ? suffix.power : 0)
   let exponent = (isBinary ? 0 : suffix.power) - decimals.length
@@ -103,28 +103,28 @@ function large({ negative, digits, decimals, suffix }: Written): Quantity {
   return { amount: exact(negative ? -amount : amount), exponent, format }
 }
 
-const stripped = (digits: string): string => digits.replace(/^0+/, '') || '0'
+const stripLeadingZeros = (digits: string): string => digits.replace(/^0+/, '') || '0'
 
 function parse(text: string): Quantity | string {
-  const match = WRITTEN.exec(text)
-  if (!match || text === '') return FORMAT_PROBLEM
+  const match = QUANTITY_PATTERN.exec(text)
+  if (!match || text === '') return FORMAT_ERROR
   const [, sign, digits, decimals = '', suffixText] = match
   const suffix = suffixOf(suffixText!)
-  if (!suffix) return SUFFIX_PROBLEM
-  const written = { negative: sign === '-', digits: stripped(digits!), decimals, suffix }
-  return small(written, text) ?? large(written)
+  if (!suffix) return SUFFIX_ERROR
+  const parts = { negative: sign === '-', digits: stripLeadingZeros(digits!), decimals, suffix }
+  return parseInt64(parts, text) ?? parseBig(parts)
 }
 
-const parsed = new Map<string, Quantity | string>()
-const PARSED_LIMIT = 10_000
+const cache = new Map<string, Quantity | string>()
+const CACHE_LIMIT = 10_000
 
 /** Returns the quantity or an error message. Cached, because the same few strings recur. */
 export function readQuantity(text: string): Quantity | string {
-  const known = parsed.get(text)
-  if (known !== undefined) return known
-  if (parsed.size >= PARSED_LIMIT) parsed.clear()
+  const cached = cache.get(text)
+  if (cached !== undefined) return cached
+  if (cache.size >= CACHE_LIMIT) cache.clear()
   const quantity = parse(text)
-  parsed.set(text, quantity)
+  cache.set(text, quantity)
   return quantity
 }
 
@@ -149,7 +149,7 @@ const quantity = (amount: bigint, exponent: number, format: QuantityFormat): Qua
 })
 
 /** Scales both amounts to the smaller exponent. */
-function aligned(a: Quantity, b: Quantity): readonly [a: bigint, b: bigint, exponent: number] {
+function alignExponents(a: Quantity, b: Quantity): readonly [a: bigint, b: bigint, exponent: number] {
   const exponent = Math.min(a.exponent, b.exponent)
   return [atExponent(a, exponent), atExponent(b, exponent), exponent]
 }
@@ -159,18 +159,18 @@ const atExponent = ({ amount, exponent }: Quantity, finer: number): bigint =>
 
 export function compareQuantities(a: Quantity, b: Quantity): number {
   if (a.exponent === b.exponent) return a.amount < b.amount ? -1 : a.amount > b.amount ? 1 : 0
-  const [left, right] = aligned(a, b)
+  const [left, right] = alignExponents(a, b)
   return left < right ? -1 : left > right ? 1 : 0
 }
 
 /** The sum has the format of `a`, unless `a` is zero. */
 export function addQuantities(a: Quantity, b: Quantity): Quantity {
-  const [left, right, exponent] = aligned(a, b)
+  const [left, right, exponent] = alignExponents(a, b)
   return quantity(left + right, exponent, isZeroQuantity(a) ? b.format : a.format)
 }
 
 export function subtractQuantities(a: Quantity, b: Quantity): Quantity {
-  const [left, right, exponent] = aligned(a, b)
+  const [left, right, exponent] = alignExponents(a, b)
   return quantity(left - right, exponent, isZeroQuantity(a) ? b.format : a.format)
 }
 

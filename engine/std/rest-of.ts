@@ -1,5 +1,5 @@
 /**
  * Copies the end of a growing string. A plain slice would retain its parent string, and so every past version of it.
  */
-export const restOf = (text: string, from: number): string =>
+export const copySuffix = (text: string, from: number): string =>
   from === 0 ? text : (JSON.parse(JSON.stringify(text.slice(from))) as string)

@@ -1,27 +1,28 @@
 /** A persistent append-only list. It is stored in blocks, so an append copies only a few pointers. */
 import { inserted } from './sorted.ts'
 
-export interface Row<T> {
+export interface AppendList<T> {
   /** Full blocks, oldest first. */
   readonly blocks: readonly (readonly T[])[]
   readonly latest: readonly T[]
 }
 
-const BLOCK = 32
+const BLOCK_SIZE = 32
 
-const NOTHING: readonly never[] = []
+const EMPTY: readonly never[] = []
 
-export const EMPTY_ROW: Row<never> = { blocks: NOTHING, latest: NOTHING }
+export const EMPTY_APPEND_LIST: AppendList<never> = { blocks: EMPTY, latest: EMPTY }
 
-export function withLast<T>({ blocks, latest }: Row<T>, entry: T): Row<T> {
-  if (latest.length === BLOCK) return { blocks: [...blocks, latest], latest: [entry] }
+export function withLast<T>({ blocks, latest }: AppendList<T>, entry: T): AppendList<T> {
+  if (latest.length === BLOCK_SIZE) return { blocks: [...blocks, latest], latest: [entry] }
   return { blocks, latest: inserted(latest, latest.length, entry) }
 }
 
-export const rowSize = ({ blocks, latest }: Row<unknown>): number => blocks.length * BLOCK + latest.length
+export const appendListSize = ({ blocks, latest }: AppendList<unknown>): number =>
+  blocks.length * BLOCK_SIZE + latest.length
 
-export const entryAt = <T>({ blocks, latest }: Row<T>, index: number): T =>
-  (index < blocks.length * BLOCK ? blocks[Math.floor(index / BLOCK)]! : latest)[index % BLOCK]!
+export const entryAt = <T>({ blocks, latest }: AppendList<T>, index: number): T =>
+  (index < blocks.length * BLOCK_SIZE ? blocks[Math.floor(index / BLOCK_SIZE)]! : latest)[index % BLOCK_SIZE]!
 
-export const entriesOf = <T>({ blocks, latest }: Row<T>): readonly T[] =>
-  blocks.length === 0 ? latest : (NOTHING as readonly T[]).concat(...blocks, latest)
+export const entriesOf = <T>({ blocks, latest }: AppendList<T>): readonly T[] =>
+  blocks.length === 0 ? latest : (EMPTY as readonly T[]).concat(...blocks, latest)

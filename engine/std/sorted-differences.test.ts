@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { deleteSorted, emptySorted, getSorted, type Sorted, setSorted, sortedEntries, sortedKeys } from './sorted.ts'
-import { partsBetween, visitDifferences, visitPartDifferences } from './sorted-differences.ts'
+import { subtreesBetween, visitDifferences, visitSubtreeDifferences } from './sorted-differences.ts'
 
 type Edit = readonly [key: number, value: number | undefined]
 
@@ -18,13 +18,13 @@ test('reports exactly the differences between two versions, in order', () => {
     fc.property(edits, edits, (first, second) => {
       const before = edited(emptySorted<number, number>(), first)
       const after = edited(before, second)
-      const told = new Map<number, readonly [number | undefined, number | undefined]>()
-      visitDifferences(before, after, (key, old, now) => void told.set(key, [old, now]))
-      expect([...told.keys()]).toEqual([...told.keys()].sort((one, other) => one - other))
+      const reported = new Map<number, readonly [number | undefined, number | undefined]>()
+      visitDifferences(before, after, (key, old, now) => void reported.set(key, [old, now]))
+      expect([...reported.keys()]).toEqual([...reported.keys()].sort((one, other) => one - other))
       const keys = new Set([...sortedEntries(before), ...sortedEntries(after)].map(([key]) => key))
       for (const key of keys) {
         const [old, now] = [getSorted(before, key), getSorted(after, key)]
-        expect(told.get(key)).toEqual(old === now ? undefined : [old, now])
+        expect(reported.get(key)).toEqual(old === now ? undefined : [old, now])
       }
     }),
   )
@@ -39,9 +39,9 @@ test('subtrees that cover a key range report every difference in it', () => {
       const some = new Set<number>()
       const within = (map: Sorted<number, number>) => sortedKeys(map, from, from + length)
       const parts = (map: Sorted<number, number>) =>
-        within(map).length > 0 ? partsBetween(map, within(map)[0]!, within(map).at(-1)!) : []
+        within(map).length > 0 ? subtreesBetween(map, within(map)[0]!, within(map).at(-1)!) : []
       visitDifferences(before, after, (key) => void all.add(key))
-      visitPartDifferences(parts(before), parts(after), (key) => void some.add(key))
+      visitSubtreeDifferences(parts(before), parts(after), (key) => void some.add(key))
       for (const key of all) if (from <= key && key < from + length) expect(some.has(key)).toBe(true)
     }),
   )
@@ -52,27 +52,27 @@ test('reports only the changed key of a large map', () => {
     emptySorted<number, number>(),
     Array.from({ length: 5000 }, (_, key) => [key, key]),
   )
-  const told: number[] = []
-  visitDifferences(before, setSorted(before, 4321, -1), (key) => void told.push(key))
-  expect(told).toEqual([4321])
+  const reported: number[] = []
+  visitDifferences(before, setSorted(before, 4321, -1), (key) => void reported.push(key))
+  expect(reported).toEqual([4321])
 })
 
 test('reports keys inserted in the middle', () => {
   const grown = Array.from({ length: 5000 }, (_, key): Edit => [key * 2, key])
-  const come = Array.from({ length: 40 }, (_, at): Edit => [4001 + at * 2, at])
+  const added = Array.from({ length: 40 }, (_, at): Edit => [4001 + at * 2, at])
   const before = edited(emptySorted<number, number>(), grown)
-  const told: number[] = []
-  visitDifferences(before, edited(before, come), (key) => void told.push(key))
-  expect(told).toEqual(come.map(([key]) => key))
+  const reported: number[] = []
+  visitDifferences(before, edited(before, added), (key) => void reported.push(key))
+  expect(reported).toEqual(added.map(([key]) => key))
 })
 
 test('maps that share nothing are compared, however differently they are built', () => {
   const rising = Array.from({ length: 3000 }, (_, key): Edit => [key, key])
   const before = edited(emptySorted<number, number>(), rising)
   const after = edited(emptySorted<number, number>(), [...rising.slice(1).toReversed(), [1500, -1], [3000, 0]])
-  const told: unknown[] = []
-  visitDifferences(before, after, (...difference) => void told.push(difference))
-  expect(told).toEqual([
+  const reported: unknown[] = []
+  visitDifferences(before, after, (...difference) => void reported.push(difference))
+  expect(reported).toEqual([
     [0, 0, undefined],
     [1500, 1500, -1],
     [3000, undefined, 0],

@@ -13,12 +13,12 @@ export function visitDifferences<V, K extends string | number>(
   visit: VisitDifference<V, K>,
 ): void {
   if (before === after) return
-  if (before.keys === after.keys) visitAlike(before, after, visit)
-  else visitPartDifferences([before], [after], visit)
+  if (before.keys === after.keys) visitSameKeys(before, after, visit)
+  else visitSubtreeDifferences([before], [after], visit)
 }
 
 /** Compares two nodes that share their key array, child by child. */
-function visitAlike<V, K extends string | number>(
+function visitSameKeys<V, K extends string | number>(
   before: Sorted<V, K>,
   after: Sorted<V, K>,
   visit: VisitDifference<V, K>,
@@ -34,7 +34,7 @@ function visitAlike<V, K extends string | number>(
 }
 
 /** Subtrees of a map, in order. */
-export type Parts<V, K extends string | number = string> = readonly Sorted<V, K>[]
+export type Subtrees<V, K extends string | number = string> = readonly Sorted<V, K>[]
 
 /** A traversal position: a stack of remaining nodes, and the number of entries consumed from the top one. */
 interface Cursor<V, K extends string | number> {
@@ -51,7 +51,7 @@ function passNode<V, K extends string | number>(cursor: Cursor<V, K>): void {
 
 /** Replaces the next node with its children. */
 function openNode<V, K extends string | number>({ ahead }: Cursor<V, K>): void {
-  const children = ahead.pop()!.values as Parts<V, K>
+  const children = ahead.pop()!.values as Subtrees<V, K>
   for (let i = children.length - 1; i >= 0; i--) ahead.push(children[i]!)
 }
 
@@ -77,9 +77,9 @@ function visitLeaves<V, K extends string | number>(
 }
 
 /** Like `visitDifferences`, for lists of subtrees of any shape. */
-export function visitPartDifferences<V, K extends string | number>(
-  oldParts: Parts<V, K>,
-  newParts: Parts<V, K>,
+export function visitSubtreeDifferences<V, K extends string | number>(
+  oldParts: Subtrees<V, K>,
+  newParts: Subtrees<V, K>,
   visit: VisitDifference<V, K>,
 ): void {
   const before = { ahead: oldParts.toReversed(), passed: 0 }
@@ -99,14 +99,14 @@ export function visitPartDifferences<V, K extends string | number>(
  * The subtrees that cover the keys from `first` to `last`, plus a few neighbors. Keeping them does not retain the rest
  * of the map.
  */
-export function partsBetween<V, K extends string | number>(map: Sorted<V, K>, first: K, last: K): Parts<V, K> {
+export function subtreesBetween<V, K extends string | number>(map: Sorted<V, K>, first: K, last: K): Subtrees<V, K> {
   if (map.height === 0) return [map]
-  const children = map.values as Parts<V, K>
+  const children = map.values as Subtrees<V, K>
   const [from, to] = [childIndex(map.keys, first), childIndex(map.keys, last)]
-  if (from === to) return partsBetween(children[from]!, first, last)
+  if (from === to) return subtreesBetween(children[from]!, first, last)
   return [
-    ...partsBetween(children[from]!, first, last),
+    ...subtreesBetween(children[from]!, first, last),
     ...children.slice(from + 1, to),
-    ...partsBetween(children[to]!, first, last),
+    ...subtreesBetween(children[to]!, first, last),
   ]
 }

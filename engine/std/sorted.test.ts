@@ -23,16 +23,16 @@ test('a sorted map agrees with a native map, and old versions stay as they were'
     fc.property(fc.array(step, { maxLength: 600 }), (steps) => {
       const native = new Map<number, number>()
       let map: Sorted<number, number> = emptySorted()
-      const kept: [Sorted<number, number>, [number, number][]][] = []
+      const versions: [Sorted<number, number>, [number, number][]][] = []
       for (const [at, { key, value }] of steps.entries()) {
         map = value === undefined ? deleteSorted(map, key) : setSorted(map, key, value)
         if (value === undefined) native.delete(key)
         else native.set(key, value)
-        if (at % 50 === 0) kept.push([map, [...native].sort(([a], [b]) => a - b)])
+        if (at % 50 === 0) versions.push([map, [...native].sort(([a], [b]) => a - b)])
         expect(getSorted(map, key)).toBe(value)
       }
-      kept.push([map, [...native].sort(([a], [b]) => a - b)])
-      for (const [version, entries] of kept) {
+      versions.push([map, [...native].sort(([a], [b]) => a - b)])
+      for (const [version, entries] of versions) {
         expect(sortedEntries(version)).toEqual(entries)
         expect(sortedSize(version)).toBe(entries.length)
         expect(firstSorted(version)).toEqual(entries[0])

@@ -24,9 +24,9 @@ export type Sorted<V, K extends string | number = string> = Leaf<K, V> | Branch<
 
 const FANOUT = 32
 
-const NOTHING: readonly never[] = []
+const EMPTY_ARRAY: readonly never[] = []
 
-const EMPTY: Leaf<never, never> = { height: 0, size: 0, keys: NOTHING, values: NOTHING }
+const EMPTY: Leaf<never, never> = { height: 0, size: 0, keys: EMPTY_ARRAY, values: EMPTY_ARRAY }
 
 export const emptySorted = <V, K extends string | number = string>(): Sorted<V, K> => EMPTY as Sorted<V, K>
 
@@ -36,7 +36,7 @@ export const sortedSize = <V, K extends string | number>(map: Sorted<V, K>): num
  * The index of the first key that is not less than `key`. Duplicated for strings and numbers so that V8 keeps the
  * comparison monomorphic.
  */
-function lowerText(keys: readonly string[], key: string): number {
+function lowerBoundOfString(keys: readonly string[], key: string): number {
   let low = 0
   let high = keys.length
   while (low < high) {
@@ -47,7 +47,7 @@ function lowerText(keys: readonly string[], key: string): number {
   return low
 }
 
-function lowerNumber(keys: readonly number[], key: number): number {
+function lowerBoundOfNumber(keys: readonly number[], key: number): number {
   let low = 0
   let high = keys.length
   while (low < high) {
@@ -59,7 +59,9 @@ function lowerNumber(keys: readonly number[], key: number): number {
 }
 
 const lowerBound = <K extends string | number>(keys: readonly K[], key: K): number =>
-  typeof key === 'string' ? lowerText(keys as readonly string[], key) : lowerNumber(keys as readonly number[], key)
+  typeof key === 'string'
+    ? lowerBoundOfString(keys as readonly string[], key)
+    : lowerBoundOfNumber(keys as readonly number[], key)
 
 /** The index of the child that covers `key`. */
 export function childIndex<K extends string | number>(keys: readonly K[], key: K): number {
@@ -70,10 +72,10 @@ export function childIndex<K extends string | number>(keys: readonly K[], key: K
 export const isLeaf = <V, K extends string | number>(node: Sorted<V, K>): node is Leaf<K, V> => node.height === 0
 
 /** An upper bound on the height of any real map. */
-const HIGHEST = 12
+const MAX_HEIGHT = 12
 
 /** The search path to a key: the slot in each node, by height. */
-interface Way {
+interface SearchPath {
   map: unknown
   key: string | number
   readonly slots: Uint8Array
@@ -83,9 +85,12 @@ interface Way {
  * Recent search paths, hashed by map size. A lookup is usually followed by a write of the same key, which reuses the
  * path.
  */
-const ways = Array.from({ length: 16 }, (): Way => ({ map: undefined, key: '', slots: new Uint8Array(HIGHEST) }))
+const recentPaths = Array.from(
+  { length: 16 },
+  (): SearchPath => ({ map: undefined, key: '', slots: new Uint8Array(MAX_HEIGHT) }),
+)
 
-const wayIn = ({ size }: Sorted<unknown, string | number>): Way => ways[size & 15]!
+const cachedPathFor = ({ size }: Sorted<unknown, string | number>): SearchPath => recentPaths[size & 15]!
 
 /** The second result of `leafFor`: the key's slot or insertion point in the leaf. */
 let slot = 0
@@ -96,18 +101,18 @@ function leafFor<V, K extends string | number>(map: Sorted<V, K>, key: K): Leaf<
     slot = lowerBound(map.keys, key)
     return map
   }
-  const way = wayIn(map)
-  const { slots } = way
-  const isKnown = way.map === map && way.key === key
+  const path = cachedPathFor(map)
+  const { slots } = path
+  const isCached = path.map === map && path.key === key
   let node: Sorted<V, K> = map
   while (!isLeaf(node)) {
-    if (!isKnown) slots[node.height] = childIndex(node.keys, key)
+    if (!isCached) slots[node.height] = childIndex(node.keys, key)
     node = node.values[slots[node.height]!]!
   }
-  if (!isKnown) {
+  if (!isCached) {
     slots[0] = lowerBound(node.keys, key)
-    way.map = map
-    way.key = key
+    path.map = map
+    path.key = key
   }
   slot = slots[0]!
   return node
@@ -119,26 +124,26 @@ export function getSorted<V, K extends string | number>(map: Sorted<V, K>, key: 
 }
 
 /** For each name, the key array that was last searched and the slot in it; -1 if absent. */
-const lastPlaces = new Map<string, { keys: readonly string[]; slot: number }>()
+const lastSlots = new Map<string, { keys: readonly string[]; slot: number }>()
 
-function lookFor(keys: readonly string[], name: string) {
-  const place = { keys, slot: keys.indexOf(name) }
-  lastPlaces.set(name, place)
-  return place
+function findSlot(keys: readonly string[], name: string) {
+  const position = { keys, slot: keys.indexOf(name) }
+  lastSlots.set(name, position)
+  return position
 }
 
 /** Like `getSorted`, cached for hot names in small maps whose keys rarely change, such as resources and clients. */
 export function getNamed<V>(map: Sorted<V>, name: string): V | undefined {
   if (!isLeaf(map)) return getSorted(map, name)
-  const last = lastPlaces.get(name)
-  const { slot } = last?.keys === map.keys ? last : lookFor(map.keys, name)
+  const last = lastSlots.get(name)
+  const { slot } = last?.keys === map.keys ? last : findSlot(map.keys, name)
   return slot < 0 ? undefined : map.values[slot]
 }
 
 /** Returns the map's own copy of a key, to intern equal strings. */
 export function keyInSorted<V, K extends string | number>(map: Sorted<V, K>, key: K): K {
-  const known = leafFor(map, key).keys[slot]
-  return known === key ? known : key
+  const stored = leafFor(map, key).keys[slot]
+  return stored === key ? stored : key
 }
 
 export const hasSorted = <V, K extends string | number>(map: Sorted<V, K>, key: K): boolean =>
@@ -199,7 +204,7 @@ function leafAfter<V, K extends string | number>(
 }
 
 /** Splits a node in two under a new parent. */
-function halved<V, K extends string | number>(node: Sorted<V, K>, at: number): Sorted<V, K> {
+function splitNode<V, K extends string | number>(node: Sorted<V, K>, at: number): Sorted<V, K> {
   const part = (from: number, to?: number): Sorted<V, K> =>
     isLeaf(node)
       ? leafAfter(node, (list) => list.slice(from, to))
@@ -209,8 +214,8 @@ function halved<V, K extends string | number>(node: Sorted<V, K>, at: number): S
 }
 
 /** Splits a node that overflowed at `index`. An append leaves the left node full, so ascending keys waste no space. */
-const fitting = <V, K extends string | number>(node: Sorted<V, K>, index: number): Sorted<V, K> =>
-  node.keys.length <= FANOUT ? node : halved(node, index === FANOUT ? FANOUT : FANOUT >> 1)
+const splitIfFull = <V, K extends string | number>(node: Sorted<V, K>, index: number): Sorted<V, K> =>
+  node.keys.length <= FANOUT ? node : splitNode(node, index === FANOUT ? FANOUT : FANOUT >> 1)
 
 function leafWith<V, K extends string | number>(node: Leaf<K, V>, index: number, key: K, value: V): Sorted<V, K> {
   const { keys, values } = node
@@ -218,7 +223,7 @@ function leafWith<V, K extends string | number>(node: Leaf<K, V>, index: number,
     return values[index] === value ? node : leaf(keys, replaced(values, index, value))
   const more = inserted(keys, index, key)
   const isSet = keys === (values as unknown) && key === (value as unknown)
-  return fitting(
+  return splitIfFull(
     leaf(more, isSet ? (more as readonly unknown[] as readonly V[]) : inserted(values, index, value)),
     index,
   )
@@ -237,19 +242,19 @@ function branchWith<V, K extends string | number>(
   if (after.height < height) return branch(height, now, lowered, replaced(values, index, after))
   const [left, right] = after.values as readonly Sorted<V, K>[]
   const children = inserted(replaced(values, index, left!), index + 1, right!)
-  return fitting(branch(height, now, inserted(lowered, index + 1, right!.keys[0]!), children), index + 1)
+  return splitIfFull(branch(height, now, inserted(lowered, index + 1, right!.keys[0]!), children), index + 1)
 }
 
 /** Replaces the leaf at the end of a search path. */
 function withLeaf<V, K extends string | number>(
   node: Sorted<V, K>,
-  way: Way,
+  path: SearchPath,
   key: K,
   leaf: Sorted<V, K>,
 ): Sorted<V, K> {
   if (isLeaf(node)) return leaf
-  const index = way.slots[node.height]!
-  return branchWith(node, index, key, withLeaf(node.values[index]!, way, key, leaf))
+  const index = path.slots[node.height]!
+  return branchWith(node, index, key, withLeaf(node.values[index]!, path, key, leaf))
 }
 
 /** Sets `key` to `value`. Returns the same map if nothing changes. */
@@ -258,9 +263,9 @@ export function setSorted<V, K extends string | number>(map: Sorted<V, K>, key: 
   const after = leafWith(before, slot, key, value)
   if (before === map) return after
   if (after === before) return map
-  const way = wayIn(map)
-  const next = withLeaf(map, way, key, after)
-  if (next.size === map.size) way.map = next
+  const path = cachedPathFor(map)
+  const next = withLeaf(map, path, key, after)
+  if (next.size === map.size) path.map = next
   return next
 }
 
@@ -270,7 +275,7 @@ export function deleteSorted<V, K extends string | number>(map: Sorted<V, K>, ke
   if (before.keys[slot] !== key) return map
   if (map.size === 1) return emptySorted()
   const rest = leafAfter(before, (list) => removed(list, slot))
-  let node = withLeaf(map, wayIn(map), key, rest)
+  let node = withLeaf(map, cachedPathFor(map), key, rest)
   while (!isLeaf(node) && node.values.length === 1) node = node.values[0]!
   return node.size === 0 ? emptySorted() : node
 }

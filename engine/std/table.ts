@@ -20,7 +20,7 @@ export const DESCRIPTION_STYLE: TableStyle = { minimum: 0, padding: 2 }
 
 const widthOf = (text: string): number => {
   let width = 0
-  for (const _letter of text) width++
+  for (const _char of text) width++
   return width
 }
 
@@ -79,12 +79,12 @@ export const alignRows = (rows: readonly (readonly string[])[], style: TableStyl
   rows.length === 0 ? '' : alignText(`${rows.map((row) => row.join('\t')).join('\n')}\n`, style)
 
 /** Aligns rows that continue earlier output, so columns never shrink. Returns the text and the new widths. */
-export function alignRemembering(
+export function alignWithWidths(
   rows: readonly (readonly string[])[],
-  remembered: readonly number[],
+  previousWidths: readonly number[],
   { minimum, padding }: TableStyle = LIST_STYLE,
 ): readonly [text: string, widths: readonly number[]] {
-  const widths = [...remembered]
+  const widths = [...previousWidths]
   for (const row of rows)
     for (let column = 0; column < row.length - 1; column++)
       widths[column] = Math.max(minimum, widths[column] ?? 0, widthOf(row[column]!) + padding)

@@ -4,7 +4,7 @@
  *
  * Upstream: Go's time package (LoadLocation, Date)
  */
-import { rememberedByText } from './remembered.ts'
+import { memoizeByString } from './remembered.ts'
 import { hours, type Millis, seconds } from './time.ts'
 
 /** Returns how far the zone's clocks are ahead of UTC at a Unix time. */
@@ -39,7 +39,7 @@ const DAY = hours(24)
 
 /** Intl is slow, so the offset is looked up once for each day on which it does not change. */
 function zoneFrom(formatter: Intl.DateTimeFormat): TimeZone {
-  const atStartOf = rememberedByText((day) => offsetAt(formatter, Number(day) * DAY))
+  const atStartOf = memoizeByString((day) => offsetAt(formatter, Number(day) * DAY))
   return (unix) => {
     const day = Math.floor(unix / DAY)
     const offset = atStartOf(String(day))
@@ -47,7 +47,7 @@ function zoneFrom(formatter: Intl.DateTimeFormat): TimeZone {
   }
 }
 
-const lookUp = rememberedByText((name): { readonly zone: TimeZone | undefined } => {
+const lookUp = memoizeByString((name): { readonly zone: TimeZone | undefined } => {
   const formatter = isIanaName(name) ? formatterFor(name) : undefined
   return { zone: formatter && zoneFrom(formatter) }
 })

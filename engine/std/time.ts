@@ -2,7 +2,7 @@
  * Virtual time, in whole milliseconds since `EPOCH`, and its conversion to the API's timestamp formats. The engine
  * never reads a real clock.
  */
-import { rememberedByText } from './remembered.ts'
+import { memoizeByString } from './remembered.ts'
 
 export type Millis = number
 
@@ -43,7 +43,7 @@ function clockOf(unix: Millis): string {
 }
 
 /** A cache of recent timestamps, by second. */
-const latest = Array.from({ length: 16 }, () => ({ second: Number.NaN, text: '' }))
+const cache = Array.from({ length: 16 }, () => ({ second: Number.NaN, text: '' }))
 
 /**
  * Formats a Unix time as metav1.Time: `2026-01-05T09:00:00Z`. `join` yields a flat string, which compares faster than a
@@ -51,12 +51,12 @@ const latest = Array.from({ length: 16 }, () => ({ second: Number.NaN, text: '' 
  */
 export function unixTimestamp(unix: Millis): string {
   const second = Math.floor(unix / 1000)
-  const known = latest[second & 15]!
-  if (second !== known.second) {
-    known.text = [dateOf(unix), 'T', clockOf(unix), 'Z'].join('')
-    known.second = second
+  const cached = cache[second & 15]!
+  if (second !== cached.second) {
+    cached.text = [dateOf(unix), 'T', clockOf(unix), 'Z'].join('')
+    cached.second = second
   }
-  return known.text
+  return cached.text
 }
 
 /** Formats a virtual time as metav1.Time. */
@@ -84,7 +84,7 @@ const daysBefore = (year: number, month: number, day: number): number => {
 const RFC3339 = /^(\d{4})-(\d\d)-(\d\d)[Tt](\d\d):(\d\d):(\d\d)(?:\.(\d+))?(?:[Zz]|([+-])(\d\d):(\d\d))$/
 
 /** Returns NaN for invalid input. Memoized, because many objects share a timestamp. */
-const readUnix = rememberedByText((text: string): Millis => {
+const readUnix = memoizeByString((text: string): Millis => {
   const match = RFC3339.exec(text)
   if (!match) return Number.NaN
   const [, year, month, day, hour, minute, second, fraction, sign, offsetHours, offsetMinutes] = match

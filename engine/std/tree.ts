@@ -2,16 +2,16 @@
  * JSON values as they appear in manifests. Integers beyond double precision are bigints, so `-o yaml` prints them
  * exactly; they become plain numbers when sent to the API server.
  */
-export type Tree = null | boolean | number | bigint | string | readonly Tree[] | TreeMap
+export type JsonValue = null | boolean | number | bigint | string | readonly JsonValue[] | JsonObject
 
-export interface TreeMap {
-  readonly [key: string]: Tree
+export interface JsonObject {
+  readonly [key: string]: JsonValue
 }
 
-export const isMap = (value: unknown): value is TreeMap =>
+export const isMap = (value: unknown): value is JsonObject =>
   typeof value === 'object' && value !== null && !Array.isArray(value)
 
-export const isList = (value: unknown): value is readonly Tree[] => Array.isArray(value)
+export const isList = (value: unknown): value is readonly JsonValue[] => Array.isArray(value)
 
 const compareText = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0)
 
@@ -19,51 +19,55 @@ const compareText = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 
 export const sortedKeysOf = (map: object): string[] => Object.keys(map).sort(compareText)
 
 /** Sorts all keys recursively, as an unstructured object is printed. */
-export function sortedTree(value: Tree): Tree {
-  if (isList(value)) return value.map(sortedTree)
+export function withSortedKeys(value: JsonValue): JsonValue {
+  if (isList(value)) return value.map(withSortedKeys)
   if (!isMap(value)) return value
-  return Object.fromEntries(sortedKeysOf(value).map((key) => [key, sortedTree(value[key]!)]))
+  return Object.fromEntries(sortedKeysOf(value).map((key) => [key, withSortedKeys(value[key]!)]))
 }
 
 /** Converts bigints to the nearest double. */
-export function plainTree(value: Tree): Exclude<Tree, bigint> {
+export function toPlainJson(value: JsonValue): Exclude<JsonValue, bigint> {
   if (typeof value === 'bigint') return Number(value)
-  if (isList(value)) return value.map(plainTree)
+  if (isList(value)) return value.map(toPlainJson)
   if (!isMap(value)) return value
-  return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, plainTree(item)]))
+  return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, toPlainJson(item)]))
 }
 
 /** The value at a path, or undefined. */
-export function treeAt(value: unknown, ...path: readonly (string | number)[]): Tree | undefined {
-  let here = value
+export function jsonAtPath(value: unknown, ...path: readonly (string | number)[]): JsonValue | undefined {
+  let current = value
   for (const step of path) {
-    if (typeof here !== 'object' || here === null) return undefined
-    here = (here as Record<string | number, unknown>)[step]
+    if (typeof current !== 'object' || current === null) return undefined
+    current = (current as Record<string | number, unknown>)[step]
   }
-  return here as Tree | undefined
+  return current as JsonValue | undefined
 }
 
 /** Sets the value at a path, creating missing objects. */
-export function withTreeAt(value: Tree | undefined, path: readonly (string | number)[], leaf: Tree): Tree {
+export function withJsonAtPath(
+  value: JsonValue | undefined,
+  path: readonly (string | number)[],
+  leaf: JsonValue,
+): JsonValue {
   const [step, ...rest] = path
   if (step === undefined) return leaf
-  if (isList(value)) return value.map((item, index) => (index === step ? withTreeAt(item, rest, leaf) : item))
+  if (isList(value)) return value.map((item, index) => (index === step ? withJsonAtPath(item, rest, leaf) : item))
   const map = isMap(value) ? value : {}
-  return { ...map, [step]: withTreeAt(map[step], rest, leaf) }
+  return { ...map, [step]: withJsonAtPath(map[step], rest, leaf) }
 }
 
-export function withoutKey(map: TreeMap, key: string): TreeMap {
+export function withoutKey(map: JsonObject, key: string): JsonObject {
   if (!(key in map)) return map
   const { [key]: _dropped, ...rest } = map
   return rest
 }
 
-export function sameTree(a: Tree | undefined, b: Tree | undefined): boolean {
+export function jsonEquals(a: JsonValue | undefined, b: JsonValue | undefined): boolean {
   if (a === b) return true
-  if (isList(a)) return isList(b) && a.length === b.length && a.every((item, index) => sameTree(item, b[index]))
+  if (isList(a)) return isList(b) && a.length === b.length && a.every((item, index) => jsonEquals(item, b[index]))
   if (!isMap(a) || !isMap(b)) return typeof a !== typeof b && isNumber(a) && isNumber(b) && Number(a) === Number(b)
   const keys = Object.keys(a)
-  return keys.length === Object.keys(b).length && keys.every((key) => key in b && sameTree(a[key], b[key]))
+  return keys.length === Object.keys(b).length && keys.every((key) => key in b && jsonEquals(a[key], b[key]))
 }
 
-const isNumber = (value: Tree | undefined): boolean => typeof value === 'number' || typeof value === 'bigint'
+const isNumber = (value: JsonValue | undefined): boolean => typeof value === 'number' || typeof value === 'bigint'

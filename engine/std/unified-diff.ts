@@ -15,16 +15,17 @@ interface Block {
 const POPULAR_LENGTH = 200
 
 /** The positions of each line in `b`, except popular lines. */
-function placesOf(b: Lines): ReadonlyMap<string, readonly number[]> {
-  const places = new Map<string, number[]>()
+function indexLines(b: Lines): ReadonlyMap<string, readonly number[]> {
+  const positions = new Map<string, number[]>()
   for (const [index, line] of b.entries()) {
-    const before = places.get(line)
+    const before = positions.get(line)
     if (before) before.push(index)
-    else places.set(line, [index])
+    else positions.set(line, [index])
   }
-  const most = Math.floor(b.length / 100) + 1
-  if (b.length >= POPULAR_LENGTH) for (const [line, indexes] of places) if (indexes.length > most) places.delete(line)
-  return places
+  const maxCount = Math.floor(b.length / 100) + 1
+  if (b.length >= POPULAR_LENGTH)
+    for (const [line, indexes] of positions) if (indexes.length > maxCount) positions.delete(line)
+  return positions
 }
 
 interface Range {
@@ -35,16 +36,16 @@ interface Range {
 }
 
 /** The longest matching block; the earliest one wins a tie. */
-function longestRun(
+function findLongestMatch(
   a: Lines,
-  places: ReadonlyMap<string, readonly number[]>,
+  positions: ReadonlyMap<string, readonly number[]>,
   { aLow, aHigh, bLow, bHigh }: Range,
 ): Block {
   let best: Block = { a: aLow, b: bLow, size: 0 }
   let lengths = new Map<number, number>()
   for (let i = aLow; i < aHigh; i++) {
     const next = new Map<number, number>()
-    for (const j of places.get(a[i]!) ?? []) {
+    for (const j of positions.get(a[i]!) ?? []) {
       if (j < bLow) continue
       if (j >= bHigh) break
       const size = (lengths.get(j - 1) ?? 0) + 1
@@ -57,7 +58,7 @@ function longestRun(
 }
 
 /** Extends a block over adjacent equal lines that are not anchors. */
-function grown(a: Lines, b: Lines, { aLow, aHigh, bLow, bHigh }: Range, run: Block): Block {
+function extendMatch(a: Lines, b: Lines, { aLow, aHigh, bLow, bHigh }: Range, run: Block): Block {
   let { a: start, b: other, size } = run
   while (start > aLow && other > bLow && a[start - 1] === b[other - 1]) {
     start--
@@ -69,10 +70,10 @@ function grown(a: Lines, b: Lines, { aLow, aHigh, bLow, bHigh }: Range, run: Blo
 }
 
 function matchingBlocks(a: Lines, b: Lines): readonly Block[] {
-  const places = placesOf(b)
+  const positions = indexLines(b)
   const blocks: Block[] = []
   const visit = (range: Range): void => {
-    const block = grown(a, b, range, longestRun(a, places, range))
+    const block = extendMatch(a, b, range, findLongestMatch(a, positions, range))
     if (block.size === 0) return
     if (range.aLow < block.a && range.bLow < block.b) visit({ ...range, aHigh: block.a, bHigh: block.b })
     blocks.push(block)
@@ -100,11 +101,11 @@ function changesOf(a: Lines, b: Lines): readonly Change[] {
     push(block.a, block.b, false)
     push(block.a + block.size, block.b + block.size, true)
   }
-  return merged(changes)
+  return mergeEqualRanges(changes)
 }
 
 /** Merges adjacent equal ranges. */
-function merged(changes: readonly Change[]): readonly Change[] {
+function mergeEqualRanges(changes: readonly Change[]): readonly Change[] {
   const result: Change[] = []
   for (const change of changes) {
     const last = result.at(-1)

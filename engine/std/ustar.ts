@@ -53,9 +53,10 @@ export function membersOf(archive: string): readonly Member[] {
 }
 
 /** Converts bytes to a binary string. */
-export const lettersFor = (bytes: readonly number[]): string => bytes.map((byte) => String.fromCharCode(byte)).join('')
+export const binaryStringOf = (bytes: readonly number[]): string =>
+  bytes.map((byte) => String.fromCharCode(byte)).join('')
 
-export const bytesIn = (text: string): number[] => Array.from(text, (letter) => letter.charCodeAt(0))
+export const bytesIn = (text: string): number[] => Array.from(text, (char) => char.charCodeAt(0))
 
 const octal = (value: number, width: number): string => `${value.toString(8).padStart(width - 1, '0')}\0`
 
@@ -70,7 +71,7 @@ function headerOf(name: string, mode: number, size: number, kind: string): strin
 
 /** Encodes a text file as an archive member. */
 export function fileMember(name: string, mode: number, text: string): string {
-  const bytes = lettersFor(utf8Bytes(text))
+  const bytes = binaryStringOf(utf8Bytes(text))
   return headerOf(name, mode, bytes.length, FILE) + padded(bytes, blocksFor(bytes.length))
 }
 

@@ -4,7 +4,7 @@
  *
  * Upstream: sigs.k8s.io/yaml over go.yaml.in/yaml/v2
  */
-import type { Tree } from './tree.ts'
+import type { JsonValue } from './tree.ts'
 import { type DuplicateKey, decodeDocument } from './yaml/decode.ts'
 import { parseJsonStream } from './yaml/json-stream.ts'
 import { type ParsedDocument, parseDocument } from './yaml/parser.ts'
@@ -19,7 +19,7 @@ const MEBIBYTE = 1024 * 1024
 /** Larger documents are rejected before they are parsed. */
 export const YAML_LIMIT = 8 * MEBIBYTE
 
-export type YamlResult = { readonly ok: true; readonly value: Tree; readonly empty: boolean } | YamlFailure
+export type YamlResult = { readonly ok: true; readonly value: JsonValue; readonly empty: boolean } | YamlFailure
 
 export interface YamlReading {
   /** Read as kustomize does: `yes`, `no`, `on`, `off`, `y` and `n` are strings, and `<<` never overwrites a key. */

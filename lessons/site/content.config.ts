@@ -24,7 +24,7 @@ const stage = z.object({
   free: z.boolean().default(false),
 })
 
-const ours = z.object({
+const frontMatter = z.object({
   stage: stage.optional(),
   /** The lesson's number in the curriculum. */
   lesson: z.number().optional(),
@@ -42,6 +42,6 @@ export const collections = {
       pattern: ['[0-9]*/*/*.mdx', 'exams/*/*.mdx', 'pages/*/*.mdx'],
       generateId: ({ entry }) => pageId(entry),
     }),
-    schema: docsSchema({ extend: ours }),
+    schema: docsSchema({ extend: frontMatter }),
   }),
 }

@@ -2,22 +2,22 @@
 
 import type { Field, FieldType, ObjectType, Schema, ServedKind } from '../../engine/api/schema.ts'
 import type { GeneratedSchema, GeneratedTypes } from '../../engine/api/schema-table.ts'
-import { type Home, SCALARS, typeFromLine } from '../../engine/api/schema-text.ts'
+import { type GroupVersionContext, SCALARS, typeFromLine } from '../../engine/api/schema-text.ts'
 import { partsOf } from './names.ts'
 
 const CODES = Object.fromEntries(Object.entries(SCALARS).map(([code, scalar]) => [scalar, code]))
 
-const shortGo = (go: string, { version }: Home): string =>
+const shortGo = (go: string, { version }: GroupVersionContext): string =>
   go.startsWith(`${version}.`) && !/[[{]/.test(go) ? go.slice(version.length + 1) : go
 
 /** Types of the same table are written without group and version. */
-function codeOf(type: string, { groupVersion }: Home): string {
+function codeOf(type: string, { groupVersion }: GroupVersionContext): string {
   return type.startsWith(`${groupVersion}.`) ? type.slice(groupVersion.length + 1) : type
 }
 
 function typeWord(
   is: FieldType,
-  home: Home,
+  home: GroupVersionContext,
   names: readonly string[] = [],
 ): readonly [code: string, names: readonly string[]] {
   if ('type' in is) return [codeOf(is.type, home), names]
@@ -40,7 +40,7 @@ const patchMark = ({ patch, patchKey }: Field): string =>
   (patch?.includes('merge') ? `~${patchKey ?? ''}` : '') +
   (patch === 'replace' ? '%%' : patch?.includes('retainKeys') ? '%' : '')
 
-function fieldWord(name: string, field: Field, before: number, home: Home): string {
+function fieldWord(name: string, field: Field, before: number, home: GroupVersionContext): string {
   const [code, names] = typeWord(field.is, home)
   const go = names
     .map((word) => `=${word}`)
@@ -51,7 +51,7 @@ function fieldWord(name: string, field: Field, before: number, home: Home): stri
   return `${name}${marksOf(field)}${code === 's' ? '' : `:${code}`}${go}${listMark(field)}${patchMark(field)}${field.atomic ? '&' : ''}${number}${value}`
 }
 
-export function typeLine({ goName, atomic, fields }: ObjectType, home: Home): string {
+export function typeLine({ goName, atomic, fields }: ObjectType, home: GroupVersionContext): string {
   const words = [goName + (atomic ? '&' : '')]
   let before = 0
   let embedded = ''
@@ -73,14 +73,14 @@ function enumsIn(is: FieldType, found: Map<string, readonly string[]>): void {
   }
 }
 
-function homeOf(groupVersion: string, types: readonly ObjectType[]): Home {
+function homeOf(groupVersion: string, types: readonly ObjectType[]): GroupVersionContext {
   const found = new Map<string, readonly string[]>()
   for (const { fields } of types) for (const { is } of Object.values(fields)) enumsIn(is, found)
   return { groupVersion, version: groupVersion.split('.')[1]!, enums: Object.fromEntries([...found].sort()) }
 }
 
 /** What is written must read back as the same. */
-function checkedLine(type: ObjectType, home: Home): string {
+function checkedLine(type: ObjectType, home: GroupVersionContext): string {
   const line = typeLine(type, home)
   const [wanted, got] = [type, typeFromLine(line, home)].map((value) => JSON.stringify(sorted(value)))
   if (wanted !== got) throw new Error(`does not read back: ${line}\n${wanted}\n${got}`)

@@ -8,8 +8,8 @@
  */
 import { tuneV8 } from '../../cli/tune-v8.ts'
 import { PROPERTIES } from '../../engine/check/properties/cluster.ts'
-import { watchlist } from '../../engine/check/properties/property.ts'
-import { actWatched, beginWatch, runWatched } from '../../engine/check/properties/watch.ts'
+import { indexProperties } from '../../engine/check/properties/property.ts'
+import { actMonitored, runMonitored, startMonitoring } from '../../engine/check/properties/watch.ts'
 import type { Fact } from '../../engine/cluster/fact.ts'
 import { newCluster, nodes } from '../../engine/cluster/presets/cluster.ts'
 import { run, settle } from '../../engine/cluster/run.ts'
@@ -39,14 +39,14 @@ function begin(): World {
 }
 
 tuneV8()
-const list = watchlist(PROPERTIES)
+const list = indexProperties(PROPERTIES)
 const prepared = begin()
 
 /** One run; tells how many facts happened. */
 function play(seed: number): number {
-  const start = beginWatch({ ...prepared, seed })
-  const struck = actWatched(list, start, DEEDS[seed % DEEDS.length]!)
-  const { facts, broken } = runWatched(list, struck, Number.MAX_SAFE_INTEGER, FACTS_PER_RUN - 1)
+  const start = startMonitoring({ ...prepared, seed })
+  const struck = actMonitored(list, start, DEEDS[seed % DEEDS.length]!)
+  const { facts, broken } = runMonitored(list, struck, Number.MAX_SAFE_INTEGER, FACTS_PER_RUN - 1)
   if (broken.length > 0) throw new Error(`seed ${seed}: ${JSON.stringify(broken[0])}`)
   return facts
 }

@@ -1,6 +1,6 @@
 /** What the benchmarks share: a cluster is asked for Deployments, and runs until all their Pods are ready. */
 import { type Key, type KubeObject, keyOf } from '../../engine/api/object.ts'
-import { announce } from '../../engine/cluster/announce.ts'
+import { dispatchWatchEvents } from '../../engine/cluster/announce.ts'
 import { step } from '../../engine/cluster/run.ts'
 import { send } from '../../engine/cluster/send.ts'
 import { storeOf, type World } from '../../engine/cluster/world.ts'
@@ -50,7 +50,7 @@ export function create(world: World, resource: string, namespace: string | undef
     user: ADMINISTRATOR,
   })
   if (response.code !== 201) throw new Error(JSON.stringify(response.body))
-  return announce(world, next)
+  return dispatchWatchEvents(world, next)
 }
 
 type Replicated = KubeObject & {

@@ -8,9 +8,9 @@ import { readdirSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import { build } from 'esbuild'
-import { beginningOf } from '../../lessons/site/worker/beginnings.ts'
-import { frameOf, nothingSent } from '../../lessons/site/worker/frames.ts'
-import { beginSession, enter, passUntilQuiet } from '../../lessons/site/worker/session.ts'
+import { initialWorldOf } from '../../lessons/site/worker/beginnings.ts'
+import { frameOf, initialSentState } from '../../lessons/site/worker/frames.ts'
+import { advanceUntilIdle, beginSession, enter } from '../../lessons/site/worker/session.ts'
 import { withParts } from '../world/with-parts.ts'
 import { tell } from './scene.ts'
 
@@ -19,10 +19,10 @@ const PRESET = 'three-nodes'
 
 /** Does what the worker does when a lesson opens and the reader enters a command. */
 function answerFirstCommand(): void {
-  const world = beginningOf(PRESET, 1)
+  const world = initialWorldOf(PRESET, 1)
   if (!world) throw new Error(`there is no preset "${PRESET}"`)
-  const session = passUntilQuiet(enter(beginSession(PRESET, 1, world), ['kubectl get nodes']), () => false)
-  const [frame] = frameOf(session, nothingSent(0), true)
+  const session = advanceUntilIdle(enter(beginSession(PRESET, 1, world), ['kubectl get nodes']), () => false)
+  const [frame] = frameOf(session, initialSentState(0), true)
   if (!JSON.stringify(frame).includes('ROLES')) throw new Error('kubectl get nodes printed no table')
 }
 

@@ -3,7 +3,7 @@ import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { inOrder } from '../../lessons/site/page/exam.ts'
+import { shuffleQuestions } from '../../lessons/site/page/exam.ts'
 import { command, type Site, seriousViolations, startSite, waitForPrompt } from './site.ts'
 
 let site: Site
@@ -20,7 +20,7 @@ const QUESTIONS = readdirSync(join(import.meta.dirname, '../../exercises/13-cka'
 
 /** The button that leads to a question in the first run. */
 const numberOf = (page: Page, name: string) =>
-  page.locator('.question-list button').nth(inOrder(QUESTIONS, 1).findIndex(({ id }) => id === `cka/${name}`))
+  page.locator('.question-list button').nth(shuffleQuestions(QUESTIONS, 1).findIndex(({ id }) => id === `cka/${name}`))
 
 test('an exam is taken, left alone, gone on with, and marked', async () => {
   const { page, complaints } = await site.open('/exams/cka/')

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { afterAll, expect, test, vi } from 'vitest'
 import { readShared } from '../../engine/cluster/history.ts'
-import { keptRun } from '../../lessons/site/page/exam.ts'
+import { loadRun } from '../../lessons/site/page/exam.ts'
 import { progressIn } from '../../lessons/site/page/progress.ts'
 
 const stored: Record<string, Record<string, string>> = JSON.parse(
@@ -21,7 +21,7 @@ test('course progress', () => {
 
 test('an exam in progress', () => {
   const questions = [{ id: 'cka/tide-table', points: 4, domain: 'workloads' }]
-  expect(keptRun('cka', questions)).toMatchObject({ seed: 1, open: 'cka/tide-table', over: false })
+  expect(loadRun('cka', questions)).toMatchObject({ seed: 1, open: 'cka/tide-table', over: false })
 })
 
 test('a terminal session', () => {

@@ -8,7 +8,7 @@ import { presetWorld } from '../../engine/cluster/presets/named.ts'
 import { terminalOf } from '../../engine/cluster/world.ts'
 import { clusterFrom, loadWorld, minutes, type World } from '../../engine/index.ts'
 import { sortedValues } from '../../engine/std/sorted.ts'
-import { linkedIn } from '../../lessons/site/page/link.ts'
+import { sessionInUrl } from '../../lessons/site/page/link.ts'
 
 const fixture = (name: string) => readFileSync(new URL(`./testdata/${name}`, import.meta.url))
 
@@ -26,7 +26,7 @@ test.each(entriesOf('world-1-pods.json'))('a %s world of format 1 opens and runs
 })
 
 test.each(entriesOf('share-links-1.json'))('a %s link of version 1 replays', async (_preset, link) => {
-  const shared = readShared((await linkedIn(String(link)))!) as Shared
+  const shared = readShared((await sessionInUrl(String(link)))!) as Shared
   const { world } = openShared(shared, presetWorld(shared.preset, shared.seed)!)
   const printed = sortedValues(terminalOf(world, 'main').printed).map(({ text }) => text)
   expect(printed.join('')).toMatch(/pod "shop-\S+" deleted/)
@@ -34,7 +34,7 @@ test.each(entriesOf('share-links-1.json'))('a %s link of version 1 replays', asy
 
 test('a link replays although this release counts more facts than the one that wrote it', async () => {
   const [, link] = entriesOf('share-links-1.json')[0]!
-  const shared = readShared((await linkedIn(String(link)))!) as Shared
+  const shared = readShared((await sessionInUrl(String(link)))!) as Shared
   const fewer = shared.deeds.map((deed, index) => ({ ...deed, happened: deed.happened - 20 * (index + 1) }))
   const podsAfter = (record: Shared) =>
     clusterFrom(openShared(record, presetWorld(record.preset, record.seed)!).world).run('kubectl get pods').out

@@ -6,11 +6,11 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { bringDescriptions } from '../../cli/descriptions.ts'
 import type { IncludeObject } from '../../engine/api/table.ts'
-import type { WebhookQuestion } from '../../engine/apiserver/admission/policies/webhooks.ts'
-import type { Form } from '../../engine/apiserver/http/accept.ts'
+import type { WebhookCall } from '../../engine/apiserver/admission/policies/webhooks.ts'
+import type { ResponseFormat } from '../../engine/apiserver/http/accept.ts'
 import type { HttpRequest, HttpResponse } from '../../engine/apiserver/http/message.ts'
-import { representEvents } from '../../engine/apiserver/http/represent-event.ts'
-import { type Door, serveHttp } from '../../engine/apiserver/http/serve-http.ts'
+import { transformWatchEvents } from '../../engine/apiserver/http/represent-event.ts'
+import { type Connection, serveHttp } from '../../engine/apiserver/http/serve-http.ts'
 import type { User } from '../../engine/apiserver/request.ts'
 import { nextEvents, type Watch } from '../../engine/apiserver/watch.ts'
 import type { ApiWorld, Surroundings } from './api-world.ts'
@@ -81,11 +81,11 @@ const USERS: Readonly<Record<string, User>> = {
   bob: { name: 'bob', uid: 'u2', groups: [''] },
 }
 
-const NOBODY: Door = { tokens: () => undefined }
+const NOBODY: Connection = { tokens: () => undefined }
 
 interface OpenWatch {
   readonly watch: Watch
-  readonly form: Form
+  readonly form: ResponseFormat
   readonly include: IncludeObject | undefined
   /** What came since the conversation last looked. */
   readonly told: readonly unknown[]
@@ -117,7 +117,7 @@ interface Play {
 
 const given = <T>(key: string, value: T | undefined): Record<string, T> => (value === undefined ? {} : { [key]: value })
 
-function doorFor(as: RecordedRequest['as'], play: Play): readonly [Door, Record<string, string>] {
+function doorFor(as: RecordedRequest['as'], play: Play): readonly [Connection, Record<string, string>] {
   if (as === 'anonymous') return [NOBODY, {}]
   if (as === undefined || typeof as === 'string') return [{ ...NOBODY, user: USERS[as ?? 'admin']! }, {}]
   if (as.token !== undefined) return [NOBODY, { authorization: `Bearer ${substituted(as.token, play.bindings)}` }]
@@ -294,8 +294,8 @@ function matchResponse(expected: RecordedResponse, actual: HttpResponse, binding
 const call =
   ({ received }: Play) =>
   (service: string, question: unknown): unknown =>
-    service === 'webhook' && (question as WebhookQuestion).url.startsWith('https://webhook.example/')
-      ? askWebhook(question as WebhookQuestion, received)
+    service === 'webhook' && (question as WebhookCall).url.startsWith('https://webhook.example/')
+      ? askWebhook(question as WebhookCall, received)
       : undefined
 
 const at = (play: Play) => ({ now: play.now, draw: play.world.draw, call: call(play) })
@@ -322,7 +322,7 @@ function send(play: Play, request: RecordedRequest): HttpResponse {
 /** Whatever a watch has to tell now, in the form it was asked for. */
 function listening(play: Play, open: OpenWatch): OpenWatch {
   const [watch, events] = nextEvents(open.watch, play.world.server.store, play.now)
-  const told = representEvents(events, open.watch, open.form, play.now, open.include)
+  const told = transformWatchEvents(events, open.watch, open.form, play.now, open.include)
   return { ...open, watch, told: [...open.told, ...told] }
 }
 

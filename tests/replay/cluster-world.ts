@@ -1,12 +1,12 @@
 /** A world for conversations with the API server in which the control plane works: controllers and scheduler, but no nodes. */
 import type { User } from '../../engine/apiserver/request.ts'
 import type { ApiServer } from '../../engine/apiserver/server.ts'
-import { announce } from '../../engine/cluster/announce.ts'
+import { dispatchWatchEvents } from '../../engine/cluster/announce.ts'
 import { newCluster } from '../../engine/cluster/presets/cluster.ts'
 import { run } from '../../engine/cluster/run.ts'
 import type { World } from '../../engine/cluster/world.ts'
 import { withoutHistory } from '../../engine/etcd/store.ts'
-import { drawing } from '../../engine/std/draw.ts'
+import { drawForSeed } from '../../engine/std/draw.ts'
 import type { ApiWorld, Surroundings } from './api-world.ts'
 import { prepared } from './api-world.ts'
 
@@ -23,9 +23,9 @@ function worldAs(world: World): ApiWorld {
   return {
     server: world.server,
     now: world.now,
-    draw: drawing(SEED),
+    draw: drawForSeed(SEED),
     tokens: (token) => TOKENS[token],
-    changed: (server: ApiServer) => worldAs(announce(world, { ...world, server })),
+    changed: (server: ApiServer) => worldAs(dispatchWatchEvents(world, { ...world, server })),
     advance: (until: number) => worldAs(run(world, Math.max(until, world.now))),
   }
 }

@@ -2,7 +2,7 @@
  * The webhook that the recorder ran beside the real cluster, with the same behaviours, chosen by the path. What it was asked is kept
  * until the conversation looks at it.
  */
-import type { WebhookQuestion } from '../../engine/apiserver/admission/policies/webhooks.ts'
+import type { WebhookCall } from '../../engine/apiserver/admission/policies/webhooks.ts'
 
 interface Review {
   readonly kind: string
@@ -75,7 +75,7 @@ const broken = (name: string, argument: string, { kind, apiVersion }: Review) =>
     'no-response': { code: 200, body: JSON.stringify({ kind, apiVersion }) },
   })[name]
 
-export function askWebhook({ url, timeoutSeconds, body }: WebhookQuestion, received: Received[]): unknown {
+export function askWebhook({ url, timeoutSeconds, body }: WebhookCall, received: Received[]): unknown {
   const { pathname, searchParams } = new URL(url)
   const [, name = '', argument = ''] = /^\/([^/]*)\/?(.*)$/.exec(pathname)!
   const review = JSON.parse(body) as Review

@@ -4,7 +4,7 @@
  * holds at most instants.
  */
 import type { Fact } from '../../engine/cluster/fact.ts'
-import { doNow, type History, passTime } from '../../engine/cluster/history.ts'
+import { advanceHistory, applyAction, type History } from '../../engine/cluster/history.ts'
 import { newCluster, nodes } from '../../engine/cluster/presets/cluster.ts'
 import { settle } from '../../engine/cluster/run.ts'
 import { newTerminal } from '../../engine/cluster/terminal/terminal.ts'
@@ -66,15 +66,15 @@ export function busyBeginning(seed: number): World {
 export function playBusy(history: History, batch = Number.POSITIVE_INFINITY, ends: Millis = BUSY_ENDS): History {
   const began = history.world.now
   const pass = (state: History, until: Millis): History => {
-    let next = passTime(state, until, batch)
+    let next = advanceHistory(state, until, batch)
     for (let before = state; next.world.happened > before.world.happened; ) {
       before = next
-      next = passTime(next, until, batch)
+      next = advanceHistory(next, until, batch)
     }
     return next
   }
   const deeds = BUSY.filter(([at]) => at <= ends)
-  const played = deeds.reduce((state, [at, fact]) => doNow(pass(state, began + at), fact), history)
+  const played = deeds.reduce((state, [at, fact]) => applyAction(pass(state, began + at), fact), history)
   return pass(played, began + ends)
 }
 

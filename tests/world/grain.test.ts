@@ -1,9 +1,9 @@
 /** In a large cluster like things happen together. That must not let anybody do more, or less, than he may. */
 import { expect, test } from 'vitest'
 import { PROPERTIES } from '../../engine/check/properties/cluster.ts'
-import { eachStep, watchlist } from '../../engine/check/properties/property.ts'
-import { beginWatch, notYet, runWatched } from '../../engine/check/properties/watch.ts'
-import { grainOf } from '../../engine/client/grain.ts'
+import { eachStep, indexProperties } from '../../engine/check/properties/property.ts'
+import { pendingLiveness, runMonitored, startMonitoring } from '../../engine/check/properties/watch.ts'
+import { timeQuantumOf } from '../../engine/client/grain.ts'
 import { newCluster, nodes } from '../../engine/cluster/presets/cluster.ts'
 import { run } from '../../engine/cluster/run.ts'
 import type { Pod } from '../../engine/kinds/core/pod/pod-state.ts'
@@ -29,7 +29,7 @@ function rollOut() {
       return undefined
     },
   })
-  const list = watchlist([...PROPERTIES, noting])
+  const list = indexProperties([...PROPERTIES, noting])
   const empty = run(
     newCluster({ machines: nodes(NODES), controllerSettings: { rate: RATE, endpointBatch: 500 } }),
     seconds(60),
@@ -40,14 +40,14 @@ function rollOut() {
     'default',
     deployment('web', PODS),
   )
-  const { world, broken } = runWatched(list, beginWatch(asked), asked.now + seconds(60))
-  return { made, bound, wrong: [...broken, ...notYet(list, world)] }
+  const { world, broken } = runMonitored(list, startMonitoring(asked), asked.now + seconds(60))
+  return { made, bound, wrong: [...broken, ...pendingLiveness(list, world)] }
 }
 
 const { made, bound, wrong } = rollOut()
 
 test('time has no grain below a hundred nodes, and none coarser than 100 ms', () => {
-  expect([0, 3, 99, 100, NODES, 2500, 100_000].map(grainOf)).toEqual([1, 1, 1, 2, 10, 50, 100])
+  expect([0, 3, 99, 100, NODES, 2500, 100_000].map(timeQuantumOf)).toEqual([1, 1, 1, 2, 10, 50, 100])
 })
 
 test('every property holds', () => {

@@ -1,13 +1,13 @@
 /** The past of a world: to look at, to branch off from, and to hand to somebody else. */
 import { expect, test } from 'vitest'
 import {
+  advanceHistory,
   beginHistory,
-  beginningOf,
   branchAt,
   openShared,
-  passTime,
   readShared,
   sharedFrom,
+  startTimeOf,
   worldAt,
 } from '../../engine/cluster/history.ts'
 import { hashWorld } from '../../engine/cluster/save.ts'
@@ -41,12 +41,12 @@ test('a past world, and a branch from it, are what the world was when it had run
 })
 
 test('a branch that goes on undisturbed can be shared as well', () => {
-  const branch = passTime(branchAt(history, beginning.now + 28_500), beginning.now + 90_000)
+  const branch = advanceHistory(branchAt(history, beginning.now + 28_500), beginning.now + 90_000)
   expect(hashWorld(openShared(sharedFrom(branch), beginning).world)).toBe(hashWorld(branch.world))
 })
 
 test('one goes back to the beginning and no further', () => {
-  expect(beginningOf(history)).toBe(beginning.now)
+  expect(startTimeOf(history)).toBe(beginning.now)
   expect(hashWorld(worldAt(history, beginning.now))).toBe(onlyUntil(0))
 })
 

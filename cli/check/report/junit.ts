@@ -3,7 +3,7 @@ import { type Finding, placeText } from '../../../engine/check/manifests/finding
 import type { ApplicationResult, ObjectResult, Report } from '../../../engine/check/report.ts'
 import { levelOf } from '../../../engine/check/results/findings.ts'
 import type { CheckResult, ExpectationResult } from '../../../engine/check/spec/result.ts'
-import { grouped } from '../../../engine/std/grouped.ts'
+import { groupBy } from '../../../engine/std/grouped.ts'
 import { printable, printableLines } from './printable.ts'
 import {
   assumptionText,
@@ -62,7 +62,7 @@ function caseOf(name: string, findings: readonly Finding[], strict: boolean): Te
     if (levelOf(finding) === 'error' || (strict && finding.severity === 'warning')) return 'failure'
     return finding.isInconclusive ? 'skipped' : 'output'
   }
-  const sections = grouped(findings, sectionOf)
+  const sections = groupBy(findings, sectionOf)
   const text = (section: keyof TestCase): string | undefined =>
     sections
       .get(section)
@@ -78,7 +78,7 @@ const UNPROVEN: Readonly<Partial<Record<ObjectResult['verdict'], string>>> = {
 
 /** A finding without an object, such as a syntax error, is named after its place. */
 function objectCases(objects: readonly ObjectResult[], findings: readonly Finding[], strict: boolean): TestCase[] {
-  const bySubject = grouped(findings, ({ object, place }) => object ?? placeText(place))
+  const bySubject = groupBy(findings, ({ object, place }) => object ?? placeText(place))
   const verdicts = new Map(objects.map(({ object, verdict }) => [object, verdict]))
   return [...new Set([...verdicts.keys(), ...bySubject.keys()])].map((name) => {
     const testCase = caseOf(name, bySubject.get(name) ?? [], strict)

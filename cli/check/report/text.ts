@@ -5,7 +5,7 @@ import { exitCodeOf, outcomeAt } from '../../../engine/check/results/exit-code.t
 import { levelOf } from '../../../engine/check/results/findings.ts'
 import type { WorkloadOutcome } from '../../../engine/check/scenarios/result.ts'
 import { type CheckResult, type ExpectationResult, summarizeCheck } from '../../../engine/check/spec/result.ts'
-import { grouped } from '../../../engine/std/grouped.ts'
+import { groupBy } from '../../../engine/std/grouped.ts'
 import { printable, withoutWorkflowCommand } from './printable.ts'
 import { lineReader, sourceReader } from './source-lines.ts'
 import { type Paint, painter, type Tone, wantsColor } from './style.ts'
@@ -123,7 +123,7 @@ function subjectLines(subjects: readonly string[], { verbose, paint }: FindingSt
 
 function assumptionBlock(report: Report, style: FindingStyle): Block {
   const { paint } = style
-  const topics = [...grouped(assumptionGroups(report), ({ topic }) => topic)].flatMap(([topic, groups]) => [
+  const topics = [...groupBy(assumptionGroups(report), ({ topic }) => topic)].flatMap(([topic, groups]) => [
     `  ${paint('bold', topic)}`,
     ...groups.flatMap(({ message, subjects }) => [
       `    ${printable(message.charAt(0).toUpperCase() + message.slice(1))}`,
@@ -139,7 +139,7 @@ function skippedBlock(report: Report, { verbose, paint }: FindingStyle): Block {
   if (skipped.length === 0) return []
   if (verbose)
     return [`${skippedText(report)}:`, ...skipped.map(({ file, reason }) => `  ${printable(`${file}: ${reason}`)}`)]
-  const reasons = [...grouped(skipped, ({ reason }) => reason)].sort(([, a], [, b]) => b.length - a.length)
+  const reasons = [...groupBy(skipped, ({ reason }) => reason)].sort(([, a], [, b]) => b.length - a.length)
   const commonest = reasons
     .slice(0, 3)
     .map(([reason, same]) => (reasons.length > 1 ? `${reason} (${same.length})` : reason))

@@ -8,7 +8,7 @@ import { readyAfterOf } from '../../../engine/check/results/json.ts'
 import type { ScenarioResult, WorkloadOutcome } from '../../../engine/check/scenarios/result.ts'
 import type { ExpectationResult } from '../../../engine/check/spec/result.ts'
 import { formatDuration } from '../../../engine/std/duration.ts'
-import { grouped } from '../../../engine/std/grouped.ts'
+import { groupBy } from '../../../engine/std/grouped.ts'
 import type { Millis } from '../../../engine/std/time.ts'
 import { printableLines } from './printable.ts'
 
@@ -129,7 +129,7 @@ function scenarioNotes(scenarios: readonly ScenarioResult[]): readonly string[] 
     ...workloads.flatMap(({ workload, cause }) => (cause ? [{ scenario, text: `${workload}: ${cause}` }] : [])),
     ...(skipped ? [{ scenario, text: `skipped: ${skipped}` }] : []),
   ])
-  return [...grouped(notes, ({ text }) => text)].map(
+  return [...groupBy(notes, ({ text }) => text)].map(
     ([text, same]) => `${same.map(({ scenario }) => scenario).join(', ')}: ${text}`,
   )
 }
@@ -164,14 +164,14 @@ export interface AssumptionGroup {
 }
 
 const groupsOf = (topic: string, assumptions: readonly Assumption[]): readonly AssumptionGroup[] =>
-  [...grouped(assumptions, ({ message }) => message)].map(([message, same]) => ({
+  [...groupBy(assumptions, ({ message }) => message)].map(([message, same]) => ({
     topic,
     message,
     subjects: same.map(({ subject }) => subject),
   }))
 
 export function assumptionGroups(report: Report): readonly AssumptionGroup[] {
-  const byTopic = grouped(allAssumptions(report), ({ topic }) => topic)
+  const byTopic = groupBy(allAssumptions(report), ({ topic }) => topic)
   return Object.entries(TOPICS).flatMap(([topic, title]) => groupsOf(title, byTopic.get(topic) ?? []))
 }
 
@@ -182,7 +182,7 @@ export const skippedText = ({ skipped }: Report): string =>
 /** Findings that have the same explanation form a group. */
 export function foldedGroups(findings: readonly Finding[]): readonly (readonly Finding[])[] {
   const positions = new Map(findings.map((finding, index) => [finding, String(index)]))
-  return [...grouped(findings, (finding) => foldKey(finding) ?? positions.get(finding)!).values()]
+  return [...groupBy(findings, (finding) => foldKey(finding) ?? positions.get(finding)!).values()]
 }
 
 /** Scenario findings are never folded, since each has its own timeline. The errors of `--no-assumptions` are. */

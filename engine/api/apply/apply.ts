@@ -7,7 +7,7 @@
 import { goQuote } from '../../std/go-text.ts'
 import type { ManagedFieldsEntry } from '../object.ts'
 import { failure, type Status } from '../status.ts'
-import { changedSet, namedSet, removedSet } from './compare.ts'
+import { changedSet, configuredSet, removedSet } from './compare.ts'
 import { difference, type FieldSet, intersection, pathsOf, union, withoutSubtrees } from './field-set.ts'
 import {
   type Entries,
@@ -18,7 +18,7 @@ import {
   setOfEntry,
   withSet,
 } from './managed-fields.ts'
-import { merged, pruned } from './merge.ts'
+import { mergeConfiguration, pruneReleasedFields } from './merge.ts'
 import { type Json, SERVER_FIELDS, type Shape } from './shape.ts'
 
 export interface Configuration {
@@ -42,8 +42,8 @@ const managerText = ({ manager = '', subresource, operation, apiVersion }: Manag
 }
 
 const byManager = (a: Conflict, b: Conflict): number => {
-  const [left, right] = [managerText(a.entry), managerText(b.entry)]
-  return left < right ? -1 : left > right ? 1 : 0
+  const [remaining, right] = [managerText(a.entry), managerText(b.entry)]
+  return remaining < right ? -1 : remaining > right ? 1 : 0
 }
 
 function conflictText(conflicts: readonly Conflict[], count: number): string {
@@ -78,14 +78,14 @@ interface Outcome {
   readonly conflicts: readonly Conflict[]
 }
 
-function outcome(entries: Entries, who: Manager, configuration: Configuration): Outcome {
+function computeOutcome(entries: Entries, applier: Manager, configuration: Configuration): Outcome {
   const { live, config, shape, ownedShape, ignored } = configuration
-  const said = withoutSubtrees(namedSet(config, shape), ignored)
-  const set = difference(said, SERVER_FIELDS)
-  const own = entries.find((entry) => isSameManager(entry, who))
+  const configured = withoutSubtrees(configuredSet(config, shape), ignored)
+  const set = difference(configured, SERVER_FIELDS)
+  const own = entries.find((entry) => isSameManager(entry, applier))
   const others = entries.filter((entry) => entry !== own)
-  const owned = others.reduce<FieldSet>((all, entry) => union(all, setOfEntry(entry)), said)
-  const value = pruned(merged(live, config, shape), shape, own && setOfEntry(own), owned)
+  const owned = others.reduce<FieldSet>((all, entry) => union(all, setOfEntry(entry)), configured)
+  const value = pruneReleasedFields(mergeConfiguration(live, config, shape), shape, own && setOfEntry(own), owned)
   const changed = withoutSubtrees(changedSet(live, value, ownedShape), ignored)
   const removed = withoutSubtrees(removedSet(live, value, ownedShape), ignored)
   const conflicts = others.flatMap((entry) => {
@@ -96,15 +96,15 @@ function outcome(entries: Entries, who: Manager, configuration: Configuration): 
 }
 
 /** Removes changed fields from other managers and records the applier's set. */
-function entriesAfter(entries: Entries, who: Manager, { set, changed, removed }: Outcome, time: string): Entries {
-  const own = entries.find((entry) => isSameManager(entry, who))
+function entriesAfter(entries: Entries, applier: Manager, { set, changed, removed }: Outcome, time: string): Entries {
+  const own = entries.find((entry) => isSameManager(entry, applier))
   const others = entries
     .filter((entry) => entry !== own)
     .map((entry) => withSet(entry, difference(difference(setOfEntry(entry), changed), removed)))
     .filter((entry) => entry !== undefined)
   if (!set) return inStoredOrder(others)
-  const mine = newEntry(who, set, changed || removed || entries.length === 0 ? time : own?.time)
-  return inStoredOrder([...others, mine])
+  const applierEntry = newEntry(applier, set, changed || removed || entries.length === 0 ? time : own?.time)
+  return inStoredOrder([...others, applierEntry])
 }
 
 export interface Applied {
@@ -115,16 +115,16 @@ export interface Applied {
 /** Conflicts on paths in `allowed` do not count; `force` allows all. */
 export function apply(
   entries: Entries,
-  who: Manager,
+  applier: Manager,
   configuration: Configuration,
   time: string,
   { force, allowed }: { readonly force: boolean; readonly allowed?: FieldSet },
 ): Applied | Status {
-  const found = outcome(entries, who, configuration)
-  const left = found.conflicts.flatMap(({ entry, set }) => {
+  const found = computeOutcome(entries, applier, configuration)
+  const remaining = found.conflicts.flatMap(({ entry, set }) => {
     const rest = difference(set, allowed)
     return rest ? [{ entry, set: rest }] : []
   })
-  if (!force && left.length > 0) return conflictStatus(left)
-  return { value: found.value, entries: entriesAfter(entries, who, found, time) }
+  if (!force && remaining.length > 0) return conflictStatus(remaining)
+  return { value: found.value, entries: entriesAfter(entries, applier, found, time) }
 }

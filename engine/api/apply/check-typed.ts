@@ -4,7 +4,7 @@
  * Upstream: sigs.k8s.io/structured-merge-diff/typed/validate.go
  */
 import { goSyntax, goValue } from '../../std/go-value.ts'
-import type { Tree } from '../../std/tree.ts'
+import type { JsonValue } from '../../std/tree.ts'
 import { elementText } from './field-set.ts'
 import {
   fieldOf,
@@ -55,7 +55,7 @@ const EXPECTED: Readonly<Record<Kind, (value: Json) => string | undefined>> = {
   string: (value) =>
     typeof value === 'string'
       ? undefined
-      : `expected string, got &value.valueUnstructured{Value:${goSyntax(value as Tree)}}`,
+      : `expected string, got &value.valueUnstructured{Value:${goSyntax(value as JsonValue)}}`,
   boolean: (value) => (typeof value === 'boolean' ? undefined : `expected boolean, got ${boxed(value)}`),
   list: (value) => (Array.isArray(value) ? undefined : `expected list, got ${boxed(value)}`),
   map: (value) => (isMap(value) ? undefined : `expected map, got ${boxed(value)}`),
@@ -63,13 +63,15 @@ const EXPECTED: Readonly<Record<Kind, (value: Json) => string | undefined>> = {
   anything: () => undefined,
 }
 
-const at = (path: string, mistake: string | undefined): readonly string[] =>
-  mistake === undefined ? NONE : [`${path}: ${mistake}`]
+const at = (path: string, error: string | undefined): readonly string[] =>
+  error === undefined ? NONE : [`${path}: ${error}`]
 
-function fieldMistakes(value: JsonMap, struct: StructShape, path: string): readonly string[] {
+function validateFields(value: JsonMap, struct: StructShape, path: string): readonly string[] {
   return Object.keys(value).flatMap((name) => {
     const shape = fieldOf(struct, name)
-    return shape ? mistakesIn(value[name], shape, `${path}.${name}`) : [`${path}.${name}: field not declared in schema`]
+    return shape
+      ? validateValue(value[name], shape, `${path}.${name}`)
+      : [`${path}.${name}: field not declared in schema`]
   })
 }
 
@@ -78,45 +80,45 @@ function itemName(shape: KeyedShape | SetShape, item: Json): string | undefined 
 }
 
 /** The error for an associative list item without usable keys. */
-function nameless({ keys, defaults }: KeyedShape, item: Json): string | undefined {
+function itemKeyError({ keys, defaults }: KeyedShape, item: Json): string | undefined {
   if (item === null) return 'may not have a null element'
   if (!isMap(item)) return 'may not have non-map elements'
   const missing = keys.find((key) => item[key] === undefined && defaults[key] === undefined)
   return missing && `has an element that omits key field "${missing}" (and doesn't have default value)`
 }
 
-function listMistakes(list: readonly Json[], shape: KeyedShape | SetShape, path: string): readonly string[] {
+function validateList(list: readonly Json[], shape: KeyedShape | SetShape, path: string): readonly string[] {
   const seen = new Set<string>()
   return list.flatMap((item, index) => {
-    const why = shape.is === 'keyed' && nameless(shape, item)
-    if (why) return [`${path}: element ${index}: associative list with keys ${why}`]
+    const keyError = shape.is === 'keyed' && itemKeyError(shape, item)
+    if (keyError) return [`${path}: element ${index}: associative list with keys ${keyError}`]
     const name = itemName(shape, item)!
     if (seen.has(name)) return [`${path}: duplicate entries for key ${elementText(name)}`]
     seen.add(name)
-    return mistakesIn(item, shape.item, path + elementText(name))
+    return validateValue(item, shape.item, path + elementText(name))
   })
 }
 
-function leafMistakes(value: Json, { of, inside }: LeafShape, path: string): readonly string[] {
-  const wrong = EXPECTED[KINDS[of]](value)
-  if (wrong !== undefined || !inside) return at(path, wrong)
-  if (!Array.isArray(value)) return mistakesIn(value, inside(), path)
-  return value.flatMap((item, index) => mistakesIn(item, inside(), `${path}[${index}]`))
+function validateLeaf(value: Json, { of, inside }: LeafShape, path: string): readonly string[] {
+  const mismatch = EXPECTED[KINDS[of]](value)
+  if (mismatch !== undefined || !inside) return at(path, mismatch)
+  if (!Array.isArray(value)) return validateValue(value, inside(), path)
+  return value.flatMap((item, index) => validateValue(item, inside(), `${path}[${index}]`))
 }
 
-function mistakesIn(value: Json, shape: Shape, path: string): readonly string[] {
+function validateValue(value: Json, shape: Shape, path: string): readonly string[] {
   if (value === null || value === undefined || (shape.is === 'map' && shape.isFree)) return NONE
-  if (shape.is === 'leaf') return leafMistakes(value, shape, path)
+  if (shape.is === 'leaf') return validateLeaf(value, shape, path)
   if (shape.is === 'keyed' || shape.is === 'set')
-    return Array.isArray(value) ? listMistakes(value, shape, path) : at(path, EXPECTED.list(value))
+    return Array.isArray(value) ? validateList(value, shape, path) : at(path, EXPECTED.list(value))
   if (!isMap(value)) return at(path, EXPECTED.map(value))
-  if (shape.is === 'struct') return fieldMistakes(value, shape, path)
-  return Object.keys(value).flatMap((key) => mistakesIn(value[key], shape.item, `${path}.${key}`))
+  if (shape.is === 'struct') return validateFields(value, shape, path)
+  return Object.keys(value).flatMap((key) => validateValue(value[key], shape.item, `${path}.${key}`))
 }
 
 /** All errors in one message, or undefined if there are none. */
-export function typedMistake(value: Json, shape: Shape): string | undefined {
-  const mistakes = mistakesIn(value, shape, '')
-  if (mistakes.length === 0) return undefined
-  return mistakes.length === 1 ? mistakes[0]! : ['errors:', ...mistakes.map((mistake) => `  ${mistake}`)].join('\n')
+export function typeErrorOf(value: Json, shape: Shape): string | undefined {
+  const errors = validateValue(value, shape, '')
+  if (errors.length === 0) return undefined
+  return errors.length === 1 ? errors[0]! : ['errors:', ...errors.map((error) => `  ${error}`)].join('\n')
 }

@@ -4,14 +4,14 @@
  *
  * Upstream: sigs.k8s.io/structured-merge-diff/typed/compare.go
  */
-import { rememberedByText } from '../../std/remembered.ts'
+import { memoizeByString } from '../../std/remembered.ts'
 import { equalJson } from '../equal.ts'
 import type { FieldsV1 } from '../object.ts'
 import { emptyStep, type FieldSet, LEAF, type Step, setOf, withEntry, withSelf } from './field-set.ts'
 import {
   fieldOf,
+  isAtomic,
   isEmptyMap,
-  isOne,
   itemElement,
   type Json,
   type JsonMap,
@@ -30,11 +30,11 @@ const isEmpty = (value: Json): boolean =>
 type Visit = (element: string, part: Json, shape: Shape) => void
 
 /** Interns `f:name` strings. */
-const fieldElement = rememberedByText((name) => `f:${name}`)
+const fieldElement = memoizeByString((name) => `f:${name}`)
 
 const SCALAR: Shape = { is: 'leaf', of: 'any' }
 
-function visitParts(value: Json, shape: Shape, visit: Visit): void {
+function visitChildren(value: Json, shape: Shape, visit: Visit): void {
   if (value === null) return
   if (shape.is === 'struct') visitFields(value as JsonMap, shape, visit)
   else if (shape.is === 'map')
@@ -58,25 +58,25 @@ function visitItems(list: readonly Json[], shape: KeyedShape, visit: Visit): voi
 }
 
 /** The cached result for these two values, if any. */
-function known(old: Json | undefined, now: object, shape: Shape): FieldSet | 'unknown' {
+function cachedComparison(old: Json | undefined, now: object, shape: Shape): FieldSet | 'unknown' {
   if (shape.is !== 'struct' || !shape.memory) return 'unknown'
   const compared = shape.memory.get(now)
   return compared && compared.old === old ? compared.set : 'unknown'
 }
 
-function keep(old: Json | undefined, now: object, shape: Shape, set: FieldSet): FieldSet {
+function cacheComparison(old: Json | undefined, now: object, shape: Shape, set: FieldSet): FieldSet {
   if (shape.is === 'struct') shape.memory?.set(now, { old, set })
   return set
 }
 
 /** The set of a newly added value and all its descendants. */
 function wholeSet(value: Json, shape: Shape): FieldsV1 {
-  if (isOne(value, shape) || isEmpty(value)) return LEAF
-  const before = known(undefined, value as object, shape)
+  if (isAtomic(value, shape) || isEmpty(value)) return LEAF
+  const before = cachedComparison(undefined, value as object, shape)
   if (before !== 'unknown') return before!
   let step: Step = emptyStep()
-  visitParts(value, shape, (element, part, below) => void (step = withEntry(step, element, wholeSet(part, below))))
-  return keep(undefined, value as object, shape, setOf(withSelf(step)))!
+  visitChildren(value, shape, (element, part, below) => void (step = withEntry(step, element, wholeSet(part, below))))
+  return cacheComparison(undefined, value as object, shape, setOf(withSelf(step)))!
 }
 
 type Compare = (old: Json | undefined, now: Json | undefined, shape: Shape) => FieldSet
@@ -134,7 +134,7 @@ function changedItems(
 const NOTHING: JsonMap = {}
 
 /** Runs `compare` over the parts of `now` beside those of `old`. */
-function overParts(old: Json, now: Json, shape: Shape, compare: Compare): FieldSet {
+function compareChildren(old: Json, now: Json, shape: Shape, compare: Compare): FieldSet {
   if (shape.is === 'struct' || shape.is === 'map')
     return changedFields((old ?? NOTHING) as JsonMap, now as JsonMap, shape, compare)
   if (shape.is === 'leaf') return undefined
@@ -145,10 +145,12 @@ function overParts(old: Json, now: Json, shape: Shape, compare: Compare): FieldS
 export function changedSet(old: Json | undefined, now: Json | undefined, shape: Shape): FieldSet {
   if (old === now || now === undefined) return undefined
   if (old === undefined) return wholeSet(now, shape)
-  if (isOne(now, shape) || (isEmpty(old) && isEmpty(now))) return equalJson(old, now) ? undefined : LEAF
+  if (isAtomic(now, shape) || (isEmpty(old) && isEmpty(now))) return equalJson(old, now) ? undefined : LEAF
   if (now === null) return undefined
-  const before = known(old, now as object, shape)
-  return before !== 'unknown' ? before : keep(old, now as object, shape, overParts(old, now, shape, changedSet))
+  const before = cachedComparison(old, now as object, shape)
+  return before !== 'unknown'
+    ? before
+    : cacheComparison(old, now as object, shape, compareChildren(old, now, shape, changedSet))
 }
 
 function hasChangedItem(old: readonly Json[], now: readonly Json[], shape: KeyedShape | SetShape): boolean {
@@ -163,7 +165,7 @@ function hasChangedItem(old: readonly Json[], now: readonly Json[], shape: Keyed
 export function hasChanged(old: Json | undefined, now: Json | undefined, shape: Shape): boolean {
   if (old === now || now === undefined) return false
   if (old === undefined) return true
-  if (isOne(now, shape) || (isEmpty(old) && isEmpty(now))) return !equalJson(old, now)
+  if (isAtomic(now, shape) || (isEmpty(old) && isEmpty(now))) return !equalJson(old, now)
   if (now === null) return false
   if (shape.is === 'keyed' || shape.is === 'set')
     return hasChangedItem((old ?? NO_ITEMS) as readonly Json[], now as readonly Json[], shape)
@@ -178,21 +180,21 @@ export function hasChanged(old: Json | undefined, now: Json | undefined, shape: 
 export function removedSet(old: Json | undefined, now: Json | undefined, shape: Shape): FieldSet {
   if (old === now || old === undefined) return undefined
   if (now === undefined) return wholeSet(old, shape)
-  if (isOne(old, shape) || isEmpty(old)) return undefined
-  return overParts(now, old, shape, (after, before, below) => removedSet(before, after, below))
+  if (isAtomic(old, shape) || isEmpty(old)) return undefined
+  return compareChildren(now, old, shape, (after, before, below) => removedSet(before, after, below))
 }
 
 /**
  * The field set of an apply configuration. Unlike in `wholeSet`, non-empty structs and lists are not members
  * themselves.
  */
-export function namedSet(value: Json, shape: Shape): FieldSet {
-  if (isOne(value, shape)) return LEAF
+export function configuredSet(value: Json, shape: Shape): FieldSet {
+  if (isAtomic(value, shape)) return LEAF
   if (value === null || value === undefined) return undefined
   let step: Step = emptyStep()
   const items = shape.is !== 'struct'
-  visitParts(value, shape, (element, part, below) => {
-    const named = namedPart(part, below, items)
+  visitChildren(value, shape, (element, part, below) => {
+    const named = configuredChildSet(part, below, items)
     if (named) step = withEntry(step, element, named)
   })
   return setOf(step)
@@ -202,8 +204,8 @@ const isEmptyPart = (part: Json): boolean =>
   part === null || (typeof part === 'object' && !Array.isArray(part) && isEmptyMap(part as object))
 
 /** Map and list items are always members. Struct fields are members only when empty. */
-function namedPart(part: Json, shape: Shape, item: boolean): FieldSet {
-  const named = namedSet(part, shape)
+function configuredChildSet(part: Json, shape: Shape, item: boolean): FieldSet {
+  const named = configuredSet(part, shape)
   return item || isEmptyPart(part) ? withSelfMember(named) : named
 }
 

@@ -73,17 +73,17 @@ const newStep = (before: Step | undefined, element: string, below: FieldsV1, isS
 })
 
 /** The trie is reset at this size, which does not affect results. */
-const MOST_SETS = 100_000
+const MAX_INTERNED_SETS = 100_000
 
-let shared = new WeakSet<FieldsV1>([LEAF])
+let interned = new WeakSet<FieldsV1>([LEAF])
 let start = newStep(undefined, '', LEAF, true)
-let remembered = 0
+let internedCount = 0
 
 export function emptyStep(): Step {
-  if (remembered > MOST_SETS) {
-    shared = new WeakSet<FieldsV1>([LEAF])
+  if (internedCount > MAX_INTERNED_SETS) {
+    interned = new WeakSet<FieldsV1>([LEAF])
     start = newStep(undefined, '', LEAF, true)
-    remembered = 0
+    internedCount = 0
   }
   return start
 }
@@ -100,22 +100,22 @@ function leafStep(step: Step, element: string): Step {
 
 function branchStep(step: Step, element: string, below: FieldsV1): Step {
   const branches = (step.branches ??= new Map())
-  let known = branches.get(element)
-  if (!known) branches.set(element, (known = new Map()))
-  let next = known.get(below)
-  if (!next) known.set(below, (next = newStep(step, element, below, true)))
+  let byChild = branches.get(element)
+  if (!byChild) branches.set(element, (byChild = new Map()))
+  let next = byChild.get(below)
+  if (!next) byChild.set(below, (next = newStep(step, element, below, true)))
   return next
 }
 
 export function withEntry(step: Step, element: string, below: FieldsV1): Step {
   if (!step.isShared || isUnique(element)) return newStep(step, element, below, false)
   if (below === LEAF) return leafStep(step, element)
-  return shared.has(below) ? branchStep(step, element, below) : newStep(step, element, below, false)
+  return interned.has(below) ? branchStep(step, element, below) : newStep(step, element, below, false)
 }
 
 export const withSelf = (step: Step): Step => withEntry(step, SELF, LEAF)
 
-function built(step: Step): FieldSet {
+function buildSet(step: Step): FieldSet {
   const entries: Entry[] = []
   for (let at = step; at.before; at = at.before) entries.push([at.element, at.below])
   return nodeWith(inOrder(entries))
@@ -123,24 +123,24 @@ function built(step: Step): FieldSet {
 
 export function setOf(step: Step): FieldSet {
   if (step.isKnown) return step.set
-  step.set = built(step)
+  step.set = buildSet(step)
   step.isKnown = true
   if (step.isShared && step.set) {
-    shared.add(step.set)
-    remembered++
+    interned.add(step.set)
+    internedCount++
   }
   return step.set
 }
 
 /** The interned node with these entries, which must be in stored order. */
-function sharedNode(entries: readonly Entry[]): FieldSet {
+function internNode(entries: readonly Entry[]): FieldSet {
   let step: Step = emptyStep()
   for (const [element, below] of entries) step = withEntry(step, element, below)
   return setOf(step)
 }
 
 /** Filters `a` entry by entry. Returns `a` itself if nothing is removed. */
-function kept(a: FieldsV1, b: FieldsV1, keep: (a: FieldsV1, b: FieldSet) => FieldSet, self: boolean): FieldSet {
+function filterSet(a: FieldsV1, b: FieldsV1, keep: (a: FieldsV1, b: FieldSet) => FieldSet, self: boolean): FieldSet {
   let same = self === isMember(a)
   const entries: Entry[] = self ? [[SELF, LEAF]] : []
   for (const element in a) {
@@ -150,7 +150,7 @@ function kept(a: FieldsV1, b: FieldsV1, keep: (a: FieldsV1, b: FieldSet) => Fiel
     if (after) entries.push([element, after])
     if (after !== before) same = false
   }
-  return same ? a : sharedNode(entries)
+  return same ? a : internNode(entries)
 }
 
 /** Whether every path of `b` is in `a`. */
@@ -164,30 +164,30 @@ function includes(a: FieldsV1, b: FieldsV1): boolean {
   return true
 }
 
-function merged(a: FieldsV1, b: FieldsV1): FieldSet {
+function mergeNodes(a: FieldsV1, b: FieldsV1): FieldSet {
   const entries: Entry[] = isMember(a) || isMember(b) ? [[SELF, LEAF]] : []
   for (const element in a) if (element !== SELF) entries.push([element, union(a[element], b[element])!])
   for (const element in b) if (element !== SELF && !(element in a)) entries.push([element, b[element]!])
-  return sharedNode(inOrder(entries))
+  return internNode(inOrder(entries))
 }
 
 export function union(a: FieldSet, b: FieldSet): FieldSet {
   if (!a || a === b) return b
   if (!b || includes(a, b)) return a
-  return includes(b, a) ? b : merged(a, b)
+  return includes(b, a) ? b : mergeNodes(a, b)
 }
 
 /** The paths of `a` that are not in `b`; what lies below a path of `b` stays. */
 export const difference = (a: FieldSet, b: FieldSet): FieldSet =>
-  a && b ? kept(a, b, difference, isMember(a) && !isMember(b)) : a
+  a && b ? filterSet(a, b, difference, isMember(a) && !isMember(b)) : a
 
 export const intersection = (a: FieldSet, b: FieldSet): FieldSet =>
-  a && b ? kept(a, b, intersection, isMember(a) && isMember(b)) : undefined
+  a && b ? filterSet(a, b, intersection, isMember(a) && isMember(b)) : undefined
 
 /** The paths of `a` that are neither in `b` nor below a path of `b`. */
 export function withoutSubtrees(a: FieldSet, b: FieldSet): FieldSet {
   if (!a || !b) return a
-  return isMember(b) ? undefined : kept(a, b, withoutSubtrees, isMember(a))
+  return isMember(b) ? undefined : filterSet(a, b, withoutSubtrees, isMember(a))
 }
 
 export function equalSets(a: FieldSet, b: FieldSet): boolean {

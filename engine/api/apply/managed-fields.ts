@@ -4,7 +4,7 @@
  *
  * Upstream: staging/src/k8s.io/apimachinery/pkg/util/managedfields
  */
-import { forgetful, remembered } from '../../std/remembered.ts'
+import { boundedWeakCache, memoize } from '../../std/remembered.ts'
 import type { FieldsV1, ManagedFieldsEntry } from '../object.ts'
 import { changedSet, removedSet } from './compare.ts'
 import { difference, type FieldSet, union, withoutSubtrees } from './field-set.ts'
@@ -21,11 +21,11 @@ export interface Manager {
 export type Entries = readonly ManagedFieldsEntry[]
 
 /** An Apply manager's identity does not include the API version. */
-export const isSameManager = (entry: Partial<Manager>, who: Manager): boolean =>
-  entry.manager === who.manager &&
-  entry.operation === who.operation &&
-  (entry.subresource ?? '') === (who.subresource ?? '') &&
-  (who.operation === 'Apply' || entry.apiVersion === who.apiVersion)
+export const isSameManager = (entry: Partial<Manager>, writer: Manager): boolean =>
+  entry.manager === writer.manager &&
+  entry.operation === writer.operation &&
+  (entry.subresource ?? '') === (writer.subresource ?? '') &&
+  (writer.operation === 'Apply' || entry.apiVersion === writer.apiVersion)
 
 /** An empty map at the top level is the empty set, not a leaf. */
 export function setOfEntry({ fieldsV1 }: ManagedFieldsEntry): FieldSet {
@@ -39,64 +39,64 @@ export function withSet(entry: ManagedFieldsEntry, set: FieldSet): ManagedFields
   return set === entry.fieldsV1 ? entry : { ...entry, fieldsV1: set }
 }
 
-type MakeEntry<Owned> = (who: Manager, owned: Owned, time: string | undefined) => ManagedFieldsEntry
+type MakeEntry<Owned> = (writer: Manager, owned: Owned, time: string | undefined) => ManagedFieldsEntry
 
 /** Identical entries written within one second are shared between objects. */
-function sharing<Owned extends object>(make: MakeEntry<Owned>): MakeEntry<Owned> {
-  const lastEntries = forgetful<Owned, ManagedFieldsEntry>()
-  return (who, owned, time) => {
+function internEntries<Owned extends object>(make: MakeEntry<Owned>): MakeEntry<Owned> {
+  const lastEntries = boundedWeakCache<Owned, ManagedFieldsEntry>()
+  return (writer, owned, time) => {
     const last = lastEntries.get(owned)
-    const isSame = last?.time === time && last && isSameManager(last, who) && last.apiVersion === who.apiVersion
+    const isSame = last?.time === time && last && isSameManager(last, writer) && last.apiVersion === writer.apiVersion
     if (isSame) return last
-    const entry = make(who, owned, time)
+    const entry = make(writer, owned, time)
     lastEntries.set(owned, entry)
     return entry
   }
 }
 
 /** An apply that changes nothing has no time. */
-export const newEntry = sharing((who, set: FieldsV1, time) => ({
-  manager: who.manager,
-  operation: who.operation,
-  apiVersion: who.apiVersion,
+export const newEntry = internEntries((writer, set: FieldsV1, time) => ({
+  manager: writer.manager,
+  operation: writer.operation,
+  apiVersion: writer.apiVersion,
   ...(time !== undefined && { time }),
   fieldsType: 'FieldsV1',
   fieldsV1: set,
-  ...(who.subresource && { subresource: who.subresource }),
+  ...(writer.subresource && { subresource: writer.subresource }),
 }))
 
 /** A compact entry whose manager owns everything that differs from `since`. */
-export const newShortEntry = sharing((who, since: NonNullable<ManagedFieldsEntry['since']>, time) => ({
-  manager: who.manager,
-  operation: who.operation,
-  apiVersion: who.apiVersion,
+export const newCompactEntry = internEntries((writer, since: NonNullable<ManagedFieldsEntry['since']>, time) => ({
+  manager: writer.manager,
+  operation: writer.operation,
+  apiVersion: writer.apiVersion,
   time: time!,
-  ...(who.subresource && { subresource: who.subresource }),
+  ...(writer.subresource && { subresource: writer.subresource }),
   since,
 }))
 
-const text = (a = '', b = ''): number => (a < b ? -1 : a > b ? 1 : 0)
+const compareText = (a = '', b = ''): number => (a < b ? -1 : a > b ? 1 : 0)
 
 /** Appliers first, then by time, then by name: the order in which they are stored. */
 const byStoredOrder = (a: ManagedFieldsEntry, b: ManagedFieldsEntry): number =>
-  text(a.operation, b.operation) ||
-  text(a.time, b.time) ||
-  text(a.manager, b.manager) ||
-  text(a.apiVersion, b.apiVersion) ||
-  text(a.subresource, b.subresource)
+  compareText(a.operation, b.operation) ||
+  compareText(a.time, b.time) ||
+  compareText(a.manager, b.manager) ||
+  compareText(a.apiVersion, b.apiVersion) ||
+  compareText(a.subresource, b.subresource)
 
 export const inStoredOrder = (entries: Entries): Entries =>
   entries.length < 2 ? entries : [...entries].sort(byStoredOrder)
 
 /** Older Update entries beyond this limit are merged into `ancient-changes`. */
-const MOST_UPDATERS = 10
+const MAX_UPDATE_MANAGERS = 10
 const ANCIENT = 'ancient-changes'
 
 /** Joins the oldest updaters of a version when there are too many of them. */
-export function capped(entries: Entries): Entries {
+export function capUpdateManagers(entries: Entries): Entries {
   const updaters = entries.filter((entry) => entry.operation === 'Update')
-  if (updaters.length <= MOST_UPDATERS) return entries
-  const oldest = [...updaters].sort(byStoredOrder).slice(0, updaters.length - MOST_UPDATERS + 1)
+  if (updaters.length <= MAX_UPDATE_MANAGERS) return entries
+  const oldest = [...updaters].sort(byStoredOrder).slice(0, updaters.length - MAX_UPDATE_MANAGERS + 1)
   const ancient = new Map<string, ManagedFieldsEntry>()
   for (const entry of oldest) {
     const version = entry.apiVersion ?? ''
@@ -116,14 +116,14 @@ interface Changes {
  * Removes changed and removed paths from another manager's entry. Compact entries have a sole writer and are
  * unaffected.
  */
-const dispossessed = (entry: ManagedFieldsEntry, { changed, removed }: Changes): ManagedFieldsEntry | undefined =>
+const removeOwnership = (entry: ManagedFieldsEntry, { changed, removed }: Changes): ManagedFieldsEntry | undefined =>
   entry.since ? entry : withSet(entry, difference(difference(setOfEntry(entry), changed), removed))
 
 const NONE: Entries = []
 
-const alone = remembered((entry: ManagedFieldsEntry): Entries => [entry])
+const singletonOf = memoize((entry: ManagedFieldsEntry): Entries => [entry])
 
-const lastPairs = forgetful<ManagedFieldsEntry, Entries>()
+const lastPairs = boundedWeakCache<ManagedFieldsEntry, Entries>()
 
 function pairOf(first: ManagedFieldsEntry, second: ManagedFieldsEntry): Entries {
   const last = lastPairs.get(first)
@@ -136,21 +136,21 @@ function pairOf(first: ManagedFieldsEntry, second: ManagedFieldsEntry): Entries 
 /** The entries in the order in which they are stored. Most objects have one or two, and share the list with others. */
 export function storedEntries(entries: Entries): Entries {
   const [first, second] = entries
-  if (entries.length > 2) return capped(inStoredOrder(entries))
-  if (!first || !second) return first ? alone(first) : NONE
+  if (entries.length > 2) return capUpdateManagers(inStoredOrder(entries))
+  if (!first || !second) return first ? singletonOf(first) : NONE
   return byStoredOrder(first, second) > 0 ? pairOf(second, first) : pairOf(first, second)
 }
 
-function afterChanges(entries: Entries, who: Manager, changes: Changes, time: string | undefined): Entries {
+function afterChanges(entries: Entries, writer: Manager, changes: Changes, time: string | undefined): Entries {
   const rest: ManagedFieldsEntry[] = []
   let own: FieldSet
   for (const entry of entries) {
-    const mine = changes.changed !== undefined && !entry.since && isSameManager(entry, who)
-    if (mine) own = difference(setOfEntry(entry), changes.removed)
-    const left = mine ? undefined : dispossessed(entry, changes)
-    if (left) rest.push(left)
+    const isWriter = changes.changed !== undefined && !entry.since && isSameManager(entry, writer)
+    if (isWriter) own = difference(setOfEntry(entry), changes.removed)
+    const remaining = isWriter ? undefined : removeOwnership(entry, changes)
+    if (remaining) rest.push(remaining)
   }
-  if (changes.changed) rest.push(newEntry(who, union(own, changes.changed)!, time))
+  if (changes.changed) rest.push(newEntry(writer, union(own, changes.changed)!, time))
   return storedEntries(rest)
 }
 
@@ -161,7 +161,7 @@ function afterChanges(entries: Entries, who: Manager, changes: Changes, time: st
 export function managedAfterUpdate(
   entries: Entries | undefined,
   versions: { readonly old: Json; readonly now: Json; readonly shape: Shape },
-  who: Manager,
+  writer: Manager,
   time: string | undefined,
   ignored: FieldSet,
 ): Entries {
@@ -169,5 +169,5 @@ export function managedAfterUpdate(
   const changed = withoutSubtrees(changedSet(old, now, shape), ignored)
   const removed = withoutSubtrees(removedSet(old, now, shape), ignored)
   if (!changed && !removed) return entries ?? NONE
-  return afterChanges(entries ?? NONE, who, { changed, removed }, time)
+  return afterChanges(entries ?? NONE, writer, { changed, removed }, time)
 }

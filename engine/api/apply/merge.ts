@@ -4,9 +4,9 @@
  * Upstream: sigs.k8s.io/structured-merge-diff/{typed,merge}
  * Left out: converting another API version's paths before pruning.
  */
-import { namedSet } from './compare.ts'
+import { configuredSet } from './compare.ts'
 import { difference, type FieldSet, intersection, isMember, LEAF, setFrom, union } from './field-set.ts'
-import { fieldOf, isOne, itemElement, type Json, type JsonMap, type Shape, valueElement } from './shape.ts'
+import { fieldOf, isAtomic, itemElement, type Json, type JsonMap, type Shape, valueElement } from './shape.ts'
 
 type List = readonly Json[]
 
@@ -14,7 +14,7 @@ const elementOf = (shape: Shape, item: Json): string =>
   (shape.is === 'keyed' ? itemElement(shape, item) : valueElement(item)) ?? ''
 
 /** The shape of a child. Undefined for unknown fields, which are copied as they are. */
-const inside = (shape: Shape, name: string): Shape | undefined => {
+const childShapeOf = (shape: Shape, name: string): Shape | undefined => {
   if (shape.is === 'struct') return fieldOf(shape, name)
   return shape.is === 'map' || shape.is === 'keyed' ? shape.item : undefined
 }
@@ -22,8 +22,8 @@ const inside = (shape: Shape, name: string): Shape | undefined => {
 function mergeMaps(live: JsonMap, config: JsonMap, shape: Shape): JsonMap {
   const result: Record<string, Json> = { ...live }
   for (const name of Object.keys(config)) {
-    const part = inside(shape, name)
-    result[name] = part ? merged(live[name], config[name], part) : config[name]
+    const part = childShapeOf(shape, name)
+    result[name] = part ? mergeConfiguration(live[name], config[name], part) : config[name]
   }
   return result
 }
@@ -31,8 +31,8 @@ function mergeMaps(live: JsonMap, config: JsonMap, shape: Shape): JsonMap {
 /** Shared items follow the configuration's order. Other items keep their positions. */
 function mergeLists(live: List, config: List, shape: Shape): List {
   const names = live.map((item) => elementOf(shape, item))
-  const wanted = config.map((item) => elementOf(shape, item))
-  const shared = wanted.filter((name) => names.includes(name))
+  const configNames = config.map((item) => elementOf(shape, item))
+  const shared = configNames.filter((name) => names.includes(name))
   const result: Json[] = []
   let l = 0
   let r = 0
@@ -43,23 +43,23 @@ function mergeLists(live: List, config: List, shape: Shape): List {
   }
   while (l < live.length || r < config.length) {
     const name = names[l]
-    const isShared = name !== undefined && wanted.includes(name)
-    if (isShared && r < config.length && name !== wanted[r] && shared[next] !== name) l++
-    else if (isShared && name === wanted[r]) {
+    const isShared = name !== undefined && configNames.includes(name)
+    if (isShared && r < config.length && name !== configNames[r] && shared[next] !== name) l++
+    else if (isShared && name === configNames[r]) {
       l++
       take(name, config[r++])
     } else if (name !== undefined && !isShared) result.push(live[l++])
-    else if (r < config.length) take(wanted[r]!, config[r++])
+    else if (r < config.length) take(configNames[r]!, config[r++])
     else l++
   }
   return result
 }
 
 const mergedItem = (live: Json, config: Json, shape: Shape): Json =>
-  shape.is === 'keyed' ? merged(live, config, shape.item) : config
+  shape.is === 'keyed' ? mergeConfiguration(live, config, shape.item) : config
 
-export function merged(live: Json, config: Json, shape: Shape): Json {
-  if (isOne(config, shape) || config === null || live === undefined || live === null || isOne(live, shape))
+export function mergeConfiguration(live: Json, config: Json, shape: Shape): Json {
+  if (isAtomic(config, shape) || config === null || live === undefined || live === null || isAtomic(live, shape))
     return config
   if (Array.isArray(live)) return mergeLists(live, config as List, shape)
   return mergeMaps(live as JsonMap, config as JsonMap, shape)
@@ -67,7 +67,7 @@ export function merged(live: Json, config: Json, shape: Shape): Json {
 
 /** Removes a set's paths. A container that becomes empty turns into null. */
 export function withoutPaths(value: Json, set: FieldSet, shape: Shape): Json {
-  if (!set || isOne(value, shape) || value === null || value === undefined) return value
+  if (!set || isAtomic(value, shape) || value === null || value === undefined) return value
   return Array.isArray(value) ? itemsWithout(value, set, shape) : fieldsWithout(value as JsonMap, set, shape)
 }
 
@@ -84,7 +84,7 @@ const isNamedIn = (set: NonNullable<FieldSet>, element: string): boolean =>
 function fieldsWithout(map: JsonMap, set: NonNullable<FieldSet>, shape: Shape): Json {
   const kept = Object.keys(map).filter((name) => !isNamedIn(set, `f:${name}`))
   const entries = kept.map((name) => {
-    const part = inside(shape, name)
+    const part = childShapeOf(shape, name)
     return [name, part ? withoutPaths(map[name], set[`f:${name}`], part) : map[name]] as const
   })
   return entries.length > 0 ? Object.fromEntries(entries) : null
@@ -97,7 +97,7 @@ export function withNamedFields(set: FieldSet, shape: Shape | undefined): FieldS
     if (element === '.') return [element, below] as const
     const name = element.slice(2)
     const part =
-      shape && (element.startsWith('f:') ? inside(shape, name) : shape.is === 'keyed' ? shape.item : undefined)
+      shape && (element.startsWith('f:') ? childShapeOf(shape, name) : shape.is === 'keyed' ? shape.item : undefined)
     const deeper = withNamedFields(below, part) ?? LEAF
     const isField = shape?.is === 'struct' && shape.fields.has(name)
     return [
@@ -109,14 +109,14 @@ export function withNamedFields(set: FieldSet, shape: Shape | undefined): FieldS
 }
 
 /** Removes fields that were in the manager's last configuration and that no manager owns any more. */
-export function pruned(value: Json, shape: Shape, last: FieldSet, ownedByAnyone: FieldSet): Json {
+export function pruneReleasedFields(value: Json, shape: Shape, last: FieldSet, ownedByAnyone: FieldSet): Json {
   if (!last) return value
   const named = (set: FieldSet) => withNamedFields(set, shape)
-  const whole = named(namedSet(value, shape))
-  const mine = named(last)
-  const bare = withoutPaths(value, mine, shape)
-  const keep = union(named(namedSet(bare, shape)), named(ownedByAnyone))
+  const whole = named(configuredSet(value, shape))
+  const previous = named(last)
+  const bare = withoutPaths(value, previous, shape)
+  const keep = union(named(configuredSet(bare, shape)), named(ownedByAnyone))
   const owned = withoutPaths(value, difference(whole, keep), shape)
-  const gone = difference(whole, named(namedSet(owned, shape)))
-  return withoutPaths(value, intersection(gone, mine), shape)
+  const dropped = difference(whole, named(configuredSet(owned, shape)))
+  return withoutPaths(value, intersection(dropped, previous), shape)
 }

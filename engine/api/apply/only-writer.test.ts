@@ -1,9 +1,14 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { emptyValueOf } from '../empty-value.ts'
+import { zeroValueOf } from '../empty-value.ts'
 import type { KubeObject } from '../object.ts'
 import { type Entries, managedAfterUpdate } from './managed-fields.ts'
-import { afterMaker, afterTeller, ofMaker, spelledOut } from './only-writer.ts'
+import {
+  compactAfterCreatorUpdate,
+  compactAfterStatusUpdate,
+  compactCreatorEntries,
+  expandManagedFields,
+} from './only-writer.ts'
 import { ownedShape } from './shape.ts'
 
 const shape = ownedShape('core.v1.Pod')
@@ -30,12 +35,12 @@ function changed(
   at: number,
 ): Changed {
   const kept = old.filter(({ type }) => !conditions.includes(type))
-  const told = conditions.map((type) => ({
+  const updated = conditions.map((type) => ({
     type,
     lastTransitionTime: String(at),
     ...(at % 2 > 0 && { reason: 'Odd' }),
   }))
-  return { ...before, ...now, conditions: [...kept, ...told] }
+  return { ...before, ...now, conditions: [...kept, ...updated] }
 }
 
 type Changed = Omit<Changes, 'conditions'> & { readonly conditions?: readonly Condition[] }
@@ -53,28 +58,28 @@ const podWith = ({ note, ...status }: Changed): KubeObject =>
 const kubelet = { manager: 'kubelet', operation: 'Update', apiVersion: 'v1', subresource: 'status' } as const
 
 test('compact entries expand to the full managedFields', () => {
-  let saidShortly = 0
+  let compactCount = 0
   fc.assert(
     fc.property(fc.array(changes, { minLength: 1, maxLength: 6 }), (all) => {
       const statuses = [BOUND]
       for (const [index, one] of all.entries()) statuses.push(changed(statuses.at(-1)!, one, index + 1))
       const pods = statuses.map(podWith)
-      let long = creator
-      let short = creator
+      let expanded = creator
+      let compact = creator
       for (const [index, now] of pods.slice(1).entries()) {
         const versions = { old: pods[index]!, now, shape }
         const time = String(Math.ceil(index / 2))
-        long = managedAfterUpdate(long, versions, kubelet, time, undefined)
-        short =
-          afterTeller(short, versions, kubelet, time) ??
-          managedAfterUpdate(spelledOut(short, versions.old, shape), versions, kubelet, time, undefined)
-        expect(spelledOut(short, now, shape)).toEqual(long)
-        saidShortly += short.filter(({ since }) => since).length
+        expanded = managedAfterUpdate(expanded, versions, kubelet, time, undefined)
+        compact =
+          compactAfterStatusUpdate(compact, versions, kubelet, time) ??
+          managedAfterUpdate(expandManagedFields(compact, versions.old, shape), versions, kubelet, time, undefined)
+        expect(expandManagedFields(compact, now, shape)).toEqual(expanded)
+        compactCount += compact.filter(({ since }) => since).length
       }
     }),
     { numRuns: 500 },
   )
-  expect(saidShortly).toBeGreaterThan(500)
+  expect(compactCount).toBeGreaterThan(500)
 })
 
 const SLICE = 'discovery.v1.EndpointSlice'
@@ -91,29 +96,41 @@ const slices = fc.record(
 test('the sole manager of an object owns all its fields', () => {
   const controller = { manager: 'controller', operation: 'Update', apiVersion: 'discovery.k8s.io/v1' } as const
   const sliceShape = ownedShape(SLICE)
-  const empty = emptyValueOf(SLICE)
-  let saidShortly = 0
+  const empty = zeroValueOf(SLICE)
+  let compactCount = 0
   fc.assert(
     fc.property(fc.array(slices, { minLength: 1, maxLength: 6 }), (all) => {
       let old: KubeObject | undefined
-      let long: Entries = []
-      let short: Entries = []
+      let expanded: Entries = []
+      let compact: Entries = []
       for (const [index, { annotations, ...fields }] of all.entries()) {
         const metadata = { name: 'a', labels: { of: 'web' }, ...(annotations && { annotations }) }
         const now = { kind: 'EndpointSlice', metadata, addressType: 'IPv4', ...fields } as unknown as KubeObject
         const time = String(Math.ceil(index / 2))
-        long = managedAfterUpdate(long, { old: old ?? empty, now, shape: sliceShape }, controller, time, undefined)
+        expanded = managedAfterUpdate(
+          expanded,
+          { old: old ?? empty, now, shape: sliceShape },
+          controller,
+          time,
+          undefined,
+        )
         const versions = old && { old, now, shape: sliceShape }
-        short = versions
-          ? (afterMaker(short, versions, controller, time) ??
-            managedAfterUpdate(spelledOut(short, versions.old, sliceShape), versions, controller, time, undefined))
-          : ofMaker(empty, controller, time)
-        expect(spelledOut(short, now, sliceShape)).toEqual(long)
-        saidShortly += short.filter(({ since }) => since).length
+        compact = versions
+          ? (compactAfterCreatorUpdate(compact, versions, controller, time) ??
+            managedAfterUpdate(
+              expandManagedFields(compact, versions.old, sliceShape),
+              versions,
+              controller,
+              time,
+              undefined,
+            ))
+          : compactCreatorEntries(empty, controller, time)
+        expect(expandManagedFields(compact, now, sliceShape)).toEqual(expanded)
+        compactCount += compact.filter(({ since }) => since).length
         old = now
       }
     }),
     { numRuns: 500 },
   )
-  expect(saidShortly).toBeGreaterThan(500)
+  expect(compactCount).toBeGreaterThan(500)
 })

@@ -13,7 +13,7 @@ import {
   isSameManager,
   type Manager,
   managedAfterUpdate,
-  newShortEntry,
+  newCompactEntry,
   storedEntries,
 } from './managed-fields.ts'
 import type { Json, Shape } from './shape.ts'
@@ -41,7 +41,7 @@ function ownerOfStatus(entries: Entries): ManagedFieldsEntry | undefined {
  * Whether a field returns to its baseline value. The writer would still own it, which a compact entry cannot express.
  * Conditions never do, because they carry timestamps.
  */
-function comesBack(since: Fields, old: Fields, now: Fields): boolean {
+function revertsToBaseline(since: Fields, old: Fields, now: Fields): boolean {
   for (const name in since) if (now[name] === since[name] && old[name] !== since[name]) return true
   return false
 }
@@ -58,46 +58,51 @@ interface Latest {
 const latest = new WeakMap<Entries, Latest>()
 
 /** Cached, so that objects with the same entries and the same write share the result. */
-function withStatusOwner(entries: Entries, who: Manager, since: Fields, time: string): Entries {
-  const known = latest.get(entries)
-  if (known?.time === time && known.since === since && isSameManager(known.who, who)) return known.after
+function withStatusOwner(entries: Entries, manager: Manager, since: Fields, time: string): Entries {
+  const cached = latest.get(entries)
+  if (cached?.time === time && cached.since === since && isSameManager(cached.who, manager)) return cached.after
   const before = ownerOfStatus(entries)
-  const after = storedEntries([...entries.filter((entry) => entry !== before), newShortEntry(who, since, time)])
-  latest.set(entries, { who, since, time, after })
+  const after = storedEntries([...entries.filter((entry) => entry !== before), newCompactEntry(manager, since, time)])
+  latest.set(entries, { who: manager, since, time, after })
   return after
 }
 
 /** The entries after a status update by its sole writer. Undefined if the compact form does not apply. */
-export function afterOnlyWriter(
+export function compactAfterStatusChange(
   entries: Entries,
   { old, now, shape }: Versions<StatusFields>,
-  who: Manager,
+  manager: Manager,
   time: string,
 ): Entries | undefined {
   const owner = ownerOfStatus(entries)
   const since = owner ? owner.since : old
-  if (!since || (owner && !isSameManager(owner, who)) || comesBack(since, old, now)) return undefined
-  return owner?.time === time || !hasChanged(old, now, shape) ? entries : withStatusOwner(entries, who, since, time)
+  if (!since || (owner && !isSameManager(owner, manager)) || revertsToBaseline(since, old, now)) return undefined
+  return owner?.time === time || !hasChanged(old, now, shape) ? entries : withStatusOwner(entries, manager, since, time)
 }
 
 /** The same for a status update that may also change metadata, which is tracked in a second entry that is no newer. */
-export function afterTeller(
+export function compactAfterStatusUpdate(
   entries: Entries,
   { old, now, shape }: Versions<WithStatus>,
-  who: Manager,
+  manager: Manager,
   time: string,
 ): Entries | undefined {
   if (!old.status || !now.status) return undefined
-  const told = afterOnlyWriter(entries, { old: old.status, now: now.status, shape: statusShape(shape) }, who, time)
-  if (!told || old.metadata === now.metadata) return told
-  if (ownerOfStatus(told)?.time !== time) return undefined
+  const afterStatus = compactAfterStatusChange(
+    entries,
+    { old: old.status, now: now.status, shape: statusShape(shape) },
+    manager,
+    time,
+  )
+  if (!afterStatus || old.metadata === now.metadata) return afterStatus
+  if (ownerOfStatus(afterStatus)?.time !== time) return undefined
   const versions = { old: { metadata: old.metadata }, now: { metadata: now.metadata }, shape }
-  return managedAfterUpdate(told, versions, who, time, undefined)
+  return managedAfterUpdate(afterStatus, versions, manager, time, undefined)
 }
 
 /** The compact entry of an object's creator. `empty` is the kind's zero value. */
-export const ofMaker = (empty: Fields, who: Manager, time: string): Entries =>
-  storedEntries([newShortEntry(who, empty, time)])
+export const compactCreatorEntries = (empty: Fields, manager: Manager, time: string): Entries =>
+  storedEntries([newCompactEntry(manager, empty, time)])
 
 /** Whether a compact entry covers the whole object. */
 export const hasOneOwner = ([entry]: Entries): boolean => entry?.since !== undefined && !entry.subresource
@@ -106,16 +111,16 @@ export const hasOneOwner = ([entry]: Entries): boolean => entry?.since !== undef
  * The entries after the creator's update, or undefined if the compact form does not apply. A pure removal keeps the
  * time.
  */
-export function afterMaker(
+export function compactAfterCreatorUpdate(
   entries: Entries,
   { old, now, shape }: Versions<KubeObject>,
-  who: Manager,
+  manager: Manager,
   time: string,
 ): Entries | undefined {
   const since = hasOneOwner(entries) && entries.length === 1 && entries[0]!.since
-  if (!since || !isSameManager(entries[0]!, who)) return undefined
-  if (comesBack(since, old as unknown as Fields, now as unknown as Fields)) return undefined
-  return hasChanged(old, now, shape) ? ofMaker(since, who, time) : entries
+  if (!since || !isSameManager(entries[0]!, manager)) return undefined
+  if (revertsToBaseline(since, old as unknown as Fields, now as unknown as Fields)) return undefined
+  return hasChanged(old, now, shape) ? compactCreatorEntries(since, manager, time) : entries
 }
 
 const ownedSince = ({ since, subresource }: ManagedFieldsEntry, object: WithStatus, shape: Shape): FieldSet => {
@@ -128,14 +133,14 @@ const ownedSince = ({ since, subresource }: ManagedFieldsEntry, object: WithStat
  * Expands compact entries and merges a status writer's metadata entry into them. Returns the same reference if there
  * are none.
  */
-export function spelledOut(entries: Entries, object: WithStatus, shape: Shape): Entries {
-  const short = entries.find(({ since }) => since)
-  if (!short) return entries
-  const noted = entries.find((entry) => entry !== short && isSameManager(entry, short as Manager))
-  const set = union(noted?.fieldsV1, ownedSince(short, object, shape))
+export function expandManagedFields(entries: Entries, object: WithStatus, shape: Shape): Entries {
+  const compact = entries.find(({ since }) => since)
+  if (!compact) return entries
+  const metadataEntry = entries.find((entry) => entry !== compact && isSameManager(entry, compact as Manager))
+  const set = union(metadataEntry?.fieldsV1, ownedSince(compact, object, shape))
   return entries.flatMap((entry) => {
-    if (entry !== short) return entry === noted ? [] : [entry]
-    const { since, subresource, ...who } = short
-    return set ? [{ ...who, fieldsType: 'FieldsV1', fieldsV1: set, ...(subresource && { subresource }) }] : []
+    if (entry !== compact) return entry === metadataEntry ? [] : [entry]
+    const { since, subresource, ...manager } = compact
+    return set ? [{ ...manager, fieldsType: 'FieldsV1', fieldsV1: set, ...(subresource && { subresource }) }] : []
   })
 }

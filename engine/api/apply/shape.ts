@@ -4,7 +4,7 @@
  *
  * Upstream: sigs.k8s.io/structured-merge-diff/schema
  */
-import { type Forgetful, forgetful } from '../../std/remembered.ts'
+import { type BoundedWeakCache, boundedWeakCache } from '../../std/remembered.ts'
 import type { Field, FieldType, ObjectType, Scalar, TypeName } from '../schema.ts'
 import { hasType, typeOf } from '../schema-table.ts'
 import type { FieldSet } from './field-set.ts'
@@ -36,7 +36,7 @@ export interface StructShape {
   /** The shape of additional properties. Only custom resources have them. */
   readonly others?: Shape
   /** A comparison cache, for types whose values many objects share. */
-  readonly memory?: Forgetful<object, Compared>
+  readonly memory?: BoundedWeakCache<object, Compared>
 }
 
 export interface MapShape {
@@ -64,12 +64,16 @@ export const fieldOf = ({ fields, others }: StructShape, name: string): Shape | 
 
 export type Shape = LeafShape | StructShape | MapShape | SetShape | KeyedShape
 
-export const isOne = (value: Json, shape: Shape): boolean =>
+export const isAtomic = (value: Json, shape: Shape): boolean =>
   shape.is === 'leaf' || (shape.is === 'map' && shape.isFree === true && value !== undefined && !isMap(value))
 
 const leafOf = (of: Scalar): LeafShape => ({ is: 'leaf', of })
 
-const wholeOf = (of: 'list' | 'map', inside?: () => Shape): LeafShape => ({ is: 'leaf', of, ...(inside && { inside }) })
+const atomicShape = (of: 'list' | 'map', inside?: () => Shape): LeafShape => ({
+  is: 'leaf',
+  of,
+  ...(inside && { inside }),
+})
 
 /** Specs and their containers come from templates, of which there are few. */
 const isShared = ({ goName }: ObjectType): boolean => goName.endsWith('Spec') || goName === 'Container'
@@ -78,27 +82,27 @@ const structs = new Map<TypeName, Shape>()
 
 /** The struct is cached before its fields are filled in, because types are recursive. */
 export function structShape(name: TypeName): Shape {
-  const known = structs.get(name)
-  if (known) return known
+  const cached = structs.get(name)
+  if (cached) return cached
   const type = hasType(name) ? typeOf(name) : undefined
-  if (!type || type.atomic) return wholeOf('map', type && (() => partsOf(name)))
+  if (!type || type.atomic) return atomicShape('map', type && (() => granularShape(name)))
   const fields = new Map<string, Shape>()
-  const shape: StructShape = { is: 'struct', fields, ...(isShared(type) && { memory: forgetful() }) }
+  const shape: StructShape = { is: 'struct', fields, ...(isShared(type) && { memory: boundedWeakCache() }) }
   structs.set(name, shape)
-  for (const [field, how] of Object.entries(type.fields)) fields.set(field, fieldShape(how))
-  if (type.goName === 'PersistentVolumeSpec') fields.set('claimRef', partsOf('core.v1.ObjectReference'))
+  for (const [field, definition] of Object.entries(type.fields)) fields.set(field, fieldShape(definition))
+  if (type.goName === 'PersistentVolumeSpec') fields.set('claimRef', granularShape('core.v1.ObjectReference'))
   return shape
 }
 
 /** The granular shape of an atomic struct. PersistentVolume's claimRef uses it, unlike other references. */
-const partsOf = (name: TypeName): StructShape => ({
+const granularShape = (name: TypeName): StructShape => ({
   is: 'struct',
-  fields: new Map(Object.entries(typeOf(name).fields).map(([field, how]) => [field, fieldShape(how)])),
+  fields: new Map(Object.entries(typeOf(name).fields).map(([field, definition]) => [field, fieldShape(definition)])),
 })
 
 function listShape(item: FieldType, { listType, listKeys }: Field): Shape {
   if (listType === 'set') return { is: 'set', item: typeShape(item) }
-  if (listType !== 'map' || !listKeys) return wholeOf('list', () => typeShape(item))
+  if (listType !== 'map' || !listKeys) return atomicShape('list', () => typeShape(item))
   const keys = [...listKeys].sort()
   return { is: 'keyed', keys, defaults: keyDefaults(item, listKeys), item: typeShape(item) }
 }
@@ -106,8 +110,8 @@ function listShape(item: FieldType, { listType, listKeys }: Field): Shape {
 const ZEROS: Readonly<Partial<Record<Scalar, Json>>> = { string: '', boolean: false, int32: 0, int64: 0 }
 
 /** An omitted key takes its default, or Go's zero value if the field is always serialised. */
-function keyDefault({ default: given, presence, is }: Field): Json | undefined {
-  if (given !== undefined) return given
+function keyDefault({ default: declared, presence, is }: Field): Json | undefined {
+  if (declared !== undefined) return declared
   return presence === 'always' && 'scalar' in is ? ZEROS[is.scalar] : undefined
 }
 
@@ -121,12 +125,12 @@ function keyDefaults(item: FieldType, keys: readonly string[]): JsonMap {
 function typeShape(type: FieldType): Shape {
   if ('scalar' in type) return leafOf(type.scalar)
   if ('type' in type) return structShape(type.type)
-  return 'map' in type ? { is: 'map', item: typeShape(type.map) } : wholeOf('list', () => typeShape(type.list))
+  return 'map' in type ? { is: 'map', item: typeShape(type.map) } : atomicShape('list', () => typeShape(type.list))
 }
 
 function fieldShape(field: Field): Shape {
   if ('list' in field.is) return listShape(field.is.list, field)
-  return field.atomic ? wholeOf('map', () => typeShape(field.is)) : typeShape(field.is)
+  return field.atomic ? atomicShape('map', () => typeShape(field.is)) : typeShape(field.is)
 }
 
 /** Metadata fields that are excluded from field management. */
@@ -172,18 +176,18 @@ export function ownedParts(whole: Shape): Shape {
   return { ...shape, fields: new Map([...shape.fields, ['metadata', without(metadata, SERVER_METADATA)]]) }
 }
 
-const texts = new Map<string, Map<string, string>>()
+const internedElements = new Map<string, Map<string, string>>()
 
-const MOST_TEXTS = 10_000
+const MAX_INTERNED_ELEMENTS = 10_000
 
 /** Interns the most common path element form, `k:{"name":"web"}`. */
 function nameElement(key: string, value: string): string {
-  let known = texts.get(key)
-  if (!known) texts.set(key, (known = new Map()))
-  let text = known.get(value)
+  let cached = internedElements.get(key)
+  if (!cached) internedElements.set(key, (cached = new Map()))
+  let text = cached.get(value)
   if (text === undefined) {
     text = `k:{"${key}":${JSON.stringify(value)}}`
-    if (known.size < MOST_TEXTS) known.set(value, text)
+    if (cached.size < MAX_INTERNED_ELEMENTS) cached.set(value, text)
   }
   return text
 }

@@ -5,78 +5,86 @@
  * Upstream: staging/src/k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/validation/{validation,cel_validation}.go
  */
 import { capped } from '../../lang/cel/cost.ts'
-import type { Problem } from '../problem.ts'
+import type { FieldError } from '../problem.ts'
 import { forbidden } from '../validate/problems.ts'
-import { itemSchema, othersSchema, type Schema } from './inside.ts'
-import { type Beside, type ReadExpression, readRules } from './rules.ts'
-import { mostTimes } from './sizes.ts'
+import { additionalPropertiesSchema, itemSchema, type Schema } from './inside.ts'
+import { type CompiledExpression, compileRules, type RuleLocation } from './rules.ts'
+import { maxCardinality } from './sizes.ts'
 
 const EXPRESSION_LIMIT = 10_000_000
 const SCHEMA_LIMIT = 100_000_000
 
-function overrun(what: string, cost: number, limit: number): string {
+function costErrorMessage(what: string, cost: number, limit: number): string {
   const times = cost / limit
   const factor = times > 100 ? 'more than 100' : times.toFixed(times < 1.5 ? 6 : 1)
   return `${what} exceeds budget by factor of ${factor}x (try simplifying the rule, or adding maxItems, maxProperties, and maxLength where arrays, maps, and strings are declared)`
 }
 
 /** Undefined means unbounded. */
-type Times = number | undefined
+type Cardinality = number | undefined
 
-const times = (outside: Times, most: number | undefined): Times =>
-  outside === undefined || most === undefined ? undefined : outside * Math.max(most, 0)
+const times = (outside: Cardinality, max: number | undefined): Cardinality =>
+  outside === undefined || max === undefined ? undefined : outside * Math.max(max, 0)
 
 /** All rules in a schema, innermost first, with their total costs. */
-function rulesIn(beside: Beside, often: Times): readonly ReadExpression[] {
-  const { schema, path, lost } = beside
+function rulesIn(location: RuleLocation, cardinality: Cardinality): readonly CompiledExpression[] {
+  const { schema, path, lost } = location
   const { properties = {}, maxItems, maxProperties } = schema
-  const [items, others] = [itemSchema(schema), othersSchema(schema)]
+  const [items, others] = [itemSchema(schema), additionalPropertiesSchema(schema)]
   const isKeyed = schema['x-kubernetes-list-type'] === 'map'
-  const inner = (of: Schema, step: string, how: Times, apart: string | undefined) =>
-    rulesIn({ schema: of, path: `${path}.${step}`, lost: apart }, how)
+  const inner = (of: Schema, step: string, innerCardinality: Cardinality, uncorrelatable: string | undefined) =>
+    rulesIn({ schema: of, path: `${path}.${step}`, lost: uncorrelatable }, innerCardinality)
   return [
-    ...(items ? inner(items, 'items', times(often, maxItems), lost ?? (isKeyed ? undefined : path)) : []),
+    ...(items ? inner(items, 'items', times(cardinality, maxItems), lost ?? (isKeyed ? undefined : path)) : []),
     ...Object.keys(properties)
       .sort()
-      .flatMap((name) => inner(properties[name]!, `properties[${name}]`, often, lost)),
-    ...(others ? inner(others, 'additionalProperties', times(often, maxProperties), lost) : []),
-    ...readRules(beside).map((read) =>
-      read.is === 'rule' ? { ...read, cost: capped(read.cost * (often ?? mostTimes(schema))) } : read,
+      .flatMap((name) => inner(properties[name]!, `properties[${name}]`, cardinality, lost)),
+    ...(others ? inner(others, 'additionalProperties', times(cardinality, maxProperties), lost) : []),
+    ...compileRules(location).map((read) =>
+      read.is === 'rule' ? { ...read, cost: capped(read.cost * (cardinality ?? maxCardinality(schema))) } : read,
     ),
   ]
 }
 
-const tooDear = ({ at, is, cost }: ReadExpression): readonly Problem[] =>
+const checkRuleCost = ({ at, is, cost }: CompiledExpression): readonly FieldError[] =>
   cost > EXPRESSION_LIMIT
     ? [
         forbidden(
           at,
-          overrun(is === 'rule' ? 'estimated rule cost' : 'estimated messageExpression cost', cost, EXPRESSION_LIMIT),
+          costErrorMessage(
+            is === 'rule' ? 'estimated rule cost' : 'estimated messageExpression cost',
+            cost,
+            EXPRESSION_LIMIT,
+          ),
         ),
       ]
     : []
 
-const SHOWN = 4
+const MAX_REPORTED = 4
 
-function tooDearTogether(rules: readonly ReadExpression[], path: string): readonly Problem[] {
+function checkTotalCost(rules: readonly CompiledExpression[], path: string): readonly FieldError[] {
   const total = rules.reduce((sum, { cost }) => sum + cost, 0)
   if (total <= SCHEMA_LIMIT) return []
-  const dearest = rules
+  const costliest = rules
     .filter(({ cost }) => cost >= SCHEMA_LIMIT / 100)
     .sort((one, other) => other.cost - one.cost)
-    .slice(0, SHOWN)
-  const words = 'contributed to estimated rule cost total exceeding cost limit for entire OpenAPIv3 schema'
+    .slice(0, MAX_REPORTED)
+  const message = 'contributed to estimated rule cost total exceeding cost limit for entire OpenAPIv3 schema'
   return [
-    ...dearest.map(({ at }) => forbidden(at, words)),
+    ...costliest.map(({ at }) => forbidden(at, message)),
     forbidden(
       path,
-      overrun('x-kubernetes-validations estimated rule cost total for entire OpenAPIv3 schema', total, SCHEMA_LIMIT),
+      costErrorMessage(
+        'x-kubernetes-validations estimated rule cost total for entire OpenAPIv3 schema',
+        total,
+        SCHEMA_LIMIT,
+      ),
     ),
   ]
 }
 
 /** Checks that rules compile, have the right type and fit the cost limits. */
-export function unfitRules(schema: Schema, path: string): readonly Problem[] {
+export function validateCelRules(schema: Schema, path: string): readonly FieldError[] {
   const rules = rulesIn({ schema, path, isWhole: true }, 1)
-  return [...rules.flatMap((rule) => [...tooDear(rule), ...rule.problems]), ...tooDearTogether(rules, path)]
+  return [...rules.flatMap((rule) => [...checkRuleCost(rule), ...rule.problems]), ...checkTotalCost(rules, path)]
 }

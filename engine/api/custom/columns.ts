@@ -4,10 +4,10 @@
  * Upstream: staging/src/k8s.io/apiextensions-apiserver/pkg/registry/customresource/tableconvertor
  */
 
-import { findResults, isProblem, type JsonPath, parseJsonPath, printOne } from '../../lang/jsonpath/jsonpath.ts'
+import { findResults, isJsonPathError, type JsonPath, parseJsonPath, printOne } from '../../lang/jsonpath/jsonpath.ts'
 import { humanDuration } from '../../std/human-duration.ts'
 import { type Millis, parseUnix } from '../../std/time.ts'
-import type { Tree } from '../../std/tree.ts'
+import type { JsonValue } from '../../std/tree.ts'
 import type { AnyStrategy, Cell, Column } from '../kind.ts'
 import type { KubeObject } from '../object.ts'
 import type { CustomResourceColumnDefinition } from '../types.generated.ts'
@@ -17,34 +17,41 @@ const NAME: Column = { name: 'Name', type: 'string', format: 'name' }
 const AGE: CustomResourceColumnDefinition = { name: 'Age', type: 'date', jsonPath: '.metadata.creationTimestamp' }
 
 /** The first value at a path; undefined when there is none. */
-export function firstAt(object: KubeObject, path: JsonPath): Tree | undefined {
-  const found = findResults(path, object as unknown as Tree, { allowMissingKeys: true })
-  return isProblem(found) ? undefined : found[0]?.[0]
+export function firstAt(object: KubeObject, path: JsonPath): JsonValue | undefined {
+  const found = findResults(path, object as unknown as JsonValue, { allowMissingKeys: true })
+  return isJsonPathError(found) ? undefined : found[0]?.[0]
 }
 
-function howLongAgo(value: Tree, nowUnix: Millis): string | null {
+function formatAge(value: JsonValue, nowUnix: Millis): string | null {
   if (typeof value !== 'string') return null
   if (value === '') return '<unknown>'
   const then = parseUnix(value)
   return then === undefined ? '<invalid>' : humanDuration(nowUnix - then)
 }
 
-const CELLS: Readonly<Record<string, (value: Tree, nowUnix: Millis) => Cell>> = {
+const CELLS: Readonly<Record<string, (value: JsonValue, nowUnix: Millis) => Cell>> = {
   string: printOne,
   integer: (value) => (typeof value === 'number' ? Math.trunc(value) : null),
   number: (value) => (typeof value === 'number' ? value : null),
   boolean: (value) => (typeof value === 'boolean' ? value : null),
-  date: howLongAgo,
+  date: formatAge,
 }
 
-interface Drawn {
+interface PrinterColumn {
   readonly column: Column
   readonly cell: (object: KubeObject, nowUnix: Millis) => Cell
 }
 
-function drawn({ name, type, format, description, jsonPath, priority }: CustomResourceColumnDefinition): Drawn {
+function compileColumn({
+  name,
+  type,
+  format,
+  description,
+  jsonPath,
+  priority,
+}: CustomResourceColumnDefinition): PrinterColumn {
   const path = parseJsonPath(`{${jsonPath}}`)
-  const about = description || (jsonPath === AGE.jsonPath ? undefined : aboutPath(jsonPath))
+  const about = description || (jsonPath === AGE.jsonPath ? undefined : defaultDescription(jsonPath))
   return {
     column: {
       name,
@@ -54,25 +61,25 @@ function drawn({ name, type, format, description, jsonPath, priority }: CustomRe
       ...(about !== undefined && { about }),
     },
     cell: (object, nowUnix) => {
-      const value = isProblem(path) ? undefined : firstAt(object, path)
+      const value = isJsonPathError(path) ? undefined : firstAt(object, path)
       return value === undefined ? null : CELLS[type]!(value, nowUnix)
     },
   }
 }
 
-const aboutPath = (path: string): string => `Custom resource definition column (in JSONPath format): ${path}`
+const defaultDescription = (path: string): string => `Custom resource definition column (in JSONPath format): ${path}`
 
 export function customColumns(
   definitions: readonly CustomResourceColumnDefinition[] = [],
 ): Pick<AnyStrategy, 'columns' | 'row'> {
-  const all = (definitions.length > 0 ? definitions : [AGE]).map(drawn)
+  const all = (definitions.length > 0 ? definitions : [AGE]).map(compileColumn)
   return {
     columns: [NAME, ...all.map(({ column }) => column)],
     row: (object, nowUnix) => [object.metadata.name, ...all.map(({ cell }) => cell(object, nowUnix))],
   }
 }
 
-const textOf = (value: Tree | undefined): string => (value === undefined || value === null ? '' : printOne(value))
+const textOf = (value: JsonValue | undefined): string => (value === undefined || value === null ? '' : printOne(value))
 
 /** Field selector accessors for the CRD's selectableFields. */
 export function selectableFields(
@@ -81,7 +88,7 @@ export function selectableFields(
   return Object.fromEntries(
     paths.map(({ jsonPath }) => {
       const path = parseJsonPath(`{${jsonPath}}`)
-      const read = (object: KubeObject): string => (isProblem(path) ? '' : textOf(firstAt(object, path)))
+      const read = (object: KubeObject): string => (isJsonPathError(path) ? '' : textOf(firstAt(object, path)))
       return [jsonPath.replace(/^\./, ''), read]
     }),
   )

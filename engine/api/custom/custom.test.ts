@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
 import type { ValidationRule } from '../types.generated.ts'
-import { defaultProblems } from './defaults.ts'
-import { filled } from './fill.ts'
+import { validateDefaults } from './defaults.ts'
+import { withSchemaDefaults } from './fill.ts'
 import type { Schema } from './inside.ts'
-import { embeddedProblems, listProblems } from './invariants.ts'
-import { schemaProblems } from './match.ts'
-import { pruned } from './prune.ts'
-import { ruleProblems } from './rules.ts'
+import { validateEmbeddedResources, validateListSetsAndMaps } from './invariants.ts'
+import { validateAgainstSchema } from './match.ts'
+import { pruneUnknownFields } from './prune.ts'
+import { evaluateCelRules } from './rules.ts'
 import { byPreference } from './versions.ts'
 
 const object = (properties: Record<string, Schema>, more: Schema = {}): Schema => ({
@@ -15,8 +15,8 @@ const object = (properties: Record<string, Schema>, more: Schema = {}): Schema =
   ...more,
 })
 
-const said = (value: unknown, schema: Schema, before?: unknown): readonly string[] =>
-  schemaProblems(value, schema, before === undefined ? undefined : { value: before }).map(
+const errorsOf = (value: unknown, schema: Schema, before?: unknown): readonly string[] =>
+  validateAgainstSchema(value, schema, before === undefined ? undefined : { value: before }).map(
     ({ field, message }) => `${field}: ${message}`,
   )
 
@@ -26,26 +26,26 @@ test('unknown fields are pruned and reported unless preserved', () => {
     spec: object({ a: { type: 'string' }, free: { type: 'object', ...keeps }, half: object({ b: object({}) }, keeps) }),
     list: { type: 'array', items: object({ c: { type: 'integer' } }) },
   })
-  const told: string[] = []
+  const prunedPaths: string[] = []
   const value = {
     kind: 'Any',
     metadata: { name: 'x' },
     spec: { a: 'a', nope: 1, free: { any: { thing: 1 } }, half: { other: 1, b: { gone: 1 } } },
     list: [{ c: 1, d: 2 }],
   }
-  expect(pruned(value, schema, (place) => told.push(place))).toEqual({
+  expect(pruneUnknownFields(value, schema, (path) => prunedPaths.push(path))).toEqual({
     kind: 'Any',
     metadata: { name: 'x' },
     spec: { a: 'a', free: { any: { thing: 1 } }, half: { other: 1, b: {} } },
     list: [{ c: 1 }],
   })
-  expect(told).toEqual(['spec.nope', 'spec.half.b.gone', 'list[0].d'])
+  expect(prunedPaths).toEqual(['spec.nope', 'spec.half.b.gone', 'list[0].d'])
 })
 
 test('an object with nothing to prune or default keeps its reference', () => {
   const schema = object({ spec: object({ a: { type: 'string', default: 'x' } }) })
   const value = { spec: { a: 'a' } }
-  expect(filled(pruned(value, schema), schema)).toBe(value)
+  expect(withSchemaDefaults(pruneUnknownFields(value, schema), schema)).toBe(value)
 })
 
 test('defaults come from the outside in, and stand in for nulls that are not allowed', () => {
@@ -56,9 +56,9 @@ test('defaults come from the outside in, and stand in for nulls that are not all
     ),
     map: { type: 'object', additionalProperties: object({ c: { type: 'boolean', default: true } }) },
   })
-  const known = (value: Record<string, unknown>) => filled(pruned(value, schema), schema)
-  expect(known({})).toEqual({ spec: { a: 1, b: 'x' } })
-  expect(known({ spec: { a: null, b: null }, map: { k: {} } })).toEqual({
+  const coerce = (value: Record<string, unknown>) => withSchemaDefaults(pruneUnknownFields(value, schema), schema)
+  expect(coerce({})).toEqual({ spec: { a: 1, b: 'x' } })
+  expect(coerce({ spec: { a: null, b: null }, map: { k: {} } })).toEqual({
     spec: { a: 1, b: null },
     map: { k: { c: true } },
   })
@@ -76,8 +76,8 @@ test('schema violations are reported per field', () => {
     },
     { required: ['n'] },
   )
-  expect(said({ n: 3, s: 'abc', e: 'a', p: '10%', l: ['x'], t: '2026-01-05T09:00:00Z' }, schema)).toEqual([])
-  expect(said({ s: 'ABCD', e: 'c', p: true, l: [1, 'x'], t: 'soon' }, schema)).toEqual([
+  expect(errorsOf({ n: 3, s: 'abc', e: 'a', p: '10%', l: ['x'], t: '2026-01-05T09:00:00Z' }, schema)).toEqual([])
+  expect(errorsOf({ s: 'ABCD', e: 'c', p: true, l: [1, 'x'], t: 'soon' }, schema)).toEqual([
     'e: Unsupported value: "c": supported values: "a", "b"',
     'l[0]: Invalid value: "integer": l[0] in body must be of type string: "integer"',
     'l: Too many: 2: must have at most 1 item',
@@ -86,7 +86,7 @@ test('schema violations are reported per field', () => {
     't: Invalid value: "soon": t in body must be of type date-time: "soon"',
     'n: Required value',
   ])
-  expect(said({ n: 9, s: 'A' }, schema)).toEqual([
+  expect(errorsOf({ n: 9, s: 'A' }, schema)).toEqual([
     'n: Invalid value: 9: n in body should be less than or equal to 5',
     `s: Invalid value: "A": s in body should match '^[a-z]*$'`,
   ])
@@ -97,11 +97,11 @@ test('oneOf needs exactly one match and reports the closest alternative', () => 
     { a: { type: 'integer' }, b: { type: 'integer' } },
     { oneOf: [{ required: ['a'] }, { required: ['b'] }] },
   )
-  expect(said({ a: 1 }, schema)).toEqual([])
-  expect(said({ a: 1, b: 1 }, schema)).toEqual([
+  expect(errorsOf({ a: 1 }, schema)).toEqual([])
+  expect(errorsOf({ a: 1, b: 1 }, schema)).toEqual([
     '<nil>: Invalid value: "": "" must validate one and only one schema (oneOf). Found 2 valid alternatives',
   ])
-  expect(said({}, schema)).toEqual([
+  expect(errorsOf({}, schema)).toEqual([
     '<nil>: Invalid value: "": "" must validate one and only one schema (oneOf). Found none valid',
     'a: Required value',
   ])
@@ -112,8 +112,8 @@ test('ratcheting accepts unchanged invalid values', () => {
   const item = object({ k: { type: 'string' }, v: { type: 'string', maxLength: 1 } })
   const schema = object({ a: { type: 'string', maxLength: 1 }, l: { type: 'array', items: item, ...keyed } })
   const before = { a: 'long', l: [{ k: 'x', v: 'long' }] }
-  expect(said({ ...before, l: [{ k: 'new', v: '1' }, ...before.l] }, schema, before)).toEqual([])
-  expect(said({ a: 'other', l: [{ k: 'x', v: 'other' }] }, schema, before)).toHaveLength(2)
+  expect(errorsOf({ ...before, l: [{ k: 'new', v: '1' }, ...before.l] }, schema, before)).toEqual([])
+  expect(errorsOf({ a: 'other', l: [{ k: 'x', v: 'other' }] }, schema, before)).toHaveLength(2)
 })
 
 test('list keys are unique and embedded resources are validated', () => {
@@ -121,12 +121,12 @@ test('list keys are unique and embedded resources are validated', () => {
     s: { type: 'array', 'x-kubernetes-list-type': 'set', items: { type: 'string' } },
     o: { type: 'object', 'x-kubernetes-embedded-resource': true, 'x-kubernetes-preserve-unknown-fields': true },
   })
-  expect(listProblems({ s: ['a', 'b', 'a', 'a'] }, schema)).toMatchObject([
+  expect(validateListSetsAndMaps({ s: ['a', 'b', 'a', 'a'] }, schema)).toMatchObject([
     { field: 's[2]', message: 'Duplicate value: "a"' },
   ])
-  expect(embeddedProblems({ o: { kind: 'Pod', metadata: { name: 'a/b' } } }, schema).map(({ field }) => field)).toEqual(
-    ['o.apiVersion', 'o.metadata.name'],
-  )
+  expect(
+    validateEmbeddedResources({ o: { kind: 'Pod', metadata: { name: 'a/b' } } }, schema).map(({ field }) => field),
+  ).toEqual(['o.apiVersion', 'o.metadata.name'])
 })
 
 test('versions sort by Kubernetes version priority', () => {
@@ -160,20 +160,20 @@ test('CEL rules see self and oldSelf', () => {
       ),
     ),
   })
-  const asked = (spec: object, before?: object) =>
-    ruleProblems({ spec }, schema, before && { value: { spec: before } }).map(
+  const evaluate = (spec: object, before?: object) =>
+    evaluateCelRules({ spec }, schema, before && { value: { spec: before } }).map(
       ({ field, message }) => `${field}: ${message}`,
     )
-  expect(asked({ min: 1, max: 2, 'is-in': 'a' })).toEqual([])
-  expect(asked({ min: 3, max: 2, 'is-in': '' })).toEqual([
+  expect(evaluate({ min: 1, max: 2, 'is-in': 'a' })).toEqual([])
+  expect(evaluate({ min: 3, max: 2, 'is-in': '' })).toEqual([
     'spec.min: Invalid value: 3 is too much',
     "spec.is-in: Required value: failed rule: self != ''",
   ])
-  expect(asked({ min: 3, max: 1 }, { min: 3, max: 2 })).toEqual([
+  expect(evaluate({ min: 3, max: 1 }, { min: 3, max: 2 })).toEqual([
     'spec.min: Invalid value: 3 is too much',
     'spec.max: Invalid value: 1: only grows',
   ])
-  expect(asked({ min: 3, max: 2 }, { min: 3, max: 2 })).toEqual([])
+  expect(evaluate({ min: 3, max: 2 }, { min: 3, max: 2 })).toEqual([])
 })
 
 test('defaults must satisfy their schema', () => {
@@ -182,7 +182,7 @@ test('defaults must satisfy their schema', () => {
     o: object({ a: { type: 'string' } }, { default: { b: 1 } }),
     fine: { type: 'string', default: 'x' },
   })
-  expect(defaultProblems(schema, 's').map(({ field, message }) => `${field}: ${message}`)).toEqual([
+  expect(validateDefaults(schema, 's').map(({ field, message }) => `${field}: ${message}`)).toEqual([
     's.properties[n].default: Invalid value: 5:  in body should be less than or equal to 3',
     's.properties[o].default: Invalid value: {"b":1}: must not have unknown fields',
   ])

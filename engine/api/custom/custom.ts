@@ -4,7 +4,7 @@
  *
  * Upstream: staging/src/k8s.io/apiextensions-apiserver/pkg/apiserver/customresource_handler.go
  */
-import { remembered } from '../../std/remembered.ts'
+import { memoize } from '../../std/remembered.ts'
 import { ownedParts, type Shape } from '../apply/shape.ts'
 import type { AnyStrategy } from '../kind.ts'
 import type { KubeObject } from '../object.ts'
@@ -12,23 +12,26 @@ import type { CustomKind, ServedKind, Subresource } from '../schema.ts'
 import type { CustomResourceDefinition, CustomResourceDefinitionVersion } from '../types.generated.ts'
 import { hasCondition } from './conditions.ts'
 import type { JsonMap } from './inside.ts'
-import { pruned } from './prune.ts'
+import { pruneUnknownFields } from './prune.ts'
 import { schemaOf } from './read.ts'
 import { customShape } from './shape.ts'
 import { customStrategy } from './strategy.ts'
 import { byPreference } from './versions.ts'
 
 const VERBS = ['delete', 'deletecollection', 'get', 'list', 'patch', 'create', 'update', 'watch']
-const LAST_VERBS = VERBS.filter((verb) => !['create', 'patch', 'update'].includes(verb))
-const DOOR_VERBS = ['get', 'patch', 'update']
+const TERMINATING_VERBS = VERBS.filter((verb) => !['create', 'patch', 'update'].includes(verb))
+const SUBRESOURCE_VERBS = ['get', 'patch', 'update']
 
 /** The built-in schema covers only a custom resource's metadata. */
 const TYPE = 'meta.v1.PartialObjectMetadata'
 
-const doorsOf = (kind: string, { subresources = {} }: CustomResourceDefinitionVersion): readonly Subresource[] => [
-  ...(subresources.status ? [{ name: 'status', kind, verbs: DOOR_VERBS }] : []),
+const subresourcesOf = (
+  kind: string,
+  { subresources = {} }: CustomResourceDefinitionVersion,
+): readonly Subresource[] => [
+  ...(subresources.status ? [{ name: 'status', kind, verbs: SUBRESOURCE_VERBS }] : []),
   ...(subresources.scale
-    ? [{ name: 'scale', group: 'autoscaling', version: 'v1', kind: 'Scale', verbs: DOOR_VERBS }]
+    ? [{ name: 'scale', group: 'autoscaling', version: 'v1', kind: 'Scale', verbs: SUBRESOURCE_VERBS }]
     : []),
 ]
 
@@ -42,7 +45,7 @@ function kindOf(definition: CustomResourceDefinition, version: CustomResourceDef
     shortNames,
     categories,
   } = definition.status?.acceptedNames ?? names
-  const doors = doorsOf(kind, version)
+  const servedSubresources = subresourcesOf(kind, version)
   return {
     group,
     version: version.name,
@@ -54,7 +57,7 @@ function kindOf(definition: CustomResourceDefinition, version: CustomResourceDef
     ...(shortNames && { shortNames }),
     ...(categories && { categories }),
     verbs: VERBS,
-    ...(doors.length > 0 && { subresources: doors }),
+    ...(servedSubresources.length > 0 && { subresources: servedSubresources }),
     custom: {
       ...version,
       listKind,
@@ -64,7 +67,7 @@ function kindOf(definition: CustomResourceDefinition, version: CustomResourceDef
   }
 }
 
-export interface Defined {
+export interface CrdInfo {
   /** The versions that are served, the preferred one first. */
   readonly kinds: readonly ServedKind[]
   /**
@@ -76,25 +79,25 @@ export interface Defined {
 }
 
 /** Nothing is served before the names are accepted. */
-export const defined = remembered((definition: CustomResourceDefinition): Defined => {
+export const crdInfoOf = memoize((definition: CustomResourceDefinition): CrdInfo => {
   const isEstablished = hasCondition(definition, 'Established')
   const isServed = isEstablished || hasCondition(definition, 'NamesAccepted')
-  const isEnding = hasCondition(definition, 'Terminating')
+  const isTerminating = hasCondition(definition, 'Terminating')
   const kinds = definition.spec.versions
     .filter(({ served }) => served && isServed)
     .sort((a, b) => byPreference(a.name, b.name))
     .map((version) => kindOf(definition, version))
-  const told = isEnding ? kinds.map((kind) => ({ ...kind, verbs: LAST_VERBS })) : kinds
+  const discoverable = isTerminating ? kinds.map((kind) => ({ ...kind, verbs: TERMINATING_VERBS })) : kinds
   return {
     kinds,
-    told: isEstablished ? told : [],
+    told: isEstablished ? discoverable : [],
     strategies: new Map(kinds.map((kind) => [kind, customStrategy(definition, kind)])),
   }
 })
 
 /** The resource for a CRD in the given or preferred version. */
 export function resourceOf(definition: CustomResourceDefinition, version?: string) {
-  const { kinds, strategies } = defined(definition)
+  const { kinds, strategies } = crdInfoOf(definition)
   const served = version === undefined ? kinds[0] : kinds.find((kind) => kind.version === version)
   if (!served) return undefined
   const { group, plural, kind, namespaced, subresources = [] } = served
@@ -112,7 +115,7 @@ export function resourceOf(definition: CustomResourceDefinition, version?: strin
   }
 }
 
-const byPlace = (a: ServedKind, b: ServedKind): number =>
+const byGroupAndPriority = (a: ServedKind, b: ServedKind): number =>
   a.group === b.group
     ? byPreference(a.version, b.version) || (a.plural < b.plural ? -1 : 1)
     : a.group < b.group
@@ -121,11 +124,11 @@ const byPlace = (a: ServedKind, b: ServedKind): number =>
 
 /** Kinds for discovery, by group and version priority. */
 export const discovered = (definitions: readonly CustomResourceDefinition[]): readonly ServedKind[] =>
-  definitions.flatMap((definition) => defined(definition).told).sort(byPlace)
+  definitions.flatMap((definition) => crdInfoOf(definition).told).sort(byGroupAndPriority)
 
-export const shapeOf = remembered((kind: CustomKind): Shape => customShape(schemaOf(kind)))
+export const shapeOf = memoize((kind: CustomKind): Shape => customShape(schemaOf(kind)))
 
-export const ownedShapeOf = remembered((kind: CustomKind): Shape => ownedParts(shapeOf(kind)))
+export const ownedShapeOf = memoize((kind: CustomKind): Shape => ownedParts(shapeOf(kind)))
 
 /** The deprecation warning for a version. */
 export function versionWarnings(
@@ -134,21 +137,21 @@ export function versionWarnings(
 ): readonly string[] {
   if (!custom?.deprecated) return []
   if (custom.deprecationWarning !== undefined) return [custom.deprecationWarning]
-  const better = others.find((one) => !one.custom?.deprecated && byPreference(one.version, version) < 0)
-  const instead = better ? `; use ${group}/${better.version} ${kind}` : ''
+  const newer = others.find((one) => !one.custom?.deprecated && byPreference(one.version, version) < 0)
+  const instead = newer ? `; use ${group}/${newer.version} ${kind}` : ''
   return [`${group}/${version} ${kind} is deprecated${instead}`]
 }
 
-export function hasStrangeFields(kind: CustomKind, object: KubeObject): boolean {
-  let isStrange = false
-  pruned(object as unknown as JsonMap, schemaOf(kind), () => {
-    isStrange = true
+export function hasUnknownFields(kind: CustomKind, object: KubeObject): boolean {
+  let hasUnknown = false
+  pruneUnknownFields(object as unknown as JsonMap, schemaOf(kind), () => {
+    hasUnknown = true
   })
-  return isStrange
+  return hasUnknown
 }
 
-export { defaultProblems } from './defaults.ts'
+export { validateDefaults } from './defaults.ts'
 export { readCustom } from './read.ts'
 
 export { atPath, withPath } from './scale.ts'
-export { fieldAt, selectable } from './selectable.ts'
+export { fieldAt, validateSelectableFields } from './selectable.ts'

@@ -4,38 +4,38 @@
  * Upstream: staging/src/k8s.io/apiextensions-apiserver/pkg/apiserver/schema/defaulting/validation.go
  */
 import { equalJson } from '../equal.ts'
-import type { Problem } from '../problem.ts'
+import type { FieldError } from '../problem.ts'
 import { invalid, required } from '../validate/problems.ts'
 import { isJsonMap, type Schema } from './inside.ts'
-import { fieldOf, schemaProblems } from './match.ts'
-import { pruned } from './prune.ts'
+import { fieldOf, validateAgainstSchema } from './match.ts'
+import { pruneUnknownFields } from './prune.ts'
 
-const WHOLE = fieldOf('')
+const ROOT_FIELD = fieldOf('')
 
-function ownProblems(schema: Schema, path: string, isRoot: boolean): readonly Problem[] {
+function validateOwnDefault(schema: Schema, path: string, isRoot: boolean): readonly FieldError[] {
   const value = schema.default
   if (value === undefined || value === null) return []
   const at = `${path}.default`
   const isResource = isJsonMap(value) && (isRoot || schema['x-kubernetes-embedded-resource'])
   const missing = isResource ? ['apiVersion', 'kind'].filter((name) => !value[name]) : []
-  const needed = missing.map((name) => required(`${at}.${name}`))
-  if (isJsonMap(value) && !equalJson(pruned(value, schema), value))
-    return [invalid(at, value, 'must not have unknown fields'), ...needed]
-  if (needed.length > 0) return needed
-  return schemaProblems(value, schema).map((problem) => ({
-    ...problem,
-    field: ['', WHOLE].includes(problem.field) ? at : `${at}.${problem.field}`,
+  const missingErrors = missing.map((name) => required(`${at}.${name}`))
+  if (isJsonMap(value) && !equalJson(pruneUnknownFields(value, schema), value))
+    return [invalid(at, value, 'must not have unknown fields'), ...missingErrors]
+  if (missingErrors.length > 0) return missingErrors
+  return validateAgainstSchema(value, schema).map((error) => ({
+    ...error,
+    field: ['', ROOT_FIELD].includes(error.field) ? at : `${at}.${error.field}`,
   }))
 }
 
 const isSchema = (value: unknown): value is Schema => typeof value === 'object' && value !== null
 
-export function defaultProblems(schema: Schema, path: string, isRoot = false): readonly Problem[] {
+export function validateDefaults(schema: Schema, path: string, isRoot = false): readonly FieldError[] {
   const { properties = {}, additionalProperties, items } = schema
   return [
-    ...ownProblems(schema, path, isRoot),
-    ...(isSchema(items) ? defaultProblems(items, `${path}.items`) : []),
-    ...Object.entries(properties ?? {}).flatMap(([name, one]) => defaultProblems(one, `${path}.properties[${name}]`)),
-    ...(isSchema(additionalProperties) ? defaultProblems(additionalProperties, `${path}.additionalProperties`) : []),
+    ...validateOwnDefault(schema, path, isRoot),
+    ...(isSchema(items) ? validateDefaults(items, `${path}.items`) : []),
+    ...Object.entries(properties ?? {}).flatMap(([name, one]) => validateDefaults(one, `${path}.properties[${name}]`)),
+    ...(isSchema(additionalProperties) ? validateDefaults(additionalProperties, `${path}.additionalProperties`) : []),
   ]
 }

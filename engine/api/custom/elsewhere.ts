@@ -6,19 +6,19 @@ import type { JsonMap } from './inside.ts'
 
 export type Convert = (object: JsonMap, apiVersion: string) => JsonMap
 
-let lent: Convert | undefined
+let activeConverter: Convert | undefined
 
 /** Runs a function with the converter installed. */
-export function lending<T>(convert: Convert, done: () => T): T {
-  const before = lent
-  lent = convert
+export function withConverter<T>(convert: Convert, fn: () => T): T {
+  const before = activeConverter
+  activeConverter = convert
   try {
-    return done()
+    return fn()
   } finally {
-    lent = before
+    activeConverter = before
   }
 }
 
 /** Without a converter, only apiVersion is changed. */
-export const convertedElsewhere: Convert = (object, apiVersion) =>
-  lent ? lent(object, apiVersion) : { ...object, apiVersion }
+export const convertWithWebhook: Convert = (object, apiVersion) =>
+  activeConverter ? activeConverter(object, apiVersion) : { ...object, apiVersion }

@@ -4,42 +4,41 @@
  * Upstream: staging/src/k8s.io/apiextensions-apiserver/pkg/apiserver/schema/defaulting/algorithm.go
  */
 import {
+  additionalPropertiesSchema,
   fieldSchema,
   isJsonMap,
   itemSchema,
   type JsonMap,
-  othersSchema,
   type Schema,
   withFields,
   withItems,
 } from './inside.ts'
 
-const isLeftOut = (value: unknown, schema: Schema): boolean =>
-  value === undefined || (value === null && !schema.nullable)
+const isUnset = (value: unknown, schema: Schema): boolean => value === undefined || (value === null && !schema.nullable)
 
 function withOwnDefaults(map: JsonMap, properties: NonNullable<Schema['properties']>): JsonMap {
-  let filled: Record<string, unknown> | undefined
+  let withSchemaDefaults: Record<string, unknown> | undefined
   for (const [name, schema] of Object.entries(properties)) {
-    if (schema.default === undefined || schema.default === null || !isLeftOut(map[name], schema)) continue
-    filled ??= { ...map }
-    filled[name] = schema.default
+    if (schema.default === undefined || schema.default === null || !isUnset(map[name], schema)) continue
+    withSchemaDefaults ??= { ...map }
+    withSchemaDefaults[name] = schema.default
   }
-  return filled ?? map
+  return withSchemaDefaults ?? map
 }
 
 /** List items and additional properties cannot be absent, but a null is defaulted. */
-const filledOther = (value: unknown, schema: Schema | undefined): unknown => {
+const defaultElement = (value: unknown, schema: Schema | undefined): unknown => {
   if (!schema) return value
-  return filled(value === null && !schema.nullable ? (schema.default ?? null) : value, schema)
+  return withSchemaDefaults(value === null && !schema.nullable ? (schema.default ?? null) : value, schema)
 }
 
-export function filled(value: unknown, schema: Schema): unknown {
-  if (Array.isArray(value)) return withItems(value, (item) => filledOther(item, itemSchema(schema)))
+export function withSchemaDefaults(value: unknown, schema: Schema): unknown {
+  if (Array.isArray(value)) return withItems(value, (item) => defaultElement(item, itemSchema(schema)))
   if (!isJsonMap(value)) return value
   const { properties = {} } = schema
   return withFields(withOwnDefaults(value, properties), (inner, name) =>
     Object.hasOwn(properties, name)
-      ? filled(inner, fieldSchema(schema, name)!)
-      : filledOther(inner, othersSchema(schema)),
+      ? withSchemaDefaults(inner, fieldSchema(schema, name)!)
+      : defaultElement(inner, additionalPropertiesSchema(schema)),
   )
 }

@@ -6,7 +6,7 @@
  * pattern.
  */
 import { parseDuration } from '../../std/duration.ts'
-import { familyOfRange, isIPv4, isIPv6 } from '../validate/families.ts'
+import { familyOfCidr, isIPv4, isIPv6 } from '../validate/families.ts'
 
 const DAYS = [31, 29, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31]
 
@@ -30,16 +30,16 @@ const isDuration = (text: string): boolean => typeof parseDuration(text) === 'nu
 
 const LABEL = '[a-z0-9]([-a-z0-9]*[a-z0-9])?'
 
-const shaped =
-  (pattern: RegExp, most = Number.MAX_SAFE_INTEGER) =>
+const matching =
+  (pattern: RegExp, maxLength = Number.MAX_SAFE_INTEGER) =>
   (text: string): boolean =>
-    text.length <= most && pattern.test(text)
+    text.length <= maxLength && pattern.test(text)
 
 const HOST =
   /^[\p{L}\p{S}\d]([-\p{L}\p{S}\d]{0,61}[\p{L}\p{S}\d])?(\.[\p{L}\p{S}\d]([-\p{L}\p{S}\d]{0,61}[\p{L}\p{S}\d])?)*$/u
 
 const uuid = (version = '', variant = ''): ((text: string) => boolean) =>
-  shaped(
+  matching(
     new RegExp(
       `^[0-9a-f]{8}-?[0-9a-f]{4}-?${version}[0-9a-f]{${version ? 3 : 4}}-?${variant}[0-9a-f]{${variant ? 3 : 4}}-?[0-9a-f]{12}$`,
       'i',
@@ -47,31 +47,31 @@ const uuid = (version = '', variant = ''): ((text: string) => boolean) =>
   )
 
 const FORMATS: Readonly<Record<string, (text: string) => boolean>> = {
-  byte: shaped(/^(?:[A-Za-z0-9+/]{4})*(?:[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=|[A-Za-z0-9+/]{4})$/),
-  cidr: (text) => familyOfRange(text) !== undefined,
+  byte: matching(/^(?:[A-Za-z0-9+/]{4})*(?:[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=|[A-Za-z0-9+/]{4})$/),
+  cidr: (text) => familyOfCidr(text) !== undefined,
   date: isDate,
   datetime: isDateTime,
   duration: isDuration,
-  email: shaped(/^(?:.*<)?[^\s@<>]+@[^\s@<>]+>?$/),
-  hexcolor: shaped(/^#?(?:[0-9a-fA-F]{3}|[0-9a-fA-F]{6})$/),
-  hostname: shaped(HOST, 255),
+  email: matching(/^(?:.*<)?[^\s@<>]+@[^\s@<>]+>?$/),
+  hexcolor: matching(/^#?(?:[0-9a-fA-F]{3}|[0-9a-fA-F]{6})$/),
+  hostname: matching(HOST, 255),
   ipv4: isIPv4,
   ipv6: isIPv6,
-  k8slongname: shaped(new RegExp(`^${LABEL}(\\.${LABEL})*$`), 253),
-  k8sshortname: shaped(new RegExp(`^${LABEL}$`), 63),
-  mac: shaped(/^([0-9a-f]{2}([:-]))(?:[0-9a-f]{2}\2){4,6}[0-9a-f]{2}$|^(?:[0-9a-f]{4}\.){2,3}[0-9a-f]{4}$/i),
+  k8slongname: matching(new RegExp(`^${LABEL}(\\.${LABEL})*$`), 253),
+  k8sshortname: matching(new RegExp(`^${LABEL}$`), 63),
+  mac: matching(/^([0-9a-f]{2}([:-]))(?:[0-9a-f]{2}\2){4,6}[0-9a-f]{2}$|^(?:[0-9a-f]{4}\.){2,3}[0-9a-f]{4}$/i),
   password: () => true,
-  rgbcolor: shaped(/^rgb\(\s*(?:\d{1,3}\s*,\s*){2}\d{1,3}\s*\)$/),
-  uri: shaped(/^(?:[a-z][a-z0-9+.-]*:\S+|\/\S*)$/i),
+  rgbcolor: matching(/^rgb\(\s*(?:\d{1,3}\s*,\s*){2}\d{1,3}\s*\)$/),
+  uri: matching(/^(?:[a-z][a-z0-9+.-]*:\S+|\/\S*)$/i),
   uuid: uuid(),
   uuid3: uuid('3'),
   uuid4: uuid('4', '[89ab]'),
   uuid5: uuid('5', '[89ab]'),
 }
 
-const NOT_LOOKED_AT = new Set(['bsonobjectid', 'creditcard', 'isbn', 'isbn10', 'isbn13', 'ssn'])
+const UNCHECKED_FORMATS = new Set(['bsonobjectid', 'creditcard', 'isbn', 'isbn10', 'isbn13', 'ssn'])
 
-const OF_NUMBERS: Readonly<Record<string, readonly string[]>> = {
+const NUMERIC_FORMATS: Readonly<Record<string, readonly string[]>> = {
   integer: ['int32', 'int64'],
   number: ['float', 'double'],
 }
@@ -79,12 +79,13 @@ const OF_NUMBERS: Readonly<Record<string, readonly string[]>> = {
 const TYPES = ['array', 'boolean', 'object']
 
 /** Dashes in format names are ignored. */
-const plain = (format: string): string => format.replaceAll('-', '')
+const normalizeFormat = (format: string): string => format.replaceAll('-', '')
 
 /** Whether the format applies to this type. Unrecognised types accept the numeric formats. */
 export function isKnownFormat(type: string | undefined, format: string): boolean {
-  if (type === undefined || type === 'string') return plain(format) in FORMATS || NOT_LOOKED_AT.has(plain(format))
-  return (OF_NUMBERS[type] ?? (TYPES.includes(type) ? [] : Object.values(OF_NUMBERS).flat())).includes(format)
+  if (type === undefined || type === 'string')
+    return normalizeFormat(format) in FORMATS || UNCHECKED_FORMATS.has(normalizeFormat(format))
+  return (NUMERIC_FORMATS[type] ?? (TYPES.includes(type) ? [] : Object.values(NUMERIC_FORMATS).flat())).includes(format)
 }
 
-export const hasFormat = (text: string, format: string): boolean => FORMATS[plain(format)]?.(text) ?? true
+export const hasFormat = (text: string, format: string): boolean => FORMATS[normalizeFormat(format)]?.(text) ?? true

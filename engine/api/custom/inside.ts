@@ -15,23 +15,26 @@ export const isJsonMap = (value: unknown): value is JsonMap =>
 const isSchema = (value: unknown): value is Schema => isJsonMap(value)
 
 /** A schema that allows any value. */
-export const UNSAID: Schema = { nullable: true }
+export const ANY_SCHEMA: Schema = { nullable: true }
 
 export const itemSchema = ({ items }: Schema): Schema | undefined => (isSchema(items) ? items : undefined)
 
-export const othersSchema = ({ additionalProperties: others }: Schema): Schema | undefined =>
-  isSchema(others) ? others : others === undefined ? undefined : UNSAID
+export const additionalPropertiesSchema = ({ additionalProperties: others }: Schema): Schema | undefined =>
+  isSchema(others) ? others : others === undefined ? undefined : ANY_SCHEMA
 
 /** Undefined for an unknown field. */
 export const fieldSchema = (schema: Schema, name: string): Schema | undefined =>
-  schema.properties && Object.hasOwn(schema.properties, name) ? schema.properties[name] : othersSchema(schema)
+  schema.properties && Object.hasOwn(schema.properties, name)
+    ? schema.properties[name]
+    : additionalPropertiesSchema(schema)
 
-export const keepsUnknown = (schema: Schema): boolean => schema['x-kubernetes-preserve-unknown-fields'] === true
+export const preservesUnknownFields = (schema: Schema): boolean =>
+  schema['x-kubernetes-preserve-unknown-fields'] === true
 
 export const isResource = (schema: Schema): boolean => schema['x-kubernetes-embedded-resource'] === true
 
 /** Fields that every object has, regardless of its schema. */
-export const OF_EVERY_OBJECT: ReadonlySet<string> = new Set(['apiVersion', 'kind', 'metadata'])
+export const META_FIELDS: ReadonlySet<string> = new Set(['apiVersion', 'kind', 'metadata'])
 
 /** Maps each field. Returning undefined drops it. */
 export function withFields(map: JsonMap, change: (value: unknown, name: string) => unknown): JsonMap {
@@ -52,19 +55,19 @@ export function withItems(list: readonly unknown[], change: (value: unknown, ind
 }
 
 /** Visits each child that has a schema, with its path. */
-export function eachInside(
+export function forEachChild(
   value: unknown,
   schema: Schema,
-  place: string,
-  visit: (value: unknown, schema: Schema, place: string, name: string | number) => void,
+  path: string,
+  visit: (value: unknown, schema: Schema, path: string, name: string | number) => void,
 ): void {
   const items = itemSchema(schema)
   if (Array.isArray(value) && items)
-    for (const [index, item] of value.entries()) visit(item, items, `${place}[${index}]`, index)
+    for (const [index, item] of value.entries()) visit(item, items, `${path}[${index}]`, index)
   if (!isJsonMap(value)) return
   for (const [name, inner] of Object.entries(value)) {
     const isNamed = schema.properties !== undefined && Object.hasOwn(schema.properties, name)
-    const known = fieldSchema(schema, name)
-    if (known) visit(inner, known, isNamed ? (place ? `${place}.${name}` : name) : `${place}[${name}]`, name)
+    const childSchema = fieldSchema(schema, name)
+    if (childSchema) visit(inner, childSchema, isNamed ? (path ? `${path}.${name}` : name) : `${path}[${name}]`, name)
   }
 }

@@ -3,12 +3,12 @@
  *
  * Upstream: staging/src/k8s.io/apiextensions-apiserver/pkg/apiserver/schema/{listtype,objectmeta}/validation.go
  */
-import { metadataProblems } from '../meta-validation.ts'
+import { validateObjectMeta } from '../meta-validation.ts'
 import { pathSegment } from '../path-segment.ts'
-import type { Problem } from '../problem.ts'
+import type { FieldError } from '../problem.ts'
 import { dns1035Label } from '../validate/formats.ts'
 import { duplicate, invalid, required } from '../validate/problems.ts'
-import { eachInside, isJsonMap, isResource, type JsonMap, type Schema } from './inside.ts'
+import { forEachChild, isJsonMap, isResource, type JsonMap, type Schema } from './inside.ts'
 
 /** An item's identity: its value, or its list-map keys. */
 function nameOf(item: unknown, schema: Schema): unknown {
@@ -19,30 +19,32 @@ function nameOf(item: unknown, schema: Schema): unknown {
 }
 
 /** Only the second occurrence is reported. */
-function repeated(list: readonly unknown[], schema: Schema, place: string): readonly Problem[] {
+function findDuplicates(list: readonly unknown[], schema: Schema, path: string): readonly FieldError[] {
   const counts = new Map<string, number>()
   return list.flatMap((item, index) => {
     const name = nameOf(item, schema)
     const text = JSON.stringify(name)
     const count = (counts.get(text) ?? 0) + 1
     counts.set(text, count)
-    return count === 2 ? [duplicate(`${place}[${index}]`, name)] : []
+    return count === 2 ? [duplicate(`${path}[${index}]`, name)] : []
   })
 }
 
-function listsIn(value: unknown, schema: Schema, place: string, problems: Problem[]): void {
+function collectListErrors(value: unknown, schema: Schema, path: string, errors: FieldError[]): void {
   const type = schema['x-kubernetes-list-type']
-  if (Array.isArray(value) && (type === 'set' || type === 'map')) problems.push(...repeated(value, schema, place))
-  eachInside(value, schema, place, (inner, known, there) => listsIn(inner, known, there, problems))
+  if (Array.isArray(value) && (type === 'set' || type === 'map')) errors.push(...findDuplicates(value, schema, path))
+  forEachChild(value, schema, path, (inner, childSchema, childPath) =>
+    collectListErrors(inner, childSchema, childPath, errors),
+  )
 }
 
-export function listProblems(object: JsonMap, schema: Schema): readonly Problem[] {
-  const problems: Problem[] = []
-  listsIn(object, schema, '', problems)
-  return problems
+export function validateListSetsAndMaps(object: JsonMap, schema: Schema): readonly FieldError[] {
+  const errors: FieldError[] = []
+  collectListErrors(object, schema, '', errors)
+  return errors
 }
 
-function kindProblems(kind: unknown, field: string): readonly Problem[] {
+function validateKind(kind: unknown, field: string): readonly FieldError[] {
   if (kind === undefined) return [required(field)]
   if (kind === '') return [invalid(field, kind, 'must not be empty')]
   const details = dns1035Label(String(kind).toLowerCase())
@@ -50,30 +52,32 @@ function kindProblems(kind: unknown, field: string): readonly Problem[] {
   return details.length > 0 ? [invalid(field, kind, text)] : []
 }
 
-function versionProblems(apiVersion: unknown, field: string): readonly Problem[] {
+function validateApiVersion(apiVersion: unknown, field: string): readonly FieldError[] {
   if (apiVersion === undefined) return [required(field)]
   return apiVersion === '' ? [invalid(field, apiVersion, 'must not be empty')] : []
 }
 
-function metadataIn({ metadata }: JsonMap, place: string): readonly Problem[] {
+function validateEmbeddedMetadata({ metadata }: JsonMap, path: string): readonly FieldError[] {
   if (!isJsonMap(metadata)) return []
   const rules = { namespaced: Boolean(metadata.namespace), name: pathSegment, plainFinalizers: true }
-  const problems = metadataProblems({ ...metadata, name: String(metadata.name ?? 'unnamed') }, rules)
-  return problems.map((problem) => ({ ...problem, field: `${place}.${problem.field}` }))
+  const errors = validateObjectMeta({ ...metadata, name: String(metadata.name ?? 'unnamed') }, rules)
+  return errors.map((error) => ({ ...error, field: `${path}.${error.field}` }))
 }
 
-function objectsIn(value: unknown, schema: Schema, place: string, problems: Problem[]): void {
-  if (place !== '' && isResource(schema) && isJsonMap(value))
-    problems.push(
-      ...versionProblems(value.apiVersion, `${place}.apiVersion`),
-      ...kindProblems(value.kind, `${place}.kind`),
-      ...metadataIn(value, place),
+function collectEmbeddedErrors(value: unknown, schema: Schema, path: string, errors: FieldError[]): void {
+  if (path !== '' && isResource(schema) && isJsonMap(value))
+    errors.push(
+      ...validateApiVersion(value.apiVersion, `${path}.apiVersion`),
+      ...validateKind(value.kind, `${path}.kind`),
+      ...validateEmbeddedMetadata(value, path),
     )
-  eachInside(value, schema, place, (inner, known, there) => objectsIn(inner, known, there, problems))
+  forEachChild(value, schema, path, (inner, childSchema, childPath) =>
+    collectEmbeddedErrors(inner, childSchema, childPath, errors),
+  )
 }
 
-export function embeddedProblems(object: JsonMap, schema: Schema): readonly Problem[] {
-  const problems: Problem[] = []
-  objectsIn(object, schema, '', problems)
-  return problems
+export function validateEmbeddedResources(object: JsonMap, schema: Schema): readonly FieldError[] {
+  const errors: FieldError[] = []
+  collectEmbeddedErrors(object, schema, '', errors)
+  return errors
 }

@@ -5,15 +5,15 @@
  * Upstream: k8s.io/kube-openapi/pkg/validation/validate/{validator,values}.go
  */
 import { goFloat, isGoInteger } from '../../std/go-value.ts'
-import type { Problem } from '../problem.ts'
+import type { FieldError } from '../problem.ts'
 import { invalid } from '../validate/problems.ts'
 import type { Schema } from './inside.ts'
 
-const MOST: Readonly<Record<string, number>> = { int32: 2 ** 31, int64: 2 ** 63 }
+const INTEGER_BOUNDS: Readonly<Record<string, number>> = { int32: 2 ** 31, int64: 2 ** 63 }
 
 function isOfFormat(value: number, { type, format = '' }: Schema): boolean {
-  const most = type === 'integer' ? MOST[format] : undefined
-  return most === undefined || (Number.isInteger(value) && value >= -most && value < most)
+  const max = type === 'integer' ? INTEGER_BOUNDS[format] : undefined
+  return max === undefined || (Number.isInteger(value) && value >= -max && value < max)
 }
 
 /** The exponent from which Go prints floats in scientific notation. */
@@ -22,16 +22,16 @@ const EXPONENT = 6
 const textOf = (limit: number, value: number, schema: Schema): string =>
   isOfFormat(limit, schema) && isGoInteger(value) ? String(Math.trunc(limit)) : goFloat(limit, EXPONENT)
 
-function multipleProblem(value: number, factor: number, schema: Schema, place: string): Problem | undefined {
-  const field = place.replace(/^\./, '')
+function checkMultipleOf(value: number, factor: number, schema: Schema, path: string): FieldError | undefined {
+  const field = path.replace(/^\./, '')
   if (factor <= 0)
-    return invalid(field, factor, `factor MultipleOf declared for ${place} must be positive: ${goFloat(factor)}`)
+    return invalid(field, factor, `factor MultipleOf declared for ${path} must be positive: ${goFloat(factor)}`)
   return Number.isSafeInteger(value / factor)
     ? undefined
-    : invalid(field, value, `${place} in body should be a multiple of ${textOf(factor, value, schema)}`)
+    : invalid(field, value, `${path} in body should be a multiple of ${textOf(factor, value, schema)}`)
 }
 
-function boundProblem(value: number, schema: Schema): string | undefined {
+function checkBounds(value: number, schema: Schema): string | undefined {
   const { maximum, minimum, exclusiveMaximum, exclusiveMinimum } = schema
   if (maximum !== undefined && (exclusiveMaximum ? value >= maximum : value > maximum))
     return `should be less than ${exclusiveMaximum ? '' : 'or equal to '}${textOf(maximum, value, schema)}`
@@ -40,20 +40,20 @@ function boundProblem(value: number, schema: Schema): string | undefined {
   return undefined
 }
 
-export function limitProblems(value: number, schema: Schema, place: string): readonly Problem[] {
+export function validateNumber(value: number, schema: Schema, path: string): readonly FieldError[] {
   const { multipleOf, minimum, maximum, type, format } = schema
-  const unfit = (what: string, number: number | undefined): readonly Problem[] =>
+  const checkFormat = (label: string, number: number | undefined): readonly FieldError[] =>
     number === undefined || isOfFormat(number, schema)
       ? []
-      : [invalid('<nil>', '', `${what} value must be of type ${type} with format ${format} in ${place}`)]
-  const multiple = multipleOf === undefined ? undefined : multipleProblem(value, multipleOf, schema, place)
-  const bound = boundProblem(value, schema)
+      : [invalid('<nil>', '', `${label} value must be of type ${type} with format ${format} in ${path}`)]
+  const multiple = multipleOf === undefined ? undefined : checkMultipleOf(value, multipleOf, schema, path)
+  const bound = checkBounds(value, schema)
   return [
-    ...unfit('Checked', value),
-    ...unfit('MultipleOf', multipleOf),
+    ...checkFormat('Checked', value),
+    ...checkFormat('MultipleOf', multipleOf),
     ...(multiple ? [multiple] : []),
-    ...unfit('Minimum boundary', minimum),
-    ...unfit('Maximum boundary', maximum),
-    ...(bound ? [invalid(place.replace(/^\./, ''), value, `${place} in body ${bound}`)] : []),
+    ...checkFormat('Minimum boundary', minimum),
+    ...checkFormat('Maximum boundary', maximum),
+    ...(bound ? [invalid(path.replace(/^\./, ''), value, `${path} in body ${bound}`)] : []),
   ]
 }

@@ -5,69 +5,74 @@
  * Upstream: staging/src/k8s.io/apiextensions-apiserver/pkg/apiserver/schema/{pruning,defaulting/prunenulls.go}
  */
 import {
+  ANY_SCHEMA,
   fieldSchema,
   isJsonMap,
   isResource,
   itemSchema,
   type JsonMap,
-  keepsUnknown,
-  OF_EVERY_OBJECT,
+  META_FIELDS,
+  preservesUnknownFields,
   type Schema,
-  UNSAID,
   withFields,
   withItems,
 } from './inside.ts'
 
 /** Called with the path of each pruned field. */
-type Tell = (place: string) => void
+type OnPruned = (path: string) => void
 
-const placeOf = (place: string, name: string): string => (place ? `${place}.${name}` : name)
+const childPathOf = (path: string, name: string): string => (path ? `${path}.${name}` : name)
 
-interface Here {
+interface PruneContext {
   readonly place: string
-  readonly tell: Tell
+  readonly tell: OnPruned
   /** List items inherit preserve-unknown-fields. */
   readonly keeps?: boolean
 }
 
-function prunedMap(map: JsonMap, schema: Schema, { place, tell, keeps }: Here, isObject: boolean): JsonMap {
+function pruneMap(
+  map: JsonMap,
+  schema: Schema,
+  { place: path, tell: onPruned, keeps }: PruneContext,
+  isObject: boolean,
+): JsonMap {
   return withFields(map, (value, name) => {
-    if (isObject && OF_EVERY_OBJECT.has(name)) return value
+    if (isObject && META_FIELDS.has(name)) return value
     const known = fieldSchema(schema, name)
-    const inner = placeOf(place, name)
-    if (known) return prunedValue(value, known, { place: inner, tell })
+    const inner = childPathOf(path, name)
+    if (known) return pruneValue(value, known, { place: inner, tell: onPruned })
     if (keeps) return value
-    tell(inner)
+    onPruned(inner)
     return undefined
   })
 }
 
-function prunedValue(value: unknown, schema: Schema, here: Here): unknown {
-  const keeps = here.keeps || keepsUnknown(schema)
-  const inside = { ...here, keeps }
-  if (isJsonMap(value)) return prunedMap(value, schema, inside, isResource(schema))
+function pruneValue(value: unknown, schema: Schema, ctx: PruneContext): unknown {
+  const keeps = ctx.keeps || preservesUnknownFields(schema)
+  const inside = { ...ctx, keeps }
+  if (isJsonMap(value)) return pruneMap(value, schema, inside, isResource(schema))
   if (!Array.isArray(value)) return value
   const items = itemSchema(schema)
   if (keeps && !items) return value
   return withItems(value, (item, index) =>
-    prunedValue(item, items ?? UNSAID, { ...inside, place: `${here.place}[${index}]` }),
+    pruneValue(item, items ?? ANY_SCHEMA, { ...inside, place: `${ctx.place}[${index}]` }),
   )
 }
 
 /** A null that is not nullable and has no default. */
-const meansNothing = (value: unknown, schema: Schema | undefined): boolean =>
+const isPrunableNull = (value: unknown, schema: Schema | undefined): boolean =>
   value === null && schema !== undefined && !schema.nullable && schema.default === undefined
 
 function withoutNulls(value: unknown, schema: Schema): unknown {
-  if (Array.isArray(value)) return withItems(value, (item) => withoutNulls(item, itemSchema(schema) ?? UNSAID))
+  if (Array.isArray(value)) return withItems(value, (item) => withoutNulls(item, itemSchema(schema) ?? ANY_SCHEMA))
   if (!isJsonMap(value)) return value
   return withFields(value, (inner, name) => {
     const known = fieldSchema(schema, name)
-    return meansNothing(inner, known) ? undefined : withoutNulls(inner, known ?? UNSAID)
+    return isPrunableNull(inner, known) ? undefined : withoutNulls(inner, known ?? ANY_SCHEMA)
   })
 }
 
-export function pruned(object: JsonMap, schema: Schema, tell: Tell = () => {}): JsonMap {
-  const known = prunedMap(object, schema, { place: '', tell, keeps: keepsUnknown(schema) }, true)
+export function pruneUnknownFields(object: JsonMap, schema: Schema, onPruned: OnPruned = () => {}): JsonMap {
+  const known = pruneMap(object, schema, { place: '', tell: onPruned, keeps: preservesUnknownFields(schema) }, true)
   return withoutNulls(known, schema) as JsonMap
 }

@@ -5,28 +5,28 @@
  * Upstream: staging/src/k8s.io/apiextensions-apiserver/pkg/apiserver/schema/cel
  * Left out: the runtime cost budget.
  */
-import { isUnreadable, type Program } from '../../lang/cel/cel.ts'
+import { isCompileFailure, type Program } from '../../lang/cel/cel.ts'
 import { BOOL, optionalOf, STRING, type Type, typeText } from '../../lang/cel/types.ts'
-import { failed, isFailed, optionalValue, type Value } from '../../lang/cel/values.ts'
-import { remembered } from '../../std/remembered.ts'
+import { errorValue, isErrorValue, optionalValue, type Value } from '../../lang/cel/values.ts'
+import { memoize } from '../../std/remembered.ts'
 import { equalJson } from '../equal.ts'
 import { type Compiled, compile } from '../expressions/language.ts'
-import { schemaType, schemaValue, wholeSchema } from '../expressions/schema-type.ts'
-import type { Problem, ProblemType } from '../problem.ts'
+import { rootSchemaOf, schemaType, schemaValue } from '../expressions/schema-type.ts'
+import type { FieldError, FieldErrorType } from '../problem.ts'
 import type { ValidationRule } from '../types.generated.ts'
-import { invalid, printed } from '../validate/problems.ts'
-import { type Before, fieldBefore, itemBefore } from './before.ts'
-import { eachInside, type Schema } from './inside.ts'
-import { longestOf } from './sizes.ts'
+import { formatErrorValue, invalid } from '../validate/problems.ts'
+import { type OldValue, oldFieldOf, oldItemOf } from './before.ts'
+import { forEachChild, type Schema } from './inside.ts'
+import { sizeEstimateOf } from './sizes.ts'
 
 /** Compiled expressions, cached per schema. */
-const readBeside = remembered((_schema: Schema) => new Map<string, Compiled>())
+const programCacheOf = memoize((_schema: Schema) => new Map<string, Compiled>())
 
 function programOf(schema: Schema, { optionalOldSelf }: ValidationRule, text: string): Compiled {
-  const read = readBeside(schema)
+  const read = programCacheOf(schema)
   const key = `${optionalOldSelf === true} ${text}`
-  const known = read.get(key)
-  if (known) return known
+  const cached = read.get(key)
+  if (cached) return cached
   const self: Type = schemaType(schema, 'selfType1')
   const compiled = compile(text, { variables: { self, oldSelf: optionalOldSelf ? optionalOf(self) : self } })
   read.set(key, compiled)
@@ -43,21 +43,21 @@ const shownRule = (rule: ValidationRule) => ({
   OptionalOldSelf: rule.optionalOldSelf ?? null,
 })
 
-function objection(compiled: Compiled, wanted: Type, words: string): string | undefined {
-  if (isUnreadable(compiled)) return `compilation failed: ${compiled.problem}`
-  return typeText(compiled.type) === typeText(wanted) ? undefined : words
+function compileErrorOf(compiled: Compiled, expected: Type, message: string): string | undefined {
+  if (isCompileFailure(compiled)) return `compilation failed: ${compiled.problem}`
+  return typeText(compiled.type) === typeText(expected) ? undefined : message
 }
 
-export interface ReadExpression {
+export interface CompiledExpression {
   readonly at: string
   readonly is: 'rule' | 'messageExpression'
   /** The worst-case cost of one evaluation. */
   readonly cost: number
-  readonly problems: readonly Problem[]
+  readonly problems: readonly FieldError[]
 }
 
 /** The schema node that rules are attached to. */
-export interface Beside {
+export interface RuleLocation {
   readonly schema: Schema
   readonly path: string
   readonly isWhole?: boolean
@@ -65,73 +65,78 @@ export interface Beside {
   readonly lost?: string | undefined
 }
 
-const WANTED: Readonly<Record<ReadExpression['is'], readonly [Type, string]>> = {
+const EXPECTED_TYPES: Readonly<Record<CompiledExpression['is'], readonly [Type, string]>> = {
   rule: [BOOL, 'cel expression must evaluate to a bool'],
   messageExpression: [STRING, 'messageExpression must evaluate to a string'],
 }
 
-function readExpression(rule: ValidationRule, is: ReadExpression['is'], about: Schema, path: string): ReadExpression {
+function compileExpression(
+  rule: ValidationRule,
+  is: CompiledExpression['is'],
+  about: Schema,
+  path: string,
+): CompiledExpression {
   const at = `${path}.${is}`
   const compiled = programOf(about, rule, rule[is]!)
-  const why = objection(compiled, ...WANTED[is])
-  if (!why) return { at, is, cost: (compiled as Program).cost(longestOf(about)), problems: [] }
-  const said = is === 'rule' ? why : why.replace(/^compilation/, 'messageExpression compilation')
-  return { at, is, cost: 0, problems: [invalid(at, shownRule(rule), said)] }
+  const why = compileErrorOf(compiled, ...EXPECTED_TYPES[is])
+  if (!why) return { at, is, cost: (compiled as Program).cost(sizeEstimateOf(about)), problems: [] }
+  const messageResult = is === 'rule' ? why : why.replace(/^compilation/, 'messageExpression compilation')
+  return { at, is, cost: 0, problems: [invalid(at, shownRule(rule), messageResult)] }
 }
 
 /** Validates the use of oldSelf and optionalOldSelf. */
-function pastProblems(rule: ValidationRule, path: string, { lost }: Beside): readonly Problem[] {
+function validateOldSelfUse(rule: ValidationRule, path: string, { lost }: RuleLocation): readonly FieldError[] {
   const { optionalOldSelf } = rule
-  const words = `oldSelf cannot be used on the uncorrelatable portion of the schema within ${lost}`
-  if (seesBefore(rule)) return lost ? [invalid(`${path}.rule`, rule.rule, words)] : []
+  const message = `oldSelf cannot be used on the uncorrelatable portion of the schema within ${lost}`
+  if (isTransitionRule(rule)) return lost ? [invalid(`${path}.rule`, rule.rule, message)] : []
   if (optionalOldSelf === undefined) return []
   return [invalid(`${path}.optionalOldSelf`, optionalOldSelf, 'may not be set if oldSelf is not used in rule')]
 }
 
 /** Compiles the rules of one schema node. */
-export function readRules(beside: Beside): readonly ReadExpression[] {
-  const { schema, path, isWhole } = beside
-  const about = isWhole ? wholeSchema(schema) : schema
+export function compileRules(location: RuleLocation): readonly CompiledExpression[] {
+  const { schema, path, isWhole } = location
+  const about = isWhole ? rootSchemaOf(schema) : schema
   return (schema['x-kubernetes-validations'] ?? []).flatMap((rule, index) => {
     const at = `${path}.x-kubernetes-validations[${index}]`
     if (!rule.rule.trim()) return []
-    const read = readExpression(rule, 'rule', about, at)
-    const past = pastProblems(rule, at, beside)
-    const isSaid = rule.messageExpression?.trim() && read.problems.length === 0
-    if (!isSaid) return [{ ...read, problems: [...read.problems, ...past] }]
-    const said = readExpression(rule, 'messageExpression', about, at)
-    return [read, { ...said, problems: [...said.problems, ...past] }]
+    const read = compileExpression(rule, 'rule', about, at)
+    const oldSelfErrors = validateOldSelfUse(rule, at, location)
+    const hasMessageExpression = rule.messageExpression?.trim() && read.problems.length === 0
+    if (!hasMessageExpression) return [{ ...read, problems: [...read.problems, ...oldSelfErrors] }]
+    const messageResult = compileExpression(rule, 'messageExpression', about, at)
+    return [read, { ...messageResult, problems: [...messageResult.problems, ...oldSelfErrors] }]
   })
 }
 
-interface Asked {
+interface RuleInput {
   readonly value: unknown
   readonly schema: Schema
   readonly place: string
-  readonly before: Before
+  readonly before: OldValue
 }
 
-const seesBefore = ({ rule }: ValidationRule): boolean => /\boldSelf\b/.test(rule)
+const isTransitionRule = ({ rule }: ValidationRule): boolean => /\boldSelf\b/.test(rule)
 
 type Values = Readonly<Record<string, Value>>
 
-function valuesFor({ optionalOldSelf }: ValidationRule, { value, schema, before }: Asked): Values {
+function valuesFor({ optionalOldSelf }: ValidationRule, { value, schema, before }: RuleInput): Values {
   const old = before && schemaValue(before.value, schema)
   return { self: schemaValue(value, schema), oldSelf: optionalOldSelf ? optionalValue(old) : (old ?? null) }
 }
 
-function answerOf(rule: ValidationRule, text: string, { schema }: Asked, values: Values): Value {
+function evaluate(rule: ValidationRule, text: string, { schema }: RuleInput, values: Values): Value {
   const compiled = programOf(schema, rule, text)
-  return isUnreadable(compiled) ? failed(compiled.problem) : (compiled as Program).ask(values)
+  return isCompileFailure(compiled) ? errorValue(compiled.problem) : (compiled as Program).ask(values)
 }
 
-function detailOf(rule: ValidationRule, asked: Asked, values: Values): string {
-  const said = rule.messageExpression ? answerOf(rule, rule.messageExpression, asked, values) : undefined
-  if (typeof said === 'string' && said.trim() !== '') return said
+function detailOf(rule: ValidationRule, input: RuleInput, values: Values): string {
+  const messageResult = rule.messageExpression ? evaluate(rule, rule.messageExpression, input, values) : undefined
+  if (typeof messageResult === 'string' && messageResult.trim() !== '') return messageResult
   return rule.message || `failed rule: ${rule.rule.trim()}`
 }
 
-const WORDS: Readonly<Record<string, string>> = {
+const REASON_PREFIXES: Readonly<Record<string, string>> = {
   FieldValueForbidden: 'Forbidden: ',
   FieldValueRequired: 'Required value: ',
 }
@@ -139,48 +144,54 @@ const WORDS: Readonly<Record<string, string>> = {
 const isCompound = (value: unknown): boolean => typeof value === 'object'
 
 function messageFor(reason: string, value: unknown, detail: string): string {
-  if (WORDS[reason]) return WORDS[reason] + detail
-  if (reason === 'FieldValueDuplicate') return `Duplicate value${isCompound(value) ? '' : `: ${printed(value)}`}`
-  return `Invalid value: ${isCompound(value) ? '' : `${printed(value)}: `}${detail}`
+  if (REASON_PREFIXES[reason]) return REASON_PREFIXES[reason] + detail
+  if (reason === 'FieldValueDuplicate')
+    return `Duplicate value${isCompound(value) ? '' : `: ${formatErrorValue(value)}`}`
+  return `Invalid value: ${isCompound(value) ? '' : `${formatErrorValue(value)}: `}${detail}`
 }
 
-function problemOf(rule: ValidationRule, asked: Asked): Problem | undefined {
-  const values = valuesFor(rule, asked)
-  const answer = answerOf(rule, rule.rule, asked, values)
-  if (answer === true) return undefined
+function evaluateRule(rule: ValidationRule, input: RuleInput): FieldError | undefined {
+  const values = valuesFor(rule, input)
+  const result = evaluate(rule, rule.rule, input, values)
+  if (result === true) return undefined
   const { reason = 'FieldValueInvalid', fieldPath = '' } = rule
-  const field = (asked.place + fieldPath).replace(/^\./, '') || '<nil>'
-  if (isFailed(answer)) {
-    const detail = `${answer.mistake} evaluating rule: ${rule.message || rule.rule.trim()}`
-    return invalid(asked.place.replace(/^\./, '') || '<nil>', asked.schema.type, detail)
+  const field = (input.place + fieldPath).replace(/^\./, '') || '<nil>'
+  if (isErrorValue(result)) {
+    const detail = `${result.mistake} evaluating rule: ${rule.message || rule.rule.trim()}`
+    return invalid(input.place.replace(/^\./, '') || '<nil>', input.schema.type, detail)
   }
-  const message = messageFor(reason, asked.value, detailOf(rule, asked, values))
-  return { type: reason as ProblemType, field, message }
+  const message = messageFor(reason, input.value, detailOf(rule, input, values))
+  return { type: reason as FieldErrorType, field, message }
 }
 
 /** Ratcheting: a non-transition rule is skipped if the value is unchanged. */
-const isAsked = (rule: ValidationRule, { value, before }: Asked): boolean =>
-  seesBefore(rule) ? before !== undefined || rule.optionalOldSelf === true : !before || !equalJson(before.value, value)
+const shouldEvaluate = (rule: ValidationRule, { value, before }: RuleInput): boolean =>
+  isTransitionRule(rule)
+    ? before !== undefined || rule.optionalOldSelf === true
+    : !before || !equalJson(before.value, value)
 
-function ask(asked: Asked, problems: Problem[]): void {
-  const { value, schema, place, before } = asked
+function evaluateRecursively(input: RuleInput, errors: FieldError[]): void {
+  const { value, schema, place, before } = input
   if (value === null || value === undefined) return
-  const about = place === '' ? { ...asked, schema: wholeSchema(schema) } : asked
+  const about = place === '' ? { ...input, schema: rootSchemaOf(schema) } : input
   for (const rule of schema['x-kubernetes-validations'] ?? []) {
-    const problem = isAsked(rule, asked) ? problemOf(rule, about) : undefined
-    if (problem) problems.push(problem)
+    const error = shouldEvaluate(rule, input) ? evaluateRule(rule, about) : undefined
+    if (error) errors.push(error)
   }
-  eachInside(value, schema, place, (inner, known, there, name) =>
-    ask({ value: inner, schema: known, place: there, before: insideBefore(before, schema, inner, name) }, problems),
+  forEachChild(value, schema, place, (inner, cached, childPath, name) =>
+    evaluateRecursively(
+      { value: inner, schema: cached, place: childPath, before: oldChildOf(before, schema, inner, name) },
+      errors,
+    ),
   )
 }
 
-const insideBefore = (before: Before, schema: Schema, inner: unknown, name: string | number): Before =>
-  typeof name === 'number' ? itemBefore(before, inner, schema) : fieldBefore(before, name, schema)
+const oldChildOf = (before: OldValue, schema: Schema, inner: unknown, name: string | number): OldValue =>
+  typeof name === 'number' ? oldItemOf(before, inner, schema) : oldFieldOf(before, name, schema)
 
 /** Evaluates all rules in a schema against a value. */
-export function ruleProblems(value: unknown, schema: Schema, before: Before): readonly Problem[] {
-  const problems: Problem[] = []
-  ask({ value, schema, place: '', before }, problems)
-  return problems
+export function evaluateCelRules(value: unknown, schema: Schema, before: OldValue): readonly FieldError[] {
+  const errors: FieldError[] = []
+  evaluateRecursively({ value, schema, place: '', before }, errors)
+  return errors
 }

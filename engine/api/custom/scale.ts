@@ -4,9 +4,9 @@
  * Upstream: staging/src/k8s.io/apiextensions-apiserver/pkg/registry/customresource/{etcd,validator}.go
  */
 import { goValue } from '../../std/go-value.ts'
-import { treeAt, withTreeAt } from '../../std/tree.ts'
+import { jsonAtPath, withJsonAtPath } from '../../std/tree.ts'
 import type { Draft, KubeObject } from '../object.ts'
-import type { Problem } from '../problem.ts'
+import type { FieldError } from '../problem.ts'
 import type { CustomResourceSubresourceScale } from '../types.generated.ts'
 import { invalid } from '../validate/problems.ts'
 
@@ -15,12 +15,12 @@ export type ScalePaths = CustomResourceSubresourceScale
 /** `.spec.replicas` */
 const stepsOf = (path: string): readonly string[] => path.replace(/^\./, '').split('.')
 
-export const atPath = (object: KubeObject, path: string): unknown => treeAt(object, ...stepsOf(path))
+export const atPath = (object: KubeObject, path: string): unknown => jsonAtPath(object, ...stepsOf(path))
 
 export const withPath = (object: KubeObject, path: string, value: number): KubeObject =>
-  withTreeAt(object as never, stepsOf(path), value) as unknown as KubeObject
+  withJsonAtPath(object as never, stepsOf(path), value) as unknown as KubeObject
 
-const MOST_REPLICAS = 2 ** 31 - 1
+const MAX_REPLICAS = 2 ** 31 - 1
 
 const goType = (value: unknown): string => {
   if (Array.isArray(value)) return '[]interface {}'
@@ -28,7 +28,7 @@ const goType = (value: unknown): string => {
   return { boolean: 'bool', number: 'float64', object: 'map[string]interface {}' }[is as string] ?? is
 }
 
-function countProblems(object: KubeObject, path: string): readonly Problem[] {
+function validateReplicas(object: KubeObject, path: string): readonly FieldError[] {
   const count = atPath(object, path)
   if (count === undefined || count === null) return []
   if (typeof count !== 'number' || !Number.isInteger(count))
@@ -36,8 +36,10 @@ function countProblems(object: KubeObject, path: string): readonly Problem[] {
       invalid(path, 0, `${path} accessor error: ${goValue(count)} is of the type ${goType(count)}, expected int64`),
     ]
   if (count < 0) return [invalid(path, count, 'should be a non-negative integer')]
-  return count > MOST_REPLICAS ? [invalid(path, count, `should be less than or equal to ${MOST_REPLICAS}`)] : []
+  return count > MAX_REPLICAS ? [invalid(path, count, `should be less than or equal to ${MAX_REPLICAS}`)] : []
 }
 
-export const scaleProblems = (object: KubeObject & Draft, paths: ScalePaths | undefined): readonly Problem[] =>
-  paths ? [...countProblems(object, paths.specReplicasPath), ...countProblems(object, paths.statusReplicasPath)] : []
+export const validateScalePaths = (object: KubeObject & Draft, paths: ScalePaths | undefined): readonly FieldError[] =>
+  paths
+    ? [...validateReplicas(object, paths.specReplicasPath), ...validateReplicas(object, paths.statusReplicasPath)]
+    : []

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { selectable } from './selectable.ts'
+import { validateSelectableFields } from './selectable.ts'
 
 test('selectableFields must be unique scalar fields of the schema', () => {
   const properties = { spec: { type: 'object', properties: { color: { type: 'string' }, list: { type: 'array' } } } }
@@ -11,7 +11,7 @@ test('selectableFields must be unique scalar fields of the schema', () => {
     schema: { openAPIV3Schema: { type: 'object', properties } },
     selectableFields: paths.map((jsonPath) => ({ jsonPath })),
   }
-  expect(selectable(version, 'f').map(({ field, message }) => `${field}: ${message}`)).toEqual([
+  expect(validateSelectableFields(version, 'f').map(({ field, message }) => `${field}: ${message}`)).toEqual([
     'f[1].jsonPath: Invalid value: ".spec.nope": is an invalid path: does not refer to a valid field',
     'f[2].jsonPath: Invalid value: ".spec.list": must point to a field of type string, boolean or integer. ' +
       'Enum string fields and strings with formats are allowed.',

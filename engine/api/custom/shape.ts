@@ -5,14 +5,14 @@
  */
 import { type KeyedShape, type MapShape, type Shape, type StructShape, structShape } from '../apply/shape.ts'
 import type { Scalar } from '../schema.ts'
-import { fieldSchema, isJsonMap, itemSchema, keepsUnknown, type Schema } from './inside.ts'
+import { fieldSchema, isJsonMap, itemSchema, preservesUnknownFields, type Schema } from './inside.ts'
 
 /** The deduced shape for untyped values: maps are granular, and everything else is atomic. */
-const FREE: MapShape = {
+const UNTYPED: MapShape = {
   is: 'map',
   isFree: true,
   get item() {
-    return FREE
+    return UNTYPED
   },
 }
 
@@ -28,50 +28,57 @@ function scalarShape({ type = '', format }: Schema): Shape {
   return { is: 'leaf', of: (isPlain && SCALARS[type]) || 'any' }
 }
 
-function listShape(schema: Schema, keeps: boolean): Shape {
+function listShape(schema: Schema, preservesUnknown: boolean): Shape {
   const type = schema['x-kubernetes-list-type']
   const items = itemSchema(schema)
-  if (type === 'set') return { is: 'set', item: items ? shapeOf(items, keeps) : FREE }
-  if (type !== 'map' || !items) return { is: 'leaf', of: 'list', ...(items && { inside: () => shapeOf(items, keeps) }) }
+  if (type === 'set') return { is: 'set', item: items ? shapeOf(items, preservesUnknown) : UNTYPED }
+  if (type !== 'map' || !items)
+    return { is: 'leaf', of: 'list', ...(items && { inside: () => shapeOf(items, preservesUnknown) }) }
   const keys = [...(schema['x-kubernetes-list-map-keys'] ?? [])].sort()
   const defaults = keys.map((key) => [key, fieldSchema(items, key)?.default]).filter(([, value]) => value !== undefined)
   return {
     is: 'keyed',
     keys,
     defaults: Object.fromEntries(defaults) as KeyedShape['defaults'],
-    item: shapeOf(items, keeps),
+    item: shapeOf(items, preservesUnknown),
   }
 }
 
 /** The shape of additional properties. */
-function othersShape({ additionalProperties: others, properties }: Schema, keeps: boolean): Shape | undefined {
-  if (isJsonMap(others)) return shapeOf(others, keeps)
-  if (others === undefined) return keeps || !properties || Object.keys(properties).length === 0 ? FREE : undefined
-  return others ? FREE : undefined
+function othersShape(
+  { additionalProperties: others, properties }: Schema,
+  preservesUnknown: boolean,
+): Shape | undefined {
+  if (isJsonMap(others)) return shapeOf(others, preservesUnknown)
+  if (others === undefined)
+    return preservesUnknown || !properties || Object.keys(properties).length === 0 ? UNTYPED : undefined
+  return others ? UNTYPED : undefined
 }
 
-function mapShape(schema: Schema, keeps: boolean): Shape {
+function mapShape(schema: Schema, preservesUnknown: boolean): Shape {
   if (schema['x-kubernetes-map-type'] === 'atomic') return { is: 'leaf', of: 'map' }
-  const others = othersShape(schema, keeps)
-  const fields = Object.entries(schema.properties ?? {}).map(([name, field]) => [name, shapeOf(field, keeps)] as const)
+  const others = othersShape(schema, preservesUnknown)
+  const fields = Object.entries(schema.properties ?? {}).map(
+    ([name, field]) => [name, shapeOf(field, preservesUnknown)] as const,
+  )
   if (fields.length === 0 && others) return { is: 'map', item: others }
   return { is: 'struct', fields: new Map(fields), ...(others && { others }) }
 }
 
 /** preserve-unknown-fields is inherited by all descendants. */
-function shapeOf(schema: Schema, above: boolean): Shape {
-  const keeps = above || keepsUnknown(schema)
-  if (schema.type === 'array') return listShape(schema, keeps)
-  if (schema.type === 'object') return mapShape(schema, keeps)
+function shapeOf(schema: Schema, isInherited: boolean): Shape {
+  const preservesUnknown = isInherited || preservesUnknownFields(schema)
+  if (schema.type === 'array') return listShape(schema, preservesUnknown)
+  if (schema.type === 'object') return mapShape(schema, preservesUnknown)
   if (schema.type || schema['x-kubernetes-int-or-string']) return scalarShape(schema)
-  return FREE
+  return UNTYPED
 }
 
-const ofEveryObject = (): StructShape => structShape('meta.v1.PartialObjectMetadata') as StructShape
+const metaShape = (): StructShape => structShape('meta.v1.PartialObjectMetadata') as StructShape
 
 /** Combines the schema with apiVersion, kind and metadata. */
 export function customShape(schema: Schema): Shape {
   const own = shapeOf({ type: 'object', ...schema }, false)
-  const { fields, others } = own.is === 'struct' ? own : { fields: [], others: FREE }
-  return { is: 'struct', fields: new Map([...fields, ...ofEveryObject().fields]), ...(others && { others }) }
+  const { fields, others } = own.is === 'struct' ? own : { fields: [], others: UNTYPED }
+  return { is: 'struct', fields: new Map([...fields, ...metaShape().fields]), ...(others && { others }) }
 }

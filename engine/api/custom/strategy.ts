@@ -8,22 +8,22 @@
 import { equalJson } from '../equal.ts'
 import type { AnyStrategy } from '../kind.ts'
 import type { Draft, KubeObject } from '../object.ts'
-import type { Problem } from '../problem.ts'
+import type { FieldError } from '../problem.ts'
 import type { ServedKind } from '../schema.ts'
 import { failure, type Status } from '../status.ts'
 import type { CustomResourceDefinition } from '../types.generated.ts'
 import { invalid } from '../validate/problems.ts'
-import type { Before } from './before.ts'
+import type { OldValue } from './before.ts'
 import { customColumns, selectableFields } from './columns.ts'
 import { hasCondition } from './conditions.ts'
-import { type Convert, convertedElsewhere } from './elsewhere.ts'
+import { type Convert, convertWithWebhook } from './elsewhere.ts'
 import { isJsonMap, type Schema } from './inside.ts'
-import { embeddedProblems, listProblems } from './invariants.ts'
-import { schemaProblems } from './match.ts'
-import { pruned } from './prune.ts'
-import { known, schemaOf } from './read.ts'
-import { ruleProblems } from './rules.ts'
-import { scaleProblems } from './scale.ts'
+import { validateEmbeddedResources, validateListSetsAndMaps } from './invariants.ts'
+import { validateAgainstSchema } from './match.ts'
+import { pruneUnknownFields } from './prune.ts'
+import { coerceToSchema, schemaOf } from './read.ts'
+import { evaluateCelRules } from './rules.ts'
+import { validateScalePaths } from './scale.ts'
 
 type Custom = KubeObject & Draft
 
@@ -33,31 +33,33 @@ const withStatus = (object: Custom, status: unknown): Custom => {
 }
 
 /** Conversion prunes fields that the target version does not declare. */
-function versions(
+function conversionHooks(
   { spec }: CustomResourceDefinition,
   served: ServedKind,
 ): Pick<AnyStrategy, 'toStored' | 'fromStored'> {
   const schemas = new Map(spec.versions.map((version) => [`${spec.group}/${version.name}`, schemaOf(version)]))
   const inVersion: Convert = served.custom!.asksWebhook
-    ? convertedElsewhere
+    ? convertWithWebhook
     : (object, apiVersion) => ({ ...object, apiVersion })
   const converted: Convert = (object, apiVersion) =>
-    object.apiVersion === apiVersion ? object : pruned(inVersion(object, apiVersion), schemas.get(apiVersion) ?? {})
+    object.apiVersion === apiVersion
+      ? object
+      : pruneUnknownFields(inVersion(object, apiVersion), schemas.get(apiVersion) ?? {})
   const stored = `${spec.group}/${served.custom!.stored}`
   return {
     toStored: (object) => converted(object, stored) as unknown as KubeObject,
     fromStored: (object, apiVersion) =>
-      converted(known(object, schemas.get(object.apiVersion) ?? {}), apiVersion) as unknown as KubeObject,
+      converted(coerceToSchema(object, schemas.get(object.apiVersion) ?? {}), apiVersion) as unknown as KubeObject,
   }
 }
 
-const ENDING = 'create not allowed while custom resource definition is terminating'
+const TERMINATING_MESSAGE = 'create not allowed while custom resource definition is terminating'
 
-const isEnding = (definition: CustomResourceDefinition): boolean =>
+const isTerminating = (definition: CustomResourceDefinition): boolean =>
   definition.metadata.deletionTimestamp !== undefined || hasCondition(definition, 'Terminating')
 
-function ending({ plural, group }: ServedKind, { metadata: { name } }: KubeObject): Status {
-  const message = `${plural}.${group} ${JSON.stringify(name)} is forbidden: ${ENDING}`
+function terminatingError({ plural, group }: ServedKind, { metadata: { name } }: KubeObject): Status {
+  const message = `${plural}.${group} ${JSON.stringify(name)} is forbidden: ${TERMINATING_MESSAGE}`
   return failure(403, 'Forbidden', message, { ...(name && { name }), group, kind: plural })
 }
 
@@ -65,15 +67,15 @@ function ending({ plural, group }: ServedKind, { metadata: { name } }: KubeObjec
 const onlyStatus = (object: Custom, old: Custom): Custom => {
   const { managedFields, resourceVersion } = object.metadata
   const { managedFields: _, ...metadata } = old.metadata
-  const kept = { ...old, metadata: { ...metadata, resourceVersion, ...(managedFields && { managedFields }) } }
-  return withStatus(kept, object.status)
+  const unchanged = { ...old, metadata: { ...metadata, resourceVersion, ...(managedFields && { managedFields }) } }
+  return withStatus(unchanged, object.status)
 }
 
-function doors(definition: CustomResourceDefinition, served: ServedKind): Partial<AnyStrategy> {
+function prepareHooks(definition: CustomResourceDefinition, served: ServedKind): Partial<AnyStrategy> {
   const hasStatus = served.custom!.subresources?.status !== undefined
   return {
     prepareCreate: (object) => {
-      if (isEnding(definition)) return ending(served, object)
+      if (isTerminating(definition)) return terminatingError(served, object)
       return hasStatus ? withStatus(object, undefined) : object
     },
     prepareUpdate: (object, old, subresource) => {
@@ -93,7 +95,7 @@ const NOT_CHECKED =
   'some validation rules were not checked because the object was invalid; correct the existing errors to complete validation'
 
 /** Errors of these types prevent CEL rules from running. */
-const BLOCKING: readonly Problem['type'][] = [
+const BLOCKING: readonly FieldError['type'][] = [
   'FieldValueNotSupported',
   'FieldValueRequired',
   'FieldValueTooLong',
@@ -101,41 +103,53 @@ const BLOCKING: readonly Problem['type'][] = [
   'FieldValueTypeInvalid',
 ]
 
-function withRules(problems: readonly Problem[], schema: Schema, object: Custom, before?: Before): readonly Problem[] {
-  if (!hasRules(schema)) return problems
-  const isBlocked = problems.some(({ type }) => BLOCKING.includes(type))
-  return [...problems, ...(isBlocked ? [invalid('<nil>', null, NOT_CHECKED)] : ruleProblems(object, schema, before))]
+function withRules(
+  errors: readonly FieldError[],
+  schema: Schema,
+  object: Custom,
+  before?: OldValue,
+): readonly FieldError[] {
+  if (!hasRules(schema)) return errors
+  const isBlocked = errors.some(({ type }) => BLOCKING.includes(type))
+  return [...errors, ...(isBlocked ? [invalid('<nil>', null, NOT_CHECKED)] : evaluateCelRules(object, schema, before))]
 }
 
 /** Prefixes an error's path with `status`. */
-const inStatus = (problem: Problem): Problem => ({
-  ...problem,
-  field: problem.field === '<nil>' ? 'status' : `status.${problem.field}`,
+const inStatus = (error: FieldError): FieldError => ({
+  ...error,
+  field: error.field === '<nil>' ? 'status' : `status.${error.field}`,
 })
 
-function statusProblems(object: Custom, old: Custom, schema: Schema): readonly Problem[] {
+function validateStatus(object: Custom, old: Custom, schema: Schema): readonly FieldError[] {
   const status = schema.properties?.status
   if (!status || object.status === undefined) return []
-  return schemaProblems(object.status, status, { value: old.status }).map(inStatus)
+  return validateAgainstSchema(object.status, status, { value: old.status }).map(inStatus)
 }
 
-function rules({ custom }: ServedKind): Partial<AnyStrategy> {
+function validationHooks({ custom }: ServedKind): Partial<AnyStrategy> {
   const schema = schemaOf(custom!)
   const scale = custom!.subresources?.scale
-  const promises = (object: Custom) => [...scaleProblems(object, scale), ...embeddedProblems(object, schema)]
+  const validateInvariants = (object: Custom) => [
+    ...validateScalePaths(object, scale),
+    ...validateEmbeddedResources(object, schema),
+  ]
   return {
     validate: (object) =>
       withRules(
-        [...schemaProblems(object, schema), ...promises(object), ...listProblems(object, schema)],
+        [
+          ...validateAgainstSchema(object, schema),
+          ...validateInvariants(object),
+          ...validateListSetsAndMaps(object, schema),
+        ],
         schema,
         object,
       ),
     validateUpdate: (object, old, subresource) => {
       const own =
         subresource === 'status'
-          ? statusProblems(object, old, schema)
-          : [...schemaProblems(object, schema, { value: old }), ...promises(object)]
-      const lists = listProblems(old, schema).length > 0 ? [] : listProblems(object, schema)
+          ? validateStatus(object, old, schema)
+          : [...validateAgainstSchema(object, schema, { value: old }), ...validateInvariants(object)]
+      const lists = validateListSetsAndMaps(old, schema).length > 0 ? [] : validateListSetsAndMaps(object, schema)
       return withRules([...own, ...lists], schema, object, { value: old })
     },
   }
@@ -147,7 +161,7 @@ export const customStrategy = (definition: CustomResourceDefinition, served: Ser
   plainFinalizers: true,
   fields: selectableFields(served.custom!.selectableFields),
   ...customColumns(served.custom!.additionalPrinterColumns),
-  ...versions(definition, served),
-  ...doors(definition, served),
-  ...rules(served),
+  ...conversionHooks(definition, served),
+  ...prepareHooks(definition, served),
+  ...validationHooks(served),
 })

@@ -66,7 +66,7 @@ const NAMESPACE = fields('Namespace', {
 })
 
 /** Excludes `params`, which only some policies have. */
-export const ADMISSION: Readonly<Record<string, Type>> = {
+export const ADMISSION_VARIABLES: Readonly<Record<string, Type>> = {
   object: DYN,
   oldObject: DYN,
   request: REQUEST,

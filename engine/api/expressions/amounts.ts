@@ -3,8 +3,8 @@
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/cel/library/{quantity,semverlib}.go
  */
-import type { Table } from '../../lang/cel/functions.ts'
-import { failed, type Special, type Value } from '../../lang/cel/values.ts'
+import type { FunctionTable } from '../../lang/cel/functions.ts'
+import { errorValue, type TaggedValue, type Value } from '../../lang/cel/values.ts'
 import { type Quantity, readQuantity } from '../../std/quantity.ts'
 
 const NANO = 9
@@ -12,26 +12,27 @@ const NANO = 9
 /** Nano-units are the finest precision of a quantity. */
 const nanosOf = ({ amount, exponent }: Quantity): bigint => BigInt(amount) * 10n ** BigInt(exponent + NANO)
 
-const quantityValue = (nanos: bigint): Special => ({ type: 'kubernetes.Quantity', is: nanos })
+const quantityValue = (nanos: bigint): TaggedValue => ({ type: 'kubernetes.Quantity', is: nanos })
 
 export function quantityOfText(text: string): Value {
   const quantity = readQuantity(text)
-  return typeof quantity === 'string' ? failed(quantity) : quantityValue(nanosOf(quantity))
+  return typeof quantity === 'string' ? errorValue(quantity) : quantityValue(nanosOf(quantity))
 }
 
 const ONE = 10n ** BigInt(NANO)
 
-const sizeOf = (value: Value): bigint => (typeof value === 'bigint' ? value * ONE : ((value as Special).is as bigint))
+const sizeOf = (value: Value): bigint =>
+  typeof value === 'bigint' ? value * ONE : ((value as TaggedValue).is as bigint)
 
 const sign = (value: bigint): bigint => (value > 0n ? 1n : value < 0n ? -1n : 0n)
 
-const QUANTITIES: Table = {
+const QUANTITIES: FunctionTable = {
   'isQuantity(string): bool': (text: string) => typeof readQuantity(text) !== 'string',
   'quantity(string): kubernetes.Quantity': quantityOfText,
   'sign(kubernetes.Quantity): int': (one: Value) => sign(sizeOf(one)),
   'kubernetes.Quantity.isInteger(): bool': (one: Value) => sizeOf(one) % ONE === 0n,
   'kubernetes.Quantity.asInteger(): int': (one: Value) =>
-    sizeOf(one) % ONE === 0n ? sizeOf(one) / ONE : failed('cannot convert value to integer'),
+    sizeOf(one) % ONE === 0n ? sizeOf(one) / ONE : errorValue('cannot convert value to integer'),
   'kubernetes.Quantity.asApproximateFloat(): double': (one: Value) => Number(sizeOf(one)) / Number(ONE),
   'kubernetes.Quantity.isLessThan(kubernetes.Quantity): bool': (one: Value, other: Value) =>
     sizeOf(one) < sizeOf(other),
@@ -57,48 +58,50 @@ const SEMVER =
   /^(0|[1-9]\d*)\.(0|[1-9]\d*)\.(0|[1-9]\d*)(?:-((?:0|[1-9]\d*|\d*[a-zA-Z-][\da-zA-Z-]*)(?:\.(?:0|[1-9]\d*|\d*[a-zA-Z-][\da-zA-Z-]*))*))?(?:\+([\da-zA-Z.-]+))?$/
 
 /** Normalises `v1.02` to `1.2.0`. */
-function normal(text: string): string {
+function normalizeVersion(text: string): string {
   const [, numbers = '', rest = ''] = /^v?([\d.]*)(.*)$/.exec(text) ?? []
   const parts = numbers.split('.').map((part) => part.replace(/^0+(?=\d)/, ''))
   while (parts.length < 3) parts.push('0')
   return parts.join('.') + rest
 }
 
-const versionIn = (text: string, isNormalized = false): string => (isNormalized ? normal(text) : text)
+const versionIn = (text: string, isNormalized = false): string => (isNormalized ? normalizeVersion(text) : text)
 
 export function versionOfText(text: string, isNormalized = false): Value {
   const version = versionIn(text, isNormalized)
   if (SEMVER.test(version)) return { type: 'kubernetes.Semver', is: version }
-  return failed(version === '' ? 'Version string empty' : 'No Major.Minor.Patch elements found')
+  return errorValue(version === '' ? 'Version string empty' : 'No Major.Minor.Patch elements found')
 }
 
-const versionParts = ({ is }: Special): readonly string[] => SEMVER.exec(is as string)!.slice(1)
+const versionParts = ({ is }: TaggedValue): readonly string[] => SEMVER.exec(is as string)!.slice(1)
 
-const numberAt = (index: number) => (version: Special) => BigInt(versionParts(version)[index]!)
+const numberAt = (index: number) => (version: TaggedValue) => BigInt(versionParts(version)[index]!)
 
 /** Numeric identifiers sort before alphanumeric ones. */
-function compareWords(one: string, other: string): number {
+function compareIdentifiers(one: string, other: string): number {
   const [left, right] = [/^\d+$/.test(one), /^\d+$/.test(other)]
   if (left && right) return Number(one) - Number(other)
   return left === right ? (one < other ? -1 : one > other ? 1 : 0) : left ? -1 : 1
 }
 
 /** A pre-release sorts before its release. */
-function compareBefore(one = '', other = ''): number {
+function comparePreRelease(one = '', other = ''): number {
   if (one === '' || other === '') return one === other ? 0 : one === '' ? 1 : -1
   const [left, right] = [one.split('.'), other.split('.')]
   const differing = left.findIndex((word, index) => word !== right[index])
   if (differing < 0) return left.length - right.length
-  return differing >= right.length ? 1 : compareWords(left[differing]!, right[differing]!)
+  return differing >= right.length ? 1 : compareIdentifiers(left[differing]!, right[differing]!)
 }
 
-function compareVersions(one: Special, other: Special): number {
+function compareVersions(one: TaggedValue, other: TaggedValue): number {
   const [left, right] = [versionParts(one), versionParts(other)]
   const differing = [0, 1, 2].find((index) => left[index] !== right[index])
-  return differing === undefined ? compareBefore(left[3], right[3]) : Number(left[differing]) - Number(right[differing])
+  return differing === undefined
+    ? comparePreRelease(left[3], right[3])
+    : Number(left[differing]) - Number(right[differing])
 }
 
-const VERSIONS: Table = {
+const VERSIONS: FunctionTable = {
   'semver(string): kubernetes.Semver': versionOfText,
   'semver(string, bool): kubernetes.Semver': versionOfText,
   'isSemver(string): bool': (text: string) => SEMVER.test(text),
@@ -106,12 +109,12 @@ const VERSIONS: Table = {
   'kubernetes.Semver.major(): int': numberAt(0),
   'kubernetes.Semver.minor(): int': numberAt(1),
   'kubernetes.Semver.patch(): int': numberAt(2),
-  'kubernetes.Semver.isLessThan(kubernetes.Semver): bool': (one: Special, other: Special) =>
+  'kubernetes.Semver.isLessThan(kubernetes.Semver): bool': (one: TaggedValue, other: TaggedValue) =>
     compareVersions(one, other) < 0,
-  'kubernetes.Semver.isGreaterThan(kubernetes.Semver): bool': (one: Special, other: Special) =>
+  'kubernetes.Semver.isGreaterThan(kubernetes.Semver): bool': (one: TaggedValue, other: TaggedValue) =>
     compareVersions(one, other) > 0,
-  'kubernetes.Semver.compareTo(kubernetes.Semver): int': (one: Special, other: Special) =>
+  'kubernetes.Semver.compareTo(kubernetes.Semver): int': (one: TaggedValue, other: TaggedValue) =>
     BigInt(Math.sign(compareVersions(one, other))),
 }
 
-export const AMOUNTS: readonly Table[] = [QUANTITIES, VERSIONS]
+export const QUANTITY_AND_SEMVER_LIBRARIES: readonly FunctionTable[] = [QUANTITIES, VERSIONS]

@@ -4,11 +4,11 @@
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/cel/library/authz.go
  */
-import type { Table } from '../../lang/cel/functions.ts'
-import type { Special, Value } from '../../lang/cel/values.ts'
+import type { FunctionTable } from '../../lang/cel/functions.ts'
+import type { TaggedValue, Value } from '../../lang/cel/values.ts'
 
 /** The attributes collected so far. */
-export interface Asked {
+export interface CheckAttributes {
   readonly path?: string
   readonly group?: string
   readonly resource?: string
@@ -26,10 +26,10 @@ export interface Decision {
   readonly reason: string
 }
 
-export type Decide = (asked: Asked) => Decision
+export type Decide = (attributes: CheckAttributes) => Decision
 
-interface Question {
-  readonly asked: Asked
+interface PendingCheck {
+  readonly asked: CheckAttributes
   readonly decide: Decide
 }
 
@@ -39,40 +39,46 @@ const GROUP = 'kubernetes.authorization.GroupCheck'
 const RESOURCE = 'kubernetes.authorization.ResourceCheck'
 const DECISION = 'kubernetes.authorization.Decision'
 
-export const authorizerOf = (decide: Decide): Special => ({ type: AUTHORIZER, is: { asked: {}, decide } })
+export const authorizerOf = (decide: Decide): TaggedValue => ({ type: AUTHORIZER, is: { asked: {}, decide } })
 
-export const resourceCheckOf = (decide: Decide, asked: Asked): Special => ({ type: RESOURCE, is: { asked, decide } })
+export const resourceCheckOf = (decide: Decide, attributes: CheckAttributes): TaggedValue => ({
+  type: RESOURCE,
+  is: { asked: attributes, decide },
+})
 
 /** A builder method that sets one attribute. */
-const adding =
-  (type: string, name: keyof Asked) =>
-  ({ is }: Special, value: Value): Special => {
-    const { asked, decide } = is as Question
-    return { type, is: { asked: { ...asked, [name]: value }, decide } }
+const setter =
+  (type: string, name: keyof CheckAttributes) =>
+  ({ is }: TaggedValue, value: Value): TaggedValue => {
+    const { asked: attributes, decide } = is as PendingCheck
+    return { type, is: { asked: { ...attributes, [name]: value }, decide } }
   }
 
-const check = ({ is }: Special, verb: string): Special => {
-  const { asked, decide } = is as Question
-  return { type: DECISION, is: decide({ ...asked, verb }) }
+const check = ({ is }: TaggedValue, verb: string): TaggedValue => {
+  const { asked: attributes, decide } = is as PendingCheck
+  return { type: DECISION, is: decide({ ...attributes, verb }) }
 }
 
-const decisionOf = ({ is }: Special): Decision => is as Decision
+const decisionOf = ({ is }: TaggedValue): Decision => is as Decision
 
-export const AUTHORIZER_TABLE: Table = {
-  [`${AUTHORIZER}.path(string): ${PATH}`]: adding(PATH, 'path'),
-  [`${AUTHORIZER}.group(string): ${GROUP}`]: adding(GROUP, 'group'),
-  [`${AUTHORIZER}.serviceAccount(string, string): ${AUTHORIZER}`]: (one: Special, namespace: string, name: string) =>
-    adding(AUTHORIZER, 'account')(one, { namespace, name } as never),
-  [`${GROUP}.resource(string): ${RESOURCE}`]: adding(RESOURCE, 'resource'),
-  [`${RESOURCE}.subresource(string): ${RESOURCE}`]: adding(RESOURCE, 'subresource'),
-  [`${RESOURCE}.namespace(string): ${RESOURCE}`]: adding(RESOURCE, 'namespace'),
-  [`${RESOURCE}.name(string): ${RESOURCE}`]: adding(RESOURCE, 'name'),
-  [`${RESOURCE}.fieldSelector(string): ${RESOURCE}`]: adding(RESOURCE, 'fieldSelector'),
-  [`${RESOURCE}.labelSelector(string): ${RESOURCE}`]: adding(RESOURCE, 'labelSelector'),
+export const AUTHORIZER_TABLE: FunctionTable = {
+  [`${AUTHORIZER}.path(string): ${PATH}`]: setter(PATH, 'path'),
+  [`${AUTHORIZER}.group(string): ${GROUP}`]: setter(GROUP, 'group'),
+  [`${AUTHORIZER}.serviceAccount(string, string): ${AUTHORIZER}`]: (
+    one: TaggedValue,
+    namespace: string,
+    name: string,
+  ) => setter(AUTHORIZER, 'account')(one, { namespace, name } as never),
+  [`${GROUP}.resource(string): ${RESOURCE}`]: setter(RESOURCE, 'resource'),
+  [`${RESOURCE}.subresource(string): ${RESOURCE}`]: setter(RESOURCE, 'subresource'),
+  [`${RESOURCE}.namespace(string): ${RESOURCE}`]: setter(RESOURCE, 'namespace'),
+  [`${RESOURCE}.name(string): ${RESOURCE}`]: setter(RESOURCE, 'name'),
+  [`${RESOURCE}.fieldSelector(string): ${RESOURCE}`]: setter(RESOURCE, 'fieldSelector'),
+  [`${RESOURCE}.labelSelector(string): ${RESOURCE}`]: setter(RESOURCE, 'labelSelector'),
   [`${RESOURCE}.check(string): ${DECISION}`]: check,
   [`${PATH}.check(string): ${DECISION}`]: check,
-  [`${DECISION}.allowed(): bool`]: (value: Special) => decisionOf(value).allowed,
-  [`${DECISION}.reason(): string`]: (value: Special) => decisionOf(value).reason,
+  [`${DECISION}.allowed(): bool`]: (value: TaggedValue) => decisionOf(value).allowed,
+  [`${DECISION}.reason(): string`]: (value: TaggedValue) => decisionOf(value).reason,
   [`${DECISION}.errored(): bool`]: () => false,
   [`${DECISION}.error(): string`]: () => '',
 }

@@ -12,29 +12,29 @@ import type {
   ParamKind,
   ValidatingAdmissionPolicySpec,
 } from '../types.generated.ts'
-import { ADMISSION } from './admission-scope.ts'
+import { ADMISSION_VARIABLES } from './admission-scope.ts'
 import { kindType } from './native-type.ts'
-import { type Expression, type PolicySpec, readPolicy } from './policy.ts'
+import { compilePolicy, type Expression, type PolicySpec } from './policy.ts'
 
-const MOST_KINDS = 10
+const MAX_KINDS = 10
 
 /** Rules with wildcards are not type-checked. */
-const isNamed = ({ apiGroups = [], apiVersions = [], resources = [] }: NamedRuleWithOperations): boolean =>
+const hasNoWildcard = ({ apiGroups = [], apiVersions = [], resources = [] }: NamedRuleWithOperations): boolean =>
   ![...apiGroups, ...apiVersions, ...resources].some((name) => name.includes('*'))
 
-const shownKind = ({ group, version, kind }: ServedKind): string => `${group}/${version}, Kind=${kind}`
+const formatGvk = ({ group, version, kind }: ServedKind): string => `${group}/${version}, Kind=${kind}`
 
 function kindsFor({ matchConstraints }: ValidatingAdmissionPolicySpec, served: readonly ServedKind[]) {
-  const rules = (matchConstraints?.resourceRules ?? []).filter(isNamed)
-  const isMeant = ({ group, version, plural }: ServedKind): boolean =>
+  const rules = (matchConstraints?.resourceRules ?? []).filter(hasNoWildcard)
+  const isMatched = ({ group, version, plural }: ServedKind): boolean =>
     rules.some(
       ({ apiGroups, apiVersions, resources }) =>
         apiGroups?.includes(group) && apiVersions?.includes(version) && resources?.includes(plural),
     )
   return served
-    .filter(isMeant)
-    .sort((one, other) => (shownKind(one) < shownKind(other) ? -1 : 1))
-    .slice(0, MOST_KINDS)
+    .filter(isMatched)
+    .sort((one, other) => (formatGvk(one) < formatGvk(other) ? -1 : 1))
+    .slice(0, MAX_KINDS)
 }
 
 const paramType = (kind: ParamKind | undefined, served: readonly ServedKind[]) => {
@@ -51,13 +51,18 @@ export function typeWarnings(
 ): readonly ExpressionWarning[] {
   const params = paramType(spec.paramKind, served)
   const found = new Map<string, string[]>()
-  const note = (kind: ServedKind, { path, unreadable }: Expression): void => {
-    if (unreadable) found.set(path, [...(found.get(path) ?? []), `${shownKind(kind)}: ${unreadable}\n`])
+  const addWarning = (kind: ServedKind, { path, unreadable }: Expression): void => {
+    if (unreadable) found.set(path, [...(found.get(path) ?? []), `${formatGvk(kind)}: ${unreadable}\n`])
   }
   for (const kind of kindsFor(spec, served)) {
     const object = kindType(kind)
-    const { validations } = readPolicy(spec as PolicySpec, { ...ADMISSION, ...params, object, oldObject: object })
-    for (const one of validations) for (const expression of [one, one.message]) note(kind, expression)
+    const { validations } = compilePolicy(spec as PolicySpec, {
+      ...ADMISSION_VARIABLES,
+      ...params,
+      object,
+      oldObject: object,
+    })
+    for (const one of validations) for (const expression of [one, one.message]) addWarning(kind, expression)
   }
   return [...found].map(([fieldRef, texts]) => ({ fieldRef, warning: texts.join('\n') }))
 }

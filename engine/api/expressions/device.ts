@@ -3,10 +3,10 @@
  *
  * Upstream: staging/src/k8s.io/dynamic-resource-allocation/cel/compile.go
  */
-import { isUnreadable, type Program } from '../../lang/cel/cel.ts'
+import { isCompileFailure, type Program } from '../../lang/cel/cel.ts'
 import { BOOL, DYN, mapOf, objectType, STRING, type Type, typeOf, typeText } from '../../lang/cel/types.ts'
-import { failed, type Value } from '../../lang/cel/values.ts'
-import { rememberedByText } from '../../std/remembered.ts'
+import { errorValue, type Value } from '../../lang/cel/values.ts'
+import { memoizeByString } from '../../std/remembered.ts'
 import { type Compiled, compile } from './language.ts'
 
 const DEVICE: Type = objectType('kubernetes.DRADevice', {
@@ -16,17 +16,19 @@ const DEVICE: Type = objectType('kubernetes.DRADevice', {
   allowMultipleAllocations: BOOL,
 })
 
-const read: (text: string) => Compiled = rememberedByText((text) => compile(text, { variables: { device: DEVICE } }))
+const compileSelector: (text: string) => Compiled = memoizeByString((text) =>
+  compile(text, { variables: { device: DEVICE } }),
+)
 
 /** The compile or type error of a selector, if any. */
-export function selectorMistake(text: string): string | undefined {
-  const compiled = read(text)
-  if (isUnreadable(compiled)) return `compilation failed: ${compiled.problem}`
+export function deviceSelectorError(text: string): string | undefined {
+  const compiled = compileSelector(text)
+  if (isCompileFailure(compiled)) return `compilation failed: ${compiled.problem}`
   const type = typeText(compiled.type)
   return type === 'bool' || type === 'dyn' ? undefined : `must evaluate to bool or the unknown type, not ${type}`
 }
 
-export function selects(text: string, device: Value): Value {
-  const compiled = read(text)
-  return isUnreadable(compiled) ? failed(compiled.problem) : (compiled as Program).ask({ device })
+export function evaluateDeviceSelector(text: string, device: Value): Value {
+  const compiled = compileSelector(text)
+  return isCompileFailure(compiled) ? errorValue(compiled.problem) : (compiled as Program).ask({ device })
 }

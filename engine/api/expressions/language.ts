@@ -3,16 +3,22 @@
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/cel/environment/base.go
  */
-import { compile as compileIn, LANGUAGE, type Program, type Scope, type Unreadable } from '../../lang/cel/cel.ts'
+import { type CompileFailure, compile as compileIn, LANGUAGE, type Program, type Scope } from '../../lang/cel/cel.ts'
 import { functionsOf } from '../../lang/cel/functions.ts'
-import { AMOUNTS } from './amounts.ts'
+import { QUANTITY_AND_SEMVER_LIBRARIES } from './amounts.ts'
 import { AUTHORIZER_TABLE } from './authorizer.ts'
-import { MORE_LISTS } from './more-lists.ts'
-import { PLACES } from './places.ts'
+import { LIST_REGEX_FORMAT_LIBRARIES } from './more-lists.ts'
+import { IP_CIDR_URL_LIBRARIES } from './places.ts'
 
-export const FUNCTIONS = functionsOf(...LANGUAGE, ...AMOUNTS, ...PLACES, ...MORE_LISTS, AUTHORIZER_TABLE)
+export const FUNCTIONS = functionsOf(
+  ...LANGUAGE,
+  ...QUANTITY_AND_SEMVER_LIBRARIES,
+  ...IP_CIDR_URL_LIBRARIES,
+  ...LIST_REGEX_FORMAT_LIBRARIES,
+  AUTHORIZER_TABLE,
+)
 
-export type Compiled = Program | Unreadable
+export type Compiled = Program | CompileFailure
 
 export const compile = (source: string, scope: Omit<Scope, 'functions'>): Compiled =>
   compileIn(source, { ...scope, functions: FUNCTIONS })

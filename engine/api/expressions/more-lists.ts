@@ -3,58 +3,62 @@
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/cel/library/{lists,regex,format}.go
  */
-import type { Table } from '../../lang/cel/functions.ts'
+import type { FunctionTable } from '../../lang/cel/functions.ts'
 import { withPattern } from '../../lang/cel/patterns.ts'
-import { failed, optionalValue, type Special, same, type Value } from '../../lang/cel/values.ts'
+import { errorValue, optionalValue, type TaggedValue, type Value, valueEquals } from '../../lang/cel/values.ts'
 import { hasFormat } from '../custom/formats.ts'
 import type { Format } from '../validate/check.ts'
 import { asPrefix, dns1035Label, dnsLabel, dnsSubdomain, labelValue, qualifiedName } from '../validate/formats.ts'
 
 type List = readonly Value[]
 
-const inner = (value: Value): bigint =>
-  typeof value === 'object' ? ((value as Special).is as bigint) : (value as bigint)
+const unwrap = (value: Value): bigint =>
+  typeof value === 'object' ? ((value as TaggedValue).is as bigint) : (value as bigint)
 
 const isOrdered = (list: List): boolean =>
-  list.every((value, index) => index === 0 || inner(list[index - 1]!) <= inner(value))
+  list.every((value, index) => index === 0 || unwrap(list[index - 1]!) <= unwrap(value))
 
 const extreme =
-  (word: string, isBetter: (one: bigint, other: bigint) => boolean) =>
+  (functionName: string, isBetter: (one: bigint, other: bigint) => boolean) =>
   (list: List): Value => {
-    if (list.length === 0) return failed(`${word} called on empty list`)
-    return list.reduce((best, value) => (isBetter(inner(value), inner(best)) ? value : best))
+    if (list.length === 0) return errorValue(`${functionName} called on empty list`)
+    return list.reduce((best, value) => (isBetter(unwrap(value), unwrap(best)) ? value : best))
   }
 
 /** The sum of an empty list is the integer 0. */
 function total(list: List): Value {
   const [first = 0n] = list
   if (typeof first === 'number') return (list as readonly number[]).reduce((sum, value) => sum + value, 0)
-  const sum = list.reduce<bigint>((before, value) => before + inner(value), 0n)
-  return typeof first === 'object' ? { type: (first as Special).type, is: sum } : sum
+  const sum = list.reduce<bigint>((before, value) => before + unwrap(value), 0n)
+  return typeof first === 'object' ? { type: (first as TaggedValue).type, is: sum } : sum
 }
 
-const place = (index: number): bigint => BigInt(index)
+const toCelInt = (index: number): bigint => BigInt(index)
 
-const SORTED = ['int', 'uint', 'double', 'bool', 'duration', 'timestamp', 'string', 'bytes']
+const COMPARABLE_TYPES = ['int', 'uint', 'double', 'bool', 'duration', 'timestamp', 'string', 'bytes']
 
-const forEach = (types: readonly string[], signature: (type: string) => string, does: Table[string]): Table =>
-  Object.fromEntries(types.map((type) => [signature(type), does]))
+const forEach = (
+  types: readonly string[],
+  signature: (type: string) => string,
+  implementation: FunctionTable[string],
+): FunctionTable => Object.fromEntries(types.map((type) => [signature(type), implementation]))
 
-const LISTS: Table = {
-  ...forEach(SORTED, (type) => `list(${type}).isSorted(): bool`, isOrdered),
+const LISTS: FunctionTable = {
+  ...forEach(COMPARABLE_TYPES, (type) => `list(${type}).isSorted(): bool`, isOrdered),
   ...forEach(
-    SORTED,
+    COMPARABLE_TYPES,
     (type) => `list(${type}).min(): ${type}`,
     extreme('min', (one, other) => one < other),
   ),
   ...forEach(
-    SORTED,
+    COMPARABLE_TYPES,
     (type) => `list(${type}).max(): ${type}`,
     extreme('max', (one, other) => one > other),
   ),
   ...forEach(['int', 'uint', 'double', 'duration'], (type) => `list(${type}).sum(): ${type}`, total),
-  'list(A).indexOf(A): int': (list: List, value: Value) => place(list.findIndex((item) => same(item, value))),
-  'list(A).lastIndexOf(A): int': (list: List, value: Value) => place(list.findLastIndex((item) => same(item, value))),
+  'list(A).indexOf(A): int': (list: List, value: Value) => toCelInt(list.findIndex((item) => valueEquals(item, value))),
+  'list(A).lastIndexOf(A): int': (list: List, value: Value) =>
+    toCelInt(list.findLastIndex((item) => valueEquals(item, value))),
 }
 
 const findAll = (text: string, source: string, limit = -1n): Value =>
@@ -63,7 +67,7 @@ const findAll = (text: string, source: string, limit = -1n): Value =>
     return limit < 0n ? found : found.slice(0, Number(limit))
   })
 
-const PATTERNS: Table = {
+const PATTERNS: FunctionTable = {
   'jsonpatch.escapeKey(string): string': (key: string) => key.replaceAll('~', '~0').replaceAll('/', '~1'),
   'string.find(string): string': (text: string, source: string) =>
     withPattern(source, (pattern) => pattern.find(text) ?? ''),
@@ -71,12 +75,12 @@ const PATTERNS: Table = {
   'string.findAll(string, int): list(string)': findAll,
 }
 
-const known =
+const openApiFormat =
   (format: string, message: string): Format =>
   (text) =>
     hasFormat(text, format) ? [] : [message]
 
-const FORMS: Readonly<Record<string, Format>> = {
+const NAMED_FORMATS: Readonly<Record<string, Format>> = {
   dns1123Label: dnsLabel,
   dns1123Subdomain: dnsSubdomain,
   dns1035Label,
@@ -85,25 +89,25 @@ const FORMS: Readonly<Record<string, Format>> = {
   dns1123SubdomainPrefix: (text) => dnsSubdomain(asPrefix(text)),
   dns1035LabelPrefix: (text) => dns1035Label(asPrefix(text)),
   labelValue,
-  uri: known('uri', 'invalid URI'),
-  uuid: known('uuid', 'does not match the UUID format'),
-  byte: known('byte', 'invalid base64'),
-  date: known('date', 'invalid date'),
-  datetime: known('datetime', 'invalid datetime'),
+  uri: openApiFormat('uri', 'invalid URI'),
+  uuid: openApiFormat('uuid', 'does not match the UUID format'),
+  byte: openApiFormat('byte', 'invalid base64'),
+  date: openApiFormat('date', 'invalid date'),
+  datetime: openApiFormat('datetime', 'invalid datetime'),
 }
 
-const formValue = (name: string): Special => ({ type: 'kubernetes.NamedFormat', is: name })
+const formatValue = (name: string): TaggedValue => ({ type: 'kubernetes.NamedFormat', is: name })
 
-const NAMED: Table = {
+const FORMAT_FUNCTIONS: FunctionTable = {
   ...Object.fromEntries(
-    Object.keys(FORMS).map((name) => [`format.${name}(): kubernetes.NamedFormat`, () => formValue(name)]),
+    Object.keys(NAMED_FORMATS).map((name) => [`format.${name}(): kubernetes.NamedFormat`, () => formatValue(name)]),
   ),
   'format.named(string): optional_type(kubernetes.NamedFormat)': (name: string) =>
-    optionalValue(Object.hasOwn(FORMS, name) ? formValue(name) : undefined),
-  'kubernetes.NamedFormat.validate(string): optional_type(list(string))': ({ is }: Special, text: string) => {
-    const wrong = FORMS[is as string]!(text)
-    return optionalValue(wrong.length > 0 ? wrong : undefined)
+    optionalValue(Object.hasOwn(NAMED_FORMATS, name) ? formatValue(name) : undefined),
+  'kubernetes.NamedFormat.validate(string): optional_type(list(string))': ({ is }: TaggedValue, text: string) => {
+    const errors = NAMED_FORMATS[is as string]!(text)
+    return optionalValue(errors.length > 0 ? errors : undefined)
   },
 }
 
-export const MORE_LISTS: readonly Table[] = [LISTS, PATTERNS, NAMED]
+export const LIST_REGEX_FORMAT_LIBRARIES: readonly FunctionTable[] = [LISTS, PATTERNS, FORMAT_FUNCTIONS]

@@ -8,7 +8,7 @@ import { DYN, listOf, mapOf, STRING, type Type, typeOf } from '../../lang/cel/ty
 import { schemaOf } from '../custom/read.ts'
 import type { FieldType, Scalar, ServedKind, TypeName } from '../schema.ts'
 import { typeOf as objectOf } from '../schema-table.ts'
-import { schemaType, wholeSchema } from './schema-type.ts'
+import { rootSchemaOf, schemaType } from './schema-type.ts'
 
 type Scalars = Readonly<Record<Scalar, Type | undefined>>
 
@@ -45,16 +45,16 @@ function structType(type: TypeName, name: string, scalars: Scalars): Type {
   }
 }
 
-const OF_OBJECTS = ['apiVersion', 'kind']
+const TYPE_META_FIELDS = ['apiVersion', 'kind']
 
 function objectType({ kind, type }: ServedKind, scalars: Scalars): Type {
   const own = structType(type, kind, scalars)
-  return { name: kind, field: (name) => (OF_OBJECTS.includes(name) ? STRING : own.field!(name)) }
+  return { name: kind, field: (name) => (TYPE_META_FIELDS.includes(name) ? STRING : own.field!(name)) }
 }
 
 /** The type of a whole object, including apiVersion and kind. */
 export const kindType = (served: ServedKind): Type =>
-  served.custom ? schemaType(wholeSchema(schemaOf(served.custom)), served.kind) : objectType(served, SCALARS)
+  served.custom ? schemaType(rootSchemaOf(schemaOf(served.custom)), served.kind) : objectType(served, SCALARS)
 
 /** The type of a built-in object as raw JSON, where times and quantities are strings. */
 export const jsonType = (served: ServedKind): Type => objectType(served, SCALARS_OF_JSON)

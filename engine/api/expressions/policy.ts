@@ -4,9 +4,9 @@
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/admission/plugin/{cel,policy}, pkg/apis/admissionregistration/validation
  */
-import { isUnreadable, type Program } from '../../lang/cel/cel.ts'
+import { isCompileFailure, type Program } from '../../lang/cel/cel.ts'
 import { BOOL, DYN, listOf, objectType, type Type, typeOf, typeText } from '../../lang/cel/types.ts'
-import type { Problem } from '../problem.ts'
+import type { FieldError } from '../problem.ts'
 import type {
   MatchCondition,
   MutatingAdmissionPolicySpec,
@@ -14,27 +14,28 @@ import type {
   Variable,
 } from '../types.generated.ts'
 import { invalid } from '../validate/problems.ts'
-import { ADMISSION } from './admission-scope.ts'
+import { ADMISSION_VARIABLES } from './admission-scope.ts'
 import { type Compiled, compile } from './language.ts'
 
 export type PolicySpec = ValidatingAdmissionPolicySpec & MutatingAdmissionPolicySpec
 
-type Names = Readonly<Record<string, Type>>
+type Declarations = Readonly<Record<string, Type>>
 
 const STRING = typeOf('string')
 
 /** A type's name in error messages. */
-const calledType = (type: Type): string => ({ null: 'null_type' })[type.name] ?? typeText(type)
+const typeNameOf = (type: Type): string => ({ null: 'null_type' })[type.name] ?? typeText(type)
 
-const isOf = (type: Type, wanted: readonly Type[]): boolean => wanted.some((one) => typeText(one) === typeText(type))
+const isOf = (type: Type, expected: readonly Type[]): boolean =>
+  expected.some((one) => typeText(one) === typeText(type))
 
 /** The compile error or result type error, if any. */
-function objection(compiled: Compiled, wanted: readonly Type[]): string | undefined {
-  if (isUnreadable(compiled)) return `compilation failed: ${compiled.problem}`
-  if (isOf(compiled.type, wanted) || wanted.length === 0) return undefined
-  const names = wanted.map(calledType)
+function compileErrorOf(compiled: Compiled, expected: readonly Type[]): string | undefined {
+  if (isCompileFailure(compiled)) return `compilation failed: ${compiled.problem}`
+  if (isOf(compiled.type, expected) || expected.length === 0) return undefined
+  const names = expected.map(typeNameOf)
   const which = names.length === 1 ? names[0] : `one of [${names.join(' ')}]`
-  return `must evaluate to ${which} but got ${calledType(compiled.type)}`
+  return `must evaluate to ${which} but got ${typeNameOf(compiled.type)}`
 }
 
 /** A compiled expression and its field path in the policy. */
@@ -42,49 +43,49 @@ export interface Expression {
   readonly path: string
   readonly text: string
   readonly program: Program | undefined
-  readonly problem: Problem | undefined
+  readonly problem: FieldError | undefined
   /** The compile error, if any. */
   readonly unreadable?: string
 }
 
-interface Wanted {
+interface ExpressionSpec {
   readonly path: string
   readonly text: string | undefined
   readonly types: readonly Type[]
-  readonly names: Names
+  readonly names: Declarations
   readonly objects?: (name: string) => Type | undefined
 }
 
-function read({ path, text = '', types, names, objects }: Wanted): Expression {
+function compileExpression({ path, text = '', types, names, objects }: ExpressionSpec): Expression {
   if (text.trim() === '') return { path, text, program: undefined, problem: undefined }
   const compiled = compile(text, { variables: names, ...(objects && { objects }) })
-  const why = objection(compiled, types)
-  if (why === undefined) return { path, text, program: compiled as Program, problem: undefined }
-  const unreadable = isUnreadable(compiled) && { unreadable: compiled.problem }
-  return { path, text, program: undefined, problem: invalid(path, text, why), ...unreadable }
+  const error = compileErrorOf(compiled, types)
+  if (error === undefined) return { path, text, program: compiled as Program, problem: undefined }
+  const unreadable = isCompileFailure(compiled) && { unreadable: compiled.problem }
+  return { path, text, program: undefined, problem: invalid(path, text, error), ...unreadable }
 }
 
 const ANY_FIELDS = (name: string): Type => ({ name, field: () => DYN })
 
 const PATCH = objectType('JSONPatch', { op: STRING, path: STRING, from: STRING, value: DYN })
 
-const madeObjects = (name: string): Type | undefined =>
+const mutationObjectType = (name: string): Type | undefined =>
   name === 'JSONPatch' ? PATCH : /^Object(?:\.|$)/.test(name) ? ANY_FIELDS(name) : undefined
 
-export const conditionsOf = (
+export const compileMatchConditions = (
   conditions: readonly MatchCondition[] | undefined,
   path: string,
-  names: Names = ADMISSION,
+  names: Declarations = ADMISSION_VARIABLES,
 ): readonly Expression[] =>
   (conditions ?? []).map(({ expression }, index) =>
-    read({ path: `${path}[${index}].expression`, text: expression, types: [BOOL], names }),
+    compileExpression({ path: `${path}[${index}].expression`, text: expression, types: [BOOL], names }),
   )
 
 export interface NamedExpression extends Expression {
   readonly name: string
 }
 
-export interface ReadPolicy {
+export interface CompiledPolicy {
   readonly conditions: readonly Expression[]
   readonly variables: readonly NamedExpression[]
   readonly validations: readonly (Expression & { readonly message: Expression })[]
@@ -93,40 +94,48 @@ export interface ReadPolicy {
 }
 
 /** Each variable can use earlier ones. One that fails to compile has type dyn. */
-function variablesOf(variables: readonly Variable[], names: Names): readonly [readonly NamedExpression[], Names] {
-  const known: Record<string, Type> = {}
+function compileVariables(
+  variables: readonly Variable[],
+  names: Declarations,
+): readonly [readonly NamedExpression[], Declarations] {
+  const declared: Record<string, Type> = {}
   const all = variables.map(({ name, expression }, index) => {
-    const inside = { ...names, variables: objectType('kubernetes.variables', { ...known }) }
-    const found = read({ path: `spec.variables[${index}].expression`, text: expression, types: [], names: inside })
-    if (/^[A-Za-z_]\w*$/.test(name) && expression) known[name] = found.program?.type ?? DYN
+    const scope = { ...names, variables: objectType('kubernetes.variables', { ...declared }) }
+    const found = compileExpression({
+      path: `spec.variables[${index}].expression`,
+      text: expression,
+      types: [],
+      names: scope,
+    })
+    if (/^[A-Za-z_]\w*$/.test(name) && expression) declared[name] = found.program?.type ?? DYN
     return { ...found, name }
   })
-  return [all, variables.length > 0 ? { ...names, variables: objectType('kubernetes.variables', known) } : names]
+  return [all, variables.length > 0 ? { ...names, variables: objectType('kubernetes.variables', declared) } : names]
 }
 
-const withoutAuthorizer = ({ authorizer: _, ...names }: Names): Names => names
+const withoutAuthorizer = ({ authorizer: _, ...names }: Declarations): Declarations => names
 
-export function readPolicy(spec: PolicySpec, given: Names = ADMISSION): ReadPolicy {
-  const names = spec.paramKind ? { params: DYN, ...given } : given
-  const [variables, inside] = variablesOf(spec.variables ?? [], names)
-  const at = (path: string, text: string | undefined, types: readonly Type[], known = inside) =>
-    read({ path: `spec.${path}`, text, types, names: known })
-  const made = (path: string, text: string | undefined, type: Type) =>
-    read({ path: `spec.mutations${path}`, text, types: [type], names: inside, objects: madeObjects })
+export function compilePolicy(spec: PolicySpec, base: Declarations = ADMISSION_VARIABLES): CompiledPolicy {
+  const names = spec.paramKind ? { params: DYN, ...base } : base
+  const [variables, scope] = compileVariables(spec.variables ?? [], names)
+  const at = (path: string, text: string | undefined, types: readonly Type[], declared = scope) =>
+    compileExpression({ path: `spec.${path}`, text, types, names: declared })
+  const compileMutation = (path: string, text: string | undefined, type: Type) =>
+    compileExpression({ path: `spec.mutations${path}`, text, types: [type], names: scope, objects: mutationObjectType })
   return {
-    conditions: conditionsOf(spec.matchConditions, 'spec.matchConditions', names),
+    conditions: compileMatchConditions(spec.matchConditions, 'spec.matchConditions', names),
     variables,
     validations: (spec.validations ?? []).map(({ expression, messageExpression }, index) => ({
       ...at(`validations[${index}].expression`, expression, [BOOL]),
-      message: at(`validations[${index}].messageExpression`, messageExpression, [STRING], withoutAuthorizer(inside)),
+      message: at(`validations[${index}].messageExpression`, messageExpression, [STRING], withoutAuthorizer(scope)),
     })),
     annotations: (spec.auditAnnotations ?? []).map(({ valueExpression }, index) =>
       at(`auditAnnotations[${index}].valueExpression`, valueExpression, [STRING, typeOf('null')]),
     ),
     mutations: (spec.mutations ?? []).map(({ patchType, applyConfiguration, jsonPatch }, index) =>
       patchType === 'JSONPatch'
-        ? made(`[${index}].jsonPatch.expression`, jsonPatch?.expression, listOf(PATCH))
-        : made(`[${index}].applyConfiguration.expression`, applyConfiguration?.expression, typeOf('Object')),
+        ? compileMutation(`[${index}].jsonPatch.expression`, jsonPatch?.expression, listOf(PATCH))
+        : compileMutation(`[${index}].applyConfiguration.expression`, applyConfiguration?.expression, typeOf('Object')),
     ),
   }
 }

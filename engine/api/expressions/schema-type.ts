@@ -6,10 +6,17 @@
 
 import { valueFrom } from '../../lang/cel/standard.ts'
 import { DYN, listOf, mapOf, STRING, type Type, typeOf } from '../../lang/cel/types.ts'
-import { bytesOf, isFailed, type Value, valueOfJson } from '../../lang/cel/values.ts'
+import { bytesOf, isErrorValue, type Value, valueOfJson } from '../../lang/cel/values.ts'
 import { utf8Bytes } from '../../std/base64.ts'
-import { remembered } from '../../std/remembered.ts'
-import { isJsonMap, isResource, itemSchema, keepsUnknown, othersSchema, type Schema } from '../custom/inside.ts'
+import { memoize } from '../../std/remembered.ts'
+import {
+  additionalPropertiesSchema,
+  isJsonMap,
+  isResource,
+  itemSchema,
+  preservesUnknownFields,
+  type Schema,
+} from '../custom/inside.ts'
 
 const RESERVED =
   /^(?:true|false|null|in|as|break|const|continue|else|for|function|if|import|let|loop|package|namespace|return|var|void|while)$/
@@ -21,7 +28,7 @@ const ESCAPES: readonly (readonly [string, string])[] = [
   ['/', '__slash__'],
 ]
 
-const written = (name: string): string =>
+const escapeName = (name: string): string =>
   RESERVED.test(name) ? `__${name}__` : ESCAPES.reduce((text, [mark, word]) => text.replaceAll(mark, word), name)
 
 const SCALARS: Readonly<Record<string, Type>> = {
@@ -40,7 +47,7 @@ const FORMATS: Readonly<Record<string, Type>> = {
 /** The only metadata fields that rules can access. */
 const METADATA: Schema = { type: 'object', properties: { name: { type: 'string' }, generateName: { type: 'string' } } }
 
-const OF_OBJECTS: NonNullable<Schema['properties']> = {
+const META_PROPERTIES: NonNullable<Schema['properties']> = {
   apiVersion: { type: 'string' },
   kind: { type: 'string' },
   metadata: METADATA,
@@ -49,8 +56,8 @@ const OF_OBJECTS: NonNullable<Schema['properties']> = {
 /** Accessible fields by escaped name, with their schema and original name. */
 export const fieldsIn = (schema: Schema): ReadonlyMap<string, readonly [Schema, string]> =>
   new Map(
-    Object.entries({ ...schema.properties, ...(isResource(schema) && OF_OBJECTS) }).map(
-      ([name, inner]) => [written(name), [inner, name]] as const,
+    Object.entries({ ...schema.properties, ...(isResource(schema) && META_PROPERTIES) }).map(
+      ([name, inner]) => [escapeName(name), [inner, name]] as const,
     ),
   )
 
@@ -59,8 +66,8 @@ function structType(schema: Schema, name: string): Type {
   return {
     name,
     field: (field) => {
-      const [inner, plain] = fields.get(field) ?? []
-      return inner && schemaType(inner, `${name}.${plain}`)
+      const [inner, originalName] = fields.get(field) ?? []
+      return inner && schemaType(inner, `${name}.${originalName}`)
     },
   }
 }
@@ -72,20 +79,18 @@ export function schemaType(schema: Schema, name: string): Type {
   if (schema.type === 'string') return FORMATS[schema.format ?? ''] ?? STRING
   if (schema.type !== 'object') return SCALARS[schema.type ?? ''] ?? DYN
   if (isResource(schema) || schema.properties) return structType(schema, name)
-  const others = othersSchema(schema)
+  const others = additionalPropertiesSchema(schema)
   return others
     ? mapOf(STRING, schemaType(others, `${name}.@elem`))
-    : keepsUnknown(schema)
+    : preservesUnknownFields(schema)
       ? DYN
       : structType(schema, name)
 }
 
 /** A root schema, which also exposes apiVersion, kind and metadata. */
-export const wholeSchema = remembered(
-  (schema: Schema): Schema => ({ ...schema, 'x-kubernetes-embedded-resource': true }),
-)
+export const rootSchemaOf = memoize((schema: Schema): Schema => ({ ...schema, 'x-kubernetes-embedded-resource': true }))
 
-const READ: Readonly<Record<string, (text: string) => Value>> = {
+const FORMAT_PARSERS: Readonly<Record<string, (text: string) => Value>> = {
   byte: (text) => bytesOf(utf8Bytes(text)),
   date: (text) => valueFrom('timestamp', `${text}T00:00:00Z`),
   'date-time': (text) => valueFrom('timestamp', text),
@@ -93,17 +98,17 @@ const READ: Readonly<Record<string, (text: string) => Value>> = {
 }
 
 function textValue(text: string, { format = '' }: Schema): Value {
-  const value = READ[format]?.(text) ?? text
-  return isFailed(value) ? text : value
+  const value = FORMAT_PARSERS[format]?.(text) ?? text
+  return isErrorValue(value) ? text : value
 }
 
 function mapValue(map: object, schema: Schema): Value {
   const { properties } = schema
-  const others = othersSchema(schema) ?? {}
+  const others = additionalPropertiesSchema(schema) ?? {}
   return new Map(
     Object.entries(map).map(([name, inner]) => {
       const isNamed = properties !== undefined && Object.hasOwn(properties, name)
-      return [isNamed ? written(name) : name, schemaValue(inner, isNamed ? properties[name]! : others)]
+      return [isNamed ? escapeName(name) : name, schemaValue(inner, isNamed ? properties[name]! : others)]
     }),
   )
 }

@@ -5,12 +5,12 @@
  */
 import ipaddr from 'ipaddr.js'
 import { goQuote } from '../../std/go-text.ts'
-import { type Check, FINE, type Format, like } from './check.ts'
-import { familyOf, familyOfRange, hasLeadingZeros, ip, ipText, isMapped } from './families.ts'
+import { type Check, type Format, like, NO_ERRORS } from './check.ts'
+import { familyOf, familyOfCidr, hasLeadingZeros, ip, ipText, isMapped } from './families.ts'
 import { invalid } from './problems.ts'
 
 /** The CIDR with its host bits cleared. */
-const rangeStart = (text: string): string => {
+const maskedCidr = (text: string): string => {
   const [address, bits] = ipaddr.parseCIDR(text)
   const family = address.kind() === 'ipv4' ? ipaddr.IPv4 : ipaddr.IPv6
   return `${family.networkAddressFromCIDR(text).toString()}/${bits}`
@@ -19,31 +19,31 @@ const rangeStart = (text: string): string => {
 const sameAddress = (a: string, b: string): boolean =>
   ipaddr.parse(a.split('/')[0]!).toNormalizedString() === ipaddr.parse(b.split('/')[0]!).toNormalizedString()
 
-export const rangeText: Format = (text) => {
-  if (!familyOfRange(text)) return ['must be a valid CIDR value, (e.g. 10.9.8.0/24 or 2001:db8::/64)']
+export const cidrText: Format = (text) => {
+  if (!familyOfCidr(text)) return ['must be a valid CIDR value, (e.g. 10.9.8.0/24 or 2001:db8::/64)']
   const [address, bits] = text.split('/') as [string, string]
   if (hasLeadingZeros(address) || /^0\d/.test(bits)) return ['must not have leading 0s in IP or prefix length']
   if (isMapped(address)) return ['must not have an IPv4-mapped IPv6 address']
-  return sameAddress(text, rangeStart(text)) ? [] : ['must not have bits set beyond the prefix length']
+  return sameAddress(text, maskedCidr(text)) ? [] : ['must not have bits set beyond the prefix length']
 }
 
 const canonical =
-  (format: Format, written: (text: string) => string): Format =>
+  (format: Format, canonicalize: (text: string) => string): Format =>
   (text) => {
     const details = format(text)
-    if (details.length > 0 || text === written(text)) return details
-    return [`must be in canonical form (${goQuote(written(text))})`]
+    if (details.length > 0 || text === canonicalize(text)) return details
+    return [`must be in canonical form (${goQuote(canonicalize(text))})`]
   }
 
 /** Newer fields require the canonical form. */
 export const canonicalIPText: Format = canonical(ipText, (text) => ipaddr.parse(text).toString())
 export const canonicalIP: Check<string> = like(canonicalIPText)
-export const canonicalRange: Check<string> = like(canonical(rangeText, rangeStart))
+export const canonicalCidr: Check<string> = like(canonical(cidrText, maskedCidr))
 
-export const addressRange: Check<string> = like(rangeText)
+export const cidrCheck: Check<string> = like(cidrText)
 
 const inNetwork: Format = (text) =>
-  familyOfRange(text) ? [] : ['must be a valid address in CIDR form, (e.g. 10.9.8.7/24 or 2001:db8::1/64)']
+  familyOfCidr(text) ? [] : ['must be a valid address in CIDR form, (e.g. 10.9.8.7/24 or 2001:db8::1/64)']
 
 /** An address with a prefix length, whose host bits may be set. */
 export const interfaceAddress: Check<string> = like(
@@ -63,7 +63,7 @@ const SPECIAL: readonly (readonly [names: readonly string[], detail: string])[] 
 const isLinkLocalMulticast = (text: string): boolean => /^(224\.0\.0\.|ff.2:)/i.test(text)
 
 /** An IP that is not unspecified, loopback or link-local. */
-export const ordinaryIP: Check<string> = (text, path) => {
+export const nonSpecialIP: Check<string> = (text, path) => {
   if (!familyOf(text)) return ip(text, path)
   const address = ipaddr.process(text.replace(/\b0+(?=\d+\.|\d+$)/g, ''))
   const unspecified = /^(0\.0\.0\.0|[0:]+)$/.test(text)
@@ -74,5 +74,5 @@ export const ordinaryIP: Check<string> = (text, path) => {
   }
   return isLinkLocalMulticast(text)
     ? [invalid(path, text, 'may not be in the link-local multicast range (224.0.0.0/24, ff02::/10)')]
-    : FINE
+    : NO_ERRORS
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { all, at, between, each, eachEntry, first, like, must, need, oneOf, remembered } from './check.ts'
+import { all, at, between, each, eachEntry, first, like, memoizeCheck, must, oneOf, requiredField } from './check.ts'
 import { dnsLabel } from './formats.ts'
 
 interface Port {
@@ -7,11 +7,11 @@ interface Port {
   readonly number: number
 }
 
-const port = all<Port>(at('name', like(dnsLabel)), need('number', between(1, 65535)))
+const port = all<Port>(at('name', like(dnsLabel)), requiredField('number', between(1, 65535)))
 
 test('field checks report in declaration order', () => {
-  const problems = port({ name: 'A', number: 70000 }, 'spec.ports[0]')
-  expect(problems.map(({ field }) => field)).toEqual(['spec.ports[0].name', 'spec.ports[0].number'])
+  const errors = port({ name: 'A', number: 70000 }, 'spec.ports[0]')
+  expect(errors.map(({ field }) => field)).toEqual(['spec.ports[0].name', 'spec.ports[0].number'])
 })
 
 test('an empty required field reports only Required', () => {
@@ -30,13 +30,13 @@ test('first() reports only the first failing check', () => {
 })
 
 test('a memoized check runs once per object', () => {
-  let looks = 0
-  const check = remembered(() => {
-    looks += 1
+  let calls = 0
+  const check = memoizeCheck(() => {
+    calls += 1
     return []
   })
   const spec = {}
   check(spec)
   check(spec)
-  expect(looks).toBe(1)
+  expect(calls).toBe(1)
 })

@@ -4,7 +4,7 @@
  * Upstream: staging/src/k8s.io/apimachinery/pkg/apis/meta/v1/validation/validation.go (ValidateConditions)
  */
 import type { Condition } from '../types.generated.ts'
-import { type Check, FINE, notNegative, oneOf } from './check.ts'
+import { type Check, NO_ERRORS, notNegative, oneOf } from './check.ts'
 import { patternText } from './formats.ts'
 import { duplicate, invalid, required, tooLong } from './problems.ts'
 import { labelKey } from './selectors.ts'
@@ -16,27 +16,27 @@ const REASON_TEXT = patternText(
   REASON,
   ['my_name', 'MY_NAME', 'MyName', 'ReasonA,ReasonB', 'ReasonA:ReasonB'],
 )
-const LONGEST_REASON = 1024
-const LONGEST_MESSAGE = 32 * 1024
+const MAX_REASON_LENGTH = 1024
+const MAX_MESSAGE_LENGTH = 32 * 1024
 
-const reasonGiven: Check<string> = (reason, path) => {
+const validateReason: Check<string> = (reason, path) => {
   if (reason === '') return [required(path)]
-  if (reason.length > LONGEST_REASON) return [tooLong(path, LONGEST_REASON)]
-  return WHOLE_REASON.test(reason) ? FINE : [invalid(path, reason, REASON_TEXT)]
+  if (reason.length > MAX_REASON_LENGTH) return [tooLong(path, MAX_REASON_LENGTH)]
+  return WHOLE_REASON.test(reason) ? NO_ERRORS : [invalid(path, reason, REASON_TEXT)]
 }
 
 const condition: Check<Partial<Condition>> = (value, path) => [
   ...labelKey(value.type ?? '', `${path}.type`),
   ...oneOf('False', 'True', 'Unknown')(value.status ?? '', `${path}.status`),
   ...notNegative(value.observedGeneration ?? 0, `${path}.observedGeneration`),
-  ...(value.lastTransitionTime ? FINE : [required(`${path}.lastTransitionTime`)]),
-  ...reasonGiven(value.reason ?? '', `${path}.reason`),
-  ...((value.message ?? '').length > LONGEST_MESSAGE ? [tooLong(`${path}.message`, LONGEST_MESSAGE)] : FINE),
+  ...(value.lastTransitionTime ? NO_ERRORS : [required(`${path}.lastTransitionTime`)]),
+  ...validateReason(value.reason ?? '', `${path}.reason`),
+  ...((value.message ?? '').length > MAX_MESSAGE_LENGTH ? [tooLong(`${path}.message`, MAX_MESSAGE_LENGTH)] : NO_ERRORS),
 ]
 
 export const conditions: Check<readonly Partial<Condition>[]> = (list, path) =>
-  list.flatMap((one, index) => {
+  list.flatMap((item, index) => {
     const at = `${path}[${index}]`
-    const isAgain = list.findIndex(({ type }) => type === one.type) < index
-    return [...(isAgain ? [duplicate(`${at}.type`, one.type ?? '')] : FINE), ...condition(one, at)]
+    const isDuplicate = list.findIndex(({ type }) => type === item.type) < index
+    return [...(isDuplicate ? [duplicate(`${at}.type`, item.type ?? '')] : NO_ERRORS), ...condition(item, at)]
   })

@@ -24,7 +24,7 @@ export const familyOf = (text: string): Family | undefined =>
   isIPv4(text) ? 'IPv4' : isIPv6(text) ? 'IPv6' : undefined
 
 /** Undefined for an invalid CIDR. */
-export function familyOfRange(text: string): Family | undefined {
+export function familyOfCidr(text: string): Family | undefined {
   const [address, bits, ...more] = text.split('/')
   const family = familyOf(address ?? '')
   if (!family || !bits || more.length > 0 || !/^\d{1,3}$/.test(bits)) return undefined

@@ -21,12 +21,12 @@ interface Pattern {
 
 const compiled = (source: string): RegExp => new RegExp(`^${source}$`)
 
-function shaped({ source, message, examples }: Pattern, most?: number, unit = 'characters'): Format {
+function patternFormat({ source, message, examples }: Pattern, maxLength?: number, unit = 'characters'): Format {
   const pattern = compiled(source)
   const text = patternText(message, source, examples)
-  const long = `must be no more than ${most} ${unit}`
+  const long = `must be no more than ${maxLength} ${unit}`
   return (value) => {
-    const tooLong = most !== undefined && byteLength(value) > most
+    const tooLong = maxLength !== undefined && byteLength(value) > maxLength
     if (pattern.test(value)) return tooLong ? [long] : NONE
     return tooLong ? [long, text] : [text]
   }
@@ -53,12 +53,12 @@ const DNS_SUBDOMAIN: Pattern = {
   examples: ['example.com'],
 }
 
-export const dnsSubdomain = shaped(DNS_SUBDOMAIN, 253)
+export const dnsSubdomain = patternFormat(DNS_SUBDOMAIN, 253)
 
 /** The declarative validation variant (k8s-long-name), whose message counts bytes. */
-export const longName = shaped(DNS_SUBDOMAIN, 253, 'bytes')
+export const longName = patternFormat(DNS_SUBDOMAIN, 253, 'bytes')
 
-export const wildcardSubdomain = shaped(
+export const wildcardSubdomain = patternFormat(
   {
     source: `\\*\\.${DNS_SUBDOMAIN.source}`,
     message:
@@ -68,14 +68,14 @@ export const wildcardSubdomain = shaped(
   253,
 )
 
-const plainLabel = shaped(DNS_LABEL, 63)
+const plainLabel = patternFormat(DNS_LABEL, 63)
 const dotted = compiled(DNS_SUBDOMAIN.source)
 
 /** A name that is invalid only because of dots gets a specific message. */
 export const dnsLabel: Format = (text) =>
   plainLabel(text).map((detail) => (detail.startsWith('a ') && dotted.test(text) ? 'must not contain dots' : detail))
 
-export const dnsSubdomainWithUnderscore = shaped(
+export const dnsSubdomainWithUnderscore = patternFormat(
   {
     source: `${UNDERSCORED}(\\.${UNDERSCORED})*`,
     message:
@@ -86,7 +86,7 @@ export const dnsSubdomainWithUnderscore = shaped(
 )
 
 /** An RFC 1035 label, which must start with a letter. */
-export const dns1035Label = shaped(
+export const dns1035Label = patternFormat(
   {
     source: '[a-z]([-a-z0-9]*[a-z0-9])?',
     message:
@@ -96,7 +96,7 @@ export const dns1035Label = shaped(
   63,
 )
 
-export const labelValue = shaped(
+export const labelValue = patternFormat(
   {
     source: `(${QUALIFIED})?`,
     message: `a valid label must be an empty string or ${QUALIFIED_TEXT}`,
@@ -106,7 +106,7 @@ export const labelValue = shaped(
   'bytes',
 )
 
-const subdomainPrefix = shaped(DNS_SUBDOMAIN, 253, 'bytes')
+const subdomainPrefix = patternFormat(DNS_SUBDOMAIN, 253, 'bytes')
 const qualified = compiled(QUALIFIED)
 const NAME_PART = patternText(`name part must ${QUALIFIED_TEXT}`, QUALIFIED, QUALIFIED_EXAMPLES)
 const LABEL_KEY = `${patternText(
@@ -115,39 +115,39 @@ const LABEL_KEY = `${patternText(
   QUALIFIED_EXAMPLES,
 )} with an optional DNS subdomain prefix and '/' (e.g. 'example.com/MyName')`
 
-const prefixProblems = (prefix: string): readonly string[] =>
+const validatePrefix = (prefix: string): readonly string[] =>
   prefix === '' ? ['prefix part must be non-empty'] : subdomainPrefix(prefix).map((detail) => `prefix part ${detail}`)
 
-function namePartProblems(name: string): readonly string[] {
-  const problems: string[] = []
-  if (name === '') problems.push('name part must be non-empty')
-  else if (byteLength(name) > 63) problems.push('name part must be no more than 63 bytes')
-  if (!qualified.test(name)) problems.push(NAME_PART)
-  return problems
+function validateNamePart(name: string): readonly string[] {
+  const errors: string[] = []
+  if (name === '') errors.push('name part must be non-empty')
+  else if (byteLength(name) > 63) errors.push('name part must be no more than 63 bytes')
+  if (!qualified.test(name)) errors.push(NAME_PART)
+  return errors
 }
 
 /** Keys of labels and annotations, conditions, finalizers, resources: `name` or `prefix.example.com/name`. */
 export const qualifiedName: Format = (text) => {
   const parts = text.split('/')
-  if (parts.length === 1) return qualified.test(text) && text.length <= 63 ? NONE : namePartProblems(text)
+  if (parts.length === 1) return qualified.test(text) && text.length <= 63 ? NONE : validateNamePart(text)
   if (parts.length > 2) return [LABEL_KEY]
-  return [...prefixProblems(parts[0]!), ...namePartProblems(parts[1]!)]
+  return [...validatePrefix(parts[0]!), ...validateNamePart(parts[1]!)]
 }
 
 const PORT_NAME = /^[-a-z0-9]+$/
 
 /** An IANA service name: the name of a port. */
 export const portName: Format = (text) => {
-  const problems: string[] = []
-  if (text.length > 15) problems.push('must be no more than 15 characters')
-  if (!PORT_NAME.test(text)) problems.push('must contain only alpha-numeric characters (a-z, 0-9), and hyphens (-)')
-  if (!/[a-z]/.test(text)) problems.push('must contain at least one letter (a-z)')
-  if (text.includes('--')) problems.push('must not contain consecutive hyphens')
-  if (text.startsWith('-') || text.endsWith('-')) problems.push('must not begin or end with a hyphen')
-  return problems
+  const errors: string[] = []
+  if (text.length > 15) errors.push('must be no more than 15 characters')
+  if (!PORT_NAME.test(text)) errors.push('must contain only alpha-numeric characters (a-z, 0-9), and hyphens (-)')
+  if (!/[a-z]/.test(text)) errors.push('must contain at least one letter (a-z)')
+  if (text.includes('--')) errors.push('must not contain consecutive hyphens')
+  if (text.startsWith('-') || text.endsWith('-')) errors.push('must not begin or end with a hyphen')
+  return errors
 }
 
-const dotProblem = (text: string): readonly string[] =>
+const validateDots = (text: string): readonly string[] =>
   text === '.'
     ? ["must not be '.'"]
     : text === '..'
@@ -156,7 +156,7 @@ const dotProblem = (text: string): readonly string[] =>
         ? ["must not start with '..'"]
         : NONE
 
-const configKey = shaped(
+const configKey = patternFormat(
   {
     source: '[-._a-zA-Z0-9]+',
     message: "a valid config key must consist of alphanumeric characters, '-', '_' or '.'",
@@ -166,7 +166,7 @@ const configKey = shaped(
 )
 
 /** Keys of ConfigMaps and Secrets, which become names of files. */
-export const configMapKey: Format = (text) => [...configKey(text), ...dotProblem(text)]
+export const configMapKey: Format = (text) => [...configKey(text), ...validateDots(text)]
 
 /** Since 1.34, a variable name may contain any printable ASCII character except `=`. */
 export const envVarName: Format = (text) =>
@@ -174,13 +174,13 @@ export const envVarName: Format = (text) =>
     ? NONE
     : ["a valid environment variable name must consist only of printable ASCII characters other than '='"]
 
-export const httpHeaderName = shaped({
+export const httpHeaderName = patternFormat({
   source: '[-A-Za-z0-9]+',
   message: "a valid HTTP header must consist of alphanumeric characters or '-'",
   examples: ['X-Header-Name'],
 })
 
-export const percent = shaped({
+export const percent = patternFormat({
   source: '[0-9]+%',
   message: "a valid percent string must be a numeric string followed by an ending '%'",
   examples: ['1%', '93%'],

@@ -69,32 +69,32 @@ const OWN_NAMES: Readonly<Record<TypeName, Readonly<Record<string, string>>>> = 
   'core.v1.RBDPersistentVolumeSource': RBD,
 }
 
-const words = (...lines: readonly string[]): readonly string[] => lines.join(' ').split(' ')
+const fieldNames = (...lines: readonly string[]): readonly string[] => lines.join(' ').split(' ')
 
 /** The internal field order of types where it differs from v1. */
 const ORDER: Readonly<Record<TypeName, readonly string[]>> = {
-  'core.v1.PodSpec': words(
+  'core.v1.PodSpec': fieldNames(
     'volumes initContainers containers ephemeralContainers restartPolicy terminationGracePeriodSeconds activeDeadlineSeconds',
     'dnsPolicy nodeSelector serviceAccountName automountServiceAccountToken nodeName securityContext imagePullSecrets',
     'hostname subdomain setHostnameAsFQDN affinity schedulerName tolerations hostAliases priorityClassName priority',
     'preemptionPolicy dnsConfig readinessGates runtimeClassName overhead enableServiceLinks topologySpreadConstraints os',
     'schedulingGates resourceClaims resources hostnameOverride schedulingGroup',
   ),
-  'core.v1.PodSecurityContext': words(
+  'core.v1.PodSecurityContext': fieldNames(
     'seLinuxOptions windowsOptions runAsUser runAsGroup runAsNonRoot supplementalGroups supplementalGroupsPolicy fsGroup',
     'fsGroupChangePolicy sysctls seccompProfile appArmorProfile seLinuxChangePolicy',
   ),
-  'core.v1.Volume': words(
+  'core.v1.Volume': fieldNames(
     'name hostPath emptyDir gcePersistentDisk awsElasticBlockStore gitRepo secret nfs iscsi glusterfs persistentVolumeClaim',
     'rbd quobyte flexVolume cinder cephfs flocker downwardAPI fc azureFile configMap vsphereVolume azureDisk',
     'photonPersistentDisk projected portworxVolume scaleIO storageos csi ephemeral image',
   ),
-  'core.v1.PersistentVolumeSpec': words(
+  'core.v1.PersistentVolumeSpec': fieldNames(
     'capacity gcePersistentDisk awsElasticBlockStore hostPath glusterfs nfs rbd quobyte iscsi flexVolume cinder cephfs fc',
     'flocker azureFile vsphereVolume azureDisk photonPersistentDisk portworxVolume scaleIO local storageos csi accessModes',
     'claimRef persistentVolumeReclaimPolicy storageClassName mountOptions volumeMode nodeAffinity volumeAttributesClassName',
   ),
-  'core.v1.ContainerPort': words('name hostPort containerPort protocol hostIP'),
+  'core.v1.ContainerPort': fieldNames('name hostPort containerPort protocol hostIP'),
 }
 
 const goName = (type: TypeName, name: string): string =>
@@ -128,9 +128,9 @@ function zeroOf({ is, presence }: Field, plain = false): unknown {
 const sortedFields = (value: Readonly<Record<string, unknown>>): object =>
   Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)))
 
-function inside(is: FieldType, value: unknown): unknown {
+function formatValue(is: FieldType, value: unknown): unknown {
   if (value === null) return null
-  if ('list' in is) return (value as readonly unknown[]).map((item) => inside(is.list, item))
+  if ('list' in is) return (value as readonly unknown[]).map((item) => formatValue(is.list, item))
   if ('type' in is) return printedAs(is.type, value as object)
   return 'map' in is ? sortedFields(value as Readonly<Record<string, unknown>>) : value
 }
@@ -142,33 +142,33 @@ const POINTERS: ReadonlySet<string> = new Set([
 ])
 
 function printedField(type: TypeName, name: string, field: Field, value: unknown): Readonly<Record<string, unknown>> {
-  if (name === 'metadata') return { ...asWritten('meta.v1.ObjectMeta', value ?? {}) }
-  if (value !== undefined) return { [goName(type, name)]: inside(field.is, value) }
+  if (name === 'metadata') return { ...withJsonTags('meta.v1.ObjectMeta', value ?? {}) }
+  if (value !== undefined) return { [goName(type, name)]: formatValue(field.is, value) }
   return { [goName(type, name)]: POINTERS.has(`${type}.${name}`) ? null : zeroOf(field, PLAIN.has(type)) }
 }
 
 /** ObjectMeta is embedded, so its fields are inlined. */
 function printedAs(type: TypeName, value: object): object {
-  if (isShared(type)) return asWritten(type, value)
+  if (isShared(type)) return withJsonTags(type, value)
   const { fields } = typeOf(type)
   const names = ORDER[type] ?? Object.keys(fields)
-  const given = value as Readonly<Record<string, unknown>>
-  return Object.assign({}, ...names.map((name) => printedField(type, name, fields[name]!, given[name])))
+  const values = value as Readonly<Record<string, unknown>>
+  return Object.assign({}, ...names.map((name) => printedField(type, name, fields[name]!, values[name])))
 }
 
 /** Empty lists and maps are omitted. */
-const isSaid = ({ is }: Field, value: unknown): boolean =>
+const isPresent = ({ is }: Field, value: unknown): boolean =>
   value !== undefined && (!('list' in is || 'map' in is) || isNotEmpty(value))
 
 /** Formats a type with JSON tags: set and required fields, in struct order. */
-export function asWritten(type: TypeName, value: object): object {
+export function withJsonTags(type: TypeName, value: object): object {
   const { fields } = typeOf(type)
-  const given = value as Readonly<Record<string, unknown>>
-  const shown = Object.keys(fields).filter((name) => isSaid(fields[name]!, given[name]) || fields[name]!.required)
+  const values = value as Readonly<Record<string, unknown>>
+  const shown = Object.keys(fields).filter((name) => isPresent(fields[name]!, values[name]) || fields[name]!.required)
   return Object.fromEntries(
     shown.map((name) => [
       name,
-      given[name] === undefined ? zeroOf(fields[name]!) : inside(fields[name]!.is, given[name]),
+      values[name] === undefined ? zeroOf(fields[name]!) : formatValue(fields[name]!.is, values[name]),
     ]),
   )
 }

@@ -9,7 +9,7 @@ function kindOf(value: unknown): string {
 }
 
 /** Undefined when the text is a JSON object, or null. */
-export function mistakeInJson(text: string): string | undefined {
+export function jsonObjectErrorOf(text: string): string | undefined {
   const read = parseJson(text)
   if ('problem' in read) return read.problem
   const kind = kindOf(read.value)

@@ -4,86 +4,86 @@
  * Upstream: staging/src/k8s.io/apimachinery/pkg/util/validation/field/errors.go
  */
 import { goJson, goQuote } from '../../std/go-text.ts'
-import type { Problem } from '../problem.ts'
+import type { FieldError } from '../problem.ts'
 
-const after = (label: string, detail: string): string => (detail ? `${label}: ${detail}` : label)
+const withDetail = (label: string, detail: string): string => (detail ? `${label}: ${detail}` : label)
 
-const MOST_INTEGER = 2 ** 63
+const INT64_LIMIT = 2 ** 63
 
 /** A value as an error quotes it: numbers and booleans bare, strings in Go's quotes, everything else as JSON. */
-export function printed(value: unknown): string {
+export function formatErrorValue(value: unknown): string {
   if (value === undefined || value === null) return 'null'
   if (typeof value === 'string') return goQuote(value)
-  if ((value as number) >= MOST_INTEGER) return (value as number).toExponential()
+  if ((value as number) >= INT64_LIMIT) return (value as number).toExponential()
   return typeof value === 'object' ? goJson(value) : String(value)
 }
 
-export const required = (field: string, detail = ''): Problem => ({
+export const required = (field: string, detail = ''): FieldError => ({
   type: 'FieldValueRequired',
   field,
-  message: after('Required value', detail),
+  message: withDetail('Required value', detail),
 })
 
-export const invalid = (field: string, value: unknown, detail: string): Problem => ({
+export const invalid = (field: string, value: unknown, detail: string): FieldError => ({
   type: 'FieldValueInvalid',
   field,
-  message: after(`Invalid value: ${printed(value)}`, detail),
+  message: withDetail(`Invalid value: ${formatErrorValue(value)}`, detail),
 })
 
 /** An Invalid error that omits the value. */
-export const refused = (field: string, detail: string): Problem => ({
+export const invalidWithoutValue = (field: string, detail: string): FieldError => ({
   type: 'FieldValueInvalid',
   field,
   message: `Invalid value: ${detail}`,
 })
 
-export const forbidden = (field: string, detail: string): Problem => ({
+export const forbidden = (field: string, detail: string): FieldError => ({
   type: 'FieldValueForbidden',
   field,
-  message: after('Forbidden', detail),
+  message: withDetail('Forbidden', detail),
 })
 
-export const notSupported = (field: string, value: unknown, supported: readonly string[]): Problem => ({
+export const notSupported = (field: string, value: unknown, supported: readonly string[]): FieldError => ({
   type: 'FieldValueNotSupported',
   field,
-  message: after(
-    `Unsupported value: ${printed(value)}`,
+  message: withDetail(
+    `Unsupported value: ${formatErrorValue(value)}`,
     supported.length > 0 ? `supported values: ${supported.map(goQuote).join(', ')}` : '',
   ),
 })
 
-export const duplicate = (field: string, value: unknown, detail = ''): Problem => ({
+export const duplicate = (field: string, value: unknown, detail = ''): FieldError => ({
   type: 'FieldValueDuplicate',
   field,
-  message: after(`Duplicate value: ${printed(value)}`, detail),
+  message: withDetail(`Duplicate value: ${formatErrorValue(value)}`, detail),
 })
 
-export const notFound = (field: string, value: unknown, detail = ''): Problem => ({
+export const notFound = (field: string, value: unknown, detail = ''): FieldError => ({
   type: 'FieldValueNotFound',
   field,
-  message: after(`Not found: ${printed(value)}`, detail),
+  message: withDetail(`Not found: ${formatErrorValue(value)}`, detail),
 })
 
-export const tooLong = (field: string, most: number): Problem => ({
+export const tooLong = (field: string, max: number): FieldError => ({
   type: 'FieldValueTooLong',
   field,
-  message: `Too long: may not be more than ${most} bytes`,
+  message: `Too long: may not be more than ${max} bytes`,
 })
 
 /** The TooLong error for a list. */
-export const tooLongList = (field: string, most: number): Problem => ({
+export const tooLongList = (field: string, max: number): FieldError => ({
   type: 'FieldValueTooLong',
   field,
-  message: `Too long: must have at most ${most} items`,
+  message: `Too long: must have at most ${max} items`,
 })
 
-export const tooMany = (field: string, count: number, most: number): Problem => ({
+export const tooMany = (field: string, count: number, max: number): FieldError => ({
   type: 'FieldValueTooMany',
   field,
-  message: `Too many: ${count}: must have at most ${most} item${most === 1 ? '' : 's'}`,
+  message: `Too many: ${count}: must have at most ${max} item${max === 1 ? '' : 's'}`,
 })
 
-export const internalProblem = (field: string, detail: string): Problem => ({
+export const internalFieldError = (field: string, detail: string): FieldError => ({
   type: 'InternalError',
   field,
   message: `Internal error: ${detail}`,

@@ -6,7 +6,7 @@
 
 import { quantityOf, valueOfQuantity } from '../../std/quantity.ts'
 import { isNegativeAmount, isWholeAmount } from '../amounts.ts'
-import { all, type Check, FINE, first, like, must } from './check.ts'
+import { all, type Check, first, like, must, NO_ERRORS } from './check.ts'
 import { qualifiedName } from './formats.ts'
 import { invalid } from './problems.ts'
 
@@ -36,7 +36,7 @@ const STANDARD: ReadonlySet<string> = new Set([
 ])
 
 /** Resources whose quantities must be integers. */
-const WHOLE: ReadonlySet<string> = new Set([
+const INTEGER_RESOURCES: ReadonlySet<string> = new Set([
   'pods',
   'resourcequotas',
   'services',
@@ -62,42 +62,42 @@ export const isExtended = (name: string): boolean =>
 /** Whether the request may be lower than the limit. */
 export const mayOvercommit = (name: string): boolean => isNative(name) && !isHugePages(name)
 
-const known: Check<string> = must(
+const standardOrQualified: Check<string> = must(
   (name) => name.includes('/') || isStandard(name),
   'must be a standard resource type or fully qualified',
 )
 
-export const resourceName: Check<string> = first(like(qualifiedName), known)
+export const resourceName: Check<string> = first(like(qualifiedName), standardOrQualified)
 
-const ofContainers: Check<string> = (name, path) => {
+const allowedForContainers: Check<string> = (name, path) => {
   if (!name.includes('/')) {
     return COMPUTE.includes(name) || isHugePages(name)
-      ? FINE
+      ? NO_ERRORS
       : [invalid(path, name, 'must be a standard resource for containers')]
   }
   return isNative(name) || isExtended(name)
-    ? FINE
+    ? NO_ERRORS
     : [invalid(path, name, "doesn't follow extended resource name standard")]
 }
 
-export const containerResourceName: Check<string> = all(resourceName, ofContainers)
+export const containerResourceName: Check<string> = all(resourceName, allowedForContainers)
 
 /** A quantity must not be negative. */
 export const basicAmount: Check<string> = (quantity, path) => {
   const whole = Math.ceil(valueOfQuantity(quantityOf(quantity)))
-  return whole < 0 ? [invalid(path, whole, 'must be a valid resource quantity')] : FINE
+  return whole < 0 ? [invalid(path, whole, 'must be a valid resource quantity')] : NO_ERRORS
 }
 
-const wholeUnits =
+const integerIfRequired =
   (name: string): Check<string> =>
   (quantity, path) =>
-    (isExtended(name) || WHOLE.has(name)) && !isWholeAmount(quantity)
+    (isExtended(name) || INTEGER_RESOURCES.has(name)) && !isWholeAmount(quantity)
       ? [invalid(path, quantity, 'must be an integer')]
-      : FINE
+      : NO_ERRORS
 
 const quantityNotNegative: Check<string> = must(
   (quantity) => !isNegativeAmount(quantity),
   'must be greater than or equal to 0',
 )
 
-export const resourceQuantity = (name: string): Check<string> => all(quantityNotNegative, wholeUnits(name))
+export const resourceQuantity = (name: string): Check<string> => all(quantityNotNegative, integerIfRequired(name))

@@ -3,23 +3,26 @@
  *
  * Upstream: pkg/apis/apps/validation/validation.go (ValidatePositiveIntOrPercent, IsNotMoreThan100Percent)
  */
-import { type Check, FINE, like, must, notNegative } from './check.ts'
+import { type Check, like, must, NO_ERRORS, notNegative } from './check.ts'
 import { percent } from './formats.ts'
 
-export type Share = number | string
+export type IntOrPercent = number | string
 
-const written = like(percent)
+const percentString = like(percent)
 
-export const shareOrCount: Check<Share> = (share, path) =>
-  typeof share === 'number' ? notNegative(share, path) : written(share, path)
+export const nonNegativeIntOrPercent: Check<IntOrPercent> = (value, path) =>
+  typeof value === 'number' ? notNegative(value, path) : percentString(value, path)
 
-const percentOf = (share: Share): number | undefined =>
-  typeof share === 'string' && /^[0-9]+%$/.test(share) ? Number(share.slice(0, -1)) : undefined
+const percentOf = (value: IntOrPercent): number | undefined =>
+  typeof value === 'string' && /^[0-9]+%$/.test(value) ? Number(value.slice(0, -1)) : undefined
 
-const NOT_MORE = must<Share>((share) => (percentOf(share) ?? 0) <= 100, 'must not be greater than 100%')
+const AT_MOST_100_PERCENT = must<IntOrPercent>(
+  (value) => (percentOf(value) ?? 0) <= 100,
+  'must not be greater than 100%',
+)
 
-export const upToHundredPercent: Check<Share> = (share, path) =>
-  percentOf(share) === undefined ? FINE : NOT_MORE(share, path)
+export const upToHundredPercent: Check<IntOrPercent> = (value, path) =>
+  percentOf(value) === undefined ? NO_ERRORS : AT_MOST_100_PERCENT(value, path)
 
 /** An unparsable string counts as zero. */
-export const isZeroShare = (share: Share): boolean => (percentOf(share) ?? (Number(share) || 0)) === 0
+export const isZeroIntOrPercent = (value: IntOrPercent): boolean => (percentOf(value) ?? (Number(value) || 0)) === 0

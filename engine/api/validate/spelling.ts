@@ -8,15 +8,20 @@ import { goQuote } from '../../std/go-text.ts'
 
 const NONE: readonly string[] = []
 
-export function spellingOfIP(text: string | undefined, path: string, what = 'address', rest = ''): readonly string[] {
+export function warningsForIP(
+  text: string | undefined,
+  path: string,
+  label = 'address',
+  suffix = '',
+): readonly string[] {
   if (!text?.includes(':') || !ipaddr.IPv6.isValid(text)) return NONE
-  const good = ipaddr.parse(text).toString()
-  if (good === text) return NONE
-  const quoted = [text, good].map((spelling) => goQuote(spelling + rest))
-  return [`${path}: IPv6 ${what} ${quoted[0]} should be in RFC 5952 canonical format (${quoted[1]})`]
+  const canonical = ipaddr.parse(text).toString()
+  if (canonical === text) return NONE
+  const quoted = [text, canonical].map((spelling) => goQuote(spelling + suffix))
+  return [`${path}: IPv6 ${label} ${quoted[0]} should be in RFC 5952 canonical format (${quoted[1]})`]
 }
 
-export function spellingOfRange(text: string, path: string): readonly string[] {
+export function warningsForCidr(text: string, path: string): readonly string[] {
   const [address, bits] = text.split('/')
-  return spellingOfIP(address, path, 'CIDR value', `/${bits}`)
+  return warningsForIP(address, path, 'CIDR value', `/${bits}`)
 }

@@ -4,9 +4,9 @@
  * Upstream: staging/src/k8s.io/apiserver/pkg/util/webhook/validation.go
  */
 import { goQuote } from '../../std/go-text.ts'
-import type { Problem } from '../problem.ts'
+import type { FieldError } from '../problem.ts'
 import type { WebhookClientConfig } from '../types.generated.ts'
-import { type Check, FINE, like } from './check.ts'
+import { type Check, like, NO_ERRORS } from './check.ts'
 import { dns1035Label, dnsSubdomain } from './formats.ts'
 import { invalid, required } from './problems.ts'
 
@@ -15,27 +15,27 @@ const FORM = 'desired format: https://host[/path]'
 const URL_PARTS = /^(?:([A-Za-z][\w+.-]*):)?(?:\/\/(?:([^/?#@]*)@)?([^/?#]*))?[^?#]*(?:\?([^#]*))?(?:#(.*))?/
 
 /** Go's url.Parse error, if any. */
-function urlMistake(url: string, host: string): string | undefined {
+function urlParseError(url: string, host: string): string | undefined {
   const escape = /%(?![0-9a-f]{2}).{0,2}/i.exec(url)
   if (url.startsWith(':')) return 'missing protocol scheme'
   if (escape) return `invalid URL escape ${goQuote(escape[0])}`
   return host.includes(' ') ? 'invalid character " " in host name' : undefined
 }
 
-const address: Check<string> = (url, path) => {
+const validateUrl: Check<string> = (url, path) => {
   const [, scheme = '', user, host = '', query, fragment] = URL_PARTS.exec(url)!
-  const mistake = urlMistake(url, host)
-  if (mistake) return [required(path, `url must be a valid URL: parse ${goQuote(url)}: ${mistake}; ${FORM}`)]
-  const not = (part: string | undefined, what: string) =>
-    part ? [invalid(path, part, `${what} not permitted in the URL`)] : FINE
+  const parseError = urlParseError(url, host)
+  if (parseError) return [required(path, `url must be a valid URL: parse ${goQuote(url)}: ${parseError}; ${FORM}`)]
+  const notPermitted = (part: string | undefined, what: string) =>
+    part ? [invalid(path, part, `${what} not permitted in the URL`)] : NO_ERRORS
   return [
     ...(scheme.toLowerCase() === 'https'
-      ? FINE
+      ? NO_ERRORS
       : [invalid(path, scheme, `'https' is the only allowed URL scheme; ${FORM}`)]),
-    ...(host === '' ? [invalid(path, host, `host must be specified; ${FORM}`)] : FINE),
-    ...not(user, 'user information is'),
-    ...not(fragment, 'fragments are'),
-    ...not(query, 'query parameters are'),
+    ...(host === '' ? [invalid(path, host, `host must be specified; ${FORM}`)] : NO_ERRORS),
+    ...notPermitted(user, 'user information is'),
+    ...notPermitted(fragment, 'fragments are'),
+    ...notPermitted(query, 'query parameters are'),
   ]
 }
 
@@ -45,7 +45,7 @@ const segment = (text: string, index: number): readonly string[] =>
     : dnsSubdomain(text).map((detail) => `segment[${index}]: ${detail}`)
 
 const servicePath: Check<string> = (text, path) => {
-  if (text === '' || text === '/') return FINE
+  if (text === '' || text === '/') return NO_ERRORS
   const segments = text.slice(1).replace(/\/$/, '').split('/')
   const details = [...(text.startsWith('/') ? [] : ["must start with a '/'"]), ...segments.flatMap(segment)]
   return details.map((detail) => invalid(path, text, detail))
@@ -55,32 +55,32 @@ type Service = NonNullable<WebhookClientConfig['service']>
 
 const PORT = 'port is not valid: must be between 1 and 65535, inclusive'
 
-const service: Check<Service> = ({ name, namespace, port = 443, path: way = '' }, path) => [
+const service: Check<Service> = ({ name, namespace, port = 443, path: urlPath = '' }, path) => [
   // Upstream swaps these two field paths.
-  ...(namespace ? FINE : [required(`${path}.name`)]),
-  ...(name ? FINE : [required(`${path}.namespace`)]),
-  ...(port >= 1 && port <= 65535 ? FINE : [invalid(`${path}.port`, port, PORT)]),
-  ...servicePath(way, `${path}.path`),
+  ...(namespace ? NO_ERRORS : [required(`${path}.name`)]),
+  ...(name ? NO_ERRORS : [required(`${path}.namespace`)]),
+  ...(port >= 1 && port <= 65535 ? NO_ERRORS : [invalid(`${path}.port`, port, PORT)]),
+  ...servicePath(urlPath, `${path}.path`),
 ]
 
 export const webhookClient: Check<Partial<WebhookClientConfig>> = (config, path) => {
   if ((config.url === undefined) === (config.service === undefined))
     return [required(path, 'exactly one of url or service is required')]
-  return config.service ? service(config.service, `${path}.service`) : address(config.url!, `${path}.url`)
+  return config.service ? service(config.service, `${path}.service`) : validateUrl(config.url!, `${path}.url`)
 }
 
-const SPOKEN = ['v1', 'v1beta1']
+const SUPPORTED_VERSIONS = ['v1', 'v1beta1']
 
-export function reviewVersions(list: readonly string[], path: string, missing = ''): readonly Problem[] {
+export function reviewVersions(list: readonly string[], path: string, missing = ''): readonly FieldError[] {
   if (list.length === 0) return [required(path, missing)]
-  const one = (name: string, index: number): readonly Problem[] =>
+  const validateVersion = (name: string, index: number): readonly FieldError[] =>
     list.indexOf(name) < index
       ? [invalid(`${path}[${index}]`, name, 'duplicate version')]
       : like(dns1035Label)(name, `${path}[${index}]`)
   return [
-    ...list.flatMap(one),
-    ...(list.some((name) => SPOKEN.includes(name))
-      ? FINE
-      : [invalid(path, list, `must include at least one of ${SPOKEN.join(', ')}`)]),
+    ...list.flatMap(validateVersion),
+    ...(list.some((name) => SUPPORTED_VERSIONS.includes(name))
+      ? NO_ERRORS
+      : [invalid(path, list, `must include at least one of ${SUPPORTED_VERSIONS.join(', ')}`)]),
   ]
 }

@@ -5,7 +5,7 @@ import type { Stage } from '../exchange.ts'
 /** The operation on the object, which may differ from the verb: a PUT or an apply can create. */
 export type AdmissionOperation = 'create' | 'update' | 'delete' | 'connect'
 
-export interface Admission {
+export interface AdmissionPlugin {
   readonly name: string
   readonly operations: readonly AdmissionOperation[]
   /** All when absent. */

@@ -7,50 +7,54 @@
 import { equalJson } from '../../api/equal.ts'
 import type { CertificateSigningRequest } from '../../api/types.generated.ts'
 import { readRequest } from '../../kinds/certificates/request.ts'
-import type { Exchange, Stage } from '../exchange.ts'
+import type { RequestContext, Stage } from '../exchange.ts'
 import { isAllowed } from '../permission.ts'
 import { forbidden } from '../refusals.ts'
 
-type Trust = 'approve' | 'sign'
+type SignerVerb = 'approve' | 'sign'
 
-function isTrusted({ request: { user }, store }: Exchange, verb: Trust, signer: string): boolean {
-  const asked = { user, verb, group: 'certificates.k8s.io', resource: 'signers', subresource: '', namespace: '' }
+function isAuthorizedForSigner(
+  { request: { user }, store }: RequestContext,
+  verb: SignerVerb,
+  signer: string,
+): boolean {
+  const attributes = { user, verb, group: 'certificates.k8s.io', resource: 'signers', subresource: '', namespace: '' }
   const domain = signer.split('/', 1)[0]
-  return [signer, `${domain}/*`].some((name) => isAllowed(store, { ...asked, name }))
+  return [signer, `${domain}/*`].some((name) => isAllowed(store, { ...attributes, name }))
 }
 
-const requireTrust =
-  (verb: Trust): Stage =>
-  (exchange) => {
-    const { metadata, spec } = exchange.old as CertificateSigningRequest
+const requireSignerPermission =
+  (verb: SignerVerb): Stage =>
+  (ctx) => {
+    const { metadata, spec } = ctx.old as CertificateSigningRequest
     const signer = spec?.signerName ?? ''
-    return isTrusted(exchange, verb, signer)
-      ? exchange
+    return isAuthorizedForSigner(ctx, verb, signer)
+      ? ctx
       : forbidden(
-          exchange.resource,
+          ctx.resource,
           metadata.name,
           `user not permitted to ${verb} requests with signerName ${JSON.stringify(signer)}`,
         )
   }
 
-export const checkApproval: Stage = requireTrust('approve')
+export const checkApproval: Stage = requireSignerPermission('approve')
 
-const checkSigner = requireTrust('sign')
+const checkSigner = requireSignerPermission('sign')
 
 /** Only changes to the certificate or the conditions need the sign permission. */
-export const checkSigning: Stage = (exchange, server, at) => {
-  const [now, before] = [exchange.object as CertificateSigningRequest, exchange.old as CertificateSigningRequest]
-  const isSame = (field: 'certificate' | 'conditions') => equalJson(now.status?.[field], before.status?.[field])
-  return isSame('certificate') && isSame('conditions') ? exchange : checkSigner(exchange, server, at)
+export const checkSigning: Stage = (ctx, server, at) => {
+  const [current, before] = [ctx.object as CertificateSigningRequest, ctx.old as CertificateSigningRequest]
+  const isSame = (field: 'certificate' | 'conditions') => equalJson(current.status?.[field], before.status?.[field])
+  return isSame('certificate') && isSame('conditions') ? ctx : checkSigner(ctx, server, at)
 }
 
-const FOR_CLIENTS = 'kubernetes.io/kube-apiserver-client'
+const CLIENT_SIGNER = 'kubernetes.io/kube-apiserver-client'
 const MASTERS = 'system:masters'
 
-export const checkSubject: Stage = (exchange) => {
-  const { metadata, spec } = exchange.object as CertificateSigningRequest
+export const checkSubject: Stage = (ctx) => {
+  const { metadata, spec } = ctx.object as CertificateSigningRequest
   const isMaster = readRequest(spec.request).subject.organization?.includes(MASTERS) ?? false
-  return isMaster && spec.signerName === FOR_CLIENTS
-    ? forbidden(exchange.resource, metadata.name, `use of ${FOR_CLIENTS} signer with ${MASTERS} group is not allowed`)
-    : exchange
+  return isMaster && spec.signerName === CLIENT_SIGNER
+    ? forbidden(ctx.resource, metadata.name, `use of ${CLIENT_SIGNER} signer with ${MASTERS} group is not allowed`)
+    : ctx
 }

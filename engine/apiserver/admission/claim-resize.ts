@@ -6,21 +6,21 @@
 import { compareAmounts } from '../../api/amounts.ts'
 import type { PersistentVolumeClaim, StorageClass } from '../../api/types.generated.ts'
 import { getObject } from '../../etcd/store.ts'
-import type { Exchange, Stage } from '../exchange.ts'
+import type { RequestContext, Stage } from '../exchange.ts'
 import { forbidden } from '../refusals.ts'
 
 const sizeOf = (claim: PersistentVolumeClaim): string => String(claim.spec?.resources?.requests?.storage ?? '0')
 
-function mayGrow({ store }: Exchange, { spec }: PersistentVolumeClaim): boolean {
+function allowsExpansion({ store }: RequestContext, { spec }: PersistentVolumeClaim): boolean {
   const found = getObject(store, 'storageclasses.storage.k8s.io', spec?.storageClassName ?? '')
   return (found as StorageClass | undefined)?.allowVolumeExpansion === true
 }
 
-const WHY =
+const RESIZE_FORBIDDEN =
   'only dynamically provisioned pvc can be resized and the storageclass that provisions the pvc must support resize'
 
-export const checkResize: Stage = (exchange) => {
-  const [claim, old] = [exchange.object as PersistentVolumeClaim, exchange.old as PersistentVolumeClaim]
-  if (compareAmounts(sizeOf(claim), sizeOf(old)) <= 0 || mayGrow(exchange, old)) return exchange
-  return forbidden(exchange.resource, claim.metadata.name, WHY)
+export const checkResize: Stage = (ctx) => {
+  const [claim, old] = [ctx.object as PersistentVolumeClaim, ctx.old as PersistentVolumeClaim]
+  if (compareAmounts(sizeOf(claim), sizeOf(old)) <= 0 || allowsExpansion(ctx, old)) return ctx
+  return forbidden(ctx.resource, claim.metadata.name, RESIZE_FORBIDDEN)
 }

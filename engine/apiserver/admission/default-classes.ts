@@ -6,9 +6,9 @@
 import { withField } from '../../api/filling.ts'
 import type { KubeObject, ResourceName } from '../../api/object.ts'
 import { listObjects } from '../../etcd/store.ts'
-import { type Exchange, objectOf, type Stage } from '../exchange.ts'
+import { objectOf, type RequestContext, type Stage } from '../exchange.ts'
 
-interface Classes {
+interface ClassConfig {
   readonly classes: ResourceName
   /** Annotations that mark a class as the default. */
   readonly marks: readonly string[]
@@ -17,7 +17,7 @@ interface Classes {
   readonly formerly: string
 }
 
-const CLASSES: Readonly<Record<ResourceName, Classes>> = {
+const CLASSES: Readonly<Record<ResourceName, ClassConfig>> = {
   persistentvolumeclaims: {
     classes: 'storageclasses.storage.k8s.io',
     marks: ['storageclass.kubernetes.io/is-default-class', 'storageclass.beta.kubernetes.io/is-default-class'],
@@ -32,24 +32,24 @@ const CLASSES: Readonly<Record<ResourceName, Classes>> = {
   },
 }
 
-const youngest = (one: KubeObject, other: KubeObject): KubeObject =>
+const newerOf = (one: KubeObject, other: KubeObject): KubeObject =>
   other.metadata.creationTimestamp! > one.metadata.creationTimestamp! ? other : one
 
-function defaultOf({ store }: Exchange, { classes, marks }: Classes): KubeObject | undefined {
+function defaultOf({ store }: RequestContext, { classes, marks }: ClassConfig): KubeObject | undefined {
   const [first, ...others] = listObjects(store, classes).filter(({ metadata: { annotations } }) =>
     marks.some((mark) => annotations?.[mark] === 'true'),
   )
-  return first && others.reduce(youngest, first)
+  return first && others.reduce(newerOf, first)
 }
 
 type WithSpec = KubeObject & { readonly spec?: Readonly<Record<string, unknown>> }
 
-export const takeDefaultClass: Stage = (exchange) => {
-  const about = CLASSES[exchange.resource.name]!
-  const object = objectOf(exchange) as WithSpec
+export const setDefaultClass: Stage = (ctx) => {
+  const config = CLASSES[ctx.resource.name]!
+  const object = objectOf(ctx) as WithSpec
   const { spec = {}, metadata } = object
-  if (spec[about.field] !== undefined || metadata.annotations?.[about.formerly] !== undefined) return exchange
-  const found = defaultOf(exchange, about)
-  if (!found) return exchange
-  return { ...exchange, object: withField(object, 'spec', { ...spec, [about.field]: found.metadata.name }) }
+  if (spec[config.field] !== undefined || metadata.annotations?.[config.formerly] !== undefined) return ctx
+  const found = defaultOf(ctx, config)
+  if (!found) return ctx
+  return { ...ctx, object: withField(object, 'spec', { ...spec, [config.field]: found.metadata.name }) }
 }

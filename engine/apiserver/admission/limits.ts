@@ -1,3 +1,3 @@
 /** Re-exports the LimitRanger and ResourceQuota admission stages. */
-export { checkLimits, fillInLimits } from './limit-ranger.ts'
+export { applyLimitRangeDefaults, checkLimits } from './limit-ranger.ts'
 export { chargeQuotas } from './resource-quota.ts'

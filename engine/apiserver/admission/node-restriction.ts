@@ -10,14 +10,14 @@ import type { KubeObject } from '../../api/object.ts'
 import type { Status } from '../../api/status.ts'
 import type { Node, Pod } from '../../api/types.generated.ts'
 import { getObject } from '../../etcd/store.ts'
-import type { Exchange, Stage } from '../exchange.ts'
+import type { RequestContext, Stage } from '../exchange.ts'
 import { isMirror, nodeOf, refersTo } from '../node-authorizer.ts'
 import { forbidden, notFound } from '../refusals.ts'
 
 type Labels = Readonly<Record<string, string>>
 
 /** The reason for a denial, or undefined if the request is allowed. */
-type Objection = string | Status | undefined
+type Denial = string | Status | undefined
 
 const KUBELET_LABELS: readonly string[] = [
   'kubernetes.io/hostname',
@@ -32,11 +32,11 @@ const KUBELET_LABELS: readonly string[] = [
   'beta.kubernetes.io/arch',
 ]
 
-const isBelow = (space: string, root: string): boolean => space === root || space.endsWith(`.${root}`)
+const isInDomain = (domain: string, root: string): boolean => domain === root || domain.endsWith(`.${root}`)
 
 const isForbidden = (label: string): boolean => {
-  const space = label.includes('/') ? label.slice(0, label.indexOf('/')) : ''
-  const below = (...roots: readonly string[]) => roots.some((root) => isBelow(space, root))
+  const domain = label.includes('/') ? label.slice(0, label.indexOf('/')) : ''
+  const below = (...roots: readonly string[]) => roots.some((root) => isInDomain(domain, root))
   if (below('node-restriction.kubernetes.io')) return true
   return (
     below('kubernetes.io', 'k8s.io') &&
@@ -45,29 +45,29 @@ const isForbidden = (label: string): boolean => {
   )
 }
 
-const forbiddenChanges = (now: Labels = {}, before: Labels = {}): string =>
-  [...new Set([...Object.keys(now), ...Object.keys(before)])]
-    .filter((label) => now[label] !== before[label] && isForbidden(label))
+const forbiddenChanges = (current: Labels = {}, before: Labels = {}): string =>
+  [...new Set([...Object.keys(current), ...Object.keys(before)])]
+    .filter((label) => current[label] !== before[label] && isForbidden(label))
     .sort()
     .join(', ')
 
-function aboutNode(node: string, { object, old, request }: Exchange): Objection {
+function admitNode(node: string, { object, old, request }: RequestContext): Denial {
   const name = request.name ?? object?.metadata.name
   if (name !== node) return `node "${node}" is not allowed to modify node "${name}"`
   if (request.verb === 'delete') return undefined
   const labels = forbiddenChanges(object?.metadata.labels, old?.metadata.labels)
   if (!old) return labels && `node "${node}" is not allowed to set the following labels: ${labels}`
-  const [now, before] = [object as Node, old as Node]
-  if (!equalJson(now.spec?.taints ?? [], before.spec?.taints ?? []))
+  const [current, before] = [object as Node, old as Node]
+  if (!equalJson(current.spec?.taints ?? [], before.spec?.taints ?? []))
     return `node "${node}" is not allowed to modify taints`
-  if (!equalJson(now.metadata.ownerReferences ?? [], before.metadata.ownerReferences ?? []))
+  if (!equalJson(current.metadata.ownerReferences ?? [], before.metadata.ownerReferences ?? []))
     return `node "${node}" is not allowed to modify ownerReferences`
   return labels && `is not allowed to modify labels: ${labels}`
 }
 
-const REFERRED = ['secrets', 'configmaps', 'persistentvolumeclaims']
+const FORBIDDEN_REFERENCES = ['secrets', 'configmaps', 'persistentvolumeclaims']
 
-function aboutOwner(node: string, { metadata }: Pod, { store }: Exchange): Objection {
+function admitOwnerReference(node: string, { metadata }: Pod, { store }: RequestContext): Denial {
   const [owner, ...others] = metadata.ownerReferences ?? []
   if (others.length > 0) return `node "${node}" can only create pods with a single owner reference set to itself`
   if (owner?.apiVersion !== 'v1' || owner.kind !== 'Node' || owner.name !== node)
@@ -80,20 +80,20 @@ function aboutOwner(node: string, { metadata }: Pod, { store }: Exchange): Objec
   return owner.uid === uid ? undefined : `node ${node} UID mismatch: expected ${owner.uid} got ${uid}`
 }
 
-function aboutNewPod(node: string, exchange: Exchange): Objection {
-  const pod = exchange.object as Pod
+function admitPodCreate(node: string, ctx: RequestContext): Denial {
+  const pod = ctx.object as Pod
   if (!isMirror(pod))
     return `pod does not have "kubernetes.io/config.mirror" annotation, node "${node}" can only create mirror pods`
   if (pod.spec.nodeName !== node) return `node "${node}" can only create pods with spec.nodeName set to itself`
-  const wrong = aboutOwner(node, pod, exchange)
-  const referred = REFERRED.find((resource) => refersTo(pod.spec, resource))
-  return wrong ?? (referred && `node "${node}" can not create pods that reference ${referred}`)
+  const ownerDenial = admitOwnerReference(node, pod, ctx)
+  const referred = FORBIDDEN_REFERENCES.find((resource) => refersTo(pod.spec, resource))
+  return ownerDenial ?? (referred && `node "${node}" can not create pods that reference ${referred}`)
 }
 
-function aboutPod(node: string, exchange: Exchange): Objection {
-  const { object, old, request } = exchange
-  if (!old && request.subresource !== 'eviction') return aboutNewPod(node, exchange)
-  const pod = (old ?? getObject(exchange.store, 'pods', exchange.key!)) as Pod | undefined
+function admitPod(node: string, ctx: RequestContext): Denial {
+  const { object, old, request } = ctx
+  if (!old && request.subresource !== 'eviction') return admitPodCreate(node, ctx)
+  const pod = (old ?? getObject(ctx.store, 'pods', ctx.key!)) as Pod | undefined
   const isOwn = pod?.spec.nodeName === node
   if (request.subresource === 'eviction')
     return isOwn || !pod ? undefined : `node ${node} can only evict pods with spec.nodeName set to itself`
@@ -105,33 +105,33 @@ function aboutPod(node: string, exchange: Exchange): Objection {
     : `node "${node}" cannot update labels through pod status`
 }
 
-const namedLikeNode =
+const requireNodeName =
   (what: string) =>
-  (node: string, { request, object }: Exchange): Objection =>
+  (node: string, { request, object }: RequestContext): Denial =>
     (request.name ?? object?.metadata.name) === node
       ? undefined
       : `can only access ${what} with the same name as the requesting node`
 
-const RULES: Readonly<Record<string, (node: string, exchange: Exchange) => Objection>> = {
-  nodes: aboutNode,
-  pods: aboutPod,
-  'leases.coordination.k8s.io': namedLikeNode('node lease'),
-  'csinodes.storage.k8s.io': namedLikeNode('CSINode'),
+const RULES: Readonly<Record<string, (node: string, ctx: RequestContext) => Denial>> = {
+  nodes: admitNode,
+  pods: admitPod,
+  'leases.coordination.k8s.io': requireNodeName('node lease'),
+  'csinodes.storage.k8s.io': requireNodeName('CSINode'),
 }
 
 /** Applies to mirror Pods from any user. */
-function aboutMirror({ object, old, resource }: Exchange): Objection {
+function admitMirrorPod({ object, old, resource }: RequestContext): Denial {
   const pod = object as (KubeObject & Partial<Pod>) | undefined
   if (resource.name !== 'pods' || old || !pod?.spec || !isMirror(pod)) return undefined
   if (pod.spec.serviceAccountName) return 'a mirror pod may not reference service accounts'
   return refersTo(pod.spec, 'secrets') ? 'a mirror pod may not reference secrets' : undefined
 }
 
-export const restrictNode: Stage = (exchange) => {
-  const { request, resource, object } = exchange
+export const restrictNode: Stage = (ctx) => {
+  const { request, resource, object } = ctx
   const node = nodeOf(request.user)
-  const objection = aboutMirror(exchange) ?? (node && RULES[resource.name]?.(node, exchange))
-  if (!objection) return exchange
+  const denial = admitMirrorPod(ctx) ?? (node && RULES[resource.name]?.(node, ctx))
+  if (!denial) return ctx
   const name = request.name ?? object?.metadata.name ?? ''
-  return typeof objection === 'string' ? forbidden(resource, name, objection) : objection
+  return typeof denial === 'string' ? forbidden(resource, name, denial) : denial
 }

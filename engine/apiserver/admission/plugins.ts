@@ -8,45 +8,45 @@
 import type { KubeObject, ResourceName } from '../../api/object.ts'
 import type { Pod } from '../../api/types.generated.ts'
 import { type Collection, collectionOf } from '../../etcd/store.ts'
-import { remembered } from '../../std/remembered.ts'
+import { memoize } from '../../std/remembered.ts'
 import { sortedValues } from '../../std/sorted.ts'
 import type { Stage } from '../exchange.ts'
-import type { Admission } from './admission.ts'
+import type { AdmissionPlugin } from './admission.ts'
 import { checkApproval, checkSigning, checkSubject } from './certificates.ts'
 import { checkResize } from './claim-resize.ts'
-import { takeDefaultClass } from './default-classes.ts'
+import { setDefaultClass } from './default-classes.ts'
 import { defaultTolerationSeconds } from './default-toleration-seconds.ts'
 import * as limits from './limits.ts'
 import { namespaceLifecycle } from './namespace-lifecycle.ts'
 import { checkPodResize } from './pod-resize.ts'
-import { secure } from './pod-security/pod-security.ts'
+import { validatePodSecurity } from './pod-security/pod-security.ts'
 import { podTopologyLabels } from './pod-topology-labels.ts'
-import { look } from './policies/policies.ts'
-import { defaultPriorityClass, keptPriority, podPriority, systemPriorityClass } from './priority.ts'
-import { takeRuntimeClass } from './runtime-class.ts'
+import { runValidatingAdmission } from './policies/policies.ts'
+import { defaultPriorityClass, podPriority, podPriorityOnUpdate, systemPriorityClass } from './priority.ts'
+import { applyRuntimeClass } from './runtime-class.ts'
 import { serviceAccount } from './service-account.ts'
 import { storageObjectInUseProtection } from './storage-object-in-use-protection.ts'
 import { taintNodesByCondition } from './taint-nodes-by-condition.ts'
 
-export type { Admission, AdmissionOperation } from './admission.ts'
+export type { AdmissionOperation, AdmissionPlugin } from './admission.ts'
 
 /** A stage for namespaces that have objects of a kind. */
-const where =
+const ifAnyExist =
   (resource: ResourceName, stage: Stage): Stage =>
-  (exchange, server, at) =>
-    collectionOf(exchange.store, resource).objects.size === 0 ? exchange : stage(exchange, server, at)
+  (ctx, server, at) =>
+    collectionOf(ctx.store, resource).objects.size === 0 ? ctx : stage(ctx, server, at)
 
-const checkLimits = where('limitranges', limits.checkLimits)
+const checkLimits = ifAnyExist('limitranges', limits.checkLimits)
 
-const limitRanger: Admission = {
+const limitRanger: AdmissionPlugin = {
   name: 'LimitRanger',
   operations: ['create'],
   resources: ['pods'],
-  mutate: where('limitranges', limits.fillInLimits),
+  mutate: ifAnyExist('limitranges', limits.applyLimitRangeDefaults),
   validate: checkLimits,
 }
 
-const claimLimitRanger: Admission = {
+const claimLimitRanger: AdmissionPlugin = {
   name: 'LimitRanger',
   operations: ['create', 'update'],
   resources: ['persistentvolumeclaims'],
@@ -54,89 +54,91 @@ const claimLimitRanger: Admission = {
 }
 
 /** Built-in controllers never resize PVCs. */
-const claimResize: Admission = {
+const claimResize: AdmissionPlugin = {
   name: 'PersistentVolumeClaimResize',
   operations: ['update'],
   resources: ['persistentvolumeclaims'],
-  validate: (exchange, server, at) => (exchange.request.trusted ? exchange : checkResize(exchange, server, at)),
+  validate: (ctx, server, at) => (ctx.request.trusted ? ctx : checkResize(ctx, server, at)),
 }
 
-const podResize: Admission = {
+const podResize: AdmissionPlugin = {
   name: 'PodResizeValidator',
   operations: ['update'],
   resources: ['pods'],
   subresources: ['resize'],
-  validate: (exchange, server, at) => checkPodResize(exchange, server, at),
+  validate: (ctx, server, at) => checkPodResize(ctx, server, at),
 }
 
-const runtimeClass: Admission = {
+const runtimeClass: AdmissionPlugin = {
   name: 'RuntimeClass',
   operations: ['create'],
   resources: ['pods'],
-  mutate(exchange, server, at) {
-    const { runtimeClassName, overhead } = (exchange.object as Pod).spec ?? {}
-    return runtimeClassName || overhead ? takeRuntimeClass(exchange, server, at) : exchange
+  mutate(ctx, server, at) {
+    const { runtimeClassName, overhead } = (ctx.object as Pod).spec ?? {}
+    return runtimeClassName || overhead ? applyRuntimeClass(ctx, server, at) : ctx
   },
 }
 
 /** Skipped when the cluster has no classes. */
-const defaultClass = (name: string, classes: ResourceName, resource: ResourceName): Admission => ({
+const defaultClass = (name: string, classes: ResourceName, resource: ResourceName): AdmissionPlugin => ({
   name,
   operations: ['create'],
   resources: [resource],
-  mutate: (exchange, server, at) =>
-    collectionOf(exchange.store, classes).objects.size === 0 ? exchange : takeDefaultClass(exchange, server, at),
+  mutate: (ctx, server, at) =>
+    collectionOf(ctx.store, classes).objects.size === 0 ? ctx : setDefaultClass(ctx, server, at),
 })
 
-const certificates = (name: string, subresource: string, check: Stage): Admission => ({
+const certificates = (name: string, subresource: string, check: Stage): AdmissionPlugin => ({
   name,
   operations: ['update'],
   resources: ['certificatesigningrequests.certificates.k8s.io'],
   subresources: [subresource],
-  validate: (exchange, server, at) => (exchange.request.trusted ? exchange : check(exchange, server, at)),
+  validate: (ctx, server, at) => (ctx.request.trusted ? ctx : check(ctx, server, at)),
 })
 
-const certificateSubject: Admission = {
+const certificateSubject: AdmissionPlugin = {
   name: 'CertificateSubjectRestriction',
   operations: ['create'],
   resources: ['certificatesigningrequests.certificates.k8s.io'],
-  validate: (exchange, server, at) => checkSubject(exchange, server, at),
+  validate: (ctx, server, at) => checkSubject(ctx, server, at),
 }
 
-const isSecured = ({ metadata }: KubeObject): boolean =>
+const hasPodSecurityLabel = ({ metadata }: KubeObject): boolean =>
   Object.keys(metadata.labels ?? {}).some((label) => label.startsWith('pod-security.'))
 
-const someSecured = remembered(({ objects }: Collection): boolean => sortedValues(objects).some(isSecured))
+const anyHasPodSecurityLabel = memoize(({ objects }: Collection): boolean =>
+  sortedValues(objects).some(hasPodSecurityLabel),
+)
 
 /** Skipped while no namespace has a pod-security label. */
-const podSecurity: Admission = {
+const podSecurity: AdmissionPlugin = {
   name: 'PodSecurity',
   operations: ['create', 'update'],
-  validate: (exchange, server, at) =>
+  validate: (ctx, server, at) =>
     (
-      exchange.resource.name === 'namespaces'
-        ? isSecured(exchange.object!)
-        : someSecured(collectionOf(exchange.store, 'namespaces'))
+      ctx.resource.name === 'namespaces'
+        ? hasPodSecurityLabel(ctx.object!)
+        : anyHasPodSecurityLabel(collectionOf(ctx.store, 'namespaces'))
     )
-      ? secure(exchange, server, at)
-      : exchange,
+      ? validatePodSecurity(ctx, server, at)
+      : ctx,
 }
 
 /** Validating policies and webhooks. The mutating ones run after the built-in mutating plugins. */
-const usersPolicies: Admission = {
+const dynamicValidation: AdmissionPlugin = {
   name: 'ValidatingAdmissionPolicy',
   operations: ['create', 'update'],
   subresources: 'any',
-  validate: (exchange, server, at) => (server.isGuarded ? look(exchange, at) : exchange),
+  validate: (ctx, server, at) => (server.isGuarded ? runValidatingAdmission(ctx, at) : ctx),
 }
 
-const resourceQuota: Admission = {
+const resourceQuota: AdmissionPlugin = {
   name: 'ResourceQuota',
   operations: ['create', 'update'],
-  validate: where('resourcequotas', limits.chargeQuotas),
+  validate: ifAnyExist('resourcequotas', limits.chargeQuotas),
 }
 
-export const PLUGINS: readonly Admission[] = [
+export const ADMISSION_PLUGINS: readonly AdmissionPlugin[] = [
   namespaceLifecycle,
   limitRanger,
   claimLimitRanger,
@@ -145,7 +147,7 @@ export const PLUGINS: readonly Admission[] = [
   podSecurity,
   { ...podSecurity, subresources: ['ephemeralcontainers'] },
   podPriority,
-  keptPriority,
+  podPriorityOnUpdate,
   defaultPriorityClass,
   systemPriorityClass,
   defaultTolerationSeconds,
@@ -159,6 +161,6 @@ export const PLUGINS: readonly Admission[] = [
   defaultClass('DefaultIngressClass', 'ingressclasses.networking.k8s.io', 'ingresses.networking.k8s.io'),
   podTopologyLabels,
   podResize,
-  usersPolicies,
+  dynamicValidation,
   resourceQuota,
 ]

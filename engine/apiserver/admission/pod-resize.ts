@@ -24,23 +24,28 @@ function amountOf(text: string | undefined, measure: Measure): number {
 }
 
 /** The sum over app and sidecar containers, or the largest init container if that is greater. */
-function requested({ containers, initContainers = [] }: PodSpec, resource: string, measure: Measure): number {
-  const wish = ({ resources }: Container) => amountOf(resources?.requests?.[resource], measure)
-  const stays = ({ restartPolicy }: Container) => restartPolicy === 'Always'
-  const together = [...containers, ...initContainers.filter(stays)].reduce((sum, one) => sum + wish(one), 0)
-  return Math.max(together, ...initContainers.filter((one) => !stays(one)).map(wish))
+function podRequest({ containers, initContainers = [] }: PodSpec, resource: string, measure: Measure): number {
+  const requestOf = ({ resources }: Container) => amountOf(resources?.requests?.[resource], measure)
+  const isSidecar = ({ restartPolicy }: Container) => restartPolicy === 'Always'
+  const total = [...containers, ...initContainers.filter(isSidecar)].reduce(
+    (sum, container) => sum + requestOf(container),
+    0,
+  )
+  return Math.max(total, ...initContainers.filter((container) => !isSidecar(container)).map(requestOf))
 }
 
-export const checkPodResize: Stage = (exchange) => {
-  const { spec, metadata } = exchange.object as Pod
-  if (!spec?.nodeName) return exchange
-  const refuse = (why: string) => forbidden(exchange.resource, metadata.name, why)
-  const node = getObject(exchange.store, 'nodes', spec.nodeName) as Node | undefined
+export const checkPodResize: Stage = (ctx) => {
+  const { spec, metadata } = ctx.object as Pod
+  if (!spec?.nodeName) return ctx
+  const refuse = (why: string) => forbidden(ctx.resource, metadata.name, why)
+  const node = getObject(ctx.store, 'nodes', spec.nodeName) as Node | undefined
   if (!node) return refuse(`node "${spec.nodeName}" not found`)
-  const lacking = MEASURES.flatMap(([resource, measure]) => {
-    const wanted = requested(spec, resource, measure)
-    const most = amountOf(node.status?.allocatable?.[resource], measure)
-    return wanted > most ? [`${resource}, requested: ${wanted}, allocatable: ${most}`] : []
+  const insufficient = MEASURES.flatMap(([resource, measure]) => {
+    const requested = podRequest(spec, resource, measure)
+    const allocatable = amountOf(node.status?.allocatable?.[resource], measure)
+    return requested > allocatable ? [`${resource}, requested: ${requested}, allocatable: ${allocatable}`] : []
   })
-  return lacking.length > 0 ? refuse(`node didn't have enough allocatable resources: ${lacking.join('; ')}`) : exchange
+  return insufficient.length > 0
+    ? refuse(`node didn't have enough allocatable resources: ${insufficient.join('; ')}`)
+    : ctx
 }

@@ -6,24 +6,24 @@
 import type { Labels } from '../../api/selector.ts'
 import type { Pod } from '../../api/types.generated.ts'
 import { collectionOf, type Store } from '../../etcd/store.ts'
-import { placesOf, REGION, ZONE } from '../../kinds/core/node/places.ts'
+import { clusterTopologyOf, REGION, ZONE } from '../../kinds/core/node/places.ts'
 import type { Stage } from '../exchange.ts'
-import type { Admission } from './admission.ts'
+import type { AdmissionPlugin } from './admission.ts'
 
 /** Returns the same reference if the node has no topology labels. */
-export function labelsOn(store: Store, node: string, labels: Labels | undefined): Labels | undefined {
-  const { zone, region } = placesOf(collectionOf(store, 'nodes').objects).ofNodes.get(node) ?? {}
+export function withTopologyLabels(store: Store, node: string, labels: Labels | undefined): Labels | undefined {
+  const { zone, region } = clusterTopologyOf(collectionOf(store, 'nodes').objects).ofNodes.get(node) ?? {}
   const zoned = zone === undefined ? labels : { ...labels, [ZONE]: zone }
   return region === undefined ? zoned : { ...zoned, [REGION]: region }
 }
 
-const mutate: Stage = (exchange) => {
-  const { metadata, spec } = exchange.object as Pod
-  const labels = spec?.nodeName && labelsOn(exchange.store, spec.nodeName, metadata.labels)
-  return labels ? { ...exchange, object: { ...exchange.object!, metadata: { ...metadata, labels } } } : exchange
+const mutate: Stage = (ctx) => {
+  const { metadata, spec } = ctx.object as Pod
+  const labels = spec?.nodeName && withTopologyLabels(ctx.store, spec.nodeName, metadata.labels)
+  return labels ? { ...ctx, object: { ...ctx.object!, metadata: { ...metadata, labels } } } : ctx
 }
 
-export const podTopologyLabels: Admission = {
+export const podTopologyLabels: AdmissionPlugin = {
   name: 'PodTopologyLabels',
   operations: ['create'],
   resources: ['pods'],

@@ -7,11 +7,11 @@
 import type { KubeObject } from '../../api/object.ts'
 import type { Pod, PodSpec } from '../../api/types.generated.ts'
 import { type Collection, collectionOf, getObject, listObjects, type Store } from '../../etcd/store.ts'
-import { remembered, rememberedWhile } from '../../std/remembered.ts'
+import { memoize, memoizeWithDependency } from '../../std/remembered.ts'
 import { sortedValues } from '../../std/sorted.ts'
-import type { Exchange, Stage } from '../exchange.ts'
-import { calledBefore, forbidden } from '../refusals.ts'
-import type { Admission } from './admission.ts'
+import type { RequestContext, Stage } from '../exchange.ts'
+import { forbidden, nameOrGenerateName } from '../refusals.ts'
+import type { AdmissionPlugin } from './admission.ts'
 import { withSpec } from './with-spec.ts'
 
 const CLASSES = 'priorityclasses.scheduling.k8s.io'
@@ -32,7 +32,7 @@ interface Priority {
 
 const PREEMPTS = 'PreemptLowerPriority'
 
-const priorityOf = remembered(
+const priorityOf = memoize(
   ({ metadata, value, preemptionPolicy = PREEMPTS }: PriorityClass): Priority => ({
     name: metadata.name,
     value,
@@ -43,16 +43,16 @@ const priorityOf = remembered(
 const NO_CLASS: Priority = { name: '', value: 0, policy: PREEMPTS }
 
 /** If there are several defaults, the lowest value wins. */
-const byDefault = remembered(({ objects }: Collection): Priority => {
+const defaultPriorityOf = memoize(({ objects }: Collection): Priority => {
   const defaults = (sortedValues(objects) as readonly KubeObject[] as readonly PriorityClass[]).filter(
     ({ globalDefault }) => globalDefault,
   )
-  const least = defaults.sort((a, b) => a.value - b.value)[0]
-  return least ? priorityOf(least) : NO_CLASS
+  const lowest = defaults.sort((a, b) => a.value - b.value)[0]
+  return lowest ? priorityOf(lowest) : NO_CLASS
 })
 
 function classOf(store: Store, name: string | undefined): Priority | undefined {
-  if (!name) return byDefault(collectionOf(store, CLASSES))
+  if (!name) return defaultPriorityOf(collectionOf(store, CLASSES))
   const found = getObject(store, CLASSES, name) as PriorityClass | undefined
   return found && priorityOf(found)
 }
@@ -61,7 +61,7 @@ const COMPUTED = 'priority admission controller computed'
 const FROM_NAME = 'from the given PriorityClass name'
 
 /** A Pod must not set a priority or preemptionPolicy that differs from its class. */
-function contradiction({ spec }: Pod, { value, policy }: Priority): string | undefined {
+function priorityMismatch({ spec }: Pod, { value, policy }: Priority): string | undefined {
   if (spec?.priority !== undefined && spec.priority !== value)
     return `the integer value of priority (${spec.priority}) must not be provided in pod spec; ${COMPUTED} ${value} ${FROM_NAME}`
   if (spec?.preemptionPolicy !== undefined && spec.preemptionPolicy !== policy)
@@ -70,7 +70,7 @@ function contradiction({ spec }: Pod, { value, policy }: Priority): string | und
 }
 
 /** Memoized, so that Pods from one template share the result. */
-const prioritized = rememberedWhile(
+const withPriority = memoizeWithDependency(
   (spec: PodSpec, { name, value, policy }: Priority): PodSpec => ({
     ...spec,
     ...(name && { priorityClassName: name }),
@@ -79,70 +79,75 @@ const prioritized = rememberedWhile(
   }),
 )
 
-const prioritize: Stage = (exchange) => {
-  const pod = exchange.object as Pod
-  const asked = pod.spec?.priorityClassName
-  const refuse = (why: string) => forbidden(exchange.resource, calledBefore(pod), why)
-  const priority = classOf(exchange.store, asked)
-  if (!priority) return refuse(`no PriorityClass with name ${asked} was found`)
-  const wrong = contradiction(pod, priority)
-  return wrong ? refuse(wrong) : withSpec(exchange, prioritized(pod.spec!, priority))
+const admitPod: Stage = (ctx) => {
+  const pod = ctx.object as Pod
+  const className = pod.spec?.priorityClassName
+  const refuse = (why: string) => forbidden(ctx.resource, nameOrGenerateName(pod), why)
+  const priority = classOf(ctx.store, className)
+  if (!priority) return refuse(`no PriorityClass with name ${className} was found`)
+  const mismatch = priorityMismatch(pod, priority)
+  return mismatch ? refuse(mismatch) : withSpec(ctx, withPriority(pod.spec!, priority))
 }
 
 /** An update that omits these fields keeps the old values. */
-const keep: Stage = (exchange) => {
-  const pod = exchange.object as Pod
-  const before = (exchange.old as Pod).spec
+const preservePriority: Stage = (ctx) => {
+  const pod = ctx.object as Pod
+  const before = (ctx.old as Pod).spec
   const { priority, preemptionPolicy } = pod.spec ?? {}
-  if (!before || (priority !== undefined && preemptionPolicy !== undefined)) return exchange
+  if (!before || (priority !== undefined && preemptionPolicy !== undefined)) return ctx
   const spec = {
     ...pod.spec!,
     ...(priority === undefined && before.priority !== undefined && { priority: before.priority }),
     ...(preemptionPolicy === undefined &&
       before.preemptionPolicy !== undefined && { preemptionPolicy: before.preemptionPolicy }),
   }
-  return { ...exchange, object: { ...pod, spec } as KubeObject }
+  return { ...ctx, object: { ...pod, spec } as KubeObject }
 }
 
-function otherDefault({ store, object }: Exchange): PriorityClass | undefined {
+function otherDefault({ store, object }: RequestContext): PriorityClass | undefined {
   const classes = listObjects(store, CLASSES) as readonly PriorityClass[]
   return classes.find(({ globalDefault, metadata }) => globalDefault && metadata.name !== object!.metadata.name)
 }
 
-const oneDefault: Stage = (exchange) => {
-  if (!(exchange.object as PriorityClass).globalDefault) return exchange
-  const other = otherDefault(exchange)
-  if (!other) return exchange
+const validateSingleDefault: Stage = (ctx) => {
+  if (!(ctx.object as PriorityClass).globalDefault) return ctx
+  const other = otherDefault(ctx)
+  if (!other) return ctx
   const why = `PriorityClass ${other.metadata.name} is already marked as default. Only one default can exist`
-  return forbidden(exchange.resource, exchange.object!.metadata.name, why)
+  return forbidden(ctx.resource, ctx.object!.metadata.name, why)
 }
 
 const SYSTEM = ['system-node-critical', 'system-cluster-critical']
 
-const guardSystem: Stage = (exchange) =>
-  SYSTEM.includes(exchange.old?.metadata.name ?? '')
-    ? forbidden(exchange.resource, exchange.old!.metadata.name, 'this is a system priority class and cannot be deleted')
-    : exchange
+const protectSystemClasses: Stage = (ctx) =>
+  SYSTEM.includes(ctx.old?.metadata.name ?? '')
+    ? forbidden(ctx.resource, ctx.old!.metadata.name, 'this is a system priority class and cannot be deleted')
+    : ctx
 
-export const podPriority: Admission = {
+export const podPriority: AdmissionPlugin = {
   name: 'Priority',
   operations: ['create'],
   resources: ['pods'],
-  mutate: prioritize,
+  mutate: admitPod,
 }
 
-export const keptPriority: Admission = { name: 'Priority', operations: ['update'], resources: ['pods'], mutate: keep }
+export const podPriorityOnUpdate: AdmissionPlugin = {
+  name: 'Priority',
+  operations: ['update'],
+  resources: ['pods'],
+  mutate: preservePriority,
+}
 
-export const defaultPriorityClass: Admission = {
+export const defaultPriorityClass: AdmissionPlugin = {
   name: 'Priority',
   operations: ['create', 'update'],
   resources: [CLASSES],
-  validate: oneDefault,
+  validate: validateSingleDefault,
 }
 
-export const systemPriorityClass: Admission = {
+export const systemPriorityClass: AdmissionPlugin = {
   name: 'Priority',
   operations: ['delete'],
   resources: [CLASSES],
-  mutate: guardSystem,
+  mutate: protectSystemClasses,
 }

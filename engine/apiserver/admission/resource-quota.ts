@@ -7,41 +7,41 @@
  */
 import { addAmounts, compareAmounts, isPositiveAmount } from '../../api/amounts.ts'
 import { type KubeObject, keyOf } from '../../api/object.ts'
-import type { Amounts } from '../../api/pod-amounts.ts'
+import type { ResourceAmounts } from '../../api/pod-amounts.ts'
 import type { Status } from '../../api/status.ts'
 import type { Container, Pod, ResourceQuota } from '../../api/types.generated.ts'
 import { listObjects, put } from '../../etcd/store.ts'
-import { countedBy, isMeant, podClaims, usageOf } from '../../kinds/core/resourcequota/usage.ts'
+import { countedBy, matchesQuotaScopes, podComputeUsage, usageOf } from '../../kinds/core/resourcequota/usage.ts'
 import { quantityOf, quantityText, subtractQuantities } from '../../std/quantity.ts'
 import type { Millis } from '../../std/time.ts'
-import { type Exchange, isDryRun, type Stage } from '../exchange.ts'
+import { isDryRun, type RequestContext, type Stage } from '../exchange.ts'
 import { indexRules } from '../indexes.ts'
 import { forbidden } from '../refusals.ts'
 
-const written = (amounts: Amounts): string =>
+const formatResources = (amounts: ResourceAmounts): string =>
   Object.entries(amounts)
     .sort(([one], [other]) => (one < other ? -1 : 1))
     .map(([name, amount]) => `${name}=${amount}`)
     .join(',')
 
-const only = (amounts: Amounts, names: readonly string[]): Amounts =>
+const maskResources = (amounts: ResourceAmounts, names: readonly string[]): ResourceAmounts =>
   Object.fromEntries(names.flatMap((name) => (amounts[name] === undefined ? [] : [[name, amounts[name]]])))
 
-const MUST_BE_SAID = ['cpu', 'memory', 'requests.cpu', 'requests.memory', 'limits.cpu', 'limits.memory']
+const REQUIRED_RESOURCES = ['cpu', 'memory', 'requests.cpu', 'requests.memory', 'limits.cpu', 'limits.memory']
 
-const saidBy = ({ resources }: Container): Amounts =>
-  podClaims((resources?.requests ?? {}) as Amounts, (resources?.limits ?? {}) as Amounts)
+const containerUsageOf = ({ resources }: Container): ResourceAmounts =>
+  podComputeUsage((resources?.requests ?? {}) as ResourceAmounts, (resources?.limits ?? {}) as ResourceAmounts)
 
-function unsaid({ spec }: Pod, names: readonly string[]): string | undefined {
+function checkRequiredResources({ spec }: Pod, names: readonly string[]): string | undefined {
   if (spec?.resources) return undefined
   const containers = [...(spec?.containers ?? []), ...(spec?.initContainers ?? [])]
   const missing = names
-    .filter((name) => MUST_BE_SAID.includes(name))
+    .filter((name) => REQUIRED_RESOURCES.includes(name))
     .sort()
     .map((name) => [
       name,
       containers
-        .filter((one) => saidBy(one)[name] === undefined)
+        .filter((one) => containerUsageOf(one)[name] === undefined)
         .map((one) => one.name)
         .sort(),
     ])
@@ -51,7 +51,7 @@ function unsaid({ spec }: Pod, names: readonly string[]): string | undefined {
     : undefined
 }
 
-function more(after: Amounts, before: Amounts): Amounts {
+function positiveDelta(after: ResourceAmounts, before: ResourceAmounts): ResourceAmounts {
   const difference = Object.entries(after).map(([name, amount]) => {
     const old = before[name]
     return [name, old === undefined ? amount : quantityText(subtractQuantities(quantityOf(amount), quantityOf(old)))]
@@ -59,64 +59,73 @@ function more(after: Amounts, before: Amounts): Amounts {
   return Object.fromEntries(difference.filter(([, amount]) => isPositiveAmount(amount!)))
 }
 
-function wantedBy({ resource, object, old }: Exchange, quota: ResourceQuota, now: Millis): Amounts {
+function deltaUsageOf({ resource, object, old }: RequestContext, quota: ResourceQuota, now: Millis): ResourceAmounts {
   const usage = usageOf(resource.name, object!, now)
-  return more(usage, old && isMeant(quota, resource.name, old) ? usageOf(resource.name, old, now) : {})
+  return positiveDelta(
+    usage,
+    old && matchesQuotaScopes(quota, resource.name, old) ? usageOf(resource.name, old, now) : {},
+  )
 }
 
-interface Claim {
+interface QuotaMatch {
   readonly quota: ResourceQuota
   /** The quota's resource names that apply to this kind. */
   readonly names: readonly string[]
-  readonly hard: Amounts
-  readonly used: Amounts
+  readonly hard: ResourceAmounts
+  readonly used: ResourceAmounts
 }
 
 /** Returns the match, undefined if the quota does not apply, or an error message. */
-function claimOf({ resource, object }: Exchange, quota: ResourceQuota): Claim | string | undefined {
-  const { hard = {}, used = {} } = (quota.status ?? {}) as { readonly hard?: Amounts; readonly used?: Amounts }
+function matchQuota({ resource, object }: RequestContext, quota: ResourceQuota): QuotaMatch | string | undefined {
+  const { hard = {}, used = {} } = (quota.status ?? {}) as {
+    readonly hard?: ResourceAmounts
+    readonly used?: ResourceAmounts
+  }
   const names = Object.keys(hard).filter((name) => countedBy(name) === resource.name)
-  if (names.length === 0 || !isMeant(quota, resource.name, object!)) return undefined
+  if (names.length === 0 || !matchesQuotaScopes(quota, resource.name, object!)) return undefined
   const { name } = quota.metadata
-  const silent = resource.name === 'pods' ? unsaid(object as Pod, names) : undefined
-  if (silent) return `failed quota: ${name}: ${silent}`
+  const constraintError = resource.name === 'pods' ? checkRequiredResources(object as Pod, names) : undefined
+  if (constraintError) return `failed quota: ${name}: ${constraintError}`
   return names.some((one) => used[one] === undefined)
     ? `status unknown for quota: ${name}, resources: ${[...names].sort().join(',')}`
     : { quota, names, hard, used }
 }
 
 /** Returns the charged quota, the same quota if usage does not grow, or an error message. */
-function charge(exchange: Exchange, { quota, names, hard, used }: Claim, now: Millis): ResourceQuota | string {
-  const wanted = only(wantedBy(exchange, quota, now), names)
-  const after = Object.fromEntries(Object.entries(wanted).map(([one, amount]) => [one, addAmounts(used[one]!, amount)]))
+function charge(ctx: RequestContext, { quota, names, hard, used }: QuotaMatch, now: Millis): ResourceQuota | string {
+  const requested = maskResources(deltaUsageOf(ctx, quota, now), names)
+  const after = Object.fromEntries(
+    Object.entries(requested).map(([one, amount]) => [one, addAmounts(used[one]!, amount)]),
+  )
   const over = Object.keys(after).filter((one) => compareAmounts(after[one]!, hard[one]!) > 0)
   if (over.length > 0)
-    return `exceeded quota: ${quota.metadata.name}, requested: ${written(only(wanted, over))}, used: ${written(only(used, over))}, limited: ${written(only(hard, over))}`
+    return `exceeded quota: ${quota.metadata.name}, requested: ${formatResources(maskResources(requested, over))}, used: ${formatResources(maskResources(used, over))}, limited: ${formatResources(maskResources(hard, over))}`
   return Object.keys(after).length === 0
     ? quota
     : { ...quota, status: { ...quota.status, used: { ...used, ...after } } }
 }
 
-const refused = ({ resource, object }: Exchange, why: string): Status => forbidden(resource, object!.metadata.name, why)
+const quotaError = ({ resource, object }: RequestContext, why: string): Status =>
+  forbidden(resource, object!.metadata.name, why)
 
-export const chargeQuotas: Stage = (exchange, _server, at) => {
-  const { namespace } = exchange.request
-  if (!exchange.resource.namespaced || namespace === undefined) return exchange
-  let { store } = exchange
+export const chargeQuotas: Stage = (ctx, _server, at) => {
+  const { namespace } = ctx.request
+  if (!ctx.resource.namespaced || namespace === undefined) return ctx
+  let { store } = ctx
   const quotas = listObjects(store, 'resourcequotas', namespace)
   // Check the constraints of every quota before charging any.
-  const claims: Claim[] = []
+  const matches: QuotaMatch[] = []
   for (const quota of quotas) {
-    const claim = claimOf(exchange, quota)
-    if (typeof claim === 'string') return refused(exchange, claim)
-    if (claim) claims.push(claim)
+    const match = matchQuota(ctx, quota)
+    if (typeof match === 'string') return quotaError(ctx, match)
+    if (match) matches.push(match)
   }
-  for (const claim of claims) {
-    const { quota } = claim
-    const charged = charge(exchange, claim, at.now)
-    if (typeof charged === 'string') return refused(exchange, charged)
-    if (charged === quota || isDryRun(exchange)) continue
+  for (const match of matches) {
+    const { quota } = match
+    const charged = charge(ctx, match, at.now)
+    if (typeof charged === 'string') return quotaError(ctx, charged)
+    if (charged === quota || isDryRun(ctx)) continue
     store = put(store, indexRules, 'resourcequotas', keyOf(quota as KubeObject), charged as KubeObject)[0]
   }
-  return store === exchange.store ? exchange : { ...exchange, store }
+  return store === ctx.store ? ctx : { ...ctx, store }
 }

@@ -10,10 +10,10 @@ import type { Container, Pod, PodSpec, ServiceAccount, Volume } from '../../api/
 import { getObject } from '../../etcd/store.ts'
 import { UNNAMED_VOLUME } from '../../kinds/core/pod/own-names.ts'
 import { MIRROR } from '../../kinds/core/pod/pod-state.ts'
-import { rememberedWhile } from '../../std/remembered.ts'
-import type { Exchange, Stage } from '../exchange.ts'
-import { calledBefore, forbidden } from '../refusals.ts'
-import type { Admission } from './admission.ts'
+import { memoizeWithDependency } from '../../std/remembered.ts'
+import type { RequestContext, Stage } from '../exchange.ts'
+import { forbidden, nameOrGenerateName } from '../refusals.ts'
+import type { AdmissionPlugin } from './admission.ts'
 import { withSpec } from './with-spec.ts'
 
 const TOKEN_PATH = '/var/run/secrets/kubernetes.io/serviceaccount'
@@ -62,7 +62,7 @@ function withToken(spec: PodSpec): PodSpec {
   }
 }
 
-const wantsToken = (spec: PodSpec, account: ServiceAccount): boolean =>
+const shouldAutomount = (spec: PodSpec, account: ServiceAccount): boolean =>
   spec.automountServiceAccountToken ?? account.automountServiceAccountToken ?? true
 
 function unlistedSecret(spec: PodSpec, account: ServiceAccount): string | undefined {
@@ -72,39 +72,40 @@ function unlistedSecret(spec: PodSpec, account: ServiceAccount): string | undefi
   return names.find((name) => name !== undefined && !listed.includes(name))
 }
 
-const SECRET_REFUSED = (secret: string, account: string): string =>
+const secretNotAllowed = (secret: string, account: string): string =>
   `volume with secret.secretName="${secret}" is not allowed because service account ${account} does not reference that secret`
 
 /** Memoized, so that Pods from one template share the result. */
-const acting = rememberedWhile((given: PodSpec, account: ServiceAccount): PodSpec => {
+const withServiceAccount = memoizeWithDependency((original: PodSpec, account: ServiceAccount): PodSpec => {
   const { name } = account.metadata
   const spec: PodSpec = {
-    ...given,
+    ...original,
     serviceAccountName: name,
     serviceAccount: name,
-    ...(!given.imagePullSecrets?.length && account.imagePullSecrets && { imagePullSecrets: account.imagePullSecrets }),
+    ...(!original.imagePullSecrets?.length &&
+      account.imagePullSecrets && { imagePullSecrets: account.imagePullSecrets }),
   }
-  return wantsToken(spec, account) ? withToken(spec) : spec
+  return shouldAutomount(spec, account) ? withToken(spec) : spec
 })
 
-function notThere(name: string): string {
-  const [wrong] = pathSegment(name)
-  return wrong ? `invalid resource name "${name}": [${wrong}]` : `serviceaccount "${name}" not found`
+function lookupError(name: string): string {
+  const [invalid] = pathSegment(name)
+  return invalid ? `invalid resource name "${name}": [${invalid}]` : `serviceaccount "${name}" not found`
 }
 
-const mutate: Stage = (exchange): Exchange | Status => {
-  if (exchange.object!.metadata.annotations?.[MIRROR]) return exchange
-  const { spec } = exchange.object as Pod
-  const { namespace = '' } = exchange.request
+const mutate: Stage = (ctx): RequestContext | Status => {
+  if (ctx.object!.metadata.annotations?.[MIRROR]) return ctx
+  const { spec } = ctx.object as Pod
+  const { namespace = '' } = ctx.request
   const name = spec?.serviceAccountName || 'default'
-  const refuse = (why: string) => forbidden(exchange.resource, calledBefore(exchange.object!), why)
-  const account = getObject(exchange.store, 'serviceaccounts', `${namespace}/${name}`) as ServiceAccount | undefined
-  if (!spec || !account) return refuse(`error looking up service account ${namespace}/${name}: ${notThere(name)}`)
+  const refuse = (why: string) => forbidden(ctx.resource, nameOrGenerateName(ctx.object!), why)
+  const account = getObject(ctx.store, 'serviceaccounts', `${namespace}/${name}`) as ServiceAccount | undefined
+  if (!spec || !account) return refuse(`error looking up service account ${namespace}/${name}: ${lookupError(name)}`)
   const secret = unlistedSecret(spec, account)
-  return secret ? refuse(SECRET_REFUSED(secret, name)) : withSpec(exchange, acting(spec, account))
+  return secret ? refuse(secretNotAllowed(secret, name)) : withSpec(ctx, withServiceAccount(spec, account))
 }
 
-export const serviceAccount: Admission = {
+export const serviceAccount: AdmissionPlugin = {
   name: 'ServiceAccount',
   operations: ['create'],
   resources: ['pods'],

@@ -7,7 +7,7 @@
 import type { ResourceName } from '../../api/object.ts'
 import { objectOf, type Stage } from '../exchange.ts'
 import { withMetadata } from '../with-metadata.ts'
-import type { Admission } from './admission.ts'
+import type { AdmissionPlugin } from './admission.ts'
 
 const FINALIZERS: Readonly<Record<ResourceName, string>> = {
   persistentvolumes: 'kubernetes.io/pv-protection',
@@ -15,15 +15,15 @@ const FINALIZERS: Readonly<Record<ResourceName, string>> = {
   'volumeattributesclasses.storage.k8s.io': 'kubernetes.io/vac-protection',
 }
 
-const mutate: Stage = (exchange) => {
-  const object = objectOf(exchange)
-  const finalizer = FINALIZERS[exchange.resource.name]!
+const mutate: Stage = (ctx) => {
+  const object = objectOf(ctx)
+  const finalizer = FINALIZERS[ctx.resource.name]!
   const finalizers = object.metadata.finalizers ?? []
-  if (finalizers.includes(finalizer)) return exchange
-  return { ...exchange, object: withMetadata(object, { finalizers: [...finalizers, finalizer] }) }
+  if (finalizers.includes(finalizer)) return ctx
+  return { ...ctx, object: withMetadata(object, { finalizers: [...finalizers, finalizer] }) }
 }
 
-export const storageObjectInUseProtection: Admission = {
+export const storageObjectInUseProtection: AdmissionPlugin = {
   name: 'StorageObjectInUseProtection',
   operations: ['create'],
   resources: Object.keys(FINALIZERS),

@@ -7,19 +7,19 @@
 import type { KubeObject } from '../../api/object.ts'
 import type { Node } from '../../api/types.generated.ts'
 import type { Stage } from '../exchange.ts'
-import type { Admission } from './admission.ts'
+import type { AdmissionPlugin } from './admission.ts'
 
 const NOT_READY = { key: 'node.kubernetes.io/not-ready', effect: 'NoSchedule' } as const
 
-const mutate: Stage = (exchange) => {
-  const node = exchange.object as Node
+const mutate: Stage = (ctx) => {
+  const node = ctx.object as Node
   const taints = node.spec?.taints ?? []
-  if (taints.some(({ key, effect }) => key === NOT_READY.key && effect === NOT_READY.effect)) return exchange
+  if (taints.some(({ key, effect }) => key === NOT_READY.key && effect === NOT_READY.effect)) return ctx
   const object = { ...node, spec: { ...node.spec, taints: [...taints, NOT_READY] } }
-  return { ...exchange, object: object as KubeObject }
+  return { ...ctx, object: object as KubeObject }
 }
 
-export const taintNodesByCondition: Admission = {
+export const taintNodesByCondition: AdmissionPlugin = {
   name: 'TaintNodesByCondition',
   operations: ['create'],
   resources: ['nodes'],

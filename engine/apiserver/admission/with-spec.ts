@@ -1,9 +1,7 @@
 /** Replaces the spec of the Pod being admitted. */
 import type { KubeObject } from '../../api/object.ts'
 import type { Pod, PodSpec } from '../../api/types.generated.ts'
-import type { Exchange } from '../exchange.ts'
+import type { RequestContext } from '../exchange.ts'
 
-export const withSpec = (exchange: Exchange, spec: PodSpec): Exchange =>
-  spec === (exchange.object as Pod).spec
-    ? exchange
-    : { ...exchange, object: { ...exchange.object!, spec } as KubeObject }
+export const withSpec = (ctx: RequestContext, spec: PodSpec): RequestContext =>
+  spec === (ctx.object as Pod).spec ? ctx : { ...ctx, object: { ...ctx.object!, spec } as KubeObject }

@@ -13,11 +13,11 @@ import { randomUid } from '../../std/draw.ts'
 import { type Millis, microTimestamp, nanosecondName, seconds, timestamp } from '../../std/time.ts'
 import { CLUSTER_ROLE_BINDINGS, CLUSTER_ROLES, ROLE_BINDINGS, ROLES } from '../rbac.ts'
 import type { Request } from '../request.ts'
-import { flowSchemas, foundLevels, priorityLevels } from './flow-control.ts'
-import { aggregated, controllerNames, policy } from './policy.ts'
+import { flowSchemaStatuses, flowSchemas, priorityLevels } from './flow-control.ts'
+import { aggregatedRoles, bootstrapPolicy, controllerNames } from './policy.ts'
 
 /** A request without a user. `userAgent` identifies the component. */
-export type FirstRequest = Omit<Request, 'user' | 'trusted'> & { readonly userAgent: string }
+export type StartupRequest = Omit<Request, 'user' | 'trusted'> & { readonly userAgent: string }
 
 const API_SERVER = 'kube-apiserver'
 const MANAGER = 'kube-controller-manager'
@@ -42,22 +42,22 @@ const RESOURCES: Readonly<Record<string, ResourceName>> = {
   ServiceCIDR: 'servicecidrs.networking.k8s.io',
 }
 
-const placeOf = ({ kind, metadata }: Draft): Pick<Request, 'resource' | 'namespace'> => {
+const targetOf = ({ kind, metadata }: Draft): Pick<Request, 'resource' | 'namespace'> => {
   const { namespace } = metadata as { readonly namespace?: string }
   return { resource: RESOURCES[String(kind)]!, ...(namespace !== undefined && { namespace }) }
 }
 
-const creating =
+const createRequest =
   (userAgent: string) =>
-  (body: Draft): FirstRequest => ({ verb: 'create', ...placeOf(body), body, userAgent })
+  (body: Draft): StartupRequest => ({ verb: 'create', ...targetOf(body), body, userAgent })
 
 /** A forced server-side apply by the given field manager. */
-const applying =
+const applyRequest =
   (fieldManager: string, subresource?: 'status') =>
-  (body: Draft): FirstRequest => ({
+  (body: Draft): StartupRequest => ({
     verb: 'patch',
     patchType: 'apply',
-    ...placeOf(body),
+    ...targetOf(body),
     name: (body.metadata as { readonly name: string }).name,
     body,
     options: { fieldManager, force: true },
@@ -119,10 +119,10 @@ const leaderEvent = (name: string, component: string, at: At, about: Draft): Dra
 })
 
 /** The Lease and Event of a leader election. `revision` is the Lease's resourceVersion. */
-function election(name: string, component: string, at: At, revision: number): readonly FirstRequest[] {
+function leaderElectionRequests(name: string, component: string, at: At, revision: number): readonly StartupRequest[] {
   const uid = randomUid(at.draw, LEASES, `kube-system/${name}`, 0, 0)
   const about = { uid, resourceVersion: String(revision) }
-  return [leaderLease(name, at), leaderEvent(name, component, at, about)].map(creating(name))
+  return [leaderLease(name, at), leaderEvent(name, component, at, about)].map(createRequest(name))
 }
 
 const configMap = (name: string, data: Draft): Draft => ({
@@ -187,21 +187,21 @@ function apiService(line: string): Draft {
 
 const apiServices = SERVED.split('\n').slice(1).map(apiService)
 
-const range: Draft = { apiVersion: 'networking.k8s.io/v1', kind: 'ServiceCIDR', metadata: { name: 'kubernetes' } }
+const serviceCidr: Draft = { apiVersion: 'networking.k8s.io/v1', kind: 'ServiceCIDR', metadata: { name: 'kubernetes' } }
 
-const readyRange = (since: Millis, more: object): Draft => ({
-  ...range,
+const readyServiceCidr = (since: Millis, more: object): Draft => ({
+  ...serviceCidr,
   status: { conditions: [{ type: 'Ready', status: 'True', lastTransitionTime: timestamp(since), ...more }] },
 })
 
 const FINALIZER = 'networking.k8s.io/service-cidr-finalizer'
 
-const serviceRange = ({ now }: At): readonly FirstRequest[] => [
-  creating(API_SERVER)({ ...range, spec: { cidrs: ['10.96.0.0/16'] } }),
-  applying(
+const serviceCidrRequests = ({ now }: At): readonly StartupRequest[] => [
+  createRequest(API_SERVER)({ ...serviceCidr, spec: { cidrs: ['10.96.0.0/16'] } }),
+  applyRequest(
     'kubernetes-service-cidr-controller',
     'status',
-  )(readyRange(now, { message: 'Kubernetes default Service CIDR is ready' })),
+  )(readyServiceCidr(now, { message: 'Kubernetes default Service CIDR is ready' })),
   {
     verb: 'patch',
     patchType: 'merge',
@@ -210,10 +210,10 @@ const serviceRange = ({ now }: At): readonly FirstRequest[] => [
     body: { metadata: { finalizers: [FINALIZER] } },
     userAgent: MANAGER,
   },
-  applying(
+  applyRequest(
     'service-cidr-controller',
     'status',
-  )(readyRange(now + seconds(1), { reason: '', message: 'Kubernetes Service CIDR is ready' })),
+  )(readyServiceCidr(now + seconds(1), { reason: '', message: 'Kubernetes Service CIDR is ready' })),
 ]
 
 /** Controllers that have a role but are disabled or run only in a cloud. */
@@ -223,19 +223,24 @@ const accounts: readonly Draft[] = [...controllerNames, 'bootstrap-signer', 'tok
   .filter((name) => !NOT_RUNNING.includes(name))
   .map((name) => ({ apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name, namespace: 'kube-system' } }))
 
-export function firstRequests(at: At): readonly FirstRequest[] {
-  const own = [
-    creating(API_SERVER)(identityLease(at)),
-    ...[...priorityLevels, ...flowSchemas].map(creating('api-priority-and-fairness-config-producer-v1')),
-    ...foundLevels(timestamp(at.now)).map(applying('api-priority-and-fairness-config-consumer-v1', 'status')),
-    ...serviceRange(at),
-    ...[tokenTracking(at), authentication, ...apiServices, ...policy].map(creating(API_SERVER)),
+export function startupRequests(at: At): readonly StartupRequest[] {
+  const fromApiServer = [
+    createRequest(API_SERVER)(identityLease(at)),
+    ...[...priorityLevels, ...flowSchemas].map(createRequest('api-priority-and-fairness-config-producer-v1')),
+    ...flowSchemaStatuses(timestamp(at.now)).map(
+      applyRequest('api-priority-and-fairness-config-consumer-v1', 'status'),
+    ),
+    ...serviceCidrRequests(at),
+    ...[tokenTracking(at), authentication, ...apiServices, ...bootstrapPolicy].map(createRequest(API_SERVER)),
   ]
-  const scheduled = [...own, ...election(SCHEDULER, 'default-scheduler', at, own.length + 1)]
+  const withScheduler = [
+    ...fromApiServer,
+    ...leaderElectionRequests(SCHEDULER, 'default-scheduler', at, fromApiServer.length + 1),
+  ]
   return [
-    ...scheduled,
-    ...election(MANAGER, MANAGER, at, scheduled.length + 1),
-    ...accounts.map(creating(MANAGER)),
-    ...aggregated.map(applying(AGGREGATOR)),
+    ...withScheduler,
+    ...leaderElectionRequests(MANAGER, MANAGER, at, withScheduler.length + 1),
+    ...accounts.map(createRequest(MANAGER)),
+    ...aggregatedRoles.map(applyRequest(AGGREGATOR)),
   ]
 }

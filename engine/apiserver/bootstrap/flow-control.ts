@@ -4,11 +4,17 @@
  * Upstream: staging/src/k8s.io/apiserver/pkg/apis/flowcontrol/bootstrap/default.go
  */
 import type { Draft } from '../../api/object.ts'
-import { EVERYBODY, EVERYTHING, FIXED_LEVELS, FIXED_SCHEMAS, group } from '../../kinds/flowcontrol/mandatory.ts'
+import {
+  ALL_REQUESTS,
+  ALL_USERS,
+  group,
+  MANDATORY_LEVELS,
+  MANDATORY_SCHEMAS,
+} from '../../kinds/flowcontrol/mandatory.ts'
 
 const GROUP = 'flowcontrol.apiserver.k8s.io/v1'
 
-const made = (kind: string, name: string, spec: Draft): Draft => ({
+const flowControlObject = (kind: string, name: string, spec: Draft): Draft => ({
   apiVersion: GROUP,
   kind,
   metadata: { name, annotations: { 'apf.kubernetes.io/autoupdate-spec': 'true' } },
@@ -16,12 +22,12 @@ const made = (kind: string, name: string, spec: Draft): Draft => ({
 })
 
 /** `queues` is [queues, handSize]. Without it, excess requests are rejected. */
-const level = (name: string, seats: number, lends: number, queues?: readonly [number, number]): Draft =>
-  made('PriorityLevelConfiguration', name, {
+const level = (name: string, shares: number, lendable: number, queues?: readonly [number, number]): Draft =>
+  flowControlObject('PriorityLevelConfiguration', name, {
     type: 'Limited',
     limited: {
-      nominalConcurrencyShares: seats,
-      lendablePercent: lends,
+      nominalConcurrencyShares: shares,
+      lendablePercent: lendable,
       limitResponse: queues
         ? { type: 'Queue', queuing: { queues: queues[0], handSize: queues[1], queueLengthLimit: 50 } }
         : { type: 'Reject' },
@@ -35,7 +41,9 @@ export const priorityLevels: readonly Draft[] = [
   level('workload-high', 40, 50, [128, 6]),
   level('workload-low', 100, 90, [128, 6]),
   level('global-default', 20, 50, [128, 6]),
-  ...Object.entries(FIXED_LEVELS).map(([name, spec]) => made('PriorityLevelConfiguration', name, spec)),
+  ...Object.entries(MANDATORY_LEVELS).map(([name, spec]) =>
+    flowControlObject('PriorityLevelConfiguration', name, spec),
+  ),
 ]
 
 const user = (name: string): Draft => ({ kind: 'User', user: { name } })
@@ -96,7 +104,7 @@ const FLOWS: Readonly<Record<string, Flow>> = {
     of: [SYSTEM_ACCOUNTS],
     by: 'Namespace',
   },
-  probes: { level: 'exempt', precedence: 2, of: EVERYBODY, rules: probes },
+  probes: { level: 'exempt', precedence: 2, of: ALL_USERS, rules: probes },
   'service-accounts': { level: 'workload-low', precedence: 9000, of: [group('system:serviceaccounts')], by: 'User' },
 }
 
@@ -104,22 +112,22 @@ const specOf = (flow: Flow): Draft => ({
   priorityLevelConfiguration: { name: flow.level },
   matchingPrecedence: flow.precedence,
   ...(flow.by && { distinguisherMethod: { type: `By${flow.by}` } }),
-  rules: [{ subjects: flow.of, ...(flow.rules ?? EVERYTHING) }],
+  rules: [{ subjects: flow.of, ...(flow.rules ?? ALL_REQUESTS) }],
 })
 
-const { exempt, ...last } = FIXED_SCHEMAS
+const { exempt, ...last } = MANDATORY_SCHEMAS
 
 const SCHEMAS = Object.entries({
   ...Object.fromEntries(Object.entries(FLOWS).map(([name, flow]) => [name, specOf(flow)])),
   exempt: exempt!,
-  'global-default': specOf({ level: 'global-default', precedence: 9900, of: EVERYBODY, by: 'User' }),
+  'global-default': specOf({ level: 'global-default', precedence: 9900, of: ALL_USERS, by: 'User' }),
   ...last,
 })
 
-export const flowSchemas: readonly Draft[] = SCHEMAS.map(([name, spec]) => made('FlowSchema', name, spec))
+export const flowSchemas: readonly Draft[] = SCHEMAS.map(([name, spec]) => flowControlObject('FlowSchema', name, spec))
 
 /** The Dangling=False status that the flow control controller writes to each FlowSchema. */
-export const foundLevels = (time: string): readonly Draft[] =>
+export const flowSchemaStatuses = (time: string): readonly Draft[] =>
   SCHEMAS.map(([name, { priorityLevelConfiguration: level }]) => ({
     apiVersion: GROUP,
     kind: 'FlowSchema',

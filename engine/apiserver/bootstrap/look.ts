@@ -4,11 +4,11 @@ import type { ResourceName } from '../../api/object.ts'
 import { CLUSTER_ROLES, MASTERS } from '../rbac.ts'
 import type { Request, User } from '../request.ts'
 import { storedName } from '../resources.ts'
-import type { ApiServer, AtServer } from '../server.ts'
-import { withFirstObjects } from './written.ts'
+import type { ApiServer, ServerContext } from '../server.ts'
+import { withBootstrapObjects } from './written.ts'
 
 /** Resources that have bootstrap objects. */
-export const KINDS: readonly ResourceName[] = [
+export const BOOTSTRAP_RESOURCES: readonly ResourceName[] = [
   'apiservices.apiregistration.k8s.io',
   'clusterrolebindings.rbac.authorization.k8s.io',
   CLUSTER_ROLES,
@@ -24,18 +24,22 @@ export const KINDS: readonly ResourceName[] = [
 ]
 
 /** Creates a resource's bootstrap objects if they do not exist yet. */
-export const looking = (server: ApiServer, resource: ResourceName, at: AtServer): ApiServer =>
-  !server.bootstrap || server.bootstrap.written.includes(resource) || !KINDS.includes(resource)
+export const ensureBootstrapped = (server: ApiServer, resource: ResourceName, at: ServerContext): ApiServer =>
+  !server.bootstrap || server.bootstrap.written.includes(resource) || !BOOTSTRAP_RESOURCES.includes(resource)
     ? server
-    : withFirstObjects(server, resource, at)
+    : withBootstrapObjects(server, resource, at)
 
 /** Authorization needs the default RBAC policy, except for system:masters. */
-export const lookingAtPolicy = (server: ApiServer, user: User, at: AtServer): ApiServer =>
-  user.groups.includes(MASTERS) ? server : looking(server, CLUSTER_ROLES, at)
+export const ensureRbacBootstrapped = (server: ApiServer, user: User, at: ServerContext): ApiServer =>
+  user.groups.includes(MASTERS) ? server : ensureBootstrapped(server, CLUSTER_ROLES, at)
 
-const isAboutPolicy = (resource: ResourceName): boolean => resource.endsWith('.authorization.k8s.io')
+const isAuthorizationResource = (resource: ResourceName): boolean => resource.endsWith('.authorization.k8s.io')
 
-export function lookedAt(server: ApiServer, { resource, user }: Request, at: AtServer): ApiServer {
-  const known = looking(server, isAboutPolicy(resource) ? CLUSTER_ROLES : storedName(resource), at)
-  return lookingAtPolicy(known, user, at)
+export function ensureBootstrappedFor(server: ApiServer, { resource, user }: Request, at: ServerContext): ApiServer {
+  const bootstrapped = ensureBootstrapped(
+    server,
+    isAuthorizationResource(resource) ? CLUSTER_ROLES : storedName(resource),
+    at,
+  )
+  return ensureRbacBootstrapped(bootstrapped, user, at)
 }

@@ -6,7 +6,7 @@
  */
 import type { Draft } from '../../api/object.ts'
 import type { ClusterRole } from '../../api/types.generated.ts'
-import { summed, sumOf } from '../../kinds/rbac/role/aggregation.ts'
+import { aggregatedRulesOf, aggregationApplyConfig } from '../../kinds/rbac/role/aggregation.ts'
 import type { PolicyRule } from '../rbac.ts'
 
 /**
@@ -468,17 +468,17 @@ const verbsOf = (text: string): readonly string[] =>
 
 /** `read,update pods in core named one` */
 function ruleOf(line: string): PolicyRule {
-  const [verbs = '', ...words] = line.trim().split(' ')
-  if (verbs === 'record') return { verbs: VERBS.record!, apiGroups: ['', 'events.k8s.io'], resources: words }
+  const [verbs = '', ...tokens] = line.trim().split(' ')
+  if (verbs === 'record') return { verbs: VERBS.record!, apiGroups: ['', 'events.k8s.io'], resources: tokens }
   const after = (word: string): readonly string[] | undefined =>
-    words.includes(word) ? words[words.indexOf(word) + 1]!.split(',') : undefined
+    tokens.includes(word) ? tokens[tokens.indexOf(word) + 1]!.split(',') : undefined
   const nonResourceURLs = after('at')
   if (nonResourceURLs) return { verbs: verbsOf(verbs), nonResourceURLs }
   const resourceNames = after('named')
   return {
     verbs: verbsOf(verbs),
     apiGroups: (after('in') ?? ['core']).map((group) => CORE[group] ?? group),
-    resources: words[0]!.split(','),
+    resources: tokens[0]!.split(','),
     ...(resourceNames && { resourceNames }),
   }
 }
@@ -487,8 +487,8 @@ const linesOf = (text: string): readonly string[] => text.trim().split('\n')
 
 const AGGREGATE = `${GROUP}/aggregate-to-`
 
-const metadata = (whole: string, labels: Draft = {}): Draft => {
-  const [namespace, name] = whole.includes('/') ? whole.split('/') : [undefined, whole]
+const metadata = (qualifiedName: string, labels: Draft = {}): Draft => {
+  const [namespace, name] = qualifiedName.includes('/') ? qualifiedName.split('/') : [undefined, qualifiedName]
   return {
     name,
     ...(namespace !== undefined && { namespace }),
@@ -500,9 +500,9 @@ const metadata = (whole: string, labels: Draft = {}): Draft => {
 /** `view, part of edit, sum of view` */
 function roleOf(paragraph: string, prefix: string): Draft {
   const [title = '', ...lines] = linesOf(paragraph)
-  const [name = '', ...facts] = title.split(', ')
-  const told = (what: string) => facts.find((fact) => fact.startsWith(what))?.slice(what.length)
-  const [part, sum] = [told('part of '), told('sum of ')]
+  const [name = '', ...qualifiers] = title.split(', ')
+  const qualifier = (what: string) => qualifiers.find((fact) => fact.startsWith(what))?.slice(what.length)
+  const [part, sum] = [qualifier('part of '), qualifier('sum of ')]
   return {
     apiVersion: `${GROUP}/v1`,
     kind: name.includes('/') ? 'Role' : 'ClusterRole',
@@ -546,7 +546,7 @@ function bindingOf(line: string): Draft {
 export const controllerNames = linesOf(CONTROLLER_ROLES).filter((line) => !line.startsWith(' '))
 
 /** All roles and bindings, in creation order. */
-export const policy: readonly Draft[] = [
+export const bootstrapPolicy: readonly Draft[] = [
   ...rolesIn(ROLES),
   ...rolesIn(CONTROLLER_ROLES, CONTROLLER),
   ...linesOf(BINDINGS).map(bindingOf),
@@ -556,22 +556,22 @@ export const policy: readonly Draft[] = [
 ]
 
 /** In dependency order. */
-const SUMS = ['view', 'edit', 'admin']
+const AGGREGATED_ROLES = ['view', 'edit', 'admin']
 
-function sums(): readonly Draft[] {
+function aggregateRoles(): readonly Draft[] {
   const roles = new Map(
-    (policy as readonly unknown[] as readonly ClusterRole[])
+    (bootstrapPolicy as readonly unknown[] as readonly ClusterRole[])
       .filter(({ kind }) => kind === 'ClusterRole')
       .map((role) => [role.metadata.name, role]),
   )
   const inOrder = () => [...roles.keys()].sort().map((name) => roles.get(name)!)
-  return SUMS.map((name) => {
+  return AGGREGATED_ROLES.map((name) => {
     const role = roles.get(name)!
-    const rules = sumOf(role, inOrder())
+    const rules = aggregatedRulesOf(role, inOrder())
     roles.set(name, { ...role, rules })
-    return summed(role, rules)
+    return aggregationApplyConfig(role, rules)
   })
 }
 
 /** Apply configurations with the rules of the aggregated roles. */
-export const aggregated: readonly Draft[] = sums()
+export const aggregatedRoles: readonly Draft[] = aggregateRoles()

@@ -7,42 +7,42 @@ import { isFailure } from '../../api/status.ts'
 import { dispatch } from '../dispatch.ts'
 import { CLUSTER_ROLE_BINDINGS, CLUSTER_ROLES, ROLE_BINDINGS, ROLES } from '../rbac.ts'
 import type { User } from '../request.ts'
-import type { ApiServer, AtServer } from '../server.ts'
-import { type FirstRequest, firstRequests } from './first-requests.ts'
+import type { ApiServer, ServerContext } from '../server.ts'
+import { type StartupRequest, startupRequests } from './first-requests.ts'
 
 const API_SERVER: User = { name: 'system:apiserver', groups: ['system:masters'] }
 
 /** Roles and bindings are created together. */
 const POLICY: readonly ResourceName[] = [CLUSTER_ROLES, CLUSTER_ROLE_BINDINGS, ROLES, ROLE_BINDINGS]
 
-const togetherWith = (resource: ResourceName): readonly ResourceName[] =>
+const relatedResources = (resource: ResourceName): readonly ResourceName[] =>
   POLICY.includes(resource) ? POLICY : [resource]
 
 const TRUSTED = { trusted: true } as const
 
 /** Trusted requests store compact Events, which cannot hold these. */
-const isBrief = ({ resource }: FirstRequest): boolean => resource === 'events'
+const isEvent = ({ resource }: StartupRequest): boolean => resource === 'events'
 
 /** Handles a request at its reserved revision. */
-function afterOne(server: ApiServer, first: FirstRequest, revision: number, at: AtServer): ApiServer {
+function replayRequest(server: ApiServer, startup: StartupRequest, revision: number, at: ServerContext): ApiServer {
   const before = { ...server, store: { ...server.store, revision: revision - 1 } }
-  const [after, { body }] = dispatch(before, { ...first, user: API_SERVER, ...(isBrief(first) ? {} : TRUSTED) }, at)
+  const [after, { body }] = dispatch(before, { ...startup, user: API_SERVER, ...(isEvent(startup) ? {} : TRUSTED) }, at)
   if (isFailure(body)) throw new Error(`the control plane could not start: ${body.message}`)
   return after
 }
 
 /** Creates a resource's bootstrap objects, bypassing dynamic admission, which did not exist at startup. */
-export function withFirstObjects(server: ApiServer, resource: ResourceName, { draw }: AtServer): ApiServer {
+export function withBootstrapObjects(server: ApiServer, resource: ResourceName, { draw }: ServerContext): ApiServer {
   const { isGuarded, ...unguarded } = server
   const { store, bootstrap } = server
-  const kinds = togetherWith(resource)
+  const kinds = relatedResources(resource)
   const at = { now: bootstrap!.at, draw }
   let next: ApiServer = {
     ...unguarded,
     bootstrap: { ...bootstrap!, written: [...bootstrap!.written, ...kinds].sort() },
   }
-  for (const [index, first] of firstRequests(at).entries())
-    if (kinds.includes(first.resource)) next = afterOne(next, first, index + 1, at)
+  for (const [index, startup] of startupRequests(at).entries())
+    if (kinds.includes(startup.resource)) next = replayRequest(next, startup, index + 1, at)
   const { revision, history } = store
   return { ...next, ...(isGuarded && { isGuarded }), store: { ...next.store, revision, history } }
 }

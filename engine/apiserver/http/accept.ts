@@ -9,7 +9,7 @@ import { BODY_TYPES, JSON_TYPE, PROTOBUF_TYPE } from './body.ts'
 
 export type Transform = 'Table' | 'PartialObjectMetadata' | 'PartialObjectMetadataList'
 
-export interface Form {
+export interface ResponseFormat {
   readonly mediaType: string
   readonly transform?: Transform
   /** `v1` or `v1beta1` of meta.k8s.io. */
@@ -43,7 +43,7 @@ const isRouted = (header: string): boolean =>
 
 const TRANSFORMS: readonly string[] = ['Table', 'PartialObjectMetadata', 'PartialObjectMetadataList']
 
-function formOf({ type, parameters }: Clause): Form | undefined {
+function formatOfClause({ type, parameters }: Clause): ResponseFormat | undefined {
   const mediaType = type === '*/*' ? JSON_TYPE : type
   if (!BODY_TYPES.includes(mediaType)) return undefined
   const { as, g, v } = parameters
@@ -53,25 +53,25 @@ function formOf({ type, parameters }: Clause): Form | undefined {
 }
 
 /** Media types of watch streams. */
-export const STREAMS = [JSON_TYPE, PROTOBUF_TYPE].map((type) => `${type};stream=watch`)
+export const WATCH_MEDIA_TYPES = [JSON_TYPE, PROTOBUF_TYPE].map((type) => `${type};stream=watch`)
 
 function notRouted(verb: Verb): Status {
-  const types = verb === 'list' || verb === 'watch' ? [...BODY_TYPES, ...STREAMS] : BODY_TYPES
+  const types = verb === 'list' || verb === 'watch' ? [...BODY_TYPES, ...WATCH_MEDIA_TYPES] : BODY_TYPES
   return failure(406, 'NotAcceptable', `406: Not Acceptable\n\nAvailable representations: ${types.join(', ')}`, {})
 }
 
 export const notAcceptable = (types: readonly string[] = BODY_TYPES): Status =>
   failure(406, 'NotAcceptable', `only the following media types are accepted: ${types.join(', ')}`)
 
-export const JSON_FORM: Form = { mediaType: JSON_TYPE }
+export const JSON_FORMAT: ResponseFormat = { mediaType: JSON_TYPE }
 
 /** Virtual resources support no transforms. */
-export function negotiate(header: string | undefined, verb: Verb, isStored: boolean): Form | Status {
-  if (!header) return JSON_FORM
+export function negotiate(header: string | undefined, verb: Verb, isStored: boolean): ResponseFormat | Status {
+  if (!header) return JSON_FORMAT
   if (!isRouted(header)) return notRouted(verb)
   for (const clause of clausesOf(header)) {
-    const form = formOf(clause)
-    if (form && (isStored || !form.transform)) return form
+    const format = formatOfClause(clause)
+    if (format && (isStored || !format.transform)) return format
   }
   return notAcceptable()
 }

@@ -8,21 +8,26 @@
 import type { Status } from '../../api/status.ts'
 import { userOfCertificate } from '../machine-credentials.ts'
 import { unauthorized } from '../refusals.ts'
-import { ANONYMOUS, type User, withGroup } from '../request.ts'
-import type { ApiServer, AtServer } from '../server.ts'
+import { ANONYMOUS, type User, withAuthenticatedGroup } from '../request.ts'
+import type { ApiServer, ServerContext } from '../server.ts'
 import { userOfToken } from '../subresources/service-account-token.ts'
 import { type HttpRequest, header } from './message.ts'
-import type { Door } from './serve-http.ts'
+import type { Connection } from './serve-http.ts'
 
 const bearerOf = (authorization: string): string | undefined => {
   const [scheme, token] = authorization.trim().split(/ +/)
   return scheme?.toLowerCase() === 'bearer' ? (token ?? '') : undefined
 }
 
-export function authenticate(server: ApiServer, http: HttpRequest, door: Door, at: AtServer): User | Status {
-  const { certificate } = door
-  const known = door.user ?? (certificate && userOfCertificate(certificate, at.now))
-  if (known) return withGroup(known)
+export function authenticate(
+  server: ApiServer,
+  http: HttpRequest,
+  connection: Connection,
+  at: ServerContext,
+): User | Status {
+  const { certificate } = connection
+  const identified = connection.user ?? (certificate && userOfCertificate(certificate, at.now))
+  if (identified) return withAuthenticatedGroup(identified)
   const token = bearerOf(header(http, 'authorization') ?? '')
   if (!token) return certificate ? unauthorized() : ANONYMOUS
   return userOfToken(server.store, token, at) ?? unauthorized()

@@ -8,12 +8,12 @@ import type { ServedKind } from '../../api/schema.ts'
 import type { APIService } from '../../api/types.generated.ts'
 import { getObject, listObjects, type Store } from '../../etcd/store.ts'
 import type { User } from '../request.ts'
-import type { AtServer } from '../server.ts'
+import type { ServerContext } from '../server.ts'
 
 const API_SERVICES = 'apiservices.apiregistration.k8s.io'
 
 /** The remote APIService for a path under `/apis/GROUP/VERSION`. */
-export function apiBehind(store: Store, path: string): APIService | undefined {
+export function remoteApiServiceFor(store: Store, path: string): APIService | undefined {
   const [, root, group, version] = path.split('/')
   if (root !== 'apis' || !version) return undefined
   const api = getObject(store, API_SERVICES, `${version}.${group}`) as APIService | undefined
@@ -23,7 +23,7 @@ export function apiBehind(store: Store, path: string): APIService | undefined {
 /** The identity used for discovery requests. */
 const AGGREGATOR: User = { name: 'system:kube-aggregator', groups: ['system:masters'] }
 
-interface Listed {
+interface ApiResource {
   readonly name: string
   readonly singularName?: string
   readonly namespaced: boolean
@@ -32,11 +32,12 @@ interface Listed {
   readonly shortNames?: readonly string[]
 }
 
-function kindsOf(api: APIService, at: AtServer): readonly ServedKind[] {
+function kindsOf(api: APIService, at: ServerContext): readonly ServedKind[] {
   const { group = '', version = '' } = api.spec!
   const http = { method: 'GET', path: `/apis/${group}/${version}`, headers: {}, body: '' }
   const { code, body } = at.behind!({ api, user: AGGREGATOR, http })
-  const resources = code === 200 && typeof body === 'object' ? (body.resources as readonly Listed[] | undefined) : []
+  const resources =
+    code === 200 && typeof body === 'object' ? (body.resources as readonly ApiResource[] | undefined) : []
   return (resources ?? []).map(({ name, singularName = '', ...listed }) => ({
     ...listed,
     group,
@@ -47,13 +48,13 @@ function kindsOf(api: APIService, at: AtServer): readonly ServedKind[] {
   }))
 }
 
-const apisBehind = (store: Store): readonly APIService[] =>
+const remoteApiServices = (store: Store): readonly APIService[] =>
   (listObjects(store, API_SERVICES) as readonly unknown[] as readonly APIService[]).filter(({ spec }) => spec?.service)
 
 /** Kinds of aggregated APIs, without schemas. */
-export const kindsBehind = (store: Store, at: AtServer): readonly ServedKind[] =>
-  at.behind ? apisBehind(store).flatMap((api) => kindsOf(api, at)) : []
+export const aggregatedKinds = (store: Store, at: ServerContext): readonly ServedKind[] =>
+  at.behind ? remoteApiServices(store).flatMap((api) => kindsOf(api, at)) : []
 
 /** Groups and versions are listed even while their server is unavailable. */
-export const groupsBehind = (store: Store): readonly Pick<ServedKind, 'group' | 'version'>[] =>
-  apisBehind(store).map(({ spec }) => ({ group: spec!.group ?? '', version: spec!.version ?? '' }))
+export const aggregatedGroups = (store: Store): readonly Pick<ServedKind, 'group' | 'version'>[] =>
+  remoteApiServices(store).map(({ spec }) => ({ group: spec!.group ?? '', version: spec!.version ?? '' }))

@@ -6,7 +6,7 @@
  * Left out: CBOR; duplicate key errors for YAML merge keys.
  */
 
-import { headRefusal, summaryOf } from '../../api/decode-body.ts'
+import { summaryOf, unrecognizedTypeError } from '../../api/decode-body.ts'
 import { isMap } from '../../api/merge-patch.ts'
 import { splitGroupVersion } from '../../api/schema-table.ts'
 import { failure, type Status } from '../../api/status.ts'
@@ -22,10 +22,10 @@ export const PROTOBUF_TYPE = 'application/vnd.kubernetes.protobuf'
 export const BODY_TYPES = [JSON_TYPE, YAML_TYPE, PROTOBUF_TYPE]
 
 /** Upstream's limit of 3 MiB. */
-export const MOST_BYTES = 3 * 1024 * 1024
+export const MAX_BODY_BYTES = 3 * 1024 * 1024
 
 export const tooLarge = (): Status =>
-  failure(413, 'RequestEntityTooLarge', `Request entity too large: limit is ${MOST_BYTES}`)
+  failure(413, 'RequestEntityTooLarge', `Request entity too large: limit is ${MAX_BODY_BYTES}`)
 
 /** Raw JSON text, a parsed value with its strict decoding errors, or a failure. */
 export type ReadBody =
@@ -61,8 +61,8 @@ export function readYaml(text: string): { readonly value: unknown } | { readonly
 function yamlBody(text: string, kind: string): ReadBody {
   const read = readYaml(text)
   if ('value' in read) {
-    const refusal = headRefusal(read.value, kind, text)
-    return refusal ? { refused: badRequest(refusal) } : { value: read.value, mistakes: duplicateKeyErrors(text) }
+    const typeError = unrecognizedTypeError(read.value, kind, text)
+    return typeError ? { refused: badRequest(typeError) } : { value: read.value, mistakes: duplicateKeyErrors(text) }
   }
   const message = `the object provided is unrecognized (must be of type ${kind}): ${read.problem} (${summaryOf(text)})`
   return { refused: badRequest(message) }

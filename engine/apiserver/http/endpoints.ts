@@ -15,22 +15,22 @@ import {
 } from '../../api/discovery.ts'
 import type { Draft } from '../../api/object.ts'
 import { openapiDocument, openapiIndex } from '../../api/openapi.ts'
-import { openapiSecond } from '../../api/openapi-v2.ts'
+import { openapiV2Document } from '../../api/openapi-v2.ts'
 import type { ServedKind } from '../../api/schema.ts'
 import type { Store } from '../../etcd/store.ts'
 import { SERVER_HOST, SERVER_PORT } from '../address.ts'
 import { kindsIn } from '../resources.ts'
-import type { AtServer } from '../server.ts'
-import { KEY, signature } from '../service-account-claims.ts'
+import type { ServerContext } from '../server.ts'
+import { KEY_ID, signature } from '../service-account-claims.ts'
 import { notAcceptable, wantsAggregated } from './accept.ts'
-import { groupsBehind, kindsBehind } from './behind.ts'
+import { aggregatedGroups, aggregatedKinds } from './behind.ts'
 import { JSON_TYPE, YAML_TYPE } from './body.ts'
 import type { Query } from './url.ts'
 
 type Kinds = readonly ServedKind[]
 
 /** Text, or a JSON value. */
-export interface PlainAnswer {
+export interface PlainResponse {
   readonly code: number
   readonly body: string | Draft
   readonly contentType?: string
@@ -39,13 +39,13 @@ export interface PlainAnswer {
 
 const TEXT = 'text/plain; charset=utf-8'
 
-export const textAnswer = (code: number, body: string): PlainAnswer => ({ code, body, contentType: TEXT })
+export const textResponse = (code: number, body: string): PlainResponse => ({ code, body, contentType: TEXT })
 
-export const pageNotFound = (): PlainAnswer => textAnswer(404, '404 page not found\n')
+export const pageNotFound = (): PlainResponse => textResponse(404, '404 page not found\n')
 
 const hooks = (...names: readonly string[]): readonly string[] => names.map((name) => `poststarthook/${name}`)
 
-const STARTED = hooks(
+const POST_START_HOOKS = hooks(
   'start-apiserver-admission-initializer',
   'generic-apiserver-start-informers',
   'priority-and-fairness-config-consumer',
@@ -76,39 +76,51 @@ const STARTED = hooks(
   'kube-apiserver-autoregistration',
 )
 
-const OPENED = [...hooks('apiservice-openapi-controller', 'apiservice-openapiv3-controller')]
+const OPENAPI_HOOKS = [...hooks('apiservice-openapi-controller', 'apiservice-openapiv3-controller')]
 
-const ALIVE = ['ping', 'log', 'loopback-serving-certificate', 'etcd', ...STARTED, 'autoregister-completion', ...OPENED]
+const LIVEZ_CHECKS = [
+  'ping',
+  'log',
+  'loopback-serving-certificate',
+  'etcd',
+  ...POST_START_HOOKS,
+  'autoregister-completion',
+  ...OPENAPI_HOOKS,
+]
 
-const READY = [
+const READYZ_CHECKS = [
   'ping',
   'log',
   'etcd',
   'etcd-readiness',
   'informer-sync',
-  ...STARTED,
+  ...POST_START_HOOKS,
   'autoregister-completion',
-  ...OPENED,
+  ...OPENAPI_HOOKS,
   'shutdown',
 ]
 
-export const CHECKS: Readonly<Record<string, readonly string[]>> = { healthz: ALIVE, livez: ALIVE, readyz: READY }
+export const HEALTH_CHECKS: Readonly<Record<string, readonly string[]>> = {
+  healthz: LIVEZ_CHECKS,
+  livez: LIVEZ_CHECKS,
+  readyz: READYZ_CHECKS,
+}
 
-function health(path: string, query: Query): PlainAnswer | undefined {
+function serveHealth(path: string, query: Query): PlainResponse | undefined {
   const [, probe = '', ...check] = path.split('/')
-  const checks = CHECKS[probe]
+  const checks = HEALTH_CHECKS[probe]
   if (!checks) return undefined
   const name = check.join('/')
-  if (name) return checks.includes(name) ? textAnswer(200, 'ok') : pageNotFound()
-  if (!query.has('verbose')) return textAnswer(200, 'ok')
+  if (name) return checks.includes(name) ? textResponse(200, 'ok') : pageNotFound()
+  if (!query.has('verbose')) return textResponse(200, 'ok')
   const excluded = query.get('exclude') ?? []
   const lines = checks.map((one) => `[+]${one} ${excluded.includes(one) ? 'excluded: ' : ''}ok\n`)
-  return textAnswer(200, `${lines.join('')}${probe} check passed\n`)
+  return textResponse(200, `${lines.join('')}${probe} check passed\n`)
 }
 
 const ISSUER = 'https://kubernetes.default.svc.cluster.local'
 
-const openIdConfiguration = (): PlainAnswer => ({
+const openIdConfiguration = (): PlainResponse => ({
   code: 200,
   headers: { 'Cache-Control': 'public, max-age=3600' },
   body: {
@@ -121,16 +133,16 @@ const openIdConfiguration = (): PlainAnswer => ({
 })
 
 /** The JWKS for ServiceAccount tokens. The key is not cryptographically real. */
-const publicKeys = (at: AtServer): PlainAnswer => ({
+const publicKeys = (at: ServerContext): PlainResponse => ({
   code: 200,
   contentType: 'application/jwk-set+json',
   headers: { 'Cache-Control': 'public, max-age=3600' },
-  body: { keys: [{ use: 'sig', kty: 'RSA', kid: KEY, alg: 'RS256', n: signature(at.draw, KEY), e: 'AQAB' }] },
+  body: { keys: [{ use: 'sig', kty: 'RSA', kid: KEY_ID, alg: 'RS256', n: signature(at.draw, KEY_ID), e: 'AQAB' }] },
 })
 
 const checkPaths = (probe: string): readonly string[] => [
   `/${probe}`,
-  ...CHECKS[probe]!.map((name) => `/${probe}/${name}`),
+  ...HEALTH_CHECKS[probe]!.map((name) => `/${probe}/${name}`),
 ]
 
 const OTHER_PATHS = [
@@ -147,39 +159,39 @@ const OTHER_PATHS = [
 ]
 
 const rootPaths = (kinds: Kinds): Draft => ({
-  paths: [...apiPaths(kinds), ...Object.keys(CHECKS).flatMap(checkPaths), ...OTHER_PATHS].sort(),
+  paths: [...apiPaths(kinds), ...Object.keys(HEALTH_CHECKS).flatMap(checkPaths), ...OTHER_PATHS].sort(),
 })
 
 const AGGREGATED_TYPE = 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList'
 
-const etag = (at: AtServer): string =>
+const etag = (at: ServerContext): string =>
   Math.floor(at.draw('discovery') * 2 ** 40)
     .toString(16)
     .toUpperCase()
 
-const aggregated = (root: '/api' | '/apis', kinds: Kinds, at: AtServer): PlainAnswer => ({
+const aggregated = (root: '/api' | '/apis', kinds: Kinds, at: ServerContext): PlainResponse => ({
   code: 200,
   contentType: AGGREGATED_TYPE,
   headers: { 'Cache-Control': 'public', Vary: 'Accept', Etag: JSON.stringify(etag(at)) },
   body: aggregatedDiscovery(root, kinds),
 })
 
-const found = (body: Draft | undefined): PlainAnswer | undefined => body && { code: 200, body }
+const found = (body: Draft | undefined): PlainResponse | undefined => body && { code: 200, body }
 
-function openapi([, , ...rest]: readonly string[], kinds: Kinds): PlainAnswer | undefined {
+function openapi([, , ...rest]: readonly string[], kinds: Kinds): PlainResponse | undefined {
   const [root, first = '', second = ''] = rest
-  if (root === undefined) return { ...textAnswer(200, ''), body: openapiIndex(kinds) }
+  if (root === undefined) return { ...textResponse(200, ''), body: openapiIndex(kinds) }
   return found(root === 'api' ? openapiDocument('', first, kinds) : openapiDocument(first, second, kinds))
 }
 
 /** z-pages require an Accept header with text/plain. */
-function onlyText(accept: string | undefined): PlainAnswer {
-  if (accept?.includes('text/plain')) return textAnswer(200, 'not modelled\n')
-  const refusal = notAcceptable([JSON_TYPE, YAML_TYPE, 'text/plain'])
-  return { code: 406, body: refusal as unknown as Draft }
+function serveZPage(accept: string | undefined): PlainResponse {
+  if (accept?.includes('text/plain')) return textResponse(200, 'not modelled\n')
+  const status = notAcceptable([JSON_TYPE, YAML_TYPE, 'text/plain'])
+  return { code: 406, body: status as unknown as Draft }
 }
 
-const MOVED: PlainAnswer = {
+const MOVED: PlainResponse = {
   code: 302,
   contentType: 'text/html; charset=utf-8',
   headers: { Location: '/debug/pprof/' },
@@ -187,32 +199,32 @@ const MOVED: PlainAnswer = {
 }
 
 /** Serves a non-resource path. Returns undefined if the path is unknown. */
-export function endpoint(
+export function serveNonResource(
   store: Store,
   path: string,
   query: Query,
   accept: string | undefined,
-  at: AtServer,
-): PlainAnswer | undefined {
+  at: ServerContext,
+): PlainResponse | undefined {
   const trimmed = path.length > 1 && path.endsWith('/') ? path.slice(0, -1) : path
   const [root = '', ...rest] = trimmed.split('/').slice(1)
   const kinds = kindsIn(store)
-  const listed = root === 'apis' ? [...kinds, ...kindsBehind(store, at)] : kinds
+  const listed = root === 'apis' ? [...kinds, ...aggregatedKinds(store, at)] : kinds
   if (trimmed === '/') return found(rootPaths(kinds))
   if (path === '/debug/pprof') return MOVED
   if (trimmed === '/version') return found(serverVersion())
   if (trimmed === '/.well-known/openid-configuration') return openIdConfiguration()
   if (trimmed === '/openid/v1/jwks') return publicKeys(at)
-  if (trimmed === '/openapi/v2') return { ...textAnswer(200, ''), body: openapiSecond(kinds) }
+  if (trimmed === '/openapi/v2') return { ...textResponse(200, ''), body: openapiV2Document(kinds) }
   if (trimmed === '/openapi/v3' || trimmed.startsWith('/openapi/v3/')) return openapi([root, ...rest], kinds)
   if ((trimmed === '/api' || trimmed === '/apis') && wantsAggregated(accept)) return aggregated(trimmed, listed, at)
   if (trimmed === '/api') return found(apiVersions(`${SERVER_HOST}:${SERVER_PORT}`))
-  if (trimmed === '/apis') return found(apiGroupList([...kinds, ...groupsBehind(store)]))
-  if (root === 'apis' && rest.length === 1) return found(apiGroup(rest[0]!, [...kinds, ...groupsBehind(store)]))
+  if (trimmed === '/apis') return found(apiGroupList([...kinds, ...aggregatedGroups(store)]))
+  if (root === 'apis' && rest.length === 1) return found(apiGroup(rest[0]!, [...kinds, ...aggregatedGroups(store)]))
   if (root === 'api' && rest.length === 1) return found(apiResourceList('', rest[0]!))
   if (root === 'apis' && rest.length === 2) return found(apiResourceList(rest[0]!, rest[1]!, listed))
   if (trimmed === '/metrics' || trimmed === '/metrics/slis')
     return at.behind?.({ program: 'kube-apiserver', path: trimmed })
-  if (trimmed === '/flagz' || trimmed === '/statusz') return onlyText(accept)
-  return health(trimmed, query)
+  if (trimmed === '/flagz' || trimmed === '/statusz') return serveZPage(accept)
+  return serveHealth(trimmed, query)
 }

@@ -14,7 +14,7 @@ import { badRequest, unsupportedMediaType } from '../refusals.ts'
 import type { Options, PatchType, Request, User, Verb } from '../request.ts'
 import {
   JSON_TYPE,
-  MOST_BYTES,
+  MAX_BODY_BYTES,
   mediaType,
   PROTOBUF_TYPE,
   type ReadBody,
@@ -26,12 +26,14 @@ import {
 import { type HttpRequest, header } from './message.ts'
 import { deleteOptions, isTrue, type ReadOptions, readOptions, writeOptions } from './options.ts'
 import { readProtobuf } from './protobuf.ts'
-import { proxiedPart } from './proxied.ts'
-import { repeatedFields } from './repeated-fields.ts'
+import { parseProxyRequest } from './proxied.ts'
+import { duplicateFieldPaths } from './repeated-fields.ts'
 import type { Route } from './route.ts'
-import { first, type Query, type Url } from './url.ts'
+import { firstValue, type Query, type Url } from './url.ts'
 
-type Part = Partial<Pick<Request, 'name' | 'body' | 'text' | 'mistakes' | 'options' | 'patchType' | 'unreadable'>>
+type RequestFields = Partial<
+  Pick<Request, 'name' | 'body' | 'text' | 'mistakes' | 'options' | 'patchType' | 'unreadable'>
+>
 
 const PATCH_TYPES: Readonly<Record<string, PatchType>> = {
   'application/json-patch+json': 'json',
@@ -41,55 +43,62 @@ const PATCH_TYPES: Readonly<Record<string, PatchType>> = {
 }
 
 /** Custom resources do not support strategic merge patch. */
-const UNTYPED = Object.keys(PATCH_TYPES).filter((type) => PATCH_TYPES[type] !== 'strategic')
+const CUSTOM_RESOURCE_PATCH_TYPES = Object.keys(PATCH_TYPES).filter((type) => PATCH_TYPES[type] !== 'strategic')
 
 const unsupportedPatch = ({ custom }: ServedKind): Status =>
-  custom ? unsupportedMediaType(UNTYPED) : failure(415, 'UnsupportedMediaType', '415: Unsupported Media Type', {})
+  custom
+    ? unsupportedMediaType(CUSTOM_RESOURCE_PATCH_TYPES)
+    : failure(415, 'UnsupportedMediaType', '415: Unsupported Media Type', {})
 
-const word = (value: unknown): string =>
+const jsonTypeName = (value: unknown): string =>
   Array.isArray(value) ? 'array' : typeof value === 'boolean' ? 'bool' : isExactNumber(value) ? 'number' : typeof value
 
-const isObject = (value: unknown): value is Draft => word(value) === 'object' && value !== null
+const isObject = (value: unknown): value is Draft => jsonTypeName(value) === 'object' && value !== null
 
 const GO_MAP = 'map[string]interface {}'
 
 /** The decoding error message for each patch type. */
-const WORDS: Readonly<Record<'json' | 'merge' | 'strategic', (problem: string) => string>> = {
+const PATCH_ERROR_FORMATS: Readonly<Record<'json' | 'merge' | 'strategic', (problem: string) => string>> = {
   json: (problem) => `error decoding patch: ${problem}`,
   merge: (problem) => `error decoding patch: ${problem}`,
   strategic: (problem) => problem,
 }
 
-function jsonPatchBody(value: unknown): Part {
+function jsonPatchBody(value: unknown): RequestFields {
   if (value === null) return { body: [] }
   if (!Array.isArray(value))
     return {
       unreadable: badRequest(
-        `error decoding patch: json: cannot unmarshal ${word(value)} into Go value of type []handlers.jsonPatchOp`,
+        `error decoding patch: json: cannot unmarshal ${jsonTypeName(value)} into Go value of type []handlers.jsonPatchOp`,
       ),
     }
   return { body: value }
 }
 
-function mapPatchBody(value: unknown, type: 'merge' | 'strategic'): Part {
+function mapPatchBody(value: unknown, type: 'merge' | 'strategic'): RequestFields {
   if (value === null) return type === 'merge' ? { unreadable: badRequest('Invalid JSON Patch') } : { body: {} }
   if (isObject(value)) return { body: value }
   return {
-    unreadable: badRequest(WORDS[type](`json: cannot unmarshal ${word(value)} into Go value of type ${GO_MAP}`)),
+    unreadable: badRequest(
+      PATCH_ERROR_FORMATS[type](`json: cannot unmarshal ${jsonTypeName(value)} into Go value of type ${GO_MAP}`),
+    ),
   }
 }
 
-function patchBody(text: string, type: 'json' | 'merge' | 'strategic'): Part {
+function patchBody(text: string, type: 'json' | 'merge' | 'strategic'): RequestFields {
   const parsed = parseJson(text)
-  if ('problem' in parsed) return { unreadable: badRequest(WORDS[type](parsed.problem)) }
+  if ('problem' in parsed) return { unreadable: badRequest(PATCH_ERROR_FORMATS[type](parsed.problem)) }
   const part = type === 'json' ? jsonPatchBody(parsed.value) : mapPatchBody(parsed.value, type)
   if (!parsed.duplicates) return part
   const heading = type === 'json' ? 'json patch duplicate field' : 'duplicate field'
-  return { ...part, mistakes: repeatedFields(parsed.value, parsed.duplicates).map((path) => `${heading} "${path}"`) }
+  return {
+    ...part,
+    mistakes: duplicateFieldPaths(parsed.value, parsed.duplicates).map((path) => `${heading} "${path}"`),
+  }
 }
 
 /** An apply body is YAML, which includes JSON. */
-function applyBody(text: string): Part {
+function applyBody(text: string): RequestFields {
   const read = readYaml(text)
   if ('problem' in read)
     return { unreadable: badRequest(`error decoding YAML: error converting YAML to JSON: ${read.problem}`) }
@@ -97,33 +106,33 @@ function applyBody(text: string): Part {
   if (!isObject(value))
     return {
       unreadable: badRequest(
-        `error decoding YAML: error unmarshaling JSON: while decoding JSON: json: cannot unmarshal ${word(value)} into Go value of type ${GO_MAP}`,
+        `error decoding YAML: error unmarshaling JSON: while decoding JSON: json: cannot unmarshal ${jsonTypeName(value)} into Go value of type ${GO_MAP}`,
       ),
     }
   return { body: value, mistakes: duplicateKeyErrors(text) }
 }
 
-const optioned = (read: ReadOptions): { readonly options: Options } | { readonly unreadable: Status } =>
+const optionFields = (read: ReadOptions): { readonly options: Options } | { readonly unreadable: Status } =>
   'refused' in read ? { unreadable: read.refused } : read
 
-function patchPart(http: HttpRequest, query: Query, { served }: Route): Part {
+function patchPart(http: HttpRequest, query: Query, { served }: Route): RequestFields {
   const patchType = PATCH_TYPES[mediaType(header(http, 'content-type') ?? '') ?? '']
   if (!patchType || (patchType === 'strategic' && served.custom)) return { unreadable: unsupportedPatch(served) }
-  const options = optioned(writeOptions(query, 'patch', patchType))
+  const options = optionFields(writeOptions(query, 'patch', patchType))
   if ('unreadable' in options) return { ...options, patchType }
   return { patchType, ...options, ...(patchType === 'apply' ? applyBody(http.body) : patchBody(http.body, patchType)) }
 }
 
-const bodied = (read: ReadBody): Part => {
+const bodyFields = (read: ReadBody): RequestFields => {
   if ('refused' in read) return { unreadable: read.refused }
   return 'text' in read ? read : { body: read.value as Draft, mistakes: read.mistakes }
 }
 
-function writePart(http: HttpRequest, query: Query, verb: Verb, route: Route): Part {
-  const options = optioned(writeOptions(query, verb, undefined))
+function writePart(http: HttpRequest, query: Query, verb: Verb, route: Route): RequestFields {
+  const options = optionFields(writeOptions(query, verb, undefined))
   if ('unreadable' in options) return options
   const kind = route.subresourceKind?.kind ?? route.served.kind
-  return { ...options, ...bodied(readBody(header(http, 'content-type') ?? '', http.body, kind)) }
+  return { ...options, ...bodyFields(readBody(header(http, 'content-type') ?? '', http.body, kind)) }
 }
 
 const INTEGERS: readonly string[] = ['gracePeriodSeconds']
@@ -139,10 +148,10 @@ function deleteBody(http: HttpRequest): { readonly value?: Draft } | { readonly 
   if ('problem' in parsed)
     return { unreadable: badRequest(`couldn't get version/kind; json parse error: ${parsed.problem}`) }
   const value = (parsed.value ?? {}) as Draft
-  return wrongDeleteBody(value) ?? { value }
+  return validateDeleteBody(value) ?? { value }
 }
 
-function wrongDeleteBody(value: Draft): { readonly unreadable: Status } | undefined {
+function validateDeleteBody(value: Draft): { readonly unreadable: Status } | undefined {
   const { kind, apiVersion } = value
   if (kind !== undefined && kind !== 'DeleteOptions')
     return {
@@ -150,20 +159,20 @@ function wrongDeleteBody(value: Draft): { readonly unreadable: Status } | undefi
         `no kind "${kind}" is registered for version "${apiVersion}" in scheme "pkg/runtime/scheme.go:111"`,
       ),
     }
-  const wrong = INTEGERS.find((name) => value[name] !== undefined && typeof value[name] !== 'number')
-  if (!wrong) return undefined
-  const what = `json: cannot unmarshal ${word(value[wrong])} into Go struct field DeleteOptions.${wrong} of type int64`
-  return { unreadable: badRequest(what) }
+  const invalidField = INTEGERS.find((name) => value[name] !== undefined && typeof value[name] !== 'number')
+  if (!invalidField) return undefined
+  const message = `json: cannot unmarshal ${jsonTypeName(value[invalidField])} into Go struct field DeleteOptions.${invalidField} of type int64`
+  return { unreadable: badRequest(message) }
 }
 
-function deletePart(http: HttpRequest, query: Query): Part {
+function deletePart(http: HttpRequest, query: Query): RequestFields {
   const body = deleteBody(http)
   if ('unreadable' in body) return body
-  return optioned(deleteOptions(query, body.value))
+  return optionFields(deleteOptions(query, body.value))
 }
 
 /** Subresources that are proxied to the kubelet take their options from the query. */
-const TO_KUBELET: readonly string[] = ['log', 'exec', 'attach', 'portforward']
+const KUBELET_SUBRESOURCES: readonly string[] = ['log', 'exec', 'attach', 'portforward']
 
 const LISTS: readonly string[] = ['command', 'ports']
 
@@ -172,17 +181,17 @@ const parametersOf = (query: Query): Draft =>
 
 const NO_EXPORT = 'the export parameter, deprecated since v1.14, is no longer supported'
 
-function readPart(query: Query, verb: Verb): Part {
-  if (verb !== 'get') return optioned(readOptions(query))
-  if (isTrue(first(query, 'export'))) return { unreadable: badRequest(NO_EXPORT) }
-  const resourceVersion = first(query, 'resourceVersion')
+function readPart(query: Query, verb: Verb): RequestFields {
+  if (verb !== 'get') return optionFields(readOptions(query))
+  if (isTrue(firstValue(query, 'export'))) return { unreadable: badRequest(NO_EXPORT) }
+  const resourceVersion = firstValue(query, 'resourceVersion')
   return resourceVersion ? { options: { resourceVersion } } : {}
 }
 
-function partFor(http: HttpRequest, url: Url, verb: Verb, route: Route): Part {
-  if (http.body.length > MOST_BYTES) return { unreadable: tooLarge() }
-  if (route.subresource === 'proxy') return proxiedPart(http, route)
-  if (TO_KUBELET.includes(route.subresource ?? ''))
+function partFor(http: HttpRequest, url: Url, verb: Verb, route: Route): RequestFields {
+  if (http.body.length > MAX_BODY_BYTES) return { unreadable: tooLarge() }
+  if (route.subresource === 'proxy') return parseProxyRequest(http, route)
+  if (KUBELET_SUBRESOURCES.includes(route.subresource ?? ''))
     return { body: parametersOf(url.query), ...(!header(http, 'upgrade') && { withoutUpgrade: true }) }
   if (verb === 'patch') return patchPart(http, url.query, route)
   if (verb === 'create' || verb === 'update') return writePart(http, url.query, verb, route)

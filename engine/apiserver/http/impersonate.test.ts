@@ -1,13 +1,16 @@
 import { expect, test } from 'vitest'
-import { drawing } from '../../std/draw.ts'
+import { drawForSeed } from '../../std/draw.ts'
 import { type ApiServer, newApiServer } from '../server.ts'
 import { serveHttp } from './serve-http.ts'
 import '../../parts/index.ts'
 
-const AT = { now: 0, draw: drawing(1) }
+const AT = { now: 0, draw: drawForSeed(1) }
 const RBAC = 'rbac.authorization.k8s.io'
 
-const doorOf = (name: string, ...groups: readonly string[]) => ({ tokens: () => undefined, user: { name, groups } })
+const connectionOf = (name: string, ...groups: readonly string[]) => ({
+  tokens: () => undefined,
+  user: { name, groups },
+})
 
 function write(server: ApiServer, plural: string, object: Record<string, unknown>): ApiServer {
   const [next, { code }] = serveHttp(
@@ -18,7 +21,7 @@ function write(server: ApiServer, plural: string, object: Record<string, unknown
       headers: { 'content-type': 'application/json' },
       body: JSON.stringify({ apiVersion: `${RBAC}/v1`, ...object }),
     },
-    doorOf('admin', 'system:masters'),
+    connectionOf('admin', 'system:masters'),
     AT,
   )
   expect(code).toBe(201)
@@ -37,7 +40,9 @@ const grant = (server: ApiServer, user: string, rules: readonly Record<string, r
 
 const asBob = (server: ApiServer, path: string): string => {
   const headers = { accept: 'application/json', 'impersonate-user': 'bob' }
-  return JSON.stringify(serveHttp(server, { method: 'GET', path, headers, body: '' }, doorOf('alice'), AT)[1].body)
+  return JSON.stringify(
+    serveHttp(server, { method: 'GET', path, headers, body: '' }, connectionOf('alice'), AT)[1].body,
+  )
 }
 
 test('constrained impersonation allows only the granted requests and names the missing permission', () => {

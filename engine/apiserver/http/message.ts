@@ -2,7 +2,7 @@
 import type { Draft } from '../../api/object.ts'
 import type { IncludeObject } from '../../api/table.ts'
 import type { Watch } from '../watch.ts'
-import type { Form } from './accept.ts'
+import type { ResponseFormat } from './accept.ts'
 
 export interface HttpRequest {
   readonly method: string
@@ -20,7 +20,7 @@ export interface HttpResponse {
   /** A JSON value, text, or a binary string for protobuf. */
   readonly body: Draft | string | undefined
   /** Set for a streaming watch response. */
-  readonly watch?: { readonly watch: Watch; readonly form: Form; readonly include: IncludeObject }
+  readonly watch?: { readonly watch: Watch; readonly form: ResponseFormat; readonly include: IncludeObject }
 }
 
 export const header = ({ headers }: HttpRequest, name: string): string | undefined => {

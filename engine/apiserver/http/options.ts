@@ -4,14 +4,14 @@
  * Upstream: staging/src/k8s.io/apimachinery/pkg/apis/meta/{v1/conversion.go,v1/validation}
  */
 
-import { fieldManagerProblems } from '../../api/meta-validation.ts'
+import { validateFieldManager } from '../../api/meta-validation.ts'
 import type { Draft } from '../../api/object.ts'
-import type { Problem } from '../../api/problem.ts'
+import type { FieldError } from '../../api/problem.ts'
 import type { Status } from '../../api/status.ts'
 import { forbidden, invalid as invalidField, notSupported, required } from '../../api/validate/problems.ts'
 import { badRequest, invalid } from '../refusals.ts'
 import type { Options, PatchType, Verb } from '../request.ts'
-import { first, type Query } from './url.ts'
+import { firstValue, type Query } from './url.ts'
 
 export type ReadOptions = { readonly options: Options } | { readonly refused: Status }
 
@@ -19,9 +19,15 @@ const INTEGER = /^[+-]?\d+$/
 
 const notANumber = (value: string): Status => badRequest(`strconv.ParseInt: parsing "${value}": invalid syntax`)
 
-const NUMBERS = ['limit', 'timeoutSeconds', 'gracePeriodSeconds'] as const
+const INTEGER_OPTIONS = ['limit', 'timeoutSeconds', 'gracePeriodSeconds'] as const
 
-const TEXTS = ['labelSelector', 'fieldSelector', 'continue', 'resourceVersion', 'resourceVersionMatch'] as const
+const STRING_OPTIONS = [
+  'labelSelector',
+  'fieldSelector',
+  'continue',
+  'resourceVersion',
+  'resourceVersionMatch',
+] as const
 
 /** As in Go, a boolean parameter is true unless it is absent, `false` or `0`. */
 export const isTrue = (value: string | undefined): boolean => value !== undefined && value !== 'false' && value !== '0'
@@ -29,8 +35,8 @@ export const isTrue = (value: string | undefined): boolean => value !== undefine
 type Mutable = { -readonly [K in keyof Options]: Options[K] }
 
 function readNumbers(query: Query, into: Mutable): Status | undefined {
-  for (const name of NUMBERS) {
-    const value = first(query, name)
+  for (const name of INTEGER_OPTIONS) {
+    const value = firstValue(query, name)
     if (value === undefined) continue
     if (!INTEGER.test(value)) return notANumber(value)
     into[name] = Number(value)
@@ -39,23 +45,23 @@ function readNumbers(query: Query, into: Mutable): Status | undefined {
 }
 
 function readTexts(query: Query, into: Mutable): void {
-  for (const name of TEXTS) {
-    const value = first(query, name)
+  for (const name of STRING_OPTIONS) {
+    const value = firstValue(query, name)
     if (value) into[name] = value
   }
 }
 
 const VALIDATIONS = ['', 'Ignore', 'Strict', 'Warn']
 
-const dryRunProblems = (values: readonly unknown[] | undefined): readonly Problem[] =>
+const validateDryRun = (values: readonly unknown[] | undefined): readonly FieldError[] =>
   (values ?? []).every((value) => value === 'All') ? [] : [notSupported('dryRun', values, ['All'])]
 
-function validationProblems(query: Query): readonly Problem[] {
-  const value = first(query, 'fieldValidation') ?? ''
+function validateFieldValidation(query: Query): readonly FieldError[] {
+  const value = firstValue(query, 'fieldValidation') ?? ''
   return VALIDATIONS.includes(value) ? [] : [notSupported('fieldValidation', value, VALIDATIONS)]
 }
 
-function forceProblems(query: Query, patchType: PatchType | undefined, manager: string): readonly Problem[] {
+function validateForce(query: Query, patchType: PatchType | undefined, manager: string): readonly FieldError[] {
   if (patchType === 'apply') return manager ? [] : [required('fieldManager', 'is required for apply patch')]
   return query.has('force') ? [forbidden('force', 'may not be specified for non-apply patch')] : []
 }
@@ -68,22 +74,22 @@ const KINDS: Readonly<Partial<Record<Verb, string>>> = {
 
 /** Options of create, update and patch. */
 export function writeOptions(query: Query, verb: Verb, patchType: PatchType | undefined): ReadOptions {
-  const fieldManager = first(query, 'fieldManager') ?? ''
+  const fieldManager = firstValue(query, 'fieldManager') ?? ''
   const dryRun = query.get('dryRun')
-  const problems = [
-    ...(verb === 'patch' ? forceProblems(query, patchType, fieldManager) : []),
-    ...fieldManagerProblems(fieldManager, 'fieldManager'),
-    ...dryRunProblems(dryRun),
-    ...validationProblems(query),
+  const errors = [
+    ...(verb === 'patch' ? validateForce(query, patchType, fieldManager) : []),
+    ...validateFieldManager(fieldManager, 'fieldManager'),
+    ...validateDryRun(dryRun),
+    ...validateFieldValidation(query),
   ]
-  if (problems.length > 0) return { refused: invalid({ group: 'meta.k8s.io', kind: KINDS[verb] ?? '' }, '', problems) }
-  const fieldValidation = first(query, 'fieldValidation') as Options['fieldValidation']
+  if (errors.length > 0) return { refused: invalid({ group: 'meta.k8s.io', kind: KINDS[verb] ?? '' }, '', errors) }
+  const fieldValidation = firstValue(query, 'fieldValidation') as Options['fieldValidation']
   return {
     options: {
       ...(fieldManager && { fieldManager }),
       ...(dryRun && { dryRun: true }),
       ...(fieldValidation && { fieldValidation }),
-      ...(patchType === 'apply' && query.has('force') && { force: isTrue(first(query, 'force')) }),
+      ...(patchType === 'apply' && query.has('force') && { force: isTrue(firstValue(query, 'force')) }),
     },
   }
 }
@@ -94,8 +100,8 @@ export function readOptions(query: Query): ReadOptions {
   const refused = readNumbers(query, options)
   if (refused) return { refused }
   readTexts(query, options)
-  if (query.has('allowWatchBookmarks')) options.allowWatchBookmarks = isTrue(first(query, 'allowWatchBookmarks'))
-  if (query.has('sendInitialEvents')) options.sendInitialEvents = isTrue(first(query, 'sendInitialEvents'))
+  if (query.has('allowWatchBookmarks')) options.allowWatchBookmarks = isTrue(firstValue(query, 'allowWatchBookmarks'))
+  if (query.has('sendInitialEvents')) options.sendInitialEvents = isTrue(firstValue(query, 'sendInitialEvents'))
   return { options }
 }
 
@@ -110,20 +116,24 @@ interface DeleteOptions {
   readonly preconditions?: { readonly uid?: string; readonly resourceVersion?: string }
 }
 
-function deleteProblems({ propagationPolicy: policy, orphanDependents, dryRun }: DeleteOptions): readonly Problem[] {
+function validateDeleteOptions({
+  propagationPolicy: policy,
+  orphanDependents,
+  dryRun,
+}: DeleteOptions): readonly FieldError[] {
   const field = 'propagationPolicy'
-  const problems: Problem[] = []
+  const errors: FieldError[] = []
   if (policy !== undefined && orphanDependents !== undefined)
-    problems.push(invalidField(field, policy, 'orphanDependents and deletionPropagation cannot be both set'))
+    errors.push(invalidField(field, policy, 'orphanDependents and deletionPropagation cannot be both set'))
   if (policy !== undefined && !POLICIES.includes(policy as string))
-    problems.push(notSupported(field, policy, [...POLICIES, 'nil']))
-  return [...problems, ...dryRunProblems(dryRun)]
+    errors.push(notSupported(field, policy, [...POLICIES, 'nil']))
+  return [...errors, ...validateDryRun(dryRun)]
 }
 
 function fromQuery(query: Query): DeleteOptions {
-  const policy = first(query, 'propagationPolicy')
-  const grace = first(query, 'gracePeriodSeconds')
-  const orphan = first(query, 'orphanDependents')
+  const policy = firstValue(query, 'propagationPolicy')
+  const grace = firstValue(query, 'gracePeriodSeconds')
+  const orphan = firstValue(query, 'orphanDependents')
   const dryRun = query.get('dryRun')
   return {
     ...(policy !== undefined && { propagationPolicy: policy }),
@@ -146,11 +156,11 @@ const policyOf = ({ propagationPolicy, orphanDependents }: DeleteOptions): Optio
 export function deleteOptions(query: Query, body: Draft | undefined): ReadOptions {
   const read = readOptions(query)
   if ('refused' in read) return read
-  const given: DeleteOptions = body ?? fromQuery(query)
-  const problems = deleteProblems(given)
-  if (problems.length > 0) return { refused: invalid({ group: 'meta.k8s.io', kind: 'DeleteOptions' }, '', problems) }
-  const propagationPolicy = policyOf(given)
-  const { gracePeriodSeconds, preconditions, dryRun } = given
+  const requested: DeleteOptions = body ?? fromQuery(query)
+  const errors = validateDeleteOptions(requested)
+  if (errors.length > 0) return { refused: invalid({ group: 'meta.k8s.io', kind: 'DeleteOptions' }, '', errors) }
+  const propagationPolicy = policyOf(requested)
+  const { gracePeriodSeconds, preconditions, dryRun } = requested
   const { gracePeriodSeconds: _, ...others } = read.options
   return {
     options: {

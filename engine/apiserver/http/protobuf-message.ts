@@ -8,25 +8,25 @@ import type { Draft } from '../../api/object.ts'
 import type { Field, FieldType, TypeName } from '../../api/schema.ts'
 import { allServed, joinGroupVersion } from '../../api/schema-table.ts'
 import { type MessagePlan, messagePlan } from './protobuf-plan.ts'
-import { type Read, SCALAR_FORMS, type ScalarForm } from './protobuf-scalars.ts'
+import { type DecodeResult, SCALAR_CODECS, type ScalarCodec } from './protobuf-scalars.ts'
 import { readMessage, type WireField, type WireValue, writeField } from './protobuf-wire.ts'
 
 /** The codec for a single value. Repeated fields and maps are handled by the caller. */
-type Form = ScalarForm
+type Codec = ScalarCodec
 
-const formed = new WeakMap<FieldType, Form>()
+const codecCache = new WeakMap<FieldType, Codec>()
 
-function formOf(is: FieldType): Form {
-  const known = formed.get(is)
-  if (known) return known
-  const form = newForm(is)
-  formed.set(is, form)
-  return form
+function codecOf(is: FieldType): Codec {
+  const cached = codecCache.get(is)
+  if (cached) return cached
+  const codec = newCodec(is)
+  codecCache.set(is, codec)
+  return codec
 }
 
-function newForm(is: FieldType): Form {
-  if ('type' in is) return objectForm(is.type)
-  if ('scalar' in is) return (is.go && UNIONS[is.go]) || SCALAR_FORMS[is.scalar]
+function newCodec(is: FieldType): Codec {
+  if ('type' in is) return objectCodec(is.type)
+  if ('scalar' in is) return (is.go && UNIONS[is.go]) || SCALAR_CODECS[is.scalar]
   return struct(() => [{ number: 1, name: ITEMS, field: { is, number: 1 } }], ITEMS)
 }
 
@@ -34,22 +34,22 @@ function newForm(is: FieldType): Form {
 const ITEMS = 'items'
 
 /** A nested object, such as a volumeClaimTemplate, has no envelope. Its kind and version come from the schema. */
-function objectForm(type: TypeName): Form {
-  const form = struct(() => messagePlan(type))
+function objectCodec(type: TypeName): Codec {
+  const codec = struct(() => messagePlan(type))
   const served = allServed().find((kind) => kind.type === type)
-  if (!served) return form
+  if (!served) return codec
   const head = { kind: served.kind, apiVersion: joinGroupVersion(served.group, served.version) }
   return {
     read: (wire) => {
-      const read = form.read(wire)
+      const read = codec.read(wire)
       return 'problem' in read ? read : { value: { ...head, ...(read.value as Draft) } }
     },
-    write: form.write,
+    write: codec.write,
   }
 }
 
 /** With `only`, the message is unwrapped to that field's value. */
-function struct(plan: () => MessagePlan, only?: string): Form {
+function struct(plan: () => MessagePlan, only?: string): Codec {
   return {
     read: (wire) => {
       if (!('bytes' in wire)) return { problem: 'proto: wrong wireType = 0 for field Message' }
@@ -77,7 +77,7 @@ function readEntry(values: FieldType, wire: WireValue, into: Mutable): string | 
   if ('problem' in message) return message.problem
   let [key, value]: [unknown, unknown] = ['', emptyOf(values)]
   for (const { number, value: piece } of message.fields) {
-    const read = formOf(number === 1 ? KEY : values).read(piece)
+    const read = codecOf(number === 1 ? KEY : values).read(piece)
     if ('problem' in read) return read.problem
     if (number === 1) key = read.value
     else value = read.value
@@ -92,7 +92,7 @@ type Mutable = { [name: string]: unknown }
 function readField(name: string, field: Field, wire: WireValue, into: Mutable): string | undefined {
   const { is } = field
   if ('map' in is) return readEntry(is.map, wire, (into[name] ??= {}) as Mutable)
-  const read = formOf('list' in is ? is.list : is).read(wire)
+  const read = codecOf('list' in is ? is.list : is).read(wire)
   if ('problem' in read) return read.problem
   if ('list' in is) ((into[name] ??= []) as unknown[]).push(read.value)
   else if (read.value !== undefined && isWritten(read.value, field)) into[name] = read.value
@@ -109,7 +109,7 @@ function readPart(plan: MessagePlan, { number, value }: WireField, into: Mutable
   return undefined
 }
 
-function readStruct(plan: MessagePlan, bytes: string): Read {
+function readStruct(plan: MessagePlan, bytes: string): DecodeResult {
   const message = readMessage(bytes)
   if ('problem' in message) return message
   const value: Mutable = {}
@@ -130,7 +130,7 @@ const isNullWhenAbsent = ({ is, presence }: Field): boolean =>
   (presence === 'always' && ('list' in is || 'map' in is || ('scalar' in is && NULLABLE.includes(is.scalar))))
 
 const writeOne = (number: number, is: FieldType, value: unknown): string =>
-  writeField({ number, value: formOf(is).write(value) })
+  writeField({ number, value: codecOf(is).write(value) })
 
 function writeEntries(number: number, is: FieldType, values: Draft): string {
   const entry = (key: string) => writeOne(1, KEY, key) + writeOne(2, is, values[key])
@@ -160,30 +160,30 @@ const STRINGS: FieldType = { list: { scalar: 'string' } }
 const isStruct = (value: unknown): boolean => typeof value === 'object' && value !== null && !Array.isArray(value)
 
 /** A union of a schema and one other type. */
-function union(schemaNumber: number, otherNumber: number, other: FieldType): Form {
+function union(schemaNumber: number, otherNumber: number, other: FieldType): Codec {
   const plan: MessagePlan = [
     { number: schemaNumber, name: 'schema', field: { is: SCHEMA, number: schemaNumber } },
     { number: otherNumber, name: 'other', field: { is: other, number: otherNumber, presence: 'always' } },
   ]
-  const form = struct(() => plan)
+  const codec = struct(() => plan)
   return {
     read: (wire) => {
-      const read = form.read(wire)
+      const read = codec.read(wire)
       if ('problem' in read) return read
       const { schema, other: alternative } = read.value as Draft
       return { value: schema ?? alternative }
     },
-    write: (value) => form.write(isStruct(value) ? { schema: value } : { other: value }),
+    write: (value) => codec.write(isStruct(value) ? { schema: value } : { other: value }),
   }
 }
 
 /** The JSONSchemaProps unions of CustomResourceDefinitions, by Go type. */
-const UNIONS: Readonly<Record<string, Form>> = {
+const UNIONS: Readonly<Record<string, Codec>> = {
   'v1.JSONSchemaPropsOrArray': union(1, 2, { list: SCHEMA }),
   'v1.JSONSchemaPropsOrBool': union(2, 1, { scalar: 'boolean' }),
   'v1.JSONSchemaPropsOrStringArray': union(1, 2, STRINGS),
 }
 
-export const readTyped = (type: TypeName, bytes: string): Read => readStruct(messagePlan(type), bytes)
+export const readTyped = (type: TypeName, bytes: string): DecodeResult => readStruct(messagePlan(type), bytes)
 
 export const writeTyped = (type: TypeName, object: Draft): string => writeStruct(messagePlan(type), object)

@@ -48,25 +48,27 @@ function planOf(
   return parts.sort((one, other) => one.number - other.number)
 }
 
-const HEAD = ['apiVersion', 'kind']
+const TYPE_META_FIELDS = ['apiVersion', 'kind']
 
 /** A top-level object keeps kind and apiVersion in the envelope, so their field numbers are reused in the message. */
-const isHeaded = (fields: ObjectType['fields']): boolean =>
-  Object.entries(fields).some(([name, { number }]) => number === fields.kind?.number && !HEAD.includes(name))
+const hasTypeMeta = (fields: ObjectType['fields']): boolean =>
+  Object.entries(fields).some(
+    ([name, { number }]) => number === fields.kind?.number && !TYPE_META_FIELDS.includes(name),
+  )
 
 function fieldsInMessage({ fields }: ObjectType): readonly (readonly [name: string, field: Field])[] {
-  const isHead = isHeaded(fields) ? (name: string) => HEAD.includes(name) : () => false
+  const isHead = hasTypeMeta(fields) ? (name: string) => TYPE_META_FIELDS.includes(name) : () => false
   return Object.entries(fields).filter(([name, { number }]) => number > 0 && !isHead(name))
 }
 
-const known = new Map<TypeName, MessagePlan>()
+const planCache = new Map<TypeName, MessagePlan>()
 
 export function messagePlan(name: TypeName): MessagePlan {
-  const found = known.get(name)
+  const found = planCache.get(name)
   if (found) return found
   const type = typeOf(name)
   const fields = fieldsInMessage(type).map(([field, rest]) => [rest.embedded?.split('.') ?? [], field, rest] as const)
   const plan = planOf(type.goName, fields)
-  known.set(name, plan)
+  planCache.set(name, plan)
   return plan
 }

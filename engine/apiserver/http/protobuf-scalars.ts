@@ -11,44 +11,45 @@ import { parseUnix, unixTimestamp } from '../../std/time.ts'
 import { byteList, bytesOfText, readMessage, textOfBytes, type WireValue, writeField } from './protobuf-wire.ts'
 
 /** A JSON value or a decoding error. `value` is undefined for a zero time. */
-export type Read = { readonly value: unknown } | { readonly problem: string }
+export type DecodeResult = { readonly value: unknown } | { readonly problem: string }
 
-export interface ScalarForm {
-  readonly read: (wire: WireValue) => Read
+export interface ScalarCodec {
+  readonly read: (wire: WireValue) => DecodeResult
   readonly write: (value: unknown) => WireValue
 }
 
-const illegal = (field: string, wire: WireValue): Read => ({
+const wrongWireType = (field: string, wire: WireValue): DecodeResult => ({
   problem: `proto: wrong wireType = ${'varint' in wire ? 0 : 'bytes' in wire ? 2 : 1} for field ${field}`,
 })
 
-const LARGEST = 2n ** 63n - 1n
+const MAX_INT64 = 2n ** 63n - 1n
 
 /** MaxInt64 rounds up as a double, so clamp it. */
-const inRange = (value: bigint): bigint => (value > LARGEST ? LARGEST : value)
+const inRange = (value: bigint): bigint => (value > MAX_INT64 ? MAX_INT64 : value)
 
-const integer: ScalarForm = {
-  read: (wire) => ('varint' in wire ? { value: Number(BigInt.asIntN(64, wire.varint)) } : illegal('Integer', wire)),
+const integer: ScalarCodec = {
+  read: (wire) =>
+    'varint' in wire ? { value: Number(BigInt.asIntN(64, wire.varint)) } : wrongWireType('Integer', wire),
   write: (value) => ({ varint: inRange(BigInt(Math.trunc(Number(value)))) }),
 }
 
-const text: ScalarForm = {
+const text: ScalarCodec = {
   read: (wire) => {
-    if (!('bytes' in wire)) return illegal('String', wire)
+    if (!('bytes' in wire)) return wrongWireType('String', wire)
     const value = textOfBytes(wire.bytes)
     return value === undefined ? { problem: 'string field contains invalid UTF-8' } : { value }
   },
   write: (value) => ({ bytes: bytesOfText(String(value)) }),
 }
 
-const boolean: ScalarForm = {
-  read: (wire) => ('varint' in wire ? { value: wire.varint !== 0n } : illegal('Bool', wire)),
+const boolean: ScalarCodec = {
+  read: (wire) => ('varint' in wire ? { value: wire.varint !== 0n } : wrongWireType('Bool', wire)),
   write: (value) => ({ varint: value === true ? 1n : 0n }),
 }
 
-const double: ScalarForm = {
+const double: ScalarCodec = {
   read: (wire) => {
-    if (!('fixed' in wire) || wire.fixed.length !== 8) return illegal('Double', wire)
+    if (!('fixed' in wire) || wire.fixed.length !== 8) return wrongWireType('Double', wire)
     return { value: new DataView(new Uint8Array(byteList(wire.fixed)).buffer).getFloat64(0, true) }
   },
   write: (value) => {
@@ -58,8 +59,8 @@ const double: ScalarForm = {
   },
 }
 
-const bytes: ScalarForm = {
-  read: (wire) => ('bytes' in wire ? { value: encodeBase64(byteList(wire.bytes)) } : illegal('Bytes', wire)),
+const bytes: ScalarCodec = {
+  read: (wire) => ('bytes' in wire ? { value: encodeBase64(byteList(wire.bytes)) } : wrongWireType('Bytes', wire)),
   write: (value) => ({
     bytes: decodeBase64(String(value))
       .map((byte) => String.fromCharCode(byte))
@@ -86,15 +87,15 @@ const message = (...fields: readonly (readonly [number: number, value: WireValue
   bytes: fields.map(([number, value]) => writeField({ number, value })).join(''),
 })
 
-const reading =
-  (read: (fields: ReadonlyMap<number, WireValue>) => Read) =>
-  (wire: WireValue): Read => {
+const messageReader =
+  (read: (fields: ReadonlyMap<number, WireValue>) => DecodeResult) =>
+  (wire: WireValue): DecodeResult => {
     const fields = numbersOf(wire)
     return 'problem' in fields ? fields : read(fields)
   }
 
-const quantity: ScalarForm = {
-  read: reading((fields) => {
+const quantity: ScalarCodec = {
+  read: messageReader((fields) => {
     const read = text.read(fields.get(1) ?? NOTHING)
     return 'value' in read && read.value === '' ? { value: '0' } : read
   }),
@@ -104,8 +105,8 @@ const quantity: ScalarForm = {
 const NANOS_PER_MICRO = 1000
 
 /** Time or MicroTime. Zero seconds and nanoseconds mean unset. */
-const time = (hasMicros: boolean): ScalarForm => ({
-  read: reading((fields) => {
+const time = (hasMicros: boolean): ScalarCodec => ({
+  read: messageReader((fields) => {
     const [seconds, nanos] = [numberAt(fields, 1), numberAt(fields, 2)]
     if (seconds === 0 && nanos === 0) return { value: undefined }
     const whole = unixTimestamp(seconds * 1000)
@@ -122,8 +123,8 @@ const time = (hasMicros: boolean): ScalarForm => ({
 
 const TEXT_KIND = 1
 
-const intOrString: ScalarForm = {
-  read: reading((fields) =>
+const intOrString: ScalarCodec = {
+  read: messageReader((fields) =>
     numberAt(fields, 1) === TEXT_KIND ? text.read(fields.get(3) ?? NOTHING) : { value: numberAt(fields, 2) },
   ),
   write: (value) =>
@@ -133,8 +134,8 @@ const intOrString: ScalarForm = {
 }
 
 /** RawExtension: JSON inside a message. */
-export const json: ScalarForm = {
-  read: reading((fields) => {
+export const json: ScalarCodec = {
+  read: messageReader((fields) => {
     const read = text.read(fields.get(1) ?? NOTHING)
     if ('problem' in read || read.value === '') return 'problem' in read ? read : { value: undefined }
     const parsed = parseJson(read.value as string)
@@ -143,7 +144,7 @@ export const json: ScalarForm = {
   write: (value) => message([1, text.write(JSON.stringify(value))]),
 }
 
-export const SCALAR_FORMS: Readonly<Record<Scalar, ScalarForm>> = {
+export const SCALAR_CODECS: Readonly<Record<Scalar, ScalarCodec>> = {
   string: text,
   boolean,
   int32: integer,

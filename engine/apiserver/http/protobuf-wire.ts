@@ -34,13 +34,13 @@ function fail(reader: Reader, problem: string): undefined {
   return undefined
 }
 
-const MOST_VARINT_BYTES = 10
+const MAX_VARINT_BYTES = 10
 
 /** The first seven bytes fit in a number, which avoids BigInt arithmetic. */
 function readVarint(reader: Reader): bigint {
   let value = 0n
   let small = 0
-  for (let index = 0; index < MOST_VARINT_BYTES; index++) {
+  for (let index = 0; index < MAX_VARINT_BYTES; index++) {
     const byte = reader.bytes.charCodeAt(reader.at++)
     if (Number.isNaN(byte)) return fail(reader, 'unexpected EOF') ?? 0n
     if (index < 7) small += (byte & 127) * 2 ** (7 * index)
@@ -81,7 +81,7 @@ export function readMessage(bytes: string): WireMessage {
 
 export const bytesOfText = (text: string): string => String.fromCharCode(...utf8Bytes(text))
 
-export const byteList = (bytes: string): readonly number[] => Array.from(bytes, (letter) => letter.charCodeAt(0))
+export const byteList = (bytes: string): readonly number[] => Array.from(bytes, (char) => char.charCodeAt(0))
 
 const ASCII = /^[\0-\x7f]*$/
 

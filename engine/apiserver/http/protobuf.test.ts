@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { drawing } from '../../std/draw.ts'
+import { drawForSeed } from '../../std/draw.ts'
 import { newApiServer } from '../server.ts'
 import { MAGIC, readProtobuf, typeOfKind, writeProtobuf, writeWatchFrame } from './protobuf.ts'
 import { writeField } from './protobuf-wire.ts'
@@ -81,18 +81,20 @@ test('the server accepts and returns protobuf', () => {
     accept: 'application/vnd.kubernetes.protobuf',
   }
   const namespace = writeProtobuf({ apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'team' } })!
-  const door = { tokens: () => undefined, user: { name: 'admin', groups: ['system:masters'] } }
-  const at = { now: 0, draw: drawing(1) }
-  const [server, made] = serveHttp(
+  const connection = { tokens: () => undefined, user: { name: 'admin', groups: ['system:masters'] } }
+  const at = { now: 0, draw: drawForSeed(1) }
+  const [server, created] = serveHttp(
     newApiServer(),
     { method: 'POST', path: '/api/v1/namespaces', headers, body: namespace },
-    door,
+    connection,
     at,
   )
-  expect(made.code).toBe(201)
-  expect(made.headers['Content-Type']).toBe('application/vnd.kubernetes.protobuf')
-  expect(readProtobuf(made.body as string)).toMatchObject({ value: { kind: 'Namespace', metadata: { name: 'team' } } })
-  const [, list] = serveHttp(server, { method: 'GET', path: '/api/v1/namespaces', headers, body: '' }, door, at)
+  expect(created.code).toBe(201)
+  expect(created.headers['Content-Type']).toBe('application/vnd.kubernetes.protobuf')
+  expect(readProtobuf(created.body as string)).toMatchObject({
+    value: { kind: 'Namespace', metadata: { name: 'team' } },
+  })
+  const [, list] = serveHttp(server, { method: 'GET', path: '/api/v1/namespaces', headers, body: '' }, connection, at)
   expect(String(list.body)).toContain('NamespaceList')
   const [, table] = serveHttp(
     server,
@@ -102,7 +104,7 @@ test('the server accepts and returns protobuf', () => {
       headers: { accept: 'application/json;as=Table;v=v1;g=meta.k8s.io' },
       body: '',
     },
-    door,
+    connection,
     at,
   )
   expect(table.body).toMatchObject({ kind: 'Table' })

@@ -29,7 +29,7 @@ export function typeOfKind(apiVersion: string, kind: string): TypeName | undefin
   return [own, `meta.v1.${kind}`].find(hasType)
 }
 
-const piece = (message: WireMessage, number: number): string => {
+const bytesField = (message: WireMessage, number: number): string => {
   const found = 'fields' in message ? message.fields.findLast((field) => field.number === number)?.value : undefined
   return found && 'bytes' in found ? found.bytes : ''
 }
@@ -39,11 +39,11 @@ export function readProtobuf(bytes: string): ReadProtobuf {
   if (!bytes.startsWith(MAGIC)) return { problem: NO_MAGIC }
   const envelope = readMessage(bytes.slice(MAGIC.length))
   if ('problem' in envelope) return envelope
-  const head = readMessage(piece(envelope, 1))
-  const [apiVersion, kind] = [textOfBytes(piece(head, 1)) ?? '', textOfBytes(piece(head, 2)) ?? '']
+  const head = readMessage(bytesField(envelope, 1))
+  const [apiVersion, kind] = [textOfBytes(bytesField(head, 1)) ?? '', textOfBytes(bytesField(head, 2)) ?? '']
   const type = typeOfKind(apiVersion, kind)
   if (!type) return { problem: `no kind "${kind}" is registered for version "${apiVersion}"`, apiVersion, kind }
-  const read = readTyped(type, piece(envelope, 2))
+  const read = readTyped(type, bytesField(envelope, 2))
   return 'problem' in read ? { ...read, apiVersion, kind } : { value: { apiVersion, kind, ...(read.value as Draft) } }
 }
 

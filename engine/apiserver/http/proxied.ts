@@ -16,21 +16,21 @@ function splitName(text: string): readonly [scheme: string, name: string, port: 
   return parts.length <= 3 && name !== '' && ['', 'http', 'https'].includes(scheme) ? [scheme, name, port] : undefined
 }
 
-const BEHIND = /^[^?]*?\/(?:pods|services|nodes)\/[^/?]+\/proxy(.*)$/s
+const PROXY_PATH = /^[^?]*?\/(?:pods|services|nodes)\/[^/?]+\/proxy(.*)$/s
 
 /** Headers that are not forwarded. */
-const OWN_HEADERS = ['authorization', 'accept-encoding', 'connection', 'content-length']
+const STRIPPED_HEADERS = ['authorization', 'accept-encoding', 'connection', 'content-length']
 
-const passedHeaders = ({ headers }: HttpRequest): ProxiedRequest['headers'] =>
+const forwardedHeaders = ({ headers }: HttpRequest): ProxiedRequest['headers'] =>
   Object.entries(headers)
-    .filter(([name]) => !OWN_HEADERS.includes(name))
-    .map(([name, value]) => [name.replace(/\b[a-z]/g, (letter) => letter.toUpperCase()), [value].flat().join(', ')])
+    .filter(([name]) => !STRIPPED_HEADERS.includes(name))
+    .map(([name, value]) => [name.replace(/\b[a-z]/g, (char) => char.toUpperCase()), [value].flat().join(', ')])
 
-export type Proxied =
+export type ProxyFields =
   | { readonly name: string; readonly body: Record<string, unknown> }
   | { readonly unreadable: Status }
 
-export function proxiedPart(http: HttpRequest, { name = '', served }: Route): Proxied {
+export function parseProxyRequest(http: HttpRequest, { name = '', served }: Route): ProxyFields {
   const parts = splitName(name)
   if (!parts) return { unreadable: badRequest(`invalid ${served.kind.toLowerCase()} request "${name}"`) }
   const [scheme, bare, port] = parts
@@ -38,10 +38,10 @@ export function proxiedPart(http: HttpRequest, { name = '', served }: Route): Pr
   const request: ProxiedRequest = {
     scheme,
     port,
-    path: BEHIND.exec(asked)?.[1] ?? '',
+    path: PROXY_PATH.exec(asked)?.[1] ?? '',
     asked,
     method,
-    headers: passedHeaders(http),
+    headers: forwardedHeaders(http),
     body,
   }
   return { name: bare, body: request as unknown as Record<string, unknown> }

@@ -5,13 +5,14 @@
  */
 import type { Duplicates } from '../../std/json.ts'
 
-export function repeatedFields(value: unknown, duplicates: Duplicates, path = ''): readonly string[] {
+export function duplicateFieldPaths(value: unknown, duplicates: Duplicates, path = ''): readonly string[] {
   if (typeof value !== 'object' || value === null) return []
-  if (Array.isArray(value)) return value.flatMap((item, index) => repeatedFields(item, duplicates, `${path}[${index}]`))
+  if (Array.isArray(value))
+    return value.flatMap((item, index) => duplicateFieldPaths(item, duplicates, `${path}[${index}]`))
   const at = (name: string): string => (path ? `${path}.${name}` : name)
-  const again = duplicates.get(value) ?? []
+  const repeats = duplicates.get(value) ?? []
   return Object.entries(value).flatMap(([name, inner], index) => [
-    ...repeatedFields(inner, duplicates, at(name)),
-    ...again.filter(({ position }) => position === index + 1).map((duplicate) => at(duplicate.name)),
+    ...duplicateFieldPaths(inner, duplicates, at(name)),
+    ...repeats.filter(({ position }) => position === index + 1).map((duplicate) => at(duplicate.name)),
   ])
 }

@@ -3,7 +3,7 @@
  *
  * Upstream: apiserver/pkg/endpoints/handlers/watch.go
  */
-import { emptyValueOf } from '../../api/empty-value.ts'
+import { zeroValueOf } from '../../api/empty-value.ts'
 import type { Draft, KubeObject } from '../../api/object.ts'
 import type { TypeName } from '../../api/schema.ts'
 import { isStatus } from '../../api/status.ts'
@@ -12,28 +12,28 @@ import type { Store } from '../../etcd/store.ts'
 import type { Millis } from '../../std/time.ts'
 import { apiVersionOf, servedIn } from '../resources.ts'
 import { nextEvents, resourceOfWatch, type Watch, type WatchEvent } from '../watch.ts'
-import type { Form } from './accept.ts'
+import type { ResponseFormat } from './accept.ts'
 import type { HttpResponse } from './message.ts'
-import { type Canvas, represent } from './represent.ts'
+import { type TableContext, transformResponse } from './represent.ts'
 
-export interface ShownEvent {
+export interface TransformedEvent {
   readonly type: string
   readonly object: unknown
 }
 
 /** `watch` is the state before these events. Only the first Table carries column definitions. */
-export function representEvents(
+export function transformWatchEvents(
   events: readonly WatchEvent[],
   watch: Watch,
-  form: Form,
+  format: ResponseFormat,
   now: Millis,
   include: IncludeObject = 'Metadata',
-): readonly ShownEvent[] {
+): readonly TransformedEvent[] {
   return events.map((event, index) => {
-    const shown = representEvent(event, watch, form, now, include)
-    const isKnown = index > 0 || watch.hasTold
-    if (form.transform !== 'Table' || !isKnown || isStatus(event.object)) return shown
-    return { ...shown, object: { ...(shown.object as Draft), columnDefinitions: null } }
+    const transformed = transformWatchEvent(event, watch, format, now, include)
+    const hasSentColumns = index > 0 || watch.hasTold
+    if (format.transform !== 'Table' || !hasSentColumns || isStatus(event.object)) return transformed
+    return { ...transformed, object: { ...(transformed.object as Draft), columnDefinitions: null } }
   })
 }
 
@@ -47,42 +47,45 @@ const blankOf = (value: unknown): unknown => {
 type Row = { readonly cells: readonly unknown[]; readonly object: unknown }
 
 /** A bookmark has only a resourceVersion but still gets a row, which always includes its metadata. */
-function bookmarkTable(object: KubeObject, type: TypeName, form: Form, canvas: Canvas): Draft {
+function bookmarkTable(object: KubeObject, type: TypeName, format: ResponseFormat, tableContext: TableContext): Draft {
   const { metadata } = object
   const blank = {
-    ...(blankOf(emptyValueOf(type)) as Draft),
+    ...(blankOf(zeroValueOf(type)) as Draft),
     ...object,
     metadata: { ...metadata, name: '' },
   } as KubeObject
-  const table = represent(blank, form, canvas) as Draft & { readonly rows: readonly Row[] }
-  const told = { kind: 'PartialObjectMetadata', apiVersion: table.apiVersion, metadata }
-  const rows = table.rows.map(({ cells }) => ({ cells, object: canvas.include === 'Object' ? object : told }))
+  const table = transformResponse(blank, format, tableContext) as Draft & { readonly rows: readonly Row[] }
+  const partialMetadata = { kind: 'PartialObjectMetadata', apiVersion: table.apiVersion, metadata }
+  const rows = table.rows.map(({ cells }) => ({
+    cells,
+    object: tableContext.include === 'Object' ? object : partialMetadata,
+  }))
   return { ...table, rows }
 }
 
 /** The pending events of a watch, for clients that poll. */
-export function newsOf(
-  { watch, form, include }: NonNullable<HttpResponse['watch']>,
+export function pollWatch(
+  { watch, form: format, include }: NonNullable<HttpResponse['watch']>,
   store: Store,
   now: Millis,
-): readonly ShownEvent[] {
+): readonly TransformedEvent[] {
   const [, events] = nextEvents(watch, store, now)
-  return representEvents(events, watch, form, now, include)
+  return transformWatchEvents(events, watch, format, now, include)
 }
 
-function representEvent(
+function transformWatchEvent(
   { type, object }: WatchEvent,
   watch: Watch,
-  form: Form,
+  format: ResponseFormat,
   now: Millis,
   include: IncludeObject,
-): ShownEvent {
+): TransformedEvent {
   const resource = resourceOfWatch(watch)
   if (isStatus(object)) return { type, object }
   const served = servedIn(resource, watch.version)!
   const versioned = object.apiVersion ? object : { ...object, apiVersion: apiVersionOf(served) }
-  const canvas = { resource, now, include }
-  return type === 'BOOKMARK' && form.transform === 'Table'
-    ? { type, object: bookmarkTable(versioned, served.type, form, canvas) }
-    : { type, object: represent(versioned, form, canvas) }
+  const tableContext = { resource, now, include }
+  return type === 'BOOKMARK' && format.transform === 'Table'
+    ? { type, object: bookmarkTable(versioned, served.type, format, tableContext) }
+    : { type, object: transformResponse(versioned, format, tableContext) }
 }

@@ -11,20 +11,20 @@ import { cellsOf, columnsOf, type IncludeObject } from '../../api/table.ts'
 import { EPOCH, type Millis } from '../../std/time.ts'
 import type { ObjectList } from '../request.ts'
 import type { Resource } from '../resources.ts'
-import type { Form } from './accept.ts'
+import type { ResponseFormat } from './accept.ts'
 import { SCALE } from './scale-columns.ts'
 
-export interface Canvas {
+export interface TableContext {
   readonly resource: Resource
   readonly now: Millis
   readonly include: IncludeObject
 }
 
-export type Answer = KubeObject | ObjectList | Status | Draft
+export type ResponseBody = KubeObject | ObjectList | Status | Draft
 
-const isList = (body: Answer): body is ObjectList => 'items' in body && Array.isArray(body.items)
+const isList = (body: ResponseBody): body is ObjectList => 'items' in body && Array.isArray(body.items)
 
-const metaVersion = ({ version }: Form): string => `meta.k8s.io/${version ?? 'v1'}`
+const metaVersion = ({ version }: ResponseFormat): string => `meta.k8s.io/${version ?? 'v1'}`
 
 const metadataOnly = ({ metadata }: KubeObject, apiVersion: string): Draft => ({
   kind: 'PartialObjectMetadata',
@@ -32,8 +32,8 @@ const metadataOnly = ({ metadata }: KubeObject, apiVersion: string): Draft => ({
   metadata,
 })
 
-function partial(body: Answer, form: Form): Draft {
-  const apiVersion = metaVersion(form)
+function asPartialMetadata(body: ResponseBody, format: ResponseFormat): Draft {
+  const apiVersion = metaVersion(format)
   if (!isList(body)) return metadataOnly(body as KubeObject, apiVersion)
   const items = body.items.map((item) => metadataOnly(item, apiVersion))
   // Go serialises a nil slice as null.
@@ -45,8 +45,8 @@ function rowObject(object: KubeObject, include: IncludeObject, apiVersion: strin
   return { object: include === 'Object' ? object : metadataOnly(object, apiVersion) }
 }
 
-function table(body: Answer, form: Form, { resource, now, include }: Canvas): Draft {
-  const apiVersion = metaVersion(form)
+function asTable(body: ResponseBody, format: ResponseFormat, { resource, now, include }: TableContext): Draft {
+  const apiVersion = metaVersion(format)
   const objects = (isList(body) ? body.items : [body]) as readonly (KubeObject & Draft)[]
   const metadata = isList(body) ? body.metadata : { resourceVersion: (body as KubeObject).metadata.resourceVersion }
   const strategy = strategyOf(resource, objects)
@@ -66,7 +66,7 @@ function table(body: Answer, form: Form, { resource, now, include }: Canvas): Dr
 }
 
 /** A Scale has its own columns for every resource. */
-const strategyOf = (resource: Canvas['resource'], [first]: readonly KubeObject[]): AnyStrategy =>
+const strategyOf = (resource: TableContext['resource'], [first]: readonly KubeObject[]): AnyStrategy =>
   first?.kind === 'Scale' ? SCALE : resource.strategy
 
 const withoutKind = ({ kind: _kind, apiVersion: _version, ...rest }: KubeObject): Draft => rest
@@ -77,16 +77,21 @@ const untyped = (list: ObjectList): Draft => ({ ...list, metadata: { continue: '
 /** Built-in types follow Go's struct order, with kind first. */
 const typed = ({ kind, apiVersion, ...rest }: Draft): Draft => ({ kind, apiVersion, ...rest })
 
-function plain(body: Answer, { stored }: Resource): Draft {
+function asPlainObject(body: ResponseBody, { stored }: Resource): Draft {
   if (stored.custom) return isList(body) ? untyped(body) : (body as Draft)
   return typed(isList(body) ? { ...body, items: body.items.map(withoutKind) } : (body as Draft))
 }
 
 /** The internal Go type, such as `*core.ConfigMapList`. */
-const goTypeOf = ({ stored }: Resource, body: Answer): string => `*${internalName(stored)}${isList(body) ? 'List' : ''}`
+const goTypeOf = ({ stored }: Resource, body: ResponseBody): string =>
+  `*${internalName(stored)}${isList(body) ? 'List' : ''}`
 
 /** Rejects PartialObjectMetadata for a list and PartialObjectMetadataList for a single object. */
-export function wrongForm(body: Answer, { transform }: Form, resource: Resource): Status | undefined {
+export function validateTransform(
+  body: ResponseBody,
+  { transform }: ResponseFormat,
+  resource: Resource,
+): Status | undefined {
   if (isStatus(body) || !transform || transform === 'Table') return undefined
   const wantsList = transform === 'PartialObjectMetadataList'
   if (wantsList === isList(body)) return undefined
@@ -95,8 +100,8 @@ export function wrongForm(body: Answer, { transform }: Form, resource: Resource)
 }
 
 /** A Status is never transformed. */
-export function represent(body: Answer, form: Form, canvas: Canvas): Draft {
+export function transformResponse(body: ResponseBody, format: ResponseFormat, tableContext: TableContext): Draft {
   if (isStatus(body)) return body as unknown as Draft
-  if (form.transform === 'Table') return table(body, form, canvas)
-  return form.transform ? partial(body, form) : plain(body, canvas.resource)
+  if (format.transform === 'Table') return asTable(body, format, tableContext)
+  return format.transform ? asPartialMetadata(body, format) : asPlainObject(body, tableContext.resource)
 }

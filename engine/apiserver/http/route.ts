@@ -11,7 +11,7 @@ import type { Verb } from '../request.ts'
 import { type Resource, resourceIn, servedIn } from '../resources.ts'
 
 /** A parsed path. The resource may not exist. */
-export interface Place {
+export interface RequestInfo {
   readonly group: string
   readonly version: string
   readonly namespace?: string
@@ -24,7 +24,7 @@ export interface Place {
   readonly watches: boolean
 }
 
-export interface Route extends Place {
+export interface Route extends RequestInfo {
   readonly resource: Resource
   readonly served: ServedKind
   readonly subresourceKind?: Subresource
@@ -40,12 +40,13 @@ const prefixOf = (path: string): readonly [group: string, rest: readonly string[
 const trimmed = (parts: readonly string[]): readonly string[] => (parts.at(-1) === '' ? parts.slice(0, -1) : parts)
 
 /** Subresources of a Namespace, whose paths look like those of namespaced resources. */
-const NAMESPACE_DOORS = ['status', 'finalize']
+const NAMESPACE_SUBRESOURCES = ['status', 'finalize']
 
-function placeIn(group: string, version: string, parts: readonly string[], watches: boolean): Place {
+function parseResourcePath(group: string, version: string, parts: readonly string[], watches: boolean): RequestInfo {
   const base = { group, version, rest: [], watches }
   const [first = '', namespace = '', plural, name, subresource, ...rest] = parts
-  if (first !== 'namespaces' || plural === undefined || NAMESPACE_DOORS.includes(plural)) return outside(base, parts)
+  if (first !== 'namespaces' || plural === undefined || NAMESPACE_SUBRESOURCES.includes(plural))
+    return parseClusterScopedPath(base, parts)
   return {
     ...base,
     namespace,
@@ -56,7 +57,10 @@ function placeIn(group: string, version: string, parts: readonly string[], watch
   }
 }
 
-function outside(base: Omit<Place, 'plural'>, [plural = '', name, subresource, ...rest]: readonly string[]): Place {
+function parseClusterScopedPath(
+  base: Omit<RequestInfo, 'plural'>,
+  [plural = '', name, subresource, ...rest]: readonly string[],
+): RequestInfo {
   const own = plural === 'namespaces' && name !== undefined ? { namespace: name } : {}
   return {
     ...base,
@@ -69,14 +73,14 @@ function outside(base: Omit<Place, 'plural'>, [plural = '', name, subresource, .
 }
 
 /** Undefined for paths that are not about resources. */
-export function placeOf(path: string): Place | undefined {
+export function parseRequestInfo(path: string): RequestInfo | undefined {
   const prefix = prefixOf(path)
   if (!prefix) return undefined
   const [group, parts] = prefix
   const [version, ...rest] = trimmed(parts)
   if (version === undefined || rest.length === 0) return undefined
   const watches = rest[0] === 'watch' && rest.length > 1
-  return placeIn(group, version, watches ? rest.slice(1) : rest, watches)
+  return parseResourcePath(group, version, watches ? rest.slice(1) : rest, watches)
 }
 
 /** Whether the path ends right after `watch` or `proxy`. Upstream fails to build RequestInfo for it. */
@@ -87,43 +91,44 @@ export const isTruncated = (path: string): boolean => {
 }
 
 /** Whether the API group is built in. */
-export const hasGroup = (group: string): boolean => allServed().some((one) => one.group === group)
+export const isBuiltInGroup = (group: string): boolean => allServed().some((one) => one.group === group)
 
 /** Subresources that accept a trailing path. */
 const OPEN_ENDED = ['proxy']
 
 /** Undefined if the resource or subresource is not served. */
-export function routeOf(place: Place, store: Store): Route | undefined {
-  const name = place.group ? `${place.plural}.${place.group}` : place.plural
-  const resource = resourceIn(store, name, place.version)
-  const served = resource && servedIn(resource, place.version)
+export function routeOf(info: RequestInfo, store: Store): Route | undefined {
+  const name = info.group ? `${info.plural}.${info.group}` : info.plural
+  const resource = resourceIn(store, name, info.version)
+  const served = resource && servedIn(resource, info.version)
   if (!served || !resource) return undefined
-  const isNamespaceItself = resource.name === 'namespaces' && place.namespace === place.name
-  if (!resource.namespaced && place.namespace !== undefined && !isNamespaceItself) return undefined
-  if (resource.namespaced && place.namespace === undefined && place.name !== undefined) return undefined
-  if (place.subresource === undefined) return { ...place, resource, served }
-  const subresourceKind = served.subresources?.find(({ name }) => name === place.subresource)
-  if (!subresourceKind || (place.rest.length > 0 && !OPEN_ENDED.includes(place.subresource))) return undefined
-  return { ...place, resource, served, subresourceKind }
+  const isNamespaceItself = resource.name === 'namespaces' && info.namespace === info.name
+  if (!resource.namespaced && info.namespace !== undefined && !isNamespaceItself) return undefined
+  if (resource.namespaced && info.namespace === undefined && info.name !== undefined) return undefined
+  if (info.subresource === undefined) return { ...info, resource, served }
+  const subresourceKind = served.subresources?.find(({ name }) => name === info.subresource)
+  if (!subresourceKind || (info.rest.length > 0 && !OPEN_ENDED.includes(info.subresource))) return undefined
+  return { ...info, resource, served, subresourceKind }
 }
 
 /** The request's namespace. Undefined for a Namespace itself. */
 export const namespaceOfRoute = ({ resource, namespace }: Route): string | undefined =>
   resource.namespaced && namespace ? namespace : undefined
 
-const COLLECTION: Readonly<Record<string, Verb>> = { GET: 'list', POST: 'create', DELETE: 'deletecollection' }
-const ITEM: Readonly<Record<string, Verb>> = { GET: 'get', PUT: 'update', PATCH: 'patch', DELETE: 'delete' }
-const DOOR: Readonly<Record<string, Verb>> = { ...ITEM, POST: 'create' }
+const COLLECTION_VERBS: Readonly<Record<string, Verb>> = { GET: 'list', POST: 'create', DELETE: 'deletecollection' }
+const ITEM_VERBS: Readonly<Record<string, Verb>> = { GET: 'get', PUT: 'update', PATCH: 'patch', DELETE: 'delete' }
+const SUBRESOURCE_VERBS: Readonly<Record<string, Verb>> = { ...ITEM_VERBS, POST: 'create' }
 
 /** The verb for an HTTP method, or undefined if the method is not allowed. */
 export function verbOf(method: string, route: Route, watch: boolean): Verb | undefined {
   // The proxy subresource also forwards HEAD and OPTIONS.
   if (route.subresource === 'proxy' && ['HEAD', 'OPTIONS'].includes(method)) return 'get'
-  const verbs = route.subresource !== undefined ? DOOR : route.name === undefined ? COLLECTION : ITEM
+  const verbs =
+    route.subresource !== undefined ? SUBRESOURCE_VERBS : route.name === undefined ? COLLECTION_VERBS : ITEM_VERBS
   const verb = verbs[method]
   if (!verb) return undefined
-  const everywhere = route.resource.namespaced && route.namespace === undefined
-  if (everywhere && verb !== 'list') return undefined
+  const isAllNamespaces = route.resource.namespaced && route.namespace === undefined
+  if (isAllNamespaces && verb !== 'list') return undefined
   const allowed = (route.subresourceKind ?? route.served).verbs
   if (!allowed.includes(verb)) return undefined
   return (verb === 'list' || verb === 'get') && (route.watches || (watch && verb === 'list')) ? 'watch' : verb

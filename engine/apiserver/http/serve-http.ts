@@ -13,33 +13,42 @@ import type { IncludeObject } from '../../api/table.ts'
 import type { APIService } from '../../api/types.generated.ts'
 import { randomUid } from '../../std/draw.ts'
 import { formatYaml } from '../../std/yaml.ts'
-import { converting } from '../admission/policies/conversion.ts'
-import { lookingAtPolicy } from '../bootstrap/look.ts'
+import { withConversionWebhook } from '../admission/policies/conversion.ts'
+import { ensureRbacBootstrapped } from '../bootstrap/look.ts'
 import { handle } from '../handle.ts'
 import { isAllowed } from '../permission.ts'
 import type { Attributes } from '../rbac.ts'
 import { badRequest, methodNotAllowed, noSuchResource, notFound } from '../refusals.ts'
 import type { Request, Response, User } from '../request.ts'
-import type { ApiServer, AtServer, BehindAnswer } from '../server.ts'
-import { refusal } from '../stages/judge.ts'
-import { mindful } from '../told.ts'
-import { type Form, JSON_FORM, negotiate, notAcceptable, STREAMS } from './accept.ts'
+import type { AggregatedResponse, ApiServer, ServerContext } from '../server.ts'
+import { authorizationError } from '../stages/judge.ts'
+import { applyAuditAndEncryption } from '../told.ts'
+import { JSON_FORMAT, negotiate, notAcceptable, type ResponseFormat, WATCH_MEDIA_TYPES } from './accept.ts'
 import { authenticate } from './authenticate.ts'
-import { apiBehind } from './behind.ts'
+import { remoteApiServiceFor } from './behind.ts'
 import { JSON_TYPE, PROTOBUF_TYPE, YAML_TYPE } from './body.ts'
-import { endpoint, type PlainAnswer, pageNotFound } from './endpoints.ts'
+import { type PlainResponse, pageNotFound, serveNonResource } from './endpoints.ts'
 import { requestFrom } from './http-request.ts'
-import { impersonated } from './impersonate.ts'
+import { applyImpersonation } from './impersonate.ts'
 import { type HttpRequest, type HttpResponse, header } from './message.ts'
 import { writeProtobuf } from './protobuf.ts'
-import { represent, wrongForm } from './represent.ts'
-import { hasGroup, isTruncated, namespaceOfRoute, type Place, placeOf, type Route, routeOf, verbOf } from './route.ts'
-import { first, parseUrl, type Query, type Url } from './url.ts'
+import { transformResponse, validateTransform } from './represent.ts'
+import {
+  isBuiltInGroup,
+  isTruncated,
+  namespaceOfRoute,
+  parseRequestInfo,
+  type RequestInfo,
+  type Route,
+  routeOf,
+  verbOf,
+} from './route.ts'
+import { firstValue, parseUrl, type Query, type Url } from './url.ts'
 
 /** Resolves a static bearer token to a user. */
 export type Tokens = (token: string) => User | undefined
 
-export interface Door {
+export interface Connection {
   /** The user whom the connection itself identifies. */
   readonly user?: User
   /** The client certificate, in PEM. */
@@ -51,7 +60,7 @@ type Served = readonly [ApiServer, HttpResponse]
 
 const NO_CACHE = { 'Cache-Control': 'no-cache, private' }
 
-const plainResponse = ({ code, body, contentType = 'application/json', headers }: PlainAnswer): HttpResponse => ({
+const plainResponse = ({ code, body, contentType = 'application/json', headers }: PlainResponse): HttpResponse => ({
   code,
   headers: { ...NO_CACHE, 'Content-Type': contentType, ...headers },
   body,
@@ -71,9 +80,14 @@ function textIn(mediaType: string, body: Draft): string | undefined {
   return mediaType === PROTOBUF_TYPE ? writeProtobuf(body) : undefined
 }
 
-function written(code: number, body: Draft, form: Form, warnings: readonly string[] = []): HttpResponse {
-  const text = textIn(form.mediaType, body)
-  const type = text === undefined ? JSON_TYPE : form.mediaType
+function encodeResponse(
+  code: number,
+  body: Draft,
+  format: ResponseFormat,
+  warnings: readonly string[] = [],
+): HttpResponse {
+  const text = textIn(format.mediaType, body)
+  const type = text === undefined ? JSON_TYPE : format.mediaType
   return {
     code,
     headers: { ...NO_CACHE, 'Content-Type': type, ...warningHeader(warnings), ...retryAfter(body) },
@@ -81,8 +95,8 @@ function written(code: number, body: Draft, form: Form, warnings: readonly strin
   }
 }
 
-const refused = (status: Status, form: Form = JSON_FORM): HttpResponse =>
-  written(status.code ?? 500, status as unknown as Draft, form)
+const errorResponse = (status: Status, format: ResponseFormat = JSON_FORMAT): HttpResponse =>
+  encodeResponse(status.code ?? 500, status as unknown as Draft, format)
 
 /** Deprecation warnings by version and kind. */
 const DEPRECATED: Readonly<Record<string, string>> = {
@@ -96,17 +110,23 @@ const deprecation = ({ served, resource }: Route): readonly string[] => {
   return text ? [text] : []
 }
 
-const includeOf = (query: Query): IncludeObject => (first(query, 'includeObject') ?? 'Metadata') as IncludeObject
+const includeOf = (query: Query): IncludeObject => (firstValue(query, 'includeObject') ?? 'Metadata') as IncludeObject
 
-function responded(response: Response, route: Route, url: Url, form: Form, at: AtServer): HttpResponse {
+function toHttpResponse(
+  response: Response,
+  route: Route,
+  url: Url,
+  format: ResponseFormat,
+  at: ServerContext,
+): HttpResponse {
   const warnings = [...deprecation(route), ...(response.warnings ?? [])]
   const include = includeOf(url.query)
   if (typeof response.body === 'string') return rawText(response)
-  const wrong = response.watch ? undefined : wrongForm(response.body, form, route.resource)
-  if (wrong) return refused(wrong)
-  const canvas = { resource: route.resource, now: at.now, include }
-  const http = written(response.code, represent(response.body, form, canvas), form, warnings)
-  return response.watch ? { ...http, body: undefined, watch: { watch: response.watch, form, include } } : http
+  const transformError = response.watch ? undefined : validateTransform(response.body, format, route.resource)
+  if (transformError) return errorResponse(transformError)
+  const tableContext = { resource: route.resource, now: at.now, include }
+  const http = encodeResponse(response.code, transformResponse(response.body, format, tableContext), format, warnings)
+  return response.watch ? { ...http, body: undefined, watch: { watch: response.watch, form: format, include } } : http
 }
 
 /** Container logs and proxied responses are passed through unchanged. */
@@ -123,13 +143,21 @@ const badInclude = (value: string): Status =>
     `Unable to convert to Table as requested: includeObject: Invalid value: "${value}": must be 'Metadata', 'Object', 'None', or empty`,
   )
 
-function serveRoute(server: ApiServer, request: Request, route: Route, url: Url, form: Form, at: AtServer): Served {
-  const include = first(url.query, 'includeObject') ?? ''
-  if (form.transform === 'Table' && !INCLUDES.includes(include)) return [server, refused(badInclude(include), form)]
-  const plainly = () => mindful(server, handle(server, request, at), request, at)
+function serveRoute(
+  server: ApiServer,
+  request: Request,
+  route: Route,
+  url: Url,
+  format: ResponseFormat,
+  at: ServerContext,
+): Served {
+  const include = firstValue(url.query, 'includeObject') ?? ''
+  if (format.transform === 'Table' && !INCLUDES.includes(include))
+    return [server, errorResponse(badInclude(include), format)]
+  const handleRequest = () => applyAuditAndEncryption(server, handle(server, request, at), request, at)
   const isConverted = route.resource.stored.custom?.asksWebhook === true
-  const [next, response] = isConverted ? converting(server, request, at, plainly) : plainly()
-  return [next, responded(response, route, url, form, at)]
+  const [next, response] = isConverted ? withConversionWebhook(server, request, at, handleRequest) : handleRequest()
+  return [next, toHttpResponse(response, route, url, format, at)]
 }
 
 const VERBS: Readonly<Record<string, string>> = {
@@ -142,56 +170,70 @@ const VERBS: Readonly<Record<string, string>> = {
 }
 
 /** The authorization attributes of a request. */
-function askedAt(user: User, method: string, place: Place): Attributes {
-  const asksForAll = method === 'GET' && place.name === undefined
+function authorizationAttributesOf(user: User, method: string, info: RequestInfo): Attributes {
+  const isListRequest = method === 'GET' && info.name === undefined
   return {
     user,
-    verb: asksForAll ? 'list' : (VERBS[method] ?? ''),
-    group: place.group,
-    resource: place.plural,
-    subresource: place.subresource ?? '',
-    namespace: place.namespace ?? '',
-    name: place.name ?? '',
+    verb: isListRequest ? 'list' : (VERBS[method] ?? ''),
+    group: info.group,
+    resource: info.plural,
+    subresource: info.subresource ?? '',
+    namespace: info.namespace ?? '',
+    name: info.name ?? '',
   }
 }
 
 /** Returns `answer` only to authorized users, so that a 404 does not leak information. */
-function nowhere(server: ApiServer, user: User, method: string, place: Place, answer: HttpResponse): HttpResponse {
-  const asked = askedAt(user, method, place)
-  return isAllowed(server.store, asked) ? answer : refused(refusal(asked))
+function ifAuthorized(
+  server: ApiServer,
+  user: User,
+  method: string,
+  info: RequestInfo,
+  answer: HttpResponse,
+): HttpResponse {
+  const attributes = authorizationAttributesOf(user, method, info)
+  return isAllowed(server.store, attributes) ? answer : errorResponse(authorizationError(attributes))
 }
 
 const isStored = ({ served }: Route): boolean => served.verbs.some((verb) => verb !== 'create')
 
 /** For an unknown subresource, a custom resource reports the object as not found. */
-function noDoor({ store }: ApiServer, { subresource, ...place }: Place): HttpResponse {
-  const route = subresource === undefined ? undefined : routeOf({ ...place, rest: [] }, store)
-  return route ? refused(notFound(route.resource, place.name ?? '')) : plainResponse(pageNotFound())
+function unknownPathResponse({ store }: ApiServer, { subresource, ...info }: RequestInfo): HttpResponse {
+  const route = subresource === undefined ? undefined : routeOf({ ...info, rest: [] }, store)
+  return route ? errorResponse(notFound(route.resource, info.name ?? '')) : plainResponse(pageNotFound())
 }
 
-function serveResource(server: ApiServer, http: HttpRequest, url: Url, place: Place, user: User, at: AtServer): Served {
-  const route = routeOf(place, server.store)
+function serveResource(
+  server: ApiServer,
+  http: HttpRequest,
+  url: Url,
+  info: RequestInfo,
+  user: User,
+  at: ServerContext,
+): Served {
+  const route = routeOf(info, server.store)
   if (!route) {
-    const answer = hasGroup(place.group) ? refused(noSuchResource()) : noDoor(server, place)
-    return [server, nowhere(server, user, http.method, place, answer)]
+    const answer = isBuiltInGroup(info.group) ? errorResponse(noSuchResource()) : unknownPathResponse(server, info)
+    return [server, ifAuthorized(server, user, http.method, info, answer)]
   }
   const verb = verbOf(http.method, route, watches(url.query))
   if (!verb) {
-    const hasItems = isStored(route) || place.name === undefined || place.subresource !== undefined
+    const hasItems = isStored(route) || info.name === undefined || info.subresource !== undefined
     return [
       server,
-      nowhere(server, user, http.method, place, refused(hasItems ? methodNotAllowed() : noSuchResource())),
+      ifAuthorized(server, user, http.method, info, errorResponse(hasItems ? methodNotAllowed() : noSuchResource())),
     ]
   }
-  const form = negotiate(header(http, 'accept'), verb, isStored(route))
-  if (isStatus(form)) return [server, refused(form)]
-  if (verb === 'watch' && form.mediaType === YAML_TYPE) return [server, refused(notAcceptable(STREAMS), form)]
+  const format = negotiate(header(http, 'accept'), verb, isStored(route))
+  if (isStatus(format)) return [server, errorResponse(format)]
+  if (verb === 'watch' && format.mediaType === YAML_TYPE)
+    return [server, errorResponse(notAcceptable(WATCH_MEDIA_TYPES), format)]
   const request = requestFrom(http, url, route, verb, user, namespaceOfRoute(route))
-  return serveRoute(server, request, route, url, form, at)
+  return serveRoute(server, request, route, url, format, at)
 }
 
 const watches = (query: Query): boolean => {
-  const value = first(query, 'watch')
+  const value = firstValue(query, 'watch')
   return value !== undefined && value !== 'false' && value !== '0'
 }
 
@@ -211,7 +253,7 @@ const unreadable = (): HttpResponse => ({
 const LONG_RUNNING = ['attach', 'exec', 'log', 'portforward', 'proxy']
 
 /** API Priority and Fairness response headers. */
-const flowHeaders = (at: AtServer): Readonly<Record<string, string>> => ({
+const flowHeaders = (at: ServerContext): Readonly<Record<string, string>> => ({
   'X-Kubernetes-Pf-Flowschema-Uid': randomUid(at.draw, 'flow schema'),
   'X-Kubernetes-Pf-Prioritylevel-Uid': randomUid(at.draw, 'priority level'),
 })
@@ -223,79 +265,107 @@ const withHeaders = ([server, response]: Served, headers: Readonly<Record<string
 
 const DURATION = /^([+-]?(\d+(\.\d*)?|\.\d+)(ns|us|µs|ms|s|m|h))+$|^0$/
 
-function early(url: Url): HttpResponse | undefined {
-  const timeout = first(url.query, 'timeout')
+function validateTimeout(url: Url): HttpResponse | undefined {
+  const timeout = firstValue(url.query, 'timeout')
   if (timeout === undefined || timeout === '' || DURATION.test(timeout)) return undefined
   const problem = `invalid timeout specified in the request URL - time: invalid duration ${JSON.stringify(timeout)}`
-  return refused(badRequest(problem))
+  return errorResponse(badRequest(problem))
 }
 
 /** Within a built-in group, a 404 is a Status instead of plain text. */
-const nothingAt = (path: string): HttpResponse => {
+const notFoundResponse = (path: string): HttpResponse => {
   const [, root, group = ''] = path.split('/')
-  const known = root === 'api' || (root === 'apis' && group !== '' && hasGroup(group))
-  return known ? refused(noSuchResource()) : plainResponse(pageNotFound())
+  const isApiPath = root === 'api' || (root === 'apis' && group !== '' && isBuiltInGroup(group))
+  return isApiPath ? errorResponse(noSuchResource()) : plainResponse(pageNotFound())
 }
 
 /** Authorizes a non-resource URL. */
-function pathRefusal(server: ApiServer, user: User, method: string, path: string): Status | undefined {
+function authorizePath(server: ApiServer, user: User, method: string, path: string): Status | undefined {
   const verb = method.toLowerCase()
-  const asked = { user, verb, group: '', resource: '', subresource: '', namespace: '', name: '', path }
-  if (isAllowed(server.store, asked)) return undefined
+  const attributes = { user, verb, group: '', resource: '', subresource: '', namespace: '', name: '', path }
+  if (isAllowed(server.store, attributes)) return undefined
   return failure(403, 'Forbidden', `forbidden: User "${user.name}" cannot ${verb} path "${path}"`, {})
 }
 
-function beside(server: ApiServer, http: HttpRequest, url: Url, user: User, at: AtServer): HttpResponse {
-  const refusalOfPath = pathRefusal(server, user, http.method, url.path)
-  if (refusalOfPath) return refused(refusalOfPath)
+function serveNonResourcePath(
+  server: ApiServer,
+  http: HttpRequest,
+  url: Url,
+  user: User,
+  at: ServerContext,
+): HttpResponse {
+  const denial = authorizePath(server, user, http.method, url.path)
+  if (denial) return errorResponse(denial)
   const accept = header(http, 'accept')
-  const answer = endpoint(server.store, url.path, url.query, accept, at)
-  return answer ? inForm(answer, accept, url.path) : nothingAt(url.path)
+  const answer = serveNonResource(server.store, url.path, url.query, accept, at)
+  return answer ? encodeDiscovery(answer, accept, url.path) : notFoundResponse(url.path)
 }
 
 /** Discovery documents can be served as YAML. */
-function inForm(answer: PlainAnswer, accept: string | undefined, path: string): HttpResponse {
+function encodeDiscovery(answer: PlainResponse, accept: string | undefined, path: string): HttpResponse {
   const { code, body } = answer
-  const form = negotiate(accept, 'get', false)
-  return /^\/apis?(\/|$)/.test(path) && typeof body === 'object' && !isStatus(form) && form.mediaType === YAML_TYPE
-    ? written(code, body, form)
+  const format = negotiate(accept, 'get', false)
+  return /^\/apis?(\/|$)/.test(path) && typeof body === 'object' && !isStatus(format) && format.mediaType === YAML_TYPE
+    ? encodeResponse(code, body, format)
     : plainResponse(answer)
 }
 
 const TEXT = 'text/plain; charset=utf-8'
 
-const UNAVAILABLE: BehindAnswer = { code: 503, body: 'service unavailable\n' }
+const UNAVAILABLE: AggregatedResponse = { code: 503, body: 'service unavailable\n' }
 
 /** Proxies a request to an aggregated API server. */
-function passOn(server: ApiServer, http: HttpRequest, url: Url, api: APIService, user: User, at: AtServer) {
-  const place = placeOf(url.path)
-  const refusalOfPath = place ? undefined : pathRefusal(server, user, http.method, url.path)
-  if (refusalOfPath) return refused(refusalOfPath)
+function proxyToAggregatedApi(
+  server: ApiServer,
+  http: HttpRequest,
+  url: Url,
+  api: APIService,
+  user: User,
+  at: ServerContext,
+) {
+  const info = parseRequestInfo(url.path)
+  const denial = info ? undefined : authorizePath(server, user, http.method, url.path)
+  if (denial) return errorResponse(denial)
   const { code, body } = at.behind?.({ api, user, http, ...(at.call && { call: at.call }) }) ?? UNAVAILABLE
   const answer = plainResponse({ code, body, ...(typeof body === 'string' && { contentType: TEXT }) })
-  return place ? nowhere(server, user, http.method, place, answer) : answer
+  return info ? ifAuthorized(server, user, http.method, info, answer) : answer
 }
 
-function serveAs(server: ApiServer, http: HttpRequest, url: Url, user: User, at: AtServer): Served {
-  const elsewhere = apiBehind(server.store, url.path)
-  if (elsewhere) return withHeaders([server, passOn(server, http, url, elsewhere, user, at)], flowHeaders(at))
-  const place = placeOf(url.path)
-  if (!place) return withHeaders([server, beside(server, http, url, user, at)], flowHeaders(at))
-  const served = serveResource(server, http, url, place, user, at)
-  return LONG_RUNNING.includes(place.subresource ?? '') ? served : withHeaders(served, flowHeaders(at))
+function serveAs(server: ApiServer, http: HttpRequest, url: Url, user: User, at: ServerContext): Served {
+  const apiService = remoteApiServiceFor(server.store, url.path)
+  if (apiService)
+    return withHeaders([server, proxyToAggregatedApi(server, http, url, apiService, user, at)], flowHeaders(at))
+  const info = parseRequestInfo(url.path)
+  if (!info) return withHeaders([server, serveNonResourcePath(server, http, url, user, at)], flowHeaders(at))
+  const served = serveResource(server, http, url, info, user, at)
+  return LONG_RUNNING.includes(info.subresource ?? '') ? served : withHeaders(served, flowHeaders(at))
 }
 
 /** Serves one HTTP request. The user is authenticated from the connection and the headers. */
-export function serveHttp(server: ApiServer, http: HttpRequest, door: Door, outside: AtServer): Served {
-  const at = { ...outside, tokens: door.tokens }
+export function serveHttp(
+  server: ApiServer,
+  http: HttpRequest,
+  connection: Connection,
+  serverContext: ServerContext,
+): Served {
+  const at = { ...serverContext, tokens: connection.tokens }
   const url = parseUrl(http.path)
   if (!url) return [server, unreadable()]
   const audit = { 'Audit-Id': randomUid(at.draw, 'audit', http.path, at.now) }
-  const person = authenticate(server, http, door, at)
-  const judging = isStatus(person) ? server : lookingAtPolicy(server, person, at)
-  const place = placeOf(url.path)
-  const user = impersonated(judging, http, person, (who) => place && askedAt(who, http.method, place))
-  const found = isTruncated(url.path) ? truncated(url.path) : isStatus(user) ? refused(user) : early(url)
-  if (found) return withHeaders([judging, found], audit)
-  return withHeaders(serveAs(lookingAtPolicy(judging, user as User, at), http, url, user as User, at), audit)
+  const authenticated = authenticate(server, http, connection, at)
+  const withRbac = isStatus(authenticated) ? server : ensureRbacBootstrapped(server, authenticated, at)
+  const info = parseRequestInfo(url.path)
+  const user = applyImpersonation(
+    withRbac,
+    http,
+    authenticated,
+    (requester) => info && authorizationAttributesOf(requester, http.method, info),
+  )
+  const found = isTruncated(url.path)
+    ? truncated(url.path)
+    : isStatus(user)
+      ? errorResponse(user)
+      : validateTimeout(url)
+  if (found) return withHeaders([withRbac, found], audit)
+  return withHeaders(serveAs(ensureRbacBootstrapped(withRbac, user as User, at), http, url, user as User, at), audit)
 }

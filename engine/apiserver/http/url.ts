@@ -14,7 +14,7 @@ export type Query = ReadonlyMap<string, readonly string[]>
 const ESCAPE = /%([0-9A-Fa-f]{2})/g
 
 /** Undefined if a percent sign is not followed by two hex digits. */
-export function unescaped(text: string): string | undefined {
+export function urlUnescape(text: string): string | undefined {
   if (/%(?![0-9A-Fa-f]{2})/.test(text)) return undefined
   return text.includes('%') ? decodedBytes(text) : text
 }
@@ -35,8 +35,8 @@ export function parseQuery(text: string): Query {
     if (part === '' || part.includes(';')) continue
     const equals = part.indexOf('=')
     const [name, value] = equals < 0 ? [part, ''] : [part.slice(0, equals), part.slice(equals + 1)]
-    const key = unescaped(name.replaceAll('+', ' '))
-    const decoded = unescaped(value.replaceAll('+', ' '))
+    const key = urlUnescape(name.replaceAll('+', ' '))
+    const decoded = urlUnescape(value.replaceAll('+', ' '))
     if (key === undefined || decoded === undefined) continue
     query.set(key, [...(query.get(key) ?? []), decoded])
   }
@@ -46,8 +46,8 @@ export function parseQuery(text: string): Query {
 /** The path and query of `/api/v1/pods?limit=1`; undefined if the path cannot be read. */
 export function parseUrl(text: string): Url | undefined {
   const mark = text.indexOf('?')
-  const path = unescaped(mark < 0 ? text : text.slice(0, mark))
+  const path = urlUnescape(mark < 0 ? text : text.slice(0, mark))
   return path === undefined ? undefined : { path, query: parseQuery(mark < 0 ? '' : text.slice(mark + 1)) }
 }
 
-export const first = (query: Query, name: string): string | undefined => query.get(name)?.[0]
+export const firstValue = (query: Query, name: string): string | undefined => query.get(name)?.[0]

@@ -6,12 +6,12 @@ import { apiVersionOf } from '../resources.ts'
 import { storedObject } from './find.ts'
 
 /** Fills in the kind and zero values. A PUT is decoded before lookup, so the stored object is fetched here. */
-export const accept: Stage = (exchange) => {
-  const { request, served } = exchange
-  const body = (exchange.body ?? request.body ?? {}) as Draft
-  if (request.isComplete) return { ...exchange, object: body as unknown as KubeObject }
+export const decodeTrusted: Stage = (ctx) => {
+  const { request, served } = ctx
+  const body = (ctx.body ?? request.body ?? {}) as Draft
+  if (request.isComplete) return { ...ctx, object: body as unknown as KubeObject }
   const { kind, type } = served
   const object = body.kind === undefined ? { apiVersion: apiVersionOf(served), kind, ...body } : body
-  const before = exchange.old ?? storedObject(exchange)
-  return { ...exchange, object: complete(object as unknown as KubeObject, before, type) }
+  const before = ctx.old ?? storedObject(ctx)
+  return { ...ctx, object: complete(object as unknown as KubeObject, before, type) }
 }

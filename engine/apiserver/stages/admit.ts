@@ -5,44 +5,49 @@
  */
 
 import { isStatus, type Status } from '../../api/status.ts'
-import { remembered } from '../../std/remembered.ts'
+import { memoize } from '../../std/remembered.ts'
 import { restrictNode } from '../admission/node-restriction.ts'
-import { type Admission, type AdmissionOperation, PLUGINS } from '../admission/plugins.ts'
-import { change } from '../admission/policies/policies.ts'
-import type { Exchange, Stage } from '../exchange.ts'
+import { ADMISSION_PLUGINS, type AdmissionOperation, type AdmissionPlugin } from '../admission/plugins.ts'
+import { runMutatingAdmission } from '../admission/policies/policies.ts'
+import type { RequestContext, Stage } from '../exchange.ts'
 import type { Resource } from '../resources.ts'
-import type { ApiServer, AtServer } from '../server.ts'
+import type { ApiServer, ServerContext } from '../server.ts'
 
-type Half = 'mutate' | 'validate'
+type Phase = 'mutate' | 'validate'
 
-function operationOf({ request, old }: Exchange): AdmissionOperation {
+function operationOf({ request, old }: RequestContext): AdmissionOperation {
   if (request.verb === 'delete' || request.verb === 'deletecollection') return 'delete'
   return old ? 'update' : 'create'
 }
 
-const saying = (half: Half, plugins: readonly Admission[]): readonly Stage[] =>
-  plugins.flatMap((plugin) => plugin[half] ?? [])
+const stagesOf = (phase: Phase, plugins: readonly AdmissionPlugin[]): readonly Stage[] =>
+  plugins.flatMap((plugin) => plugin[phase] ?? [])
 
 /** The plugin stages for a main resource, by operation. */
-const aboutResource = remembered(({ name }: Resource) => {
-  const about = (operation: AdmissionOperation) => {
-    const concerned = PLUGINS.filter(
+const stagesForResource = memoize(({ name }: Resource) => {
+  const forOperation = (operation: AdmissionOperation) => {
+    const matching = ADMISSION_PLUGINS.filter(
       ({ operations, resources, subresources }) =>
         (!subresources || subresources === 'any') &&
         operations.includes(operation) &&
         (!resources || resources.includes(name)),
     )
-    return { mutate: saying('mutate', concerned), validate: saying('validate', concerned) }
+    return { mutate: stagesOf('mutate', matching), validate: stagesOf('validate', matching) }
   }
-  return { create: about('create'), update: about('update'), delete: about('delete'), connect: about('connect') }
+  return {
+    create: forOperation('create'),
+    update: forOperation('update'),
+    delete: forOperation('delete'),
+    connect: forOperation('connect'),
+  }
 })
 
-const LOOKING_DEEPER = PLUGINS.filter(({ subresources }) => subresources)
+const SUBRESOURCE_PLUGINS = ADMISSION_PLUGINS.filter(({ subresources }) => subresources)
 
-const aboutSubresource = (half: Half, operation: AdmissionOperation, { request, resource }: Exchange) =>
-  saying(
-    half,
-    LOOKING_DEEPER.filter(
+const stagesForSubresource = (phase: Phase, operation: AdmissionOperation, { request, resource }: RequestContext) =>
+  stagesOf(
+    phase,
+    SUBRESOURCE_PLUGINS.filter(
       ({ operations, resources, subresources }) =>
         (subresources === 'any' || subresources!.includes(request.subresource!)) &&
         operations.includes(operation) &&
@@ -50,14 +55,14 @@ const aboutSubresource = (half: Half, operation: AdmissionOperation, { request, 
     ),
   )
 
-function through(half: Half, exchange: Exchange, server: ApiServer, at: AtServer): Exchange | Status {
-  const operation = operationOf(exchange)
-  const stages = exchange.request.subresource
-    ? aboutSubresource(half, operation, exchange)
-    : aboutResource(exchange.resource)[operation][half]
-  let admitted = exchange
-  for (const say of stages) {
-    const result = say(admitted, server, at)
+function runPhase(phase: Phase, ctx: RequestContext, server: ApiServer, at: ServerContext): RequestContext | Status {
+  const operation = operationOf(ctx)
+  const stages = ctx.request.subresource
+    ? stagesForSubresource(phase, operation, ctx)
+    : stagesForResource(ctx.resource)[operation][phase]
+  let admitted = ctx
+  for (const stage of stages) {
+    const result = stage(admitted, server, at)
     if (isStatus(result)) return result
     admitted = result
   }
@@ -65,11 +70,11 @@ function through(half: Half, exchange: Exchange, server: ApiServer, at: AtServer
 }
 
 /** Runs NodeRestriction for untrusted requests, then the built-in mutating plugins, then dynamic admission. */
-export const admit: Stage = (exchange, server, at) => {
-  const permitted = exchange.request.trusted ? exchange : restrictNode(exchange, server, at)
-  const admitted = isStatus(permitted) ? permitted : through('mutate', permitted, server, at)
+export const admit: Stage = (ctx, server, at) => {
+  const permitted = ctx.request.trusted ? ctx : restrictNode(ctx, server, at)
+  const admitted = isStatus(permitted) ? permitted : runPhase('mutate', permitted, server, at)
   if (!server.isGuarded || isStatus(admitted)) return admitted
-  return change(admitted, (given) => through('mutate', given, server, at), at)
+  return runMutatingAdmission(admitted, (mutated) => runPhase('mutate', mutated, server, at), at)
 }
 
-export const admitValidating: Stage = (exchange, server, at) => through('validate', exchange, server, at)
+export const admitValidating: Stage = (ctx, server, at) => runPhase('validate', ctx, server, at)

@@ -5,18 +5,18 @@
  */
 import type { KubeObject, ResourceName } from '../../api/object.ts'
 import type { Status } from '../../api/status.ts'
-import { type Exchange, isDryRun, objectOf, type Stage } from '../exchange.ts'
+import { isDryRun, objectOf, type RequestContext, type Stage } from '../exchange.ts'
 import { withMetadata } from '../with-metadata.ts'
 
-export const answerCreated: Stage = (exchange) => ({ ...exchange, response: { code: 201, body: objectOf(exchange) } })
+export const respondCreated: Stage = (ctx) => ({ ...ctx, response: { code: 201, body: objectOf(ctx) } })
 
-export const answerObject: Stage = (exchange) => ({
-  ...exchange,
-  response: { code: 200, body: exchange.object ?? exchange.old! },
+export const respondWithObject: Stage = (ctx) => ({
+  ...ctx,
+  response: { code: 200, body: ctx.object ?? ctx.old! },
 })
 
 /** Resources whose delete returns the object instead of a success Status. */
-const RETURNED: ReadonlySet<ResourceName> = new Set([
+const RETURN_DELETED_OBJECT: ReadonlySet<ResourceName> = new Set([
   'pods',
   'services',
   'serviceaccounts',
@@ -36,18 +36,18 @@ const RETURNED: ReadonlySet<ResourceName> = new Set([
   'volumeattributesclasses.storage.k8s.io',
 ])
 
-function gone({ resource, old }: Exchange): Status {
+function successStatus({ resource, old }: RequestContext): Status {
   const { name, uid } = old!.metadata
   const details = { name, ...(resource.group && { group: resource.group }), kind: resource.plural, uid }
   return { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Success', details }
 }
 
 /** A deleted object carries the resourceVersion of its deletion. */
-const asDeleted = (exchange: Exchange): KubeObject =>
-  isDryRun(exchange) ? exchange.old! : withMetadata(exchange.old!, { resourceVersion: String(exchange.store.revision) })
+const asDeleted = (ctx: RequestContext): KubeObject =>
+  isDryRun(ctx) ? ctx.old! : withMetadata(ctx.old!, { resourceVersion: String(ctx.store.revision) })
 
-export const answerDeleted: Stage = (exchange) => {
-  const { object, resource } = exchange
-  const body = object ?? (RETURNED.has(resource.name) ? asDeleted(exchange) : gone(exchange))
-  return { ...exchange, response: { code: 200, body } }
+export const respondDeleted: Stage = (ctx) => {
+  const { object, resource } = ctx
+  const body = object ?? (RETURN_DELETED_OBJECT.has(resource.name) ? asDeleted(ctx) : successStatus(ctx))
+  return { ...ctx, response: { code: 200, body } }
 }

@@ -5,17 +5,17 @@
  * apimachinery/pkg/util/managedfields/internal/{structuredmerge,lastapplied*,skipnonapplied}.go
  */
 import { type Applied, apply as applyConfiguration, type Configuration } from '../../api/apply/apply.ts'
-import { typedMistake } from '../../api/apply/check-typed.ts'
-import { changedSet, namedSet, removedSet } from '../../api/apply/compare.ts'
+import { typeErrorOf } from '../../api/apply/check-typed.ts'
+import { changedSet, configuredSet, removedSet } from '../../api/apply/compare.ts'
 import { difference, type FieldSet } from '../../api/apply/field-set.ts'
 import { type Entries, managedAfterUpdate } from '../../api/apply/managed-fields.ts'
-import { emptyValueOf } from '../../api/empty-value.ts'
+import { zeroValueOf } from '../../api/empty-value.ts'
 import type { Draft, KubeObject } from '../../api/object.ts'
 import { isStatus, type Status } from '../../api/status.ts'
 import { timestamp } from '../../std/time.ts'
-import { type Exchange, type Stage, warned } from '../exchange.ts'
-import { ofKnownVersions, settledElsewhere } from '../other-versions.ts'
-import { badRequest, conflict, unforeseen } from '../refusals.ts'
+import { type RequestContext, type Stage, withWarnings } from '../exchange.ts'
+import { dropUnservedVersions, updateOtherVersionManagers } from '../other-versions.ts'
+import { badRequest, conflict, unknownError } from '../refusals.ts'
 import { apiVersionOf, shapeOf, wholeShapeOf } from '../resources.ts'
 import { withMetadata } from '../with-metadata.ts'
 import { ignoredFields } from './own.ts'
@@ -27,35 +27,35 @@ const metadataOf = (draft: Draft): Metadata => (draft.metadata ?? {}) as Metadat
 const text = (value: unknown): string => (typeof value === 'string' ? value : '')
 
 /** Formats a GroupVersionKind: `apps/v1, Kind=Deployment`. */
-export function kindText(apiVersion: string, kind: string): string {
+export function formatGvk(apiVersion: string, kind: string): string {
   return `${apiVersion.includes('/') || apiVersion === '' ? apiVersion || '/' : `/${apiVersion}`}, Kind=${kind}`
 }
 
-function wrongKind({ served }: Exchange, config: Draft): Status | undefined {
+function checkKind({ served }: RequestContext, config: Draft): Status | undefined {
   const [apiVersion, kind] = [text(config.apiVersion), text(config.kind)]
   if (apiVersion === apiVersionOf(served) && kind === served.kind) return undefined
-  return badRequest(`invalid object type: ${kindText(apiVersion, kind)}`)
+  return badRequest(`invalid object type: ${formatGvk(apiVersion, kind)}`)
 }
 
-function wrongConfiguration(exchange: Exchange, config: Draft): Status | undefined {
+function checkConfiguration(ctx: RequestContext, config: Draft): Status | undefined {
   const { namespace, name, managedFields } = metadataOf(config)
   if (managedFields !== undefined && managedFields !== null) return badRequest('metadata.managedFields must be nil')
-  const mistake = typedMistake(config, wholeShapeOf(exchange.served))
-  if (!mistake) return undefined
-  const where = `${text(namespace)}/${text(name)}; ${kindText(text(config.apiVersion), text(config.kind))}`
-  return unforeseen(`failed to create typed patch object (${where}): ${mistake}`)
+  const typeError = typeErrorOf(config, wholeShapeOf(ctx.served))
+  if (!typeError) return undefined
+  const where = `${text(namespace)}/${text(name)}; ${formatGvk(text(config.apiVersion), text(config.kind))}`
+  return unknownError(`failed to create typed patch object (${where}): ${typeError}`)
 }
 
 /** This manager owns the existing fields of an object that has no managedFields. */
 const BEFORE_FIRST_APPLY = 'before-first-apply'
 
-function entriesOf(exchange: Exchange, configuration: Configuration, time: string): Entries {
-  const { old, served } = exchange
+function entriesOf(ctx: RequestContext, configuration: Configuration, time: string): Entries {
+  const { old, served } = ctx
   const entries = old?.metadata.managedFields ?? []
-  if (!old || entries.length > 0) return ofKnownVersions(exchange, entries)
-  const who = { manager: BEFORE_FIRST_APPLY, operation: 'Update', apiVersion: apiVersionOf(served) } as const
-  const versions = { old: emptyValueOf(served.type), now: old, shape: configuration.ownedShape }
-  return managedAfterUpdate([], versions, who, time, undefined)
+  if (!old || entries.length > 0) return dropUnservedVersions(ctx, entries)
+  const manager = { manager: BEFORE_FIRST_APPLY, operation: 'Update', apiVersion: apiVersionOf(served) } as const
+  const versions = { old: zeroValueOf(served.type), now: old, shape: configuration.ownedShape }
+  return managedAfterUpdate([], versions, manager, time, undefined)
 }
 
 const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration'
@@ -66,16 +66,16 @@ const KUBECTL = 'kubectl'
 const lastApplied = (old: KubeObject | undefined): string | undefined => old?.metadata.annotations?.[LAST_APPLIED]
 
 /** Fields that are unchanged since the last client-side apply. kubectl may take them over without a conflict. */
-function takenOver({ old, request }: Exchange, { shape, ownedShape }: Configuration): FieldSet {
+function allowedConflictsOf({ old, request }: RequestContext, { shape, ownedShape }: Configuration): FieldSet {
   const annotation = lastApplied(old)
   if (request.options?.fieldManager !== KUBECTL || annotation === undefined) return undefined
-  const before = parsed(annotation)
+  const before = tryParseJson(annotation)
   if (!before) return undefined
   const changed = changedSet(before, old, ownedShape)
-  return difference(difference(namedSet(before, shape), changed), removedSet(before, old, ownedShape))
+  return difference(difference(configuredSet(before, shape), changed), removedSet(before, old, ownedShape))
 }
 
-function parsed(json: string): Draft | undefined {
+function tryParseJson(json: string): Draft | undefined {
   try {
     return JSON.parse(json) as Draft
   } catch {
@@ -95,16 +95,16 @@ function inKeyOrder(value: unknown): unknown {
 }
 
 /** Updates the last-applied-configuration annotation, if it exists. */
-function withAnnotation(exchange: Exchange, value: KubeObject, config: Draft): KubeObject {
-  if (exchange.request.options?.fieldManager !== KUBECTL || lastApplied(value) === undefined) return value
+function withAnnotation(ctx: RequestContext, value: KubeObject, config: Draft): KubeObject {
+  if (ctx.request.options?.fieldManager !== KUBECTL || lastApplied(value) === undefined) return value
   const annotation = `${JSON.stringify(inKeyOrder(config))}\n`
   return withMetadata(value, { annotations: { ...value.metadata.annotations, [LAST_APPLIED]: annotation } })
 }
 
-function configurationOf(exchange: Exchange, config: Draft): Configuration {
-  const { served, resource, request, old } = exchange
+function configurationOf(ctx: RequestContext, config: Draft): Configuration {
+  const { served, resource, request, old } = ctx
   return {
-    live: old ?? { ...emptyValueOf(served.type) },
+    live: old ?? { ...zeroValueOf(served.type) },
     config,
     shape: wholeShapeOf(served),
     ownedShape: shapeOf(served),
@@ -112,21 +112,21 @@ function configurationOf(exchange: Exchange, config: Draft): Configuration {
   }
 }
 
-function applied(exchange: Exchange, config: Draft, time: string): Applied | Status {
-  const { request, served } = exchange
-  const configuration = configurationOf(exchange, config)
-  const entries = entriesOf(exchange, configuration, time)
-  const who = {
+function runApply(ctx: RequestContext, config: Draft, time: string): Applied | Status {
+  const { request, served } = ctx
+  const configuration = configurationOf(ctx, config)
+  const entries = entriesOf(ctx, configuration, time)
+  const manager = {
     manager: request.options?.fieldManager ?? '',
     operation: 'Apply',
     apiVersion: apiVersionOf(served),
     subresource: request.subresource,
   } as const
-  const allowed = takenOver(exchange, configuration)
-  return applyConfiguration(entries, who, configuration, time, { force: request.options?.force ?? false, allowed })
+  const allowed = allowedConflictsOf(ctx, configuration)
+  return applyConfiguration(entries, manager, configuration, time, { force: request.options?.force ?? false, allowed })
 }
 
-const uidMismatch = ({ resource, request }: Exchange, uid: string): Status =>
+const uidMismatch = ({ resource, request }: RequestContext, uid: string): Status =>
   conflict(
     resource,
     request.name ?? '',
@@ -134,27 +134,27 @@ const uidMismatch = ({ resource, request }: Exchange, uid: string): Status =>
   )
 
 /** Handles duplicate keys according to fieldValidation. */
-function repeated({ request }: Exchange): Status | readonly string[] {
-  const { mistakes = [], options } = request
-  if (options?.fieldValidation !== 'Strict') return options?.fieldValidation === 'Ignore' ? [] : mistakes
-  if (mistakes.length === 0) return mistakes
+function checkDuplicateKeys({ request }: RequestContext): Status | readonly string[] {
+  const { mistakes: strictErrors = [], options } = request
+  if (options?.fieldValidation !== 'Strict') return options?.fieldValidation === 'Ignore' ? [] : strictErrors
+  if (strictErrors.length === 0) return strictErrors
   const heading = 'error strict decoding YAML: error converting YAML to JSON: yaml: unmarshal errors:'
-  return badRequest([heading, ...mistakes].join('\n  '))
+  return badRequest([heading, ...strictErrors].join('\n  '))
 }
 
 /** Leaves the merged object in `body` for decoding, and the managedFields in `owners`. */
-export const apply: Stage = (exchange, _server, at) => {
-  const config = (exchange.request.body ?? {}) as Draft
-  const mistakes = wrongKind(exchange, config) ?? repeated(exchange)
-  if (isStatus(mistakes)) return mistakes
-  const wrong = wrongConfiguration(exchange, config)
-  if (wrong) return wrong
-  const result = applied(exchange, config, timestamp(at.now))
+export const apply: Stage = (ctx, _server, at) => {
+  const config = (ctx.request.body ?? {}) as Draft
+  const strictErrors = checkKind(ctx, config) ?? checkDuplicateKeys(ctx)
+  if (isStatus(strictErrors)) return strictErrors
+  const invalid = checkConfiguration(ctx, config)
+  if (invalid) return invalid
+  const result = runApply(ctx, config, timestamp(at.now))
   if (isStatus(result)) return result
-  const value = withAnnotation(exchange, result.value as KubeObject, config)
+  const value = withAnnotation(ctx, result.value as KubeObject, config)
   const { uid } = metadataOf(config)
-  if (uid && !exchange.old) return uidMismatch(exchange, text(uid))
-  const settled = exchange.old && settledElsewhere({ ...exchange, object: value }, result.entries)
-  const owners = settled ?? result.entries
-  return { ...warned(exchange, mistakes), body: value as unknown as Draft, owners }
+  if (uid && !ctx.old) return uidMismatch(ctx, text(uid))
+  const crossVersion = ctx.old && updateOtherVersionManagers({ ...ctx, object: value }, result.entries)
+  const owners = crossVersion ?? result.entries
+  return { ...withWarnings(ctx, strictErrors), body: value as unknown as Draft, owners }
 }

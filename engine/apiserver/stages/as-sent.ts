@@ -5,12 +5,12 @@
  * Upstream: encoding/json/encode.go
  */
 import type { Draft, KubeObject } from '../../api/object.ts'
-import type { Problem } from '../../api/problem.ts'
+import type { FieldError } from '../../api/problem.ts'
 import type { FieldType, TypeName } from '../../api/schema.ts'
 import { typeOf } from '../../api/schema-table.ts'
 import { isNotEmpty } from '../../api/written-fields.ts'
 import { parseJson } from '../../std/json.ts'
-import { type Exchange, objectOf } from '../exchange.ts'
+import { objectOf, type RequestContext } from '../exchange.ts'
 
 /** These types omit empty values even in errors. */
 const isPlainlyWritten = (type: TypeName): boolean => type.startsWith('meta.v1.') && type !== 'meta.v1.ObjectMeta'
@@ -37,25 +37,26 @@ function withEmptyFields(type: TypeName, value: Draft, sent: Draft): Draft {
   return result
 }
 
-function bodyOf({ body, request }: Exchange): unknown {
+function bodyOf({ body, request }: RequestContext): unknown {
   if (body || request.text === undefined) return body ?? request.body
   const parsed = parseJson(request.text)
   return 'value' in parsed ? parsed.value : undefined
 }
 
-const isSameFault = (one: Problem, other: Problem | undefined): boolean =>
+const isSameError = (one: FieldError, other: FieldError | undefined): boolean =>
   one.field === other?.field && one.type === other.type
 
 /** Validates the object and reports values as the client sent them. */
-export function lookAsSent<T extends KubeObject>(
-  exchange: Exchange,
-  look: (object: T) => readonly Problem[],
-): readonly Problem[] {
-  const object = objectOf(exchange)
-  const problems = look(object as T)
-  if (problems.length === 0 || exchange.served.custom) return problems
-  const whole = withEmptyFields(exchange.served.type, object as unknown as Draft, (bodyOf(exchange) ?? {}) as Draft)
-  const again = look(whole as unknown as T)
-  const isAlike = again.length === problems.length && problems.every((problem, i) => isSameFault(problem, again[i]))
-  return isAlike ? again : problems
+export function validateAsSent<T extends KubeObject>(
+  ctx: RequestContext,
+  validate: (object: T) => readonly FieldError[],
+): readonly FieldError[] {
+  const object = objectOf(ctx)
+  const errors = validate(object as T)
+  if (errors.length === 0 || ctx.served.custom) return errors
+  const restored = withEmptyFields(ctx.served.type, object as unknown as Draft, (bodyOf(ctx) ?? {}) as Draft)
+  const revalidated = validate(restored as unknown as T)
+  const isEquivalent =
+    revalidated.length === errors.length && errors.every((error, i) => isSameError(error, revalidated[i]))
+  return isEquivalent ? revalidated : errors
 }

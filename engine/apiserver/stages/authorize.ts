@@ -9,11 +9,11 @@ import type { Store } from '../../etcd/store.ts'
 import { getNamed } from '../../std/sorted.ts'
 import type { Stage } from '../exchange.ts'
 import type { Request } from '../request.ts'
-import { judge } from './judge.ts'
+import { runAuthorizer } from './judge.ts'
 
-export const mayDoItsWork = ({ trusted, user }: Request, { collections }: Store): boolean =>
+export const skipsAuthorization = ({ trusted, user }: Request, { collections }: Store): boolean =>
   trusted === true &&
   (user.groups[0] === 'system:nodes' || !getNamed(collections, 'clusterroles.rbac.authorization.k8s.io'))
 
-export const authorize: Stage = (exchange, server, at) =>
-  mayDoItsWork(exchange.request, server.store) ? exchange : judge(exchange, server, at)
+export const authorize: Stage = (ctx, server, at) =>
+  skipsAuthorization(ctx.request, server.store) ? ctx : runAuthorizer(ctx, server, at)

@@ -7,9 +7,9 @@
 
 import type { Status } from '../../api/status.ts'
 import { invalid as invalidField } from '../../api/validate/problems.ts'
-import { type Exchange, objectOf, type Stage } from '../exchange.ts'
-import { otherUid } from '../other-uid.ts'
-import { conflict, invalid, MODIFIED, unforeseen } from '../refusals.ts'
+import { objectOf, type RequestContext, type Stage } from '../exchange.ts'
+import { uidPreconditionError } from '../other-uid.ts'
+import { conflict, invalid, MODIFIED, unknownError } from '../refusals.ts'
 import { withMetadata } from '../with-metadata.ts'
 
 const VERSION = /^\d+$/
@@ -17,28 +17,28 @@ const VERSION = /^\d+$/
 const malformed = (version: string): string => `strconv.ParseUint: parsing "${version}": invalid syntax`
 
 /** Upstream names the resource here, not the kind. */
-const mustBeSaid = ({ resource, request }: Exchange): Status =>
+const resourceVersionRequired = ({ resource, request }: RequestContext): Status =>
   invalid({ group: resource.group, kind: resource.plural }, request.name ?? '', [
     invalidField('metadata.resourceVersion', 0, 'must be specified for an update'),
   ])
 
 /** The uid in a PUT is a precondition, even if the object does not exist. */
-export const checkUid: Stage = (exchange) => {
-  const { old, request } = exchange
-  const { uid } = objectOf(exchange).metadata
+export const checkUid: Stage = (ctx) => {
+  const { old, request } = ctx
+  const { uid } = objectOf(ctx).metadata
   const stored = old?.metadata.uid ?? (request.trusted ? uid : '')
-  return uid && uid !== stored ? otherUid(exchange, uid, stored) : exchange
+  return uid && uid !== stored ? uidPreconditionError(ctx, uid, stored) : ctx
 }
 
-export const checkVersion: Stage = (exchange) => {
-  const { resource, request } = exchange
-  const object = objectOf(exchange)
-  const current = exchange.old!.metadata.resourceVersion
+export const checkVersion: Stage = (ctx) => {
+  const { resource, request } = ctx
+  const object = objectOf(ctx)
+  const current = ctx.old!.metadata.resourceVersion
   const sent = object.metadata.resourceVersion
-  if (sent === current) return exchange
+  if (sent === current) return ctx
   if (!sent || sent === '0') {
-    if (resource.strategy.needsResourceVersion) return mustBeSaid(exchange)
-    return { ...exchange, object: withMetadata(object, { resourceVersion: current }) }
+    if (resource.strategy.needsResourceVersion) return resourceVersionRequired(ctx)
+    return { ...ctx, object: withMetadata(object, { resourceVersion: current }) }
   }
-  return VERSION.test(sent) ? conflict(resource, request.name ?? '', MODIFIED) : unforeseen(malformed(sent))
+  return VERSION.test(sent) ? conflict(resource, request.name ?? '', MODIFIED) : unknownError(malformed(sent))
 }

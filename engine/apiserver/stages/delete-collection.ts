@@ -5,31 +5,31 @@
  */
 import { type KubeObject, keyOf } from '../../api/object.ts'
 import { isStatus } from '../../api/status.ts'
-import type { Exchange, Stage } from '../exchange.ts'
+import type { RequestContext, Stage } from '../exchange.ts'
 import type { ObjectList } from '../request.ts'
-import type { ApiServer, AtServer } from '../server.ts'
+import type { ApiServer, ServerContext } from '../server.ts'
 import { admit } from './admit.ts'
-import { remove } from './delete.ts'
+import { deleteObject } from './delete.ts'
 
-const ONE_BY_ONE: readonly Stage[] = [admit, remove]
+const DELETE_STAGES: readonly Stage[] = [admit, deleteObject]
 
-function without(exchange: Exchange, object: KubeObject, server: ApiServer, at: AtServer): ReturnType<Stage> {
-  let one: Exchange = { ...exchange, key: keyOf(object), old: object, object: undefined }
-  for (const stage of ONE_BY_ONE) {
-    const next = stage(one, server, at)
+function deleteItem(ctx: RequestContext, object: KubeObject, server: ApiServer, at: ServerContext): ReturnType<Stage> {
+  let itemCtx: RequestContext = { ...ctx, key: keyOf(object), old: object, object: undefined }
+  for (const stage of DELETE_STAGES) {
+    const next = stage(itemCtx, server, at)
     if (isStatus(next)) return next
     if (next.refused) return next.refused
-    one = next
+    itemCtx = next
   }
-  return { ...exchange, store: one.store }
+  return { ...ctx, store: itemCtx.store }
 }
 
-export const deleteCollection: Stage = (exchange, server, at) => {
-  let left = exchange
-  for (const object of (exchange.response!.body as ObjectList).items) {
-    const next = without(left, object, server, at)
+export const deleteCollection: Stage = (ctx, server, at) => {
+  let current = ctx
+  for (const object of (ctx.response!.body as ObjectList).items) {
+    const next = deleteItem(current, object, server, at)
     if (isStatus(next)) return next
-    left = next
+    current = next
   }
-  return left
+  return current
 }

@@ -7,49 +7,49 @@
 import type { KubeObject, ResourceName } from '../../api/object.ts'
 import { put } from '../../etcd/store.ts'
 import { instantOf, seconds, timestamp } from '../../std/time.ts'
-import { type Exchange, isDryRun, type Stage } from '../exchange.ts'
-import { asAnswered, asStored } from '../in-few-words.ts'
+import { isDryRun, type RequestContext, type Stage } from '../exchange.ts'
+import { asSeenByRequester, asStored } from '../in-few-words.ts'
 import { indexRules } from '../indexes.ts'
 import { conflict } from '../refusals.ts'
 import { storedName } from '../resources.ts'
 import { withMetadata } from '../with-metadata.ts'
-import { removed } from './persist.ts'
+import { removeFromStore } from './persist.ts'
 
 const ORPHAN = 'orphan'
 const FOREGROUND = 'foregroundDeletion'
 
 /** Upstream names the kind in these errors, not the resource. */
-export const checkPreconditions: Stage = (exchange) => {
-  const { uid, resourceVersion } = exchange.request.options?.preconditions ?? {}
-  const { resource, request } = exchange
-  const { metadata } = exchange.old!
+export const checkPreconditions: Stage = (ctx) => {
+  const { uid, resourceVersion } = ctx.request.options?.preconditions ?? {}
+  const { resource, request } = ctx
+  const { metadata } = ctx.old!
   const about = { group: resource.group, plural: resource.kind }
   const name = request.name ?? metadata.name
-  if (uid !== undefined && uid !== metadata.uid) return conflict(about, name, otherUid(uid, metadata.uid))
+  if (uid !== undefined && uid !== metadata.uid) return conflict(about, name, uidMismatchMessage(uid, metadata.uid))
   if (resourceVersion !== undefined && resourceVersion !== metadata.resourceVersion)
-    return conflict(about, name, otherVersion(resourceVersion, metadata.resourceVersion))
-  return exchange
+    return conflict(about, name, versionMismatchMessage(resourceVersion, metadata.resourceVersion))
+  return ctx
 }
 
-const otherUid = (asked: string, found: string): string =>
-  `the UID in the precondition (${asked}) does not match the UID in record (${found}). ` +
+const uidMismatchMessage = (requested: string, found: string): string =>
+  `the UID in the precondition (${requested}) does not match the UID in record (${found}). ` +
   'The object might have been deleted and then recreated'
 
-const otherVersion = (asked: string, found: string): string =>
-  `the ResourceVersion in the precondition (${asked}) does not match the ResourceVersion in record (${found}). ` +
+const versionMismatchMessage = (requested: string, found: string): string =>
+  `the ResourceVersion in the precondition (${requested}) does not match the ResourceVersion in record (${found}). ` +
   'The object might have been modified'
 
 /** These orphan their dependents by default, except in requests from built-in components. */
-const LEAVING_PODS: readonly ResourceName[] = ['replicationcontrollers', 'jobs.batch']
+const ORPHAN_BY_DEFAULT: readonly ResourceName[] = ['replicationcontrollers', 'jobs.batch']
 
-const usualWish = ({ request, resource }: Exchange): string | undefined =>
-  !request.trusted && LEAVING_PODS.includes(resource.name) ? ORPHAN : undefined
+const defaultGcFinalizer = ({ request, resource }: RequestContext): string | undefined =>
+  !request.trusted && ORPHAN_BY_DEFAULT.includes(resource.name) ? ORPHAN : undefined
 
 /**
  * The request's propagationPolicy takes precedence over existing finalizers, which take precedence over the default.
  */
-function wishFor(finalizers: readonly string[], exchange: Exchange): string | undefined {
-  switch (exchange.request.options?.propagationPolicy) {
+function gcFinalizerFor(finalizers: readonly string[], ctx: RequestContext): string | undefined {
+  switch (ctx.request.options?.propagationPolicy) {
     case 'Orphan':
       return ORPHAN
     case 'Foreground':
@@ -57,31 +57,31 @@ function wishFor(finalizers: readonly string[], exchange: Exchange): string | un
     case 'Background':
       return undefined
     default:
-      return finalizers.find((finalizer) => finalizer === ORPHAN || finalizer === FOREGROUND) ?? usualWish(exchange)
+      return finalizers.find((finalizer) => finalizer === ORPHAN || finalizer === FOREGROUND) ?? defaultGcFinalizer(ctx)
   }
 }
 
-function withWish(object: KubeObject, exchange: Exchange): KubeObject {
+function withGcFinalizer(object: KubeObject, ctx: RequestContext): KubeObject {
   const finalizers = object.metadata.finalizers ?? []
-  const wish = wishFor(finalizers, exchange)
+  const gcFinalizer = gcFinalizerFor(finalizers, ctx)
   const others = finalizers.filter((finalizer) => finalizer !== ORPHAN && finalizer !== FOREGROUND)
-  const wanted = wish ? [...others, wish] : others
-  const same = wanted.length === finalizers.length && wanted.every((finalizer) => finalizers.includes(finalizer))
-  return same ? object : withMetadata(object, { finalizers: wanted.length > 0 ? wanted : undefined })
+  const desired = gcFinalizer ? [...others, gcFinalizer] : others
+  const same = desired.length === finalizers.length && desired.every((finalizer) => finalizers.includes(finalizer))
+  return same ? object : withMetadata(object, { finalizers: desired.length > 0 ? desired : undefined })
 }
 
-const countedUp = (generation: number | undefined): { readonly generation?: number } =>
+const bumpGeneration = (generation: number | undefined): { readonly generation?: number } =>
   generation ? { generation: generation + 1 } : {}
 
-const marked = (object: KubeObject, grace: number, now: number): KubeObject =>
+const markForDeletion = (object: KubeObject, grace: number, now: number): KubeObject =>
   withMetadata(object, {
     deletionTimestamp: timestamp(now + seconds(grace)),
     deletionGracePeriodSeconds: grace,
-    ...countedUp(object.metadata.generation),
+    ...bumpGeneration(object.metadata.generation),
   })
 
 /** Shortens the grace period. If the new deadline has passed, the period becomes at most one second. */
-function shortened(object: KubeObject, grace: number, now: number): KubeObject {
+function shortenGracePeriod(object: KubeObject, grace: number, now: number): KubeObject {
   const { deletionTimestamp, deletionGracePeriodSeconds = 0 } = object.metadata
   const ends = (instantOf(deletionTimestamp!) ?? 0) - seconds(deletionGracePeriodSeconds - grace)
   return withMetadata(object, {
@@ -93,61 +93,61 @@ function shortened(object: KubeObject, grace: number, now: number): KubeObject {
 type Namespace = KubeObject & { readonly spec?: { readonly finalizers?: readonly string[] } }
 
 /** A Namespace becomes Terminating and stays until its spec.finalizers are removed. */
-function namespaceVerdict(namespace: Namespace, now: number): Verdict {
+function namespaceDeletion(namespace: Namespace, now: number): DeletionDecision {
   if (namespace.metadata.deletionTimestamp) return (namespace.spec?.finalizers?.length ?? 0) > 0 ? 'wait' : 'now'
   const ending = { ...namespace, status: { phase: 'Terminating' } }
   return { marked: withMetadata(ending, { deletionTimestamp: timestamp(now) }), grace: Number.MAX_SAFE_INTEGER }
 }
 
 /** 'now' deletes immediately and 'wait' leaves a pending deletion alone. Otherwise the object is marked first. */
-type Verdict = 'now' | 'wait' | { readonly marked: KubeObject; readonly grace: number }
+type DeletionDecision = 'now' | 'wait' | { readonly marked: KubeObject; readonly grace: number }
 
 const positive = (grace: number): number => (grace < 0 ? 1 : grace)
 
-function whenPending(object: KubeObject, asked: number | undefined, now: number): Verdict {
+function pendingDeletion(object: KubeObject, requested: number | undefined, now: number): DeletionDecision {
   const pending = object.metadata.deletionGracePeriodSeconds ?? 0
   if (pending === 0) return 'now'
-  if (asked === undefined || asked >= pending) return 'wait'
-  return { marked: shortened(object, asked, now), grace: asked }
+  if (requested === undefined || requested >= pending) return 'wait'
+  return { marked: shortenGracePeriod(object, requested, now), grace: requested }
 }
 
-function gracefully({ resource, request }: Exchange, object: KubeObject, now: number): Verdict {
+function beforeDelete({ resource, request }: RequestContext, object: KubeObject, now: number): DeletionDecision {
   const { gracePeriodSeconds, ending } = resource.strategy
-  const said = request.options?.gracePeriodSeconds
-  const asked = said === undefined ? undefined : positive(said)
-  if (resource.name === 'namespaces') return namespaceVerdict(object, now)
+  const specified = request.options?.gracePeriodSeconds
+  const requested = specified === undefined ? undefined : positive(specified)
+  if (resource.name === 'namespaces') return namespaceDeletion(object, now)
   if (ending && !object.metadata.deletionTimestamp)
     return { marked: ending(object as never, now), grace: Number.MAX_SAFE_INTEGER }
   if (!gracePeriodSeconds) return 'now'
-  if (object.metadata.deletionTimestamp) return whenPending(object, asked, now)
-  const grace = gracePeriodSeconds(object as never, asked)
-  return grace === undefined ? 'now' : { marked: marked(object, grace, now), grace }
+  if (object.metadata.deletionTimestamp) return pendingDeletion(object, requested, now)
+  const grace = gracePeriodSeconds(object as never, requested)
+  return grace === undefined ? 'now' : { marked: markForDeletion(object, grace, now), grace }
 }
 
-function rewritten(exchange: Exchange, object: KubeObject): Exchange {
-  if (object === exchange.old) return { ...exchange, object }
-  if (isDryRun(exchange)) return { ...exchange, old: object, object }
-  const name = storedName(exchange.resource.name)
-  const [store, written] = put(exchange.store, indexRules, name, exchange.key!, asStored(exchange, object))
-  const after = asAnswered(exchange, written)
-  return { ...exchange, store, old: after, object: after }
+function updateForDeletion(ctx: RequestContext, object: KubeObject): RequestContext {
+  if (object === ctx.old) return { ...ctx, object }
+  if (isDryRun(ctx)) return { ...ctx, old: object, object }
+  const name = storedName(ctx.resource.name)
+  const [store, written] = put(ctx.store, indexRules, name, ctx.key!, asStored(ctx, object))
+  const after = asSeenByRequester(ctx, written)
+  return { ...ctx, store, old: after, object: after }
 }
 
-const isHeld = ({ metadata }: KubeObject): boolean => (metadata.finalizers ?? []).length > 0
+const hasFinalizers = ({ metadata }: KubeObject): boolean => (metadata.finalizers ?? []).length > 0
 
 /** Removes or marks the object. `object` stays set if it still exists. */
-export const remove: Stage = (exchange, _server, at) => {
-  const old = exchange.old!
-  const verdict = gracefully(exchange, old, at.now)
-  if (verdict === 'wait') return { ...exchange, object: old }
-  const wished = withWish(verdict === 'now' ? old : verdict.marked, exchange)
-  if (verdict === 'now') {
-    if (!isHeld(wished)) return { ...removed(exchange), object: undefined }
+export const deleteObject: Stage = (ctx, _server, at) => {
+  const old = ctx.old!
+  const decision = beforeDelete(ctx, old, at.now)
+  if (decision === 'wait') return { ...ctx, object: old }
+  const finalized = withGcFinalizer(decision === 'now' ? old : decision.marked, ctx)
+  if (decision === 'now') {
+    if (!hasFinalizers(finalized)) return { ...removeFromStore(ctx), object: undefined }
     const { deletionTimestamp, deletionGracePeriodSeconds } = old.metadata
-    if (!deletionTimestamp) return rewritten(exchange, marked(wished, 0, at.now))
+    if (!deletionTimestamp) return updateForDeletion(ctx, markForDeletion(finalized, 0, at.now))
     const isOver = deletionGracePeriodSeconds === 0
-    return rewritten(exchange, isOver ? wished : withMetadata(wished, { deletionGracePeriodSeconds: 0 }))
+    return updateForDeletion(ctx, isOver ? finalized : withMetadata(finalized, { deletionGracePeriodSeconds: 0 }))
   }
-  const after = rewritten(exchange, wished)
-  return isHeld(wished) || verdict.grace > 0 ? after : { ...removed(after), object: undefined }
+  const after = updateForDeletion(ctx, finalized)
+  return hasFinalizers(finalized) || decision.grace > 0 ? after : { ...removeFromStore(after), object: undefined }
 }

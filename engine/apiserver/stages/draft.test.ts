@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { Pod } from '../../api/types.generated.ts'
-import { drawing } from '../../std/draw.ts'
+import { drawForSeed } from '../../std/draw.ts'
 import { handle } from '../handle.ts'
 import type { Request, Response } from '../request.ts'
 import { newApiServer } from '../server.ts'
@@ -13,7 +13,7 @@ function client(): (request: Partial<Request> & Pick<Request, 'verb'>) => Respon
   let server = newApiServer()
   return (request) => {
     const whole = { resource: 'pods', namespace: 'ns', user: ADMIN, userAgent: 'test/1', trusted: true, ...request }
-    const [next, response] = handle(server, whole as Request, { now: 10, draw: drawing(1) })
+    const [next, response] = handle(server, whole as Request, { now: 10, draw: drawForSeed(1) })
     server = next
     return response
   }
@@ -21,16 +21,16 @@ function client(): (request: Partial<Request> & Pick<Request, 'verb'>) => Respon
 
 const BODY = { metadata: { generateName: 'web-' }, spec: { containers: [{ name: 'main', image: 'nginx' }] } }
 
-function beginning(): ReturnType<typeof client> {
-  const ask = client()
-  ask({ verb: 'create', resource: 'namespaces', namespace: undefined, body: { metadata: { name: 'ns' } } } as never)
-  ask({ verb: 'create', resource: 'serviceaccounts', body: { metadata: { name: 'default' } } })
-  return ask
+function setUp(): ReturnType<typeof client> {
+  const send = client()
+  send({ verb: 'create', resource: 'namespaces', namespace: undefined, body: { metadata: { name: 'ns' } } } as never)
+  send({ verb: 'create', resource: 'serviceaccounts', body: { metadata: { name: 'default' } } })
+  return send
 }
 
 test('Pods created from one body share their spec but have distinct identities', () => {
-  const ask = beginning()
-  const [one, other] = [1, 2].map(() => ask({ verb: 'create', body: BODY }).body as Pod)
+  const send = setUp()
+  const [one, other] = [1, 2].map(() => send({ verb: 'create', body: BODY }).body as Pod)
   expect(one!.spec).toBe(other!.spec)
   expect(one!.metadata.name).not.toBe(other!.metadata.name)
   expect(one!.metadata.uid).not.toBe(other!.metadata.uid)
@@ -38,11 +38,13 @@ test('Pods created from one body share their spec but have distinct identities',
 })
 
 test('a change in the store invalidates the cached result', () => {
-  const ask = beginning()
-  ask({ verb: 'create', body: BODY })
+  const send = setUp()
+  send({ verb: 'create', body: BODY })
   const urgent = { metadata: { name: 'urgent' }, value: 7, globalDefault: true }
-  ask({ verb: 'create', resource: 'priorityclasses.scheduling.k8s.io', namespace: undefined, body: urgent } as never)
-  expect(ask({ verb: 'create', body: BODY }).body).toMatchObject({ spec: { priority: 7, priorityClassName: 'urgent' } })
-  ask({ verb: 'delete', resource: 'namespaces', namespace: undefined, name: 'ns' } as never)
-  expect(ask({ verb: 'create', body: BODY }).code).toBe(403)
+  send({ verb: 'create', resource: 'priorityclasses.scheduling.k8s.io', namespace: undefined, body: urgent } as never)
+  expect(send({ verb: 'create', body: BODY }).body).toMatchObject({
+    spec: { priority: 7, priorityClassName: 'urgent' },
+  })
+  send({ verb: 'delete', resource: 'namespaces', namespace: undefined, name: 'ns' } as never)
+  expect(send({ verb: 'create', body: BODY }).code).toBe(403)
 })

@@ -8,43 +8,44 @@
 import type { Draft, KubeObject } from '../../api/object.ts'
 import type { ServedKind } from '../../api/schema.ts'
 import { isStatus } from '../../api/status.ts'
-import { isAsSeen, type Seen, seeing } from '../../etcd/store.ts'
-import { forgetful } from '../../std/remembered.ts'
+import { isReadSetCurrent, type ReadSet, trackReads } from '../../etcd/store.ts'
+import { boundedWeakCache } from '../../std/remembered.ts'
 import { timestamp } from '../../std/time.ts'
 import type { Stage } from '../exchange.ts'
 import type { Request } from '../request.ts'
 
-interface Drafted {
+interface CacheEntry {
   readonly served: ServedKind
   readonly request: Request
   readonly time: string
-  readonly seen: Seen
+  readonly seen: ReadSet
   readonly object: KubeObject | undefined
 }
 
-const known = forgetful<object, Drafted>()
+const cache = boundedWeakCache<object, CacheEntry>()
 
 type WithMetadata = Draft & { readonly metadata?: { readonly generateName?: string } }
 
-const isForMany = ({ trusted, body }: Request): boolean =>
+const isCacheable = ({ trusted, body }: Request): boolean =>
   trusted === true && (body as WithMetadata | undefined)?.metadata?.generateName !== undefined
 
-const isAlike = (one: Request, other: Request): boolean =>
+const isSameClient = (one: Request, other: Request): boolean =>
   one.user === other.user &&
   one.userAgent === other.userAgent &&
   one.namespace === other.namespace &&
   one.options === other.options
 
-export const oncePerBody =
-  (make: Stage): Stage =>
-  (exchange, server, at) => {
-    const { request, served, store } = exchange
-    if (server.isGuarded || !isForMany(request)) return make(exchange, server, at)
+export const cachePerBody =
+  (stage: Stage): Stage =>
+  (ctx, server, at) => {
+    const { request, served, store } = ctx
+    if (server.isGuarded || !isCacheable(request)) return stage(ctx, server, at)
     const time = timestamp(at.now)
-    const last = known.get(request.body!)
-    const isSame = last?.time === time && last.served === served && isAlike(last.request, request)
-    if (isSame && isAsSeen(store, last.seen)) return { ...exchange, object: last.object }
-    const [made, seen] = seeing(() => make(exchange, server, at))
-    if (!isStatus(made) && !made.refused) known.set(request.body!, { served, request, time, seen, object: made.object })
-    return made
+    const last = cache.get(request.body!)
+    const isSame = last?.time === time && last.served === served && isSameClient(last.request, request)
+    if (isSame && isReadSetCurrent(store, last.seen)) return { ...ctx, object: last.object }
+    const [result, seen] = trackReads(() => stage(ctx, server, at))
+    if (!isStatus(result) && !result.refused)
+      cache.set(request.body!, { served, request, time, seen, object: result.object })
+    return result
   }

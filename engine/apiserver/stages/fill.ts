@@ -3,22 +3,22 @@
  *
  * Upstream: pkg/apis/<group>/v1/defaults.go
  */
-import { rememberStored } from '../../api/filling.ts'
-import { type Exchange, objectOf, type Stage } from '../exchange.ts'
+import { markDefaulted } from '../../api/filling.ts'
+import { objectOf, type RequestContext, type Stage } from '../exchange.ts'
 
 type WithSpec = { readonly spec?: object }
 
 /** Marks an unchanged spec as already defaulted. */
-function rememberSpec({ object, old }: Exchange): void {
+function markSpecDefaulted({ object, old }: RequestContext): void {
   const { spec } = object as WithSpec
-  if (spec && spec === (old as WithSpec | undefined)?.spec) rememberStored(spec)
+  if (spec && spec === (old as WithSpec | undefined)?.spec) markDefaulted(spec)
 }
 
-export const fill: Stage = (exchange) => {
-  const { defaults } = exchange.resource.strategy
-  if (!defaults) return exchange
-  const object = objectOf(exchange)
-  rememberSpec(exchange)
-  const filled = defaults(object as never)
-  return filled === object ? exchange : { ...exchange, object: filled }
+export const applyDefaults: Stage = (ctx) => {
+  const { defaults } = ctx.resource.strategy
+  if (!defaults) return ctx
+  const object = objectOf(ctx)
+  markSpecDefaulted(ctx)
+  const defaulted = defaults(object as never)
+  return defaulted === object ? ctx : { ...ctx, object: defaulted }
 }

@@ -6,11 +6,11 @@
 import { withoutEmptyLists } from '../../api/empty-lists.ts'
 import { objectOf, type Stage } from '../exchange.ts'
 
-export const forgetDisabled: Stage = (exchange) => {
-  const { withoutDisabled } = exchange.resource.strategy
-  const object = objectOf(exchange)
-  const { custom, type } = exchange.served
-  const said = custom ? object : withoutEmptyLists(type, object)
-  const kept = withoutDisabled?.(said as never) ?? said
-  return kept === object ? exchange : { ...exchange, object: kept }
+export const dropDisabledFields: Stage = (ctx) => {
+  const { withoutDisabled } = ctx.resource.strategy
+  const object = objectOf(ctx)
+  const { custom, type } = ctx.served
+  const normalized = custom ? object : withoutEmptyLists(type, object)
+  const result = withoutDisabled?.(normalized as never) ?? normalized
+  return result === object ? ctx : { ...ctx, object: result }
 }

@@ -5,66 +5,65 @@
  * Upstream: staging/src/k8s.io/apiserver/pkg/storage/{etcd3/store.go,cacher}, apis/meta/internalversion/validation
  */
 import { type KubeObject, keyFor } from '../../api/object.ts'
-import type { Problem } from '../../api/problem.ts'
+import type { FieldError } from '../../api/problem.ts'
 import { isStatus, type Status } from '../../api/status.ts'
 import { forbidden, notSupported } from '../../api/validate/problems.ts'
 import { pageOfObjects, type Store, storeAt } from '../../etcd/store.ts'
 import { continueToken, readContinueToken } from '../continue-token.ts'
-import type { Exchange, Stage } from '../exchange.ts'
-import { asSeen } from '../in-few-words.ts'
-import { badRequest, futureVersion, gone, invalid, unforeseen } from '../refusals.ts'
+import type { RequestContext, Stage } from '../exchange.ts'
+import { expandForClient } from '../in-few-words.ts'
+import { badRequest, gone, invalid, tooLargeResourceVersion, unknownError } from '../refusals.ts'
 import type { ObjectList, Options } from '../request.ts'
 import { apiVersionOf, storedName } from '../resources.ts'
-import { isSelected, type Selection, selectionOf, selectsAll, unreadableSelector } from '../selection.ts'
+import { isSelected, type Selection, selectionOf, selectorSyntaxError, selectsAll } from '../selection.ts'
 import { asServed } from '../versions.ts'
 
 const TOO_OLD = 'The resourceVersion for the provided list is too old.'
 
 const MATCHES = ['Exact', 'NotOlderThan']
 
-function matchProblems({
+function validateVersionMatch({
   resourceVersion = '',
   resourceVersionMatch = '',
   continue: token,
-}: Options): readonly Problem[] {
+}: Options): readonly FieldError[] {
   const field = 'resourceVersionMatch'
   if (!resourceVersionMatch) return []
-  const problems: Problem[] = []
-  if (!resourceVersion) problems.push(forbidden(field, `${field} is forbidden unless resourceVersion is provided`))
-  if (token) problems.push(forbidden(field, `${field} is forbidden when continue is provided`))
-  if (!MATCHES.includes(resourceVersionMatch))
-    problems.push(notSupported(field, resourceVersionMatch, [...MATCHES, '']))
+  const errors: FieldError[] = []
+  if (!resourceVersion) errors.push(forbidden(field, `${field} is forbidden unless resourceVersion is provided`))
+  if (token) errors.push(forbidden(field, `${field} is forbidden when continue is provided`))
+  if (!MATCHES.includes(resourceVersionMatch)) errors.push(notSupported(field, resourceVersionMatch, [...MATCHES, '']))
   if (resourceVersionMatch === 'Exact' && resourceVersion === '0')
-    problems.push(forbidden(field, `${field} "exact" is forbidden for resourceVersion "0"`))
-  return problems
+    errors.push(forbidden(field, `${field} "exact" is forbidden for resourceVersion "0"`))
+  return errors
 }
 
-const initialEventsProblems = ({ sendInitialEvents }: Options): readonly Problem[] =>
+const validateSendInitialEvents = ({ sendInitialEvents }: Options): readonly FieldError[] =>
   sendInitialEvents === undefined ? [] : [forbidden('sendInitialEvents', 'sendInitialEvents is forbidden for list')]
 
 const VERSION = /^\d+$/
 
-export const versionMistake = (version: string): string =>
+export const invalidVersionMessage = (version: string): string =>
   `resourceVersion: Invalid value: "${version}": strconv.ParseUint: parsing "${version}": invalid syntax`
 
 /** A get returns the current object for any resourceVersion that is not in the future. */
-export const checkVersionAsked: Stage = (exchange) => {
-  const version = exchange.request.options?.resourceVersion ?? ''
-  if (version === '') return exchange
-  if (!VERSION.test(version)) return unforeseen(versionMistake(version))
-  const { revision } = exchange.store
-  return Number(version) > revision ? futureVersion(version, revision) : exchange
+export const checkRequestedVersion: Stage = (ctx) => {
+  const version = ctx.request.options?.resourceVersion ?? ''
+  if (version === '') return ctx
+  if (!VERSION.test(version)) return unknownError(invalidVersionMessage(version))
+  const { revision } = ctx.store
+  return Number(version) > revision ? tooLargeResourceVersion(version, revision) : ctx
 }
 
-export const checkListOptions: Stage = (exchange) => {
-  const options = exchange.request.options ?? {}
-  const problems = [...matchProblems(options), ...initialEventsProblems(options)]
-  if (problems.length === 0) return exchange
-  return unreadableSelector(options) ?? invalid({ group: 'meta.k8s.io', kind: 'ListOptions' }, '', problems)
+export const checkListOptions: Stage = (ctx) => {
+  const options = ctx.request.options ?? {}
+  const errors = [...validateVersionMatch(options), ...validateSendInitialEvents(options)]
+  if (errors.length === 0) return ctx
+  return selectorSyntaxError(options) ?? invalid({ group: 'meta.k8s.io', kind: 'ListOptions' }, '', errors)
 }
 
 /** The store snapshot and the first key of a list. */
-interface Start {
+interface ListStart {
   readonly store: Store
   readonly from?: string
   readonly limit?: number
@@ -73,17 +72,17 @@ interface Start {
 const isExact = ({ resourceVersion, resourceVersionMatch }: Options, limit: number): boolean =>
   resourceVersionMatch === 'Exact' || (!resourceVersionMatch && limit > 0 && resourceVersion !== undefined)
 
-function startOf(exchange: Exchange, options: Options): Start | Status {
+function startOf(ctx: RequestContext, options: Options): ListStart | Status {
   const limit = Math.max(options.limit ?? 0, 0)
   const paged = limit > 0 ? { limit } : {}
   const version = options.resourceVersion ?? ''
-  if (options.continue) return continued(exchange, options, options.continue, paged)
-  if (version === '') return { store: exchange.store, ...paged }
-  if (!VERSION.test(version)) return badRequest(`invalid resource version: ${versionMistake(version)}`)
-  if (version === '0') return { store: exchange.store }
-  if (Number(version) > exchange.store.revision) return futureVersion(version, exchange.store.revision)
-  if (!isExact(options, limit)) return { store: exchange.store, ...paged }
-  const store = storeAt(exchange.store, storedName(exchange.resource.name), Number(version))
+  if (options.continue) return resumeFromToken(ctx, options, options.continue, paged)
+  if (version === '') return { store: ctx.store, ...paged }
+  if (!VERSION.test(version)) return badRequest(`invalid resource version: ${invalidVersionMessage(version)}`)
+  if (version === '0') return { store: ctx.store }
+  if (Number(version) > ctx.store.revision) return tooLargeResourceVersion(version, ctx.store.revision)
+  if (!isExact(options, limit)) return { store: ctx.store, ...paged }
+  const store = storeAt(ctx.store, storedName(ctx.resource.name), Number(version))
   return store ? { store, ...paged } : gone(TOO_OLD)
 }
 
@@ -93,77 +92,77 @@ const INCONSISTENT =
   'Continuing with the provided token results in an inconsistent list - objects that were created, modified, or ' +
   'deleted between the time the first chunk was returned and now may show up in the list.'
 
-function continued(
-  exchange: Exchange,
+function resumeFromToken(
+  ctx: RequestContext,
   options: Options,
   text: string,
   paged: { readonly limit?: number },
-): Start | Status {
+): ListStart | Status {
   const version = options.resourceVersion ?? ''
   if (version !== '' && version !== '0')
     return badRequest('specifying resource version is not allowed when using continue')
   const token = readContinueToken(text)
   if ('mistake' in token) return badRequest(`invalid continue token: ${token.mistake}`)
-  const from = exchange.request.namespace ? `${exchange.request.namespace}/${token.start}` : token.start
-  if (token.version < 0) return { store: exchange.store, from, ...paged }
-  if (token.version > exchange.store.revision) return futureVersion(String(token.version), exchange.store.revision)
-  const store = storeAt(exchange.store, storedName(exchange.resource.name), token.version)
+  const from = ctx.request.namespace ? `${ctx.request.namespace}/${token.start}` : token.start
+  if (token.version < 0) return { store: ctx.store, from, ...paged }
+  if (token.version > ctx.store.revision) return tooLargeResourceVersion(String(token.version), ctx.store.revision)
+  const store = storeAt(ctx.store, storedName(ctx.resource.name), token.version)
   if (store) return { store, from, ...paged }
   return { ...gone(INCONSISTENT), metadata: { continue: continueToken({ version: -1, start: token.start }) } }
 }
 
-interface Found {
+interface ListPage {
   readonly objects: readonly KubeObject[]
   readonly metadata: ObjectList['metadata']
 }
 
 /** The remainingItemCount, which is reported only without selectors. */
-function countFrom(exchange: Exchange, store: Store, from: string): number {
-  const { namespace } = exchange.request
-  const name = storedName(exchange.resource.name)
+function countFrom(ctx: RequestContext, store: Store, from: string): number {
+  const { namespace } = ctx.request
+  const name = storedName(ctx.resource.name)
   const page = pageOfObjects(store, name, { namespace, from }, Number.MAX_SAFE_INTEGER, () => true)
   return page.objects.length
 }
 
-function found(exchange: Exchange, { store, from, limit }: Start, selection: Selection): Found {
-  const { resource, request, served } = exchange
+function readPage(ctx: RequestContext, { store, from, limit }: ListStart, selection: Selection): ListPage {
+  const { resource, request, served } = ctx
   const keep = (object: KubeObject) =>
-    isNamed(exchange, object) && isSelected(selection, resource, asServed(resource, served, object))
+    isNamed(ctx, object) && isSelected(selection, resource, asServed(resource, served, object))
   const range = { namespace: request.namespace, from }
   const page = pageOfObjects(store, storedName(resource.name), range, limit ?? Number.MAX_SAFE_INTEGER, keep)
   const resourceVersion = String(store.revision)
-  if (page.next === undefined || (from === undefined && namesOne(exchange, selection)))
+  if (page.next === undefined || (from === undefined && matchesSingle(ctx, selection)))
     return { objects: page.objects, metadata: { resourceVersion } }
   const last = page.objects.at(-1)!
   const start = `${keyFor(request.namespace ? undefined : last.metadata.namespace, last.metadata.name)}\u0000`
   const token = continueToken({ version: store.revision, start })
-  const remaining = selectsAll(selection) ? { remainingItemCount: countFrom(exchange, store, page.next) } : {}
+  const remaining = selectsAll(selection) ? { remainingItemCount: countFrom(ctx, store, page.next) } : {}
   return { objects: page.objects, metadata: { resourceVersion, continue: token, ...remaining } }
 }
 
 /** A selector for a single name is served as a get, so there is no continue token. */
-const namesOne = ({ request, resource }: Exchange, { fields }: Selection): boolean =>
+const matchesSingle = ({ request, resource }: RequestContext, { fields }: Selection): boolean =>
   resource.namespaced === (request.namespace !== undefined) &&
   fields.some(({ field, equal }) => field === 'metadata.name' && equal)
 
-const isNamed = ({ request }: Exchange, { metadata }: KubeObject): boolean =>
+const isNamed = ({ request }: RequestContext, { metadata }: KubeObject): boolean =>
   request.name === undefined || metadata.name === request.name
 
-export const list: Stage = (exchange) => {
-  const options = exchange.request.options ?? {}
-  const selection = selectionOf(options, exchange.resource)
+export const list: Stage = (ctx) => {
+  const options = ctx.request.options ?? {}
+  const selection = selectionOf(options, ctx.resource)
   if (isStatus(selection)) return selection
-  const start = startOf(exchange, options)
+  const start = startOf(ctx, options)
   if (isStatus(start)) return start
-  const { objects, metadata } = found(exchange, start, selection)
-  const { kind } = exchange.resource
-  const { resource, served } = exchange
-  const items = objects.map((object) => asSeen(resource, served, object))
+  const { objects, metadata } = readPage(ctx, start, selection)
+  const { kind } = ctx.resource
+  const { resource, served } = ctx
+  const items = objects.map((object) => expandForClient(resource, served, object))
   const body: ObjectList = {
     apiVersion: apiVersionOf(served),
     kind: served.custom?.listKind ?? `${kind}List`,
     metadata,
     items,
   }
-  return { ...exchange, response: { code: 200, body } }
+  return { ...ctx, response: { code: 200, body } }
 }

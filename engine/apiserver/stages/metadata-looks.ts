@@ -4,17 +4,17 @@
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/registry/rest/update.go, pkg/apis/<group>/validation (Validate…Update)
  */
-import { type MetadataRules, metadataProblems, metadataUpdateProblems } from '../../api/meta-validation.ts'
+import { type MetadataRules, validateObjectMeta, validateObjectMetaUpdate } from '../../api/meta-validation.ts'
 import type { KubeObject, ResourceName } from '../../api/object.ts'
 import { pathSegment } from '../../api/path-segment.ts'
-import type { Problem } from '../../api/problem.ts'
-import type { Exchange } from '../exchange.ts'
+import type { FieldError } from '../../api/problem.ts'
+import type { RequestContext } from '../exchange.ts'
 
-type Look = 'whole' | 'change' | 'rest'
+type Pass = 'whole' | 'change' | 'rest'
 
-const USUAL: readonly Look[] = ['change', 'rest']
+const DEFAULT_ORDER: readonly Pass[] = ['change', 'rest']
 
-const OTHERS: readonly (readonly [order: readonly Look[], resources: string])[] = [
+const SPECIAL_ORDERS: readonly (readonly [order: readonly Pass[], resources: string])[] = [
   [
     ['change', 'whole', 'rest'],
     `configmaps endpoints persistentvolumeclaims pods secrets serviceaccounts controllerrevisions.apps ingresses.networking.k8s.io
@@ -41,33 +41,33 @@ const OTHERS: readonly (readonly [order: readonly Look[], resources: string])[] 
   [['rest'], 'events poddisruptionbudgets.policy'],
 ]
 
-const ORDERS: ReadonlyMap<string, readonly Look[]> = new Map(
-  OTHERS.flatMap(([order, resources]) => resources.split(/\s+/).map((resource) => [resource, order] as const)),
+const ORDERS: ReadonlyMap<string, readonly Pass[]> = new Map(
+  SPECIAL_ORDERS.flatMap(([order, resources]) => resources.split(/\s+/).map((resource) => [resource, order] as const)),
 )
 
 /** Subresource updates validate only the metadata change, and for CronJobs not even that. */
-function orderFor(resource: ResourceName, subresource: string | undefined): readonly Look[] {
-  if (subresource) return resource === 'cronjobs.batch' ? ['rest'] : USUAL
-  return ORDERS.get(resource) ?? USUAL
+function orderFor(resource: ResourceName, subresource: string | undefined): readonly Pass[] {
+  if (subresource) return resource === 'cronjobs.batch' ? ['rest'] : DEFAULT_ORDER
+  return ORDERS.get(resource) ?? DEFAULT_ORDER
 }
 
 /** `rest` holds the kind's errors outside metadata. */
-export function updateProblems(
-  { resource, request }: Exchange,
+export function validateMetadataOnUpdate(
+  { resource, request }: RequestContext,
   { metadata }: KubeObject,
   old: KubeObject,
   rules: MetadataRules,
-  rest: readonly Problem[],
-): readonly Problem[] {
-  const looks: Readonly<Record<Look, (rules: MetadataRules) => readonly Problem[]>> = {
-    whole: (by) => metadataProblems(metadata, by),
-    change: (by) => metadataUpdateProblems(metadata, old.metadata, by),
+  rest: readonly FieldError[],
+): readonly FieldError[] {
+  const passes: Readonly<Record<Pass, (rules: MetadataRules) => readonly FieldError[]>> = {
+    whole: (by) => validateObjectMeta(metadata, by),
+    change: (by) => validateObjectMetaUpdate(metadata, old.metadata, by),
     rest: () => rest,
   }
   const server = { ...rules, name: pathSegment }
-  const isFine = looks.whole(server).length + looks.change(server).length === 0
-  if (isFine && !metadata.generateName) return rest
+  const isValid = passes.whole(server).length + passes.change(server).length === 0
+  if (isValid && !metadata.generateName) return rest
   const plain = { ...server, plainFinalizers: true }
-  const again = orderFor(resource.name, request.subresource).flatMap((look) => looks[look](rules))
-  return [...looks.whole(plain), ...looks.change(plain), ...again]
+  const kindErrors = orderFor(resource.name, request.subresource).flatMap((pass) => passes[pass](rules))
+  return [...passes.whole(plain), ...passes.change(plain), ...kindErrors]
 }

@@ -3,10 +3,10 @@
  *
  * Upstream: staging/src/k8s.io/apimachinery/pkg/apis/meta/v1/validation/validation.go
  */
-import { fieldManagerProblems } from '../../api/meta-validation.ts'
-import type { Problem } from '../../api/problem.ts'
+import { validateFieldManager } from '../../api/meta-validation.ts'
+import type { FieldError } from '../../api/problem.ts'
 import { forbidden, required } from '../../api/validate/problems.ts'
-import type { Exchange, Stage } from '../exchange.ts'
+import type { RequestContext, Stage } from '../exchange.ts'
 import { invalid } from '../refusals.ts'
 import type { Verb } from '../request.ts'
 
@@ -16,7 +16,7 @@ const OPTIONS: Readonly<Partial<Record<Verb, string>>> = {
   patch: 'PatchOptions',
 }
 
-function patchProblems({ request }: Exchange): readonly Problem[] {
+function validatePatchOptions({ request }: RequestContext): readonly FieldError[] {
   const { options, patchType } = request
   if (request.verb !== 'patch') return []
   if (patchType === 'apply')
@@ -24,10 +24,10 @@ function patchProblems({ request }: Exchange): readonly Problem[] {
   return options?.force !== undefined ? [forbidden('force', 'may not be specified for non-apply patch')] : []
 }
 
-export const checkOptions: Stage = (exchange) => {
-  const { options, patchType } = exchange.request
-  if (!options && patchType !== 'apply') return exchange
-  const problems = [...patchProblems(exchange), ...fieldManagerProblems(options?.fieldManager ?? '', 'fieldManager')]
-  if (problems.length === 0) return exchange
-  return invalid({ group: 'meta.k8s.io', kind: OPTIONS[exchange.request.verb] ?? '' }, '', problems)
+export const checkOptions: Stage = (ctx) => {
+  const { options, patchType } = ctx.request
+  if (!options && patchType !== 'apply') return ctx
+  const errors = [...validatePatchOptions(ctx), ...validateFieldManager(options?.fieldManager ?? '', 'fieldManager')]
+  if (errors.length === 0) return ctx
+  return invalid({ group: 'meta.k8s.io', kind: OPTIONS[ctx.request.verb] ?? '' }, '', errors)
 }

@@ -8,14 +8,20 @@
 import type { FieldSet } from '../../api/apply/field-set.ts'
 import { LEAF } from '../../api/apply/field-set.ts'
 import { type Entries, type Manager, managedAfterUpdate } from '../../api/apply/managed-fields.ts'
-import { afterMaker, afterTeller, hasOneOwner, ofMaker, spelledOut } from '../../api/apply/only-writer.ts'
-import { emptyValueOf } from '../../api/empty-value.ts'
+import {
+  compactAfterCreatorUpdate,
+  compactAfterStatusUpdate,
+  compactCreatorEntries,
+  expandManagedFields,
+  hasOneOwner,
+} from '../../api/apply/only-writer.ts'
+import { zeroValueOf } from '../../api/empty-value.ts'
 import type { KubeObject, ManagedFieldsEntry, ResourceName } from '../../api/object.ts'
 import type { ServedKind } from '../../api/schema.ts'
-import { remembered, rememberedByText } from '../../std/remembered.ts'
+import { memoize, memoizeByString } from '../../std/remembered.ts'
 import { type Millis, timestamp } from '../../std/time.ts'
-import { type Exchange, objectOf, type Stage } from '../exchange.ts'
-import { settledElsewhere } from '../other-versions.ts'
+import { objectOf, type RequestContext, type Stage } from '../exchange.ts'
+import { updateOtherVersionManagers } from '../other-versions.ts'
 import type { Request } from '../request.ts'
 import { apiVersionOf, type Resource, shapeOf } from '../resources.ts'
 import { withAllFields } from '../versions.ts'
@@ -30,28 +36,28 @@ const ALL_BUT_STATUS: FieldSet = { 'f:metadata': LEAF, 'f:spec': LEAF }
 export const ignoredFields = (resource: Resource, subresource: string | undefined): FieldSet => {
   if (!resource.hasStatus) return undefined
   const { stored, strategy } = resource
-  if (subresource === 'status') return stored.custom || strategy.statusAlone ? ALL_BUT_STATUS : SPEC
+  if (subresource === 'status') return stored.custom || strategy.isStatusOnly ? ALL_BUT_STATUS : SPEC
   // A CertificateSigningRequest's spec has no owner.
   return subresource ? undefined : resource.group === 'certificates.k8s.io' ? ALL_BUT_METADATA : STATUS
 }
 
 /** The manager defaults to the User-Agent prefix: `kubectl` for `kubectl/v1.36 (linux/amd64)`. */
 export const managerOf = ({ options, userAgent }: Request): string =>
-  options?.fieldManager || programIn(userAgent ?? '')
+  options?.fieldManager || userAgentPrefix(userAgent ?? '')
 
-const programIn = rememberedByText((userAgent) => userAgent.split('/', 1)[0]!.slice(0, 128) || 'unknown')
+const userAgentPrefix = memoizeByString((userAgent) => userAgent.split('/', 1)[0]!.slice(0, 128) || 'unknown')
 
 const NO_ENTRIES: readonly ManagedFieldsEntry[] = []
 
 /**
  * Omitted managedFields keep the stored ones, a single empty entry resets them, and well-formed entries replace them.
  */
-function entriesBefore({ old, object, request }: Exchange): readonly ManagedFieldsEntry[] {
-  const known = old?.metadata.managedFields ?? NO_ENTRIES
+function entriesBefore({ old, object, request }: RequestContext): readonly ManagedFieldsEntry[] {
+  const current = old?.metadata.managedFields ?? NO_ENTRIES
   const sent = object!.metadata.managedFields
-  if (!sent || sent.length === 0 || sent === known || request.subresource) return known
+  if (!sent || sent.length === 0 || sent === current || request.subresource) return current
   if (isReset(sent)) return NO_ENTRIES
-  return sent.every(isWellFormed) ? sent : known
+  return sent.every(isWellFormed) ? sent : current
 }
 
 const isReset = ([first, ...others]: readonly ManagedFieldsEntry[]): boolean =>
@@ -69,11 +75,11 @@ export function withManagedFields(object: KubeObject, entries: readonly ManagedF
 }
 
 /** Entries written through `scale` have no time. */
-const timeFor = ({ request }: Exchange, now: Millis): string | undefined =>
+const timeFor = ({ request }: RequestContext, now: Millis): string | undefined =>
   request.subresource === 'scale' ? undefined : timestamp(now)
 
 /** Memoized to avoid string concatenation. */
-const versionText = remembered((served: ServedKind): string => apiVersionOf(served))
+const versionText = memoize((served: ServedKind): string => apiVersionOf(served))
 
 export const managerOfWrite = (request: Request, served: ServedKind): Manager => ({
   manager: managerOf(request),
@@ -83,40 +89,44 @@ export const managerOfWrite = (request: Request, served: ServedKind): Manager =>
 })
 
 /** Resources that are stored exactly as their controllers write them. */
-export const AS_WRITTEN: readonly ResourceName[] = ['endpoints', 'endpointslices.discovery.k8s.io']
+export const STORED_VERBATIM: readonly ResourceName[] = ['endpoints', 'endpointslices.discovery.k8s.io']
 
 /** Fast path for a sole writer, which needs no diff. Undefined if it does not apply. */
-function entriesOfOnlyWriter(exchange: Exchange, entries: Entries, now: Millis): Entries | undefined {
-  const { request, resource, served, old, object } = exchange
+function entriesOfOnlyWriter(ctx: RequestContext, entries: Entries, now: Millis): Entries | undefined {
+  const { request, resource, served, old, object } = ctx
   if (!request.trusted || !object || (old && entries.length === 0)) return undefined
-  const who = managerOfWrite(request, served)
+  const manager = managerOfWrite(request, served)
   const time = timestamp(now)
   const versions = old && { old, now: object, shape: shapeOf(served) }
-  if (request.subresource === 'status' && !served.custom) return afterTeller(entries, versions!, who, time)
-  if (request.subresource || !AS_WRITTEN.includes(resource.name)) return undefined
-  return versions ? afterMaker(entries, versions, who, time) : ofMaker(emptyValueOf(served.type), who, time)
+  if (request.subresource === 'status' && !served.custom)
+    return compactAfterStatusUpdate(entries, versions!, manager, time)
+  if (request.subresource || !STORED_VERBATIM.includes(resource.name)) return undefined
+  return versions
+    ? compactAfterCreatorUpdate(entries, versions, manager, time)
+    : compactCreatorEntries(zeroValueOf(served.type), manager, time)
 }
 
-function entriesAfter(exchange: Exchange, now: Millis): Entries {
-  const { request, resource, served, old, object } = exchange
-  const entries = entriesBefore(exchange)
-  const short = entriesOfOnlyWriter(exchange, entries, now)
-  if (short) return short
-  const who = managerOfWrite(request, served)
-  const time = timeFor(exchange, now)
+function entriesAfter(ctx: RequestContext, now: Millis): Entries {
+  const { request, resource, served, old, object } = ctx
+  const entries = entriesBefore(ctx)
+  const fastResult = entriesOfOnlyWriter(ctx, entries, now)
+  if (fastResult) return fastResult
+  const manager = managerOfWrite(request, served)
+  const time = timeFor(ctx, now)
   const shape = shapeOf(served)
   const ignored = ignoredFields(resource, request.subresource)
   if (!old)
-    return managedAfterUpdate(entries, { old: emptyValueOf(served.type), now: object, shape }, who, time, ignored)
+    return managedAfterUpdate(entries, { old: zeroValueOf(served.type), now: object, shape }, manager, time, ignored)
   if (entries.length === 0) return entries
   const versions = { old: withAllFields(old), now: request.trusted ? withAllFields(object!) : object!, shape }
-  const known = request.subresource || hasOneOwner(entries) ? spelledOut(entries, versions.old, shape) : entries
-  const settled = request.trusted ? known : settledElsewhere(exchange, known)
-  return settled ? managedAfterUpdate(settled, versions, who, time, ignored) : NO_ENTRIES
+  const current =
+    request.subresource || hasOneOwner(entries) ? expandManagedFields(entries, versions.old, shape) : entries
+  const crossVersion = request.trusted ? current : updateOtherVersionManagers(ctx, current)
+  return crossVersion ? managedAfterUpdate(crossVersion, versions, manager, time, ignored) : NO_ENTRIES
 }
 
 /** For an object without managedFields, only an apply starts tracking. */
-export const own: Stage = (exchange, _server, at) => {
-  const entries = exchange.owners ?? entriesAfter(exchange, at.now)
-  return { ...exchange, object: withManagedFields(objectOf(exchange), entries) }
+export const updateManagedFields: Stage = (ctx, _server, at) => {
+  const entries = ctx.owners ?? entriesAfter(ctx, at.now)
+  return { ...ctx, object: withManagedFields(objectOf(ctx), entries) }
 }

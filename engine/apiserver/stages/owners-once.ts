@@ -5,7 +5,7 @@
  */
 import { equalJson } from '../../api/equal.ts'
 import type { KubeObject } from '../../api/object.ts'
-import { type Exchange, objectOf, warned } from '../exchange.ts'
+import { objectOf, type RequestContext, withWarnings } from '../exchange.ts'
 import { withMetadata } from '../with-metadata.ts'
 
 type Owners = NonNullable<KubeObject['metadata']['ownerReferences']>
@@ -18,13 +18,13 @@ const warning = (uids: readonly string[], isPatch: boolean): string =>
   `.metadata.ownerReferences contains duplicate entries${isPatch ? ' after mutating admission happens' : ''}; API server dedups owner \
 references in 1.20+, and may reject such requests as early as 1.24; please fix your requests; duplicate UID(s) observed: ${uids.join(', ')}`
 
-export function ownersOnce(exchange: Exchange): Exchange {
-  const object = objectOf(exchange)
+export function dedupOwnerReferences(ctx: RequestContext): RequestContext {
+  const object = objectOf(ctx)
   const { ownerReferences: owners = [] } = object.metadata
   const repeated = owners.filter(isRepeated)
-  if (repeated.length === 0) return exchange
+  if (repeated.length === 0) return ctx
   const ownerReferences = owners.filter((...owner) => !isRepeated(...owner))
   const uids = repeated.map(({ uid }) => uid)
-  const isPatch = exchange.request.verb === 'patch'
-  return warned({ ...exchange, object: withMetadata(object, { ownerReferences }) }, [warning(uids, isPatch)])
+  const isPatch = ctx.request.verb === 'patch'
+  return withWarnings({ ...ctx, object: withMetadata(object, { ownerReferences }) }, [warning(uids, isPatch)])
 }

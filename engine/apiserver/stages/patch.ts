@@ -9,14 +9,14 @@ import { jsonPatch } from '../../api/json-patch.ts'
 import { mergePatch } from '../../api/merge-patch.ts'
 import type { Draft } from '../../api/object.ts'
 import { failure, type Status } from '../../api/status.ts'
-import { isPatchMistake, strategicMerge } from '../../api/strategic-merge.ts'
-import type { Exchange, Stage } from '../exchange.ts'
+import { isPatchError, strategicMerge } from '../../api/strategic-merge.ts'
+import type { RequestContext, Stage } from '../exchange.ts'
 import { conflict, MODIFIED, notFound, rejected } from '../refusals.ts'
 import type { PatchType } from '../request.ts'
 
 type Patched = { readonly draft: Draft } | Status
 
-const PATCHES: Readonly<Record<Exclude<PatchType, 'apply'>, (original: Draft, exchange: Exchange) => Patched>> = {
+const PATCHES: Readonly<Record<Exclude<PatchType, 'apply'>, (original: Draft, ctx: RequestContext) => Patched>> = {
   json: (original, { request }) => {
     const patched = jsonPatch(original, request.body as readonly Operation[])
     return patched === undefined ? rejected() : { draft: patched as Draft }
@@ -24,16 +24,16 @@ const PATCHES: Readonly<Record<Exclude<PatchType, 'apply'>, (original: Draft, ex
   merge: (original, { request }) => ({ draft: mergePatch(original, request.body) as Draft }),
   strategic: (original, { request, served }) => {
     const patched = strategicMerge(original, request.body as Draft, served.type)
-    if (!isPatchMistake(patched)) return { draft: patched }
+    if (!isPatchError(patched)) return { draft: patched }
     return failure(patched.code, patched.code === 400 ? 'BadRequest' : '', patched.mistake)
   },
 }
 
-export const patch: Stage = (exchange) => {
-  const { request, resource, old } = exchange
+export const patch: Stage = (ctx) => {
+  const { request, resource, old } = ctx
   if (!old) return notFound(resource, request.name ?? '')
   if (request.foreseen) return conflict(resource, request.name!, MODIFIED)
   const patchType = request.patchType as Exclude<PatchType, 'apply'>
-  const patched = PATCHES[patchType](old as unknown as Draft, exchange)
-  return 'draft' in patched ? { ...exchange, body: patched.draft } : patched
+  const patched = PATCHES[patchType](old as unknown as Draft, ctx)
+  return 'draft' in patched ? { ...ctx, body: patched.draft } : patched
 }

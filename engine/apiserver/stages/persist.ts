@@ -8,39 +8,38 @@ import { equalJson } from '../../api/equal.ts'
 import type { KubeObject, ManagedFieldsEntry } from '../../api/object.ts'
 import { getObject, put, remove } from '../../etcd/store.ts'
 import type { At } from '../../std/at.ts'
-import { type Exchange, isDryRun, objectOf, type Stage } from '../exchange.ts'
-import { asAnswered, asStored } from '../in-few-words.ts'
+import { isDryRun, objectOf, type RequestContext, type Stage } from '../exchange.ts'
+import { asSeenByRequester, asStored } from '../in-few-words.ts'
 import { indexRules } from '../indexes.ts'
-import { alreadyExists, unforeseen } from '../refusals.ts'
+import { alreadyExists, unknownError } from '../refusals.ts'
 import { storedName } from '../resources.ts'
-import { addressesAfter, addressesGone } from '../service-addresses.ts'
+import { releaseServiceIps, syncServiceIps } from '../service-addresses.ts'
 import { asIfStored } from '../versions.ts'
 import { withMetadata } from '../with-metadata.ts'
 
-function stored(exchange: Exchange, at: At): Exchange {
-  const name = storedName(exchange.resource.name)
-  const before =
-    name === 'services' ? addressesAfter(exchange.store, exchange.old, objectOf(exchange), at) : exchange.store
-  const [store, object] = put(before, indexRules, name, exchange.key!, asStored(exchange, objectOf(exchange)))
-  return { ...exchange, store, object: asAnswered(exchange, object) }
+function writeToStore(ctx: RequestContext, at: At): RequestContext {
+  const name = storedName(ctx.resource.name)
+  const before = name === 'services' ? syncServiceIps(ctx.store, ctx.old, objectOf(ctx), at) : ctx.store
+  const [store, object] = put(before, indexRules, name, ctx.key!, asStored(ctx, objectOf(ctx)))
+  return { ...ctx, store, object: asSeenByRequester(ctx, object) }
 }
 
-const inItsPlace = ({ store, resource, key }: Exchange): KubeObject | undefined =>
+const existingObjectOf = ({ store, resource, key }: RequestContext): KubeObject | undefined =>
   getObject(store, storedName(resource.name), key!)
 
 /** A create must not set resourceVersion. A PUT or apply that creates the object ignores it. */
-const namesVersion = ({ request, object }: Exchange): boolean =>
+const hasVersionOnCreate = ({ request, object }: RequestContext): boolean =>
   request.verb === 'create' &&
   !request.trusted &&
   !request.options?.dryRun &&
   !['', '0'].includes(object!.metadata.resourceVersion)
 
-export const insert: Stage = (exchange, _server, at) => {
-  if (namesVersion(exchange)) return unforeseen('resourceVersion should not be set on objects to be created')
-  const other = inItsPlace(exchange)
-  if (other) return alreadyExists(exchange.resource, other)
-  if (!isDryRun(exchange)) return stored(exchange, at)
-  return { ...exchange, object: asIfStored(exchange, withMetadata(objectOf(exchange), { resourceVersion: undefined })) }
+export const insert: Stage = (ctx, _server, at) => {
+  if (hasVersionOnCreate(ctx)) return unknownError('resourceVersion should not be set on objects to be created')
+  const existing = existingObjectOf(ctx)
+  if (existing) return alreadyExists(ctx.resource, existing)
+  if (!isDryRun(ctx)) return writeToStore(ctx, at)
+  return { ...ctx, object: asIfStored(ctx, withMetadata(objectOf(ctx), { resourceVersion: undefined })) }
 }
 
 const sameEntry = (a: ManagedFieldsEntry, b: ManagedFieldsEntry | undefined): boolean =>
@@ -52,7 +51,7 @@ const sameEntry = (a: ManagedFieldsEntry, b: ManagedFieldsEntry | undefined): bo
   equalJson(a.fieldsV1, b.fieldsV1) &&
   equalJson(a.since, b.since)
 
-function sameOwners(a: KubeObject, b: KubeObject): boolean {
+function sameManagedFields(a: KubeObject, b: KubeObject): boolean {
   const before = b.metadata.managedFields ?? []
   const after = a.metadata.managedFields ?? []
   return before === after || (before.length === after.length && after.every((entry, i) => sameEntry(entry, before[i])))
@@ -69,41 +68,39 @@ function equalExcept(a: Fields, b: Fields, ...ignored: readonly string[]): boole
 const fieldsOf = (value: unknown): Fields => value as Fields
 
 /** Whether a write would change only managedFields timestamps. */
-export const changesNothing = (object: KubeObject, old: KubeObject): boolean =>
+export const isNoOpUpdate = (object: KubeObject, old: KubeObject): boolean =>
   object === old ||
   (equalExcept(fieldsOf(object), fieldsOf(old), 'metadata') &&
     equalExcept(fieldsOf(object.metadata), fieldsOf(old.metadata), 'managedFields', 'resourceVersion') &&
-    sameOwners(object, old))
+    sameManagedFields(object, old))
 
 const hasNoFinalizers = ({ metadata }: KubeObject): boolean => (metadata.finalizers ?? []).length === 0
 
 type Namespace = KubeObject & { readonly spec?: { readonly finalizers?: readonly string[] } }
 
 /** A Namespace also has finalizers in its spec. */
-const isHeldByContent = (object: Namespace): boolean =>
+const hasNamespaceFinalizers = (object: Namespace): boolean =>
   object.kind === 'Namespace' && (object.spec?.finalizers?.length ?? 0) > 0
 
 /** The object is terminating, has no finalizers and has no grace period left. */
-const mayGo = (object: KubeObject, old: KubeObject): boolean =>
+const shouldDeleteDuringUpdate = (object: KubeObject, old: KubeObject): boolean =>
   old.metadata.deletionTimestamp !== undefined &&
   hasNoFinalizers(object) &&
-  !isHeldByContent(object) &&
+  !hasNamespaceFinalizers(object) &&
   (old.metadata.deletionGracePeriodSeconds ?? 0) === 0
 
-export const replace: Stage = (exchange, _server, at) => {
-  const old = exchange.old!
-  const object = objectOf(exchange)
+export const replace: Stage = (ctx, _server, at) => {
+  const old = ctx.old!
+  const object = objectOf(ctx)
   const version = { resourceVersion: old.metadata.resourceVersion }
-  if (mayGo(object, old)) return removed({ ...exchange, object: withMetadata(object, version) })
-  if (changesNothing(object, old)) return { ...exchange, object: old }
-  return isDryRun(exchange)
-    ? { ...exchange, object: asIfStored(exchange, withMetadata(object, version)) }
-    : stored(exchange, at)
+  if (shouldDeleteDuringUpdate(object, old)) return removeFromStore({ ...ctx, object: withMetadata(object, version) })
+  if (isNoOpUpdate(object, old)) return { ...ctx, object: old }
+  return isDryRun(ctx) ? { ...ctx, object: asIfStored(ctx, withMetadata(object, version)) } : writeToStore(ctx, at)
 }
 
-export function removed(exchange: Exchange): Exchange {
-  if (isDryRun(exchange)) return exchange
-  const name = storedName(exchange.resource.name)
-  const store = remove(exchange.store, indexRules, name, exchange.key!)
-  return { ...exchange, store: name === 'services' ? addressesGone(store, exchange.old!) : store }
+export function removeFromStore(ctx: RequestContext): RequestContext {
+  if (isDryRun(ctx)) return ctx
+  const name = storedName(ctx.resource.name)
+  const store = remove(ctx.store, indexRules, name, ctx.key!)
+  return { ...ctx, store: name === 'services' ? releaseServiceIps(store, ctx.old!) : store }
 }

@@ -7,47 +7,47 @@ import { type KubeObject, keyFor } from '../../api/object.ts'
 import { isStatus, type Status } from '../../api/status.ts'
 import { getObject } from '../../etcd/store.ts'
 import { randomSuffix } from '../../std/draw.ts'
-import { type Exchange, objectOf, type Stage } from '../exchange.ts'
+import { objectOf, type RequestContext, type Stage } from '../exchange.ts'
 import { badRequest } from '../refusals.ts'
 import { storedName } from '../resources.ts'
-import { type ApiServer, type AtServer, namesMade } from '../server.ts'
+import { type ApiServer, generatedNameCount, type ServerContext } from '../server.ts'
 import { withMetadata } from '../with-metadata.ts'
 
 /** A cluster-scoped object's namespace is silently cleared. */
 function inNamespace(object: KubeObject, namespace: string | undefined): KubeObject | Status {
-  const { namespace: given } = object.metadata
-  if (given === namespace) return object
-  if (given && namespace)
+  const { namespace: specified } = object.metadata
+  if (specified === namespace) return object
+  if (specified && namespace)
     return badRequest('the namespace of the provided object does not match the namespace sent on the request')
   return withMetadata(object, { namespace })
 }
 
 /** Leaves room for the five-character suffix within 63 characters. */
-const LONGEST_PREFIX = 58
-const MOST_ATTEMPTS = 8
+const MAX_PREFIX_LENGTH = 58
+const MAX_ATTEMPTS = 8
 
-function generatedName(exchange: Exchange, prefix: string, server: ApiServer, at: AtServer): string {
-  const { resource, request, store } = exchange
-  const ordinal = namesMade(server, resource.name, request.namespace, prefix)
+function generatedName(ctx: RequestContext, prefix: string, server: ApiServer, at: ServerContext): string {
+  const { resource, request, store } = ctx
+  const ordinal = generatedNameCount(server, resource.name, request.namespace, prefix)
   const purpose = [resource.name, request.namespace ?? '', prefix, ordinal]
-  const start = prefix.slice(0, LONGEST_PREFIX)
+  const start = prefix.slice(0, MAX_PREFIX_LENGTH)
   let name = ''
-  for (let attempt = 0; attempt < MOST_ATTEMPTS; attempt++) {
+  for (let attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
     name = start + randomSuffix(at.draw, 'name', ...purpose, attempt)
     if (!getObject(store, storedName(resource.name), keyFor(request.namespace, name))) return name
   }
   return name
 }
 
-export function nameFor(exchange: Exchange, server: ApiServer, at: AtServer): string {
-  const { name, generateName } = objectOf(exchange).metadata
-  return name || !generateName ? name : generatedName(exchange, generateName, server, at)
+export function nameFor(ctx: RequestContext, server: ApiServer, at: ServerContext): string {
+  const { name, generateName } = objectOf(ctx).metadata
+  return name || !generateName ? name : generatedName(ctx, generateName, server, at)
 }
 
-export const placeInNamespace: Stage = (exchange) => {
-  const { request, resource } = exchange
-  const object = inNamespace(objectOf(exchange), resource.namespaced ? request.namespace : undefined)
-  return isStatus(object) ? object : { ...exchange, object }
+export const ensureNamespace: Stage = (ctx) => {
+  const { request, resource } = ctx
+  const object = inNamespace(objectOf(ctx), resource.namespaced ? request.namespace : undefined)
+  return isStatus(object) ? object : { ...ctx, object }
 }
 
 /** Clears the system metadata that a client may not set on create. */
@@ -62,18 +62,18 @@ export const withoutSystemFields = (object: KubeObject): KubeObject => {
   })
 }
 
-export const forgetSystemFields: Stage = (exchange) => {
-  const object = withoutSystemFields(objectOf(exchange))
-  return object === exchange.object ? exchange : { ...exchange, object }
+export const wipeSystemFields: Stage = (ctx) => {
+  const object = withoutSystemFields(objectOf(ctx))
+  return object === ctx.object ? ctx : { ...ctx, object }
 }
 
 /** The name in the body of a PUT or PATCH. */
-export const checkName: Stage = (exchange) => {
-  const asked = exchange.request.name ?? ''
-  const { name } = objectOf(exchange).metadata
+export const checkName: Stage = (ctx) => {
+  const urlName = ctx.request.name ?? ''
+  const { name } = objectOf(ctx).metadata
   if (!name)
-    return badRequest(`the name of the object (${asked} based on URL) was undeterminable: name must be provided`)
-  if (name !== asked)
-    return badRequest(`the name of the object (${name}) does not match the name on the URL (${asked})`)
-  return exchange
+    return badRequest(`the name of the object (${urlName} based on URL) was undeterminable: name must be provided`)
+  if (name !== urlName)
+    return badRequest(`the name of the object (${name}) does not match the name on the URL (${urlName})`)
+  return ctx
 }

@@ -10,60 +10,60 @@ import { isStatus } from '../../api/status.ts'
 import { nextVersion } from '../../etcd/store.ts'
 import { randomUid } from '../../std/draw.ts'
 import { timestamp } from '../../std/time.ts'
-import { type Exchange, isDryRun, objectOf, type Stage } from '../exchange.ts'
-import { spelledOut } from '../in-few-words.ts'
+import { isDryRun, objectOf, type RequestContext, type Stage } from '../exchange.ts'
+import { expandStored } from '../in-few-words.ts'
 import { kindContext } from '../kind-context.ts'
-import { type ApiServer, type AtServer, identityOf } from '../server.ts'
+import { type ApiServer, identityOf, type ServerContext } from '../server.ts'
 import { withMetadata } from '../with-metadata.ts'
 import { nameFor } from './place.ts'
 
 type Metadata = KubeObject['metadata'] & { readonly selfLink?: string }
 
 function withoutSystemFields(metadata: Metadata): Metadata {
-  const said = metadata.deletionTimestamp ?? metadata.deletionGracePeriodSeconds ?? metadata.selfLink
-  if (said === undefined) return metadata
+  const systemField = metadata.deletionTimestamp ?? metadata.deletionGracePeriodSeconds ?? metadata.selfLink
+  if (systemField === undefined) return metadata
   const { deletionTimestamp, deletionGracePeriodSeconds, selfLink, ...rest } = metadata
   return rest
 }
 
 /** Adds placeholders for the per-object identity fields. */
-const unidentified = (metadata: Metadata, isCounted: boolean): Metadata => ({
+const withIdentityPlaceholders = (metadata: Metadata, tracksGeneration: boolean): Metadata => ({
   ...withoutSystemFields(metadata),
   name: metadata.name,
   uid: '',
   resourceVersion: metadata.resourceVersion ?? '',
   creationTimestamp: '',
-  ...(isCounted && { generation: 1 }),
+  ...(tracksGeneration && { generation: 1 }),
 })
 
 /** The steps that do not depend on the object's identity, so their result can be cached per body. */
-export const prepareCreate: Stage = (exchange, _server, { now }) => {
-  const { prepareCreate: prepare, bumpsGeneration } = exchange.resource.strategy
-  const given = objectOf(exchange)
-  const object = { ...given, metadata: unidentified(given.metadata, bumpsGeneration !== undefined) }
-  const prepared = prepare?.(object, { now, user: exchange.request.user }) ?? object
-  return isStatus(prepared) ? prepared : { ...exchange, object: prepared }
+export const prepareCreate: Stage = (ctx, _server, { now }) => {
+  const { prepareCreate: prepare, bumpsGeneration } = ctx.resource.strategy
+  const input = objectOf(ctx)
+  const object = { ...input, metadata: withIdentityPlaceholders(input.metadata, bumpsGeneration !== undefined) }
+  const prepared = prepare?.(object, { now, user: ctx.request.user }) ?? object
+  return isStatus(prepared) ? prepared : { ...ctx, object: prepared }
 }
 
-function uidFor(exchange: Exchange, name: string, server: ApiServer, { now, draw }: AtServer): string {
-  const { namespace, generateName = '' } = objectOf(exchange).metadata
-  const purpose = identityOf(server, exchange.resource.name, { namespace, name, generateName })
-  return isDryRun(exchange) ? randomUid(draw, ...purpose, now) : randomUid(draw, ...purpose)
+function uidFor(ctx: RequestContext, name: string, server: ApiServer, { now, draw }: ServerContext): string {
+  const { namespace, generateName = '' } = objectOf(ctx).metadata
+  const purpose = identityOf(server, ctx.resource.name, { namespace, name, generateName })
+  return isDryRun(ctx) ? randomUid(draw, ...purpose, now) : randomUid(draw, ...purpose)
 }
 
 /** Runs after mutating admission, so those plugins do not see the generated name. */
-export const identify: Stage = (exchange, server, at) => {
-  const { request, store, resource } = exchange
-  const given = objectOf(exchange)
-  const name = nameFor(exchange, server, at)
-  const uid = uidFor(exchange, name, server, at)
-  const resourceVersion = request.trusted ? nextVersion(store) : given.metadata.resourceVersion
-  const metadata = { ...given.metadata, name, uid, resourceVersion, creationTimestamp: timestamp(at.now) }
+export const assignIdentity: Stage = (ctx, server, at) => {
+  const { request, store, resource } = ctx
+  const input = objectOf(ctx)
+  const name = nameFor(ctx, server, at)
+  const uid = uidFor(ctx, name, server, at)
+  const resourceVersion = request.trusted ? nextVersion(store) : input.metadata.resourceVersion
+  const metadata = { ...input.metadata, name, uid, resourceVersion, creationTimestamp: timestamp(at.now) }
   const key = keyFor(metadata.namespace, name)
-  const object = { ...given, metadata }
-  const begun = resource.strategy.beginCreate?.(object, kindContext(exchange, at)) ?? object
-  if (isStatus(begun)) return begun
-  return { ...exchange, key, object: request.trusted ? begun : spelledOut(begun) }
+  const object = { ...input, metadata }
+  const created = resource.strategy.beginCreate?.(object, kindContext(ctx, at)) ?? object
+  if (isStatus(created)) return created
+  return { ...ctx, key, object: request.trusted ? created : expandStored(created) }
 }
 
 const isSameIdentity = (now: Metadata, before: Metadata): boolean =>
@@ -75,13 +75,13 @@ const isSameIdentity = (now: Metadata, before: Metadata): boolean =>
   now.selfLink === undefined
 
 /** Preserves immutable system metadata. selfLink is dropped on storage. */
-function withOldIdentity(exchange: Exchange, old: KubeObject): KubeObject {
-  const object = objectOf(exchange)
+function withOldIdentity(ctx: RequestContext, old: KubeObject): KubeObject {
+  const object = objectOf(ctx)
   const { metadata: now } = object
   const { metadata: before } = old
   if (isSameIdentity(now, before)) return object
   const { selfLink, ...sent } = now as Metadata
-  return withMetadata(isDryRun(exchange) ? object : { ...object, metadata: sent }, {
+  return withMetadata(isDryRun(ctx) ? object : { ...object, metadata: sent }, {
     generation: before.generation,
     uid: sent.uid || before.uid,
     creationTimestamp: before.creationTimestamp,
@@ -91,24 +91,19 @@ function withOldIdentity(exchange: Exchange, old: KubeObject): KubeObject {
 }
 
 /** Status updates never increment the generation. */
-function withGeneration({ resource, request }: Exchange, object: KubeObject, old: KubeObject): KubeObject {
+function withGeneration({ resource, request }: RequestContext, object: KubeObject, old: KubeObject): KubeObject {
   const { bumpsGeneration } = resource.strategy
   if (object === old || request.subresource === 'status' || !bumpsGeneration?.(object as never, old as never))
     return object
   return { ...object, metadata: { ...object.metadata, generation: (old.metadata.generation ?? 0) + 1 } }
 }
 
-export const prepareUpdate: Stage = (exchange, _server, at) => {
-  const old = exchange.old!
-  const { strategy } = exchange.resource
-  const object = withOldIdentity(exchange, old)
+export const prepareUpdate: Stage = (ctx, _server, at) => {
+  const old = ctx.old!
+  const { strategy } = ctx.resource
+  const object = withOldIdentity(ctx, old)
   const prepared = strategy.prepareUpdate
-    ? strategy.prepareUpdate(
-        object as never,
-        old as never,
-        exchange.request.subresource ?? '',
-        kindContext(exchange, at),
-      )
+    ? strategy.prepareUpdate(object as never, old as never, ctx.request.subresource ?? '', kindContext(ctx, at))
     : object
-  return isStatus(prepared) ? prepared : { ...exchange, object: withGeneration(exchange, prepared, old) }
+  return isStatus(prepared) ? prepared : { ...ctx, object: withGeneration(ctx, prepared, old) }
 }

@@ -5,18 +5,18 @@
  */
 
 import type { MetadataRules } from '../../api/meta-validation.ts'
-import { metadataProblems } from '../../api/meta-validation.ts'
+import { validateObjectMeta } from '../../api/meta-validation.ts'
 import { pathSegment } from '../../api/path-segment.ts'
-import type { Problem } from '../../api/problem.ts'
+import type { FieldError } from '../../api/problem.ts'
 import { isStatus } from '../../api/status.ts'
 import { dnsSubdomain } from '../../api/validate/formats.ts'
 import { refuseEscalation } from '../escalation.ts'
-import { type Exchange, objectOf, type Stage, warned } from '../exchange.ts'
+import { objectOf, type RequestContext, type Stage, withWarnings } from '../exchange.ts'
 import { kindContext } from '../kind-context.ts'
 import { invalid } from '../refusals.ts'
 import type { Resource } from '../resources.ts'
-import { lookAsSent } from './as-sent.ts'
-import { updateProblems } from './metadata-looks.ts'
+import { validateAsSent } from './as-sent.ts'
+import { validateMetadataOnUpdate } from './metadata-looks.ts'
 
 function metadataRules(resource: Resource): MetadataRules {
   const { metadataLast, nameFormat, plainFinalizers } = resource.strategy
@@ -27,51 +27,59 @@ function metadataRules(resource: Resource): MetadataRules {
   }
 }
 
-const NONE: readonly Problem[] = []
+const NONE: readonly FieldError[] = []
 
-const refusing = (exchange: Exchange, problems: readonly Problem[]): ReturnType<Stage> =>
-  problems.length > 0
-    ? invalid(exchange.resource.refusedAs, objectOf(exchange).metadata.name ?? '', problems)
-    : exchange
+const rejectIfInvalid = (ctx: RequestContext, errors: readonly FieldError[]): ReturnType<Stage> =>
+  errors.length > 0 ? invalid(ctx.resource.refusedAs, objectOf(ctx).metadata.name ?? '', errors) : ctx
 
 /** Subresource writes produce no warnings. */
-function withWarnings(exchange: Exchange): Exchange {
-  if (exchange.request.subresource) return exchange
-  const warnings = exchange.resource.strategy.warnings?.(exchange.object as never, exchange.old as never)
-  return warnings ? warned(exchange, warnings) : exchange
+function addStrategyWarnings(ctx: RequestContext): RequestContext {
+  if (ctx.request.subresource) return ctx
+  const warnings = ctx.resource.strategy.warnings?.(ctx.object as never, ctx.old as never)
+  return warnings ? withWarnings(ctx, warnings) : ctx
 }
 
-function looked(exchange: Exchange, problems: readonly Problem[]): ReturnType<Stage> {
-  const result = refusing(exchange, problems)
-  return result === exchange ? withWarnings(exchange) : result
+function finishValidation(ctx: RequestContext, errors: readonly FieldError[]): ReturnType<Stage> {
+  const result = rejectIfInvalid(ctx, errors)
+  return result === ctx ? addStrategyWarnings(ctx) : result
 }
 
 /** The RBAC escalation check runs before validation. */
-const permitted =
+const afterEscalationCheck =
   (validate: Stage): Stage =>
-  (exchange, server, at) => {
-    const result = refuseEscalation(exchange, server, at)
-    return isStatus(result) ? result : validate(exchange, server, at)
+  (ctx, server, at) => {
+    const result = refuseEscalation(ctx, server, at)
+    return isStatus(result) ? result : validate(ctx, server, at)
   }
 
-export const validateCreate = permitted((exchange, _server, at) => {
-  const { resource } = exchange
+export const validateCreate = afterEscalationCheck((ctx, _server, at) => {
+  const { resource } = ctx
   const rules = resource.strategy
-  const object = objectOf(exchange)
-  const own = lookAsSent(exchange, (sent) => rules.validate?.(sent as never) ?? NONE)
-  if (rules.metadataLast && own.length > 0) return refusing(exchange, own)
-  const before = rules.validateFirst?.(object as never, kindContext(exchange, at)) ?? NONE
-  return looked(exchange, [...before, ...metadataProblems(object.metadata, metadataRules(resource)), ...own])
+  const object = objectOf(ctx)
+  const kindErrors = validateAsSent(ctx, (sent) => rules.validate?.(sent as never) ?? NONE)
+  if (rules.metadataLast && kindErrors.length > 0) return rejectIfInvalid(ctx, kindErrors)
+  const before = rules.validateFirst?.(object as never, kindContext(ctx, at)) ?? NONE
+  return finishValidation(ctx, [
+    ...before,
+    ...validateObjectMeta(object.metadata, metadataRules(resource)),
+    ...kindErrors,
+  ])
 })
 
-export const validateUpdate = permitted((exchange, _server, at) => {
-  const { resource, request } = exchange
-  const { validateFirst, validateUpdate: look, metadataLast } = resource.strategy
-  const object = objectOf(exchange)
-  const old = exchange.old!
-  const door = request.subresource ?? ''
-  const own = lookAsSent(exchange, (sent) => look?.(sent as never, old as never, door) ?? NONE)
-  if (metadataLast && own.length > 0) return refusing(exchange, own)
-  const before = validateFirst?.(object as never, kindContext(exchange, at), door) ?? NONE
-  return looked(exchange, [...before, ...updateProblems(exchange, object, old, metadataRules(resource), own)])
+export const validateUpdate = afterEscalationCheck((ctx, _server, at) => {
+  const { resource, request } = ctx
+  const { validateFirst, validateUpdate: validateKindUpdate, metadataLast } = resource.strategy
+  const object = objectOf(ctx)
+  const old = ctx.old!
+  const subresource = request.subresource ?? ''
+  const kindErrors = validateAsSent(
+    ctx,
+    (sent) => validateKindUpdate?.(sent as never, old as never, subresource) ?? NONE,
+  )
+  if (metadataLast && kindErrors.length > 0) return rejectIfInvalid(ctx, kindErrors)
+  const before = validateFirst?.(object as never, kindContext(ctx, at), subresource) ?? NONE
+  return finishValidation(ctx, [
+    ...before,
+    ...validateMetadataOnUpdate(ctx, object, old, metadataRules(resource), kindErrors),
+  ])
 })

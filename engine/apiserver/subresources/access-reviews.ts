@@ -5,23 +5,23 @@
  * Upstream: pkg/registry/authorization, pkg/apis/authorization/validation
  */
 import type { Draft, KubeObject, ResourceName } from '../../api/object.ts'
-import type { Problem } from '../../api/problem.ts'
+import type { FieldError } from '../../api/problem.ts'
 import type { ResourceAttributes } from '../../api/types.generated.ts'
-import { asWritten } from '../../api/validate/internal-form.ts'
+import { withJsonTags } from '../../api/validate/internal-form.ts'
 import { invalid as invalidField } from '../../api/validate/problems.ts'
-import type { Exchange, Stage } from '../exchange.ts'
+import type { RequestContext, Stage } from '../exchange.ts'
 import { missingRoles } from '../missing-roles.ts'
 import { nodeOf } from '../node-authorizer.ts'
-import { objectionTo } from '../permission.ts'
+import { denialReasonFor } from '../permission.ts'
 import { type Attributes, grantFor, grantsFor, MASTERS, type PolicyRule } from '../rbac.ts'
 import { badRequest, invalid } from '../refusals.ts'
 import type { User } from '../request.ts'
 import { authorize } from '../stages/authorize.ts'
 import { withoutSystemFields } from '../stages/place.ts'
-import { understand } from '../stages/understand.ts'
-import { passedOver, selectorProblems } from './asked-selectors.ts'
-import type { Door } from './door.ts'
-import { bodyOf, expecting, ownBody, readAs } from './read-body.ts'
+import { rejectMalformed } from '../stages/understand.ts'
+import { selectorEvaluationError, validateReviewSelectors } from './asked-selectors.ts'
+import type { SubresourceHandler } from './door.ts'
+import { bodyOf, decodeBodyAs, expectedKind, trackBodyFields } from './read-body.ts'
 
 const GROUP = 'authorization.k8s.io'
 
@@ -49,36 +49,38 @@ function attributesFrom(spec: ReviewSpec, user: User): Attributes {
     name = '',
   } = spec.resourceAttributes ?? {}
   const path = spec.nonResourceAttributes?.path
-  const asked = { user, group, resource, subresource, namespace, name }
-  if (spec.nonResourceAttributes) return { ...asked, verb: spec.nonResourceAttributes.verb ?? '', path: path ?? '' }
-  return { ...asked, verb }
+  const attributes = { user, group, resource, subresource, namespace, name }
+  if (spec.nonResourceAttributes)
+    return { ...attributes, verb: spec.nonResourceAttributes.verb ?? '', path: path ?? '' }
+  return { ...attributes, verb }
 }
 
 /** RBAC's reason for allowing the request. */
-function reasonFor(exchange: Exchange, asked: Attributes): string {
-  if (asked.user.groups.includes(MASTERS)) return ''
-  const grant = grantFor(exchange.store, asked)
+function reasonFor(ctx: RequestContext, attributes: Attributes): string {
+  if (attributes.user.groups.includes(MASTERS)) return ''
+  const grant = grantFor(ctx.store, attributes)
   if (!grant) return ''
   const { binding } = grant
   const subject = binding.subjects?.find(({ kind, name }) =>
-    kind === 'Group' ? asked.user.groups.includes(name) : asked.user.name.endsWith(name),
+    kind === 'Group' ? attributes.user.groups.includes(name) : attributes.user.name.endsWith(name),
   )
-  const whole = binding.metadata.namespace
+  const bindingName = binding.metadata.namespace
     ? `${binding.metadata.name}/${binding.metadata.namespace}`
     : binding.metadata.name
-  const who = subject?.kind === 'ServiceAccount' ? `${subject.name}/${subject.namespace ?? ''}` : (subject?.name ?? '')
-  return `RBAC: allowed by ${binding.kind} "${whole}" of ${binding.roleRef.kind} "${binding.roleRef.name}" to ${subject?.kind} "${who}"`
+  const subjectName =
+    subject?.kind === 'ServiceAccount' ? `${subject.name}/${subject.namespace ?? ''}` : (subject?.name ?? '')
+  return `RBAC: allowed by ${binding.kind} "${bindingName}" of ${binding.roleRef.kind} "${binding.roleRef.name}" to ${subject?.kind} "${subjectName}"`
 }
 
-function answered(exchange: Exchange, kind: string, asked: Attributes): Exchange {
-  const { metadata = {}, spec = {} } = bodyOf<Review>(exchange)
-  const objection = objectionTo(exchange.store, asked)
-  const allowed = objection === undefined
-  const reason = allowed ? reasonFor(exchange, asked) : objection || missingRoles(exchange.store, asked)
-  const evaluationError = passedOver(spec.resourceAttributes)
+function respondWithDecision(ctx: RequestContext, kind: string, attributes: Attributes): RequestContext {
+  const { metadata = {}, spec = {} } = bodyOf<Review>(ctx)
+  const denialReason = denialReasonFor(ctx.store, attributes)
+  const allowed = denialReason === undefined
+  const reason = allowed ? reasonFor(ctx, attributes) : denialReason || missingRoles(ctx.store, attributes)
+  const evaluationError = selectorEvaluationError(spec.resourceAttributes)
   const status = { allowed, ...(reason && { reason }), ...(evaluationError && { evaluationError }) }
   const body = { kind, apiVersion: `${GROUP}/v1`, metadata, spec, status }
-  return { ...exchange, response: { code: 201, body: body as never } }
+  return { ...ctx, response: { code: 201, body: body as never } }
 }
 
 /** Uses the field names of upstream's internal type. */
@@ -87,7 +89,7 @@ const printed = ({ path = '', verb = '' }: NonNullable<ReviewSpec['nonResourceAt
   Verb: verb,
 })
 
-function attributeProblems({ resourceAttributes, nonResourceAttributes }: ReviewSpec): readonly Problem[] {
+function validateAttributes({ resourceAttributes, nonResourceAttributes }: ReviewSpec): readonly FieldError[] {
   const which = 'exactly one of nonResourceAttributes or resourceAttributes must be specified'
   if (resourceAttributes && nonResourceAttributes)
     return [
@@ -102,53 +104,53 @@ function attributeProblems({ resourceAttributes, nonResourceAttributes }: Review
 }
 
 /** A review's metadata may contain only the namespace. */
-function namelessProblems({ metadata = {} }: Review): readonly Problem[] {
+function validateEmptyMetadata({ metadata = {} }: Review): readonly FieldError[] {
   const { namespace: _place, managedFields: _owners, ...more } = metadata
   return Object.keys(more).length === 0
     ? []
-    : [invalidField('metadata', asWritten('meta.v1.ObjectMeta', metadata), 'must be empty except for namespace')]
+    : [invalidField('metadata', withJsonTags('meta.v1.ObjectMeta', metadata), 'must be empty except for namespace')]
 }
 
 /** A LocalSubjectAccessReview must be about its own namespace. */
-function localProblems(review: Review, namespace: string | undefined): readonly Problem[] {
-  const { resourceAttributes, nonResourceAttributes: outside } = review.spec ?? {}
-  const [asked, field] = [resourceAttributes?.namespace ?? '', 'spec.resourceAttributes.namespace']
-  const isElsewhere = resourceAttributes !== undefined && asked !== namespace
-  const internal = outside && printed(outside)
+function validateLocalReview(review: Review, namespace: string | undefined): readonly FieldError[] {
+  const { resourceAttributes, nonResourceAttributes: nonResource } = review.spec ?? {}
+  const [attributes, field] = [resourceAttributes?.namespace ?? '', 'spec.resourceAttributes.namespace']
+  const isElsewhere = resourceAttributes !== undefined && attributes !== namespace
+  const internal = nonResource && printed(nonResource)
   return [
-    ...namelessProblems(review),
-    ...(isElsewhere ? [invalidField(field, asked, 'must match metadata.namespace')] : []),
+    ...validateEmptyMetadata(review),
+    ...(isElsewhere ? [invalidField(field, attributes, 'must match metadata.namespace')] : []),
     ...(internal ? [invalidField('spec.nonResourceAttributes', internal, 'disallowed on this kind of request')] : []),
   ]
 }
 
-const subjectProblems = ({ spec }: Review): readonly Problem[] =>
+const validateSubject = ({ spec }: Review): readonly FieldError[] =>
   spec?.user || (spec?.groups?.length ?? 0) > 0
     ? []
     : [invalidField('spec.user', '', 'at least one of user or group must be specified')]
 
-const reviewing =
+const reviewStage =
   (
     kind: string,
-    whose: (exchange: Exchange, spec: ReviewSpec) => User,
-    check: (review: Review, namespace: string | undefined) => readonly Problem[],
+    subjectOf: (ctx: RequestContext, spec: ReviewSpec) => User,
+    check: (review: Review, namespace: string | undefined) => readonly FieldError[],
   ): Stage =>
-  (exchange) => {
-    const review = bodyOf<Review>(exchange)
+  (ctx) => {
+    const review = bodyOf<Review>(ctx)
     const { spec = {} } = review
-    const problems = [
-      ...attributeProblems(spec),
-      ...(whose === another ? subjectProblems(review) : []),
-      ...selectorProblems(spec.resourceAttributes),
-      ...check(review, exchange.request.namespace),
+    const errors = [
+      ...validateAttributes(spec),
+      ...(subjectOf === specifiedUser ? validateSubject(review) : []),
+      ...validateReviewSelectors(spec.resourceAttributes),
+      ...check(review, ctx.request.namespace),
     ]
-    if (problems.length > 0) return invalid({ group: GROUP, kind: '' }, '', problems)
-    return answered(exchange, kind, attributesFrom(spec, whose(exchange, spec)))
+    if (errors.length > 0) return invalid({ group: GROUP, kind: '' }, '', errors)
+    return respondWithDecision(ctx, kind, attributesFrom(spec, subjectOf(ctx, spec)))
   }
 
-const oneself = ({ request }: Exchange): User => request.user
+const requestingUser = ({ request }: RequestContext): User => request.user
 
-const another = (_exchange: Exchange, { user = '', groups = [], uid, extra }: ReviewSpec): User => ({
+const specifiedUser = (_exchange: RequestContext, { user = '', groups = [], uid, extra }: ReviewSpec): User => ({
   name: user,
   groups,
   ...(uid && { uid }),
@@ -156,22 +158,22 @@ const another = (_exchange: Exchange, { user = '', groups = [], uid, extra }: Re
 })
 
 /** Defaults the review's namespace from the URL. */
-const placed: Stage = (exchange) => {
-  const { namespace } = exchange.request
-  const review = withoutSystemFields({ metadata: {}, ...exchange.body } as KubeObject)
+const defaultNamespace: Stage = (ctx) => {
+  const { namespace } = ctx.request
+  const review = withoutSystemFields({ metadata: {}, ...ctx.body } as KubeObject)
   const metadata = namespace ? { namespace, ...review.metadata } : review.metadata
-  return { ...exchange, body: { ...review, metadata } }
+  return { ...ctx, body: { ...review, metadata } }
 }
 
-const reviewDoor = (plural: string, kind: string, stage: Stage): Door => ({
+const reviewHandler = (plural: string, kind: string, stage: Stage): SubresourceHandler => ({
   resources: [`${plural}.${GROUP}` as ResourceName],
   plans: {
     create: [
       authorize,
-      understand,
-      readAs(expecting(GROUP, 'v1', kind)),
-      placed,
-      ownBody(expecting(GROUP, 'v1', kind)),
+      rejectMalformed,
+      decodeBodyAs(expectedKind(GROUP, 'v1', kind)),
+      defaultNamespace,
+      trackBodyFields(expectedKind(GROUP, 'v1', kind)),
       stage,
     ],
   },
@@ -184,41 +186,50 @@ const resourceRule = ({ verbs, apiGroups, resources, resourceNames }: PolicyRule
   ...(resourceNames && { resourceNames }),
 })
 
-const rulesFor = ({ store, request }: Exchange, namespace: string): readonly PolicyRule[] =>
+const rulesFor = ({ store, request }: RequestContext, namespace: string): readonly PolicyRule[] =>
   grantsFor(store, request.user, namespace).flatMap(({ rules }) => rules)
 
 /** The Node authorizer cannot list its rules. */
-const UNTOLD = {
+const INCOMPLETE_RULES = {
   incomplete: true,
   evaluationError: 'node authorizer does not support user rule resolution',
 }
 
-const reviewRules: Stage = (exchange) => {
-  const { spec = {} } = bodyOf<{ spec?: { namespace?: string } }>(exchange)
+const reviewRules: Stage = (ctx) => {
+  const { spec = {} } = bodyOf<{ spec?: { namespace?: string } }>(ctx)
   if (!spec.namespace) return badRequest('no namespace on request')
-  const rules = rulesFor(exchange, spec.namespace)
+  const rules = rulesFor(ctx, spec.namespace)
   const resourceRules = rules.filter((rule) => rule.resources).map(resourceRule)
   const nonResourceRules = rules
     .filter((rule) => rule.nonResourceURLs)
     .map(({ verbs, nonResourceURLs }) => ({ verbs, nonResourceURLs }))
-  const status = { resourceRules, nonResourceRules, incomplete: false, ...(nodeOf(exchange.request.user) && UNTOLD) }
+  const status = {
+    resourceRules,
+    nonResourceRules,
+    incomplete: false,
+    ...(nodeOf(ctx.request.user) && INCOMPLETE_RULES),
+  }
   const body = { kind: 'SelfSubjectRulesReview', apiVersion: `${GROUP}/v1`, metadata: {}, spec: {}, status }
-  return { ...exchange, response: { code: 201, body: body as never } }
+  return { ...ctx, response: { code: 201, body: body as never } }
 }
 
-const noProblems = (): readonly Problem[] => []
+const noErrors = (): readonly FieldError[] => []
 
-export const accessReviews: readonly Door[] = [
-  reviewDoor(
+export const accessReviews: readonly SubresourceHandler[] = [
+  reviewHandler(
     'selfsubjectaccessreviews',
     'SelfSubjectAccessReview',
-    reviewing('SelfSubjectAccessReview', oneself, noProblems),
+    reviewStage('SelfSubjectAccessReview', requestingUser, noErrors),
   ),
-  reviewDoor('subjectaccessreviews', 'SubjectAccessReview', reviewing('SubjectAccessReview', another, noProblems)),
-  reviewDoor(
+  reviewHandler(
+    'subjectaccessreviews',
+    'SubjectAccessReview',
+    reviewStage('SubjectAccessReview', specifiedUser, noErrors),
+  ),
+  reviewHandler(
     'localsubjectaccessreviews',
     'LocalSubjectAccessReview',
-    reviewing('LocalSubjectAccessReview', another, localProblems),
+    reviewStage('LocalSubjectAccessReview', specifiedUser, validateLocalReview),
   ),
-  reviewDoor('selfsubjectrulesreviews', 'SelfSubjectRulesReview', reviewRules),
+  reviewHandler('selfsubjectrulesreviews', 'SelfSubjectRulesReview', reviewRules),
 ]

@@ -4,72 +4,67 @@
  * Upstream: pkg/registry/core/pod/storage/storage.go (BindingREST)
  */
 import type { KubeObject } from '../../api/object.ts'
-import type { Problem } from '../../api/problem.ts'
+import type { FieldError } from '../../api/problem.ts'
 import { failure, type Status } from '../../api/status.ts'
 import type { Pod } from '../../api/types.generated.ts'
 import { notSupported, required } from '../../api/validate/problems.ts'
 import { put } from '../../etcd/store.ts'
 import { timestamp } from '../../std/time.ts'
-import { type Binding, BOUND, bound, obstacle } from '../bound-pod.ts'
-import { type Exchange, isDryRun, type Stage } from '../exchange.ts'
+import { type Binding, BOUND, bindingConflictOf, bindPod } from '../bound-pod.ts'
+import { isDryRun, type RequestContext, type Stage } from '../exchange.ts'
 import { asStored } from '../in-few-words.ts'
 import { indexRules } from '../indexes.ts'
-import { otherUid } from '../other-uid.ts'
+import { uidPreconditionError } from '../other-uid.ts'
 import { badRequest, conflict } from '../refusals.ts'
 import { admit } from '../stages/admit.ts'
 import { authorize } from '../stages/authorize.ts'
 import { lookUp, mustExist } from '../stages/find.ts'
-import { understand } from '../stages/understand.ts'
-import { withOwnersSpelledOut } from '../versions.ts'
-import type { Door } from './door.ts'
-import { guardDoor } from './guard-door.ts'
-import { bodyOf, expecting, ownBody, readAs } from './read-body.ts'
+import { rejectMalformed } from '../stages/understand.ts'
+import { withExpandedManagedFields } from '../versions.ts'
+import type { SubresourceHandler } from './door.ts'
+import { checkNamespaceActive } from './guard-door.ts'
+import { bodyOf, decodeBodyAs, expectedKind, trackBodyFields } from './read-body.ts'
 
-export const checkTarget: Stage = (exchange) => {
-  const { metadata, target = {} } = bodyOf<Binding>(exchange)
-  if (metadata?.name && metadata.name !== exchange.request.name)
+export const checkTarget: Stage = (ctx) => {
+  const { metadata, target = {} } = bodyOf<Binding>(ctx)
+  if (metadata?.name && metadata.name !== ctx.request.name)
     return badRequest('name in URL does not match name in Binding object')
   if (target.kind && target.kind !== 'Node')
-    return unnamed(notSupported('target.kind', target.kind, ['Node', '<empty>']))
-  return target.name ? exchange : unnamed(required('target.name'))
+    return targetError(notSupported('target.kind', target.kind, ['Node', '<empty>']))
+  return target.name ? ctx : targetError(required('target.name'))
 }
 
 /** Upstream returns target errors as a plain 500 without the object's name. */
-const unnamed = ({ field, message }: Problem): Status => failure(500, '', `${field}: ${message}`)
+const targetError = ({ field, message }: FieldError): Status => failure(500, '', `${field}: ${message}`)
 
-const refused = ({ request }: Exchange, why: string): Status =>
-  conflict({ group: '', plural: 'pods/binding' }, request.name ?? '', why)
+const bindingConflict = ({ request }: RequestContext, detail: string): Status =>
+  conflict({ group: '', plural: 'pods/binding' }, request.name ?? '', detail)
 
-export const bind: Stage = (exchange, _server, at) => {
-  const pod = exchange.old as Pod
-  const { uid } = bodyOf<Binding>(exchange).metadata ?? {}
-  if (uid && uid !== pod.metadata.uid) return otherUid(exchange, uid, pod.metadata.uid!)
-  const why = obstacle(pod)
-  if (why) return refused(exchange, why)
-  if (isDryRun(exchange)) return { ...exchange, response: BOUND }
-  const object = bound(
-    withOwnersSpelledOut(exchange.served, pod),
-    bodyOf<Binding>(exchange),
-    exchange.store,
-    timestamp(at.now),
-  )
-  const [store] = put(exchange.store, indexRules, 'pods', exchange.key!, asStored(exchange, object as KubeObject))
-  return { ...exchange, store, response: BOUND }
+export const bind: Stage = (ctx, _server, at) => {
+  const pod = ctx.old as Pod
+  const { uid } = bodyOf<Binding>(ctx).metadata ?? {}
+  if (uid && uid !== pod.metadata.uid) return uidPreconditionError(ctx, uid, pod.metadata.uid!)
+  const detail = bindingConflictOf(pod)
+  if (detail) return bindingConflict(ctx, detail)
+  if (isDryRun(ctx)) return { ...ctx, response: BOUND }
+  const object = bindPod(withExpandedManagedFields(ctx.served, pod), bodyOf<Binding>(ctx), ctx.store, timestamp(at.now))
+  const [store] = put(ctx.store, indexRules, 'pods', ctx.key!, asStored(ctx, object as KubeObject))
+  return { ...ctx, store, response: BOUND }
 }
 
-export const AS_BINDING = expecting('', 'v1', 'Binding')
+export const AS_BINDING = expectedKind('', 'v1', 'Binding')
 
-export const binding: Door = {
+export const binding: SubresourceHandler = {
   resources: ['pods'],
   subresource: 'binding',
   plans: {
     create: [
       authorize,
-      understand,
-      readAs(AS_BINDING),
-      guardDoor,
+      rejectMalformed,
+      decodeBodyAs(AS_BINDING),
+      checkNamespaceActive,
       checkTarget,
-      ownBody(AS_BINDING),
+      trackBodyFields(AS_BINDING),
       lookUp,
       admit,
       mustExist,

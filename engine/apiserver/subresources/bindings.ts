@@ -11,19 +11,19 @@ import { resourceNamed, servedIn } from '../resources.ts'
 import { admit } from '../stages/admit.ts'
 import { authorize } from '../stages/authorize.ts'
 import { lookUp, mustExist } from '../stages/find.ts'
-import { understand } from '../stages/understand.ts'
+import { rejectMalformed } from '../stages/understand.ts'
 import { AS_BINDING, bind, checkTarget } from './binding.ts'
-import type { Door } from './door.ts'
-import { bodyOf, readAs } from './read-body.ts'
+import type { SubresourceHandler } from './door.ts'
+import { bodyOf, decodeBodyAs } from './read-body.ts'
 
-const named: Stage = (exchange) => {
-  const name = bodyOf<Binding>(exchange).metadata?.name ?? ''
-  const { request } = exchange
+const redirectToPod: Stage = (ctx) => {
+  const name = bodyOf<Binding>(ctx).metadata?.name ?? ''
+  const { request } = ctx
   const pods = resourceNamed('pods')!
   if (!name)
     return invalid({ group: '', kind: 'Binding' }, '', [invalidField('metadata.name', '', 'must be specified')])
   return {
-    ...exchange,
+    ...ctx,
     resource: pods,
     served: servedIn(pods, undefined)!,
     key: `${request.namespace}/${name}`,
@@ -31,7 +31,19 @@ const named: Stage = (exchange) => {
   }
 }
 
-export const bindings: Door = {
+export const bindings: SubresourceHandler = {
   resources: ['bindings'],
-  plans: { create: [authorize, understand, readAs(AS_BINDING), named, checkTarget, lookUp, admit, mustExist, bind] },
+  plans: {
+    create: [
+      authorize,
+      rejectMalformed,
+      decodeBodyAs(AS_BINDING),
+      redirectToPod,
+      checkTarget,
+      lookUp,
+      admit,
+      mustExist,
+      bind,
+    ],
+  },
 }

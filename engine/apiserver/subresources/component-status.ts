@@ -4,12 +4,12 @@
  * Upstream: pkg/registry/core/componentstatus
  */
 import type { Draft } from '../../api/object.ts'
-import type { Exchange, Stage } from '../exchange.ts'
+import type { RequestContext, Stage } from '../exchange.ts'
 import { methodNotAllowed, notFound } from '../refusals.ts'
-import type { AtServer } from '../server.ts'
+import type { ServerContext } from '../server.ts'
 import { authorize } from '../stages/authorize.ts'
-import { understand } from '../stages/understand.ts'
-import type { Door } from './door.ts'
+import { rejectMalformed } from '../stages/understand.ts'
+import type { SubresourceHandler } from './door.ts'
 
 const COMPONENTS = [
   { name: 'scheduler', program: 'kube-scheduler', port: 10259 },
@@ -17,32 +17,36 @@ const COMPONENTS = [
   { name: 'etcd-0', program: 'etcd', port: 2379 },
 ] as const
 
-const answerOf = (port: number): string =>
+const connectionErrorOf = (port: number): string =>
   `Get "https://127.0.0.1:${port}/healthz": dial tcp 127.0.0.1:${port}: connect: connection refused`
 
-const statusesSeen = ({ runs = () => true }: AtServer): readonly Draft[] =>
+const currentStatuses = ({ runs = () => true }: ServerContext): readonly Draft[] =>
   COMPONENTS.map(({ name, program, port }) => {
     const condition = runs(program)
       ? { type: 'Healthy', status: 'True', message: 'ok' }
-      : { type: 'Healthy', status: 'False', message: answerOf(port) }
+      : { type: 'Healthy', status: 'False', message: connectionErrorOf(port) }
     return { apiVersion: 'v1', kind: 'ComponentStatus', metadata: { name }, conditions: [condition] }
   })
 
-const answer = (exchange: Exchange, body: unknown): Exchange => ({
-  ...exchange,
+const respond = (ctx: RequestContext, body: unknown): RequestContext => ({
+  ...ctx,
   response: { code: 200, body: body as never },
 })
 
-const list: Stage = (exchange, _server, at) =>
-  answer(exchange, { kind: 'ComponentStatusList', apiVersion: 'v1', metadata: {}, items: statusesSeen(at) })
+const list: Stage = (ctx, _server, at) =>
+  respond(ctx, { kind: 'ComponentStatusList', apiVersion: 'v1', metadata: {}, items: currentStatuses(at) })
 
-const get: Stage = (exchange, _server, at) => {
-  const { name } = exchange.request
-  const found = statusesSeen(at)[COMPONENTS.findIndex((component) => component.name === name)]
-  return found ? answer(exchange, found) : notFound({ group: '', plural: 'componentstatus' }, name ?? '')
+const get: Stage = (ctx, _server, at) => {
+  const { name } = ctx.request
+  const found = currentStatuses(at)[COMPONENTS.findIndex((component) => component.name === name)]
+  return found ? respond(ctx, found) : notFound({ group: '', plural: 'componentstatus' }, name ?? '')
 }
 
-export const componentStatus: Door = {
+export const componentStatus: SubresourceHandler = {
   resources: ['componentstatuses'],
-  plans: { get: [authorize, understand, get], list: [authorize, understand, list], watch: [() => methodNotAllowed()] },
+  plans: {
+    get: [authorize, rejectMalformed, get],
+    list: [authorize, rejectMalformed, list],
+    watch: [() => methodNotAllowed()],
+  },
 }

@@ -3,22 +3,22 @@
  * `status`, `finalize` and `resize`, use the standard pipelines.
  */
 
-import type { Plan } from '../plans.ts'
+import type { Pipeline } from '../plans.ts'
 import type { Request } from '../request.ts'
 import { accessReviews } from './access-reviews.ts'
 import { binding } from './binding.ts'
 import { bindings } from './bindings.ts'
 import { componentStatus } from './component-status.ts'
-import type { Door } from './door.ts'
+import type { SubresourceHandler } from './door.ts'
 import { eviction } from './eviction.ts'
-import { kubeletDoors } from './kubelet.ts'
-import { proxyDoors } from './proxy.ts'
-import { saying } from './saying.ts'
+import { kubeletHandlers } from './kubelet.ts'
+import { proxyHandlers } from './proxy.ts'
+import { compactEventHandler } from './saying.ts'
 import { scale } from './scale.ts'
 import { selfSubjectReview } from './self-subject-review.ts'
 import { serviceAccountToken, tokenReview } from './service-account-token.ts'
 
-const DOORS: readonly Door[] = [
+const SUBRESOURCE_HANDLERS: readonly SubresourceHandler[] = [
   scale,
   eviction,
   serviceAccountToken,
@@ -27,36 +27,36 @@ const DOORS: readonly Door[] = [
   binding,
   bindings,
   ...accessReviews,
-  ...kubeletDoors,
-  ...proxyDoors,
+  ...kubeletHandlers,
+  ...proxyHandlers,
   componentStatus,
 ]
 
 /** Handlers for built-in components. */
-const OWN: readonly Door[] = [saying]
+const INTERNAL_HANDLERS: readonly SubresourceHandler[] = [compactEventHandler]
 
-const isMeant = ({ resources, subresource, isOwn }: Door, request: Request): boolean =>
+const handlesRequest = ({ resources, subresource, isOwn }: SubresourceHandler, request: Request): boolean =>
   subresource === request.subresource &&
   (!resources || resources.includes(request.resource)) &&
   (!isOwn || request.trusted === true)
 
 /** Resources whose main endpoint has an internal handler. */
-const WHOLE: ReadonlySet<string> = new Set(
-  OWN.flatMap(({ subresource, resources = [] }) => (subresource === undefined ? resources : [])),
+const INTERNALLY_HANDLED: ReadonlySet<string> = new Set(
+  INTERNAL_HANDLERS.flatMap(({ subresource, resources = [] }) => (subresource === undefined ? resources : [])),
 )
 
-const WITHOUT_DOOR: readonly (string | undefined)[] = ['status', 'finalize']
+const STANDARD_SUBRESOURCES: readonly (string | undefined)[] = ['status', 'finalize']
 
 /** Virtual resources, including all token and access reviews. */
-const isNeverStored = (resource: string): boolean =>
+const isVirtualResource = (resource: string): boolean =>
   resource === 'bindings' || resource === 'componentstatuses' || resource.includes('reviews.')
 
 /** The pipeline of a special handler, or undefined if the standard one applies. */
-export function doorFor(request: Request): Plan | undefined {
+export function handlerPipelineFor(request: Request): Pipeline | undefined {
   const { subresource, resource, verb } = request
-  const isPlain = subresource === undefined && request.trusted && !WHOLE.has(resource)
-  if (isPlain || WITHOUT_DOOR.includes(subresource)) return undefined
-  const own = OWN.find((door) => isMeant(door, request))
-  if (own || (subresource === undefined && !isNeverStored(resource))) return own?.plans[verb]
-  return DOORS.find((door) => isMeant(door, request))?.plans[verb]
+  const isPlain = subresource === undefined && request.trusted && !INTERNALLY_HANDLED.has(resource)
+  if (isPlain || STANDARD_SUBRESOURCES.includes(subresource)) return undefined
+  const internal = INTERNAL_HANDLERS.find((handler) => handlesRequest(handler, request))
+  if (internal || (subresource === undefined && !isVirtualResource(resource))) return internal?.plans[verb]
+  return SUBRESOURCE_HANDLERS.find((handler) => handlesRequest(handler, request))?.plans[verb]
 }

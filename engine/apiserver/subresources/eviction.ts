@@ -10,24 +10,24 @@ import { failure, isStatus, type Status } from '../../api/status.ts'
 import type { Pod, PodDisruptionBudget } from '../../api/types.generated.ts'
 import { listObjects, put } from '../../etcd/store.ts'
 import { isPodReady, isTerminalPhase } from '../../kinds/core/pod/pod-state.ts'
-import { withAllowance } from '../../kinds/policy/poddisruptionbudget/allowance.ts'
+import { withDisruptionAllowedCondition } from '../../kinds/policy/poddisruptionbudget/allowance.ts'
 import { type Millis, timestamp } from '../../std/time.ts'
-import { type Exchange, isDryRun, type Stage } from '../exchange.ts'
+import { isDryRun, type RequestContext, type Stage } from '../exchange.ts'
 import { deleteOptions } from '../http/options.ts'
 import { asStored } from '../in-few-words.ts'
 import { indexRules } from '../indexes.ts'
 import { badRequest } from '../refusals.ts'
 import { resourceNamed } from '../resources.ts'
-import type { ApiServer, AtServer } from '../server.ts'
+import type { ApiServer, ServerContext } from '../server.ts'
 import { admit } from '../stages/admit.ts'
 import { authorize } from '../stages/authorize.ts'
-import { checkPreconditions, remove } from '../stages/delete.ts'
+import { checkPreconditions, deleteObject } from '../stages/delete.ts'
 import { find } from '../stages/find.ts'
-import { understand } from '../stages/understand.ts'
-import { withOwnersSpelledOut } from '../versions.ts'
-import type { Door } from './door.ts'
-import { guardDoor } from './guard-door.ts'
-import { bodyOf, expecting, readAs } from './read-body.ts'
+import { rejectMalformed } from '../stages/understand.ts'
+import { withExpandedManagedFields } from '../versions.ts'
+import type { SubresourceHandler } from './door.ts'
+import { checkNamespaceActive } from './guard-door.ts'
+import { bodyOf, decodeBodyAs, expectedKind } from './read-body.ts'
 
 const BUDGETS = 'poddisruptionbudgets.policy'
 
@@ -37,23 +37,23 @@ interface Eviction {
 }
 
 /** Evicting a pending, terminal or terminating Pod is not a disruption. */
-const isIdle = ({ metadata, status }: Pod): boolean =>
+const canIgnoreBudget = ({ metadata, status }: Pod): boolean =>
   isTerminalPhase(status?.phase) || status?.phase === 'Pending' || metadata.deletionTimestamp !== undefined
 
-const budgetsFor = ({ store, request }: Exchange, pod: Pod): readonly PodDisruptionBudget[] =>
+const budgetsFor = ({ store, request }: RequestContext, pod: Pod): readonly PodDisruptionBudget[] =>
   (listObjects(store, BUDGETS, request.namespace) as readonly PodDisruptionBudget[]).filter(({ spec }) =>
     matchesSelector(spec.selector, pod.metadata.labels),
   )
 
-const tooMany = (cause: string): Status =>
+const budgetViolation = (cause: string): Status =>
   failure(429, 'TooManyRequests', "Cannot evict pod as it would violate the pod's disruption budget.", {
     causes: [{ reason: 'DisruptionBudget', message: cause }],
   })
 
-const needs = ({ metadata, status }: PodDisruptionBudget): string =>
+const describeBudget = ({ metadata, status }: PodDisruptionBudget): string =>
   `The disruption budget ${metadata.name} needs ${status?.desiredHealthy ?? 0} healthy pods and has ${status?.currentHealthy ?? 0} currently`
 
-const notYet = ({ metadata }: PodDisruptionBudget): Status =>
+const budgetStillProcessing = ({ metadata }: PodDisruptionBudget): Status =>
   failure(429, 'TooManyRequests', "Cannot evict pod as it would violate the pod's disruption budget.", {
     causes: [
       {
@@ -64,63 +64,69 @@ const notYet = ({ metadata }: PodDisruptionBudget): Status =>
     retryAfterSeconds: 10,
   })
 
-function refusalBy(budget: PodDisruptionBudget, pod: Pod): Status | undefined {
+function checkBudget(budget: PodDisruptionBudget, pod: Pod): Status | undefined {
   const { status, spec, metadata } = budget
   if (!isPodReady(pod) && spec.unhealthyPodEvictionPolicy === 'AlwaysAllow') return undefined
-  if ((status?.observedGeneration ?? 0) < (metadata.generation ?? 0)) return notYet(budget)
+  if ((status?.observedGeneration ?? 0) < (metadata.generation ?? 0)) return budgetStillProcessing(budget)
   if (
     !isPodReady(pod) &&
     (status?.currentHealthy ?? 0) >= (status?.desiredHealthy ?? 0) &&
     (status?.desiredHealthy ?? 0) > 0
   )
     return undefined
-  return (status?.disruptionsAllowed ?? 0) > 0 ? undefined : tooMany(needs(budget))
+  return (status?.disruptionsAllowed ?? 0) > 0 ? undefined : budgetViolation(describeBudget(budget))
 }
 
 /** Decrements disruptionsAllowed and records the Pod in disruptedPods until the controller recalculates. */
-function spent(budget: PodDisruptionBudget, pod: Pod, now: Millis): PodDisruptionBudget {
+function decrementBudget(budget: PodDisruptionBudget, pod: Pod, now: Millis): PodDisruptionBudget {
   const { status } = budget
   const disruptedPods = { ...status?.disruptedPods, [pod.metadata.name]: timestamp(now) }
   const left = { ...status, disruptionsAllowed: (status?.disruptionsAllowed ?? 0) - 1, disruptedPods }
-  return { ...budget, status: withAllowance(budget, left, now) }
+  return { ...budget, status: withDisruptionAllowedCondition(budget, left, now) }
 }
 
-const counts = (budget: PodDisruptionBudget, pod: Pod): boolean =>
+const consumesBudget = (budget: PodDisruptionBudget, pod: Pod): boolean =>
   isPodReady(pod) || budget.spec.unhealthyPodEvictionPolicy !== 'AlwaysAllow'
 
-function charged(exchange: Exchange, budget: PodDisruptionBudget, pod: Pod, now: Millis): Exchange {
-  if (isDryRun(exchange) || !counts(budget, pod)) return exchange
+function chargeBudget(ctx: RequestContext, budget: PodDisruptionBudget, pod: Pod, now: Millis): RequestContext {
+  if (isDryRun(ctx) || !consumesBudget(budget, pod)) return ctx
   const key = `${budget.metadata.namespace}/${budget.metadata.name}`
   const served = resourceNamed(BUDGETS)!.stored
-  const [store] = put(exchange.store, indexRules, BUDGETS, key, spent(withOwnersSpelledOut(served, budget), pod, now))
-  return { ...exchange, store }
+  const [store] = put(
+    ctx.store,
+    indexRules,
+    BUDGETS,
+    key,
+    decrementBudget(withExpandedManagedFields(served, budget), pod, now),
+  )
+  return { ...ctx, store }
 }
 
-const checkBudgets: Stage = (exchange, _server, at) => {
-  const pod = exchange.old as Pod
-  if (isIdle(pod)) return exchange
-  const budgets = budgetsFor(exchange, pod)
-  if (budgets.length > 1) return severalBudgets()
+const checkBudgets: Stage = (ctx, _server, at) => {
+  const pod = ctx.old as Pod
+  if (canIgnoreBudget(pod)) return ctx
+  const budgets = budgetsFor(ctx, pod)
+  if (budgets.length > 1) return multipleBudgetsError()
   const [budget] = budgets
-  if (!budget) return exchange
-  return refusalBy(budget, pod) ?? charged(exchange, budget, pod, at.now)
+  if (!budget) return ctx
+  return checkBudget(budget, pod) ?? chargeBudget(ctx, budget, pod, at.now)
 }
 
-const severalBudgets = (): Status =>
+const multipleBudgetsError = (): Status =>
   failure(500, '', 'This pod has more than one PodDisruptionBudget, which the eviction subresource does not support.')
 
-const checkName: Stage = (exchange) => {
-  const asked = exchange.request.name ?? ''
-  const name = bodyOf<Eviction>(exchange).metadata?.name || asked
-  return name === asked ? exchange : badRequest('name in URL does not match name in Eviction object')
+const checkName: Stage = (ctx) => {
+  const urlName = ctx.request.name ?? ''
+  const name = bodyOf<Eviction>(ctx).metadata?.name || urlName
+  return name === urlName ? ctx : badRequest('name in URL does not match name in Eviction object')
 }
 
 const DONE: Status = { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Success', code: 201 }
 
 /** Adds the DisruptionTarget condition before the Pod is deleted. */
-function withReason(exchange: Exchange, now: Millis): Exchange {
-  const pod = exchange.old as Pod
-  if (isDryRun(exchange) || pod.metadata.deletionTimestamp !== undefined) return exchange
+function addDisruptionCondition(ctx: RequestContext, now: Millis): RequestContext {
+  const pod = ctx.old as Pod
+  if (isDryRun(ctx) || pod.metadata.deletionTimestamp !== undefined) return ctx
   const condition = {
     type: 'DisruptionTarget',
     status: 'True',
@@ -130,39 +136,39 @@ function withReason(exchange: Exchange, now: Millis): Exchange {
     message: 'Eviction API: evicting',
   }
   const others = pod.status?.conditions?.filter(({ type }) => type !== condition.type) ?? []
-  const told = {
-    ...withOwnersSpelledOut(exchange.served, pod),
+  const updated = {
+    ...withExpandedManagedFields(ctx.served, pod),
     status: { ...pod.status, conditions: [...others, condition] },
   }
-  const [store, old] = put(exchange.store, indexRules, 'pods', exchange.key!, asStored(exchange, told))
-  return { ...exchange, store, old }
+  const [store, old] = put(ctx.store, indexRules, 'pods', ctx.key!, asStored(ctx, updated))
+  return { ...ctx, store, old }
 }
 
-const readOptions: Stage = (exchange) => {
-  const { deleteOptions: said } = bodyOf<Eviction>(exchange)
-  if (!said) return exchange
-  const read = deleteOptions(new Map(), said)
+const readOptions: Stage = (ctx) => {
+  const { deleteOptions: specified } = bodyOf<Eviction>(ctx)
+  if (!specified) return ctx
+  const read = deleteOptions(new Map(), specified)
   if ('refused' in read) return read.refused
-  const { request } = exchange
-  return { ...exchange, request: { ...request, options: { ...request.options, ...read.options } } }
+  const { request } = ctx
+  return { ...ctx, request: { ...request, options: { ...request.options, ...read.options } } }
 }
 
-function evict(exchange: Exchange, server: ApiServer, at: AtServer): Exchange | Status {
-  const checked = checkPreconditions(exchange, server, at)
+function evict(ctx: RequestContext, server: ApiServer, at: ServerContext): RequestContext | Status {
+  const checked = checkPreconditions(ctx, server, at)
   if (isStatus(checked)) return checked
-  const removed = remove(withReason(checked, at.now), server, at)
+  const removed = deleteObject(addDisruptionCondition(checked, at.now), server, at)
   return isStatus(removed) ? removed : { ...removed, response: { code: 201, body: DONE } }
 }
 
-export const eviction: Door = {
+export const eviction: SubresourceHandler = {
   resources: ['pods'],
   subresource: 'eviction',
   plans: {
     create: [
       authorize,
-      understand,
-      readAs({ ...expecting('policy', 'v1', 'Eviction'), formerly: 'policy/v1beta1' }),
-      guardDoor,
+      rejectMalformed,
+      decodeBodyAs({ ...expectedKind('policy', 'v1', 'Eviction'), formerly: 'policy/v1beta1' }),
+      checkNamespaceActive,
       checkName,
       readOptions,
       admit,

@@ -5,20 +5,20 @@
  * Left out: byte streams. The kubelet returns plain data that describes the stream.
  */
 import type { Draft } from '../../api/object.ts'
-import type { Problem } from '../../api/problem.ts'
+import type { FieldError } from '../../api/problem.ts'
 import { failure, isStatus, type Status } from '../../api/status.ts'
 import type { Node, Pod } from '../../api/types.generated.ts'
 import { forbidden as forbiddenField, invalid as invalidField } from '../../api/validate/problems.ts'
 import { getObject } from '../../etcd/store.ts'
-import type { Exchange, Stage } from '../exchange.ts'
+import type { RequestContext, Stage } from '../exchange.ts'
 import { badRequest, invalid, notFound } from '../refusals.ts'
 import type { Verb } from '../request.ts'
-import type { ApiServer, AtServer } from '../server.ts'
+import type { ApiServer, ServerContext } from '../server.ts'
 import { admit } from '../stages/admit.ts'
 import { authorize } from '../stages/authorize.ts'
 import { find } from '../stages/find.ts'
-import { understand } from '../stages/understand.ts'
-import type { Door } from './door.ts'
+import { rejectMalformed } from '../stages/understand.ts'
+import type { SubresourceHandler } from './door.ts'
 
 type LogOptions = Readonly<Partial<Record<'tailLines' | 'sinceSeconds' | 'limitBytes', number>>> & {
   readonly sinceTime?: string
@@ -26,15 +26,15 @@ type LogOptions = Readonly<Partial<Record<'tailLines' | 'sinceSeconds' | 'limitB
   readonly stream?: string
 }
 
-const LEAST: readonly (readonly [keyof LogOptions, number, string])[] = [
+const MINIMUMS: readonly (readonly [keyof LogOptions, number, string])[] = [
   ['tailLines', 0, 'must be greater than or equal to 0'],
   ['limitBytes', 1, 'must be greater than 0'],
 ]
 
-function logProblems(options: LogOptions): readonly Problem[] {
-  const tooSmall = LEAST.flatMap(([field, least, said]) => {
+function validateLogOptions(options: LogOptions): readonly FieldError[] {
+  const tooSmall = MINIMUMS.flatMap(([field, minimum, input]) => {
     const value = options[field] as number | undefined
-    return value !== undefined && value < least ? [invalidField(field, value, said)] : []
+    return value !== undefined && value < minimum ? [invalidField(field, value, input)] : []
   })
   const { sinceSeconds, sinceTime, stream } = options
   if (stream !== undefined) tooSmall.push(forbiddenField('stream', 'may not be specified'))
@@ -46,23 +46,21 @@ function logProblems(options: LogOptions): readonly Problem[] {
     : tooSmall
 }
 
-const checkLogOptions: Stage = (exchange) => {
-  if (exchange.request.subresource !== 'log') return exchange
-  const problems = logProblems(logOptions((exchange.request.body ?? {}) as Draft))
-  return problems.length > 0
-    ? invalid({ group: '', kind: 'PodLogOptions' }, exchange.request.name ?? '', problems)
-    : exchange
+const checkLogOptions: Stage = (ctx) => {
+  if (ctx.request.subresource !== 'log') return ctx
+  const errors = validateLogOptions(logOptions((ctx.request.body ?? {}) as Draft))
+  return errors.length > 0 ? invalid({ group: '', kind: 'PodLogOptions' }, ctx.request.name ?? '', errors) : ctx
 }
 
 const COUNTS = ['tailLines', 'sinceSeconds', 'limitBytes'] as const
 
 /** Query parameters arrive as strings. */
-function logOptions(said: Draft): LogOptions {
-  const counts = COUNTS.filter((name) => said[name] !== undefined && said[name] !== '').map((name) => [
+function logOptions(input: Draft): LogOptions {
+  const counts = COUNTS.filter((name) => input[name] !== undefined && input[name] !== '').map((name) => [
     name,
-    Number(said[name]),
+    Number(input[name]),
   ])
-  const { sinceTime, stream } = said
+  const { sinceTime, stream } = input
   return {
     ...Object.fromEntries(counts),
     ...(sinceTime ? { sinceTime: String(sinceTime) } : {}),
@@ -70,7 +68,7 @@ function logOptions(said: Draft): LogOptions {
   }
 }
 
-export interface KubeletQuestion {
+export interface KubeletRequest {
   readonly door: string
   readonly node: string
   readonly namespace: string
@@ -97,18 +95,18 @@ function containerOf(pod: Pod, asked: string): string | Status {
   return badRequest(`a container name must be specified for pod ${pod.metadata.name}, choose one of: ${listed(choice)}`)
 }
 
-const USUAL_PORT = 10250
+const DEFAULT_KUBELET_PORT = 10250
 
 /** The kubelet's names for these endpoints and stream parameters. */
 const PATHS: Readonly<Record<string, string>> = { log: 'containerLogs', portforward: 'portForward' }
 const STREAMS: Readonly<Record<string, string>> = { stdin: 'input', stdout: 'output', stderr: 'error', tty: 'tty' }
 
-function queryOf({ parameters }: KubeletQuestion): string {
+function queryOf({ parameters }: KubeletRequest): string {
   const pairs = Object.entries(parameters as Readonly<Record<string, unknown>>).flatMap(([name, value]) => {
     if (name === 'container') return []
     if (name in STREAMS) return [`${STREAMS[name]}=1`]
-    const words = [value].flat().flatMap((one) => String(one).split('\0'))
-    return words.map((word) => `${name}=${encodeURIComponent(word).replaceAll('%20', '+')}`)
+    const args = [value].flat().flatMap((one) => String(one).split('\0'))
+    return args.map((word) => `${name}=${encodeURIComponent(word).replaceAll('%20', '+')}`)
   })
   const nameOf = (pair: string): string => pair.slice(0, pair.indexOf('='))
   const sorted = pairs.toSorted((a, b) => (nameOf(a) < nameOf(b) ? -1 : nameOf(a) > nameOf(b) ? 1 : 0))
@@ -116,39 +114,51 @@ function queryOf({ parameters }: KubeletQuestion): string {
 }
 
 /** The error for an unreachable kubelet. */
-export function silentKubelet(question: KubeletQuestion, host: string, why: string, port = USUAL_PORT): Status {
-  const { door, namespace, pod, container } = question
+export function kubeletUnreachableError(
+  kubeletRequest: KubeletRequest,
+  host: string,
+  why: string,
+  port = DEFAULT_KUBELET_PORT,
+): Status {
+  const { door, namespace, pod, container } = kubeletRequest
   const address = `${host}:${port}`
   const reason = `dial tcp ${address}: connect: ${why}`
-  const url = `https://${address}/${PATHS[door] ?? door}/${namespace}/${pod}/${container}${queryOf(question)}`
+  const url = `https://${address}/${PATHS[door] ?? door}/${namespace}/${pod}/${container}${queryOf(kubeletRequest)}`
   if (door === 'log') return failure(500, '', `Get "${url}": ${reason}`)
   if (door === 'portforward') return failure(500, '', `error dialing backend: ${reason}`)
   return failure(500, 'InternalError', `Internal error occurred: error sending request: Post "${url}": ${reason}`)
 }
 
 /** The connection error for the address in the Node's status. */
-function nobody(question: KubeletQuestion, server: ApiServer): Status {
+function connectionRefusedError(kubeletRequest: KubeletRequest, server: ApiServer): Status {
   const { addresses = [], daemonEndpoints } =
-    (getObject(server.store, 'nodes', question.node) as Node | undefined)?.status ?? {}
-  const host = addresses.find(({ type }) => type === 'InternalIP')?.address ?? question.node
-  return silentKubelet(question, host, 'connection refused', daemonEndpoints?.kubeletEndpoint?.Port || USUAL_PORT)
+    (getObject(server.store, 'nodes', kubeletRequest.node) as Node | undefined)?.status ?? {}
+  const host = addresses.find(({ type }) => type === 'InternalIP')?.address ?? kubeletRequest.node
+  return kubeletUnreachableError(
+    kubeletRequest,
+    host,
+    'connection refused',
+    daemonEndpoints?.kubeletEndpoint?.Port || DEFAULT_KUBELET_PORT,
+  )
 }
 
 /** Streams are plain data here, so a missing Upgrade header matters only if no kubelet responds. */
-function asked(question: KubeletQuestion, server: ApiServer, at: AtServer, withoutUpgrade: boolean): unknown {
-  const answer = at.call?.(`kubelet/${question.node}`, question)
-  if (answer !== undefined) return answer
-  return withoutUpgrade && question.door !== 'log' ? badRequest('Upgrade request required') : nobody(question, server)
+function asked(kubeletRequest: KubeletRequest, server: ApiServer, at: ServerContext, withoutUpgrade: boolean): unknown {
+  const result = at.call?.(`kubelet/${kubeletRequest.node}`, kubeletRequest)
+  if (result !== undefined) return result
+  return withoutUpgrade && kubeletRequest.door !== 'log'
+    ? badRequest('Upgrade request required')
+    : connectionRefusedError(kubeletRequest, server)
 }
 
-const answerWith = (exchange: Exchange, code: number, body: unknown): Exchange => ({
-  ...exchange,
+const respondWith = (ctx: RequestContext, code: number, body: unknown): RequestContext => ({
+  ...ctx,
   response: { code, body: body as never },
 })
 
-function questionFor(exchange: Exchange, container: string): KubeletQuestion {
-  const { request } = exchange
-  const pod = exchange.old as Pod
+function kubeletRequestFor(ctx: RequestContext, container: string): KubeletRequest {
+  const { request } = ctx
+  const pod = ctx.old as Pod
   return {
     door: request.subresource!,
     node: pod.spec?.nodeName ?? '',
@@ -160,35 +170,35 @@ function questionFor(exchange: Exchange, container: string): KubeletQuestion {
 }
 
 /** An unscheduled Pod has an empty log. Other subresources fail. */
-function withoutNode(exchange: Exchange): Exchange | Status {
-  const { request } = exchange
-  if (request.subresource === 'log') return answerWith(exchange, 204, {})
+function withoutNode(ctx: RequestContext): RequestContext | Status {
+  const { request } = ctx
+  if (request.subresource === 'log') return respondWith(ctx, 204, {})
   return badRequest(`pod ${request.name} does not have a host assigned`)
 }
 
-const ask: Stage = (exchange, server, at) => {
-  const pod = exchange.old as Pod
-  const parameters = (exchange.request.body ?? {}) as { readonly container?: string }
-  const container = exchange.request.subresource === 'portforward' ? '' : containerOf(pod, parameters.container ?? '')
+const forwardToKubelet: Stage = (ctx, server, at) => {
+  const pod = ctx.old as Pod
+  const parameters = (ctx.request.body ?? {}) as { readonly container?: string }
+  const container = ctx.request.subresource === 'portforward' ? '' : containerOf(pod, parameters.container ?? '')
   if (isStatus(container)) return container
   const node = pod.spec?.nodeName
-  if (!node) return withoutNode(exchange)
-  if (!getObject(exchange.store, 'nodes', node)) return notFound(exchange.resource, node)
-  const { withoutUpgrade = false } = exchange.request
-  const answer = asked(questionFor(exchange, container), server, at, withoutUpgrade)
-  return isStatus(answer) ? answer : answerWith(exchange, 200, answer)
+  if (!node) return withoutNode(ctx)
+  if (!getObject(ctx.store, 'nodes', node)) return notFound(ctx.resource, node)
+  const { withoutUpgrade = false } = ctx.request
+  const result = asked(kubeletRequestFor(ctx, container), server, at, withoutUpgrade)
+  return isStatus(result) ? result : respondWith(ctx, 200, result)
 }
 
-const LOOKING = [authorize, understand, find, checkLogOptions, ask]
-const CONNECTING = [authorize, understand, find, admit, ask]
+const LOG_STAGES = [authorize, rejectMalformed, find, checkLogOptions, forwardToKubelet]
+const CONNECT_STAGES = [authorize, rejectMalformed, find, admit, forwardToKubelet]
 
-const door = (subresource: string, ...verbs: readonly Verb[]): Door => ({
+const door = (subresource: string, ...verbs: readonly Verb[]): SubresourceHandler => ({
   resources: ['pods'],
   subresource,
-  plans: Object.fromEntries(verbs.map((verb) => [verb, subresource === 'log' ? LOOKING : CONNECTING])),
+  plans: Object.fromEntries(verbs.map((verb) => [verb, subresource === 'log' ? LOG_STAGES : CONNECT_STAGES])),
 })
 
-export const kubeletDoors: readonly Door[] = [
+export const kubeletHandlers: readonly SubresourceHandler[] = [
   door('log', 'get'),
   door('exec', 'get', 'create'),
   door('attach', 'get', 'create'),

@@ -10,12 +10,12 @@ import { failure, isStatus, type Status } from '../../api/status.ts'
 import type { EndpointSubset, Endpoints, Node, Pod, Service } from '../../api/types.generated.ts'
 import { getObject, type Store } from '../../etcd/store.ts'
 import type { Millis } from '../../std/time.ts'
-import type { Exchange, Stage } from '../exchange.ts'
+import type { RequestContext, Stage } from '../exchange.ts'
 import { badRequest, notFound } from '../refusals.ts'
-import type { AtServer } from '../server.ts'
+import type { ServerContext } from '../server.ts'
 import { authorize } from '../stages/authorize.ts'
 import { find } from '../stages/find.ts'
-import type { Door } from './door.ts'
+import type { SubresourceHandler } from './door.ts'
 
 export interface ProxiedRequest {
   /** `http`, `https`, or nothing. */
@@ -30,14 +30,14 @@ export interface ProxiedRequest {
   readonly body: string
 }
 
-export interface ProxyQuestion {
+export interface ProxyCall {
   readonly namespace: string
   readonly pod: string
   readonly port: number
   readonly request: ProxiedRequest
 }
 
-export interface ProxyAnswer {
+export interface ProxyResponse {
   readonly code: number
   readonly headers: Readonly<Record<string, string>>
   readonly body: string
@@ -56,7 +56,7 @@ const HTTP_PORT = 80
 const NOT_ALLOWED = badRequest('address not allowed')
 
 /** The requested port, or the Pod's first declared port. */
-function podTarget({ old }: Exchange, { port }: ProxiedRequest): Target | Status {
+function podTarget({ old }: RequestContext, { port }: ProxiedRequest): Target | Status {
   const { metadata, spec, status } = old as Pod
   if (!status?.podIP) return NOT_ALLOWED
   const declared = spec?.containers.flatMap(({ ports = [] }) => ports)[0]?.containerPort
@@ -71,7 +71,7 @@ function portName({ spec, metadata }: Service, port: string): string | Status {
 }
 
 /** Picks a random ready endpoint of the Service. */
-export function targetBehind(store: Store, service: Service, port: string, at: AtServer): Target | Status {
+export function pickServiceEndpoint(store: Store, service: Service, port: string, at: ServerContext): Target | Status {
   const name = portName(service, port)
   if (isStatus(name)) return name
   const key = keyOf(service as KubeObject)
@@ -92,10 +92,10 @@ function targetsIn({ addresses = [], ports = [] }: EndpointSubset, name: string)
 }
 
 /** A GET of an empty path is redirected to add a slash, so that relative links work. */
-const wantsSlash = ({ method, path }: ProxiedRequest): boolean =>
+const needsSlashRedirect = ({ method, path }: ProxiedRequest): boolean =>
   !path.startsWith('/') && (method === 'GET' || method === 'HEAD')
 
-function withSlash({ asked }: ProxiedRequest): ProxyAnswer {
+function slashRedirect({ asked }: ProxiedRequest): ProxyResponse {
   const [path = '', query] = asked.split('?')
   return { code: 301, headers: { Location: `${path}/${query === undefined ? '' : `?${query}`}` }, body: '' }
 }
@@ -103,25 +103,27 @@ function withSlash({ asked }: ProxiedRequest): ProxyAnswer {
 const LINK = /(<[^>]*\s(?:href|src|action|background|cite|data|longdesc|poster)\s*=\s*")(\/(?!\/)[^"]*")/gi
 
 /** Rewrites root-relative links in HTML to go through the proxy. */
-function withOwnLinks(answer: ProxyAnswer, { asked }: ProxiedRequest): ProxyAnswer {
-  if (!answer.headers['Content-Type']?.startsWith('text/html')) return answer
+function rewriteLinks(result: ProxyResponse, { asked }: ProxiedRequest): ProxyResponse {
+  if (!result.headers['Content-Type']?.startsWith('text/html')) return result
   const root = /^[^?]*?\/proxy(?=[/?]|$)/.exec(asked)?.[0] ?? ''
-  return { ...answer, body: answer.body.replace(LINK, (_all, front: string, link: string) => front + root + link) }
+  return { ...result, body: result.body.replace(LINK, (_all, front: string, link: string) => front + root + link) }
 }
 
-const passOn: Stage = (exchange, _server, at) => {
-  const request = exchange.request.body as Draft as unknown as ProxiedRequest
-  const isService = exchange.resource.name === 'services'
+const proxyToBackend: Stage = (ctx, _server, at) => {
+  const request = ctx.request.body as Draft as unknown as ProxiedRequest
+  const isService = ctx.resource.name === 'services'
   const target = isService
-    ? targetBehind(exchange.store, exchange.old as Service, request.port, at)
-    : podTarget(exchange, request)
+    ? pickServiceEndpoint(ctx.store, ctx.old as Service, request.port, at)
+    : podTarget(ctx, request)
   if (isStatus(target)) return target
-  const question: ProxyQuestion = { namespace: exchange.request.namespace ?? '', ...target, request }
-  const answer = wantsSlash(request) ? withSlash(request) : (at.call?.('proxy', question) as ProxyAnswer | Status)
-  if (answer === undefined) return unavailable('error trying to reach service: no response')
-  if (isStatus(answer)) return answer
-  const { code, headers, body } = withOwnLinks(answer, request)
-  return { ...exchange, response: { code, headers, body: body as never } }
+  const call: ProxyCall = { namespace: ctx.request.namespace ?? '', ...target, request }
+  const result = needsSlashRedirect(request)
+    ? slashRedirect(request)
+    : (at.call?.('proxy', call) as ProxyResponse | Status)
+  if (result === undefined) return unavailable('error trying to reach service: no response')
+  if (isStatus(result)) return result
+  const { code, headers, body } = rewriteLinks(result, request)
+  return { ...ctx, response: { code, headers, body: body as never } }
 }
 
 const LOOPBACK = /^(127\.|::1$|localhost$)/
@@ -129,26 +131,26 @@ const LOOPBACK = /^(127\.|::1$|localhost$)/
 const KUBELET_PORT = '10250'
 
 /** Proxies to a kubelet. Loopback addresses are rejected. */
-const pagesOfKubelet: Stage = (exchange, _server, at) => {
-  const { metadata, status } = exchange.old as Node
+const proxyToKubelet: Stage = (ctx, _server, at) => {
+  const { metadata, status } = ctx.old as Node
   if (status?.addresses?.some(({ address }) => LOOPBACK.test(address))) return NOT_ALLOWED
-  const request = exchange.request.body as Draft as unknown as ProxiedRequest
+  const request = ctx.request.body as Draft as unknown as ProxiedRequest
   if (request.port !== '' && request.port !== KUBELET_PORT)
     return failure(501, '', `kubefold does not model proxying to node port ${request.port}, only to the kubelet`)
-  if (wantsSlash(request)) return { ...exchange, response: withSlash(request) as never }
-  const answer = at.behind?.({ program: 'kubelet', machine: metadata!.name, path: request.path })
-  if (!answer) return unavailable('error trying to reach service: no response')
-  if (isStatus(answer.body)) return answer.body
-  const { code, body, contentType = 'application/json' } = answer
-  return { ...exchange, response: { code, headers: { 'Content-Type': contentType }, body: body as never } }
+  if (needsSlashRedirect(request)) return { ...ctx, response: slashRedirect(request) as never }
+  const result = at.behind?.({ program: 'kubelet', machine: metadata!.name, path: request.path })
+  if (!result) return unavailable('error trying to reach service: no response')
+  if (isStatus(result.body)) return result.body
+  const { code, body, contentType = 'application/json' } = result
+  return { ...ctx, response: { code, headers: { 'Content-Type': contentType }, body: body as never } }
 }
 
-const plans = (stage: Stage): Door['plans'] => {
+const plans = (stage: Stage): SubresourceHandler['plans'] => {
   const plan = [authorize, find, stage]
   return { get: plan, create: plan, update: plan, patch: plan, delete: plan }
 }
 
-export const proxyDoors: readonly Door[] = [
-  { resources: ['pods', 'services'], subresource: 'proxy', plans: plans(passOn) },
-  { resources: ['nodes'], subresource: 'proxy', plans: plans(pagesOfKubelet) },
+export const proxyHandlers: readonly SubresourceHandler[] = [
+  { resources: ['pods', 'services'], subresource: 'proxy', plans: plans(proxyToBackend) },
+  { resources: ['nodes'], subresource: 'proxy', plans: plans(proxyToKubelet) },
 ]

@@ -2,43 +2,43 @@
 
 import { managedAfterUpdate } from '../../api/apply/managed-fields.ts'
 import { ownedShape } from '../../api/apply/shape.ts'
-import type { Expected } from '../../api/decode-body.ts'
-import { emptyValueOf } from '../../api/empty-value.ts'
+import type { ExpectedKind } from '../../api/decode-body.ts'
+import { zeroValueOf } from '../../api/empty-value.ts'
 import type { Draft } from '../../api/object.ts'
 import { joinGroupVersion } from '../../api/schema-table.ts'
 import { timestamp } from '../../std/time.ts'
-import type { Exchange, Stage } from '../exchange.ts'
+import type { RequestContext, Stage } from '../exchange.ts'
 import { managerOf } from '../stages/own.ts'
-import { readSent } from './read-sent.ts'
+import { decodeExternalBody } from './read-sent.ts'
 
-export const readAs =
-  (expected: Expected): Stage =>
-  (exchange) => {
-    const { request } = exchange
-    return request.trusted ? { ...exchange, body: (request.body ?? {}) as Draft } : readSent(exchange, expected)
+export const decodeBodyAs =
+  (expected: ExpectedKind): Stage =>
+  (ctx) => {
+    const { request } = ctx
+    return request.trusted ? { ...ctx, body: (request.body ?? {}) as Draft } : decodeExternalBody(ctx, expected)
   }
 
 /** Adds managedFields, which even unstored objects return. `zeroOverrides` adjusts the zero value used for the diff. */
-export const ownBody =
-  (expected: Expected, unsaid?: Draft): Stage =>
-  (exchange, _server, at) => {
-    const body = bodyOf<Draft & { readonly metadata?: Draft }>(exchange)
+export const trackBodyFields =
+  (expected: ExpectedKind, zeroOverrides?: Draft): Stage =>
+  (ctx, _server, at) => {
+    const body = bodyOf<Draft & { readonly metadata?: Draft }>(ctx)
     const { group, version, type } = expected
-    const who = {
-      manager: managerOf(exchange.request),
+    const manager = {
+      manager: managerOf(ctx.request),
       operation: 'Update',
       apiVersion: joinGroupVersion(group, version),
-      subresource: exchange.request.subresource,
+      subresource: ctx.request.subresource,
     } as const
-    const versions = { old: { ...emptyValueOf(type), ...unsaid }, now: body, shape: ownedShape(type) }
-    const managedFields = managedAfterUpdate([], versions, who, timestamp(at.now), undefined)
+    const versions = { old: { ...zeroValueOf(type), ...zeroOverrides }, now: body, shape: ownedShape(type) }
+    const managedFields = managedAfterUpdate([], versions, manager, timestamp(at.now), undefined)
     const metadata = { ...body.metadata, ...(managedFields.length > 0 && { managedFields }) }
-    return { ...exchange, body: { ...body, metadata } }
+    return { ...ctx, body: { ...body, metadata } }
   }
 
-export const bodyOf = <T>(exchange: Exchange): T => exchange.body as T
+export const bodyOf = <T>(ctx: RequestContext): T => ctx.body as T
 
-export const expecting = (group: string, version: string, kind: string): Expected => ({
+export const expectedKind = (group: string, version: string, kind: string): ExpectedKind => ({
   group,
   version,
   kind,

@@ -8,56 +8,57 @@
 import type { KubeObject } from '../../api/object.ts'
 import type { Status } from '../../api/status.ts'
 import { EVENTS } from '../../etcd/diary.ts'
-import { eventAtLength, subjectOf } from '../../etcd/read-diary.ts'
-import { collectionOf, type Store, say } from '../../etcd/store.ts'
-import type { BriefEvent } from '../../kinds/core/event/brief.ts'
-import { isOpen } from '../admission/namespace-lifecycle.ts'
+import { expandEvent, involvedObjectOf } from '../../etcd/read-diary.ts'
+import { collectionOf, type Store, storeEvent } from '../../etcd/store.ts'
+import type { CompactEvent } from '../../kinds/core/event/brief.ts'
+import { isNamespaceActive } from '../admission/namespace-lifecycle.ts'
 import type { Stage } from '../exchange.ts'
 import type { Request, Response } from '../request.ts'
 import { type ApiServer, withStore } from '../server.ts'
 import { admit, admitValidating } from '../stages/admit.ts'
 import { authorize } from '../stages/authorize.ts'
-import type { Door } from './door.ts'
+import type { SubresourceHandler } from './door.ts'
 
-interface SaidBody {
+interface CompactEventBody {
   readonly about: KubeObject
-  readonly brief: BriefEvent
-  readonly before: BriefEvent | undefined
+  readonly brief: CompactEvent
+  readonly before: CompactEvent | undefined
 }
 
-const bodyOf = ({ body }: Request): SaidBody => body as unknown as SaidBody
+const bodyOf = ({ body }: Request): CompactEventBody => body as unknown as CompactEventBody
 
 const hasQuotas = (store: Store): boolean => collectionOf(store, 'resourcequotas').objects.size > 0
 
 /** Only quota admission needs the full Event. */
-const charge: Stage = (exchange, server, at) => {
-  if (!hasQuotas(exchange.store)) return exchange
-  const { brief, about } = bodyOf(exchange.request)
-  return admitValidating({ ...exchange, object: eventAtLength(brief, subjectOf(about)) }, server, at)
+const chargeEventQuota: Stage = (ctx, server, at) => {
+  if (!hasQuotas(ctx.store)) return ctx
+  const { brief, about } = bodyOf(ctx.request)
+  return admitValidating({ ...ctx, object: expandEvent(brief, involvedObjectOf(about)) }, server, at)
 }
 
 const DONE: Status = { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Success', code: 201 }
 
 const RESPONSE: Response = { code: 201, body: DONE }
 
-const keep: Stage = (exchange) => {
-  const { about, before, brief } = bodyOf(exchange.request)
-  return { ...exchange, store: say(exchange.store, about, before, brief), response: RESPONSE }
+const persistEvent: Stage = (ctx) => {
+  const { about, before, brief } = bodyOf(ctx.request)
+  return { ...ctx, store: storeEvent(ctx.store, about, before, brief), response: RESPONSE }
 }
 
 /** Fast path. Returns undefined if admission might reject the Event. */
-export function hear(server: ApiServer, request: Request): readonly [ApiServer, Response] | undefined {
+export function recordEvent(server: ApiServer, request: Request): readonly [ApiServer, Response] | undefined {
   const { store } = server
   const { about, before, brief } = bodyOf(request)
-  if (!before && (hasQuotas(store) || !isOpen(store, request.namespace!))) return undefined
-  return [withStore(server, say(store, about, before, brief)), RESPONSE]
+  if (!before && (hasQuotas(store) || !isNamespaceActive(store, request.namespace!))) return undefined
+  return [withStore(server, storeEvent(store, about, before, brief)), RESPONSE]
 }
 
-export const saying: Door = {
+export const compactEventHandler: SubresourceHandler = {
   resources: ['events'],
   isOwn: true,
-  plans: { create: [authorize, admit, charge, keep], patch: [authorize, keep] },
+  plans: { create: [authorize, admit, chargeEventQuota, persistEvent], patch: [authorize, persistEvent] },
 }
 
 /** Whether the request writes an Event, as opposed to reading or deleting one. */
-export const isSaid = ({ resource, verb }: Request): boolean => resource === EVENTS && saying.plans[verb] !== undefined
+export const isEventWriteRequest = ({ resource, verb }: Request): boolean =>
+  resource === EVENTS && compactEventHandler.plans[verb] !== undefined

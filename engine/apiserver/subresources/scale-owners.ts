@@ -29,7 +29,7 @@ const setAt = (path: string): NonNullable<FieldSet> =>
 const IN_SCALE = setAt('.spec.replicas')
 
 /** A Scale omits zero replicas. */
-const said = (replicas: number) => ({ spec: replicas === 0 ? {} : { replicas } })
+const scaleWith = (replicas: number) => ({ spec: replicas === 0 ? {} : { replicas } })
 
 const isLatest = (entry: ManagedFieldsEntry, index: number, entries: Entries): boolean =>
   !entries.slice(index + 1).some((later) => isSameManager(later, entry as Manager))
@@ -41,19 +41,28 @@ export interface Scaling {
   readonly path: string
 }
 
-export function ownersAfterScaling(entries: Entries, { from, to, path }: Scaling, who: Manager, time: string): Entries {
+export function ownersAfterScaling(
+  entries: Entries,
+  { from, to, path }: Scaling,
+  manager: Manager,
+  time: string,
+): Entries {
   const replicas = setAt(path)
   const owns = (entry: ManagedFieldsEntry) => intersection(setOfEntry(entry), replicas) !== undefined
-  const known = entries.filter(isLatest)
-  const before = known.filter(owns).map((entry) => ({ ...entry, apiVersion: SCALE, fieldsV1: IN_SCALE }))
-  const versions = { old: said(from), now: said(to), shape: ownedShape('autoscaling.v1.Scale') }
-  const after = managedAfterUpdate(before, versions, { ...who, apiVersion: SCALE }, time, undefined)
+  const latest = entries.filter(isLatest)
+  const before = latest.filter(owns).map((entry) => ({ ...entry, apiVersion: SCALE, fieldsV1: IN_SCALE }))
+  const versions = { old: scaleWith(from), now: scaleWith(to), shape: ownedShape('autoscaling.v1.Scale') }
+  const after = managedAfterUpdate(before, versions, { ...manager, apiVersion: SCALE }, time, undefined)
   const isKept = (entry: ManagedFieldsEntry) => after.some((owner) => isSameManager(owner, entry as Manager))
-  const kept = known.flatMap((entry) => {
-    const left = owns(entry) && !isKept(entry) ? withSet(entry, difference(setOfEntry(entry), replicas)) : entry
-    return left ? [left] : []
+  const kept = latest.flatMap((entry) => {
+    const remaining = owns(entry) && !isKept(entry) ? withSet(entry, difference(setOfEntry(entry), replicas)) : entry
+    return remaining ? [remaining] : []
   })
-  const others = after.filter((owner) => !known.some((entry) => owns(entry) && isSameManager(owner, entry as Manager)))
-  const anew = others.map(({ time: _, ...owner }) => ({ ...owner, apiVersion: who.apiVersion, fieldsV1: replicas }))
-  return storedEntries([...kept, ...anew])
+  const others = after.filter((owner) => !latest.some((entry) => owns(entry) && isSameManager(owner, entry as Manager)))
+  const added = others.map(({ time: _, ...owner }) => ({
+    ...owner,
+    apiVersion: manager.apiVersion,
+    fieldsV1: replicas,
+  }))
+  return storedEntries([...kept, ...added])
 }

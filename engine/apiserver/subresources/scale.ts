@@ -3,7 +3,7 @@
  *
  * Upstream: pkg/registry/apps/{deployment,replicaset,statefulset}/storage/storage.go (ScaleREST)
  */
-import { spelledOut } from '../../api/apply/only-writer.ts'
+import { expandManagedFields } from '../../api/apply/only-writer.ts'
 import { atPath, withPath } from '../../api/custom/scale.ts'
 import { decode } from '../../api/decode.ts'
 import { jsonPatch, type Operation } from '../../api/json-patch.ts'
@@ -12,11 +12,11 @@ import type { Draft, KubeObject } from '../../api/object.ts'
 import { patchedText } from '../../api/patched-text.ts'
 import { countAt, pathsOf, type Scale, scaleOf } from '../../api/scale.ts'
 import { failure, isStatus, type Status } from '../../api/status.ts'
-import { isPatchMistake, strategicMerge } from '../../api/strategic-merge.ts'
+import { isPatchError, strategicMerge } from '../../api/strategic-merge.ts'
 import { invalid as invalidField } from '../../api/validate/problems.ts'
 import { type Millis, timestamp } from '../../std/time.ts'
-import type { Exchange, Stage } from '../exchange.ts'
-import { run, UPDATING } from '../plans.ts'
+import type { RequestContext, Stage } from '../exchange.ts'
+import { runPipeline, UPDATE_STAGES } from '../plans.ts'
 import { badRequest, internalError, invalid, rejected } from '../refusals.ts'
 import { shapeOf } from '../resources.ts'
 import { apply } from '../stages/apply.ts'
@@ -24,29 +24,29 @@ import { authorize } from '../stages/authorize.ts'
 import { find } from '../stages/find.ts'
 import { checkOptions } from '../stages/options.ts'
 import { managerOfWrite } from '../stages/own.ts'
-import { understand } from '../stages/understand.ts'
+import { rejectMalformed } from '../stages/understand.ts'
 import { withMetadata } from '../with-metadata.ts'
-import type { Door } from './door.ts'
-import { bodyOf, expecting, readAs } from './read-body.ts'
+import type { SubresourceHandler } from './door.ts'
+import { bodyOf, decodeBodyAs, expectedKind } from './read-body.ts'
 import { ownersAfterScaling, type Scaling } from './scale-owners.ts'
 
-const AS_SCALE = expecting('autoscaling', 'v1', 'Scale')
+const AS_SCALE = expectedKind('autoscaling', 'v1', 'Scale')
 
-const answerScale: Stage = (exchange) => ({
-  ...exchange,
-  response: { code: 200, body: scaleOf((exchange.object ?? exchange.old)!, exchange.served) },
+const respondWithScale: Stage = (ctx) => ({
+  ...ctx,
+  response: { code: 200, body: scaleOf((ctx.object ?? ctx.old)!, ctx.served) },
 })
 
 /** A CRD's specReplicasPath may point to an unset field. */
-const hasReplicas: Stage = (exchange) => {
-  const path = exchange.served.custom?.subresources?.scale?.specReplicasPath
-  if (path === undefined || atPath(exchange.old!, path) !== undefined) return exchange
+const hasReplicas: Stage = (ctx) => {
+  const path = ctx.served.custom?.subresources?.scale?.specReplicasPath
+  if (path === undefined || atPath(ctx.old!, path) !== undefined) return ctx
   return internalError(`the spec replicas field ${JSON.stringify(path)} does not exist`)
 }
 
 type Patched = { readonly draft: unknown } | Status
 
-function patchedScale({ request, old, served }: Exchange): Patched {
+function patchedScale({ request, old, served }: RequestContext): Patched {
   const scale = scaleOf(old!, served)
   if (request.patchType === 'merge') return { draft: mergePatch(scale, request.body) }
   if (request.patchType === 'json') {
@@ -54,76 +54,90 @@ function patchedScale({ request, old, served }: Exchange): Patched {
     return draft === undefined ? rejected() : { draft }
   }
   const draft = strategicMerge(scale, request.body as Draft, AS_SCALE.type)
-  return isPatchMistake(draft) ? failure(draft.code, '', draft.mistake) : { draft }
+  return isPatchError(draft) ? failure(draft.code, '', draft.mistake) : { draft }
 }
 
-const patchScale: Stage = (exchange) => {
-  const patched = patchedScale(exchange)
+const patchScale: Stage = (ctx) => {
+  const patched = patchedScale(ctx)
   if (isStatus(patched)) return patched
   const { object, error } = decode(patched.draft, AS_SCALE.type, 'Warn')
-  if (error === undefined) return { ...exchange, body: object }
-  const text = patchedText(patched.draft as Draft, AS_SCALE.type, exchange.request.body ?? {})
+  if (error === undefined) return { ...ctx, body: object }
+  const text = patchedText(patched.draft as Draft, AS_SCALE.type, ctx.request.body ?? {})
   return invalid({ group: '', kind: '' }, '', [invalidField('patch', text, error)])
 }
 
-const checkScale: Stage = (exchange) => {
-  const { metadata, spec } = bodyOf<Scale>(exchange)
-  const name = exchange.request.name ?? ''
+const checkScale: Stage = (ctx) => {
+  const { metadata, spec } = bodyOf<Scale>(ctx)
+  const name = ctx.request.name ?? ''
   if (metadata?.name !== name)
     return badRequest(`the name of the object (${metadata?.name}) does not match the name on the URL (${name})`)
   const replicas = spec?.replicas ?? 0
-  if (replicas >= 0) return exchange
-  const problem = invalidField('spec.replicas', replicas, 'must be greater than or equal to 0')
-  return invalid({ group: 'autoscaling', kind: 'Scale' }, name, [problem])
+  if (replicas >= 0) return ctx
+  const error = invalidField('spec.replicas', replicas, 'must be greater than or equal to 0')
+  return invalid({ group: 'autoscaling', kind: 'Scale' }, name, [error])
 }
 
 /** Copies the Scale's replicas into the object's spec. */
-const rescaled: Stage = (exchange, _server, at) => {
-  const scale = bodyOf<Scale>(exchange)
-  const old = exchange.old!
+const copyReplicas: Stage = (ctx, _server, at) => {
+  const scale = bodyOf<Scale>(ctx)
+  const old = ctx.old!
   const { uid, resourceVersion } = scale.metadata
-  const { specReplicasPath: path } = pathsOf(exchange.served)
+  const { specReplicasPath: path } = pathsOf(ctx.served)
   const to = scale.spec?.replicas ?? 0
   const object = withMetadata(withPath(old, path, to), {
     uid: uid || old.metadata.uid,
     resourceVersion: resourceVersion || old.metadata.resourceVersion,
   })
-  return { ...exchange, object, owners: ownersAfter(exchange, { from: countAt(old, path), to, path }, at.now) }
+  return { ...ctx, object, owners: ownersAfter(ctx, { from: countAt(old, path), to, path }, at.now) }
 }
 
 /** An object without managedFields stays untracked. */
-function ownersAfter({ old, request, served }: Exchange, scaling: Scaling, now: Millis): Exchange['owners'] {
+function ownersAfter(
+  { old, request, served }: RequestContext,
+  scaling: Scaling,
+  now: Millis,
+): RequestContext['owners'] {
   const { managedFields } = old!.metadata
-  const entries = managedFields && spelledOut(managedFields, old!, shapeOf(served))
+  const entries = managedFields && expandManagedFields(managedFields, old!, shapeOf(served))
   return entries && ownersAfterScaling(entries, scaling, managerOfWrite(request, served), timestamp(now))
 }
 
-const update: Stage = (exchange, server, at) => run(UPDATING, exchange, server, at)
+const update: Stage = (ctx, server, at) => runPipeline(UPDATE_STAGES, ctx, server, at)
 
 /** Applies to the parent object, so ownership uses the parent's paths. */
-const applyScale: Stage = (exchange, server, at) => {
-  const config = (exchange.request.body ?? {}) as Scale & Draft
-  const { apiVersion, kind } = exchange.old!
+const applyScale: Stage = (ctx, server, at) => {
+  const config = (ctx.request.body ?? {}) as Scale & Draft
+  const { apiVersion, kind } = ctx.old!
   const bare = { apiVersion, kind, metadata: config.metadata } as KubeObject
-  const body = withPath(bare, pathsOf(exchange.served).specReplicasPath, config.spec?.replicas ?? 0)
-  const applied = apply({ ...exchange, request: { ...exchange.request, body: body as unknown as Draft } }, server, at)
+  const body = withPath(bare, pathsOf(ctx.served).specReplicasPath, config.spec?.replicas ?? 0)
+  const applied = apply({ ...ctx, request: { ...ctx.request, body: body as unknown as Draft } }, server, at)
   if (isStatus(applied)) return inScaleTerms(applied, apiVersion)
-  return { ...applied, object: applied.body as unknown as KubeObject, request: exchange.request }
+  return { ...applied, object: applied.body as unknown as KubeObject, request: ctx.request }
 }
 
 const inScaleTerms = (status: Status, apiVersion: string): Status =>
   JSON.parse(JSON.stringify(status).replaceAll(`using ${apiVersion}`, 'using autoscaling/v1')) as Status
 
-const patchOrApply: Stage = (exchange, server, at) =>
-  exchange.request.patchType === 'apply'
-    ? run([applyScale, update, answerScale], exchange, server, at)
-    : run([patchScale, checkScale, rescaled, update, answerScale], exchange, server, at)
+const patchOrApply: Stage = (ctx, server, at) =>
+  ctx.request.patchType === 'apply'
+    ? runPipeline([applyScale, update, respondWithScale], ctx, server, at)
+    : runPipeline([patchScale, checkScale, copyReplicas, update, respondWithScale], ctx, server, at)
 
-export const scale: Door = {
+export const scale: SubresourceHandler = {
   subresource: 'scale',
   plans: {
-    get: [authorize, understand, find, hasReplicas, answerScale],
-    update: [authorize, understand, checkOptions, readAs(AS_SCALE), checkScale, find, rescaled, update, answerScale],
-    patch: [authorize, understand, checkOptions, find, patchOrApply],
+    get: [authorize, rejectMalformed, find, hasReplicas, respondWithScale],
+    update: [
+      authorize,
+      rejectMalformed,
+      checkOptions,
+      decodeBodyAs(AS_SCALE),
+      checkScale,
+      find,
+      copyReplicas,
+      update,
+      respondWithScale,
+    ],
+    patch: [authorize, rejectMalformed, checkOptions, find, patchOrApply],
   },
 }

@@ -8,9 +8,9 @@ import { timestamp } from '../../std/time.ts'
 import type { Stage } from '../exchange.ts'
 import type { User } from '../request.ts'
 import { authorize } from '../stages/authorize.ts'
-import { understand } from '../stages/understand.ts'
-import type { Door } from './door.ts'
-import { expecting, readAs } from './read-body.ts'
+import { rejectMalformed } from '../stages/understand.ts'
+import type { SubresourceHandler } from './door.ts'
+import { decodeBodyAs, expectedKind } from './read-body.ts'
 
 export const userInfo = ({ name, uid, groups, extra }: User): Draft => ({
   username: name,
@@ -19,19 +19,24 @@ export const userInfo = ({ name, uid, groups, extra }: User): Draft => ({
   ...(extra && { extra }),
 })
 
-const review: Stage = (exchange, _server, at) => {
+const review: Stage = (ctx, _server, at) => {
   const body = {
     kind: 'SelfSubjectReview',
     apiVersion: 'authentication.k8s.io/v1',
     metadata: { creationTimestamp: timestamp(at.now) },
-    status: { userInfo: userInfo(exchange.request.user) },
+    status: { userInfo: userInfo(ctx.request.user) },
   }
-  return { ...exchange, response: { code: 201, body: body as never } }
+  return { ...ctx, response: { code: 201, body: body as never } }
 }
 
-export const selfSubjectReview: Door = {
+export const selfSubjectReview: SubresourceHandler = {
   resources: ['selfsubjectreviews.authentication.k8s.io'],
   plans: {
-    create: [authorize, understand, readAs(expecting('authentication.k8s.io', 'v1', 'SelfSubjectReview')), review],
+    create: [
+      authorize,
+      rejectMalformed,
+      decodeBodyAs(expectedKind('authentication.k8s.io', 'v1', 'SelfSubjectReview')),
+      review,
+    ],
   },
 }

@@ -4,32 +4,32 @@
  * Upstream: pkg/registry/core/serviceaccount/storage/token.go
  */
 import type { Draft, KubeObject } from '../../api/object.ts'
-import type { Problem } from '../../api/problem.ts'
+import type { FieldError } from '../../api/problem.ts'
 import type { Status } from '../../api/status.ts'
 import { itemsOf } from '../../api/validate/check.ts'
 import { invalid as invalidField } from '../../api/validate/problems.ts'
 import { getObject, type Store } from '../../etcd/store.ts'
 import { goQuote } from '../../std/go-text.ts'
 import { EPOCH, instantOf, type Millis, seconds, timestamp } from '../../std/time.ts'
-import type { Exchange, Stage } from '../exchange.ts'
+import type { RequestContext, Stage } from '../exchange.ts'
 import { groupsOf } from '../groups-of-name.ts'
 import { userOfBootstrapToken } from '../machine-credentials.ts'
 import { badRequest, conflict, invalid, notFound } from '../refusals.ts'
-import { type User, withGroup } from '../request.ts'
-import type { AtServer } from '../server.ts'
-import { AUDIENCE, type Claims, claimsOf, signed, tokenClaims } from '../service-account-claims.ts'
+import { type User, withAuthenticatedGroup } from '../request.ts'
+import type { ServerContext } from '../server.ts'
+import { AUDIENCE, type Claims, claimsOf, signToken, tokenClaims } from '../service-account-claims.ts'
 import { admit } from '../stages/admit.ts'
 import { authorize } from '../stages/authorize.ts'
 import { find } from '../stages/find.ts'
-import { understand } from '../stages/understand.ts'
-import type { Door } from './door.ts'
-import { guardDoor } from './guard-door.ts'
-import { bodyOf, expecting, ownBody, readAs } from './read-body.ts'
+import { rejectMalformed } from '../stages/understand.ts'
+import type { SubresourceHandler } from './door.ts'
+import { checkNamespaceActive } from './guard-door.ts'
+import { bodyOf, decodeBodyAs, expectedKind, trackBodyFields } from './read-body.ts'
 import { userInfo } from './self-subject-review.ts'
 
 const HOUR_SECONDS = 3600
-const LEAST_SECONDS = 600
-const MOST_SECONDS = 2 ** 32
+const MIN_SECONDS = 600
+const MAX_SECONDS = 2 ** 32
 
 interface BoundObject {
   readonly kind?: string
@@ -51,21 +51,21 @@ const accountOf = (store: Store, { 'kubernetes.io': { namespace, serviceaccount 
   getObject(store, 'serviceaccounts', `${namespace}/${serviceaccount.name}`)
 
 /** The TTL of the token authentication cache. */
-const REMEMBERS = seconds(10)
+const TOKEN_CACHE_TTL = seconds(10)
 
 /** Approximates the cache: an old token still works briefly after its ServiceAccount is recreated. */
-const isRemembered = ({ metadata }: KubeObject, now: Millis): boolean =>
-  now - (instantOf(metadata.creationTimestamp) ?? 0) < REMEMBERS
+const isWithinCacheTtl = ({ metadata }: KubeObject, now: Millis): boolean =>
+  now - (instantOf(metadata.creationTimestamp) ?? 0) < TOKEN_CACHE_TTL
 
 /** A token is invalid once its ServiceAccount or its bound Pod, Node or Secret is deleted. */
-function isAlive(store: Store, claims: Claims, now: Millis): boolean {
+function boundObjectsExist(store: Store, claims: Claims, now: Millis): boolean {
   const { namespace, serviceaccount, pod, node, secret } = claims['kubernetes.io']
   const account = accountOf(store, claims)
-  if (!account || (account.metadata.uid !== serviceaccount.uid && !isRemembered(account, now))) return false
+  if (!account || (account.metadata.uid !== serviceaccount.uid && !isWithinCacheTtl(account, now))) return false
   if (pod) return getObject(store, 'pods', `${namespace}/${pod.name}`)?.metadata.uid === pod.uid
   if (node) return getObject(store, 'nodes', node.name)?.metadata.uid === node.uid
-  const kept = secret && getObject(store, 'secrets', `${namespace}/${secret.name}`)
-  return !secret || (kept !== undefined && (secret.uid === undefined || kept.metadata.uid === secret.uid))
+  const boundSecret = secret && getObject(store, 'secrets', `${namespace}/${secret.name}`)
+  return !secret || (boundSecret !== undefined && (secret.uid === undefined || boundSecret.metadata.uid === secret.uid))
 }
 
 const extraOf = ({ jti, 'kubernetes.io': { pod, node } }: Claims): NonNullable<User['extra']> => ({
@@ -91,54 +91,63 @@ const userOf = (claims: Claims): User => {
 }
 
 /** The authenticated user and the matching audiences. */
-interface Proof {
+interface TokenAuthentication {
   readonly user: User
   readonly audiences: readonly string[]
 }
 
-const THIS_SERVER = [AUDIENCE]
-const NOBODY = 'invalid bearer token'
+const API_AUDIENCES = [AUDIENCE]
+const INVALID_TOKEN = 'invalid bearer token'
 
 /** Returns the result or an error message. */
-function proofOf(store: Store, token: string, at: AtServer, audiences = THIS_SERVER): Proof | string {
-  const known = at.tokens?.(token) ?? userOfBootstrapToken(store, token, at.now)
-  if (known) return audiences.includes(AUDIENCE) ? { user: withGroup(known), audiences: THIS_SERVER } : NOBODY
+function authenticateToken(
+  store: Store,
+  token: string,
+  at: ServerContext,
+  audiences = API_AUDIENCES,
+): TokenAuthentication | string {
+  const staticUser = at.tokens?.(token) ?? userOfBootstrapToken(store, token, at.now)
+  if (staticUser)
+    return audiences.includes(AUDIENCE)
+      ? { user: withAuthenticatedGroup(staticUser), audiences: API_AUDIENCES }
+      : INVALID_TOKEN
   const claims = claimsOf(token, at.draw)
-  if (!claims || claims.exp * 1000 < EPOCH + at.now || !isAlive(store, claims, at.now)) return NOBODY
-  const believing = claims.aud.filter((audience) => audiences.includes(audience))
-  if (believing.length > 0) return { user: userOf(claims), audiences: believing }
+  if (!claims || claims.exp * 1000 < EPOCH + at.now || !boundObjectsExist(store, claims, at.now)) return INVALID_TOKEN
+  const matching = claims.aud.filter((audience) => audiences.includes(audience))
+  if (matching.length > 0) return { user: userOf(claims), audiences: matching }
   const list = (names: readonly string[]) => `[${names.map(goQuote).join(' ')}]`
-  return `[${NOBODY}, token audiences ${list(claims.aud)} is invalid for the target audiences ${list(audiences)}]`
+  return `[${INVALID_TOKEN}, token audiences ${list(claims.aud)} is invalid for the target audiences ${list(audiences)}]`
 }
 
-export function userOfToken(store: Store, token: string, at: AtServer): User | undefined {
-  const proof = proofOf(store, token, at)
-  return typeof proof === 'string' ? undefined : proof.user
+export function userOfToken(store: Store, token: string, at: ServerContext): User | undefined {
+  const result = authenticateToken(store, token, at)
+  return typeof result === 'string' ? undefined : result.user
 }
 
-function problemsOf({ spec }: TokenRequest): readonly Problem[] {
-  const wanted = spec?.expirationSeconds ?? HOUR_SECONDS
+function validateExpiration({ spec }: TokenRequest): readonly FieldError[] {
+  const requested = spec?.expirationSeconds ?? HOUR_SECONDS
   const field = 'spec.expirationSeconds'
-  if (wanted < LEAST_SECONDS) return [invalidField(field, wanted, 'may not specify a duration less than 10 minutes')]
-  return wanted > MOST_SECONDS
-    ? [invalidField(field, wanted, 'may not specify a duration larger than 2^32 seconds')]
+  if (requested < MIN_SECONDS)
+    return [invalidField(field, requested, 'may not specify a duration less than 10 minutes')]
+  return requested > MAX_SECONDS
+    ? [invalidField(field, requested, 'may not specify a duration larger than 2^32 seconds')]
     : []
 }
 
 const BOUND: Readonly<Record<string, string>> = { Pod: 'pods', Node: 'nodes', Secret: 'secrets' }
 
-function boundObject({ store, old }: Exchange, { kind = '', name = '' }: BoundObject): KubeObject | undefined {
+function boundObject({ store, old }: RequestContext, { kind = '', name = '' }: BoundObject): KubeObject | undefined {
   const plural = BOUND[kind] ?? ''
   return getObject(store, plural, kind === 'Node' ? name : `${old!.metadata.namespace}/${name}`)
 }
 
-function claimsFor(exchange: Exchange, { spec = {} }: TokenRequest, at: AtServer): Claims {
-  const { name, namespace = '', uid } = exchange.old!.metadata
+function claimsFor(ctx: RequestContext, { spec = {} }: TokenRequest, at: ServerContext): Claims {
+  const { name, namespace = '', uid } = ctx.old!.metadata
   const { boundObjectRef: bound, expirationSeconds = HOUR_SECONDS } = spec
   const audiences = itemsOf(spec.audiences)
-  const object = bound && boundObject(exchange, bound)
+  const object = bound && boundObject(ctx, bound)
   const { nodeName } = ((object as Draft | undefined)?.spec ?? {}) as { readonly nodeName?: string }
-  const node = nodeName && getObject(exchange.store, 'nodes', nodeName)
+  const node = nodeName && getObject(ctx.store, 'nodes', nodeName)
   const part = object && {
     [bound.kind!.toLowerCase()]: { name: object.metadata.name, uid: object.metadata.uid },
     ...(node && { node: { name: nodeName, uid: node.metadata.uid } }),
@@ -146,124 +155,124 @@ function claimsFor(exchange: Exchange, { spec = {} }: TokenRequest, at: AtServer
   return tokenClaims({ namespace, name, uid }, { audiences, expirationSeconds, ...(part && { bound: part }) }, at)
 }
 
-const ABOUT = { group: 'authentication.k8s.io', kind: 'TokenRequest' }
+const TOKEN_REQUEST_KIND = { group: 'authentication.k8s.io', kind: 'TokenRequest' }
 
-const IS_ANOTHER = 'does not match the UID in record. The object might have been deleted and then recreated'
+const UID_MISMATCH = 'does not match the UID in record. The object might have been deleted and then recreated'
 
 /** Whether the bound Pod runs as a different ServiceAccount. */
-const isOfAnother = ({ old }: Exchange, object: KubeObject): boolean => {
+const usesOtherAccount = ({ old }: RequestContext, object: KubeObject): boolean => {
   const { spec } = object as KubeObject & { readonly spec?: { readonly serviceAccountName?: string } }
   return spec?.serviceAccountName !== undefined && spec.serviceAccountName !== old!.metadata.name
 }
 
 /** The bound object must exist and be a Pod, Node or Secret. */
-function unbindable(exchange: Exchange, bound: BoundObject): Status | undefined {
+function validateBoundObject(ctx: RequestContext, bound: BoundObject): Status | undefined {
   const { kind = '', apiVersion = '', name = '', uid } = bound
   const plural = BOUND[kind]
   const version = apiVersion.includes('/') ? apiVersion : `/${apiVersion}`
   if (!plural) return badRequest(`cannot bind token to object of type ${version}, Kind=${kind}`)
-  const found = boundObject(exchange, bound)
+  const found = boundObject(ctx, bound)
   if (!found) return notFound({ group: '', plural }, name)
-  if (isOfAnother(exchange, found)) {
-    const account = goQuote(exchange.old!.metadata.name)
+  if (usesOtherAccount(ctx, found)) {
+    const account = goQuote(ctx.old!.metadata.name)
     return badRequest(
       `cannot bind token for serviceaccount ${account} to pod running with different serviceaccount name.`,
     )
   }
   return uid && uid !== found.metadata.uid
-    ? conflict({ group: '', plural: kind }, name, `the UID in the bound object reference (${uid}) ${IS_ANOTHER}`)
+    ? conflict({ group: '', plural: kind }, name, `the UID in the bound object reference (${uid}) ${UID_MISMATCH}`)
     : undefined
 }
 
-function wrongRequest(exchange: Exchange, request: TokenRequest): Status | undefined {
-  const account = exchange.old!.metadata.name
+function validateTokenRequest(ctx: RequestContext, request: TokenRequest): Status | undefined {
+  const account = ctx.old!.metadata.name
   const named = request.metadata?.name
   if (named && named !== account)
-    return invalid(ABOUT, account, [
+    return invalid(TOKEN_REQUEST_KIND, account, [
       invalidField('metadata.name', named, 'must match the service account name if specified'),
     ])
-  const problems = problemsOf(request)
-  if (problems.length > 0) return invalid(ABOUT, '', problems)
+  const errors = validateExpiration(request)
+  if (errors.length > 0) return invalid(TOKEN_REQUEST_KIND, '', errors)
   const bound = request.spec?.boundObjectRef
-  return bound ? unbindable(exchange, bound) : undefined
+  return bound ? validateBoundObject(ctx, bound) : undefined
 }
 
 /** Builds the TokenRequest without the token, for admission. */
-const completed: Stage = (exchange, _server, at) => {
-  const request = bodyOf<TokenRequest>(exchange)
-  const wrong = wrongRequest(exchange, request)
-  if (wrong) return wrong
-  const { name, namespace = '', uid } = exchange.old!.metadata
+const completeRequest: Stage = (ctx, _server, at) => {
+  const request = bodyOf<TokenRequest>(ctx)
+  const rejection = validateTokenRequest(ctx, request)
+  if (rejection) return rejection
+  const { name, namespace = '', uid } = ctx.old!.metadata
   const { boundObjectRef = null, expirationSeconds = HOUR_SECONDS } = request.spec ?? {}
   const body = {
     kind: 'TokenRequest',
     apiVersion: 'authentication.k8s.io/v1',
     metadata: { ...request.metadata, name, namespace, uid, creationTimestamp: timestamp(at.now) },
-    spec: { audiences: claimsFor(exchange, request, at).aud, expirationSeconds, boundObjectRef },
+    spec: { audiences: claimsFor(ctx, request, at).aud, expirationSeconds, boundObjectRef },
     status: { token: '', expirationTimestamp: null },
   }
-  return { ...exchange, body: body as Draft }
+  return { ...ctx, body: body as Draft }
 }
 
-const issue: Stage = (exchange, _server, at) => {
-  const request = bodyOf<TokenRequest>(exchange)
-  const token = signed(claimsFor(exchange, request, at), at.draw)
+const issue: Stage = (ctx, _server, at) => {
+  const request = bodyOf<TokenRequest>(ctx)
+  const token = signToken(claimsFor(ctx, request, at), at.draw)
   const expirationTimestamp = timestamp(at.now + seconds(request.spec!.expirationSeconds!))
-  return { ...exchange, response: { code: 201, body: { ...request, status: { token, expirationTimestamp } } as never } }
+  return { ...ctx, response: { code: 201, body: { ...request, status: { token, expirationTimestamp } } as never } }
 }
 
-const AS_REQUEST = expecting('authentication.k8s.io', 'v1', 'TokenRequest')
-const AS_REVIEW = expecting('authentication.k8s.io', 'v1', 'TokenReview')
+const AS_REQUEST = expectedKind('authentication.k8s.io', 'v1', 'TokenRequest')
+const AS_REVIEW = expectedKind('authentication.k8s.io', 'v1', 'TokenReview')
 
 /** Go serialises these unset fields as null. */
-const UNSAID = { spec: { audiences: null, expirationSeconds: null, boundObjectRef: null } }
+const ZERO_SPEC = { spec: { audiences: null, expirationSeconds: null, boundObjectRef: null } }
 
 /** expirationSeconds defaults to one hour. */
-const withLifetime: Stage = (exchange) => {
-  const body = bodyOf<TokenRequest & Draft>(exchange)
+const defaultExpiration: Stage = (ctx) => {
+  const body = bodyOf<TokenRequest & Draft>(ctx)
   const { boundObjectRef, ...spec } = body.spec ?? {}
   const bound = boundObjectRef ? { boundObjectRef } : {}
   const expirationSeconds = spec.expirationSeconds ?? HOUR_SECONDS
-  return { ...exchange, body: { ...body, spec: { ...spec, ...bound, expirationSeconds } } }
+  return { ...ctx, body: { ...body, spec: { ...spec, ...bound, expirationSeconds } } }
 }
 
-export const serviceAccountToken: Door = {
+export const serviceAccountToken: SubresourceHandler = {
   resources: ['serviceaccounts'],
   subresource: 'token',
   plans: {
     create: [
       authorize,
-      understand,
-      readAs(AS_REQUEST),
-      guardDoor,
+      rejectMalformed,
+      decodeBodyAs(AS_REQUEST),
+      checkNamespaceActive,
       find,
-      withLifetime,
-      ownBody(AS_REQUEST, UNSAID),
-      completed,
+      defaultExpiration,
+      trackBodyFields(AS_REQUEST, ZERO_SPEC),
+      completeRequest,
       admit,
       issue,
     ],
   },
 }
 
-const reviewToken: Stage = (exchange, _server, at) => {
+const reviewToken: Stage = (ctx, _server, at) => {
   const { spec = {}, metadata = {} } = bodyOf<{
     metadata?: Draft
     spec?: { token?: string; audiences?: readonly string[] }
-  }>(exchange)
+  }>(ctx)
   if (!spec.token) return badRequest('token is required for TokenReview in authentication')
-  const proof = proofOf(exchange.store, spec.token, at, spec.audiences?.slice())
+  const result = authenticateToken(ctx.store, spec.token, at, spec.audiences?.slice())
   const status =
-    typeof proof === 'string'
-      ? { user: {}, error: proof }
-      : { authenticated: true, user: userInfo(proof.user), audiences: proof.audiences }
+    typeof result === 'string'
+      ? { user: {}, error: result }
+      : { authenticated: true, user: userInfo(result.user), audiences: result.audiences }
   const body = { kind: 'TokenReview', apiVersion: 'authentication.k8s.io/v1', metadata, spec, status }
-  return { ...exchange, response: { code: 201, body: body as never } }
+  return { ...ctx, response: { code: 201, body: body as never } }
 }
 
-export const tokenReview: Door = {
+export const tokenReview: SubresourceHandler = {
   resources: ['tokenreviews.authentication.k8s.io'],
   plans: {
-    create: [authorize, understand, readAs(AS_REVIEW), ownBody(AS_REVIEW), reviewToken],
+    create: [authorize, rejectMalformed, decodeBodyAs(AS_REVIEW), trackBodyFields(AS_REVIEW), reviewToken],
   },
 }

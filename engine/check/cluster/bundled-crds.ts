@@ -1,7 +1,7 @@
 /** The CRDs that kubefold ships, for custom resources whose CRD is not in the input. */
 import { GATEWAY_API, VOLUME_SNAPSHOTS } from '../../cluster/presets/add-ons.ts'
-import { rememberedByText } from '../../std/remembered.ts'
-import { type TreeMap, treeAt } from '../../std/tree.ts'
+import { memoizeByString } from '../../std/remembered.ts'
+import { type JsonObject, jsonAtPath } from '../../std/tree.ts'
 import { groupOf, kindOf, nameOf } from '../manifests/identity.ts'
 import { readManifests } from '../manifests/manifest.ts'
 import { addPlaceholder, assume, type Planning } from './planning.ts'
@@ -13,9 +13,10 @@ const BUNDLES: ReadonlyMap<string, () => string> = new Map([
 
 export const BUNDLED_GROUPS: readonly string[] = [...BUNDLES.keys()]
 
-const bundleOf = rememberedByText((group) => readManifests(BUNDLES.get(group)!(), group).manifests)
+const bundleOf = memoizeByString((group) => readManifests(BUNDLES.get(group)!(), group).manifests)
 
-const defines = (definition: TreeMap, kind: string): boolean => treeAt(definition, 'spec', 'names', 'kind') === kind
+const defines = (definition: JsonObject, kind: string): boolean =>
+  jsonAtPath(definition, 'spec', 'names', 'kind') === kind
 
 const MESSAGE =
   "These CRDs are not in the input. Custom resources were validated against kubefold's copy (standard channel)."

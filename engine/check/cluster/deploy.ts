@@ -1,5 +1,5 @@
 /** Starts a cluster for a set of manifests, applies them, and runs it until they are ready. */
-import { doNow, type History, type Shared, sharedFrom } from '../../cluster/history.ts'
+import { applyAction, type History, type Shared, sharedFrom } from '../../cluster/history.ts'
 import { PRESETS } from '../../cluster/presets/named.ts'
 import type { World } from '../../cluster/world.ts'
 import type { ImageSettings } from '../../images/registry/image-settings.ts'
@@ -124,7 +124,7 @@ function deployOn(base: Base, manifests: readonly Manifest[], options: DeployOpt
   for (let retries = 0; ; retries++) {
     const rules = [...environment.config.images, ...fallbacks.map(({ rule }) => rule)]
     const images: ImageSettings = { unknownImages: 'stand-in', rules }
-    const configured = doNow(base.history, { type: 'images/configured', settings: images })
+    const configured = applyAction(base.history, { type: 'images/configured', settings: images })
     const installed = install(configured, planning, environment.existing)
     const simulated = simulate(installed, planning, { images, timeout, onProgress, observes: preset === undefined })
     const more = retries < MAX_RETRIES ? fallbacksFor(simulated, planning, images) : []

@@ -5,17 +5,17 @@
 import type { Service } from '../../api/types.generated.ts'
 import { unsafeSysctlOf } from '../../node/kubelet/seldom-admission.ts'
 import { unmodelledSourceOf } from '../../node/kubelet/volume-source.ts'
-import { isList, isMap, type TreeMap, treeAt, withoutKey, withTreeAt } from '../../std/tree.ts'
+import { isList, isMap, type JsonObject, jsonAtPath, withJsonAtPath, withoutKey } from '../../std/tree.ts'
 import { type FieldPath, findingAt, titleOf } from '../manifests/identity.ts'
 import type { Entry, Workload } from '../manifests/inventory.ts'
 import type { Manifest } from '../manifests/manifest.ts'
 import { isMisspelling } from '../manifests/similar-name.ts'
 import { assume, type Planning, substitute } from './planning.ts'
 
-function withoutField(object: TreeMap, path: FieldPath): TreeMap {
-  const parent = treeAt(object, ...path.slice(0, -1))
+function withoutField(object: JsonObject, path: FieldPath): JsonObject {
+  const parent = jsonAtPath(object, ...path.slice(0, -1))
   return isMap(parent)
-    ? (withTreeAt(object, path.slice(0, -1), withoutKey(parent, String(path.at(-1)))) as TreeMap)
+    ? (withJsonAtPath(object, path.slice(0, -1), withoutKey(parent, String(path.at(-1)))) as JsonObject)
     : object
 }
 
@@ -42,7 +42,7 @@ function disableWebhooks(planning: Planning, { manifest }: Entry): void {
 }
 
 function disableConversion(planning: Planning, { manifest }: Entry): void {
-  if (treeAt(manifest.object, 'spec', 'conversion', 'strategy') !== 'Webhook') return
+  if (jsonAtPath(manifest.object, 'spec', 'conversion', 'strategy') !== 'Webhook') return
   const message =
     'Conversion webhooks were not called. Custom resources were validated in the version in which they are written.'
   ignoreField(planning, manifest, ['spec', 'conversion'], message)
@@ -57,7 +57,8 @@ function planServiceAddress(planning: Planning, { manifest, object: { spec } }: 
   const needsIpv6 = spec?.ipFamilyPolicy === 'RequireDualStack' || spec?.ipFamilies?.includes('IPv6')
   if (!isForeign && !needsIpv6) return
   const fields = [...(isForeign ? ['clusterIP', 'clusterIPs'] : []), 'ipFamilies', 'ipFamilyPolicy']
-  const change = (object: TreeMap): TreeMap => fields.reduce((rest, name) => withoutField(rest, ['spec', name]), object)
+  const change = (object: JsonObject): JsonObject =>
+    fields.reduce((rest, name) => withoutField(rest, ['spec', name]), object)
   substitute(planning, manifest, change, { skipsValidation: true })
   const message =
     "The cluster's Service CIDRs were assumed to allow this clusterIP or IP family. The simulation assigned an IPv4 address."
@@ -148,7 +149,7 @@ function planWorkload(planning: Planning, workload: Workload): void {
   planResourceClaims(planning, workload)
   noteHostFeatures(planning, workload)
   // A Job that is deleted when it finishes would leave nothing to judge.
-  if (treeAt(workload.object, 'spec', 'ttlSecondsAfterFinished') !== undefined)
+  if (jsonAtPath(workload.object, 'spec', 'ttlSecondsAfterFinished') !== undefined)
     substitute(planning, workload.manifest, (object) => withoutField(object, ['spec', 'ttlSecondsAfterFinished']))
   for (const [field, message] of Object.entries(POD_FIELDS))
     if (workload.spec[field as keyof typeof POD_FIELDS]?.length)

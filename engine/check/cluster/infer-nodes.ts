@@ -1,6 +1,6 @@
 /** Chooses nodes on which a set of manifests fits, for when the user has not described any. */
 import type { NodeSelectorRequirement, PersistentVolume } from '../../api/types.generated.ts'
-import { grouped } from '../../std/grouped.ts'
+import { groupBy } from '../../std/grouped.ts'
 import type { NodePool } from '../config/config.ts'
 import type { Inventory } from '../manifests/inventory.ts'
 import { isDefaultLabel, labelChoices } from './node-labels.ts'
@@ -64,7 +64,7 @@ function groupsOf(placements: readonly Placement[], others: readonly Group['requ
     }
   }
   join([], [])
-  for (const members of grouped(placements, ({ requirements }) => JSON.stringify(requirements)).values())
+  for (const members of groupBy(placements, ({ requirements }) => JSON.stringify(requirements)).values())
     join(members[0]!.requirements, members)
   for (const requirements of others) join(requirements, [])
   return groups

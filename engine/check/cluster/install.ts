@@ -1,6 +1,6 @@
 /** Applies an application with everything that was planned for it: existing objects, placeholders and substitutes. */
 import type { History } from '../../cluster/history.ts'
-import { grouped } from '../../std/grouped.ts'
+import { groupBy } from '../../std/grouped.ts'
 import { type Applied, applyManifests } from '../manifests/apply.ts'
 import type { Assumption } from '../manifests/assumption.ts'
 import type { Finding } from '../manifests/finding.ts'
@@ -24,7 +24,7 @@ const NOT_VALIDATED =
   'These custom resources were not validated, and their operators were not simulated. Add their CRDs to cluster.existing in kubefold.yaml.'
 
 const customResourceAssumptions = (unvalidated: readonly Manifest[]): readonly Assumption[] =>
-  [...grouped(unvalidated, (one) => `${kindOf(one)} (${String(one.object.apiVersion)})`)].map(([subject, [first]]) => ({
+  [...groupBy(unvalidated, (one) => `${kindOf(one)} (${String(one.object.apiVersion)})`)].map(([subject, [first]]) => ({
     topic: 'custom-resources',
     subject,
     message: NOT_VALIDATED,

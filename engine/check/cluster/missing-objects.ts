@@ -2,8 +2,8 @@
 import type { KubeObject } from '../../api/object.ts'
 import type { ConfigMap, Secret } from '../../api/types.generated.ts'
 import { base64OfText } from '../../std/base64.ts'
-import { grouped } from '../../std/grouped.ts'
-import { isMap, type TreeMap } from '../../std/tree.ts'
+import { groupBy } from '../../std/grouped.ts'
+import { isMap, type JsonObject } from '../../std/tree.ts'
 import { placeText } from '../manifests/finding.ts'
 import { findingAt, pathText, titleOf } from '../manifests/identity.ts'
 import type { Entry, Inventory } from '../manifests/inventory.ts'
@@ -32,12 +32,12 @@ const ALWAYS_PRESENT: Partial<Readonly<Record<ReferencedKind, readonly string[]>
 
 const subjectOf = ({ kind, namespace, name }: Reference): string => `${kind} ${namespace && `${namespace}/`}${name}`
 
-const placeholderData = (references: readonly Reference[], value: string): TreeMap =>
+const placeholderData = (references: readonly Reference[], value: string): JsonObject =>
   Object.fromEntries(references.flatMap(({ keys = [] }) => keys.map(({ key }) => [key, value])))
 
 const VALUE = 'placeholder'
 
-function placeholderOf(references: readonly Reference[]): TreeMap {
+function placeholderOf(references: readonly Reference[]): JsonObject {
   const { kind, name, namespace } = references[0]!
   const object = { apiVersion: 'v1', kind, metadata: { name, ...(namespace && { namespace }) } }
   switch (kind) {
@@ -150,7 +150,7 @@ export function planMissingObjects(
   options: MissingObjectOptions,
   isInCluster: (reference: Reference) => boolean,
 ): void {
-  for (const references of grouped(referencesOf(planning.input), subjectOf).values()) {
+  for (const references of groupBy(referencesOf(planning.input), subjectOf).values()) {
     const reference = references[0]!
     const { kind, namespace, name } = reference
     const target = planning.known.find<DataObject>(kind, namespace, name)

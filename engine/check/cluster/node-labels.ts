@@ -1,7 +1,7 @@
 /** Finds node labels that satisfy a set of node selector requirements. */
 import type { NodeSelectorRequirement } from '../../api/types.generated.ts'
-import { requirementHolds } from '../../node/kubelet/seldom-admission.ts'
-import { grouped } from '../../std/grouped.ts'
+import { matchesRequirement } from '../../node/kubelet/seldom-admission.ts'
+import { groupBy } from '../../std/grouped.ts'
 
 /** The values that each constrained label may have. Undefined stands for a label that is absent. */
 export type LabelChoices = ReadonlyMap<string, readonly (string | undefined)[]>
@@ -24,11 +24,11 @@ function valuesOf({ operator, values = [] }: NodeSelectorRequirement): readonly 
 function choicesFor(key: string, requirements: readonly NodeSelectorRequirement[]): readonly (string | undefined)[] {
   const named = requirements.flatMap(valuesOf)
   const candidates = [...(WELL_KNOWN.get(key) ?? [undefined]), ...(named.length > 0 ? named : ['true'])]
-  return [...new Set(candidates)].filter((value) => requirements.every((one) => requirementHolds(value, one)))
+  return [...new Set(candidates)].filter((value) => requirements.every((one) => matchesRequirement(value, one)))
 }
 
 /** Undefined if the requirements contradict each other. */
 export function labelChoices(requirements: readonly NodeSelectorRequirement[]): LabelChoices | undefined {
-  const choices = [...grouped(requirements, ({ key }) => key)].map(([key, all]) => [key, choicesFor(key, all)] as const)
+  const choices = [...groupBy(requirements, ({ key }) => key)].map(([key, all]) => [key, choicesFor(key, all)] as const)
   return choices.every(([, values]) => values.length > 0) ? new Map(choices) : undefined
 }

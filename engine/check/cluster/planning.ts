@@ -1,5 +1,5 @@
 /** Collects what the stages of planning a cluster find, assume and replace. */
-import type { TreeMap } from '../../std/tree.ts'
+import type { JsonObject } from '../../std/tree.ts'
 import type { Substitute } from '../manifests/apply.ts'
 import type { Assumption, AssumptionTopic } from '../manifests/assumption.ts'
 import type { Finding } from '../manifests/finding.ts'
@@ -40,7 +40,7 @@ export function assume(
 export function substitute(
   { substitutes }: Planning,
   manifest: Manifest,
-  change: (object: TreeMap) => TreeMap,
+  change: (object: JsonObject) => JsonObject,
   options: Pick<Substitute, 'skipsValidation'> = {},
 ): void {
   const before = substitutes.get(manifest)
@@ -48,7 +48,7 @@ export function substitute(
 }
 
 /** Adds an object that is not in the input. Problems with it are reported at the field that asked for it. */
-export function addPlaceholder(planning: Planning, object: TreeMap, from: Manifest, path: FieldPath): void {
+export function addPlaceholder(planning: Planning, object: JsonObject, from: Manifest, path: FieldPath): void {
   const placeOf = () => from.placeOf(path.map(String))
   planning.placeholders.push({
     object,

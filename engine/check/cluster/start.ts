@@ -1,13 +1,13 @@
 /** Starts an empty cluster. Every step is a recorded fact, so that a link can replay it. */
-import { beginHistory, doNow, type History, passTime } from '../../cluster/history.ts'
-import { placeOfAddOn } from '../../cluster/presets/add-ons.ts'
+import { advanceHistory, applyAction, beginHistory, type History } from '../../cluster/history.ts'
+import { addOnLocation } from '../../cluster/presets/add-ons.ts'
 import { presetWorld } from '../../cluster/presets/named.ts'
 import { settle } from '../../cluster/run.ts'
 import { HOME, isAtPrompt } from '../../cluster/terminal/terminal.ts'
 import { terminalOf } from '../../cluster/world.ts'
 import type { MachineSpecification } from '../../node/slice.ts'
 import { absolutePath } from '../../shell/command.ts'
-import { rememberedByText } from '../../std/remembered.ts'
+import { memoizeByString } from '../../std/remembered.ts'
 import { minutes, seconds } from '../../std/time.ts'
 
 export const NO_NODES = 'no-nodes'
@@ -15,11 +15,11 @@ export const NO_NODES = 'no-nodes'
 type Shape = readonly [preset: string, seed: number, machines: readonly MachineSpecification[]]
 
 /** Applications and Checks begin in the same few clusters again and again. */
-const clusterOf = rememberedByText((text): History => {
+const clusterOf = memoizeByString((text): History => {
   const [preset, seed, machines] = JSON.parse(text) as Shape
   if (machines.length === 0) return beginHistory(preset, seed, presetWorld(preset, seed)!)
   const added = machines.reduce(
-    (history, specification) => doNow(history, { type: 'machine/added', specification }),
+    (history, specification) => applyAction(history, { type: 'machine/added', specification }),
     startCluster(preset, seed),
   )
   return { ...added, world: settle(added.world, added.world.now + minutes(5)) }
@@ -30,22 +30,22 @@ export const startCluster = (preset: string, seed: number, machines: readonly Ma
 
 /** Runs a command line in the terminal and waits for it to end. */
 export function runCommand(history: History, line: string): History {
-  let running = doNow(history, { type: 'line/entered', terminal: 'main', line })
+  let running = applyAction(history, { type: 'line/entered', terminal: 'main', line })
   const deadline = running.world.now + minutes(15)
   while (!isAtPrompt(terminalOf(running.world, 'main'), running.world.now) && running.world.now < deadline)
-    running = passTime(running, running.world.now + seconds(1))
+    running = advanceHistory(running, running.world.now + seconds(1))
   return running
 }
 
 export const installAddOn = (history: History, name: string): History =>
-  runCommand(history, `kubectl apply -f ${placeOfAddOn(name)}`)
+  runCommand(history, `kubectl apply -f ${addOnLocation(name)}`)
 
 export function saveFiles(history: History, files: Readonly<Record<string, string>>): History {
   const folders = new Set(Object.keys(files).flatMap((name) => /^(.+)\//.exec(name)?.[1] ?? []))
   const quoted = [...folders].map((folder) => `'${folder.replaceAll("'", "'\\''")}'`)
   return Object.entries(files).reduce(
     (before, [name, text]) =>
-      doNow(before, { type: 'file/saved', terminal: 'main', path: absolutePath(HOME, name), text }),
+      applyAction(before, { type: 'file/saved', terminal: 'main', path: absolutePath(HOME, name), text }),
     folders.size > 0 ? runCommand(history, `mkdir -p ${quoted.join(' ')}`) : history,
   )
 }

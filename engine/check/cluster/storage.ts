@@ -2,7 +2,7 @@
 import type { PersistentVolume, StorageClass } from '../../api/types.generated.ts'
 import { STAND_IN } from '../../controllers/csi/disk-driver.ts'
 import { DISK_DRIVER } from '../../controllers/csi/disks.ts'
-import { isMap, type TreeMap, treeAt, withoutKey, withTreeAt } from '../../std/tree.ts'
+import { isMap, type JsonObject, jsonAtPath, withJsonAtPath, withoutKey } from '../../std/tree.ts'
 import { findingAt, titleOf } from '../manifests/identity.ts'
 import { type Inventory, inventoryOf } from '../manifests/inventory.ts'
 import { type Claim, claimsOf } from '../manifests/references.ts'
@@ -11,7 +11,7 @@ import { addPlaceholder, assume, type Planning, substitute } from './planning.ts
 const IS_DEFAULT = 'storageclass.kubernetes.io/is-default-class'
 const DEFAULT_CLASS = 'kubefold-default'
 
-export const standInClass = (name: string, annotations: TreeMap = {}): TreeMap => ({
+export const standInClass = (name: string, annotations: JsonObject = {}): JsonObject => ({
   apiVersion: 'storage.k8s.io/v1',
   kind: 'StorageClass',
   metadata: { name, annotations },
@@ -20,7 +20,7 @@ export const standInClass = (name: string, annotations: TreeMap = {}): TreeMap =
   allowVolumeExpansion: true,
 })
 
-const STAND_IN_DRIVER: readonly TreeMap[] = [
+const STAND_IN_DRIVER: readonly JsonObject[] = [
   {
     apiVersion: 'storage.k8s.io/v1',
     kind: 'CSIDriver',
@@ -69,10 +69,10 @@ function provisionInstead(planning: Planning, { owner, path }: Claim): void {
   const message = 'These claims bind to a PersistentVolume that is not in the input. It was assumed to exist.'
   assume(planning, owner.manifest, specPath, { topic: 'objects', subject: titleOf(owner.manifest), message })
   substitute(planning, owner.manifest, (object) => {
-    const spec = treeAt(object, ...specPath)
+    const spec = jsonAtPath(object, ...specPath)
     if (!isMap(spec)) return object
     const dynamic = { ...withoutKey(withoutKey(spec, 'volumeName'), 'selector'), storageClassName: DEFAULT_CLASS }
-    return withTreeAt(object, specPath, dynamic) as TreeMap
+    return withJsonAtPath(object, specPath, dynamic) as JsonObject
   })
 }
 

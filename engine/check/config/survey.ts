@@ -1,5 +1,5 @@
 /** What `kubefold init` finds out about a repository, without simulating it. */
-import { grouped } from '../../std/grouped.ts'
+import { groupBy } from '../../std/grouped.ts'
 import { checkApplications } from '../applications.ts'
 import { DEFAULT_POOL, inferNodePools } from '../cluster/infer-nodes.ts'
 import { classifyImage } from '../images/classify.ts'
@@ -55,7 +55,7 @@ function largestOf(pools: readonly NodePool[]): NodePool {
 function sharedPools(applications: readonly (readonly Manifest[])[]): readonly NodePool[] {
   const inventories = applications.map((manifests) => inventoryOf(manifests))
   const pools = inventories.filter(({ workloads }) => workloads.length > 0).flatMap((one) => inferNodePools(one))
-  const alike = grouped(pools, ({ zones, labels, resources }) => JSON.stringify([zones, labels, resources]))
+  const alike = groupBy(pools, ({ zones, labels, resources }) => JSON.stringify([zones, labels, resources]))
   return pools.length > 0 ? [...alike.values()].map(largestOf) : [DEFAULT_POOL]
 }
 

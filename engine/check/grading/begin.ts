@@ -1,7 +1,7 @@
 /** Sets up an exercise: its cluster, its scene, and the revision from which the user's actions count. */
 
-import { ADD_ONS, placeOfAddOn } from '../../cluster/presets/add-ons.ts'
-import { type ClusterShape, newCluster, nodes } from '../../cluster/presets/cluster.ts'
+import { ADD_ONS, addOnLocation } from '../../cluster/presets/add-ons.ts'
+import { type ClusterOptions, newCluster, nodes } from '../../cluster/presets/cluster.ts'
 import { bareCloudCluster } from '../../cluster/presets/in-cloud.ts'
 import { act, run, runUntil, settle } from '../../cluster/run.ts'
 import { answerPath } from '../../cluster/terminal/teaching-commands.ts'
@@ -10,10 +10,10 @@ import { storeOf, terminalOf, type World } from '../../cluster/world.ts'
 import { part } from '../../std/part.ts'
 import { getSorted } from '../../std/sorted.ts'
 import { hours, minutes } from '../../std/time.ts'
-import { letAllHappen, letVisitorsCome } from './day.ts'
+import { scheduleIncidents, startTraffic } from './day.ts'
 import type { Exercise } from './exercise.ts'
 import type { Grading } from './grade.ts'
-import { typedElsewhere } from './what-if.ts'
+import { runInSeparateTerminal } from './what-if.ts'
 
 const controlPlane = part<typeof import('../../cluster/control-plane/index.ts')>('control-plane')
 
@@ -26,7 +26,7 @@ export function typeLine(world: World, line: string): World {
 }
 
 /** A cluster with ready machines and no workloads. */
-function emptyWorld(exercise: Exercise, shape: Omit<ClusterShape, 'machines'>): World {
+function emptyWorld(exercise: Exercise, shape: Omit<ClusterOptions, 'machines'>): World {
   const { cloud, controlPlanes, bare, version, nodes: workers } = exercise
   if (bare) return controlPlane().bareMachines({ ...shape, workers, ...(controlPlanes && { controlPlanes }) })
   if (controlPlanes > 0)
@@ -45,32 +45,32 @@ export function beginExercise(
   seed = exercise.seed,
 ): World {
   const world = emptyWorld(exercise, { seed, files: { ...ADD_ONS, ...files } })
-  const manifests = [...exercise.addOns.map(placeOfAddOn), ...exercise.scene]
+  const manifests = [...exercise.addOns.map(addOnLocation), ...exercise.scene]
   const ready = manifests.reduce((next, path) => {
     const applied = typeLine(next, `kubectl apply -f ${path}`)
     return settle(applied, applied.now + minutes(10))
   }, world)
-  const visited = afterVisits(ready, exercise)
-  const typed = exercise.typed === '' ? visited : typedElsewhere(visited, exercise.typed, hours(1))
-  const opened = exercise.visitors ? letVisitorsCome(typed, exercise.visitors) : typed
-  return letAllHappen(opened, exercise.troubles)
+  const prepared = runNodeCommands(ready, exercise)
+  const typed = exercise.typed === '' ? prepared : runInSeparateTerminal(prepared, exercise.typed, hours(1))
+  const opened = exercise.visitors ? startTraffic(typed, exercise.visitors) : typed
+  return scheduleIncidents(opened, exercise.troubles)
 }
 
 /** Runs the `onNodes` commands outside the user's terminal, then waits two minutes for their effects. */
-function afterVisits(world: World, { onNodes }: Exercise): World {
-  const visits = Object.entries(onNodes)
-  if (visits.length === 0) return world
-  const visited = visits.reduce(
+function runNodeCommands(world: World, { onNodes }: Exercise): World {
+  const commands = Object.entries(onNodes)
+  if (commands.length === 0) return world
+  const prepared = commands.reduce(
     (next, [machine, command]) => act(next, { type: 'login/opened', machine, session: 'before', command }),
     world,
   )
-  return run(visited, visited.now + minutes(2))
+  return run(prepared, prepared.now + minutes(2))
 }
 
 /** Combines the answers from the terminal with those given elsewhere. */
 export function gradingOf(
   exercise: Exercise,
-  beginning: World,
+  initial: World,
   world: World,
   answers: Readonly<Record<string, string>> = {},
 ): Grading {
@@ -79,5 +79,5 @@ export function gradingOf(
     const text = getSorted(files, answerPath(id))?.text
     return text === undefined ? [] : [[id, text] as const]
   })
-  return { since: storeOf(beginning).revision, answers: { ...Object.fromEntries(typed), ...answers } }
+  return { since: storeOf(initial).revision, answers: { ...Object.fromEntries(typed), ...answers } }
 }

@@ -22,26 +22,26 @@ tasks:
     check: { served: 100 }
 `) as Exercise
 
-function unmetAfter(asked: Exercise, time: number) {
-  const began = beginExercise(asked, {})
+function failureAfter(spec: Exercise, time: number) {
+  const began = beginExercise(spec, {})
   const then = run(began, began.now + time)
-  return gradeWorld(asked, then, gradingOf(asked, began, then)).tasks[0]!.unmet
+  return gradeWorld(spec, then, gradingOf(spec, began, then)).tasks[0]!.unmet
 }
 
 test('a healthy Service serves all requests, and the check passes when the traffic ends', () => {
   const quiet = exercise('[]')
-  expect(unmetAfter(quiet, seconds(59))).toMatchObject({
+  expect(failureAfter(quiet, seconds(59))).toMatchObject({
     says: 'still-open',
     facts: { answered: '30', asked: '30', share: '100.0' },
   })
-  expect(unmetAfter(quiet, minutes(4))).toBeUndefined()
+  expect(failureAfter(quiet, minutes(4))).toBeUndefined()
 })
 
 test('injected commands and node faults cause failed requests', () => {
   const closed = exercise('[{ at: 10, typed: kubectl scale deployment web --replicas=0 }]')
-  expect(unmetAfter(closed, minutes(5))).toMatchObject({ says: 'too-few-served' })
+  expect(failureAfter(closed, minutes(5))).toMatchObject({ says: 'too-few-served' })
   const dark = exercise('[{ at: 10, fault: NodeCrash, hits: node-1, lasts: 30 }]')
-  const { says, facts } = unmetAfter(dark, minutes(5))!
+  const { says, facts } = failureAfter(dark, minutes(5))!
   expect(says).toBe('too-few-served')
   expect(Number(facts.share)).toBeGreaterThan(40)
 })

@@ -10,44 +10,48 @@ import { schedule } from '../../std/agenda.ts'
 import { getSorted } from '../../std/sorted.ts'
 import { minutes, seconds } from '../../std/time.ts'
 import { injectionFacts, recoveryFacts } from '../spec/faults.ts'
-import type { Check, Trouble, Visitors } from './exercise.ts'
-import type { Unmet } from './grade.ts'
+import type { BackgroundTraffic, Check, Incident } from './exercise.ts'
+import type { CheckFailure } from './grade.ts'
 
 const VISITORS = 'visitors'
 
 /** The traffic generator. Each request times out after one second. */
-function coming({ page, minutes, everySeconds }: Visitors): string {
+function trafficCommand({ page, minutes, everySeconds }: BackgroundTraffic): string {
   const count = Math.floor((minutes * 60) / everySeconds)
   return `for i in $(seq ${count}); do curl -fsm 1 ${page} > /dev/null && printf + || printf -; sleep ${everySeconds}; done > visits`
 }
 
-const withPerson = (world: World, name: string): World => withTerminal(world, name, newTerminal())
+const withNewTerminal = (world: World, name: string): World => withTerminal(world, name, newTerminal())
 
-export const letVisitorsCome = (world: World, visitors: Visitors): World =>
-  act(withPerson(world, VISITORS), { type: 'line/entered', terminal: VISITORS, line: coming(visitors) })
+export const startTraffic = (world: World, visitors: BackgroundTraffic): World =>
+  act(withNewTerminal(world, VISITORS), { type: 'line/entered', terminal: VISITORS, line: trafficCommand(visitors) })
 
 /** Random jitter makes the time of a fault unpredictable. */
-const LATER = minutes(1)
+const MAX_JITTER = minutes(1)
 
-function letHappen(world: World, trouble: Trouble, index: number): World {
-  const at = world.now + seconds(trouble.at) + Math.round(LATER * atOf(world).draw('trouble', index))
-  if ('typed' in trouble) {
+function scheduleIncident(world: World, incident: Incident, index: number): World {
+  const at = world.now + seconds(incident.at) + Math.round(MAX_JITTER * atOf(world).draw('trouble', index))
+  if ('typed' in incident) {
     const terminal = `somebody-${index}`
-    const line = { type: 'line/entered', terminal, line: trouble.typed } as const
-    return { ...withPerson(world, terminal), agenda: schedule(world.agenda, at, line) }
+    const line = { type: 'line/entered', terminal, line: incident.typed } as const
+    return { ...withNewTerminal(world, terminal), agenda: schedule(world.agenda, at, line) }
   }
-  const fault = { fault: trouble.fault, target: trouble.hits, duration: seconds(trouble.lasts) }
-  const begun = injectionFacts(world, fault).reduce((agenda, fact) => schedule(agenda, at, fact), world.agenda)
+  const fault = { fault: incident.fault, target: incident.hits, duration: seconds(incident.lasts) }
+  const withInjection = injectionFacts(world, fault).reduce((agenda, fact) => schedule(agenda, at, fact), world.agenda)
   return {
     ...world,
-    agenda: recoveryFacts(fault).reduce((agenda, fact) => schedule(agenda, at + fault.duration, fact), begun),
+    agenda: recoveryFacts(fault).reduce((agenda, fact) => schedule(agenda, at + fault.duration, fact), withInjection),
   }
 }
 
-export const letAllHappen = (world: World, troubles: readonly Trouble[]): World => troubles.reduce(letHappen, world)
+export const scheduleIncidents = (world: World, incidents: readonly Incident[]): World =>
+  incidents.reduce(scheduleIncident, world)
 
 /** Checks the percentage of successful requests, which is final only when the traffic has ended. */
-export function unmetService(world: World, { served }: Extract<Check, { served: unknown }>): Unmet | undefined {
+export function checkAvailability(
+  world: World,
+  { served }: Extract<Check, { served: unknown }>,
+): CheckFailure | undefined {
   const { shell, files } = terminalOf(world, VISITORS)
   const visits = getSorted(files, `${HOME}/visits`)?.text ?? ''
   const answered = visits.replaceAll('-', '').length

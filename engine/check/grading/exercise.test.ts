@@ -33,6 +33,6 @@ test.each([
     'scene: { troubles: [{ at: 5, fault: NodeCrash }] }',
     'scene.troubles[0]: a fault needs hits (its target) and lasts (its duration in seconds)',
   ],
-])('%s is refused', (lines, says) => {
-  expect(readExercise(question(lines))).toBe(says)
+])('%s is refused', (lines, message) => {
+  expect(readExercise(question(lines))).toBe(message)
 })

@@ -100,7 +100,7 @@ export interface Task {
 }
 
 /** Background HTTP traffic to a URL. */
-export interface Visitors {
+export interface BackgroundTraffic {
   readonly page: string
   readonly minutes: number
   readonly everySeconds: number
@@ -116,7 +116,7 @@ const FAULTS = [
 ] as const satisfies readonly FaultKind[]
 
 /** An injected command or fault. It starts `at` seconds into the exercise, plus up to a minute of jitter. */
-export type Trouble = { readonly at: number } & (
+export type Incident = { readonly at: number } & (
   | { readonly typed: string }
   | { readonly fault: (typeof FAULTS)[number]; readonly hits: string; readonly lasts: number }
 )
@@ -152,9 +152,9 @@ export interface Exercise {
   /** A final setup command, run in a separate terminal. May be empty. */
   readonly typed: string
   /** Background traffic during the exercise. */
-  readonly visitors?: Visitors
+  readonly visitors?: BackgroundTraffic
   /** Faults and commands injected during the exercise. */
-  readonly troubles: readonly Trouble[]
+  readonly troubles: readonly Incident[]
   /** Checks that verify that the scene matches its description. */
   readonly holds: readonly Check[]
   readonly tasks: readonly Task[]
@@ -189,81 +189,85 @@ const CHECKS = [
 const WITHOUT_SUBJECT = ['oneOf', 'can', 'visit', 'typed', 'admits', 'finds', 'skew', 'served']
 
 /** Thrown and caught within this file. */
-const wrong = (place: string, what: string): { readonly exercise: string } => ({ exercise: `${place}: ${what}` })
+const exerciseError = (path: string, detail: string): { readonly exercise: string } => ({
+  exercise: `${path}: ${detail}`,
+})
 
-function checkOf(value: unknown, place: string): Check {
-  if (!isFields(value)) throw wrong(place, 'a check must be a map')
+function parseCheck(value: unknown, path: string): Check {
+  if (!isFields(value)) throw exerciseError(path, 'a check must be a map')
   const kinds = CHECKS.filter((kind) => kind in value)
-  if (kinds.length !== 1) throw wrong(place, `a check must have exactly one of ${CHECKS.join(', ')}`)
+  if (kinds.length !== 1) throw exerciseError(path, `a check must have exactly one of ${CHECKS.join(', ')}`)
   if (kinds[0] === 'all')
-    return { all: (value.all as unknown[]).map((part, at) => checkOf(part, `${place}.all[${at}]`)) }
+    return { all: (value.all as unknown[]).map((part, at) => parseCheck(part, `${path}.all[${at}]`)) }
   if (kinds[0] === 'can' && typeof value.as !== 'string')
-    throw wrong(place, 'missing required field as (the user to authorize)')
+    throw exerciseError(path, 'missing required field as (the user to authorize)')
   if ((kinds[0] === 'visit' || kinds[0] === 'typed') && typeof value.shows !== 'string')
-    throw wrong(place, 'missing required field shows (the expected text)')
+    throw exerciseError(path, 'missing required field shows (the expected text)')
   if (kinds[0] === 'finds' && typeof value.in !== 'string')
-    throw wrong(place, 'missing required field in (a folder of manifests)')
-  if (kinds[0] === 'reach') subjectOf({ ...(value.from as Fields), resource: 'pods' }, `${place}.from`)
-  else if (!WITHOUT_SUBJECT.includes(kinds[0]!)) subjectOf(value[kinds[0]!], `${place}.${kinds[0]}`)
+    throw exerciseError(path, 'missing required field in (a folder of manifests)')
+  if (kinds[0] === 'reach') validateSubject({ ...(value.from as Fields), resource: 'pods' }, `${path}.from`)
+  else if (!WITHOUT_SUBJECT.includes(kinds[0]!)) validateSubject(value[kinds[0]!], `${path}.${kinds[0]}`)
   return value as Check
 }
 
-function subjectOf(value: unknown, place: string): void {
+function validateSubject(value: unknown, path: string): void {
   if (!isFields(value) || typeof value.resource !== 'string')
-    throw wrong(place, 'needs a resource, like pods or deployments.apps')
-  if (value.name === undefined && value.labels === undefined) throw wrong(place, 'needs a name or labels')
+    throw exerciseError(path, 'needs a resource, like pods or deployments.apps')
+  if (value.name === undefined && value.labels === undefined) throw exerciseError(path, 'needs a name or labels')
 }
 
-function taskOf(id: string, value: unknown): Task {
-  const place = `tasks.${id}`
-  if (!isFields(value)) throw wrong(place, 'a task must be a map')
+function parseTask(id: string, value: unknown): Task {
+  const path = `tasks.${id}`
+  if (!isFields(value)) throw exerciseError(path, 'a task must be a map')
   const { mode = 'level', weight = 1, needs = [], check, within, when } = value
-  if (!MODES.includes(String(mode))) throw wrong(`${place}.mode`, `one of ${MODES.join(', ')}`)
+  if (!MODES.includes(String(mode))) throw exerciseError(`${path}.mode`, `one of ${MODES.join(', ')}`)
   return {
     id,
     mode: mode as Mode,
     weight: Number(weight),
     needs: needs as string[],
-    check: checkOf(check, `${place}.check`),
+    check: parseCheck(check, `${path}.check`),
     ...(within !== undefined && { within: Number(within) }),
     ...(when !== undefined && { when: String(when) }),
   }
 }
 
-function visitorsOf(value: unknown): Visitors {
+function parseTraffic(value: unknown): BackgroundTraffic {
   const { page, minutes, everySeconds } = isFields(value) ? value : {}
   if (typeof page !== 'string' || !(Number(minutes) > 0) || !(Number(everySeconds) > 0))
-    throw wrong('scene.visitors', 'page, minutes and everySeconds are required')
+    throw exerciseError('scene.visitors', 'page, minutes and everySeconds are required')
   return { page, minutes: Number(minutes), everySeconds: Number(everySeconds) }
 }
 
-function troubleOf(value: unknown, place: string): Trouble {
+function parseIncident(value: unknown, path: string): Incident {
   if (!isFields(value) || typeof value.at !== 'number')
-    throw wrong(place, 'missing required field at (seconds from the start)')
-  if (typeof value.typed === 'string') return value as Trouble
-  if (!FAULTS.includes(value.fault as never)) throw wrong(place, `needs typed, or a fault: one of ${FAULTS.join(', ')}`)
+    throw exerciseError(path, 'missing required field at (seconds from the start)')
+  if (typeof value.typed === 'string') return value as Incident
+  if (!FAULTS.includes(value.fault as never))
+    throw exerciseError(path, `needs typed, or a fault: one of ${FAULTS.join(', ')}`)
   if (typeof value.hits !== 'string' || typeof value.lasts !== 'number')
-    throw wrong(place, 'a fault needs hits (its target) and lasts (its duration in seconds)')
-  return value as Trouble
+    throw exerciseError(path, 'a fault needs hits (its target) and lasts (its duration in seconds)')
+  return value as Incident
 }
 
-function examOf(level: unknown, value: unknown): ExamQuestion | undefined {
+function parseExam(level: unknown, value: unknown): ExamQuestion | undefined {
   if (level !== 'exam' && value === undefined) return undefined
-  if (level !== 'exam') throw wrong('exam', 'allowed only with level: exam')
-  if (!isFields(value)) throw wrong('exam', 'an exam question needs a domain and points')
+  if (level !== 'exam') throw exerciseError('exam', 'allowed only with level: exam')
+  if (!isFields(value)) throw exerciseError('exam', 'an exam question needs a domain and points')
   const { domain, points } = value
   if (typeof domain !== 'string' || !/^[a-z-]+$/.test(domain))
-    throw wrong('exam.domain', 'must be one word, such as networking')
-  if (!Number.isInteger(points) || Number(points) < 1) throw wrong('exam.points', 'must be an integer of at least 1')
+    throw exerciseError('exam.domain', 'must be one word, such as networking')
+  if (!Number.isInteger(points) || Number(points) < 1)
+    throw exerciseError('exam.points', 'must be an integer of at least 1')
   return { domain, points: Number(points) }
 }
 
-function exerciseOf(value: unknown): Exercise {
-  if (!isFields(value)) throw wrong('exercise.yaml', 'is not a map')
+function parseExercise(value: unknown): Exercise {
+  if (!isFields(value)) throw exerciseError('exercise.yaml', 'is not a map')
   const { id, level = 'do', minutes = 10, world = {}, scene = {}, tasks } = value
-  const exam = examOf(level, value.exam)
-  if (typeof id !== 'string') throw wrong('id', 'is missing')
-  if (!isFields(tasks) || Object.keys(tasks).length === 0) throw wrong('tasks', 'at least one task is required')
+  const exam = parseExam(level, value.exam)
+  if (typeof id !== 'string') throw exerciseError('id', 'is missing')
+  if (!isFields(tasks) || Object.keys(tasks).length === 0) throw exerciseError('tasks', 'at least one task is required')
   const {
     nodes = 3,
     controlPlanes = 0,
@@ -289,10 +293,10 @@ function exerciseOf(value: unknown): Exercise {
     scene: apply as string[],
     onNodes: onNodes as Record<string, string>,
     typed: String(typed),
-    ...(visitors !== undefined && { visitors: visitorsOf(visitors) }),
-    troubles: (troubles as unknown[]).map((trouble, at) => troubleOf(trouble, `scene.troubles[${at}]`)),
-    holds: (holds as unknown[]).map((check, at) => checkOf(check, `scene.holds[${at}]`)),
-    tasks: Object.entries(tasks).map(([name, task]) => taskOf(name, task)),
+    ...(visitors !== undefined && { visitors: parseTraffic(visitors) }),
+    troubles: (troubles as unknown[]).map((incident, at) => parseIncident(incident, `scene.troubles[${at}]`)),
+    holds: (holds as unknown[]).map((check, at) => parseCheck(check, `scene.holds[${at}]`)),
+    tasks: Object.entries(tasks).map(([name, task]) => parseTask(name, task)),
   }
 }
 
@@ -301,7 +305,7 @@ export function readExercise(text: string): Exercise | string {
   const parsed = parseYaml(text)
   if (!parsed.ok) return `line ${parsed.problem.line}: ${parsed.problem.message}`
   try {
-    return exerciseOf(parsed.value)
+    return parseExercise(parsed.value)
   } catch (thrown) {
     const { exercise } = thrown as { readonly exercise?: string }
     if (exercise === undefined) throw thrown

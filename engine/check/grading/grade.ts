@@ -18,19 +18,19 @@ import {
   objectsByIndex,
 } from '../../etcd/store.ts'
 import { part } from '../../std/part.ts'
-import { treeAt } from '../../std/tree.ts'
-import { unmetService } from './day.ts'
+import { jsonAtPath } from '../../std/tree.ts'
+import { checkAvailability } from './day.ts'
 import type { Check, Exercise, Subject, Task, Where } from './exercise.ts'
 import { MEMBERS, membersOf } from './members.ts'
-import { unmetReach } from './reach.ts'
-import { unmetSkew } from './skew.ts'
-import { unmetVisit } from './visit.ts'
-import { unmetAdmission, unmetInTheEnd, unmetThroughout, unmetTyped } from './what-if.ts'
+import { checkReachability } from './reach.ts'
+import { checkVersionSkew } from './skew.ts'
+import { checkExternalRequest } from './visit.ts'
+import { checkAdmission, checkCommandOutput, checkEventually, checkThroughout } from './what-if.ts'
 
 const checks = part<typeof import('../spec/command.ts')>('checks')
 
 /** A failed check: `says` is a message key and `facts` holds its arguments. */
-export interface Unmet {
+export interface CheckFailure {
   readonly says: string
   readonly facts: Readonly<Record<string, string>>
 }
@@ -38,10 +38,10 @@ export interface Unmet {
 export interface TaskResult {
   readonly id: string
   readonly state: 'pending' | 'met' | 'missed'
-  readonly unmet?: Unmet
+  readonly unmet?: CheckFailure
 }
 
-export interface Graded {
+export interface GradeResult {
   readonly tasks: readonly TaskResult[]
   readonly score: { readonly got: number; readonly of: number }
   readonly done: boolean
@@ -62,8 +62,9 @@ const stepsOf = (path: string): readonly Step[] =>
 function valueAt(object: KubeObject, path: string): unknown {
   let here: unknown = object
   for (const step of stepsOf(path)) {
-    if (typeof step !== 'object') here = treeAt(here, step)
-    else here = Array.isArray(here) ? here.find((item) => String(treeAt(item, step.field)) === step.value) : undefined
+    if (typeof step !== 'object') here = jsonAtPath(here, step)
+    else
+      here = Array.isArray(here) ? here.find((item) => String(jsonAtPath(item, step.field)) === step.value) : undefined
   }
   return here
 }
@@ -73,16 +74,16 @@ const GLOB = /[.+?^${}()|[\]\\]/g
 const matchesGlob = (text: string, pattern: string): boolean =>
   new RegExp(`^${pattern.replace(GLOB, '\\$&').replaceAll('*', '.*')}$`, 's').test(text)
 
-function holdsAt(object: KubeObject, path: string, wanted: string | number | boolean): boolean {
+function holdsAt(object: KubeObject, path: string, expected: string | number | boolean): boolean {
   const value = valueAt(object, path)
-  if (wanted === 'absent' || wanted === 'present') return (value === undefined) === (wanted === 'absent')
-  if (typeof wanted !== 'string') return value === wanted
-  const least = /^>=(\d+)$/.exec(wanted)
-  if (least) return typeof value === 'number' && value >= Number(least[1])
-  return value !== undefined && value !== null && matchesGlob(String(value), wanted)
+  if (expected === 'absent' || expected === 'present') return (value === undefined) === (expected === 'absent')
+  if (typeof expected !== 'string') return value === expected
+  const min = /^>=(\d+)$/.exec(expected)
+  if (min) return typeof value === 'number' && value >= Number(min[1])
+  return value !== undefined && value !== null && matchesGlob(String(value), expected)
 }
 
-const failing = (object: KubeObject, where: Where = {}): readonly string[] =>
+const failingPaths = (object: KubeObject, where: Where = {}): readonly string[] =>
   Object.keys(where).filter((path) => !holdsAt(object, path, where[path]!))
 
 const hasLabels = (object: KubeObject, labels: Readonly<Record<string, string>>): boolean =>
@@ -113,7 +114,7 @@ const subjectName = ({ resource, name, labels }: Subject): string =>
     .map(([key, value]) => `${key}=${value}`)
     .join(',')}`
 
-function missing(world: World, subject: Subject): Unmet {
+function notFoundFailure(world: World, subject: Subject): CheckFailure {
   const { namespace = 'default' } = subject
   const nearest = listObjects(storeOf(world), subject.resource)
     .filter(({ metadata }) => (metadata.namespace ?? namespace) === namespace)
@@ -126,72 +127,77 @@ function missing(world: World, subject: Subject): Unmet {
   }
 }
 
-function unlike(object: KubeObject, where: Where): Unmet {
-  const [path = ''] = failing(object, where)
+function mismatchFailure(object: KubeObject, where: Where): CheckFailure {
+  const [path = ''] = failingPaths(object, where)
   const found = valueAt(object, path)
   const text = found === undefined ? '–' : typeof found === 'object' ? JSON.stringify(found) : String(found)
   return { says: 'differs', facts: { object: object.metadata.name, path, wanted: String(where[path]), found: text } }
 }
 
-const named = (unmet: Unmet | undefined, says: string | undefined): Unmet | undefined =>
-  unmet && says !== undefined ? { says, facts: unmet.facts } : unmet
+const withMessageKey = (failure: CheckFailure | undefined, says: string | undefined): CheckFailure | undefined =>
+  failure && says !== undefined ? { says, facts: failure.facts } : failure
 
-function unmetNow(world: World, check: Check): Unmet | undefined {
-  if ('all' in check) return check.all.map((part) => unmetNow(world, part)).find((unmet) => unmet !== undefined)
-  return named(unmetPart(world, check), check.says)
+function checkNow(world: World, check: Check): CheckFailure | undefined {
+  if ('all' in check) return check.all.map((part) => checkNow(world, part)).find((failure) => failure !== undefined)
+  return withMessageKey(checkSingle(world, check), check.says)
 }
 
-function unmetPart(world: World, check: Exclude<Check, { all: unknown }>): Unmet | undefined {
-  if ('object' in check) return unmetObject(world, check.object, check.where ?? {})
-  if ('absent' in check) return unmetAbsence(world, check.absent, check.where ?? {})
-  if ('count' in check) return unmetCount(world, check)
-  if ('can' in check) return unmetRight(world, check)
-  if ('reach' in check) return unmetWay(world, check)
-  if ('visit' in check) return unmetVisit(world, check)
-  if ('typed' in check) return unmetTyped(world, check)
-  if ('admits' in check) return unmetAdmission(world, check)
+function checkSingle(world: World, check: Exclude<Check, { all: unknown }>): CheckFailure | undefined {
+  if ('object' in check) return checkObject(world, check.object, check.where ?? {})
+  if ('absent' in check) return checkAbsence(world, check.absent, check.where ?? {})
+  if ('count' in check) return checkCount(world, check)
+  if ('can' in check) return checkAuthorization(world, check)
+  if ('reach' in check) return checkPodsReach(world, check)
+  if ('visit' in check) return checkExternalRequest(world, check)
+  if ('typed' in check) return checkCommandOutput(world, check)
+  if ('admits' in check) return checkAdmission(world, check)
   if ('finds' in check) return checks().unmetFinding(world, check)
-  if ('served' in check) return unmetService(world, check)
+  if ('served' in check) return checkAvailability(world, check)
   return { says: 'not-yet', facts: {} }
 }
 
-function unmetObject(world: World, subject: Subject, where: Where): Unmet | undefined {
+function checkObject(world: World, subject: Subject, where: Where): CheckFailure | undefined {
   const objects = objectsOf(world, subject)
-  if (objects.length === 0) return missing(world, subject)
-  return objects.some((object) => failing(object, where).length === 0) ? undefined : unlike(objects[0]!, where)
+  if (objects.length === 0) return notFoundFailure(world, subject)
+  return objects.some((object) => failingPaths(object, where).length === 0)
+    ? undefined
+    : mismatchFailure(objects[0]!, where)
 }
 
-function unmetAbsence(world: World, subject: Subject, where: Where): Unmet | undefined {
-  const there = objectsOf(world, subject).find((object) => failing(object, where).length === 0)
-  return there && { says: 'still-there', facts: { object: there.metadata.name } }
+function checkAbsence(world: World, subject: Subject, where: Where): CheckFailure | undefined {
+  const existing = objectsOf(world, subject).find((object) => failingPaths(object, where).length === 0)
+  return existing && { says: 'still-there', facts: { object: existing.metadata.name } }
 }
 
 /** Uses the API server's authorizer. */
-function unmetRight(world: World, { can, as, not = false }: Extract<Check, { can: unknown }>): Unmet | undefined {
+function checkAuthorization(
+  world: World,
+  { can, as, not = false }: Extract<Check, { can: unknown }>,
+): CheckFailure | undefined {
   const [, verb = '', resource = '', group = '', subresource = ''] =
     /^(\w+) (\w+)(?:\.([^/]+))?(?:\/(\w+))?$/.exec(can) ?? []
   const user = { name: as, groups: groupsOf({ name: as, groups: [] }) }
-  const asked = { user, verb, resource, group, subresource, namespace: 'default', name: '' }
-  if (isAllowed(storeOf(world), asked) !== not) return undefined
+  const attributes = { user, verb, resource, group, subresource, namespace: 'default', name: '' }
+  if (isAllowed(storeOf(world), attributes) !== not) return undefined
   return { says: not ? 'may' : 'may-not', facts: { who: as.replace(/^.*:/, ''), what: can } }
 }
 
 /** Reports the first Pod whose connectivity is wrong. */
-function unmetWay(world: World, check: Extract<Check, { reach: unknown }>): Unmet | undefined {
+function checkPodsReach(world: World, check: Extract<Check, { reach: unknown }>): CheckFailure | undefined {
   const subject = { ...check.from, resource: 'pods' }
   const pods = objectsOf(world, subject) as readonly Pod[]
-  if (pods.length === 0) return missing(world, subject)
-  return pods.map((pod) => unmetReach(world, pod, check)).find((unmet) => unmet !== undefined)
+  if (pods.length === 0) return notFoundFailure(world, subject)
+  return pods.map((pod) => checkReachability(world, pod, check)).find((failure) => failure !== undefined)
 }
 
-function unmetCount(
+function checkCount(
   world: World,
-  { count, where = {}, least = 0, most }: Extract<Check, { count: unknown }>,
-): Unmet | undefined {
-  const found = objectsOf(world, count).filter((object) => failing(object, where).length === 0).length
-  if (found >= least && (most === undefined || found <= most)) return undefined
-  const wanted = most === undefined ? `${least}` : least === most ? `${least}` : `${least}–${most}`
-  return { says: 'count', facts: { object: subjectName(count), found: String(found), wanted } }
+  { count, where = {}, least: min = 0, most: max }: Extract<Check, { count: unknown }>,
+): CheckFailure | undefined {
+  const found = objectsOf(world, count).filter((object) => failingPaths(object, where).length === 0).length
+  if (found >= min && (max === undefined || found <= max)) return undefined
+  const expected = max === undefined ? `${min}` : min === max ? `${min}` : `${min}–${max}`
+  return { says: 'count', facts: { object: subjectName(count), found: String(found), wanted: expected } }
 }
 
 /** Whether one change satisfies a check about one object. */
@@ -207,56 +213,58 @@ function satisfiedBy(change: LoggedChange, check: Check): boolean {
 }
 
 const matches = (object: KubeObject | undefined, subject: Subject, where: Where = {}): boolean =>
-  object !== undefined && isSubject(object, subject) && failing(object, where).length === 0
+  object !== undefined && isSubject(object, subject) && failingPaths(object, where).length === 0
 
 /** The parts of an `all` check may have held at different times. */
-function unmetEver(world: World, changes: readonly LoggedChange[], check: Check): Unmet | undefined {
+function checkEver(world: World, changes: readonly LoggedChange[], check: Check): CheckFailure | undefined {
   if ('all' in check)
-    return check.all.map((part) => unmetEver(world, changes, part)).find((unmet) => unmet !== undefined)
+    return check.all.map((part) => checkEver(world, changes, part)).find((failure) => failure !== undefined)
   if (changes.some((change) => satisfiedBy(change, check))) return undefined
   if ('deleted' in check)
-    return named({ says: 'not-deleted', facts: { object: subjectName(check.deleted) } }, check.says)
-  return unmetNow(world, check)
+    return withMessageKey({ says: 'not-deleted', facts: { object: subjectName(check.deleted) } }, check.says)
+  return checkNow(world, check)
 }
 
 /** Reports the first change that violated the check. */
-function unmetAlways(changes: readonly LoggedChange[], check: Check): Unmet | undefined {
-  if ('all' in check) return check.all.map((part) => unmetAlways(changes, part)).find((unmet) => unmet !== undefined)
-  if ('skew' in check) return named(unmetSkew(changes), check.says)
+function checkAlways(changes: readonly LoggedChange[], check: Check): CheckFailure | undefined {
+  if ('all' in check)
+    return check.all.map((part) => checkAlways(changes, part)).find((failure) => failure !== undefined)
+  if ('skew' in check) return withMessageKey(checkVersionSkew(changes), check.says)
   if (!('object' in check)) return undefined
   const { object: subject, where = {} } = check
   const broken = changes.find(
     ({ resource, after }) =>
-      resource === subject.resource && after && isSubject(after, subject) && failing(after, where).length > 0,
+      resource === subject.resource && after && isSubject(after, subject) && failingPaths(after, where).length > 0,
   )
-  return broken && named(unlike(broken.after!, where), check.says)
+  return broken && withMessageKey(mismatchFailure(broken.after!, where), check.says)
 }
 
-const sameAnswer = (said: string, wanted: string): boolean => said.trim().toLowerCase() === wanted.trim().toLowerCase()
+const sameAnswer = (answer: string, expected: string): boolean =>
+  answer.trim().toLowerCase() === expected.trim().toLowerCase()
 
 /** An answer about an object counts if it was true at any time, because the object may have been deleted. */
-function unmetAnswer(
+function checkAnswer(
   world: World,
   changes: readonly LoggedChange[],
   check: Check,
-  said: string | undefined,
-): Unmet | undefined {
-  if (said === undefined || said.trim() === '') return { says: 'no-answer', facts: {} }
+  answer: string | undefined,
+): CheckFailure | undefined {
+  if (answer === undefined || answer.trim() === '') return { says: 'no-answer', facts: {} }
   if ('oneOf' in check)
-    return check.oneOf.some((text) => sameAnswer(said, text))
+    return check.oneOf.some((text) => sameAnswer(answer, text))
       ? undefined
-      : named({ says: 'wrong-answer', facts: { said } }, check.says)
+      : withMessageKey({ says: 'wrong-answer', facts: { said: answer } }, check.says)
   if (!('equals' in check)) return { says: 'no-answer', facts: {} }
   const past = changes
     .filter(({ resource }) => resource === check.equals.resource)
     .flatMap(({ before, after }) => [before, after])
     .filter((object) => object && isSubject(object, check.equals))
   const objects = [...objectsOf(world, check.equals), ...(past as readonly KubeObject[])]
-  if (objects.length === 0) return missing(world, check.equals)
-  const right = objects.some((object) => sameAnswer(said, String(valueAt(object, check.path) ?? '')))
+  if (objects.length === 0) return notFoundFailure(world, check.equals)
+  const right = objects.some((object) => sameAnswer(answer, String(valueAt(object, check.path) ?? '')))
   return right
     ? undefined
-    : named({ says: 'wrong-answer', facts: { said, object: subjectName(check.equals) } }, check.says)
+    : withMessageKey({ says: 'wrong-answer', facts: { said: answer, object: subjectName(check.equals) } }, check.says)
 }
 
 export interface Grading {
@@ -265,50 +273,50 @@ export interface Grading {
   readonly answers: Readonly<Record<string, string>>
 }
 
-function unmetTask(
+function checkTask(
   world: World,
   task: Task,
   changes: readonly LoggedChange[],
   answers: Grading['answers'],
-): Unmet | undefined {
+): CheckFailure | undefined {
   switch (task.mode) {
     case 'level':
-      return unmetNow(world, task.check)
+      return checkNow(world, task.check)
     case 'edge':
-      return unmetEver(world, changes, task.check)
+      return checkEver(world, changes, task.check)
     case 'always':
-      return unmetAlways(changes, task.check)
+      return checkAlways(changes, task.check)
     case 'eventually':
-      return unmetInTheEnd(world, task, (then) => unmetNow(then, task.check))
+      return checkEventually(world, task, (then) => checkNow(then, task.check))
     case 'throughout':
-      return unmetThroughout(world, task, (then) => unmetNow(then, task.check))
+      return checkThroughout(world, task, (then) => checkNow(then, task.check))
     case 'answer':
-      return unmetAnswer(world, changes, task.check, answers[task.id])
+      return checkAnswer(world, changes, task.check, answers[task.id])
   }
 }
 
-export function gradeWorld(exercise: Exercise, world: World, { since, answers }: Grading): Graded {
+export function gradeWorld(exercise: Exercise, world: World, { since, answers }: Grading): GradeResult {
   const store = storeOf(world)
   const changes = changesSince(store, Math.max(since, compactedTo(store))) ?? []
   const met = new Set<string>()
   const tasks = exercise.tasks.map((task): TaskResult => {
-    const waits = task.needs.some((id) => !met.has(id))
-    const unmet = waits
+    const isBlocked = task.needs.some((id) => !met.has(id))
+    const failure = isBlocked
       ? { says: 'first', facts: { task: task.needs.find((id) => !met.has(id))! } }
-      : unmetTask(world, task, changes, answers)
-    if (!unmet) met.add(task.id)
+      : checkTask(world, task, changes, answers)
+    if (!failure) met.add(task.id)
     return {
       id: task.id,
-      state: unmet ? (task.mode === 'always' && !waits ? 'missed' : 'pending') : 'met',
-      ...(unmet && { unmet }),
+      state: failure ? (task.mode === 'always' && !isBlocked ? 'missed' : 'pending') : 'met',
+      ...(failure && { unmet: failure }),
     }
   })
-  const weightOf = (wanted: (task: Task) => boolean) =>
-    exercise.tasks.filter(wanted).reduce((sum, { weight }) => sum + weight, 0)
+  const weightOf = (expected: (task: Task) => boolean) =>
+    exercise.tasks.filter(expected).reduce((sum, { weight }) => sum + weight, 0)
   const score = { got: weightOf(({ id }) => met.has(id)), of: weightOf(() => true) }
   return { tasks, score, done: met.size === tasks.length }
 }
 
 /** Verifies the scene's `holds` checks and returns the first failure. */
-export const sceneProblem = (exercise: Exercise, world: World): Unmet | undefined =>
-  exercise.holds.map((check) => unmetNow(world, check)).find((unmet) => unmet !== undefined)
+export const verifyScene = (exercise: Exercise, world: World): CheckFailure | undefined =>
+  exercise.holds.map((check) => checkNow(world, check)).find((failure) => failure !== undefined)

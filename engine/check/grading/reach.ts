@@ -1,11 +1,11 @@
 /** Connectivity checks from a Pod, through the cluster's simulated DNS and network. */
 import type { Pod, Service } from '../../api/types.generated.ts'
-import { findAddress, isAddress, machinesOf, placeOfPod } from '../../cluster/network.ts'
+import { isAddress, machinesOf, placeOfPod, resolveHost } from '../../cluster/network.ts'
 import { storeOf, type World } from '../../cluster/world.ts'
 import { getObject } from '../../etcd/store.ts'
 import { trace } from '../../node/network/trace.ts'
 import type { Check } from './exercise.ts'
-import type { Unmet } from './grade.ts'
+import type { CheckFailure } from './grade.ts'
 
 type Reach = Extract<Check, { reach: unknown }>
 
@@ -20,16 +20,16 @@ export function addressOf(world: World, from: string, host: string): string | un
 /**
  * Checks that a Pod can connect. With `not`, the packets must be dropped; a missing server does not count as blocked.
  */
-export function unmetReach(world: World, pod: Pod, { reach, not = false }: Reach): Unmet | undefined {
+export function checkReachability(world: World, pod: Pod, { reach, not = false }: Reach): CheckFailure | undefined {
   const [host = '', port = ''] = reach.split(':')
   const facts = { who: pod.metadata.name, what: reach }
   const from = { machine: pod.spec.nodeName ?? '', pod: pod.metadata.uid }
-  const found = findAddress(world, from, host)
+  const found = resolveHost(world, from, host)
   const address = not ? addressOf(world, pod.metadata.namespace!, host) : 'address' in found ? found.address : undefined
   if (address === undefined) return { says: 'no-name', facts }
-  const place = placeOfPod(world, from)
-  const question = { from: place, protocol: 'tcp', address, port: Number(port), attempt: world.now } as const
-  const { outcome } = trace(machinesOf(world), question).verdict
+  const source = placeOfPod(world, from)
+  const packet = { from: source, protocol: 'tcp', address, port: Number(port), attempt: world.now } as const
+  const { outcome } = trace(machinesOf(world), packet).verdict
   if (not) return outcome === 'dropped' ? undefined : { says: 'reaches', facts }
   return outcome === 'answered' ? undefined : { says: 'does-not-reach', facts }
 }

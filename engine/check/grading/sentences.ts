@@ -1,7 +1,7 @@
 /** The default messages of failed checks, by locale. An exercise can override a message under the same key. */
 export type Locale = 'en' | 'zh-cn'
 
-export const SENTENCES: Readonly<Record<Locale, Readonly<Record<string, string>>>> = {
+export const CHECK_MESSAGES: Readonly<Record<Locale, Readonly<Record<string, string>>>> = {
   en: {
     'not-there': '{object} was not found in {resource}. Found: {nearest}.',
     differs: '{object} has {found} at {path}, and should have {wanted}.',
@@ -60,20 +60,20 @@ export const SENTENCES: Readonly<Record<Locale, Readonly<Record<string, string>>
   },
 }
 
-const fill = (text: string, facts: Readonly<Record<string, string>>): string =>
-  text.replace(/\{(\w+)\}/g, (whole, name) => facts[name] ?? whole)
+const interpolate = (text: string, args: Readonly<Record<string, string>>): string =>
+  text.replace(/\{(\w+)\}/g, (whole, name) => args[name] ?? whole)
 
 /**
  * Formats a message, preferring the exercise's own. If the object is missing and placeholders remain, the not-found
  * message is used.
  */
-export function sentence(
-  says: string,
-  facts: Readonly<Record<string, string>>,
+export function formatCheckMessage(
+  key: string,
+  args: Readonly<Record<string, string>>,
   locale: Locale,
-  own: Readonly<Record<string, string>> = {},
+  overrides: Readonly<Record<string, string>> = {},
 ): string {
-  const common = SENTENCES[locale]
-  const text = fill(own[says] ?? common[says] ?? says, facts)
-  return 'nearest' in facts && /\{\w+\}/.test(text) ? fill(common['not-there']!, facts) : text
+  const common = CHECK_MESSAGES[locale]
+  const text = interpolate(overrides[key] ?? common[key] ?? key, args)
+  return 'nearest' in args && /\{\w+\}/.test(text) ? interpolate(common['not-there']!, args) : text
 }

@@ -8,7 +8,7 @@ import { terminalOf, type World, withTerminal } from '../../cluster/world.ts'
 import { getSorted, setSorted, sortedValues } from '../../std/sorted.ts'
 import { seconds } from '../../std/time.ts'
 import type { Check, Task } from './exercise.ts'
-import type { Unmet } from './grade.ts'
+import type { CheckFailure } from './grade.ts'
 
 const TERMINAL = 'what-if'
 
@@ -24,73 +24,73 @@ function withOwnTerminal(world: World): World {
   })
 }
 
-const typing = (world: World, line: string): World =>
+const enterCommand = (world: World, line: string): World =>
   act(withOwnTerminal(world), { type: 'line/entered', terminal: TERMINAL, line })
 
 /** The sampling interval in milliseconds. */
-const BETWEEN_LOOKS = 200
+const SAMPLE_INTERVAL = 200
 
-const WAITS = 60
+const DEFAULT_SECONDS = 60
 
-type Ask = (world: World) => Unmet | undefined
+type Evaluate = (world: World) => CheckFailure | undefined
 
-const begun = (world: World, { when }: Task): World => (when === undefined ? world : typing(world, when))
+const afterTrigger = (world: World, { when }: Task): World => (when === undefined ? world : enterCommand(world, when))
 
-const endOf = (world: World, { within = WAITS }: Task): number => world.now + seconds(within)
+const endOf = (world: World, { within = DEFAULT_SECONDS }: Task): number => world.now + seconds(within)
 
 /** The check must hold when the time is up. */
-export function unmetInTheEnd(world: World, task: Task, ask: Ask): Unmet | undefined {
-  const now = ask(world)
+export function checkEventually(world: World, task: Task, evaluate: Evaluate): CheckFailure | undefined {
+  const now = evaluate(world)
   if (!now && task.when === undefined) return undefined
-  return ask(run(begun(world, task), endOf(world, task)))
+  return evaluate(run(afterTrigger(world, task), endOf(world, task)))
 }
 
 /** The check must hold at every sample. */
-export function unmetThroughout(world: World, task: Task, ask: Ask): Unmet | undefined {
-  let copy = begun(world, task)
-  for (const end = endOf(world, task); copy.now < end; copy = run(copy, copy.now + BETWEEN_LOOKS)) {
-    const unmet = ask(copy)
-    if (unmet) return unmet
+export function checkThroughout(world: World, task: Task, evaluate: Evaluate): CheckFailure | undefined {
+  let copy = afterTrigger(world, task)
+  for (const end = endOf(world, task); copy.now < end; copy = run(copy, copy.now + SAMPLE_INTERVAL)) {
+    const failure = evaluate(copy)
+    if (failure) return failure
   }
-  return ask(copy)
+  return evaluate(copy)
 }
 
-const PATIENCE = seconds(30)
+const DEFAULT_TIMEOUT = seconds(30)
 
 /** Runs a command in the separate terminal and waits for it to finish. */
-export function typedElsewhere(world: World, line: string, patience = PATIENCE): World {
-  const asked = typing(world, line)
-  return runUntil(asked, (then) => isAtPrompt(terminalOf(then, TERMINAL), then.now), asked.now + patience)
+export function runInSeparateTerminal(world: World, line: string, timeout = DEFAULT_TIMEOUT): World {
+  const started = enterCommand(world, line)
+  return runUntil(started, (then) => isAtPrompt(terminalOf(then, TERMINAL), then.now), started.now + timeout)
 }
 
 /** The output of a command. */
-function readingOf(world: World, line: string): string {
-  return sortedValues(terminalOf(typedElsewhere(world, line), TERMINAL).printed)
+function outputOf(world: World, line: string): string {
+  return sortedValues(terminalOf(runInSeparateTerminal(world, line), TERMINAL).printed)
     .filter(({ stream }) => stream !== 'typed')
     .map(({ text }) => text)
     .join('')
     .trim()
 }
 
-const FEW_WORDS = 200
+const MAX_EXCERPT_LENGTH = 200
 
-export function unmetTyped(
+export function checkCommandOutput(
   world: World,
   { typed, shows, not = false }: Extract<Check, { typed: unknown }>,
-): Unmet | undefined {
-  const text = readingOf(world, typed)
+): CheckFailure | undefined {
+  const text = outputOf(world, typed)
   if (text.includes(shows) !== not) return undefined
-  return { says: 'prints-else', facts: { what: typed, wanted: shows, text: text.slice(-FEW_WORDS) || '–' } }
+  return { says: 'prints-else', facts: { what: typed, wanted: shows, text: text.slice(-MAX_EXCERPT_LENGTH) || '–' } }
 }
 
 /** Uses a server-side dry run. */
-export function unmetAdmission(
+export function checkAdmission(
   world: World,
   { admits, not = false, shows = '' }: Extract<Check, { admits: unknown }>,
-): Unmet | undefined {
+): CheckFailure | undefined {
   const manifest = JSON.stringify(admits).replaceAll("'", "'\\''")
-  const text = readingOf(world, `echo '${manifest}' | kubectl create --dry-run=server -f -`)
-  const isTaken = text.endsWith('created (server dry run)')
-  if (isTaken !== not && (isTaken || text.includes(shows))) return undefined
-  return { says: isTaken ? 'taken' : 'refused', facts: { text: text.slice(0, FEW_WORDS) } }
+  const text = outputOf(world, `echo '${manifest}' | kubectl create --dry-run=server -f -`)
+  const isAccepted = text.endsWith('created (server dry run)')
+  if (isAccepted !== not && (isAccepted || text.includes(shows))) return undefined
+  return { says: isAccepted ? 'taken' : 'refused', facts: { text: text.slice(0, MAX_EXCERPT_LENGTH) } }
 }

@@ -4,7 +4,7 @@ import { type ImageReference, parseImage } from '../../images/registry/image-ref
 import type { ImageSettings } from '../../images/registry/image-settings.ts'
 import { resolveImage } from '../../images/registry/resolve-image.ts'
 import { modelLimitOf } from '../../images/stand-in/model-limits.ts'
-import { isList, isMap, treeAt } from '../../std/tree.ts'
+import { isList, isMap, jsonAtPath } from '../../std/tree.ts'
 import type { Assumption } from '../manifests/assumption.ts'
 import type { Manifest } from '../manifests/manifest.ts'
 import { classifyImage } from './classify.ts'
@@ -31,9 +31,9 @@ function containersIn({ object }: Manifest): readonly ContainerInManifest[] {
   const kind = String(object.kind)
   if (!Object.hasOwn(TEMPLATE_PATHS, kind)) return []
   const template = TEMPLATE_PATHS[kind]!
-  const pod = treeAt(object, ...template) as unknown as Pod
+  const pod = jsonAtPath(object, ...template) as unknown as Pod
   return ['initContainers', 'containers'].flatMap((field) => {
-    const list = treeAt(object, ...template, 'spec', field)
+    const list = jsonAtPath(object, ...template, 'spec', field)
     return (isList(list) ? list : []).flatMap((container, index) =>
       isMap(container) && typeof container.image === 'string'
         ? { pod, container: container as unknown as Container, path: [...template, 'spec', field, String(index)] }

@@ -1,6 +1,6 @@
 /** Tells what happens to an image under given `ImageSettings`, without simulating anything. */
 
-import { type ImageReference, isBadReference, parseImage } from '../../images/registry/image-reference.ts'
+import { type ImageReference, isInvalidReference, parseImage } from '../../images/registry/image-reference.ts'
 import type { ImageRule, ImageSettings } from '../../images/registry/image-settings.ts'
 import { OFFICIAL_NAMES } from '../../images/registry/official-names.ts'
 import { bareNameOf, type ImageUse, resolveImage, type Unavailability } from '../../images/registry/resolve-image.ts'
@@ -59,7 +59,7 @@ function unavailable(image: string, reference: ImageReference, cause: Unavailabi
 /** `use` is the container, or its `name` and `imagePullPolicy`. */
 export function classifyImage(image: string, settings: ImageSettings, use?: ImageUse): ImageClass {
   const reference = parseImage(image)
-  if (isBadReference(reference))
+  if (isInvalidReference(reference))
     return { is: 'unavailable', reason: reference.problem, fix: 'Write it as [REGISTRY/]NAME[:TAG][@DIGEST].' }
   const resolved = resolveImage(reference, settings, use)
   if (resolved.is === 'unavailable') return unavailable(image, reference, resolved.cause, resolved.rule)

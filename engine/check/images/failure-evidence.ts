@@ -4,7 +4,7 @@ import type { World } from '../../cluster/world.ts'
 import { recordIn } from '../../node/kubelet/resting-pod.ts'
 import { probedPortsOf } from '../../node/programs/stand-in/ports.ts'
 import { imageOf } from '../../node/runtime/image-store.ts'
-import { textOf } from '../../node/runtime/process.ts'
+import { outputText } from '../../node/runtime/process.ts'
 import { getSorted } from '../../std/sorted.ts'
 
 export interface Failure {
@@ -58,7 +58,7 @@ function failureOf(world: World, pod: Pod, container: Container): Failure | unde
     server: server === 'busybox-httpd' ? '' : server,
     script: [...(command.length === 0 ? toolOf(image.repository) : []), ...command, ...args].join(' '),
     checks: handlers.flatMap((handler) => handler?.exec?.command?.join(' ') ?? []).join('\n'),
-    output: [...logs.map(({ output }) => textOf(output)), ...runs.map(({ message }) => message)].join('\n'),
+    output: [...logs.map(({ output }) => outputText(output)), ...runs.map(({ message }) => message)].join('\n'),
   }
 }
 

@@ -1,7 +1,7 @@
 /** Lints about staying available through drains, rollouts, node failures and autoscaling. */
 import type { PodDisruptionBudget, PodSpec } from '../../api/types.generated.ts'
 import { sortedKeys } from '../../std/sorted.ts'
-import { treeAt } from '../../std/tree.ts'
+import { jsonAtPath } from '../../std/tree.ts'
 import { blockedPodCount, budgetSetting } from './budgets.ts'
 import { balancingServicesOf, selectsNothing, type Workload } from './indexed-scene.ts'
 import type { Context, Lints, Result } from './lint.ts'
@@ -164,7 +164,7 @@ export const AVAILABILITY: Lints = {
     fix: 'Remove spec.replicas from the manifest.',
     field: 'spec.replicas',
     check: (workload, { scene, source }) => {
-      const [replicas, autoscaler] = [treeAt(source, 'spec', 'replicas'), scene.autoscalerOf(workload)]
+      const [replicas, autoscaler] = [jsonAtPath(source, 'spec', 'replicas'), scene.autoscalerOf(workload)]
       return (
         typeof replicas === 'number' &&
         autoscaler &&

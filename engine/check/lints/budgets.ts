@@ -1,7 +1,7 @@
 /** Works out from the manifests how many evictions a PodDisruptionBudget allows when all its Pods are healthy. */
 import type { Pod, PodDisruptionBudget } from '../../api/types.generated.ts'
 import { scaledIntOrString } from '../../std/int-or-string.ts'
-import { treeAt } from '../../std/tree.ts'
+import { jsonAtPath } from '../../std/tree.ts'
 import type { IndexedScene, Workload } from './indexed-scene.ts'
 import { isWorkload } from './subjects.ts'
 
@@ -16,7 +16,7 @@ function replicasOf(scene: IndexedScene, pod: Pod, scale: Scale): number | undef
   const autoscaler = scene.autoscalerOf(object)
   if (autoscaler) return Math.max(autoscaler.spec.minReplicas ?? 1, scale === 'initial' ? replicas : 0)
   // A custom autoscaler, such as KEDA, may own the field.
-  const isUnset = treeAt(applied.manifest.object, 'spec', 'replicas') === undefined
+  const isUnset = jsonAtPath(applied.manifest.object, 'spec', 'replicas') === undefined
   return isUnset && scene.isIncomplete(object.metadata.namespace) ? undefined : replicas
 }
 

@@ -1,7 +1,7 @@
 /** Simulates one run of the CronJobs whose outcome the manifests determine. Missing references are errors elsewhere. */
 import type { CronJob, Job, Pod } from '../../api/types.generated.ts'
 import type { World } from '../../cluster/world.ts'
-import { remembered } from '../../std/remembered.ts'
+import { memoize } from '../../std/remembered.ts'
 import { seconds } from '../../std/time.ts'
 import { statusesOf } from '../manifests/pod-problems.ts'
 import { pullProblem } from './image-knowledge.ts'
@@ -75,7 +75,7 @@ function isDecided(world: World, cronJob: CronJob): boolean {
   return podsOwnedBy(world, job).some((pod) => !isSelfContained(pod))
 }
 
-const failedRuns = remembered((scene: IndexedScene) => {
+const failedRuns = memoize((scene: IndexedScene) => {
   const cronJobs = scene.entries.filter((entry) => mayFail(scene, entry)).map(({ object }) => object as CronJob)
   return findStuck(scene.world, cronJobs, {
     start: createJob,

@@ -1,5 +1,5 @@
 /** Runs the enabled lints on every subject, and turns their results into findings. */
-import { grouped } from '../../std/grouped.ts'
+import { groupBy } from '../../std/grouped.ts'
 import type { Finding } from '../manifests/finding.ts'
 import { titleOf } from '../manifests/identity.ts'
 import { annotationFindings, isIgnored } from './ignore.ts'
@@ -42,7 +42,7 @@ const crashNote = ({ name }: NamedLint, { applied }: Entry, error: unknown): Fin
 /** A lint that throws is reported once, and still runs on the other subjects. */
 export function runLints(input: Scene, lints: readonly NamedLint[]): readonly Finding[] {
   const scene = indexScene(input)
-  const bySubject = grouped(lints, ({ lint }) => lint.subject)
+  const bySubject = groupBy(lints, ({ lint }) => lint.subject)
   const crashes = new Map<string, Finding>()
   const run = (named: NamedLint, entry: Entry, subject: Subject, context: Context): readonly Finding[] => {
     if (isIgnored(entry.object, named) || (named.lint.onlyIn && scene.hasError(entry))) return []

@@ -1,12 +1,12 @@
 /** Lints about image references and pull policies. */
 import type { Container } from '../../api/types.generated.ts'
-import { isBadReference, parseImage } from '../../images/registry/image-reference.ts'
+import { isInvalidReference, parseImage } from '../../images/registry/image-reference.ts'
 import { OFFICIAL_NAMES } from '../../images/registry/official-names.ts'
 import type { Lints, Result } from './lint.ts'
 
 /** Tools such as Skaffold and kustomize replace a bare name like `frontend` with the image that they built. */
 const isPlaceholder = (image: string): boolean =>
-  isBadReference(parseImage(image)) || (!/[/:]/.test(image) && !OFFICIAL_NAMES.includes(image))
+  isInvalidReference(parseImage(image)) || (!/[/:]/.test(image) && !OFFICIAL_NAMES.includes(image))
 
 function mutableTag({ name, image }: Container): Result {
   if (!image || image.includes('@') || /:(?!latest$)[^/]+$/.test(image) || isPlaceholder(image)) return undefined

@@ -11,7 +11,7 @@ import type {
   Service,
   StatefulSet,
 } from '../../api/types.generated.ts'
-import { remembered } from '../../std/remembered.ts'
+import { memoize } from '../../std/remembered.ts'
 import { possibleCreator } from '../cluster/operators.ts'
 import { namespaceOf, titleOf } from '../manifests/identity.ts'
 import { inventoryOf } from '../manifests/inventory.ts'
@@ -64,7 +64,7 @@ function indexAutoscalers({ world }: Scene): IndexedScene['autoscalerOf'] {
 }
 
 /** The answer is computed on first use, because it is only needed when something seems to be missing. */
-const gapsOf = remembered((scene: Scene) => {
+const gapsOf = memoize((scene: Scene) => {
   const accepted = new Set(scene.applied.map(({ manifest }) => manifest))
   const { unvalidated = [], manifests = [...accepted, ...unvalidated] } = scene
   const rejected = manifests.filter((manifest) => !accepted.has(manifest) && !isCustomResource(manifest))

@@ -2,8 +2,8 @@
 import type { Ingress, IngressBackend, Secret, Service } from '../../api/types.generated.ts'
 import type { World } from '../../cluster/world.ts'
 import { textOfBase64 } from '../../std/base64.ts'
-import { readCertificate, vouchesFor } from '../../std/certificate.ts'
-import { remembered } from '../../std/remembered.ts'
+import { matchesHostname, readCertificate } from '../../std/certificate.ts'
+import { memoize } from '../../std/remembered.ts'
 import { isInNeighbour, knowsAllPods } from './indexed-scene.ts'
 import { addTo } from './label-index.ts'
 import type { Context, Problem, Result } from './lint.ts'
@@ -55,7 +55,7 @@ function routesOf(ingress: Ingress) {
     }))
 }
 
-const ingressesByRoute = remembered((world: World) => {
+const ingressesByRoute = memoize((world: World) => {
   const index = new Map<string, Ingress[]>()
   for (const ingress of storedObjects<Ingress>(world, 'ingresses.networking.k8s.io'))
     for (const { key } of routesOf(ingress)) addTo(index, key, ingress)
@@ -77,7 +77,7 @@ export const uncoveredHosts = ({ metadata, spec }: Ingress, { scene }: Context):
     const secret = storedObject<Secret>(scene.world, 'secrets', metadata.namespace, secretName)
     const encoded = secret && scene.isApplied(secret) ? secret.data?.['tls.crt'] : undefined
     const certificate = encoded === undefined ? undefined : readCertificate(textOfBase64(encoded))
-    return (certificate ? hosts.filter((host) => !vouchesFor(certificate, host)) : []).map((host) => ({
+    return (certificate ? hosts.filter((host) => !matchesHostname(certificate, host)) : []).map((host) => ({
       message: `the certificate in Secret "${secretName}" is not valid for host "${host}"`,
       value: host,
     }))

@@ -1,6 +1,6 @@
 /** Lints about probes, termination, Jobs and CronJobs. */
 import type { Container, Pod } from '../../api/types.generated.ts'
-import { sameTree, type Tree } from '../../std/tree.ts'
+import { type JsonValue, jsonEquals } from '../../std/tree.ts'
 import { cronJobFailure } from './cronjobs.ts'
 import { balancingServicesOf } from './indexed-scene.ts'
 import type { Context, Lints, Result } from './lint.ts'
@@ -81,7 +81,7 @@ export const LIFECYCLE: Lints = {
     isOptional: true,
     check: ({ name, livenessProbe, readinessProbe }) =>
       livenessProbe &&
-      sameTree(livenessProbe as Tree, readinessProbe as Tree) &&
+      jsonEquals(livenessProbe as JsonValue, readinessProbe as JsonValue) &&
       `container "${name}" has a livenessProbe that is identical to its readinessProbe`,
   },
   'unknown-probe-port': {

@@ -19,7 +19,7 @@ import type {
   ValidatingWebhook,
 } from '../../api/types.generated.ts'
 import type { BindingObject, RoleObject } from '../../apiserver/rbac.ts'
-import type { TreeMap } from '../../std/tree.ts'
+import type { JsonObject } from '../../std/tree.ts'
 import type { IndexedScene, Workload } from './indexed-scene.ts'
 
 /** The kinds of subject that a lint can inspect. `Role` and `RoleBinding` include their cluster-scoped variants. */
@@ -49,7 +49,7 @@ export interface Context {
   /** The stored object that the subject belongs to. */
   readonly object: KubeObject
   /** The object as the manifest has it, without defaults. */
-  readonly source: TreeMap
+  readonly source: JsonObject
   /** The Pod that the object creates, if it creates any. */
   readonly pod: Pod | undefined
 }

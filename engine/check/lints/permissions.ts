@@ -1,9 +1,9 @@
 /** Lints about RBAC. They evaluate rules with the API server's own authorizer. */
 import { allServed } from '../../api/schema-table.ts'
-import { type BindingObject, covers, type PolicyRule, roleOf } from '../../apiserver/rbac.ts'
+import { type BindingObject, type PolicyRule, roleOf, ruleAllows } from '../../apiserver/rbac.ts'
 import { editDistance } from '../../kubectl/suggest.ts'
-import { grouped } from '../../std/grouped.ts'
-import { remembered } from '../../std/remembered.ts'
+import { groupBy } from '../../std/grouped.ts'
+import { memoize } from '../../std/remembered.ts'
 import { isInNeighbour } from './indexed-scene.ts'
 import type { Context, Lints, Problem, Result } from './lint.ts'
 import { joinNames, quote } from './wording.ts'
@@ -16,7 +16,7 @@ const ANY_USER = { name: '', groups: [] }
 function allows(rules: Rules, verb: string, path: string, group = ''): boolean {
   const [resource = '', subresource = ''] = path.split('/')
   const request = { user: ANY_USER, verb, group, resource, subresource, namespace: '', name: '' }
-  return rules.some((rule) => covers(rule, request))
+  return rules.some((rule) => ruleAllows(rule, request))
 }
 
 const VERBS = ['get', 'list', 'watch', 'create', 'update', 'patch', 'delete']
@@ -53,7 +53,7 @@ const grants =
     const rules = rulesOf(binding, context)
     const granted = permissions.filter(([verb, resource, group]) => allows(rules, verb, resource, group))
     if (granted.length === 0 || allowsEverything(rules)) return undefined
-    const phrases = [...grouped(granted, ([, resource]) => resource)].map(
+    const phrases = [...groupBy(granted, ([, resource]) => resource)].map(
       ([resource, verbs]) => `${joinNames(verbs.map(([verb]) => verb))} ${resource}`,
     )
     return grantProblem(binding, joinNames(phrases))
@@ -113,9 +113,9 @@ function missingRole(binding: BindingObject, { scene }: Context): Result {
 /** Resources that only exist for authorization. */
 const VIRTUAL_RESOURCES = ['*', 'signers', 'users', 'groups', 'uids', 'userextras']
 
-const indexServed = remembered((served: ReturnType<typeof allServed>) => ({
+const indexServed = memoize((served: ReturnType<typeof allServed>) => ({
   groups: new Set(served.map(({ group }) => group)),
-  byPlural: grouped(served, ({ plural }) => plural),
+  byPlural: groupBy(served, ({ plural }) => plural),
 }))
 
 /**

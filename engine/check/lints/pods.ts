@@ -4,9 +4,9 @@ import { kindOfObject, resourceNameOf } from '../../api/schema-table.ts'
 import type { Container, LimitRange, Pod, ServiceAccount } from '../../api/types.generated.ts'
 import { withDefaults } from '../../apiserver/admission/limit-ranger.ts'
 import type { World } from '../../cluster/world.ts'
-import { grouped } from '../../std/grouped.ts'
-import { remembered } from '../../std/remembered.ts'
-import { treeAt } from '../../std/tree.ts'
+import { groupBy } from '../../std/grouped.ts'
+import { memoize } from '../../std/remembered.ts'
+import { jsonAtPath } from '../../std/tree.ts'
 import { storedObject, storedObjects } from './scene.ts'
 
 /** Owner references in manifests can form a cycle. */
@@ -20,8 +20,8 @@ function rootOwnerOf(world: World, object: KubeObject, depth = 0): KubeObject {
   return owner && depth < MAX_OWNER_DEPTH ? rootOwnerOf(world, owner, depth + 1) : object
 }
 
-const podsByRootOwner = remembered((world: World) =>
-  grouped(storedObjects<Pod>(world, 'pods'), (pod) => rootOwnerOf(world, pod).metadata.uid),
+const podsByRootOwner = memoize((world: World) =>
+  groupBy(storedObjects<Pod>(world, 'pods'), (pod) => rootOwnerOf(world, pod).metadata.uid),
 )
 
 /** Includes Pods that are owned indirectly, such as those of a Deployment's ReplicaSets. */
@@ -34,7 +34,7 @@ const TEMPLATE_PATHS = [['spec', 'jobTemplate', 'spec', 'template'], ['spec', 't
 export const templatePathOf = (object: KubeObject): readonly string[] | undefined =>
   object.kind === 'Pod' && object.apiVersion === 'v1'
     ? []
-    : TEMPLATE_PATHS.find((path) => Array.isArray(treeAt(object, ...path, 'spec', 'containers')))
+    : TEMPLATE_PATHS.find((path) => Array.isArray(jsonAtPath(object, ...path, 'spec', 'containers')))
 
 export const allContainers = ({ spec }: Pod): readonly Container[] => [
   ...(spec.initContainers ?? []),
@@ -49,7 +49,7 @@ function withDefaultRequests(container: Container): Container {
 
 /** The Pod that the template would produce after defaulting and admission. */
 export function podFromTemplate(world: World, object: KubeObject, path: readonly string[]): Pod {
-  const template = treeAt(object, ...path) as unknown as Pod
+  const template = jsonAtPath(object, ...path) as unknown as Pod
   const { name, namespace = '' } = object.metadata
   const { containers, initContainers, serviceAccountName, automountServiceAccountToken } = template.spec
   const account = storedObject<ServiceAccount>(world, 'serviceaccounts', namespace, serviceAccountName ?? 'default')

@@ -2,7 +2,7 @@
 import type { Deployment, PersistentVolumeClaim, Pod } from '../../api/types.generated.ts'
 import type { World } from '../../cluster/world.ts'
 import { scaledIntOrString } from '../../std/int-or-string.ts'
-import { remembered } from '../../std/remembered.ts'
+import { memoize } from '../../std/remembered.ts'
 import { minutes } from '../../std/time.ts'
 import type { IndexedScene } from './indexed-scene.ts'
 import type { Problem } from './lint.ts'
@@ -72,7 +72,7 @@ function restart(world: World, { metadata: { namespace, name } }: Deployment): W
   return sendRequest(world, 'PATCH', `/apis/apps/v1/namespaces/${namespace}/deployments/${name}`, patch)
 }
 
-const stuckRollouts = remembered((scene: IndexedScene) => {
+const stuckRollouts = memoize((scene: IndexedScene) => {
   const candidates = scene.entries.filter((entry) => mayGetStuck(scene, entry))
   const deployments = candidates.map(({ object }) => object as Deployment)
   return findStuck(scene.world, deployments, {

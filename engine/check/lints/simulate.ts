@@ -4,9 +4,9 @@ import type { Event, Pod, ResourceQuota } from '../../api/types.generated.ts'
 import { answerHttp } from '../../cluster/front-door.ts'
 import { run } from '../../cluster/run.ts'
 import type { World } from '../../cluster/world.ts'
-import { grouped } from '../../std/grouped.ts'
+import { groupBy } from '../../std/grouped.ts'
 import { milliValueOfQuantity, quantityOf } from '../../std/quantity.ts'
-import { remembered } from '../../std/remembered.ts'
+import { memoize } from '../../std/remembered.ts'
 import { type Millis, seconds } from '../../std/time.ts'
 import { allContainers } from './pods.ts'
 import { storedObjects } from './scene.ts'
@@ -54,8 +54,8 @@ export function findStuck<Target extends KubeObject>(
   return new Map(stuck.map(({ target, blocker = '' }) => [target.metadata.uid, blocker]))
 }
 
-const warningsByObject = remembered((world: World) =>
-  grouped(
+const warningsByObject = memoize((world: World) =>
+  groupBy(
     storedObjects<Event>(world, 'events').filter(({ type }) => type === 'Warning'),
     ({ involvedObject }) => involvedObject.uid ?? '',
   ),

@@ -2,7 +2,7 @@
 import type { KubeObject } from '../../api/object.ts'
 import { kindOfObject, resourceNameOf } from '../../api/schema-table.ts'
 import type { Container, Pod } from '../../api/types.generated.ts'
-import { treeAt } from '../../std/tree.ts'
+import { jsonAtPath } from '../../std/tree.ts'
 import type { Applied } from '../manifests/apply.ts'
 import { podFromTemplate, podsOwnedBy, templatePathOf } from './pods.ts'
 import { type Scene, storedObject } from './scene.ts'
@@ -30,7 +30,7 @@ export const isWorkload = (object: KubeObject): boolean =>
 /** The template of a custom resource may hold anything. */
 const hasNamedContainers = (object: KubeObject, path: readonly string[]): boolean =>
   ['containers', 'initContainers'].every((list) => {
-    const containers = treeAt(object, ...path, 'spec', list) ?? []
+    const containers = jsonAtPath(object, ...path, 'spec', list) ?? []
     return Array.isArray(containers) && containers.every((one) => typeof one?.name === 'string')
   })
 

@@ -6,10 +6,10 @@ import type { Status } from '../../api/status.ts'
 import type { HttpResponse } from '../../apiserver/http/message.ts'
 import { kindsIn } from '../../apiserver/resources.ts'
 import { answerHttp, type HttpFact } from '../../cluster/front-door.ts'
-import { type History, passTime, withDeed } from '../../cluster/history.ts'
+import { advanceHistory, type History, recordAction } from '../../cluster/history.ts'
 import { getObject } from '../../etcd/store.ts'
 import { seconds } from '../../std/time.ts'
-import { sameTree, type TreeMap } from '../../std/tree.ts'
+import { type JsonObject, jsonEquals } from '../../std/tree.ts'
 import { type Finding, placeText } from './finding.ts'
 import { builtInKindOf, findingAt, groupOf, kindOf, nameOf, namespaceOf, titleOf } from './identity.ts'
 import type { Manifest } from './manifest.ts'
@@ -28,7 +28,7 @@ export interface Applied {
 
 /** What the simulation stores in place of a manifest that it cannot run as written. */
 export interface Substitute {
-  readonly object: TreeMap
+  readonly object: JsonObject
   /** Whether the API server accepts the original depends on how the cluster is set up, so only the substitute is validated. */
   readonly skipsValidation?: true
 }
@@ -76,7 +76,7 @@ function send(session: Session, method: 'POST' | 'PATCH', path: string, body: un
   const request = { method, path, headers, body: stringifyJson(body) }
   const fact: HttpFact = { type: 'http/arrived', request, user: ADMINISTRATOR }
   const [world, response] = answerHttp(session.history.world, fact)
-  if (world !== session.history.world) session.history = withDeed(session.history, fact, world)
+  if (world !== session.history.world) session.history = recordAction(session.history, fact, world)
   return response
 }
 
@@ -116,7 +116,7 @@ function skipUnknown(session: Session, manifest: Manifest): void {
 
 /** Several files often declare the same Namespace, or repeat an object unchanged. kubectl accepts that. */
 function skipDuplicate(session: Session, manifest: Manifest, first: Manifest): void {
-  const isRepeated = first.place.file !== manifest.place.file && sameTree(first.object, manifest.object)
+  const isRepeated = first.place.file !== manifest.place.file && jsonEquals(first.object, manifest.object)
   if (isRepeated) return
   session.findings.push(
     findingAt(manifest, ['metadata', 'name'], kindOf(manifest) === 'Namespace' ? 'warning' : 'error', {
@@ -191,7 +191,7 @@ export function applyManifests(
   for (const manifest of inPhase(0)) applyOne(session, manifest)
   createMissingNamespaces(session, manifests)
   for (const manifest of inPhase(1)) applyOne(session, manifest)
-  session.history = passTime(session.history, session.history.world.now + PREPARATION_TIME)
+  session.history = advanceHistory(session.history, session.history.world.now + PREPARATION_TIME)
   for (const manifest of inPhase(2).sort((one, other) => rankOf(one) - rankOf(other))) applyOne(session, manifest)
   const { applied, rejected, unvalidated, findings } = session
   return { history: session.history, applied, rejected, unvalidated, findings }

@@ -5,14 +5,14 @@
 import { decode, isDecodable } from '../../api/decode.ts'
 import type { FieldType, ServedKind } from '../../api/schema.ts'
 import { typeOf } from '../../api/schema-table.ts'
-import { isList, isMap, plainTree, type Tree, type TreeMap } from '../../std/tree.ts'
+import { isList, isMap, type JsonObject, type JsonValue, toPlainJson } from '../../std/tree.ts'
 
 export interface UndecodableField {
   /** For `Manifest.placeOf`. */
   readonly path: readonly string[]
   /** `spec.containers[0].resources.requests[cpu]` */
   readonly name: string
-  readonly value: Tree
+  readonly value: JsonValue
   readonly type: FieldType
   /** The API server's error if this were the only invalid field. */
   readonly error: string
@@ -21,7 +21,7 @@ export interface UndecodableField {
 type Child = Omit<UndecodableField, 'error'>
 
 function childrenOf({ path, name, value, type }: Child): readonly Child[] | undefined {
-  const child = (key: string, step: string, value: Tree, type: FieldType): Child => ({
+  const child = (key: string, step: string, value: JsonValue, type: FieldType): Child => ({
     path: [...path, key],
     name: name + step,
     value,
@@ -39,19 +39,19 @@ function childrenOf({ path, name, value, type }: Child): readonly Child[] | unde
 }
 
 const invalidLeaves = (field: Child): readonly Child[] =>
-  isDecodable(plainTree(field.value), field.type) ? [] : (childrenOf(field)?.flatMap(invalidLeaves) ?? [field])
+  isDecodable(toPlainJson(field.value), field.type) ? [] : (childrenOf(field)?.flatMap(invalidLeaves) ?? [field])
 
 /** A copy of the value that has only what lies on the path. */
-function isolate(value: Tree, [key, ...rest]: readonly string[]): Tree {
+function isolate(value: JsonValue, [key, ...rest]: readonly string[]): JsonValue {
   if (key === undefined) return value
-  return isList(value) ? [isolate(value[Number(key)]!, rest)] : { [key]: isolate((value as TreeMap)[key]!, rest) }
+  return isList(value) ? [isolate(value[Number(key)]!, rest)] : { [key]: isolate((value as JsonObject)[key]!, rest) }
 }
 
 /** Returns every field of the object whose value the API server cannot decode. */
-export const undecodableFields = (object: TreeMap, { type }: ServedKind): readonly UndecodableField[] =>
+export const undecodableFields = (object: JsonObject, { type }: ServedKind): readonly UndecodableField[] =>
   invalidLeaves({ path: [], name: '', value: object, type: { type } }).map((field) => ({
     ...field,
-    error: decode(plainTree(isolate(object, field.path)), type, 'Ignore').error ?? 'cannot be decoded',
+    error: decode(toPlainJson(isolate(object, field.path)), type, 'Ignore').error ?? 'cannot be decoded',
   }))
 
 const SCALAR_FIXES: Readonly<Record<string, string>> = {
@@ -75,8 +75,8 @@ function fixFor({ type, value }: UndecodableField): string {
 
 const MAX_SHOWN_LENGTH = 60
 
-function shownValue(value: Tree): string {
-  const text = JSON.stringify(plainTree(value))
+function shownValue(value: JsonValue): string {
+  const text = JSON.stringify(toPlainJson(value))
   return text.length > MAX_SHOWN_LENGTH ? `${text.slice(0, MAX_SHOWN_LENGTH)}...` : text
 }
 

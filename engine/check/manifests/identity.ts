@@ -1,14 +1,14 @@
 /** The kind, name and namespace of a manifest, which may not have been validated yet. */
 import type { ServedKind } from '../../api/schema.ts'
 import { kindOfObject, splitGroupVersion } from '../../api/schema-table.ts'
-import { treeAt } from '../../std/tree.ts'
+import { jsonAtPath } from '../../std/tree.ts'
 import type { Finding, Severity } from './finding.ts'
 import type { Manifest } from './manifest.ts'
 
 export type FieldPath = readonly (string | number)[]
 
 function textAt({ object }: Manifest, ...path: readonly string[]): string | undefined {
-  const value = treeAt(object, ...path)
+  const value = jsonAtPath(object, ...path)
   return typeof value === 'string' && value !== '' ? value : undefined
 }
 

@@ -6,9 +6,9 @@ import { decode } from '../../api/decode.ts'
 import type { KubeObject } from '../../api/object.ts'
 import { type LabelSelector, type Labels, matchesSelector } from '../../api/selector.ts'
 import type { Container, HorizontalPodAutoscaler, PodSpec, PodTemplateSpec } from '../../api/types.generated.ts'
-import { grouped } from '../../std/grouped.ts'
-import { remembered } from '../../std/remembered.ts'
-import { treeAt } from '../../std/tree.ts'
+import { groupBy } from '../../std/grouped.ts'
+import { memoize } from '../../std/remembered.ts'
+import { jsonAtPath } from '../../std/tree.ts'
 import { builtInKindOf, type FieldPath, kindOf, nameOf, namespaceOf } from './identity.ts'
 import type { Manifest } from './manifest.ts'
 
@@ -53,7 +53,7 @@ const TEMPLATE_PATHS: ReadonlyMap<string, FieldPath> = new Map([
 /** Schemas are large, and nothing here needs to look inside one. */
 const isOpaque = (kind: string): boolean => kind === 'CustomResourceDefinition'
 
-const entriesOf = remembered((manifest: Manifest): readonly Entry[] => {
+const entriesOf = memoize((manifest: Manifest): readonly Entry[] => {
   const served = builtInKindOf(manifest)
   if (!served) return []
   const object: unknown = isOpaque(served.kind)
@@ -65,7 +65,7 @@ const entriesOf = remembered((manifest: Manifest): readonly Entry[] => {
 
 function declaredReplicas({ object }: Entry, templatePath: FieldPath): number {
   const owner = templatePath.slice(0, -1)
-  const count = treeAt(object, ...owner, 'replicas') ?? treeAt(object, ...owner, 'parallelism')
+  const count = jsonAtPath(object, ...owner, 'replicas') ?? jsonAtPath(object, ...owner, 'parallelism')
   return typeof count === 'number' ? Math.max(count, 0) : 1
 }
 
@@ -76,7 +76,7 @@ type Autoscalers = ReadonlyMap<string, readonly Entry<HorizontalPodAutoscaler>[]
 function workloadsOf(entry: Entry, autoscalers: Autoscalers): readonly Workload[] {
   const kind = kindOf(entry.manifest)
   const path = TEMPLATE_PATHS.get(kind)
-  const template = path && (treeAt(entry.object, ...path) as PodTemplateSpec | undefined)
+  const template = path && (jsonAtPath(entry.object, ...path) as PodTemplateSpec | undefined)
   if (!path || !template?.spec) return []
   const scaling = autoscalers.get(entryKey(kind, entry.namespace, entry.name))?.[0]?.object.spec
   const replicas = Math.max(declaredReplicas(entry, path), scaling?.minReplicas ?? 0)
@@ -86,11 +86,11 @@ function workloadsOf(entry: Entry, autoscalers: Autoscalers): readonly Workload[
 }
 
 function selectorLookup(workloads: readonly Workload[]): Inventory['selected'] {
-  const byNamespace = grouped(workloads, ({ namespace }) => namespace)
+  const byNamespace = groupBy(workloads, ({ namespace }) => namespace)
   const labelled = workloads.flatMap((workload) =>
     Object.entries(workload.labels).map((label) => ({ workload, label })),
   )
-  const byLabel = grouped(labelled, ({ workload, label }) => `${workload.namespace}/${label.join('=')}`)
+  const byLabel = groupBy(labelled, ({ workload, label }) => `${workload.namespace}/${label.join('=')}`)
   return (namespace, selector) => {
     const [fewest] = Object.entries(selector?.matchLabels ?? {})
       .map((label) => byLabel.get(`${namespace}/${label.join('=')}`) ?? [])
@@ -102,10 +102,10 @@ function selectorLookup(workloads: readonly Workload[]): Inventory['selected'] {
 
 export function inventoryOf(manifests: readonly Manifest[]): Inventory {
   const entries = manifests.flatMap(entriesOf)
-  const byKind = grouped(entries, ({ manifest }) => kindOf(manifest))
-  const byKey = grouped(entries, ({ manifest, namespace, name }) => entryKey(kindOf(manifest), namespace, name))
+  const byKind = groupBy(entries, ({ manifest }) => kindOf(manifest))
+  const byKey = groupBy(entries, ({ manifest, namespace, name }) => entryKey(kindOf(manifest), namespace, name))
   const all = <T>(kind: string): readonly Entry<T>[] => (byKind.get(kind) ?? []) as readonly Entry<T>[]
-  const autoscalers = grouped(all<HorizontalPodAutoscaler>('HorizontalPodAutoscaler'), ({ namespace, object }) =>
+  const autoscalers = groupBy(all<HorizontalPodAutoscaler>('HorizontalPodAutoscaler'), ({ namespace, object }) =>
     entryKey(object.spec?.scaleTargetRef?.kind, namespace, object.spec?.scaleTargetRef?.name),
   )
   const workloads = entries.flatMap((entry) => workloadsOf(entry, autoscalers))

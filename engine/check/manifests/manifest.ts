@@ -2,7 +2,7 @@
  * Reads the objects in a YAML or JSON file as kubectl does, and finds the line of any of their fields. Syntax trees are not kept: a
  * document is parsed again the first time that the place of one of its fields is needed.
  */
-import { isList, isMap, type Tree, type TreeMap } from '../../std/tree.ts'
+import { isList, isMap, type JsonObject, type JsonValue } from '../../std/tree.ts'
 import { type DuplicateKey, decodeDocument } from '../../std/yaml/decode.ts'
 import { locate } from '../../std/yaml/locate.ts'
 import type { YamlNode } from '../../std/yaml/node.ts'
@@ -12,7 +12,7 @@ import type { Finding, Place } from './finding.ts'
 import { yamlFix } from './yaml-fix.ts'
 
 export interface Manifest {
-  readonly object: TreeMap
+  readonly object: JsonObject
   readonly place: Place
   /** The place of a field, or of its nearest ancestor that exists. If a scalar in the field equals `word`, the place of that scalar. */
   readonly placeOf: (path: readonly string[], word?: string) => Place
@@ -62,7 +62,7 @@ function documentsOf(part: YamlPart, file: string): (index: number, start: Place
 const placeOfPath = (document: Document, path: readonly string[], word?: string): Place =>
   path.length === 0 && !word ? document.start : document.placeAt(locate(document.root(), path, word))
 
-const notAnObject = (value: Tree, place: Place): Finding => ({
+const notAnObject = (value: JsonValue, place: Place): Finding => ({
   severity: 'error',
   rule: 'not-an-object',
   place,
@@ -71,23 +71,23 @@ const notAnObject = (value: Tree, place: Place): Finding => ({
 })
 
 /** The items of a typed list such as PodList may omit their apiVersion and kind. */
-const withTypeOf = ({ apiVersion, kind }: TreeMap, item: Tree): Tree =>
+const withTypeOf = ({ apiVersion, kind }: JsonObject, item: JsonValue): JsonValue =>
   isMap(item) && kind !== 'List' && apiVersion !== undefined && !('kind' in item || 'apiVersion' in item)
     ? { apiVersion, kind: String(kind).replace(/List$/, ''), ...item }
     : item
 
 /** The items of a List, or undefined for any other object. A custom resource such as AccessList has no `items`. */
-function listItems(object: TreeMap): readonly Tree[] | undefined {
+function listItems(object: JsonObject): readonly JsonValue[] | undefined {
   const { kind, items } = object
   if (typeof kind !== 'string' || !kind.endsWith('List')) return undefined
   if (isList(items)) return items.map((item) => withTypeOf(object, item))
   return items === null || (items === undefined && kind === 'List') ? [] : undefined
 }
 
-const readItems = (items: readonly Tree[], document: Document, path: readonly string[]): ReadFile =>
+const readItems = (items: readonly JsonValue[], document: Document, path: readonly string[]): ReadFile =>
   combine(items.map((item, index) => readObject(item, document, [...path, String(index)])))
 
-function readObject(value: Tree, document: Document, path: readonly string[]): ReadFile {
+function readObject(value: JsonValue, document: Document, path: readonly string[]): ReadFile {
   if (value === null) return only()
   if (!isMap(value)) return only(notAnObject(value, placeOfPath(document, path)))
   const items = listItems(value)
@@ -96,9 +96,9 @@ function readObject(value: Tree, document: Document, path: readonly string[]): R
   return { manifests: [{ object: value, place: placeOf([]), placeOf }], findings: [] }
 }
 
-const hasTypeMeta = (value: Tree): boolean => isMap(value) && ('kind' in value || 'apiVersion' in value)
+const hasTypeMeta = (value: JsonValue): boolean => isMap(value) && ('kind' in value || 'apiVersion' in value)
 
-function readValue(value: Tree, document: Document, isJson: boolean): ReadFile {
+function readValue(value: JsonValue, document: Document, isJson: boolean): ReadFile {
   if (isJson && isList(value) && value.some(hasTypeMeta)) return readItems(value, document, [])
   if (!document.start.file.endsWith('.json') || value === null || hasTypeMeta(value))
     return readObject(value, document, [])

@@ -4,8 +4,8 @@ import type { ContainerState, ContainerStatus, Event, Pod } from '../../api/type
 import type { World } from '../../cluster/world.ts'
 import { listObjects } from '../../etcd/store.ts'
 import { readContainerLog } from '../../node/log.ts'
-import { grouped } from '../../std/grouped.ts'
-import { remembered } from '../../std/remembered.ts'
+import { groupBy } from '../../std/grouped.ts'
+import { memoize } from '../../std/remembered.ts'
 import { getSorted } from '../../std/sorted.ts'
 
 export interface Why {
@@ -36,8 +36,8 @@ export const statusesOf = ({ status }: Pod): readonly ContainerStatus[] => [
   ...(status?.containerStatuses ?? []),
 ]
 
-const warningsByObject = remembered((world: World) =>
-  grouped(
+const warningsByObject = memoize((world: World) =>
+  groupBy(
     (listObjects(world.server.store, 'events') as readonly Event[]).filter(({ type }) => type === 'Warning'),
     ({ involvedObject }) => involvedObject.uid ?? '',
   ),
@@ -94,7 +94,7 @@ function podProblems(pod: Pod): readonly string[] {
 /** Problems that differ only in the Pod they name are listed once. */
 function problemsOf(pods: readonly Pod[]): readonly string[] {
   const all = pods.flatMap((pod) => podProblems(pod).map((text) => ({ text, ...pod.metadata })))
-  const groups = grouped(all, ({ text, name, uid }) => text.replaceAll(name, '').replaceAll(uid, ''))
+  const groups = groupBy(all, ({ text, name, uid }) => text.replaceAll(name, '').replaceAll(uid, ''))
   return [...groups.values()].map(
     ([first, ...others]) =>
       `Pod ${first!.name}${others.length > 0 ? ` and ${others.length} more` : ''}: ${first!.text}`,

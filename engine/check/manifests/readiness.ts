@@ -16,9 +16,9 @@ import type {
 } from '../../api/types.generated.ts'
 import { viewOf } from '../../client/view.ts'
 import { atOf, type World } from '../../cluster/world.ts'
-import { isProblem } from '../../controllers/podautoscaler/measured.ts'
+import { isErrorMessage } from '../../controllers/podautoscaler/measured.ts'
 import { requestsOf } from '../../controllers/podautoscaler/replicas.ts'
-import { podsBy, selectorIn, targetOf } from '../../controllers/podautoscaler/target.ts'
+import { listPodsBySelector, selectorIn, targetOf } from '../../controllers/podautoscaler/target.ts'
 import { getObject, listObjects, objectsByIndex } from '../../etcd/store.ts'
 import { firstSorted } from '../../std/sorted.ts'
 import type { Applied } from './apply.ts'
@@ -133,14 +133,14 @@ function judgePolicy({ server, machines }: World): Verdict {
 function utilizationProblem(world: World, autoscaler: HorizontalPodAutoscaler): string | undefined {
   const view = viewOf(world.server.store, atOf(world))
   const target = targetOf(view, autoscaler)
-  const selector = isProblem(target) ? target : selectorIn(target.scale)
-  if (isProblem(selector)) return selector
-  const pods = podsBy(view, autoscaler.metadata.namespace!, selector)
+  const selector = isErrorMessage(target) ? target : selectorIn(target.scale)
+  if (isErrorMessage(selector)) return selector
+  const pods = listPodsBySelector(view, autoscaler.metadata.namespace!, selector)
   return (autoscaler.spec.metrics ?? [])
     .map(({ resource, containerResource }) => resource ?? containerResource)
     .filter((metric) => metric?.target.averageUtilization !== undefined)
     .map((metric) => requestsOf(pods, metric!.name, (metric as { readonly container?: string }).container))
-    .find(isProblem)
+    .find(isErrorMessage)
 }
 
 function judgeAutoscaler(world: World, autoscaler: HorizontalPodAutoscaler): Verdict {

@@ -1,7 +1,7 @@
 /** What to report about a manifest whose kind the cluster does not serve: a mistake, or a custom resource without its CRD. */
 import type { ServedKind } from '../../api/schema.ts'
 import { allServed, joinGroupVersion } from '../../api/schema-table.ts'
-import { treeAt } from '../../std/tree.ts'
+import { jsonAtPath } from '../../std/tree.ts'
 import type { Finding } from './finding.ts'
 import { findingAt, groupOf, kindOf, nameOf } from './identity.ts'
 import type { Manifest } from './manifest.ts'
@@ -77,6 +77,7 @@ export function unknownKindFinding(manifest: Manifest, defined: readonly ServedK
   const inGroup = defined.filter(({ group }) => group === groupOf(manifest))
   const isDefined = inGroup.some(({ kind }) => kind === kindOf(manifest) || isMisspelling(kind, kindOf(manifest)))
   if (isDefined) return notServed(manifest, inGroup, 'its CustomResourceDefinition')
-  const hasName = nameOf(manifest) !== undefined || treeAt(manifest.object, 'metadata', 'generateName') !== undefined
+  const hasName =
+    nameOf(manifest) !== undefined || jsonAtPath(manifest.object, 'metadata', 'generateName') !== undefined
   return hasName ? undefined : missingField(manifest, ['metadata', 'name'])
 }

@@ -3,7 +3,7 @@
  * faults and user changes often overlap.
  */
 import fc from 'fast-check'
-import { COHORTS } from '../../cluster/announce.ts'
+import { SHARED_INFORMERS } from '../../cluster/announce.ts'
 import type { Fact } from '../../cluster/fact.ts'
 import type { World } from '../../cluster/world.ts'
 import { sortedKeys } from '../../std/sorted.ts'
@@ -22,55 +22,55 @@ export interface Scene {
 
 export const sceneOf = (world: World, deployments: readonly string[]): Scene => ({
   controllers: sortedKeys(world.controllers),
-  cohorts: COHORTS,
+  cohorts: SHARED_INFORMERS,
   machines: sortedKeys(world.machines),
   deployments,
   terminal: 'main',
   inCloud: world.cloud !== undefined,
 })
 
-type Deeds = fc.Arbitrary<Fact>
+type Actions = fc.Arbitrary<Fact>
 
-const LONGEST_RESTART = 20_000
-const MOST_REQUESTS = 3
-const MOST_WRITES = 6
+const MAX_RESTART_DELAY = 20_000
+const MAX_LOST_REQUESTS = 3
+const MAX_WRITES = 6
 
 /** About half of the crashes happen between two writes, interrupting a plan. */
-const crashes = ({ controllers, machines }: Scene): Deeds =>
+const crashes = ({ controllers, machines }: Scene): Actions =>
   fc
     .record({
       type: fc.constant('component/crashed' as const),
       client: fc.constantFrom(...controllers, 'kube-scheduler', ...machines),
-      restartAfter: fc.nat(LONGEST_RESTART),
-      writes: fc.nat(2 * MOST_WRITES),
+      restartAfter: fc.nat(MAX_RESTART_DELAY),
+      writes: fc.nat(2 * MAX_WRITES),
     })
     .map(({ writes, ...crash }) => ({
       ...crash,
-      ...(writes > 0 && writes <= MOST_WRITES && { afterWrites: writes }),
+      ...(writes > 0 && writes <= MAX_WRITES && { afterWrites: writes }),
     }))
 
-const stalls = ({ controllers, cohorts }: Scene): Deeds =>
+const watchFaults = ({ controllers, cohorts }: Scene): Actions =>
   fc.record({
     type: fc.constantFrom('watch/stalled' as const, 'watch/resumed' as const, 'watch/dropped' as const),
     client: fc.constantFrom(...controllers, ...cohorts),
   })
 
-const losses = ({ controllers, machines }: Scene): Deeds =>
+const lostRequests = ({ controllers, machines }: Scene): Actions =>
   fc
     .record({
       client: fc.constantFrom(...controllers, 'kube-scheduler', ...machines),
-      count: fc.integer({ min: 1, max: MOST_REQUESTS }),
+      count: fc.integer({ min: 1, max: MAX_LOST_REQUESTS }),
       answer: fc.boolean(),
     })
     .map(({ client, count, answer }) => ({ type: 'requests/lost', client, count, ...(answer && { answer: true }) }))
 
-const power = ({ machines }: Scene): Deeds =>
+const powerFaults = ({ machines }: Scene): Actions =>
   fc.record({
     type: fc.constantFrom('machine/crashed' as const, 'machine/booted' as const),
     machine: fc.constantFrom(...machines),
   })
 
-const links = ({ machines }: Scene): Deeds =>
+const partitions = ({ machines }: Scene): Actions =>
   fc
     .tuple(
       fc.constantFrom('link/cut' as const, 'link/healed' as const),
@@ -78,26 +78,27 @@ const links = ({ machines }: Scene): Deeds =>
     )
     .map(([type, [one, other]]) => ({ type, between: [one!, other!] }))
 
-const SLOWEST_BALANCER = 180_000
+const MAX_LOAD_BALANCER_DELAY = 180_000
 
 /** Cloud provider faults. Instances are never deleted, because the cluster could not recover. */
-const troublesOfCloud = ({ machines }: Scene): Deeds =>
+const cloudFaults = ({ machines }: Scene): Actions =>
   fc
     .oneof(
       fc.record({ do: fc.constantFrom('stop' as const, 'start' as const), machine: fc.constantFrom(...machines) }),
       fc.record({ do: fc.constant('fail' as const), saying: fc.constant('the API is out of order') }),
-      fc.record({ do: fc.constant('slowDown' as const), to: fc.nat(SLOWEST_BALANCER) }),
+      fc.record({ do: fc.constant('slowDown' as const), to: fc.nat(MAX_LOAD_BALANCER_DELAY) }),
       fc.record({ do: fc.constantFrom('mend' as const, 'rent' as const) }),
     )
     .map((deed) => ({ type: 'cloud/touched', deed }))
 
 const IMAGES = ['nginx:1.25', 'nginx:1.26', 'nginx:1.27']
-const MOST_REPLICAS = 5
+const MAX_REPLICAS = 5
 
-const balanced = (service: string): string => `kubectl patch service ${service} -p '{"spec":{"type":"LoadBalancer"}}'`
+const makeLoadBalancer = (service: string): string =>
+  `kubectl patch service ${service} -p '{"spec":{"type":"LoadBalancer"}}'`
 
 /** kubectl commands. Long-running ones run in the background. */
-function lines({ deployments, machines, inCloud }: Scene): fc.Arbitrary<string> {
+function commandLines({ deployments, machines, inCloud }: Scene): fc.Arbitrary<string> {
   const deployment = fc.constantFrom(...deployments)
   const machine = fc.constantFrom(...machines)
   const onDeployment = (line: (name: string) => string) => deployment.map(line)
@@ -105,7 +106,7 @@ function lines({ deployments, machines, inCloud }: Scene): fc.Arbitrary<string> 
     {
       weight: 4,
       arbitrary: fc
-        .tuple(deployment, fc.nat(MOST_REPLICAS))
+        .tuple(deployment, fc.nat(MAX_REPLICAS))
         .map(([name, count]) => `kubectl scale deployment ${name} --replicas=${count}`),
     },
     {
@@ -126,7 +127,7 @@ function lines({ deployments, machines, inCloud }: Scene): fc.Arbitrary<string> 
     { weight: 1, arbitrary: onDeployment((name) => `kubectl delete deployment ${name} --wait=false`) },
     { weight: 2, arbitrary: onDeployment((name) => `kubectl apply -f ${name}.yaml`) },
     { weight: 1, arbitrary: onDeployment((name) => `kubectl delete service ${name}`) },
-    ...(inCloud ? [{ weight: 4, arbitrary: onDeployment(balanced) }] : []),
+    ...(inCloud ? [{ weight: 4, arbitrary: onDeployment(makeLoadBalancer) }] : []),
     { weight: 1, arbitrary: onDeployment((name) => `kubectl rollout undo deployment ${name}`) },
     { weight: 1, arbitrary: machine.map((name) => `kubectl cordon ${name}`) },
     { weight: 2, arbitrary: machine.map((name) => `kubectl uncordon ${name}`) },
@@ -134,22 +135,22 @@ function lines({ deployments, machines, inCloud }: Scene): fc.Arbitrary<string> 
   )
 }
 
-const typed = (scene: Scene): Deeds =>
-  lines(scene).map((line) => ({ type: 'line/entered', terminal: scene.terminal, line }))
+const userCommands = (scene: Scene): Actions =>
+  commandLines(scene).map((line) => ({ type: 'line/entered', terminal: scene.terminal, line }))
 
-export const deedsIn = (scene: Scene): Deeds =>
+export const actionsFor = (scene: Scene): Actions =>
   fc.oneof(
-    { weight: 6, arbitrary: typed(scene) },
+    { weight: 6, arbitrary: userCommands(scene) },
     { weight: 3, arbitrary: crashes(scene) },
-    { weight: 3, arbitrary: losses(scene) },
-    { weight: 3, arbitrary: stalls(scene) },
-    { weight: 3, arbitrary: power(scene) },
-    ...(scene.inCloud ? [{ weight: 3, arbitrary: troublesOfCloud(scene) }] : []),
-    ...(scene.machines.length > 1 ? [{ weight: 1, arbitrary: links(scene) }] : []),
+    { weight: 3, arbitrary: lostRequests(scene) },
+    { weight: 3, arbitrary: watchFaults(scene) },
+    { weight: 3, arbitrary: powerFaults(scene) },
+    ...(scene.inCloud ? [{ weight: 3, arbitrary: cloudFaults(scene) }] : []),
+    ...(scene.machines.length > 1 ? [{ weight: 1, arbitrary: partitions(scene) }] : []),
   )
 
 /** Starts the recovery phase: heals all faults, interrupts the terminal and uncordons the nodes. */
-export const calmIn = ({ machines, terminal }: Scene): readonly Fact[] => [
+export const healAllFaults = ({ machines, terminal }: Scene): readonly Fact[] => [
   { type: 'calm/restored' },
   { type: 'key/pressed', terminal, press: 'interrupt' },
   { type: 'line/entered', terminal, line: `kubectl uncordon ${machines.join(' ')}` },

@@ -1,21 +1,21 @@
 /** Liveness properties of DaemonSets. */
 import type { DaemonSet } from '../../api/types.generated.ts'
 import { storeOf, type World } from '../../cluster/world.ts'
-import { fitness, targetOf } from '../../controllers/daemon/daemon-pod.ts'
+import { nodeShouldRunDaemonPod, targetNodeName } from '../../controllers/daemon/daemon-pod.ts'
 import { listObjects, objectsByIndex } from '../../etcd/store.ts'
 import { isPodActive } from '../../kinds/core/pod/pod-state.ts'
 import { minutes } from '../../std/time.ts'
 import { eventually, type Property, type Violation } from './property.ts'
 
-function unlikeWanted(world: World, set: DaemonSet): readonly Violation[] {
+function findViolations(world: World, set: DaemonSet): readonly Violation[] {
   const pods = objectsByIndex(storeOf(world), 'pods', 'owner', set.metadata.uid)
-  const living = pods.filter(isPodActive)
+  const active = pods.filter(isPodActive)
   return listObjects(storeOf(world), 'nodes').flatMap((node) => {
     const { name } = node.metadata
-    const count = living.filter((pod) => targetOf(pod) === name).length
-    const wanted = fitness(set, node).start ? 1 : count
+    const count = active.filter((pod) => targetNodeName(pod) === name).length
+    const desired = nodeShouldRunDaemonPod(set, node).start ? 1 : count
     const object = `DaemonSet ${set.metadata.namespace}/${set.metadata.name}`
-    return count === wanted ? [] : [{ object, says: `it has ${count} Pods on ${name}, instead of one` }]
+    return count === desired ? [] : [{ object, says: `it has ${count} Pods on ${name}, instead of one` }]
   })
 }
 
@@ -26,6 +26,6 @@ export const daemonSetProperties: readonly Property[] = [
     broken: (world) =>
       listObjects(storeOf(world), 'daemonsets.apps')
         .filter(({ metadata }) => metadata.deletionTimestamp === undefined)
-        .flatMap((set) => unlikeWanted(world, set)),
+        .flatMap((set) => findViolations(world, set)),
   }),
 ]

@@ -7,7 +7,7 @@ import { always, eventually, type Property, sometimes } from './property.ts'
 
 const isPaused = ({ spec }: Deployment): boolean => spec.paused === true
 
-function unfinished({ metadata, spec, status }: Deployment): string | undefined {
+function incompleteRolloutReason({ metadata, spec, status }: Deployment): string | undefined {
   const wanted = spec.replicas ?? 1
   if ((status?.observedGeneration ?? 0) < (metadata.generation ?? 1))
     return 'its controller has not observed the latest generation'
@@ -45,7 +45,7 @@ export const deploymentProperties: readonly Property[] = [
       (listObjects(storeOf(world), 'deployments.apps') as Deployment[])
         .filter((deployment) => !isPaused(deployment) && deployment.metadata.deletionTimestamp === undefined)
         .flatMap((deployment) => {
-          const says = unfinished(deployment)
+          const says = incompleteRolloutReason(deployment)
           return says === undefined
             ? []
             : [{ object: `Deployment ${deployment.metadata.namespace}/${deployment.metadata.name}`, says }]

@@ -11,7 +11,7 @@ const readyAddresses = (slices: readonly EndpointSlice[]): readonly string[] =>
     (endpoints ?? []).filter(({ conditions }) => conditions?.ready === true).flatMap(({ addresses }) => addresses),
   )
 
-function addressesWanted(world: World, service: Service): readonly string[] {
+function expectedAddresses(world: World, service: Service): readonly string[] {
   const selector = Object.entries(service.spec.selector ?? {})
   const pods = listObjects(storeOf(world), 'pods', service.metadata.namespace)
   return pods
@@ -20,10 +20,10 @@ function addressesWanted(world: World, service: Service): readonly string[] {
     .flatMap(({ status }) => status?.podIP ?? [])
 }
 
-function unlikePods(world: World, service: Service): readonly Violation[] {
+function findViolations(world: World, service: Service): readonly Violation[] {
   const key = `${service.metadata.namespace}/${service.metadata.name}`
   const slices = objectsByIndex(storeOf(world), 'endpointslices.discovery.k8s.io', 'service', key)
-  const [has, wants] = [readyAddresses(slices), addressesWanted(world, service)].map((list) =>
+  const [has, wants] = [readyAddresses(slices), expectedAddresses(world, service)].map((list) =>
     [...new Set(list)].sort().join(', '),
   )
   return has === wants
@@ -52,7 +52,7 @@ export const endpointSliceProperties: readonly Property[] = [
     broken: (world) =>
       (listObjects(storeOf(world), 'services') as Service[])
         .filter(({ spec }) => Object.keys(spec.selector ?? {}).length > 0 && spec.type !== 'ExternalName')
-        .flatMap((service) => unlikePods(world, service)),
+        .flatMap((service) => findViolations(world, service)),
   }),
   eventually('no EndpointSlice outlives its Service', {
     because: 'stale endpoints misroute traffic',

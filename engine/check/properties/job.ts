@@ -24,8 +24,8 @@ export const jobProperties: readonly Property[] = [
       const [was, is] = [before as Job | undefined, after as Job | undefined]
       if (!is || !isFinishedJob(is) || (was && isFinishedJob(was))) return undefined
       const pods = objectsByIndex(storeOf(world), 'pods', 'owner', is.metadata.uid) as readonly Pod[]
-      const held = pods.filter(isTracked).map(({ metadata }) => metadata.name)
-      return held.length > 0 ? `${held.join(', ')} still waits to be counted` : undefined
+      const uncounted = pods.filter(isTracked).map(({ metadata }) => metadata.name)
+      return uncounted.length > 0 ? `${uncounted.join(', ')} still waits to be counted` : undefined
     },
   }),
 ]

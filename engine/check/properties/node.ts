@@ -4,8 +4,8 @@ import { machinesOf } from '../../cluster/network.ts'
 import { storeOf, type World } from '../../cluster/world.ts'
 import { listObjects, objectsByIndex } from '../../etcd/store.ts'
 import { uidOnMachine } from '../../kinds/core/pod/pod-state.ts'
-import { isOver } from '../../node/kubelet/pod-record.ts'
-import { containersIn, type KeptPod, recordsIn } from '../../node/kubelet/resting-pod.ts'
+import { isFinished } from '../../node/kubelet/pod-record.ts'
+import { containersIn, recordsIn, type StoredPod } from '../../node/kubelet/resting-pod.ts'
 import { connect } from '../../node/network/trace.ts'
 import type { Machine } from '../../node/slice.ts'
 import { getSorted, hasSorted, sortedValues } from '../../std/sorted.ts'
@@ -13,39 +13,40 @@ import { minutes } from '../../std/time.ts'
 import { always, eventually, type Property, sometimes, type Violation } from './property.ts'
 
 /** Reads compact Pod state without expanding it. */
-const runningNames = (kept: KeptPod): readonly string[] =>
-  containersIn(kept)
+const runningNames = (podState: StoredPod): readonly string[] =>
+  containersIn(podState)
     .filter(({ state }) => state === 'running')
     .map(({ name }) => name)
 
 /** The name of a container that has two running instances. */
 function runningTwice(world: World, pod: Pod): string | undefined {
   const machine = getSorted(world.machines, pod.spec.nodeName ?? '')
-  const kept = machine && getSorted(machine.pods, uidOnMachine(pod))
-  const names = kept ? runningNames(kept) : []
+  const podState = machine && getSorted(machine.pods, uidOnMachine(pod))
+  const names = podState ? runningNames(podState) : []
   return names.find((name, at) => names.indexOf(name) !== at)
 }
 
-function leftovers(world: World, machine: Machine): readonly Violation[] {
+function orphanedPods(world: World, machine: Machine): readonly Violation[] {
   const { name } = machine
-  const wanted = new Set(objectsByIndex(storeOf(world), 'pods', 'node', name).map(uidOnMachine))
+  const boundUids = new Set(objectsByIndex(storeOf(world), 'pods', 'node', name).map(uidOnMachine))
   return recordsIn(machine)
-    .filter((record) => !wanted.has(record.pod.metadata.uid) && runningNames(record).length > 0)
+    .filter((record) => !boundUids.has(record.pod.metadata.uid) && runningNames(record).length > 0)
     .map(({ pod }) => ({
       object: `Machine ${name}`,
       says: `it still runs ${pod.metadata.namespace}/${pod.metadata.name}`,
     }))
 }
 
-function unlikeBooks(machine: Machine): readonly Violation[] {
+function allocationMismatch(machine: Machine): readonly Violation[] {
   const { name, held } = machine
-  const living = recordsIn(machine).filter((record) => !isOver(record)).length
-  return held.pods === living
+  const active = recordsIn(machine).filter((record) => !isFinished(record)).length
+  return held.pods === active
     ? []
-    : [{ object: `Machine ${name}`, says: `it has ${living} Pods but has allocated ${held.pods} Pod slots` }]
+    : [{ object: `Machine ${name}`, says: `it has ${active} Pods but has allocated ${held.pods} Pod slots` }]
 }
 
-const selects = ({ spec }: Service): boolean => Object.keys(spec.selector ?? {}).length > 0 && spec.clusterIP !== 'None'
+const isRoutedBySelector = ({ spec }: Service): boolean =>
+  Object.keys(spec.selector ?? {}).length > 0 && spec.clusterIP !== 'None'
 
 const hasReadyPods = (world: World, { metadata }: Service): boolean =>
   objectsByIndex(
@@ -60,9 +61,9 @@ const hasReadyPods = (world: World, { metadata }: Service): boolean =>
     ).some(({ conditions }) => conditions?.ready),
   )
 
-function silent(world: World, service: Service): readonly Violation[] {
+function unreachableFromNodes(world: World, service: Service): readonly Violation[] {
   const port = service.spec.ports?.find(({ protocol }) => (protocol ?? 'TCP') === 'TCP')?.port
-  if (port === undefined || !selects(service) || !hasReadyPods(world, service)) return []
+  if (port === undefined || !isRoutedBySelector(service) || !hasReadyPods(world, service)) return []
   const object = `Service ${service.metadata.namespace}/${service.metadata.name}`
   const machines = machinesOf(world)
   return sortedValues(world.machines)
@@ -85,17 +86,18 @@ export const machineProperties: readonly Property[] = [
   eventually('no containers keep running for a deleted Pod', {
     because: 'orphaned containers would never be stopped',
     within: minutes(8),
-    broken: (world) => sortedValues(world.machines).flatMap((machine) => leftovers(world, machine)),
+    broken: (world) => sortedValues(world.machines).flatMap((machine) => orphanedPods(world, machine)),
   }),
   eventually('a kubelet allocates resources only for its active Pods', {
     because: 'leaked allocations block later Pods',
     within: minutes(8),
-    broken: (world) => sortedValues(world.machines).flatMap(unlikeBooks),
+    broken: (world) => sortedValues(world.machines).flatMap(allocationMismatch),
   }),
   eventually('a Service with ready Pods is reachable from every node', {
     because: 'EndpointSlices, kube-proxy rules and routes must converge',
     within: minutes(8),
-    broken: (world) => listObjects(storeOf(world), 'services').flatMap((service) => silent(world, service)),
+    broken: (world) =>
+      listObjects(storeOf(world), 'services').flatMap((service) => unreachableFromNodes(world, service)),
   }),
   sometimes('a container was lost with its machine', {
     because: 'the search must cover power loss',

@@ -32,14 +32,14 @@ test('a ReadWriteOnce volume attached to two nodes is detected', () => {
   const { run, world } = cluster({ nodes: 2 })
   for (const object of [VOLUME, attachment('node-1'), attachment('node-2')])
     run(`echo '${JSON.stringify(object)}' | kubectl create -f -`)
-  const troubles = (): readonly unknown[] =>
+  const violations = (): readonly unknown[] =>
     listObjects(world().server.store, 'volumeattachments.storage.k8s.io').flatMap(
       (object) => oneWriter.broken(object, world()) ?? [],
     )
   const attach = (node: string) =>
     run(`kubectl patch volumeattachment to-${node} --subresource=status --type=merge -p '{"status":{"attached":true}}'`)
   attach('node-1')
-  expect(troubles()).toEqual([])
+  expect(violations()).toEqual([])
   attach('node-2')
-  expect(troubles()).toContain('disk is attached to node-1 and to node-2')
+  expect(violations()).toContain('disk is attached to node-1 and to node-2')
 })

@@ -6,7 +6,7 @@ import { storeOf, type World } from '../../cluster/world.ts'
 import { getObject, listObjects, objectsByIndex, type Store } from '../../etcd/store.ts'
 import { isPodReady, isPodTerminal } from '../../kinds/core/pod/pod-state.ts'
 import { milliValueOfQuantity, parseQuantity } from '../../std/quantity.ts'
-import { remembered } from '../../std/remembered.ts'
+import { memoize } from '../../std/remembered.ts'
 import { minutes } from '../../std/time.ts'
 import { always, eachStep, eventually, type Property, sometimes } from './property.ts'
 
@@ -18,7 +18,7 @@ const milli = (text: string): number => {
 }
 
 /** The sum of the containers' CPU requests, in millicores. */
-const requestedCpu = remembered(({ containers }: Pod['spec']): number =>
+const requestedCpu = memoize(({ containers }: Pod['spec']): number =>
   containers.reduce((sum, { resources }) => sum + milli(resources?.requests?.['cpu'] ?? '0'), 0),
 )
 
@@ -33,28 +33,30 @@ function podsOn(world: World, node: string): readonly Pod[] {
   return pods
 }
 
-function roomFor({ spec }: Pod, world: World, resource: string): string | undefined {
+function allocatableOf({ spec }: Pod, world: World, resource: string): string | undefined {
   const node = spec.nodeName ? getObject(storeOf(world), 'nodes', spec.nodeName) : undefined
   return (node as Node | undefined)?.status?.allocatable?.[resource]
 }
 
 function overcommitted(pod: Pod, world: World): string | undefined {
-  const room = roomFor(pod, world, 'cpu')
-  if (room === undefined) return undefined
+  const allocatable = allocatableOf(pod, world, 'cpu')
+  if (allocatable === undefined) return undefined
   const name = pod.spec.nodeName!
   const sum = podsOn(world, name).reduce((total, { spec }) => total + requestedCpu(spec), 0)
-  return sum > milli(room) ? `node ${name} has ${sum}m of cpu requested and ${milli(room)}m allocatable` : undefined
+  return sum > milli(allocatable)
+    ? `node ${name} has ${sum}m of cpu requested and ${milli(allocatable)}m allocatable`
+    : undefined
 }
 
-function overcrowded(pod: Pod, world: World): string | undefined {
-  const most = roomFor(pod, world, 'pods')
-  if (most === undefined) return undefined
+function exceedsMaxPods(pod: Pod, world: World): string | undefined {
+  const maxPods = allocatableOf(pod, world, 'pods')
+  if (maxPods === undefined) return undefined
   const name = pod.spec.nodeName!
   const { length } = podsOn(world, name)
-  return length > Number(most) ? `node ${name} has ${length} Pods and allows ${most}` : undefined
+  return length > Number(maxPods) ? `node ${name} has ${length} Pods and allows ${maxPods}` : undefined
 }
 
-function twinOf({ metadata, spec, status }: Pod, world: World): Pod | undefined {
+function podWithSameIp({ metadata, spec, status }: Pod, world: World): Pod | undefined {
   if (!status?.podIP || spec.hostNetwork || !spec.nodeName) return undefined
   return podsOn(world, spec.nodeName).find(
     (other) => other.status?.podIP === status.podIP && other.metadata.uid !== metadata.uid && !other.spec.hostNetwork,
@@ -73,14 +75,14 @@ export const podProperties: readonly Property[] = [
   always('CPU requests on a node never exceed its allocatable CPU', {
     because: 'requests are guaranteed, so the scheduler must not overcommit them',
     of: 'pods',
-    goesBy: specOf,
+    predicates: specOf,
     broken: (pod, world) => overcommitted(pod as Pod, world),
   }),
   always('no node runs more Pods than it allows', {
     because: 'each Pod needs an IP address and one of the maxPods slots of the kubelet',
     of: 'pods',
-    goesBy: specOf,
-    broken: (pod, world) => overcrowded(pod as Pod, world),
+    predicates: specOf,
+    broken: (pod, world) => exceedsMaxPods(pod as Pod, world),
   }),
   eachStep('a Pod stays on the node it was bound to', {
     because: 'Pods are never moved, only replaced',
@@ -104,8 +106,8 @@ export const podProperties: readonly Property[] = [
     broken({ before, after }) {
       const old = restartsOf(asPod(before))
       for (const { name, restartCount } of restartsOf(asPod(after))) {
-        const known = old.find((status) => status.name === name)?.restartCount ?? 0
-        if (restartCount < known) return `container ${name} had ${known} restarts and now has ${restartCount}`
+        const previous = old.find((status) => status.name === name)?.restartCount ?? 0
+        if (restartCount < previous) return `container ${name} had ${previous} restarts and now has ${restartCount}`
       }
       return undefined
     },
@@ -139,11 +141,11 @@ export const podProperties: readonly Property[] = [
   always('no two Pods on the Pod network have the same IP address', {
     because: 'IPAM releases an address before it reuses it',
     of: 'pods',
-    goesBy: (pod) => asPod(pod)?.status?.podIP,
+    predicates: (pod) => asPod(pod)?.status?.podIP,
     broken: (object, world) => {
       const pod = object as Pod
-      const twin = isPodTerminal(pod) ? undefined : twinOf(pod, world)
-      return twin && `it has ${pod.status!.podIP}, and so has ${twin.metadata.name}`
+      const duplicate = isPodTerminal(pod) ? undefined : podWithSameIp(pod, world)
+      return duplicate && `it has ${pod.status!.podIP}, and so has ${duplicate.metadata.name}`
     },
   }),
   eventually('no Pod stays Terminating', {

@@ -8,7 +8,7 @@ import type { KubeObject, ResourceName } from '../../api/object.ts'
 import type { Fact } from '../../cluster/fact.ts'
 import type { World } from '../../cluster/world.ts'
 import type { LoggedChange } from '../../etcd/store.ts'
-import { alike } from '../../std/alike.ts'
+import { withUniformShape } from '../../std/alike.ts'
 import type { Millis } from '../../std/time.ts'
 
 export interface Violation {
@@ -18,21 +18,21 @@ export interface Violation {
   readonly says: string
 }
 
-interface Sentence {
+interface WithRationale {
   readonly because: string
 }
 
 /** An invariant. It is checked for each changed object of the resource. */
-export interface Always extends Sentence {
+export interface Always extends WithRationale {
   readonly always: string
   readonly of: ResourceName
   /** The part of the object that the invariant depends on. The check is skipped while it is reference-equal. */
-  readonly goesBy?: (object: KubeObject) => unknown
+  readonly predicates?: (object: KubeObject) => unknown
   readonly broken: (object: KubeObject, world: World) => string | undefined
 }
 
 /** A property of every write. */
-export interface EachStep extends Sentence {
+export interface EachStep extends WithRationale {
   readonly eachStep: string
   /** Only writes of this resource; all when absent. */
   readonly of?: ResourceName
@@ -40,14 +40,14 @@ export interface EachStep extends Sentence {
 }
 
 /** A liveness property: it holds again within a deadline after faults stop. */
-export interface Eventually extends Sentence {
+export interface Eventually extends WithRationale {
   readonly eventually: string
   readonly within: Millis
   readonly broken: (world: World) => readonly Violation[]
 }
 
 /** A coverage property: the search reached this situation at least once. */
-export interface Sometimes extends Sentence {
+export interface Sometimes extends WithRationale {
   readonly sometimes: string
   /** Only writes of this resource; all when absent. */
   readonly of?: ResourceName
@@ -73,7 +73,7 @@ export const sometimes = (sentence: string, rest: Omit<Sometimes, 'sometimes'>):
   ...rest,
 })
 
-export const sentenceOf = (property: Property): string =>
+export const descriptionOfProperty = (property: Property): string =>
   'always' in property
     ? property.always
     : 'eachStep' in property
@@ -83,7 +83,7 @@ export const sentenceOf = (property: Property): string =>
         : property.sometimes
 
 /** A violation with the property it breaks. */
-export interface Broken extends Violation {
+export interface PropertyViolation extends Violation {
   readonly sentence: string
   readonly because: string
   readonly at: Millis
@@ -92,33 +92,33 @@ export interface Broken extends Violation {
 export const nameOfObject = (kind: string, key: string): string => `${kind} ${key}`
 
 /** The properties to check after a write to one resource. */
-export interface Questions {
+export interface ResourceProperties {
   readonly always: readonly Always[]
   readonly eachStep: readonly EachStep[]
   readonly sometimes: readonly Sometimes[]
 }
 
 /** Properties indexed by resource, so that a change checks only the relevant ones. */
-export interface Watchlist {
-  readonly about: (resource: ResourceName) => Questions
+export interface PropertyIndex {
+  readonly about: (resource: ResourceName) => ResourceProperties
   readonly eventually: readonly Eventually[]
 }
 
-function questionsAbout(properties: readonly Property[], resource: ResourceName): Questions {
-  const concerned = properties.filter((property) => !('of' in property) || property.of === resource)
+function propertiesFor(properties: readonly Property[], resource: ResourceName): ResourceProperties {
+  const relevant = properties.filter((property) => !('of' in property) || property.of === resource)
   return {
-    always: alike(concerned.filter((property) => 'always' in property)),
-    eachStep: alike(concerned.filter((property) => 'eachStep' in property)),
-    sometimes: alike(concerned.filter((property) => 'sometimes' in property)),
+    always: withUniformShape(relevant.filter((property) => 'always' in property)),
+    eachStep: withUniformShape(relevant.filter((property) => 'eachStep' in property)),
+    sometimes: withUniformShape(relevant.filter((property) => 'sometimes' in property)),
   }
 }
 
-export function watchlist(properties: readonly Property[]): Watchlist {
-  const known = new Map<ResourceName, Questions>()
-  const about = (resource: ResourceName): Questions => {
-    const questions = known.get(resource) ?? questionsAbout(properties, resource)
-    known.set(resource, questions)
-    return questions
+export function indexProperties(properties: readonly Property[]): PropertyIndex {
+  const cache = new Map<ResourceName, ResourceProperties>()
+  const about = (resource: ResourceName): ResourceProperties => {
+    const forResource = cache.get(resource) ?? propertiesFor(properties, resource)
+    cache.set(resource, forResource)
+    return forResource
   }
   return { about, eventually: properties.filter((property) => 'eventually' in property) }
 }

@@ -9,7 +9,7 @@ import { always, eachStep, eventually, type Property, sometimes, type Violation 
 const podsOf = (world: World, replicaSet: ReplicaSet): readonly Pod[] =>
   objectsByIndex(storeOf(world), 'pods', 'owner', replicaSet.metadata.uid)
 
-function unlikeWanted(world: World, replicaSet: ReplicaSet): readonly Violation[] {
+function findViolations(world: World, replicaSet: ReplicaSet): readonly Violation[] {
   const wanted = replicaSet.spec.replicas ?? 1
   const count = podsOf(world, replicaSet).filter(isPodActive).length
   const object = `ReplicaSet ${replicaSet.metadata.namespace}/${replicaSet.metadata.name}`
@@ -17,7 +17,7 @@ function unlikeWanted(world: World, replicaSet: ReplicaSet): readonly Violation[
 }
 
 /** The highest replica count in the retained history, because a plan may date from before a scale-down. */
-function mostAsked(world: World, { metadata, spec, status }: ReplicaSet): number {
+function maxRecentReplicas(world: World, { metadata, spec, status }: ReplicaSet): number {
   const key = `${metadata.namespace}/${metadata.name}`
   const versions = (changesSince(storeOf(world), compactedTo(storeOf(world))) ?? [])
     .filter((change) => change.resource === 'replicasets.apps' && change.key === key)
@@ -36,7 +36,7 @@ export const replicaSetProperties: readonly Property[] = [
       const replicaSet = getObject(storeOf(world), 'replicasets.apps', `${after.metadata.namespace}/${owner.name}`)
       if (!replicaSet || replicaSet.metadata.uid !== owner.uid) return undefined
       const count = podsOf(world, replicaSet).filter(isPodActive).length
-      return count > (replicaSet.spec.replicas ?? 1) && count > mostAsked(world, replicaSet)
+      return count > (replicaSet.spec.replicas ?? 1) && count > maxRecentReplicas(world, replicaSet)
         ? `${replicaSet.metadata.name} wants ${replicaSet.spec.replicas} Pods and now has ${count}`
         : undefined
     },
@@ -66,7 +66,7 @@ export const replicaSetProperties: readonly Property[] = [
     broken: (world) =>
       (listObjects(storeOf(world), 'replicasets.apps') as ReplicaSet[])
         .filter(({ metadata }) => metadata.deletionTimestamp === undefined)
-        .flatMap((replicaSet) => unlikeWanted(world, replicaSet)),
+        .flatMap((replicaSet) => findViolations(world, replicaSet)),
   }),
   sometimes('a lost Pod was replaced', {
     because: 'the search must cover Pod replacement',

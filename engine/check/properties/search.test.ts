@@ -10,27 +10,27 @@ import { newCluster, nodes } from '../../cluster/presets/cluster.ts'
 import { act, run, settle } from '../../cluster/run.ts'
 import type { World } from '../../cluster/world.ts'
 import { minutes, seconds } from '../../std/time.ts'
-import { calmIn, deedsIn, sceneOf } from './arbitraries.ts'
+import { actionsFor, healAllFaults, sceneOf } from './arbitraries.ts'
 import { PROPERTIES } from './cluster.ts'
-import { sentenceOf, watchlist } from './property.ts'
-import { play, search, tell } from './search.ts'
+import { descriptionOfProperty, indexProperties } from './property.ts'
+import { formatCounterexample, runPlan, search } from './search.ts'
 import '../../parts/index.ts'
 
 const broken = vi.hoisted(() => ({ forgets: false }))
 
 /** Hides unscheduled Pods from the controller, so that it creates duplicates. */
 vi.mock('../../controllers/replicaset/controller.ts', async (original) => {
-  const whole = await original<typeof import('../../controllers/replicaset/controller.ts')>()
-  const real = whole.replicaSetController
-  const isKnown = (object: KubeObject) => object.kind !== 'Pod' || (object as Pod).spec.nodeName !== undefined
-  const forgetful = ({ parts: _, ...view }: View): View => ({
+  const actual = await original<typeof import('../../controllers/replicaset/controller.ts')>()
+  const real = actual.replicaSetController
+  const isVisible = (object: KubeObject) => object.kind !== 'Pod' || (object as Pod).spec.nodeName !== undefined
+  const faultyView = ({ parts: _, ...view }: View): View => ({
     ...view,
-    list: (resource, namespace) => view.list(resource, namespace).filter(isKnown) as never,
-    by: (resource, index, value) => view.by(resource, index, value).filter(isKnown) as never,
+    list: (resource, namespace) => view.list(resource, namespace).filter(isVisible) as never,
+    by: (resource, index, value) => view.by(resource, index, value).filter(isVisible) as never,
   })
   const reconcile: Controller['reconcile'] = (view, key, memory) =>
-    real.reconcile(broken.forgets ? forgetful(view) : view, key, memory)
-  return { ...whole, replicaSetController: { ...real, reconcile } }
+    real.reconcile(broken.forgets ? faultyView(view) : view, key, memory)
+  return { ...actual, replicaSetController: { ...real, reconcile } }
 })
 
 const MANIFEST = `apiVersion: apps/v1
@@ -60,7 +60,7 @@ function begin(): World {
 
 const NO_DUPLICATES = 'a ReplicaSet never has more Pods than its highest desired replica count'
 
-const properties = PROPERTIES.filter((property) => sentenceOf(property).startsWith(NO_DUPLICATES))
+const properties = PROPERTIES.filter((property) => descriptionOfProperty(property).startsWith(NO_DUPLICATES))
 
 const RUNS = 60
 
@@ -69,8 +69,8 @@ function searchFrom(world: World) {
   return search({
     begin: (seed) => ({ ...world, seed }),
     properties,
-    deeds: deedsIn(scene),
-    calm: calmIn(scene),
+    deeds: actionsFor(scene),
+    calm: healAllFaults(scene),
     runs: RUNS,
     seed: 7,
   })
@@ -83,20 +83,20 @@ test('a controller that ignores its own writes is caught, and the counterexample
   expect(found?.broken[0]?.sentence ?? 'nothing').toContain(NO_DUPLICATES)
   expect(found!.plan.length).toBeLessThanOrEqual(3)
   expect(found!.shrinks).toBeGreaterThan(0)
-  expect(tell(found!)).toMatch(/^seed \d+, then:\n[\s\S]*broken: a ReplicaSet never[\s\S]*because: /)
-  const again = play(
-    watchlist(properties),
+  expect(formatCounterexample(found!)).toMatch(/^seed \d+, then:\n[\s\S]*broken: a ReplicaSet never[\s\S]*because: /)
+  const replayed = runPlan(
+    indexProperties(properties),
     { ...world, seed: found!.seed },
     found!.plan,
-    calmIn(sceneOf(world, ['web'])),
+    healAllFaults(sceneOf(world, ['web'])),
   )
-  expect(again.broken).toEqual(found!.broken)
+  expect(replayed.broken).toEqual(found!.broken)
 })
 
 test('the correct controller passes', () => {
   broken.forgets = false
   const report = searchFrom(begin())
-  expect(report.found && tell(report.found)).toBeUndefined()
+  expect(report.found && formatCounterexample(report.found)).toBeUndefined()
   expect(report.runs).toBe(RUNS)
   expect(report.facts).toBeGreaterThan(1000)
 })

@@ -8,17 +8,17 @@ import fc from 'fast-check'
 import type { Fact } from '../../cluster/fact.ts'
 import type { World } from '../../cluster/world.ts'
 import { type Millis, minutes } from '../../std/time.ts'
-import type { Broken, Property, Watchlist } from './property.ts'
-import { watchlist } from './property.ts'
-import { actWatched, beginWatch, notYet, runWatched, type Watched } from './watch.ts'
+import type { Property, PropertyIndex, PropertyViolation } from './property.ts'
+import { indexProperties } from './property.ts'
+import { actMonitored, type MonitoredRun, pendingLiveness, runMonitored, startMonitoring } from './watch.ts'
 
 /** An action and its delay after the previous one. */
-export interface PlannedDeed {
+export interface PlannedAction {
   readonly after: Millis
   readonly fact: Fact
 }
 
-export type Plan = readonly PlannedDeed[]
+export type Plan = readonly PlannedAction[]
 
 export interface SearchTask {
   /** Builds the initial world for a seed. */
@@ -41,10 +41,10 @@ export interface SearchTask {
   readonly pause?: Millis
 }
 
-export interface Found {
+export interface Counterexample {
   readonly seed: number
   readonly plan: Plan
-  readonly broken: readonly Broken[]
+  readonly broken: readonly PropertyViolation[]
   /** The number of shrink steps. */
   readonly shrinks: number
 }
@@ -52,54 +52,64 @@ export interface Found {
 export interface SearchReport {
   readonly runs: number
   readonly facts: number
-  readonly found: Found | undefined
+  readonly found: Counterexample | undefined
   /** How many runs saw each `sometimes`. */
   readonly seen: Readonly<Record<string, number>>
 }
 
-const CALM: readonly Fact[] = [{ type: 'calm/restored' }]
+const HEAL_ALL: readonly Fact[] = [{ type: 'calm/restored' }]
 
 /** The recovery deadline: the longest `within`. */
-const calmFor = (list: Watchlist): Millis => Math.max(minutes(1), ...list.eventually.map(({ within }) => within))
+const recoveryDeadlineOf = (index: PropertyIndex): Millis =>
+  Math.max(minutes(1), ...index.eventually.map(({ within }) => within))
 
 /** One run: the actions, then recovery and the liveness properties. */
-export function play(list: Watchlist, world: World, plan: Plan, calm: readonly Fact[] = CALM): Watched {
-  let watched = beginWatch(world)
+export function runPlan(
+  index: PropertyIndex,
+  world: World,
+  plan: Plan,
+  calm: readonly Fact[] = HEAL_ALL,
+): MonitoredRun {
+  let monitored = startMonitoring(world)
   for (const { after, fact } of plan) {
-    watched = runWatched(list, watched, watched.world.now + after)
-    if (watched.broken.length > 0) return watched
-    watched = actWatched(list, watched, fact)
+    monitored = runMonitored(index, monitored, monitored.world.now + after)
+    if (monitored.broken.length > 0) return monitored
+    monitored = actMonitored(index, monitored, fact)
   }
   return recover(
-    list,
-    calm.reduce((reached, fact) => actWatched(list, reached, fact), watched),
+    index,
+    calm.reduce((reached, fact) => actMonitored(index, reached, fact), monitored),
   )
 }
 
-const CARRIED_OUT = {
+const NO_EXCEPTIONS = {
   object: 'the engine',
   sentence: 'the engine handles every action without throwing',
   because: 'an exception is a bug in the engine, and this plan reproduces it',
 }
 
 /** An exception is reported as a violation. */
-function playSafely(list: Watchlist, world: World, plan: Plan, calm?: readonly Fact[]): Watched {
+function runPlanCatching(index: PropertyIndex, world: World, plan: Plan, calm?: readonly Fact[]): MonitoredRun {
   try {
-    return play(list, world, plan, calm)
+    return runPlan(index, world, plan, calm)
   } catch (thrown) {
     const says = thrown instanceof Error ? thrown.message : String(thrown)
-    return { ...beginWatch(world), broken: [{ ...CARRIED_OUT, says, at: world.now }] }
+    return { ...startMonitoring(world), broken: [{ ...NO_EXCEPTIONS, says, at: world.now }] }
   }
 }
 
 /** Polls, because the cluster may recover long before the deadline. */
-function recover(list: Watchlist, watched: Watched): Watched {
-  const end = watched.world.now + calmFor(list)
-  let state = watched
-  for (let left = notYet(list, state.world); state.broken.length === 0; left = notYet(list, state.world)) {
-    if (left.length === 0) return state
-    if (state.world.now >= end) return { ...state, broken: left }
-    state = runWatched(list, state, Math.min(end, state.world.now + 1000))
+function recover(index: PropertyIndex, monitored: MonitoredRun): MonitoredRun {
+  const end = monitored.world.now + recoveryDeadlineOf(index)
+  let state = monitored
+  for (
+    let pending = pendingLiveness(index, state.world);
+    state.broken.length === 0;
+    pending = pendingLiveness(index, state.world)
+  ) {
+    if (pending.length === 0) return state
+    if (state.world.now >= end) return { ...state, broken: pending }
+    state = runMonitored(index, state, Math.min(end, state.world.now + 1000))
   }
   return state
 }
@@ -112,20 +122,20 @@ const pauses = (pause: Millis): fc.Arbitrary<Millis> =>
 
 const LONG_PAUSE = 20
 
-const MOST_SHRINKS = 60
+const MAX_SHRINKS = 60
 
 const planOf = ({ deeds, mostDeeds = 8, pause = 5000 }: SearchTask): fc.Arbitrary<Plan> =>
   fc.array(fc.record({ after: pauses(pause), fact: deeds }), { minLength: 1, maxLength: mostDeeds })
 
 export function search(task: SearchTask): SearchReport {
-  const list = watchlist(task.properties)
+  const index = indexProperties(task.properties)
   const seen: Record<string, number> = {}
   let [runs, facts] = [0, 0]
-  let shrinksLeft = task.mostShrinks ?? MOST_SHRINKS
+  let shrinksLeft = task.mostShrinks ?? MAX_SHRINKS
   let failed = false
   const holds = (seed: number, plan: Plan) => {
     if (failed && shrinksLeft-- <= 0) return true
-    const last = playSafely(list, task.begin(seed), plan, task.calm)
+    const last = runPlanCatching(index, task.begin(seed), plan, task.calm)
     failed ||= last.broken.length > 0
     runs++
     facts += last.facts
@@ -140,17 +150,17 @@ export function search(task: SearchTask): SearchReport {
   if (!details.failed) return { runs, facts, found: undefined, seen }
   if (!details.counterexample) throw details.errorInstance
   const [seed, plan] = details.counterexample
-  const { broken } = playSafely(list, task.begin(seed), plan, task.calm)
+  const { broken } = runPlanCatching(index, task.begin(seed), plan, task.calm)
   return { runs, facts, seen, found: { seed, plan, broken, shrinks: details.numShrinks } }
 }
 
-export function tell({ seed, plan, broken }: Found): string {
+export function formatCounterexample({ seed, plan, broken }: Counterexample): string {
   const deeds = plan.map(({ after, fact }) => `  +${after}ms  ${JSON.stringify(fact)}`)
-  const why = broken
+  const violations = broken
     .slice(0, 3)
     .map(
       ({ object, says, sentence, because, at }) =>
         `  ${object}: ${says} (at ${(at / 1000).toFixed(3)}s)\n  broken: ${sentence}\n  because: ${because}`,
     )
-  return [`seed ${seed}, then:`, ...deeds, 'and then:', ...why].join('\n')
+  return [`seed ${seed}, then:`, ...deeds, 'and then:', ...violations].join('\n')
 }

@@ -6,7 +6,7 @@ import { sortedValues } from '../../std/sorted.ts'
 import { minutes } from '../../std/time.ts'
 import { eventually, type Property } from './property.ts'
 
-const wantBalancers = (world: World): readonly Service[] =>
+const loadBalancerServices = (world: World): readonly Service[] =>
   (listObjects(storeOf(world), 'services') as readonly unknown[] as readonly Service[]).filter(
     ({ spec }) => spec?.type === 'LoadBalancer' && spec.loadBalancerClass === undefined,
   )
@@ -16,7 +16,7 @@ export const serviceProperties: readonly Property[] = [
     because: 'external clients cannot connect without one',
     within: minutes(10),
     broken: (world) =>
-      (world.cloud ? wantBalancers(world) : [])
+      (world.cloud ? loadBalancerServices(world) : [])
         .filter(({ status }) => (status?.loadBalancer?.ingress ?? []).length === 0)
         .map(({ metadata }) => ({
           object: `Service ${metadata.namespace}/${metadata.name}`,

@@ -1,18 +1,21 @@
 /** Liveness properties of StatefulSets. */
 import type { Pod, StatefulSet } from '../../api/types.generated.ts'
 import { storeOf, type World } from '../../cluster/world.ts'
-import { isInRange, ordinalOf } from '../../controllers/statefulset/identity.ts'
+import { isOrdinalInRange, ordinalOf } from '../../controllers/statefulset/identity.ts'
 import { isAvailablePod } from '../../controllers/statefulset/situation.ts'
 import { listObjects, objectsByIndex } from '../../etcd/store.ts'
 import { minutes } from '../../std/time.ts'
 import { eventually, type Property, type Violation } from './property.ts'
 
 /** An unready Pod blocks the creation of later ones, so the check applies only when all Pods are available. */
-function unlikeWanted(world: World, set: StatefulSet): readonly Violation[] {
+function findViolations(world: World, set: StatefulSet): readonly Violation[] {
   const pods = objectsByIndex(storeOf(world), 'pods', 'owner', set.metadata.uid)
   const wanted = set.spec.replicas ?? 1
-  const isWanted = (pod: Pod): boolean => isInRange(set, ordinalOf(set, pod) ?? -1)
-  if ((pods.length === wanted && pods.every(isWanted)) || !pods.every((pod) => isAvailablePod(set, pod, world.now)))
+  const hasDesiredOrdinal = (pod: Pod): boolean => isOrdinalInRange(set, ordinalOf(set, pod) ?? -1)
+  if (
+    (pods.length === wanted && pods.every(hasDesiredOrdinal)) ||
+    !pods.every((pod) => isAvailablePod(set, pod, world.now))
+  )
     return []
   const names = pods.map(({ metadata }) => metadata.name).join(', ') || 'none'
   const object = `StatefulSet ${set.metadata.namespace}/${set.metadata.name}`
@@ -26,6 +29,6 @@ export const statefulSetProperties: readonly Property[] = [
     broken: (world) =>
       listObjects(storeOf(world), 'statefulsets.apps')
         .filter(({ metadata }) => metadata.deletionTimestamp === undefined)
-        .flatMap((set) => unlikeWanted(world, set)),
+        .flatMap((set) => findViolations(world, set)),
   }),
 ]

@@ -2,68 +2,79 @@
 
 import type { KubeObject } from '../../api/object.ts'
 import type { Fact } from '../../cluster/fact.ts'
-import { act, stepTold } from '../../cluster/run.ts'
+import { act, stepWithFact } from '../../cluster/run.ts'
 import { storeOf, type World } from '../../cluster/world.ts'
-import { type LoggedChange, newsSince } from '../../etcd/store.ts'
+import { type LoggedChange, objectChangesSince } from '../../etcd/store.ts'
 import { nextDue } from '../../std/agenda.ts'
 import type { Millis } from '../../std/time.ts'
 import {
   type Always,
-  type Broken,
+  descriptionOfProperty,
   nameOfObject,
   type Property,
-  type Questions,
-  sentenceOf,
+  type PropertyIndex,
+  type PropertyViolation,
+  type ResourceProperties,
   type Violation,
-  type Watchlist,
 } from './property.ts'
 
-export interface Watched {
+export interface MonitoredRun {
   readonly world: World
-  readonly broken: readonly Broken[]
+  readonly broken: readonly PropertyViolation[]
   /** The `sometimes` properties that have been reached. */
   readonly seen: ReadonlySet<string>
   readonly facts: number
 }
 
-export const beginWatch = (world: World): Watched => ({ world, broken: [], seen: new Set(), facts: 0 })
+export const startMonitoring = (world: World): MonitoredRun => ({ world, broken: [], seen: new Set(), facts: 0 })
 
-const brokenBy = (property: Property, violation: Violation, at: Millis): Broken => ({
+const violationOf = (property: Property, violation: Violation, at: Millis): PropertyViolation => ({
   ...violation,
-  sentence: sentenceOf(property),
+  sentence: descriptionOfProperty(property),
   because: property.because,
   at,
 })
 
-const brokenIn = ({ key, before, after }: LoggedChange, property: Property, says: string, { now }: World): Broken =>
-  brokenBy(property, { object: nameOfObject((after ?? before)!.kind, key), says }, now)
+const violationInChange = (
+  { key, before, after }: LoggedChange,
+  property: Property,
+  message: string,
+  { now }: World,
+): PropertyViolation =>
+  violationOf(property, { object: nameOfObject((after ?? before)!.kind, key), says: message }, now)
 
-const isTouched = ({ goesBy }: Always, before: KubeObject | undefined, after: KubeObject): boolean =>
-  !goesBy || !before || goesBy(before) !== goesBy(after)
+const isTouched = ({ predicates }: Always, before: KubeObject | undefined, after: KubeObject): boolean =>
+  !predicates || !before || predicates(before) !== predicates(after)
 
-function lookAtChange(questions: Questions, change: LoggedChange, world: World, fact: Fact, found: Broken[]): void {
+function checkChange(
+  properties: ResourceProperties,
+  change: LoggedChange,
+  world: World,
+  fact: Fact,
+  found: PropertyViolation[],
+): void {
   const { before, after } = change
   if (after)
-    for (const property of questions.always) {
-      const says = isTouched(property, before, after) ? property.broken(after, world) : undefined
-      if (says !== undefined) found.push(brokenIn(change, property, says, world))
+    for (const property of properties.always) {
+      const message = isTouched(property, before, after) ? property.broken(after, world) : undefined
+      if (message !== undefined) found.push(violationInChange(change, property, message, world))
     }
-  for (const property of questions.eachStep) {
-    const says = property.broken(change, world, fact)
-    if (says !== undefined) found.push(brokenIn(change, property, says, world))
+  for (const property of properties.eachStep) {
+    const message = property.broken(change, world, fact)
+    if (message !== undefined) found.push(violationInChange(change, property, message, world))
   }
 }
 
-function look(list: Watchlist, watched: Watched, world: World, fact: Fact): Watched {
-  const facts = watched.facts + 1
-  let { seen, broken } = watched
-  const { revision: from, collections } = storeOf(watched.world)
+function checkStep(index: PropertyIndex, monitored: MonitoredRun, world: World, fact: Fact): MonitoredRun {
+  const facts = monitored.facts + 1
+  let { seen, broken } = monitored
+  const { revision: from, collections } = storeOf(monitored.world)
   if (storeOf(world).collections === collections) return { world, broken, seen, facts }
-  const found: Broken[] = []
-  for (const change of newsSince(storeOf(world), from) ?? []) {
-    const questions = list.about(change.resource)
-    lookAtChange(questions, change, world, fact, found)
-    for (const property of questions.sometimes)
+  const found: PropertyViolation[] = []
+  for (const change of objectChangesSince(storeOf(world), from) ?? []) {
+    const properties = index.about(change.resource)
+    checkChange(properties, change, world, fact, found)
+    for (const property of properties.sometimes)
       if (!seen.has(property.sometimes) && property.seen(change, world)) seen = new Set([...seen, property.sometimes])
   }
   if (found.length > 0) broken = [...broken, ...found]
@@ -71,29 +82,29 @@ function look(list: Watchlist, watched: Watched, world: World, fact: Fact): Watc
 }
 
 /** Runs until the given time, checking after each fact. Stops at the first violation. */
-export function runWatched(
-  list: Watchlist,
-  watched: Watched,
+export function runMonitored(
+  index: PropertyIndex,
+  monitored: MonitoredRun,
   until: Millis,
   facts = Number.POSITIVE_INFINITY,
-): Watched {
-  let state = watched
+): MonitoredRun {
+  let state = monitored
   for (let left = facts; left > 0; left--) {
     const due = nextDue(state.world.agenda)
     if (due === undefined || due > until)
       return { ...state, world: { ...state.world, now: Math.max(state.world.now, until) } }
-    const told = stepTold(state.world)!
-    state = look(list, state, told[0], told[1])
+    const stepped = stepWithFact(state.world)!
+    state = checkStep(index, state, stepped[0], stepped[1])
     if (state.broken.length > 0) return state
   }
   return state
 }
 
-export const actWatched = (list: Watchlist, watched: Watched, fact: Fact): Watched =>
-  look(list, watched, act(watched.world, fact), fact)
+export const actMonitored = (index: PropertyIndex, monitored: MonitoredRun, fact: Fact): MonitoredRun =>
+  checkStep(index, monitored, act(monitored.world, fact), fact)
 
 /** The liveness properties that do not hold yet. */
-export const notYet = (list: Watchlist, world: World): readonly Broken[] =>
-  list.eventually.flatMap((property) =>
-    property.broken(world).map((violation) => brokenBy(property, violation, world.now)),
+export const pendingLiveness = (index: PropertyIndex, world: World): readonly PropertyViolation[] =>
+  index.eventually.flatMap((property) =>
+    property.broken(world).map((violation) => violationOf(property, violation, world.now)),
   )

@@ -4,7 +4,7 @@ import type { Event, Node, PersistentVolume, PersistentVolumeClaim, Pod } from '
 import { storeOf, type World } from '../../cluster/world.ts'
 import { getObject, listObjects } from '../../etcd/store.ts'
 import { ZONE } from '../../kinds/core/node/places.ts'
-import { selectsNode, wantsNode } from '../../scheduler/node-selecting.ts'
+import { matchesRequiredNodeAffinity, selectsNode } from '../../scheduler/node-selecting.ts'
 import { tolerates } from '../../scheduler/tolerating.ts'
 import type { Workload } from './workload.ts'
 
@@ -26,7 +26,8 @@ export const eligibleNodes = (world: World, workload: Workload): readonly Node[]
   nodesOf(world).filter((node) =>
     workload.podSpec.nodeName
       ? node.metadata.name === workload.podSpec.nodeName
-      : wantsNode({ spec: workload.podSpec } as never, factsOf(node)) && toleratesNode(workload, node),
+      : matchesRequiredNodeAffinity({ spec: workload.podSpec } as never, factsOf(node)) &&
+        toleratesNode(workload, node),
   )
 
 /** A PersistentVolumeClaim that a Pod mounts. */

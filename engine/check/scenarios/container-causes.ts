@@ -1,7 +1,7 @@
 /** Root causes in a container's probes and lifecycle hooks. */
 import type { Container, Probe } from '../../api/types.generated.ts'
 import type { World } from '../../cluster/world.ts'
-import { isBadReference, parseImage } from '../../images/registry/image-reference.ts'
+import { isInvalidReference, parseImage } from '../../images/registry/image-reference.ts'
 import { ruleFor } from '../../images/registry/image-rules.ts'
 import type { ImageRule } from '../../images/registry/image-settings.ts'
 import { seconds } from '../../std/time.ts'
@@ -19,7 +19,7 @@ interface Located {
 
 function ruleOf({ deployed }: Baseline, { image = '', name }: Container): ImageRule | undefined {
   const reference = parseImage(image)
-  return isBadReference(reference) ? undefined : ruleFor(deployed.images, reference, name)
+  return isInvalidReference(reference) ? undefined : ruleFor(deployed.images, reference, name)
 }
 
 /** The addresses that the workload's images need. Their loss makes its Pods unready through no fault of their own. */

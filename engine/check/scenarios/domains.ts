@@ -1,5 +1,5 @@
 /** Chooses the nodes and zones that a scenario drains or fails. */
-import { grouped } from '../../std/grouped.ts'
+import { groupBy } from '../../std/grouped.ts'
 import { nodesOf, zoneOf } from './cluster-state.ts'
 import type { Domain } from './placement-causes.ts'
 import type { Baseline } from './trial.ts'
@@ -32,7 +32,7 @@ export const nodeDomains = (baseline: Baseline): readonly Domain[] =>
 
 /** All zones of the cluster. Nodes without a zone label belong to none. */
 export const allZones = ({ world }: Baseline): readonly Domain[] =>
-  [...grouped(nodesOf(world), (node) => zoneOf(node) ?? '')]
+  [...groupBy(nodesOf(world), (node) => zoneOf(node) ?? '')]
     .filter(([name]) => name !== '')
     .map(([name, nodes]) => ({ type: 'zone', name, nodes: nodes.map(({ metadata }) => metadata.name) }))
 

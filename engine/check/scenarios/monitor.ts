@@ -6,7 +6,7 @@
  */
 import { isDeleting } from '../../api/object.ts'
 import type { Pod } from '../../api/types.generated.ts'
-import { PROXIES_REST } from '../../cluster/latency.ts'
+import { PROXY_MIN_SYNC_PERIOD } from '../../cluster/latency.ts'
 import { run } from '../../cluster/run.ts'
 import { storeOf, type World } from '../../cluster/world.ts'
 import { collectionOf, type Store } from '../../etcd/store.ts'
@@ -176,7 +176,7 @@ const isAffected = (world: World, { entries, pods }: Track): boolean =>
 function updateProxy({ world, proxyQueue }: Monitor): void {
   const store = storeOf(world)
   if (slicesIn(store) !== slicesIn(proxyQueue.at(-1)!.store))
-    proxyQueue.push({ due: world.now + PROXIES_REST - TICK, store })
+    proxyQueue.push({ due: world.now + PROXY_MIN_SYNC_PERIOD - TICK, store })
   while (proxyQueue[1] && proxyQueue[1].due <= world.now) proxyQueue.shift()
 }
 

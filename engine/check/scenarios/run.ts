@@ -1,5 +1,5 @@
 /** Runs the built-in scenarios against a deployed application, and reports each root cause once. */
-import { grouped } from '../../std/grouped.ts'
+import { groupBy } from '../../std/grouped.ts'
 import type { Deployed } from '../cluster/deploy.ts'
 import type { Assumption } from '../manifests/assumption.ts'
 import type { Finding } from '../manifests/finding.ts'
@@ -55,7 +55,7 @@ function resultOf(
   excluded: readonly Excluded[],
 ): ScenarioResult {
   if ('skipped' in run) return { scenario, skipped: run.skipped, workloads: [] }
-  const byWorkload = grouped(run, ({ workload }) => workload.title)
+  const byWorkload = groupBy(run, ({ workload }) => workload.title)
   const reasons = new Map(excluded.map(({ workload, reason }) => [workload.title, reason]))
   const outcomes = workloads.map((one) => outcomeOf(one, byWorkload.get(one.title) ?? [], reasons.get(one.title)))
   return { scenario, workloads: outcomes }
@@ -109,11 +109,11 @@ export function runScenarios(
     ...excluded.flatMap(({ workload, cause }) => (cause ? { scenario: names[0]!, workload, cause, timeline: [] } : [])),
     ...runs.flatMap(({ scenario, run }) => sightingsIn(scenario, run)),
   ]
-  const byWorkload = grouped(sightings, ({ workload }) => workload.title)
+  const byWorkload = groupBy(sightings, ({ workload }) => workload.title)
   return {
     results: runs.map(({ scenario, run }) => resultOf(scenario, run, workloads, excluded)),
     findings: workloads.flatMap(({ title }) =>
-      [...grouped(byWorkload.get(title) ?? [], ({ cause }) => cause.id).values()].map(findingOf),
+      [...groupBy(byWorkload.get(title) ?? [], ({ cause }) => cause.id).values()].map(findingOf),
     ),
     confirmedLints: sightings.flatMap(({ workload, cause }) => lintsConfirmedBy(workload, cause)),
     assumptions: names.includes('re-apply') ? autoscalerAssumptions(baseline) : [],

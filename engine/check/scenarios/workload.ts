@@ -5,7 +5,7 @@ import type { HorizontalPodAutoscaler, Pod, PodSpec } from '../../api/types.gene
 import { storeOf, type World } from '../../cluster/world.ts'
 import { getObject, listObjects } from '../../etcd/store.ts'
 import { isPodReady, isPodTerminal } from '../../kinds/core/pod/pod-state.ts'
-import { grouped } from '../../std/grouped.ts'
+import { groupBy } from '../../std/grouped.ts'
 import type { Applied } from '../manifests/apply.ts'
 
 const RESOURCES = [
@@ -109,7 +109,7 @@ export const allPods = (world: World): readonly Pod[] => listObjects(storeOf(wor
 
 /** The Pods that have not finished, by the title of their workload. */
 export const podsByWorkload = (world: World): ReadonlyMap<string, readonly Pod[]> =>
-  grouped(
+  groupBy(
     allPods(world).filter((pod) => !isPodTerminal(pod)),
     (pod) => ownerTitle(world, pod),
   )

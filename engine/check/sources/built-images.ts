@@ -2,7 +2,7 @@
  * Images that Skaffold or Tilt builds from the repository. Manifests refer to them by a bare name such as `frontend`, which the
  * tool replaces when it deploys, so that name is no error.
  */
-import { isList, treeAt } from '../../std/tree.ts'
+import { isList, jsonAtPath } from '../../std/tree.ts'
 import { type Manifest, readManifests } from '../manifests/manifest.ts'
 import { type FileTree, isFile, isFolder } from './file-tree.ts'
 import { join, parentOf } from './paths.ts'
@@ -16,8 +16,8 @@ export interface BuiltImage {
 function skaffoldImages({ object }: Manifest): readonly BuiltImage[] {
   const profiles = isList(object.profiles) ? object.profiles : []
   return [object, ...profiles].flatMap((config) => {
-    const artifacts = treeAt(config, 'build', 'artifacts')
-    const names = (isList(artifacts) ? artifacts : []).map((artifact) => treeAt(artifact, 'image'))
+    const artifacts = jsonAtPath(config, 'build', 'artifacts')
+    const names = (isList(artifacts) ? artifacts : []).map((artifact) => jsonAtPath(artifact, 'image'))
     return names.flatMap((name): readonly BuiltImage[] =>
       typeof name === 'string' ? [{ name, tool: 'Skaffold' }] : [],
     )

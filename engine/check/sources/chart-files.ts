@@ -1,7 +1,7 @@
 /** Reads the files of a chart, with its vendored and `file://` dependencies, and remembers where each came from. */
-import { type Dependency, ignoring } from '../../helm/chart/chart.ts'
-import { unpacked } from '../../helm/package.ts'
-import { isList, isMap, treeAt } from '../../std/tree.ts'
+import { type Dependency, parseHelmignore } from '../../helm/chart/chart.ts'
+import { unpackChart } from '../../helm/package.ts'
+import { isList, isMap, jsonAtPath } from '../../std/tree.ts'
 import { parseYaml, YAML_LIMIT } from '../../std/yaml.ts'
 import { type FileTree, isFolder, sortedNames } from './file-tree.ts'
 import { join } from './paths.ts'
@@ -21,7 +21,7 @@ const ARCHIVE = /^charts\/[^/]+\.tgz$/
 
 export function chartField(text: string | undefined, field: string): unknown {
   const parsed = parseYaml(text ?? '', { allowsRepeated: true })
-  return parsed.ok ? treeAt(parsed.value, field) : undefined
+  return parsed.ok ? jsonAtPath(parsed.value, field) : undefined
 }
 
 function dependenciesOf(chart: ChartFiles): readonly Dependency[] {
@@ -41,7 +41,7 @@ export function localDependencies(files: FileTree, folder: string): readonly str
 }
 
 export function readArchive(files: FileTree, path: string): ChartFiles {
-  return new Map(Object.entries(unpacked(path, [...files.read(path)]).files).map(([name, text]) => [name, { text }]))
+  return new Map(Object.entries(unpackChart(path, [...files.read(path)]).files).map(([name, text]) => [name, { text }]))
 }
 
 function addSubchart(chart: Map<string, ChartFile>, folder: string, subchart: ChartFiles): void {
@@ -56,7 +56,7 @@ const subchartNames = (chart: ChartFiles): readonly unknown[] =>
 /** Throws a template fault if an archive is damaged. `parents` holds the real paths of the folders that led here. */
 export function readChart(files: FileTree, folder: string, parents: readonly string[] = []): ChartFiles {
   const chart = new Map<string, ChartFile>()
-  const isIgnored = ignoring(textOf(files, join(folder, '.helmignore')))
+  const isIgnored = parseHelmignore(textOf(files, join(folder, '.helmignore')))
   const visit = (inner: string, above: readonly string[]): void => {
     const chain = [...above, files.realPath(join(folder, inner))]
     for (const name of sortedNames(files, join(folder, inner))) {

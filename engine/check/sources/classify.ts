@@ -1,7 +1,7 @@
 /** Tells Kubernetes manifests from the other YAML and JSON in a repository. */
 
 import { allServed } from '../../api/schema-table.ts'
-import { isMap, type TreeMap, treeAt } from '../../std/tree.ts'
+import { isMap, type JsonObject, jsonAtPath } from '../../std/tree.ts'
 import type { Finding } from '../manifests/finding.ts'
 import { type Manifest, type ReadFile, readManifests } from '../manifests/manifest.ts'
 import type { Skipped } from './application.ts'
@@ -37,30 +37,31 @@ const API_VERSION = /^([a-z0-9.-]+\/)?v\d+((alpha|beta)\d+)?$/
 
 const isBuiltInKind = (kind: unknown): boolean => allServed().some((served) => served.kind === kind)
 
-const isKubefold = ({ apiVersion }: TreeMap): boolean => String(apiVersion).startsWith('kubefold')
+const isKubefold = ({ apiVersion }: JsonObject): boolean => String(apiVersion).startsWith('kubefold')
 
-const isCheckDocument = (object: TreeMap): boolean => isKubefold(object) && object.kind === 'Check'
+const isCheckDocument = (object: JsonObject): boolean => isKubefold(object) && object.kind === 'Check'
 
 /** Why a document with an apiVersion is not for the cluster, if it is not. */
-function toolReason(object: TreeMap): string | undefined {
+function toolReason(object: JsonObject): string | undefined {
   const { apiVersion, kind } = object
   if (isKubefold(object)) return kind === 'Config' ? 'kubefold configuration' : undefined
-  if ([kind, treeAt(object, 'metadata', 'name')].some(isCiphertext)) return 'encrypted with SOPS, including its name'
+  if ([kind, jsonAtPath(object, 'metadata', 'name')].some(isCiphertext))
+    return 'encrypted with SOPS, including its name'
   if (apiVersion === 'v1' && kind === 'Config') return 'a kubeconfig file'
   if (kind === 'Template' && 'objects' in object) return 'an OpenShift template'
-  const isLocal = treeAt(object, 'metadata', 'annotations', 'config.kubernetes.io/local-config') === 'true'
+  const isLocal = jsonAtPath(object, 'metadata', 'annotations', 'config.kubernetes.io/local-config') === 'true'
   return isLocal || TOOL_GROUP.test(String(apiVersion)) ? `configuration of another tool (${apiVersion})` : undefined
 }
 
 /** A manifest that lacks its kind or apiVersion still counts, so that the omission is reported. */
-function looksLikeManifest(object: TreeMap, isNamed: boolean): boolean {
+function looksLikeManifest(object: JsonObject, isNamed: boolean): boolean {
   const { apiVersion, kind, metadata } = object
   const hasVersion = API_VERSION.test(String(apiVersion))
   const hasBody = 'spec' in object || 'data' in object
   if (isKubefold(object) || (isBuiltInKind(kind) && (apiVersion || metadata || hasBody))) return true
   if (hasVersion) return isNamed ? kind !== undefined || isMap(metadata) || hasBody : isMap(metadata) || hasBody
   if (isNamed && isMap(metadata)) return true
-  return apiVersion === undefined && hasBody && typeof treeAt(metadata, 'name') === 'string'
+  return apiVersion === undefined && hasBody && typeof jsonAtPath(metadata, 'name') === 'string'
 }
 
 const TYPE_FIELD = /\b(apiVersion|kind|metadata)["']?\s*:/
@@ -89,10 +90,11 @@ const hasErrors = (findings: readonly Finding[]): boolean => findings.some(({ se
 
 /** Template tags in a name or in the image of a built-in workload parse as YAML, but no cluster accepts them. */
 function hasTemplatedField({ object }: Manifest): boolean {
-  const names = [treeAt(object, 'metadata', 'name'), treeAt(object, 'metadata', 'namespace')]
+  const names = [jsonAtPath(object, 'metadata', 'name'), jsonAtPath(object, 'metadata', 'namespace')]
   if (names.some((name) => /\{\{|<%/.test(String(name)))) return true
-  const containers = treeAt(object, 'spec', 'template', 'spec', 'containers') ?? treeAt(object, 'spec', 'containers')
-  return Array.isArray(containers) && containers.some((one) => String(treeAt(one, 'image')).includes('{{'))
+  const containers =
+    jsonAtPath(object, 'spec', 'template', 'spec', 'containers') ?? jsonAtPath(object, 'spec', 'containers')
+  return Array.isArray(containers) && containers.some((one) => String(jsonAtPath(one, 'image')).includes('{{'))
 }
 
 const YTT_DIRECTIVE = /^#@ ?(load\(|data\/|overlay\/)|: #@ /m
@@ -118,8 +120,8 @@ const PATCH_PATH = /(^|[/._-])patch(es)?([._-][^/]*|\/[^/]*)$/
 
 /** An object that is only valid as an argument of `kubectl patch`. */
 function isFragment({ object }: Manifest): boolean {
-  if (object.kind === 'Service') return !treeAt(object, 'spec', 'ports') || !treeAt(object, 'spec', 'selector')
-  return /^(Deployment|StatefulSet|DaemonSet)$/.test(String(object.kind)) && !treeAt(object, 'spec', 'selector')
+  if (object.kind === 'Service') return !jsonAtPath(object, 'spec', 'ports') || !jsonAtPath(object, 'spec', 'selector')
+  return /^(Deployment|StatefulSet|DaemonSet)$/.test(String(object.kind)) && !jsonAtPath(object, 'spec', 'selector')
 }
 
 /** Reads a file. One that the user named (`isNamed`) is never skipped because of a syntax error. */

@@ -1,38 +1,44 @@
 /** Turns the output of `kubectl get -o yaml` back into manifests: removes what the API server and the controllers added. */
 import { kindOfObject } from '../../api/schema-table.ts'
-import { isList, isMap, type Tree, type TreeMap, treeAt, withTreeAt } from '../../std/tree.ts'
+import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath, withJsonAtPath } from '../../std/tree.ts'
 import { namespaceOf } from './links.ts'
 
 /** Whether the object was read from a cluster. `kubectl create --dry-run` writes a null creationTimestamp, which does not count. */
-export const isDumped = (object: TreeMap): boolean =>
-  ['uid', 'resourceVersion', 'creationTimestamp', 'managedFields'].some((field) => treeAt(object, 'metadata', field))
+export const isDumped = (object: JsonObject): boolean =>
+  ['uid', 'resourceVersion', 'creationTimestamp', 'managedFields'].some((field) =>
+    jsonAtPath(object, 'metadata', field),
+  )
 
-const mapsAt = (value: Tree, ...path: readonly string[]): readonly TreeMap[] => {
-  const list = treeAt(value, ...path)
+const mapsAt = (value: JsonValue, ...path: readonly string[]): readonly JsonObject[] => {
+  const list = jsonAtPath(value, ...path)
   return isList(list) ? list.filter(isMap) : []
 }
 
-function without(object: TreeMap, path: readonly string[], keys: RegExp): TreeMap {
-  const map = treeAt(object, ...path)
+function without(object: JsonObject, path: readonly string[], keys: RegExp): JsonObject {
+  const map = jsonAtPath(object, ...path)
   if (!isMap(map)) return object
-  return withTreeAt(object, path, Object.fromEntries(Object.entries(map).filter(([key]) => !keys.test(key)))) as TreeMap
+  return withJsonAtPath(
+    object,
+    path,
+    Object.fromEntries(Object.entries(map).filter(([key]) => !keys.test(key))),
+  ) as JsonObject
 }
 
-const annotationOf = (object: TreeMap, name: string): Tree | undefined =>
-  treeAt(object, 'metadata', 'annotations', name)
+const annotationOf = (object: JsonObject, name: string): JsonValue | undefined =>
+  jsonAtPath(object, 'metadata', 'annotations', name)
 
-const nameOf = (object: TreeMap): string => String(treeAt(object, 'metadata', 'name'))
+const nameOf = (object: JsonObject): string => String(jsonAtPath(object, 'metadata', 'name'))
 
 /** Finds an object of the dump by kind, namespace and name. */
-export type Lookup = (kind: string, namespace: string, name: string) => TreeMap | undefined
+export type Lookup = (kind: string, namespace: string, name: string) => JsonObject | undefined
 
-export function lookupIn(objects: readonly TreeMap[]): Lookup {
+export function lookupIn(objects: readonly JsonObject[]): Lookup {
   const index = new Map(objects.map((object) => [`${object.kind} ${namespaceOf(object)}/${nameOf(object)}`, object]))
   return (kind, namespace, name) => index.get(`${kind} ${namespace}/${name}`)
 }
 
 /** Objects that an operator owns are kept, because no operator runs in the simulation. */
-function hasControllerIn(find: Lookup, object: TreeMap): boolean {
+function hasControllerIn(find: Lookup, object: JsonObject): boolean {
   const namespace = namespaceOf(object)
   return mapsAt(object, 'metadata', 'ownerReferences').some(({ apiVersion, kind, name, controller }) => {
     if (!controller || !kindOfObject(String(apiVersion), String(kind))) return false
@@ -47,16 +53,16 @@ function hasControllerIn(find: Lookup, object: TreeMap): boolean {
 const STATE_KIND =
   /^(Event|Node|CSINode|ComponentStatus|ControllerRevision|VolumeAttachment|IPAddress|(Pod|Node)Metrics)$/
 
-const isProvisioned = (volume: TreeMap): boolean =>
+const isProvisioned = (volume: JsonObject): boolean =>
   annotationOf(volume, 'pv.kubernetes.io/provisioned-by') !== undefined
 
 /** Whether a cluster creates this dumped object by itself. */
-export function isCreatedByCluster(object: TreeMap, find: Lookup): boolean {
+export function isCreatedByCluster(object: JsonObject, find: Lookup): boolean {
   const [kind, namespace, name] = [String(object.kind), namespaceOf(object), nameOf(object)]
   if (!kindOfObject(String(object.apiVersion), kind)) return /^(Pod|Node)Metrics$/.test(kind)
   if (STATE_KIND.test(kind) || hasControllerIn(find, object)) return true
   if (/^(Service|Endpoints|EndpointSlice)$/.test(kind) && namespace === 'default' && name === 'kubernetes') return true
-  if (kind === 'Endpoints') return treeAt(find('Service', namespace, name), 'spec', 'selector') !== undefined
+  if (kind === 'Endpoints') return jsonAtPath(find('Service', namespace, name), 'spec', 'selector') !== undefined
   if (kind === 'PersistentVolume') return isProvisioned(object)
   return (kind === 'ConfigMap' && name === 'kube-root-ca.crt') || (kind === 'Lease' && namespace === 'kube-node-lease')
 }
@@ -67,14 +73,14 @@ const SERVER_ANNOTATIONS =
   /^(kubectl\.kubernetes\.io\/last-applied-configuration|kubernetes\.io\/service-account\.uid|(deployment|pv|volume|volume\.beta)\.kubernetes\.io\/(?!storage-class$).*)$/
 const JOB_LABELS = /^(batch\.kubernetes\.io\/)?(controller-uid|job-name)$/
 
-function cleanService(service: TreeMap): TreeMap {
-  const isHeadless = treeAt(service, 'spec', 'clusterIP') === 'None'
+function cleanService(service: JsonObject): JsonObject {
+  const isHeadless = jsonAtPath(service, 'spec', 'clusterIP') === 'None'
   const withoutAddresses = without(service, ['spec'], /^(clusterIPs|ipFamilies|ipFamilyPolicy|healthCheckNodePort)$/)
   return isHeadless ? withoutAddresses : without(withoutAddresses, ['spec'], /^clusterIP$/)
 }
 
-function cleanJob(job: TreeMap): TreeMap {
-  if (treeAt(job, 'spec', 'manualSelector') === true) return job
+function cleanJob(job: JsonObject): JsonObject {
+  if (jsonAtPath(job, 'spec', 'manualSelector') === true) return job
   const unlabeled = without(
     without(job, ['metadata', 'labels'], JOB_LABELS),
     ['spec', 'template', 'metadata', 'labels'],
@@ -83,12 +89,12 @@ function cleanJob(job: TreeMap): TreeMap {
   return without(unlabeled, ['spec'], /^selector$/)
 }
 
-function withoutTokenVolume(owner: TreeMap, field: string): TreeMap {
+function withoutTokenVolume(owner: JsonObject, field: string): JsonObject {
   if (!isList(owner[field])) return owner
   return { ...owner, [field]: mapsAt(owner, field).filter(({ name }) => !String(name).startsWith('kube-api-access-')) }
 }
 
-function cleanPod(pod: TreeMap): TreeMap {
+function cleanPod(pod: JsonObject): JsonObject {
   const { spec } = without(pod, ['spec'], /^(nodeName|priority|preemptionPolicy|overhead|ephemeralContainers)$/)
   if (!isMap(spec)) return pod
   const lists = ['containers', 'initContainers'].filter((field) => isList(spec[field]))
@@ -99,12 +105,12 @@ function cleanPod(pod: TreeMap): TreeMap {
   return { ...pod, spec: { ...withoutTokenVolume(spec, 'volumes'), ...Object.fromEntries(cleaned) } }
 }
 
-function cleanClaim(claim: TreeMap, find: Lookup): TreeMap {
-  const volume = find('PersistentVolume', '', String(treeAt(claim, 'spec', 'volumeName')))
+function cleanClaim(claim: JsonObject, find: Lookup): JsonObject {
+  const volume = find('PersistentVolume', '', String(jsonAtPath(claim, 'spec', 'volumeName')))
   return volume && !isProvisioned(volume) ? claim : without(claim, ['spec'], /^volumeName$/)
 }
 
-const CLEANERS = new Map<Tree | undefined, (object: TreeMap, find: Lookup) => TreeMap>([
+const CLEANERS = new Map<JsonValue | undefined, (object: JsonObject, find: Lookup) => JsonObject>([
   ['Service', cleanService],
   ['Job', cleanJob],
   ['Pod', cleanPod],
@@ -112,7 +118,7 @@ const CLEANERS = new Map<Tree | undefined, (object: TreeMap, find: Lookup) => Tr
   ['PersistentVolume', (volume) => without(volume, ['spec', 'claimRef'], /^(uid|resourceVersion)$/)],
 ])
 
-export function withoutServerFields(object: TreeMap, find: Lookup): TreeMap {
+export function withoutServerFields(object: JsonObject, find: Lookup): JsonObject {
   const bare = without(without(object, [], /^status$/), ['metadata'], SERVER_METADATA)
   const cleaned = without(bare, ['metadata', 'annotations'], SERVER_ANNOTATIONS)
   const isBuiltIn = kindOfObject(String(object.apiVersion), String(object.kind)) !== undefined

@@ -2,8 +2,8 @@
  * Groups files of plain manifests into applications. The files of a folder belong together, unless they define the same object
  * differently: then they are alternatives. Folders are joined if one needs what another provides.
  */
-import { grouped } from '../../std/grouped.ts'
-import { sameTree, type TreeMap } from '../../std/tree.ts'
+import { groupBy } from '../../std/grouped.ts'
+import { type JsonObject, jsonEquals } from '../../std/tree.ts'
 import type { Assumption } from '../manifests/assumption.ts'
 import type { Manifest } from '../manifests/manifest.ts'
 import type { SourceFile } from './classify.ts'
@@ -32,7 +32,7 @@ interface Unit {
   readonly isNamed: boolean
 }
 
-const objectsOf = (files: readonly SourceFile[]): readonly TreeMap[] =>
+const objectsOf = (files: readonly SourceFile[]): readonly JsonObject[] =>
   files.flatMap(({ manifests }) => manifests.map(({ object }) => object))
 
 function definitionsOf(files: readonly SourceFile[]): Map<string, Manifest> {
@@ -42,7 +42,7 @@ function definitionsOf(files: readonly SourceFile[]): Map<string, Manifest> {
 }
 
 /** Many files repeat their Namespace, or an identical ServiceAccount. That does not make them alternatives. */
-const isRepetition = (one: TreeMap, other: TreeMap): boolean => one.kind === 'Namespace' || sameTree(one, other)
+const isRepetition = (one: JsonObject, other: JsonObject): boolean => one.kind === 'Namespace' || jsonEquals(one, other)
 
 /** The first object that both define, and differently. */
 function conflictOf(one: Definitions, other: Definitions): string | undefined {
@@ -129,7 +129,7 @@ function findProviders(units: readonly Unit[]): ReadonlyMap<Unit, readonly Unit[
   const offers = units.flatMap((unit) =>
     [...new Set(objectsOf(unit.files).flatMap(providedBy))].map((key) => ({ key, unit })),
   )
-  const index = new Map([...grouped(offers, ({ key }) => key)].map(([key, all]) => [key, all.map(({ unit }) => unit)]))
+  const index = new Map([...groupBy(offers, ({ key }) => key)].map(([key, all]) => [key, all.map(({ unit }) => unit)]))
   const providersOf = (unit: Unit): readonly Unit[] => {
     const rivals = units.filter((other) => conflicts(unit, other))
     // What lies closer to an alternative of this unit belongs to that alternative: prod never borrows from dev.
@@ -220,7 +220,7 @@ export function groupFiles(
     assumptions: [],
     isNamed: true,
   }
-  const folders = [...grouped(found, ({ path }) => parentOf(path))]
+  const folders = [...groupBy(found, ({ path }) => parentOf(path))]
   const units = folders.flatMap(([path, files]) => unitsOfFolder(path, files, roots.includes(path)))
   const groups = joinUnits([...(named.length > 0 ? [explicit] : []), ...units])
   return groups.map((members) => {

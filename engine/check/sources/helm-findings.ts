@@ -1,6 +1,6 @@
 /** Maps the paths and errors that Helm reports to the files of a chart. */
 import type { Chart, Dependency } from '../../helm/chart/chart.ts'
-import { treeAt } from '../../std/tree.ts'
+import { jsonAtPath } from '../../std/tree.ts'
 import type { Finding, Place } from '../manifests/finding.ts'
 import { notChecked } from './application.ts'
 import { type ChartFile, type ChartFiles, chartField } from './chart-files.ts'
@@ -20,7 +20,7 @@ export interface Source {
 function declaringFile(files: ChartFiles, name: string): ChartFile | undefined {
   const heads = [...files].filter(([path, { source }]) => source && /(^|\/)(Chart|requirements)\.yaml$/.test(path))
   const declares = ({ text }: ChartFile): boolean =>
-    [chartField(text, 'dependencies')].flat().some((entry) => treeAt(entry, 'name') === name)
+    [chartField(text, 'dependencies')].flat().some((entry) => jsonAtPath(entry, 'name') === name)
   return heads
     .sort(([a], [b]) => a.split('/').length - b.split('/').length)
     .map(([, file]) => file)

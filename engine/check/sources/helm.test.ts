@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { chartOf } from '../../helm/chart/chart.ts'
-import { packed } from '../../helm/package.ts'
+import { loadChart } from '../../helm/chart/chart.ts'
+import { packChart } from '../../helm/package.ts'
 import { bytesIn } from '../../std/ustar.ts'
 import { placeText } from '../manifests/finding.ts'
 import { fieldPath } from '../manifests/manifest.ts'
@@ -51,7 +51,7 @@ test.each([
   ],
   [
     'an archive',
-    { ...dependingOn('name: db'), 'web/charts/db-1.0.0.tgz': Uint8Array.from(bytesIn(packed(chartOf(DB)))) },
+    { ...dependingOn('name: db'), 'web/charts/db-1.0.0.tgz': Uint8Array.from(bytesIn(packChart(loadChart(DB)))) },
     'web/Chart.yaml',
   ],
   [

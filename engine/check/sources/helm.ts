@@ -1,14 +1,14 @@
 /** Renders a chart as `helm install` would on Kubernetes v1.36. */
 
 import { allServed } from '../../api/schema-table.ts'
-import { type Chart, chartOf, type Dependency, definitionsOf, readValues } from '../../helm/chart/chart.ts'
-import { missingParts, withWantedParts } from '../../helm/chart/parts.ts'
-import { setInto, typedValue } from '../../helm/chart/set.ts'
-import { merged, type Table } from '../../helm/chart/tables.ts'
-import { capabilitiesWith, rendered } from '../../helm/render-release.ts'
+import { type Chart, loadChart as chartOf, crdFilesOf, type Dependency, readValues } from '../../helm/chart/chart.ts'
+import { missingDependencies, processDependencies } from '../../helm/chart/parts.ts'
+import { parseInto, typedValue } from '../../helm/chart/set.ts'
+import { mergeMaps, type Table } from '../../helm/chart/tables.ts'
+import { capabilitiesWith, renderRelease } from '../../helm/render-release.ts'
 import { isFault, orFault } from '../../lang/go-template/fault.ts'
 import type { ValueMap } from '../../lang/go-template/values.ts'
-import { drawing } from '../../std/draw.ts'
+import { drawForSeed } from '../../std/draw.ts'
 import { type Manifest, readManifests } from '../manifests/manifest.ts'
 import { containingCrashes, failed, type Loaded } from './application.ts'
 import { readArchive, readChart } from './chart-files.ts'
@@ -33,9 +33,9 @@ function readGivenValues(files: FileTree, { values, set }: Release): ValueMap {
     if (files.stat(path)?.isFolder !== false) files.reject(`there is no values file "${path}"`)
     return readValues(decodeText(files.read(path)) ?? '', `failed to parse ${path}`)
   }
-  const table = values.map(read).reduce<ValueMap>(merged, {}) as Table
+  const table = values.map(read).reduce<ValueMap>(mergeMaps, {}) as Table
   for (const line of set) {
-    const problem = orFault(() => setInto(table, line, typedValue))
+    const problem = orFault(() => parseInto(table, line, typedValue))
     if (isFault(problem)) files.reject(`--set "${line}" is invalid: ${problem.fault}. Write it as key=value`)
   }
   return table
@@ -43,7 +43,7 @@ function readGivenValues(files: FileTree, { values, set }: Release): ValueMap {
 
 /** Replaces each missing dependency with an empty chart, so that Helm's own rules decide whether it is enabled. */
 function withPlaceholders(chart: Chart, placeholders: Map<Chart['raw'], Dependency>): Chart {
-  const missing = (chart.metadata.dependencies ?? []).filter(({ name }) => missingParts(chart).includes(name))
+  const missing = (chart.metadata.dependencies ?? []).filter(({ name }) => missingDependencies(chart).includes(name))
   const empty = missing.map((dependency) => {
     const placeholder = chartOf({ 'Chart.yaml': `{name: ${JSON.stringify(dependency.name)}, version: 0.0.0}` })
     placeholders.set(placeholder.raw, dependency)
@@ -91,17 +91,17 @@ function render(source: Source, chart: Chart, values: ValueMap, { name, namespac
       .toLowerCase()
       .replace(/[^a-z0-9]+/g, '-')
       .slice(0, 53)
-  const result = rendered(chart, {
+  const result = renderRelease(chart, {
     release: { name: releaseName, namespace: namespace ?? 'default', revision: 1, isUpgrade: false },
     values,
     surroundings: {
-      draw: drawing(1),
+      draw: drawForSeed(1),
       nowUnix: RENDER_TIME,
       capabilities: capabilitiesWith('v1.36.0', servedVersions()),
       lookup: () => ({}),
     },
   })
-  const definitions = definitionsOf(result.chart).map(([path, text]) => definitionManifests(source, chart, path, text))
+  const definitions = crdFilesOf(result.chart).map(([path, text]) => definitionManifests(source, chart, path, text))
   const hooks = (isEarly: boolean): readonly Manifest[] =>
     result.hooks
       .filter(({ events }) => events.includes('pre-install') === isEarly)
@@ -128,7 +128,7 @@ export function loadChart(files: FileTree, path: string, release: Release): Load
     const placeholders = new Map<Chart['raw'], Dependency>()
     const texts = Object.fromEntries([...source.files].map(([name, { text }]) => [name, text]))
     chart = withPlaceholders(chartOf(texts), placeholders)
-    const enabled = placeholders.size > 0 ? allCharts(withWantedParts(chart, values)) : []
+    const enabled = placeholders.size > 0 ? allCharts(processDependencies(chart, values)) : []
     const missing = new Set(enabled.flatMap(({ raw }) => placeholders.get(raw) ?? []))
     if (missing.size > 0) return failed([...missing].map((dependency) => missingDependency(source, dependency)))
     const result = orFault(() => containingCrashes(head, () => render(source, chart!, values, release)))

@@ -1,6 +1,6 @@
 /** Maps a field of a built resource to the file that set it: the resource's own file, a patch, or a line of a kustomization. */
 import type { Resource, Revision } from '../../kubectl/kustomize/resource.ts'
-import { isList, isMap, type Tree, treeAt } from '../../std/tree.ts'
+import { isList, isMap, type JsonValue, jsonAtPath } from '../../std/tree.ts'
 import type { Place } from '../manifests/finding.ts'
 import { type Manifest, readManifests } from '../manifests/manifest.ts'
 import { type FileTree, isFile } from './file-tree.ts'
@@ -28,7 +28,7 @@ const FIELDS: Readonly<Record<string, string>> = {
   ReplacementTransformer: 'replacements:',
 }
 
-const contains = (value: Tree | undefined, word: string): boolean =>
+const contains = (value: JsonValue | undefined, word: string): boolean =>
   isList(value) || isMap(value) ? Object.values(value).some((one) => contains(one, word)) : String(value) === word
 
 /** The revision since which the field has had its final value (a scalar), or has existed (a mapping or list). */
@@ -64,18 +64,18 @@ function placeInPlugin(build: Build, revision: Revision, steps: readonly Step[],
   const configured = join(root, String(origin.configuredIn))
   const file = isFile(files, configured) ? configured : (kustomizationFile(files, parentOf(configured)) ?? configured)
   const key = steps.findLast((step) => typeof step === 'string') ?? ''
-  const name = String(treeAt(object, 'metadata', 'name'))
+  const name = String(jsonAtPath(object, 'metadata', 'name'))
   const patches = [config.path ?? config.paths ?? []].flat().map((path) => join(parentOf(file), String(path)))
   const score = (patch: string): number =>
     [`name: ${name}`, key].filter((part) => textOf(files, patch).includes(part)).length
   const [patch] = patches.filter((one) => isFile(files, one)).sort((a, b) => score(b) - score(a))
   if (patch !== undefined) return placeInPatch(build, patch, revision, steps, word)
   const text = textOf(files, file)
-  const field = FIELDS[String(treeAt(origin, 'configuredBy', 'kind'))] ?? ''
+  const field = FIELDS[String(jsonAtPath(origin, 'configuredBy', 'kind'))] ?? ''
   const inline = String(config.patch ?? config.jsonOp ?? '')
     .split('\n')
     .map((line) => line.trim())
-  const entry = treeAt(config, 'replica', 'name') ?? treeAt(config, 'imageTag', 'name')
+  const entry = jsonAtPath(config, 'replica', 'name') ?? jsonAtPath(config, 'imageTag', 'name')
   const upToKey = inline.slice(0, inline.findLastIndex((line) => line.includes(key)) + 1)
   const details = revision.config ? (entry ? [`name: ${entry}`] : upToKey) : [`name: ${name}`]
   const start = new RegExp(`^\\w*${field}`, 'm').exec(text)?.index ?? 0

@@ -1,5 +1,5 @@
 /** What a kustomization refers to, found without building it: bases, components, resource files, patches and remote content. */
-import { isList, isMap, type Tree, type TreeMap, treeAt } from '../../std/tree.ts'
+import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath } from '../../std/tree.ts'
 import { parseYaml } from '../../std/yaml.ts'
 import { type FileTree, isFolder } from './file-tree.ts'
 import { join } from './paths.ts'
@@ -21,13 +21,13 @@ export const RESOURCE_FIELDS: readonly string[] = ['resources', 'bases', 'compon
 
 const REMOTE = /^([a-z+]+:\/\/|git@|git::|(www\.)?(github\.com|gitlab\.com|bitbucket\.org)[/:])|\?(ref|version)=/
 
-export function readKustomization(files: FileTree, folder: string): TreeMap {
+export function readKustomization(files: FileTree, folder: string): JsonObject {
   const file = kustomizationFile(files, folder)
   const parsed = file === undefined ? undefined : parseYaml(textOf(files, file), { allowsRepeated: true })
   return parsed?.ok && isMap(parsed.value) ? parsed.value : {}
 }
 
-const itemsOf = (value: Tree | undefined): readonly Tree[] => (isList(value) ? value : value ? [value] : [])
+const itemsOf = (value: JsonValue | undefined): readonly JsonValue[] => (isList(value) ? value : value ? [value] : [])
 
 /** The fields that hold paths, with the keys under which their items do. */
 const PATH_FIELDS: Readonly<Record<string, readonly string[]>> = {
@@ -47,7 +47,7 @@ const PATH_FIELDS: Readonly<Record<string, readonly string[]>> = {
   helmCharts: ['valuesFile', 'additionalValuesFiles'],
 }
 
-function entriesOf(kustomization: TreeMap, field: string): readonly string[] {
+function entriesOf(kustomization: JsonObject, field: string): readonly string[] {
   const values = itemsOf(kustomization[field]).flatMap((item) =>
     isMap(item) ? PATH_FIELDS[field]!.flatMap((key) => itemsOf(item[key])) : [item],
   )
@@ -63,7 +63,7 @@ function ownReferences(files: FileTree, folder: string): readonly Reference[] {
     const state = files.stat(path) ? 'present' : isRemote ? 'remote' : 'missing'
     return { file, folder, field, entry, path, state }
   }
-  const chartHome = join(folder, String(treeAt(kustomization, 'helmGlobals', 'chartHome') ?? 'charts'))
+  const chartHome = join(folder, String(jsonAtPath(kustomization, 'helmGlobals', 'chartHome') ?? 'charts'))
   const charts = itemsOf(kustomization.helmCharts)
     .filter(isMap)
     .map(({ name, repo, version }) => {

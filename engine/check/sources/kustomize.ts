@@ -1,7 +1,7 @@
 /** Builds a kustomization, and turns a failed build into a finding at the line that caused it. */
 import { buildResources } from '../../kubectl/kustomize/build.ts'
-import { isRefusal, messageOf } from '../../kubectl/refusal.ts'
-import { nothingSaid, type Session } from '../../kubectl/session.ts'
+import { isKubectlError, messageOf } from '../../kubectl/refusal.ts'
+import { emptyOutput, type Session } from '../../kubectl/session.ts'
 import type { Assumption } from '../manifests/assumption.ts'
 import type { Finding, Place } from '../manifests/finding.ts'
 import { readManifests } from '../manifests/manifest.ts'
@@ -105,11 +105,11 @@ export function loadKustomization(files: FileTree, root: string, references: rea
 function build(files: FileTree, root: string, references: readonly Reference[]): Loaded {
   const client = offlineClient(files, root)
   // A build reads no flags: they only describe the connection to a cluster.
-  const session = { client, commandPath: 'kustomize build', said: nothingSaid() } as unknown as Session
+  const session = { client, commandPath: 'kustomize build', said: emptyOutput() } as unknown as Session
   const strict = buildResources(session, '.', { charts: CHARTS })
-  const leavesRoot = isRefusal(strict) && messageOf(strict).includes('security; file')
+  const leavesRoot = isKubectlError(strict) && messageOf(strict).includes('security; file')
   const built = leavesRoot ? buildResources(session, '.', { charts: CHARTS, isFree: true }) : strict
-  if (isRefusal(built)) return failed(buildFindings(files, client, root, references, messageOf(built)))
+  if (isKubectlError(built)) return failed(buildFindings(files, client, root, references, messageOf(built)))
   const assumption: Assumption = {
     topic: 'input',
     subject: root,

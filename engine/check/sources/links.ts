@@ -1,8 +1,8 @@
 /** What an object provides to other objects and what it needs from them. Discovery joins folders along these links. */
-import { isList, isMap, type Tree, type TreeMap, treeAt } from '../../std/tree.ts'
+import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath } from '../../std/tree.ts'
 
 const textAt = (value: unknown, ...path: readonly string[]): string => {
-  const found = treeAt(value, ...path)
+  const found = jsonAtPath(value, ...path)
   return typeof found === 'string' ? found : ''
 }
 
@@ -11,27 +11,28 @@ const CLUSTER_SCOPED = /^(Namespace|PersistentVolume|CustomResourceDefinition|Cl
 const keyOf = (kind: string, namespace: string, name: string): string =>
   `${kind} ${CLUSTER_SCOPED.test(kind) ? '' : `${namespace || 'default'}/`}${name}`
 
-export const namespaceOf = (object: TreeMap): string => textAt(object, 'metadata', 'namespace')
+export const namespaceOf = (object: JsonObject): string => textAt(object, 'metadata', 'namespace')
 
-const groupOf = (object: TreeMap): string => textAt(object, 'apiVersion').replace(/\/?[^/]*$/, '')
+const groupOf = (object: JsonObject): string => textAt(object, 'apiVersion').replace(/\/?[^/]*$/, '')
 
 /** `Deployment default/web`, with the group of a custom resource in front. Undefined for an object without a name. */
-export function identityOf(object: TreeMap): string | undefined {
+export function identityOf(object: JsonObject): string | undefined {
   const [name, group] = [textAt(object, 'metadata', 'name'), groupOf(object)]
   const prefix = group.includes('.') && !group.endsWith('.k8s.io') ? `${group}/` : ''
   return name === '' ? undefined : prefix + keyOf(textAt(object, 'kind'), namespaceOf(object), name)
 }
 
-function labelKeys(labels: Tree | undefined, namespace: string): readonly string[] {
+function labelKeys(labels: JsonValue | undefined, namespace: string): readonly string[] {
   const pairs = Object.entries(isMap(labels) ? labels : {})
   return pairs.flatMap(([key, value]) =>
     typeof value === 'string' ? keyOf('label', namespace, `${key}=${value}`) : [],
   )
 }
 
-export function providedBy(object: TreeMap): readonly string[] {
+export function providedBy(object: JsonObject): readonly string[] {
   const { kind, spec } = object
-  const labels = kind === 'Pod' ? treeAt(object, 'metadata', 'labels') : treeAt(spec, 'template', 'metadata', 'labels')
+  const labels =
+    kind === 'Pod' ? jsonAtPath(object, 'metadata', 'labels') : jsonAtPath(spec, 'template', 'metadata', 'labels')
   const defined = `kind ${textAt(spec, 'group')}/${textAt(spec, 'names', 'kind')}`
   return [
     identityOf(object) ?? [],
@@ -74,7 +75,7 @@ function addHosts(text: string, namespace: string, { hints }: Needs): void {
   }
 }
 
-function collect(value: Tree | undefined, field: string, namespace: string, needs: Needs): void {
+function collect(value: JsonValue | undefined, field: string, namespace: string, needs: Needs): void {
   if (isList(value)) {
     for (const item of value) collect(item, field, namespace, needs)
     return
@@ -88,7 +89,7 @@ function collect(value: Tree | undefined, field: string, namespace: string, need
   if (isMap(value)) for (const key of Object.keys(value)) collect(value[key], key, namespace, needs)
 }
 
-export function needsOf(objects: readonly TreeMap[]): Needs {
+export function needsOf(objects: readonly JsonObject[]): Needs {
   const needs: Needs = { objects: new Set(), hints: new Set() }
   for (const object of objects) {
     const { kind, data } = object
@@ -97,7 +98,7 @@ export function needsOf(objects: readonly TreeMap[]): Needs {
     needs.objects.add(`kind ${groupOf(object)}/${textAt(object, 'kind')}`)
     if (kind === 'CustomResourceDefinition') continue
     for (const field of ['spec', 'roleRef', 'subjects']) collect(object[field], field, namespace, needs)
-    if (kind === 'ConfigMap' && isMap(data)) collect(Object.values(data) as Tree, 'value', namespace, needs)
+    if (kind === 'ConfigMap' && isMap(data)) collect(Object.values(data) as JsonValue, 'value', namespace, needs)
   }
   return needs
 }

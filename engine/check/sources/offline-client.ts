@@ -1,7 +1,7 @@
 /** The environment in which kustomize and Helm run for the checker: a file tree, no cluster and no network. */
 import { helm } from '../../helm/helm.ts'
 import type { Client, FileContent } from '../../kubectl/client.ts'
-import { drawing } from '../../std/draw.ts'
+import { drawForSeed } from '../../std/draw.ts'
 import { type FileTree, isFile, isFolder, sortedNames } from './file-tree.ts'
 import { join, relative } from './paths.ts'
 import { decodeText } from './text.ts'
@@ -26,7 +26,7 @@ export function offlineClient(files: FileTree, folder: string): OfflineClient {
   const client: OfflineClient = {
     now: 0,
     nowUnix: RENDER_TIME,
-    draw: drawing(1),
+    draw: drawForSeed(1),
     send: () => ({ code: 0, body: 'kubefold check does not use the network' }),
     files: {
       read,

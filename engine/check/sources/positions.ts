@@ -1,10 +1,10 @@
 /** Finds the best-matching line for a field in text that cannot be parsed as the object itself: a template or a patch. */
-import { isList, isMap, type Tree, treeAt } from '../../std/tree.ts'
+import { isList, isMap, type JsonValue, jsonAtPath } from '../../std/tree.ts'
 import type { Place } from '../manifests/finding.ts'
 import type { Manifest } from '../manifests/manifest.ts'
 
 /** A step into an object: a key, or a list item with its index and its `name`. */
-export type Step = string | { readonly index: number; readonly name: Tree | undefined }
+export type Step = string | { readonly index: number; readonly name: JsonValue | undefined }
 
 export const startOf = (file: string, line = 1): Place => ({ file, line, column: 1 })
 
@@ -26,36 +26,36 @@ export const withObject = (manifest: Manifest, object: Manifest['object']): Mani
   object === manifest.object ? manifest : lazyManifest(object, manifest.placeOf)
 
 /** The steps of a field path, as far as they exist in the object. */
-export function stepsOf(value: Tree | undefined, path: readonly string[]): readonly Step[] {
+export function stepsOf(value: JsonValue | undefined, path: readonly string[]): readonly Step[] {
   const [key, ...rest] = path
   if (key === undefined) return []
   if (isMap(value)) return Object.hasOwn(value, key) ? [key, ...stepsOf(value[key], rest)] : []
   if (!isList(value)) return []
   const isIndex = /^\d+$/.test(key)
-  const index = isIndex ? Number(key) : value.findIndex((item) => treeAt(item, key) !== undefined)
+  const index = isIndex ? Number(key) : value.findIndex((item) => jsonAtPath(item, key) !== undefined)
   if (value[index] === undefined) return []
-  return [{ index, name: treeAt(value[index], 'name') }, ...stepsOf(value[index], isIndex ? rest : path)]
+  return [{ index, name: jsonAtPath(value[index], 'name') }, ...stepsOf(value[index], isIndex ? rest : path)]
 }
 
 /** Follows steps in another revision of the object, where named list items may have moved. */
 export function follow(
-  root: Tree,
+  root: JsonValue,
   steps: readonly Step[],
-): { readonly path: string[]; readonly value: Tree | undefined } {
+): { readonly path: string[]; readonly value: JsonValue | undefined } {
   const path: string[] = []
-  let value: Tree | undefined = root
+  let value: JsonValue | undefined = root
   for (const step of steps) {
     const key: string | number = typeof step === 'string' ? step : indexIn(value, step)
-    value = treeAt(value, key)
+    value = jsonAtPath(value, key)
     if (value === undefined) break
     path.push(String(key))
   }
   return { path, value }
 }
 
-function indexIn(list: Tree | undefined, { index, name }: Exclude<Step, string>): number {
-  if (name === undefined || !isList(list) || treeAt(list[index], 'name') === name) return index
-  return list.findIndex((item) => treeAt(item, 'name') === name)
+function indexIn(list: JsonValue | undefined, { index, name }: Exclude<Step, string>): number {
+  if (name === undefined || !isList(list) || jsonAtPath(list[index], 'name') === name) return index
+  return list.findIndex((item) => jsonAtPath(item, 'name') === name)
 }
 
 const isContent = (line: string): boolean => !/^\s*(#|\{\{|$)/.test(line)
@@ -94,7 +94,7 @@ function itemIn(lines: readonly string[], block: readonly number[], step: Exclud
 }
 
 /** The lines of the document that declares this kind (and name, if it is literal); of the first document otherwise. */
-function documentOf(lines: readonly string[], object: Tree): readonly number[] {
+function documentOf(lines: readonly string[], object: JsonValue): readonly number[] {
   const documents: number[][] = [[]]
   for (const [index, line] of lines.entries()) {
     if (line.startsWith('---')) documents.push([])
@@ -102,8 +102,8 @@ function documentOf(lines: readonly string[], object: Tree): readonly number[] {
   }
   const has = (document: readonly number[], text: string): boolean =>
     document.some((index) => lines[index]!.replace(/["']/g, '').trim() === text)
-  const ofKind = documents.filter((document) => has(document, `kind: ${treeAt(object, 'kind')}`))
-  const named = ofKind.find((document) => has(document, `name: ${treeAt(object, 'metadata', 'name')}`))
+  const ofKind = documents.filter((document) => has(document, `kind: ${jsonAtPath(object, 'kind')}`))
+  const named = ofKind.find((document) => has(document, `name: ${jsonAtPath(object, 'metadata', 'name')}`))
   return named ?? ofKind[0] ?? documents.find((document) => document.length > 0) ?? []
 }
 
@@ -114,7 +114,7 @@ export const placeOfLine = (file: string, lines: readonly string[], index: numbe
 })
 
 /** Follows the steps by indentation, and returns the deepest line that was found. */
-export function placeInText(file: string, text: string, object: Tree, steps: readonly Step[], word = ''): Place {
+export function placeInText(file: string, text: string, object: JsonValue, steps: readonly Step[], word = ''): Place {
   const lines = text.split(/\r?\n/)
   let block = documentOf(lines, object)
   let best = block[0] ?? 0

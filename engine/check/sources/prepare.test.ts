@@ -1,6 +1,6 @@
 // biome-ignore-start lint/suspicious/noTemplateCurlyInString: the placeholders are test input
 import { describe, expect, test } from 'vitest'
-import { treeAt } from '../../std/tree.ts'
+import { jsonAtPath } from '../../std/tree.ts'
 import { DEFAULT_CONFIG } from '../config/config.ts'
 import { configMap, deployment, load, titlesOf } from './fixtures.ts'
 
@@ -8,7 +8,7 @@ const prepared = (text: string, variables = {}) =>
   load({ 'a.yaml': text }, { config: { ...DEFAULT_CONFIG, variables } }).applications[0]!
 
 const containerOf = (text: string, variables = {}) =>
-  treeAt(prepared(text, variables).manifests[0]!.object, 'spec', 'template', 'spec', 'containers', 0)
+  jsonAtPath(prepared(text, variables).manifests[0]!.object, 'spec', 'template', 'spec', 'containers', 0)
 
 describe('kubectl get output', () => {
   const item = (apiVersion: string, kind: string, name: string, rest = {}, metadata = {}) => ({

@@ -1,6 +1,6 @@
 /** Does to loaded manifests what happens between a repository and a cluster: decryption, substitution, hooks and the namespace. */
 import { kindOfObject } from '../../api/schema-table.ts'
-import { isMap, type TreeMap, treeAt } from '../../std/tree.ts'
+import { isMap, type JsonObject, jsonAtPath } from '../../std/tree.ts'
 import type { Assumption } from '../manifests/assumption.ts'
 import type { Manifest } from '../manifests/manifest.ts'
 import type { Loaded, Skipped } from './application.ts'
@@ -23,8 +23,8 @@ interface Notes {
   readonly skipped: Skipped[]
 }
 
-const titleOf = (object: TreeMap): string =>
-  `${object.kind} ${[namespaceOf(object), treeAt(object, 'metadata', 'name')].filter(Boolean).join('/')}`.trim()
+const titleOf = (object: JsonObject): string =>
+  `${object.kind} ${[namespaceOf(object), jsonAtPath(object, 'metadata', 'name')].filter(Boolean).join('/')}`.trim()
 
 function assume(
   { assumptions }: Notes,
@@ -73,10 +73,13 @@ function selectHooks(manifests: readonly Manifest[], { skipped }: Notes): readon
 }
 
 /** The scope of a custom resource comes from its CRD, if that is in the input, and otherwise from the naming convention. */
-function namespaceSetter(manifests: readonly Manifest[], namespace: string | undefined): (object: TreeMap) => TreeMap {
+function namespaceSetter(
+  manifests: readonly Manifest[],
+  namespace: string | undefined,
+): (object: JsonObject) => JsonObject {
   const definitions = manifests.filter(({ object }) => object.kind === 'CustomResourceDefinition')
   const scopes = new Map(
-    definitions.map(({ object }) => [treeAt(object, 'spec', 'names', 'kind'), treeAt(object, 'spec', 'scope')]),
+    definitions.map(({ object }) => [jsonAtPath(object, 'spec', 'names', 'kind'), jsonAtPath(object, 'spec', 'scope')]),
   )
   return (object) => {
     const { apiVersion, kind, metadata } = object

@@ -2,7 +2,7 @@
  * In many repositories one application defines the ConfigMaps that others use. A missing ConfigMap is an error, so such a ConfigMap is
  * copied into the applications that need it, unless it belongs to an alternative version of them.
  */
-import { grouped } from '../../std/grouped.ts'
+import { groupBy } from '../../std/grouped.ts'
 import type { Assumption } from '../manifests/assumption.ts'
 import type { Application } from './application.ts'
 import { identityOf, needsOf } from './links.ts'
@@ -20,7 +20,7 @@ const closeness = (one: Application, other: Application): number =>
 export function withSharedConfigMaps(applications: readonly Application[]): readonly Application[] {
   if (applications.length < 2) return applications
   const entries = applications.flatMap((owner) => owner.manifests.map((manifest) => ({ owner, manifest })))
-  const index = grouped(entries, ({ manifest }) => identityOf(manifest.object) ?? '')
+  const index = groupBy(entries, ({ manifest }) => identityOf(manifest.object) ?? '')
   return applications.map((application) => {
     const objects = application.manifests.map(({ object }) => object)
     const workloads = objects.filter(({ kind }) =>

@@ -1,13 +1,13 @@
 /** Objects encrypted with SOPS. The checker has no key, so it keeps the keys of the object and replaces the values. */
 import { base64OfText } from '../../std/base64.ts'
-import { isMap, type Tree, type TreeMap, withoutKey } from '../../std/tree.ts'
+import { isMap, type JsonObject, type JsonValue, withoutKey } from '../../std/tree.ts'
 import { mapStrings } from './strings.ts'
 
-export const isEncrypted = (object: TreeMap): boolean => isMap(object.sops)
+export const isEncrypted = (object: JsonObject): boolean => isMap(object.sops)
 
 export const isCiphertext = (value: unknown): boolean => typeof value === 'string' && /^ENC\[\w+,data:/.test(value)
 
-function standIn(ciphertext: string, path: readonly string[], isSecret: boolean): Tree {
+function standIn(ciphertext: string, path: readonly string[], isSecret: boolean): JsonValue {
   if (/type:(int|float)\]$/.test(ciphertext)) return 1
   if (ciphertext.endsWith('type:bool]')) return false
   if (isSecret && path[0] === 'type') return 'Opaque'
@@ -15,7 +15,7 @@ function standIn(ciphertext: string, path: readonly string[], isSecret: boolean)
   return path[0] === (isSecret ? 'data' : 'binaryData') ? base64OfText(text) : text
 }
 
-export const withoutEncryption = (object: TreeMap): TreeMap =>
+export const withoutEncryption = (object: JsonObject): JsonObject =>
   mapStrings(withoutKey(object, 'sops'), (text, path) =>
     isCiphertext(text) ? standIn(text, path, object.kind === 'Secret') : text,
-  ) as TreeMap
+  ) as JsonObject

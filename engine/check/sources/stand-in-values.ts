@@ -2,10 +2,10 @@
 import type { FieldType } from '../../api/schema.ts'
 import { base64OfText } from '../../std/base64.ts'
 import { draw } from '../../std/draw.ts'
-import { type Tree, type TreeMap, treeAt } from '../../std/tree.ts'
+import { type JsonObject, type JsonValue, jsonAtPath } from '../../std/tree.ts'
 
 export interface Slot {
-  readonly object: TreeMap
+  readonly object: JsonObject
   readonly path: readonly string[]
   /** The last key of the path that is not a list index. */
   readonly field: string
@@ -28,8 +28,8 @@ const numberFor = (name: string, range: number): number => Math.floor(draw(0, 'p
 
 const isPort = (field: string): boolean => /(^p|P)ort$|^number$/.test(field)
 
-function literalAt(object: TreeMap, path: readonly string[]): Tree | undefined {
-  const value = treeAt(object, ...path.map((key) => (/^\d+$/.test(key) ? Number(key) : key)))
+function literalAt(object: JsonObject, path: readonly string[]): JsonValue | undefined {
+  const value = jsonAtPath(object, ...path.map((key) => (/^\d+$/.test(key) ? Number(key) : key)))
   return String(value).includes('$') ? undefined : value
 }
 
@@ -44,7 +44,7 @@ function integerFor({ object, path, field }: Slot, name: string): number {
 }
 
 /** A request must not exceed its limit, so either takes the value of the other if that one is known. */
-function quantityFor({ object, path, field }: Slot): Tree {
+function quantityFor({ object, path, field }: Slot): JsonValue {
   const counterpart = path.map((key) => (key === 'limits' ? 'requests' : key === 'requests' ? 'limits' : key))
   if (path.includes('hard')) return field.includes('cpu') || !/memory|storage/.test(field) ? '1000' : '1Pi'
   return (
@@ -92,7 +92,7 @@ function stringFor({ object, path, field, type }: Slot, name: string, fill: Fill
 }
 
 /** `name` is the first unresolved variable in the field. */
-export function standInValue(slot: Slot, name: string, fill: Fill): Tree {
+export function standInValue(slot: Slot, name: string, fill: Fill): JsonValue {
   const { field, type } = slot
   const isWhole = fill(() => '') === ''
   const isNumeric = type

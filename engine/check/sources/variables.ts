@@ -4,7 +4,7 @@
  */
 import type { FieldType } from '../../api/schema.ts'
 import { kindOfObject, typeOf } from '../../api/schema-table.ts'
-import { type Tree, type TreeMap, treeAt } from '../../std/tree.ts'
+import { type JsonObject, type JsonValue, jsonAtPath } from '../../std/tree.ts'
 import { type Slot, standInValue } from './stand-in-values.ts'
 import { hasString, mapStrings } from './strings.ts'
 
@@ -15,7 +15,7 @@ export type OnUnresolved = (name: string, path: readonly string[]) => void
 
 const PLACEHOLDER = /(?<!\$)\$(?:\{([A-Za-z_]\w*)(?:(:?[=-])([^{}]*)|[:/%#^,][^{}]*)?\}|([A-Z_][A-Z0-9_]+)\b)/g
 
-function typeAt(object: TreeMap, path: readonly string[]): Slot['type'] {
+function typeAt(object: JsonObject, path: readonly string[]): Slot['type'] {
   const served = kindOfObject(String(object.apiVersion), String(object.kind))
   if (!served) return path[0] === 'metadata' ? { scalar: 'string' } : undefined
   let type: FieldType | undefined = { type: served.type }
@@ -41,13 +41,13 @@ const acceptsAnyText = ({ path, field }: Slot): boolean =>
   path[0] === 'parameters'
 
 /** Substitution happens in the text of a file, so the result is a number or a boolean where the field wants one. */
-function typed(text: string, slot: Slot): Tree {
+function typed(text: string, slot: Slot): JsonValue {
   const scalar = slot.type?.scalar ?? (acceptsAnyText(slot) ? 'string' : 'any')
   if (/^(int|double|any)/.test(scalar) && /^-?(0|[1-9]\d{0,14})$/.test(text)) return Number(text)
   return /^(boolean|any)$/.test(scalar) && /^(true|false)$/.test(text) ? text === 'true' : text
 }
 
-function substitute(text: string, slot: Slot, variables: Variables, onUnresolved: OnUnresolved): Tree {
+function substitute(text: string, slot: Slot, variables: Variables, onUnresolved: OnUnresolved): JsonValue {
   const isVerbatim = isScript(slot, text)
   const resolved = text.replace(PLACEHOLDER, (all, braced, operator, fallback, bare) => {
     const name: string = braced ?? bare
@@ -64,9 +64,9 @@ function substitute(text: string, slot: Slot, variables: Variables, onUnresolved
   )
 }
 
-export function withVariables(object: TreeMap, variables: Variables, onUnresolved: OnUnresolved): TreeMap {
+export function withVariables(object: JsonObject, variables: Variables, onUnresolved: OnUnresolved): JsonObject {
   const isDisabled = ['annotations', 'labels'].some(
-    (field) => treeAt(object, 'metadata', field, 'kustomize.toolkit.fluxcd.io/substitute') === 'disabled',
+    (field) => jsonAtPath(object, 'metadata', field, 'kustomize.toolkit.fluxcd.io/substitute') === 'disabled',
   )
   if (isDisabled || object.kind === 'CustomResourceDefinition' || !hasString(object, (text) => text.includes('$')))
     return object
@@ -74,11 +74,11 @@ export function withVariables(object: TreeMap, variables: Variables, onUnresolve
     if (!text.includes('$') || path.length < 2) return text
     const field = path.findLast((key) => !/^\d+$/.test(key)) ?? ''
     return substitute(text, { object, path, field, type: typeAt(object, path) }, variables, onUnresolved)
-  }) as TreeMap
+  }) as JsonObject
 }
 
 /** Hides the braces of placeholders, which end a YAML flow mapping early. Every character keeps its position. */
 export const maskPlaceholders = (text: string): string => text.replace(/\$\{(\w[^{}\n]*)\}/g, '$⟦$1⟧')
 
-export const unmaskPlaceholders = (object: TreeMap): TreeMap =>
-  mapStrings(object, (text) => text.replace(/\$⟦(.*?)⟧/g, '$${$1}')) as TreeMap
+export const unmaskPlaceholders = (object: JsonObject): JsonObject =>
+  mapStrings(object, (text) => text.replace(/\$⟦(.*?)⟧/g, '$${$1}')) as JsonObject

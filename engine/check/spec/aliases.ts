@@ -1,5 +1,5 @@
 /** Earlier names of fields and fault kinds. They are still accepted, and replaced before a Check is validated. */
-import { isList, isMap, type Tree, type TreeMap } from '../../std/tree.ts'
+import { isList, isMap, type JsonObject, type JsonValue } from '../../std/tree.ts'
 import { type JsonSchema, jsonSchemaOf } from '../schema/json-schema.ts'
 import type { FaultKind } from './faults.ts'
 import { checkSchema } from './schema.ts'
@@ -21,7 +21,7 @@ const KIND_FIELDS = ['spec.steps.fault', 'spec.faults.kinds']
 const aliasesAt = (path: Path): ReadonlyMap<string, string> =>
   new Map(Object.entries(FIELD_ALIASES[path.join('.')] ?? {}))
 
-export function withStandardNames(value: Tree, path: Path = []): Tree {
+export function withStandardNames(value: JsonValue, path: Path = []): JsonValue {
   if (isList(value)) return value.map((item) => withStandardNames(item, path))
   if (typeof value === 'string' && KIND_FIELDS.includes(path.join('.')) && Object.hasOwn(KIND_ALIASES, value))
     return KIND_ALIASES[value]!
@@ -36,9 +36,12 @@ export function withStandardNames(value: Tree, path: Path = []): Tree {
 }
 
 /** The path of a field as the file spells it. */
-export function pathAsWritten(tree: TreeMap, path: Path): Path {
+export function pathAsWritten(tree: JsonObject, path: Path): Path {
   const parentPath = path.slice(0, -1)
-  const parent = parentPath.reduce<Tree | undefined>((value, key) => (value as TreeMap | undefined)?.[key], tree)
+  const parent = parentPath.reduce<JsonValue | undefined>(
+    (value, key) => (value as JsonObject | undefined)?.[key],
+    tree,
+  )
   const aliases = aliasesAt(parentPath.filter((key) => !/^\d+$/.test(key)))
   const written = [...aliases].find(([alias, name]) => name === path.at(-1) && isMap(parent) && alias in parent)
   return written ? [...parentPath, written[0]] : path

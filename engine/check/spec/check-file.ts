@@ -3,7 +3,7 @@ import { DEFAULT_PRESET } from '../../cluster/presets/named.ts'
 import { parseScript } from '../../shell/parse.ts'
 import { parseDuration } from '../../std/duration.ts'
 import type { Millis } from '../../std/time.ts'
-import type { TreeMap } from '../../std/tree.ts'
+import type { JsonObject } from '../../std/tree.ts'
 import type { Choice } from '../lints/lints.ts'
 import { didYouMean, type FieldProblem, validate } from '../schema/problems.ts'
 import { pathAsWritten, withStandardNames } from './aliases.ts'
@@ -13,7 +13,7 @@ import { checkSchema, DEFAULTS, type ExpectationFields, type SpecFields, type St
 
 export { MAX_RUNS } from './schema.ts'
 
-export const isCheck = ({ apiVersion, kind }: TreeMap): boolean =>
+export const isCheck = ({ apiVersion, kind }: JsonObject): boolean =>
   kind === 'Check' && String(apiVersion).startsWith('kubefold')
 
 type Path = readonly string[]
@@ -232,7 +232,7 @@ const readSpec = (reader: Reader, name: string, spec: SpecFields): CheckFile => 
   duration: spec.duration,
 })
 
-export function readCheckFile(tree: TreeMap): ReadCheck {
+export function readCheckFile(tree: JsonObject): ReadCheck {
   const result = validate(checkSchema, withStandardNames(tree))
   const reader: Reader = { errors: 'problems' in result ? [...result.problems] : [], warnings: [] }
   const check = 'value' in result ? readSpec(reader, result.value.metadata.name, result.value.spec) : undefined

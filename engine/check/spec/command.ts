@@ -7,11 +7,11 @@ import { strToU8 } from 'fflate'
 import { type Flags, type FlagValues, parseFlags } from '../../kubectl/flags.ts'
 import {
   absolutePath,
-  atOnce,
   type Command,
   type CommandHost,
-  type Finished,
+  type CommandResult,
   isFileFailure,
+  simpleCommand,
 } from '../../shell/command.ts'
 import { checkManifests } from '../check-manifests.ts'
 import type { Assumption } from '../manifests/assumption.ts'
@@ -93,7 +93,7 @@ const sectionLines = ({ findings, assumptions = [], summary }: Section): readonl
   `${summary}.`,
 ]
 
-function checkAll(files: FileTree, inputs: readonly TextFile[], options: EachOptions): Finished {
+function checkAll(files: FileTree, inputs: readonly TextFile[], options: EachOptions): CommandResult {
   const sections = inputs.flatMap((file) => checkFile(files, file, options))
   const findings = sections.flatMap((section) => section.findings)
   const out = `${sections.flatMap(sectionLines).join('\n')}\n`
@@ -107,7 +107,7 @@ function checkEach(
   checks: readonly TextFile[],
   paths: readonly string[],
   options: EachOptions,
-): Finished {
+): CommandResult {
   const resultsWith = (other: TextFile) =>
     checks.flatMap((file) => runChecksWith(file, other, { ...options, find: stepFiles(files, file.path) }))
   const rows = paths.flatMap((path) => filesAt(files, path)).map((other) => [other.path, resultsWith(other)] as const)
@@ -129,7 +129,7 @@ const FLAGS: Flags = {
 
 const USAGE = 'usage: kubefold check FILE… [--each FILE-OR-FOLDER] [--runs N] [--seed N]\n'
 
-function check(files: FileTree, paths: readonly string[], flags: FlagValues): Finished {
+function check(files: FileTree, paths: readonly string[], flags: FlagValues): CommandResult {
   const runs = flags.given('runs') ? flags.number('runs') : undefined
   if (runs !== undefined && !(runs >= 1 && runs <= MAX_RUNS)) reject(`--runs must be from 1 to ${MAX_RUNS}`)
   const options = { seed: flags.number('seed'), ...(runs !== undefined && { runs }) }
@@ -138,7 +138,7 @@ function check(files: FileTree, paths: readonly string[], flags: FlagValues): Fi
   return flags.given('each') ? checkEach(files, inputs, flags.list('each'), options) : checkAll(files, inputs, options)
 }
 
-function run(host: CommandHost): Finished {
+function run(host: CommandHost): CommandResult {
   const [, verb, ...args] = host.argv
   const parsed = parseFlags(FLAGS, args)
   if (verb !== 'check' || 'problem' in parsed || parsed.args.length === 0) return { err: USAGE, code: EXIT.usage }
@@ -151,4 +151,4 @@ function run(host: CommandHost): Finished {
   }
 }
 
-export const kubefold: Command = atOnce(run)
+export const kubefold: Command = simpleCommand(run)

@@ -1,7 +1,7 @@
 /** The shell scripts of steps: how they are entered at the terminal, and what their output means. */
 import { terminalOf, type World } from '../../cluster/world.ts'
 import { parseScript } from '../../shell/parse.ts'
-import { MAIN } from '../../shell/state.ts'
+import { MAIN_TASK } from '../../shell/state.ts'
 import { formatDuration } from '../../std/duration.ts'
 import { lastKey, sortedEntries } from '../../std/sorted.ts'
 import { type Millis, minutes } from '../../std/time.ts'
@@ -43,7 +43,7 @@ export const outputSince = (world: World, position: number): readonly string[] =
     .split('\n')
     .filter((line) => line.trim() !== '' && !/^\[\d+\]/.test(line))
 
-export const exitCodeOf = (world: World): number => terminalOf(world, TERMINAL).shell.tasks[MAIN]!.scope.lastCode
+export const exitCodeOf = (world: World): number => terminalOf(world, TERMINAL).shell.tasks[MAIN_TASK]!.scope.lastCode
 
 const MAX_OUTPUT_LINES = 6
 

@@ -1,7 +1,7 @@
 /** Tells the writes of a cluster that has not converged from those that a healthy cluster makes for ever. */
 import type { KubeObject } from '../../api/object.ts'
 import type { World } from '../../cluster/world.ts'
-import { getObject, type LoggedChange, newsSince } from '../../etcd/store.ts'
+import { getObject, type LoggedChange, objectChangesSince } from '../../etcd/store.ts'
 
 const ownerOf = ({ metadata }: KubeObject, kind: string): string | undefined =>
   metadata.ownerReferences?.find((owner) => owner.kind === kind)?.name
@@ -27,6 +27,6 @@ function isRoutine(world: World, { before, after }: LoggedChange): boolean {
 /** An object that has changed since `revision`, apart from routine writes. */
 export function changedObject(world: World, revision: number): KubeObject | undefined {
   if (revision === world.server.store.revision) return undefined
-  const change = newsSince(world.server.store, revision)?.find((one) => !isRoutine(world, one))
+  const change = objectChangesSince(world.server.store, revision)?.find((one) => !isRoutine(world, one))
   return change?.after ?? change?.before
 }

@@ -1,5 +1,5 @@
 /** `--each`: runs Checks with other manifests in place of their own, to see which of them pass. */
-import { rememberedByText } from '../../std/remembered.ts'
+import { memoizeByString } from '../../std/remembered.ts'
 import type { Environment } from '../cluster/deploy.ts'
 import { readManifests } from '../manifests/manifest.ts'
 import { isCheck } from './check-file.ts'
@@ -44,7 +44,7 @@ function runAll(checks: TextFile, file: TextFile, { find = () => [], ...options 
 }
 
 /** Exercises are graded again after every edit, and most of their files stay the same. */
-const cached = rememberedByText((key) => runAll(...(JSON.parse(key) as Parameters<typeof runAll>)))
+const cached = memoizeByString((key) => runAll(...(JSON.parse(key) as Parameters<typeof runAll>)))
 
 /** Runs each Check in `checks` with the manifests of `file`. */
 export const runChecksWith = (checks: TextFile, file: TextFile, options: EachOptions): readonly EachResult[] =>

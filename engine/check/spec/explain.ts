@@ -1,8 +1,8 @@
 /** Explains why a condition has the wrong value: finds the subexpression that decides it, and describes that. */
 import type { KubeObject } from '../../api/object.ts'
-import type { Call, Node, Walk } from '../../lang/cel/parse.ts'
-import { type Asking, answer } from '../../lang/cel/run.ts'
-import { isFailed, isList, isMap, jsonOfValue, type Value } from '../../lang/cel/values.ts'
+import type { Call, Comprehension, Node } from '../../lang/cel/parse.ts'
+import { type Activation, evaluate } from '../../lang/cel/run.ts'
+import { isErrorValue, isList, isMap, jsonOfValue, type Value } from '../../lang/cel/values.ts'
 import type { Verdict } from '../manifests/readiness.ts'
 import { explainTraffic } from './explain-traffic.ts'
 import { type Library, newContext, objectOf, workloadsFor } from './library.ts'
@@ -24,7 +24,7 @@ function valueText(value: Value): string {
   return text.length > MAX_LENGTH ? `${text.slice(0, MAX_LENGTH)}…` : text
 }
 
-interface Scope extends Asking {
+interface Scope extends Activation {
   readonly snapshot: Snapshot
   readonly library: Library
 }
@@ -52,7 +52,7 @@ function explainRollout({ world }: Snapshot, workloads: readonly KubeObject[]): 
 
 function explainFunction({ name, args }: Call, scope: Scope): Problem | undefined {
   const { snapshot, library } = scope
-  const [first, second] = args.map((argument) => answer(argument, scope))
+  const [first, second] = args.map((argument) => evaluate(argument, scope))
   if (name === 'rolledOut') return explainRollout(snapshot, workloadsFor(snapshot.world, first))
   const object = name === 'ready' && first !== undefined ? objectOf(first) : undefined
   if (object) return notReady(nameOf(object), readinessOf(snapshot.world, object))
@@ -65,19 +65,23 @@ function explainCall(call: Call, scope: Scope, actual: boolean): Problem | undef
   const [left, right] = call.args
   if (call.name === '!_') return explainNode(left!, scope, !actual)
   if (call.name === (actual ? '_||_' : '_&&_'))
-    return explainNode(answer(left!, scope) === actual ? left! : right!, scope, actual)
+    return explainNode(evaluate(left!, scope) === actual ? left! : right!, scope, actual)
   if (!COMPARISONS.includes(call.name)) return actual ? undefined : explainFunction(call, scope)
   const sides = call.args.filter((side) => side.is !== 'literal')
-  const values = sides.map((side) => `${sourceOf(side)} is ${valueText(answer(side, scope))}`)
+  const values = sides.map((side) => `${sourceOf(side)} is ${valueText(evaluate(side, scope))}`)
   return sides.length > 0 ? { message: values.join(' and ') } : undefined
 }
 
 /** The item for which `all` fails or `exists` succeeds. */
-function explainWalk({ name, names, range, steps: [body] }: Walk, scope: Scope, actual: boolean): Problem | undefined {
-  const items = answer(range, scope)
+function explainWalk(
+  { name, names, range, steps: [body] }: Comprehension,
+  scope: Scope,
+  actual: boolean,
+): Problem | undefined {
+  const items = evaluate(range, scope)
   if (name !== (actual ? 'exists' : 'all') || names.length > 1 || !isList(items)) return undefined
   const scopeOf = (item: Value): Scope => ({ ...scope, names: { ...scope.names, [names[0]!]: item } })
-  const item = items.find((one) => answer(body!, scopeOf(one)) === actual)
+  const item = items.find((one) => evaluate(body!, scopeOf(one)) === actual)
   if (item === undefined) return undefined
   const inner = explainNode(body!, scopeOf(item), actual)
   const prefix = `it ${actual ? 'holds' : 'does not hold'} for `
@@ -99,9 +103,9 @@ export function explain(root: Node, library: Library, snapshot: Snapshot, expect
     const names = library.enter(newContext(snapshot, partialTraffic))
     return { names, functions: library.functions, snapshot, library }
   }
-  const scope = scopeWith(answer(root, scopeWith(false)) === expected)
-  const value = answer(root, scope)
-  if (!isFailed(value)) return explainNode(root, scope, !expected)
+  const scope = scopeWith(evaluate(root, scopeWith(false)) === expected)
+  const value = evaluate(root, scope)
+  if (!isErrorValue(value)) return explainNode(root, scope, !expected)
   const message = `the condition cannot be evaluated: ${value.mistake}`
   return { message, ...(value.mistake.startsWith('no such key') && { fix: OPTIONAL_FIELD }) }
 }

@@ -4,11 +4,11 @@ import type { KubeObject } from '../../api/object.ts'
 import type { ServedKind } from '../../api/schema.ts'
 import { allServed, resourceNameOf } from '../../api/schema-table.ts'
 import { collectionOf } from '../../etcd/store.ts'
-import { compile, isUnreadable } from '../../lang/cel/cel.ts'
+import { compile, isCompileFailure } from '../../lang/cel/cel.ts'
 import { type Node, parse } from '../../lang/cel/parse.ts'
-import { answer } from '../../lang/cel/run.ts'
+import { evaluate } from '../../lang/cel/run.ts'
 import { BOOL, listOf, typeText } from '../../lang/cel/types.ts'
-import { isFailed } from '../../lang/cel/values.ts'
+import { isErrorValue } from '../../lang/cel/values.ts'
 import { didYouMean } from '../schema/problems.ts'
 import { explain } from './explain.ts'
 import { createLibrary, isPartial, kindNamed, type Library, newContext } from './library.ts'
@@ -50,14 +50,14 @@ interface Cached {
 function evaluateNow(root: Node, library: Library, snapshot: Snapshot): Omit<Cached, 'inputs'> {
   const contexts = [newContext(snapshot, false), newContext(snapshot, true)] as const
   const valueIn = (index: 0 | 1) =>
-    answer(root, { names: library.enter(contexts[index]), functions: library.functions })
+    evaluate(root, { names: library.enter(contexts[index]), functions: library.functions })
   const first = valueIn(0)
   const second = [...contexts[0].traffic.values()].some(isPartial) ? valueIn(1) : first
   const { unmodelled } = contexts[0]
   const evaluation = {
     mustHold: first === true && second === true,
     mayHold: first === true || second === true,
-    ...(isFailed(first) && { error: first.mistake }),
+    ...(isErrorValue(first) && { error: first.mistake }),
     ...(unmodelled && { unmodelled }),
   }
   return { evaluation, traffic: contexts.flatMap(({ traffic }) => [...traffic]) }
@@ -105,7 +105,7 @@ export function compileCondition(text: string): Condition | Problem {
   const library = createLibrary({ kinds, readsReady, readsStatus: /\.\??status\b/.test(text) })
   const variables = { ready: BOOL, ...Object.fromEntries(kinds.map((kind) => [kind.plural, listOf(jsonType(kind))])) }
   const program = compile(text, { variables, functions: library.functions })
-  if (isUnreadable(program)) return compileError(program.problem, library)
+  if (isCompileFailure(program)) return compileError(program.problem, library)
   if (typeText(program.type) !== 'bool')
     return { message: `must be true or false, but has the type ${typeText(program.type)}`, fix: 'Add a comparison.' }
   const references = referencesIn(root as Node, library)

@@ -3,7 +3,7 @@ import { HOME } from '../../cluster/terminal/terminal.ts'
 import { terminalOf, type World } from '../../cluster/world.ts'
 import { sortedEntries } from '../../std/sorted.ts'
 import type { Check } from '../grading/exercise.ts'
-import type { Unmet } from '../grading/grade.ts'
+import type { CheckFailure } from '../grading/grade.ts'
 import { type EachResult, runChecksWith } from './each.ts'
 import type { TextFile } from './inputs.ts'
 
@@ -31,7 +31,7 @@ function filesAt(world: World, name: string): readonly TextFile[] {
 }
 
 /** The first file for which the Check has the wrong result. */
-export function unmetFinding(world: World, { finds, in: name, not = false, runs }: Finds): Unmet | undefined {
+export function unmetFinding(world: World, { finds, in: name, not = false, runs }: Finds): CheckFailure | undefined {
   const [[check], files] = [filesAt(world, finds), filesAt(world, name)]
   if (!check || files.length === 0) return { says: 'no-file', facts: { file: check ? name : finds } }
   for (const file of files) {

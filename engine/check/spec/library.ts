@@ -4,11 +4,11 @@ import { type KubeObject, keyOf } from '../../api/object.ts'
 import type { ServedKind } from '../../api/schema.ts'
 import { allServed, resourceNameOf, servedKind } from '../../api/schema-table.ts'
 import { matchesLabels } from '../../api/selector.ts'
-import { isMistake, parseSelector } from '../../api/selector-text.ts'
+import { isSelectorError, parseSelector } from '../../api/selector-text.ts'
 import type { Pod } from '../../api/types.generated.ts'
 import type { World } from '../../cluster/world.ts'
-import { type Functions, functionsOf, type Table } from '../../lang/cel/functions.ts'
-import { failed, isList, isMap, jsonOfValue, type Value, valueOfJson } from '../../lang/cel/values.ts'
+import { type Functions, type FunctionTable, functionsOf } from '../../lang/cel/functions.ts'
+import { errorValue, isList, isMap, jsonOfValue, type Value, valueOfJson } from '../../lang/cel/values.ts'
 import {
   allReady,
   allWorkloads,
@@ -54,7 +54,7 @@ export type Matcher = (object: KubeObject) => boolean
 /** Parses a label selector such as `app=web,tier!=cache`, or returns its syntax error. */
 export function matcherFor(text: string): Matcher | string {
   const selector = parseSelector(text)
-  return isMistake(selector) ? selector.mistake : ({ metadata }) => matchesLabels(selector, metadata.labels)
+  return isSelectorError(selector) ? selector.mistake : ({ metadata }) => matchesLabels(selector, metadata.labels)
 }
 
 /** The state of one evaluation, which the functions read and add to. */
@@ -148,7 +148,7 @@ export function workloadsFor(world: World, argument: Value | undefined): readonl
 
 function withMatcher(selector: string, use: (matches: Matcher) => Value): Value {
   const matches = matcherFor(selector)
-  return typeof matches === 'string' ? failed(matches) : use(matches)
+  return typeof matches === 'string' ? errorValue(matches) : use(matches)
 }
 
 /** The environment of one condition. It keeps the condition's probes, and with them their cached results. */
@@ -160,7 +160,7 @@ export interface Library {
   readonly probe: (destination: string, selector?: string) => Probe
 }
 
-const functionTable = (context: () => Context, probe: Library['probe'], readsStatus: boolean): Table => ({
+const functionTable = (context: () => Context, probe: Library['probe'], readsStatus: boolean): FunctionTable => ({
   'ready(dyn): bool': (object: Value) => isReady(context(), object),
   'list(A).ready(): list(A)': (objects: readonly Value[]) => objects.filter((object) => isReady(context(), object)),
   'list(A).labelled(string): list(A)': (objects: readonly Value[], selector: string) =>

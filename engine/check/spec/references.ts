@@ -7,8 +7,8 @@ import type { Service } from '../../api/types.generated.ts'
 import { isAddress } from '../../cluster/network.ts'
 import type { World } from '../../cluster/world.ts'
 import { listObjects } from '../../etcd/store.ts'
-import type { Call, Node, Walk } from '../../lang/cel/parse.ts'
-import { answer } from '../../lang/cel/run.ts'
+import type { Call, Comprehension, Node } from '../../lang/cel/parse.ts'
+import { evaluate as answer } from '../../lang/cel/run.ts'
 import { isList, isMap, type Value } from '../../lang/cel/values.ts'
 import { sortedKeys } from '../../std/sorted.ts'
 import { didYouMean } from '../schema/problems.ts'
@@ -148,7 +148,7 @@ const operandsOf = (node: Node, operator: string): readonly Node[] =>
   node.is === 'call' && node.name === operator ? node.args.flatMap((one) => operandsOf(one, operator)) : [node]
 
 /** The comparisons that pick items by name, namespace or label, as in `d.metadata.name == 'web' && …`. */
-function guardsOf({ name, names, steps: [body] }: Walk): readonly Call[] {
+function guardsOf({ name, names, steps: [body] }: Comprehension): readonly Call[] {
   const [joiner, comparison] = name === 'all' ? ['_||_', '_!=_'] : ['_&&_', '_==_']
   const terms = operandsOf(body!, joiner)
   if (name !== 'filter' && terms.length < 2) return []
@@ -162,7 +162,7 @@ function guardsOf({ name, names, steps: [body] }: Walk): readonly Call[] {
   )
 }
 
-function toGuard({ range, names }: Walk, { args: [field, literal] }: Call, evaluate: Evaluate): Reference {
+function toGuard({ range, names }: Comprehension, { args: [field, literal] }: Call, evaluate: Evaluate): Reference {
   const wanted = stringLiteral(literal)!
   const valuesIn = (snapshot: Snapshot): readonly string[] =>
     itemsOf(evaluate(range, snapshot))
@@ -177,7 +177,7 @@ function toGuard({ range, names }: Walk, { args: [field, literal] }: Call, evalu
   }
 }
 
-function walkReferences(walk: Walk, evaluate: Evaluate): readonly Reference[] {
+function walkReferences(walk: Comprehension, evaluate: Evaluate): readonly Reference[] {
   const needsItems = walk.name === 'all' || (walk.name === 'exists' && walk.range.is === 'name')
   const guards = walk.names.length === 1 ? guardsOf(walk) : []
   return [...(needsItems ? [toItems(walk.range, evaluate)] : []), ...guards.map((one) => toGuard(walk, one, evaluate))]

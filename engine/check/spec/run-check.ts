@@ -3,7 +3,7 @@
 import { keyOf } from '../../api/object.ts'
 import { resourceNameOf } from '../../api/schema-table.ts'
 import { HOME_FILES } from '../../cluster/presets/named.ts'
-import { remembered } from '../../std/remembered.ts'
+import { memoize } from '../../std/remembered.ts'
 import type { Millis } from '../../std/time.ts'
 import { type Deployed, deploy, type Environment } from '../cluster/deploy.ts'
 import { DEFAULT_CONFIG } from '../config/config.ts'
@@ -98,7 +98,7 @@ function unjudgedManifests({ world, applied, verdicts, unvalidated }: Deployed):
 
 const refOf = ({ served, object }: Applied): ObjectRef => ({ resource: resourceNameOf(served), key: keyOf(object) })
 
-const initialStateOf = remembered((deployed: Deployed): InitialState => {
+const initialStateOf = memoize((deployed: Deployed): InitialState => {
   const { world, shared, images, verdicts } = deployed
   const applied = deployed.applied.filter((one) => verdicts.get(one) !== 'unjudged').map(refOf)
   const [unjudged] = unjudgedManifests(deployed)

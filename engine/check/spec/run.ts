@@ -3,8 +3,8 @@
  * faults have ended, it goes on until the expectations with deadlines are decided.
  */
 import type { Fact } from '../../cluster/fact.ts'
-import type { Deed, Shared } from '../../cluster/history.ts'
-import { act, stepTold } from '../../cluster/run.ts'
+import type { Shared, UserAction } from '../../cluster/history.ts'
+import { act, stepWithFact } from '../../cluster/run.ts'
 import { isAtPrompt } from '../../cluster/terminal/terminal.ts'
 import { terminalOf, type World } from '../../cluster/world.ts'
 import type { ImageSettings } from '../../images/registry/image-settings.ts'
@@ -77,7 +77,7 @@ export interface Run {
   readonly initial: InitialState
   readonly observer: RunObserver
   readonly monitors: readonly Monitor[]
-  readonly deeds: Deed[]
+  readonly deeds: UserAction[]
   /** The faults and start-up times of the search that took effect, with their targets. */
   readonly injected: Step[]
   readonly problems: StepProblem[]
@@ -169,7 +169,7 @@ function advance(run: Run, until: Millis, isDone?: () => boolean): void {
   for (runCommands(run); !run.isStopped && !isDone?.(); runCommands(run)) {
     const limit = Math.min(until, nextDeadline(run))
     if ((nextDue(run.world.agenda) ?? Number.POSITIVE_INFINITY) <= limit) {
-      moveTo(run, ...stepTold(run.world)!)
+      moveTo(run, ...stepWithFact(run.world)!)
       continue
     }
     run.world = { ...run.world, now: Math.max(run.world.now, limit) }

@@ -1,7 +1,7 @@
 /** Resolves the `target` of a fault step in the current state of the cluster. */
 import { keyOf } from '../../api/object.ts'
 import { matchesLabels } from '../../api/selector.ts'
-import { isMistake, parseSelector } from '../../api/selector-text.ts'
+import { isSelectorError, parseSelector } from '../../api/selector-text.ts'
 import type { World } from '../../cluster/world.ts'
 import { getObject } from '../../etcd/store.ts'
 import { hasSorted } from '../../std/sorted.ts'
@@ -17,7 +17,9 @@ function findPod(world: World, kind: FaultKind, target: string): string | undefi
     return pod ? keyOf(pod) : pods.find((key) => key.endsWith(`/${target}`))
   }
   const selector = parseSelector(target)
-  return isMistake(selector) ? undefined : pods.find((key) => matchesLabels(selector, podAt(key)!.metadata.labels))
+  return isSelectorError(selector)
+    ? undefined
+    : pods.find((key) => matchesLabels(selector, podAt(key)!.metadata.labels))
 }
 
 function findNodePair(world: World, target: string): string | undefined {

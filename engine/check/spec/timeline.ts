@@ -4,7 +4,7 @@ import { matchesSelector } from '../../api/selector.ts'
 import type { Pod, Service } from '../../api/types.generated.ts'
 import type { Fact } from '../../cluster/fact.ts'
 import type { World } from '../../cluster/world.ts'
-import { listObjects, newsSince } from '../../etcd/store.ts'
+import { listObjects, objectChangesSince } from '../../etcd/store.ts'
 import { formatDuration } from '../../std/duration.ts'
 import { hasSorted } from '../../std/sorted.ts'
 import type { Millis } from '../../std/time.ts'
@@ -48,7 +48,7 @@ export const recorder = (entries: RecordedEntry[], start: Millis): RunObserver =
   onRecovery: ({ fault, target }, now) =>
     hasDuration(fault) && entries.push({ at: now - start, actor: 'fault', message: `${fault} on ${target} ends` }),
   onFact: (before, after, fact) => {
-    for (const change of newsSince(after.server.store, before.server.store.revision) ?? []) {
+    for (const change of objectChangesSince(after.server.store, before.server.store.revision) ?? []) {
       const message = describeChange(change.before, change.after)
       const object = (change.after ?? change.before)!
       if (message) entries.push({ at: after.now - start, actor: actorOf(after, fact), message, object })

@@ -4,12 +4,12 @@
  */
 import { keyOf } from '../../api/object.ts'
 import type { EndpointSlice, Pod, Service } from '../../api/types.generated.ts'
-import { findAddress, isAddress, machinesOf, placeOfPod } from '../../cluster/network.ts'
-import { cohortOf, type World } from '../../cluster/world.ts'
+import { isAddress, machinesOf, placeOfPod, resolveHost } from '../../cluster/network.ts'
+import { sharedInformerOf, type World } from '../../cluster/world.ts'
 import { collectionOf, getObject, listObjects, type Store } from '../../etcd/store.ts'
 import { podAt, podLink } from '../../node/network/machine-network.ts'
-import type { Machines } from '../../node/network/machines.ts'
-import type { Place } from '../../node/network/packet.ts'
+import type { NetworkTopology } from '../../node/network/machines.ts'
+import type { NetworkLocation } from '../../node/network/packet.ts'
 import { type Connection, connect } from '../../node/network/trace.ts'
 import { getSorted, hasSorted, sortedKeys, sortedValues } from '../../std/sorted.ts'
 
@@ -89,11 +89,16 @@ export interface Traffic {
 }
 
 /** A proxy tries its endpoints in turn, each with a random draw. This makes it choose each endpoint once. */
-function connectToEachEndpoint(machines: Machines, from: Place, address: string, port: number): readonly Connection[] {
+function connectToEachEndpoint(
+  machines: NetworkTopology,
+  from: NetworkLocation,
+  address: string,
+  port: number,
+): readonly Connection[] {
   const connections: Connection[] = []
   for (let skipped = 0, draws = 0; draws >= skipped; skipped++) {
     draws = 0
-    const draw: Machines['draw'] = (purpose, ...keys) =>
+    const draw: NetworkTopology['draw'] = (purpose, ...keys) =>
       purpose === 'endpoint' ? Number(draws++ < skipped) : machines.draw(purpose, ...keys)
     connections.push(connect({ ...machines, draw }, from, address, port))
   }
@@ -102,7 +107,7 @@ function connectToEachEndpoint(machines: Machines, from: Place, address: string,
 
 interface Client {
   readonly name: string
-  readonly place: Place
+  readonly place: NetworkLocation
   readonly addresses: readonly string[]
   readonly lookupError?: string
 }
@@ -127,7 +132,7 @@ function podClient(world: World, { metadata, spec }: Pod, host: string): Client 
   const from = { machine: spec.nodeName!, pod: metadata.uid }
   const client = { name: `Pod ${metadata.name}`, place: placeOfPod(world, from) }
   const addresses = addressesOf(world, metadata.namespace!, host)
-  const found = findAddress({ ...world, happened: 0 }, from, host)
+  const found = resolveHost({ ...world, happened: 0 }, from, host)
   if ('address' in found) return { ...client, addresses: addresses.length > 0 ? addresses : [found.address] }
   return { ...client, addresses, lookupError: `the DNS lookup of "${host}" ${found.after ? 'times out' : 'fails'}` }
 }
@@ -148,7 +153,7 @@ function failureOf(client: string, dialled: string, { error = '', hops, turn, ve
   return { client, error: error.toLowerCase(), address, isDenied: verdict.outcome === 'dropped' }
 }
 
-function send(machines: Machines, clients: readonly Client[], port: number): Traffic {
+function send(machines: NetworkTopology, clients: readonly Client[], port: number): Traffic {
   let successes = 0
   const failures: Failure[] = []
   for (const { name, place, addresses, lookupError } of clients) {
@@ -168,13 +173,13 @@ const POLICIES = 'networkpolicies.networking.k8s.io'
 /** What a trace depends on, apart from which processes listen. */
 function routingState(world: World, hasPodClients: boolean): readonly unknown[] {
   const { store } = world.server
-  const proxies = cohortOf(world, 'kube-proxies').seen
+  const proxies = sharedInformerOf(world, 'kube-proxies').seen
   const readsPods = hasPodClients || collectionOf(store, POLICIES).objects.size > 0
   const stored = ['services', SLICES, POLICIES, ...(readsPods ? ['pods', 'namespaces'] : [])]
   return [
     world.seed,
     world.faults,
-    hasPodClients && cohortOf(world, 'coredns').seen.collections,
+    hasPodClients && sharedInformerOf(world, 'coredns').seen.collections,
     ...stored.map((resource) => collectionOf(store, resource)),
     ...['services', SLICES, 'nodes'].map((resource) => collectionOf(proxies, resource)),
     ...sortedValues(world.machines).map(({ network }) => network),
@@ -186,7 +191,7 @@ function serviceState(world: World, host: string): readonly unknown[] | undefine
   const service = serviceNamed(world, 'default', host)?.service
   const hasPolicies = collectionOf(world.server.store, POLICIES).objects.size > 0
   if (!service || service.spec.clusterIP === 'None' || hasPolicies) return undefined
-  const proxies = cohortOf(world, 'kube-proxies').seen
+  const proxies = sharedInformerOf(world, 'kube-proxies').seen
   const slices = slicesOf(proxies, service)
   const addresses = slices.flatMap(({ endpoints }) => endpoints ?? []).flatMap((endpoint) => endpoint.addresses)
   const networks = sortedValues(world.machines).flatMap(({ network }) => {
@@ -201,7 +206,7 @@ export const isSameList = (one: readonly unknown[], other: readonly unknown[]): 
   one.length === other.length && one.every((item, index) => item === other[index])
 
 interface Listener {
-  readonly question: Parameters<Machines['listens']>
+  readonly question: Parameters<NetworkTopology['listens']>
   readonly listens: boolean
 }
 
@@ -213,7 +218,7 @@ interface Measurement {
 function measure(world: World, clients: readonly Client[], port: number): Measurement {
   const machines = machinesOf(world)
   const listeners = new Map<string, Listener>()
-  const listens: Machines['listens'] = (...question) => {
+  const listens: NetworkTopology['listens'] = (...question) => {
     const listener = { question, listens: machines.listens(...question) }
     listeners.set(`${question[2]}:${question[3]}`, listener)
     return listener.listens
@@ -223,7 +228,8 @@ function measure(world: World, clients: readonly Client[], port: number): Measur
 }
 
 function haveSameListeners(before: World, world: World, listeners: readonly Listener[]): boolean {
-  const podsAt = ({ machines }: World, place: Place) => place.of !== 'outside' && getSorted(machines, place.node)?.pods
+  const podsAt = ({ machines }: World, place: NetworkLocation) =>
+    place.of !== 'outside' && getSorted(machines, place.node)?.pods
   const suspects = listeners.filter(({ question: [place] }) => podsAt(before, place) !== podsAt(world, place))
   const machines = suspects.length > 0 ? machinesOf(world) : undefined
   return suspects.every(({ question, listens }) => machines!.listens(...question) === listens)

@@ -8,29 +8,38 @@ import { leaderFor } from '../../etcd/raft/group.ts'
 import { sha1 } from '../../std/digests.ts'
 import { emptySorted, setSorted } from '../../std/sorted.ts'
 import { storeOf } from '../world.ts'
-import { withPlane } from './control-plane.ts'
-import { FUTURE, ownKeys } from './etcd-keys.ts'
+import { withControlPlane } from './control-plane.ts'
+import { FUTURE_REVISION, userKeyValues } from './etcd-keys.ts'
 import { memberId } from './identity.ts'
-import type { Desk, Question } from './question.ts'
-import { planeOf, wiresOf } from './reach.ts'
-import { type Entry, entriesOf, wholeServer } from './registry.ts'
+import type { EtcdContext, EtcdHandler } from './question.ts'
+import { controlPlaneOf, raftNetworkOf } from './reach.ts'
+import { type Entry, entriesOf, materializedServer } from './registry.ts'
 import type { Snapshot } from './slice.ts'
-import { alarmIn, bytesInUse, bytesOfFile, compacted, compactedAt, defragmented, disarmed, quotaOf } from './space.ts'
+import {
+  alarmIn,
+  applyCompaction,
+  applyDefragmentation,
+  bytesInUse,
+  bytesOfFile,
+  compactedAt,
+  disarmAlarm,
+  quotaOf,
+} from './space.ts'
 
 /**
  * Lists all stored entries. Lazily created bootstrap objects are kept in the world, so later calls do not recreate
  * them.
  */
-function allEntries(desk: Desk): readonly Entry[] {
-  desk.world = { ...desk.world, server: wholeServer(desk.world) }
-  return entriesOf(desk.world)
+function allEntries(ctx: EtcdContext): readonly Entry[] {
+  ctx.world = { ...ctx.world, server: materializedServer(ctx.world) }
+  return entriesOf(ctx.world)
 }
 
-export const status: Question = (desk, member) => {
-  allEntries(desk)
-  const { world } = desk
+export const status: EtcdHandler = (ctx, member) => {
+  allEntries(ctx)
+  const { world } = ctx
   const alarm = alarmIn(world)
-  const leader = leaderFor(planeOf(world).etcd, member.name, wiresOf(world))
+  const leader = leaderFor(controlPlaneOf(world).etcd, member.name, raftNetworkOf(world))
   return {
     version: '3.6.8',
     storageVersion: '3.6.0',
@@ -55,46 +64,46 @@ const hashOf = (entries: readonly Entry[]): number =>
     16,
   )
 
-export const hash: Question = ({ world }) => ({
+export const hash: EtcdHandler = ({ world }) => ({
   hash: hashOf(entriesOf(world)),
   hash_revision: String(storeOf(world).revision),
 })
 
 /** The snapshot file holds only an ID; the contents are kept in the control plane's state. */
-export const snapshot: Question = (desk, member) => {
-  const entries = allEntries(desk)
-  const { world } = desk
+export const snapshot: EtcdHandler = (ctx, member) => {
+  const entries = allEntries(ctx)
+  const { world } = ctx
   const sum = hashOf(entries)
-  const { snapshots = emptySorted<Snapshot>(), keys } = planeOf(world)
-  desk.world = withPlane(world, {
+  const { snapshots = emptySorted<Snapshot>(), keys } = controlPlaneOf(world)
+  ctx.world = withControlPlane(world, {
     snapshots: setSorted(snapshots, String(sum), { store: storeOf(world), ...(keys && { keys }) }),
   })
   return {
     hash: sum,
     revision: storeOf(world).revision,
-    totalKey: entries.length + ownKeys(world, member.name).length,
+    totalKey: entries.length + userKeyValues(world, member.name).length,
     totalSize: bytesInUse(world, member.name),
     version: '3.6.0',
   }
 }
 
-export const compact: Question = (desk, _member, { revision }) => {
+export const compact: EtcdHandler = (ctx, _member, { revision }) => {
   const upTo = Number(revision)
-  if (upTo > storeOf(desk.world).revision) return FUTURE
-  if (upTo <= compactedAt(desk.world)) return { error: 'etcdserver: mvcc: required revision has been compacted' }
-  allEntries(desk)
-  desk.world = compacted(desk.world, upTo)
+  if (upTo > storeOf(ctx.world).revision) return FUTURE_REVISION
+  if (upTo <= compactedAt(ctx.world)) return { error: 'etcdserver: mvcc: required revision has been compacted' }
+  allEntries(ctx)
+  ctx.world = applyCompaction(ctx.world, upTo)
   return {}
 }
 
-export const defragment: Question = (desk, { name }) => {
-  desk.world = defragmented(desk.world, name)
+export const defragment: EtcdHandler = (ctx, { name }) => {
+  ctx.world = applyDefragmentation(ctx.world, name)
   return {}
 }
 
 /** Lists the alarms. After DEACTIVATE, lists those that were cleared. */
-export const alarms: Question = (desk, _member, { action }) => {
-  const raisedBy = alarmIn(desk.world)
-  if (action === 'DEACTIVATE') desk.world = disarmed(desk.world)
-  return raisedBy === undefined ? {} : { alarms: [{ memberID: memberId(desk.world, raisedBy), alarm: 'NOSPACE' }] }
+export const alarms: EtcdHandler = (ctx, _member, { action }) => {
+  const raisedBy = alarmIn(ctx.world)
+  if (action === 'DEACTIVATE') ctx.world = disarmAlarm(ctx.world)
+  return raisedBy === undefined ? {} : { alarms: [{ memberID: memberId(ctx.world, raisedBy), alarm: 'NOSPACE' }] }
 }

@@ -8,15 +8,15 @@ import type { Member } from '../../etcd/raft/member.ts'
 import { base64OfText, textOfBase64 } from '../../std/base64.ts'
 import { getSorted, sortedEntries } from '../../std/sorted.ts'
 import { storeOf, type World } from '../world.ts'
-import { keysOf, type OwnWrite } from './own-keys.ts'
-import { type Body, type Question, TIMED_OUT, write } from './question.ts'
-import { type Entry, entriesOf, valueOf } from './registry.ts'
-import { keptAs } from './server-settings.ts'
-import { alarmed, alarmIn, compactedAt, hasRoom, NO_SPACE, withGarbage } from './space.ts'
+import { keysOf, type UserWrite } from './own-keys.ts'
+import { type Body, type EtcdHandler, proposeWrite, TIMED_OUT } from './question.ts'
+import { type Entry, encodeForStorage, entriesOf } from './registry.ts'
+import { encryptForStorage } from './server-settings.ts'
+import { alarmIn, compactedAt, fitsQuota, NO_SPACE, raiseAlarm, withGarbage } from './space.ts'
 
-export const FUTURE = { error: 'etcdserver: mvcc: required revision is a future revision' }
+export const FUTURE_REVISION = { error: 'etcdserver: mvcc: required revision is a future revision' }
 
-interface Kept {
+interface KeyValue {
   readonly key: string
   readonly value: () => string
   readonly created: number
@@ -24,18 +24,18 @@ interface Kept {
   readonly version: number
 }
 
-const keptBy = (world: World, { resource, key, object }: Entry): Kept => {
+const keyValueOf = (world: World, { resource, key, object }: Entry): KeyValue => {
   const modified = Number(object.metadata.resourceVersion)
   return {
     key,
-    value: () => keptAs(world, resource, modified, valueOf(object)),
+    value: () => encryptForStorage(world, resource, modified, encodeForStorage(object)),
     created: modified,
     modified,
     version: 1,
   }
 }
 
-export const ownKeys = (world: World, member: string): readonly Kept[] =>
+export const userKeyValues = (world: World, member: string): readonly KeyValue[] =>
   sortedEntries(keysOf(world, member)).map(([key, own]) => ({ ...own, key, value: () => own.value }))
 
 /** The API server's key prefix. */
@@ -46,19 +46,19 @@ function inRange(
   { name: member }: Member,
   { key = '', range_end: end }: Body,
   revision = storeOf(world).revision,
-): readonly Kept[] {
+): readonly KeyValue[] {
   const [from, to] = [textOfBase64(String(key)), end === undefined ? undefined : textOfBase64(String(end))]
-  const isWanted = (name: string) => (to === undefined ? name === from : name >= from && (to === '\0' || name < to))
+  const matches = (name: string) => (to === undefined ? name === from : name >= from && (to === '\0' || name < to))
   const isOfCluster =
     from.startsWith(REGISTRY) || (to !== undefined && from < REGISTRY && (to === '\0' || to > REGISTRY))
-  const entries = isOfCluster ? entriesOf(world, revision).map((entry) => keptBy(world, entry)) : []
-  const all = [...entries, ...ownKeys(world, member)].filter((kept) => isWanted(kept.key))
+  const entries = isOfCluster ? entriesOf(world, revision).map((entry) => keyValueOf(world, entry)) : []
+  const all = [...entries, ...userKeyValues(world, member)].filter((entry) => matches(entry.key))
   return all.sort((one, other) => (one.key < other.key ? -1 : 1))
 }
 
-export const range: Question = ({ world }, member, body) => {
+export const range: EtcdHandler = ({ world }, member, body) => {
   const revision = Number(body.revision ?? 0) || storeOf(world).revision
-  if (revision > storeOf(world).revision) return FUTURE
+  if (revision > storeOf(world).revision) return FUTURE_REVISION
   if (revision < compactedAt(world)) return { error: 'etcdserver: mvcc: required revision has been compacted' }
   const found = inRange(world, member, body, revision)
   const limit = Number(body.limit ?? 0) || found.length
@@ -82,28 +82,28 @@ const NOT_MODELLED = {
 
 const FULL = { error: NO_SPACE }
 
-export const put: Question = (desk, member, body) => {
+export const put: EtcdHandler = (ctx, member, body) => {
   const [key, value] = [textOfBase64(String(body.key)), textOfBase64(String(body.value ?? ''))]
   if (key.startsWith(REGISTRY)) return NOT_MODELLED
-  if (alarmIn(desk.world) !== undefined) return FULL
-  if (!hasRoom(desk.world, member.name, value.length)) {
-    desk.world = alarmed(desk.world, member.name)
+  if (alarmIn(ctx.world) !== undefined) return FULL
+  if (!fitsQuota(ctx.world, member.name, value.length)) {
+    ctx.world = raiseAlarm(ctx.world, member.name)
     return FULL
   }
-  const before = getSorted(keysOf(desk.world, member.name), key)
-  const data: OwnWrite = { key, value }
-  if (!write(desk, member, { data })) return TIMED_OUT
-  if (before) desk.world = withGarbage(desk.world, before.value.length)
+  const before = getSorted(keysOf(ctx.world, member.name), key)
+  const data: UserWrite = { key, value }
+  if (!proposeWrite(ctx, member, { data })) return TIMED_OUT
+  if (before) ctx.world = withGarbage(ctx.world, before.value.length)
   return before && body.prev_kv ? { prev_kv: { key: body.key, value: base64OfText(before.value) } } : {}
 }
 
 /** Deletes are allowed even while the NOSPACE alarm is active. */
-export const remove: Question = (desk, member, body) => {
-  const found = inRange(desk.world, member, body)
+export const deleteRange: EtcdHandler = (ctx, member, body) => {
+  const found = inRange(ctx.world, member, body)
   if (found.some(({ key }) => key.startsWith(REGISTRY))) return NOT_MODELLED
   const bytes = found.reduce((sum, { value }) => sum + value().length, 0)
-  const removals = found.map(({ key }): OwnWrite => ({ key, value: null }))
-  if (!removals.every((data) => write(desk, member, { data }))) return TIMED_OUT
-  desk.world = withGarbage(desk.world, bytes)
+  const removals = found.map(({ key }): UserWrite => ({ key, value: null }))
+  if (!removals.every((data) => proposeWrite(ctx, member, { data }))) return TIMED_OUT
+  ctx.world = withGarbage(ctx.world, bytes)
   return { deleted: String(found.length) }
 }

@@ -4,23 +4,27 @@
  * Upstream: go.etcd.io/etcd, server/etcdserver/metrics.go, server/storage/metrics.go
  * Left out: counters, latency histograms, and disk and peer metrics.
  */
-import type { Family } from '../../metrics/exposition/text.ts'
+import type { MetricFamily } from '../../metrics/exposition/text.ts'
 import { gauge } from '../../metrics/exposition/text.ts'
 import { getSorted } from '../../std/sorted.ts'
 import type { World } from '../world.ts'
 import { status } from './etcd-care.ts'
 import { memberId } from './identity.ts'
-import { planeOf } from './reach.ts'
+import { controlPlaneOf } from './reach.ts'
 
-export function etcdMetrics(world: World, machine: string): readonly Family[] {
-  const member = getSorted(planeOf(world).etcd, machine)
+export function etcdMetrics(world: World, machine: string): readonly MetricFamily[] {
+  const member = getSorted(controlPlaneOf(world).etcd, machine)
   if (!member) return []
-  const told = status({ world }, member, {}) as Readonly<Record<string, string>>
-  const [leader, version] = [told['leader'], told['version']!]
+  const memberStatus = status({ world }, member, {}) as Readonly<Record<string, string>>
+  const [leader, version] = [memberStatus['leader'], memberStatus['version']!]
   const [total, use] = ['Total size of the underlying database', 'in use in bytes.']
   return [
-    gauge('etcd_mvcc_db_total_size_in_bytes', `${total} physically allocated in bytes.`, Number(told['dbSize'])),
-    gauge('etcd_mvcc_db_total_size_in_use_in_bytes', `${total} logically ${use}`, Number(told['dbSizeInUse'])),
+    gauge(
+      'etcd_mvcc_db_total_size_in_bytes',
+      `${total} physically allocated in bytes.`,
+      Number(memberStatus['dbSize']),
+    ),
+    gauge('etcd_mvcc_db_total_size_in_use_in_bytes', `${total} logically ${use}`, Number(memberStatus['dbSizeInUse'])),
     gauge(
       'etcd_server_has_leader',
       'Whether or not a leader exists. 1 is existence, 0 is not.',
@@ -34,7 +38,7 @@ export function etcdMetrics(world: World, machine: string): readonly Family[] {
     gauge(
       'etcd_server_quota_backend_bytes',
       'Current backend storage quota size in bytes.',
-      Number(told['dbSizeQuota']),
+      Number(memberStatus['dbSizeQuota']),
     ),
     gauge('etcd_server_version', "Which version is running. 1 for 'server_version' label with current version.", [
       { labels: { server_version: version }, value: 1 },

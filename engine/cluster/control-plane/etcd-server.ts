@@ -5,7 +5,7 @@
  * Upstream: go.etcd.io/etcd, server/etcdserver/api/v3rpc, and its JSON gateway
  * Left out: users and roles.
  */
-import { isAnswering } from '../../etcd/raft/group.ts'
+import { canServe } from '../../etcd/raft/group.ts'
 import type { Member } from '../../etcd/raft/member.ts'
 import { readCertificate } from '../../std/certificate.ts'
 import { sha1 } from '../../std/digests.ts'
@@ -13,11 +13,11 @@ import type { HttpRequest, HttpResponse } from '../../std/http.ts'
 import { getSorted } from '../../std/sorted.ts'
 import { storeOf, type World } from '../world.ts'
 import { alarms, compact, defragment, hash, snapshot, status } from './etcd-care.ts'
-import { put, range, remove } from './etcd-keys.ts'
-import { addMember, listMembers, promoteMember, removeMember, transfer } from './etcd-members.ts'
+import { deleteRange, put, range } from './etcd-keys.ts'
+import { addMember, listMembers, moveLeader, promoteMember, removeMember } from './etcd-members.ts'
 import { decimal, memberId } from './identity.ts'
-import { type Answer, type Body, type Desk, type Question, TIMED_OUT } from './question.ts'
-import { planeOf, wiresOf } from './reach.ts'
+import { type Body, type EtcdContext, type EtcdHandler, type EtcdResponse, TIMED_OUT } from './question.ts'
+import { controlPlaneOf, raftNetworkOf } from './reach.ts'
 
 const clusterId = ({ seed }: World): string => decimal(sha1(`etcd-cluster ${seed}`).slice(0, 16))
 
@@ -29,7 +29,7 @@ const header = (world: World, member: Member): Body => ({
 })
 
 /** Served from the member's local state, with or without a leader. */
-const LOCAL: Readonly<Record<string, Question>> = {
+const LOCAL: Readonly<Record<string, EtcdHandler>> = {
   '/v3/maintenance/status': status,
   '/v3/maintenance/snapshot': snapshot,
   '/v3/maintenance/hash': hash,
@@ -37,13 +37,13 @@ const LOCAL: Readonly<Record<string, Question>> = {
 }
 
 /** A leader appends these to its log even without a quorum, so they may never be committed. */
-const WRITES: Readonly<Record<string, Question>> = {
+const WRITES: Readonly<Record<string, EtcdHandler>> = {
   '/v3/kv/put': put,
-  '/v3/kv/deleterange': remove,
+  '/v3/kv/deleterange': deleteRange,
 }
 
 /** These require a quorum. */
-const AGREED: Readonly<Record<string, Question>> = {
+const LINEARIZABLE: Readonly<Record<string, EtcdHandler>> = {
   '/v3/cluster/member/add': addMember,
   '/v3/cluster/member/list': listMembers,
   '/v3/cluster/member/promote': promoteMember,
@@ -51,39 +51,39 @@ const AGREED: Readonly<Record<string, Question>> = {
   '/v3/kv/range': range,
   '/v3/kv/compaction': compact,
   '/v3/maintenance/alarm': alarms,
-  '/v3/maintenance/transfer-leadership': transfer,
+  '/v3/maintenance/transfer-leadership': moveLeader,
 }
 
 const CLIENTS: ReadonlySet<string> = new Set(['kube-apiserver-etcd-client', 'kube-etcd-healthcheck-client'])
 
-const AUTHORITY = '/etc/kubernetes/pki/etcd/ca.crt'
+const CA_FILE = '/etc/kubernetes/pki/etcd/ca.crt'
 
 /** Requires a client certificate issued by the etcd CA. */
-function refusal(world: World, { certificate }: HttpRequest): string | undefined {
-  const shown = certificate === undefined ? undefined : readCertificate(certificate)?.commonName
-  if (shown === undefined) return 'error reading server preface: remote error: tls: certificate required'
-  const isKnown = CLIENTS.has(shown) || getSorted(planeOf(world).etcd, shown) !== undefined
+function tlsErrorOf(world: World, { certificate }: HttpRequest): string | undefined {
+  const commonName = certificate === undefined ? undefined : readCertificate(certificate)?.commonName
+  if (commonName === undefined) return 'error reading server preface: remote error: tls: certificate required'
+  const isKnown = CLIENTS.has(commonName) || getSorted(controlPlaneOf(world).etcd, commonName) !== undefined
   return isKnown ? undefined : 'error reading server preface: remote error: tls: unknown certificate authority'
 }
 
-function answerTo(desk: Desk, member: Member, path: string, body: Body): Answer | undefined {
-  const local = LOCAL[path] ?? WRITES[path] ?? (body.serializable ? AGREED[path] : undefined)
-  const question = local ?? AGREED[path]
-  if (!question) return undefined
-  return local || isAnswering(planeOf(desk.world).etcd, member.name, wiresOf(desk.world))
-    ? question(desk, member, body)
+function route(ctx: EtcdContext, member: Member, path: string, body: Body): EtcdResponse | undefined {
+  const local = LOCAL[path] ?? WRITES[path] ?? (body.serializable ? LINEARIZABLE[path] : undefined)
+  const handler = local ?? LINEARIZABLE[path]
+  if (!handler) return undefined
+  return local || canServe(controlPlaneOf(ctx.world).etcd, member.name, raftNetworkOf(ctx.world))
+    ? handler(ctx, member, body)
     : TIMED_OUT
 }
 
 /** The response carries the server's CA certificate, as a TLS handshake would. */
-export function answerEtcd(desk: Desk, machine: string, request: HttpRequest): HttpResponse {
-  const certificate = getSorted(getSorted(desk.world.machines, machine)!.files, AUTHORITY)?.text ?? ''
-  const refused = refusal(desk.world, request)
-  if (refused) return { code: 0, body: refused, certificate }
-  const member = getSorted(planeOf(desk.world).etcd, machine)!
-  const answer = answerTo(desk, member, request.path, JSON.parse(request.body || '{}') as Body)
-  if (!answer) return { code: 404, body: 'Not Found', certificate }
-  const after = getSorted(planeOf(desk.world).etcd, machine)!
-  const body = 'error' in answer ? answer : { header: header(desk.world, after), ...answer }
-  return { code: 'error' in answer ? 500 : 200, body: JSON.stringify(body), certificate }
+export function handleEtcdRequest(ctx: EtcdContext, machine: string, request: HttpRequest): HttpResponse {
+  const certificate = getSorted(getSorted(ctx.world.machines, machine)!.files, CA_FILE)?.text ?? ''
+  const tlsError = tlsErrorOf(ctx.world, request)
+  if (tlsError) return { code: 0, body: tlsError, certificate }
+  const member = getSorted(controlPlaneOf(ctx.world).etcd, machine)!
+  const result = route(ctx, member, request.path, JSON.parse(request.body || '{}') as Body)
+  if (!result) return { code: 404, body: 'Not Found', certificate }
+  const after = getSorted(controlPlaneOf(ctx.world).etcd, machine)!
+  const body = 'error' in result ? result : { header: header(ctx.world, after), ...result }
+  return { code: 'error' in result ? 500 : 200, body: JSON.stringify(body), certificate }
 }

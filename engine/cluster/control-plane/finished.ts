@@ -6,12 +6,12 @@
 import { SERVER_HOST } from '../../apiserver/address.ts'
 import type { Members } from '../../etcd/raft/group.ts'
 import { newMember } from '../../etcd/raft/member.ts'
-import { withText } from '../../images/file-tree.ts'
+import { withTextFile } from '../../images/file-tree.ts'
 import type { Machine } from '../../node/slice.ts'
 import { emptySorted, hasSorted, sortedFrom } from '../../std/sorted.ts'
 import { bootstrap, firstServer } from '../presets/cluster.ts'
 import { machineOf, storeOf, type World, withMachine } from '../world.ts'
-import { planeOf } from './reach.ts'
+import { controlPlaneOf } from './reach.ts'
 import type { ControlPlane, Leadership } from './slice.ts'
 
 /** Raft entries that create no revision, such as membership and version changes. */
@@ -39,23 +39,25 @@ export const NO_CONTROL_PLANE: ControlPlane = {
 }
 
 /** The write-ahead log. Its presence shows etcd that it has existing data. */
-const LOG = '/var/lib/etcd/member/wal/0000000000000000-0000000000000000.wal'
+const WAL_FILE = '/var/lib/etcd/member/wal/0000000000000000-0000000000000000.wal'
 
-export const hasData = ({ files }: Machine): boolean => hasSorted(files, LOG)
+export const hasData = ({ files }: Machine): boolean => hasSorted(files, WAL_FILE)
 
 /** etcd writes its data directory as soon as it starts. */
 export function withData(world: World, name: string): World {
   const machine = machineOf(world, name)
-  return hasData(machine) ? world : withMachine(world, name, { ...machine, files: withText(machine.files, [LOG, '']) })
+  return hasData(machine)
+    ? world
+    : withMachine(world, name, { ...machine, files: withTextFile(machine.files, [WAL_FILE, '']) })
 }
 
 /** Starts from an empty store, in which the API server creates its bootstrap objects. */
-export function beginning(world: World, name: string): World {
+export function initCluster(world: World, name: string): World {
   const { controlPlane: _none, ...plain } = world
   const written = withData(plain, name)
   const server = firstServer(world.now)
   // Advances the revision so that clients of an earlier cluster see its objects as deleted.
-  const revision = storeOf(world).revision + Number(planeOf(world).etcd.size > 0)
+  const revision = storeOf(world).revision + Number(controlPlaneOf(world).etcd.size > 0)
   const store = { ...server.store, revision }
   return newControlPlane(bootstrap({ ...written, server: { ...server, store } }, false), [name])
 }

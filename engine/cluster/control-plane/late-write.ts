@@ -10,19 +10,20 @@ import type { HttpRequest } from '../../apiserver/http/message.ts'
 import type { User } from '../../apiserver/request.ts'
 import type { Entry } from '../../etcd/raft/log.ts'
 import { getSorted } from '../../std/sorted.ts'
-import { later } from '../control.ts'
+import { scheduleFact } from '../control.ts'
 import type { World } from '../world.ts'
-import { planeOf } from './reach.ts'
+import { controlPlaneOf } from './reach.ts'
 
-export interface LateWrite {
+export interface TimedOutWrite {
   readonly request: HttpRequest
   readonly user: User
 }
 
-const isLate = (data: unknown): data is LateWrite => typeof data === 'object' && data !== null && 'request' in data
+const isTimedOutWrite = (data: unknown): data is TimedOutWrite =>
+  typeof data === 'object' && data !== null && 'request' in data
 
 /** Every member applies the entry, but the write runs only once, on the leader. */
-export function applyLateWrite(world: World, member: string, { data }: Entry): World {
-  if (!isLate(data) || getSorted(planeOf(world).etcd, member)!.role !== 'leader') return world
-  return later(world, 0, { type: 'http/arrived', ...data })
+export function applyTimedOutWrite(world: World, member: string, { data }: Entry): World {
+  if (!isTimedOutWrite(data) || getSorted(controlPlaneOf(world).etcd, member)!.role !== 'leader') return world
+  return scheduleFact(world, 0, { type: 'http/arrived', ...data })
 }

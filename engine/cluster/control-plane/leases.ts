@@ -11,122 +11,122 @@ import { controllers } from '../../controllers/index.ts'
 import { pick, randomUid } from '../../std/draw.ts'
 import { sortedKeys } from '../../std/sorted.ts'
 import { type Millis, microTimestamp, seconds } from '../../std/time.ts'
-import { later } from '../control.ts'
-import { kill, startComponent } from '../faults/component-faults.ts'
-import { ask, record, type Speaker, send } from '../send.ts'
+import { scheduleFact } from '../control.ts'
+import { killComponent, startComponent } from '../faults/component-faults.ts'
+import { type ClientIdentity, recordEvent, send, sendAs } from '../send.ts'
 import { atOf, type World } from '../world.ts'
-import { canWrite, lifeOf, planeOf } from './reach.ts'
-import type { Elected, Holder, Leadership } from './slice.ts'
+import { canWrite, controlPlaneOf, instanceIdOf } from './reach.ts'
+import type { ElectedComponent, Holder, Leadership } from './slice.ts'
 
-const ELECTED: readonly Elected[] = ['kube-controller-manager', 'kube-scheduler']
+const ELECTED: readonly ElectedComponent[] = ['kube-controller-manager', 'kube-scheduler']
 
-const DURATION: Millis = seconds(15)
-const RETRY: Millis = seconds(2)
+const LEASE_DURATION: Millis = seconds(15)
+const RETRY_PERIOD: Millis = seconds(2)
 
 const LEASES = 'leases.coordination.k8s.io'
 const NAMESPACE = 'kube-system'
 
 /** The clients that stop while a Lease has no holder. */
-export const CLIENTS: Readonly<Record<Elected, readonly string[]>> = {
-  'kube-controller-manager': controllers.filter(({ ofServer }) => !ofServer).map(({ name }) => name),
+export const LEADER_CLIENTS: Readonly<Record<ElectedComponent, readonly string[]>> = {
+  'kube-controller-manager': controllers.filter(({ runsInApiServer }) => !runsInApiServer).map(({ name }) => name),
   'kube-scheduler': ['kube-scheduler'],
 }
 
 /** Whether the component that hosts this client is running and is the leader. */
 export function mayRun(world: World, client: string): boolean {
-  const lease = ELECTED.find((name) => CLIENTS[name].includes(client))
-  return lease === undefined || isRunning(world, lease, planeOf(world).leaders[lease].holder)
+  const lease = ELECTED.find((name) => LEADER_CLIENTS[name].includes(client))
+  return lease === undefined || isRunning(world, lease, controlPlaneOf(world).leaders[lease].holder)
 }
 
-const isRunning = (world: World, lease: Elected, holder: Holder | undefined): holder is Holder =>
-  holder !== undefined && lifeOf(world, holder.machine, lease) === holder.life
+const isRunning = (world: World, lease: ElectedComponent, holder: Holder | undefined): holder is Holder =>
+  holder !== undefined && instanceIdOf(world, holder.machine, lease) === holder.life
 
-const withLeadership = (world: World, lease: Elected, leadership: Leadership): World => {
-  const plane = planeOf(world)
+const withLeadership = (world: World, lease: ElectedComponent, leadership: Leadership): World => {
+  const plane = controlPlaneOf(world)
   return { ...world, controlPlane: { ...plane, leaders: { ...plane.leaders, [lease]: leadership } } }
 }
 
 /** Checks that each Lease is still being renewed. When a leader exits, its clients stop at once. */
-export function watchLeases(before: World, world: World): World {
+export function checkLeaseRenewals(before: World, world: World): World {
   let next = world
   for (const lease of ELECTED) {
-    const { holder, freeSince } = planeOf(next).leaders[lease]
+    const { holder, freeSince } = controlPlaneOf(next).leaders[lease]
     const runs = isRunning(next, lease, holder)
-    if (!runs && isRunning(before, lease, holder)) next = CLIENTS[lease].reduce(kill, next)
+    if (!runs && isRunning(before, lease, holder)) next = LEADER_CLIENTS[lease].reduce(killComponent, next)
     const isRenewed = runs && canWrite(next, holder.machine)
     if (isRenewed === (freeSince === null)) continue
     next = withLeadership(next, lease, { ...(holder && { holder }), freeSince: isRenewed ? null : next.now })
-    if (!isRenewed) next = expiring(next, lease, holder ? DURATION : 0, next.now)
+    if (!isRenewed) next = scheduleExpiry(next, lease, holder ? LEASE_DURATION : 0, next.now)
   }
   return next
 }
 
 /** Schedules the takeover, with jitter because candidates retry every 2 seconds. */
-const expiring = (world: World, lease: Elected, after: Millis, since: Millis): World =>
-  later(world, after + Math.floor(atOf(world).draw('lease', lease, world.now) * RETRY), {
+const scheduleExpiry = (world: World, lease: ElectedComponent, after: Millis, since: Millis): World =>
+  scheduleFact(world, after + Math.floor(atOf(world).draw('lease', lease, world.now) * RETRY_PERIOD), {
     type: 'control-plane/happened',
     event: { type: 'lease/expired', lease, since },
   })
 
-export function onLeaseExpired(world: World, lease: Elected, since: Millis): World {
-  if (planeOf(world).leaders[lease].freeSince !== since) return world
-  const able = sortedKeys(planeOf(world).etcd).filter(
-    (machine) => lifeOf(world, machine, lease) && canWrite(world, machine),
+export function onLeaseExpired(world: World, lease: ElectedComponent, since: Millis): World {
+  if (controlPlaneOf(world).leaders[lease].freeSince !== since) return world
+  const candidates = sortedKeys(controlPlaneOf(world).etcd).filter(
+    (machine) => instanceIdOf(world, machine, lease) && canWrite(world, machine),
   )
-  if (able.length === 0) return world
-  const drawn = planeOf(world).leaders[lease].holder ? atOf(world).draw('leader', lease, world.now) : 0
-  return lead(world, lease, pick(able, drawn))
+  if (candidates.length === 0) return world
+  const drawn = controlPlaneOf(world).leaders[lease].holder ? atOf(world).draw('leader', lease, world.now) : 0
+  return acquireLease(world, lease, pick(candidates, drawn))
 }
 
 /** Retries expired Leases that no candidate could acquire when they expired. */
-export function offerLeases(world: World): World {
+export function tryAcquireExpiredLeases(world: World): World {
   let next = world
   for (const lease of ELECTED) {
-    const { freeSince, holder } = planeOf(next).leaders[lease]
-    if (freeSince !== null && next.now - freeSince > (holder ? DURATION + RETRY : 0))
+    const { freeSince, holder } = controlPlaneOf(next).leaders[lease]
+    if (freeSince !== null && next.now - freeSince > (holder ? LEASE_DURATION + RETRY_PERIOD : 0))
       next = onLeaseExpired(next, lease, freeSince)
   }
   return next
 }
 
-const speakerOf = (lease: Elected): Speaker => ({
+const clientIdentityOf = (lease: ElectedComponent): ClientIdentity => ({
   user: { name: `system:${lease}`, groups: ['system:authenticated'] },
   userAgent: lease,
   source: { component: lease === 'kube-scheduler' ? 'default-scheduler' : lease, program: lease },
 })
 
 /** Gets the stored Lease, which was created at bootstrap. */
-function read(world: World, lease: Elected): readonly [World, Lease] {
-  const { user, userAgent } = speakerOf(lease)
-  const asked = { verb: 'get', resource: LEASES, namespace: NAMESPACE, name: lease, user, userAgent } as const
-  const [next, { body }] = send(world, asked)
+function getLease(world: World, lease: ElectedComponent): readonly [World, Lease] {
+  const { user, userAgent } = clientIdentityOf(lease)
+  const request = { verb: 'get', resource: LEASES, namespace: NAMESPACE, name: lease, user, userAgent } as const
+  const [next, { body }] = send(world, request)
   return [next, body as Lease]
 }
 
-function lead(world: World, lease: Elected, machine: string): World {
-  const isFirst = !planeOf(world).leaders[lease].holder
-  const holder: Holder = { machine, life: lifeOf(world, machine, lease)!, since: world.now }
-  const [led, known] = read(withLeadership(world, lease, { holder, freeSince: null }), lease)
-  const [identity, now] = [identityOf(led, holder, isFirst ? known.spec : {}), microTimestamp(world.now)]
-  const leaseTransitions = (known.spec?.leaseTransitions ?? 0) + 1
-  const taken = isFirst ? {} : { acquireTime: now, renewTime: now, leaseTransitions }
-  const [written, { body }] = ask(led, speakerOf(lease), {
+function acquireLease(world: World, lease: ElectedComponent, machine: string): World {
+  const isFirst = !controlPlaneOf(world).leaders[lease].holder
+  const holder: Holder = { machine, life: instanceIdOf(world, machine, lease)!, since: world.now }
+  const [acquired, stored] = getLease(withLeadership(world, lease, { holder, freeSince: null }), lease)
+  const [identity, now] = [identityOf(acquired, holder, isFirst ? stored.spec : {}), microTimestamp(world.now)]
+  const leaseTransitions = (stored.spec?.leaseTransitions ?? 0) + 1
+  const transition = isFirst ? {} : { acquireTime: now, renewTime: now, leaseTransitions }
+  const [written, { body }] = sendAs(acquired, clientIdentityOf(lease), {
     verb: 'update',
     resource: LEASES,
     namespace: NAMESPACE,
     name: lease,
-    body: { ...known, spec: { ...known.spec, holderIdentity: identity, ...taken } },
+    body: { ...stored, spec: { ...stored.spec, holderIdentity: identity, ...transition } },
   })
-  const said = isFirst ? written : announced(written, lease, body as KubeObject, identity)
-  return CLIENTS[lease].reduce((next, client) => startComponent(kill(next, client), client), said)
+  const recorded = isFirst ? written : recordLeaderEvent(written, lease, body as KubeObject, identity)
+  return LEADER_CLIENTS[lease].reduce((next, client) => startComponent(killComponent(next, client), client), recorded)
 }
 
 /** Each process instance has a unique identity. The first leader keeps the identity of the bootstrap Lease. */
 const identityOf = (world: World, { machine, life }: Holder, { holderIdentity }: Lease['spec'] = {}) =>
   holderIdentity?.replace(/^[^_]*/, machine) ?? `${machine}_${randomUid(atOf(world).draw, 'identity', life)}`
 
-const announced = (world: World, lease: Elected, about: KubeObject, identity: string): World =>
-  record(world, speakerOf(lease), {
+const recordLeaderEvent = (world: World, lease: ElectedComponent, about: KubeObject, identity: string): World =>
+  recordEvent(world, clientIdentityOf(lease), {
     about,
     type: 'Normal',
     reason: 'LeaderElection',
@@ -134,10 +134,10 @@ const announced = (world: World, lease: Elected, about: KubeObject, identity: st
   })
 
 /** The Lease with the `renewTime` that its holder would have written by now. */
-export function renewed(world: World, object: Lease): Lease {
-  const { holder, freeSince } = planeOf(world).leaders[object.metadata.name as Elected] ?? {}
+export function withRenewTime(world: World, object: Lease): Lease {
+  const { holder, freeSince } = controlPlaneOf(world).leaders[object.metadata.name as ElectedComponent] ?? {}
   if (!holder) return object
   const until = freeSince ?? world.now
-  const at = until - ((until - holder.since) % RETRY)
+  const at = until - ((until - holder.since) % RETRY_PERIOD)
   return { ...object, spec: { ...object.spec, renewTime: microTimestamp(at) } }
 }

@@ -8,41 +8,41 @@
 import type { Entry } from '../../etcd/raft/log.ts'
 import { deleteSorted, emptySorted, getSorted, setSorted } from '../../std/sorted.ts'
 import { storeOf, type World } from '../world.ts'
-import { planeOf } from './reach.ts'
-import type { OwnKey, OwnKeys } from './slice.ts'
+import { controlPlaneOf } from './reach.ts'
+import type { UserKey, UserKeys } from './slice.ts'
 
 /** The payload of a Raft entry. A null value deletes the key. */
-export interface OwnWrite {
+export interface UserWrite {
   readonly key: string
   readonly value: string | null
 }
 
-const isOwnWrite = (data: unknown): data is OwnWrite => typeof data === 'object' && data !== null && 'key' in data
+const isUserWrite = (data: unknown): data is UserWrite => typeof data === 'object' && data !== null && 'key' in data
 
-export const keysOf = (world: World, member: string): OwnKeys => {
-  const { keys } = planeOf(world)
-  return (keys && getSorted(keys, member)) ?? emptySorted<OwnKey>()
+export const keysOf = (world: World, member: string): UserKeys => {
+  const { keys } = controlPlaneOf(world)
+  return (keys && getSorted(keys, member)) ?? emptySorted<UserKey>()
 }
 
-const withKeys = (world: World, member: string, own: OwnKeys): World => {
-  const { keys = emptySorted<OwnKeys>() } = planeOf(world)
-  return { ...world, controlPlane: { ...planeOf(world), keys: setSorted(keys, member, own) } }
+const withKeys = (world: World, member: string, userKeys: UserKeys): World => {
+  const { keys = emptySorted<UserKeys>() } = controlPlaneOf(world)
+  return { ...world, controlPlane: { ...controlPlaneOf(world), keys: setSorted(keys, member, userKeys) } }
 }
 
 /** Applies a committed entry on one member. */
-export function applyOwnWrite(world: World, member: string, { data }: Entry): World {
-  if (!isOwnWrite(data)) return world
+export function applyUserWrite(world: World, member: string, { data }: Entry): World {
+  if (!isUserWrite(data)) return world
   const { key, value } = data
-  const own = keysOf(world, member)
-  if (value === null) return withKeys(world, member, deleteSorted(own, key))
-  const before = getSorted(own, key)
+  const userKeys = keysOf(world, member)
+  if (value === null) return withKeys(world, member, deleteSorted(userKeys, key))
+  const before = getSorted(userKeys, key)
   const modified = storeOf(world).revision
   const written = { value, created: before?.created ?? modified, modified, version: (before?.version ?? 0) + 1 }
-  return withKeys(world, member, setSorted(own, key, written))
+  return withKeys(world, member, setSorted(userKeys, key, written))
 }
 
 /** A member that lags too far behind receives a snapshot from its leader. */
-export function copyOwnKeys(world: World, member: string): World {
-  const { leader } = getSorted(planeOf(world).etcd, member)!
-  return leader === null || !planeOf(world).keys ? world : withKeys(world, member, keysOf(world, leader))
+export function restoreUserKeys(world: World, member: string): World {
+  const { leader } = getSorted(controlPlaneOf(world).etcd, member)!
+  return leader === null || !controlPlaneOf(world).keys ? world : withKeys(world, member, keysOf(world, leader))
 }

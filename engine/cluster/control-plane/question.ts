@@ -3,26 +3,26 @@ import { leaderFor, propose } from '../../etcd/raft/group.ts'
 import type { Entry } from '../../etcd/raft/log.ts'
 import type { Member } from '../../etcd/raft/member.ts'
 import type { World } from '../world.ts'
-import { obey, withPlane } from './control-plane.ts'
-import { planeOf, wiresOf } from './reach.ts'
+import { applyRaftEffects, withControlPlane } from './control-plane.ts'
+import { controlPlaneOf, raftNetworkOf } from './reach.ts'
 
-export interface Desk {
+export interface EtcdContext {
   world: World
 }
 
 export type Body = Readonly<Record<string, unknown>>
-export type Answer = Body | { readonly error: string }
-export type Question = (desk: Desk, member: Member, body: Body) => Answer
+export type EtcdResponse = Body | { readonly error: string }
+export type EtcdHandler = (ctx: EtcdContext, member: Member, body: Body) => EtcdResponse
 
 export const TIMED_OUT = { error: 'context deadline exceeded' }
 
 /** Proposes an entry and returns whether a quorum committed it. */
-export function write(desk: Desk, member: Member, content: Omit<Entry, 'term'>): boolean {
-  const wires = wiresOf(desk.world)
-  const { etcd } = planeOf(desk.world)
-  const leader = leaderFor(etcd, member.name, wires)
+export function proposeWrite(ctx: EtcdContext, member: Member, content: Omit<Entry, 'term'>): boolean {
+  const network = raftNetworkOf(ctx.world)
+  const { etcd } = controlPlaneOf(ctx.world)
+  const leader = leaderFor(etcd, member.name, network)
   if (!leader) return false
-  const [members, orders, isCommitted] = propose(etcd, leader, content, wires)
-  desk.world = obey(withPlane(desk.world, { etcd: members }), orders)
+  const [members, effects, isCommitted] = propose(etcd, leader, content, network)
+  ctx.world = applyRaftEffects(withControlPlane(ctx.world, { etcd: members }), effects)
   return isCommitted
 }

@@ -7,7 +7,7 @@
  */
 import type { KubeObject } from '../../api/object.ts'
 import { kindOfObject } from '../../api/schema-table.ts'
-import { KINDS, looking } from '../../apiserver/bootstrap/look.ts'
+import { BOOTSTRAP_RESOURCES, ensureBootstrapped } from '../../apiserver/bootstrap/look.ts'
 import { writeProtobuf } from '../../apiserver/http/protobuf.ts'
 import { bytesOfText, textOfBytes } from '../../apiserver/http/protobuf-wire.ts'
 import { EVENTS } from '../../etcd/diary.ts'
@@ -15,7 +15,7 @@ import { listObjects, storeAt } from '../../etcd/store.ts'
 import { sortedKeys } from '../../std/sorted.ts'
 import { atOf, storeOf, type World } from '../world.ts'
 
-const OLD_NAMES: Readonly<Record<string, string>> = {
+const LEGACY_PREFIXES: Readonly<Record<string, string>> = {
   replicationcontrollers: 'controllers',
   endpoints: 'services/endpoints',
   nodes: 'minions',
@@ -32,27 +32,27 @@ export interface Entry {
   readonly object: KubeObject
 }
 
-function folderOf(resource: string, object: KubeObject): string {
+function resourcePrefixOf(resource: string, object: KubeObject): string {
   const dot = resource.indexOf('.')
   const [name, group] = dot < 0 ? [resource, ''] : [resource.slice(0, dot), resource.slice(dot + 1)]
-  const isOwn = BY_GROUP.has(group) || !kindOfObject(object.apiVersion, object.kind)
-  return isOwn ? `${group}/${name}` : (OLD_NAMES[name] ?? name)
+  const hasGroupPrefix = BY_GROUP.has(group) || !kindOfObject(object.apiVersion, object.kind)
+  return hasGroupPrefix ? `${group}/${name}` : (LEGACY_PREFIXES[name] ?? name)
 }
 
 function keyOf(resource: string, object: KubeObject): string {
   const { namespace, name } = object.metadata
-  return `/registry/${folderOf(resource, object)}/${namespace ? `${namespace}/` : ''}${name}`
+  return `/registry/${resourcePrefixOf(resource, object)}/${namespace ? `${namespace}/` : ''}${name}`
 }
 
 const byKey = (one: Entry, other: Entry): number => (one.key < other.key ? -1 : 1)
 
 /** The API server's state with all lazily created bootstrap objects materialized. */
-export const wholeServer = (world: World): World['server'] =>
-  KINDS.reduce((server, resource) => looking(server, resource, atOf(world)), world.server)
+export const materializedServer = (world: World): World['server'] =>
+  BOOTSTRAP_RESOURCES.reduce((server, resource) => ensureBootstrapped(server, resource, atOf(world)), world.server)
 
 /** All stored objects, sorted by key. */
 export function entriesOf(world: World, revision = storeOf(world).revision): readonly Entry[] {
-  const { store } = wholeServer(world)
+  const { store } = materializedServer(world)
   const at = (resource: string) => (revision < store.revision ? (storeAt(store, resource, revision) ?? store) : store)
   return [...sortedKeys(store.collections), EVENTS]
     .flatMap((resource) =>
@@ -62,9 +62,9 @@ export function entriesOf(world: World, revision = storeOf(world).revision): rea
 }
 
 /** The stored encoding: protobuf, or JSON for kinds without a protobuf schema. */
-export function valueOf({ metadata, ...object }: KubeObject): string {
-  const { resourceVersion: _, ...kept } = metadata
-  const stored = { ...object, metadata: kept }
+export function encodeForStorage({ metadata, ...object }: KubeObject): string {
+  const { resourceVersion: _, ...storedMetadata } = metadata
+  const stored = { ...object, metadata: storedMetadata }
   const bytes = writeProtobuf(stored)
   return bytes === undefined ? `${JSON.stringify(stored)}\n` : (textOfBytes(bytes) ?? bytes)
 }

@@ -10,7 +10,7 @@ import { EMPTY_LOG } from '../../etcd/change-log.ts'
 import type { Machine } from '../../node/slice.ts'
 import { getSorted } from '../../std/sorted.ts'
 import { storeOf, type World } from '../world.ts'
-import { planeOf } from './reach.ts'
+import { controlPlaneOf } from './reach.ts'
 
 /** The hostPath of the `etcd-data` volume in etcd's manifest. */
 function dataDirectory({ manifests = [] }: Machine): string | undefined {
@@ -18,17 +18,17 @@ function dataDirectory({ manifests = [] }: Machine): string | undefined {
   return pod?.spec.volumes?.find(({ name }) => name === 'etcd-data')?.hostPath?.path
 }
 
-export function withRestored(world: World, machine: Machine): World {
+export function restoreFromSnapshot(world: World, machine: Machine): World {
   const directory = dataDirectory(machine)
   const text = getSorted(machine.files, `${directory}/member/snap/db`)?.text
   if (text === undefined) return world
-  const { snapshots, restored } = planeOf(world)
+  const { snapshots, restored } = controlPlaneOf(world)
   const { hash } = JSON.parse(text) as { readonly hash: number }
   const snapshot = snapshots && getSorted(snapshots, String(hash))
   const mark = `${directory} ${hash}`
   if (!snapshot || restored === mark) return world
   const store = { ...snapshot.store, revision: storeOf(world).revision + 1, history: EMPTY_LOG }
-  const { keys: _, space: __, ...plane } = planeOf(world)
+  const { keys: _, space: __, ...plane } = controlPlaneOf(world)
   const controlPlane = { ...plane, ...(snapshot.keys && { keys: snapshot.keys }), restored: mark }
   return { ...world, server: { ...world.server, store }, controlPlane }
 }

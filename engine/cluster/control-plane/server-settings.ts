@@ -6,16 +6,16 @@
  * is removed.
  */
 import type { Pod } from '../../api/types.generated.ts'
-import type { Rule } from '../../apiserver/told.ts'
-import { withText } from '../../images/file-tree.ts'
-import { type Encryption, readAuditPolicy, readEncryption } from '../../images/server-files.ts'
+import type { AuditPolicyRule } from '../../apiserver/told.ts'
+import { withTextFile } from '../../images/file-tree.ts'
+import { type Encryption, parseAuditPolicy, parseEncryptionConfig } from '../../images/server-files.ts'
 import { fileOn } from '../../node/host/files.ts'
 import { withOutput } from '../../node/log.ts'
 import type { Machine } from '../../node/slice.ts'
 import { getSorted, sortedKeys } from '../../std/sorted.ts'
 import type { Millis } from '../../std/time.ts'
 import { storeOf, type World, withMachine } from '../world.ts'
-import { lifeOf, planeOf } from './reach.ts'
+import { controlPlaneOf, instanceIdOf } from './reach.ts'
 import type { Component } from './slice.ts'
 
 const SERVER = 'kube-apiserver'
@@ -27,20 +27,20 @@ export const podOf = ({ manifests = [] }: Machine, component: Component): Pod | 
 const serverOn = (machine: Machine): Pod | undefined => podOf(machine, SERVER)
 
 const flagIn = (pod: Pod | undefined, name: string): string | undefined =>
-  pod?.spec.containers[0]?.command?.find((word) => word.startsWith(`--${name}=`))?.slice(name.length + 3)
+  pod?.spec.containers[0]?.command?.find((arg) => arg.startsWith(`--${name}=`))?.slice(name.length + 3)
 
 const flagOf = (machine: Machine, name: string): string | undefined => flagIn(serverOn(machine), name)
 
 /** Reads the file that a component's flag refers to. */
-export function textBehind(machine: Machine, flag: string, component: Component = SERVER): string | undefined {
+export function readFlagFile(machine: Machine, flag: string, component: Component = SERVER): string | undefined {
   const pod = podOf(machine, component)
   const path = flagIn(pod, flag)
-  return path === undefined ? undefined : fileOn(machine, onMachine(pod!, path) ?? path)?.text
+  return path === undefined ? undefined : fileOn(machine, hostPathOf(pod!, path) ?? path)?.text
 }
 
 function encryptionOn(machine: Machine): readonly Encryption[] {
-  const text = textBehind(machine, 'encryption-provider-config')
-  const read = text === undefined ? undefined : readEncryption(text)
+  const text = readFlagFile(machine, 'encryption-provider-config')
+  const read = text === undefined ? undefined : parseEncryptionConfig(text)
   return read && 'found' in read ? read.found : []
 }
 
@@ -49,75 +49,75 @@ function encryptionOn(machine: Machine): readonly Encryption[] {
  * rewritten.
  */
 function withEncryption(world: World, machine: Machine): World {
-  const { encryption = [], ...plane } = planeOf(world)
+  const { encryption = [], ...plane } = controlPlaneOf(world)
   const now = encryptionOn(machine)
   const last = encryption.at(-1)?.how ?? []
   if (JSON.stringify(now) === JSON.stringify(last)) return world
-  const era = { since: storeOf(world).revision, how: now }
-  return { ...world, controlPlane: { ...plane, encryption: [...encryption, era] } }
+  const period = { since: storeOf(world).revision, how: now }
+  return { ...world, controlPlane: { ...plane, encryption: [...encryption, period] } }
 }
 
-function rulesOn(machine: Machine): readonly Rule[] {
-  const text = flagOf(machine, 'audit-log-path') === undefined ? undefined : textBehind(machine, 'audit-policy-file')
-  const read = text === undefined ? undefined : readAuditPolicy(text)
+function rulesOn(machine: Machine): readonly AuditPolicyRule[] {
+  const text = flagOf(machine, 'audit-log-path') === undefined ? undefined : readFlagFile(machine, 'audit-policy-file')
+  const read = text === undefined ? undefined : parseAuditPolicy(text)
   return read && 'found' in read ? read.found : []
 }
 
 /** Applies the flags of an API server that has just started. */
-export function serverBegan(before: World, name: string): World {
+export function onApiServerStarted(before: World, name: string): World {
   const machine = getSorted(before.machines, name)!
   const world = withEncryption(before, machine)
   const { told: _, ...server } = world.server
   const rules = rulesOn(machine)
-  const sealedSince = planeOf(world).encryption?.at(-1)?.since ?? 0
+  const sealedSince = controlPlaneOf(world).encryption?.at(-1)?.since ?? 0
   if (rules.length === 0 && sealedSince === 0) return world.server.told ? { ...world, server } : world
   return { ...world, server: { ...server, told: { rules, said: [], sealedSince } } }
 }
 
 /** Maps a path in the container to the host, through its hostPath mounts. */
-function onMachine({ spec }: Pod, path: string): string | undefined {
+function hostPathOf({ spec }: Pod, path: string): string | undefined {
   const mount = spec.containers[0]?.volumeMounts?.find(({ mountPath }) => `${path}/`.startsWith(`${mountPath}/`))
   const base = spec.volumes?.find(({ name }) => name === mount?.name)?.hostPath?.path
   return base === undefined ? undefined : base + path.slice(mount!.mountPath.length)
 }
 
-function logged(machine: Machine, pod: Pod, text: string, now: Millis): Machine {
+function appendAuditLog(machine: Machine, pod: Pod, text: string, now: Millis): Machine {
   const path = flagOf(machine, 'audit-log-path') ?? ''
   if (path === '-') return withOutput(machine, pod.metadata.uid, SERVER, text, now)
-  const place = onMachine(pod, path)
-  if (place === undefined) return machine
-  return { ...machine, files: withText(machine.files, [place, (fileOn(machine, place)?.text ?? '') + text]) }
+  const hostPath = hostPathOf(pod, path)
+  if (hostPath === undefined) return machine
+  return { ...machine, files: withTextFile(machine.files, [hostPath, (fileOn(machine, hostPath)?.text ?? '') + text]) }
 }
 
 /** Flushes audit events to `--audit-log-path`; `-` means stdout. */
-export function tellAudit(world: World): World {
+export function flushAuditLog(world: World): World {
   const { told } = world.server
   if (!told?.said.length) return world
   const next = { ...world, server: { ...world.server, told: { ...told, said: [] } } }
-  const name = sortedKeys(planeOf(world).running).find((one) => lifeOf(world, one, SERVER))
+  const name = sortedKeys(controlPlaneOf(world).running).find((candidate) => instanceIdOf(world, candidate, SERVER))
   const machine = name === undefined ? undefined : getSorted(world.machines, name)
   const pod = machine && serverOn(machine)
-  return pod ? withMachine(next, name!, logged(machine, pod, told.said.join(''), world.now)) : next
+  return pod ? withMachine(next, name!, appendAuditLog(machine, pod, told.said.join(''), world.now)) : next
 }
 
-const LETTERS = 0x60
+const CHAR_RANGE = 0x60
 
 /** Whether a resource such as `deployments.apps` matches one of the patterns. */
-const isMeant = (resource: string, patterns: readonly string[]): boolean => {
+const matchesResource = (resource: string, patterns: readonly string[]): boolean => {
   const group = resource.includes('.') ? resource.slice(resource.indexOf('.')) : '.'
   return patterns.some((pattern) => pattern === resource || pattern === `*${group}` || pattern === '*.*')
 }
 
 /** A deterministic stand-in for ciphertext. This is not real encryption. */
-const sealed = (text: string): string =>
-  Array.from(text, (letter, at) => String.fromCharCode(((letter.charCodeAt(0) * 31 + at * 17) % LETTERS) + 0x80)).join(
+const scramble = (text: string): string =>
+  Array.from(text, (char, at) => String.fromCharCode(((char.charCodeAt(0) * 31 + at * 17) % CHAR_RANGE) + 0x80)).join(
     '',
   )
 
 /** The stored value, under the encryption configuration in effect when it was written. */
-export function keptAs(world: World, resource: string, version: number, text: string): string {
-  const { encryption = [] } = planeOf(world)
-  const era = encryption.findLast(({ since }) => since < version)
-  const prefix = era?.how.find(({ resources }) => isMeant(resource, resources))?.prefix
-  return prefix ? prefix + sealed(text) : text
+export function encryptForStorage(world: World, resource: string, version: number, text: string): string {
+  const { encryption = [] } = controlPlaneOf(world)
+  const period = encryption.findLast(({ since }) => since < version)
+  const prefix = period?.how.find(({ resources }) => matchesResource(resource, resources))?.prefix
+  return prefix ? prefix + scramble(text) : text
 }

@@ -10,9 +10,9 @@ import type { Sorted } from '../../std/sorted.ts'
 import type { Millis } from '../../std/time.ts'
 
 /** Components that use leader election. Only the holder of the Lease with this name is active. */
-export type Elected = 'kube-controller-manager' | 'kube-scheduler'
+export type ElectedComponent = 'kube-controller-manager' | 'kube-scheduler'
 
-export type Component = 'etcd' | 'kube-apiserver' | Elected
+export type Component = 'etcd' | 'kube-apiserver' | ElectedComponent
 
 /** The components running on a machine, each with an instance ID that changes on every restart. */
 export type Running = Partial<Readonly<Record<Component, string>>>
@@ -30,7 +30,7 @@ export interface Leadership {
   readonly freeSince: Millis | null
 }
 
-export interface OwnKey {
+export interface UserKey {
   readonly value: string
   /** The create and modification revisions. */
   readonly created: number
@@ -39,15 +39,15 @@ export interface OwnKey {
   readonly version: number
 }
 
-export type OwnKeys = Sorted<OwnKey>
+export type UserKeys = Sorted<UserKey>
 
 export interface Snapshot {
   readonly store: Store
-  readonly keys?: Sorted<OwnKeys>
+  readonly keys?: Sorted<UserKeys>
 }
 
 /** etcd's storage usage beyond its live data. */
-export interface Space {
+export interface StorageUsage {
   /** The compaction revision. */
   readonly compacted: number
   /** Bytes of user values overwritten or deleted since the last compaction. */
@@ -62,14 +62,14 @@ export interface ControlPlane {
   /** Keyed by machine name. */
   readonly etcd: Members
   readonly running: Sorted<Running>
-  readonly leaders: Readonly<Record<Elected, Leadership>>
+  readonly leaders: Readonly<Record<ElectedComponent, Leadership>>
   /** The latest revision in the Raft log. */
   readonly logged: number
   /** The keys that users wrote directly, per member. */
-  readonly keys?: Sorted<OwnKeys>
+  readonly keys?: Sorted<UserKeys>
   /** Snapshot contents, by hash. */
   readonly snapshots?: Sorted<Snapshot>
-  readonly space?: Space
+  readonly space?: StorageUsage
   /** The history of encryption configurations, each with the revision after which it applies. */
   readonly encryption?: readonly { readonly since: number; readonly how: readonly Encryption[] }[]
   /** The data directory and snapshot hash of the last restore. */
@@ -87,7 +87,7 @@ export type ControlPlaneEvent =
   /** A member wrote to its container log. */
   | { readonly type: 'etcd/said'; readonly member: string; readonly text: string }
   /** A Lease that has not been renewed since `since` can be acquired. */
-  | { readonly type: 'lease/expired'; readonly lease: Elected; readonly since: Millis }
+  | { readonly type: 'lease/expired'; readonly lease: ElectedComponent; readonly since: Millis }
   | { readonly type: 'endpoints/due' }
 
 export interface ControlPlaneFact {

@@ -11,30 +11,30 @@ import { listObjects } from '../../etcd/store.ts'
 import { emptySorted, getSorted, setSorted, sortedEntries, sortedKeys } from '../../std/sorted.ts'
 import { storeOf, type World } from '../world.ts'
 import { keysOf } from './own-keys.ts'
-import { planeOf } from './reach.ts'
-import type { Space } from './slice.ts'
+import { controlPlaneOf } from './reach.ts'
+import type { StorageUsage } from './slice.ts'
 
 const PAGE = 4096
 
 /** Objects are immutable, so their size is cached. */
-const weights = new WeakMap<object, number>()
+const sizes = new WeakMap<object, number>()
 
 /** Estimates the stored size, because encoding the object would be slow. */
-function weightOf(object: KubeObject): number {
-  const known = weights.get(object)
-  if (known !== undefined) return known
-  const weight = Math.ceil(JSON.stringify(object).length * 0.7) + 100
-  weights.set(object, weight)
-  return weight
+function estimateSize(object: KubeObject): number {
+  const cached = sizes.get(object)
+  if (cached !== undefined) return cached
+  const size = Math.ceil(JSON.stringify(object).length * 0.7) + 100
+  sizes.set(object, size)
+  return size
 }
 
-const NOTHING: Space = { compacted: 0, garbage: 0, files: emptySorted() }
+const NO_USAGE: StorageUsage = { compacted: 0, garbage: 0, files: emptySorted() }
 
-const spaceOf = (world: World): Space => planeOf(world).space ?? NOTHING
+const spaceOf = (world: World): StorageUsage => controlPlaneOf(world).space ?? NO_USAGE
 
-const withSpace = (world: World, change: Partial<Space>): World => ({
+const withSpace = (world: World, change: Partial<StorageUsage>): World => ({
   ...world,
-  controlPlane: { ...planeOf(world), space: { ...spaceOf(world), ...change } },
+  controlPlane: { ...controlPlaneOf(world), space: { ...spaceOf(world), ...change } },
 })
 
 /** Live data plus uncompacted user values, rounded up to whole pages. */
@@ -42,7 +42,7 @@ export function bytesInUse(world: World, member: string): number {
   const store = storeOf(world)
   let bytes = 20 * PAGE + spaceOf(world).garbage
   for (const resource of sortedKeys(store.collections))
-    for (const object of listObjects(store, resource)) bytes += weightOf(object)
+    for (const object of listObjects(store, resource)) bytes += estimateSize(object)
   for (const [key, { value }] of sortedEntries(keysOf(world, member))) bytes += key.length + value.length
   return PAGE * Math.ceil(bytes / PAGE)
 }
@@ -54,15 +54,15 @@ export const bytesOfFile = (world: World, member: string): number =>
 export const compactedAt = (world: World): number => spaceOf(world).compacted
 
 /** Drops superseded revisions before this one. The files keep their size. */
-export function compacted(world: World, revision: number): World {
-  const files = sortedKeys(planeOf(world).etcd).reduce(
+export function applyCompaction(world: World, revision: number): World {
+  const files = sortedKeys(controlPlaneOf(world).etcd).reduce(
     (all, member) => setSorted(all, member, bytesOfFile(world, member)),
     spaceOf(world).files,
   )
   return withSpace(world, { compacted: revision, garbage: 0, files })
 }
 
-export const defragmented = (world: World, member: string): World =>
+export const applyDefragmentation = (world: World, member: string): World =>
   withSpace(world, { files: setSorted(spaceOf(world).files, member, 0) })
 
 /** Accounts for an overwritten or deleted user value, which uses space until compaction. */
@@ -71,38 +71,39 @@ export const withGarbage = (world: World, bytes: number): World =>
 
 export const NO_SPACE = 'etcdserver: mvcc: database space exceeded'
 
-const USUAL_QUOTA = 2_147_483_648
+const DEFAULT_QUOTA = 2_147_483_648
 
 const FLAG = '--quota-backend-bytes='
 
 export function quotaOf({ machines }: World, member: string): number {
   const pod = getSorted(machines, member)?.manifests?.find(({ metadata }) => metadata.labels?.component === 'etcd')
-  const flag = pod?.spec.containers[0]?.command?.find((word) => word.startsWith(FLAG))
-  return Number(flag?.slice(FLAG.length) ?? 0) || USUAL_QUOTA
+  const flag = pod?.spec.containers[0]?.command?.find((arg) => arg.startsWith(FLAG))
+  return Number(flag?.slice(FLAG.length) ?? 0) || DEFAULT_QUOTA
 }
 
 /** The member that raised the NOSPACE alarm, if any. */
-export const alarmIn = (world: World): string | undefined => planeOf(world).space?.alarm
+export const alarmIn = (world: World): string | undefined => controlPlaneOf(world).space?.alarm
 
-export const hasRoom = (world: World, member: string, bytes: number): boolean =>
+export const fitsQuota = (world: World, member: string, bytes: number): boolean =>
   bytesOfFile(world, member) + bytes < quotaOf(world, member)
 
-export const alarmed = (world: World, alarm: string): World => withSpace(world, { alarm })
+export const raiseAlarm = (world: World, alarm: string): World => withSpace(world, { alarm })
 
 /** Disarms the alarm if space was freed. Otherwise the cluster's constant writes would raise it again at once. */
-export function disarmed(world: World): World {
+export function disarmAlarm(world: World): World {
   const { alarm, ...space } = spaceOf(world)
-  if (alarm === undefined || !hasRoom(world, alarm, 2 * PAGE)) return world
-  return { ...world, controlPlane: { ...planeOf(world), space } }
+  if (alarm === undefined || !fitsQuota(world, alarm, 2 * PAGE)) return world
+  return { ...world, controlPlane: { ...controlPlaneOf(world), space } }
 }
 
 /**
  * Measuring the store is slow, so the quota is checked only every so many revisions, and never with the default quota.
  */
-const OFTEN = 16
+const CHECK_INTERVAL = 16
 
-export function watchingQuota(world: World, member: string): World {
-  const { logged } = planeOf(world)
-  if (quotaOf(world, member) === USUAL_QUOTA || logged % OFTEN > 0 || alarmIn(world) !== undefined) return world
-  return hasRoom(world, member, 0) ? world : alarmed(world, member)
+export function checkQuota(world: World, member: string): World {
+  const { logged } = controlPlaneOf(world)
+  if (quotaOf(world, member) === DEFAULT_QUOTA || logged % CHECK_INTERVAL > 0 || alarmIn(world) !== undefined)
+    return world
+  return fitsQuota(world, member, 0) ? world : raiseAlarm(world, member)
 }

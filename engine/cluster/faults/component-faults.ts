@@ -3,19 +3,27 @@
  *
  * Upstream: no counterpart; these are the failures that its components are designed to tolerate.
  */
-import { behindSince, restarted } from '../../client/informed.ts'
-import { calmed } from '../../controllers/cloud/cloud.ts'
+import { restartedControllerState, staleCacheAt } from '../../client/informed.ts'
+import { withoutCloudFaults } from '../../controllers/cloud/cloud.ts'
 import { emptyStore } from '../../etcd/store.ts'
 import { newScheduler } from '../../scheduler/scheduler.ts'
 import { part } from '../../std/part.ts'
 import { deleteSorted, getSorted, hasSorted, setSorted, sortedKeys } from '../../std/sorted.ts'
-import { sendNews } from '../announce.ts'
+import { sendWatchEvents } from '../announce.ts'
 import { onMachineFact } from '../components.ts'
-import { later } from '../control.ts'
+import { scheduleFact } from '../control.ts'
 import type { FaultFact } from '../fact.ts'
-import { touch } from '../provider.ts'
-import { cohortOf, machineOf, NO_FAULTS, storeOf, type World, withCohort, withController } from '../world.ts'
-import { boot, forgetPlans, spared, withFaults } from './machine-faults.ts'
+import { applyCloudOperation } from '../provider.ts'
+import {
+  machineOf,
+  NO_FAULTS,
+  sharedInformerOf,
+  storeOf,
+  type World,
+  withController,
+  withSharedInformer,
+} from '../world.ts'
+import { boot, cancelPendingCrash, cancelScheduledFacts, withFaults } from './machine-faults.ts'
 
 const controlPlane = part<typeof import('../control-plane/index.ts')>('control-plane')
 
@@ -26,12 +34,12 @@ function crashComponent(world: World, { client, restartAfter, afterWrites }: Cra
     return withFaults(world, {
       doomed: setSorted(world.faults.doomed, client, { writes: afterWrites - 1, restartAfter }),
     })
-  const stopped = hasSorted(world.machines, client) ? killKubelet(world, client) : kill(world, client)
-  return later(spared(stopped, client), restartAfter, { type: 'component/started', client })
+  const stopped = hasSorted(world.machines, client) ? killKubelet(world, client) : killComponent(world, client)
+  return scheduleFact(cancelPendingCrash(stopped, client), restartAfter, { type: 'component/started', client })
 }
 
-export const kill = (world: World, client: string): World =>
-  withFaults(forgetPlans(world, client), { down: setSorted(world.faults.down, client, true as const) })
+export const killComponent = (world: World, client: string): World =>
+  withFaults(cancelScheduledFacts(world, client), { down: setSorted(world.faults.down, client, true as const) })
 
 /** The containers keep running without the kubelet. */
 const killKubelet = (world: World, name: string): World =>
@@ -42,11 +50,12 @@ export function startComponent(world: World, client: string): World {
   if (!hasSorted(world.faults.down, client) || (world.controlPlane && !controlPlane().mayRun(world, client)))
     return world
   const running = withFaults(world, { down: deleteSorted(world.faults.down, client) })
-  if (getSorted(world.controllers, client)) return sendNews(withController(running, client, restarted()), client)
-  const fresh = withCohort(running, client, { seen: emptyStore(), delivering: false })
-  if (client !== 'kube-scheduler') return sendNews(fresh, client)
-  return sendNews(
-    world.controlPlane ? controlPlane().schedulerBegan(fresh) : { ...fresh, scheduler: newScheduler() },
+  if (getSorted(world.controllers, client))
+    return sendWatchEvents(withController(running, client, restartedControllerState()), client)
+  const fresh = withSharedInformer(running, client, { seen: emptyStore(), delivering: false })
+  if (client !== 'kube-scheduler') return sendWatchEvents(fresh, client)
+  return sendWatchEvents(
+    world.controlPlane ? controlPlane().onSchedulerStarted(fresh) : { ...fresh, scheduler: newScheduler() },
     client,
   )
 }
@@ -55,35 +64,41 @@ const startKubelet = (world: World, name: string): World =>
   machineOf(world, name).kubelet.running ? world : onMachineFact(world, name, { type: 'kubelet/started' })
 
 /** Freezes a client's informer cache. */
-function stall(world: World, client: string): World {
+function stallWatch(world: World, client: string): World {
   const stalled = withFaults(world, { stalled: setSorted(world.faults.stalled, client, true as const) })
-  const informed = getSorted(world.controllers, client)
-  if (!informed || informed.behind) return stalled
-  return withController(stalled, client, { ...informed, behind: behindSince(storeOf(world)) })
+  const state = getSorted(world.controllers, client)
+  if (!state || state.behind) return stalled
+  return withController(stalled, client, { ...state, behind: staleCacheAt(storeOf(world)) })
 }
 
-const resume = (world: World, client: string): World =>
-  sendNews(withFaults(world, { stalled: deleteSorted(world.faults.stalled, client) }), client)
+const resumeWatch = (world: World, client: string): World =>
+  sendWatchEvents(withFaults(world, { stalled: deleteSorted(world.faults.stalled, client) }), client)
 
 /** A revision that no watch can resume from, which forces a relist. */
-const NOWHERE = -1
+const EXPIRED_REVISION = -1
 
 function dropWatch(world: World, client: string): World {
   const controller = getSorted(world.controllers, client)
   if (controller) {
-    const behind = controller.behind ?? behindSince(storeOf(world))
-    const lost = { ...behind, seen: { ...behind.seen, revision: NOWHERE } }
-    return sendNews(withController(world, client, { ...controller, behind: lost }), client)
+    const behind = controller.behind ?? staleCacheAt(storeOf(world))
+    const lost = { ...behind, seen: { ...behind.seen, revision: EXPIRED_REVISION } }
+    return sendWatchEvents(withController(world, client, { ...controller, behind: lost }), client)
   }
-  const cohort = cohortOf(world, client)
-  return sendNews(withCohort(world, client, { ...cohort, seen: { ...cohort.seen, revision: NOWHERE } }), client)
+  const informer = sharedInformerOf(world, client)
+  return sendWatchEvents(
+    withSharedInformer(world, client, { ...informer, seen: { ...informer.seen, revision: EXPIRED_REVISION } }),
+    client,
+  )
 }
 
 /** Clears all faults. A check does this before it tests that the cluster recovers. */
-function calm(world: World): World {
+function healAllFaults(world: World): World {
   const { down, stalled } = world.faults
-  let next = withFaults(world.cloud ? { ...world, cloud: calmed(world.cloud) } : world, { ...NO_FAULTS, down })
-  for (const name of sortedKeys(stalled)) next = sendNews(next, name)
+  let next = withFaults(world.cloud ? { ...world, cloud: withoutCloudFaults(world.cloud) } : world, {
+    ...NO_FAULTS,
+    down,
+  })
+  for (const name of sortedKeys(stalled)) next = sendWatchEvents(next, name)
   for (const name of sortedKeys(down))
     next = getSorted(world.machines, name) ? boot(next, name) : startComponent(next, name)
   return next
@@ -98,9 +113,9 @@ export function onComponentFault(world: World, fact: Exclude<FaultFact, MachineF
     case 'component/started':
       return startComponent(world, fact.client)
     case 'watch/stalled':
-      return stall(world, fact.client)
+      return stallWatch(world, fact.client)
     case 'watch/resumed':
-      return resume(world, fact.client)
+      return resumeWatch(world, fact.client)
     case 'watch/dropped':
       return dropWatch(world, fact.client)
     case 'requests/lost': {
@@ -108,8 +123,8 @@ export function onComponentFault(world: World, fact: Exclude<FaultFact, MachineF
       return withFaults(world, { losing: setSorted(world.faults.losing, fact.client, lost) })
     }
     case 'cloud/touched':
-      return touch(world, fact.deed)
+      return applyCloudOperation(world, fact.deed)
     case 'calm/restored':
-      return calm(world)
+      return healAllFaults(world)
   }
 }

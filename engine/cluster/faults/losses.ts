@@ -13,26 +13,26 @@ export interface LostRequest {
 export function loseRequest(world: World, client: string): LostRequest | undefined {
   const lost = getSorted(world.faults.losing, client)
   if (!lost) return undefined
-  const left = lost.count - 1
+  const remaining = lost.count - 1
   const losing =
-    left > 0
-      ? setSorted(world.faults.losing, client, { ...lost, count: left })
+    remaining > 0
+      ? setSorted(world.faults.losing, client, { ...lost, count: remaining })
       : deleteSorted(world.faults.losing, client)
   return { world: { ...world, faults: { ...world.faults, losing } }, answer: lost.answer }
 }
 
 /** Whether the client has made its last write before a pending crash. It then sends nothing more. */
-export const isDying = (world: World, client: string): boolean =>
+export const isCrashing = (world: World, client: string): boolean =>
   (getSorted(world.faults.doomed, client)?.writes ?? 0) < 0
 
 /** Counts a write toward a pending crash, and schedules the crash after the last one. */
-export function survive(world: World, client: string): World {
-  const doom = getSorted(world.faults.doomed, client)
-  if (!doom) return world
-  const doomed = setSorted(world.faults.doomed, client, { ...doom, writes: doom.writes - 1 })
+export function countWriteTowardCrash(world: World, client: string): World {
+  const crash = getSorted(world.faults.doomed, client)
+  if (!crash) return world
+  const doomed = setSorted(world.faults.doomed, client, { ...crash, writes: crash.writes - 1 })
   const counted = { ...world, faults: { ...world.faults, doomed } }
-  if (doom.writes > 0) return counted
-  const { restartAfter } = doom
+  if (crash.writes > 0) return counted
+  const { restartAfter } = crash
   return {
     ...counted,
     agenda: schedule(world.agenda, world.now, { type: 'component/crashed', client, restartAfter }),

@@ -6,10 +6,10 @@ import { leasePatch } from '../../node/node.ts'
 import { withoutItems } from '../../std/agenda.ts'
 import { deleteSorted, getSorted, hasSorted, setSorted } from '../../std/sorted.ts'
 import { type Millis, seconds } from '../../std/time.ts'
-import { kubeletOf } from '../components.ts'
-import { later } from '../control.ts'
+import { kubeletIdentity } from '../components.ts'
+import { scheduleFact } from '../control.ts'
 import type { Fact } from '../fact.ts'
-import { ask } from '../send.ts'
+import { sendAs } from '../send.ts'
 import { atOf, type Faults, machineOf, type World, withMachine } from '../world.ts'
 
 export const withFaults = (world: World, faults: Partial<Faults>): World => ({
@@ -25,32 +25,36 @@ const belongsTo =
     ('from' in fact && fact.from === name)
 
 /** Removes the scheduled facts of a client or machine. */
-export const forgetPlans = (world: World, name: string): World => ({
+export const cancelScheduledFacts = (world: World, name: string): World => ({
   ...world,
   agenda: withoutItems(world.agenda, belongsTo(name)),
 })
 
-export const spared = (world: World, client: string): World =>
+export const cancelPendingCrash = (world: World, client: string): World =>
   hasSorted(world.faults.doomed, client)
     ? withFaults(world, { doomed: deleteSorted(world.faults.doomed, client) })
     : world
 
 export function crash(world: World, name: string): World {
   if (hasSorted(world.faults.down, name)) return world
-  const stopped = spared(forgetPlans(world, name), name)
-  const silent = ask(stopped, kubeletOf(name), leasePatch(name, leaseRenewTime(machineOf(world, name), world.now)))[0]
+  const stopped = cancelPendingCrash(cancelScheduledFacts(world, name), name)
+  const silent = sendAs(
+    stopped,
+    kubeletIdentity(name),
+    leasePatch(name, leaseRenewTime(machineOf(world, name), world.now)),
+  )[0]
   const dark = withMachine(silent, name, crashMachine(machineOf(world, name), atOf(world)))
   return withFaults(dark, { down: setSorted(world.faults.down, name, true as const) })
 }
 
 /** The time from power-on until the kubelet starts. */
-const BOOTING: Millis = seconds(15)
+const BOOT_TIME: Millis = seconds(15)
 
 /** Does nothing for a machine that is already running or whose instance was deleted. */
 export function boot(world: World, name: string): World {
   if (getSorted(world.faults.down, name) !== true) return world
   const powered = withFaults(world, { down: deleteSorted(world.faults.down, name) })
-  const found = { ...atOf(world), now: world.now + BOOTING }
+  const found = { ...atOf(world), now: world.now + BOOT_TIME }
   const booted = withMachine(powered, name, bootMachine(machineOf(world, name), found))
-  return later(booted, BOOTING, { type: 'kubelet/started', machine: name })
+  return scheduleFact(booted, BOOT_TIME, { type: 'kubelet/started', machine: name })
 }

@@ -1,14 +1,14 @@
 /** The request type and response builders for component HTTP endpoints. */
 import type { Draft, KubeObject, ResourceName } from '../../api/object.ts'
-import { looking } from '../../apiserver/bootstrap/look.ts'
+import { ensureBootstrapped } from '../../apiserver/bootstrap/look.ts'
 import { listObjects } from '../../etcd/store.ts'
-import { expositionText, type Family } from '../../metrics/exposition/text.ts'
+import { formatExposition, type MetricFamily } from '../../metrics/exposition/text.ts'
 import type { HttpResponse } from '../../std/http.ts'
 import { atOf, type World } from '../world.ts'
 
 export type Program = 'coredns' | 'etcd' | 'kube-controller-manager' | 'kube-proxy' | 'kube-scheduler' | 'kubelet'
 
-export interface Asked {
+export interface EndpointRequest {
   readonly world: World
   readonly machine: string
   readonly pod: string
@@ -18,29 +18,29 @@ export interface Asked {
 }
 
 /** Returns undefined to let the Pod's own program handle the request. */
-export type Pages = (asked: Asked) => HttpResponse | undefined
+export type EndpointHandler = (request: EndpointRequest) => HttpResponse | undefined
 
 const TEXT = 'text/plain; charset=utf-8'
 
 export const METRICS = 'text/plain; version=0.0.4; charset=utf-8; escaping=underscores'
 
-const page = (contentType: string, body: string, code = 200): HttpResponse => ({
+const respond = (contentType: string, body: string, code = 200): HttpResponse => ({
   code,
   headers: [['Content-Type', contentType]],
   body,
 })
 
-export const text = (body: string, code = 200): HttpResponse => page(TEXT, body, code)
+export const text = (body: string, code = 200): HttpResponse => respond(TEXT, body, code)
 
-export const nothingThere = (): HttpResponse => text('404 page not found\n', 404)
+export const pageNotFound = (): HttpResponse => text('404 page not found\n', 404)
 
 export const json = (value: unknown, indent?: number): HttpResponse =>
-  page('application/json', JSON.stringify(value as Draft, null, indent))
+  respond('application/json', JSON.stringify(value as Draft, null, indent))
 
-export const metrics = (families: readonly Family[]): HttpResponse => page(METRICS, expositionText(families))
+export const metrics = (families: readonly MetricFamily[]): HttpResponse => respond(METRICS, formatExposition(families))
 
 /** Lists all objects of a resource, including bootstrap objects. */
-export const stored =
+export const listerOf =
   (world: World) =>
   (resource: ResourceName): readonly KubeObject[] =>
-    listObjects(looking(world.server, resource, atOf(world)).store, resource)
+    listObjects(ensureBootstrapped(world.server, resource, atOf(world)).store, resource)

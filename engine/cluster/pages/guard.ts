@@ -6,7 +6,7 @@
  * Left out: caching of authentication and authorization results.
  */
 import { isStatus } from '../../api/status.ts'
-import { lookingAtPolicy } from '../../apiserver/bootstrap/look.ts'
+import { ensureRbacBootstrapped } from '../../apiserver/bootstrap/look.ts'
 import { authenticate } from '../../apiserver/http/authenticate.ts'
 import { isAllowed } from '../../apiserver/permission.ts'
 import type { Attributes } from '../../apiserver/rbac.ts'
@@ -14,37 +14,41 @@ import { ANONYMOUS, type User } from '../../apiserver/request.ts'
 import type { HttpRequest, HttpResponse } from '../../std/http.ts'
 import { NOT_SECURE } from '../front-door.ts'
 import { atOf, type World } from '../world.ts'
-import { type Asked, json, type Program, text } from './asked.ts'
+import { type EndpointRequest, json, type Program, text } from './asked.ts'
 
 const SECURE_PORTS: readonly number[] = [10_250, 10_257, 10_259]
 
 /** Returns undefined for invalid credentials. */
-function whoAsks(world: World, request: HttpRequest): User | undefined {
+function authenticateRequest(world: World, request: HttpRequest): User | undefined {
   const headers = Object.fromEntries(request.headers.map(([name, value]) => [name.toLowerCase(), value]))
   const { certificate, method, path, body } = request
-  const shown = { tokens: () => undefined, ...(certificate && { certificate }) }
-  const user = authenticate(world.server, { method, path, headers, body }, shown, atOf(world))
+  const credentials = { tokens: () => undefined, ...(certificate && { certificate }) }
+  const user = authenticate(world.server, { method, path, headers, body }, credentials, atOf(world))
   return isStatus(user) ? undefined : user
 }
 
-const may = (world: World, user: User, asked: Partial<Attributes>): boolean => {
-  const about = { user, verb: 'get', group: '', resource: '', subresource: '', namespace: '', name: '' }
-  return isAllowed(lookingAtPolicy(world.server, user, atOf(world)).store, { ...about, ...asked })
+const isAuthorized = (world: World, user: User, attributes: Partial<Attributes>): boolean => {
+  const defaults = { user, verb: 'get', group: '', resource: '', subresource: '', namespace: '', name: '' }
+  return isAllowed(ensureRbacBootstrapped(world.server, user, atOf(world)).store, { ...defaults, ...attributes })
 }
 
 /** The Node subresources for a path. Access to any one of them is sufficient. */
-function partsOf(path: string): readonly string[] {
+function subresourcesFor(path: string): readonly string[] {
   const root = path.split('/')[1]
   if (root === 'metrics' || root === 'stats') return [root]
   return root === 'pods' || root === 'healthz' || root === 'configz' ? [root, 'proxy'] : ['proxy']
 }
 
-function refusalOfKubelet({ world, machine, path }: Asked, user: User | undefined): HttpResponse | undefined {
+function authorizeKubeletRequest(
+  { world, machine, path }: EndpointRequest,
+  user: User | undefined,
+): HttpResponse | undefined {
   if (!user || user === ANONYMOUS) return text('Unauthorized', 401)
-  const parts = partsOf(path)
-  if (parts.some((subresource) => may(world, user, { resource: 'nodes', subresource, name: machine }))) return undefined
-  const asked = `user=${user.name}, verb=get, resource=nodes, subresource(s)=[${parts.join(' ')}]`
-  return text(`Forbidden (${asked})\n`, 403)
+  const subresources = subresourcesFor(path)
+  if (subresources.some((subresource) => isAuthorized(world, user, { resource: 'nodes', subresource, name: machine })))
+    return undefined
+  const attributes = `user=${user.name}, verb=get, resource=nodes, subresource(s)=[${subresources.join(' ')}]`
+  return text(`Forbidden (${attributes})\n`, 403)
 }
 
 const status = (code: number, reason: string, message: string, more: object = {}): HttpResponse => {
@@ -52,16 +56,20 @@ const status = (code: number, reason: string, message: string, more: object = {}
   return { ...json(body, 2), code }
 }
 
-function refusalOfOthers({ world, path }: Asked, user: User | undefined): HttpResponse | undefined {
+function authorizeComponentRequest({ world, path }: EndpointRequest, user: User | undefined): HttpResponse | undefined {
   if (!user) return status(401, 'Unauthorized', 'Unauthorized')
-  if (may(world, user, { path })) return undefined
+  if (isAuthorized(world, user, { path })) return undefined
   return status(403, 'Forbidden', `forbidden: User "${user.name}" cannot get path "${path}"`, { details: {} })
 }
 
 /** The error response if access is denied; otherwise undefined. */
-export function refusalAt(asked: Asked, program: Program, request: HttpRequest): HttpResponse | undefined {
-  if (!SECURE_PORTS.includes(asked.port)) return undefined
+export function checkAccess(
+  attributes: EndpointRequest,
+  program: Program,
+  request: HttpRequest,
+): HttpResponse | undefined {
+  if (!SECURE_PORTS.includes(attributes.port)) return undefined
   if (!request.isSecure) return NOT_SECURE
-  const user = whoAsks(asked.world, request)
-  return program === 'kubelet' ? refusalOfKubelet(asked, user) : refusalOfOthers(asked, user)
+  const user = authenticateRequest(attributes.world, request)
+  return program === 'kubelet' ? authorizeKubeletRequest(attributes, user) : authorizeComponentRequest(attributes, user)
 }

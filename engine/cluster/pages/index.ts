@@ -2,29 +2,34 @@
  * The health, metrics and debug endpoints of cluster components. Responses are computed from the world on request; no
  * component keeps counters.
  */
-import type { BehindAnswer, PageQuestion } from '../../apiserver/server.ts'
+import type { AggregatedResponse, ComponentRequest } from '../../apiserver/server.ts'
 import { listenerOn } from '../../node/kubelet/local-request.ts'
 import { recordIn } from '../../node/kubelet/resting-pod.ts'
 import type { HttpRequest, HttpResponse } from '../../std/http.ts'
 import { getSorted, hasSorted } from '../../std/sorted.ts'
 import { machineOf, type World } from '../world.ts'
-import { apiServerPage } from './api-server-pages.ts'
-import { type Asked, nothingThere, type Pages, type Program } from './asked.ts'
-import { refusalAt } from './guard.ts'
-import { kubeProxyPage } from './kube-proxy-pages.ts'
-import { kubeletPage } from './kubelet-pages.ts'
-import { controllerManagerPage, corednsPage, etcdPage, schedulerPage } from './program-pages.ts'
+import { serveApiServerEndpoint } from './api-server-pages.ts'
+import { type EndpointHandler, type EndpointRequest, type Program, pageNotFound } from './asked.ts'
+import { checkAccess } from './guard.ts'
+import { serveKubeProxyEndpoint } from './kube-proxy-pages.ts'
+import { serveKubeletEndpoint } from './kubelet-pages.ts'
+import {
+  serveControllerManagerEndpoint,
+  serveCorednsEndpoint,
+  serveEtcdEndpoint,
+  serveSchedulerEndpoint,
+} from './program-pages.ts'
 
-const PAGES: Readonly<Record<Program, Pages>> = {
-  coredns: corednsPage,
-  etcd: etcdPage,
-  'kube-controller-manager': controllerManagerPage,
-  'kube-proxy': kubeProxyPage,
-  'kube-scheduler': schedulerPage,
-  kubelet: kubeletPage,
+const HANDLERS: Readonly<Record<Program, EndpointHandler>> = {
+  coredns: serveCorednsEndpoint,
+  etcd: serveEtcdEndpoint,
+  'kube-controller-manager': serveControllerManagerEndpoint,
+  'kube-proxy': serveKubeProxyEndpoint,
+  'kube-scheduler': serveSchedulerEndpoint,
+  kubelet: serveKubeletEndpoint,
 }
 
-const isProgram = (name: string): name is Program => Object.hasOwn(PAGES, name)
+const isProgram = (name: string): name is Program => Object.hasOwn(HANDLERS, name)
 
 interface Server {
   readonly machine: string
@@ -40,26 +45,38 @@ function programAt(world: World, { machine, pod, port }: Server): string {
 }
 
 /** Returns undefined if the server is not a cluster component, or handles the request itself. */
-export function answerAt(world: World, to: Server, request: HttpRequest): HttpResponse | undefined {
+export function serveEndpoint(world: World, to: Server, request: HttpRequest): HttpResponse | undefined {
   const program = programAt(world, to)
   if (!isProgram(program)) return undefined
-  const asked: Asked = { world, machine: to.machine, pod: to.pod, port: to.port, path: request.path.split('?', 1)[0]! }
-  return refusalAt(asked, program, request) ?? PAGES[program](asked)
+  const endpointRequest: EndpointRequest = {
+    world,
+    machine: to.machine,
+    pod: to.pod,
+    port: to.port,
+    path: request.path.split('?', 1)[0]!,
+  }
+  return checkAccess(endpointRequest, program, request) ?? HANDLERS[program](endpointRequest)
 }
 
-const dialled = (address: string, why: string): BehindAnswer => ({
+const dialError = (address: string, cause: string): AggregatedResponse => ({
   code: 503,
-  body: `error trying to reach service: dial tcp ${address}:10250: connect: ${why}\n`,
+  body: `error trying to reach service: dial tcp ${address}:10250: connect: ${cause}\n`,
   contentType: 'text/plain; charset=utf-8',
 })
 
-function kubeletOf(world: World, machine: string, path: string): BehindAnswer {
+function proxyToKubelet(world: World, machine: string, path: string): AggregatedResponse {
   const found = getSorted(world.machines, machine)
   const isDown = !found || hasSorted(world.faults.down, machine)
   if (isDown || !found.kubelet.running)
-    return dialled(found?.identity.address ?? machine, isDown ? 'no route to host' : 'connection refused')
-  const asked: Asked = { world, machine, pod: 'kubelet', port: 10_250, path: path.split('?', 1)[0]! }
-  const { code, headers = [], body } = kubeletPage(asked) ?? nothingThere()
+    return dialError(found?.identity.address ?? machine, isDown ? 'no route to host' : 'connection refused')
+  const endpointRequest: EndpointRequest = {
+    world,
+    machine,
+    pod: 'kubelet',
+    port: 10_250,
+    path: path.split('?', 1)[0]!,
+  }
+  const { code, headers = [], body } = serveKubeletEndpoint(endpointRequest) ?? pageNotFound()
   return { code, body, contentType: headers[0]?.[1] ?? '' }
 }
 
@@ -67,5 +84,8 @@ function kubeletOf(world: World, machine: string, path: string): BehindAnswer {
  * Serves the API server's own endpoints and those it proxies to a kubelet. The API server has already authorized the
  * request.
  */
-export const answerServer = (world: World, { program, machine = '', path }: PageQuestion): BehindAnswer =>
-  program === 'kubelet' ? kubeletOf(world, machine, path) : apiServerPage(world, path)
+export const serveForApiServer = (
+  world: World,
+  { program, machine = '', path }: ComponentRequest,
+): AggregatedResponse =>
+  program === 'kubelet' ? proxyToKubelet(world, machine, path) : serveApiServerEndpoint(world, path)

@@ -7,44 +7,44 @@
 import type { Node } from '../../api/types.generated.ts'
 import { getObject } from '../../etcd/store.ts'
 import { kubeProxyMetrics } from '../../metrics/exposition/kube-proxy.ts'
-import { programMetrics } from '../../metrics/exposition/program.ts'
+import { componentMetrics } from '../../metrics/exposition/program.ts'
 import { iptablesRules } from '../../node/proxy/iptables.ts'
 import { microTimestamp } from '../../std/time.ts'
 import { proxyingOn } from '../network.ts'
-import { cohortOf, machineOf } from '../world.ts'
-import { type Asked, json, metrics, nothingThere, type Pages, text } from './asked.ts'
+import { machineOf, sharedInformerOf } from '../world.ts'
+import { type EndpointHandler, type EndpointRequest, json, metrics, pageNotFound, text } from './asked.ts'
 
-function measured({ world, machine }: Asked) {
+function serveMetrics({ world, machine }: EndpointRequest) {
   const { mode, view, node } = proxyingOn(world, machine)
   const own = kubeProxyMetrics(iptablesRules(view, node), mode)
-  return metrics([...programMetrics(machineOf(world, machine).kubelet.startedAt), ...own])
+  return metrics([...componentMetrics(machineOf(world, machine).kubelet.startedAt), ...own])
 }
 
-const LEAVING = 'ToBeDeletedByClusterAutoscaler'
+const TO_BE_DELETED_TAINT = 'ToBeDeletedByClusterAutoscaler'
 
 /** A node that is being deleted receives no load balancer traffic. */
-function isEligible({ world, machine }: Asked): boolean {
-  const node = getObject(cohortOf(world, 'kube-proxies').seen, 'nodes', machine) as Node | undefined
-  const isLeaving = node?.spec?.taints?.some(({ key }) => key === LEAVING) ?? false
+function isEligible({ world, machine }: EndpointRequest): boolean {
+  const node = getObject(sharedInformerOf(world, 'kube-proxies').seen, 'nodes', machine) as Node | undefined
+  const isLeaving = node?.spec?.taints?.some(({ key }) => key === TO_BE_DELETED_TAINT) ?? false
   return node !== undefined && node.metadata?.deletionTimestamp === undefined && !isLeaving
 }
 
-function health(asked: Asked, more: object = {}) {
-  const now = microTimestamp(asked.world.now)
+function health(request: EndpointRequest, more: object = {}) {
+  const now = microTimestamp(request.world.now)
   return { lastUpdated: now, currentTime: now, healthy: true, ...more }
 }
 
-const BALANCERS_PORT = 10_256
+const HEALTHZ_PORT = 10_256
 
-export const kubeProxyPage: Pages = (asked) => {
-  const { path, port } = asked
-  if (port !== BALANCERS_PORT) {
-    if (path === '/proxyMode') return text(proxyingOn(asked.world, asked.machine).mode)
-    if (path === '/metrics') return measured(asked)
-    return path === '/healthz' ? text('ok') : nothingThere()
+export const serveKubeProxyEndpoint: EndpointHandler = (request) => {
+  const { path, port } = request
+  if (port !== HEALTHZ_PORT) {
+    if (path === '/proxyMode') return text(proxyingOn(request.world, request.machine).mode)
+    if (path === '/metrics') return serveMetrics(request)
+    return path === '/healthz' ? text('ok') : pageNotFound()
   }
-  if (path === '/livez') return json(health(asked))
-  if (path !== '/healthz') return nothingThere()
-  const nodeEligible = isEligible(asked)
-  return { ...json(health(asked, { nodeEligible })), code: nodeEligible ? 200 : 503 }
+  if (path === '/livez') return json(health(request))
+  if (path !== '/healthz') return pageNotFound()
+  const nodeEligible = isEligible(request)
+  return { ...json(health(request, { nodeEligible })), code: nodeEligible ? 200 : 503 }
 }

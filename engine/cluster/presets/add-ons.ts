@@ -32,4 +32,4 @@ const PUBLISHED: Readonly<Record<string, string>> = {
 }
 
 /** The argument of `kubectl apply -f` that installs an add-on. */
-export const placeOfAddOn = (name: string): string => PUBLISHED[name] ?? `add-ons/${name}.yaml`
+export const addOnLocation = (name: string): string => PUBLISHED[name] ?? `add-ons/${name}.yaml`

@@ -6,18 +6,18 @@
  */
 import { deleteSorted } from '../../std/sorted.ts'
 import { minutes } from '../../std/time.ts'
-import { later } from '../control.ts'
+import { scheduleFact } from '../control.ts'
 import { NO_CONTROL_PLANE } from '../control-plane/finished.ts'
-import { CLIENTS } from '../control-plane/leases.ts'
-import { kill } from '../faults/component-faults.ts'
+import { LEADER_CLIENTS } from '../control-plane/leases.ts'
+import { killComponent } from '../faults/component-faults.ts'
 import { run } from '../run.ts'
 import { HOME } from '../terminal/terminal.ts'
 import { terminalOf, type World, withTerminal } from '../world.ts'
 import { FLANNEL } from './add-ons.ts'
-import { type ClusterShape, emptyWorld } from './cluster.ts'
-import { placesFor } from './kubeadm.ts'
+import { type ClusterOptions, emptyWorld } from './cluster.ts'
+import { machineSpecsFor } from './kubeadm.ts'
 
-export interface Bare extends Omit<ClusterShape, 'machines'> {
+export interface BareMachineOptions extends Omit<ClusterOptions, 'machines'> {
   /** The number of worker machines. */
   readonly workers: number
   /** Defaults to 1. Several control plane machines get an external load balancer. */
@@ -30,13 +30,13 @@ function withoutKubeconfig(world: World): World {
   return withTerminal(world, 'main', { ...terminal, files: deleteSorted(terminal.files, `${HOME}/.kube/config`) })
 }
 
-export function bareMachines({ workers, controlPlanes = 1, files, ...shape }: Bare): World {
-  const leading = Array.from({ length: controlPlanes }, (_, at) => `cp-${at + 1}`)
-  const machines = placesFor(leading, workers).map((machine) => ({ ...machine, bare: true as const }))
-  const empty = emptyWorld({ ...shape, machines, files: { ...files, 'add-ons/kube-flannel.yaml': FLANNEL } })
-  const idle = Object.values(CLIENTS).flat().reduce(kill, empty)
+export function bareMachines({ workers, controlPlanes = 1, files, ...options }: BareMachineOptions): World {
+  const controlPlaneNames = Array.from({ length: controlPlanes }, (_, at) => `cp-${at + 1}`)
+  const machines = machineSpecsFor(controlPlaneNames, workers).map((machine) => ({ ...machine, bare: true as const }))
+  const empty = emptyWorld({ ...options, machines, files: { ...files, 'add-ons/kube-flannel.yaml': FLANNEL } })
+  const idle = Object.values(LEADER_CLIENTS).flat().reduce(killComponent, empty)
   const starting = machines.reduce<World>(
-    (world, { name }) => later(world, 0, { type: 'kubelet/started', machine: name }),
+    (world, { name }) => scheduleFact(world, 0, { type: 'kubelet/started', machine: name }),
     withoutKubeconfig({ ...idle, controlPlane: NO_CONTROL_PLANE }),
   )
   return run(starting, empty.now + minutes(1))

@@ -9,7 +9,7 @@ import { isFailure } from '../../api/status.ts'
 import { SERVER_HOST, SERVER_PORT } from '../../apiserver/address.ts'
 import type { User } from '../../apiserver/request.ts'
 import { type ApiServer, newApiServer } from '../../apiserver/server.ts'
-import { newInformed } from '../../client/informed.ts'
+import { newControllerState } from '../../client/informed.ts'
 import { CONTROLLER_SETTINGS, type ControllerSettings } from '../../client/rate-limit.ts'
 import type { Cloud } from '../../controllers/cloud/cloud.ts'
 import { controllers } from '../../controllers/index.ts'
@@ -18,16 +18,16 @@ import { corednsObjects } from '../../node/kubeadm/coredns.ts'
 import { type MachineSpecification, newMachine } from '../../node/slice.ts'
 import { newScheduler } from '../../scheduler/scheduler.ts'
 import { emptyAgenda } from '../../std/agenda.ts'
-import { drawing } from '../../std/draw.ts'
+import { drawForSeed } from '../../std/draw.ts'
 import { inOneLeaf, sortedFrom, sortedKeys } from '../../std/sorted.ts'
 import type { Millis } from '../../std/time.ts'
-import { announce, COHORTS, sendNews } from '../announce.ts'
-import { later } from '../control.ts'
+import { dispatchWatchEvents, SHARED_INFORMERS, sendWatchEvents } from '../announce.ts'
+import { scheduleFact } from '../control.ts'
 import { send } from '../send.ts'
 import { newTerminal } from '../terminal/terminal.ts'
 import { NO_FAULTS, type World } from '../world.ts'
 
-export interface ClusterShape {
+export interface ClusterOptions {
   readonly seed?: number
   readonly machines?: readonly MachineSpecification[]
   /** Whether to install CoreDNS. Defaults to true. */
@@ -53,11 +53,11 @@ export const nodes = (count: number, each: Partial<MachineSpecification> = {}): 
   })
 
 /** Revisions reserved for bootstrap objects, which are created lazily. */
-const FIRST_REVISIONS = 250
+const RESERVED_REVISIONS = 250
 
 /** A new API server with an empty store. */
 export const firstServer = (now: Millis): ApiServer =>
-  newApiServer({ ...emptyStore(), revision: FIRST_REVISIONS }, { at: now, written: [] })
+  newApiServer({ ...emptyStore(), revision: RESERVED_REVISIONS }, { at: now, written: [] })
 
 export function emptyWorld({
   seed = 1,
@@ -66,8 +66,8 @@ export function emptyWorld({
   now = 0,
   controllerSettings = CONTROLLER_SETTINGS,
   cloud,
-}: ClusterShape): World {
-  const draw = drawing(seed)
+}: ClusterOptions): World {
+  const draw = drawForSeed(seed)
   const server = firstServer(now)
   const { store } = server
   return {
@@ -77,10 +77,12 @@ export function emptyWorld({
     agenda: emptyAgenda(),
     server,
     controllers: inOneLeaf(
-      controllers.flatMap(({ name, inCloud }) => (inCloud && !cloud ? [] : [[name, newInformed(store)] as const])),
+      controllers.flatMap(({ name, inCloud }) =>
+        inCloud && !cloud ? [] : [[name, newControllerState(store)] as const],
+      ),
     ),
     controllerSettings,
-    cohorts: sortedFrom(COHORTS.map((name) => [name, { seen: store, delivering: false }] as const)),
+    cohorts: sortedFrom(SHARED_INFORMERS.map((name) => [name, { seen: store, delivering: false }] as const)),
     scheduler: newScheduler(),
     machines: sortedFrom(machines.map((machine) => [machine.name, newMachine(machine, draw)] as const)),
     terminals: sortedFrom([['main', newTerminal(files)] as const]),
@@ -173,10 +175,10 @@ export function bootstrap(world: World, addons: boolean): World {
 }
 
 /** A cluster whose machines are about to start. */
-export function newCluster(shape: ClusterShape = {}): World {
-  const empty = emptyWorld(shape)
-  let world = announce(empty, bootstrap(empty, shape.addons ?? true))
-  for (const { name } of controllers) world = sendNews(world, name)
-  for (const machine of sortedKeys(world.machines)) world = later(world, 0, { type: 'kubelet/started', machine })
+export function newCluster(options: ClusterOptions = {}): World {
+  const empty = emptyWorld(options)
+  let world = dispatchWatchEvents(empty, bootstrap(empty, options.addons ?? true))
+  for (const { name } of controllers) world = sendWatchEvents(world, name)
+  for (const machine of sortedKeys(world.machines)) world = scheduleFact(world, 0, { type: 'kubelet/started', machine })
   return world
 }

@@ -50,7 +50,7 @@ spec:
   - port: 80
 `
 
-interface Part {
+interface Tier {
   readonly name: string
   readonly labels: Readonly<Record<string, string>>
   readonly replicas: number
@@ -58,13 +58,13 @@ interface Part {
   readonly port: number
 }
 
-const labelLines = (labels: Part['labels'], indent: string): string =>
+const labelLines = (labels: Tier['labels'], indent: string): string =>
   Object.entries(labels)
     .map(([key, value]) => `${indent}${key}: ${value}\n`)
     .join('')
 
 /** A Deployment and its Service. */
-const part = ({ name, labels, replicas, image, port }: Part): string => `apiVersion: apps/v1
+const tierManifest = ({ name, labels, replicas, image, port }: Tier): string => `apiVersion: apps/v1
 kind: Deployment
 metadata:
   name: ${name}
@@ -97,21 +97,21 @@ ${labelLines(labels, '    ')}  ports:
 `
 
 export const GUESTBOOK = [
-  part({
+  tierManifest({
     name: 'redis-leader',
     labels: { app: 'redis', role: 'leader' },
     replicas: 1,
     image: 'registry.k8s.io/redis:e2e',
     port: 6379,
   }),
-  part({
+  tierManifest({
     name: 'redis-follower',
     labels: { app: 'redis', role: 'follower' },
     replicas: 2,
     image: 'us-docker.pkg.dev/google-samples/containers/gke/gb-redis-follower:v2',
     port: 6379,
   }),
-  part({
+  tierManifest({
     name: 'frontend',
     labels: { app: 'guestbook', tier: 'frontend' },
     replicas: 3,

@@ -1,21 +1,26 @@
 /** Clusters on cloud instances. */
 
 import { newCloud } from '../../controllers/cloud/cloud.ts'
-import { drawing } from '../../std/draw.ts'
+import { drawForSeed } from '../../std/draw.ts'
 import { minutes } from '../../std/time.ts'
-import { inCloud } from '../provider.ts'
+import { withUninitializedTaint } from '../provider.ts'
 import { act, settle } from '../run.ts'
 import type { World } from '../world.ts'
-import { type ClusterShape, newCluster, nodes } from './cluster.ts'
+import { type ClusterOptions, newCluster, nodes } from './cluster.ts'
 
 /** A cloud cluster whose machines are about to start, without a cloud-controller-manager. */
-export function bareCloudCluster({ machines = nodes(3), seed = 1, ...shape }: ClusterShape): World {
-  return newCluster({ ...shape, seed, machines: machines.map(inCloud), cloud: newCloud(machines, drawing(seed)) })
+export function bareCloudCluster({ machines = nodes(3), seed = 1, ...options }: ClusterOptions): World {
+  return newCluster({
+    ...options,
+    seed,
+    machines: machines.map(withUninitializedTaint),
+    cloud: newCloud(machines, drawForSeed(seed)),
+  })
 }
 
 /** A cloud cluster whose cloud-controller-manager is installed and has initialized the nodes. */
-export function cloudCluster(shape: ClusterShape): World {
-  const bare = bareCloudCluster(shape)
+export function cloudCluster(options: ClusterOptions): World {
+  const bare = bareCloudCluster(options)
   const started = settle(bare, bare.now + minutes(5))
   const line = 'kubectl apply -f add-ons/cloud-controller-manager.yaml'
   const installed = act(started, { type: 'line/entered', terminal: 'main', line })

@@ -17,12 +17,12 @@ import { kubeadmObjects } from '../../node/kubeadm/objects.ts'
 import type { MachineSpecification } from '../../node/slice.ts'
 import { sortedValues } from '../../std/sorted.ts'
 import { minutes, seconds } from '../../std/time.ts'
-import { announce } from '../announce.ts'
-import { later } from '../control.ts'
+import { dispatchWatchEvents } from '../announce.ts'
+import { scheduleFact } from '../control.ts'
 import { settle } from '../run.ts'
 import { send } from '../send.ts'
 import { type World, withMachine } from '../world.ts'
-import { type ClusterShape, newCluster, nodes } from './cluster.ts'
+import { type ClusterOptions, newCluster, nodes } from './cluster.ts'
 
 const ROLE = 'node-role.kubernetes.io/control-plane'
 const POD_SUBNET = '10.244.0.0/16'
@@ -32,21 +32,21 @@ const LABELS = { [ROLE]: '', 'node.kubernetes.io/exclude-from-external-load-bala
  * The control plane machines, then the workers. A single control plane node has the API server's address; with several,
  * the load balancer has it.
  */
-export function placesFor(
-  leading: readonly string[],
+export function machineSpecsFor(
+  controlPlaneNodes: readonly string[],
   workers: number,
 ): readonly [MachineSpecification, ...MachineSpecification[]] {
-  const isAlone = leading.length === 1
-  const plain = nodes(isAlone ? workers : leading.length + workers)
-  const [first, ...rest] = isAlone ? [{ ...plain[0]!, address: SERVER_HOST }, ...plain] : plain
+  const isSingle = controlPlaneNodes.length === 1
+  const plain = nodes(isSingle ? workers : controlPlaneNodes.length + workers)
+  const [first, ...rest] = isSingle ? [{ ...plain[0]!, address: SERVER_HOST }, ...plain] : plain
   const named = (machine: MachineSpecification, at: number): MachineSpecification => ({
     ...machine,
-    name: leading[at] ?? `node-${at - leading.length + 1}`,
+    name: controlPlaneNodes[at] ?? `node-${at - controlPlaneNodes.length + 1}`,
   })
   return [named(first!, 0), ...rest.map((machine, at) => named(machine, at + 1))]
 }
 
-const leadingNames = (count: number): readonly string[] =>
+const controlPlaneNames = (count: number): readonly string[] =>
   count === 1 ? ['control-plane'] : Array.from({ length: count }, (_, at) => `control-plane-${at + 1}`)
 
 /** Sets the version of all kubelets before they start. */
@@ -70,9 +70,9 @@ const create = (world: World, object: Draft, resource: string, namespace?: strin
 }
 
 /** The time that the kubelets need to start the static Pods. */
-const FINISHED = seconds(45)
+const STARTUP_TIME = seconds(45)
 
-export interface Stacked extends Omit<ClusterShape, 'machines'> {
+export interface StackedClusterOptions extends Omit<ClusterOptions, 'machines'> {
   readonly controlPlanes: number
   readonly workers: number
   /** For example `v1.35.7`. Defaults to the latest. */
@@ -80,16 +80,16 @@ export interface Stacked extends Omit<ClusterShape, 'machines'> {
 }
 
 /** A cluster with ready nodes and a running control plane. */
-export const stackedCluster = (stacked: Stacked): World =>
-  settle(beginning(stacked), (stacked.now ?? 0) + minutes(5), minutes(1))
+export const stackedCluster = (stacked: StackedClusterOptions): World =>
+  settle(initialWorld(stacked), (stacked.now ?? 0) + minutes(5), minutes(1))
 
-function beginning({ controlPlanes, workers, version, ...shape }: Stacked): World {
-  const places = placesFor(leadingNames(controlPlanes), workers).map((place) => ({
+function initialWorld({ controlPlanes, workers, version, ...options }: StackedClusterOptions): World {
+  const specs = machineSpecsFor(controlPlaneNames(controlPlanes), workers).map((place) => ({
     ...place,
     ...(version && { files: installedTexts(version) }),
   }))
-  const leading = places.slice(0, controlPlanes)
-  const machines = places.map((place, i) =>
+  const controlPlaneNodes = specs.slice(0, controlPlanes)
+  const machines = specs.map((place, i) =>
     i < controlPlanes
       ? {
           ...place,
@@ -97,25 +97,25 @@ function beginning({ controlPlanes, workers, version, ...shape }: Stacked): Worl
           taints: [{ key: ROLE, effect: 'NoSchedule' }],
           files: {
             ...place.files,
-            ...manifestsFor(place, leading.slice(0, i), POD_SUBNET, version),
-            ...pkiFor(place, shape.now ?? 0),
+            ...manifestsFor(place, controlPlaneNodes.slice(0, i), POD_SUBNET, version),
+            ...pkiFor(place, options.now ?? 0),
           },
         }
       : place,
   )
-  const made = newCluster({ ...shape, machines })
-  const empty = version ? withKubelets(made, version) : made
+  const cluster = newCluster({ ...options, machines })
+  const empty = version ? withKubelets(cluster, version) : cluster
   const place = `${SERVER_HOST}:${SERVER_PORT}`
-  const wishes = { podSubnet: POD_SUBNET, ...(version && { version }), ...(controlPlanes > 1 && { endpoint: place }) }
-  const authority = pkiFor(leading[0]!, shape.now ?? 0)[`${PKI}/ca.crt`]!
+  const config = { podSubnet: POD_SUBNET, ...(version && { version }), ...(controlPlanes > 1 && { endpoint: place }) }
+  const authority = pkiFor(controlPlaneNodes[0]!, options.now ?? 0)[`${PKI}/ca.crt`]!
   const objects = [
-    ...kubeadmObjects(wishes, { server: `https://${place}`, authority }),
+    ...kubeadmObjects(config, { server: `https://${place}`, authority }),
     ...(version ? kubeProxy(version, `https://${place}`, POD_SUBNET) : []),
   ]
   const filled = objects.reduce(
     (world, { object, resource, namespace }) => create(world, object, resource, namespace),
     empty,
   )
-  const event = { type: 'kubeadm/finished', machines: leading.map(({ name }) => name) } as const
-  return later(announce(empty, filled), FINISHED, { type: 'control-plane/happened', event })
+  const event = { type: 'kubeadm/finished', machines: controlPlaneNodes.map(({ name }) => name) } as const
+  return scheduleFact(dispatchWatchEvents(empty, filled), STARTUP_TIME, { type: 'control-plane/happened', event })
 }

@@ -57,6 +57,6 @@ export function presetWorld(name: string, seed: number, now: Millis = 0): World 
   const { nodes: workers, controlPlanes, files, inCloud, bare } = preset
   if (bare) return controlPlane().bareMachines({ seed, workers, files, now, ...(controlPlanes && { controlPlanes }) })
   if (controlPlanes) return controlPlane().stackedCluster({ seed, controlPlanes, workers, files, now })
-  const shape = { seed, machines: nodes(workers), files, now }
-  return inCloud ? cloudCluster(shape) : settle(newCluster(shape), now + minutes(5))
+  const options = { seed, machines: nodes(workers), files, now }
+  return inCloud ? cloudCluster(options) : settle(newCluster(options), now + minutes(5))
 }

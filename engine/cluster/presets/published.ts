@@ -5,7 +5,7 @@
 import type { FetchFailure } from '../../images/program.ts'
 import { KNOWN_AUTHORITY } from '../../images/trust.ts'
 import type { HttpRequest, HttpResponse } from '../../std/http.ts'
-import { addressOf } from '../internet.ts'
+import { buildUrl } from '../internet.ts'
 import { ADD_ONS, FLANNEL, GATEWAY_API, VOLUME_SNAPSHOTS } from './add-ons.ts'
 
 const SNAPSHOTTER = /^kubernetes-csi\/external-snapshotter$/
@@ -18,7 +18,7 @@ const ofSnapshots = (pattern: RegExp): string =>
   kustomization(...Object.keys(VOLUME_SNAPSHOTS).filter((file) => pattern.test(file)))
 
 /** Matched by GitHub repository and path suffix. */
-const PUBLISHED: readonly (readonly [project: RegExp, file: string, text: string])[] = [
+const BUNDLED_FILES: readonly (readonly [project: RegExp, file: string, text: string])[] = [
   [SNAPSHOTTER, 'client/config/crd/kustomization.yaml', ofSnapshots(/^snapshot\.storage/)],
   [SNAPSHOTTER, 'deploy/kubernetes/snapshot-controller/kustomization.yaml', ofSnapshots(/-controller\.yaml$/)],
   [/^kubernetes-sigs\/gateway-api$/, 'config/crd/kustomization.yaml', kustomization('standard-install.yaml')],
@@ -31,7 +31,7 @@ const PUBLISHED: readonly (readonly [project: RegExp, file: string, text: string
   [/^rancher\/local-path-provisioner$/, 'local-path-storage.yaml', ADD_ONS['add-ons/local-path-storage.yaml']!],
 ]
 
-const FIRST_PAGE = `<html><head></head><body><header>
+const CERN_PAGE = `<html><head></head><body><header>
 <title>http://info.cern.ch</title>
 </header>
 
@@ -43,23 +43,23 @@ const FIRST_PAGE = `<html><head></head><body><header>
 const KEYS = /^https:\/\/(?:pkgs\.k8s\.io\/.*\/Release\.key|download\.docker\.com\/linux\/\w+\/gpg)$/
 const KEY = '-----BEGIN PGP PUBLIC KEY BLOCK-----\n\nkubefold\n-----END PGP PUBLIC KEY BLOCK-----\n'
 
-const PLACE = /^https:\/\/(?:github|raw\.githubusercontent)\.com\/([^/]+\/[^/]+)\/.*$/
+const GITHUB_URL = /^https:\/\/(?:github|raw\.githubusercontent)\.com\/([^/]+\/[^/]+)\/.*$/
 
-export function publishedAt(address: string): string | undefined {
-  if (address === 'http://info.cern.ch/') return FIRST_PAGE
+export function bundledContentAt(address: string): string | undefined {
+  if (address === 'http://info.cern.ch/') return CERN_PAGE
   if (KEYS.test(address)) return KEY
-  const [, project] = PLACE.exec(address) ?? []
+  const [, project] = GITHUB_URL.exec(address) ?? []
   return project === undefined
     ? undefined
-    : PUBLISHED.find(([pattern, file]) => pattern.test(project) && address.endsWith(`/${file}`))?.[2]
+    : BUNDLED_FILES.find(([pattern, file]) => pattern.test(project) && address.endsWith(`/${file}`))?.[2]
 }
 
 /** Fetches a bundled URL from a Pod. Any other URL fails to resolve. */
-export function pageFor(host: string, port: number, request: HttpRequest): HttpResponse | FetchFailure {
-  const body = publishedAt(addressOf(host, port, request))
+export function fetchBundled(host: string, port: number, request: HttpRequest): HttpResponse | FetchFailure {
+  const body = bundledContentAt(buildUrl(host, port, request))
   return body === undefined
     ? { error: 'no-such-host' }
-    : { code: 200, headers: [['Content-Type', 'text/html']], body, address: FAR_AWAY, certificate: KNOWN_AUTHORITY }
+    : { code: 200, headers: [['Content-Type', 'text/html']], body, address: PUBLIC_IP, certificate: KNOWN_AUTHORITY }
 }
 
-const FAR_AWAY = '188.184.67.127'
+const PUBLIC_IP = '188.184.67.127'

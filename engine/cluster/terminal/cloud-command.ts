@@ -1,9 +1,9 @@
 /** The `cloud` command: a CLI for the simulated cloud provider, in place of aws, az or gcloud. */
-import { atOnce, type Command, type Finished } from '../../shell/command.ts'
+import { type Command, type CommandResult, simpleCommand } from '../../shell/command.ts'
 import { getSorted, sortedEntries, sortedValues } from '../../std/sorted.ts'
 import { alignRows } from '../../std/table.ts'
-import type { CloudDeed } from '../fact.ts'
-import { touch } from '../provider.ts'
+import type { CloudOperation } from '../fact.ts'
+import { applyCloudOperation } from '../provider.ts'
 import type { World } from '../world.ts'
 
 const USAGE = `Manage this cluster's simulated cloud provider. With a real provider, you would use its console or a
@@ -30,7 +30,7 @@ const machines = ({ cloud }: World): readonly Row[] => [
   ]),
 ]
 
-const balancers = ({ cloud, now }: World): readonly Row[] => [
+const loadBalancers = ({ cloud, now }: World): readonly Row[] => [
   ['BALANCER', 'PORTS', 'MACHINES', 'FOR', 'STATE'],
   ...sortedValues(cloud!.balancers).map(({ address, ports, hosts, service, readyAt }) => [
     address,
@@ -47,38 +47,40 @@ const routes = ({ cloud }: World): readonly Row[] => [
 ]
 
 /** Formats the non-empty tables. */
-const listed = (world: World): string =>
-  [machines, balancers, routes]
+const formatResources = (world: World): string =>
+  [machines, loadBalancers, routes]
     .map((rowsOf) => rowsOf(world))
     .filter((rows) => rows.length > 1)
     .map((rows) => alignRows(rows))
     .join('\n')
 
-const DEEDS: Readonly<Record<string, readonly ['stop' | 'start' | 'giveBack', string]>> = {
+const OPERATIONS: Readonly<Record<string, readonly ['stop' | 'start' | 'giveBack', string]>> = {
   stop: ['stop', 'is switched off'],
   start: ['start', 'is switched on'],
   delete: ['giveBack', 'is given back'],
 }
 
-function carryOut(desk: { world: World }, deed: CloudDeed, says: string): Finished {
-  const { failure } = desk.world.cloud!
+function execute(ctx: { world: World }, operation: CloudOperation, message: string): CommandResult {
+  const { failure } = ctx.world.cloud!
   if (failure !== undefined) return { err: `cloud: ${failure}\n`, code: 1 }
-  const after = touch(desk.world, deed)
-  if (after === desk.world) return { err: `cloud: nothing to do: it ${says} already\n`, code: 1 }
-  desk.world = after
-  return { out: `${says}\n` }
+  const after = applyCloudOperation(ctx.world, operation)
+  if (after === ctx.world) return { err: `cloud: nothing to do: it ${message} already\n`, code: 1 }
+  ctx.world = after
+  return { out: `${message}\n` }
 }
 
-function run(desk: { world: World }, [, what, name = '']: readonly string[]): Finished {
-  const { cloud } = desk.world
-  if (what === undefined) return { out: listed(desk.world) }
-  if (what === 'rent') return carryOut(desk, { do: 'rent' }, 'a machine is on its way')
-  const deed = Object.hasOwn(DEEDS, what) ? DEEDS[what] : undefined
-  if (!deed) return what.endsWith('help') ? { out: USAGE } : { err: USAGE, code: 1 }
+function run(ctx: { world: World }, [, subcommand, name = '']: readonly string[]): CommandResult {
+  const { cloud } = ctx.world
+  if (subcommand === undefined) return { out: formatResources(ctx.world) }
+  if (subcommand === 'rent') return execute(ctx, { do: 'rent' }, 'a machine is on its way')
+  const operation = Object.hasOwn(OPERATIONS, subcommand) ? OPERATIONS[subcommand] : undefined
+  if (!operation) return subcommand.endsWith('help') ? { out: USAGE } : { err: USAGE, code: 1 }
   if (!getSorted(cloud!.machines, name)) return { err: `cloud: instance "${name}" not found\n`, code: 1 }
-  return carryOut(desk, { do: deed[0], machine: name }, `${name} ${deed[1]}`)
+  return execute(ctx, { do: operation[0], machine: name }, `${name} ${operation[1]}`)
 }
 
 /** Available only in a cluster with a cloud provider. */
-export const cloudCommand = (desk: { world: World }): Readonly<Record<string, Command>> =>
-  desk.world.cloud ? { cloud: atOnce(({ argv }) => run(desk, argv), 'Manage the cloud provider: cloud --help') } : {}
+export const cloudCommand = (ctx: { world: World }): Readonly<Record<string, Command>> =>
+  ctx.world.cloud
+    ? { cloud: simpleCommand(({ argv }) => run(ctx, argv), 'Manage the cloud provider: cloud --help') }
+    : {}

@@ -4,8 +4,8 @@
  *
  * Left out: the workstation's processes, disks and packages.
  */
-import { hostname, type Identity, id, type Tell, uname, whoami } from '../../images/identity.ts'
-import { atOnce, type Command, handingOver } from '../../shell/command.ts'
+import { hostname, type Identity, type IdentityCommand, id, uname, whoami } from '../../images/identity.ts'
+import { type Command, simpleCommand, wrapperCommand } from '../../shell/command.ts'
 import { cfssl, cfssljson } from '../../shell/commands/openssl/cfssl.ts'
 import { openssl } from '../../shell/commands/openssl/openssl.ts'
 import { sortedEntries } from '../../std/sorted.ts'
@@ -26,11 +26,11 @@ const historyOf = ({ printed }: Terminal): string =>
     .join('')
 
 function helpText(commands: Readonly<Record<string, Command>>): string {
-  const told = Object.keys(commands)
+  const names = Object.keys(commands)
     .sort()
     .filter((name) => commands[name]!.about)
-  const width = Math.max(...told.map((name) => name.length)) + 2
-  return told.map((name) => `${name.padEnd(width)}${commands[name]!.about}\n`).join('')
+  const width = Math.max(...names.map((name) => name.length)) + 2
+  return names.map((name) => `${name.padEnd(width)}${commands[name]!.about}\n`).join('')
 }
 
 const ACCOUNTS: Readonly<Record<string, string>> = {
@@ -47,7 +47,7 @@ const IDENTITY: Identity = {
 }
 
 /** `kustomize build` is an alias for `kubectl kustomize`. */
-const kustomize = handingOver(
+const kustomize = wrapperCommand(
   ({ argv }) =>
     argv[1] === 'build'
       ? { runs: { argv: ['kubectl', 'kustomize', ...argv.slice(2)] } }
@@ -55,25 +55,26 @@ const kustomize = handingOver(
   'Render a kustomization: kustomize build DIR',
 )
 
-const saying = (about: string, tell: Tell): Command => atOnce(({ argv }) => tell(IDENTITY, argv), about)
+const identityCommand = (about: string, print: IdentityCommand): Command =>
+  simpleCommand(({ argv }) => print(IDENTITY, argv), about)
 
-export function ownCommands(
+export function workstationCommands(
   terminal: Terminal,
   others: Readonly<Record<string, Command>>,
 ): Readonly<Record<string, Command>> {
   const own: Record<string, Command> = {
     cfssl,
     cfssljson,
-    clear: atOnce(() => ({ out: CLEAR }), 'Clear the screen.'),
-    history: atOnce(() => ({ out: historyOf(terminal) }), 'Show the command history.'),
+    clear: simpleCommand(() => ({ out: CLEAR }), 'Clear the screen.'),
+    history: simpleCommand(() => ({ out: historyOf(terminal) }), 'Show the command history.'),
     kustomize,
     openssl,
-    hostname: saying('Print the host name.', hostname),
-    id: saying('Print the user and group IDs.', id),
-    uname: saying('Print system information.', uname),
-    whoami: saying('Print the user name.', whoami),
+    hostname: identityCommand('Print the host name.', hostname),
+    id: identityCommand('Print the user and group IDs.', id),
+    uname: identityCommand('Print system information.', uname),
+    whoami: identityCommand('Print the user name.', whoami),
   }
-  return { ...own, help: atOnce(() => ({ out: helpText({ ...others, ...own }) }), 'This list.') }
+  return { ...own, help: simpleCommand(() => ({ out: helpText({ ...others, ...own }) }), 'This list.') }
 }
 
 const ON_NODES = 'Run this on a node: ssh NODE'
@@ -85,7 +86,7 @@ const FILE_BY_FILE =
   'A file comes by its address: curl -LO https://raw.githubusercontent.com/OWNER/REPOSITORY/BRANCH/FILE; `kubectl apply -f ADDRESS` reads it from there'
 
 /** Hints for missing programs. */
-const ADVICE: readonly (readonly [advice: string, programs: string])[] = [
+const HINTS: readonly (readonly [advice: string, programs: string])[] = [
   [NO_PACKAGES, 'apk apt apt-get brew choco dnf snap yum'],
   [NO_CLUSTERS, 'k3d k3s kind kubeadm minikube'],
   [
@@ -102,5 +103,5 @@ const ADVICE: readonly (readonly [advice: string, programs: string])[] = [
   ["Through a shell: cat FILE | ssh NODE 'cat > /PATH'", 'scp'],
 ]
 
-export const insteadOf = (name: string): string | undefined =>
-  ADVICE.find(([, programs]) => programs.split(' ').includes(name))?.[0]
+export const hintForMissingCommand = (name: string): string | undefined =>
+  HINTS.find(([, programs]) => programs.split(' ').includes(name))?.[0]

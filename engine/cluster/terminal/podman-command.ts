@@ -1,36 +1,36 @@
 /** `podman` and `docker` on the user's workstation. Every node can pull the images that they push. */
 
-import type { Shelf } from '../../node/podman/podman.ts'
+import type { ImageStore } from '../../node/podman/podman.ts'
 import { podman } from '../../node/podman/podman.ts'
 import type { Command } from '../../shell/command.ts'
 import { setSorted, sortedEntries, sortedValues } from '../../std/sorted.ts'
 import type { World } from '../world.ts'
 
-interface Desk {
+interface CommandContext {
   world: World
 }
 
-const shelfOf = ({ ownImages = [], machines }: World): Shelf => ({
+const imageStoreOf = ({ ownImages = [], machines }: World): ImageStore => ({
   images: ownImages,
   pushed: sortedValues(machines)[0]?.mirror ?? [],
 })
 
-function withShelf(world: World, { images, pushed }: Shelf): World {
-  const kept = { ...world, ownImages: images }
-  if (pushed === shelfOf(world).pushed) return kept
+function withImageStore(world: World, { images, pushed }: ImageStore): World {
+  const updated = { ...world, ownImages: images }
+  if (pushed === imageStoreOf(world).pushed) return updated
   const machines = sortedEntries(world.machines).reduce(
     (all, [name, machine]) => setSorted(all, name, { ...machine, mirror: pushed }),
     world.machines,
   )
-  return { ...kept, machines }
+  return { ...updated, machines }
 }
 
-export function podmanCommand(desk: Desk): Command {
-  const keep = (shelf: Shelf) => {
-    desk.world = withShelf(desk.world, shelf)
+export function podmanCommand(ctx: CommandContext): Command {
+  const save = (store: ImageStore) => {
+    ctx.world = withImageStore(ctx.world, store)
   }
   return {
     about: 'Build images and push them to a registry: podman build -t NAME .',
-    run: (state, input, host) => podman(state as never, input, host, shelfOf(desk.world), keep),
+    run: (state, input, host) => podman(state as never, input, host, imageStoreOf(ctx.world), save),
   }
 }

@@ -5,9 +5,9 @@
 
 import { failure, type Status } from '../../api/status.ts'
 import { badRequest } from '../../apiserver/refusals.ts'
-import type { KubeletQuestion } from '../../apiserver/subresources/kubelet.ts'
+import type { KubeletRequest } from '../../apiserver/subresources/kubelet.ts'
 import type { MachineFact } from '../../node/fact.ts'
-import { SOCKET, unavailable } from '../../node/host/kubelet-problem.ts'
+import { CRI_SOCKET, unavailableError } from '../../node/host/kubelet-problem.ts'
 import {
   closeSession,
   containerState,
@@ -21,7 +21,7 @@ import {
 } from '../../node/session.ts'
 import { END_OF_INPUT } from '../../std/control-keys.ts'
 import { hexId } from '../../std/hex-id.ts'
-import { restOf } from '../../std/rest-of.ts'
+import { copySuffix } from '../../std/rest-of.ts'
 import { onMachineFact } from '../components.ts'
 import { isOn, uidOf } from '../kubelet-answers.ts'
 import { atOf, machineOf, type World } from '../world.ts'
@@ -45,69 +45,70 @@ const streamOf = (text: string): Stream => {
   return { session, stdout: Number(stdout), stderr: Number(stderr) }
 }
 
-interface Asked {
+interface StreamRequest {
   readonly stdin?: string
   readonly stream?: string
 }
 
-type Answered = readonly [World, Streamed | Status]
+type StreamResult = readonly [World, Streamed | Status]
 
-type Happen = (world: World, fact: MachineFact) => World
+type Dispatch = (world: World, fact: MachineFact) => World
 
 /** Builds the response from the output since the stream's offsets. */
-function told(stream: Stream, { stdout, stderr, code }: SessionState): Streamed {
-  const said = { stdout: restOf(stdout, stream.stdout), stderr: restOf(stderr, stream.stderr) }
+function readNewOutput(stream: Stream, { stdout, stderr, code }: SessionState): Streamed {
+  const output = { stdout: copySuffix(stdout, stream.stdout), stderr: copySuffix(stderr, stream.stderr) }
   return code === undefined
-    ? { ...said, stream: `${stream.session} ${stdout.length} ${stderr.length}` }
-    : { ...said, code }
+    ? { ...output, stream: `${stream.session} ${stdout.length} ${stderr.length}` }
+    : { ...output, code }
 }
 
 /** Attaches to a container's main process. */
-export function attachIn(world: World, question: KubeletQuestion, asked: Asked): Answered {
-  const { node, container, namespace } = question
-  const pod = uidOf(world, question)
-  const id = asked.stream?.split(' ')[0] ?? runningContainer(machineOf(world, node), pod, container)
-  if (id === undefined)
-    return [world, badRequest(`container ${container} not found in pod ${question.pod}_${namespace}`)]
+export function attachToContainer(world: World, target: KubeletRequest, request: StreamRequest): StreamResult {
+  const { node, container, namespace } = target
+  const pod = uidOf(world, target)
+  const id = request.stream?.split(' ')[0] ?? runningContainer(machineOf(world, node), pod, container)
+  if (id === undefined) return [world, badRequest(`container ${container} not found in pod ${target.pod}_${namespace}`)]
   const before = containerState(machineOf(world, node), pod, id)
   const stream =
-    asked.stream === undefined
+    request.stream === undefined
       ? { session: id, stdout: before.stdout.length, stderr: before.stderr.length }
-      : streamOf(asked.stream)
-  const after = asked.stdin ? onMachineFact(world, node, typeIntoContainer(pod, container, asked.stdin)) : world
-  return [after, told(stream, containerState(machineOf(after, node), pod, id))]
+      : streamOf(request.stream)
+  const after = request.stdin ? onMachineFact(world, node, typeIntoContainer(pod, container, request.stdin)) : world
+  return [after, readNewOutput(stream, containerState(machineOf(after, node), pod, id))]
 }
 
-function openIn(world: World, question: KubeletQuestion, session: string, happen: Happen): World {
-  const { container, parameters } = question
-  const pod = uidOf(world, question)
+function openExecSession(world: World, target: KubeletRequest, session: string, dispatch: Dispatch): World {
+  const { container, parameters } = target
+  const pod = uidOf(world, target)
   const argv = String(parameters.command ?? '').split('\0')
-  const opened = happen(world, openSession(pod, container, session, argv, isOn(parameters.tty)))
-  return isOn(parameters.stdin) ? opened : happen(opened, typeIntoSession(pod, session, END_OF_INPUT))
+  const opened = dispatch(world, openSession(pod, container, session, argv, isOn(parameters.tty)))
+  return isOn(parameters.stdin) ? opened : dispatch(opened, typeIntoSession(pod, session, END_OF_INPUT))
 }
 
 /** Turns a runtime failure to start the command into an API error. */
-function startProblem(world: World, { stderr = '' }: Streamed): Status | undefined {
+function startError(world: World, { stderr = '' }: Streamed): Status | undefined {
   if (!stderr.startsWith('OCI runtime exec failed')) return undefined
   const id = hexId(atOf(world).draw, 'exec', world.now)
-  const why = `failed to exec in container: failed to start exec "${id}": ${stderr.trimEnd()}`
+  const cause = `failed to exec in container: failed to start exec "${id}": ${stderr.trimEnd()}`
   const twice = 'Internal error occurred: Internal error occurred'
-  return failure(500, 'InternalError', `${twice}: error executing command in container: ${why}`)
+  return failure(500, 'InternalError', `${twice}: error executing command in container: ${cause}`)
 }
 
-export function execIn(world: World, question: KubeletQuestion, asked: Asked): Answered {
-  const { node, container } = question
-  const pod = uidOf(world, question)
-  if (!machineOf(world, node).runtimeUp) return [world, badRequest(unavailable(SOCKET))]
-  if (asked.stream === undefined && !runningContainer(machineOf(world, node), pod, container))
+export function execInContainer(world: World, target: KubeletRequest, request: StreamRequest): StreamResult {
+  const { node, container } = target
+  const pod = uidOf(world, target)
+  if (!machineOf(world, node).runtimeUp) return [world, badRequest(unavailableError(CRI_SOCKET))]
+  if (request.stream === undefined && !runningContainer(machineOf(world, node), pod, container))
     return [world, badRequest(`container not found ("${container}")`)]
-  const happen: Happen = (state, fact) => onMachineFact(state, node, fact)
+  const dispatch: Dispatch = (state, fact) => onMachineFact(state, node, fact)
   const stream =
-    asked.stream === undefined ? { session: `exec-${world.happened}`, stdout: 0, stderr: 0 } : streamOf(asked.stream)
-  const opened = asked.stream === undefined ? openIn(world, question, stream.session, happen) : world
-  const typed = asked.stdin ? happen(opened, typeIntoSession(pod, stream.session, asked.stdin)) : opened
-  const answer = told(stream, sessionState(machineOf(typed, node), pod, stream.session))
-  if (answer.code === undefined) return [typed, answer]
-  const after = happen(typed, closeSession(pod, stream.session))
-  return [after, answer.code === NOT_STARTED ? (startProblem(world, answer) ?? answer) : answer]
+    request.stream === undefined
+      ? { session: `exec-${world.happened}`, stdout: 0, stderr: 0 }
+      : streamOf(request.stream)
+  const opened = request.stream === undefined ? openExecSession(world, target, stream.session, dispatch) : world
+  const typed = request.stdin ? dispatch(opened, typeIntoSession(pod, stream.session, request.stdin)) : opened
+  const response = readNewOutput(stream, sessionState(machineOf(typed, node), pod, stream.session))
+  if (response.code === undefined) return [typed, response]
+  const after = dispatch(typed, closeSession(pod, stream.session))
+  return [after, response.code === NOT_STARTED ? (startError(world, response) ?? response) : response]
 }

@@ -1,5 +1,5 @@
 /** Commands that only kubefold's terminal has: power and network faults, diagnostics, and exercise answers. */
-import { atOnce, type Command, type Finished } from '../../shell/command.ts'
+import { type Command, type CommandResult, simpleCommand } from '../../shell/command.ts'
 import { part } from '../../std/part.ts'
 import { hasSorted, sortedKeys } from '../../std/sorted.ts'
 import type { FaultFact } from '../fact.ts'
@@ -10,32 +10,36 @@ import { HOME } from './terminal.ts'
 import { traceFrom } from './trace-command.ts'
 import { weigh } from './weigh-command.ts'
 
-interface Desk {
+interface CommandContext {
   world: World
 }
 
-function power(desk: Desk, name: string | undefined, on: boolean): Finished {
-  const machines = sortedKeys(desk.world.machines)
+function setPower(ctx: CommandContext, name: string | undefined, on: boolean): CommandResult {
+  const machines = sortedKeys(ctx.world.machines)
   if (name === undefined || !machines.includes(name)) {
     const command = on ? 'poweron' : 'poweroff'
     return { err: `usage: ${command} NODE, one of ${machines.join(', ')}\n`, code: 1 }
   }
-  if (hasSorted(desk.world.faults.down, name) !== on)
+  if (hasSorted(ctx.world.faults.down, name) !== on)
     return { err: `${name} is ${on ? 'on' : 'off'} already\n`, code: 1 }
   const fact: FaultFact = { type: on ? 'machine/booted' : 'machine/crashed', machine: name }
-  desk.world = onFault(desk.world, fact)
+  ctx.world = onFault(ctx.world, fact)
   return { out: `${name} has ${on ? 'power again' : 'lost its power'}\n` }
 }
 
 /** Cuts or restores the network links between machines. */
-function wire(desk: Desk, [command = '', one, ...others]: readonly string[], whole: boolean): Finished {
-  const machines = sortedKeys(desk.world.machines)
-  const ends = others.length > 0 ? others : machines.filter((name) => name !== one)
-  if (one === undefined || ends.includes(one) || ![one, ...ends].every((name) => machines.includes(name)))
+function setLinks(
+  ctx: CommandContext,
+  [command = '', one, ...others]: readonly string[],
+  isConnected: boolean,
+): CommandResult {
+  const machines = sortedKeys(ctx.world.machines)
+  const peers = others.length > 0 ? others : machines.filter((name) => name !== one)
+  if (one === undefined || peers.includes(one) || ![one, ...peers].every((name) => machines.includes(name)))
     return { err: `usage: ${command} NODE [OTHER…], of ${machines.join(', ')}\n`, code: 1 }
-  const type = whole ? 'link/healed' : 'link/cut'
-  for (const other of ends) desk.world = onFault(desk.world, { type, between: [one, other] })
-  return { out: `${one} ${whole ? 'hears' : 'no longer hears'} ${ends.join(', ')}\n` }
+  const type = isConnected ? 'link/healed' : 'link/cut'
+  for (const other of peers) ctx.world = onFault(ctx.world, { type, between: [one, other] })
+  return { out: `${one} ${isConnected ? 'hears' : 'no longer hears'} ${peers.join(', ')}\n` }
 }
 
 const ANSWERS = `${HOME}/.answers`
@@ -43,12 +47,12 @@ const ANSWERS = `${HOME}/.answers`
 /** The file that stores the answer to a task. */
 export const answerPath = (task: string): string => `${ANSWERS}/${task}`
 
-const answer: Command = atOnce(({ argv, files }) => {
-  const [, task, ...words] = argv
-  if (task === undefined || words.length === 0 || !/^[\w-]+$/.test(task))
+const answer: Command = simpleCommand(({ argv, files }) => {
+  const [, task, ...args] = argv
+  if (task === undefined || args.length === 0 || !/^[\w-]+$/.test(task))
     return { err: 'usage: answer TASK WORDS…\n', code: 1 }
   files.makeDirectory(ANSWERS)
-  const failed = files.write(answerPath(task), words.join(' '))
+  const failed = files.write(answerPath(task), args.join(' '))
   return failed ? { err: `answer: ${failed.failure}\n`, code: 1 } : { out: 'noted\n' }
 }, 'Answer a question of the exercise: answer TASK WORDS…')
 
@@ -60,17 +64,20 @@ const kubefold: Command = {
   run: (state, input, host) => checks().kubefold.run(state, input, host),
 }
 
-export const teachingCommands = (desk: Desk): Readonly<Record<string, Command>> => ({
+export const teachingCommands = (ctx: CommandContext): Readonly<Record<string, Command>> => ({
   answer,
   kubefold,
-  ...cloudCommand(desk),
-  trace: atOnce(({ argv }) => traceFrom(desk.world, argv), 'Trace a connection: trace POD HOST:PORT'),
-  weigh: atOnce(({ argv }) => weigh(desk.world, argv), "Show the scheduler's filter results and scores: weigh POD"),
-  disconnect: atOnce(
-    ({ argv }) => wire(desk, argv, false),
+  ...cloudCommand(ctx),
+  trace: simpleCommand(({ argv }) => traceFrom(ctx.world, argv), 'Trace a connection: trace POD HOST:PORT'),
+  weigh: simpleCommand(
+    ({ argv }) => weigh(ctx.world, argv),
+    "Show the scheduler's filter results and scores: weigh POD",
+  ),
+  disconnect: simpleCommand(
+    ({ argv }) => setLinks(ctx, argv, false),
     'Partition a node from other nodes, or from all: disconnect NODE [OTHER…]',
   ),
-  reconnect: atOnce(({ argv }) => wire(desk, argv, true), 'Heal a partition: reconnect NODE [OTHER…]'),
-  poweroff: atOnce(({ argv }) => power(desk, argv[1], false), 'Power off a node: poweroff NODE'),
-  poweron: atOnce(({ argv }) => power(desk, argv[1], true), 'Power on a node: poweron NODE'),
+  reconnect: simpleCommand(({ argv }) => setLinks(ctx, argv, true), 'Heal a partition: reconnect NODE [OTHER…]'),
+  poweroff: simpleCommand(({ argv }) => setPower(ctx, argv[1], false), 'Power off a node: poweroff NODE'),
+  poweron: simpleCommand(({ argv }) => setPower(ctx, argv[1], true), 'Power on a node: poweron NODE'),
 })

@@ -2,7 +2,7 @@
  * The state of a terminal on the user's workstation: a shell, its files and its output. It is plain data, so a running
  * command (`get -w`, `logs -f`, `sleep`) is part of the world.
  */
-import { directory, type Files, type FileTree, fileTree, textFile, withText } from '../../images/file-tree.ts'
+import { directory, type Files, type FileTree, fileTree, textFile, withTextFile } from '../../images/file-tree.ts'
 import { directoryOf, isIdle, newShell, readsInput, type Shell } from '../../shell/state.ts'
 import { emptySorted, getSorted, lastKey, type Sorted, setSorted, sortedEntries } from '../../std/sorted.ts'
 import type { Millis } from '../../std/time.ts'
@@ -57,7 +57,7 @@ const withDirectory = (files: Files, path: string): Files => setSorted(files, pa
 function homeFiles(texts: Readonly<Record<string, string>>): Files {
   const empty = DIRECTORIES.reduce<Files>(withDirectory, emptySorted())
   const files = setSorted(empty, `${HOME}/.kube/config`, textFile(KUBECONFIG, 0o600))
-  return Object.entries(texts).reduce((all, [path, text]) => withText(all, [`${HOME}/${path}`, text]), files)
+  return Object.entries(texts).reduce((all, [path, text]) => withTextFile(all, [`${HOME}/${path}`, text]), files)
 }
 
 /** `files` maps paths relative to the home directory to their contents. */
@@ -76,19 +76,19 @@ export const newTerminal = (files: Readonly<Record<string, string>> = {}): Termi
 })
 
 /** The scrollback limit. */
-const MOST_PRINTED = 5000
+const MAX_SCROLLBACK = 5000
 
 export function withPrinted(terminal: Terminal, printed: readonly PrintedText[]): Terminal {
   let { printed: all } = terminal
   let next = (lastKey(all) ?? 0) + 1
   for (const text of printed) all = setSorted(all, next++, text)
-  return { ...terminal, printed: all.size > MOST_PRINTED ? lastHalf(all) : all }
+  return { ...terminal, printed: all.size > MAX_SCROLLBACK ? lastHalf(all) : all }
 }
 
 function lastHalf(all: Sorted<PrintedText, number>): Sorted<PrintedText, number> {
-  const from = (lastKey(all) ?? 0) - (MOST_PRINTED >> 1)
+  const from = (lastKey(all) ?? 0) - (MAX_SCROLLBACK >> 1)
   return sortedEntries(all, from).reduce(
-    (kept, [number, text]) => setSorted(kept, number, text),
+    (result, [number, text]) => setSorted(result, number, text),
     emptySorted<PrintedText, number>(),
   )
 }
@@ -114,18 +114,18 @@ const PROMPT =
   /((?<=^|\n)(?:(?:\/\S* |[\w-]+@[\w-]+:[~/]\S*)[#$] |(?:[\w.-]+:\d+|mysql| {4}-)?> |\w+[=-]# )|(?:\/[\w.-]* |root@[\w-]+:[~/]\S*)[#$] )$/
 
 /** The prompt that the foreground program is showing, if any. */
-export function askedWith({ shell, printed }: Terminal): string | undefined {
+export function foregroundPrompt({ shell, printed }: Terminal): string | undefined {
   const last = printed.size === 0 || isIdle(shell) ? undefined : getSorted(printed, lastKey(printed)!)
   return last && last.stream !== 'typed' ? PROMPT.exec(last.text)?.[1] : undefined
 }
 
-const PATIENCE: Millis = 30_000
+const IDLE_INPUT_TIMEOUT: Millis = 30_000
 
 /** Whether a running program waits for input: it shows a prompt, or it reads stdin and has been silent for a while. */
 export function waitsForLine(terminal: Terminal, now: Millis): boolean {
-  if (askedWith(terminal) !== undefined) return true
+  if (foregroundPrompt(terminal) !== undefined) return true
   const last = terminal.printed.size === 0 ? undefined : getSorted(terminal.printed, lastKey(terminal.printed)!)
-  return readsInput(terminal.shell) && now - (last?.at ?? 0) >= PATIENCE
+  return readsInput(terminal.shell) && now - (last?.at ?? 0) >= IDLE_INPUT_TIMEOUT
 }
 
 /** Matches a transcript line that was typed at such a prompt. */

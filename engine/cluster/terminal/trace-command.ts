@@ -5,12 +5,12 @@
 import { collectionOf } from '../../etcd/store.ts'
 import type { Hop, Packet } from '../../node/network/packet.ts'
 import { trace } from '../../node/network/trace.ts'
-import type { Finished } from '../../shell/command.ts'
+import type { CommandResult } from '../../shell/command.ts'
 import { getSorted } from '../../std/sorted.ts'
-import { findAddress, machinesOf } from '../network.ts'
+import { machinesOf, resolveHost } from '../network.ts'
 import { storeOf, type World } from '../world.ts'
 
-const USAGE: Finished = { err: 'usage: trace POD HOST:PORT, with NAMESPACE/POD outside of default\n', code: 1 }
+const USAGE: CommandResult = { err: 'usage: trace POD HOST:PORT, with NAMESPACE/POD outside of default\n', code: 1 }
 
 const packetText = ({ source, sourcePort, destination, destinationPort }: Packet): string =>
   `${source}:${sourcePort} > ${destination}:${destinationPort}`
@@ -32,14 +32,14 @@ function hopLines(hop: Hop): readonly string[] {
 
 type RunningPod = { readonly metadata: { readonly uid: string }; readonly spec: { readonly nodeName?: string } }
 
-export function traceFrom(world: World, [, pod = '', target = '']: readonly string[]): Finished {
+export function traceFrom(world: World, [, pod = '', target = '']: readonly string[]): CommandResult {
   const [, host = '', port = ''] = /^([^:]+):(\d+)$/.exec(target) ?? []
   if (host === '') return USAGE
   const key = pod.includes('/') ? pod : `default/${pod}`
   const found = getSorted(collectionOf(storeOf(world), 'pods').objects, key) as RunningPod | undefined
   if (!found?.spec.nodeName) return { err: `trace: there is no running Pod ${key}\n`, code: 1 }
   const from = { machine: found.spec.nodeName, pod: found.metadata.uid }
-  const address = findAddress(world, from, host)
+  const address = resolveHost(world, from, host)
   if ('error' in address) return { err: `trace: ${pod} finds no address for ${host}\n`, code: 1 }
   const { hops, turn, verdict } = trace(machinesOf(world), {
     from: { of: 'pod', node: from.machine, uid: from.pod },

@@ -10,28 +10,32 @@ import { create, remove } from '../ask.ts'
 
 const RESOURCE = 'apiservices.apiregistration.k8s.io'
 
-const KEPT = 'kube-aggregator.kubernetes.io/automanaged'
+const AUTO_MANAGED_LABEL = 'kube-aggregator.kubernetes.io/automanaged'
 
 type ApiService = KubeObject & { readonly spec?: { readonly group?: string } }
 
-const bodyOf = (name: string, group: string) => ({
-  metadata: { name, labels: { [KEPT]: 'true' } },
+const buildApiService = (name: string, group: string) => ({
+  metadata: { name, labels: { [AUTO_MANAGED_LABEL]: 'true' } },
   spec: { group, version: name.slice(0, name.indexOf('.')), groupPriorityMinimum: 1000, versionPriority: 100 },
 })
 
 /** Creates the group's missing APIServices and deletes those whose version is no longer served. */
-export function keepApiServices(
+export function syncApiServices(
   view: View,
   group: string,
   definitions: readonly CustomResourceDefinition[],
 ): readonly Command[] {
   const served = definitions.flatMap(({ spec }) => spec.versions.filter((version) => version.served))
-  const wanted = new Set(served.map(({ name }) => `${name}.${group}`))
-  const there = view.list<ApiService>(RESOURCE).filter(({ spec }) => spec?.group === group)
-  const missing = [...wanted].filter((name) => !there.some(({ metadata }) => metadata.name === name))
-  const left = there.filter(({ metadata }) => metadata.labels?.[KEPT] === 'true' && !wanted.has(metadata.name))
+  const desired = new Set(served.map(({ name }) => `${name}.${group}`))
+  const existing = view.list<ApiService>(RESOURCE).filter(({ spec }) => spec?.group === group)
+  const missing = [...desired].filter((name) => !existing.some(({ metadata }) => metadata.name === name))
+  const stale = existing.filter(
+    ({ metadata }) => metadata.labels?.[AUTO_MANAGED_LABEL] === 'true' && !desired.has(metadata.name),
+  )
   return [
-    ...missing.map((name) => create(RESOURCE, undefined, bodyOf(name, group), { tolerate: ['AlreadyExists'] })),
-    ...left.map((service) => remove(RESOURCE, service)),
+    ...missing.map((name) =>
+      create(RESOURCE, undefined, buildApiService(name, group), { tolerate: ['AlreadyExists'] }),
+    ),
+    ...stale.map((service) => remove(RESOURCE, service)),
   ]
 }

@@ -15,19 +15,19 @@ import type {
 } from '../../api/types.generated.ts'
 import type { Change, Command, Controller, View } from '../../client/controller.ts'
 import { type Millis, seconds, timestamp } from '../../std/time.ts'
-import { asking, updateStatus } from '../ask.ts'
-import { keepApiServices } from './api-services.ts'
+import { requestCommand, updateStatus } from '../ask.ts'
+import { syncApiServices } from './api-services.ts'
 
 const RESOURCE = 'customresourcedefinitions.apiextensions.k8s.io'
 
-type Said = Omit<Condition, 'lastTransitionTime'>
+type ConditionSpec = Omit<Condition, 'lastTransitionTime'>
 
-function withCondition(definition: Definition, said: Said, now: Millis): Definition {
+function withCondition(definition: Definition, desired: ConditionSpec, now: Millis): Definition {
   const conditions = definition.status?.conditions ?? []
-  const old = conditions.find(({ type }) => type === said.type)
-  const lastTransitionTime = old?.status === said.status ? old.lastTransitionTime! : timestamp(now)
-  const { type, status, ...why } = said
-  const next = { type, status, lastTransitionTime, ...why }
+  const old = conditions.find(({ type }) => type === desired.type)
+  const lastTransitionTime = old?.status === desired.status ? old.lastTransitionTime! : timestamp(now)
+  const { type, status, ...details } = desired
+  const next = { type, status, lastTransitionTime, ...details }
   const all = old ? conditions.map((one) => (one === old ? next : one)) : [...conditions, next]
   return { ...definition, status: { ...definition.status, conditions: all } }
 }
@@ -35,7 +35,7 @@ function withCondition(definition: Definition, said: Said, now: Millis): Definit
 const write = (definition: Definition): Command =>
   updateStatus(RESOURCE, definition, { tolerate: ['NotFound', 'Conflict'] })
 
-interface Taken {
+interface UsedNames {
   readonly resources: ReadonlySet<string | undefined>
   readonly kinds: ReadonlySet<string | undefined>
 }
@@ -44,7 +44,7 @@ const inGroup = (view: View, group: string): readonly Definition[] =>
   view.list<Definition>(RESOURCE).filter(({ spec }) => spec.group === group)
 
 /** The names already accepted in the group. */
-function takenIn(view: View, { spec }: Definition): Taken {
+function usedNamesInGroup(view: View, { spec }: Definition): UsedNames {
   const accepted = inGroup(view, spec.group).flatMap(({ status }) => status?.acceptedNames ?? [])
   return {
     resources: new Set(accepted.flatMap(({ plural, singular, shortNames = [] }) => [plural, singular, ...shortNames])),
@@ -55,7 +55,7 @@ function takenIn(view: View, { spec }: Definition): Taken {
 const inUse = (name: string): string => `${JSON.stringify(name)} is already in use`
 
 /** Checked in this order. The last conflict is reported. */
-const SINGLE = [
+const NAME_FIELDS = [
   ['plural', 'PluralConflict', 'resources'],
   ['singular', 'SingularConflict', 'resources'],
   ['kind', 'KindConflict', 'kinds'],
@@ -64,154 +64,158 @@ const SINGLE = [
 
 interface Naming {
   readonly names: Names
-  readonly accepted: Said
+  readonly accepted: ConditionSpec
 }
 
-const ACCEPTED: Said = {
+const ACCEPTED: ConditionSpec = {
   type: 'NamesAccepted',
   status: 'True',
   reason: 'NoConflicts',
   message: 'no conflicts found',
 }
 
-const conflict = (reason: string, message: string): Said => ({
+const conflict = (reason: string, message: string): ConditionSpec => ({
   type: 'NamesAccepted',
   status: 'False',
   reason,
   message,
 })
 
-function shortNamesOf({ shortNames = [] }: Names, had: Names, taken: Taken): readonly string[] {
-  return shortNames.filter((name) => !had.shortNames?.includes(name) && taken.resources.has(name))
+function conflictingShortNames({ shortNames = [] }: Names, current: Names, used: UsedNames): readonly string[] {
+  return shortNames.filter((name) => !current.shortNames?.includes(name) && used.resources.has(name))
 }
 
 /** Each name that does not conflict is accepted, even if others do. */
-function naming(definition: Definition, taken: Taken): Naming {
-  const { names: wanted } = definition.spec
-  const had = definition.status?.acceptedNames ?? { plural: '', kind: '' }
-  const names: Record<string, unknown> = { ...had, categories: wanted.categories }
+function calculateNames(definition: Definition, used: UsedNames): Naming {
+  const { names: requested } = definition.spec
+  const current = definition.status?.acceptedNames ?? { plural: '', kind: '' }
+  const names: Record<string, unknown> = { ...current, categories: requested.categories }
   let accepted = ACCEPTED
-  for (const [name, reason, where] of SINGLE) {
-    const asked = wanted[name] ?? ''
-    if (asked !== (had[name] ?? '') && taken[where].has(asked)) accepted = conflict(reason, inUse(asked))
-    else names[name] = asked
+  for (const [name, reason, where] of NAME_FIELDS) {
+    const requestedValue = requested[name] ?? ''
+    if (requestedValue !== (current[name] ?? '') && used[where].has(requestedValue))
+      accepted = conflict(reason, inUse(requestedValue))
+    else names[name] = requestedValue
     if (name !== 'singular') continue
-    const lost = shortNamesOf(wanted, had, taken)
-    if (lost.length > 0) accepted = conflict('ShortNamesConflict', aggregate(lost.map(inUse)))
-    else names.shortNames = wanted.shortNames
+    const conflicts = conflictingShortNames(requested, current, used)
+    if (conflicts.length > 0) accepted = conflict('ShortNamesConflict', aggregate(conflicts.map(inUse)))
+    else names.shortNames = requested.shortNames
   }
-  return { names: withoutUnsaid(names), accepted }
+  return { names: withoutUndefined(names), accepted }
 }
 
 const aggregate = (texts: readonly string[]): string => (texts.length === 1 ? texts[0]! : `[${texts.join(', ')}]`)
 
-const withoutUnsaid = (names: Record<string, unknown>): Names =>
+const withoutUndefined = (names: Record<string, unknown>): Names =>
   Object.fromEntries(Object.entries(names).filter(([, value]) => value !== undefined)) as unknown as Names
 
-const INSTALLING: Said = {
+const INSTALLING: ConditionSpec = {
   type: 'Established',
   status: 'False',
   reason: 'Installing',
   message: 'the initial names have been accepted',
 }
 
-const NOT_ACCEPTED: Said = {
+const NOT_ACCEPTED: ConditionSpec = {
   type: 'Established',
   status: 'False',
   reason: 'NotAccepted',
   message: 'not all names are accepted',
 }
 
-const ESTABLISHED: Said = { ...INSTALLING, status: 'True', reason: 'InitialNamesAccepted' }
+const ESTABLISHED: ConditionSpec = { ...INSTALLING, status: 'True', reason: 'InitialNamesAccepted' }
 
 const conditionOf = ({ status }: Definition, type: string): Condition | undefined =>
   status?.conditions?.find((condition) => condition.type === type)
 
 /** Updates the accepted names and conditions. Returns the same object if nothing changes. */
-function named(view: View, definition: Definition): Definition {
+function withAcceptedNames(view: View, definition: Definition): Definition {
   const { status } = definition
   if (equalJson(definition.spec.names, status?.acceptedNames)) return definition
-  const { names, accepted } = naming(definition, takenIn(view, definition))
+  const { names, accepted } = calculateNames(definition, usedNamesInGroup(view, definition))
   if (equalJson(names, status?.acceptedNames) && conditionOf(definition, 'NamesAccepted')?.message === accepted.message)
     return definition
-  const told = withCondition({ ...definition, status: { ...status, acceptedNames: names } }, accepted, view.now)
-  if (hasCondition(definition, 'Established')) return told
+  const updated = withCondition({ ...definition, status: { ...status, acceptedNames: names } }, accepted, view.now)
+  if (hasCondition(definition, 'Established')) return updated
   const before = conditionOf(definition, 'Established')
-  return withCondition(told, accepted === ACCEPTED ? INSTALLING : (before ?? NOT_ACCEPTED), view.now)
+  return withCondition(updated, accepted === ACCEPTED ? INSTALLING : (before ?? NOT_ACCEPTED), view.now)
 }
 
 const FINALIZER = 'customresourcecleanup.apiextensions.k8s.io'
 
-const ENDING: Said = {
+const DELETION_IN_PROGRESS: ConditionSpec = {
   type: 'Terminating',
   status: 'True',
   reason: 'InstanceDeletionInProgress',
   message: 'CustomResource deletion is in progress',
 }
 
-const ENDED: Said = {
+const DELETION_COMPLETED: ConditionSpec = {
   type: 'Terminating',
   status: 'False',
   reason: 'InstanceDeletionCompleted',
   message: 'removed all instances',
 }
 
-const LOOK_EVERY = seconds(5)
+const POLL_INTERVAL = seconds(5)
 
 /** The simulated delay before the finalizer observes the deletion. */
-const HEARING: Millis = 100
+const OBSERVATION_DELAY: Millis = 100
 
-function released(definition: Definition, now: Millis): Command {
+function removeFinalizer(definition: Definition, now: Millis): Command {
   const finalizers = (definition.metadata.finalizers ?? []).filter((finalizer) => finalizer !== FINALIZER)
-  const ended = withCondition(definition, ENDED, now)
+  const ended = withCondition(definition, DELETION_COMPLETED, now)
   return write({ ...ended, metadata: { ...ended.metadata, finalizers } })
 }
 
-function emptied(view: View, definition: Definition, hasHeard: boolean): readonly Command[] {
+function deleteInstances(view: View, definition: Definition, hasWaited: boolean): readonly Command[] {
   const { name } = definition.metadata
-  if (conditionOf(definition, 'Terminating')?.reason !== ENDING.reason)
-    return hasHeard
-      ? [{ do: 'remember', value: undefined }, write(withCondition(definition, ENDING, view.now))]
+  if (conditionOf(definition, 'Terminating')?.reason !== DELETION_IN_PROGRESS.reason)
+    return hasWaited
+      ? [{ do: 'remember', value: undefined }, write(withCondition(definition, DELETION_IN_PROGRESS, view.now))]
       : [
           { do: 'remember', value: true },
-          { do: 'lookAgain', after: HEARING },
+          { do: 'lookAgain', after: OBSERVATION_DELAY },
         ]
   const instances = view.list<KubeObject>(name)
-  if (instances.length === 0) return [released(definition, view.now)]
-  const asked = instances.some((instance) => !isDeleting(instance))
-    ? [asking({ verb: 'deletecollection', resource: name }, { tolerate: ['NotFound'] })]
+  if (instances.length === 0) return [removeFinalizer(definition, view.now)]
+  const requestedValue = instances.some((instance) => !isDeleting(instance))
+    ? [requestCommand({ verb: 'deletecollection', resource: name }, { tolerate: ['NotFound'] })]
     : []
-  return [...asked, { do: 'lookAgain', after: asked.length > 0 ? 0 : LOOK_EVERY }]
+  return [...requestedValue, { do: 'lookAgain', after: requestedValue.length > 0 ? 0 : POLL_INTERVAL }]
 }
 
-function reconcile(view: View, key: Key, hasHeard: unknown): readonly Command[] {
+function reconcile(view: View, key: Key, hasWaited: unknown): readonly Command[] {
   const group = key.slice(key.indexOf('.') + 1)
-  return [...settled(view, key, hasHeard), ...keepApiServices(view, group, inGroup(view, group))]
+  return [...syncDefinition(view, key, hasWaited), ...syncApiServices(view, group, inGroup(view, group))]
 }
 
-function settled(view: View, key: Key, hasHeard: unknown): readonly Command[] {
+function syncDefinition(view: View, key: Key, hasWaited: unknown): readonly Command[] {
   const definition = view.get<Definition>(RESOURCE, key)
   if (!definition) return []
   if (isDeleting(definition))
-    return definition.metadata.finalizers?.includes(FINALIZER) ? emptied(view, definition, hasHeard === true) : []
-  const next = named(view, definition)
+    return definition.metadata.finalizers?.includes(FINALIZER)
+      ? deleteInstances(view, definition, hasWaited === true)
+      : []
+  const next = withAcceptedNames(view, definition)
   if (next !== definition) return [write(next)]
   const isReady = hasCondition(definition, 'NamesAccepted') && !hasCondition(definition, 'Established')
   return isReady ? [write(withCondition(definition, ESTABLISHED, view.now))] : []
 }
 
-const isRefused = (definition: Definition): boolean => conditionOf(definition, 'NamesAccepted')?.status === 'False'
+const hasNameConflict = (definition: Definition): boolean =>
+  conditionOf(definition, 'NamesAccepted')?.status === 'False'
 
 /** Also enqueues the group's CRDs with name conflicts, because a name may have been freed. */
 function keysOf({ key, before, after }: Change, view: View): readonly Key[] {
   const { spec } = (after ?? before) as Definition
-  const waiting = inGroup(view, spec.group).filter((one) => one.metadata.name !== key && isRefused(one))
+  const waiting = inGroup(view, spec.group).filter((one) => one.metadata.name !== key && hasNameConflict(one))
   return [key, ...waiting.map(({ metadata }) => metadata.name)]
 }
 
 export const definitionController: Controller = {
   name: 'definition-controller',
-  ofServer: true,
+  runsInApiServer: true,
   workers: 1,
   watches: { [RESOURCE]: keysOf },
   reconcile,

@@ -14,39 +14,39 @@ import { updateStatus } from '../ask.ts'
 const APIS = 'apiservices.apiregistration.k8s.io'
 const SLICES = 'endpointslices.discovery.k8s.io'
 
-interface Finding {
+interface CheckResult {
   readonly reason: string
   readonly message: string
 }
 
-const PASSED: Finding = { reason: 'Passed', message: 'all checks passed' }
+const PASSED: CheckResult = { reason: 'Passed', message: 'all checks passed' }
 
 const HTTPS_PORT = 443
 
-const leadsSomewhere = ({ endpoints, ports }: EndpointSlice, portName: string): boolean =>
+const hasReadyEndpoint = ({ endpoints, ports }: EndpointSlice, portName: string): boolean =>
   (endpoints ?? []).some(({ conditions }) => conditions?.ready !== false) &&
   (ports ?? []).some(({ name, port }) => (name ?? '') === portName && port !== undefined)
 
 /** Checks that the Service exists and, if it is of type ClusterIP, has the port and ready endpoints. */
-function missing(view: View, service: Service | undefined, api: APIService): Finding | undefined {
+function checkService(view: View, service: Service | undefined, api: APIService): CheckResult | undefined {
   const { namespace = '', name = '', port = HTTPS_PORT } = api.spec!.service!
-  const what = `service/${name} in ${JSON.stringify(namespace)}`
-  if (!service) return { reason: 'ServiceNotFound', message: `${what} is not present` }
+  const label = `service/${name} in ${JSON.stringify(namespace)}`
+  if (!service) return { reason: 'ServiceNotFound', message: `${label} is not present` }
   if (service.spec?.type !== 'ClusterIP') return undefined
-  const called = service.spec.ports?.find((one) => one.port === port)
-  if (!called) return { reason: 'ServicePortError', message: `${what} is not listening on port ${port}` }
+  const servicePort = service.spec.ports?.find((one) => one.port === port)
+  if (!servicePort) return { reason: 'ServicePortError', message: `${label} is not listening on port ${port}` }
   const slices = view.by<EndpointSlice>(SLICES, 'service', `${namespace}/${name}`)
-  if (slices.length === 0) return { reason: 'EndpointsNotFound', message: `cannot find endpointslices for ${what}` }
-  const portName = called.name ?? ''
-  if (slices.some((slice) => leadsSomewhere(slice, portName))) return undefined
-  const message = `endpointslices for ${what} have no addresses with port name ${JSON.stringify(portName)}`
+  if (slices.length === 0) return { reason: 'EndpointsNotFound', message: `cannot find endpointslices for ${label}` }
+  const portName = servicePort.name ?? ''
+  if (slices.some((slice) => hasReadyEndpoint(slice, portName))) return undefined
+  const message = `endpointslices for ${label} have no addresses with port name ${JSON.stringify(portName)}`
   return { reason: 'MissingEndpoints', message }
 }
 
 /** Checks that the discovery endpoint responds. */
-function silence(view: View, service: Service, { spec }: APIService): Finding | undefined {
+function checkDiscovery(view: View, service: Service, { spec }: APIService): CheckResult | undefined {
   const path = `/apis/${spec!.group}/${spec!.version}`
-  const { code = 0 } = view.answerTo?.(path) ?? {}
+  const { code = 0 } = view.getAggregated?.(path) ?? {}
   if (code >= 200 && code < 400) return undefined
   const url = `https://${service.spec?.clusterIP}:${spec!.service!.port ?? HTTPS_PORT}${path}`
   const message = `failing or missing response from ${url}: bad status from ${url}: ${code}`
@@ -58,18 +58,18 @@ function reconcile(view: View, name: Key): readonly Command[] {
   if (!api?.spec?.service) return []
   const { namespace, name: serviceName } = api.spec.service
   const service = view.get<Service>('services', `${namespace}/${serviceName}`)
-  const silent = missing(view, service, api) ?? silence(view, service!, api)
-  const { reason, message } = silent ?? PASSED
-  const again: readonly Command[] = reason === 'FailedDiscoveryCheck' ? [{ do: 'retry' }] : []
-  const told = api.status?.conditions?.find(({ type }) => type === 'Available')
-  const status = silent ? 'False' : 'True'
-  if (told?.status === status && told.reason === reason && told.message === message) return again
-  const lastTransitionTime = told?.status === status ? told.lastTransitionTime : timestamp(view.now)
+  const failure = checkService(view, service, api) ?? checkDiscovery(view, service!, api)
+  const { reason, message } = failure ?? PASSED
+  const retry: readonly Command[] = reason === 'FailedDiscoveryCheck' ? [{ do: 'retry' }] : []
+  const current = api.status?.conditions?.find(({ type }) => type === 'Available')
+  const status = failure ? 'False' : 'True'
+  if (current?.status === status && current.reason === reason && current.message === message) return retry
+  const lastTransitionTime = current?.status === status ? current.lastTransitionTime : timestamp(view.now)
   const condition = { type: 'Available', status, lastTransitionTime, reason, message }
-  return [updateStatus(APIS, { ...api, status: { conditions: [condition] } } as APIService), ...again]
+  return [updateStatus(APIS, { ...api, status: { conditions: [condition] } } as APIService), ...retry]
 }
 
-const behind =
+const apiServicesFor =
   (serviceOf: (change: Change) => string | undefined) =>
   (change: Change, view: View): readonly Key[] =>
     view
@@ -84,13 +84,13 @@ function serviceOfSlice({ before, after }: Change): string {
 
 export const availabilityController: Controller = {
   name: 'availability-controller',
-  ofServer: true,
-  asksBeyond: true,
+  runsInApiServer: true,
+  readsAggregatedApis: true,
   workers: 5,
   watches: {
     [APIS]: ({ key, after }) => ((after as APIService | undefined)?.spec?.service ? [key] : []),
-    services: behind(({ key }) => key),
-    [SLICES]: behind(serviceOfSlice),
+    services: apiServicesFor(({ key }) => key),
+    [SLICES]: apiServicesFor(serviceOfSlice),
   },
   reconcile,
 }

@@ -12,25 +12,26 @@ import { timestamp } from '../../std/time.ts'
 const ROLE = 'system:certificates.k8s.io:certificatesigningrequests:'
 const BINDINGS = 'clusterrolebindings.rbac.authorization.k8s.io'
 
-const ALL = 'system:masters'
+const SYSTEM_MASTERS = 'system:masters'
 
 function isGranted(view: View, { spec }: CertificateSigningRequest, role: string): boolean {
-  const who = [spec.username, ...(spec.groups ?? [])]
-  if (who.includes(ALL)) return true
+  const identities = [spec.username, ...(spec.groups ?? [])]
+  if (identities.includes(SYSTEM_MASTERS)) return true
   const bindings = view.list<ClusterRoleBinding>(BINDINGS).filter(({ roleRef }) => roleRef.name === `${ROLE}${role}`)
-  return bindings.some(({ subjects = [] }) => subjects.some(({ name }) => who.includes(name)))
+  return bindings.some(({ subjects = [] }) => subjects.some(({ name }) => identities.includes(name)))
 }
 
 /** Returns the approved request, or undefined if it needs manual approval. `commonName` is the requested subject. */
-export function approved(
+export function autoApprove(
   view: View,
   request: CertificateSigningRequest,
   commonName: string | undefined,
 ): CertificateSigningRequest | undefined {
-  const isOwn = request.spec.username === commonName
-  const isWell = (isOwn && isGranted(view, request, 'selfnodeclient')) || isGranted(view, request, 'nodeclient')
-  if (!isWell) return undefined
-  const kind = isOwn ? 'self kubelet' : 'kubelet'
+  const isSelfRenewal = request.spec.username === commonName
+  const isAuthorized =
+    (isSelfRenewal && isGranted(view, request, 'selfnodeclient')) || isGranted(view, request, 'nodeclient')
+  if (!isAuthorized) return undefined
+  const kind = isSelfRenewal ? 'self kubelet' : 'kubelet'
   const message = `Auto approving ${kind} client certificate after SubjectAccessReview.`
   const now = timestamp(view.now)
   const times = { lastUpdateTime: now, lastTransitionTime: now }

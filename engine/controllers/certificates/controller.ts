@@ -12,66 +12,71 @@ import { CERTIFICATE } from '../../kinds/core/serviceaccount/certificate.ts'
 import { base64OfText, utf8Bytes } from '../../std/base64.ts'
 import { certificateText } from '../../std/certificate.ts'
 import { type Millis, timestamp } from '../../std/time.ts'
-import { asking, updateStatus } from '../ask.ts'
-import { approved } from './approval.ts'
+import { requestCommand, updateStatus } from '../ask.ts'
+import { autoApprove } from './approval.ts'
 
 const REQUESTS = 'certificatesigningrequests.certificates.k8s.io'
 
 /** Returns an error message if the request is not valid for the signer. */
-type Refuse = (requested: RequestedCertificate, usages: readonly string[]) => string | undefined
+type CsrValidator = (requested: RequestedCertificate, usages: readonly string[]) => string | undefined
 
 const ALWAYS_ALLOWED = ['digital signature', 'key encipherment']
 
-const forClient: Refuse = (_requested, usages) => {
+const validateClientCsr: CsrValidator = (_requested, usages) => {
   const wrong = usages.find((usage) => usage !== 'client auth' && !ALWAYS_ALLOWED.includes(usage))
   if (wrong !== undefined) return `invalid usage for client certificate: ${wrong}`
   return usages.includes('client auth') ? undefined : 'missing required usage for client certificate: client auth'
 }
 
-function isForNode({ subject }: RequestedCertificate): string | undefined {
+function validateNodeSubject({ subject }: RequestedCertificate): string | undefined {
   if (subject.organization?.join() !== 'system:nodes') return 'subject organization is not system:nodes'
   const isNamed = subject.commonName?.[0]?.startsWith('system:node:')
   return isNamed ? undefined : 'subject common name does not begin with system:node:'
 }
 
-function usagesProblem(usages: readonly string[], own: string): string | undefined {
+function validateUsages(usages: readonly string[], own: string): string | undefined {
   const isRight = usages.includes(own) && usages.includes('digital signature')
   return isRight && usages.every((usage) => usage === own || ALWAYS_ALLOWED.includes(usage))
     ? undefined
     : `usages did not match [digital signature ${own}]`
 }
 
-const forNodeAsClient: Refuse = (requested, usages) => {
+const validateKubeletClientCsr: CsrValidator = (requested, usages) => {
   const { dnsNames, emails, addresses, uris } = requested
-  const organization = isForNode(requested)
+  const organization = validateNodeSubject(requested)
   if (organization) return organization
   if (dnsNames.length > 0) return 'DNS subjectAltNames are not allowed'
   if (emails.length > 0) return 'Email subjectAltNames are not allowed'
   if (addresses.length > 0) return 'IP subjectAltNames are not allowed'
-  return uris.length > 0 ? 'URI subjectAltNames are not allowed' : usagesProblem(usages, 'client auth')
+  return uris.length > 0 ? 'URI subjectAltNames are not allowed' : validateUsages(usages, 'client auth')
 }
 
-const forNodeAsServer: Refuse = (requested, usages) => {
+const validateKubeletServingCsr: CsrValidator = (requested, usages) => {
   const { dnsNames, emails, addresses, uris } = requested
-  const organization = isForNode(requested)
+  const organization = validateNodeSubject(requested)
   if (organization) return organization
   if (dnsNames.length + addresses.length === 0) return 'DNS or IP subjectAltName is required'
   if (emails.length > 0) return 'Email subjectAltNames are not allowed'
-  return uris.length > 0 ? 'URI subjectAltNames are not allowed' : usagesProblem(usages, 'server auth')
+  return uris.length > 0 ? 'URI subjectAltNames are not allowed' : validateUsages(usages, 'server auth')
 }
 
 const KUBELET_CLIENT = 'kubernetes.io/kube-apiserver-client-kubelet'
 
-const SIGNERS: Readonly<Record<string, Refuse>> = {
-  'kubernetes.io/kube-apiserver-client': forClient,
-  [KUBELET_CLIENT]: forNodeAsClient,
-  'kubernetes.io/kubelet-serving': forNodeAsServer,
+const SIGNERS: Readonly<Record<string, CsrValidator>> = {
+  'kubernetes.io/kube-apiserver-client': validateClientCsr,
+  [KUBELET_CLIENT]: validateKubeletClientCsr,
+  'kubernetes.io/kubelet-serving': validateKubeletServingCsr,
   'kubernetes.io/legacy-unknown': () => undefined,
 }
 
-function isWaiting({ status }: CertificateSigningRequest): boolean {
-  const said = (status?.conditions ?? []).map(({ type }) => type)
-  return said.includes('Approved') && !said.includes('Denied') && !said.includes('Failed') && !status?.certificate
+function needsSigning({ status }: CertificateSigningRequest): boolean {
+  const conditionTypes = (status?.conditions ?? []).map(({ type }) => type)
+  return (
+    conditionTypes.includes('Approved') &&
+    !conditionTypes.includes('Denied') &&
+    !conditionTypes.includes('Failed') &&
+    !status?.certificate
+  )
 }
 
 const YEAR = 365
@@ -82,15 +87,15 @@ function certificateFor({ subject, dnsNames }: RequestedCertificate, days: numbe
   const [commonName, organization] = [subject.commonName?.[0], subject.organization?.[0]]
   if (commonName === undefined) return CERTIFICATE
   const key = utf8Bytes(`key of ${commonName}`)
-  const wish = { commonName, issuer: 'kubernetes', names: dnsNames, from: now, days, key }
-  return certificateText(organization === undefined ? wish : { ...wish, organization })
+  const options = { commonName, issuer: 'kubernetes', names: dnsNames, from: now, days, key }
+  return certificateText(organization === undefined ? options : { ...options, organization })
 }
 
 /** Returns the request with its certificate, or with a Failed condition. */
-function signed(request: CertificateSigningRequest, refuses: Refuse, now: Millis): CertificateSigningRequest {
+function sign(request: CertificateSigningRequest, validate: CsrValidator, now: Millis): CertificateSigningRequest {
   const requested = readRequest(request.spec.request)
   const { usages = [], expirationSeconds = YEAR * SECONDS_A_DAY } = request.spec
-  const message = refuses(requested, usages)
+  const message = validate(requested, usages)
   const when = { lastUpdateTime: timestamp(now), lastTransitionTime: timestamp(now) }
   const failed = { type: 'Failed', status: 'True', reason: 'SignerValidationFailure', message, ...when }
   const change = message
@@ -100,19 +105,22 @@ function signed(request: CertificateSigningRequest, refuses: Refuse, now: Millis
 }
 
 /** Whether this is a pending, valid request for a kubelet client certificate. */
-function asksAsKubelet({ spec, status }: CertificateSigningRequest, requested: RequestedCertificate): boolean {
+function isPendingKubeletCsr({ spec, status }: CertificateSigningRequest, requested: RequestedCertificate): boolean {
   const isNew = !status?.certificate && !status?.conditions?.length
-  return isNew && spec.signerName === KUBELET_CLIENT && !forNodeAsClient(requested, spec.usages ?? [])
+  return isNew && spec.signerName === KUBELET_CLIENT && !validateKubeletClientCsr(requested, spec.usages ?? [])
 }
 
 function reconcile(view: View, name: Key): readonly Command[] {
   const request = view.get<CertificateSigningRequest>(REQUESTS, name)
-  const refuses = SIGNERS[request?.spec.signerName ?? '']
-  if (!request || !refuses) return []
-  if (isWaiting(request)) return [updateStatus(REQUESTS, signed(request, refuses, view.now))]
+  const validate = SIGNERS[request?.spec.signerName ?? '']
+  if (!request || !validate) return []
+  if (needsSigning(request)) return [updateStatus(REQUESTS, sign(request, validate, view.now))]
   const requested = readRequest(request.spec.request)
-  const granted = asksAsKubelet(request, requested) && approved(view, request, requested.subject.commonName?.[0])
-  return granted ? [asking({ verb: 'update', resource: REQUESTS, subresource: 'approval', name, body: granted })] : []
+  const granted =
+    isPendingKubeletCsr(request, requested) && autoApprove(view, request, requested.subject.commonName?.[0])
+  return granted
+    ? [requestCommand({ verb: 'update', resource: REQUESTS, subresource: 'approval', name, body: granted })]
+    : []
 }
 
 export const certificateController: Controller = {

@@ -6,7 +6,7 @@ import type { Draft } from '../../api/object.ts'
 import type { Command, View } from '../../client/controller.ts'
 import { seconds } from '../../std/time.ts'
 import { isRunning } from '../csi/provisioning.ts'
-import type { CloudAnswer } from './cloud.ts'
+import type { CloudResponse } from './cloud.ts'
 
 export const CLOUD_API = 'https://api.cloud.example/'
 
@@ -14,31 +14,37 @@ export const CLOUD_API = 'https://api.cloud.example/'
 const PODS = 'kube-system/app=cloud-controller-manager'
 
 /** `code` is 0 if the cluster has no cloud provider. */
-export const askCloud = (view: View, path: string): CloudAnswer =>
-  view.answerTo?.(CLOUD_API + path) ?? { code: 0, body: '' }
+export const getFromCloud = (view: View, path: string): CloudResponse =>
+  view.getAggregated?.(CLOUD_API + path) ?? { code: 0, body: '' }
 
-const LOOK_LATER: Command = { do: 'lookAgain', after: seconds(5) }
+const REQUEUE_LATER: Command = { do: 'lookAgain', after: seconds(5) }
 
 /**
  * Runs `plan` if the cloud-controller-manager is running, and otherwise retries later. Does nothing without a cloud
  * provider.
  */
-export function whileAtWork(view: View, plan: () => readonly Command[]): readonly Command[] {
-  if (askCloud(view, '').code === 0) return []
-  return isRunning(view, PODS) ? plan() : [LOOK_LATER]
+export function whenRunning(view: View, plan: () => readonly Command[]): readonly Command[] {
+  if (getFromCloud(view, '').code === 0) return []
+  return isRunning(view, PODS) ? plan() : [REQUEUE_LATER]
 }
 
-type Terms = Pick<Extract<Command, { do: 'ask' }>, 'onRefusal' | 'otherwise' | 'batch'>
+type RequestOptions = Pick<Extract<Command, { do: 'ask' }>, 'onRefusal' | 'otherwise' | 'batch'>
 
-const asking = (verb: 'update' | 'delete', resource: string, name: string, body?: Draft, terms?: Terms): Command => ({
+const cloudRequest = (
+  verb: 'update' | 'delete',
+  resource: string,
+  name: string,
+  body?: Draft,
+  options?: RequestOptions,
+): Command => ({
   do: 'ask',
   ask: { verb, resource, name, ...(body && { body }) },
   beyond: true,
-  ...terms,
+  ...options,
 })
 
-export const wish = (resource: string, name: string, body: Draft, terms?: Terms): Command =>
-  asking('update', resource, name, body, terms)
+export const putInCloud = (resource: string, name: string, body: Draft, options?: RequestOptions): Command =>
+  cloudRequest('update', resource, name, body, options)
 
-export const giveBack = (resource: string, name: string, terms?: Terms): Command =>
-  asking('delete', resource, name, undefined, terms)
+export const deleteInCloud = (resource: string, name: string, options?: RequestOptions): Command =>
+  cloudRequest('delete', resource, name, undefined, options)

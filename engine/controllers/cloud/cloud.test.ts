@@ -6,7 +6,7 @@ import { beforeEach, expect, test } from 'vitest'
 import { ADD_ONS } from '../../cluster/presets/add-ons.ts'
 import { type Cluster, cluster, seconds } from '../../index.ts'
 
-const SAYING = 'the quota of balancers is exhausted'
+const PROVIDER_ERROR = 'the quota of balancers is exhausted'
 
 let it: Cluster
 
@@ -16,7 +16,7 @@ beforeEach(() => {
   it.settle()
 })
 
-const told = (service: string): readonly string[] =>
+const eventsOf = (service: string): readonly string[] =>
   it
     .run(
       `kubectl get events --field-selector involvedObject.name=${service} -o custom-columns=R:.reason,C:.count,M:.message --no-headers`,
@@ -26,29 +26,32 @@ const told = (service: string): readonly string[] =>
     .map((line) => line.replace(/ +/g, ' '))
     .sort()
 
-const UPDATE_FAILED = `Error updating load balancer with new hosts [node-1] [node names limited, total number of nodes: 1], error: ${SAYING}`
+const UPDATE_FAILED = `Error updating load balancer with new hosts [node-1] [node names limited, total number of nodes: 1], error: ${PROVIDER_ERROR}`
 
 test('a failed load balancer creation is retried with backoff', () => {
-  it.act({ type: 'cloud/touched', deed: { do: 'fail', saying: SAYING } })
+  it.act({ type: 'cloud/touched', deed: { do: 'fail', saying: PROVIDER_ERROR } })
   it.run('kubectl create service loadbalancer two --tcp=80')
   it.advance(seconds(18))
-  const failed = `Error syncing load balancer: failed to ensure load balancer: ${SAYING}`
-  expect(told('two')).toEqual(['EnsuringLoadBalancer 3 Ensuring load balancer', `SyncLoadBalancerFailed 3 ${failed}`])
+  const failed = `Error syncing load balancer: failed to ensure load balancer: ${PROVIDER_ERROR}`
+  expect(eventsOf('two')).toEqual([
+    'EnsuringLoadBalancer 3 Ensuring load balancer',
+    `SyncLoadBalancerFailed 3 ${failed}`,
+  ])
   it.act({ type: 'cloud/touched', deed: { do: 'mend' } })
   it.advance(seconds(40))
-  expect(told('two')).toContain('EnsuredLoadBalancer 1 Ensured load balancer')
+  expect(eventsOf('two')).toContain('EnsuredLoadBalancer 1 Ensured load balancer')
 })
 
 test('a failed host update is followed by a full ensure of the load balancer', () => {
   it.run('kubectl create service loadbalancer web --tcp=80')
   it.settle()
-  it.act({ type: 'cloud/touched', deed: { do: 'fail', saying: SAYING } })
+  it.act({ type: 'cloud/touched', deed: { do: 'fail', saying: PROVIDER_ERROR } })
   it.run('kubectl label node node-2 node.kubernetes.io/exclude-from-external-load-balancers=true')
   it.advance(seconds(3))
-  expect(told('web')).toEqual([
+  expect(eventsOf('web')).toEqual([
     'EnsuredLoadBalancer 1 Ensured load balancer',
     'EnsuringLoadBalancer 2 Ensuring load balancer',
-    `SyncLoadBalancerFailed 1 Error syncing load balancer: failed to ensure load balancer: ${SAYING}`,
+    `SyncLoadBalancerFailed 1 Error syncing load balancer: failed to ensure load balancer: ${PROVIDER_ERROR}`,
     `UpdateLoadBalancerFailed 1 ${UPDATE_FAILED}`,
   ])
 })
@@ -61,7 +64,7 @@ test('a missing RBAC permission is reported in the Events of the Service', () =>
   it.advance(seconds(8))
   const who = 'User "system:serviceaccount:kube-system:cloud-controller-manager"'
   const what = `cannot patch resource "services/status" in API group "" in the namespace "default"`
-  expect(told('four')).toEqual([
+  expect(eventsOf('four')).toEqual([
     'EnsuringLoadBalancer 2 Ensuring load balancer',
     `SyncLoadBalancerFailed 2 Error syncing load balancer: failed to add load balancer cleanup finalizer: services "four" is forbidden: ${who} ${what}`,
   ])

@@ -6,7 +6,7 @@
  * Left out: prices, quotas, credentials, multiple regions, and the delay before a load balancer detects an unresponsive
  * instance.
  */
-import type { Ask } from '../../client/controller.ts'
+import type { ApiRequest } from '../../client/controller.ts'
 import type { Draw } from '../../std/draw.ts'
 import {
   deleteSorted,
@@ -20,7 +20,7 @@ import {
 } from '../../std/sorted.ts'
 import { type Millis, seconds } from '../../std/time.ts'
 
-export interface RentedMachine {
+export interface CloudInstance {
   readonly id: string
   readonly type: string
   readonly zone: string
@@ -28,29 +28,29 @@ export interface RentedMachine {
   readonly isOff: boolean
 }
 
-export interface BalancedPort {
+export interface LoadBalancerPort {
   readonly protocol: string
   readonly port: number
 }
 
 /** The desired load balancer: its Service, ports and backend hosts. */
-export interface BalancerWish {
+export interface LoadBalancerSpec {
   readonly service: string
-  readonly ports: readonly BalancedPort[]
+  readonly ports: readonly LoadBalancerPort[]
   readonly hosts: readonly string[]
   /** The requested IP address. */
   readonly address?: string
 }
 
-export interface Balancer extends BalancerWish {
+export interface LoadBalancer extends LoadBalancerSpec {
   readonly address: string
   /** When provisioning completes. */
   readonly readyAt: Millis
 }
 
 export interface Cloud {
-  readonly machines: Sorted<RentedMachine>
-  readonly balancers: Sorted<Balancer>
+  readonly machines: Sorted<CloudInstance>
+  readonly balancers: Sorted<LoadBalancer>
   /** The target instance of each Pod CIDR. */
   readonly routes: Sorted<string>
   /** During an outage, the error that every API call returns. */
@@ -59,7 +59,7 @@ export interface Cloud {
   readonly slowness: Millis
 }
 
-const USUAL_SLOWNESS: Millis = seconds(8)
+const DEFAULT_PROVISIONING_TIME: Millis = seconds(8)
 
 export const REGION = 'west-1'
 
@@ -69,7 +69,7 @@ const hex = (draw: Draw, name: string): string =>
   Array.from({ length: 8 }, (_, digit) => Math.floor(draw('cloud machine', name, digit) * 16).toString(16)).join('')
 
 /** Instances are assigned to zones round-robin. */
-export const rented = (name: string, address: string, number: number, draw: Draw): RentedMachine => ({
+export const newInstance = (name: string, address: string, number: number, draw: Draw): CloudInstance => ({
   id: `i-${hex(draw, name)}`,
   type: 'medium',
   zone: `${REGION}${ZONES[number % ZONES.length]}`,
@@ -82,40 +82,44 @@ export const newCloud = (
   draw: Draw,
 ): Cloud => ({
   machines: sortedFrom(
-    machines.map(({ name, address }, number) => [name, rented(name, address, number, draw)] as const),
+    machines.map(({ name, address }, number) => [name, newInstance(name, address, number, draw)] as const),
   ),
   balancers: emptySorted(),
   routes: emptySorted(),
   failure: undefined,
-  slowness: USUAL_SLOWNESS,
+  slowness: DEFAULT_PROVISIONING_TIME,
 })
 
 /** Clears injected API faults. Instances are unchanged. */
-export const mended = (cloud: Cloud): Cloud => ({ ...cloud, failure: undefined, slowness: USUAL_SLOWNESS })
+export const withoutApiFaults = (cloud: Cloud): Cloud => ({
+  ...cloud,
+  failure: undefined,
+  slowness: DEFAULT_PROVISIONING_TIME,
+})
 
 /** Clears injected API faults and powers on all instances. */
-export function calmed(cloud: Cloud): Cloud {
+export function withoutCloudFaults(cloud: Cloud): Cloud {
   const machines = sortedEntries(cloud.machines).map(([name, machine]) => [name, { ...machine, isOff: false }] as const)
-  return { ...mended(cloud), machines: sortedFrom(machines) }
+  return { ...withoutApiFaults(cloud), machines: sortedFrom(machines) }
 }
 
-export interface CloudAnswer {
+export interface CloudResponse {
   readonly code: number
   /** The resource, or an error message. */
   readonly body: unknown
 }
 
-const NOT_FOUND: CloudAnswer = { code: 404, body: 'not found' }
+const NOT_FOUND: CloudResponse = { code: 404, body: 'not found' }
 
 const COLLECTIONS = ['machines', 'balancers', 'routes'] as const
 
 /** Handles a GET of a path such as `machines/node-1`, `balancers/a1b2…` or `routes`. */
-export function readCloud(cloud: Cloud, path: string): CloudAnswer {
+export function readCloud(cloud: Cloud, path: string): CloudResponse {
   if (cloud.failure !== undefined) return { code: 503, body: cloud.failure }
   const [collection, name] = path.split('/')
-  const things = COLLECTIONS.find((one) => one === collection)
-  if (things === undefined) return NOT_FOUND
-  const body = name === undefined ? cloud[things] : getSorted(cloud[things] as Sorted<unknown>, name)
+  const collectionName = COLLECTIONS.find((one) => one === collection)
+  if (collectionName === undefined) return NOT_FOUND
+  const body = name === undefined ? cloud[collectionName] : getSorted(cloud[collectionName] as Sorted<unknown>, name)
   return body === undefined ? NOT_FOUND : { code: 200, body }
 }
 
@@ -123,27 +127,27 @@ const ADDRESSES = '203.0.113.'
 const FIRST_ADDRESS = 10
 
 /** The requested address if it is free, otherwise the first free one. */
-function addressFor({ balancers }: Cloud, wished: string | undefined): string {
+function addressFor({ balancers }: Cloud, requested: string | undefined): string {
   const taken = new Set(sortedValues(balancers).map(({ address }) => address))
-  if (wished !== undefined && !taken.has(wished)) return wished
+  if (requested !== undefined && !taken.has(requested)) return requested
   for (let last = FIRST_ADDRESS; ; last++) if (!taken.has(ADDRESSES + last)) return ADDRESSES + last
 }
 
 /** Changing only the backend hosts takes effect immediately. */
-function setUp(cloud: Cloud, name: string, wish: BalancerWish, now: Millis): Cloud {
+function putLoadBalancer(cloud: Cloud, name: string, spec: LoadBalancerSpec, now: Millis): Cloud {
   const before = getSorted(cloud.balancers, name)
-  const isNew = JSON.stringify(before?.ports) !== JSON.stringify(wish.ports)
-  const address = before?.address ?? addressFor(cloud, wish.address)
+  const isNew = JSON.stringify(before?.ports) !== JSON.stringify(spec.ports)
+  const address = before?.address ?? addressFor(cloud, spec.address)
   const readyAt = isNew ? now + cloud.slowness : before!.readyAt
-  return { ...cloud, balancers: setSorted(cloud.balancers, name, { ...wish, address, readyAt }) }
+  return { ...cloud, balancers: setSorted(cloud.balancers, name, { ...spec, address, readyAt }) }
 }
 
 /** Creates, updates or deletes a load balancer or a route. */
-export function writeCloud(cloud: Cloud, { verb, resource, name = '', body }: Ask, now: Millis): Cloud {
+export function writeCloud(cloud: Cloud, { verb, resource, name = '', body }: ApiRequest, now: Millis): Cloud {
   if (resource === 'balancers')
     return verb === 'delete'
       ? { ...cloud, balancers: deleteSorted(cloud.balancers, name) }
-      : setUp(cloud, name, body as unknown as BalancerWish, now)
+      : putLoadBalancer(cloud, name, body as unknown as LoadBalancerSpec, now)
   const { routes } = cloud
   if (verb === 'delete') return { ...cloud, routes: deleteSorted(routes, name) }
   return { ...cloud, routes: setSorted(routes, name, (body as { readonly machine: string }).machine) }

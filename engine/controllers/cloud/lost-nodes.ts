@@ -10,9 +10,9 @@ import type { Command, View } from '../../client/controller.ts'
 import { isNodeReady } from '../../kinds/core/node/node.ts'
 import { type Millis, seconds } from '../../std/time.ts'
 import { patch, record, remove } from '../ask.ts'
-import { askCloud, whileAtWork } from './asking.ts'
-import type { RentedMachine } from './cloud.ts'
-import type { Job } from './job.ts'
+import { getFromCloud, whenRunning } from './asking.ts'
+import type { CloudInstance } from './cloud.ts'
+import type { CloudController } from './job.ts'
 
 const SHUT_DOWN = 'node.cloudprovider.kubernetes.io/shutdown'
 
@@ -21,34 +21,36 @@ type Taints = NonNullable<NonNullable<Node['spec']>['taints']>
 const withTaints = (node: Node, taints: Taints): Command =>
   patch('nodes', node, 'merge', { spec: { taints: taints.length > 0 ? taints : null } })
 
-function deleted(node: Node): readonly Command[] {
-  const says = `Deleting node ${node.metadata.name} because it does not exist in the cloud provider`
-  return [record(node, 'Normal', 'DeletingNode', says), remove('nodes', node)]
+function deleteNode(node: Node): readonly Command[] {
+  const message = `Deleting node ${node.metadata.name} because it does not exist in the cloud provider`
+  return [record(node, 'Normal', 'DeletingNode', message), remove('nodes', node)]
 }
 
 /** All nodes are checked together, every five seconds. */
 const PERIOD: Millis = seconds(5)
 
-function ask(view: View, node: Node): readonly Command[] {
+function monitorNode(view: View, node: Node): readonly Command[] {
   const taints = node.spec?.taints ?? []
   const others = taints.filter(({ key }) => key !== SHUT_DOWN)
-  const isMarked = others.length < taints.length
-  if (isNodeReady(node)) return isMarked ? [withTaints(node, others)] : []
-  const { code, body } = askCloud(view, `machines/${node.metadata.name}`)
-  if (code === 404) return deleted(node)
+  const hasShutdownTaint = others.length < taints.length
+  if (isNodeReady(node)) return hasShutdownTaint ? [withTaints(node, others)] : []
+  const { code, body } = getFromCloud(view, `machines/${node.metadata.name}`)
+  if (code === 404) return deleteNode(node)
   if (code !== 200) return [{ do: 'lookAgain', after: PERIOD }]
-  if (isMarked || !(body as RentedMachine).isOff) return []
+  if (hasShutdownTaint || !(body as CloudInstance).isOff) return []
   return [withTaints(node, [...taints, { key: SHUT_DOWN, effect: 'NoSchedule' }])]
 }
 
 function reconcile(view: View, name: Key): readonly Command[] {
   const node = view.get<Node>('nodes', name)
-  const early = view.now % PERIOD
+  const sinceTick = view.now % PERIOD
   if (!node) return []
-  return whileAtWork(view, () => (early > 0 ? [{ do: 'lookAgain', after: PERIOD - early }] : ask(view, node)))
+  return whenRunning(view, () =>
+    sinceTick > 0 ? [{ do: 'lookAgain', after: PERIOD - sinceTick }] : monitorNode(view, node),
+  )
 }
 
-export const missing: Job = {
+export const cloudNodeLifecycleController: CloudController = {
   name: 'cloud-node-lifecycle-controller',
   watches: {
     nodes: ({ key, before, after }) => (after && (!before || isNodeReady(before) !== isNodeReady(after)) ? [key] : []),

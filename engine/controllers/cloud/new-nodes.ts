@@ -10,9 +10,9 @@ import type { Node } from '../../api/types.generated.ts'
 import type { Command, View } from '../../client/controller.ts'
 import { UNINITIALIZED } from '../../kinds/core/node/node.ts'
 import { patchStatus, record, update } from '../ask.ts'
-import { askCloud, whileAtWork } from './asking.ts'
-import { REGION, type RentedMachine } from './cloud.ts'
-import type { Job } from './job.ts'
+import { getFromCloud, whenRunning } from './asking.ts'
+import { type CloudInstance, REGION } from './cloud.ts'
+import type { CloudController } from './job.ts'
 
 /** Pairs of the deprecated beta label and its replacement. */
 const LABELS = {
@@ -21,59 +21,59 @@ const LABELS = {
   region: ['failure-domain.beta.kubernetes.io/region', 'topology.kubernetes.io/region'],
 } as const
 
-function labelsFor({ type, zone }: RentedMachine): Readonly<Record<string, string>> {
-  const said = { type, zone, region: REGION }
-  const labels = Object.entries(said).flatMap(([what, value]) =>
+function labelsFor({ type, zone }: CloudInstance): Readonly<Record<string, string>> {
+  const values = { type, zone, region: REGION }
+  const labels = Object.entries(values).flatMap(([what, value]) =>
     LABELS[what as keyof typeof LABELS].map((label) => [label, value] as const),
   )
   return Object.fromEntries(labels)
 }
 
-export const providerIdOf = ({ zone, id }: RentedMachine): string => `example:///${zone}/${id}`
+export const providerIdOf = ({ zone, id }: CloudInstance): string => `example:///${zone}/${id}`
 
-function known(node: Node, machine: RentedMachine): Node {
+function initializedNode(node: Node, machine: CloudInstance): Node {
   const { taints = [], providerID = providerIdOf(machine), ...spec } = node.spec ?? {}
-  const left = taints.filter(({ key }) => key !== UNINITIALIZED)
+  const remaining = taints.filter(({ key }) => key !== UNINITIALIZED)
   const labels = { ...node.metadata.labels, ...labelsFor(machine) }
   return {
     ...node,
     metadata: { ...node.metadata, labels },
-    spec: { ...spec, providerID, ...(left.length > 0 && { taints: left }) },
+    spec: { ...spec, providerID, ...(remaining.length > 0 && { taints: remaining }) },
   }
 }
 
 function initialize(view: View, node: Node): readonly Command[] {
-  const { code, body } = askCloud(view, `machines/${node.metadata.name}`)
+  const { code, body } = getFromCloud(view, `machines/${node.metadata.name}`)
   if (code !== 200) return [{ do: 'retry' }]
-  const machine = body as RentedMachine
+  const machine = body as CloudInstance
   const hostname = node.status?.addresses?.filter(({ type }) => type === 'Hostname') ?? []
   const addresses = [{ type: 'InternalIP', address: machine.address }, ...hostname]
   return [
-    update('nodes', known(node, machine)),
+    update('nodes', initializedNode(node, machine)),
     patchStatus('nodes', node, 'strategic', { status: { addresses } }),
     record(node, 'Normal', 'Synced', 'Node synced successfully'),
   ]
 }
 
 /** Copies a changed beta label to its replacement. */
-function renamed(node: Node): readonly Command[] {
+function reconcileNodeLabels(node: Node): readonly Command[] {
   const { labels = {} } = node.metadata
-  const wrong = Object.values(LABELS).filter(
+  const mismatched = Object.values(LABELS).filter(
     ([old, label]) => labels[old] !== undefined && labels[old] !== labels[label],
   )
-  if (wrong.length === 0) return []
-  const right = Object.fromEntries(wrong.map(([old, label]) => [label, labels[old]!]))
-  return [update('nodes', { ...node, metadata: { ...node.metadata, labels: { ...labels, ...right } } })]
+  if (mismatched.length === 0) return []
+  const corrected = Object.fromEntries(mismatched.map(([old, label]) => [label, labels[old]!]))
+  return [update('nodes', { ...node, metadata: { ...node.metadata, labels: { ...labels, ...corrected } } })]
 }
 
 function reconcile(view: View, name: Key): readonly Command[] {
   const node = view.get<Node>('nodes', name)
   if (!node) return []
   const isNew = node.spec?.taints?.some(({ key }) => key === UNINITIALIZED)
-  return whileAtWork(view, () => (isNew ? initialize(view, node) : renamed(node)))
+  return whenRunning(view, () => (isNew ? initialize(view, node) : reconcileNodeLabels(node)))
 }
 
-export const greeting: Job = {
+export const cloudNodeController: CloudController = {
   name: 'cloud-node-controller',
   watches: { nodes: ({ key, after }) => (after ? [key] : []) },
   reconcile,

@@ -7,12 +7,12 @@ import { equalJson } from '../../api/equal.ts'
 import type { Key } from '../../api/object.ts'
 import type { ClusterRole } from '../../api/types.generated.ts'
 import type { Command, Controller, View } from '../../client/controller.ts'
-import { AGGREGATOR, summed, sumOf } from '../../kinds/rbac/role/aggregation.ts'
-import { asking } from '../ask.ts'
+import { AGGREGATOR, aggregatedRulesOf, aggregationApplyConfig } from '../../kinds/rbac/role/aggregation.ts'
+import { requestCommand } from '../ask.ts'
 
 const ROLES = 'clusterroles.rbac.authorization.k8s.io'
 
-const sums = (_change: unknown, view: View): readonly Key[] =>
+const aggregatedRoleKeys = (_change: unknown, view: View): readonly Key[] =>
   view
     .list<ClusterRole>(ROLES)
     .filter(({ aggregationRule }) => aggregationRule)
@@ -21,15 +21,24 @@ const sums = (_change: unknown, view: View): readonly Key[] =>
 function reconcile(view: View, name: Key): readonly Command[] {
   const role = view.get<ClusterRole>(ROLES, name)
   if (!role?.aggregationRule) return []
-  const rules = sumOf(role, view.list<ClusterRole>(ROLES))
+  const rules = aggregatedRulesOf(role, view.list<ClusterRole>(ROLES))
   if (equalJson(rules, role.rules ?? [])) return []
   const options = { fieldManager: AGGREGATOR, force: true }
-  return [asking({ verb: 'patch', patchType: 'apply', resource: ROLES, name, body: summed(role, rules), options })]
+  return [
+    requestCommand({
+      verb: 'patch',
+      patchType: 'apply',
+      resource: ROLES,
+      name,
+      body: aggregationApplyConfig(role, rules),
+      options,
+    }),
+  ]
 }
 
 export const aggregationController: Controller = {
   name: AGGREGATOR,
   workers: 5,
-  watches: { [ROLES]: sums },
+  watches: { [ROLES]: aggregatedRoleKeys },
   reconcile,
 }

@@ -8,7 +8,7 @@ import { controllerOf, controllerReference, isDeleting, type Key, keyFor } from 
 import type { CronJob, CronJobStatus, Job, ObjectReference } from '../../api/types.generated.ts'
 import type { Change, Command, Controller, View } from '../../client/controller.ts'
 import { EPOCH, instantOf, type Millis, seconds, timestamp, unixTimestamp } from '../../std/time.ts'
-import { create, note, record, remove, updateStatus } from '../ask.ts'
+import { create, eventNote, record, remove, updateStatus } from '../ask.ts'
 import { isFinishedJob, isTrue, JOBS } from '../job/job.ts'
 import { ownedBy } from '../replicaset/claim.ts'
 import { nextTime } from './next-time.ts'
@@ -16,12 +16,12 @@ import { nextTime } from './next-time.ts'
 const CRON_JOBS = 'cronjobs.batch'
 
 /** Requeue slightly after the schedule time, to avoid waking early. */
-const AFTERWARDS: Millis = 100
+const NEXT_SCHEDULE_DELTA: Millis = 100
 
 const SCHEDULED = 'batch.kubernetes.io/cronjob-scheduled-timestamp'
 
 /** The state of one sync: the new status and the commands so far. */
-interface Look {
+interface SyncState {
   readonly view: View
   readonly cronJob: CronJob
   readonly jobs: readonly Job[]
@@ -31,9 +31,9 @@ interface Look {
   readonly starts?: true
 }
 
-const doing = (look: Look, ...commands: readonly Command[]): Look => ({
-  ...look,
-  commands: [...look.commands, ...commands],
+const withCommands = (sync: SyncState, ...commands: readonly Command[]): SyncState => ({
+  ...sync,
+  commands: [...sync.commands, ...commands],
 })
 
 const activeOf = ({ active }: CronJobStatus): readonly ObjectReference[] => active ?? []
@@ -57,30 +57,31 @@ const referenceTo = ({ metadata }: Job): ObjectReference => ({
   resourceVersion: metadata.resourceVersion,
 })
 
-function withEnd(look: Look, job: Job): Look {
-  const { cronJob, status } = look
+function withFinishedJob(sync: SyncState, job: Job): SyncState {
+  const { cronJob, status } = sync
   const isActive = activeOf(status).some(({ uid }) => uid === job.metadata.uid)
-  const how = isTrue(job.status, 'Complete') ? 'Complete' : 'Failed'
-  const seen = `Saw completed job: ${job.metadata.name}, condition: ${how}`
-  const told = isActive ? doing(look, record(cronJob, 'Normal', 'SawCompletedJob', seen)) : look
+  const conditionType = isTrue(job.status, 'Complete') ? 'Complete' : 'Failed'
+  const current = `Saw completed job: ${job.metadata.name}, condition: ${conditionType}`
+  const withEvent = isActive ? withCommands(sync, record(cronJob, 'Normal', 'SawCompletedJob', current)) : sync
   const end = job.status?.completionTime
   const isLatest = end !== undefined && (status.lastSuccessfulTime ?? '') < end
   const next = withoutActive(status, job.metadata.uid)
-  return { ...told, status: isLatest ? { ...next, lastSuccessfulTime: end } : next }
+  return { ...withEvent, status: isLatest ? { ...next, lastSuccessfulTime: end } : next }
 }
 
-function withUnexpected(look: Look, job: Job): Look {
-  if (activeOf(look.status).some(({ uid }) => uid === job.metadata.uid)) return look
+function withUnexpected(sync: SyncState, job: Job): SyncState {
+  if (activeOf(sync.status).some(({ uid }) => uid === job.metadata.uid)) return sync
   const message = `Saw a job that the controller did not create or forgot: ${job.metadata.name}`
-  return doing(look, record(look.cronJob, 'Warning', 'UnexpectedJob', message))
+  return withCommands(sync, record(sync.cronJob, 'Warning', 'UnexpectedJob', message))
 }
 
-const withJob = (look: Look, job: Job): Look => (isFinishedJob(job) ? withEnd(look, job) : withUnexpected(look, job))
+const withJob = (sync: SyncState, job: Job): SyncState =>
+  isFinishedJob(job) ? withFinishedJob(sync, job) : withUnexpected(sync, job)
 
-function withMissing(look: Look, { name, uid }: ObjectReference): Look {
-  if (look.jobs.some(({ metadata }) => metadata.uid === uid)) return look
-  const told = doing(look, record(look.cronJob, 'Normal', 'MissingJob', `Active job went missing: ${name}`))
-  return { ...told, status: withoutActive(look.status, uid!) }
+function withMissing(sync: SyncState, { name, uid }: ObjectReference): SyncState {
+  if (sync.jobs.some(({ metadata }) => metadata.uid === uid)) return sync
+  const withEvent = withCommands(sync, record(sync.cronJob, 'Normal', 'MissingJob', `Active job went missing: ${name}`))
+  return { ...withEvent, status: withoutActive(sync.status, uid!) }
 }
 
 const startOf = ({ status }: Job): string => status?.startTime ?? '~'
@@ -88,37 +89,41 @@ const startOf = ({ status }: Job): string => status?.startTime ?? '~'
 const byStart = (a: Job, b: Job): number =>
   startOf(a) === startOf(b) ? (a.metadata.name < b.metadata.name ? -1 : 1) : startOf(a) < startOf(b) ? -1 : 1
 
-function deletion({ cronJob }: Look, job: Job): Command {
+function deleteJob({ cronJob }: SyncState, job: Job): Command {
   const { name } = job.metadata
   return remove(
     JOBS,
     job,
     { propagationPolicy: 'Background' },
     {
-      onSuccess: note(cronJob, 'Normal', 'SuccessfulDelete', `Deleted job ${name}`),
-      onRefusal: note(cronJob, 'Warning', 'FailedDelete', 'Deleted job: %s'),
+      onSuccess: eventNote(cronJob, 'Normal', 'SuccessfulDelete', `Deleted job ${name}`),
+      onRefusal: eventNote(cronJob, 'Warning', 'FailedDelete', 'Deleted job: %s'),
     },
   )
 }
 
-function forgetOldest(look: Look, how: 'Complete' | 'Failed', limit: number | undefined): Look {
-  const ended = look.jobs.filter((job) => isTrue(job.status, how) && !isDeleting(job)).sort(byStart)
+function removeOldestJobs(sync: SyncState, conditionType: 'Complete' | 'Failed', limit: number | undefined): SyncState {
+  const ended = sync.jobs.filter((job) => isTrue(job.status, conditionType) && !isDeleting(job)).sort(byStart)
   const tooMany = limit === undefined ? 0 : Math.max(0, ended.length - limit)
   const old = ended.slice(0, tooMany)
-  const status = old.reduce((left, { metadata }) => withoutActive(left, metadata.uid), look.status)
-  return { ...doing(look, ...old.map((job) => deletion(look, job))), status }
+  const status = old.reduce((remaining, { metadata }) => withoutActive(remaining, metadata.uid), sync.status)
+  return { ...withCommands(sync, ...old.map((job) => deleteJob(sync, job))), status }
 }
 
 /** Applies the history limits. A Job deleted here gets no SawCompletedJob Event. */
-function withHistory(look: Look): Look {
-  const { successfulJobsHistoryLimit, failedJobsHistoryLimit } = look.cronJob.spec
-  return forgetOldest(forgetOldest(look, 'Complete', successfulJobsHistoryLimit), 'Failed', failedJobsHistoryLimit)
+function cleanupFinishedJobs(sync: SyncState): SyncState {
+  const { successfulJobsHistoryLimit, failedJobsHistoryLimit } = sync.cronJob.spec
+  return removeOldestJobs(
+    removeOldestJobs(sync, 'Complete', successfulJobsHistoryLimit),
+    'Failed',
+    failedJobsHistoryLimit,
+  )
 }
 
 /** More missed start times than this trigger a warning. */
-const MANY = 100
+const MAX_MISSED_SCHEDULES = 100
 
-interface Due {
+interface ScheduleTimes {
   /** The most recent schedule time that has not run. */
   readonly last: Millis | undefined
   readonly next: Millis | undefined
@@ -126,19 +131,19 @@ interface Due {
 }
 
 /** The later of the last schedule time and the start of the starting deadline window. */
-function sinceWhen({ metadata, spec }: CronJob, status: CronJobStatus, now: Millis): Millis {
+function earliestScheduleTime({ metadata, spec }: CronJob, status: CronJobStatus, now: Millis): Millis {
   const since = instantOf(status.lastScheduleTime ?? metadata.creationTimestamp)!
   const { startingDeadlineSeconds: deadline } = spec
   return deadline === undefined ? since : Math.max(since, now - seconds(deadline))
 }
 
 /** Iterates over the schedule times, skipping a long gap by the schedule's interval. */
-function dueOf(cronJob: CronJob, status: CronJobStatus, now: Millis): Due {
+function mostRecentScheduleTime(cronJob: CronJob, status: CronJobStatus, now: Millis): ScheduleTimes {
   const { schedule, timeZone } = cronJob.spec
   const after = (time: Millis) => nextTime(schedule, timeZone, time)
   let last: Millis | undefined
   let missed = 0
-  let next = after(sinceWhen(cronJob, status, now))
+  let next = after(earliestScheduleTime(cronJob, status, now))
   while (next !== undefined && next <= now) {
     last = next
     missed++
@@ -154,7 +159,7 @@ function dueOf(cronJob: CronJob, status: CronJobStatus, now: Millis): Due {
 const jobName = ({ metadata }: CronJob, time: Millis): string =>
   `${metadata.name}-${Math.floor((EPOCH + time) / 60_000)}`
 
-function jobOf(cronJob: CronJob, time: Millis): Record<string, unknown> {
+function jobFromTemplate(cronJob: CronJob, time: Millis): Record<string, unknown> {
   const { metadata, spec } = cronJob.spec.jobTemplate
   const { labels, annotations } = metadata ?? {}
   return {
@@ -174,7 +179,7 @@ function jobOf(cronJob: CronJob, time: Millis): Record<string, unknown> {
 const TOO_MANY = 'too many missed start times. Set or decrease .spec.startingDeadlineSeconds or check clock skew'
 
 /** Returns the Events to record if the run is skipped, or undefined if a Job should be created. */
-function hindrance({ cronJob, status, view }: Look, time: Millis): readonly Command[] | undefined {
+function checkSkip({ cronJob, status, view }: SyncState, time: Millis): readonly Command[] | undefined {
   const { startingDeadlineSeconds: deadline, concurrencyPolicy } = cronJob.spec
   if (deadline !== undefined && time + seconds(deadline) < view.now) {
     const missed = `Missed scheduled time to start a job: ${timestamp(time)}`
@@ -188,7 +193,7 @@ function hindrance({ cronJob, status, view }: Look, time: Millis): readonly Comm
 }
 
 /** Carried to the next sync, which records the new Job in the status. */
-interface Started {
+interface PendingJob {
   readonly time: Millis
   /** The uids of the Jobs that it replaced. */
   readonly replaced: readonly string[]
@@ -197,72 +202,75 @@ interface Started {
 }
 
 /** With `concurrencyPolicy: Replace`, active Jobs are deleted first. */
-function start(look: Look, time: Millis): Look {
-  const { cronJob, jobs, status } = look
+function startJob(sync: SyncState, time: Millis): SyncState {
+  const { cronJob, jobs, status } = sync
   const isActive = ({ metadata }: Job) => activeOf(status).some(({ uid }) => uid === metadata.uid)
   const replaced = cronJob.spec.concurrencyPolicy === 'Replace' ? jobs.filter(isActive) : []
   const message = `Created job ${jobName(cronJob, time)}`
-  const made = create(JOBS, cronJob.metadata.namespace, jobOf(cronJob, time), {
-    onSuccess: note(cronJob, 'Normal', 'SuccessfulCreate', message),
-    onRefusal: note(cronJob, 'Warning', 'FailedCreate', 'Error creating job: %s'),
-    otherwise: [...written({ ...look, commands: [] }), { do: 'retry' }],
+  const createJob = create(JOBS, cronJob.metadata.namespace, jobFromTemplate(cronJob, time), {
+    onSuccess: eventNote(cronJob, 'Normal', 'SuccessfulCreate', message),
+    onRefusal: eventNote(cronJob, 'Warning', 'FailedCreate', 'Error creating job: %s'),
+    otherwise: [...withStatusUpdate({ ...sync, commands: [] }), { do: 'retry' }],
   })
-  const started: Started = { time, replaced: replaced.map(({ metadata }) => metadata.uid), status }
-  const deletions = replaced.map((job) => deletion(look, job))
+  const started: PendingJob = { time, replaced: replaced.map(({ metadata }) => metadata.uid), status }
+  const deletions = replaced.map((job) => deleteJob(sync, job))
   const rest: readonly Command[] = [
     { do: 'remember', value: started },
     { do: 'lookAgain', after: 0 },
   ]
-  return { ...doing(look, ...deletions, made, ...rest), starts: true }
+  return { ...withCommands(sync, ...deletions, createJob, ...rest), starts: true }
 }
 
 /** Adds the newly created Job to `status.active`. */
-function withStarted(look: Look, { time, replaced, status: before }: Started): Look {
-  const { cronJob, view } = look
+function withStarted(sync: SyncState, { time, replaced, status: before }: PendingJob): SyncState {
+  const { cronJob, view } = sync
   const status = replaced.reduce(withoutActive, before)
   const job = view.get<Job>(JOBS, keyFor(cronJob.metadata.namespace, jobName(cronJob, time)))
-  const forgotten = doing(look, { do: 'remember', value: undefined })
-  if (!job || controllerOf(job)?.uid !== cronJob.metadata.uid) return { ...forgotten, status }
+  const cleared = withCommands(sync, { do: 'remember', value: undefined })
+  if (!job || controllerOf(job)?.uid !== cronJob.metadata.uid) return { ...cleared, status }
   const active = [...activeOf(status), referenceTo(job)]
-  return { ...forgotten, status: { ...withActive(status, active), lastScheduleTime: timestamp(time) } }
+  return { ...cleared, status: { ...withActive(status, active), lastScheduleTime: timestamp(time) } }
 }
 
-function schedule(look: Look): Look {
-  const { cronJob, status, view } = look
-  const { last, next, missed } = dueOf(cronJob, status, view.now)
-  const warned = missed > MANY ? doing(look, record(cronJob, 'Warning', 'TooManyMissedTimes', TOO_MANY)) : look
-  const excuse = last === undefined ? [] : hindrance(look, last)
-  if (!excuse) return start(warned, last!)
-  const waiting: readonly Command[] =
-    next === undefined ? [] : [{ do: 'lookAgain', after: next + AFTERWARDS - view.now }]
-  return doing(warned, ...excuse, ...waiting)
+function schedule(sync: SyncState): SyncState {
+  const { cronJob, status, view } = sync
+  const { last, next, missed } = mostRecentScheduleTime(cronJob, status, view.now)
+  const warned =
+    missed > MAX_MISSED_SCHEDULES
+      ? withCommands(sync, record(cronJob, 'Warning', 'TooManyMissedTimes', TOO_MANY))
+      : sync
+  const skipEvents = last === undefined ? [] : checkSkip(sync, last)
+  if (!skipEvents) return startJob(warned, last!)
+  const requeue: readonly Command[] =
+    next === undefined ? [] : [{ do: 'lookAgain', after: next + NEXT_SCHEDULE_DELTA - view.now }]
+  return withCommands(warned, ...skipEvents, ...requeue)
 }
 
-const isSame = (one: CronJobStatus, other: CronJobStatus): boolean =>
+const isSameStatus = (one: CronJobStatus, other: CronJobStatus): boolean =>
   one.lastScheduleTime === other.lastScheduleTime &&
   one.lastSuccessfulTime === other.lastSuccessfulTime &&
   activeOf(one).length === activeOf(other).length &&
   activeOf(one).every(({ uid }, index) => uid === activeOf(other)[index]!.uid)
 
 /** Inserts the status update after the Job requests and before the requeue. */
-function written({ cronJob, status, commands, starts }: Look): readonly Command[] {
-  if (starts || isSame(status, cronJob.status ?? {})) return commands
+function withStatusUpdate({ cronJob, status, commands, starts }: SyncState): readonly Command[] {
+  if (starts || isSameStatus(status, cronJob.status ?? {})) return commands
   const waits = commands.filter((command) => command.do === 'lookAgain')
-  const deeds = commands.filter((command) => command.do !== 'lookAgain')
-  return [...deeds, updateStatus(CRON_JOBS, { ...cronJob, status } as CronJob), ...waits]
+  const actions = commands.filter((command) => command.do !== 'lookAgain')
+  return [...actions, updateStatus(CRON_JOBS, { ...cronJob, status } as CronJob), ...waits]
 }
 
 function reconcile(view: View, key: Key, memory: unknown): readonly Command[] {
   const cronJob = view.get<CronJob>(CRON_JOBS, key)
   if (!cronJob) return []
-  const started = memory as Started | undefined
+  const started = memory as PendingJob | undefined
   const jobs = ownedBy<Job>(view, JOBS, cronJob.metadata.uid)
-  const begun: Look = { view, cronJob, jobs, status: cronJob.status ?? {}, commands: [] }
-  const known = started === undefined ? begun : withStarted(begun, started)
-  const tidy = jobs.reduce(withJob, withHistory(known))
-  const seen = activeOf(tidy.status).reduce(withMissing, tidy)
+  const initial: SyncState = { view, cronJob, jobs, status: cronJob.status ?? {}, commands: [] }
+  const resumed = started === undefined ? initial : withStarted(initial, started)
+  const cleaned = jobs.reduce(withJob, cleanupFinishedJobs(resumed))
+  const current = activeOf(cleaned.status).reduce(withMissing, cleaned)
   const isIdle = isDeleting(cronJob) || cronJob.spec.suspend
-  return written(isIdle ? seen : schedule(seen))
+  return withStatusUpdate(isIdle ? current : schedule(current))
 }
 
 function keysOfJob({ before, after }: Change): readonly Key[] {

@@ -24,25 +24,25 @@ import { claimNameOf } from '../../kinds/core/persistentvolumeclaim/claim-name.t
 import { isPodReady, isPodTerminal, type Pod } from '../../kinds/core/pod/pod-state.ts'
 import { type Millis, seconds, timestamp } from '../../std/time.ts'
 import { create, patchStatus, record, remove, update, updateStatus } from '../ask.ts'
-import { oneStep, withoutFinalizer } from '../steps.ts'
-import { isGrowing } from '../volume/expand.ts'
-import { copyDisk, DISK_DRIVER, volumeNameOn } from './disks.ts'
+import { withoutFinalizer, writeAndRequeue } from '../steps.ts'
+import { needsExpansion } from '../volume/expand.ts'
+import { copyDisk, DISK_DRIVER, uniqueVolumeName } from './disks.ts'
 import {
-  begun,
   CLAIMS,
-  classToServe,
-  failed,
+  classToProvision,
   isRunning,
-  isToBeDeleted,
-  LOOK_LATER,
-  LOOK_SOON,
+  provisioningFailed,
+  REQUEUE_LATER,
+  REQUEUE_SOON,
+  recordProvisioned,
+  recordProvisioning,
   SELECTED_NODE,
-  succeeded,
+  shouldDelete,
   VOLUMES,
   volumeFor,
   volumeNameFor,
 } from './provisioning.ts'
-import { originalOf } from './snapshots/restoring.ts'
+import { contentSourceOf } from './snapshots/restoring.ts'
 
 export const NAME = DISK_DRIVER
 const DRIVERS = 'csidrivers.storage.k8s.io'
@@ -50,7 +50,7 @@ const ATTACHMENTS = 'volumeattachments.storage.k8s.io'
 const NODES = 'csinodes.storage.k8s.io'
 
 export const CONTROLLER = 'kube-system/app=disk-csi-controller'
-const ON_NODES = 'disk-csi-node'
+const NODE_PLUGIN_APP = 'disk-csi-node'
 
 /**
  * An annotation of the CSIDriver object. With it the driver stands in for one that is not modelled: it needs no Pods,
@@ -64,29 +64,29 @@ const isStandIn = (view: View): boolean =>
 const isAvailable = (view: View): boolean => isStandIn(view) || isRunning(view, CONTROLLER)
 
 /** The duration of each cloud operation. */
-const WORKING: Millis = seconds(2)
+const OPERATION_TIME: Millis = seconds(2)
 
-interface Work {
+interface Operation {
   readonly what: string
   readonly done: Millis
 }
 
 /** An asynchronous cloud operation: returns `begin` first, and `end` once it has completed. */
-export function inTwo(
+export function runOperation(
   view: View,
   memory: unknown,
   what: string,
   begin: readonly Command[],
   end: readonly Command[],
 ): readonly Command[] {
-  const work = memory as Work | undefined
-  if (work?.what !== what)
+  const operation = memory as Operation | undefined
+  if (operation?.what !== what)
     return [
       ...begin,
-      { do: 'remember', value: { what, done: view.now + WORKING } },
-      { do: 'lookAgain', after: WORKING },
+      { do: 'remember', value: { what, done: view.now + OPERATION_TIME } },
+      { do: 'lookAgain', after: OPERATION_TIME },
     ]
-  const after = work.done - view.now
+  const after = operation.done - view.now
   return after > 0 ? [{ do: 'lookAgain', after }] : [{ do: 'remember', value: undefined }, ...end]
 }
 
@@ -104,9 +104,9 @@ const handleFor = ({ metadata }: PersistentVolumeClaim): string => `disk-${metad
 
 function diskFor(view: View, claim: PersistentVolumeClaim, storageClass: StorageClass): PersistentVolume {
   const zone = isStandIn(view) ? undefined : zoneFor(view, claim)
-  const here = { key: ZONE, operator: 'In' as const, values: [zone ?? ''] }
-  const nodeAffinity = { required: { nodeSelectorTerms: [{ matchExpressions: [here] }] } }
-  const made = volumeFor(
+  const zoneRequirement = { key: ZONE, operator: 'In' as const, values: [zone ?? ''] }
+  const nodeAffinity = { required: { nodeSelectorTerms: [{ matchExpressions: [zoneRequirement] }] } }
+  const provisioned = volumeFor(
     claim,
     storageClass,
     {},
@@ -115,7 +115,7 @@ function diskFor(view: View, claim: PersistentVolumeClaim, storageClass: Storage
       ...(zone !== undefined && { nodeAffinity }),
     },
   )
-  return { ...made, metadata: { ...made.metadata, finalizers: [PROTECTION] } }
+  return { ...provisioned, metadata: { ...provisioned.metadata, finalizers: [PROTECTION] } }
 }
 
 const PROTECTION = 'external-provisioner.volume.kubernetes.io/finalizer'
@@ -131,16 +131,16 @@ const condition = (type: string, now: Millis, message?: string): Condition =>
     ...(message && { message }),
   }) as never
 
-const wanted = ({ spec }: PersistentVolumeClaim): { readonly storage: string } => ({
+const requestedCapacity = ({ spec }: PersistentVolumeClaim): { readonly storage: string } => ({
   storage: String(spec?.resources?.requests?.storage ?? '0'),
 })
 
-const withGrowth = (claim: PersistentVolumeClaim, step: string, conditions: readonly Condition[]) =>
+const updateResizeStatus = (claim: PersistentVolumeClaim, step: string, conditions: readonly Condition[]) =>
   updateStatus(CLAIMS, {
     ...claim,
     status: {
       ...claim.status,
-      allocatedResources: wanted(claim),
+      allocatedResources: requestedCapacity(claim),
       allocatedResourceStatuses: { storage: step },
       conditions,
     },
@@ -149,113 +149,119 @@ const withGrowth = (claim: PersistentVolumeClaim, step: string, conditions: read
 const PENDING = 'Waiting for user to (re-)start a pod to finish file system resize of volume on node.'
 
 /** Expands the file system on the node, after the disk has been expanded. */
-function growInside(view: View, claim: PersistentVolumeClaim, volume: PersistentVolume, memory: unknown) {
+function expandFileSystem(view: View, claim: PersistentVolumeClaim, volume: PersistentVolume, memory: unknown) {
   const user = view.by<Pod>('pods', 'uses', `${CLAIMS}/${keyOf(claim)}`).find((pod) => pod.status?.phase === 'Running')
-  if (!user) return [LOOK_LATER]
+  if (!user) return [REQUEUE_LATER]
   const { conditions: _, allocatedResourceStatuses: __, ...status } = claim.status ?? {}
-  const grown = { ...claim, status: { ...status, capacity: wanted(claim) } } as PersistentVolumeClaim
+  const grown = { ...claim, status: { ...status, capacity: requestedCapacity(claim) } } as PersistentVolumeClaim
   const where = `${JSON.stringify(volume.metadata.name)} ${user.spec.nodeName}`
-  const says = `MountVolume.NodeExpandVolume succeeded for volume ${where}`
-  return inTwo(
+  const message = `MountVolume.NodeExpandVolume succeeded for volume ${where}`
+  return runOperation(
     view,
     memory,
     'inside',
     [],
-    [updateStatus(CLAIMS, grown), record(user, 'Normal', 'FileSystemResizeSuccessful', says)],
+    [updateStatus(CLAIMS, grown), record(user, 'Normal', 'FileSystemResizeSuccessful', message)],
   )
 }
 
-function grow(view: View, claim: PersistentVolumeClaim, memory: unknown): readonly Command[] {
+function expandVolume(view: View, claim: PersistentVolumeClaim, memory: unknown): readonly Command[] {
   const volume = view.get<PersistentVolume>(VOLUMES, claim.spec?.volumeName ?? '')
   if (volume?.spec?.csi?.driver !== NAME) return []
-  if (volume.spec.capacity?.storage === wanted(claim).storage) {
+  if (volume.spec.capacity?.storage === requestedCapacity(claim).storage) {
     if (claim.status?.conditions?.some(({ type }) => type === 'FileSystemResizePending'))
-      return growInside(view, claim, volume, memory)
+      return expandFileSystem(view, claim, volume, memory)
     return [
-      withGrowth(claim, 'NodeResizePending', [condition('FileSystemResizePending', view.now, PENDING)]),
+      updateResizeStatus(claim, 'NodeResizePending', [condition('FileSystemResizePending', view.now, PENDING)]),
       record(claim, 'Normal', 'FileSystemResizeRequired', 'Require file system resize of volume on node'),
-      LOOK_SOON,
+      REQUEUE_SOON,
     ]
   }
-  const larger = { ...volume, spec: { ...volume.spec, capacity: wanted(claim) } } as PersistentVolume
-  const says = `External resizer is resizing volume ${volume.metadata.name}`
+  const larger = { ...volume, spec: { ...volume.spec, capacity: requestedCapacity(claim) } } as PersistentVolume
+  const message = `External resizer is resizing volume ${volume.metadata.name}`
   const begin = [
-    record(claim, 'Normal', 'Resizing', says),
-    withGrowth(claim, 'ControllerResizeInProgress', [condition('Resizing', view.now)]),
+    record(claim, 'Normal', 'Resizing', message),
+    updateResizeStatus(claim, 'ControllerResizeInProgress', [condition('Resizing', view.now)]),
   ]
-  return inTwo(view, memory, 'larger', begin, oneStep(update(VOLUMES, larger)))
+  return runOperation(view, memory, 'larger', begin, writeAndRequeue(update(VOLUMES, larger)))
 }
 
-function settleClaim(view: View, key: Key, memory: unknown): readonly Command[] {
+function syncClaim(view: View, key: Key, memory: unknown): readonly Command[] {
   const claim = view.get<PersistentVolumeClaim>(CLAIMS, key)
   if (!claim) return []
-  const isThere = isAvailable(view)
-  if (isGrowing(claim)) return isThere ? grow(view, claim, memory) : [LOOK_LATER]
-  const storageClass = classToServe(view, claim, NAME)
+  const isDriverAvailable = isAvailable(view)
+  if (needsExpansion(claim)) return isDriverAvailable ? expandVolume(view, claim, memory) : [REQUEUE_LATER]
+  const storageClass = classToProvision(view, claim, NAME)
   if (!storageClass || view.get(VOLUMES, volumeNameFor(claim))) return []
-  if (!isThere) return [LOOK_LATER]
-  const original = isStandIn(view) ? undefined : originalOf(view, claim, storageClass)
-  if (typeof original === 'string') return [begun(claim), ...failed(claim, original)]
+  if (!isDriverAvailable) return [REQUEUE_LATER]
+  const original = isStandIn(view) ? undefined : contentSourceOf(view, claim, storageClass)
+  if (typeof original === 'string') return [recordProvisioning(claim), ...provisioningFailed(claim, original)]
   const copied = original ? [copyDisk(NAME, original.handle, handleFor(claim))] : []
-  const made = create(VOLUMES, undefined, diskFor(view, claim, storageClass))
-  return inTwo(view, memory, 'made', [begun(claim), ...copied], [made, succeeded(claim)])
+  const provisioned = create(VOLUMES, undefined, diskFor(view, claim, storageClass))
+  return runOperation(
+    view,
+    memory,
+    'made',
+    [recordProvisioning(claim), ...copied],
+    [provisioned, recordProvisioned(claim)],
+  )
 }
 
-function settleVolume(view: View, name: Key): readonly Command[] {
+function syncVolume(view: View, name: Key): readonly Command[] {
   const volume = view.get<PersistentVolume>(VOLUMES, name)
-  if (!volume || !isToBeDeleted(volume, NAME)) return []
-  if (!isAvailable(view)) return [LOOK_LATER]
+  if (!volume || !shouldDelete(volume, NAME)) return []
+  if (!isAvailable(view)) return [REQUEUE_LATER]
   if (isDeleting(volume))
     return volume.metadata.finalizers?.includes(PROTECTION)
       ? [update(VOLUMES, withoutFinalizer(volume, PROTECTION))]
       : []
   const [attached] = view.by<VolumeAttachment>(ATTACHMENTS, 'uses', `${VOLUMES}/${name}`)
-  if (!attached) return [remove(VOLUMES, volume), LOOK_SOON]
+  if (!attached) return [remove(VOLUMES, volume), REQUEUE_SOON]
   const why = `persistentvolume ${name} is still attached to node ${attached.spec.nodeName}`
   return [record(volume, 'Warning', 'VolumeFailedDelete', why), { do: 'retry' }]
 }
 
-const ATTACHED_BY = 'external-attacher/disk-csi-example-com'
+const ATTACHER_FINALIZER = 'external-attacher/disk-csi-example-com'
 
-function settleAttachment(view: View, name: Key, memory: unknown): readonly Command[] {
+function syncAttachment(view: View, name: Key, memory: unknown): readonly Command[] {
   const attachment = view.get<VolumeAttachment>(ATTACHMENTS, name)
   if (attachment?.spec.attacher !== NAME) return []
-  if (!isAvailable(view)) return [LOOK_LATER]
+  if (!isAvailable(view)) return [REQUEUE_LATER]
   const { finalizers = [], annotations } = attachment.metadata
   if (isDeleting(attachment)) {
-    const gone = update(ATTACHMENTS, withoutFinalizer(attachment, ATTACHED_BY))
-    return finalizers.includes(ATTACHED_BY) ? inTwo(view, memory, 'detached', [], [gone]) : []
+    const gone = update(ATTACHMENTS, withoutFinalizer(attachment, ATTACHER_FINALIZER))
+    return finalizers.includes(ATTACHER_FINALIZER) ? runOperation(view, memory, 'detached', [], [gone]) : []
   }
   if (attachment.status?.attached) return []
-  if (finalizers.includes(ATTACHED_BY))
-    return inTwo(
+  if (finalizers.includes(ATTACHER_FINALIZER))
+    return runOperation(
       view,
       memory,
       'attached',
       [],
       [updateStatus(ATTACHMENTS, { ...attachment, status: { attached: true } } as never)],
     )
-  const known = { ...annotations, 'csi.alpha.kubernetes.io/node-id': attachment.spec.nodeName }
-  const metadata = { ...attachment.metadata, finalizers: [...finalizers, ATTACHED_BY], annotations: known }
-  return oneStep(update(ATTACHMENTS, { ...attachment, metadata }))
+  const current = { ...annotations, 'csi.alpha.kubernetes.io/node-id': attachment.spec.nodeName }
+  const metadata = { ...attachment.metadata, finalizers: [...finalizers, ATTACHER_FINALIZER], annotations: current }
+  return writeAndRequeue(update(ATTACHMENTS, { ...attachment, metadata }))
 }
 
-const MOST_DISKS = 25
+const MAX_VOLUMES_PER_NODE = 25
 
 /** Lists the driver in the node's CSINode from when its node plugin Pod is ready until that Pod is deleted. */
-function register(view: View, node: Node): readonly Command[] {
+function syncCsiNode(view: View, node: Node): readonly Command[] {
   const { name, uid } = node.metadata
-  const pods = view.by<Pod>('pods', 'node', name).filter((pod) => pod.metadata.labels?.app === ON_NODES)
-  const known = view.get<CSINode>(NODES, name)
-  const others = (known?.spec.drivers ?? []).filter((driver) => driver.name !== NAME)
-  if (known && others.length < (known.spec.drivers ?? []).length)
+  const pods = view.by<Pod>('pods', 'node', name).filter((pod) => pod.metadata.labels?.app === NODE_PLUGIN_APP)
+  const current = view.get<CSINode>(NODES, name)
+  const others = (current?.spec.drivers ?? []).filter((driver) => driver.name !== NAME)
+  if (current && others.length < (current.spec.drivers ?? []).length)
     return pods.length > 0 || isStandIn(view) || !isNodeReady(node)
       ? []
-      : [update(NODES, { ...known, spec: { drivers: others } } as CSINode)]
+      : [update(NODES, { ...current, spec: { drivers: others } } as CSINode)]
   if (!isStandIn(view) && !pods.some(isPodReady)) return []
-  const limits = { topologyKeys: [ZONE], allocatable: { count: MOST_DISKS } }
+  const limits = { topologyKeys: [ZONE], allocatable: { count: MAX_VOLUMES_PER_NODE } }
   const driver = { name: NAME, nodeID: name, ...(!isStandIn(view) && limits) }
-  if (known) return [update(NODES, { ...known, spec: { drivers: [...others, driver] } } as CSINode)]
+  if (current) return [update(NODES, { ...current, spec: { drivers: [...others, driver] } } as CSINode)]
   const ownerReferences = [{ apiVersion: 'v1', kind: 'Node', name, uid }]
   const body = {
     apiVersion: 'storage.k8s.io/v1',
@@ -266,45 +272,45 @@ function register(view: View, node: Node): readonly Command[] {
   return [create(NODES, undefined, body)]
 }
 
-const OWN = `kubernetes.io/csi/${NAME}^`
+const VOLUME_NAME_PREFIX = `kubernetes.io/csi/${NAME}^`
 
 /** The volumes that Pods on the node use. */
-function usedOn(view: View, node: string): readonly string[] {
+function volumesInUseOn(view: View, node: string): readonly string[] {
   const names = view.by<VolumeAttachment>(ATTACHMENTS, 'node', node).flatMap(({ spec }) => {
     const volume = view.get<PersistentVolume>(VOLUMES, spec.source.persistentVolumeName ?? '')
     const { claimRef, csi } = volume?.spec ?? {}
     const users = view.by<Pod>('pods', 'uses', `${CLAIMS}/${keyFor(claimRef?.namespace, claimRef?.name ?? '')}`)
     return csi?.driver === NAME && users.some((pod) => pod.spec.nodeName === node && !isPodTerminal(pod))
-      ? [volumeNameOn(csi)]
+      ? [uniqueVolumeName(csi)]
       : []
   })
   return names.sort()
 }
 
 /** A NotReady node keeps its last reported `volumesInUse`. */
-function settleNode(view: View, name: Key): readonly Command[] {
+function syncNode(view: View, name: Key): readonly Command[] {
   const node = view.get<Node>('nodes', name)
   if (!node) return []
-  const said = node.status?.volumesInUse ?? []
-  const used = [...said.filter((one) => !one.startsWith(OWN)), ...usedOn(view, name)]
-  const isNews = isNodeReady(node) && used.join() !== said.join()
+  const reported = node.status?.volumesInUse ?? []
+  const used = [...reported.filter((one) => !one.startsWith(VOLUME_NAME_PREFIX)), ...volumesInUseOn(view, name)]
+  const hasChanged = isNodeReady(node) && used.join() !== reported.join()
   const volumesInUse = used.length > 0 ? used : null
   return [
-    ...register(view, node),
-    ...(isNews ? [patchStatus('nodes', node, 'merge', { status: { volumesInUse } })] : []),
+    ...syncCsiNode(view, node),
+    ...(hasChanged ? [patchStatus('nodes', node, 'merge', { status: { volumesInUse } })] : []),
   ]
 }
 
-const SETTLE: Readonly<Record<string, (view: View, key: Key, memory: unknown) => readonly Command[]>> = {
-  claim: settleClaim,
-  volume: settleVolume,
-  attachment: settleAttachment,
-  node: settleNode,
+const SYNC_BY_KIND: Readonly<Record<string, (view: View, key: Key, memory: unknown) => readonly Command[]>> = {
+  claim: syncClaim,
+  volume: syncVolume,
+  attachment: syncAttachment,
+  node: syncNode,
 }
 
 function reconcile(view: View, key: Key, memory: unknown): readonly Command[] {
   const space = key.indexOf(' ')
-  return SETTLE[key.slice(0, space)]!(view, key.slice(space + 1), memory)
+  return SYNC_BY_KIND[key.slice(0, space)]!(view, key.slice(space + 1), memory)
 }
 
 const nodeOf = (object: KubeObject | undefined): readonly Key[] => {
@@ -313,14 +319,14 @@ const nodeOf = (object: KubeObject | undefined): readonly Key[] => {
 }
 
 /** The driver's own Pods, and Pods with claims. */
-const isOfInterest = (pod: KubeObject): boolean =>
-  pod.metadata.labels?.app === ON_NODES ||
+const isRelevantPod = (pod: KubeObject): boolean =>
+  pod.metadata.labels?.app === NODE_PLUGIN_APP ||
   ((pod as Pod & { spec: { volumes?: readonly Volume[] } }).spec.volumes ?? []).some(
     (volume) => claimNameOf(pod.metadata.name, volume) !== undefined,
   )
 
 /** Enqueues everything when the CSIDriver object is created or updated. */
-const all = (view: View): readonly Key[] => [
+const allKeys = (view: View): readonly Key[] => [
   ...view.list<KubeObject>('nodes').map((node) => `node ${keyOf(node)}`),
   ...view.list<KubeObject>(CLAIMS).map((claim) => `claim ${keyOf(claim)}`),
   ...view.list<KubeObject>(ATTACHMENTS).map((attachment) => `attachment ${keyOf(attachment)}`),
@@ -336,10 +342,10 @@ export const diskDriver: Controller = {
   identity: 'system:serviceaccount:kube-system:disk-csi-driver',
   eventSource: NAME,
   workers: 4,
-  goesBy: { pods: EXISTENCE | SPEC | PHASE | READINESS },
+  predicates: { pods: EXISTENCE | SPEC | PHASE | READINESS },
   watches: {
-    [DRIVERS]: ({ key, after }, view) => (after && key === NAME ? all(view) : []),
-    pods: ({ before, after }) => (isOfInterest((after ?? before)!) ? nodeOf(after ?? before) : []),
+    [DRIVERS]: ({ key, after }, view) => (after && key === NAME ? allKeys(view) : []),
+    pods: ({ before, after }) => (isRelevantPod((after ?? before)!) ? nodeOf(after ?? before) : []),
     [CLAIMS]: ({ key, after }) => (after ? [`claim ${key}`] : []),
     [VOLUMES]: ({ key, after }) => (after ? [`volume ${key}`] : []),
     [ATTACHMENTS]: keysOfAttachment,

@@ -6,18 +6,19 @@
 import type { PersistentVolume } from '../../api/types.generated.ts'
 import type { Command } from '../../client/controller.ts'
 import { sha256 } from '../../std/digests.ts'
-import { asking } from '../ask.ts'
+import { requestCommand } from '../ask.ts'
 
-type Driven = NonNullable<NonNullable<PersistentVolume['spec']>['csi']>
+type CsiVolumeSource = NonNullable<NonNullable<PersistentVolume['spec']>['csi']>
 
 /** The name of the simulated CSI driver. */
 export const DISK_DRIVER = 'disk.csi.example.com'
 
 /** The unique volume name used in a Node's status. */
-export const volumeNameOn = ({ driver, volumeHandle }: Driven): string => `kubernetes.io/csi/${driver}^${volumeHandle}`
+export const uniqueVolumeName = ({ driver, volumeHandle }: CsiVolumeSource): string =>
+  `kubernetes.io/csi/${driver}^${volumeHandle}`
 
 /** The volume's staging directory on a machine. */
-export const directoryOf = ({ driver, volumeHandle }: Driven): string =>
+export const directoryOf = ({ driver, volumeHandle }: CsiVolumeSource): string =>
   `/var/lib/kubelet/plugins/kubernetes.io/csi/${driver}/${sha256(volumeHandle)}`
 
 /** The name is derived from the volume, driver and node, so the same attachment cannot be created twice. */
@@ -25,7 +26,7 @@ export const attachmentName = (handle: string, driver: string, node: string): st
   `csi-${sha256(`${handle}${driver}${node}`)}`
 
 /** A request to the storage backend. It takes effect before any other operation on the disk. */
-export interface DiskWork {
+export interface DiskOperation {
   readonly driver: string
   readonly handle: string
   /** The source disk of a copy. Absent for a deletion. */
@@ -34,10 +35,10 @@ export interface DiskWork {
 
 export const DISKS = 'disks'
 
-const ask = (verb: 'create' | 'delete', work: DiskWork): Command =>
-  asking({ verb, resource: DISKS, body: work as never }, { beyond: true })
+const diskRequest = (verb: 'create' | 'delete', operation: DiskOperation): Command =>
+  requestCommand({ verb, resource: DISKS, body: operation as never }, { beyond: true })
 
 export const copyDisk = (driver: string, from: string, handle: string): Command =>
-  ask('create', { driver, handle, from })
+  diskRequest('create', { driver, handle, from })
 
-export const eraseDisk = (driver: string, handle: string): Command => ask('delete', { driver, handle })
+export const eraseDisk = (driver: string, handle: string): Command => diskRequest('delete', { driver, handle })

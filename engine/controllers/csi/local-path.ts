@@ -11,23 +11,23 @@ import type { Command, Controller, View } from '../../client/controller.ts'
 import type { Pod } from '../../kinds/core/pod/pod-state.ts'
 import { quantityOf, valueOfQuantity } from '../../std/quantity.ts'
 import { instantOf, seconds } from '../../std/time.ts'
-import { isMap, type TreeMap } from '../../std/tree.ts'
+import { isMap, type JsonObject } from '../../std/tree.ts'
 import { parseYaml } from '../../std/yaml.ts'
 import { create, record, remove } from '../ask.ts'
-import { keyOfVolume, looking } from '../volume/persistentvolume/steps.ts'
+import { claimAndVolumeReconciler, keyOfVolume } from '../volume/persistentvolume/steps.ts'
 import {
-  ASKED,
-  begun,
   CLAIMS,
-  classToServe,
-  failed,
+  classToProvision,
   isRunning,
-  isToBeDeleted,
-  LOOK_LATER,
-  LOOK_SOON,
-  MADE_BY,
+  PROVISIONED_BY,
+  provisioningFailed,
+  REQUEUE_LATER,
+  REQUEUE_SOON,
+  recordProvisioned,
+  recordProvisioning,
   SELECTED_NODE,
-  succeeded,
+  STORAGE_PROVISIONER,
+  shouldDelete,
   VOLUMES,
   volumeFor,
   volumeNameFor,
@@ -35,7 +35,7 @@ import {
 
 const NAME = 'rancher.io/local-path'
 const NAMESPACE = 'local-path-storage'
-const ITSELF = `${NAMESPACE}/app=local-path-provisioner`
+const PROVISIONER_PODS = `${NAMESPACE}/app=local-path-provisioner`
 const CONFIGURATION = 'local-path-config'
 
 const configuration = (view: View): Readonly<Record<string, string>> =>
@@ -46,20 +46,20 @@ interface NodePaths {
   readonly paths: readonly string[]
 }
 
-const OTHERS = 'DEFAULT_PATH_FOR_NON_LISTED_NODES'
+const DEFAULT_NODE = 'DEFAULT_PATH_FOR_NON_LISTED_NODES'
 
 /** The base directory for a node's volumes, or an error message. */
-function placeOn(view: View, node: string): { readonly path: string } | string {
+function basePathOn(view: View, node: string): { readonly path: string } | string {
   const { nodePathMap = [] } = JSON.parse(configuration(view)['config.json'] ?? '{}') as { nodePathMap?: NodePaths[] }
-  const found = nodePathMap.find((one) => one.node === node) ?? nodePathMap.find((one) => one.node === OTHERS)
-  if (!found) return `config doesn't contain node ${node}, and no ${OTHERS} available`
+  const found = nodePathMap.find((one) => one.node === node) ?? nodePathMap.find((one) => one.node === DEFAULT_NODE)
+  if (!found) return `config doesn't contain node ${node}, and no ${DEFAULT_NODE} available`
   const [path] = found.paths
   return path === undefined ? `no local path available on node ${node}` : { path }
 }
 
 type Action = 'create' | 'delete'
 
-interface Place {
+interface VolumeLocation {
   readonly volume: string
   readonly node: string
   readonly path: string
@@ -68,15 +68,15 @@ interface Place {
 
 const helperName = (action: Action, volume: string): string => `helper-pod-${action}-${volume}`
 
-function template(view: View): TreeMap {
+function helperPodSpec(view: View): JsonObject {
   const parsed = parseYaml(configuration(view)['helperPod.yaml'] ?? '')
   const spec = parsed.ok && isMap(parsed.value) ? parsed.value.spec : undefined
   return isMap(spec) ? spec : { containers: [{ name: 'helper-pod', image: 'busybox' }] }
 }
 
-function helper(view: View, action: Action, { volume, node, path, bytes }: Place): Draft {
+function buildHelperPod(view: View, action: Action, { volume, node, path, bytes }: VolumeLocation): Draft {
   const parent = path.slice(0, path.lastIndexOf('/'))
-  const { containers, ...spec } = template(view) as { readonly containers: readonly TreeMap[] }
+  const { containers, ...spec } = helperPodSpec(view) as { readonly containers: readonly JsonObject[] }
   const script = action === 'create' ? 'setup' : 'teardown'
   const container = {
     ...containers[0],
@@ -110,42 +110,46 @@ function helper(view: View, action: Action, { volume, node, path, bytes }: Place
   }
 }
 
-const PATIENCE = seconds(120)
+const HELPER_TIMEOUT = seconds(120)
 
 /** Runs a helper Pod. Returns `next` once it succeeds, or `fail` on timeout. */
-function byHelper(
+function runHelperPod(
   view: View,
   action: Action,
-  place: Place,
+  location: VolumeLocation,
   next: readonly Command[],
-  fail: (why: string) => readonly Command[],
+  fail: (reason: string) => readonly Command[],
 ): readonly Command[] {
-  const pod = view.get<Pod>('pods', keyFor(NAMESPACE, helperName(action, place.volume)))
-  if (!pod) return [create('pods', NAMESPACE, helper(view, action, place)), LOOK_SOON]
+  const pod = view.get<Pod>('pods', keyFor(NAMESPACE, helperName(action, location.volume)))
+  if (!pod) return [create('pods', NAMESPACE, buildHelperPod(view, action, location)), REQUEUE_SOON]
   if (pod.status?.phase === 'Succeeded') return [remove('pods', pod), ...next]
-  if (view.now - (instantOf(pod.metadata.creationTimestamp) ?? 0) < PATIENCE) return [LOOK_SOON]
-  const why = `failed to ${action} volume ${place.volume}: create process timeout after 120 seconds`
-  return [remove('pods', pod), ...fail(why)]
+  if (view.now - (instantOf(pod.metadata.creationTimestamp) ?? 0) < HELPER_TIMEOUT) return [REQUEUE_SOON]
+  const reason = `failed to ${action} volume ${location.volume}: create process timeout after 120 seconds`
+  return [remove('pods', pod), ...fail(reason)]
 }
 
 const MODES: readonly string[] = ['ReadWriteOnce', 'ReadWriteOncePod']
 
-function whyNot({ spec }: PersistentVolumeClaim, node: string | undefined): string | undefined {
+function validateClaim({ spec }: PersistentVolumeClaim, node: string | undefined): string | undefined {
   if (spec?.selector) return 'claim.Spec.Selector is not supported'
   if (spec?.accessModes?.some((mode) => !MODES.includes(mode)))
     return 'NodePath only supports ReadWriteOnce and ReadWriteOncePod (1.22+) access modes'
   return node === undefined ? 'configuration error, no node was specified' : undefined
 }
 
-function volumeAt(claim: PersistentVolumeClaim, storageClass: StorageClass, { node, path }: Place): PersistentVolume {
-  const here = { key: 'kubernetes.io/hostname', operator: 'In' as const, values: [node] }
+function volumeAt(
+  claim: PersistentVolumeClaim,
+  storageClass: StorageClass,
+  { node, path }: VolumeLocation,
+): PersistentVolume {
+  const onNode = { key: 'kubernetes.io/hostname', operator: 'In' as const, values: [node] }
   return volumeFor(
     claim,
     storageClass,
     { 'local.path.provisioner/selected-node': node },
     {
       hostPath: { path, type: 'DirectoryOrCreate' },
-      nodeAffinity: { required: { nodeSelectorTerms: [{ matchExpressions: [here] }] } },
+      nodeAffinity: { required: { nodeSelectorTerms: [{ matchExpressions: [onNode] }] } },
       volumeMode: 'Filesystem',
     },
   )
@@ -154,35 +158,35 @@ function volumeAt(claim: PersistentVolumeClaim, storageClass: StorageClass, { no
 function provision(view: View, claim: PersistentVolumeClaim, storageClass: StorageClass): readonly Command[] {
   const { name, namespace, annotations } = claim.metadata
   const node = annotations?.[SELECTED_NODE]
-  const why = whyNot(claim, node)
-  const base = why ?? placeOn(view, node!)
-  if (typeof base === 'string') return [begun(claim), ...failed(claim, base)]
+  const reason = validateClaim(claim, node)
+  const base = reason ?? basePathOn(view, node!)
+  if (typeof base === 'string') return [recordProvisioning(claim), ...provisioningFailed(claim, base)]
   const volume = volumeNameFor(claim)
   const bytes = valueOfQuantity(quantityOf(claim.spec?.resources?.requests?.storage ?? '0'))
-  const place: Place = { volume, node: node!, path: `${base.path}/${volume}_${namespace}_${name}`, bytes }
-  const made = [create(VOLUMES, undefined, volumeAt(claim, storageClass, place)), succeeded(claim)]
+  const location: VolumeLocation = { volume, node: node!, path: `${base.path}/${volume}_${namespace}_${name}`, bytes }
+  const onSuccess = [create(VOLUMES, undefined, volumeAt(claim, storageClass, location)), recordProvisioned(claim)]
   const isNew = !view.get('pods', keyFor(NAMESPACE, helperName('create', volume)))
-  const steps = byHelper(view, 'create', place, made, (says) => failed(claim, says))
-  return isNew ? [begun(claim), ...steps] : steps
+  const steps = runHelperPod(view, 'create', location, onSuccess, (message) => provisioningFailed(claim, message))
+  return isNew ? [recordProvisioning(claim), ...steps] : steps
 }
 
-function settleClaim(view: View, claim: PersistentVolumeClaim): readonly Command[] {
-  const storageClass = classToServe(view, claim, NAME)
+function syncClaim(view: View, claim: PersistentVolumeClaim): readonly Command[] {
+  const storageClass = classToProvision(view, claim, NAME)
   if (!storageClass || view.get(VOLUMES, volumeNameFor(claim))) return []
-  return isRunning(view, ITSELF) ? provision(view, claim, storageClass) : [LOOK_LATER]
+  return isRunning(view, PROVISIONER_PODS) ? provision(view, claim, storageClass) : [REQUEUE_LATER]
 }
 
-function settleVolume(view: View, volume: PersistentVolume): readonly Command[] {
-  if (!isToBeDeleted(volume, NAME) || volume.metadata.deletionTimestamp) return []
-  if (!isRunning(view, ITSELF)) return [LOOK_LATER]
+function syncVolume(view: View, volume: PersistentVolume): readonly Command[] {
+  if (!shouldDelete(volume, NAME) || volume.metadata.deletionTimestamp) return []
+  if (!isRunning(view, PROVISIONER_PODS)) return [REQUEUE_LATER]
   const node = volume.metadata.annotations?.['local.path.provisioner/selected-node'] ?? ''
-  const gone = remove(VOLUMES, volume)
-  if (!view.get('nodes', node)) return [gone]
+  const deleteVolume = remove(VOLUMES, volume)
+  if (!view.get('nodes', node)) return [deleteVolume]
   const path = volume.spec?.hostPath?.path ?? ''
   const bytes = valueOfQuantity(quantityOf(volume.spec?.capacity?.storage ?? '0'))
-  const place: Place = { volume: volume.metadata.name, node, path, bytes }
-  return byHelper(view, 'delete', place, [gone], (why) => [
-    record(volume, 'Warning', 'VolumeFailedDelete', `failed to delete volume ${place.volume}: ${why}`),
+  const location: VolumeLocation = { volume: volume.metadata.name, node, path, bytes }
+  return runHelperPod(view, 'delete', location, [deleteVolume], (reason) => [
+    record(volume, 'Warning', 'VolumeFailedDelete', `failed to delete volume ${location.volume}: ${reason}`),
     { do: 'retry' },
   ])
 }
@@ -193,8 +197,8 @@ export const localPathProvisioner: Controller = {
   eventSource: `${NAME}_local-path-provisioner`,
   workers: 4,
   watches: {
-    [CLAIMS]: ({ key, after }) => (after?.metadata.annotations?.[ASKED] === NAME ? [key] : []),
-    [VOLUMES]: ({ key, after }) => (after?.metadata.annotations?.[MADE_BY] === NAME ? [keyOfVolume(key)] : []),
+    [CLAIMS]: ({ key, after }) => (after?.metadata.annotations?.[STORAGE_PROVISIONER] === NAME ? [key] : []),
+    [VOLUMES]: ({ key, after }) => (after?.metadata.annotations?.[PROVISIONED_BY] === NAME ? [keyOfVolume(key)] : []),
   },
-  reconcile: looking(settleClaim, settleVolume),
+  reconcile: claimAndVolumeReconciler(syncClaim, syncVolume),
 }

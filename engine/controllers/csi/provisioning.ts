@@ -15,15 +15,15 @@ import { record } from '../ask.ts'
 export const CLAIMS = 'persistentvolumeclaims'
 export const VOLUMES = 'persistentvolumes'
 
-export const ASKED = 'volume.kubernetes.io/storage-provisioner'
-export const MADE_BY = 'pv.kubernetes.io/provisioned-by'
+export const STORAGE_PROVISIONER = 'volume.kubernetes.io/storage-provisioner'
+export const PROVISIONED_BY = 'pv.kubernetes.io/provisioned-by'
 export const SELECTED_NODE = 'volume.kubernetes.io/selected-node'
 
 /** The poll interval for an operation in progress. */
-export const LOOK_SOON: Command = { do: 'lookAgain', after: seconds(1) }
+export const REQUEUE_SOON: Command = { do: 'lookAgain', after: seconds(1) }
 
 /** The retry interval while the provisioner is not running. */
-export const LOOK_LATER: Command = { do: 'lookAgain', after: seconds(5) }
+export const REQUEUE_LATER: Command = { do: 'lookAgain', after: seconds(5) }
 
 /** Whether a Pod with this label is ready: `namespace/label=value`. */
 export const isRunning = (view: View, label: string): boolean =>
@@ -35,48 +35,52 @@ export const volumeNameFor = ({ metadata }: PersistentVolumeClaim): string => `p
  * Returns the claim's StorageClass if the claim is ready for this provisioner, including a selected node where one is
  * required.
  */
-export function classToServe(view: View, claim: PersistentVolumeClaim, provisioner: string): StorageClass | undefined {
+export function classToProvision(
+  view: View,
+  claim: PersistentVolumeClaim,
+  provisioner: string,
+): StorageClass | undefined {
   const { annotations = {} } = claim.metadata
-  if (annotations[ASKED] !== provisioner || claim.spec?.volumeName) return undefined
+  if (annotations[STORAGE_PROVISIONER] !== provisioner || claim.spec?.volumeName) return undefined
   const found = view.get<StorageClass>('storageclasses.storage.k8s.io', claim.spec?.storageClassName ?? '')
   if (found?.provisioner !== provisioner) return undefined
   return found.volumeBindingMode === 'WaitForFirstConsumer' && !annotations[SELECTED_NODE] ? undefined : found
 }
 
 /** Whether the volume belongs to this provisioner, is Released, and has reclaim policy Delete. */
-export const isToBeDeleted = ({ metadata, spec, status }: PersistentVolume, provisioner: string): boolean =>
-  metadata.annotations?.[MADE_BY] === provisioner &&
+export const shouldDelete = ({ metadata, spec, status }: PersistentVolume, provisioner: string): boolean =>
+  metadata.annotations?.[PROVISIONED_BY] === provisioner &&
   spec?.persistentVolumeReclaimPolicy === 'Delete' &&
   status?.phase === 'Released'
 
-export const begun = (claim: PersistentVolumeClaim): Command =>
+export const recordProvisioning = (claim: PersistentVolumeClaim): Command =>
   record(claim, 'Normal', 'Provisioning', `External provisioner is provisioning volume for claim "${keyOf(claim)}"`)
 
-export const succeeded = (claim: PersistentVolumeClaim): Command =>
+export const recordProvisioned = (claim: PersistentVolumeClaim): Command =>
   record(claim, 'Normal', 'ProvisioningSucceeded', `Successfully provisioned volume ${volumeNameFor(claim)}`)
 
 /** Records the failure and retries. */
-export const failed = (claim: PersistentVolumeClaim, why: string): readonly Command[] => {
+export const provisioningFailed = (claim: PersistentVolumeClaim, reason: string): readonly Command[] => {
   const className = JSON.stringify(claim.spec?.storageClassName ?? '')
-  const says = `failed to provision volume with StorageClass ${className}: ${why}`
-  return [record(claim, 'Warning', 'ProvisioningFailed', says), { do: 'retry' }]
+  const message = `failed to provision volume with StorageClass ${className}: ${reason}`
+  return [record(claim, 'Warning', 'ProvisioningFailed', message), { do: 'retry' }]
 }
 
-type Specification = NonNullable<PersistentVolume['spec']>
+type VolumeSpec = NonNullable<PersistentVolume['spec']>
 
 /** Builds a volume that is pre-bound to the claim. */
 export function volumeFor(
   claim: PersistentVolumeClaim,
   { metadata, provisioner, reclaimPolicy = 'Delete', mountOptions }: StorageClass,
   annotations: Readonly<Record<string, string>>,
-  spec: Specification,
+  spec: VolumeSpec,
 ): PersistentVolume {
   const { name, namespace, uid, resourceVersion } = claim.metadata
   const claimRef = { kind: 'PersistentVolumeClaim', namespace, name, uid, apiVersion: 'v1', resourceVersion }
   return {
     apiVersion: 'v1',
     kind: 'PersistentVolume',
-    metadata: { name: volumeNameFor(claim), annotations: { ...annotations, [MADE_BY]: provisioner } },
+    metadata: { name: volumeNameFor(claim), annotations: { ...annotations, [PROVISIONED_BY]: provisioner } },
     spec: {
       capacity: { storage: claim.spec?.resources?.requests?.storage ?? '0' },
       accessModes: claim.spec?.accessModes,

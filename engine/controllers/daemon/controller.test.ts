@@ -20,8 +20,8 @@ const set = {
 const write = (store: Store, resource: string, key: string, object: object): Store =>
   put(store, indexRules, resource, key, object as KubeObject)[0]
 
-const look = (store: Store, memory?: unknown, heard = store): readonly Command[] =>
-  daemonSetController.reconcile(viewOf(store, at, heard), KEY, memory)
+const sync = (store: Store, memory?: unknown, observed = store): readonly Command[] =>
+  daemonSetController.reconcile(viewOf(store, at, observed), KEY, memory)
 
 /** Applies the create requests of a plan to the store. */
 const created = (store: Store, plan: readonly Command[]): Store =>
@@ -32,13 +32,15 @@ const created = (store: Store, plan: readonly Command[]): Store =>
     return write(state, command.ask.resource, `demo/${metadata.name}`, { ...body, metadata })
   }, store)
 
-const asked = (plan: readonly Command[]) => plan.flatMap((command) => (command.do === 'ask' ? [command.ask] : []))
+const requestsOf = (plan: readonly Command[]) => plan.flatMap((command) => (command.do === 'ask' ? [command.ask] : []))
 
 test('only the status is updated until the informer has observed all created Pods', () => {
   const start = write(write(emptyStore(), 'nodes', 'node', { metadata: { name: 'node' } }), 'daemonsets.apps', KEY, set)
-  const before = created(start, look(start))
-  const after = created(before, look(before))
-  const asks = asked(look(after, undefined, before))
-  expect(asks).toMatchObject([{ subresource: 'status', body: { status: { currentNumberScheduled: 0 } } }])
-  expect(asked(look(after))).toMatchObject([{ subresource: 'status', body: { status: { currentNumberScheduled: 1 } } }])
+  const before = created(start, sync(start))
+  const after = created(before, sync(before))
+  const requests = requestsOf(sync(after, undefined, before))
+  expect(requests).toMatchObject([{ subresource: 'status', body: { status: { currentNumberScheduled: 0 } } }])
+  expect(requestsOf(sync(after))).toMatchObject([
+    { subresource: 'status', body: { status: { currentNumberScheduled: 1 } } },
+  ])
 })

@@ -9,83 +9,83 @@ import { controllerOf, isDeleting, type Key, keyFor, keyOf } from '../../api/obj
 import type { DaemonSet, Node, Pod } from '../../api/types.generated.ts'
 import type { Change, Command, Controller, View } from '../../client/controller.ts'
 import { isPodTerminal, type Pod as PodState } from '../../kinds/core/pod/pod-state.ts'
-import { create, doublingBatch, note, record, remove } from '../ask.ts'
-import { claim, ownedBy, wantedBy } from '../replicaset/claim.ts'
-import { daemonPod, fitness, targetOf } from './daemon-pod.ts'
-import { forgetOld, hashOf, historyOf } from './history.ts'
-import { excess, type Failures, failuresAfter, type Place } from './node-places.ts'
-import { rollOn } from './rollout.ts'
-import { report } from './status.ts'
+import { create, eventNote, record, remove, slowStartBatch } from '../ask.ts'
+import { claimObjects, ownedBy, selectingOwners } from '../replicaset/claim.ts'
+import { daemonPod, nodeShouldRunDaemonPod, targetNodeName } from './daemon-pod.ts'
+import { cleanupHistory, constructHistory, hashOf } from './history.ts'
+import { type Failures, failuresAfter, type NodePods, planNodes } from './node-places.ts'
+import { rollingUpdate } from './rollout.ts'
+import { updateDaemonSetStatus } from './status.ts'
 
 const DAEMON_SETS = 'daemonsets.apps'
 
 /** The inputs of one sync. */
-export interface Situation {
+export interface SyncState {
   readonly view: View
   readonly set: DaemonSet
   /** The hash of the current template. */
   readonly hash: string
-  readonly places: readonly Place[]
+  readonly places: readonly NodePods[]
   /** Unscheduled Pods whose target node does not exist. */
   readonly lost: readonly Pod[]
 }
 
-export interface Changes {
+export interface PodChanges {
   /** Nodes on which to create a Pod. */
   readonly start: readonly string[]
   readonly stop: readonly Pod[]
 }
 
 /** A terminal Pod that is being deleted does not block its replacement. */
-const isOver = (pod: Pod): boolean => isDeleting(pod) && isPodTerminal(pod)
+const isTerminated = (pod: Pod): boolean => isDeleting(pod) && isPodTerminal(pod)
 
-function situationOf(view: View, set: DaemonSet, hash: string, pods: readonly Pod[]): Situation {
+function syncStateOf(view: View, set: DaemonSet, hash: string, pods: readonly Pod[]): SyncState {
   const byNode = new Map<string, Pod[]>()
   for (const pod of pods) {
-    if (isOver(pod)) continue
-    const node = targetOf(pod) ?? ''
+    if (isTerminated(pod)) continue
+    const node = targetNodeName(pod) ?? ''
     byNode.set(node, [...(byNode.get(node) ?? []), pod])
   }
   const places = view.list<Node>('nodes').map((node) => {
     const { name } = node.metadata
-    const here = byNode.get(name) ?? []
+    const podsOnNode = byNode.get(name) ?? []
     byNode.delete(name)
-    return { node: name, fit: fitness(set, node), pods: here }
+    return { node: name, fit: nodeShouldRunDaemonPod(set, node), pods: podsOnNode }
   })
   return { view, set, hash, places, lost: [...byNode.values()].flat().filter(({ spec }) => !spec?.nodeName) }
 }
 
 /** Upstream's node lister returns nodes in random order. */
-const shuffled = ({ view }: Situation, nodes: readonly string[]): readonly string[] =>
+const shuffled = ({ view }: SyncState, nodes: readonly string[]): readonly string[] =>
   nodes
     .map((node) => [view.draw('daemon', node), node] as const)
     .sort(([a], [b]) => a - b)
     .map(([, node]) => node)
 
 /** Creates Pods in slow-start batches. */
-function carryOut(situation: Situation, { start, stop }: Changes, otherwise: readonly Command[]): readonly Command[] {
-  const { set, hash } = situation
+function syncNodes(state: SyncState, { start, stop }: PodChanges, otherwise: readonly Command[]): readonly Command[] {
+  const { set, hash } = state
   const { namespace } = set.metadata
-  const made = shuffled(situation, start).map((node, index) =>
+  const creations = shuffled(state, start).map((node, index) =>
     create('pods', namespace, daemonPod(set, hash, node), {
-      batch: doublingBatch(index),
-      onSuccess: note(set, 'Normal', 'SuccessfulCreate', 'Created pod: %s'),
-      onRefusal: note(set, 'Warning', 'FailedCreate', 'Error creating: %s'),
+      batch: slowStartBatch(index),
+      onSuccess: eventNote(set, 'Normal', 'SuccessfulCreate', 'Created pod: %s'),
+      onRefusal: eventNote(set, 'Warning', 'FailedCreate', 'Error creating: %s'),
       otherwise,
     }),
   )
-  const removed = stop.map((pod) =>
+  const deletions = stop.map((pod) =>
     remove('pods', pod, undefined, {
       batch: -1,
-      onSuccess: note(set, 'Normal', 'SuccessfulDelete', `Deleted pod: ${pod.metadata.name}`),
-      onRefusal: note(set, 'Warning', 'FailedDelete', 'Error deleting: %s'),
+      onSuccess: eventNote(set, 'Normal', 'SuccessfulDelete', `Deleted pod: ${pod.metadata.name}`),
+      onRefusal: eventNote(set, 'Warning', 'FailedDelete', 'Error deleting: %s'),
       otherwise,
     }),
   )
-  return [...made, ...removed]
+  return [...creations, ...deletions]
 }
 
-const isNothing = ({ start, stop }: Changes): boolean => start.length === 0 && stop.length === 0
+const isEmpty = ({ start, stop }: PodChanges): boolean => start.length === 0 && stop.length === 0
 
 const SELECTS_ALL = 'This daemon set is selecting all pods. A non-empty selector is required.'
 
@@ -96,21 +96,22 @@ function reconcile(view: View, key: Key, memory: unknown): readonly Command[] {
   const set = view.get<DaemonSet>(DAEMON_SETS, key)
   if (!set || isDeleting(set)) return []
   if (selectsEverything(set)) return [record(set, 'Warning', 'SelectingAll', SELECTS_ALL)]
-  const history = historyOf(view, set)
-  const claimed = claim<Pod>(view, 'pods', set, set.spec.selector, () => true)
+  const history = constructHistory(view, set)
+  const claimed = claimObjects<Pod>(view, 'pods', set, set.spec.selector, () => true)
   const first = [...history.commands, ...claimed.commands]
   if (first.length > 0) return [...first, { do: 'lookAgain', after: 0 }]
   const hash = hashOf(history.current!)!
-  const heard = ownedBy<Pod>(view.heard?.() ?? view, 'pods', set.metadata.uid)
-  const told = situationOf(view, set, hash, heard)
-  const { hasActed, ...known } = (memory as Memory | undefined) ?? {}
-  const cleaning = forgetOld(set, history.old, claimed.mine)
-  if (hasActed) return [remember(known), ...cleaning, ...report(told), LOOK_AGAIN]
-  if (!isSameLife(heard, claimed.mine)) return report(told, set.status?.observedGeneration)
-  return manage(situationOf(view, set, hash, claimed.mine), cleaning, known)
+  const observed = ownedBy<Pod>(view.heard?.() ?? view, 'pods', set.metadata.uid)
+  const reported = syncStateOf(view, set, hash, observed)
+  const { hasActed, ...saved } = (memory as Memory | undefined) ?? {}
+  const cleanup = cleanupHistory(set, history.old, claimed.mine)
+  if (hasActed) return [remember(saved), ...cleanup, ...updateDaemonSetStatus(reported), REQUEUE_NOW]
+  if (!areExpectationsSatisfied(observed, claimed.mine))
+    return updateDaemonSetStatus(reported, set.status?.observedGeneration)
+  return manage(syncStateOf(view, set, hash, claimed.mine), cleanup, saved)
 }
 
-const lifeOf = (pods: readonly Pod[]): string =>
+const livePodUids = (pods: readonly Pod[]): string =>
   pods
     .filter((pod) => !isDeleting(pod))
     .map(({ metadata }) => metadata.uid)
@@ -121,7 +122,8 @@ const lifeOf = (pods: readonly Pod[]): string =>
  * Upstream's expectations: nothing is created or deleted until the informer has observed earlier creations and
  * deletions.
  */
-const isSameLife = (heard: readonly Pod[], known: readonly Pod[]): boolean => lifeOf(heard) === lifeOf(known)
+const areExpectationsSatisfied = (observed: readonly Pod[], saved: readonly Pod[]): boolean =>
+  livePodUids(observed) === livePodUids(saved)
 
 /** State kept between syncs. */
 interface Memory {
@@ -132,45 +134,48 @@ interface Memory {
 
 const remember = (value: Memory): Command => ({ do: 'remember', value })
 
-const LOOK_AGAIN: Command = { do: 'lookAgain', after: 0 }
+const REQUEUE_NOW: Command = { do: 'lookAgain', after: 0 }
 
 /**
  * Fixes missing and excess Pods first, and continues the rolling update only if there are none. The status is updated
  * after each step.
  */
-function manage(situation: Situation, cleaning: readonly Command[], known: Memory): readonly Command[] {
-  const { failures } = known
-  const found = excess(situation, failures)
-  const changes = isNothing(found) ? rollOn(situation) : found
-  const told = [...cleaning, ...report(situation)]
-  if (isNothing(changes)) return found.wait === undefined ? told : [...told, { do: 'lookAgain', after: found.wait }]
-  const after = remember({ ...known, ...failuresAfter(situation, found, failures), hasActed: true })
-  return [after, ...found.notes, ...carryOut(situation, changes, [...told, { do: 'retry' }]), LOOK_AGAIN]
+function manage(state: SyncState, cleanup: readonly Command[], saved: Memory): readonly Command[] {
+  const { failures } = saved
+  const found = planNodes(state, failures)
+  const changes = isEmpty(found) ? rollingUpdate(state) : found
+  const reported = [...cleanup, ...updateDaemonSetStatus(state)]
+  if (isEmpty(changes))
+    return found.wait === undefined ? reported : [...reported, { do: 'lookAgain', after: found.wait }]
+  const after = remember({ ...saved, ...failuresAfter(state, found, failures), hasActed: true })
+  return [after, ...found.notes, ...syncNodes(state, changes, [...reported, { do: 'retry' }]), REQUEUE_NOW]
 }
 
-const isSame = (before: Node, after: Node): boolean =>
+const isNodeUnchanged = (before: Node, after: Node): boolean =>
   before.metadata.labels === after.metadata.labels && before.spec === after.spec
 
 /** Enqueues the DaemonSets that lack a Pod on the node, or have one that must not keep running. */
 function keysOfNode({ before, after }: Change, view: View): readonly Key[] {
   const node = after as Node | undefined
-  if (!node || (before && isSame(before as Node, node))) return []
-  const here = view.by<Pod>('pods', 'node', node.metadata.name)
-  const concerned = (set: DaemonSet): boolean => {
-    const { start, stay } = fitness(set, node)
-    const isThere = here.some((pod) => controllerOf(pod)?.uid === set.metadata.uid)
-    return isThere ? !stay : start
+  if (!node || (before && isNodeUnchanged(before as Node, node))) return []
+  const podsOnNode = view.by<Pod>('pods', 'node', node.metadata.name)
+  const needsSync = (set: DaemonSet): boolean => {
+    const { start, stay } = nodeShouldRunDaemonPod(set, node)
+    const hasPod = podsOnNode.some((pod) => controllerOf(pod)?.uid === set.metadata.uid)
+    return hasPod ? !stay : start
   }
-  return view.list<DaemonSet>(DAEMON_SETS).filter(concerned).map(keyOf)
+  return view.list<DaemonSet>(DAEMON_SETS).filter(needsSync).map(keyOf)
 }
 
-const wanting = wantedBy(DAEMON_SETS)
+const selectingDaemonSets = selectingOwners(DAEMON_SETS)
 
 function keysOfPod({ before, after }: Change, view: View): readonly Key[] {
   const pod = (after ?? before) as PodState
   const owner = controllerOf(pod)
   if (owner) return owner.kind === 'DaemonSet' ? [keyFor(pod.metadata.namespace, owner.name)] : []
-  return after && !isDeleting(after) && before?.metadata.labels !== after.metadata.labels ? wanting(view, after) : []
+  return after && !isDeleting(after) && before?.metadata.labels !== after.metadata.labels
+    ? selectingDaemonSets(view, after)
+    : []
 }
 
 export const daemonSetController: Controller = {

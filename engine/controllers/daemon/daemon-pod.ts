@@ -13,44 +13,44 @@ import type {
   PodSpec,
   Toleration,
 } from '../../api/types.generated.ts'
-import { nodeFacts } from '../../scheduler/cache/node-facts.ts'
-import { wantsNode } from '../../scheduler/node-selecting.ts'
+import { nodeInfoOf } from '../../scheduler/cache/node-facts.ts'
+import { matchesRequiredNodeAffinity } from '../../scheduler/node-selecting.ts'
 import type { Pod as Incoming, Taint } from '../../scheduler/objects.ts'
 import { hasUntolerated } from '../../scheduler/tolerating.ts'
-import { remembered } from '../../std/remembered.ts'
+import { memoize } from '../../std/remembered.ts'
 import { HASH_LABEL } from './history.ts'
 
 const GENERATION_LABEL = 'pod-template-generation'
 const GENERATION_ANNOTATION = 'deprecated.daemonset.template.generation'
 
-const despite = (trouble: string, effect: 'NoExecute' | 'NoSchedule'): Toleration => ({
-  key: `node.kubernetes.io/${trouble}`,
+const tolerate = (condition: string, effect: 'NoExecute' | 'NoSchedule'): Toleration => ({
+  key: `node.kubernetes.io/${condition}`,
   operator: 'Exists',
   effect,
 })
 
 const DAEMON_TOLERATIONS: readonly Toleration[] = [
-  despite('not-ready', 'NoExecute'),
-  despite('unreachable', 'NoExecute'),
-  despite('disk-pressure', 'NoSchedule'),
-  despite('memory-pressure', 'NoSchedule'),
-  despite('pid-pressure', 'NoSchedule'),
-  despite('unschedulable', 'NoSchedule'),
+  tolerate('not-ready', 'NoExecute'),
+  tolerate('unreachable', 'NoExecute'),
+  tolerate('disk-pressure', 'NoSchedule'),
+  tolerate('memory-pressure', 'NoSchedule'),
+  tolerate('pid-pressure', 'NoSchedule'),
+  tolerate('unschedulable', 'NoSchedule'),
 ]
 
-const ON_HOST_NETWORK = despite('network-unavailable', 'NoSchedule')
+const ON_HOST_NETWORK = tolerate('network-unavailable', 'NoSchedule')
 
-const isSame = (one: Toleration, other: Toleration): boolean =>
+const isSameToleration = (one: Toleration, other: Toleration): boolean =>
   one.key === other.key &&
   one.operator === other.operator &&
   one.effect === other.effect &&
   (one.value ?? '') === (other.value ?? '') &&
   one.tolerationSeconds === other.tolerationSeconds
 
-const tolerationsOf = remembered((spec: PodSpec): readonly Toleration[] => {
+const tolerationsOf = memoize((spec: PodSpec): readonly Toleration[] => {
   const own = spec.tolerations ?? []
   const needed = spec.hostNetwork ? [...DAEMON_TOLERATIONS, ON_HOST_NETWORK] : DAEMON_TOLERATIONS
-  return [...own, ...needed.filter((one) => !own.some((other) => isSame(one, other)))]
+  return [...own, ...needed.filter((one) => !own.some((other) => isSameToleration(one, other)))]
 })
 
 /** Replaces the required node affinity, which the node already satisfies, with the node's name. */
@@ -100,29 +100,32 @@ const namesIn = (terms: readonly NodeSelectorTerm[]): readonly string[] =>
   terms.flatMap(({ matchFields = [] }) => matchFields.flatMap(({ values = [] }) => values))
 
 /** The Pod's node, or the node that its affinity names. */
-export function targetOf({ spec }: Pod): string | undefined {
+export function targetNodeName({ spec }: Pod): string | undefined {
   if (spec?.nodeName) return spec.nodeName
   const required = spec?.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution
   return required && namesIn(required.nodeSelectorTerms)[0]
 }
 
-export interface Fitness {
+export interface NodeEligibility {
   /** Upstream's shouldRun: create a Pod if there is none. */
   readonly start: boolean
   /** Upstream's shouldContinueRunning: keep an existing Pod. */
   readonly stay: boolean
 }
 
-const UNFIT: Fitness = { start: false, stay: false }
+const INELIGIBLE: NodeEligibility = { start: false, stay: false }
 
 const isEvicting = ({ effect }: Taint): boolean => effect === 'NoExecute'
 
 /** Checks the DaemonSet's node name, node affinity and tolerations against the node. */
-export function fitness({ spec }: DaemonSet, node: Node): Fitness {
+export function nodeShouldRunDaemonPod({ spec }: DaemonSet, node: Node): NodeEligibility {
   const pod = spec.template.spec!
-  const facts = nodeFacts(node)
-  if ((pod.nodeName && pod.nodeName !== node.metadata.name) || !wantsNode({ spec: pod } as unknown as Incoming, facts))
-    return UNFIT
+  const facts = nodeInfoOf(node)
+  if (
+    (pod.nodeName && pod.nodeName !== node.metadata.name) ||
+    !matchesRequiredNodeAffinity({ spec: pod } as unknown as Incoming, facts)
+  )
+    return INELIGIBLE
   const tolerations = tolerationsOf(pod) as Incoming['spec']['tolerations'] & object
   if (!hasUntolerated(facts.taints, tolerations)) return { start: true, stay: true }
   return { start: false, stay: !hasUntolerated(facts.taints.filter(isEvicting), tolerations) }

@@ -11,8 +11,8 @@ import type { ControllerRevision, DaemonSet, Pod } from '../../api/types.generat
 import type { Command, View } from '../../client/controller.ts'
 import { create, remove, update, updateStatus } from '../ask.ts'
 import { templateHash } from '../deployment/hash.ts'
-import { patchOf, REVISIONS, snapshotOf } from '../history/revision.ts'
-import { claim } from '../replicaset/claim.ts'
+import { newControllerRevision, REVISIONS, revisionPatchOf } from '../history/revision.ts'
+import { claimObjects } from '../replicaset/claim.ts'
 
 export const HASH_LABEL = 'controller-revision-hash'
 
@@ -33,13 +33,13 @@ function snapshot(view: View, set: DaemonSet, revision: number): Command {
   const { name, namespace } = set.metadata
   const hash = templateHash(set.spec.template, set.status?.collisionCount)
   if (view.get(REVISIONS, keyFor(namespace, `${name}-${hash}`))) return countCollision(set)
-  return create(REVISIONS, namespace, snapshotOf(set, HASH_LABEL, hash, revision))
+  return create(REVISIONS, namespace, newControllerRevision(set, HASH_LABEL, hash, revision))
 }
 
-export function historyOf(view: View, set: DaemonSet): History {
-  const claimed = claim<ControllerRevision>(view, REVISIONS, set, set.spec.selector, () => true)
-  const wanted = patchOf(set)
-  const current = claimed.mine.find(({ data }) => equalJson(data, wanted))
+export function constructHistory(view: View, set: DaemonSet): History {
+  const claimed = claimObjects<ControllerRevision>(view, REVISIONS, set, set.spec.selector, () => true)
+  const templatePatch = revisionPatchOf(set)
+  const current = claimed.mine.find(({ data }) => equalJson(data, templatePatch))
   const old = claimed.mine.filter((revision) => revision !== current)
   const next = Math.max(0, ...old.map(({ revision }) => revision)) + 1
   const commands: Command[] = [...claimed.commands]
@@ -52,17 +52,17 @@ export function historyOf(view: View, set: DaemonSet): History {
 export const hashOf = ({ metadata }: ControllerRevision | Pod): string | undefined => metadata.labels?.[HASH_LABEL]
 
 /** Deletes the oldest revisions that no Pod uses, down to `revisionHistoryLimit`. */
-export function forgetOld(
+export function cleanupHistory(
   set: DaemonSet,
   old: readonly ControllerRevision[],
   pods: readonly Pod[],
 ): readonly Command[] {
   const tooMany = old.length - (set.spec.revisionHistoryLimit ?? 10)
   if (tooMany <= 0) return []
-  const lived = new Set(pods.map(hashOf))
+  const liveHashes = new Set(pods.map(hashOf))
   return [...old]
     .sort((a, b) => a.revision - b.revision)
-    .filter((revision) => !lived.has(hashOf(revision)))
+    .filter((revision) => !liveHashes.has(hashOf(revision)))
     .slice(0, tooMany)
     .map((revision) => remove(REVISIONS, revision))
 }

@@ -10,14 +10,14 @@ import type { Command } from '../../client/controller.ts'
 import { availableIn, isPodReady } from '../../kinds/core/pod/pod-state.ts'
 import { instantOf, type Millis, minutes, seconds } from '../../std/time.ts'
 import { record } from '../ask.ts'
-import type { Changes, Situation } from './controller.ts'
-import type { Fitness } from './daemon-pod.ts'
+import type { PodChanges, SyncState } from './controller.ts'
+import type { NodeEligibility } from './daemon-pod.ts'
 import { hashOf } from './history.ts'
 
 /** A node and the daemon Pods that run on it or target it. */
-export interface Place {
+export interface NodePods {
   readonly node: string
-  readonly fit: Fitness
+  readonly fit: NodeEligibility
   readonly pods: readonly Pod[]
 }
 
@@ -33,7 +33,7 @@ export interface Failures {
   readonly nodes: Readonly<Record<string, Failure>>
 }
 
-export interface Excess extends Changes {
+export interface NodeSyncPlan extends PodChanges {
   readonly notes: readonly Command[]
   /** Nodes on which a failed Pod is deleted. */
   readonly failed: readonly string[]
@@ -41,16 +41,16 @@ export interface Excess extends Changes {
   readonly wait: Millis | undefined
 }
 
-const FIRST_PAUSE: Millis = seconds(1)
-const LONGEST_PAUSE: Millis = minutes(15)
+const INITIAL_BACKOFF: Millis = seconds(1)
+const MAX_BACKOFF: Millis = minutes(15)
 
-const failureOn = ({ set }: Situation, node: string, failures: Failures | undefined): Failure | undefined =>
+const failureOn = ({ set }: SyncState, node: string, failures: Failures | undefined): Failure | undefined =>
   failures?.generation === (set.status?.observedGeneration ?? 0) ? failures.nodes[node] : undefined
 
 /** Adds this sync's failures to the backoff state. */
 export function failuresAfter(
-  { set, view }: Situation,
-  { failed }: Excess,
+  { set, view }: SyncState,
+  { failed }: NodeSyncPlan,
   failures: Failures | undefined,
 ): { readonly failures?: Failures } {
   if (failed.length === 0) return {}
@@ -58,8 +58,8 @@ export function failuresAfter(
   const nodes: Record<string, Failure> = failures?.generation === generation ? { ...failures.nodes } : {}
   for (const node of failed) {
     const last = nodes[node]
-    const forgotten = !last || view.now - last.at > 2 * LONGEST_PAUSE
-    nodes[node] = { at: view.now, pause: forgotten ? FIRST_PAUSE : Math.min(last.pause * 2, LONGEST_PAUSE) }
+    const isExpired = !last || view.now - last.at > 2 * MAX_BACKOFF
+    nodes[node] = { at: view.now, pause: isExpired ? INITIAL_BACKOFF : Math.min(last.pause * 2, MAX_BACKOFF) }
   }
   return { failures: { generation, nodes } }
 }
@@ -73,7 +73,7 @@ export const byAge = (a: Pod, b: Pod): number =>
   (a.metadata.name < b.metadata.name ? -1 : 1)
 
 /** The mutable result of one sync. */
-interface Found {
+interface MutablePlan {
   start: string[]
   stop: Pod[]
   notes: Command[]
@@ -82,79 +82,89 @@ interface Found {
 }
 
 function removeFailed(
-  situation: Situation,
-  place: Place,
+  state: SyncState,
+  nodePods: NodePods,
   pod: Pod,
   failures: Failures | undefined,
-  found: Found,
+  plan: MutablePlan,
 ): void {
-  const { set, view } = situation
-  const last = failureOn(situation, place.node, failures)
+  const { set, view } = state
+  const last = failureOn(state, nodePods.node, failures)
   const wait = last ? last.at + last.pause - view.now : 0
   if (wait > 0) {
-    found.wait = Math.min(wait, found.wait ?? wait)
+    plan.wait = Math.min(wait, plan.wait ?? wait)
     return
   }
   const { namespace, name } = pod.metadata
-  const message = `Found failed daemon pod ${namespace}/${name} on node ${place.node}, will try to kill it`
-  found.notes.push(record(set, 'Warning', 'FailedDaemonPod', message))
-  found.failed.push(place.node)
-  found.stop.push(pod)
+  const message = `Found failed daemon pod ${namespace}/${name} on node ${nodePods.node}, will try to kill it`
+  plan.notes.push(record(set, 'Warning', 'FailedDaemonPod', message))
+  plan.failed.push(nodePods.node)
+  plan.stop.push(pod)
 }
 
-function removeSucceeded({ set }: Situation, { node }: Place, pod: Pod, found: Found): void {
+function removeSucceeded({ set }: SyncState, { node }: NodePods, pod: Pod, plan: MutablePlan): void {
   const { namespace, name } = pod.metadata
   const message = `Found succeeded daemon pod ${namespace}/${name} on node ${node}, will try to delete it`
-  found.notes.push(record(set, 'Normal', 'SucceededDaemonPod', message))
-  found.stop.push(pod)
+  plan.notes.push(record(set, 'Normal', 'SucceededDaemonPod', message))
+  plan.stop.push(pod)
 }
 
 /** Deletes terminal Pods and returns the rest, oldest first. */
-function running(situation: Situation, place: Place, failures: Failures | undefined, found: Found): readonly Pod[] {
-  const left: Pod[] = []
-  for (const pod of place.pods) {
+function runningPods(
+  state: SyncState,
+  nodePods: NodePods,
+  failures: Failures | undefined,
+  plan: MutablePlan,
+): readonly Pod[] {
+  const remaining: Pod[] = []
+  for (const pod of nodePods.pods) {
     if (isDeleting(pod)) continue
-    if (pod.status?.phase === 'Failed') removeFailed(situation, place, pod, failures, found)
-    else if (pod.status?.phase === 'Succeeded') removeSucceeded(situation, place, pod, found)
-    else left.push(pod)
+    if (pod.status?.phase === 'Failed') removeFailed(state, nodePods, pod, failures, plan)
+    else if (pod.status?.phase === 'Succeeded') removeSucceeded(state, nodePods, pod, plan)
+    else remaining.push(pod)
   }
-  return left.sort(byAge)
+  return remaining.sort(byAge)
 }
 
-export const allowsSurge = ({ set }: Pick<Situation, 'set'>): boolean =>
+export const allowsSurge = ({ set }: Pick<SyncState, 'set'>): boolean =>
   set.spec.updateStrategy?.type === 'RollingUpdate' &&
   !['0', '0%'].includes(String(set.spec.updateStrategy.rollingUpdate?.maxSurge ?? 0))
 
-export const isAvailable = ({ set, view }: Situation, pod: Pod): boolean =>
+export const isAvailable = ({ set, view }: SyncState, pod: Pod): boolean =>
   availableIn(pod, set.spec.minReadySeconds ?? 0, view.now) === 0
 
 /** During a surge, a node may have one old and one new Pod until the new one is available. */
-function superfluous(situation: Situation, pods: readonly Pod[]): readonly Pod[] {
-  const isNew = (pod: Pod) => hashOf(pod) === situation.hash
+function excessSurgePods(state: SyncState, pods: readonly Pod[]): readonly Pod[] {
+  const isNew = (pod: Pod) => hashOf(pod) === state.hash
   const fresh = pods.find(isNew)
   const old = pods.find((pod) => !isNew(pod))
   const more = pods.filter((pod) => pod !== fresh && pod !== old)
   if (!fresh || !old) return more
-  const isReplaced = !isPodReady(old) || isAvailable(situation, fresh)
+  const isReplaced = !isPodReady(old) || isAvailable(state, fresh)
   return isReplaced ? [...more, old] : more
 }
 
-function look(situation: Situation, place: Place, failures: Failures | undefined, found: Found): void {
-  const { fit, node, pods } = place
-  if (!fit.stay) found.stop.push(...pods.filter((pod) => !isDeleting(pod)))
+function podsShouldBeOnNode(
+  state: SyncState,
+  nodePods: NodePods,
+  failures: Failures | undefined,
+  plan: MutablePlan,
+): void {
+  const { fit, node, pods } = nodePods
+  if (!fit.stay) plan.stop.push(...pods.filter((pod) => !isDeleting(pod)))
   else if (pods.length === 0) {
-    if (fit.start) found.start.push(node)
+    if (fit.start) plan.start.push(node)
   } else {
-    const left = running(situation, place, failures, found)
-    const surges = allowsSurge(situation)
-    if (surges && left.length === 0 && fit.start) found.start.push(node)
-    else if (left.length > 1) found.stop.push(...(surges ? superfluous(situation, left) : left.slice(1)))
+    const remaining = runningPods(state, nodePods, failures, plan)
+    const surges = allowsSurge(state)
+    if (surges && remaining.length === 0 && fit.start) plan.start.push(node)
+    else if (remaining.length > 1) plan.stop.push(...(surges ? excessSurgePods(state, remaining) : remaining.slice(1)))
   }
 }
 
-export function excess(situation: Situation, failures: Failures | undefined): Excess {
-  const found: Found = { start: [], stop: [], notes: [], failed: [], wait: undefined }
-  for (const place of situation.places) look(situation, place, failures, found)
-  found.stop.push(...situation.lost)
-  return found
+export function planNodes(state: SyncState, failures: Failures | undefined): NodeSyncPlan {
+  const plan: MutablePlan = { start: [], stop: [], notes: [], failed: [], wait: undefined }
+  for (const nodePods of state.places) podsShouldBeOnNode(state, nodePods, failures, plan)
+  plan.stop.push(...state.lost)
+  return plan
 }

@@ -7,9 +7,9 @@
 import { isDeleting } from '../../api/object.ts'
 import type { Pod } from '../../api/types.generated.ts'
 import { scaledIntOrString } from '../../std/int-or-string.ts'
-import type { Changes, Situation } from './controller.ts'
+import type { PodChanges, SyncState } from './controller.ts'
 import { isUpdated } from './daemon-pod.ts'
-import { allowsSurge, isAvailable, type Place } from './node-places.ts'
+import { allowsSurge, isAvailable, type NodePods } from './node-places.ts'
 
 interface Pair {
   readonly fresh: Pod | undefined
@@ -17,10 +17,10 @@ interface Pair {
 }
 
 /** The new and the old Pod on a node. Undefined if there are several of either. */
-function pairOn({ set, hash }: Situation, { pods }: Place): Pair | undefined {
-  const left = pods.filter((pod) => !isDeleting(pod))
-  const fresh = left.filter((pod) => isUpdated(set, pod, hash))
-  const old = left.filter((pod) => !fresh.includes(pod))
+function findUpdatedPodsOnNode({ set, hash }: SyncState, { pods }: NodePods): Pair | undefined {
+  const live = pods.filter((pod) => !isDeleting(pod))
+  const fresh = live.filter((pod) => isUpdated(set, pod, hash))
+  const old = live.filter((pod) => !fresh.includes(pod))
   return fresh.length > 1 || old.length > 1 ? undefined : { fresh: fresh[0], old: old[0] }
 }
 
@@ -31,8 +31,8 @@ interface Limits {
   readonly surge: number
 }
 
-function limitsOf({ set, places }: Situation): Limits {
-  const desired = places.filter(({ fit }) => fit.start).length
+function limitsOf({ set, places: nodes }: SyncState): Limits {
+  const desired = nodes.filter(({ fit }) => fit.start).length
   const { maxUnavailable = 1, maxSurge = 0 } = set.spec.updateStrategy?.rollingUpdate ?? {}
   const surge = scaledIntOrString(maxSurge, desired, true) ?? 0
   const unavailable = scaledIntOrString(maxUnavailable, desired, true) ?? 0
@@ -40,66 +40,66 @@ function limitsOf({ set, places }: Situation): Limits {
 }
 
 /** Deletes unavailable old Pods immediately, and available ones within `maxUnavailable`. */
-function replaceInPlace(situation: Situation, places: readonly Place[]): Changes {
-  const useless: Pod[] = []
-  const serving: Pod[] = []
+function replaceInPlace(state: SyncState, nodes: readonly NodePods[]): PodChanges {
+  const unavailableOld: Pod[] = []
+  const availableOld: Pod[] = []
   let unavailable = 0
-  for (const place of places) {
-    const pair = pairOn(situation, place)
+  for (const nodePods of nodes) {
+    const pair = findUpdatedPodsOnNode(state, nodePods)
     if (!pair || Boolean(pair.fresh) === Boolean(pair.old)) unavailable++
-    else if (pair.fresh) unavailable += isAvailable(situation, pair.fresh) ? 0 : 1
-    else (isAvailable(situation, pair.old!) ? serving : useless).push(pair.old!)
+    else if (pair.fresh) unavailable += isAvailable(state, pair.fresh) ? 0 : 1
+    else (isAvailable(state, pair.old!) ? availableOld : unavailableOld).push(pair.old!)
   }
-  const more = Math.max(0, limitsOf(situation).unavailable - unavailable - useless.length)
-  return { start: [], stop: [...useless, ...serving.slice(0, more)] }
+  const more = Math.max(0, limitsOf(state).unavailable - unavailable - unavailableOld.length)
+  return { start: [], stop: [...unavailableOld, ...availableOld.slice(0, more)] }
 }
 
 /** Whether the node has an available Pod. */
-const isServed = (situation: Situation, { fresh, old }: Pair): boolean => {
+const hasAvailablePod = (state: SyncState, { fresh, old }: Pair): boolean => {
   const pod = old ?? fresh
-  return pod !== undefined && isAvailable(situation, pod)
+  return pod !== undefined && isAvailable(state, pod)
 }
 
 /**
  * Creates new Pods next to old ones, and deletes the old ones once the new are available. On a node that accepts no new
  * Pod, the old one stays until enough others are available.
  */
-function surge(situation: Situation, places: readonly Place[]): Changes {
+function surge(state: SyncState, nodes: readonly NodePods[]): PodChanges {
   const stop: Pod[] = []
-  const leaving: Pod[] = []
-  const useless: string[] = []
-  const serving: string[] = []
-  let [surging, served] = [0, 0]
-  for (const place of places) {
-    const pair = pairOn(situation, place)
-    if (pair && isServed(situation, pair)) served++
+  const ineligible: Pod[] = []
+  const unavailableOld: string[] = []
+  const availableOld: string[] = []
+  let [surging, availableNodes] = [0, 0]
+  for (const nodePods of nodes) {
+    const pair = findUpdatedPodsOnNode(state, nodePods)
+    if (pair && hasAvailablePod(state, pair)) availableNodes++
     if (!pair) surging++
     else if (pair.old && pair.fresh) {
-      if (isAvailable(situation, pair.fresh)) stop.push(pair.old)
+      if (isAvailable(state, pair.fresh)) stop.push(pair.old)
       else surging++
     } else if (pair.old) {
-      const serves = isAvailable(situation, pair.old)
-      if (place.fit.start) (serves ? serving : useless).push(place.node)
-      else (serves ? leaving : stop).push(pair.old)
+      const isOldAvailable = isAvailable(state, pair.old)
+      if (nodePods.fit.start) (isOldAvailable ? availableOld : unavailableOld).push(nodePods.node)
+      else (isOldAvailable ? ineligible : stop).push(pair.old)
     }
   }
-  const { desired, surge: most } = limitsOf(situation)
-  stop.push(...leaving.slice(0, Math.max(0, served - desired)))
-  return { start: [...useless, ...serving.slice(0, Math.max(0, most - surging))], stop }
+  const { desired, surge: surgeLimit } = limitsOf(state)
+  stop.push(...ineligible.slice(0, Math.max(0, availableNodes - desired)))
+  return { start: [...unavailableOld, ...availableOld.slice(0, Math.max(0, surgeLimit - surging))], stop }
 }
 
-const NOTHING: Changes = { start: [], stop: [] }
+const NO_CHANGES: PodChanges = { start: [], stop: [] }
 
 /** Nodes are processed in random order, like upstream's map iteration. */
-export function rollOn(situation: Situation): Changes {
-  const { set, view } = situation
-  if (set.spec.updateStrategy?.type !== 'RollingUpdate') return NOTHING
-  const drawn = ({ pods, node }: Place) => view.draw('victim', pods[0]?.metadata.uid ?? node)
-  const places = situation.places.filter(({ fit, pods }) => fit.start || pods.length > 0)
-  const inOrder = places.map((place) => [drawn(place), place] as const).sort(([a], [b]) => a - b)
-  const replace = allowsSurge(situation) ? surge : replaceInPlace
+export function rollingUpdate(state: SyncState): PodChanges {
+  const { set, view } = state
+  if (set.spec.updateStrategy?.type !== 'RollingUpdate') return NO_CHANGES
+  const drawn = ({ pods, node }: NodePods) => view.draw('victim', pods[0]?.metadata.uid ?? node)
+  const nodes = state.places.filter(({ fit, pods }) => fit.start || pods.length > 0)
+  const shuffled = nodes.map((nodePods) => [drawn(nodePods), nodePods] as const).sort(([a], [b]) => a - b)
+  const replace = allowsSurge(state) ? surge : replaceInPlace
   return replace(
-    situation,
-    inOrder.map(([, place]) => place),
+    state,
+    shuffled.map(([, nodePods]) => nodePods),
   )
 }

@@ -8,34 +8,34 @@ import type { Command } from '../../client/controller.ts'
 import { availableIn, isPodReady } from '../../kinds/core/pod/pod-state.ts'
 import type { Millis } from '../../std/time.ts'
 import { updateStatus } from '../ask.ts'
-import type { Situation } from './controller.ts'
+import type { SyncState } from './controller.ts'
 import { isUpdated } from './daemon-pod.ts'
 import { byAge, isAvailable } from './node-places.ts'
 
 /** Only the oldest Pod on each node is counted. */
 const oldest = (pods: readonly Pod[]): Pod | undefined => [...pods].sort(byAge)[0]
 
-const count = <T>(list: readonly T[], holds: (item: T) => boolean): number => list.filter(holds).length
+const count = <T>(list: readonly T[], predicate: (item: T) => boolean): number => list.filter(predicate).length
 
-const above = (name: keyof DaemonSetStatus, value: number): object => (value > 0 ? { [name]: value } : {})
+const omitZero = (name: keyof DaemonSetStatus, value: number): object => (value > 0 ? { [name]: value } : {})
 
-function statusOf(situation: Situation, observedGeneration: number): DaemonSetStatus {
-  const { set, places, hash } = situation
-  const wanted = places.filter(({ fit }) => fit.start)
-  const pods = wanted.flatMap((place) => oldest(place.pods) ?? [])
-  const available = count(pods, (pod) => isAvailable(situation, pod))
+function statusOf(state: SyncState, observedGeneration: number): DaemonSetStatus {
+  const { set, places, hash } = state
+  const eligible = places.filter(({ fit }) => fit.start)
+  const pods = eligible.flatMap((nodePods) => oldest(nodePods.pods) ?? [])
+  const available = count(pods, (pod) => isAvailable(state, pod))
   return {
     currentNumberScheduled: pods.length,
     numberMisscheduled: count(places, ({ fit, pods: here }) => !fit.start && here.length > 0),
-    desiredNumberScheduled: wanted.length,
+    desiredNumberScheduled: eligible.length,
     numberReady: count(pods, (pod) => isPodReady(pod)),
     observedGeneration,
-    ...above(
+    ...omitZero(
       'updatedNumberScheduled',
       count(pods, (pod) => isUpdated(set, pod, hash)),
     ),
-    ...above('numberAvailable', available),
-    ...above('numberUnavailable', wanted.length - available),
+    ...omitZero('numberAvailable', available),
+    ...omitZero('numberUnavailable', eligible.length - available),
     ...(set.status?.collisionCount !== undefined && { collisionCount: set.status.collisionCount }),
   }
 }
@@ -51,11 +51,11 @@ const COUNTS = [
   'numberUnavailable',
 ] as const
 
-const isSame = (one: DaemonSetStatus, other: DaemonSetStatus | undefined): boolean =>
+const isSameStatus = (one: DaemonSetStatus, other: DaemonSetStatus | undefined): boolean =>
   COUNTS.every((name) => (one[name] ?? 0) === (other?.[name] ?? 0))
 
 /** How long until the next ready Pod counts as available. */
-function nextAvailability({ set, view, places }: Situation): Millis | undefined {
+function nextAvailability({ set, view, places }: SyncState): Millis | undefined {
   const { minReadySeconds = 0 } = set.spec
   const waits = places
     .flatMap(({ pods }) => pods.map((pod) => availableIn(pod, minReadySeconds, view.now) ?? 0))
@@ -64,15 +64,15 @@ function nextAvailability({ set, view, places }: Situation): Millis | undefined 
 }
 
 /** Updates the status if it changed, and requeues for the next `minReadySeconds` expiry. */
-export function report(
-  situation: Situation,
-  observedGeneration = situation.set.metadata.generation,
+export function updateDaemonSetStatus(
+  state: SyncState,
+  observedGeneration = state.set.metadata.generation,
 ): readonly Command[] {
-  const { set } = situation
-  const status = statusOf(situation, observedGeneration ?? 0)
-  const after = nextAvailability(situation)
-  const later: readonly Command[] = after === undefined ? [] : [{ do: 'lookAgain', after }]
-  return isSame(status, set.status)
-    ? later
-    : [updateStatus('daemonsets.apps', { ...set, status } as DaemonSet), ...later]
+  const { set } = state
+  const status = statusOf(state, observedGeneration ?? 0)
+  const after = nextAvailability(state)
+  const requeue: readonly Command[] = after === undefined ? [] : [{ do: 'lookAgain', after }]
+  return isSameStatus(status, set.status)
+    ? requeue
+    : [updateStatus('daemonsets.apps', { ...set, status } as DaemonSet), ...requeue]
 }

@@ -47,7 +47,7 @@ export function withCondition(status: DeploymentStatus, condition: DeploymentCon
 }
 
 /** Like `withCondition`, but builds the condition only if it changed. */
-export function telling(
+export function ensureCondition(
   status: DeploymentStatus,
   type: ConditionType,
   outcome: 'True' | 'False' | 'Unknown',

@@ -5,7 +5,7 @@
  */
 import type { KubeObject } from '../../api/object.ts'
 import type { LabelSelector } from '../../api/selector.ts'
-import { remembered, rememberedByText } from '../../std/remembered.ts'
+import { memoize, memoizeByString } from '../../std/remembered.ts'
 import { instantOf } from '../../std/time.ts'
 import type { PodTemplate, ReplicaSet } from '../replicaset/replicaset.ts'
 
@@ -62,7 +62,7 @@ function scaled(value: number | string | undefined, total: number, round: (share
   return round((Number.parseInt(value, 10) * total) / 100)
 }
 
-interface Fences {
+interface Fenceposts {
   readonly surge: number
   readonly unavailable: number
 }
@@ -71,7 +71,7 @@ interface Fences {
  * `maxSurge` rounds up and `maxUnavailable` down. If both are zero, one Pod may be unavailable, so that the rollout can
  * progress.
  */
-const fencesOf = remembered((spec: Deployment['spec']): Fences => {
+const resolveFenceposts = memoize((spec: Deployment['spec']): Fenceposts => {
   if (isRecreate(spec)) return { surge: 0, unavailable: 0 }
   const { maxSurge, maxUnavailable } = spec.strategy.rollingUpdate ?? {}
   const surge = scaled(maxSurge, spec.replicas, Math.ceil)
@@ -81,12 +81,12 @@ const fencesOf = remembered((spec: Deployment['spec']): Fences => {
 
 const isRecreate = ({ strategy }: Deployment['spec']): boolean => strategy.type === 'Recreate'
 
-export const recreates = ({ spec }: Deployment): boolean => isRecreate(spec)
+export const usesRecreate = ({ spec }: Deployment): boolean => isRecreate(spec)
 
-export const maxSurge = (deployment: Deployment): number => fencesOf(deployment.spec).surge
+export const maxSurge = (deployment: Deployment): number => resolveFenceposts(deployment.spec).surge
 
 export const maxUnavailable = (deployment: Deployment): number =>
-  Math.min(fencesOf(deployment.spec).unavailable, deployment.spec.replicas)
+  Math.min(resolveFenceposts(deployment.spec).unavailable, deployment.spec.replicas)
 
 export const maxReplicas = (deployment: Deployment): number => deployment.spec.replicas + maxSurge(deployment)
 
@@ -98,11 +98,13 @@ export const NO_LIMIT = 2_147_483_647
 export const hasDeadline = ({ spec }: Deployment): boolean =>
   spec.progressDeadlineSeconds !== undefined && spec.progressDeadlineSeconds !== NO_LIMIT
 
-export const sumOf = (replicaSets: readonly ReplicaSet[], count: (one: ReplicaSet) => number | undefined): number =>
-  replicaSets.reduce((sum, one) => sum + (count(one) ?? 0), 0)
+export const sumOf = (
+  replicaSets: readonly ReplicaSet[],
+  count: (replicaSet: ReplicaSet) => number | undefined,
+): number => replicaSets.reduce((sum, replicaSet) => sum + (count(replicaSet) ?? 0), 0)
 
-export const wanted = ({ spec }: ReplicaSet): number => spec.replicas
-export const available = ({ status }: ReplicaSet): number => status.availableReplicas ?? 0
+export const specReplicas = ({ spec }: ReplicaSet): number => spec.replicas
+export const availableReplicasOf = ({ status }: ReplicaSet): number => status.availableReplicas ?? 0
 
 export const isActive = ({ spec }: ReplicaSet): boolean => spec.replicas > 0
 
@@ -116,11 +118,11 @@ export const oldestFirst = (a: ReplicaSet, b: ReplicaSet): number =>
 export const INTEGER = /^[+-]?\d+$/
 
 /** NaN if the text is not an integer. */
-const numberIn = rememberedByText((text) => (INTEGER.test(text) ? Number(text) : Number.NaN))
+const parseInteger = memoizeByString((text) => (INTEGER.test(text) ? Number(text) : Number.NaN))
 
 /** The number in an annotation, if there is one. */
 export function annotatedNumber({ metadata }: KubeObject, annotation: string): number | undefined {
-  const number = numberIn(metadata.annotations?.[annotation] ?? '')
+  const number = parseInteger(metadata.annotations?.[annotation] ?? '')
   return Number.isNaN(number) ? undefined : number
 }
 

@@ -55,14 +55,14 @@ function typeName(is: FieldType): string {
   return SCALARS[is.scalar] ?? is.scalar
 }
 
-const readsItself = (is: FieldType): boolean =>
+const isStructType = (is: FieldType): boolean =>
   'type' in is || ('scalar' in is && /quantity|time|intOrString/.test(is.scalar))
 
 /** The only timestamp that is not a pointer. */
 const CREATED = 'creationTimestamp'
 
 function fieldFrom(struct: string, json: string, { is, presence }: Field): GoField {
-  const isPointer = presence === undefined ? readsItself(is) && json !== CREATED : presence !== 'always'
+  const isPointer = presence === undefined ? isStructType(is) && json !== CREATED : presence !== 'always'
   return { name: goName(struct, json), json, type: (isPointer ? '*' : '') + typeName(is) }
 }
 
@@ -78,8 +78,8 @@ function readStruct(struct: string, fields: Readonly<Record<string, Field>>): re
       embedded.set(name, [])
       own.push({ name, json: '', type: `v1.${name}` })
     }
-    const among = name === undefined ? own : embedded.get(name)!
-    among.push(fieldFrom(name ?? struct, json, field))
+    const target = name === undefined ? own : embedded.get(name)!
+    target.push(fieldFrom(name ?? struct, json, field))
   }
   for (const [name, inner] of embedded) structs.set(`v1.${name}`, inner)
   return own
@@ -87,8 +87,8 @@ function readStruct(struct: string, fields: Readonly<Record<string, Field>>): re
 
 /** The fields of a type such as `v1.PodSpec`. Undefined if it is not a struct. */
 export function fieldsOf(type: string): readonly GoField[] | undefined {
-  const known = structs.get(type)
-  if (known) return known
+  const cached = structs.get(type)
+  if (cached) return cached
   const struct = type.slice(type.indexOf('.') + 1)
   const name = [`core.v1.${struct}`, `meta.v1.${struct}`].find(isCommonType)
   if (name === undefined) return undefined

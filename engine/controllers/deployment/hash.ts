@@ -6,7 +6,7 @@
  * Left out: quantities of more than about 15 digits, which Go represents differently. Their hash differs from
  * upstream's.
  */
-import { forgetful, rememberedByText } from '../../std/remembered.ts'
+import { boundedWeakCache, memoizeByString } from '../../std/remembered.ts'
 import { fieldsOf, type GoField } from './go-structs.ts'
 
 type Json = { readonly [field: string]: unknown }
@@ -32,8 +32,8 @@ function printQuantity(value: unknown): string {
   if (power > 0) return goQuantity(number << BigInt(10 * power), 0, number & 7n ? text : '', 'BinarySI')
   const exponent = /^[eE](-?\d+)$/.exec(suffix)
   const scale = exponent ? Number(exponent[1]) : (DECIMAL[suffix] ?? 0)
-  const kept = scale % 3 === 0 && !digits.endsWith('000')
-  return goQuantity(number, scale, kept ? text : '', exponent ? 'DecimalExponent' : 'DecimalSI')
+  const isCanonical = scale % 3 === 0 && !digits.endsWith('000')
+  return goQuantity(number, scale, isCanonical ? text : '', exponent ? 'DecimalExponent' : 'DecimalSI')
 }
 
 const printIntOrString = (value: unknown): string =>
@@ -50,7 +50,7 @@ const printList = (value: readonly unknown[] | undefined, element: string): stri
   value?.length ? `[${value.map((item) => print(element, item)).join(' ')}]` : '<nil>'
 
 /** A field, and the position of its value in the dump of an empty struct. */
-interface Place {
+interface FieldSpan {
   readonly json: string
   readonly type: string
   readonly start: number
@@ -60,7 +60,7 @@ interface Place {
 /** Most fields are unset, so the set ones are spliced into a precomputed dump of the empty struct. */
 function printerOfStruct(fields: readonly GoField[]): (value: Json) => string {
   let empty = '{'
-  const places = fields.map(({ name, json, type }, i): Place => {
+  const spans = fields.map(({ name, json, type }, i): FieldSpan => {
     empty += `${i > 0 ? ' ' : ''}${name}:(${type})`
     const start = empty.length
     const isPointer = type.startsWith('*')
@@ -70,7 +70,7 @@ function printerOfStruct(fields: readonly GoField[]): (value: Json) => string {
   empty += '}'
   return (struct) => {
     let [text, done] = ['', 0]
-    for (const { json, type, start, end } of places) {
+    for (const { json, type, start, end } of spans) {
       const value = json ? struct[json] : struct
       if (value === undefined || value === null) continue
       text += empty.slice(done, start) + print(type, value)
@@ -90,7 +90,7 @@ const SPECIAL: Readonly<Record<string, Print>> = {
 }
 
 /** Builds the printer for each type once. */
-const printerOf = rememberedByText((type): Print => {
+const printerOf = memoizeByString((type): Print => {
   if (type.startsWith('[]')) return (value) => printList(value as readonly unknown[] | undefined, type.slice(2))
   if (type.startsWith('map[')) return (value) => printMap(value as Json | undefined, type.slice(type.indexOf(']') + 1))
   const fields = SPECIAL[type] ? undefined : fieldsOf(type)
@@ -133,13 +133,13 @@ function mixCount(hash: number, count: number): number {
   return hash
 }
 
-const SAFE_LETTERS = 'bcdfghjklmnpqrstvwxz2456789'
+const SAFE_CHARACTERS = 'bcdfghjklmnpqrstvwxz2456789'
 
 /** Encodes text without vowels, so that it cannot form words. Upstream: apimachinery util/rand SafeEncodeString. */
-export const safeEncoded = (text: string): string =>
-  Array.from(text, (character) => SAFE_LETTERS[character.charCodeAt(0) % SAFE_LETTERS.length]).join('')
+export const safeEncodeString = (text: string): string =>
+  Array.from(text, (character) => SAFE_CHARACTERS[character.charCodeAt(0) % SAFE_CHARACTERS.length]).join('')
 
-const hashes = forgetful<object, number>()
+const hashes = boundedWeakCache<object, number>()
 
 function templateSum(template: object): number {
   let sum = hashes.get(template)
@@ -153,5 +153,5 @@ function templateSum(template: object): number {
 /** Returns a hash such as `7b9f957f94`. The collision count, if set, is mixed in. */
 export function templateHash(template: object, collisionCount: number | undefined): string {
   const sum = templateSum(template)
-  return safeEncoded(String((collisionCount === undefined ? sum : mixCount(sum, collisionCount)) >>> 0))
+  return safeEncodeString(String((collisionCount === undefined ? sum : mixCount(sum, collisionCount)) >>> 0))
 }

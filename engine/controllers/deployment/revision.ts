@@ -7,7 +7,7 @@
 
 import { equalJson } from '../../api/equal.ts'
 import { controllerReference } from '../../api/object.ts'
-import { forgetful } from '../../std/remembered.ts'
+import { boundedWeakCache } from '../../std/remembered.ts'
 import type { PodTemplate, ReplicaSet } from '../replicaset/replicaset.ts'
 import {
   annotatedNumber,
@@ -39,35 +39,35 @@ const NOT_COPIED: ReadonlySet<string> = new Set([
 /** Upstream's limit, in characters. */
 const HISTORY_LENGTH = 2000
 
-const plain = forgetful<PodTemplate, PodTemplate>()
+const hashlessTemplates = boundedWeakCache<PodTemplate, PodTemplate>()
 
 /** The template without the `pod-template-hash` label. */
 function withoutHash(template: PodTemplate): PodTemplate {
-  let known = plain.get(template)
-  if (!known) {
+  let cached = hashlessTemplates.get(template)
+  if (!cached) {
     const { [HASH_LABEL]: _, ...labels } = template.metadata?.labels ?? {}
     const { labels: __, ...metadata } = template.metadata ?? {}
-    known = { ...template, metadata: Object.keys(labels).length > 0 ? { ...metadata, labels } : metadata }
-    plain.set(template, known)
+    cached = { ...template, metadata: Object.keys(labels).length > 0 ? { ...metadata, labels } : metadata }
+    hashlessTemplates.set(template, cached)
   }
-  return known
+  return cached
 }
 
 /** Caches the last comparison of each template. */
-const compared = forgetful<PodTemplate, { readonly other: PodTemplate; readonly isSame: boolean }>()
+const compared = boundedWeakCache<PodTemplate, { readonly other: PodTemplate; readonly isSame: boolean }>()
 
-export function sameTemplate(one: PodTemplate, other: PodTemplate): boolean {
-  const known = compared.get(one)
-  if (known?.other === other) return known.isSame
+export function equalIgnoreHash(one: PodTemplate, other: PodTemplate): boolean {
+  const cached = compared.get(one)
+  if (cached?.other === other) return cached.isSame
   const isSame = equalJson(withoutHash(one), withoutHash(other))
   compared.set(one, { other, isSame })
   return isSame
 }
 
 /** The oldest ReplicaSet with the Deployment's template. */
-export function currentOf(deployment: Deployment, all: readonly ReplicaSet[]): ReplicaSet | undefined {
-  const inOrder = all.length > 1 ? [...all].sort(oldestFirst) : all
-  return inOrder.find(({ spec }) => sameTemplate(spec.template, deployment.spec.template))
+export function findNewReplicaSet(deployment: Deployment, all: readonly ReplicaSet[]): ReplicaSet | undefined {
+  const sorted = all.length > 1 ? [...all].sort(oldestFirst) : all
+  return sorted.find(({ spec }) => equalIgnoreHash(spec.template, deployment.spec.template))
 }
 
 const FIRST_REVISION = '1'
@@ -99,7 +99,7 @@ function renumbered(annotations: Annotations, next: string): Annotations {
 
 const NO_ANNOTATIONS: Annotations = {}
 
-function copied(deployment: Deployment, annotations: Annotations): Annotations {
+function copyAnnotations(deployment: Deployment, annotations: Annotations): Annotations {
   const { annotations: own = NO_ANNOTATIONS } = deployment.metadata
   let copy: Record<string, string> | undefined
   for (const name in own) {
@@ -110,26 +110,26 @@ function copied(deployment: Deployment, annotations: Annotations): Annotations {
   return copy ?? annotations
 }
 
-export const sizeAnnotations = (deployment: Deployment): Annotations => ({
+export const replicasAnnotations = (deployment: Deployment): Annotations => ({
   [DESIRED_REPLICAS]: String(deployment.spec.replicas),
   [MAX_REPLICAS]: String(maxReplicas(deployment)),
 })
 
-export const sizesAreTold = (replicaSet: ReplicaSet, deployment: Deployment): boolean =>
+export const hasCurrentReplicasAnnotations = (replicaSet: ReplicaSet, deployment: Deployment): boolean =>
   annotatedNumber(replicaSet, DESIRED_REPLICAS) === deployment.spec.replicas &&
   annotatedNumber(replicaSet, MAX_REPLICAS) === maxReplicas(deployment)
 
 /** Syncs annotations and `minReadySeconds`. Returns the same object if nothing changes. */
-export function broughtUpToDate(deployment: Deployment, replicaSet: ReplicaSet, revision: string): ReplicaSet {
+export function syncNewReplicaSet(deployment: Deployment, replicaSet: ReplicaSet, revision: string): ReplicaSet {
   const before = replicaSet.metadata.annotations ?? NO_ANNOTATIONS
-  const annotations = renumbered(copied(deployment, before), revision)
-  const { minReadySeconds: wanted = 0 } = deployment.spec
-  if (annotations === before && wanted === (replicaSet.spec.minReadySeconds ?? 0)) return replicaSet
+  const annotations = renumbered(copyAnnotations(deployment, before), revision)
+  const { minReadySeconds: desired = 0 } = deployment.spec
+  if (annotations === before && desired === (replicaSet.spec.minReadySeconds ?? 0)) return replicaSet
   const { minReadySeconds: _, ...spec } = replicaSet.spec
   return {
     ...replicaSet,
     metadata: { ...replicaSet.metadata, annotations },
-    spec: { ...spec, ...(wanted > 0 && { minReadySeconds: wanted }) },
+    spec: { ...spec, ...(desired > 0 && { minReadySeconds: desired }) },
   }
 }
 
@@ -142,7 +142,7 @@ export function newReplicaSet(deployment: Deployment, revision: string, replicas
   const { metadata, spec, status } = deployment
   const hash = templateHash(spec.template, status.collisionCount)
   const labels = { ...spec.template.metadata?.labels, [HASH_LABEL]: hash }
-  const annotations = renumbered(copied(deployment, NO_ANNOTATIONS), revision)
+  const annotations = renumbered(copyAnnotations(deployment, NO_ANNOTATIONS), revision)
   return {
     apiVersion: 'apps/v1',
     kind: 'ReplicaSet',
@@ -150,7 +150,7 @@ export function newReplicaSet(deployment: Deployment, revision: string, replicas
       name: `${metadata.name}-${hash}`,
       ...(metadata.namespace !== undefined && { namespace: metadata.namespace }),
       labels,
-      annotations: { ...annotations, ...sizeAnnotations(deployment) },
+      annotations: { ...annotations, ...replicasAnnotations(deployment) },
       ownerReferences: [controllerReference(deployment)],
     },
     spec: {

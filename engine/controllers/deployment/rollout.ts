@@ -6,11 +6,11 @@
  */
 import { isDeleting } from '../../api/object.ts'
 import { isPodTerminal, type Pod } from '../../kinds/core/pod/pod-state.ts'
-import { type AskTerms, remove } from '../ask.ts'
+import { type RequestOptions, remove } from '../ask.ts'
 import { ownedBy } from '../replicaset/claim.ts'
 import type { ReplicaSet } from '../replicaset/replicaset.ts'
 import {
-  available,
+  availableReplicasOf,
   type Deployment,
   isActive,
   maxReplicas,
@@ -18,103 +18,125 @@ import {
   NO_LIMIT,
   oldestFirst,
   REPLICA_SETS,
-  recreates,
   revisionOf,
+  specReplicas,
   sumOf,
-  wanted,
+  usesRecreate,
 } from './deployment.ts'
-import { activeOld, all, doing, type Roll, reportRollout, scaleIfNeeded } from './roll.ts'
+import {
+  activeOldReplicaSets,
+  allReplicaSets,
+  type DeploymentSync,
+  scaleIfNeeded,
+  syncRolloutStatus,
+  withCommands,
+} from './roll.ts'
 import { isComplete } from './status.ts'
 
 /** The number of replicas that the new ReplicaSet may have now. */
-export function newSize(deployment: Deployment, size: number, total: number): number {
+export function newReplicaSetReplicas(deployment: Deployment, size: number, total: number): number {
   const { replicas } = deployment.spec
-  if (recreates(deployment)) return replicas
-  const room = maxReplicas(deployment) - total
-  return room <= 0 ? size : size + Math.min(room, replicas - size)
+  if (usesRecreate(deployment)) return replicas
+  const surgeBudget = maxReplicas(deployment) - total
+  return surgeBudget <= 0 ? size : size + Math.min(surgeBudget, replicas - size)
 }
 
-function growNew(roll: Roll): Roll {
-  const { current, deployment } = roll
-  if (!current || current.spec.replicas === deployment.spec.replicas) return roll
+function reconcileNewReplicaSet(sync: DeploymentSync): DeploymentSync {
+  const { current, deployment } = sync
+  if (!current || current.spec.replicas === deployment.spec.replicas) return sync
   const size = current.spec.replicas
   const next =
-    size > deployment.spec.replicas ? deployment.spec.replicas : newSize(deployment, size, sumOf(all(roll), wanted))
-  return scaleIfNeeded(roll, current, next)
+    size > deployment.spec.replicas
+      ? deployment.spec.replicas
+      : newReplicaSetReplicas(deployment, size, sumOf(allReplicaSets(sync), specReplicas))
+  return scaleIfNeeded(sync, current, next)
 }
 
 /** Scales down old ReplicaSets, oldest first, by at most `limit` in total. */
-function shrink(roll: Roll, most: number, spare: (one: ReplicaSet) => number, terms: AskTerms): Roll {
-  let state = roll
-  let left = most
-  for (const one of [...activeOld(roll)].sort(oldestFirst)) {
-    const take = Math.min(left, spare(one))
+function scaleDownOld(
+  sync: DeploymentSync,
+  limit: number,
+  removable: (replicaSet: ReplicaSet) => number,
+  options: RequestOptions,
+): DeploymentSync {
+  let state = sync
+  let remaining = limit
+  for (const replicaSet of [...activeOldReplicaSets(sync)].sort(oldestFirst)) {
+    const take = Math.min(remaining, removable(replicaSet))
     if (take <= 0) continue
-    state = scaleIfNeeded(state, one, one.spec.replicas - take, terms)
-    left -= take
+    state = scaleIfNeeded(state, replicaSet, replicaSet.spec.replicas - take, options)
+    remaining -= take
   }
   return state
 }
 
-const unavailable = (one: ReplicaSet): number => one.spec.replicas - available(one)
+const unavailable = (replicaSet: ReplicaSet): number => replicaSet.spec.replicas - availableReplicasOf(replicaSet)
 
 /** Removes unavailable old Pods first, then available ones within `maxUnavailable`. */
-function shrinkOld(roll: Roll): Roll {
-  const { current, deployment } = roll
-  const active = activeOld(roll)
-  if (active.length === 0) return roll
-  const most = sumOf(all(roll), wanted) - minAvailable(deployment) - (current ? unavailable(current) : 0)
-  if (most <= 0) return roll
+function reconcileOldReplicaSets(sync: DeploymentSync): DeploymentSync {
+  const { current, deployment } = sync
+  const active = activeOldReplicaSets(sync)
+  if (active.length === 0) return sync
+  const limit =
+    sumOf(allReplicaSets(sync), specReplicas) - minAvailable(deployment) - (current ? unavailable(current) : 0)
+  if (limit <= 0) return sync
   // Upstream's calculation fails if a ReplicaSet has more available Pods than desired, so wait for the next sync.
-  if (active.some((one) => unavailable(one) < 0)) return roll
+  if (active.some((replicaSet) => unavailable(replicaSet) < 0)) return sync
   // The status is still updated if scaling fails.
-  const otherwise = reportRollout({ ...roll, commands: [] }).commands
-  const cleaned = shrink(roll, most, unavailable, { otherwise })
-  return shrink(cleaned, sumOf(all(cleaned), available) - minAvailable(deployment), wanted, { otherwise })
+  const otherwise = syncRolloutStatus({ ...sync, commands: [] }).commands
+  const cleaned = scaleDownOld(sync, limit, unavailable, { otherwise })
+  return scaleDownOld(
+    cleaned,
+    sumOf(allReplicaSets(cleaned), availableReplicasOf) - minAvailable(deployment),
+    specReplicas,
+    { otherwise },
+  )
 }
 
-const cleanable = (one: ReplicaSet): boolean =>
-  one.status.replicas === 0 &&
-  one.spec.replicas === 0 &&
-  (one.metadata.generation ?? 0) <= (one.status.observedGeneration ?? 0)
+const isCleanable = (replicaSet: ReplicaSet): boolean =>
+  replicaSet.status.replicas === 0 &&
+  replicaSet.spec.replicas === 0 &&
+  (replicaSet.metadata.generation ?? 0) <= (replicaSet.status.observedGeneration ?? 0)
 
 const byRevision = (a: ReplicaSet, b: ReplicaSet): number => Number(revisionOf(a) - revisionOf(b)) || oldestFirst(a, b)
 
 /** Deletes the oldest ReplicaSets beyond `revisionHistoryLimit`. */
-export function forgetOldRevisions(roll: Roll): Roll {
-  const { revisionHistoryLimit: limit = NO_LIMIT } = roll.deployment.spec
-  if (limit === NO_LIMIT) return roll
-  const kept = roll.old.filter((one) => !isDeleting(one))
-  const excess = kept.length - limit
-  if (excess <= 0) return roll
-  const doomed = kept.sort(byRevision).slice(0, excess).filter(cleanable)
-  return doing(roll, ...doomed.map((one) => remove(REPLICA_SETS, one)))
+export function cleanupDeployment(sync: DeploymentSync): DeploymentSync {
+  const { revisionHistoryLimit: limit = NO_LIMIT } = sync.deployment.spec
+  if (limit === NO_LIMIT) return sync
+  const alive = sync.old.filter((replicaSet) => !isDeleting(replicaSet))
+  const excess = alive.length - limit
+  if (excess <= 0) return sync
+  const toDelete = alive.sort(byRevision).slice(0, excess).filter(isCleanable)
+  return withCommands(sync, ...toDelete.map((replicaSet) => remove(REPLICA_SETS, replicaSet)))
 }
 
-const forgetWhenDone = (roll: Roll): Roll =>
-  isComplete(roll.deployment, roll.deployment.status) ? forgetOldRevisions(roll) : roll
+const cleanupIfComplete = (sync: DeploymentSync): DeploymentSync =>
+  isComplete(sync.deployment, sync.deployment.status) ? cleanupDeployment(sync) : sync
 
 /** One step per sync: scale up, or else scale down, or else clean up. */
-export function rollOn(roll: Roll): Roll {
-  const grown = growNew(roll)
-  if (grown !== roll) return reportRollout(grown, roll)
-  const shrunk = shrinkOld(roll)
-  if (shrunk !== roll) return reportRollout(shrunk, roll)
-  return forgetWhenDone(reportRollout(roll))
+export function rolloutRolling(sync: DeploymentSync): DeploymentSync {
+  const grown = reconcileNewReplicaSet(sync)
+  if (grown !== sync) return syncRolloutStatus(grown, sync)
+  const shrunk = reconcileOldReplicaSets(sync)
+  if (shrunk !== sync) return syncRolloutStatus(shrunk, sync)
+  return cleanupIfComplete(syncRolloutStatus(sync))
 }
 
-const isRunning = (roll: Roll, one: ReplicaSet): boolean =>
-  one.status.replicas > 0 || ownedBy<Pod>(roll.view, 'pods', one.metadata.uid).some((pod) => !isPodTerminal(pod))
+const hasRunningPods = (sync: DeploymentSync, replicaSet: ReplicaSet): boolean =>
+  replicaSet.status.replicas > 0 ||
+  ownedBy<Pod>(sync.view, 'pods', replicaSet.metadata.uid).some((pod) => !isPodTerminal(pod))
 
 /** Scales the old ReplicaSets to zero. Returns undefined once their Pods are gone. */
-export function removeOld(roll: Roll): Roll | undefined {
-  const emptied = roll.old.filter(isActive).reduce((state, one) => scaleIfNeeded(state, one, 0), roll)
-  if (emptied !== roll || roll.old.some((one) => isRunning(roll, one))) return reportRollout(emptied, roll)
+export function scaleDownOldForRecreate(sync: DeploymentSync): DeploymentSync | undefined {
+  const emptied = sync.old.filter(isActive).reduce((state, replicaSet) => scaleIfNeeded(state, replicaSet, 0), sync)
+  if (emptied !== sync || sync.old.some((replicaSet) => hasRunningPods(sync, replicaSet)))
+    return syncRolloutStatus(emptied, sync)
   return undefined
 }
 
-export function startNew(roll: Roll): Roll {
-  const { current, deployment } = roll
-  const started = current ? scaleIfNeeded(roll, current, deployment.spec.replicas) : roll
-  return forgetWhenDone(reportRollout(started, roll))
+export function scaleUpNewForRecreate(sync: DeploymentSync): DeploymentSync {
+  const { current, deployment } = sync
+  const started = current ? scaleIfNeeded(sync, current, deployment.spec.replicas) : sync
+  return cleanupIfComplete(syncRolloutStatus(started, sync))
 }

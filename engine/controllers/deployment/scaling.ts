@@ -8,42 +8,42 @@
 import type { ReplicaSet } from '../replicaset/replicaset.ts'
 import {
   annotatedNumber,
-  available,
+  availableReplicasOf,
   DESIRED_REPLICAS,
   type Deployment,
   isActive,
   oldestFirst,
-  recreates,
+  usesRecreate,
 } from './deployment.ts'
 import { scaleProportionally } from './proportions.ts'
-import { activeOld, all, type Roll, scaleIfNeeded } from './roll.ts'
+import { activeOldReplicaSets, allReplicaSets, type DeploymentSync, scaleIfNeeded } from './roll.ts'
 
 /** The only active ReplicaSet, or the latest if none is active. */
-function onlyOne(roll: Roll): ReplicaSet | undefined {
-  const active = all(roll).filter(isActive)
+function findActiveOrLatest(sync: DeploymentSync): ReplicaSet | undefined {
+  const active = allReplicaSets(sync).filter(isActive)
   if (active.length > 1) return undefined
-  return active[0] ?? roll.current ?? [...roll.old].sort(oldestFirst).at(-1)
+  return active[0] ?? sync.current ?? [...sync.old].sort(oldestFirst).at(-1)
 }
 
 const isSaturated = (current: ReplicaSet | undefined, { spec }: Deployment): boolean =>
   current !== undefined &&
   current.spec.replicas === spec.replicas &&
   annotatedNumber(current, DESIRED_REPLICAS) === spec.replicas &&
-  available(current) === spec.replicas
+  availableReplicasOf(current) === spec.replicas
 
 /** Distributes the desired replicas over the active ReplicaSets. */
-export function spread(roll: Roll): Roll {
-  const only = onlyOne(roll)
-  const { deployment, current } = roll
-  if (only) return scaleIfNeeded(roll, only, deployment.spec.replicas)
+export function scaleDeployment(sync: DeploymentSync): DeploymentSync {
+  const only = findActiveOrLatest(sync)
+  const { deployment, current } = sync
+  if (only) return scaleIfNeeded(sync, only, deployment.spec.replicas)
   if (isSaturated(current, deployment))
-    return activeOld(roll).reduce((state, one) => scaleIfNeeded(state, one, 0), roll)
-  return recreates(deployment) ? roll : scaleProportionally(roll)
+    return activeOldReplicaSets(sync).reduce((state, replicaSet) => scaleIfNeeded(state, replicaSet, 0), sync)
+  return usesRecreate(deployment) ? sync : scaleProportionally(sync)
 }
 
 /** Whether `spec.replicas` differs from the desired-replicas annotation of an active ReplicaSet. */
-export const wasScaled = (roll: Roll): boolean =>
-  all(roll).some((one) => {
-    const told = annotatedNumber(one, DESIRED_REPLICAS)
-    return isActive(one) && told !== undefined && told !== roll.deployment.spec.replicas
+export const isScalingEvent = (sync: DeploymentSync): boolean =>
+  allReplicaSets(sync).some((replicaSet) => {
+    const annotated = annotatedNumber(replicaSet, DESIRED_REPLICAS)
+    return isActive(replicaSet) && annotated !== undefined && annotated !== sync.deployment.spec.replicas
   })

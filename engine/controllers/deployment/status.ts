@@ -5,7 +5,7 @@
  */
 import { instantOf, type Millis, seconds } from '../../std/time.ts'
 import type { ReplicaSet } from '../replicaset/replicaset.ts'
-import { findCondition, newCondition, putLast, telling, withCondition, withoutCondition } from './conditions.ts'
+import { ensureCondition, findCondition, newCondition, putLast, withCondition, withoutCondition } from './conditions.ts'
 import {
   type Deployment,
   type DeploymentCondition,
@@ -29,16 +29,16 @@ interface Counts {
   readonly terminatingReplicas: number | undefined
 }
 
-function counted(deployment: Deployment, all: readonly ReplicaSet[], current: ReplicaSet | undefined): Counts {
-  let [replicas, ready, available, wanted, terminating] = [0, 0, 0, 0, 0]
-  let isSpoilt = false
+function countReplicas(deployment: Deployment, all: readonly ReplicaSet[], current: ReplicaSet | undefined): Counts {
+  let [replicas, ready, available, desired, terminating] = [0, 0, 0, 0, 0]
+  let isTerminatingUnknown = false
   for (const { spec, status } of all) {
     replicas += status.replicas
     ready += status.readyReplicas ?? 0
     available += status.availableReplicas ?? 0
-    wanted += spec.replicas
+    desired += spec.replicas
     terminating += status.terminatingReplicas ?? 0
-    if (status.terminatingReplicas === undefined && status.observedGeneration) isSpoilt = true
+    if (status.terminatingReplicas === undefined && status.observedGeneration) isTerminatingUnknown = true
   }
   return {
     observedGeneration: deployment.metadata.generation ?? 0,
@@ -46,12 +46,12 @@ function counted(deployment: Deployment, all: readonly ReplicaSet[], current: Re
     updatedReplicas: current?.status.replicas ?? 0,
     readyReplicas: ready,
     availableReplicas: available,
-    unavailableReplicas: Math.max(0, wanted - available),
-    terminatingReplicas: isSpoilt ? undefined : terminating,
+    unavailableReplicas: Math.max(0, desired - available),
+    terminatingReplicas: isTerminatingUnknown ? undefined : terminating,
   }
 }
 
-const isTold = (counts: Counts, status: DeploymentStatus): boolean =>
+const matchesStatus = (counts: Counts, status: DeploymentStatus): boolean =>
   counts.replicas === (status.replicas ?? 0) &&
   counts.updatedReplicas === (status.updatedReplicas ?? 0) &&
   counts.readyReplicas === (status.readyReplicas ?? 0) &&
@@ -76,17 +76,24 @@ function withCounts({ collisionCount, conditions }: DeploymentStatus, counts: Co
 }
 
 /** Updates the counts and the Available condition. Returns the same object if nothing changed. */
-export function countedStatus(
+export function calculateStatus(
   deployment: Deployment,
   all: readonly ReplicaSet[],
   current: ReplicaSet | undefined,
   now: Millis,
 ): DeploymentStatus {
-  const counts = counted(deployment, all, current)
-  const status = isTold(counts, deployment.status) ? deployment.status : withCounts(deployment.status, counts)
+  const counts = countReplicas(deployment, all, current)
+  const status = matchesStatus(counts, deployment.status) ? deployment.status : withCounts(deployment.status, counts)
   return counts.availableReplicas >= minAvailable(deployment)
-    ? telling(status, 'Available', 'True', 'MinimumReplicasAvailable', 'Deployment has minimum availability.', now)
-    : telling(
+    ? ensureCondition(
+        status,
+        'Available',
+        'True',
+        'MinimumReplicasAvailable',
+        'Deployment has minimum availability.',
+        now,
+      )
+    : ensureCondition(
         status,
         'Available',
         'False',
@@ -105,7 +112,7 @@ export const isComplete = ({ spec, metadata }: Deployment, status: DeploymentSta
 
 const outdated = ({ replicas = 0, updatedReplicas = 0 }: DeploymentStatus): number => replicas - updatedReplicas
 
-const goesForward = ({ status: old }: Deployment, status: DeploymentStatus): boolean =>
+const isProgressing = ({ status: old }: Deployment, status: DeploymentStatus): boolean =>
   (status.updatedReplicas ?? 0) > (old.updatedReplicas ?? 0) ||
   outdated(status) < outdated(old) ||
   (status.readyReplicas ?? 0) > (old.readyReplicas ?? 0) ||
@@ -135,20 +142,21 @@ function withRollout(
   current: ReplicaSet | undefined,
   now: Millis,
 ): DeploymentStatus {
-  const told = (outcome: 'True' | 'False', reason: string, text: string) => {
+  const source = (outcome: 'True' | 'False', reason: string, text: string) => {
     const subject = current ? `ReplicaSet "${current.metadata.name}"` : `Deployment "${deployment.metadata.name}"`
     return newCondition('Progressing', outcome, reason, `${subject} ${text}`, now)
   }
   if (isComplete(deployment, status))
-    return withCondition(status, told('True', PROGRESS_DONE, 'has successfully progressed.'))
-  if (goesForward(deployment, status)) return withProgress(status, told('True', 'ReplicaSetUpdated', 'is progressing.'))
+    return withCondition(status, source('True', PROGRESS_DONE, 'has successfully progressed.'))
+  if (isProgressing(deployment, status))
+    return withProgress(status, source('True', 'ReplicaSetUpdated', 'is progressing.'))
   if (hasTimedOut(deployment, status, now))
-    return withCondition(status, told('False', TIMED_OUT, 'has timed out progressing.'))
+    return withCondition(status, source('False', TIMED_OUT, 'has timed out progressing.'))
   return status
 }
 
 /** Progress is not tracked after a rollout has completed. */
-const isSettled = (deployment: Deployment, status: DeploymentStatus): boolean =>
+const isCompleteDeployment = (deployment: Deployment, status: DeploymentStatus): boolean =>
   (status.replicas ?? 0) === (status.updatedReplicas ?? 0) &&
   findCondition(deployment.status, 'Progressing')?.reason === PROGRESS_DONE
 
@@ -156,11 +164,11 @@ const failureOf = ({ status }: ReplicaSet) => status.conditions?.find(({ type })
 
 /** The ReplicaFailure condition of the new ReplicaSet, or else of an old one. */
 function replicaFailure(all: readonly ReplicaSet[], current: ReplicaSet | undefined): DeploymentCondition | undefined {
-  let told = current && failureOf(current)
-  for (const one of all) told ??= failureOf(one)
-  if (!told) return undefined
-  const time = told.lastTransitionTime ?? ''
-  const { status, reason = '', message = '' } = told
+  let source = current && failureOf(current)
+  for (const replicaSet of all) source ??= failureOf(replicaSet)
+  if (!source) return undefined
+  const time = source.lastTransitionTime ?? ''
+  const { status, reason = '', message = '' } = source
   return { type: 'ReplicaFailure', status, lastUpdateTime: time, lastTransitionTime: time, reason, message }
 }
 
@@ -171,9 +179,9 @@ export function rolloutStatus(
   current: ReplicaSet | undefined,
   now: Millis,
 ): DeploymentStatus {
-  let status = countedStatus(deployment, all, current, now)
+  let status = calculateStatus(deployment, all, current, now)
   if (!hasDeadline(deployment)) status = withoutCondition(status, 'Progressing')
-  else if (!isSettled(deployment, status)) status = withRollout(deployment, status, current, now)
+  else if (!isCompleteDeployment(deployment, status)) status = withRollout(deployment, status, current, now)
   const failure = replicaFailure(all, current)
   return failure ? withCondition(status, failure) : withoutCondition(status, 'ReplicaFailure')
 }

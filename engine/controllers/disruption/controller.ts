@@ -12,11 +12,11 @@ import { matchesSelector } from '../../api/selector.ts'
 import type { Pod, PodDisruptionBudget, PodDisruptionBudgetStatus } from '../../api/types.generated.ts'
 import type { Change, Command, Controller, View } from '../../client/controller.ts'
 import { isPodReady } from '../../kinds/core/pod/pod-state.ts'
-import { withAllowance } from '../../kinds/policy/poddisruptionbudget/allowance.ts'
+import { withDisruptionAllowedCondition } from '../../kinds/policy/poddisruptionbudget/allowance.ts'
 import { instantOf, type Millis, minutes } from '../../std/time.ts'
 import { record, updateStatus } from '../ask.ts'
-import { labelled } from '../replicaset/claim.ts'
-import { expectedOf } from './expected.ts'
+import { listByLabel } from '../replicaset/claim.ts'
+import { getExpectedPodCount } from './expected.ts'
 
 const BUDGETS = 'poddisruptionbudgets.policy'
 
@@ -25,81 +25,90 @@ const DELETION_TIMEOUT = minutes(2)
 
 const podsOf = (view: View, { metadata, spec }: PodDisruptionBudget): readonly Pod[] =>
   spec.selector
-    ? labelled<Pod>(view, 'pods', metadata.namespace ?? '', spec.selector).filter((pod) =>
+    ? listByLabel<Pod>(view, 'pods', metadata.namespace ?? '', spec.selector).filter((pod) =>
         matchesSelector(spec.selector!, pod.metadata.labels),
       )
     : []
 
-interface Leaving {
+interface DisruptedPods {
   readonly pods: Readonly<Record<string, string>>
   readonly commands: readonly Command[]
 }
 
 /** The entries of `status.disruptedPods` that have not been deleted and have not timed out. */
-function leavingOf({ now }: View, { metadata, status }: PodDisruptionBudget, pods: readonly Pod[]): Leaving {
-  const leaving: Record<string, string> = {}
+function buildDisruptedPodMap(
+  { now }: View,
+  { metadata, status }: PodDisruptionBudget,
+  pods: readonly Pod[],
+): DisruptedPods {
+  const disrupted: Record<string, string> = {}
   const commands: Command[] = []
   let next: Millis = Number.POSITIVE_INFINITY
   for (const pod of pods) {
     const since = status?.disruptedPods?.[pod.metadata.name]
     if (since === undefined || isDeleting(pod)) continue
-    const left = instantOf(since)! + DELETION_TIMEOUT - now
-    const told = `Pod was expected by PDB ${metadata.namespace}/${metadata.name} to be deleted but it wasn't`
-    if (left <= 0) commands.push(record(pod, 'Warning', 'NotDeleted', told))
-    else leaving[pod.metadata.name] = since
-    if (left > 0) next = Math.min(next, left)
+    const remaining = instantOf(since)! + DELETION_TIMEOUT - now
+    const message = `Pod was expected by PDB ${metadata.namespace}/${metadata.name} to be deleted but it wasn't`
+    if (remaining <= 0) commands.push(record(pod, 'Warning', 'NotDeleted', message))
+    else disrupted[pod.metadata.name] = since
+    if (remaining > 0) next = Math.min(next, remaining)
   }
-  const later: readonly Command[] = Number.isFinite(next) ? [{ do: 'lookAgain', after: next }] : []
-  return { pods: leaving, commands: [...commands, ...later] }
+  const requeue: readonly Command[] = Number.isFinite(next) ? [{ do: 'lookAgain', after: next }] : []
+  return { pods: disrupted, commands: [...commands, ...requeue] }
 }
 
-const isWell = (pod: Pod, leaving: Leaving): boolean =>
-  !isDeleting(pod) && !(pod.metadata.name in leaving.pods) && isPodReady(pod)
+const isHealthy = (pod: Pod, disrupted: DisruptedPods): boolean =>
+  !isDeleting(pod) && !(pod.metadata.name in disrupted.pods) && isPodReady(pod)
 
-function write(view: View, budget: PodDisruptionBudget, counted: PodDisruptionBudgetStatus, failure?: string) {
-  const status = withAllowance(budget, counted, view.now, failure)
+function updatePdbStatus(
+  view: View,
+  budget: PodDisruptionBudget,
+  counted: PodDisruptionBudgetStatus,
+  failure?: string,
+) {
+  const status = withDisruptionAllowedCondition(budget, counted, view.now, failure)
   return equalJson(status, budget.status) ? [] : [updateStatus(BUDGETS, { ...budget, status } as PodDisruptionBudget)]
 }
 
 /** If the expected count is unknown, no disruptions are allowed. */
-const giveUp = (view: View, budget: PodDisruptionBudget, why: string): readonly Command[] => [
+const failSafe = (view: View, budget: PodDisruptionBudget, reason: string): readonly Command[] => [
   record(
     budget,
     'Warning',
     'CalculateExpectedPodCountFailed',
-    `Failed to calculate the number of expected pods: ${why}`,
+    `Failed to calculate the number of expected pods: ${reason}`,
   ),
-  ...write(view, budget, { ...budget.status, disruptionsAllowed: 0 }, why),
+  ...updatePdbStatus(view, budget, { ...budget.status, disruptionsAllowed: 0 }, reason),
   { do: 'retry' },
 ]
 
-function unmanagedNote(budget: PodDisruptionBudget): Command {
-  const told = `Pods selected by this PodDisruptionBudget (selector: ${goSelector(budget.spec.selector!)}) were found to be unmanaged.`
+function recordUnmanagedPods(budget: PodDisruptionBudget): Command {
+  const message = `Pods selected by this PodDisruptionBudget (selector: ${goSelector(budget.spec.selector!)}) were found to be unmanaged.`
   const meaning =
     'As a result, the status of the PDB cannot be calculated correctly, which may result in undefined behavior.'
-  const remedy = 'To account for these pods please set ".spec.minAvailable" field of the PDB to an integer value.'
-  return record(budget, 'Warning', 'UnmanagedPods', `${told} ${meaning} ${remedy}`)
+  const advice = 'To account for these pods please set ".spec.minAvailable" field of the PDB to an integer value.'
+  return record(budget, 'Warning', 'UnmanagedPods', `${message} ${meaning} ${advice}`)
 }
 
-function count(view: View, budget: PodDisruptionBudget): readonly Command[] {
+function syncBudget(view: View, budget: PodDisruptionBudget): readonly Command[] {
   const pods = podsOf(view, budget)
   const none = pods.length === 0 ? [record(budget, 'Normal', 'NoPods', 'No matching pods found')] : []
-  const expected = expectedOf(view, budget, pods)
-  if (typeof expected === 'string') return [...none, ...giveUp(view, budget, expected)]
-  const leaving = leavingOf(view, budget, pods)
-  const currentHealthy = pods.filter((pod) => isWell(pod, leaving)).length
+  const expected = getExpectedPodCount(view, budget, pods)
+  if (typeof expected === 'string') return [...none, ...failSafe(view, budget, expected)]
+  const disrupted = buildDisruptedPodMap(view, budget, pods)
+  const currentHealthy = pods.filter((pod) => isHealthy(pod, disrupted)).length
   const { disruptedPods: _, ...before } = budget.status ?? {}
   const status: PodDisruptionBudgetStatus = {
     ...before,
-    ...(Object.keys(leaving.pods).length > 0 && { disruptedPods: leaving.pods }),
+    ...(Object.keys(disrupted.pods).length > 0 && { disruptedPods: disrupted.pods }),
     observedGeneration: budget.metadata.generation ?? 0,
     disruptionsAllowed: expected.pods > 0 ? Math.max(0, currentHealthy - expected.healthy) : 0,
     currentHealthy,
     desiredHealthy: expected.healthy,
     expectedPods: expected.pods,
   }
-  const unmanaged = expected.unmanaged.length > 0 ? [unmanagedNote(budget)] : []
-  return [...none, ...unmanaged, ...leaving.commands, ...write(view, budget, status)]
+  const unmanaged = expected.unmanaged.length > 0 ? [recordUnmanagedPods(budget)] : []
+  return [...none, ...unmanaged, ...disrupted.commands, ...updatePdbStatus(view, budget, status)]
 }
 
 const budgetsFor = (view: View, { metadata }: KubeObject): readonly PodDisruptionBudget[] =>
@@ -108,29 +117,30 @@ const budgetsFor = (view: View, { metadata }: KubeObject): readonly PodDisruptio
     .filter(({ spec }) => matchesSelector(spec.selector, metadata.labels))
 
 /** The prefix of a queue key for a Pod that matches several budgets. */
-const TORN = 'pod '
+const MULTIPLE_BUDGETS_PREFIX = 'pod '
 
 /** Only the first matching budget is enqueued. */
 function keysOfPod({ before, after }: Change, view: View): readonly Key[] {
   const pod = (after ?? before)!
   const [first, ...others] = budgetsFor(view, pod)
   if (!first) return []
-  return others.length > 0 && after ? [`${TORN}${keyOf(pod)}`, keyOf(first)] : [keyOf(first)]
+  return others.length > 0 && after ? [`${MULTIPLE_BUDGETS_PREFIX}${keyOf(pod)}`, keyOf(first)] : [keyOf(first)]
 }
 
-function tellTorn(view: View, key: Key): readonly Command[] {
+function warnMultipleBudgets(view: View, key: Key): readonly Command[] {
   const pod = view.get<Pod>('pods', key)
   const [first, second] = pod ? budgetsFor(view, pod) : []
   if (!pod || !first || !second) return []
   const { namespace, name } = pod.metadata
-  const told = `Pod "${namespace}"/"${name}" matches multiple PodDisruptionBudgets.  Chose "${first.metadata.name}" arbitrarily.`
-  return [record(pod, 'Warning', 'MultiplePodDisruptionBudgets', told)]
+  const message = `Pod "${namespace}"/"${name}" matches multiple PodDisruptionBudgets.  Chose "${first.metadata.name}" arbitrarily.`
+  return [record(pod, 'Warning', 'MultiplePodDisruptionBudgets', message)]
 }
 
 function reconcile(view: View, key: Key): readonly Command[] {
-  if (key.startsWith(TORN)) return tellTorn(view, key.slice(TORN.length))
+  if (key.startsWith(MULTIPLE_BUDGETS_PREFIX))
+    return warnMultipleBudgets(view, key.slice(MULTIPLE_BUDGETS_PREFIX.length))
   const budget = view.get<PodDisruptionBudget>(BUDGETS, key)
-  return budget ? count(view, budget) : []
+  return budget ? syncBudget(view, budget) : []
 }
 
 export const disruptionController: Controller = {

@@ -10,7 +10,7 @@ import type { Pod, PodDisruptionBudget } from '../../api/types.generated.ts'
 import type { View } from '../../client/controller.ts'
 import { scaledIntOrString } from '../../std/int-or-string.ts'
 
-export interface Expected {
+export interface ExpectedPodCount {
   readonly pods: number
   readonly healthy: number
   /** Pods without a controller. */
@@ -21,15 +21,15 @@ interface Workload extends KubeObject {
   readonly spec?: { readonly replicas?: number }
 }
 
-const SCALED: Readonly<Record<string, ResourceName>> = {
+const SCALABLE_KINDS: Readonly<Record<string, ResourceName>> = {
   Deployment: 'deployments.apps',
   ReplicaSet: 'replicasets.apps',
   StatefulSet: 'statefulsets.apps',
   ReplicationController: 'replicationcontrollers',
 }
 
-function found(view: View, namespace: string, owner: OwnerReference): Workload | undefined {
-  const resource = SCALED[owner.kind]
+function getWorkload(view: View, namespace: string, owner: OwnerReference): Workload | undefined {
+  const resource = SCALABLE_KINDS[owner.kind]
   if (!resource) return undefined
   const workload = view.get<Workload>(resource, keyFor(namespace, owner.name))
   return workload?.metadata.uid === owner.uid ? workload : undefined
@@ -37,9 +37,9 @@ function found(view: View, namespace: string, owner: OwnerReference): Workload |
 
 /** A ReplicaSet owned by a Deployment resolves to the Deployment. */
 function workloadOf(view: View, pod: Pod, owner: OwnerReference): Workload | undefined {
-  const workload = found(view, pod.metadata.namespace ?? '', owner)
-  const above = workload && controllerOf(workload)
-  return above?.kind === 'Deployment' ? found(view, pod.metadata.namespace ?? '', above) : workload
+  const workload = getWorkload(view, pod.metadata.namespace ?? '', owner)
+  const parent = workload && controllerOf(workload)
+  return parent?.kind === 'Deployment' ? getWorkload(view, pod.metadata.namespace ?? '', parent) : workload
 }
 
 interface Scale {
@@ -48,8 +48,8 @@ interface Scale {
 }
 
 /** The total desired replicas of the Pods' controllers, or an error message. */
-function scaleOf(view: View, pods: readonly Pod[]): Scale | string {
-  const wanted = new Map<string, number>()
+function getExpectedScale(view: View, pods: readonly Pod[]): Scale | string {
+  const replicasByUid = new Map<string, number>()
   const unmanaged: string[] = []
   for (const pod of pods) {
     const owner = controllerOf(pod)
@@ -58,25 +58,29 @@ function scaleOf(view: View, pods: readonly Pod[]): Scale | string {
       continue
     }
     const workload = workloadOf(view, pod, owner)
-    if (!workload) return unscalable(pod, owner)
-    wanted.set(workload.metadata.uid, workload.spec?.replicas ?? 1)
+    if (!workload) return formatScaleError(pod, owner)
+    replicasByUid.set(workload.metadata.uid, workload.spec?.replicas ?? 1)
   }
-  return { replicas: [...wanted.values()].reduce((sum, replicas) => sum + replicas, 0), unmanaged }
+  return { replicas: [...replicasByUid.values()].reduce((sum, replicas) => sum + replicas, 0), unmanaged }
 }
 
 const PLURALS: Readonly<Record<string, string>> = { DaemonSet: 'daemonsets.apps', Job: 'jobs.batch' }
 
-const unscalable = ({ metadata }: Pod, { kind }: OwnerReference): string =>
+const formatScaleError = ({ metadata }: Pod, { kind }: OwnerReference): string =>
   PLURALS[kind]
     ? `${PLURALS[kind]} does not implement the scale subresource`
     : `found no controllers for pod ${JSON.stringify(metadata.name)}`
 
 /** Returns an error message if the count cannot be determined. */
-export function expectedOf(view: View, { spec }: PodDisruptionBudget, pods: readonly Pod[]): Expected | string {
+export function getExpectedPodCount(
+  view: View,
+  { spec }: PodDisruptionBudget,
+  pods: readonly Pod[],
+): ExpectedPodCount | string {
   const { maxUnavailable, minAvailable } = spec
   if (maxUnavailable === undefined && typeof minAvailable !== 'string')
     return { pods: pods.length, healthy: minAvailable ?? 0, unmanaged: [] }
-  const scale = scaleOf(view, pods)
+  const scale = getExpectedScale(view, pods)
   if (typeof scale === 'string') return scale
   const { replicas, unmanaged } = scale
   const share = scaledIntOrString(maxUnavailable ?? minAvailable ?? 0, replicas, true) ?? 0

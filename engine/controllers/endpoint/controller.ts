@@ -8,29 +8,34 @@ import { equalJson } from '../../api/equal.ts'
 import { isDeleting, type Key, type KubeObject } from '../../api/object.ts'
 import { EXISTENCE } from '../../client/aspects.ts'
 import type { Command, Controller, View } from '../../client/controller.ts'
-import { remembered } from '../../std/remembered.ts'
-import { create, note, remove, updateComplete } from '../ask.ts'
-import { canWait, ENDPOINT, keysOfPod } from '../endpointslice/controller.ts'
+import { memoize } from '../../std/remembered.ts'
+import { create, eventNote, remove, updateComplete } from '../ask.ts'
+import { AFFECTS_ENDPOINT, canWait, keysOfPod } from '../endpointslice/controller.ts'
 import { HEADLESS, isHeadless, type Service } from '../endpointslice/endpointslice.ts'
 import { podsOf } from '../endpointslice/selection.ts'
-import { type SeenTimes, type Trigger, telling, triggerOf } from '../endpointslice/trigger-time.ts'
-import { type Addressed, addressedBy, type Subset, subsetsIn, truncated } from './subsets.ts'
+import {
+  computeTriggerTime,
+  type SeenTimes,
+  type Trigger,
+  withTriggerTimeAnnotation,
+} from '../endpointslice/trigger-time.ts'
+import { type EndpointsState, endpointsStateOf, type Subset, subsetsIn, truncated } from './subsets.ts'
 
 export interface Endpoints extends KubeObject {
   readonly subsets?: readonly Subset[]
 }
 
-export const WRITTEN_BY = 'endpoints.kubernetes.io/managed-by'
+export const ENDPOINTS_MANAGED_BY = 'endpoints.kubernetes.io/managed-by'
 const OVER_CAPACITY = 'endpoints.kubernetes.io/over-capacity'
 
 /** The Service's labels, with the managed-by and headless labels set by the controller. */
-const labelsFor = remembered((service: Service): Readonly<Record<string, string>> => {
+const labelsFor = memoize((service: Service): Readonly<Record<string, string>> => {
   const { [HEADLESS]: _, ...labels } = service.metadata.labels ?? {}
-  return { ...labels, [WRITTEN_BY]: 'endpoint-controller', ...(isHeadless(service) && { [HEADLESS]: '' }) }
+  return { ...labels, [ENDPOINTS_MANAGED_BY]: 'endpoint-controller', ...(isHeadless(service) && { [HEADLESS]: '' }) }
 })
 
 function annotationsFor(old: Endpoints | undefined, time: string | undefined, isTruncated: boolean) {
-  const annotations = telling(old?.metadata.annotations, time)
+  const annotations = withTriggerTimeAnnotation(old?.metadata.annotations, time)
   if (isTruncated) return { ...annotations, [OVER_CAPACITY]: 'truncated' }
   if (annotations?.[OVER_CAPACITY] === undefined) return annotations
   const { [OVER_CAPACITY]: _, ...others } = annotations
@@ -49,7 +54,7 @@ function metadataFor(service: Service, old: Endpoints | undefined, annotations: 
 }
 
 /** `all` holds the subsets before truncation. */
-function write(
+function writeEndpoints(
   service: Service,
   old: Endpoints | undefined,
   all: readonly Subset[],
@@ -60,59 +65,61 @@ function write(
   const endpoints = { apiVersion: 'v1', kind: 'Endpoints', metadata }
   const body = subsets.length > 0 ? { ...endpoints, subsets } : endpoints
   const { name, namespace } = service.metadata
-  const place = `${namespace}/${name}`
+  const serviceKey = `${namespace}/${name}`
   const about = (old ?? body) as KubeObject
   if (old) {
-    const message = `Failed to update endpoint ${place}: %s`
+    const message = `Failed to update endpoint ${serviceKey}: %s`
     return updateComplete('endpoints', body as KubeObject, {
-      onRefusal: note(about, 'Warning', 'FailedToUpdateEndpoint', message),
+      onRefusal: eventNote(about, 'Warning', 'FailedToUpdateEndpoint', message),
     })
   }
-  const message = `Failed to create endpoint for service ${place}: %s`
-  return create('endpoints', namespace, body, { onRefusal: note(about, 'Warning', 'FailedToCreateEndpoint', message) })
+  const message = `Failed to create endpoint for service ${serviceKey}: %s`
+  return create('endpoints', namespace, body, {
+    onRefusal: eventNote(about, 'Warning', 'FailedToCreateEndpoint', message),
+  })
 }
 
 const NONE: readonly Subset[] = []
 
-const isRight = (old: Endpoints, service: Service, subsets: readonly Subset[]): boolean =>
+const isUpToDate = (old: Endpoints, service: Service, subsets: readonly Subset[]): boolean =>
   equalJson(old.subsets ?? NONE, subsets) && equalJson(old.metadata.labels, labelsFor(service))
 
-function forget(view: View, key: Key, memory: unknown): readonly Command[] {
-  const left = view.get<Endpoints>('endpoints', key)
-  const gone = left?.metadata.labels?.[WRITTEN_BY] ? [remove('endpoints', left)] : []
-  return memory === undefined ? gone : [{ do: 'remember', value: undefined }, ...gone]
+function deleteEndpoints(view: View, key: Key, memory: unknown): readonly Command[] {
+  const existing = view.get<Endpoints>('endpoints', key)
+  const deletion = existing?.metadata.labels?.[ENDPOINTS_MANAGED_BY] ? [remove('endpoints', existing)] : []
+  return memory === undefined ? deletion : [{ do: 'remember', value: undefined }, ...deletion]
 }
 
-function look(view: View, service: Service, addressed: Addressed, seen: SeenTimes | undefined): Trigger {
-  const isKnown = seen !== undefined && addressed.times === seen.pods
-  const trigger = isKnown
-    ? triggerOf(service, seen, addressed.changes, [])
-    : triggerOf(service, seen, undefined, podsOf(view, service))
-  addressed.times = trigger.seen.pods
-  addressed.changes = []
+function computeTrigger(view: View, service: Service, state: EndpointsState, seen: SeenTimes | undefined): Trigger {
+  const isIncremental = seen !== undefined && state.times === seen.pods
+  const trigger = isIncremental
+    ? computeTriggerTime(service, seen, state.changes, [])
+    : computeTriggerTime(service, seen, undefined, podsOf(view, service))
+  state.times = trigger.seen.pods
+  state.changes = []
   return trigger
 }
 
 function reconcile(view: View, key: Key, memory: unknown): readonly Command[] {
   const service = view.get<Service>('services', key)
-  if (!service) return forget(view, key, memory)
+  if (!service) return deleteEndpoints(view, key, memory)
   if (!service.spec.selector || service.spec.type === 'ExternalName' || isDeleting(service)) return []
-  const addressed = addressedBy(view, service)
-  const trigger = look(view, service, addressed, memory as SeenTimes | undefined)
-  const all = subsetsIn(addressed)
+  const state = endpointsStateOf(view, service)
+  const trigger = computeTrigger(view, service, state, memory as SeenTimes | undefined)
+  const all = subsetsIn(state)
   const subsets = truncated(all)
   const old = view.get<Endpoints>('endpoints', key)
-  const remembering: Command = { do: 'remember', value: trigger.seen }
-  if (old && isRight(old, service, subsets)) return [remembering]
-  return [remembering, write(service, old, all, subsets, trigger.time)]
+  const saveState: Command = { do: 'remember', value: trigger.seen }
+  if (old && isUpToDate(old, service, subsets)) return [saveState]
+  return [saveState, writeEndpoints(service, old, all, subsets, trigger.time)]
 }
 
 export const endpointsController: Controller = {
   name: 'endpoint-controller',
   workers: 5,
-  gathers: 'pods',
+  batchedResource: 'pods',
   canWait,
-  goesBy: { pods: ENDPOINT, endpoints: EXISTENCE },
+  predicates: { pods: AFFECTS_ENDPOINT, endpoints: EXISTENCE },
   watches: {
     services: ({ key }) => [key],
     pods: keysOfPod,

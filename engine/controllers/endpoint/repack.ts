@@ -6,50 +6,50 @@
  */
 import { byPort, type EndpointAddress, type Port, type Subset } from './subsets.ts'
 
-interface Offer {
+interface AddressState {
   readonly address: EndpointAddress
   readonly ready: boolean
 }
 
 /** The addresses that serve a port. `port` is undefined for a subset without ports. */
-interface Offered {
+interface PortAddresses {
   readonly port: Port | undefined
-  readonly by: Map<string, Offer>
+  readonly by: Map<string, AddressState>
 }
 
 const idOfAddress = ({ ip, targetRef }: EndpointAddress): string => `${ip} ${targetRef?.uid ?? ''}`
 
-function offer(by: Map<string, Offer>, address: EndpointAddress, ready: boolean): void {
+function addAddress(by: Map<string, AddressState>, address: EndpointAddress, ready: boolean): void {
   const id = idOfAddress(address)
-  const known = by.get(id)
-  if (!known || known.ready) by.set(id, { address: known?.address ?? address, ready })
+  const existing = by.get(id)
+  if (!existing || existing.ready) by.set(id, { address: existing?.address ?? address, ready })
 }
 
-function offersOf(subsets: readonly Subset[]): readonly Offered[] {
-  const offered = new Map<string, Offered>()
+function mapAddressesByPort(subsets: readonly Subset[]): readonly PortAddresses[] {
+  const offered = new Map<string, PortAddresses>()
   for (const { ports = [], addresses = [], notReadyAddresses = [] } of subsets)
     for (const port of ports.length > 0 ? ports : [undefined]) {
       const id = JSON.stringify([port?.name, port?.port, port?.protocol, port?.appProtocol])
-      const one = offered.get(id) ?? { port, by: new Map() }
-      offered.set(id, one)
-      for (const address of addresses) offer(one.by, address, true)
-      for (const address of notReadyAddresses) offer(one.by, address, false)
+      const entry = offered.get(id) ?? { port, by: new Map() }
+      offered.set(id, entry)
+      for (const address of addresses) addAddress(entry.by, address, true)
+      for (const address of notReadyAddresses) addAddress(entry.by, address, false)
     }
   return [...offered.values()]
 }
 
-const idOfOffers = (by: Offered['by']): string =>
+const idOfOffers = (by: PortAddresses['by']): string =>
   [...by]
     .map(([id, { ready }]) => `${id} ${ready}`)
     .sort()
     .join()
 
-const addressesIn = (by: Offered['by'], wanted: boolean): readonly EndpointAddress[] =>
-  [...by.values()].filter(({ ready }) => ready === wanted).map(({ address }) => address)
+const addressesIn = (by: PortAddresses['by'], isReady: boolean): readonly EndpointAddress[] =>
+  [...by.values()].filter(({ ready }) => ready === isReady).map(({ address }) => address)
 
-export function repack(subsets: readonly Subset[]): readonly Subset[] {
-  const groups = new Map<string, readonly Offered[]>()
-  for (const offered of offersOf(subsets)) {
+export function repackSubsets(subsets: readonly Subset[]): readonly Subset[] {
+  const groups = new Map<string, readonly PortAddresses[]>()
+  for (const offered of mapAddressesByPort(subsets)) {
     const id = idOfOffers(offered.by)
     groups.set(id, [...(groups.get(id) ?? []), offered])
   }

@@ -6,22 +6,22 @@
  */
 
 import type { View } from '../../client/controller.ts'
-import { following } from '../../client/following.ts'
+import { incrementalAggregate } from '../../client/following.ts'
 import { isPodReady, type Pod } from '../../kinds/core/pod/pod-state.ts'
-import { remembered } from '../../std/remembered.ts'
+import { memoize } from '../../std/remembered.ts'
 import type { Sorted } from '../../std/sorted.ts'
 import {
   addressesOf,
-  belongs,
-  changesEndpoint,
   hostnameOf,
+  podEndpointsChanged,
   portsOf,
   referenceTo,
+  shouldPodBeInEndpoints,
   type Writable,
 } from '../endpointslice/endpoint.ts'
 import { type EndpointPort, isHeadless, type Service } from '../endpointslice/endpointslice.ts'
-import { placeOf } from '../endpointslice/port-order.ts'
-import { podsFoundBy, selectsPod } from '../endpointslice/selection.ts'
+import { sortHashOf } from '../endpointslice/port-order.ts'
+import { podIndexQuery, selectsPod } from '../endpointslice/selection.ts'
 import type { PodChange } from '../endpointslice/trigger-time.ts'
 import { truncate } from './truncate.ts'
 
@@ -70,11 +70,11 @@ const byAddress = (a: EndpointAddress, b: EndpointAddress): number =>
   compareText(a.ip, b.ip) || compareText(a.targetRef.uid, b.targetRef.uid)
 
 /** Ports are sorted by hash, as in EndpointSlices, but the hashed Go type differs. */
-const printed = ({ name = '', port, protocol, appProtocol }: Port): string =>
+const goDump = ({ name = '', port, protocol, appProtocol }: Port): string =>
   `(v1.EndpointPort){Name:(string)${name} Port:(int32)${port} Protocol:(v1.Protocol)${protocol} ` +
   `AppProtocol:(*string)${appProtocol ?? '<nil>'}}`
 
-export const byPort = (a: Port, b: Port): number => (placeOf(printed(a)) < placeOf(printed(b)) ? -1 : 1)
+export const byPort = (a: Port, b: Port): number => (sortHashOf(goDump(a)) < sortHashOf(goDump(b)) ? -1 : 1)
 
 /** Sorted ports, with a key that is equal for equal lists. */
 interface Ports {
@@ -82,7 +82,7 @@ interface Ports {
   readonly id: string
 }
 
-const listed = remembered((ports: readonly EndpointPort[]): Ports => {
+const sortedPorts = memoize((ports: readonly EndpointPort[]): Ports => {
   const list = ports.map(portOf).sort(byPort)
   return { list, id: JSON.stringify(list) }
 })
@@ -90,26 +90,26 @@ const listed = remembered((ports: readonly EndpointPort[]): Ports => {
 const NO_PORTS: Ports = { list: [], id: '' }
 
 /** A Pod's entry in the Endpoints. */
-interface Listed {
+interface PodEntry {
   readonly address: EndpointAddress
   readonly ready: boolean
   readonly ports: Ports
 }
 
-function listing(service: Service, pod: Pod): Listed | undefined {
-  const everyone = Boolean(service.spec.publishNotReadyAddresses)
-  const address = belongs(pod, everyone) ? addressOf(pod, service) : undefined
+function entryFor(service: Service, pod: Pod): PodEntry | undefined {
+  const publishesNotReady = Boolean(service.spec.publishNotReadyAddresses)
+  const address = shouldPodBeInEndpoints(pod, publishesNotReady) ? addressOf(pod, service) : undefined
   if (!address) return undefined
   const named = (service.spec.ports ?? []).length > 0
-  const ports = named ? listed(portsOf(service, pod)) : NO_PORTS
+  const ports = named ? sortedPorts(portsOf(service, pod)) : NO_PORTS
   if (named ? ports.list.length === 0 : !isHeadless(service)) return undefined
-  return { address, ready: everyone || isPodReady(pod), ports }
+  return { address, ready: publishesNotReady || isPodReady(pod), ports }
 }
 
 /** Keyed by port list. */
 type Subsets = Map<string, Subset>
 
-const NOBODY: readonly EndpointAddress[] = []
+const NO_ADDRESSES: readonly EndpointAddress[] = []
 
 function subsetOf(
   addresses: readonly EndpointAddress[],
@@ -123,10 +123,10 @@ function subsetOf(
   return subset
 }
 
-const inAddressOrder = (members: readonly Listed[]): readonly EndpointAddress[] =>
+const inAddressOrder = (members: readonly PodEntry[]): readonly EndpointAddress[] =>
   members.map(({ address }) => address).sort(byAddress)
 
-const subsetWith = (members: readonly Listed[]): Subset =>
+const subsetWith = (members: readonly PodEntry[]): Subset =>
   subsetOf(
     inAddressOrder(members.filter(({ ready }) => ready)),
     inAddressOrder(members.filter(({ ready }) => !ready)),
@@ -134,7 +134,7 @@ const subsetWith = (members: readonly Listed[]): Subset =>
   )
 
 /** Binary search for the address or its insertion point. */
-function placeIn(list: readonly EndpointAddress[], address: EndpointAddress): number {
+function searchAddress(list: readonly EndpointAddress[], address: EndpointAddress): number {
   let [low, high] = [0, list.length]
   while (low < high) {
     const middle = (low + high) >> 1
@@ -145,16 +145,16 @@ function placeIn(list: readonly EndpointAddress[], address: EndpointAddress): nu
 }
 
 function without(list: readonly EndpointAddress[], address: EndpointAddress): readonly EndpointAddress[] {
-  const place = placeIn(list, address)
-  return place < list.length && byAddress(list[place]!, address) === 0 ? list.toSpliced(place, 1) : list
+  const index = searchAddress(list, address)
+  return index < list.length && byAddress(list[index]!, address) === 0 ? list.toSpliced(index, 1) : list
 }
 
-const withOne = (list: readonly EndpointAddress[], address: EndpointAddress): readonly EndpointAddress[] =>
-  list.toSpliced(placeIn(list, address), 0, address)
+const withAddress = (list: readonly EndpointAddress[], address: EndpointAddress): readonly EndpointAddress[] =>
+  list.toSpliced(searchAddress(list, address), 0, address)
 
 /** Inserts or removes one Pod's address. */
-function edit(subsets: Subsets, { ready, ports, address }: Listed, change: typeof withOne): void {
-  const { addresses = NOBODY, notReadyAddresses = NOBODY } = subsets.get(ports.id) ?? {}
+function edit(subsets: Subsets, { ready, ports, address }: PodEntry, change: typeof withAddress): void {
+  const { addresses = NO_ADDRESSES, notReadyAddresses = NO_ADDRESSES } = subsets.get(ports.id) ?? {}
   const after = ready
     ? subsetOf(change(addresses, address), notReadyAddresses, ports.list)
     : subsetOf(addresses, change(notReadyAddresses, address), ports.list)
@@ -163,19 +163,19 @@ function edit(subsets: Subsets, { ready, ports, address }: Listed, change: typeo
 }
 
 function subsetsOfAll(service: Service, pods: readonly Pod[]): Subsets {
-  const byPorts = new Map<string, Listed[]>()
+  const byPorts = new Map<string, PodEntry[]>()
   for (const pod of pods) {
-    const one = listing(service, pod)
-    if (!one) continue
-    const members = byPorts.get(one.ports.id)
-    if (members) members.push(one)
-    else byPorts.set(one.ports.id, [one])
+    const entry = entryFor(service, pod)
+    if (!entry) continue
+    const members = byPorts.get(entry.ports.id)
+    if (members) members.push(entry)
+    else byPorts.set(entry.ports.id, [entry])
   }
   return new Map([...byPorts].map(([id, members]) => [id, subsetWith(members)]))
 }
 
 /** The desired subsets of a Service, maintained incrementally. */
-export interface Addressed {
+export interface EndpointsState {
   readonly service: Service
   readonly subsets: Subsets
   /** Pod changes since the last sync. `times` holds the trigger times seen then. */
@@ -183,27 +183,27 @@ export interface Addressed {
   times: Sorted<string> | undefined
 }
 
-function change(_: View, addressed: Addressed, before: Pod | undefined, after: Pod | undefined): void {
-  const { service, subsets, changes } = addressed
+function change(_: View, state: EndpointsState, before: Pod | undefined, after: Pod | undefined): void {
+  const { service, subsets, changes } = state
   changes.push({ before, after })
-  if (before && after && !changesEndpoint(before, after)) return
-  const [old, now] = [before && listing(service, before), after && listing(service, after)]
+  if (before && after && !podEndpointsChanged(before, after)) return
+  const [old, now] = [before && entryFor(service, before), after && entryFor(service, after)]
   if (old) edit(subsets, old, without)
-  if (now) edit(subsets, now, withOne)
+  if (now) edit(subsets, now, withAddress)
 }
 
-export const addressedBy = following<Service, Pod, Addressed>({
+export const endpointsStateOf = incrementalAggregate<Service, Pod, EndpointsState>({
   resource: 'pods',
-  found: podsFoundBy,
+  found: podIndexQuery,
   isAbout: selectsPod,
   begin: (_, service, pods) => ({ service, subsets: subsetsOfAll(service, pods), changes: [], times: undefined }),
   change,
 })
 
-export const subsetsIn = ({ subsets }: Addressed): readonly Subset[] =>
+export const subsetsIn = ({ subsets }: EndpointsState): readonly Subset[] =>
   subsets.size < 2 ? [...subsets.values()] : [...subsets.keys()].sort().map((id) => subsets.get(id)!)
 
-const sizeOf = ({ addresses = NOBODY, notReadyAddresses = NOBODY }: Subset): number =>
+const sizeOf = ({ addresses = NO_ADDRESSES, notReadyAddresses = NO_ADDRESSES }: Subset): number =>
   addresses.length + notReadyAddresses.length
 
 /** Truncates to the capacity of an Endpoints object. Returns the same array if it fits. */

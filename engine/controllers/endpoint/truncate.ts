@@ -5,23 +5,23 @@
  */
 import type { Subset } from './subsets.ts'
 
-const cut = <T>(list: readonly T[] | undefined, most: number): readonly T[] | undefined =>
-  list === undefined || most <= 0 ? undefined : list.slice(0, most)
+const cut = <T>(list: readonly T[] | undefined, limit: number): readonly T[] | undefined =>
+  list === undefined || limit <= 0 ? undefined : list.slice(0, limit)
 
 /** Keeps at most `limit` addresses, ready ones first. */
-export function truncate(subsets: readonly Subset[], most: number): readonly Subset[] {
-  let left = most
+export function truncate(subsets: readonly Subset[], limit: number): readonly Subset[] {
+  let remaining = limit
   const ready = subsets.map(({ addresses }) => {
-    const kept = cut(addresses, left)
-    left -= kept?.length ?? 0
-    return kept
+    const retained = cut(addresses, remaining)
+    remaining -= retained?.length ?? 0
+    return retained
   })
   return subsets.map(({ notReadyAddresses, ports }, i) => {
-    const waiting = cut(notReadyAddresses, left)
-    left -= waiting?.length ?? 0
+    const notReady = cut(notReadyAddresses, remaining)
+    remaining -= notReady?.length ?? 0
     return {
       ...(ready[i] && { addresses: ready[i] }),
-      ...(waiting && { notReadyAddresses: waiting }),
+      ...(notReady && { notReadyAddresses: notReady }),
       ...(ports && { ports }),
     }
   })

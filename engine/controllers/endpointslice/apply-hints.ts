@@ -1,12 +1,12 @@
 /** Writes topology hints into the endpoints of EndpointSlices. */
 
 import { equalJson } from '../../api/equal.ts'
-import { remembered } from '../../std/remembered.ts'
+import { memoize } from '../../std/remembered.ts'
 import type { Endpoint, EndpointSlice, Hints } from './endpointslice.ts'
-import type { Division, Drafted } from './slices.ts'
+import type { SliceChanges, SliceDraft } from './slices.ts'
 
-export interface Hinted {
-  readonly division: Division
+export interface HintResult {
+  readonly division: SliceChanges
   readonly events: readonly HintEvent[]
   /** Whether hints are enabled. Kept between syncs. */
   readonly enabled: boolean
@@ -18,12 +18,12 @@ export interface HintEvent {
   readonly message: string
 }
 
-export type Rehint = (endpoint: Endpoint) => Hints | undefined
+export type HintFunction = (endpoint: Endpoint) => Hints | undefined
 
-export const hasHints = remembered((endpoints: readonly Endpoint[]): boolean => endpoints.some(({ hints }) => hints))
+export const hasHints = memoize((endpoints: readonly Endpoint[]): boolean => endpoints.some(({ hints }) => hints))
 
-export function withHints<T extends Drafted | EndpointSlice>(slice: T, rehint: Rehint): T {
-  if (rehint === nowhere && !(slice.endpoints && hasHints(slice.endpoints))) return slice
+export function withHints<T extends SliceDraft | EndpointSlice>(slice: T, rehint: HintFunction): T {
+  if (rehint === noHints && !(slice.endpoints && hasHints(slice.endpoints))) return slice
   const endpoints = (slice.endpoints ?? []).map(({ hints: _, ...endpoint }) => {
     const hints = rehint(endpoint)
     return hints ? { ...endpoint, hints } : endpoint
@@ -32,7 +32,7 @@ export function withHints<T extends Drafted | EndpointSlice>(slice: T, rehint: R
 }
 
 /** Recomputes all hints. An unchanged slice whose hints differ is updated too. */
-export function rehinted(division: Division, rehint: Rehint): Division {
+export function applyHints(division: SliceChanges, rehint: HintFunction): SliceChanges {
   const stale = division.unchanged.filter((slice) => withHints(slice, rehint) !== slice)
   return {
     ...division,
@@ -44,4 +44,4 @@ export function rehinted(division: Division, rehint: Rehint): Division {
 
 export const isReady = ({ conditions }: Endpoint): boolean => conditions.ready === true
 
-export const nowhere: Rehint = () => undefined
+export const noHints: HintFunction = () => undefined

@@ -6,13 +6,13 @@ import { indexRules } from '../../apiserver/indexes.ts'
 import type { Command, Controller, View } from '../../client/controller.ts'
 import { viewOf } from '../../client/view.ts'
 import { emptyStore, put, remove, type Store } from '../../etcd/store.ts'
-import { drawing } from '../../std/draw.ts'
+import { drawForSeed } from '../../std/draw.ts'
 import { endpointsController } from '../endpoint/controller.ts'
 import { endpointSliceController } from './controller.ts'
 import { ENDPOINT_SLICES, type EndpointSlice } from './endpointslice.ts'
 
 const KEY = 'demo/web'
-const at = { now: 0, draw: drawing(1) }
+const at = { now: 0, draw: drawForSeed(1) }
 
 const write = (store: Store, resource: string, object: Draft): Store => {
   const { namespace, name } = object.metadata as KubeObject['metadata']
@@ -29,16 +29,16 @@ const service = (ports: readonly object[]) => ({
   spec: { selector: { app: 'web' }, clusterIP: '10.96.0.1', ports },
 })
 
-interface PodDeed {
+interface PodAction {
   readonly pod: number
   readonly is: 'gone' | 'silent' | 'waiting' | 'ready' | 'stopping' | 'ended'
   readonly time: number
   readonly app: string
 }
 
-function pod({ pod: number, is, time, app }: PodDeed): Draft {
+function pod({ pod: number, is, time, app }: PodAction): Draft {
   const ready = is === 'ready' || is === 'stopping'
-  const told = {
+  const readiness = {
     conditions: [{ type: 'Ready', status: ready ? 'True' : 'False', lastTransitionTime: `00:${10 + time}` }],
   }
   const podIPs = [{ ip: `10.0.0.${number}` }]
@@ -49,16 +49,18 @@ function pod({ pod: number, is, time, app }: PodDeed): Draft {
       containers: [{ name: 'c', ports: [{ name: 'http', containerPort: 80 + (number % 3) }] }],
     },
     status:
-      is === 'silent' ? {} : { phase: is === 'ended' ? 'Failed' : 'Running', podIP: podIPs[0]!.ip, podIPs, ...told },
+      is === 'silent'
+        ? {}
+        : { phase: is === 'ended' ? 'Failed' : 'Running', podIP: podIPs[0]!.ip, podIPs, ...readiness },
   }
 }
 
-type Deed = PodDeed | 'ports by name' | 'ports by number' | 'zone' | 'blank' | 'lose slice' | 'other ports'
+type Action = PodAction | 'ports by name' | 'ports by number' | 'zone' | 'blank' | 'lose slice' | 'other ports'
 
-const deeds = fc.oneof(
+const actions = fc.oneof(
   {
     weight: 20,
-    arbitrary: fc.record<PodDeed>({
+    arbitrary: fc.record<PodAction>({
       pod: fc.nat(50),
       is: fc.constantFrom('gone', 'silent', 'waiting', 'ready', 'ready', 'ready', 'stopping', 'ended'),
       time: fc.nat(9),
@@ -67,7 +69,14 @@ const deeds = fc.oneof(
   },
   {
     weight: 1,
-    arbitrary: fc.constantFrom<Deed>('ports by name', 'ports by number', 'zone', 'blank', 'lose slice', 'other ports'),
+    arbitrary: fc.constantFrom<Action>(
+      'ports by name',
+      'ports by number',
+      'zone',
+      'blank',
+      'lose slice',
+      'other ports',
+    ),
   },
 )
 
@@ -81,8 +90,8 @@ function tamper(store: Store, change: Partial<EndpointSlice> | undefined): Store
     : remove(store, indexRules, ENDPOINT_SLICES, key)
 }
 
-function happen(store: Store, deed: Deed): Store {
-  switch (deed) {
+function applyAction(store: Store, action: Action): Store {
+  switch (action) {
     case 'ports by name':
       return write(store, 'services', service([{ port: 80, targetPort: 'http' }]))
     case 'ports by number':
@@ -98,45 +107,45 @@ function happen(store: Store, deed: Deed): Store {
     case 'lose slice':
       return tamper(store, undefined)
     default:
-      if (deed.is !== 'gone') return write(store, 'pods', pod(deed))
-      return remove(store, indexRules, 'pods', `demo/pod-${deed.pod}`)
+      if (action.is !== 'gone') return write(store, 'pods', pod(action))
+      return remove(store, indexRules, 'pods', `demo/pod-${action.pod}`)
   }
 }
 
-function obey(store: Store, command: Command): Store {
+function applyCommand(store: Store, command: Command): Store {
   if (command.do !== 'ask') return store
   const { verb, resource, name, body } = command.ask
   if (verb === 'delete') return remove(store, indexRules, resource, `demo/${name}`)
   const { generateName, ...others } = body!.metadata as Partial<KubeObject['metadata']>
-  const made = { name: `${generateName}${store.revision}`, uid: String(store.revision), ...others }
-  return write(store, resource, { ...body, metadata: made } as Draft)
+  const created = { name: `${generateName}${store.revision}`, uid: String(store.revision), ...others }
+  return write(store, resource, { ...body, metadata: created } as Draft)
 }
 
 const memoryAfter = (memory: unknown, commands: readonly Command[]): unknown =>
-  commands.reduce((kept, command) => (command.do === 'remember' ? command.value : kept), memory)
+  commands.reduce((saved, command) => (command.do === 'remember' ? command.value : saved), memory)
 
 /** A view without change tracking, which forces a full sync. */
-const forgetful = ({ version: _, parts: __, ...view }: View): View => view
+const withoutChangeTracking = ({ version: _, parts: __, ...view }: View): View => view
 
 const CONTROLLERS: readonly Controller[] = [endpointSliceController, endpointsController]
 
 test('an incremental sync returns the same commands as a full sync', () => {
-  const rounds = fc.array(fc.record({ deeds: fc.array(deeds, { maxLength: 8 }), refused: fc.nat(9) }), {
+  const rounds = fc.array(fc.record({ deeds: fc.array(actions, { maxLength: 8 }), refused: fc.nat(9) }), {
     maxLength: 25,
   })
   let changes = 0
   fc.assert(
     fc.property(rounds, (all) => {
       const memories = new Map<Controller, unknown>()
-      let store = happen(write(emptyStore(), 'nodes', { metadata: { name: 'node', uid: 'n' } }), 'ports by number')
+      let store = applyAction(write(emptyStore(), 'nodes', { metadata: { name: 'node', uid: 'n' } }), 'ports by number')
       for (const round of all) {
-        store = round.deeds.reduce(happen, store)
+        store = round.deeds.reduce(applyAction, store)
         for (const controller of CONTROLLERS) {
           const [view, memory] = [viewOf(store, at), memories.get(controller)]
           const commands = controller.reconcile(view, KEY, memory)
-          expect(commands).toEqual(controller.reconcile(forgetful(view), KEY, memory))
+          expect(commands).toEqual(controller.reconcile(withoutChangeTracking(view), KEY, memory))
           memories.set(controller, memoryAfter(memory, commands))
-          if (round.refused > 0) store = commands.reduce(obey, store)
+          if (round.refused > 0) store = commands.reduce(applyCommand, store)
           changes += commands.length
         }
       }

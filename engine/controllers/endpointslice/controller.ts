@@ -5,11 +5,20 @@
  * Upstream: pkg/controller/endpointslice/endpointslice_controller.go, staging/src/k8s.io/endpointslice/reconciler.go
  */
 import { isDeleting, type Key, type KubeObject, keyFor } from '../../api/object.ts'
-import { ADDRESSES, ENDING, EXISTENCE, LABELS, PHASE, READINESS, SPEC, TOLD } from '../../client/aspects.ts'
+import {
+  ADDRESSES,
+  DELETION,
+  EXISTENCE,
+  LABELS,
+  PHASE,
+  READINESS,
+  READY_CONDITION_PRESENCE,
+  SPEC,
+} from '../../client/aspects.ts'
 import type { Change, Command, Controller, View } from '../../client/controller.ts'
 import { conditionOf, type Pod } from '../../kinds/core/pod/pod-state.ts'
 import { create, record, remove, updateComplete } from '../ask.ts'
-import { belongs, changesEndpoint } from './endpoint.ts'
+import { podEndpointsChanged, shouldPodBeInEndpoints } from './endpoint.ts'
 import {
   ENDPOINT_SLICES,
   type EndpointSlice,
@@ -18,12 +27,19 @@ import {
   SERVICE_NAME,
   type Service,
 } from './endpointslice.ts'
-import { hint } from './hints.ts'
-import { changesSince, lastLookAt, leave } from './last-look.ts'
+import { reconcileHints } from './hints.ts'
+import { changesSince, saveSync, syncCacheOf } from './last-look.ts'
 import { podsOf, servicesOfPod } from './selection.ts'
-import { type Division, type Doubtful, type Drafted, divide, reuse, type Shuffle } from './slices.ts'
-import { type PodChange, type SeenTimes, telling, triggerOf } from './trigger-time.ts'
-import { wantedOf } from './wanted.ts'
+import {
+  type DirtyPods,
+  reconcileByAddressType,
+  reuseDeletedSlices,
+  type Shuffle,
+  type SliceChanges,
+  type SliceDraft,
+} from './slices.ts'
+import { computeTriggerTime, type PodChange, type SeenTimes, withTriggerTimeAnnotation } from './trigger-time.ts'
+import { desiredEndpointsOf } from './wanted.ts'
 
 /** Per-Service state kept between syncs. */
 interface Memory {
@@ -33,7 +49,7 @@ interface Memory {
 }
 
 /** Upstream pops endpoints from a set, in random order. */
-const shuffling =
+const randomOrder =
   (view: View): Shuffle =>
   (endpoints) => {
     if (endpoints.size < 2) return endpoints
@@ -41,8 +57,8 @@ const shuffling =
     return new Map(drawn.sort(([a], [b]) => a - b).map(([, entry]) => entry))
   }
 
-function withTriggerTime(slice: Drafted, time: string | undefined): Drafted {
-  const annotations = telling(slice.metadata.annotations, time)
+function withTriggerTime(slice: SliceDraft, time: string | undefined): SliceDraft {
+  const annotations = withTriggerTimeAnnotation(slice.metadata.annotations, time)
   if (annotations === slice.metadata.annotations) return slice
   if (annotations) return { ...slice, metadata: { ...slice.metadata, annotations } }
   const { annotations: _, ...metadata } = slice.metadata
@@ -50,41 +66,44 @@ function withTriggerTime(slice: Drafted, time: string | undefined): Drafted {
 }
 
 /** Appends the write requests to `commands`, and the resulting slices to `written`. */
-function write(
+function writeSlices(
   service: Service,
-  division: Division,
+  changeSet: SliceChanges,
   time: string | undefined,
   commands: Command[],
-  written: Drafted[],
+  written: SliceDraft[],
 ): void {
   if (!isDeleting(service))
-    for (const slice of division.create) {
-      const made = withTriggerTime(slice, time)
-      written.push(made)
-      commands.push(create(ENDPOINT_SLICES, service.metadata.namespace, { ...made }))
+    for (const slice of changeSet.create) {
+      const created = withTriggerTime(slice, time)
+      written.push(created)
+      commands.push(create(ENDPOINT_SLICES, service.metadata.namespace, { ...created }))
     }
-  for (const slice of division.update) {
+  for (const slice of changeSet.update) {
     const changed = withTriggerTime(slice, time)
     written.push(changed)
     commands.push(updateComplete(ENDPOINT_SLICES, changed as EndpointSlice))
   }
-  for (const slice of division.remove) commands.push(remove(ENDPOINT_SLICES, slice))
+  for (const slice of changeSet.remove) commands.push(remove(ENDPOINT_SLICES, slice))
 }
 
-function lostCommands(service: Service, lost: readonly Pod[]): readonly Command[] {
+function reportMissingNodes(service: Service, lost: readonly Pod[]): readonly Command[] {
   const { namespace, name } = service.metadata
-  const place = `${namespace}/${name}`
+  const serviceKey = `${namespace}/${name}`
   const reasons = lost
-    .map(({ metadata, spec }) => `skipping Pod ${metadata.name} for Service ${place}: Node ${spec.nodeName} Not Found`)
+    .map(
+      ({ metadata, spec }) =>
+        `skipping Pod ${metadata.name} for Service ${serviceKey}: Node ${spec.nodeName} Not Found`,
+    )
     .sort()
-  const told = reasons.length === 1 ? reasons[0]! : `[${reasons.join(', ')}]`
-  const message = `Error updating Endpoint Slices for Service ${place}: ${told}`
+  const result = reasons.length === 1 ? reasons[0]! : `[${reasons.join(', ')}]`
+  const message = `Error updating Endpoint Slices for Service ${serviceKey}: ${result}`
   return [record(service, 'Warning', 'FailedToUpdateEndpointSlices', message), { do: 'retry' }]
 }
 
 const ADDRESS_TYPES = ['IPv4', 'IPv6']
 
-const NOTHING_SEEN: Partial<Memory> = {}
+const EMPTY_MEMORY: Partial<Memory> = {}
 const NOT_HINTED: readonly string[] = []
 
 function slicesOf(view: View, key: Key): readonly EndpointSlice[] {
@@ -94,82 +113,86 @@ function slicesOf(view: View, key: Key): readonly EndpointSlice[] {
 }
 
 /** The Pods to process: all of them, or only those that changed since the last sync. */
-interface Concerned {
+interface PodsToSync {
   readonly pods: readonly Pod[]
-  readonly doubtful: Doubtful
+  readonly doubtful: DirtyPods
 }
 
-const NOBODY: ReadonlySet<string> = new Set()
+const NO_PODS: ReadonlySet<string> = new Set()
 
-function concernedBy(changes: readonly PodChange[]): Concerned {
+function podsToSync(changes: readonly PodChange[]): PodsToSync {
   const pods: Pod[] = []
-  const stood: string[] = []
+  const previous: string[] = []
   for (const { before, after } of changes) {
-    if (before && after && !changesEndpoint(before, after)) continue
+    if (before && after && !podEndpointsChanged(before, after)) continue
     if (after) pods.push(after)
-    if (before && belongs(before, true)) stood.push(before.metadata.name)
+    if (before && shouldPodBeInEndpoints(before, true)) previous.push(before.metadata.name)
   }
-  return { pods, doubtful: stood.length > 0 ? new Set(stood) : NOBODY }
+  return { pods, doubtful: previous.length > 0 ? new Set(previous) : NO_PODS }
 }
 
 function reconcile(view: View, key: Key, memory: unknown): readonly Command[] {
   const service = view.get<Service>('services', key)
   if (!service) return memory === undefined ? [] : [{ do: 'remember', value: undefined }]
   if (service.spec.type === 'ExternalName' || !service.spec.selector) return []
-  return bringUpToDate(view, service, slicesOf(view, key), (memory ?? NOTHING_SEEN) as Partial<Memory>)
+  return syncService(view, service, slicesOf(view, key), (memory ?? EMPTY_MEMORY) as Partial<Memory>)
 }
 
-function bringUpToDate(
+function syncService(
   view: View,
   service: Service,
   slices: readonly EndpointSlice[],
   { times, hinted = NOT_HINTED }: Partial<Memory>,
 ): readonly Command[] {
-  const last = lastLookAt(view, service)
+  const last = syncCacheOf(view, service)
   const changes = changesSince(last, service, slices, times?.pods)
-  const { pods, doubtful } = changes ? concernedBy(changes) : { pods: podsOf(view, service), doubtful: undefined }
-  const { groups, lost } = wantedOf(view, service, pods)
-  const trigger = triggerOf(service, times, changes, pods)
+  const { pods, doubtful } = changes ? podsToSync(changes) : { pods: podsOf(view, service), doubtful: undefined }
+  const { groups, lost } = desiredEndpointsOf(view, service, pods)
+  const trigger = computeTriggerTime(service, times, changes, pods)
   const stillHinted: string[] = []
   const memory: Memory = { times: trigger.seen, hinted: stillHinted }
   const commands: Command[] = [{ do: 'remember', value: memory }]
   const unchanged: EndpointSlice[] = []
-  const written: Drafted[] = []
+  const written: SliceDraft[] = []
   for (const type of ADDRESS_TYPES) {
     const ofType = slices.filter(({ addressType }) => addressType === type)
-    const wanted = groups.get(type)
-    if (!wanted) {
+    const desired = groups.get(type)
+    if (!desired) {
       for (const slice of ofType) commands.push(remove(ENDPOINT_SLICES, slice))
       continue
     }
-    const divided = divide(service, type, ofType, wanted, shuffling(view), doubtful)
-    const told = hint(divided, service, view, type, hinted.includes(type), changes !== undefined)
-    const division = reuse(told.division, service)
-    if (told.enabled) stillHinted.push(type)
-    for (const slice of division.unchanged) unchanged.push(slice)
-    write(service, division, trigger.time, commands, written)
-    for (const { type: level, reason, message } of told.events) commands.push(record(service, level, reason, message))
-    if (lost.length > 0) commands.push(...lostCommands(service, lost))
+    const planned = reconcileByAddressType(service, type, ofType, desired, randomOrder(view), doubtful)
+    const result = reconcileHints(planned, service, view, type, hinted.includes(type), changes !== undefined)
+    const changeSet = reuseDeletedSlices(result.division, service)
+    if (result.enabled) stillHinted.push(type)
+    for (const slice of changeSet.unchanged) unchanged.push(slice)
+    writeSlices(service, changeSet, trigger.time, commands, written)
+    for (const { type: level, reason, message } of result.events) commands.push(record(service, level, reason, message))
+    if (lost.length > 0) commands.push(...reportMissingNodes(service, lost))
   }
-  leave(last, lost.length > 0 ? undefined : service, unchanged, written, trigger.seen.pods)
+  saveSync(last, lost.length > 0 ? undefined : service, unchanged, written, trigger.seen.pods)
   return commands
 }
 
 const NO_KEYS: readonly Key[] = []
 
 /** Whether the kubelet has reported a Ready condition, which provides the trigger time. */
-const isTold = (pod: Pod | undefined): boolean => pod !== undefined && conditionOf(pod, 'Ready') !== undefined
+const hasReadyCondition = (pod: Pod | undefined): boolean =>
+  pod !== undefined && conditionOf(pod, 'Ready') !== undefined
 
 export function keysOfPod({ before, after }: Change, view: View): readonly Key[] {
   const [old, now] = [before as Pod | undefined, after as Pod | undefined]
-  if (!isTold(old) && !isTold(now)) return NO_KEYS
+  if (!hasReadyCondition(old) && !hasReadyCondition(now)) return NO_KEYS
   if (!old || !now) return servicesOfPod(view, (now ?? old)!)
   if (old.metadata.labels !== now.metadata.labels)
     return [...new Set([...servicesOfPod(view, old), ...servicesOfPod(view, now)])]
-  return isTold(old) !== isTold(now) || changesEndpoint(old, now) ? servicesOfPod(view, now) : NO_KEYS
+  return hasReadyCondition(old) !== hasReadyCondition(now) || podEndpointsChanged(old, now)
+    ? servicesOfPod(view, now)
+    : NO_KEYS
 }
 
-const isEndpoint = (pod: KubeObject | undefined): boolean => pod !== undefined && belongs(pod as Pod, true)
+const isEndpoint = (pod: KubeObject | undefined): boolean =>
+  pod !== undefined && shouldPodBeInEndpoints(pod as Pod, true)
 
 /** A change to a Pod without an endpoint affects only the trigger time, so its sync can be deferred. */
 export const canWait = ({ resource, before, after }: Change): boolean =>
@@ -190,16 +213,17 @@ function keysOfNode({ key, before, after }: Change, view: View): readonly Key[] 
 }
 
 /** The Pod changes that can affect its endpoint or its Services. */
-export const ENDPOINT = EXISTENCE | LABELS | ENDING | SPEC | PHASE | READINESS | TOLD | ADDRESSES
+export const AFFECTS_ENDPOINT =
+  EXISTENCE | LABELS | DELETION | SPEC | PHASE | READINESS | READY_CONDITION_PRESENCE | ADDRESSES
 
 export const endpointSliceController: Controller = {
   name: 'endpointslice-controller',
   eventSource: 'endpoint-slice-controller',
   workers: 5,
-  gathers: 'pods',
-  ignoresOwn: [ENDPOINT_SLICES],
+  batchedResource: 'pods',
+  ignoresOwnWrites: [ENDPOINT_SLICES],
   canWait,
-  goesBy: { pods: ENDPOINT, nodes: EXISTENCE | LABELS },
+  predicates: { pods: AFFECTS_ENDPOINT, nodes: EXISTENCE | LABELS },
   watches: {
     services: ({ key }) => [key],
     pods: keysOfPod,

@@ -5,23 +5,23 @@
  */
 
 import { isPodReady, isPodTerminal, type Pod, type PodContainer } from '../../kinds/core/pod/pod-state.ts'
-import { forgetful } from '../../std/remembered.ts'
+import { boundedWeakCache } from '../../std/remembered.ts'
 import type { Endpoint, EndpointPort, Service, ServicePort } from './endpointslice.ts'
-import { inOrder } from './port-order.ts'
+import { portsInOrder } from './port-order.ts'
 
 /** The Pod's IPs as one string. A single IP is stored without `podIPs`. */
 const addressText = ({ status }: Pod): string =>
   status?.podIPs ? status.podIPs.map(({ ip }) => ip).join() : (status?.podIP ?? '')
 
 /** Terminating Pods can stay in the endpoints until they reach a terminal phase. */
-export const belongs = (pod: Pod, withTerminating: boolean): boolean =>
+export const shouldPodBeInEndpoints = (pod: Pod, withTerminating: boolean): boolean =>
   addressText(pod) !== '' && !isPodTerminal(pod) && (withTerminating || pod.metadata.deletionTimestamp === undefined)
 
 /** Whether the Pod update affects its endpoint. */
-export function changesEndpoint(before: Pod, after: Pod): boolean {
-  const was = belongs(before, true)
-  if (was !== belongs(after, true)) return true
-  if (!was) return false
+export function podEndpointsChanged(before: Pod, after: Pod): boolean {
+  const wasIncluded = shouldPodBeInEndpoints(before, true)
+  if (wasIncluded !== shouldPodBeInEndpoints(after, true)) return true
+  if (!wasIncluded) return false
   return (
     before.metadata.uid !== after.metadata.uid ||
     before.metadata.deletionTimestamp !== after.metadata.deletionTimestamp ||
@@ -36,10 +36,10 @@ const isV6 = (address: string): boolean => address.includes(':')
 const NO_ADDRESSES: readonly string[] = []
 
 export function addressesOf({ status }: Pod, addressType: string): readonly string[] {
-  const isWanted = (address: string): boolean => isV6(address) === (addressType === 'IPv6')
-  if (!status?.podIPs) return status?.podIP && isWanted(status.podIP) ? [status.podIP] : NO_ADDRESSES
+  const matchesFamily = (address: string): boolean => isV6(address) === (addressType === 'IPv6')
+  if (!status?.podIPs) return status?.podIP && matchesFamily(status.podIP) ? [status.podIP] : NO_ADDRESSES
   // Copying drops the spare capacity that `filter` allocates.
-  const addresses = status.podIPs.map(({ ip }) => ip).filter(isWanted)
+  const addresses = status.podIPs.map(({ ip }) => ip).filter(matchesFamily)
   return addresses.slice()
 }
 
@@ -66,20 +66,21 @@ type Reference = NonNullable<Endpoint['targetRef']>
 
 /** Recently built references, by uid. */
 const references = new Map<string, Reference>()
-const MOST_REFERENCES = 4_000
+const MAX_REFERENCES = 4_000
 
 /** Shares one reference object between a Service's EndpointSlices and Endpoints. */
 export function referenceTo({ namespace, name, uid }: Pod['metadata']): Reference {
-  const known = references.get(uid)
-  if (known?.name === name && known.namespace === namespace) return known
-  const made: Reference = namespace === undefined ? { kind: 'Pod', name, uid } : { kind: 'Pod', namespace, name, uid }
-  if (references.size >= MOST_REFERENCES) references.clear()
-  references.set(uid, made)
-  return made
+  const cached = references.get(uid)
+  if (cached?.name === name && cached.namespace === namespace) return cached
+  const reference: Reference =
+    namespace === undefined ? { kind: 'Pod', name, uid } : { kind: 'Pod', namespace, name, uid }
+  if (references.size >= MAX_REFERENCES) references.clear()
+  references.set(uid, reference)
+  return reference
 }
 
 /** Undefined when the Pod has no address of this type. */
-export function endpointOf(
+export function podToEndpoint(
   pod: Pod,
   zone: string | undefined,
   service: Service,
@@ -109,21 +110,22 @@ export function targetPortOf(pod: Pod, { targetPort, port, protocol = 'TCP' }: S
   if (typeof targetPort === 'number') return targetPort
   if (!targetPort) return port
   for (const { ports = [] } of servingContainers(pod))
-    for (const one of ports)
-      if (one.name === targetPort && (one.protocol ?? 'TCP') === protocol) return one.containerPort
+    for (const containerPort of ports)
+      if (containerPort.name === targetPort && (containerPort.protocol ?? 'TCP') === protocol)
+        return containerPort.containerPort
   return undefined
 }
 
-const numbered = forgetful<Service['spec'], readonly EndpointPort[]>()
+const portCache = boundedWeakCache<Service['spec'], readonly EndpointPort[]>()
 
-const isNumbered = ({ targetPort }: ServicePort): boolean => typeof targetPort !== 'string'
+const hasNumericTarget = ({ targetPort }: ServicePort): boolean => typeof targetPort !== 'string'
 
 /** If all target ports are numeric, the result is the same for every Pod and is cached. */
 export function portsOf(service: Service, pod: Pod): readonly EndpointPort[] {
-  const known = numbered.get(service.spec)
-  if (known) return known
+  const cached = portCache.get(service.spec)
+  if (cached) return cached
   const ports = portsFor(service, pod)
-  if ((service.spec.ports ?? []).every(isNumbered)) numbered.set(service.spec, ports)
+  if ((service.spec.ports ?? []).every(hasNumericTarget)) portCache.set(service.spec, ports)
   return ports
 }
 
@@ -135,5 +137,5 @@ function portsFor(service: Service, pod: Pod): readonly EndpointPort[] {
     const { name = '', protocol = 'TCP', appProtocol } = servicePort
     ports.push({ name, protocol, port, ...(appProtocol !== undefined && { appProtocol }) })
   }
-  return inOrder(ports)
+  return portsInOrder(ports)
 }

@@ -7,12 +7,12 @@
  */
 
 import type { View } from '../../client/controller.ts'
-import { type HintEvent, type Hinted, isReady, nowhere, type Rehint, rehinted } from './apply-hints.ts'
+import { applyHints, type HintEvent, type HintFunction, type HintResult, isReady, noHints } from './apply-hints.ts'
 import type { Service } from './endpointslice.ts'
-import type { Division } from './slices.ts'
-import { proportional } from './zone-hints.ts'
+import type { SliceChanges } from './slices.ts'
+import { addProportionalHints } from './zone-hints.ts'
 
-const CLOSE: ReadonlySet<string> = new Set(['PreferClose', 'PreferSameZone', 'PreferSameNode'])
+const LOCAL_DISTRIBUTIONS: ReadonlySet<string> = new Set(['PreferClose', 'PreferSameZone', 'PreferSameNode'])
 
 const MODE = 'service.kubernetes.io/topology-mode'
 const OLD_MODE = 'service.kubernetes.io/topology-aware-hints'
@@ -26,8 +26,8 @@ function isAutomatic({ metadata }: Service): boolean {
 const NO_EVENTS: readonly HintEvent[] = []
 
 /** Hints each ready endpoint for its own zone, and optionally its own node. */
-const staying =
-  (perNode: boolean): Rehint =>
+const localHints =
+  (perNode: boolean): HintFunction =>
   (endpoint) => {
     const { zone, nodeName } = endpoint
     const forNode = perNode && nodeName !== undefined
@@ -39,22 +39,22 @@ const staying =
   }
 
 /** Applies the Service's hint policy. `isClean` means that no slice has stale hints. */
-export function hint(
-  division: Division,
+export function reconcileHints(
+  changeSet: SliceChanges,
   service: Service,
   view: View,
   addressType: string,
   wasEnabled: boolean,
-  isTidy: boolean,
-): Hinted {
-  if (isAutomatic(service)) return proportional(division, view, addressType, wasEnabled)
+  isClean: boolean,
+): HintResult {
+  if (isAutomatic(service)) return addProportionalHints(changeSet, view, addressType, wasEnabled)
   const { trafficDistribution } = service.spec
-  const close = trafficDistribution !== undefined && CLOSE.has(trafficDistribution)
-  if (!close && !wasEnabled && isTidy) return { division, events: NO_EVENTS, enabled: false }
-  const rehint = close ? staying(trafficDistribution === 'PreferSameNode') : nowhere
+  const prefersLocal = trafficDistribution !== undefined && LOCAL_DISTRIBUTIONS.has(trafficDistribution)
+  if (!prefersLocal && !wasEnabled && isClean) return { division: changeSet, events: NO_EVENTS, enabled: false }
+  const hintsFor = prefersLocal ? localHints(trafficDistribution === 'PreferSameNode') : noHints
   const message = `Topology Aware Hints has been disabled, addressType: ${addressType}`
   return {
-    division: rehinted(division, rehint),
+    division: applyHints(changeSet, hintsFor),
     events: wasEnabled ? [{ type: 'Warning', reason: 'TopologyAwareHintsDisabled', message }] : [],
     enabled: false,
   }

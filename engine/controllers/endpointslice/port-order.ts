@@ -18,24 +18,24 @@ function hash(text: string): bigint {
 
 const pointer = (type: string, value: string | number | undefined): string => `(*${type})${value ?? '<nil>'}`
 
-const printed = ({ name, protocol, port, appProtocol }: EndpointPort): string =>
+const goDump = ({ name, protocol, port, appProtocol }: EndpointPort): string =>
   `(v1.EndpointPort){Name:${pointer('string', name)} Protocol:${pointer('v1.Protocol', protocol)} ` +
   `Port:${pointer('int32', port)} AppProtocol:${pointer('string', appProtocol)}}`
 
-const known = new Map<string, bigint>()
+const cache = new Map<string, bigint>()
 
 /** The memoized hash of a Go dump, used as a sort key. */
-export function placeOf(text: string): bigint {
-  let place = known.get(text)
-  if (place === undefined) {
-    place = hash(text)
-    known.set(text, place)
+export function sortHashOf(text: string): bigint {
+  let sum = cache.get(text)
+  if (sum === undefined) {
+    sum = hash(text)
+    cache.set(text, sum)
   }
-  return place
+  return sum
 }
 
-export function inOrder(ports: readonly EndpointPort[]): readonly EndpointPort[] {
+export function portsInOrder(ports: readonly EndpointPort[]): readonly EndpointPort[] {
   if (ports.length < 2) return ports
-  const ranked = ports.map((port) => ({ port, rank: placeOf(printed(port)) }))
+  const ranked = ports.map((port) => ({ port, rank: sortHashOf(goDump(port)) }))
   return ranked.sort((a, b) => (a.rank < b.rank ? -1 : 1)).map(({ port }) => port)
 }

@@ -5,7 +5,7 @@
 import { type Key, type KubeObject, keyOf } from '../../api/object.ts'
 import type { IndexName, View } from '../../client/controller.ts'
 import type { Pod } from '../../kinds/core/pod/pod-state.ts'
-import { forgetful } from '../../std/remembered.ts'
+import { boundedWeakCache } from '../../std/remembered.ts'
 import type { Service } from './endpointslice.ts'
 
 type Labels = Readonly<Record<string, string>>
@@ -19,32 +19,32 @@ export const selectsPod = ({ spec }: Service, { metadata }: KubeObject): boolean
   selects(spec.selector ?? {}, metadata.labels)
 
 /** The index lookup for a Service's Pods uses the first label of its selector. */
-export function podsFoundBy({ metadata, spec }: Service): readonly [IndexName, string] {
+export function podIndexQuery({ metadata, spec }: Service): readonly [IndexName, string] {
   const [name, value] = Object.entries(spec.selector ?? {})[0] ?? []
   return ['label', `${metadata.namespace ?? ''}/${name}=${value}`]
 }
 
 export const podsOf = (view: View, service: Service): readonly Pod[] =>
-  view.by<Pod>('pods', ...podsFoundBy(service)).filter((pod) => selectsPod(service, pod))
+  view.by<Pod>('pods', ...podIndexQuery(service)).filter((pod) => selectsPod(service, pod))
 
-interface Selecting {
+interface CacheEntry {
   readonly services: unknown
   readonly namespace: string
   readonly keys: readonly Key[]
 }
 
 /** Caches the Services that select a label set, until any Service changes. */
-const selecting = forgetful<Labels, Selecting>()
+const cache = boundedWeakCache<Labels, CacheEntry>()
 
 const NO_LABELS: Labels = {}
 
 export function servicesOfPod(view: View, { metadata }: KubeObject): readonly Key[] {
   const { namespace = '', labels = NO_LABELS } = metadata
   const services = view.version?.('services')
-  const known = selecting.get(labels)
-  if (services && known?.services === services && known.namespace === namespace) return known.keys
+  const cached = cache.get(labels)
+  if (services && cached?.services === services && cached.namespace === namespace) return cached.keys
   const keys = servicesSelecting(view, namespace, labels)
-  if (services) selecting.set(labels, { services, namespace, keys })
+  if (services) cache.set(labels, { services, namespace, keys })
   return keys
 }
 

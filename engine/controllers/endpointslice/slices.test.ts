@@ -1,7 +1,14 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { Endpoint, EndpointSlice, Service } from './endpointslice.ts'
-import { type Drafted, divide, MOST_ENDPOINTS, type PortGroup, portsId, reuse } from './slices.ts'
+import {
+  MAX_ENDPOINTS_PER_SLICE,
+  type PortGroup,
+  portsId,
+  reconcileByAddressType,
+  reuseDeletedSlices,
+  type SliceDraft,
+} from './slices.ts'
 
 const service = {
   apiVersion: 'v1',
@@ -25,25 +32,25 @@ const groupsOf = (numbers: readonly number[]): ReadonlyMap<string, PortGroup> =>
   return new Map(numbers.length === 0 ? [] : [[portsId(PORTS), { ports: PORTS, endpoints }]])
 }
 
-const asTheyAre = (endpoints: Map<string, Endpoint>): Map<string, Endpoint> => endpoints
+const unshuffled = (endpoints: Map<string, Endpoint>): Map<string, Endpoint> => endpoints
 
 const inNameOrder = (endpoints: Map<string, Endpoint>): Map<string, Endpoint> =>
   new Map([...endpoints].sort(([a], [b]) => (a < b ? -1 : 1)))
 
 /** Reconciles the slices and applies the changes. */
-function carriedOut(
+function reconcileAndApply(
   slices: readonly EndpointSlice[],
   numbers: readonly number[],
   round: number,
 ): readonly EndpointSlice[] {
-  const { create, update, remove, unchanged } = reuse(
-    divide(service, 'IPv4', slices, groupsOf(numbers), asTheyAre),
+  const { create, update, remove, unchanged } = reuseDeletedSlices(
+    reconcileByAddressType(service, 'IPv4', slices, groupsOf(numbers), unshuffled),
     service,
   )
-  const named = (slice: Drafted, i: number) =>
+  const named = (slice: SliceDraft, i: number) =>
     ({ ...slice, metadata: { name: `slice-${round}-${i}`, ...slice.metadata } }) as EndpointSlice
-  const gone = new Set([...remove, ...update].map(({ metadata }) => metadata.name))
-  expect(unchanged.every((slice) => !gone.has(slice.metadata.name))).toBe(true)
+  const removed = new Set([...remove, ...update].map(({ metadata }) => metadata.name))
+  expect(unchanged.every((slice) => !removed.has(slice.metadata.name))).toBe(true)
   return [...unchanged, ...[...update, ...create].map(named)]
 }
 
@@ -58,9 +65,9 @@ test('every endpoint is in exactly one slice, and no slice exceeds the limit', (
     fc.property(sets, (rounds) => {
       let slices: readonly EndpointSlice[] = []
       rounds.forEach((numbers, round) => {
-        slices = carriedOut(slices, numbers, round)
+        slices = reconcileAndApply(slices, numbers, round)
         expect(sorted(numbersIn(slices))).toEqual(sorted(numbers))
-        expect(slices.every(({ endpoints }) => (endpoints?.length ?? 0) <= MOST_ENDPOINTS)).toBe(true)
+        expect(slices.every(({ endpoints }) => (endpoints?.length ?? 0) <= MAX_ENDPOINTS_PER_SLICE)).toBe(true)
         expect(slices.length).toBeGreaterThan(0)
       })
     }),
@@ -72,14 +79,14 @@ test('an incremental reconcile matches a full one', () => {
   const sets = fc.array(fc.uniqueArray(fc.nat(300), { maxLength: 250 }), { minLength: 2, maxLength: 5 })
   fc.assert(
     fc.property(sets, (rounds) => {
-      let slices: readonly EndpointSlice[] = carriedOut([], rounds[0]!, 0)
+      let slices: readonly EndpointSlice[] = reconcileAndApply([], rounds[0]!, 0)
       for (let round = 1; round < rounds.length; round++) {
         const [before, now] = [new Set(rounds[round - 1]), new Set(rounds[round])]
-        const come = [...now].filter((number) => !before.has(number))
-        const gone = new Set([...before].filter((number) => !now.has(number)).map(nameOf))
-        const plain = divide(service, 'IPv4', slices, groupsOf([...now]), inNameOrder)
-        expect(divide(service, 'IPv4', slices, groupsOf(come), inNameOrder, gone)).toEqual(plain)
-        slices = carriedOut(slices, [...now], round)
+        const added = [...now].filter((number) => !before.has(number))
+        const removed = new Set([...before].filter((number) => !now.has(number)).map(nameOf))
+        const full = reconcileByAddressType(service, 'IPv4', slices, groupsOf([...now]), inNameOrder)
+        expect(reconcileByAddressType(service, 'IPv4', slices, groupsOf(added), inNameOrder, removed)).toEqual(full)
+        slices = reconcileAndApply(slices, [...now], round)
       }
     }),
     { numRuns: 50 },
@@ -87,14 +94,14 @@ test('an incremental reconcile matches a full one', () => {
 })
 
 test('a second reconcile changes nothing', () => {
-  const slices = carriedOut([], [1, 2, 3], 0)
-  const again = divide(service, 'IPv4', slices, groupsOf([1, 2, 3]), asTheyAre)
+  const slices = reconcileAndApply([], [1, 2, 3], 0)
+  const again = reconcileByAddressType(service, 'IPv4', slices, groupsOf([1, 2, 3]), unshuffled)
   expect(again).toMatchObject({ create: [], update: [], remove: [] })
 })
 
 test('one more endpoint goes into a slice with room, not into a new one', () => {
-  const slices = carriedOut([], [1, 2, 3], 0)
-  const { create, update } = divide(service, 'IPv4', slices, groupsOf([1, 2, 3, 4]), asTheyAre)
+  const slices = reconcileAndApply([], [1, 2, 3], 0)
+  const { create, update } = reconcileByAddressType(service, 'IPv4', slices, groupsOf([1, 2, 3, 4]), unshuffled)
   expect(create).toEqual([])
   expect(update[0]!.endpoints).toHaveLength(4)
 })

@@ -30,58 +30,58 @@ type Time = string | undefined
 
 const changedAt = (pod: Pod | undefined): Time => (pod && conditionOf(pod, 'Ready')?.lastTransitionTime) ?? undefined
 
-interface Told {
+interface TimeChange {
   readonly pod: string
   readonly before: Time
   readonly now: Time
 }
 
-function changedTimes(changes: readonly PodChange[]): Told[] {
-  const told: Told[] = []
+function changedTimes(changes: readonly PodChange[]): TimeChange[] {
+  const updates: TimeChange[] = []
   for (const change of changes) {
     const [before, now] = [changedAt(change.before), changedAt(change.after)]
-    if (now !== before) told.push({ pod: (change.after ?? change.before)!.metadata.name, before, now })
+    if (now !== before) updates.push({ pod: (change.after ?? change.before)!.metadata.name, before, now })
   }
-  return told
+  return updates
 }
 
-function allTimes(seen: Sorted<string>, pods: readonly Pod[]): Told[] {
+function allTimes(seen: Sorted<string>, pods: readonly Pod[]): TimeChange[] {
   const times = new Map<string, Time>()
   for (const name of sortedKeys(seen)) times.set(name, undefined)
   for (const pod of pods) times.set(pod.metadata.name, changedAt(pod))
-  const told: Told[] = []
+  const updates: TimeChange[] = []
   for (const [pod, now] of times) {
     const before = getSorted(seen, pod)
-    if (now !== before) told.push({ pod, before, now })
+    if (now !== before) updates.push({ pod, before, now })
   }
-  return told
+  return updates
 }
 
 const earlier = (a: Time, b: string): string => (a === undefined || b < a ? b : a)
 
 /** Uses `changes` since the last sync if they are known, and otherwise all `pods` of the Service. */
-export function triggerOf(
+export function computeTriggerTime(
   service: Service,
   seen: SeenTimes | undefined,
   changes: readonly PodChange[] | undefined,
   pods: readonly Pod[],
 ): Trigger {
-  const made = service.metadata.creationTimestamp
+  const created = service.metadata.creationTimestamp
   let times = seen?.pods ?? emptySorted<string>()
-  let time = seen?.service === made ? undefined : made
-  const told = changes ? changedTimes(changes) : allTimes(times, pods)
-  if (told.length > 1) told.sort((a, b) => (a.pod < b.pod ? -1 : 1))
-  for (const { pod, before, now } of told) {
+  let time = seen?.service === created ? undefined : created
+  const updates = changes ? changedTimes(changes) : allTimes(times, pods)
+  if (updates.length > 1) updates.sort((a, b) => (a.pod < b.pod ? -1 : 1))
+  for (const { pod, before, now } of updates) {
     if (now !== undefined && (before === undefined || now > before)) time = earlier(time, now)
     times = now === undefined ? deleteSorted(times, pod) : setSorted(times, pod, now)
   }
-  return { time, seen: { service: made, pods: times } }
+  return { time, seen: { service: created, pods: times } }
 }
 
 type Annotations = Readonly<Record<string, string>> | undefined
 
 /** Sets or removes the annotation. Returns the same object if it is unchanged. */
-export function telling(annotations: Annotations, time: string | undefined): Annotations {
+export function withTriggerTimeAnnotation(annotations: Annotations, time: string | undefined): Annotations {
   if (annotations?.[TRIGGER_TIME] === time) return annotations
   if (time !== undefined) return { ...annotations, [TRIGGER_TIME]: time }
   const { [TRIGGER_TIME]: _, ...others } = annotations!

@@ -1,14 +1,14 @@
 /** Computes a Service's desired endpoints: one per Pod with an IP address, grouped by ports. */
 
 import type { View } from '../../client/controller.ts'
-import { type Places, placesOf } from '../../kinds/core/node/places.ts'
+import { type ClusterTopology, clusterTopologyOf } from '../../kinds/core/node/places.ts'
 import type { Pod } from '../../kinds/core/pod/pod-state.ts'
 import { sortedFrom } from '../../std/sorted.ts'
-import { belongs, endpointOf, portsOf } from './endpoint.ts'
+import { podToEndpoint, portsOf, shouldPodBeInEndpoints } from './endpoint.ts'
 import type { Service } from './endpointslice.ts'
 import { type PortGroup, portsId } from './slices.ts'
 
-export interface Wanted {
+export interface DesiredEndpoints {
   /** By address type, then by ports. */
   readonly groups: ReadonlyMap<string, Map<string, PortGroup>>
   /** Pods whose Node does not exist. */
@@ -16,21 +16,26 @@ export interface Wanted {
 }
 
 /** Falls back to listing the nodes if the view has no collection versions. */
-export const placesIn = (view: View): Places =>
-  placesOf(view.version?.('nodes') ?? sortedFrom(view.list('nodes').map((node) => [node.metadata.name, node])))
+export const nodeTopologyIn = (view: View): ClusterTopology =>
+  clusterTopologyOf(view.version?.('nodes') ?? sortedFrom(view.list('nodes').map((node) => [node.metadata.name, node])))
 
-function put({ ofNodes }: Places, service: Service, { groups, lost }: Wanted, pod: Pod): void {
-  if (!belongs(pod, true)) return
+function addEndpoint(
+  { ofNodes }: ClusterTopology,
+  service: Service,
+  { groups, lost }: DesiredEndpoints,
+  pod: Pod,
+): void {
+  if (!shouldPodBeInEndpoints(pod, true)) return
   const { name } = pod.metadata
-  const place = ofNodes.get(pod.spec.nodeName ?? '')
-  if (!place && !service.spec.publishNotReadyAddresses) {
+  const location = ofNodes.get(pod.spec.nodeName ?? '')
+  if (!location && !service.spec.publishNotReadyAddresses) {
     lost.push(pod)
     return
   }
   const ports = portsOf(service, pod)
   const id = portsId(ports)
   for (const [addressType, ofType] of groups) {
-    const endpoint = endpointOf(pod, place?.zone, service, addressType)
+    const endpoint = podToEndpoint(pod, location?.zone, service, addressType)
     if (!endpoint) continue
     let group = ofType.get(id)
     if (!group) ofType.set(id, (group = { ports, endpoints: new Map() }))
@@ -40,12 +45,12 @@ function put({ ofNodes }: Places, service: Service, { groups, lost }: Wanted, po
 
 const IPV4 = ['IPv4']
 
-export function wantedOf(view: View, service: Service, pods: readonly Pod[]): Wanted {
+export function desiredEndpointsOf(view: View, service: Service, pods: readonly Pod[]): DesiredEndpoints {
   const types = service.spec.ipFamilies ?? IPV4
   const groups = new Map<string, Map<string, PortGroup>>()
   for (const type of types) groups.set(type, new Map())
-  const wanted: Wanted = { groups, lost: [] }
-  const places = placesIn(view)
-  for (const pod of pods) put(places, service, wanted, pod)
-  return wanted
+  const desired: DesiredEndpoints = { groups, lost: [] }
+  const topology = nodeTopologyIn(view)
+  for (const pod of pods) addEndpoint(topology, service, desired, pod)
+  return desired
 }

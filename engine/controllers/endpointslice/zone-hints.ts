@@ -6,14 +6,22 @@
 import type { KubeObject } from '../../api/object.ts'
 import type { View } from '../../client/controller.ts'
 import { ZONE } from '../../kinds/core/node/places.ts'
-import { type HintEvent, type Hinted, isReady, nowhere, type Rehint, rehinted, withHints } from './apply-hints.ts'
+import {
+  applyHints,
+  type HintEvent,
+  type HintFunction,
+  type HintResult,
+  isReady,
+  noHints,
+  withHints,
+} from './apply-hints.ts'
 import type { Endpoint, EndpointSlice } from './endpointslice.ts'
-import type { Division, Drafted } from './slices.ts'
+import type { SliceChanges, SliceDraft } from './slices.ts'
 
-function disabled(division: Division, reason: string, addressType: string): Hinted {
+function disabled(changes: SliceChanges, reason: string, addressType: string): HintResult {
   const message = `${reason}, addressType: ${addressType}`
   const event: HintEvent = { type: 'Warning', reason: 'TopologyAwareHintsDisabled', message }
-  return { division: rehinted(division, nowhere), events: [event], enabled: false }
+  return { division: applyHints(changes, noHints), events: [event], enabled: false }
 }
 
 interface Node extends KubeObject {
@@ -25,9 +33,9 @@ interface Node extends KubeObject {
 
 const CONTROL_PLANE = ['node-role.kubernetes.io/control-plane', 'node-role.kubernetes.io/master']
 
-const takesPart = ({ metadata, status }: Node): boolean =>
+const isEligibleNode = ({ metadata, status }: Node): boolean =>
   !CONTROL_PLANE.some((label) => metadata.labels?.[label] !== undefined) &&
-  (status?.conditions?.some(({ type, status: told }) => type === 'Ready' && told === 'True') ?? false)
+  (status?.conditions?.some(({ type, status: detail }) => type === 'Ready' && detail === 'True') ?? false)
 
 const milliCpus = (cpu: string): number => (cpu.endsWith('m') ? Number(cpu.slice(0, -1)) : Number(cpu) * 1000)
 
@@ -36,7 +44,7 @@ function zoneShares(view: View): ReadonlyMap<string, number> | undefined {
   const cpus = new Map<string, number>()
   let total = 0
   for (const node of view.list<Node>('nodes')) {
-    if (!takesPart(node)) continue
+    if (!isEligibleNode(node)) continue
     const zone = node.metadata.labels?.[ZONE]
     const cpu = milliCpus(node.status?.allocatable?.cpu ?? '0')
     if (!zone || !cpu) return undefined
@@ -59,17 +67,17 @@ type Allocations = ReadonlyMap<string, Allocation>
 function allocate(shares: ReadonlyMap<string, number> | undefined, count: number): Allocations | string {
   if (!shares) return 'Insufficient Node information: allocatable CPU or zone not specified on one or more nodes'
   if (shares.size < 2) return 'Nodes only ready in one zone'
-  const told = `(${count} endpoints, ${shares.size} zones)`
-  if (shares.size > count) return `Insufficient number of endpoints ${told}`
-  let left = count
+  const detail = `(${count} endpoints, ${shares.size} zones)`
+  if (shares.size > count) return `Insufficient number of endpoints ${detail}`
+  let remaining = count
   const allocations = new Map<string, Allocation>()
   for (const [zone, share] of shares) {
     const minimum = Math.ceil((share * count) / (1 + OVERLOAD))
-    left -= minimum
+    remaining -= minimum
     allocations.set(zone, { minimum, desired: Math.max(share * count, minimum) })
   }
-  if (left >= 0) return allocations
-  return `Unable to allocate minimum required endpoints to each zone without exceeding overload threshold ${told}`
+  if (remaining >= 0) return allocations
+  return `Unable to allocate minimum required endpoints to each zone without exceeding overload threshold ${detail}`
 }
 
 type Counts = Map<string, number>
@@ -91,14 +99,17 @@ function keepsHints(slice: EndpointSlice, hinted: Counts, allocations: Allocatio
   return true
 }
 
-function greatest(zones: Counts): readonly [string, number] {
-  let most: readonly [string, number] = ['', 0]
-  for (const [zone, number] of zones) if (number > most[1]) most = [zone, number]
-  return most
+function getMost(zones: Counts): readonly [string, number] {
+  let max: readonly [string, number] = ['', 0]
+  for (const [zone, number] of zones) if (number > max[1]) max = [zone, number]
+  return max
 }
 
 /** How many endpoints each zone gives and receives. */
-function loans(allocations: Allocations, hinted: Counts): { readonly lend: Counts; readonly borrow: Counts } {
+function getGivingAndReceivingZones(
+  allocations: Allocations,
+  hinted: Counts,
+): { readonly lend: Counts; readonly borrow: Counts } {
   const over: Counts = new Map()
   const under: Counts = new Map()
   for (const [zone, { desired }] of allocations) {
@@ -109,50 +120,56 @@ function loans(allocations: Allocations, hinted: Counts): { readonly lend: Count
   const lend: Counts = new Map()
   const borrow: Counts = new Map()
   for (;;) {
-    const [lender, most] = greatest(over)
-    const [borrower, least] = greatest(under)
-    if (!lender || !borrower || (most < 1 && least < 1) || most < 0.5 || least < 0.5) return { lend, borrow }
-    count(lend, lender, 1)
-    count(over, lender, -1)
-    count(borrow, borrower, 1)
-    count(under, borrower, -1)
+    const [giver, max] = getMost(over)
+    const [receiver, deficit] = getMost(under)
+    if (!giver || !receiver || (max < 1 && deficit < 1) || max < 0.5 || deficit < 0.5) return { lend, borrow }
+    count(lend, giver, 1)
+    count(over, giver, -1)
+    count(borrow, receiver, 1)
+    count(under, receiver, -1)
   }
 }
 
 /** Hints each endpoint for its own zone, unless that zone still has endpoints to give. */
-function lending(lend: Counts, borrow: Counts): Rehint {
+function redistributeHints(lend: Counts, borrow: Counts): HintFunction {
   return (endpoint) => {
     if (!isReady(endpoint) || !endpoint.zone) return undefined
-    const borrower = (lend.get(endpoint.zone) ?? 0) > 0 ? [...borrow].find(([, left]) => left > 0)?.[0] : undefined
-    if (borrower === undefined) return { forZones: [{ name: endpoint.zone }] }
+    const receiver =
+      (lend.get(endpoint.zone) ?? 0) > 0 ? [...borrow].find(([, remaining]) => remaining > 0)?.[0] : undefined
+    if (receiver === undefined) return { forZones: [{ name: endpoint.zone }] }
     count(lend, endpoint.zone, -1)
-    count(borrow, borrower, -1)
-    return { forZones: [{ name: borrower }] }
+    count(borrow, receiver, -1)
+    return { forZones: [{ name: receiver }] }
   }
 }
 
-const endpointsOf = (slices: readonly (Drafted | EndpointSlice)[]): readonly Endpoint[] =>
+const endpointsOf = (slices: readonly (SliceDraft | EndpointSlice)[]): readonly Endpoint[] =>
   slices.flatMap(({ endpoints }) => endpoints ?? [])
 
-export function proportional(division: Division, view: View, addressType: string, wasEnabled: boolean): Hinted {
-  const { create, update, unchanged } = division
+export function addProportionalHints(
+  changes: SliceChanges,
+  view: View,
+  addressType: string,
+  wasEnabled: boolean,
+): HintResult {
+  const { create, update, unchanged } = changes
   const ready = endpointsOf([...create, ...update, ...unchanged]).filter(isReady)
   const allocations = allocate(zoneShares(view), ready.length)
-  if (typeof allocations === 'string') return disabled(division, allocations, addressType)
+  if (typeof allocations === 'string') return disabled(changes, allocations, addressType)
   const spare = ready.length - [...allocations.values()].reduce((sum, { minimum }) => sum + minimum, 0)
   const hinted: Counts = new Map()
   const stale = unchanged.filter((slice) => !keepsHints(slice, hinted, allocations, spare))
   const changing = [...create, ...update, ...stale]
   const moving = endpointsOf(changing).filter(isReady)
   if (moving.some(({ zone }) => !zone))
-    return disabled(division, 'One or more endpoints do not have a zone specified', addressType)
+    return disabled(changes, 'One or more endpoints do not have a zone specified', addressType)
   for (const { zone } of moving) count(hinted, zone!, 1)
-  const { lend, borrow } = loans(allocations, hinted)
-  const rehint = lending(lend, borrow)
+  const { lend, borrow } = getGivingAndReceivingZones(allocations, hinted)
+  const rehint = redistributeHints(lend, borrow)
   const message = `Topology Aware Hints has been enabled, addressType: ${addressType}`
   return {
     division: {
-      ...division,
+      ...changes,
       create: create.map((slice) => withHints(slice, rehint)),
       update: [...update, ...stale].map((slice) => withHints(slice, rehint)),
       unchanged: unchanged.filter((slice) => !stale.includes(slice)),

@@ -7,9 +7,9 @@ import { equalJson } from '../../api/equal.ts'
 import { controllerReference, isDeleting } from '../../api/object.ts'
 import { familyOf } from '../../api/validate/families.ts'
 import type { Command, View } from '../../client/controller.ts'
-import { asking, create, record, remove } from '../ask.ts'
+import { create, record, remove, requestCommand } from '../ask.ts'
 import type { Endpoints } from '../endpoint/controller.ts'
-import { repack } from '../endpoint/repack.ts'
+import { repackSubsets } from '../endpoint/repack.ts'
 import type { EndpointAddress, Subset } from '../endpoint/subsets.ts'
 import {
   ENDPOINT_SLICES,
@@ -19,17 +19,17 @@ import {
   SERVICE_NAME,
   TRIGGER_TIME,
 } from '../endpointslice/endpointslice.ts'
-import { type Drafted, portsId } from '../endpointslice/slices.ts'
+import { portsId, type SliceDraft } from '../endpointslice/slices.ts'
 
-export const MIRROR = 'endpointslicemirroring-controller.k8s.io'
+export const MIRRORING_CONTROLLER = 'endpointslicemirroring-controller.k8s.io'
 
 const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration'
 
 /** Endpoints that serve as leader election locks are not mirrored. */
-const ELECTION = 'control-plane.alpha.kubernetes.io/leader'
+const LEADER_ELECTION_ANNOTATION = 'control-plane.alpha.kubernetes.io/leader'
 
 /** The maximum number of addresses mirrored per subset. */
-const MOST_ADDRESSES = 1000
+const MAX_ENDPOINTS_PER_SUBSET = 1000
 
 const endpointFrom =
   (ready: boolean) =>
@@ -41,13 +41,13 @@ const endpointFrom =
     ...(nodeName && { nodeName }),
   })
 
-function metadataFor(endpoints: Endpoints): Drafted['metadata'] {
+function metadataFor(endpoints: Endpoints): SliceDraft['metadata'] {
   const { name, namespace = '', labels, annotations = {} } = endpoints.metadata
   const { [TRIGGER_TIME]: _, [LAST_APPLIED]: __, ...copied } = annotations
   return {
     generateName: `${name}-`,
     namespace,
-    labels: { ...labels, [SERVICE_NAME]: name, [MANAGED_BY]: MIRROR },
+    labels: { ...labels, [SERVICE_NAME]: name, [MANAGED_BY]: MIRRORING_CONTROLLER },
     ...(Object.keys(copied).length > 0 && { annotations: copied }),
     ownerReferences: [controllerReference({ ...endpoints, apiVersion: 'v1', kind: 'Endpoints' })],
   }
@@ -56,17 +56,17 @@ function metadataFor(endpoints: Endpoints): Drafted['metadata'] {
 /** Upstream pops endpoints from a set, in random order. */
 const shuffled = (view: View, endpoints: readonly Endpoint[]): readonly Endpoint[] =>
   endpoints
-    .map((one) => [view.draw('endpoint', one.targetRef?.uid ?? one.addresses[0]!), one] as const)
+    .map((item) => [view.draw('endpoint', item.targetRef?.uid ?? item.addresses[0]!), item] as const)
     .sort(([a], [b]) => a - b)
-    .map(([, one]) => one)
+    .map(([, item]) => item)
 
 const endpointsIn = ({ addresses = [], notReadyAddresses = [] }: Subset): readonly Endpoint[] => [
   ...addresses.map(endpointFrom(true)),
   ...notReadyAddresses.map(endpointFrom(false)),
 ]
 
-function slicesOf(view: View, endpoints: Endpoints, subset: Subset): Drafted[] {
-  const all = endpointsIn(subset).slice(0, MOST_ADDRESSES)
+function slicesOf(view: View, endpoints: Endpoints, subset: Subset): SliceDraft[] {
+  const all = endpointsIn(subset).slice(0, MAX_ENDPOINTS_PER_SUBSET)
   return (['IPv4', 'IPv6'] as const).flatMap((family) => {
     const ofFamily = all.filter(({ addresses: [address] }) => familyOf(address!) === family)
     if (ofFamily.length === 0) return []
@@ -81,10 +81,13 @@ function slicesOf(view: View, endpoints: Endpoints, subset: Subset): Drafted[] {
   })
 }
 
-function tooMany(endpoints: Endpoints, subsets: readonly Subset[]): readonly Command[] {
-  const skipped = subsets.reduce((sum, subset) => sum + Math.max(0, endpointsIn(subset).length - MOST_ADDRESSES), 0)
+function recordSkippedAddresses(endpoints: Endpoints, subsets: readonly Subset[]): readonly Command[] {
+  const skipped = subsets.reduce(
+    (sum, subset) => sum + Math.max(0, endpointsIn(subset).length - MAX_ENDPOINTS_PER_SUBSET),
+    0,
+  )
   if (skipped === 0) return []
-  const message = `A max of ${MOST_ADDRESSES} addresses can be mirrored to EndpointSlices per Endpoints subset. ${skipped} addresses were skipped`
+  const message = `A max of ${MAX_ENDPOINTS_PER_SUBSET} addresses can be mirrored to EndpointSlices per Endpoints subset. ${skipped} addresses were skipped`
   return [record(endpoints, 'Warning', 'TooManyAddressesToMirror', message)]
 }
 
@@ -92,29 +95,29 @@ const idOf = ({ addresses, hostname = '', targetRef }: Endpoint): string =>
   `${addresses[0]} ${hostname} ${targetRef?.namespace ?? ''}/${targetRef?.name ?? ''}`
 
 /** Compares a slice with the desired one, ignoring endpoint order. */
-function isRight(slice: EndpointSlice, wanted: Drafted): boolean {
-  const { labels, annotations = {} } = wanted.metadata
+function isUpToDate(slice: EndpointSlice, desired: SliceDraft): boolean {
+  const { labels, annotations = {} } = desired.metadata
   const { labels: ownLabels, annotations: ownAnnotations = {} } = slice.metadata
   const found = slice.endpoints ?? []
-  const byId = new Map(wanted.endpoints!.map((one) => [idOf(one), one]))
+  const byId = new Map(desired.endpoints!.map((item) => [idOf(item), item]))
   return (
     equalJson(ownLabels, labels) &&
     equalJson(ownAnnotations, annotations) &&
     found.length === byId.size &&
-    found.every((one) => equalJson(one, byId.get(idOf(one))))
+    found.every((item) => equalJson(item, byId.get(idOf(item))))
   )
 }
 
-const isAlike = (a: Drafted, b: Drafted): boolean =>
+const hasSamePortsAndType = (a: SliceDraft, b: SliceDraft): boolean =>
   a.addressType === b.addressType && portsId(a.ports) === portsId(b.ports)
 
 /** Replaces a slice. One that is reused for different ports keeps the `generateName` of a new slice, as upstream. */
-function overwrite(slice: EndpointSlice, wanted: Drafted): Command {
+function overwrite(slice: EndpointSlice, desired: SliceDraft): Command {
   const { name, namespace = '' } = slice.metadata
-  const { generateName, ...metadata } = wanted.metadata
-  const named = { ...metadata, ...(!isAlike(slice, wanted) && { generateName }), name }
-  const body = { ...wanted, metadata: named }
-  return asking({ verb: 'update', resource: ENDPOINT_SLICES, namespace, name, body })
+  const { generateName, ...metadata } = desired.metadata
+  const named = { ...metadata, ...(!hasSamePortsAndType(slice, desired) && { generateName }), name }
+  const body = { ...desired, metadata: named }
+  return requestCommand({ verb: 'update', resource: ENDPOINT_SLICES, namespace, name, body })
 }
 
 type Slices = readonly EndpointSlice[]
@@ -122,35 +125,38 @@ type Slices = readonly EndpointSlice[]
 /**
  * Pairs each desired slice with an existing one: preferably with the same ports, otherwise one that would be deleted.
  */
-function place(wanted: readonly Drafted[], slices: Slices): readonly [ReadonlyMap<Drafted, EndpointSlice>, Slices] {
-  const left = [...slices]
-  const places = new Map<Drafted, EndpointSlice>()
-  const take = (fits: (slice: EndpointSlice, one: Drafted) => boolean): void => {
-    for (const one of wanted) {
-      const found = places.has(one) ? -1 : left.findIndex((slice) => fits(slice, one))
-      if (found >= 0) places.set(one, left.splice(found, 1)[0]!)
+function matchSlices(
+  desired: readonly SliceDraft[],
+  slices: Slices,
+): readonly [ReadonlyMap<SliceDraft, EndpointSlice>, Slices] {
+  const unmatched = [...slices]
+  const matches = new Map<SliceDraft, EndpointSlice>()
+  const take = (fits: (slice: EndpointSlice, item: SliceDraft) => boolean): void => {
+    for (const item of desired) {
+      const found = matches.has(item) ? -1 : unmatched.findIndex((slice) => fits(slice, item))
+      if (found >= 0) matches.set(item, unmatched.splice(found, 1)[0]!)
     }
   }
-  take(isAlike)
-  take(({ addressType }, one) => addressType === one.addressType)
-  return [places, left]
+  take(hasSamePortsAndType)
+  take(({ addressType }, item) => addressType === item.addressType)
+  return [matches, unmatched]
 }
 
-function write(view: View, endpoints: Endpoints, slices: Slices): readonly Command[] {
-  const subsets = repack(endpoints.subsets ?? [])
-  const wanted = subsets.flatMap((subset) => slicesOf(view, endpoints, subset))
-  const [places, left] = place(wanted, slices)
-  const missing = isDeleting(endpoints) ? [] : wanted.filter((one) => !places.has(one))
-  const wrong = [...places].filter(([one, slice]) => !isRight(slice, one))
+function reconcileSlices(view: View, endpoints: Endpoints, slices: Slices): readonly Command[] {
+  const subsets = repackSubsets(endpoints.subsets ?? [])
+  const desired = subsets.flatMap((subset) => slicesOf(view, endpoints, subset))
+  const [matches, unmatched] = matchSlices(desired, slices)
+  const missing = isDeleting(endpoints) ? [] : desired.filter((item) => !matches.has(item))
+  const outdated = [...matches].filter(([item, slice]) => !isUpToDate(slice, item))
   return [
-    ...tooMany(endpoints, subsets),
-    ...missing.map((one) => create(ENDPOINT_SLICES, one.metadata.namespace, { ...one }, { batch: 0 })),
-    ...wrong.map(([one, slice]) => overwrite(slice, one)),
-    ...left.map((slice) => remove(ENDPOINT_SLICES, slice)),
+    ...recordSkippedAddresses(endpoints, subsets),
+    ...missing.map((item) => create(ENDPOINT_SLICES, item.metadata.namespace, { ...item }, { batch: 0 })),
+    ...outdated.map(([item, slice]) => overwrite(slice, item)),
+    ...unmatched.map((slice) => remove(ENDPOINT_SLICES, slice)),
   ]
 }
 
 export const mirror = (view: View, endpoints: Endpoints | undefined, slices: Slices): readonly Command[] =>
-  endpoints && endpoints.metadata.annotations?.[ELECTION] === undefined
-    ? write(view, endpoints, slices)
+  endpoints && endpoints.metadata.annotations?.[LEADER_ELECTION_ANNOTATION] === undefined
+    ? reconcileSlices(view, endpoints, slices)
     : slices.map((slice) => remove(ENDPOINT_SLICES, slice))

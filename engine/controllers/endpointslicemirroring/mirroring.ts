@@ -15,25 +15,25 @@ import {
   SERVICE_NAME,
   type Service,
 } from '../endpointslice/endpointslice.ts'
-import { MIRROR, mirror } from './mirror.ts'
+import { MIRRORING_CONTROLLER, mirror } from './mirror.ts'
 
 const NO_KEYS: readonly Key[] = []
 
-const NOT_MIRRORED = 'endpointslice.kubernetes.io/skip-mirror'
+const SKIP_MIRROR = 'endpointslice.kubernetes.io/skip-mirror'
 
 const selectorOf = (service: KubeObject | undefined) => (service as Service | undefined)?.spec.selector
 
 /** The Endpoints to mirror. Undefined if the Service has a selector or mirroring is skipped. */
-function handwritten(view: View, key: Key): Endpoints | undefined {
+function endpointsToMirror(view: View, key: Key): Endpoints | undefined {
   const service = view.get('services', key)
   const endpoints = service && !selectorOf(service) ? view.get<Endpoints>('endpoints', key) : undefined
-  return endpoints?.metadata.labels?.[NOT_MIRRORED] === 'true' ? undefined : endpoints
+  return endpoints?.metadata.labels?.[SKIP_MIRROR] === 'true' ? undefined : endpoints
 }
 
-const isMirror = (slice: KubeObject): boolean => slice.metadata.labels?.[MANAGED_BY] === MIRROR
+const isMirror = (slice: KubeObject): boolean => slice.metadata.labels?.[MANAGED_BY] === MIRRORING_CONTROLLER
 
 function reconcile(view: View, key: Key): readonly Command[] {
-  const endpoints = handwritten(view, key)
+  const endpoints = endpointsToMirror(view, key)
   const mirrors = view.by<EndpointSlice>(ENDPOINT_SLICES, 'service', key).filter(isMirror)
   return endpoints || mirrors.length > 0 ? mirror(view, endpoints, mirrors) : []
 }

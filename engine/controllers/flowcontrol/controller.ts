@@ -8,13 +8,13 @@ import type { Key } from '../../api/object.ts'
 import type { FlowSchema, PriorityLevelConfiguration } from '../../api/types.generated.ts'
 import type { Change, Command, Controller, View } from '../../client/controller.ts'
 import { timestamp } from '../../std/time.ts'
-import { asking } from '../ask.ts'
+import { requestCommand } from '../ask.ts'
 
 const SCHEMAS = 'flowschemas.flowcontrol.apiserver.k8s.io'
 const LEVELS = 'prioritylevelconfigurations.flowcontrol.apiserver.k8s.io'
 
 /** The default priority levels, which count as existing even before they are stored. */
-const FIRST_LEVELS: readonly string[] = [
+const DEFAULT_LEVELS: readonly string[] = [
   'catch-all',
   'exempt',
   'global-default',
@@ -25,11 +25,11 @@ const FIRST_LEVELS: readonly string[] = [
   'workload-low',
 ]
 
-const isThere = (view: View, level: string): boolean =>
+const levelExists = (view: View, level: string): boolean =>
   view.get<PriorityLevelConfiguration>(LEVELS, level) !== undefined ||
-  (FIRST_LEVELS.includes(level) && view.list(LEVELS).length < FIRST_LEVELS.length)
+  (DEFAULT_LEVELS.includes(level) && view.list(LEVELS).length < DEFAULT_LEVELS.length)
 
-const leadingTo = ({ key }: Change, view: View): readonly Key[] =>
+const referencingSchemas = ({ key }: Change, view: View): readonly Key[] =>
   view
     .list<FlowSchema>(SCHEMAS)
     .filter(({ spec }) => spec?.priorityLevelConfiguration.name === key)
@@ -39,23 +39,33 @@ function reconcile(view: View, name: Key): readonly Command[] {
   const schema = view.get<FlowSchema>(SCHEMAS, name)
   const level = schema?.spec?.priorityLevelConfiguration.name
   if (!schema || level === undefined) return []
-  const [status, reason, end] = isThere(view, level)
+  const [status, reason, end] = levelExists(view, level)
     ? ['False', 'Found', 'it exists']
     : ['True', 'NotFound', 'there is no such object']
-  const told = schema.status?.conditions?.find(({ type }) => type === 'Dangling')
-  if (told?.status === status) return []
+  const current = schema.status?.conditions?.find(({ type }) => type === 'Dangling')
+  if (current?.status === status) return []
   const message = `This FlowSchema references the PriorityLevelConfiguration object named ${JSON.stringify(level)} ${reason === 'Found' ? 'and' : 'but'} ${end}`
   const condition = { type: 'Dangling', status, reason, message, lastTransitionTime: timestamp(view.now) }
   const { apiVersion, kind } = schema
   const body = { apiVersion, kind, metadata: { name }, status: { conditions: [condition] } }
   const options = { fieldManager: 'api-priority-and-fairness-config-consumer-v1', force: true }
-  return [asking({ verb: 'patch', patchType: 'apply', resource: SCHEMAS, subresource: 'status', name, body, options })]
+  return [
+    requestCommand({
+      verb: 'patch',
+      patchType: 'apply',
+      resource: SCHEMAS,
+      subresource: 'status',
+      name,
+      body,
+      options,
+    }),
+  ]
 }
 
 export const flowSchemaController: Controller = {
   name: 'flow-schema-controller',
-  ofServer: true,
+  runsInApiServer: true,
   workers: 1,
-  watches: { [SCHEMAS]: ({ key }: Change) => [key], [LEVELS]: leadingTo },
+  watches: { [SCHEMAS]: ({ key }: Change) => [key], [LEVELS]: referencingSchemas },
   reconcile,
 }

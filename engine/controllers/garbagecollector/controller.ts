@@ -15,11 +15,11 @@ import {
   type ResourceName,
 } from '../../api/object.ts'
 import { allServed, resourceNameOf } from '../../api/schema-table.ts'
-import { ENDING, EXISTENCE, OWNERS } from '../../client/aspects.ts'
+import { DELETION, EXISTENCE, OWNERS } from '../../client/aspects.ts'
 import { type Change, type Command, type Controller, CUSTOM, type View } from '../../client/controller.ts'
-import { asking, patch, release } from '../ask.ts'
+import { patch, release, requestCommand } from '../ask.ts'
 import { customKinds, kindOfOwner } from './custom-kinds.ts'
-import { misplaced } from './misplaced-owner.ts'
+import { reportInvalidNamespaceOwners } from './misplaced-owner.ts'
 
 const ORPHAN = 'orphan'
 const FOREGROUND = 'foregroundDeletion'
@@ -49,7 +49,7 @@ export const waitsForDependents = (object: KubeObject): boolean =>
  * Objects that own each other in a circle would wait for each other for ever when one is deleted in the foreground: one of them blocks its
  * owners no longer.
  */
-function breakCircle(
+function unblockOwnerReferences(
   resource: ResourceName,
   object: KubeObject,
   dependents: Iterable<readonly [ResourceName, KubeObject]>,
@@ -63,7 +63,7 @@ function breakCircle(
 
 const orphansDependents = (object: KubeObject): boolean => isDeleting(object) && hasFinalizer(object, ORPHAN)
 
-interface Place {
+interface ObjectRef {
   readonly resource: ResourceName
   readonly key: Key
 }
@@ -72,20 +72,20 @@ interface Place {
  * Locates the owner, cluster-scoped or in the dependent's namespace. Undefined if its kind is not served, or if it is
  * namespaced and the dependent is not.
  */
-function placeOf(view: View, owner: OwnerReference, namespace: string | undefined): Place | undefined {
+function ownerLocation(view: View, owner: OwnerReference, namespace: string | undefined): ObjectRef | undefined {
   const served = kindOfOwner(view, owner)
   if (!served || (served.namespaced && namespace === undefined)) return undefined
   return { resource: resourceNameOf(served), key: keyOfOwner(owner, served.namespaced ? namespace : undefined) }
 }
 
-type Owner = 'solid' | 'dangling' | 'waiting' | 'unknown'
+type OwnerState = 'solid' | 'dangling' | 'waiting' | 'unknown'
 
-function classify(view: View, owner: OwnerReference, namespace: string | undefined): Owner {
-  const place = placeOf(view, owner, namespace)
-  if (!place) return 'unknown'
-  const found = view.get(place.resource, place.key)
-  if (found?.metadata.uid !== owner.uid) return 'dangling'
-  return waitsForDependents(found) ? 'waiting' : 'solid'
+function classifyReference(view: View, owner: OwnerReference, namespace: string | undefined): OwnerState {
+  const location = ownerLocation(view, owner, namespace)
+  if (!location) return 'unknown'
+  const lookUp = view.get(location.resource, location.key)
+  if (lookUp?.metadata.uid !== owner.uid) return 'dangling'
+  return waitsForDependents(lookUp) ? 'waiting' : 'solid'
 }
 
 function* dependentsOf(view: View, uid: string): Generator<readonly [ResourceName, KubeObject]> {
@@ -101,19 +101,19 @@ const blocks = ({ metadata }: KubeObject, uid: string): boolean =>
 
 /** The resourceVersion guards against concurrent finalizer changes. */
 function removeFinalizer(resource: ResourceName, object: KubeObject, finalizer: string): Command {
-  const left = (object.metadata.finalizers ?? []).filter((one) => one !== finalizer)
+  const remaining = (object.metadata.finalizers ?? []).filter((one) => one !== finalizer)
   const { resourceVersion } = object.metadata
   return patch(resource, object, 'merge', {
-    metadata: { resourceVersion, finalizers: left.length > 0 ? left : null },
+    metadata: { resourceVersion, finalizers: remaining.length > 0 ? remaining : null },
   })
 }
 
 /** Dependents are orphaned in one parallel batch. */
-const ORPHANING = 0
+const ORPHAN_BATCH = 0
 
-function orphan(view: View, resource: ResourceName, owner: KubeObject): readonly Command[] {
+function orphanDependents(view: View, resource: ResourceName, owner: KubeObject): readonly Command[] {
   const { uid } = owner.metadata
-  const releases = [...dependentsOf(view, uid)].map(([kind, object]) => release(kind, object, uid, ORPHANING))
+  const releases = [...dependentsOf(view, uid)].map(([kind, object]) => release(kind, object, uid, ORPHAN_BATCH))
   return [...releases, removeFinalizer(resource, owner, ORPHAN)]
 }
 
@@ -131,36 +131,36 @@ function policyFor(view: View, object: KubeObject, ownerWaits: boolean): Policy 
 }
 
 /** Deletes with uid and resourceVersion preconditions. */
-function collect(resource: ResourceName, { metadata }: KubeObject, propagationPolicy: Policy): Command {
+function deleteObject(resource: ResourceName, { metadata }: KubeObject, propagationPolicy: Policy): Command {
   const { namespace, name, uid, resourceVersion } = metadata
-  const place = { ...(namespace !== undefined && { namespace }), name }
+  const location = { ...(namespace !== undefined && { namespace }), name }
   const options = { preconditions: { uid, resourceVersion }, propagationPolicy }
-  return asking({ verb: 'delete', resource, ...place, options }, { tolerate: ['NotFound'] })
+  return requestCommand({ verb: 'delete', resource, ...location, options }, { tolerate: ['NotFound'] })
 }
 
-function forget(resource: ResourceName, object: KubeObject, uids: readonly string[]): Command {
+function removeOwnerReferences(resource: ResourceName, object: KubeObject, uids: readonly string[]): Command {
   const ownerReferences = uids.map((uid) => ({ $patch: 'delete', uid }))
   return patch(resource, object, 'strategic', { metadata: { uid: object.metadata.uid, ownerReferences } })
 }
 
-function judge(view: View, resource: ResourceName, object: KubeObject): readonly Command[] {
+function attemptToDeleteItem(view: View, resource: ResourceName, object: KubeObject): readonly Command[] {
   const { ownerReferences = [], namespace } = object.metadata
-  const owners = ownerReferences.map((owner) => ({ owner, is: classify(view, owner, namespace) }))
+  const owners = ownerReferences.map((owner) => ({ owner, is: classifyReference(view, owner, namespace) }))
   if (owners.length === 0 || owners.some(({ is }) => is === 'unknown')) return []
-  const gone = owners.filter(({ is }) => is !== 'solid').map(({ owner }) => owner)
-  if (gone.length === 0) return []
-  if (gone.length < owners.length)
+  const stale = owners.filter(({ is }) => is !== 'solid').map(({ owner }) => owner)
+  if (stale.length === 0) return []
+  if (stale.length < owners.length)
     return [
-      forget(
+      removeOwnerReferences(
         resource,
         object,
-        gone.map(({ uid }) => uid),
+        stale.map(({ uid }) => uid),
       ),
     ]
   const ownerWaits = owners.some(({ is }) => is === 'waiting')
   return [
-    ...(ownerWaits ? breakCircle(resource, object, dependentsOf(view, object.metadata.uid)) : []),
-    collect(resource, object, policyFor(view, object, ownerWaits)),
+    ...(ownerWaits ? unblockOwnerReferences(resource, object, dependentsOf(view, object.metadata.uid)) : []),
+    deleteObject(resource, object, policyFor(view, object, ownerWaits)),
   ]
 }
 
@@ -168,20 +168,20 @@ function judge(view: View, resource: ResourceName, object: KubeObject): readonly
 const NEWLY_OWNED = 'owned '
 
 function reconcile(view: View, id: Key): readonly Command[] {
-  if (!id.startsWith(NEWLY_OWNED)) return settle(view, id)
-  const [, object] = found(view, id.slice(NEWLY_OWNED.length))
-  return object ? [...misplaced(view, object), ...settle(view, id.slice(NEWLY_OWNED.length))] : []
+  if (!id.startsWith(NEWLY_OWNED)) return syncItem(view, id)
+  const [, object] = lookUp(view, id.slice(NEWLY_OWNED.length))
+  return object ? [...reportInvalidNamespaceOwners(view, object), ...syncItem(view, id.slice(NEWLY_OWNED.length))] : []
 }
 
-function settle(view: View, id: Key): readonly Command[] {
-  const [resource, object] = found(view, id)
+function syncItem(view: View, id: Key): readonly Command[] {
+  const [resource, object] = lookUp(view, id)
   if (!object) return []
-  if (orphansDependents(object)) return orphan(view, resource, object)
+  if (orphansDependents(object)) return orphanDependents(view, resource, object)
   if (waitsForDependents(object)) return finishForeground(view, resource, object)
-  return isDeleting(object) ? [] : judge(view, resource, object)
+  return isDeleting(object) ? [] : attemptToDeleteItem(view, resource, object)
 }
 
-function found(view: View, id: Key): readonly [ResourceName, KubeObject | undefined] {
+function lookUp(view: View, id: Key): readonly [ResourceName, KubeObject | undefined] {
   const space = id.indexOf(' ')
   const resource = id.slice(0, space)
   return [resource, view.get(resource, id.slice(space + 1))]
@@ -194,22 +194,22 @@ const dependentIds = (view: View, uid: string): readonly Key[] =>
 function waitingOwners(view: View, { metadata }: KubeObject): readonly Key[] {
   const ids: Key[] = []
   for (const owner of metadata.ownerReferences ?? []) {
-    if (classify(view, owner, metadata.namespace) !== 'waiting') continue
-    const place = placeOf(view, owner, metadata.namespace)!
-    ids.push(idOf(place.resource, place.key))
+    if (classifyReference(view, owner, metadata.namespace) !== 'waiting') continue
+    const location = ownerLocation(view, owner, metadata.namespace)!
+    ids.push(idOf(location.resource, location.key))
   }
   return ids
 }
 
-const isLoose = (view: View, { metadata }: KubeObject): boolean =>
-  metadata.ownerReferences?.some((owner) => classify(view, owner, metadata.namespace) !== 'solid') ?? false
+const hasStaleOwner = (view: View, { metadata }: KubeObject): boolean =>
+  metadata.ownerReferences?.some((owner) => classifyReference(view, owner, metadata.namespace) !== 'solid') ?? false
 
 function keysOf({ resource, key, before, after }: Change, view: View): readonly Key[] {
   if (!after) return before ? [...dependentIds(view, before.metadata.uid), ...waitingOwners(view, before)] : []
   const [old, now] = [before?.metadata, after.metadata]
   const ids: Key[] = []
   if (old?.ownerReferences !== now.ownerReferences) {
-    if (isLoose(view, after)) ids.push(`${NEWLY_OWNED}${idOf(resource, key)}`)
+    if (hasStaleOwner(view, after)) ids.push(`${NEWLY_OWNED}${idOf(resource, key)}`)
     if (before) ids.push(...waitingOwners(view, before))
   }
   if (now.deletionTimestamp === undefined || old?.finalizers === now.finalizers) return ids
@@ -224,7 +224,7 @@ export const garbageCollector: Controller = {
   name: 'generic-garbage-collector',
   eventSource: 'garbage-collector-controller',
   workers: 20,
-  goesBy: Object.fromEntries(WATCHED.map((resource) => [resource, EXISTENCE | OWNERS | ENDING])),
+  predicates: Object.fromEntries(WATCHED.map((resource) => [resource, EXISTENCE | OWNERS | DELETION])),
   watches: Object.fromEntries(WATCHED.map((resource) => [resource, keysOf])),
   reconcile,
 }

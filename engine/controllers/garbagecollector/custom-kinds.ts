@@ -5,7 +5,7 @@ import type { ServedKind } from '../../api/schema.ts'
 import { joinGroupVersion, kindOfObject } from '../../api/schema-table.ts'
 import type { CustomResourceDefinition } from '../../api/types.generated.ts'
 import type { View } from '../../client/controller.ts'
-import { remembered } from '../../std/remembered.ts'
+import { memoize } from '../../std/remembered.ts'
 
 const NONE: readonly ServedKind[] = []
 
@@ -14,7 +14,7 @@ export function customKinds(view: View): readonly ServedKind[] {
   return definitions.length === 0 ? NONE : discovered(definitions)
 }
 
-const builtIn = remembered(({ apiVersion, kind }: OwnerReference) => kindOfObject(apiVersion, kind))
+const builtIn = memoize(({ apiVersion, kind }: OwnerReference) => kindOfObject(apiVersion, kind))
 
 /** Resolves an owner reference's kind. Undefined if it is not served. */
 export const kindOfOwner = (view: View, owner: OwnerReference): ServedKind | undefined =>

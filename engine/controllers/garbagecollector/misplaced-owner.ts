@@ -10,15 +10,15 @@ import { record } from '../ask.ts'
 import { kindOfOwner } from './custom-kinds.ts'
 
 /** Records an OwnerRefInvalidNamespace Event for each owner in another namespace. */
-export function misplaced(view: View, object: KubeObject): readonly Command[] {
+export function reportInvalidNamespaceOwners(view: View, object: KubeObject): readonly Command[] {
   const { namespace = '', ownerReferences = [] } = object.metadata
   return ownerReferences.flatMap((owner) => {
     const served = kindOfOwner(view, owner)
     const found =
       served?.namespaced && view.list(resourceNameOf(served)).find(({ metadata }) => metadata.uid === owner.uid)
     if (!found || found.metadata.namespace === namespace) return []
-    const told = `[${owner.apiVersion}/${owner.kind}, namespace: ${namespace}, name: ${owner.name}, uid: ${owner.uid}]`
-    const message = `ownerRef ${told} does not exist in namespace "${namespace}"`
+    const reference = `[${owner.apiVersion}/${owner.kind}, namespace: ${namespace}, name: ${owner.name}, uid: ${owner.uid}]`
+    const message = `ownerRef ${reference} does not exist in namespace "${namespace}"`
     return [record(object, 'Warning', 'OwnerRefInvalidNamespace', message)]
   })
 }

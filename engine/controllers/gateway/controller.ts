@@ -10,9 +10,9 @@ import type { Pod } from '../../api/types.generated.ts'
 import { type Change, type Command, type Controller, CUSTOM, type View } from '../../client/controller.ts'
 import { isPodReady } from '../../kinds/core/pod/pod-state.ts'
 import { seconds } from '../../std/time.ts'
-import { asking } from '../ask.ts'
-import { conditionsOf, holdsUnless } from './conditions.ts'
-import { addressesOf, openDoor } from './door.ts'
+import { requestCommand } from '../ask.ts'
+import { conditionsOf, trueUnless } from './conditions.ts'
+import { addressesOf, ensureDataPlane } from './door.ts'
 import {
   CLASSES,
   CONTROLLER,
@@ -21,10 +21,10 @@ import {
   type GatewayClass,
   GRANTS,
   type HttpRoute,
-  isRefusal,
+  isConditionError,
   ROUTES,
 } from './objects.ts'
-import { gatewayStatus, isMine, routeStatus, servedListeners } from './statuses.ts'
+import { gatewayStatus, isManagedGateway, routeStatus, servedListeners } from './statuses.ts'
 
 /** As the manifest in engine/cluster/presets/manifests/gateway-api.yaml calls its Pods. */
 const NAME = 'gateway-controller'
@@ -32,45 +32,49 @@ const NAME = 'gateway-controller'
 type WithStatus = KubeObject & { readonly status?: unknown }
 
 /** Updates the status only if it changed. */
-function tell(resource: ResourceName, object: WithStatus, status: unknown): readonly Command[] {
+function updateStatusIfChanged(resource: ResourceName, object: WithStatus, status: unknown): readonly Command[] {
   if (equalJson(object.status, status)) return []
   const { namespace, name } = object.metadata
-  const place = namespace === undefined ? { name } : { namespace, name }
-  return [asking({ verb: 'update', resource, subresource: 'status', ...place, body: { ...object, status } })]
-}
-
-function acceptClass(view: View, key: Key): readonly Command[] {
-  const found = view.get<GatewayClass>(CLASSES, key)
-  if (found?.spec.controllerName !== CONTROLLER) return []
-  const { parametersRef } = found.spec
-  const refusal = parametersRef && { reason: 'InvalidParameters', message: 'parametersRef is not supported' }
-  const said = [holdsUnless('Accepted', refusal, 'the class is accepted')]
-  return tell(CLASSES, found, { conditions: conditionsOf(found, found.status?.conditions, view.now, said) })
-}
-
-function serveGateway(view: View, key: Key): readonly Command[] {
-  const gateway = view.get<Gateway>(GATEWAYS, key)
-  if (!gateway || isDeleting(gateway) || !isMine(view, gateway)) return []
-  const listeners = servedListeners(view, gateway)
-  const addresses = addressesOf(view, gateway)
+  const objectRef = namespace === undefined ? { name } : { namespace, name }
   return [
-    ...(listeners.length > 0 ? openDoor(view, gateway, listeners) : []),
-    ...tell(GATEWAYS, gateway, gatewayStatus(view, gateway, addresses)),
-    ...(listeners.length > 0 && isRefusal(addresses) ? [{ do: 'lookAgain', after: seconds(2) } as const] : []),
+    requestCommand({ verb: 'update', resource, subresource: 'status', ...objectRef, body: { ...object, status } }),
   ]
 }
 
-function tellRoute(view: View, key: Key): readonly Command[] {
+function syncGatewayClass(view: View, key: Key): readonly Command[] {
+  const found = view.get<GatewayClass>(CLASSES, key)
+  if (found?.spec.controllerName !== CONTROLLER) return []
+  const { parametersRef } = found.spec
+  const error = parametersRef && { reason: 'InvalidParameters', message: 'parametersRef is not supported' }
+  const desired = [trueUnless('Accepted', error, 'the class is accepted')]
+  return updateStatusIfChanged(CLASSES, found, {
+    conditions: conditionsOf(found, found.status?.conditions, view.now, desired),
+  })
+}
+
+function syncGateway(view: View, key: Key): readonly Command[] {
+  const gateway = view.get<Gateway>(GATEWAYS, key)
+  if (!gateway || isDeleting(gateway) || !isManagedGateway(view, gateway)) return []
+  const listeners = servedListeners(view, gateway)
+  const addresses = addressesOf(view, gateway)
+  return [
+    ...(listeners.length > 0 ? ensureDataPlane(view, gateway, listeners) : []),
+    ...updateStatusIfChanged(GATEWAYS, gateway, gatewayStatus(view, gateway, addresses)),
+    ...(listeners.length > 0 && isConditionError(addresses) ? [{ do: 'lookAgain', after: seconds(2) } as const] : []),
+  ]
+}
+
+function syncRoute(view: View, key: Key): readonly Command[] {
   const route = view.get<HttpRoute>(ROUTES, key)
   if (!route) return []
   const status = routeStatus(view, route)
-  return status?.parents?.length || route.status?.parents?.length ? tell(ROUTES, route, status) : []
+  return status?.parents?.length || route.status?.parents?.length ? updateStatusIfChanged(ROUTES, route, status) : []
 }
 
-const WORK: Readonly<Record<ResourceName, (view: View, key: Key) => readonly Command[]>> = {
-  [CLASSES]: acceptClass,
-  [GATEWAYS]: serveGateway,
-  [ROUTES]: tellRoute,
+const SYNC_BY_RESOURCE: Readonly<Record<ResourceName, (view: View, key: Key) => readonly Command[]>> = {
+  [CLASSES]: syncGatewayClass,
+  [GATEWAYS]: syncGateway,
+  [ROUTES]: syncRoute,
 }
 
 /** Queue keys are prefixed with the resource name. */
@@ -78,18 +82,18 @@ function reconcile(view: View, key: Key): readonly Command[] {
   const isUp = view.by<Pod>('pods', 'label', `kube-system/app=${NAME}`).some((pod) => isPodReady(pod))
   if (!isUp) return []
   const slash = key.indexOf('/')
-  return WORK[key.slice(0, slash)]!(view, key.slice(slash + 1))
+  return SYNC_BY_RESOURCE[key.slice(0, slash)]!(view, key.slice(slash + 1))
 }
 
 const keysIn = (view: View, ...resources: readonly ResourceName[]): readonly Key[] =>
   resources.flatMap((resource) => view.list(resource).map((object) => `${resource}/${keyOf(object)}`))
 
-const everything = (_change: Change, view: View): readonly Key[] => keysIn(view, CLASSES, GATEWAYS, ROUTES)
+const allKeys = (_change: Change, view: View): readonly Key[] => keysIn(view, CLASSES, GATEWAYS, ROUTES)
 
 /** A route enqueues the Gateways, a Gateway the routes, and a class or a ReferenceGrant everything. */
 function keysOf(change: Change, view: View): readonly Key[] {
   const { resource, key } = change
-  if (resource === CLASSES || resource === GRANTS) return everything(change, view)
+  if (resource === CLASSES || resource === GRANTS) return allKeys(change, view)
   if (resource === GATEWAYS) return [`${GATEWAYS}/${key}`, ...keysIn(view, ROUTES)]
   return resource === ROUTES ? [`${ROUTES}/${key}`, ...keysIn(view, GATEWAYS)] : []
 }
@@ -99,7 +103,7 @@ function keysOfDeployment(change: Change, view: View): readonly Key[] {
   const deployment = (change.after ?? change.before)!
   const owner = controllerOf(deployment)
   if (owner?.kind === 'Gateway') return [`${GATEWAYS}/${deployment.metadata.namespace}/${owner.name}`]
-  return deployment.metadata.name === NAME ? everything(change, view) : []
+  return deployment.metadata.name === NAME ? allKeys(change, view) : []
 }
 
 export const gatewayController: Controller = {
@@ -109,9 +113,9 @@ export const gatewayController: Controller = {
     'customresourcedefinitions.apiextensions.k8s.io': () => [],
     [CUSTOM]: keysOf,
     'deployments.apps': keysOfDeployment,
-    namespaces: everything,
-    secrets: everything,
-    services: everything,
+    namespaces: allKeys,
+    secrets: allKeys,
+    services: allKeys,
   },
   reconcile,
 }

@@ -10,7 +10,7 @@ import type { Deployment, Pod } from '../../api/types.generated.ts'
 import type { Command, View } from '../../client/controller.ts'
 import { isPodReady } from '../../kinds/core/pod/pod-state.ts'
 import { create, update } from '../ask.ts'
-import type { Gateway, Listener, Refusal } from './objects.ts'
+import type { ConditionError, Gateway, Listener } from './objects.ts'
 
 const DEPLOYMENTS = 'deployments.apps'
 const NAME_LABEL = 'gateway.networking.k8s.io/gateway-name'
@@ -48,23 +48,23 @@ function deploymentOf(gateway: Gateway, listeners: readonly Listener[]): Draft {
 }
 
 /** Creates or updates the Deployment to serve these listeners. */
-export function openDoor(view: View, gateway: Gateway, listeners: readonly Listener[]): readonly Command[] {
-  const wanted = deploymentOf(gateway, listeners) as unknown as Deployment
-  const { name, namespace } = wanted.metadata
+export function ensureDataPlane(view: View, gateway: Gateway, listeners: readonly Listener[]): readonly Command[] {
+  const desired = deploymentOf(gateway, listeners) as unknown as Deployment
+  const { name, namespace } = desired.metadata
   const found = view.get<Deployment>(DEPLOYMENTS, `${namespace}/${name}`)
-  if (!found) return [create(DEPLOYMENTS, namespace, wanted as unknown as Draft, { tolerate: ['AlreadyExists'] })]
+  if (!found) return [create(DEPLOYMENTS, namespace, desired as unknown as Draft, { tolerate: ['AlreadyExists'] })]
   const argsOf = ({ spec }: Deployment) => String(spec.template.spec!.containers[0]!.args)
-  return argsOf(found) === argsOf(wanted) ? [] : [update(DEPLOYMENTS, { ...found, spec: wanted.spec } as Deployment)]
+  return argsOf(found) === argsOf(desired) ? [] : [update(DEPLOYMENTS, { ...found, spec: desired.spec } as Deployment)]
 }
 
 /** The Gateway's addresses, or the reason it has none. */
-export function addressesOf(view: View, { metadata }: Gateway): readonly string[] | Refusal {
+export function addressesOf(view: View, { metadata }: Gateway): readonly string[] | ConditionError {
   const pods = view.by<Pod>('pods', 'label', `${metadata.namespace}/${NAME_LABEL}=${metadata.name}`)
   const ready = pods.filter((pod) => isPodReady(pod))
   if (ready.length > 0) return [...new Set(ready.flatMap(({ status }) => status?.hostIP ?? []))].sort()
-  const homeless = pods
+  const unschedulable = pods
     .flatMap(({ status }) => status?.conditions ?? [])
     .find(({ reason }) => reason === 'Unschedulable')
-  if (homeless) return { reason: 'NoResources', message: homeless.message ?? '' }
+  if (unschedulable) return { reason: 'NoResources', message: unschedulable.message ?? '' }
   return { reason: 'Pending', message: 'its Pod is not ready yet' }
 }

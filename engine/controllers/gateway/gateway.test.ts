@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { HttpRequest } from '../../std/http.ts'
-import { filtered, redirected } from './filters.ts'
-import { common, covers, precisionOf } from './hosts.ts'
+import { applyRequestFilters, buildRedirect } from './filters.ts'
+import { hostnameSpecificity, intersectHostnames, matchesHostname } from './hosts.ts'
 import type { PathChange, RouteMatch } from './objects.ts'
 
 const request = (path: string): HttpRequest => ({
@@ -13,7 +13,7 @@ const request = (path: string): HttpRequest => ({
   local: '172.18.0.3:8080',
 })
 
-const below = (value: string): RouteMatch => ({ path: { type: 'PathPrefix', value } })
+const prefixMatch = (value: string): RouteMatch => ({ path: { type: 'PathPrefix', value } })
 
 const prefix = (replacePrefixMatch: string): PathChange => ({ type: 'ReplacePrefixMatch', replacePrefixMatch })
 
@@ -30,7 +30,7 @@ describe('ReplacePrefixMatch', () => {
     ['/', '/v1', '/bar', '/v1/bar'],
   ])('replacing %s with "%s" rewrites %s to %s', (matched, replaced, path, expected) => {
     const filter = { type: 'URLRewrite', urlRewrite: { path: prefix(replaced) } }
-    expect(filtered(request(path), below(matched), [filter]).path).toBe(expected)
+    expect(applyRequestFilters(request(path), prefixMatch(matched), [filter]).path).toBe(expected)
   })
 })
 
@@ -47,7 +47,7 @@ describe('a redirect', () => {
       'http://new.example:8080/b',
     ],
   ])('%j leads to %s', (to, expected) => {
-    const { code, headers } = redirected(request('/a'), below('/'), listener, to)
+    const { code, headers } = buildRedirect(request('/a'), prefixMatch('/'), listener, to)
     expect([code, headers]).toEqual([302, [['Location', expected]]])
   })
 })
@@ -55,19 +55,22 @@ describe('a redirect', () => {
 describe('a wildcard hostname', () => {
   it('matches one or more labels', () => {
     const hosts = ['shop.example', 'eu.shop.example', 'a.eu.shop.example', 'eshop.example']
-    expect(hosts.filter((host) => covers('*.shop.example', host))).toEqual(['eu.shop.example', 'a.eu.shop.example'])
+    expect(hosts.filter((host) => matchesHostname('*.shop.example', host))).toEqual([
+      'eu.shop.example',
+      'a.eu.shop.example',
+    ])
   })
 
   it('intersects to the more specific hostname', () => {
-    expect(common('*.example', 'shop.example')).toBe('shop.example')
-    expect(common('*.eu.example', '*.example')).toBe('*.eu.example')
-    expect(common('', 'shop.example')).toBe('shop.example')
-    expect(common('shop.example', 'else.example')).toBeUndefined()
+    expect(intersectHostnames('*.example', 'shop.example')).toBe('shop.example')
+    expect(intersectHostnames('*.eu.example', '*.example')).toBe('*.eu.example')
+    expect(intersectHostnames('', 'shop.example')).toBe('shop.example')
+    expect(intersectHostnames('shop.example', 'else.example')).toBeUndefined()
   })
 
   it('ranks below an exact hostname and above an empty one', () => {
     const names = ['', '*.example', 'a.b', '*.long.shop.example']
-    expect(names.toSorted((a, b) => precisionOf(b) - precisionOf(a))).toEqual([
+    expect(names.toSorted((a, b) => hostnameSpecificity(b) - hostnameSpecificity(a))).toEqual([
       'a.b',
       '*.long.shop.example',
       '*.example',

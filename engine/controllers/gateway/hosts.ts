@@ -4,14 +4,14 @@
  */
 
 /** Whether the pattern matches a host, or everything that another pattern matches. */
-export const covers = (pattern: string, host: string): boolean =>
+export const matchesHostname = (pattern: string, host: string): boolean =>
   pattern === '' || pattern === host || (pattern.startsWith('*.') && host.endsWith(pattern.slice(1)))
 
 /** The intersection of two hostnames, or undefined if they are disjoint. */
-export function common(one: string, other: string): string | undefined {
-  if (covers(one, other)) return other
-  return covers(other, one) ? one : undefined
+export function intersectHostnames(one: string, other: string): string | undefined {
+  if (matchesHostname(one, other)) return other
+  return matchesHostname(other, one) ? one : undefined
 }
 
 /** Exact hostnames rank above wildcards, and longer above shorter. */
-export const precisionOf = (pattern: string): number => pattern.length + (/^[^*]/.test(pattern) ? 1000 : 0)
+export const hostnameSpecificity = (pattern: string): number => pattern.length + (/^[^*]/.test(pattern) ? 1000 : 0)

@@ -5,25 +5,25 @@
 import { matchesSelector } from '../../api/selector.ts'
 import type { Namespace } from '../../api/types.generated.ts'
 import type { View } from '../../client/controller.ts'
-import { common } from './hosts.ts'
+import { intersectHostnames } from './hosts.ts'
 import {
+  type ConditionError,
   type Gateway,
   GROUP,
   type HttpRoute,
-  isRefusal,
+  isConditionError,
   type Listener,
   type ParentReference,
-  type Refusal,
   type RouteKind,
 } from './objects.ts'
 import { certificateOf } from './references.ts'
-import { unsupported } from './unsupported.ts'
+import { unsupportedReason } from './unsupported.ts'
 
 /** A listener's errors, by condition type. */
-export interface Faults {
-  readonly accepted?: Refusal
-  readonly conflicted?: Refusal
-  readonly resolved?: Refusal
+export interface ListenerErrors {
+  readonly accepted?: ConditionError
+  readonly conflicted?: ConditionError
+  readonly resolved?: ConditionError
 }
 
 const HTTP_ROUTE: RouteKind = { group: GROUP, kind: 'HTTPRoute' }
@@ -33,11 +33,11 @@ const isHttp = ({ protocol }: Listener): boolean => protocol === 'HTTP' || proto
 const isHttpRoute = ({ group = GROUP, kind }: RouteKind): boolean => group === GROUP && kind === HTTP_ROUTE.kind
 
 export function supportedKinds(listener: Listener): readonly RouteKind[] {
-  const wanted = listener.allowedRoutes?.kinds ?? []
-  return isHttp(listener) && (wanted.length === 0 || wanted.some(isHttpRoute)) ? [HTTP_ROUTE] : []
+  const allowedKinds = listener.allowedRoutes?.kinds ?? []
+  return isHttp(listener) && (allowedKinds.length === 0 || allowedKinds.some(isHttpRoute)) ? [HTTP_ROUTE] : []
 }
 
-function unresolved(view: View, gateway: Gateway, listener: Listener): Refusal | undefined {
+function resolveRefs(view: View, gateway: Gateway, listener: Listener): ConditionError | undefined {
   const others = (listener.allowedRoutes?.kinds ?? []).filter((kind) => !isHttpRoute(kind))
   if (others.length > 0)
     return {
@@ -47,10 +47,10 @@ function unresolved(view: View, gateway: Gateway, listener: Listener): Refusal |
   if (listener.protocol !== 'HTTPS') return undefined
   const references = listener.tls?.certificateRefs ?? []
   if (references.length === 0) return { reason: 'InvalidCertificateRef', message: 'no certificate is named' }
-  return references.map((one) => certificateOf(view, gateway, one)).find(isRefusal)
+  return references.map((one) => certificateOf(view, gateway, one)).find(isConditionError)
 }
 
-export function faultsOf(view: View, gateway: Gateway, listener: Listener): Faults {
+export function validateListener(view: View, gateway: Gateway, listener: Listener): ListenerErrors {
   const { port, protocol } = listener
   if (!isHttp(listener)) {
     const accepted = {
@@ -59,20 +59,22 @@ export function faultsOf(view: View, gateway: Gateway, listener: Listener): Faul
     }
     return { accepted }
   }
-  const rival = gateway.spec.listeners.find((one) => one.port === port && isHttp(one) && one.protocol !== protocol)
-  const conflicted = rival && {
+  const conflicting = gateway.spec.listeners.find(
+    (one) => one.port === port && isHttp(one) && one.protocol !== protocol,
+  )
+  const conflicted = conflicting && {
     reason: 'ProtocolConflict',
-    message: `${rival.name} uses ${rival.protocol} on port ${port}`,
+    message: `${conflicting.name} uses ${conflicting.protocol} on port ${port}`,
   }
-  const resolved = unresolved(view, gateway, listener)
+  const resolved = resolveRefs(view, gateway, listener)
   return { ...(conflicted && { conflicted }), ...(resolved && { resolved }) }
 }
 
 /** Invalid route kinds do not stop a listener from serving. */
-export const isServed = ({ accepted, conflicted, resolved }: Faults): boolean =>
+export const isServed = ({ accepted, conflicted, resolved }: ListenerErrors): boolean =>
   !accepted && !conflicted && (!resolved || resolved.reason === 'InvalidRouteKinds')
 
-function lets(view: View, gateway: Gateway, { allowedRoutes }: Listener, route: HttpRoute): boolean {
+function allowsNamespace(view: View, gateway: Gateway, { allowedRoutes }: Listener, route: HttpRoute): boolean {
   const { from = 'Same', selector = {} } = allowedRoutes?.namespaces ?? {}
   const namespace = route.metadata.namespace!
   if (from === 'Selector')
@@ -81,8 +83,8 @@ function lets(view: View, gateway: Gateway, { allowedRoutes }: Listener, route: 
 }
 
 /** The intersection of the listener's and the route's hostnames. */
-export const hostsAt = ({ hostname = '' }: Listener, { spec }: HttpRoute): readonly string[] =>
-  (spec.hostnames?.length ? spec.hostnames : ['']).flatMap((host) => common(hostname, host) ?? [])
+export const effectiveHostnames = ({ hostname = '' }: Listener, { spec }: HttpRoute): readonly string[] =>
+  (spec.hostnames?.length ? spec.hostnames : ['']).flatMap((host) => intersectHostnames(hostname, host) ?? [])
 
 export const isParent = ({ metadata }: Gateway, route: HttpRoute, parent: ParentReference): boolean =>
   (parent.group ?? GROUP) === GROUP &&
@@ -96,28 +98,31 @@ export function attachedTo(
   gateway: Gateway,
   route: HttpRoute,
   { sectionName, port }: ParentReference,
-): readonly Listener[] | Refusal {
-  const meant = gateway.spec.listeners.filter(
+): readonly Listener[] | ConditionError {
+  const referenced = gateway.spec.listeners.filter(
     (one) => (sectionName ?? one.name) === one.name && (port ?? one.port) === one.port,
   )
   const name = `${gateway.metadata.namespace}/${gateway.metadata.name}`
-  const reasons = (route.spec.rules ?? []).map(unsupported)
+  const reasons = (route.spec.rules ?? []).map(unsupportedReason)
   if (reasons.length > 0 && reasons.every(Boolean)) return { reason: 'UnsupportedValue', message: reasons[0]! }
-  if (meant.length === 0) return { reason: 'NoMatchingParent', message: `the Gateway ${name} has no such listener` }
-  const open = meant.filter((one) => supportedKinds(one).length > 0 && lets(view, gateway, one, route))
-  if (open.length === 0) {
+  if (referenced.length === 0)
+    return { reason: 'NoMatchingParent', message: `the Gateway ${name} has no such listener` }
+  const allowing = referenced.filter(
+    (one) => supportedKinds(one).length > 0 && allowsNamespace(view, gateway, one, route),
+  )
+  if (allowing.length === 0) {
     const message = `no listener of the Gateway ${name} allows routes of the namespace ${route.metadata.namespace}`
     return { reason: 'NotAllowedByListeners', message }
   }
-  const found = open.filter((one) => hostsAt(one, route).length > 0)
+  const found = allowing.filter((one) => effectiveHostnames(one, route).length > 0)
   if (found.length > 0) return found
   const message = `no listener of the Gateway ${name} has a host in common with this route`
   return { reason: 'NoMatchingListenerHostname', message }
 }
 
 /** Whether the route attaches to the listener through any parent reference. */
-export const hangsOn = (view: View, gateway: Gateway, listener: Listener, route: HttpRoute): boolean =>
+export const isAttached = (view: View, gateway: Gateway, listener: Listener, route: HttpRoute): boolean =>
   (route.spec.parentRefs ?? []).some((parent) => {
     const found = isParent(gateway, route, parent) && attachedTo(view, gateway, route, parent)
-    return found && !isRefusal(found) && found.includes(listener)
+    return found && !isConditionError(found) && found.includes(listener)
   })

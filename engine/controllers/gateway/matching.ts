@@ -7,13 +7,13 @@
 import type { View } from '../../client/controller.ts'
 import type { HttpRequest } from '../../std/http.ts'
 import { headerOf, pathOf, queryOf } from '../../std/http.ts'
-import { byAge, isBelow } from '../ingress/precedence.ts'
-import { covers, precisionOf } from './hosts.ts'
-import { faultsOf, hangsOn, hostsAt, isServed } from './listeners.ts'
+import { byAge, matchesPrefix } from '../ingress/precedence.ts'
+import { hostnameSpecificity, matchesHostname } from './hosts.ts'
+import { effectiveHostnames, isAttached, isServed, validateListener } from './listeners.ts'
 import { type Gateway, type HttpRoute, type Listener, ROUTES, type RouteMatch, type RouteRule } from './objects.ts'
-import { unsupported } from './unsupported.ts'
+import { unsupportedReason } from './unsupported.ts'
 
-export interface Choice {
+export interface MatchedRule {
   readonly route: HttpRoute
   readonly rule: RouteRule
   readonly match: RouteMatch
@@ -25,8 +25,8 @@ function matches(
   { path = ANY.path!, method, headers = [], queryParams = [] }: RouteMatch,
   request: HttpRequest,
 ): boolean {
-  const asked = pathOf(request)
-  if (path.type === 'Exact' ? path.value !== asked : !isBelow(asked, path.value)) return false
+  const requestPath = pathOf(request)
+  if (path.type === 'Exact' ? path.value !== requestPath : !matchesPrefix(requestPath, path.value)) return false
   if (method !== undefined && method !== request.method) return false
   const query = queryOf(request)
   return (
@@ -36,8 +36,8 @@ function matches(
 }
 
 /** The precedence criteria, most significant first. */
-const weightOf = (host: string, { path = ANY.path!, method, headers = [], queryParams = [] }: RouteMatch) => [
-  precisionOf(host),
+const precedenceOf = (host: string, { path = ANY.path!, method, headers = [], queryParams = [] }: RouteMatch) => [
+  hostnameSpecificity(host),
   Number(path.type === 'Exact'),
   path.value.length,
   Number(method !== undefined),
@@ -51,21 +51,21 @@ function compare(one: readonly number[], other: readonly number[]): number {
   return at < 0 ? 0 : one[at]! - other[at]!
 }
 
-export function choiceAt(
+export function matchRule(
   view: View,
   gateway: Gateway,
   listener: Listener,
   host: string,
   request: HttpRequest,
-): Choice | undefined {
-  const routes = view.list<HttpRoute>(ROUTES).filter((route) => hangsOn(view, gateway, listener, route))
-  let best: (Choice & { readonly weight: readonly number[] }) | undefined
+): MatchedRule | undefined {
+  const routes = view.list<HttpRoute>(ROUTES).filter((route) => isAttached(view, gateway, listener, route))
+  let best: (MatchedRule & { readonly weight: readonly number[] }) | undefined
   for (const route of routes.toSorted(byAge)) {
-    const hosts = hostsAt(listener, route).filter((one) => covers(one, host))
+    const hosts = effectiveHostnames(listener, route).filter((one) => matchesHostname(one, host))
     for (const rule of route.spec.rules ?? [{}])
-      for (const match of unsupported(rule) ? [] : (rule.matches ?? [ANY]))
+      for (const match of unsupportedReason(rule) ? [] : (rule.matches ?? [ANY]))
         for (const name of matches(match, request) ? hosts : []) {
-          const weight = weightOf(name, match)
+          const weight = precedenceOf(name, match)
           if (!best || compare(weight, best.weight) > 0) best = { route, rule, match, weight }
         }
   }
@@ -75,6 +75,6 @@ export function choiceAt(
 /** The listener on the port with the most specific matching hostname. */
 export const listenerFor = (view: View, gateway: Gateway, port: number, host: string): Listener | undefined =>
   gateway.spec.listeners
-    .filter((one) => one.port === port && covers(one.hostname ?? '', host))
-    .filter((one) => isServed(faultsOf(view, gateway, one)))
-    .sort((one, other) => precisionOf(other.hostname ?? '') - precisionOf(one.hostname ?? ''))[0]
+    .filter((one) => one.port === port && matchesHostname(one.hostname ?? '', host))
+    .filter((one) => isServed(validateListener(view, gateway, one)))
+    .sort((one, other) => hostnameSpecificity(other.hostname ?? '') - hostnameSpecificity(one.hostname ?? ''))[0]

@@ -119,7 +119,7 @@ export interface Mirror {
   readonly fraction?: { readonly numerator: number; readonly denominator?: number }
 }
 
-export interface Sharing {
+export interface CorsFilter {
   readonly allowOrigins?: readonly string[]
   readonly allowCredentials?: boolean
   readonly allowMethods?: readonly string[]
@@ -134,7 +134,7 @@ export interface Filter {
   readonly responseHeaderModifier?: HeaderChanges
   readonly requestRedirect?: Redirect
   readonly requestMirror?: Mirror
-  readonly cors?: Sharing
+  readonly cors?: CorsFilter
   readonly urlRewrite?: { readonly hostname?: string; readonly path?: PathChange }
 }
 
@@ -174,10 +174,10 @@ export interface ReferenceGrant extends KubeObject {
 }
 
 /** The reason and message of a failing condition. */
-export interface Refusal {
+export interface ConditionError {
   readonly reason: string
   readonly message: string
 }
 
-export const isRefusal = (value: unknown): value is Refusal =>
+export const isConditionError = (value: unknown): value is ConditionError =>
   typeof value === 'object' && value !== null && 'reason' in value

@@ -8,13 +8,13 @@ import { textOfBase64 } from '../../std/base64.ts'
 import { readCertificate } from '../../std/certificate.ts'
 import {
   type BackendReference,
+  type ConditionError,
   type Gateway,
   GRANTS,
   GROUP,
   type HttpRoute,
   type Reference,
   type ReferenceGrant,
-  type Refusal,
 } from './objects.ts'
 
 /** Whether a ReferenceGrant allows `from` to reference this core-group object. */
@@ -24,15 +24,21 @@ function isGranted(view: View, from: Gateway | HttpRoute, kind: string, namespac
     .list<ReferenceGrant>(GRANTS, namespace)
     .some(
       ({ spec }) =>
-        spec.from.some((one) => one.group === GROUP && one.kind === fromKind && one.namespace === metadata.namespace) &&
-        spec.to.some((one) => one.group === '' && one.kind === kind && (one.name ?? name) === name),
+        spec.from.some(
+          (entry) => entry.group === GROUP && entry.kind === fromKind && entry.namespace === metadata.namespace,
+        ) && spec.to.some((entry) => entry.group === '' && entry.kind === kind && (entry.name ?? name) === name),
     )
 }
 
 /** The target's namespace, or an error if the reference is not permitted. */
-function placeOf(view: View, from: Gateway | HttpRoute, wanted: 'Service' | 'Secret', to: Reference): string | Refusal {
-  const { group = '', kind = wanted, name, namespace = from.metadata.namespace! } = to
-  if (group !== '' || kind !== wanted)
+function resolveNamespace(
+  view: View,
+  from: Gateway | HttpRoute,
+  expectedKind: 'Service' | 'Secret',
+  to: Reference,
+): string | ConditionError {
+  const { group = '', kind = expectedKind, name, namespace = from.metadata.namespace! } = to
+  if (group !== '' || kind !== expectedKind)
     return { reason: 'InvalidKind', message: `${group ? `${group}/` : ''}${kind} is not a supported kind` }
   if (namespace === from.metadata.namespace || isGranted(view, from, kind, namespace, name)) return namespace
   const message = `no ReferenceGrant in ${namespace} lets ${from.kind}s of ${from.metadata.namespace} refer to ${kind} ${name}`
@@ -40,8 +46,8 @@ function placeOf(view: View, from: Gateway | HttpRoute, wanted: 'Service' | 'Sec
 }
 
 /** Resolves a backend reference to its Service. */
-export function serviceOf(view: View, route: HttpRoute, to: BackendReference): Service | Refusal {
-  const namespace = placeOf(view, route, 'Service', to)
+export function serviceOf(view: View, route: HttpRoute, to: BackendReference): Service | ConditionError {
+  const namespace = resolveNamespace(view, route, 'Service', to)
   if (typeof namespace !== 'string') return namespace
   const service = view.get<Service>('services', `${namespace}/${to.name}`)
   if (!service) return { reason: 'BackendNotFound', message: `there is no Service ${namespace}/${to.name}` }
@@ -50,8 +56,8 @@ export function serviceOf(view: View, route: HttpRoute, to: BackendReference): S
 }
 
 /** Resolves a certificate reference to the certificate text. */
-export function certificateOf(view: View, gateway: Gateway, to: Reference): string | Refusal {
-  const namespace = placeOf(view, gateway, 'Secret', to)
+export function certificateOf(view: View, gateway: Gateway, to: Reference): string | ConditionError {
+  const namespace = resolveNamespace(view, gateway, 'Secret', to)
   if (typeof namespace !== 'string')
     return namespace.reason === 'InvalidKind' ? { ...namespace, reason: 'InvalidCertificateRef' } : namespace
   const text = textOfBase64(view.get<Secret>('secrets', `${namespace}/${to.name}`)?.data?.['tls.crt'] ?? '')

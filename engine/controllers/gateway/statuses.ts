@@ -1,61 +1,77 @@
 /** Computes the status of Gateways, their listeners and HTTPRoutes. */
 import type { Condition } from '../../api/types.generated.ts'
 import type { View } from '../../client/controller.ts'
-import { conditionsOf, holdsUnless, type Said } from './conditions.ts'
-import { attachedTo, type Faults, faultsOf, hangsOn, isParent, isServed, supportedKinds } from './listeners.ts'
+import { type ConditionSpec, conditionsOf, trueUnless } from './conditions.ts'
+import {
+  attachedTo,
+  isAttached,
+  isParent,
+  isServed,
+  type ListenerErrors,
+  supportedKinds,
+  validateListener,
+} from './listeners.ts'
 import {
   type BackendReference,
   CLASSES,
   CONTROLLER,
+  type ConditionError,
   GATEWAYS,
   type Gateway,
   type GatewayClass,
   type HttpRoute,
-  isRefusal,
+  isConditionError,
   type Listener,
   type ListenerStatus,
   type ParentReference,
-  type Refusal,
   ROUTES,
   type RouteParentStatus,
   type RouteRule,
 } from './objects.ts'
 import { serviceOf } from './references.ts'
-import { unsupported } from './unsupported.ts'
+import { unsupportedReason } from './unsupported.ts'
 
-export const isMine = (view: View, { spec }: Gateway): boolean =>
+export const isManagedGateway = (view: View, { spec }: Gateway): boolean =>
   view.get<GatewayClass>(CLASSES, spec.gatewayClassName)?.spec.controllerName === CONTROLLER
 
-function listenerSaid(faults: Faults, waits: Refusal | undefined): readonly Said[] {
-  const { accepted, conflicted, resolved } = faults
+function listenerConditions(
+  errors: ListenerErrors,
+  notProgrammed: ConditionError | undefined,
+): readonly ConditionSpec[] {
+  const { accepted, conflicted, resolved } = errors
   const invalid = { reason: 'Invalid', message: 'see the other conditions' }
   return [
-    holdsUnless('Accepted', accepted, 'the listener is accepted'),
+    trueUnless('Accepted', accepted, 'the listener is accepted'),
     {
       type: 'Conflicted',
       holds: Boolean(conflicted),
       ...(conflicted ?? { reason: 'NoConflicts', message: 'the listener has no conflicts' }),
     },
-    holdsUnless('ResolvedRefs', resolved, 'everything that it refers to was found'),
-    holdsUnless('Programmed', isServed(faults) ? waits : invalid, 'the listener is served'),
+    trueUnless('ResolvedRefs', resolved, 'everything that it refers to was found'),
+    trueUnless('Programmed', isServed(errors) ? notProgrammed : invalid, 'the listener is served'),
   ]
 }
 
-function listenerStatus(view: View, gateway: Gateway, listener: Listener, waits: Refusal | undefined): ListenerStatus {
+function listenerStatus(
+  view: View,
+  gateway: Gateway,
+  listener: Listener,
+  notProgrammed: ConditionError | undefined,
+): ListenerStatus {
   const { name } = listener
   const old = gateway.status?.listeners?.find((one) => one.name === name)
-  const said = listenerSaid(faultsOf(view, gateway, listener), waits)
-  const routes = view.list<HttpRoute>(ROUTES).filter((route) => hangsOn(view, gateway, listener, route))
+  const desired = listenerConditions(validateListener(view, gateway, listener), notProgrammed)
+  const routes = view.list<HttpRoute>(ROUTES).filter((route) => isAttached(view, gateway, listener, route))
   return {
     attachedRoutes: routes.length,
-    conditions: conditionsOf(gateway, old?.conditions, view.now, said),
+    conditions: conditionsOf(gateway, old?.conditions, view.now, desired),
     name,
     supportedKinds: supportedKinds(listener),
   }
 }
 
 /** The error that prevents the Gateway from being accepted. */
-function refusalOf({ spec }: Gateway, served: number): Refusal | undefined {
+function validateGateway({ spec }: Gateway, served: number): ConditionError | undefined {
   if (spec.infrastructure?.parametersRef)
     return { reason: 'InvalidParameters', message: 'parametersRef is not supported' }
   if (spec.tls) return { reason: 'InvalidParameters', message: 'this controller does not support spec.tls' }
@@ -66,31 +82,38 @@ function refusalOf({ spec }: Gateway, served: number): Refusal | undefined {
 
 /** The valid listeners. Empty if the Gateway is not accepted. */
 export function servedListeners(view: View, gateway: Gateway): readonly Listener[] {
-  const served = gateway.spec.listeners.filter((listener) => isServed(faultsOf(view, gateway, listener)))
-  return refusalOf(gateway, served.length) ? [] : served
+  const served = gateway.spec.listeners.filter((listener) => isServed(validateListener(view, gateway, listener)))
+  return validateGateway(gateway, served.length) ? [] : served
 }
 
-export function gatewayStatus(view: View, gateway: Gateway, addresses: readonly string[] | Refusal): Gateway['status'] {
+export function gatewayStatus(
+  view: View,
+  gateway: Gateway,
+  addresses: readonly string[] | ConditionError,
+): Gateway['status'] {
   const { listeners } = gateway.spec
-  const served = listeners.filter((listener) => isServed(faultsOf(view, gateway, listener)))
-  const refusal = refusalOf(gateway, served.length)
-  const isWhole = served.length === listeners.length
-  const accepted = holdsUnless('Accepted', refusal, 'the Gateway is accepted')
-  const partly = { ...accepted, reason: 'ListenersNotValid', message: 'some listeners cannot be served' }
-  const waits = isRefusal(addresses) ? addresses : undefined
-  const against = refusal ? { reason: 'Invalid', message: 'the Gateway is not accepted' } : waits
-  const said = [refusal || isWhole ? accepted : partly, holdsUnless('Programmed', against, 'the Gateway is served')]
+  const served = listeners.filter((listener) => isServed(validateListener(view, gateway, listener)))
+  const error = validateGateway(gateway, served.length)
+  const areAllServed = served.length === listeners.length
+  const accepted = trueUnless('Accepted', error, 'the Gateway is accepted')
+  const partiallyAccepted = { ...accepted, reason: 'ListenersNotValid', message: 'some listeners cannot be served' }
+  const notProgrammed = isConditionError(addresses) ? addresses : undefined
+  const programmedError = error ? { reason: 'Invalid', message: 'the Gateway is not accepted' } : notProgrammed
+  const desired = [
+    error || areAllServed ? accepted : partiallyAccepted,
+    trueUnless('Programmed', programmedError, 'the Gateway is served'),
+  ]
   return {
-    ...(!isRefusal(addresses) && { addresses: addresses.map((value) => ({ type: 'IPAddress', value })) }),
-    conditions: conditionsOf(gateway, gateway.status?.conditions, view.now, said),
-    listeners: listeners.map((listener) => listenerStatus(view, gateway, listener, against)),
+    ...(!isConditionError(addresses) && { addresses: addresses.map((value) => ({ type: 'IPAddress', value })) }),
+    conditions: conditionsOf(gateway, gateway.status?.conditions, view.now, desired),
+    listeners: listeners.map((listener) => listenerStatus(view, gateway, listener, programmedError)),
   }
 }
 
 /** Unsupported rules are dropped, and the others still apply. */
-function droppedRules({ spec }: HttpRoute): readonly Said[] {
+function droppedRules({ spec }: HttpRoute): readonly ConditionSpec[] {
   const reasons = (spec.rules ?? []).flatMap((rule, index) => {
-    const reason = unsupported(rule)
+    const reason = unsupportedReason(rule)
     return reason ? [`${index}: ${reason}`] : []
   })
   if (reasons.length === 0) return []
@@ -113,21 +136,21 @@ function routeConditions(
   parentRef: ParentReference,
 ): readonly Condition[] {
   const attached = attachedTo(view, gateway, route, parentRef)
-  const refusal = isRefusal(attached) ? attached : undefined
+  const error = isConditionError(attached) ? attached : undefined
   const backends = (route.spec.rules ?? []).flatMap(backendsOf)
-  const unresolved = backends.map((backend) => serviceOf(view, route, backend)).find(isRefusal)
+  const unresolved = backends.map((backend) => serviceOf(view, route, backend)).find(isConditionError)
   const old = route.status?.parents?.find((one) => JSON.stringify(one.parentRef) === JSON.stringify(parentRef))
   return conditionsOf(route, old?.conditions, view.now, [
-    holdsUnless('Accepted', refusal, 'the route is accepted'),
-    holdsUnless('ResolvedRefs', unresolved, 'everything that it refers to was found'),
-    ...(refusal ? [] : droppedRules(route)),
+    trueUnless('Accepted', error, 'the route is accepted'),
+    trueUnless('ResolvedRefs', unresolved, 'everything that it refers to was found'),
+    ...(error ? [] : droppedRules(route)),
   ])
 }
 
 /** Parent statuses written by other controllers are preserved. */
 export function routeStatus(view: View, route: HttpRoute): HttpRoute['status'] {
   const { parentRefs = [] } = route.spec
-  const gateways = view.list<Gateway>(GATEWAYS).filter((gateway) => isMine(view, gateway))
+  const gateways = view.list<Gateway>(GATEWAYS).filter((gateway) => isManagedGateway(view, gateway))
   const own = parentRefs.flatMap((parentRef): readonly RouteParentStatus[] => {
     const gateway = gateways.find((one) => isParent(one, route, parentRef))
     const conditions = gateway && routeConditions(view, gateway, route, parentRef)

@@ -4,7 +4,7 @@
  */
 import type { RouteRule } from './objects.ts'
 
-const FILTERS = [
+const SUPPORTED_FILTERS = [
   'CORS',
   'RequestHeaderModifier',
   'ResponseHeaderModifier',
@@ -13,9 +13,9 @@ const FILTERS = [
   'URLRewrite',
 ]
 
-export function unsupported({ matches = [], filters = [], backendRefs = [] }: RouteRule): string | undefined {
+export function unsupportedReason({ matches = [], filters = [], backendRefs = [] }: RouteRule): string | undefined {
   const all = [...filters, ...backendRefs.flatMap((one) => one.filters ?? [])]
-  const filter = all.find(({ type }) => !FILTERS.includes(type))
+  const filter = all.find(({ type }) => !SUPPORTED_FILTERS.includes(type))
   if (filter) return `filters of the type ${filter.type} are not supported`
   const patterns = matches.flatMap(({ path, headers = [], queryParams = [] }) => [path, ...headers, ...queryParams])
   return patterns.some((one) => one?.type === 'RegularExpression') ? 'regular expressions are not supported' : undefined

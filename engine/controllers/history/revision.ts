@@ -6,30 +6,35 @@
  */
 import { controllerReference } from '../../api/object.ts'
 import type { DaemonSet, PodTemplateSpec, StatefulSet } from '../../api/types.generated.ts'
-import { remembered } from '../../std/remembered.ts'
+import { memoize } from '../../std/remembered.ts'
 
 export const REVISIONS = 'controllerrevisions.apps'
 
 type Owner = DaemonSet | StatefulSet
 
 /** Go serializes maps with sorted keys. */
-function inOrder(value: unknown): unknown {
-  if (Array.isArray(value)) return value.map(inOrder)
+function sortKeys(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(sortKeys)
   if (typeof value !== 'object' || value === null) return value
   const entries = Object.entries(value).filter(([, item]) => item !== undefined)
-  return Object.fromEntries(entries.sort(([a], [b]) => (a < b ? -1 : 1)).map(([key, item]) => [key, inOrder(item)]))
+  return Object.fromEntries(entries.sort(([a], [b]) => (a < b ? -1 : 1)).map(([key, item]) => [key, sortKeys(item)]))
 }
 
 /** Memoized, because every sync needs it and templates rarely change. */
-const patchTo = remembered(
-  (template: PodTemplateSpec): object => inOrder({ spec: { template: { ...template, $patch: 'replace' } } }) as object,
+const patchTo = memoize(
+  (template: PodTemplateSpec): object => sortKeys({ spec: { template: { ...template, $patch: 'replace' } } }) as object,
 )
 
 /** The patch must serialize exactly as in Go, because revisions are compared byte by byte. */
-export const patchOf = ({ spec }: Owner): object => patchTo(spec.template)
+export const revisionPatchOf = ({ spec }: Owner): object => patchTo(spec.template)
 
 /** `label` is the hash label key of the owner's kind. */
-export function snapshotOf(owner: Owner, label: string, hash: string, revision: number): Record<string, unknown> {
+export function newControllerRevision(
+  owner: Owner,
+  label: string,
+  hash: string,
+  revision: number,
+): Record<string, unknown> {
   const { name, namespace, annotations } = owner.metadata
   return {
     apiVersion: 'apps/v1',
@@ -41,7 +46,7 @@ export function snapshotOf(owner: Owner, label: string, hash: string, revision: 
       ...(annotations && { annotations }),
       ownerReferences: [controllerReference(owner)],
     },
-    data: patchOf(owner),
+    data: revisionPatchOf(owner),
     revision,
   }
 }

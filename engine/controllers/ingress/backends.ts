@@ -7,13 +7,13 @@
 import type { Endpoint, EndpointSlice, IngressServiceBackend, Service } from '../../api/types.generated.ts'
 import type { View } from '../../client/controller.ts'
 
-export interface Server {
+export interface UpstreamServer {
   readonly address: string
   readonly port: number
 }
 
-const serversIn = ({ endpoints, ports }: EndpointSlice, name: string): readonly Server[] => {
-  const port = ports?.find((one) => (one.name ?? '') === name)?.port
+const serversIn = ({ endpoints, ports }: EndpointSlice, name: string): readonly UpstreamServer[] => {
+  const port = ports?.find((candidate) => (candidate.name ?? '') === name)?.port
   const isReady = ({ conditions }: Endpoint) => conditions?.ready !== false
   return port === undefined
     ? []
@@ -25,12 +25,14 @@ export function serversOf(
   view: View,
   namespace: string,
   { name, port }: IngressServiceBackend,
-): readonly Server[] | string {
+): readonly UpstreamServer[] | string {
   const service = view.get<Service>('services', `${namespace}/${name}`)
   if (!service) return `there is no Service ${namespace}/${name}`
-  const wanted = service.spec.ports?.find((one) => (port?.name ? one.name === port.name : one.port === port?.number))
-  if (!wanted) return `the Service ${namespace}/${name} has no port ${port?.name ?? port?.number}`
+  const servicePort = service.spec.ports?.find((candidate) =>
+    port?.name ? candidate.name === port.name : candidate.port === port?.number,
+  )
+  if (!servicePort) return `the Service ${namespace}/${name} has no port ${port?.name ?? port?.number}`
   const slices = view.by<EndpointSlice>('endpointslices.discovery.k8s.io', 'service', `${namespace}/${name}`)
-  const servers = slices.flatMap((slice) => serversIn(slice, wanted.name ?? ''))
+  const servers = slices.flatMap((slice) => serversIn(slice, servicePort.name ?? ''))
   return servers.length > 0 ? servers : `the Service ${namespace}/${name} has no endpoint that is ready`
 }

@@ -8,7 +8,7 @@ import { textOfBase64 } from '../../std/base64.ts'
 import { certificateText } from '../../std/certificate.ts'
 import { wildcardOf } from '../../std/host.ts'
 
-const OWN = certificateText({
+const DEFAULT_CERTIFICATE = certificateText({
   commonName: 'Ingress Controller Default Certificate',
   names: ['ingress.local'],
   from: 0,
@@ -16,18 +16,19 @@ const OWN = certificateText({
   key: [0],
 })
 
-export function secretOf(view: View, { metadata }: Ingress, name: string): string | undefined {
+export function certificateInSecret(view: View, { metadata }: Ingress, name: string): string | undefined {
   const secret = view.get<Secret>('secrets', `${metadata.namespace}/${name}`)
   const text = secret?.data?.['tls.crt']
   return text === undefined ? undefined : textOfBase64(text)
 }
 
 export function certificateFor(view: View, ingresses: readonly Ingress[], host: string): string {
-  for (const wanted of [host, wildcardOf(host)])
+  for (const hostname of [host, wildcardOf(host)])
     for (const ingress of ingresses)
       for (const { hosts, secretName } of ingress.spec.tls ?? []) {
-        const text = hosts?.includes(wanted) && secretName ? secretOf(view, ingress, secretName) : undefined
+        const text =
+          hosts?.includes(hostname) && secretName ? certificateInSecret(view, ingress, secretName) : undefined
         if (text !== undefined) return text
       }
-  return OWN
+  return DEFAULT_CERTIFICATE
 }

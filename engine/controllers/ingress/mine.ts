@@ -11,9 +11,9 @@ export const OWN_CONTROLLER = 'kubefold.example/ingress-controller'
 /** The `spec.controller` of ingress-nginx. */
 export const NGINX_CONTROLLER = 'k8s.io/ingress-nginx'
 
-export const ANNOTATION = 'kubernetes.io/ingress.class'
+export const CLASS_ANNOTATION = 'kubernetes.io/ingress.class'
 
-export function isFor(controller: string, view: View, { metadata, spec }: Ingress): boolean {
-  const name = spec.ingressClassName ?? metadata.annotations?.[ANNOTATION]
+export function isManagedBy(controller: string, view: View, { metadata, spec }: Ingress): boolean {
+  const name = spec.ingressClassName ?? metadata.annotations?.[CLASS_ANNOTATION]
   return name !== undefined && view.get<IngressClass>(CLASSES, name)?.spec.controller === controller
 }

@@ -1,12 +1,12 @@
 /** Path prefix matching and tie-breaking, shared by Ingress and Gateway API routes. */
 import type { KubeObject } from '../../api/object.ts'
 
-const textOf = ({ metadata }: KubeObject): string =>
+const sortKey = ({ metadata }: KubeObject): string =>
   `${metadata.creationTimestamp} ${metadata.namespace}/${metadata.name}`
 
 /** Oldest first, then by name. */
 export function byAge(one: KubeObject, other: KubeObject): number {
-  const [a, b] = [textOf(one), textOf(other)]
+  const [a, b] = [sortKey(one), sortKey(other)]
   return a < b ? -1 : a > b ? 1 : 0
 }
 
@@ -14,7 +14,7 @@ export function byAge(one: KubeObject, other: KubeObject): number {
 const elementsOf = (path: string): readonly string[] => path.replace(/\/$/, '').split('/')
 
 /** Compares whole path elements, so `/cart` does not match `/cartoon`. */
-export function isBelow(path: string, prefix: string): boolean {
+export function matchesPrefix(path: string, prefix: string): boolean {
   const found = elementsOf(path)
   return elementsOf(prefix).every((element, at) => element === found[at])
 }

@@ -24,7 +24,7 @@ const ingress = (name: string, rules: readonly string[], fallback?: string, minu
   spec: { rules: rules.map(rule), ...(fallback && { defaultBackend: backend(fallback) }) },
 })
 
-const leadsTo = (ingresses: readonly Ingress[], host: string, path: string) =>
+const backendFor = (ingresses: readonly Ingress[], host: string, path: string) =>
   routeFor(ingresses, host, path)?.backend.service?.name
 
 describe('a path', () => {
@@ -50,7 +50,7 @@ describe('a path', () => {
     ['/cart/payment', 'cart'],
     ['/old/news', 'old'],
     ['/Cart', 'home'],
-  ])('%s leads to %s', (path, service) => expect(leadsTo(shop, 'shop.example', path)).toBe(service))
+  ])('%s leads to %s', (path, service) => expect(backendFor(shop, 'shop.example', path)).toBe(service))
 })
 
 describe('a host', () => {
@@ -68,10 +68,10 @@ describe('a host', () => {
     ['eu.shop.example', '/b', 'any-shop'],
     ['a.eu.shop.example', '/', 'everybody'],
     ['172.18.0.3', '/', 'everybody'],
-  ])('%s%s leads to %s', (host, path, service) => expect(leadsTo(hosts, host, path)).toBe(service))
+  ])('%s%s leads to %s', (host, path, service) => expect(backendFor(hosts, host, path)).toBe(service))
 
   it('without a matching rule or a default backend has no route', () => {
-    expect(leadsTo([ingress('one', ['shop.example / Prefix shop'])], 'other.example', '/')).toBeUndefined()
+    expect(backendFor([ingress('one', ['shop.example / Prefix shop'])], 'other.example', '/')).toBeUndefined()
   })
 })
 
@@ -80,5 +80,5 @@ it('the older Ingress wins a tie', () => {
     ingress('z', ['* / Prefix old'], undefined, 1),
     ingress('a', ['* / Prefix new'], undefined, 2),
   ]
-  expect(leadsTo([newer, older], 'x', '/')).toBe('old')
+  expect(backendFor([newer, older], 'x', '/')).toBe('old')
 })

@@ -6,7 +6,7 @@
  */
 import type { HTTPIngressPath, Ingress, IngressBackend } from '../../api/types.generated.ts'
 import { wildcardOf } from '../../std/host.ts'
-import { byAge, isBelow } from './precedence.ts'
+import { byAge, matchesPrefix } from './precedence.ts'
 
 export interface Route {
   readonly ingress: Ingress
@@ -16,10 +16,10 @@ export interface Route {
 }
 
 /** Tests an Ingress path against a request path. */
-export type Matches = (rule: HTTPIngressPath, asked: string, ingress: Ingress) => boolean
+export type PathMatcher = (rule: HTTPIngressPath, requestPath: string, ingress: Ingress) => boolean
 
-export const matchesPath: Matches = ({ path = '/', pathType }, asked) =>
-  pathType === 'Exact' ? path === asked : isBelow(asked, path)
+export const matchesPath: PathMatcher = ({ path = '/', pathType }, requestPath) =>
+  pathType === 'Exact' ? path === requestPath : matchesPrefix(requestPath, path)
 
 interface Candidate extends Route {
   readonly rank: number
@@ -31,8 +31,8 @@ const rankOf = ({ path = '/', pathType }: HTTPIngressPath): number => path.lengt
 function routeAt(
   ingresses: readonly Ingress[],
   host: string,
-  asked: string,
-  matches: Matches,
+  requestPath: string,
+  matches: PathMatcher,
 ): Route | null | undefined {
   const paths = ingresses.flatMap((ingress) =>
     (ingress.spec.rules ?? [])
@@ -41,14 +41,17 @@ function routeAt(
   )
   if (paths.length === 0) return undefined
   const candidates = paths
-    .filter(({ ingress, path }) => matches(path, asked, ingress))
+    .filter(({ ingress, path }) => matches(path, requestPath, ingress))
     .map(({ ingress, path }): Candidate => {
       return { ingress, path: path.path ?? '/', backend: path.backend, rank: rankOf(path) }
     })
-  return candidates.reduce<Candidate | null>((best, one) => (best && best.rank >= one.rank ? best : one), null)
+  return candidates.reduce<Candidate | null>(
+    (best, candidate) => (best && best.rank >= candidate.rank ? best : candidate),
+    null,
+  )
 }
 
-function fallback(ingresses: readonly Ingress[]): Route | undefined {
+function defaultBackendRoute(ingresses: readonly Ingress[]): Route | undefined {
   const ingress = ingresses.find(({ spec }) => spec.defaultBackend)
   return ingress && { ingress, backend: ingress.spec.defaultBackend! }
 }
@@ -58,12 +61,12 @@ export function routeFor(
   ingresses: readonly Ingress[],
   host: string,
   path: string,
-  matches: Matches = matchesPath,
+  matches: PathMatcher = matchesPath,
 ): Route | undefined {
   const sorted = ingresses.toSorted(byAge)
   for (const name of [host, wildcardOf(host), '']) {
     const route = routeAt(sorted, name, path, matches)
-    if (route !== undefined) return route ?? fallback(sorted)
+    if (route !== undefined) return route ?? defaultBackendRoute(sorted)
   }
-  return fallback(sorted)
+  return defaultBackendRoute(sorted)
 }

@@ -8,19 +8,19 @@ import type { ContainerStatus, Pod } from '../../api/types.generated.ts'
 import { instantOf, type Millis, minutes, seconds } from '../../std/time.ts'
 
 /** The number of failures since the last success, and the time of the last one. */
-export interface Setbacks {
+export interface BackoffRecord {
   readonly count: number
   readonly last: Millis
 }
 
-const FIRST_PAUSE: Millis = seconds(10)
-const LONGEST_PAUSE: Millis = minutes(10)
+const INITIAL_BACKOFF: Millis = seconds(10)
+const MAX_BACKOFF: Millis = minutes(10)
 
 const instant = (text: string | null | undefined): Millis | undefined => (text ? instantOf(text) : undefined)
 
 const endOf = ({ state }: ContainerStatus): Millis | undefined => instant(state?.terminated?.finishedAt)
 
-function endOfContainers({ spec, status }: Pod): Millis | undefined {
+function containersFinishedTime({ spec, status }: Pod): Millis | undefined {
   const sidecars = new Set(
     spec?.initContainers?.filter((one) => one.restartPolicy === 'Always').map(({ name }) => name),
   )
@@ -32,12 +32,12 @@ function endOfContainers({ spec, status }: Pod): Millis | undefined {
 }
 
 /** The best available estimate of when the Pod finished. */
-export function endOfPod(pod: Pod): Millis {
+export function podFinishedTime(pod: Pod): Millis {
   const { deletionTimestamp, deletionGracePeriodSeconds = 0, creationTimestamp } = pod.metadata
   const unready = pod.status?.conditions?.find(({ type, status }) => type === 'Ready' && status === 'False')
   const deleted = instant(deletionTimestamp)
   return (
-    endOfContainers(pod) ??
+    containersFinishedTime(pod) ??
     instant(unready?.lastTransitionTime) ??
     (deleted === undefined ? undefined : deleted - seconds(deletionGracePeriodSeconds)) ??
     instant(creationTimestamp) ??
@@ -46,19 +46,19 @@ export function endOfPod(pod: Pod): Millis {
 }
 
 /** Updates the record with newly finished Pods. */
-export function setbacksAfter(
-  before: Setbacks | undefined,
+export function newBackoffRecord(
+  before: BackoffRecord | undefined,
   succeeded: readonly Pod[],
   failed: readonly Pod[],
-): Setbacks | undefined {
-  const lastSuccess = Math.max(...succeeded.map(endOfPod))
-  const since = failed.map(endOfPod).filter((end) => end > lastSuccess)
-  const known = succeeded.length === 0 ? before : undefined
-  return since.length === 0 ? known : { count: (known?.count ?? 0) + since.length, last: Math.max(...since) }
+): BackoffRecord | undefined {
+  const lastSuccess = Math.max(...succeeded.map(podFinishedTime))
+  const since = failed.map(podFinishedTime).filter((end) => end > lastSuccess)
+  const previous = succeeded.length === 0 ? before : undefined
+  return since.length === 0 ? previous : { count: (previous?.count ?? 0) + since.length, last: Math.max(...since) }
 }
 
-export function pauseLeft(setbacks: Setbacks | undefined, now: Millis): Millis {
-  if (!setbacks) return 0
-  const pause = Math.min(FIRST_PAUSE * 2 ** (setbacks.count - 1), LONGEST_PAUSE)
-  return Math.max(0, setbacks.last + pause - now)
+export function remainingBackoff(backoff: BackoffRecord | undefined, now: Millis): Millis {
+  if (!backoff) return 0
+  const delay = Math.min(INITIAL_BACKOFF * 2 ** (backoff.count - 1), MAX_BACKOFF)
+  return Math.max(0, backoff.last + delay - now)
 }

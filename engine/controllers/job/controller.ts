@@ -11,9 +11,9 @@ import type { Job, JobStatus, Pod } from '../../api/types.generated.ts'
 import type { Change, Command, Controller, View } from '../../client/controller.ts'
 import { type Millis, seconds, timestamp } from '../../std/time.ts'
 import { record } from '../ask.ts'
-import { claim } from '../replicaset/claim.ts'
-import type { Setbacks } from './backoff.ts'
-import { count } from './counting.ts'
+import { claimObjects } from '../replicaset/claim.ts'
+import type { BackoffRecord } from './backoff.ts'
+import { trackJobStatusAndRemoveFinalizers } from './counting.ts'
 import {
   conditionFor,
   conditionIn,
@@ -21,15 +21,15 @@ import {
   isSuspended,
   isTracked,
   JOBS,
-  TRACKING,
+  TRACKING_FINALIZER,
   withCondition,
 } from './job.ts'
-import { endAll, type Management, manage, release } from './pods.ts'
-import { type Tally, tallyOf } from './tally.ts'
-import { completion, deadlineIn, verdictOn } from './verdict.ts'
+import { deleteActivePods, type ManageResult, manageJob, removeTrackingFinalizer } from './pods.ts'
+import { type JobSyncState, jobSyncStateOf } from './tally.ts'
+import { completionCondition, deadlineIn, finishedConditionOf } from './verdict.ts'
 
 /** Pod events are batched into one sync per second. */
-const BATCH: Millis = seconds(1)
+const SYNC_BATCH_PERIOD: Millis = seconds(1)
 
 interface Memory {
   /** The last synced generation. */
@@ -38,69 +38,77 @@ interface Memory {
   readonly due?: Millis
   /** When a backoff or the active deadline expires. */
   readonly wake?: Millis
-  readonly setbacks?: Setbacks
+  readonly setbacks?: BackoffRecord
 }
 
 /** Removes the tracking finalizer from the Pods of a deleted or finished Job. */
-function letGo(view: View, key: Key): readonly Command[] {
+function releaseOrphanPods(view: View, key: Key): readonly Command[] {
   const label = `${namespaceOf(key)}/batch.kubernetes.io/job-name=${nameOf(key)}`
   return view
     .by<Pod>('pods', 'label', label)
     .filter((pod) => isTracked(pod) && controllerOf(pod)?.kind === 'Job')
-    .map((pod) => release(pod, 0))
+    .map((pod) => removeTrackingFinalizer(pod, 0))
 }
 
 const SUSPENDED = { type: 'Suspended', reason: 'JobSuspended', message: 'Job suspended' }
 const RESUMED = { type: 'Suspended', reason: 'JobResumed', message: 'Job resumed' }
 
-interface Told {
+interface StatusUpdate {
   readonly status: JobStatus
   readonly notes: readonly Command[]
 }
 
 /** A Job that was never suspended has no Suspended condition. Resuming resets `startTime`. */
-function tellSuspension({ job, view }: Tally, status: JobStatus): Told {
+function syncSuspendedCondition({ job, view }: JobSyncState, status: JobStatus): StatusUpdate {
   const before = conditionIn(status, 'Suspended')?.status
-  const is = isSuspended(job)
-  if (is ? before === 'True' : before !== 'True') return { status, notes: [] }
-  const verdict = is ? SUSPENDED : RESUMED
+  const suspended = isSuspended(job)
+  if (suspended ? before === 'True' : before !== 'True') return { status, notes: [] }
+  const condition = suspended ? SUSPENDED : RESUMED
   const { startTime: _, ...stopped } = status
-  const conditions = withCondition(status.conditions ?? [], conditionFor(verdict, is ? 'True' : 'False', view.now))
+  const conditions = withCondition(
+    status.conditions ?? [],
+    conditionFor(condition, suspended ? 'True' : 'False', view.now),
+  )
   return {
-    status: { ...stopped, conditions, ...(!is && { startTime: timestamp(view.now) }) },
-    notes: [record(job, 'Normal', is ? 'Suspended' : 'Resumed', verdict.message)],
+    status: { ...stopped, conditions, ...(!suspended && { startTime: timestamp(view.now) }) },
+    notes: [record(job, 'Normal', suspended ? 'Suspended' : 'Resumed', condition.message)],
   }
 }
 
-function baseStatus({ job, view }: Tally, { active, ready, terminating }: Management): JobStatus {
+function baseStatus({ job, view }: JobSyncState, { active, ready, terminating }: ManageResult): JobStatus {
   const { active: _, ...status } = job.status ?? {}
   const startTime = status.startTime ?? (isSuspended(job) ? undefined : timestamp(view.now))
   return { ...status, ...(startTime && { startTime }), ...(active > 0 && { active }), ready, terminating }
 }
 
-interface Look {
+interface SyncResult {
   readonly commands: readonly Command[]
   /** The time until a backoff or deadline expires. */
   readonly wait: Millis | undefined
 }
 
 /** Updates the status without the Pods that could not be created, and retries. */
-const tryAgain = (tally: Tally, unchanged: Management): readonly Command[] => [
-  ...count(tally, baseStatus(tally, unchanged), undefined, unchanged),
+const onCreateFailure = (state: JobSyncState, unchanged: ManageResult): readonly Command[] => [
+  ...trackJobStatusAndRemoveFinalizers(state, baseStatus(state, unchanged), undefined, unchanged),
   { do: 'retry' },
 ]
 
-function look(tally: Tally): Look {
-  const { job, view } = tally
-  const ending = verdictOn(tally)
-  const management = ending ? endAll(tally) : manage(tally, (unchanged) => tryAgain(tally, unchanged))
-  const base = baseStatus(tally, management)
-  const verdict = ending ?? completion(tally, management.active)
-  const told: Told = verdict || isDeleting(job) ? { status: base, notes: [] } : tellSuspension(tally, base)
-  const waits = [management.wait, verdict ? undefined : deadlineIn({ ...job, status: base } as Job, view.now)]
+function syncJob(state: JobSyncState): SyncResult {
+  const { job, view } = state
+  const ending = finishedConditionOf(state)
+  const result = ending ? deleteActivePods(state) : manageJob(state, (unchanged) => onCreateFailure(state, unchanged))
+  const base = baseStatus(state, result)
+  const condition = ending ?? completionCondition(state, result.active)
+  const update: StatusUpdate =
+    condition || isDeleting(job) ? { status: base, notes: [] } : syncSuspendedCondition(state, base)
+  const waits = [result.wait, condition ? undefined : deadlineIn({ ...job, status: base } as Job, view.now)]
   const wait = Math.min(...waits.filter((one) => one !== undefined))
   return {
-    commands: [...management.commands, ...count(tally, told.status, verdict, management), ...told.notes],
+    commands: [
+      ...result.commands,
+      ...trackJobStatusAndRemoveFinalizers(state, update.status, condition, result),
+      ...update.notes,
+    ],
     wait: wait > 0 && wait < Number.POSITIVE_INFINITY ? wait : undefined,
   }
 }
@@ -108,34 +116,35 @@ function look(tally: Tally): Look {
 const remember = (value: Memory): Command => ({ do: 'remember', value })
 
 /** A spec change is synced immediately. Other changes are batched. */
-function patience(job: Job, memory: Memory | undefined, now: Millis): readonly Command[] | undefined {
+function deferSync(job: Job, memory: Memory | undefined, now: Millis): readonly Command[] | undefined {
   if (memory?.generation !== job.metadata.generation || now >= (memory?.wake ?? Number.POSITIVE_INFINITY))
     return undefined
-  if (memory?.due === undefined) return [remember({ ...memory!, due: now + BATCH }), { do: 'lookAgain', after: BATCH }]
+  if (memory?.due === undefined)
+    return [remember({ ...memory!, due: now + SYNC_BATCH_PERIOD }), { do: 'lookAgain', after: SYNC_BATCH_PERIOD }]
   return now < memory.due ? [] : undefined
 }
 
-function reconcile(view: View, key: Key, remembered: unknown): readonly Command[] {
+function reconcile(view: View, key: Key, saved: unknown): readonly Command[] {
   const job = view.get<Job>(JOBS, key)
-  const memory = remembered as Memory | undefined
-  if (!job || isFinishedJob(job)) return [{ do: 'remember', value: undefined }, ...letGo(view, key)]
+  const memory = saved as Memory | undefined
+  if (!job || isFinishedJob(job)) return [{ do: 'remember', value: undefined }, ...releaseOrphanPods(view, key)]
   if (job.spec.managedBy !== undefined && job.spec.managedBy !== 'kubernetes.io/job-controller') return []
-  const waiting = patience(job, memory, view.now)
-  if (waiting) return waiting
-  const claimed = claim<Pod>(view, 'pods', job, job.spec.selector!, () => true, [TRACKING])
+  const deferred = deferSync(job, memory, view.now)
+  if (deferred) return deferred
+  const claimed = claimObjects<Pod>(view, 'pods', job, job.spec.selector!, () => true, [TRACKING_FINALIZER])
   if (claimed.commands.length > 0) return [...claimed.commands, { do: 'lookAgain', after: 0 }]
-  const tally = tallyOf(view, job, claimed.mine, memory?.setbacks)
-  const { commands, wait } = look(tally)
+  const state = jobSyncStateOf(view, job, claimed.mine, memory?.setbacks)
+  const { commands, wait } = syncJob(state)
   // A sync for a spec change does not postpone a pending batched sync.
   const due = memory?.due !== undefined && memory.due > view.now ? memory.due : undefined
   const after: Memory = {
     generation: job.metadata.generation ?? 0,
     ...(due !== undefined && { due }),
-    ...(tally.setbacks && { setbacks: tally.setbacks }),
+    ...(state.setbacks && { setbacks: state.setbacks }),
     ...(wait !== undefined && { wake: view.now + wait }),
   }
-  const later: readonly Command[] = wait === undefined ? [] : [{ do: 'lookAgain', after: wait }]
-  return [remember(after), ...commands, ...later]
+  const requeue: readonly Command[] = wait === undefined ? [] : [{ do: 'lookAgain', after: wait }]
+  return [remember(after), ...commands, ...requeue]
 }
 
 function keysOfPod({ before, after }: Change): readonly Key[] {

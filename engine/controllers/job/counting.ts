@@ -11,33 +11,33 @@ import type { Job, JobStatus, Pod } from '../../api/types.generated.ts'
 import type { Command } from '../../client/controller.ts'
 import { indexesText } from '../../kinds/batch/job/indexes.ts'
 import { timestamp } from '../../std/time.ts'
-import { type AskTerms, note, updateStatus } from '../ask.ts'
-import { judge } from './failure-policy.ts'
-import { conditionFor, isFailedPod, isIndexed, isTracked, JOBS, type Verdict, withCondition } from './job.ts'
-import type { Management } from './pods.ts'
-import { release } from './pods.ts'
-import { indexIn, type Tally } from './tally.ts'
+import { eventNote, type RequestOptions, updateStatus } from '../ask.ts'
+import { matchPodFailurePolicy } from './failure-policy.ts'
+import { type ConditionSpec, conditionFor, isFailedPod, isIndexed, isTracked, JOBS, withCondition } from './job.ts'
+import type { ManageResult } from './pods.ts'
+import { removeTrackingFinalizer } from './pods.ts'
+import { indexIn, type JobSyncState } from './tally.ts'
 
 const RELEASES = -2
 
 /** Whether the Pod's finalizer can be removed once it is recorded. */
-function mayGo({ job, kept }: Tally, verdict: Verdict | undefined, pod: Pod): boolean {
-  if (isDeleting(job) || verdict || pod.status?.phase === 'Succeeded') return true
+function canRemoveFinalizer({ job, kept }: JobSyncState, condition: ConditionSpec | undefined, pod: Pod): boolean {
+  if (isDeleting(job) || condition || pod.status?.phase === 'Succeeded') return true
   if (!isFailedPod(job, pod)) return false
   const index = indexIn(job, pod)
   return index === undefined || kept.get(index) !== pod
 }
 
 /** Whether the Pod counts as a failure. When a Job fails, all of its unfinished Pods do. */
-function failsWith({ job }: Tally, verdict: Verdict | undefined, pod: Pod): boolean {
-  const over = verdict?.type === 'FailureTarget' || isFailedPod(job, pod)
+function countsAsFailure({ job }: JobSyncState, condition: ConditionSpec | undefined, pod: Pod): boolean {
+  const over = condition?.type === 'FailureTarget' || isFailedPod(job, pod)
   const isValid = !isIndexed(job) || indexIn(job, pod) !== undefined
-  return pod.status?.phase !== 'Succeeded' && over && isValid && judge(job, pod).counts
+  return pod.status?.phase !== 'Succeeded' && over && isValid && matchPodFailurePolicy(job, pod).counts
 }
 
 type Uncounted = NonNullable<JobStatus['uncountedTerminatedPods']>
 
-const written = (uncounted: Uncounted): Uncounted => ({
+const omitEmpty = (uncounted: Uncounted): Uncounted => ({
   ...(uncounted.succeeded?.length && { succeeded: uncounted.succeeded }),
   ...(uncounted.failed?.length && { failed: uncounted.failed }),
 })
@@ -49,18 +49,18 @@ interface Counted {
 }
 
 /** Moves Pods whose finalizer is gone from the uncounted lists to the counters. */
-function countGone(before: Counted, isThere: (uid: string) => boolean): Counted {
+function countReleased(before: Counted, hasFinalizer: (uid: string) => boolean): Counted {
   const { succeeded = [], failed = [] } = before.uncounted
-  const left = { succeeded: succeeded.filter(isThere), failed: failed.filter(isThere) }
+  const remaining = { succeeded: succeeded.filter(hasFinalizer), failed: failed.filter(hasFinalizer) }
   return {
-    succeeded: before.succeeded + succeeded.length - left.succeeded.length,
-    failed: before.failed + failed.length - left.failed.length,
-    uncounted: left,
+    succeeded: before.succeeded + succeeded.length - remaining.succeeded.length,
+    failed: before.failed + failed.length - remaining.failed.length,
+    uncounted: remaining,
   }
 }
 
 /** Upstream's informer cache returns Pods in random order. */
-const shuffled = ({ view }: Tally, pods: readonly Pod[]): readonly Pod[] =>
+const shuffled = ({ view }: JobSyncState, pods: readonly Pod[]): readonly Pod[] =>
   pods.length < 2
     ? pods
     : pods
@@ -69,29 +69,37 @@ const shuffled = ({ view }: Tally, pods: readonly Pod[]): readonly Pod[] =>
         .map(([, pod]) => pod)
 
 /** Adds newly finished Pods to the uncounted lists. Successes of an Indexed Job are tracked by index instead. */
-function noteEnded(tally: Tally, verdict: Verdict | undefined, leaving: readonly Pod[], before: Counted): Counted {
+function recordUncounted(
+  state: JobSyncState,
+  condition: ConditionSpec | undefined,
+  toRelease: readonly Pod[],
+  before: Counted,
+): Counted {
   const { succeeded = [], failed = [] } = before.uncounted
   const isNew = ({ metadata }: Pod) => !succeeded.includes(metadata.uid) && !failed.includes(metadata.uid)
-  const uids = (pods: readonly Pod[]) => shuffled(tally, pods).map(({ metadata }) => metadata.uid)
-  const fresh = leaving.filter(isNew)
-  const done = isIndexed(tally.job) ? [] : fresh.filter(({ status }) => status?.phase === 'Succeeded')
-  const lost = fresh.filter((pod) => failsWith(tally, verdict, pod))
-  return { ...before, uncounted: { succeeded: [...succeeded, ...uids(done)], failed: [...failed, ...uids(lost)] } }
+  const uids = (pods: readonly Pod[]) => shuffled(state, pods).map(({ metadata }) => metadata.uid)
+  const fresh = toRelease.filter(isNew)
+  const done = isIndexed(state.job) ? [] : fresh.filter(({ status }) => status?.phase === 'Succeeded')
+  const newlyFailed = fresh.filter((pod) => countsAsFailure(state, condition, pod))
+  return {
+    ...before,
+    uncounted: { succeeded: [...succeeded, ...uids(done)], failed: [...failed, ...uids(newlyFailed)] },
+  }
 }
 
-function statusWith(tally: Tally, base: JobStatus, { succeeded, failed, uncounted }: Counted): JobStatus {
-  const { job, succeededIndexes, failedIndexes } = tally
+function statusWith(state: JobSyncState, base: JobStatus, { succeeded, failed, uncounted }: Counted): JobStatus {
+  const { job, succeededIndexes, failedIndexes } = state
   const { succeeded: _, failed: __, ...rest } = base
   const indexed = isIndexed(job)
   const completedIndexes = indexed ? indexesText(succeededIndexes) : ''
-  const done = indexed ? tally.succeeded : succeeded
+  const done = indexed ? state.succeeded : succeeded
   return {
     ...rest,
     ...(done > 0 && { succeeded: done }),
     ...(failed > 0 && { failed }),
     ...(completedIndexes && { completedIndexes }),
     ...(failedIndexes && { failedIndexes: indexesText(failedIndexes) }),
-    uncountedTerminatedPods: written(uncounted),
+    uncountedTerminatedPods: omitEmpty(uncounted),
   }
 }
 
@@ -100,8 +108,8 @@ const FINAL: Readonly<Record<string, string>> = { SuccessCriteriaMet: 'Complete'
 
 const isEmpty = ({ succeeded = [], failed = [] }: Uncounted): boolean => succeeded.length + failed.length === 0
 
-function finished({ view }: Tally, status: JobStatus, verdict: Verdict): JobStatus {
-  const final = conditionFor({ ...verdict, type: FINAL[verdict.type]! }, 'True', view.now)
+function finished({ view }: JobSyncState, status: JobStatus, condition: ConditionSpec): JobStatus {
+  const final = conditionFor({ ...condition, type: FINAL[condition.type]! }, 'True', view.now)
   return {
     ...status,
     conditions: withCondition(status.conditions ?? [], final),
@@ -109,47 +117,51 @@ function finished({ view }: Tally, status: JobStatus, verdict: Verdict): JobStat
   }
 }
 
-const farewell = ({ job }: Tally, { type, reason, message }: Verdict): AskTerms => ({
+const finishedEvent = ({ job }: JobSyncState, { type, reason, message }: ConditionSpec): RequestOptions => ({
   onSuccess:
     type === 'SuccessCriteriaMet'
-      ? note(job, 'Normal', 'Completed', 'Job completed')
-      : note(job, 'Warning', reason, message),
+      ? eventNote(job, 'Normal', 'Completed', 'Job completed')
+      : eventNote(job, 'Warning', reason, message),
 })
 
 /** An unconditional update, because the previous step changed the resourceVersion. */
-function overwrite(job: Job, status: JobStatus, terms?: AskTerms): Command {
+function overwrite(job: Job, status: JobStatus, options?: RequestOptions): Command {
   const { resourceVersion: _, ...metadata } = job.metadata
-  return updateStatus(JOBS, { ...job, metadata, status } as Job, terms)
+  return updateStatus(JOBS, { ...job, metadata, status } as Job, options)
 }
 
-function withVerdict({ view }: Tally, status: JobStatus, verdict: Verdict | undefined): JobStatus {
-  const isNew = verdict && !status.conditions?.some(({ type }) => type === verdict.type)
+function withInterimCondition(
+  { view }: JobSyncState,
+  status: JobStatus,
+  condition: ConditionSpec | undefined,
+): JobStatus {
+  const isNew = condition && !status.conditions?.some(({ type }) => type === condition.type)
   if (!isNew) return status
-  return { ...status, conditions: [...(status.conditions ?? []), conditionFor(verdict, 'True', view.now)] }
+  return { ...status, conditions: [...(status.conditions ?? []), conditionFor(condition, 'True', view.now)] }
 }
 
 /** `base` is the status apart from the counters. */
-export function count(
-  tally: Tally,
+export function trackJobStatusAndRemoveFinalizers(
+  state: JobSyncState,
   base: JobStatus,
-  verdict: Verdict | undefined,
-  { terminating }: Management,
+  condition: ConditionSpec | undefined,
+  { terminating }: ManageResult,
 ): readonly Command[] {
-  const { job, pods } = tally
-  const held = new Set(pods.filter(isTracked).map(({ metadata }) => metadata.uid))
-  const leaving = pods.filter((pod) => isTracked(pod) && mayGo(tally, verdict, pod))
+  const { job, pods } = state
+  const tracked = new Set(pods.filter(isTracked).map(({ metadata }) => metadata.uid))
+  const toRelease = pods.filter((pod) => isTracked(pod) && canRemoveFinalizer(state, condition, pod))
   const { succeeded = 0, failed = 0, uncountedTerminatedPods: uncounted = {} } = job.status ?? {}
-  const known = countGone({ succeeded, failed, uncounted }, (uid) => held.has(uid))
-  const noted = noteEnded(tally, verdict, leaving, known)
-  const first = statusWith(tally, withVerdict(tally, base, verdict), noted)
-  const gone = new Set(leaving.map(({ metadata }) => metadata.uid))
-  const counted = countGone(noted, (uid) => held.has(uid) && !gone.has(uid))
-  const over = verdict && isEmpty(counted.uncounted) && terminating === 0 ? verdict : undefined
-  const second = statusWith(tally, first, counted)
-  const last = over ? finished(tally, second, over) : second
+  const initial = countReleased({ succeeded, failed, uncounted }, (uid) => tracked.has(uid))
+  const noted = recordUncounted(state, condition, toRelease, initial)
+  const first = statusWith(state, withInterimCondition(state, base, condition), noted)
+  const released = new Set(toRelease.map(({ metadata }) => metadata.uid))
+  const counted = countReleased(noted, (uid) => tracked.has(uid) && !released.has(uid))
+  const over = condition && isEmpty(counted.uncounted) && terminating === 0 ? condition : undefined
+  const second = statusWith(state, first, counted)
+  const last = over ? finished(state, second, over) : second
   return [
     ...(equalJson(first, job.status) ? [] : [updateStatus(JOBS, { ...job, status: first } as Job)]),
-    ...leaving.map((pod) => release(pod, RELEASES)),
-    ...(equalJson(last, first) ? [] : [overwrite(job, last, over && farewell(tally, over))]),
+    ...toRelease.map((pod) => removeTrackingFinalizer(pod, RELEASES)),
+    ...(equalJson(last, first) ? [] : [overwrite(job, last, over && finishedEvent(state, over))]),
   ]
 }

@@ -11,7 +11,7 @@ import type {
   PodFailurePolicyRule,
 } from '../../api/types.generated.ts'
 
-export interface Judged {
+export interface FailurePolicyResult {
   readonly counts: boolean
   readonly failsIndex: boolean
   /** The failure message, if a FailJob rule matched. */
@@ -30,7 +30,7 @@ const containersOf = ({ status }: Pod): readonly ContainerStatus[] => [
 ]
 
 /** Describes how the rule matches the Pod. Undefined if it does not. */
-function matched({ onExitCodes, onPodConditions }: PodFailurePolicyRule, pod: Pod): string | undefined {
+function matchRule({ onExitCodes, onPodConditions }: PodFailurePolicyRule, pod: Pod): string | undefined {
   const name = `${pod.metadata.namespace}/${pod.metadata.name}`
   if (onExitCodes) {
     const container = containersOf(pod).find((status) => hasExitCode(status, onExitCodes))
@@ -38,19 +38,19 @@ function matched({ onExitCodes, onPodConditions }: PodFailurePolicyRule, pod: Po
     return container && `Container ${container.name} for pod ${name} failed with exit code ${code}`
   }
   const condition = pod.status?.conditions?.find(({ type, status }) =>
-    onPodConditions?.some((wanted) => wanted.type === type && wanted.status === status),
+    onPodConditions?.some((pattern) => pattern.type === type && pattern.status === status),
   )
   return condition && `Pod ${name} has condition ${condition.type}`
 }
 
-const ONE_MORE: Judged = { counts: true, failsIndex: false, failsJob: undefined }
+const COUNT_FAILURE: FailurePolicyResult = { counts: true, failsIndex: false, failsJob: undefined }
 
-export function judge({ spec }: Job, pod: Pod): Judged {
+export function matchPodFailurePolicy({ spec }: Job, pod: Pod): FailurePolicyResult {
   for (const [index, rule] of (spec.podFailurePolicy?.rules ?? []).entries()) {
-    const what = matched(rule, pod)
-    if (!what) continue
-    const failsJob = rule.action === 'FailJob' ? `${what} matching FailJob rule at index ${index}` : undefined
+    const match = matchRule(rule, pod)
+    if (!match) continue
+    const failsJob = rule.action === 'FailJob' ? `${match} matching FailJob rule at index ${index}` : undefined
     return { counts: rule.action !== 'Ignore', failsIndex: rule.action === 'FailIndex', failsJob }
   }
-  return ONE_MORE
+  return COUNT_FAILURE
 }

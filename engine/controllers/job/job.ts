@@ -9,9 +9,9 @@ import { type Millis, timestamp } from '../../std/time.ts'
 export const JOBS = 'jobs.batch'
 
 /** The finalizer that keeps a Pod until the Job has counted it. */
-export const TRACKING = 'batch.kubernetes.io/job-tracking'
+export const TRACKING_FINALIZER = 'batch.kubernetes.io/job-tracking'
 
-export const isTracked = ({ metadata }: Pod): boolean => metadata.finalizers?.includes(TRACKING) ?? false
+export const isTracked = ({ metadata }: Pod): boolean => metadata.finalizers?.includes(TRACKING_FINALIZER) ?? false
 
 export const isIndexed = ({ spec }: Job): boolean => spec.completionMode === 'Indexed'
 
@@ -34,13 +34,17 @@ export const isTrue = (status: JobStatus | undefined, type: string): boolean =>
 export const isFinishedJob = ({ status }: Job): boolean => isTrue(status, 'Complete') || isTrue(status, 'Failed')
 
 /** A Job condition without its status and timestamps. */
-export interface Verdict {
+export interface ConditionSpec {
   readonly type: string
   readonly reason: string
   readonly message: string
 }
 
-export function conditionFor({ type, reason, message }: Verdict, status: 'True' | 'False', now: Millis): JobCondition {
+export function conditionFor(
+  { type, reason, message }: ConditionSpec,
+  status: 'True' | 'False',
+  now: Millis,
+): JobCondition {
   const at = timestamp(now)
   return { type, status, lastProbeTime: at, lastTransitionTime: at, reason, message }
 }

@@ -9,14 +9,14 @@ import type { Command } from '../../client/controller.ts'
 import { allIndexes, freeIndexes, INDEX, withIndexes } from '../../kinds/batch/job/indexes.ts'
 import type { Pod as PodState } from '../../kinds/core/pod/pod-state.ts'
 import type { Millis } from '../../std/time.ts'
-import { create, doublingBatch, note, patch, remove } from '../ask.ts'
-import { chooseVictims } from '../replicaset/victims.ts'
-import { endOfPod, pauseLeft } from './backoff.ts'
-import { isIndexed, isSuspended, replacesOnlyFailed, TRACKING } from './job.ts'
-import { failureNotes, failuresOf, indexIn, isReady, isTerminating, type Tally } from './tally.ts'
+import { create, eventNote, patch, remove, slowStartBatch } from '../ask.ts'
+import { getPodsToDelete } from '../replicaset/victims.ts'
+import { podFinishedTime, remainingBackoff } from './backoff.ts'
+import { isIndexed, isSuspended, replacesOnlyFailed, TRACKING_FINALIZER } from './job.ts'
+import { failuresOf, indexFailureAnnotations, indexIn, isReady, isTerminating, type JobSyncState } from './tally.ts'
 
 /** The Pod commands, and the Job's counts after they are applied. */
-export interface Management {
+export interface ManageResult {
   readonly commands: readonly Command[]
   readonly active: number
   readonly ready: number
@@ -27,49 +27,49 @@ export interface Management {
 
 const REMOVALS = 0
 
-const RELEASE = { metadata: { [`$deleteFromPrimitiveList/finalizers`]: [TRACKING] } }
+const RELEASE = { metadata: { [`$deleteFromPrimitiveList/finalizers`]: [TRACKING_FINALIZER] } }
 
-export const release = (pod: Pod, batch: number): Command =>
+export const removeTrackingFinalizer = (pod: Pod, batch: number): Command =>
   patch('pods', pod, 'strategic', RELEASE, { batch, tolerate: ['NotFound'] })
 
 const deletion = (job: Job, pod: Pod): Command =>
   remove('pods', pod, undefined, {
     batch: REMOVALS,
-    onSuccess: note(job, 'Normal', 'SuccessfulDelete', `Deleted pod: ${pod.metadata.name}`),
-    onRefusal: note(job, 'Warning', 'FailedDelete', 'Error deleting: %s'),
+    onSuccess: eventNote(job, 'Normal', 'SuccessfulDelete', `Deleted pod: ${pod.metadata.name}`),
+    onRefusal: eventNote(job, 'Warning', 'FailedDelete', 'Error deleting: %s'),
   })
 
-function without(tally: Tally, pods: readonly Pod[], commands: readonly Command[]): Management {
+function without(state: JobSyncState, pods: readonly Pod[], commands: readonly Command[]): ManageResult {
   return {
     commands,
-    active: tally.active.length - pods.length,
-    ready: tally.ready - pods.filter(isReady).length,
-    terminating: tally.terminating + pods.length,
+    active: state.active.length - pods.length,
+    ready: state.ready - pods.filter(isReady).length,
+    terminating: state.terminating + pods.length,
   }
 }
 
 /** Deletes excess Pods, removing their finalizers first so that they are not counted. */
-const dismissed = (tally: Tally, pods: readonly Pod[]): Management =>
+const deleteJobPods = (state: JobSyncState, pods: readonly Pod[]): ManageResult =>
   without(
-    tally,
+    state,
     pods,
-    pods.flatMap((pod) => [release(pod, REMOVALS), deletion(tally.job, pod)]),
+    pods.flatMap((pod) => [removeTrackingFinalizer(pod, REMOVALS), deletion(state.job, pod)]),
   )
 
 /** Deletes all active Pods of a finishing Job. */
-export const endAll = (tally: Tally): Management =>
+export const deleteActivePods = (state: JobSyncState): ManageResult =>
   without(
-    tally,
-    tally.active,
-    tally.active.map((pod) => deletion(tally.job, pod)),
+    state,
+    state.active,
+    state.active.map((pod) => deletion(state.job, pod)),
   )
 
-const leastWorth = ({ view }: Tally, pods: readonly Pod[], count: number): readonly Pod[] =>
-  chooseVictims(pods as readonly PodState[], [], count, view.now, view.draw) as readonly Pod[]
+const podsToDelete = ({ view }: JobSyncState, pods: readonly Pod[], count: number): readonly Pod[] =>
+  getPodsToDelete(pods as readonly PodState[], [], count, view.now, view.draw) as readonly Pod[]
 
 /** Pods without a valid index, and duplicates of an index. */
-function redundant(tally: Tally): readonly Pod[] {
-  const { job, active } = tally
+function duplicatedIndexPods(state: JobSyncState): readonly Pod[] {
+  const { job, active } = state
   if (!isIndexed(job)) return []
   const byIndex = new Map<number | undefined, Pod[]>()
   for (const pod of active) {
@@ -77,24 +77,24 @@ function redundant(tally: Tally): readonly Pod[] {
     byIndex.set(index, [...(byIndex.get(index) ?? []), pod])
   }
   return [...byIndex].flatMap(([index, pods]) =>
-    index === undefined ? pods : pods.length > 1 ? leastWorth(tally, pods, pods.length - 1) : [],
+    index === undefined ? pods : pods.length > 1 ? podsToDelete(state, pods, pods.length - 1) : [],
   )
 }
 
-function superfluous(tally: Tally, wanted: number): readonly Pod[] {
-  const first = redundant(tally)
-  const rest = tally.active.filter((pod) => !first.includes(pod))
-  const more = tally.active.length - wanted - first.length
-  return more > 0 ? [...first, ...leastWorth(tally, rest, more)] : first
+function activePodsForRemoval(state: JobSyncState, desired: number): readonly Pod[] {
+  const first = duplicatedIndexPods(state)
+  const rest = state.active.filter((pod) => !first.includes(pod))
+  const more = state.active.length - desired - first.length
+  return more > 0 ? [...first, ...podsToDelete(state, rest, more)] : first
 }
 
-const OWN_INDEX = 'JOB_COMPLETION_INDEX'
+const INDEX_ENV = 'JOB_COMPLETION_INDEX'
 
 /** Injects JOB_COMPLETION_INDEX into a container of an Indexed Job. */
-function knowingIndex(container: Container): Container {
-  if (container.env?.some(({ name }) => name === OWN_INDEX)) return container
+function withCompletionIndexEnv(container: Container): Container {
+  if (container.env?.some(({ name }) => name === INDEX_ENV)) return container
   const valueFrom = { fieldRef: { fieldPath: `metadata.labels['${INDEX}']` } }
-  return { ...container, env: [...(container.env ?? []), { name: OWN_INDEX, valueFrom }] }
+  return { ...container, env: [...(container.env ?? []), { name: INDEX_ENV, valueFrom }] }
 }
 
 function indexedTemplate({ metadata, spec }: PodTemplateSpec, job: Job, index: number): PodTemplateSpec {
@@ -108,19 +108,19 @@ function indexedTemplate({ metadata, spec }: PodTemplateSpec, job: Job, index: n
     spec: {
       ...spec!,
       hostname: `${job.metadata.name}-${index}`,
-      containers: spec!.containers.map(knowingIndex),
-      ...(spec!.initContainers && { initContainers: spec!.initContainers.map(knowingIndex) }),
+      containers: spec!.containers.map(withCompletionIndexEnv),
+      ...(spec!.initContainers && { initContainers: spec!.initContainers.map(withCompletionIndexEnv) }),
     },
   }
 }
 
-function podOf({ job, kept }: Tally, index: number | undefined): Record<string, unknown> {
+function buildPod({ job, kept }: JobSyncState, index: number | undefined): Record<string, unknown> {
   const { template, backoffLimitPerIndex } = job.spec
   const { metadata, spec } = index === undefined ? template : indexedTemplate(template, job, index)
   const { name: _templates, ...unnamed } = metadata ?? {}
   const notes =
     index !== undefined && backoffLimitPerIndex !== undefined
-      ? { annotations: { ...metadata?.annotations, ...failureNotes(job, kept.get(index)) } }
+      ? { annotations: { ...metadata?.annotations, ...indexFailureAnnotations(job, kept.get(index)) } }
       : {}
   return {
     apiVersion: 'v1',
@@ -131,7 +131,7 @@ function podOf({ job, kept }: Tally, index: number | undefined): Record<string, 
       generateName: index === undefined ? `${job.metadata.name}-` : `${job.metadata.name}-${index}-`,
       namespace: job.metadata.namespace,
       ownerReferences: [controllerReference(job)],
-      finalizers: [...(metadata?.finalizers ?? []), TRACKING],
+      finalizers: [...(metadata?.finalizers ?? []), TRACKING_FINALIZER],
     },
     spec,
   }
@@ -139,23 +139,26 @@ function podOf({ job, kept }: Tally, index: number | undefined): Record<string, 
 
 /** Creates Pods in slow-start batches. */
 function creations(
-  tally: Tally,
+  state: JobSyncState,
   indexes: readonly (number | undefined)[],
   otherwise: readonly Command[],
 ): readonly Command[] {
-  const { job } = tally
+  const { job } = state
   return indexes.map((index, position) =>
-    create('pods', job.metadata.namespace, podOf(tally, index), {
-      batch: 1 + doublingBatch(position),
-      onSuccess: note(job, 'Normal', 'SuccessfulCreate', 'Created pod: %s'),
-      onRefusal: note(job, 'Warning', 'FailedCreate', 'Error creating: %s'),
+    create('pods', job.metadata.namespace, buildPod(state, index), {
+      batch: 1 + slowStartBatch(position),
+      onSuccess: eventNote(job, 'Normal', 'SuccessfulCreate', 'Created pod: %s'),
+      onRefusal: eventNote(job, 'Warning', 'FailedCreate', 'Error creating: %s'),
       otherwise,
     }),
   )
 }
 
 /** The first pending indexes. */
-function nextIndexes({ job, pods, active, succeededIndexes, failedIndexes }: Tally, count: number): readonly number[] {
+function nextIndexes(
+  { job, pods, active, succeededIndexes, failedIndexes }: JobSyncState,
+  count: number,
+): readonly number[] {
   const busy = replacesOnlyFailed(job) ? [...active, ...pods.filter(isTerminating)] : active
   const taken = withIndexes(
     [],
@@ -165,47 +168,51 @@ function nextIndexes({ job, pods, active, succeededIndexes, failedIndexes }: Tal
 }
 
 /** The remaining per-index backoff. */
-function pauseOfIndex({ kept, view }: Tally, index: number): Millis {
+function indexBackoff({ kept, view }: JobSyncState, index: number): Millis {
   const pod = kept.get(index)
-  return pod ? pauseLeft({ count: failuresOf(pod) + 1, last: endOfPod(pod) }, view.now) : 0
+  return pod ? remainingBackoff({ count: failuresOf(pod) + 1, last: podFinishedTime(pod) }, view.now) : 0
 }
 
-const asTheyAre = ({ active, ready, terminating }: Tally): Management => ({
+const unchangedResult = ({ active, ready, terminating }: JobSyncState): ManageResult => ({
   commands: [],
   active: active.length,
   ready,
   terminating,
 })
 
-function makeMore(tally: Tally, count: number, refused: Refused): Management {
-  const { job, setbacks, view } = tally
-  const unchanged = asTheyAre(tally)
-  const isAlone = job.spec.backoffLimitPerIndex !== undefined
-  const wait = isAlone ? 0 : pauseLeft(setbacks, view.now)
+function createPods(state: JobSyncState, count: number, onFailure: CreateFailureHandler): ManageResult {
+  const { job, setbacks, view } = state
+  const unchanged = unchangedResult(state)
+  const hasPerIndexBackoff = job.spec.backoffLimitPerIndex !== undefined
+  const wait = hasPerIndexBackoff ? 0 : remainingBackoff(setbacks, view.now)
   if (wait > 0) return { ...unchanged, active: 0, wait }
-  const wanted = isIndexed(job) ? nextIndexes(tally, count) : Array<undefined>(count).fill(undefined)
-  const now = wanted.filter((index) => index === undefined || !isAlone || pauseOfIndex(tally, index) === 0)
-  if (now.length === 0 && wanted.length > 0)
-    return { ...unchanged, active: 0, wait: Math.min(...wanted.map((index) => pauseOfIndex(tally, index!))) }
-  return { ...unchanged, commands: creations(tally, now, refused(unchanged)), active: tally.active.length + now.length }
+  const desired = isIndexed(job) ? nextIndexes(state, count) : Array<undefined>(count).fill(undefined)
+  const now = desired.filter((index) => index === undefined || !hasPerIndexBackoff || indexBackoff(state, index) === 0)
+  if (now.length === 0 && desired.length > 0)
+    return { ...unchanged, active: 0, wait: Math.min(...desired.map((index) => indexBackoff(state, index!))) }
+  return {
+    ...unchanged,
+    commands: creations(state, now, onFailure(unchanged)),
+    active: state.active.length + now.length,
+  }
 }
 
 /** The desired number of active Pods. */
-function wantedPods({ job, succeeded, active }: Tally): number {
+function desiredActivePods({ job, succeeded, active }: JobSyncState): number {
   const { completions, parallelism = 1 } = job.spec
   if (completions === undefined) return succeeded > 0 ? active.length : parallelism
   return Math.max(0, Math.min(completions - succeeded, parallelism))
 }
 
 /** Builds the commands to run if Pod creation fails. */
-export type Refused = (unchanged: Management) => readonly Command[]
+export type CreateFailureHandler = (unchanged: ManageResult) => readonly Command[]
 
-export function manage(tally: Tally, refused: Refused): Management {
-  if (isSuspended(tally.job)) return dismissed(tally, tally.active)
-  const wanted = wantedPods(tally)
-  const tooMany = superfluous(tally, wanted)
-  if (tooMany.length > 0) return dismissed(tally, tooMany)
-  const leaving = replacesOnlyFailed(tally.job) ? tally.terminating : 0
-  const missing = wanted - leaving - tally.active.length
-  return missing > 0 ? makeMore(tally, missing, refused) : asTheyAre(tally)
+export function manageJob(state: JobSyncState, onFailure: CreateFailureHandler): ManageResult {
+  if (isSuspended(state.job)) return deleteJobPods(state, state.active)
+  const desired = desiredActivePods(state)
+  const tooMany = activePodsForRemoval(state, desired)
+  if (tooMany.length > 0) return deleteJobPods(state, tooMany)
+  const awaitedTerminating = replacesOnlyFailed(state.job) ? state.terminating : 0
+  const missing = desired - awaitedTerminating - state.active.length
+  return missing > 0 ? createPods(state, missing, onFailure) : unchangedResult(state)
 }

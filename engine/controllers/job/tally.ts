@@ -16,11 +16,11 @@ import {
   withIndexes,
 } from '../../kinds/batch/job/indexes.ts'
 import { isPodActive, isPodReady, isPodTerminating, type Pod as PodState } from '../../kinds/core/pod/pod-state.ts'
-import { endOfPod, type Setbacks, setbacksAfter } from './backoff.ts'
-import { judge } from './failure-policy.ts'
+import { type BackoffRecord, newBackoffRecord, podFinishedTime } from './backoff.ts'
+import { matchPodFailurePolicy } from './failure-policy.ts'
 import { isFailedPod, isIndexed, isTracked } from './job.ts'
 
-export interface Tally {
+export interface JobSyncState {
   readonly view: View
   readonly job: Job
   readonly pods: readonly Pod[]
@@ -36,7 +36,7 @@ export interface Tally {
   readonly failedIndexes: Indexes | undefined
   /** Failed Pods that keep their finalizer until a replacement carries their index's failure count. */
   readonly kept: ReadonlyMap<number, Pod>
-  readonly setbacks: Setbacks | undefined
+  readonly setbacks: BackoffRecord | undefined
 }
 
 const stateOf = (pod: Pod): PodState => pod
@@ -56,9 +56,9 @@ const IGNORED_FAILURES = 'batch.kubernetes.io/job-index-ignored-failure-count'
 const countIn = ({ metadata }: Pod, annotation: string): number => Number(metadata.annotations?.[annotation] ?? 0) || 0
 
 /** The failure count annotations for the next Pod of an index. */
-export function failureNotes(job: Job, before: Pod | undefined): Readonly<Record<string, string>> {
+export function indexFailureAnnotations(job: Job, before: Pod | undefined): Readonly<Record<string, string>> {
   if (!before) return { [FAILURES]: '0' }
-  const { counts } = judge(job, before)
+  const { counts } = matchPodFailurePolicy(job, before)
   const ignored = countIn(before, IGNORED_FAILURES) + (counts ? 0 : 1)
   return {
     [FAILURES]: String(countIn(before, FAILURES) + (counts ? 1 : 0)),
@@ -68,9 +68,9 @@ export function failureNotes(job: Job, before: Pod | undefined): Readonly<Record
 
 export const failuresOf = (pod: Pod): number => countIn(pod, FAILURES) + countIn(pod, IGNORED_FAILURES)
 
-function endsIndex(job: Job, pod: Pod): boolean {
+function isIndexFailed(job: Job, pod: Pod): boolean {
   if (!isFailedPod(job, pod)) return false
-  const { counts, failsIndex } = judge(job, pod)
+  const { counts, failsIndex } = matchPodFailurePolicy(job, pod)
   return failsIndex || (counts && countIn(pod, FAILURES) >= job.spec.backoffLimitPerIndex!)
 }
 
@@ -79,14 +79,14 @@ const indexesOf = (job: Job, pods: readonly Pod[]): readonly number[] => pods.fl
 function failedIndexesOf(job: Job, pods: readonly Pod[]): Indexes | undefined {
   if (job.spec.backoffLimitPerIndex === undefined) return undefined
   const before = readIndexes(job.status?.failedIndexes, job.spec.completions ?? 0)
-  const failed = pods.filter((pod) => isTracked(pod) && endsIndex(job, pod))
+  const failed = pods.filter((pod) => isTracked(pod) && isIndexFailed(job, pod))
   return withIndexes(before, indexesOf(job, failed))
 }
 
 const isLater = (one: Pod, other: Pod): boolean =>
-  failuresOf(one) >= failuresOf(other) && endOfPod(one) >= endOfPod(other)
+  failuresOf(one) >= failuresOf(other) && podFinishedTime(one) >= podFinishedTime(other)
 
-function keptPods(job: Job, failed: readonly Pod[], settled: Indexes): ReadonlyMap<number, Pod> {
+function podsWithDelayedDeletion(job: Job, failed: readonly Pod[], settled: Indexes): ReadonlyMap<number, Pod> {
   const kept = new Map<number, Pod>()
   for (const pod of failed) {
     const index = indexIn(job, pod)
@@ -103,12 +103,17 @@ function uncountedOf({ uncountedTerminatedPods }: JobStatus): ReadonlySet<string
   return new Set([...(uncountedTerminatedPods?.succeeded ?? []), ...(uncountedTerminatedPods?.failed ?? [])])
 }
 
-export function tallyOf(view: View, job: Job, pods: readonly Pod[], setbacks: Setbacks | undefined): Tally {
+export function jobSyncStateOf(
+  view: View,
+  job: Job,
+  pods: readonly Pod[],
+  setbacks: BackoffRecord | undefined,
+): JobSyncState {
   const status: JobStatus = job.status ?? {}
   const { succeeded = 0, failed = 0, uncountedTerminatedPods: uncounted } = status
-  const noted = uncountedOf(status)
+  const recorded = uncountedOf(status)
   const ended = pods.filter((pod) => isTracked(pod) && isCounted(job, pod))
-  const fresh = ended.filter((pod) => !noted.has(pod.metadata.uid))
+  const fresh = ended.filter((pod) => !recorded.has(pod.metadata.uid))
   const newSucceeded = fresh.filter((pod) => pod.status?.phase === 'Succeeded')
   const newFailed = fresh.filter((pod) => isFailedPod(job, pod))
   const active = pods.filter((pod) => isPodActive(stateOf(pod)))
@@ -127,16 +132,17 @@ export function tallyOf(view: View, job: Job, pods: readonly Pod[], setbacks: Se
     succeeded: isIndexed(job)
       ? countIndexes(succeededIndexes)
       : succeeded + newSucceeded.length + lengthOf(uncounted?.succeeded),
-    failed: failed + newFailed.filter((pod) => judge(job, pod).counts).length + lengthOf(uncounted?.failed),
+    failed:
+      failed + newFailed.filter((pod) => matchPodFailurePolicy(job, pod).counts).length + lengthOf(uncounted?.failed),
     succeededIndexes,
     failedIndexes,
     kept: failedIndexes
-      ? keptPods(
+      ? podsWithDelayedDeletion(
           job,
           ended.filter((pod) => isFailedPod(job, pod)),
           settled,
         )
       : new Map(),
-    setbacks: setbacksAfter(setbacks, newSucceeded, newFailed),
+    setbacks: newBackoffRecord(setbacks, newSucceeded, newFailed),
   }
 }

@@ -7,27 +7,27 @@
 import type { Job, Pod, SuccessPolicyRule } from '../../api/types.generated.ts'
 import { countCommon, countIndexes, type Indexes, readIndexes } from '../../kinds/batch/job/indexes.ts'
 import { instantOf, type Millis, seconds } from '../../std/time.ts'
-import { judge } from './failure-policy.ts'
-import { conditionIn, isFailedPod, isSuspended, isTrue, type Verdict } from './job.ts'
-import type { Tally } from './tally.ts'
+import { matchPodFailurePolicy } from './failure-policy.ts'
+import { type ConditionSpec, conditionIn, isFailedPod, isSuspended, isTrue } from './job.ts'
+import type { JobSyncState } from './tally.ts'
 
 /** FailureTarget: the Job becomes Failed once its Pods have terminated. */
-const failing = (reason: string, message: string): Verdict => ({ type: 'FailureTarget', reason, message })
+const failing = (reason: string, message: string): ConditionSpec => ({ type: 'FailureTarget', reason, message })
 
-const succeeding = (reason: string, message: string): Verdict => ({ type: 'SuccessCriteriaMet', reason, message })
+const succeeding = (reason: string, message: string): ConditionSpec => ({ type: 'SuccessCriteriaMet', reason, message })
 
 /** An existing interim condition is final. */
-function decided({ status }: Job): Verdict | undefined {
+function existingCondition({ status }: Job): ConditionSpec | undefined {
   const type = ['SuccessCriteriaMet', 'FailureTarget'].find((one) => isTrue(status, one))
   if (!type) return undefined
   const { reason = '', message = '' } = conditionIn(status, type)!
   return { type, reason, message }
 }
 
-function byFailurePolicy(job: Job, pods: readonly Pod[]): Verdict | undefined {
+function byFailurePolicy(job: Job, pods: readonly Pod[]): ConditionSpec | undefined {
   for (const pod of pods) {
-    const why = isFailedPod(job, pod) ? judge(job, pod).failsJob : undefined
-    if (why) return failing('PodFailurePolicy', why)
+    const message = isFailedPod(job, pod) ? matchPodFailurePolicy(job, pod).failsJob : undefined
+    if (message) return failing('PodFailurePolicy', message)
   }
   return undefined
 }
@@ -35,7 +35,7 @@ function byFailurePolicy(job: Job, pods: readonly Pod[]): Verdict | undefined {
 const IN_PROGRESS = ['Running', 'Pending']
 
 /** With `restartPolicy: OnFailure`, container restarts count toward the backoff limit. */
-function hasRestartedTooOften({ spec }: Job, pods: readonly Pod[]): boolean {
+function pastBackoffLimitOnFailure({ spec }: Job, pods: readonly Pod[]): boolean {
   if (spec.template.spec?.restartPolicy !== 'OnFailure') return false
   const limit = spec.backoffLimit ?? 6
   const restarts = pods
@@ -51,16 +51,16 @@ export function deadlineIn({ spec, status }: Job, now: Millis): Millis | undefin
   return instantOf(status.startTime)! + seconds(spec.activeDeadlineSeconds) - now
 }
 
-function byLimits({ job, pods, failed, view }: Tally): Verdict | undefined {
-  if (failed > (job.spec.backoffLimit ?? 6) || hasRestartedTooOften(job, pods))
+function byLimits({ job, pods, failed, view }: JobSyncState): ConditionSpec | undefined {
+  if (failed > (job.spec.backoffLimit ?? 6) || pastBackoffLimitOnFailure(job, pods))
     return failing('BackoffLimitExceeded', 'Job has reached the specified backoff limit')
-  const left = isSuspended(job) ? undefined : deadlineIn(job, view.now)
-  if (left !== undefined && left <= 0)
+  const remaining = isSuspended(job) ? undefined : deadlineIn(job, view.now)
+  if (remaining !== undefined && remaining <= 0)
     return failing('DeadlineExceeded', 'Job was active longer than specified deadline')
   return undefined
 }
 
-function byFailedIndexes({ job, failedIndexes, succeededIndexes }: Tally): Verdict | undefined {
+function byFailedIndexes({ job, failedIndexes, succeededIndexes }: JobSyncState): ConditionSpec | undefined {
   const failed = countIndexes(failedIndexes ?? [])
   if (failed === 0) return undefined
   if (failed > (job.spec.maxFailedIndexes ?? Number.POSITIVE_INFINITY))
@@ -70,13 +70,17 @@ function byFailedIndexes({ job, failedIndexes, succeededIndexes }: Tally): Verdi
     : undefined
 }
 
-function isMet({ succeededIndexes: wanted, succeededCount }: SuccessPolicyRule, done: Indexes, all: number): boolean {
-  const required = wanted === undefined ? undefined : readIndexes(wanted, all)
+function isMet(
+  { succeededIndexes: ruleIndexes, succeededCount }: SuccessPolicyRule,
+  done: Indexes,
+  all: number,
+): boolean {
+  const required = ruleIndexes === undefined ? undefined : readIndexes(ruleIndexes, all)
   const count = required ? countCommon(required, done) : countIndexes(done)
   return count === (required && countIndexes(required)) || (succeededCount !== undefined && count >= succeededCount)
 }
 
-function bySuccessPolicy({ job, succeededIndexes }: Tally): Verdict | undefined {
+function bySuccessPolicy({ job, succeededIndexes }: JobSyncState): ConditionSpec | undefined {
   const all = job.spec.completions ?? 0
   const rules = succeededIndexes.length > 0 ? (job.spec.successPolicy?.rules ?? []) : []
   const index = rules.findIndex((rule) => isMet(rule, succeededIndexes, all))
@@ -84,15 +88,15 @@ function bySuccessPolicy({ job, succeededIndexes }: Tally): Verdict | undefined 
 }
 
 /** The condition that stops the Job early, if any. */
-export const verdictOn = (tally: Tally): Verdict | undefined =>
-  decided(tally.job) ??
-  byFailurePolicy(tally.job, tally.pods) ??
-  byLimits(tally) ??
-  byFailedIndexes(tally) ??
-  bySuccessPolicy(tally)
+export const finishedConditionOf = (state: JobSyncState): ConditionSpec | undefined =>
+  existingCondition(state.job) ??
+  byFailurePolicy(state.job, state.pods) ??
+  byLimits(state) ??
+  byFailedIndexes(state) ??
+  bySuccessPolicy(state)
 
 /** A Job without `completions` is complete after its first success. */
-export function completion({ job, succeeded }: Tally, active: number): Verdict | undefined {
+export function completionCondition({ job, succeeded }: JobSyncState, active: number): ConditionSpec | undefined {
   const { completions } = job.spec
   const isDone = active === 0 && (completions === undefined ? succeeded > 0 : succeeded >= completions)
   return isDone ? succeeding('CompletionsReached', 'Reached expected number of succeeded pods') : undefined

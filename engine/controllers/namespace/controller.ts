@@ -10,7 +10,7 @@ import { allServed, resourceNameOf } from '../../api/schema-table.ts'
 import type { Command, Controller, View } from '../../client/controller.ts'
 import { isPodTerminal, type Pod } from '../../kinds/core/pod/pod-state.ts'
 import { type Millis, seconds, timestamp } from '../../std/time.ts'
-import { asking, updateStatus } from '../ask.ts'
+import { requestCommand, updateStatus } from '../ask.ts'
 import { customKinds } from '../garbagecollector/custom-kinds.ts'
 
 interface Condition {
@@ -32,9 +32,9 @@ const FINALIZER = 'kubernetes'
 const DELAY: Millis = seconds(5)
 
 /** The estimated time for finalizers to complete. */
-const FINALIZER_SECONDS = 15
+const FINALIZER_ESTIMATE_SECONDS = 15
 
-const ONCE: ReadonlySet<ResourceName> = new Set(['pods', 'events.events.k8s.io'])
+const EXCLUDED: ReadonlySet<ResourceName> = new Set(['pods', 'events.events.k8s.io'])
 
 /** The built-in namespaced resources, except Pods, which are deleted first, and the second API for Events. */
 const BUILT_IN: readonly ResourceName[] = [
@@ -42,12 +42,12 @@ const BUILT_IN: readonly ResourceName[] = [
     allServed()
       .filter(({ namespaced, verbs }) => namespaced && verbs.includes('deletecollection'))
       .map(resourceNameOf)
-      .filter((resource) => !ONCE.has(resource)),
+      .filter((resource) => !EXCLUDED.has(resource)),
   ),
 ]
 
 /** The conditions in order, with their reason and message when there is no problem. */
-const WELL: readonly (readonly [type: string, reason: string, message: string])[] = [
+const OK_CONDITIONS: readonly (readonly [type: string, reason: string, message: string])[] = [
   ['NamespaceDeletionDiscoveryFailure', 'ResourcesDiscovered', 'All resources successfully discovered'],
   ['NamespaceDeletionGroupVersionParsingFailure', 'ParsedGroupVersions', 'All legacy kube types successfully parsed'],
   [
@@ -60,24 +60,24 @@ const WELL: readonly (readonly [type: string, reason: string, message: string])[
 ]
 
 /** The failing conditions, by type. */
-type Trouble = Readonly<Record<string, { readonly reason: string; readonly message: string }>>
+type FailingConditions = Readonly<Record<string, { readonly reason: string; readonly message: string }>>
 
-function conditionsWith(old: readonly Condition[], trouble: Trouble, now: Millis): readonly Condition[] {
+function conditionsWith(old: readonly Condition[], failing: FailingConditions, now: Millis): readonly Condition[] {
   const next = [...old]
-  for (const [type, reason, message] of WELL) {
-    const told = trouble[type]
+  for (const [type, reason, message] of OK_CONDITIONS) {
+    const failure = failing[type]
     const condition = {
       type,
-      status: told ? 'True' : 'False',
+      status: failure ? 'True' : 'False',
       lastTransitionTime: timestamp(now),
-      ...(told ?? { reason, message }),
+      ...(failure ?? { reason, message }),
     }
-    const place = next.findIndex((one) => one.type === type)
-    const before = next[place]
+    const index = next.findIndex((one) => one.type === type)
+    const before = next[index]
     if (!before) next.push(condition)
-    else if (before.status !== condition.status) next[place] = condition
+    else if (before.status !== condition.status) next[index] = condition
     else if (before.reason !== condition.reason || before.message !== condition.message)
-      next[place] = { ...condition, lastTransitionTime: before.lastTransitionTime }
+      next[index] = { ...condition, lastTransitionTime: before.lastTransitionTime }
   }
   return next.length === old.length && next.every((condition, i) => condition === old[i]) ? old : next
 }
@@ -96,7 +96,7 @@ const contentOf = (view: View): readonly ResourceName[] => [
   ),
 ]
 
-function count(view: View, namespace: string): Remaining {
+function countRemaining(view: View, namespace: string): Remaining {
   const resources = new Map<ResourceName, number>()
   const finalizers = new Map<string, number>()
   for (const resource of contentOf(view)) {
@@ -111,20 +111,24 @@ function count(view: View, namespace: string): Remaining {
 /** `configmaps.`, `deployments.apps`: upstream prints the dot even for the core group. */
 const dotted = (resource: ResourceName): string => (resource.includes('.') ? resource : `${resource}.`)
 
-function troubleOf({ resources, finalizers }: Remaining): Trouble {
-  const left = [...resources].map(([resource, number]) => `${dotted(resource)} has ${number} resource instances`).sort()
-  const held = [...finalizers].map(([finalizer, number]) => `${finalizer} in ${number} resource instances`).sort()
+function failingConditionsOf({ resources, finalizers }: Remaining): FailingConditions {
+  const resourceMessages = [...resources]
+    .map(([resource, number]) => `${dotted(resource)} has ${number} resource instances`)
+    .sort()
+  const finalizerMessages = [...finalizers]
+    .map(([finalizer, number]) => `${finalizer} in ${number} resource instances`)
+    .sort()
   return {
-    ...(left.length > 0 && {
+    ...(resourceMessages.length > 0 && {
       NamespaceContentRemaining: {
         reason: 'SomeResourcesRemain',
-        message: `Some resources are remaining: ${left.join(', ')}`,
+        message: `Some resources are remaining: ${resourceMessages.join(', ')}`,
       },
     }),
-    ...(held.length > 0 && {
+    ...(finalizerMessages.length > 0 && {
       NamespaceFinalizersRemaining: {
         reason: 'SomeFinalizersRemain',
-        message: `Some content in the namespace has finalizers remaining: ${held.join(', ')}`,
+        message: `Some content in the namespace has finalizers remaining: ${finalizerMessages.join(', ')}`,
       },
     }),
   }
@@ -135,8 +139,8 @@ type Memory = { readonly due: Millis } | { readonly emptying: true } | undefined
 
 const remember = (value: Memory): Command => ({ do: 'remember', value })
 
-const empty = (resource: ResourceName, namespace: string): Command =>
-  asking(
+const deleteCollection = (resource: ResourceName, namespace: string): Command =>
+  requestCommand(
     { verb: 'deletecollection', resource, namespace, options: { propagationPolicy: 'Background' } },
     { batch: 0, tolerate: ['NotFound'] },
   )
@@ -144,28 +148,28 @@ const empty = (resource: ResourceName, namespace: string): Command =>
 const hasLive = (view: View, resource: ResourceName, namespace: string): boolean =>
   view.list(resource, namespace).some((object) => !isDeleting(object))
 
-const emptying = (resources: readonly ResourceName[], namespace: string): readonly Command[] => [
+const deleteCollections = (resources: readonly ResourceName[], namespace: string): readonly Command[] => [
   remember({ emptying: true }),
-  ...resources.map((resource) => empty(resource, namespace)),
+  ...resources.map((resource) => deleteCollection(resource, namespace)),
   { do: 'lookAgain', after: 0 },
 ]
 
-const wait = (view: View, after: Millis): readonly Command[] => [
+const requeueAfter = (view: View, after: Millis): readonly Command[] => [
   remember({ due: view.now + after }),
   { do: 'lookAgain', after },
 ]
 
 /** Updates the conditions if they changed. */
-function report(view: View, namespace: Namespace, trouble: Trouble): readonly Command[] {
+function updateConditions(view: View, namespace: Namespace, failing: FailingConditions): readonly Command[] {
   const old = namespace.status?.conditions ?? []
-  const conditions = conditionsWith(old, trouble, view.now)
+  const conditions = conditionsWith(old, failing, view.now)
   if (conditions === old) return []
   return [updateStatus('namespaces', { ...namespace, status: { ...namespace.status, conditions } } as Namespace)]
 }
 
 /** Upstream requeues after half the estimate, or after the event delay if it updated the status. */
 const waitFor = (view: View, reported: readonly Command[], estimate: number): readonly Command[] =>
-  wait(view, reported.length > 0 ? DELAY : seconds(Math.floor(estimate / 2) + 1))
+  requeueAfter(view, reported.length > 0 ? DELAY : seconds(Math.floor(estimate / 2) + 1))
 
 /**
  * Removes the `kubernetes` finalizer. The update is unconditional, because the status update changed the
@@ -175,7 +179,7 @@ function finalize(namespace: Namespace): Command {
   const { resourceVersion: _, ...metadata } = namespace.metadata
   const finalizers = (namespace.spec?.finalizers ?? []).filter((finalizer) => finalizer !== FINALIZER)
   const body = { ...namespace, metadata, spec: { ...namespace.spec, finalizers } }
-  return asking({ verb: 'update', resource: 'namespaces', subresource: 'finalize', name: metadata.name, body })
+  return requestCommand({ verb: 'update', resource: 'namespaces', subresource: 'finalize', name: metadata.name, body })
 }
 
 function longestGrace(view: View, namespace: string): number {
@@ -187,29 +191,29 @@ function longestGrace(view: View, namespace: string): number {
   return Math.max(0, ...graces)
 }
 
-function emptyOut(view: View, namespace: Namespace): readonly Command[] {
+function deleteAllContent(view: View, namespace: Namespace): readonly Command[] {
   const { name } = namespace.metadata
-  if (hasLive(view, 'pods', name)) return emptying(['pods'], name)
+  if (hasLive(view, 'pods', name)) return deleteCollections(['pods'], name)
   if (view.list('pods', name).length > 0) {
-    const reported = report(view, namespace, {})
+    const reported = updateConditions(view, namespace, {})
     return [...reported, ...waitFor(view, reported, longestGrace(view, name))]
   }
   const live = contentOf(view).filter((resource) => hasLive(view, resource, name))
-  if (live.length > 0) return emptying(live, name)
-  const remaining = count(view, name)
-  const reported = report(view, namespace, troubleOf(remaining))
-  if (remaining.resources.size > 0) return [...reported, ...waitFor(view, reported, FINALIZER_SECONDS)]
+  if (live.length > 0) return deleteCollections(live, name)
+  const remaining = countRemaining(view, name)
+  const reported = updateConditions(view, namespace, failingConditionsOf(remaining))
+  if (remaining.resources.size > 0) return [...reported, ...waitFor(view, reported, FINALIZER_ESTIMATE_SECONDS)]
   return [remember(undefined), ...reported, finalize(namespace)]
 }
 
 function reconcile(view: View, key: Key, memory: unknown): readonly Command[] {
   const namespace = view.get<Namespace>('namespaces', key)
-  const known = memory as Memory
-  if (!namespace || !isDeleting(namespace)) return known ? [remember(undefined)] : []
+  const state = memory as Memory
+  if (!namespace || !isDeleting(namespace)) return state ? [remember(undefined)] : []
   if (!namespace.spec?.finalizers?.includes(FINALIZER)) return []
-  if (!known) return wait(view, DELAY)
-  if ('due' in known && view.now < known.due) return []
-  return emptyOut(view, namespace)
+  if (!state) return requeueAfter(view, DELAY)
+  if ('due' in state && view.now < state.due) return []
+  return deleteAllContent(view, namespace)
 }
 
 export const namespaceController: Controller = {

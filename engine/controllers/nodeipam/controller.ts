@@ -8,16 +8,16 @@
  */
 import { isDeleting, type Key } from '../../api/object.ts'
 import type { Command, Controller, View } from '../../client/controller.ts'
-import { tallying } from '../../client/following.ts'
+import { resourceAggregate } from '../../client/following.ts'
 import type { Node } from '../../kinds/core/node/node.ts'
 import { patch } from '../ask.ts'
 
 const [FIRST, LAST, BEHIND_SERVICES] = [244, 255, 112]
 
 /** 10.244.0.0 to 10.255.255.0, and 10.112.0.0 to 10.243.255.0. */
-const RANGES = (LAST + 1 - BEHIND_SERVICES) * 256
+const MAX_CIDRS = (LAST + 1 - BEHIND_SERVICES) * 256
 
-function rangeOf(number: number): string {
+function cidrAt(number: number): string {
   const second = FIRST + (number >> 8)
   return `10.${second <= LAST ? second : second - LAST - 1 + BEHIND_SERVICES}.${number & 255}.0/24`
 }
@@ -27,9 +27,9 @@ const ALL: Key = 'nodes'
 
 /** The first free CIDR from `start`. Undefined if all are in use. */
 function nextFree(taken: readonly Pick<ReadonlySet<string>, 'has'>[], start: number): number | undefined {
-  for (let i = 0; i < RANGES; i++) {
-    const number = (start + i) % RANGES
-    if (!taken.some((ranges) => ranges.has(rangeOf(number)))) return number
+  for (let i = 0; i < MAX_CIDRS; i++) {
+    const number = (start + i) % MAX_CIDRS
+    if (!taken.some((ranges) => ranges.has(cidrAt(number)))) return number
   }
   return undefined
 }
@@ -39,14 +39,14 @@ function assign(node: Node, podCIDR: string): Command {
   return { ...command, tolerate: ['NotFound'] }
 }
 
-interface Ranges {
+interface CidrUsage {
   /** The number of nodes that use each CIDR. It exceeds one only after manual assignment. */
   readonly taken: Map<string, number>
   /** Nodes without a CIDR, by name. */
   readonly waiting: Map<Key, Node>
 }
 
-const rangesOfNodes = tallying<Node, Ranges>(
+const cidrUsageOf = resourceAggregate<Node, CidrUsage>(
   'nodes',
   () => ({ taken: new Map(), waiting: new Map() }),
   ({ taken, waiting }, before, after) => {
@@ -61,17 +61,17 @@ const rangesOfNodes = tallying<Node, Ranges>(
 )
 
 function reconcile(view: View, _key: Key, memory: unknown): readonly Command[] {
-  const { taken, waiting } = rangesOfNodes(view)
+  const { taken, waiting } = cidrUsageOf(view)
   if (waiting.size === 0) return []
-  const given = new Set<string>()
+  const assigned = new Set<string>()
   let next = (memory as number | undefined) ?? 0
   const commands: Command[] = []
   for (const name of [...waiting.keys()].sort()) {
-    const number = nextFree([taken, given], next)
+    const number = nextFree([taken, assigned], next)
     if (number === undefined) break
-    given.add(rangeOf(number))
+    assigned.add(cidrAt(number))
     next = number + 1
-    commands.push(assign(waiting.get(name)!, rangeOf(number)))
+    commands.push(assign(waiting.get(name)!, cidrAt(number)))
   }
   return [{ do: 'remember', value: next }, ...commands]
 }

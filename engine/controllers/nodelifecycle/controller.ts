@@ -12,50 +12,50 @@
 
 import { type Key, type KubeObject, keyFor } from '../../api/object.ts'
 import type { Change, Command, Controller, View } from '../../client/controller.ts'
-import { tallying } from '../../client/following.ts'
+import { resourceAggregate } from '../../client/following.ts'
 import {
   isNodeReady,
   LEASE_NAMESPACE,
   LEASES,
   type Node,
   type NodeLease,
-  readiness,
+  readyConditionOf,
   zoneOf,
 } from '../../kinds/core/node/node.ts'
 import { instantOf, type Millis, seconds } from '../../std/time.ts'
 import { patch, record } from '../ask.ts'
-import { goSilent } from './silence.ts'
-import { lacksEvictingTaint, schedulingTaints, startEvicting, stopEvicting } from './taints.ts'
+import { markNodeUnreachable } from './silence.ts'
+import { addNoExecuteTaint, needsNoExecuteTaint, removeNoExecuteTaint, syncNoScheduleTaints } from './taints.ts'
 
 /** `--node-monitor-grace-period`. */
-const GRACE: Millis = seconds(50)
+const NODE_MONITOR_GRACE_PERIOD: Millis = seconds(50)
 
 /** `--node-eviction-rate`: one node per zone every ten seconds. */
 const EVICTION_INTERVAL: Millis = seconds(10)
 
-function lastHeard(view: View, node: Node): Millis | undefined {
+function lastHeartbeat(view: View, node: Node): Millis | undefined {
   const lease = view.get<NodeLease>(LEASES, keyFor(LEASE_NAMESPACE, node.metadata.name))
   const time = lease ? lease.spec?.renewTime : node.metadata.creationTimestamp
   return time === undefined ? undefined : instantOf(time)
 }
 
 /** Each deprecated beta label is kept equal to its stable label. */
-const FOLLOWING = [
+const LABEL_PAIRS = [
   ['kubernetes.io/os', 'beta.kubernetes.io/os'],
   ['kubernetes.io/arch', 'beta.kubernetes.io/arch'],
 ] as const
 
-function followLabels(node: Node): readonly Command[] {
+function reconcileNodeLabels(node: Node): readonly Command[] {
   const present = node.metadata.labels ?? {}
   const labels: Record<string, string> = {}
-  for (const [newer, older] of FOLLOWING) {
+  for (const [newer, older] of LABEL_PAIRS) {
     const value = present[newer]
     if (value !== undefined && present[older] !== value) labels[older] = value
   }
   return Object.keys(labels).length > 0 ? [patch('nodes', node, 'strategic', { metadata: { labels } })] : []
 }
 
-interface Known {
+interface KnownNode {
   readonly uid: string
   /** When the controller first observed the node. The grace period never starts earlier. */
   readonly since: Millis
@@ -67,58 +67,59 @@ const nodeReference = (name: string, uid: string): KubeObject => ({
   metadata: { name, uid, resourceVersion: '', creationTimestamp: '' },
 })
 
-function greet(node: Node, known: Known | undefined, now: Millis): readonly Command[] {
+function registerNode(node: Node, tracked: KnownNode | undefined, now: Millis): readonly Command[] {
   const { name, uid } = node.metadata
-  const greeting = `Node ${name} event: Registered Node ${name} in Controller`
-  if (known?.uid === uid) return []
-  const next: Known = { uid, since: now }
-  return [{ do: 'remember', value: next }, record(nodeReference(name, uid), 'Normal', 'RegisteredNode', greeting)]
+  const registration = `Node ${name} event: Registered Node ${name} in Controller`
+  if (tracked?.uid === uid) return []
+  const next: KnownNode = { uid, since: now }
+  return [{ do: 'remember', value: next }, record(nodeReference(name, uid), 'Normal', 'RegisteredNode', registration)]
 }
 
-function farewell(name: string, known: Known): readonly Command[] {
+function removeNode(name: string, tracked: KnownNode): readonly Command[] {
   const message = `Node ${name} event: Removing Node ${name} from Controller`
   return [
     { do: 'remember', value: undefined },
-    record(nodeReference(name, known.uid), 'Normal', 'RemovingNode', message),
+    record(nodeReference(name, tracked.uid), 'Normal', 'RemovingNode', message),
   ]
 }
 
-function reconcileNode(view: View, key: Key, known: Known | undefined): readonly Command[] {
+function reconcileNode(view: View, key: Key, tracked: KnownNode | undefined): readonly Command[] {
   const node = view.get<Node>('nodes', key)
-  if (!node) return known ? farewell(key, known) : []
-  const heard = lastHeard(view, node)
-  const since = known?.uid === node.metadata.uid ? known.since : view.now
-  const left = heard === undefined ? undefined : Math.max(heard, since) + GRACE - view.now
-  const greeting = greet(node, known, view.now)
-  if (left !== undefined && left <= 0 && readiness(node)?.status !== 'Unknown')
-    return [...greeting, ...goSilent(view, node), { do: 'lookAgain', after: 0 }]
-  const stop = stopEvicting(node)
+  if (!node) return tracked ? removeNode(key, tracked) : []
+  const heartbeat = lastHeartbeat(view, node)
+  const since = tracked?.uid === node.metadata.uid ? tracked.since : view.now
+  const remaining =
+    heartbeat === undefined ? undefined : Math.max(heartbeat, since) + NODE_MONITOR_GRACE_PERIOD - view.now
+  const registration = registerNode(node, tracked, view.now)
+  if (remaining !== undefined && remaining <= 0 && readyConditionOf(node)?.status !== 'Unknown')
+    return [...registration, ...markNodeUnreachable(view, node), { do: 'lookAgain', after: 0 }]
+  const stop = removeNoExecuteTaint(node)
   return [
-    ...greeting,
+    ...registration,
     ...(stop ? [stop] : []),
-    ...(left !== undefined && left > 0 ? [{ do: 'lookAgain', after: left } as const] : []),
+    ...(remaining !== undefined && remaining > 0 ? [{ do: 'lookAgain', after: remaining } as const] : []),
   ]
 }
 
-const MARKS = 'marks/'
+const TAINTS_KEY_PREFIX = 'marks/'
 
 /** Taint updates on a new node conflict with other writers upstream, so they are applied after a backoff. */
 const TAINT_BACKOFF: Millis = 200
 
 /** Reconciles labels and NoSchedule taints, under a separate queue key. `due` is the end of the backoff. */
-function reconcileMarks(view: View, name: string, due: Millis | undefined): readonly Command[] {
+function reconcileLabelsAndTaints(view: View, name: string, due: Millis | undefined): readonly Command[] {
   const node = view.get<Node>('nodes', name)
   if (!node) return due === undefined ? [] : [{ do: 'remember', value: undefined }]
-  const labels = followLabels(node)
-  const taints = schedulingTaints(node, view.now)
+  const labels = reconcileNodeLabels(node)
+  const taints = syncNoScheduleTaints(node, view.now)
   if (!taints) return labels
-  const left = due === undefined ? (node.spec?.podCIDR ? 0 : TAINT_BACKOFF) : due - view.now
-  return left > 0
-    ? [{ do: 'remember', value: view.now + left }, ...labels, { do: 'lookAgain', after: left }]
+  const remaining = due === undefined ? (node.spec?.podCIDR ? 0 : TAINT_BACKOFF) : due - view.now
+  return remaining > 0
+    ? [{ do: 'remember', value: view.now + remaining }, ...labels, { do: 'lookAgain', after: remaining }]
     : [...labels, taints]
 }
 
-const ZONE = 'zone/'
+const ZONE_KEY_PREFIX = 'zone/'
 
 interface Health {
   /** The number of Ready nodes. No NoExecute taints are added while it is zero. */
@@ -127,31 +128,31 @@ interface Health {
   readonly waiting: Map<string, Map<string, Node>>
 }
 
-function note({ waiting }: Health, node: Node, waits: boolean): void {
+function setWaiting({ waiting }: Health, node: Node, waits: boolean): void {
   const { name } = node.metadata
   const zone = waiting.get(zoneOf(node)) ?? new Map<string, Node>()
   if (waits) waiting.set(zoneOf(node), zone.set(name, node))
   else if (zone.delete(name) && zone.size === 0) waiting.delete(zoneOf(node))
 }
 
-const healthOfNodes = tallying<Node, Health>(
+const healthOfNodes = resourceAggregate<Node, Health>(
   'nodes',
   () => ({ ready: 0, waiting: new Map() }),
   (health, before, after) => {
     health.ready +=
       Number(after !== undefined && isNodeReady(after)) - Number(before !== undefined && isNodeReady(before))
-    if (before) note(health, before, false)
-    if (after && lacksEvictingTaint(after)) note(health, after, true)
+    if (before) setWaiting(health, before, false)
+    if (after && needsNoExecuteTaint(after)) setWaiting(health, after, true)
   },
 )
 
 /** Nodes that fail at the same time are tainted in random order. */
-function firstInLine(view: View, nodes: readonly Node[]): Node {
-  let [first, place] = [nodes[0]!, 1]
+function pickNextNode(view: View, nodes: readonly Node[]): Node {
+  let [first, lowest] = [nodes[0]!, 1]
   if (nodes.length < 2) return first
   for (const node of nodes) {
     const drawn = view.draw('zone', node.metadata.uid)
-    if (drawn < place) [first, place] = [node, drawn]
+    if (drawn < lowest) [first, lowest] = [node, drawn]
   }
   return first
 }
@@ -161,22 +162,24 @@ function reconcileZone(view: View, zone: string, last: Millis | undefined): read
   const health = healthOfNodes(view)
   const waiting = [...(health.waiting.get(zone)?.values() ?? [])]
   if (health.ready === 0 || waiting.length === 0) return []
-  const left = last === undefined ? 0 : last + EVICTION_INTERVAL - view.now
-  if (left > 0) return [{ do: 'lookAgain', after: left }]
-  const next = firstInLine(view, waiting)
-  const again: readonly Command[] = waiting.length > 1 ? [{ do: 'lookAgain', after: EVICTION_INTERVAL }] : []
-  return [{ do: 'remember', value: view.now }, startEvicting(next, view.now), ...again]
+  const remaining = last === undefined ? 0 : last + EVICTION_INTERVAL - view.now
+  if (remaining > 0) return [{ do: 'lookAgain', after: remaining }]
+  const next = pickNextNode(view, waiting)
+  const requeue: readonly Command[] = waiting.length > 1 ? [{ do: 'lookAgain', after: EVICTION_INTERVAL }] : []
+  return [{ do: 'remember', value: view.now }, addNoExecuteTaint(next, view.now), ...requeue]
 }
 
 function reconcile(view: View, key: Key, memory: unknown): readonly Command[] {
-  if (key.startsWith(ZONE)) return reconcileZone(view, key.slice(ZONE.length), memory as Millis | undefined)
-  if (key.startsWith(MARKS)) return reconcileMarks(view, key.slice(MARKS.length), memory as Millis | undefined)
-  return reconcileNode(view, key, memory as Known | undefined)
+  if (key.startsWith(ZONE_KEY_PREFIX))
+    return reconcileZone(view, key.slice(ZONE_KEY_PREFIX.length), memory as Millis | undefined)
+  if (key.startsWith(TAINTS_KEY_PREFIX))
+    return reconcileLabelsAndTaints(view, key.slice(TAINTS_KEY_PREFIX.length), memory as Millis | undefined)
+  return reconcileNode(view, key, memory as KnownNode | undefined)
 }
 
 /** The zones with nodes that still need a taint. */
 const waitingZones = (view: View): readonly Key[] =>
-  [...healthOfNodes(view).waiting.keys()].sort().map((zone) => ZONE + zone)
+  [...healthOfNodes(view).waiting.keys()].sort().map((zone) => ZONE_KEY_PREFIX + zone)
 
 /**
  * A node that is not Ready enqueues its zone. A node that becomes Ready enqueues all waiting zones, because it may end
@@ -184,11 +187,11 @@ const waitingZones = (view: View): readonly Key[] =>
  */
 function keysOfNode({ key, before, after }: Change, view: View): readonly Key[] {
   const [old, now] = [before as Node | undefined, after as Node | undefined]
-  const keys = [key, `${MARKS}${key}`]
+  const keys = [key, `${TAINTS_KEY_PREFIX}${key}`]
   if (!now) return keys
-  if (lacksEvictingTaint(now)) keys.push(`${ZONE}${zoneOf(now)}`)
-  const isBack = old !== undefined && isNodeReady(now) && !isNodeReady(old)
-  return isBack ? [...keys, ...waitingZones(view)] : keys
+  if (needsNoExecuteTaint(now)) keys.push(`${ZONE_KEY_PREFIX}${zoneOf(now)}`)
+  const hasRecovered = old !== undefined && isNodeReady(now) && !isNodeReady(old)
+  return hasRecovered ? [...keys, ...waitingZones(view)] : keys
 }
 
 const keysOfLease = ({ key }: Change): readonly Key[] =>

@@ -12,7 +12,7 @@ import { record, updateStatus } from '../ask.ts'
 
 const WATCHED_CONDITIONS = ['MemoryPressure', 'DiskPressure', 'PIDPressure', 'Ready']
 
-function unknown(old: NodeCondition | undefined, type: string, node: Node, now: Millis): NodeCondition {
+function unknownCondition(old: NodeCondition | undefined, type: string, node: Node, now: Millis): NodeCondition {
   if (!old) {
     const message = 'Kubelet never posted node status.'
     const lastHeartbeatTime = node.metadata.creationTimestamp
@@ -30,17 +30,17 @@ function unknown(old: NodeCondition | undefined, type: string, node: Node, now: 
   return { ...old, status: 'Unknown', reason: 'NodeStatusUnknown', message, lastTransitionTime: timestamp(now) }
 }
 
-function silenced(node: Node, now: Millis): Node {
+function withUnknownConditions(node: Node, now: Millis): Node {
   const old = node.status?.conditions ?? []
-  const known = old.map((condition) =>
-    WATCHED_CONDITIONS.includes(condition.type) ? unknown(condition, condition.type, node, now) : condition,
+  const existing = old.map((condition) =>
+    WATCHED_CONDITIONS.includes(condition.type) ? unknownCondition(condition, condition.type, node, now) : condition,
   )
   const missing = WATCHED_CONDITIONS.filter((type) => !old.some((condition) => condition.type === type))
-  const conditions = [...known, ...missing.map((type) => unknown(undefined, type, node, now))]
+  const conditions = [...existing, ...missing.map((type) => unknownCondition(undefined, type, node, now))]
   return { ...node, status: { ...node.status, conditions } }
 }
 
-function unready(pod: Pod, now: Millis): Pod {
+function withReadyFalse(pod: Pod, now: Millis): Pod {
   const conditions = (pod.status?.conditions ?? []).map(
     (condition): PodCondition =>
       condition.type === 'Ready' ? { ...condition, status: 'False', lastTransitionTime: timestamp(now) } : condition,
@@ -48,10 +48,10 @@ function unready(pod: Pod, now: Millis): Pod {
   return { ...pod, status: { ...pod.status, conditions } }
 }
 
-function markPods(view: View, name: string): readonly Command[] {
+function markPodsNotReady(view: View, name: string): readonly Command[] {
   return view.by<Pod>('pods', 'node', name).flatMap((pod): readonly Command[] => {
     if (conditionOf(pod, 'Ready')?.status !== 'True') return []
-    return [{ ...updateStatus('pods', unready(pod, view.now)), batch: 0, tolerate: ['NotFound', 'Conflict'] }]
+    return [{ ...updateStatus('pods', withReadyFalse(pod, view.now)), batch: 0, tolerate: ['NotFound', 'Conflict'] }]
   })
 }
 
@@ -61,13 +61,13 @@ const podEvents = (view: View, name: string): readonly Command[] =>
     .filter((pod) => conditionOf(pod, 'Ready')?.status === 'True')
     .map((pod) => record(pod, 'Warning', 'NodeNotReady', 'Node is not ready'))
 
-function notReady(view: View, node: Node): readonly Command[] {
+function handleNotReady(view: View, node: Node): readonly Command[] {
   const { name } = node.metadata
   const message = `Node ${name} status is now: NodeNotReady`
-  return [record(node, 'Normal', 'NodeNotReady', message), ...markPods(view, name), ...podEvents(view, name)]
+  return [record(node, 'Normal', 'NodeNotReady', message), ...markPodsNotReady(view, name), ...podEvents(view, name)]
 }
 
-export function goSilent(view: View, node: Node): readonly Command[] {
+export function markNodeUnreachable(view: View, node: Node): readonly Command[] {
   const wasReady = isNodeReady(node)
-  return [updateStatus('nodes', silenced(node, view.now)), ...(wasReady ? notReady(view, node) : [])]
+  return [updateStatus('nodes', withUnknownConditions(node, view.now)), ...(wasReady ? handleNotReady(view, node) : [])]
 }

@@ -7,38 +7,38 @@ import type { HorizontalPodAutoscalerSpec, HPAScalingPolicy, HPAScalingRules } f
 import { type Millis, minutes, seconds } from '../../std/time.ts'
 
 /** A replica count that the metrics recommended. */
-export interface Advice {
+export interface Recommendation {
   readonly replicas: number
   readonly at: Millis
 }
 
 /** A past change in replicas. Negative for a scale-down. */
-export interface Step {
+export interface ScaleEvent {
   readonly change: number
   readonly at: Millis
 }
 
 /** Recent recommendations (`advice`) and scale events (`steps`). */
-export interface Past {
-  readonly advice: readonly Advice[]
-  readonly steps: readonly Step[]
+export interface ScalingHistory {
+  readonly advice: readonly Recommendation[]
+  readonly steps: readonly ScaleEvent[]
 }
 
-export interface Wish {
+export interface ScaleRequest {
   readonly now: Millis
   readonly current: number
   readonly replicas: number
 }
 
 /** A replica count, with the reason and message for its condition. */
-export interface Verdict {
+export interface NormalizedReplicas {
   readonly replicas: number
   readonly reason: string
   readonly message: string
 }
 
 /** The default scale-down stabilization window. */
-const USUAL_CALM = minutes(5)
+const DEFAULT_STABILIZATION_WINDOW = minutes(5)
 
 const UP = {
   reason: 'ScaleUpStabilized',
@@ -50,19 +50,26 @@ const DOWN = {
 }
 const READY = { reason: 'ReadyForNewScale', message: 'recommended size matches current size' }
 
-const calmOf = (rules: HPAScalingRules | undefined, otherwise: Millis): Millis =>
-  rules?.stabilizationWindowSeconds === undefined ? otherwise : seconds(rules.stabilizationWindowSeconds)
+const stabilizationWindowOf = (rules: HPAScalingRules | undefined, fallback: Millis): Millis =>
+  rules?.stabilizationWindowSeconds === undefined ? fallback : seconds(rules.stabilizationWindowSeconds)
 
-const since = (advice: readonly Advice[], { now, replicas }: Wish, calm: Millis): readonly number[] => [
-  replicas,
-  ...advice.filter(({ at }) => at > now - calm).map((one) => one.replicas),
-]
+const recommendationsWithin = (
+  advice: readonly Recommendation[],
+  { now, replicas }: ScaleRequest,
+  window: Millis,
+): readonly number[] => [replicas, ...advice.filter(({ at }) => at > now - window).map((one) => one.replicas)]
 
 /** Applies the stabilization windows to the recommendation. */
-export function calmed({ behavior }: HorizontalPodAutoscalerSpec, { advice }: Past, wish: Wish): Verdict {
-  const { current, replicas } = wish
-  const highest = Math.max(...since(advice, wish, calmOf(behavior?.scaleDown, USUAL_CALM)))
-  const lowest = Math.min(...since(advice, wish, calmOf(behavior?.scaleUp, 0)))
+export function stabilizeRecommendation(
+  { behavior }: HorizontalPodAutoscalerSpec,
+  { advice }: ScalingHistory,
+  request: ScaleRequest,
+): NormalizedReplicas {
+  const { current, replicas } = request
+  const highest = Math.max(
+    ...recommendationsWithin(advice, request, stabilizationWindowOf(behavior?.scaleDown, DEFAULT_STABILIZATION_WINDOW)),
+  )
+  const lowest = Math.min(...recommendationsWithin(advice, request, stabilizationWindowOf(behavior?.scaleUp, 0)))
   const stable = behavior ? Math.min(Math.max(current, lowest), highest) : highest
   if (stable === replicas) return { ...READY, replicas }
   return { ...(behavior && replicas >= current ? UP : DOWN), replicas: stable }
@@ -86,64 +93,84 @@ const TOO_FAST_DOWN = {
 }
 const WITHIN = { reason: 'DesiredWithinRange', message: 'the desired count is within the acceptable range' }
 
-const changed = (steps: readonly Step[], from: Millis): number =>
+const replicaChangeSince = (steps: readonly ScaleEvent[], from: Millis): number =>
   steps.reduce((sum, { at, change }) => (at > from ? sum + change : sum), 0)
 
 /** The limit of one policy, relative to the replicas at the start of its period. */
-function reach({ type, value, periodSeconds }: HPAScalingPolicy, { steps }: Past, wish: Wish, direction: 1 | -1) {
-  const start = wish.current - changed(steps, wish.now - seconds(periodSeconds))
+function policyLimit(
+  { type, value, periodSeconds }: HPAScalingPolicy,
+  { steps }: ScalingHistory,
+  request: ScaleRequest,
+  direction: 1 | -1,
+) {
+  const start = request.current - replicaChangeSince(steps, request.now - seconds(periodSeconds))
   if (type === 'Pods') return start + direction * value
   const share = start * (1 + (direction * value) / 100)
   return direction > 0 ? Math.ceil(share) : Math.trunc(share)
 }
 
 /** Combines the policies according to `selectPolicy`. */
-function limitOf(rules: HPAScalingRules, past: Past, wish: Wish, direction: 1 | -1): number {
+function limitOf(rules: HPAScalingRules, history: ScalingHistory, request: ScaleRequest, direction: 1 | -1): number {
   const { selectPolicy, policies = [] } = rules
-  if (selectPolicy === 'Disabled') return wish.current
-  const reached = policies.map((policy) => reach(policy, past, wish, direction))
+  if (selectPolicy === 'Disabled') return request.current
+  const limits = policies.map((policy) => policyLimit(policy, history, request, direction))
   const isFarthest = selectPolicy !== 'Min'
-  const farthest = isFarthest === direction > 0 ? Math.max(...reached) : Math.min(...reached)
-  return direction > 0 ? Math.max(farthest, wish.current) : Math.min(farthest, wish.current)
+  const farthest = isFarthest === direction > 0 ? Math.max(...limits) : Math.min(...limits)
+  return direction > 0 ? Math.max(farthest, request.current) : Math.min(farthest, request.current)
 }
 
 /** Without `behavior`, the replicas may double, or grow to four. */
-const usualLimit = (current: number): number => Math.max(2 * current, 4)
+const defaultScaleUpLimit = (current: number): number => Math.max(2 * current, 4)
 
-function limitedUp({ behavior, maxReplicas }: HorizontalPodAutoscalerSpec, past: Past, wish: Wish): Verdict {
-  const limit = behavior ? limitOf(behavior.scaleUp ?? {}, past, wish, 1) : usualLimit(wish.current)
-  const most = Math.min(maxReplicas, limit)
-  if (wish.replicas <= most) return { ...WITHIN, replicas: wish.replicas }
-  return { ...(maxReplicas > limit ? TOO_FAST_UP : TOO_MANY), replicas: most }
+function limitScaleUp(
+  { behavior, maxReplicas }: HorizontalPodAutoscalerSpec,
+  history: ScalingHistory,
+  request: ScaleRequest,
+): NormalizedReplicas {
+  const limit = behavior ? limitOf(behavior.scaleUp ?? {}, history, request, 1) : defaultScaleUpLimit(request.current)
+  const max = Math.min(maxReplicas, limit)
+  if (request.replicas <= max) return { ...WITHIN, replicas: request.replicas }
+  return { ...(maxReplicas > limit ? TOO_FAST_UP : TOO_MANY), replicas: max }
 }
 
-function limitedDown({ behavior, minReplicas = 1 }: HorizontalPodAutoscalerSpec, past: Past, wish: Wish): Verdict {
-  const limit = behavior ? limitOf(behavior.scaleDown ?? {}, past, wish, -1) : minReplicas
-  const least = Math.max(minReplicas, limit)
-  if (wish.replicas >= least) return { ...WITHIN, replicas: wish.replicas }
-  return { ...(minReplicas < limit ? TOO_FAST_DOWN : TOO_FEW), replicas: least }
+function limitScaleDown(
+  { behavior, minReplicas = 1 }: HorizontalPodAutoscalerSpec,
+  history: ScalingHistory,
+  request: ScaleRequest,
+): NormalizedReplicas {
+  const limit = behavior ? limitOf(behavior.scaleDown ?? {}, history, request, -1) : minReplicas
+  const min = Math.max(minReplicas, limit)
+  if (request.replicas >= min) return { ...WITHIN, replicas: request.replicas }
+  return { ...(minReplicas < limit ? TOO_FAST_DOWN : TOO_FEW), replicas: min }
 }
 
 /** Applies the rate limits, `minReplicas` and `maxReplicas`. */
-export function limited(spec: HorizontalPodAutoscalerSpec, past: Past, wish: Wish): Verdict {
-  if (wish.replicas > wish.current) return limitedUp(spec, past, wish)
-  if (wish.replicas < wish.current) return limitedDown(spec, past, wish)
-  return { ...WITHIN, replicas: wish.replicas }
+export function applyScalingLimits(
+  spec: HorizontalPodAutoscalerSpec,
+  history: ScalingHistory,
+  request: ScaleRequest,
+): NormalizedReplicas {
+  if (request.replicas > request.current) return limitScaleUp(spec, history, request)
+  if (request.replicas < request.current) return limitScaleDown(spec, history, request)
+  return { ...WITHIN, replicas: request.replicas }
 }
 
 /** The maximum `periodSeconds` of a policy. */
-const LONGEST = minutes(30)
+const MAX_POLICY_PERIOD = minutes(30)
 
 /** Drops expired history and appends the new entries. */
-export function remembering(
+export function updateHistory(
   { behavior }: HorizontalPodAutoscalerSpec,
-  { advice, steps }: Past,
+  { advice, steps }: ScalingHistory,
   now: Millis,
-  more: Partial<Past>,
-): Past {
-  const calm = Math.max(calmOf(behavior?.scaleDown, USUAL_CALM), calmOf(behavior?.scaleUp, 0))
+  more: Partial<ScalingHistory>,
+): ScalingHistory {
+  const window = Math.max(
+    stabilizationWindowOf(behavior?.scaleDown, DEFAULT_STABILIZATION_WINDOW),
+    stabilizationWindowOf(behavior?.scaleUp, 0),
+  )
   return {
-    advice: [...advice.filter(({ at }) => at > now - calm), ...(more.advice ?? [])],
-    steps: [...steps.filter(({ at }) => at > now - LONGEST), ...(more.steps ?? [])],
+    advice: [...advice.filter(({ at }) => at > now - window), ...(more.advice ?? [])],
+    steps: [...steps.filter(({ at }) => at > now - MAX_POLICY_PERIOD), ...(more.steps ?? [])],
   }
 }

@@ -13,34 +13,40 @@ import type {
 import type { Command, View } from '../../client/controller.ts'
 import { timestamp } from '../../std/time.ts'
 import { record, updateStatus } from '../ask.ts'
-import type { Past } from './behavior.ts'
+import type { ScalingHistory } from './behavior.ts'
 
 export const AUTOSCALERS = 'horizontalpodautoscalers.autoscaling'
 
-export interface Look {
+export interface HpaSync {
   readonly view: View
   readonly scaler: HorizontalPodAutoscaler
   readonly status: HorizontalPodAutoscalerStatus
   readonly commands: readonly Command[]
-  readonly past?: Past
+  readonly past?: ScalingHistory
 }
 
 export type ConditionType = 'AbleToScale' | 'ScalingActive' | 'ScalingLimited'
 
 /** `lastTransitionTime` changes only with the status. */
-export function withCondition(look: Look, type: ConditionType, isTrue: boolean, reason: string, message: string): Look {
-  const conditions = look.status.conditions ?? []
+export function withCondition(
+  sync: HpaSync,
+  type: ConditionType,
+  isTrue: boolean,
+  reason: string,
+  message: string,
+): HpaSync {
+  const conditions = sync.status.conditions ?? []
   const before = conditions.find((one) => one.type === type)
   const status = isTrue ? 'True' : 'False'
-  const lastTransitionTime = before?.status === status ? before.lastTransitionTime! : timestamp(look.view.now)
+  const lastTransitionTime = before?.status === status ? before.lastTransitionTime! : timestamp(sync.view.now)
   const condition: HorizontalPodAutoscalerCondition = { type, status, lastTransitionTime, reason, message }
   const after = before ? conditions.map((one) => (one === before ? condition : one)) : [...conditions, condition]
-  return { ...look, status: { ...look.status, conditions: after } }
+  return { ...sync, status: { ...sync.status, conditions: after } }
 }
 
-export const warning = (look: Look, reason: string, message: string): Look => ({
-  ...look,
-  commands: [...look.commands, record(look.scaler, 'Warning', reason, message)],
+export const withWarning = (sync: HpaSync, reason: string, message: string): HpaSync => ({
+  ...sync,
+  commands: [...sync.commands, record(sync.scaler, 'Warning', reason, message)],
 })
 
 /** Treats absent and null `currentMetrics` as equal. */
@@ -49,20 +55,20 @@ const withMetrics = (status: HorizontalPodAutoscalerStatus | undefined) => ({
   currentMetrics: status?.currentMetrics ?? null,
 })
 
-export function write({ scaler, status }: Look): readonly Command[] {
+export function updateStatusIfNeeded({ scaler, status }: HpaSync): readonly Command[] {
   if (equalJson(withMetrics(status), withMetrics(scaler.status))) return []
   const tolerate = ['Conflict', 'NotFound'] as const
   return [updateStatus(AUTOSCALERS, { ...scaler, status } as HorizontalPodAutoscaler, { tolerate })]
 }
 
 /** Builds the status with its fields in stored order. */
-export function withNumbers(
-  look: Look,
+export function withReplicaCounts(
+  sync: HpaSync,
   current: number,
   desired: number,
   metrics: readonly MetricStatus[] | null,
-): Look {
-  const { lastScaleTime, conditions } = look.status
+): HpaSync {
+  const { lastScaleTime, conditions } = sync.status
   const status = {
     ...(lastScaleTime && { lastScaleTime }),
     ...(current > 0 && { currentReplicas: current }),
@@ -70,7 +76,10 @@ export function withNumbers(
     currentMetrics: metrics,
     ...(conditions && { conditions }),
   } as HorizontalPodAutoscalerStatus
-  return { ...look, status }
+  return { ...sync, status }
 }
 
-export const settled = (look: Look): Look => ({ ...look, commands: [...look.commands, ...write(look)] })
+export const withStatusUpdate = (sync: HpaSync): HpaSync => ({
+  ...sync,
+  commands: [...sync.commands, ...updateStatusIfNeeded(sync)],
+})

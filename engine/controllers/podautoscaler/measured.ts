@@ -23,9 +23,9 @@ export interface Sample {
 export type Samples = ReadonlyMap<string, Sample>
 
 /** An error message that matches upstream's. */
-export type Problem = string
+export type ErrorMessage = string
 
-export const isProblem = (found: unknown): found is Problem => typeof found === 'string'
+export const isErrorMessage = (found: unknown): found is ErrorMessage => typeof found === 'string'
 
 interface PodMetrics {
   readonly metadata: { readonly name: string }
@@ -41,48 +41,55 @@ interface MetricValue {
   readonly value: string
 }
 
-const WORDS: Readonly<Record<number, string>> = {
+const STATUS_MESSAGES: Readonly<Record<number, string>> = {
   403: 'unknown',
   404: 'the server could not find the requested resource',
   503: 'the server is currently unable to handle the request',
 }
 
-const OTHER_WORDS = 'an error on the server ("unknown") has prevented the request from succeeding'
+const DEFAULT_STATUS_MESSAGE = 'an error on the server ("unknown") has prevented the request from succeeding'
 
 /** `resourceName` appears in the error if the response has no Status message. */
-function ask<Answer>(view: View, path: string, about: ResourceName): Answer | Problem {
-  const { code, body } = view.answerTo?.(path) ?? { code: 404, body: undefined }
+function getMetrics<Answer>(view: View, path: string, resourceName: ResourceName): Answer | ErrorMessage {
+  const { code, body } = view.getAggregated?.(path) ?? { code: 404, body: undefined }
   if (isFailure(body)) return body.message ?? ''
-  return code < 400 ? (body as Answer) : `${WORDS[code] ?? OTHER_WORDS} (get ${about})`
+  return code < 400 ? (body as Answer) : `${STATUS_MESSAGES[code] ?? DEFAULT_STATUS_MESSAGE} (get ${resourceName})`
 }
 
 interface List<Item> {
   readonly items: readonly Item[]
 }
 
-function askForSome<Item>(view: View, path: string, about: ResourceName, api: string): readonly Item[] | Problem {
-  const found = ask<List<Item>>(view, path, about)
-  if (isProblem(found)) return `unable to fetch metrics from ${api} metrics API: ${found}`
+function listMetrics<Item>(
+  view: View,
+  path: string,
+  resourceName: ResourceName,
+  api: string,
+): readonly Item[] | ErrorMessage {
+  const found = getMetrics<List<Item>>(view, path, resourceName)
+  if (isErrorMessage(found)) return `unable to fetch metrics from ${api} metrics API: ${found}`
   return found.items.length > 0 ? found.items : `no metrics returned from ${api} metrics API`
 }
 
 const milliOf = (amount: string): number => milliValueOfQuantity(quantityOf(amount))
 
 const asQuery = (parameters: Readonly<Record<string, string>>): string => {
-  const said = Object.entries(parameters).filter(([, value]) => value !== '')
-  return said.length === 0 ? '' : `?${said.map(([name, value]) => `${name}=${encodeURIComponent(value)}`).join('&')}`
+  const present = Object.entries(parameters).filter(([, value]) => value !== '')
+  return present.length === 0
+    ? ''
+    : `?${present.map(([name, value]) => `${name}=${encodeURIComponent(value)}`).join('&')}`
 }
 
 const textOf = (selector: LabelSelector | undefined): string => selectorText(selectorOf(selector ?? {}) ?? [])
 
 /** `30s`, `1m0s`, `14.92s` */
-function windowOf(text: string): Millis {
+function parseWindow(text: string): Millis {
   const [, minute = '0', second = '0'] = /^(?:(\d+)m)?(?:([\d.]+)s)?$/.exec(text) ?? []
   return minutes(Number(minute)) + seconds(Number(second))
 }
 
 /** The usage of one container, or the sum of all. Undefined if a value is missing. */
-function usedBy({ containers }: PodMetrics, resource: string, container: string | undefined): number | undefined {
+function usageOf({ containers }: PodMetrics, resource: string, container: string | undefined): number | undefined {
   const counted = container === undefined ? containers : containers.filter(({ name }) => name === container)
   const amounts = counted.map(({ usage }) => usage[resource])
   if (amounts.length === 0 || amounts.includes(undefined)) return undefined
@@ -95,14 +102,14 @@ export function resourceSamples(
   selector: string,
   resource: string,
   container: string | undefined,
-): Samples | Problem {
+): Samples | ErrorMessage {
   const path = `/apis/metrics.k8s.io/v1beta1/namespaces/${namespace}/pods${asQuery({ labelSelector: selector })}`
-  const found = askForSome<PodMetrics>(view, path, 'pods.metrics.k8s.io', 'resource')
-  if (isProblem(found)) return `unable to get metrics for resource ${resource}: ${found}`
+  const found = listMetrics<PodMetrics>(view, path, 'pods.metrics.k8s.io', 'resource')
+  if (isErrorMessage(found)) return `unable to get metrics for resource ${resource}: ${found}`
   const samples = new Map<string, Sample>()
   for (const pod of found) {
-    const milli = usedBy(pod, resource, container)
-    const measured = { at: instantOf(pod.timestamp)!, window: windowOf(pod.window) }
+    const milli = usageOf(pod, resource, container)
+    const measured = { at: instantOf(pod.timestamp)!, window: parseWindow(pod.window) }
     if (milli !== undefined) samples.set(pod.metadata.name, { milli, ...measured })
   }
   return samples
@@ -111,7 +118,7 @@ export function resourceSamples(
 const CUSTOM = '/apis/custom.metrics.k8s.io/v1beta2'
 
 /** Whether the custom metrics API is registered. */
-const hasCustom = (view: View): boolean =>
+const hasCustomMetricsApi = (view: View): boolean =>
   view.get('apiservices.apiregistration.k8s.io', 'v1beta2.custom.metrics.k8s.io') !== undefined
 
 const NO_CUSTOM =
@@ -122,11 +129,11 @@ export interface Metric {
   readonly selector?: LabelSelector
 }
 
-export function podSamples(view: View, namespace: string, selector: string, metric: Metric): Samples | Problem {
+export function podSamples(view: View, namespace: string, selector: string, metric: Metric): Samples | ErrorMessage {
   const query = asQuery({ labelSelector: selector, metricLabelSelector: textOf(metric.selector) })
   const path = `${CUSTOM}/namespaces/${namespace}/pods/*/${metric.name}${query}`
-  const found = hasCustom(view) ? askForSome<MetricValue>(view, path, '', 'custom') : NO_CUSTOM
-  if (isProblem(found)) return `unable to get metric ${metric.name}: ${found}`
+  const found = hasCustomMetricsApi(view) ? listMetrics<MetricValue>(view, path, '', 'custom') : NO_CUSTOM
+  if (isErrorMessage(found)) return `unable to get metric ${metric.name}: ${found}`
   return new Map(
     found.map(({ describedObject, timestamp, windowSeconds, value }) => {
       const window = windowSeconds === undefined ? minutes(1) : seconds(windowSeconds)
@@ -136,11 +143,11 @@ export function podSamples(view: View, namespace: string, selector: string, metr
 }
 
 /** `objectPath` is `namespaces/shop/services/web`, or names the namespace itself. */
-export function objectValue(view: View, place: string, metric: Metric): number | Problem {
-  if (!hasCustom(view)) return NO_CUSTOM
+export function objectValue(view: View, objectPath: string, metric: Metric): number | ErrorMessage {
+  if (!hasCustomMetricsApi(view)) return NO_CUSTOM
   const query = asQuery({ metricLabelSelector: textOf(metric.selector) })
-  const found = ask<List<MetricValue>>(view, `${CUSTOM}/${place}/${metric.name}${query}`, '')
-  if (isProblem(found)) return `unable to fetch metrics from custom metrics API: ${found}`
+  const found = getMetrics<List<MetricValue>>(view, `${CUSTOM}/${objectPath}/${metric.name}${query}`, '')
+  if (isErrorMessage(found)) return `unable to fetch metrics from custom metrics API: ${found}`
   const [only, ...others] = found.items
   return only && others.length === 0
     ? milliOf(only.value)
@@ -148,9 +155,9 @@ export function objectValue(view: View, place: string, metric: Metric): number |
 }
 
 /** The sum over all series that match. */
-export function externalValue(view: View, namespace: string, { name, selector }: Metric): number | Problem {
+export function externalValue(view: View, namespace: string, { name, selector }: Metric): number | ErrorMessage {
   const query = asQuery({ labelSelector: textOf(selector) })
   const path = `/apis/external.metrics.k8s.io/v1beta1/namespaces/${namespace}/${name}${query}`
-  const found = askForSome<MetricValue>(view, path, `${name}.external.metrics.k8s.io`, 'external')
-  return isProblem(found) ? found : found.reduce((sum, { value }) => sum + milliOf(value), 0)
+  const found = listMetrics<MetricValue>(view, path, `${name}.external.metrics.k8s.io`, 'external')
+  return isErrorMessage(found) ? found : found.reduce((sum, { value }) => sum + milliOf(value), 0)
 }

@@ -10,27 +10,34 @@ import type { MetricSpec, MetricStatus, MetricTarget, MetricValueStatus } from '
 import type { View } from '../../client/controller.ts'
 import { milliValueOfQuantity, quantityOf, quantityText } from '../../std/quantity.ts'
 import {
+  type ErrorMessage,
   externalValue,
-  isProblem,
+  isErrorMessage,
   type Metric,
   objectValue,
-  type Problem,
   podSamples,
   resourceSamples,
   type Samples,
 } from './measured.ts'
-import { byAverage, byShare, byUtilization, byValue, type Circumstances, type Proposal } from './replicas.ts'
-import { kindsOf } from './target.ts'
+import {
+  getMetricReplicas,
+  getPerPodMetricReplicas,
+  getResourceReplicas,
+  getUsageRatioReplicas,
+  type Proposal,
+  type ReplicaInputs,
+} from './replicas.ts'
+import { findKind } from './target.ts'
 
 /** The inputs that all metrics share. */
-export interface Question {
+export interface MetricQuery {
   readonly view: View
   readonly namespace: string
   readonly selector: Selector
-  readonly about: Circumstances
+  readonly about: ReplicaInputs
 }
 
-export interface Answer {
+export interface MetricResult {
   readonly replicas: number
   /** The metric's name in conditions and Events. */
   readonly title: string
@@ -38,13 +45,13 @@ export interface Answer {
 }
 
 /** `problem` goes in the condition and the Event. `told` goes in the aggregate error. */
-export interface Failure {
+export interface MetricFailure {
   readonly reason: string
-  readonly problem: Problem
+  readonly problem: ErrorMessage
   readonly told: string
 }
 
-export const isFailed = (answer: Answer | Failure): answer is Failure => 'problem' in answer
+export const isFailed = (result: MetricResult | MetricFailure): result is MetricFailure => 'problem' in result
 
 const milliOf = (amount: string | undefined): number => milliValueOfQuantity(quantityOf(amount ?? '0'))
 
@@ -69,20 +76,24 @@ interface Resource {
   readonly container?: string
 }
 
-function propose({ about }: Question, samples: Samples, { name, target, container }: Resource): Proposal | Problem {
+function propose(
+  { about: inputs }: MetricQuery,
+  samples: Samples,
+  { name, target, container }: Resource,
+): Proposal | ErrorMessage {
   return target.averageValue === undefined
-    ? byUtilization(about, samples, target.averageUtilization ?? 0, name, container)
-    : byAverage(about, samples, milliOf(target.averageValue), name === 'cpu')
+    ? getResourceReplicas(inputs, samples, target.averageUtilization ?? 0, name, container)
+    : getMetricReplicas(inputs, samples, milliOf(target.averageValue), name === 'cpu')
 }
 
-function ofResource(question: Question, resource: Resource): Answer | Failure {
-  const { view, namespace, selector } = question
+function computeResourceMetric(query: MetricQuery, resource: Resource): MetricResult | MetricFailure {
+  const { view, namespace, selector } = query
   const { name, target, container } = resource
   const samples = resourceSamples(view, namespace, selectorText(selector), name, container)
-  const found = isProblem(samples) ? samples : propose(question, samples, resource)
-  const isShare = target.averageValue === undefined
-  if (isProblem(found)) {
-    const problem = `failed to get ${name} ${isShare ? 'utilization' : 'usage'}: ${found}`
+  const found = isErrorMessage(samples) ? samples : propose(query, samples, resource)
+  const isUtilization = target.averageValue === undefined
+  if (isErrorMessage(found)) {
+    const problem = `failed to get ${name} ${isUtilization ? 'utilization' : 'usage'}: ${found}`
     return container === undefined
       ? { reason: 'FailedGetResourceMetric', problem, told: `failed to get ${name} resource metric value: ${problem}` }
       : {
@@ -91,8 +102,8 @@ function ofResource(question: Question, resource: Resource): Answer | Failure {
           told: `failed to get ${container} container metric value: ${problem}`,
         }
   }
-  const part = container === undefined || !isShare ? 'resource' : 'container resource'
-  const title = `${name} ${part}${isShare ? ' utilization (percentage of request)' : ''}`
+  const part = container === undefined || !isUtilization ? 'resource' : 'container resource'
+  const title = `${name} ${part}${isUtilization ? ' utilization (percentage of request)' : ''}`
   const current = usedOf(name, found)
   const status: MetricStatus =
     container === undefined
@@ -101,21 +112,28 @@ function ofResource(question: Question, resource: Resource): Answer | Failure {
   return { replicas: found.replicas, title, status }
 }
 
-function ofPods(question: Question, { metric, target }: NonNullable<MetricSpec['pods']>): Answer | Failure {
-  const { view, namespace, selector, about } = question
+function computePodsMetric(
+  query: MetricQuery,
+  { metric, target }: NonNullable<MetricSpec['pods']>,
+): MetricResult | MetricFailure {
+  const { view, namespace, selector, about: inputs } = query
   const samples = podSamples(view, namespace, selectorText(selector), metric)
-  const found = isProblem(samples) ? samples : byAverage(about, samples, milliOf(target.averageValue))
-  if (isProblem(found))
+  const found = isErrorMessage(samples) ? samples : getMetricReplicas(inputs, samples, milliOf(target.averageValue))
+  if (isErrorMessage(found))
     return { reason: 'FailedGetPodsMetric', problem: found, told: `failed to get pods metric value: ${found}` }
   const status: MetricStatus = { type: 'Pods', pods: { metric, current: averageOf(found) } }
   return { replicas: found.replicas, title: `pods metric ${metric.name}`, status }
 }
 
 /** Dispatches on the target type, Value or AverageValue. */
-function byTarget(about: Circumstances, milli: number, { value, averageValue }: MetricTarget): Proposal | Problem {
+function byTarget(
+  inputs: ReplicaInputs,
+  milli: number,
+  { value, averageValue }: MetricTarget,
+): Proposal | ErrorMessage {
   return averageValue === undefined
-    ? byValue(about, milli, milliOf(value))
-    : byShare(about, milli, milliOf(averageValue))
+    ? getUsageRatioReplicas(inputs, milli, milliOf(value))
+    : getPerPodMetricReplicas(inputs, milli, milliOf(averageValue))
 }
 
 const valueOf = (found: Proposal, { averageValue }: MetricTarget): MetricValueStatus =>
@@ -123,23 +141,26 @@ const valueOf = (found: Proposal, { averageValue }: MetricTarget): MetricValueSt
 
 type ObjectSource = NonNullable<MetricSpec['object']>
 
-function placeOf({ view, namespace }: Question, { describedObject: { apiVersion, kind, name } }: ObjectSource): string {
-  const served = kindsOf(view, apiVersion, kind)
+function objectPathOf(
+  { view, namespace }: MetricQuery,
+  { describedObject: { apiVersion, kind, name } }: ObjectSource,
+): string {
+  const served = findKind(view, apiVersion, kind)
   if (kind === 'Namespace' && !served?.group) return `namespaces/${namespace}/metrics`
   const plural = served ? [served.plural, served.group].filter(Boolean).join('.') : kind.toLowerCase()
   return `namespaces/${namespace}/${plural}/${name}`
 }
 
-function ofObject(question: Question, source: ObjectSource): Answer | Failure {
+function computeObjectMetric(query: MetricQuery, source: ObjectSource): MetricResult | MetricFailure {
   const { describedObject, metric, target } = source
-  const isShared = target.averageValue !== undefined
-  const milli = objectValue(question.view, placeOf(question, source), metric)
-  const found = isProblem(milli)
+  const isPerPod = target.averageValue !== undefined
+  const milli = objectValue(query.view, objectPathOf(query, source), metric)
+  const found = isErrorMessage(milli)
     ? // Upstream's message has its arguments in this order.
-      `unable to get metric ${metric.name}: ${describedObject.kind} on ${question.namespace} ${describedObject.name}/${milli}`
-    : byTarget(question.about, milli, target)
-  if (isProblem(found)) {
-    const problem = isShared ? `failed to get ${metric.name} object metric: ${found}` : found
+      `unable to get metric ${metric.name}: ${describedObject.kind} on ${query.namespace} ${describedObject.name}/${milli}`
+    : byTarget(query.about, milli, target)
+  if (isErrorMessage(found)) {
+    const problem = isPerPod ? `failed to get ${metric.name} object metric: ${found}` : found
     return {
       reason: 'FailedGetObjectMetric',
       problem: found,
@@ -150,30 +171,33 @@ function ofObject(question: Question, source: ObjectSource): Answer | Failure {
     type: 'Object',
     object: { metric, current: valueOf(found, target), describedObject },
   }
-  const title = isShared ? `external metric ${goText(metric)}` : `${describedObject.kind} metric ${metric.name}`
+  const title = isPerPod ? `external metric ${goText(metric)}` : `${describedObject.kind} metric ${metric.name}`
   return { replicas: found.replicas, title, status }
 }
 
-function ofExternal(question: Question, { metric, target }: NonNullable<MetricSpec['external']>): Answer | Failure {
-  const { view, namespace, about } = question
+function computeExternalMetric(
+  query: MetricQuery,
+  { metric, target }: NonNullable<MetricSpec['external']>,
+): MetricResult | MetricFailure {
+  const { view, namespace, about: inputs } = query
   const { name, selector } = metric
   const milli = externalValue(view, namespace, metric)
-  const found = isProblem(milli)
+  const found = isErrorMessage(milli)
     ? `unable to get external metric ${namespace}/${name}/${selector ? goSelector(selector) : 'nil'}: ${milli}`
-    : byTarget(about, milli, target)
-  if (isProblem(found)) {
+    : byTarget(inputs, milli, target)
+  if (isErrorMessage(found)) {
     const which = target.averageValue === undefined ? `external metric ${name}` : `${name} external metric`
-    const told = `failed to get ${name} external metric value: failed to get ${which}: ${found}`
-    return { reason: 'FailedGetExternalMetric', problem: found, told }
+    const summary = `failed to get ${name} external metric value: failed to get ${which}: ${found}`
+    return { reason: 'FailedGetExternalMetric', problem: found, told: summary }
   }
   const status: MetricStatus = { type: 'External', external: { metric, current: valueOf(found, target) } }
   return { replicas: found.replicas, title: `external metric ${goText(metric)}`, status }
 }
 
-export function answerOf(question: Question, metric: MetricSpec): Answer | Failure {
+export function computeReplicasForMetric(query: MetricQuery, metric: MetricSpec): MetricResult | MetricFailure {
   const { resource, containerResource, pods, object, external } = metric
-  if (resource) return ofResource(question, resource)
-  if (containerResource) return ofResource(question, containerResource)
-  if (pods) return ofPods(question, pods)
-  return object ? ofObject(question, object) : ofExternal(question, external!)
+  if (resource) return computeResourceMetric(query, resource)
+  if (containerResource) return computeResourceMetric(query, containerResource)
+  if (pods) return computePodsMetric(query, pods)
+  return object ? computeObjectMetric(query, object) : computeExternalMetric(query, external!)
 }

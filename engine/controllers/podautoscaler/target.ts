@@ -8,26 +8,26 @@ import { type Scale, scaleOf } from '../../api/scale.ts'
 import type { ServedKind } from '../../api/schema.ts'
 import { allServed, resourceNameOf, splitGroupVersion } from '../../api/schema-table.ts'
 import { matchesLabels, type Selector } from '../../api/selector.ts'
-import { isMistake, parseSelector } from '../../api/selector-text.ts'
+import { isSelectorError, parseSelector } from '../../api/selector-text.ts'
 import type { HorizontalPodAutoscaler, Pod } from '../../api/types.generated.ts'
 import type { View } from '../../client/controller.ts'
 import { customKinds } from '../garbagecollector/custom-kinds.ts'
-import type { Problem } from './measured.ts'
+import type { ErrorMessage } from './measured.ts'
 
-export interface Target {
+export interface ScaleTarget {
   readonly resource: ResourceName
   readonly scale: Scale
 }
 
 /** Matches by group and kind, ignoring the version. */
-export const kindsOf = (view: View, apiVersion: string | undefined, kind: string): ServedKind | undefined => {
+export const findKind = (view: View, apiVersion: string | undefined, kind: string): ServedKind | undefined => {
   const [, group] = splitGroupVersion(apiVersion ?? '')
   return [...allServed(), ...customKinds(view)].find((served) => served.group === group && served.kind === kind)
 }
 
-export function targetOf(view: View, { metadata, spec }: HorizontalPodAutoscaler): Target | Problem {
+export function targetOf(view: View, { metadata, spec }: HorizontalPodAutoscaler): ScaleTarget | ErrorMessage {
   const { apiVersion, kind, name } = spec.scaleTargetRef
-  const served = kindsOf(view, apiVersion, kind)
+  const served = findKind(view, apiVersion, kind)
   if (!served) return `no matches for kind ${JSON.stringify(kind)} in group "${splitGroupVersion(apiVersion ?? '')[1]}"`
   const resource = resourceNameOf(served)
   if (!served.subresources?.some((one) => one.name === 'scale'))
@@ -37,16 +37,16 @@ export function targetOf(view: View, { metadata, spec }: HorizontalPodAutoscaler
 }
 
 /** Parses the Scale's selector, or returns the error. */
-export function selectorIn({ status }: Scale): Selector | Problem {
+export function selectorIn({ status }: Scale): Selector | ErrorMessage {
   const parsed = parseSelector(status?.selector ?? '')
-  return isMistake(parsed) ? parsed.mistake : parsed
+  return isSelectorError(parsed) ? parsed.mistake : parsed
 }
 
 /** Uses the label index if the selector has an equality requirement. */
-export function podsBy(view: View, namespace: string, selector: Selector): readonly Pod[] {
+export function listPodsBySelector(view: View, namespace: string, selector: Selector): readonly Pod[] {
   const exact = selector.find(({ operator, values }) => (operator === '=' || operator === 'in') && values.length === 1)
-  const near = exact
+  const candidates = exact
     ? view.by<Pod>('pods', 'label', `${namespace}/${exact.key}=${exact.values[0]}`)
     : view.list<Pod>('pods', namespace)
-  return near.filter(({ metadata }) => matchesLabels(selector, metadata.labels))
+  return candidates.filter(({ metadata }) => matchesLabels(selector, metadata.labels))
 }

@@ -9,7 +9,7 @@ import { type Millis, timestamp } from '../../std/time.ts'
 import { patchStatus, remove } from '../ask.ts'
 
 /** Sets the Failed phase, because no kubelet will report a terminal one. */
-function fail(pod: Pod, now: Millis, isOrphaned: boolean): readonly Command[] {
+function markFailed(pod: Pod, now: Millis, isOrphaned: boolean): readonly Command[] {
   if (isPodTerminal(pod)) return []
   const { uid, generation } = pod.metadata
   const observed = generation === undefined ? {} : { observedGeneration: generation }
@@ -29,7 +29,7 @@ function fail(pod: Pod, now: Millis, isOrphaned: boolean): readonly Command[] {
 }
 
 /** Deletes with a grace period of zero, without waiting for the kubelet. */
-export const removeAbandoned = (pod: Pod, now: Millis, isOrphaned: boolean): readonly Command[] => [
-  ...fail(pod, now, isOrphaned),
+export const markFailedAndDeletePod = (pod: Pod, now: Millis, isOrphaned: boolean): readonly Command[] => [
+  ...markFailed(pod, now, isOrphaned),
   remove('pods', pod, { gracePeriodSeconds: 0 }),
 ]

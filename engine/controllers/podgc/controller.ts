@@ -8,12 +8,12 @@
  */
 
 import { isDeleting, type Key, keyOf } from '../../api/object.ts'
-import { ENDING, EXISTENCE, SPEC } from '../../client/aspects.ts'
+import { DELETION, EXISTENCE, SPEC } from '../../client/aspects.ts'
 import type { Change, Command, Controller, View } from '../../client/controller.ts'
 import { isNodeReady, type Node, OUT_OF_SERVICE, taintsOf } from '../../kinds/core/node/node.ts'
 import type { Pod } from '../../kinds/core/pod/pod-state.ts'
 import { type Millis, seconds } from '../../std/time.ts'
-import { removeAbandoned } from './abandoned.ts'
+import { markFailedAndDeletePod } from './abandoned.ts'
 
 /** A missing node may be re-registering, so its Pods are kept for this long. */
 const QUARANTINE: Millis = seconds(40)
@@ -21,26 +21,26 @@ const QUARANTINE: Millis = seconds(40)
 const isOutOfService = (node: Node): boolean =>
   !isNodeReady(node) && taintsOf(node).some(({ key }) => key === OUT_OF_SERVICE)
 
-const forget: Command = { do: 'remember', value: undefined }
+const CLEAR_STATE: Command = { do: 'remember', value: undefined }
 
 function reconcile(view: View, key: Key, memory: unknown): readonly Command[] {
   const pod = view.get<Pod>('pods', key)
-  if (!pod) return memory === undefined ? [] : [forget]
+  if (!pod) return memory === undefined ? [] : [CLEAR_STATE]
   const { nodeName } = pod.spec
-  if (!nodeName) return isDeleting(pod) ? removeAbandoned(pod, view.now, false) : []
+  if (!nodeName) return isDeleting(pod) ? markFailedAndDeletePod(pod, view.now, false) : []
   const node = view.get<Node>('nodes', nodeName)
   if (node) {
-    const forgetting = memory === undefined ? [] : [forget]
+    const cleanup = memory === undefined ? [] : [CLEAR_STATE]
     return isDeleting(pod) && isOutOfService(node)
-      ? [...forgetting, ...removeAbandoned(pod, view.now, false)]
-      : forgetting
+      ? [...cleanup, ...markFailedAndDeletePod(pod, view.now, false)]
+      : cleanup
   }
   const since = (memory as Millis | undefined) ?? view.now
-  const left = since + QUARANTINE - view.now
-  if (left <= 0) return [forget, ...removeAbandoned(pod, view.now, true)]
+  const remaining = since + QUARANTINE - view.now
+  if (remaining <= 0) return [CLEAR_STATE, ...markFailedAndDeletePod(pod, view.now, true)]
   return [
     { do: 'remember', value: since },
-    { do: 'lookAgain', after: left },
+    { do: 'lookAgain', after: remaining },
   ]
 }
 
@@ -64,7 +64,7 @@ function keysOfNode({ key, after }: Change, view: View): readonly Key[] {
 export const podGarbageCollector: Controller = {
   name: 'pod-garbage-collector',
   workers: 1,
-  goesBy: { pods: EXISTENCE | ENDING | SPEC },
+  predicates: { pods: EXISTENCE | DELETION | SPEC },
   watches: { pods: keysOfPod, nodes: keysOfNode },
   reconcile,
 }

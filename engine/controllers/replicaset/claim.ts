@@ -33,7 +33,7 @@ function narrowestLabel(labels: Labels | undefined): readonly [string, string] |
 }
 
 /** A superset of the selector's matches, from the label index where possible. */
-export function labelled<T extends KubeObject>(
+export function listByLabel<T extends KubeObject>(
   view: View,
   resource: ResourceName,
   namespace: string,
@@ -47,48 +47,50 @@ export function labelled<T extends KubeObject>(
 export const ownedBy = <T extends KubeObject>(view: View, resource: ResourceName, uid: string): readonly T[] =>
   view.by<T>(resource, 'owner', uid).filter((object) => controllerOf(object)?.uid === uid)
 
-type Selecting = KubeObject & { readonly spec: { readonly selector: LabelSelector } }
+type WithSelector = KubeObject & { readonly spec: { readonly selector: LabelSelector } }
 
 /** The keys of the controllers whose selector matches an orphan. */
-export const wantedBy =
+export const selectingOwners =
   (resource: ResourceName) =>
   (view: View, orphan: KubeObject): readonly Key[] =>
     view
-      .list<Selecting>(resource, orphan.metadata.namespace)
+      .list<WithSelector>(resource, orphan.metadata.namespace)
       .filter(({ spec }) => matchesSelector(spec.selector, orphan.metadata.labels))
       .map(keyOf)
 
 const NO_COMMANDS: readonly Command[] = []
 
 /** Whether the owner is of this kind in the `apps` group. */
-export const isOfApps =
+export const isAppsKind =
   (kind: string) =>
   (owner: OwnerReference | undefined): owner is OwnerReference =>
     owner?.kind === kind && (owner.apiVersion === 'apps/v1' || owner.apiVersion.startsWith('apps/'))
 
 /** Adoptions and releases run in one parallel batch. */
-const CLAIMS = -1
+const CLAIM_BATCH = -1
 
 /** `filter` limits the objects considered. `finalizers` are added on adoption and removed on release. */
-export function claim<T extends KubeObject>(
+export function claimObjects<T extends KubeObject>(
   view: View,
   resource: ResourceName,
   owner: KubeObject,
   selector: LabelSelector,
-  counts: (object: T) => boolean,
+  filter: (object: T) => boolean,
   finalizers?: readonly string[],
 ): Claimed<T> {
   const { uid, namespace = '' } = owner.metadata
   const matches = (object: T) => matchesSelector(selector, object.metadata.labels)
-  const owned = ownedBy<T>(view, resource, uid).filter(counts)
+  const owned = ownedBy<T>(view, resource, uid).filter(filter)
   if (isDeleting(owner)) return { mine: owned.filter(matches), commands: NO_COMMANDS }
   const orphans = view
     .by<T>(resource, 'orphan', namespace)
-    .filter((object) => !isDeleting(object) && counts(object) && matches(object))
+    .filter((object) => !isDeleting(object) && filter(object) && matches(object))
   if (orphans.length === 0 && owned.every(matches)) return { mine: owned, commands: NO_COMMANDS }
   const commands = [
-    ...owned.filter((object) => !matches(object)).map((object) => release(resource, object, uid, CLAIMS, finalizers)),
-    ...orphans.map((object) => adopt(resource, object, owner, CLAIMS, finalizers)),
+    ...owned
+      .filter((object) => !matches(object))
+      .map((object) => release(resource, object, uid, CLAIM_BATCH, finalizers)),
+    ...orphans.map((object) => adopt(resource, object, owner, CLAIM_BATCH, finalizers)),
   ]
   return { mine: [...owned.filter(matches), ...orphans], commands }
 }

@@ -14,23 +14,23 @@ import {
   type OwnerReference,
 } from '../../api/object.ts'
 import { matchesSelector } from '../../api/selector.ts'
-import { ENDING, EXISTENCE, LABELS, OWNERS, PHASE, READINESS } from '../../client/aspects.ts'
+import { DELETION, EXISTENCE, LABELS, OWNERS, PHASE, READINESS } from '../../client/aspects.ts'
 import type { Change, Command, Controller, View } from '../../client/controller.ts'
 import { isPodActive, type Pod } from '../../kinds/core/pod/pod-state.ts'
-import { create, note, remove, updateStatus } from '../ask.ts'
-import { claim, isOfApps, ownedBy, wantedBy } from './claim.ts'
-import { type Crew, changesNumbers, crewOf, hasOrphans } from './crew.ts'
+import { create, eventNote, remove, updateStatus } from '../ask.ts'
+import { claimObjects, isAppsKind, ownedBy, selectingOwners } from './claim.ts'
+import { affectsReplicaCounts, hasOrphans, type ReplicaCounts, replicaCountsOf } from './crew.ts'
 import type { ReplicaSet } from './replicaset.ts'
-import { type Availability, availabilityOf, type Failure, statusAfter } from './status.ts'
-import { chooseVictims } from './victims.ts'
+import { type Availability, availabilityOf, calculateStatus, type Failure } from './status.ts'
+import { getPodsToDelete } from './victims.ts'
 
 const REPLICA_SETS = 'replicasets.apps'
 
 /** The maximum number of Pods created or deleted per sync. */
-const BURST = 500
+const BURST_REPLICAS = 500
 
 /** Builds a Pod from the template. The API server generates its name. */
-function podOf({ metadata, spec, ...rest }: ReplicaSet): Record<string, unknown> {
+function podFromTemplate({ metadata, spec, ...rest }: ReplicaSet): Record<string, unknown> {
   const { labels, annotations, finalizers } = spec.template.metadata ?? {}
   return {
     apiVersion: 'v1',
@@ -48,9 +48,9 @@ function podOf({ metadata, spec, ...rest }: ReplicaSet): Record<string, unknown>
 }
 
 function creations(replicaSet: ReplicaSet, count: number, otherwise: readonly Command[]): readonly Command[] {
-  const pod = podOf(replicaSet)
-  const onSuccess = note(replicaSet, 'Normal', 'SuccessfulCreate', 'Created pod: %s')
-  const onRefusal = note(replicaSet, 'Warning', 'FailedCreate', 'Error creating: %s')
+  const pod = podFromTemplate(replicaSet)
+  const onSuccess = eventNote(replicaSet, 'Normal', 'SuccessfulCreate', 'Created pod: %s')
+  const onRefusal = eventNote(replicaSet, 'Warning', 'FailedCreate', 'Error creating: %s')
   const commands: Command[] = []
   for (let batch = 0, size = 1; commands.length < count; batch++, size *= 2) {
     const one = create('pods', replicaSet.metadata.namespace, pod, { batch, onSuccess, onRefusal, otherwise })
@@ -79,121 +79,135 @@ function deletions(
   count: number,
   otherwise: readonly Command[],
 ): readonly Command[] {
-  const victims = chooseVictims(activePods(view, replicaSet), relatedPods(view, replicaSet), count, view.now, view.draw)
+  const victims = getPodsToDelete(
+    activePods(view, replicaSet),
+    relatedPods(view, replicaSet),
+    count,
+    view.now,
+    view.draw,
+  )
   return victims.map((pod) =>
     remove('pods', pod, undefined, {
       batch: 0,
-      onSuccess: note(replicaSet, 'Normal', 'SuccessfulDelete', `Deleted pod: ${pod.metadata.name}`),
-      onRefusal: note(replicaSet, 'Warning', 'FailedDelete', 'Error deleting: %s'),
+      onSuccess: eventNote(replicaSet, 'Normal', 'SuccessfulDelete', `Deleted pod: ${pod.metadata.name}`),
+      onRefusal: eventNote(replicaSet, 'Warning', 'FailedDelete', 'Error deleting: %s'),
       otherwise,
     }),
   )
 }
 
-const isNamespaceEnding = (view: View, { metadata }: KubeObject): boolean => {
+const isNamespaceTerminating = (view: View, { metadata }: KubeObject): boolean => {
   const namespace = view.get('namespaces', metadata.namespace ?? '')
   return namespace !== undefined && isDeleting(namespace)
 }
 
-interface Situation {
+interface SyncState {
   readonly replicaSet: ReplicaSet
-  readonly crew: Crew
+  readonly crew: ReplicaCounts
   readonly available: number
 }
 
 /** Updates the status if it changed, followed by `next`. */
-function report(
-  { replicaSet, crew, available }: Situation,
+function updateReplicaSetStatus(
+  { replicaSet, crew: counts, available }: SyncState,
   view: View,
   next: readonly Command[],
   failure?: Failure,
 ): readonly Command[] {
-  const status = statusAfter(replicaSet, crew, available, failure, view.now)
+  const status = calculateStatus(replicaSet, counts, available, failure, view.now)
   if (status === replicaSet.status) return next
   return [updateStatus(REPLICA_SETS, { ...replicaSet, status } as ReplicaSet, { insists: true }), ...next]
 }
 
 /** After a failed creation or deletion, sets the ReplicaFailure condition and retries. */
-const failing = (situation: Situation, view: View, reason: Failure['reason']): readonly Command[] =>
-  report(situation, view, [{ do: 'retry' }], { reason, message: '%s' })
+const onFailure = (state: SyncState, view: View, reason: Failure['reason']): readonly Command[] =>
+  updateReplicaSetStatus(state, view, [{ do: 'retry' }], { reason, message: '%s' })
 
 const NO_COMMANDS: readonly Command[] = []
 
-function replicaCommands(view: View, situation: Situation): readonly Command[] {
-  const { replicaSet, crew } = situation
-  const missing = replicaSet.spec.replicas - crew.active
+function manageReplicas(view: View, state: SyncState): readonly Command[] {
+  const { replicaSet, crew: counts } = state
+  const missing = replicaSet.spec.replicas - counts.active
   if (missing === 0 || isDeleting(replicaSet)) return NO_COMMANDS
   if (missing > 0) {
-    if (isNamespaceEnding(view, replicaSet)) return NO_COMMANDS
-    return creations(replicaSet, Math.min(missing, BURST), failing(situation, view, 'FailedCreate'))
+    if (isNamespaceTerminating(view, replicaSet)) return NO_COMMANDS
+    return creations(replicaSet, Math.min(missing, BURST_REPLICAS), onFailure(state, view, 'FailedCreate'))
   }
-  return deletions(view, replicaSet, Math.min(-missing, BURST), failing(situation, view, 'FailedDelete'))
+  return deletions(view, replicaSet, Math.min(-missing, BURST_REPLICAS), onFailure(state, view, 'FailedDelete'))
 }
 
 /** Adopts and releases Pods, skipping the search when there is nothing to do. */
-function claims(view: View, replicaSet: ReplicaSet, crew: Crew): readonly Command[] {
-  if (isDeleting(replicaSet) || (crew.lost === 0 && !hasOrphans(view, replicaSet))) return NO_COMMANDS
-  return claim<Pod>(view, 'pods', replicaSet, replicaSet.spec.selector, isPodActive).commands
+function claimPods(view: View, replicaSet: ReplicaSet, counts: ReplicaCounts): readonly Command[] {
+  if (isDeleting(replicaSet) || (counts.lost === 0 && !hasOrphans(view, replicaSet))) return NO_COMMANDS
+  return claimObjects<Pod>(view, 'pods', replicaSet, replicaSet.spec.selector, isPodActive).commands
 }
 
-function availability(view: View, replicaSet: ReplicaSet, { ready }: Crew): Availability {
+function availability(view: View, replicaSet: ReplicaSet, { ready }: ReplicaCounts): Availability {
   const { minReadySeconds = 0 } = replicaSet.spec
   if (minReadySeconds === 0) return { available: ready, next: undefined }
   return availabilityOf(minReadySeconds, activePods(view, replicaSet), view.now)
 }
 
 /** Syncs a ReplicaSet. The ReplicationController controller uses it too. */
-export function keepReplicas(view: View, replicaSet: ReplicaSet): readonly Command[] {
-  const crew = crewOf(view, replicaSet)
-  const claiming = claims(view, replicaSet, crew)
+export function syncReplicaSet(view: View, replicaSet: ReplicaSet): readonly Command[] {
+  const counts = replicaCountsOf(view, replicaSet)
+  const claiming = claimPods(view, replicaSet, counts)
   if (claiming.length > 0) return [...claiming, { do: 'lookAgain', after: 0 }]
-  const { available, next: after } = availability(view, replicaSet, crew)
-  const situation = { replicaSet, crew, available }
-  const told = report(situation, view, after === undefined ? NO_COMMANDS : [{ do: 'lookAgain', after }])
-  const deeds = replicaCommands(view, situation)
-  return deeds.length === 0 ? told : [...deeds, ...told]
+  const { available, next: after } = availability(view, replicaSet, counts)
+  const state = { replicaSet, crew: counts, available }
+  const statusUpdate = updateReplicaSetStatus(
+    state,
+    view,
+    after === undefined ? NO_COMMANDS : [{ do: 'lookAgain', after }],
+  )
+  const scaling = manageReplicas(view, state)
+  return scaling.length === 0 ? statusUpdate : [...scaling, ...statusUpdate]
 }
 
 function reconcile(view: View, key: Key): readonly Command[] {
   const replicaSet = view.get<ReplicaSet>(REPLICA_SETS, key)
-  return replicaSet ? keepReplicas(view, replicaSet) : NO_COMMANDS
+  return replicaSet ? syncReplicaSet(view, replicaSet) : NO_COMMANDS
 }
 
-const isReplicaSet = isOfApps('ReplicaSet')
+const isReplicaSet = isAppsKind('ReplicaSet')
 
-const wanting = wantedBy(REPLICA_SETS)
+const selectingReplicaSets = selectingOwners(REPLICA_SETS)
 
 const NO_KEYS: readonly Key[] = []
 
 /** Enqueues a Pod's current and former owner, or for an orphan, every controller that selects it. */
 export const keysOfPod =
-  (isOurs: (owner: OwnerReference | undefined) => owner is OwnerReference, wanted: typeof wanting) =>
+  (
+    isOwnerKind: (owner: OwnerReference | undefined) => owner is OwnerReference,
+    selectingKeys: typeof selectingReplicaSets,
+  ) =>
   ({ before, after }: Change, view: View): readonly Key[] => {
-    if (before && after && !changesNumbers(before as Pod, after as Pod)) return NO_KEYS
+    if (before && after && !affectsReplicaCounts(before as Pod, after as Pod)) return NO_KEYS
     const pod = (after ?? before)!
     const owner = controllerOf(pod)
     const former = before && controllerOf(before)
     const keys: Key[] = []
-    if (isOurs(owner)) keys.push(keyOfOwner(owner, pod.metadata.namespace))
-    if (isOurs(former) && former.uid !== owner?.uid) keys.push(keyOfOwner(former, pod.metadata.namespace))
-    if (after && !owner && !isDeleting(after) && isNewsOfOrphan(before, after)) keys.push(...wanted(view, after))
+    if (isOwnerKind(owner)) keys.push(keyOfOwner(owner, pod.metadata.namespace))
+    if (isOwnerKind(former) && former.uid !== owner?.uid) keys.push(keyOfOwner(former, pod.metadata.namespace))
+    if (after && !owner && !isDeleting(after) && isNewOrRelabelledOrphan(before, after))
+      keys.push(...selectingKeys(view, after))
     return keys
   }
 
-const isNewsOfOrphan = (before: KubeObject | undefined, after: KubeObject): boolean =>
+const isNewOrRelabelledOrphan = (before: KubeObject | undefined, after: KubeObject): boolean =>
   !before || before.metadata.labels !== after.metadata.labels || controllerOf(before) !== undefined
 
 /** The Pod changes that can affect a ReplicaSet. */
-export const NUMBERS = EXISTENCE | LABELS | OWNERS | ENDING | PHASE | READINESS
+export const AFFECTS_REPLICA_COUNTS = EXISTENCE | LABELS | OWNERS | DELETION | PHASE | READINESS
 
 export const replicaSetController: Controller = {
   name: 'replicaset-controller',
   workers: 5,
-  ignoresOwn: [REPLICA_SETS],
-  goesBy: { pods: NUMBERS },
+  ignoresOwnWrites: [REPLICA_SETS],
+  predicates: { pods: AFFECTS_REPLICA_COUNTS },
   watches: {
     [REPLICA_SETS]: ({ key }) => [key],
-    pods: keysOfPod(isReplicaSet, wanting),
+    pods: keysOfPod(isReplicaSet, selectingReplicaSets),
   },
   reconcile,
 }

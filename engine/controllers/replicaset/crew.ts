@@ -2,13 +2,13 @@
 import { controllerOf } from '../../api/object.ts'
 import { matchesSelector } from '../../api/selector.ts'
 import type { View } from '../../client/controller.ts'
-import { following } from '../../client/following.ts'
+import { incrementalAggregate } from '../../client/following.ts'
 import { conditionOf, isPodActive, isPodReady, isPodTerminating, type Pod } from '../../kinds/core/pod/pod-state.ts'
 import type { ReplicaSet } from './replicaset.ts'
 
 type PodLabels = Pod['metadata']['labels']
 
-export interface Crew {
+export interface ReplicaCounts {
   readonly replicaSet: ReplicaSet
   /** Active Pods that match the selector. The next two counts are subsets of these. */
   active: number
@@ -29,31 +29,31 @@ function hasAllLabels(found: PodLabels, { spec }: ReplicaSet): boolean {
   return true
 }
 
-function lookAtLabels(crew: Crew, labels: PodLabels): void {
-  crew.labels = labels
-  crew.isSelected = matchesSelector(crew.replicaSet.spec.selector, labels)
-  crew.isFullyLabeled = hasAllLabels(labels, crew.replicaSet)
+function evaluateLabels(totals: ReplicaCounts, labels: PodLabels): void {
+  totals.labels = labels
+  totals.isSelected = matchesSelector(totals.replicaSet.spec.selector, labels)
+  totals.isFullyLabeled = hasAllLabels(labels, totals.replicaSet)
 }
 
 /** Adds a Pod to the counts, or removes it if `by` is -1. */
-function count(crew: Crew, pod: Pod, by: number): void {
-  if (pod.metadata.labels !== crew.labels) lookAtLabels(crew, pod.metadata.labels)
+function count(totals: ReplicaCounts, pod: Pod, by: number): void {
+  if (pod.metadata.labels !== totals.labels) evaluateLabels(totals, pod.metadata.labels)
   if (isPodActive(pod)) {
-    if (!crew.isSelected) {
-      crew.lost += by
+    if (!totals.isSelected) {
+      totals.lost += by
       return
     }
-    crew.active += by
-    if (crew.isFullyLabeled) crew.fullyLabeled += by
-    if (isPodReady(pod)) crew.ready += by
-  } else if (crew.isSelected && isPodTerminating(pod)) crew.terminating += by
+    totals.active += by
+    if (totals.isFullyLabeled) totals.fullyLabeled += by
+    if (isPodReady(pod)) totals.ready += by
+  } else if (totals.isSelected && isPodTerminating(pod)) totals.terminating += by
 }
 
 const readyAt = (pod: Pod): string | null | undefined =>
   isPodReady(pod) ? conditionOf(pod, 'Ready')!.lastTransitionTime : undefined
 
 /** Whether the Pod update can change the counts of any ReplicaSet. */
-export const changesNumbers = (before: Pod, after: Pod): boolean =>
+export const affectsReplicaCounts = (before: Pod, after: Pod): boolean =>
   before.metadata.labels !== after.metadata.labels ||
   before.metadata.ownerReferences !== after.metadata.ownerReferences ||
   isPodActive(before) !== isPodActive(after) ||
@@ -61,20 +61,20 @@ export const changesNumbers = (before: Pod, after: Pod): boolean =>
   isPodReady(before) !== isPodReady(after) ||
   readyAt(before) !== readyAt(after)
 
-function begin(_: View, replicaSet: ReplicaSet, pods: readonly Pod[]): Crew {
+function begin(_: View, replicaSet: ReplicaSet, pods: readonly Pod[]): ReplicaCounts {
   const counts = { active: 0, fullyLabeled: 0, ready: 0, terminating: 0, lost: 0 }
-  const crew: Crew = { replicaSet, ...counts, labels: undefined, isSelected: false, isFullyLabeled: false }
-  lookAtLabels(crew, undefined)
-  for (const pod of pods) count(crew, pod, 1)
-  return crew
+  const totals: ReplicaCounts = { replicaSet, ...counts, labels: undefined, isSelected: false, isFullyLabeled: false }
+  evaluateLabels(totals, undefined)
+  for (const pod of pods) count(totals, pod, 1)
+  return totals
 }
 
-function change(_: View, crew: Crew, before: Pod | undefined, after: Pod | undefined): void {
-  if (before) count(crew, before, -1)
-  if (after) count(crew, after, 1)
+function change(_: View, totals: ReplicaCounts, before: Pod | undefined, after: Pod | undefined): void {
+  if (before) count(totals, before, -1)
+  if (after) count(totals, after, 1)
 }
 
-export const crewOf = following<ReplicaSet, Pod, Crew>({
+export const replicaCountsOf = incrementalAggregate<ReplicaSet, Pod, ReplicaCounts>({
   resource: 'pods',
   found: ({ metadata }) => ['owner', metadata.uid],
   isAbout: ({ metadata }, pod) => controllerOf(pod)?.uid === metadata.uid,
@@ -83,7 +83,7 @@ export const crewOf = following<ReplicaSet, Pod, Crew>({
 })
 
 /** Pods that the ReplicaSet would adopt. */
-const orphansOf = following<ReplicaSet, Pod, { count: number }>({
+const orphansOf = incrementalAggregate<ReplicaSet, Pod, { count: number }>({
   resource: 'pods',
   found: ({ metadata }) => ['orphan', metadata.namespace ?? ''],
   isAbout: ({ spec }, pod) => isPodActive(pod) && matchesSelector(spec.selector, pod.metadata.labels),

@@ -6,7 +6,7 @@
 
 import { availableIn, type Pod } from '../../kinds/core/pod/pod-state.ts'
 import { type Millis, timestamp } from '../../std/time.ts'
-import type { Crew } from './crew.ts'
+import type { ReplicaCounts } from './crew.ts'
 import type { ReplicaSet, ReplicaSetCondition, ReplicaSetStatus } from './replicaset.ts'
 
 const REPLICA_FAILURE = 'ReplicaFailure'
@@ -24,13 +24,17 @@ function conditionsAfter(
   failure: Failure | undefined,
   now: Millis,
 ): readonly ReplicaSetCondition[] {
-  const known = old.some((condition) => condition.type === REPLICA_FAILURE)
-  if (failure && !known)
+  const hasCondition = old.some((condition) => condition.type === REPLICA_FAILURE)
+  if (failure && !hasCondition)
     return [...old, { type: REPLICA_FAILURE, status: 'True', lastTransitionTime: timestamp(now), ...failure }]
-  return !failure && known ? old.filter((condition) => condition.type !== REPLICA_FAILURE) : old
+  return !failure && hasCondition ? old.filter((condition) => condition.type !== REPLICA_FAILURE) : old
 }
 
-const isTold = (status: ReplicaSetStatus, { active, fullyLabeled, ready, terminating }: Crew, available: number) =>
+const matchesCounts = (
+  status: ReplicaSetStatus,
+  { active, fullyLabeled, ready, terminating }: ReplicaCounts,
+  available: number,
+) =>
   status.replicas === active &&
   status.terminatingReplicas === terminating &&
   (status.readyReplicas ?? 0) === ready &&
@@ -38,9 +42,9 @@ const isTold = (status: ReplicaSetStatus, { active, fullyLabeled, ready, termina
   (status.fullyLabeledReplicas ?? 0) === fullyLabeled
 
 /** Returns the same object if the status is unchanged. */
-export function statusAfter(
+export function calculateStatus(
   { metadata, status: old }: ReplicaSet,
-  crew: Crew,
+  counts: ReplicaCounts,
   available: number,
   failure: Failure | undefined,
   now: Millis,
@@ -48,12 +52,13 @@ export function statusAfter(
   const { generation: observedGeneration = 0 } = metadata
   const before = old.conditions ?? NO_CONDITIONS
   const conditions = conditionsAfter(before, failure, now)
-  if (conditions === before && old.observedGeneration === observedGeneration && isTold(old, crew, available)) return old
-  const status: { -readonly [Field in keyof ReplicaSetStatus]: ReplicaSetStatus[Field] } = { replicas: crew.active }
-  if (crew.fullyLabeled > 0) status.fullyLabeledReplicas = crew.fullyLabeled
-  if (crew.ready > 0) status.readyReplicas = crew.ready
+  if (conditions === before && old.observedGeneration === observedGeneration && matchesCounts(old, counts, available))
+    return old
+  const status: { -readonly [Field in keyof ReplicaSetStatus]: ReplicaSetStatus[Field] } = { replicas: counts.active }
+  if (counts.fullyLabeled > 0) status.fullyLabeledReplicas = counts.fullyLabeled
+  if (counts.ready > 0) status.readyReplicas = counts.ready
   if (available > 0) status.availableReplicas = available
-  status.terminatingReplicas = crew.terminating
+  status.terminatingReplicas = counts.terminating
   status.observedGeneration = observedGeneration
   if (conditions.length > 0) status.conditions = conditions
   return status
@@ -70,9 +75,9 @@ export function availabilityOf(minReadySeconds: number, pods: readonly Pod[], no
   let available = 0
   let next: Millis | undefined
   for (const pod of pods) {
-    const left = availableIn(pod, minReadySeconds, now)
-    if (left === 0) available++
-    else if (left !== undefined && (next === undefined || left < next)) next = left
+    const remaining = availableIn(pod, minReadySeconds, now)
+    if (remaining === 0) available++
+    else if (remaining !== undefined && (next === undefined || remaining < next)) next = remaining
   }
   return { available, next }
 }

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import type { Pod } from '../../kinds/core/pod/pod-state.ts'
-import { drawing } from '../../std/draw.ts'
+import { drawForSeed } from '../../std/draw.ts'
 import { seconds, timestamp } from '../../std/time.ts'
-import { chooseVictims } from './victims.ts'
+import { getPodsToDelete } from './victims.ts'
 
 interface Traits {
   readonly node?: string
@@ -37,7 +37,7 @@ const pod = (name: string, { node = 'node-1', ready, cost, created = 0, restarts
 const NOW = seconds(10_000)
 
 const first = (pods: readonly Pod[], related: readonly Pod[] = []): string | undefined =>
-  chooseVictims(pods, related, 1, NOW, drawing(1))[0]?.metadata.name
+  getPodsToDelete(pods, related, 1, NOW, drawForSeed(1))[0]?.metadata.name
 
 test('unscheduled Pods are deleted first, then unready ones, then ready ones', () => {
   const pods = [pod('ready', { ready: 1 }), pod('unready', {}), pod('unassigned', { node: '' })]

@@ -21,12 +21,12 @@ function deletionCost(pod: Pod): number {
   return COST.test(text) ? Number(text) : 0
 }
 
-const mostRestarts = (statuses: readonly ContainerStatus[]): number =>
-  statuses.reduce((most, status) => Math.max(most, status.restartCount ?? 0), 0)
+const maxRestarts = (statuses: readonly ContainerStatus[]): number =>
+  statuses.reduce((max, status) => Math.max(max, status.restartCount ?? 0), 0)
 
 function sidecarRestarts({ spec, status }: Pod): number {
   const sidecars = new Set(spec.initContainers?.filter((one) => one.restartPolicy === 'Always').map(({ name }) => name))
-  return mostRestarts(status?.initContainerStatuses?.filter(({ name }) => sidecars.has(name)) ?? [])
+  return maxRestarts(status?.initContainerStatuses?.filter(({ name }) => sidecars.has(name)) ?? [])
 }
 
 /** A Pod's precomputed ranking criteria. */
@@ -50,7 +50,7 @@ function candidateOf(pod: Pod, neighbours: number, draw: Draw): Candidate {
     readyAt: readySince(pod),
     createdAt: instantOf(pod.metadata.creationTimestamp) ?? 0,
     before: [pod.spec.nodeName ? 1 : 0, phase, ready ? 1 : 0, deletionCost(pod), -neighbours],
-    restarts: [-mostRestarts(pod.status?.containerStatuses ?? []), -sidecarRestarts(pod)],
+    restarts: [-maxRestarts(pod.status?.containerStatuses ?? []), -sidecarRestarts(pod)],
     drawn: draw('victim', pod.metadata.uid),
   }
 }
@@ -81,19 +81,19 @@ const compareCandidates = (a: Candidate, b: Candidate, now: Millis): number =>
   compareAges(a, b, 'createdAt', now)
 
 /** Up to this many are sorted by insertion. */
-const FEW = 12
+const INSERTION_SORT_LIMIT = 12
 
 /**
  * The comparison is not transitive, so the result depends on the sort algorithm. Like Go's sort, this uses insertion
  * sort for short lists.
  */
-function inOrder(candidates: readonly Candidate[], now: Millis): readonly Candidate[] {
-  if (candidates.length > FEW) return [...candidates].sort((a, b) => compareCandidates(a, b, now))
+function sortCandidates(candidates: readonly Candidate[], now: Millis): readonly Candidate[] {
+  if (candidates.length > INSERTION_SORT_LIMIT) return [...candidates].sort((a, b) => compareCandidates(a, b, now))
   const sorted: Candidate[] = []
   for (const candidate of candidates) {
-    let place = sorted.length
-    while (place > 0 && compareCandidates(candidate, sorted[place - 1]!, now) < 0) place--
-    sorted.splice(place, 0, candidate)
+    let index = sorted.length
+    while (index > 0 && compareCandidates(candidate, sorted[index - 1]!, now) < 0) index--
+    sorted.splice(index, 0, candidate)
   }
   return sorted
 }
@@ -105,7 +105,7 @@ function countByNode(pods: readonly Pod[]): ReadonlyMap<string, number> {
 }
 
 /** `related` holds the active Pods of all ReplicaSets with the same owner. Remaining ties are broken at random. */
-export function chooseVictims(
+export function getPodsToDelete(
   pods: readonly Pod[],
   related: readonly Pod[],
   count: number,
@@ -115,7 +115,7 @@ export function chooseVictims(
   if (count >= pods.length) return pods
   const onNode = countByNode(related)
   const candidates = pods.map((pod) => candidateOf(pod, onNode.get(pod.spec.nodeName ?? '') ?? 0, draw))
-  return inOrder(
+  return sortCandidates(
     candidates.sort((a, b) => a.drawn - b.drawn),
     now,
   )

@@ -7,8 +7,8 @@
 import { type Key, type KubeObject, keyOf, type OwnerReference } from '../../api/object.ts'
 import { type Labels, matchesSelector } from '../../api/selector.ts'
 import type { Command, Controller, View } from '../../client/controller.ts'
-import { keepReplicas, keysOfPod, NUMBERS } from '../replicaset/controller.ts'
-import { crewOf } from '../replicaset/crew.ts'
+import { AFFECTS_REPLICA_COUNTS, keysOfPod, syncReplicaSet } from '../replicaset/controller.ts'
+import { replicaCountsOf } from '../replicaset/crew.ts'
 import type { ReplicaSet, ReplicaSetStatus } from '../replicaset/replicaset.ts'
 
 const REPLICATION_CONTROLLERS = 'replicationcontrollers'
@@ -24,31 +24,33 @@ interface ReplicationController extends KubeObject {
  */
 function asReplicaSet(view: View, controller: ReplicationController): ReplicaSet {
   const { spec, status } = controller
-  const seen: ReplicaSet = { ...controller, spec: { ...spec, selector: { matchLabels: spec.selector } }, status }
-  return { ...seen, status: { ...status, terminatingReplicas: crewOf(view, seen).terminating } }
+  const converted: ReplicaSet = { ...controller, spec: { ...spec, selector: { matchLabels: spec.selector } }, status }
+  return { ...converted, status: { ...status, terminatingReplicas: replicaCountsOf(view, converted).terminating } }
 }
 
-function asItself({ spec, status, ...rest }: ReplicaSet): ReplicationController {
+function asReplicationController({ spec, status, ...rest }: ReplicaSet): ReplicationController {
   const { terminatingReplicas: _, ...counts } = status
   return { ...rest, spec: { ...spec, selector: spec.selector.matchLabels ?? {} }, status: counts }
 }
 
 /** Redirects ReplicaSet writes to the ReplicationController. */
-function translated(command: Command): Command {
+function convertCommand(command: Command): Command {
   if (command.do !== 'ask') return command
   const { ask, otherwise } = command
-  const own = ask.resource === 'replicasets.apps'
+  const isReplicaSetWrite = ask.resource === 'replicasets.apps'
   return {
     ...command,
-    ...(own && { ask: { ...ask, resource: REPLICATION_CONTROLLERS, body: asItself(ask.body as ReplicaSet) } }),
-    ...(otherwise && { otherwise: otherwise.map(translated) }),
+    ...(isReplicaSetWrite && {
+      ask: { ...ask, resource: REPLICATION_CONTROLLERS, body: asReplicationController(ask.body as ReplicaSet) },
+    }),
+    ...(otherwise && { otherwise: otherwise.map(convertCommand) }),
   }
 }
 
 const isReplicationController = (owner: OwnerReference | undefined): owner is OwnerReference =>
   owner?.kind === 'ReplicationController' && owner.apiVersion === 'v1'
 
-const wantedBy = (view: View, pod: KubeObject): readonly Key[] =>
+const selectingControllers = (view: View, pod: KubeObject): readonly Key[] =>
   view
     .list<ReplicationController>(REPLICATION_CONTROLLERS, pod.metadata.namespace)
     .filter(({ spec }) => matchesSelector({ matchLabels: spec.selector }, pod.metadata.labels))
@@ -57,13 +59,13 @@ const wantedBy = (view: View, pod: KubeObject): readonly Key[] =>
 export const replicationControllerController: Controller = {
   name: 'replication-controller',
   workers: 5,
-  goesBy: { pods: NUMBERS },
+  predicates: { pods: AFFECTS_REPLICA_COUNTS },
   watches: {
     [REPLICATION_CONTROLLERS]: ({ key }) => [key],
-    pods: keysOfPod(isReplicationController, wantedBy),
+    pods: keysOfPod(isReplicationController, selectingControllers),
   },
   reconcile: (view, key) => {
     const controller = view.get<ReplicationController>(REPLICATION_CONTROLLERS, key)
-    return controller ? keepReplicas(view, asReplicaSet(view, controller)).map(translated) : []
+    return controller ? syncReplicaSet(view, asReplicaSet(view, controller)).map(convertCommand) : []
   },
 }

@@ -10,13 +10,13 @@ import type { Pod, ResourceClaim, ResourceClaimTemplate } from '../../api/types.
 import type { Command, Controller, View } from '../../client/controller.ts'
 import { isPodTerminal } from '../../kinds/core/pod/pod-state.ts'
 import { isProtected, PROTECTION } from '../../kinds/resource/protection.ts'
-import { asking, create, record, remove, update, updateStatus } from '../ask.ts'
-import { oneStep, withoutFinalizer } from '../steps.ts'
+import { create, record, remove, requestCommand, update, updateStatus } from '../ask.ts'
+import { withoutFinalizer, writeAndRequeue } from '../steps.ts'
 
 const CLAIMS = 'resourceclaims.resource.k8s.io'
-const MADE_FOR = 'resource.kubernetes.io/pod-claim-name'
+const POD_CLAIM_NAME = 'resource.kubernetes.io/pod-claim-name'
 
-type Users = NonNullable<NonNullable<ResourceClaim['status']>['reservedFor']>
+type Consumers = NonNullable<NonNullable<ResourceClaim['status']>['reservedFor']>
 
 /** A deleted or terminal Pod no longer uses its claims. */
 function isUsed(
@@ -28,57 +28,65 @@ function isUsed(
   return pod !== undefined && pod.metadata.uid === uid && !isPodTerminal(pod)
 }
 
-const withStatus = (claim: ResourceClaim, reservedFor: Users): ResourceClaim => {
+const withStatus = (claim: ResourceClaim, reservedFor: Consumers): ResourceClaim => {
   const { reservedFor: _, allocation, ...status } = claim.status ?? {}
   return { ...claim, status: reservedFor.length > 0 ? { ...status, allocation, reservedFor } : status } as ResourceClaim
 }
 
 /** Whether the claim was generated for a Pod that is now deleted or terminal. */
-const isLeft = (view: View, { metadata }: ResourceClaim): boolean => {
+const isOwnerDone = (view: View, { metadata }: ResourceClaim): boolean => {
   const owner = metadata.ownerReferences?.find(({ kind, controller }) => kind === 'Pod' && controller)
   return owner !== undefined && !isDeleting({ metadata } as KubeObject) && !isUsed(view, metadata.namespace, owner)
 }
 
-const remembering = (value: unknown): Command => ({ do: 'remember', value })
+const saveState = (value: unknown): Command => ({ do: 'remember', value })
 
 /**
  * Deallocates an unused claim, removes its finalizer, and deletes it if it was generated. The scheduler adds the
  * finalizer before it allocates, so the finalizer is removed only after a recorded deallocation or during deletion.
  */
-function settleClaim(view: View, claim: ResourceClaim, isGivenBack: boolean): readonly Command[] {
+function syncClaim(view: View, claim: ResourceClaim, wasDeallocated: boolean): readonly Command[] {
   const { reservedFor = [], allocation } = claim.status ?? {}
-  const users = reservedFor.filter((user) => isUsed(view, claim.metadata.namespace, user))
-  const wasUsed = users.length < reservedFor.length
-  if (wasUsed || (users.length === 0 && allocation && isDeleting(claim)))
-    return [remembering(users.length === 0 || undefined), ...oneStep(updateStatus(CLAIMS, withStatus(claim, users)))]
-  if (users.length > 0 || allocation) return []
+  const consumers = reservedFor.filter((consumer) => isUsed(view, claim.metadata.namespace, consumer))
+  const wasUsed = consumers.length < reservedFor.length
+  if (wasUsed || (consumers.length === 0 && allocation && isDeleting(claim)))
+    return [
+      saveState(consumers.length === 0 || undefined),
+      ...writeAndRequeue(updateStatus(CLAIMS, withStatus(claim, consumers))),
+    ]
+  if (consumers.length > 0 || allocation) return []
   if (isProtected(claim))
-    return isGivenBack || isDeleting(claim) ? oneStep(update(CLAIMS, withoutFinalizer(claim, PROTECTION))) : []
-  return [...(isGivenBack ? [remembering(undefined)] : []), ...(isLeft(view, claim) ? [remove(CLAIMS, claim)] : [])]
+    return wasDeallocated || isDeleting(claim)
+      ? writeAndRequeue(update(CLAIMS, withoutFinalizer(claim, PROTECTION)))
+      : []
+  return [
+    ...(wasDeallocated ? [saveState(undefined)] : []),
+    ...(isOwnerDone(view, claim) ? [remove(CLAIMS, claim)] : []),
+  ]
 }
 
-type Wish = NonNullable<Pod['spec']['resourceClaims']>[number]
+type PodResourceClaim = NonNullable<Pod['spec']['resourceClaims']>[number]
 
-function claimFor(view: View, pod: Pod, { name, resourceClaimTemplateName = '' }: Wish): Command {
+function createClaim(view: View, pod: Pod, { name, resourceClaimTemplateName = '' }: PodResourceClaim): Command {
   const { namespace } = pod.metadata
   const template = view.get<ResourceClaimTemplate>(
     'resourceclaimtemplates.resource.k8s.io',
     keyFor(namespace, resourceClaimTemplateName),
   )
   if (!template) {
-    const why = `resourceclaimtemplate.resource.k8s.io "${resourceClaimTemplateName}" not found`
+    const cause = `resourceclaimtemplate.resource.k8s.io "${resourceClaimTemplateName}" not found`
     return record(
       pod,
       'Warning',
       'FailedResourceClaimCreation',
-      `PodResourceClaim ${name}: resource claim template "${resourceClaimTemplateName}": ${why}`,
+      `PodResourceClaim ${name}: resource claim template "${resourceClaimTemplateName}": ${cause}`,
     )
   }
   const { blockOwnerDeletion: _, ...owner } = controllerReference(pod)
   const { annotations, labels } = template.spec.metadata ?? {}
   const metadata = {
     generateName: `${pod.metadata.name}-${name}-`,
-    annotations: { ...annotations, [MADE_FOR]: name },
+    annotations: { ...annotations, [POD_CLAIM_NAME]: name },
     ...(labels && { labels }),
     ownerReferences: [owner],
   }
@@ -86,42 +94,44 @@ function claimFor(view: View, pod: Pod, { name, resourceClaimTemplateName = '' }
   return create(CLAIMS, namespace, claim)
 }
 
-const madeFor = (claims: readonly ResourceClaim[], { name }: Wish): ResourceClaim | undefined =>
-  claims.find(({ metadata }) => metadata.annotations?.[MADE_FOR] === name)
+const findPodResourceClaim = (
+  claims: readonly ResourceClaim[],
+  { name }: PodResourceClaim,
+): ResourceClaim | undefined => claims.find(({ metadata }) => metadata.annotations?.[POD_CLAIM_NAME] === name)
 
-function tell({ metadata: { name, namespace = '' } }: Pod, status: object): Command {
+function applyPodStatus({ metadata: { name, namespace = '' } }: Pod, status: object): Command {
   const body = { apiVersion: 'v1', kind: 'Pod', metadata: { name, namespace }, status }
   const options = { fieldManager: 'ResourceClaimController', force: true }
   const ask = { verb: 'patch', resource: 'pods', subresource: 'status', patchType: 'apply' } as const
-  return asking({ ...ask, namespace, name, body, options })
+  return requestCommand({ ...ask, namespace, name, body, options })
 }
 
 /** Creates the claims, then records their names in the Pod's status. */
-function settlePod(view: View, pod: Pod): readonly Command[] {
-  const wishes = (pod.spec.resourceClaims ?? []).filter(({ resourceClaimTemplateName }) => resourceClaimTemplateName)
-  if (wishes.length === 0 || isDeleting(pod) || isPodTerminal(pod)) return []
+function syncPod(view: View, pod: Pod): readonly Command[] {
+  const podClaims = (pod.spec.resourceClaims ?? []).filter(({ resourceClaimTemplateName }) => resourceClaimTemplateName)
+  if (podClaims.length === 0 || isDeleting(pod) || isPodTerminal(pod)) return []
   const all = view.list<ResourceClaim>(CLAIMS, pod.metadata.namespace)
   const own = all.filter(({ metadata }) => metadata.ownerReferences?.some(({ uid }) => uid === pod.metadata.uid))
-  const missing = wishes.filter((wish) => !madeFor(own, wish))
-  if (missing.length > 0) return missing.map((wish) => claimFor(view, pod, wish))
-  if (pod.status?.resourceClaimStatuses?.length === wishes.length) return []
-  const resourceClaimStatuses = wishes.map((wish) => ({
-    name: wish.name,
-    resourceClaimName: madeFor(own, wish)!.metadata.name,
+  const missing = podClaims.filter((podClaim) => !findPodResourceClaim(own, podClaim))
+  if (missing.length > 0) return missing.map((podClaim) => createClaim(view, pod, podClaim))
+  if (pod.status?.resourceClaimStatuses?.length === podClaims.length) return []
+  const resourceClaimStatuses = podClaims.map((podClaim) => ({
+    name: podClaim.name,
+    resourceClaimName: findPodResourceClaim(own, podClaim)!.metadata.name,
   }))
-  return [tell(pod, { resourceClaimStatuses })]
+  return [applyPodStatus(pod, { resourceClaimStatuses })]
 }
 
-const OF_POD = 'pod '
+const POD_KEY_PREFIX = 'pod '
 
 function reconcile(view: View, key: Key, memory: unknown): readonly Command[] {
-  if (key.startsWith(OF_POD)) {
-    const pod = view.get<Pod>('pods', key.slice(OF_POD.length))
-    return pod ? settlePod(view, pod) : []
+  if (key.startsWith(POD_KEY_PREFIX)) {
+    const pod = view.get<Pod>('pods', key.slice(POD_KEY_PREFIX.length))
+    return pod ? syncPod(view, pod) : []
   }
   const claim = view.get<ResourceClaim>(CLAIMS, key)
-  if (claim) return settleClaim(view, claim, memory === true)
-  return memory === undefined ? [] : [remembering(undefined)]
+  if (claim) return syncClaim(view, claim, memory === true)
+  return memory === undefined ? [] : [saveState(undefined)]
 }
 
 /** Enqueues the Pod and all of its claims. */
@@ -132,12 +142,15 @@ function keysOfPod(pod: KubeObject): readonly Key[] {
     ...(status?.resourceClaimStatuses ?? []).map(({ resourceClaimName }) => resourceClaimName),
     status?.extendedResourceClaimStatus?.resourceClaimName,
   ]
-  return [`${OF_POD}${keyOf(pod)}`, ...names.flatMap((name) => (name ? [keyFor(metadata.namespace, name)] : []))]
+  return [
+    `${POD_KEY_PREFIX}${keyOf(pod)}`,
+    ...names.flatMap((name) => (name ? [keyFor(metadata.namespace, name)] : [])),
+  ]
 }
 
 const ownerKeys = ({ metadata }: KubeObject): readonly Key[] =>
   (metadata.ownerReferences ?? []).flatMap(({ kind, name }) =>
-    kind === 'Pod' ? [`${OF_POD}${keyFor(metadata.namespace, name)}`] : [],
+    kind === 'Pod' ? [`${POD_KEY_PREFIX}${keyFor(metadata.namespace, name)}`] : [],
   )
 
 export const resourceClaimController: Controller = {

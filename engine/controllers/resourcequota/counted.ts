@@ -2,7 +2,7 @@
 import type { ResourceName } from '../../api/object.ts'
 import { EXISTENCE, PHASE } from '../../client/aspects.ts'
 
-export const COUNTED: readonly ResourceName[] = [
+export const QUOTA_RESOURCES: readonly ResourceName[] = [
   'configmaps',
   'cronjobs.batch',
   'deployments.apps',
@@ -18,4 +18,6 @@ export const COUNTED: readonly ResourceName[] = [
 ]
 
 /** Quota is replenished when an object is deleted or a Pod becomes terminal. */
-export const GIVING_BACK = Object.fromEntries(COUNTED.map((resource) => [resource, EXISTENCE | PHASE]))
+export const REPLENISHMENT_PREDICATES = Object.fromEntries(
+  QUOTA_RESOURCES.map((resource) => [resource, EXISTENCE | PHASE]),
+)

@@ -7,7 +7,7 @@
  */
 import type { Key, KubeObject } from '../../api/object.ts'
 import type { Secret, ServiceAccount } from '../../api/types.generated.ts'
-import { secretToken } from '../../apiserver/service-account-claims.ts'
+import { legacyToken } from '../../apiserver/service-account-claims.ts'
 import type { Change, Command, Controller, View } from '../../client/controller.ts'
 import { CERTIFICATE } from '../../kinds/core/serviceaccount/certificate.ts'
 import { base64OfText } from '../../std/base64.ts'
@@ -16,40 +16,40 @@ import { remove, update } from '../ask.ts'
 const ACCOUNT = 'kubernetes.io/service-account.name'
 const ACCOUNT_UID = 'kubernetes.io/service-account.uid'
 
-const isForToken = (secret: KubeObject | undefined): boolean =>
+const isTokenSecret = (secret: KubeObject | undefined): boolean =>
   (secret as Secret | undefined)?.type === 'kubernetes.io/service-account-token'
 
-function filled(secret: Secret, account: ServiceAccount, view: View): Secret {
+function withTokenData(secret: Secret, account: ServiceAccount, view: View): Secret {
   const { namespace = '', name, annotations } = secret.metadata
-  const { name: of, uid } = account.metadata
+  const { name: accountName, uid } = account.metadata
   const data = {
     'ca.crt': base64OfText(CERTIFICATE),
     namespace: base64OfText(namespace),
-    token: base64OfText(secretToken({ namespace, name: of, uid }, name, view.draw)),
+    token: base64OfText(legacyToken({ namespace, name: accountName, uid }, name, view.draw)),
     ...secret.data,
   }
   return { ...secret, data, metadata: { ...secret.metadata, annotations: { ...annotations, [ACCOUNT_UID]: uid } } }
 }
 
-const isFull = ({ data = {} }: Secret): boolean => ['ca.crt', 'namespace', 'token'].every((name) => data[name])
+const isPopulated = ({ data = {} }: Secret): boolean => ['ca.crt', 'namespace', 'token'].every((name) => data[name])
 
 function reconcile(view: View, key: Key): readonly Command[] {
   const secret = view.get<Secret>('secrets', key)
-  if (!secret || !isForToken(secret)) return []
+  if (!secret || !isTokenSecret(secret)) return []
   const { namespace, annotations = {} } = secret.metadata
   const account = view.get<ServiceAccount>('serviceaccounts', `${namespace}/${annotations[ACCOUNT]}`)
   const uid = annotations[ACCOUNT_UID] ?? account?.metadata.uid
   if (account?.metadata.uid !== uid || !account) return [remove('secrets', secret)]
-  return isFull(secret) ? [] : [update('secrets', filled(secret, account, view))]
+  return isPopulated(secret) ? [] : [update('secrets', withTokenData(secret, account, view))]
 }
 
-const itself = ({ key, after }: Change): readonly Key[] => (isForToken(after) ? [key] : [])
+const keysOfSecret = ({ key, after }: Change): readonly Key[] => (isTokenSecret(after) ? [key] : [])
 
-const ofAccount = ({ after, before }: Change, view: View): readonly Key[] => {
+const keysOfServiceAccount = ({ after, before }: Change, view: View): readonly Key[] => {
   const { name, namespace } = (after ?? before)!.metadata
   return view
     .list<Secret>('secrets', namespace)
-    .filter((secret) => isForToken(secret) && secret.metadata.annotations?.[ACCOUNT] === name)
+    .filter((secret) => isTokenSecret(secret) && secret.metadata.annotations?.[ACCOUNT] === name)
     .map(({ metadata }) => `${metadata.namespace}/${metadata.name}`)
 }
 
@@ -57,6 +57,6 @@ export const tokensController: Controller = {
   name: 'serviceaccount-token-controller',
   identity: 'system:kube-controller-manager',
   workers: 5,
-  watches: { secrets: itself, serviceaccounts: ofAccount },
+  watches: { secrets: keysOfSecret, serviceaccounts: keysOfServiceAccount },
   reconcile,
 }

@@ -11,50 +11,52 @@ import { isIPv4 } from '../../api/validate/families.ts'
 import type { Change, Command, Controller, View } from '../../client/controller.ts'
 import { contains, parseCidr, parseIpv4 } from '../../std/ipv4.ts'
 import { instantOf, seconds, timestamp } from '../../std/time.ts'
-import { asking, patch } from '../ask.ts'
+import { patch, requestCommand } from '../ask.ts'
 
-const RANGES = 'servicecidrs.networking.k8s.io'
+const SERVICE_CIDRS = 'servicecidrs.networking.k8s.io'
 const ADDRESSES = 'ipaddresses.networking.k8s.io'
 const FINALIZER = 'networking.k8s.io/service-cidr-finalizer'
 
 /** Gives the API servers time to stop allocating from the CIDR. */
-const GRACE = seconds(10)
+const DELETION_GRACE_PERIOD = seconds(10)
 
-const holds = ({ spec }: ServiceCIDR, address: string): boolean =>
+const containsAddress = ({ spec }: ServiceCIDR, address: string): boolean =>
   (spec?.cidrs ?? []).some(
     (range) => isIPv4(range.split('/')[0]!) && isIPv4(address) && contains(parseCidr(range), parseIpv4(address)!),
   )
 
 /** Whether it contains an IPAddress that no other ServiceCIDR covers. */
-function isNeeded(view: View, range: ServiceCIDR): boolean {
-  const others = view.list<ServiceCIDR>(RANGES).filter(({ metadata }) => metadata.name !== range.metadata.name)
+function isInUse(view: View, range: ServiceCIDR): boolean {
+  const others = view.list<ServiceCIDR>(SERVICE_CIDRS).filter(({ metadata }) => metadata.name !== range.metadata.name)
   return view
     .list<IPAddress>(ADDRESSES)
-    .some(({ metadata: { name } }) => holds(range, name) && !others.some((other) => holds(other, name)))
+    .some(
+      ({ metadata: { name } }) => containsAddress(range, name) && !others.some((other) => containsAddress(other, name)),
+    )
 }
 
 type Ready = readonly [status: 'True' | 'False', reason: string, message: string]
 
 const READY: Ready = ['True', '', 'Kubernetes Service CIDR is ready']
-const NEEDED: Ready = [
+const IN_USE: Ready = [
   'False',
   'Terminating',
   'There are still IPAddresses referencing the ServiceCIDR, please remove them or create a new ServiceCIDR',
 ]
 
 /** Applies the Ready condition if its status changed. */
-function saying(range: ServiceCIDR, [status, reason, message]: Ready, view: View): readonly Command[] {
-  const told = range.status?.conditions?.find(({ type }) => type === 'Ready')
-  if (told?.status === status) return []
+function updateConditionIfNeeded(range: ServiceCIDR, [status, reason, message]: Ready, view: View): readonly Command[] {
+  const current = range.status?.conditions?.find(({ type }) => type === 'Ready')
+  if (current?.status === status) return []
   const { apiVersion, kind, metadata } = range
   const condition = { type: 'Ready', status, reason, message, lastTransitionTime: timestamp(view.now) }
   const body = { apiVersion, kind, metadata: { name: metadata.name }, status: { conditions: [condition] } }
   const options = { fieldManager: 'service-cidr-controller', force: true }
   return [
-    asking({
+    requestCommand({
       verb: 'patch',
       patchType: 'apply',
-      resource: RANGES,
+      resource: SERVICE_CIDRS,
       subresource: 'status',
       name: metadata.name,
       body,
@@ -63,31 +65,39 @@ function saying(range: ServiceCIDR, [status, reason, message]: Ready, view: View
   ]
 }
 
-const withFinalizer = (range: ServiceCIDR, field: string): Command =>
-  patch(RANGES, range, 'strategic', { metadata: { [field]: [FINALIZER] } })
+const patchFinalizer = (range: ServiceCIDR, field: string): Command =>
+  patch(SERVICE_CIDRS, range, 'strategic', { metadata: { [field]: [FINALIZER] } })
 
 function reconcile(view: View, name: Key): readonly Command[] {
-  const range = view.get<ServiceCIDR>(RANGES, name)
+  const range = view.get<ServiceCIDR>(SERVICE_CIDRS, name)
   if (!range) return []
-  const isHeld = range.metadata.finalizers?.includes(FINALIZER) ?? false
+  const hasFinalizer = range.metadata.finalizers?.includes(FINALIZER) ?? false
   if (!isDeleting(range))
-    return [...(isHeld ? [] : [withFinalizer(range, 'finalizers')]), ...saying(range, READY, view)]
-  if (!isHeld) return []
-  if (isNeeded(view, range)) return saying(range, NEEDED, view)
-  const left = instantOf(range.metadata.deletionTimestamp!)! + GRACE - view.now
-  return left > 0 ? [{ do: 'lookAgain', after: left }] : [withFinalizer(range, '$deleteFromPrimitiveList/finalizers')]
+    return [
+      ...(hasFinalizer ? [] : [patchFinalizer(range, 'finalizers')]),
+      ...updateConditionIfNeeded(range, READY, view),
+    ]
+  if (!hasFinalizer) return []
+  if (isInUse(view, range)) return updateConditionIfNeeded(range, IN_USE, view)
+  const remaining = instantOf(range.metadata.deletionTimestamp!)! + DELETION_GRACE_PERIOD - view.now
+  return remaining > 0
+    ? [{ do: 'lookAgain', after: remaining }]
+    : [patchFinalizer(range, '$deleteFromPrimitiveList/finalizers')]
 }
 
 /** Any ServiceCIDR or IPAddress change enqueues the terminating ServiceCIDRs. */
-const leaving = (_change: Change, view: View): readonly Key[] =>
+const terminatingKeys = (_change: Change, view: View): readonly Key[] =>
   view
-    .list<ServiceCIDR>(RANGES)
+    .list<ServiceCIDR>(SERVICE_CIDRS)
     .filter(isDeleting)
     .map(({ metadata }) => metadata.name)
 
-export const serviceRangeController: Controller = {
+export const serviceCidrController: Controller = {
   name: 'service-cidrs-controller',
   workers: 5,
-  watches: { [RANGES]: (change, view) => [...new Set([change.key, ...leaving(change, view)])], [ADDRESSES]: leaving },
+  watches: {
+    [SERVICE_CIDRS]: (change, view) => [...new Set([change.key, ...terminatingKeys(change, view)])],
+    [ADDRESSES]: terminatingKeys,
+  },
   reconcile,
 }

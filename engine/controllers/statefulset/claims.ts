@@ -7,32 +7,32 @@
 import { controllerReference, type KubeObject, keyFor, type OwnerReference } from '../../api/object.ts'
 import type { PersistentVolumeClaim, Pod, StatefulSet } from '../../api/types.generated.ts'
 import type { Command, View } from '../../client/controller.ts'
-import { create, note, update } from '../ask.ts'
-import { isInRange, ordinalOf } from './identity.ts'
+import { create, eventNote, update } from '../ask.ts'
+import { isOrdinalInRange, ordinalOf } from './identity.ts'
 
 const CLAIMS = 'persistentvolumeclaims'
 
 const templatesOf = ({ spec }: StatefulSet): readonly PersistentVolumeClaim[] => spec.volumeClaimTemplates ?? []
 
-const nameFor = (template: PersistentVolumeClaim, pod: string): string => `${template.metadata.name}-${pod}`
+const claimNameFor = (template: PersistentVolumeClaim, pod: string): string => `${template.metadata.name}-${pod}`
 
 /** Claim templates replace template volumes of the same name. */
 export function volumesFor(set: StatefulSet, pod: string): readonly object[] {
   const claimed = templatesOf(set).map((template) => ({
     name: template.metadata.name,
-    persistentVolumeClaim: { claimName: nameFor(template, pod) },
+    persistentVolumeClaim: { claimName: claimNameFor(template, pod) },
   }))
   const others = (set.spec.template.spec?.volumes ?? []).filter(({ name }) => !claimed.some((one) => one.name === name))
   return [...claimed, ...others]
 }
 
-function claimOf(set: StatefulSet, template: PersistentVolumeClaim, pod: string): Record<string, unknown> {
+function buildClaim(set: StatefulSet, template: PersistentVolumeClaim, pod: string): Record<string, unknown> {
   const { labels, annotations } = template.metadata
   return {
     apiVersion: 'v1',
     kind: 'PersistentVolumeClaim',
     metadata: {
-      name: nameFor(template, pod),
+      name: claimNameFor(template, pod),
       namespace: set.metadata.namespace,
       labels: { ...labels, ...set.spec.selector.matchLabels },
       ...(annotations && { annotations }),
@@ -41,54 +41,54 @@ function claimOf(set: StatefulSet, template: PersistentVolumeClaim, pod: string)
   }
 }
 
-export function missingClaims(view: View, set: StatefulSet, pod: string): readonly Command[] {
+export function createMissingClaims(view: View, set: StatefulSet, pod: string): readonly Command[] {
   const { name, namespace } = set.metadata
   return templatesOf(set)
-    .filter((template) => !view.get(CLAIMS, keyFor(namespace, nameFor(template, pod))))
+    .filter((template) => !view.get(CLAIMS, keyFor(namespace, claimNameFor(template, pod))))
     .map((template) => {
-      const what = `Create Claim ${nameFor(template, pod)}`
-      return create(CLAIMS, namespace, claimOf(set, template, pod), {
-        onSuccess: note(set, 'Normal', 'SuccessfulCreate', `${what} Pod ${pod} in StatefulSet ${name} success`),
-        onRefusal: note(
+      const action = `Create Claim ${claimNameFor(template, pod)}`
+      return create(CLAIMS, namespace, buildClaim(set, template, pod), {
+        onSuccess: eventNote(set, 'Normal', 'SuccessfulCreate', `${action} Pod ${pod} in StatefulSet ${name} success`),
+        onRefusal: eventNote(
           set,
           'Warning',
           'FailedCreate',
-          `${what} for Pod ${pod} in StatefulSet ${name} failed error: %s`,
+          `${action} for Pod ${pod} in StatefulSet ${name} failed error: %s`,
         ),
       })
     })
 }
 
 /** The claim's owner under the retention policy: the scaled-down Pod, the set, or none. */
-function ownerOf(set: StatefulSet, pod: Pod): KubeObject | undefined {
+function desiredOwner(set: StatefulSet, pod: Pod): KubeObject | undefined {
   const { whenDeleted, whenScaled } = set.spec.persistentVolumeClaimRetentionPolicy ?? {}
-  if (whenScaled === 'Delete' && !isInRange(set, ordinalOf(set, pod) ?? -1)) return pod
+  if (whenScaled === 'Delete' && !isOrdinalInRange(set, ordinalOf(set, pod) ?? -1)) return pod
   return whenDeleted === 'Delete' ? set : undefined
 }
 
-const isOurs = (set: StatefulSet, { kind, name, uid }: OwnerReference, pod: Pod): boolean =>
+const isSetOrPodRef = (set: StatefulSet, { kind, name, uid }: OwnerReference, pod: Pod): boolean =>
   uid === set.metadata.uid || uid === pod.metadata.uid || (kind === 'Pod' && name === pod.metadata.name)
 
 function withOwner(set: StatefulSet, pod: Pod, claim: PersistentVolumeClaim): PersistentVolumeClaim {
   const { ownerReferences: old = [], ...metadata } = claim.metadata
-  const owner = ownerOf(set, pod)
-  if (owner ? old.some(({ uid }) => uid === owner.metadata.uid) : !old.some((one) => isOurs(set, one, pod)))
+  const owner = desiredOwner(set, pod)
+  if (owner ? old.some(({ uid }) => uid === owner.metadata.uid) : !old.some((one) => isSetOrPodRef(set, one, pod)))
     return claim
-  const others = old.filter((one) => !isOurs(set, one, pod))
+  const others = old.filter((one) => !isSetOrPodRef(set, one, pod))
   const references = owner ? [...others, controllerReference(owner)] : others
   const owned = references.length > 0 && { ownerReferences: references }
   return { ...claim, metadata: { ...metadata, ...owned } }
 }
 
 /** Updates the owner references of a Pod's claims to match the retention policy. */
-export function claimOwners(view: View, set: StatefulSet, pod: Pod): readonly Command[] {
+export function updateClaimOwners(view: View, set: StatefulSet, pod: Pod): readonly Command[] {
   const { name, namespace } = set.metadata
   return templatesOf(set).flatMap((template): readonly Command[] => {
-    const claim = view.get<PersistentVolumeClaim>(CLAIMS, keyFor(namespace, nameFor(template, pod.metadata.name)))
+    const claim = view.get<PersistentVolumeClaim>(CLAIMS, keyFor(namespace, claimNameFor(template, pod.metadata.name)))
     const owned = claim && withOwner(set, pod, claim)
     if (!owned || owned === claim) return []
-    const what = `Update Pod ${pod.metadata.name} in StatefulSet ${name} failed error`
-    const why = `could not update claim ${claim.metadata.name} for delete policy ownerRefs: %s`
-    return [update(CLAIMS, owned, { onRefusal: note(set, 'Warning', 'FailedUpdate', `${what}: ${why}`) })]
+    const action = `Update Pod ${pod.metadata.name} in StatefulSet ${name} failed error`
+    const cause = `could not update claim ${claim.metadata.name} for delete policy ownerRefs: %s`
+    return [update(CLAIMS, owned, { onRefusal: eventNote(set, 'Warning', 'FailedUpdate', `${action}: ${cause}`) })]
   })
 }

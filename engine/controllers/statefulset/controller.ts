@@ -10,78 +10,80 @@ import { controllerOf, isDeleting, type Key, keyFor } from '../../api/object.ts'
 import type { Pod, StatefulSet } from '../../api/types.generated.ts'
 import type { Change, Command, Controller, View } from '../../client/controller.ts'
 import { isPodTerminal } from '../../kinds/core/pod/pod-state.ts'
-import { create, doublingBatch, note, remove, update } from '../ask.ts'
-import { claim, wantedBy } from '../replicaset/claim.ts'
-import { claimOwners, missingClaims } from './claims.ts'
-import { isInRange, ordinalOf, podName, startOf } from './identity.ts'
-import { podOf, withOwnName } from './pod.ts'
-import { forgetOld, historyOf, revisionOf, revisionsOf, templateIn } from './revisions.ts'
-import { isAvailable, type Situation, STATEFUL_SETS } from './situation.ts'
-import { report } from './status.ts'
+import { create, eventNote, remove, slowStartBatch, update } from '../ask.ts'
+import { claimObjects, selectingOwners } from '../replicaset/claim.ts'
+import { createMissingClaims, updateClaimOwners } from './claims.ts'
+import { isOrdinalInRange, ordinalOf, podName, startOrdinal } from './identity.ts'
+import { newStatefulSetPod, withIdentityLabels } from './pod.ts'
+import { getStatefulSetRevisions, historyOf, revisionOf, templateIn, truncateHistory } from './revisions.ts'
+import { isAvailable, STATEFUL_SETS, type SyncState } from './situation.ts'
+import { updateStatefulSetStatus } from './status.ts'
 
-const told = ({ set }: Situation, what: 'Create' | 'Update' | 'Delete', pod: string) => {
-  const whole = `${what} Pod ${pod} in StatefulSet ${set.metadata.name}`
+const podEvents = ({ set }: SyncState, what: 'Create' | 'Update' | 'Delete', pod: string) => {
+  const prefix = `${what} Pod ${pod} in StatefulSet ${set.metadata.name}`
   return {
-    onSuccess: note(set, 'Normal', `Successful${what}`, `${whole} successful`),
-    onRefusal: note(set, 'Warning', `Failed${what}`, `${whole} failed error: %s`),
+    onSuccess: eventNote(set, 'Normal', `Successful${what}`, `${prefix} successful`),
+    onRefusal: eventNote(set, 'Warning', `Failed${what}`, `${prefix} failed error: %s`),
   }
 }
 
-const deletion = (situation: Situation, pod: Pod): Command =>
-  remove('pods', pod, undefined, told(situation, 'Delete', pod.metadata.name))
+const deletePod = (state: SyncState, pod: Pod): Command =>
+  remove('pods', pod, undefined, podEvents(state, 'Delete', pod.metadata.name))
 
-function naming(situation: Situation, ordinal: number, pod: Pod): readonly Command[] {
-  const named = withOwnName(pod, ordinal)
-  return named === pod ? [] : [update('pods', named, told(situation, 'Update', pod.metadata.name))]
+function updateIdentity(state: SyncState, ordinal: number, pod: Pod): readonly Command[] {
+  const named = withIdentityLabels(pod, ordinal)
+  return named === pod ? [] : [update('pods', named, podEvents(state, 'Update', pod.metadata.name))]
 }
 
 /** Pods below the partition keep the current revision. */
-const isOfCurrent = ({ set }: Situation, ordinal: number): boolean => {
+const usesCurrentRevision = ({ set }: SyncState, ordinal: number): boolean => {
   const { type, rollingUpdate } = set.spec.updateStrategy ?? {}
   if (type !== 'RollingUpdate') return false
-  return ordinal < startOf(set) + (rollingUpdate ? (rollingUpdate.partition ?? 0) : (set.status?.currentReplicas ?? 0))
+  return (
+    ordinal < startOrdinal(set) + (rollingUpdate ? (rollingUpdate.partition ?? 0) : (set.status?.currentReplicas ?? 0))
+  )
 }
 
 /** The status is still updated if the creation fails. */
-function creation(situation: Situation, ordinal: number): readonly Command[] {
-  const { set, revisions, view } = situation
+function createPod(state: SyncState, ordinal: number): readonly Command[] {
+  const { set, revisions, view } = state
   const name = podName(set, ordinal)
-  const revision = isOfCurrent(situation, ordinal) ? revisions.current : revisions.update
-  const body = podOf(set, templateIn(revision), revision.metadata.name, ordinal)
-  const otherwise: readonly Command[] = [...report(situation), { do: 'retry' }]
+  const revision = usesCurrentRevision(state, ordinal) ? revisions.current : revisions.update
+  const body = newStatefulSetPod(set, templateIn(revision), revision.metadata.name, ordinal)
+  const otherwise: readonly Command[] = [...updateStatefulSetStatus(state), { do: 'retry' }]
   return [
-    ...missingClaims(view, set, name),
-    create('pods', set.metadata.namespace, body, { ...told(situation, 'Create', name), otherwise }),
+    ...createMissingClaims(view, set, name),
+    create('pods', set.metadata.namespace, body, { ...podEvents(state, 'Create', name), otherwise }),
   ]
 }
 
 /** The commands for one Pod, and whether later Pods must wait. */
-interface Move {
+interface StepResult {
   readonly commands: readonly Command[]
   readonly blocks: boolean
 }
 
-const WAIT: Move = { commands: [], blocks: true }
+const WAIT: StepResult = { commands: [], blocks: true }
 
-function tend(situation: Situation, ordinal: number, pod: Pod | undefined): Move {
-  if (!pod) return { commands: creation(situation, ordinal), blocks: true }
-  if (isPodTerminal(pod)) return isDeleting(pod) ? WAIT : { commands: [deletion(situation, pod)], blocks: true }
-  const { set, view } = situation
-  const missing = pod.status?.phase === 'Pending' ? missingClaims(view, set, pod.metadata.name) : []
-  const isWell = !isDeleting(pod) && isAvailable(situation, pod)
-  const names = isWell || !isOrdered(set) ? naming(situation, ordinal, pod) : []
-  return { commands: [...missing, ...claimOwners(view, set, pod), ...names], blocks: !isWell }
+function processReplica(state: SyncState, ordinal: number, pod: Pod | undefined): StepResult {
+  if (!pod) return { commands: createPod(state, ordinal), blocks: true }
+  if (isPodTerminal(pod)) return isDeleting(pod) ? WAIT : { commands: [deletePod(state, pod)], blocks: true }
+  const { set, view } = state
+  const missing = pod.status?.phase === 'Pending' ? createMissingClaims(view, set, pod.metadata.name) : []
+  const isHealthy = !isDeleting(pod) && isAvailable(state, pod)
+  const names = isHealthy || !isOrdered(set) ? updateIdentity(state, ordinal, pod) : []
+  return { commands: [...missing, ...updateClaimOwners(view, set, pod), ...names], blocks: !isHealthy }
 }
 
-const inWave = (commands: readonly Command[], wave: number): readonly Command[] =>
-  commands.map((command) => (command.do === 'ask' ? { ...command, batch: wave } : command))
+const inBatch = (commands: readonly Command[], batch: number): readonly Command[] =>
+  commands.map((command) => (command.do === 'ask' ? { ...command, batch } : command))
 
 /** Processes items one at a time if ordered, and otherwise in slow-start batches. */
-function inTurn<T>(items: readonly T[], ordered: boolean, move: (item: T) => Move): Move {
+function runForAll<T>(items: readonly T[], ordered: boolean, move: (item: T) => StepResult): StepResult {
   const commands: Command[] = []
   for (const [index, item] of items.entries()) {
     const { commands: more, blocks } = move(item)
-    commands.push(...(ordered ? more : inWave(more, doublingBatch(index))))
+    commands.push(...(ordered ? more : inBatch(more, slowStartBatch(index))))
     if (blocks && ordered) return { commands, blocks: true }
   }
   return { commands, blocks: false }
@@ -93,22 +95,22 @@ const isOrdered = ({ spec }: Pick<StatefulSet, 'spec'>): boolean => spec.podMana
  * Deletes a Pod beyond the replica count. With OrderedReady, an unhealthy Pod is deleted only if it is the first
  * unhealthy one.
  */
-function condemn(situation: Situation, pod: Pod, firstUnwell: Pod | undefined): Move {
+function processCondemned(state: SyncState, pod: Pod, firstUnhealthy: Pod | undefined): StepResult {
   if (isDeleting(pod)) return WAIT
-  if (isOrdered(situation.set) && !isAvailable(situation, pod) && pod !== firstUnwell) return WAIT
-  return { commands: [deletion(situation, pod)], blocks: true }
+  if (isOrdered(state.set) && !isAvailable(state, pod) && pod !== firstUnhealthy) return WAIT
+  return { commands: [deletePod(state, pod)], blocks: true }
 }
 
 /** Deletes the highest-ordinal outdated Pod, once all higher ones are available. */
-function replaceOld(situation: Situation, wanted: readonly Pod[]): readonly Command[] {
-  const { set, revisions } = situation
+function replaceOld(state: SyncState, replicas: readonly Pod[]): readonly Command[] {
+  const { set, revisions } = state
   const { type, rollingUpdate } = set.spec.updateStrategy ?? {}
   if (type === 'OnDelete') return []
-  const first = startOf(set) + (rollingUpdate?.partition ?? 0)
-  for (const pod of wanted.toReversed()) {
+  const first = startOrdinal(set) + (rollingUpdate?.partition ?? 0)
+  for (const pod of replicas.toReversed()) {
     if (ordinalOf(set, pod)! < first) return []
-    if (revisionOf(pod) !== revisions.update.metadata.name && !isDeleting(pod)) return [deletion(situation, pod)]
-    if (isDeleting(pod) || !isAvailable(situation, pod)) return []
+    if (revisionOf(pod) !== revisions.update.metadata.name && !isDeleting(pod)) return [deletePod(state, pod)]
+    if (isDeleting(pod) || !isAvailable(state, pod)) return []
   }
   return []
 }
@@ -118,90 +120,92 @@ const ascending =
   (a: Pod, b: Pod): number =>
     ordinalOf(set, a)! - ordinalOf(set, b)!
 
-function moves(situation: Situation): readonly Command[] {
-  const { set, pods, view } = situation
+function updateStatefulSet(state: SyncState): readonly Command[] {
+  const { set, pods, view } = state
   const ordered = isOrdered(set)
-  const inOrder = [...pods].sort(ascending(set))
-  const wanted = inOrder.filter((pod) => isInRange(set, ordinalOf(set, pod)!))
-  const condemned = inOrder.filter((pod) => !wanted.includes(pod)).toReversed()
-  const byOrdinal = new Map(wanted.map((pod) => [ordinalOf(set, pod)!, pod]))
-  const ordinals = Array.from({ length: set.spec.replicas ?? 1 }, (_, index) => startOf(set) + index)
-  const tending = inTurn(ordinals, ordered, (ordinal) => tend(situation, ordinal, byOrdinal.get(ordinal)))
-  if (tending.blocks) return tending.commands
-  const owners = condemned.flatMap((pod) => claimOwners(view, set, pod))
-  const firstUnwell = [...wanted, ...condemned.toReversed()].find(
-    (pod) => isDeleting(pod) || !isAvailable(situation, pod),
+  const sorted = [...pods].sort(ascending(set))
+  const replicas = sorted.filter((pod) => isOrdinalInRange(set, ordinalOf(set, pod)!))
+  const condemned = sorted.filter((pod) => !replicas.includes(pod)).toReversed()
+  const byOrdinal = new Map(replicas.map((pod) => [ordinalOf(set, pod)!, pod]))
+  const ordinals = Array.from({ length: set.spec.replicas ?? 1 }, (_, index) => startOrdinal(set) + index)
+  const replicaSteps = runForAll(ordinals, ordered, (ordinal) => processReplica(state, ordinal, byOrdinal.get(ordinal)))
+  if (replicaSteps.blocks) return replicaSteps.commands
+  const owners = condemned.flatMap((pod) => updateClaimOwners(view, set, pod))
+  const firstUnhealthy = [...replicas, ...condemned.toReversed()].find(
+    (pod) => isDeleting(pod) || !isAvailable(state, pod),
   )
-  const going = inTurn(condemned, ordered, (pod) => condemn(situation, pod, firstUnwell))
-  const commands = [...tending.commands, ...owners, ...going.commands]
-  const isWhole = byOrdinal.size === ordinals.length
-  return going.blocks || !isWhole ? commands : [...commands, ...replaceOld(situation, wanted)]
+  const condemnedSteps = runForAll(condemned, ordered, (pod) => processCondemned(state, pod, firstUnhealthy))
+  const commands = [...replicaSteps.commands, ...owners, ...condemnedSteps.commands]
+  const hasAllReplicas = byOrdinal.size === ordinals.length
+  return condemnedSteps.blocks || !hasAllReplicas ? commands : [...commands, ...replaceOld(state, replicas)]
 }
 
 /** The next sync sees the writes. */
-const LOOK_AGAIN: Command = { do: 'lookAgain', after: 0 }
+const REQUEUE_NOW: Command = { do: 'lookAgain', after: 0 }
 
 /**
  * With `whenDeleted: Delete`, claims get their owner reference right after the Pod is created, before its Event and the
  * status update.
  */
-const tiesClaims = ({ spec }: StatefulSet): boolean =>
+const ownsClaims = ({ spec }: StatefulSet): boolean =>
   isOrdered({ spec }) && spec.persistentVolumeClaimRetentionPolicy?.whenDeleted === 'Delete'
 
-type Ask = Extract<Command, { do: 'ask' }>
+type ApiCommand = Extract<Command, { do: 'ask' }>
 
-const makesPod = (command: Command): command is Ask =>
+const createsPod = (command: Command): command is ApiCommand =>
   command.do === 'ask' && command.ask.verb === 'create' && command.ask.resource === 'pods'
 
 /** Defers the SuccessfulCreate Event and the status update until the claims have their owner. */
-function untiedYet(commands: readonly Command[], rest: readonly Command[]): readonly Command[] {
-  const made = commands.filter(makesPod).flatMap(({ onSuccess }) => onSuccess ?? [])
-  const told = made.map((note): Command => ({ do: 'record', ...note }))
-  const silent = commands.map((command): Command => {
-    if (!makesPod(command)) return command
+function deferUntilClaimsOwned(commands: readonly Command[], rest: readonly Command[]): readonly Command[] {
+  const events = commands.filter(createsPod).flatMap(({ onSuccess }) => onSuccess ?? [])
+  const podEvents = events.map((note): Command => ({ do: 'record', ...note }))
+  const withoutEvents = commands.map((command): Command => {
+    if (!createsPod(command)) return command
     const { onSuccess: _, ...others } = command
     return others
   })
-  return [...silent, { do: 'remember', value: [...told, ...rest] }, LOOK_AGAIN]
+  return [...withoutEvents, { do: 'remember', value: [...podEvents, ...rest] }, REQUEUE_NOW]
 }
 
-function tieClaims(view: View, set: StatefulSet, rest: readonly Command[]): readonly Command[] {
+function setClaimOwners(view: View, set: StatefulSet, rest: readonly Command[]): readonly Command[] {
   const pods = view.by<Pod>('pods', 'owner', set.metadata.uid)
   const otherwise: readonly Command[] = [...rest.filter((command) => command.do !== 'record'), { do: 'retry' }]
-  const ties = pods
-    .flatMap((pod) => claimOwners(view, set, pod))
+  const ownerUpdates = pods
+    .flatMap((pod) => updateClaimOwners(view, set, pod))
     .map((command): Command => (command.do === 'ask' ? { ...command, otherwise } : command))
-  return [{ do: 'remember', value: undefined }, ...ties, ...rest, LOOK_AGAIN]
+  return [{ do: 'remember', value: undefined }, ...ownerUpdates, ...rest, REQUEUE_NOW]
 }
 
 /** The status reflects the state at the start of the sync. */
-function reconcile(view: View, key: Key, untold: unknown): readonly Command[] {
+function reconcile(view: View, key: Key, deferred: unknown): readonly Command[] {
   const set = view.get<StatefulSet>(STATEFUL_SETS, key)
   if (!set) return []
-  if (untold) return tieClaims(view, set, untold as readonly Command[])
+  if (deferred) return setClaimOwners(view, set, deferred as readonly Command[])
   const history = historyOf(view, set)
-  if (history.commands.length > 0) return [...history.commands, LOOK_AGAIN]
+  if (history.commands.length > 0) return [...history.commands, REQUEUE_NOW]
   // The revisions of a set that is being deleted with orphaning were already released, and must not be recreated.
   if (set.metadata.finalizers?.includes('orphan') && history.mine.length === 0) return []
-  const belongs = (pod: Pod) => ordinalOf(set, pod) !== undefined
-  const claimed = claim<Pod>(view, 'pods', set, set.spec.selector, belongs)
-  if (claimed.commands.length > 0) return [...claimed.commands, LOOK_AGAIN]
-  const revisions = revisionsOf(view, set, history.mine)
-  if (!('update' in revisions)) return [...revisions, LOOK_AGAIN]
-  const situation: Situation = { view, set, revisions, pods: claimed.mine }
-  const commands = isDeleting(set) ? [] : moves(situation)
-  const rest = [...report(situation, commands), ...forgetOld(set, revisions, claimed.mine)]
-  if (tiesClaims(set) && commands.some(makesPod)) return untiedYet(commands, rest)
+  const isMember = (pod: Pod) => ordinalOf(set, pod) !== undefined
+  const claimed = claimObjects<Pod>(view, 'pods', set, set.spec.selector, isMember)
+  if (claimed.commands.length > 0) return [...claimed.commands, REQUEUE_NOW]
+  const revisions = getStatefulSetRevisions(view, set, history.mine)
+  if (!('update' in revisions)) return [...revisions, REQUEUE_NOW]
+  const state: SyncState = { view, set, revisions, pods: claimed.mine }
+  const commands = isDeleting(set) ? [] : updateStatefulSet(state)
+  const rest = [...updateStatefulSetStatus(state, commands), ...truncateHistory(set, revisions, claimed.mine)]
+  if (ownsClaims(set) && commands.some(createsPod)) return deferUntilClaimsOwned(commands, rest)
   return [...commands, ...rest]
 }
 
-const wanting = wantedBy(STATEFUL_SETS)
+const selectingStatefulSets = selectingOwners(STATEFUL_SETS)
 
 function keysOfPod({ before, after }: Change, view: View): readonly Key[] {
   const pod = (after ?? before)!
   const owner = controllerOf(pod) ?? (before && controllerOf(before))
   if (owner) return owner.kind === 'StatefulSet' ? [keyFor(pod.metadata.namespace, owner.name)] : []
-  return after && !isDeleting(after) && before?.metadata.labels !== after.metadata.labels ? wanting(view, after) : []
+  return after && !isDeleting(after) && before?.metadata.labels !== after.metadata.labels
+    ? selectingStatefulSets(view, after)
+    : []
 }
 
 export const statefulSetController: Controller = {

@@ -13,7 +13,7 @@ const POD_NAME = 'statefulset.kubernetes.io/pod-name'
 const POD_INDEX = 'apps.kubernetes.io/pod-index'
 
 /** Restores the identity labels if the pod-name label was removed or changed. */
-export function withOwnName(pod: Pod, ordinal: number): Pod {
+export function withIdentityLabels(pod: Pod, ordinal: number): Pod {
   const { name, labels = {} } = pod.metadata
   if (labels[POD_NAME] === name) return pod
   return {
@@ -22,7 +22,7 @@ export function withOwnName(pod: Pod, ordinal: number): Pod {
   }
 }
 
-export function podOf(
+export function newStatefulSetPod(
   set: StatefulSet,
   template: PodTemplateSpec,
   revision: string,
@@ -30,7 +30,7 @@ export function podOf(
 ): Record<string, unknown> {
   const name = podName(set, ordinal)
   const volumes = volumesFor({ ...set, spec: { ...set.spec, template } }, name)
-  const own = { [POD_INDEX]: String(ordinal), [REVISION_LABEL]: revision, [POD_NAME]: name }
+  const identityLabels = { [POD_INDEX]: String(ordinal), [REVISION_LABEL]: revision, [POD_NAME]: name }
   return {
     apiVersion: 'v1',
     kind: 'Pod',
@@ -39,7 +39,7 @@ export function podOf(
       name,
       generateName: `${set.metadata.name}-`,
       namespace: set.metadata.namespace,
-      labels: { ...template.metadata?.labels, ...own },
+      labels: { ...template.metadata?.labels, ...identityLabels },
       ownerReferences: [controllerReference(set)],
     },
     spec: {

@@ -12,9 +12,9 @@ import type { Command, View } from '../../client/controller.ts'
 import { utf8Bytes } from '../../std/base64.ts'
 import { goJson } from '../../std/go-text.ts'
 import { create, remove, update } from '../ask.ts'
-import { safeEncoded } from '../deployment/hash.ts'
-import { patchOf, REVISIONS, snapshotOf } from '../history/revision.ts'
-import { claim } from '../replicaset/claim.ts'
+import { safeEncodeString } from '../deployment/hash.ts'
+import { newControllerRevision, REVISIONS, revisionPatchOf } from '../history/revision.ts'
+import { claimObjects } from '../replicaset/claim.ts'
 
 /** The Pod label that names its revision. */
 export const REVISION_LABEL = 'controller-revision-hash'
@@ -31,23 +31,23 @@ export interface Revisions {
 export function revisionHash(data: object, collisions: number): string {
   let hash = 0x811c9dc5
   for (const byte of utf8Bytes(`${goJson(data)}${collisions}`)) hash = Math.imul(hash, 0x01000193) ^ byte
-  return safeEncoded(String(hash >>> 0))
+  return safeEncodeString(String(hash >>> 0))
 }
 
 function newRevision(view: View, set: StatefulSet, revision: number): Record<string, unknown> {
   const { name, namespace } = set.metadata
-  const data = patchOf(set)
+  const data = revisionPatchOf(set)
   let collisions = set.status?.collisionCount ?? 0
   while (view.get(REVISIONS, keyFor(namespace, `${name}-${revisionHash(data, collisions)}`))) collisions++
-  return snapshotOf(set, HASH_LABEL, revisionHash(data, collisions), revision)
+  return newControllerRevision(set, HASH_LABEL, revisionHash(data, collisions), revision)
 }
 
 /** Lists the set's revisions, adopting orphans. */
 export const historyOf = (view: View, set: StatefulSet) =>
-  claim<ControllerRevision>(view, REVISIONS, set, set.spec.selector, () => true)
+  claimObjects<ControllerRevision>(view, REVISIONS, set, set.spec.selector, () => true)
 
 /** Returns the current and update revisions, or the writes that must happen first. */
-export function revisionsOf(
+export function getStatefulSetRevisions(
   view: View,
   set: StatefulSet,
   history: readonly ControllerRevision[],
@@ -55,14 +55,14 @@ export function revisionsOf(
   const all = [...history].sort((a, b) => a.revision - b.revision)
   const newest = all.at(-1)
   const next = (newest?.revision ?? 0) + 1
-  const wanted = patchOf(set)
-  const same = all.findLast(({ data }) => equalJson(data, wanted))
-  if (!same) return [create(REVISIONS, set.metadata.namespace, newRevision(view, set, next))]
-  if (same !== newest) return [update(REVISIONS, { ...same, revision: next } as ControllerRevision)]
+  const templatePatch = revisionPatchOf(set)
+  const matching = all.findLast(({ data }) => equalJson(data, templatePatch))
+  if (!matching) return [create(REVISIONS, set.metadata.namespace, newRevision(view, set, next))]
+  if (matching !== newest) return [update(REVISIONS, { ...matching, revision: next } as ControllerRevision)]
   return {
     all,
-    update: same,
-    current: all.find(({ metadata }) => metadata.name === set.status?.currentRevision) ?? same,
+    update: matching,
+    current: all.find(({ metadata }) => metadata.name === set.status?.currentRevision) ?? matching,
   }
 }
 
@@ -75,9 +75,9 @@ export const templateIn = ({ data }: ControllerRevision): PodTemplateSpec => {
 export const revisionOf = ({ metadata }: Pod): string | undefined => metadata.labels?.[REVISION_LABEL]
 
 /** Deletes the oldest unused revisions, down to `revisionHistoryLimit`. */
-export function forgetOld(set: StatefulSet, revisions: Revisions, pods: readonly Pod[]): readonly Command[] {
-  const lived = new Set([revisions.current.metadata.name, revisions.update.metadata.name, ...pods.map(revisionOf)])
-  const idle = revisions.all.filter(({ metadata }) => !lived.has(metadata.name))
-  const tooMany = Math.max(0, idle.length - (set.spec.revisionHistoryLimit ?? 10))
-  return idle.slice(0, tooMany).map((revision) => remove(REVISIONS, revision))
+export function truncateHistory(set: StatefulSet, revisions: Revisions, pods: readonly Pod[]): readonly Command[] {
+  const live = new Set([revisions.current.metadata.name, revisions.update.metadata.name, ...pods.map(revisionOf)])
+  const unused = revisions.all.filter(({ metadata }) => !live.has(metadata.name))
+  const tooMany = Math.max(0, unused.length - (set.spec.revisionHistoryLimit ?? 10))
+  return unused.slice(0, tooMany).map((revision) => remove(REVISIONS, revision))
 }

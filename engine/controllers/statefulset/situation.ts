@@ -11,16 +11,16 @@ import type { Revisions } from './revisions.ts'
 
 export const STATEFUL_SETS = 'statefulsets.apps'
 
-export interface Situation {
+export interface SyncState {
   readonly view: View
   readonly set: StatefulSet
   readonly revisions: Revisions
   readonly pods: readonly Pod[]
 }
 
-export const isReady = (pod: Pod): boolean => pod.status?.phase === 'Running' && isPodReady(pod)
+export const isRunningAndReady = (pod: Pod): boolean => pod.status?.phase === 'Running' && isPodReady(pod)
 
 export const isAvailablePod = ({ spec }: StatefulSet, pod: Pod, now: Millis): boolean =>
-  isReady(pod) && availableIn(pod, spec.minReadySeconds ?? 0, now) === 0
+  isRunningAndReady(pod) && availableIn(pod, spec.minReadySeconds ?? 0, now) === 0
 
-export const isAvailable = ({ set, view }: Situation, pod: Pod): boolean => isAvailablePod(set, pod, view.now)
+export const isAvailable = ({ set, view }: SyncState, pod: Pod): boolean => isAvailablePod(set, pod, view.now)

@@ -11,11 +11,11 @@ import type { Command } from '../../client/controller.ts'
 import { availableIn, isPodTerminal } from '../../kinds/core/pod/pod-state.ts'
 import type { Millis } from '../../std/time.ts'
 import { updateStatus } from '../ask.ts'
-import { isInRange, ordinalOf } from './identity.ts'
+import { isOrdinalInRange, ordinalOf } from './identity.ts'
 import { revisionOf } from './revisions.ts'
-import { isAvailable, isReady, type Situation, STATEFUL_SETS } from './situation.ts'
+import { isAvailable, isRunningAndReady, STATEFUL_SETS, type SyncState } from './situation.ts'
 
-const count = (pods: readonly Pod[], holds: (pod: Pod) => boolean): number => pods.filter(holds).length
+const count = (pods: readonly Pod[], predicate: (pod: Pod) => boolean): number => pods.filter(predicate).length
 
 interface Counts {
   readonly replicas: number
@@ -25,23 +25,23 @@ interface Counts {
   readonly updated: number
 }
 
-function countsOf(situation: Situation): Counts {
-  const { pods, revisions } = situation
+function countsOf(state: SyncState): Counts {
+  const { pods, revisions } = state
   const isOf = (name: string) => (pod: Pod) => !isDeleting(pod) && revisionOf(pod) === name
   return {
     replicas: pods.length,
-    ready: count(pods, isReady),
-    available: count(pods, (pod) => isAvailable(situation, pod)),
+    ready: count(pods, isRunningAndReady),
+    available: count(pods, (pod) => isAvailable(state, pod)),
     current: count(pods, isOf(revisions.current.metadata.name)),
     updated: count(pods, isOf(revisions.update.metadata.name)),
   }
 }
 
 /** Pods that this sync deletes for an update no longer count toward `currentReplicas`. */
-function replacedNow({ set, pods, revisions }: Situation, commands: readonly Command[]): number {
+function replacedNow({ set, pods, revisions }: SyncState, commands: readonly Command[]): number {
   const isReplaced = (pod: Pod): boolean => {
     const ordinal = ordinalOf(set, pod)!
-    return isInRange(set, ordinal) && !isPodTerminal(pod) && revisionOf(pod) !== revisions.update.metadata.name
+    return isOrdinalInRange(set, ordinal) && !isPodTerminal(pod) && revisionOf(pod) !== revisions.update.metadata.name
   }
   const deleted = commands.flatMap((command) =>
     command.do === 'ask' && command.ask.verb === 'delete' && command.ask.resource === 'pods' ? [command.ask.name] : [],
@@ -49,27 +49,27 @@ function replacedNow({ set, pods, revisions }: Situation, commands: readonly Com
   return count(pods, (pod) => deleted.includes(pod.metadata.name) && isReplaced(pod))
 }
 
-function statusOf(situation: Situation, commands: readonly Command[]): StatefulSetStatus {
-  const { set, revisions } = situation
-  const { replicas, ready, available, current, updated } = countsOf(situation)
-  const wanted = set.spec.replicas ?? 1
-  const isWhole = [replicas, updated, ready].every((count) => count === wanted)
-  const isRolled = set.spec.updateStrategy?.type === 'RollingUpdate' && isWhole
-  const left = isRolled ? updated : current - replacedNow(situation, commands)
+function statusOf(state: SyncState, commands: readonly Command[]): StatefulSetStatus {
+  const { set, revisions } = state
+  const { replicas, ready, available, current, updated } = countsOf(state)
+  const desired = set.spec.replicas ?? 1
+  const areAllUpdated = [replicas, updated, ready].every((count) => count === desired)
+  const isRolloutComplete = set.spec.updateStrategy?.type === 'RollingUpdate' && areAllUpdated
+  const currentCount = isRolloutComplete ? updated : current - replacedNow(state, commands)
   return {
     observedGeneration: set.metadata.generation ?? 0,
     replicas,
     ...(ready > 0 && { readyReplicas: ready }),
-    ...(left > 0 && { currentReplicas: left }),
+    ...(currentCount > 0 && { currentReplicas: currentCount }),
     ...(updated > 0 && { updatedReplicas: updated }),
-    currentRevision: (isRolled ? revisions.update : revisions.current).metadata.name,
+    currentRevision: (isRolloutComplete ? revisions.update : revisions.current).metadata.name,
     updateRevision: revisions.update.metadata.name,
     collisionCount: set.status?.collisionCount ?? 0,
     availableReplicas: available,
   }
 }
 
-const TOLD = [
+const COMPARED_FIELDS = [
   'observedGeneration',
   'replicas',
   'readyReplicas',
@@ -80,11 +80,11 @@ const TOLD = [
   'updateRevision',
 ] as const
 
-const isSame = (one: StatefulSetStatus, other: StatefulSetStatus | undefined): boolean =>
-  TOLD.every((name) => (one[name] ?? 0) === (other?.[name] ?? 0))
+const isSameStatus = (one: StatefulSetStatus, other: StatefulSetStatus | undefined): boolean =>
+  COMPARED_FIELDS.every((name) => (one[name] ?? 0) === (other?.[name] ?? 0))
 
 /** How long until the next ready Pod counts as available. */
-function nextAvailability({ set, view, pods }: Situation): Millis | undefined {
+function nextAvailability({ set, view, pods }: SyncState): Millis | undefined {
   const waits = pods
     .map((pod) => availableIn(pod, set.spec.minReadySeconds ?? 0, view.now) ?? 0)
     .filter((wait) => wait > 0)
@@ -92,10 +92,12 @@ function nextAvailability({ set, view, pods }: Situation): Millis | undefined {
 }
 
 /** `commands` are the requests that precede the status update. */
-export function report(situation: Situation, commands: readonly Command[] = []): readonly Command[] {
-  const { set } = situation
-  const status = statusOf(situation, commands)
-  const after = nextAvailability(situation)
-  const later: readonly Command[] = after === undefined ? [] : [{ do: 'lookAgain', after }]
-  return isSame(status, set.status) ? later : [updateStatus(STATEFUL_SETS, { ...set, status } as StatefulSet), ...later]
+export function updateStatefulSetStatus(state: SyncState, commands: readonly Command[] = []): readonly Command[] {
+  const { set } = state
+  const status = statusOf(state, commands)
+  const after = nextAvailability(state)
+  const requeue: readonly Command[] = after === undefined ? [] : [{ do: 'lookAgain', after }]
+  return isSameStatus(status, set.status)
+    ? requeue
+    : [updateStatus(STATEFUL_SETS, { ...set, status } as StatefulSet), ...requeue]
 }

@@ -13,23 +13,23 @@ import { patchStatus, record, remove } from '../ask.ts'
 
 const NO_TAINTS: readonly Taint[] = []
 
-export const evicting = (node: Node | undefined): readonly Taint[] =>
+export const noExecuteTaints = (node: Node | undefined): readonly Taint[] =>
   node?.spec?.taints?.filter(({ effect }) => effect === 'NoExecute') ?? NO_TAINTS
 
 /** Zero if a taint is not tolerated. Undefined if all are tolerated indefinitely. */
-function patience(pod: Pod, taints: readonly Taint[]): Millis | undefined {
-  let least: Millis | undefined
+function minTolerationTime(pod: Pod, taints: readonly Taint[]): Millis | undefined {
+  let shortest: Millis | undefined
   for (const taint of taints) {
     const toleration = pod.spec.tolerations?.find((one) => tolerates(one, taint))
     if (!toleration) return 0
     if (toleration.tolerationSeconds === undefined) continue
-    least = Math.min(Math.max(0, seconds(toleration.tolerationSeconds)), least ?? Number.POSITIVE_INFINITY)
+    shortest = Math.min(Math.max(0, seconds(toleration.tolerationSeconds)), shortest ?? Number.POSITIVE_INFINITY)
   }
-  return least
+  return shortest
 }
 
 /** A scheduled or completed eviction. */
-interface Planned {
+interface TimedEviction {
   readonly uid: string
   readonly since: Millis
   readonly due: Millis
@@ -39,11 +39,11 @@ interface Planned {
 const event = (pod: Pod, what: string): Command =>
   record(pod, 'Normal', 'TaintManagerEviction', `${what} deletion of Pod ${keyOf(pod)}`)
 
-const cancelled = (pod: Pod, planned: Planned | undefined): readonly Command[] =>
-  planned && !planned.done ? [{ do: 'remember', value: undefined }, event(pod, 'Cancelling')] : []
+const cancelEviction = (pod: Pod, eviction: TimedEviction | undefined): readonly Command[] =>
+  eviction && !eviction.done ? [{ do: 'remember', value: undefined }, event(pod, 'Cancelling')] : []
 
 /** Adds the DisruptionTarget condition. */
-function tellPod(pod: Pod, now: Millis): readonly Command[] {
+function addDisruptionCondition(pod: Pod, now: Millis): readonly Command[] {
   if (conditionOf(pod, 'DisruptionTarget')?.status === 'True') return []
   const { uid, generation } = pod.metadata
   const condition = {
@@ -60,27 +60,37 @@ function tellPod(pod: Pod, now: Millis): readonly Command[] {
   return [patchStatus('pods', pod, 'strategic', { metadata: { uid }, status: { ...order, conditions: [condition] } })]
 }
 
-function evict(pod: Pod, planned: Planned, now: Millis): readonly Command[] {
+function evict(pod: Pod, eviction: TimedEviction, now: Millis): readonly Command[] {
   const marking = record(pod, 'Normal', 'TaintManagerEviction', `Marking for deletion Pod ${keyOf(pod)}`)
-  return [{ do: 'remember', value: { ...planned, done: true } }, marking, ...tellPod(pod, now), remove('pods', pod)]
+  return [
+    { do: 'remember', value: { ...eviction, done: true } },
+    marking,
+    ...addDisruptionCondition(pod, now),
+    remove('pods', pod),
+  ]
 }
 
-function plan(pod: Pod, wait: Millis, planned: Planned | undefined, now: Millis): readonly Command[] {
-  const since = planned?.since ?? now
-  const next: Planned = { uid: pod.metadata.uid, since, due: since + wait }
-  if (wait === 0) return [...cancelled(pod, planned), ...evict(pod, next, now)]
+function scheduleEviction(
+  pod: Pod,
+  wait: Millis,
+  eviction: TimedEviction | undefined,
+  now: Millis,
+): readonly Command[] {
+  const since = eviction?.since ?? now
+  const next: TimedEviction = { uid: pod.metadata.uid, since, due: since + wait }
+  if (wait === 0) return [...cancelEviction(pod, eviction), ...evict(pod, next, now)]
   if (next.due <= now) return evict(pod, next, now)
-  const remembering: readonly Command[] = planned?.due === next.due ? [] : [{ do: 'remember', value: next }]
-  return [...remembering, { do: 'lookAgain', after: next.due - now }]
+  const saveState: readonly Command[] = eviction?.due === next.due ? [] : [{ do: 'remember', value: next }]
+  return [...saveState, { do: 'lookAgain', after: next.due - now }]
 }
 
-export function driveAway(view: View, key: Key, memory: unknown): readonly Command[] {
+export function processPodOnNode(view: View, key: Key, memory: unknown): readonly Command[] {
   const pod = view.get<Pod>('pods', key)
-  const known = memory as Planned | undefined
-  if (!pod) return known ? [{ do: 'remember', value: undefined }] : []
-  const planned = known?.uid === pod.metadata.uid ? known : undefined
-  if (planned?.done) return []
-  const taints = evicting(view.get<Node>('nodes', pod.spec.nodeName ?? ''))
-  const wait = taints.length > 0 ? patience(pod, taints) : undefined
-  return wait === undefined ? cancelled(pod, planned) : plan(pod, wait, planned, view.now)
+  const saved = memory as TimedEviction | undefined
+  if (!pod) return saved ? [{ do: 'remember', value: undefined }] : []
+  const eviction = saved?.uid === pod.metadata.uid ? saved : undefined
+  if (eviction?.done) return []
+  const taints = noExecuteTaints(view.get<Node>('nodes', pod.spec.nodeName ?? ''))
+  const wait = taints.length > 0 ? minTolerationTime(pod, taints) : undefined
+  return wait === undefined ? cancelEviction(pod, eviction) : scheduleEviction(pod, wait, eviction, view.now)
 }

@@ -11,10 +11,10 @@ import type { Command, Controller, View } from '../../client/controller.ts'
 import type { Node } from '../../kinds/core/node/node.ts'
 import { patch } from '../ask.ts'
 
-const ANNOTATION = 'node.alpha.kubernetes.io/ttl'
+const TTL_ANNOTATION = 'node.alpha.kubernetes.io/ttl'
 
 /** The TTL for each maximum cluster size. */
-const STEPS: readonly (readonly [nodes: number, seconds: number])[] = [
+const TTL_BOUNDARIES: readonly (readonly [nodes: number, seconds: number])[] = [
   [100, 0],
   [500, 15],
   [1000, 30],
@@ -23,7 +23,7 @@ const STEPS: readonly (readonly [nodes: number, seconds: number])[] = [
   [Number.POSITIVE_INFINITY, 600],
 ]
 
-const secondsFor = (count: number): number => STEPS.find(([nodes]) => count <= nodes)![1]
+const secondsFor = (count: number): number => TTL_BOUNDARIES.find(([nodes]) => count <= nodes)![1]
 
 const countNodes = (view: View): number => view.version?.('nodes').size ?? view.list('nodes').length
 
@@ -31,14 +31,14 @@ function reconcile(view: View, key: Key): readonly Command[] {
   const node = view.get<Node>('nodes', key)
   if (!node) return []
   const ttl = String(secondsFor(countNodes(view)))
-  if (node.metadata.annotations?.[ANNOTATION] === ttl) return []
-  return [patch('nodes', node, 'strategic', { metadata: { annotations: { [ANNOTATION]: ttl } } })]
+  if (node.metadata.annotations?.[TTL_ANNOTATION] === ttl) return []
+  return [patch('nodes', node, 'strategic', { metadata: { annotations: { [TTL_ANNOTATION]: ttl } } })]
 }
 
 export const ttlController: Controller = {
   name: 'ttl-controller',
   workers: 5,
-  goesBy: { nodes: EXISTENCE | ANNOTATIONS },
+  predicates: { nodes: EXISTENCE | ANNOTATIONS },
   watches: { nodes: ({ key, after }) => (after ? [key] : []) },
   reconcile,
 }

@@ -12,11 +12,11 @@ import { conditionIn, isFinishedJob, isTrue, JOBS } from '../job/job.ts'
 
 function reconcile(view: View, key: Key): readonly Command[] {
   const job = view.get<Job>(JOBS, key)
-  const { ttlSecondsAfterFinished: kept } = job?.spec ?? {}
-  if (!job || kept === undefined || isDeleting(job) || !isFinishedJob(job)) return []
+  const { ttlSecondsAfterFinished: ttl } = job?.spec ?? {}
+  if (!job || ttl === undefined || isDeleting(job) || !isFinishedJob(job)) return []
   const end = conditionIn(job.status, isTrue(job.status, 'Complete') ? 'Complete' : 'Failed')!
-  const left = instantOf(end.lastTransitionTime!)! + seconds(kept) - view.now
-  if (left > 0) return [{ do: 'lookAgain', after: left }]
+  const remaining = instantOf(end.lastTransitionTime!)! + seconds(ttl) - view.now
+  if (remaining > 0) return [{ do: 'lookAgain', after: remaining }]
   return [remove(JOBS, job, { propagationPolicy: 'Foreground', preconditions: { uid: job.metadata.uid } })]
 }
 

@@ -10,7 +10,7 @@ import type { Key } from '../../api/object.ts'
 import { allServed } from '../../api/schema-table.ts'
 import type { CustomResourceDefinition, ValidatingAdmissionPolicy } from '../../api/types.generated.ts'
 import type { Command, Controller, View } from '../../client/controller.ts'
-import { asking } from '../ask.ts'
+import { requestCommand } from '../ask.ts'
 
 const POLICIES = 'validatingadmissionpolicies.admissionregistration.k8s.io'
 const DEFINITIONS = 'customresourcedefinitions.apiextensions.k8s.io'
@@ -32,7 +32,17 @@ function reconcile(view: View, name: Key): readonly Command[] {
     status: { observedGeneration, typeChecking: expressionWarnings.length > 0 ? { expressionWarnings } : {} },
   }
   const options = { fieldManager: 'validatingadmissionpolicy-status', force: true }
-  return [asking({ verb: 'patch', patchType: 'apply', resource: POLICIES, subresource: 'status', name, body, options })]
+  return [
+    requestCommand({
+      verb: 'patch',
+      patchType: 'apply',
+      resource: POLICIES,
+      subresource: 'status',
+      name,
+      body,
+      options,
+    }),
+  ]
 }
 
 export const policyStatusController: Controller = {

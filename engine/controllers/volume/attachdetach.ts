@@ -14,42 +14,42 @@ import { claimNameOf } from '../../kinds/core/persistentvolumeclaim/claim-name.t
 import { isPodTerminal } from '../../kinds/core/pod/pod-state.ts'
 import { instantOf, type Millis, minutes, seconds } from '../../std/time.ts'
 import { create, patchStatus, record, remove } from '../ask.ts'
-import { attachmentName, volumeNameOn } from '../csi/disks.ts'
+import { attachmentName, uniqueVolumeName } from '../csi/disks.ts'
 
 const VOLUMES = 'persistentvolumes'
 const CLAIMS = 'persistentvolumeclaims'
 export const ATTACHMENTS = 'volumeattachments.storage.k8s.io'
 
 /** A CSIDriver can opt out with `attachRequired: false`. */
-export const isAttached = (view: View, driver: string): boolean =>
+export const requiresAttach = (view: View, driver: string): boolean =>
   view.get<CSIDriver>('csidrivers.storage.k8s.io', driver)?.spec?.attachRequired !== false
 
-type Wishes = ReadonlyMap<string, readonly Pod[]>
+type PodsByNode = ReadonlyMap<string, readonly Pod[]>
 
 /** The Pods that use a volume, by node. */
-function wishesFor(view: View, volume: PersistentVolume | undefined): Wishes {
+function desiredAttachments(view: View, volume: PersistentVolume | undefined): PodsByNode {
   const { namespace, name = '' } = volume?.spec?.claimRef ?? {}
   const claim = view.get<KubeObject & { spec?: { volumeName?: string } }>(CLAIMS, keyFor(namespace, name))
   if (!volume || claim?.spec?.volumeName !== volume.metadata.name) return new Map()
-  const wishes = new Map<string, readonly Pod[]>()
+  const podsByNode = new Map<string, readonly Pod[]>()
   for (const pod of view.by<Pod>('pods', 'uses', `${CLAIMS}/${keyOf(claim)}`)) {
     const node = pod.spec.nodeName
-    if (node && !isPodTerminal(pod)) wishes.set(node, [...(wishes.get(node) ?? []), pod])
+    if (node && !isPodTerminal(pod)) podsByNode.set(node, [...(podsByNode.get(node) ?? []), pod])
   }
-  return wishes
+  return podsByNode
 }
 
-const SHARED: readonly string[] = ['ReadOnlyMany', 'ReadWriteMany']
+const MULTI_ATTACH_MODES: readonly string[] = ['ReadOnlyMany', 'ReadWriteMany']
 
-const isShared = ({ spec }: PersistentVolume): boolean =>
-  (spec?.accessModes ?? []).some((mode) => SHARED.includes(mode))
+const isMultiAttachAllowed = ({ spec }: PersistentVolume): boolean =>
+  (spec?.accessModes ?? []).some((mode) => MULTI_ATTACH_MODES.includes(mode))
 
 type NodeVolumes = NonNullable<NonNullable<Node['status']>['volumesAttached']>
 
 const attachedTo = (node: Node | undefined): NodeVolumes => node?.status?.volumesAttached ?? []
 
 /** Updates the node's `volumesAttached`, which allows the kubelet to mount. */
-function tellNode(node: Node, volumes: NodeVolumes): Command {
+function updateNodeStatus(node: Node, volumes: NodeVolumes): Command {
   return patchStatus('nodes', node, 'strategic', {
     status: { volumesAttached: volumes.length > 0 ? volumes : null },
   })
@@ -63,32 +63,36 @@ interface Memory {
   readonly tries?: number
 }
 
-const PATIENCE = minutes(6)
+const MAX_WAIT_FOR_UNMOUNT = minutes(6)
 
 const isOutOfService = ({ spec }: Node): boolean => (spec?.taints ?? []).some(({ key }) => key === OUT_OF_SERVICE)
 
 const isMounted = (node: Node, name: string): boolean => node.status?.volumesInUse?.includes(name) === true
 
 /** The delay before detaching. Infinite while a Ready node has the volume mounted. */
-function detachIn(node: Node | undefined, name: string, since: Millis, now: Millis): Millis {
+function detachDelay(node: Node | undefined, name: string, since: Millis, now: Millis): Millis {
   if (!node || !isMounted(node, name) || isOutOfService(node)) return 0
-  return isNodeReady(node) ? Number.POSITIVE_INFINITY : Math.max(0, since + PATIENCE - now)
+  return isNodeReady(node) ? Number.POSITIVE_INFINITY : Math.max(0, since + MAX_WAIT_FOR_UNMOUNT - now)
 }
 
 function detach(view: View, attachment: VolumeAttachment, name: string): readonly Command[] {
   const node = view.get<Node>('nodes', attachment.spec.nodeName)
-  const left = attachedTo(node).filter((one) => one.name !== name)
-  const told = node && left.length < attachedTo(node).length ? [tellNode(node, left)] : []
-  return [...told, remove(ATTACHMENTS, attachment)]
+  const remaining = attachedTo(node).filter((one) => one.name !== name)
+  const reported = node && remaining.length < attachedTo(node).length ? [updateNodeStatus(node, remaining)] : []
+  return [...reported, remove(ATTACHMENTS, attachment)]
 }
 
-const tell = (pods: readonly Pod[], type: 'Normal' | 'Warning', reason: string, says: string): readonly Command[] =>
-  pods.map((pod) => record(pod, type, reason, says))
+const recordOnPods = (
+  pods: readonly Pod[],
+  type: 'Normal' | 'Warning',
+  reason: string,
+  message: string,
+): readonly Command[] => pods.map((pod) => record(pod, type, reason, message))
 
-const LONGEST_PAUSE = seconds(122)
+const MAX_BACKOFF = seconds(122)
 
 /** Reports the success or failure of an existing attachment. */
-function watch(
+function checkAttachment(
   view: View,
   volume: PersistentVolume,
   attachment: VolumeAttachment,
@@ -97,74 +101,78 @@ function watch(
 ) {
   const { attached, attachError } = attachment.status ?? {}
   const volumeName = JSON.stringify(volume.metadata.name)
-  const name = volumeNameOn(volume.spec!.csi!)
+  const name = uniqueVolumeName(volume.spec!.csi!)
   const node = view.get<Node>('nodes', attachment.spec.nodeName)
   if (attached && node && !attachedTo(node).some((one) => one.name === name)) {
-    const says = `AttachVolume.Attach succeeded for volume ${volumeName} `
+    const message = `AttachVolume.Attach succeeded for volume ${volumeName} `
     const volumes = [...attachedTo(node), { name, devicePath: '' }]
-    return [...tell(pods, 'Normal', 'SuccessfulAttachVolume', says), tellNode(node, volumes)]
+    return [...recordOnPods(pods, 'Normal', 'SuccessfulAttachVolume', message), updateNodeStatus(node, volumes)]
   }
   if (attached || !attachError) return []
-  const says = `AttachVolume.Attach failed for volume ${volumeName} : ${attachError.message}`
-  const after = Math.min(LONGEST_PAUSE, seconds(0.5) * 2 ** tries)
-  return [...tell(pods, 'Warning', 'FailedAttachVolume', says), { do: 'lookAgain', after } as const]
+  const message = `AttachVolume.Attach failed for volume ${volumeName} : ${attachError.message}`
+  const after = Math.min(MAX_BACKOFF, seconds(0.5) * 2 ** tries)
+  return [...recordOnPods(pods, 'Warning', 'FailedAttachVolume', message), { do: 'lookAgain', after } as const]
 }
 
-function whyNotShared(pod: Pod, users: readonly Pod[]): string {
-  const near = users.filter(({ metadata }) => metadata.namespace === pod.metadata.namespace)
-  const far = users.length - near.length
+function multiAttachDetail(pod: Pod, users: readonly Pod[]): string {
+  const local = users.filter(({ metadata }) => metadata.namespace === pod.metadata.namespace)
+  const otherCount = users.length - local.length
   if (users.length === 0) return "Volume is already exclusively attached to one node and can't be attached to another"
-  if (near.length === 0) return `Volume is already used by ${far} pod(s) in different namespaces`
-  const names = near.map(({ metadata }) => metadata.name).join(', ')
-  return `Volume is already used by pod(s) ${names}${far > 0 ? ` and ${far} pod(s) in different namespaces` : ''}`
+  if (local.length === 0) return `Volume is already used by ${otherCount} pod(s) in different namespaces`
+  const names = local.map(({ metadata }) => metadata.name).join(', ')
+  return `Volume is already used by pod(s) ${names}${otherCount > 0 ? ` and ${otherCount} pod(s) in different namespaces` : ''}`
 }
 
-function refuse(volume: PersistentVolume, pods: readonly Pod[], users: readonly Pod[]): readonly Command[] {
+function reportMultiAttachError(
+  volume: PersistentVolume,
+  pods: readonly Pod[],
+  users: readonly Pod[],
+): readonly Command[] {
   const error = `Multi-Attach error for volume ${JSON.stringify(volume.metadata.name)}`
-  return pods.map((pod) => record(pod, 'Warning', 'FailedAttachVolume', `${error} ${whyNotShared(pod, users)}`))
+  return pods.map((pod) => record(pod, 'Warning', 'FailedAttachVolume', `${error} ${multiAttachDetail(pod, users)}`))
 }
 
 function attachment(volume: PersistentVolume, node: string): Command {
   const { driver, volumeHandle } = volume.spec!.csi!
-  const made = {
+  const body = {
     apiVersion: 'storage.k8s.io/v1',
     kind: 'VolumeAttachment',
     metadata: { name: attachmentName(volumeHandle, driver, node) },
     spec: { attacher: driver, source: { persistentVolumeName: volume.metadata.name }, nodeName: node },
     status: { attached: false },
   }
-  return create(ATTACHMENTS, undefined, made, { batch: 0 })
+  return create(ATTACHMENTS, undefined, body, { batch: 0 })
 }
 
-const LONGEST_WAIT = minutes(2)
+const ATTACH_TIMEOUT = minutes(2)
 
 /** The remaining attach timeout. No other operation on the volume starts until then. */
-function waitFor({ metadata, status }: VolumeAttachment, now: Millis): Millis {
+function remainingAttachTime({ metadata, status }: VolumeAttachment, now: Millis): Millis {
   if (status?.attached || status?.attachError) return 0
-  return Math.max(0, (instantOf(metadata.creationTimestamp) ?? now) + LONGEST_WAIT - now)
+  return Math.max(0, (instantOf(metadata.creationTimestamp) ?? now) + ATTACH_TIMEOUT - now)
 }
 
-interface Situation {
+interface SyncState {
   readonly view: View
   readonly volume: PersistentVolume
-  readonly wishes: Wishes
+  readonly wishes: PodsByNode
   readonly there: readonly VolumeAttachment[]
   readonly memory: Memory
 }
 
 /** Detaches the volume from nodes where no Pod uses it. */
-function release(
-  { view, volume, wishes, there, memory }: Situation,
+function detachUnusedVolumes(
+  { view, volume, wishes: podsByNode, there: attachments, memory }: SyncState,
   unwanted: Record<string, Millis>,
 ): readonly Command[] {
-  const name = volumeNameOn(volume.spec!.csi!)
-  return there.flatMap((one): readonly Command[] => {
+  const name = uniqueVolumeName(volume.spec!.csi!)
+  return attachments.flatMap((one): readonly Command[] => {
     const { nodeName } = one.spec
-    if (wishes.has(nodeName) || isDeleting(one)) return []
+    if (podsByNode.has(nodeName) || isDeleting(one)) return []
     const since = memory.unwanted?.[nodeName] ?? view.now
     unwanted[nodeName] = since
-    const mounted = detachIn(view.get<Node>('nodes', nodeName), name, since, view.now)
-    const after = Math.max(mounted, waitFor(one, view.now))
+    const mounted = detachDelay(view.get<Node>('nodes', nodeName), name, since, view.now)
+    const after = Math.max(mounted, remainingAttachTime(one, view.now))
     if (after === 0) return detach(view, one, name)
     return after === Number.POSITIVE_INFINITY ? [] : [{ do: 'lookAgain', after }]
   })
@@ -174,17 +182,20 @@ function release(
  * Attaches the volume where it is needed. If it is attached exclusively elsewhere, each waiting Pod gets one
  * Multi-Attach Event.
  */
-function bring({ view, volume, wishes, there, memory }: Situation, told: string[]): readonly Command[] {
-  const isFree = there.length === 0
-  const isBusy = there.some((one) => isDeleting(one) || waitFor(one, view.now) > 0)
-  const users = there.flatMap(({ spec }) => wishes.get(spec.nodeName) ?? [])
-  return [...wishes].flatMap(([node, pods], index): readonly Command[] => {
-    const own = there.find(({ spec }) => spec.nodeName === node)
-    if (own) return watch(view, volume, own, pods, memory.tries ?? 0)
-    if (isShared(volume) || (isFree && index === 0)) return [attachment(volume, node)]
+function attachDesiredVolumes(
+  { view, volume, wishes: podsByNode, there: attachments, memory }: SyncState,
+  reported: string[],
+): readonly Command[] {
+  const isFree = attachments.length === 0
+  const isBusy = attachments.some((one) => isDeleting(one) || remainingAttachTime(one, view.now) > 0)
+  const users = attachments.flatMap(({ spec }) => podsByNode.get(spec.nodeName) ?? [])
+  return [...podsByNode].flatMap(([node, pods], index): readonly Command[] => {
+    const own = attachments.find(({ spec }) => spec.nodeName === node)
+    if (own) return checkAttachment(view, volume, own, pods, memory.tries ?? 0)
+    if (isMultiAttachAllowed(volume) || (isFree && index === 0)) return [attachment(volume, node)]
     if (isFree || isBusy) return []
-    told.push(...pods.map(({ metadata }) => metadata.uid))
-    return refuse(
+    reported.push(...pods.map(({ metadata }) => metadata.uid))
+    return reportMultiAttachError(
       volume,
       pods.filter(({ metadata }) => !memory.told?.includes(metadata.uid)),
       users,
@@ -192,19 +203,19 @@ function bring({ view, volume, wishes, there, memory }: Situation, told: string[
   })
 }
 
-function reconcile(view: View, name: Key, remembered: unknown): readonly Command[] {
+function reconcile(view: View, name: Key, saved: unknown): readonly Command[] {
   const volume = view.get<PersistentVolume>(VOLUMES, name)
-  if (!volume?.spec?.csi || !isAttached(view, volume.spec.csi.driver)) return []
-  const memory = (remembered ?? {}) as Memory
-  const there = view.by<VolumeAttachment>(ATTACHMENTS, 'uses', `${VOLUMES}/${name}`)
-  const situation = { view, volume, wishes: wishesFor(view, volume), there, memory }
-  const [unwanted, told]: [Record<string, Millis>, string[]] = [{}, []]
-  const released = release(situation, unwanted)
-  const brought = bring(situation, told)
-  const isFailing = brought.some((command) => command.do === 'lookAgain')
-  const isCalm = Object.keys(unwanted).length === 0 && told.length === 0 && !isFailing
-  const next: Memory = { unwanted, told, tries: isFailing ? (memory.tries ?? 0) + 1 : 0 }
-  return [{ do: 'remember', value: isCalm ? undefined : next }, ...released, ...brought]
+  if (!volume?.spec?.csi || !requiresAttach(view, volume.spec.csi.driver)) return []
+  const memory = (saved ?? {}) as Memory
+  const attachments = view.by<VolumeAttachment>(ATTACHMENTS, 'uses', `${VOLUMES}/${name}`)
+  const state = { view, volume, wishes: desiredAttachments(view, volume), there: attachments, memory }
+  const [unwanted, reported]: [Record<string, Millis>, string[]] = [{}, []]
+  const detaching = detachUnusedVolumes(state, unwanted)
+  const attaching = attachDesiredVolumes(state, reported)
+  const isFailing = attaching.some((command) => command.do === 'lookAgain')
+  const isSteady = Object.keys(unwanted).length === 0 && reported.length === 0 && !isFailing
+  const next: Memory = { unwanted, told: reported, tries: isFailing ? (memory.tries ?? 0) + 1 : 0 }
+  return [{ do: 'remember', value: isSteady ? undefined : next }, ...detaching, ...attaching]
 }
 
 const volumeOfClaim = (claim: KubeObject | undefined): readonly Key[] => {
@@ -218,10 +229,10 @@ const volumesOfPod = (pod: KubeObject, view: View): readonly Key[] =>
     return claim === undefined ? [] : volumeOfClaim(view.get(CLAIMS, keyFor(pod.metadata.namespace, claim)))
   })
 
-export const attachmentController: Controller = {
+export const attachDetachController: Controller = {
   name: 'attachdetach-controller',
   workers: 10,
-  goesBy: { pods: EXISTENCE | SPEC | PHASE },
+  predicates: { pods: EXISTENCE | SPEC | PHASE },
   watches: {
     [VOLUMES]: ({ key, after }) => ((after as PersistentVolume | undefined)?.spec?.csi ? [key] : []),
     pods: ({ before, after }, view) => volumesOfPod((after ?? before)!, view),

@@ -17,32 +17,32 @@ const templatesOf = ({ spec }: Pod): readonly Volume[] => (spec.volumes ?? []).f
 const isOwnedBy = ({ metadata }: KubeObject, pod: Pod): boolean =>
   (metadata.ownerReferences ?? []).some(({ uid, controller }) => controller && uid === pod.metadata.uid)
 
-function claimFor(view: View, pod: Pod, volume: Volume): readonly Command[] {
+function handleVolume(view: View, pod: Pod, volume: Volume): readonly Command[] {
   const name = claimNameOf(pod.metadata.name, volume)!
   const { namespace } = pod.metadata
-  const known = view.get<KubeObject>(CLAIMS, keyFor(namespace, name))
-  if (known && isOwnedBy(known, pod)) return []
-  if (known) {
-    const why = `PVC ${keyOf(known)} was not created for pod ${keyOf(pod)} (pod is not owner)`
-    return [record(pod, 'Warning', 'FailedBinding', `ephemeral volume ${volume.name}: ${why}`), { do: 'retry' }]
+  const existing = view.get<KubeObject>(CLAIMS, keyFor(namespace, name))
+  if (existing && isOwnedBy(existing, pod)) return []
+  if (existing) {
+    const cause = `PVC ${keyOf(existing)} was not created for pod ${keyOf(pod)} (pod is not owner)`
+    return [record(pod, 'Warning', 'FailedBinding', `ephemeral volume ${volume.name}: ${cause}`), { do: 'retry' }]
   }
   const { metadata, spec } = volume.ephemeral!.volumeClaimTemplate!
   const { annotations, labels } = metadata ?? {}
-  const described = { ...(annotations && { annotations }), ...(labels && { labels }) }
-  const owned = { name, ...described, ownerReferences: [controllerReference(pod)] }
+  const templateMetadata = { ...(annotations && { annotations }), ...(labels && { labels }) }
+  const owned = { name, ...templateMetadata, ownerReferences: [controllerReference(pod)] }
   return [create(CLAIMS, namespace, { apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: owned, spec })]
 }
 
 function reconcile(view: View, key: Key): readonly Command[] {
   const pod = view.get<Pod>('pods', key)
-  return pod && !isDeleting(pod) ? templatesOf(pod).flatMap((volume) => claimFor(view, pod, volume)) : []
+  return pod && !isDeleting(pod) ? templatesOf(pod).flatMap((volume) => handleVolume(view, pod, volume)) : []
 }
 
 export const ephemeralVolumeController: Controller = {
   name: 'ephemeral-volume-controller',
   eventSource: 'ephemeral_volume',
   workers: 10,
-  goesBy: { pods: EXISTENCE },
+  predicates: { pods: EXISTENCE },
   watches: {
     pods: ({ key, after }) => (after && templatesOf(after as Pod).length > 0 ? [key] : []),
     // A deleted claim is recreated if its Pod still exists.

@@ -10,16 +10,20 @@ import type { Command, Controller, View } from '../../client/controller.ts'
 import { compareQuantities, quantityOf } from '../../std/quantity.ts'
 import { record } from '../ask.ts'
 
-export function isGrowing({ spec, status }: PersistentVolumeClaim): boolean {
-  const { storage: has } = status?.capacity ?? {}
-  const { storage: wanted = '0' } = spec?.resources?.requests ?? {}
-  return status?.phase === 'Bound' && has !== undefined && compareQuantities(quantityOf(wanted), quantityOf(has)) > 0
+export function needsExpansion({ spec, status }: PersistentVolumeClaim): boolean {
+  const { storage: actual } = status?.capacity ?? {}
+  const { storage: requested = '0' } = spec?.resources?.requests ?? {}
+  return (
+    status?.phase === 'Bound' &&
+    actual !== undefined &&
+    compareQuantities(quantityOf(requested), quantityOf(actual)) > 0
+  )
 }
 
 function reconcile(view: View, key: Key): readonly Command[] {
   const claim = view.get<PersistentVolumeClaim>('persistentvolumeclaims', key)
-  const told = 'waiting for an external controller to expand this PVC'
-  return claim && isGrowing(claim) ? [record(claim, 'Normal', 'ExternalExpanding', told)] : []
+  const message = 'waiting for an external controller to expand this PVC'
+  return claim && needsExpansion(claim) ? [record(claim, 'Normal', 'ExternalExpanding', message)] : []
 }
 
 const sizeOf = (claim: KubeObject | undefined): unknown =>

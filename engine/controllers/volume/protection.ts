@@ -42,7 +42,7 @@ const isClassUsed = (view: View, { metadata }: KubeObject): boolean =>
 const isVolumeUsed = (_view: View, volume: KubeObject): boolean =>
   (volume as PersistentVolume).status?.phase === 'Bound'
 
-const protecting =
+const protectionReconciler =
   (resource: ResourceName, finalizer: string, isUsed: (view: View, object: KubeObject) => boolean) =>
   (view: View, key: Key): readonly Command[] => {
     const object = view.get<KubeObject>(resource, key)
@@ -54,7 +54,7 @@ const protecting =
 const whenDeleting = ({ key, after }: Change): readonly Key[] => (after && isDeleting(after) ? [key] : [])
 
 /** Enqueues the claims of a deleted Pod. */
-const claimsLeft = ({ before, after }: Change, view: View): readonly Key[] =>
+const claimsOfDeletedPod = ({ before, after }: Change, view: View): readonly Key[] =>
   before && !after
     ? claimsOf(before as Pod)
         .map((name) => keyFor(before.metadata.namespace, name))
@@ -64,20 +64,20 @@ const claimsLeft = ({ before, after }: Change, view: View): readonly Key[] =>
 export const claimProtectionController: Controller = {
   name: 'pvc-protection-controller',
   workers: 1,
-  goesBy: { pods: EXISTENCE },
-  watches: { [CLAIMS]: whenDeleting, pods: claimsLeft },
-  reconcile: protecting(CLAIMS, 'kubernetes.io/pvc-protection', isClaimUsed),
+  predicates: { pods: EXISTENCE },
+  watches: { [CLAIMS]: whenDeleting, pods: claimsOfDeletedPod },
+  reconcile: protectionReconciler(CLAIMS, 'kubernetes.io/pvc-protection', isClaimUsed),
 }
 
 export const volumeProtectionController: Controller = {
   name: 'pv-protection-controller',
   workers: 1,
   watches: { [VOLUMES]: whenDeleting },
-  reconcile: protecting(VOLUMES, 'kubernetes.io/pv-protection', isVolumeUsed),
+  reconcile: protectionReconciler(VOLUMES, 'kubernetes.io/pv-protection', isVolumeUsed),
 }
 
 /** Enqueues the classes that the object no longer references. */
-const classesLeft = ({ before, after }: Change): readonly Key[] => {
+const releasedClasses = ({ before, after }: Change): readonly Key[] => {
   const now = after ? attributesOf(after) : []
   return before ? attributesOf(before).filter((name) => !now.includes(name)) : []
 }
@@ -85,6 +85,6 @@ const classesLeft = ({ before, after }: Change): readonly Key[] => {
 export const attributesProtectionController: Controller = {
   name: 'volumeattributesclass-protection-controller',
   workers: 1,
-  watches: { [CLASSES]: whenDeleting, [VOLUMES]: classesLeft, [CLAIMS]: classesLeft },
-  reconcile: protecting(CLASSES, 'kubernetes.io/vac-protection', isClassUsed),
+  watches: { [CLASSES]: whenDeleting, [VOLUMES]: releasedClasses, [CLAIMS]: releasedClasses },
+  reconcile: protectionReconciler(CLASSES, 'kubernetes.io/vac-protection', isClassUsed),
 }

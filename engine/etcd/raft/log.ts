@@ -48,12 +48,12 @@ export const withEntry = (log: Log, index: number, entry: Entry): Log => ({
 const without = (entries: Log['entries'], indexes: readonly number[]): Log['entries'] =>
   indexes.reduce((left, index) => deleteSorted(left, index), entries)
 
-export const upTo = ({ snapshot, entries }: Log, index: number): Log => ({
+export const truncateAfter = ({ snapshot, entries }: Log, index: number): Log => ({
   snapshot,
   entries: without(entries, sortedKeys(entries, index + 1)),
 })
 
-export const from = ({ entries }: Log, snapshot: Position): Log => ({
+export const compactTo = ({ entries }: Log, snapshot: Position): Log => ({
   snapshot,
   entries: without(entries, sortedKeys(entries, undefined, snapshot.index + 1)),
 })

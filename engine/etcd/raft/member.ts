@@ -16,7 +16,7 @@ export interface Progress {
   readonly next: number
 }
 
-interface OnDisk {
+interface PersistentState {
   readonly name: string
   readonly term: number
   readonly votedFor: string | null
@@ -28,7 +28,7 @@ interface OnDisk {
   readonly snapshotCount: number
 }
 
-interface InMemory {
+interface VolatileState {
   readonly role: 'follower' | 'pre-candidate' | 'candidate' | 'leader'
   readonly leader: string | null
   readonly votes: Sorted<boolean>
@@ -42,7 +42,7 @@ interface InMemory {
   readonly isBeating: boolean
 }
 
-export type Member = OnDisk & InMemory
+export type Member = PersistentState & VolatileState
 
 export type Message =
   | {
@@ -77,7 +77,7 @@ export type RaftFact =
   | { readonly type: 'entry/proposed'; readonly content: Omit<Entry, 'term'> }
   | { readonly type: 'transfer/asked'; readonly to: string }
 
-export type RaftOrder =
+export type RaftEffect =
   | { readonly do: 'send'; readonly to: string; readonly message: Message }
   | { readonly do: 'after'; readonly delay: Millis; readonly fact: RaftFact }
   /** Apply a committed entry. */
@@ -85,7 +85,7 @@ export type RaftOrder =
   /** Restore the leader's snapshot at this index. */
   | { readonly do: 'restore'; readonly index: number }
 
-const JUST_STARTED: InMemory = {
+const INITIAL_VOLATILE_STATE: VolatileState = {
   role: 'follower',
   leader: null,
   votes: emptySorted(),
@@ -103,34 +103,34 @@ export const newMember = (name: string, membership: Membership, snapshotCount = 
   committed: 0,
   membership,
   snapshotCount,
-  ...JUST_STARTED,
+  ...INITIAL_VOLATILE_STATE,
 })
 
 /** A restart keeps only the persistent state. */
-export const restarted = (member: Member): Member => ({ ...member, ...JUST_STARTED })
+export const restarted = (member: Member): Member => ({ ...member, ...INITIAL_VOLATILE_STATE })
 
 export const quorumOf = ({ voters }: Membership): number => Math.floor(voters.length / 2) + 1
 
-export const everyoneIn = ({ voters, learners }: Membership): readonly string[] => [...voters, ...learners]
+export const allMembersOf = ({ voters, learners }: Membership): readonly string[] => [...voters, ...learners]
 
 export const isVoter = ({ name, membership }: Member): boolean => membership.voters.includes(name)
 
 /** Mutable state while a member handles one fact. */
-export interface Turn {
+export interface RaftContext {
   member: Member
   readonly at: At
-  readonly orders: RaftOrder[]
+  readonly orders: RaftEffect[]
 }
 
-export const change = (turn: Turn, to: Partial<Member>): void => {
-  turn.member = { ...turn.member, ...to }
+export const updateMember = (ctx: RaftContext, to: Partial<Member>): void => {
+  ctx.member = { ...ctx.member, ...to }
 }
 
-export const send = (turn: Turn, to: string, message: Message): void =>
-  void turn.orders.push({ do: 'send', to, message })
+export const send = (ctx: RaftContext, to: string, message: Message): void =>
+  void ctx.orders.push({ do: 'send', to, message })
 
 /** A newer term resets the vote. */
-export function follow(turn: Turn, term: number, leader: string | null): void {
-  const votedFor = term > turn.member.term ? null : turn.member.votedFor
-  change(turn, { ...JUST_STARTED, term, votedFor, leader })
+export function becomeFollower(ctx: RaftContext, term: number, leader: string | null): void {
+  const votedFor = term > ctx.member.term ? null : ctx.member.votedFor
+  updateMember(ctx, { ...INITIAL_VOLATILE_STATE, term, votedFor, leader })
 }

@@ -5,11 +5,11 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { type Agenda, emptyAgenda, nextDue, schedule, takeNext, upcoming } from '../../std/agenda.ts'
-import { drawing } from '../../std/draw.ts'
+import { drawForSeed } from '../../std/draw.ts'
 import { getSorted, setSorted, sortedFrom, sortedKeys, sortedValues } from '../../std/sorted.ts'
-import { happenTo, listen, type Members, type Ordered, type Wires } from './group.ts'
+import { checkConnectivity, dispatchToMember, type MemberEffect, type Members, type RaftNetwork } from './group.ts'
 import { type Entry, lastIndex, termAt } from './log.ts'
-import { everyoneIn, type Member, newMember, type RaftFact, restarted } from './member.ts'
+import { allMembersOf, type Member, newMember, type RaftFact, restarted } from './member.ts'
 
 const NAMES = ['a', 'b', 'c', 'd', 'e']
 
@@ -24,15 +24,15 @@ interface Due {
   readonly life: number
 }
 
-type Deed =
+type Action =
   | { readonly do: 'propose' | 'crash' | 'start' | 'restart' | 'transfer' | 'change'; readonly who: string }
   | { readonly do: 'cut' | 'mend'; readonly who: string; readonly other: string }
   | { readonly do: 'wait'; readonly millis: number }
 
 /** Transforms a member on restart, to inject a bug. */
-type Rebirth = (member: Member) => Member
+type RestartHook = (member: Member) => Member
 
-interface Play {
+interface Simulation {
   members: Members
   agenda: Agenda<Due>
   now: number
@@ -47,59 +47,59 @@ interface Play {
   proposals: number
 }
 
-const draw = drawing(1)
+const draw = drawForSeed(1)
 const linkOf = (one: string, other: string): string => [one, other].sort().join()
 
-const wiresOf = (play: Play): Wires => ({
-  now: play.now,
+const networkOf = (sim: Simulation): RaftNetwork => ({
+  now: sim.now,
   draw,
-  hears: (one, other) => !play.down.has(one) && !play.down.has(other) && !play.cut.has(linkOf(one, other)),
+  hears: (one, other) => !sim.down.has(one) && !sim.down.has(other) && !sim.cut.has(linkOf(one, other)),
 })
 
-function obey(play: Play, orders: readonly Ordered[]): void {
-  for (const [i, order] of orders.entries()) {
-    if (order.do === 'after') {
-      const due = { to: order.by, fact: order.fact, life: play.lives[order.by]! }
-      play.agenda = schedule(play.agenda, play.now + order.delay, due)
-    } else if (order.do === 'send') {
-      const chance = draw('wire', play.now, i, order.by, order.to)
-      if (!wiresOf(play).hears(order.by, order.to) || (play.loses && chance < 0.1)) continue
-      const delay = 1 + Math.floor(chance * (play.loses && chance > 0.8 ? 2000 : 5))
-      const fact: RaftFact = { type: 'message/arrived', from: order.by, message: order.message }
-      play.agenda = schedule(play.agenda, play.now + delay, { to: order.to, from: order.by, fact, life: 0 })
-    } else if (order.do === 'apply') {
-      const known = play.applied.get(order.index)
-      const said = JSON.stringify(order.entry)
-      expect(said, 'state machine safety').toBe(known ?? said)
-      play.applied.set(order.index, said)
+function applyEffects(sim: Simulation, effects: readonly MemberEffect[]): void {
+  for (const [i, effect] of effects.entries()) {
+    if (effect.do === 'after') {
+      const due = { to: effect.by, fact: effect.fact, life: sim.lives[effect.by]! }
+      sim.agenda = schedule(sim.agenda, sim.now + effect.delay, due)
+    } else if (effect.do === 'send') {
+      const chance = draw('wire', sim.now, i, effect.by, effect.to)
+      if (!networkOf(sim).hears(effect.by, effect.to) || (sim.loses && chance < 0.1)) continue
+      const delay = 1 + Math.floor(chance * (sim.loses && chance > 0.8 ? 2000 : 5))
+      const fact: RaftFact = { type: 'message/arrived', from: effect.by, message: effect.message }
+      sim.agenda = schedule(sim.agenda, sim.now + delay, { to: effect.to, from: effect.by, fact, life: 0 })
+    } else if (effect.do === 'apply') {
+      const previous = sim.applied.get(effect.index)
+      const entry = JSON.stringify(effect.entry)
+      expect(entry, 'state machine safety').toBe(previous ?? entry)
+      sim.applied.set(effect.index, entry)
     }
   }
 }
 
-function check(play: Play, before: Members): void {
-  const members = sortedValues(play.members)
+function check(sim: Simulation, before: Members): void {
+  const members = sortedValues(sim.members)
   for (const member of members) {
     if (member.role !== 'leader') continue
-    expect(play.leaders.get(member.term) ?? member.name, 'election safety').toBe(member.name)
+    expect(sim.leaders.get(member.term) ?? member.name, 'election safety').toBe(member.name)
     const earlier = getSorted(before, member.name)!
     if (earlier.role === 'leader' && earlier.term === member.term) {
       const last = lastIndex(earlier.log)
       expect(termAt(member.log, last), 'leader append-only').toBe(termAt(earlier.log, last))
       expect(lastIndex(member.log)).toBeGreaterThanOrEqual(last)
     }
-    if (!play.leaders.has(member.term))
-      for (const [index, entry] of play.applied)
+    if (!sim.leaders.has(member.term))
+      for (const [index, entry] of sim.applied)
         if (index > member.log.snapshot.index)
           expect(JSON.stringify(getSorted(member.log.entries, index)), 'leader completeness').toBe(entry)
-    play.leaders.set(member.term, member.name)
+    sim.leaders.set(member.term, member.name)
   }
 }
 
 const entriesOf = ({ log }: Member, upTo: number, after: number): string =>
   JSON.stringify(sortedValues(log.entries, after + 1, upTo + 1))
 
-function checkLogs(play: Play): void {
-  const members = sortedValues(play.members)
+function checkLogs(sim: Simulation): void {
+  const members = sortedValues(sim.members)
   for (const one of members)
     for (const other of members) {
       let index = Math.min(lastIndex(one.log), lastIndex(other.log))
@@ -109,24 +109,24 @@ function checkLogs(play: Play): void {
     }
 }
 
-function happens(play: Play, [members, orders]: readonly [Members, readonly Ordered[]]): void {
-  const before = play.members
-  play.members = members
-  obey(play, orders)
-  check(play, before)
+function applyResult(sim: Simulation, [members, effects]: readonly [Members, readonly MemberEffect[]]): void {
+  const before = sim.members
+  sim.members = members
+  applyEffects(sim, effects)
+  check(sim, before)
 }
 
-function wait(play: Play, millis: number): void {
-  const until = play.now + millis
-  for (let due = nextDue(play.agenda); due !== undefined && due <= until; due = nextDue(play.agenda)) {
-    const { item, rest } = takeNext(play.agenda)!
-    play.agenda = rest
-    play.now = due
+function wait(sim: Simulation, millis: number): void {
+  const until = sim.now + millis
+  for (let due = nextDue(sim.agenda); due !== undefined && due <= until; due = nextDue(sim.agenda)) {
+    const { item, rest } = takeNext(sim.agenda)!
+    sim.agenda = rest
+    sim.now = due
     const isLost =
-      item.from === undefined ? item.life !== play.lives[item.to] : !wiresOf(play).hears(item.from, item.to)
-    if (!isLost) happens(play, happenTo(play.members, item.to, item.fact, wiresOf(play)))
+      item.from === undefined ? item.life !== sim.lives[item.to] : !networkOf(sim).hears(item.from, item.to)
+    if (!isLost) applyResult(sim, dispatchToMember(sim.members, item.to, item.fact, networkOf(sim)))
   }
-  play.now = until
+  sim.now = until
 }
 
 /** Removes a voter, adds a learner or promotes a learner. */
@@ -136,40 +136,43 @@ function changed({ voters, learners }: Member['membership'], who: string): Entry
   return voters.length > 1 ? { voters: voters.filter((name) => name !== who), learners } : undefined
 }
 
-const resolved = (play: Play, deed: Deed): Deed =>
-  'who' in deed && deed.who === LEADER
-    ? { ...deed, who: sortedValues(play.members).find(({ role }) => role === 'leader')?.name ?? NAMES[0]! }
-    : deed
+const resolved = (sim: Simulation, action: Action): Action =>
+  'who' in action && action.who === LEADER
+    ? { ...action, who: sortedValues(sim.members).find(({ role }) => role === 'leader')?.name ?? NAMES[0]! }
+    : action
 
-function carryOut(play: Play, wanted: Deed, reborn: Rebirth): void {
-  const { members } = play
-  const deed = resolved(play, wanted)
+function perform(sim: Simulation, planned: Action, onRestart: RestartHook): void {
+  const { members } = sim
+  const action = resolved(sim, planned)
   const tell = (fact: RaftFact) => {
-    for (const name of sortedKeys(members)) happens(play, happenTo(play.members, name, fact, wiresOf(play)))
+    for (const name of sortedKeys(members)) applyResult(sim, dispatchToMember(sim.members, name, fact, networkOf(sim)))
   }
-  if (deed.do === 'wait') return wait(play, deed.millis)
-  if (deed.do === 'propose') return tell({ type: 'entry/proposed', content: { data: play.proposals++ } })
-  if (deed.do === 'transfer') return tell({ type: 'transfer/asked', to: deed.who })
-  if (deed.do === 'change') {
+  if (action.do === 'wait') return wait(sim, action.millis)
+  if (action.do === 'propose') return tell({ type: 'entry/proposed', content: { data: sim.proposals++ } })
+  if (action.do === 'transfer') return tell({ type: 'transfer/asked', to: action.who })
+  if (action.do === 'change') {
     const leader = sortedValues(members).find(({ role }) => role === 'leader')
-    const membership = leader && changed(leader.membership, deed.who)
+    const membership = leader && changed(leader.membership, action.who)
     if (membership)
-      happens(play, happenTo(members, leader.name, { type: 'entry/proposed', content: { membership } }, wiresOf(play)))
+      applyResult(
+        sim,
+        dispatchToMember(members, leader.name, { type: 'entry/proposed', content: { membership } }, networkOf(sim)),
+      )
     return
   }
-  if (deed.do === 'crash' || deed.do === 'restart') play.down.add(deed.who)
-  if (deed.do !== 'crash' && 'who' in deed && play.down.delete(deed.who)) {
-    play.lives[deed.who]!++
-    play.members = setSorted(members, deed.who, reborn(restarted(getSorted(members, deed.who)!)))
+  if (action.do === 'crash' || action.do === 'restart') sim.down.add(action.who)
+  if (action.do !== 'crash' && 'who' in action && sim.down.delete(action.who)) {
+    sim.lives[action.who]!++
+    sim.members = setSorted(members, action.who, onRestart(restarted(getSorted(members, action.who)!)))
   }
-  if (deed.do === 'cut' && deed.who !== deed.other) play.cut.add(linkOf(deed.who, deed.other))
-  if (deed.do === 'mend') play.cut.delete(linkOf(deed.who, deed.other))
-  happens(play, listen(play.members, wiresOf(play)))
+  if (action.do === 'cut' && action.who !== action.other) sim.cut.add(linkOf(action.who, action.other))
+  if (action.do === 'mend') sim.cut.delete(linkOf(action.who, action.other))
+  applyResult(sim, checkConnectivity(sim.members, networkOf(sim)))
 }
 
-const begin = (size: number): Play => {
+const begin = (size: number): Simulation => {
   const voters = NAMES.slice(0, size)
-  const play: Play = {
+  const sim: Simulation = {
     members: sortedFrom(voters.map((name) => [name, newMember(name, { voters, learners: [] }, 20)] as const)),
     agenda: emptyAgenda(),
     now: 0,
@@ -181,11 +184,11 @@ const begin = (size: number): Play => {
     applied: new Map(),
     proposals: 0,
   }
-  happens(play, listen(play.members, wiresOf(play)))
-  return play
+  applyResult(sim, checkConnectivity(sim.members, networkOf(sim)))
+  return sim
 }
 
-const deeds = (size: number): fc.Arbitrary<Deed> => {
+const actions = (size: number): fc.Arbitrary<Action> => {
   const who = fc.constantFrom(LEADER, ...NAMES.slice(0, size))
   return fc.oneof(
     { weight: 6, arbitrary: fc.record({ do: fc.constant('propose' as const), who }) },
@@ -205,34 +208,34 @@ const deeds = (size: number): fc.Arbitrary<Deed> => {
   )
 }
 
-function playOut(size: number, plan: readonly Deed[], reborn: Rebirth = (member) => member): Play {
-  const play = begin(size)
-  play.loses = true
-  for (const deed of plan) {
-    carryOut(play, deed, reborn)
-    checkLogs(play)
+function simulate(size: number, plan: readonly Action[], onRestart: RestartHook = (member) => member): Simulation {
+  const sim = begin(size)
+  sim.loses = true
+  for (const action of plan) {
+    perform(sim, action, onRestart)
+    checkLogs(sim)
   }
-  return play
+  return sim
 }
 
-const plans = (size: number) => fc.array(deeds(size), { minLength: 10, maxLength: 60, size: 'max' })
+const plans = (size: number) => fc.array(actions(size), { minLength: 10, maxLength: 60, size: 'max' })
 
 test.each([3, 4, 5])('%i members keep the five safety properties and converge after faults end', (size) => {
   let [elections, committed] = [0, 0]
   fc.assert(
     fc.property(plans(size), (plan) => {
-      const play = playOut(size, plan)
-      elections += play.leaders.size
-      committed += play.applied.size
-      play.loses = false
-      play.cut.clear()
-      for (const name of sortedKeys(play.members)) carryOut(play, { do: 'start', who: name }, (member) => member)
-      wait(play, 30_000)
-      const leader = sortedValues(play.members).find(({ role }) => role === 'leader')
+      const sim = simulate(size, plan)
+      elections += sim.leaders.size
+      committed += sim.applied.size
+      sim.loses = false
+      sim.cut.clear()
+      for (const name of sortedKeys(sim.members)) perform(sim, { do: 'start', who: name }, (member) => member)
+      wait(sim, 30_000)
+      const leader = sortedValues(sim.members).find(({ role }) => role === 'leader')
       expect(leader, 'a leader exists').toBeDefined()
-      for (const name of everyoneIn(leader!.membership))
-        expect(getSorted(play.members, name)!.committed).toBe(lastIndex(leader!.log))
-      const ticking = upcoming(play.agenda).filter(([, { to }]) => everyoneIn(leader!.membership).includes(to))
+      for (const name of allMembersOf(leader!.membership))
+        expect(getSorted(sim.members, name)!.committed).toBe(lastIndex(leader!.log))
+      const ticking = upcoming(sim.agenda).filter(([, { to }]) => allMembersOf(leader!.membership).includes(to))
       expect(ticking, 'no timers remain').toEqual([])
     }),
     { numRuns: 40, seed: 1 },
@@ -241,14 +244,14 @@ test.each([3, 4, 5])('%i members keep the five safety properties and converge af
   expect(committed).toBeGreaterThan(100)
 })
 
-const RULE_BREAKERS: readonly (readonly [string, Rebirth])[] = [
+const FAULTY_MEMBERS: readonly (readonly [string, RestartHook])[] = [
   ['takes itself for a majority', (member) => ({ ...member, membership: { voters: [member.name], learners: [] } })],
   ['loses its log', (member) => ({ ...member, log: newMember('', member.membership).log, committed: 0 })],
 ]
 
-test.each(RULE_BREAKERS)('a member that %s on restart is detected', (_what, reborn) => {
+test.each(FAULTY_MEMBERS)('a member that %s on restart is detected', (_what, onRestart) => {
   const found = fc.check(
-    fc.property(plans(3), (plan) => void playOut(3, plan, reborn)),
+    fc.property(plans(3), (plan) => void simulate(3, plan, onRestart)),
     { numRuns: 1000, seed: 1 },
   )
   expect(found.failed).toBe(true)

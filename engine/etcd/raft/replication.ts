@@ -5,152 +5,173 @@
  * Upstream: go.etcd.io/raft, raft.go (stepLeader, handleAppendEntries, maybeCommit, restore)
  */
 import { emptySorted, getSorted, setSorted, sortedFrom, sortedKeys, sortedValues } from '../../std/sorted.ts'
-import { type Entry, lastIndex, from as logFrom, type Position, termAt, upTo, withEntry } from './log.ts'
-import { change, everyoneIn, follow, type Message, type Progress, quorumOf, send, type Turn } from './member.ts'
+import { type Entry, lastIndex, compactTo as logFrom, type Position, termAt, truncateAfter, withEntry } from './log.ts'
+import {
+  allMembersOf,
+  becomeFollower,
+  type Message,
+  type Progress,
+  quorumOf,
+  type RaftContext,
+  send,
+  updateMember,
+} from './member.ts'
 
-type Sent<Type extends Message['type']> = Extract<Message, { readonly type: Type }>
+type MessageOf<Type extends Message['type']> = Extract<Message, { readonly type: Type }>
 
-const others = ({ member }: Turn): readonly string[] =>
-  everyoneIn(member.membership).filter((name) => name !== member.name)
+const peersOf = ({ member }: RaftContext): readonly string[] =>
+  allMembersOf(member.membership).filter((name) => name !== member.name)
 
 /** A new leader cannot know which older entries are committed until one of its own is. */
-export function beginTerm(turn: Turn): void {
-  const next = lastIndex(turn.member.log) + 1
-  const progress = sortedFrom(others(turn).map((name) => [name, { match: 0, next }] as const))
-  change(turn, { role: 'leader', leader: turn.member.name, silentSince: null, progress })
-  propose(turn, {})
+export function becomeLeader(ctx: RaftContext): void {
+  const next = lastIndex(ctx.member.log) + 1
+  const progress = sortedFrom(peersOf(ctx).map((name) => [name, { match: 0, next }] as const))
+  updateMember(ctx, { role: 'leader', leader: ctx.member.name, silentSince: null, progress })
+  propose(ctx, {})
 }
 
-export function propose(turn: Turn, content: Omit<Entry, 'term'>): void {
-  const { log, term } = turn.member
-  change(turn, { log: withEntry(log, lastIndex(log) + 1, { ...content, term }) })
-  commitWhatMostHave(turn)
-  tellEveryone(turn)
+export function propose(ctx: RaftContext, content: Omit<Entry, 'term'>): void {
+  const { log, term } = ctx.member
+  updateMember(ctx, { log: withEntry(log, lastIndex(log) + 1, { ...content, term }) })
+  maybeCommit(ctx)
+  broadcastAppend(ctx)
 }
 
-export const tellEveryone = (turn: Turn): void => {
-  for (const name of sortedKeys(turn.member.progress)) tell(turn, name)
+export const broadcastAppend = (ctx: RaftContext): void => {
+  for (const name of sortedKeys(ctx.member.progress)) sendAppend(ctx, name)
 }
 
-const withProgress = (turn: Turn, name: string, progress: Progress): void =>
-  change(turn, { progress: setSorted(turn.member.progress, name, progress) })
+const withProgress = (ctx: RaftContext, name: string, progress: Progress): void =>
+  updateMember(ctx, { progress: setSorted(ctx.member.progress, name, progress) })
 
 /** Sends missing entries and the commit index. `next` advances optimistically. */
-function tell(turn: Turn, to: string): void {
-  const { term, log, committed, membership, progress } = turn.member
-  const known = getSorted(progress, to)!
-  const index = known.next - 1
+function sendAppend(ctx: RaftContext, to: string): void {
+  const { term, log, committed, membership, progress } = ctx.member
+  const follower = getSorted(progress, to)!
+  const index = follower.next - 1
   const before = termAt(log, index)
   if (before === undefined) {
     const upTo = { index: committed, term: termAt(log, committed)! }
-    return send(turn, to, { type: 'snapshot/sent', term, upTo, membership })
+    return send(ctx, to, { type: 'snapshot/sent', term, upTo, membership })
   }
-  const entries = sortedValues(log.entries, known.next)
-  send(turn, to, { type: 'entries/sent', term, after: { index, term: before }, entries, committed })
-  if (entries.length > 0) withProgress(turn, to, { ...known, next: known.next + entries.length })
+  const entries = sortedValues(log.entries, follower.next)
+  send(ctx, to, { type: 'entries/sent', term, after: { index, term: before }, entries, committed })
+  if (entries.length > 0) withProgress(ctx, to, { ...follower, next: follower.next + entries.length })
 }
 
-export function onAnswer(turn: Turn, name: string, { accepted, index, term }: Sent<'entries/answered'>): void {
-  const known = getSorted(turn.member.progress, name)
-  if (turn.member.role !== 'leader' || term !== turn.member.term || !known) return
+export function onAppendResponse(
+  ctx: RaftContext,
+  name: string,
+  { accepted, index, term }: MessageOf<'entries/answered'>,
+): void {
+  const follower = getSorted(ctx.member.progress, name)
+  if (ctx.member.role !== 'leader' || term !== ctx.member.term || !follower) return
   if (!accepted) {
-    withProgress(turn, name, { ...known, next: Math.max(index, known.match) + 1 })
-    return tell(turn, name)
+    withProgress(ctx, name, { ...follower, next: Math.max(index, follower.match) + 1 })
+    return sendAppend(ctx, name)
   }
-  const match = Math.max(known.match, index)
-  const next = Math.max(known.next, match + 1)
-  withProgress(turn, name, { match, next })
-  if (commitWhatMostHave(turn)) tellEveryone(turn)
-  else if (next <= lastIndex(turn.member.log)) tell(turn, name)
-  handOver(turn)
+  const match = Math.max(follower.match, index)
+  const next = Math.max(follower.next, match + 1)
+  withProgress(ctx, name, { match, next })
+  if (maybeCommit(ctx)) broadcastAppend(ctx)
+  else if (next <= lastIndex(ctx.member.log)) sendAppend(ctx, name)
+  maybeTransferLeadership(ctx)
 }
 
 /** Transfers leadership once the transferee has caught up. */
-export function handOver(turn: Turn): void {
-  const { successor, progress, log, term } = turn.member
+export function maybeTransferLeadership(ctx: RaftContext): void {
+  const { successor, progress, log, term } = ctx.member
   if (successor === null || getSorted(progress, successor)?.match !== lastIndex(log)) return
-  send(turn, successor, { type: 'campaign/asked', term })
-  change(turn, { successor: null })
+  send(ctx, successor, { type: 'campaign/asked', term })
+  updateMember(ctx, { successor: null })
 }
 
 /**
  * Entries of older terms are committed only together with one of this term: until then another member without them might still be
  * elected.
  */
-function commitWhatMostHave(turn: Turn): boolean {
-  const { name, log, term, committed, membership, progress } = turn.member
+function maybeCommit(ctx: RaftContext): boolean {
+  const { name, log, term, committed, membership, progress } = ctx.member
   const matches = membership.voters
     .map((voter) => (voter === name ? lastIndex(log) : (getSorted(progress, voter)?.match ?? 0)))
     .sort((one, other) => other - one)
   const index = matches[quorumOf(membership) - 1]!
   if (index <= committed || termAt(log, index) !== term) return false
-  commit(turn, index)
+  commit(ctx, index)
   return true
 }
 
-function commit(turn: Turn, upToIndex: number): void {
-  for (let index = turn.member.committed + 1; index <= upToIndex; index++) {
-    const entry = getSorted(turn.member.log.entries, index)!
-    change(turn, { committed: index })
-    turn.orders.push({ do: 'apply', index, entry })
-    if (entry.membership) becomeOneOf(turn, entry.membership)
+function commit(ctx: RaftContext, upToIndex: number): void {
+  for (let index = ctx.member.committed + 1; index <= upToIndex; index++) {
+    const entry = getSorted(ctx.member.log.entries, index)!
+    updateMember(ctx, { committed: index })
+    ctx.orders.push({ do: 'apply', index, entry })
+    if (entry.membership) applyConfChange(ctx, entry.membership)
   }
-  forgetOldEntries(turn)
+  compactLog(ctx)
 }
 
-function becomeOneOf(turn: Turn, membership: NonNullable<Entry['membership']>): void {
-  change(turn, { membership })
-  if (turn.member.role !== 'leader') return
-  const { progress, log } = turn.member
+function applyConfChange(ctx: RaftContext, membership: NonNullable<Entry['membership']>): void {
+  updateMember(ctx, { membership })
+  if (ctx.member.role !== 'leader') return
+  const { progress, log } = ctx.member
   const fresh: Progress = { match: 0, next: lastIndex(log) + 1 }
-  change(turn, {
-    progress: sortedFrom(others(turn).map((name) => [name, getSorted(progress, name) ?? fresh] as const)),
+  updateMember(ctx, {
+    progress: sortedFrom(peersOf(ctx).map((name) => [name, getSorted(progress, name) ?? fresh] as const)),
   })
-  if (!membership.voters.includes(turn.member.name)) follow(turn, turn.member.term, null)
+  if (!membership.voters.includes(ctx.member.name)) becomeFollower(ctx, ctx.member.term, null)
 }
 
 /** Keeps half of the snapshot count for slow followers. */
-function forgetOldEntries(turn: Turn): void {
-  const { log, committed, snapshotCount } = turn.member
+function compactLog(ctx: RaftContext): void {
+  const { log, committed, snapshotCount } = ctx.member
   if (log.entries.size < snapshotCount * 1.5) return
   const index = committed - Math.floor(snapshotCount / 2)
-  if (index > log.snapshot.index) change(turn, { log: logFrom(log, { index, term: termAt(log, index)! }) })
+  if (index > log.snapshot.index) updateMember(ctx, { log: logFrom(log, { index, term: termAt(log, index)! }) })
 }
 
-export function onEntries(turn: Turn, leader: string, { after, entries, committed, term }: Sent<'entries/sent'>): void {
-  follow(turn, term, leader)
-  const answer = (accepted: boolean, index: number) =>
-    send(turn, leader, { type: 'entries/answered', term, accepted, index })
-  if (after.index < turn.member.committed) return answer(true, turn.member.committed)
-  if (termAt(turn.member.log, after.index) !== after.term) return answer(false, lastThatMayAgree(turn, after))
-  for (const [i, entry] of entries.entries()) take(turn, after.index + 1 + i, entry)
+export function handleAppendEntries(
+  ctx: RaftContext,
+  leader: string,
+  { after, entries, committed, term }: MessageOf<'entries/sent'>,
+): void {
+  becomeFollower(ctx, term, leader)
+  const respond = (accepted: boolean, index: number) =>
+    send(ctx, leader, { type: 'entries/answered', term, accepted, index })
+  if (after.index < ctx.member.committed) return respond(true, ctx.member.committed)
+  if (termAt(ctx.member.log, after.index) !== after.term) return respond(false, findConflictByTerm(ctx, after))
+  for (const [i, entry] of entries.entries()) appendEntry(ctx, after.index + 1 + i, entry)
   const last = after.index + entries.length
-  if (committed > turn.member.committed) commit(turn, Math.min(committed, last))
-  answer(true, last)
+  if (committed > ctx.member.committed) commit(ctx, Math.min(committed, last))
+  respond(true, last)
 }
 
 /** Entries with a later term than the leader's entry cannot match. */
-function lastThatMayAgree({ member: { log, committed } }: Turn, after: Position): number {
+function findConflictByTerm({ member: { log, committed } }: RaftContext, after: Position): number {
   let index = Math.min(after.index - 1, lastIndex(log))
   while (index > committed && termAt(log, index)! > after.term) index--
   return index
 }
 
 /** A conflicting uncommitted entry is truncated, with all entries after it. */
-function take(turn: Turn, index: number, entry: Entry): void {
-  const { log } = turn.member
+function appendEntry(ctx: RaftContext, index: number, entry: Entry): void {
+  const { log } = ctx.member
   const term = termAt(log, index)
   if (term === entry.term) return
-  change(turn, { log: withEntry(term === undefined ? log : upTo(log, index - 1), index, entry) })
+  updateMember(ctx, { log: withEntry(term === undefined ? log : truncateAfter(log, index - 1), index, entry) })
 }
 
-export function onSnapshot(turn: Turn, leader: string, { upTo: last, membership, term }: Sent<'snapshot/sent'>): void {
-  follow(turn, term, leader)
-  if (last.index > turn.member.committed) {
-    const agrees = termAt(turn.member.log, last.index) === last.term
-    const log = agrees ? logFrom(turn.member.log, last) : { snapshot: last, entries: emptySorted<Entry, number>() }
-    change(turn, { log, committed: last.index, membership })
-    turn.orders.push({ do: 'restore', index: last.index })
+export function onSnapshot(
+  ctx: RaftContext,
+  leader: string,
+  { upTo: last, membership, term }: MessageOf<'snapshot/sent'>,
+): void {
+  becomeFollower(ctx, term, leader)
+  if (last.index > ctx.member.committed) {
+    const agrees = termAt(ctx.member.log, last.index) === last.term
+    const log = agrees ? logFrom(ctx.member.log, last) : { snapshot: last, entries: emptySorted<Entry, number>() }
+    updateMember(ctx, { log, committed: last.index, membership })
+    ctx.orders.push({ do: 'restore', index: last.index })
   }
-  send(turn, leader, { type: 'entries/answered', term, accepted: true, index: turn.member.committed })
+  send(ctx, leader, { type: 'entries/answered', term, accepted: true, index: ctx.member.committed })
 }

@@ -4,9 +4,9 @@ import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { isFault, orFault } from '../../lang/go-template/fault.ts'
 import { manifestText } from '../manifests.ts'
-import { chartFiles, packed } from '../package.ts'
-import { capabilitiesWith, rendered } from '../render-release.ts'
-import { chartOf, type Files, ignoring } from './chart.ts'
+import { chartFiles, packChart } from '../package.ts'
+import { capabilitiesWith, renderRelease } from '../render-release.ts'
+import { type Files, loadChart, parseHelmignore } from './chart.ts'
 
 const OPTIONS = {
   release: { name: 'r', namespace: 'default', revision: 1, isUpgrade: false },
@@ -15,7 +15,7 @@ const OPTIONS = {
 }
 
 function template(files: Files): string {
-  const output = orFault(() => manifestText(rendered(chartOf(files), OPTIONS).manifests))
+  const output = orFault(() => manifestText(renderRelease(loadChart(files), OPTIONS).manifests))
   return (isFault(output) ? `Error: ${output.fault}` : output).trim()
 }
 
@@ -37,7 +37,7 @@ test('a malformed values.schema.json is an error that names the file', () => {
 })
 
 test('a packaged subchart of a subchart is unpacked', () => {
-  const archive = packed(chartOf({ ...CHART, 'templates/a.yaml': 'v: 1' }))
+  const archive = packChart(loadChart({ ...CHART, 'templates/a.yaml': 'v: 1' }))
   const files = {
     ...CHART,
     'charts/c/Chart.yaml': CHART['Chart.yaml'],
@@ -47,6 +47,6 @@ test('a packaged subchart of a subchart is unpacked', () => {
 })
 
 test('.helmignore has character classes, and an invalid pattern matches nothing', () => {
-  const isIgnored = ignoring('[ab].txt\n(+\n[\n')
+  const isIgnored = parseHelmignore('[ab].txt\n(+\n[\n')
   expect(['a.txt', 'c.txt'].map((path) => isIgnored(path, false))).toEqual([true, false])
 })

@@ -8,12 +8,12 @@ import { fail } from '../../lang/go-template/fault.ts'
 import { isMap, typed, type Value, type ValueMap } from '../../lang/go-template/values.ts'
 import { goQuote } from '../../std/go-text.ts'
 import { goFloat } from '../../std/go-value.ts'
-import { isList, isMap as isTreeMap, type Tree, type TreeMap } from '../../std/tree.ts'
+import { isList, isMap as isTreeMap, type JsonObject, type JsonValue } from '../../std/tree.ts'
 import { parseYaml, splitYaml } from '../../std/yaml.ts'
 import { fromJson } from '../functions/formats.ts'
 import { globPattern } from './glob.ts'
-import { merged } from './tables.ts'
-import { readVersion } from './versions.ts'
+import { mergeMaps } from './tables.ts'
+import { parseSemver } from './versions.ts'
 
 /** File contents by path, relative to the chart's directory. */
 export type Files = Readonly<Record<string, string>>
@@ -25,7 +25,7 @@ export interface Dependency {
   readonly condition?: string
   readonly tags?: readonly string[]
   readonly alias?: string
-  readonly 'import-values'?: readonly Tree[]
+  readonly 'import-values'?: readonly JsonValue[]
 }
 
 /** The contents of Chart.yaml. */
@@ -58,26 +58,26 @@ export interface Chart {
   readonly enabledDependencies?: readonly Dependency[]
 }
 
-function readTable(text: string, what: string): TreeMap {
+function readTable(text: string, context: string): JsonObject {
   const read = parseYaml(text, { allowsRepeated: true })
-  if (!read.ok) return fail(`${what}: error converting YAML to JSON: yaml: ${read.problem.says}`)
+  if (!read.ok) return fail(`${context}: error converting YAML to JSON: yaml: ${read.problem.says}`)
   const { value } = read
   if (value === null) return {}
   const kind = isList(value) ? 'array' : typeof value
   return typeof value === 'object' && !isList(value)
     ? value
     : fail(
-        `${what}: error unmarshaling JSON: while decoding JSON: json: cannot unmarshal ${kind} into Go value of type map[string]interface {}`,
+        `${context}: error unmarshaling JSON: while decoding JSON: json: cannot unmarshal ${kind} into Go value of type map[string]interface {}`,
       )
 }
 
 /** Parses a values file, merging its documents if there are several. */
-export const readValues = (text: string, what: string): ValueMap =>
+export const readValues = (text: string, context: string): ValueMap =>
   splitYaml(text)
-    .map((part) => fromJson(readTable(part.text, `${what}: cannot unmarshal yaml document`)) as ValueMap)
-    .reduce<ValueMap>(merged, {})
+    .map((subchart) => fromJson(readTable(subchart.text, `${context}: cannot unmarshal yaml document`)) as ValueMap)
+    .reduce<ValueMap>(mergeMaps, {})
 
-const TEXTS = [
+const STRING_FIELDS = [
   'apiVersion',
   'name',
   'version',
@@ -89,13 +89,13 @@ const TEXTS = [
   'home',
 ] as const
 
-const wrongType = (file: string, value: Tree, field: string, type: string): never =>
+const wrongType = (file: string, value: JsonValue, field: string, type: string): never =>
   fail(
     `cannot load ${file}: error unmarshaling JSON: while decoding JSON: json: cannot unmarshal ${isList(value) ? 'array' : typeof value} into Go struct field Metadata.${field} of type ${type}`,
   )
 
 /** Helm reads a number or a boolean in a string field as its text, so `appVersion: 1.10` is "1.1". */
-function withStrings(table: TreeMap, keys: readonly string[], file: string): TreeMap {
+function withStrings(table: JsonObject, keys: readonly string[], file: string): JsonObject {
   const entries = Object.entries(table).filter(([, value]) => value !== null)
   return Object.fromEntries(
     entries.map(([key, value]) => {
@@ -106,7 +106,7 @@ function withStrings(table: TreeMap, keys: readonly string[], file: string): Tre
   )
 }
 
-function readDependency(value: Tree, file: string): TreeMap {
+function readDependency(value: JsonValue, file: string): JsonObject {
   if (value === null) return invalid('dependencies must not contain empty or null nodes')
   if (!isTreeMap(value)) return wrongType(file, value, 'dependencies', 'v2.Dependency')
   const dependency = withStrings(value, ['name', 'version', 'repository', 'condition', 'alias'], file)
@@ -114,8 +114,8 @@ function readDependency(value: Tree, file: string): TreeMap {
   return notList ? wrongType(file, dependency[notList]!, `dependencies.${notList}`, '[]string') : dependency
 }
 
-function readMetadataFile(text: string, file: string): TreeMap {
-  const table = withStrings(readTable(text, `cannot load ${file}`), TEXTS, file)
+function readMetadataFile(text: string, file: string): JsonObject {
+  const table = withStrings(readTable(text, `cannot load ${file}`), STRING_FIELDS, file)
   const { dependencies } = table
   if (dependencies === undefined) return table
   if (!isList(dependencies)) return wrongType(file, dependencies, 'dependencies', '[]*v2.Dependency')
@@ -130,19 +130,19 @@ function readMetadata(text: string, requirements = ''): Metadata {
 
 const invalid = (message: string): never => fail(`validation: ${message}`)
 
-function checkMetadata({ name, version, type, dependencies = [] }: Metadata): void {
+function validateMetadata({ name, version, type, dependencies = [] }: Metadata): void {
   if (!name) invalid('chart.metadata.name is required')
   if (name.includes('/') || name === '.' || name === '..') invalid(`chart.metadata.name ${goQuote(name)} is invalid`)
   if (!version) invalid('chart.metadata.version is required')
-  if (!readVersion(version)) invalid(`chart.metadata.version ${goQuote(version)} is invalid`)
+  if (!parseSemver(version)) invalid(`chart.metadata.version ${goQuote(version)} is invalid`)
   if (type && type !== 'application' && type !== 'library')
     invalid('chart.metadata.type must be application or library')
   const names = dependencies.map((dependency) => dependency.alias || dependency.name)
-  const twice = names.find((one, at) => names.indexOf(one) !== at)
-  if (twice !== undefined) invalid(`more than one dependency with name or alias ${goQuote(twice)}`)
+  const duplicate = names.find((one, at) => names.indexOf(one) !== at)
+  if (duplicate !== undefined) invalid(`more than one dependency with name or alias ${goQuote(duplicate)}`)
 }
 
-const below = (files: Files, folder: string): Files =>
+const filesUnder = (files: Files, folder: string): Files =>
   Object.fromEntries(
     Object.entries(files)
       .filter(([path]) => path.startsWith(folder))
@@ -150,8 +150,8 @@ const below = (files: Files, folder: string): Files =>
   )
 
 /** Loads the subcharts in `charts/`, sorted by directory name. */
-function partsOf(files: Files, name: string): readonly Chart[] {
-  const inside = below(files, 'charts/')
+function loadSubcharts(files: Files, name: string): readonly Chart[] {
+  const inside = filesUnder(files, 'charts/')
   const folders = new Set(
     Object.keys(inside)
       .filter((path) => path.includes('/'))
@@ -160,19 +160,19 @@ function partsOf(files: Files, name: string): readonly Chart[] {
   return [...folders]
     .filter((folder) => !/^[._]/.test(folder))
     .sort()
-    .map((folder) => partOf(below(inside, `${folder}/`), folder, name))
+    .map((folder) => loadSubchart(filesUnder(inside, `${folder}/`), folder, name))
 }
 
-function partOf(files: Files, folder: string, name: string): Chart {
+function loadSubchart(files: Files, folder: string, name: string): Chart {
   return files['Chart.yaml'] === undefined
     ? fail(`error unpacking subchart ${folder} in ${name}: Chart.yaml file is missing`)
-    : chartOf(files)
+    : loadChart(files)
 }
 
-const OWN = /^(Chart\.(yaml|lock)|values\.yaml|values\.schema\.json)$|^(templates|charts)\//
+const RESERVED_PATHS = /^(Chart\.(yaml|lock)|values\.yaml|values\.schema\.json)$|^(templates|charts)\//
 
 /** Loads a chart from its files. Throws a fault if it is invalid. */
-export function chartOf(files: Files): Chart {
+export function loadChart(files: Files): Chart {
   const raw: Files = Object.fromEntries(
     Object.entries(files).map(([path, text]) => [path, text.replace(/^\ufeff/, '')]),
   )
@@ -180,8 +180,8 @@ export function chartOf(files: Files): Chart {
   if (text === undefined) return fail('Chart.yaml file is missing')
   const metadata = readMetadata(text, raw['requirements.yaml'])
   const values = readValues(raw['values.yaml'] ?? '', 'cannot load values.yaml')
-  checkMetadata(metadata)
-  const only = (accept: (path: string) => boolean): Files =>
+  validateMetadata(metadata)
+  const filesMatching = (accept: (path: string) => boolean): Files =>
     Object.fromEntries(Object.entries(raw).filter(([path]) => accept(path)))
   const schema = raw['values.schema.json']
   return {
@@ -189,28 +189,31 @@ export function chartOf(files: Files): Chart {
     raw,
     values,
     ...(schema !== undefined && { schema }),
-    templates: only((path) => path.startsWith('templates/')),
-    files: only((path) => !OWN.test(path)),
-    parts: partsOf(raw, metadata.name),
+    templates: filesMatching((path) => path.startsWith('templates/')),
+    files: filesMatching((path) => !RESERVED_PATHS.test(path)),
+    parts: loadSubcharts(raw, metadata.name),
   }
 }
 
 /** The files under `crds/` of the chart and its subcharts. They are installed first and never upgraded. */
-export function definitionsOf(chart: Chart, path = chart.metadata.name): readonly (readonly [string, string])[] {
+export function crdFilesOf(chart: Chart, path = chart.metadata.name): readonly (readonly [string, string])[] {
   const own = Object.entries(chart.files)
     .filter(([name]) => /^crds\/.*\.(ya?ml|json)$/.test(name))
     .map(([name, text]) => [`${path}/${name}`, text] as const)
-  return [...own, ...chart.parts.flatMap((part) => definitionsOf(part, `${path}/charts/${part.metadata.name}`))]
+  return [
+    ...own,
+    ...chart.parts.flatMap((subchart) => crdFilesOf(subchart, `${path}/charts/${subchart.metadata.name}`)),
+  ]
 }
 
-interface Rule {
+interface IgnoreRule {
   readonly pattern: ReturnType<typeof globPattern>
   readonly negates: boolean
   readonly onlyFolders: boolean
   readonly wholePath: boolean
 }
 
-function ruleOf(line: string): Rule {
+function parseIgnoreRule(line: string): IgnoreRule {
   const rule = line.replace(/^!/, '').replace(/\/$/, '')
   return {
     pattern: globPattern(rule.replace(/^\//, '').replace(/[{}]/g, '\\$&')),
@@ -221,9 +224,9 @@ function ruleOf(line: string): Rule {
 }
 
 /** Builds a predicate for the paths that `.helmignore` excludes. */
-export function ignoring(text: string): (path: string, isFolder: boolean) => boolean {
+export function parseHelmignore(text: string): (path: string, isFolder: boolean) => boolean {
   const lines = text.split('\n').map((line) => line.trim())
-  const rules = [...lines.filter((line) => line !== '' && !line.startsWith('#')), 'templates/.?*'].map(ruleOf)
+  const rules = [...lines.filter((line) => line !== '' && !line.startsWith('#')), 'templates/.?*'].map(parseIgnoreRule)
   return (path, isFolder) => {
     for (const { pattern, negates, onlyFolders, wholePath } of rules) {
       const matches = pattern?.matches(wholePath ? path : path.slice(path.lastIndexOf('/') + 1))
@@ -238,14 +241,14 @@ export const isLibrary = ({ metadata }: Chart): boolean => metadata.type?.toLowe
 
 /** The `.Chart` object of templates, with zero values for missing fields. */
 export function metadataValue({ metadata, enabledDependencies }: Chart, isRoot: boolean): Value {
-  const given = fromJson({ ...metadata, dependencies: enabledDependencies ?? [] } as unknown as TreeMap) as ValueMap
-  const text = (key: string): Value => given[key] ?? ''
-  const list = (key: string): readonly Value[] => (Array.isArray(given[key]) ? (given[key] as readonly Value[]) : [])
+  const fields = fromJson({ ...metadata, dependencies: enabledDependencies ?? [] } as unknown as JsonObject) as ValueMap
+  const text = (key: string): Value => fields[key] ?? ''
+  const list = (key: string): readonly Value[] => (Array.isArray(fields[key]) ? (fields[key] as readonly Value[]) : [])
   return {
     APIVersion: text('apiVersion'),
     Annotations: typed(
       Object.fromEntries(
-        Object.entries(isMap(given.annotations) ? given.annotations : {}).map(([key, value]) => [
+        Object.entries(isMap(fields.annotations) ? fields.annotations : {}).map(([key, value]) => [
           key,
           String(value ?? ''),
         ]),
@@ -255,7 +258,7 @@ export function metadataValue({ metadata, enabledDependencies }: Chart, isRoot: 
     AppVersion: text('appVersion'),
     Condition: text('condition'),
     Dependencies: list('dependencies').map(capitalized),
-    Deprecated: given.deprecated ?? false,
+    Deprecated: fields.deprecated ?? false,
     Description: text('description'),
     Home: text('home'),
     Icon: text('icon'),

@@ -5,8 +5,8 @@ import { expect, test } from 'vitest'
 import { isFault, orFault } from '../../lang/go-template/fault.ts'
 import { KNOWN_VERSIONS } from '../known-versions.ts'
 import { capabilitiesWith } from '../render-release.ts'
-import { chartOf } from './chart.ts'
-import { valuesOf } from './parts.ts'
+import { loadChart } from './chart.ts'
+import { coalesceValues } from './parts.ts'
 import { render } from './render.ts'
 
 const VALUES = `"n": 3
@@ -33,16 +33,16 @@ const FILES = {
 
 const RELEASE = { name: 'r', namespace: 'default', revision: 1, isUpgrade: false }
 
-const SURROUNDINGS = {
+const ENVIRONMENT = {
   draw: () => 0.3,
   nowUnix: 1_767_603_600_000,
   capabilities: capabilitiesWith('v1.36.0', KNOWN_VERSIONS),
   lookup: () => ({}),
 }
 
-function printed(template: string): string {
-  const chart = chartOf({ ...FILES, 'templates/x.yaml': template })
-  const files = orFault(() => render(chart, valuesOf(chart, {}), RELEASE, SURROUNDINGS))
+function renderTemplate(template: string): string {
+  const chart = loadChart({ ...FILES, 'templates/x.yaml': template })
+  const files = orFault(() => render(chart, coalesceValues(chart, {}), RELEASE, ENVIRONMENT))
   return isFault(files) ? `Error: ${files.fault}` : files['t/templates/x.yaml']!.trim()
 }
 
@@ -55,9 +55,9 @@ test('templates produce the same output and errors as Helm', () => {
     string,
     string,
   ][]
-  const known = recorded.filter((pair) => !LEFT_OUT.test(pair.join('')))
-  expect(known.length).toBeGreaterThan(600)
-  expect(known.map(([template]) => [template, printed(template)])).toEqual(known)
+  const supported = recorded.filter((pair) => !LEFT_OUT.test(pair.join('')))
+  expect(supported.length).toBeGreaterThan(600)
+  expect(supported.map(([template]) => [template, renderTemplate(template)])).toEqual(supported)
 })
 
 test.each([
@@ -72,15 +72,15 @@ test.each([
   ['{{ indent -1 "a" }}', 'negative Repeat count'],
   ['{{ urlParse "http://a/%zz" }}', 'invalid URL escape "%zz"'],
 ])('%s fails with the file and line', (template, cause) => {
-  const output = printed(`\n${template}`)
+  const output = renderTemplate(`\n${template}`)
   expect(output).toMatch(/^Error: .*t\/templates\/x\.yaml:2:/)
   expect(output).toContain(cause)
 })
 
 test('a pattern with nested repetition does not backtrack', () => {
-  expect(printed(`{{ regexMatch "^(a+)+$" "${'a'.repeat(60)}!" }}`)).toBe('false')
+  expect(renderTemplate(`{{ regexMatch "^(a+)+$" "${'a'.repeat(60)}!" }}`)).toBe('false')
 })
 
 test('htpasswd returns the user and a string in the format of a bcrypt hash', () => {
-  expect(printed('{{ htpasswd "u" "p" }}')).toMatch(/^u:\$2a\$10\$[./A-Za-z0-9]{53}$/)
+  expect(renderTemplate('{{ htpasswd "u" "p" }}')).toMatch(/^u:\$2a\$10\$[./A-Za-z0-9]{53}$/)
 })

@@ -22,22 +22,22 @@ import { int, isMap, METHODS, TYPE, type Value, type ValueMap } from '../../lang
 import { encodeBase64, utf8Bytes } from '../../std/base64.ts'
 import type { Draw } from '../../std/draw.ts'
 import { goQuote } from '../../std/go-text.ts'
-import { rememberedByText } from '../../std/remembered.ts'
+import { memoizeByString } from '../../std/remembered.ts'
 import type { Millis } from '../../std/time.ts'
 import { formatYaml } from '../../std/yaml.ts'
-import { chanceFrom } from '../functions/chance.ts'
+import { randomFunctions } from '../functions/chance.ts'
 import { asChartValues } from '../functions/chart-values.ts'
 import { COLLECTIONS } from '../functions/collections.ts'
-import { datesAt } from '../functions/dates.ts'
+import { dateFunctions } from '../functions/dates.ts'
 import { FORMATS } from '../functions/formats.ts'
 import { NUMBERS } from '../functions/numbers.ts'
-import { PATTERNS } from '../functions/patterns.ts'
-import { TEXTS } from '../functions/texts.ts'
+import { REGEX_FUNCTIONS } from '../functions/patterns.ts'
+import { STRING_FUNCTIONS } from '../functions/texts.ts'
 import { type Chart, type Files, isLibrary, metadataValue } from './chart.ts'
 import { globPattern } from './glob.ts'
 
 /** The environment that templates can observe. */
-export interface Surroundings {
+export interface RenderEnvironment {
   readonly draw: Draw
   readonly nowUnix: Millis
   readonly capabilities: Value
@@ -47,25 +47,32 @@ export interface Surroundings {
   readonly isLint?: boolean
 }
 
-export interface ReleaseFacts {
+export interface ReleaseOptions {
   readonly name: string
   readonly namespace: string
   readonly revision: number
   readonly isUpgrade: boolean
 }
 
-const UNDER_WAY = 'HELM_ERR_START'
-const OVER = 'HELM_ERR_END'
+const WARN_START = 'HELM_ERR_START'
+const WARN_END = 'HELM_ERR_END'
 
 /** Marks an error from `fail` or `required`, so that it is reported without Go's template details. */
-const ownWords = (message: string): never => fail(`${UNDER_WAY}${message}${OVER}`)
+const failWithWarning = (message: string): never => fail(`${WARN_START}${message}${WARN_END}`)
 
 /** Upstream's limit is 1000, which can overflow a JavaScript stack. */
-const MOST_NESTED = 200
+const MAX_RECURSION = 200
 
 const ROOT = 'gotpl'
 
-const STEADY: Functions = { ...BUILT_IN, ...TEXTS, ...NUMBERS, ...COLLECTIONS, ...FORMATS, ...PATTERNS }
+const PURE_FUNCTIONS: Functions = {
+  ...BUILT_IN,
+  ...STRING_FUNCTIONS,
+  ...NUMBERS,
+  ...COLLECTIONS,
+  ...FORMATS,
+  ...REGEX_FUNCTIONS,
+}
 
 /** Runs `run` with more definitions in the set, and then restores the set. */
 function withDefinitions(set: TemplateSet, added: readonly Definition[], run: () => string): string {
@@ -81,11 +88,11 @@ function withDefinitions(set: TemplateSet, added: readonly Definition[], run: ()
 }
 
 /** A template set with `include` and `tpl`, the two functions that need the set itself. */
-function setWith(others: Functions): TemplateSet {
+function createTemplateSet(others: Functions): TemplateSet {
   const depths = new Map<string, number>()
   const nested = (name: string, run: () => string): string => {
     const depth = depths.get(name) ?? 0
-    if (depth > MOST_NESTED)
+    if (depth > MAX_RECURSION)
       return fail(`rendering template has a nested reference name: ${name}: unable to execute template`)
     depths.set(name, depth + 1)
     const text = run()
@@ -93,7 +100,7 @@ function setWith(others: Functions): TemplateSet {
     return text
   }
   const include = (name: string, data: Value): string => nested(name, () => execute(set, name, data))
-  const parse = rememberedByText((text) => orFault(() => parseFor(set, ROOT, text)))
+  const parse = memoizeByString((text) => orFault(() => parseFor(set, ROOT, text)))
   /** Renders a string as a template. It sees the chart's named templates; those that it defines end with it. */
   const tpl = (text: string, data: Value): string => {
     const parsed = parse(text)
@@ -109,16 +116,16 @@ function setWith(others: Functions): TemplateSet {
   return set
 }
 
-function emptySet({ draw, nowUnix, lookup, isLint = false }: Surroundings): TemplateSet {
+function emptySet({ draw, nowUnix, lookup, isLint = false }: RenderEnvironment): TemplateSet {
   const required = (message: string, value: Value): Value =>
-    value === null || value === '' ? (isLint ? '' : ownWords(message)) : value
+    value === null || value === '' ? (isLint ? '' : failWithWarning(message)) : value
   const own = functions({
     'lookup(string, string, string, string) map': lookup,
     'required(string, any) any': required,
-    'fail(string) string': (message: string) => (isLint ? '' : ownWords(message)),
+    'fail(string) string': (message: string) => (isLint ? '' : failWithWarning(message)),
     'getHostByName(string) string': () => '',
   })
-  return setWith({ ...STEADY, ...datesAt(nowUnix), ...chanceFrom(draw, nowUnix), ...own })
+  return createTemplateSet({ ...PURE_FUNCTIONS, ...dateFunctions(nowUnix), ...randomFunctions(draw, nowUnix), ...own })
 }
 
 const baseName = (path: string): string => path.slice(path.lastIndexOf('/') + 1)
@@ -158,25 +165,31 @@ interface Renderable {
 }
 
 /** Collects the templates of a chart and its subcharts, each with its scope. */
-function renderables(
+function collectTemplates(
   chart: Chart,
   values: Value,
   path: string,
   shared: ValueMap,
   into: Map<string, Renderable>,
 ): Value {
-  const parts: Record<string, Value> = {}
+  const subcharts: Record<string, Value> = {}
   const isRoot = path === chart.metadata.name
   const scope: Record<string, Value> = {
     ...shared,
     Chart: metadataValue(chart, isRoot),
     Files: filesValue(chart.files),
     Values: asChartValues(isMap(values) ? values : {}),
-    Subcharts: parts,
+    Subcharts: subcharts,
   }
-  for (const part of chart.parts) {
-    const { name } = part.metadata
-    parts[name] = renderables(part, isMap(values) ? values[name] : {}, `${path}/charts/${name}`, shared, into)
+  for (const subchart of chart.parts) {
+    const { name } = subchart.metadata
+    subcharts[name] = collectTemplates(
+      subchart,
+      isMap(values) ? values[name] : {},
+      `${path}/charts/${name}`,
+      shared,
+      into,
+    )
   }
   for (const [name, text] of Object.entries(chart.templates))
     if (!isLibrary(chart) || baseName(name).startsWith('_'))
@@ -190,32 +203,33 @@ const depthOf = (path: string): number => path.split('/').length
 const inParsingOrder = (paths: Iterable<string>): readonly string[] =>
   [...paths].sort((a, b) => depthOf(b) - depthOf(a) || (a < b ? 1 : -1))
 
-function parseFaultText(path: string, { fault }: Fault): string {
+function formatParseError(path: string, { fault }: Fault): string {
   const words = fault.split(': ')
   return words.length === 1 ? `parse error in (${path}): ${fault}` : `parse error at (${words[1]}): ${words.at(-1)}`
 }
 
 const EXECUTING = /^template: (.*?): executing ("[^"]*") at <(.*?)>: ([\s\S]*)$/
 
-const beforeNext = (message: string): string => message.replace(/ template:[\s\S]*$/, '')
+const stripNestedError = (message: string): string => message.replace(/ template:[\s\S]*$/, '')
 
 /** Formats one frame of a template error. Undefined if the error did not come from a template. */
-function stepOf({ fault }: Fault): string | undefined {
+function formatErrorFrame({ fault }: Fault): string | undefined {
   if (fault.startsWith('template: no template ')) return `${fault}\n`
-  const [, place, name, words, message] = EXECUTING.exec(fault) ?? []
-  if (place !== undefined) return `${place}\n  executing ${name} at <${words}>:\n    ${beforeNext(message!)}\n`
+  const [, location, name, words, message] = EXECUTING.exec(fault) ?? []
+  if (location !== undefined)
+    return `${location}\n  executing ${name} at <${words}>:\n    ${stripNestedError(message!)}\n`
   const [, where, what] = /^template: ([\s\S]*): ([\s\S]*?)$/.exec(fault) ?? []
-  return where === undefined ? undefined : `${where}\n  ${beforeNext(what!)}\n`
+  return where === undefined ? undefined : `${where}\n  ${stripNestedError(what!)}\n`
 }
 
 /** Formats an execution error as a trace from the outermost template to the failing one. */
-function executionFaultText(fault: Fault): string {
-  const [, place, rest] = /^[^:]*: (.*?): ([\s\S]*)$/.exec(fault.fault) ?? []
-  const own = new RegExp(`${UNDER_WAY}([\\s\\S]*)${OVER}`).exec(rest ?? '')
-  if (own) return `execution error at (${place}): ${own[1]}`
+function formatExecError(fault: Fault): string {
+  const [, location, rest] = /^[^:]*: (.*?): ([\s\S]*)$/.exec(fault.fault) ?? []
+  const own = new RegExp(`${WARN_START}([\\s\\S]*)${WARN_END}`).exec(rest ?? '')
+  if (own) return `execution error at (${location}): ${own[1]}`
   const steps: string[] = []
-  for (let here: Fault | undefined = fault; here; here = here.cause) {
-    const step = stepOf(here)
+  for (let current: Fault | undefined = fault; current; current = current.cause) {
+    const step = formatErrorFrame(current)
     if (step === undefined) return fault.fault
     if (steps.at(-1) !== step) steps.push(step)
   }
@@ -223,7 +237,7 @@ function executionFaultText(fault: Fault): string {
 }
 
 /** Returns the rendered text by template path, such as `web/templates/service.yaml`. */
-export function render(chart: Chart, values: ValueMap, release: ReleaseFacts, surroundings: Surroundings): Files {
+export function render(chart: Chart, values: ValueMap, release: ReleaseOptions, environment: RenderEnvironment): Files {
   const { name, namespace, revision, isUpgrade } = release
   const shared: ValueMap = {
     Release: {
@@ -234,26 +248,30 @@ export function render(chart: Chart, values: ValueMap, release: ReleaseFacts, su
       Revision: int(revision),
       Service: 'Helm',
     },
-    Capabilities: surroundings.capabilities,
+    Capabilities: environment.capabilities,
   }
   const templates = new Map<string, Renderable>()
-  renderables(chart, values, chart.metadata.name, shared, templates)
+  collectTemplates(chart, values, chart.metadata.name, shared, templates)
   const paths = inParsingOrder(templates.keys())
-  const set = emptySet(surroundings)
+  const set = emptySet(environment)
   for (const path of paths) {
-    const unread = orFault(() => addTemplate(set, path, templates.get(path)!.text))
-    if (isFault(unread)) return fail(parseFaultText(path, unread))
+    const parseResult = orFault(() => addTemplate(set, path, templates.get(path)!.text))
+    if (isFault(parseResult)) return fail(formatParseError(path, parseResult))
   }
-  return renderedBy(set, paths, templates)
+  return executeTemplates(set, paths, templates)
 }
 
-function renderedBy(set: TemplateSet, paths: readonly string[], templates: ReadonlyMap<string, Renderable>): Files {
+function executeTemplates(
+  set: TemplateSet,
+  paths: readonly string[],
+  templates: ReadonlyMap<string, Renderable>,
+): Files {
   const rendered: Record<string, string> = {}
   for (const path of paths.filter((one) => !baseName(one).startsWith('_'))) {
     const { scope, folder } = templates.get(path)!
     scope.Template = { Name: path, BasePath: folder }
     const text = orFault(() => execute(set, path, scope))
-    if (isFault(text)) return fail(executionFaultText(text))
+    if (isFault(text)) return fail(formatExecError(text))
     rendered[path] = text.replaceAll('<no value>', '')
   }
   return rendered

@@ -7,10 +7,10 @@
  */
 
 import { fail, isFault, recovering } from '../../lang/go-template/fault.ts'
-import { isList, isMap, toTree, type Value, type ValueMap } from '../../lang/go-template/values.ts'
+import { isList, isMap, toJson, type Value, type ValueMap } from '../../lang/go-template/values.ts'
 import { goJsonOf } from '../../std/go-value.ts'
 import { parseJson } from '../../std/json.ts'
-import { sameTree, type Tree } from '../../std/tree.ts'
+import { type JsonValue, jsonEquals } from '../../std/tree.ts'
 import { matchesPattern } from '../functions/patterns.ts'
 import type { Chart } from './chart.ts'
 
@@ -18,10 +18,10 @@ interface Schema {
   readonly [word: string]: unknown
 }
 
-interface Problem {
+interface SchemaError {
   readonly place: string
   readonly says: string
-  readonly inner?: readonly Problem[]
+  readonly inner?: readonly SchemaError[]
 }
 
 const isNumber = (value: Value): value is number | bigint => typeof value === 'number' || typeof value === 'bigint'
@@ -35,28 +35,28 @@ function typeOf(value: Value): string {
 const isOfType = (value: Value, type: string): boolean =>
   type === 'integer' ? isNumber(value) && Number.isInteger(Number(value)) : typeOf(value) === type
 
-const shown = (value: unknown): string => (typeof value === 'string' ? `'${value}'` : JSON.stringify(value))
+const formatValue = (value: unknown): string => (typeof value === 'string' ? `'${value}'` : JSON.stringify(value))
 
-const same = (a: Value, b: unknown): boolean => sameTree(toTree(a), b as Tree)
+const same = (a: Value, b: unknown): boolean => jsonEquals(toJson(a), b as JsonValue)
 
-type Rule = (value: Value, wanted: never) => string | undefined | false
+type KeywordValidator = (value: Value, expected: never) => string | undefined | false
 
 /** One validator per JSON Schema keyword. Each returns an error message if the value violates it. */
-const RULES: Readonly<Record<string, Rule>> = {
-  enum: (value, words: readonly unknown[]) =>
-    !words.some((word) => same(value, word)) &&
-    `value must be ${words.length > 1 ? 'one of ' : ''}${words.map(shown).join(', ')}`,
-  const: (value, word: unknown) => !same(value, word) && `value must be ${shown(word)}`,
-  minimum: (value, least: number) => isNumber(value) && value < least && `minimum: got ${value}, want ${least}`,
-  maximum: (value, most: number) => isNumber(value) && value > most && `maximum: got ${value}, want ${most}`,
-  exclusiveMinimum: (value, edge: number) =>
-    isNumber(value) && value <= edge && `exclusiveMinimum: got ${value}, want ${edge}`,
-  exclusiveMaximum: (value, edge: number) =>
-    isNumber(value) && value >= edge && `exclusiveMaximum: got ${value}, want ${edge}`,
-  minLength: (value, least: number) =>
-    typeof value === 'string' && [...value].length < least && `minLength: got ${[...value].length}, want ${least}`,
-  maxLength: (value, most: number) =>
-    typeof value === 'string' && [...value].length > most && `maxLength: got ${[...value].length}, want ${most}`,
+const KEYWORDS: Readonly<Record<string, KeywordValidator>> = {
+  enum: (value, allowed: readonly unknown[]) =>
+    !allowed.some((word) => same(value, word)) &&
+    `value must be ${allowed.length > 1 ? 'one of ' : ''}${allowed.map(formatValue).join(', ')}`,
+  const: (value, word: unknown) => !same(value, word) && `value must be ${formatValue(word)}`,
+  minimum: (value, min: number) => isNumber(value) && value < min && `minimum: got ${value}, want ${min}`,
+  maximum: (value, max: number) => isNumber(value) && value > max && `maximum: got ${value}, want ${max}`,
+  exclusiveMinimum: (value, bound: number) =>
+    isNumber(value) && value <= bound && `exclusiveMinimum: got ${value}, want ${bound}`,
+  exclusiveMaximum: (value, bound: number) =>
+    isNumber(value) && value >= bound && `exclusiveMaximum: got ${value}, want ${bound}`,
+  minLength: (value, min: number) =>
+    typeof value === 'string' && [...value].length < min && `minLength: got ${[...value].length}, want ${min}`,
+  maxLength: (value, max: number) =>
+    typeof value === 'string' && [...value].length > max && `maxLength: got ${[...value].length}, want ${max}`,
   pattern: (value, source: string) =>
     typeof value === 'string' &&
     matchesPattern(source, value) === false &&
@@ -65,30 +65,26 @@ const RULES: Readonly<Record<string, Rule>> = {
     isNumber(value) &&
     !Number.isInteger(Number((Number(value) / factor).toPrecision(15))) &&
     `multipleOf: got ${value}, want ${factor}`,
-  minProperties: (value, least: number) =>
-    isMap(value) &&
-    Object.keys(value).length < least &&
-    `minProperties: got ${Object.keys(value).length}, want ${least}`,
-  maxProperties: (value, most: number) =>
-    isMap(value) && Object.keys(value).length > most && `maxProperties: got ${Object.keys(value).length}, want ${most}`,
-  minItems: (value, least: number) =>
-    isList(value) && value.length < least && `minItems: got ${value.length}, want ${least}`,
-  maxItems: (value, most: number) =>
-    isList(value) && value.length > most && `maxItems: got ${value.length}, want ${most}`,
+  minProperties: (value, min: number) =>
+    isMap(value) && Object.keys(value).length < min && `minProperties: got ${Object.keys(value).length}, want ${min}`,
+  maxProperties: (value, max: number) =>
+    isMap(value) && Object.keys(value).length > max && `maxProperties: got ${Object.keys(value).length}, want ${max}`,
+  minItems: (value, min: number) => isList(value) && value.length < min && `minItems: got ${value.length}, want ${min}`,
+  maxItems: (value, max: number) => isList(value) && value.length > max && `maxItems: got ${value.length}, want ${max}`,
   uniqueItems: (value) => {
-    const texts = isList(value) ? value.map((item) => goJsonOf(toTree(item))) : []
+    const texts = isList(value) ? value.map((item) => goJsonOf(toJson(item))) : []
     const second = texts.findIndex((text, at) => texts.indexOf(text) < at)
     return second >= 0 && `items at ${texts.indexOf(texts[second]!)} and ${second} are equal`
   },
   required: (value, names: readonly string[]) => {
     const missing = isMap(value) ? names.filter((name) => !Object.hasOwn(value, name)) : []
     const what = missing.length === 1 ? 'missing property' : 'missing properties'
-    return missing.length > 0 && `${what} ${missing.map(shown).join(', ')}`
+    return missing.length > 0 && `${what} ${missing.map(formatValue).join(', ')}`
   },
 }
 
-function typeProblem(value: Value, wanted: unknown): string | undefined {
-  const types = wanted === undefined ? [] : ((Array.isArray(wanted) ? wanted : [wanted]) as readonly string[])
+function validateType(value: Value, expected: unknown): string | undefined {
+  const types = expected === undefined ? [] : ((Array.isArray(expected) ? expected : [expected]) as readonly string[])
   if (types.length === 0 || types.some((type) => isOfType(value, type))) return undefined
   return `got ${typeOf(value)}, want ${types.join(' or ')}`
 }
@@ -113,62 +109,63 @@ interface Context {
   readonly root: Schema
 }
 
-const below = ({ place, root }: Context, key: string | number): Context => ({ place: `${place}/${key}`, root })
+const childContext = ({ place, root }: Context, key: string | number): Context => ({ place: `${place}/${key}`, root })
 
-function checkItems(list: readonly Value[], schema: Schema, context: Context): readonly Problem[] {
+function checkItems(list: readonly Value[], schema: Schema, context: Context): readonly SchemaError[] {
   const isTuple = Array.isArray(schema.items)
   const prefix = ((isTuple ? schema.items : schema.prefixItems) ?? []) as readonly unknown[]
   const rest = isTuple ? schema.additionalItems : schema.items
-  const problems = list.flatMap((item, at) => check(item, prefix[at] ?? rest, below(context, at)))
+  const errors = list.flatMap((item, at) => check(item, prefix[at] ?? rest, childContext(context, at)))
   const needsMatch = schema.contains !== undefined && schema.minContains !== 0
   return needsMatch && !list.some((item) => check(item, schema.contains, context).length === 0)
-    ? [...problems, { place: context.place, says: 'no items match contains schema' }]
-    : problems
+    ? [...errors, { place: context.place, says: 'no items match contains schema' }]
+    : errors
 }
 
 /** `dependencies` and its two successors: what must hold when a property is present. */
-function checkDependents(map: ValueMap, schema: Schema, context: Context): readonly Problem[] {
+function checkDependents(map: ValueMap, schema: Schema, context: Context): readonly SchemaError[] {
   const dependents = ['dependencies', 'dependentRequired', 'dependentSchemas'].flatMap((keyword) =>
     Object.entries((schema[keyword] ?? {}) as Schema).filter(([name]) => Object.hasOwn(map, name)),
   )
   return dependents.flatMap(([name, dependent]) => {
     if (!Array.isArray(dependent)) return check(map, dependent, context)
-    const missing = dependent.filter((other) => !Object.hasOwn(map, other)).map(shown)
-    const says = `properties ${missing.join(', ')} required, if ${shown(name)} exists`
+    const missing = dependent.filter((other) => !Object.hasOwn(map, other)).map(formatValue)
+    const says = `properties ${missing.join(', ')} required, if ${formatValue(name)} exists`
     return missing.length > 0 ? [{ place: context.place, says }] : []
   })
 }
 
-function checkProperties(map: ValueMap, schema: Schema, context: Context): readonly Problem[] {
-  const problems = Object.keys(map).flatMap((name) => {
+function checkProperties(map: ValueMap, schema: Schema, context: Context): readonly SchemaError[] {
+  const errors = Object.keys(map).flatMap((name) => {
     const declared = declaredSchemas(name, schema)
     const schemas = declared.length > 0 ? declared : [schema.additionalProperties || true]
     const inner = check(name, schema.propertyNames, { ...context, place: '' })
-    const invalidName = inner.length > 0 ? [{ place: '', says: `invalid propertyName ${shown(name)}`, inner }] : []
-    return [...invalidName, ...schemas.flatMap((one) => check(map[name], one, below(context, name)))]
+    const invalidName =
+      inner.length > 0 ? [{ place: '', says: `invalid propertyName ${formatValue(name)}`, inner }] : []
+    return [...invalidName, ...schemas.flatMap((item) => check(map[name], item, childContext(context, name)))]
   })
-  return [...problems, ...checkDependents(map, schema, context)]
+  return [...errors, ...checkDependents(map, schema, context)]
 }
 
 /** `allOf`, `anyOf`, `oneOf`, `not` and `if`. */
-function checkCombinations(value: Value, schema: Schema, context: Context): readonly Problem[] {
+function checkCombinations(value: Value, schema: Schema, context: Context): readonly SchemaError[] {
   const { place } = context
-  const each = (keyword: string): readonly (readonly Problem[])[] =>
-    ((schema[keyword] ?? []) as readonly unknown[]).map((one) => check(value, one, context))
-  const passes = (one: unknown): boolean => check(value, one, context).length === 0
+  const each = (keyword: string): readonly (readonly SchemaError[])[] =>
+    ((schema[keyword] ?? []) as readonly unknown[]).map((item) => check(value, item, context))
+  const passes = (item: unknown): boolean => check(value, item, context).length === 0
   const inner = each('allOf').flat()
-  const problems: Problem[] = inner.length > 0 ? [{ place, says: "'allOf' failed", inner }] : []
+  const errors: SchemaError[] = inner.length > 0 ? [{ place, says: "'allOf' failed", inner }] : []
   for (const keyword of ['anyOf', 'oneOf']) {
     const tried = each(keyword)
     const matched = tried.flatMap((found, index) => (found.length === 0 ? [index] : []))
     const says = `'${keyword}' failed${keyword === 'oneOf' ? ', none matched' : ''}`
-    if (tried.length > 0 && matched.length === 0) problems.push({ place, says, inner: tried.flat() })
+    if (tried.length > 0 && matched.length === 0) errors.push({ place, says, inner: tried.flat() })
     if (keyword === 'oneOf' && matched.length > 1)
-      problems.push({ place, says: `'oneOf' failed, subschemas ${matched[0]}, ${matched[1]} matched` })
+      errors.push({ place, says: `'oneOf' failed, subschemas ${matched[0]}, ${matched[1]} matched` })
   }
-  if (schema.not && passes(schema.not)) problems.push({ place, says: "'not' failed" })
-  if (schema.if !== undefined) problems.push(...check(value, passes(schema.if) ? schema.then : schema.else, context))
-  return problems
+  if (schema.not && passes(schema.not)) errors.push({ place, says: "'not' failed" })
+  if (schema.if !== undefined) errors.push(...check(value, passes(schema.if) ? schema.then : schema.else, context))
+  return errors
 }
 
 /** The target of a JSON pointer such as `#/$defs/image`. */
@@ -181,25 +178,26 @@ function resolve(reference: unknown, root: Schema): unknown {
 /** Up to draft 7, `$ref` hides the keywords beside it. */
 const ignoresRefSiblings = ({ $schema }: Schema): boolean => /draft-0[467]/.test(String($schema))
 
-function check(value: Value, wanted: unknown, outer: Context): readonly Problem[] {
+function check(value: Value, expected: unknown, outer: Context): readonly SchemaError[] {
   const { place } = outer
-  if (typeof wanted !== 'object' || wanted === null) return wanted === false ? [{ place, says: 'false schema' }] : []
-  const schema = wanted as Schema
+  if (typeof expected !== 'object' || expected === null)
+    return expected === false ? [{ place, says: 'false schema' }] : []
+  const schema = expected as Schema
   const context = /^[a-z]+:[^#]+#?$/.test(String(schema.$id)) ? { place, root: schema } : outer
   const referenced = check(value, resolve(schema.$ref, context.root), context)
   if (schema.$ref !== undefined && ignoresRefSiblings(context.root)) return referenced
-  const wrongType = typeProblem(value, schema.type)
+  const wrongType = validateType(value, schema.type)
   if (wrongType) return [{ place, says: wrongType }]
-  const broken = Object.keys(RULES)
+  const violations = Object.keys(KEYWORDS)
     .filter(
       (word) =>
         schema[word] !== undefined &&
         (typeof schema[word] !== 'boolean' || word === 'const' || (word === 'uniqueItems' && schema[word])),
     )
-    .flatMap((word) => RULES[word]!(value, schema[word] as never) || [])
+    .flatMap((word) => KEYWORDS[word]!(value, schema[word] as never) || [])
   const unknown = unknownProperties(value, schema)
-  const more = unknown.length > 0 ? [`additional properties ${unknown.map(shown).join(', ')} not allowed`] : []
-  const own = [...broken, ...more].map((says): Problem => ({ place, says }))
+  const more = unknown.length > 0 ? [`additional properties ${unknown.map(formatValue).join(', ')} not allowed`] : []
+  const own = [...violations, ...more].map((says): SchemaError => ({ place, says }))
   const inner = isList(value)
     ? checkItems(value, schema, context)
     : isMap(value)
@@ -208,27 +206,28 @@ function check(value: Value, wanted: unknown, outer: Context): readonly Problem[
   return [...referenced, ...own, ...inner, ...checkCombinations(value, schema, context)]
 }
 
-function validate(values: ValueMap, { schema, metadata }: Chart): readonly Problem[] {
+function validate(values: ValueMap, { schema, metadata }: Chart): readonly SchemaError[] {
   if (!schema?.trim()) return []
   const invalid = (cause: string): never =>
     fail(`${metadata.name}: values.schema.json is not a valid JSON Schema: ${cause}`)
   const parsed = parseJson(schema)
   if ('problem' in parsed) return invalid(String(parsed.problem))
   const root = JSON.parse(schema) as Schema
-  const problems = recovering(() => check(values, root, { place: '', root }))
-  return isFault(problems) ? invalid(problems.fault) : problems
+  const errors = recovering(() => check(values, root, { place: '', root }))
+  return isFault(errors) ? invalid(errors.fault) : errors
 }
 
-const told = ({ place, says, inner = [] }: Problem, indent = ''): string =>
-  `${indent}- at '${place}': ${says}\n${inner.map((one) => told(one, `${indent}  `)).join('')}`
+const formatError = ({ place, says, inner = [] }: SchemaError, indent = ''): string =>
+  `${indent}- at '${place}': ${says}\n${inner.map((item) => formatError(item, `${indent}  `)).join('')}`
 
 /** Validates the values of a chart and its subcharts. Returns the formatted errors, or an empty string. */
-export function problemsWith(chart: Chart, values: ValueMap): string {
-  const problems = validate(values, chart)
-  const own = problems.length > 0 ? `${chart.metadata.name}:\n${problems.map((problem) => told(problem)).join('')}` : ''
-  const parts = chart.parts.map((part) => {
-    const inner = values[part.metadata.name]
-    return isMap(inner) ? problemsWith(part, inner) : ''
+export function validateAgainstSchema(chart: Chart, values: ValueMap): string {
+  const errors = validate(values, chart)
+  const own =
+    errors.length > 0 ? `${chart.metadata.name}:\n${errors.map((problem) => formatError(problem)).join('')}` : ''
+  const subchartErrors = chart.parts.map((subchart) => {
+    const inner = values[subchart.metadata.name]
+    return isMap(inner) ? validateAgainstSchema(subchart, inner) : ''
   })
-  return own + parts.join('')
+  return own + subchartErrors.join('')
 }

@@ -7,38 +7,38 @@
 import { fail } from '../../lang/go-template/fault.ts'
 import { isList, type Value } from '../../lang/go-template/values.ts'
 import { goQuote } from '../../std/go-text.ts'
-import type { Tree } from '../../std/tree.ts'
+import type { JsonValue } from '../../std/tree.ts'
 import { fromJson } from '../functions/formats.ts'
 import { isTable, type Table } from './tables.ts'
 
 /** Converts the text after `=` into a value: typed, a string, or a file's content. */
-export type Meaning = (text: string) => Value
+export type ValueParser = (text: string) => Value
 
-interface Reader {
+interface Scanner {
   readonly letters: readonly string[]
-  readonly meaning: Meaning | 'json'
+  readonly meaning: ValueParser | 'json'
   at: number
 }
 
-interface Cut {
+interface Token {
   readonly text: string
   /** The delimiter that ended the token. Undefined at the end of the input. */
   readonly stop: string | undefined
 }
 
 /** Reads up to one of the delimiters and consumes it. A backslash escapes the next character. */
-function until(reader: Reader, stops: string): Cut {
+function readUntil(scanner: Scanner, stops: string): Token {
   let text = ''
-  while (reader.at < reader.letters.length) {
-    const letter = reader.letters[reader.at++]!
-    if (stops.includes(letter)) return { text, stop: letter }
-    if (letter !== '\\') text += letter
-    else if (reader.at < reader.letters.length) text += reader.letters[reader.at++]!
+  while (scanner.at < scanner.letters.length) {
+    const char = scanner.letters[scanner.at++]!
+    if (stops.includes(char)) return { text, stop: char }
+    if (char !== '\\') text += char
+    else if (scanner.at < scanner.letters.length) text += scanner.letters[scanner.at++]!
   }
   return { text, stop: undefined }
 }
 
-const WHOLE = /^[-+]?[1-9]\d*$|^-0\d*$/
+const INTEGER = /^[-+]?[1-9]\d*$|^-0\d*$/
 
 /** Infers booleans, null and integers. Everything else is a string. */
 export function typedValue(text: string): Value {
@@ -46,49 +46,49 @@ export function typedValue(text: string): Value {
   if (word === 'true' || word === 'false') return word === 'true'
   if (word === 'null') return null
   if (text === '0') return 0n
-  const isWhole = WHOLE.test(text) && BigInt(text) < 2n ** 63n && BigInt(text) >= -(2n ** 63n)
-  return isWhole ? BigInt(text) : text
+  const isInteger = INTEGER.test(text) && BigInt(text) < 2n ** 63n && BigInt(text) >= -(2n ** 63n)
+  return isInteger ? BigInt(text) : text
 }
 
-const keep = (table: Table, key: string, value: Value): void => {
+const setKey = (table: Table, key: string, value: Value): void => {
   if (key !== '') table[key] = value
 }
 
-function readKey(reader: Reader, table: Table): void {
-  const { text: key, stop } = until(reader, '=[,.')
+function readKey(scanner: Scanner, table: Table): void {
+  const { text: key, stop } = readUntil(scanner, '=[,.')
   if (stop === undefined) {
     if (key !== '') fail(`key ${goQuote(key)} has no value`)
     return
   }
   if (stop === ',') fail(`key ${goQuote(key)} has no value (cannot end with ,)`)
-  if (stop === '=') return keep(table, key, readValue(reader))
-  const known = Object.hasOwn(table, key) ? table[key] : undefined
-  if (stop === '[') return keep(table, key, readItem(reader, listOr(known), readIndex(reader)))
-  const inner = known === undefined ? {} : tableOr(known)
-  readKey(reader, inner)
+  if (stop === '=') return setKey(table, key, readValue(scanner))
+  const existing = Object.hasOwn(table, key) ? table[key] : undefined
+  if (stop === '[') return setKey(table, key, readItem(scanner, listOr(existing), readIndex(scanner)))
+  const inner = existing === undefined ? {} : tableOr(existing)
+  readKey(scanner, inner)
   if (Object.keys(inner).length === 0) fail(`key map ${goQuote(key)} has no value`)
-  keep(table, key, inner)
+  setKey(table, key, inner)
 }
 
-const conversion = (value: Value, wanted: string): never => {
+const conversionError = (value: Value, expected: string): never => {
   const kind =
     value === null ? 'nil' : isList(value) ? '[]interface {}' : typeof value === 'string' ? 'string' : 'int64'
-  return fail(`unable to parse key: interface conversion: interface {} is ${kind}, not ${wanted}`)
+  return fail(`unable to parse key: interface conversion: interface {} is ${kind}, not ${expected}`)
 }
 
-const tableOr = (value: Value): Table => (isTable(value) ? value : conversion(value, 'map[string]interface {}'))
+const tableOr = (value: Value): Table => (isTable(value) ? value : conversionError(value, 'map[string]interface {}'))
 
 const listOr = (value: Value): readonly Value[] =>
-  isList(value ?? []) ? ((value ?? []) as readonly Value[]) : conversion(value, '[]interface {}')
+  isList(value ?? []) ? ((value ?? []) as readonly Value[]) : conversionError(value, '[]interface {}')
 
-const MOST = 65_536
+const MAX_INDEX = 65_536
 
-function readIndex(reader: Reader): number {
-  const { text } = until(reader, ']')
+function readIndex(scanner: Scanner): number {
+  const { text } = readUntil(scanner, ']')
   if (!/^[-+]?\d+$/.test(text)) fail(`error parsing index: strconv.Atoi: parsing ${goQuote(text)}: invalid syntax`)
   const index = Number(text)
   if (index < 0) fail(`negative ${index} index not allowed`)
-  return index > MOST ? fail(`index of ${index} is greater than maximum supported index of ${MOST}`) : index
+  return index > MAX_INDEX ? fail(`index of ${index} is greater than maximum supported index of ${MAX_INDEX}`) : index
 }
 
 function withItem(list: readonly Value[], index: number, value: Value): readonly Value[] {
@@ -97,68 +97,68 @@ function withItem(list: readonly Value[], index: number, value: Value): readonly
   return longer
 }
 
-function readItem(reader: Reader, list: readonly Value[], index: number): readonly Value[] {
-  const { text, stop } = until(reader, '[.=')
+function readItem(scanner: Scanner, list: readonly Value[], index: number): readonly Value[] {
+  const { text, stop } = readUntil(scanner, '[.=')
   if (text !== '') fail(`unexpected data at end of array index: ${goQuote(text)}`)
   if (stop === undefined) return list
-  if (stop === '=') return withItem(list, index, readValue(reader))
-  const known = list[index]
-  if (stop === '[') return withItem(list, index, readItem(reader, listOr(known ?? undefined), readIndex(reader)))
-  const inner = isTable(known) ? known : {}
-  readKey(reader, inner)
+  if (stop === '=') return withItem(list, index, readValue(scanner))
+  const existing = list[index]
+  if (stop === '[') return withItem(list, index, readItem(scanner, listOr(existing ?? undefined), readIndex(scanner)))
+  const inner = isTable(existing) ? existing : {}
+  readKey(scanner, inner)
   return withItem(list, index, inner)
 }
 
-function readValue(reader: Reader): Value {
-  const { meaning, letters } = reader
-  if (meaning === 'json') return readJsonValue(reader)
-  if (letters[reader.at] !== '{') return meaning(until(reader, ',').text)
-  reader.at++
+function readValue(scanner: Scanner): Value {
+  const { meaning, letters } = scanner
+  if (meaning === 'json') return readJsonValue(scanner)
+  if (letters[scanner.at] !== '{') return meaning(readUntil(scanner, ',').text)
+  scanner.at++
   const items: Value[] = []
   for (;;) {
-    const { text, stop } = until(reader, ',}')
+    const { text, stop } = readUntil(scanner, ',}')
     if (stop === undefined) return fail("list must terminate with '}'")
     items.push(meaning(text))
     if (stop === ',') continue
-    if (letters[reader.at] === ',') reader.at++
+    if (letters[scanner.at] === ',') scanner.at++
     return items
   }
 }
 
 /** Reads the longest valid JSON value that ends at a comma or at the end of the input. */
-function readJsonValue(reader: Reader): Value {
-  const rest = reader.letters.slice(reader.at).join('')
+function readJsonValue(scanner: Scanner): Value {
+  const rest = scanner.letters.slice(scanner.at).join('')
   const empty = /^\s*(,|$)/.exec(rest)?.[0]
   if (empty !== undefined) {
-    reader.at += [...empty].length
+    scanner.at += [...empty].length
     return null
   }
   for (let end = rest.length; end > 0; end = rest.lastIndexOf(',', end - 1)) {
-    const value = parsed(rest.slice(0, end))
+    const value = tryParseJson(rest.slice(0, end))
     if (value === undefined) continue
-    reader.at += [...rest.slice(0, end + 1)].length
+    scanner.at += [...rest.slice(0, end + 1)].length
     return fromJson(value)
   }
   return fail('')
 }
 
-function parsed(text: string): Tree | undefined {
+function tryParseJson(text: string): JsonValue | undefined {
   try {
-    return JSON.parse(text) as Tree
+    return JSON.parse(text) as JsonValue
   } catch {
     return undefined
   }
 }
 
 /** Parses a --set argument into a table. */
-export function setInto(table: Table, line: string, meaning: Reader['meaning']): void {
-  const reader: Reader = { letters: [...line], meaning, at: 0 }
-  while (reader.at < reader.letters.length) readKey(reader, table)
+export function parseInto(table: Table, line: string, meaning: Scanner['meaning']): void {
+  const scanner: Scanner = { letters: [...line], meaning, at: 0 }
+  while (scanner.at < scanner.letters.length) readKey(scanner, table)
 }
 
 /** `--set-literal`: everything after the first `=` is the value. */
-export function setLiterally(table: Table, line: string): void {
+export function parseLiteralInto(table: Table, line: string): void {
   const equals = line.indexOf('=')
   if (equals < 0) fail(`key ${goQuote(line)} has no value`)
-  setInto(table, `${line.slice(0, equals)}=`, () => line.slice(equals + 1))
+  parseInto(table, `${line.slice(0, equals)}=`, () => line.slice(equals + 1))
 }

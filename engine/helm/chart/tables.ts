@@ -11,18 +11,18 @@ export type Table = Record<string, Value>
 
 export const isTable = (value: Value): value is Table => isMap(value)
 
-export const copyOf = <Copied extends Value>(value: Copied): Copied => {
-  if (isList(value)) return value.map(copyOf) as readonly Value[] as Copied
+export const deepCopy = <Copied extends Value>(value: Copied): Copied => {
+  if (isList(value)) return value.map(deepCopy) as readonly Value[] as Copied
   if (!isMap(value) || isInt(value)) return value
-  return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, copyOf(item)])) as ValueMap as Copied
+  return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, deepCopy(item)])) as ValueMap as Copied
 }
 
 /** Merges two maps; the second takes precedence. Nulls are kept for later coalescing. */
-export function merged(under: ValueMap, over: ValueMap): ValueMap {
-  const all: Table = { ...under }
-  for (const [key, value] of Object.entries(over)) {
-    const known = all[key]
-    all[key] = isTable(value) && isTable(known) ? merged(known, value) : value
+export function mergeMaps(base: ValueMap, overrides: ValueMap): ValueMap {
+  const all: Table = { ...base }
+  for (const [key, value] of Object.entries(overrides)) {
+    const existing = all[key]
+    all[key] = isTable(value) && isTable(existing) ? mergeMaps(existing, value) : value
   }
   return all
 }
@@ -36,45 +36,50 @@ function dropNulls(table: Table): Table {
 }
 
 /** Whether null is preserved, or deletes the key. */
-export interface Laying {
+export interface CoalesceOptions {
   readonly keepsNulls: boolean
 }
 
 /**
  * Fills `overrides` in place with missing values from `base`. A null override deletes the key unless nulls are kept.
  */
-export function layOver(over: Table, under: Table, laying: Laying): Table {
-  for (const [key, value] of Object.entries(under)) {
-    const known = over[key]
-    if (!Object.hasOwn(over, key)) over[key] = value
-    else if (known === null && value !== null && !laying.keepsNulls) delete over[key]
-    else if (isTable(value) && isTable(known)) layOver(known, value, laying)
+export function coalesceTables(overrides: Table, base: Table, options: CoalesceOptions): Table {
+  for (const [key, value] of Object.entries(base)) {
+    const existing = overrides[key]
+    if (!Object.hasOwn(overrides, key)) overrides[key] = value
+    else if (existing === null && value !== null && !options.keepsNulls) delete overrides[key]
+    else if (isTable(value) && isTable(existing)) coalesceTables(existing, value, options)
   }
-  return over
+  return overrides
 }
 
 /** Fills `overrides` in place with a chart's default values. */
-export function layOverDefaults(over: Table, defaults: ValueMap, parts: readonly string[], laying: Laying): Table {
-  for (const [key, value] of Object.entries(copyOf(defaults))) {
-    const known = over[key]
-    if (!Object.hasOwn(over, key)) {
-      if (value === null && !laying.keepsNulls) continue
-      over[key] = isTable(value) && !laying.keepsNulls ? dropNulls(value) : value
-    } else if (known === null && !laying.keepsNulls) delete over[key]
-    else if (isTable(known) && isTable(value)) {
-      const keepsNulls = laying.keepsNulls || parts.includes(key)
-      layOver(known, keepsNulls ? value : dropNulls(value), { keepsNulls })
+export function coalesceDefaults(
+  overrides: Table,
+  defaults: ValueMap,
+  subchartNames: readonly string[],
+  options: CoalesceOptions,
+): Table {
+  for (const [key, value] of Object.entries(deepCopy(defaults))) {
+    const existing = overrides[key]
+    if (!Object.hasOwn(overrides, key)) {
+      if (value === null && !options.keepsNulls) continue
+      overrides[key] = isTable(value) && !options.keepsNulls ? dropNulls(value) : value
+    } else if (existing === null && !options.keepsNulls) delete overrides[key]
+    else if (isTable(existing) && isTable(value)) {
+      const keepsNulls = options.keepsNulls || subchartNames.includes(key)
+      coalesceTables(existing, keepsNulls ? value : dropNulls(value), { keepsNulls })
     }
   }
-  return over
+  return overrides
 }
 
 /** The value at `a.b.c`, or undefined if the path does not exist. */
 export function valueAt(table: Value, path: string): Value {
-  let here = table
+  let current = table
   for (const key of path.split('.')) {
-    if (!isTable(here) || !Object.hasOwn(here, key)) return undefined
-    here = here[key]
+    if (!isTable(current) || !Object.hasOwn(current, key)) return undefined
+    current = current[key]
   }
-  return here
+  return current
 }

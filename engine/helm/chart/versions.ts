@@ -16,14 +16,14 @@ export interface Version {
 
 const VERSION = /^v?(\d+)(?:\.(\d+))?(?:\.(\d+))?(?:-([0-9A-Za-z-]+(?:\.[0-9A-Za-z-]+)*))?(?:\+([0-9A-Za-z.-]+))?$/
 
-export function readVersion(text: string): Version | undefined {
+export function parseSemver(text: string): Version | undefined {
   const match = VERSION.exec(text)
   if (!match) return undefined
   const [, major, minor = '0', patch = '0', prerelease = '', metadata = ''] = match
   return { major: Number(major), minor: Number(minor), patch: Number(patch), prerelease, metadata, original: text }
 }
 
-export const versionText = ({ major, minor, patch, prerelease, metadata }: Version): string =>
+export const formatSemver = ({ major, minor, patch, prerelease, metadata }: Version): string =>
   `${major}.${minor}.${patch}${prerelease && `-${prerelease}`}${metadata && `+${metadata}`}`
 
 const isNumber = (text: string): boolean => /^\d+$/.test(text)
@@ -54,7 +54,7 @@ export const compareVersions = (a: Version, b: Version): number =>
   comparePrereleases(a.prerelease, b.prerelease)
 
 /** One comparison, such as `>=1.2`. */
-interface Wish {
+interface Comparison {
   readonly operator: string
   readonly version: Version
   /** How many of major, minor and patch are specified. */
@@ -62,16 +62,16 @@ interface Wish {
 }
 
 /** Alternatives, each a group of comparisons that must all hold. */
-export type Constraint = readonly (readonly Wish[])[]
+export type Constraint = readonly (readonly Comparison[])[]
 
 const NUMBER = '(?:\\d+|[xX*])'
-const WISH = `(=||!=|>|<|>=|=>|<=|=<|~|~>|\\^)\\s*(v?(${NUMBER})(?:\\.(${NUMBER}))?(?:\\.(${NUMBER}))?(?:-([0-9A-Za-z.-]+))?(?:\\+[0-9A-Za-z.-]+)?)`
-const ONE = new RegExp(`^${WISH}$`)
-const EACH = new RegExp(`${WISH}(?=[\\s,]|$)`, 'g')
-const ALL = new RegExp(`^\\s*(${WISH})(?:(?:\\s*,\\s*|\\s+|\\s*,\\s*)${WISH})*\\s*$`)
+const COMPARISON = `(=||!=|>|<|>=|=>|<=|=<|~|~>|\\^)\\s*(v?(${NUMBER})(?:\\.(${NUMBER}))?(?:\\.(${NUMBER}))?(?:-([0-9A-Za-z.-]+))?(?:\\+[0-9A-Za-z.-]+)?)`
+const ONE = new RegExp(`^${COMPARISON}$`)
+const EACH = new RegExp(`${COMPARISON}(?=[\\s,]|$)`, 'g')
+const ALL = new RegExp(`^\\s*(${COMPARISON})(?:(?:\\s*,\\s*|\\s+|\\s*,\\s*)${COMPARISON})*\\s*$`)
 const HYPHENS = /(\S+)\s+-\s+(\S+)/g
 
-function wishOf(text: string): Wish {
+function parseComparison(text: string): Comparison {
   const [, operator = '', , ...numbers] = ONE.exec(text)!
   const prerelease = numbers[3] ?? ''
   const wild = numbers.slice(0, 3).findIndex((number) => number === undefined || /[xX*]/.test(number))
@@ -81,22 +81,22 @@ function wishOf(text: string): Wish {
 }
 
 /** Returns undefined if the constraint is invalid. */
-export function readConstraint(text: string): Constraint | undefined {
+export function parseConstraint(text: string): Constraint | undefined {
   const parts = text.replace(HYPHENS, '>=$1 <=$2').split('||')
   if (parts.some((part) => !ALL.test(part))) return undefined
-  return parts.map((part) => [...part.trim().matchAll(EACH)].map(([one]) => wishOf(one)))
+  return parts.map((part) => [...part.trim().matchAll(EACH)].map(([one]) => parseComparison(one)))
 }
 
-const next = (version: Version, place: number): Version => ({
+const increment = (version: Version, index: number): Version => ({
   ...version,
-  major: version.major + (place === 0 ? 1 : 0),
-  minor: place === 0 ? 0 : version.minor + (place === 1 ? 1 : 0),
-  patch: place < 2 ? 0 : version.patch + 1,
+  major: version.major + (index === 0 ? 1 : 0),
+  minor: index === 0 ? 0 : version.minor + (index === 1 ? 1 : 0),
+  patch: index < 2 ? 0 : version.patch + 1,
   prerelease: '',
 })
 
 /** The index of the component that a caret holds fixed: the first non-zero one. */
-function caretPlace({ version: { major, minor }, said }: Wish): number {
+function caretIndex({ version: { major, minor }, said }: Comparison): number {
   if (major > 0 || said < 2) return 0
   return minor > 0 || said < 3 ? 1 : 2
 }
@@ -104,10 +104,10 @@ function caretPlace({ version: { major, minor }, said }: Wish): number {
 const within = (version: Version, from: Version, to: Version): boolean =>
   compareVersions(version, from) >= 0 && compareVersions({ ...version, prerelease: '' }, to) < 0
 
-function holds(wish: Wish, version: Version): boolean {
-  const { operator, version: wanted, said } = wish
-  const order = compareVersions(version, wanted)
-  const isInside = said === 0 || within(version, wanted, next(wanted, said - 1))
+function satisfiesComparison(comparison: Comparison, version: Version): boolean {
+  const { operator, version: bound, said } = comparison
+  const order = compareVersions(version, bound)
+  const isInside = said === 0 || within(version, bound, increment(bound, said - 1))
   switch (operator) {
     case '':
     case '=':
@@ -125,16 +125,19 @@ function holds(wish: Wish, version: Version): boolean {
     case '=<':
       return order <= 0 || (said < 3 && isInside)
     case '^':
-      return said === 0 || within(version, wanted, next(wanted, caretPlace(wish)))
+      return said === 0 || within(version, bound, increment(bound, caretIndex(comparison)))
     default:
-      if (said === 3 && wanted.major + wanted.minor + wanted.patch === 0) return order >= 0
-      return said === 0 || within(version, wanted, next(wanted, Math.min(1, said - 1)))
+      if (said === 3 && bound.major + bound.minor + bound.patch === 0) return order >= 0
+      return said === 0 || within(version, bound, increment(bound, Math.min(1, said - 1)))
   }
 }
 
 /** One comparison with a prerelease admits prereleases for its whole group: `>=1.19.0-0 <2`. */
-const admitsPrerelease = (group: readonly Wish[], version: Version): boolean =>
+const admitsPrerelease = (group: readonly Comparison[], version: Version): boolean =>
   version.prerelease === '' || group.some((comparison) => comparison.version.prerelease !== '')
 
 export const satisfies = (constraint: Constraint, version: Version): boolean =>
-  constraint.some((wishes) => admitsPrerelease(wishes, version) && wishes.every((wish) => holds(wish, version)))
+  constraint.some(
+    (group) =>
+      admitsPrerelease(group, version) && group.every((comparison) => satisfiesComparison(comparison, version)),
+  )

@@ -5,57 +5,57 @@
  * Left out: `search hub`, and lint warnings about deprecated Kubernetes API versions.
  */
 import { absolutePath } from '../../kubectl/paths.ts'
-import { say } from '../../kubectl/session.ts'
+import { writeStdout } from '../../kubectl/session.ts'
 import { fail, isFault, orFault } from '../../lang/go-template/fault.ts'
 import { goQuote } from '../../std/go-text.ts'
-import type { TreeMap } from '../../std/tree.ts'
+import type { JsonObject } from '../../std/tree.ts'
 import { formatYaml } from '../../std/yaml.ts'
-import { type Chart, definitionsOf } from '../chart/chart.ts'
-import { missingParts } from '../chart/parts.ts'
-import { readConstraint, readVersion, satisfies } from '../chart/versions.ts'
+import { type Chart, crdFilesOf } from '../chart/chart.ts'
+import { missingDependencies } from '../chart/parts.ts'
+import { parseConstraint, parseSemver, satisfies } from '../chart/versions.ts'
 import { CHANGE_FLAGS, CHART_FLAGS, OUTPUT_FLAG, RENDER_FLAGS, VALUE_FLAGS } from '../flags.ts'
 import {
-  chartIn,
+  fetchIndex,
   folderOf,
-  keepRepositories,
-  locate,
-  packedAt,
-  publishedAt,
-  refreshed,
+  loadChartArchive,
+  loadChartDirectory,
+  locateChart,
+  refreshRepositories,
   repositoriesOf,
+  saveRepositories,
   writeChart,
 } from '../locate.ts'
 import { manifestText, sourceText, splitManifests } from '../manifests.ts'
 import { printAs } from '../print.ts'
-import { type Rendered, rendered, surroundingsOf, valuesGiven } from '../render-release.ts'
+import { mergeUserValues, type Rendered, renderEnvironmentOf, renderRelease } from '../render-release.ts'
 import { scaffold } from '../repository/scaffold.ts'
 import { tableText } from '../table.ts'
-import { type HelmCommand, namespaceOf, type Work } from '../work.ts'
+import { type HelmCommand, type HelmContext, namespaceOf } from '../work.ts'
 import { DEPENDENCY_COMMANDS } from './dependencies.ts'
 import { PACKAGE_COMMANDS } from './packages.ts'
-import { checkOnlyName, nameAndChart, usableChart } from './releases.ts'
+import { checkNameSyntax, loadInstallableChart, nameAndChart } from './releases.ts'
 
 const HINT = '\n\nUse --debug flag to render out invalid YAML'
 
-function templated(work: Work, name: string, chart: Chart): Rendered {
-  const asksCluster = work.flags.text('dry-run') === 'server'
-  const values = valuesGiven(work)
-  const made = orFault(() =>
-    rendered(chart, {
-      release: { name, namespace: namespaceOf(work), revision: 1, isUpgrade: work.flags.on('is-upgrade') },
+function renderForTemplate(ctx: HelmContext, name: string, chart: Chart): Rendered {
+  const usesCluster = ctx.flags.text('dry-run') === 'server'
+  const values = mergeUserValues(ctx)
+  const result = orFault(() =>
+    renderRelease(chart, {
+      release: { name, namespace: namespaceOf(ctx), revision: 1, isUpgrade: ctx.flags.on('is-upgrade') },
       values,
-      surroundings: surroundingsOf(work, asksCluster),
-      isUnchecked: work.flags.on('skip-schema-validation'),
-      ...(work.flags.on('debug') && { onUnreadable: (text: string) => say(work.session, text) }),
+      surroundings: renderEnvironmentOf(ctx, usesCluster),
+      skipsSchemaValidation: ctx.flags.on('skip-schema-validation'),
+      ...(ctx.flags.on('debug') && { onInvalidYaml: (text: string) => writeStdout(ctx.session, text) }),
     }),
   )
-  if (!isFault(made)) return made
-  const isOwn = made.fault.startsWith("values don't meet") || made.fault.startsWith('failed ')
-  return fail(isOwn || work.flags.on('debug') ? made.fault : made.fault + HINT)
+  if (!isFault(result)) return result
+  const isValuesError = result.fault.startsWith("values don't meet") || result.fault.startsWith('failed ')
+  return fail(isValuesError || ctx.flags.on('debug') ? result.fault : result.fault + HINT)
 }
 
 /** Keeps only the manifests from the templates that --show-only names. */
-function onlyFrom(text: string, paths: readonly string[]): string {
+function filterBySource(text: string, paths: readonly string[]): string {
   const parts = splitManifests(text)
   return paths
     .flatMap((path) => {
@@ -67,47 +67,47 @@ function onlyFrom(text: string, paths: readonly string[]): string {
     .join('')
 }
 
-function template(work: Work): void {
-  const { flags, session } = work
-  const [name, reference] = nameAndChart(work, 'release-name')
-  checkOnlyName(work, name)
-  const chart = usableChart(work, reference)
-  const made = templated(work, name, chart)
-  const definitions = flags.on('include-crds') ? definitionsOf(made.chart) : []
-  const first = definitions.map(([path, text]) => sourceText(path, text)).join('')
-  const hooks = made.hooks.filter(({ events }) => !(flags.on('skip-tests') && events.includes('test')))
+function template(ctx: HelmContext): void {
+  const { flags, session } = ctx
+  const [name, reference] = nameAndChart(ctx, 'release-name')
+  checkNameSyntax(ctx, name)
+  const chart = loadInstallableChart(ctx, reference)
+  const result = renderForTemplate(ctx, name, chart)
+  const crds = flags.on('include-crds') ? crdFilesOf(result.chart) : []
+  const first = crds.map(([path, text]) => sourceText(path, text)).join('')
+  const hooks = result.hooks.filter(({ events }) => !(flags.on('skip-tests') && events.includes('test')))
   const hooksText = flags.on('no-hooks') ? '' : hooks.map((hook) => sourceText(hook.path, hook.manifest)).join('')
-  const text = `${(first + manifestText(made.manifests)).trim()}\n${hooksText}`
-  say(session, flags.list('show-only').length > 0 ? onlyFrom(text, flags.list('show-only')) : text)
+  const text = `${(first + manifestText(result.manifests)).trim()}\n${hooksText}`
+  writeStdout(session, flags.list('show-only').length > 0 ? filterBySource(text, flags.list('show-only')) : text)
 }
 
-type Finding = readonly [severity: 'INFO' | 'WARNING' | 'ERROR', place: string, message: string]
+type LintMessage = readonly [severity: 'INFO' | 'WARNING' | 'ERROR', place: string, message: string]
 
 const EXTENSIONS = /\.(yaml|yml|tpl|txt)$/
 
-function templateFindings(work: Work, chart: Chart): readonly Finding[] {
-  const wrong = Object.keys(chart.templates).filter((path) => !EXTENSIONS.test(path))
-  const findings = wrong.map((path): Finding => {
+function lintTemplates(ctx: HelmContext, chart: Chart): readonly LintMessage[] {
+  const invalidPaths = Object.keys(chart.templates).filter((path) => !EXTENSIONS.test(path))
+  const findings = invalidPaths.map((path): LintMessage => {
     const extension = /\.[^./]*$/.exec(path)?.[0] ?? ''
     return ['ERROR', path, `file extension '${extension}' not valid. Valid extensions are .yaml, .yml, .tpl, or .txt`]
   })
-  const made = orFault(() =>
-    rendered(chart, {
-      release: { name: 'test-release', namespace: namespaceOf(work), revision: 0, isUpgrade: false },
-      values: valuesGiven(work),
-      surroundings: { ...surroundingsOf(work, false), isLint: true },
+  const result = orFault(() =>
+    renderRelease(chart, {
+      release: { name: 'test-release', namespace: namespaceOf(ctx), revision: 0, isUpgrade: false },
+      values: mergeUserValues(ctx),
+      surroundings: { ...renderEnvironmentOf(ctx, false), isLint: true },
     }),
   )
-  if (!isFault(made)) return findings
-  const [, path, message] = /^YAML parse error on [^/]+\/(\S+): ([\s\S]*)$/.exec(made.fault) ?? []
+  if (!isFault(result)) return findings
+  const [, path, message] = /^YAML parse error on [^/]+\/(\S+): ([\s\S]*)$/.exec(result.fault) ?? []
   return path === undefined
-    ? [...findings, ['ERROR', 'templates/', made.fault]]
+    ? [...findings, ['ERROR', 'templates/', result.fault]]
     : [...findings, ['ERROR', path, `unable to parse YAML: ${message}`]]
 }
 
-function findingsIn(work: Work, chart: Chart): readonly Finding[] {
+function lintChart(ctx: HelmContext, chart: Chart): readonly LintMessage[] {
   const { metadata, raw, templates } = chart
-  const findings: Finding[] = []
+  const findings: LintMessage[] = []
   if (!metadata.icon) findings.push(['INFO', 'Chart.yaml', 'icon is recommended'])
   if (!/^v[12]$/.test(metadata.apiVersion))
     findings.push([
@@ -117,60 +117,60 @@ function findingsIn(work: Work, chart: Chart): readonly Finding[] {
     ])
   if (raw['values.yaml'] === undefined) findings.push(['INFO', 'values.yaml', 'file does not exist'])
   if (Object.keys(templates).length === 0) return [...findings, ['WARNING', 'templates/', 'directory does not exist']]
-  const missing = missingParts(chart)
-  const parts: readonly Finding[] =
+  const missing = missingDependencies(chart)
+  const parts: readonly LintMessage[] =
     missing.length > 0 ? [['WARNING', '', `chart directory is missing these dependencies: ${missing.join(',')}`]] : []
-  return [...findings, ...templateFindings(work, chart), ...parts]
+  return [...findings, ...lintTemplates(ctx, chart), ...parts]
 }
 
-function linted(work: Work, path: string): readonly Finding[] | string {
-  const folder = folderOf(work, path)
-  const client = work.session.client
-  const packed = path.endsWith('.tgz') ? packedAt(work, path) : undefined
-  if (packed) return findingsIn(work, packed)
+function lintPath(ctx: HelmContext, path: string): readonly LintMessage[] | string {
+  const folder = folderOf(ctx, path)
+  const client = ctx.session.client
+  const packed = path.endsWith('.tgz') ? loadChartArchive(ctx, path) : undefined
+  if (packed) return lintChart(ctx, packed)
   if (folder === undefined || client.files.read(`${folder}/Chart.yaml`) === undefined)
     return `unable to check Chart.yaml file in chart: stat ${path.replace(/\/$/, '')}/Chart.yaml: no such file or directory`
-  const chart = orFault(() => chartIn(work, folder))
-  return isFault(chart) ? [['ERROR', 'templates/', chart.fault]] : findingsIn(work, chart)
+  const chart = orFault(() => loadChartDirectory(ctx, folder))
+  return isFault(chart) ? [['ERROR', 'templates/', chart.fault]] : lintChart(ctx, chart)
 }
 
-function lint(work: Work): void {
-  const { flags, session } = work
-  const paths = work.args.length > 0 ? work.args : ['.']
+function lint(ctx: HelmContext): void {
+  const { flags, session } = ctx
+  const paths = ctx.args.length > 0 ? ctx.args : ['.']
   let failed = 0
   for (const path of paths) {
-    const findings = linted(work, path)
-    const isBad =
+    const findings = lintPath(ctx, path)
+    const hasFailed =
       typeof findings === 'string' ||
       findings.some(([severity]) => severity === 'ERROR' || (severity === 'WARNING' && flags.on('strict')))
-    if (isBad) failed++
+    if (hasFailed) failed++
     const lines =
       typeof findings === 'string'
         ? [`Error ${findings}`]
         : findings
             .filter(([severity]) => !flags.on('quiet') || severity !== 'INFO')
-            .map(([severity, place, message]) => `[${severity}] ${place}: ${message}`)
+            .map(([severity, location, message]) => `[${severity}] ${location}: ${message}`)
     if (!flags.on('quiet') || lines.length > 0)
-      say(session, `==> Linting ${path}\n${lines.map((line) => `${line}\n`).join('')}\n`)
+      writeStdout(session, `==> Linting ${path}\n${lines.map((line) => `${line}\n`).join('')}\n`)
   }
   const summary = `${paths.length} chart(s) linted, ${failed} chart(s) failed`
   if (failed > 0) fail(summary)
-  if (!flags.on('quiet')) say(session, `${summary}\n`)
+  if (!flags.on('quiet')) writeStdout(session, `${summary}\n`)
 }
 
 const README = /^readme(\.md|\.txt)?$/i
 
-const metadataText = ({ metadata }: Chart): string => formatYaml(metadata as unknown as TreeMap)
+const metadataText = ({ metadata }: Chart): string => formatYaml(metadata as unknown as JsonObject)
 
 const readmeText = ({ files }: Chart): string => files[Object.keys(files).find((path) => README.test(path)) ?? ''] ?? ''
 
-const showing = (name: string, short: string, textOf: (chart: Chart) => string): HelmCommand => ({
+const showCommand = (name: string, short: string, textOf: (chart: Chart) => string): HelmCommand => ({
   name,
   usage: '[CHART]',
   short,
   takes: [1, 1],
   flags: CHART_FLAGS,
-  run: (work) => say(work.session, textOf(locate(work, work.args[0]!))),
+  run: (ctx) => writeStdout(ctx.session, textOf(locateChart(ctx, ctx.args[0]!))),
 })
 
 function allText(chart: Chart): string {
@@ -180,67 +180,67 @@ function allText(chart: Chart): string {
 
 const NAME = /^[a-zA-Z0-9._-]+$/
 
-function create(work: Work): void {
-  const [path = ''] = work.args
+function create(ctx: HelmContext): void {
+  const [path = ''] = ctx.args
   const name = path.split('/').at(-1)!
-  say(work.session, `Creating ${path}\n`)
+  writeStdout(ctx.session, `Creating ${path}\n`)
   if (!NAME.test(name)) fail(`chart name must match the regular expression ${goQuote(NAME.source)}`)
-  const folder = absolutePath(work.session.client, path)
-  const above = folder.slice(0, folder.lastIndexOf('/')) || '/'
-  if (work.session.client.files.list(above) === undefined) fail(`stat ${above}: no such file or directory`)
-  writeChart(work, folder, scaffold(name))
+  const folder = absolutePath(ctx.session.client, path)
+  const parent = folder.slice(0, folder.lastIndexOf('/')) || '/'
+  if (ctx.session.client.files.list(parent) === undefined) fail(`stat ${parent}: no such file or directory`)
+  writeChart(ctx, folder, scaffold(name))
 }
 
-function addRepository(work: Work): void {
-  const [name = '', url = ''] = work.args
-  const known = repositoriesOf(work)
-  const before = known.find((entry) => entry.name === name)
+function addRepository(ctx: HelmContext): void {
+  const [name = '', url = ''] = ctx.args
+  const repositories = repositoriesOf(ctx)
+  const existing = repositories.find((entry) => entry.name === name)
   if (name.includes('/')) fail(`repository name (${name}) contains '/', please specify a different name without '/'`)
-  if (before && !work.flags.on('force-update')) {
-    if (before.url !== url) fail(`repository name (${name}) already exists, please specify a different name`)
-    return say(work.session, `${goQuote(name)} already exists with the same configuration, skipping\n`)
+  if (existing && !ctx.flags.on('force-update')) {
+    if (existing.url !== url) fail(`repository name (${name}) already exists, please specify a different name`)
+    return writeStdout(ctx.session, `${goQuote(name)} already exists with the same configuration, skipping\n`)
   }
-  const found = orFault(() => publishedAt(url))
+  const found = orFault(() => fetchIndex(url))
   if (isFault(found))
     fail(`looks like ${goQuote(url)} is not a valid chart repository or cannot be reached: ${found.fault}`)
-  keepRepositories(work, [...known.filter((entry) => entry.name !== name), { name, url }])
-  say(work.session, `${goQuote(name)} has been added to your repositories\n`)
+  saveRepositories(ctx, [...repositories.filter((entry) => entry.name !== name), { name, url }])
+  writeStdout(ctx.session, `${goQuote(name)} has been added to your repositories\n`)
 }
 
-function listRepositories(work: Work): void {
-  const known = repositoriesOf(work)
-  if (known.length === 0 && work.flags.text('output') === 'table') {
-    work.session.said.err += 'no repositories to show\n'
+function listRepositories(ctx: HelmContext): void {
+  const repositories = repositoriesOf(ctx)
+  if (repositories.length === 0 && ctx.flags.text('output') === 'table') {
+    ctx.session.said.err += 'no repositories to show\n'
     return
   }
   printAs(
-    work,
-    () => known.map(({ name, url }) => ({ name, url })),
-    () => tableText([['NAME', 'URL'], ...known.map(({ name, url }) => [name, url])]),
+    ctx,
+    () => repositories.map(({ name, url }) => ({ name, url })),
+    () => tableText([['NAME', 'URL'], ...repositories.map(({ name, url }) => [name, url])]),
   )
 }
 
-function updateRepositories(work: Work): void {
-  const known = repositoriesOf(work)
-  if (known.length === 0) fail('no repositories found. You must add one before updating')
-  const strange = work.args.find((name) => !known.some((entry) => entry.name === name))
-  if (strange !== undefined) fail(`no repositories found matching '${strange}'.  Nothing will be updated`)
-  refreshed(
-    work,
-    known.filter((entry) => work.args.length === 0 || work.args.includes(entry.name)),
+function updateRepositories(ctx: HelmContext): void {
+  const repositories = repositoriesOf(ctx)
+  if (repositories.length === 0) fail('no repositories found. You must add one before updating')
+  const unknown = ctx.args.find((name) => !repositories.some((entry) => entry.name === name))
+  if (unknown !== undefined) fail(`no repositories found matching '${unknown}'.  Nothing will be updated`)
+  refreshRepositories(
+    ctx,
+    repositories.filter((entry) => ctx.args.length === 0 || ctx.args.includes(entry.name)),
   )
 }
 
-function removeRepositories(work: Work): void {
-  if (repositoriesOf(work).length === 0) fail('no repositories configured')
-  for (const name of work.args) {
-    const known = repositoriesOf(work)
-    if (!known.some((entry) => entry.name === name)) fail(`no repo named ${goQuote(name)} found`)
-    keepRepositories(
-      work,
-      known.filter((entry) => entry.name !== name),
+function removeRepositories(ctx: HelmContext): void {
+  if (repositoriesOf(ctx).length === 0) fail('no repositories configured')
+  for (const name of ctx.args) {
+    const repositories = repositoriesOf(ctx)
+    if (!repositories.some((entry) => entry.name === name)) fail(`no repo named ${goQuote(name)} found`)
+    saveRepositories(
+      ctx,
+      repositories.filter((entry) => entry.name !== name),
     )
-    say(work.session, `${goQuote(name)} has been removed from your repositories\n`)
+    writeStdout(ctx.session, `${goQuote(name)} has been removed from your repositories\n`)
   }
 }
 
@@ -282,29 +282,31 @@ const REPO: readonly HelmCommand[] = [
   },
 ]
 
-interface Hit {
+interface SearchResult {
   readonly name: string
   readonly version: string
   readonly app_version: string
   readonly description: string
 }
 
-function search(work: Work): void {
-  const { flags, args } = work
-  const known = repositoriesOf(work)
-  if (known.length === 0) fail('no repositories configured')
-  const wanted = readConstraint(flags.text('version') || (flags.on('devel') ? '>0.0.0-0' : '>0.0.0'))
-  if (!wanted)
+function search(ctx: HelmContext): void {
+  const { flags, args } = ctx
+  const repositories = repositoriesOf(ctx)
+  if (repositories.length === 0) fail('no repositories configured')
+  const constraint = parseConstraint(flags.text('version') || (flags.on('devel') ? '>0.0.0-0' : '>0.0.0'))
+  if (!constraint)
     return fail(`an invalid version/constraint format: improper constraint: ${goQuote(flags.text('version'))}`)
-  const word = args.join(' ').toLowerCase()
-  const hits = known.flatMap((repository) => hitsIn(repository.name, publishedAt(repository.url), word))
-  const fitting = hits.filter(({ version }) => satisfies(wanted, readVersion(version)!))
-  const isFirst = (hit: Hit, at: number): boolean => fitting.findIndex(({ name }) => name === hit.name) === at
-  const shown = flags.on('versions') ? fitting : fitting.filter(isFirst)
+  const keyword = args.join(' ').toLowerCase()
+  const hits = repositories.flatMap((repository) =>
+    searchRepository(repository.name, fetchIndex(repository.url), keyword),
+  )
+  const matching = hits.filter(({ version }) => satisfies(constraint, parseSemver(version)!))
+  const isFirst = (hit: SearchResult, at: number): boolean => matching.findIndex(({ name }) => name === hit.name) === at
+  const shown = flags.on('versions') ? matching : matching.filter(isFirst)
   const cells = shown.map((hit) => Object.values(hit))
   printAs(
-    work,
-    () => shown as unknown as readonly TreeMap[],
+    ctx,
+    () => shown as unknown as readonly JsonObject[],
     () =>
       shown.length === 0
         ? 'No results found\n'
@@ -312,12 +314,12 @@ function search(work: Work): void {
   )
 }
 
-function hitsIn(repository: string, charts: readonly Chart[], word: string): readonly Hit[] {
+function searchRepository(repository: string, charts: readonly Chart[], keyword: string): readonly SearchResult[] {
   return charts
     .map(({ metadata }) => ({ metadata, name: `${repository}/${metadata.name}` }))
     .filter(({ metadata, name }) =>
       [name, metadata.description ?? '', ...(metadata.keywords ?? [])].some((text) =>
-        text.toLowerCase().includes(word),
+        text.toLowerCase().includes(keyword),
       ),
     )
     .map(({ metadata, name }) => ({
@@ -328,7 +330,7 @@ function hitsIn(repository: string, charts: readonly Chart[], word: string): rea
     }))
 }
 
-const group = (
+const commandGroup = (
   name: string,
   short: string,
   commands: readonly HelmCommand[],
@@ -387,19 +389,19 @@ export const CHART_COMMANDS: readonly HelmCommand[] = [
     },
     run: lint,
   },
-  group(
+  commandGroup(
     'show',
     'show information of a chart',
     [
-      showing('all', 'show all information of the chart', allText),
-      showing('chart', "show the chart's definition", (chart) => `${metadataText(chart)}\n`),
-      showing('crds', "show the chart's CRDs", (chart) =>
-        definitionsOf(chart)
+      showCommand('all', 'show all information of the chart', allText),
+      showCommand('chart', "show the chart's definition", (chart) => `${metadataText(chart)}\n`),
+      showCommand('crds', "show the chart's CRDs", (chart) =>
+        crdFilesOf(chart)
           .map(([, text]) => `---\n${text}\n`)
           .join(''),
       ),
-      showing('readme', "show the chart's README", (chart) => (readmeText(chart) ? `${readmeText(chart)}\n` : '')),
-      showing('values', "show the chart's values", (chart) => `${chart.raw['values.yaml'] ?? ''}\n`),
+      showCommand('readme', "show the chart's README", (chart) => (readmeText(chart) ? `${readmeText(chart)}\n` : '')),
+      showCommand('values', "show the chart's values", (chart) => `${chart.raw['values.yaml'] ?? ''}\n`),
     ],
     ['inspect'],
   ),
@@ -412,9 +414,9 @@ export const CHART_COMMANDS: readonly HelmCommand[] = [
     run: create,
   },
   ...PACKAGE_COMMANDS,
-  group('dependency', "manage a chart's dependencies", DEPENDENCY_COMMANDS, ['dep', 'dependencies']),
-  group('repo', 'add, list, remove, update, and index chart repositories', REPO),
-  group('search', 'search for a keyword in charts', [
+  commandGroup('dependency', "manage a chart's dependencies", DEPENDENCY_COMMANDS, ['dep', 'dependencies']),
+  commandGroup('repo', 'add, list, remove, update, and index chart repositories', REPO),
+  commandGroup('search', 'search for a keyword in charts', [
     {
       name: 'repo',
       usage: '[keyword]',

@@ -4,25 +4,25 @@
  * Upstream: helm.sh/helm/v4/pkg/cmd
  */
 import { type Columns, tableColumns } from '../../kubectl/printers/server-table.ts'
-import { isRefusal } from '../../kubectl/refusal.ts'
-import { ACCEPT_TABLE, ask, say } from '../../kubectl/session.ts'
-import { toTree, type ValueMap } from '../../lang/go-template/values.ts'
+import { isKubectlError } from '../../kubectl/refusal.ts'
+import { ACCEPT_TABLE, requestObject, writeStdout } from '../../kubectl/session.ts'
+import { toJson, type ValueMap } from '../../lang/go-template/values.ts'
 import { goPattern } from '../../lang/regexp/go-pattern.ts'
 import { alignRows } from '../../std/table.ts'
 import { parseUnix } from '../../std/time.ts'
-import { isMap, type Tree, type TreeMap, treeAt } from '../../std/tree.ts'
+import { isMap, type JsonObject, type JsonValue, jsonAtPath } from '../../std/tree.ts'
 import { formatYaml } from '../../std/yaml.ts'
-import { layOver, type Table } from '../chart/tables.ts'
-import { itemsFor } from '../errand.ts'
+import { coalesceTables, type Table } from '../chart/tables.ts'
+import { releaseResources } from '../errand.ts'
 import { OUTPUT_FLAG } from '../flags.ts'
 import { formatTime } from '../functions/dates.ts'
 import { fromJson } from '../functions/formats.ts'
 import { sourceText } from '../manifests.ts'
-import { type Item, pathTo } from '../objects.ts'
-import { atText, chartName, printAs, releaseData, releaseText, whenText } from '../print.ts'
-import { historyOf, type Release, releaseOf, releasesIn } from '../releases.ts'
+import { pathTo, type ResourceInfo } from '../objects.ts'
+import { chartName, formatAnsicTime, formatGoTime, printAs, releaseData, releaseText } from '../print.ts'
+import { getRelease, historyOf, listReleases, type Release } from '../releases.ts'
 import { tableText } from '../table.ts'
-import { type HelmCommand, namespaceOf, type Work } from '../work.ts'
+import { type HelmCommand, type HelmContext, namespaceOf } from '../work.ts'
 
 const STATES = ['deployed', 'failed', 'superseded', 'uninstalled', 'uninstalling', 'pending'] as const
 
@@ -36,37 +36,39 @@ function latestOf(releases: readonly Release[]): readonly Release[] {
   return [...latest.values()]
 }
 
-function isAsked({ flags }: Work, { info, name }: Release): boolean {
-  const states = STATES.filter((state) => flags.on(state))
+function matchesFilters({ flags }: HelmContext, { info, name }: Release): boolean {
+  const states = STATES.filter((statusFlag) => flags.on(statusFlag))
   const pattern = goPattern(flags.text('filter'))
   return (
-    (states.length === 0 || states.some((state) => info.status.startsWith(state))) &&
+    (states.length === 0 || states.some((statusFlag) => info.status.startsWith(statusFlag))) &&
     (!(pattern instanceof RegExp) || pattern.test(name))
   )
 }
 
-function order({ flags }: Work, a: Release, b: Release): number {
+function compareReleases({ flags }: HelmContext, a: Release, b: Release): number {
   const [left, right] = flags.on('date') ? [a.info.last_deployed, b.info.last_deployed] : [a.name, b.name]
-  const turned = flags.on('reverse') ? -1 : 1
-  return left === right ? 0 : (left < right ? -1 : 1) * turned
+  const direction = flags.on('reverse') ? -1 : 1
+  return left === right ? 0 : (left < right ? -1 : 1) * direction
 }
 
-function list(work: Work): void {
-  const { flags, session } = work
-  const all = releasesIn(work, flags.on('all-namespaces') ? undefined : namespaceOf(work), flags.text('selector'))
+function list(ctx: HelmContext): void {
+  const { flags, session } = ctx
+  const all = listReleases(ctx, flags.on('all-namespaces') ? undefined : namespaceOf(ctx), flags.text('selector'))
   const offset = flags.number('offset')
   const found = latestOf(all)
-    .filter((release) => isAsked(work, release))
-    .toSorted((a, b) => order(work, a, b))
+    .filter((release) => matchesFilters(ctx, release))
+    .toSorted((a, b) => compareReleases(ctx, a, b))
     .slice(offset, offset + (flags.number('max') || all.length))
   if (flags.on('short') && flags.text('output') === 'table')
-    return say(session, found.map(({ name }) => `${name}\n`).join(''))
+    return writeStdout(session, found.map(({ name }) => `${name}\n`).join(''))
   const format = flags.text('time-format')
   const rows = found.map((release) => ({
     name: release.name,
     namespace: release.namespace,
     revision: String(release.version),
-    updated: format ? formatTime(format, parseUnix(release.info.last_deployed)!) : atText(release.info.last_deployed),
+    updated: format
+      ? formatTime(format, parseUnix(release.info.last_deployed)!)
+      : formatGoTime(release.info.last_deployed),
     status: release.info.status,
     chart: chartName(release),
     app_version: release.chart.metadata.appVersion ?? '',
@@ -74,7 +76,7 @@ function list(work: Work): void {
   const headings = ['NAME', 'NAMESPACE', 'REVISION', 'UPDATED', 'STATUS', 'CHART', 'APP VERSION']
   const cells = rows.map((row) => Object.values(row))
   printAs(
-    work,
+    ctx,
     () => (flags.on('short') ? rows.map(({ name }) => name) : rows),
     () =>
       flags.on('no-headers') && cells.length === 0
@@ -85,52 +87,63 @@ function list(work: Work): void {
 
 const tableOf = (columns: Columns): string => alignRows([columns.headers, ...columns.rows])
 
-function asked(work: Work, path: string, query: Readonly<Record<string, string>> = {}): TreeMap | undefined {
-  const table = ask(work.session, {
+function fetchTable(
+  ctx: HelmContext,
+  path: string,
+  query: Readonly<Record<string, string>> = {},
+): JsonObject | undefined {
+  const table = requestObject(ctx.session, {
     method: 'GET',
     path,
     accept: ACCEPT_TABLE,
     query: { includeObject: 'Object', ...query },
   })
-  return isRefusal(table) ? undefined : table
+  return isKubectlError(table) ? undefined : table
 }
 
-const PLAIN = { wide: false, noHeaders: false, withNamespace: false, kind: '', showLabels: false, labelColumns: [] }
+const PLAIN_TABLE = {
+  wide: false,
+  noHeaders: false,
+  withNamespace: false,
+  kind: '',
+  showLabels: false,
+  labelColumns: [],
+}
 
-const SELECTING = ['ReplicaSet', 'Deployment', 'StatefulSet', 'DaemonSet', 'Job']
+const KINDS_WITH_SELECTOR = ['ReplicaSet', 'Deployment', 'StatefulSet', 'DaemonSet', 'Job']
 
-function relatedPods(work: Work, { resource, namespace, object }: Item): TreeMap | undefined {
-  const labels = treeAt(object, 'spec', 'selector', 'matchLabels')
-  if (!SELECTING.includes(resource.kind) || !isMap(labels)) return undefined
+function relatedPods(ctx: HelmContext, { resource, namespace, object }: ResourceInfo): JsonObject | undefined {
+  const labels = jsonAtPath(object, 'spec', 'selector', 'matchLabels')
+  if (!KINDS_WITH_SELECTOR.includes(resource.kind) || !isMap(labels)) return undefined
   const labelSelector = Object.entries(labels)
     .map(([key, value]) => `${key}=${value}`)
     .join(',')
-  return asked(work, `/api/v1/namespaces/${namespace}/pods`, { labelSelector })
+  return fetchTable(ctx, `/api/v1/namespaces/${namespace}/pods`, { labelSelector })
 }
 
 /** The RESOURCES section: a table for each kind, and the Pods that the workloads select. */
-function resourcesText(work: Work, release: Release): string {
+function resourcesText(ctx: HelmContext, release: Release): string {
   const sections = new Map<string, string>()
-  const add = (title: string, table: TreeMap | undefined): void => {
-    if (table) sections.set(title, (sections.get(title) ?? '') + tableOf(tableColumns(table, PLAIN)))
+  const add = (title: string, table: JsonObject | undefined): void => {
+    if (table) sections.set(title, (sections.get(title) ?? '') + tableOf(tableColumns(table, PLAIN_TABLE)))
   }
-  const items = itemsFor(work, release)
-  for (const item of items) add(`${item.resource.version}/${item.resource.kind}`, asked(work, pathTo(item)))
-  for (const item of items) add('v1/Pod(related)', relatedPods(work, item))
+  const items = releaseResources(ctx, release)
+  for (const item of items) add(`${item.resource.version}/${item.resource.kind}`, fetchTable(ctx, pathTo(item)))
+  for (const item of items) add('v1/Pod(related)', relatedPods(ctx, item))
   return [...sections].map(([title, text]) => `==> ${title}\n${text}\n`).join('')
 }
 
-function status(work: Work): void {
-  const release = releaseOf(work, namespaceOf(work), work.args[0]!, work.flags.number('revision'))
+function status(ctx: HelmContext): void {
+  const release = getRelease(ctx, namespaceOf(ctx), ctx.args[0]!, ctx.flags.number('revision'))
   printAs(
-    work,
+    ctx,
     () => releaseData(release),
-    () => releaseText(release, { resources: resourcesText(work, release) }),
+    () => releaseText(release, { resources: resourcesText(ctx, release) }),
   )
 }
 
-function history(work: Work): void {
-  const found = historyOf(work, namespaceOf(work), work.args[0]!).slice(-work.flags.number('max'))
+function history(ctx: HelmContext): void {
+  const found = historyOf(ctx, namespaceOf(ctx), ctx.args[0]!).slice(-ctx.flags.number('max'))
   const rows = found.map((release) => ({
     revision: release.version,
     updated: release.info.last_deployed,
@@ -140,29 +153,29 @@ function history(work: Work): void {
     description: release.info.description,
   }))
   const headings = ['REVISION', 'UPDATED', 'STATUS', 'CHART', 'APP VERSION', 'DESCRIPTION']
-  const cells = rows.map((row) => Object.values({ ...row, updated: whenText(row.updated) }).map(String))
+  const cells = rows.map((row) => Object.values({ ...row, updated: formatAnsicTime(row.updated) }).map(String))
   printAs(
-    work,
+    ctx,
     () => rows,
     () => tableText([headings, ...cells]),
   )
 }
 
-const askedFor = (work: Work): Release =>
-  releaseOf(work, namespaceOf(work), work.args[0]!, work.flags.number('revision'))
+const requestedRelease = (ctx: HelmContext): Release =>
+  getRelease(ctx, namespaceOf(ctx), ctx.args[0]!, ctx.flags.number('revision'))
 
 /** The chart's default values, coalesced with the user-supplied ones. */
-function allValues({ chart, config = {} }: Release): Tree {
-  const over = fromJson(config) as Table
-  return toTree(layOver({ ...over }, fromJson(chart.values) as ValueMap as Table, { keepsNulls: false }))
+function computedValues({ chart, config = {} }: Release): JsonValue {
+  const overrides = fromJson(config) as Table
+  return toJson(coalesceTables({ ...overrides }, fromJson(chart.values) as ValueMap as Table, { keepsNulls: false }))
 }
 
-function getValues(work: Work): void {
-  const release = askedFor(work)
-  const values = work.flags.on('all') ? allValues(release) : (release.config ?? null)
-  const heading = work.flags.on('all') ? 'COMPUTED VALUES:' : 'USER-SUPPLIED VALUES:'
+function getValues(ctx: HelmContext): void {
+  const release = requestedRelease(ctx)
+  const values = ctx.flags.on('all') ? computedValues(release) : (release.config ?? null)
+  const heading = ctx.flags.on('all') ? 'COMPUTED VALUES:' : 'USER-SUPPLIED VALUES:'
   printAs(
-    work,
+    ctx,
     () => values,
     () => `${heading}\n${formatYaml(values)}`,
   )
@@ -171,15 +184,15 @@ function getValues(work: Work): void {
 const hooksText = ({ hooks = [] }: Release): string =>
   hooks.map((hook) => `${sourceText(hook.path, hook.manifest)}`).join('')
 
-function getAll(work: Work): void {
-  const release = askedFor(work)
+function getAll(ctx: HelmContext): void {
+  const release = requestedRelease(ctx)
   const supplied = `USER-SUPPLIED VALUES:\n${formatYaml(release.config ?? null)}\n`
-  const computed = `COMPUTED VALUES:\n${formatYaml(allValues(release))}\n`
-  say(work.session, releaseText(release, { withChart: true, more: supplied + computed, withManifest: true }))
+  const computed = `COMPUTED VALUES:\n${formatYaml(computedValues(release))}\n`
+  writeStdout(ctx.session, releaseText(release, { withChart: true, more: supplied + computed, withManifest: true }))
 }
 
-function getMetadata(work: Work): void {
-  const release = askedFor(work)
+function getMetadata(ctx: HelmContext): void {
+  const release = requestedRelease(ctx)
   const { metadata } = release.chart
   const fields = {
     name: release.name,
@@ -205,7 +218,7 @@ function getMetadata(work: Work): void {
   ]
   const lines = Object.values(fields).map((value, at) => `${names[at]}: ${value}\n`)
   printAs(
-    work,
+    ctx,
     () => fields,
     () => lines.join(''),
   )
@@ -213,48 +226,51 @@ function getMetadata(work: Work): void {
 
 const REVISION = { revision: { kind: 'int', help: 'the revision; defaults to the latest' } } as const
 
-const getting = (
+const getSubcommand = (
   name: string,
   short: string,
-  run: (work: Work) => void,
-  more: HelmCommand['flags'] = {},
+  run: (ctx: HelmContext) => void,
+  extraFlags: HelmCommand['flags'] = {},
 ): HelmCommand => ({
   name,
   usage: 'RELEASE_NAME',
   short,
   takes: [1, 1],
-  flags: { ...REVISION, ...more },
+  flags: { ...REVISION, ...extraFlags },
   run,
 })
 
 const GET: readonly HelmCommand[] = [
-  getting('all', 'download all information for a named release', getAll, {
+  getSubcommand('all', 'download all information for a named release', getAll, {
     template: {
       kind: 'string',
       help: 'a template for the output',
       notModelled: 'use one of the other commands, and jq',
     },
   }),
-  getting('hooks', 'download all hooks for a named release', (work) =>
-    say(work.session, `${hooksText(askedFor(work))}\n`),
+  getSubcommand('hooks', 'download all hooks for a named release', (ctx) =>
+    writeStdout(ctx.session, `${hooksText(requestedRelease(ctx))}\n`),
   ),
-  getting('manifest', 'download the manifest for a named release', (work) =>
-    say(work.session, `${askedFor(work).manifest}\n`),
+  getSubcommand('manifest', 'download the manifest for a named release', (ctx) =>
+    writeStdout(ctx.session, `${requestedRelease(ctx).manifest}\n`),
   ),
-  getting('metadata', 'fetch metadata for a given release', getMetadata, OUTPUT_FLAG),
-  getting('notes', 'download the notes for a named release', (work) => {
-    const { notes } = askedFor(work).info
-    if (notes) say(work.session, `NOTES:\n${notes}\n`)
+  getSubcommand('metadata', 'fetch metadata for a given release', getMetadata, OUTPUT_FLAG),
+  getSubcommand('notes', 'download the notes for a named release', (ctx) => {
+    const { notes } = requestedRelease(ctx).info
+    if (notes) writeStdout(ctx.session, `NOTES:\n${notes}\n`)
   }),
-  getting('values', 'download the values file for a named release', getValues, {
+  getSubcommand('values', 'download the values file for a named release', getValues, {
     ...OUTPUT_FLAG,
     all: { kind: 'bool', short: 'a', help: 'include the default values of the chart' },
   }),
 ]
 
-const state = (name: string): HelmCommand['flags'][string] => ({ kind: 'bool', help: `only releases that are ${name}` })
+const statusFlag = (name: string): HelmCommand['flags'][string] => ({
+  kind: 'bool',
+  help: `only releases that are ${name}`,
+})
 
-export const LOOK_COMMANDS: readonly HelmCommand[] = [
+export const INSPECT_COMMANDS: readonly HelmCommand[] = [
   {
     name: 'list',
     aliases: ['ls'],
@@ -263,7 +279,7 @@ export const LOOK_COMMANDS: readonly HelmCommand[] = [
     takes: [0, 0],
     flags: {
       ...OUTPUT_FLAG,
-      ...Object.fromEntries(STATES.map((name) => [name, state(name)])),
+      ...Object.fromEntries(STATES.map((name) => [name, statusFlag(name)])),
       'all-namespaces': { kind: 'bool', short: 'A', help: 'list releases in all namespaces' },
       date: { kind: 'bool', short: 'd', help: 'the oldest first' },
       filter: { kind: 'string', short: 'f', help: 'only names that match this regular expression' },

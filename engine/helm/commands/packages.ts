@@ -5,74 +5,74 @@
  * Left out: provenance signatures.
  */
 import { absolutePath, joinPath } from '../../kubectl/paths.ts'
-import { say } from '../../kubectl/session.ts'
+import { writeStdout } from '../../kubectl/session.ts'
 import { fail } from '../../lang/go-template/fault.ts'
 import type { Chart } from '../chart/chart.ts'
-import { missingParts } from '../chart/parts.ts'
-import { readVersion } from '../chart/versions.ts'
+import { missingDependencies } from '../chart/parts.ts'
+import { parseSemver } from '../chart/versions.ts'
 import { CHART_FLAGS, UNSIGNED } from '../flags.ts'
-import { chartIn, folderOf, locate, writeChart } from '../locate.ts'
-import { packageName, packed } from '../package.ts'
-import type { HelmCommand, Work } from '../work.ts'
-import { updateParts } from './dependencies.ts'
+import { folderOf, loadChartDirectory, locateChart, writeChart } from '../locate.ts'
+import { packageName, packChart } from '../package.ts'
+import type { HelmCommand, HelmContext } from '../work.ts'
+import { updateDependencies } from './dependencies.ts'
 
 /** Writes the archive and returns the path to print. */
-function written(work: Work, chart: Chart): string {
-  const { client } = work.session
-  const destination = work.flags.text('destination')
+function saveArchive(ctx: HelmContext, chart: Chart): string {
+  const { client } = ctx.session
+  const destination = ctx.flags.text('destination')
   const name = packageName(chart.metadata)
   const path = joinPath(absolutePath(client, destination), name)
-  client.files.write(path, packed(chart))
+  client.files.write(path, packChart(chart))
   return destination === '.' ? path : joinPath(destination, name)
 }
 
-function chartToPack(work: Work, path: string): Chart {
-  const folder = folderOf(work, path)
-  const file = absolutePath(work.session.client, path)
+function chartToPack(ctx: HelmContext, path: string): Chart {
+  const folder = folderOf(ctx, path)
+  const file = absolutePath(ctx.session.client, path)
   if (folder === undefined)
-    return work.session.client.files.read(file) === undefined
+    return ctx.session.client.files.read(file) === undefined
       ? fail(`stat ${path}: no such file or directory`)
       : fail(`unable to detect chart at ${file}/Chart.yaml: open ${file}/Chart.yaml: not a directory`)
-  if (work.flags.on('dependency-update')) updateParts(work, folder, true)
-  const { metadata, ...chart } = chartIn(work, folder)
-  const [version, appVersion] = ['version', 'app-version'].map((name) => work.flags.text(name))
+  if (ctx.flags.on('dependency-update')) updateDependencies(ctx, folder, true)
+  const { metadata, ...chart } = loadChartDirectory(ctx, folder)
+  const [version, appVersion] = ['version', 'app-version'].map((name) => ctx.flags.text(name))
   return {
     ...chart,
     metadata: { ...metadata, ...(version && { version }), ...(appVersion && { appVersion }) },
   }
 }
 
-function pack(work: Work): void {
-  if (work.args.length === 0) fail('need at least one argument, the path to the chart')
-  work.session.client.files.makeDirectory(absolutePath(work.session.client, work.flags.text('destination')))
-  for (const path of work.args) {
-    const chart = chartToPack(work, path)
-    if (!readVersion(chart.metadata.version)) fail('invalid semantic version')
-    const missing = missingParts(chart)
+function pack(ctx: HelmContext): void {
+  if (ctx.args.length === 0) fail('need at least one argument, the path to the chart')
+  ctx.session.client.files.makeDirectory(absolutePath(ctx.session.client, ctx.flags.text('destination')))
+  for (const path of ctx.args) {
+    const chart = chartToPack(ctx, path)
+    if (!parseSemver(chart.metadata.version)) fail('invalid semantic version')
+    const missing = missingDependencies(chart)
     if (missing.length > 0) fail(`found in Chart.yaml, but missing in charts/ directory: ${missing.join(', ')}`)
-    say(work.session, `Successfully packaged chart and saved it to: ${written(work, chart)}\n`)
+    writeStdout(ctx.session, `Successfully packaged chart and saved it to: ${saveArchive(ctx, chart)}\n`)
   }
 }
 
-function unpackedInto(work: Work, chart: Chart): void {
-  const folder = joinPath(work.flags.text('untardir'), chart.metadata.name)
-  if (folderOf(work, folder) !== undefined)
+function untarChart(ctx: HelmContext, chart: Chart): void {
+  const folder = joinPath(ctx.flags.text('untardir'), chart.metadata.name)
+  if (folderOf(ctx, folder) !== undefined)
     fail(`failed to untar: a file or directory with the name ${folder} already exists`)
-  writeChart(work, absolutePath(work.session.client, folder), chart.raw)
+  writeChart(ctx, absolutePath(ctx.session.client, folder), chart.raw)
 }
 
-function pull(work: Work): void {
-  const { flags, session } = work
+function pull(ctx: HelmContext): void {
+  const { flags, session } = ctx
   const destination = flags.text('destination')
-  const own = work.args.find((reference) => !reference.includes('/') && !flags.text('repo'))
-  if (own !== undefined) fail(`non-absolute URLs should be in form of repo_name/path_to_chart, got: ${own}`)
-  for (const chart of work.args.map((reference) => locate(work, reference)))
-    if (flags.on('untar')) unpackedInto(work, chart)
-    else if (folderOf(work, destination) === undefined)
+  const bareName = ctx.args.find((reference) => !reference.includes('/') && !flags.text('repo'))
+  if (bareName !== undefined) fail(`non-absolute URLs should be in form of repo_name/path_to_chart, got: ${bareName}`)
+  for (const chart of ctx.args.map((reference) => locateChart(ctx, reference)))
+    if (flags.on('untar')) untarChart(ctx, chart)
+    else if (folderOf(ctx, destination) === undefined)
       fail(
         `open ${joinPath(destination, packageName(chart.metadata))}${Math.floor(session.client.draw('temporary') * 1e10)}: no such file or directory`,
       )
-    else written(work, chart)
+    else saveArchive(ctx, chart)
 }
 
 const DESTINATION: HelmCommand['flags'] = {

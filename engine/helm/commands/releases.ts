@@ -5,99 +5,116 @@
  */
 import type { Progress } from '../../kubectl/command.ts'
 import type { Flags } from '../../kubectl/flags.ts'
-import { say } from '../../kubectl/session.ts'
+import { writeStdout } from '../../kubectl/session.ts'
 import { fail, isFault, orFault } from '../../lang/go-template/fault.ts'
 import type { ValueMap } from '../../lang/go-template/values.ts'
 import { goQuote } from '../../std/go-text.ts'
-import { treeAt } from '../../std/tree.ts'
-import { type Chart, definitionsOf, isLibrary } from '../chart/chart.ts'
-import { valuesOf } from '../chart/parts.ts'
-import { copyOf, layOver, type Table } from '../chart/tables.ts'
-import { begin, type Errand, goOnWith, itemsFor, type Undo } from '../errand.ts'
+import { jsonAtPath } from '../../std/tree.ts'
+import { type Chart, crdFilesOf, isLibrary } from '../chart/chart.ts'
+import { coalesceValues } from '../chart/parts.ts'
+import { coalesceTables, deepCopy, type Table } from '../chart/tables.ts'
+import { type ActionState, advanceAction, type FailureHandler, releaseResources, startAction } from '../errand.ts'
 import { CHANGE_FLAGS, CHART_FLAGS, OUTPUT_FLAG, RENDER_FLAGS, VALUE_FLAGS, WAIT_FLAGS } from '../flags.ts'
 import { fromJson } from '../functions/formats.ts'
-import { locate } from '../locate.ts'
-import { manifestText, objectsIn } from '../manifests.ts'
-import { applyItem, checkOwners, current, itemsOf, sameItem } from '../objects.ts'
+import { locateChart } from '../locate.ts'
+import { manifestText, parseManifest } from '../manifests.ts'
+import { applyResource, buildResources, checkOwnership, getLive, isSameResource } from '../objects.ts'
 import { printAs, releaseData, releaseText } from '../print.ts'
 import {
-  forget,
+  createRelease,
+  deleteRelease,
+  getRelease,
   historyOf,
   historyOrNone,
-  keep,
-  keptChart,
-  keptValues,
   type Release,
-  releaseOf,
-  told,
-  update,
+  toStoredChart,
+  toStoredValues,
+  updateRelease,
+  withStatus,
 } from '../releases.ts'
-import { checkParts, rendered, surroundingsOf, valuesGiven, within } from '../render-release.ts'
-import { find, type HelmCommand, instantText, log, namespaceOf, type Waits, type Work } from '../work.ts'
+import {
+  checkDependencies,
+  mergeUserValues,
+  renderEnvironmentOf,
+  renderRelease,
+  withErrorPrefix,
+} from '../render-release.ts'
+import {
+  currentTimestamp,
+  type HelmCommand,
+  type HelmContext,
+  type HelmContinuation,
+  log,
+  namespaceOf,
+  requestOrUndefined,
+} from '../work.ts'
 
 type DryRun = 'none' | 'client' | 'server'
 
-export function dryRunOf(work: Work): DryRun {
-  const asked = work.flags.text('dry-run')
-  if (asked === 'none' || asked === 'client' || asked === 'server') return asked
-  if (asked === 'unset') {
-    log(work, 'WARN', "--dry-run is deprecated and should be replaced with '--dry-run=client'")
+export function dryRunOf(ctx: HelmContext): DryRun {
+  const value = ctx.flags.text('dry-run')
+  if (value === 'none' || value === 'client' || value === 'server') return value
+  if (value === 'unset') {
+    log(ctx, 'WARN', "--dry-run is deprecated and should be replaced with '--dry-run=client'")
     return 'client'
   }
-  if (asked !== 'true' && asked !== 'false')
-    return fail(`invalid dry-run value (${goQuote(asked)}). Must be "none", "server", or "client"`)
-  const meant = asked === 'true' ? 'client' : 'none'
-  log(work, 'WARN', `boolean '--dry-run=${asked}' flag is deprecated and must be replaced with '--dry-run=${meant}'`)
-  return meant
+  if (value !== 'true' && value !== 'false')
+    return fail(`invalid dry-run value (${goQuote(value)}). Must be "none", "server", or "client"`)
+  const strategy = value === 'true' ? 'client' : 'none'
+  log(ctx, 'WARN', `boolean '--dry-run=${value}' flag is deprecated and must be replaced with '--dry-run=${strategy}'`)
+  return strategy
 }
 
 const NAME = /^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$/
-const LONGEST = 53
+const MAX_NAME_LENGTH = 53
 
-export function checkName(name: string): void {
-  if (!NAME.test(name) || name.length > LONGEST)
+export function validateReleaseName(name: string): void {
+  if (!NAME.test(name) || name.length > MAX_NAME_LENGTH)
     fail(
-      `release name ${goQuote(name)}: invalid release name, must match regex ${NAME.source} and the length must not be longer than ${LONGEST}`,
+      `release name ${goQuote(name)}: invalid release name, must match regex ${NAME.source} and the length must not be longer than ${MAX_NAME_LENGTH}`,
     )
 }
 
 /** Returns the release name and the chart reference from the arguments. */
-export function nameAndChart({ args, flags, session }: Work, usual?: string): readonly [string, string] {
+export function nameAndChart({ args, flags, session }: HelmContext, defaultName?: string): readonly [string, string] {
   if (args.length > 2) return fail(`expected at most two arguments, unexpected arguments: ${args.slice(2).join(', ')}`)
   if (args.length === 2 && flags.on('generate-name')) return fail('cannot set --generate-name and also specify a name')
   if (args.length === 2) return [args[0]!, args[1]!]
   if (!flags.on('generate-name'))
-    return usual === undefined ? fail('must either provide a name or specify --generate-name') : [usual, args[0]!]
+    return defaultName === undefined
+      ? fail('must either provide a name or specify --generate-name')
+      : [defaultName, args[0]!]
   const base = args[0]!.replace(/\/+$/, '').split('/').at(-1)!.replace(/\..*$/, '') || 'chart'
   return [`${base}-${Math.floor(session.client.nowUnix / 1000)}`, args[0]!]
 }
 
-export function usableChart(work: Work, reference: string): Chart {
-  const chart = locate(work, reference)
+export function loadInstallableChart(ctx: HelmContext, reference: string): Chart {
+  const chart = locateChart(ctx, reference)
   if (isLibrary(chart)) fail('library charts are not installable')
-  if (chart.metadata.deprecated) log(work, 'WARN', 'this chart is deprecated')
-  checkParts(chart)
+  if (chart.metadata.deprecated) log(ctx, 'WARN', 'this chart is deprecated')
+  checkDependencies(chart)
   return chart
 }
 
 const ERROR_LOGGED = 'release name check failed'
 
 /** Runs a release name check, and logs its error before failing. */
-function checkedName(work: Work, check: () => void): void {
+function runNameCheck(ctx: HelmContext, check: () => void): void {
   const problem = orFault(check)
   if (!isFault(problem)) return
-  log(work, 'ERROR', ERROR_LOGGED, { error: problem.fault })
+  log(ctx, 'ERROR', ERROR_LOGGED, { error: problem.fault })
   fail(`${ERROR_LOGGED}: ${problem.fault}`)
 }
 
 /** Validates only the name's syntax, for a release that is not stored. */
-export const checkOnlyName = (work: Work, name: string): void => checkedName(work, () => checkName(name))
+export const checkNameSyntax = (ctx: HelmContext, name: string): void =>
+  runNameCheck(ctx, () => validateReleaseName(name))
 
-const checkFree = (work: Work, namespace: string, name: string): void =>
-  checkedName(work, () => {
-    checkName(name)
-    const last = historyOrNone(work, namespace, name).at(-1)
-    const isReusable = last && work.flags.names.includes('replace') && /^(uninstalled|failed)$/.test(last.info.status)
+const checkNameAvailable = (ctx: HelmContext, namespace: string, name: string): void =>
+  runNameCheck(ctx, () => {
+    validateReleaseName(name)
+    const last = historyOrNone(ctx, namespace, name).at(-1)
+    const isReusable = last && ctx.flags.names.includes('replace') && /^(uninstalled|failed)$/.test(last.info.status)
     if (last && !isReusable) fail('cannot reuse a name that is still in use')
   })
 
@@ -105,18 +122,20 @@ const checkFree = (work: Work, namespace: string, name: string): void =>
  * Installs the CRDs in `crds/`. Returns whether all are Established, which is required before the other manifests can
  * be mapped.
  */
-function haveDefinitions(work: Work, chart: Chart, namespace: string): boolean {
-  if (work.flags.on('skip-crds')) return true
-  const items = itemsOf(
-    work,
-    definitionsOf(chart).flatMap(([, text]) => objectsIn(text)),
+function installCrds(ctx: HelmContext, chart: Chart, namespace: string): boolean {
+  if (ctx.flags.on('skip-crds')) return true
+  const items = buildResources(
+    ctx,
+    crdFilesOf(chart).flatMap(([, text]) => parseManifest(text)),
     namespace,
   )
-  const there = items.map((item) => current(work, item) ?? applyItem(work, item))
-  return there.every((object) => JSON.stringify(treeAt(object, 'status', 'conditions') ?? '').includes('"Established"'))
+  const live = items.map((item) => getLive(ctx, item) ?? applyResource(ctx, item))
+  return live.every((object) =>
+    JSON.stringify(jsonAtPath(object, 'status', 'conditions') ?? '').includes('"Established"'),
+  )
 }
 
-interface Plan {
+interface ReleasePlan {
   readonly name: string
   readonly namespace: string
   readonly revision: number
@@ -126,16 +145,19 @@ interface Plan {
   readonly dryRun: DryRun
 }
 
-function planned(work: Work, { name, namespace, revision, chart, values, before, dryRun }: Plan): Release {
+function prepareRelease(
+  ctx: HelmContext,
+  { name, namespace, revision, chart, values, before, dryRun }: ReleasePlan,
+): Release {
   const isUpgrade = before !== undefined
-  const made = rendered(chart, {
+  const result = renderRelease(chart, {
     release: { name, namespace, revision, isUpgrade },
     values,
-    surroundings: surroundingsOf(work, dryRun !== 'client'),
-    withAllNotes: work.flags.on('render-subchart-notes'),
-    isUnchecked: work.flags.on('skip-schema-validation'),
+    surroundings: renderEnvironmentOf(ctx, dryRun !== 'client'),
+    withAllNotes: ctx.flags.on('render-subchart-notes'),
+    skipsSchemaValidation: ctx.flags.on('skip-schema-validation'),
   })
-  const at = instantText(work)
+  const at = currentTimestamp(ctx)
   return {
     name,
     info: {
@@ -143,80 +165,90 @@ function planned(work: Work, { name, namespace, revision, chart, values, before,
       last_deployed: at,
       description: isUpgrade ? 'Preparing upgrade' : 'Initial install underway',
       status: isUpgrade ? 'pending-upgrade' : 'pending-install',
-      ...(made.notes && { notes: made.notes }),
+      ...(result.notes && { notes: result.notes }),
     },
-    chart: keptChart(made.chart),
-    ...keptValues(values),
-    manifest: manifestText(made.manifests),
-    ...(made.hooks.length > 0 && { hooks: made.hooks }),
+    chart: toStoredChart(result.chart),
+    ...toStoredValues(values),
+    manifest: manifestText(result.manifests),
+    ...(result.hooks.length > 0 && { hooks: result.hooks }),
     version: revision,
     namespace,
     apply_method: 'ssa',
   }
 }
 
-const isWithoutNotes = ({ flags }: Work): boolean => flags.names.includes('hide-notes')
+const isWithoutNotes = ({ flags }: HelmContext): boolean => flags.names.includes('hide-notes')
 
-function show(work: Work, release: Release, withoutNotes = isWithoutNotes(work)): void {
+function show(ctx: HelmContext, release: Release, withoutNotes = isWithoutNotes(ctx)): void {
   printAs(
-    work,
+    ctx,
     () => releaseData(release),
     () => releaseText(release, { withoutNotes }),
   )
 }
 
-const dryRunDone = (work: Work, release: Release): void =>
-  show(work, told(release, release.info.status, 'Dry run complete'))
+const showDryRun = (ctx: HelmContext, release: Release): void =>
+  show(ctx, withStatus(release, release.info.status, 'Dry run complete'))
 
-function makeNamespace(work: Work, name: string): void {
+function createNamespace(ctx: HelmContext, name: string): void {
   const path = `/api/v1/namespaces/${name}`
-  if (find(work, { method: 'GET', path })) return
+  if (requestOrUndefined(ctx, { method: 'GET', path })) return
   const body = { apiVersion: 'v1', kind: 'Namespace', metadata: { name, labels: { name } } }
-  find(work, { method: 'POST', path: '/api/v1/namespaces', body })
+  requestOrUndefined(ctx, { method: 'POST', path: '/api/v1/namespaces', body })
 }
 
 /** Restarts the command until the CRDs are Established. Nothing else has been changed at that point. */
-const AGAIN: Waits = { waits: { again: true }, lookAgainAfter: 500 }
+const RETRY_LATER: HelmContinuation = { waits: { again: true }, lookAgainAfter: 500 }
 
-function install(work: Work, failure: string): Waits | undefined {
-  const [name, reference] = nameAndChart(work)
-  const dryRun = dryRunOf(work)
-  const namespace = namespaceOf(work)
-  const chart = usableChart(work, reference)
-  const values = valuesGiven(work)
-  if (dryRun === 'none') checkFree(work, namespace, name)
-  else checkOnlyName(work, name)
-  if (dryRun === 'none' && !haveDefinitions(work, chart, namespace)) return AGAIN
-  const last = dryRun === 'none' ? historyOrNone(work, namespace, name).at(-1) : undefined
-  const release = planned(work, { name, namespace, revision: (last?.version ?? 0) + 1, chart, values, dryRun })
+function install(ctx: HelmContext, failure: string): HelmContinuation | undefined {
+  const [name, reference] = nameAndChart(ctx)
+  const dryRun = dryRunOf(ctx)
+  const namespace = namespaceOf(ctx)
+  const chart = loadInstallableChart(ctx, reference)
+  const values = mergeUserValues(ctx)
+  if (dryRun === 'none') checkNameAvailable(ctx, namespace, name)
+  else checkNameSyntax(ctx, name)
+  if (dryRun === 'none' && !installCrds(ctx, chart, namespace)) return RETRY_LATER
+  const last = dryRun === 'none' ? historyOrNone(ctx, namespace, name).at(-1) : undefined
+  const release = prepareRelease(ctx, { name, namespace, revision: (last?.version ?? 0) + 1, chart, values, dryRun })
   if (dryRun !== 'client') {
-    const items = within('unable to build kubernetes objects from release manifest: ', () => itemsFor(work, release))
-    if (!work.flags.on('take-ownership'))
-      within('unable to continue with install: ', () => checkOwners(work, items, release))
+    const items = withErrorPrefix('unable to build kubernetes objects from release manifest: ', () =>
+      releaseResources(ctx, release),
+    )
+    if (!ctx.flags.on('take-ownership'))
+      withErrorPrefix('unable to continue with install: ', () => checkOwnership(ctx, items, release))
   }
-  if (dryRun !== 'none') return void dryRunDone(work, release)
-  if (work.flags.on('create-namespace')) makeNamespace(work, namespace)
-  keep(work, release)
-  return proceed(work, begin(work, { deed: 'install', name, namespace, revision: release.version, before: 0, failure }))
+  if (dryRun !== 'none') return void showDryRun(ctx, release)
+  if (ctx.flags.on('create-namespace')) createNamespace(ctx, namespace)
+  createRelease(ctx, release)
+  return runAction(
+    ctx,
+    startAction(ctx, { deed: 'install', name, namespace, revision: release.version, before: 0, failure }),
+  )
 }
 
 /** Reuses the previous release's values if no new ones are given or a flag requests it. */
-function reusedValues({ flags }: Work, chart: Chart, last: Release, given: ValueMap): readonly [Chart, ValueMap] {
+function reuseValues(
+  { flags }: HelmContext,
+  chart: Chart,
+  last: Release,
+  supplied: ValueMap,
+): readonly [Chart, ValueMap] {
   const before = fromJson(last.config ?? {}) as ValueMap
-  if (flags.on('reset-values')) return [chart, given]
+  if (flags.on('reset-values')) return [chart, supplied]
   if (flags.on('reuse-values')) {
     const old = { ...chart, values: fromJson(last.chart.values) as ValueMap }
-    return [{ ...chart, values: valuesOf(old, before) }, overOld(given, before)]
+    return [{ ...chart, values: coalesceValues(old, before) }, coalesceWithPrevious(supplied, before)]
   }
-  if (flags.on('reset-then-reuse-values')) return [chart, overOld(given, before)]
-  return [chart, Object.keys(given).length === 0 ? before : given]
+  if (flags.on('reset-then-reuse-values')) return [chart, coalesceWithPrevious(supplied, before)]
+  return [chart, Object.keys(supplied).length === 0 ? before : supplied]
 }
 
-const overOld = (given: ValueMap, before: ValueMap): ValueMap =>
-  layOver(copyOf(given) as Table, copyOf(before) as Table, { keepsNulls: false })
+const coalesceWithPrevious = (supplied: ValueMap, before: ValueMap): ValueMap =>
+  coalesceTables(deepCopy(supplied) as Table, deepCopy(before) as Table, { keepsNulls: false })
 
 /** The revision whose objects are in the cluster. */
-function deployedIn(history: readonly Release[], name: string): Release {
+function findDeployedRelease(history: readonly Release[], name: string): Release {
   const last = history.at(-1)
   if (!last) return fail(`${goQuote(name)} has no deployed releases`)
   if (last.info.status.startsWith('pending-'))
@@ -226,47 +258,48 @@ function deployedIn(history: readonly Release[], name: string): Release {
   return /^(failed|superseded)$/.test(last.info.status) ? last : fail(`${goQuote(name)} has no deployed releases`)
 }
 
-const MOST_KEPT = 10
+const DEFAULT_HISTORY_MAX = 10
 
 /** Deletes old revisions to make room for a new one within --history-max. The deployed revision is kept. */
-function prune(work: Work, history: readonly Release[]): void {
-  const most = work.flags.names.includes('history-max') ? work.flags.number('history-max') : MOST_KEPT
+function pruneHistory(ctx: HelmContext, history: readonly Release[]): void {
+  const maxHistory = ctx.flags.names.includes('history-max') ? ctx.flags.number('history-max') : DEFAULT_HISTORY_MAX
   const old = history.filter(({ info }) => info.status !== 'deployed')
-  if (most > 0) for (const release of old.slice(0, Math.max(0, history.length + 1 - most))) forget(work, release)
+  if (maxHistory > 0)
+    for (const release of old.slice(0, Math.max(0, history.length + 1 - maxHistory))) deleteRelease(ctx, release)
 }
 
-function newItemsAreFree(work: Work, release: Release, deployed: Release): void {
-  const before = itemsFor(work, deployed)
-  const added = itemsFor(work, release).filter((item) => !before.some((other) => sameItem(item, other)))
-  if (!work.flags.on('take-ownership'))
-    within('unable to continue with update: ', () => checkOwners(work, added, release))
+function checkNewResourceOwnership(ctx: HelmContext, release: Release, deployed: Release): void {
+  const before = releaseResources(ctx, deployed)
+  const added = releaseResources(ctx, release).filter((item) => !before.some((other) => isSameResource(item, other)))
+  if (!ctx.flags.on('take-ownership'))
+    withErrorPrefix('unable to continue with update: ', () => checkOwnership(ctx, added, release))
 }
 
 const UPGRADE_FAILED = 'UPGRADE FAILED: '
 
-function upgrade(work: Work): Waits | undefined {
-  const [name = '', reference = ''] = work.args
-  const namespace = namespaceOf(work)
-  const history = historyOrNone(work, namespace, name)
+function upgrade(ctx: HelmContext): HelmContinuation | undefined {
+  const [name = '', reference = ''] = ctx.args
+  const namespace = namespaceOf(ctx)
+  const history = historyOrNone(ctx, namespace, name)
   const last = history.at(-1)
-  if (work.flags.on('install') && (!last || last.info.status === 'uninstalled')) {
-    if (work.flags.text('output') === 'table')
-      say(work.session, `Release ${goQuote(name)} does not exist. Installing it now.\n`)
-    return install(work, '')
+  if (ctx.flags.on('install') && (!last || last.info.status === 'uninstalled')) {
+    if (ctx.flags.text('output') === 'table')
+      writeStdout(ctx.session, `Release ${goQuote(name)} does not exist. Installing it now.\n`)
+    return install(ctx, '')
   }
-  const dryRun = dryRunOf(work)
-  const given = valuesGiven(work)
-  const whole = usableChart(work, reference)
-  const errand = within(UPGRADE_FAILED, () => {
-    const deployed = deployedIn(history, name)
-    const [chart, values] = reusedValues(work, whole, deployed, given)
+  const dryRun = dryRunOf(ctx)
+  const supplied = mergeUserValues(ctx)
+  const loaded = loadInstallableChart(ctx, reference)
+  const action = withErrorPrefix(UPGRADE_FAILED, () => {
+    const deployed = findDeployedRelease(history, name)
+    const [chart, values] = reuseValues(ctx, loaded, deployed, supplied)
     const revision = last!.version + 1
-    const release = planned(work, { name, namespace, revision, chart, values, before: deployed, dryRun })
-    if (dryRun !== 'client') newItemsAreFree(work, release, deployed)
-    if (dryRun !== 'none') return void dryRunDone(work, release)
-    prune(work, history)
-    keep(work, release)
-    return begin(work, {
+    const release = prepareRelease(ctx, { name, namespace, revision, chart, values, before: deployed, dryRun })
+    if (dryRun !== 'client') checkNewResourceOwnership(ctx, release, deployed)
+    if (dryRun !== 'none') return void showDryRun(ctx, release)
+    pruneHistory(ctx, history)
+    createRelease(ctx, release)
+    return startAction(ctx, {
       deed: 'upgrade',
       name,
       namespace,
@@ -275,66 +308,70 @@ function upgrade(work: Work): Waits | undefined {
       failure: UPGRADE_FAILED,
     })
   })
-  return errand && proceed(work, errand)
+  return action && runAction(ctx, action)
 }
 
-function backTo(work: Work, namespace: string, name: string, wanted: number): Errand {
-  const history = historyOf(work, namespace, name)
+function startRollback(ctx: HelmContext, namespace: string, name: string, requested: number): ActionState {
+  const history = historyOf(ctx, namespace, name)
   const last = history.at(-1)!
-  const target = wanted || last.version - 1
+  const target = requested || last.version - 1
   const old = history.find(({ version }) => version === target) ?? fail(`release has no ${target} version`)
   const revision = last.version + 1
   const { first_deployed } = last.info
-  const info = { ...old.info, first_deployed, last_deployed: instantText(work) }
-  prune(work, history)
-  keep(work, told({ ...old, info, version: revision }, 'pending-rollback', `Rollback to ${target}`))
-  return begin(work, { deed: 'rollback', name, namespace, revision, before: last.version, failure: '' })
+  const info = { ...old.info, first_deployed, last_deployed: currentTimestamp(ctx) }
+  pruneHistory(ctx, history)
+  createRelease(ctx, withStatus({ ...old, info, version: revision }, 'pending-rollback', `Rollback to ${target}`))
+  return startAction(ctx, { deed: 'rollback', name, namespace, revision, before: last.version, failure: '' })
 }
 
-function rollback(work: Work): Waits | undefined {
-  const [name = '', revision = '0'] = work.args
+function rollback(ctx: HelmContext): HelmContinuation | undefined {
+  const [name = '', revision = '0'] = ctx.args
   if (!/^\d+$/.test(revision))
     fail(`could not convert revision to a number: strconv.Atoi: parsing ${goQuote(revision)}: invalid syntax`)
-  const namespace = namespaceOf(work)
-  if (dryRunOf(work) === 'none') return proceed(work, backTo(work, namespace, name, Number(revision)))
-  historyOf(work, namespace, name)
-  say(work.session, SUCCESS)
+  const namespace = namespaceOf(ctx)
+  if (dryRunOf(ctx) === 'none') return runAction(ctx, startRollback(ctx, namespace, name, Number(revision)))
+  historyOf(ctx, namespace, name)
+  writeStdout(ctx.session, SUCCESS)
 }
 
 const SUCCESS = 'Rollback was a success! Happy Helming!\n'
 
-function startRemoval(work: Work, namespace: string, name: string): Errand | undefined {
-  const history = historyOrNone(work, namespace, name)
+function startUninstall(ctx: HelmContext, namespace: string, name: string): ActionState | undefined {
+  const history = historyOrNone(ctx, namespace, name)
   const last = history.at(-1)
-  if (!last && work.flags.on('ignore-not-found')) return undefined
+  if (!last && ctx.flags.on('ignore-not-found')) return undefined
   if (!last) return fail(`uninstall: Release not loaded: ${name}: release: not found`)
-  const isGone = last.info.status === 'uninstalled'
-  if (isGone && work.flags.on('keep-history')) return fail(`the release named ${goQuote(name)} is already deleted`)
-  if (isGone) for (const release of history) forget(work, release)
-  if (isGone) return undefined
+  const isUninstalled = last.info.status === 'uninstalled'
+  if (isUninstalled && ctx.flags.on('keep-history'))
+    return fail(`the release named ${goQuote(name)} is already deleted`)
+  if (isUninstalled) for (const release of history) deleteRelease(ctx, release)
+  if (isUninstalled) return undefined
   const description = 'Deletion in progress (or silently failed)'
-  update(work, told({ ...last, info: { ...last.info, deleted: instantText(work) } }, 'uninstalling', description))
-  return begin(work, { deed: 'uninstall', name, namespace, revision: last.version, before: 0, failure: '' })
+  updateRelease(
+    ctx,
+    withStatus({ ...last, info: { ...last.info, deleted: currentTimestamp(ctx) } }, 'uninstalling', description),
+  )
+  return startAction(ctx, { deed: 'uninstall', name, namespace, revision: last.version, before: 0, failure: '' })
 }
 
 /** Uninstalls the releases in order. On resume, the current action's name determines which remain. */
-function uninstall(work: Work, names: readonly string[] = work.args): Waits | undefined {
-  const namespace = namespaceOf(work)
+function uninstall(ctx: HelmContext, names: readonly string[] = ctx.args): HelmContinuation | undefined {
+  const namespace = namespaceOf(ctx)
   for (const name of names) {
-    if (work.flags.on('dry-run')) releaseOf(work, namespace, name)
-    const errand = work.flags.on('dry-run') ? undefined : startRemoval(work, namespace, name)
-    const waits = errand && goOnWith(work, errand, undo)
+    if (ctx.flags.on('dry-run')) getRelease(ctx, namespace, name)
+    const action = ctx.flags.on('dry-run') ? undefined : startUninstall(ctx, namespace, name)
+    const waits = action && advanceAction(ctx, action, rollbackOnFailure)
     if (waits) return waits
-    say(work.session, `release "${name}" uninstalled\n`)
+    writeStdout(ctx.session, `release "${name}" uninstalled\n`)
   }
 }
 
 /** --rollback-on-failure: rolls back a failed upgrade, or uninstalls a failed install. */
-const undo: Undo = (work, { deed, name, namespace, revision }, fault) => {
-  const because = (what: string): string =>
-    `release ${name} failed, and has been ${what} due to rollback-on-failure being set: ${fault}`
+const rollbackOnFailure: FailureHandler = (ctx, { deed, name, namespace, revision }, fault) => {
+  const because = (outcome: string): string =>
+    `release ${name} failed, and has been ${outcome} due to rollback-on-failure being set: ${fault}`
   if (deed === 'install')
-    return begin(work, {
+    return startAction(ctx, {
       deed: 'uninstall',
       name,
       namespace,
@@ -344,36 +381,39 @@ const undo: Undo = (work, { deed, name, namespace, revision }, fault) => {
       because: because('uninstalled'),
     })
   if (deed !== 'upgrade') return undefined
-  const good = historyOf(work, namespace, name).findLast(({ info }) => /^(superseded|deployed)$/.test(info.status))
-  if (!good) return undefined
-  const errand = backTo(work, namespace, name, good.version)
-  return { ...errand, failure: UPGRADE_FAILED, because: because('rolled back') }
+  const lastGood = historyOf(ctx, namespace, name).findLast(({ info }) => /^(superseded|deployed)$/.test(info.status))
+  if (!lastGood) return undefined
+  const action = startRollback(ctx, namespace, name, lastGood.version)
+  return { ...action, failure: UPGRADE_FAILED, because: because('rolled back') }
 }
 
-function conclude(work: Work, { deed, name, namespace, revision }: Errand): Waits | undefined {
-  if (deed === 'rollback') return void say(work.session, SUCCESS)
+function reportSuccess(
+  ctx: HelmContext,
+  { deed, name, namespace, revision }: ActionState,
+): HelmContinuation | undefined {
+  if (deed === 'rollback') return void writeStdout(ctx.session, SUCCESS)
   if (deed === 'uninstall') {
-    say(work.session, `release "${name}" uninstalled\n`)
-    return uninstall(work, work.args.slice(work.args.indexOf(name) + 1))
+    writeStdout(ctx.session, `release "${name}" uninstalled\n`)
+    return uninstall(ctx, ctx.args.slice(ctx.args.indexOf(name) + 1))
   }
-  if (deed === 'upgrade' && work.flags.text('output') === 'table')
-    say(work.session, `Release "${name}" has been upgraded. Happy Helming!\n`)
-  show(work, releaseOf(work, namespace, name, revision), deed === 'test' || isWithoutNotes(work))
+  if (deed === 'upgrade' && ctx.flags.text('output') === 'table')
+    writeStdout(ctx.session, `Release "${name}" has been upgraded. Happy Helming!\n`)
+  show(ctx, getRelease(ctx, namespace, name, revision), deed === 'test' || isWithoutNotes(ctx))
 }
 
-const proceed = (work: Work, errand: Errand): Waits | undefined =>
-  goOnWith(work, errand, undo) ?? conclude(work, errand)
+const runAction = (ctx: HelmContext, action: ActionState): HelmContinuation | undefined =>
+  advanceAction(ctx, action, rollbackOnFailure) ?? reportSuccess(ctx, action)
 
 const follow =
-  (again?: (work: Work) => Waits | undefined) =>
-  (work: Work, progress: Progress): Waits | undefined =>
-    'again' in progress ? again?.(work) : proceed(work, progress as Errand)
+  (again?: (ctx: HelmContext) => HelmContinuation | undefined) =>
+  (ctx: HelmContext, progress: Progress): HelmContinuation | undefined =>
+    'again' in progress ? again?.(ctx) : runAction(ctx, progress as ActionState)
 
-function test(work: Work): Waits | undefined {
-  const [name = ''] = work.args
-  const namespace = namespaceOf(work)
-  const { version } = releaseOf(work, namespace, name)
-  return proceed(work, begin(work, { deed: 'test', name, namespace, revision: version, before: 0, failure: '' }))
+function test(ctx: HelmContext): HelmContinuation | undefined {
+  const [name = ''] = ctx.args
+  const namespace = namespaceOf(ctx)
+  const { version } = getRelease(ctx, namespace, name)
+  return runAction(ctx, startAction(ctx, { deed: 'test', name, namespace, revision: version, before: 0, failure: '' }))
 }
 
 const INSTALLATION_FAILED = 'INSTALLATION FAILED: '
@@ -392,7 +432,8 @@ const HISTORY_FLAG: Flags = {
   'history-max': { kind: 'int', default: '10', help: 'how many revisions to keep; 0 for all' },
 }
 
-const firstInstall = (work: Work): Waits | undefined => within(INSTALLATION_FAILED, () => install(work, ''))
+const runInstall = (ctx: HelmContext): HelmContinuation | undefined =>
+  withErrorPrefix(INSTALLATION_FAILED, () => install(ctx, ''))
 
 export const RELEASE_COMMANDS: readonly HelmCommand[] = [
   {
@@ -401,8 +442,8 @@ export const RELEASE_COMMANDS: readonly HelmCommand[] = [
     short: 'install a chart',
     takes: [1, Number.POSITIVE_INFINITY],
     flags: INSTALL_FLAGS,
-    run: firstInstall,
-    follow: (work, progress) => within(INSTALLATION_FAILED, () => follow(firstInstall)(work, progress)),
+    run: runInstall,
+    follow: (ctx, progress) => withErrorPrefix(INSTALLATION_FAILED, () => follow(runInstall)(ctx, progress)),
   },
   {
     name: 'upgrade',

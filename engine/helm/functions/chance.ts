@@ -16,7 +16,7 @@ import { strictBase64 } from '../../std/bytes.ts'
 import { certificateText, pemText, readCertificate } from '../../std/certificate.ts'
 import type { Draw } from '../../std/draw.ts'
 import type { Millis } from '../../std/time.ts'
-import { countOf } from './numbers.ts'
+import { toInt } from './numbers.ts'
 import { textOf, textsOf } from './texts.ts'
 
 const DIGITS = '0123456789'
@@ -24,38 +24,38 @@ const LETTERS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz'
 const ASCII = Array.from({ length: 95 }, (_item, at) => String.fromCharCode(32 + at)).join('')
 const KEY_BYTES = 32
 
-interface Dice {
+interface Rng {
   /** Returns a new random integer in [0, sides). */
   readonly roll: (sides: number) => number
   readonly now: Millis
 }
 
-const lettersOf =
-  ({ roll }: Dice, alphabet: string) =>
+const randomString =
+  ({ roll }: Rng, alphabet: string) =>
   (count: number): string =>
     Array.from({ length: checkLength(count) }, () => alphabet[roll(alphabet.length)]).join('')
 
-const bytesOf = ({ roll }: Dice, count: number): readonly number[] =>
+const randomBytes = ({ roll }: Rng, count: number): readonly number[] =>
   Array.from({ length: checkLength(count) }, () => roll(256))
 
-function uuid(dice: Dice): string {
-  const bytes = [...bytesOf(dice, 16)]
+function uuid(rng: Rng): string {
+  const bytes = [...randomBytes(rng, 16)]
   bytes[6] = (bytes[6]! & 0x0f) | 0x40
   bytes[8] = (bytes[8]! & 0x3f) | 0x80
   const text = bytes.map((byte) => byte.toString(16).padStart(2, '0')).join('')
   return text.replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-')
 }
 
-function shuffled({ roll }: Dice, text: string): string {
-  const letters = [...text]
-  for (let at = letters.length - 1; at > 0; at--) {
+function shuffle({ roll }: Rng, text: string): string {
+  const chars = [...text]
+  for (let at = chars.length - 1; at > 0; at--) {
     const other = roll(at + 1)
-    ;[letters[at], letters[other]] = [letters[other]!, letters[at]!]
+    ;[chars[at], chars[other]] = [chars[other]!, chars[at]!]
   }
-  return letters.join('')
+  return chars.join('')
 }
 
-interface Wish {
+interface CertificateOptions {
   readonly commonName: string
   readonly names?: readonly string[]
   readonly days: Value
@@ -63,10 +63,10 @@ interface Wish {
 }
 
 /** `.Cert` and `.Key`, in PEM. */
-function certificate(dice: Dice, { commonName, names = [], days, issuer }: Wish): Value {
-  const key = bytesOf(dice, KEY_BYTES)
-  const wish = { commonName, names, from: dice.now, days: countOf(days), key, ...(issuer && { issuer }) }
-  return { Cert: certificateText(wish), Key: pemText('RSA PRIVATE KEY', key), [TYPE]: 'sprig.certificate' }
+function generateCertificate(rng: Rng, { commonName, names = [], days, issuer }: CertificateOptions): Value {
+  const key = randomBytes(rng, KEY_BYTES)
+  const template = { commonName, names, from: rng.now, days: toInt(days), key, ...(issuer && { issuer }) }
+  return { Cert: certificateText(template), Key: pemText('RSA PRIVATE KEY', key), [TYPE]: 'sprig.certificate' }
 }
 
 const commonNameOf = (authority: Value): string =>
@@ -74,9 +74,9 @@ const commonNameOf = (authority: Value): string =>
     ? (readCertificate(textOf(authority.Cert))?.commonName ?? '')
     : fail('unable to parse CA certificate')
 
-function decodePem(base64: string, what: string): string {
+function decodePem(base64: string, label: string): string {
   const bytes = strictBase64(base64)
-  return 'corruptAt' in bytes ? fail(`unable to decode base64 ${what}`) : textOfUtf8(bytes)
+  return 'corruptAt' in bytes ? fail(`unable to decode base64 ${label}`) : textOfUtf8(bytes)
 }
 
 function customCertificate(cert: string, key: string): Value {
@@ -87,48 +87,48 @@ function customCertificate(cert: string, key: string): Value {
 }
 
 /** The salt and the digest have 53 characters together. */
-const bcryptPlaceholder = (dice: Dice): string => `$2a$10$${lettersOf(dice, `./${LETTERS}${DIGITS}`)(53)}`
+const bcryptPlaceholder = (rng: Rng): string => `$2a$10$${randomString(rng, `./${LETTERS}${DIGITS}`)(53)}`
 
 const NOT_MODELLED = ['derivePassword', 'encryptAES', 'decryptAES']
 
-export function chanceFrom(draw: Draw, now: Millis): Functions {
-  let rolled = 0
-  const dice: Dice = { now, roll: (sides) => Math.floor(draw('chart', now, rolled++) * sides) }
+export function randomFunctions(draw: Draw, now: Millis): Functions {
+  let drawCount = 0
+  const rng: Rng = { now, roll: (sides) => Math.floor(draw('chart', now, drawCount++) * sides) }
   const signed = (name: string, addresses: Value, names: Value, days: Value, authority: Value): Value =>
-    certificate(dice, {
+    generateCertificate(rng, {
       commonName: name,
       names: [...textsOf(names), ...textsOf(addresses)],
       days,
       issuer: commonNameOf(authority),
     })
   const selfSigned = (name: string, addresses: Value, names: Value, days: number): Value =>
-    certificate(dice, { commonName: name, names: [...textsOf(names), ...textsOf(addresses)], days })
+    generateCertificate(rng, { commonName: name, names: [...textsOf(names), ...textsOf(addresses)], days })
   return functions({
-    'randAlphaNum(int) string': lettersOf(dice, LETTERS + DIGITS),
-    'randAlpha(int) string': lettersOf(dice, LETTERS),
-    'randNumeric(int) string': lettersOf(dice, DIGITS),
-    'randAscii(int) string': lettersOf(dice, ASCII),
+    'randAlphaNum(int) string': randomString(rng, LETTERS + DIGITS),
+    'randAlpha(int) string': randomString(rng, LETTERS),
+    'randNumeric(int) string': randomString(rng, DIGITS),
+    'randAscii(int) string': randomString(rng, ASCII),
     'randInt(int, int) int': (from: number, to: number) =>
-      to > from ? from + dice.roll(to - from) : fail('invalid argument to Intn'),
-    'randBytes(int) string': (count: number) => encodeBase64(bytesOf(dice, count)),
-    'shuffle(string) string': (text: string) => shuffled(dice, text),
-    'uuidv4() string': () => uuid(dice),
+      to > from ? from + rng.roll(to - from) : fail('invalid argument to Intn'),
+    'randBytes(int) string': (count: number) => encodeBase64(randomBytes(rng, count)),
+    'shuffle(string) string': (text: string) => shuffle(rng, text),
+    'uuidv4() string': () => uuid(rng),
     'genPrivateKey(string) string': (kind: string) =>
       pemText(
         kind === 'rsa' ? 'RSA PRIVATE KEY' : kind === 'ecdsa' ? 'EC PRIVATE KEY' : 'PRIVATE KEY',
-        bytesOf(dice, KEY_BYTES),
+        randomBytes(rng, KEY_BYTES),
       ),
-    'genCA(string, int) any': (commonName: string, days: number) => certificate(dice, { commonName, days }),
+    'genCA(string, int) any': (commonName: string, days: number) => generateCertificate(rng, { commonName, days }),
     'genCAWithKey(string, int, string) any': (commonName: string, days: number) =>
-      certificate(dice, { commonName, days }),
+      generateCertificate(rng, { commonName, days }),
     'genSelfSignedCert(string, list, list, int) any': selfSigned,
     'genSelfSignedCertWithKey(string, list, list, int, string) any': selfSigned,
     'genSignedCert(string, list, list, int, any) any': signed,
     'genSignedCertWithKey(string, list, list, int, any, string) any': signed,
     'buildCustomCert(string, string) any': customCertificate,
-    'bcrypt(string) string': () => bcryptPlaceholder(dice),
+    'bcrypt(string) string': () => bcryptPlaceholder(rng),
     'htpasswd(string, string) string': (user: string) =>
-      user.includes(':') ? `invalid username: ${user}` : `${user}:${bcryptPlaceholder(dice)}`,
+      user.includes(':') ? `invalid username: ${user}` : `${user}:${bcryptPlaceholder(rng)}`,
     ...Object.fromEntries(NOT_MODELLED.map((name) => [`${name}(...any) any`, () => fail(`${name} is not modelled`)])),
   })
 }

@@ -5,7 +5,7 @@
  */
 import { type Functions, functions } from '../../lang/go-template/call.ts'
 import { fail } from '../../lang/go-template/fault.ts'
-import { isMap, METHODS, TYPE, toTree, type ValueMap } from '../../lang/go-template/values.ts'
+import { isMap, METHODS, TYPE, toJson, type ValueMap } from '../../lang/go-template/values.ts'
 import { goQuote } from '../../std/go-text.ts'
 import { formatYaml } from '../../std/yaml.ts'
 import { valueAt } from '../chart/tables.ts'
@@ -15,7 +15,7 @@ export const CHART_VALUES = 'common.Values'
 const methodsOf = (values: ValueMap): Functions =>
   functions({
     'AsMap() map': () => values,
-    'YAML() string': () => formatYaml(toTree(values)),
+    'YAML() string': () => formatYaml(toJson(values)),
     'Table(string) any': (path: string) => {
       const table = valueAt(values, path)
       return isMap(table) ? asChartValues(table) : fail(`${goQuote(path)} is not a table`)

@@ -21,7 +21,7 @@ import {
 } from '../../lang/go-template/values.ts'
 import { sortedKeysOf } from '../../std/tree.ts'
 import { asChartValues, CHART_VALUES } from './chart-values.ts'
-import { countOf } from './numbers.ts'
+import { toInt } from './numbers.ts'
 import { textOf, textsOf } from './texts.ts'
 
 type Map = Record<string, Value>
@@ -50,15 +50,17 @@ function assign(map: Map, key: string, value: Value): Map {
   return map
 }
 
-function same(a: Value, b: Value): boolean {
-  if (isList(a)) return isList(b) && a.length === b.length && a.every((item, at) => same(item, b[at]))
+function deepEqual(a: Value, b: Value): boolean {
+  if (isList(a)) return isList(b) && a.length === b.length && a.every((item, at) => deepEqual(item, b[at]))
   if (isInt(a)) return isInt(b) && Number(a) === Number(b)
   if (!isMap(a) || !isMap(b)) return (a ?? null) === (b ?? null)
   const keys = Object.keys(a)
-  return keys.length === Object.keys(b).length && keys.every((key) => Object.hasOwn(b, key) && same(a[key], b[key]))
+  return (
+    keys.length === Object.keys(b).length && keys.every((key) => Object.hasOwn(b, key) && deepEqual(a[key], b[key]))
+  )
 }
 
-const includes = (list: readonly Value[], wanted: Value): boolean => list.some((item) => same(item, wanted))
+const includes = (list: readonly Value[], expected: Value): boolean => list.some((item) => deepEqual(item, expected))
 
 /** The value's Go reflect.Kind. */
 export function kindOf(value: Value): string {
@@ -68,7 +70,7 @@ export function kindOf(value: Value): string {
   return goTypeOf(value)
 }
 
-const ofList =
+const listFunction =
   <Result>(verb: string, use: (list: readonly Value[], ...others: readonly Value[]) => Result) =>
   (value: Value, ...others: readonly Value[]): Result =>
     isList(value) ? use(value, ...others) : fail(value === null ? NIL_POINTER : `Cannot ${verb} ${kindOf(value)}`)
@@ -91,9 +93,9 @@ function without(list: readonly Value[], ...unwanted: readonly Value[]): readonl
 const uniqueOf = (list: readonly Value[]): readonly Value[] =>
   list.filter((item, at) => !includes(list.slice(0, at), item))
 
-function sliced(list: readonly Value[], from: Value, to: Value): Value {
+function sliceList(list: readonly Value[], from: Value, to: Value): Value {
   if (list.length === 0) return null
-  const [begin, end] = [countOf(from), to === undefined ? list.length : countOf(to)]
+  const [begin, end] = [toInt(from), to === undefined ? list.length : toInt(to)]
   if (begin < 0 || end > list.length || begin > end) return fail('reflect.Value.Slice: slice index out of bounds')
   return list.slice(begin, end)
 }
@@ -106,7 +108,7 @@ function chunks(size: number, value: Value): readonly Value[] {
   return typed(cut, '[][]interface {}')
 }
 
-function joined(...lists: readonly Value[]): Value {
+function concatLists(...lists: readonly Value[]): Value {
   if (lists.includes(null)) return fail(NIL_POINTER)
   return nilIfEmpty(lists.flatMap((list) => (isList(list) ? list : fail(`Cannot concat type ${kindOf(list)} as list`))))
 }
@@ -121,14 +123,14 @@ function dictionary(...pairs: readonly Value[]): Value {
 /** Fills the empty entries of `into`, or with `overwrites` replaces entries. As in mergo, nested maps are shared, not copied. */
 function mergeInto(into: Map, from: ValueMap, overwrites: boolean): void {
   if (into === from) return
-  for (const [key, there] of Object.entries(from)) {
-    const here = Object.hasOwn(into, key) ? into[key] : undefined
-    if (isMap(here) && isMap(there) && !isObject(here)) mergeInto(here as Map, there, overwrites)
-    else if (overwrites || (there !== null && !isTrue(here))) assign(into, key, there)
+  for (const [key, source] of Object.entries(from)) {
+    const current = Object.hasOwn(into, key) ? into[key] : undefined
+    if (isMap(current) && isMap(source) && !isObject(current)) mergeInto(current as Map, source, overwrites)
+    else if (overwrites || (source !== null && !isTrue(current))) assign(into, key, source)
   }
 }
 
-const merging =
+const mergeFunction =
   (overwrites: boolean) =>
   (first: Map, ...others: readonly ValueMap[]): Value => {
     const into = first === NIL_MAP ? {} : first
@@ -136,53 +138,55 @@ const merging =
     return into
   }
 
-function dig(...words: readonly Value[]): Value {
-  if (words.length < 3) return fail('dig needs at least three arguments')
-  const [map, otherwise] = [words.at(-1), words.at(-2)]
-  let here = map
-  for (const key of words.slice(0, -2)) {
-    if (goTypeOf(here) !== 'map[string]interface {}')
+function dig(...args: readonly Value[]): Value {
+  if (args.length < 3) return fail('dig needs at least three arguments')
+  const [map, fallback] = [args.at(-1), args.at(-2)]
+  let current = map
+  for (const key of args.slice(0, -2)) {
+    if (goTypeOf(current) !== 'map[string]interface {}')
       return fail(
-        `interface conversion: interface {} is ${here == null ? 'nil' : goTypeOf(here)}, not map[string]interface {}`,
+        `interface conversion: interface {} is ${current == null ? 'nil' : goTypeOf(current)}, not map[string]interface {}`,
       )
-    const inside = here as ValueMap
-    if (!Object.hasOwn(inside, textOf(key))) return otherwise
-    here = inside[textOf(key)]
+    const inside = current as ValueMap
+    if (!Object.hasOwn(inside, textOf(key))) return fallback
+    current = inside[textOf(key)]
   }
-  return here
+  return current
 }
 
 const LISTS = functions(
   withMust({
-    'append(any, any) list': ofList('push on type', (list, item) => [...list, item]),
-    'push(any, any) list': ofList('push on type', (list, item) => [...list, item]),
-    'prepend(any, any) list': ofList('prepend on type', (list, item) => [item, ...list]),
-    'first(any) any': ofList('find first on type', (list) => list[0] ?? null),
-    'last(any) any': ofList('find last on type', (list) => list.at(-1) ?? null),
-    'rest(any) list': ofList('find rest on type', (list) => (list.length === 0 ? nilIfEmpty(list) : list.slice(1))),
-    'initial(any) list': ofList('find initial on type', (list) => list.slice(0, -1)),
-    'reverse(any) list': ofList('find reverse on type', (list) => list.toReversed()),
-    'uniq(any) list': ofList('find uniq on type', uniqueOf),
-    'compact(any) list': ofList('compact on type', (list) => list.filter(isTrue)),
-    'without(any, ...any) list': ofList('find without on type', without),
+    'append(any, any) list': listFunction('push on type', (list, item) => [...list, item]),
+    'push(any, any) list': listFunction('push on type', (list, item) => [...list, item]),
+    'prepend(any, any) list': listFunction('prepend on type', (list, item) => [item, ...list]),
+    'first(any) any': listFunction('find first on type', (list) => list[0] ?? null),
+    'last(any) any': listFunction('find last on type', (list) => list.at(-1) ?? null),
+    'rest(any) list': listFunction('find rest on type', (list) =>
+      list.length === 0 ? nilIfEmpty(list) : list.slice(1),
+    ),
+    'initial(any) list': listFunction('find initial on type', (list) => list.slice(0, -1)),
+    'reverse(any) list': listFunction('find reverse on type', (list) => list.toReversed()),
+    'uniq(any) list': listFunction('find uniq on type', uniqueOf),
+    'compact(any) list': listFunction('compact on type', (list) => list.filter(isTrue)),
+    'without(any, ...any) list': listFunction('find without on type', without),
     'has(any, any) bool': (item: Value, list: Value) =>
-      list != null && ofList('find has on type', (all) => includes(all, item))(list),
+      list != null && listFunction('find has on type', (all) => includes(all, item))(list),
     'slice(any, ...any) any': (list: Value, from: Value, to: Value) =>
-      isList(list) ? sliced(list, from, to) : fail(`list should be type of slice or array but ${kindOf(list)}`),
+      isList(list) ? sliceList(list, from, to) : fail(`list should be type of slice or array but ${kindOf(list)}`),
     'chunk(int, any) any': chunks,
-    'merge(map, ...map) any': merging(false),
-    'mergeOverwrite(map, ...map) any': merging(true),
+    'merge(map, ...map) any': mergeFunction(false),
+    'mergeOverwrite(map, ...map) any': mergeFunction(true),
     'deepCopy(any) any': (value: Value) =>
       value === null ? fail('reflect: call of reflect.Value.Type on zero Value') : deepCopy(value),
   }),
 )
 
-const isType = (wanted: string, value: Value): boolean => wanted === goTypeOf(value)
+const isType = (expected: string, value: Value): boolean => expected === goTypeOf(value)
 
-const MORE = functions({
+const OTHER_FUNCTIONS = functions({
   'list(...any) list': (...items: readonly Value[]) => items,
   'tuple(...any) list': (...items: readonly Value[]) => items,
-  'concat(...any) list': joined,
+  'concat(...any) list': concatLists,
   'sortAlpha(any) strings': (value: Value) => (isList(value) ? textsOf(value).toSorted() : [textOf(value)]),
   'dict(...any) map': dictionary,
   'get(map, string) any': (map: ValueMap, key: string) => (Object.hasOwn(map, key) ? map[key] : ''),
@@ -202,8 +206,7 @@ const MORE = functions({
   'omit(map, ...string) map': (map: ValueMap, ...keys: readonly string[]) =>
     Object.fromEntries(Object.entries(map).filter(([key]) => !keys.includes(key))),
   'dig(...any) any': dig,
-  'default(any, ...any) any': (otherwise: Value, ...given: readonly Value[]) =>
-    isTrue(given[0]) ? given[0] : otherwise,
+  'default(any, ...any) any': (fallback: Value, ...given: readonly Value[]) => (isTrue(given[0]) ? given[0] : fallback),
   'empty(any) bool': (value: Value) => !isTrue(value),
   'coalesce(...any) any': (...values: readonly Value[]) => values.find(isTrue) ?? null,
   'all(...any) bool': (...values: readonly Value[]) => values.every(isTrue),
@@ -211,11 +214,11 @@ const MORE = functions({
   'ternary(any, any, bool) any': (yes: Value, no: Value, is: boolean) => (is ? yes : no),
   'typeOf(any) string': goTypeOf,
   'typeIs(string, any) bool': isType,
-  'typeIsLike(string, any) bool': (wanted: string, value: Value) =>
-    isType(wanted, value) || isType(`*${wanted}`, value),
+  'typeIsLike(string, any) bool': (expected: string, value: Value) =>
+    isType(expected, value) || isType(`*${expected}`, value),
   'kindOf(any) string': kindOf,
-  'kindIs(string, any) bool': (wanted: string, value: Value) => wanted === kindOf(value),
-  'deepEqual(any, any) bool': same,
+  'kindIs(string, any) bool': (expected: string, value: Value) => expected === kindOf(value),
+  'deepEqual(any, any) bool': deepEqual,
 })
 
-export const COLLECTIONS = { ...LISTS, ...MORE }
+export const COLLECTIONS = { ...LISTS, ...OTHER_FUNCTIONS }

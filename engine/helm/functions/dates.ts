@@ -7,7 +7,7 @@
 
 import { type Functions, functions } from '../../lang/go-template/call.ts'
 import { fail } from '../../lang/go-template/fault.ts'
-import { isMap, isWhole, METHODS, PRINTED, TYPE, type Value, type ValueMap } from '../../lang/go-template/values.ts'
+import { isInteger, isMap, METHODS, PRINTED, TYPE, type Value, type ValueMap } from '../../lang/go-template/values.ts'
 import { formatDuration, parseDuration } from '../../std/duration.ts'
 import { MONTHS } from '../../std/months.ts'
 import { type Millis, parseUnix, unixTimestamp } from '../../std/time.ts'
@@ -34,15 +34,15 @@ const LAYOUT =
 
 const DAY: Millis = 86_400_000
 
-interface Parts {
+interface DateParts {
   readonly numbers: readonly [string, string, string, string, string, string]
   readonly millis: number
   readonly weekday: string
   readonly dayOfYear: number
 }
 
-function partsOf(unix: Millis): Parts {
-  const numbers = unixTimestamp(unix).match(/\d+/g) as unknown as Parts['numbers']
+function partsOf(unix: Millis): DateParts {
+  const numbers = unixTimestamp(unix).match(/\d+/g) as unknown as DateParts['numbers']
   const newYear = parseUnix(`${numbers[0]}-01-01T00:00:00Z`)!
   return {
     numbers,
@@ -54,11 +54,11 @@ function partsOf(unix: Millis): Parts {
 
 const short = (number: string | number): string => String(Number(number))
 
-function wordOf(word: string, { numbers, millis, weekday, dayOfYear }: Parts): string {
+function formatElement(element: string, { numbers, millis, weekday, dayOfYear }: DateParts): string {
   const [year, month, day, hour, minute, second] = numbers
   const twelve = Number(hour) % 12 || 12
-  if (/^[.,]/.test(word)) return fractionOf(word, millis)
-  const words: Readonly<Record<string, string>> = {
+  if (/^[.,]/.test(element)) return fractionOf(element, millis)
+  const elements: Readonly<Record<string, string>> = {
     January: LONG_MONTHS[Number(month) - 1]!,
     Jan: MONTHS[Number(month) - 1]!,
     Monday: weekday,
@@ -85,22 +85,22 @@ function wordOf(word: string, { numbers, millis, weekday, dayOfYear }: Parts): s
     '-07:00': '+00:00',
     '-0700': '+0000',
   }
-  return words[word]!
+  return elements[element]!
 }
 
-function fractionOf(word: string, millis: number): string {
+function fractionOf(element: string, millis: number): string {
   const digits = String(millis)
     .padStart(3, '0')
     .padEnd(9, '0')
-    .slice(0, word.length - 1)
-  if (word[1] === '0') return word[0] + digits
+    .slice(0, element.length - 1)
+  if (element[1] === '0') return element[0] + digits
   const kept = digits.replace(/0+$/, '')
-  return kept && word[0] + kept
+  return kept && element[0] + kept
 }
 
 export const formatTime = (layout: string, unix: Millis): string => {
   const parts = partsOf(unix)
-  return layout.replace(LAYOUT, (word) => wordOf(word, parts))
+  return layout.replace(LAYOUT, (element) => formatElement(element, parts))
 }
 
 const INSTANT = Symbol('instant')
@@ -113,7 +113,7 @@ const isTime = (value: Value): value is Time => isMap(value) && INSTANT in value
 
 const timeValue = (unix: Millis): Value => {
   const number = (layout: string) => () => Number(formatTime(layout, unix))
-  const made: Time = {
+  const time: Time = {
     [INSTANT]: unix,
     [TYPE]: 'time.Time',
     [PRINTED]: formatTime('2006-01-02 15:04:05.999999999 -0700 MST', unix),
@@ -131,7 +131,7 @@ const timeValue = (unix: Millis): Value => {
       'String() string': () => formatTime('2006-01-02 15:04:05.999999999 -0700 MST', unix),
     }),
   }
-  return made
+  return time
 }
 
 const NUMBERS: Readonly<Record<string, string>> = {
@@ -144,10 +144,10 @@ const NUMBERS: Readonly<Record<string, string>> = {
 }
 
 /** Parses a time in a layout. Returns undefined if the text does not match. */
-function readTime(layout: string, text: string): Millis | undefined {
+function parseTime(layout: string, text: string): Millis | undefined {
   const pattern = layout
     .replace(/[\\^$.*+?()[\]{}|]/g, '\\$&')
-    .replace(/2006|01|02|15|04|05/g, (word) => NUMBERS[word]!)
+    .replace(/2006|01|02|15|04|05/g, (element) => NUMBERS[element]!)
   const {
     year,
     month = '01',
@@ -168,7 +168,7 @@ const SPANS: readonly (readonly [Millis, string])[] = [
   [1000, 's'],
 ]
 
-function roughly(span: Millis): string {
+function roundDuration(span: Millis): string {
   const [size, unit] = SPANS.find(([length]) => Math.abs(span) > length) ?? []
   return size === undefined ? '0s' : `${Math.floor(Math.abs(span) / size)}${unit}`
 }
@@ -176,20 +176,20 @@ function roughly(span: Millis): string {
 const secondsIn = (value: Value): number =>
   typeof value === 'bigint' ? Number(value) : typeof value === 'string' && /^-?\d+$/.test(value) ? Number(value) : 0
 
-export function datesAt(now: Millis): Functions {
+export function dateFunctions(now: Millis): Functions {
   const instantOf = (value: Value): Millis =>
-    isTime(value) ? value[INSTANT] : isWhole(value) ? Number(value) * 1000 : now
-  const said = (layout: string, value: Value): string => formatTime(layout, instantOf(value))
-  const moved = (by: string, value: Value): Value => {
+    isTime(value) ? value[INSTANT] : isInteger(value) ? Number(value) * 1000 : now
+  const formatDate = (layout: string, value: Value): string => formatTime(layout, instantOf(value))
+  const dateModify = (by: string, value: Value): Value => {
     const span = parseDuration(by)
     return typeof span === 'number' ? timeValue(instantOf(value) + span) : value
   }
-  const movedOrFault = (by: string, value: Value): Value => {
+  const mustDateModify = (by: string, value: Value): Value => {
     const span = parseDuration(by)
-    return typeof span === 'number' ? moved(by, value) : fail(span)
+    return typeof span === 'number' ? dateModify(by, value) : fail(span)
   }
-  const read = (layout: string, text: string): Value =>
-    timeValue(readTime(layout, text) ?? parseUnix('0001-01-01T00:00:00Z')!)
+  const toDate = (layout: string, text: string): Value =>
+    timeValue(parseTime(layout, text) ?? parseUnix('0001-01-01T00:00:00Z')!)
   const spanOf = (value: Value): Millis => {
     if (isTime(value)) return now - value[INSTANT]
     const span = typeof value === 'string' ? parseDuration(value) : Number(typeof value === 'bigint' ? value : 0) / 1e6
@@ -197,23 +197,23 @@ export function datesAt(now: Millis): Functions {
   }
   return functions({
     'now() any': () => timeValue(now),
-    'date(string, any) string': said,
-    'dateInZone(string, any, string) string': said,
-    'date_in_zone(string, any, string) string': said,
-    'htmlDate(any) string': (value: Value) => said('2006-01-02', value),
-    'htmlDateInZone(any, string) string': (value: Value) => said('2006-01-02', value),
-    'dateModify(string, any) any': moved,
-    'date_modify(string, any) any': moved,
-    'mustDateModify(string, any) any': movedOrFault,
-    'must_date_modify(string, any) any': movedOrFault,
-    'toDate(string, string) any': read,
+    'date(string, any) string': formatDate,
+    'dateInZone(string, any, string) string': formatDate,
+    'date_in_zone(string, any, string) string': formatDate,
+    'htmlDate(any) string': (value: Value) => formatDate('2006-01-02', value),
+    'htmlDateInZone(any, string) string': (value: Value) => formatDate('2006-01-02', value),
+    'dateModify(string, any) any': dateModify,
+    'date_modify(string, any) any': dateModify,
+    'mustDateModify(string, any) any': mustDateModify,
+    'must_date_modify(string, any) any': mustDateModify,
+    'toDate(string, string) any': toDate,
     'mustToDate(string, string) any': (layout: string, text: string) =>
-      readTime(layout, text) === undefined
+      parseTime(layout, text) === undefined
         ? fail(`parsing time "${text}" as "${layout}": cannot parse "${text}" as "${layout}"`)
-        : read(layout, text),
+        : toDate(layout, text),
     'unixEpoch(any) string': (value: Value) => String(Math.floor(instantOf(value) / 1000)),
     'ago(any) string': (value: Value) => formatDuration(Math.round((now - instantOf(value)) / 1000) * 1000),
     'duration(any) string': (value: Value) => formatDuration(secondsIn(value) * 1000),
-    'durationRound(any) string': (value: Value) => roughly(spanOf(value)),
+    'durationRound(any) string': (value: Value) => roundDuration(spanOf(value)),
   })
 }

@@ -14,7 +14,7 @@ import {
   METHODS,
   PRINTED,
   TYPE,
-  toTree,
+  toJson,
   type Value,
   type ValueMap,
 } from '../../lang/go-template/values.ts'
@@ -23,30 +23,30 @@ import { sha1, sha256, sha512 } from '../../std/digests.ts'
 import { goQuote } from '../../std/go-text.ts'
 import { goJsonOf } from '../../std/go-value.ts'
 import { parseJson } from '../../std/json.ts'
-import type { Tree } from '../../std/tree.ts'
+import type { JsonValue } from '../../std/tree.ts'
 import { formatYaml, parseYaml } from '../../std/yaml.ts'
 import {
   compareVersions,
-  readConstraint,
-  readVersion,
+  formatSemver,
+  parseConstraint,
+  parseSemver,
   satisfies,
   type Version,
-  versionText,
 } from '../chart/versions.ts'
 import { mustToToml, toToml } from './toml.ts'
 
 /** Converts JSON to a template value. As in Go, every number becomes a float64. */
-export function fromJson(tree: Tree): Value {
+export function fromJson(tree: JsonValue): Value {
   if (typeof tree === 'bigint') return Number(tree)
   if (Array.isArray(tree)) return tree.map(fromJson)
   if (typeof tree !== 'object' || tree === null) return tree
   return Object.fromEntries(Object.entries(tree).map(([key, value]) => [key, fromJson(value)]))
 }
 
-const yamlOf = (value: Value): string => formatYaml(toTree(value)).replace(/\n$/, '')
+const yamlOf = (value: Value): string => formatYaml(toJson(value)).replace(/\n$/, '')
 
 /** Indents lists under their key. */
-const prettyYamlOf = (value: Value): string => formatYaml(toTree(value), { indentsLists: true }).replace(/\n$/, '')
+const prettyYamlOf = (value: Value): string => formatYaml(toJson(value), { indentsLists: true }).replace(/\n$/, '')
 
 /** A symbol, so that no decoded map can be mistaken for an error. */
 const ERROR = Symbol('decode error')
@@ -60,39 +60,39 @@ const LIST = '[]interface {}'
 
 const kindOfJson = (value: Value): string => (isList(value) ? 'array' : isMap(value) ? 'object' : typeof value)
 
-const wrongKind = (value: Value, wanted: string): string =>
-  `json: cannot unmarshal ${kindOfJson(value)} into Go value of type ${wanted}`
+const wrongKind = (value: Value, expectedType: string): string =>
+  `json: cannot unmarshal ${kindOfJson(value)} into Go value of type ${expectedType}`
 
 /** A decoding error is returned as a value, and the template continues. */
-function readYaml(text: string, isWanted: (value: Value) => boolean, wanted: string): Value | DecodeError {
+function decodeYaml(text: string, isExpected: (value: Value) => boolean, expectedType: string): Value | DecodeError {
   const read = parseYaml(text, { allowsRepeated: true })
   if (!read.ok) return { [ERROR]: `error converting YAML to JSON: yaml: ${read.problem.says}` }
   const value = fromJson(read.value)
-  if (value === null || isWanted(value)) return value
-  return { [ERROR]: `error unmarshaling JSON: while decoding JSON: ${wrongKind(value, wanted)}` }
+  if (value === null || isExpected(value)) return value
+  return { [ERROR]: `error unmarshaling JSON: while decoding JSON: ${wrongKind(value, expectedType)}` }
 }
 
-const isProblem = (value: unknown): value is DecodeError =>
+const isDecodeError = (value: unknown): value is DecodeError =>
   typeof value === 'object' && value !== null && ERROR in value
 
-function jsonOrProblem(text: string): Value | DecodeError {
+function decodeJson(text: string): Value | DecodeError {
   const read = parseJson(text)
-  return 'problem' in read ? { [ERROR]: String(read.problem) } : fromJson(read.value as Tree)
+  return 'problem' in read ? { [ERROR]: String(read.problem) } : fromJson(read.value as JsonValue)
 }
 
-const ofKind = (read: Value | DecodeError, isWanted: (value: Value) => boolean, wanted: string) =>
-  isProblem(read) || read === null || isWanted(read) ? read : { [ERROR]: wrongKind(read, wanted) }
+const ofKind = (read: Value | DecodeError, isExpected: (value: Value) => boolean, expectedType: string) =>
+  isDecodeError(read) || read === null || isExpected(read) ? read : { [ERROR]: wrongKind(read, expectedType) }
 
-const asMap = (read: Value | DecodeError): Value => (isProblem(read) ? { Error: read[ERROR] } : (read ?? {}))
-const asList = (read: Value | DecodeError): Value => (isProblem(read) ? [read[ERROR]] : (read ?? []))
+const asMap = (read: Value | DecodeError): Value => (isDecodeError(read) ? { Error: read[ERROR] } : (read ?? {}))
+const asList = (read: Value | DecodeError): Value => (isDecodeError(read) ? [read[ERROR]] : (read ?? []))
 
 /** encoding/json without HTML escaping. */
 const rawJson = (value: Value): string =>
-  goJsonOf(toTree(value)).replace(/\\u(003c|003e|0026)/g, (_all, code: string) =>
+  goJsonOf(toJson(value)).replace(/\\u(003c|003e|0026)/g, (_all, code: string) =>
     String.fromCharCode(Number.parseInt(code, 16)),
   )
 
-const cleaned = (path: string): string => {
+const cleanPath = (path: string): string => {
   const parts: string[] = []
   for (const part of path.split('/')) {
     if (part === '..' && parts.length > 0 && parts.at(-1) !== '..') parts.pop()
@@ -106,12 +106,12 @@ const baseOf = (path: string): string =>
 
 const PATHS = {
   base: baseOf,
-  dir: (path: string) => cleaned(path.slice(0, path.lastIndexOf('/') + 1)),
-  clean: cleaned,
+  dir: (path: string) => cleanPath(path.slice(0, path.lastIndexOf('/') + 1)),
+  clean: cleanPath,
   ext: (path: string) => /\.[^./]*$/.exec(path)?.[0] ?? '',
 }
 
-const ADDRESS = /^(?:([a-zA-Z][\w+.-]*):)?(?:\/\/(?:([^/?#@]*)@)?([^/?#]*))?([^?#]*)(?:\?([^#]*))?(?:#(.*))?$/s
+const URL_PATTERN = /^(?:([a-zA-Z][\w+.-]*):)?(?:\/\/(?:([^/?#@]*)@)?([^/?#]*))?([^?#]*)(?:\?([^#]*))?(?:#(.*))?$/s
 
 function unescapePath(path: string, url: string): string {
   const invalid = /%(?![\da-f]{2}).{0,2}/i.exec(path)?.[0]
@@ -120,15 +120,15 @@ function unescapePath(path: string, url: string): string {
   return path.replace(/(?:%[\da-f]{2})+/gi, (escapes) => textOfUtf8(escapes.split('%').slice(1).map(byteOf)))
 }
 
-function parseAddress(text: string): Value {
-  const [, scheme = '', userinfo = '', host = '', rest = '', query = '', fragment = ''] = ADDRESS.exec(text)!
+function parseUrl(text: string): Value {
+  const [, scheme = '', userinfo = '', host = '', rest = '', query = '', fragment = ''] = URL_PATTERN.exec(text)!
   const isOpaque = scheme !== '' && host === '' && !rest.startsWith('/')
   const hostname = host.replace(/:\d*$/, '').replace(/^\[|\]$/g, '')
   const path = isOpaque ? '' : unescapePath(rest, text)
   return { scheme, userinfo, host, hostname, path, query, opaque: isOpaque ? rest : '', fragment }
 }
 
-function joinAddress(parts: ValueMap): string {
+function joinUrl(parts: ValueMap): string {
   const part = (name: string): string => {
     const value = parts[name] ?? ''
     if (typeof value === 'string') return value
@@ -138,18 +138,18 @@ function joinAddress(parts: ValueMap): string {
   const user = part('userinfo') && `${part('userinfo')}@`
   const authority = host || user ? `//${user}${host}` : ''
   const slash = authority && path && !path.startsWith('/') ? '/' : ''
-  const behind = `${query && `?${query}`}${fragment && `#${fragment}`}`
-  return `${scheme && `${scheme}:`}${part('opaque') || authority + slash + path}${behind}`
+  const suffix = `${query && `?${query}`}${fragment && `#${fragment}`}`
+  return `${scheme && `${scheme}:`}${part('opaque') || authority + slash + path}${suffix}`
 }
 
-const versionIn = (text: string): Version => readVersion(text) ?? fail('invalid semantic version')
+const versionIn = (text: string): Version => parseSemver(text) ?? fail('invalid semantic version')
 
 function versionValue(version: Version): Value {
   const { major, minor, patch, prerelease, metadata, original } = version
   const other = (value: Value): Version => versionIn(String(isMap(value) ? value[PRINTED] : value))
   return {
     [TYPE]: '*semver.Version',
-    [PRINTED]: versionText(version),
+    [PRINTED]: formatSemver(version),
     [METHODS]: functions({
       'Major() int64': () => major,
       'Minor() int64': () => minor,
@@ -157,7 +157,7 @@ function versionValue(version: Version): Value {
       'Prerelease() string': () => prerelease,
       'Metadata() string': () => metadata,
       'Original() string': () => original,
-      'String() string': () => versionText(version),
+      'String() string': () => formatSemver(version),
       'Compare(any) int': (value: Value) => compareVersions(version, other(value)),
       'IncMajor() any': () => versionValue(versionIn(`${major + 1}.0.0`)),
       'IncMinor() any': () => versionValue(versionIn(`${major}.${minor + 1}.0`)),
@@ -171,8 +171,8 @@ function versionValue(version: Version): Value {
   }
 }
 
-function compared(wish: string, version: string): boolean {
-  const constraint = readConstraint(wish) ?? fail(`improper constraint: ${goQuote(wish)}`)
+function semverCompare(constraintText: string, version: string): boolean {
+  const constraint = parseConstraint(constraintText) ?? fail(`improper constraint: ${goQuote(constraintText)}`)
   return satisfies(constraint, versionIn(version))
 }
 
@@ -189,19 +189,19 @@ export const FORMATS: Functions = functions({
   'toYaml(any) string': yamlOf,
   'mustToYaml(any) string': yamlOf,
   'toYamlPretty(any) string': prettyYamlOf,
-  'fromYaml(string) map': (text: string) => asMap(readYaml(text, isMap, MAP)),
-  'fromYamlArray(string) list': (text: string) => asList(readYaml(text, isList, LIST)),
-  'toJson(any) string': (value: Value) => goJsonOf(toTree(value)),
-  'mustToJson(any) string': (value: Value) => goJsonOf(toTree(value)),
-  'toPrettyJson(any) string': (value: Value) => goJsonOf(toTree(value), { indent: '  ' }),
-  'mustToPrettyJson(any) string': (value: Value) => goJsonOf(toTree(value), { indent: '  ' }),
+  'fromYaml(string) map': (text: string) => asMap(decodeYaml(text, isMap, MAP)),
+  'fromYamlArray(string) list': (text: string) => asList(decodeYaml(text, isList, LIST)),
+  'toJson(any) string': (value: Value) => goJsonOf(toJson(value)),
+  'mustToJson(any) string': (value: Value) => goJsonOf(toJson(value)),
+  'toPrettyJson(any) string': (value: Value) => goJsonOf(toJson(value), { indent: '  ' }),
+  'mustToPrettyJson(any) string': (value: Value) => goJsonOf(toJson(value), { indent: '  ' }),
   'toRawJson(any) string': rawJson,
   'mustToRawJson(any) string': rawJson,
-  'fromJson(string) map': (text: string) => asMap(ofKind(jsonOrProblem(text), isMap, MAP)),
-  'fromJsonArray(string) list': (text: string) => asList(ofKind(jsonOrProblem(text), isList, LIST)),
+  'fromJson(string) map': (text: string) => asMap(ofKind(decodeJson(text), isMap, MAP)),
+  'fromJsonArray(string) list': (text: string) => asList(ofKind(decodeJson(text), isList, LIST)),
   'mustFromJson(string) any': (text: string) => {
-    const read = jsonOrProblem(text)
-    return isProblem(read) ? fail(read[ERROR]) : read
+    const read = decodeJson(text)
+    return isDecodeError(read) ? fail(read[ERROR]) : read
   },
   'base(string) string': PATHS.base,
   'dir(string) string': PATHS.dir,
@@ -213,10 +213,10 @@ export const FORMATS: Functions = functions({
   'osClean(string) string': PATHS.clean,
   'osExt(string) string': PATHS.ext,
   'osIsAbs(string) bool': (path: string) => path.startsWith('/'),
-  'urlParse(string) map': parseAddress,
-  'urlJoin(map) string': joinAddress,
+  'urlParse(string) map': parseUrl,
+  'urlJoin(map) string': joinUrl,
   'semver(string) any': (text: string) => versionValue(versionIn(text)),
-  'semverCompare(string, string) bool': compared,
+  'semverCompare(string, string) bool': semverCompare,
   'sha1sum(string) string': (text: string) => sha1(text),
   'sha256sum(string) string': sha256,
   'adler32sum(string) string': adler32,

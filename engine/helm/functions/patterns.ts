@@ -7,9 +7,9 @@ import { RE2JS } from 're2js'
 import { functions } from '../../lang/go-template/call.ts'
 import { type Fault, fail, isFault } from '../../lang/go-template/fault.ts'
 import { nilIfEmpty, type Value } from '../../lang/go-template/values.ts'
-import { rememberedByText } from '../../std/remembered.ts'
+import { memoizeByString } from '../../std/remembered.ts'
 
-const compile = rememberedByText((source): RE2JS | Fault => {
+const compile = memoizeByString((source): RE2JS | Fault => {
   try {
     return RE2JS.compile(source)
   } catch (error) {
@@ -97,7 +97,7 @@ const orError = compiling((_source, message) => fail(message))
 const orPanic = compiling((source, message) => fail(`regexp: Compile(\`${source}\`): ${message}`))
 const orFalse = compiling(() => false)
 
-export const PATTERNS = functions({
+export const REGEX_FUNCTIONS = functions({
   'regexMatch(string, string) bool': orFalse(hasMatch),
   'mustRegexMatch(string, string) bool': orError(hasMatch),
   'regexFindAll(string, string, int) strings': orPanic(findTexts),

@@ -14,27 +14,27 @@ import { goQuote } from '../../std/go-text.ts'
 
 export const textOf = (value: Value): string => (typeof value === 'string' ? value : printed(value))
 
-const present = (values: readonly Value[]): readonly Value[] =>
+const withoutNils = (values: readonly Value[]): readonly Value[] =>
   values.filter((value) => value !== null && value !== undefined)
 
 export const textsOf = (value: Value): readonly string[] =>
-  isList(value) ? present(value).map(textOf) : present([value]).map(textOf)
+  isList(value) ? withoutNils(value).map(textOf) : withoutNils([value]).map(textOf)
 
-const repeated = (count: number, text: string): string =>
+const repeat = (count: number, text: string): string =>
   count < 0 ? fail('strings: negative Repeat count') : text.repeat(checkLength(count))
 
 /** An empty separator splits between code points. */
 const split = (text: string, separator: string): string[] => (separator === '' ? [...text] : text.split(separator))
 
-const indented = (spaces: number, text: string): string => {
-  const pad = repeated(spaces, ' ')
+const indent = (spaces: number, text: string): string => {
+  const pad = repeat(spaces, ' ')
   return pad + text.replaceAll('\n', `\n${pad}`)
 }
 
 /** Slices by UTF-8 bytes, as Go indexes strings. */
 const cutBytes = (text: string, from: number, to?: number): string => textOfUtf8(utf8Bytes(text).slice(from, to))
 
-function truncated(count: number, text: string): string {
+function truncate(count: number, text: string): string {
   const { length } = utf8Bytes(text)
   if (count < 0) return length + count > 0 ? cutBytes(text, length + count) : text
   return length > count ? cutBytes(text, 0, count) : text
@@ -48,13 +48,13 @@ function substring(from: number, to: number, text: string): string {
   return cutBytes(text, from, end)
 }
 
-const trimmedOf = (text: string, letters: string): string => {
+const trimChars = (text: string, chars: string): string => {
   const all = [...text]
-  const from = all.findIndex((letter) => !letters.includes(letter))
-  return from < 0 ? '' : all.slice(from, all.findLastIndex((letter) => !letters.includes(letter)) + 1).join('')
+  const from = all.findIndex((char) => !chars.includes(char))
+  return from < 0 ? '' : all.slice(from, all.findLastIndex((char) => !chars.includes(char)) + 1).join('')
 }
 
-const numbered = (parts: readonly string[]): Value =>
+const indexedMap = (parts: readonly string[]): Value =>
   typed(Object.fromEntries(parts.map((part, at) => [`_${at}`, part])), 'map[string]string')
 
 export function splitOnce(text: string, separator: string, count: number): readonly string[] {
@@ -65,25 +65,25 @@ export function splitOnce(text: string, separator: string, count: number): reado
     : [...parts.slice(0, count - 1), parts.slice(count - 1).join(separator)]
 }
 
-const capital = (text: string): string => text.slice(0, 1).toUpperCase() + text.slice(1)
+const capitalize = (text: string): string => text.slice(0, 1).toUpperCase() + text.slice(1)
 
 /** Where a capital letter begins a new word: `apiServerURL` → api, Server, URL. */
 const WORD_STARTS = /(?<=[\p{Ll}\p{N}])(?=\p{Lu})|(?<=\p{Lu})(?=\p{Lu}\p{Ll})/gu
 
-const joinedWith = (separator: string, text: string): string =>
+const toDelimitedCase = (separator: string, text: string): string =>
   text
     .replace(/[\s_-]+/g, separator)
     .replace(WORD_STARTS, separator)
     .toLowerCase()
 
-const swapped = (text: string): string =>
-  [...text].map((letter) => (letter === letter.toUpperCase() ? letter.toLowerCase() : letter.toUpperCase())).join('')
+const swapCase = (text: string): string =>
+  [...text].map((char) => (char === char.toUpperCase() ? char.toLowerCase() : char.toUpperCase())).join('')
 
-function abbreviated(width: number, text: string): string {
+function abbreviate(width: number, text: string): string {
   return width < 4 || text.length <= width ? text : `${text.slice(0, width - 3)}...`
 }
 
-function wrapped(width: number, text: string, separator: string): string {
+function wrap(width: number, text: string, separator: string): string {
   const lines: string[] = []
   for (const word of text.split(' ')) {
     const last = lines.at(-1)
@@ -93,7 +93,7 @@ function wrapped(width: number, text: string, separator: string): string {
   return lines.join(separator)
 }
 
-function decoded(text: string): string {
+function base64Decode(text: string): string {
   const bytes = strictBase64(text)
   if ('corruptAt' in bytes) return `illegal base64 data at input byte ${bytes.corruptAt}`
   return utf8TextOf(bytes) ?? textOfUtf8(bytes)
@@ -105,32 +105,30 @@ function base32(text: string): string {
   const bits = utf8Bytes(text)
     .map((byte) => byte.toString(2).padStart(8, '0'))
     .join('')
-  const letters = (bits.match(/.{1,5}/g) ?? []).map((five) => BASE32[Number.parseInt(five.padEnd(5, '0'), 2)]!)
-  return letters.join('').padEnd(Math.ceil(letters.length / 8) * 8, '=')
+  const chars = (bits.match(/.{1,5}/g) ?? []).map((five) => BASE32[Number.parseInt(five.padEnd(5, '0'), 2)]!)
+  return chars.join('').padEnd(Math.ceil(chars.length / 8) * 8, '=')
 }
 
 function fromBase32(text: string): string {
-  const bits = [...text.replace(/=+$/, '')]
-    .map((letter) => BASE32.indexOf(letter).toString(2).padStart(5, '0'))
-    .join('')
+  const bits = [...text.replace(/=+$/, '')].map((char) => BASE32.indexOf(char).toString(2).padStart(5, '0')).join('')
   return textOfUtf8((bits.match(/.{8}/g) ?? []).map((eight) => Number.parseInt(eight, 2)))
 }
 
-export const TEXTS = functions({
+export const STRING_FUNCTIONS = functions({
   'hello() string': () => 'Hello!',
-  'abbrev(int, string) string': abbreviated,
+  'abbrev(int, string) string': abbreviate,
   'abbrevboth(int, int, string) string': (left: number, right: number, text: string) =>
     right < 4 || (left > 0 && right < 7) || text.length <= right ? text : `...${text.slice(left, left + right - 6)}...`,
-  'trunc(int, string) string': truncated,
+  'trunc(int, string) string': truncate,
   'trim(string) string': (text: string) => text.trim(),
   'upper(string) string': (text: string) => text.toUpperCase(),
   'lower(string) string': (text: string) => text.toLowerCase(),
-  'title(string) string': (text: string) => text.replace(/(?<![\p{L}\p{N}_])\p{L}/gu, (letter) => letter.toUpperCase()),
+  'title(string) string': (text: string) => text.replace(/(?<![\p{L}\p{N}_])\p{L}/gu, (char) => char.toUpperCase()),
   'untitle(string) string': (text: string) => text.replace(/(^|\s)\S/g, (start) => start.toLowerCase()),
   'substr(int, int, string) string': substring,
-  'repeat(int, string) string': repeated,
-  'trimall(string, string) string': (letters: string, text: string) => trimmedOf(text, letters),
-  'trimAll(string, string) string': (letters: string, text: string) => trimmedOf(text, letters),
+  'repeat(int, string) string': repeat,
+  'trimall(string, string) string': (chars: string, text: string) => trimChars(text, chars),
+  'trimAll(string, string) string': (chars: string, text: string) => trimChars(text, chars),
   'trimSuffix(string, string) string': (end: string, text: string) =>
     end !== '' && text.endsWith(end) ? text.slice(0, -end.length) : text,
   'trimPrefix(string, string) string': (start: string, text: string) =>
@@ -141,42 +139,42 @@ export const TEXTS = functions({
       .split(/\s+/)
       .map((word) => word.slice(0, 1))
       .join(''),
-  'swapcase(string) string': swapped,
-  'snakecase(string) string': (text: string) => joinedWith('_', text),
-  'kebabcase(string) string': (text: string) => joinedWith('-', text),
+  'swapcase(string) string': swapCase,
+  'snakecase(string) string': (text: string) => toDelimitedCase('_', text),
+  'kebabcase(string) string': (text: string) => toDelimitedCase('-', text),
   'camelcase(string) string': (text: string) =>
     text
       .split(/[\s_-]+/)
-      .map((word) => capital(word.replace(/(?<=^\p{Lu})\p{Lu}+/u, (run) => run.toLowerCase())))
+      .map((word) => capitalize(word.replace(/(?<=^\p{Lu})\p{Lu}+/u, (run) => run.toLowerCase())))
       .join(''),
-  'wrap(int, string) string': (width: number, text: string) => wrapped(width, text, '\n'),
+  'wrap(int, string) string': (width: number, text: string) => wrap(width, text, '\n'),
   'wrapWith(int, string, string) string': (width: number, separator: string, text: string) =>
-    wrapped(width, text.replace(new RegExp(`[^ ]{${Math.max(1, width)}}(?=[^ ])`, 'g'), '$& '), separator),
+    wrap(width, text.replace(new RegExp(`[^ ]{${Math.max(1, width)}}(?=[^ ])`, 'g'), '$& '), separator),
   'contains(string, string) bool': (part: string, text: string) => text.includes(part),
   'hasPrefix(string, string) bool': (start: string, text: string) => text.startsWith(start),
   'hasSuffix(string, string) bool': (end: string, text: string) => text.endsWith(end),
   'quote(...any) string': (...values: readonly Value[]) =>
-    present(values)
+    withoutNils(values)
       .map((value) => goQuote(textOf(value)))
       .join(' '),
   'squote(...any) string': (...values: readonly Value[]) =>
-    present(values)
+    withoutNils(values)
       .map((value) => `'${textOf(value)}'`)
       .join(' '),
-  'cat(...any) string': (...values: readonly Value[]) => present(values).map(textOf).join(' '),
-  'indent(int, string) string': indented,
-  'nindent(int, string) string': (spaces: number, text: string) => `\n${indented(spaces, text)}`,
+  'cat(...any) string': (...values: readonly Value[]) => withoutNils(values).map(textOf).join(' '),
+  'indent(int, string) string': indent,
+  'nindent(int, string) string': (spaces: number, text: string) => `\n${indent(spaces, text)}`,
   'replace(string, string, string) string': (old: string, by: string, text: string) => text.replaceAll(old, () => by),
   'plural(string, string, int) string': (one: string, many: string, count: number) => (count === 1 ? one : many),
   'toString(any) string': textOf,
   'toStrings(any) strings': textsOf,
   'join(string, any) string': (separator: string, value: Value) => textsOf(value).join(separator),
-  'split(string, string) map': (separator: string, text: string) => numbered(split(text, separator)),
+  'split(string, string) map': (separator: string, text: string) => indexedMap(split(text, separator)),
   'splitn(string, int, string) map': (separator: string, count: number, text: string) =>
-    numbered(splitOnce(text, separator, count)),
+    indexedMap(splitOnce(text, separator, count)),
   'splitList(string, string) strings': (separator: string, text: string) => split(text, separator),
   'b64enc(string) string': (text: string) => encodeBase64(utf8Bytes(text)),
-  'b64dec(string) string': decoded,
+  'b64dec(string) string': base64Decode,
   'b32enc(string) string': base32,
   'b32dec(string) string': fromBase32,
 })

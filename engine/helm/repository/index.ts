@@ -6,6 +6,6 @@ import type { Files } from '../chart/chart.ts'
 import { PAGE_1_0, PAGE_1_1 } from './page.ts'
 import { REDIS } from './redis.ts'
 
-export const ADDRESS = 'https://charts.kubefold.example'
+export const REPOSITORY_URL = 'https://charts.kubefold.example'
 
-export const PUBLISHED: readonly Files[] = [PAGE_1_0, PAGE_1_1, REDIS]
+export const REPOSITORY_CHARTS: readonly Files[] = [PAGE_1_0, PAGE_1_1, REDIS]

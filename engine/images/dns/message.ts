@@ -25,7 +25,7 @@ export interface ResourceRecord {
 
 export type Flag = 'qr' | 'aa' | 'tc' | 'rd' | 'ra'
 
-export interface Answer {
+export interface DnsResponse {
   readonly rcode: Rcode
   readonly flags: readonly Flag[]
   readonly answer: readonly ResourceRecord[]
@@ -44,12 +44,12 @@ export function isWithin(name: string, zone: string): boolean {
   return outer === '' || inner === outer || inner.endsWith(`.${outer}`)
 }
 
-export const answerOf = (
+export const dnsResponse = (
   answer: readonly ResourceRecord[],
   additional: readonly ResourceRecord[] = [],
   rcode: Rcode = 'NOERROR',
   authority: readonly ResourceRecord[] = [],
-): Answer => ({ rcode, flags: ['qr', 'aa', 'rd'], answer, authority, additional })
+): DnsResponse => ({ rcode, flags: ['qr', 'aa', 'rd'], answer, authority, additional })
 
 /** One record as a line: `web.default.svc.cluster.local. 30 A 10.96.0.7`. */
-export const recordText = ({ name, ttl, type, data }: ResourceRecord): string => `${name} ${ttl} ${type} ${data}`
+export const formatRecord = ({ name, ttl, type, data }: ResourceRecord): string => `${name} ${ttl} ${type} ${data}`

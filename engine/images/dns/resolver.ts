@@ -4,7 +4,7 @@
  *
  * Upstream: glibc's resolver; busybox's nslookup, which applies the search list differently.
  */
-import type { Answer, Query, RecordType } from './message.ts'
+import type { DnsResponse, Query, RecordType } from './message.ts'
 import { absolute } from './message.ts'
 
 export interface ResolverConfig {
@@ -41,61 +41,61 @@ export function candidates(name: string, { search, ndots }: ResolverConfig): rea
 export const nslookupCandidates = (name: string, { search }: ResolverConfig): readonly string[] =>
   name.includes('.') || search.length === 0 ? [absolute(name)] : search.map((domain) => absolute(`${name}.${domain}`))
 
-export interface Asked {
+export interface DnsExchange {
   readonly query: Query
-  readonly answer: Answer
+  readonly answer: DnsResponse
 }
 
 export interface Lookup {
   /** Every query sent. The A and AAAA queries for a name are sent in parallel. */
-  readonly asked: readonly Asked[]
+  readonly asked: readonly DnsExchange[]
   readonly addresses: readonly string[]
 }
 
 /** Both families are queried even if the cluster has no IPv6. */
 const TYPES: readonly RecordType[] = ['A', 'AAAA']
 
-const addressesIn = (asked: readonly Asked[]): readonly string[] =>
-  asked.flatMap(({ answer }) =>
+const addressesIn = (exchanges: readonly DnsExchange[]): readonly string[] =>
+  exchanges.flatMap(({ answer }) =>
     answer.answer.filter(({ type }) => type === 'A' || type === 'AAAA').map(({ data }) => data),
   )
 
-const askBoth = (name: string, ask: (query: Query) => Answer): readonly Asked[] =>
-  TYPES.map((type) => ({ query: { name, type }, answer: ask({ name, type }) }))
+const queryBothFamilies = (name: string, send: (query: Query) => DnsResponse): readonly DnsExchange[] =>
+  TYPES.map((type) => ({ query: { name, type }, answer: send({ name, type }) }))
 
 /** Resolves a name as getaddrinfo does. A name that exists without addresses does not end the search. */
-export function lookUp(name: string, config: ResolverConfig, ask: (query: Query) => Answer): Lookup {
-  const asked: Asked[] = []
+export function lookUp(name: string, config: ResolverConfig, send: (query: Query) => DnsResponse): Lookup {
+  const exchanges: DnsExchange[] = []
   for (const candidate of candidates(name, config)) {
-    const both = askBoth(candidate, ask)
-    asked.push(...both)
+    const both = queryBothFamilies(candidate, send)
+    exchanges.push(...both)
     const addresses = addressesIn(both)
-    if (addresses.length > 0) return { asked, addresses }
+    if (addresses.length > 0) return { asked: exchanges, addresses }
   }
-  return { asked, addresses: [] }
+  return { asked: exchanges, addresses: [] }
 }
 
 /** Resolves a name as nslookup does: it queries every candidate, regardless of the responses. */
-export function nslookup(name: string, config: ResolverConfig, ask: (query: Query) => Answer): Lookup {
-  const asked = nslookupCandidates(name, config).flatMap((candidate) => askBoth(candidate, ask))
-  return { asked, addresses: addressesIn(asked) }
+export function nslookup(name: string, config: ResolverConfig, send: (query: Query) => DnsResponse): Lookup {
+  const exchanges = nslookupCandidates(name, config).flatMap((candidate) => queryBothFamilies(candidate, send))
+  return { asked: exchanges, addresses: addressesIn(exchanges) }
 }
 
-const shown = (name: string): string => (name.endsWith('.') ? name.slice(0, -1) : name)
+const withoutTrailingDot = (name: string): string => (name.endsWith('.') ? name.slice(0, -1) : name)
 
-function replyText({ query, answer }: Asked): string {
-  if (answer.rcode !== 'NOERROR') return `** server can't find ${shown(query.name)}: ${answer.rcode}\n`
+function formatReply({ query, answer }: DnsExchange): string {
+  if (answer.rcode !== 'NOERROR') return `** server can't find ${withoutTrailingDot(query.name)}: ${answer.rcode}\n`
   const line: Partial<Record<RecordType, (name: string, data: string) => string>> = {
     A: (name, data) => `Name:\t${name}\nAddress: ${data}\n`,
     AAAA: (name, data) => `Name:\t${name}\nAddress: ${data}\n`,
-    CNAME: (name, data) => `${name}\tcanonical name = ${shown(data)}\n`,
+    CNAME: (name, data) => `${name}\tcanonical name = ${withoutTrailingDot(data)}\n`,
   }
-  return answer.answer.map(({ name, type, data }) => line[type]?.(shown(name), data) ?? '').join('')
+  return answer.answer.map(({ name, type, data }) => line[type]?.(withoutTrailingDot(name), data) ?? '').join('')
 }
 
 /** Formats the output of busybox's nslookup. */
-export const nslookupText = (server: string, asked: readonly Asked[]): string =>
-  `Server:\t\t${server}\nAddress:\t${server}:53\n\n${asked.map((one) => `${replyText(one)}\n`).join('')}`
+export const formatNslookup = (server: string, exchanges: readonly DnsExchange[]): string =>
+  `Server:\t\t${server}\nAddress:\t${server}:53\n\n${exchanges.map((exchange) => `${formatReply(exchange)}\n`).join('')}`
 
-export const nslookupExitCode = (asked: readonly Asked[]): number =>
-  asked.some(({ answer }) => answer.rcode !== 'NOERROR') ? 1 : 0
+export const nslookupExitCode = (exchanges: readonly DnsExchange[]): number =>
+  exchanges.some(({ answer }) => answer.rcode !== 'NOERROR') ? 1 : 0

@@ -5,9 +5,9 @@
  * Upstream: client/v3 (retry_interceptor.go)
  */
 import { type Millis, microTimestamp, seconds } from '../../std/time.ts'
-import { DIALLED } from '../http-clients.ts'
+import { GO_DIAL_ERRORS } from '../http-clients.ts'
 import { isFetchFailure, type ProgramHost } from '../program.ts'
-import { type Line, settingOf } from './line.ts'
+import { type CommandLine, settingOf } from './line.ts'
 
 export type Body = Readonly<Record<string, unknown>>
 
@@ -23,24 +23,24 @@ export interface Failure {
 export const isFailure = (value: unknown): value is Failure =>
   typeof value === 'object' && value !== null && 'failure' in value
 
-const PATIENCE: Millis = seconds(5)
+const COMMAND_TIMEOUT: Millis = seconds(5)
 
-export const endpointsOf = (line: Line, host: ProgramHost): readonly string[] =>
+export const endpointsOf = (line: CommandLine, host: ProgramHost): readonly string[] =>
   (settingOf(line, host, 'endpoints') ?? '127.0.0.1:2379').split(',')
 
-interface Keys {
+interface TlsFiles {
   readonly authority?: string
   readonly certificate?: string
 }
 
-function keysOf(line: Line, host: ProgramHost): Keys | Failure {
+function loadTlsFiles(line: CommandLine, host: ProgramHost): TlsFiles | Failure {
   const paths = ['cacert', 'cert', 'key'].map((name) => settingOf(line, host, name) ?? '')
   const [, cert, key] = paths
   if (!cert !== !key)
     return { failure: `KeyFile and CertFile must both be present[key: ${key}, cert: ${cert}]`, exit: 128 }
   const texts = paths.map((path) => (path ? host.files().read(path) : undefined))
-  const lost = paths.find((_path, at) => texts[at] !== undefined && typeof texts[at] !== 'string')
-  if (lost) return { failure: `open ${lost}: no such file or directory`, exit: 128 }
+  const missingPath = paths.find((_path, at) => texts[at] !== undefined && typeof texts[at] !== 'string')
+  if (missingPath) return { failure: `open ${missingPath}: no such file or directory`, exit: 128 }
   const [authority, certificate] = texts as readonly (string | undefined)[]
   return { ...(authority && { authority }), ...(certificate && { certificate }) }
 }
@@ -48,10 +48,10 @@ function keysOf(line: Line, host: ProgramHost): Keys | Failure {
 const quoted = (text: string): string => JSON.stringify(text)
 
 /** Formats the retry interceptor's warning. */
-function logged(host: ProgramHost, endpoint: string, method: string, why: string): string {
+function formatRetryWarning(host: ProgramHost, endpoint: string, method: string, reason: string): string {
   const at = microTimestamp(host.now())
   const [logger, target] = ['etcd-client', `etcd-endpoints://0xc0002f0000/${endpoint}`]
-  const error = `rpc error: code = DeadlineExceeded desc = ${why}`
+  const error = `rpc error: code = DeadlineExceeded desc = ${reason}`
   return `{"level":"warn","ts":"${at}","logger":"${logger}","caller":"v3@v3.6.8/retry_interceptor.go:65","msg":"retrying of unary invoker failed","target":"${target}","method":"${method}","attempt":0,"error":${quoted(error)}}\n`
 }
 
@@ -68,43 +68,45 @@ const LOCAL = '127.0.0.1:40000'
 const RESET = 'read: connection reset by peer'
 
 /** An endpoint without a scheme uses TLS only if a CA or a client certificate is configured. */
-const isPlain = (endpoint: string, { authority, certificate }: Keys): boolean =>
+const isPlaintext = (endpoint: string, { authority, certificate }: TlsFiles): boolean =>
   endpoint.startsWith('http://') || (!endpoint.startsWith('https://') && !authority && !certificate)
 
-export function ask(line: Line, host: ProgramHost, endpoint: string, call: Call): Body | Failure {
-  const keys = keysOf(line, host)
+export function callEndpoint(line: CommandLine, host: ProgramHost, endpoint: string, call: Call): Body | Failure {
+  const keys = loadTlsFiles(line, host)
   if (isFailure(keys)) return keys
-  const place = endpoint.replace(/^https?:\/\//, '')
-  const [address = '', port = '2379'] = place.split(':')
+  const hostPort = endpoint.replace(/^https?:\/\//, '')
+  const [address = '', port = '2379'] = hostPort.split(':')
   const { certificate } = keys
-  const answer = host.fetch(address, Number(port), {
+  const response = host.fetch(address, Number(port), {
     method: 'POST',
     path: call.path,
     headers: [],
     body: JSON.stringify(call.body ?? {}),
     remote: LOCAL,
-    local: place,
+    local: hostPort,
     isSecure: true,
     ...(certificate && { certificate }),
   })
-  const late = (why: string): Failure => ({
+  const deadlineExceeded = (reason: string): Failure => ({
     failure: 'context deadline exceeded',
-    log: logged(host, place, `/etcdserverpb.${call.method}`, why),
-    after: PATIENCE,
+    log: formatRetryWarning(host, hostPort, `/etcdserverpb.${call.method}`, reason),
+    after: COMMAND_TIMEOUT,
   })
-  if (isFetchFailure(answer))
-    return late(notConnected(`transport: Error while dialing: dial tcp ${place}: ${DIALLED[answer.error]}`))
-  if (isPlain(endpoint, keys))
-    return late(notConnected(`error reading server preface: read tcp ${LOCAL}->${place}: ${RESET}`))
-  if (answer.certificate !== keys.authority)
-    return late(
+  if (isFetchFailure(response))
+    return deadlineExceeded(
+      notConnected(`transport: Error while dialing: dial tcp ${hostPort}: ${GO_DIAL_ERRORS[response.error]}`),
+    )
+  if (isPlaintext(endpoint, keys))
+    return deadlineExceeded(notConnected(`error reading server preface: read tcp ${LOCAL}->${hostPort}: ${RESET}`))
+  if (response.certificate !== keys.authority)
+    return deadlineExceeded(
       notConnected(
         'transport: authentication handshake failed: tls: failed to verify certificate: x509: certificate signed by unknown authority',
       ),
     )
-  if (answer.code === 0) return late(notConnected(answer.body))
-  const body = JSON.parse(answer.body) as Body
-  if (answer.code === 200) return body
+  if (response.code === 0) return deadlineExceeded(notConnected(response.body))
+  const body = JSON.parse(response.body) as Body
+  if (response.code === 200) return body
   const error = String(body.error)
-  return error === 'context deadline exceeded' ? late(error) : { failure: error }
+  return error === 'context deadline exceeded' ? deadlineExceeded(error) : { failure: error }
 }

@@ -8,47 +8,47 @@
 import { base64OfText, textOfBase64 } from '../../std/base64.ts'
 import { type Millis, microTimestamp } from '../../std/time.ts'
 import type { Program, ProgramHost } from '../program.ts'
-import { ask, type Body, type Call, endpointsOf, type Failure, isFailure } from './client.ts'
-import { type Line, readLine } from './line.ts'
-import { box, listed, sizeText } from './print.ts'
+import { type Body, type Call, callEndpoint, endpointsOf, type Failure, isFailure } from './client.ts'
+import { type CommandLine, parseCommandLine } from './line.ts'
+import { formatSimple, formatSize, formatTable } from './print.ts'
 
-export interface Said {
+export interface CliResult {
   readonly out?: string
   readonly err?: string
   readonly exit?: number
   readonly after?: Millis
 }
 
-type Run = (line: Line, host: ProgramHost, words: readonly string[]) => Said
+type Subcommand = (line: CommandLine, host: ProgramHost, args: readonly string[]) => CliResult
 
 /** etcdctl's ExitBadArgs. */
 const BAD_ARGUMENTS = 128
 
-const misused = (text: string): Said => ({ err: `Error: ${text}\n`, exit: BAD_ARGUMENTS })
+const usageError = (text: string): CliResult => ({ err: `Error: ${text}\n`, exit: BAD_ARGUMENTS })
 
-const failed = ({ failure, log = '', after, exit = 1 }: Failure): Said => ({
+const failureResult = ({ failure, log = '', after, exit = 1 }: Failure): CliResult => ({
   err: `${log}Error: ${failure}\n`,
   exit,
   ...(after && { after }),
 })
 
 /** Tries the endpoints in order and returns the first response. */
-function answerOf(line: Line, host: ProgramHost, call: Call): Body | Failure {
-  const answers = endpointsOf(line, host).map((endpoint) => () => ask(line, host, endpoint, call))
+function callAny(line: CommandLine, host: ProgramHost, call: Call): Body | Failure {
+  const responses = endpointsOf(line, host).map((endpoint) => () => callEndpoint(line, host, endpoint, call))
   let last: Body | Failure = { failure: 'no endpoint' }
-  for (const answer of answers) {
-    last = answer()
+  for (const response of responses) {
+    last = response()
     if (!isFailure(last) || !last.after) return last
   }
   return last
 }
 
-const inHex = (decimal: unknown): string => BigInt(String(decimal)).toString(16)
+const toHex = (decimal: unknown): string => BigInt(String(decimal)).toString(16)
 
 /** 64-bit integers are strings on the wire but are printed as numbers. */
 const NUMBER = /"((?!key|value)\w+)":"(\d+)"/g
 
-const jsonOf = (answer: Body): string => `${JSON.stringify(answer).replaceAll(NUMBER, '"$1":$2')}\n`
+const formatJson = (response: Body): string => `${JSON.stringify(response).replaceAll(NUMBER, '"$1":$2')}\n`
 
 interface Member {
   readonly ID: string
@@ -60,84 +60,86 @@ interface Member {
 
 const MEMBERS: Call = { path: '/v3/cluster/member/list', method: 'Cluster/MemberList' }
 
-const printed = (line: Line, titles: readonly string[], rows: readonly (readonly string[])[]): string =>
-  line.values['write-out'] === 'table' ? box(titles, rows) : listed(rows)
+const formatRows = (line: CommandLine, titles: readonly string[], rows: readonly (readonly string[])[]): string =>
+  line.values['write-out'] === 'table' ? formatTable(titles, rows) : formatSimple(rows)
 
-const listMembers: Run = (line, host) => {
-  const answer = answerOf(line, host, MEMBERS)
-  if (isFailure(answer)) return failed(answer)
-  if (line.values['write-out'] === 'json') return { out: jsonOf(answer) }
-  const rows = (answer.members as readonly Member[]).map(({ ID, name, peerURLs, clientURLs, isLearner = false }) => [
-    inHex(ID),
+const listMembers: Subcommand = (line, host) => {
+  const response = callAny(line, host, MEMBERS)
+  if (isFailure(response)) return failureResult(response)
+  if (line.values['write-out'] === 'json') return { out: formatJson(response) }
+  const rows = (response.members as readonly Member[]).map(({ ID, name, peerURLs, clientURLs, isLearner = false }) => [
+    toHex(ID),
     'started',
     name,
     peerURLs.join(','),
     clientURLs.join(','),
     String(isLearner),
   ])
-  return { out: printed(line, ['ID', 'STATUS', 'NAME', 'PEER ADDRS', 'CLIENT ADDRS', 'IS LEARNER'], rows) }
+  return { out: formatRows(line, ['ID', 'STATUS', 'NAME', 'PEER ADDRS', 'CLIENT ADDRS', 'IS LEARNER'], rows) }
 }
 
 const HEX = /^[0-9a-f]+$/i
 
 /** Builds a subcommand that acts on one member by ID. */
-const changing =
-  (what: 'Remove' | 'Promote', told: string): Run =>
+const memberCommand =
+  (operation: 'Remove' | 'Promote', statusText: string): Subcommand =>
   (line, host, [id = '']) => {
-    if (id === '') return misused('member ID is not provided')
+    if (id === '') return usageError('member ID is not provided')
     if (!HEX.test(id))
-      return misused(
+      return usageError(
         `bad member ID arg (strconv.ParseUint: parsing ${JSON.stringify(id)}: invalid syntax), expecting ID in Hex`,
       )
-    const call = { path: `/v3/cluster/member/${what.toLowerCase()}`, method: `Cluster/Member${what}` }
-    const answer = answerOf(line, host, { ...call, body: { ID: BigInt(`0x${id}`).toString() } })
-    return isFailure(answer)
-      ? failed(answer)
-      : { out: `Member ${id.padStart(16)} ${told} cluster ${clusterOf(answer)}\n` }
+    const call = { path: `/v3/cluster/member/${operation.toLowerCase()}`, method: `Cluster/Member${operation}` }
+    const response = callAny(line, host, { ...call, body: { ID: BigInt(`0x${id}`).toString() } })
+    return isFailure(response)
+      ? failureResult(response)
+      : { out: `Member ${id.padStart(16)} ${statusText} cluster ${clusterOf(response)}\n` }
   }
 
-const clusterOf = (answer: Body): string => inHex((answer.header as Body).cluster_id).padStart(16)
+const clusterOf = (response: Body): string => toHex((response.header as Body).cluster_id).padStart(16)
 
 /** Adds a member and prints the environment variables to start it with. */
-const addMember: Run = (line, host, [name]) => {
+const addMember: Subcommand = (line, host, [name]) => {
   const urls = line.values['peer-urls']
-  if (name === undefined) return misused('member name not provided')
-  if (!urls) return misused('member peer urls not provided')
+  if (name === undefined) return usageError('member name not provided')
+  if (!urls) return usageError('member peer urls not provided')
   const isLearner = line.switches.has('learner')
   const body = { peerURLs: urls.split(','), isLearner }
-  const answer = answerOf(line, host, { path: '/v3/cluster/member/add', method: 'Cluster/MemberAdd', body })
-  if (isFailure(answer)) return failed(answer)
-  const { ID } = answer.member as Member
-  const everyone = (answer.members as readonly Member[]).map(
+  const response = callAny(line, host, { path: '/v3/cluster/member/add', method: 'Cluster/MemberAdd', body })
+  if (isFailure(response)) return failureResult(response)
+  const { ID } = response.member as Member
+  const initialCluster = (response.members as readonly Member[]).map(
     (member) => `${member.ID === ID ? name : member.name}=${member.peerURLs.join(',')}`,
   )
-  const added = `Member ${inHex(ID).padStart(16)} added${isLearner ? ' as learner ' : ' '}to cluster ${clusterOf(answer)}`
-  const settings = `ETCD_NAME="${name}"\nETCD_INITIAL_CLUSTER="${everyone.join(',')}"\nETCD_INITIAL_ADVERTISE_PEER_URLS="${urls}"`
+  const added = `Member ${toHex(ID).padStart(16)} added${isLearner ? ' as learner ' : ' '}to cluster ${clusterOf(response)}`
+  const settings = `ETCD_NAME="${name}"\nETCD_INITIAL_CLUSTER="${initialCluster.join(',')}"\nETCD_INITIAL_ADVERTISE_PEER_URLS="${urls}"`
   return { out: `${added}\n\n${settings}\nETCD_INITIAL_CLUSTER_STATE="existing"\n` }
 }
 
 /** The `--endpoints`, or with `--cluster` the client URLs of all members. */
-function placesOf(line: Line, host: ProgramHost): readonly string[] | Failure {
+function targetEndpoints(line: CommandLine, host: ProgramHost): readonly string[] | Failure {
   if (!line.switches.has('cluster')) return endpointsOf(line, host)
-  const answer = answerOf(line, host, MEMBERS)
-  return isFailure(answer) ? answer : (answer.members as readonly Member[]).flatMap(({ clientURLs }) => clientURLs)
+  const response = callAny(line, host, MEMBERS)
+  return isFailure(response)
+    ? response
+    : (response.members as readonly Member[]).flatMap(({ clientURLs }) => clientURLs)
 }
 
-const STATUS = `ENDPOINT,ID,VERSION,STORAGE VERSION,DB SIZE,IN USE,PERCENTAGE NOT IN USE,QUOTA,IS LEADER,IS LEARNER,RAFT TERM,RAFT INDEX,RAFT APPLIED INDEX,ERRORS,DOWNGRADE TARGET VERSION,DOWNGRADE ENABLED`
+const STATUS_COLUMNS = `ENDPOINT,ID,VERSION,STORAGE VERSION,DB SIZE,IN USE,PERCENTAGE NOT IN USE,QUOTA,IS LEADER,IS LEARNER,RAFT TERM,RAFT INDEX,RAFT APPLIED INDEX,ERRORS,DOWNGRADE TARGET VERSION,DOWNGRADE ENABLED`
 
-function statusRow(endpoint: string, answer: Body): readonly string[] {
-  const { member_id: id } = answer.header as Body
-  const [size, used, quota] = [answer.dbSize, answer.dbSizeInUse, answer.dbSizeQuota].map((bytes) =>
-    sizeText(Number(bytes)),
+function statusRow(endpoint: string, response: Body): readonly string[] {
+  const { member_id: id } = response.header as Body
+  const [size, used, quota] = [response.dbSize, response.dbSizeInUse, response.dbSizeQuota].map((bytes) =>
+    formatSize(Number(bytes)),
   )
-  const unused = Math.round((1 - Number(answer.dbSizeInUse) / Number(answer.dbSize)) * 100)
-  const errors = (answer.errors as readonly string[] | undefined) ?? []
-  const raft = [answer.raftTerm, answer.raftIndex, answer.raftAppliedIndex].map(String)
-  const is = [answer.leader === id, answer.isLearner === true].map(String)
-  const versions = [String(answer.version), String(answer.storageVersion)]
+  const unused = Math.round((1 - Number(response.dbSizeInUse) / Number(response.dbSize)) * 100)
+  const errors = (response.errors as readonly string[] | undefined) ?? []
+  const raft = [response.raftTerm, response.raftIndex, response.raftAppliedIndex].map(String)
+  const is = [response.leader === id, response.isLearner === true].map(String)
+  const versions = [String(response.version), String(response.storageVersion)]
   return [
     endpoint,
-    inHex(id),
+    toHex(id),
     ...versions,
     size!,
     used!,
@@ -152,76 +154,85 @@ function statusRow(endpoint: string, answer: Body): readonly string[] {
 }
 
 /** Calls every endpoint and separates the responses from the failures. */
-function eachEndpoint(
-  line: Line,
+function callEachEndpoint(
+  line: CommandLine,
   host: ProgramHost,
   call: Call,
-  row: (endpoint: string, answer: Body) => readonly string[],
+  row: (endpoint: string, response: Body) => readonly string[],
 ) {
-  const places = placesOf(line, host)
-  if (isFailure(places)) return places
-  const answers = places.map((endpoint) => [endpoint, ask(line, host, endpoint, call)] as const)
-  const failures = answers.flatMap(([endpoint, answer]) => (isFailure(answer) ? [{ endpoint, ...answer }] : []))
-  const well = answers.flatMap(([endpoint, answer]) => (isFailure(answer) ? [] : [{ endpoint, answer }]))
-  return { well, rows: well.map(({ endpoint, answer }) => row(endpoint, answer)), failures }
+  const targets = targetEndpoints(line, host)
+  if (isFailure(targets)) return targets
+  const responses = targets.map((endpoint) => [endpoint, callEndpoint(line, host, endpoint, call)] as const)
+  const failures = responses.flatMap(([endpoint, response]) => (isFailure(response) ? [{ endpoint, ...response }] : []))
+  const healthy = responses.flatMap(([endpoint, response]) =>
+    isFailure(response) ? [] : [{ endpoint, answer: response }],
+  )
+  return { well: healthy, rows: healthy.map(({ endpoint, answer: response }) => row(endpoint, response)), failures }
 }
 
 /** Builds a subcommand that prints one row per endpoint. `name` is the response's key in JSON output. */
-const showing =
-  (name: string, call: Call, titles: string, row: (endpoint: string, answer: Body) => readonly string[]): Run =>
+const endpointCommand =
+  (
+    name: string,
+    call: Call,
+    titles: string,
+    row: (endpoint: string, response: Body) => readonly string[],
+  ): Subcommand =>
   (line, host) => {
-    const found = eachEndpoint(line, host, call, row)
-    if (isFailure(found)) return failed(found)
-    const { well, rows, failures } = found
+    const found = callEachEndpoint(line, host, call, row)
+    if (isFailure(found)) return failureResult(found)
+    const { well: healthy, rows, failures } = found
     const isJson = line.values['write-out'] === 'json'
-    const objects = well.map(({ endpoint, answer }) => jsonOf({ Endpoint: endpoint, [name]: answer }).trim())
-    const lost = failures.map(
+    const objects = healthy.map(({ endpoint, answer: response }) =>
+      formatJson({ Endpoint: endpoint, [name]: response }).trim(),
+    )
+    const errorLines = failures.map(
       ({ endpoint, failure, log = '' }) => `${log}Failed to get the status of endpoint ${endpoint} (${failure})\n`,
     )
     return {
-      out: isJson ? `[${objects.join(',')}]\n` : rows.length > 0 ? printed(line, titles.split(','), rows) : '',
-      err: lost.join(''),
-      exit: lost.length > 0 ? 1 : 0,
+      out: isJson ? `[${objects.join(',')}]\n` : rows.length > 0 ? formatRows(line, titles.split(','), rows) : '',
+      err: errorLines.join(''),
+      exit: errorLines.length > 0 ? 1 : 0,
       after: Math.max(0, ...failures.map(({ after = 0 }) => after)),
     }
   }
 
 /** A plausible duration to print, because simulated calls take no time. */
-const took = (host: ProgramHost, what: string): string =>
-  `${(3 + host.draw('took', what, host.now()) * 9).toFixed(6)}ms`
+const took = (host: ProgramHost, operation: string): string =>
+  `${(3 + host.draw('took', operation, host.now()) * 9).toFixed(6)}ms`
 
 const HEALTH: Call = { path: '/v3/kv/range', method: 'KV/Range', body: { key: base64OfText('health') } }
 
-const health: Run = (line, host) => {
-  const places = placesOf(line, host)
-  if (isFailure(places)) return failed(places)
-  const found = places.map((endpoint) => ({ endpoint, answer: ask(line, host, endpoint, HEALTH) }))
-  const rows = found.map(({ endpoint, answer }) =>
-    isFailure(answer)
-      ? { endpoint, well: false, took: '5.001037s', error: answer.failure, log: answer.log ?? '' }
+const health: Subcommand = (line, host) => {
+  const targets = targetEndpoints(line, host)
+  if (isFailure(targets)) return failureResult(targets)
+  const found = targets.map((endpoint) => ({ endpoint, answer: callEndpoint(line, host, endpoint, HEALTH) }))
+  const rows = found.map(({ endpoint, answer: response }) =>
+    isFailure(response)
+      ? { endpoint, well: false, took: '5.001037s', error: response.failure, log: response.log ?? '' }
       : { endpoint, well: true, took: took(host, endpoint), error: '', log: '' },
   )
-  const isWhole = rows.every(({ well }) => well)
+  const allHealthy = rows.every(({ well: healthy }) => healthy)
   const table = () =>
-    box(
+    formatTable(
       ['ENDPOINT', 'HEALTH', 'TOOK', 'ERROR'],
       rows.map((row) => [row.endpoint, String(row.well), row.took, row.error]),
     )
-  const sentence = (row: (typeof rows)[number]) =>
+  const formatHealth = (row: (typeof rows)[number]) =>
     row.well
       ? `${row.endpoint} is healthy: successfully committed proposal: took = ${row.took}\n`
       : `${row.endpoint} is unhealthy: failed to commit proposal: ${row.error}\n`
   const isTable = line.values['write-out'] === 'table'
-  const told = (well: boolean) =>
+  const statusText = (healthy: boolean) =>
     rows
-      .filter((row) => row.well === well)
-      .map(sentence)
+      .filter((row) => row.well === healthy)
+      .map(formatHealth)
       .join('')
   return {
-    out: isTable ? table() : told(true),
-    err: `${rows.map(({ log }) => log).join('')}${isTable ? '' : told(false)}${isWhole ? '' : 'Error: unhealthy cluster\n'}`,
-    exit: isWhole ? 0 : 1,
-    after: isWhole ? 0 : 5000,
+    out: isTable ? table() : statusText(true),
+    err: `${rows.map(({ log }) => log).join('')}${isTable ? '' : statusText(false)}${allHealthy ? '' : 'Error: unhealthy cluster\n'}`,
+    exit: allHealthy ? 0 : 1,
+    after: allHealthy ? 0 : 5000,
   }
 }
 
@@ -231,39 +242,39 @@ interface KeyValue {
 }
 
 /** The end of the key range for a prefix, like clientv3.GetPrefixRangeEnd. */
-const afterAll = (prefix: string): string =>
+const prefixRangeEnd = (prefix: string): string =>
   prefix === '' ? '\0' : prefix.slice(0, -1) + String.fromCharCode(prefix.charCodeAt(prefix.length - 1) + 1)
 
-function rangeOf({ switches }: Line, [key = '', end]: readonly string[]): Body {
+function rangeOf({ switches }: CommandLine, [key = '', end]: readonly string[]): Body {
   const [from, to] = switches.has('prefix')
-    ? [key || '\0', afterAll(key)]
+    ? [key || '\0', prefixRangeEnd(key)]
     : [key, switches.has('from-key') ? '\0' : end]
   return { key: base64OfText(from), ...(to !== undefined && { range_end: base64OfText(to) }) }
 }
 
-const pairText = ({ key, value = '' }: KeyValue, isValueOnly = false): string =>
+const formatKeyValue = ({ key, value = '' }: KeyValue, isValueOnly = false): string =>
   `${isValueOnly ? '' : `${textOfBase64(key)}\n`}${textOfBase64(value)}\n`
 
-const get: Run = (line, host, words) => {
-  if (words.length === 0 || words.length > 2)
-    return misused('get command needs one argument as key and an optional argument as range_end')
+const get: Subcommand = (line, host, args) => {
+  if (args.length === 0 || args.length > 2)
+    return usageError('get command needs one argument as key and an optional argument as range_end')
   const { switches, values } = line
   if (switches.has('count-only') && values['write-out'] !== 'fields')
-    return misused('--count-only is only for `--write-out=fields`')
+    return usageError('--count-only is only for `--write-out=fields`')
   const body = {
-    ...rangeOf(line, words),
+    ...rangeOf(line, args),
     ...(switches.has('keys-only') && { keys_only: true }),
     ...(switches.has('count-only') && { count_only: true }),
     ...(values.limit && { limit: values.limit }),
     ...(values.rev && { revision: values.rev }),
     ...(values.consistency === 's' && { serializable: true }),
   }
-  const answer = answerOf(line, host, { path: '/v3/kv/range', method: 'KV/Range', body })
-  if (isFailure(answer)) return failed(answer)
-  if (values['write-out'] === 'json') return { out: jsonOf(answer) }
-  const kvs = (answer.kvs as readonly KeyValue[] | undefined) ?? []
-  if (values['write-out'] === 'fields') return { out: fieldsOf(answer, kvs) }
-  return { out: kvs.map((pair) => pairText(pair, switches.has('print-value-only'))).join('') }
+  const response = callAny(line, host, { path: '/v3/kv/range', method: 'KV/Range', body })
+  if (isFailure(response)) return failureResult(response)
+  if (values['write-out'] === 'json') return { out: formatJson(response) }
+  const kvs = (response.kvs as readonly KeyValue[] | undefined) ?? []
+  if (values['write-out'] === 'fields') return { out: formatFields(response, kvs) }
+  return { out: kvs.map((pair) => formatKeyValue(pair, switches.has('print-value-only'))).join('') }
 }
 
 const FIELDS: Readonly<Record<string, string>> = {
@@ -272,8 +283,8 @@ const FIELDS: Readonly<Record<string, string>> = {
   version: 'Version',
 }
 
-function fieldsOf(answer: Body, kvs: readonly KeyValue[]): string {
-  const { cluster_id: cluster, member_id: member, revision, raft_term: term } = answer.header as Body
+function formatFields(response: Body, kvs: readonly KeyValue[]): string {
+  const { cluster_id: cluster, member_id: member, revision, raft_term: term } = response.header as Body
   const head = Object.entries({ ClusterID: cluster, MemberID: member, Revision: revision, RaftTerm: term })
   const pairs = kvs.flatMap((pair) => [
     ['Key', JSON.stringify(textOfBase64(pair.key))],
@@ -282,71 +293,77 @@ function fieldsOf(answer: Body, kvs: readonly KeyValue[]): string {
     ['Lease', 0],
   ])
   const rest = [
-    ['More', answer.more === true],
-    ['Count', answer.count],
+    ['More', response.more === true],
+    ['Count', response.count],
   ]
   return [...head, ...pairs, ...rest].map(([title, value]) => `"${title}" : ${value}\n`).join('')
 }
 
-const put: Run = (line, host, [key, value]) => {
+const put: Subcommand = (line, host, [key, value]) => {
   if (key === undefined || value === undefined)
-    return misused('put command needs 1 argument and input from stdin or 2 arguments')
+    return usageError('put command needs 1 argument and input from stdin or 2 arguments')
   const body = { key: base64OfText(key), value: base64OfText(value), prev_kv: line.switches.has('prev-kv') }
-  const answer = answerOf(line, host, { path: '/v3/kv/put', method: 'KV/Put', body })
-  if (isFailure(answer)) return failed(answer)
-  return { out: `OK\n${answer.prev_kv ? pairText(answer.prev_kv as KeyValue) : ''}` }
+  const response = callAny(line, host, { path: '/v3/kv/put', method: 'KV/Put', body })
+  if (isFailure(response)) return failureResult(response)
+  return { out: `OK\n${response.prev_kv ? formatKeyValue(response.prev_kv as KeyValue) : ''}` }
 }
 
-const del: Run = (line, host, words) => {
-  if (words.length === 0) return misused('del command needs one argument as key and an optional argument as range_end')
-  const body = rangeOf(line, words)
-  const answer = answerOf(line, host, { path: '/v3/kv/deleterange', method: 'KV/DeleteRange', body })
-  return isFailure(answer) ? failed(answer) : { out: `${answer.deleted}\n` }
+const del: Subcommand = (line, host, args) => {
+  if (args.length === 0)
+    return usageError('del command needs one argument as key and an optional argument as range_end')
+  const body = rangeOf(line, args)
+  const response = callAny(line, host, { path: '/v3/kv/deleterange', method: 'KV/DeleteRange', body })
+  return isFailure(response) ? failureResult(response) : { out: `${response.deleted}\n` }
 }
 
 /** Only the leader can transfer leadership, so it must be among the endpoints. */
-const moveLeader: Run = (line, host, [id]) => {
-  if (id === undefined) return misused('move-leader command needs 1 argument')
-  if (!HEX.test(id)) return misused(`strconv.ParseUint: parsing ${JSON.stringify(id)}: invalid syntax`)
+const moveLeader: Subcommand = (line, host, [id]) => {
+  if (id === undefined) return usageError('move-leader command needs 1 argument')
+  if (!HEX.test(id)) return usageError(`strconv.ParseUint: parsing ${JSON.stringify(id)}: invalid syntax`)
   const endpoints = endpointsOf(line, host)
-  const leading = endpoints.find((endpoint) => {
-    const status = ask(line, host, endpoint, STATUS_CALL)
+  const leaderEndpoint = endpoints.find((endpoint) => {
+    const status = callEndpoint(line, host, endpoint, STATUS_CALL)
     return !isFailure(status) && status.leader === (status.header as Body).member_id
   })
-  if (leading === undefined) return misused(`no leader endpoint given at [${endpoints.join(' ')}]`)
-  const before = ask(line, host, leading, STATUS_CALL) as Body
+  if (leaderEndpoint === undefined) return usageError(`no leader endpoint given at [${endpoints.join(' ')}]`)
+  const before = callEndpoint(line, host, leaderEndpoint, STATUS_CALL) as Body
   const call = { path: '/v3/maintenance/transfer-leadership', method: 'Maintenance/MoveLeader' }
-  const answer = ask(line, host, leading, { ...call, body: { targetID: BigInt(`0x${id}`).toString() } })
-  if (isFailure(answer)) return failed(answer)
-  return { out: `Leadership transferred from ${inHex(before.leader)} to ${id}\n` }
+  const response = callEndpoint(line, host, leaderEndpoint, {
+    ...call,
+    body: { targetID: BigInt(`0x${id}`).toString() },
+  })
+  if (isFailure(response)) return failureResult(response)
+  return { out: `Leadership transferred from ${toHex(before.leader)} to ${id}\n` }
 }
 
 const STATUS_CALL: Call = { path: '/v3/maintenance/status', method: 'Maintenance/Status' }
 
-const defrag: Run = (line, host) => {
-  const places = placesOf(line, host)
-  if (isFailure(places)) return failed(places)
+const defrag: Subcommand = (line, host) => {
+  const targets = targetEndpoints(line, host)
+  if (isFailure(targets)) return failureResult(targets)
   const call = { path: '/v3/maintenance/defragment', method: 'Maintenance/Defragment' }
-  const answers = places.map((endpoint) => ({ endpoint, answer: ask(line, host, endpoint, call) }))
-  const well = answers.filter(({ answer }) => !isFailure(answer))
+  const responses = targets.map((endpoint) => ({ endpoint, answer: callEndpoint(line, host, endpoint, call) }))
+  const healthy = responses.filter(({ answer: response }) => !isFailure(response))
   return {
-    out: well
+    out: healthy
       .map(({ endpoint }) => `Finished defragmenting etcd member[${endpoint}]. took ${took(host, endpoint)}\n`)
       .join(''),
-    err: answers
-      .map(({ endpoint, answer }) =>
-        isFailure(answer) ? `Failed to defragment etcd member[${endpoint}]. took 5.001s. (${answer.failure})\n` : '',
+    err: responses
+      .map(({ endpoint, answer: response }) =>
+        isFailure(response)
+          ? `Failed to defragment etcd member[${endpoint}]. took 5.001s. (${response.failure})\n`
+          : '',
       )
       .join(''),
-    exit: well.length === answers.length ? 0 : 1,
+    exit: healthy.length === responses.length ? 0 : 1,
   }
 }
 
-const compaction: Run = (line, host, [revision]) => {
-  if (revision === undefined) return misused('compaction command needs 1 argument')
+const compaction: Subcommand = (line, host, [revision]) => {
+  if (revision === undefined) return usageError('compaction command needs 1 argument')
   const call = { path: '/v3/kv/compaction', method: 'KV/Compact', body: { revision } }
-  const answer = answerOf(line, host, call)
-  return isFailure(answer) ? failed(answer) : { out: `compacted revision ${revision}\n` }
+  const response = callAny(line, host, call)
+  return isFailure(response) ? failureResult(response) : { out: `compacted revision ${revision}\n` }
 }
 
 interface Alarm {
@@ -355,20 +372,20 @@ interface Alarm {
 }
 
 const alarms =
-  (action: 'GET' | 'DEACTIVATE'): Run =>
+  (action: 'GET' | 'DEACTIVATE'): Subcommand =>
   (line, host) => {
     const call = { path: '/v3/maintenance/alarm', method: 'Maintenance/Alarm', body: { action } }
-    const answer = answerOf(line, host, call)
-    if (isFailure(answer)) return failed(answer)
-    const raised = (answer.alarms as readonly Alarm[] | undefined) ?? []
+    const response = callAny(line, host, call)
+    if (isFailure(response)) return failureResult(response)
+    const raised = (response.alarms as readonly Alarm[] | undefined) ?? []
     return { out: raised.map(({ memberID, alarm }) => `memberID:${memberID} alarm:${alarm} \n`).join('') }
   }
 
 /** The log lines of `snapshot save`. */
-function savingLog(host: ProgramHost, path: string, endpoint: string, bytes: number): string {
+function snapshotLog(host: ProgramHost, path: string, endpoint: string, bytes: number): string {
   const part = `"path":"${path}.part"`
   const from = `"endpoint":"${endpoint}"`
-  const taken = `${from},"size":"${sizeText(bytes)}","took":"${took(host, path)}","etcd-version":"3.6.0"`
+  const taken = `${from},"size":"${formatSize(bytes)}","took":"${took(host, path)}","etcd-version":"3.6.0"`
   const steps: readonly (readonly [string, string, string])[] = [
     ['snapshot/v3_snapshot.go:83', 'created temporary db file', part],
     ['snapshot/v3_snapshot.go:96', 'fetching snapshot', from],
@@ -382,40 +399,40 @@ function savingLog(host: ProgramHost, path: string, endpoint: string, bytes: num
 }
 
 /** The snapshot file holds only metadata, but reports the size of the database. */
-const saveSnapshot: Run = (line, host, words) => {
-  const [path] = words
-  if (path === undefined || words.length > 1) return misused('snapshot save expects one argument <filename>')
-  const answer = answerOf(line, host, { path: '/v3/maintenance/snapshot', method: 'Maintenance/Snapshot' })
-  if (isFailure(answer)) return failed(answer)
-  const { header: _, ...content } = answer
-  const log = savingLog(host, path, endpointsOf(line, host)[0]!, Number(content.totalSize))
+const saveSnapshot: Subcommand = (line, host, args) => {
+  const [path] = args
+  if (path === undefined || args.length > 1) return usageError('snapshot save expects one argument <filename>')
+  const response = callAny(line, host, { path: '/v3/maintenance/snapshot', method: 'Maintenance/Snapshot' })
+  if (isFailure(response)) return failureResult(response)
+  const { header: _, ...content } = response
+  const log = snapshotLog(host, path, endpointsOf(line, host)[0]!, Number(content.totalSize))
   const problem = host.files().write(path, JSON.stringify(content), 0o600, Number(content.totalSize))
   if (problem)
     return { err: `Error: could not open ${path}.part (open ${path}.part: no such file or directory)\n`, exit: 5 }
   return { err: log, out: `Snapshot saved at ${path}\nServer version 3.6.0\n` }
 }
 
-export const versionOf = (program: string): Said => ({ out: `${program} version: 3.6.8\nAPI version: 3.6\n` })
+export const versionOf = (program: string): CliResult => ({ out: `${program} version: 3.6.8\nAPI version: 3.6\n` })
 
-const COMMANDS: Readonly<Record<string, Run>> = {
+const COMMANDS: Readonly<Record<string, Subcommand>> = {
   'alarm disarm': alarms('DEACTIVATE'),
   'alarm list': alarms('GET'),
   compaction,
   defrag,
   del,
-  'endpoint hashkv': showing(
+  'endpoint hashkv': endpointCommand(
     'HashKV',
     { path: '/v3/maintenance/hash', method: 'Maintenance/HashKV' },
     'ENDPOINT,HASH,HASH REVISION',
-    (endpoint, answer) => [endpoint, String(answer.hash), String(answer.hash_revision)],
+    (endpoint, response) => [endpoint, String(response.hash), String(response.hash_revision)],
   ),
   'endpoint health': health,
-  'endpoint status': showing('Status', STATUS_CALL, STATUS, statusRow),
+  'endpoint status': endpointCommand('Status', STATUS_CALL, STATUS_COLUMNS, statusRow),
   get,
   'member add': addMember,
   'member list': listMembers,
-  'member promote': changing('Promote', 'promoted in'),
-  'member remove': changing('Remove', 'removed from'),
+  'member promote': memberCommand('Promote', 'promoted in'),
+  'member remove': memberCommand('Remove', 'removed from'),
   'move-leader': moveLeader,
   put,
   'snapshot save': saveSnapshot,
@@ -424,8 +441,8 @@ const COMMANDS: Readonly<Record<string, Run>> = {
 
 const USAGE = `NAME:\n  etcdctl - A simple command line client for etcd3.\n\nUSAGE:\n  etcdctl [flags]\n\nVERSION:\n  3.6.8\n\nAPI VERSION:\n  3.6\n\nCOMMANDS:\n`
 
-function run(host: ProgramHost): Said {
-  const line = readLine(host)
+function run(host: ProgramHost): CliResult {
+  const line = parseCommandLine(host)
   if (typeof line === 'string') return { err: `Error: unknown flag: ${line}\n`, exit: 1 }
   const [first, second] = line.words
   if (first === undefined || first === 'help' || line.switches.has('help'))
@@ -434,15 +451,15 @@ function run(host: ProgramHost): Said {
         .map((name) => `  ${name}\n`)
         .join('')}`,
     }
-  const name = [`${first} ${second}`, first].find((known) => Object.hasOwn(COMMANDS, known))
+  const name = [`${first} ${second}`, first].find((candidate) => Object.hasOwn(COMMANDS, candidate))
   if (name) return COMMANDS[name]!(line, host, line.words.slice(name.split(' ').length))
   return { err: `Error: unknown command "${first}" for "etcdctl"\nRun 'etcdctl --help' for usage.\n`, exit: 1 }
 }
 
 /** Wraps a function as a program that exits at once or after the result's delay. */
-export const saying = (say: (host: ProgramHost) => Said): Program<Said> => ({
+export const cliProgram = (execute: (host: ProgramHost) => CliResult): Program<CliResult> => ({
   run: (waiting, input, host) => {
-    const { out, err, exit = 0, after = 0 } = waiting ?? say(host)
+    const { out, err, exit = 0, after = 0 } = waiting ?? execute(host)
     if (input.type === 'start' && after > 0)
       return [{ ...(out && { out }), ...(err && { err }), exit }, { wakeAt: host.now() + after }]
     if (input.type === 'signal') return [{}, { exit: 130 }]
@@ -451,4 +468,4 @@ export const saying = (say: (host: ProgramHost) => Said): Program<Said> => ({
   },
 })
 
-export const etcdctl = saying(run)
+export const etcdctl = cliProgram(run)

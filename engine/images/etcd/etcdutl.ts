@@ -4,11 +4,11 @@
  * Upstream: go.etcd.io/etcd, etcdutl/etcdutl (output of v3.6)
  * Left out: hashkv, migrate, defrag.
  */
-import { isProblem } from '../file-tree.ts'
+import { isFileError } from '../file-tree.ts'
 import type { ProgramHost } from '../program.ts'
-import { type Said, saying, versionOf } from './etcdctl.ts'
-import { type Line, readLine } from './line.ts'
-import { box, listed, sizeText } from './print.ts'
+import { type CliResult, cliProgram, versionOf } from './etcdctl.ts'
+import { type CommandLine, parseCommandLine } from './line.ts'
+import { formatSimple, formatSize, formatTable } from './print.ts'
 
 interface Snapshot {
   readonly hash: number
@@ -18,12 +18,12 @@ interface Snapshot {
   readonly version: string
 }
 
-const refused = (text: string, exit = 1): Said => ({ err: `Error: ${text}\n`, exit })
+const errorResult = (text: string, exit = 1): CliResult => ({ err: `Error: ${text}\n`, exit })
 
 /** Reads a snapshot file. Returns an error message on failure. */
-function snapshotIn(host: ProgramHost, path: string): Snapshot | string {
+function readSnapshot(host: ProgramHost, path: string): Snapshot | string {
   const text = host.files().read(path)
-  if (isProblem(text)) return `stat ${path}: no such file or directory`
+  if (isFileError(text)) return `stat ${path}: no such file or directory`
   try {
     return JSON.parse(text) as Snapshot
   } catch {
@@ -31,27 +31,28 @@ function snapshotIn(host: ProgramHost, path: string): Snapshot | string {
   }
 }
 
-function status(line: Line, host: ProgramHost, [path]: readonly string[]): Said {
-  if (path === undefined) return refused('snapshot status requires exactly one argument', 128)
-  const found = snapshotIn(host, path)
-  if (typeof found === 'string') return refused(found)
-  if (line.values['write-out'] === 'json') return { out: `${JSON.stringify(found)}\n` }
-  const { hash, revision, totalKey, totalSize, version } = found
-  const row = [hash.toString(16), String(revision), String(totalKey), sizeText(totalSize), version]
+function status(line: CommandLine, host: ProgramHost, [path]: readonly string[]): CliResult {
+  if (path === undefined) return errorResult('snapshot status requires exactly one argument', 128)
+  const snapshot = readSnapshot(host, path)
+  if (typeof snapshot === 'string') return errorResult(snapshot)
+  if (line.values['write-out'] === 'json') return { out: `${JSON.stringify(snapshot)}\n` }
+  const { hash, revision, totalKey, totalSize, version } = snapshot
+  const row = [hash.toString(16), String(revision), String(totalKey), formatSize(totalSize), version]
   const titles = ['HASH', 'REVISION', 'TOTAL KEYS', 'TOTAL SIZE', 'VERSION']
-  return { out: line.values['write-out'] === 'table' ? box(titles, [row]) : listed([row]) }
+  return { out: line.values['write-out'] === 'table' ? formatTable(titles, [row]) : formatSimple([row]) }
 }
 
-function restore(line: Line, host: ProgramHost, [path]: readonly string[]): Said {
-  if (path === undefined) return refused('snapshot restore requires exactly one argument', 128)
-  const found = snapshotIn(host, path)
-  if (typeof found === 'string') return refused(found)
+function restore(line: CommandLine, host: ProgramHost, [path]: readonly string[]): CliResult {
+  if (path === undefined) return errorResult('snapshot restore requires exactly one argument', 128)
+  const snapshot = readSnapshot(host, path)
+  if (typeof snapshot === 'string') return errorResult(snapshot)
   const directory = line.values['data-dir'] ?? `${line.values.name ?? 'default'}.etcd`
   const files = host.files()
-  const inside = files.list(directory)
-  if (!isProblem(inside) && inside.length > 0) return refused(`data-dir "${directory}" not empty or could not be read`)
+  const entries = files.list(directory)
+  if (!isFileError(entries) && entries.length > 0)
+    return errorResult(`data-dir "${directory}" not empty or could not be read`)
   for (const part of ['', '/member', '/member/snap', '/member/wal']) files.makeDirectory(`${directory}${part}`)
-  files.write(`${directory}/member/snap/db`, JSON.stringify(found), 0o600, found.totalSize)
+  files.write(`${directory}/member/snap/db`, JSON.stringify(snapshot), 0o600, snapshot.totalSize)
   return { out: '' }
 }
 
@@ -63,14 +64,14 @@ Available Commands:
   version     Prints the version of etcdutl
 `
 
-function run(host: ProgramHost): Said {
-  const line = readLine(host)
-  if (typeof line === 'string') return refused(`unknown flag: ${line}`)
+function run(host: ProgramHost): CliResult {
+  const line = parseCommandLine(host)
+  if (typeof line === 'string') return errorResult(`unknown flag: ${line}`)
   const [name, second, ...rest] = line.words
   if (name === 'version') return versionOf('etcdutl')
   if (name === 'snapshot' && second === 'status') return status(line, host, rest)
   if (name === 'snapshot' && second === 'restore') return restore(line, host, rest)
-  return name === undefined ? { out: USAGE } : refused(`unknown command "${name}" for "etcdutl"`)
+  return name === undefined ? { out: USAGE } : errorResult(`unknown command "${name}" for "etcdutl"`)
 }
 
-export const etcdutl = saying(run)
+export const etcdutl = cliProgram(run)

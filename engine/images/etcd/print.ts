@@ -5,26 +5,26 @@
  */
 type Row = readonly string[]
 
-const centred = (text: string, width: number): string => {
+const center = (text: string, width: number): string => {
   const before = Math.floor((width - text.length) / 2)
   return `${' '.repeat(before)}${text}`.padEnd(width)
 }
 
-export function box(titles: Row, rows: readonly Row[]): string {
+export function formatTable(titles: Row, rows: readonly Row[]): string {
   const widths = titles.map((title, at) => Math.max(title.length, ...rows.map((row) => row[at]!.length)))
-  const edge = `+${widths.map((width) => '-'.repeat(width + 2)).join('+')}+\n`
+  const border = `+${widths.map((width) => '-'.repeat(width + 2)).join('+')}+\n`
   const line = (cells: readonly string[]) => `| ${cells.join(' | ')} |\n`
-  const head = line(titles.map((title, at) => centred(title, widths[at]!)))
+  const head = line(titles.map((title, at) => center(title, widths[at]!)))
   const body = rows.map((row) => line(row.map((text, at) => text.padStart(widths[at]!)))).join('')
-  return edge + head + edge + body + edge
+  return border + head + border + body + border
 }
 
-export const listed = (rows: readonly Row[]): string => rows.map((row) => `${row.join(', ')}\n`).join('')
+export const formatSimple = (rows: readonly Row[]): string => rows.map((row) => `${row.join(', ')}\n`).join('')
 
 const UNITS = ['B', 'kB', 'MB', 'GB', 'TB']
 
 /** `315 kB`, `2.1 GB` */
-export function sizeText(bytes: number): string {
+export function formatSize(bytes: number): string {
   const power = bytes < 10 ? 0 : Math.min(4, Math.floor(Math.log10(bytes) / 3))
   const count = Math.floor((bytes / 1000 ** power) * 10 + 0.5) / 10
   return `${count < 10 && power > 0 ? count.toFixed(1) : count.toFixed(0)} ${UNITS[power]}`

@@ -5,7 +5,7 @@
  * Upstream: nginx, src/core/ngx_conf_file.c
  */
 import { matchesPattern } from '../../shell/pattern.ts'
-import { type FileTree, isProblem } from '../file-tree.ts'
+import { type FileTree, isFileError } from '../file-tree.ts'
 
 export interface Directive {
   readonly name: string
@@ -16,36 +16,36 @@ export interface Directive {
 }
 
 /** Thrown for a fatal (`[emerg]`) configuration error. */
-export interface Emergency {
+export interface ConfigError {
   readonly emergency: string
 }
 
-export const isEmergency = (thrown: unknown): thrown is Emergency =>
+export const isConfigError = (thrown: unknown): thrown is ConfigError =>
   typeof thrown === 'object' && thrown !== null && 'emergency' in thrown
 
 export function fail(text: string, at: string): never {
-  throw { emergency: at === '' ? text : `${text} in ${at}` } satisfies Emergency
+  throw { emergency: at === '' ? text : `${text} in ${at}` } satisfies ConfigError
 }
 
-interface Word {
+interface Token {
   readonly text: string
   readonly at: string
   readonly isQuoted: boolean
 }
 
-const MARKS: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t' }
+const ESCAPES: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t' }
 
-const unescaped = (text: string): string => text.replaceAll(/\\(.)/g, (_, letter: string) => MARKS[letter] ?? letter)
+const decodeEscapes = (text: string): string => text.replaceAll(/\\(.)/g, (_, char: string) => ESCAPES[char] ?? char)
 
-const WORD = /#[^\n]*|"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'|[{};]|(?:\$\{\w+\}|[^\s{};])+/g
+const TOKEN = /#[^\n]*|"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'|[{};]|(?:\$\{\w+\}|[^\s{};])+/g
 
-function wordsOf(text: string, file: string): Word[] {
-  return [...text.matchAll(WORD)]
-    .filter(([word]) => !word.startsWith('#'))
-    .map(({ 0: word, index }) => {
-      const isQuoted = /^["']/.test(word)
+function tokenize(text: string, file: string): Token[] {
+  return [...text.matchAll(TOKEN)]
+    .filter(([token]) => !token.startsWith('#'))
+    .map(({ 0: token, index }) => {
+      const isQuoted = /^["']/.test(token)
       const at = `${file}:${text.slice(0, index).split('\n').length}`
-      return { text: isQuoted ? unescaped(word.slice(1, -1)) : word, at, isQuoted }
+      return { text: isQuoted ? decodeEscapes(token.slice(1, -1)) : token, at, isQuoted }
     })
 }
 
@@ -55,7 +55,7 @@ const IGNORED =
   )
 
 /** The supported directives, each with the contexts that allow it. */
-const MODELLED: Readonly<Record<string, readonly string[]>> = {
+const SUPPORTED: Readonly<Record<string, readonly string[]>> = {
   events: ['main'],
   http: ['main'],
   include: [],
@@ -76,23 +76,23 @@ const MODELLED: Readonly<Record<string, readonly string[]>> = {
   stub_status: ['server', 'location'],
 }
 
-const ELSEWHERE =
+const UNSUPPORTED =
   'allow auth_basic auth_basic_user_file auth_request break deny fastcgi_index fastcgi_param fastcgi_pass geo if internal ip_hash least_conn limit_conn limit_conn_zone limit_req limit_req_zone load_module mail map mirror proxy_cache proxy_cache_path proxy_cache_valid real_ip_header rewrite satisfy set set_real_ip_from split_clients stream sub_filter uwsgi_pass grpc_pass'.split(
     ' ',
   )
 
-interface Reading {
+interface Parser {
   readonly files: FileTree
-  readonly words: readonly Word[]
+  readonly words: readonly Token[]
   readonly file: string
   next: number
 }
 
-function check({ text, at }: Word, block: string): void {
-  if (ELSEWHERE.includes(text)) fail(`kubefold does not model the directive "${text}"`, at)
-  const places = Object.hasOwn(MODELLED, text) ? MODELLED[text]! : undefined
-  if (!places && !IGNORED.includes(text)) fail(`unknown directive "${text}"`, at)
-  if (places?.length && !places.includes(block)) fail(`"${text}" directive is not allowed here`, at)
+function validateDirective({ text, at }: Token, block: string): void {
+  if (UNSUPPORTED.includes(text)) fail(`kubefold does not model the directive "${text}"`, at)
+  const contexts = Object.hasOwn(SUPPORTED, text) ? SUPPORTED[text]! : undefined
+  if (!contexts && !IGNORED.includes(text)) fail(`unknown directive "${text}"`, at)
+  if (contexts?.length && !contexts.includes(block)) fail(`"${text}" directive is not allowed here`, at)
 }
 
 /** Expands an `include` glob. */
@@ -100,81 +100,81 @@ function filesFor(files: FileTree, pattern: string): readonly string[] {
   const [, folder = '', name = ''] = /^(.*)\/([^/]*)$/.exec(pattern) ?? []
   if (!name.includes('*')) return [pattern]
   const names = files.list(folder)
-  const isMeant = (one: string) => !one.startsWith('.') && matchesPattern(one, name)
-  return isProblem(names) ? [] : [...names].filter(isMeant).map((one) => `${folder}/${one}`)
+  const isMatch = (entry: string) => !entry.startsWith('.') && matchesPattern(entry, name)
+  return isFileError(names) ? [] : [...names].filter(isMatch).map((entry) => `${folder}/${entry}`)
 }
 
-function included(reading: Reading, { args, at }: Directive, block: string): readonly Directive[] {
+function parseInclude(parser: Parser, { args, at }: Directive, block: string): readonly Directive[] {
   const path = args[0]!.startsWith('/') ? args[0]! : `/etc/nginx/${args[0]}`
   if (path === '/etc/nginx/mime.types') return []
-  return filesFor(reading.files, path).flatMap((file) => readFile(reading.files, file, block, at))
+  return filesFor(parser.files, path).flatMap((file) => readFile(parser.files, file, block, at))
 }
 
 /** Parses the directives of a block or of a whole file. */
-function directives(reading: Reading, block: string, isWhole: boolean): readonly Directive[] {
+function parseBlock(parser: Parser, block: string, isTopLevel: boolean): readonly Directive[] {
   const found: Directive[] = []
   for (;;) {
-    const word = reading.words[reading.next++]
-    if (!word && isWhole) return found
-    if (!word) return fail('unexpected end of file, expecting "}"', `${reading.file}:${lastLine(reading)}`)
-    const isMark = !word.isQuoted && /^[{};]$/.test(word.text)
-    if (isMark && word.text === '}' && !isWhole) return found
-    if (isMark) fail(`unexpected "${word.text}"`, word.at)
-    const one = directive(reading, word, block)
-    found.push(...(one.name === 'include' ? included(reading, one, block) : [one]))
+    const token = parser.words[parser.next++]
+    if (!token && isTopLevel) return found
+    if (!token) return fail('unexpected end of file, expecting "}"', `${parser.file}:${lastLine(parser)}`)
+    const isPunctuation = !token.isQuoted && /^[{};]$/.test(token.text)
+    if (isPunctuation && token.text === '}' && !isTopLevel) return found
+    if (isPunctuation) fail(`unexpected "${token.text}"`, token.at)
+    const entry = parseDirective(parser, token, block)
+    found.push(...(entry.name === 'include' ? parseInclude(parser, entry, block) : [entry]))
   }
 }
 
-const lastLine = ({ words }: Reading): string => words.at(-1)?.at.split(':').at(-1) ?? '1'
+const lastLine = ({ words }: Parser): string => words.at(-1)?.at.split(':').at(-1) ?? '1'
 
-function directive(reading: Reading, name: Word, block: string): Directive {
+function parseDirective(parser: Parser, name: Token, block: string): Directive {
   const args: string[] = []
   // The entries of a `types` block are MIME types and not directives.
-  if (block !== 'types') check(name, block)
+  if (block !== 'types') validateDirective(name, block)
   for (;;) {
-    const word = reading.words[reading.next++]
-    if (!word) return fail('unexpected end of file, expecting ";" or "}"', `${reading.file}:${lastLine(reading)}`)
-    if (!word.isQuoted && word.text === ';') return { name: name.text, args, inside: [], at: name.at }
-    if (!word.isQuoted && word.text === '{')
-      return { name: name.text, args, inside: directives(reading, name.text, false), at: name.at }
-    if (!word.isQuoted && word.text === '}') fail('unexpected "}"', word.at)
-    args.push(word.text)
+    const token = parser.words[parser.next++]
+    if (!token) return fail('unexpected end of file, expecting ";" or "}"', `${parser.file}:${lastLine(parser)}`)
+    if (!token.isQuoted && token.text === ';') return { name: name.text, args, inside: [], at: name.at }
+    if (!token.isQuoted && token.text === '{')
+      return { name: name.text, args, inside: parseBlock(parser, name.text, false), at: name.at }
+    if (!token.isQuoted && token.text === '}') fail('unexpected "}"', token.at)
+    args.push(token.text)
   }
 }
 
 function readFile(files: FileTree, file: string, block: string, from: string): readonly Directive[] {
   const text = files.read(file)
   if (typeof text !== 'string') return fail(`open() "${file}" failed (2: No such file or directory)`, from)
-  return directives({ files, words: wordsOf(text, file), file, next: 0 }, block, true)
+  return parseBlock({ files, words: tokenize(text, file), file, next: 0 }, block, true)
 }
 
 export const MAIN_FILE = '/etc/nginx/nginx.conf'
 
 /** The relevant parts of the image's default configuration, used unless a volume hides them. */
-const OF_THE_IMAGE: Readonly<Record<string, string>> = {
+const DEFAULT_FILES: Readonly<Record<string, string>> = {
   [MAIN_FILE]: 'events {}\nhttp {\n  default_type application/octet-stream;\n  include /etc/nginx/conf.d/*.conf;\n}\n',
   '/etc/nginx/conf.d/default.conf':
     'server {\n  listen 80;\n  location / {\n    root /usr/share/nginx/html;\n    index index.html index.htm;\n  }\n}\n',
 }
 
-function withFilesOfImage(files: FileTree): FileTree {
+function withDefaultFiles(files: FileTree): FileTree {
   const isCovered = (path: string) => files.mounts.some(({ at }) => at !== '' && `${path}/`.startsWith(`${at}/`))
-  const own = Object.keys(OF_THE_IMAGE).filter((path) => !isCovered(path) && !files.stat(path))
+  const defaults = Object.keys(DEFAULT_FILES).filter((path) => !isCovered(path) && !files.stat(path))
   const inside = (folder: string) =>
-    own.filter((path) => path.startsWith(`${folder}/`)).map((path) => path.slice(folder.length + 1))
+    defaults.filter((path) => path.startsWith(`${folder}/`)).map((path) => path.slice(folder.length + 1))
   return {
     ...files,
-    read: (path) => (own.includes(path) ? OF_THE_IMAGE[path]! : files.read(path)),
+    read: (path) => (defaults.includes(path) ? DEFAULT_FILES[path]! : files.read(path)),
     list: (folder) => {
       const names = files.list(folder)
-      return [...inside(folder), ...(isProblem(names) ? [] : names)].sort()
+      return [...inside(folder), ...(isFileError(names) ? [] : names)].sort()
     },
   }
 }
 
 /** Returns the directives of the `http` block. */
 export function readConfiguration(files: FileTree): readonly Directive[] {
-  const main = readFile(withFilesOfImage(files), MAIN_FILE, 'main', '')
+  const main = readFile(withDefaultFiles(files), MAIN_FILE, 'main', '')
   if (!main.some(({ name }) => name === 'events')) throw { emergency: 'no "events" section in configuration' }
   return main.filter(({ name }) => name === 'http').flatMap(({ inside }) => inside)
 }

@@ -31,7 +31,7 @@ export type Statement =
 export type Block = readonly Statement[]
 
 /** Thrown for unsupported syntax and caught at the entry point. */
-export interface NotUnderstood {
+export interface UnsupportedSyntax {
   readonly line: string
 }
 
@@ -52,10 +52,10 @@ const ESCAPES: Readonly<Record<string, string>> = { n: '\n', t: '\t', '\\': '\\'
 
 function stringOf(prefix: string, quoted: string): string {
   const inside = quoted.startsWith('"""') ? quoted.slice(3, -3) : quoted.slice(1, -1)
-  return prefix === 'r' ? inside : inside.replace(/\\(.)/g, (whole, letter) => ESCAPES[letter] ?? whole)
+  return prefix === 'r' ? inside : inside.replace(/\\(.)/g, (whole, char) => ESCAPES[char] ?? whole)
 }
 
-function tokensOf(line: string): readonly Token[] {
+function tokenize(line: string): readonly Token[] {
   const tokens: Token[] = []
   TOKEN.lastIndex = 0
   while (line.slice(TOKEN.lastIndex).trim() !== '') {
@@ -65,7 +65,7 @@ function tokensOf(line: string): readonly Token[] {
     else if (number !== undefined) tokens.push({ kind: 'number', text: number })
     else if (word !== undefined) tokens.push({ kind: 'word', text: word })
     else if (sign !== undefined) tokens.push({ kind: 'sign', text: sign })
-    else throw { line } satisfies NotUnderstood
+    else throw { line } satisfies UnsupportedSyntax
   }
   return [...tokens, { kind: 'end', text: '' }]
 }
@@ -76,21 +76,21 @@ interface Cursor {
   at: number
 }
 
-const now = ({ tokens, at }: Cursor): Token => tokens[at]!
+const peek = ({ tokens, at }: Cursor): Token => tokens[at]!
 
-function takes(cursor: Cursor, text: string): boolean {
-  const { kind, text: found } = now(cursor)
-  const isThere = (kind === 'sign' || kind === 'word') && found === text
-  if (isThere) cursor.at++
-  return isThere
+function accept(cursor: Cursor, text: string): boolean {
+  const { kind, text: found } = peek(cursor)
+  const matches = (kind === 'sign' || kind === 'word') && found === text
+  if (matches) cursor.at++
+  return matches
 }
 
 function expect(cursor: Cursor, text: string): void {
-  if (!takes(cursor, text)) throw { line: cursor.line } satisfies NotUnderstood
+  if (!accept(cursor, text)) throw { line: cursor.line } satisfies UnsupportedSyntax
 }
 
 /** Binary operators, from the lowest to the highest precedence. */
-const LEVELS: readonly (readonly string[])[] = [
+const PRECEDENCE_LEVELS: readonly (readonly string[])[] = [
   ['or'],
   ['and'],
   ['==', '!=', '<=', '>=', '<', '>', 'in', 'not in'],
@@ -98,99 +98,99 @@ const LEVELS: readonly (readonly string[])[] = [
   ['*', '//', '/', '%'],
 ]
 
-const takesOperator = (cursor: Cursor, operator: string): boolean => {
+const acceptOperator = (cursor: Cursor, operator: string): boolean => {
   const [first = '', second] = operator.split(' ')
-  if (second === undefined) return takes(cursor, first)
-  return cursor.tokens[cursor.at + 1]?.text === second && takes(cursor, first) && takes(cursor, second)
+  if (second === undefined) return accept(cursor, first)
+  return cursor.tokens[cursor.at + 1]?.text === second && accept(cursor, first) && accept(cursor, second)
 }
 
-function expression(cursor: Cursor, level = 0): Expression {
-  const operators = LEVELS[level]
-  if (!operators) return unary(cursor)
-  let left = expression(cursor, level + 1)
+function parseBinary(cursor: Cursor, level = 0): Expression {
+  const operators = PRECEDENCE_LEVELS[level]
+  if (!operators) return parseUnary(cursor)
+  let left = parseBinary(cursor, level + 1)
   for (;;) {
-    const operator = operators.find((one) => takesOperator(cursor, one))
+    const operator = operators.find((candidate) => acceptOperator(cursor, candidate))
     if (operator === undefined) return left
-    left = { is: 'operation', operator, left, right: expression(cursor, level + 1) }
+    left = { is: 'operation', operator, left, right: parseBinary(cursor, level + 1) }
   }
 }
 
 const ZERO: Expression = { is: 'value', value: 0 }
 const TRUE: Expression = { is: 'value', value: true }
 
-function unary(cursor: Cursor): Expression {
-  if (takes(cursor, '-')) return { is: 'operation', operator: '-', left: ZERO, right: unary(cursor) }
-  if (takes(cursor, 'not')) return { is: 'operation', operator: 'not', left: TRUE, right: expression(cursor, 2) }
-  return behind(cursor, atom(cursor))
+function parseUnary(cursor: Cursor): Expression {
+  if (accept(cursor, '-')) return { is: 'operation', operator: '-', left: ZERO, right: parseUnary(cursor) }
+  if (accept(cursor, 'not')) return { is: 'operation', operator: 'not', left: TRUE, right: parseBinary(cursor, 2) }
+  return parsePostfix(cursor, parseAtom(cursor))
 }
 
-function atom(cursor: Cursor): Expression {
-  const { kind, text } = now(cursor)
-  if (takes(cursor, '[')) return { is: 'list', items: listUntil(cursor, ']').words }
-  if (takes(cursor, '(')) {
-    const inside = expression(cursor)
+function parseAtom(cursor: Cursor): Expression {
+  const { kind, text } = peek(cursor)
+  if (accept(cursor, '[')) return { is: 'list', items: parseList(cursor, ']').words }
+  if (accept(cursor, '(')) {
+    const inside = parseBinary(cursor)
     expect(cursor, ')')
     return inside
   }
   cursor.at++
   if (kind === 'text') return { is: 'value', value: text }
-  if (kind === 'template') return templateOf(text)
+  if (kind === 'template') return parseFString(text)
   if (kind === 'number') return { is: 'value', value: Number(text) }
   if (kind === 'word') return text in CONSTANTS ? { is: 'value', value: CONSTANTS[text]! } : { is: 'name', name: text }
-  throw { line: cursor.line } satisfies NotUnderstood
+  throw { line: cursor.line } satisfies UnsupportedSyntax
 }
 
 const CONSTANTS: Readonly<Record<string, boolean | null>> = { True: true, False: false, None: null }
 
-const templateOf = (text: string): Expression => ({
+const parseFString = (text: string): Expression => ({
   is: 'text',
   parts: text
     .split(/(\{[^}]*\})/)
-    .map((part) => (part.startsWith('{') ? readExpression(part.slice(1, -1)) : { is: 'value', value: part })),
+    .map((part) => (part.startsWith('{') ? parseExpression(part.slice(1, -1)) : { is: 'value', value: part })),
 })
 
-function listUntil(cursor: Cursor, end: string) {
+function parseList(cursor: Cursor, end: string) {
   const words: Expression[] = []
   const named: Record<string, Expression> = {}
-  while (!takes(cursor, end)) {
-    const { kind, text } = now(cursor)
+  while (!accept(cursor, end)) {
+    const { kind, text } = peek(cursor)
     if (kind === 'word' && cursor.tokens[cursor.at + 1]?.text === '=') {
       cursor.at += 2
-      named[text] = expression(cursor)
-    } else words.push(expression(cursor))
-    if (!takes(cursor, ',') && now(cursor).text !== end) throw { line: cursor.line } satisfies NotUnderstood
+      named[text] = parseBinary(cursor)
+    } else words.push(parseBinary(cursor))
+    if (!accept(cursor, ',') && peek(cursor).text !== end) throw { line: cursor.line } satisfies UnsupportedSyntax
   }
   return { words, named }
 }
 
 /** Calls, indexes and attributes. */
-function behind(cursor: Cursor, of: Expression): Expression {
-  if (takes(cursor, '(')) return behind(cursor, { is: 'call', of, ...listUntil(cursor, ')') })
-  if (takes(cursor, '.')) return behind(cursor, { is: 'attribute', of, name: cursor.tokens[cursor.at++]!.text })
-  if (!takes(cursor, '[')) return of
-  const at = expression(cursor)
+function parsePostfix(cursor: Cursor, of: Expression): Expression {
+  if (accept(cursor, '(')) return parsePostfix(cursor, { is: 'call', of, ...parseList(cursor, ')') })
+  if (accept(cursor, '.')) return parsePostfix(cursor, { is: 'attribute', of, name: cursor.tokens[cursor.at++]!.text })
+  if (!accept(cursor, '[')) return of
+  const at = parseBinary(cursor)
   expect(cursor, ']')
-  return behind(cursor, { is: 'index', of, at })
+  return parsePostfix(cursor, { is: 'index', of, at })
 }
 
-export function readExpression(line: string): Expression {
-  const cursor: Cursor = { line, tokens: tokensOf(line), at: 0 }
-  const found = expression(cursor)
-  if (now(cursor).kind !== 'end') throw { line } satisfies NotUnderstood
+export function parseExpression(line: string): Expression {
+  const cursor: Cursor = { line, tokens: tokenize(line), at: 0 }
+  const found = parseBinary(cursor)
+  if (peek(cursor).kind !== 'end') throw { line } satisfies UnsupportedSyntax
   return found
 }
 
-const isOpen = (text: string): boolean => {
+const hasOpenBracket = (text: string): boolean => {
   const signs = text.replace(/'(?:\\.|[^'\\])*'|"(?:\\.|[^"\\])*"/g, '')
   return (signs.match(/[([]/g)?.length ?? 0) > (signs.match(/[)\]]/g)?.length ?? 0)
 }
 
-function linesOf(program: string): readonly Line[] {
+function logicalLines(program: string): readonly Line[] {
   const lines: Line[] = []
   let open = ''
   for (const raw of program.split('\n')) {
     const whole = open + (open ? ` ${raw.trim()}` : raw.replace(/(^|\s)#.*$/, '').trimEnd())
-    open = isOpen(whole) ? whole : ''
+    open = hasOpenBracket(whole) ? whole : ''
     if (open || whole.trim() === '') continue
     lines.push({ indent: whole.length - whole.trimStart().length, text: whole.trim() })
   }
@@ -203,21 +203,21 @@ const SIMPLE: Readonly<Record<string, Statement>> = {
   pass: { is: 'pass' },
 }
 
-function simple(text: string): Statement {
+function parseSimpleStatement(text: string): Statement {
   if (/^(?:import|from)\s/.test(text)) return { is: 'pass' }
   if (SIMPLE[text]) return SIMPLE[text]
   const [, name, operator = '', value = ''] = /^([A-Za-z_]\w*)\s*([-+*/]?)=(?!=)\s*(.*)$/s.exec(text) ?? []
-  if (name === undefined) return { is: 'do', what: readExpression(text) }
-  const right = readExpression(value)
+  if (name === undefined) return { is: 'do', what: parseExpression(text) }
+  const right = parseExpression(value)
   const left: Expression = { is: 'name', name }
   return { is: 'set', name, value: operator ? { is: 'operation', operator, left, right } : right }
 }
 
-const simpleOnes = (text: string): Block =>
+const parseSimpleStatements = (text: string): Block =>
   text
     .split(/;\s*(?=(?:[^'"]|'[^']*'|"[^"]*")*$)/)
     .filter(Boolean)
-    .map(simple)
+    .map(parseSimpleStatement)
 
 interface Reader {
   readonly lines: readonly Line[]
@@ -227,36 +227,36 @@ interface Reader {
 const COMPOUND = /^(if|elif|else|while|for)\b(.*?):(?!=)\s*((?:[^:'"]|'[^']*'|"[^"]*")*)$/s
 
 /** Parses the body of a compound statement, either after the colon or as an indented block. */
-function bodyOf(reader: Reader, { indent }: Line, rest: string): Block {
-  return rest ? simpleOnes(rest) : block(reader, indent + 1)
+function parseBody(reader: Reader, { indent }: Line, rest: string): Block {
+  return rest ? parseSimpleStatements(rest) : parseBlock(reader, indent + 1)
 }
 
-function otherwiseOf(reader: Reader, indent: number): Block {
+function parseElse(reader: Reader, indent: number): Block {
   const next = reader.lines[reader.at]
   if (!next || next.indent !== indent || !/^(?:elif|else)\b/.test(next.text)) return []
-  return compound(reader)
+  return parseCompound(reader)
 }
 
 /** `elif` is parsed as an `if` nested in `else`. */
-function compound(reader: Reader): Block {
+function parseCompound(reader: Reader): Block {
   const line = reader.lines[reader.at++]!
   const [, word, head = '', rest = ''] = COMPOUND.exec(line.text) ?? []
-  if (word === undefined) return simpleOnes(line.text)
-  if (word === 'else') return bodyOf(reader, line, rest)
+  if (word === undefined) return parseSimpleStatements(line.text)
+  if (word === 'else') return parseBody(reader, line, rest)
   if (word === 'for') {
     const [, name = '', over = ''] = /^\s*(\w+)\s+in\s+(.*)$/s.exec(head) ?? []
-    return [{ is: 'for', name, over: readExpression(over), body: bodyOf(reader, line, rest) }]
+    return [{ is: 'for', name, over: parseExpression(over), body: parseBody(reader, line, rest) }]
   }
-  const test = readExpression(head)
-  const body = bodyOf(reader, line, rest)
+  const test = parseExpression(head)
+  const body = parseBody(reader, line, rest)
   if (word === 'while') return [{ is: 'while', test, body }]
-  return [{ is: 'if', test, body, otherwise: otherwiseOf(reader, line.indent) }]
+  return [{ is: 'if', test, body, otherwise: parseElse(reader, line.indent) }]
 }
 
-function block(reader: Reader, least: number): Block {
+function parseBlock(reader: Reader, minIndent: number): Block {
   const found: Statement[] = []
-  while ((reader.lines[reader.at]?.indent ?? -1) >= least) found.push(...compound(reader))
+  while ((reader.lines[reader.at]?.indent ?? -1) >= minIndent) found.push(...parseCompound(reader))
   return found
 }
 
-export const readProgram = (text: string): Block => block({ lines: linesOf(text), at: 0 }, 0)
+export const parseProgram = (text: string): Block => parseBlock({ lines: logicalLines(text), at: 0 }, 0)

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import { readProgram } from './parse.ts'
+import { parseProgram } from './parse.ts'
 import { runProgram } from './run.ts'
 
-const AROUND = { environment: new Map([['JOB_COMPLETION_INDEX', '4']]), hostname: 'worker-4', argv: ['-c', 'a'] }
+const CONTEXT = { environment: new Map([['JOB_COMPLETION_INDEX', '4']]), hostname: 'worker-4', argv: ['-c', 'a'] }
 
-const run = (text: string, sleeps = 0) => runProgram(readProgram(text), AROUND, sleeps)
+const run = (text: string, sleeps = 0) => runProgram(parseProgram(text), CONTEXT, sleeps)
 
 const PROGRAMS: readonly (readonly [text: string, printed: string, exit: number])[] = [
   ['import os, sys\nif int(os.environ.get("JOB_COMPLETION_INDEX")) % 2 == 0:\n  sys.exit(1)\nprint("odd")', '', 1],
@@ -35,7 +35,7 @@ test('runtime errors use the messages of CPython', () => {
     '',
     { exit: 1, error: 'TypeError: not enough arguments for format string' },
   ])
-  expect(() => readProgram('def f(): pass')).toThrow()
+  expect(() => parseProgram('def f(): pass')).toThrow()
 })
 
 test.each(['for x in 5: print(x)', 'print(5[0])', 'print("a".join(5))', 'break'])(

@@ -4,69 +4,69 @@
  * Upstream: Python 3.13
  * Left out: the REPL; modules other than the few that scripts use to inspect their environment.
  */
-import { isProblem } from '../file-tree.ts'
-import { type Program, type ProgramHost, type ProgramOutput, unhandled } from '../program.ts'
-import { type Block, type NotUnderstood, readProgram } from './parse.ts'
+import { isFileError } from '../file-tree.ts'
+import { defaultSignalAction, type Program, type ProgramHost, type ProgramOutput } from '../program.ts'
+import { type Block, parseProgram, type UnsupportedSyntax } from './parse.ts'
 import { runProgram } from './run.ts'
 
 const VERSION = 'Python 3.13.7\n'
 
-interface Given {
+interface Script {
   readonly text: string
   readonly argv: readonly string[]
 }
 
 /** Returns the script from `-c TEXT` or a file with its arguments, or an error message. */
-function givenTo({ argv, files, hasInput, workingDirectory }: ProgramHost): Given | string {
-  const at = argv.findIndex((word, i) => i > 0 && (word === '-c' || !word.startsWith('-')))
+function loadScript({ argv, files, hasInput, workingDirectory }: ProgramHost): Script | string {
+  const at = argv.findIndex((arg, i) => i > 0 && (arg === '-c' || !arg.startsWith('-')))
   if (at < 0 && !hasInput) return { text: '', argv: [''] }
   if (at < 0) return 'python3: kubefold has no REPL; pass the program with `-c` or in a file\n'
   if (argv[at] === '-c') return { text: argv[at + 1] ?? '', argv: ['-c', ...argv.slice(at + 2)] }
   const name = argv[at]!
   const path = name.startsWith('/') ? name : `${workingDirectory}/${name}`
   const text = files().read(path)
-  if (isProblem(text)) return `python3: can't open file '${path}': [Errno 2] No such file or directory\n`
+  if (isFileError(text)) return `python3: can't open file '${path}': [Errno 2] No such file or directory\n`
   return { text, argv: argv.slice(at) }
 }
 
-function understood(text: string): Block | string {
+function tryParse(text: string): Block | string {
   try {
-    return readProgram(text)
+    return parseProgram(text)
   } catch (thrown) {
-    const { line } = thrown as Partial<NotUnderstood>
+    const { line } = thrown as Partial<UnsupportedSyntax>
     if (line === undefined) throw thrown
     return `python3: kubefold does not support this syntax: ${line}\n`
   }
 }
 
 /** Whether the script is supported, or fails with an error that real Python would also report. */
-export function isUnderstood(host: ProgramHost): boolean {
-  const given = givenTo(host)
-  return typeof given === 'string' ? !host.argv.includes('-m') : typeof understood(given.text) !== 'string'
+export function isSupportedScript(host: ProgramHost): boolean {
+  const script = loadScript(host)
+  return typeof script === 'string' ? !host.argv.includes('-m') : typeof tryParse(script.text) !== 'string'
 }
 
-function goOn(host: ProgramHost, sleeps: number): ProgramOutput {
-  const given = givenTo(host)
-  if (typeof given === 'string') return { stderr: given, exit: 2 }
-  const program = understood(given.text)
+function resume(host: ProgramHost, sleeps: number): ProgramOutput {
+  const script = loadScript(host)
+  if (typeof script === 'string') return { stderr: script, exit: 2 }
+  const program = tryParse(script.text)
   if (typeof program === 'string') return { stderr: program, exit: 1 }
   const { hostname } = host
-  const around = { environment: new Map(host.environment), hostname, argv: given.argv }
-  const [stdout, rest] = runProgram(program, around, sleeps)
-  const said = stdout && { stdout }
-  if ('sleep' in rest) return { ...said, wakeAt: host.now() + rest.sleep }
+  const context = { environment: new Map(host.environment), hostname, argv: script.argv }
+  const [stdout, rest] = runProgram(program, context, sleeps)
+  const output = stdout && { stdout }
+  if ('sleep' in rest) return { ...output, wakeAt: host.now() + rest.sleep }
   const isTrace = /^\w+Error: /.test(rest.error ?? '')
   const stderr = rest.error && `${isTrace ? 'Traceback (most recent call last):\n' : ''}${rest.error}\n`
-  return { ...said, ...(stderr && { stderr }), exit: rest.exit }
+  return { ...output, ...(stderr && { stderr }), exit: rest.exit }
 }
 
 /** The state is the number of completed sleeps. */
 export const python: Program<number> = {
   run: (sleeps = 0, input, host) => {
-    if (input.type === 'signal') return [sleeps, unhandled(input.signal, host)]
+    if (input.type === 'signal') return [sleeps, defaultSignalAction(input.signal, host)]
     if (input.type !== 'start' && input.type !== 'woke') return [sleeps, {}]
     if (/^(?:--version|-V)$/.test(host.argv[1] ?? '')) return [0, { stdout: VERSION, exit: 0 }]
     const now = input.type === 'woke' ? sleeps + 1 : 0
-    return [now, goOn(host, now)]
+    return [now, resume(host, now)]
   },
 }

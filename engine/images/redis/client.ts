@@ -3,19 +3,19 @@
  *
  * Left out: options other than `-h` and `-p`.
  */
-import { conversing } from '../conversation.ts'
+import { replProgram } from '../conversation.ts'
 import type { ProgramHost, ProgramOutput } from '../program.ts'
 import { PORT } from './server.ts'
 
 const WITH_VALUE = ['-h', '-p', '-a', '-n', '--user', '--pass']
 
-interface Call {
+interface Invocation {
   readonly server: string
   readonly port: number
   readonly words: readonly string[]
 }
 
-function called({ argv }: ProgramHost): Call {
+function parseArgs({ argv }: ProgramHost): Invocation {
   let [server, port, rest] = ['127.0.0.1', PORT, argv.slice(1)]
   while (rest[0]?.startsWith('-')) {
     if (rest[0] === '-h') server = rest[1] ?? server
@@ -25,29 +25,29 @@ function called({ argv }: ProgramHost): Call {
   return { server, port, words: rest }
 }
 
-function ask({ server, port }: Call, line: string, host: ProgramHost): ProgramOutput {
+function sendCommand({ server, port }: Invocation, line: string, host: ProgramHost): ProgramOutput {
   const local = `${server}:${port}`
   const path = `/?c=${encodeURIComponent(line)}${host.isAtTerminal ? '&t=1' : ''}`
   const request = { method: 'GET', path, headers: [], body: '', remote: '127.0.0.1:50000', local }
-  const answer = host.fetch(server, port, request)
-  return 'error' in answer
+  const response = host.fetch(server, port, request)
+  return 'error' in response
     ? { stderr: `Could not connect to Redis at ${local}: Connection refused\n` }
-    : { stdout: answer.body }
+    : { stdout: response.body }
 }
 
-const quoted = (words: readonly string[]): string =>
+const joinQuoted = (words: readonly string[]): string =>
   words.map((word) => (/\s/.test(word) ? `"${word}"` : word)).join(' ')
 
-export const redisCli = conversing<Call>({
+export const redisCli = replProgram<Invocation>({
   begin: (host) => {
-    const call = called(host)
+    const call = parseArgs(host)
     if (call.words.length === 0) return { state: call }
-    const said = ask(call, quoted(call.words), host)
-    return { ...said, exit: said.stderr ? 1 : 0 }
+    const output = sendCommand(call, joinQuoted(call.words), host)
+    return { ...output, exit: output.stderr ? 1 : 0 }
   },
   prompt: ({ server, port }) => `${server}:${port}> `,
   hear: (call, line, host) => {
     if (/^\s*(?:quit|exit)\s*$/i.test(line)) return [call, { exit: 0 }]
-    return [call, line.trim() === '' ? {} : ask(call, line, host)]
+    return [call, line.trim() === '' ? {} : sendCommand(call, line, host)]
   },
 })

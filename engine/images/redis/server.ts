@@ -7,11 +7,11 @@
 
 import { queryOf } from '../../std/http.ts'
 import type { Program, ProgramHost, ProgramInput, ProgramOutput } from '../program.ts'
-import { plain, serving } from '../web-server.ts'
-import { type Holdings, markedText, obey, plainText } from './commands.ts'
-import { type Settings, settingsIn, USUAL } from './settings.ts'
+import { httpServer, textResponse } from '../web-server.ts'
+import { executeCommand, formatRawReply, formatTtyReply, type RedisState } from './commands.ts'
+import { DEFAULT_SETTINGS, parseSettings, type Settings } from './settings.ts'
 
-type Step = readonly [Holdings, ProgramOutput]
+type Step = readonly [RedisState, ProgramOutput]
 
 export const PORT = 6379
 
@@ -26,26 +26,26 @@ const banner = (port: number, role = ''): string =>
   ].join('\n')
 
 /** Parses `redis-server /etc/redis.conf --maxmemory 2mb`. Returns the path if the file cannot be read. */
-function settingsOf({ argv, files }: ProgramHost): Settings | { readonly missing: string } {
-  const words = argv.slice(argv.findIndex((word) => word.endsWith('redis-server')) + 1 || 1)
-  const [path] = words[0]?.startsWith('-') ? [] : words
+function loadSettings({ argv, files }: ProgramHost): Settings | { readonly missing: string } {
+  const args = argv.slice(argv.findIndex((arg) => arg.endsWith('redis-server')) + 1 || 1)
+  const [path] = args[0]?.startsWith('-') ? [] : args
   const text = path === undefined ? '' : files().read(path)
   if (typeof text !== 'string') return { missing: path! }
-  const options = words.slice(path === undefined ? 0 : 1).join(' ')
-  return settingsIn(options.replaceAll(/(?:^| )--/g, '\n'), settingsIn(text))
+  const options = args.slice(path === undefined ? 0 : 1).join(' ')
+  return parseSettings(options.replaceAll(/(?:^| )--/g, '\n'), parseSettings(text))
 }
 
-function begin(host: ProgramHost): Step {
-  const settings = settingsOf(host)
-  const none = { values: {}, settings: USUAL }
+function start(host: ProgramHost): Step {
+  const settings = loadSettings(host)
+  const emptyState = { values: {}, settings: DEFAULT_SETTINGS }
   if ('missing' in settings) {
     const stderr = `1:C # Fatal error, can't open config file '${settings.missing}': No such file or directory\n`
-    return [none, { stderr, exit: 1 }]
+    return [emptyState, { stderr, exit: 1 }]
   }
   const port = Number(settings.port)
   if (host.isListening(port)) {
     const stderr = `Could not create server TCP listening socket *:${port}: bind: Address already in use\n`
-    return [none, { stderr, exit: 1 }]
+    return [emptyState, { stderr, exit: 1 }]
   }
   return [
     { values: {}, settings },
@@ -54,24 +54,24 @@ function begin(host: ProgramHost): Step {
 }
 
 /** Commands arrive as `/?c=SET%20key%20value`. The parameter `t` requests the TTY format. */
-function step(state: Holdings | undefined, input: ProgramInput, host: ProgramHost): Step {
-  if (!state) return begin(host)
+function step(state: RedisState | undefined, input: ProgramInput, host: ProgramHost): Step {
+  if (!state) return start(host)
   if (input.type === 'signal')
     return [state, { stdout: '1:signal-handler Received SIGTERM scheduling shutdown...\n', exit: 0 }]
   if (input.type !== 'http') return [state, {}]
   const query = queryOf(input.request)
-  const [next, reply] = obey(state, query.get('c') ?? 'PING')
-  return [next, { response: plain(`${(query.has('t') ? markedText : plainText)(reply)}\n`) }]
+  const [next, reply] = executeCommand(state, query.get('c') ?? 'PING')
+  return [next, { response: textResponse(`${(query.has('t') ? formatTtyReply : formatRawReply)(reply)}\n`) }]
 }
 
-export const redis: Program<Holdings> = { ignoresEnvironment: true, run: step }
+export const redis: Program<RedisState> = { ignoresEnvironment: true, run: step }
 
 /** A follower stores no data and forwards every command to the leader. */
-export const redisFollower: Program<string> = serving({
+export const redisFollower: Program<string> = httpServer({
   ports: () => [PORT],
   banner: () => banner(PORT, ' (follower of redis-leader:6379)'),
   answer: (request, host) => {
     const answer = host.fetch('redis-leader', PORT, request)
-    return 'error' in answer ? plain('ERR MASTERDOWN Link with MASTER is down\n', 502) : answer
+    return 'error' in answer ? textResponse('ERR MASTERDOWN Link with MASTER is down\n', 502) : answer
   },
 })

@@ -8,7 +8,7 @@ import { matchesPattern } from '../../shell/pattern.ts'
 
 export type Settings = Readonly<Record<string, string>>
 
-export const USUAL: Settings = {
+export const DEFAULT_SETTINGS: Settings = {
   appendonly: 'no',
   bind: '* -::*',
   databases: '16',
@@ -33,29 +33,31 @@ const UNITS: Readonly<Record<string, number>> = {
 }
 
 /** Converts `maxmemory` values such as `2mb` to bytes. */
-function told(name: string, value: string): string {
+function normalizeValue(name: string, value: string): string {
   const [, digits = '', unit = ''] = /^(\d+)([a-z]+)$/i.exec(value) ?? []
   const size = UNITS[unit.toLowerCase()]
   return name === 'maxmemory' && size ? String(Number(digits) * size) : value
 }
 
 /** Returns undefined for an unknown setting. */
-export const changedSetting = (settings: Settings, name: string, value: string): Settings | undefined =>
-  name.toLowerCase() in USUAL ? { ...settings, [name.toLowerCase()]: told(name, value) } : undefined
+export const withSetting = (settings: Settings, name: string, value: string): Settings | undefined =>
+  name.toLowerCase() in DEFAULT_SETTINGS
+    ? { ...settings, [name.toLowerCase()]: normalizeValue(name, value) }
+    : undefined
 
 /** The settings that match a glob, as alternating names and values. */
-export const settingsLike = (settings: Settings, pattern: string): readonly string[] =>
+export const matchSettings = (settings: Settings, pattern: string): readonly string[] =>
   Object.entries(settings)
     .filter(([name]) => matchesPattern(name, pattern.toLowerCase()))
     .flat()
 
 /** Parses a configuration file. Unknown settings are ignored. */
-export const settingsIn = (text: string, before: Settings = USUAL): Settings =>
+export const parseSettings = (text: string, before: Settings = DEFAULT_SETTINGS): Settings =>
   text
     .split('\n')
     .map((line) => line.trim())
     .filter((line) => line !== '' && !line.startsWith('#'))
     .reduce((settings, line) => {
       const [name = '', ...value] = line.split(/\s+/)
-      return changedSetting(settings, name, value.join(' ').replace(/^"(.*)"$/, '$1')) ?? settings
+      return withSetting(settings, name, value.join(' ').replace(/^"(.*)"$/, '$1')) ?? settings
     }, before)

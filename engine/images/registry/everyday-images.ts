@@ -6,35 +6,35 @@ import { digestOf, type ImageContent, type RegistryImage } from './image-content
 
 const MB = 1_000_000
 
-export interface Known extends ImageContent {
+export interface ImageDefinition extends ImageContent {
   readonly tags: readonly string[]
   readonly megabytes: number
 }
 
 /** Defines an image whose entrypoint is a single server program. */
-export const server = (
+export const serverImage = (
   program: string,
   path: string,
   tags: readonly string[],
   megabytes: number,
-  more: Partial<Known> = {},
-): Known => ({
+  overrides: Partial<ImageDefinition> = {},
+): ImageDefinition => ({
   entrypoint: [path],
   executables: [{ path, program }],
   shell: 'debian',
   tags,
   megabytes,
-  ...more,
+  ...overrides,
 })
 
 /** The most common versions and their tags. official-images.ts has the full list. */
-const NGINX: Readonly<Record<string, readonly string[]>> = {
+const NGINX_TAGS: Readonly<Record<string, readonly string[]>> = {
   '1.31.4': ['latest', '1'],
   '1.28.3': ['1.28'],
   '1.27.5': ['1.27'],
 }
 
-const WELCOME = `<!DOCTYPE html>
+const WELCOME_PAGE = `<!DOCTYPE html>
 <html>
 <head>
 <title>Welcome to nginx!</title>
@@ -47,7 +47,7 @@ working. Further configuration is required.</p>
 </html>
 `
 
-export const nginx = (tags: readonly string[], megabytes: number, version = '1.27.5'): Known => ({
+export const nginxImage = (tags: readonly string[], megabytes: number, version = '1.27.5'): ImageDefinition => ({
   entrypoint: ['/docker-entrypoint.sh'],
   command: ['nginx', '-g', 'daemon off;'],
   handsOver: true,
@@ -60,12 +60,12 @@ export const nginx = (tags: readonly string[], megabytes: number, version = '1.2
   shell: 'debian',
   accounts: { nginx: 101 },
   tools: ['curl'],
-  files: { '/usr/share/nginx/html/index.html': WELCOME },
+  files: { '/usr/share/nginx/html/index.html': WELCOME_PAGE },
   tags,
   megabytes,
 })
 
-const pause = (tags: readonly string[]): Known => ({
+const pauseImage = (tags: readonly string[]): ImageDefinition => ({
   entrypoint: ['/pause'],
   executables: [{ path: '/pause', program: 'pause' }],
   user: '65535:65535',
@@ -74,7 +74,7 @@ const pause = (tags: readonly string[]): Known => ({
   megabytes: 0.3,
 })
 
-export const imageOf = (repository: string, { tags, megabytes, ...content }: Known): RegistryImage => ({
+export const imageOf = (repository: string, { tags, megabytes, ...content }: ImageDefinition): RegistryImage => ({
   ...content,
   repository,
   tags,
@@ -83,27 +83,29 @@ export const imageOf = (repository: string, { tags, megabytes, ...content }: Kno
 })
 
 /** Each tag is a separate image with its own digest. */
-const imagesOf = (repository: string, known: readonly Known[]): readonly RegistryImage[] =>
-  known.flatMap((image) => image.tags.map((tag) => imageOf(repository, { ...image, tags: [tag] })))
+const imagesOf = (repository: string, definitions: readonly ImageDefinition[]): readonly RegistryImage[] =>
+  definitions.flatMap((image) => image.tags.map((tag) => imageOf(repository, { ...image, tags: [tag] })))
 
-type Table = Readonly<Record<string, readonly Known[]>>
+type Table = Readonly<Record<string, readonly ImageDefinition[]>>
 
 /** Returns a lookup by repository that builds the images on first use. */
-export function imagesIn(table: Table): (repository: string) => readonly RegistryImage[] | undefined {
-  const made = new Map<string, readonly RegistryImage[]>()
+export function createImageLookup(table: Table): (repository: string) => readonly RegistryImage[] | undefined {
+  const cache = new Map<string, readonly RegistryImage[]>()
   return (repository) => {
-    const known = Object.hasOwn(table, repository) ? table[repository] : undefined
-    if (known && !made.has(repository)) made.set(repository, imagesOf(repository, known))
-    return made.get(repository)
+    const definitions = Object.hasOwn(table, repository) ? table[repository] : undefined
+    if (definitions && !cache.has(repository)) cache.set(repository, imagesOf(repository, definitions))
+    return cache.get(repository)
   }
 }
 
-export const everydayImages = imagesIn({
-  'docker.io/library/nginx': Object.entries(NGINX).map(([version, tags]) => nginx([version, ...tags], 72, version)),
+export const coreImages = createImageLookup({
+  'docker.io/library/nginx': Object.entries(NGINX_TAGS).map(([version, tags]) =>
+    nginxImage([version, ...tags], 72, version),
+  ),
   'registry.k8s.io/coredns/coredns': [
-    server('coredns', '/coredns', ['v1.12.1', 'v1.13.1', 'v1.14.0', 'v1.14.2'], 22, { shell: false }),
+    serverImage('coredns', '/coredns', ['v1.12.1', 'v1.13.1', 'v1.14.0', 'v1.14.2'], 22, { shell: false }),
   ],
   'registry.k8s.io/pause': [
-    pause(['latest', '2.0', '3.1', '3.2', '3.5', '3.6', '3.8', '3.9', '3.10', '3.10.2', '3.10.1']),
+    pauseImage(['latest', '2.0', '3.1', '3.2', '3.5', '3.6', '3.8', '3.9', '3.10', '3.10.2', '3.10.1']),
   ],
 })

@@ -1,5 +1,5 @@
 /** The simulated content of a container image: its configuration (entrypoint, user, environment), files and size. */
-import { drawing } from '../../std/draw.ts'
+import { drawForSeed } from '../../std/draw.ts'
 import type { Millis } from '../../std/time.ts'
 import type { Files } from '../file-tree.ts'
 
@@ -55,16 +55,16 @@ export interface RegistryImage extends ImageContent {
  * The command line that an image runs for the given arguments. A wrapper entrypoint is skipped if they name another
  * program.
  */
-export function startedWith(content: ImageContent, words: readonly string[]): readonly string[] {
+export function resolveCommandLine(content: ImageContent, args: readonly string[]): readonly string[] {
   const { entrypoint = [], executables = [], handsOver } = content
-  const [first = '-'] = words
-  const isOther = !first.startsWith('-') && !executables.some(({ path }) => path.endsWith(`/${first}`))
-  return handsOver && isOther ? words : [...entrypoint, ...words]
+  const [first = '-'] = args
+  const isOtherProgram = !first.startsWith('-') && !executables.some(({ path }) => path.endsWith(`/${first}`))
+  return handsOver && isOtherProgram ? args : [...entrypoint, ...args]
 }
 
 /** A deterministic digest of `text` that looks like SHA-256. */
 export function digestOf(text: string): string {
-  const draw = drawing(0)
+  const draw = drawForSeed(0)
   let digits = ''
   for (let i = 0; i < 16; i++)
     digits += Math.floor(draw(text, i) * 0x10000)

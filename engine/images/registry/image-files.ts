@@ -13,7 +13,7 @@ const PASSWD =
   'root:x:0:0:root:/root:/bin/sh\nnobody:x:65534:65534:nobody:/:/bin/false\napp:x:1000:1000:app:/:/bin/sh\n'
 const GROUP = 'root:x:0:\napp:x:1000:\nnogroup:x:65534:\nextra:x:2000:app\n'
 
-const DEBIAN = `PRETTY_NAME="Debian GNU/Linux 12 (bookworm)"
+const DEBIAN_OS_RELEASE = `PRETTY_NAME="Debian GNU/Linux 12 (bookworm)"
 NAME="Debian GNU/Linux"
 VERSION_ID="12"
 ID=debian
@@ -23,20 +23,22 @@ ID=debian
 export const BUSYBOX_PATH = '/bin/busybox'
 
 /** Debian has a merged /usr: /bin and /sbin are symlinks. */
-const placeIn = (content: ImageContent | undefined, path: string): string =>
+const installPath = (content: ImageContent | undefined, path: string): string =>
   content?.shell === 'debian' ? path.replace(/^\/s?bin\//, '/usr$&') : path
 
 /** Utilities in every image that has a shell. */
-const EVERYWHERE =
+const BASE_COMMANDS =
   'awk base64 basename cat chmod chown chroot clear cmp cp cut date dd df diff dirname dmesg du echo egrep env expr false fgrep find grep gzip head hostname id ln ls md5sum mkdir mktemp more mount mv nl nproc od paste printenv printf pwd readlink realpath rev rm rmdir sed seq sh sha1sum sha256sum sha512sum sleep sort stat tac tail tar tee test timeout touch tr true tty uname uniq wc whoami xargs yes '
 
 /** busybox adds network and process tools. */
-const BUSYBOX =
+const BUSYBOX_COMMANDS =
   'arp ash free gunzip hexdump ifconfig ip kill less nc netstat nslookup pgrep pidof ping pkill ps route sysctl time top traceroute uptime vi watch wget zcat'
 
 /** The commands on the PATH, in addition to the image's own programs. */
-export const installedIn = ({ shell, tools = [] }: ImageContent): readonly string[] =>
-  shell ? [...(EVERYWHERE + (shell === true ? BUSYBOX : 'apt apt-get bash getent')).split(' '), ...tools] : []
+export const installedCommands = ({ shell, tools = [] }: ImageContent): readonly string[] =>
+  shell
+    ? [...(BASE_COMMANDS + (shell === true ? BUSYBOX_COMMANDS : 'apt apt-get bash getent')).split(' '), ...tools]
+    : []
 
 function withText(files: Files, path: string, text: string, mode: number): Files {
   let all = files
@@ -46,34 +48,34 @@ function withText(files: Files, path: string, text: string, mode: number): Files
   return setSorted(all, path, textFile(text, mode))
 }
 
-function build(content: ImageContent | undefined): Files {
+function buildRootFs(content: ImageContent | undefined): Files {
   let files: Files = setSorted(noFiles, '/tmp', directory(0o1777))
   for (const path of DIRECTORIES.split(' ')) files = setSorted(files, path, directory())
   if (content?.shell === 'debian')
     for (const name of ['bin', 'sbin']) files = setSorted(files, `/${name}`, link(`usr/${name}`))
-  const own = Object.entries(content?.accounts ?? {})
-  const users = own.map(([name, id]) => `${name}:x:${id}:${id}:${name}:/nonexistent:/bin/false\n`)
+  const accounts = Object.entries(content?.accounts ?? {})
+  const users = accounts.map(([name, id]) => `${name}:x:${id}:${id}:${name}:/nonexistent:/bin/false\n`)
   files = setSorted(files, '/etc/passwd', textFile(PASSWD + users.join('')))
-  files = setSorted(files, '/etc/group', textFile(GROUP + own.map(([name, id]) => `${name}:x:${id}:\n`).join('')))
+  files = setSorted(files, '/etc/group', textFile(GROUP + accounts.map(([name, id]) => `${name}:x:${id}:\n`).join('')))
   files = setSorted(files, '/dev/null', textFile('', 0o666))
   files = setSorted(files, '/dev/termination-log', textFile('', 0o666))
-  if (content?.shell === 'debian') files = setSorted(files, '/etc/os-release', textFile(DEBIAN))
+  if (content?.shell === 'debian') files = setSorted(files, '/etc/os-release', textFile(DEBIAN_OS_RELEASE))
   if (content?.shell === true) files = setSorted(files, BUSYBOX_PATH, textFile('', 0o755))
   const program = content?.shell === true ? link('busybox') : textFile('', 0o755)
-  for (const name of content ? installedIn(content) : [])
-    files = setSorted(files, placeIn(content, `/bin/${name}`), program)
-  for (const { path } of content?.executables ?? []) files = withText(files, placeIn(content, path), '', 0o755)
+  for (const name of content ? installedCommands(content) : [])
+    files = setSorted(files, installPath(content, `/bin/${name}`), program)
+  for (const { path } of content?.executables ?? []) files = withText(files, installPath(content, path), '', 0o755)
   for (const [path, text] of Object.entries(content?.files ?? {})) files = withText(files, path, text, 0o644)
   return files
 }
 
-const known = new Map<ImageContent | undefined, Files>()
+const cache = new Map<ImageContent | undefined, Files>()
 
 export function imageFiles(content: ImageContent | undefined): Files {
-  let files = known.get(content)
+  let files = cache.get(content)
   if (!files) {
-    files = content?.tree ?? build(content)
-    known.set(content, files)
+    files = content?.tree ?? buildRootFs(content)
+    cache.set(content, files)
   }
   return files
 }
@@ -83,5 +85,5 @@ export const accountRows = (files: Files, path: string): readonly (readonly stri
   (getSorted(files, path)?.text ?? '').split('\n').map((line) => line.split(':'))
 
 /** Finds an entry by name or ID. */
-export const accountRow = (files: Files, path: string, who: string): readonly string[] | undefined =>
-  accountRows(files, path).find(([name, , id]) => who !== '' && (name === who || id === who))
+export const accountRow = (files: Files, path: string, nameOrId: string): readonly string[] | undefined =>
+  accountRows(files, path).find(([name, , id]) => nameOrId !== '' && (name === nameOrId || id === nameOrId))

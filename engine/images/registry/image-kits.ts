@@ -1,5 +1,5 @@
 /** Building blocks for image definitions: base distributions and servers with an entrypoint script. */
-import { type Known, server } from './everyday-images.ts'
+import { type ImageDefinition, serverImage } from './everyday-images.ts'
 import type { ImageContent } from './image-content.ts'
 
 export const SHELL: ImageContent = { command: ['sh'], shell: true }
@@ -27,7 +27,11 @@ export const UBUNTU: Partial<ImageContent> = {
 }
 
 /** Adds executables in the directory `path` to an image. */
-export const beside = (path: string, programs: Readonly<Record<string, string>>, server: Known): Known => ({
+export const withExecutables = (
+  path: string,
+  programs: Readonly<Record<string, string>>,
+  server: ImageDefinition,
+): ImageDefinition => ({
   ...server,
   executables: [
     ...(server.executables ?? []),
@@ -35,7 +39,11 @@ export const beside = (path: string, programs: Readonly<Record<string, string>>,
   ],
 })
 
-export const withShell = (tags: readonly string[], megabytes: number, command: readonly string[] = ['sh']): Known => ({
+export const shellImage = (
+  tags: readonly string[],
+  megabytes: number,
+  command: readonly string[] = ['sh'],
+): ImageDefinition => ({
   ...SHELL,
   command,
   tags,
@@ -43,10 +51,15 @@ export const withShell = (tags: readonly string[], megabytes: number, command: r
 })
 
 /** A server image whose entrypoint script also runs other commands, as in the official images. */
-export const packed = (program: string, path: string, tags: readonly string[], megabytes: number, more = {}): Known =>
-  server(program, path, tags, megabytes, { handsOver: true, ...more })
+export const wrappedServerImage = (
+  program: string,
+  path: string,
+  tags: readonly string[],
+  megabytes: number,
+  overrides = {},
+): ImageDefinition => serverImage(program, path, tags, megabytes, { handsOver: true, ...overrides })
 
-export const redis = (tags: readonly string[], megabytes: number): Known => ({
+export const redisImage = (tags: readonly string[], megabytes: number): ImageDefinition => ({
   entrypoint: ['docker-entrypoint.sh'],
   command: ['redis-server'],
   handsOver: true,

@@ -16,11 +16,12 @@ export interface ImageReference {
   readonly name: string
 }
 
-export interface BadReference {
+export interface InvalidReference {
   readonly problem: string
 }
 
-export const isBadReference = (parsed: ImageReference | BadReference): parsed is BadReference => 'problem' in parsed
+export const isInvalidReference = (parsed: ImageReference | InvalidReference): parsed is InvalidReference =>
+  'problem' in parsed
 
 const PATH = /^[a-z0-9]+(?:(?:\.|_|__|-+)[a-z0-9]+)*(?:\/[a-z0-9]+(?:(?:\.|_|__|-+)[a-z0-9]+)*)*$/
 const DOMAIN =
@@ -28,7 +29,7 @@ const DOMAIN =
 const TAG = /^\w[\w.-]{0,127}$/
 const DIGEST = /^[A-Za-z][A-Za-z0-9]*(?:[-_+.][A-Za-z][A-Za-z0-9]*)*:[0-9a-fA-F]{32,}$/
 
-const bad = (problem: string): BadReference => ({ problem: `invalid reference format${problem}` })
+const invalidReference = (problem: string): InvalidReference => ({ problem: `invalid reference format${problem}` })
 
 /** The first component is a registry if it has a dot, a port or an upper-case letter, or is `localhost`. */
 function splitRegistry(name: string): readonly [registry: string, path: string] {
@@ -40,32 +41,33 @@ function splitRegistry(name: string): readonly [registry: string, path: string] 
 }
 
 /** Results are cached, because many Pods share few images. */
-const MOST_KNOWN = 10_000
-const known = new Map<string, ImageReference | BadReference>()
+const MAX_CACHE_SIZE = 10_000
+const cache = new Map<string, ImageReference | InvalidReference>()
 
-export function parseImage(image: string): ImageReference | BadReference {
-  const before = known.get(image)
-  if (before) return before
-  const parsed = parsedAnew(image)
-  if (known.size < MOST_KNOWN) known.set(image, parsed)
+export function parseImage(image: string): ImageReference | InvalidReference {
+  const cached = cache.get(image)
+  if (cached) return cached
+  const parsed = parseUncached(image)
+  if (cache.size < MAX_CACHE_SIZE) cache.set(image, parsed)
   return parsed
 }
 
-function parsedAnew(image: string): ImageReference | BadReference {
+function parseUncached(image: string): ImageReference | InvalidReference {
   const [registry, remainder] = splitRegistry(image)
   const [named, digest] = splitOnce(remainder, '@')
   const [path, tag] = splitOnce(named, ':')
-  if (path !== path.toLowerCase()) return bad(`: repository name (${path}) must be lowercase`)
+  if (path !== path.toLowerCase()) return invalidReference(`: repository name (${path}) must be lowercase`)
   const full = registry === 'docker.io' && !path.includes('/') ? `library/${path}` : path
-  if (!PATH.test(full) || !DOMAIN.test(registry)) return bad('')
-  if ((tag !== undefined && !TAG.test(tag)) || (digest !== undefined && !DIGEST.test(digest))) return bad('')
+  if (!PATH.test(full) || !DOMAIN.test(registry)) return invalidReference('')
+  if ((tag !== undefined && !TAG.test(tag)) || (digest !== undefined && !DIGEST.test(digest)))
+    return invalidReference('')
   const repository = `${registry}/${full}`
   const effective = tag ?? (digest === undefined ? 'latest' : undefined)
   const name = `${repository}${effective === undefined ? '' : `:${effective}`}${digest === undefined ? '' : `@${digest}`}`
   return { repository, registry, path: full, tag: effective, digest, name }
 }
 
-function splitOnce(text: string, mark: string): readonly [before: string, after: string | undefined] {
-  const index = text.indexOf(mark)
+function splitOnce(text: string, separator: string): readonly [before: string, after: string | undefined] {
+  const index = text.indexOf(separator)
   return index < 0 ? [text, undefined] : [text.slice(0, index), text.slice(index + 1)]
 }

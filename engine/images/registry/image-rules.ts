@@ -1,9 +1,9 @@
 /** Finds the `ImageRule` that applies to an image reference. */
-import { rememberedByText } from '../../std/remembered.ts'
+import { memoizeByString } from '../../std/remembered.ts'
 import type { ImageReference } from './image-reference.ts'
 import type { ImageRule, ImageSettings } from './image-settings.ts'
 
-const piecesOf = rememberedByText((pattern) => pattern.split('*'))
+const piecesOf = memoizeByString((pattern) => pattern.split('*'))
 
 /** Glob matching in which `*` matches any characters, including `/`. It never backtracks. */
 function matchesGlob(pattern: string, text: string): boolean {

@@ -1,7 +1,7 @@
 import '../../parts/index.ts'
 import { expect, test } from 'vitest'
 import { parseImage } from './image-reference.ts'
-import { plainTags, readTag } from './image-tags.ts'
+import { resolveTag, versionTags } from './image-tags.ts'
 import { OFFICIAL_VERSIONS } from './official-versions.ts'
 import { fetchImage } from './registry.ts'
 
@@ -17,7 +17,7 @@ test.each([
   ['22.04', ubuntu, '22.04'],
   ['jammy', ubuntu, '26.10'],
 ])('%s is an existing tag', (tag, versions, version, isAlpine = false) => {
-  expect(readTag(tag, versions)).toEqual({ version, isAlpine })
+  expect(resolveTag(tag, versions)).toEqual({ version, isAlpine })
 })
 
 test.each([
@@ -29,30 +29,30 @@ test.each([
   ['1.27-alpin', nginx],
   ['22', ubuntu],
 ])('%s is not an existing tag', (tag, versions) => {
-  expect(readTag(tag, versions)).toBeUndefined()
+  expect(resolveTag(tag, versions)).toBeUndefined()
 })
 
 test('every listed tag resolves', () => {
-  const lost = Object.values(OFFICIAL_VERSIONS).flatMap((versions) =>
-    plainTags(versions).filter((tag) => !readTag(tag, versions)),
+  const unparsed = Object.values(OFFICIAL_VERSIONS).flatMap((versions) =>
+    versionTags(versions).filter((tag) => !resolveTag(tag, versions)),
   )
-  expect(lost).toEqual([])
-  expect(plainTags(nginx).length).toBeGreaterThan(100)
+  expect(unparsed).toEqual([])
+  expect(versionTags(nginx).length).toBeGreaterThan(100)
 })
 
-const fetched = (name: string) => {
+const pull = (name: string) => {
   const reference = parseImage(name)
   if ('problem' in reference) throw new Error(reference.problem)
   return fetchImage(reference, [], undefined, '10.96.0.10')
 }
 
 test('an image can be pulled by digest', () => {
-  const found = fetched('nginx:1.19.8')
+  const found = pull('nginx:1.19.8')
   const digest = 'image' in found ? found.image.digest : ''
-  expect(fetched(`nginx@${digest}`)).toEqual(found)
+  expect(pull(`nginx@${digest}`)).toEqual(found)
 })
 
 test('pulling an unknown tag or repository fails', () => {
-  expect(fetched('nginx:1.91')).toEqual({ problem: expect.stringContaining('docker.io/library/nginx:1.91: not found') })
-  expect(fetched('ngnix')).toEqual({ problem: expect.stringContaining('repository does not exist') })
+  expect(pull('nginx:1.91')).toEqual({ problem: expect.stringContaining('docker.io/library/nginx:1.91: not found') })
+  expect(pull('ngnix')).toEqual({ problem: expect.stringContaining('repository does not exist') })
 })

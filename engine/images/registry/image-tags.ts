@@ -5,7 +5,7 @@
  * Upstream: github.com/docker-library/official-images
  * Left out: pre-releases. Skipped patch versions count as published, and every variant is accepted for every image.
  */
-export interface TagMeaning {
+export interface ResolvedTag {
   /** `1.27.5`, also for `1.27-alpine` */
   readonly version: string
   readonly isAlpine: boolean
@@ -26,29 +26,31 @@ const newestOf = ([name, last]: Series): string => (last === undefined ? name : 
 /**
  * Resolves a requested version, or the newest if `requested` is undefined. Returns undefined if it was never released.
  */
-function versionIn(versions: string, asked: string | undefined): string | undefined {
-  if (versions === ANY_VERSION) return asked ?? '1'
+function resolveVersion(versions: string, requested: string | undefined): string | undefined {
+  if (versions === ANY_VERSION) return requested ?? '1'
   const series = versions.split(' ').map((text) => text.split(':') as unknown as Series)
-  const isMeant = ([name, last]: Series) =>
-    asked === undefined || asked === name || (last !== undefined && name.startsWith(`${asked}.`))
-  const meant = series.findLast(isMeant)
-  if (meant) return newestOf(meant)
+  const isMatch = ([name, last]: Series) =>
+    requested === undefined || requested === name || (last !== undefined && name.startsWith(`${requested}.`))
+  const match = series.findLast(isMatch)
+  if (match) return newestOf(match)
   const isOlder = ([name, last = '']: Series) =>
-    asked!.startsWith(`${name}.`) && Number(asked!.slice(name.length + 1).split('.', 1)[0]) <= Number(last)
-  return series.some(isOlder) ? asked : undefined
+    requested!.startsWith(`${name}.`) && Number(requested!.slice(name.length + 1).split('.', 1)[0]) <= Number(last)
+  return series.some(isOlder) ? requested : undefined
 }
 
 /** Returns undefined if the tag does not exist. */
-export function readTag(tag: string, versions: string): TagMeaning | undefined {
+export function resolveTag(tag: string, versions: string): ResolvedTag | undefined {
   const [first = '', ...rest] = tag.split('-')
-  const asked = /^v?\d+(\.\d+)*$/.test(first) ? first : undefined
-  const variants = asked !== undefined || NEWEST.test(first) ? rest : [first, ...rest]
-  const version = variants.every((word) => VARIANT.test(word)) ? versionIn(versions, asked) : undefined
-  return version === undefined ? undefined : { version, isAlpine: variants.some((word) => word.startsWith('alpine')) }
+  const requested = /^v?\d+(\.\d+)*$/.test(first) ? first : undefined
+  const variants = requested !== undefined || NEWEST.test(first) ? rest : [first, ...rest]
+  const version = variants.every((variant) => VARIANT.test(variant)) ? resolveVersion(versions, requested) : undefined
+  return version === undefined
+    ? undefined
+    : { version, isAlpine: variants.some((variant) => variant.startsWith('alpine')) }
 }
 
 /** Lists all tags without a variant suffix. */
-export const plainTags = (versions: string): readonly string[] =>
+export const versionTags = (versions: string): readonly string[] =>
   versions.split(' ').flatMap((text) => {
     const [name = '', last] = text.split(':')
     const patches = last === undefined ? [] : Array.from({ length: Number(last) + 1 }, (_, patch) => `${name}.${patch}`)

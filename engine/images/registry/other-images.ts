@@ -6,11 +6,11 @@
  * Left out: the actual lists of repositories and versions.
  */
 import { certificateText } from '../../std/certificate.ts'
-import { imageOf, type Known } from './everyday-images.ts'
+import { type ImageDefinition, imageOf } from './everyday-images.ts'
 import type { RegistryImage } from './image-content.ts'
 import type { ImageReference } from './image-reference.ts'
 
-const MAKERS: Readonly<Record<string, string>> = {
+const PUBLISHERS: Readonly<Record<string, string>> = {
   'docker.io':
     'amazon apache aquasec argoproj bitnami bitnamilegacy calico cloudnativelabs confluentinc containous coredns curlimages datadog debezium dockersamples dpage ealen envoyproxy falcosecurity fluent flannel gitea gitlab goharbor grafana hashicorp istio jaegertracing jenkins jettech jmalloc k8spacket kodekloud kong kubernetesui longhornio luksa mendhak minio neuvector nginx nginxdemos nginxinc nigelpoulton oliver006 openebs openpolicyagent opensearchproject openzipkin otel paketobuildpacks paulbouwer percona portainer prom prometheuscommunity quay rabbitmqoperator rancher redislabs rook sonatype springio stakater strimzi temporalio traefik tutum tykio velero victoriametrics weaveworks weaveworksdemos',
   'registry.k8s.io':
@@ -31,11 +31,11 @@ const MAKERS: Readonly<Record<string, string>> = {
   'us-docker.pkg.dev': 'google-samples',
 }
 
-const makers = new Set(
-  Object.entries(MAKERS).flatMap(([registry, names]) => names.split(' ').map((name) => `${registry}/${name}`)),
+const publishers = new Set(
+  Object.entries(PUBLISHERS).flatMap(([registry, names]) => names.split(' ').map((name) => `${registry}/${name}`)),
 )
 
-const ANYTHING: Omit<Known, 'tags'> = {
+const GENERIC_IMAGE: Omit<ImageDefinition, 'tags'> = {
   entrypoint: ['/entrypoint'],
   otherwise: 'stand-in',
   user: '1000',
@@ -48,7 +48,7 @@ const ANYTHING: Omit<Known, 'tags'> = {
  * kube-webhook-certgen: stores a webhook certificate in a Secret and patches the `caBundle` of the webhook
  * configuration.
  */
-const CERTIFICATE_KEEPER = `#!/bin/sh
+const CERTGEN_SCRIPT = `#!/bin/sh
 for word in "$@"; do
   case "$word" in
     --namespace=*) namespace=\${word#*=} ;;
@@ -71,8 +71,8 @@ esac
 const CERTIFICATE = certificateText({ commonName: 'nil1', names: [], from: 0, days: 36_500, key: [0] })
 
 /** An image that first runs a script to create the objects that other components wait for, then runs as a stand-in. */
-const beginning = (path: string, script: string): Omit<Known, 'tags'> => ({
-  ...ANYTHING,
+const withSetupScript = (path: string, script: string): Omit<ImageDefinition, 'tags'> => ({
+  ...GENERIC_IMAGE,
   entrypoint: [path],
   executables: [
     { path, program: 'shell' },
@@ -82,8 +82,8 @@ const beginning = (path: string, script: string): Omit<Known, 'tags'> => ({
   tools: ['bash', 'curl', 'jq', 'kubectl'],
 })
 
-function argoCd(): Omit<Known, 'tags'> {
-  const { files, executables = [], ...image } = beginning('/usr/local/bin/argocd-server', ARGO_CD)
+function argoCd(): Omit<ImageDefinition, 'tags'> {
+  const { files, executables = [], ...image } = withSetupScript('/usr/local/bin/argocd-server', ARGO_CD)
   const client = '/usr/local/bin/argocd'
   return {
     ...image,
@@ -94,16 +94,16 @@ function argoCd(): Omit<Known, 'tags'> {
 }
 
 /** A shell function that injects the `caBundle` into a webhook configuration. */
-const TRUSTING = `trust() {
+const INJECT_CA_BUNDLE = `trust() {
   kubectl get "$1" "$2" -o json | jq --arg ca "$(base64 -w0 < /tls/cert)" '.webhooks[].clientConfig.caBundle = $ca' | kubectl replace -f - > /dev/null
 }
 `
 
-const METALLB = `${TRUSTING}kubectl create secret generic memberlist -n "$METALLB_NAMESPACE" --from-literal=secretkey=kubefold
+const METALLB = `${INJECT_CA_BUNDLE}kubectl create secret generic memberlist -n "$METALLB_NAMESPACE" --from-literal=secretkey=kubefold
 trust validatingwebhookconfiguration metallb-webhook-configuration
 `
 
-const CERT_MANAGER = `${TRUSTING}trust validatingwebhookconfiguration cert-manager-webhook
+const CERT_MANAGER = `${INJECT_CA_BUNDLE}trust validatingwebhookconfiguration cert-manager-webhook
 trust mutatingwebhookconfiguration cert-manager-webhook
 `
 
@@ -118,7 +118,7 @@ secret argocd-initial-admin-secret password
 `
 
 /** Images with more behavior than a stand-in. */
-const MODELLED: Readonly<Record<string, Omit<Known, 'tags'>>> = {
+const MODELED_IMAGES: Readonly<Record<string, Omit<ImageDefinition, 'tags'>>> = {
   'registry.k8s.io/ingress-nginx/controller': {
     entrypoint: ['/usr/bin/dumb-init', '--'],
     executables: ['/usr/bin/dumb-init', '/nginx-ingress-controller'].map((path) => ({
@@ -132,12 +132,12 @@ const MODELLED: Readonly<Record<string, Omit<Known, 'tags'>>> = {
     megabytes: 105,
   },
   'quay.io/argoproj/argocd': argoCd(),
-  'quay.io/metallb/controller': beginning('/controller', METALLB),
-  'quay.io/jetstack/cert-manager-cainjector': beginning('/app/cmd/cainjector/cainjector', CERT_MANAGER),
+  'quay.io/metallb/controller': withSetupScript('/controller', METALLB),
+  'quay.io/jetstack/cert-manager-cainjector': withSetupScript('/app/cmd/cainjector/cainjector', CERT_MANAGER),
   'registry.k8s.io/ingress-nginx/kube-webhook-certgen': {
     entrypoint: ['/kube-webhook-certgen'],
     files: {
-      '/kube-webhook-certgen': CERTIFICATE_KEEPER,
+      '/kube-webhook-certgen': CERTGEN_SCRIPT,
       '/tls/ca': CERTIFICATE,
       '/tls/cert': CERTIFICATE,
       '/tls/key': '-----BEGIN PRIVATE KEY-----\nkubefold\n-----END PRIVATE KEY-----\n',
@@ -151,13 +151,13 @@ const MODELLED: Readonly<Record<string, Omit<Known, 'tags'>>> = {
 }
 
 /** Returns an image for any reference under one of these publishers. */
-export function otherImages({
+export function thirdPartyImages({
   repository,
   tag = 'latest',
   digest,
 }: ImageReference): readonly RegistryImage[] | undefined {
-  const maker = repository.split('/', 2).join('/')
-  if (!makers.has(maker)) return undefined
-  const image = imageOf(repository, { ...(MODELLED[repository] ?? ANYTHING), tags: [tag] })
+  const publisher = repository.split('/', 2).join('/')
+  if (!publishers.has(publisher)) return undefined
+  const image = imageOf(repository, { ...(MODELED_IMAGES[repository] ?? GENERIC_IMAGE), tags: [tag] })
   return [digest === undefined ? image : { ...image, digest }]
 }

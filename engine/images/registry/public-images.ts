@@ -6,24 +6,33 @@
  */
 
 import { getSorted, setSorted } from '../../std/sorted.ts'
-import { ancestors, directory, type Files, noFiles, withText } from '../file-tree.ts'
-import { imagesIn, type Known, nginx, server } from './everyday-images.ts'
+import { ancestors, directory, type Files, noFiles, withTextFile } from '../file-tree.ts'
+import { createImageLookup, type ImageDefinition, nginxImage, serverImage } from './everyday-images.ts'
 import type { RegistryImage } from './image-content.ts'
 import { imageFiles } from './image-files.ts'
-import { ALPINE, ALPINE_TOOLS, beside, DEBIAN, packed, redis, UBUNTU, withShell } from './image-kits.ts'
+import {
+  ALPINE,
+  ALPINE_TOOLS,
+  DEBIAN,
+  redisImage,
+  shellImage,
+  UBUNTU,
+  withExecutables,
+  wrappedServerImage,
+} from './image-kits.ts'
 import type { ImageReference } from './image-reference.ts'
 import { officialImages } from './official-images.ts'
-import { otherImages } from './other-images.ts'
-import { ALL_SERIES, besideOf, RELEASES } from './releases.ts'
+import { thirdPartyImages } from './other-images.ts'
+import { ALL_SERIES, componentVersionsOf, RELEASES } from './releases.ts'
 
-const guestbook = (tags: readonly string[]): Known =>
-  packed('guestbook-frontend', '/usr/local/bin/apache2-foreground', tags, 165, { tools: ['curl'] })
+const guestbook = (tags: readonly string[]): ImageDefinition =>
+  wrappedServerImage('guestbook-frontend', '/usr/local/bin/apache2-foreground', tags, 165, { tools: ['curl'] })
 
 /** Placeholders for agnhost's TLS certificate and key. */
 const CERTIFICATE = '-----BEGIN CERTIFICATE-----\nkubefold\n-----END CERTIFICATE-----\n'
 const KEY = '-----BEGIN PRIVATE KEY-----\nkubefold\n-----END PRIVATE KEY-----\n'
 
-const agnhost = (tags: readonly string[]): Known => ({
+const agnhost = (tags: readonly string[]): ImageDefinition => ({
   entrypoint: ['/agnhost'],
   command: ['pause'],
   executables: [
@@ -38,20 +47,21 @@ const agnhost = (tags: readonly string[]): Known => ({
 })
 
 /** The nautilus and kitten images serve the name of their picture. */
-const picture = (name: string, tags: readonly string[]): Known => ({
+const picture = (name: string, tags: readonly string[]): ImageDefinition => ({
   ...agnhost(tags),
   command: ['test-webserver'],
   files: { ...ALPINE.files, '/data.json': `{\n"image": "${name}.jpg"\n}\n` },
 })
 
 /** hello-app reports the version in its tag. */
-const hello = (version: number): Known =>
-  server(`hello-app ${version}.0.0`, '/hello-app', [`${version}.0`], 5, { shell: true })
+const hello = (version: number): ImageDefinition =>
+  serverImage(`hello-app ${version}.0.0`, '/hello-app', [`${version}.0`], 5, { shell: true })
 
-const bootcamp = (version: number): Known =>
-  server(`bootcamp ${version}`, '/usr/local/bin/node', [`v${version}`], 83, { tools: ['curl'] })
+const bootcamp = (version: number): ImageDefinition =>
+  serverImage(`bootcamp ${version}`, '/usr/local/bin/node', [`v${version}`], 83, { tools: ['curl'] })
 
-const echoserver = (tag: string): Known => server(`echoserver ${tag}`, '/usr/local/bin/run.sh', [tag], 46)
+const echoserver = (tag: string): ImageDefinition =>
+  serverImage(`echoserver ${tag}`, '/usr/local/bin/run.sh', [tag], 46)
 
 const controlPlaneImages = Object.fromEntries(
   Object.entries({
@@ -61,31 +71,31 @@ const controlPlaneImages = Object.fromEntries(
     'kube-proxy': 26.3,
   }).map(([name, megabytes]) => [
     `registry.k8s.io/${name}`,
-    [server(name, `/usr/local/bin/${name}`, RELEASES, megabytes, { shell: false })],
+    [serverImage(name, `/usr/local/bin/${name}`, RELEASES, megabytes, { shell: false })],
   ]),
 )
 
-const ARTIFACT = Object.entries({ '/dir/file': '1\n', '/file': '2\n' }).reduce(withText, noFiles)
+const ARTIFACT = Object.entries({ '/dir/file': '1\n', '/file': '2\n' }).reduce(withTextFile, noFiles)
 
-const ZOOKEEPER = beside(
+const ZOOKEEPER = withExecutables(
   '/usr/bin',
   { 'start-zookeeper': 'zookeeper', 'zookeeper-ready': 'zookeeper-ready', 'zkCli.sh': 'zookeeper-cli' },
-  { ...withShell(['1.0-3.4.10'], 150, ['/bin/bash']), ...DEBIAN, ...UBUNTU },
+  { ...shellImage(['1.0-3.4.10'], 150, ['/bin/bash']), ...DEBIAN, ...UBUNTU },
 )
 
 /** Adds a directory and its missing parents, owned by `user`. */
-const ownedBy = (files: Files, path: string, user: number): Files =>
+const withOwnedDirectory = (files: Files, path: string, user: number): Files =>
   ancestors(path).reduce(
     (all, part) => (getSorted(all, part) ? all : setSorted(all, part, { ...directory(), uid: user, gid: user })),
     files,
   )
 
-const TABLE: Readonly<Record<string, readonly Known[]>> = {
+const IMAGES: Readonly<Record<string, readonly ImageDefinition[]>> = {
   'registry.k8s.io/etcd': [
-    server(
+    serverImage(
       'etcd',
       '/usr/local/bin/etcd',
-      [...ALL_SERIES.map((series) => `${besideOf(`${series}.`).etcd}-0`), '3.5.1-0'],
+      [...ALL_SERIES.map((series) => `${componentVersionsOf(`${series}.`).etcd}-0`), '3.5.1-0'],
       23.6,
       {
         shell: false,
@@ -94,16 +104,16 @@ const TABLE: Readonly<Record<string, readonly Known[]>> = {
     ),
   ],
   ...controlPlaneImages,
-  'ghcr.io/flannel-io/flannel': [server('flanneld', '/opt/bin/flanneld', ['v0.28.4'], 32, { shell: true })],
-  'ghcr.io/flannel-io/flannel-cni-plugin': [{ ...withShell(['v1.8.0-flannel1'], 5.2), files: { '/flannel': '' } }],
-  'registry.k8s.io/nginx-slim': [nginx(['0.8', '0.21', '0.24', '0.27'], 45)],
-  'gcr.io/google-containers/busybox': [withShell(['latest', '1.24', '1.27'], 0.7)],
-  'registry.k8s.io/busybox': [withShell(['latest', '1.27', '1.27.2', '1.24'], 0.7)],
-  'registry.k8s.io/e2e-test-images/busybox': [withShell(['1.29', '1.29-2', '1.29-4', '1.36.1-1', '1.37.0-1'], 1.1)],
-  'docker.io/radial/busyboxplus': [{ ...withShell(['curl', 'latest'], 4), tools: ['curl'] }],
+  'ghcr.io/flannel-io/flannel': [serverImage('flanneld', '/opt/bin/flanneld', ['v0.28.4'], 32, { shell: true })],
+  'ghcr.io/flannel-io/flannel-cni-plugin': [{ ...shellImage(['v1.8.0-flannel1'], 5.2), files: { '/flannel': '' } }],
+  'registry.k8s.io/nginx-slim': [nginxImage(['0.8', '0.21', '0.24', '0.27'], 45)],
+  'gcr.io/google-containers/busybox': [shellImage(['latest', '1.24', '1.27'], 0.7)],
+  'registry.k8s.io/busybox': [shellImage(['latest', '1.27', '1.27.2', '1.24'], 0.7)],
+  'registry.k8s.io/e2e-test-images/busybox': [shellImage(['1.29', '1.29-2', '1.29-4', '1.36.1-1', '1.37.0-1'], 1.1)],
+  'docker.io/radial/busyboxplus': [{ ...shellImage(['curl', 'latest'], 4), tools: ['curl'] }],
   'docker.io/bitnami/kubectl': [
     {
-      ...withShell(['latest'], 75, ['--help']),
+      ...shellImage(['latest'], 75, ['--help']),
       ...DEBIAN,
       entrypoint: ['kubectl'],
       tools: ['curl', 'jq', 'kubectl'],
@@ -112,39 +122,41 @@ const TABLE: Readonly<Record<string, readonly Known[]>> = {
   ],
   /** An OCI artifact for image volumes; it has no executables. */
   'quay.io/crio/artifact': [{ shell: false, tree: ARTIFACT, tags: ['v1', 'v2'], megabytes: 0.01 }],
-  'docker.io/library/hello-world': [server('hello-world', '/hello', ['latest', 'linux'], 0.01, { shell: false })],
-  'registry.k8s.io/redis': [redis(['e2e', 'latest', 'v1'], 155)],
+  'docker.io/library/hello-world': [serverImage('hello-world', '/hello', ['latest', 'linux'], 0.01, { shell: false })],
+  'registry.k8s.io/redis': [redisImage(['e2e', 'latest', 'v1'], 155)],
   'gcr.io/google-samples/xtrabackup': [
-    beside(
+    withExecutables(
       '/usr/bin',
       { mysql: 'mysql-client', ncat: 'ncat', xbstream: 'xbstream', xtrabackup: 'xtrabackup' },
-      { ...withShell(['1.0'], 105, ['bash']), ...DEBIAN },
+      { ...shellImage(['1.0'], 105, ['bash']), ...DEBIAN },
     ),
   ],
   'gcr.io/google-samples/hello-app': [hello(1), hello(2)],
   'gcr.io/google-samples/kubernetes-bootcamp': [bootcamp(1)],
   'docker.io/jocatalin/kubernetes-bootcamp': [bootcamp(1), bootcamp(2)],
-  'docker.io/kicbase/echo-server': [server('echo-server', '/bin/echo-server', ['latest', '1.0'], 5, { shell: false })],
-  'docker.io/bprashanth/nginxhttps': [nginx(['1.0'], 60)],
-  'docker.io/ymqytw/nginxhttps': [nginx(['1.5'], 60)],
-  'docker.io/nginxdemos/hello': [server('nginx-hello', '/usr/sbin/nginx', ['latest', 'plain-text', '0.4'], 18)],
+  'docker.io/kicbase/echo-server': [
+    serverImage('echo-server', '/bin/echo-server', ['latest', '1.0'], 5, { shell: false }),
+  ],
+  'docker.io/bprashanth/nginxhttps': [nginxImage(['1.0'], 60)],
+  'docker.io/ymqytw/nginxhttps': [nginxImage(['1.5'], 60)],
+  'docker.io/nginxdemos/hello': [serverImage('nginx-hello', '/usr/sbin/nginx', ['latest', 'plain-text', '0.4'], 18)],
   'us-docker.pkg.dev/google-samples/containers/gke/hello-app': [hello(1), hello(2)],
-  'gcr.io/google-samples/hello-go-gke': [server('hello-backend', '/go/bin/hello', ['1.0'], 5)],
+  'gcr.io/google-samples/hello-go-gke': [serverImage('hello-backend', '/go/bin/hello', ['1.0'], 5)],
   'gcr.io/google-samples/hello-frontend': [
-    server('hello-frontend', '/usr/sbin/nginx', ['1.0'], 45, { stopSignal: 'SIGQUIT' }),
+    serverImage('hello-frontend', '/usr/sbin/nginx', ['1.0'], 45, { stopSignal: 'SIGQUIT' }),
   ],
   'registry.k8s.io/networking/kube-network-policies': [
-    server('kube-network-policies', '/bin/netpol', ['v1.0.0', 'v1.1.0', 'v1.1.1'], 18, { shell: false }),
+    serverImage('kube-network-policies', '/bin/netpol', ['v1.0.0', 'v1.1.0', 'v1.1.1'], 18, { shell: false }),
   ],
   'registry.k8s.io/serve_hostname': [
-    server('serve-hostname', '/serve_hostname', ['latest', '1.1', 'v1.4'], 6, { shell: false }),
+    serverImage('serve-hostname', '/serve_hostname', ['latest', '1.1', 'v1.4'], 6, { shell: false }),
   ],
   'registry.k8s.io/kubernetes-zookeeper': [
-    { ...ZOOKEEPER, tree: ownedBy(imageFiles(ZOOKEEPER), '/opt/zookeeper/conf', 1000) },
+    { ...ZOOKEEPER, tree: withOwnedDirectory(imageFiles(ZOOKEEPER), '/opt/zookeeper/conf', 1000) },
   ],
-  'registry.k8s.io/goproxy': [server('goproxy', '/goproxy', ['0.1'], 2, { shell: false })],
+  'registry.k8s.io/goproxy': [serverImage('goproxy', '/goproxy', ['0.1'], 2, { shell: false })],
   'quay.io/fluentd_elasticsearch/fluentd': [
-    server(
+    serverImage(
       'agent',
       '/entrypoint.sh',
       ['latest', 'v2.5.1', 'v2.5.2', 'v2.6.0', 'v3.0.0', 'v3.1.0', 'v4.5.2', 'v5.0.1'],
@@ -152,13 +164,13 @@ const TABLE: Readonly<Record<string, readonly Known[]>> = {
     ),
   ],
   'registry.k8s.io/node-problem-detector/node-problem-detector': [
-    server('agent', '/node-problem-detector', ['v0.8.7', 'v0.8.19', 'v1.34.0'], 50),
+    serverImage('agent', '/node-problem-detector', ['v0.8.7', 'v0.8.19', 'v1.34.0'], 50),
   ],
   'registry.k8s.io/hpa-example': [
-    packed('php-apache', '/usr/local/bin/apache2-foreground', ['latest'], 180, { tools: ['curl'] }),
+    wrappedServerImage('php-apache', '/usr/local/bin/apache2-foreground', ['latest'], 180, { tools: ['curl'] }),
   ],
   'registry.k8s.io/metrics-server/metrics-server': [
-    server('metrics-server', '/metrics-server', ['v0.7.2', 'v0.8.0', 'v0.8.1'], 19, {
+    serverImage('metrics-server', '/metrics-server', ['v0.7.2', 'v0.8.0', 'v0.8.1'], 19, {
       shell: false,
       entrypoint: ['/metrics-server'],
     }),
@@ -167,68 +179,78 @@ const TABLE: Readonly<Record<string, readonly Known[]>> = {
   'us-docker.pkg.dev/google-samples/containers/gke/gb-frontend': [guestbook(['v4', 'v5'])],
   'gcr.io/google-samples/gb-frontend': [guestbook(['v3', 'v4', 'v5'])],
   'us-docker.pkg.dev/google-samples/containers/gke/gb-redis-follower': [
-    server('redis-follower', '/usr/local/bin/run.sh', ['v1', 'v2'], 105),
+    serverImage('redis-follower', '/usr/local/bin/run.sh', ['v1', 'v2'], 105),
   ],
-  'gcr.io/google_samples/gb-redis-follower': [server('redis-follower', '/usr/local/bin/run.sh', ['v1', 'v2'], 105)],
-  'registry.k8s.io/e2e-test-images/nginx': [nginx(['1.14-4', '1.15-4', '1.27-0'], 48)],
+  'gcr.io/google_samples/gb-redis-follower': [
+    serverImage('redis-follower', '/usr/local/bin/run.sh', ['v1', 'v2'], 105),
+  ],
+  'registry.k8s.io/e2e-test-images/nginx': [nginxImage(['1.14-4', '1.15-4', '1.27-0'], 48)],
   'registry.k8s.io/e2e-test-images/httpd': [
-    packed('httpd', '/usr/local/bin/httpd-foreground', ['2.4.38-4', '2.4.39-4'], 40),
+    wrappedServerImage('httpd', '/usr/local/bin/httpd-foreground', ['2.4.38-4', '2.4.39-4'], 40),
   ],
-  'registry.k8s.io/e2e-test-images/glibc-dns-testing': [{ ...withShell(['2.0.0'], 30), tools: ['dig', 'getent'] }],
+  'registry.k8s.io/e2e-test-images/glibc-dns-testing': [{ ...shellImage(['2.0.0'], 30), tools: ['dig', 'getent'] }],
   'registry.k8s.io/e2e-test-images/agnhost': [
     agnhost(['2.21', '2.39', '2.40', '2.43', '2.45', '2.47', '2.52', '2.53', '2.55', '2.56', '2.63.0']),
   ],
   'registry.k8s.io/e2e-test-images/nautilus': [picture('nautilus', ['1.5', '1.7', '1.8'])],
   'registry.k8s.io/e2e-test-images/kitten': [picture('kitten', ['1.5', '1.7', '1.8'])],
-  'registry.k8s.io/e2e-test-images/nonewprivs': [server('nonewprivs', '/nnp', ['1.3', '1.4'], 5)],
+  'registry.k8s.io/e2e-test-images/nonewprivs': [serverImage('nonewprivs', '/nnp', ['1.3', '1.4'], 5)],
   'registry.k8s.io/liveness': [{ ...agnhost(['latest', '0.1']), command: ['liveness'] }],
-  'docker.io/polinux/stress': [server('stress', '/usr/local/bin/stress', ['latest', '1.0.4'], 4)],
-  'docker.io/vish/stress': [server('stress', '/stress', ['latest'], 2, { entrypoint: ['/stress', '-logtostderr'] })],
+  'docker.io/polinux/stress': [serverImage('stress', '/usr/local/bin/stress', ['latest', '1.0.4'], 4)],
+  'docker.io/vish/stress': [
+    serverImage('stress', '/stress', ['latest'], 2, { entrypoint: ['/stress', '-logtostderr'] }),
+  ],
   'registry.k8s.io/gateway-api/echo-basic': [
-    server('echo-basic', '/echo-basic', ['v1.5.1', 'v1.6.0-dev.3'], 12, { shell: false }),
+    serverImage('echo-basic', '/echo-basic', ['v1.5.1', 'v1.6.0-dev.3'], 12, { shell: false }),
   ],
   'gcr.io/k8s-staging-gateway-api/echo-basic': [
-    server('echo-basic', '/echo-basic', ['v20231214-v1.0.0-140-gf544a46e'], 12, { shell: false }),
+    serverImage('echo-basic', '/echo-basic', ['v20231214-v1.0.0-140-gf544a46e'], 12, { shell: false }),
   ],
-  'docker.io/kubefold/gateway': [server('gateway', '/gateway', ['latest', '1'], 12, { shell: false })],
+  'docker.io/kubefold/gateway': [serverImage('gateway', '/gateway', ['latest', '1'], 12, { shell: false })],
   'docker.io/kubefold/gateway-controller': [
-    server('agent', '/gateway-controller', ['latest', '1'], 15, { shell: false }),
+    serverImage('agent', '/gateway-controller', ['latest', '1'], 15, { shell: false }),
   ],
   'docker.io/kubefold/ingress-controller': [
-    server('ingress-controller', '/ingress-controller', ['latest', '1'], 12, { shell: false }),
+    serverImage('ingress-controller', '/ingress-controller', ['latest', '1'], 12, { shell: false }),
   ],
   'docker.io/rancher/local-path-provisioner': [
-    server('agent', '/usr/bin/local-path-provisioner', ['latest', 'v0.0.30', 'v0.0.31', 'v0.0.32', 'v0.0.37'], 20, {
-      shell: false,
-    }),
+    serverImage(
+      'agent',
+      '/usr/bin/local-path-provisioner',
+      ['latest', 'v0.0.30', 'v0.0.31', 'v0.0.32', 'v0.0.37'],
+      20,
+      {
+        shell: false,
+      },
+    ),
   ],
-  'registry.k8s.io/build-image/debian-base': [{ ...withShell(['bookworm-v1.0.6'], 30, ['bash']), ...DEBIAN }],
+  'registry.k8s.io/build-image/debian-base': [{ ...shellImage(['bookworm-v1.0.6'], 30, ['bash']), ...DEBIAN }],
   'docker.io/kubefold/cloud-controller-manager': [
-    server('agent', '/cloud-controller-manager', ['latest', '1'], 25, { shell: false }),
+    serverImage('agent', '/cloud-controller-manager', ['latest', '1'], 25, { shell: false }),
   ],
-  'docker.io/kubefold/disk-driver': [server('agent', '/disk-driver', ['latest', '1'], 15, { shell: false })],
+  'docker.io/kubefold/disk-driver': [serverImage('agent', '/disk-driver', ['latest', '1'], 15, { shell: false })],
   'registry.k8s.io/sig-storage/csi-provisioner': [
-    server('agent', '/csi-provisioner', ['v5.2.0', 'v5.3.0'], 30, { shell: false }),
+    serverImage('agent', '/csi-provisioner', ['v5.2.0', 'v5.3.0'], 30, { shell: false }),
   ],
   'registry.k8s.io/sig-storage/csi-attacher': [
-    server('agent', '/csi-attacher', ['v4.8.0', 'v4.9.0'], 28, { shell: false }),
+    serverImage('agent', '/csi-attacher', ['v4.8.0', 'v4.9.0'], 28, { shell: false }),
   ],
   'registry.k8s.io/sig-storage/csi-resizer': [
-    server('agent', '/csi-resizer', ['v1.13.0', 'v1.14.0'], 28, { shell: false }),
+    serverImage('agent', '/csi-resizer', ['v1.13.0', 'v1.14.0'], 28, { shell: false }),
   ],
   'registry.k8s.io/sig-storage/snapshot-controller': [
-    server('agent', '/snapshot-controller', ['v8.5.0', 'v8.6.0'], 28, { shell: false }),
+    serverImage('agent', '/snapshot-controller', ['v8.5.0', 'v8.6.0'], 28, { shell: false }),
   ],
   'registry.k8s.io/sig-storage/csi-node-driver-registrar': [
-    server('agent', '/csi-node-driver-registrar', ['v2.13.0', 'v2.14.0'], 11, { shell: false }),
+    serverImage('agent', '/csi-node-driver-registrar', ['v2.13.0', 'v2.14.0'], 11, { shell: false }),
   ],
-  'docker.io/kubefold/crash': [server('crash', '/crash', ['latest', '1'], 1)],
+  'docker.io/kubefold/crash': [serverImage('crash', '/crash', ['latest', '1'], 1)],
 }
 
-const listed = imagesIn(TABLE)
+const listedImages = createImageLookup(IMAGES)
 
-const ofRepository = (reference: ImageReference): readonly RegistryImage[] | undefined =>
-  listed(reference.repository) ?? officialImages(reference) ?? otherImages(reference)
+const lookupRepository = (reference: ImageReference): readonly RegistryImage[] | undefined =>
+  listedImages(reference.repository) ?? officialImages(reference) ?? thirdPartyImages(reference)
 
 /**
  * Returns the candidate images, or undefined if the repository does not exist. A reference with a tag and a real-world
@@ -236,8 +258,8 @@ const ofRepository = (reference: ImageReference): readonly RegistryImage[] | und
  */
 export function publicImages(reference: ImageReference): readonly RegistryImage[] | undefined {
   const { tag, digest } = reference
-  const images = ofRepository(reference)
+  const images = lookupRepository(reference)
   if (!images || !tag || !digest || images.some((image) => image.digest === digest)) return images
-  const tagged = ofRepository({ ...reference, digest: undefined })?.find(({ tags }) => tags.includes(tag))
+  const tagged = lookupRepository({ ...reference, digest: undefined })?.find(({ tags }) => tags.includes(tag))
   return tagged ? [{ ...tagged, digest }] : images
 }

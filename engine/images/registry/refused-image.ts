@@ -4,7 +4,7 @@
  * Upstream: containerd's resolver and puller (messages of 2.4)
  */
 import type { ImageReference } from './image-reference.ts'
-import type { Credentials, Fetched } from './registry.ts'
+import type { Credentials, PullResult } from './registry.ts'
 
 const KNOWN_REGISTRIES: ReadonlySet<string> = new Set([
   'docker.io',
@@ -19,42 +19,42 @@ const KNOWN_REGISTRIES: ReadonlySet<string> = new Set([
   'public.ecr.aws',
 ])
 
-const failedTo = (reference: ImageReference, problem: string): Fetched => ({
+const resolveError = (reference: ImageReference, problem: string): PullResult => ({
   problem: `failed to pull and unpack image "${reference.name}": failed to resolve image: ${problem}`,
 })
 
-export const notFound = (reference: ImageReference): Fetched => ({
+export const notFound = (reference: ImageReference): PullResult => ({
   problem: `rpc error: code = NotFound desc = failed to pull and unpack image "${reference.name}": failed to resolve image: ${reference.name}: not found`,
 })
 
-const denied =
+const ACCESS_DENIED =
   'pull access denied, repository does not exist or may require authorization: server message: insufficient_scope: authorization failed'
 
 const IP_WITH_PORT = /^\d+\.\d+\.\d+\.\d+:\d+$/
 
 /** The host is not a registry: the connection is refused or the name does not resolve. */
-function noRegistry(reference: ImageReference, nameserver: string): Fetched {
+function unreachableRegistry(reference: ImageReference, nameserver: string): PullResult {
   const { registry, path, tag, digest } = reference
-  const asked = `failed to do request: Head "https://${registry}/v2/${path}/manifests/${digest ?? tag}"`
+  const requestError = `failed to do request: Head "https://${registry}/v2/${path}/manifests/${digest ?? tag}"`
   if (IP_WITH_PORT.test(registry))
-    return failedTo(reference, `${asked}: dial tcp ${registry}: connect: connection refused`)
+    return resolveError(reference, `${requestError}: dial tcp ${registry}: connect: connection refused`)
   const host = registry.split(':', 1)[0]
-  return failedTo(reference, `${asked}: dial tcp: lookup ${host} on ${nameserver}:53: no such host`)
+  return resolveError(reference, `${requestError}: dial tcp: lookup ${host} on ${nameserver}:53: no such host`)
 }
 
 /** The error for a private repository with missing or wrong credentials. */
-export function refusal(reference: ImageReference, credentials: Credentials | undefined): Fetched {
-  if (!credentials) return failedTo(reference, denied)
+export function unauthorized(reference: ImageReference, credentials: Credentials | undefined): PullResult {
+  if (!credentials) return resolveError(reference, ACCESS_DENIED)
   const token = 'https://auth.docker.io/token'
   const scope = `repository%3A${encodeURIComponent(reference.path)}%3Apull`
-  return failedTo(
+  return resolveError(
     reference,
     `failed to authorize: failed to fetch oauth token: unexpected status from GET request to ${token}?scope=${scope}&service=registry.docker.io: 401 Unauthorized`,
   )
 }
 
 /** The error for a repository that does not exist. */
-export function unknown(reference: ImageReference, nameserver: string): Fetched {
-  if (!KNOWN_REGISTRIES.has(reference.registry)) return noRegistry(reference, nameserver)
-  return reference.registry === 'docker.io' ? failedTo(reference, denied) : notFound(reference)
+export function unknownRepository(reference: ImageReference, nameserver: string): PullResult {
+  if (!KNOWN_REGISTRIES.has(reference.registry)) return unreachableRegistry(reference, nameserver)
+  return reference.registry === 'docker.io' ? resolveError(reference, ACCESS_DENIED) : notFound(reference)
 }

@@ -6,9 +6,9 @@
  * Left out: layers shared between images, rate limits, platforms other than linux/amd64.
  */
 import { part } from '../../std/part.ts'
-import { remembered } from '../../std/remembered.ts'
+import { memoize } from '../../std/remembered.ts'
 import type { Millis } from '../../std/time.ts'
-import { everydayImages } from './everyday-images.ts'
+import { coreImages } from './everyday-images.ts'
 import type { RegistryImage } from './image-content.ts'
 import type { ImageReference } from './image-reference.ts'
 import type { ImageSettings } from './image-settings.ts'
@@ -28,36 +28,36 @@ export interface Credentials {
   readonly password: string
 }
 
-export type Fetched = { readonly image: RegistryImage } | { readonly problem: string }
+export type PullResult = { readonly image: RegistryImage } | { readonly problem: string }
 
 const matches = (image: RegistryImage, { tag, digest }: ImageReference): boolean =>
   digest === undefined ? image.tags.includes(tag ?? 'latest') : image.digest === digest
 
 /** The result of looking up a reference in a registry. */
-interface Held {
+interface Lookup {
   readonly isRepository: boolean
   readonly image: RegistryImage | undefined
 }
 
-const heldOf = (images: readonly RegistryImage[] | undefined, reference: ImageReference): Held => ({
+const findImage = (images: readonly RegistryImage[] | undefined, reference: ImageReference): Lookup => ({
   isRepository: images !== undefined,
   image: images?.find((image) => matches(image, reference)),
 })
 
 /** Memoized, because public registries never change and all Pods of a template pull the same image. */
-const heldInPublic = remembered((reference: ImageReference): Held => {
-  const everyday = heldOf(everydayImages(reference.repository), reference)
-  if (everyday.image) return everyday
-  const { isRepository, image } = heldOf(seldom().publicImages(reference), reference)
-  return { isRepository: everyday.isRepository || isRepository, image }
+const lookupPublic = memoize((reference: ImageReference): Lookup => {
+  const core = findImage(coreImages(reference.repository), reference)
+  if (core.image) return core
+  const { isRepository, image } = findImage(seldom().publicImages(reference), reference)
+  return { isRepository: core.isRepository || isRepository, image }
 })
 
-function heldAnywhere(reference: ImageReference, mirror: readonly RegistryImage[]): Held {
-  const own = mirror.filter(({ repository }) => repository === reference.repository)
-  return own.length > 0 ? heldOf(own, reference) : heldInPublic(reference)
+function lookupImage(reference: ImageReference, mirror: readonly RegistryImage[]): Lookup {
+  const mirrored = mirror.filter(({ repository }) => repository === reference.repository)
+  return mirrored.length > 0 ? findImage(mirrored, reference) : lookupPublic(reference)
 }
 
-const mayFetch = ({ account }: RegistryImage, credentials: Credentials | undefined): boolean =>
+const isAuthorized = ({ account }: RegistryImage, credentials: Credentials | undefined): boolean =>
   !account || (account.username === credentials?.username && account.password === credentials.password)
 
 /** Pulls from the registry that the reference names. */
@@ -66,11 +66,11 @@ export function fetchImage(
   mirror: readonly RegistryImage[],
   credentials: Credentials | undefined,
   nameserver: string,
-): Fetched {
-  const { isRepository, image } = heldAnywhere(reference, mirror)
-  if (image && mayFetch(image, credentials)) return { image }
-  if (image) return seldom().refusal(reference, credentials)
-  return isRepository ? seldom().notFound(reference) : seldom().unknown(reference, nameserver)
+): PullResult {
+  const { isRepository, image } = lookupImage(reference, mirror)
+  if (image && isAuthorized(image, credentials)) return { image }
+  if (image) return seldom().unauthorized(reference, credentials)
+  return isRepository ? seldom().notFound(reference) : seldom().unknownRepository(reference, nameserver)
 }
 
 /** Applies the image settings to a pull. Returns undefined if the registries decide. */
@@ -78,7 +78,7 @@ export function fetchConfigured(
   reference: ImageReference,
   { mirror, imageSettings }: { readonly mirror: readonly RegistryImage[]; readonly imageSettings?: ImageSettings },
   use: ImageUse | undefined,
-): Fetched | undefined {
+): PullResult | undefined {
   if (!imageSettings) return undefined
   const resolved = seldom().resolveImage(reference, imageSettings, use)
   if (resolved.is === 'unavailable') return resolved.cause === 'rule' ? seldom().notFound(reference) : undefined

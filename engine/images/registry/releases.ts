@@ -24,7 +24,7 @@ const SERIES: Readonly<Record<string, Series>> = {
 export const seriesOf = (version: string): string => /^v?(\d+\.\d+)\./.exec(version)?.[1] ?? ''
 
 /** The component versions for a release, falling back to those of the latest. */
-export const besideOf = (version: string): Series => SERIES[seriesOf(version)] ?? SERIES[seriesOf(LATEST)]!
+export const componentVersionsOf = (version: string): Series => SERIES[seriesOf(version)] ?? SERIES[seriesOf(LATEST)]!
 
 export const isSeries = (series: string): boolean => Object.hasOwn(SERIES, series)
 

@@ -1,6 +1,6 @@
 /** Decides what an image reference stands for under `ImageSettings`: a model, a stand-in, or nothing that can be pulled. */
-import { remembered } from '../../std/remembered.ts'
-import { everydayImages, imageOf, type Known } from './everyday-images.ts'
+import { memoize } from '../../std/remembered.ts'
+import { coreImages, type ImageDefinition, imageOf } from './everyday-images.ts'
 import type { RegistryImage } from './image-content.ts'
 import type { ImageReference } from './image-reference.ts'
 import { ruleFor } from './image-rules.ts'
@@ -17,7 +17,7 @@ export type ResolvedImage =
   | { readonly is: 'unavailable'; readonly cause: Unavailability; readonly rule?: ImageRule }
 
 /** The shell and the tools are for `kubectl exec`. */
-const STAND_IN: Omit<Known, 'tags'> = {
+const STAND_IN: Omit<ImageDefinition, 'tags'> = {
   entrypoint: ['/entrypoint'],
   otherwise: 'stand-in',
   user: '1000',
@@ -34,7 +34,7 @@ function standInImage({ repository, tag = 'latest', digest }: ImageReference): R
 function catalogued(reference: ImageReference): RegistryImage | undefined {
   const { repository, tag = 'latest', digest } = reference
   const isMeant = (image: RegistryImage) => (digest === undefined ? image.tags.includes(tag) : image.digest === digest)
-  return everydayImages(repository)?.find(isMeant) ?? publicImages(reference)?.find(isMeant)
+  return coreImages(repository)?.find(isMeant) ?? publicImages(reference)?.find(isMeant)
 }
 
 /** `redis` for `docker.io/library/redis`; undefined for an image that has an owner or another registry. */
@@ -65,7 +65,7 @@ const classified = (image: RegistryImage): ResolvedImage => ({
   image,
 })
 
-const withStandIns = remembered((reference: ImageReference): ResolvedImage => {
+const withStandIns = memoize((reference: ImageReference): ResolvedImage => {
   const known = catalogued(reference)
   if (known) return classified(known)
   const { repository, tag, digest } = reference
@@ -79,7 +79,7 @@ const withStandIns = remembered((reference: ImageReference): ResolvedImage => {
   return classified(closestModel(reference) ?? standInImage(reference))
 })
 
-const fallbackImage = remembered(standInImage)
+const fallbackImage = memoize(standInImage)
 
 export interface ImageUse {
   readonly name?: string

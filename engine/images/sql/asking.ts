@@ -2,7 +2,7 @@
 import type { ProgramHost, ProgramOutput } from '../program.ts'
 import type { Result } from './database.ts'
 
-export interface Caller {
+export interface Connection {
   readonly server: string
   readonly port: number
   readonly user: string
@@ -10,57 +10,57 @@ export interface Caller {
   readonly database: string
 }
 
-export interface Conversation {
-  readonly caller: Caller
+export interface ClientSession {
+  readonly caller: Connection
   /** The buffered lines of an incomplete statement. */
   readonly pending: string
 }
 
-export type Answer = Result | { readonly denied: true } | { readonly unreached: string }
+export type QueryResponse = Result | { readonly denied: true } | { readonly unreached: string }
 
-export function askDatabase(caller: Caller, sql: string, host: ProgramHost): Answer {
-  const { server, port, user, password, database } = caller
+export function sendQuery(connection: Connection, sql: string, host: ProgramHost): QueryResponse {
+  const { server, port, user, password, database } = connection
   const fields = Object.entries({ q: sql, u: user, p: password, d: database })
   const path = `/?${fields.map(([name, value]) => `${name}=${encodeURIComponent(value)}`).join('&')}`
   const local = `${server}:${port}`
   const request = { method: 'GET', path, headers: [], body: '', remote: '127.0.0.1:50000', local }
-  const answer = host.fetch(server, port, request)
-  if ('error' in answer) return { unreached: answer.error }
-  return answer.code === 403 ? { denied: true } : (JSON.parse(answer.body) as Result)
+  const response = host.fetch(server, port, request)
+  if ('error' in response) return { unreached: response.error }
+  return response.code === 403 ? { denied: true } : (JSON.parse(response.body) as Result)
 }
 
 /** Runs statements in order and stops at the first error. */
-export function inTurn(
-  caller: Caller,
+export function runStatements(
+  connection: Connection,
   statements: readonly string[],
-  ask: (caller: Caller, statement: string) => readonly [Answer, ProgramOutput],
-): readonly [Caller, ProgramOutput] {
-  let [now, stdout] = [caller, '']
+  execute: (connection: Connection, statement: string) => readonly [QueryResponse, ProgramOutput],
+): readonly [Connection, ProgramOutput] {
+  let [current, stdout] = [connection, '']
   for (const statement of statements.filter((text) => text.trim() !== '')) {
-    const [answer, output] = ask(now, statement)
+    const [response, output] = execute(current, statement)
     stdout += output.stdout ?? ''
-    if (output.stderr) return [now, { ...output, stdout }]
-    if ('uses' in answer) now = { ...now, database: answer.uses }
+    if (output.stderr) return [current, { ...output, stdout }]
+    if ('uses' in response) current = { ...current, database: response.uses }
   }
-  return [now, { stdout }]
+  return [current, { stdout }]
 }
 
 /** Parses short and long options (`-uroot`, `-u root`, `--user=root`) and returns the operands separately. */
-export function optionsIn(
+export function parseOptions(
   argv: readonly string[],
   withValue: Readonly<Record<string, string>>,
 ): { readonly given: Readonly<Record<string, string>>; readonly rest: readonly string[] } {
   const given: Record<string, string> = {}
   const rest: string[] = []
   for (let at = 1; at < argv.length; at++) {
-    const word = argv[at]!
-    const [, long, value] = /^--([\w-]+)(?:=(.*))?$/s.exec(word) ?? []
-    const name = long ?? (/^-\w/.test(word) ? withValue[word[1]!] : undefined)
+    const arg = argv[at]!
+    const [, long, value] = /^--([\w-]+)(?:=(.*))?$/s.exec(arg) ?? []
+    const name = long ?? (/^-\w/.test(arg) ? withValue[arg[1]!] : undefined)
     if (name === undefined) {
-      if (!word.startsWith('-')) rest.push(word)
+      if (!arg.startsWith('-')) rest.push(arg)
     } else if (long !== undefined)
       given[name] = value ?? (Object.values(withValue).includes(name) ? (argv[++at] ?? '') : '')
-    else given[name] = word.length > 2 ? word.slice(2) : (argv[++at] ?? '')
+    else given[name] = arg.length > 2 ? arg.slice(2) : (argv[++at] ?? '')
   }
   return { given, rest }
 }

@@ -4,31 +4,38 @@
  * Upstream: MySQL 8.4
  * Left out: options other than host, port, user, password, database and `--execute`; statement timing.
  */
-import { conversing } from '../conversation.ts'
-import { environmentOf, type ProgramHost, type ProgramOutput } from '../program.ts'
-import { type Answer, askDatabase, type Caller, type Conversation, inTurn, optionsIn } from './asking.ts'
-import type { Problem } from './database.ts'
+import { replProgram } from '../conversation.ts'
+import { getEnv, type ProgramHost, type ProgramOutput } from '../program.ts'
+import {
+  type ClientSession,
+  type Connection,
+  parseOptions,
+  type QueryResponse,
+  runStatements,
+  sendQuery,
+} from './asking.ts'
+import type { SqlError } from './database.ts'
 
-const LETTERS = { u: 'user', h: 'host', P: 'port', D: 'database', e: 'execute' }
+const SHORT_OPTIONS = { u: 'user', h: 'host', P: 'port', D: 'database', e: 'execute' }
 
 /** A bare `-p` would prompt for a password. Hidden input is not supported, so it is ignored. */
-function callerOf(host: ProgramHost): Caller & { readonly execute?: string } {
-  const secret = host.argv.find((word) => /^-p./.test(word))?.slice(2)
-  const { given, rest } = optionsIn(
-    host.argv.filter((word) => !/^-p/.test(word)),
-    LETTERS,
+function connectionOf(host: ProgramHost): Connection & { readonly execute?: string } {
+  const secret = host.argv.find((arg) => /^-p./.test(arg))?.slice(2)
+  const { given, rest } = parseOptions(
+    host.argv.filter((arg) => !/^-p/.test(arg)),
+    SHORT_OPTIONS,
   )
   return {
     server: given.host ?? '127.0.0.1',
     port: Number(given.port ?? 3306),
     user: given.user ?? 'root',
-    password: secret ?? given.password ?? environmentOf(host, 'MYSQL_PWD') ?? '',
+    password: secret ?? given.password ?? getEnv(host, 'MYSQL_PWD') ?? '',
     database: given.database ?? rest[0] ?? '',
     ...(given.execute !== undefined && { execute: given.execute }),
   }
 }
 
-const WORDS: Readonly<Record<Problem['what'], (name: string, database: string) => string>> = {
+const ERROR_MESSAGES: Readonly<Record<SqlError['what'], (name: string, database: string) => string>> = {
   'no database': () => '1046 (3D000)|No database selected',
   'unknown database': (name) => `1049 (42000)|Unknown database '${name}'`,
   'database exists': (name) => `1007 (HY000)|Can't create database '${name}'; database exists`,
@@ -45,33 +52,33 @@ const WORDS: Readonly<Record<Problem['what'], (name: string, database: string) =
 const rowsOf = (count: number): string => `${count} ${count === 1 ? 'row' : 'rows'}`
 
 /** Columns known to be numeric, which are right-aligned. Other column types are not tracked. */
-const NUMBERS = /^(@@server_id|count\()/i
+const NUMERIC_COLUMN = /^(@@server_id|count\()/i
 
 /** Formats rows as a table with borders. */
-function framed(columns: readonly string[], rows: readonly (readonly string[])[]): string {
+function formatTable(columns: readonly string[], rows: readonly (readonly string[])[]): string {
   if (rows.length === 0) return ''
   const widths = columns.map((name, at) => Math.max(name.length, ...rows.map((row) => row[at]!.length)))
   const edge = `+${widths.map((width) => '-'.repeat(width + 2)).join('+')}+\n`
   const line = (cells: readonly string[]) => `|${cells.map((cell) => ` ${cell} |`).join('')}\n`
   const cell = (text: string, at: number) =>
-    NUMBERS.test(columns[at]!) ? text.padStart(widths[at]!) : text.padEnd(widths[at]!)
+    NUMERIC_COLUMN.test(columns[at]!) ? text.padStart(widths[at]!) : text.padEnd(widths[at]!)
   const titles = columns.map((name, at) => name.padEnd(widths[at]!))
   return `${edge}${line(titles)}${edge}${rows.map((row) => line(row.map(cell))).join('')}${edge}`
 }
 
-const plainly = (columns: readonly string[], rows: readonly (readonly string[])[]): string =>
+const formatTabSeparated = (columns: readonly string[], rows: readonly (readonly string[])[]): string =>
   rows.length === 0 ? '' : [columns, ...rows].map((cells) => `${cells.join('\t')}\n`).join('')
 
-function unreached(why: string, { server, port }: Caller): string {
+function connectionError(why: string, { server, port }: Connection): string {
   return why === 'no-such-host'
     ? `ERROR 2005 (HY000): Unknown MySQL server host '${server}' (-2)\n`
     : `ERROR 2003 (HY000): Can't connect to MySQL server on '${server}:${port}' (111)\n`
 }
 
-const denied = ({ user, password }: Caller): string =>
+const accessDenied = ({ user, password }: Connection): string =>
   `ERROR 1045 (28000): Access denied for user '${user}'@'localhost' (using password: ${password ? 'YES' : 'NO'})\n`
 
-const DONE: Readonly<Record<string, (count: number) => string>> = {
+const STATUS_DETAILS: Readonly<Record<string, (count: number) => string>> = {
   insert: (count) => (count > 1 ? `Records: ${count}  Duplicates: 0  Warnings: 0\n` : ''),
   update: (count) => `Rows matched: ${count}  Changed: ${count}  Warnings: 0\n`,
 }
@@ -80,27 +87,27 @@ const DONE: Readonly<Record<string, (count: number) => string>> = {
  * The output format: tables with row counts in an interactive session, tables only with `-e` on a TTY, and
  * tab-separated values otherwise.
  */
-type Manner = 'conversation' | 'frames' | 'plain'
+type OutputMode = 'conversation' | 'frames' | 'plain'
 
-const counted = (count: number): string => `${count > 0 ? `${rowsOf(count)} in set` : 'Empty set'} (0.00 sec)\n\n`
+const rowCountLine = (count: number): string => `${count > 0 ? `${rowsOf(count)} in set` : 'Empty set'} (0.00 sec)\n\n`
 
-function told(answer: Answer, caller: Caller, manner: Manner): ProgramOutput {
-  if ('unreached' in answer) return { stderr: unreached(answer.unreached, caller), exit: 1 }
-  if ('denied' in answer) return { stderr: denied(caller), exit: 1 }
-  if ('problem' in answer) {
-    const name = 'name' in answer.problem ? answer.problem.name : ''
-    const [code, words] = WORDS[answer.problem.what](name, caller.database).split('|')
-    return { stderr: `ERROR ${code}${manner === 'plain' ? ' at line 1' : ''}: ${words}\n` }
+function formatResponse(response: QueryResponse, caller: Connection, mode: OutputMode): ProgramOutput {
+  if ('unreached' in response) return { stderr: connectionError(response.unreached, caller), exit: 1 }
+  if ('denied' in response) return { stderr: accessDenied(caller), exit: 1 }
+  if ('problem' in response) {
+    const name = 'name' in response.problem ? response.problem.name : ''
+    const [code, message] = ERROR_MESSAGES[response.problem.what](name, caller.database).split('|')
+    return { stderr: `ERROR ${code}${mode === 'plain' ? ' at line 1' : ''}: ${message}\n` }
   }
-  if ('columns' in answer) {
-    const rows = answer.rows.map((row) => row.map((value) => value ?? 'NULL'))
-    const shown = (manner === 'plain' ? plainly : framed)(answer.columns, rows)
-    return { stdout: manner === 'conversation' ? shown + counted(rows.length) : shown }
+  if ('columns' in response) {
+    const rows = response.rows.map((row) => row.map((value) => value ?? 'NULL'))
+    const shown = (mode === 'plain' ? formatTabSeparated : formatTable)(response.columns, rows)
+    return { stdout: mode === 'conversation' ? shown + rowCountLine(rows.length) : shown }
   }
-  if (manner !== 'conversation') return {}
-  if ('uses' in answer) return { stdout: 'Database changed\n' }
-  const { done, count } = answer
-  return { stdout: `Query OK, ${rowsOf(count)} affected (0.01 sec)\n${DONE[done]?.(count) ?? ''}\n` }
+  if (mode !== 'conversation') return {}
+  if ('uses' in response) return { stdout: 'Database changed\n' }
+  const { done, count } = response
+  return { stdout: `Query OK, ${rowsOf(count)} affected (0.01 sec)\n${STATUS_DETAILS[done]?.(count) ?? ''}\n` }
 }
 
 const WELCOME = `Welcome to the MySQL monitor.  Commands end with ; or \\g.
@@ -113,35 +120,35 @@ Type 'help;' or '\\h' for help. Type '\\c' to clear the current input statement.
 
 const WARNING = 'mysql: [Warning] Using a password on the command line interface can be insecure.\n'
 
-const obey = (caller: Caller, sql: string, host: ProgramHost, manner: Manner) =>
-  inTurn(caller, sql.split(/;|\\g/), (now, statement) => {
-    const answer = askDatabase(now, statement, host)
-    return [answer, told(answer, now, manner)]
+const runSql = (caller: Connection, sql: string, host: ProgramHost, mode: OutputMode) =>
+  runStatements(caller, sql.split(/;|\\g/), (current, statement) => {
+    const response = sendQuery(current, statement, host)
+    return [response, formatResponse(response, current, mode)]
   })
 
-const LEAVING = /^\s*(?:exit|quit|\\q)\s*;?\s*$/i
+const QUIT = /^\s*(?:exit|quit|\\q)\s*;?\s*$/i
 /** `use` needs no semicolon. */
 const COMPLETE = /(?:;|\\g)\s*$|^\s*(?:use\s+\S+)?\s*$/i
 
-export const mysql = conversing<Conversation>({
+export const mysql = replProgram<ClientSession>({
   begin: (host) => {
-    const { execute, ...caller } = callerOf(host)
-    const warning = host.argv.some((word) => /^-p./.test(word)) ? WARNING : ''
-    const [, reached] = obey(caller, caller.database ? `use ${caller.database}` : 'select 1', host, 'frames')
-    if (reached.stderr) return { stderr: warning + reached.stderr, exit: 1 }
+    const { execute, ...caller } = connectionOf(host)
+    const warning = host.argv.some((arg) => /^-p./.test(arg)) ? WARNING : ''
+    const [, connected] = runSql(caller, caller.database ? `use ${caller.database}` : 'select 1', host, 'frames')
+    if (connected.stderr) return { stderr: warning + connected.stderr, exit: 1 }
     if (execute === undefined) return { state: { caller, pending: '' }, says: warning + WELCOME }
-    const [, output] = obey(caller, execute, host, host.isAtTerminal ? 'frames' : 'plain')
+    const [, output] = runSql(caller, execute, host, host.isAtTerminal ? 'frames' : 'plain')
     return { ...output, stderr: warning + (output.stderr ?? ''), exit: output.stderr ? 1 : 0 }
   },
   prompt: ({ pending }) => (pending === '' ? 'mysql> ' : '    -> '),
   hear: ({ caller, pending }, line, host) => {
     const sql = `${pending}${line}\n`
     const rest = { caller, pending: '' }
-    if (LEAVING.test(sql)) return [rest, { ...(host.isAtTerminal && { stdout: 'Bye\n' }), exit: 0 }]
+    if (QUIT.test(sql)) return [rest, { ...(host.isAtTerminal && { stdout: 'Bye\n' }), exit: 0 }]
     if (!COMPLETE.test(sql)) return [{ caller, pending: sql }, {}]
-    const [now, output] = obey(caller, sql, host, host.isAtTerminal ? 'conversation' : 'plain')
+    const [current, output] = runSql(caller, sql, host, host.isAtTerminal ? 'conversation' : 'plain')
     // An interactive session continues after an error; a script exits.
-    const isOver = output.stderr !== undefined && !host.isAtTerminal
-    return [{ caller: now, pending: '' }, isOver ? { ...output, exit: 1 } : output]
+    const shouldExit = output.stderr !== undefined && !host.isAtTerminal
+    return [{ caller: current, pending: '' }, shouldExit ? { ...output, exit: 1 } : output]
   },
 })

@@ -4,29 +4,36 @@
  * Upstream: PostgreSQL 17
  * Left out: options other than host, port, user, database and `--command`; meta-commands other than \q, \c, \l and \dt.
  */
-import { conversing } from '../conversation.ts'
-import { environmentOf, type ProgramHost, type ProgramOutput } from '../program.ts'
-import { type Answer, askDatabase, type Caller, type Conversation, inTurn, optionsIn } from './asking.ts'
-import type { Problem, Result } from './database.ts'
+import { replProgram } from '../conversation.ts'
+import { getEnv, type ProgramHost, type ProgramOutput } from '../program.ts'
+import {
+  type ClientSession,
+  type Connection,
+  parseOptions,
+  type QueryResponse,
+  runStatements,
+  sendQuery,
+} from './asking.ts'
+import type { Result, SqlError } from './database.ts'
 
-const LETTERS = { U: 'username', h: 'host', p: 'port', d: 'dbname', c: 'command' }
+const SHORT_OPTIONS = { U: 'username', h: 'host', p: 'port', d: 'dbname', c: 'command' }
 
-function callerOf(host: ProgramHost): Caller & { readonly command?: string } {
-  const { given, rest } = optionsIn(host.argv, LETTERS)
-  const from = (name: string) => environmentOf(host, name)
-  const user = given.username ?? rest[1] ?? from('PGUSER') ?? (host.user.uid === 0 ? 'root' : 'postgres')
+function connectionOf(host: ProgramHost): Connection & { readonly command?: string } {
+  const { given, rest } = parseOptions(host.argv, SHORT_OPTIONS)
+  const env = (name: string) => getEnv(host, name)
+  const user = given.username ?? rest[1] ?? env('PGUSER') ?? (host.user.uid === 0 ? 'root' : 'postgres')
   return {
-    server: given.host ?? from('PGHOST') ?? LOCAL,
-    port: Number(given.port ?? from('PGPORT') ?? 5432),
+    server: given.host ?? env('PGHOST') ?? LOCAL,
+    port: Number(given.port ?? env('PGPORT') ?? 5432),
     user,
     // Local connections need no password.
-    password: from('PGPASSWORD') ?? (given.host ? '' : (from('POSTGRES_PASSWORD') ?? '')),
-    database: given.dbname ?? rest[0] ?? from('PGDATABASE') ?? user,
+    password: env('PGPASSWORD') ?? (given.host ? '' : (env('POSTGRES_PASSWORD') ?? '')),
+    database: given.dbname ?? rest[0] ?? env('PGDATABASE') ?? user,
     ...(given.command !== undefined && { command: given.command }),
   }
 }
 
-const WORDS: Readonly<Record<Problem['what'], (name: string) => string>> = {
+const ERROR_MESSAGES: Readonly<Record<SqlError['what'], (name: string) => string>> = {
   'no database': () => 'no database is open',
   'unknown database': (name) => `database "${name}" does not exist`,
   'database exists': (name) => `database "${name}" already exists`,
@@ -40,23 +47,23 @@ const WORDS: Readonly<Record<Problem['what'], (name: string) => string>> = {
 
 const rowsOf = (count: number): string => `(${count} ${count === 1 ? 'row' : 'rows'})`
 
-const centred = (text: string, width: number): string =>
+const center = (text: string, width: number): string =>
   text.padStart(text.length + Math.floor((width - text.length) / 2)).padEnd(width)
 
 const isNumeric = (cells: readonly (string | null)[]): boolean =>
   cells.every((cell) => cell === null || /^-?\d+(\.\d+)?$/.test(cell))
 
-function table({ columns, rows }: Extract<Result, { readonly columns: readonly string[] }>): string {
+function formatTable({ columns, rows }: Extract<Result, { readonly columns: readonly string[] }>): string {
   const widths = columns.map((name, at) => Math.max(name.length, ...rows.map((row) => (row[at] ?? '').length)))
   const right = columns.map((_name, at) => rows.length > 0 && isNumeric(rows.map((row) => row[at]!)))
   const cell = (value: string | null, at: number) =>
     right[at] ? (value ?? '').padStart(widths[at]!) : (value ?? '').padEnd(widths[at]!)
   const lines = rows.map((row) => ` ${row.map(cell).join(' | ')}`.trimEnd())
-  const head = ` ${columns.map((name, at) => centred(name, widths[at]!)).join(' | ')} `
+  const head = ` ${columns.map((name, at) => center(name, widths[at]!)).join(' | ')} `
   return `${[head, widths.map((width) => '-'.repeat(width + 2)).join('+'), ...lines, rowsOf(rows.length)].join('\n')}\n\n`
 }
 
-const DONE: Readonly<Record<string, (count: number) => string>> = {
+const COMMAND_TAGS: Readonly<Record<string, (count: number) => string>> = {
   insert: (count) => `INSERT 0 ${count}`,
   update: (count) => `UPDATE ${count}`,
   delete: (count) => `DELETE ${count}`,
@@ -65,92 +72,103 @@ const DONE: Readonly<Record<string, (count: number) => string>> = {
 const LOCAL = '127.0.0.1'
 
 /** Without a host, psql connects through the Unix socket. */
-function failure({ server, port }: Caller, why: string): ProgramOutput {
-  const place = server === LOCAL ? 'on socket "/var/run/postgresql/.s.PGSQL.5432"' : `at "${server}", port ${port}`
-  return { stderr: `psql: error: connection to server ${place} failed: ${why}\n`, exit: 2 }
+function connectionError({ server, port }: Connection, reason: string): ProgramOutput {
+  const target = server === LOCAL ? 'on socket "/var/run/postgresql/.s.PGSQL.5432"' : `at "${server}", port ${port}`
+  return { stderr: `psql: error: connection to server ${target} failed: ${reason}\n`, exit: 2 }
 }
 
-const UNREACHED = {
+const CONNECT_ERRORS = {
   here: 'No such file or directory\n\tIs the server running locally and accepting connections on that socket?',
   there: 'Connection refused\n\tIs the server running on that host and accepting TCP/IP connections?',
 }
 
-function told(answer: Answer, caller: Caller): ProgramOutput {
+function formatResponse(response: QueryResponse, caller: Connection): ProgramOutput {
   const { server, user, database } = caller
-  if ('unreached' in answer) return failure(caller, server === LOCAL ? UNREACHED.here : UNREACHED.there)
-  if ('denied' in answer) {
+  if ('unreached' in response)
+    return connectionError(caller, server === LOCAL ? CONNECT_ERRORS.here : CONNECT_ERRORS.there)
+  if ('denied' in response) {
     const isUnknown = user === 'root'
-    const why = isUnknown ? `role "${user}" does not exist` : `password authentication failed for user "${user}"`
-    return failure(caller, `FATAL:  ${why}`)
+    const reason = isUnknown ? `role "${user}" does not exist` : `password authentication failed for user "${user}"`
+    return connectionError(caller, `FATAL:  ${reason}`)
   }
-  if ('problem' in answer) {
-    const { what } = answer.problem
-    if (what === 'no database') return failure(caller, `FATAL:  database "${database}" does not exist`)
-    return { stderr: `ERROR:  ${WORDS[what]('name' in answer.problem ? answer.problem.name : '')}\n` }
+  if ('problem' in response) {
+    const { what } = response.problem
+    if (what === 'no database') return connectionError(caller, `FATAL:  database "${database}" does not exist`)
+    return { stderr: `ERROR:  ${ERROR_MESSAGES[what]('name' in response.problem ? response.problem.name : '')}\n` }
   }
-  if ('columns' in answer) return { stdout: table(answer) }
-  if ('uses' in answer) return { stdout: `You are now connected to database "${answer.uses}" as user "${user}".\n` }
-  return { stdout: `${DONE[answer.done]?.(answer.count) ?? answer.done.toUpperCase()}\n` }
+  if ('columns' in response) return { stdout: formatTable(response) }
+  if ('uses' in response) return { stdout: `You are now connected to database "${response.uses}" as user "${user}".\n` }
+  return { stdout: `${COMMAND_TAGS[response.done]?.(response.count) ?? response.done.toUpperCase()}\n` }
 }
 
 type Rows = Extract<Result, { readonly columns: readonly string[] }>
 
 /** Meta-commands, each with its SQL equivalent and an optional formatter. */
-const BACKSLASHES: readonly (readonly [pattern: RegExp, sql: string, show?: (rows: Rows, caller: Caller) => string])[] =
+const META_COMMANDS: readonly (readonly [
+  pattern: RegExp,
+  sql: string,
+  show?: (rows: Rows, caller: Connection) => string,
+])[] = [
+  [/^\\c(?:onnect)? +(\S+)$/, 'use $1'],
   [
-    [/^\\c(?:onnect)? +(\S+)$/, 'use $1'],
-    [
-      /^\\l$/,
-      'show databases',
-      ({ rows }, { user }) =>
-        titled(
-          'List of databases',
-          ['Name', 'Owner'],
-          rows.map(([name = null]) => [name, user]),
-        ),
-    ],
-    [
-      /^\\dt$/,
-      'show tables',
-      ({ rows }, { user }) =>
-        rows.length === 0
-          ? 'Did not find any tables.\n'
-          : titled(
-              'List of tables',
-              ['Schema', 'Name', 'Type', 'Owner'],
-              rows.map(([name = null]) => ['public', name, 'table', user]),
-            ),
-    ],
-  ]
+    /^\\l$/,
+    'show databases',
+    ({ rows }, { user }) =>
+      formatTitledTable(
+        'List of databases',
+        ['Name', 'Owner'],
+        rows.map(([name = null]) => [name, user]),
+      ),
+  ],
+  [
+    /^\\dt$/,
+    'show tables',
+    ({ rows }, { user }) =>
+      rows.length === 0
+        ? 'Did not find any tables.\n'
+        : formatTitledTable(
+            'List of tables',
+            ['Schema', 'Name', 'Type', 'Owner'],
+            rows.map(([name = null]) => ['public', name, 'table', user]),
+          ),
+  ],
+]
 
-function titled(title: string, columns: readonly string[], rows: Rows['rows']): string {
-  const text = table({ columns, rows })
-  return `${centred(title, text.indexOf('\n')).trimEnd()}\n${text}`
+function formatTitledTable(title: string, columns: readonly string[], rows: Rows['rows']): string {
+  const text = formatTable({ columns, rows })
+  return `${center(title, text.indexOf('\n')).trimEnd()}\n${text}`
 }
 
 /** Applies PostgreSQL's names for unnamed columns. */
-const renamed = (answer: Answer): Answer =>
-  'columns' in answer
+const withPostgresColumnNames = (response: QueryResponse): QueryResponse =>
+  'columns' in response
     ? {
-        ...answer,
-        columns: answer.columns.map((name) => (name === 'count(*)' ? 'count' : /^\d/.test(name) ? '?column?' : name)),
+        ...response,
+        columns: response.columns.map((name) => (name === 'count(*)' ? 'count' : /^\d/.test(name) ? '?column?' : name)),
       }
-    : answer
+    : response
 
-const obey = (caller: Caller, sql: string, host: ProgramHost) =>
-  inTurn(caller, sql.split(';'), (now, statement) => {
-    const own = BACKSLASHES.find(([pattern]) => pattern.test(statement.trim()))
-    const answer = renamed(askDatabase(now, own ? statement.trim().replace(own[0], own[1]) : statement, host))
-    return [answer, own?.[2] && 'columns' in answer ? { stdout: own[2](answer, now) } : told(answer, now)]
+const runSql = (caller: Connection, sql: string, host: ProgramHost) =>
+  runStatements(caller, sql.split(';'), (current, statement) => {
+    const metaCommand = META_COMMANDS.find(([pattern]) => pattern.test(statement.trim()))
+    const response = withPostgresColumnNames(
+      sendQuery(current, metaCommand ? statement.trim().replace(metaCommand[0], metaCommand[1]) : statement, host),
+    )
+    return [
+      response,
+      metaCommand?.[2] && 'columns' in response
+        ? { stdout: metaCommand[2](response, current) }
+        : formatResponse(response, current),
+    ]
   })
 
-export const psql = conversing<Conversation>({
+export const psql = replProgram<ClientSession>({
   begin: (host) => {
-    const { command, ...caller } = callerOf(host)
-    const [, reached] = obey(caller, 'show tables', host)
-    if (reached.stderr) return { ...reached, stdout: '' }
+    const { command, ...caller } = connectionOf(host)
+    const [, connected] = runSql(caller, 'show tables', host)
+    if (connected.stderr) return { ...connected, stdout: '' }
     if (command === undefined) return { state: { caller, pending: '' }, says: 'psql (17.6)\nType "help" for help.\n\n' }
-    const [, output] = obey(caller, command, host)
+    const [, output] = runSql(caller, command, host)
     return { ...output, exit: output.stderr ? 1 : 0 }
   },
   prompt: ({ caller: { database }, pending }) => `${database}${pending === '' ? '=' : '-'}# `,
@@ -158,7 +176,7 @@ export const psql = conversing<Conversation>({
     const sql = `${pending}${line}\n`
     if (/^\s*(?:exit|quit|\\q)\s*;?\s*$/i.test(sql)) return [{ caller, pending: '' }, { exit: 0 }]
     if (sql.trim() !== '' && !/;\s*$/.test(sql) && !sql.startsWith('\\')) return [{ caller, pending: sql }, {}]
-    const [now, { exit: _, ...output }] = obey(caller, sql, host)
-    return [{ caller: now, pending: '' }, output]
+    const [current, { exit: _, ...output }] = runSql(caller, sql, host)
+    return [{ caller: current, pending: '' }, output]
   },
 })

@@ -6,12 +6,19 @@
  */
 
 import { queryOf } from '../../std/http.ts'
-import { isProblem } from '../file-tree.ts'
-import { environmentOf, type Program, type ProgramHost, type ProgramInput, type ProgramOutput } from '../program.ts'
-import { plain } from '../web-server.ts'
-import { carryOut, type Databases, type Result } from './database.ts'
-import { ALL, caughtUp, type Following, orderIn, settingsIn, variableOf } from './replication.ts'
-import { readStatement } from './statement.ts'
+import { isFileError } from '../file-tree.ts'
+import { getEnv, type Program, type ProgramHost, type ProgramInput, type ProgramOutput } from '../program.ts'
+import { textResponse } from '../web-server.ts'
+import { type Databases, executeStatement, type Result } from './database.ts'
+import {
+  DUMP_PARAMETER,
+  fetchFromSource,
+  parseReplicationStatement,
+  type ReplicationState,
+  readServerOptions,
+  variableOf,
+} from './replication.ts'
+import { parseStatement } from './statement.ts'
 
 export interface Product {
   readonly port: number
@@ -27,7 +34,7 @@ export interface Product {
   readonly owner: string
 }
 
-interface Kept extends Following {
+interface ServerState extends ReplicationState {
   readonly databases: Databases
   readonly owner: string
   /** An empty password accepts any password. */
@@ -35,78 +42,87 @@ interface Kept extends Following {
 }
 
 /** `PGDATA` overrides the directory, which is needed when the mounted volume is not empty. */
-const directoryOf = ({ directory }: Product, host: ProgramHost): string => environmentOf(host, 'PGDATA') ?? directory
+const directoryOf = ({ directory }: Product, host: ProgramHost): string => getEnv(host, 'PGDATA') ?? directory
 
 const fileOf = (product: Product, host: ProgramHost): string => `${directoryOf(product, host)}/kubefold.json`
 
-function keep(product: Product, kept: Kept, host: ProgramHost): void {
+function persist(product: Product, state: ServerState, host: ProgramHost): void {
   const parts = directoryOf(product, host).split('/').slice(1)
   for (const at of parts.keys()) host.files().makeDirectory(`/${parts.slice(0, at + 1).join('/')}`)
   if (product.isMysql) host.files().makeDirectory(`${directoryOf(product, host)}/mysql`)
-  host.files().write(fileOf(product, host), JSON.stringify(kept))
+  host.files().write(fileOf(product, host), JSON.stringify(state))
 }
 
 /** Loads existing data or initializes a new data directory. Returns undefined if authentication is not configured. */
-function begun(product: Product, host: ProgramHost): Kept | undefined {
-  const known = host.files().read(fileOf(product, host))
-  if (!isProblem(known)) return JSON.parse(known) as Kept
-  if (!product.needs.some((name) => environmentOf(host, name) !== undefined)) return undefined
+function loadOrInitialize(product: Product, host: ProgramHost): ServerState | undefined {
+  const saved = host.files().read(fileOf(product, host))
+  if (!isFileError(saved)) return JSON.parse(saved) as ServerState
+  if (!product.needs.some((name) => getEnv(host, name) !== undefined)) return undefined
   const { database, user, password } = product.names
-  const owner = environmentOf(host, user) ?? product.owner
-  const own = environmentOf(host, database) ?? (product.isMysql ? [] : owner)
-  const names = [...product.databases, ...[own].flat()]
+  const owner = getEnv(host, user) ?? product.owner
+  const initialDatabase = getEnv(host, database) ?? (product.isMysql ? [] : owner)
+  const names = [...product.databases, ...[initialDatabase].flat()]
   const databases = Object.fromEntries(names.map((name) => [name, {}]))
-  const fresh = { databases, owner, password: environmentOf(host, password) ?? '' }
-  keep(product, fresh, host)
+  const fresh = { databases, owner, password: getEnv(host, password) ?? '' }
+  persist(product, fresh, host)
   return fresh
 }
 
-function begin(product: Product, host: ProgramHost): readonly [Kept | null, ProgramOutput] {
+function start(product: Product, host: ProgramHost): readonly [ServerState | null, ProgramOutput] {
   const { port, ready, complains } = product
   if (host.isListening(port)) return [null, { stderr: `port ${port} is in use\n`, exit: 1 }]
-  const kept = begun(product, host)
-  return kept ? [kept, { listens: [port], stdout: `${ready}\n` }] : [null, { stderr: complains, exit: 1 }]
+  const state = loadOrInitialize(product, host)
+  return state ? [state, { listens: [port], stdout: `${ready}\n` }] : [null, { stderr: complains, exit: 1 }]
 }
 
 const READ_ONLY: Result = { problem: { what: 'read only' } }
 
 /** Executes a statement and returns the new state. */
-function carriedOut(
+function executeSql(
   product: Product,
-  kept: Kept,
+  state: ServerState,
   sql: string,
-  used: string,
+  currentDatabase: string,
   host: ProgramHost,
-): readonly [Kept, Result] {
-  const order = product.isMysql ? orderIn(sql) : undefined
-  if (order)
+): readonly [ServerState, Result] {
+  const replication = product.isMysql ? parseReplicationStatement(sql) : undefined
+  if (replication)
     return [
-      { ...kept, ...order },
+      { ...state, ...replication },
       { done: 'update', count: 0 },
     ]
   const variables = (name: string) => (product.isMysql ? variableOf(name, host) : undefined)
-  const [databases, result] = carryOut(kept.databases, used, readStatement(sql, product.isMysql, variables))
-  if (databases === kept.databases) return [kept, result]
-  return 'super-read-only' in settingsIn(host) ? [kept, READ_ONLY] : [{ ...kept, databases }, result]
+  const [databases, result] = executeStatement(
+    state.databases,
+    currentDatabase,
+    parseStatement(sql, product.isMysql, variables),
+  )
+  if (databases === state.databases) return [state, result]
+  return 'super-read-only' in readServerOptions(host) ? [state, READ_ONLY] : [{ ...state, databases }, result]
 }
 
 /** `/?q=select…&d=shop&u=root&p=…` */
-function answer(product: Product, before: Kept, input: Extract<ProgramInput, { type: 'http' }>, host: ProgramHost) {
+function handleQuery(
+  product: Product,
+  before: ServerState,
+  input: Extract<ProgramInput, { type: 'http' }>,
+  host: ProgramHost,
+) {
   const query = queryOf(input.request)
-  const databases = caughtUp(before, host)
-  const kept = databases ? { ...before, databases } : before
-  const isKnown = query.get('u') === kept.owner && (kept.password === '' || query.get('p') === kept.password)
-  if (!isKnown) return [kept, { response: plain('', 403) }] as const
-  if (query.has(ALL)) return [kept, { response: plain(JSON.stringify(kept.databases)) }] as const
-  const [next, result] = carriedOut(product, kept, query.get('q') ?? '', query.get('d') ?? '', host)
-  if (next !== before) keep(product, next, host)
-  return [next, { response: plain(JSON.stringify(result)) }] as const
+  const databases = fetchFromSource(before, host)
+  const state = databases ? { ...before, databases } : before
+  const isAuthenticated = query.get('u') === state.owner && (state.password === '' || query.get('p') === state.password)
+  if (!isAuthenticated) return [state, { response: textResponse('', 403) }] as const
+  if (query.has(DUMP_PARAMETER)) return [state, { response: textResponse(JSON.stringify(state.databases)) }] as const
+  const [next, result] = executeSql(product, state, query.get('q') ?? '', query.get('d') ?? '', host)
+  if (next !== before) persist(product, next, host)
+  return [next, { response: textResponse(JSON.stringify(result)) }] as const
 }
 
-export const databaseServer = (product: Product): Program<Kept | null> => ({
-  run: (kept, input, host) => {
-    if (!kept) return begin(product, host)
-    if (input.type === 'signal') return [kept, { exit: 0 }]
-    return input.type === 'http' ? answer(product, kept, input, host) : [kept, {}]
+export const databaseServer = (product: Product): Program<ServerState | null> => ({
+  run: (state, input, host) => {
+    if (!state) return start(product, host)
+    if (input.type === 'signal') return [state, { exit: 0 }]
+    return input.type === 'http' ? handleQuery(product, state, input, host) : [state, {}]
   },
 })

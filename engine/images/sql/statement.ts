@@ -3,7 +3,7 @@
  *
  * Left out: joins, keys, types, functions, transactions, accounts.
  */
-import { type Token, tokensOf } from './tokens.ts'
+import { type Token, tokenize } from './tokens.ts'
 
 export type Value = string | null
 
@@ -51,174 +51,177 @@ export type Statement =
   | { readonly does: 'delete'; readonly name: string; readonly where: readonly Condition[] }
 
 /** Thrown on a syntax error and caught in this file. */
-const LOST = { isLost: true } as const
+const SYNTAX_ERROR = { isLost: true } as const
 
 /** Resolves a variable; undefined if it does not exist. */
 export type Variables = (name: string) => Value | undefined
 
-interface Reader {
+interface Parser {
   readonly tokens: readonly Token[]
   readonly variables: Variables
   at: number
 }
 
-const next = (reader: Reader): Token => {
-  const token = reader.tokens[reader.at++]
-  if (!token) throw LOST
+const next = (parser: Parser): Token => {
+  const token = parser.tokens[parser.at++]
+  if (!token) throw SYNTAX_ERROR
   return token
 }
 
 /** Consumes the given keywords if they come next. */
-function takes(reader: Reader, words: string): boolean {
-  const wanted = words.split(' ')
-  const follows = wanted.every((word, i) => {
-    const token = reader.tokens[reader.at + i]
+function accept(parser: Parser, keywords: string): boolean {
+  const expected = keywords.split(' ')
+  const follows = expected.every((word, i) => {
+    const token = parser.tokens[parser.at + i]
     return (token?.is === 'word' || token?.is === 'sign') && token.text.toLowerCase() === word
   })
-  if (follows) reader.at += wanted.length
+  if (follows) parser.at += expected.length
   return follows
 }
 
-function must(reader: Reader, words: string): void {
-  if (!takes(reader, words)) throw LOST
+function expect(parser: Parser, keywords: string): void {
+  if (!accept(parser, keywords)) throw SYNTAX_ERROR
 }
 
-function nameIn(reader: Reader): string {
-  const token = next(reader)
-  if (token.is !== 'word' && token.is !== 'name') throw LOST
+function parseName(parser: Parser): string {
+  const token = next(parser)
+  if (token.is !== 'word' && token.is !== 'name') throw SYNTAX_ERROR
   return token.text
 }
 
 /** Parses `orders` or the qualified `shop.orders`. */
-function tableIn(reader: Reader): string {
-  const name = nameIn(reader)
-  return takes(reader, '.') ? `${name}.${nameIn(reader)}` : name
+function parseTableName(parser: Parser): string {
+  const name = parseName(parser)
+  return accept(parser, '.') ? `${name}.${parseName(parser)}` : name
 }
 
-function valueIn(reader: Reader): Value {
-  if (takes(reader, 'null')) return null
-  const token = next(reader)
-  const value = token.is === 'variable' ? reader.variables(token.text) : token.text
-  if (value === undefined || !['number', 'text', 'variable'].includes(token.is)) throw LOST
+function parseValue(parser: Parser): Value {
+  if (accept(parser, 'null')) return null
+  const token = next(parser)
+  const value = token.is === 'variable' ? parser.variables(token.text) : token.text
+  if (value === undefined || !['number', 'text', 'variable'].includes(token.is)) throw SYNTAX_ERROR
   return value
 }
 
-function listOf<Item>(reader: Reader, item: (reader: Reader) => Item): readonly Item[] {
-  const items = [item(reader)]
-  while (takes(reader, ',')) items.push(item(reader))
+function parseList<Item>(parser: Parser, item: (parser: Parser) => Item): readonly Item[] {
+  const items = [item(parser)]
+  while (accept(parser, ',')) items.push(item(parser))
   return items
 }
 
-function inParentheses<Item>(reader: Reader, item: (reader: Reader) => Item): readonly Item[] {
-  must(reader, '(')
-  const items = listOf(reader, item)
-  must(reader, ')')
+function parseParenthesized<Item>(parser: Parser, item: (parser: Parser) => Item): readonly Item[] {
+  expect(parser, '(')
+  const items = parseList(parser, item)
+  expect(parser, ')')
   return items
 }
 
 /** Parses a column definition and returns its name. The type and constraints are skipped. */
-function columnIn(reader: Reader): string {
-  const name = nameIn(reader)
-  for (let depth = 0; ; reader.at++) {
-    const { text } = reader.tokens[reader.at] ?? {}
-    if (text === undefined) throw LOST
+function parseColumnDefinition(parser: Parser): string {
+  const name = parseName(parser)
+  for (let depth = 0; ; parser.at++) {
+    const { text } = parser.tokens[parser.at] ?? {}
+    if (text === undefined) throw SYNTAX_ERROR
     if (depth === 0 && (text === ',' || text === ')')) return name
     depth += Number(text === '(') - Number(text === ')')
   }
 }
 
-const SIGNS = ['=', '<>', '!=', '<', '>', '<=', '>=']
+const COMPARISON_OPERATORS = ['=', '<>', '!=', '<', '>', '<=', '>=']
 
-function conditionIn(reader: Reader): Condition {
-  const column = nameIn(reader)
-  const sign = takes(reader, 'like') ? 'like' : next(reader).text
-  if (!SIGNS.includes(sign) && sign !== 'like') throw LOST
-  return { column, sign, value: valueIn(reader) }
+function parseCondition(parser: Parser): Condition {
+  const column = parseName(parser)
+  const sign = accept(parser, 'like') ? 'like' : next(parser).text
+  if (!COMPARISON_OPERATORS.includes(sign) && sign !== 'like') throw SYNTAX_ERROR
+  return { column, sign, value: parseValue(parser) }
 }
 
-function whereIn(reader: Reader): readonly Condition[] {
-  if (!takes(reader, 'where')) return []
-  const conditions = [conditionIn(reader)]
-  while (takes(reader, 'and')) conditions.push(conditionIn(reader))
+function parseWhere(parser: Parser): readonly Condition[] {
+  if (!accept(parser, 'where')) return []
+  const conditions = [parseCondition(parser)]
+  while (accept(parser, 'and')) conditions.push(parseCondition(parser))
   return conditions
 }
 
-function selectedIn(reader: Reader): string {
-  if (takes(reader, '*')) return '*'
-  return takes(reader, 'count ( * )') ? 'count(*)' : nameIn(reader)
+function parseSelectItem(parser: Parser): string {
+  if (accept(parser, '*')) return '*'
+  return accept(parser, 'count ( * )') ? 'count(*)' : parseName(parser)
 }
 
-function selectIn(reader: Reader): Statement {
-  const isTable = reader.tokens.slice(reader.at).some(({ is, text }) => is === 'word' && /^from$/i.test(text))
+function parseSelect(parser: Parser): Statement {
+  const isTable = parser.tokens.slice(parser.at).some(({ is, text }) => is === 'word' && /^from$/i.test(text))
   if (!isTable) {
-    const said = listOf(reader, (one) => [one.tokens[one.at]?.text ?? '', valueIn(one)] as const)
-    return { does: 'say', titles: said.map(([title]) => title), values: said.map(([, value]) => value) }
+    const items = parseList(parser, (one) => [one.tokens[one.at]?.text ?? '', parseValue(one)] as const)
+    return { does: 'say', titles: items.map(([title]) => title), values: items.map(([, value]) => value) }
   }
-  const columns = listOf(reader, selectedIn)
-  must(reader, 'from')
-  const found = { does: 'select', columns, name: tableIn(reader), where: whereIn(reader) } as const
-  const column = takes(reader, 'order by') ? nameIn(reader) : undefined
-  const isFalling = takes(reader, 'desc') || (takes(reader, 'asc') && false)
-  const limit = takes(reader, 'limit') ? Number(valueIn(reader)) : undefined
+  const columns = parseList(parser, parseSelectItem)
+  expect(parser, 'from')
+  const found = { does: 'select', columns, name: parseTableName(parser), where: parseWhere(parser) } as const
+  const column = accept(parser, 'order by') ? parseName(parser) : undefined
+  const isFalling = accept(parser, 'desc') || (accept(parser, 'asc') && false)
+  const limit = accept(parser, 'limit') ? Number(parseValue(parser)) : undefined
   return { ...found, ...(column && { orderBy: { column, isFalling } }), ...(limit !== undefined && { limit }) }
 }
 
-const FORMS: readonly (readonly [words: string, read: (reader: Reader) => Statement])[] = [
+const STATEMENT_PARSERS: readonly (readonly [words: string, read: (parser: Parser) => Statement])[] = [
   [
     'create database',
-    (reader) => ({ does: 'create database', isLenient: takes(reader, 'if not exists'), name: nameIn(reader) }),
+    (parser) => ({ does: 'create database', isLenient: accept(parser, 'if not exists'), name: parseName(parser) }),
   ],
   [
     'drop database',
-    (reader) => ({ does: 'drop database', isLenient: takes(reader, 'if exists'), name: nameIn(reader) }),
+    (parser) => ({ does: 'drop database', isLenient: accept(parser, 'if exists'), name: parseName(parser) }),
   ],
   [
     'create table',
-    (reader) => ({
+    (parser) => ({
       does: 'create table',
-      isLenient: takes(reader, 'if not exists'),
-      name: tableIn(reader),
-      columns: inParentheses(reader, columnIn),
+      isLenient: accept(parser, 'if not exists'),
+      name: parseTableName(parser),
+      columns: parseParenthesized(parser, parseColumnDefinition),
     }),
   ],
-  ['drop table', (reader) => ({ does: 'drop table', isLenient: takes(reader, 'if exists'), name: tableIn(reader) })],
-  ['use', (reader) => ({ does: 'use', name: nameIn(reader) })],
+  [
+    'drop table',
+    (parser) => ({ does: 'drop table', isLenient: accept(parser, 'if exists'), name: parseTableName(parser) }),
+  ],
+  ['use', (parser) => ({ does: 'use', name: parseName(parser) })],
   ['show databases', () => ({ does: 'show databases' })],
   ['show tables', () => ({ does: 'show tables' })],
   [
     'insert into',
-    (reader) => {
-      const name = tableIn(reader)
-      const columns = reader.tokens[reader.at]?.text === '(' ? inParentheses(reader, nameIn) : []
-      must(reader, 'values')
-      return { does: 'insert', name, columns, rows: listOf(reader, (row) => inParentheses(row, valueIn)) }
+    (parser) => {
+      const name = parseTableName(parser)
+      const columns = parser.tokens[parser.at]?.text === '(' ? parseParenthesized(parser, parseName) : []
+      expect(parser, 'values')
+      return { does: 'insert', name, columns, rows: parseList(parser, (row) => parseParenthesized(row, parseValue)) }
     },
   ],
-  ['select', selectIn],
+  ['select', parseSelect],
   [
     'update',
-    (reader) => {
-      const name = tableIn(reader)
-      must(reader, 'set')
-      return { does: 'update', name, changes: listOf(reader, conditionIn), where: whereIn(reader) }
+    (parser) => {
+      const name = parseTableName(parser)
+      expect(parser, 'set')
+      return { does: 'update', name, changes: parseList(parser, parseCondition), where: parseWhere(parser) }
     },
   ],
-  ['delete from', (reader) => ({ does: 'delete', name: tableIn(reader), where: whereIn(reader) })],
+  ['delete from', (parser) => ({ does: 'delete', name: parseTableName(parser), where: parseWhere(parser) })],
 ]
 
 /** Returns undefined for invalid or unsupported SQL. */
-export function readStatement(
+export function parseStatement(
   sql: string,
   isMysql: boolean,
   variables: Variables = () => undefined,
 ): Statement | undefined {
-  const reader: Reader = { tokens: tokensOf(sql, isMysql) ?? [], variables, at: 0 }
+  const parser: Parser = { tokens: tokenize(sql, isMysql) ?? [], variables, at: 0 }
   try {
-    const statement = FORMS.find(([words]) => takes(reader, words))?.[1](reader)
-    takes(reader, ';')
-    return reader.at >= reader.tokens.length ? statement : undefined
+    const statement = STATEMENT_PARSERS.find(([keywords]) => accept(parser, keywords))?.[1](parser)
+    accept(parser, ';')
+    return parser.at >= parser.tokens.length ? statement : undefined
   } catch (thrown) {
-    if (thrown !== LOST) throw thrown
+    if (thrown !== SYNTAX_ERROR) throw thrown
     return undefined
   }
 }

@@ -5,17 +5,17 @@ export interface Token {
   readonly text: string
 }
 
-const PIECES =
+const TOKEN =
   /\s+|--.*|(@@[\w.]+|\bnow\(\))|'((?:[^']|'')*)'|"([^"]*)"|`([^`]*)`|(-?\d+(?:\.\d+)?)|([A-Za-z_]\w*)|(<=|>=|<>|!=|[(),;=<>*.])/iy
 
 /** Returns undefined on an invalid character. `"…"` is a string in MySQL and an identifier elsewhere. */
-export function tokensOf(sql: string, isMysql: boolean): readonly Token[] | undefined {
+export function tokenize(sql: string, isMysql: boolean): readonly Token[] | undefined {
   const tokens: Token[] = []
-  PIECES.lastIndex = 0
-  while (PIECES.lastIndex < sql.length) {
-    const found = PIECES.exec(sql)
-    if (!found) return undefined
-    const [, variable, text, double, name, number, word, sign] = found
+  TOKEN.lastIndex = 0
+  while (TOKEN.lastIndex < sql.length) {
+    const match = TOKEN.exec(sql)
+    if (!match) return undefined
+    const [, variable, text, double, name, number, word, sign] = match
     if (variable !== undefined) tokens.push({ is: 'variable', text: variable })
     else if (text !== undefined) tokens.push({ is: 'text', text: text.replaceAll("''", "'") })
     else if (double !== undefined) tokens.push({ is: isMysql ? 'text' : 'name', text: double })

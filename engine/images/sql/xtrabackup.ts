@@ -6,25 +6,25 @@
  * Left out: everything that the tutorial does not use.
  */
 import { END_OF_INPUT } from '../../std/control-keys.ts'
-import { isProblem } from '../file-tree.ts'
+import { isFileError } from '../file-tree.ts'
 import { isFetchFailure, type Program, type ProgramHost, type ProgramOutput } from '../program.ts'
-import { plain } from '../web-server.ts'
-import type { Following } from './replication.ts'
+import { textResponse } from '../web-server.ts'
+import type { ReplicationState } from './replication.ts'
 
-const DATA = '/var/lib/mysql'
-const FILE = 'kubefold.json'
-const LOG = ['mysql-0-bin.000003', '154'] as const
+const DATA_DIR = '/var/lib/mysql'
+const DATA_FILE = 'kubefold.json'
+const BINLOG_POSITION = ['mysql-0-bin.000003', '154'] as const
 
 /** Reads the server's data file. */
 const backupOf = (host: ProgramHost): string | undefined => {
-  const text = host.files().read(`${DATA}/${FILE}`)
-  return isProblem(text) ? undefined : text
+  const text = host.files().read(`${DATA_DIR}/${DATA_FILE}`)
+  return isFileError(text) ? undefined : text
 }
 
-const portIn = ({ argv }: ProgramHost): number => Number(argv.find((word) => /^\d+$/.test(word)))
+const portIn = ({ argv }: ProgramHost): number => Number(argv.find((arg) => /^\d+$/.test(arg)))
 
-function fetched(host: ProgramHost): ProgramOutput {
-  const server = host.argv.slice(1).find((word) => !word.startsWith('-')) ?? ''
+function receive(host: ProgramHost): ProgramOutput {
+  const server = host.argv.slice(1).find((arg) => !arg.startsWith('-')) ?? ''
   const port = portIn(host)
   const request = {
     method: 'GET',
@@ -34,22 +34,23 @@ function fetched(host: ProgramHost): ProgramOutput {
     remote: '127.0.0.1:50000',
     local: `${server}:${port}`,
   }
-  const answer = host.fetch(server, port, request)
-  if (!isFetchFailure(answer)) return { stdout: answer.body, exit: 0 }
-  const why =
-    answer.error === 'no-such-host'
+  const response = host.fetch(server, port, request)
+  if (!isFetchFailure(response)) return { stdout: response.body, exit: 0 }
+  const reason =
+    response.error === 'no-such-host'
       ? `Could not resolve hostname "${server}": Name or service not known. QUITTING.`
       : 'Connection refused.'
-  return { stderr: `Ncat: ${why}\n`, exit: answer.error === 'no-such-host' ? 2 : 1 }
+  return { stderr: `Ncat: ${reason}\n`, exit: response.error === 'no-such-host' ? 2 : 1 }
 }
 
 /** `ncat --listen PORT -c COMMAND` sends a backup to every client; `ncat --recv-only HOST PORT` receives one. */
 export const ncat: Program<null> = {
   run: (_state, input, host) => {
     if (input.type === 'signal') return [null, { exit: 130 }]
-    if (input.type === 'http') return [null, { response: plain(backupOf(host) ?? '', backupOf(host) ? 200 : 500) }]
+    if (input.type === 'http')
+      return [null, { response: textResponse(backupOf(host) ?? '', backupOf(host) ? 200 : 500) }]
     if (input.type !== 'start') return [null, {}]
-    return [null, host.argv.includes('--listen') ? { listens: [portIn(host)] } : fetched(host)]
+    return [null, host.argv.includes('--listen') ? { listens: [portIn(host)] } : receive(host)]
   },
 }
 
@@ -57,15 +58,15 @@ export const ncat: Program<null> = {
 function unpack(text: string, host: ProgramHost): ProgramOutput {
   const directory = host.argv[host.argv.indexOf('-C') + 1] ?? host.workingDirectory
   if (text.trim() === '') return { stderr: 'xbstream: nothing to extract\n', exit: 1 }
-  const { source, isFollowing: _, ...rest } = JSON.parse(text) as Following
+  const { source, isFollowing: _, ...rest } = JSON.parse(text) as ReplicationState
   const files = host.files()
   files.makeDirectory(`${directory}/mysql`)
-  files.write(`${directory}/${FILE}`, JSON.stringify(rest))
-  if (source === undefined) files.write(`${directory}/xtrabackup_binlog_info`, `${LOG.join('\t')}\n`)
+  files.write(`${directory}/${DATA_FILE}`, JSON.stringify(rest))
+  if (source === undefined) files.write(`${directory}/xtrabackup_binlog_info`, `${BINLOG_POSITION.join('\t')}\n`)
   else
     files.write(
       `${directory}/xtrabackup_slave_info`,
-      `CHANGE MASTER TO MASTER_LOG_FILE='${LOG[0]}', MASTER_LOG_POS=${LOG[1]};\n`,
+      `CHANGE MASTER TO MASTER_LOG_FILE='${BINLOG_POSITION[0]}', MASTER_LOG_POS=${BINLOG_POSITION[1]};\n`,
     )
   return { exit: 0 }
 }

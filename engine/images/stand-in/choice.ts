@@ -1,6 +1,6 @@
 /** Decides whether a container runs as the generic stand-in or as the model of its image. */
 import type { Container, Pod } from '../../api/types.generated.ts'
-import { isBadReference, parseImage } from '../registry/image-reference.ts'
+import { isInvalidReference, parseImage } from '../registry/image-reference.ts'
 import type { ImageSettings, StandIn } from '../registry/image-settings.ts'
 import { resolveImage } from '../registry/resolve-image.ts'
 import { modelLimitOf } from './model-limits.ts'
@@ -10,7 +10,7 @@ const UNDESCRIBED: StandIn = {}
 /** Undefined if the model runs. */
 export function standInFor(settings: ImageSettings, _pod: Pod, container: Container): StandIn | undefined {
   const reference = parseImage(container.image ?? '')
-  if (isBadReference(reference)) return undefined
+  if (isInvalidReference(reference)) return undefined
   const resolved = resolveImage(reference, settings, container)
   if (resolved.is === 'described') return { rule: resolved.rule }
   const isBeyondModel =

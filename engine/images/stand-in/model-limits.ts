@@ -1,10 +1,10 @@
 /** Uses of a modelled image that its model cannot follow, as far as the container's spec shows. */
 import type { Container } from '../../api/types.generated.ts'
 import { baseName } from '../file-tree.ts'
-import { type ImageContent, startedWith } from '../registry/image-content.ts'
+import { type ImageContent, resolveCommandLine } from '../registry/image-content.ts'
 
 const commandLineOf = ({ command, args }: Container, image: ImageContent): readonly string[] =>
-  command ? [...command, ...(args ?? [])] : startedWith(image, args ?? image.command ?? [])
+  command ? [...command, ...(args ?? [])] : resolveCommandLine(image, args ?? image.command ?? [])
 
 const CONFIGURATION_PATHS: Readonly<Record<string, RegExp>> = {
   httpd: /^\/usr\/local\/apache2\/conf/,

@@ -4,7 +4,7 @@
  * Upstream: pkg/apis/admissionregistration/v1/defaults.go
  */
 import { equalJson } from '../../api/equal.ts'
-import { every, type Fill, filling } from '../../api/filling.ts'
+import { type Defaulter, defaultEach, defaulter } from '../../api/filling.ts'
 import type { KubeObject } from '../../api/object.ts'
 import type { MatchResources } from '../../api/types.generated.ts'
 
@@ -12,13 +12,13 @@ interface Scoped {
   readonly scope?: string
 }
 
-export const everyScope: Fill<readonly Scoped[]> = every<Scoped>(filling({ scope: '*' }))
+export const defaultRuleScopes: Defaulter<readonly Scoped[]> = defaultEach<Scoped>(defaulter({ scope: '*' }))
 
-export const EVERYTHING = { matchPolicy: 'Equivalent', namespaceSelector: {}, objectSelector: {} } as const
+export const MATCH_DEFAULTS = { matchPolicy: 'Equivalent', namespaceSelector: {}, objectSelector: {} } as const
 
-export const matchResources: Fill<MatchResources> = filling<MatchResources>(EVERYTHING, {
-  resourceRules: everyScope as Fill<NonNullable<MatchResources['resourceRules']>>,
-  excludeResourceRules: everyScope as Fill<NonNullable<MatchResources['excludeResourceRules']>>,
+export const matchResources: Defaulter<MatchResources> = defaulter<MatchResources>(MATCH_DEFAULTS, {
+  resourceRules: defaultRuleScopes as Defaulter<NonNullable<MatchResources['resourceRules']>>,
+  excludeResourceRules: defaultRuleScopes as Defaulter<NonNullable<MatchResources['excludeResourceRules']>>,
 })
 
 const withoutMetadata = ({ metadata: _, ...rest }: KubeObject): object => rest

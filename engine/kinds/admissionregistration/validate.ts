@@ -3,9 +3,9 @@
  *
  * Upstream: pkg/apis/admissionregistration/validation/validation.go
  */
-import { conditionsOf, readPolicy } from '../../api/expressions/policy.ts'
+import { compileMatchConditions, compilePolicy } from '../../api/expressions/policy.ts'
 import { pathSegment } from '../../api/path-segment.ts'
-import type { Problem } from '../../api/problem.ts'
+import type { FieldError } from '../../api/problem.ts'
 import type {
   AuditAnnotation,
   ExpressionWarning,
@@ -31,18 +31,18 @@ import type {
 import {
   all,
   at,
+  atMostItems,
   type Check,
   child,
   each,
-  FINE,
-  fewItems,
-  filled,
   first,
+  ifNotEmpty,
   itemsOf,
   like,
   must,
-  need,
+  NO_ERRORS,
   oneOf,
+  requiredField,
 } from '../../api/validate/check.ts'
 import { conditions as observedConditions } from '../../api/validate/conditions.ts'
 import { dns1035Label, dnsSubdomain, qualifiedName } from '../../api/validate/formats.ts'
@@ -50,17 +50,17 @@ import { internalForm } from '../../api/validate/internal-form.ts'
 import { duplicate, forbidden, invalid, required } from '../../api/validate/problems.ts'
 import { labelSelector } from '../../api/validate/selectors.ts'
 import { reviewVersions, webhookClient } from '../../api/validate/webhook-clients.ts'
-import { isProblem, parseJsonPath } from '../../lang/jsonpath/jsonpath.ts'
+import { isJsonPathError, parseJsonPath } from '../../lang/jsonpath/jsonpath.ts'
 import { byteLength } from '../../std/byte-length.ts'
 
 /** The wildcard `*` must be the only entry. */
-const starAlone = (what: string): Check<readonly string[]> =>
-  must((list) => list.length < 2 || !list.includes('*'), `if '*' is present, must not specify other ${what}`)
+const wildcardOnly = (noun: string): Check<readonly string[]> =>
+  must((list) => list.length < 2 || !list.includes('*'), `if '*' is present, must not specify other ${noun}`)
 
-const notEmpty: Check<string> = (text, path) => (text === '' ? [required(path)] : FINE)
+const notEmpty: Check<string> = (text, path) => (text === '' ? [required(path)] : NO_ERRORS)
 
 /** `pods/log` is redundant after `pods/*` or `*\/log`. */
-const subresource = (list: readonly string[], index: number, path: string): readonly Problem[] => {
+const subresource = (list: readonly string[], index: number, path: string): readonly FieldError[] => {
   const name = list[index]!
   if (!name.includes('/')) return notEmpty(name, path)
   const slash = name.indexOf('/')
@@ -70,39 +70,44 @@ const subresource = (list: readonly string[], index: number, path: string): read
 }
 
 const resources: Check<readonly string[]> = (list, path) => {
-  const whole = list.filter((name) => name !== '' && !name.includes('/'))
+  const withoutSubresource = list.filter((name) => name !== '' && !name.includes('/'))
   const everything = "if '*/*' is present, must not specify other resources"
   const allWhole = "if '*' is present, must not specify other resources without subresources"
   return [
     ...list.flatMap((_name, index) => subresource(list, index, `${path}[${index}]`)),
-    ...(list.length > 1 && list.includes('*/*') ? [invalid(path, list, everything)] : FINE),
+    ...(list.length > 1 && list.includes('*/*') ? [invalid(path, list, everything)] : NO_ERRORS),
     // Upstream checks only the last resource without a subresource.
-    ...(whole.includes('*') && whole.at(-1) !== '*' ? [invalid(path, list, allWhole)] : FINE),
+    ...(withoutSubresource.includes('*') && withoutSubresource.at(-1) !== '*'
+      ? [invalid(path, list, allWhole)]
+      : NO_ERRORS),
   ]
 }
 
 const rule = all<RuleWithOperations>(
-  need('operations', all(starAlone('operations'), each(oneOf('*', 'CONNECT', 'CREATE', 'DELETE', 'UPDATE')))),
-  need('apiGroups', starAlone('API groups')),
-  need('apiVersions', all(starAlone('API versions'), each(notEmpty))),
-  need('resources', resources),
+  requiredField(
+    'operations',
+    all(wildcardOnly('operations'), each(oneOf('*', 'CONNECT', 'CREATE', 'DELETE', 'UPDATE'))),
+  ),
+  requiredField('apiGroups', wildcardOnly('API groups')),
+  requiredField('apiVersions', all(wildcardOnly('API versions'), each(notEmpty))),
+  requiredField('resources', resources),
   at('scope', oneOf('*', 'Cluster', 'Namespaced')),
 )
 
-const POLICIES = oneOf('Equivalent', 'Exact')
-const FAILURES = oneOf('Fail', 'Ignore')
+const MATCH_POLICIES = oneOf('Equivalent', 'Exact')
+const FAILURE_POLICIES = oneOf('Fail', 'Ignore')
 
 /** Names must be unique and valid path segments. */
 const resourceNames: Check<readonly string[]> = (list, path) =>
   list.flatMap((name, index) => {
     const at = `${path}[${index}]`
-    return [...like(pathSegment)(name, at), ...(list.indexOf(name) < index ? [duplicate(at, name)] : FINE)]
+    return [...like(pathSegment)(name, at), ...(list.indexOf(name) < index ? [duplicate(at, name)] : NO_ERRORS)]
   })
 
 const namedRule = all<NamedRuleWithOperations>(at('resourceNames', resourceNames), rule)
 
 const matching = all<MatchResources>(
-  at('matchPolicy', POLICIES),
+  at('matchPolicy', MATCH_POLICIES),
   at('namespaceSelector', labelSelector),
   at('objectSelector', labelSelector),
   at('resourceRules', each(namedRule)),
@@ -110,40 +115,44 @@ const matching = all<MatchResources>(
 )
 
 /** CEL compile errors, by field path. */
-type Said = ReadonlyMap<string, Problem>
+type CompileErrors = ReadonlyMap<string, FieldError>
 
-type Read = { readonly path: string; readonly problem: Problem | undefined }
+type CompiledExpression = { readonly path: string; readonly problem: FieldError | undefined }
 
-const saidOf = (expressions: readonly Read[]): Said =>
+const compileErrorsOf = (expressions: readonly CompiledExpression[]): CompileErrors =>
   new Map(expressions.flatMap(({ path, problem }) => (problem ? [[path, problem]] : [])))
 
-const readable =
-  (said: Said): Check<string> =>
+const compiles =
+  (compileErrors: CompileErrors): Check<string> =>
   (_text, path) =>
-    said.has(path) ? [said.get(path)!] : FINE
+    compileErrors.has(path) ? [compileErrors.get(path)!] : NO_ERRORS
 
-const NOTHING: Said = new Map()
+const NO_COMPILE_ERRORS: CompileErrors = new Map()
 
-const MOST_CONDITIONS = 64
+const MAX_MATCH_CONDITIONS = 64
 
 const conditions =
-  (given?: Said): Check<readonly MatchCondition[]> =>
+  (provided?: CompileErrors): Check<readonly MatchCondition[]> =>
   (list, path) => {
-    const said = given ?? (list.length > 0 ? saidOf(conditionsOf(list, path)) : NOTHING)
-    const condition = all<MatchCondition>(need('expression', readable(said)), need('name', like(qualifiedName)))
+    const compileErrors =
+      provided ?? (list.length > 0 ? compileErrorsOf(compileMatchConditions(list, path)) : NO_COMPILE_ERRORS)
+    const condition = all<MatchCondition>(
+      requiredField('expression', compiles(compileErrors)),
+      requiredField('name', like(qualifiedName)),
+    )
     return [
-      ...fewItems(MOST_CONDITIONS)(list, path),
-      ...list.flatMap((one, index) => {
-        const isAgain = one.name && list.findIndex(({ name }) => name === one.name) < index
+      ...atMostItems(MAX_MATCH_CONDITIONS)(list, path),
+      ...list.flatMap((item, index) => {
+        const isDuplicate = item.name && list.findIndex(({ name }) => name === item.name) < index
         const at = `${path}[${index}]`
-        return [...condition(one, at), ...(isAgain ? [duplicate(`${at}.name`, one.name)] : FINE)]
+        return [...condition(item, at), ...(isDuplicate ? [duplicate(`${at}.name`, item.name)] : NO_ERRORS)]
       }),
     ]
   }
 
-const fullName: Check<string> = (name, path) => {
-  const wrong = like(dnsSubdomain)(name, path)
-  if (wrong.length > 0 || name.split('.').length > 2) return wrong
+const fullyQualifiedName: Check<string> = (name, path) => {
+  const errors = like(dnsSubdomain)(name, path)
+  if (errors.length > 0 || name.split('.').length > 2) return errors
   return [invalid(path, name, 'should be a domain with at least three segments separated by dots')]
 }
 
@@ -152,10 +161,10 @@ const TIMEOUT = 'the timeout value must be between 1 and 30 seconds'
 type Webhook = ValidatingWebhook & Partial<MutatingWebhook>
 
 const webhook = all<Webhook>(
-  need('name', fullName),
+  requiredField('name', fullyQualifiedName),
   at('rules', each(rule)),
-  at('failurePolicy', FAILURES),
-  at('matchPolicy', POLICIES),
+  at('failurePolicy', FAILURE_POLICIES),
+  at('matchPolicy', MATCH_POLICIES),
   ({ sideEffects }, path) =>
     sideEffects == null
       ? [required(child(path, 'sideEffects'), 'must specify one of None, NoneOnDryRun')]
@@ -175,46 +184,46 @@ const webhook = all<Webhook>(
 
 export const validateWebhooks = (
   configuration: ValidatingWebhookConfiguration | MutatingWebhookConfiguration,
-): readonly Problem[] => {
+): readonly FieldError[] => {
   const list = itemsOf<Webhook>(configuration.webhooks)
-  return list.flatMap((one, index) => {
-    const isAgain = one.name && list.findIndex(({ name }) => name === one.name) < index
+  return list.flatMap((item, index) => {
+    const isDuplicate = item.name && list.findIndex(({ name }) => name === item.name) < index
     const path = `webhooks[${index}]`
-    return [...webhook(one, path), ...(isAgain ? [duplicate(`${path}.name`, one.name)] : FINE)]
+    return [...webhook(item, path), ...(isDuplicate ? [duplicate(`${path}.name`, item.name)] : NO_ERRORS)]
   })
 }
 
 const kindName: Check<string> = (kind, path) => {
   const details = dns1035Label(kind.toLowerCase())
-  const said = `may have mixed case, but should otherwise match: ${details.join(',')}`
-  return details.length > 0 ? [invalid(path, kind, said)] : FINE
+  const compileErrors = `may have mixed case, but should otherwise match: ${details.join(',')}`
+  return details.length > 0 ? [invalid(path, kind, compileErrors)] : NO_ERRORS
 }
 
 const groupVersion: Check<string> = (text, path) => {
   const parts = text.split('/')
   if (parts.length > 2) return [invalid(path, text, `unexpected GroupVersion string: ${text}`)]
   const [version, group = ''] = parts.toReversed() as [string, string?]
-  const wrong = (part: string, details: readonly string[]) =>
-    details.length > 0 ? [invalid(path, part, details.join(','))] : FINE
+  const errors = (part: string, details: readonly string[]) =>
+    details.length > 0 ? [invalid(path, part, details.join(','))] : NO_ERRORS
   return [
-    ...(group ? wrong(group, dnsSubdomain(group)) : FINE),
-    ...(version ? wrong(version, dns1035Label(version)) : [invalid(path, text, 'version must be specified')]),
+    ...(group ? errors(group, dnsSubdomain(group)) : NO_ERRORS),
+    ...(version ? errors(version, dns1035Label(version)) : [invalid(path, text, 'version must be specified')]),
   ]
 }
 
-const paramKind = all<ParamKind>(need('apiVersion', groupVersion), need('kind', kindName))
+const paramKind = all<ParamKind>(requiredField('apiVersion', groupVersion), requiredField('kind', kindName))
 
 const RESERVED =
   /^(?:true|false|null|in|as|break|const|continue|else|for|function|if|import|let|loop|package|namespace|return|var|void|while)$/
 
-const variable = (said: Said): Check<Variable> =>
+const variable = (compileErrors: CompileErrors): Check<Variable> =>
   all<Variable>(
-    need(
+    requiredField(
       'name',
       must((name) => /^[A-Za-z_]\w*$/.test(name) && !RESERVED.test(name), 'must be a valid CEL identifier'),
       'name is not specified',
     ),
-    need('expression', readable(said), 'expression is not specified'),
+    requiredField('expression', compiles(compileErrors), 'expression is not specified'),
   )
 
 type PolicySpec = NonNullable<ValidatingAdmissionPolicy['spec'] | MutatingAdmissionPolicy['spec']>
@@ -227,23 +236,23 @@ const constraints =
     const hasRules = itemsOf(matchConstraints.resourceRules).length > 0
     return [
       ...matching(matchConstraints, at),
-      ...(hasRules ? FINE : [required(`${at}.resourceRules`)]),
+      ...(hasRules ? NO_ERRORS : [required(`${at}.resourceRules`)]),
       ...more(matchConstraints, at),
     ]
   }
 
 /** `more` is an additional check of `matchConstraints`. */
-const common = (said: Said, more: Check<MatchResources> = () => FINE): Check<PolicySpec> =>
+const common = (compileErrors: CompileErrors, more: Check<MatchResources> = () => NO_ERRORS): Check<PolicySpec> =>
   all<PolicySpec>(
-    at('failurePolicy', FAILURES),
+    at('failurePolicy', FAILURE_POLICIES),
     at('paramKind', paramKind),
     constraints(more),
-    at('matchConditions', conditions(said)),
-    at('variables', each(variable(said))),
+    at('matchConditions', conditions(compileErrors)),
+    at('variables', each(variable(compileErrors))),
   )
 
 /** Mutating policies cannot match DELETE. */
-const changing: Check<MatchResources> = ({ resourceRules }, path) =>
+const mutatingOperations: Check<MatchResources> = ({ resourceRules }, path) =>
   itemsOf(resourceRules).flatMap(({ operations }) =>
     itemsOf(operations).flatMap((operation) =>
       oneOf('*', 'CONNECT', 'CREATE', 'UPDATE')(operation, `${path}.resourceRules.operations`),
@@ -254,93 +263,99 @@ const notBlank = must<string>((text) => text.trim() !== '', 'must be non-empty i
 const oneLine = must<string>((text) => !/[\r\n]/.test(text.trim()), 'must not contain line breaks')
 
 const expression =
-  (said: Said): Check<Validation> =>
+  (compileErrors: CompileErrors): Check<Validation> =>
   ({ expression: text = '' }, path) =>
     text.trim()
-      ? readable(said)(text, child(path, 'expression'))
+      ? compiles(compileErrors)(text, child(path, 'expression'))
       : [required(child(path, 'expression'), 'expression is not specified')]
 
-const validation = (said: Said): Check<Validation> =>
+const validation = (compileErrors: CompileErrors): Check<Validation> =>
   all<Validation>(
-    expression(said),
-    filled('messageExpression', first(notBlank, readable(said))),
-    filled('message', first(notBlank, oneLine)),
+    expression(compileErrors),
+    ifNotEmpty('messageExpression', first(notBlank, compiles(compileErrors))),
+    ifNotEmpty('message', first(notBlank, oneLine)),
     at('reason', oneOf('Forbidden', 'Invalid', 'RequestEntityTooLarge')),
   )
 
 const annotationValue =
-  (said: Said): Check<string> =>
+  (compileErrors: CompileErrors): Check<string> =>
   (text, path) => {
-    const written = text.trim()
-    if (written === '') return [required(path, 'valueExpression is not specified')]
-    return byteLength(written) > MOST_VALUE_BYTES
-      ? [required(path, `must not exceed ${MOST_VALUE_BYTES} bytes in length`)]
-      : readable(said)(text, path)
+    const trimmed = text.trim()
+    if (trimmed === '') return [required(path, 'valueExpression is not specified')]
+    return byteLength(trimmed) > MAX_VALUE_BYTES
+      ? [required(path, `must not exceed ${MAX_VALUE_BYTES} bytes in length`)]
+      : compiles(compileErrors)(text, path)
   }
 
 /** The key is validated with the policy's name as its prefix. */
 const annotation =
-  (policy: string, said: Said): Check<AuditAnnotation> =>
+  (policy: string, compileErrors: CompileErrors): Check<AuditAnnotation> =>
   ({ key = '', valueExpression = '' }, path) => [
     ...(policy
       ? like(qualifiedName)(`${policy}/${key}`, child(path, 'key'))
       : [invalid(child(path, 'key'), key, 'requires metadata.name be non-empty')]),
-    ...annotationValue(said)(valueExpression, child(path, 'valueExpression')),
+    ...annotationValue(compileErrors)(valueExpression, child(path, 'valueExpression')),
   ]
 
-const MOST_ANNOTATIONS = 20
-const MOST_VALUE_BYTES = 5 * 1024
+const MAX_AUDIT_ANNOTATIONS = 20
+const MAX_VALUE_BYTES = 5 * 1024
 
-const fewAnnotations: Check<readonly AuditAnnotation[]> = (list, path) => {
-  const shown = list.map((one) => internalForm('AuditAnnotation', one, 'admissionregistration.v1'))
-  return list.length > MOST_ANNOTATIONS
-    ? [invalid(path, shown, `must not have more than ${MOST_ANNOTATIONS} auditAnnotations`)]
-    : FINE
+const annotationCount: Check<readonly AuditAnnotation[]> = (list, path) => {
+  const shown = list.map((item) => internalForm('AuditAnnotation', item, 'admissionregistration.v1'))
+  return list.length > MAX_AUDIT_ANNOTATIONS
+    ? [invalid(path, shown, `must not have more than ${MAX_AUDIT_ANNOTATIONS} auditAnnotations`)]
+    : NO_ERRORS
 }
 
 const annotations =
-  (policy: string, said: Said): Check<readonly AuditAnnotation[]> =>
+  (policy: string, compileErrors: CompileErrors): Check<readonly AuditAnnotation[]> =>
   (list, path) => [
-    ...fewAnnotations(list, path),
-    ...list.flatMap((one, index) => {
-      const isAgain = list.findIndex(({ key }) => key === one.key) < index
+    ...annotationCount(list, path),
+    ...list.flatMap((item, index) => {
+      const isDuplicate = list.findIndex(({ key }) => key === item.key) < index
       const at = `${path}[${index}]`
-      return [...annotation(policy, said)(one, at), ...(isAgain ? [duplicate(`${at}.key`, one.key)] : FINE)]
+      return [
+        ...annotation(policy, compileErrors)(item, at),
+        ...(isDuplicate ? [duplicate(`${at}.key`, item.key)] : NO_ERRORS),
+      ]
     }),
   ]
 
-const NOTHING_SAID = 'validations or auditAnnotations must contain at least one item'
+const EMPTY_POLICY = 'validations or auditAnnotations must contain at least one item'
 
-export function validateValidatingPolicy({ metadata, spec = {} }: ValidatingAdmissionPolicy): readonly Problem[] {
-  const read = readPolicy(spec)
-  const said = saidOf([
-    ...read.conditions,
-    ...read.variables,
-    ...read.validations.flatMap((one) => [one, one.message]),
-    ...read.annotations,
+export function validateValidatingPolicy({ metadata, spec = {} }: ValidatingAdmissionPolicy): readonly FieldError[] {
+  const parsed = compilePolicy(spec)
+  const compileErrors = compileErrorsOf([
+    ...parsed.conditions,
+    ...parsed.variables,
+    ...parsed.validations.flatMap((item) => [item, item.message]),
+    ...parsed.annotations,
   ])
   const validations = itemsOf(spec.validations)
   const audited = itemsOf(spec.auditAnnotations)
-  const saysNothing = validations.length + audited.length === 0
+  const isEmpty = validations.length + audited.length === 0
   return [
-    ...common(said)(spec, 'spec'),
-    ...(saysNothing
-      ? [required('spec.validations', NOTHING_SAID), required('spec.auditAnnotations', NOTHING_SAID)]
-      : FINE),
-    ...each(validation(said))(validations, 'spec.validations'),
-    ...annotations(metadata.name, said)(audited, 'spec.auditAnnotations'),
+    ...common(compileErrors)(spec, 'spec'),
+    ...(isEmpty
+      ? [required('spec.validations', EMPTY_POLICY), required('spec.auditAnnotations', EMPTY_POLICY)]
+      : NO_ERRORS),
+    ...each(validation(compileErrors))(validations, 'spec.validations'),
+    ...annotations(metadata.name, compileErrors)(audited, 'spec.auditAnnotations'),
   ]
 }
 
 const fieldRef: Check<string> = (text, path) => {
-  const read = parseJsonPath(`{${text.trim()}}`)
-  return isProblem(read) ? [invalid(path, text.trim(), `invalid JSONPath: ${read.problem}`)] : FINE
+  const parsed = parseJsonPath(`{${text.trim()}}`)
+  return isJsonPathError(parsed) ? [invalid(path, text.trim(), `invalid JSONPath: ${parsed.problem}`)] : NO_ERRORS
 }
 
-const observed = all<ValidatingAdmissionPolicyStatus>(
+const policyStatus = all<ValidatingAdmissionPolicyStatus>(
   at(
     'typeChecking',
-    at('expressionWarnings', each(all<ExpressionWarning>(need('warning'), need('fieldRef', fieldRef)))),
+    at(
+      'expressionWarnings',
+      each(all<ExpressionWarning>(requiredField('warning'), requiredField('fieldRef', fieldRef))),
+    ),
   ),
   at('conditions', observedConditions),
 )
@@ -349,76 +364,79 @@ const observed = all<ValidatingAdmissionPolicyStatus>(
 export const validateValidatingPolicyUpdate = (
   policy: ValidatingAdmissionPolicy,
   _old: ValidatingAdmissionPolicy,
-  door: string,
-): readonly Problem[] =>
-  door === 'status' ? observed(policy.status ?? {}, 'status') : validateValidatingPolicy(policy)
+  subresourceName: string,
+): readonly FieldError[] =>
+  subresourceName === 'status' ? policyStatus(policy.status ?? {}, 'status') : validateValidatingPolicy(policy)
 
-const FORMS = { ApplyConfiguration: 'applyConfiguration', JSONPatch: 'jsonPatch' } as const
+const PATCH_FIELDS = { ApplyConfiguration: 'applyConfiguration', JSONPatch: 'jsonPatch' } as const
 
 /** Requires the field that matches `patchType` and forbids the other. */
-const change =
-  (said: Said): Check<Mutation> =>
+const patchBody =
+  (compileErrors: CompileErrors): Check<Mutation> =>
   (mutation, path) =>
-    Object.entries(FORMS)
+    Object.entries(PATCH_FIELDS)
       .sort(([type]) => (type === mutation.patchType ? -1 : 1))
       .flatMap(([type, name]) => {
-        const [at, given] = [child(path, name), mutation[name]]
+        const [at, provided] = [child(path, name), mutation[name]]
         if (type !== mutation.patchType)
-          return given
+          return provided
             ? [invalid(at, `{${name}}`, `must not be specified when patchType is ${mutation.patchType}`)]
-            : FINE
-        if (!given) return [required(at, `must be specified when patchType is ${type}`)]
-        return need<typeof given, 'expression'>('expression', readable(said))(given, at)
+            : NO_ERRORS
+        if (!provided) return [required(at, `must be specified when patchType is ${type}`)]
+        return requiredField<typeof provided, 'expression'>('expression', compiles(compileErrors))(provided, at)
       })
 
-const mutation = (said: Said): Check<Mutation> =>
-  first(need<Mutation, 'patchType'>('patchType', oneOf(...Object.keys(FORMS))), change(said))
+const mutation = (compileErrors: CompileErrors): Check<Mutation> =>
+  first(
+    requiredField<Mutation, 'patchType'>('patchType', oneOf(...Object.keys(PATCH_FIELDS))),
+    patchBody(compileErrors),
+  )
 
-export function validateMutatingPolicy({ spec = {} }: MutatingAdmissionPolicy): readonly Problem[] {
-  const { conditions: asked, variables, mutations } = readPolicy(spec)
-  const said = saidOf([...asked, ...variables, ...mutations])
+export function validateMutatingPolicy({ spec = {} }: MutatingAdmissionPolicy): readonly FieldError[] {
+  const { conditions: matchConditions, variables, mutations } = compilePolicy(spec)
+  const compileErrors = compileErrorsOf([...matchConditions, ...variables, ...mutations])
   return [
-    ...common(said, changing)(spec, 'spec'),
-    ...need<typeof spec, 'mutations'>(
+    ...common(compileErrors, mutatingOperations)(spec, 'spec'),
+    ...requiredField<typeof spec, 'mutations'>(
       'mutations',
-      each(mutation(said)),
+      each(mutation(compileErrors)),
       'mutations must contain at least one item',
     )(spec, 'spec'),
-    ...need<typeof spec, 'reinvocationPolicy'>('reinvocationPolicy', oneOf('IfNeeded', 'Never'))(spec, 'spec'),
+    ...requiredField<typeof spec, 'reinvocationPolicy'>('reinvocationPolicy', oneOf('IfNeeded', 'Never'))(spec, 'spec'),
   ]
 }
 
 const notBoth =
   (which: 'name' | 'selector'): Check<ParamRef> =>
   ({ name, selector }, path) =>
-    name && selector ? [forbidden(child(path, which), 'name and selector are mutually exclusive')] : FINE
+    name && selector ? [forbidden(child(path, which), 'name and selector are mutually exclusive')] : NO_ERRORS
 
 const paramRef: Check<ParamRef> = (ref, path) => [
   ...all<ParamRef>(
-    filled('name', like(pathSegment)),
+    ifNotEmpty('name', like(pathSegment)),
     notBoth('name'),
     at('selector', labelSelector),
     notBoth('selector'),
-    () => (ref.name || ref.selector ? FINE : [required(path, 'one of name or selector must be specified')]),
-    need('parameterNotFoundAction', oneOf('Deny', 'Allow')),
+    () => (ref.name || ref.selector ? NO_ERRORS : [required(path, 'one of name or selector must be specified')]),
+    requiredField('parameterNotFoundAction', oneOf('Deny', 'Allow')),
   )(ref, path),
 ]
 
 type BindingSpec = NonNullable<MutatingAdmissionPolicyBinding['spec']>
 
 const binding = all<BindingSpec>(
-  need('policyName', like(dnsSubdomain)),
+  requiredField('policyName', like(dnsSubdomain)),
   at('paramRef', paramRef),
   at('matchResources', matching),
 )
 
-export const validateMutatingBinding = ({ spec = {} }: MutatingAdmissionPolicyBinding): readonly Problem[] =>
-  all(binding, at<BindingSpec, 'matchResources'>('matchResources', changing))(spec, 'spec')
+export const validateMutatingBinding = ({ spec = {} }: MutatingAdmissionPolicyBinding): readonly FieldError[] =>
+  all(binding, at<BindingSpec, 'matchResources'>('matchResources', mutatingOperations))(spec, 'spec')
 
 const actions: Check<readonly string[]> = (list, path) => [
   ...list.flatMap((action, index) => [
     ...oneOf('Audit', 'Deny', 'Warn')(action, `${path}[${index}]`),
-    ...(list.indexOf(action) < index ? [duplicate(`${path}[${index}]`, action)] : FINE),
+    ...(list.indexOf(action) < index ? [duplicate(`${path}[${index}]`, action)] : NO_ERRORS),
   ]),
   ...(list.includes('Deny') && list.includes('Warn')
     ? [
@@ -428,14 +446,14 @@ const actions: Check<readonly string[]> = (list, path) => [
           'must not contain both Deny and Warn (repeating the same validation failure information in the API response and headers serves no purpose)',
         ),
       ]
-    : FINE),
+    : NO_ERRORS),
 ]
 
-export function validateValidatingBinding({ spec }: ValidatingAdmissionPolicyBinding): readonly Problem[] {
-  const given = spec ?? { policyName: '', validationActions: [] }
-  const least = 'at least one validation action is required'
+export function validateValidatingBinding({ spec }: ValidatingAdmissionPolicyBinding): readonly FieldError[] {
+  const provided = spec ?? { policyName: '', validationActions: [] }
+  const detail = 'at least one validation action is required'
   return [
-    ...binding(given, 'spec'),
-    ...need<typeof given, 'validationActions'>('validationActions', actions, least)(given, 'spec'),
+    ...binding(provided, 'spec'),
+    ...requiredField<typeof provided, 'validationActions'>('validationActions', actions, detail)(provided, 'spec'),
   ]
 }

@@ -4,27 +4,27 @@
  * Upstream: staging/src/k8s.io/kube-aggregator/pkg/apis/apiregistration/validation
  */
 import { pathSegment } from '../../api/path-segment.ts'
-import type { Problem } from '../../api/problem.ts'
+import type { FieldError } from '../../api/problem.ts'
 import type { APIService, APIServiceSpec, ServiceReference } from '../../api/types.generated.ts'
-import { all, type Check, FINE, itemsOf, like, must, need, oneOf } from '../../api/validate/check.ts'
+import { all, type Check, itemsOf, like, must, NO_ERRORS, oneOf, requiredField } from '../../api/validate/check.ts'
 import { dns1035Label, dnsSubdomain } from '../../api/validate/formats.ts'
 import { invalid, required } from '../../api/validate/problems.ts'
 
-const below = (most: number) =>
-  must<number>((value) => value > 0 && value <= most, `must be positive and less than ${most}`)
+const positiveUpTo = (max: number) =>
+  must<number>((value) => value > 0 && value <= max, `must be positive and less than ${max}`)
 
 const port: Check<ServiceReference> = ({ port: number = 443 }, path) =>
   number >= 1 && number <= 65535
-    ? FINE
+    ? NO_ERRORS
     : [invalid(`${path}.port`, number, 'port is not valid: must be between 1 and 65535, inclusive')]
 
-const service = all<ServiceReference>(need('namespace'), need('name'), port)
+const service = all<ServiceReference>(requiredField('namespace'), requiredField('name'), port)
 
 const local: Check<APIServiceSpec> = ({ caBundle, insecureSkipTLSVerify }, path) => [
-  ...(caBundle ? [invalid(`${path}.caBundle`, caBundle, 'local APIServices may not have a caBundle')] : FINE),
+  ...(caBundle ? [invalid(`${path}.caBundle`, caBundle, 'local APIServices may not have a caBundle')] : NO_ERRORS),
   ...(insecureSkipTLSVerify
     ? [invalid(`${path}.insecureSkipTLSVerify`, true, 'local APIServices may not have insecureSkipTLSVerify')]
-    : FINE),
+    : NO_ERRORS),
 ]
 
 const spec: Check<APIServiceSpec> = (value, path) => {
@@ -33,32 +33,32 @@ const spec: Check<APIServiceSpec> = (value, path) => {
   return [
     ...(group === '' && !isLegacy
       ? [required(`${path}.group`, 'only v1 may have an empty group and it better be legacy kube')]
-      : FINE),
-    ...(group === '' ? FINE : like(dnsSubdomain)(group, `${path}.group`)),
+      : NO_ERRORS),
+    ...(group === '' ? NO_ERRORS : like(dnsSubdomain)(group, `${path}.group`)),
     ...like(dns1035Label)(version, `${path}.version`),
-    ...below(20_000)(value.groupPriorityMinimum ?? 0, `${path}.groupPriorityMinimum`),
-    ...below(1000)(value.versionPriority ?? 0, `${path}.versionPriority`),
+    ...positiveUpTo(20_000)(value.groupPriorityMinimum ?? 0, `${path}.groupPriorityMinimum`),
+    ...positiveUpTo(1000)(value.versionPriority ?? 0, `${path}.versionPriority`),
     ...(value.service ? service(value.service, `${path}.service`) : local(value, path)),
     ...(value.service && value.insecureSkipTLSVerify && value.caBundle
       ? [invalid(`${path}.insecureSkipTLSVerify`, true, 'may not be true if caBundle is present')]
-      : FINE),
+      : NO_ERRORS),
   ]
 }
 
-export function validateAPIService(object: APIService): readonly Problem[] {
-  const said = object.spec ?? ({} as APIServiceSpec)
-  const wanted = `${said.version ?? ''}.${said.group ?? ''}`
-  const detail = `must be \`spec.version+"."+spec.group\`: "${wanted}"`
+export function validateAPIService(object: APIService): readonly FieldError[] {
+  const serviceSpec = object.spec ?? ({} as APIServiceSpec)
+  const expectedName = `${serviceSpec.version ?? ''}.${serviceSpec.group ?? ''}`
+  const detail = `must be \`spec.version+"."+spec.group\`: "${expectedName}"`
   const names = (['generateName', 'name'] as const).flatMap((field) => {
     const name = object.metadata[field]
-    const isOther = name && name !== wanted && pathSegment(name).length === 0
-    return isOther ? [invalid(`metadata.${field}`, name, detail)] : FINE
+    const isOther = name && name !== expectedName && pathSegment(name).length === 0
+    return isOther ? [invalid(`metadata.${field}`, name, detail)] : NO_ERRORS
   })
-  return [...names, ...spec(said, 'spec')]
+  return [...names, ...spec(serviceSpec, 'spec')]
 }
 
 /** Only the `status` value of each condition is validated. */
-export const validateAPIServiceStatus = ({ status }: APIService): readonly Problem[] =>
+export const validateAPIServiceStatus = ({ status }: APIService): readonly FieldError[] =>
   itemsOf(status?.conditions).flatMap((condition, index) =>
     oneOf('True', 'False', 'Unknown')(condition.status ?? '', `status.conditions[${index}].status`),
   )

@@ -5,11 +5,11 @@ import { hostnameWarnings, podTemplateWarnings } from '../core/pod/warnings.ts'
 
 type Workload = KubeObject & { readonly spec?: { readonly template?: PodTemplateSpec } }
 
-export const isWantedAnew = ({ metadata }: KubeObject, old: KubeObject | undefined): boolean =>
+export const generationChanged = ({ metadata }: KubeObject, old: KubeObject | undefined): boolean =>
   metadata.generation !== old?.metadata.generation
 
 export const templateWarnings = (object: Workload, old: Workload | undefined): readonly string[] =>
-  isWantedAnew(object, old) || !old ? podTemplateWarnings(object.spec?.template, 'spec.template') : []
+  generationChanged(object, old) || !old ? podTemplateWarnings(object.spec?.template, 'spec.template') : []
 
 /** The workload's name becomes part of its Pods' names and host names. */
 export const namingWarnings = (workload: KubeObject, old: KubeObject | undefined): readonly string[] =>

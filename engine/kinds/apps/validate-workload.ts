@@ -4,13 +4,13 @@
  *
  * Upstream: pkg/apis/apps/validation/validation.go (ValidatePodTemplateSpecForReplicaSet)
  */
-import type { Problem } from '../../api/problem.ts'
+import type { FieldError } from '../../api/problem.ts'
 import { matchesSelector } from '../../api/selector.ts'
 import type { LabelSelector, PodTemplateSpec } from '../../api/types.generated.ts'
-import { type Check, FINE } from '../../api/validate/check.ts'
-import { asWritten } from '../../api/validate/internal-form.ts'
+import { type Check, NO_ERRORS } from '../../api/validate/check.ts'
+import { withJsonTags } from '../../api/validate/internal-form.ts'
 import { forbidden, invalid, notSupported, required } from '../../api/validate/problems.ts'
-import { labelSelector, unselected } from '../../api/validate/selectors.ts'
+import { labelSelector, selectorMismatchError } from '../../api/validate/selectors.ts'
 import { podTemplate } from '../core/pod/validate.ts'
 
 interface Workload {
@@ -21,14 +21,14 @@ interface Workload {
 const isEmptySelector = ({ matchLabels = {}, matchExpressions = [] }: LabelSelector): boolean =>
   Object.keys(matchLabels).length === 0 && matchExpressions.length === 0
 
-const printed = (selector: LabelSelector): object => asWritten('meta.v1.LabelSelector', selector)
+const selectorForError = (selector: LabelSelector): object => withJsonTags('meta.v1.LabelSelector', selector)
 
 export const emptySelector =
   (kind: string): Check<Workload> =>
   ({ selector }, path) =>
     selector && isEmptySelector(selector)
-      ? [invalid(`${path}.selector`, printed(selector), `empty selector is invalid for ${kind}`)]
-      : FINE
+      ? [invalid(`${path}.selector`, selectorForError(selector), `empty selector is invalid for ${kind}`)]
+      : NO_ERRORS
 
 export const workloadSelector = (kind: string): Check<Workload> => {
   const empty = emptySelector(kind)
@@ -39,14 +39,17 @@ export const workloadSelector = (kind: string): Check<Workload> => {
   }
 }
 
-const TEMPLATE: PodTemplateSpec = {}
+const EMPTY_TEMPLATE: PodTemplateSpec = {}
 
-const isSelector = (selector: LabelSelector): boolean => labelSelector(selector, '').length === 0
+const isValidSelector = (selector: LabelSelector): boolean => labelSelector(selector, '').length === 0
 
-function lost({ selector, template = TEMPLATE }: Workload, path: string): readonly Problem[] {
+function validateSelectorMatches(
+  { selector, template = EMPTY_TEMPLATE }: Workload,
+  path: string,
+): readonly FieldError[] {
   const labels = template.metadata?.labels
-  if (selector && (isEmptySelector(selector) || matchesSelector(selector, labels))) return FINE
-  return [unselected(`${path}.template`, labels)]
+  if (selector && (isEmptySelector(selector) || matchesSelector(selector, labels))) return NO_ERRORS
+  return [selectorMismatchError(`${path}.template`, labels)]
 }
 
 /** Validates a template for long-running Pods. `owner` is the kind that error messages name. */
@@ -56,31 +59,33 @@ export const alwaysRunning =
     const { restartPolicy = '', activeDeadlineSeconds } = template.spec ?? {}
     return [
       ...podTemplate(template, path),
-      ...(restartPolicy === 'Always' ? FINE : [notSupported(`${path}.spec.restartPolicy`, restartPolicy, ['Always'])]),
+      ...(restartPolicy === 'Always'
+        ? NO_ERRORS
+        : [notSupported(`${path}.spec.restartPolicy`, restartPolicy, ['Always'])]),
       ...(activeDeadlineSeconds === undefined
-        ? FINE
+        ? NO_ERRORS
         : [forbidden(`${path}.spec.activeDeadlineSeconds`, `activeDeadlineSeconds in ${owner} is not Supported`)]),
     ]
   }
 
-const NOTHING: Check<Workload> = () => FINE
+const NO_CHECK: Check<Workload> = () => NO_ERRORS
 
 /** Validates that the selector matches the template, then runs `between`, then validates the template. */
-export const templateOf = (owner: string, between: Check<Workload> = NOTHING): Check<Workload> => {
+export const templateOf = (owner: string, between: Check<Workload> = NO_CHECK): Check<Workload> => {
   const running = alwaysRunning(owner)
   return (workload, path) => [
-    ...(workload.selector && !isSelector(workload.selector) ? FINE : lost(workload, path)),
+    ...(workload.selector && !isValidSelector(workload.selector) ? NO_ERRORS : validateSelectorMatches(workload, path)),
     ...between(workload, path),
-    ...running(workload.template ?? TEMPLATE, `${path}.template`),
+    ...running(workload.template ?? EMPTY_TEMPLATE, `${path}.template`),
   ]
 }
 
 /** Like `templateOf`, but reports only `detail` if the selector is invalid. */
-export const workloadTemplate = (owner: string, said = 'invalid label selector'): Check<Workload> => {
+export const workloadTemplate = (owner: string, detail = 'invalid label selector'): Check<Workload> => {
   const template = templateOf(owner)
   return (workload, path) => {
     const { selector } = workload
-    if (selector && !isSelector(selector)) return [invalid(`${path}.selector`, printed(selector), said)]
+    if (selector && !isValidSelector(selector)) return [invalid(`${path}.selector`, selectorForError(selector), detail)]
     return template(workload, path)
   }
 }

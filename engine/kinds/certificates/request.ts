@@ -28,11 +28,11 @@ const ATTRIBUTES: Readonly<Record<number, string>> = {
   17: 'postalCode',
 }
 
-const inside = (value: DerValue | undefined): readonly DerValue[] => derValues(value?.bytes ?? [])
+const childrenOf = (value: DerValue | undefined): readonly DerValue[] => derValues(value?.bytes ?? [])
 
 function subjectOf(names: DerValue | undefined): RequestedCertificate['subject'] {
   const subject: Record<string, string[]> = {}
-  for (const [identifier, value] of inside(names).flatMap(inside).map(inside)) {
+  for (const [identifier, value] of childrenOf(names).flatMap(childrenOf).map(childrenOf)) {
     const name = ATTRIBUTES[identifier?.bytes[2] ?? 0]
     if (name && value) subject[name] = [...(subject[name] ?? []), textOfUtf8(value.bytes)]
   }
@@ -40,13 +40,15 @@ function subjectOf(names: DerValue | undefined): RequestedCertificate['subject']
 }
 
 /** 2.5.29.17 */
-const OTHER_NAMES = '85,29,17'
+const SUBJECT_ALT_NAME_OID = '85,29,17'
 
 /** Extensions are nested in an attribute, each as an OID and an encoded value. */
-function otherNames(attributes: DerValue | undefined): readonly DerValue[] {
-  const extensions = inside(attributes).flatMap((attribute) => inside(inside(attribute)[1]).flatMap(inside))
-  const names = extensions.map(inside).find(([identifier]) => identifier?.bytes.join() === OTHER_NAMES)
-  return inside(inside(names?.at(-1))[0])
+function subjectAltNames(attributes: DerValue | undefined): readonly DerValue[] {
+  const extensions = childrenOf(attributes).flatMap((attribute) =>
+    childrenOf(childrenOf(attribute)[1]).flatMap(childrenOf),
+  )
+  const names = extensions.map(childrenOf).find(([identifier]) => identifier?.bytes.join() === SUBJECT_ALT_NAME_OID)
+  return childrenOf(childrenOf(names?.at(-1))[0])
 }
 
 const BODY = /-----BEGIN CERTIFICATE REQUEST-----([^-]*)-----END/
@@ -58,9 +60,9 @@ const DASHES = 'LS0tLS'
 export function readRequest(text: string): RequestedCertificate {
   const pem = text.startsWith(DASHES) ? textOfBase64(text) : ''
   const body = BODY.exec(pem)?.[1]?.replaceAll(/\s/g, '') ?? ''
-  const [whole] = derValues(decodeBase64(body))
-  const [, subject, , attributes] = inside(inside(whole)[0])
-  const names = otherNames(attributes)
+  const [root] = derValues(decodeBase64(body))
+  const [, subject, , attributes] = childrenOf(childrenOf(root)[0])
+  const names = subjectAltNames(attributes)
   const tagged = (tag: number): readonly string[] =>
     names.filter((name) => name.tag === tag).map(({ bytes }) => (tag === 0x87 ? bytes.join('.') : textOfUtf8(bytes)))
   return {

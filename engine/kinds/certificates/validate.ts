@@ -4,9 +4,9 @@
  * Upstream: pkg/apis/certificates/validation/validation.go
  * Left out: validating `spec.request` beyond its PEM header.
  */
-import type { Problem } from '../../api/problem.ts'
+import type { FieldError } from '../../api/problem.ts'
 import type { CertificateSigningRequest, CertificateSigningRequestSpec } from '../../api/types.generated.ts'
-import { all, at, type Check, each, FINE, itemsOf, must, oneOf } from '../../api/validate/check.ts'
+import { all, at, type Check, each, itemsOf, must, NO_ERRORS, oneOf } from '../../api/validate/check.ts'
 import { dnsSubdomain } from '../../api/validate/formats.ts'
 import { duplicate, forbidden, invalid, required } from '../../api/validate/problems.ts'
 import { textOfBase64 } from '../../std/base64.ts'
@@ -38,25 +38,25 @@ const USAGES = [
 ]
 
 /** The base64 prefix of `-----BEGIN CERTIFICATE REQUEST-----`. */
-const BEGINNING = 'LS0tLS1CRUdJTiBDRVJUSUZJQ0FURSBSRVFVRVNULS0t'
+const PEM_HEADER = 'LS0tLS1CRUdJTiBDRVJUSUZJQ0FURSBSRVFVRVNULS0t'
 
 const request: Check<CertificateSigningRequestSpec> = ({ request: text }, path) =>
-  text?.startsWith(BEGINNING)
-    ? FINE
+  text?.startsWith(PEM_HEADER)
+    ? NO_ERRORS
     : [invalid(`${path}.request`, text ?? null, 'PEM block type must be CERTIFICATE REQUEST')]
 
 const usages: Check<CertificateSigningRequestSpec> = ({ usages: list }, path) => {
-  const said = itemsOf(list)
-  if (said.length === 0) return [required(`${path}.usages`)]
+  const specified = itemsOf(list)
+  if (specified.length === 0) return [required(`${path}.usages`)]
   return [
-    ...each(oneOf(...USAGES))(said, `${path}.usages`),
-    ...said.flatMap((usage, index) =>
-      said.indexOf(usage) < index ? [duplicate(`${path}.usages[${index}]`, usage)] : [],
+    ...each(oneOf(...USAGES))(specified, `${path}.usages`),
+    ...specified.flatMap((usage, index) =>
+      specified.indexOf(usage) < index ? [duplicate(`${path}.usages[${index}]`, usage)] : [],
     ),
   ]
 }
 
-function signerProblems(name: string, path: string): readonly Problem[] {
+function validateSignerName(name: string, path: string): readonly FieldError[] {
   if (name === '') return [required(path)]
   if (name === 'kubernetes.io/legacy-unknown')
     return [invalid(path, name, 'the legacy signerName is not allowed via this API version')]
@@ -68,7 +68,7 @@ function signerProblems(name: string, path: string): readonly Problem[] {
   return [
     ...ofPart(domain, 'domain'),
     ...(domain.includes('.')
-      ? FINE
+      ? NO_ERRORS
       : [invalid(path, domain, 'should be a domain with at least two segments separated by dots')]),
     ...ofPart(label, 'label'),
   ]
@@ -77,7 +77,7 @@ function signerProblems(name: string, path: string): readonly Problem[] {
 const spec = all<CertificateSigningRequestSpec>(
   request,
   usages,
-  ({ signerName = '' }, path) => signerProblems(signerName, `${path}.signerName`),
+  ({ signerName = '' }, path) => validateSignerName(signerName, `${path}.signerName`),
   at(
     'expirationSeconds',
     must((value) => value >= 600, 'may not specify a duration less than 600 seconds (10 minutes)'),
@@ -87,34 +87,34 @@ const spec = all<CertificateSigningRequestSpec>(
 type Condition = NonNullable<NonNullable<CertificateSigningRequest['status']>['conditions']>[number]
 
 /** These conditions can only have status True. */
-const FACTS = ['Approved', 'Denied', 'Failed']
+const FINAL_CONDITIONS = ['Approved', 'Denied', 'Failed']
 
 const condition: Check<Condition> = ({ type = '', status = '' }, path) => {
-  const known = FACTS.includes(type) ? ['True'] : ['False', 'True', 'Unknown']
+  const allowed = FINAL_CONDITIONS.includes(type) ? ['True'] : ['False', 'True', 'Unknown']
   return [
-    ...(type === '' ? [required(`${path}.type`)] : FINE),
-    ...(status ? oneOf(...known)(status, `${path}.status`) : [required(`${path}.status`)]),
+    ...(type === '' ? [required(`${path}.type`)] : NO_ERRORS),
+    ...(status ? oneOf(...allowed)(status, `${path}.status`) : [required(`${path}.status`)]),
   ]
 }
 
-function conditions(list: readonly Condition[], path: string): readonly Problem[] {
+function conditions(list: readonly Condition[], path: string): readonly FieldError[] {
   const types = list.map(({ type }) => type)
   const isBoth = types.includes('Approved') && types.includes('Denied')
   const last = types.findLast((type) => type === 'Approved' || type === 'Denied')
   return [
-    ...list.flatMap((one, index) => [
-      ...condition(one, `${path}[${index}]`),
-      ...(types.indexOf(one.type) < index ? [duplicate(`${path}[${index}].type`, one.type)] : FINE),
+    ...list.flatMap((item, index) => [
+      ...condition(item, `${path}[${index}]`),
+      ...(types.indexOf(item.type) < index ? [duplicate(`${path}[${index}].type`, item.type)] : NO_ERRORS),
     ]),
-    ...(isBoth ? [invalid(path, last, 'Approved and Denied conditions are mutually exclusive')] : FINE),
+    ...(isBoth ? [invalid(path, last, 'Approved and Denied conditions are mutually exclusive')] : NO_ERRORS),
   ]
 }
 
 /** Approved, Denied and Failed conditions cannot be removed. */
-function takenBack(now: readonly Condition[], before: readonly Condition[]): readonly Problem[] {
+function validateNotRemoved(now: readonly Condition[], before: readonly Condition[]): readonly FieldError[] {
   const types = now.map(({ type }) => type)
   return before
-    .filter(({ type }) => FACTS.includes(type) && !types.includes(type))
+    .filter(({ type }) => FINAL_CONDITIONS.includes(type) && !types.includes(type))
     .map(({ type }) =>
       forbidden('status.conditions', `updates may not remove a condition of type ${JSON.stringify(type)}`),
     )
@@ -123,13 +123,13 @@ function takenBack(now: readonly Condition[], before: readonly Condition[]): rea
 export const validateSigningRequestUpdate = (
   { status }: CertificateSigningRequest,
   { status: before }: CertificateSigningRequest,
-): readonly Problem[] => [
-  ...takenBack(status?.conditions ?? [], before?.conditions ?? []),
+): readonly FieldError[] => [
+  ...validateNotRemoved(status?.conditions ?? [], before?.conditions ?? []),
   ...conditions(status?.conditions ?? [], 'status.conditions'),
   ...(status?.certificate && !textOfBase64(status.certificate).includes('-----BEGIN CERTIFICATE-----')
     ? [invalid('status.certificate', '<certificate data>', 'must contain at least one CERTIFICATE PEM block')]
-    : FINE),
+    : NO_ERRORS),
 ]
 
-export const validateSigningRequest = ({ spec: said }: CertificateSigningRequest): readonly Problem[] =>
-  spec(said ?? ({} as CertificateSigningRequestSpec), 'spec')
+export const validateSigningRequest = ({ spec: specified }: CertificateSigningRequest): readonly FieldError[] =>
+  spec(specified ?? ({} as CertificateSigningRequestSpec), 'spec')

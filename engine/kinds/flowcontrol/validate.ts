@@ -4,7 +4,7 @@
  * Upstream: pkg/apis/flowcontrol/validation/validation.go
  */
 import { equalJson } from '../../api/equal.ts'
-import type { Problem } from '../../api/problem.ts'
+import type { FieldError } from '../../api/problem.ts'
 import type {
   FlowcontrolV1Subject,
   FlowSchema,
@@ -18,29 +18,40 @@ import type {
   ResourcePolicyRule,
   ServiceAccountSubject,
 } from '../../api/types.generated.ts'
-import { all, at, between, type Check, each, FINE, itemsOf, like, must, need } from '../../api/validate/check.ts'
+import {
+  all,
+  at,
+  between,
+  type Check,
+  each,
+  itemsOf,
+  like,
+  must,
+  NO_ERRORS,
+  requiredField,
+} from '../../api/validate/check.ts'
 import { dnsLabel, dnsSubdomain } from '../../api/validate/formats.ts'
 import { internalForm } from '../../api/validate/internal-form.ts'
 import { duplicate, forbidden, invalid, notSupported, required } from '../../api/validate/problems.ts'
-import { FIXED_LEVELS, FIXED_SCHEMAS } from './mandatory.ts'
+import { MANDATORY_LEVELS, MANDATORY_SCHEMAS } from './mandatory.ts'
 
 const VERBS = ['create', 'delete', 'deletecollection', 'get', 'list', 'patch', 'proxy', 'update', 'watch']
 
 /** Validates a list in which `*` must be the only entry. `missing` is the error for an empty list. */
-const starred =
-  (missing: string, others: string, rest: Check<readonly string[]> = () => FINE) =>
-  (list: readonly string[] | null | undefined, path: string): readonly Problem[] => {
+const wildcardList =
+  (missing: string, others: string, rest: Check<readonly string[]> = () => NO_ERRORS) =>
+  (list: readonly string[] | null | undefined, path: string): readonly FieldError[] => {
     const items = itemsOf(list)
-    if (items.length === 0) return missing ? [required(path, missing)] : FINE
+    if (items.length === 0) return missing ? [required(path, missing)] : NO_ERRORS
     if (!items.includes('*')) return rest(items, path)
-    return items.length > 1 ? [invalid(path, items, `if '*' is present, must not specify other ${others}`)] : FINE
+    return items.length > 1 ? [invalid(path, items, `if '*' is present, must not specify other ${others}`)] : NO_ERRORS
   }
 
-const verbs = starred('verbs must contain at least one value', 'verbs', (list, path) =>
-  list.every((verb) => VERBS.includes(verb)) ? FINE : [notSupported(path, list, VERBS)],
+const verbs = wildcardList('verbs must contain at least one value', 'verbs', (list, path) =>
+  list.every((verb) => VERBS.includes(verb)) ? NO_ERRORS : [notSupported(path, list, VERBS)],
 )
 
-function urlProblem(url: string): string | undefined {
+function urlError(url: string): string | undefined {
   if (url === '') return 'must not be empty'
   if (url === '/') return undefined
   if (!url.startsWith('/')) return 'must start with slash'
@@ -50,12 +61,12 @@ function urlProblem(url: string): string | undefined {
   return stars > 1 || (stars === 1 && !url.endsWith('/*')) ? 'wildcard can only do suffix matching' : undefined
 }
 
-const urls = starred(
+const urls = wildcardList(
   'nonResourceURLs must contain at least one value',
   'non-resource URLs',
   each((url, path) => {
-    const problem = urlProblem(url)
-    return problem ? [invalid(path, url, problem)] : FINE
+    const error = urlError(url)
+    return error ? [invalid(path, url, error)] : NO_ERRORS
   }),
 )
 
@@ -64,9 +75,9 @@ const nonResourceRule: Check<NonResourcePolicyRule> = (rule, path) => [
   ...urls(rule.nonResourceURLs, `${path}.nonResourceURLs`),
 ]
 
-const apiGroups = starred('resource rules must supply at least one api group', 'api groups')
-const resources = starred('resource rules must supply at least one resource', 'resources')
-const namespaces = starred(
+const apiGroups = wildcardList('resource rules must supply at least one api group', 'api groups')
+const resources = wildcardList('resource rules must supply at least one resource', 'resources')
+const namespaces = wildcardList(
   '',
   'namespaces',
   each(
@@ -82,17 +93,17 @@ const resourceRule: Check<ResourcePolicyRule> = (rule, path) => [
   ...resources(rule.resources, `${path}.resources`),
   ...(itemsOf(rule.namespaces).length === 0 && !rule.clusterScope
     ? [required(`${path}.namespaces`, NO_NAMESPACE)]
-    : FINE),
+    : NO_ERRORS),
   ...namespaces(rule.namespaces, `${path}.namespaces`),
 ]
 
 /** The field for each subject kind. */
 const SUBJECTS = { Group: 'group', ServiceAccount: 'serviceAccount', User: 'user' } as const
 
-const named = need<{ readonly name: string }, 'name'>('name')
+const named = requiredField<{ readonly name: string }, 'name'>('name')
 
 const account: Check<ServiceAccountSubject> = ({ name = '', namespace = '' }, path) => [
-  ...(name === '' ? [required(`${path}.name`)] : name === '*' ? FINE : like(dnsSubdomain)(name, `${path}.name`)),
+  ...(name === '' ? [required(`${path}.name`)] : name === '*' ? NO_ERRORS : like(dnsSubdomain)(name, `${path}.name`)),
   ...(namespace === ''
     ? [required(`${path}.namespace`, 'must specify namespace for service account')]
     : like(dnsLabel)(namespace, `${path}.namespace`)),
@@ -104,11 +115,15 @@ const subject: Check<FlowcontrolV1Subject> = (value, path) => {
   if (!kind) return [notSupported(`${path}.kind`, value.kind ?? '', kinds)]
   const field = SUBJECTS[kind]
   const own = value[field]
-  const missing = own ? FINE : [required(`${path}.${field}`, `${field} is required when subject kind is '${kind}'`)]
+  const missing = own
+    ? NO_ERRORS
+    : [required(`${path}.${field}`, `${field} is required when subject kind is '${kind}'`)]
   const others = kinds.filter((other) => other !== kind && value[SUBJECTS[other]] !== undefined)
   return [
     ...missing,
-    ...(own ? (kind === 'ServiceAccount' ? account : named)(own as ServiceAccountSubject, `${path}.${field}`) : FINE),
+    ...(own
+      ? (kind === 'ServiceAccount' ? account : named)(own as ServiceAccountSubject, `${path}.${field}`)
+      : NO_ERRORS),
     ...others.map((other) =>
       forbidden(`${path}.${SUBJECTS[other]}`, `${SUBJECTS[other]} is forbidden when subject kind is not '${other}'`),
     ),
@@ -116,14 +131,14 @@ const subject: Check<FlowcontrolV1Subject> = (value, path) => {
 }
 
 const rule: Check<PolicyRulesWithSubjects> = (value, path) => {
-  const people = itemsOf(value.subjects)
+  const subjects = itemsOf(value.subjects)
   const [some, others] = [itemsOf(value.resourceRules), itemsOf(value.nonResourceRules)]
   return [
-    ...(people.length === 0 ? [required(`${path}.subjects`, 'subjects must contain at least one value')] : FINE),
-    ...each(subject)(people, `${path}.subjects`),
+    ...(subjects.length === 0 ? [required(`${path}.subjects`, 'subjects must contain at least one value')] : NO_ERRORS),
+    ...each(subject)(subjects, `${path}.subjects`),
     ...(some.length + others.length === 0
       ? [required(path, 'at least one of resourceRules and nonResourceRules has to be non-empty')]
-      : FINE),
+      : NO_ERRORS),
     ...each(resourceRule)(some, `${path}.resourceRules`),
     ...each(nonResourceRule)(others, `${path}.nonResourceRules`),
   ]
@@ -131,13 +146,13 @@ const rule: Check<PolicyRulesWithSubjects> = (value, path) => {
 
 const precedence: Check<number> = (value, path) => {
   if (value <= 0) return [invalid(path, value, 'must be a positive value')]
-  return value > 10_000 ? [invalid(path, value, 'must not be greater than 10000')] : FINE
+  return value > 10_000 ? [invalid(path, value, 'must not be greater than 10000')] : NO_ERRORS
 }
 
 const distinguisher: Check<NonNullable<FlowSchemaSpec['distinguisherMethod']>> = (method, path) => {
-  const known = ['ByNamespace', 'ByUser']
+  const supported = ['ByNamespace', 'ByUser']
   const printed = () => internalForm('FlowDistinguisherMethod', method, 'flowcontrol.v1')
-  return known.includes(method.type) ? FINE : [notSupported(`${path}.type`, printed(), known)]
+  return supported.includes(method.type) ? NO_ERRORS : [notSupported(`${path}.type`, printed(), supported)]
 }
 
 const flowSchema = all<FlowSchemaSpec>(
@@ -152,13 +167,15 @@ const flowSchema = all<FlowSchemaSpec>(
 
 const NO_SCHEMA = { matchingPrecedence: 1000 } as FlowSchemaSpec
 
-const FIRST = "only the schema named 'exempt' may have matchingPrecedence 1"
+const PRECEDENCE_ONE_ERROR = "only the schema named 'exempt' may have matchingPrecedence 1"
 
-export const validateFlowSchema = ({ metadata: { name }, spec = NO_SCHEMA }: FlowSchema): readonly Problem[] => [
+export const validateFlowSchema = ({ metadata: { name }, spec = NO_SCHEMA }: FlowSchema): readonly FieldError[] => [
   ...flowSchema(spec, 'spec'),
-  ...(name !== 'exempt' && spec.matchingPrecedence === 1 ? [invalid('spec.matchingPrecedence', 1, FIRST)] : FINE),
-  ...(FIXED_SCHEMAS[name] === undefined || equalJson(spec, FIXED_SCHEMAS[name])
-    ? FINE
+  ...(name !== 'exempt' && spec.matchingPrecedence === 1
+    ? [invalid('spec.matchingPrecedence', 1, PRECEDENCE_ONE_ERROR)]
+    : NO_ERRORS),
+  ...(MANDATORY_SCHEMAS[name] === undefined || equalJson(spec, MANDATORY_SCHEMAS[name])
+    ? NO_ERRORS
     : [
         invalid(
           'spec',
@@ -171,25 +188,25 @@ export const validateFlowSchema = ({ metadata: { name }, spec = NO_SCHEMA }: Flo
 const positive = must<number>((value) => value > 0, 'must be positive')
 
 /** Shuffle sharding can use at most this many bits of the hash. */
-const MOST_BITS = 60
+const MAX_HASH_BITS = 60
 
-function handProblem({ queues = 0, handSize = 0 }: QueuingConfiguration): string | undefined {
+function handSizeError({ queues = 0, handSize = 0 }: QueuingConfiguration): string | undefined {
   if (handSize <= 0) return 'must be positive'
   if (handSize > queues) return `should not be greater than queues (${queues})`
   const bits = Math.ceil(Math.log2(queues) * handSize)
-  return bits > MOST_BITS
-    ? `required entropy bits of deckSize ${queues} and handSize ${handSize} should not be greater than ${MOST_BITS}`
+  return bits > MAX_HASH_BITS
+    ? `required entropy bits of deckSize ${queues} and handSize ${handSize} should not be greater than ${MAX_HASH_BITS}`
     : undefined
 }
 
 const queuing: Check<QueuingConfiguration> = (value, path) => {
   const { queues = 0, queueLengthLimit = 0, handSize = 0 } = value
-  const hand = handProblem(value)
+  const hand = handSizeError(value)
   return [
     ...positive(queueLengthLimit, `${path}.queueLengthLimit`),
     ...positive(queues, `${path}.queues`),
-    ...(queues > 10_000_000 ? [invalid(`${path}.queues`, queues, 'must not be greater than 10000000')] : FINE),
-    ...(hand ? [invalid(`${path}.handSize`, handSize, hand)] : FINE),
+    ...(queues > 10_000_000 ? [invalid(`${path}.queues`, queues, 'must not be greater than 10000000')] : NO_ERRORS),
+    ...(hand ? [invalid(`${path}.handSize`, handSize, hand)] : NO_ERRORS),
   ]
 }
 
@@ -198,7 +215,7 @@ const limitResponse: Check<LimitResponse> = ({ type = '', queuing: queues }, pat
   if (type !== 'Queue' && type !== 'Reject') return [notSupported(`${path}.type`, type, ['Queue', 'Reject'])]
   const field = `${path}.queuing`
   if (type === 'Reject')
-    return queues ? [forbidden(field, 'must be nil if limited.limitResponse.type is not Limited')] : FINE
+    return queues ? [forbidden(field, 'must be nil if limited.limitResponse.type is not Limited')] : NO_ERRORS
   return queues
     ? queuing(queues, field)
     : [required(field, 'must not be empty if limited.limitResponse.type is Limited')]
@@ -220,32 +237,32 @@ const limited = all<LimitedPriorityLevelConfiguration>(
 const TYPES = ['Exempt', 'Limited']
 
 /** Mandatory levels are immutable, except for `spec.exempt` of the exempt level. */
-function fixedLevel({ metadata: { name }, spec }: PriorityLevelConfiguration): readonly Problem[] {
-  const fixed = FIXED_LEVELS[name]
-  if (!fixed || !spec) return FINE
+function validateMandatoryLevel({ metadata: { name }, spec }: PriorityLevelConfiguration): readonly FieldError[] {
+  const fixed = MANDATORY_LEVELS[name]
+  if (!fixed || !spec) return NO_ERRORS
   const isExempt = name === 'exempt'
-  if (equalJson(isExempt ? { ...spec, exempt: fixed.exempt } : spec, fixed)) return FINE
+  if (equalJson(isExempt ? { ...spec, exempt: fixed.exempt } : spec, fixed)) return NO_ERRORS
   const shown = internalForm('PriorityLevelConfigurationSpec', spec, 'flowcontrol.v1')
   const which = isExempt ? "spec of 'exempt' except the 'spec.exempt' field" : `spec of '${name}'`
   return [invalid('spec', shown, `${which} must equal the fixed value`)]
 }
 
-export const validatePriorityLevel = (level: PriorityLevelConfiguration): readonly Problem[] => [
-  ...levelProblems(level),
-  ...fixedLevel(level),
+export const validatePriorityLevel = (level: PriorityLevelConfiguration): readonly FieldError[] => [
+  ...validateLevelSpec(level),
+  ...validateMandatoryLevel(level),
 ]
 
-function levelProblems({ metadata, spec }: PriorityLevelConfiguration): readonly Problem[] {
+function validateLevelSpec({ metadata, spec }: PriorityLevelConfiguration): readonly FieldError[] {
   const { type = '', limited: limits, exempt } = spec ?? ({} as Partial<NonNullable<typeof spec>>)
   if (type === '') return [required('spec.type')]
   if (!TYPES.includes(type)) return [notSupported('spec.type', type, TYPES)]
   const isNamed = (metadata.name === 'exempt') === (type === 'Exempt')
-  const named = isNamed ? FINE : [invalid('spec.type', type, "must be 'Exempt' if and only if `name` is 'exempt'")]
+  const named = isNamed ? NO_ERRORS : [invalid('spec.type', type, "must be 'Exempt' if and only if `name` is 'exempt'")]
   if (type === 'Exempt')
-    return [...named, ...(limits ? [forbidden('spec.limited', 'must be nil if the type is not Limited')] : FINE)]
+    return [...named, ...(limits ? [forbidden('spec.limited', 'must be nil if the type is not Limited')] : NO_ERRORS)]
   return [
     ...named,
-    ...(exempt ? [forbidden('spec.exempt', 'must be nil if the type is Limited')] : FINE),
+    ...(exempt ? [forbidden('spec.exempt', 'must be nil if the type is Limited')] : NO_ERRORS),
     ...(limits
       ? limited(limits, 'spec.limited')
       : [required('spec.limited', 'must not be empty when type is Limited')]),
@@ -257,13 +274,13 @@ interface WithConditions {
 }
 
 /** Condition types must be set and unique. */
-export const observed = ({ status }: WithConditions): readonly Problem[] => {
+export const validateFlowControlStatus = ({ status }: WithConditions): readonly FieldError[] => {
   const types = (status?.conditions ?? []).map(({ type = '' }) => type)
   return types.flatMap((type, index) => {
     const path = `status.conditions[${index}].type`
     return [
-      ...(types.indexOf(type) < index ? [duplicate(path, type)] : FINE),
-      ...(type === '' ? [required(path)] : FINE),
+      ...(types.indexOf(type) < index ? [duplicate(path, type)] : NO_ERRORS),
+      ...(type === '' ? [required(path)] : NO_ERRORS),
     ]
   })
 }

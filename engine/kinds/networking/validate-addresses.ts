@@ -4,54 +4,58 @@
  * Upstream: pkg/apis/networking/validation/validation.go
  */
 import { pathSegment } from '../../api/path-segment.ts'
-import type { Problem } from '../../api/problem.ts'
+import type { FieldError } from '../../api/problem.ts'
 import type { IPAddress, ParentReference, ServiceCIDR } from '../../api/types.generated.ts'
-import { canonicalRange } from '../../api/validate/addresses.ts'
-import { all, each, FINE, filled, itemsOf, like, need } from '../../api/validate/check.ts'
-import { familyOfRange, isDualStack } from '../../api/validate/families.ts'
+import { canonicalCidr } from '../../api/validate/addresses.ts'
+import { all, each, ifNotEmpty, itemsOf, like, NO_ERRORS, requiredField } from '../../api/validate/check.ts'
+import { familyOfCidr, isDualStack } from '../../api/validate/families.ts'
 import { dnsSubdomain } from '../../api/validate/formats.ts'
-import { unchanged } from '../../api/validate/immutable.ts'
+import { validateImmutableField } from '../../api/validate/immutable.ts'
 import { internalForm } from '../../api/validate/internal-form.ts'
 import { invalid, required } from '../../api/validate/problems.ts'
 
 const parent = all<ParentReference>(
-  filled('group', like(dnsSubdomain)),
-  need('resource', like(pathSegment)),
-  need('name', like(pathSegment)),
-  filled('namespace', like(pathSegment)),
+  ifNotEmpty('group', like(dnsSubdomain)),
+  requiredField('resource', like(pathSegment)),
+  requiredField('name', like(pathSegment)),
+  ifNotEmpty('namespace', like(pathSegment)),
 )
 
 const PARENT = 'spec.parentRef'
 
-export const validateIPAddress = ({ spec }: IPAddress): readonly Problem[] =>
+export const validateIPAddress = ({ spec }: IPAddress): readonly FieldError[] =>
   spec?.parentRef ? parent(spec.parentRef, PARENT) : [required(PARENT)]
 
-export function validateIPAddressUpdate(address: IPAddress, old: IPAddress): readonly Problem[] {
+export function validateIPAddressUpdate(address: IPAddress, old: IPAddress): readonly FieldError[] {
   const now = address.spec?.parentRef
-  const isSame = unchanged(PARENT, now, old.spec?.parentRef).length === 0
+  const isSame = validateImmutableField(PARENT, now, old.spec?.parentRef).length === 0
   const printed = now ? internalForm('ParentReference', now, 'networking.v1') : null
-  return [...validateIPAddress(address), ...(isSame ? FINE : [invalid(PARENT, printed, 'field is immutable')])]
+  return [...validateIPAddress(address), ...(isSame ? NO_ERRORS : [invalid(PARENT, printed, 'field is immutable')])]
 }
 
 const RANGES = 'spec.cidrs'
 const ONE_OF_EACH = 'may specify no more than one IP for each IP family, i.e 192.168.0.0/24 and 2001:db8::/64'
 
-export function validateServiceRange({ spec }: ServiceCIDR): readonly Problem[] {
+export function validateServiceCidr({ spec }: ServiceCIDR): readonly FieldError[] {
   const ranges = itemsOf(spec?.cidrs)
   if (ranges.length === 0) return [required(RANGES, 'at least one CIDR required')]
   if (ranges.length > 2) return [invalid(RANGES, { CIDRs: ranges }, 'may only hold up to 2 values')]
-  const wrong = each(canonicalRange)(ranges, RANGES)
-  const isDoubled = ranges.length === 2 && ranges.every(familyOfRange) && !isDualStack(ranges, familyOfRange)
-  return isDoubled ? [...wrong, invalid(RANGES, ranges, ONE_OF_EACH)] : wrong
+  const errors = each(canonicalCidr)(ranges, RANGES)
+  const isSameFamily = ranges.length === 2 && ranges.every(familyOfCidr) && !isDualStack(ranges, familyOfCidr)
+  return isSameFamily ? [...errors, invalid(RANGES, ranges, ONE_OF_EACH)] : errors
 }
 
 /** CIDRs are immutable, but one of the other family can be added. */
-export function validateServiceRangeUpdate(object: ServiceCIDR, old: ServiceCIDR, door: string): readonly Problem[] {
-  if (door === 'status') return FINE
+export function validateServiceCidrUpdate(
+  object: ServiceCIDR,
+  old: ServiceCIDR,
+  subresource: string,
+): readonly FieldError[] {
+  if (subresource === 'status') return NO_ERRORS
   const [now, before] = [itemsOf(object.spec?.cidrs), itemsOf(old.spec?.cidrs)]
-  const isJoined = before.length === 1 && now.length === 2
-  if (now.length !== before.length && !isJoined)
+  const addsFamily = before.length === 1 && now.length === 2
+  if (now.length !== before.length && !addsFamily)
     return [invalid(RANGES, object.spec?.cidrs ?? null, 'field is immutable')]
-  const changed = before.flatMap((range, index) => unchanged(`${RANGES}[${index}]`, now[index], range))
-  return isJoined && changed.length === 0 ? validateServiceRange(object) : changed
+  const changed = before.flatMap((range, index) => validateImmutableField(`${RANGES}[${index}]`, now[index], range))
+  return addsFamily && changed.length === 0 ? validateServiceCidr(object) : changed
 }

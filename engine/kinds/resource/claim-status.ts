@@ -4,7 +4,7 @@
  * Upstream: pkg/apis/resource/validation/validation.go (validateResourceClaimStatusUpdate)
  */
 import { equalJson } from '../../api/equal.ts'
-import type { Problem } from '../../api/problem.ts'
+import type { FieldError } from '../../api/problem.ts'
 import type {
   AllocatedDeviceStatus,
   AllocationResult,
@@ -18,15 +18,15 @@ import { interfaceAddress } from '../../api/validate/addresses.ts'
 import {
   all,
   at,
+  atMostBytes,
+  atMostItems,
   type Check,
   each,
-  FINE,
-  fewBytes,
-  fewItems,
   itemsOf,
   like,
-  need,
+  NO_ERRORS,
   oneOf,
+  requiredField,
 } from '../../api/validate/check.ts'
 import { conditions } from '../../api/validate/conditions.ts'
 import { dnsLabel } from '../../api/validate/formats.ts'
@@ -37,100 +37,112 @@ import { bindingConditions, configuration, distinct, driverName, namesIn, reques
 import { poolName } from './slice.ts'
 
 /** Uses the messages of upstream's UUID library. */
-const uniqueId: Check<string> = (text, path) => {
-  const mistake = text.length === 36 ? 'invalid UUID format' : `invalid UUID length: ${text.length}`
+const uuid: Check<string> = (text, path) => {
+  const detail = text.length === 36 ? 'invalid UUID format' : `invalid UUID length: ${text.length}`
   return /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i.test(text)
-    ? FINE
-    : [invalid(path, text, `error validating uid: ${mistake}`)]
+    ? NO_ERRORS
+    : [invalid(path, text, `error validating uid: ${detail}`)]
 }
 
 /** The fields that identify a device. */
-const named = all<Pick<AllocatedDeviceStatus, 'driver' | 'pool' | 'device' | 'shareID'>>(
+const deviceId = all<Pick<AllocatedDeviceStatus, 'driver' | 'pool' | 'device' | 'shareID'>>(
   ({ driver }, path) => driverName(driver, `${path}.driver`),
   ({ pool }, path) => poolName(pool, `${path}.pool`),
-  need('device', like(dnsLabel)),
-  at('shareID', uniqueId),
+  requiredField('device', like(dnsLabel)),
+  at('shareID', uuid),
 )
 
-type Mentioned = Check<string>
+type RequestNameCheck = Check<string>
 
-const result = (mentioned: Mentioned): Check<DeviceRequestAllocationResult> =>
+const result = (requestName: RequestNameCheck): Check<DeviceRequestAllocationResult> =>
   all<DeviceRequestAllocationResult>(
-    ({ request = '' }, path) => mentioned(request, `${path}.request`),
-    named,
+    ({ request = '' }, path) => requestName(request, `${path}.request`),
+    deviceId,
     bindingConditions,
   )
 
-const given = (mentioned: Mentioned): Check<DeviceAllocationConfiguration> =>
+const allocationConfig = (requestName: RequestNameCheck): Check<DeviceAllocationConfiguration> =>
   all<DeviceAllocationConfiguration>(
-    need('source', oneOf('FromClaim', 'FromClass')),
+    requiredField('source', oneOf('FromClaim', 'FromClass')),
     at(
       'requests',
-      distinct((name) => name, mentioned),
+      distinct((name) => name, requestName),
     ),
     configuration,
   )
 
-const allocated = (mentioned: Mentioned): Check<AllocationResult> =>
+const allocationResult = (requestName: RequestNameCheck): Check<AllocationResult> =>
   all<AllocationResult>(
-    at('devices', all(at('results', each(result(mentioned))), at('config', each(given(mentioned))))),
+    at('devices', all(at('results', each(result(requestName))), at('config', each(allocationConfig(requestName))))),
     at('nodeSelector', nodeSelector),
   )
 
 /** An allocation is validated when it is set, and is immutable afterward. */
-function allocationProblems({ spec, status }: ResourceClaim, before: AllocationResult | undefined): readonly Problem[] {
+function validateAllocation(
+  { spec, status }: ResourceClaim,
+  before: AllocationResult | undefined,
+): readonly FieldError[] {
   const { allocation } = status ?? {}
   const path = 'status.allocation'
-  if (!allocation) return FINE
-  if (!before) return allocated(requestOf(namesIn(itemsOf(spec.devices?.requests))))(allocation, path)
-  if (equalJson(allocation, before)) return FINE
+  if (!allocation) return NO_ERRORS
+  if (!before) return allocationResult(requestOf(namesIn(itemsOf(spec.devices?.requests))))(allocation, path)
+  if (equalJson(allocation, before)) return NO_ERRORS
   return [invalid(path, internalForm('AllocationResult', allocation, 'resource.v1'), 'field is immutable')]
 }
 
-const consumer = all<ResourceClaimConsumerReference>(need('resource'), need('name'), need('uid'))
+const consumer = all<ResourceClaimConsumerReference>(
+  requiredField('resource'),
+  requiredField('name'),
+  requiredField('uid'),
+)
 
 const UNALLOCATED = 'may not be specified when `allocated` is not set'
-const GOING = 'new entries may not be added while `deallocationRequested` or `deletionTimestamp` are set'
+const BEING_DELETED = 'new entries may not be added while `deallocationRequested` or `deletionTimestamp` are set'
 
-function consumerProblems({ metadata, status }: ResourceClaim, { status: before }: ResourceClaim): readonly Problem[] {
+function validateReservedFor(
+  { metadata, status }: ResourceClaim,
+  { status: before }: ResourceClaim,
+): readonly FieldError[] {
   const path = 'status.reservedFor'
   const list = itemsOf(status?.reservedFor)
-  const isNew = (one: ResourceClaimConsumerReference) =>
-    !itemsOf(before?.reservedFor).some((other) => equalJson(other, one))
+  const isNew = (reference: ResourceClaimConsumerReference) =>
+    !itemsOf(before?.reservedFor).some((other) => equalJson(other, reference))
   return [
     ...distinct<ResourceClaimConsumerReference>(({ uid }) => uid, consumer)(list, path),
-    ...(list.length > 0 && !status?.allocation ? [forbidden(path, UNALLOCATED)] : FINE),
-    ...(status?.allocation && metadata.deletionTimestamp && list.some(isNew) ? [forbidden(path, GOING)] : FINE),
+    ...(list.length > 0 && !status?.allocation ? [forbidden(path, UNALLOCATED)] : NO_ERRORS),
+    ...(status?.allocation && metadata.deletionTimestamp && list.some(isNew)
+      ? [forbidden(path, BEING_DELETED)]
+      : NO_ERRORS),
   ]
 }
 
 const network = all<NetworkDeviceData>(
-  at('interfaceName', fewBytes(256)),
-  at('hardwareAddress', fewBytes(128)),
+  at('interfaceName', atMostBytes(256)),
+  at('hardwareAddress', atMostBytes(128)),
   at(
     'ips',
     distinct((address) => address, interfaceAddress),
   ),
 )
 
-const MOST_CONDITIONS = 8
+const MAX_CONDITIONS = 8
 
 const device = (results: readonly DeviceRequestAllocationResult[]): Check<AllocatedDeviceStatus> =>
   all<AllocatedDeviceStatus>(
-    named,
+    deviceId,
     ({ driver, pool, device, shareID }, path) => {
       const isThis = (other: DeviceRequestAllocationResult) =>
         other.driver === driver && other.pool === pool && other.device === device && other.shareID === shareID
       const shown = { Driver: driver, Pool: pool, Device: device, ShareID: shareID ?? '' }
-      return results.some(isThis) ? FINE : [invalid(path, shown, 'must be an allocated device in the claim')]
+      return results.some(isThis) ? NO_ERRORS : [invalid(path, shown, 'must be an allocated device in the claim')]
     },
-    at('conditions', all(fewItems(MOST_CONDITIONS), conditions)),
+    at('conditions', all(atMostItems(MAX_CONDITIONS), conditions)),
     at('networkData', network),
   )
 
-export const claimStatus = (claim: ResourceClaim, old: ResourceClaim): readonly Problem[] => [
-  ...allocationProblems(claim, old.status?.allocation),
-  ...consumerProblems(claim, old),
+export const validateClaimStatus = (claim: ResourceClaim, old: ResourceClaim): readonly FieldError[] => [
+  ...validateAllocation(claim, old.status?.allocation),
+  ...validateReservedFor(claim, old),
   ...each(device(itemsOf(claim.status?.allocation?.devices?.results)))(
     itemsOf(claim.status?.devices),
     'status.devices',

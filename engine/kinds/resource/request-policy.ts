@@ -4,77 +4,107 @@
  *
  * Upstream: pkg/apis/resource/validation/validation.go (validateRequestPolicy)
  */
-import { type Amount, addAmounts, compareAmounts, isMultipleOfAmount, subtractAmounts } from '../../api/amounts.ts'
-import type { Problem } from '../../api/problem.ts'
+import {
+  addAmounts,
+  compareAmounts,
+  isMultipleOfAmount,
+  type QuantityString,
+  subtractAmounts,
+} from '../../api/amounts.ts'
+import type { FieldError } from '../../api/problem.ts'
 import type { CapacityRequestPolicy, CapacityRequestPolicyRange } from '../../api/types.generated.ts'
-import { FINE } from '../../api/validate/check.ts'
+import { NO_ERRORS } from '../../api/validate/check.ts'
 import { duplicate, invalid, required } from '../../api/validate/problems.ts'
 import { quantityOf, quantityText, valueOfQuantity } from '../../std/quantity.ts'
 
-const text = (amount: Amount | null | undefined): Amount => quantityText(quantityOf(String(amount ?? '0')))
+const canonical = (amount: QuantityString | null | undefined): QuantityString =>
+  quantityText(quantityOf(String(amount ?? '0')))
 
-const wholeOf = (amount: Amount): number => valueOfQuantity(quantityOf(amount))
+const integerOf = (amount: QuantityString): number => valueOfQuantity(quantityOf(amount))
 
 /** Values must ascend, and be unique after rounding up to integers. */
-const inOrder = (values: readonly Amount[], path: string): readonly Problem[] =>
+const validateAscending = (values: readonly QuantityString[], path: string): readonly FieldError[] =>
   values.flatMap((value, index) => {
     const at = `${path}[${index}]`
     const isLess = index > 0 && compareAmounts(value, values[index - 1]!) < 0
-    const isAgain = values.findIndex((one) => wholeOf(one) === wholeOf(value)) < index
+    const isDuplicate = values.findIndex((one) => integerOf(one) === integerOf(value)) < index
     return [
-      ...(isLess ? [invalid(at, value, 'values must be sorted in ascending order')] : FINE),
-      ...(isAgain ? [duplicate(at, value)] : FINE),
+      ...(isLess ? [invalid(at, value, 'values must be sorted in ascending order')] : NO_ERRORS),
+      ...(isDuplicate ? [duplicate(at, value)] : NO_ERRORS),
     ]
   })
 
-function valueProblems(values: readonly Amount[], usual: Amount, capacity: Amount, path: string): readonly Problem[] {
+function validateValues(
+  values: readonly QuantityString[],
+  defaultValue: QuantityString,
+  capacity: QuantityString,
+  path: string,
+): readonly FieldError[] {
   const tooLarge = `option is larger than capacity value: ${capacity}`
-  const isKnown = values.some((value) => compareAmounts(value, usual) === 0)
+  const isKnown = values.some((value) => compareAmounts(value, defaultValue) === 0)
   return [
-    ...inOrder(values, path),
+    ...validateAscending(values, path),
     ...values.flatMap((value, index) =>
-      compareAmounts(value, capacity) > 0 ? [invalid(`${path}[${index}]`, value, tooLarge)] : FINE,
+      compareAmounts(value, capacity) > 0 ? [invalid(`${path}[${index}]`, value, tooLarge)] : NO_ERRORS,
     ),
-    ...(isKnown ? FINE : [invalid(path, usual, 'default value is not valid according to the requestPolicy')]),
+    ...(isKnown
+      ? NO_ERRORS
+      : [invalid(path, defaultValue, 'default value is not valid according to the requestPolicy')]),
   ]
 }
 
-type Rule = readonly [isBroken: boolean, field: string, value: Amount, detail: string]
+type Rule = readonly [isBroken: boolean, field: string, value: QuantityString, detail: string]
 
-const broken = (rules: readonly Rule[], path: string): readonly Problem[] =>
-  rules.flatMap(([isBroken, field, value, detail]) => (isBroken ? [invalid(`${path}.${field}`, value, detail)] : FINE))
+const errorsOf = (rules: readonly Rule[], path: string): readonly FieldError[] =>
+  rules.flatMap(([isBroken, field, value, detail]) =>
+    isBroken ? [invalid(`${path}.${field}`, value, detail)] : NO_ERRORS,
+  )
 
-const isOver = (one: Amount, other: Amount): boolean => compareAmounts(one, other) > 0
+const isGreater = (one: QuantityString, other: QuantityString): boolean => compareAmounts(one, other) > 0
 
-function rangeProblems(range: CapacityRequestPolicyRange, usual: Amount, capacity: Amount, path: string) {
+function validateRange(
+  range: CapacityRequestPolicyRange,
+  defaultValue: QuantityString,
+  capacity: QuantityString,
+  path: string,
+) {
   if (!range.min) return [required(`${path}.min`, 'required when validRange is defined')]
-  const [min, max, step] = [text(range.min), range.max && text(range.max), range.step && text(range.step)]
+  const [min, max, step] = [
+    canonical(range.min),
+    range.max && canonical(range.max),
+    range.step && canonical(range.step),
+  ]
   const rules: Rule[] = [
-    [isOver(min, capacity), 'min', min, `min is larger than capacity value: ${capacity}`],
-    [isOver(min, usual), 'min', usual, `default is less than min: ${min}`],
+    [isGreater(min, capacity), 'min', min, `min is larger than capacity value: ${capacity}`],
+    [isGreater(min, defaultValue), 'min', defaultValue, `default is less than min: ${min}`],
   ]
   if (max)
     rules.push(
-      [isOver(min, max), 'max', min, `min is larger than max: ${max}`],
-      [isOver(max, capacity), 'max', max, `max is larger than capacity value: ${capacity}`],
-      [isOver(usual, max), 'max', usual, `default is more than max: ${max}`],
+      [isGreater(min, max), 'max', min, `min is larger than max: ${max}`],
+      [isGreater(max, capacity), 'max', max, `max is larger than capacity value: ${capacity}`],
+      [isGreater(defaultValue, max), 'max', defaultValue, `default is more than max: ${max}`],
     )
   if (step) {
-    const [one, between] = [addAmounts(min, step), `value is not a multiple of a given step (${step}) from (${min})`]
-    const isBetween = (value: Amount): boolean => !isMultipleOfAmount(subtractAmounts(value, min), step)
-    rules.push([isOver(one, capacity), 'step', step, `one step ${one} is larger than capacity value: ${capacity}`])
-    for (const value of max ? [usual, max] : [usual]) rules.push([isBetween(value), 'step', value, between])
+    const [one, offStep] = [addAmounts(min, step), `value is not a multiple of a given step (${step}) from (${min})`]
+    const isOffStep = (value: QuantityString): boolean => !isMultipleOfAmount(subtractAmounts(value, min), step)
+    rules.push([isGreater(one, capacity), 'step', step, `one step ${one} is larger than capacity value: ${capacity}`])
+    for (const value of max ? [defaultValue, max] : [defaultValue])
+      rules.push([isOffStep(value), 'step', value, offStep])
   }
-  return broken(rules, path)
+  return errorsOf(rules, path)
 }
 
-export function requestPolicy(policy: CapacityRequestPolicy, whole: Amount, path: string): readonly Problem[] {
+export function requestPolicy(
+  policy: CapacityRequestPolicy,
+  total: QuantityString,
+  path: string,
+): readonly FieldError[] {
   const { validValues = [], validRange } = policy
   const form = validRange ? 'validRange' : validValues.length > 0 ? 'validValues' : undefined
-  if (!form) return FINE
+  if (!form) return NO_ERRORS
   if (!policy.default) return [required(`${path}.default`, `required when ${form} is defined`)]
-  const [usual, capacity] = [text(policy.default), text(whole)]
+  const [defaultValue, capacity] = [canonical(policy.default), canonical(total)]
   return validRange
-    ? rangeProblems(validRange, usual, capacity, `${path}.${form}`)
-    : valueProblems(validValues.map(text), usual, capacity, `${path}.${form}`)
+    ? validateRange(validRange, defaultValue, capacity, `${path}.${form}`)
+    : validateValues(validValues.map(canonical), defaultValue, capacity, `${path}.${form}`)
 }

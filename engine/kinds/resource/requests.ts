@@ -4,7 +4,7 @@
  *
  * Upstream: pkg/apis/resource/validation/validation.go
  */
-import { selectorMistake } from '../../api/expressions/device.ts'
+import { deviceSelectorError } from '../../api/expressions/device.ts'
 import type {
   Device,
   DeviceClaim,
@@ -18,7 +18,7 @@ import type {
   ExactDeviceRequest,
   OpaqueDeviceConfiguration,
 } from '../../api/types.generated.ts'
-import { all, at, type Check, each, FINE, itemsOf, join, like, must, oneOf } from '../../api/validate/check.ts'
+import { all, at, type Check, each, itemsOf, join, like, must, NO_ERRORS, oneOf } from '../../api/validate/check.ts'
 import { dnsLabel, dnsSubdomain, labelValue, patternText, qualifiedName } from '../../api/validate/formats.ts'
 import { duplicate, invalid, required, tooLong } from '../../api/validate/problems.ts'
 
@@ -32,17 +32,17 @@ export const distinct =
     ...list.flatMap((item, index) =>
       list.slice(0, index).some((other) => name(other) === name(item))
         ? [duplicate(`${path}[${index}]`, name(item))]
-        : FINE,
+        : NO_ERRORS,
     ),
   ]
 
-const MOST_OF_A_DRIVER = 63
+const MAX_DRIVER_NAME_LENGTH = 63
 
 export const driverName: Check<string> = (name, path) =>
   name === ''
     ? [required(path)]
     : [
-        ...(name.length > MOST_OF_A_DRIVER ? [tooLong(path, MOST_OF_A_DRIVER)] : FINE),
+        ...(name.length > MAX_DRIVER_NAME_LENGTH ? [tooLong(path, MAX_DRIVER_NAME_LENGTH)] : NO_ERRORS),
         ...dnsSubdomain(name.toLowerCase()).map((detail) => invalid(path, name, detail)),
       ]
 
@@ -52,8 +52,11 @@ const conditions = distinct<string | null>(
 )
 
 /** `bindingConditions` and `bindingFailureConditions` must be set together. */
-export const bindingConditions: Check<Pick<Device, 'bindingConditions' | 'bindingFailureConditions'>> = (one, path) => {
-  const { bindingConditions: waits, bindingFailureConditions: failures } = one
+export const bindingConditions: Check<Pick<Device, 'bindingConditions' | 'bindingFailureConditions'>> = (
+  item,
+  path,
+) => {
+  const { bindingConditions: waits, bindingFailureConditions: failures } = item
   const isAlone = itemsOf(waits).length > 0 && itemsOf(failures).length === 0
   const isOnlyFailing = itemsOf(waits).length === 0 && itemsOf(failures).length > 0
   const failing = `${path}.bindingFailureConditions`
@@ -63,14 +66,14 @@ export const bindingConditions: Check<Pick<Device, 'bindingConditions' | 'bindin
     ...conditions(itemsOf(failures), failing),
     ...(isAlone
       ? [invalid(failing, failures, 'bindingFailureConditions are required to use bindingConditions')]
-      : FINE),
+      : NO_ERRORS),
     ...(isOnlyFailing
       ? [invalid(waiting, waits, 'bindingConditions are required to use bindingFailureConditions')]
-      : FINE),
+      : NO_ERRORS),
   ]
 }
 
-const MOST_OF_A_NAME = 32
+const MAX_IDENTIFIER_LENGTH = 32
 const C_IDENTIFIER = '[A-Za-z_][A-Za-z0-9_]*'
 const identifierText = patternText(
   "a valid C identifier must start with alphabetic character or '_', followed by a string of alphanumeric characters or '_'",
@@ -80,8 +83,8 @@ const identifierText = patternText(
 const isIdentifier = new RegExp(`^${C_IDENTIFIER}$`)
 
 const identifier: Check<string> = (name, path) => [
-  ...(name.length > MOST_OF_A_NAME ? [tooLong(path, MOST_OF_A_NAME)] : FINE),
-  ...(isIdentifier.test(name) ? FINE : [invalid(path, name, identifierText)]),
+  ...(name.length > MAX_IDENTIFIER_LENGTH ? [tooLong(path, MAX_IDENTIFIER_LENGTH)] : NO_ERRORS),
+  ...(isIdentifier.test(name) ? NO_ERRORS : [invalid(path, name, identifierText)]),
 ]
 
 /** An attribute name is `name` or `driver.example.com/name`. */
@@ -98,15 +101,15 @@ export const attributeName: Check<string> = (name, path) => {
 const fullAttributeName: Check<string> = (name, path) => [
   ...(name === '' ? identifier(name, path) : attributeName(name, path)),
   ...(name.includes('/')
-    ? FINE
+    ? NO_ERRORS
     : [invalid(path, name, 'a fully qualified name must be a domain and a name separated by a slash')]),
 ]
 
-export const selector: Check<DeviceSelector | null> = (one, path) => {
-  if (!one?.cel) return [required(`${path}.cel`)]
-  const { expression = '' } = one.cel
-  const mistake = selectorMistake(expression)
-  return mistake === undefined ? FINE : [invalid(`${path}.cel.expression`, expression, mistake)]
+export const selector: Check<DeviceSelector | null> = (item, path) => {
+  if (!item?.cel) return [required(`${path}.cel`)]
+  const { expression = '' } = item.cel
+  const error = deviceSelectorError(expression)
+  return error === undefined ? NO_ERRORS : [invalid(`${path}.cel.expression`, expression, error)]
 }
 
 const opaque: Check<OpaqueDeviceConfiguration> = ({ driver = '', parameters }, path) => {
@@ -115,23 +118,23 @@ const opaque: Check<OpaqueDeviceConfiguration> = ({ driver = '', parameters }, p
   const isObject = typeof parameters === 'object' && !Array.isArray(parameters)
   return [
     ...driverName(driver, `${path}.driver`),
-    ...(isObject ? FINE : [invalid(at, '<value omitted>', 'must be a valid JSON object')]),
+    ...(isObject ? NO_ERRORS : [invalid(at, '<value omitted>', 'must be a valid JSON object')]),
   ]
 }
 
-export const configuration: Check<DeviceClassConfiguration | null> = (one, path) =>
-  one?.opaque ? opaque(one.opaque, `${path}.opaque`) : [required(`${path}.opaque`)]
+export const configuration: Check<DeviceClassConfiguration | null> = (item, path) =>
+  item?.opaque ? opaque(item.opaque, `${path}.opaque`) : [required(`${path}.opaque`)]
 
 export const EFFECTS = ['NoExecute', 'NoSchedule', 'None']
 
 const toleration: Check<DeviceToleration> = ({ key, operator = '', value = '', effect }, path) => [
-  ...(key ? like(qualifiedName)(key, `${path}.key`) : FINE),
+  ...(key ? like(qualifiedName)(key, `${path}.key`) : NO_ERRORS),
   ...oneOf('Equal', 'Exists')(operator, `${path}.operator`),
-  ...(operator === 'Equal' ? like(labelValue)(value, `${path}.value`) : FINE),
+  ...(operator === 'Equal' ? like(labelValue)(value, `${path}.value`) : NO_ERRORS),
   ...(operator === 'Exists' && value !== ''
     ? [invalid(`${path}.value`, value, 'must be empty for operator `Exists`')]
-    : FINE),
-  ...(effect ? oneOf(...EFFECTS)(effect, `${path}.effect`) : FINE),
+    : NO_ERRORS),
+  ...(effect ? oneOf(...EFFECTS)(effect, `${path}.effect`) : NO_ERRORS),
 ]
 
 const className: Check<string> = (name, path) => (name === '' ? [required(path)] : like(dnsSubdomain)(name, path))
@@ -139,10 +142,12 @@ const className: Check<string> = (name, path) => (name === '' ? [required(path)]
 const amount: Check<Pick<ExactDeviceRequest, 'allocationMode' | 'count'>> = ({ allocationMode, count = 0 }, path) => {
   if (allocationMode === 'ExactCount') return positive(count, `${path}.count`)
   if (allocationMode !== 'All') return oneOf('All', 'ExactCount')(allocationMode ?? '', `${path}.allocationMode`)
-  return count === 0 ? FINE : [invalid(`${path}.count`, count, "must not be specified when allocationMode is 'All'")]
+  return count === 0
+    ? NO_ERRORS
+    : [invalid(`${path}.count`, count, "must not be specified when allocationMode is 'All'")]
 }
 
-const wish: Check<ExactDeviceRequest | DeviceSubRequest> = all<ExactDeviceRequest | DeviceSubRequest>(
+const requestDetails: Check<ExactDeviceRequest | DeviceSubRequest> = all<ExactDeviceRequest | DeviceSubRequest>(
   ({ deviceClassName = '' }, path) => className(deviceClassName, `${path}.deviceClassName`),
   at('selectors', each(selector)),
   amount,
@@ -151,23 +156,23 @@ const wish: Check<ExactDeviceRequest | DeviceSubRequest> = all<ExactDeviceReques
 
 const label = like(dnsLabel)
 
-const alternative: Check<DeviceSubRequest> = (one, path) => [
-  ...label(one.name ?? '', `${path}.name`),
-  ...wish(one, path),
+const subrequest: Check<DeviceSubRequest> = (item, path) => [
+  ...label(item.name ?? '', `${path}.name`),
+  ...requestDetails(item, path),
 ]
 
-const ONE_WAY = 'exactly one of `exactly` or `firstAvailable` is required'
+const ONE_REQUEST_TYPE = 'exactly one of `exactly` or `firstAvailable` is required'
 
 const request: Check<DeviceRequest> = ({ name = '', exactly, firstAvailable }, path) => {
-  const alternatives = itemsOf(firstAvailable)
+  const subrequests = itemsOf(firstAvailable)
   const named = label(name, `${path}.name`)
-  if (exactly && alternatives.length > 0)
-    return [...named, invalid(path, null, `${ONE_WAY}, but multiple fields are set`)]
+  if (exactly && subrequests.length > 0)
+    return [...named, invalid(path, null, `${ONE_REQUEST_TYPE}, but multiple fields are set`)]
   return [
     ...named,
-    ...distinct<DeviceSubRequest>((one) => one.name ?? '', alternative)(alternatives, `${path}.firstAvailable`),
-    ...(exactly ? wish(exactly, `${path}.exactly`) : FINE),
-    ...(exactly || alternatives.length > 0 ? FINE : [required(path, ONE_WAY)]),
+    ...distinct<DeviceSubRequest>((item) => item.name ?? '', subrequest)(subrequests, `${path}.firstAvailable`),
+    ...(exactly ? requestDetails(exactly, `${path}.exactly`) : NO_ERRORS),
+    ...(exactly || subrequests.length > 0 ? NO_ERRORS : [required(path, ONE_REQUEST_TYPE)]),
   ]
 }
 
@@ -184,28 +189,28 @@ export const namesIn = (requests: readonly DeviceRequest[]): ReadonlySet<string>
   new Set(
     requests.flatMap(({ name, firstAvailable }) => [
       name,
-      ...itemsOf(firstAvailable).map((alternative) => `${name}/${alternative.name}`),
+      ...itemsOf(firstAvailable).map((subrequest) => `${name}/${subrequest.name}`),
     ]),
   )
 
 const ONE_ATTRIBUTE = 'exactly one of "matchAttribute" or "distinctAttribute" is required, but multiple fields are set'
 
-const itself = (name: string): string => name
+const identity = (name: string): string => name
 
 export const deviceClaim: Check<DeviceClaim> = (claim, path) => {
   const requests = itemsOf(claim.requests)
-  const mentioned = distinct(itself, requestOf(namesIn(requests)))
-  const constraint: Check<DeviceConstraint> = (one, at) => {
-    const { matchAttribute: match, distinctAttribute: differ } = one
+  const requestNames = distinct(identity, requestOf(namesIn(requests)))
+  const constraint: Check<DeviceConstraint> = (item, at) => {
+    const { matchAttribute: match, distinctAttribute: differ } = item
     return [
-      ...mentioned(itemsOf(one.requests), `${at}.requests`),
-      ...(match === undefined ? FINE : fullAttributeName(match, `${at}.matchAttribute`)),
-      ...(differ === undefined ? FINE : fullAttributeName(differ, `${at}.distinctAttribute`)),
-      ...(match === undefined && differ === undefined ? [required(at, ONE_ATTRIBUTE)] : FINE),
+      ...requestNames(itemsOf(item.requests), `${at}.requests`),
+      ...(match === undefined ? NO_ERRORS : fullAttributeName(match, `${at}.matchAttribute`)),
+      ...(differ === undefined ? NO_ERRORS : fullAttributeName(differ, `${at}.distinctAttribute`)),
+      ...(match === undefined && differ === undefined ? [required(at, ONE_ATTRIBUTE)] : NO_ERRORS),
     ]
   }
-  const config: Check<DeviceClaimConfiguration> = (one, at) =>
-    join(mentioned(itemsOf(one.requests), `${at}.requests`), configuration(one, at))
+  const config: Check<DeviceClaimConfiguration> = (item, at) =>
+    join(requestNames(itemsOf(item.requests), `${at}.requests`), configuration(item, at))
   return [
     ...distinct<DeviceRequest>(({ name = '' }) => name, request)(requests, `${path}.requests`),
     ...each(constraint)(itemsOf(claim.constraints), `${path}.constraints`),

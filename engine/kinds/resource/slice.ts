@@ -3,7 +3,7 @@
  *
  * Upstream: pkg/apis/resource/validation/validation.go (validateResourceSliceSpec)
  */
-import type { Problem } from '../../api/problem.ts'
+import type { FieldError } from '../../api/problem.ts'
 import type {
   CounterSet,
   Device,
@@ -16,16 +16,16 @@ import type {
   ResourceSlice,
   ResourceSliceSpec,
 } from '../../api/types.generated.ts'
-import { type Check, each, eachEntry, FINE, itemsOf, like, must, oneOf } from '../../api/validate/check.ts'
+import { type Check, each, eachEntry, itemsOf, like, must, NO_ERRORS, oneOf } from '../../api/validate/check.ts'
 import { dnsLabel, dnsSubdomain, labelValue, qualifiedName } from '../../api/validate/formats.ts'
-import { unchanged } from '../../api/validate/immutable.ts'
+import { validateImmutableField } from '../../api/validate/immutable.ts'
 import { internalForm } from '../../api/validate/internal-form.ts'
 import { forbidden, invalid, required, tooLong } from '../../api/validate/problems.ts'
 import { nodeSelector } from '../core/pod/validate-affinity.ts'
 import { requestPolicy } from './request-policy.ts'
 import { attributeName, bindingConditions, distinct, driverName, EFFECTS, positive } from './requests.ts'
 
-const MOST_OF_A_POOL = 253
+const MAX_POOL_NAME_LENGTH = 253
 
 const notNegative: Check<number> = must((value) => value >= 0, 'must be greater than or equal to zero')
 
@@ -33,7 +33,7 @@ export const poolName: Check<string> = (name, path) =>
   name === ''
     ? [required(path)]
     : [
-        ...(name.length > MOST_OF_A_POOL ? [tooLong(path, MOST_OF_A_POOL)] : FINE),
+        ...(name.length > MAX_POOL_NAME_LENGTH ? [tooLong(path, MAX_POOL_NAME_LENGTH)] : NO_ERRORS),
         ...name.split('/').flatMap((part) => like(dnsSubdomain)(part, path)),
       ]
 
@@ -51,7 +51,7 @@ const oneNode: Check<NodeSelector> = (selector, path) => {
   return [
     ...nodeSelector(selector, path),
     ...(terms?.length === 1
-      ? FINE
+      ? NO_ERRORS
       : [
           invalid(
             `${path}.nodeSelectorTerms`,
@@ -62,54 +62,55 @@ const oneNode: Check<NodeSelector> = (selector, path) => {
   ]
 }
 
-type Place = Pick<ResourceSliceSpec, 'nodeName' | 'nodeSelector' | 'allNodes' | 'perDeviceNodeSelection'>
+type NodeSelection = Pick<ResourceSliceSpec, 'nodeName' | 'nodeSelector' | 'allNodes' | 'perDeviceNodeSelection'>
 
 /** Returns the node selection fields that are set, and their errors. */
-function placeProblems(
-  place: Place,
+function validateNodeSelection(
+  selection: NodeSelection,
   path: string,
   emptyName: string,
-): readonly [readonly string[], readonly Problem[]] {
-  const { nodeName, nodeSelector: selector, allNodes, perDeviceNodeSelection: each } = place
-  const chosen = [
-    ...(nodeName ? ['`nodeName`'] : FINE),
-    ...(selector ? ['`nodeSelector`'] : FINE),
-    ...(allNodes ? ['`allNodes`'] : FINE),
-    ...(each ? ['`perDeviceNodeSelection`'] : FINE),
+): readonly [readonly string[], readonly FieldError[]] {
+  const { nodeName, nodeSelector: selector, allNodes, perDeviceNodeSelection: each } = selection
+  const setFields = [
+    ...(nodeName ? ['`nodeName`'] : NO_ERRORS),
+    ...(selector ? ['`nodeSelector`'] : NO_ERRORS),
+    ...(allNodes ? ['`allNodes`'] : NO_ERRORS),
+    ...(each ? ['`perDeviceNodeSelection`'] : NO_ERRORS),
   ] as readonly string[]
   return [
-    chosen,
+    setFields,
     [
-      ...(nodeName === '' ? [invalid(`${path}.nodeName`, '', emptyName)] : FINE),
-      ...(nodeName ? like(dnsSubdomain)(nodeName, `${path}.nodeName`) : FINE),
-      ...(selector ? oneNode(selector, `${path}.nodeSelector`) : FINE),
-      ...(allNodes === undefined ? FINE : trueOrUnset(allNodes, `${path}.allNodes`)),
-      ...(each === undefined ? FINE : trueOrUnset(each, `${path}.perDeviceNodeSelection`)),
+      ...(nodeName === '' ? [invalid(`${path}.nodeName`, '', emptyName)] : NO_ERRORS),
+      ...(nodeName ? like(dnsSubdomain)(nodeName, `${path}.nodeName`) : NO_ERRORS),
+      ...(selector ? oneNode(selector, `${path}.nodeSelector`) : NO_ERRORS),
+      ...(allNodes === undefined ? NO_ERRORS : trueOrUnset(allNodes, `${path}.allNodes`)),
+      ...(each === undefined ? NO_ERRORS : trueOrUnset(each, `${path}.perDeviceNodeSelection`)),
     ],
   ]
 }
 
-function exactlyOne(chosen: readonly string[], path: string, detail: string, more = ''): readonly Problem[] {
-  if (chosen.length === 0) return [required(path, detail)]
-  return chosen.length === 1 ? FINE : [invalid(path, `{${chosen.join(', ')}}`, `${detail}${more}`)]
+function exactlyOne(setFields: readonly string[], path: string, detail: string, more = ''): readonly FieldError[] {
+  if (setFields.length === 0) return [required(path, detail)]
+  return setFields.length === 1 ? NO_ERRORS : [invalid(path, `{${setFields.join(', ')}}`, `${detail}${more}`)]
 }
 
-const MOST_OF_A_TEXT = 64
+const MAX_VALUE_LENGTH = 64
 const NUMBER = '(0|[1-9]\\d*)'
 const WORD = '(0|[1-9]\\d*|\\d*[a-zA-Z-][0-9a-zA-Z-]*)'
 const SEMVER = new RegExp(
   `^${NUMBER}\\.${NUMBER}\\.${NUMBER}(-${WORD}(\\.${WORD})*)?(\\+[0-9a-zA-Z-]+(\\.[0-9a-zA-Z-]+)*)?$`,
 )
 
-const short: Check<string> = (text, path) => (text.length > MOST_OF_A_TEXT ? [tooLong(path, MOST_OF_A_TEXT)] : FINE)
+const valueLength: Check<string> = (text, path) =>
+  text.length > MAX_VALUE_LENGTH ? [tooLong(path, MAX_VALUE_LENGTH)] : NO_ERRORS
 
 const version: Check<string> = (text, path) => [
-  ...(SEMVER.test(text) ? FINE : [invalid(path, text, 'must be a string compatible with semver.org spec 2.0.0')]),
-  ...short(text, path),
+  ...(SEMVER.test(text) ? NO_ERRORS : [invalid(path, text, 'must be a string compatible with semver.org spec 2.0.0')]),
+  ...valueLength(text, path),
 ]
 
 /** The internal form of an attribute. List values are behind a disabled feature gate. */
-const keptAttribute = ({ int, bool, string, version }: DeviceAttribute): object => ({
+const internalAttribute = ({ int, bool, string, version }: DeviceAttribute): object => ({
   IntValue: int ?? null,
   BoolValue: bool ?? null,
   StringValue: string ?? null,
@@ -120,101 +121,105 @@ const keptAttribute = ({ int, bool, string, version }: DeviceAttribute): object 
   VersionValues: null,
 })
 
-const attribute = (value: DeviceAttribute | null, path: string, key: string): readonly Problem[] => {
-  const kept = keptAttribute(value ?? {})
-  const count = Object.values(kept).filter((one) => one !== null).length
+const attribute = (value: DeviceAttribute | null, path: string, key: string): readonly FieldError[] => {
+  const internal = internalAttribute(value ?? {})
+  const count = Object.values(internal).filter((item) => item !== null).length
   return [
     ...attributeName(key, path),
-    ...(value?.string ? short(value.string, `${path}.string`) : FINE),
-    ...(typeof value?.version === 'string' ? version(value.version, `${path}.version`) : FINE),
-    ...(count === 1 ? FINE : [invalid(path, count === 0 ? '' : kept, 'exactly one value must be specified')]),
+    ...(value?.string ? valueLength(value.string, `${path}.string`) : NO_ERRORS),
+    ...(typeof value?.version === 'string' ? version(value.version, `${path}.version`) : NO_ERRORS),
+    ...(count === 1 ? NO_ERRORS : [invalid(path, count === 0 ? '' : internal, 'exactly one value must be specified')]),
   ]
 }
 
 const capacity =
   (isShared: boolean) =>
-  (value: DeviceCapacity | null, path: string, key: string): readonly Problem[] => [
+  (value: DeviceCapacity | null, path: string, key: string): readonly FieldError[] => [
     ...attributeName(key, path),
     ...(value?.requestPolicy
       ? isShared
         ? requestPolicy(value.requestPolicy, value.value, `${path}.requestPolicy`)
         : [forbidden(`${path}.requestPolicy`, 'allowMultipleAllocations must be true')]
-      : FINE),
+      : NO_ERRORS),
   ]
 
-const taint: Check<DeviceTaint | null> = (one, path) => {
-  const { key = '', value = '', effect = '' } = one ?? {}
+const taint: Check<DeviceTaint | null> = (item, path) => {
+  const { key = '', value = '', effect = '' } = item ?? {}
   return [
     ...like(qualifiedName)(key, `${path}.key`),
-    ...(value === '' ? FINE : like(labelValue)(value, `${path}.value`)),
+    ...(value === '' ? NO_ERRORS : like(labelValue)(value, `${path}.value`)),
     ...(effect === '' ? [required(`${path}.effect`)] : oneOf(...EFFECTS)(effect, `${path}.effect`)),
   ]
 }
 
 const named: Check<string> = (name, path) => (name === '' ? [required(path)] : like(dnsLabel)(name, path))
 
-const isNothing = (map: object | undefined): boolean => Object.keys(map ?? {}).length === 0
+const isEmpty = (map: object | undefined): boolean => Object.keys(map ?? {}).length === 0
 
-const consumption: Check<DeviceCounterConsumption | null> = (one, path) => [
-  ...named(one?.counterSet ?? '', `${path}.counterSet`),
-  ...(isNothing(one?.counters) ? [required(`${path}.counters`)] : FINE),
+const consumption: Check<DeviceCounterConsumption | null> = (item, path) => [
+  ...named(item?.counterSet ?? '', `${path}.counterSet`),
+  ...(isEmpty(item?.counters) ? [required(`${path}.counters`)] : NO_ERRORS),
 ]
 
-const counterSet: Check<CounterSet | null> = (one, path) => [
-  ...named(one?.name ?? '', `${path}.name`),
-  ...(isNothing(one?.counters) ? [required(`${path}.counters`)] : FINE),
+const counterSet: Check<CounterSet | null> = (item, path) => [
+  ...named(item?.name ?? '', `${path}.name`),
+  ...(isEmpty(item?.counters) ? [required(`${path}.counters`)] : NO_ERRORS),
 ]
 
 const IN_SLICE = 'in the ResourceSlice spec'
 const ONLY_EACH = `\`nodeName\`, \`nodeSelector\` and \`allNodes\` can only be set if \`perDeviceNodeSelection\` is set to true ${IN_SLICE}`
 const ONE_EACH = `exactly one of \`nodeName\`, \`nodeSelector\`, or \`allNodes\` is required when \`perDeviceNodeSelection\` is set to true ${IN_SLICE}`
 
-function devicePlace(device: Device, path: string, isEach: boolean): readonly Problem[] {
-  if (isEach) {
-    const [chosen, problems] = placeProblems(device, path, 'must not be empty')
-    return [...problems, ...exactlyOne(chosen, path, ONE_EACH)]
+function validateDeviceNodeSelection(device: Device, path: string, isPerDevice: boolean): readonly FieldError[] {
+  if (isPerDevice) {
+    const [setFields, errors] = validateNodeSelection(device, path, 'must not be empty')
+    return [...errors, ...exactlyOne(setFields, path, ONE_EACH)]
   }
   const { nodeName, nodeSelector: selector, allNodes } = device
   return nodeName === undefined && selector === undefined && allNodes === undefined
-    ? FINE
+    ? NO_ERRORS
     : [invalid(path, null, ONLY_EACH)]
 }
 
 const device =
-  (isEach: boolean): Check<Device> =>
-  (one, path) => [
-    ...like(dnsLabel)(one.name ?? '', `${path}.name`),
-    ...eachEntry(attribute)(one.attributes ?? {}, `${path}.attributes`),
-    ...eachEntry(capacity(one.allowMultipleAllocations === true))(one.capacity ?? {}, `${path}.capacity`),
-    ...each(taint)(itemsOf(one.taints), `${path}.taints`),
+  (isPerDevice: boolean): Check<Device> =>
+  (item, path) => [
+    ...like(dnsLabel)(item.name ?? '', `${path}.name`),
+    ...eachEntry(attribute)(item.attributes ?? {}, `${path}.attributes`),
+    ...eachEntry(capacity(item.allowMultipleAllocations === true))(item.capacity ?? {}, `${path}.capacity`),
+    ...each(taint)(itemsOf(item.taints), `${path}.taints`),
     ...distinct<DeviceCounterConsumption | null>((set) => set?.counterSet ?? '', consumption)(
-      itemsOf(one.consumesCounters),
+      itemsOf(item.consumesCounters),
       `${path}.consumesCounters`,
     ),
-    ...devicePlace(one, path, isEach),
-    ...bindingConditions(one, path),
+    ...validateDeviceNodeSelection(item, path, isPerDevice),
+    ...bindingConditions(item, path),
   ]
 
-const ONE_PLACE = 'exactly one of `nodeName`, `nodeSelector`, `allNodes`, `perDeviceNodeSelection` is required'
+const ONE_NODE_SELECTION = 'exactly one of `nodeName`, `nodeSelector`, `allNodes`, `perDeviceNodeSelection` is required'
 
-function specProblems(spec: ResourceSliceSpec, old?: ResourceSliceSpec): readonly Problem[] {
-  const [chosen, places] = placeProblems(spec, 'spec', 'must be either unset or set to a non-empty string')
+function validateSpec(spec: ResourceSliceSpec, old?: ResourceSliceSpec): readonly FieldError[] {
+  const [setFields, selectionErrors] = validateNodeSelection(
+    spec,
+    'spec',
+    'must be either unset or set to a non-empty string',
+  )
   const { devices, sharedCounters: shared } = spec
   return [
     ...driverName(spec.driver ?? '', 'spec.driver'),
     ...pool(spec.pool ?? {}, 'spec.pool'),
     ...(old
       ? [
-          ...unchanged('spec.pool.name', spec.pool?.name ?? '', old.pool?.name ?? ''),
-          ...unchanged('spec.driver', spec.driver ?? '', old.driver ?? ''),
-          ...unchanged('spec.nodeName', spec.nodeName, old.nodeName),
+          ...validateImmutableField('spec.pool.name', spec.pool?.name ?? '', old.pool?.name ?? ''),
+          ...validateImmutableField('spec.driver', spec.driver ?? '', old.driver ?? ''),
+          ...validateImmutableField('spec.nodeName', spec.nodeName, old.nodeName),
         ]
-      : FINE),
-    ...places,
-    ...exactlyOne(chosen, 'spec', ONE_PLACE, ', but multiple fields are set'),
+      : NO_ERRORS),
+    ...selectionErrors,
+    ...exactlyOne(setFields, 'spec', ONE_NODE_SELECTION, ', but multiple fields are set'),
     ...(itemsOf(devices).length > 0 && itemsOf(shared).length > 0
       ? [invalid('spec', '', 'only one of `sharedCounters` or `devices` is allowed')]
-      : FINE),
+      : NO_ERRORS),
     ...distinct<Device>(({ name = '' }) => name, device(spec.perDeviceNodeSelection === true))(
       itemsOf(devices),
       'spec.devices',
@@ -223,14 +228,14 @@ function specProblems(spec: ResourceSliceSpec, old?: ResourceSliceSpec): readonl
   ]
 }
 
-export const validateSlice = ({ spec }: ResourceSlice): readonly Problem[] => specProblems(spec)
+export const validateSlice = ({ spec }: ResourceSlice): readonly FieldError[] => validateSpec(spec)
 
-export const validateSliceUpdate = ({ spec }: ResourceSlice, old: ResourceSlice): readonly Problem[] =>
-  specProblems(spec, old.spec)
+export const validateSliceUpdate = ({ spec }: ResourceSlice, old: ResourceSlice): readonly FieldError[] =>
+  validateSpec(spec, old.spec)
 
 /** Drops list attributes and node allocatable mappings, whose feature gates are off, and timestamps new taints. */
-const keptDevice = (now: string) => (one: Device) => {
-  const { nodeAllocatableResourceMappings: _mappings, attributes, taints, ...rest } = one
+const prepareDevice = (now: string) => (item: Device) => {
+  const { nodeAllocatableResourceMappings: _mappings, attributes, taints, ...rest } = item
   const scalars = ([key, value]: readonly [string, DeviceAttribute]) => {
     const { ints: _ints, bools: _bools, strings: _strings, versions: _versions, ...scalar } = value ?? {}
     return [key, scalar] as const
@@ -242,7 +247,7 @@ const keptDevice = (now: string) => (one: Device) => {
   }
 }
 
-export function preparedSlice(slice: ResourceSlice, now: string): ResourceSlice {
+export function prepareResourceSlice(slice: ResourceSlice, now: string): ResourceSlice {
   const { devices } = slice.spec
-  return devices ? { ...slice, spec: { ...slice.spec, devices: devices.map(keptDevice(now)) } } : slice
+  return devices ? { ...slice, spec: { ...slice.spec, devices: devices.map(prepareDevice(now)) } } : slice
 }

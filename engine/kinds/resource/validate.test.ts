@@ -15,27 +15,26 @@ const slice = (spec: Partial<ResourceSliceSpec>): ResourceSlice =>
     spec: { driver: 'gpu.example.com', pool: { name: 'p', generation: 1, resourceSliceCount: 1 }, ...spec },
   }) as never
 
-const fields = (problems: readonly { readonly field: string }[]): readonly string[] =>
-  problems.map(({ field }) => field)
+const fields = (errors: readonly { readonly field: string }[]): readonly string[] => errors.map(({ field }) => field)
 
-const one = { name: 'gpu', exactly: { deviceClassName: 'big', allocationMode: 'ExactCount', count: 1 } } as const
+const gpuRequest = { name: 'gpu', exactly: { deviceClassName: 'big', allocationMode: 'ExactCount', count: 1 } } as const
 
 test.each<[string, DeviceClaim, readonly string[]]>([
   ['a request needs exactly or firstAvailable', { requests: [{ name: 'gpu' }] }, ['spec.devices.requests[0]']],
-  ['no two requests share a name', { requests: [one, one] }, ['spec.devices.requests[1]']],
+  ['no two requests share a name', { requests: [gpuRequest, gpuRequest] }, ['spec.devices.requests[1]']],
   [
     'constraints must refer to existing requests',
-    { requests: [one], constraints: [{ requests: ['gpu', 'nic'], matchAttribute: 'a.example.com/numa' }] },
+    { requests: [gpuRequest], constraints: [{ requests: ['gpu', 'nic'], matchAttribute: 'a.example.com/numa' }] },
     ['spec.devices.constraints[0].requests[1]'],
   ],
   [
     'an attribute is named with its domain',
-    { requests: [one], constraints: [{ matchAttribute: 'numa' }] },
+    { requests: [gpuRequest], constraints: [{ matchAttribute: 'numa' }] },
     ['spec.devices.constraints[0].matchAttribute'],
   ],
   [
     'opaque parameters must be an object',
-    { requests: [one], config: [{ opaque: { driver: 'gpu.example.com', parameters: [1] } }] },
+    { requests: [gpuRequest], config: [{ opaque: { driver: 'gpu.example.com', parameters: [1] } }] },
     ['spec.devices.config[0].opaque.parameters'],
   ],
 ])('%s', (_name, devices, expected) => {
@@ -43,7 +42,7 @@ test.each<[string, DeviceClaim, readonly string[]]>([
 })
 
 test('the spec is immutable, and reservations need an allocation', () => {
-  const old = claim({ requests: [one] })
+  const old = claim({ requests: [gpuRequest] })
   expect(fields(validateClaimUpdate(claim({}), old, ''))).toEqual(['spec'])
   const reserved = { ...old, status: { reservedFor: [{ resource: 'pods', name: 'p', uid: 'u' }] } }
   expect(fields(validateClaimUpdate(reserved, old, 'status'))).toEqual(['status.reservedFor'])

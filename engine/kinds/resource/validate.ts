@@ -6,24 +6,24 @@
  */
 
 import type { KindContext } from '../../api/kind.ts'
-import type { Problem } from '../../api/problem.ts'
+import type { FieldError } from '../../api/problem.ts'
 import type { DeviceClaim, DeviceClass, ResourceClaim, ResourceClaimTemplate } from '../../api/types.generated.ts'
-import { at, type Check, each, FINE, itemsOf, must } from '../../api/validate/check.ts'
+import { at, type Check, each, itemsOf, must, NO_ERRORS } from '../../api/validate/check.ts'
 import { qualifiedName } from '../../api/validate/formats.ts'
-import { unchanged } from '../../api/validate/immutable.ts'
+import { validateImmutableField } from '../../api/validate/immutable.ts'
 import { internalForm } from '../../api/validate/internal-form.ts'
 import { forbidden } from '../../api/validate/problems.ts'
 import { templateMetadata } from '../core/persistentvolumeclaim/validate-spec.ts'
-import { claimStatus } from './claim-status.ts'
+import { validateClaimStatus } from './claim-status.ts'
 import { configuration, deviceClaim, selector } from './requests.ts'
 
-const NOTHING = {}
+const EMPTY = {}
 
-export const validateClaim = ({ spec }: ResourceClaim): readonly Problem[] =>
-  deviceClaim(spec.devices ?? NOTHING, 'spec.devices')
+export const validateClaim = ({ spec }: ResourceClaim): readonly FieldError[] =>
+  deviceClaim(spec.devices ?? EMPTY, 'spec.devices')
 
-const settled = (type: string, spec: object, old: object): readonly Problem[] =>
-  unchanged('spec', internalForm(type, spec, 'resource.v1'), internalForm(type, old, 'resource.v1'))
+const validateSpecImmutable = (type: string, spec: object, old: object): readonly FieldError[] =>
+  validateImmutableField('spec', internalForm(type, spec, 'resource.v1'), internalForm(type, old, 'resource.v1'))
 
 const ADMIN_LABEL = 'resource.kubernetes.io/admin-access'
 const ADMIN_ONLY = `admin access to devices requires the \`${ADMIN_LABEL}: true\` label on the containing namespace`
@@ -34,10 +34,10 @@ function adminAccess(
   namespace: string | undefined,
   path: string,
   { get }: KindContext,
-): readonly Problem[] {
-  const index = list.findIndex((one) => one.adminAccess)
+): readonly FieldError[] {
+  const index = list.findIndex((item) => item.adminAccess)
   const isAllowed = () => get('namespaces', namespace ?? '')?.metadata.labels?.[ADMIN_LABEL] === 'true'
-  return index < 0 || isAllowed() ? FINE : [forbidden(`${path}[${index}].adminAccess`, ADMIN_ONLY)]
+  return index < 0 || isAllowed() ? NO_ERRORS : [forbidden(`${path}[${index}].adminAccess`, ADMIN_ONLY)]
 }
 
 const exactly = (requests: DeviceClaim['requests']) => itemsOf(requests).map((request) => request.exactly ?? {})
@@ -45,11 +45,11 @@ const exactly = (requests: DeviceClaim['requests']) => itemsOf(requests).map((re
 export function claimAccess(
   { metadata: { namespace }, spec, status }: ResourceClaim,
   context: KindContext,
-  door?: string,
-): readonly Problem[] {
-  if (door === undefined)
+  subresource?: string,
+): readonly FieldError[] {
+  if (subresource === undefined)
     return adminAccess(exactly(spec.devices?.requests), namespace, 'spec.devices.requests', context)
-  const results = itemsOf(door === 'status' ? status?.allocation?.devices?.results : [])
+  const results = itemsOf(subresource === 'status' ? status?.allocation?.devices?.results : [])
   return adminAccess(results, namespace, 'status.allocation.devices.results', context)
 }
 
@@ -57,31 +57,33 @@ export function claimAccess(
 export const templateAccess = (
   { metadata: { namespace }, spec }: ResourceClaimTemplate,
   context: KindContext,
-  door?: string,
-): readonly Problem[] =>
-  door === undefined
+  subresource?: string,
+): readonly FieldError[] =>
+  subresource === undefined
     ? adminAccess(exactly(spec.spec?.devices?.requests), namespace, 'spec.devices.requests', context)
-    : FINE
+    : NO_ERRORS
 
 /** The spec was validated on create and is immutable. */
 export const validateClaimUpdate = (
   claim: ResourceClaim,
   old: ResourceClaim,
   subresource: string,
-): readonly Problem[] =>
-  subresource === 'status' ? claimStatus(claim, old) : settled('ResourceClaimSpec', claim.spec, old.spec)
+): readonly FieldError[] =>
+  subresource === 'status'
+    ? validateClaimStatus(claim, old)
+    : validateSpecImmutable('ResourceClaimSpec', claim.spec, old.spec)
 
-export const validateTemplate = ({ spec }: ResourceClaimTemplate): readonly Problem[] => [
-  ...templateMetadata(spec.metadata ?? NOTHING, 'spec.metadata'),
-  ...deviceClaim(spec.spec?.devices ?? NOTHING, 'spec.spec.devices'),
+export const validateTemplate = ({ spec }: ResourceClaimTemplate): readonly FieldError[] => [
+  ...templateMetadata(spec.metadata ?? EMPTY, 'spec.metadata'),
+  ...deviceClaim(spec.spec?.devices ?? EMPTY, 'spec.spec.devices'),
 ]
 
 export const validateTemplateUpdate = (
   template: ResourceClaimTemplate,
   old: ResourceClaimTemplate,
-): readonly Problem[] => [
+): readonly FieldError[] => [
   ...validateTemplate(template),
-  ...settled('ResourceClaimTemplateSpec', template.spec, old.spec),
+  ...validateSpecImmutable('ResourceClaimTemplateSpec', template.spec, old.spec),
 ]
 
 const extendedName: Check<string> = must(
@@ -89,10 +91,10 @@ const extendedName: Check<string> = must(
   'must be a valid extended resource name',
 )
 
-export const validateClass = ({ spec }: DeviceClass): readonly Problem[] => [
+export const validateClass = ({ spec }: DeviceClass): readonly FieldError[] => [
   ...at<typeof spec, 'selectors'>('selectors', each(selector))(spec, 'spec'),
   ...at<typeof spec, 'config'>('config', each(configuration))(spec, 'spec'),
   ...(spec.extendedResourceName === undefined
-    ? FINE
+    ? NO_ERRORS
     : extendedName(spec.extendedResourceName, 'spec.extendedResourceName')),
 ]

@@ -1,22 +1,22 @@
 import { expect, test } from 'vitest'
-import type { Problem } from '../../api/problem.ts'
+import type { FieldError } from '../../api/problem.ts'
 import type { CSINode, VolumeAttachment } from '../../api/types.generated.ts'
 import { validateAttachmentUpdate, validateCapacity, validateDriver, validateNodeDriversUpdate } from './validate.ts'
 import '../../parts/index.ts'
 
 /** Formats errors without the invalid value. */
-const said = (problems: readonly Problem[]) =>
-  problems.map(({ field, message }) => `${field}: ${message.replace(/^(Invalid value: .*|Too long): /, '')}`)
+const messagesOf = (errors: readonly FieldError[]) =>
+  errors.map(({ field, message }) => `${field}: ${message.replace(/^(Invalid value: .*|Too long): /, '')}`)
 const metadata = { name: 'one.example.com' } as const
 
 test('a token request must expire in between ten minutes and 2^32 seconds', () => {
-  const asking = (expirationSeconds: number) =>
-    said(validateDriver({ metadata, spec: { tokenRequests: [{ audience: '', expirationSeconds }] } } as never))
-  expect(asking(600)).toEqual([])
-  expect(asking(599)).toEqual([
+  const errorsFor = (expirationSeconds: number) =>
+    messagesOf(validateDriver({ metadata, spec: { tokenRequests: [{ audience: '', expirationSeconds }] } } as never))
+  expect(errorsFor(600)).toEqual([])
+  expect(errorsFor(599)).toEqual([
     'spec.tokenRequests[0].expirationSeconds: may not specify a duration less than 10 minutes',
   ])
-  expect(asking(2 ** 32 + 1)).toEqual([
+  expect(errorsFor(2 ** 32 + 1)).toEqual([
     'spec.tokenRequests[0].expirationSeconds: may not specify a duration larger than 2^32 seconds',
   ])
 })
@@ -25,8 +25,10 @@ test('only allocatable is mutable in a CSINode driver', () => {
   const node = (nodeID: string, count: number): CSINode =>
     ({ metadata, spec: { drivers: [{ name: 'd.example.com', nodeID, allocatable: { count } }] } }) as never
   expect(validateNodeDriversUpdate(node('n', 6), node('n', 5))).toEqual([])
-  expect(said(validateNodeDriversUpdate(node('m', 5), node('n', 5)))).toEqual(['spec.drivers: field is immutable'])
-  expect(said(validateNodeDriversUpdate(node('n'.repeat(257), 5), node('n', 5)))).toContain(
+  expect(messagesOf(validateNodeDriversUpdate(node('m', 5), node('n', 5)))).toEqual([
+    'spec.drivers: field is immutable',
+  ])
+  expect(messagesOf(validateNodeDriversUpdate(node('n'.repeat(257), 5), node('n', 5)))).toContain(
     'spec.drivers[0].nodeID: must be 256 characters or less',
   )
 })
@@ -36,13 +38,15 @@ test('an attach error has a bounded message and error code', () => {
     ({ metadata, spec: {}, status: { attached: false, attachError: { message, errorCode } } }) as never
   const old = failed('', 0)
   expect(validateAttachmentUpdate(failed('no such disk', 5), old, 'status')).toEqual([])
-  expect(said(validateAttachmentUpdate(failed('x'.repeat(1025), -1), old, 'status'))).toEqual([
+  expect(messagesOf(validateAttachmentUpdate(failed('x'.repeat(1025), -1), old, 'status'))).toEqual([
     'status.attachError.message: may not be more than 1024 bytes',
     'status.attachError.errorCode: must be between 0 and 2147483647, inclusive',
   ])
 })
 
 test('capacity must not be negative, and maximumVolumeSize is not validated', () => {
-  const room = { metadata, storageClassName: 'fast', capacity: '-1', maximumVolumeSize: '-1' }
-  expect(said(validateCapacity(room as never))).toEqual(['capacity: must be greater than or equal to 0'])
+  const storageCapacity = { metadata, storageClassName: 'fast', capacity: '-1', maximumVolumeSize: '-1' }
+  expect(messagesOf(validateCapacity(storageCapacity as never))).toEqual([
+    'capacity: must be greater than or equal to 0',
+  ])
 })

@@ -6,7 +6,7 @@
 
 import { isNegativeAmount } from '../../api/amounts.ts'
 import { equalJson } from '../../api/equal.ts'
-import type { Problem } from '../../api/problem.ts'
+import type { FieldError } from '../../api/problem.ts'
 import type {
   CSIDriver,
   CSIDriverSpec,
@@ -24,27 +24,27 @@ import type {
 import {
   all,
   at,
+  atMostBytes,
   between,
   type Check,
   each,
-  FINE,
-  fewBytes,
   itemsOf,
   like,
   must,
-  need,
+  NO_ERRORS,
   notNegative,
   oneOf,
+  requiredField,
 } from '../../api/validate/check.ts'
 import { dnsSubdomain, qualifiedName } from '../../api/validate/formats.ts'
-import { unchanged } from '../../api/validate/immutable.ts'
-import { asWritten, internalForm } from '../../api/validate/internal-form.ts'
+import { validateImmutableField } from '../../api/validate/immutable.ts'
+import { internalForm, withJsonTags } from '../../api/validate/internal-form.ts'
 import { duplicate, forbidden, invalid, required } from '../../api/validate/problems.ts'
 import { labelSelector } from '../../api/validate/selectors.ts'
 import { byteLength } from '../../std/byte-length.ts'
 import { inlineVolume } from '../core/persistentvolume/validate.ts'
 import { driverName } from '../core/pod/validate-volume-sources.ts'
-import { parameters, provisioner, sizeOfAll } from './storageclass/validate.ts'
+import { parameters, provisioner, totalSize } from './storageclass/validate.ts'
 
 const TEN_MINUTES = 600
 
@@ -57,9 +57,9 @@ const tokenRequest = at<StorageV1TokenRequest, 'expirationSeconds'>(
 )
 
 /** Reports the items whose key repeats an earlier one. */
-const saidAgain = <T>(list: readonly T[], said: (item: T) => unknown, path: (index: number) => string) =>
+const findDuplicates = <T>(list: readonly T[], keyOf: (item: T) => unknown, path: (index: number) => string) =>
   list.flatMap((item, index) =>
-    list.findIndex((other) => said(other) === said(item)) < index ? [duplicate(path(index), said(item))] : [],
+    list.findIndex((other) => keyOf(other) === keyOf(item)) < index ? [duplicate(path(index), keyOf(item))] : [],
   )
 
 const tokenRequests: Check<readonly StorageV1TokenRequest[]> = (list, path) =>
@@ -69,8 +69,11 @@ const tokenRequests: Check<readonly StorageV1TokenRequest[]> = (list, path) =>
       : tokenRequest(request, `${path}[${index}]`),
   )
 
-const secretly: Check<CSIDriverSpec> = ({ serviceAccountTokenInSecrets: inSecrets, tokenRequests: asked }, path) =>
-  inSecrets !== undefined && itemsOf(asked).length === 0
+const tokenInSecrets: Check<CSIDriverSpec> = (
+  { serviceAccountTokenInSecrets: inSecrets, tokenRequests: requests },
+  path,
+) =>
+  inSecrets !== undefined && itemsOf(requests).length === 0
     ? [
         invalid(
           `${path}.serviceAccountTokenInSecrets`,
@@ -78,7 +81,7 @@ const secretly: Check<CSIDriverSpec> = ({ serviceAccountTokenInSecrets: inSecret
           'serviceAccountTokenInSecrets is set but no tokenRequests are specified',
         ),
       ]
-    : FINE
+    : NO_ERRORS
 
 const driverSpec = all<CSIDriverSpec>(
   at('fsGroupPolicy', oneOf('File', 'None', 'ReadWriteOnceWithFSType')),
@@ -91,32 +94,36 @@ const driverSpec = all<CSIDriverSpec>(
     'nodeAllocatableUpdatePeriodSeconds',
     must((value) => value >= 10, 'must be greater than or equal to 10 seconds'),
   ),
-  secretly,
+  tokenInSecrets,
 )
 
-export const validateDriver = ({ spec }: CSIDriver): readonly Problem[] => driverSpec(spec, 'spec')
+export const validateDriver = ({ spec }: CSIDriver): readonly FieldError[] => driverSpec(spec, 'spec')
 
-export const validateDriverUpdate = (driver: CSIDriver, old: CSIDriver): readonly Problem[] => [
+export const validateDriverUpdate = (driver: CSIDriver, old: CSIDriver): readonly FieldError[] => [
   ...validateDriver(driver),
-  ...unchanged('spec.attachedRequired', driver.spec.attachRequired, old.spec.attachRequired),
-  ...unchanged('spec.volumeLifecycleModes', driver.spec.volumeLifecycleModes, old.spec.volumeLifecycleModes),
+  ...validateImmutableField('spec.attachedRequired', driver.spec.attachRequired, old.spec.attachRequired),
+  ...validateImmutableField(
+    'spec.volumeLifecycleModes',
+    driver.spec.volumeLifecycleModes,
+    old.spec.volumeLifecycleModes,
+  ),
 ]
 
 /** Only `allocatable` is mutable. */
-const withoutRoom = ({ allocatable: _, ...driver }: CSINodeDriver): CSINodeDriver => driver
+const withoutAllocatable = ({ allocatable: _, ...driver }: CSINodeDriver): CSINodeDriver => driver
 
 /** Upstream reports these errors on the driver, not on the key. */
 const topologyKeys: Check<CSINodeDriver> = ({ topologyKeys: keys }, path) => [
   ...itemsOf(keys).flatMap((key, index) => [
-    ...(key === '' ? [required(path)] : FINE),
-    ...(keys!.indexOf(key) < index ? [duplicate(path, key)] : FINE),
+    ...(key === '' ? [required(path)] : NO_ERRORS),
+    ...(keys!.indexOf(key) < index ? [duplicate(path, key)] : NO_ERRORS),
     ...like(qualifiedName)(key, path),
   ]),
 ]
 
 const nodeDriver = all<CSINodeDriver>(
   ({ name = '' }, path) => driverName(name, `${path}.name`),
-  need(
+  requiredField(
     'nodeID',
     must((name) => byteLength(name) <= 256, 'must be 256 characters or less'),
   ),
@@ -124,11 +131,11 @@ const nodeDriver = all<CSINodeDriver>(
   topologyKeys,
 )
 
-export function validateNodeDrivers({ spec }: CSINode): readonly Problem[] {
+export function validateNodeDrivers({ spec }: CSINode): readonly FieldError[] {
   const drivers = itemsOf(spec.drivers)
   return [
     ...each(nodeDriver)(drivers, 'spec.drivers'),
-    ...saidAgain(
+    ...findDuplicates(
       drivers,
       ({ name }) => name,
       (index) => `spec.drivers[${index}].name`,
@@ -136,12 +143,12 @@ export function validateNodeDrivers({ spec }: CSINode): readonly Problem[] {
   ]
 }
 
-export function validateNodeDriversUpdate(node: CSINode, old: CSINode): readonly Problem[] {
+export function validateNodeDriversUpdate(node: CSINode, old: CSINode): readonly FieldError[] {
   const before = new Map(itemsOf(old.spec.drivers).map((driver) => [driver.name, driver]))
   const changed = itemsOf(node.spec.drivers).flatMap((driver) => {
-    const known = before.get(driver.name)
-    if (!known || equalJson(withoutRoom(driver), withoutRoom(known))) return []
-    const printed = internalForm('CSINodeDriver', withoutRoom(driver), 'storage.v1')
+    const previous = before.get(driver.name)
+    if (!previous || equalJson(withoutAllocatable(driver), withoutAllocatable(previous))) return []
+    const printed = internalForm('CSINodeDriver', withoutAllocatable(driver), 'storage.v1')
     return [invalid('spec.drivers', printed, 'field is immutable')]
   })
   return [...validateNodeDrivers(node), ...changed]
@@ -155,24 +162,26 @@ const capacity = all<CSIStorageCapacity>(
   at('capacity', amount),
 )
 
-export const validateCapacity = (object: CSIStorageCapacity): readonly Problem[] => capacity(object, '')
+export const validateCapacity = (object: CSIStorageCapacity): readonly FieldError[] => capacity(object, '')
 
 const topologyText = ({ nodeTopology }: CSIStorageCapacity): object | undefined =>
-  nodeTopology && asWritten('meta.v1.LabelSelector', nodeTopology)
+  nodeTopology && withJsonTags('meta.v1.LabelSelector', nodeTopology)
 
-export const validateCapacityUpdate = (object: CSIStorageCapacity, old: CSIStorageCapacity): readonly Problem[] => [
+export const validateCapacityUpdate = (object: CSIStorageCapacity, old: CSIStorageCapacity): readonly FieldError[] => [
   ...validateCapacity(object),
-  ...unchanged('nodeTopology', topologyText(object), topologyText(old)),
-  ...unchanged('storageClassName', object.storageClassName, old.storageClassName),
+  ...validateImmutableField('nodeTopology', topologyText(object), topologyText(old)),
+  ...validateImmutableField('storageClassName', object.storageClassName, old.storageClassName),
 ]
 
-const ONE = 'must specify exactly one of inlineVolumeSpec and persistentVolumeName'
+const ONE_SOURCE = 'must specify exactly one of inlineVolumeSpec and persistentVolumeName'
 
 const source: Check<VolumeAttachmentSource> = ({ persistentVolumeName: name, inlineVolumeSpec: inline }, path) => {
-  if (inline && name !== undefined) return [forbidden(path, ONE)]
+  if (inline && name !== undefined) return [forbidden(path, ONE_SOURCE)]
   if (inline) return inlineVolume(inline, `${path}.inlineVolumeSpec`)
-  if (name === undefined) return [required(path, ONE)]
-  return name === '' ? [required(`${path}.persistentVolumeName`, 'must specify non empty persistentVolumeName')] : FINE
+  if (name === undefined) return [required(path, ONE_SOURCE)]
+  return name === ''
+    ? [required(`${path}.persistentVolumeName`, 'must specify non empty persistentVolumeName')]
+    : NO_ERRORS
 }
 
 const attachment = all<VolumeAttachmentSpec>(
@@ -182,44 +191,46 @@ const attachment = all<VolumeAttachmentSpec>(
   at('source', at('persistentVolumeName', like(dnsSubdomain))),
 )
 
-export const validateAttachment = ({ spec }: VolumeAttachment): readonly Problem[] =>
+export const validateAttachment = ({ spec }: VolumeAttachment): readonly FieldError[] =>
   attachment(spec ?? ({} as VolumeAttachmentSpec), 'spec')
 
-const MOST_OF_A_MESSAGE = 1024
+const MAX_MESSAGE_BYTES = 1024
 
 const volumeError = all<VolumeError>(
-  at('message', fewBytes(MOST_OF_A_MESSAGE)),
+  at('message', atMostBytes(MAX_MESSAGE_BYTES)),
   at('errorCode', between(0, 2 ** 31 - 1)),
 )
 
 const attachmentStatus = all<VolumeAttachmentStatus>(
-  at('attachmentMetadata', sizeOfAll),
+  at('attachmentMetadata', totalSize),
   at('attachError', volumeError),
   at('detachError', volumeError),
 )
 
-export function validateAttachmentUpdate(object: VolumeAttachment, old: VolumeAttachment, door: string) {
-  if (door === 'status') return attachmentStatus(object.status!, 'status')
-  const wrong = validateAttachment(object)
-  if (unchanged('spec', object.spec, old.spec).length === 0) return wrong
+export function validateAttachmentUpdate(object: VolumeAttachment, old: VolumeAttachment, subresource: string) {
+  if (subresource === 'status') return attachmentStatus(object.status!, 'status')
+  const errors = validateAttachment(object)
+  if (validateImmutableField('spec', object.spec, old.spec).length === 0) return errors
   const printed = internalForm('VolumeAttachmentSpec', object.spec ?? {}, 'storage.v1')
-  return [...wrong, invalid('spec', printed, 'field is immutable')]
+  return [...errors, invalid('spec', printed, 'field is immutable')]
 }
 
-const attributes = all<VolumeAttributesClass>(need('driverName', provisioner), ({ parameters: map = {} }, _path) =>
-  Object.keys(map).length === 0
-    ? [required('parameters', 'must contain at least one key/value pair')]
-    : parameters(map, 'parameters'),
+const attributes = all<VolumeAttributesClass>(
+  requiredField('driverName', provisioner),
+  ({ parameters: map = {} }, _path) =>
+    Object.keys(map).length === 0
+      ? [required('parameters', 'must contain at least one key/value pair')]
+      : parameters(map, 'parameters'),
 )
 
-export const validateAttributes = (object: VolumeAttributesClass): readonly Problem[] => attributes(object, '')
+export const validateAttributes = (object: VolumeAttributesClass): readonly FieldError[] => attributes(object, '')
 
 export const validateAttributesUpdate = (
   object: VolumeAttributesClass,
   old: VolumeAttributesClass,
-): readonly Problem[] => [
+): readonly FieldError[] => [
   ...(['driverName', 'parameters'] as const).flatMap((field) =>
-    equalJson(object[field], old[field]) ? FINE : [forbidden(field, `updates to ${field} are forbidden.`)],
+    equalJson(object[field], old[field]) ? NO_ERRORS : [forbidden(field, `updates to ${field} are forbidden.`)],
   ),
   ...validateAttributes(object),
 ]

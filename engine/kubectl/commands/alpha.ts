@@ -1,6 +1,6 @@
 /** `kubectl alpha`, which has no subcommands in this version. */
 import type { Command } from '../command.ts'
-import { complain } from '../session.ts'
+import { writeStderr } from '../session.ts'
 
 export const alphaCommand: Command = {
   name: 'alpha',
@@ -10,7 +10,7 @@ export const alphaCommand: Command = {
   hasNoHelp: true,
   flags: {},
   run: ({ session }) => {
-    complain(session, 'No alpha commands are available in this version of kubectl\n')
+    writeStderr(session, 'No alpha commands are available in this version of kubectl\n')
     return undefined
   },
 }

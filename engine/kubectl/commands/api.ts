@@ -5,26 +5,26 @@
  */
 import { goJsonOf } from '../../std/go-value.ts'
 import { alignRows } from '../../std/table.ts'
-import type { TreeMap } from '../../std/tree.ts'
+import type { JsonObject } from '../../std/tree.ts'
 import { formatYaml } from '../../std/yaml.ts'
-import type { Command, Ending, Invocation } from '../command.ts'
+import type { Command, CommandResult, Invocation } from '../command.ts'
 import {
-  complainUnreachable,
   discover,
-  discoverAgain,
   groupVersion,
+  logDiscoveryError,
   preferredOnly,
   type Resource,
+  refreshDiscovery,
   resourceName,
 } from '../discovery.ts'
 import { formatKyaml } from '../printers/kyaml.ts'
 import { unknownFormat } from '../printers/output.ts'
-import { isRefusal, messageOf, type Refusal, refuse, usageRefusal } from '../refusal.ts'
-import { say } from '../session.ts'
+import { isKubectlError, type KubectlError, kubectlError, messageOf, usageError } from '../refusal.ts'
+import { writeStdout } from '../session.ts'
 
 const FORMATS = ['json', 'kyaml', 'name', 'wide', 'yaml']
 
-function isWanted({ flags }: Invocation, resource: Resource): boolean {
+function matchesFilters({ flags }: Invocation, resource: Resource): boolean {
   if (resource.verbs.length === 0) return false
   if (flags.given('api-group') && flags.text('api-group') !== resource.group) return false
   if (flags.given('namespaced') && flags.on('namespaced') !== resource.namespaced) return false
@@ -34,7 +34,7 @@ function isWanted({ flags }: Invocation, resource: Resource): boolean {
   )
 }
 
-const ORDER: Readonly<Record<string, (resource: Resource) => string>> = {
+const SORT_KEYS: Readonly<Record<string, (resource: Resource) => string>> = {
   name: ({ plural }) => plural,
   kind: ({ kind }) => kind,
   '': ({ group }) => group,
@@ -52,7 +52,7 @@ const rowOf = (resource: Resource, wide: boolean): readonly string[] => [
 ]
 
 /** Keys are in the order of the Go struct's fields. */
-const objectOf = (resource: Resource): TreeMap => ({
+const objectOf = (resource: Resource): JsonObject => ({
   name: resource.plural,
   singularName: resource.singular,
   namespaced: resource.namespaced,
@@ -66,7 +66,7 @@ const objectOf = (resource: Resource): TreeMap => ({
 
 const HEADERS = ['NAME', 'SHORTNAMES', 'APIVERSION', 'NAMESPACED', 'KIND']
 
-function textOf({ flags }: Invocation, resources: readonly Resource[]): string {
+function formatResources({ flags }: Invocation, resources: readonly Resource[]): string {
   const output = flags.text('output')
   const list = { kind: 'APIResourceList', apiVersion: 'v1', groupVersion: '', resources: resources.map(objectOf) }
   if (output === 'json') return `${goJsonOf(list, { indent: '    ', keepOrder: true })}\n`
@@ -81,29 +81,29 @@ function textOf({ flags }: Invocation, resources: readonly Resource[]): string {
   ])
 }
 
-function problemWith({ args, flags, path }: Invocation): Refusal | undefined {
+function validateOptions({ args, flags, path }: Invocation): KubectlError | undefined {
   const output = flags.text('output')
-  if (args.length > 0) return usageRefusal(path, `unexpected arguments: [${args.join(' ')}]`)
+  if (args.length > 0) return usageError(path, `unexpected arguments: [${args.join(' ')}]`)
   if (output !== '' && !FORMATS.includes(output)) return unknownFormat(output, FORMATS)
-  return flags.text('sort-by') in ORDER ? undefined : refuse('--sort-by accepts only name or kind')
+  return flags.text('sort-by') in SORT_KEYS ? undefined : kubectlError('--sort-by accepts only name or kind')
 }
 
-function runResources(invocation: Invocation): Ending {
+function runResources(invocation: Invocation): CommandResult {
   const { flags, session } = invocation
-  const problem = problemWith(invocation)
-  if (problem) return problem
-  const all = flags.on('cached') ? discover(session) : discoverAgain(session)
-  if (isRefusal(all)) {
-    complainUnreachable(session, all)
+  const error = validateOptions(invocation)
+  if (error) return error
+  const all = flags.on('cached') ? discover(session) : refreshDiscovery(session)
+  if (isKubectlError(all)) {
+    logDiscoveryError(session, all)
     return all
   }
-  const key = ORDER[flags.text('sort-by')]!
-  const wanted = preferredOnly(all).filter((resource) => isWanted(invocation, resource))
-  say(
+  const key = SORT_KEYS[flags.text('sort-by')]!
+  const matching = preferredOnly(all).filter((resource) => matchesFilters(invocation, resource))
+  writeStdout(
     session,
-    textOf(
+    formatResources(
       invocation,
-      wanted.toSorted((a, b) => compare(key(a), key(b)) || compare(a.plural, b.plural)),
+      matching.toSorted((a, b) => compare(key(a), key(b)) || compare(a.plural, b.plural)),
     ),
   )
   return undefined
@@ -133,14 +133,14 @@ export const apiResourcesCommand: Command = {
   run: runResources,
 }
 
-function runVersions({ args, path, session }: Invocation): Ending {
-  if (args.length > 0) return usageRefusal(path, `unexpected arguments: [${args.join(' ')}]`)
-  const all = discoverAgain(session)
-  if (isRefusal(all)) {
-    complainUnreachable(session, all)
-    return refuse(`couldn't get available api versions from server: ${messageOf(all)}`)
+function runVersions({ args, path, session }: Invocation): CommandResult {
+  if (args.length > 0) return usageError(path, `unexpected arguments: [${args.join(' ')}]`)
+  const all = refreshDiscovery(session)
+  if (isKubectlError(all)) {
+    logDiscoveryError(session, all)
+    return kubectlError(`couldn't get available api versions from server: ${messageOf(all)}`)
   }
-  for (const version of [...new Set(all.map(groupVersion))].sort()) say(session, `${version}\n`)
+  for (const version of [...new Set(all.map(groupVersion))].sort()) writeStdout(session, `${version}\n`)
   return undefined
 }
 

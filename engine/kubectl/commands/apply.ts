@@ -7,57 +7,65 @@
 import { kindOfObject } from '../../api/schema-table.ts'
 import { goJsonOf } from '../../std/go-value.ts'
 import type { Millis } from '../../std/time.ts'
-import { isList, isMap, type Tree, type TreeMap, treeAt, withoutKey, withTreeAt } from '../../std/tree.ts'
+import {
+  isList,
+  isMap,
+  type JsonObject,
+  type JsonValue,
+  jsonAtPath,
+  withJsonAtPath,
+  withoutKey,
+} from '../../std/tree.ts'
 import type { FileContent } from '../client.ts'
-import { type Command, type Ending, goOn, type Invocation } from '../command.ts'
+import { type Command, type CommandResult, continueWith, type Invocation } from '../command.ts'
 import { pathOf } from '../discovery.ts'
-import { ALL_FLAG, changeFlags, SELECTOR_FLAG, SUBRESOURCE_FLAG } from '../flag-groups.ts'
+import { ALL_FLAG, mutationFlags, SELECTOR_FLAG, SUBRESOURCE_FLAG } from '../flag-groups.ts'
 import { applyPatch } from '../local-patch.ts'
 import { type DryRun, dryRunOf, dryRunSuffix, type Printer, printerFor } from '../printers/output.ts'
 import {
+  combineErrors,
+  isKubectlError,
   isNotFound,
-  isRefusal,
+  type KubectlError,
+  kubectlError,
   messageOf,
-  type Refusal,
-  refuse,
-  severalRefusals,
-  usageRefusal,
+  usageError,
   withContext,
 } from '../refusal.ts'
-import { ask, warn } from '../session.ts'
-import { threeWayMergePatch, threeWayPatch } from '../strategic-diff.ts'
-import { FILENAME_FLAGS, filesOf, getTarget, planTargets, type Target, targetPath } from '../targets.ts'
-import { validator } from '../validation.ts'
+import { requestObject, warn } from '../session.ts'
+import { createThreeWayJsonMergePatch, createThreeWayMergePatch } from '../strategic-diff.ts'
+import { FILENAME_FLAGS, filenameOptionsOf, getTarget, planTargets, type Target, targetPath } from '../targets.ts'
+import { createValidator } from '../validation.ts'
 import {
   type ApplySet,
-  applySetConflict,
   applySetOf,
-  applySetProblem,
-  marked,
   openApplySet,
   pruneApplySet,
+  validateApplySet,
+  validateApplySetFlags,
+  withPartOfLabel,
 } from './apply/apply-set.ts'
-import { deletionOf } from './apply/deletion.ts'
+import { deleteOptionsOf } from './apply/deletion.ts'
 import { editLastApplied, setLastApplied, viewLastApplied } from './apply/last-applied.ts'
-import { migrated } from './apply/migration.ts'
+import { migrateToServerSideApply } from './apply/migration.ts'
 import { kindsToPrune, prune, type Visited } from './apply/prune.ts'
 import { fieldValidationOf, LAST_APPLIED, managerOf, VALIDATE_FLAG } from './create/generator.ts'
 
 /** Returns the object without its last-applied-configuration annotation. */
-export function withoutNote(object: TreeMap): TreeMap {
+export function withoutLastApplied(object: JsonObject): JsonObject {
   const metadata = isMap(object.metadata) ? object.metadata : {}
   const annotations = isMap(metadata.annotations) ? withoutKey(metadata.annotations, LAST_APPLIED) : {}
   return { ...object, metadata: { ...metadata, annotations } }
 }
 
 /** Returns the manifest with the last-applied-configuration annotation that the next apply compares against. */
-export function withNote(object: TreeMap): TreeMap {
-  const bare = withoutNote(object)
-  return withTreeAt(bare, ['metadata', 'annotations', LAST_APPLIED], `${goJsonOf(bare)}\n`) as TreeMap
+export function withAppliedConfiguration(object: JsonObject): JsonObject {
+  const bare = withoutLastApplied(object)
+  return withJsonAtPath(bare, ['metadata', 'annotations', LAST_APPLIED], `${goJsonOf(bare)}\n`) as JsonObject
 }
 
-export function lastAppliedOf(object: TreeMap): TreeMap | undefined {
-  const text = treeAt(object, 'metadata', 'annotations', LAST_APPLIED)
+export function lastAppliedOf(object: JsonObject): JsonObject | undefined {
+  const text = jsonAtPath(object, 'metadata', 'annotations', LAST_APPLIED)
   if (typeof text !== 'string') return undefined
   const parsed: unknown = JSON.parse(text)
   return isMap(parsed) ? parsed : undefined
@@ -73,44 +81,47 @@ const MERGE_PATCH = 'application/merge-patch+json'
 /** Computes the three-way patch from the live object to the desired one. */
 export function applyPatchFor(
   target: Target,
-  live: TreeMap,
-  wanted: TreeMap = withNote(target.object),
-): { readonly patch: TreeMap; readonly contentType: string } {
+  live: JsonObject,
+  desired: JsonObject = withAppliedConfiguration(target.object),
+): { readonly patch: JsonObject; readonly contentType: string } {
   const last = lastAppliedOf(live) ?? {}
   const type = kindOfObject(String(target.object.apiVersion), target.resource.kind)?.type
   return type
-    ? { patch: threeWayPatch(last, wanted, live, type), contentType: 'application/strategic-merge-patch+json' }
-    : { patch: threeWayMergePatch(last, wanted, live), contentType: MERGE_PATCH }
+    ? {
+        patch: createThreeWayMergePatch(last, desired, live, type),
+        contentType: 'application/strategic-merge-patch+json',
+      }
+    : { patch: createThreeWayJsonMergePatch(last, desired, live), contentType: MERGE_PATCH }
 }
 
-interface Setting {
+interface ApplyOptions {
   readonly invocation: Invocation
   readonly dryRun: DryRun
   readonly query: Readonly<Record<string, string>>
 }
 
 /** Drops null fields on create, so that the result is the same as after a second apply. */
-function withoutNulls(value: Tree): Tree {
+function withoutNulls(value: JsonValue): JsonValue {
   if (isList(value)) return value.map(withoutNulls)
   if (!isMap(value)) return value
-  const kept = Object.entries(value).filter(([, inner]) => inner !== null)
-  return Object.fromEntries(kept.map(([key, inner]) => [key, withoutNulls(inner)]))
+  const entries = Object.entries(value).filter(([, inner]) => inner !== null)
+  return Object.fromEntries(entries.map(([key, inner]) => [key, withoutNulls(inner)]))
 }
 
-function createMissing({ invocation, dryRun, query }: Setting, target: Target): TreeMap | Refusal {
-  const object = withoutNulls(withNote(target.object)) as TreeMap
+function createMissing({ invocation, dryRun, query }: ApplyOptions, target: Target): JsonObject | KubectlError {
+  const object = withoutNulls(withAppliedConfiguration(target.object)) as JsonObject
   if (dryRun === 'client') return object
-  const created = ask(invocation.session, {
+  const created = requestObject(invocation.session, {
     method: 'POST',
     path: pathOf(target.resource, target.namespace || undefined),
     query,
     contentType: 'application/json',
     body: object,
   })
-  return isRefusal(created) ? withContext(created, `error when creating "${target.source}": `) : created
+  return isKubectlError(created) ? withContext(created, `error when creating "${target.source}": `) : created
 }
 
-function warnOfMissingNote({ session }: Invocation, target: Target, live: TreeMap): void {
+function warnIfNoLastApplied({ session }: Invocation, target: Target, live: JsonObject): void {
   if (lastAppliedOf(live)) return
   warn(
     session,
@@ -119,63 +130,64 @@ function warnOfMissingNote({ session }: Invocation, target: Target, live: TreeMa
 }
 
 interface Applied {
-  readonly object: TreeMap
+  readonly object: JsonObject
   readonly operation: string
 }
 
 /** The old object is still being deleted. */
 const WAITING = 'waiting'
 
-type Outcome = Applied | Refusal | typeof WAITING
+type Outcome = Applied | KubectlError | typeof WAITING
 
 /** Creates the new object once the old one is deleted. */
-function takePlace(setting: Setting, target: Target): Outcome {
-  const live = ask(setting.invocation.session, { method: 'GET', path: targetPath(target) })
-  if (!isRefusal(live)) return WAITING
+function createAfterDeletion(options: ApplyOptions, target: Target): Outcome {
+  const live = requestObject(options.invocation.session, { method: 'GET', path: targetPath(target) })
+  if (!isKubectlError(live)) return WAITING
   if (!isNotFound(live)) return live
-  const created = createMissing(setting, target)
-  return isRefusal(created) ? created : { object: created, operation: 'configured' }
+  const created = createMissing(options, target)
+  return isKubectlError(created) ? created : { object: created, operation: 'configured' }
 }
 
 /** Without --timeout, the deadline for the deletion expires immediately. */
-const tooLate = (target: Target): Refusal =>
-  refuse(
-    `error when applying patch:\n${goJsonOf(withNote(target.object))}\n\nto:\n${describeTarget(target)}\nfor: "${target.source}": context deadline exceeded`,
+const deletionTimeoutError = (target: Target): KubectlError =>
+  kubectlError(
+    `error when applying patch:\n${goJsonOf(withAppliedConfiguration(target.object))}\n\nto:\n${describeTarget(target)}\nfor: "${target.source}": context deadline exceeded`,
   )
 
 /** With --force, an object whose patch is rejected is deleted and recreated. */
-function byForce(setting: Setting, target: Target): Outcome {
-  const { invocation, dryRun } = setting
-  const deleted = ask(invocation.session, {
+function deleteAndCreate(options: ApplyOptions, target: Target): Outcome {
+  const { invocation, dryRun } = options
+  const deleted = requestObject(invocation.session, {
     method: 'DELETE',
     path: targetPath(target),
     contentType: 'application/json',
-    body: deletionOf(invocation, dryRun),
+    body: deleteOptionsOf(invocation, dryRun),
   })
-  return isRefusal(deleted) ? deleted : takePlace(setting, target)
+  return isKubectlError(deleted) ? deleted : createAfterDeletion(options, target)
 }
 
-const mayBeForced = (refusal: Refusal): boolean =>
-  refusal.by === 'server' && (refusal.status.reason === 'Conflict' || refusal.status.reason === 'Invalid')
+const isForceable = (error: KubectlError): boolean =>
+  error.by === 'server' && (error.status.reason === 'Conflict' || error.status.reason === 'Invalid')
 
-function patchLive(setting: Setting, target: Target, live: TreeMap): Outcome {
-  const { invocation, dryRun, query } = setting
-  warnOfMissingNote(invocation, target, live)
+function patchLive(options: ApplyOptions, target: Target, live: JsonObject): Outcome {
+  const { invocation, dryRun, query } = options
+  warnIfNoLastApplied(invocation, target, live)
   const { patch, contentType } = applyPatchFor(target, live)
   if (Object.keys(patch).length === 0) return { object: live, operation: 'unchanged' }
   if (dryRun === 'client') {
     const object = applyPatch(live, patch, contentType === MERGE_PATCH ? 'merge' : 'strategic')
-    return isRefusal(object) ? object : { object: object as TreeMap, operation: 'configured' }
+    return isKubectlError(object) ? object : { object: object as JsonObject, operation: 'configured' }
   }
-  const patched = ask(invocation.session, {
+  const patched = requestObject(invocation.session, {
     method: 'PATCH',
     path: targetPath(target),
     query,
     contentType,
     body: patch,
   })
-  if (isRefusal(patched) && invocation.flags.on('force') && mayBeForced(patched)) return byForce(setting, target)
-  if (isRefusal(patched))
+  if (isKubectlError(patched) && invocation.flags.on('force') && isForceable(patched))
+    return deleteAndCreate(options, target)
+  if (isKubectlError(patched))
     return withContext(
       patched,
       `error when applying patch:\n${goJsonOf(patch)}\nto:\n${describeTarget(target)}\nfor: "${target.source}": error when patching "${target.source}": `,
@@ -183,16 +195,16 @@ function patchLive(setting: Setting, target: Target, live: TreeMap): Outcome {
   return { object: patched, operation: 'configured' }
 }
 
-function applyHere(setting: Setting, target: Target): Outcome {
-  const live = getTarget(setting.invocation.session, target)
-  if (!isRefusal(live)) return patchLive(setting, target, live)
+function applyClientSide(options: ApplyOptions, target: Target): Outcome {
+  const live = getTarget(options.invocation.session, target)
+  if (!isKubectlError(live)) return patchLive(options, target, live)
   if (!isNotFound(live))
     return withContext(
       live,
       `error when retrieving current configuration of:\n${describeTarget(target)}\nfrom server for: "${target.source}": `,
     )
-  const created = createMissing(setting, target)
-  return isRefusal(created) ? created : { object: created, operation: 'created' }
+  const created = createMissing(options, target)
+  return isKubectlError(created) ? created : { object: created, operation: 'created' }
 }
 
 const CONFLICT_HELP = `
@@ -208,10 +220,10 @@ are the ways you can resolve this warning:
   stop managing the field (remove it from their configuration).
 See https://kubernetes.io/docs/reference/using-api/server-side-apply/#conflicts`
 
-function applyThere({ invocation, query }: Setting, target: Target): Applied | Refusal {
+function applyServerSide({ invocation, query }: ApplyOptions, target: Target): Applied | KubectlError {
   const { flags, session } = invocation
-  const apply = (): TreeMap | Refusal =>
-    ask(session, {
+  const apply = (): JsonObject | KubectlError =>
+    requestObject(session, {
       method: 'PATCH',
       path: targetPath(target, flags.text('subresource') || undefined),
       query: { ...query, force: String(flags.on('force-conflicts')) },
@@ -219,198 +231,208 @@ function applyThere({ invocation, query }: Setting, target: Target): Applied | R
       body: target.object,
     })
   const applied = apply()
-  if (!isRefusal(applied)) {
+  if (!isKubectlError(applied)) {
     const migration = { session, target, manager: query.fieldManager ?? '', query }
-    return { object: migrated(migration, applied, apply), operation: 'serverside-applied' }
+    return { object: migrateToServerSideApply(migration, applied, apply), operation: 'serverside-applied' }
   }
   const conflict = applied.by === 'server' && applied.status.reason === 'Conflict'
-  return conflict ? refuse(`${messageOf(applied)}${CONFLICT_HELP}`) : applied
+  return conflict ? kubectlError(`${messageOf(applied)}${CONFLICT_HELP}`) : applied
 }
 
-function applyOne(setting: Setting, target: Target): Outcome {
-  const generateName = treeAt(target.object, 'metadata', 'generateName')
+function applyOne(options: ApplyOptions, target: Target): Outcome {
+  const generateName = jsonAtPath(target.object, 'metadata', 'generateName')
   if (target.name === '' && typeof generateName === 'string' && generateName)
-    return refuse(`from ${generateName}: cannot use generate name with apply`)
-  return setting.invocation.flags.on('server-side') ? applyThere(setting, target) : applyHere(setting, target)
+    return kubectlError(`from ${generateName}: cannot use generate name with apply`)
+  return options.invocation.flags.on('server-side')
+    ? applyServerSide(options, target)
+    : applyClientSide(options, target)
 }
 
-function sideProblem({ flags }: Invocation, dryRun: DryRun): Refusal | undefined {
+function validateApplyMode({ flags }: Invocation, dryRun: DryRun): KubectlError | undefined {
   if (flags.on('force-conflicts') && !flags.on('server-side'))
-    return refuse('--force-conflicts only works with --server-side')
+    return kubectlError('--force-conflicts only works with --server-side')
   if (dryRun === 'client' && flags.on('server-side'))
-    return refuse("--dry-run=client doesn't work with --server-side (did you mean --dry-run=server instead?)")
-  if (flags.on('force') && flags.on('server-side')) return refuse('--force cannot be used with --server-side')
-  if (flags.on('force') && dryRun === 'server') return refuse('--dry-run=server cannot be used with --force')
+    return kubectlError("--dry-run=client doesn't work with --server-side (did you mean --dry-run=server instead?)")
+  if (flags.on('force') && flags.on('server-side')) return kubectlError('--force cannot be used with --server-side')
+  if (flags.on('force') && dryRun === 'server') return kubectlError('--dry-run=server cannot be used with --force')
   return flags.on('all') && flags.text('selector')
-    ? refuse('cannot set --all and --selector at the same time')
+    ? kubectlError('cannot set --all and --selector at the same time')
     : undefined
 }
 
-function selectionProblem(invocation: Invocation, applySet: Target | undefined): Refusal | undefined {
+function validatePruneSelection(invocation: Invocation, applySet: Target | undefined): KubectlError | undefined {
   const { flags } = invocation
   if (!flags.on('prune')) return undefined
-  if (flags.on('force')) return refuse('--force cannot be used with --prune')
-  if (applySet) return applySetConflict(invocation)
+  if (flags.on('force')) return kubectlError('--force cannot be used with --prune')
+  if (applySet) return validateApplySetFlags(invocation)
   if (!flags.on('all') && !flags.text('selector'))
-    return refuse(
+    return kubectlError(
       'all resources selected for prune without explicitly passing --all. To prune all resources, pass the --all flag. If you did not mean to prune all resources, specify a label selector',
     )
   return flags.on('server-side')
-    ? refuse("--prune is in alpha and doesn't currently work on objects created by server-side apply")
+    ? kubectlError("--prune is in alpha and doesn't currently work on objects created by server-side apply")
     : undefined
 }
 
-function problemWith(invocation: Invocation, dryRun: DryRun, applySet: Target | undefined): Refusal | undefined {
+function validateOptions(
+  invocation: Invocation,
+  dryRun: DryRun,
+  applySet: Target | undefined,
+): KubectlError | undefined {
   const { flags } = invocation
   return (
-    sideProblem(invocation, dryRun) ??
-    (applySet && applySetProblem(invocation, applySet)) ??
-    selectionProblem(invocation, applySet) ??
+    validateApplyMode(invocation, dryRun) ??
+    (applySet && validateApplySet(invocation, applySet)) ??
+    validatePruneSelection(invocation, applySet) ??
     (flags.text('subresource') && !flags.on('server-side')
-      ? refuse('--subresource can only be specified for --server-side')
+      ? kubectlError('--subresource can only be specified for --server-side')
       : undefined)
   )
 }
 
 const CASCADE = ['background', 'foreground', 'orphan', 'true', 'false']
 
-export const cascadeProblem = (value: string): Refusal | undefined =>
+export const validateCascade = (value: string): KubectlError | undefined =>
   CASCADE.includes(value)
     ? undefined
-    : refuse(`invalid cascade value (${value}). Must be "background", "foreground", or "orphan"`)
+    : kubectlError(`invalid cascade value (${value}). Must be "background", "foreground", or "orphan"`)
 
 /** Requires exactly one of -f and -k. */
-export function filenameProblem({ flags }: Invocation): Refusal | undefined {
+export function validateFilenameFlags({ flags }: Invocation): KubectlError | undefined {
   const [files, kustomize] = [flags.list('filename'), flags.text('kustomize')]
-  if (files.length === 0 && !kustomize) return refuse('must specify one of -f and -k')
-  return files.length > 0 && kustomize ? refuse('only one of -f or -k can be specified') : undefined
+  if (files.length === 0 && !kustomize) return kubectlError('must specify one of -f and -k')
+  return files.length > 0 && kustomize ? kubectlError('only one of -f or -k can be specified') : undefined
 }
 
 const ALLOWED_KIND = /^[^/]*\/[^/]+\/[^/]+$/
 
-function pruneProblem(invocation: Invocation): Refusal | undefined {
+function validatePruneAllowlist(invocation: Invocation): KubectlError | undefined {
   const allowed = invocation.flags.on('prune') ? invocation.flags.list('prune-allowlist') : []
   if (allowed.length === 0) return undefined
-  const wrong = allowed.find((text) => !ALLOWED_KIND.test(text))
-  if (wrong) return refuse(`invalid GroupVersionKind format: ${wrong}, please follow <group/version/kind>`)
+  const invalid = allowed.find((text) => !ALLOWED_KIND.test(text))
+  if (invalid) return kubectlError(`invalid GroupVersionKind format: ${invalid}, please follow <group/version/kind>`)
   const kinds = kindsToPrune(invocation)
-  return isRefusal(kinds) ? kinds : undefined
+  return isKubectlError(kinds) ? kinds : undefined
 }
 
-function run(invocation: Invocation): Ending {
+function run(invocation: Invocation): CommandResult {
   const { flags, session } = invocation
   const dryRun = dryRunOf(session, flags)
-  if (isRefusal(dryRun)) return dryRun
+  if (isKubectlError(dryRun)) return dryRun
   const { args, path } = invocation
   const applySet = args.length > 0 ? undefined : applySetOf(invocation)
-  if (isRefusal(applySet)) return applySet
-  const problem =
-    (args.length > 0 ? usageRefusal(path, `Unexpected args: [${args.join(' ')}]`) : filenameProblem(invocation)) ??
-    problemWith(invocation, dryRun, applySet) ??
-    cascadeProblem(flags.text('cascade')) ??
-    pruneProblem(invocation)
-  if (problem) return problem
+  if (isKubectlError(applySet)) return applySet
+  const error =
+    (args.length > 0 ? usageError(path, `Unexpected args: [${args.join(' ')}]`) : validateFilenameFlags(invocation)) ??
+    validateOptions(invocation, dryRun, applySet) ??
+    validateCascade(flags.text('cascade')) ??
+    validatePruneAllowlist(invocation)
+  if (error) return error
   const fieldValidation = fieldValidationOf(flags)
-  if (isRefusal(fieldValidation)) return fieldValidation
+  if (isKubectlError(fieldValidation)) return fieldValidation
   return applyAll(invocation, { dryRun, fieldValidation, done: 0, refusals: [], uids: [], namespaces: [] })
 }
 
 /** The progress of an apply. It is suspended only while --force waits for a deletion. */
-interface Walk extends Visited {
+interface ApplyState extends Visited {
   readonly dryRun: DryRun
   readonly fieldValidation: string
   readonly done: number
-  readonly refusals: readonly Refusal[]
+  readonly refusals: readonly KubectlError[]
   /** The deadline, set while waiting for a deletion. */
   readonly until?: Millis
   /** Saved because standard input can be read only once. */
   readonly stdin?: FileContent
 }
 
-function goFurther(invocation: Invocation, { stdin = '', ...walk }: Walk): Ending {
+function resumeApply(invocation: Invocation, { stdin = '', ...state }: ApplyState): CommandResult {
   const { session } = invocation
-  return applyAll({ ...invocation, session: { ...session, client: { ...session.client, stdin } } }, walk)
+  return applyAll({ ...invocation, session: { ...session, client: { ...session.client, stdin } } }, state)
 }
 
-const textsOf = (...texts: readonly unknown[]): readonly string[] =>
+const nonEmptyStrings = (...texts: readonly unknown[]): readonly string[] =>
   texts.filter((text): text is string => typeof text === 'string' && text !== '')
 
-function applyAll(invocation: Invocation, walk: Walk): Ending {
+function applyAll(invocation: Invocation, state: ApplyState): CommandResult {
   const { flags, session } = invocation
-  const { dryRun, fieldValidation } = walk
+  const { dryRun, fieldValidation } = state
   const plan = planTargets(session, {
     args: [],
-    ...filesOf(flags),
+    ...filenameOptionsOf(flags),
     labelSelector: flags.text('selector'),
-    check: validator(session, fieldValidation),
+    check: createValidator(session, fieldValidation),
   })
-  if (isRefusal(plan)) return plan
-  if (plan.is !== 'targets') return refuse('no objects passed to apply')
-  const refusals: Refusal[] = walk.done > 0 || walk.until ? [...walk.refusals] : [...plan.refusals]
-  if (refusals.length === 0 && plan.targets.length === 0) return refuse('no objects passed to apply')
-  const together = inApplySet(invocation, plan.targets, dryRun)
-  if (isRefusal(together)) return together
-  const { targets, applySet } = together
+  if (isKubectlError(plan)) return plan
+  if (plan.is !== 'targets') return kubectlError('no objects passed to apply')
+  const errors: KubectlError[] = state.done > 0 || state.until ? [...state.refusals] : [...plan.refusals]
+  if (errors.length === 0 && plan.targets.length === 0) return kubectlError('no objects passed to apply')
+  const prepared = prepareTargets(invocation, plan.targets, dryRun)
+  if (isKubectlError(prepared)) return prepared
+  const { targets, applySet } = prepared
   const serverSide = flags.on('server-side')
   const manager = serverSide && !flags.given('field-manager') ? { fieldManager: 'kubectl' } : managerOf(flags)
   const query = { ...(dryRun === 'server' && { dryRun: 'All' }), ...manager, fieldValidation }
-  const printers = new Map<string, Printer | Refusal>()
-  const setting = { invocation, dryRun, query }
-  let visited: Visited = walk
+  const printers = new Map<string, Printer | KubectlError>()
+  const options = { invocation, dryRun, query }
+  let visited: Visited = state
   for (const [index, target] of targets.entries()) {
-    if (index < walk.done) continue
-    const isAwaited = index === walk.done && walk.until !== undefined
-    const outcome = isAwaited ? takePlace(setting, target) : applyOne(setting, target)
+    if (index < state.done) continue
+    const isAwaited = index === state.done && state.until !== undefined
+    const outcome = isAwaited ? createAfterDeletion(options, target) : applyOne(options, target)
     const { now, stdin = '' } = session.client
-    const until = (isAwaited ? walk.until : undefined) ?? now + flags.number('timeout')
+    const until = (isAwaited ? state.until : undefined) ?? now + flags.number('timeout')
     if (outcome === WAITING && now < until)
-      return goOn({ ...walk, ...visited, done: index, refusals, until, stdin }, 1000)
-    const applied = outcome === WAITING ? tooLate(target) : outcome
-    const refusal = isRefusal(applied) ? applied : printApplied(invocation, printers, applied, dryRun)
-    if (refusal) refusals.push(refusal)
-    const uid = isRefusal(applied) ? undefined : treeAt(applied.object, 'metadata', 'uid')
+      return continueWith({ ...state, ...visited, done: index, refusals: errors, until, stdin }, 1000)
+    const applied = outcome === WAITING ? deletionTimeoutError(target) : outcome
+    const error = isKubectlError(applied) ? applied : printApplied(invocation, printers, applied, dryRun)
+    if (error) errors.push(error)
+    const uid = isKubectlError(applied) ? undefined : jsonAtPath(applied.object, 'metadata', 'uid')
     visited = {
-      uids: [...visited.uids, ...textsOf(uid)],
-      namespaces: [...new Set([...visited.namespaces, ...textsOf(target.namespace)])],
+      uids: [...visited.uids, ...nonEmptyStrings(uid)],
+      namespaces: [...new Set([...visited.namespaces, ...nonEmptyStrings(target.namespace)])],
     }
   }
-  if (refusals.length > 0 || !flags.on('prune')) return severalRefusals(togetherFirst(refusals, plan.refusals.length))
+  if (errors.length > 0 || !flags.on('prune')) return combineErrors(aggregateReadErrors(errors, plan.refusals.length))
   return applySet ? pruneApplySet(invocation, applySet, visited.uids, dryRun) : prune(invocation, dryRun, visited)
 }
 
-interface Together {
+interface PreparedTargets {
   readonly targets: readonly Target[]
   readonly applySet?: ApplySet
 }
 
 /** With --applyset, labels the objects as members and updates the ApplySet parent before they are applied. */
-function inApplySet(invocation: Invocation, targets: readonly Target[], dryRun: DryRun): Together | Refusal {
+function prepareTargets(
+  invocation: Invocation,
+  targets: readonly Target[],
+  dryRun: DryRun,
+): PreparedTargets | KubectlError {
   const parent = applySetOf(invocation)
-  if (!parent || isRefusal(parent)) return parent ?? { targets }
-  const ours = targets.map((target) => marked(target, parent))
-  const refusal = ours.find(isRefusal)
-  const applySet = refusal ?? openApplySet(invocation, parent, targets, dryRun)
-  return isRefusal(applySet) ? applySet : { targets: ours as readonly Target[], applySet }
+  if (!parent || isKubectlError(parent)) return parent ?? { targets }
+  const labeled = targets.map((target) => withPartOfLabel(target, parent))
+  const error = labeled.find(isKubectlError)
+  const applySet = error ?? openApplySet(invocation, parent, targets, dryRun)
+  return isKubectlError(applySet) ? applySet : { targets: labeled as readonly Target[], applySet }
 }
 
 /** Aggregates the manifest read errors into one if other errors follow. */
-function togetherFirst(refusals: readonly Refusal[], unread: number): readonly Refusal[] {
-  if (unread < 2 || unread === refusals.length) return refusals
-  const messages = refusals.slice(0, unread).map(messageOf)
-  return [refuse(`[${messages.join(', ')}]`), ...refusals.slice(unread)]
+function aggregateReadErrors(errors: readonly KubectlError[], unread: number): readonly KubectlError[] {
+  if (unread < 2 || unread === errors.length) return errors
+  const messages = errors.slice(0, unread).map(messageOf)
+  return [kubectlError(`[${messages.join(', ')}]`), ...errors.slice(unread)]
 }
 
 /** Keeps one printer per operation, so that documents are separated. */
 function printApplied(
   { flags, session }: Invocation,
-  printers: Map<string, Printer | Refusal>,
+  printers: Map<string, Printer | KubectlError>,
   { object, operation }: Applied,
   dryRun: DryRun,
-): Refusal | undefined {
+): KubectlError | undefined {
   const key = flags.text('output') || flags.text('template') ? '' : operation
   const printer = printers.get(key) ?? printerFor(session, flags, { operation: `${operation}${dryRunSuffix(dryRun)}` })
   printers.set(key, printer)
-  return isRefusal(printer) ? printer : printer.print(object)
+  return isKubectlError(printer) ? printer : printer.print(object)
 }
 
 export const applyCommand: Command = {
@@ -438,7 +460,7 @@ export const applyCommand: Command = {
       alone: 'background',
       help: 'Cascading deletion policy for dependents: background, orphan or foreground.',
     },
-    ...changeFlags('kubectl-client-side-apply'),
+    ...mutationFlags('kubectl-client-side-apply'),
     ...FILENAME_FLAGS('A file, directory or - with the objects to apply.'),
     force: { kind: 'bool', help: 'Delete and recreate an object if the patch is rejected.' },
     'force-conflicts': { kind: 'bool', help: 'With --server-side, take fields over from other managers.' },
@@ -464,5 +486,5 @@ export const applyCommand: Command = {
   },
   commands: [editLastApplied, setLastApplied, viewLastApplied],
   run,
-  follow: (invocation, progress) => goFurther(invocation, progress as Walk),
+  follow: (invocation, progress) => resumeApply(invocation, progress as ApplyState),
 }

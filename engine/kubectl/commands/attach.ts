@@ -5,66 +5,67 @@
  */
 
 import { isTerminalPhase } from '../../kinds/core/pod/pod-state.ts'
-import { isList, type TreeMap, treeAt } from '../../std/tree.ts'
-import { ATTACH_NOTES, farewell } from '../attach.ts'
-import { awaitingPods } from '../awaiting-pods.ts'
-import type { Ending, Invocation } from '../command.ts'
-import { podThenNothing } from '../complete-values.ts'
+import { isList, type JsonObject, jsonAtPath } from '../../std/tree.ts'
+import { ATTACH_NOTES, reattachMessage } from '../attach.ts'
+import { withPodWait } from '../awaiting-pods.ts'
+import type { CommandResult, Invocation } from '../command.ts'
+import { completePod } from '../complete-values.ts'
 import { listAt, textAt } from '../describe/text.ts'
-import { chooseContainer, POD_TIMEOUT_FLAG, podFor, podTimeoutProblem } from '../pods.ts'
-import { isRefusal, refuse, withContext } from '../refusal.ts'
-import { complain } from '../session.ts'
-import { canUseTerminal, connectionTo, talk, talkOn } from '../stream.ts'
+import { chooseContainer, POD_TIMEOUT_FLAG, podForObject, validatePodTimeout } from '../pods.ts'
+import { isKubectlError, kubectlError, withContext } from '../refusal.ts'
+import { writeStderr } from '../session.ts'
+import { canUseTerminal, connectionTo, continueStream, startStream } from '../stream.ts'
 import { findObjects, namespaceOf } from '../targets.ts'
 
-function hasTerminal(pod: TreeMap, name: string): boolean {
-  const containers = treeAt(pod, 'spec', 'containers')
-  const found = isList(containers) && containers.find((container) => treeAt(container, 'name') === name)
-  return treeAt(found, 'tty') === true
+function hasTerminal(pod: JsonObject, name: string): boolean {
+  const containers = jsonAtPath(pod, 'spec', 'containers')
+  const found = isList(containers) && containers.find((container) => jsonAtPath(container, 'name') === name)
+  return jsonAtPath(found, 'tty') === true
 }
 
-const endOf = (): Ending => undefined
+const onExit = (): CommandResult => undefined
 
-function run(invocation: Invocation): Ending {
+function run(invocation: Invocation): CommandResult {
   const { args, flags, session } = invocation
-  if (args.length === 0) return refuse('at least 1 argument is required for attach')
+  if (args.length === 0) return kubectlError('at least 1 argument is required for attach')
   if (args.length > 2) {
-    const given = `saw ${args.length}: [${args.join(' ')}]`
-    return refuse(`expected POD, TYPE/NAME, or TYPE NAME, (at most 2 arguments) ${given}`)
+    const received = `saw ${args.length}: [${args.join(' ')}]`
+    return kubectlError(`expected POD, TYPE/NAME, or TYPE NAME, (at most 2 arguments) ${received}`)
   }
-  const late = podTimeoutProblem(invocation)
-  if (late) return late
+  const timeoutError = validatePodTimeout(invocation)
+  if (timeoutError) return timeoutError
   const found = findObjects(session, { args: [args.join('/')], defaultType: 'pods' })
-  if (isRefusal(found)) return found
+  if (isKubectlError(found)) return found
   if (found.refusals[0]) return found.refusals[0]
-  const choice = podFor(session, found.targets[0]!.object, namespaceOf(session), false)
-  if (isRefusal(choice)) return choice
+  const choice = podForObject(session, found.targets[0]!.object, namespaceOf(session), false)
+  if (isKubectlError(choice)) return choice
   const { pod } = choice
   const phase = textAt(pod, 'status', 'phase')
-  if (isTerminalPhase(phase)) return refuse(`cannot attach a container in a completed pod; current phase is ${phase}`)
+  if (isTerminalPhase(phase))
+    return kubectlError(`cannot attach a container in a completed pod; current phase is ${phase}`)
   const container = chooseContainer(session, pod, flags.text('container'), flags.on('quiet'))
-  if (isRefusal(container)) return withContext(container, 'cannot attach to the container: ')
-  return join(invocation, pod, container)
+  if (isKubectlError(container)) return withContext(container, 'cannot attach to the container: ')
+  return attach(invocation, pod, container)
 }
 
-function join(invocation: Invocation, pod: TreeMap, container: string): Ending {
+function attach(invocation: Invocation, pod: JsonObject, container: string): CommandResult {
   const { flags, session } = invocation
-  const isOffered = hasTerminal(pod, container)
-  if (flags.on('tty') && !isOffered)
-    complain(session, `error: Unable to use a TTY - container ${container} did not allocate one\n`)
-  const tty = canUseTerminal(session, flags.on('tty') && isOffered)
-  if (!flags.on('quiet')) complain(session, ATTACH_NOTES)
-  const name = String(treeAt(pod, 'metadata', 'name'))
-  const namespace = String(treeAt(pod, 'metadata', 'namespace') ?? namespaceOf(session))
-  const place = { namespace, name, container }
+  const hasTty = hasTerminal(pod, container)
+  if (flags.on('tty') && !hasTty)
+    writeStderr(session, `error: Unable to use a TTY - container ${container} did not allocate one\n`)
+  const tty = canUseTerminal(session, flags.on('tty') && hasTty)
+  if (!flags.on('quiet')) writeStderr(session, ATTACH_NOTES)
+  const name = String(jsonAtPath(pod, 'metadata', 'name'))
+  const namespace = String(jsonAtPath(pod, 'metadata', 'namespace') ?? namespaceOf(session))
+  const target = { namespace, name, container }
   const streams = { stdin: flags.on('stdin'), tty }
   const isEphemeral = listAt(pod, 'spec', 'ephemeralContainers').some((one) => one.name === container)
-  const connection = connectionTo('attach', place, streams)
-  const bye = farewell({ ...place, ...streams, quiet: flags.on('quiet'), isEphemeral })
-  return talk(session, { ...connection, farewell: bye }, endOf)
+  const connection = connectionTo('attach', target, streams)
+  const exitMessage = reattachMessage({ ...target, ...streams, quiet: flags.on('quiet'), isEphemeral })
+  return startStream(session, { ...connection, farewell: exitMessage }, onExit)
 }
 
-export const attachCommand = awaitingPods({
+export const attachCommand = withPodWait({
   name: 'attach',
   usage: '(POD | TYPE/NAME) -c CONTAINER',
   short: 'Attach to a running container',
@@ -80,6 +81,6 @@ export const attachCommand = awaitingPods({
     tty: { kind: 'bool', short: 't', help: 'Standard input is a terminal.' },
   },
   run,
-  follow: ({ session }, progress) => talkOn(session, progress, endOf),
-  complete: podThenNothing,
+  follow: ({ session }, progress) => continueStream(session, progress, onExit),
+  complete: completePod,
 })

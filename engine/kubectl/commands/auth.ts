@@ -5,20 +5,20 @@
  */
 import { goValue } from '../../std/go-value.ts'
 import { alignRows } from '../../std/table.ts'
-import { sortedKeysOf, type TreeMap } from '../../std/tree.ts'
-import type { Command, Ending, Invocation } from '../command.ts'
+import { type JsonObject, sortedKeysOf } from '../../std/tree.ts'
+import type { Command, CommandResult, Invocation } from '../command.ts'
 import { listAt, mapAt, textAt } from '../describe/text.ts'
 import { resourceFor } from '../discovery.ts'
 import { ALL_NAMESPACES_FLAG } from '../flag-groups.ts'
 import { connectionOf } from '../kubeconfig.ts'
 import { PRINT_FLAGS, printerFor } from '../printers/output.ts'
-import { fallSilent, isRefusal, type Refusal, refuse } from '../refusal.ts'
-import { ACCEPT_TYPED, ask, complain, type Session, say, warn } from '../session.ts'
+import { exitError, isKubectlError, type KubectlError, kubectlError } from '../refusal.ts'
+import { ACCEPT_TYPED, requestObject, type Session, warn, writeStderr, writeStdout } from '../session.ts'
 import { namespaceOf } from '../targets.ts'
 import { reconcileCommand } from './reconcile.ts'
 
-const review = (session: Session, group: string, plural: string, body: TreeMap): TreeMap | Refusal =>
-  ask(session, {
+const review = (session: Session, group: string, plural: string, body: JsonObject): JsonObject | KubectlError =>
+  requestObject(session, {
     method: 'POST',
     path: `/apis/${group}/v1/${plural}`,
     accept: ACCEPT_TYPED,
@@ -28,7 +28,7 @@ const review = (session: Session, group: string, plural: string, body: TreeMap):
 
 const listText = (items: readonly unknown[]): string => `[${items.map(goValue).join(' ')}]`
 
-function userRows(user: TreeMap): readonly (readonly string[])[] {
+function userRows(user: JsonObject): readonly (readonly string[])[] {
   const groups = listAt(user, 'groups')
   const extra = mapAt(user, 'extra')
   return [
@@ -40,18 +40,18 @@ function userRows(user: TreeMap): readonly (readonly string[])[] {
   ]
 }
 
-function runWhoami({ flags, session }: Invocation): Ending {
+function runWhoami({ flags, session }: Invocation): CommandResult {
   const printer = printerFor(session, flags, { keepOrder: true })
-  if (isRefusal(printer)) return printer
-  const answer = review(session, 'authentication.k8s.io', 'selfsubjectreviews', {
+  if (isKubectlError(printer)) return printer
+  const response = review(session, 'authentication.k8s.io', 'selfsubjectreviews', {
     apiVersion: 'authentication.k8s.io/v1',
     kind: 'SelfSubjectReview',
     metadata: {},
     status: { userInfo: {} },
   })
-  if (isRefusal(answer)) return answer
-  if (flags.text('output') || flags.text('template')) return printer.print(answer)
-  say(session, alignRows(userRows(mapAt(answer, 'status', 'userInfo'))))
+  if (isKubectlError(response)) return response
+  if (flags.text('output') || flags.text('template')) return printer.print(response)
+  writeStdout(session, alignRows(userRows(mapAt(response, 'status', 'userInfo'))))
   return undefined
 }
 
@@ -87,7 +87,7 @@ const VERBS = [
 const URL_VERBS = ['get', 'put', 'post', 'head', 'options', 'delete', 'patch', '*']
 const NOT_IN_DISCOVERY = ['users', 'groups']
 
-interface Asked {
+interface ResourceRef {
   readonly group: string
   readonly resource: string
   readonly version: string
@@ -95,12 +95,12 @@ interface Asked {
   readonly known: boolean
 }
 
-const warning = (session: Session, text: string): void => complain(session, `Warning: ${text}\n\n`)
+const warning = (session: Session, text: string): void => writeStderr(session, `Warning: ${text}\n\n`)
 
-function askedResource(session: Session, type: string): Asked {
+function resolveResource(session: Session, type: string): ResourceRef {
   if (type === '*') return { group: '', version: '', resource: '*', namespaced: true, known: true }
   const resource = resourceFor(session, type, 2)
-  if (!isRefusal(resource))
+  if (!isKubectlError(resource))
     return {
       group: resource.group,
       version: resource.version,
@@ -124,71 +124,68 @@ const WRONG_ARGUMENTS =
  * Like upstream, repeats the group's discovery request before warning about a cluster-scoped resource or an unknown
  * verb.
  */
-function warnOfScope({ flags, session }: Invocation, verb: string, asked: Asked): void {
-  if (flags.on('all-namespaces') || !asked.known) return
-  if (asked.resource !== '*')
-    ask(session, {
+function warnOfScope({ flags, session }: Invocation, verb: string, ref: ResourceRef): void {
+  if (flags.on('all-namespaces') || !ref.known) return
+  if (ref.resource !== '*')
+    requestObject(session, {
       method: 'GET',
-      path: asked.group ? `/apis/${asked.group}/${asked.version}` : `/api/${asked.version}`,
+      path: ref.group ? `/apis/${ref.group}/${ref.version}` : `/api/${ref.version}`,
       accept: 'application/json, */*',
     })
-  if (!asked.namespaced)
-    warning(
-      session,
-      `resource '${asked.resource}' is not namespace scoped${asked.group ? ` in group '${asked.group}'` : ''}`,
-    )
+  if (!ref.namespaced)
+    warning(session, `resource '${ref.resource}' is not namespace scoped${ref.group ? ` in group '${ref.group}'` : ''}`)
   if (!VERBS.includes(verb)) warning(session, `verb '${verb}' is not a known verb`)
 }
 
-function specFor(invocation: Invocation): TreeMap {
+function specFor(invocation: Invocation): JsonObject {
   const { args, flags, session } = invocation
-  const [verb = '', what = ''] = args
-  if (what.startsWith('/')) {
+  const [verb = '', subject = ''] = args
+  if (subject.startsWith('/')) {
     if (!URL_VERBS.includes(verb)) warning(session, `verb '${verb}' is not a known verb`)
-    return { nonResourceAttributes: { path: what, verb } }
+    return { nonResourceAttributes: { path: subject, verb } }
   }
-  const slash = what.indexOf('/')
-  const asked = askedResource(session, slash < 0 ? what : what.slice(0, slash))
-  warnOfScope(invocation, verb, asked)
-  const name = slash < 0 ? '' : what.slice(slash + 1)
+  const slash = subject.indexOf('/')
+  const ref = resolveResource(session, slash < 0 ? subject : subject.slice(0, slash))
+  warnOfScope(invocation, verb, ref)
+  const name = slash < 0 ? '' : subject.slice(slash + 1)
   const namespace = flags.on('all-namespaces') ? '' : namespaceOf(session)
   const subresource = flags.text('subresource')
   return {
     resourceAttributes: {
       ...(namespace && { namespace }),
       verb,
-      ...(asked.group && { group: asked.group }),
-      resource: asked.resource,
+      ...(ref.group && { group: ref.group }),
+      resource: ref.resource,
       ...(subresource && { subresource }),
       ...(name && { name }),
     },
   }
 }
 
-function runCanI(invocation: Invocation): Ending {
+function runCanI(invocation: Invocation): CommandResult {
   const { args, flags, session } = invocation
   if (flags.on('list')) return listAccess(invocation)
-  if (args.length !== 2) return refuse(WRONG_ARGUMENTS)
+  if (args.length !== 2) return kubectlError(WRONG_ARGUMENTS)
   if (args[1]!.startsWith('/') && flags.text('subresource'))
-    return refuse('--subresource can not be used with NonResourceURL')
+    return kubectlError('--subresource can not be used with NonResourceURL')
   const connection = connectionOf(session.client, flags)
-  if (isRefusal(connection)) return connection
+  if (isKubectlError(connection)) return connection
   const spec = specFor(invocation)
-  if (flags.on('no-headers')) return refuse('--no-headers cannot be set without --list specified')
-  const answer = review(session, 'authorization.k8s.io', 'selfsubjectaccessreviews', {
+  if (flags.on('no-headers')) return kubectlError('--no-headers cannot be set without --list specified')
+  const response = review(session, 'authorization.k8s.io', 'selfsubjectaccessreviews', {
     apiVersion: 'authorization.k8s.io/v1',
     kind: 'SelfSubjectAccessReview',
     metadata: {},
     spec,
     status: { allowed: false },
   })
-  if (isRefusal(answer)) return answer
-  const allowed = mapAt(answer, 'status').allowed === true
-  const why = [textAt(answer, 'status', 'reason'), textAt(answer, 'status', 'evaluationError')]
+  if (isKubectlError(response)) return response
+  const allowed = mapAt(response, 'status').allowed === true
+  const reasons = [textAt(response, 'status', 'reason'), textAt(response, 'status', 'evaluationError')]
     .filter((text) => text !== '')
     .map((text) => ` - ${text}`)
-  if (!flags.on('quiet')) say(session, allowed ? 'yes\n' : `no${why.join('')}\n`)
-  return allowed ? undefined : fallSilent(1)
+  if (!flags.on('quiet')) writeStdout(session, allowed ? 'yes\n' : `no${reasons.join('')}\n`)
+  return allowed ? undefined : exitError(1)
 }
 
 /** A rule for one resource or one non-resource URL. */
@@ -199,10 +196,10 @@ interface Rule {
   verbs: readonly string[]
 }
 
-const textsAt = (object: TreeMap, name: string): readonly string[] =>
+const textsAt = (object: JsonObject, name: string): readonly string[] =>
   listAt(object, name) as unknown as readonly string[]
 
-function rulesIn(status: TreeMap): readonly Rule[] {
+function rulesIn(status: JsonObject): readonly Rule[] {
   const rules: Rule[] = []
   for (const rule of listAt(status, 'resourceRules'))
     for (const group of textsAt(rule, 'apiGroups'))
@@ -222,38 +219,40 @@ function rulesIn(status: TreeMap): readonly Rule[] {
 /** Merges rules that have the same resource and resource name. */
 function addRule(rules: Rule[], resource: string, names: readonly string[], verbs: readonly string[]): void {
   const each = names.length === 0 ? [[]] : names.map((name) => [name])
-  for (const one of each) {
-    const same = rules.find((rule) => rule.resource === resource && rule.names.join() === one.join())
-    if (same) same.verbs = [...new Set([...same.verbs, ...verbs])]
-    else rules.push({ resource, urls: [], names: one, verbs })
+  for (const resourceNames of each) {
+    const existing = rules.find((rule) => rule.resource === resource && rule.names.join() === resourceNames.join())
+    if (existing) existing.verbs = [...new Set([...existing.verbs, ...verbs])]
+    else rules.push({ resource, urls: [], names: resourceNames, verbs })
   }
 }
 
 const ruleOrder = ({ resource, urls, names, verbs }: Rule): string => {
-  const [whole = '', below = ''] = resource.split(/(?=\/)/)
+  const [whole = '', subresource = ''] = resource.split(/(?=\/)/)
   const [plural = '', ...group] = whole.split('.')
-  return [verbs, resource ? [group.join('.')] : [], resource ? [plural + below] : [], names, urls].map(listText).join()
+  return [verbs, resource ? [group.join('.')] : [], resource ? [plural + subresource] : [], names, urls]
+    .map(listText)
+    .join()
 }
 
-function listAccess({ args, flags, session }: Invocation): Ending {
-  if (args.length > 0) return refuse('list option must be specified with no arguments')
+function listAccess({ args, flags, session }: Invocation): CommandResult {
+  if (args.length > 0) return kubectlError('list option must be specified with no arguments')
   if (flags.on('quiet') || flags.on('all-namespaces') || flags.text('subresource'))
-    return refuse("list option can't be specified with neither quiet, all-namespaces nor subresource options")
-  const answer = review(session, 'authorization.k8s.io', 'selfsubjectrulesreviews', {
+    return kubectlError("list option can't be specified with neither quiet, all-namespaces nor subresource options")
+  const response = review(session, 'authorization.k8s.io', 'selfsubjectrulesreviews', {
     apiVersion: 'authorization.k8s.io/v1',
     kind: 'SelfSubjectRulesReview',
     metadata: {},
     spec: { namespace: namespaceOf(session) },
     status: { resourceRules: null, nonResourceRules: null, incomplete: false },
   })
-  if (isRefusal(answer)) return answer
-  const status = mapAt(answer, 'status')
+  if (isKubectlError(response)) return response
+  const status = mapAt(response, 'status')
   if (status.incomplete) warn(session, `the list may be incomplete: ${textAt(status, 'evaluationError')}`)
   const rules = rulesIn(status)
   const rows = rules
     .toSorted((a, b) => (ruleOrder(a) < ruleOrder(b) ? -1 : 1))
     .map((rule) => [rule.resource, listText(rule.urls), listText(rule.names), listText(rule.verbs)])
-  say(
+  writeStdout(
     session,
     alignRows(flags.on('no-headers') ? rows : [['Resources', 'Non-Resource URLs', 'Resource Names', 'Verbs'], ...rows]),
   )

@@ -5,31 +5,31 @@
  */
 
 import { readQuantity } from '../../std/quantity.ts'
-import type { Tree, TreeMap } from '../../std/tree.ts'
-import type { Command, Ending, Invocation } from '../command.ts'
+import type { JsonObject, JsonValue } from '../../std/tree.ts'
+import type { Command, CommandResult, Invocation } from '../command.ts'
 import { someTypesThenNames } from '../complete-values.ts'
 import { groupVersion } from '../discovery.ts'
 import { RECORD_FLAG } from '../flag-groups.ts'
 import { DRY_RUN_FLAG, type DryRun, dryRunOf, dryRunSuffix, PRINT_FLAGS, printerFor } from '../printers/output.ts'
 import { canonicalQuantity } from '../quantities.ts'
-import { isRefusal, type Refusal, refuse, severalRefusals } from '../refusal.ts'
-import { ACCEPT_TYPED, ask } from '../session.ts'
-import { FILENAME_FLAGS, filesOf, findObjects, namespaceOf, type Target } from '../targets.ts'
+import { combineErrors, isKubectlError, type KubectlError, kubectlError } from '../refusal.ts'
+import { ACCEPT_TYPED, requestObject } from '../session.ts'
+import { FILENAME_FLAGS, filenameOptionsOf, findObjects, namespaceOf, type Target } from '../targets.ts'
 import { fieldManagerFlag, managerOf, SAVE_CONFIG_FLAG, withLastApplied } from './create/generator.ts'
 
-type Amount = { readonly percent: number } | { readonly quantity: string }
+type MetricTarget = { readonly percent: number } | { readonly quantity: string }
 
 const UNIT: Readonly<Record<string, string>> = { cpu: 'm', memory: 'Mi' }
 
 /** `70%`, `500m`, `500` */
-function amountOf(text: string, name: string): Amount | Refusal {
-  const wrong = refuse(`invalid resource ${name} value: ${text}`)
+function parseMetricTarget(text: string, name: string): MetricTarget | KubectlError {
+  const invalid = kubectlError(`invalid resource ${name} value: ${text}`)
   if (/^[+-]?\d+%$/.test(text)) return { percent: Number(text.slice(0, -1)) }
   if (/^[+-]?\d+$/.test(text)) return { quantity: canonicalQuantity(`${text}${UNIT[name]}`) }
-  return typeof readQuantity(text) === 'string' ? wrong : { quantity: canonicalQuantity(text) }
+  return typeof readQuantity(text) === 'string' ? invalid : { quantity: canonicalQuantity(text) }
 }
 
-const metric = (name: string, amount: Amount): Tree => ({
+const metric = (name: string, amount: MetricTarget): JsonValue => ({
   type: 'Resource',
   resource: {
     name,
@@ -40,28 +40,28 @@ const metric = (name: string, amount: Amount): Tree => ({
   },
 })
 
-function metricsOf({ flags }: Invocation): readonly Tree[] | Refusal {
-  const metrics: Tree[] = []
+function metricsOf({ flags }: Invocation): readonly JsonValue[] | KubectlError {
+  const metrics: JsonValue[] = []
   if (flags.number('cpu-percent') > 0) metrics.push(metric('cpu', { percent: flags.number('cpu-percent') }))
   for (const name of ['cpu', 'memory']) {
     const text = flags.text(name)
-    const amount = text ? amountOf(text, name) : undefined
-    if (isRefusal(amount)) return amount
+    const amount = text ? parseMetricTarget(text, name) : undefined
+    if (isKubectlError(amount)) return amount
     if (amount) metrics.push(metric(name, amount))
   }
   return metrics
 }
 
-function problemWith({ flags }: Invocation): Refusal | undefined {
+function validateOptions({ flags }: Invocation): KubectlError | undefined {
   const [max, min] = [flags.number('max'), flags.number('min')]
-  if (max < 1) return refuse(`--max=MAXPODS is required and must be at least 1, max: ${max}`)
-  if (max < min) return refuse(`--max=MAXPODS must be larger or equal to --min=MINPODS, max: ${max}, min: ${min}`)
+  if (max < 1) return kubectlError(`--max=MAXPODS is required and must be at least 1, max: ${max}`)
+  if (max < min) return kubectlError(`--max=MAXPODS must be larger or equal to --min=MINPODS, max: ${max}, min: ${min}`)
   return flags.number('cpu-percent') > 0 && flags.text('cpu')
-    ? refuse('--cpu-percent and --cpu are mutually exclusive')
+    ? kubectlError('--cpu-percent and --cpu are mutually exclusive')
     : undefined
 }
 
-function scalerFor({ flags, session }: Invocation, target: Target, metrics: readonly Tree[]): TreeMap {
+function buildHpa({ flags, session }: Invocation, target: Target, metrics: readonly JsonValue[]): JsonObject {
   const min = flags.number('min')
   return {
     apiVersion: 'autoscaling/v2',
@@ -80,8 +80,13 @@ function scalerFor({ flags, session }: Invocation, target: Target, metrics: read
   }
 }
 
-const post = ({ flags, session }: Invocation, version: string, body: TreeMap, dryRun: DryRun): TreeMap | Refusal =>
-  ask(session, {
+const post = (
+  { flags, session }: Invocation,
+  version: string,
+  body: JsonObject,
+  dryRun: DryRun,
+): JsonObject | KubectlError =>
+  requestObject(session, {
     method: 'POST',
     path: `/apis/autoscaling/${version}/namespaces/${namespaceOf(session)}/horizontalpodautoscalers`,
     query: { ...(dryRun === 'server' && { dryRun: 'All' }), ...managerOf(flags) },
@@ -91,17 +96,19 @@ const post = ({ flags, session }: Invocation, version: string, body: TreeMap, dr
   })
 
 /** Falls back to autoscaling/v1 if the v2 request fails and v1 can express the same configuration. */
-function postOld(invocation: Invocation, scaler: TreeMap, dryRun: DryRun): TreeMap | Refusal {
+function createV1(invocation: Invocation, hpa: JsonObject, dryRun: DryRun): JsonObject | KubectlError {
   const { flags } = invocation
-  const cpu = amountOf(flags.text('cpu'), 'cpu')
+  const cpu = parseMetricTarget(flags.text('cpu'), 'cpu')
   const incompatible = 'failed to create autoscaling/v2 HPA and the configuration is incompatible with autoscaling/v1: '
-  if (isRefusal(cpu))
-    return refuse(`${incompatible}${flags.text('cpu') === '' ? 'empty input' : (cpu as { message: string }).message}`)
-  if (!('percent' in cpu) || flags.text('memory')) return refuse(`${incompatible}%!w(<nil>)`)
-  const { metrics: _metrics, ...spec } = scaler.spec as TreeMap
+  if (isKubectlError(cpu))
+    return kubectlError(
+      `${incompatible}${flags.text('cpu') === '' ? 'empty input' : (cpu as { message: string }).message}`,
+    )
+  if (!('percent' in cpu) || flags.text('memory')) return kubectlError(`${incompatible}%!w(<nil>)`)
+  const { metrics: _metrics, ...spec } = hpa.spec as JsonObject
   const percent = flags.number('cpu-percent')
   const old = {
-    ...scaler,
+    ...hpa,
     apiVersion: 'autoscaling/v1',
     spec: { ...spec, ...(percent >= 0 && { targetCPUUtilizationPercentage: percent }) },
     status: { currentReplicas: 0, desiredReplicas: 0 },
@@ -112,44 +119,44 @@ function postOld(invocation: Invocation, scaler: TreeMap, dryRun: DryRun): TreeM
 function autoscaleOne(
   invocation: Invocation,
   target: Target,
-  metrics: readonly Tree[],
+  metrics: readonly JsonValue[],
   dryRun: DryRun,
-): Refusal | undefined {
+): KubectlError | undefined {
   const { flags, session } = invocation
   const { group, version, plural, kind, subresources } = target.resource
   if (!subresources.some(({ name }) => name === 'scale'))
-    return refuse(
+    return kubectlError(
       `cannot autoscale a ${kind}: could not find scale subresource for ${group}/${version}, Resource=${plural} in discovery information`,
     )
-  const scaler = scalerFor(invocation, target, metrics)
+  const hpa = buildHpa(invocation, target, metrics)
   const operation = (word: string) =>
     printerFor(session, flags, { keepOrder: true, operation: `${word}${dryRunSuffix(dryRun)}` })
   const printer = operation(dryRun === 'client' ? 'created' : 'autoscaled')
-  if (isRefusal(printer)) return printer
-  if (dryRun === 'client') return printer.print(scaler)
-  const body = flags.on('save-config') ? withLastApplied(scaler, true) : scaler
-  const made = post(invocation, 'v2', body, dryRun)
-  const created = isRefusal(made) ? postOld(invocation, body, dryRun) : made
-  return isRefusal(created) ? created : printer.print(created)
+  if (isKubectlError(printer)) return printer
+  if (dryRun === 'client') return printer.print(hpa)
+  const body = flags.on('save-config') ? withLastApplied(hpa, true) : hpa
+  const createdV2 = post(invocation, 'v2', body, dryRun)
+  const created = isKubectlError(createdV2) ? createV1(invocation, body, dryRun) : createdV2
+  return isKubectlError(created) ? created : printer.print(created)
 }
 
-function run(invocation: Invocation): Ending {
+function run(invocation: Invocation): CommandResult {
   const { args, flags, session } = invocation
   const dryRun = dryRunOf(session, flags)
-  if (isRefusal(dryRun)) return dryRun
-  const problem = problemWith(invocation)
-  if (problem) return problem
+  if (isKubectlError(dryRun)) return dryRun
+  const error = validateOptions(invocation)
+  if (error) return error
   const metrics = metricsOf(invocation)
-  if (isRefusal(metrics)) return metrics
+  if (isKubectlError(metrics)) return metrics
   const found = findObjects(session, {
     args,
-    ...filesOf(flags),
+    ...filenameOptionsOf(flags),
   })
-  if (isRefusal(found)) return found
-  const refusals = found.targets
+  if (isKubectlError(found)) return found
+  const errors = found.targets
     .map((target) => autoscaleOne(invocation, target, metrics, dryRun))
-    .filter((refusal) => refusal !== undefined)
-  return severalRefusals([...found.refusals, ...refusals])
+    .filter((error) => error !== undefined)
+  return combineErrors([...found.refusals, ...errors])
 }
 
 export const autoscaleCommand: Command = {

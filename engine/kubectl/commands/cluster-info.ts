@@ -4,21 +4,21 @@
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/clusterinfo
  */
-import { asWritten } from '../../api/typed.ts'
-import type { TreeMap } from '../../std/tree.ts'
+import { inServerFieldOrder } from '../../api/typed.ts'
+import type { JsonObject } from '../../std/tree.ts'
 import type { HttpResponse } from '../client.ts'
-import type { Command, Ending, Invocation } from '../command.ts'
-import { askTyped } from '../describe/describer.ts'
+import type { Command, CommandResult, Invocation } from '../command.ts'
+import { getTyped } from '../describe/describer.ts'
 import { listAt, textAt } from '../describe/text.ts'
 import { ALL_NAMESPACES_FLAG } from '../flag-groups.ts'
 import { connectionOf } from '../kubeconfig.ts'
 import { PRINT_FLAGS, printerFor } from '../printers/output.ts'
-import { isRefusal, messageOf, type Refusal, refusedByServer } from '../refusal.ts'
-import { nothingSaid, say, send, statusOf } from '../session.ts'
+import { isKubectlError, type KubectlError, messageOf, serverError } from '../refusal.ts'
+import { emptyOutput, send, statusOf, writeStdout } from '../session.ts'
 import { findObjects, namespaceOf } from '../targets.ts'
 
 /** The Service's load balancer URLs if it has any, otherwise its API server proxy URL. */
-function linkTo(service: TreeMap, server: string): string {
+function serviceUrl(service: JsonObject, server: string): string {
   const [ingress] = listAt(service, 'status', 'loadBalancer', 'ingress')
   const ports = listAt(service, 'spec', 'ports')
   if (ingress)
@@ -31,37 +31,40 @@ function linkTo(service: TreeMap, server: string): string {
   return `${server}/api/v1/namespaces/${textAt(service, 'metadata', 'namespace')}/services/${scheme}${textAt(service, 'metadata', 'name')}${suffix}/proxy`
 }
 
-function showServices(invocation: Invocation): Refusal | undefined {
+function showServices(invocation: Invocation): KubectlError | undefined {
   const { flags, session } = invocation
   const connection = connectionOf(session.client, flags)
-  if (isRefusal(connection)) return connection
-  const home = {
+  if (isKubectlError(connection)) return connection
+  const systemFlags = {
     ...flags,
     text: (name: string) => (name === 'namespace' ? flags.text(name) || 'kube-system' : flags.text(name)),
   }
   const found = findObjects(
-    { ...session, flags: home },
+    { ...session, flags: systemFlags },
     {
       args: ['services'],
       labelSelector: 'kubernetes.io/cluster-service=true',
       question: { accept: 'application/json, */*' },
     },
   )
-  if (isRefusal(found)) return found
+  if (isKubectlError(found)) return found
   if (found.refusals[0]) return found.refusals[0]
-  say(session, `Kubernetes control plane is running at ${connection.server}\n`)
+  writeStdout(session, `Kubernetes control plane is running at ${connection.server}\n`)
   for (const { object } of found.targets)
-    say(
+    writeStdout(
       session,
-      `${textAt(object, 'metadata', 'labels', 'kubernetes.io/name') || textAt(object, 'metadata', 'name')} is running at ${linkTo(object, connection.server)}\n`,
+      `${textAt(object, 'metadata', 'labels', 'kubernetes.io/name') || textAt(object, 'metadata', 'name')} is running at ${serviceUrl(object, connection.server)}\n`,
     )
   return undefined
 }
 
-function run(invocation: Invocation): Ending {
-  const refusal = showServices(invocation)
-  say(invocation.session, "\nTo further debug and diagnose cluster problems, use 'kubectl cluster-info dump'.\n")
-  return refusal
+function run(invocation: Invocation): CommandResult {
+  const error = showServices(invocation)
+  writeStdout(
+    invocation.session,
+    "\nTo further debug and diagnose cluster problems, use 'kubectl cluster-info dump'.\n",
+  )
+  return error
 }
 
 /** The dumped resources, as [API prefix, resource, file name]. */
@@ -76,9 +79,9 @@ const DUMPED = [
 ] as const
 
 /** Writes to standard output, or to a file under --output-directory. */
-function put({ flags, session }: Invocation, name: string, text: string): void {
+function writeOutput({ flags, session }: Invocation, name: string, text: string): void {
   const directory = flags.text('output-directory')
-  if (directory === '' || directory === '-') return say(session, text)
+  if (directory === '' || directory === '-') return writeStdout(session, text)
   const path = `${directory}/${name}`
   session.client.files.makeDirectory(path.slice(0, path.lastIndexOf('/')))
   session.client.files.write(path, text)
@@ -86,68 +89,76 @@ function put({ flags, session }: Invocation, name: string, text: string): void {
 
 const EXTENSIONS: Readonly<Record<string, string>> = { json: 'json', yaml: 'yaml' }
 
-function putList(invocation: Invocation, path: string, name: string): TreeMap | Refusal {
+function dumpList(invocation: Invocation, path: string, name: string): JsonObject | KubectlError {
   const { flags, session } = invocation
-  const list = askTyped(session, path)
-  if (isRefusal(list)) return list
-  const aside = { ...session, said: nothingSaid() }
-  const printer = printerFor(aside, flags, { keepOrder: true })
-  const refusal = isRefusal(printer) ? printer : printer.print(asWritten(list))
-  if (!refusal) put(invocation, `${name}.${EXTENSIONS[flags.text('output')] ?? 'txt'}`, aside.said.out)
-  return refusal ?? list
+  const list = getTyped(session, path)
+  if (isKubectlError(list)) return list
+  const captured = { ...session, said: emptyOutput() }
+  const printer = printerFor(captured, flags, { keepOrder: true })
+  const error = isKubectlError(printer) ? printer : printer.print(inServerFieldOrder(list))
+  if (!error) writeOutput(invocation, `${name}.${EXTENSIONS[flags.text('output')] ?? 'txt'}`, captured.said.out)
+  return error ?? list
 }
 
-const containersOf = (pod: TreeMap): readonly TreeMap[] => [
+const containersOf = (pod: JsonObject): readonly JsonObject[] => [
   ...listAt(pod, 'spec', 'initContainers'),
   ...listAt(pod, 'spec', 'containers'),
 ]
 
 /** The logs of all containers of a Pod. A failed request is replaced by its error message. */
-function logsOf({ session }: Invocation, namespace: string, pod: TreeMap): string {
+function logsOf({ session }: Invocation, namespace: string, pod: JsonObject): string {
   const name = textAt(pod, 'metadata', 'name')
   const texts = containersOf(pod).map((container) => {
-    const about = `logs for container ${container.name} of pod ${namespace}/${name} ====\n`
+    const banner = `logs for container ${container.name} of pod ${namespace}/${name} ====\n`
     const path = `/api/v1/namespaces/${namespace}/pods/${name}/log`
-    const answer = send(session, { method: 'GET', path, query: { container: String(container.name) } })
-    const refusal = isRefusal(answer) ? answer : answer.code >= 400 ? refusedByServer(statusOf(answer)) : undefined
-    const said = refusal ? `Request log error: ${messageOf(refusal)}\n` : String((answer as HttpResponse).body)
-    return `==== START ${about}${said}==== END ${about}`
+    const response = send(session, { method: 'GET', path, query: { container: String(container.name) } })
+    const error = isKubectlError(response)
+      ? response
+      : response.code >= 400
+        ? serverError(statusOf(response))
+        : undefined
+    const log = error ? `Request log error: ${messageOf(error)}\n` : String((response as HttpResponse).body)
+    return `==== START ${banner}${log}==== END ${banner}`
   })
   return texts.join('')
 }
 
-function dumpNamespace(invocation: Invocation, namespace: string): Refusal | undefined {
-  let pods: TreeMap | Refusal = {}
+function dumpNamespace(invocation: Invocation, namespace: string): KubectlError | undefined {
+  let pods: JsonObject | KubectlError = {}
   for (const [prefix, plural, file] of DUMPED) {
-    pods = putList(invocation, `/${prefix}/namespaces/${namespace}/${plural}`, `${namespace}/${file}`)
-    if (isRefusal(pods)) return pods
+    pods = dumpList(invocation, `/${prefix}/namespaces/${namespace}/${plural}`, `${namespace}/${file}`)
+    if (isKubectlError(pods)) return pods
   }
   for (const pod of listAt(pods, 'items'))
-    put(invocation, `${namespace}/${textAt(pod, 'metadata', 'name')}/logs.txt`, logsOf(invocation, namespace, pod))
+    writeOutput(
+      invocation,
+      `${namespace}/${textAt(pod, 'metadata', 'name')}/logs.txt`,
+      logsOf(invocation, namespace, pod),
+    )
   return undefined
 }
 
-function namespacesOf({ flags, session }: Invocation): readonly string[] | Refusal {
+function namespacesOf({ flags, session }: Invocation): readonly string[] | KubectlError {
   const named = flags.list('namespaces')
   if (!flags.on('all-namespaces')) return named.length > 0 ? named : ['kube-system', namespaceOf(session)]
-  const list = askTyped(session, '/api/v1/namespaces')
-  return isRefusal(list) ? list : listAt(list, 'items').map((item) => textAt(item, 'metadata', 'name'))
+  const list = getTyped(session, '/api/v1/namespaces')
+  return isKubectlError(list) ? list : listAt(list, 'items').map((item) => textAt(item, 'metadata', 'name'))
 }
 
-function dump(invocation: Invocation): Ending {
+function dump(invocation: Invocation): CommandResult {
   const { flags, session } = invocation
-  const wrong = printerFor(session, flags)
-  if (isRefusal(wrong)) return wrong
-  const nodes = putList(invocation, '/api/v1/nodes', 'nodes')
-  if (isRefusal(nodes)) return nodes
+  const printer = printerFor(session, flags)
+  if (isKubectlError(printer)) return printer
+  const nodes = dumpList(invocation, '/api/v1/nodes', 'nodes')
+  if (isKubectlError(nodes)) return nodes
   const namespaces = namespacesOf(invocation)
-  if (isRefusal(namespaces)) return namespaces
+  if (isKubectlError(namespaces)) return namespaces
   for (const namespace of namespaces) {
-    const refusal = dumpNamespace(invocation, namespace)
-    if (refusal) return refusal
+    const error = dumpNamespace(invocation, namespace)
+    if (error) return error
   }
   const directory = flags.text('output-directory')
-  if (directory && directory !== '-') say(session, `Cluster info dumped to ${directory}\n`)
+  if (directory && directory !== '-') writeStdout(session, `Cluster info dumped to ${directory}\n`)
   return undefined
 }
 

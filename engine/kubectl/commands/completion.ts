@@ -5,9 +5,9 @@
  * Left out: cobra's generated scripts. These are minimal equivalents.
  */
 import { goQuote } from '../../std/go-text.ts'
-import type { Command, Ending, Invocation } from '../command.ts'
-import { usageRefusal } from '../refusal.ts'
-import { say } from '../session.ts'
+import type { Command, CommandResult, Invocation } from '../command.ts'
+import { usageError } from '../refusal.ts'
+import { writeStdout } from '../session.ts'
 
 const SCRIPTS: Readonly<Record<string, string>> = {
   bash: `__start_kubectl() {
@@ -31,12 +31,12 @@ _kubectl() {
 `,
 }
 
-function run({ args, path, session }: Invocation): Ending {
-  if (args.length === 0) return usageRefusal(path, 'Shell not specified.')
-  if (args.length > 1) return usageRefusal(path, 'Too many arguments. Expected only the shell type.')
+function run({ args, path, session }: Invocation): CommandResult {
+  if (args.length === 0) return usageError(path, 'Shell not specified.')
+  if (args.length > 1) return usageError(path, 'Too many arguments. Expected only the shell type.')
   const script = SCRIPTS[args[0]!]
-  if (script === undefined) return usageRefusal(path, `Unsupported shell type ${goQuote(args[0]!)}.`)
-  say(session, script)
+  if (script === undefined) return usageError(path, `Unsupported shell type ${goQuote(args[0]!)}.`)
+  writeStdout(session, script)
   return undefined
 }
 

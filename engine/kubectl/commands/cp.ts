@@ -8,34 +8,34 @@
 import { isTerminalPhase } from '../../kinds/core/pod/pod-state.ts'
 import { textOfUtf8 } from '../../std/base64.ts'
 import { END_OF_INPUT } from '../../std/control-keys.ts'
-import type { TreeMap } from '../../std/tree.ts'
+import type { JsonObject } from '../../std/tree.ts'
 import { ARCHIVE_END, bytesIn, DIRECTORY, fileMember, folderMember, type Member, membersOf } from '../../std/ustar.ts'
-import type { Command, Ending, Invocation } from '../command.ts'
+import type { Command, CommandResult, Invocation } from '../command.ts'
 import { objectNames } from '../complete-values.ts'
 import { type Completion, NO_SPACE } from '../completion.ts'
 import { textAt } from '../describe/text.ts'
 import { absolutePath, baseName, cleanPath, joinPath, listFiles, readFile } from '../paths.ts'
 import { chooseContainer } from '../pods.ts'
-import { isRefusal, type Refusal, refuse } from '../refusal.ts'
-import { ACCEPT_TYPED, ask, complain, nothingSaid, type Session, say } from '../session.ts'
-import { connectionTo, type Exchanged, exchange } from '../stream.ts'
+import { isKubectlError, type KubectlError, kubectlError } from '../refusal.ts'
+import { ACCEPT_TYPED, emptyOutput, requestObject, type Session, writeStderr, writeStdout } from '../session.ts'
+import { connectionTo, pollStream, type StreamResult } from '../stream.ts'
 import { namespaceOf } from '../targets.ts'
 
 /** `pod:/path`, `namespace/pod:/path`, or a local path. */
-interface Place {
+interface FileSpec {
   readonly namespace?: string
   readonly pod?: string
   readonly path: string
 }
 
-const WRONG_SPEC = 'filespec must match the canonical format: [[namespace/]pod:]file/path'
+const INVALID_FILE_SPEC = 'filespec must match the canonical format: [[namespace/]pod:]file/path'
 
-function placeOf(spec: string): Place | Refusal {
+function parseFileSpec(spec: string): FileSpec | KubectlError {
   const colon = spec.indexOf(':')
   if (colon < 0) return { path: spec }
   const owner = spec.slice(0, colon).split('/')
   const path = spec.slice(colon + 1)
-  if (colon === 0 || owner.length > 2) return refuse(WRONG_SPEC)
+  if (colon === 0 || owner.length > 2) return kubectlError(INVALID_FILE_SPEC)
   return owner.length === 2 ? { namespace: owner[0]!, pod: owner[1]!, path } : { pod: owner[0]!, path }
 }
 
@@ -43,31 +43,31 @@ function placeOf(spec: string): Place | Refusal {
  * Runs a command in the container to completion. The "Defaulted container" notice is suppressed for the `test` probe,
  * so it is printed once.
  */
-function runThere(
+function execInContainer(
   { flags, session }: Invocation,
-  { namespace = namespaceOf(session), pod: name = '' }: Place,
+  { namespace = namespaceOf(session), pod: name = '' }: FileSpec,
   command: readonly string[],
   input?: string,
-): Exchanged | Refusal {
+): StreamResult | KubectlError {
   const path = `/api/v1/namespaces/${namespace}/pods/${name}`
-  const pod: TreeMap | Refusal = ask(session, { method: 'GET', path, accept: ACCEPT_TYPED })
-  if (isRefusal(pod)) return pod
+  const pod: JsonObject | KubectlError = requestObject(session, { method: 'GET', path, accept: ACCEPT_TYPED })
+  if (isKubectlError(pod)) return pod
   const phase = textAt(pod, 'status', 'phase')
   if (isTerminalPhase(phase))
-    return refuse(`cannot exec into a container in a completed pod; current phase is ${phase}`)
+    return kubectlError(`cannot exec into a container in a completed pod; current phase is ${phase}`)
   const container = chooseContainer(session, pod, flags.text('container'), command[0] === 'test')
-  if (isRefusal(container)) return container
+  if (isKubectlError(container)) return container
   const streams = { stdin: input !== undefined, tty: false }
-  const typed = input === undefined ? '' : input + END_OF_INPUT
-  return exchange(session, connectionTo('exec', { namespace, name, container }, streams, command), typed)
+  const stdinData = input === undefined ? '' : input + END_OF_INPUT
+  return pollStream(session, connectionTo('exec', { namespace, name, container }, streams, command), stdinData)
 }
 
 /** Archives a file, or a directory recursively. */
-function packed({ client }: Session, path: string, name: string): string {
+function makeTar({ client }: Session, path: string, name: string): string {
   const names = listFiles(client, path)
   if (!names) return fileMember(name, 0o644, String(readFile(client, path) ?? ''))
-  const inside = names.map((one) => packed({ client } as Session, joinPath(path, one), `${name}/${one}`))
-  return folderMember(name, 0o755) + inside.join('')
+  const children = names.map((child) => makeTar({ client } as Session, joinPath(path, child), `${name}/${child}`))
+  return folderMember(name, 0o755) + children.join('')
 }
 
 const exists = ({ client }: Session, path: string): boolean =>
@@ -75,18 +75,18 @@ const exists = ({ client }: Session, path: string): boolean =>
 
 const parentOf = (path: string): string => path.slice(0, path.lastIndexOf('/')) || '/'
 
-function upload(invocation: Invocation, source: Place, target: Place): Ending {
+function upload(invocation: Invocation, source: FileSpec, target: FileSpec): CommandResult {
   const { session } = invocation
-  if (!exists(session, source.path)) return refuse(`${source.path} doesn't exist in local filesystem`)
+  if (!exists(session, source.path)) return kubectlError(`${source.path} doesn't exist in local filesystem`)
   const clean = cleanPath(target.path || '/')
-  const folder = runThere(invocation, target, ['test', '-d', clean])
-  const isFolder = !isRefusal(folder) && folder.code === 0
+  const folder = execInContainer(invocation, target, ['test', '-d', clean])
+  const isFolder = !isKubectlError(folder) && folder.code === 0
   const path = isFolder ? joinPath(clean, baseName(source.path)) : clean
-  const archive = packed(session, source.path, baseName(path)) + ARCHIVE_END
-  const done = runThere(invocation, target, ['tar', '-xmf', '-', '-C', parentOf(path)], archive)
-  if (isRefusal(done)) return done
-  complain(session, done.err)
-  return done.code ? refuse(`command terminated with exit code ${done.code}`) : undefined
+  const archive = makeTar(session, source.path, baseName(path)) + ARCHIVE_END
+  const result = execInContainer(invocation, target, ['tar', '-xmf', '-', '-C', parentOf(path)], archive)
+  if (isKubectlError(result)) return result
+  writeStderr(session, result.err)
+  return result.code ? kubectlError(`command terminated with exit code ${result.code}`) : undefined
 }
 
 /** Extracts one archive member, replacing the source prefix with the target path. */
@@ -97,37 +97,37 @@ function unpack({ client }: Session, { name, kind, bytes }: Member, prefix: stri
   if (kind !== DIRECTORY) client.files.write(path, textOfUtf8(bytesIn(bytes)))
 }
 
-function download(invocation: Invocation, source: Place, target: Place): Ending {
+function download(invocation: Invocation, source: FileSpec, target: FileSpec): CommandResult {
   const { session } = invocation
-  if (source.path === '') return refuse('filepath can not be empty')
+  if (source.path === '') return kubectlError('filepath can not be empty')
   const path = cleanPath(source.path)
   // For downloads, upstream sends all messages to standard output.
-  const aside: Session = { ...session, said: nothingSaid() }
-  const done = runThere({ ...invocation, session: aside }, source, ['tar', 'cf', '-', source.path])
-  say(session, aside.said.err)
-  if (isRefusal(done)) return done
-  say(session, done.err)
+  const captured: Session = { ...session, said: emptyOutput() }
+  const result = execInContainer({ ...invocation, session: captured }, source, ['tar', 'cf', '-', source.path])
+  writeStdout(session, captured.said.err)
+  if (isKubectlError(result)) return result
+  writeStdout(session, result.err)
   const isFolder = listFiles(session.client, target.path) !== undefined
-  const place = isFolder ? joinPath(target.path, baseName(path)) : target.path
-  for (const member of membersOf(done.out)) unpack(session, member, path.replace(/^\/+/, ''), place)
+  const destination = isFolder ? joinPath(target.path, baseName(path)) : target.path
+  for (const member of membersOf(result.out)) unpack(session, member, path.replace(/^\/+/, ''), destination)
   return undefined
 }
 
-function run(invocation: Invocation): Ending {
+function run(invocation: Invocation): CommandResult {
   const { args } = invocation
-  if (args.length !== 2) return refuse('source and destination are required')
-  const [source, target] = args.map(placeOf) as [Place | Refusal, Place | Refusal]
-  if (isRefusal(source)) return source
-  if (isRefusal(target)) return target
-  if (source.pod && target.pod) return refuse('one of src or dest must be a local file specification')
+  if (args.length !== 2) return kubectlError('source and destination are required')
+  const [source, target] = args.map(parseFileSpec) as [FileSpec | KubectlError, FileSpec | KubectlError]
+  if (isKubectlError(source)) return source
+  if (isKubectlError(target)) return target
+  if (source.pod && target.pod) return kubectlError('one of src or dest must be a local file specification')
   if (source.pod) return download(invocation, source, target)
   return target.pod
     ? upload(invocation, source, target)
-    : refuse('one of src or dest must be a remote file specification')
+    : kubectlError('one of src or dest must be a remote file specification')
 }
 
 /** The local files that start with the prefix. If there are no remote matches, the shell completes files itself. */
-const filesFrom = ({ session: { client } }: Invocation, prefix: string): readonly string[] =>
+const localFileCompletions = ({ session: { client } }: Invocation, prefix: string): readonly string[] =>
   (client.files.list(absolutePath(client, '.')) ?? [])
     .filter((name) => name.startsWith(prefix))
     .map((name) => (client.files.list(absolutePath(client, name)) ? `${name}/` : name))
@@ -139,11 +139,11 @@ function remoteOrLocal(invocation: Invocation, prefix: string): readonly string[
     return objectNames(invocation, 'pod', namespace)
       .map((name) => `${namespace}/${name}:`)
       .filter((word) => word.startsWith(prefix))
-  const marked = (type: string, mark: string): readonly string[] =>
-    objectNames(invocation, type).flatMap((name) => (name.startsWith(prefix) ? [name + mark] : []))
-  const found = [...marked('namespaces', '/'), ...marked('pods', ':')]
+  const namesWithSuffix = (type: string, suffix: string): readonly string[] =>
+    objectNames(invocation, type).flatMap((name) => (name.startsWith(prefix) ? [name + suffix] : []))
+  const found = [...namesWithSuffix('namespaces', '/'), ...namesWithSuffix('pods', ':')]
   if (prefix === '') return [...found, './', '/']
-  return found.length > 0 ? [...found, ...filesFrom(invocation, prefix)] : []
+  return found.length > 0 ? [...found, ...localFileCompletions(invocation, prefix)] : []
 }
 
 const complete = (invocation: Invocation, prefix: string): Completion => ({

@@ -1,14 +1,14 @@
 /** `kubectl create`: creates objects from manifests. Its subcommands generate objects from flags. */
-import type { Command, Ending, Invocation } from '../command.ts'
+import type { Command, CommandResult, Invocation } from '../command.ts'
 import { pathOf } from '../discovery.ts'
 import { DRY_RUN_FLAG, dryRunOf, dryRunSuffix, PRINT_FLAGS, printerFor } from '../printers/output.ts'
-import { isRefusal, type Refusal, refuse, severalRefusals, usageRefusal, withContext } from '../refusal.ts'
-import { ask } from '../session.ts'
+import { combineErrors, isKubectlError, type KubectlError, kubectlError, usageError, withContext } from '../refusal.ts'
+import { requestObject } from '../session.ts'
 import { FILENAME_FLAGS, planTargets, type Target } from '../targets.ts'
-import { validator } from '../validation.ts'
+import { createValidator } from '../validation.ts'
 import { createConfigMap } from './create/config-map.ts'
 import { createDeployment } from './create/deployment.ts'
-import { createAfterEdit, editFirst } from './create/edit-first.ts'
+import { createAfterEdit, runEditOnCreate } from './create/edit-first.ts'
 import {
   fieldManagerFlag,
   fieldValidationOf,
@@ -30,47 +30,47 @@ import { rawWithFile } from './raw.ts'
 
 function createOne({ session, flags }: Invocation, target: Target, query: Record<string, string>) {
   const object = flags.on('save-config') ? withLastApplied(target.object, false) : target.object
-  const created = ask(session, {
+  const created = requestObject(session, {
     method: 'POST',
     path: pathOf(target.resource, target.namespace || undefined),
     query,
     contentType: 'application/json',
     body: object,
   })
-  return isRefusal(created) ? withContext(created, `error when creating "${target.source}": `) : created
+  return isKubectlError(created) ? withContext(created, `error when creating "${target.source}": `) : created
 }
 
-function createRaw(invocation: Invocation): Ending {
+function createRaw(invocation: Invocation): CommandResult {
   return invocation.flags.on('edit')
-    ? refuse('--raw and --edit are mutually exclusive')
+    ? kubectlError('--raw and --edit are mutually exclusive')
     : rawWithFile(invocation, 'POST')
 }
 
-function run(invocation: Invocation): Ending {
+function run(invocation: Invocation): CommandResult {
   const { args, flags, path, session } = invocation
   const filenames = flags.list('filename')
-  if (args.length > 0) return usageRefusal(path, `Unexpected args: [${args.join(' ')}]`)
-  if (filenames.length === 0 && !flags.text('kustomize')) return refuse('must specify one of -f and -k')
+  if (args.length > 0) return usageError(path, `Unexpected args: [${args.join(' ')}]`)
+  if (filenames.length === 0 && !flags.text('kustomize')) return kubectlError('must specify one of -f and -k')
   if (flags.text('raw')) return createRaw(invocation)
-  if (flags.on('edit')) return editFirst(invocation)
+  if (flags.on('edit')) return runEditOnCreate(invocation)
   const dryRun = dryRunOf(session, flags)
-  if (isRefusal(dryRun)) return dryRun
+  if (isKubectlError(dryRun)) return dryRun
   const printer = printerFor(session, flags, { operation: `created${dryRunSuffix(dryRun)}` })
-  if (isRefusal(printer)) return printer
+  if (isKubectlError(printer)) return printer
   const fieldValidation = fieldValidationOf(flags)
-  if (isRefusal(fieldValidation)) return fieldValidation
+  if (isKubectlError(fieldValidation)) return fieldValidation
   const plan = planTargets(session, {
     args: [],
     filenames,
     kustomize: flags.text('kustomize'),
     recursive: flags.on('recursive'),
     labelSelector: flags.text('selector'),
-    check: validator(session, fieldValidation),
+    check: createValidator(session, fieldValidation),
   })
-  if (isRefusal(plan)) return plan
-  if (plan.is !== 'targets') return refuse('no objects passed to create')
+  if (isKubectlError(plan)) return plan
+  if (plan.is !== 'targets') return kubectlError('no objects passed to create')
   const query = { ...(dryRun === 'server' && { dryRun: 'All' }), ...managerOf(flags), fieldValidation }
-  const refusals: Refusal[] = [...plan.refusals]
+  const errors: KubectlError[] = [...plan.refusals]
   for (const target of plan.targets) {
     const object =
       dryRun === 'client'
@@ -78,11 +78,11 @@ function run(invocation: Invocation): Ending {
           ? withLastApplied(target.object, false)
           : target.object
         : createOne(invocation, target, query)
-    const refusal = isRefusal(object) ? object : printer.print(object)
-    if (refusal) refusals.push(refusal)
+    const error = isKubectlError(object) ? object : printer.print(object)
+    if (error) errors.push(error)
   }
-  if (refusals.length === 0 && plan.targets.length === 0) return refuse('no objects passed to create')
-  return severalRefusals(refusals)
+  if (errors.length === 0 && plan.targets.length === 0) return kubectlError('no objects passed to create')
+  return combineErrors(errors)
 }
 
 export const createCommand: Command = {

@@ -6,107 +6,113 @@
  */
 import { randomSuffix } from '../../std/draw.ts'
 import { goQuote } from '../../std/go-text.ts'
-import { type TreeMap, treeAt, withoutKey } from '../../std/tree.ts'
+import { type JsonObject, jsonAtPath, withoutKey } from '../../std/tree.ts'
 import { type Attachment, beginAttachment, followAttachment } from '../attach.ts'
-import type { Command, Ending, Invocation } from '../command.ts'
+import type { Command, CommandResult, Invocation } from '../command.ts'
 import { typeThenNames } from '../complete-values.ts'
 import { mapAt } from '../describe/text.ts'
 import { groupVersion } from '../discovery.ts'
-import { isRefusal, type Refusal, refuse } from '../refusal.ts'
-import { ask, complain, say } from '../session.ts'
+import { isKubectlError, type KubectlError, kubectlError } from '../refusal.ts'
+import { requestObject, writeStderr, writeStdout } from '../session.ts'
 import { findObjects, namespaceOf, type Target } from '../targets.ts'
 import {
-  customContainer,
-  customized,
-  customProblem,
-  maps,
+  applyContainerProfile,
+  applyCustomProfile,
+  applyPodProfile,
+  type DebugStyle,
+  objectsIn,
   PROFILES,
-  profiled,
-  profiledPod,
-  type Style,
+  readCustomProfile,
+  validateCustomProfile,
 } from './debug/profile.ts'
 import { isImageName } from './run.ts'
 
-function copyProblem({ flags }: Invocation, words: readonly string[]): Refusal | undefined {
+function validateCopyFlags({ flags }: Invocation, commandArgs: readonly string[]): KubectlError | undefined {
   const [image, container] = [flags.text('image'), flags.text('container')]
   if (flags.text('copy-to')) {
-    if (!image && flags.list('set-image').length === 0 && words.length === 0)
-      return refuse('you must specify --image, --set-image or command arguments.')
-    return words.length > 0 && !container && !image
-      ? refuse('you must specify an existing container or a new image when specifying args.')
+    if (!image && flags.list('set-image').length === 0 && commandArgs.length === 0)
+      return kubectlError('you must specify --image, --set-image or command arguments.')
+    return commandArgs.length > 0 && !container && !image
+      ? kubectlError('you must specify an existing container or a new image when specifying args.')
       : undefined
   }
-  if (flags.on('replace')) return refuse('--replace may only be used with --copy-to.')
-  if (flags.on('same-node')) return refuse('--same-node may only be used with --copy-to.')
-  if (flags.list('set-image').length > 0) return refuse('--set-image may only be used with --copy-to.')
-  return image ? undefined : refuse('you must specify --image when not using --copy-to.')
+  if (flags.on('replace')) return kubectlError('--replace may only be used with --copy-to.')
+  if (flags.on('same-node')) return kubectlError('--same-node may only be used with --copy-to.')
+  if (flags.list('set-image').length > 0) return kubectlError('--set-image may only be used with --copy-to.')
+  return image ? undefined : kubectlError('you must specify --image when not using --copy-to.')
 }
 
 const POLICIES = ['', 'Always', 'IfNotPresent', 'Never']
 
-function imageProblem({ flags }: Invocation, names: readonly string[]): Refusal | undefined {
+function validateImageFlags({ flags }: Invocation, names: readonly string[]): KubectlError | undefined {
   const image = flags.text('image')
   const policy = flags.text('image-pull-policy')
-  if (image && !isImageName(image)) return refuse(`invalid image name ${goQuote(image)}: invalid reference format`)
-  if (names.length === 0 && flags.list('filename').length === 0) return refuse('NAME or filename is required for debug')
-  if (!POLICIES.includes(policy)) return refuse(`invalid image pull policy: ${policy}`)
-  const odd = flags.list('set-image').find((pair) => !isImageName(pair.slice(pair.indexOf('=') + 1)))
-  if (odd === undefined) return undefined
-  const [name = '', other = ''] = [odd.slice(0, odd.indexOf('=')), odd.slice(odd.indexOf('=') + 1)]
-  return refuse(`invalid image name ${goQuote(other)} for container ${goQuote(name)}: invalid reference format`)
+  if (image && !isImageName(image))
+    return kubectlError(`invalid image name ${goQuote(image)}: invalid reference format`)
+  if (names.length === 0 && flags.list('filename').length === 0)
+    return kubectlError('NAME or filename is required for debug')
+  if (!POLICIES.includes(policy)) return kubectlError(`invalid image pull policy: ${policy}`)
+  const invalid = flags.list('set-image').find((pair) => !isImageName(pair.slice(pair.indexOf('=') + 1)))
+  if (invalid === undefined) return undefined
+  const [name = '', other = ''] = [invalid.slice(0, invalid.indexOf('=')), invalid.slice(invalid.indexOf('=') + 1)]
+  return kubectlError(`invalid image name ${goQuote(other)} for container ${goQuote(name)}: invalid reference format`)
 }
 
-function problemWith(invocation: Invocation, names: readonly string[], words: readonly string[]): Refusal | undefined {
+function validateOptions(
+  invocation: Invocation,
+  names: readonly string[],
+  commandArgs: readonly string[],
+): KubectlError | undefined {
   const { flags, session } = invocation
   if (flags.given('attach') && flags.on('attach') && !flags.text('image') && !flags.text('container'))
-    return refuse('you must specify --container or create a new container using --image in order to attach.')
-  const problem = copyProblem(invocation, words) ?? imageProblem(invocation, names)
-  if (problem) return problem
+    return kubectlError('you must specify --container or create a new container using --image in order to attach.')
+  const error = validateCopyFlags(invocation, commandArgs) ?? validateImageFlags(invocation, names)
+  if (error) return error
   const target = flags.text('target')
   if (target && flags.text('copy-to'))
-    return refuse('--target is incompatible with --copy-to. Use --share-processes instead.')
-  if (target && !flags.on('quiet')) say(session, targeting(target))
+    return kubectlError('--target is incompatible with --copy-to. Use --share-processes instead.')
+  if (target && !flags.on('quiet')) writeStdout(session, targetingNotice(target))
   return flags.on('tty') && !flags.on('stdin')
-    ? refuse('-i/--stdin is required for containers with -t/--tty=true')
+    ? kubectlError('-i/--stdin is required for containers with -t/--tty=true')
     : undefined
 }
 
-interface Debugging {
+interface DebugOptions {
   readonly invocation: Invocation
   /** The arguments after `--`. */
   readonly words: readonly string[]
   /** The partial container spec from --custom. */
-  readonly custom: TreeMap | undefined
+  readonly custom: JsonObject | undefined
 }
 
-const suffix = ({ session }: Invocation, what: string): string =>
-  randomSuffix(session.client.draw, what, session.client.now)
+const suffix = ({ session }: Invocation, purpose: string): string =>
+  randomSuffix(session.client.draw, purpose, session.client.now)
 
-function containerName({ invocation }: Debugging): string {
+function containerName({ invocation }: DebugOptions): string {
   const { flags, session } = invocation
-  const given = flags.text('container')
-  if (given) return given
+  const requested = flags.text('container')
+  if (requested) return requested
   const name = `debugger-${suffix(invocation, 'debugger')}`
-  if (!flags.on('quiet')) say(session, `Defaulting debug container name to ${name}.\n`)
+  if (!flags.on('quiet')) writeStdout(session, `Defaulting debug container name to ${name}.\n`)
   return name
 }
 
-const commandOf = ({ invocation: { flags }, words }: Debugging): TreeMap =>
-  words.length === 0 ? {} : { [flags.on('arguments-only') ? 'args' : 'command']: words }
+const commandOf = ({ invocation: { flags }, words: commandArgs }: DebugOptions): JsonObject =>
+  commandArgs.length === 0 ? {} : { [flags.on('arguments-only') ? 'args' : 'command']: commandArgs }
 
-const variablesOf = ({ flags }: Invocation): readonly TreeMap[] =>
+const variablesOf = ({ flags }: Invocation): readonly JsonObject[] =>
   flags.list('env').map((pair) => ({ name: pair.split('=')[0]!, value: pair.slice(pair.indexOf('=') + 1) }))
 
 /** Applies the container flags to an existing or new container. */
-function changedContainer(debugging: Debugging, container: TreeMap): TreeMap {
-  const { invocation, words } = debugging
+function applyContainerFlags(options: DebugOptions, container: JsonObject): JsonObject {
+  const { invocation, words: commandArgs } = options
   const { flags } = invocation
   const env = variablesOf(invocation)
   const policy = flags.text('image-pull-policy')
-  const isCommand = words.length > 0 && !flags.on('arguments-only')
+  const isCommand = commandArgs.length > 0 && !flags.on('arguments-only')
   return {
     ...(isCommand ? withoutKey(container, 'args') : container),
-    ...commandOf(debugging),
+    ...commandOf(options),
     ...(env.length > 0 && { env }),
     ...(flags.text('image') && { image: flags.text('image') }),
     ...(policy && { imagePullPolicy: policy }),
@@ -116,16 +122,20 @@ function changedContainer(debugging: Debugging, container: TreeMap): TreeMap {
 }
 
 /** Applies the debug profile and then --custom to the container. */
-function finished({ invocation: { flags }, custom }: Debugging, container: TreeMap, style: Style): TreeMap | Refusal {
-  const { stdin, tty, ...rest } = profiled(container, flags.text('profile'), style)
-  return customized({ ...rest, ...(stdin && { stdin }), ...(tty && { tty }) }, custom)
+function applyProfiles(
+  { invocation: { flags }, custom }: DebugOptions,
+  container: JsonObject,
+  style: DebugStyle,
+): JsonObject | KubectlError {
+  const { stdin, tty, ...rest } = applyContainerProfile(container, flags.text('profile'), style)
+  return applyCustomProfile({ ...rest, ...(stdin && { stdin }), ...(tty && { tty }) }, custom)
 }
 
-const newContainer = (debugging: Debugging, name: string): TreeMap =>
-  changedContainer(debugging, { name, terminationMessagePolicy: 'File' })
+const newContainer = (options: DebugOptions, name: string): JsonObject =>
+  applyContainerFlags(options, { name, terminationMessagePolicy: 'File' })
 
 /** Attaches to the new container if --attach or --stdin requests it. */
-function attachTo({ flags, session }: Invocation, name: string, container: string, isEphemeral = false): Ending {
+function attachTo({ flags, session }: Invocation, name: string, container: string, isEphemeral = false): CommandResult {
   const attaches = flags.given('attach') ? flags.on('attach') : flags.on('stdin')
   if (!attaches) return undefined
   const attachment: Attachment = {
@@ -145,39 +155,42 @@ function attachTo({ flags, session }: Invocation, name: string, container: strin
 
 const podsPath = ({ session }: Invocation): string => `/api/v1/namespaces/${namespaceOf(session)}/pods`
 
-function create(invocation: Invocation, pod: TreeMap): TreeMap | Refusal {
-  const question = { method: 'POST' as const, path: podsPath(invocation), contentType: 'application/json', body: pod }
-  return ask(invocation.session, question)
+function create(invocation: Invocation, pod: JsonObject): JsonObject | KubectlError {
+  const request = { method: 'POST' as const, path: podsPath(invocation), contentType: 'application/json', body: pod }
+  return requestObject(invocation.session, request)
 }
 
-const NOT_ROOT =
+const NON_ROOT_WARNING =
   'Warning: Non-root user is configured for the entire target Pod, and some capabilities granted by debug profile may not work. Please consider using "--custom" with a custom profile that specifies "securityContext.runAsUser: 0".\n'
 
 /** Warns that added capabilities may not work when the Pod runs as a non-root user. */
-function warnOfUser({ session }: Invocation, pod: TreeMap, container: TreeMap | undefined): void {
+function warnIfNonRoot({ session }: Invocation, pod: JsonObject, container: JsonObject | undefined): void {
   const { privileged, capabilities, runAsUser } = mapAt(container, 'securityContext')
-  const isGranted = privileged === true || treeAt(capabilities, 'add') !== undefined
-  if (isGranted && treeAt(pod, 'spec', 'securityContext', 'runAsUser') && runAsUser !== 0) complain(session, NOT_ROOT)
+  const isGranted = privileged === true || jsonAtPath(capabilities, 'add') !== undefined
+  if (isGranted && jsonAtPath(pod, 'spec', 'securityContext', 'runAsUser') && runAsUser !== 0)
+    writeStderr(session, NON_ROOT_WARNING)
 }
 
 /** The `$setElementOrder` list: existing ephemeral containers, then the new one. */
-const namesOf = (object: TreeMap, container: string): readonly TreeMap[] =>
-  [...maps(treeAt(object, 'spec', 'ephemeralContainers')), { name: container }].map(({ name }) => ({ name: name! }))
+const namesOf = (object: JsonObject, container: string): readonly JsonObject[] =>
+  [...objectsIn(jsonAtPath(object, 'spec', 'ephemeralContainers')), { name: container }].map(({ name }) => ({
+    name: name!,
+  }))
 
-const targeting = (target: string): string =>
+const targetingNotice = (target: string): string =>
   `Targeting container "${target}". If you don't see processes from this container it may be because the container runtime doesn't support this feature.\n`
 
-function joinPod(debugging: Debugging, { name, object }: Target): Ending {
-  const { invocation } = debugging
+function debugByEphemeralContainer(options: DebugOptions, { name, object }: Target): CommandResult {
+  const { invocation } = options
   const { flags, session } = invocation
   const target = flags.text('target')
-  const container = containerName(debugging)
+  const container = containerName(options)
   // If an ephemeral container has this name, upstream tries to modify it and the server rejects the patch.
-  const known = maps(treeAt(object, 'spec', 'ephemeralContainers')).find((one) => one.name === container)
-  const added = finished(debugging, known ?? newContainer(debugging, container), 'joins')
-  if (isRefusal(added)) return added
-  warnOfUser(invocation, object, added)
-  const changed = ask(session, {
+  const existing = objectsIn(jsonAtPath(object, 'spec', 'ephemeralContainers')).find((one) => one.name === container)
+  const added = applyProfiles(options, existing ?? newContainer(options, container), 'joins')
+  if (isKubectlError(added)) return added
+  warnIfNonRoot(invocation, object, added)
+  const changed = requestObject(session, {
     method: 'PATCH',
     path: `${podsPath(invocation)}/${name}/ephemeralcontainers`,
     contentType: 'application/strategic-merge-patch+json',
@@ -188,119 +201,127 @@ function joinPod(debugging: Debugging, { name, object }: Target): Ending {
       },
     },
   })
-  return isRefusal(changed) ? changed : attachTo(invocation, name, container, true)
+  return isKubectlError(changed) ? changed : attachTo(invocation, name, container, true)
 }
 
 /** Applies --set-image pairs such as `main=nginx:1.28`. `*` matches all containers. */
-function withImages(containers: readonly TreeMap[], images: readonly string[]): readonly TreeMap[] {
-  const wanted = new Map(images.map((pair) => [pair.split('=')[0]!, pair.slice(pair.indexOf('=') + 1)]))
+function withImages(containers: readonly JsonObject[], images: readonly string[]): readonly JsonObject[] {
+  const imageByName = new Map(images.map((pair) => [pair.split('=')[0]!, pair.slice(pair.indexOf('=') + 1)]))
   return containers.map((container) => {
-    const image = wanted.get(String(container.name)) ?? wanted.get('*')
+    const image = imageByName.get(String(container.name)) ?? imageByName.get('*')
     return image === undefined ? container : { ...container, image }
   })
 }
 
 const CONTAINERS = ['containers', 'initContainers'] as const
 
-interface Copied {
-  readonly pod: TreeMap
+interface PodCopy {
+  readonly pod: JsonObject
   /** The debug container's name. Empty if only images were changed. */
   readonly name: string
 }
 
 /** Adds the debug container to the copy, or modifies the existing container of that name. */
-function withDebugger(debugging: Debugging, pod: TreeMap): Copied | Refusal {
-  const { invocation } = debugging
+function addDebugContainer(options: DebugOptions, pod: JsonObject): PodCopy | KubectlError {
+  const { invocation } = options
   const { flags } = invocation
-  const spec = pod.spec as TreeMap
-  const list = CONTAINERS.find((field) => maps(spec[field]).some(({ name }) => name === flags.text('container')))
+  const spec = pod.spec as JsonObject
+  const list = CONTAINERS.find((field) => objectsIn(spec[field]).some(({ name }) => name === flags.text('container')))
   if (!list && !flags.text('image'))
     return flags.list('set-image').length > 0
       ? { pod, name: '' }
-      : refuse('you must specify image when creating new container')
-  const name = list ? flags.text('container') : containerName(debugging)
-  const containers = list ? maps(spec[list]) : [...maps(spec.containers), { name, terminationMessagePolicy: 'File' }]
-  const known = containers.find((container) => container.name === name)!
-  const made = finished(debugging, changedContainer(debugging, known), 'copy')
-  if (isRefusal(made)) return made
-  const all = containers.map((container) => (container === known ? made : container))
-  return { pod: profiledPod({ ...pod, spec: { ...spec, [list ?? 'containers']: all } }, flags, 'copy'), name }
+      : kubectlError('you must specify image when creating new container')
+  const name = list ? flags.text('container') : containerName(options)
+  const containers = list
+    ? objectsIn(spec[list])
+    : [...objectsIn(spec.containers), { name, terminationMessagePolicy: 'File' }]
+  const existing = containers.find((container) => container.name === name)!
+  const debugContainer = applyProfiles(options, applyContainerFlags(options, existing), 'copy')
+  if (isKubectlError(debugContainer)) return debugContainer
+  const all = containers.map((container) => (container === existing ? debugContainer : container))
+  return { pod: applyPodProfile({ ...pod, spec: { ...spec, [list ?? 'containers']: all } }, flags, 'copy'), name }
 }
 
-function copyPod(debugging: Debugging, { name: original, object }: Target): Ending {
-  const { invocation } = debugging
+function debugByCopy(options: DebugOptions, { name: original, object }: Target): CommandResult {
+  const { invocation } = options
   const { flags, session } = invocation
-  const { nodeName, ephemeralContainers: _joined, ...spec } = object.spec as TreeMap
+  const { nodeName, ephemeralContainers: _joined, ...spec } = object.spec as JsonObject
   const { labels, annotations, namespace } = mapAt(object, 'metadata')
   const name = flags.text('copy-to')
-  const copy = withDebugger(debugging, {
+  const copy = addDebugContainer(options, {
     apiVersion: 'v1',
     kind: 'Pod',
     metadata: { name, namespace: namespace!, ...(labels && { labels }), ...(annotations && { annotations }) },
     spec: {
       ...spec,
-      containers: withImages(maps(spec.containers), flags.list('set-image')),
+      containers: withImages(objectsIn(spec.containers), flags.list('set-image')),
       ...(flags.on('same-node') && nodeName && { nodeName }),
       ...(flags.given('share-processes') && { shareProcessNamespace: flags.on('share-processes') }),
     },
   })
-  if (isRefusal(copy)) return copy
-  const containers = CONTAINERS.flatMap((field) => maps(treeAt(copy.pod, 'spec', field)))
-  warnOfUser(
+  if (isKubectlError(copy)) return copy
+  const containers = CONTAINERS.flatMap((field) => objectsIn(jsonAtPath(copy.pod, 'spec', field)))
+  warnIfNonRoot(
     invocation,
     object,
     containers.find((container) => container.name === copy.name),
   )
   const created = create(invocation, copy.pod)
-  if (isRefusal(created)) return created
-  const gone =
+  if (isKubectlError(created)) return created
+  const deleted =
     flags.on('replace') &&
-    ask(session, { method: 'DELETE', path: `${podsPath(invocation)}/${original}`, body: AT_ONCE })
-  return isRefusal(gone) ? gone : attachTo(invocation, name, copy.name)
+    requestObject(session, { method: 'DELETE', path: `${podsPath(invocation)}/${original}`, body: IMMEDIATE_DELETE })
+  return isKubectlError(deleted) ? deleted : attachTo(invocation, name, copy.name)
 }
 
-const AT_ONCE = { kind: 'DeleteOptions', apiVersion: 'v1', gracePeriodSeconds: 0 }
+const IMMEDIATE_DELETE = { kind: 'DeleteOptions', apiVersion: 'v1', gracePeriodSeconds: 0 }
 
-function standOn(debugging: Debugging, { name: node }: Target): Ending {
-  const { invocation } = debugging
+function debugNode(options: DebugOptions, { name: node }: Target): CommandResult {
+  const { invocation } = options
   const { flags, session } = invocation
   const name = `node-debugger-${node}-${suffix(invocation, 'node debugger')}`
   const container = flags.text('container') || 'debugger'
-  if (!flags.on('quiet')) say(session, `Creating debugging pod ${name} with container ${container} on node ${node}.\n`)
-  const made = finished(debugging, newContainer(debugging, container), 'node')
-  if (isRefusal(made)) return made
+  if (!flags.on('quiet'))
+    writeStdout(session, `Creating debugging pod ${name} with container ${container} on node ${node}.\n`)
+  const debugContainer = applyProfiles(options, newContainer(options, container), 'node')
+  if (isKubectlError(debugContainer)) return debugContainer
   const pod = {
     apiVersion: 'v1',
     kind: 'Pod',
     metadata: { name, labels: { 'app.kubernetes.io/managed-by': 'kubectl-debug' } },
-    spec: { containers: [made], nodeName: node, restartPolicy: 'Never', tolerations: [{ operator: 'Exists' }] },
+    spec: {
+      containers: [debugContainer],
+      nodeName: node,
+      restartPolicy: 'Never',
+      tolerations: [{ operator: 'Exists' }],
+    },
   }
-  const created = create(invocation, profiledPod(pod, flags, 'node'))
-  return isRefusal(created) ? created : attachTo(invocation, name, container)
+  const created = create(invocation, applyPodProfile(pod, flags, 'node'))
+  return isKubectlError(created) ? created : attachTo(invocation, name, container)
 }
 
-const LEGACY =
+const LEGACY_WARNING =
   '--profile=legacy is deprecated and planned to be removed in v1.39. It is recommended to specify other profile, for example "--profile=general".\n'
 
-function run(invocation: Invocation): Ending {
+function run(invocation: Invocation): CommandResult {
   const { args, dashAt, flags, session } = invocation
   const names = dashAt < 0 ? args : args.slice(0, dashAt)
-  const words = dashAt < 0 ? [] : args.slice(dashAt)
-  if (!(flags.text('profile') in PROFILES)) return refuse(`unknown profile: ${flags.text('profile')}`)
-  const custom = customContainer(session, flags.text('custom'))
-  if (isRefusal(custom)) return custom
-  const problem = problemWith(invocation, names, words) ?? customProblem(custom)
-  if (problem) return problem
-  if (flags.text('profile') === 'legacy') complain(session, LEGACY)
+  const commandArgs = dashAt < 0 ? [] : args.slice(dashAt)
+  if (!(flags.text('profile') in PROFILES)) return kubectlError(`unknown profile: ${flags.text('profile')}`)
+  const custom = readCustomProfile(session, flags.text('custom'))
+  if (isKubectlError(custom)) return custom
+  const error = validateOptions(invocation, names, commandArgs) ?? validateCustomProfile(custom)
+  if (error) return error
+  if (flags.text('profile') === 'legacy') writeStderr(session, LEGACY_WARNING)
   const found = findObjects(session, { args: names, defaultType: 'pods', filenames: flags.list('filename') })
-  if (isRefusal(found)) return found
+  if (isKubectlError(found)) return found
   const [target] = found.targets
   if (found.refusals[0] || !target) return found.refusals[0]
-  const debugging: Debugging = { invocation, words, custom }
+  const options: DebugOptions = { invocation, words: commandArgs, custom }
   const { kind } = target.resource
-  if (kind === 'Node') return standOn(debugging, target)
-  if (kind !== 'Pod') return refuse(`"${groupVersion(target.resource)}, Kind=${kind}" not supported by debug`)
-  return flags.text('copy-to') ? copyPod(debugging, target) : joinPod(debugging, target)
+  if (kind === 'Node') return debugNode(options, target)
+  if (kind !== 'Pod') return kubectlError(`"${groupVersion(target.resource)}, Kind=${kind}" not supported by debug`)
+  return flags.text('copy-to') ? debugByCopy(options, target) : debugByEphemeralContainer(options, target)
 }
 
 export const debugCommand: Command = {

@@ -3,22 +3,22 @@
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/describe
  */
-import type { TreeMap } from '../../std/tree.ts'
-import type { Command, Ending, Invocation } from '../command.ts'
+import type { JsonObject } from '../../std/tree.ts'
+import type { Command, CommandResult, Invocation } from '../command.ts'
 import { typeThenNames } from '../complete-values.ts'
 import { DESCRIBERS } from '../describe/describers.ts'
 import { describeGeneric } from '../describe/generic.ts'
-import { aligned } from '../describe/text.ts'
+import { alignColumns } from '../describe/text.ts'
 import { resourceFor, resourceName } from '../discovery.ts'
 import { ALL_NAMESPACES_FLAG, CHUNK_FLAG, SELECTOR_FLAG } from '../flag-groups.ts'
-import { aggregate, isNotFound, isRefusal, messageOf, type Refusal, refuse } from '../refusal.ts'
-import { ACCEPT_TYPED, ask, complain, type Session, say } from '../session.ts'
+import { aggregateErrors, isKubectlError, isNotFound, type KubectlError, kubectlError, messageOf } from '../refusal.ts'
+import { ACCEPT_TYPED, requestObject, type Session, writeStderr, writeStdout } from '../session.ts'
 import {
   FILENAME_FLAGS,
-  type Found,
+  type FoundObjects,
   findObjects,
-  getListing,
   itemsOf,
+  listObjects,
   nameAt,
   namespaceOf,
   type Target,
@@ -26,88 +26,91 @@ import {
   targetPath,
 } from '../targets.ts'
 
-const chunkOf = ({ flags }: Invocation): string | undefined =>
+const chunkSizeOf = ({ flags }: Invocation): string | undefined =>
   flags.number('chunk-size') === 0 ? undefined : String(flags.number('chunk-size'))
 
 const AUTOSCALERS = 'horizontalpodautoscalers.autoscaling'
 
 /** A HorizontalPodAutoscaler is fetched as autoscaling/v2 first, whichever version was requested. */
-function objectFor(session: Session, target: Target, isTyped: boolean): TreeMap | Refusal {
-  const question = { method: 'GET' as const, ...(isTyped && { accept: ACCEPT_TYPED }) }
+function fetchObject(session: Session, target: Target, isTyped: boolean): JsonObject | KubectlError {
+  const request = { method: 'GET' as const, ...(isTyped && { accept: ACCEPT_TYPED }) }
   const path = targetPath(target)
-  if (resourceName(target.resource) !== AUTOSCALERS) return ask(session, { ...question, path })
+  if (resourceName(target.resource) !== AUTOSCALERS) return requestObject(session, { ...request, path })
   const [newer, older] = ['v2', 'v1'].map((version) => path.replace(/\/v\d\//, `/${version}/`))
-  const object = ask(session, { ...question, path: newer! })
-  return isRefusal(object) ? ask(session, { ...question, path: older! }) : object
+  const object = requestObject(session, { ...request, path: newer! })
+  return isKubectlError(object) ? requestObject(session, { ...request, path: older! }) : object
 }
 
 /** By default, Events are shown only when a single object is described. */
-function describeOne(invocation: Invocation, target: Target, alone: boolean): string | Refusal {
+function describeOne(invocation: Invocation, target: Target, isSingle: boolean): string | KubectlError {
   const { flags, session } = invocation
   const describe = DESCRIBERS[resourceName(target.resource)]
-  const object = objectFor(session, target, describe !== undefined)
-  if (isRefusal(object)) return object
+  const object = fetchObject(session, target, describe !== undefined)
+  if (isKubectlError(object)) return object
   const text = (describe ?? describeGeneric)({
     session,
-    object: { apiVersion: target.object.apiVersion ?? 'v1', kind: target.resource.kind, ...object } as TreeMap,
+    object: { apiVersion: target.object.apiVersion ?? 'v1', kind: target.resource.kind, ...object } as JsonObject,
     nowUnix: session.client.nowUnix,
-    showEvents: flags.given('show-events') ? flags.on('show-events') : alone,
-    chunk: chunkOf(invocation),
+    showEvents: flags.given('show-events') ? flags.on('show-events') : isSingle,
+    chunk: chunkSizeOf(invocation),
   })
-  return isRefusal(text) ? text : aligned(text)
+  return isKubectlError(text) ? text : alignColumns(text)
 }
 
-function printAll(invocation: Invocation, { targets, refusals }: Pick<Found, 'targets' | 'refusals'>): Ending {
+function printAll(
+  invocation: Invocation,
+  { targets, refusals }: Pick<FoundObjects, 'targets' | 'refusals'>,
+): CommandResult {
   const { session } = invocation
-  const all: Refusal[] = [...refusals]
-  const alone = targets.length === 1 && refusals.length === 0
+  const errors: KubectlError[] = [...refusals]
+  const isSingle = targets.length === 1 && refusals.length === 0
   let printed = 0
   for (const target of targets) {
-    const text = describeOne(invocation, target, alone)
-    if (isRefusal(text)) note(all, text)
-    else say(session, `${printed++ > 0 ? '\n\n' : ''}${text}`)
+    const text = describeOne(invocation, target, isSingle)
+    if (isKubectlError(text)) addUniqueError(errors, text)
+    else writeStdout(session, `${printed++ > 0 ? '\n\n' : ''}${text}`)
   }
-  if (targets.length === 0 && all.length === 0) complain(session, nothingFound(invocation))
-  return aggregate(all)
+  if (targets.length === 0 && errors.length === 0) writeStderr(session, noResourcesMessage(invocation))
+  return aggregateErrors(errors)
 }
 
 /** Adds an error unless one with the same message is present. */
-function note(all: Refusal[], refusal: Refusal): void {
-  if (!all.some((one) => messageOf(one) === messageOf(refusal))) all.push(refusal)
+function addUniqueError(errors: KubectlError[], error: KubectlError): void {
+  if (!errors.some((one) => messageOf(one) === messageOf(error))) errors.push(error)
 }
 
-const nothingFound = ({ flags, session }: Invocation): string =>
+const noResourcesMessage = ({ flags, session }: Invocation): string =>
   flags.on('all-namespaces') ? 'No resources found\n' : `No resources found in ${namespaceOf(session)} namespace.\n`
 
 /** Falls back to matching by name prefix when no object has the exact name. */
-function byPrefix(invocation: Invocation, refusal: Refusal): Ending {
+function describeMatchingResources(invocation: Invocation, error: KubectlError): CommandResult {
   const { args, session } = invocation
   const [type, prefix] = args
   const resource = resourceFor(session, type!)
-  if (isRefusal(resource)) return refusal
+  if (isKubectlError(resource)) return error
   const namespace = resource.namespaced ? namespaceOf(session) : undefined
-  const list = getListing(
+  const list = listObjects(
     session,
     { resource, namespace, labelSelector: '', fieldSelector: '' },
     {},
-    chunkOf(invocation),
+    chunkSizeOf(invocation),
   )
-  if (isRefusal(list)) return list
+  if (isKubectlError(list)) return list
   const found = itemsOf(list, resource).filter((object) => nameAt(object).startsWith(prefix!))
-  if (found.length === 0) return refusal
+  if (found.length === 0) return error
   for (const object of found) {
     const text = describeOne(invocation, targetOf(resource, object), false)
-    if (isRefusal(text)) return text
-    say(session, `${text}\n`)
+    if (isKubectlError(text)) return text
+    writeStdout(session, `${text}\n`)
   }
   return undefined
 }
 
-function run(invocation: Invocation): Ending {
+function run(invocation: Invocation): CommandResult {
   const { args, flags, session } = invocation
   const filenames = flags.list('filename')
   if (args.length === 0 && filenames.length === 0 && !flags.text('kustomize'))
-    return refuse(
+    return kubectlError(
       'You must specify the type of resource to describe. Use "kubectl api-resources" for a complete list of supported resources.',
     )
   const found = findObjects(session, {
@@ -118,11 +121,12 @@ function run(invocation: Invocation): Ending {
     labelSelector: flags.text('selector'),
     allNamespaces: flags.on('all-namespaces'),
     typeMeansAll: true,
-    limit: chunkOf(invocation),
+    limit: chunkSizeOf(invocation),
   })
-  if (isRefusal(found)) return found
+  if (isKubectlError(found)) return found
   const [first] = found.refusals
-  if (first && isNotFound(first) && args.length === 2 && found.targets.length === 0) return byPrefix(invocation, first)
+  if (first && isNotFound(first) && args.length === 2 && found.targets.length === 0)
+    return describeMatchingResources(invocation, first)
   return printAll(invocation, found)
 }
 

@@ -6,32 +6,32 @@
  */
 import { goQuote } from '../../std/go-text.ts'
 import { unixTimestamp } from '../../std/time.ts'
-import { isMap, type TreeMap, treeAt, withoutKey, withTreeAt } from '../../std/tree.ts'
+import { isMap, type JsonObject, jsonAtPath, withJsonAtPath, withoutKey } from '../../std/tree.ts'
 import { fileDiff } from '../../std/unified-diff.ts'
 import { formatYaml } from '../../std/yaml.ts'
-import type { Command, EndedProgram, Ending, Invocation, Progress } from '../command.ts'
+import type { Command, CommandResult, Invocation, ProgramResult, Progress } from '../command.ts'
 import { klog, pathOf } from '../discovery.ts'
 import { SELECTOR_FLAG } from '../flag-groups.ts'
-import { openapiIndex } from '../openapi.ts'
+import { fetchOpenApiIndex } from '../openapi.ts'
 import {
-  fallSilent,
+  combineErrors,
+  exitError,
+  isKubectlError,
   isNotFound,
-  isRefusal,
+  type KubectlError,
+  kubectlError,
   messageOf,
-  type Refusal,
-  refuse,
-  severalRefusals,
-  usageRefusal,
+  usageError,
 } from '../refusal.ts'
-import { ask, type Session, say } from '../session.ts'
-import { FILENAME_FLAGS, filesOf, getTarget, planTargets, type Target, targetPath } from '../targets.ts'
-import { eachPruned } from './apply/prune.ts'
-import { applyPatchFor, filenameProblem, withoutNote } from './apply.ts'
+import { requestObject, type Session, writeStdout } from '../session.ts'
+import { FILENAME_FLAGS, filenameOptionsOf, getTarget, planTargets, type Target, targetPath } from '../targets.ts'
+import { visitPrunable } from './apply/prune.ts'
+import { applyPatchFor, validateFilenameFlags, withoutLastApplied } from './apply.ts'
 import { fieldManagerFlag } from './create/generator.ts'
 
 interface Versions {
-  readonly live: TreeMap | undefined
-  readonly merged: TreeMap
+  readonly live: JsonObject | undefined
+  readonly merged: JsonObject
 }
 
 /** A pruned object has no merged version. */
@@ -40,15 +40,15 @@ type Compared = Pick<Versions, 'live'> & Partial<Versions>
 function merged(
   { flags, session }: Invocation,
   target: Target,
-  live: TreeMap | undefined,
+  live: JsonObject | undefined,
   isLocked: boolean,
-): TreeMap | Refusal {
+): JsonObject | KubectlError {
   const own = flags.text('field-manager')
   const manager = flags.on('server-side') && !flags.given('field-manager') ? 'kubectl' : own
   const query = { dryRun: 'All', fieldManager: manager }
   if (flags.on('server-side')) {
     const force = String(flags.on('force-conflicts'))
-    return ask(session, {
+    return requestObject(session, {
       method: 'PATCH',
       path: targetPath(target),
       query: { ...query, force },
@@ -57,64 +57,70 @@ function merged(
     })
   }
   if (!live)
-    return ask(session, {
+    return requestObject(session, {
       method: 'POST',
       path: pathOf(target.resource, target.namespace || undefined),
       query,
       contentType: 'application/json',
       body: target.object,
     })
-  const { patch, contentType } = applyPatchFor(target, live, withoutNote(target.object))
+  const { patch, contentType } = applyPatchFor(target, live, withoutLastApplied(target.object))
   if (Object.keys(patch).length === 0) return live
-  const version = treeAt(live, 'metadata', 'resourceVersion') ?? ''
-  return ask(session, {
+  const version = jsonAtPath(live, 'metadata', 'resourceVersion') ?? ''
+  return requestObject(session, {
     method: 'PATCH',
     path: targetPath(target),
     query,
     contentType,
-    body: isLocked ? (withTreeAt(patch, ['metadata', 'resourceVersion'], version) as TreeMap) : patch,
+    body: isLocked ? (withJsonAtPath(patch, ['metadata', 'resourceVersion'], version) as JsonObject) : patch,
   })
 }
 
-const withoutManagers = (object: TreeMap): TreeMap => {
-  const metadata = treeAt(object, 'metadata')
+const withoutManagedFields = (object: JsonObject): JsonObject => {
+  const metadata = jsonAtPath(object, 'metadata')
   return isMap(metadata) ? { ...object, metadata: withoutKey(metadata, 'managedFields') } : object
 }
 
 /** Masks Secret values while still showing which of them differ. */
-function masked({ live, merged: next }: Versions): Versions {
+function maskSecretData({ live, merged: next }: Versions): Versions {
   const from = live && isMap(live.data) ? live.data : {}
   const to = isMap(next.data) ? next.data : {}
-  const mask = (own: TreeMap, other: TreeMap, word: string): TreeMap =>
+  const mask = (own: JsonObject, other: JsonObject, word: string): JsonObject =>
     Object.fromEntries(
       Object.keys(own).map((key) => [key, key in other && other[key] !== own[key] ? `*** (${word})` : '***']),
     )
-  const data = (object: TreeMap, values: TreeMap): TreeMap =>
+  const data = (object: JsonObject, values: JsonObject): JsonObject =>
     isMap(object.data) ? { ...object, data: values } : object
   return { live: live && data(live, mask(from, to, 'before')), merged: data(next, mask(to, from, 'after')) }
 }
 
 /** The number of attempts on conflict. The last one omits the resourceVersion precondition. */
-const TRIES = 4
+const MAX_RETRIES = 4
 
-const changing = ({ resource: { group, version, kind }, name }: Target): string =>
+const keepsChangingWarning = ({ resource: { group, version, kind }, name }: Target): string =>
   `Object (${group}/${version}, Kind=${kind}: ${name}) keeps changing, diffing without lock`
 
-function versionsOf(invocation: Invocation, target: Target, learn: () => void, tries = TRIES): Versions | Refusal {
+function versionsOf(
+  invocation: Invocation,
+  target: Target,
+  loadOpenApi: () => void,
+  tries = MAX_RETRIES,
+): Versions | KubectlError {
   const { flags, session } = invocation
   const found = getTarget(session, target)
-  if (isRefusal(found) && !isNotFound(found)) return found
-  const live = isRefusal(found) ? undefined : found
-  if (tries === 1) klog(session, 'W', 'diff.go:723', changing(target))
-  if (live && !flags.on('server-side')) learn()
+  if (isKubectlError(found) && !isNotFound(found)) return found
+  const live = isKubectlError(found) ? undefined : found
+  if (tries === 1) klog(session, 'W', 'diff.go:723', keepsChangingWarning(target))
+  if (live && !flags.on('server-side')) loadOpenApi()
   const next = merged(invocation, target, live, tries > 1)
-  if (isRefusal(next))
+  if (isKubectlError(next))
     return next.by === 'server' && next.status.reason === 'Conflict' && tries > 1
-      ? versionsOf(invocation, target, learn, tries - 1)
+      ? versionsOf(invocation, target, loadOpenApi, tries - 1)
       : next
-  const bare = (object: TreeMap): TreeMap => (flags.on('show-managed-fields') ? object : withoutManagers(object))
+  const bare = (object: JsonObject): JsonObject =>
+    flags.on('show-managed-fields') ? object : withoutManagedFields(object)
   const versions = { live: live && bare(live), merged: bare(next) }
-  return target.resource.kind === 'Secret' && !flags.on('show-secrets') ? masked(versions) : versions
+  return target.resource.kind === 'Secret' && !flags.on('show-secrets') ? maskSecretData(versions) : versions
 }
 
 const fileName = ({ resource, namespace, name }: Target): string =>
@@ -130,8 +136,8 @@ interface Difference {
 }
 
 function differenceOf(target: Target, { live, merged: next }: Compared): Difference {
-  const isMaskedNothing = !live && target.resource.kind === 'Secret'
-  const before = live ? formatYaml(live) : isMaskedNothing ? 'null\n' : ''
+  const isNewSecret = !live && target.resource.kind === 'Secret'
+  const before = live ? formatYaml(live) : isNewSecret ? 'null\n' : ''
   return { target, before, after: next ? formatYaml(next) : '' }
 }
 
@@ -145,7 +151,11 @@ function diffText({ session }: Invocation, { target, before, after }: Difference
 }
 
 /** Runs KUBECTL_EXTERNAL_DIFF. Like upstream, passes on only options made of letters, digits, `=` and `-`. */
-function compareOutside({ session: { client } }: Invocation, program: string, all: readonly Difference[]): Ending {
+function runExternalDiff(
+  { session: { client } }: Invocation,
+  program: string,
+  all: readonly Difference[],
+): CommandResult {
   const [name = '', ...options] = program.split(' ')
   const number = 1_000_000_000 + (Math.floor(client.now) % 1_000_000_000)
   const directories = ['LIVE', 'MERGED'].map((word) => `${client.env.TMPDIR || '/tmp'}/${word}-${number}`)
@@ -157,39 +167,39 @@ function compareOutside({ session: { client } }: Invocation, program: string, al
   return { goesOn: { name, directories }, lookAgainAfter: 1000, runs: [name, ...plain, ...directories] }
 }
 
-function follow({ session }: Invocation, progress: Progress, ended?: EndedProgram): Ending {
+function follow({ session }: Invocation, progress: Progress, ended?: ProgramResult): CommandResult {
   const { name, directories } = progress as { readonly name: string; readonly directories: string[] }
   for (const directory of directories) session.client.files.remove(directory)
   const { code, output } = ended ?? { code: 0, output: '' }
-  say(session, output)
+  writeStdout(session, output)
   if (code === 0) return undefined
-  if (code === 1) return fallSilent(1)
-  const why = code === 127 ? 'executable file not found in $PATH' : `exit status ${code}`
-  return refuse(`failed to run ${goQuote(name)}: ${why}`)
+  if (code === 1) return exitError(1)
+  const reason = code === 127 ? 'executable file not found in $PATH' : `exit status ${code}`
+  return kubectlError(`failed to run ${goQuote(name)}: ${reason}`)
 }
 
 /** Returns a function that fetches the OpenAPI index once, as upstream does for patch strategies. */
-function kindsOnce(session: Session): () => void {
-  let known = false
+function openApiLoader(session: Session): () => void {
+  let isLoaded = false
   return () => {
-    if (!known) openapiIndex(session)
-    known = true
+    if (!isLoaded) fetchOpenApiIndex(session)
+    isLoaded = true
   }
 }
 
-function problemWith(invocation: Invocation): Refusal | undefined {
+function validateOptions(invocation: Invocation): KubectlError | undefined {
   const { args, flags, path } = invocation
-  if (args.length > 0) return usageRefusal(path, `Unexpected args: [${args.join(' ')}]`)
+  if (args.length > 0) return usageError(path, `Unexpected args: [${args.join(' ')}]`)
   if (flags.on('force-conflicts') && !flags.on('server-side'))
-    return refuse('--force-conflicts only works with --server-side')
-  return filenameProblem(invocation)
+    return kubectlError('--force-conflicts only works with --server-side')
+  return validateFilenameFlags(invocation)
 }
 
 /** The diffs of objects that pruning would delete. A failure is only logged. */
 function prunedDifferences(invocation: Invocation, targets: readonly Target[], uids: readonly string[]) {
   const differences: Difference[] = []
   const namespaces = [...new Set(targets.flatMap(({ namespace }) => namespace || []))]
-  const failed = eachPruned(invocation, { uids, namespaces }, (target) => {
+  const failed = visitPrunable(invocation, { uids, namespaces }, (target) => {
     differences.push(differenceOf(target, { live: target.object }))
     return undefined
   })
@@ -200,43 +210,43 @@ function prunedDifferences(invocation: Invocation, targets: readonly Target[], u
 
 /** Stops at the first object that cannot be diffed. */
 function appliedDifferences(invocation: Invocation, targets: readonly Target[]) {
-  const learn = kindsOnce(invocation.session)
+  const loadOpenApi = openApiLoader(invocation.session)
   const [differences, uids]: [Difference[], string[]] = [[], []]
   for (const target of targets) {
-    const versions = versionsOf(invocation, target, learn)
-    if (isRefusal(versions)) return { differences, uids, refusal: versions }
-    uids.push(String(treeAt(versions.live, 'metadata', 'uid')))
+    const versions = versionsOf(invocation, target, loadOpenApi)
+    if (isKubectlError(versions)) return { differences, uids, refusal: versions }
+    uids.push(String(jsonAtPath(versions.live, 'metadata', 'uid')))
     differences.push(differenceOf(target, versions))
   }
   return { differences, uids, refusal: undefined }
 }
 
-function run(invocation: Invocation): Ending {
+function run(invocation: Invocation): CommandResult {
   const { flags, session } = invocation
-  const problem = problemWith(invocation)
-  if (problem) return problem
+  const error = validateOptions(invocation)
+  if (error) return error
   const plan = planTargets(session, {
     args: [],
-    ...filesOf(flags),
+    ...filenameOptionsOf(flags),
     labelSelector: flags.text('selector'),
   })
-  if (isRefusal(plan)) return plan
+  if (isKubectlError(plan)) return plan
   const { targets, refusals } = plan.is === 'targets' ? plan : { targets: [], refusals: [] }
-  const unread = severalRefusals(refusals)
-  const { differences, uids, refusal = unread } = appliedDifferences(invocation, unread ? [] : targets)
+  const readError = combineErrors(refusals)
+  const { differences, uids, refusal = readError } = appliedDifferences(invocation, readError ? [] : targets)
   const pruned = flags.on('prune') ? prunedDifferences(invocation, targets, uids) : []
-  return refusal ?? shown(invocation, [...differences, ...pruned])
+  return refusal ?? printDiffs(invocation, [...differences, ...pruned])
 }
 
-function shown(invocation: Invocation, differences: readonly Difference[]): Ending {
+function printDiffs(invocation: Invocation, differences: readonly Difference[]): CommandResult {
   const program = invocation.session.client.env.KUBECTL_EXTERNAL_DIFF
-  if (program) return compareOutside(invocation, program, differences)
+  if (program) return runExternalDiff(invocation, program, differences)
   const text = differences
     .toSorted((a, b) => (fileName(a.target) < fileName(b.target) ? -1 : 1))
     .map((difference) => diffText(invocation, difference))
     .join('')
-  say(invocation.session, text)
-  return text === '' ? undefined : fallSilent(1)
+  writeStdout(invocation.session, text)
+  return text === '' ? undefined : exitError(1)
 }
 
 export const diffCommand: Command = {

@@ -3,21 +3,29 @@
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/drain, pkg/drain/drain.go
  */
-import { isMistake, parseSelector } from '../../api/selector-text.ts'
+import { isSelectorError, parseSelector } from '../../api/selector-text.ts'
 import { formatDuration } from '../../std/duration.ts'
 import type { Millis } from '../../std/time.ts'
-import { type TreeMap, treeAt } from '../../std/tree.ts'
-import { type Command, type Ending, goOn, type Invocation } from '../command.ts'
+import { type JsonObject, jsonAtPath } from '../../std/tree.ts'
+import { type Command, type CommandResult, continueWith, type Invocation } from '../command.ts'
 import { CHUNK_FLAG, SELECTOR_FLAG } from '../flag-groups.ts'
 import { DRY_RUN_FLAG, type DryRun, dryRunOf, dryRunSuffix } from '../printers/output.ts'
-import { isNotFound, isRefusal, messageOf, type Refusal, refuse, refuseBare, severalRefusals } from '../refusal.ts'
-import { ACCEPT_TYPED, ask, complain, say, warn } from '../session.ts'
+import {
+  bareError,
+  combineErrors,
+  isKubectlError,
+  isNotFound,
+  type KubectlError,
+  kubectlError,
+  messageOf,
+} from '../refusal.ts'
+import { ACCEPT_TYPED, requestObject, warn, writeStderr, writeStdout } from '../session.ts'
 import type { Target } from '../targets.ts'
-import { mark, nodeNames, nodesMeant } from './nodes.ts'
-import { podName, podsLeaving } from './pods-leaving.ts'
+import { nodeNames, resolveNodes, setUnschedulable } from './nodes.ts'
+import { getPodsForDeletion, podName } from './pods-leaving.ts'
 
 /** A Pod that is being evicted and still exists. */
-interface Leaving {
+interface PendingEviction {
   readonly namespace: string
   readonly name: string
   readonly uid: string
@@ -33,30 +41,31 @@ interface Failure {
 }
 
 /** The serializable state of a drain. */
-interface Draining {
+interface DrainState {
   /** The remaining nodes. The first is being drained. */
   readonly nodes: readonly Target[]
-  readonly pods: readonly Leaving[]
+  readonly pods: readonly PendingEviction[]
   readonly until: Millis
   /** The errors for the current node's Pods. */
   readonly problems: readonly string[]
   readonly failures: readonly Failure[]
 }
 
-const ASK_AGAIN: Millis = 5000
-const LOOK_AGAIN: Millis = 1000
+const EVICTION_RETRY_DELAY: Millis = 5000
+const POLL_INTERVAL: Millis = 1000
 
-const pathOf = ({ namespace, name }: Leaving): string => `/api/v1/namespaces/${namespace}/pods/${name}`
+const pathOf = ({ namespace, name }: PendingEviction): string => `/api/v1/namespaces/${namespace}/pods/${name}`
 
-function evict({ flags, session }: Invocation, pod: Leaving, dryRun: DryRun): TreeMap | Refusal {
+function evict({ flags, session }: Invocation, pod: PendingEviction, dryRun: DryRun): JsonObject | KubectlError {
   const grace = flags.number('grace-period')
   const deleteOptions = {
     ...(dryRun === 'server' && { dryRun: ['All'] }),
     ...(grace >= 0 && { gracePeriodSeconds: grace }),
   }
-  if (flags.on('disable-eviction')) return ask(session, { method: 'DELETE', path: pathOf(pod), body: deleteOptions })
+  if (flags.on('disable-eviction'))
+    return requestObject(session, { method: 'DELETE', path: pathOf(pod), body: deleteOptions })
   const { name, namespace } = pod
-  return ask(session, {
+  return requestObject(session, {
     method: 'POST',
     path: `${pathOf(pod)}/eviction`,
     contentType: 'application/json',
@@ -64,58 +73,62 @@ function evict({ flags, session }: Invocation, pod: Leaving, dryRun: DryRun): Tr
   })
 }
 
-function isGone({ session }: Invocation, pod: Leaving): boolean {
-  const found = ask(session, { method: 'GET', path: pathOf(pod), accept: ACCEPT_TYPED })
-  return isRefusal(found) ? isNotFound(found) : treeAt(found, 'metadata', 'uid') !== pod.uid
+function isDeleted({ session }: Invocation, pod: PendingEviction): boolean {
+  const found = requestObject(session, { method: 'GET', path: pathOf(pod), accept: ACCEPT_TYPED })
+  return isKubectlError(found) ? isNotFound(found) : jsonAtPath(found, 'metadata', 'uid') !== pod.uid
 }
 
-const inWords = ({ name, namespace }: Leaving): string => `pods/"${name}" -n "${namespace}"`
+const formatPodRef = ({ name, namespace }: PendingEviction): string => `pods/"${name}" -n "${namespace}"`
 
 /** The Pod's next state: still pending, undefined once deleted, or an error message. */
-type Step = Leaving | undefined | string
+type EvictionStep = PendingEviction | undefined | string
 
 /** Attempts one eviction. As upstream, the timeout is noticed only at the next retry. */
-function press(invocation: Invocation, pod: Leaving, dryRun: DryRun, until: Millis): Step {
+function tryEviction(invocation: Invocation, pod: PendingEviction, dryRun: DryRun, until: Millis): EvictionStep {
   const { session, flags } = invocation
-  if (!flags.on('disable-eviction')) say(session, `evicting pod ${pod.namespace}/${pod.name}${dryRunSuffix(dryRun)}\n`)
+  if (!flags.on('disable-eviction'))
+    writeStdout(session, `evicting pod ${pod.namespace}/${pod.name}${dryRunSuffix(dryRun)}\n`)
   if (session.client.now >= until)
-    return `error when evicting ${inWords(pod)}: global timeout reached: ${formatDuration(flags.number('timeout'))}`
-  const answer = evict(invocation, pod, dryRun)
-  if (!isRefusal(answer) || isNotFound(answer)) return { ...pod, granted: true }
-  const isLater = answer.by === 'server' && answer.status.reason === 'TooManyRequests'
-  if (!isLater) return `error when evicting ${inWords(pod)}: ${messageOf(answer)}`
-  complain(session, `error when evicting ${inWords(pod)} (will retry after 5s): ${messageOf(answer)}\n`)
-  return { ...pod, next: session.client.now + ASK_AGAIN }
+    return `error when evicting ${formatPodRef(pod)}: global timeout reached: ${formatDuration(flags.number('timeout'))}`
+  const response = evict(invocation, pod, dryRun)
+  if (!isKubectlError(response) || isNotFound(response)) return { ...pod, granted: true }
+  const isRetryable = response.by === 'server' && response.status.reason === 'TooManyRequests'
+  if (!isRetryable) return `error when evicting ${formatPodRef(pod)}: ${messageOf(response)}`
+  writeStderr(session, `error when evicting ${formatPodRef(pod)} (will retry after 5s): ${messageOf(response)}\n`)
+  return { ...pod, next: session.client.now + EVICTION_RETRY_DELAY }
 }
 
-function waitFor(invocation: Invocation, pod: Leaving, dryRun: DryRun, until: Millis): Step {
+function waitForDelete(invocation: Invocation, pod: PendingEviction, dryRun: DryRun, until: Millis): EvictionStep {
   const { session, flags } = invocation
   const { now } = session.client
   if (dryRun === 'server') return undefined
-  if (isGone(invocation, pod)) {
-    say(session, `pod/${pod.name} ${flags.on('disable-eviction') ? 'deleted' : 'evicted'}\n`)
+  if (isDeleted(invocation, pod)) {
+    writeStdout(session, `pod/${pod.name} ${flags.on('disable-eviction') ? 'deleted' : 'evicted'}\n`)
     return undefined
   }
-  if (now < until) return { ...pod, next: Math.min(now + LOOK_AGAIN, until) }
+  if (now < until) return { ...pod, next: Math.min(now + POLL_INTERVAL, until) }
   return `error when waiting for pod "${pod.name}" in namespace "${pod.namespace}" to terminate: context deadline exceeded`
 }
 
-const together = (problems: readonly string[]): string =>
+const formatErrors = (problems: readonly string[]): string =>
   problems.length === 1 ? problems[0]! : `[${problems.join(', ')}]`
 
-function fail(
+function recordNodeFailure(
   { session }: Invocation,
-  draining: Draining,
+  draining: DrainState,
   problems: readonly string[],
-  left: readonly string[],
-): Draining {
+  remaining: readonly string[],
+): DrainState {
   const node = draining.nodes[0]!.name
-  const pods = left.map((pod) => `${pod}\n`).join('')
+  const pods = remaining.map((pod) => `${pod}\n`).join('')
   if (pods)
-    complain(session, `There are pending pods in node "${node}" when an error occurred: ${together(problems)}\n${pods}`)
-  complain(
+    writeStderr(
+      session,
+      `There are pending pods in node "${node}" when an error occurred: ${formatErrors(problems)}\n${pods}`,
+    )
+  writeStderr(
     session,
-    `error: unable to drain node "${node}" due to error: ${together(problems)}, continuing command...\n`,
+    `error: unable to drain node "${node}" due to error: ${formatErrors(problems)}, continuing command...\n`,
   )
   return {
     ...draining,
@@ -127,77 +140,83 @@ function fail(
 }
 
 /** Starts draining the next node. The timeout applies per node. */
-function begin(invocation: Invocation, draining: Draining, dryRun: DryRun): Ending {
+function drainNextNode(invocation: Invocation, draining: DrainState, dryRun: DryRun): CommandResult {
   const [node] = draining.nodes
   if (!node) return finish(invocation, draining)
   const { session, flags } = invocation
-  const leaving = podsLeaving(invocation, node)
-  const problems = isRefusal(leaving) ? [messageOf(leaving)] : leaving.errors
-  if (isRefusal(leaving) || problems.length > 0)
-    return begin(invocation, fail(invocation, draining, problems, []), dryRun)
-  if (leaving.warnings) warn(session, leaving.warnings)
+  const deleteList = getPodsForDeletion(invocation, node)
+  const problems = isKubectlError(deleteList) ? [messageOf(deleteList)] : deleteList.errors
+  if (isKubectlError(deleteList) || problems.length > 0)
+    return drainNextNode(invocation, recordNodeFailure(invocation, draining, problems, []), dryRun)
+  if (deleteList.warnings) warn(session, deleteList.warnings)
   const { now } = session.client
   const timeout = flags.number('timeout')
-  const pods = leaving.pods.map((pod): Leaving => {
+  const pods = deleteList.pods.map((pod): PendingEviction => {
     const [namespace = '', name = ''] = podName(pod).split('/')
-    return { namespace, name, uid: String(treeAt(pod, 'metadata', 'uid')), granted: false, next: now }
+    return { namespace, name, uid: String(jsonAtPath(pod, 'metadata', 'uid')), granted: false, next: now }
   })
   if (dryRun === 'client')
-    for (const pod of pods) say(session, `evicting pod ${pod.namespace}/${pod.name}${dryRunSuffix(dryRun)}\n`)
+    for (const pod of pods) writeStdout(session, `evicting pod ${pod.namespace}/${pod.name}${dryRunSuffix(dryRun)}\n`)
   const until = timeout > 0 ? now + timeout : Number.MAX_SAFE_INTEGER
-  return goOnDraining(invocation, { ...draining, until, pods: dryRun === 'client' ? [] : pods }, dryRun)
+  return continueDrain(invocation, { ...draining, until, pods: dryRun === 'client' ? [] : pods }, dryRun)
 }
 
 /** Attempts the evictions that are due, then checks which Pods are deleted. */
-function goOnDraining(invocation: Invocation, draining: Draining, dryRun: DryRun): Ending {
+function continueDrain(invocation: Invocation, draining: DrainState, dryRun: DryRun): CommandResult {
   const { session } = invocation
   const { until } = draining
   const { now } = session.client
-  const asked = draining.pods.map((pod) =>
-    pod.next > now || pod.granted ? pod : press(invocation, pod, dryRun, until),
+  const attempted = draining.pods.map((pod) =>
+    pod.next > now || pod.granted ? pod : tryEviction(invocation, pod, dryRun, until),
   )
-  const steps = asked.map((pod) =>
-    typeof pod === 'object' && pod.granted && pod.next <= now ? waitFor(invocation, pod, dryRun, until) : pod,
+  const steps = attempted.map((pod) =>
+    typeof pod === 'object' && pod.granted && pod.next <= now ? waitForDelete(invocation, pod, dryRun, until) : pod,
   )
-  const problems = [...draining.problems, ...steps.filter((one) => typeof one === 'string')]
-  const left = steps.filter((one) => typeof one === 'object')
-  if (left.length > 0) {
-    const next = Math.min(...left.map((pod) => pod.next))
-    return goOn({ draining: { ...draining, pods: left, problems } }, next - now)
+  const problems = [...draining.problems, ...steps.filter((step) => typeof step === 'string')]
+  const remaining = steps.filter((step) => typeof step === 'object')
+  if (remaining.length > 0) {
+    const next = Math.min(...remaining.map((pod) => pod.next))
+    return continueWith({ draining: { ...draining, pods: remaining, problems } }, next - now)
   }
   if (problems.length > 0)
-    return begin(invocation, fail(invocation, draining, problems, pending(invocation, draining)), dryRun)
-  say(session, `node/${draining.nodes[0]!.name} drained${dryRunSuffix(dryRun)}\n`)
-  return begin(invocation, { ...draining, nodes: draining.nodes.slice(1) }, dryRun)
+    return drainNextNode(
+      invocation,
+      recordNodeFailure(invocation, draining, problems, pendingPods(invocation, draining)),
+      dryRun,
+    )
+  writeStdout(session, `node/${draining.nodes[0]!.name} drained${dryRunSuffix(dryRun)}\n`)
+  return drainNextNode(invocation, { ...draining, nodes: draining.nodes.slice(1) }, dryRun)
 }
 
 /** The Pods on the node now, which can include replacements. */
-function pending(invocation: Invocation, { nodes }: Draining): readonly string[] {
-  const leaving = podsLeaving(invocation, nodes[0]!)
-  return isRefusal(leaving) ? [] : leaving.pods.map((pod) => `pod/${podName(pod).split('/')[1]}`)
+function pendingPods(invocation: Invocation, { nodes }: DrainState): readonly string[] {
+  const deleteList = getPodsForDeletion(invocation, nodes[0]!)
+  return isKubectlError(deleteList) ? [] : deleteList.pods.map((pod) => `pod/${podName(pod).split('/')[1]}`)
 }
 
-function finish({ session }: Invocation, { failures }: Draining): Ending {
+function finish({ session }: Invocation, { failures }: DrainState): CommandResult {
   if (failures.length === 0) return undefined
-  complain(session, `There are pending nodes to be drained:\n${failures.map(({ node }) => ` ${node}\n`).join('')}`)
+  writeStderr(session, `There are pending nodes to be drained:\n${failures.map(({ node }) => ` ${node}\n`).join('')}`)
   const problems = failures.flatMap((failure) => failure.problems)
-  return problems.length === 1 ? refuseBare(problems[0]!) : severalRefusals(problems.map((problem) => refuse(problem)))
+  return problems.length === 1
+    ? bareError(problems[0]!)
+    : combineErrors(problems.map((problem) => kubectlError(problem)))
 }
 
-function runDrain(invocation: Invocation): Ending {
+function runDrain(invocation: Invocation): CommandResult {
   const { flags, session } = invocation
   const dryRun = dryRunOf(session, flags)
-  if (isRefusal(dryRun)) return dryRun
+  if (isKubectlError(dryRun)) return dryRun
   const selector = flags.text('pod-selector')
-  if (selector && isMistake(parseSelector(selector)))
-    return refuse('--pod-selector=<pod_selector> must be a valid label selector')
-  const nodes = nodesMeant(invocation, 'drain')
-  if (isRefusal(nodes)) return nodes
+  if (selector && isSelectorError(parseSelector(selector)))
+    return kubectlError('--pod-selector=<pod_selector> must be a valid label selector')
+  const nodes = resolveNodes(invocation, 'drain')
+  if (isKubectlError(nodes)) return nodes
   for (const node of nodes) {
-    const refusal = mark(invocation, node, true, dryRun)
-    if (refusal) return refusal
+    const error = setUnschedulable(invocation, node, true, dryRun)
+    if (error) return error
   }
-  return begin(invocation, { nodes, pods: [], until: 0, problems: [], failures: [] }, dryRun)
+  return drainNextNode(invocation, { nodes, pods: [], until: 0, problems: [], failures: [] }, dryRun)
 }
 
 export const drainCommand: Command = {
@@ -230,7 +249,9 @@ export const drainCommand: Command = {
   run: runDrain,
   follow: (invocation, progress) => {
     const dryRun = dryRunOf(invocation.session, invocation.flags)
-    return isRefusal(dryRun) ? dryRun : goOnDraining(invocation, (progress as { draining: Draining }).draining, dryRun)
+    return isKubectlError(dryRun)
+      ? dryRun
+      : continueDrain(invocation, (progress as { draining: DrainState }).draining, dryRun)
   },
   complete: nodeNames,
 }

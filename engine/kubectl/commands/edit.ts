@@ -5,126 +5,144 @@
  */
 import { kindOfObject } from '../../api/schema-table.ts'
 import { goJsonOf, goSyntax } from '../../std/go-value.ts'
-import { isMap, sameTree, type TreeMap, treeAt, withoutKey } from '../../std/tree.ts'
-import type { Command, EndedProgram, Ending, Invocation, Progress } from '../command.ts'
+import { isMap, type JsonObject, jsonAtPath, jsonEquals, withoutKey } from '../../std/tree.ts'
+import type { Command, CommandResult, Invocation, ProgramResult, Progress } from '../command.ts'
 import { typeThenNames } from '../complete-values.ts'
-import { aboutTarget, afterEditor, openEditor, type Reason, type Verdict, withManagersOf } from '../editor.ts'
+import {
+  afterEditor,
+  type EditReason,
+  type EditResult,
+  formatTargetRef,
+  openEditor,
+  restoreManagedFields,
+} from '../editor.ts'
 import { SUBRESOURCE_FLAG } from '../flag-groups.ts'
 import { PRINT_FLAGS, printerFor, unknownFormat } from '../printers/output.ts'
-import { fallSilent, isNotFound, isRefusal, messageOf, type Refusal, refuse, severalRefusals } from '../refusal.ts'
-import { ask, complain, say } from '../session.ts'
-import { mergeDiff, twoWayPatch } from '../strategic-diff.ts'
+import {
+  combineErrors,
+  exitError,
+  isKubectlError,
+  isNotFound,
+  type KubectlError,
+  kubectlError,
+  messageOf,
+} from '../refusal.ts'
+import { requestObject, writeStderr, writeStdout } from '../session.ts'
+import { createJsonMergePatch, createTwoWayMergePatch } from '../strategic-diff.ts'
 import {
   FILENAME_FLAGS,
-  filesOf,
-  getListing,
+  filenameOptionsOf,
   getTarget,
   itemsOf,
+  listObjects,
   planTargets,
   type Target,
   targetOf,
   targetPath,
 } from '../targets.ts'
-import { withNote } from './apply.ts'
+import { withAppliedConfiguration } from './apply.ts'
 import { fieldManagerFlag, fieldValidationOf, managerOf, SAVE_CONFIG_FLAG, VALIDATE_FLAG } from './create/generator.ts'
 
 /** managedFields is always hidden from the editor, regardless of --show-managed-fields. */
-const shownObject = (object: TreeMap): TreeMap => {
-  const metadata = treeAt(object, 'metadata')
+const withoutManagedFields = (object: JsonObject): JsonObject => {
+  const metadata = jsonAtPath(object, 'metadata')
   return isMap(metadata) ? { ...object, metadata: withoutKey(metadata, 'managedFields') } : object
 }
 
 const FORMATS = ['json', 'kyaml', 'yaml']
 
 /** Fetches the live objects, through the subresource if --subresource is set. */
-function targetsOf({ args, flags, session }: Invocation): readonly Target[] | Refusal {
+function fetchTargets({ args, flags, session }: Invocation): readonly Target[] | KubectlError {
   const plan = planTargets(session, {
     args,
-    ...filesOf(flags),
+    ...filenameOptionsOf(flags),
     typeMeansAll: true,
   })
-  if (isRefusal(plan)) return plan
-  const refusals: Refusal[] = plan.is === 'targets' ? [...plan.refusals] : []
+  if (isKubectlError(plan)) return plan
+  const errors: KubectlError[] = plan.is === 'targets' ? [...plan.refusals] : []
   const found: Target[] = []
   for (const listing of plan.is === 'listings' ? plan.listings : []) {
-    const list = getListing(session, listing)
-    if (isRefusal(list)) refusals.push(list)
+    const list = listObjects(session, listing)
+    if (isKubectlError(list)) errors.push(list)
     else found.push(...itemsOf(list, listing.resource).map((object) => targetOf(listing.resource, object)))
   }
   for (const target of plan.is === 'targets' ? plan.targets : []) {
     const object = getTarget(session, target, {}, flags.text('subresource') || undefined)
-    if (isRefusal(object)) refusals.push(object)
+    if (isKubectlError(object)) errors.push(object)
     else found.push({ ...target, object })
   }
-  return severalRefusals(refusals) ?? found
+  return combineErrors(errors) ?? found
 }
 
-function run(invocation: Invocation): Ending {
-  const targets = targetsOf(invocation)
-  if (isRefusal(targets)) return targets
+function run(invocation: Invocation): CommandResult {
+  const targets = fetchTargets(invocation)
+  if (isKubectlError(targets)) return targets
   const output = invocation.flags.text('output')
   if (output && !FORMATS.includes(output)) return unknownFormat(output, FORMATS)
   const [first] = targets
-  if (!first) return refuse('edit cancelled, no objects found')
-  const objects = targets.map(({ object }) => shownObject(object))
-  return openEditor(invocation, objects, aboutTarget(first), { targets })
+  if (!first) return kubectlError('edit cancelled, no objects found')
+  const objects = targets.map(({ object }) => withoutManagedFields(object))
+  return openEditor(invocation, objects, formatTargetRef(first), { targets })
 }
 
-interface Sent {
-  readonly reasons: Reason[]
+interface EditResults {
+  readonly reasons: EditReason[]
   /** The number of patches that failed with a retryable error. */
   retryable: number
   missing: number
 }
 
-const details = (refusal: Refusal): readonly string[] =>
-  refusal.by === 'server'
-    ? (refusal.status.details?.causes ?? []).map(({ field, message }) => `${field}: ${message}`)
-    : []
+const details = (error: KubectlError): readonly string[] =>
+  error.by === 'server' ? (error.status.details?.causes ?? []).map(({ field, message }) => `${field}: ${message}`) : []
 
 /** Prints the server's error for an edit and records it in the results. */
-function note(invocation: Invocation, target: Target, refusal: Refusal, sent: Sent): void {
-  const about = aboutTarget(target)
-  const say = (text: string): void => complain(invocation.session, `error: ${about} ${text}\n`)
-  if (refusal.by === 'server' && refusal.status.reason === 'Invalid') {
-    sent.reasons.push({ head: `${about} was not valid`, details: details(refusal) })
+function addError(invocation: Invocation, target: Target, error: KubectlError, results: EditResults): void {
+  const description = formatTargetRef(target)
+  const say = (text: string): void => writeStderr(invocation.session, `error: ${description} ${text}\n`)
+  if (error.by === 'server' && error.status.reason === 'Invalid') {
+    results.reasons.push({ head: `${description} was not valid`, details: details(error) })
     say('is invalid')
-  } else if (isNotFound(refusal)) {
-    sent.missing++
+  } else if (isNotFound(error)) {
+    results.missing++
     say('could not be found on the server')
   } else {
-    sent.retryable++
-    say(`could not be patched: ${messageOf(refusal)}`)
+    results.retryable++
+    say(`could not be patched: ${messageOf(error)}`)
   }
 }
 
 const IDENTITY = [['apiVersion'], ['kind'], ['metadata', 'name']] as const
 
-function sendEdit(invocation: Invocation, target: Target, original: TreeMap, sent: Sent): Refusal | undefined {
+function sendEdit(
+  invocation: Invocation,
+  target: Target,
+  original: JsonObject,
+  results: EditResults,
+): KubectlError | undefined {
   const { flags, session } = invocation
-  const edited = withManagersOf(target.object, original)
-  const printed = (operation: string, object: TreeMap): Refusal | undefined => {
+  const edited = restoreManagedFields(target.object, original)
+  const printResult = (operation: string, object: JsonObject): KubectlError | undefined => {
     const printer = printerFor(session, flags, { operation })
-    return isRefusal(printer) ? printer : printer.print(object)
+    return isKubectlError(printer) ? printer : printer.print(object)
   }
-  const next = flags.on('save-config') ? withNote(edited) : edited
-  if (sameTree(next, original)) return printed('skipped', edited)
-  if (IDENTITY.some((path) => treeAt(next, ...path) !== treeAt(original, ...path)))
-    return refuse('At least one of apiVersion, kind and name was changed')
+  const next = flags.on('save-config') ? withAppliedConfiguration(edited) : edited
+  if (jsonEquals(next, original)) return printResult('skipped', edited)
+  if (IDENTITY.some((path) => jsonAtPath(next, ...path) !== jsonAtPath(original, ...path)))
+    return kubectlError('At least one of apiVersion, kind and name was changed')
   const type = kindOfObject(String(next.apiVersion), String(next.kind))?.type
-  const patch = type ? twoWayPatch(original, next, type) : mergeDiff(original, next)
-  if (flags.on('output-patch')) say(session, `Patch: ${goJsonOf(patch)}\n`)
+  const patch = type ? createTwoWayMergePatch(original, next, type) : createJsonMergePatch(original, next)
+  if (flags.on('output-patch')) writeStdout(session, `Patch: ${goJsonOf(patch)}\n`)
   const validation = fieldValidationOf(flags)
-  if (isRefusal(validation)) return validation
-  const patched = ask(session, {
+  if (isKubectlError(validation)) return validation
+  const patched = requestObject(session, {
     method: 'PATCH',
     path: targetPath(target, flags.text('subresource') || undefined),
     query: { ...managerOf(flags), fieldValidation: validation },
     contentType: type ? 'application/strategic-merge-patch+json' : 'application/merge-patch+json',
     body: patch,
   })
-  if (!isRefusal(patched)) return printed('edited', patched)
-  note(invocation, target, patched, sent)
+  if (!isKubectlError(patched)) return printResult('edited', patched)
+  addError(invocation, target, patched, results)
   return undefined
 }
 
@@ -133,26 +151,26 @@ function sendAll(
   file: string,
   edited: readonly Target[],
   originals: readonly Target[],
-): Verdict {
-  const sent: Sent = { reasons: [], retryable: 0, missing: 0 }
+): EditResult {
+  const results: EditResults = { reasons: [], retryable: 0, missing: 0 }
   for (const target of edited) {
-    const uid = treeAt(target.object, 'metadata', 'uid')
-    const original = originals.find(({ object }) => treeAt(object, 'metadata', 'uid') === uid)
+    const uid = jsonAtPath(target.object, 'metadata', 'uid')
+    const original = originals.find(({ object }) => jsonAtPath(object, 'metadata', 'uid') === uid)
     if (!original)
-      return refuse(`no original object found for &unstructured.Unstructured{Object:${goSyntax(target.object)}}`)
-    const refusal = sendEdit(invocation, target, original.object, sent)
-    if (refusal) return refusal
+      return kubectlError(`no original object found for &unstructured.Unstructured{Object:${goSyntax(target.object)}}`)
+    const error = sendEdit(invocation, target, original.object, results)
+    if (error) return error
   }
-  if (sent.retryable > 0) {
-    complain(invocation.session, `You can run \`kubectl replace -f ${file}\` to try this update again.\n`)
-    return fallSilent()
+  if (results.retryable > 0) {
+    writeStderr(invocation.session, `You can run \`kubectl replace -f ${file}\` to try this update again.\n`)
+    return exitError()
   }
-  if (sent.missing === 0) return sent.reasons
-  complain(invocation.session, `The edits you made on deleted resources have been saved to "${file}"\n`)
-  return fallSilent()
+  if (results.missing === 0) return results.reasons
+  writeStderr(invocation.session, `The edits you made on deleted resources have been saved to "${file}"\n`)
+  return exitError()
 }
 
-function follow(invocation: Invocation, progress: Progress, ended?: EndedProgram): Ending {
+function follow(invocation: Invocation, progress: Progress, ended?: ProgramResult): CommandResult {
   const { targets } = progress as { readonly targets: readonly Target[] }
   return afterEditor(invocation, progress, ended, (edited, { file }) => sendAll(invocation, file, edited, targets))
 }

@@ -6,47 +6,47 @@
 
 import { typedObject } from '../../api/typed.ts'
 import { alignRows } from '../../std/table.ts'
-import type { TreeMap } from '../../std/tree.ts'
-import { type Command, type Ending, goOn, type Invocation } from '../command.ts'
-import { askTyped, itemsIn } from '../describe/describer.ts'
+import type { JsonObject } from '../../std/tree.ts'
+import { type Command, type CommandResult, continueWith, type Invocation } from '../command.ts'
+import { getTyped, itemsIn } from '../describe/describer.ts'
 import { intervalText, textAt } from '../describe/text.ts'
 import { groupVersion, resourceFor } from '../discovery.ts'
 import { ALL_NAMESPACES_FLAG, CHUNK_FLAG } from '../flag-groups.ts'
 import { PRINT_FLAGS, printerFor } from '../printers/output.ts'
-import { isRefusal, type Refusal, refuse, refuseBare } from '../refusal.ts'
-import { ACCEPT_TYPED, complain, say } from '../session.ts'
-import { CHUNK, namespaceOf } from '../targets.ts'
-import { type WatchPlace, watchOn } from '../watch.ts'
+import { bareError, isKubectlError, type KubectlError, kubectlError } from '../refusal.ts'
+import { ACCEPT_TYPED, writeStderr, writeStdout } from '../session.ts'
+import { DEFAULT_CHUNK_SIZE, namespaceOf } from '../targets.ts'
+import { pollWatch, type WatchCursor } from '../watch.ts'
 
 /** `--for deploy/web` as a field selector. */
-function selectorFor({ flags, session }: Invocation): string | undefined | Refusal {
+function selectorFor({ flags, session }: Invocation): string | undefined | KubectlError {
   const text = flags.text('for')
   if (text === '') return undefined
   const parts = text.split('/')
-  if (parts.length === 1) return refuse('--for must be in resource/name form')
-  if (parts.length > 2) return refuse('arguments in resource/name form may not have more than one slash')
+  if (parts.length === 1) return kubectlError('--for must be in resource/name form')
+  if (parts.length > 2) return kubectlError('arguments in resource/name form may not have more than one slash')
   const resource = resourceFor(session, parts[0]!, 2)
-  if (isRefusal(resource)) return resource.by === 'kubectl' ? refuseBare(resource.message) : resource
+  if (isKubectlError(resource)) return resource.by === 'kubectl' ? bareError(resource.message) : resource
   return `involvedObject.kind=${resource.kind},involvedObject.apiVersion=${groupVersion(resource)},involvedObject.name=${parts[1]}`
 }
 
 /** Drops the trailing `Z` so that timestamps with and without fractional seconds compare as strings. */
-const timeOf = (event: TreeMap): string =>
+const timeOf = (event: JsonObject): string =>
   (textAt(event, 'series', 'lastObservedTime') || textAt(event, 'lastTimestamp') || textAt(event, 'eventTime')).slice(
     0,
     -1,
   )
 
-const byTime = (a: TreeMap, b: TreeMap): number => (timeOf(a) < timeOf(b) ? -1 : timeOf(a) > timeOf(b) ? 1 : 0)
+const byTime = (a: JsonObject, b: JsonObject): number => (timeOf(a) < timeOf(b) ? -1 : timeOf(a) > timeOf(b) ? 1 : 0)
 
-function isWanted({ flags }: Invocation, event: TreeMap): boolean {
+function matchesTypes({ flags }: Invocation, event: JsonObject): boolean {
   const types = flags.list('types')
   return types.length === 0 || types.some((type) => type.toLowerCase() === textAt(event, 'type').toLowerCase())
 }
 
 const HEADERS = ['LAST SEEN', 'TYPE', 'REASON', 'OBJECT', 'MESSAGE']
 
-function rowOf({ flags, session }: Invocation, event: TreeMap): readonly string[] {
+function rowOf({ flags, session }: Invocation, event: JsonObject): readonly string[] {
   return [
     ...(flags.on('all-namespaces') ? [textAt(event, 'metadata', 'namespace')] : []),
     intervalText(event, session.client.nowUnix),
@@ -60,28 +60,32 @@ function rowOf({ flags, session }: Invocation, event: TreeMap): readonly string[
 const headersOf = ({ flags }: Invocation): readonly (readonly string[])[] =>
   flags.on('no-headers') ? [] : [flags.on('all-namespaces') ? ['NAMESPACE', ...HEADERS] : HEADERS]
 
-function printEvents(invocation: Invocation, events: readonly TreeMap[], withHeaders: boolean): Refusal | undefined {
+function printEvents(
+  invocation: Invocation,
+  events: readonly JsonObject[],
+  withHeaders: boolean,
+): KubectlError | undefined {
   const { flags, session } = invocation
   const typed = events.map((event) => typedObject({ kind: 'Event', apiVersion: 'v1', ...event }))
   if (flags.text('output') === '' && flags.text('template') === '') {
-    say(
+    writeStdout(
       session,
       alignRows([...(withHeaders ? headersOf(invocation) : []), ...typed.map((event) => rowOf(invocation, event))]),
     )
     return undefined
   }
   const printer = printerFor(session, flags, { keepOrder: true })
-  if (isRefusal(printer)) return printer
+  if (isKubectlError(printer)) return printer
   if (flags.text('output') === 'name') return undefined
   return printer.print({ kind: 'EventList', apiVersion: 'v1', metadata: {}, items: typed })
 }
 
-function news(invocation: Invocation, place: WatchPlace, isFirst: boolean): Ending {
+function watchEvents(invocation: Invocation, place: WatchCursor, isFirst: boolean): CommandResult {
   const { session } = invocation
-  const answer = watchOn(session, place)
-  if (isRefusal(answer)) return answer
-  const events = answer.events.filter(
-    ({ type, object }) => type !== 'DELETED' && type !== 'BOOKMARK' && isWanted(invocation, object),
+  const batch = pollWatch(session, place)
+  if (isKubectlError(batch)) return batch
+  const events = batch.events.filter(
+    ({ type, object }) => type !== 'DELETED' && type !== 'BOOKMARK' && matchesTypes(invocation, object),
   )
   if (events.length > 0)
     printEvents(
@@ -89,28 +93,29 @@ function news(invocation: Invocation, place: WatchPlace, isFirst: boolean): Endi
       events.map(({ object }) => object),
       isFirst,
     )
-  return goOn({ place: answer.place, isFirst: isFirst && events.length === 0 })
+  return continueWith({ place: batch.place, isFirst: isFirst && events.length === 0 })
 }
 
-function run(invocation: Invocation): Ending {
+function run(invocation: Invocation): CommandResult {
   const { flags, session } = invocation
-  const wrong = flags.list('types').find((type) => !/^(normal|warning)$/i.test(type))
+  const invalidType = flags.list('types').find((type) => !/^(normal|warning)$/i.test(type))
   const fieldSelector = selectorFor(invocation)
-  if (isRefusal(fieldSelector)) return fieldSelector
+  if (isKubectlError(fieldSelector)) return fieldSelector
   const printer = printerFor(session, flags)
-  if (isRefusal(printer)) return printer
-  if (wrong !== undefined) return refuse('valid --types are Normal or Warning')
+  if (isKubectlError(printer)) return printer
+  if (invalidType !== undefined) return kubectlError('valid --types are Normal or Warning')
   const scope = flags.on('all-namespaces') ? '' : `/namespaces/${namespaceOf(session)}`
   const path = `/api/v1${scope}/events`
-  const query = { fieldSelector, limit: CHUNK }
-  if (flags.on('watch')) return news(invocation, { path, query, accept: ACCEPT_TYPED, resourceVersion: '' }, true)
-  const list = askTyped(session, path, query)
-  if (isRefusal(list)) return list
+  const query = { fieldSelector, limit: DEFAULT_CHUNK_SIZE }
+  if (flags.on('watch'))
+    return watchEvents(invocation, { path, query, accept: ACCEPT_TYPED, resourceVersion: '' }, true)
+  const list = getTyped(session, path, query)
+  if (isKubectlError(list)) return list
   const events = itemsIn(list)
-    .filter((event) => isWanted(invocation, event))
+    .filter((event) => matchesTypes(invocation, event))
     .toSorted(byTime)
   if (events.length > 0) return printEvents(invocation, events, true)
-  complain(
+  writeStderr(
     session,
     flags.on('all-namespaces') ? 'No events found.\n' : `No events found in ${namespaceOf(session)} namespace.\n`,
   )
@@ -140,7 +145,7 @@ export const eventsCommand: Command = {
   },
   run,
   follow: (invocation, progress) => {
-    const { place, isFirst } = progress as { readonly place: WatchPlace; readonly isFirst: boolean }
-    return news(invocation, place, isFirst)
+    const { place, isFirst } = progress as { readonly place: WatchCursor; readonly isFirst: boolean }
+    return watchEvents(invocation, place, isFirst)
   },
 }

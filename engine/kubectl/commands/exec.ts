@@ -5,58 +5,58 @@
  */
 
 import { isTerminalPhase } from '../../kinds/core/pod/pod-state.ts'
-import { type TreeMap, treeAt } from '../../std/tree.ts'
-import { awaitingPods } from '../awaiting-pods.ts'
-import type { Ending, Invocation } from '../command.ts'
-import { podThenNothing } from '../complete-values.ts'
+import { type JsonObject, jsonAtPath } from '../../std/tree.ts'
+import { withPodWait } from '../awaiting-pods.ts'
+import type { CommandResult, Invocation } from '../command.ts'
+import { completePod } from '../complete-values.ts'
 import { textAt } from '../describe/text.ts'
-import { chooseContainer, POD_TIMEOUT_FLAG, podFor, podTimeoutProblem } from '../pods.ts'
-import { isRefusal, type Refusal, refuse, refuseBare, usageRefusal } from '../refusal.ts'
-import { canUseTerminal, connectionTo, talk, talkOn } from '../stream.ts'
+import { chooseContainer, POD_TIMEOUT_FLAG, podForObject, validatePodTimeout } from '../pods.ts'
+import { bareError, isKubectlError, type KubectlError, kubectlError, usageError } from '../refusal.ts'
+import { canUseTerminal, connectionTo, continueStream, startStream } from '../stream.ts'
 import { findObjects, namespaceOf } from '../targets.ts'
 
-const endOf = (code: number): Ending =>
-  code === 0 ? undefined : refuseBare(`command terminated with exit code ${code}`, code)
+const resultForExitCode = (code: number): CommandResult =>
+  code === 0 ? undefined : bareError(`command terminated with exit code ${code}`, code)
 
-function problemWith({ args, dashAt, flags, path }: Invocation): Refusal | undefined {
+function validateOptions({ args, dashAt, flags, path }: Invocation): KubectlError | undefined {
   if (args.length > 1 && dashAt < 0)
-    return usageRefusal(path, 'exec [POD] [COMMAND] is not supported anymore. Use exec [POD] -- [COMMAND] instead')
+    return usageError(path, 'exec [POD] [COMMAND] is not supported anymore. Use exec [POD] -- [COMMAND] instead')
   if ((args.length === 0 || dashAt === 0) && flags.list('filename').length === 0)
-    return refuse('pod, type/name or --filename must be specified')
+    return kubectlError('pod, type/name or --filename must be specified')
   return args.length - Math.max(dashAt, 0) === 0 || dashAt < 0
-    ? refuse('you must specify at least one command for the container')
+    ? kubectlError('you must specify at least one command for the container')
     : undefined
 }
 
-function run(invocation: Invocation): Ending {
+function run(invocation: Invocation): CommandResult {
   const { args, dashAt, flags, session } = invocation
-  const problem = problemWith(invocation) ?? podTimeoutProblem(invocation)
-  if (problem) return problem
-  const words = args.slice(dashAt)
+  const error = validateOptions(invocation) ?? validatePodTimeout(invocation)
+  if (error) return error
+  const command = args.slice(dashAt)
   const filenames = flags.list('filename')
   const found = findObjects(session, { args: args.slice(0, dashAt), defaultType: 'pods', filenames, latest: true })
-  if (isRefusal(found)) return found
+  if (isKubectlError(found)) return found
   if (found.refusals[0]) return found.refusals[0]
-  const choice = podFor(session, found.targets[0]!.object, namespaceOf(session), false)
-  if (isRefusal(choice)) return choice
-  return runIn(invocation, choice.pod, words)
+  const choice = podForObject(session, found.targets[0]!.object, namespaceOf(session), false)
+  if (isKubectlError(choice)) return choice
+  return execInPod(invocation, choice.pod, command)
 }
 
-function runIn(invocation: Invocation, pod: TreeMap, words: readonly string[]): Ending {
+function execInPod(invocation: Invocation, pod: JsonObject, command: readonly string[]): CommandResult {
   const { flags, session } = invocation
   const phase = textAt(pod, 'status', 'phase')
   if (isTerminalPhase(phase))
-    return refuse(`cannot exec into a container in a completed pod; current phase is ${phase}`)
+    return kubectlError(`cannot exec into a container in a completed pod; current phase is ${phase}`)
   const container = chooseContainer(session, pod, flags.text('container'), flags.on('quiet'))
-  if (isRefusal(container)) return container
+  if (isKubectlError(container)) return container
   const tty = canUseTerminal(session, flags.on('tty'))
-  const name = String(treeAt(pod, 'metadata', 'name'))
-  const namespace = String(treeAt(pod, 'metadata', 'namespace') ?? namespaceOf(session))
+  const name = String(jsonAtPath(pod, 'metadata', 'name'))
+  const namespace = String(jsonAtPath(pod, 'metadata', 'namespace') ?? namespaceOf(session))
   const streams = { stdin: flags.on('stdin'), tty }
-  return talk(session, connectionTo('exec', { namespace, name, container }, streams, words), endOf)
+  return startStream(session, connectionTo('exec', { namespace, name, container }, streams, command), resultForExitCode)
 }
 
-export const execCommand = awaitingPods({
+export const execCommand = withPodWait({
   name: 'exec',
   usage: '(POD | TYPE/NAME) [-c CONTAINER] [flags] -- COMMAND [args...]',
   short: 'Execute a command in a container',
@@ -72,6 +72,6 @@ export const execCommand = awaitingPods({
     tty: { kind: 'bool', short: 't', help: 'Give the command a terminal.' },
   },
   run,
-  follow: ({ session }, progress) => talkOn(session, progress, endOf),
-  complete: podThenNothing,
+  follow: ({ session }, progress) => continueStream(session, progress, resultForExitCode),
+  complete: completePod,
 })

@@ -3,143 +3,143 @@
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/explain, pkg/explain
  */
-import { isList, isMap, sameTree, type Tree, type TreeMap, treeAt } from '../../std/tree.ts'
-import type { Command, Ending, Invocation } from '../command.ts'
+import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath, jsonEquals } from '../../std/tree.ts'
+import type { Command, CommandResult, Invocation } from '../command.ts'
 import {
   discover,
-  discoverAgain,
   findResource,
   groupVersion,
   preferredOnly,
   type Resource,
+  refreshDiscovery,
   resourceName,
   splitGroupVersion,
 } from '../discovery.ts'
-import { olderText } from '../explain/older.ts'
+import { renderOpenApiV2 } from '../explain/older.ts'
 import { fieldNamed, type Schema } from '../explain/schema.ts'
 import { headingText, schemaText } from '../explain/text.ts'
-import { documentAddress, openapiDocument, openapiIndex, openapiWhole } from '../openapi.ts'
-import { isRefusal, type Refusal, refuse, refuseBare } from '../refusal.ts'
-import { type Session, say } from '../session.ts'
+import { documentUrlOf, fetchOpenApiDocument, fetchOpenApiIndex, fetchOpenApiV2 } from '../openapi.ts'
+import { bareError, isKubectlError, type KubectlError, kubectlError } from '../refusal.ts'
+import { type Session, writeStdout } from '../session.ts'
 
 /** A resource and a field path within it. */
-interface Subject {
+interface ExplainTarget {
   readonly resource: Resource
   readonly path: readonly string[]
 }
 
 /** Parses `pods.spec.containers`. The resource can include its group, as in `deployments.apps.spec`. */
-function subjectIn(resources: readonly Resource[], text: string): Subject | undefined {
+function matchResource(resources: readonly Resource[], text: string): ExplainTarget | undefined {
   const [name = '', ...path] = text.split('.')
   const first = findResource(resources, name)
   if (!first) return undefined
   const sameName = preferredOnly(resources).filter(({ plural }) => plural === first.plural)
-  const whole = sameName.find((one) => `${text}.`.startsWith(`${resourceName(one)}.`))
-  if (!whole) return { resource: first, path }
+  const qualified = sameName.find((candidate) => `${text}.`.startsWith(`${resourceName(candidate)}.`))
+  if (!qualified) return { resource: first, path }
   return {
-    resource: whole,
+    resource: qualified,
     path: text
-      .slice(resourceName(whole).length + 1)
+      .slice(resourceName(qualified).length + 1)
       .split('.')
       .filter(Boolean),
   }
 }
 
-function subjectOf(session: Session, asked: string): Subject | Refusal {
-  const text = asked.endsWith('.') ? asked.slice(0, -1) : asked
-  const odd = refuse('invalid jsonpath syntax, first node must be field node')
-  if (/^\.|[[\]]/.test(text)) return odd
-  const known = discover(session, 2)
-  if (isRefusal(known)) return known
-  if (text.split('.').includes('')) return odd
-  const found = subjectIn(known, text)
+function parseResourceRequest(session: Session, argument: string): ExplainTarget | KubectlError {
+  const text = argument.endsWith('.') ? argument.slice(0, -1) : argument
+  const syntaxError = kubectlError('invalid jsonpath syntax, first node must be field node')
+  if (/^\.|[[\]]/.test(text)) return syntaxError
+  const discovered = discover(session, 2)
+  if (isKubectlError(discovered)) return discovered
+  if (text.split('.').includes('')) return syntaxError
+  const found = matchResource(discovered, text)
   if (found) return found
-  const again = discoverAgain(session)
+  const refreshed = refreshDiscovery(session)
   return (
-    (isRefusal(again) ? undefined : subjectIn(again, text)) ??
-    refuseBare(`the server doesn't have a resource type "${text.split('.')[0]}"`)
+    (isKubectlError(refreshed) ? undefined : matchResource(refreshed, text)) ??
+    bareError(`the server doesn't have a resource type "${text.split('.')[0]}"`)
   )
 }
 
 /** Finds a resource's GroupVersionKind from the operations of its OpenAPI paths. */
-function kindServed(document: unknown, { group, version, plural }: Resource): TreeMap | undefined {
+function gvkOf(document: unknown, { group, version, plural }: Resource): JsonObject | undefined {
   const root = group ? `/apis/${group}/${version}` : `/api/${version}`
-  for (const place of [
+  for (const subpath of [
     plural,
     `${plural}/{name}`,
     `namespaces/{namespace}/${plural}`,
     `namespaces/{namespace}/${plural}/{name}`,
   ])
     for (const method of ['get', 'post', 'put', 'patch', 'delete']) {
-      const kind = treeAt(document, 'paths', `${root}/${place}`, method, 'x-kubernetes-group-version-kind')
+      const kind = jsonAtPath(document, 'paths', `${root}/${subpath}`, method, 'x-kubernetes-group-version-kind')
       if (isMap(kind)) return kind
     }
   return undefined
 }
 
-function schemaOf(document: unknown, kind: TreeMap): Schema | undefined {
-  const schemas = Object.values((treeAt(document, 'components', 'schemas') ?? {}) as TreeMap)
-  const isKind = (schema: Tree): boolean => {
-    const kinds = treeAt(schema, 'x-kubernetes-group-version-kind')
-    return isList(kinds) && kinds.some((one) => sameTree(one, kind))
+function schemaOf(document: unknown, kind: JsonObject): Schema | undefined {
+  const schemas = Object.values((jsonAtPath(document, 'components', 'schemas') ?? {}) as JsonObject)
+  const isKind = (schema: JsonValue): boolean => {
+    const kinds = jsonAtPath(schema, 'x-kubernetes-group-version-kind')
+    return isList(kinds) && kinds.some((candidate) => jsonEquals(candidate, kind))
   }
   const at = schemas.find(isKind)
   return isMap(at) ? { document, at } : undefined
 }
 
-const headText = ({ group, kind, version }: TreeMap): string =>
+const headText = ({ group, kind, version }: JsonObject): string =>
   `${group ? `GROUP:      ${group}\n` : ''}KIND:       ${kind}\nVERSION:    ${version}\n\n`
 
 /** Renders the field at a path. As upstream, the error for a missing field names the last segment. */
-function explained(root: Schema, path: readonly string[], recursive: boolean): string | Refusal {
+function renderField(root: Schema, path: readonly string[], recursive: boolean): string | KubectlError {
   let schema: Schema | undefined = root
   for (const name of path) {
     schema = schema && fieldNamed(schema, name)
-    if (!schema) return refuse(`field "${path.at(-1)}" does not exist`)
+    if (!schema) return kubectlError(`field "${path.at(-1)}" does not exist`)
   }
   return (path.length > 0 ? headingText(path.at(-1)!, schema) : '') + schemaText(schema, recursive)
 }
 
-function explain({ flags, session }: Invocation, { resource, path }: Subject, index: unknown): Ending {
-  const wanted = `${groupVersion(resource)}, Resource=${resource.plural}`
-  const address = documentAddress(index, resource.group, resource.version)
-  if (!address) return refuse(`couldn't find resource for "${resource.group ? '' : '/'}${wanted}"`)
-  const document = openapiDocument(session, address)
-  if (isRefusal(document)) return document
-  const kind = kindServed(document, resource)
+function explain({ flags, session }: Invocation, { resource, path }: ExplainTarget, index: unknown): CommandResult {
+  const gvr = `${groupVersion(resource)}, Resource=${resource.plural}`
+  const address = documentUrlOf(index, resource.group, resource.version)
+  if (!address) return kubectlError(`couldn't find resource for "${resource.group ? '' : '/'}${gvr}"`)
+  const document = fetchOpenApiDocument(session, address)
+  if (isKubectlError(document)) return document
+  const kind = gvkOf(document, resource)
   const schema = kind && schemaOf(document, kind)
-  if (!schema) return refuse(`GVR (${resource.group ? '' : '/'}${wanted}) not found in OpenAPI schema`)
-  say(session, headText(kind))
-  const text = explained(schema, path, flags.on('recursive'))
-  if (isRefusal(text)) return text
-  say(session, text)
+  if (!schema) return kubectlError(`GVR (${resource.group ? '' : '/'}${gvr}) not found in OpenAPI schema`)
+  writeStdout(session, headText(kind))
+  const text = renderField(schema, path, flags.on('recursive'))
+  if (isKubectlError(text)) return text
+  writeStdout(session, text)
   return undefined
 }
 
-function explainAsBefore({ flags, session }: Invocation, { resource, path }: Subject): Ending {
-  const document = openapiWhole(session)
-  const text = isRefusal(document) ? document : olderText(document, resource, path, flags.on('recursive'))
-  if (isRefusal(text)) return text
-  say(session, text)
+function explainOpenApiV2({ flags, session }: Invocation, { resource, path }: ExplainTarget): CommandResult {
+  const document = fetchOpenApiV2(session)
+  const text = isKubectlError(document) ? document : renderOpenApiV2(document, resource, path, flags.on('recursive'))
+  if (isKubectlError(text)) return text
+  writeStdout(session, text)
   return undefined
 }
 
-function run(invocation: Invocation): Ending {
+function run(invocation: Invocation): CommandResult {
   const { args, flags, session } = invocation
   if (args.length === 0)
-    return refuse(
+    return kubectlError(
       'You must specify the type of resource to explain. Use "kubectl api-resources" for a complete list of supported resources.',
     )
-  if (args.length > 1) return refuse('We accept only this format: explain RESOURCE')
-  const subject = subjectOf(session, args[0]!)
-  if (isRefusal(subject)) return subject
+  if (args.length > 1) return kubectlError('We accept only this format: explain RESOURCE')
+  const subject = parseResourceRequest(session, args[0]!)
+  if (isKubectlError(subject)) return subject
   const format = flags.text('output')
   const apiVersion = flags.text('api-version')
   const resource = { ...subject.resource, ...(apiVersion && splitGroupVersion(apiVersion)) }
-  if (format === 'plaintext-openapiv2') return explainAsBefore(invocation, { ...subject, resource })
-  const index = openapiIndex(session)
-  if (isRefusal(index)) return index
-  if (format !== 'plaintext') return refuse(`unrecognized format: ${format}`)
+  if (format === 'plaintext-openapiv2') return explainOpenApiV2(invocation, { ...subject, resource })
+  const index = fetchOpenApiIndex(session)
+  if (isKubectlError(index)) return index
+  if (format !== 'plaintext') return kubectlError(`unrecognized format: ${format}`)
   return explain(invocation, { ...subject, resource }, index)
 }
 

@@ -5,16 +5,16 @@
  */
 
 import { typedObject } from '../../api/typed.ts'
-import { isList, isMap, type Tree, type TreeMap, treeAt } from '../../std/tree.ts'
-import type { Command, Ending, Invocation } from '../command.ts'
+import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath } from '../../std/tree.ts'
+import type { Command, CommandResult, Invocation } from '../command.ts'
 import { someTypesThenNames } from '../complete-values.ts'
-import { changeFlags } from '../flag-groups.ts'
+import { mutationFlags } from '../flag-groups.ts'
 import { type DryRun, dryRunOf, dryRunSuffix, type Printer, printerFor } from '../printers/output.ts'
-import { isRefusal, type Refusal, refuse, severalRefusals } from '../refusal.ts'
-import { ask } from '../session.ts'
-import { FILENAME_FLAGS, filesOf, findTypedObjects, namespaceOf, type Target } from '../targets.ts'
-import { intOrText, managerOf, SAVE_CONFIG_FLAG, withLastApplied } from './create/generator.ts'
-import { overridden, parseLabelList } from './run.ts'
+import { combineErrors, isKubectlError, type KubectlError, kubectlError } from '../refusal.ts'
+import { requestObject } from '../session.ts'
+import { FILENAME_FLAGS, filenameOptionsOf, findTypedObjects, namespaceOf, type Target } from '../targets.ts'
+import { managerOf, parseIntOrString, SAVE_CONFIG_FLAG, withLastApplied } from './create/generator.ts'
+import { applyOverrides, parseLabelList } from './run.ts'
 
 const EXPOSABLE = ['ReplicationController', 'Service', 'Pod', 'Deployment', 'ReplicaSet']
 
@@ -22,22 +22,24 @@ const kindName = ({ resource }: Target): string =>
   resource.group ? `${resource.kind}.${resource.group}` : resource.kind
 
 /** The object's Pod selector, as a label map. */
-function selectorOf({ object }: Target): TreeMap | Refusal {
+function selectorOf({ object }: Target): JsonObject | KubectlError {
   const kind = String(object.kind)
-  const labels = treeAt(object, 'metadata', 'labels')
-  const unable = (message: string): Refusal =>
-    refuse(`couldn't retrieve selectors via --selector flag or introspection: ${message}`)
-  if (kind === 'Pod') return isMap(labels) ? labels : unable('the pod has no labels and cannot be exposed')
-  const selector = treeAt(object, 'spec', 'selector')
+  const labels = jsonAtPath(object, 'metadata', 'labels')
+  const selectorError = (message: string): KubectlError =>
+    kubectlError(`couldn't retrieve selectors via --selector flag or introspection: ${message}`)
+  if (kind === 'Pod') return isMap(labels) ? labels : selectorError('the pod has no labels and cannot be exposed')
+  const selector = jsonAtPath(object, 'spec', 'selector')
   if (kind === 'Service' || kind === 'ReplicationController')
     return isMap(selector) && Object.keys(selector).length > 0
       ? selector
-      : unable(`the ${kind === 'Service' ? 'service' : 'replication controller'} has no pod selector set`)
-  const expressions = treeAt(selector, 'matchExpressions')
+      : selectorError(`the ${kind === 'Service' ? 'service' : 'replication controller'} has no pod selector set`)
+  const expressions = jsonAtPath(selector, 'matchExpressions')
   if (isList(expressions) && expressions.length > 0)
-    return unable('couldn\'t convert expressions - "[...]" to map-based selector format')
-  const matchLabels = treeAt(selector, 'matchLabels')
-  return isMap(matchLabels) ? matchLabels : unable('invalid deployment: no selectors, therefore cannot be exposed')
+    return selectorError('couldn\'t convert expressions - "[...]" to map-based selector format')
+  const matchLabels = jsonAtPath(selector, 'matchLabels')
+  return isMap(matchLabels)
+    ? matchLabels
+    : selectorError('invalid deployment: no selectors, therefore cannot be exposed')
 }
 
 interface Port {
@@ -47,36 +49,36 @@ interface Port {
 
 function portsOf({ object }: Target): readonly Port[] {
   if (object.kind === 'Service') {
-    const ports = treeAt(object, 'spec', 'ports')
+    const ports = jsonAtPath(object, 'spec', 'ports')
     return (isList(ports) ? ports : []).map((port) => ({
-      port: String(treeAt(port, 'port')),
-      protocol: String(treeAt(port, 'protocol') ?? 'TCP'),
+      port: String(jsonAtPath(port, 'port')),
+      protocol: String(jsonAtPath(port, 'protocol') ?? 'TCP'),
     }))
   }
-  const spec = object.kind === 'Pod' ? treeAt(object, 'spec') : treeAt(object, 'spec', 'template', 'spec')
-  const containers = treeAt(spec, 'containers')
+  const spec = object.kind === 'Pod' ? jsonAtPath(object, 'spec') : jsonAtPath(object, 'spec', 'template', 'spec')
+  const containers = jsonAtPath(spec, 'containers')
   return (isList(containers) ? containers : []).flatMap((container) => {
-    const ports = treeAt(container, 'ports')
+    const ports = jsonAtPath(container, 'ports')
     return (isList(ports) ? ports : []).map((port) => ({
-      port: String(treeAt(port, 'containerPort')),
-      protocol: String(treeAt(port, 'protocol') ?? 'TCP'),
+      port: String(jsonAtPath(port, 'containerPort')),
+      protocol: String(jsonAtPath(port, 'protocol') ?? 'TCP'),
     }))
   })
 }
 
 const unique = (list: readonly string[]): readonly string[] => [...new Set(list)]
 
-function servicePorts({ flags }: Invocation, known: readonly Port[]): Tree[] | Refusal {
-  const asked = flags.text('port')
-  const numbers = asked ? asked.split(',') : unique(known.map(({ port }) => port))
+function servicePorts({ flags }: Invocation, declared: readonly Port[]): JsonValue[] | KubectlError {
+  const requested = flags.text('port')
+  const numbers = requested ? requested.split(',') : unique(declared.map(({ port }) => port))
   if (numbers.length === 0 && flags.text('cluster-ip') !== 'None')
-    return refuse("couldn't find port via --port flag or introspection")
-  const ports: Tree[] = []
+    return kubectlError("couldn't find port via --port flag or introspection")
+  const ports: JsonValue[] = []
   for (const [index, number] of numbers.entries()) {
-    if (!/^[+-]?\d+$/.test(number)) return refuse(`strconv.Atoi: parsing "${number}": invalid syntax`)
+    if (!/^[+-]?\d+$/.test(number)) return kubectlError(`strconv.Atoi: parsing "${number}": invalid syntax`)
     const protocols = flags.text('protocol')
       ? [flags.text('protocol')]
-      : unique(known.filter(({ port }) => port === number).map(({ protocol }) => protocol))
+      : unique(declared.filter(({ port }) => port === number).map(({ protocol }) => protocol))
     const several = protocols.length > 1
     for (const protocol of several ? protocols : [protocols[0] ?? 'TCP']) {
       const name = several
@@ -84,7 +86,7 @@ function servicePorts({ flags }: Invocation, known: readonly Port[]): Tree[] | R
         : numbers.length > 1
           ? `port-${index + 1}`
           : ''
-      const targetPort = flags.text('target-port') ? intOrText(flags.text('target-port')) : Number(number)
+      const targetPort = flags.text('target-port') ? parseIntOrString(flags.text('target-port')) : Number(number)
       ports.push({ name, protocol, port: Number(number), targetPort })
     }
   }
@@ -93,17 +95,17 @@ function servicePorts({ flags }: Invocation, known: readonly Port[]): Tree[] | R
 
 const AFFINITIES = ['', 'None', 'ClientIP']
 
-function serviceOf(invocation: Invocation, target: Target): TreeMap | Refusal {
+function buildService(invocation: Invocation, target: Target): JsonObject | KubectlError {
   const { flags } = invocation
   const selector = flags.text('selector') ? parseLabelList(flags.text('selector')) : selectorOf(target)
-  if (isRefusal(selector)) return selector
+  if (isKubectlError(selector)) return selector
   const ports = servicePorts(invocation, portsOf(target))
-  if (isRefusal(ports)) return ports
-  const own = treeAt(target.object, 'metadata', 'labels')
-  const labels = flags.text('labels') ? parseLabelList(flags.text('labels')) : isMap(own) ? own : {}
-  if (isRefusal(labels)) return labels
+  if (isKubectlError(ports)) return ports
+  const objectLabels = jsonAtPath(target.object, 'metadata', 'labels')
+  const labels = flags.text('labels') ? parseLabelList(flags.text('labels')) : isMap(objectLabels) ? objectLabels : {}
+  if (isKubectlError(labels)) return labels
   const affinity = flags.text('session-affinity')
-  if (!AFFINITIES.includes(affinity)) return refuse(`unknown session affinity: ${affinity}`)
+  if (!AFFINITIES.includes(affinity)) return kubectlError(`unknown session affinity: ${affinity}`)
   const type = flags.text('type')
   return typedObject({
     apiVersion: 'v1',
@@ -121,19 +123,19 @@ function serviceOf(invocation: Invocation, target: Target): TreeMap | Refusal {
   })
 }
 
-function exposeOne(invocation: Invocation, target: Target, dryRun: DryRun, printer: Printer): Refusal | undefined {
+function exposeOne(invocation: Invocation, target: Target, dryRun: DryRun, printer: Printer): KubectlError | undefined {
   const { flags, session } = invocation
-  if (!EXPOSABLE.includes(String(target.object.kind))) return refuse(`cannot expose a ${kindName(target)}`)
-  const made = serviceOf(invocation, target)
-  if (isRefusal(made)) return made
-  const service = overridden(made, flags.text('overrides'), flags.text('override-type'))
-  if (isRefusal(service)) return service
+  if (!EXPOSABLE.includes(String(target.object.kind))) return kubectlError(`cannot expose a ${kindName(target)}`)
+  const generated = buildService(invocation, target)
+  if (isKubectlError(generated)) return generated
+  const service = applyOverrides(generated, flags.text('overrides'), flags.text('override-type'))
+  if (isKubectlError(service)) return service
   const namespace = namespaceOf(session)
   if (dryRun === 'client') {
-    const metadata = { ...(service.metadata as TreeMap), ...(flags.given('namespace') && { namespace }) }
+    const metadata = { ...(service.metadata as JsonObject), ...(flags.given('namespace') && { namespace }) }
     return printer.print(typedObject({ ...service, metadata }))
   }
-  const created = ask(session, {
+  const created = requestObject(session, {
     method: 'POST',
     path: `/api/v1/namespaces/${namespace}/services`,
     query: { ...(dryRun === 'server' && { dryRun: 'All' }), ...managerOf(flags) },
@@ -141,22 +143,22 @@ function exposeOne(invocation: Invocation, target: Target, dryRun: DryRun, print
     contentType: 'application/json',
     body: flags.on('save-config') ? withLastApplied(service, false) : service,
   })
-  return isRefusal(created) ? created : printer.print(typedObject(created))
+  return isKubectlError(created) ? created : printer.print(typedObject(created))
 }
 
-function run(invocation: Invocation): Ending {
+function run(invocation: Invocation): CommandResult {
   const { args, flags, session } = invocation
   const dryRun = dryRunOf(session, flags)
-  if (isRefusal(dryRun)) return dryRun
+  if (isKubectlError(dryRun)) return dryRun
   const printer = printerFor(session, flags, { keepOrder: true, operation: `exposed${dryRunSuffix(dryRun)}` })
-  if (isRefusal(printer)) return printer
+  if (isKubectlError(printer)) return printer
   const found = findTypedObjects(session, {
     args,
-    ...filesOf(flags),
+    ...filenameOptionsOf(flags),
   })
-  if (isRefusal(found)) return found
-  const refusals = found.targets.map((target) => exposeOne(invocation, target, dryRun, printer)).filter(isRefusal)
-  return severalRefusals([...refusals, ...found.refusals])
+  if (isKubectlError(found)) return found
+  const errors = found.targets.map((target) => exposeOne(invocation, target, dryRun, printer)).filter(isKubectlError)
+  return combineErrors([...errors, ...found.refusals])
 }
 
 export const exposeCommand: Command = {
@@ -169,7 +171,7 @@ export const exposeCommand: Command = {
   examples: ['kubectl expose deployment web --port=80 --target-port=8080'],
   flags: {
     'cluster-ip': { kind: 'string', help: 'The cluster IP; None for a headless Service.' },
-    ...changeFlags('kubectl-expose'),
+    ...mutationFlags('kubectl-expose'),
     'external-ip': { kind: 'string', help: 'An external IP on which nodes accept traffic for the Service.' },
     ...FILENAME_FLAGS('A file, directory or - with the objects to expose.'),
     labels: { kind: 'string', short: 'l', help: 'Labels of the Service.' },

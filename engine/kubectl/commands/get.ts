@@ -6,8 +6,8 @@
 import { parseDuration } from '../../std/duration.ts'
 import { goQuote } from '../../std/go-text.ts'
 import { alignRows } from '../../std/table.ts'
-import { isList, type TreeMap, treeAt } from '../../std/tree.ts'
-import { type Command, type Ending, goOn, type Invocation } from '../command.ts'
+import { isList, type JsonObject, jsonAtPath } from '../../std/tree.ts'
+import { type Command, type CommandResult, continueWith, type Invocation } from '../command.ts'
 import { typeThenNames } from '../complete-values.ts'
 import { pathOf, type Resource } from '../discovery.ts'
 import {
@@ -28,29 +28,37 @@ import {
   unknownFormat,
 } from '../printers/output.ts'
 import {
+  alignStreamedRows,
   type Columns,
   isTable,
   plainColumns,
-  rememberingText,
   type TableOptions,
   tableColumns,
   tableRows,
 } from '../printers/server-table.ts'
-import { aggregate, isNotFound, isRefusal, type Refusal, refuse, severalRefusals, usageRefusal } from '../refusal.ts'
-import { ACCEPT_TABLE, complain, type Question, say } from '../session.ts'
-import { sortedBy } from '../sort-by.ts'
+import {
+  aggregateErrors,
+  combineErrors,
+  isKubectlError,
+  isNotFound,
+  type KubectlError,
+  kubectlError,
+  usageError,
+} from '../refusal.ts'
+import { ACCEPT_TABLE, type RestRequest, writeStderr, writeStdout } from '../session.ts'
+import { sortByField } from '../sort-by.ts'
 import {
   FILENAME_FLAGS,
-  filesOf,
-  getListing,
+  filenameOptionsOf,
   getTarget,
   itemsOf,
+  listObjects,
   namespaceOf,
-  type Plan,
   planTargets,
   type Target,
+  type TargetPlan,
 } from '../targets.ts'
-import { type WatchPlace, watchOn } from '../watch.ts'
+import { pollWatch, type WatchCursor } from '../watch.ts'
 import { followRaw, getRaw, type RawWatch } from './raw.ts'
 
 const COLUMN_FORMATS = ['custom-columns', 'custom-columns-file']
@@ -60,41 +68,41 @@ const isHumanReadable = ({ flags }: Invocation): boolean =>
   (flags.text('output') === '' && flags.text('template') === '') || flags.text('output') === 'wide'
 
 /** One server response (an object, a list or a Table) and its resource type. */
-interface Answer {
+interface FetchResult {
   readonly resource: Resource
-  readonly object: TreeMap
+  readonly object: JsonObject
 }
 
-interface Answers {
-  readonly answers: readonly Answer[]
-  readonly refusals: readonly Refusal[]
+interface FetchResults {
+  readonly answers: readonly FetchResult[]
+  readonly refusals: readonly KubectlError[]
   readonly single: boolean
 }
 
-function questionFor(invocation: Invocation): Partial<Question> {
+function requestOptionsFor(invocation: Invocation): Partial<RestRequest> {
   const { flags } = invocation
   if (!flags.on('server-print') || !isHumanReadable(invocation)) return {}
   return { accept: ACCEPT_TABLE, ...(flags.text('sort-by') && { query: { includeObject: 'Object' } }) }
 }
 
-const chunkOf = ({ flags }: Invocation): string | undefined =>
+const chunkSizeOf = ({ flags }: Invocation): string | undefined =>
   flags.text('sort-by') || flags.number('chunk-size') === 0 ? undefined : String(flags.number('chunk-size'))
 
-function collect(invocation: Invocation, plan: Plan): Answers {
+function fetchAll(invocation: Invocation, plan: TargetPlan): FetchResults {
   const { flags, session } = invocation
-  const question = questionFor(invocation)
-  const answers: Answer[] = []
-  const refusals: Refusal[] = plan.is === 'targets' ? [...plan.refusals] : []
-  const take = (resource: Resource, object: TreeMap | Refusal): void => {
-    if (!isRefusal(object)) answers.push({ resource, object })
+  const requestOptions = requestOptionsFor(invocation)
+  const answers: FetchResult[] = []
+  const refusals: KubectlError[] = plan.is === 'targets' ? [...plan.refusals] : []
+  const take = (resource: Resource, object: JsonObject | KubectlError): void => {
+    if (!isKubectlError(object)) answers.push({ resource, object })
     else if (!(flags.on('ignore-not-found') && isNotFound(object))) refusals.push(object)
   }
   if (plan.is === 'listings')
     for (const listing of plan.listings)
-      take(listing.resource, getListing(session, listing, question, chunkOf(invocation)))
+      take(listing.resource, listObjects(session, listing, requestOptions, chunkSizeOf(invocation)))
   else
     for (const target of plan.targets)
-      take(target.resource, getTarget(session, target, question, flags.text('subresource') || undefined))
+      take(target.resource, getTarget(session, target, requestOptions, flags.text('subresource') || undefined))
   return { answers, refusals, single: plan.is === 'targets' && plan.single }
 }
 
@@ -110,12 +118,12 @@ function tableOptions({ flags }: Invocation, resource: Resource, withKind: boole
   }
 }
 
-function sortTable({ session }: Invocation, table: TreeMap, field: string): TreeMap | Refusal {
-  const rows = sortedBy(session, tableRows(table), (row) => row.object ?? null, field)
-  return isRefusal(rows) ? rows : { ...table, rows }
+function sortTable({ session }: Invocation, table: JsonObject, field: string): JsonObject | KubectlError {
+  const rows = sortByField(session, tableRows(table), (row) => row.object ?? null, field)
+  return isKubectlError(rows) ? rows : { ...table, rows }
 }
 
-function columnsOf(invocation: Invocation, { resource, object }: Answer, options: TableOptions): Columns {
+function columnsOf(invocation: Invocation, { resource, object }: FetchResult, options: TableOptions): Columns {
   const objects = isList(object.items) ? itemsOf(object, resource) : [object]
   return isTable(object)
     ? tableColumns(object, options)
@@ -123,24 +131,24 @@ function columnsOf(invocation: Invocation, { resource, object }: Answer, options
 }
 
 /** Consecutive results of the same resource type share a table. */
-function groupByType(answers: readonly Answer[]): readonly (readonly Answer[])[] {
-  const groups: Answer[][] = []
-  for (const answer of answers) {
+function groupByType(answers: readonly FetchResult[]): readonly (readonly FetchResult[])[] {
+  const groups: FetchResult[][] = []
+  for (const result of answers) {
     const last = groups.at(-1)
     if (
       last &&
-      last[0]!.resource.plural === answer.resource.plural &&
-      last[0]!.resource.group === answer.resource.group
+      last[0]!.resource.plural === result.resource.plural &&
+      last[0]!.resource.group === result.resource.group
     )
-      last.push(answer)
-    else groups.push([answer])
+      last.push(result)
+    else groups.push([result])
   }
   return groups
 }
 
-function groupText(invocation: Invocation, group: readonly Answer[], withKind: boolean): string {
+function formatGroup(invocation: Invocation, group: readonly FetchResult[], withKind: boolean): string {
   const options = tableOptions(invocation, group[0]!.resource, withKind)
-  const parts = group.map((answer) => columnsOf(invocation, answer, options)).filter(({ rows }) => rows.length > 0)
+  const parts = group.map((result) => columnsOf(invocation, result, options)).filter(({ rows }) => rows.length > 0)
   const rows: (readonly string[])[] = []
   let headers = ''
   for (const part of parts) {
@@ -151,15 +159,15 @@ function groupText(invocation: Invocation, group: readonly Answer[], withKind: b
   return alignRows(rows)
 }
 
-function sortAnswers(invocation: Invocation, answers: readonly Answer[]): readonly Answer[] | Refusal {
+function sortResults(invocation: Invocation, answers: readonly FetchResult[]): readonly FetchResult[] | KubectlError {
   const field = invocation.flags.text('sort-by')
   if (field === '') return answers
   if (answers.every(({ object }) => isTable(object))) {
-    const sorted: Answer[] = []
-    for (const answer of answers) {
+    const sorted: FetchResult[] = []
+    for (const result of answers) {
       // A table that lacks the field is skipped silently. Unsortable values abort the command.
-      const table = sortTable(invocation, answer.object, field)
-      if (!isRefusal(table)) sorted.push({ ...answer, object: table })
+      const table = sortTable(invocation, result.object, field)
+      if (!isKubectlError(table)) sorted.push({ ...result, object: table })
       else if (table.by === 'silence') return table
     }
     return sorted
@@ -167,63 +175,63 @@ function sortAnswers(invocation: Invocation, answers: readonly Answer[]): readon
   const flat = answers.flatMap(({ resource, object }) =>
     (isList(object.items) ? itemsOf(object, resource) : [object]).map((item) => ({ resource, object: item })),
   )
-  return sortedBy(invocation.session, flat, ({ object }) => object, field)
+  return sortByField(invocation.session, flat, ({ object }) => object, field)
 }
 
-function printTables(invocation: Invocation, { answers, refusals }: Answers): Ending {
+function printTables(invocation: Invocation, { answers, refusals }: FetchResults): CommandResult {
   const { flags, session } = invocation
-  const sorted = sortAnswers(invocation, answers)
-  if (isRefusal(sorted)) return sorted
+  const sorted = sortResults(invocation, answers)
+  if (isKubectlError(sorted)) return sorted
   const kinds = new Set(answers.map(({ resource }) => `${resource.plural}.${resource.group}`))
   const texts = groupByType(sorted)
-    .map((group) => groupText(invocation, group, kinds.size > 1))
+    .map((group) => formatGroup(invocation, group, kinds.size > 1))
     .filter((text) => text !== '')
-  say(session, texts.join(flags.on('no-headers') ? '' : '\n'))
+  writeStdout(session, texts.join(flags.on('no-headers') ? '' : '\n'))
   if (texts.length === 0 && !flags.on('ignore-not-found') && refusals.length === 0) {
-    const everywhere = flags.on('all-namespaces') || answers.some(({ resource }) => !resource.namespaced)
-    complain(
+    const isClusterWide = flags.on('all-namespaces') || answers.some(({ resource }) => !resource.namespaced)
+    writeStderr(
       session,
-      everywhere ? 'No resources found\n' : `No resources found in ${namespaceOf(session)} namespace.\n`,
+      isClusterWide ? 'No resources found\n' : `No resources found in ${namespaceOf(session)} namespace.\n`,
     )
   }
-  return aggregate(refusals)
+  return aggregateErrors(refusals)
 }
 
-function customColumns({ flags, session }: Invocation): readonly CustomColumn[] | Refusal {
+function customColumns({ flags, session }: Invocation): readonly CustomColumn[] | KubectlError {
   const [format, argument] = splitOutput(flags.text('output'), flags.text('template'))
   if (format === 'custom-columns') return parseColumns(argument)
-  if (argument === '') return refuse('custom-columns format specified but no custom columns given')
+  if (argument === '') return kubectlError('custom-columns format specified but no custom columns given')
   const content = readFile(session.client, argument)
   if (content === undefined)
-    return refuse(`error reading template ${argument}, open ${argument}: no such file or directory`)
+    return kubectlError(`error reading template ${argument}, open ${argument}: no such file or directory`)
   return parseColumnFile(String(content))
 }
 
 function columnPrinter(invocation: Invocation, columns: readonly CustomColumn[]): Printer {
   return {
     print: (object) => {
-      const items = isList(object.items) ? (object.items as readonly TreeMap[]) : [object]
+      const items = isList(object.items) ? (object.items as readonly JsonObject[]) : [object]
       const rows: (readonly string[])[] = invocation.flags.on('no-headers') ? [] : [columns.map(({ header }) => header)]
       for (const item of items) {
         const cells = customCells(columns, item)
-        if (isRefusal(cells)) {
-          say(invocation.session, alignRows(rows))
+        if (isKubectlError(cells)) {
+          writeStdout(invocation.session, alignRows(rows))
           return cells
         }
         rows.push(cells)
       }
-      say(invocation.session, alignRows(rows))
+      writeStdout(invocation.session, alignRows(rows))
       return undefined
     },
   }
 }
 
-function fullPrinter(invocation: Invocation): Printer | Refusal {
+function genericPrinter(invocation: Invocation): Printer | KubectlError {
   const { flags, session } = invocation
   const [format] = splitOutput(flags.text('output'), flags.text('template'))
   if (COLUMN_FORMATS.includes(format)) {
     const columns = customColumns(invocation)
-    return isRefusal(columns) ? columns : columnPrinter(invocation, columns)
+    return isKubectlError(columns) ? columns : columnPrinter(invocation, columns)
   }
   const isPlain = /^(json|k?yaml|name)$/i.test(format)
   if (flags.text('output') !== '' && !isPlain && !GET_FORMATS.includes(format))
@@ -231,30 +239,30 @@ function fullPrinter(invocation: Invocation): Printer | Refusal {
   return printerFor(session, flags, { formats: GET_FORMATS })
 }
 
-const listFor = (items: readonly TreeMap[]): TreeMap => ({
+const listFor = (items: readonly JsonObject[]): JsonObject => ({
   apiVersion: 'v1',
   items,
   kind: 'List',
   metadata: { resourceVersion: '' },
 })
 
-function printInFull(invocation: Invocation, { answers, refusals, single }: Answers): Ending {
+function printGeneric(invocation: Invocation, { answers, refusals, single }: FetchResults): CommandResult {
   const items = answers.flatMap(({ resource, object }) => (isList(object.items) ? itemsOf(object, resource) : [object]))
-  if (refusals.length > 0 && (single || answers.length === 0)) return severalRefusals(refusals)
+  if (refusals.length > 0 && (single || answers.length === 0)) return combineErrors(refusals)
   if (answers.length === 0 && invocation.flags.on('ignore-not-found')) return undefined
   const field = invocation.flags.text('sort-by')
-  const sorted = field ? sortedBy(invocation.session, items, (item) => item, field) : items
-  if (isRefusal(sorted)) return sorted
-  const printer = fullPrinter(invocation)
-  if (isRefusal(printer)) return printer
+  const sorted = field ? sortByField(invocation.session, items, (item) => item, field) : items
+  if (isKubectlError(sorted)) return sorted
+  const printer = genericPrinter(invocation)
+  if (isKubectlError(printer)) return printer
   const object = single && sorted.length === 1 ? sorted[0]! : listFor(sorted)
-  const refusal = printer.print(object)
-  return severalRefusals(refusal ? [refusal] : refusals)
+  const error = printer.print(object)
+  return combineErrors(error ? [error] : refusals)
 }
 
 /** The state of a watch. Column widths only grow from one event to the next. */
-interface Watched {
-  readonly place: WatchPlace
+interface WatchState {
+  readonly place: WatchCursor
   readonly resource: Resource
   readonly widths: readonly number[]
   readonly headers: string
@@ -266,144 +274,152 @@ interface Watched {
 
 const isWatching = ({ flags }: Invocation): boolean => flags.on('watch') || flags.on('watch-only')
 
-function printWatched(invocation: Invocation, watched: Watched, type: string, object: TreeMap): Watched | Refusal {
+function printWatchEvent(
+  invocation: Invocation,
+  watched: WatchState,
+  type: string,
+  object: JsonObject,
+): WatchState | KubectlError {
   const { flags, session } = invocation
   const withEvents = flags.on('output-watch-events')
   if (!isHumanReadable(invocation)) {
-    const printer = fullPrinter(invocation)
-    if (isRefusal(printer)) return printer
-    const refusal = printer.print(withEvents ? { object, type } : object)
-    return refusal ?? watched
+    const printer = genericPrinter(invocation)
+    if (isKubectlError(printer)) return printer
+    const error = printer.print(withEvents ? { object, type } : object)
+    return error ?? watched
   }
   const columns = columnsOf(
     invocation,
     { resource: watched.resource, object },
     tableOptions(invocation, watched.resource, false),
   )
-  const marked = (row: readonly string[], mark: string): readonly string[] => (withEvents ? [mark, ...row] : row)
+  const withEventColumn = (row: readonly string[], mark: string): readonly string[] =>
+    withEvents ? [mark, ...row] : row
   const headers = columns.headers.join('\t')
   const rows = [
     ...(flags.on('no-headers') || headers === watched.headers || columns.rows.length === 0
       ? []
-      : [marked(columns.headers, 'EVENT')]),
-    ...columns.rows.map((row) => marked(row, type)),
+      : [withEventColumn(columns.headers, 'EVENT')]),
+    ...columns.rows.map((row) => withEventColumn(row, type)),
   ]
-  const [text, widths] = rememberingText(rows, watched.widths)
-  say(session, text)
+  const [text, widths] = alignStreamedRows(rows, watched.widths)
+  writeStdout(session, text)
   return { ...watched, widths, headers: columns.rows.length === 0 ? watched.headers : headers }
 }
 
 /** The server sends column definitions only in the first Table of a watch, so they are restored here. */
-function withDefinitions(object: TreeMap, place: WatchPlace): TreeMap {
+function withDefinitions(object: JsonObject, place: WatchCursor): JsonObject {
   if (!isTable(object) || (isList(object.columnDefinitions) && object.columnDefinitions.length > 0)) return object
   return { ...object, columnDefinitions: place.definitions ?? [] }
 }
 
-function startWatching(invocation: Invocation, plan: Plan): Ending {
+function startWatching(invocation: Invocation, plan: TargetPlan): CommandResult {
   const { flags } = invocation
   const count = plan.is === 'listings' ? plan.listings.length : plan.targets.length
   if (plan.is === 'targets' && count > 1) {
-    const { refusals } = collect(invocation, plan)
-    if (refusals.length > 0) return severalRefusals(refusals)
+    const { refusals } = fetchAll(invocation, plan)
+    if (refusals.length > 0) return combineErrors(refusals)
   }
   if (count !== 1 || (plan.is === 'targets' && plan.fromFiles && plan.targets.length > 1))
-    return refuse('you may only specify a single resource type')
-  const { answers, refusals } = collect(invocation, plan)
-  if (refusals.length > 0) return severalRefusals(refusals)
+    return kubectlError('you may only specify a single resource type')
+  const { answers, refusals } = fetchAll(invocation, plan)
+  if (refusals.length > 0) return combineErrors(refusals)
   if (answers.length === 0) return undefined
   const { resource, object } = answers[0]!
   const isListing = plan.is === 'listings'
   const target = plan.is === 'targets' ? (plan.targets[0] as Target) : undefined
   const listing = plan.is === 'listings' ? plan.listings[0]! : undefined
-  const version = isListing ? String(treeAt(object, 'metadata', 'resourceVersion') ?? '0') : '0'
+  const version = isListing ? String(jsonAtPath(object, 'metadata', 'resourceVersion') ?? '0') : '0'
   const fieldSelector = target ? `metadata.name=${target.name}` : (listing?.fieldSelector ?? '')
-  const place: WatchPlace = {
+  const place: WatchCursor = {
     path: pathOf(resource, target ? target.namespace || undefined : listing?.namespace),
     query: {
       ...(fieldSelector && { fieldSelector }),
       ...(listing?.labelSelector && { labelSelector: listing.labelSelector }),
-      ...questionFor(invocation).query,
+      ...requestOptionsFor(invocation).query,
     },
-    accept: questionFor(invocation).accept ?? 'application/json',
+    accept: requestOptionsFor(invocation).accept ?? 'application/json',
     resourceVersion: version,
-    ...(isTable(object) && { definitions: object.columnDefinitions as TreeMap[] }),
+    ...(isTable(object) && { definitions: object.columnDefinitions as JsonObject[] }),
   }
-  let watched: Watched | Refusal = { place, resource, widths: [], headers: '', skipFirst: !isListing }
+  let watched: WatchState | KubectlError = { place, resource, widths: [], headers: '', skipFirst: !isListing }
   if (!flags.on('watch-only')) {
     const shown = isListing && !isHumanReadable(invocation) ? itemsOf(object, resource) : [object]
-    for (const one of shown) {
-      watched = printWatched(invocation, watched, 'ADDED', one)
-      if (isRefusal(watched)) return watched
+    for (const item of shown) {
+      watched = printWatchEvent(invocation, watched, 'ADDED', item)
+      if (isKubectlError(watched)) return watched
     }
   }
-  return goOnWatching(invocation, watched)
+  return continueWatch(invocation, watched)
 }
 
 /** The value of --request-timeout, which also ends a watch. */
-function patience({ flags }: Invocation): number {
+function requestTimeoutOf({ flags }: Invocation): number {
   const text = flags.text('request-timeout')
   const parsed = /^\d+$/.test(text) ? Number(text) * 1000 : parseDuration(text)
   return typeof parsed === 'number' && parsed > 0 ? parsed : Number.MAX_SAFE_INTEGER
 }
 
-function goOnWatching(invocation: Invocation, before: Watched): Ending {
-  const news = watchOn(invocation.session, before.place)
-  if (isRefusal(news)) return news
-  let watched: Watched = { ...before, place: news.place }
-  for (const { type, object } of news.events) {
+function continueWatch(invocation: Invocation, before: WatchState): CommandResult {
+  const batch = pollWatch(invocation.session, before.place)
+  if (isKubectlError(batch)) return batch
+  let watched: WatchState = { ...before, place: batch.place }
+  for (const { type, object } of batch.events) {
     if (type === 'BOOKMARK') continue
     if (watched.skipFirst) {
       watched = { ...watched, skipFirst: false }
       continue
     }
-    const next = printWatched(invocation, watched, type, withDefinitions(object, watched.place))
-    if (isRefusal(next)) return next
+    const next = printWatchEvent(invocation, watched, type, withDefinitions(object, watched.place))
+    if (isKubectlError(next)) return next
     watched = next
   }
   const { now } = invocation.session.client
-  const until = before.until ?? now + patience(invocation)
-  return now >= until ? undefined : goOn({ watched: { ...watched, until } }, Math.min(1000, until - now))
+  const until = before.until ?? now + requestTimeoutOf(invocation)
+  return now >= until ? undefined : continueWith({ watched: { ...watched, until } }, Math.min(1000, until - now))
 }
 
-function problemWith({ args, flags, path, session }: Invocation): Refusal | undefined {
+function validateOptions({ args, flags, path, session }: Invocation): KubectlError | undefined {
   const output = flags.text('output')
   const raw = flags.text('raw')
   if (raw) {
-    if (args.length > 0) return refuse('arguments may not be passed when --raw is specified')
+    if (args.length > 0) return kubectlError('arguments may not be passed when --raw is specified')
     if (flags.on('watch') || flags.on('watch-only') || flags.text('selector'))
-      return refuse('--raw may not be specified with other flags that filter the server request or alter the output')
-    if (output) return refuse('--raw and --output are mutually exclusive')
+      return kubectlError(
+        '--raw may not be specified with other flags that filter the server request or alter the output',
+      )
+    if (output) return kubectlError('--raw and --output are mutually exclusive')
     return raw.startsWith('/')
       ? undefined
-      : refuse(`--raw must be a valid URL path: parse ${goQuote(raw)}: invalid URI for request`)
+      : kubectlError(`--raw must be a valid URL path: parse ${goQuote(raw)}: invalid URI for request`)
   }
   const watches = flags.on('watch') || flags.on('watch-only')
   if (args.length === 0 && flags.list('filename').length === 0 && !flags.text('kustomize') && !watches) {
-    complain(
+    writeStderr(
       session,
       'You must specify the type of resource to get. Use "kubectl api-resources" for a complete list of supported resources.\n\n',
     )
-    return usageRefusal(
+    return usageError(
       path,
       'Required resource not specified.\nUse "kubectl explain <resource>" for a detailed description of that resource (e.g. kubectl explain pods).',
     )
   }
   if (flags.on('show-labels') && output !== '' && output !== 'wide')
-    return refuse(`--show-labels option cannot be used with ${output} printer`)
+    return kubectlError(`--show-labels option cannot be used with ${output} printer`)
   if (flags.list('label-columns').length > 0 && output.startsWith('custom-columns'))
-    return refuse(`--label-columns option cannot be used with ${output} printer`)
+    return kubectlError(`--label-columns option cannot be used with ${output} printer`)
   return flags.on('output-watch-events') && !watches
-    ? refuse('--output-watch-events option can only be used with --watch or --watch-only')
+    ? kubectlError('--output-watch-events option can only be used with --watch or --watch-only')
     : undefined
 }
 
-function run(invocation: Invocation): Ending {
+function run(invocation: Invocation): CommandResult {
   const { args, flags, session } = invocation
-  const problem = problemWith(invocation)
-  if (problem) return problem
+  const error = validateOptions(invocation)
+  if (error) return error
   if (flags.text('raw')) return getRaw(invocation, flags.text('raw'))
   if (flags.text('sort-by') && isWatching(invocation))
-    complain(
+    writeStderr(
       session,
       flags.on('watch')
         ? 'warning: --watch requested, --sort-by will be ignored for watch events received\n'
@@ -411,17 +427,17 @@ function run(invocation: Invocation): Ending {
     )
   const plan = planTargets(session, {
     args,
-    ...filesOf(flags),
+    ...filenameOptionsOf(flags),
     labelSelector: flags.text('selector'),
     fieldSelector: flags.text('field-selector'),
     allNamespaces: flags.on('all-namespaces'),
     typeMeansAll: true,
-    bulkProblem: flags.text('subresource') ? 'subresource cannot be used when bulk resources are specified' : '',
+    bulkError: flags.text('subresource') ? 'subresource cannot be used when bulk resources are specified' : '',
   })
-  if (isRefusal(plan)) return plan
+  if (isKubectlError(plan)) return plan
   if (isWatching(invocation)) return startWatching(invocation, plan)
-  const answers = collect(invocation, plan)
-  return isHumanReadable(invocation) ? printTables(invocation, answers) : printInFull(invocation, answers)
+  const answers = fetchAll(invocation, plan)
+  return isHumanReadable(invocation) ? printTables(invocation, answers) : printGeneric(invocation, answers)
 }
 
 export const getCommand: Command = {
@@ -461,6 +477,6 @@ export const getCommand: Command = {
   follow: (invocation, progress) =>
     'raw' in progress
       ? followRaw(invocation, progress.raw as RawWatch)
-      : goOnWatching(invocation, (progress as { watched: Watched }).watched),
+      : continueWatch(invocation, (progress as { watched: WatchState }).watched),
   complete: typeThenNames,
 }

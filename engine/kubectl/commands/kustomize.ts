@@ -3,61 +3,62 @@
  *
  * Left out: containerized KRM functions. Their flags are accepted and ignored.
  */
-import { type TreeMap, treeAt } from '../../std/tree.ts'
+import { type JsonObject, jsonAtPath } from '../../std/tree.ts'
 import { formatYaml } from '../../std/yaml.ts'
-import type { Command, Ending, Invocation } from '../command.ts'
+import type { Command, CommandResult, Invocation } from '../command.ts'
 import type { FlagValues } from '../flags.ts'
-import { objectsOf } from '../kustomize/build.ts'
+import { buildObjects } from '../kustomize/build.ts'
 import type { ChartOptions } from '../kustomize/charts.ts'
 import { absolutePath, baseDirectory, joinPath } from '../paths.ts'
-import { isRefusal, refuse } from '../refusal.ts'
-import { type Session, say } from '../session.ts'
+import { isKubectlError, kubectlError } from '../refusal.ts'
+import { type Session, writeStdout } from '../session.ts'
 
 const RESTRICTORS = ['LoadRestrictionsRootOnly', 'LoadRestrictionsNone']
 
-const chartsOf = (flags: FlagValues): ChartOptions => ({
+const chartOptionsOf = (flags: FlagValues): ChartOptions => ({
   command: flags.text('helm-command'),
   apiVersions: flags.list('helm-api-versions'),
   kubeVersion: flags.text('helm-kube-version'),
   isDebugged: flags.on('helm-debug'),
 })
 
-function run({ args, flags, session }: Invocation): Ending {
-  if (args.length > 1) return refuse('specify one path to kustomization.yaml')
+function run({ args, flags, session }: Invocation): CommandResult {
+  if (args.length > 1) return kubectlError('specify one path to kustomization.yaml')
   const restrictor = flags.text('load-restrictor')
   if (!RESTRICTORS.includes(restrictor))
-    return refuse(`illegal flag value --load-restrictor ${restrictor}; legal values: [${RESTRICTORS.join(' ')}]`)
+    return kubectlError(`illegal flag value --load-restrictor ${restrictor}; legal values: [${RESTRICTORS.join(' ')}]`)
   const order = flags.text('reorder')
   if (!['legacy', 'none'].includes(order))
-    return refuse(`illegal flag value --reorder ${order}; legal values: [legacy none]`)
-  const built = objectsOf(session, args[0] ?? '.', {
+    return kubectlError(`illegal flag value --reorder ${order}; legal values: [legacy none]`)
+  const built = buildObjects(session, args[0] ?? '.', {
     isFree: restrictor === 'LoadRestrictionsNone',
     keepsOrder: order === 'none',
     isManaged: flags.on('enable-managedby-label'),
-    ...(flags.on('enable-helm') && { charts: chartsOf(flags) }),
+    ...(flags.on('enable-helm') && { charts: chartOptionsOf(flags) }),
   })
-  if (isRefusal(built)) return built
+  if (isKubectlError(built)) return built
   const output = flags.text('output')
-  if (output) return written(session, output, built)
-  say(session, streamOf(built))
+  if (output) return writeOutput(session, output, built)
+  writeStdout(session, formatYamlStream(built))
   return undefined
 }
 
-const streamOf = (objects: readonly TreeMap[]): string => objects.map((object) => formatYaml(object)).join('---\n')
+const formatYamlStream = (objects: readonly JsonObject[]): string =>
+  objects.map((object) => formatYaml(object)).join('---\n')
 
 /** `apps_v1_deployment_shop.yaml` */
-function fileNameOf(object: TreeMap): string {
-  const [apiVersion, kind, name] = [object.apiVersion, object.kind, treeAt(object, 'metadata', 'name')].map(String)
+function fileNameOf(object: JsonObject): string {
+  const [apiVersion, kind, name] = [object.apiVersion, object.kind, jsonAtPath(object, 'metadata', 'name')].map(String)
   return `${apiVersion!.replace('/', '_')}_${kind}_${name}.yaml`.toLowerCase()
 }
 
 /** Writes one file, or one file per object if the output path is a directory. */
-function written({ client }: Session, output: string, objects: readonly TreeMap[]): Ending {
+function writeOutput({ client }: Session, output: string, objects: readonly JsonObject[]): CommandResult {
   const path = absolutePath(client, output)
   if (client.files.list(path))
     for (const object of objects) client.files.write(joinPath(path, fileNameOf(object)), formatYaml(object))
-  else if (client.files.list(baseDirectory(path))) client.files.write(path, streamOf(objects))
-  else return refuse(`open ${output}: no such file or directory`)
+  else if (client.files.list(baseDirectory(path))) client.files.write(path, formatYamlStream(objects))
+  else return kubectlError(`open ${output}: no such file or directory`)
   return undefined
 }
 

@@ -1,10 +1,10 @@
 /** `kubectl label`: sets and removes labels. */
-import type { TreeMap } from '../../std/tree.ts'
+import type { JsonObject } from '../../std/tree.ts'
 import { type Changes, parseLabels } from '../pairs.ts'
-import { refuse, severalRefusals } from '../refusal.ts'
-import { markCommand } from './marks.ts'
+import { combineErrors, kubectlError } from '../refusal.ts'
+import { buildMetadataCommand } from './marks.ts'
 
-function deed(labels: TreeMap, { set, remove }: Changes): string | undefined {
+function operationFor(labels: JsonObject, { set, remove }: Changes): string | undefined {
   const isSet = Object.keys(set).some((key) => labels[key] !== set[key])
   const isRemoved = remove.some((key) => key in labels)
   if (isSet && isRemoved) return 'modified'
@@ -12,18 +12,18 @@ function deed(labels: TreeMap, { set, remove }: Changes): string | undefined {
   return isRemoved ? 'unlabeled' : undefined
 }
 
-export const labelCommand = markCommand({
+export const labelCommand = buildMetadataCommand({
   verb: 'label',
   noun: 'label',
   field: 'labels',
   exampleFile: 'pod',
   parse: parseLabels,
   taken: (labels, set) =>
-    severalRefusals(
+    combineErrors(
       Object.keys(set)
         .filter((key) => key in labels && labels[key] !== set[key])
-        .map((key) => refuse(`'${key}' already has a value (${String(labels[key])}), and --overwrite is false`)),
+        .map((key) => kubectlError(`'${key}' already has a value (${String(labels[key])}), and --overwrite is false`)),
     ),
-  deed,
+  deed: operationFor,
   missing: (key) => `label "${key}" not found.\n`,
 })

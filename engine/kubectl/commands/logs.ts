@@ -6,10 +6,10 @@
 
 import { readTime } from '../../api/decode-time.ts'
 import { goQuote } from '../../std/go-text.ts'
-import { restOf } from '../../std/rest-of.ts'
-import { type TreeMap, treeAt } from '../../std/tree.ts'
-import { awaitingPods } from '../awaiting-pods.ts'
-import { type Ending, goOn, type Invocation } from '../command.ts'
+import { copySuffix } from '../../std/rest-of.ts'
+import { type JsonObject, jsonAtPath } from '../../std/tree.ts'
+import { withPodWait } from '../awaiting-pods.ts'
+import { type CommandResult, continueWith, type Invocation } from '../command.ts'
 import { podThenContainer } from '../complete-values.ts'
 import { SELECTOR_FLAG } from '../flag-groups.ts'
 import { goTypeOf } from '../go-types.ts'
@@ -20,19 +20,19 @@ import {
   containerNames,
   ephemeralContainerNames,
   initContainerNames,
+  listPods,
+  listPodsOrWait,
   podSelectorText,
-  podsOf,
-  somePodsOf,
 } from '../pods.ts'
-import { isNotFound, isRefusal, type Refusal, refuse, refusedByServer, usageRefusal } from '../refusal.ts'
-import { complain, say, send, statusOf } from '../session.ts'
+import { isKubectlError, isNotFound, type KubectlError, kubectlError, serverError, usageError } from '../refusal.ts'
+import { send, statusOf, writeStderr, writeStdout } from '../session.ts'
 import { findObjects, namespaceOf } from '../targets.ts'
 
-const EXPECTED =
+const USAGE_MESSAGE =
   "expected 'logs [-f] [-p] (POD | TYPE/NAME) [-c CONTAINER]'.\nPOD or TYPE/NAME is a required argument for the logs command"
 
 /** The log stream of one container. `shown` is the number of characters already printed. */
-interface Stream {
+interface LogStream {
   readonly path: string
   readonly container: string
   /** `[pod/web/main] `, put before each line. */
@@ -67,168 +67,172 @@ function queryFor(
   }
 }
 
-function problemWith({ args, flags, path }: Invocation): Refusal | undefined {
+function validateOptions({ args, flags, path }: Invocation): KubectlError | undefined {
   const selector = flags.text('selector')
-  const usage = (message: string): Refusal => usageRefusal(path, message)
-  if (args.length > 2 || (args.length === 0 && !selector)) return usage(EXPECTED)
+  const usage = (message: string): KubectlError => usageError(path, message)
+  if (args.length > 2 || (args.length === 0 && !selector)) return usage(USAGE_MESSAGE)
   if (args.length > 0 && selector) return usage('only a selector (-l) or a POD name is allowed')
-  if (flags.number('pod-running-timeout') <= 0) return refuse('--pod-running-timeout must be higher than zero')
+  if (flags.number('pod-running-timeout') <= 0) return kubectlError('--pod-running-timeout must be higher than zero')
   const time = flags.text('since-time') && readTime(flags.text('since-time'), 'time')
-  return time && 'problem' in time ? refuse(time.problem) : undefined
+  return time && 'problem' in time ? kubectlError(time.problem) : undefined
 }
 
 /** Checks that upstream runs after fetching the Pods, so server errors take precedence. */
-function lateProblem({ args, flags }: Invocation): Refusal | undefined {
+function validateAfterResolve({ args, flags }: Invocation): KubectlError | undefined {
   const container = flags.text('container') || args[1]
   if (flags.number('since') > 0 && flags.text('since-time'))
-    return refuse('at most one of `sinceTime` or `sinceSeconds` may be specified')
+    return kubectlError('at most one of `sinceTime` or `sinceSeconds` may be specified')
   if (flags.on('all-containers') && container)
-    return refuse('--all-containers=true should not be specified with container name')
+    return kubectlError('--all-containers=true should not be specified with container name')
   if (args.length === 2 && flags.text('container'))
-    return refuse('only one of -c or an inline [CONTAINER] arg is allowed')
-  if (flags.number('limit-bytes') < 0) return refuse('--limit-bytes must be greater than 0')
-  if (flags.number('since') < 0) return refuse('--since must be greater than 0')
-  return flags.number('tail') < -1 ? refuse('--tail must be greater than or equal to -1') : undefined
+    return kubectlError('only one of -c or an inline [CONTAINER] arg is allowed')
+  if (flags.number('limit-bytes') < 0) return kubectlError('--limit-bytes must be greater than 0')
+  if (flags.number('since') < 0) return kubectlError('--since must be greater than 0')
+  return flags.number('tail') < -1 ? kubectlError('--tail must be greater than or equal to -1') : undefined
 }
 
 /** The names of the init, regular and ephemeral containers, in that order. */
-const everyContainer = (pod: TreeMap): readonly string[] => [
+const allContainerNames = (pod: JsonObject): readonly string[] => [
   ...initContainerNames(pod),
   ...containerNames(pod),
   ...ephemeralContainerNames(pod),
 ]
 
-function streamsOf(invocation: Invocation, pod: TreeMap): readonly Stream[] | Refusal {
+function streamsOf(invocation: Invocation, pod: JsonObject): readonly LogStream[] | KubectlError {
   const { args, flags, session } = invocation
-  const name = String(treeAt(pod, 'metadata', 'name'))
-  const path = `/api/v1/namespaces/${String(treeAt(pod, 'metadata', 'namespace') ?? namespaceOf(session))}/pods/${name}/log`
-  const asked = flags.text('container') || (args[1] ?? '')
-  const stream = (container: string): Stream => ({
+  const name = String(jsonAtPath(pod, 'metadata', 'name'))
+  const path = `/api/v1/namespaces/${String(jsonAtPath(pod, 'metadata', 'namespace') ?? namespaceOf(session))}/pods/${name}/log`
+  const requested = flags.text('container') || (args[1] ?? '')
+  const stream = (container: string): LogStream => ({
     path,
     container,
     prefix: flags.on('prefix') ? `[pod/${name}/${container}] ` : '',
     shown: 0,
   })
-  if (flags.on('all-containers') || (flags.on('all-pods') && !asked)) return everyContainer(pod).map(stream)
-  const container = chooseContainer(session, pod, asked)
-  if (isRefusal(container))
-    return refuse(`container ${asked} is not valid for pod ${name} out of: ${allContainersText(pod)}`)
+  if (flags.on('all-containers') || (flags.on('all-pods') && !requested)) return allContainerNames(pod).map(stream)
+  const container = chooseContainer(session, pod, requested)
+  if (isKubectlError(container))
+    return kubectlError(`container ${requested} is not valid for pod ${name} out of: ${allContainersText(pod)}`)
   return [stream(container)]
 }
 
-function podsMeant(invocation: Invocation): readonly TreeMap[] | Refusal {
+function resolvePods(invocation: Invocation): readonly JsonObject[] | KubectlError {
   const { args, flags, session } = invocation
   const selector = flags.text('selector')
   if (selector) {
     const found = findObjects(session, { args: ['pods'], typeIsKnown: true, labelSelector: selector })
-    return isRefusal(found) ? found : (found.refusals[0] ?? found.targets.map(({ object }) => object))
+    return isKubectlError(found) ? found : (found.refusals[0] ?? found.targets.map(({ object }) => object))
   }
   const found = findObjects(session, { args: [args[0]!], defaultType: 'pods' })
-  if (isRefusal(found)) return found
-  const [refusal] = found.refusals
-  if (refusal)
-    return isNotFound(refusal)
-      ? refuse(`error from server (NotFound): ${messageText(refusal)} in namespace ${goQuote(namespaceOf(session))}`)
-      : refusal
-  return podsBehind(invocation, found.targets[0]!.object)
+  if (isKubectlError(found)) return found
+  const [error] = found.refusals
+  if (error)
+    return isNotFound(error)
+      ? kubectlError(
+          `error from server (NotFound): ${messageText(error)} in namespace ${goQuote(namespaceOf(session))}`,
+        )
+      : error
+  return podsForObject(invocation, found.targets[0]!.object)
 }
 
-const messageText = (refusal: Refusal): string => (refusal.by === 'server' ? refusal.message : '')
+const messageText = (error: KubectlError): string => (error.by === 'server' ? error.message : '')
 
-function podsBehind({ flags, session }: Invocation, object: TreeMap): readonly TreeMap[] | Refusal {
+function podsForObject({ flags, session }: Invocation, object: JsonObject): readonly JsonObject[] | KubectlError {
   if (object.kind === 'Pod') return [object]
   const selector = podSelectorText(object)
   if (selector === undefined)
-    return refuse(`cannot get the logs from ${goTypeOf(object)}: selector for ${goTypeOf(object)} not implemented`)
-  const read = flags.on('all-pods') ? podsOf : somePodsOf
+    return kubectlError(
+      `cannot get the logs from ${goTypeOf(object)}: selector for ${goTypeOf(object)} not implemented`,
+    )
+  const read = flags.on('all-pods') ? listPods : listPodsOrWait
   const first = read(session, namespaceOf(session), selector)
-  if (isRefusal(first)) return first
+  if (isKubectlError(first)) return first
   // With --all-pods, upstream lists the Pods again once one exists.
-  const pods = flags.on('all-pods') && first.length > 0 ? podsOf(session, namespaceOf(session), selector) : first
-  if (isRefusal(pods)) return pods
+  const pods = flags.on('all-pods') && first.length > 0 ? listPods(session, namespaceOf(session), selector) : first
+  if (isKubectlError(pods)) return pods
   const sorted = [...pods].sort(compareActivePods)
   if (flags.on('all-pods')) return sorted
   const chosen = sorted[0]!
   if (sorted.length > 1)
-    complain(session, `Found ${sorted.length} pods, using pod/${String(treeAt(chosen, 'metadata', 'name'))}\n`)
+    writeStderr(session, `Found ${sorted.length} pods, using pod/${String(jsonAtPath(chosen, 'metadata', 'name'))}\n`)
   return [chosen]
 }
 
-const prefixed = (text: string, prefix: string): string =>
+const prefixLines = (text: string, prefix: string): string =>
   prefix === '' ? text : text.replace(/[^\n]*\n|[^\n]+$/g, (line) => prefix + line)
 
 /** With --follow, a log that is not available yet is retried every second, and the error is printed each time. */
-function retried({ flags, session }: Invocation, stream: Stream, why: string): Stream | Refusal {
+function scheduleRetry({ flags, session }: Invocation, stream: LogStream, reason: string): LogStream | KubectlError {
   const { now } = session.client
   const until = stream.retry?.until ?? now + flags.number('pod-running-timeout')
-  complain(session, `${why}\n`)
-  return now >= until ? refuse('context deadline exceeded') : { ...stream, retry: { at: now + 1000, until } }
+  writeStderr(session, `${reason}\n`)
+  return now >= until ? kubectlError('context deadline exceeded') : { ...stream, retry: { at: now + 1000, until } }
 }
 
 /** Prints the part of a log that has not been printed yet. */
-function readStream(invocation: Invocation, stream: Stream, selecting: boolean): Stream | Refusal {
+function readStream(invocation: Invocation, stream: LogStream, selecting: boolean): LogStream | KubectlError {
   const { flags, session } = invocation
   if (stream.retry && session.client.now < stream.retry.at) return stream
-  const answer = send(session, {
+  const response = send(session, {
     method: 'GET',
     path: stream.path,
     query: queryFor(invocation, stream.container, selecting),
     accept: 'application/json, */*',
   })
-  if (isRefusal(answer)) return answer
-  if (answer.code >= 400) {
-    const refusal = refusedByServer(statusOf(answer))
+  if (isKubectlError(response)) return response
+  if (response.code >= 400) {
+    const error = serverError(statusOf(response))
     if (!flags.on('ignore-errors'))
-      return flags.on('follow') && !stream.isOpen ? retried(invocation, stream, messageText(refusal)) : refusal
-    say(session, `error: ${messageText(refusal)}\n`)
+      return flags.on('follow') && !stream.isOpen ? scheduleRetry(invocation, stream, messageText(error)) : error
+    writeStdout(session, `error: ${messageText(error)}\n`)
     return { ...stream, done: true }
   }
-  const text = typeof answer.body === 'string' ? answer.body : ''
-  say(session, prefixed(restOf(text, stream.shown), stream.prefix))
-  const ended = answer.headers?.['x-stream-ended'] === 'true'
+  const text = typeof response.body === 'string' ? response.body : ''
+  writeStdout(session, prefixLines(copySuffix(text, stream.shown), stream.prefix))
+  const ended = response.headers?.['x-stream-ended'] === 'true'
   const { retry: _, ...open } = stream
   return { ...open, isOpen: true, shown: text.length, ...(ended && { done: true as const }) }
 }
 
-function readAll(invocation: Invocation, streams: readonly Stream[], selecting: boolean): Ending {
-  const next: Stream[] = []
+function readAll(invocation: Invocation, streams: readonly LogStream[], selecting: boolean): CommandResult {
+  const next: LogStream[] = []
   for (const stream of streams) {
     const read = stream.done ? stream : readStream(invocation, stream, selecting)
-    if (isRefusal(read)) return read
+    if (isKubectlError(read)) return read
     next.push(read)
   }
   if (!invocation.flags.on('follow') || next.every(({ done }) => done)) return undefined
-  return goOn({ streams: next, selecting }, 500)
+  return continueWith({ streams: next, selecting }, 500)
 }
 
-function run(invocation: Invocation): Ending {
+function run(invocation: Invocation): CommandResult {
   const { flags, session } = invocation
-  const problem = problemWith(invocation)
-  if (problem) return problem
-  const pods = podsMeant(invocation)
-  if (isRefusal(pods)) return pods
-  const late = lateProblem(invocation)
-  if (late) return late
+  const error = validateOptions(invocation)
+  if (error) return error
+  const pods = resolvePods(invocation)
+  if (isKubectlError(pods)) return pods
+  const lateError = validateAfterResolve(invocation)
+  if (lateError) return lateError
   const selecting = flags.text('selector') !== ''
   if (selecting && pods.length === 0) {
-    complain(session, `No resources found in ${namespaceOf(session)} namespace.\n`)
+    writeStderr(session, `No resources found in ${namespaceOf(session)} namespace.\n`)
     return undefined
   }
-  const streams: Stream[] = []
+  const streams: LogStream[] = []
   for (const pod of pods) {
     const found = streamsOf(invocation, pod)
-    if (isRefusal(found)) return found
+    if (isKubectlError(found)) return found
     streams.push(...found)
   }
-  const most = flags.number('max-log-requests')
-  if (flags.on('follow') && streams.length > most)
-    return refuse(
-      `you are attempting to follow ${streams.length} log streams, but maximum allowed concurrency is ${most}, use --max-log-requests to increase the limit`,
+  const maxStreams = flags.number('max-log-requests')
+  if (flags.on('follow') && streams.length > maxStreams)
+    return kubectlError(
+      `you are attempting to follow ${streams.length} log streams, but maximum allowed concurrency is ${maxStreams}, use --max-log-requests to increase the limit`,
     )
   return readAll(invocation, streams, selecting)
 }
 
-export const logsCommand = awaitingPods({
+export const logsCommand = withPodWait({
   name: 'logs',
   usage: '[-f] [-p] (POD | TYPE/NAME) [-c CONTAINER]',
   short: 'Print the logs for a container in a pod',
@@ -260,7 +264,7 @@ export const logsCommand = awaitingPods({
   },
   run,
   follow: (invocation, progress) => {
-    const { streams, selecting } = progress as { streams: readonly Stream[]; selecting: boolean }
+    const { streams, selecting } = progress as { streams: readonly LogStream[]; selecting: boolean }
     return readAll(invocation, streams, selecting)
   },
   complete: podThenContainer,

@@ -1,5 +1,5 @@
 /** The names of the built-in commands, for modules that cannot import the command tree without a cycle. */
-export const OWN_NAMES: readonly string[] = [
+export const BUILT_IN_COMMAND_NAMES: readonly string[] = [
   'create',
   'expose',
   'run',

@@ -3,25 +3,28 @@
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/drain
  */
-import { treeAt } from '../../std/tree.ts'
-import type { Command, Ending, Invocation } from '../command.ts'
+import { jsonAtPath } from '../../std/tree.ts'
+import type { Command, CommandResult, Invocation } from '../command.ts'
 import { objectNames } from '../complete-values.ts'
 import { SELECTOR_FLAG } from '../flag-groups.ts'
 import { DRY_RUN_FLAG, type DryRun, dryRunOf, dryRunSuffix } from '../printers/output.ts'
-import { isRefusal, messageOf, type Refusal, refuse, severalRefusals, usageRefusal } from '../refusal.ts'
-import { ACCEPT_TYPED, ask, say } from '../session.ts'
-import { CHUNK, findObjects, type Target, targetPath } from '../targets.ts'
+import { combineErrors, isKubectlError, type KubectlError, kubectlError, messageOf, usageError } from '../refusal.ts'
+import { ACCEPT_TYPED, requestObject, writeStdout } from '../session.ts'
+import { DEFAULT_CHUNK_SIZE, findObjects, type Target, targetPath } from '../targets.ts'
 
-export function nodesMeant({ args, flags, path, session }: Invocation, verb: string): readonly Target[] | Refusal {
+export function resolveNodes(
+  { args, flags, path, session }: Invocation,
+  verb: string,
+): readonly Target[] | KubectlError {
   const selector = flags.text('selector')
-  if (args.length === 0 && !selector) return usageRefusal(path, `USAGE: ${verb} NODE [flags]`)
-  if (args.length > 0 && selector) return usageRefusal(path, 'cannot specify both a node name and a --selector option')
+  if (args.length === 0 && !selector) return usageError(path, `USAGE: ${verb} NODE [flags]`)
+  if (args.length > 0 && selector) return usageError(path, 'cannot specify both a node name and a --selector option')
   const targets: Target[] = []
   for (const arg of selector ? ['nodes'] : args) {
     const found = selector
-      ? findObjects(session, { args: [arg], typeIsKnown: true, labelSelector: selector, limit: CHUNK })
+      ? findObjects(session, { args: [arg], typeIsKnown: true, labelSelector: selector, limit: DEFAULT_CHUNK_SIZE })
       : findObjects(session, { args: [arg], defaultType: 'nodes' })
-    if (isRefusal(found)) return found
+    if (isKubectlError(found)) return found
     if (found.refusals[0]) return found.refusals[0]
     targets.push(...found.targets)
   }
@@ -29,20 +32,20 @@ export function nodesMeant({ args, flags, path, session }: Invocation, verb: str
 }
 
 /** Patches spec.unschedulable unless it already has the desired value. */
-export function mark(
+export function setUnschedulable(
   { session }: Invocation,
   node: Target,
   unschedulable: boolean,
   dryRun: DryRun,
-): Refusal | undefined {
-  const is = treeAt(node.object, 'spec', 'unschedulable') === true
-  const word = unschedulable ? 'cordoned' : 'uncordoned'
-  if (is === unschedulable) {
-    say(session, `node/${node.name} already ${word}${dryRunSuffix(dryRun)}\n`)
+): KubectlError | undefined {
+  const current = jsonAtPath(node.object, 'spec', 'unschedulable') === true
+  const operation = unschedulable ? 'cordoned' : 'uncordoned'
+  if (current === unschedulable) {
+    writeStdout(session, `node/${node.name} already ${operation}${dryRunSuffix(dryRun)}\n`)
     return undefined
   }
   if (dryRun !== 'client') {
-    const patched = ask(session, {
+    const patched = requestObject(session, {
       method: 'PATCH',
       path: targetPath(node),
       query: { ...(dryRun === 'server' && { dryRun: 'All' }) },
@@ -50,19 +53,23 @@ export function mark(
       contentType: 'application/strategic-merge-patch+json',
       body: { spec: { unschedulable: unschedulable || null } },
     })
-    if (isRefusal(patched))
-      return refuse(`unable to ${unschedulable ? 'cordon' : 'uncordon'} node "${node.name}": ${messageOf(patched)}`)
+    if (isKubectlError(patched))
+      return kubectlError(
+        `unable to ${unschedulable ? 'cordon' : 'uncordon'} node "${node.name}": ${messageOf(patched)}`,
+      )
   }
-  say(session, `node/${node.name} ${word}${dryRunSuffix(dryRun)}\n`)
+  writeStdout(session, `node/${node.name} ${operation}${dryRunSuffix(dryRun)}\n`)
   return undefined
 }
 
-function runMark(invocation: Invocation, unschedulable: boolean): Ending {
+function runCordonOrUncordon(invocation: Invocation, unschedulable: boolean): CommandResult {
   const dryRun = dryRunOf(invocation.session, invocation.flags)
-  if (isRefusal(dryRun)) return dryRun
-  const nodes = nodesMeant(invocation, unschedulable ? 'cordon' : 'uncordon')
-  if (isRefusal(nodes)) return nodes
-  return severalRefusals(nodes.map((node) => mark(invocation, node, unschedulable, dryRun)).filter(isRefusal))
+  if (isKubectlError(dryRun)) return dryRun
+  const nodes = resolveNodes(invocation, unschedulable ? 'cordon' : 'uncordon')
+  if (isKubectlError(nodes)) return nodes
+  return combineErrors(
+    nodes.map((node) => setUnschedulable(invocation, node, unschedulable, dryRun)).filter(isKubectlError),
+  )
 }
 
 export const nodeNames = (invocation: Invocation): readonly string[] =>
@@ -75,7 +82,7 @@ export const cordonCommand: Command = {
   group: 'Cluster Management Commands',
   examples: ['kubectl cordon node-1'],
   flags: { ...DRY_RUN_FLAG, ...SELECTOR_FLAG },
-  run: (invocation) => runMark(invocation, true),
+  run: (invocation) => runCordonOrUncordon(invocation, true),
   complete: nodeNames,
 }
 
@@ -86,6 +93,6 @@ export const uncordonCommand: Command = {
   group: 'Cluster Management Commands',
   examples: ['kubectl uncordon node-1'],
   flags: { ...DRY_RUN_FLAG, ...SELECTOR_FLAG },
-  run: (invocation) => runMark(invocation, false),
+  run: (invocation) => runCordonOrUncordon(invocation, false),
   complete: nodeNames,
 }

@@ -1,7 +1,7 @@
 /** `kubectl options`: lists the global flags. */
 import type { Command } from '../command.ts'
 import { globalOptionsText } from '../help.ts'
-import { say } from '../session.ts'
+import { writeStdout } from '../session.ts'
 
 export const optionsCommand: Command = {
   name: 'options',
@@ -10,7 +10,7 @@ export const optionsCommand: Command = {
   short: 'Print the list of flags inherited by all commands',
   flags: {},
   run: ({ session }) => {
-    say(session, globalOptionsText())
+    writeStdout(session, globalOptionsText())
     return undefined
   },
 }

@@ -1,16 +1,16 @@
 /** `kubectl patch`: updates an object with a strategic merge patch, a JSON merge patch or a JSON patch. */
 import { goQuote } from '../../std/go-text.ts'
-import { sameTree, type Tree, type TreeMap } from '../../std/tree.ts'
+import { type JsonObject, type JsonValue, jsonEquals } from '../../std/tree.ts'
 import { parseYaml } from '../../std/yaml.ts'
-import type { Command, Ending, Invocation } from '../command.ts'
+import type { Command, CommandResult, Invocation } from '../command.ts'
 import { typeThenNames } from '../complete-values.ts'
-import { changeFlags, LOCAL_FLAG, RECORD_FLAG, SUBRESOURCE_FLAG } from '../flag-groups.ts'
+import { LOCAL_FLAG, mutationFlags, RECORD_FLAG, SUBRESOURCE_FLAG } from '../flag-groups.ts'
 import { applyPatch, type PatchKind } from '../local-patch.ts'
 import { readFile } from '../paths.ts'
 import { type DryRun, dryRunOf, printerFor } from '../printers/output.ts'
-import { isRefusal, messageOf, type Refusal, refuse, severalRefusals } from '../refusal.ts'
-import { ask } from '../session.ts'
-import { FILENAME_FLAGS, filesOf, getTarget, planTargets, type Target, targetPath } from '../targets.ts'
+import { combineErrors, isKubectlError, type KubectlError, kubectlError, messageOf } from '../refusal.ts'
+import { requestObject } from '../session.ts'
+import { FILENAME_FLAGS, filenameOptionsOf, getTarget, planTargets, type Target, targetPath } from '../targets.ts'
 import { managerOf } from './create/generator.ts'
 
 const CONTENT_TYPE: Readonly<Record<PatchKind, string>> = {
@@ -19,104 +19,108 @@ const CONTENT_TYPE: Readonly<Record<PatchKind, string>> = {
   strategic: 'application/strategic-merge-patch+json',
 }
 
-function patchText({ flags, session }: Invocation): string | Refusal {
+function patchText({ flags, session }: Invocation): string | KubectlError {
   const file = flags.text('patch-file')
   if (!file) return flags.text('patch')
   const content = readFile(session.client, file)
-  if (content === undefined) return refuse(`unable to read patch file: open ${file}: no such file or directory`)
+  if (content === undefined) return kubectlError(`unable to read patch file: open ${file}: no such file or directory`)
   return typeof content === 'string' ? content : ''
 }
 
-function problemWith({ args, flags }: Invocation, dryRun: DryRun): Refusal | undefined {
+function validateOptions({ args, flags }: Invocation, dryRun: DryRun): KubectlError | undefined {
   const type = flags.text('type')
-  if (flags.text('patch') && flags.text('patch-file')) return refuse('cannot specify --patch and --patch-file together')
+  if (flags.text('patch') && flags.text('patch-file'))
+    return kubectlError('cannot specify --patch and --patch-file together')
   if (!flags.text('patch') && !flags.text('patch-file'))
-    return refuse('must specify --patch or --patch-file containing the contents of the patch')
-  if (flags.on('local') && args.length > 0) return refuse('cannot specify --local and server resources')
+    return kubectlError('must specify --patch or --patch-file containing the contents of the patch')
+  if (flags.on('local') && args.length > 0) return kubectlError('cannot specify --local and server resources')
   if (flags.on('local') && dryRun === 'server')
-    return refuse('cannot specify --local and --dry-run=server - did you mean --dry-run=client?')
+    return kubectlError('cannot specify --local and --dry-run=server - did you mean --dry-run=client?')
   return type.toLowerCase() in CONTENT_TYPE
     ? undefined
-    : refuse(`--type must be one of [json merge strategic], not ${goQuote(type)}`)
+    : kubectlError(`--type must be one of [json merge strategic], not ${goQuote(type)}`)
 }
 
 /** Returns the patched object. With --local or a client dry run, the patch is applied locally. */
 function patchOne(
   { flags, session }: Invocation,
   target: Target,
-  patch: Tree,
+  patch: JsonValue,
   kind: PatchKind,
   dryRun: DryRun,
-): Tree | Refusal {
+): JsonValue | KubectlError {
   if (flags.on('local') || dryRun === 'client') return applyPatch(target.object, patch, kind)
-  const patched = ask(session, {
+  const patched = requestObject(session, {
     method: 'PATCH',
     path: targetPath(target, flags.text('subresource') || undefined),
     query: { ...(dryRun === 'server' && { dryRun: 'All' }), ...managerOf(flags) },
     contentType: CONTENT_TYPE[kind],
     body: patch,
   })
-  const unsupported = isRefusal(patched) && patched.by === 'server' && patched.status.reason === 'UnsupportedMediaType'
+  const unsupported =
+    isKubectlError(patched) && patched.by === 'server' && patched.status.reason === 'UnsupportedMediaType'
   if (!unsupported) return patched
   const { group, version, kind: name } = target.resource
-  return refuse(
+  return kubectlError(
     `${CONTENT_TYPE[kind]} is not supported by ${group ? `${group}/` : '/'}${version}, Kind=${name}: ${messageOf(patched)}`,
   )
 }
 
-function parsePatch(text: string): Tree | Refusal {
+function parsePatch(text: string): JsonValue | KubectlError {
   const parsed = parseYaml(text)
   if (!parsed.ok && text.trimStart().startsWith('{')) return text
   return parsed.ok
     ? typeof parsed.value === 'string'
       ? JSON.stringify(parsed.value)
       : parsed.value
-    : refuse(`unable to parse ${goQuote(text)}: yaml: ${parsed.problem.says}`)
+    : kubectlError(`unable to parse ${goQuote(text)}: yaml: ${parsed.problem.says}`)
 }
 
-function run(invocation: Invocation): Ending {
+function run(invocation: Invocation): CommandResult {
   const { args, flags, session } = invocation
   const dryRun = dryRunOf(session, flags)
-  if (isRefusal(dryRun)) return dryRun
-  const problem = problemWith(invocation, dryRun)
-  if (problem) return problem
+  if (isKubectlError(dryRun)) return dryRun
+  const error = validateOptions(invocation, dryRun)
+  if (error) return error
   const text = patchText(invocation)
-  if (isRefusal(text)) return text
+  if (isKubectlError(text)) return text
   const patch = parsePatch(text)
-  if (isRefusal(patch)) return patch
+  if (isKubectlError(patch)) return patch
   const local = flags.on('local')
   const plan = planTargets(session, {
     args,
-    ...filesOf(flags),
+    ...filenameOptionsOf(flags),
     local,
   })
-  if (isRefusal(plan)) return plan
-  if (plan.is !== 'targets') return refuse('no objects passed to patch')
+  if (isKubectlError(plan)) return plan
+  if (plan.is !== 'targets') return kubectlError('no objects passed to patch')
   const kind = flags.text('type').toLowerCase() as PatchKind
-  const refusals: Refusal[] = [...plan.refusals]
-  if (plan.targets.length === 0 && refusals.length === 0) return refuse('no objects passed to patch')
+  const errors: KubectlError[] = [...plan.refusals]
+  if (plan.targets.length === 0 && errors.length === 0) return kubectlError('no objects passed to patch')
   for (const target of plan.targets) {
     const object = plan.fromFiles
       ? target.object
       : getTarget(session, target, {}, flags.text('subresource') || undefined)
-    const refusal = isRefusal(object) ? object : patchAndPrint(invocation, { ...target, object }, patch, kind, dryRun)
-    if (refusal) refusals.push(refusal)
+    const error = isKubectlError(object)
+      ? object
+      : patchAndPrint(invocation, { ...target, object }, patch, kind, dryRun)
+    if (error) errors.push(error)
   }
-  return severalRefusals(refusals)
+  return combineErrors(errors)
 }
 
 function patchAndPrint(
   invocation: Invocation,
   target: Target,
-  patch: Tree,
+  patch: JsonValue,
   kind: PatchKind,
   dryRun: DryRun,
-): Refusal | undefined {
+): KubectlError | undefined {
   const patched = patchOne(invocation, target, patch, kind, dryRun)
-  if (isRefusal(patched)) return patched
-  const operation = sameTree(target.object, patched) ? 'patched (no change)' : 'patched'
+  if (isKubectlError(patched)) return patched
+  const operation = jsonEquals(target.object, patched) ? 'patched (no change)' : 'patched'
   const printer = printerFor(invocation.session, invocation.flags, { operation })
-  return isRefusal(printer) ? printer : printer.print(patched as TreeMap)
+  return isKubectlError(printer) ? printer : printer.print(patched as JsonObject)
 }
 
 export const patchCommand: Command = {
@@ -129,7 +133,7 @@ export const patchCommand: Command = {
     `kubectl patch pod web --type=json -p '[{"op":"remove","path":"/metadata/labels/old"}]'`,
   ],
   flags: {
-    ...changeFlags('kubectl-patch'),
+    ...mutationFlags('kubectl-patch'),
     ...FILENAME_FLAGS('A file, directory or - with the objects to patch.'),
     ...LOCAL_FLAG,
     patch: { kind: 'string', short: 'p', help: 'The patch, as JSON or YAML.' },

@@ -4,35 +4,39 @@
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/plugin
  */
 import { goQuote } from '../../std/go-text.ts'
-import type { Command, Ending, Invocation } from '../command.ts'
+import type { Command, CommandResult, Invocation } from '../command.ts'
 import { baseName } from '../paths.ts'
-import { refuse } from '../refusal.ts'
-import { complain, say } from '../session.ts'
-import { OWN_NAMES } from './names.ts'
+import { kubectlError } from '../refusal.ts'
+import { writeStderr, writeStdout } from '../session.ts'
+import { BUILT_IN_COMMAND_NAMES } from './names.ts'
 
-const ALLOWED_BELOW = ['create']
+const ALLOWS_SUBCOMMAND_PLUGINS = ['create']
 
 /** Returns a warning if a built-in command shadows the plugin, which then never runs. */
-function overwritten(path: string): string | undefined {
-  const [, ...words] = baseName(path).split('-')
-  const known = OWN_NAMES.includes(words[0]!) && (words.length === 1 || ALLOWED_BELOW.includes(words[0]!))
-  return known ? `warning: ${baseName(path)} overwrites existing command: ${goQuote(`kubectl ${words[0]}`)}` : undefined
+function shadowWarning(path: string): string | undefined {
+  const [, ...segments] = baseName(path).split('-')
+  const isShadowed =
+    BUILT_IN_COMMAND_NAMES.includes(segments[0]!) &&
+    (segments.length === 1 || ALLOWS_SUBCOMMAND_PLUGINS.includes(segments[0]!))
+  return isShadowed
+    ? `warning: ${baseName(path)} overwrites existing command: ${goQuote(`kubectl ${segments[0]}`)}`
+    : undefined
 }
 
-function run({ flags, session }: Invocation): Ending {
+function run({ flags, session }: Invocation): CommandResult {
   const plugins = (session.client.programs?.() ?? []).filter((path) => baseName(path).startsWith('kubectl-'))
-  if (plugins.length === 0) return refuse('error: unable to find any kubectl plugins in your PATH\n')
-  say(session, 'The following compatible plugins are available:\n\n')
+  if (plugins.length === 0) return kubectlError('error: unable to find any kubectl plugins in your PATH\n')
+  writeStdout(session, 'The following compatible plugins are available:\n\n')
   let warnings = 0
   for (const path of plugins) {
-    say(session, `${flags.on('name-only') ? baseName(path) : path}\n`)
-    const problem = overwritten(path)
-    if (problem === undefined) continue
+    writeStdout(session, `${flags.on('name-only') ? baseName(path) : path}\n`)
+    const warning = shadowWarning(path)
+    if (warning === undefined) continue
     warnings++
-    complain(session, `  - ${problem}\n`)
+    writeStderr(session, `  - ${warning}\n`)
   }
   if (warnings === 0) return undefined
-  return refuse(
+  return kubectlError(
     warnings === 1 ? 'error: one plugin warning was found\n' : `error: ${warnings} plugin warnings were found\n`,
   )
 }

@@ -4,47 +4,47 @@
  * Upstream: staging/src/k8s.io/kubectl/pkg/drain/filters.go
  */
 import { isTerminalPhase } from '../../kinds/core/pod/pod-state.ts'
-import { isList, type TreeMap, treeAt } from '../../std/tree.ts'
+import { isList, type JsonObject, jsonAtPath } from '../../std/tree.ts'
 import type { Invocation } from '../command.ts'
-import { isNotFound, isRefusal, messageOf, type Refusal } from '../refusal.ts'
-import { ACCEPT_TYPED, ask } from '../session.ts'
+import { isKubectlError, isNotFound, type KubectlError, messageOf } from '../refusal.ts'
+import { ACCEPT_TYPED, requestObject } from '../session.ts'
 import type { Target } from '../targets.ts'
 
-const textAt = (object: TreeMap, ...path: string[]): string => {
-  const value = treeAt(object, ...path)
+const textAt = (object: JsonObject, ...path: string[]): string => {
+  const value = jsonAtPath(object, ...path)
   return typeof value === 'string' ? value : ''
 }
 
 /** Whether a Pod is evicted (`go`), with any warning or error. */
-interface Sorted {
+interface PodDeleteStatus {
   readonly go: boolean
   readonly warning?: string
   readonly error?: string
 }
 
-const KEEPS_LOCAL = 'Pods with local storage'
+const LOCAL_STORAGE_PODS = 'Pods with local storage'
 
-const controllerOf = (pod: TreeMap): TreeMap | undefined => {
-  const owners = treeAt(pod, 'metadata', 'ownerReferences')
-  return (isList(owners) ? (owners as readonly TreeMap[]) : []).find((owner) => owner.controller === true)
+const controllerOf = (pod: JsonObject): JsonObject | undefined => {
+  const owners = jsonAtPath(pod, 'metadata', 'ownerReferences')
+  return (isList(owners) ? (owners as readonly JsonObject[]) : []).find((owner) => owner.controller === true)
 }
 
-const isFinished = (pod: TreeMap): boolean => isTerminalPhase(textAt(pod, 'status', 'phase'))
+const isFinished = (pod: JsonObject): boolean => isTerminalPhase(textAt(pod, 'status', 'phase'))
 
-const hasEmptyDir = (pod: TreeMap): boolean => {
-  const volumes = treeAt(pod, 'spec', 'volumes')
-  return (isList(volumes) ? volumes : []).some((volume) => treeAt(volume, 'emptyDir') !== undefined)
+const hasEmptyDir = (pod: JsonObject): boolean => {
+  const volumes = jsonAtPath(pod, 'spec', 'volumes')
+  return (isList(volumes) ? volumes : []).some((volume) => jsonAtPath(volume, 'emptyDir') !== undefined)
 }
 
-function sortDaemon({ flags, session }: Invocation, pod: TreeMap, owner: TreeMap): Sorted {
-  const set = ask(session, {
+function daemonSetFilter({ flags, session }: Invocation, pod: JsonObject, owner: JsonObject): PodDeleteStatus {
+  const daemonSet = requestObject(session, {
     method: 'GET',
     path: `/apis/apps/v1/namespaces/${textAt(pod, 'metadata', 'namespace')}/daemonsets/${String(owner.name)}`,
     accept: ACCEPT_TYPED,
   })
-  if (isRefusal(set)) {
-    if (isNotFound(set) && flags.on('force')) return { go: true, warning: messageOf(set) }
-    return { go: false, error: messageOf(set) }
+  if (isKubectlError(daemonSet)) {
+    if (isNotFound(daemonSet) && flags.on('force')) return { go: true, warning: messageOf(daemonSet) }
+    return { go: false, error: messageOf(daemonSet) }
   }
   return flags.on('ignore-daemonsets')
     ? { go: false, warning: 'ignoring DaemonSet-managed Pods' }
@@ -52,16 +52,16 @@ function sortDaemon({ flags, session }: Invocation, pod: TreeMap, owner: TreeMap
 }
 
 /** Runs the filters in order: deleted, DaemonSet, mirror Pod, local storage, unreplicated. */
-function sortPod(invocation: Invocation, pod: TreeMap): Sorted {
+function filterPod(invocation: Invocation, pod: JsonObject): PodDeleteStatus {
   const { flags } = invocation
-  const deleted = treeAt(pod, 'metadata', 'deletionTimestamp') !== undefined
+  const deleted = jsonAtPath(pod, 'metadata', 'deletionTimestamp') !== undefined
   if (deleted && flags.number('skip-wait-for-delete-timeout') > 0) return { go: false }
   const owner = controllerOf(pod)
-  if (owner?.kind === 'DaemonSet' && !isFinished(pod)) return sortDaemon(invocation, pod, owner)
-  if (treeAt(pod, 'metadata', 'annotations', 'kubernetes.io/config.mirror') !== undefined) return { go: false }
+  if (owner?.kind === 'DaemonSet' && !isFinished(pod)) return daemonSetFilter(invocation, pod, owner)
+  if (jsonAtPath(pod, 'metadata', 'annotations', 'kubernetes.io/config.mirror') !== undefined) return { go: false }
   const local = hasEmptyDir(pod) && !isFinished(pod)
   if (local && !flags.on('delete-emptydir-data'))
-    return { go: false, error: `cannot delete ${KEEPS_LOCAL} (use --delete-emptydir-data to override)` }
+    return { go: false, error: `cannot delete ${LOCAL_STORAGE_PODS} (use --delete-emptydir-data to override)` }
   if (!owner && !isFinished(pod))
     return flags.on('force')
       ? { go: true, warning: 'deleting Pods that declare no controller' }
@@ -69,16 +69,16 @@ function sortPod(invocation: Invocation, pod: TreeMap): Sorted {
   return { go: true }
 }
 
-export const podName = (pod: TreeMap): string =>
+export const podName = (pod: JsonObject): string =>
   `${textAt(pod, 'metadata', 'namespace')}/${textAt(pod, 'metadata', 'name')}`
 
-export interface Leaving {
-  readonly pods: readonly TreeMap[]
+export interface PodDeleteList {
+  readonly pods: readonly JsonObject[]
   readonly warnings: string
   readonly errors: readonly string[]
 }
 
-const grouped = (entries: readonly (readonly [text: string, pod: string])[]): readonly string[] => {
+const groupByMessage = (entries: readonly (readonly [text: string, pod: string])[]): readonly string[] => {
   const texts = [...new Set(entries.map(([text]) => text))]
   return texts.map(
     (text) =>
@@ -89,9 +89,9 @@ const grouped = (entries: readonly (readonly [text: string, pod: string])[]): re
   )
 }
 
-export function podsLeaving(invocation: Invocation, node: Target): Leaving | Refusal {
+export function getPodsForDeletion(invocation: Invocation, node: Target): PodDeleteList | KubectlError {
   const { flags, session } = invocation
-  const list = ask(session, {
+  const list = requestObject(session, {
     method: 'GET',
     path: '/api/v1/pods',
     query: {
@@ -101,14 +101,16 @@ export function podsLeaving(invocation: Invocation, node: Target): Leaving | Ref
     },
     accept: ACCEPT_TYPED,
   })
-  if (isRefusal(list)) return list
-  const pods = (list.items as readonly TreeMap[] | null) ?? []
-  const sorted = pods.map((pod) => ({ pod, ...sortPod(invocation, pod) }))
-  const entries = (part: 'warning' | 'error') =>
-    sorted.flatMap((one) => (one[part] === undefined ? [] : [[one[part]!, podName(one.pod)] as const]))
+  if (isKubectlError(list)) return list
+  const pods = (list.items as readonly JsonObject[] | null) ?? []
+  const statuses = pods.map((pod) => ({ pod, ...filterPod(invocation, pod) }))
+  const entries = (severity: 'warning' | 'error') =>
+    statuses.flatMap((status) =>
+      status[severity] === undefined ? [] : [[status[severity]!, podName(status.pod)] as const],
+    )
   return {
-    pods: sorted.filter(({ go }) => go).map(({ pod }) => pod),
-    warnings: grouped(entries('warning')).join('; '),
-    errors: grouped(entries('error')),
+    pods: statuses.filter(({ go }) => go).map(({ pod }) => pod),
+    warnings: groupByMessage(entries('warning')).join('; '),
+    errors: groupByMessage(entries('error')),
   }
 }

@@ -6,18 +6,18 @@
  * Left out: the "Handling connection" lines; --address has no effect.
  */
 import { goQuote } from '../../std/go-text.ts'
-import { isList, type Tree, type TreeMap, treeAt } from '../../std/tree.ts'
-import { awaitingPods } from '../awaiting-pods.ts'
-import type { Ending, Invocation } from '../command.ts'
+import { isList, type JsonObject, type JsonValue, jsonAtPath } from '../../std/tree.ts'
+import { withPodWait } from '../awaiting-pods.ts'
+import type { CommandResult, Invocation } from '../command.ts'
 import { podThenPort } from '../complete-values.ts'
-import { anyPort, stay } from '../local-port.ts'
-import { POD_TIMEOUT_FLAG, podFor, podTimeoutProblem } from '../pods.ts'
-import { isRefusal, type Refusal, refuse, refusedByServer, usageRefusal } from '../refusal.ts'
-import { ACCEPT_TYPED, ask, type Session, say, send, statusOf } from '../session.ts'
+import { ephemeralPort, keepListening } from '../local-port.ts'
+import { POD_TIMEOUT_FLAG, podForObject, validatePodTimeout } from '../pods.ts'
+import { isKubectlError, type KubectlError, kubectlError, serverError, usageError } from '../refusal.ts'
+import { ACCEPT_TYPED, requestObject, type Session, send, statusOf, writeStdout } from '../session.ts'
 import { findObjects, namespaceOf } from '../targets.ts'
 
 /** A local port and the Pod port that it is forwarded to. */
-export interface Forward {
+export interface PortForward {
   readonly local: number
   readonly namespace: string
   readonly pod: string
@@ -30,65 +30,72 @@ interface PortPair {
   readonly remote: string
 }
 
-const pairOf = (text: string): PortPair => {
+const parsePortPair = (text: string): PortPair => {
   const colon = text.indexOf(':')
   return colon < 0 ? { local: text, remote: text } : { local: text.slice(0, colon), remote: text.slice(colon + 1) }
 }
 
-const items = (value: Tree | undefined): readonly Tree[] => (isList(value) ? value : [])
+const items = (value: JsonValue | undefined): readonly JsonValue[] => (isList(value) ? value : [])
 
-const containerPorts = (pod: TreeMap): readonly Tree[] =>
+const containerPorts = (pod: JsonObject): readonly JsonValue[] =>
   ['containers', 'initContainers'].flatMap((list) =>
-    items(treeAt(pod, 'spec', list)).flatMap((container) => items(treeAt(container, 'ports'))),
+    items(jsonAtPath(pod, 'spec', list)).flatMap((container) => items(jsonAtPath(container, 'ports'))),
   )
 
 const isNumber = (text: string): boolean => /^\d+$/.test(text)
 
 /** Resolves a named container port to its number. */
-function podPort(pod: TreeMap, port: string): string | Refusal {
+function resolvePodPort(pod: JsonObject, port: string): string | KubectlError {
   if (isNumber(port)) return port
-  const named = containerPorts(pod).find((one) => treeAt(one, 'name') === port)
-  const name = String(treeAt(pod, 'metadata', 'name'))
+  const named = containerPorts(pod).find((entry) => jsonAtPath(entry, 'name') === port)
+  const name = String(jsonAtPath(pod, 'metadata', 'name'))
   return named === undefined
-    ? refuse(`Pod '${name}' does not have a named port '${port}'`)
-    : String(treeAt(named, 'containerPort'))
+    ? kubectlError(`Pod '${name}' does not have a named port '${port}'`)
+    : String(jsonAtPath(named, 'containerPort'))
 }
 
 /** Translates a Service port to its target port. The local port defaults to the Service port. */
-function servicePair(service: TreeMap, pod: TreeMap, { local, remote }: PortPair): PortPair | Refusal {
-  const ports = items(treeAt(service, 'spec', 'ports'))
-  const found = ports.find((port) => String(treeAt(port, isNumber(remote) ? 'port' : 'name')) === remote)
-  const name = String(treeAt(service, 'metadata', 'name'))
+function translateServicePort(
+  service: JsonObject,
+  pod: JsonObject,
+  { local, remote }: PortPair,
+): PortPair | KubectlError {
+  const ports = items(jsonAtPath(service, 'spec', 'ports'))
+  const found = ports.find((port) => String(jsonAtPath(port, isNumber(remote) ? 'port' : 'name')) === remote)
+  const name = String(jsonAtPath(service, 'metadata', 'name'))
   if (found === undefined)
-    return refuse(
+    return kubectlError(
       isNumber(remote)
         ? `Service ${name} does not have a service port ${remote}`
         : `Service '${name}' does not have a named port '${remote}'`,
     )
-  const isHeadless = treeAt(service, 'spec', 'clusterIP') === 'None'
-  const target = podPort(pod, String((isHeadless ? undefined : treeAt(found, 'targetPort')) ?? treeAt(found, 'port')))
-  if (isRefusal(target)) return target
-  return { local: local === remote ? String(treeAt(found, 'port')) : local, remote: target }
+  const isHeadless = jsonAtPath(service, 'spec', 'clusterIP') === 'None'
+  const target = resolvePodPort(
+    pod,
+    String((isHeadless ? undefined : jsonAtPath(found, 'targetPort')) ?? jsonAtPath(found, 'port')),
+  )
+  if (isKubectlError(target)) return target
+  return { local: local === remote ? String(jsonAtPath(found, 'port')) : local, remote: target }
 }
 
-function podPair(pod: TreeMap, { local, remote }: PortPair): PortPair | Refusal {
-  const port = podPort(pod, remote)
-  return isRefusal(port) ? port : { local: local === remote ? port : local, remote: port }
+function translatePodPort(pod: JsonObject, { local, remote }: PortPair): PortPair | KubectlError {
+  const port = resolvePodPort(pod, remote)
+  return isKubectlError(port) ? port : { local: local === remote ? port : local, remote: port }
 }
 
-const LARGEST_PORT = 65_535
+const MAX_PORT = 65_535
 
-const outOfRange = (which: 'local' | 'remote', port: string): Refusal =>
-  refuse(`error parsing ${which} port '${port}': strconv.ParseUint: parsing ${goQuote(port)}: value out of range`)
+const outOfRange = (which: 'local' | 'remote', port: string): KubectlError =>
+  kubectlError(`error parsing ${which} port '${port}': strconv.ParseUint: parsing ${goQuote(port)}: value out of range`)
 
-function forwardOf(session: Session, pod: TreeMap, { local, remote }: PortPair): Forward | Refusal {
-  if (Number(local) > LARGEST_PORT) return outOfRange('local', local)
-  if (Number(remote) > LARGEST_PORT) return outOfRange('remote', remote)
-  if (remote === '' || Number(remote) === 0) return refuse('remote port must be > 0')
+function forwardOf(session: Session, pod: JsonObject, { local, remote }: PortPair): PortForward | KubectlError {
+  if (Number(local) > MAX_PORT) return outOfRange('local', local)
+  if (Number(remote) > MAX_PORT) return outOfRange('remote', remote)
+  if (remote === '' || Number(remote) === 0) return kubectlError('remote port must be > 0')
   return {
-    local: Number(local) || anyPort(session),
-    namespace: String(treeAt(pod, 'metadata', 'namespace') ?? namespaceOf(session)),
-    pod: String(treeAt(pod, 'metadata', 'name')),
+    local: Number(local) || ephemeralPort(session),
+    namespace: String(jsonAtPath(pod, 'metadata', 'namespace') ?? namespaceOf(session)),
+    pod: String(jsonAtPath(pod, 'metadata', 'name')),
     port: Number(remote),
   }
 }
@@ -96,59 +103,59 @@ function forwardOf(session: Session, pod: TreeMap, { local, remote }: PortPair):
 const podPath = (namespace: string, name: string): string => `/api/v1/namespaces/${namespace}/pods/${name}`
 
 /** Fetches the Pod again and requires it to be Running. */
-function idleProblem(session: Session, path: string): Refusal | undefined {
-  const pod = ask(session, { method: 'GET', path, accept: ACCEPT_TYPED })
-  if (isRefusal(pod)) return pod
-  const phase = treeAt(pod, 'status', 'phase')
+function validatePodRunning(session: Session, path: string): KubectlError | undefined {
+  const pod = requestObject(session, { method: 'GET', path, accept: ACCEPT_TYPED })
+  if (isKubectlError(pod)) return pod
+  const phase = jsonAtPath(pod, 'status', 'phase')
   return phase === 'Running'
     ? undefined
-    : refuse(`unable to forward port because pod is not running. Current status=${String(phase)}`)
+    : kubectlError(`unable to forward port because pod is not running. Current status=${String(phase)}`)
 }
 
 /** Opens the stream through the API server to the Pod's kubelet. */
-function connect(session: Session, path: string): Refusal | undefined {
-  const answer = send(session, { method: 'POST', path: `${path}/portforward`, streams: true, body: {} })
-  if (isRefusal(answer) || answer.code < 400) return isRefusal(answer) ? answer : undefined
-  const refusal = refusedByServer(statusOf(answer))
-  const why = refusal.by === 'server' ? refusal.message : ''
-  return refuse(`error upgrading connection: unable to upgrade connection: ${why}`)
+function connect(session: Session, path: string): KubectlError | undefined {
+  const response = send(session, { method: 'POST', path: `${path}/portforward`, streams: true, body: {} })
+  if (isKubectlError(response) || response.code < 400) return isKubectlError(response) ? response : undefined
+  const error = serverError(statusOf(response))
+  const reason = error.by === 'server' ? error.message : ''
+  return kubectlError(`error upgrading connection: unable to upgrade connection: ${reason}`)
 }
 
-const forwardText = ({ local, port }: Forward): string =>
+const forwardText = ({ local, port }: PortForward): string =>
   ['127.0.0.1', '[::1]'].map((address) => `Forwarding from ${address}:${local} -> ${port}\n`).join('')
 
-function run(invocation: Invocation): Ending {
+function run(invocation: Invocation): CommandResult {
   const { args, path, session } = invocation
-  if (args.length < 2) return usageRefusal(path, 'TYPE/NAME and list of ports are required for port-forward')
-  const late = podTimeoutProblem(invocation)
-  if (late) return late
+  if (args.length < 2) return usageError(path, 'TYPE/NAME and list of ports are required for port-forward')
+  const timeoutError = validatePodTimeout(invocation)
+  if (timeoutError) return timeoutError
   const found = findObjects(session, { args: args.slice(0, 1), defaultType: 'pods' })
-  if (isRefusal(found)) return found
+  if (isKubectlError(found)) return found
   if (found.refusals[0]) return found.refusals[0]
   const { object } = found.targets[0]!
-  const choice = podFor(session, object, namespaceOf(session), false)
-  if (isRefusal(choice)) return choice
+  const choice = podForObject(session, object, namespaceOf(session), false)
+  if (isKubectlError(choice)) return choice
   const { pod } = choice
   const pairs = args.slice(1).map((text) => {
-    const pair = pairOf(text)
-    return object.kind === 'Service' ? servicePair(object, pod, pair) : podPair(pod, pair)
+    const pair = parsePortPair(text)
+    return object.kind === 'Service' ? translateServicePort(object, pod, pair) : translatePodPort(pod, pair)
   })
-  return pairs.find(isRefusal) ?? forward(session, pod, pairs as readonly PortPair[])
+  return pairs.find(isKubectlError) ?? forward(session, pod, pairs as readonly PortPair[])
 }
 
-function forward(session: Session, pod: TreeMap, pairs: readonly PortPair[]): Ending {
-  const namespace = String(treeAt(pod, 'metadata', 'namespace') ?? namespaceOf(session))
-  const path = podPath(namespace, String(treeAt(pod, 'metadata', 'name')))
-  const idle = idleProblem(session, path)
-  if (idle) return idle
+function forward(session: Session, pod: JsonObject, pairs: readonly PortPair[]): CommandResult {
+  const namespace = String(jsonAtPath(pod, 'metadata', 'namespace') ?? namespaceOf(session))
+  const path = podPath(namespace, String(jsonAtPath(pod, 'metadata', 'name')))
+  const notRunning = validatePodRunning(session, path)
+  if (notRunning) return notRunning
   const forwards = pairs.map((pair) => forwardOf(session, pod, pair))
-  const problem = forwards.find(isRefusal) ?? connect(session, path)
-  if (problem) return problem
-  for (const one of forwards as readonly Forward[]) say(session, forwardText(one))
-  return stay({ forwards })
+  const error = forwards.find(isKubectlError) ?? connect(session, path)
+  if (error) return error
+  for (const entry of forwards as readonly PortForward[]) writeStdout(session, forwardText(entry))
+  return keepListening({ forwards })
 }
 
-export const portForwardCommand = awaitingPods({
+export const portForwardCommand = withPodWait({
   name: 'port-forward',
   usage: 'TYPE/NAME [options] [LOCAL_PORT:]REMOTE_PORT [...[LOCAL_PORT_N:]REMOTE_PORT_N]',
   short: 'Forward one or more local ports to a pod',
@@ -160,6 +167,6 @@ export const portForwardCommand = awaitingPods({
     ...POD_TIMEOUT_FLAG,
   },
   run,
-  follow: (_invocation, progress) => stay(progress),
+  follow: (_invocation, progress) => keepListening(progress),
   complete: podThenPort,
 })

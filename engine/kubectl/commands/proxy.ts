@@ -7,15 +7,15 @@
  */
 import { goPattern } from '../../lang/regexp/go-pattern.ts'
 import type { Credentials } from '../client.ts'
-import type { Command, Ending, Invocation } from '../command.ts'
+import type { Command, CommandResult, Invocation } from '../command.ts'
 import { klog } from '../discovery.ts'
 import { connectionOf } from '../kubeconfig.ts'
-import { anyPort, stay } from '../local-port.ts'
-import { fallSilent, isRefusal, type Refusal, refuse } from '../refusal.ts'
-import { say } from '../session.ts'
+import { ephemeralPort, keepListening } from '../local-port.ts'
+import { exitError, isKubectlError, type KubectlError, kubectlError } from '../refusal.ts'
+import { writeStdout } from '../session.ts'
 
 /** A local port that proxies to the API server, with its accept and reject patterns. */
-export interface ApiPort {
+export interface ApiProxy {
   readonly local: number
   readonly credentials: Credentials
   /** The path prefix of the proxied API. */
@@ -33,7 +33,7 @@ const ANY = ['']
 const FILTERS = ['accept-hosts', 'accept-paths', 'reject-paths', 'reject-methods']
 
 /** The Go regexp error of the first invalid filter pattern. */
-const patternProblem = ({ flags }: Invocation): string | undefined =>
+const validatePatterns = ({ flags }: Invocation): string | undefined =>
   FILTERS.flatMap((name) => patterns(flags.text(name)))
     .map((pattern) => goPattern(pattern))
     .flatMap((read) => (read instanceof RegExp ? [] : [read.problem]))[0]
@@ -41,41 +41,43 @@ const patternProblem = ({ flags }: Invocation): string | undefined =>
 /**
  * Rejects --www and --unix-socket, which are not simulated. As upstream, a missing --www directory is only a warning.
  */
-function notBehindPort({ session, flags }: Pick<Invocation, 'session' | 'flags'>): Refusal | undefined {
+function rejectUnsupportedFlags({ session, flags }: Pick<Invocation, 'session' | 'flags'>): KubectlError | undefined {
   const directory = flags.text('www')
   const isMissing = directory !== '' && !session.client.files.list(directory)
   if (isMissing) {
-    const why = `stat ${directory}: no such file or directory`
-    klog(session, 'W', 'proxy.go:200', `Failed to stat static file directory ${directory}: ${why}`)
+    const reason = `stat ${directory}: no such file or directory`
+    klog(session, 'W', 'proxy.go:200', `Failed to stat static file directory ${directory}: ${reason}`)
   }
-  const unknown = flags.given('unix-socket') ? 'unix-socket' : directory !== '' && !isMissing && 'www'
-  return unknown ? refuse(`--${unknown} is not modelled: only the API server is behind the port`) : undefined
+  const unsupported = flags.given('unix-socket') ? 'unix-socket' : directory !== '' && !isMissing && 'www'
+  return unsupported
+    ? kubectlError(`--${unsupported} is not modelled: only the API server is behind the port`)
+    : undefined
 }
 
-function run(invocation: Invocation): Ending {
+function run(invocation: Invocation): CommandResult {
   const { session, flags } = invocation
-  const refusal = notBehindPort({ session, flags })
-  if (refusal) return refusal
-  const wrong = patternProblem(invocation)
-  if (wrong !== undefined) {
-    klog(session, 'F', 'proxy_server.go:83', `Error compiling re: ${wrong}`)
-    return fallSilent(255)
+  const error = rejectUnsupportedFlags({ session, flags })
+  if (error) return error
+  const patternError = validatePatterns(invocation)
+  if (patternError !== undefined) {
+    klog(session, 'F', 'proxy_server.go:83', `Error compiling re: ${patternError}`)
+    return exitError(255)
   }
-  if (flags.number('port') > 65_535) return refuse(`listen tcp: address ${flags.text('port')}: invalid port`)
+  if (flags.number('port') > 65_535) return kubectlError(`listen tcp: address ${flags.text('port')}: invalid port`)
   const connection = connectionOf(session.client, flags)
-  if (isRefusal(connection)) return connection
-  const isOpen = flags.on('disable-filter')
-  const apiPort: ApiPort = {
-    local: Number(flags.text('port')) || anyPort(session),
+  if (isKubectlError(connection)) return connection
+  const isUnfiltered = flags.on('disable-filter')
+  const apiPort: ApiProxy = {
+    local: Number(flags.text('port')) || ephemeralPort(session),
     credentials: connection.credentials,
     prefix: `/${flags.text('api-prefix').replace(/^\/|\/$/g, '')}`.replace(/\/?$/, '/'),
-    hosts: isOpen ? ANY : patterns(flags.text('accept-hosts')),
-    paths: isOpen ? ANY : patterns(flags.text('accept-paths')),
-    notPaths: isOpen ? [] : patterns(flags.text('reject-paths')),
-    notMethods: isOpen ? [] : patterns(flags.text('reject-methods')),
+    hosts: isUnfiltered ? ANY : patterns(flags.text('accept-hosts')),
+    paths: isUnfiltered ? ANY : patterns(flags.text('accept-paths')),
+    notPaths: isUnfiltered ? [] : patterns(flags.text('reject-paths')),
+    notMethods: isUnfiltered ? [] : patterns(flags.text('reject-methods')),
   }
-  say(session, `Starting to serve on ${flags.text('address')}:${apiPort.local}\n`)
-  return stay({ apiPort })
+  writeStdout(session, `Starting to serve on ${flags.text('address')}:${apiPort.local}\n`)
+  return keepListening({ apiPort })
 }
 
 export const proxyCommand: Command = {
@@ -109,5 +111,5 @@ export const proxyCommand: Command = {
     'www-prefix': { kind: 'string', short: 'P', default: '/static/', help: 'The path prefix of the static files.' },
   },
   run,
-  follow: (_invocation, progress) => stay(progress),
+  follow: (_invocation, progress) => keepListening(progress),
 }

@@ -5,18 +5,18 @@
  */
 
 import type { Millis } from '../../std/time.ts'
-import { type TreeMap, withTreeAt } from '../../std/tree.ts'
+import { type JsonObject, withJsonAtPath } from '../../std/tree.ts'
 import type { FileContent } from '../client.ts'
-import { type Command, type Ending, goOn, type Invocation } from '../command.ts'
+import { type Command, type CommandResult, continueWith, type Invocation } from '../command.ts'
 import { textAt } from '../describe/text.ts'
 import { pathOf } from '../discovery.ts'
 import { RECORD_FLAG, SUBRESOURCE_FLAG } from '../flag-groups.ts'
 import { DRY_RUN_FLAG, type DryRun, dryRunOf, dryRunSuffix, PRINT_FLAGS, printerFor } from '../printers/output.ts'
-import { isNotFound, isRefusal, type Refusal, refuse, severalRefusals, withContext } from '../refusal.ts'
-import { ask, say } from '../session.ts'
-import { FILENAME_FLAGS, filesOf, getTarget, planTargets, type Target, targetPath } from '../targets.ts'
-import { validator } from '../validation.ts'
-import { cascadeProblem, filenameProblem } from './apply.ts'
+import { combineErrors, isKubectlError, isNotFound, type KubectlError, kubectlError, withContext } from '../refusal.ts'
+import { requestObject, writeStdout } from '../session.ts'
+import { FILENAME_FLAGS, filenameOptionsOf, getTarget, planTargets, type Target, targetPath } from '../targets.ts'
+import { createValidator } from '../validation.ts'
+import { validateCascade, validateFilenameFlags } from './apply.ts'
 import {
   fieldManagerFlag,
   fieldValidationOf,
@@ -27,100 +27,100 @@ import {
 } from './create/generator.ts'
 import { rawWithFile } from './raw.ts'
 
-interface Replacing {
+interface ReplaceOptions {
   readonly dryRun: DryRun
   readonly fieldValidation: string
 }
 
-const prepared = ({ flags }: Invocation, { object }: Target): TreeMap =>
+const prepareObject = ({ flags }: Invocation, { object }: Target): JsonObject =>
   flags.on('save-config') ? withLastApplied(object, false) : object
 
-const queryOf = ({ flags }: Invocation, { dryRun, fieldValidation }: Replacing) => ({
+const queryOf = ({ flags }: Invocation, { dryRun, fieldValidation }: ReplaceOptions) => ({
   ...(dryRun === 'server' && { dryRun: 'All' }),
   ...managerOf(flags),
   fieldValidation,
 })
 
 /** If the manifest has no resourceVersion, the live object's is used. */
-function replaced(invocation: Invocation, target: Target, options: Replacing): TreeMap | Refusal {
+function replaceOne(invocation: Invocation, target: Target, options: ReplaceOptions): JsonObject | KubectlError {
   const { flags, session } = invocation
-  const object = prepared(invocation, target)
+  const object = prepareObject(invocation, target)
   if (options.dryRun === 'client') return object
   const subresource = flags.text('subresource') || undefined
   const path = targetPath(target, subresource)
-  const own = textAt(object, 'metadata', 'resourceVersion')
-  const live = own ? undefined : ask(session, { method: 'GET', path })
-  const version = own || (live && !isRefusal(live) ? textAt(live, 'metadata', 'resourceVersion') : '')
-  const body = version ? (withTreeAt(object, ['metadata', 'resourceVersion'], version) as TreeMap) : object
-  const answer = ask(session, {
+  const manifestVersion = textAt(object, 'metadata', 'resourceVersion')
+  const live = manifestVersion ? undefined : requestObject(session, { method: 'GET', path })
+  const version = manifestVersion || (live && !isKubectlError(live) ? textAt(live, 'metadata', 'resourceVersion') : '')
+  const body = version ? (withJsonAtPath(object, ['metadata', 'resourceVersion'], version) as JsonObject) : object
+  const response = requestObject(session, {
     method: 'PUT',
     path,
     query: queryOf(invocation, options),
     contentType: 'application/json',
     body,
   })
-  return isRefusal(answer) ? withContext(answer, `error when replacing "${target.source}": `) : answer
+  return isKubectlError(response) ? withContext(response, `error when replacing "${target.source}": `) : response
 }
 
-function problemWith(invocation: Invocation): Refusal | undefined {
+function validateOptions(invocation: Invocation): KubectlError | undefined {
   const { flags } = invocation
-  const problem = cascadeProblem(flags.text('cascade')) ?? filenameProblem(invocation)
-  if (problem) return problem
+  const error = validateCascade(flags.text('cascade')) ?? validateFilenameFlags(invocation)
+  if (error) return error
   const forced = flags.on('force')
-  if (flags.number('grace-period') >= 0 && !forced) return refuse('--grace-period must have --force specified')
-  if (flags.number('timeout') !== 0 && !forced) return refuse('--timeout must have --force specified')
+  if (flags.number('grace-period') >= 0 && !forced) return kubectlError('--grace-period must have --force specified')
+  if (flags.number('timeout') !== 0 && !forced) return kubectlError('--timeout must have --force specified')
   return undefined
 }
 
-function plan(
+function loadTargets(
   invocation: Invocation,
   fieldValidation: string,
-): { readonly targets: readonly Target[]; readonly refusals: readonly Refusal[] } | Refusal {
+): { readonly targets: readonly Target[]; readonly refusals: readonly KubectlError[] } | KubectlError {
   const { flags, session } = invocation
-  const made = planTargets(session, {
+  const result = planTargets(session, {
     args: [],
-    ...filesOf(flags),
-    ...(fieldValidation !== '' && { check: validator(session, fieldValidation) }),
+    ...filenameOptionsOf(flags),
+    ...(fieldValidation !== '' && { check: createValidator(session, fieldValidation) }),
   })
-  if (isRefusal(made)) return made
-  return made.is === 'targets' ? made : { targets: [], refusals: [] }
+  if (isKubectlError(result)) return result
+  return result.is === 'targets' ? result : { targets: [], refusals: [] }
 }
 
-function run(invocation: Invocation): Ending {
+function run(invocation: Invocation): CommandResult {
   const { flags, session } = invocation
-  const problem = problemWith(invocation)
-  if (problem) return problem
+  const error = validateOptions(invocation)
+  if (error) return error
   const fieldValidation = fieldValidationOf(flags)
-  if (isRefusal(fieldValidation)) return fieldValidation
+  if (isKubectlError(fieldValidation)) return fieldValidation
   const dryRun = dryRunOf(session, flags)
-  if (isRefusal(dryRun)) return dryRun
-  if (flags.on('force') && dryRun !== 'none') return refuse('--dry-run can not be used when --force is set')
+  if (isKubectlError(dryRun)) return dryRun
+  if (flags.on('force') && dryRun !== 'none') return kubectlError('--dry-run can not be used when --force is set')
   if (flags.text('raw')) return rawWithFile(invocation, 'PUT')
   if (flags.on('force')) return forceReplace(invocation)
   const printer = printerFor(session, flags, { operation: `replaced${dryRunSuffix(dryRun)}` })
-  if (isRefusal(printer)) return printer
-  const planned = plan(invocation, fieldValidation)
-  if (isRefusal(planned)) return planned
-  const refusals: Refusal[] = []
+  if (isKubectlError(printer)) return printer
+  const planned = loadTargets(invocation, fieldValidation)
+  if (isKubectlError(planned)) return planned
+  const refusals: KubectlError[] = []
   for (const target of planned.targets) {
-    const object = replaced(invocation, target, { dryRun, fieldValidation })
-    const refusal = isRefusal(object) ? object : printer.print(object)
-    if (refusal) refusals.push(refusal)
+    const object = replaceOne(invocation, target, { dryRun, fieldValidation })
+    const error = isKubectlError(object) ? object : printer.print(object)
+    if (error) refusals.push(error)
   }
-  return severalRefusals([...refusals, ...planned.refusals])
+  return combineErrors([...refusals, ...planned.refusals])
 }
 
-interface Forcing {
+interface ForceReplaceState {
   readonly left: readonly Target[]
   readonly until: Millis
   /** Saved because standard input can be read only once. */
   readonly stdin: FileContent
 }
 
-function deleteOld(invocation: Invocation, target: Target): Refusal | undefined {
+function deleteOld(invocation: Invocation, target: Target): KubectlError | undefined {
   const { flags, session } = invocation
-  const given = flags.number('grace-period')
-  const grace = given === 0 ? 1 : given
+  const requested = flags.number('grace-period')
+  const grace = requested === 0 ? 1 : requested
   const cascade = flags.text('cascade')
   const propagationPolicy = cascade.charAt(0).toUpperCase() + cascade.slice(1)
   const body = {
@@ -129,72 +129,80 @@ function deleteOld(invocation: Invocation, target: Target): Refusal | undefined 
     ...(grace >= 0 && { gracePeriodSeconds: grace }),
     propagationPolicy,
   }
-  const gone = ask(session, { method: 'DELETE', path: targetPath(target), contentType: 'application/json', body })
-  if (isRefusal(gone)) return isNotFound(gone) ? undefined : gone
+  const deleted = requestObject(session, {
+    method: 'DELETE',
+    path: targetPath(target),
+    contentType: 'application/json',
+    body,
+  })
+  if (isKubectlError(deleted)) return isNotFound(deleted) ? undefined : deleted
   const name = `${target.resource.singular}${target.resource.group ? `.${target.resource.group}` : ''}`
   if (flags.text('output') === '')
-    say(session, `${name} "${target.name}" deleted${target.namespace ? ` from ${target.namespace} namespace` : ''}\n`)
+    writeStdout(
+      session,
+      `${name} "${target.name}" deleted${target.namespace ? ` from ${target.namespace} namespace` : ''}\n`,
+    )
   return undefined
 }
 
-function forceReplace(invocation: Invocation): Ending {
+function forceReplace(invocation: Invocation): CommandResult {
   const { flags, session } = invocation
-  const planned = plan(invocation, '')
-  if (isRefusal(planned)) return planned
-  const [problem] = planned.refusals
-  if (problem) return problem
+  const planned = loadTargets(invocation, '')
+  if (isKubectlError(planned)) return planned
+  const [error] = planned.refusals
+  if (error) return error
   for (const target of planned.targets) {
-    const refusal = deleteOld(invocation, target)
-    if (refusal) return refusal
+    const error = deleteOld(invocation, target)
+    if (error) return error
   }
   const timeout = flags.number('timeout') || 300_000
-  return awaitEnd(invocation, {
+  return waitForDeletion(invocation, {
     left: planned.targets,
     until: session.client.now + timeout,
     stdin: session.client.stdin ?? '',
   })
 }
 
-function awaitEnd(invocation: Invocation, { left, until, stdin }: Forcing): Ending {
+function waitForDeletion(invocation: Invocation, { left, until, stdin }: ForceReplaceState): CommandResult {
   const { session } = invocation
   for (const [index, target] of left.entries()) {
     const object = getTarget(session, target)
-    if (isRefusal(object) && isNotFound(object)) continue
-    if (isRefusal(object)) return object
-    if (session.client.now >= until) return refuse('timed out waiting for the condition')
-    return goOn({ left: left.slice(index), until, stdin }, 1000)
+    if (isKubectlError(object) && isNotFound(object)) continue
+    if (isKubectlError(object)) return object
+    if (session.client.now >= until) return kubectlError('timed out waiting for the condition')
+    return continueWith({ left: left.slice(index), until, stdin }, 1000)
   }
   return createNew({ ...invocation, session: { ...session, client: { ...session.client, stdin } } })
 }
 
 /** A create request must not set resourceVersion. */
-function withoutVersion(object: TreeMap): TreeMap {
-  const { resourceVersion: _, ...metadata } = object.metadata as TreeMap
+function withoutVersion(object: JsonObject): JsonObject {
+  const { resourceVersion: _, ...metadata } = object.metadata as JsonObject
   return { ...object, metadata }
 }
 
-function createNew(invocation: Invocation): Ending {
+function createNew(invocation: Invocation): CommandResult {
   const { flags, session } = invocation
   const fieldValidation = fieldValidationOf(flags)
-  if (isRefusal(fieldValidation)) return fieldValidation
+  if (isKubectlError(fieldValidation)) return fieldValidation
   const printer = printerFor(session, flags, { operation: 'replaced' })
-  if (isRefusal(printer)) return printer
-  const planned = plan(invocation, fieldValidation)
-  if (isRefusal(planned)) return planned
-  const refusals: Refusal[] = [...planned.refusals]
+  if (isKubectlError(printer)) return printer
+  const planned = loadTargets(invocation, fieldValidation)
+  if (isKubectlError(planned)) return planned
+  const refusals: KubectlError[] = [...planned.refusals]
   for (const target of planned.targets) {
-    const created = ask(session, {
+    const created = requestObject(session, {
       method: 'POST',
       path: pathOf(target.resource, target.namespace || undefined),
       query: queryOf(invocation, { dryRun: 'none', fieldValidation }),
       contentType: 'application/json',
-      body: withoutVersion(prepared(invocation, target)),
+      body: withoutVersion(prepareObject(invocation, target)),
     })
-    const refusal = isRefusal(created) ? created : printer.print(created)
-    if (refusal) refusals.push(refusal)
+    const error = isKubectlError(created) ? created : printer.print(created)
+    if (error) refusals.push(error)
   }
-  if (planned.targets.length === 0 && refusals.length === 0) return refuse('no objects passed to replace')
-  return severalRefusals(refusals)
+  if (planned.targets.length === 0 && refusals.length === 0) return kubectlError('no objects passed to replace')
+  return combineErrors(refusals)
 }
 
 export const replaceCommand: Command = {
@@ -230,5 +238,5 @@ export const replaceCommand: Command = {
     wait: { kind: 'bool', help: 'Wait until the objects are gone.' },
   },
   run,
-  follow: (invocation, progress) => awaitEnd(invocation, progress as Forcing),
+  follow: (invocation, progress) => waitForDeletion(invocation, progress as ForceReplaceState),
 }

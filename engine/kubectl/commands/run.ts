@@ -7,17 +7,17 @@
 import { mergePatch } from '../../api/merge-patch.ts'
 import { typedObject } from '../../api/typed.ts'
 import { goQuote } from '../../std/go-text.ts'
-import { isMap, type Tree, type TreeMap } from '../../std/tree.ts'
+import { isMap, type JsonObject, type JsonValue } from '../../std/tree.ts'
 import { parseYaml } from '../../std/yaml.ts'
 import { type Attachment, beginAttachment, followAttachment } from '../attach.ts'
-import type { Command, Ending, Invocation } from '../command.ts'
+import type { Command, CommandResult, Invocation } from '../command.ts'
 import { discover } from '../discovery.ts'
-import { changeFlags, RECORD_FLAG } from '../flag-groups.ts'
+import { mutationFlags, RECORD_FLAG } from '../flag-groups.ts'
 import type { Flags, FlagValues } from '../flags.ts'
 import { applyPatch } from '../local-patch.ts'
 import { type DryRun, dryRunOf, dryRunSuffix, printerFor } from '../printers/output.ts'
-import { isRefusal, type Refusal, refuse, severalRefusals, usageRefusal } from '../refusal.ts'
-import { ask } from '../session.ts'
+import { combineErrors, isKubectlError, type KubectlError, kubectlError, usageError } from '../refusal.ts'
+import { requestObject } from '../session.ts'
 import { FILENAME_FLAGS, namespaceOf } from '../targets.ts'
 import { managerOf, SAVE_CONFIG_FLAG, withLastApplied } from './create/generator.ts'
 
@@ -32,15 +32,15 @@ const RESTART_POLICIES = ['Always', 'OnFailure', 'Never']
 const isAttaching = (flags: FlagValues): boolean =>
   flags.given('attach') ? flags.on('attach') : flags.on('stdin') || flags.on('tty')
 
-function problemWith(invocation: Invocation, dryRun: DryRun): Refusal | undefined {
+function validateOptions(invocation: Invocation, dryRun: DryRun): KubectlError | undefined {
   const { args, dashAt, flags, path } = invocation
-  const usage = (message: string): Refusal => usageRefusal(path, message)
+  const usage = (message: string): KubectlError => usageError(path, message)
   const attaches = isAttaching(flags)
   if (args.length === 0 || dashAt === 0) return usage('NAME is required for run')
   if (flags.number('pod-running-timeout') <= 0) return usage('--pod-running-timeout must be higher than zero')
-  if (flags.text('image') === '') return refuse('--image is required')
+  if (flags.text('image') === '') return kubectlError('--image is required')
   if (!isImageName(flags.text('image')))
-    return refuse(`Invalid image name ${goQuote(flags.text('image'))}: invalid reference format`)
+    return kubectlError(`Invalid image name ${goQuote(flags.text('image'))}: invalid reference format`)
   if (flags.on('tty') && !flags.on('stdin')) return usage('-i/--stdin is required for containers with -t/--tty=true')
   if (flags.on('expose') && flags.text('port') === '') return usage('--port must be set when exposing a service')
   if (!PULL_POLICIES.includes(flags.text('image-pull-policy')))
@@ -56,41 +56,41 @@ function problemWith(invocation: Invocation, dryRun: DryRun): Refusal | undefine
 }
 
 /** `a=b,c=d` */
-export function parseLabelList(text: string): TreeMap | Refusal {
-  if (text === '') return refuse('no label spec passed')
-  const labels: Record<string, Tree> = {}
+export function parseLabelList(text: string): JsonObject | KubectlError {
+  if (text === '') return kubectlError('no label spec passed')
+  const labels: Record<string, JsonValue> = {}
   for (const spec of text.split(',')) {
     const parts = spec.split('=')
-    if (parts.length !== 2 || parts[0] === '') return refuse(`unexpected label spec: ${spec}`)
+    if (parts.length !== 2 || parts[0] === '') return kubectlError(`unexpected label spec: ${spec}`)
     labels[parts[0]!] = parts[1]!
   }
   return labels
 }
 
-function envOf(pairs: readonly string[]): Tree[] | Refusal {
-  const env: Tree[] = []
+function envOf(pairs: readonly string[]): JsonValue[] | KubectlError {
+  const env: JsonValue[] = []
   for (const pair of pairs) {
     const at = pair.indexOf('=')
-    if (at <= 0 || !/^[A-Za-z_.-][A-Za-z0-9_.-]*$/.test(pair.slice(0, at))) return refuse(`invalid env: ${pair}`)
+    if (at <= 0 || !/^[A-Za-z_.-][A-Za-z0-9_.-]*$/.test(pair.slice(0, at))) return kubectlError(`invalid env: ${pair}`)
     env.push({ name: pair.slice(0, at), value: pair.slice(at + 1) })
   }
   return env
 }
 
-const annotationsFrom = (pairs: readonly string[]): TreeMap =>
+const annotationsFrom = (pairs: readonly string[]): JsonObject =>
   Object.fromEntries(pairs.map((pair) => [pair.slice(0, pair.indexOf('=')), pair.slice(pair.indexOf('=') + 1)]))
 
-function podOf({ args, flags }: Invocation, labels: TreeMap): TreeMap | Refusal {
-  const [name = '', ...words] = args
+function buildPod({ args, flags }: Invocation, labels: JsonObject): JsonObject | KubectlError {
+  const [name = '', ...containerArgs] = args
   const env = envOf(flags.list('env'))
-  if (isRefusal(env)) return env
+  if (isKubectlError(env)) return env
   const port = flags.text('port')
-  if (port && !/^[+-]?\d+$/.test(port)) return refuse(`strconv.Atoi: parsing ${goQuote(port)}: invalid syntax`)
+  if (port && !/^[+-]?\d+$/.test(port)) return kubectlError(`strconv.Atoi: parsing ${goQuote(port)}: invalid syntax`)
   const asCommand = flags.on('command')
-  const container: TreeMap = {
+  const container: JsonObject = {
     name,
     image: flags.text('image'),
-    ...(words.length > 0 && { [asCommand ? 'command' : 'args']: words }),
+    ...(containerArgs.length > 0 && { [asCommand ? 'command' : 'args']: containerArgs }),
     ...(port && { ports: [{ containerPort: Number(port) }] }),
     env,
     imagePullPolicy: flags.text('image-pull-policy'),
@@ -107,24 +107,24 @@ function podOf({ args, flags }: Invocation, labels: TreeMap): TreeMap | Refusal 
 }
 
 /** Applies the --overrides patch to a generated object. */
-export function overridden(object: TreeMap, overrides: string, kind: string): TreeMap | Refusal {
+export function applyOverrides(object: JsonObject, overrides: string, kind: string): JsonObject | KubectlError {
   if (overrides === '') return object
   const parsed = parseYaml(overrides)
-  if (!parsed.ok || !isMap(parsed.value)) return refuse(`Invalid JSON Patch`)
+  if (!parsed.ok || !isMap(parsed.value)) return kubectlError(`Invalid JSON Patch`)
   const result =
     kind === 'strategic' || kind === 'json'
       ? applyPatch(object, parsed.value, kind)
-      : (mergePatch(object, parsed.value) as Tree)
-  if (isRefusal(result)) return result
-  const map = result as TreeMap
+      : (mergePatch(object, parsed.value) as JsonValue)
+  if (isKubectlError(result)) return result
+  const map = result as JsonObject
   if (map.apiVersion !== object.apiVersion)
-    return refuse(
+    return kubectlError(
       `no kind ${goQuote(String(map.kind))} is registered for version ${goQuote(String(map.apiVersion))} in scheme "pkg/runtime/scheme.go:111"`,
     )
   return typedObject(map)
 }
 
-const serviceFor = (name: string, port: string, labels: TreeMap): TreeMap =>
+const buildService = (name: string, port: string, labels: JsonObject): JsonObject =>
   typedObject({
     apiVersion: 'v1',
     kind: 'Service',
@@ -132,10 +132,15 @@ const serviceFor = (name: string, port: string, labels: TreeMap): TreeMap =>
     spec: { ports: [{ port: Number(port), protocol: 'TCP', targetPort: Number(port) }], selector: labels },
   })
 
-function send({ flags, session }: Invocation, object: TreeMap, plural: string, dryRun: DryRun): TreeMap | Refusal {
+function send(
+  { flags, session }: Invocation,
+  object: JsonObject,
+  plural: string,
+  dryRun: DryRun,
+): JsonObject | KubectlError {
   if (dryRun === 'client') return object
   const body = flags.on('save-config') ? withLastApplied(typedObject(object), true) : object
-  return ask(session, {
+  return requestObject(session, {
     method: 'POST',
     path: `/api/v1/namespaces/${namespaceOf(session)}/${plural}`,
     query: { ...(dryRun === 'server' && { dryRun: 'All' }), ...managerOf(flags) },
@@ -145,33 +150,33 @@ function send({ flags, session }: Invocation, object: TreeMap, plural: string, d
   })
 }
 
-function run(invocation: Invocation): Ending {
+function run(invocation: Invocation): CommandResult {
   const { args, flags, session } = invocation
   const dryRun = dryRunOf(session, flags)
-  if (isRefusal(dryRun)) return dryRun
+  if (isKubectlError(dryRun)) return dryRun
   const printer = printerFor(session, flags, { keepOrder: true, operation: `created${dryRunSuffix(dryRun)}` })
-  if (isRefusal(printer)) return printer
-  const problem = problemWith(invocation, dryRun)
-  if (problem) return problem
+  if (isKubectlError(printer)) return printer
+  const error = validateOptions(invocation, dryRun)
+  if (error) return error
   const labels = flags.text('labels') ? parseLabelList(flags.text('labels')) : { run: args[0]! }
-  if (isRefusal(labels)) return labels
-  const odd = flags.list('annotations').find((pair) => !pair.includes('='))
-  if (odd !== undefined) return refuse(`invalid annotations format: ${odd}`)
-  const pod = podOf(invocation, labels)
-  if (isRefusal(pod)) return pod
-  const known = discover(session)
-  if (isRefusal(known)) return known
-  const changed = overridden(pod, flags.text('overrides'), flags.text('override-type'))
-  if (isRefusal(changed)) return changed
+  if (isKubectlError(labels)) return labels
+  const invalid = flags.list('annotations').find((pair) => !pair.includes('='))
+  if (invalid !== undefined) return kubectlError(`invalid annotations format: ${invalid}`)
+  const pod = buildPod(invocation, labels)
+  if (isKubectlError(pod)) return pod
+  const discovered = discover(session)
+  if (isKubectlError(discovered)) return discovered
+  const changed = applyOverrides(pod, flags.text('overrides'), flags.text('override-type'))
+  if (isKubectlError(changed)) return changed
   const created = send(invocation, changed, 'pods', dryRun)
-  if (isRefusal(created)) return created
+  if (isKubectlError(created)) return created
   const service = flags.on('expose')
-    ? send(invocation, serviceFor(args[0]!, flags.text('port'), labels), 'services', dryRun)
+    ? send(invocation, buildService(args[0]!, flags.text('port'), labels), 'services', dryRun)
     : undefined
-  const refusals: (Refusal | undefined)[] = isRefusal(service) ? [service] : []
-  if (service && !isRefusal(service)) refusals.push(printer.print(typedObject(service)))
-  if (!isAttaching(flags)) refusals.push(printer.print(typedObject(created)))
-  const refusal = severalRefusals(refusals.filter(isRefusal))
+  const errors: (KubectlError | undefined)[] = isKubectlError(service) ? [service] : []
+  if (service && !isKubectlError(service)) errors.push(printer.print(typedObject(service)))
+  if (!isAttaching(flags)) errors.push(printer.print(typedObject(created)))
+  const refusal = combineErrors(errors.filter(isKubectlError))
   return refusal || !isAttaching(flags) ? refusal : beginAttachment(session, attachmentTo(invocation))
 }
 
@@ -215,7 +220,7 @@ export const runCommand: Command = {
     attach: { kind: 'bool', help: 'Wait until the Pod runs, then attach to it.' },
     ...DELETE_FLAGS,
     command: { kind: 'bool', help: 'Take the words after -- as the command, not as its arguments.' },
-    ...changeFlags('kubectl-run'),
+    ...mutationFlags('kubectl-run'),
     'detach-keys': { kind: 'string', default: 'ctrl-p,ctrl-q', help: 'The keys that detach.' },
     env: { kind: 'stringArray', help: 'An environment variable key=value; may be given several times.' },
     expose: { kind: 'bool', help: 'Create a Service for the Pod too. Needs --port.' },

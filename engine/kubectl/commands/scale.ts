@@ -4,113 +4,117 @@
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/scale, pkg/scale
  */
 
-import { type TreeMap, treeAt, withTreeAt } from '../../std/tree.ts'
-import { type Command, type Ending, goOn, type Invocation } from '../command.ts'
+import { type JsonObject, jsonAtPath, withJsonAtPath } from '../../std/tree.ts'
+import { type Command, type CommandResult, continueWith, type Invocation } from '../command.ts'
 import { someTypesThenNames } from '../complete-values.ts'
 import { ALL_FLAG, RECORD_FLAG, SELECTOR_FLAG } from '../flag-groups.ts'
 import { DRY_RUN_FLAG, type DryRun, dryRunOf, dryRunSuffix, PRINT_FLAGS, printerFor } from '../printers/output.ts'
-import { isRefusal, type Refusal, refuse, severalRefusals } from '../refusal.ts'
-import { ask, type Session } from '../session.ts'
-import { FILENAME_FLAGS, filesOf, findObjects, type Target, targetPath } from '../targets.ts'
+import { combineErrors, isKubectlError, type KubectlError, kubectlError } from '../refusal.ts'
+import { requestObject, type Session } from '../session.ts'
+import { FILENAME_FLAGS, filenameOptionsOf, findObjects, type Target, targetPath } from '../targets.ts'
 
 /** Scales only if the --current-replicas and --resource-version preconditions hold. */
-function scaleChecked(
+function scaleWithPreconditions(
   { flags, session }: Invocation,
   target: Target,
   replicas: number,
   dryRun: DryRun,
-): Refusal | undefined {
+): KubectlError | undefined {
   const path = targetPath(target, 'scale')
-  const scale = ask(session, { method: 'GET', path })
-  if (isRefusal(scale)) return scale
-  const current = Number(treeAt(scale, 'spec', 'replicas') ?? 0)
+  const scale = requestObject(session, { method: 'GET', path })
+  if (isKubectlError(scale)) return scale
+  const current = Number(jsonAtPath(scale, 'spec', 'replicas') ?? 0)
   const expected = flags.number('current-replicas')
-  if (expected !== -1 && expected !== current) return refuse(`Expected replicas to be ${expected}, was ${current}`)
+  if (expected !== -1 && expected !== current)
+    return kubectlError(`Expected replicas to be ${expected}, was ${current}`)
   const version = flags.text('resource-version')
-  const actual = String(treeAt(scale, 'metadata', 'resourceVersion') ?? '')
-  if (version && version !== actual) return refuse(`Expected resource version to be ${version}, was ${actual}`)
-  const changed = ask(session, {
+  const actual = String(jsonAtPath(scale, 'metadata', 'resourceVersion') ?? '')
+  if (version && version !== actual) return kubectlError(`Expected resource version to be ${version}, was ${actual}`)
+  const changed = requestObject(session, {
     method: 'PUT',
     path,
     query: { ...(dryRun === 'server' && { dryRun: 'All' }) },
-    body: withTreeAt(scale, ['spec', 'replicas'], replicas),
+    body: withJsonAtPath(scale, ['spec', 'replicas'], replicas),
   })
-  return isRefusal(changed) ? changed : undefined
+  return isKubectlError(changed) ? changed : undefined
 }
 
-function scaleOne(invocation: Invocation, target: Target, replicas: number, dryRun: DryRun): Refusal | undefined {
+function scaleOne(invocation: Invocation, target: Target, replicas: number, dryRun: DryRun): KubectlError | undefined {
   const { flags, session } = invocation
   if (dryRun === 'client') return undefined
   if (flags.number('current-replicas') !== -1 || flags.text('resource-version'))
-    return scaleChecked(invocation, target, replicas, dryRun)
-  const patched = ask(session, {
+    return scaleWithPreconditions(invocation, target, replicas, dryRun)
+  const patched = requestObject(session, {
     method: 'PATCH',
     path: targetPath(target, 'scale'),
     query: { ...(dryRun === 'server' && { dryRun: 'All' }) },
     contentType: 'application/merge-patch+json',
     body: { spec: { replicas } },
   })
-  return isRefusal(patched) ? patched : undefined
+  return isKubectlError(patched) ? patched : undefined
 }
 
-interface Awaited {
+interface ScaleWait {
   readonly paths: readonly string[]
   readonly until: number
 }
 
-const isScaled = (session: Session, path: string): boolean | Refusal => {
-  const scale = ask(session, { method: 'GET', path })
-  return isRefusal(scale) ? scale : treeAt(scale, 'spec', 'replicas') === treeAt(scale, 'status', 'replicas')
+const isScaled = (session: Session, path: string): boolean | KubectlError => {
+  const scale = requestObject(session, { method: 'GET', path })
+  return isKubectlError(scale)
+    ? scale
+    : jsonAtPath(scale, 'spec', 'replicas') === jsonAtPath(scale, 'status', 'replicas')
 }
 
-function waitOn({ session }: Invocation, { paths, until }: Awaited): Ending {
-  const left: string[] = []
+function waitForReplicas({ session }: Invocation, { paths, until }: ScaleWait): CommandResult {
+  const remaining: string[] = []
   for (const path of paths) {
     const scaled = isScaled(session, path)
-    if (isRefusal(scaled)) return scaled
-    if (!scaled) left.push(path)
+    if (isKubectlError(scaled)) return scaled
+    if (!scaled) remaining.push(path)
   }
-  if (left.length === 0) return undefined
+  if (remaining.length === 0) return undefined
   return session.client.now >= until
-    ? refuse('timed out waiting for the condition')
-    : goOn({ awaited: { paths: left, until } })
+    ? kubectlError('timed out waiting for the condition')
+    : continueWith({ awaited: { paths: remaining, until } })
 }
 
 /** The object to print: the fetched one, with the new replica count unless this is a client dry run. */
-const scaledObject = ({ object }: Target, replicas: number, dryRun: DryRun): TreeMap =>
-  dryRun === 'client' ? object : (withTreeAt(object, ['spec', 'replicas'], replicas) as TreeMap)
+const scaledObject = ({ object }: Target, replicas: number, dryRun: DryRun): JsonObject =>
+  dryRun === 'client' ? object : (withJsonAtPath(object, ['spec', 'replicas'], replicas) as JsonObject)
 
-function run(invocation: Invocation): Ending {
+function run(invocation: Invocation): CommandResult {
   const { args, flags, session } = invocation
   const dryRun = dryRunOf(session, flags)
-  if (isRefusal(dryRun)) return dryRun
+  if (isKubectlError(dryRun)) return dryRun
   const replicas = flags.number('replicas')
-  if (flags.on('all') && flags.text('selector')) return refuse('cannot set --all and --selector at the same time')
-  if (replicas < 0) return refuse('The --replicas=COUNT flag is required, and COUNT must be greater than or equal to 0')
+  if (flags.on('all') && flags.text('selector')) return kubectlError('cannot set --all and --selector at the same time')
+  if (replicas < 0)
+    return kubectlError('The --replicas=COUNT flag is required, and COUNT must be greater than or equal to 0')
   if (flags.number('current-replicas') < -1)
-    return refuse('The --current-replicas must specify an integer of -1 or greater')
+    return kubectlError('The --current-replicas must specify an integer of -1 or greater')
   const printer = printerFor(session, flags, { operation: `scaled${dryRunSuffix(dryRun)}` })
-  if (isRefusal(printer)) return printer
+  if (isKubectlError(printer)) return printer
   const found = findObjects(session, {
     args,
-    ...filesOf(flags),
+    ...filenameOptionsOf(flags),
     labelSelector: flags.text('selector'),
     typeMeansAll: flags.on('all'),
   })
-  if (isRefusal(found)) return found
+  if (isKubectlError(found)) return found
   if (flags.text('resource-version') && found.targets.length > 1)
-    return refuse('cannot use --resource-version with multiple resources')
-  if (found.targets.length === 0 && found.refusals.length === 0) return refuse('no objects passed to scale')
+    return kubectlError('cannot use --resource-version with multiple resources')
+  if (found.targets.length === 0 && found.refusals.length === 0) return kubectlError('no objects passed to scale')
   const scaled: string[] = []
   for (const target of found.targets) {
-    const refusal =
+    const error =
       scaleOne(invocation, target, replicas, dryRun) ?? printer.print(scaledObject(target, replicas, dryRun))
-    if (refusal) return refusal
+    if (error) return error
     scaled.push(targetPath(target, 'scale'))
   }
-  const all = severalRefusals(found.refusals)
-  if (all || flags.number('timeout') === 0 || dryRun !== 'none') return all
-  return waitOn(invocation, { paths: scaled, until: session.client.now + flags.number('timeout') })
+  const lookupError = combineErrors(found.refusals)
+  if (lookupError || flags.number('timeout') === 0 || dryRun !== 'none') return lookupError
+  return waitForReplicas(invocation, { paths: scaled, until: session.client.now + flags.number('timeout') })
 }
 
 export const scaleCommand: Command = {
@@ -141,5 +145,5 @@ export const scaleCommand: Command = {
   },
   run,
   complete: someTypesThenNames(['deployment', 'replicaset', 'replicationcontroller', 'statefulset']),
-  follow: (invocation, progress) => waitOn(invocation, (progress as { awaited: Awaited }).awaited),
+  follow: (invocation, progress) => waitForReplicas(invocation, (progress as { awaited: ScaleWait }).awaited),
 }

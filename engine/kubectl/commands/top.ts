@@ -7,7 +7,7 @@
  */
 
 import { parseFieldSelector } from '../../api/field-selector.ts'
-import { isMistake, parseSelector } from '../../api/selector-text.ts'
+import { isSelectorError, parseSelector } from '../../api/selector-text.ts'
 import { formatDuration } from '../../std/duration.ts'
 import {
   addQuantities,
@@ -19,51 +19,56 @@ import {
 } from '../../std/quantity.ts'
 import { alignText, LIST_STYLE } from '../../std/table.ts'
 import { instantOf, minutes } from '../../std/time.ts'
-import type { TreeMap } from '../../std/tree.ts'
-import type { Command, Ending, Invocation } from '../command.ts'
+import type { JsonObject } from '../../std/tree.ts'
+import type { Command, CommandResult, Invocation } from '../command.ts'
 import { objectNames } from '../complete-values.ts'
 import { listAt, mapAt, textAt } from '../describe/text.ts'
 import { ALL_NAMESPACES_FLAG, FIELD_SELECTOR_FLAG, SELECTOR_FLAG } from '../flag-groups.ts'
 import type { Flags, FlagValues } from '../flags.ts'
-import { isRefusal, type Refusal, refuse, usageRefusal } from '../refusal.ts'
-import { ask, complain, say } from '../session.ts'
+import { isKubectlError, type KubectlError, kubectlError, usageError } from '../refusal.ts'
+import { requestObject, writeStderr, writeStdout } from '../session.ts'
 import { namespaceOf } from '../targets.ts'
 
 const DISCOVERY =
   'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList,application/json;g=apidiscovery.k8s.io;v=v2beta1;as=APIGroupDiscoveryList,application/json'
 
-function problemWith({ args, flags, path }: Invocation, usage: string, selectors: string): Refusal | undefined {
-  if (args.length > 1) return usageRefusal(path, usage)
-  if (!['', 'cpu', 'memory'].includes(flags.text('sort-by'))) return refuse('--sort-by accepts only cpu or memory')
-  const picks = flags.text('selector') || (selectors === 'selector' && flags.text('field-selector'))
-  if (args.length > 0 && picks) return refuse(`only one of NAME or ${selectors} can be provided`)
+function validateOptions(
+  { args, flags, path }: Invocation,
+  usage: string,
+  selectors: string,
+): KubectlError | undefined {
+  if (args.length > 1) return usageError(path, usage)
+  if (!['', 'cpu', 'memory'].includes(flags.text('sort-by')))
+    return kubectlError('--sort-by accepts only cpu or memory')
+  const hasSelector = flags.text('selector') || (selectors === 'selector' && flags.text('field-selector'))
+  if (args.length > 0 && hasSelector) return kubectlError(`only one of NAME or ${selectors} can be provided`)
   const selector = parseSelector(flags.text('selector'))
-  if (isMistake(selector)) return refuse(selector.mistake)
+  if (isSelectorError(selector)) return kubectlError(selector.mistake)
   const fields = parseFieldSelector(selectors === 'selector' ? flags.text('field-selector') : '')
-  return 'mistake' in fields ? refuse(fields.mistake) : undefined
+  return 'mistake' in fields ? kubectlError(fields.mistake) : undefined
 }
 
 /** Returns an error unless discovery lists the metrics.k8s.io group. */
-function hasMetrics({ session }: Invocation): Refusal | undefined {
-  let isThere = false
+function checkMetricsApi({ session }: Invocation): KubectlError | undefined {
+  let isAvailable = false
   for (const path of ['/api', '/apis']) {
-    const answer = ask(session, { method: 'GET', path, accept: DISCOVERY })
-    if (isRefusal(answer)) return answer
-    isThere ||= listAt(answer, 'items').some((group) => textAt(group, 'metadata', 'name') === 'metrics.k8s.io')
+    const response = requestObject(session, { method: 'GET', path, accept: DISCOVERY })
+    if (isKubectlError(response)) return response
+    isAvailable ||= listAt(response, 'items').some((group) => textAt(group, 'metadata', 'name') === 'metrics.k8s.io')
   }
-  return isThere ? undefined : refuse('Metrics API not available')
+  return isAvailable ? undefined : kubectlError('Metrics API not available')
 }
 
 const ROOT = '/apis/metrics.k8s.io/v1beta1'
 
 /** Gets the named object, or lists the objects that match the selector. */
-function found({ session, args, flags }: Invocation, path: string): readonly TreeMap[] | Refusal {
+function getOrList({ session, args, flags }: Invocation, path: string): readonly JsonObject[] | KubectlError {
   const [name] = args
   const labelSelector = flags.text('selector') || undefined
   const query = name === undefined ? { labelSelector } : {}
-  const answer = ask(session, { method: 'GET', path: name === undefined ? path : `${path}/${name}`, query })
-  if (isRefusal(answer)) return answer
-  return name === undefined ? listAt(answer, 'items') : [answer]
+  const response = requestObject(session, { method: 'GET', path: name === undefined ? path : `${path}/${name}`, query })
+  if (isKubectlError(response)) return response
+  return name === undefined ? listAt(response, 'items') : [response]
 }
 
 const MEASURED = ['cpu', 'memory'] as const
@@ -71,7 +76,7 @@ type Measured = (typeof MEASURED)[number]
 
 const NONE: Quantity = quantityOf('0')
 
-const usedBy = (usage: TreeMap, resource: string): Quantity => quantityOf(textAt(usage, resource) || '0')
+const usedBy = (usage: JsonObject, resource: string): Quantity => quantityOf(textAt(usage, resource) || '0')
 
 const usageText = (resource: Measured, used: Quantity): string =>
   resource === 'cpu' ? `${milliValueOfQuantity(used)}m` : `${Math.trunc(valueOfQuantity(used) / 2 ** 20)}Mi`
@@ -81,7 +86,7 @@ const row = (cells: readonly string[]): string => cells.map((cell) => `${cell}\t
 const table = (rows: readonly string[]): string => alignText(rows.map((line) => `${line}\n`).join(''), LIST_STYLE)
 
 /** Sorts by descending usage with --sort-by, otherwise by name. */
-function sorted<T>(
+function sortByUsage<T>(
   items: readonly T[],
   flags: FlagValues,
   amount: (item: T, by: string) => Quantity,
@@ -92,25 +97,25 @@ function sorted<T>(
   return [...items].sort(by ? (a, b) => compareQuantities(amount(b, by), amount(a, by)) : byName)
 }
 
-function nodeCells(metrics: TreeMap, whole: TreeMap): readonly string[] {
+function nodeCells(metrics: JsonObject, available: JsonObject): readonly string[] {
   const usage = mapAt(metrics, 'usage')
   return MEASURED.flatMap((resource) => {
     const used = usedBy(usage, resource)
-    const all = milliValueOfQuantity(usedBy(whole, resource))
-    const share = all === 0 ? 0 : Math.trunc((milliValueOfQuantity(used) / all) * 100)
-    return [usageText(resource, used), `${share}%`]
+    const all = milliValueOfQuantity(usedBy(available, resource))
+    const percent = all === 0 ? 0 : Math.trunc((milliValueOfQuantity(used) / all) * 100)
+    return [usageText(resource, used), `${percent}%`]
   })
 }
 
 const UNKNOWN = ['<unknown>', '<unknown>']
 
-function topNodes(invocation: Invocation): Ending {
+function topNodes(invocation: Invocation): CommandResult {
   const { session, flags } = invocation
-  const metrics = found(invocation, `${ROOT}/nodes`)
-  if (isRefusal(metrics)) return metrics
-  if (metrics.length === 0) return refuse('metrics not available yet')
-  const nodes = found(invocation, '/api/v1/nodes')
-  if (isRefusal(nodes)) return nodes
+  const metrics = getOrList(invocation, `${ROOT}/nodes`)
+  if (isKubectlError(metrics)) return metrics
+  if (metrics.length === 0) return kubectlError('metrics not available yet')
+  const nodes = getOrList(invocation, '/api/v1/nodes')
+  if (isKubectlError(nodes)) return nodes
   const swap = flags.on('show-swap')
   const headers = [
     'NAME',
@@ -120,111 +125,113 @@ function topNodes(invocation: Invocation): Ending {
     'MEMORY(%)',
     ...(swap ? ['SWAP(bytes)', 'SWAP(%)'] : []),
   ]
-  const wholeOf = (node: TreeMap | undefined): TreeMap =>
+  const availableOf = (node: JsonObject | undefined): JsonObject =>
     mapAt(node, 'status', flags.on('show-capacity') ? 'capacity' : 'allocatable')
-  const lines = sorted(metrics, flags, (one, by) => usedBy(mapAt(one, 'usage'), by), nameOf).map((one) => {
-    const node = nodes.find((candidate) => nameOf(candidate) === nameOf(one))
-    return row([nameOf(one), ...nodeCells(one, wholeOf(node)), ...(swap ? UNKNOWN : [])])
+  const lines = sortByUsage(metrics, flags, (item, by) => usedBy(mapAt(item, 'usage'), by), nameOf).map((item) => {
+    const node = nodes.find((candidate) => nameOf(candidate) === nameOf(item))
+    return row([nameOf(item), ...nodeCells(item, availableOf(node)), ...(swap ? UNKNOWN : [])])
   })
-  const silent = nodes.filter((node) => !metrics.some((one) => nameOf(one) === nameOf(node)))
-  const unknown = silent.map((node) => row([nameOf(node), ...UNKNOWN, ...UNKNOWN, ...(swap ? UNKNOWN : [])]))
-  say(session, table([...(flags.on('no-headers') ? [] : [row(headers)]), ...lines, ...unknown]))
+  const withoutMetrics = nodes.filter((node) => !metrics.some((item) => nameOf(item) === nameOf(node)))
+  const unknown = withoutMetrics.map((node) => row([nameOf(node), ...UNKNOWN, ...UNKNOWN, ...(swap ? UNKNOWN : [])]))
+  writeStdout(session, table([...(flags.on('no-headers') ? [] : [row(headers)]), ...lines, ...unknown]))
   return undefined
 }
 
-const nameOf = (object: TreeMap): string => textAt(object, 'metadata', 'name')
-const homeOf = (object: TreeMap): string => textAt(object, 'metadata', 'namespace')
+const nameOf = (object: JsonObject): string => textAt(object, 'metadata', 'name')
+const namespaceAt = (object: JsonObject): string => textAt(object, 'metadata', 'namespace')
 
-const usedByPod = (pod: TreeMap, resource: string): Quantity =>
-  listAt(pod, 'containers').reduce((sum, one) => addQuantities(sum, usedBy(mapAt(one, 'usage'), resource)), NONE)
+const usedByPod = (pod: JsonObject, resource: string): Quantity =>
+  listAt(pod, 'containers').reduce((sum, item) => addQuantities(sum, usedBy(mapAt(item, 'usage'), resource)), NONE)
 
 /** How long a new Pod can lack metrics before that is reported with its age. */
-const PATIENCE = minutes(2)
+const METRICS_CREATION_DELAY = minutes(2)
 
 /** Explains an empty metrics list. Returns undefined if no Pods match. */
-function whyEmpty({ session, flags }: Invocation, namespace: string): Refusal | undefined {
+function verifyEmptyMetrics({ session, flags }: Invocation, namespace: string): KubectlError | undefined {
   const query = {
     labelSelector: flags.text('selector') || undefined,
     fieldSelector: flags.text('field-selector') || undefined,
   }
-  const answer = ask(session, { method: 'GET', path: `/api/v1/namespaces/${namespace}/pods`, query })
-  if (isRefusal(answer)) return answer
-  const pods = listAt(answer, 'items')
+  const response = requestObject(session, { method: 'GET', path: `/api/v1/namespaces/${namespace}/pods`, query })
+  if (isKubectlError(response)) return response
+  const pods = listAt(response, 'items')
   for (const pod of pods) {
     const age = session.client.now - (instantOf(textAt(pod, 'metadata', 'creationTimestamp')) ?? 0)
-    const about = `${homeOf(pod)}/${nameOf(pod)}`
-    if (age > PATIENCE) return refuse(`Metrics not available for pod ${about}, age: ${formatDuration(age)}`)
+    const podName = `${namespaceAt(pod)}/${nameOf(pod)}`
+    if (age > METRICS_CREATION_DELAY)
+      return kubectlError(`Metrics not available for pod ${podName}, age: ${formatDuration(age)}`)
   }
-  return pods.length > 0 ? refuse('metrics not available yet') : undefined
+  return pods.length > 0 ? kubectlError('metrics not available yet') : undefined
 }
 
 /** The Metrics API does not support field selectors, so the Pods are listed to filter the metrics. */
-function withFields(
+function filterByFieldSelector(
   { session, flags }: Invocation,
   path: string,
-  metrics: readonly TreeMap[],
-): readonly TreeMap[] | Refusal {
+  metrics: readonly JsonObject[],
+): readonly JsonObject[] | KubectlError {
   const fieldSelector = flags.text('field-selector')
   if (!fieldSelector || metrics.length === 0) return metrics
   const labelSelector = flags.text('selector') || undefined
-  const answer = ask(session, { method: 'GET', path, query: { labelSelector, fieldSelector } })
-  if (isRefusal(answer)) return answer
-  const names = new Set(listAt(answer, 'items').map((pod) => `${homeOf(pod)}/${nameOf(pod)}`))
-  return metrics.filter((one) => names.has(`${homeOf(one)}/${nameOf(one)}`))
+  const response = requestObject(session, { method: 'GET', path, query: { labelSelector, fieldSelector } })
+  if (isKubectlError(response)) return response
+  const names = new Set(listAt(response, 'items').map((pod) => `${namespaceAt(pod)}/${nameOf(pod)}`))
+  return metrics.filter((item) => names.has(`${namespaceAt(item)}/${nameOf(item)}`))
 }
 
-const amounts = (used: (resource: Measured) => Quantity): readonly string[] =>
+const usageCells = (used: (resource: Measured) => Quantity): readonly string[] =>
   MEASURED.map((resource) => usageText(resource, used(resource)))
 
-function podRows(pod: TreeMap, flags: FlagValues, isEverywhere: boolean): readonly string[] {
-  const place = isEverywhere ? [homeOf(pod)] : []
-  if (!flags.on('containers')) return [row([...place, nameOf(pod), ...amounts((resource) => usedByPod(pod, resource))])]
-  const used = (one: TreeMap, resource: string): Quantity => usedBy(mapAt(one, 'usage'), resource)
-  return sorted(listAt(pod, 'containers'), flags, used, (one) => textAt(one, 'name')).map((one) =>
-    row([...place, nameOf(pod), textAt(one, 'name'), ...amounts((resource) => used(one, resource))]),
+function podRows(pod: JsonObject, flags: FlagValues, allNamespaces: boolean): readonly string[] {
+  const scope = allNamespaces ? [namespaceAt(pod)] : []
+  if (!flags.on('containers'))
+    return [row([...scope, nameOf(pod), ...usageCells((resource) => usedByPod(pod, resource))])]
+  const used = (item: JsonObject, resource: string): Quantity => usedBy(mapAt(item, 'usage'), resource)
+  return sortByUsage(listAt(pod, 'containers'), flags, used, (item) => textAt(item, 'name')).map((item) =>
+    row([...scope, nameOf(pod), textAt(item, 'name'), ...usageCells((resource) => used(item, resource))]),
   )
 }
 
 /** The separator and total rows of --sum. */
-function sumRows(pods: readonly TreeMap[], columns: number): readonly string[] {
+function sumRows(pods: readonly JsonObject[], columns: number): readonly string[] {
   const total = (resource: Measured): Quantity =>
     pods.reduce((sum, pod) => addQuantities(sum, usedByPod(pod, resource)), NONE)
   const before = (count: number): readonly string[] => Array.from({ length: count }, () => '')
-  return [row([...before(columns - 2), '________', '________']), row([...before(columns - 2), ...amounts(total)])]
+  return [row([...before(columns - 2), '________', '________']), row([...before(columns - 2), ...usageCells(total)])]
 }
 
-function topPods(invocation: Invocation): Ending {
+function topPods(invocation: Invocation): CommandResult {
   const { session, flags } = invocation
-  const isEverywhere = flags.on('all-namespaces')
+  const allNamespaces = flags.on('all-namespaces')
   const namespace = namespaceOf(session)
-  const place = isEverywhere ? '/pods' : `/namespaces/${namespace}/pods`
-  const all = found(invocation, ROOT + place)
-  const metrics = isRefusal(all) ? all : withFields(invocation, `/api/v1${place}`, all)
-  if (isRefusal(metrics)) return metrics
+  const scope = allNamespaces ? '/pods' : `/namespaces/${namespace}/pods`
+  const all = getOrList(invocation, ROOT + scope)
+  const metrics = isKubectlError(all) ? all : filterByFieldSelector(invocation, `/api/v1${scope}`, all)
+  if (isKubectlError(metrics)) return metrics
   if (metrics.length === 0) {
-    const why = whyEmpty(invocation, namespace)
-    complain(session, why ? '' : `No resources found${isEverywhere ? '' : ` in ${namespace} namespace.`}\n`)
-    return why
+    const error = verifyEmptyMetrics(invocation, namespace)
+    writeStderr(session, error ? '' : `No resources found${allNamespaces ? '' : ` in ${namespace} namespace.`}\n`)
+    return error
   }
   const headers = [
-    ...(isEverywhere ? ['NAMESPACE'] : []),
+    ...(allNamespaces ? ['NAMESPACE'] : []),
     ...(flags.on('containers') ? ['POD'] : []),
     ...['NAME', 'CPU(cores)', 'MEMORY(bytes)'],
   ]
-  const pods = sorted(metrics, flags, usedByPod, (pod) => `${homeOf(pod)}/${nameOf(pod)}`)
+  const pods = sortByUsage(metrics, flags, usedByPod, (pod) => `${namespaceAt(pod)}/${nameOf(pod)}`)
   const rows = [
     ...(flags.on('no-headers') ? [] : [row(headers)]),
-    ...pods.flatMap((pod) => podRows(pod, flags, isEverywhere)),
+    ...pods.flatMap((pod) => podRows(pod, flags, allNamespaces)),
     ...(flags.on('sum') ? sumRows(pods, headers.length) : []),
   ]
-  say(session, table(rows))
+  writeStdout(session, table(rows))
   return undefined
 }
 
 const runTop =
-  (usage: string, selectors: string, show: (invocation: Invocation) => Ending) =>
-  (invocation: Invocation): Ending =>
-    problemWith(invocation, usage, selectors) ?? hasMetrics(invocation) ?? show(invocation)
+  (usage: string, selectors: string, show: (invocation: Invocation) => CommandResult) =>
+  (invocation: Invocation): CommandResult =>
+    validateOptions(invocation, usage, selectors) ?? checkMetricsApi(invocation) ?? show(invocation)
 
 const TOP_FLAGS: Flags = {
   'no-headers': { kind: 'bool', help: 'Omit the header row.' },

@@ -1,12 +1,12 @@
 /** `kubectl version`: prints the client and server versions. */
 import { goJsonOf } from '../../std/go-value.ts'
-import { isMap, type TreeMap } from '../../std/tree.ts'
+import { isMap, type JsonObject } from '../../std/tree.ts'
 import { formatYaml } from '../../std/yaml.ts'
-import type { Command, Ending, Invocation } from '../command.ts'
-import { isRefusal, refuse } from '../refusal.ts'
-import { ask, say } from '../session.ts'
+import type { Command, CommandResult, Invocation } from '../command.ts'
+import { isKubectlError, kubectlError } from '../refusal.ts'
+import { requestObject, writeStdout } from '../session.ts'
 
-const CLIENT_VERSION: TreeMap = {
+const CLIENT_VERSION: JsonObject = {
   major: '1',
   minor: '36',
   gitVersion: 'v1.36.3',
@@ -20,26 +20,34 @@ const CLIENT_VERSION: TreeMap = {
 
 const KUSTOMIZE_VERSION = 'v5.8.1'
 
-function run({ args, flags, session }: Invocation): Ending {
+function run({ args, flags, session }: Invocation): CommandResult {
   const output = flags.text('output')
-  if (args.length > 0) return refuse(`extra arguments: [${args.join(' ')}]`)
-  if (output !== '' && output !== 'yaml' && output !== 'json') return refuse("--output must be 'yaml' or 'json'")
+  if (args.length > 0) return kubectlError(`extra arguments: [${args.join(' ')}]`)
+  if (output !== '' && output !== 'yaml' && output !== 'json') return kubectlError("--output must be 'yaml' or 'json'")
   const server = flags.on('client')
     ? undefined
-    : ask(session, { method: 'GET', path: '/version', query: { timeout: '32s' }, accept: 'application/json, */*' })
-  const known = isMap(server) && !isRefusal(server) ? (server as TreeMap) : undefined
+    : requestObject(session, {
+        method: 'GET',
+        path: '/version',
+        query: { timeout: '32s' },
+        accept: 'application/json, */*',
+      })
+  const serverInfo = isMap(server) && !isKubectlError(server) ? (server as JsonObject) : undefined
   const versions = {
     clientVersion: CLIENT_VERSION,
     kustomizeVersion: KUSTOMIZE_VERSION,
-    ...(known && { serverVersion: known }),
+    ...(serverInfo && { serverVersion: serverInfo }),
   }
-  if (output === 'yaml') say(session, `${formatYaml(versions)}\n`)
-  else if (output === 'json') say(session, `${goJsonOf(versions, { indent: '  ', keepOrder: true })}\n`)
+  if (output === 'yaml') writeStdout(session, `${formatYaml(versions)}\n`)
+  else if (output === 'json') writeStdout(session, `${goJsonOf(versions, { indent: '  ', keepOrder: true })}\n`)
   else {
-    say(session, `Client Version: ${String(CLIENT_VERSION.gitVersion)}\nKustomize Version: ${KUSTOMIZE_VERSION}\n`)
-    if (known) say(session, `Server Version: ${String(known.gitVersion)}\n`)
+    writeStdout(
+      session,
+      `Client Version: ${String(CLIENT_VERSION.gitVersion)}\nKustomize Version: ${KUSTOMIZE_VERSION}\n`,
+    )
+    if (serverInfo) writeStdout(session, `Server Version: ${String(serverInfo.gitVersion)}\n`)
   }
-  return isRefusal(server) ? server : undefined
+  return isKubectlError(server) ? server : undefined
 }
 
 export const versionCommand: Command = {

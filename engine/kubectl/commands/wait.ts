@@ -4,33 +4,39 @@
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/wait
  */
 
-import { findResults, isProblem, type JsonPath, parseJsonPath, relaxedJsonPath } from '../../lang/jsonpath/jsonpath.ts'
+import {
+  findResults,
+  isJsonPathError,
+  type JsonPath,
+  parseJsonPath,
+  relaxedJsonPath,
+} from '../../lang/jsonpath/jsonpath.ts'
 import { goQuote } from '../../std/go-text.ts'
 import { goValue } from '../../std/go-value.ts'
 import type { Millis } from '../../std/time.ts'
-import { isList, isMap, type TreeMap, treeAt } from '../../std/tree.ts'
-import { type Command, type Ending, goOn, type Invocation, type Progress } from '../command.ts'
+import { isList, isMap, type JsonObject, jsonAtPath } from '../../std/tree.ts'
+import { type Command, type CommandResult, continueWith, type Invocation, type Progress } from '../command.ts'
 import { listAt, textAt } from '../describe/text.ts'
 import { discover } from '../discovery.ts'
 import { ALL_FLAG, ALL_NAMESPACES_FLAG, FIELD_SELECTOR_FLAG, LOCAL_FLAG, SELECTOR_FLAG } from '../flag-groups.ts'
 import type { Flags } from '../flags.ts'
 import { PRINT_FLAGS, printerFor } from '../printers/output.ts'
-import { isNotFound, isRefusal, type Refusal, refuse, severalRefusals } from '../refusal.ts'
-import { ask } from '../session.ts'
+import { combineErrors, isKubectlError, isNotFound, type KubectlError, kubectlError } from '../refusal.ts'
+import { requestObject } from '../session.ts'
 import {
   FILENAME_FLAGS,
   findObjects,
-  getListing,
   getTarget,
   itemsOf,
-  type Listing,
+  type ListRequest,
+  listObjects,
   planTargets,
   type Target,
   type TargetOptions,
   targetOf,
   targetPath,
 } from '../targets.ts'
-import { newsOf, type ObjectPlace, placeOf } from '../watch-object.ts'
+import { type ObjectWatchCursor, objectCursorFor, pollObjectWatch } from '../watch-object.ts'
 
 type Condition =
   | { readonly is: 'create' }
@@ -45,170 +51,188 @@ const splitOnce = (text: string): readonly string[] =>
     .split('=')
     .map((part) => part.replaceAll('\u0000', '=='))
 
-function jsonPathCondition(text: string): Condition | Refusal {
+function jsonPathCondition(text: string): Condition | KubectlError {
   const parts = splitOnce(text)
   if (parts.length > 2)
-    return refuse(
+    return kubectlError(
       "jsonpath wait format must be --for=jsonpath='{.status.readyReplicas}'=3 or --for=jsonpath='{.status.readyReplicas}'",
     )
   const relaxed = relaxedJsonPath(parts[0]!)
-  if (isProblem(relaxed)) return refuse(relaxed.problem)
+  if (isJsonPathError(relaxed)) return kubectlError(relaxed.problem)
   const value = (parts[1] ?? '').replace(/^['"]+|['"]+$/g, '')
   if (parts.length === 2 && value === '')
-    return refuse("jsonpath wait has to have a value after equal sign, like --for=jsonpath='{.status.readyReplicas}'=3")
-  if (relaxed === '') return refuse('jsonpath expression cannot be empty')
+    return kubectlError(
+      "jsonpath wait has to have a value after equal sign, like --for=jsonpath='{.status.readyReplicas}'=3",
+    )
+  if (relaxed === '') return kubectlError('jsonpath expression cannot be empty')
   const path = parseJsonPath(relaxed)
-  return isProblem(path) ? refuse(path.problem) : { is: 'jsonpath', path, value }
+  return isJsonPathError(path) ? kubectlError(path.problem) : { is: 'jsonpath', path, value }
 }
 
-function conditionOf(text: string): Condition | Refusal {
+function parseCondition(text: string): Condition | KubectlError {
   const lower = text.toLowerCase()
   if (lower === 'delete' || lower === 'create') return { is: lower }
   if (text.startsWith('condition=')) {
-    const wanted = text.slice('condition='.length)
-    const at = wanted.indexOf('=')
+    const spec = text.slice('condition='.length)
+    const at = spec.indexOf('=')
     return at < 0
-      ? { is: 'condition', name: wanted, status: 'true' }
-      : { is: 'condition', name: wanted.slice(0, at), status: wanted.slice(at + 1) }
+      ? { is: 'condition', name: spec, status: 'true' }
+      : { is: 'condition', name: spec.slice(0, at), status: spec.slice(at + 1) }
   }
   return text.startsWith('jsonpath=')
     ? jsonPathCondition(text.slice('jsonpath='.length))
-    : refuse(`unrecognized condition: ${goQuote(text)}`)
+    : kubectlError(`unrecognized condition: ${goQuote(text)}`)
 }
 
-function conditionsOf({ flags }: Invocation): readonly Condition[] | Refusal {
+function parseConditions({ flags }: Invocation): readonly Condition[] | KubectlError {
   const conditions: Condition[] = []
   for (const text of flags.list('for')) {
-    const condition = conditionOf(text)
-    if (isRefusal(condition)) return condition
+    const condition = parseCondition(text)
+    if (isKubectlError(condition)) return condition
     conditions.push(condition)
   }
-  return conditions.length === 0 ? refuse('unrecognized condition: []') : conditions
+  return conditions.length === 0 ? kubectlError('unrecognized condition: []') : conditions
 }
 
-const sameWord = (a: string, b: string): boolean => a.toLowerCase() === b.toLowerCase()
+const equalFold = (a: string, b: string): boolean => a.toLowerCase() === b.toLowerCase()
 
-function hasCondition(object: TreeMap, name: string, status: string): boolean {
+function hasCondition(object: JsonObject, name: string, status: string): boolean {
   const condition = listAt(object, 'status', 'conditions').find(
-    (one) => sameWord(textAt(one, 'type'), name) && textAt(one, 'status') !== '',
+    (one) => equalFold(textAt(one, 'type'), name) && textAt(one, 'status') !== '',
   )
   if (!condition) return false
-  const generation = treeAt(object, 'metadata', 'generation')
-  const observed = condition.observedGeneration ?? treeAt(object, 'status', 'observedGeneration')
+  const generation = jsonAtPath(object, 'metadata', 'generation')
+  const observed = condition.observedGeneration ?? jsonAtPath(object, 'status', 'observedGeneration')
   if (generation !== undefined && observed !== undefined && Number(observed) < Number(generation)) return false
-  return sameWord(textAt(condition, 'status'), status)
+  return equalFold(textAt(condition, 'status'), status)
 }
 
-function hasValue(object: TreeMap, path: JsonPath, value: string): boolean | Refusal {
+function hasValue(object: JsonObject, path: JsonPath, value: string): boolean | KubectlError {
   const results = findResults(path, object, { allowMissingKeys: true })
-  if (isProblem(results)) return refuse(results.problem)
+  if (isJsonPathError(results)) return kubectlError(results.problem)
   if ((results[0] ?? []).length === 0) return false
-  if (results.length > 1) return refuse('given jsonpath expression matches more than one list')
-  if (results[0]!.length > 1) return refuse('given jsonpath expression matches more than one value')
+  if (results.length > 1) return kubectlError('given jsonpath expression matches more than one list')
+  if (results[0]!.length > 1) return kubectlError('given jsonpath expression matches more than one value')
   if (value === '') return true
   const found = results[0]![0]!
-  if (isMap(found) || isList(found)) return refuse('jsonpath leads to a nested object or list which is not supported')
+  if (isMap(found) || isList(found))
+    return kubectlError('jsonpath leads to a nested object or list which is not supported')
   return goValue(found).trim() === value.trim()
 }
 
-const isMet = (object: TreeMap, condition: Condition): boolean | Refusal => {
+const isMet = (object: JsonObject, condition: Condition): boolean | KubectlError => {
   if (condition.is === 'condition') return hasCondition(object, condition.name, condition.status)
   return condition.is === 'jsonpath' ? hasValue(object, condition.path, condition.value) : condition.is === 'create'
 }
 
 /** A queued item: a fetched object, an object still to fetch, or a list to expand. */
-type Next = Listing | (Target & { readonly isKnown?: true })
+type WaitItem = ListRequest | (Target & { readonly isKnown?: true })
 
 /** The state of a wait. Objects are processed in sequence. */
-interface Waiting {
-  readonly next: readonly Next[]
+interface WaitState {
+  readonly next: readonly WaitItem[]
   /** The index of the condition that the first object is waiting for. */
   readonly condition: number
-  readonly place?: ObjectPlace
+  readonly place?: ObjectWatchCursor
   readonly until: Millis
-  readonly refusals: readonly Refusal[]
+  readonly refusals: readonly KubectlError[]
   /** The number of objects found. */
   readonly visited: number
 }
 
-type Look =
-  | { readonly is: 'met'; readonly object: TreeMap }
-  | { readonly is: 'waits'; readonly place: ObjectPlace }
-  | Refusal
+type CheckResult =
+  | { readonly is: 'met'; readonly object: JsonObject }
+  | { readonly is: 'waits'; readonly place: ObjectWatchCursor }
+  | KubectlError
 
-const timedOut = ({ resource, name }: Target): Refusal =>
-  refuse(`timed out waiting for the condition on ${resource.plural}/${name}`)
+const timedOut = ({ resource, name }: Target): KubectlError =>
+  kubectlError(`timed out waiting for the condition on ${resource.plural}/${name}`)
 
-function lookForEnd({ session }: Invocation, target: Target, place: ObjectPlace | undefined): Look {
+function checkDeleted({ session }: Invocation, target: Target, place: ObjectWatchCursor | undefined): CheckResult {
   if (!place) {
-    const object = ask(session, { method: 'GET', path: targetPath(target) })
-    if (isRefusal(object)) return isNotFound(object) ? { is: 'met', object: target.object } : object
+    const object = requestObject(session, { method: 'GET', path: targetPath(target) })
+    if (isKubectlError(object)) return isNotFound(object) ? { is: 'met', object: target.object } : object
   }
-  const news = newsOf(session, place ?? placeOf(target))
-  if (isRefusal(news)) return news
-  const gone = news.events.some(({ type }) => type === 'DELETED') || (!place && news.events.length === 0)
-  return gone ? { is: 'met', object: target.object } : { is: 'waits', place: news.place }
+  const batch = pollObjectWatch(session, place ?? objectCursorFor(target))
+  if (isKubectlError(batch)) return batch
+  const isDeleted = batch.events.some(({ type }) => type === 'DELETED') || (!place && batch.events.length === 0)
+  return isDeleted ? { is: 'met', object: target.object } : { is: 'waits', place: batch.place }
 }
 
-function lookFor({ session }: Invocation, target: Target, condition: Condition, place: ObjectPlace | undefined): Look {
-  const news = newsOf(session, place ?? placeOf(target))
-  if (isRefusal(news)) return news
-  for (const { type, object } of news.events) {
+function checkWatchEvents(
+  { session }: Invocation,
+  target: Target,
+  condition: Condition,
+  place: ObjectWatchCursor | undefined,
+): CheckResult {
+  const batch = pollObjectWatch(session, place ?? objectCursorFor(target))
+  if (isKubectlError(batch)) return batch
+  for (const { type, object } of batch.events) {
     if (type === 'DELETED' || type === 'ERROR') continue
     const met = isMet(object, condition)
-    if (isRefusal(met)) return met
+    if (isKubectlError(met)) return met
     if (met) return { is: 'met', object }
   }
-  return { is: 'waits', place: news.place }
+  return { is: 'waits', place: batch.place }
 }
 
 /** With --timeout=0 the condition is checked once. */
-function lookOnce({ session }: Invocation, target: Target, condition: Condition): Look {
-  const object = ask(session, { method: 'GET', path: targetPath(target) })
-  const notMet = refuse(`condition not met for ${target.resource.plural}/${target.name}`)
-  if (isRefusal(object))
+function checkOnce({ session }: Invocation, target: Target, condition: Condition): CheckResult {
+  const object = requestObject(session, { method: 'GET', path: targetPath(target) })
+  const notMet = kubectlError(`condition not met for ${target.resource.plural}/${target.name}`)
+  if (isKubectlError(object))
     return condition.is === 'delete' && isNotFound(object) ? { is: 'met', object: target.object } : object
   const met = condition.is === 'delete' ? false : isMet(object, condition)
-  if (isRefusal(met)) return met
+  if (isKubectlError(met)) return met
   return met ? { is: 'met', object } : notMet
 }
 
-function look(invocation: Invocation, target: Target, condition: Condition, place: ObjectPlace | undefined): Look {
+function checkCondition(
+  invocation: Invocation,
+  target: Target,
+  condition: Condition,
+  place: ObjectWatchCursor | undefined,
+): CheckResult {
   if (condition.is === 'create') return { is: 'met', object: target.object }
-  if (invocation.flags.number('timeout') === 0) return lookOnce(invocation, target, condition)
+  if (invocation.flags.number('timeout') === 0) return checkOnce(invocation, target, condition)
   return condition.is === 'delete'
-    ? lookForEnd(invocation, target, place)
-    : lookFor(invocation, target, condition, place)
+    ? checkDeleted(invocation, target, place)
+    : checkWatchEvents(invocation, target, condition, place)
 }
 
-const waitsForEnd = (conditions: readonly Condition[]): boolean => conditions.some(({ is }) => is === 'delete')
+const waitsForDeletion = (conditions: readonly Condition[]): boolean => conditions.some(({ is }) => is === 'delete')
 
 /** Expands a list or fetches an object. When waiting for deletion, a missing object is dropped. */
-function fetched({ flags, session }: Invocation, next: Next, forEnd: boolean): readonly Next[] | Refusal {
+function fetchItem(
+  { flags, session }: Invocation,
+  next: WaitItem,
+  forDeletion: boolean,
+): readonly WaitItem[] | KubectlError {
   if ('labelSelector' in next) {
-    const list = getListing(session, next)
-    if (isRefusal(list)) return list
+    const list = listObjects(session, next)
+    if (isKubectlError(list)) return list
     return itemsOf(list, next.resource).map((object) => ({ ...targetOf(next.resource, object), isKnown: true }))
   }
   const object = flags.on('local') ? next.object : getTarget(session, next)
-  if (isRefusal(object)) return forEnd && isNotFound(object) ? [] : object
+  if (isKubectlError(object)) return forDeletion && isNotFound(object) ? [] : object
   return [{ ...next, object, isKnown: true }]
 }
 
-function ended(conditions: readonly Condition[], { refusals, visited }: Waiting): Ending {
-  if (visited === 0 && refusals.length === 0 && !waitsForEnd(conditions)) return refuse('no matching resources found')
-  return severalRefusals(refusals)
+function finalResult(conditions: readonly Condition[], { refusals, visited }: WaitState): CommandResult {
+  if (visited === 0 && refusals.length === 0 && !waitsForDeletion(conditions))
+    return kubectlError('no matching resources found')
+  return combineErrors(refusals)
 }
 
-function goOnWaiting(invocation: Invocation, conditions: readonly Condition[], waiting: Waiting): Ending {
+function continueWait(invocation: Invocation, conditions: readonly Condition[], waiting: WaitState): CommandResult {
   const [first, ...rest] = waiting.next
-  if (!first) return ended(conditions, waiting)
+  if (!first) return finalResult(conditions, waiting)
   if (!('isKnown' in first)) {
-    const found = fetched(invocation, first, waitsForEnd(conditions))
-    const after = isRefusal(found)
+    const found = fetchItem(invocation, first, waitsForDeletion(conditions))
+    const after = isKubectlError(found)
       ? { ...waiting, next: rest, refusals: [...waiting.refusals, found] }
       : { ...waiting, next: [...found, ...rest], visited: waiting.visited + found.length }
-    return goOnWaiting(invocation, conditions, after)
+    return continueWait(invocation, conditions, after)
   }
   return waitFor(invocation, conditions, waiting, first as Target)
 }
@@ -216,27 +240,31 @@ function goOnWaiting(invocation: Invocation, conditions: readonly Condition[], w
 function waitFor(
   invocation: Invocation,
   conditions: readonly Condition[],
-  { place, ...waiting }: Waiting,
+  { place, ...waiting }: WaitState,
   target: Target,
-): Ending {
+): CommandResult {
   const { flags, session } = invocation
   const { until, refusals } = waiting
   const { now } = session.client
-  const done: Waiting = { ...waiting, next: waiting.next.slice(1), condition: 0 }
-  const given = (refusal: Refusal): Ending =>
-    goOnWaiting(invocation, conditions, { ...done, refusals: [...refusals, refusal] })
-  if (now >= until && !place && flags.number('timeout') !== 0) return given(timedOut(target))
-  const seen = look(invocation, target, conditions[waiting.condition]!, place)
-  if (isRefusal(seen)) return given(seen)
-  if (seen.is === 'met') {
+  const done: WaitState = { ...waiting, next: waiting.next.slice(1), condition: 0 }
+  const failWith = (error: KubectlError): CommandResult =>
+    continueWait(invocation, conditions, { ...done, refusals: [...refusals, error] })
+  if (now >= until && !place && flags.number('timeout') !== 0) return failWith(timedOut(target))
+  const result = checkCondition(invocation, target, conditions[waiting.condition]!, place)
+  if (isKubectlError(result)) return failWith(result)
+  if (result.is === 'met') {
     const printer = printerFor(session, flags, { operation: 'condition met' })
-    if (isRefusal(printer)) return printer
-    printer.print(seen.object)
-    const later = waiting.condition + 1
-    return goOnWaiting(invocation, conditions, later < conditions.length ? { ...waiting, condition: later } : done)
+    if (isKubectlError(printer)) return printer
+    printer.print(result.object)
+    const nextCondition = waiting.condition + 1
+    return continueWait(
+      invocation,
+      conditions,
+      nextCondition < conditions.length ? { ...waiting, condition: nextCondition } : done,
+    )
   }
-  if (now >= until) return given(timedOut(target))
-  return goOn({ waiting: { ...waiting, place: seen.place } }, Math.min(200, until - now))
+  if (now >= until) return failWith(timedOut(target))
+  return continueWith({ waiting: { ...waiting, place: result.place } }, Math.min(200, until - now))
 }
 
 const WEEK = 168 * 3_600_000
@@ -252,32 +280,37 @@ const optionsOf = ({ args, flags }: Invocation): TargetOptions => ({
   local: flags.on('local'),
 })
 
-function begin(invocation: Invocation, conditions: readonly Condition[], until: Millis): Ending {
+function startWait(invocation: Invocation, conditions: readonly Condition[], until: Millis): CommandResult {
   const plan = planTargets(invocation.session, optionsOf(invocation))
-  if (isRefusal(plan)) return plan
+  if (isKubectlError(plan)) return plan
   const [next, refusals] = plan.is === 'listings' ? [plan.listings, []] : [plan.targets, plan.refusals]
-  return goOnWaiting(invocation, conditions, { next, refusals, condition: 0, visited: 0, until })
+  return continueWait(invocation, conditions, { next, refusals, condition: 0, visited: 0, until })
 }
 
 /** Polls every 500 ms until the objects exist. */
-function awaitCreation(invocation: Invocation, conditions: readonly Condition[], until: Millis, isNew = true): Ending {
+function awaitCreation(
+  invocation: Invocation,
+  conditions: readonly Condition[],
+  until: Millis,
+  isNew = true,
+): CommandResult {
   const { session } = invocation
   const { now } = session.client
-  if (now >= until && !isNew) return refuse('timed out waiting for the condition')
+  if (now >= until && !isNew) return kubectlError('timed out waiting for the condition')
   const found = findObjects(session, { ...optionsOf(invocation), latest: !invocation.flags.on('local') })
-  if (isRefusal(found)) return found
-  const fatal = found.refusals.find((refusal) => !isNotFound(refusal))
+  if (isKubectlError(found)) return found
+  const fatal = found.refusals.find((error) => !isNotFound(error))
   if (fatal) return fatal
-  if (found.refusals.length === 0 && found.targets.length > 0) return begin(invocation, conditions, until)
-  return goOn({ until }, Math.max(0, Math.min(500, until - now)))
+  if (found.refusals.length === 0 && found.targets.length > 0) return startWait(invocation, conditions, until)
+  return continueWith({ until }, Math.max(0, Math.min(500, until - now)))
 }
 
-function run(invocation: Invocation): Ending {
+function run(invocation: Invocation): CommandResult {
   const { args, flags, session } = invocation
   const printer = printerFor(session, flags)
-  if (isRefusal(printer)) return printer
-  const conditions = conditionsOf(invocation)
-  if (isRefusal(conditions)) {
+  if (isKubectlError(printer)) return printer
+  const conditions = parseConditions(invocation)
+  if (isKubectlError(conditions)) {
     // By this point upstream has queried discovery to see whether the type is a category.
     if (args.length > 0 && !args.some((word) => word.includes('/'))) discover(session)
     return conditions
@@ -285,14 +318,14 @@ function run(invocation: Invocation): Ending {
   const timeout = flags.number('timeout')
   const until = session.client.now + (timeout < 0 ? WEEK : timeout)
   const forCreation = conditions.some(({ is }) => is === 'create')
-  return forCreation ? awaitCreation(invocation, conditions, until) : begin(invocation, conditions, until)
+  return forCreation ? awaitCreation(invocation, conditions, until) : startWait(invocation, conditions, until)
 }
 
-function follow(invocation: Invocation, progress: Progress): Ending {
-  const conditions = conditionsOf(invocation)
-  if (isRefusal(conditions)) return conditions
-  const { waiting, until } = progress as { readonly waiting?: Waiting; readonly until?: Millis }
-  return waiting ? goOnWaiting(invocation, conditions, waiting) : awaitCreation(invocation, conditions, until!, false)
+function follow(invocation: Invocation, progress: Progress): CommandResult {
+  const conditions = parseConditions(invocation)
+  if (isKubectlError(conditions)) return conditions
+  const { waiting, until } = progress as { readonly waiting?: WaitState; readonly until?: Millis }
+  return waiting ? continueWait(invocation, conditions, waiting) : awaitCreation(invocation, conditions, until!, false)
 }
 
 const { kustomize: _kustomize, ...FILES }: Flags = FILENAME_FLAGS(

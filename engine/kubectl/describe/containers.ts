@@ -5,13 +5,13 @@
  */
 import { goQuote } from '../../std/go-text.ts'
 import { milliValueOfQuantity, parseQuantity, quantityText, valueOfQuantity } from '../../std/quantity.ts'
-import { isMap, type Tree, type TreeMap, treeAt } from '../../std/tree.ts'
-import { line, listAt, longTime, mapAt, orNone, printBool, textAt } from './text.ts'
+import { isMap, type JsonObject, type JsonValue, jsonAtPath } from '../../std/tree.ts'
+import { formatRfc1123, line, listAt, mapAt, orNone, printBool, textAt } from './text.ts'
 
 /** Resolves a downward API field path for an environment variable. Pod templates have no resolver. */
-export type FieldReader = (path: string) => string
+export type EnvVarResolver = (path: string) => string
 
-function portsText(ports: readonly TreeMap[], number: 'containerPort' | 'hostPort'): string {
+function portsText(ports: readonly JsonObject[], number: 'containerPort' | 'hostPort'): string {
   const texts = ports.map((port) => {
     const text = `${String(port[number] ?? 0)}/${textAt(port, 'protocol')}`
     return port.name ? `${text} (${textAt(port, 'name')})` : text
@@ -22,14 +22,14 @@ function portsText(ports: readonly TreeMap[], number: 'containerPort' | 'hostPor
 const portLine = (title: string, text: string): string =>
   line(2, text.includes(',') ? `${title}s:\t${text}` : `${title}:\t${orNone(text)}`)
 
-function seccompLines(container: TreeMap): string {
-  const profile = treeAt(container, 'securityContext', 'seccompProfile')
+function seccompLines(container: JsonObject): string {
+  const profile = jsonAtPath(container, 'securityContext', 'seccompProfile')
   if (!isMap(profile)) return ''
   const local = profile.type === 'Localhost' ? line(3, `LocalhostProfile:\t${textAt(profile, 'localhostProfile')}`) : ''
   return line(2, `SeccompProfile:\t${textAt(profile, 'type')}`) + local
 }
 
-function basicLines(container: TreeMap, status: TreeMap | undefined, nested: boolean): string {
+function basicLines(container: JsonObject, status: JsonObject | undefined, nested: boolean): string {
   const ports = listAt(container, 'ports')
   return [
     line(1, `${nested ? ' ' : ''}${textAt(container, 'name')}:`),
@@ -42,7 +42,7 @@ function basicLines(container: TreeMap, status: TreeMap | undefined, nested: boo
   ].join('')
 }
 
-function wordLines(title: string, words: Tree | undefined): string {
+function commandLines(title: string, words: JsonValue | undefined): string {
   const list = Array.isArray(words) ? (words as readonly string[]) : []
   if (list.length === 0) return ''
   return (
@@ -54,7 +54,7 @@ function wordLines(title: string, words: Tree | undefined): string {
   )
 }
 
-function terminatedLines(state: TreeMap): string {
+function terminatedLines(state: JsonObject): string {
   const optional = (title: string, key: string): string =>
     state[key] ? line(3, `${title}:\t${textAt(state, key)}`) : ''
   return [
@@ -62,47 +62,47 @@ function terminatedLines(state: TreeMap): string {
     optional('Message', 'message'),
     line(3, `Exit Code:\t${String(state.exitCode ?? 0)}`),
     optional('Signal', 'signal'),
-    line(3, `Started:\t${longTime(textAt(state, 'startedAt'))}`),
-    line(3, `Finished:\t${longTime(textAt(state, 'finishedAt'))}`),
+    line(3, `Started:\t${formatRfc1123(textAt(state, 'startedAt'))}`),
+    line(3, `Finished:\t${formatRfc1123(textAt(state, 'finishedAt'))}`),
   ].join('')
 }
 
-function stateLines(title: string, state: TreeMap): string {
+function stateLines(title: string, state: JsonObject): string {
   if (isMap(state.running))
-    return line(2, `${title}:\tRunning`) + line(3, `Started:\t${longTime(textAt(state.running, 'startedAt'))}`)
+    return line(2, `${title}:\tRunning`) + line(3, `Started:\t${formatRfc1123(textAt(state.running, 'startedAt'))}`)
   if (isMap(state.terminated)) return line(2, `${title}:\tTerminated`) + terminatedLines(state.terminated)
   const reason = textAt(state, 'waiting', 'reason')
   return line(2, `${title}:\tWaiting`) + (reason ? line(3, `Reason:\t${reason}`) : '')
 }
 
-const statusLines = (status: TreeMap): string =>
+const statusLines = (status: JsonObject): string =>
   [
     stateLines('State', mapAt(status, 'state')),
-    isMap(treeAt(status, 'lastState', 'terminated')) ? stateLines('Last State', mapAt(status, 'lastState')) : '',
+    isMap(jsonAtPath(status, 'lastState', 'terminated')) ? stateLines('Last State', mapAt(status, 'lastState')) : '',
     line(2, `Ready:\t${printBool(status.ready)}`),
     line(2, `Restart Count:\t${String(status.restartCount ?? 0)}`),
   ].join('')
 
-const quantityShown = (text: string): string => {
+const canonicalQuantityText = (text: string): string => {
   const quantity = parseQuantity(text)
   return quantity === undefined ? text : quantityText(quantity)
 }
 
-function amountLines(title: string, amounts: TreeMap, level: number): string {
-  const names = Object.keys(amounts).sort()
+function resourceListLines(title: string, resources: JsonObject, level: number): string {
+  const names = Object.keys(resources).sort()
   if (names.length === 0) return ''
   return (
     line(level, `${title}:`) +
-    names.map((name) => line(level + 1, `${name}:\t${quantityShown(String(amounts[name]))}`)).join('')
+    names.map((name) => line(level + 1, `${name}:\t${canonicalQuantityText(String(resources[name]))}`)).join('')
   )
 }
 
 /** Formats limits and requests. Resource claims are not printed. */
 export const resourceLines = (resources: unknown, level: number): string =>
-  amountLines('Limits', mapAt(resources, 'limits'), level) +
-  amountLines('Requests', mapAt(resources, 'requests'), level)
+  resourceListLines('Limits', mapAt(resources, 'limits'), level) +
+  resourceListLines('Requests', mapAt(resources, 'requests'), level)
 
-function handlerText(probe: TreeMap): string {
+function handlerText(probe: JsonObject): string {
   const http = probe.httpGet
   if (isMap(probe.exec)) return `exec [${((probe.exec.command as readonly string[] | undefined) ?? []).join(' ')}]`
   if (isMap(http)) {
@@ -116,14 +116,14 @@ function handlerText(probe: TreeMap): string {
   return isMap(probe.grpc) ? `grpc <pod>:${textAt(probe.grpc, 'port')} ${textAt(probe.grpc, 'service')}` : 'unknown'
 }
 
-function probeLine(title: string, probe: Tree | undefined): string {
+function probeLine(title: string, probe: JsonValue | undefined): string {
   if (!isMap(probe)) return ''
   const number = (key: string): string => String(probe[key] ?? 0)
   const numbers = `delay=${number('initialDelaySeconds')}s timeout=${number('timeoutSeconds')}s period=${number('periodSeconds')}s #success=${number('successThreshold')} #failure=${number('failureThreshold')}`
   return line(2, `${title}:\t${handlerText(probe)} ${numbers}`)
 }
 
-function envFromLines(container: TreeMap): string {
+function envFromLines(container: JsonObject): string {
   const sources = listAt(container, 'envFrom')
   if (sources.length === 0) return ''
   const rows = sources.map((source) => {
@@ -138,10 +138,10 @@ function envFromLines(container: TreeMap): string {
   return line(2, 'Environment Variables from:') + rows.join('')
 }
 
-const divided = (amount: number, divisor: number): string => String(Math.ceil(amount / divisor))
+const divideRoundingUp = (amount: number, divisor: number): string => String(Math.ceil(amount / divisor))
 
 /** The value of a resourceFieldRef, in units of its divisor. */
-function resourceFieldText(container: TreeMap, reference: TreeMap): string {
+function resourceFieldText(container: JsonObject, reference: JsonObject): string {
   const [part = '', name = ''] = textAt(reference, 'resource').split('.')
   const amount = parseQuantity(textAt(container, 'resources', part, name))
   const divisor = parseQuantity(textAt(reference, 'divisor') || '1')
@@ -149,13 +149,13 @@ function resourceFieldText(container: TreeMap, reference: TreeMap): string {
   const isCpu = name === 'cpu'
   const unit = isCpu ? milliValueOfQuantity(divisor) || 1000 : valueOfQuantity(divisor) || 1
   const value =
-    amount === undefined ? '0' : divided(isCpu ? milliValueOfQuantity(amount) : valueOfQuantity(amount), unit)
+    amount === undefined ? '0' : divideRoundingUp(isCpu ? milliValueOfQuantity(amount) : valueOfQuantity(amount), unit)
   return value === '0' && part === 'limits' && (isCpu || name === 'memory') ? 'node allocatable' : value
 }
 
 /** Returns undefined for a fileKeyRef, which is not printed. */
-function sourceText(container: TreeMap, from: TreeMap, read: FieldReader | undefined): string | undefined {
-  const optional = (ref: TreeMap): string => `\tOptional: ${ref.optional === true}`
+function sourceText(container: JsonObject, from: JsonObject, read: EnvVarResolver | undefined): string | undefined {
+  const optional = (ref: JsonObject): string => `\tOptional: ${ref.optional === true}`
   if (isMap(from.fieldRef)) {
     const path = textAt(from.fieldRef, 'fieldPath')
     return `${read ? read(path) : ''} (${textAt(from.fieldRef, 'apiVersion')}:${path})`
@@ -170,7 +170,7 @@ function sourceText(container: TreeMap, from: TreeMap, read: FieldReader | undef
     : undefined
 }
 
-function envLines(container: TreeMap, read: FieldReader | undefined): string {
+function envLines(container: JsonObject, read: EnvVarResolver | undefined): string {
   const env = listAt(container, 'env')
   if (env.length === 0) return line(2, 'Environment:\t<none>')
   const rows = env.map((variable) => {
@@ -185,9 +185,9 @@ function envLines(container: TreeMap, read: FieldReader | undefined): string {
   return line(2, 'Environment:') + rows.join('')
 }
 
-const byPath = (a: TreeMap, b: TreeMap): number => (textAt(a, 'mountPath') < textAt(b, 'mountPath') ? -1 : 1)
+const byPath = (a: JsonObject, b: JsonObject): number => (textAt(a, 'mountPath') < textAt(b, 'mountPath') ? -1 : 1)
 
-function mountLines(container: TreeMap): string {
+function mountLines(container: JsonObject): string {
   const mounts = [...listAt(container, 'volumeMounts')].sort(byPath)
   const rows = mounts.map((mount) => {
     const path = textAt(mount, 'subPath')
@@ -206,15 +206,15 @@ function mountLines(container: TreeMap): string {
 }
 
 function containerLines(
-  container: TreeMap,
-  status: TreeMap | undefined,
+  container: JsonObject,
+  status: JsonObject | undefined,
   nested: boolean,
-  read: FieldReader | undefined,
+  read: EnvVarResolver | undefined,
 ): string {
   return [
     basicLines(container, status, nested),
-    wordLines('Command', container.command),
-    wordLines('Args', container.args),
+    commandLines('Command', container.command),
+    commandLines('Args', container.args),
     status ? statusLines(status) : '',
     resourceLines(container.resources, 2),
     probeLine('Liveness', container.livenessProbe),
@@ -227,15 +227,15 @@ function containerLines(
 }
 
 export interface ContainerOptions {
-  readonly statuses?: readonly TreeMap[]
+  readonly statuses?: readonly JsonObject[]
   /** Indents the containers further, as inside a Pod template. */
   readonly nested?: boolean
-  readonly read?: FieldReader
+  readonly read?: EnvVarResolver
 }
 
 export function containersText(
   title: string,
-  containers: readonly TreeMap[],
+  containers: readonly JsonObject[],
   { statuses = [], nested = false, read }: ContainerOptions,
 ): string {
   const space = nested ? '  ' : ''

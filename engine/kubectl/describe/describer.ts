@@ -4,50 +4,50 @@
  */
 import { MIRROR } from '../../kinds/core/pod/pod-state.ts'
 import type { Millis } from '../../std/time.ts'
-import { isList, type TreeMap, treeAt } from '../../std/tree.ts'
-import { isRefusal, type Refusal } from '../refusal.ts'
-import { ACCEPT_TYPED, ask, type Question, type Session } from '../session.ts'
+import { isList, type JsonObject, jsonAtPath } from '../../std/tree.ts'
+import { isKubectlError, type KubectlError } from '../refusal.ts'
+import { ACCEPT_TYPED, type RestRequest, requestObject, type Session } from '../session.ts'
 
 export interface DescribeRequest {
   readonly session: Session
-  readonly object: TreeMap
+  readonly object: JsonObject
   readonly nowUnix: Millis
   readonly showEvents: boolean
   readonly chunk: string | undefined
 }
 
 /** Returns tab-separated text, before column alignment. */
-export type Describe = (request: DescribeRequest) => string | Refusal
+export type Describer = (request: DescribeRequest) => string | KubectlError
 
-export const askTyped = (session: Session, path: string, query: Question['query'] = {}): TreeMap | Refusal =>
-  ask(session, { method: 'GET', path, query, accept: ACCEPT_TYPED })
+export const getTyped = (session: Session, path: string, query: RestRequest['query'] = {}): JsonObject | KubectlError =>
+  requestObject(session, { method: 'GET', path, query, accept: ACCEPT_TYPED })
 
-export const itemsIn = (list: TreeMap | Refusal): readonly TreeMap[] =>
-  isRefusal(list) || !isList(list.items) ? [] : (list.items as readonly TreeMap[])
+export const itemsIn = (list: JsonObject | KubectlError): readonly JsonObject[] =>
+  isKubectlError(list) || !isList(list.items) ? [] : (list.items as readonly JsonObject[])
 
 /** The field selector for an object's Events. A mirror Pod's Events carry the UID of its static Pod. */
-function eventSelector(object: TreeMap, withKind: boolean): string {
+function eventSelector(object: JsonObject, withKind: boolean): string {
   const metadata = object.metadata
   const parts = [
-    `involvedObject.name=${String(treeAt(metadata, 'name'))}`,
-    `involvedObject.namespace=${String(treeAt(metadata, 'namespace') ?? '')}`,
+    `involvedObject.name=${String(jsonAtPath(metadata, 'name'))}`,
+    `involvedObject.namespace=${String(jsonAtPath(metadata, 'namespace') ?? '')}`,
     ...(withKind ? [`involvedObject.kind=${String(object.kind)}`] : []),
-    `involvedObject.uid=${String(treeAt(metadata, 'annotations', MIRROR) ?? treeAt(metadata, 'uid') ?? '')}`,
+    `involvedObject.uid=${String(jsonAtPath(metadata, 'annotations', MIRROR) ?? jsonAtPath(metadata, 'uid') ?? '')}`,
   ]
   return parts.join(',')
 }
 
 /** Lists an object's Events. Returns undefined if Events are disabled, and an empty list if the request fails. */
-export function eventsAbout(
+export function searchEvents(
   { session, object, showEvents, chunk }: DescribeRequest,
   withKind = true,
-): readonly TreeMap[] | undefined {
+): readonly JsonObject[] | undefined {
   if (!showEvents) return undefined
-  const namespace = treeAt(object, 'metadata', 'namespace')
+  const namespace = jsonAtPath(object, 'metadata', 'namespace')
   const scope = typeof namespace === 'string' ? `/namespaces/${namespace}` : ''
-  const list = askTyped(session, `/api/v1${scope}/events`, {
+  const list = getTyped(session, `/api/v1${scope}/events`, {
     fieldSelector: eventSelector(object, withKind),
     limit: chunk,
   })
-  return isRefusal(list) ? [] : itemsIn(list)
+  return isKubectlError(list) ? [] : itemsIn(list)
 }

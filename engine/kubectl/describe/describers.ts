@@ -1,20 +1,20 @@
 /** The registry of kind-specific describers. Other kinds use the generic describer. */
 
-import type { Describe } from './describer.ts'
-import { describeSigningRequest } from './kinds/certificates.ts'
+import type { Describer } from './describer.ts'
+import { describeCertificateSigningRequest } from './kinds/certificates.ts'
 import { describeConfigMap } from './kinds/configmap.ts'
 import { describeCronJob } from './kinds/cronjob.ts'
 import { describeDaemonSet } from './kinds/daemonset.ts'
 import { describeDeployment } from './kinds/deployment.ts'
 import { describeEndpoints } from './kinds/endpoints.ts'
 import { describeEndpointSlice } from './kinds/endpointslice.ts'
-import { describeAutoscaler } from './kinds/horizontalpodautoscaler.ts'
+import { describeHorizontalPodAutoscaler } from './kinds/horizontalpodautoscaler.ts'
 import { describeIngress } from './kinds/ingress.ts'
 import { describeIngressClass } from './kinds/ingressclass.ts'
 import { describeJob } from './kinds/job.ts'
 import { describeLimitRange } from './kinds/limitrange.ts'
 import { describeNamespace } from './kinds/namespace.ts'
-import { describeIPAddress, describeServiceRange } from './kinds/networking-addresses.ts'
+import { describeIPAddress, describeServiceCIDR } from './kinds/networking-addresses.ts'
 import { describeNetworkPolicy } from './kinds/networkpolicy.ts'
 import { describeNode } from './kinds/node.ts'
 import { describePersistentVolume } from './kinds/persistentvolume.ts'
@@ -31,11 +31,11 @@ import { describeSecret } from './kinds/secret.ts'
 import { describeService } from './kinds/service.ts'
 import { describeServiceAccount } from './kinds/serviceaccount.ts'
 import { describeStatefulSet } from './kinds/statefulset.ts'
-import { describeAttributesClass, describeNodeDrivers } from './kinds/storage.ts'
+import { describeCSINode, describeVolumeAttributesClass } from './kinds/storage.ts'
 import { describeStorageClass } from './kinds/storageclass.ts'
 
 /** Keyed by `plural.group`. */
-export const DESCRIBERS: Readonly<Record<string, Describe>> = {
+export const DESCRIBERS: Readonly<Record<string, Describer>> = {
   configmaps: describeConfigMap,
   namespaces: describeNamespace,
   nodes: describeNode,
@@ -48,7 +48,7 @@ export const DESCRIBERS: Readonly<Record<string, Describe>> = {
   'replicasets.apps': describeReplicaSet,
   'endpointslices.discovery.k8s.io': describeEndpointSlice,
   'jobs.batch': describeJob,
-  'horizontalpodautoscalers.autoscaling': describeAutoscaler,
+  'horizontalpodautoscalers.autoscaling': describeHorizontalPodAutoscaler,
   'statefulsets.apps': describeStatefulSet,
   'cronjobs.batch': describeCronJob,
   endpoints: describeEndpoints,
@@ -67,9 +67,9 @@ export const DESCRIBERS: Readonly<Record<string, Describe>> = {
   'clusterrolebindings.rbac.authorization.k8s.io': describeRoleBinding,
   'priorityclasses.scheduling.k8s.io': describePriorityClass,
   'storageclasses.storage.k8s.io': describeStorageClass,
-  'certificatesigningrequests.certificates.k8s.io': describeSigningRequest,
-  'csinodes.storage.k8s.io': describeNodeDrivers,
-  'volumeattributesclasses.storage.k8s.io': describeAttributesClass,
+  'certificatesigningrequests.certificates.k8s.io': describeCertificateSigningRequest,
+  'csinodes.storage.k8s.io': describeCSINode,
+  'volumeattributesclasses.storage.k8s.io': describeVolumeAttributesClass,
   'ipaddresses.networking.k8s.io': describeIPAddress,
-  'servicecidrs.networking.k8s.io': describeServiceRange,
+  'servicecidrs.networking.k8s.io': describeServiceCIDR,
 }

@@ -5,46 +5,48 @@
  * Upstream: staging/src/k8s.io/component-helpers/resource/helpers.go
  */
 import { addQuantities, compareQuantities, type Quantity, quantityOf } from '../../std/quantity.ts'
-import type { TreeMap } from '../../std/tree.ts'
+import type { JsonObject } from '../../std/tree.ts'
 import { listAt, mapAt } from './text.ts'
 
-export type AmountKind = 'requests' | 'limits'
-export type Amounts = ReadonlyMap<string, Quantity>
+export type ResourceField = 'requests' | 'limits'
+export type QuantityMap = ReadonlyMap<string, Quantity>
 
-export function addAmounts(into: Map<string, Quantity>, amounts: Amounts): void {
-  for (const [name, amount] of amounts) into.set(name, into.has(name) ? addQuantities(into.get(name)!, amount) : amount)
+export function addResourceList(into: Map<string, Quantity>, resources: QuantityMap): void {
+  for (const [name, quantity] of resources)
+    into.set(name, into.has(name) ? addQuantities(into.get(name)!, quantity) : quantity)
 }
 
-function raiseAmounts(into: Map<string, Quantity>, amounts: Amounts): void {
-  for (const [name, amount] of amounts) {
+function maxResourceList(into: Map<string, Quantity>, resources: QuantityMap): void {
+  for (const [name, quantity] of resources) {
     const old = into.get(name)
-    if (!old || compareQuantities(amount, old) > 0) into.set(name, amount)
+    if (!old || compareQuantities(quantity, old) > 0) into.set(name, quantity)
   }
 }
 
-const amountsIn = (map: TreeMap): Amounts =>
+const parseResourceList = (map: JsonObject): QuantityMap =>
   new Map(Object.entries(map).map(([name, text]) => [name, quantityOf(String(text))]))
 
-export function podAmounts(pod: TreeMap, kind: AmountKind): Amounts {
+export function podResources(pod: JsonObject, kind: ResourceField): QuantityMap {
   const spec = mapAt(pod, 'spec')
-  const claim = (container: TreeMap): Amounts => amountsIn(mapAt(container, 'resources', kind))
+  const resourcesOf = (container: JsonObject): QuantityMap => parseResourceList(mapAt(container, 'resources', kind))
   const total = new Map<string, Quantity>()
   const sidecars = new Map<string, Quantity>()
   const peak = new Map<string, Quantity>()
-  for (const container of listAt(spec, 'containers')) addAmounts(total, claim(container))
+  for (const container of listAt(spec, 'containers')) addResourceList(total, resourcesOf(container))
   for (const container of listAt(spec, 'initContainers')) {
-    const meanwhile = new Map(sidecars)
-    addAmounts(meanwhile, claim(container))
-    raiseAmounts(peak, meanwhile)
+    const duringInit = new Map(sidecars)
+    addResourceList(duringInit, resourcesOf(container))
+    maxResourceList(peak, duringInit)
     if (container.restartPolicy !== 'Always') continue
-    addAmounts(sidecars, claim(container))
-    addAmounts(total, claim(container))
+    addResourceList(sidecars, resourcesOf(container))
+    addResourceList(total, resourcesOf(container))
   }
-  raiseAmounts(total, peak)
-  for (const [name, amount] of amountsIn(mapAt(spec, 'resources', kind))) total.set(name, amount)
-  const overhead = amountsIn(mapAt(spec, 'overhead'))
-  if (kind === 'requests') addAmounts(total, overhead)
+  maxResourceList(total, peak)
+  for (const [name, quantity] of parseResourceList(mapAt(spec, 'resources', kind))) total.set(name, quantity)
+  const overhead = parseResourceList(mapAt(spec, 'overhead'))
+  if (kind === 'requests') addResourceList(total, overhead)
   else
-    for (const [name, amount] of overhead) if (total.has(name)) total.set(name, addQuantities(total.get(name)!, amount))
+    for (const [name, quantity] of overhead)
+      if (total.has(name)) total.set(name, addQuantities(total.get(name)!, quantity))
   return total
 }

@@ -10,12 +10,12 @@ import { humanDuration } from '../../std/human-duration.ts'
 import { MONTHS } from '../../std/months.ts'
 import { alignText, DESCRIPTION_STYLE } from '../../std/table.ts'
 import { type Millis, parseUnix } from '../../std/time.ts'
-import { isList, isMap, sortedKeysOf, type TreeMap, treeAt } from '../../std/tree.ts'
+import { isList, isMap, type JsonObject, jsonAtPath, sortedKeysOf } from '../../std/tree.ts'
 
 /** Starts a new block of aligned columns, like tabwriter's Flush. */
 export const FLUSH = '\f'
 
-export const aligned = (text: string): string =>
+export const alignColumns = (text: string): string =>
   text
     .split(FLUSH)
     .map((part) => alignText(part, DESCRIPTION_STYLE))
@@ -29,17 +29,17 @@ export const line = (level: number, text: string): string => `${SPACES[level]}${
 export const field = (title: string, value: unknown): string => `${title}:\t${String(value)}\n`
 
 export const textAt = (object: unknown, ...path: (string | number)[]): string => {
-  const value = treeAt(object, ...path)
+  const value = jsonAtPath(object, ...path)
   return value === undefined || value === null ? '' : String(value)
 }
 
-export const listAt = (object: unknown, ...path: (string | number)[]): readonly TreeMap[] => {
-  const value = treeAt(object, ...path)
-  return isList(value) ? (value as readonly TreeMap[]) : []
+export const listAt = (object: unknown, ...path: (string | number)[]): readonly JsonObject[] => {
+  const value = jsonAtPath(object, ...path)
+  return isList(value) ? (value as readonly JsonObject[]) : []
 }
 
-export const mapAt = (object: unknown, ...path: (string | number)[]): TreeMap => {
-  const value = treeAt(object, ...path)
+export const mapAt = (object: unknown, ...path: (string | number)[]): JsonObject => {
+  const value = jsonAtPath(object, ...path)
   return isMap(value) ? value : {}
 }
 
@@ -49,7 +49,7 @@ export const printBool = (value: unknown): string => (value === true ? 'True' : 
 
 const DAYS = ['Thu', 'Fri', 'Sat', 'Sun', 'Mon', 'Tue', 'Wed']
 /** `Mon, 05 Jan 2026 09:00:00 +0000` */
-export function longTime(timestamp: string): string {
+export function formatRfc1123(timestamp: string): string {
   const unix = parseUnix(timestamp)
   if (unix === undefined) return 'Mon, 01 Jan 0001 00:00:00 +0000'
   const [year, month, day] = timestamp.slice(0, 10).split('-')
@@ -78,18 +78,18 @@ export function labelText(labels: unknown): string {
 }
 
 const SKIPPED_ANNOTATION = 'kubectl.kubernetes.io/last-applied-configuration'
-const LONGEST_ANNOTATION = 140
+const MAX_ANNOTATION_LENGTH = 140
 
-const shortened = (text: string, length: number): string =>
+const truncate = (text: string, length: number): string =>
   byteLength(text) > length ? `${text.slice(0, length)}...` : text
 
 function annotationLines(key: string, raw: string): string {
   const value = raw.endsWith('\n') ? raw.slice(0, -1) : raw
-  if (byteLength(value) + byteLength(key) + 2 <= LONGEST_ANNOTATION && !value.includes('\n'))
+  if (byteLength(value) + byteLength(key) + 2 <= MAX_ANNOTATION_LENGTH && !value.includes('\n'))
     return `${key}: ${value}\n`
   return `${key}:\n${value
     .split('\n')
-    .map((part) => `\t  ${shortened(part, LONGEST_ANNOTATION - 2)}\n`)
+    .map((part) => `\t  ${truncate(part, MAX_ANNOTATION_LENGTH - 2)}\n`)
     .join('')}`
 }
 
@@ -101,28 +101,28 @@ export function annotationsText(title: string, annotations: unknown): string {
 }
 
 /** The name, namespace, labels and annotations that most descriptions start with. */
-export const headText = (object: TreeMap, ...between: readonly string[]): string =>
+export const headText = (object: JsonObject, ...between: readonly string[]): string =>
   [
     field('Name', textAt(object, 'metadata', 'name')),
     ...(textAt(object, 'metadata', 'namespace') ? [field('Namespace', textAt(object, 'metadata', 'namespace'))] : []),
     ...between,
-    labelLines('Labels', treeAt(object, 'metadata', 'labels')),
-    annotationsText('Annotations', treeAt(object, 'metadata', 'annotations')),
+    labelLines('Labels', jsonAtPath(object, 'metadata', 'labels')),
+    annotationsText('Annotations', jsonAtPath(object, 'metadata', 'annotations')),
   ].join('')
 
 /** Like `headText` without the namespace, which upstream omits even for some namespaced kinds. */
-export const clusterHeadText = (object: TreeMap): string =>
+export const clusterHeadText = (object: JsonObject): string =>
   [
     field('Name', textAt(object, 'metadata', 'name')),
-    labelLines('Labels', treeAt(object, 'metadata', 'labels')),
-    annotationsText('Annotations', treeAt(object, 'metadata', 'annotations')),
+    labelLines('Labels', jsonAtPath(object, 'metadata', 'labels')),
+    annotationsText('Annotations', jsonAtPath(object, 'metadata', 'annotations')),
   ].join('')
 
-export const finalizersText = (object: TreeMap): string =>
+export const finalizersText = (object: JsonObject): string =>
   field('Finalizers', `[${listAt(object, 'metadata', 'finalizers').join(' ')}]`)
 
 /** The phase, or Terminating if the object has a deletionTimestamp. */
-export function phaseText(object: TreeMap, nowUnix: Millis): string {
+export function phaseText(object: JsonObject, nowUnix: Millis): string {
   const deleted = textAt(object, 'metadata', 'deletionTimestamp')
   return deleted ? `Terminating (lasts ${sinceText(deleted, nowUnix)})` : textAt(object, 'status', 'phase')
 }
@@ -135,17 +135,17 @@ export const termText = (level: number, index: number, conditions: readonly stri
 
 export const orUnset = (text: string): string => text || '<unset>'
 
-function tolerationText(toleration: TreeMap): string {
+function tolerationText(toleration: JsonObject): string {
   const [key, value, effect] = ['key', 'value', 'effect'].map((name) => textAt(toleration, name))
   const exists = toleration.operator === 'Exists' && !value ? (key || effect ? ' op=Exists' : 'op=Exists') : ''
   const seconds = toleration.tolerationSeconds === undefined ? '' : ` for ${String(toleration.tolerationSeconds)}s`
   return `${key}${value ? `=${value}` : ''}${effect ? `:${effect}` : ''}${exists}${seconds}`
 }
 
-const byKey = (a: TreeMap, b: TreeMap): number =>
+const byKey = (a: JsonObject, b: JsonObject): number =>
   textAt(a, 'key') < textAt(b, 'key') ? -1 : textAt(a, 'key') > textAt(b, 'key') ? 1 : 0
 
-export function tolerationLines(title: string, tolerations: readonly TreeMap[]): string {
+export function tolerationLines(title: string, tolerations: readonly JsonObject[]): string {
   if (tolerations.length === 0) return `${title}:\t<none>\n`
   return `${title}:${[...tolerations]
     .sort(byKey)
@@ -153,12 +153,12 @@ export function tolerationLines(title: string, tolerations: readonly TreeMap[]):
     .join('')}`
 }
 
-export const controllerText = (object: TreeMap): string => {
-  const owner = listAt(object, 'metadata', 'ownerReferences').find((one) => one.controller === true)
+export const controllerText = (object: JsonObject): string => {
+  const owner = listAt(object, 'metadata', 'ownerReferences').find((entry) => entry.controller === true)
   return owner ? `${textAt(owner, 'kind')}/${textAt(owner, 'name')}` : ''
 }
 
-export const controlledBy = (object: TreeMap): string => {
+export const controlledBy = (object: JsonObject): string => {
   const owner = controllerText(object)
   return owner ? field('Controlled By', owner) : ''
 }
@@ -169,17 +169,17 @@ export function labelSelectorText(selector: unknown): string {
   return orNone(parsed === undefined ? '' : selectorText(parsed))
 }
 
-const eventTime = (event: TreeMap): string =>
+const eventTime = (event: JsonObject): string =>
   textAt(event, 'lastTimestamp') || textAt(event, 'eventTime') || textAt(event, 'firstTimestamp')
 
-const compareEvents = (a: TreeMap, b: TreeMap): number =>
+const compareEvents = (a: JsonObject, b: JsonObject): number =>
   eventTime(a).slice(0, 19) < eventTime(b).slice(0, 19)
     ? -1
     : eventTime(a).slice(0, 19) > eventTime(b).slice(0, 19)
       ? 1
       : 0
 
-export function intervalText(event: TreeMap, nowUnix: Millis): string {
+export function intervalText(event: JsonObject, nowUnix: Millis): string {
   const first = sinceText(textAt(event, 'eventTime') || textAt(event, 'firstTimestamp'), nowUnix)
   const series = event.series
   if (isMap(series))
@@ -188,7 +188,7 @@ export function intervalText(event: TreeMap, nowUnix: Millis): string {
   return count > 1 ? `${sinceText(textAt(event, 'lastTimestamp'), nowUnix)} (x${count} over ${first})` : first
 }
 
-function eventLine(event: TreeMap, nowUnix: Millis): string {
+function eventLine(event: JsonObject, nowUnix: Millis): string {
   const source = textAt(event, 'source', 'component') || textAt(event, 'reportingComponent')
   const path = textAt(event, 'involvedObject', 'fieldPath')
   const message = textAt(event, 'message').trim()
@@ -204,7 +204,7 @@ function eventLine(event: TreeMap, nowUnix: Millis): string {
   )
 }
 
-export function eventLines(events: readonly TreeMap[] | undefined, nowUnix: Millis): string {
+export function eventLines(events: readonly JsonObject[] | undefined, nowUnix: Millis): string {
   if (events === undefined) return ''
   if (events.length === 0) return 'Events:\t<none>\n'
   const rows = [...events].sort(compareEvents).map((event) => eventLine(event, nowUnix))
@@ -212,7 +212,7 @@ export function eventLines(events: readonly TreeMap[] | undefined, nowUnix: Mill
 }
 
 /** Conditions of a workload: type, status, reason. */
-export function reasonConditions(conditions: readonly TreeMap[]): string {
+export function workloadConditionLines(conditions: readonly JsonObject[]): string {
   if (conditions.length === 0) return ''
   const rows = conditions.map((condition) =>
     line(1, `${textAt(condition, 'type')} \t${textAt(condition, 'status')}\t${textAt(condition, 'reason')}`),
@@ -221,16 +221,16 @@ export function reasonConditions(conditions: readonly TreeMap[]): string {
 }
 
 /** Conditions with their last transition time. Empty if there are none. */
-export function datedConditions(object: TreeMap): string {
-  const rows = listAt(object, 'status', 'conditions').map((one) =>
+export function timedConditionLines(object: JsonObject): string {
+  const rows = listAt(object, 'status', 'conditions').map((entry) =>
     line(
       1,
       [
-        textAt(one, 'type'),
-        textAt(one, 'status'),
-        longTime(textAt(one, 'lastTransitionTime')),
-        textAt(one, 'reason'),
-        textAt(one, 'message'),
+        textAt(entry, 'type'),
+        textAt(entry, 'status'),
+        formatRfc1123(textAt(entry, 'lastTransitionTime')),
+        textAt(entry, 'reason'),
+        textAt(entry, 'message'),
       ].join('\t'),
     ),
   )

@@ -4,19 +4,19 @@
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go
  */
-import { isMap, type Tree, type TreeMap } from '../../std/tree.ts'
+import { isMap, type JsonObject, type JsonValue } from '../../std/tree.ts'
 
 type Fields = readonly (readonly [title: string, value: string])[]
 
-const FIBRE = 'FSType=fsType ReadOnly=readOnly[false]'
+const BLOCK_FIELDS = 'FSType=fsType ReadOnly=readOnly[false]'
 const HOST = "on the host that shares a pod's lifetime"
 
 const SOURCES: Readonly<Record<string, readonly [about: string, fields: string]>> = {
   iscsi: [
     "ISCSI (an ISCSI Disk resource that is attached to a kubelet's host machine and then exposed to the pod)",
-    `TargetPortal=targetPortal IQN=iqn Lun=lun[0] ISCSIInterface=iscsiInterface ${FIBRE} Portals=portals[[]] DiscoveryCHAPAuth=chapAuthDiscovery[false] SessionCHAPAuth=chapAuthSession[false] SecretRef=secretRef[nil] InitiatorName=initiatorName[<none>]`,
+    `TargetPortal=targetPortal IQN=iqn Lun=lun[0] ISCSIInterface=iscsiInterface ${BLOCK_FIELDS} Portals=portals[[]] DiscoveryCHAPAuth=chapAuthDiscovery[false] SessionCHAPAuth=chapAuthSession[false] SecretRef=secretRef[nil] InitiatorName=initiatorName[<none>]`,
   ],
-  fc: ['FC (a Fibre Channel disk)', `TargetWWNs=targetWWNs LUN=lun[<none>] ${FIBRE}`],
+  fc: ['FC (a Fibre Channel disk)', `TargetWWNs=targetWWNs LUN=lun[<none>] ${BLOCK_FIELDS}`],
   cephfs: [
     `CephFS (a CephFS mount ${HOST})`,
     'Monitors=monitors[[]] Path=path User=user SecretFile=secretFile SecretRef=secretRef[nil] ReadOnly=readOnly[false]',
@@ -57,11 +57,11 @@ const SOURCES: Readonly<Record<string, readonly [about: string, fields: string]>
   portworxVolume: ['PortworxVolume (a Portworx Volume resource)', 'VolumeID=volumeID'],
   scaleIO: [
     'ScaleIO (a persistent volume backed by a block device in ScaleIO)',
-    `Gateway=gateway System=system Protection_Domain=protectionDomain Storage_Pool=storagePool Storage_Mode=storageMode VolumeName=volumeName ${FIBRE}`,
+    `Gateway=gateway System=system Protection_Domain=protectionDomain Storage_Pool=storagePool Storage_Mode=storageMode VolumeName=volumeName ${BLOCK_FIELDS}`,
   ],
   storageos: [
     'StorageOS (a StorageOS Persistent Disk resource)',
-    `VolumeName=volumeName VolumeNamespace=volumeNamespace ${FIBRE}`,
+    `VolumeName=volumeName VolumeNamespace=volumeNamespace ${BLOCK_FIELDS}`,
   ],
   quobyte: [`Quobyte (a Quobyte mount ${HOST})`, 'Registry=registry Volume=volume ReadOnly=readOnly[false]'],
   photonPersistentDisk: [
@@ -79,19 +79,19 @@ const SOURCES: Readonly<Record<string, readonly [about: string, fields: string]>
 }
 
 /** The PersistentVolume variants, which also print the namespace of their references. */
-const OF_THE_CLUSTER: Readonly<Record<string, string>> = {
+const PERSISTENT_VOLUME_FIELDS: Readonly<Record<string, string>> = {
   glusterfs:
     'EndpointsName=endpoints EndpointsNamespace=endpointsNamespace[<unset>] Path=path ReadOnly=readOnly[false]',
   azureFile: 'SecretName=secretName SecretNamespace=secretNamespace ShareName=shareName ReadOnly=readOnly[false]',
 }
 
-const pairs = (map: TreeMap, sign: string): readonly string[] =>
+const pairs = (map: JsonObject, separator: string): readonly string[] =>
   Object.keys(map)
     .sort()
-    .map((key) => `${key}${sign}${map[key]}`)
+    .map((key) => `${key}${separator}${map[key]}`)
 
 /** Formats a value as Go prints it. A secret reference includes its type and field names. */
-function written(name: string, value: Tree): string {
+function formatValue(name: string, value: JsonValue): string {
   if (Array.isArray(value)) return name === 'targetWWNs' ? value.join(', ') : `[${value.join(' ')}]`
   if (!isMap(value)) return String(value)
   if (name !== 'secretRef') return `map[${pairs(value, ':').join(' ')}]`
@@ -100,16 +100,16 @@ function written(name: string, value: Tree): string {
 }
 
 /** Returns undefined for other sources. `volume` is a Pod volume or a PersistentVolume spec. */
-export function vendorSource(volume: TreeMap): Fields | undefined {
+export function vendorSource(volume: JsonObject): Fields | undefined {
   const kind = Object.keys(SOURCES).find((name) => isMap(volume[name]))
   if (!kind) return undefined
-  const [about, usual] = SOURCES[kind]!
-  const fields = (volume.accessModes && OF_THE_CLUSTER[kind]) || usual
-  const source = volume[kind] as TreeMap
+  const [description, defaultFields] = SOURCES[kind]!
+  const fields = (volume.accessModes && PERSISTENT_VOLUME_FIELDS[kind]) || defaultFields
+  const source = volume[kind] as JsonObject
   const rows = fields.split(' ').map((text): [string, string] => {
-    const [, title, name, absent = ''] = /^(.*?)=(\w+)(?:\[(.*)\])?$/.exec(text)!
+    const [, title, name, fallback = ''] = /^(.*?)=(\w+)(?:\[(.*)\])?$/.exec(text)!
     const value = source[name!] ?? undefined
-    return [title!.replace('_', ' '), value === undefined ? absent : written(name!, value)]
+    return [title!.replace('_', ' '), value === undefined ? fallback : formatValue(name!, value)]
   })
-  return [['Type', about], ...rows]
+  return [['Type', description], ...rows]
 }

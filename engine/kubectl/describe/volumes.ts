@@ -5,15 +5,15 @@
  */
 
 import { parseQuantity } from '../../std/quantity.ts'
-import { isMap, type TreeMap } from '../../std/tree.ts'
+import { isMap, type JsonObject } from '../../std/tree.ts'
 import { annotationsText, field, labelLines, line, listAt, mapAt, textAt } from './text.ts'
 import { vendorSource } from './vendor-volumes.ts'
 
-type Source = (source: TreeMap) => readonly (readonly [title: string, value: string])[]
+type Source = (source: JsonObject) => readonly (readonly [title: string, value: string])[]
 
-const yes = (value: unknown): string => String(value === true)
+const boolText = (value: unknown): string => String(value === true)
 
-const sizeLimit = (source: TreeMap): string => {
+const sizeLimit = (source: JsonObject): string => {
   const limit = textAt(source, 'sizeLimit')
   const quantity = limit ? parseQuantity(limit) : undefined
   return quantity && Number(quantity.amount) > 0 ? limit : '<unset>'
@@ -34,23 +34,23 @@ const SOURCES: Readonly<Record<string, Source>> = {
   secret: (source) => [
     ['Type', 'Secret (a volume populated by a Secret)'],
     ['SecretName', textAt(source, 'secretName')],
-    ['Optional', yes(source.optional)],
+    ['Optional', boolText(source.optional)],
   ],
   configMap: (source) => [
     ['Type', 'ConfigMap (a volume populated by a ConfigMap)'],
     ['Name', textAt(source, 'name')],
-    ['Optional', yes(source.optional)],
+    ['Optional', boolText(source.optional)],
   ],
   nfs: (source) => [
     ['Type', 'NFS (an NFS mount that lasts the lifetime of a pod)'],
     ['Server', textAt(source, 'server')],
     ['Path', textAt(source, 'path')],
-    ['ReadOnly', yes(source.readOnly)],
+    ['ReadOnly', boolText(source.readOnly)],
   ],
   persistentVolumeClaim: (source) => [
     ['Type', 'PersistentVolumeClaim (a reference to a PersistentVolumeClaim in the same namespace)'],
     ['ClaimName', textAt(source, 'claimName')],
-    ['ReadOnly', yes(source.readOnly)],
+    ['ReadOnly', boolText(source.readOnly)],
   ],
   image: (source) => [
     ['Type', 'Image (a container image or OCI artifact)'],
@@ -59,24 +59,27 @@ const SOURCES: Readonly<Record<string, Source>> = {
   ],
 }
 
-function projectedLines(source: TreeMap): string {
-  const rows = listAt(source, 'sources').map((one) => {
-    if (isMap(one.secret))
-      return line(2, `SecretName:\t${textAt(one.secret, 'name')}`) + line(2, `Optional:\t${yes(one.secret.optional)}`)
-    if (isMap(one.downwardAPI)) return line(2, 'DownwardAPI:\ttrue')
-    if (isMap(one.configMap))
+function projectedLines(source: JsonObject): string {
+  const rows = listAt(source, 'sources').map((projection) => {
+    if (isMap(projection.secret))
       return (
-        line(2, `ConfigMapName:\t${textAt(one.configMap, 'name')}`) +
-        line(2, `Optional:\t${yes(one.configMap.optional)}`)
+        line(2, `SecretName:\t${textAt(projection.secret, 'name')}`) +
+        line(2, `Optional:\t${boolText(projection.secret.optional)}`)
       )
-    return isMap(one.serviceAccountToken)
-      ? line(2, `TokenExpirationSeconds:\t${textAt(one.serviceAccountToken, 'expirationSeconds')}`)
+    if (isMap(projection.downwardAPI)) return line(2, 'DownwardAPI:\ttrue')
+    if (isMap(projection.configMap))
+      return (
+        line(2, `ConfigMapName:\t${textAt(projection.configMap, 'name')}`) +
+        line(2, `Optional:\t${boolText(projection.configMap.optional)}`)
+      )
+    return isMap(projection.serviceAccountToken)
+      ? line(2, `TokenExpirationSeconds:\t${textAt(projection.serviceAccountToken, 'expirationSeconds')}`)
       : ''
   })
   return line(2, 'Type:\tProjected (a volume that contains injected data from multiple sources)') + rows.join('')
 }
 
-function downwardLines(source: TreeMap): string {
+function downwardLines(source: JsonObject): string {
   const rows = listAt(source, 'items').flatMap((item) => [
     ...(isMap(item.fieldRef) ? [line(3, `${textAt(item.fieldRef, 'fieldPath')} -> ${textAt(item, 'path')}`)] : []),
     ...(isMap(item.resourceFieldRef)
@@ -87,10 +90,11 @@ function downwardLines(source: TreeMap): string {
 }
 
 /** Indents the title and each value by four spaces, as upstream does inside a volume. */
-const setIn = (text: string): string => text.replace(/^(\S+:)?\t/gm, (_all, title = '    ') => `    ${title}\t    `)
+const indentValues = (text: string): string =>
+  text.replace(/^(\S+:)?\t/gm, (_all, title = '    ') => `    ${title}\t    `)
 
 /** Formats a claim's dataSource. */
-export function dataSourceText(source: TreeMap, level = 0): string {
+export function dataSourceText(source: JsonObject, level = 0): string {
   if (!source.kind) return ''
   const group = textAt(source, 'apiGroup')
   return [
@@ -101,8 +105,8 @@ export function dataSourceText(source: TreeMap, level = 0): string {
   ].join('')
 }
 
-function ephemeralLines(source: TreeMap): string {
-  const { metadata, spec } = mapAt(source, 'volumeClaimTemplate') as { metadata?: TreeMap; spec?: TreeMap }
+function ephemeralLines(source: JsonObject): string {
+  const { metadata, spec } = mapAt(source, 'volumeClaimTemplate') as { metadata?: JsonObject; spec?: JsonObject }
   return [
     'Type:\tEphemeralVolume (an inline specification for a volume that gets created and deleted with the pod)',
     `StorageClass:\t${textAt(spec, 'storageClassName')}`,
@@ -110,7 +114,7 @@ function ephemeralLines(source: TreeMap): string {
   ]
     .map((text) => line(2, text))
     .concat(
-      setIn(labelLines('Labels', metadata?.labels) + annotationsText('Annotations', metadata?.annotations)),
+      indentValues(labelLines('Labels', metadata?.labels) + annotationsText('Annotations', metadata?.annotations)),
       // A claim template has no status, so its capacity and access modes are empty.
       line(2, `Capacity:\t${spec?.volumeName ? 0 : ''}`),
       line(2, 'Access Modes:\t'),
@@ -121,7 +125,7 @@ function ephemeralLines(source: TreeMap): string {
 }
 
 /** Formats a CSI source. Only PersistentVolumes have a volume handle. */
-export function driverLines(csi: TreeMap): string {
+export function csiLines(csi: JsonObject): string {
   const attributes = Object.entries(mapAt(csi, 'volumeAttributes')).map(([key, value]) => `    ${key}=${value}`)
   return [
     line(2, 'Type:\tCSI (a Container Storage Interface (CSI) volume source)'),
@@ -136,20 +140,20 @@ export function driverLines(csi: TreeMap): string {
 /** Upstream omits the colon after this title. */
 const NO_COLON = 'ISCSIInterface'
 
-export function sourceLines(volume: TreeMap): string {
+export function sourceLines(volume: JsonObject): string {
   if (isMap(volume.projected)) return projectedLines(volume.projected)
   if (isMap(volume.downwardAPI)) return downwardLines(volume.downwardAPI)
   if (isMap(volume.ephemeral)) return ephemeralLines(volume.ephemeral)
-  if (isMap(volume.csi)) return driverLines(volume.csi)
+  if (isMap(volume.csi)) return csiLines(volume.csi)
   const kind = Object.keys(SOURCES).find((name) => isMap(volume[name]))
-  const fields = kind ? SOURCES[kind]!(volume[kind] as TreeMap) : vendorSource(volume)
+  const fields = kind ? SOURCES[kind]!(volume[kind] as JsonObject) : vendorSource(volume)
   if (!fields) return line(1, '<unknown>')
   return fields.map(([title, value]) => line(2, `${title}${title === NO_COLON ? '' : ':'}\t${value}`)).join('')
 }
 
 /** `indent` precedes the title inside a Pod template. */
-export function volumesText(volumes: readonly TreeMap[], space = ''): string {
-  if (volumes.length === 0) return space + field('Volumes', '<none>')
-  const rows = volumes.map((volume) => line(1, `${space ? ' ' : ''}${textAt(volume, 'name')}:`) + sourceLines(volume))
-  return `${space}Volumes:\n${rows.join('')}`
+export function volumesText(volumes: readonly JsonObject[], indent = ''): string {
+  if (volumes.length === 0) return indent + field('Volumes', '<none>')
+  const rows = volumes.map((volume) => line(1, `${indent ? ' ' : ''}${textAt(volume, 'name')}:`) + sourceLines(volume))
+  return `${indent}Volumes:\n${rows.join('')}`
 }

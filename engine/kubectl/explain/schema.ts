@@ -1,27 +1,27 @@
 /** Navigates OpenAPI v3 schemas for `kubectl explain`: fields, type names, descriptions and enum values. */
-import { isList, isMap, sortedKeysOf, type TreeMap, treeAt } from '../../std/tree.ts'
+import { isList, isMap, type JsonObject, jsonAtPath, sortedKeysOf } from '../../std/tree.ts'
 
 /** A schema node (`at`) and the document that contains it. */
 export interface Schema {
   readonly document: unknown
-  readonly at: TreeMap
+  readonly at: JsonObject
 }
 
-const listed = (value: unknown): readonly TreeMap[] => (isList(value) ? value.filter(isMap) : [])
+const objectsIn = (value: unknown): readonly JsonObject[] => (isList(value) ? value.filter(isMap) : [])
 
 /** The name of the schema that `$ref` points to. */
 export const referenceOf = ({ at }: Schema): string | undefined =>
   typeof at.$ref === 'string' ? at.$ref.split('/').at(-1) : undefined
 
-export function resolved(schema: Schema): Schema {
+export function resolveRef(schema: Schema): Schema {
   const name = referenceOf(schema)
-  const found = name === undefined ? undefined : treeAt(schema.document, 'components', 'schemas', name)
+  const found = name === undefined ? undefined : jsonAtPath(schema.document, 'components', 'schemas', name)
   return isMap(found) ? { ...schema, at: found } : schema
 }
 
 /** The subschemas in `allOf`, `items` and `additionalProperties`. */
-export function partsOf({ document, at }: Schema): readonly Schema[] {
-  const parts = [...listed(at.allOf), ...[at.items, at.additionalProperties].filter(isMap)]
+export function subschemasOf({ document, at }: Schema): readonly Schema[] {
+  const parts = [...objectsIn(at.allOf), ...[at.items, at.additionalProperties].filter(isMap)]
   return parts.map((part) => ({ document, at: part }))
 }
 
@@ -37,46 +37,46 @@ export function fieldsOf({ document, at }: Schema): readonly Field[] {
   if (!isMap(properties)) return []
   return sortedKeysOf(properties).map((name) => ({
     name,
-    schema: { document, at: properties[name] as TreeMap },
+    schema: { document, at: properties[name] as JsonObject },
     isRequired: isList(required) && required.includes(name),
   }))
 }
 
 /** Finds a field by name, also in array and map elements. */
 export function fieldNamed(schema: Schema, name: string): Schema | undefined {
-  const here = resolved(schema)
-  const own = treeAt(here.at, 'properties', name)
-  if (isMap(own)) return { ...here, at: own }
-  for (const part of partsOf(here)) {
+  const target = resolveRef(schema)
+  const own = jsonAtPath(target.at, 'properties', name)
+  if (isMap(own)) return { ...target, at: own }
+  for (const part of subschemasOf(target)) {
     const found = fieldNamed(part, name)
     if (found) return found
   }
   return undefined
 }
 
-const named = (type: unknown): string => (type === 'object' || typeof type !== 'string' ? 'Object' : type)
+const primitiveName = (type: unknown): string => (type === 'object' || typeof type !== 'string' ? 'Object' : type)
 
 /** `string`, `[]Container`, `map[string]Quantity`. */
 export function typeName(schema: Schema): string {
   const { document, at } = schema
-  const inside = (part: unknown): string => typeName({ document, at: part as TreeMap })
+  const inside = (part: unknown): string => typeName({ document, at: part as JsonObject })
   if (at.items) return `[]${inside(at.items)}`
   if (isMap(at.additionalProperties)) return `map[string]${inside(at.additionalProperties)}`
-  const alternatives = listed(at.allOf)
+  const alternatives = objectsIn(at.allOf)
   if (alternatives.length === 1 && !at.properties) return inside(alternatives[0])
   const reference = referenceOf(schema)
-  if (reference === undefined) return named(at.type)
-  const { type } = resolved(schema).at
+  if (reference === undefined) return primitiveName(at.type)
+  const { type } = resolveRef(schema).at
   return typeof type === 'string' && type !== 'object' ? type : reference.split('.').at(-1)!
 }
 
 /** The descriptions of the schema and its subschemas. */
 export function descriptionsOf(schema: Schema): readonly string[] {
-  const here = resolved(schema)
-  const { description } = here.at
+  const target = resolveRef(schema)
+  const { description } = target.at
   const own = typeof description === 'string' && description !== '' ? [description] : []
-  return [...own, ...partsOf(here).flatMap(descriptionsOf)]
+  return [...own, ...subschemasOf(target).flatMap(descriptionsOf)]
 }
 
-export const valuesOf = ({ at }: Schema): readonly string[] =>
+export const enumValuesOf = ({ at }: Schema): readonly string[] =>
   isList(at.enum) ? at.enum.map((value) => (value === '' ? '""' : String(value))) : []

@@ -5,20 +5,20 @@
  */
 import {
   descriptionsOf,
+  enumValuesOf,
   type Field,
   fieldsOf,
-  partsOf,
   referenceOf,
-  resolved,
+  resolveRef,
   type Schema,
+  subschemasOf,
   typeName,
-  valuesOf,
 } from './schema.ts'
 
 const WIDTH = 80
 
 /** Wraps a line at word boundaries and preserves the other whitespace. */
-function wrappedLine(line: string, width: number): string {
+function wrapLine(line: string, width: number): string {
   let [text, column] = ['', 0]
   for (const [, blank = '', word = ''] of line.matchAll(/(\s*)(\S+)/g)) {
     const isTooLong = column + blank.length + word.length > width && column + blank.length > 1
@@ -30,57 +30,57 @@ function wrappedLine(line: string, width: number): string {
 
 /** Indents text and wraps it to 80 columns. */
 function indented(text: string, indent: number): string {
-  const lines = text.split('\n').flatMap((line) => wrappedLine(line, WIDTH - indent).split('\n'))
+  const lines = text.split('\n').flatMap((line) => wrapLine(line, WIDTH - indent).split('\n'))
   return lines.map((line) => ' '.repeat(indent) + line).join('\n')
 }
 
-const MOST_VALUES = 4
+const MAX_ENUM_VALUES = 4
 
-function valuesText(schema: Schema, indent: string): string {
-  const values = valuesOf(schema)
+function enumText(schema: Schema, indent: string): string {
+  const values = enumValuesOf(schema)
   if (values.length === 0) return ''
-  const shown = values.slice(0, MOST_VALUES).join(', ')
-  return `\n${indent}enum: ${shown}${values.length > MOST_VALUES ? ', ....' : ''}`
+  const shown = values.slice(0, MAX_ENUM_VALUES).join(', ')
+  return `\n${indent}enum: ${shown}${values.length > MAX_ENUM_VALUES ? ', ....' : ''}`
 }
 
-interface Listing {
+interface ListOptions {
   readonly recursive: boolean
   readonly level: number
   /** The enclosing types, which are not expanded again. */
   readonly within: readonly string[]
 }
 
-function fieldText({ name, schema, isRequired }: Field, { recursive, level }: Listing): string {
+function fieldText({ name, schema, isRequired }: Field, { recursive, level }: ListOptions): string {
   const indent = '  '.repeat(level)
-  const line = `${indent}${name}\t<${typeName(schema)}>${isRequired ? ' -required-' : ''}${valuesText(schema, indent)}\n`
+  const line = `${indent}${name}\t<${typeName(schema)}>${isRequired ? ' -required-' : ''}${enumText(schema, indent)}\n`
   if (recursive) return line
   const { description } = schema.at
   const text = typeof description === 'string' && description !== '' ? description : '<no description>'
   return `${line}${indented(text, indent.length + 2)}\n\n`
 }
 
-function fieldList(schema: Schema, listing: Listing): string {
+function fieldList(schema: Schema, options: ListOptions): string {
   const reference = referenceOf(schema)
-  if (reference !== undefined && listing.within.includes(reference)) return ''
-  const inside = { ...listing, within: reference === undefined ? listing.within : [...listing.within, reference] }
-  const here = resolved(schema)
-  const own = fieldsOf(here).map((field) => {
-    const below = listing.recursive ? fieldList(field.schema, { ...inside, level: listing.level + 1 }) : ''
-    return fieldText(field, listing) + below
+  if (reference !== undefined && options.within.includes(reference)) return ''
+  const inside = { ...options, within: reference === undefined ? options.within : [...options.within, reference] }
+  const target = resolveRef(schema)
+  const own = fieldsOf(target).map((field) => {
+    const nested = options.recursive ? fieldList(field.schema, { ...inside, level: options.level + 1 }) : ''
+    return fieldText(field, options) + nested
   })
-  return [...own, ...partsOf(here).map((part) => fieldList(part, inside))].join('')
+  return [...own, ...subschemasOf(target).map((part) => fieldList(part, inside))].join('')
 }
 
 /** The FIELD and ENUM heading of the requested field. */
 export function headingText(name: string, schema: Schema): string {
-  const values = valuesOf(schema)
-  const choice = values.length > 0 ? `ENUM:\n${values.map((value) => `    ${value}`).join('\n')}` : ''
-  return `FIELD: ${name} <${typeName(schema)}>\n${choice}\n\n`
+  const values = enumValuesOf(schema)
+  const enumBlock = values.length > 0 ? `ENUM:\n${values.map((value) => `    ${value}`).join('\n')}` : ''
+  return `FIELD: ${name} <${typeName(schema)}>\n${enumBlock}\n\n`
 }
 
 export function schemaText(schema: Schema, recursive: boolean): string {
   const descriptions = descriptionsOf(schema)
-  const text = descriptions.length > 0 ? descriptions.map((one) => `${one}\n`).join('') : '<empty>'
-  const fields = fieldList(resolved(schema), { recursive, level: 1, within: [] })
+  const text = descriptions.length > 0 ? descriptions.map((description) => `${description}\n`).join('') : '<empty>'
+  const fields = fieldList(resolveRef(schema), { recursive, level: 1, within: [] })
   return `DESCRIPTION:\n${indented(text, 4)}\n${fields && `FIELDS:\n${fields}`}\n`
 }

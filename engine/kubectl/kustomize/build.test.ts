@@ -6,9 +6,12 @@ import '../../parts/index.ts'
 
 type Send = Client['send']
 
-const NOBODY: Send = () => ({ code: 0, body: 'connection refused' })
+const UNREACHABLE: Send = () => ({ code: 0, body: 'connection refused' })
 
-function build(files: Readonly<Record<string, string>>, send = NOBODY): { readonly out: string; readonly err: string } {
+function build(
+  files: Readonly<Record<string, string>>,
+  send = UNREACHABLE,
+): { readonly out: string; readonly err: string } {
   const list = (path: string) => {
     const names = Object.keys(files).flatMap((file) =>
       file.startsWith(`${path}/`) ? [file.slice(path.length + 1).split('/')[0]!] : [],
@@ -82,9 +85,9 @@ test('transformers, generators, validators, replacements and settings work as th
   expect(Object.keys(builds).length).toBeGreaterThan(100)
   for (const [name, { files, out, err }] of Object.entries(builds)) {
     const all = Object.entries({ ...common, ...files }).map(([path, text]) => [`/work/${path}`, text])
-    const wanted = out.map((document) => (typeof document === 'number' ? documents[document]! : document))
+    const expected = out.map((document) => (typeof document === 'number' ? documents[document]! : document))
     const built = build(Object.fromEntries(all))
-    expect([name, built.err, built.out]).toEqual([name, err, wanted.join('---\n')])
+    expect([name, built.err, built.out]).toEqual([name, err, expected.join('---\n')])
   }
 })
 
@@ -95,17 +98,17 @@ test('loads a remote base from raw.githubusercontent.com, fetching each file onc
     [`${raw}/base/kustomization.yaml`]: 'resources: [map.yaml]\n',
     [`${raw}/base/map.yaml`]: 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: prices}\n',
   }
-  const asked: string[] = []
+  const requested: string[] = []
   const send: Send = ({ server, path }) => {
     const address = `${server}${path}`
-    asked.push(address)
+    requested.push(address)
     return address in pages ? { code: 200, body: pages[address]! } : { code: 404, body: '' }
   }
   const file = 'resources: ["https://github.com/shop/manifests//overlays/two?ref=v2"]\n'
   const { out, err } = build({ '/work/kustomization.yaml': file }, send)
   expect(err).toBe('')
   expect(out).toContain('name: two-prices')
-  expect(asked).toEqual([...new Set(asked)])
+  expect(requested).toEqual([...new Set(requested)])
 })
 
 interface Overlays {

@@ -4,12 +4,12 @@
  * Upstream: sigs.k8s.io/kustomize/api/internal/builtins/HelmChartInflationGenerator.go
  */
 import { mergePatch } from '../../api/merge-patch.ts'
-import { isList, isMap, type Tree, type TreeMap } from '../../std/tree.ts'
+import { isList, isMap, type JsonObject, type JsonValue } from '../../std/tree.ts'
 import { formatYaml, parseYaml } from '../../std/yaml.ts'
 import { absolutePath, joinPath, listFiles } from '../paths.ts'
-import { isRefusal, type Refusal, refuse, withContext } from '../refusal.ts'
-import { loadFile, objectsIn, type Root } from './files.ts'
-import type { Made } from './generators.ts'
+import { isKubectlError, type KubectlError, kubectlError, withContext } from '../refusal.ts'
+import { type Loader, loadFile, parseResources } from './files.ts'
+import type { GeneratorResult } from './generators.ts'
 
 /** The Helm flags of the command line. Without `--enable-helm`, charts are rejected. */
 export interface ChartOptions {
@@ -19,106 +19,113 @@ export interface ChartOptions {
   readonly isDebugged: boolean
 }
 
-const MERGES = ['merge', 'override', 'replace']
+const VALUES_MERGE_MODES = ['merge', 'override', 'replace']
 
-const text = (value: Tree | undefined): string => (typeof value === 'string' ? value : '')
+const text = (value: JsonValue | undefined): string => (typeof value === 'string' ? value : '')
 
-export function chartProblem({ charts, ...root }: Root, config: TreeMap): Refusal | undefined {
-  if (!charts) return refuse('must specify --enable-helm')
-  if (!config.name) return refuse('chart name cannot be empty')
+export function validateChartConfig({ charts, ...root }: Loader, config: JsonObject): KubectlError | undefined {
+  if (!charts) return kubectlError('must specify --enable-helm')
+  if (!config.name) return kubectlError('chart name cannot be empty')
   const files = isList(config.additionalValuesFiles) ? config.additionalValuesFiles : []
-  const unread = files.map((file) => loadFile(root, String(file))).find(isRefusal)
-  if (unread) return withContext(unread, 'could not load additionalValuesFile: ')
-  return MERGES.includes(text(config.valuesMerge) || 'override')
+  const loadError = files.map((file) => loadFile(root, String(file))).find(isKubectlError)
+  if (loadError) return withContext(loadError, 'could not load additionalValuesFile: ')
+  return VALUES_MERGE_MODES.includes(text(config.valuesMerge) || 'override')
     ? undefined
-    : refuse(`valuesMerge must be one of [${MERGES.join(' ')}]`)
+    : kubectlError(`valuesMerge must be one of [${VALUES_MERGE_MODES.join(' ')}]`)
 }
 
-const temporary = ({ client }: Root): string =>
+const tempDirectory = ({ client }: Loader): string =>
   `${client.env.TMPDIR || '/tmp'}/kustomize-helm-${1_000_000_000 + (Math.floor(client.now) % 1_000_000_000)}`
 
 /** Runs helm and returns its standard output. */
-function run(root: Root, args: readonly string[]): string | Refusal {
+function runHelm(root: Loader, args: readonly string[]): string | KubectlError {
   const { command = 'helm' } = root.charts ?? {}
-  const home = `${temporary(root)}/helm`
+  const home = `${tempDirectory(root)}/helm`
   const env = `HELM_CONFIG_HOME=${home} HELM_CACHE_HOME=${home}/.cache HELM_DATA_HOME=${home}/.data`
-  const failed = (why: string): Refusal =>
-    refuse(`unable to run: '${command} ${args.join(' ')}' with env=[${env}] (is '${command}' installed?): ${why}`)
-  const done = command === 'helm' ? root.client.helm?.(args) : undefined
-  if (!done) return failed(`exec: "${command}": executable file not found in $PATH`)
-  return done.code === 0 ? done.out : withContext(failed(`exit status ${done.code}`), done.err ? `${done.err}: ` : '')
+  const failed = (reason: string): KubectlError =>
+    kubectlError(
+      `unable to run: '${command} ${args.join(' ')}' with env=[${env}] (is '${command}' installed?): ${reason}`,
+    )
+  const result = command === 'helm' ? root.client.helm?.(args) : undefined
+  if (!result) return failed(`exec: "${command}": executable file not found in $PATH`)
+  return result.code === 0
+    ? result.out
+    : withContext(failed(`exit status ${result.code}`), result.err ? `${result.err}: ` : '')
 }
 
 /** The directory that contains the chart, or that it is pulled into. */
-function chartHome({ directory, client }: Root, { chartHome: home, repo, version, name }: TreeMap): string {
+function chartHome({ directory, client }: Loader, { chartHome: home, repo, version, name }: JsonObject): string {
   const all = absolutePath(client, joinPath(directory, text(home) || 'charts'))
   return version && repo ? `${all}/${text(name)}-${text(version)}` : all
 }
 
-function fetched(root: Root, config: TreeMap, home: string): Refusal | undefined {
+function pullChartIfMissing(root: Loader, config: JsonObject, home: string): KubectlError | undefined {
   const { name, repo, version } = config
   if (listFiles(root.client, `${home}/${text(name)}`)) return undefined
-  if (!repo) return refuse(`no repo specified for pull, no chart found at ''`)
+  if (!repo) return kubectlError(`no repo specified for pull, no chart found at ''`)
   const from = text(repo).startsWith('oci://')
     ? [`${text(repo).replace(/\/$/, '')}/${text(name)}`]
     : ['--repo', text(repo), text(name)]
   const args = ['pull', '--untar', '--untardir', home, ...from, ...(version ? ['--version', text(version)] : [])]
-  const pulled = run(root, args)
-  return isRefusal(pulled) ? pulled : undefined
+  const pulled = runHelm(root, args)
+  return isKubectlError(pulled) ? pulled : undefined
 }
 
 /** Combines the chart's values with `valuesInline` according to `valuesMerge`. */
-function valuesText(root: Root, { valuesFile, valuesInline, valuesMerge, name }: TreeMap, home: string) {
+function valuesText(root: Loader, { valuesFile, valuesInline, valuesMerge, name }: JsonObject, home: string) {
   const file = loadFile(root, text(valuesFile) || `${home}/${text(name)}/values.yaml`)
   if (!isMap(valuesInline)) return file
   if (valuesMerge === 'replace') return formatYaml(valuesInline)
-  const read = isRefusal(file) ? file : parseYaml(String(file))
-  if (isRefusal(read)) return read
-  if (!read.ok) return refuse(`could not parse values file into rnode: yaml: ${read.problem.says}`)
-  const own: Tree = isMap(read.value) ? read.value : {}
-  const [below, above] = valuesMerge === 'merge' ? [valuesInline, own] : [own, valuesInline]
-  return formatYaml(mergePatch(below, above) as Tree)
+  const read = isKubectlError(file) ? file : parseYaml(String(file))
+  if (isKubectlError(read)) return read
+  if (!read.ok) return kubectlError(`could not parse values file into rnode: yaml: ${read.problem.says}`)
+  const own: JsonValue = isMap(read.value) ? read.value : {}
+  const [base, overlay] = valuesMerge === 'merge' ? [valuesInline, own] : [own, valuesInline]
+  return formatYaml(mergePatch(base, overlay) as JsonValue)
 }
 
-function templateArguments({ charts }: Root, config: TreeMap, chart: string, values: string): readonly string[] {
-  const each = (flag: string, list: Tree | readonly string[] | undefined): readonly string[] =>
+function templateArguments({ charts }: Loader, config: JsonObject, chart: string, values: string): readonly string[] {
+  const each = (flag: string, list: JsonValue | readonly string[] | undefined): readonly string[] =>
     isList(list) ? list.flatMap((value) => [flag, String(value)]) : []
-  const given = (flag: string, value: Tree | undefined): readonly string[] => (value ? [flag, text(value)] : [])
-  const on = (flag: string, value: Tree | undefined): readonly string[] => (value === true ? [flag] : [])
+  const valueFlag = (flag: string, value: JsonValue | undefined): readonly string[] =>
+    value ? [flag, text(value)] : []
+  const boolFlag = (flag: string, value: JsonValue | undefined): readonly string[] => (value === true ? [flag] : [])
   return [
     'template',
     text(config.releaseName) || '--generate-name',
     chart,
-    ...given('--namespace', config.namespace),
-    ...given('--name-template', config.nameTemplate),
+    ...valueFlag('--namespace', config.namespace),
+    ...valueFlag('--name-template', config.nameTemplate),
     ...['-f', values],
     ...each('-f', config.additionalValuesFiles),
     ...each('--api-versions', charts?.apiVersions.length ? charts.apiVersions : config.apiVersions),
-    ...given('--kube-version', charts?.kubeVersion || config.kubeVersion),
-    ...on('--include-crds', config.includeCRDs),
-    ...on('--skip-tests', config.skipTests),
-    ...on('--no-hooks', config.skipHooks),
-    ...on('--debug', config.debug || charts?.isDebugged),
-    ...on('--devel', config.devel),
+    ...valueFlag('--kube-version', charts?.kubeVersion || config.kubeVersion),
+    ...boolFlag('--include-crds', config.includeCRDs),
+    ...boolFlag('--skip-tests', config.skipTests),
+    ...boolFlag('--no-hooks', config.skipHooks),
+    ...boolFlag('--debug', config.debug || charts?.isDebugged),
+    ...boolFlag('--devel', config.devel),
   ]
 }
 
 /** Renders a chart. Its objects keep the namespace that Helm gave them. */
-export function inflated(root: Root, config: TreeMap): Made | Refusal {
+export function inflateChart(root: Loader, config: JsonObject): GeneratorResult | KubectlError {
   const { client, directory } = root
   const home = chartHome(root, config)
-  const version = run(root, ['version', '--short'])
-  const problem = isRefusal(version) ? version : fetched(root, config, home)
-  const values = problem ?? valuesText(root, config, home)
-  if (isRefusal(values)) return values
-  const path = `${temporary(root)}/${text(config.name)}-kustomize-values.yaml`
-  client.files.makeDirectory(temporary(root))
+  const version = runHelm(root, ['version', '--short'])
+  const error = isKubectlError(version) ? version : pullChartIfMissing(root, config, home)
+  const values = error ?? valuesText(root, config, home)
+  if (isKubectlError(values)) return values
+  const path = `${tempDirectory(root)}/${text(config.name)}-kustomize-values.yaml`
+  client.files.makeDirectory(tempDirectory(root))
   client.files.write(path, String(values))
   const more = isList(config.additionalValuesFiles) ? config.additionalValuesFiles : []
   const files = { ...config, additionalValuesFiles: more.map((file) => joinPath(directory, String(file))) }
-  const printed = run(root, templateArguments(root, files, `${home}/${text(config.name)}`, path))
+  const printed = runHelm(root, templateArguments(root, files, `${home}/${text(config.name)}`, path))
   client.files.remove(path)
-  client.files.remove(temporary(root))
-  const made = isRefusal(printed) ? printed : objectsIn(printed, '')
-  return isRefusal(made) ? made : { made: made.map((one) => ({ ...one, isInflated: true as const })), behavior: '' }
+  client.files.remove(tempDirectory(root))
+  const resources = isKubectlError(printed) ? printed : parseResources(printed, '')
+  return isKubectlError(resources)
+    ? resources
+    : { made: resources.map((resource) => ({ ...resource, isInflated: true as const })), behavior: '' }
 }

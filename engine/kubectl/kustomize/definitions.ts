@@ -4,62 +4,76 @@
  *
  * Upstream: sigs.k8s.io/kustomize/api/internal/accumulator/loadconfigfromcrds.go
  */
-import { isMap, type Tree, type TreeMap, treeAt } from '../../std/tree.ts'
+import { isMap, type JsonObject, type JsonValue, jsonAtPath } from '../../std/tree.ts'
 import { parseYaml } from '../../std/yaml.ts'
-import { isRefusal, type Refusal, refuse } from '../refusal.ts'
+import { isKubectlError, type KubectlError, kubectlError } from '../refusal.ts'
 import type { FieldSpec } from './fields.ts'
-import { loadFile, type Root } from './files.ts'
-import type { Reference } from './references.ts'
-import type { Settings } from './settings.ts'
+import { type Loader, loadFile } from './files.ts'
+import type { NameBackReferences } from './references.ts'
+import type { TransformerConfig } from './settings.ts'
 
 /** The transformer configuration that one field contributes. */
-type Found = Partial<Record<'commonAnnotations' | 'commonLabels' | 'namePrefix', FieldSpec>> & {
-  readonly nameReference?: Reference
+type FieldConfig = Partial<Record<'commonAnnotations' | 'commonLabels' | 'namePrefix', FieldSpec>> & {
+  readonly nameReference?: NameBackReferences
 }
 
-const NOTES = {
+const EXTENSIONS = {
   'x-kubernetes-annotation': 'commonAnnotations',
   'x-kubernetes-label-selector': 'commonLabels',
   'x-kubernetes-identity': 'namePrefix',
 } as const
 
-function foundAt(field: TreeMap, kind: string, path: readonly string[]): readonly Found[] {
-  const place = (...more: readonly string[]): FieldSpec => ({ kind, path: [...path, ...more].join('/'), create: false })
-  const notes = Object.entries(NOTES).flatMap(([note, list]) => (note in field ? [{ [list]: place() }] : []))
+function configForField(field: JsonObject, kind: string, path: readonly string[]): readonly FieldConfig[] {
+  const fieldSpec = (...more: readonly string[]): FieldSpec => ({
+    kind,
+    path: [...path, ...more].join('/'),
+    create: false,
+  })
+  const configs = Object.entries(EXTENSIONS).flatMap(([extension, list]) =>
+    extension in field ? [{ [list]: fieldSpec() }] : [],
+  )
   const [version, target] = ['api-version', 'kind'].map((part) => field[`x-kubernetes-object-ref-${part}`])
-  if (typeof version !== 'string' || typeof target !== 'string') return notes
+  if (typeof version !== 'string' || typeof target !== 'string') return configs
   const name = String(field['x-kubernetes-object-ref-name-key'] ?? 'name')
-  return [...notes, { nameReference: { to: { kind: target, version }, at: [place(name)] } }]
+  return [...configs, { nameReference: { to: { kind: target, version }, at: [fieldSpec(name)] } }]
 }
 
-const fieldsOf = (definition: Tree | undefined): TreeMap => {
-  const fields = treeAt(definition, 'Schema', 'properties') ?? treeAt(definition, 'schema', 'properties')
+const fieldsOf = (definition: JsonValue | undefined): JsonObject => {
+  const fields = jsonAtPath(definition, 'Schema', 'properties') ?? jsonAtPath(definition, 'schema', 'properties')
   return isMap(fields) ? fields : {}
 }
 
-function foundIn(all: TreeMap, name: string, kind: string, path: readonly string[]): readonly Found[] {
+function configForDefinition(
+  all: JsonObject,
+  name: string,
+  kind: string,
+  path: readonly string[],
+): readonly FieldConfig[] {
   return Object.entries(fieldsOf(all[name])).flatMap(([key, field]) => {
     if (!isMap(field)) return []
-    const here = [...path, key]
-    const link = field.$ref
-    return [...foundAt(field, kind, here), ...(typeof link === 'string' ? foundIn(all, link, kind, here) : [])]
+    const fieldPath = [...path, key]
+    const ref = field.$ref
+    return [
+      ...configForField(field, kind, fieldPath),
+      ...(typeof ref === 'string' ? configForDefinition(all, ref, kind, fieldPath) : []),
+    ]
   })
 }
 
-const isKind = (definition: Tree): boolean =>
+const isKind = (definition: JsonValue): boolean =>
   ['kind', 'apiVersion', 'metadata'].every((field) => field in fieldsOf(definition))
 
-export function definedSettings(root: Root, path: string): Partial<Settings> | Refusal {
+export function loadConfigFromCrds(root: Loader, path: string): Partial<TransformerConfig> | KubectlError {
   const text = loadFile(root, path)
-  if (isRefusal(text)) return text
+  if (isKubectlError(text)) return text
   const parsed = parseYaml(String(text))
-  if (!parsed.ok || !isMap(parsed.value)) return refuse(`unable to parse open API definition from '${path}'`)
+  if (!parsed.ok || !isMap(parsed.value)) return kubectlError(`unable to parse open API definition from '${path}'`)
   const all = parsed.value
   const found = Object.keys(all)
     .filter((name) => isKind(all[name]!))
-    .flatMap((name) => foundIn(all, name, name.slice(name.lastIndexOf('.') + 1), []))
-  const list = <Name extends keyof Found>(name: Name) =>
-    found.flatMap((one) => one[name] ?? []) as NonNullable<Found[Name]>[]
+    .flatMap((name) => configForDefinition(all, name, name.slice(name.lastIndexOf('.') + 1), []))
+  const list = <Name extends keyof FieldConfig>(name: Name) =>
+    found.flatMap((one) => one[name] ?? []) as NonNullable<FieldConfig[Name]>[]
   return {
     commonAnnotations: list('commonAnnotations'),
     commonLabels: list('commonLabels'),

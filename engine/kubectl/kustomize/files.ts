@@ -5,16 +5,16 @@
  * Upstream: sigs.k8s.io/kustomize/api/internal/loader/fileloader.go, api/resource/factory.go
  */
 import { goValue } from '../../std/go-value.ts'
-import { isList, isMap, type Tree, type TreeMap, treeAt } from '../../std/tree.ts'
+import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath } from '../../std/tree.ts'
 import { parseYaml, splitYaml } from '../../std/yaml.ts'
 import type { Client, FileContent } from '../client.ts'
 import { absolutePath, joinPath, listFiles, readFile } from '../paths.ts'
-import { isRefusal, type Refusal, refuse } from '../refusal.ts'
+import { isKubectlError, type KubectlError, kubectlError } from '../refusal.ts'
 import type { ChartOptions } from './charts.ts'
 import type { MergeSchema } from './merge-schema.ts'
 import { newResource, type Resource } from './resource.ts'
 
-export interface Root {
+export interface Loader {
   readonly client: Client
   readonly directory: string
   /** Whether files outside the root can be loaded (LoadRestrictionsNone). */
@@ -26,28 +26,29 @@ export interface Root {
 }
 
 /** The error for a missing path, which names its first missing component. */
-export function notThere(client: Client, path: string): string {
+export function missingPathError(client: Client, path: string): string {
   const parts = absolutePath(client, path).split('/').slice(1)
-  const ways = parts.map((_, index) => `/${parts.slice(0, index + 1).join('/')}`)
-  const missing = ways.find((way) => !listFiles(client, way) && readFile(client, way) === undefined) ?? ways.at(-1)
+  const prefixes = parts.map((_, index) => `/${parts.slice(0, index + 1).join('/')}`)
+  const missing =
+    prefixes.find((prefix) => !listFiles(client, prefix) && readFile(client, prefix) === undefined) ?? prefixes.at(-1)
   return `evalsymlink failure on '${path}' : lstat ${missing}: no such file or directory`
 }
 
 export const isWithin = (path: string, directory: string): boolean =>
   path.startsWith(`${directory === '/' ? '' : directory}/`)
 
-export function loadFile({ client, directory, isFree }: Root, path: string): FileContent | Refusal {
+export function loadFile({ client, directory, isFree }: Loader, path: string): FileContent | KubectlError {
   const file = absolutePath(client, joinPath(directory, path))
-  if (listFiles(client, file)) return refuse(`'${file}' must resolve to a file`)
+  if (listFiles(client, file)) return kubectlError(`'${file}' must resolve to a file`)
   const content = readFile(client, file)
-  if (content === undefined) return refuse(notThere(client, file))
+  if (content === undefined) return kubectlError(missingPathError(client, file))
   return isFree || isWithin(file, directory)
     ? content
-    : refuse(`security; file '${file}' is not in or below '${directory}'`)
+    : kubectlError(`security; file '${file}' is not in or below '${directory}'`)
 }
 
 /** An object's type and metadata as Go prints them. */
-function headText({ apiVersion = '', kind = '', metadata }: TreeMap): string {
+function headText({ apiVersion = '', kind = '', metadata }: JsonObject): string {
   const { name = '', namespace = '', labels = {}, annotations = {} } = isMap(metadata) ? metadata : {}
   return `{{${String(apiVersion)} ${String(kind)}} {{${String(name)} ${String(namespace)}} ${goValue(labels)} ${goValue(annotations)}}}`
 }
@@ -55,28 +56,29 @@ function headText({ apiVersion = '', kind = '', metadata }: TreeMap): string {
 export const MALFORMED = 'MalformedYAMLError'
 
 /** Returns a document's resources, expanding List kinds. */
-function unpacked(value: Tree): readonly Resource[] | Refusal {
-  if (!isMap(value) || !(value.metadata ?? value.kind ?? value.apiVersion)) return refuse('missing Resource metadata')
-  if (!value.kind) return refuse(`missing kind in object ${headText(value)}`)
+function expandDocument(value: JsonValue): readonly Resource[] | KubectlError {
+  if (!isMap(value) || !(value.metadata ?? value.kind ?? value.apiVersion))
+    return kubectlError('missing Resource metadata')
+  if (!value.kind) return kubectlError(`missing kind in object ${headText(value)}`)
   if (typeof value.kind === 'string' && value.kind.endsWith('List') && isList(value.items)) {
-    const items = value.items.map(unpacked)
-    return items.find(isRefusal) ?? (items as readonly (readonly Resource[])[]).flat()
+    const items = value.items.map(expandDocument)
+    return items.find(isKubectlError) ?? (items as readonly (readonly Resource[])[]).flat()
   }
-  return treeAt(value, 'metadata', 'name')
+  return jsonAtPath(value, 'metadata', 'name')
     ? [newResource(value)]
-    : refuse(`missing metadata.name in object ${headText(value)}`)
+    : kubectlError(`missing metadata.name in object ${headText(value)}`)
 }
 
-export function objectsIn(text: string, file: string): readonly Resource[] | Refusal {
+export function parseResources(text: string, file: string): readonly Resource[] | KubectlError {
   const all: Resource[] = []
   for (const part of splitYaml(text)) {
     // Unlike kubectl, kustomize adds no final newline, which changes a block scalar at the end of the file.
     const isUnterminated = !text.endsWith('\n') && text.endsWith(part.text.slice(0, -1))
     const parsed = parseYaml(isUnterminated ? part.text.slice(0, -1) : part.text, { keepsWords: true })
-    if (!parsed.ok) return refuse(`${MALFORMED}: yaml: ${parsed.problem.says} in File: ${file}`)
+    if (!parsed.ok) return kubectlError(`${MALFORMED}: yaml: ${parsed.problem.says} in File: ${file}`)
     if (parsed.empty || parsed.value === null) continue
-    const found = unpacked(parsed.value)
-    if (isRefusal(found)) return found
+    const found = expandDocument(parsed.value)
+    if (isKubectlError(found)) return found
     all.push(...found)
   }
   return all

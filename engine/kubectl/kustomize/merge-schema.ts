@@ -6,7 +6,7 @@
  */
 import type { Field, FieldType, TypeName } from '../../api/schema.ts'
 import { kindOfObject, typeOf } from '../../api/schema-table.ts'
-import { isList, isMap, type Tree, type TreeMap, treeAt } from '../../std/tree.ts'
+import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath } from '../../std/tree.ts'
 import { groupVersionIn } from './resource.ts'
 
 export interface MergedField {
@@ -19,15 +19,15 @@ export interface MergedField {
 /** Looks up the merge strategy of a map's field. */
 export type Fields = (name: string) => MergedField | undefined
 
-export type MergeSchema = (object: TreeMap) => Fields | undefined
+export type MergeSchema = (object: JsonObject) => Fields | undefined
 
-const insideOf = (is: FieldType): TypeName | undefined => {
+const elementTypeOf = (is: FieldType): TypeName | undefined => {
   if ('type' in is) return is.type
-  return 'list' in is ? insideOf(is.list) : 'map' in is ? insideOf(is.map) : undefined
+  return 'list' in is ? elementTypeOf(is.list) : 'map' in is ? elementTypeOf(is.map) : undefined
 }
 
 const mergedField = ({ is, patch, patchKey }: Field): MergedField => {
-  const type = insideOf(is)
+  const type = elementTypeOf(is)
   return {
     merges: patch?.startsWith('merge') ?? false,
     key: patchKey,
@@ -47,37 +47,43 @@ export const builtInSchema: MergeSchema = ({ apiVersion, kind }) => {
   return type === undefined ? type : fieldsOf(type)
 }
 
-const isOfKind = (definition: Tree, { apiVersion, kind }: TreeMap): boolean => {
-  const kinds = treeAt(definition, 'x-kubernetes-group-version-kind')
+const isOfKind = (definition: JsonValue, { apiVersion, kind }: JsonObject): boolean => {
+  const kinds = jsonAtPath(definition, 'x-kubernetes-group-version-kind')
   const { group, version } = groupVersionIn(String(apiVersion))
   return (
     isList(kinds) &&
-    kinds.some((one) => isMap(one) && one.kind === kind && one.version === version && String(one.group ?? '') === group)
+    kinds.some(
+      (candidate) =>
+        isMap(candidate) &&
+        candidate.kind === kind &&
+        candidate.version === version &&
+        String(candidate.group ?? '') === group,
+    )
   )
 }
 
 /** Builds a merge schema from an OpenAPI document, falling back to the built-in schema. */
-export function describedSchema(document: Tree): MergeSchema {
-  const definitions = treeAt(document, 'definitions')
-  const known = isMap(definitions) ? definitions : {}
-  const resolved = (schema: Tree | undefined): Tree | undefined => {
-    const link = treeAt(schema, '$ref')
-    return typeof link === 'string' ? resolved(known[link.slice(link.lastIndexOf('/') + 1)]) : schema
+export function schemaFromOpenApi(document: JsonValue): MergeSchema {
+  const definitions = jsonAtPath(document, 'definitions')
+  const definitionsByName = isMap(definitions) ? definitions : {}
+  const resolveRef = (schema: JsonValue | undefined): JsonValue | undefined => {
+    const ref = jsonAtPath(schema, '$ref')
+    return typeof ref === 'string' ? resolveRef(definitionsByName[ref.slice(ref.lastIndexOf('/') + 1)]) : schema
   }
-  const describedFields =
-    (schema: Tree | undefined): Fields =>
+  const fieldsFromSchema =
+    (schema: JsonValue | undefined): Fields =>
     (name) => {
-      const field = resolved(treeAt(schema, 'properties', name) ?? treeAt(schema, 'additionalProperties'))
+      const field = resolveRef(jsonAtPath(schema, 'properties', name) ?? jsonAtPath(schema, 'additionalProperties'))
       if (!isMap(field)) return undefined
       const key = field['x-kubernetes-patch-merge-key']
       return {
         merges: String(field['x-kubernetes-patch-strategy'] ?? '').startsWith('merge'),
         key: typeof key === 'string' ? key : undefined,
-        inside: describedFields(resolved(field.items) ?? field),
+        inside: fieldsFromSchema(resolveRef(field.items) ?? field),
       }
     }
   return (object) => {
-    const definition = Object.values(known).find((one) => isOfKind(one, object))
-    return definition ? describedFields(definition) : builtInSchema(object)
+    const definition = Object.values(definitionsByName).find((candidate) => isOfKind(candidate, object))
+    return definition ? fieldsFromSchema(definition) : builtInSchema(object)
   }
 }

@@ -3,36 +3,39 @@
  *
  * Upstream: sigs.k8s.io/kustomize/api/types/kustomization.go (buildMetadata), api/resource/origin.go
  */
-import { isMap, type TreeMap, treeAt, withoutKey, withTreeAt } from '../../std/tree.ts'
+import { isMap, type JsonObject, jsonAtPath, withJsonAtPath, withoutKey } from '../../std/tree.ts'
 import { formatYaml } from '../../std/yaml.ts'
 import type { Resource } from './resource.ts'
 
 /** Adds the requested build metadata to an object. */
-export function noted({ object, origin, changedBy = [] }: Resource, told: readonly string[]): TreeMap {
-  const notes = {
-    ...(told.includes('originAnnotations') &&
+export function withBuildMetadata(
+  { object, origin, changedBy = [] }: Resource,
+  options: readonly string[],
+): JsonObject {
+  const buildAnnotations = {
+    ...(options.includes('originAnnotations') &&
       origin && { 'config.kubernetes.io/origin': formatYaml(origin, { keepOrder: true }) }),
-    ...(told.includes('transformerAnnotations') &&
+    ...(options.includes('transformerAnnotations') &&
       changedBy.length > 0 && {
         'alpha.config.kubernetes.io/transformations': formatYaml(changedBy, { keepOrder: true }),
       }),
   }
-  const own = treeAt(object, 'metadata', 'annotations')
+  const own = jsonAtPath(object, 'metadata', 'annotations')
   const texts = Object.entries(isMap(own) ? own : {}).map(([key, value]) => [key, String(value ?? '')])
-  const annotations = { ...Object.fromEntries(texts), ...notes }
+  const annotations = { ...Object.fromEntries(texts), ...buildAnnotations }
   const noted =
     Object.keys(annotations).length > 0
-      ? withTreeAt(object, ['metadata', 'annotations'], annotations)
-      : { ...object, metadata: withoutKey(object.metadata as TreeMap, 'annotations') }
+      ? withJsonAtPath(object, ['metadata', 'annotations'], annotations)
+      : { ...object, metadata: withoutKey(object.metadata as JsonObject, 'annotations') }
   return (
-    told.includes('managedByLabel')
-      ? withTreeAt(noted, ['metadata', 'labels', 'app.kubernetes.io/managed-by'], 'kustomize-v5.8.1')
+    options.includes('managedByLabel')
+      ? withJsonAtPath(noted, ['metadata', 'labels', 'app.kubernetes.io/managed-by'], 'kustomize-v5.8.1')
       : noted
-  ) as TreeMap
+  ) as JsonObject
 }
 
-const LOCAL = ['metadata', 'annotations', 'config.kubernetes.io/local-config']
+const LOCAL_CONFIG = ['metadata', 'annotations', 'config.kubernetes.io/local-config']
 
 /** Resources annotated as local configuration are not printed. */
-export const isForOthers = ({ object }: Resource): boolean =>
-  treeAt(object, ...LOCAL) !== undefined && treeAt(object, ...LOCAL) !== 'false'
+export const isLocalConfig = ({ object }: Resource): boolean =>
+  jsonAtPath(object, ...LOCAL_CONFIG) !== undefined && jsonAtPath(object, ...LOCAL_CONFIG) !== 'false'

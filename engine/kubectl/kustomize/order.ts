@@ -33,7 +33,7 @@ export interface KindOrder {
   readonly last: readonly string[]
 }
 
-export const USUAL_ORDER: KindOrder = { first: FIRST, last: LAST }
+export const LEGACY_ORDER: KindOrder = { first: FIRST, last: LAST }
 
 const rank = (kind: string, { first, last }: KindOrder): number =>
   first.includes(kind) ? first.indexOf(kind) - first.length : last.includes(kind) ? last.indexOf(kind) + 1 : 0
@@ -44,7 +44,7 @@ function keyOf(resource: Resource): string {
   return `${group || '~G'}_${version || '~V'}_${kindOf(resource)} ${namespace || '~X'}|${name}`
 }
 
-export const inOrder = (resources: readonly Resource[], order: KindOrder): readonly Resource[] =>
+export const sortResources = (resources: readonly Resource[], order: KindOrder): readonly Resource[] =>
   resources.toSorted((a, b) => {
     const ranks = rank(kindOf(a), order) - rank(kindOf(b), order)
     return ranks !== 0 ? ranks : keyOf(a) < keyOf(b) ? -1 : 1

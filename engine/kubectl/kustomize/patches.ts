@@ -3,186 +3,209 @@
  *
  * Upstream: sigs.k8s.io/kustomize/api/internal/builtins/PatchTransformer.go, sigs.k8s.io/kustomize/kyaml/yaml/merge2
  */
-import { isList, isMap, sameTree, type Tree, type TreeMap, treeAt, withoutKey, withTreeAt } from '../../std/tree.ts'
+import {
+  isList,
+  isMap,
+  type JsonObject,
+  type JsonValue,
+  jsonAtPath,
+  jsonEquals,
+  withJsonAtPath,
+  withoutKey,
+} from '../../std/tree.ts'
 import { applyPatch } from '../local-patch.ts'
-import { isRefusal, type Refusal, refuse } from '../refusal.ts'
+import { isKubectlError, type KubectlError, kubectlError } from '../refusal.ts'
 import { builtInSchema, type Fields, type MergedField, type MergeSchema } from './merge-schema.ts'
 import {
+  formatResId,
   groupVersionIn,
   groupVersionOf,
-  identityText,
   kindOf,
   type Resource,
-  remembering,
+  storePreviousId,
   withObject,
 } from './resource.ts'
-import { hadIdentity, isSelected, selectionProblem } from './selection.ts'
+import { hadIdentity, isSelected, validateSelector } from './selection.ts'
 
 const DIRECTIVE = '$patch'
 
 /** Applies a patch to an empty value, which drops its deletions and directives. */
-const alone = (patch: Tree): Tree | undefined => mergedMapOrValue({}, patch)
+const stripDirectives = (patch: JsonValue): JsonValue | undefined => mergeNode({}, patch)
 
-function mergedMapOrValue(before: TreeMap, patch: Tree, fields?: Fields): Tree | undefined {
-  if (isList(patch)) return patch.map((item) => alone(item) ?? item)
-  return isMap(patch) ? mergedMap(before, patch, fields) : (patch ?? undefined)
+function mergeNode(before: JsonObject, patch: JsonValue, fields?: Fields): JsonValue | undefined {
+  if (isList(patch)) return patch.map((item) => stripDirectives(item) ?? item)
+  return isMap(patch) ? mergeMap(before, patch, fields) : (patch ?? undefined)
 }
 
-function mergedMap(before: TreeMap, patch: TreeMap, fields: Fields | undefined): TreeMap | undefined {
+function mergeMap(before: JsonObject, patch: JsonObject, fields: Fields | undefined): JsonObject | undefined {
   const directive = patch[DIRECTIVE]
   if (directive === 'delete') return undefined
   if (directive === 'replace') return withoutKey(patch, DIRECTIVE)
-  const after: Record<string, Tree> = { ...before }
+  const after: Record<string, JsonValue> = { ...before }
   for (const [key, value] of Object.entries(withoutKey(patch, DIRECTIVE))) {
-    const next = mergedValue(before[key], value, fields?.(key))
+    const next = mergeValue(before[key], value, fields?.(key))
     if (next === undefined) delete after[key]
     else after[key] = next
   }
   return after
 }
 
-function mergedValue(before: Tree | undefined, patch: Tree, field: MergedField | undefined): Tree | undefined {
-  if (isList(patch) && field?.merges && patch.some((item) => sameTree(item, { [DIRECTIVE]: 'delete' })))
+function mergeValue(
+  before: JsonValue | undefined,
+  patch: JsonValue,
+  field: MergedField | undefined,
+): JsonValue | undefined {
+  if (isList(patch) && field?.merges && patch.some((item) => jsonEquals(item, { [DIRECTIVE]: 'delete' })))
     return undefined
-  if (isList(before) && isList(patch) && field?.merges) return mergedList(before, patch, field)
-  return mergedMapOrValue(isMap(before) ? before : {}, patch, field?.inside)
+  if (isList(before) && isList(patch) && field?.merges) return mergeList(before, patch, field)
+  return mergeNode(isMap(before) ? before : {}, patch, field?.inside)
 }
 
 /** Merges a list by key. The patch's items come first, in the patch's order. */
-function mergedList(before: readonly Tree[], patch: readonly Tree[], { key, inside }: MergedField): readonly Tree[] {
-  const isSame = (one: Tree, other: Tree): boolean =>
-    key === undefined ? sameTree(one, other) : sameTree(treeAt(one, key), treeAt(other, key))
-  if (patch.some((item) => treeAt(item, DIRECTIVE) === 'replace' && treeAt(item, key ?? '') === undefined))
-    return patch.filter((item) => treeAt(item, DIRECTIVE) !== 'replace')
-  const hasProtocols = [...before, ...patch].some((item) => treeAt(item, 'protocol') !== undefined)
-  if ((key === 'port' || key === 'containerPort') && hasProtocols) return mergedPorts(before, patch, key)
-  const named = patch.flatMap((item) => {
-    const known = before.find((one) => isSame(one, item))
+function mergeList(
+  before: readonly JsonValue[],
+  patch: readonly JsonValue[],
+  { key, inside }: MergedField,
+): readonly JsonValue[] {
+  const isSame = (one: JsonValue, other: JsonValue): boolean =>
+    key === undefined ? jsonEquals(one, other) : jsonEquals(jsonAtPath(one, key), jsonAtPath(other, key))
+  if (patch.some((item) => jsonAtPath(item, DIRECTIVE) === 'replace' && jsonAtPath(item, key ?? '') === undefined))
+    return patch.filter((item) => jsonAtPath(item, DIRECTIVE) !== 'replace')
+  const hasProtocols = [...before, ...patch].some((item) => jsonAtPath(item, 'protocol') !== undefined)
+  if ((key === 'port' || key === 'containerPort') && hasProtocols) return mergePorts(before, patch, key)
+  const patchedItems = patch.flatMap((item) => {
+    const existing = before.find((one) => isSame(one, item))
     // kustomize ignores `$patch: replace` on an existing item.
-    if (known !== undefined && treeAt(item, DIRECTIVE) === 'replace') return [known]
-    const next = mergedMapOrValue(isMap(known) ? known : {}, item, inside)
+    if (existing !== undefined && jsonAtPath(item, DIRECTIVE) === 'replace') return [existing]
+    const next = mergeNode(isMap(existing) ? existing : {}, item, inside)
     return next === undefined ? [] : [next]
   })
-  return [...named, ...before.filter((one) => !patch.some((item) => isSame(one, item)))]
+  return [...patchedItems, ...before.filter((one) => !patch.some((item) => isSame(one, item)))]
 }
 
 /**
  * A port is identified by its number and its protocol. If only the patch or only the resource states the protocol, kustomize leaves the
  * port unchanged.
  */
-function mergedPorts(before: readonly Tree[], patch: readonly Tree[], key: string): readonly Tree[] {
-  const protocolOf = (port: Tree): Tree | undefined => treeAt(port, 'protocol')
-  const hasSameNumber = (a: Tree, b: Tree): boolean => treeAt(a, key) === treeAt(b, key)
-  const isSame = (a: Tree, b: Tree): boolean => hasSameNumber(a, b) && protocolOf(a) === protocolOf(b)
-  const overlaps = (a: Tree, b: Tree): boolean =>
+function mergePorts(before: readonly JsonValue[], patch: readonly JsonValue[], key: string): readonly JsonValue[] {
+  const protocolOf = (port: JsonValue): JsonValue | undefined => jsonAtPath(port, 'protocol')
+  const hasSameNumber = (a: JsonValue, b: JsonValue): boolean => jsonAtPath(a, key) === jsonAtPath(b, key)
+  const isSame = (a: JsonValue, b: JsonValue): boolean => hasSameNumber(a, b) && protocolOf(a) === protocolOf(b)
+  const overlaps = (a: JsonValue, b: JsonValue): boolean =>
     isSame(a, b) || (hasSameNumber(a, b) && !(protocolOf(a) && protocolOf(b)))
   const added = patch
     .filter((item) => !before.some((port) => overlaps(port, item)))
-    .flatMap((item) => alone(item) ?? [])
+    .flatMap((item) => stripDirectives(item) ?? [])
   const kept = before.flatMap((port) => {
     const item = patch.find((one) => isSame(port, one))
-    return item === undefined || !isMap(port) ? [port] : (mergedMapOrValue(port, item) ?? [])
+    return item === undefined || !isMap(port) ? [port] : (mergeNode(port, item) ?? [])
   })
   return [...added, ...kept]
 }
 
-type Patched = readonly Resource[] | Refusal
+type PatchResult = readonly Resource[] | KubectlError
 
 /** Updates the selected resources. A change that returns undefined removes the resource. */
-function each(
+function updateSelected(
   all: readonly Resource[],
-  isMeant: (one: Resource) => boolean,
-  change: (object: TreeMap) => Tree | undefined | Refusal,
-  remembers = false,
-): Patched {
+  isTarget: (one: Resource) => boolean,
+  change: (object: JsonObject) => JsonValue | undefined | KubectlError,
+  recordsId = false,
+): PatchResult {
   const next: Resource[] = []
   for (const resource of all) {
-    const object = isMeant(resource) ? change(resource.object) : resource.object
-    if (isRefusal(object)) return object
-    if (object !== undefined) next.push((remembers && isMeant(resource) ? remembering : withObject)(resource, object))
+    const object = isTarget(resource) ? change(resource.object) : resource.object
+    if (isKubectlError(object)) return object
+    if (object !== undefined)
+      next.push((recordsId && isTarget(resource) ? storePreviousId : withObject)(resource, object))
   }
   return next
 }
 
 /** The `options` of a patch: whether it can change a resource's name or kind. */
-export interface PatchFreedom {
+export interface PatchOptions {
   readonly allowNameChange?: boolean
   readonly allowKindChange?: boolean
 }
 
-const isFree = ({ allowNameChange = false, allowKindChange = false }: PatchFreedom = {}): boolean =>
+const allowsIdChange = ({ allowNameChange = false, allowKindChange = false }: PatchOptions = {}): boolean =>
   allowNameChange || allowKindChange
 
 const mergeInto =
-  (patch: TreeMap, { freedom: { allowNameChange, allowKindChange } = {}, schema = builtInSchema }: ReadPatch) =>
-  (object: TreeMap): Tree | undefined => {
-    const merged = mergedMap(object, patch, schema(object))
+  (patch: JsonObject, { freedom: { allowNameChange, allowKindChange } = {}, schema = builtInSchema }: PatchSpec) =>
+  (object: JsonObject): JsonValue | undefined => {
+    const merged = mergeMap(object, patch, schema(object))
     return (
       merged && {
         ...merged,
         ...(!allowKindChange && { apiVersion: object.apiVersion!, kind: object.kind! }),
-        metadata: keptName(merged, object, allowNameChange === true),
+        metadata: restoreIdentity(merged, object, allowNameChange === true),
       }
     )
   }
 
 /** Restores the name unless allowNameChange is set. The namespace is always restored. */
-function keptName(merged: TreeMap, { metadata }: TreeMap, isNamed: boolean): TreeMap {
-  const { name, namespace } = metadata as TreeMap
-  const own = withoutKey(merged.metadata as TreeMap, 'namespace')
-  return { ...own, ...(!isNamed && { name: name! }), ...(namespace !== undefined && { namespace }) }
+function restoreIdentity(merged: JsonObject, { metadata }: JsonObject, allowsRename: boolean): JsonObject {
+  const { name, namespace } = metadata as JsonObject
+  const own = withoutKey(merged.metadata as JsonObject, 'namespace')
+  return { ...own, ...(!allowsRename && { name: name! }), ...(namespace !== undefined && { namespace }) }
 }
 
-function mergeByName(all: readonly Resource[], patch: TreeMap, how: ReadPatch): Patched {
+function mergeByName(all: readonly Resource[], patch: JsonObject, spec: PatchSpec): PatchResult {
   const gvk = { ...groupVersionIn(String(patch.apiVersion ?? '')), kind: String(patch.kind ?? '') }
-  const name = String(treeAt(patch, 'metadata', 'name') ?? '')
-  const namespace = String(treeAt(patch, 'metadata', 'namespace') ?? '')
-  const isMeant = (one: Resource): boolean =>
+  const name = String(jsonAtPath(patch, 'metadata', 'name') ?? '')
+  const namespace = String(jsonAtPath(patch, 'metadata', 'namespace') ?? '')
+  const isTarget = (one: Resource): boolean =>
     kindOf(one) === gvk.kind &&
     groupVersionOf(one).group === gvk.group &&
     groupVersionOf(one).version === gvk.version &&
     hadIdentity(one, { name, namespace })
-  const sought = identityText(gvk, { name, namespace })
-  return all.some(isMeant)
-    ? each(all, isMeant, mergeInto(patch, how), isFree(how.freedom))
-    : refuse(
-        `${how.source && `no resource matches strategic merge patch "${sought}": `}no matches for Id ${sought}; failed to find unique target for patch ${sought}`,
+  const id = formatResId(gvk, { name, namespace })
+  return all.some(isTarget)
+    ? updateSelected(all, isTarget, mergeInto(patch, spec), allowsIdChange(spec.freedom))
+    : kubectlError(
+        `${spec.source && `no resource matches strategic merge patch "${id}": `}no matches for Id ${id}; failed to find unique target for patch ${id}`,
       )
 }
 
-export interface ReadPatch {
-  readonly target: TreeMap | undefined
+export interface PatchSpec {
+  readonly target: JsonObject | undefined
   /** The patch's source for error messages. Empty for `patchesStrategicMerge`. */
   readonly source: string
-  readonly freedom?: PatchFreedom
+  readonly freedom?: PatchOptions
   readonly schema?: MergeSchema | undefined
   /** The resource's previous ID is not recorded. */
-  readonly isForgotten?: true
+  readonly skipsPreviousId?: true
 }
 
-const unfound = (target: TreeMap): string =>
-  `unable to find patch target "${identityText(target, target)}:a=${String(target.annotationSelector ?? '')}:l=${String(target.labelSelector ?? '')}" in \`resources\`: `
+const targetNotFoundPrefix = (target: JsonObject): string =>
+  `unable to find patch target "${formatResId(target, target)}:a=${String(target.annotationSelector ?? '')}:l=${String(target.labelSelector ?? '')}" in \`resources\`: `
 
 /** kustomize stores its own bookkeeping in annotations, so a JSON patch in `patches` always finds that map. */
-const withAnnotations = (object: TreeMap): TreeMap =>
-  isMap(treeAt(object, 'metadata', 'annotations'))
+const withAnnotations = (object: JsonObject): JsonObject =>
+  isMap(jsonAtPath(object, 'metadata', 'annotations'))
     ? object
-    : (withTreeAt(object, ['metadata', 'annotations'], {}) as TreeMap)
+    : (withJsonAtPath(object, ['metadata', 'annotations'], {}) as JsonObject)
 
 /** Applies one parsed patch. A JSON patch requires a target; a strategic merge patch does not. */
-export function patched(all: readonly Resource[], patch: Tree, how: ReadPatch): Patched {
-  const { target, source, freedom, isForgotten } = how
-  const wrong = target && selectionProblem(target, isList(patch) ? '' : unfound(target))
-  if (wrong) return wrong
+export function applyResourcePatch(all: readonly Resource[], patch: JsonValue, spec: PatchSpec): PatchResult {
+  const { target, source, freedom, skipsPreviousId } = spec
+  const error = target && validateSelector(target, isList(patch) ? '' : targetNotFoundPrefix(target))
+  if (error) return error
   if (!isList(patch))
     return target
-      ? each(all, (one) => isSelected(one, target), mergeInto(patch as TreeMap, how), isFree(freedom))
-      : mergeByName(all, patch as TreeMap, how)
-  if (!target) return refuse(`must specify a target for JSON patch ${source}`)
-  return each(
+      ? updateSelected(
+          all,
+          (one) => isSelected(one, target),
+          mergeInto(patch as JsonObject, spec),
+          allowsIdChange(freedom),
+        )
+      : mergeByName(all, patch as JsonObject, spec)
+  if (!target) return kubectlError(`must specify a target for JSON patch ${source}`)
+  return updateSelected(
     all,
     (one) => isSelected(one, target),
-    (object) => applyPatch(isForgotten ? object : withAnnotations(object), patch, 'json'),
-    !isForgotten,
+    (object) => applyPatch(skipsPreviousId ? object : withAnnotations(object), patch, 'json'),
+    !skipsPreviousId,
   )
 }

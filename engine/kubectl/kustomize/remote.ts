@@ -6,9 +6,9 @@
  * Left out: other hosts, SSH, submodules and the `timeout` parameter.
  */
 import type { Client } from '../client.ts'
-import { type Refusal, refuse } from '../refusal.ts'
+import { type KubectlError, kubectlError } from '../refusal.ts'
 import type { Session } from '../session.ts'
-import { getPage } from '../web-page.ts'
+import { httpGet } from '../web-page.ts'
 
 const REPOSITORY =
   /^(?:git::)?(?:https:\/\/)?(?:www\.)?github\.com\/([^/?]+\/[^/?]+?)(?:\.git)?(?:\/{1,2}([^?]*?))?\/?(?:\?(.*))?$/
@@ -20,7 +20,7 @@ export const isRepository = (address: string): boolean => REPOSITORY.test(addres
 const FIRST = 'kustomization.yaml'
 const OTHERS = /\/(?:kustomization\.yml|Kustomization)$/
 
-interface Cloned {
+interface RemoteCheckout {
   readonly session: Session
   readonly directory: string
 }
@@ -29,14 +29,14 @@ interface Cloned {
  * Overlays the repository's files on the local file system. They are cached, because a fetched response can be read
  * only once.
  */
-function withFiles(client: Client, root: string, page: (path: string) => string | undefined): Client {
+function withRemoteFiles(client: Client, root: string, fetchFile: (path: string) => string | undefined): Client {
   const { files } = client
-  const known = new Map<string, string | undefined>()
+  const cache = new Map<string, string | undefined>()
   const read = (path: string): string | undefined => {
-    if (!known.has(path)) known.set(path, page(path))
-    return known.get(path)
+    if (!cache.has(path)) cache.set(path, fetchFile(path))
+    return cache.get(path)
   }
-  const isThere = (path: string): boolean => path.startsWith(`${root}/`)
+  const isRemote = (path: string): boolean => path.startsWith(`${root}/`)
   const first = (directory: string) => read(`${directory}/${FIRST}`)
   const readOne = (path: string) =>
     OTHERS.test(path) && first(path.replace(OTHERS, '')) !== undefined ? undefined : read(path)
@@ -45,33 +45,33 @@ function withFiles(client: Client, root: string, page: (path: string) => string 
     ...client,
     files: {
       ...files,
-      read: (path) => (isThere(path) ? readOne(path) : files.read(path)),
-      list: (path) => (isThere(path) ? list(path) : files.list(path)),
+      read: (path) => (isRemote(path) ? readOne(path) : files.read(path)),
+      list: (path) => (isRemote(path) ? list(path) : files.list(path)),
     },
   }
 }
 
 /** Returns the directory of the simulated clone and a session that can read it. */
-export function cloned(session: Session, address: string): Cloned | Refusal {
+export function cloneRepository(session: Session, address: string): RemoteCheckout | KubectlError {
   const { client } = session
   const [, repository = '', path = '', query = ''] = REPOSITORY.exec(address) ?? []
   const revision = /(?:^|&)(?:ref|version)=([^&]+)/.exec(query)?.[1] ?? 'HEAD'
   const root = `/tmp/kustomize-${Math.floor(client.draw('kustomize', address) * 1e9)}`
-  let lost = ''
-  const page = (asked: string): string | undefined => {
-    const raw = `https://raw.githubusercontent.com/${repository}/${revision}${asked.slice(root.length)}`
-    const { code, body } = getPage(client, raw)
-    if (code === 0) lost = String(body)
+  let networkError = ''
+  const fetchFile = (file: string): string | undefined => {
+    const raw = `https://raw.githubusercontent.com/${repository}/${revision}${file.slice(root.length)}`
+    const { code, body } = httpGet(client, raw)
+    if (code === 0) networkError = String(body)
     return code === 200 ? String(body) : undefined
   }
   const directory = path ? `${root}/${path}` : root
-  const found = withFiles(client, root, page)
+  const found = withRemoteFiles(client, root, fetchFile)
   found.files.read(`${directory}/${FIRST}`)
   const origin = `https://github.com/${repository}`
-  const why = lost.replace(/^.*no such host/, 'Could not resolve host: github.com')
-  return lost
-    ? refuse(
-        `failed to run '/usr/bin/git fetch --depth=1 ${origin} ${revision}': fatal: unable to access '${origin}/': ${why}: exit status 128`,
+  const reason = networkError.replace(/^.*no such host/, 'Could not resolve host: github.com')
+  return networkError
+    ? kubectlError(
+        `failed to run '/usr/bin/git fetch --depth=1 ${origin} ${revision}': fatal: unable to access '${origin}/': ${reason}: exit status 128`,
       )
     : { session: { ...session, client: found }, directory }
 }

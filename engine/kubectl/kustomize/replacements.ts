@@ -5,122 +5,123 @@
  * Upstream: sigs.k8s.io/kustomize/api/filters/replacement, kyaml/yaml/match.go
  */
 import { goJsonOf } from '../../std/go-value.ts'
-import { isList, isMap, type Tree, type TreeMap, treeAt } from '../../std/tree.ts'
+import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath } from '../../std/tree.ts'
 import { formatYaml, parseYaml } from '../../std/yaml.ts'
-import { fold, isRefusal, type Refusal, refuse } from '../refusal.ts'
-import { isAbout } from './fields.ts'
-import { loadFile, type Root } from './files.ts'
-import { identitiesOf, identityText, type Resource, withObject } from './resource.ts'
-import { isSelected, selectionProblem } from './selection.ts'
+import { isKubectlError, type KubectlError, kubectlError, reduceUntilError } from '../refusal.ts'
+import { matchesGvk } from './fields.ts'
+import { type Loader, loadFile } from './files.ts'
+import { formatResId, identitiesOf, type Resource, withObject } from './resource.ts'
+import { isSelected, validateSelector } from './selection.ts'
 
 /**
  * Splits a path into names, indexes, `*` and `[key=value]` list selectors. A dot in a name is escaped or in brackets.
  */
-const stepsOf = (path: string): readonly string[] =>
+const splitPath = (path: string): readonly string[] =>
   [...path.matchAll(/\[[^\]]*\]|(?:\\.|[^.[])+/g)].map(([step]) => step.replaceAll('\\.', '.'))
 
-const choiceIn = (step: string): readonly [key: string, value: string] | undefined => {
+const parseListSelector = (step: string): readonly [key: string, value: string] | undefined => {
   const [, key, value] = /^\[([^=\]]*)=([^\]]*)\]$/.exec(step) ?? []
   return key === undefined ? undefined : [key, value!]
 }
 
-const chosenValue = (item: Tree, key: string): string => String(key === '' ? item : treeAt(item, key))
+const selectorValueOf = (item: JsonValue, key: string): string => String(key === '' ? item : jsonAtPath(item, key))
 
 const plainStep = (step: string): string => /^\[(.*)\]$/.exec(step)?.[1] ?? step
 
-const isListStep = (step: string): boolean => step === '*' || /^\d+$/.test(step) || choiceIn(step) !== undefined
+const isListStep = (step: string): boolean =>
+  step === '*' || /^\d+$/.test(step) || parseListSelector(step) !== undefined
 
-export function valueAt(value: Tree | undefined, [step, ...rest]: readonly string[]): Tree | undefined {
+export function valueAt(value: JsonValue | undefined, [step, ...rest]: readonly string[]): JsonValue | undefined {
   if (step === undefined) return value
-  const [key, wanted] = choiceIn(step) ?? []
+  const [key, expected] = parseListSelector(step) ?? []
   if (isList(value))
     return valueAt(
-      key === undefined ? value[Number(step)] : value.find((item) => chosenValue(item, key) === wanted),
+      key === undefined ? value[Number(step)] : value.find((item) => selectorValueOf(item, key) === expected),
       rest,
     )
   return isMap(value) ? valueAt(value[plainStep(step)], rest) : undefined
 }
 
-type Change = (value: Tree | undefined) => Tree
+type Change = (value: JsonValue | undefined) => JsonValue
 
 /** The change to apply at a path, and whether missing fields are created. */
-interface Work {
+interface FieldUpdate {
   readonly creates: boolean
   readonly change: Change
 }
 
 /** Updates every field that a path matches. Returns undefined if it matches none. */
-function changed(value: Tree | undefined, steps: readonly string[], work: Work): Tree | undefined {
+function updateAt(value: JsonValue | undefined, steps: readonly string[], update: FieldUpdate): JsonValue | undefined {
   const [step, ...rest] = steps
-  if (step === undefined) return work.change(value)
-  if (isList(value) || (value === undefined && work.creates && isListStep(step)))
-    return changedItems((value as readonly Tree[] | undefined) ?? [], step, rest, work)
-  if (typeof value === 'string') return changedInside(value, steps, work)
+  if (step === undefined) return update.change(value)
+  if (isList(value) || (value === undefined && update.creates && isListStep(step)))
+    return updateItems((value as readonly JsonValue[] | undefined) ?? [], step, rest, update)
+  if (typeof value === 'string') return updateEmbedded(value, steps, update)
   const name = plainStep(step)
-  if (!(isMap(value) ? work.creates || name in value : work.creates && value === undefined)) return undefined
-  const inner = changed((value as TreeMap | undefined)?.[name], rest, work)
-  return inner === undefined ? undefined : { ...(value as TreeMap), [name]: inner }
+  if (!(isMap(value) ? update.creates || name in value : update.creates && value === undefined)) return undefined
+  const inner = updateAt((value as JsonObject | undefined)?.[name], rest, update)
+  return inner === undefined ? undefined : { ...(value as JsonObject), [name]: inner }
 }
 
 /** The value in `[key=value]` is an unanchored regular expression. */
-function isMeantItem(step: string): (item: Tree, index: number) => boolean {
-  const [key, pattern = ''] = choiceIn(step) ?? []
+function itemMatcher(step: string): (item: JsonValue, index: number) => boolean {
+  const [key, pattern = ''] = parseListSelector(step) ?? []
   if (step === '*') return () => true
   return key === undefined
     ? (_item, index) => index === Number(step)
-    : (item) => new RegExp(pattern).test(chosenValue(item, key))
+    : (item) => new RegExp(pattern).test(selectorValueOf(item, key))
 }
 
-function changedItems(
-  items: readonly Tree[],
+function updateItems(
+  items: readonly JsonValue[],
   step: string,
   rest: readonly string[],
-  work: Work,
-): readonly Tree[] | undefined {
-  const isMeant = isMeantItem(step)
-  const next = items.map((item, index) => (isMeant(item, index) ? changed(item, rest, work) : undefined))
+  update: FieldUpdate,
+): readonly JsonValue[] | undefined {
+  const isTarget = itemMatcher(step)
+  const next = items.map((item, index) => (isTarget(item, index) ? updateAt(item, rest, update) : undefined))
   if (next.some((item) => item !== undefined)) return items.map((item, index) => next[index] ?? item)
-  const [key, value = ''] = choiceIn(step) ?? []
-  if (!work.creates || (key === undefined && items.length !== Number(step))) return undefined
-  const made = changed(key === undefined ? undefined : key === '' ? value : { [key]: value }, rest, work)
-  return made === undefined ? undefined : [...items, made]
+  const [key, value = ''] = parseListSelector(step) ?? []
+  if (!update.creates || (key === undefined && items.length !== Number(step))) return undefined
+  const created = updateAt(key === undefined ? undefined : key === '' ? value : { [key]: value }, rest, update)
+  return created === undefined ? undefined : [...items, created]
 }
 
 /** Serializes a value in the format of the original: YAML, compact JSON or indented JSON. */
-function writtenLike(before: string, value: Tree): string {
+function serializeLike(before: string, value: JsonValue): string {
   if (!/^\s*[{[]/.test(before)) return formatYaml(value, { keepOrder: true }).trim()
   return goJsonOf(value, before.includes('\n') && before.includes('  ') ? { indent: '  ' } : {})
 }
 
 /** Updates a field in embedded JSON or YAML. Replacing a number with a non-number leaves the text unchanged. */
-function changedInside(text: string, steps: readonly string[], work: Work): Tree | undefined {
+function updateEmbedded(text: string, steps: readonly string[], update: FieldUpdate): JsonValue | undefined {
   const parsed = parseYaml(text)
   if (!parsed.ok || !(isMap(parsed.value) || isList(parsed.value))) return undefined
   let fits = true
   const change: Change = (before) => {
-    const value = work.change(before)
+    const value = update.change(before)
     fits &&= typeof before !== 'number' || typeof value === 'number'
     return value
   }
-  const next = changed(parsed.value, steps, { ...work, change })
+  const next = updateAt(parsed.value, steps, { ...update, change })
   if (next === undefined) return undefined
-  return fits ? writtenLike(text, next) : text
+  return fits ? serializeLike(text, next) : text
 }
 
-interface Part {
+interface Segment {
   readonly delimiter: string
   readonly index: number
 }
 
-function partOf(options: Tree | undefined): Part | undefined {
-  const delimiter = treeAt(options, 'delimiter')
-  return delimiter ? { delimiter: String(delimiter), index: Number(treeAt(options, 'index') ?? 0) } : undefined
+function segmentOf(options: JsonValue | undefined): Segment | undefined {
+  const delimiter = jsonAtPath(options, 'delimiter')
+  return delimiter ? { delimiter: String(delimiter), index: Number(jsonAtPath(options, 'index') ?? 0) } : undefined
 }
 
-const isScalar = (value: Tree | undefined): boolean => !isMap(value) && !isList(value)
+const isScalar = (value: JsonValue | undefined): boolean => !isMap(value) && !isList(value)
 
 /** A string field stays a string. For other scalars, the value is reparsed as plain YAML. */
-function asWritten(before: Tree | undefined, value: Tree): Tree {
+function coerceToFieldType(before: JsonValue | undefined, value: JsonValue): JsonValue {
   if (!isScalar(before) || !isScalar(value)) return value
   if (typeof before === 'string') return String(value)
   const parsed = parseYaml(String(value), { keepsWords: true })
@@ -128,114 +129,122 @@ function asWritten(before: Tree | undefined, value: Tree): Tree {
 }
 
 /** Replaces the whole value, or one delimited segment of it. */
-function placed(before: Tree | undefined, value: Tree, part: Part | undefined): Tree {
-  if (!part) return asWritten(before, value)
-  const parts = String(before ?? '').split(part.delimiter)
-  if (part.index < 0) return [value, ...parts].join(part.delimiter)
-  return (part.index >= parts.length ? [...parts, value] : parts.with(part.index, String(value))).join(part.delimiter)
+function replaceValue(before: JsonValue | undefined, value: JsonValue, segment: Segment | undefined): JsonValue {
+  if (!segment) return coerceToFieldType(before, value)
+  const parts = String(before ?? '').split(segment.delimiter)
+  if (segment.index < 0) return [value, ...parts].join(segment.delimiter)
+  return (segment.index >= parts.length ? [...parts, value] : parts.with(segment.index, String(value))).join(
+    segment.delimiter,
+  )
 }
 
-function optionsText(options: Tree | undefined): string {
+function optionsText(options: JsonValue | undefined): string {
   const [delimiter = '', index = 0, create = false] = ['delimiter', 'index', 'create'].map((name) =>
-    treeAt(options, name),
+    jsonAtPath(options, name),
   )
   return delimiter || create ? `:${String(delimiter)}(${Number(index)}), create=${Boolean(create)}` : ''
 }
 
-const selectorText = (select: TreeMap): string => identityText(select, select)
+const selectorText = (select: JsonObject): string => formatResId(select, select)
 
 /** A source selector matches literally, not as a pattern. Unset fields match anything. */
-const isNamed = (resource: Resource, { name, namespace, ...kind }: TreeMap): boolean =>
-  isAbout(kind, resource) &&
+const matchesSource = (resource: Resource, { name, namespace, ...kind }: JsonObject): boolean =>
+  matchesGvk(kind, resource) &&
   identitiesOf(resource).some(
     (identity) => (!name || identity.name === name) && (!namespace || (identity.namespace || 'default') === namespace),
   )
 
-const isNothing = (value: Tree | undefined): boolean =>
+const isEmpty = (value: JsonValue | undefined): boolean =>
   value === undefined || value === null || (typeof value === 'object' && Object.keys(value).length === 0)
 
-export function sourceValue(all: readonly Resource[], source: TreeMap): Tree | Refusal {
-  const found = all.filter((one) => isNamed(one, source))
+export function sourceValue(all: readonly Resource[], source: JsonObject): JsonValue | KubectlError {
+  const found = all.filter((item) => matchesSource(item, source))
   const path = String(source.fieldPath || 'metadata.name')
   const selector = `${selectorText(source)}${source.fieldPath ? `:${source.fieldPath}` : ''}${optionsText(source.options)}`
-  if (found.length === 0) return refuse(`nothing selected by ${selector}`)
-  if (found.length > 1) return refuse(`multiple matches for selector ${selector}`)
-  const value = valueAt(found[0]!.object, stepsOf(path))
-  if (value === undefined || isNothing(value))
-    return refuse(`fieldPath \`${path}\` is missing for replacement source ${selectorText(source)}`)
-  const part = partOf(source.options)
-  if (!part) return value
-  if (!isScalar(value)) return refuse('delimiter option can only be used with scalar nodes')
-  const beyond = `options.index ${part.index} is out of bounds for value ${String(value)}`
-  return String(value).split(part.delimiter)[part.index] ?? refuse(beyond)
+  if (found.length === 0) return kubectlError(`nothing selected by ${selector}`)
+  if (found.length > 1) return kubectlError(`multiple matches for selector ${selector}`)
+  const value = valueAt(found[0]!.object, splitPath(path))
+  if (value === undefined || isEmpty(value))
+    return kubectlError(`fieldPath \`${path}\` is missing for replacement source ${selectorText(source)}`)
+  const segment = segmentOf(source.options)
+  if (!segment) return value
+  if (!isScalar(value)) return kubectlError('delimiter option can only be used with scalar nodes')
+  const outOfBounds = `options.index ${segment.index} is out of bounds for value ${String(value)}`
+  return String(value).split(segment.delimiter)[segment.index] ?? kubectlError(outOfBounds)
 }
 
-function replaceIn(resource: Resource, target: TreeMap, value: Tree): Resource | Refusal {
-  const creates = treeAt(target, 'options', 'create') === true
-  const part = partOf(target.options)
+function replaceIn(resource: Resource, target: JsonObject, value: JsonValue): Resource | KubectlError {
+  const creates = jsonAtPath(target, 'options', 'create') === true
+  const segment = segmentOf(target.options)
   const paths = isList(target.fieldPaths) ? target.fieldPaths.map(String) : ['metadata.name']
-  const change = (before: Tree | undefined): Tree => placed(before, value, part)
-  return fold(paths, resource, (one, path) => {
-    const next = changed(one.object, stepsOf(path), { creates, change })
+  const change = (before: JsonValue | undefined): JsonValue => replaceValue(before, value, segment)
+  return reduceUntilError(paths, resource, (item, path) => {
+    const next = updateAt(item.object, splitPath(path), { creates, change })
     return next === undefined
-      ? refuse(`unable to find ${creates ? 'or create ' : ''}field "${path}" in replacement target`)
-      : withObject(one, next)
+      ? kubectlError(`unable to find ${creates ? 'or create ' : ''}field "${path}" in replacement target`)
+      : withObject(item, next)
   })
 }
 
 /** A reject entry matches by its label and annotation selectors or by its identity; either is enough. */
-function isRejected(resource: Resource, { labelSelector, annotationSelector, ...identity }: TreeMap): boolean {
-  const marks = { ...(labelSelector && { labelSelector }), ...(annotationSelector && { annotationSelector }) }
-  return [marks, identity].some((some) => Object.keys(some).length > 0 && isSelected(resource, some, true))
+function isRejected(resource: Resource, { labelSelector, annotationSelector, ...identity }: JsonObject): boolean {
+  const selectors = { ...(labelSelector && { labelSelector }), ...(annotationSelector && { annotationSelector }) }
+  return [selectors, identity].some(
+    (selector) => Object.keys(selector).length > 0 && isSelected(resource, selector, true),
+  )
 }
 
-function replacedIn(all: readonly Resource[], target: TreeMap, value: Tree): readonly Resource[] | Refusal {
+function applyToTarget(
+  all: readonly Resource[],
+  target: JsonObject,
+  value: JsonValue,
+): readonly Resource[] | KubectlError {
   const { select, reject } = target
-  if (!isMap(select)) return refuse('target must specify resources to select')
-  const wrong = selectionProblem(select, 'error creating target selector: ')
-  if (wrong) return wrong
+  if (!isMap(select)) return kubectlError('target must specify resources to select')
+  const error = validateSelector(select, 'error creating target selector: ')
+  if (error) return error
   const rejected = isList(reject) ? reject.filter(isMap) : []
-  const isMeant = (one: Resource): boolean =>
-    isSelected(one, select, true) && !rejected.some((some) => isRejected(one, some))
-  const next = all.map((one) => (isMeant(one) ? replaceIn(one, target, value) : one))
-  return next.find(isRefusal) ?? (next as readonly Resource[])
+  const isTarget = (item: Resource): boolean =>
+    isSelected(item, select, true) && !rejected.some((selector) => isRejected(item, selector))
+  const next = all.map((item) => (isTarget(item) ? replaceIn(item, target, value) : item))
+  return next.find(isKubectlError) ?? (next as readonly Resource[])
 }
 
-function replaced(all: readonly Resource[], replacement: TreeMap): readonly Resource[] | Refusal {
-  const { source, sourceValue: given, targets } = replacement
-  if ((!isMap(source) && given === undefined) || !isList(targets))
-    return refuse('replacements must specify a source and at least one target')
-  if (isMap(source) && given !== undefined) return refuse('value and resource selectors are mutually exclusive')
-  const value = isMap(source) ? sourceValue(all, source) : given!
-  return isRefusal(value)
+function applyReplacement(all: readonly Resource[], replacement: JsonObject): readonly Resource[] | KubectlError {
+  const { source, sourceValue: literal, targets } = replacement
+  if ((!isMap(source) && literal === undefined) || !isList(targets))
+    return kubectlError('replacements must specify a source and at least one target')
+  if (isMap(source) && literal !== undefined) return kubectlError('value and resource selectors are mutually exclusive')
+  const value = isMap(source) ? sourceValue(all, source) : literal!
+  return isKubectlError(value)
     ? value
-    : fold(targets.filter(isMap), all, (before, target) => replacedIn(before, target, value))
+    : reduceUntilError(targets.filter(isMap), all, (before, target) => applyToTarget(before, target, value))
 }
 
 /** Returns an inline replacement, or loads those in a file. */
-function readReplacement(root: Root, replacement: TreeMap): readonly TreeMap[] | Refusal {
+function readReplacement(root: Loader, replacement: JsonObject): readonly JsonObject[] | KubectlError {
   const { path, source, targets } = replacement
   if (!path) return [replacement]
   if (source || (isList(targets) && targets.length > 0))
-    return refuse('cannot specify both path and inline replacement')
+    return kubectlError('cannot specify both path and inline replacement')
   const text = loadFile(root, String(path))
-  if (isRefusal(text)) return text
+  if (isKubectlError(text)) return text
   const parsed = parseYaml(String(text))
-  if (!parsed.ok) return refuse(`error converting YAML to JSON: yaml: ${parsed.problem.says}`)
+  if (!parsed.ok) return kubectlError(`error converting YAML to JSON: yaml: ${parsed.problem.says}`)
   const { value } = parsed
   if (isScalar(value)) {
     const kind = value === null ? 'invalid' : typeof value === 'number' ? 'float64' : typeof value
-    return refuse(
+    return kubectlError(
       `unsupported replacement type encountered within replacement path: ${kind.replace('boolean', 'bool')}`,
     )
   }
   return (isList(value) ? value : [value]).filter(isMap)
 }
 
-export function replacementsOf(root: Root, { replacements }: TreeMap) {
-  const read = (isList(replacements) ? replacements.filter(isMap) : []).map((one) => readReplacement(root, one))
-  const wrong = read.find(isRefusal)
-  if (wrong) return wrong
-  const known = (read as readonly (readonly TreeMap[])[]).flat()
-  return (all: readonly Resource[]) => fold(known, all, replaced)
+export function replacementTransformer(root: Loader, { replacements }: JsonObject) {
+  const read = (isList(replacements) ? replacements.filter(isMap) : []).map((item) => readReplacement(root, item))
+  const error = read.find(isKubectlError)
+  if (error) return error
+  const loaded = (read as readonly (readonly JsonObject[])[]).flat()
+  return (all: readonly Resource[]) => reduceUntilError(loaded, all, applyReplacement)
 }

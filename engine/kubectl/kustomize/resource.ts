@@ -1,6 +1,6 @@
 /** A resource during a kustomize build, with its previous names. References and patches can use any of them. */
 import { goJsonOf } from '../../std/go-value.ts'
-import { type Tree, type TreeMap, treeAt, withTreeAt } from '../../std/tree.ts'
+import { type JsonObject, type JsonValue, jsonAtPath, withJsonAtPath } from '../../std/tree.ts'
 
 export interface Identity {
   readonly name: string
@@ -8,7 +8,7 @@ export interface Identity {
 }
 
 export interface Resource {
-  readonly object: TreeMap
+  readonly object: JsonObject
   readonly earlier: readonly Identity[]
   /** The prefixes and suffixes added to its name, in order. They disambiguate name references. */
   readonly prefixes: readonly string[]
@@ -18,28 +18,28 @@ export interface Resource {
   /** It was rendered from a Helm chart, which has already set its namespace. */
   readonly isInflated?: true
   /** Its source and the transformers that ran on it, for build annotations. */
-  readonly origin?: TreeMap
-  readonly changedBy?: readonly TreeMap[]
+  readonly origin?: JsonObject
+  readonly changedBy?: readonly JsonObject[]
   /** The object as it was loaded and after each transformer that changed it. The checker derives source positions from these. */
   readonly revisions?: readonly Revision[]
 }
 
 export interface Revision {
-  readonly object: TreeMap
-  readonly origin: TreeMap
+  readonly object: JsonObject
+  readonly origin: JsonObject
   /** The configuration of the transformer; absent in the first revision. */
-  readonly config?: TreeMap
+  readonly config?: JsonObject
 }
 
 /** Records the current object as a revision, unless the transformer left it unchanged. */
-export function withRevision(resource: Resource, origin: TreeMap, config: TreeMap): Resource {
+export function withRevision(resource: Resource, origin: JsonObject, config: JsonObject): Resource {
   const { object, revisions = [] } = resource
   if (revisions.at(-1)?.object === object) return resource
   return { ...resource, revisions: [...revisions, { object, origin, config }] }
 }
 
-const textAt = (object: TreeMap, ...path: readonly string[]): string => {
-  const value = treeAt(object, ...path)
+const textAt = (object: JsonObject, ...path: readonly string[]): string => {
+  const value = jsonAtPath(object, ...path)
   return typeof value === 'string' ? value : ''
 }
 
@@ -66,7 +66,7 @@ export const identitiesOf = (resource: Resource): readonly Identity[] => [
 export const hadName = (resource: Resource, name: string): boolean =>
   identitiesOf(resource).some((identity) => identity.name === name)
 
-export const newResource = (object: TreeMap, isHashed = false): Resource => ({
+export const newResource = (object: JsonObject, isHashed = false): Resource => ({
   object,
   earlier: [],
   prefixes: [],
@@ -75,44 +75,47 @@ export const newResource = (object: TreeMap, isHashed = false): Resource => ({
 })
 
 /** Replaces the object and records its previous identity. */
-export const remembering = (resource: Resource, object: Tree): Resource => ({
+export const storePreviousId = (resource: Resource, object: JsonValue): Resource => ({
   ...resource,
-  object: object as TreeMap,
+  object: object as JsonObject,
   earlier: [...resource.earlier, identityOf(resource)],
 })
 
-export const renamed = (resource: Resource, name: string): Resource =>
-  remembering(resource, withTreeAt(resource.object, ['metadata', 'name'], name))
+export const withName = (resource: Resource, name: string): Resource =>
+  storePreviousId(resource, withJsonAtPath(resource.object, ['metadata', 'name'], name))
 
-export const withObject = (resource: Resource, object: Tree): Resource => ({ ...resource, object: object as TreeMap })
+export const withObject = (resource: Resource, object: JsonValue): Resource => ({
+  ...resource,
+  object: object as JsonObject,
+})
 
 /** Formats a resource ID as in kustomize's messages: `Deployment.v1.apps/shop.[noNs]`. */
-export const identityText = (
+export const formatResId = (
   { group = '', version = '', kind = '' }: Readonly<Partial<Record<'group' | 'version' | 'kind', string>>>,
   { name = '', namespace = '' }: Partial<Identity>,
 ): string =>
   `${kind || '[noKind]'}.${version || '[noVer]'}.${group || '[noGrp]'}/${name || '[noName]'}.${namespace || '[noNs]'}`
 
-export const resourceText = (resource: Resource): string =>
-  identityText({ ...groupVersionOf(resource), kind: kindOf(resource) }, identityOf(resource))
+export const formatResourceId = (resource: Resource): string =>
+  formatResId({ ...groupVersionOf(resource), kind: kindOf(resource) }, identityOf(resource))
 
 /** Formats a resource for error messages, including kustomize's internal annotations. */
-export function rememberedText(resource: Resource): string {
+export function formatWithInternalAnnotations(resource: Resource): string {
   const { object, earlier, prefixes, suffixes } = resource
-  const notes = {
+  const internal = {
     previousKinds: earlier.map(() => kindOf(resource)),
     previousNames: earlier.map(({ name }) => name),
     previousNamespaces: earlier.map(({ namespace }) => namespace || 'default'),
     prefixes,
     suffixes,
   }
-  const annotations = Object.entries(notes)
+  const annotations = Object.entries(internal)
     .filter(([, values]) => values.length > 0)
     .map(([name, values]) => [`internal.config.kubernetes.io/${name}`, values.join()])
-  const own = treeAt(object, 'metadata', 'annotations') as TreeMap | undefined
+  const own = jsonAtPath(object, 'metadata', 'annotations') as JsonObject | undefined
   return goJsonOf(
     annotations.length > 0
-      ? withTreeAt(object, ['metadata', 'annotations'], { ...own, ...Object.fromEntries(annotations) })
+      ? withJsonAtPath(object, ['metadata', 'annotations'], { ...own, ...Object.fromEntries(annotations) })
       : object,
   )
 }

@@ -5,60 +5,60 @@
  * Upstream: sigs.k8s.io/kustomize/api/types/selector.go, api/resmap/reswrangler.go (Select)
  */
 import { matchesLabels } from '../../api/selector.ts'
-import { isMistake, parseSelector } from '../../api/selector-text.ts'
+import { isSelectorError, parseSelector } from '../../api/selector-text.ts'
 import { goPattern } from '../../lang/regexp/go-pattern.ts'
-import { type Tree, type TreeMap, treeAt } from '../../std/tree.ts'
-import { type Refusal, refuse } from '../refusal.ts'
+import { type JsonObject, type JsonValue, jsonAtPath } from '../../std/tree.ts'
+import { type KubectlError, kubectlError } from '../refusal.ts'
 import { isNamespaced } from './references.ts'
 import { groupVersionOf, type Identity, identitiesOf, kindOf, type Resource } from './resource.ts'
 
-const whole = (wanted: Tree) => goPattern(`^(?:${String(wanted)})$`)
+const anchoredPattern = (expected: JsonValue) => goPattern(`^(?:${String(expected)})$`)
 
-const fits = (wanted: Tree | undefined, ...found: readonly string[]): boolean => {
-  const pattern = wanted ? whole(wanted) : undefined
+const matchesPattern = (expected: JsonValue | undefined, ...found: readonly string[]): boolean => {
+  const pattern = expected ? anchoredPattern(expected) : undefined
   return !(pattern instanceof RegExp) || found.some((text) => pattern.test(text))
 }
 
 /** The effective namespace: `default` if empty, or a placeholder for cluster-scoped kinds. */
-const placeOf =
+const effectiveNamespaceOf =
   (resource: Resource) =>
   ({ namespace }: Identity): string =>
     isNamespaced(resource) ? namespace || 'default' : '_non_namespaceable_'
 
 /** Whether the resource has or had this name in this namespace. No namespace means "default". */
-export function hadIdentity(resource: Resource, wanted: Identity): boolean {
-  const namespaceOf = placeOf(resource)
-  return identitiesOf(resource).some((one) => one.name === wanted.name && namespaceOf(one) === namespaceOf(wanted))
+export function hadIdentity(resource: Resource, expected: Identity): boolean {
+  const namespaceOf = effectiveNamespaceOf(resource)
+  return identitiesOf(resource).some((one) => one.name === expected.name && namespaceOf(one) === namespaceOf(expected))
 }
 
 /** Replacements set `isLiteral` to match the namespace as written instead of the effective one. */
-export function isSelected(resource: Resource, target: TreeMap, isWritten = false): boolean {
+export function isSelected(resource: Resource, target: JsonObject, isLiteral = false): boolean {
   const { group, version } = groupVersionOf(resource)
   const identities = identitiesOf(resource)
-  const places = identities.map(isWritten ? ({ namespace }) => namespace : placeOf(resource))
-  const selects = (text: Tree | undefined, field: string): boolean => {
+  const namespaces = identities.map(isLiteral ? ({ namespace }) => namespace : effectiveNamespaceOf(resource))
+  const selects = (text: JsonValue | undefined, field: string): boolean => {
     const selector = parseSelector(String(text ?? ''))
-    const marks = (treeAt(resource.object, 'metadata', field) ?? {}) as Readonly<Record<string, string>>
-    return !isMistake(selector) && matchesLabels(selector, marks)
+    const entries = (jsonAtPath(resource.object, 'metadata', field) ?? {}) as Readonly<Record<string, string>>
+    return !isSelectorError(selector) && matchesLabels(selector, entries)
   }
   return (
-    fits(target.group, group) &&
-    fits(target.version, version) &&
-    fits(target.kind, kindOf(resource)) &&
-    fits(target.name, ...identities.map(({ name }) => name)) &&
-    fits(target.namespace, ...places) &&
+    matchesPattern(target.group, group) &&
+    matchesPattern(target.version, version) &&
+    matchesPattern(target.kind, kindOf(resource)) &&
+    matchesPattern(target.name, ...identities.map(({ name }) => name)) &&
+    matchesPattern(target.namespace, ...namespaces) &&
     selects(target.labelSelector, 'labels') &&
     selects(target.annotationSelector, 'annotations')
   )
 }
 
 /** Validates a selector's patterns and label selectors. `context` prefixes a pattern error. */
-export function selectionProblem(target: TreeMap, context = ''): Refusal | undefined {
+export function validateSelector(target: JsonObject, context = ''): KubectlError | undefined {
   for (const field of ['group', 'version', 'kind', 'name', 'namespace']) {
-    const pattern = target[field] ? whole(target[field]) : undefined
-    if (pattern && 'problem' in pattern) return refuse(`${context}${pattern.problem}`)
+    const pattern = target[field] ? anchoredPattern(target[field]) : undefined
+    if (pattern && 'problem' in pattern) return kubectlError(`${context}${pattern.problem}`)
   }
   const selectors = [target.annotationSelector, target.labelSelector].map((text) => parseSelector(String(text ?? '')))
-  const wrong = selectors.find(isMistake)
-  return wrong && refuse(wrong.mistake)
+  const parseError = selectors.find(isSelectorError)
+  return parseError && kubectlError(parseError.mistake)
 }

@@ -4,7 +4,7 @@
  *
  * Upstream: sigs.k8s.io/kustomize/api/types
  */
-import { isList, isMap, sortedKeysOf, type Tree, type TreeMap } from '../../std/tree.ts'
+import { isList, isMap, type JsonObject, type JsonValue, sortedKeysOf } from '../../std/tree.ts'
 
 const GENERATOR =
   'GeneratorArgs.namespace GeneratorArgs.name GeneratorArgs.behavior GeneratorArgs.options:GeneratorOptions GeneratorArgs.KvPairSources.env ' +
@@ -15,7 +15,7 @@ const KIND = 'ResId.Gvk.group ResId.Gvk.version ResId.Gvk.kind ResId.name ResId.
  * The fields of each struct, as `name:type`. The type defaults to string, and a dotted prefix names the embedded
  * structs.
  */
-const STRUCTURES: Readonly<Record<string, string>> = {
+const STRUCTS: Readonly<Record<string, string>> = {
   Kustomization: `TypeMeta.apiVersion TypeMeta.kind metadata:ObjectMeta namespace namePrefix nameSuffix sortOptions:SortOptions
     resources:[]string components:[]string bases:[]string crds:[]string configurations:[]string generators:[]string
     transformers:[]string validators:[]string buildMetadata:[]string commonLabels:map[string]string
@@ -72,7 +72,7 @@ interface Field {
 }
 
 const fieldsOf = (structure: string): readonly Field[] =>
-  STRUCTURES[structure]!.split(/\s+/).map((text) => {
+  STRUCTS[structure]!.split(/\s+/).map((text) => {
     const [path = '', type = 'string'] = text.split(':')
     return { name: path.slice(path.lastIndexOf('.') + 1), path, type }
   })
@@ -80,7 +80,7 @@ const fieldsOf = (structure: string): readonly Field[] =>
 /** The top-level field names of a kustomization. */
 export const FIELD_NAMES = fieldsOf('Kustomization').map(({ name }) => name)
 
-const SIMPLE: Readonly<Record<string, (value: Tree) => boolean>> = {
+const SCALAR_CHECKS: Readonly<Record<string, (value: JsonValue) => boolean>> = {
   any: () => true,
   string: (value) => typeof value === 'string',
   bool: (value) => typeof value === 'boolean',
@@ -88,54 +88,54 @@ const SIMPLE: Readonly<Record<string, (value: Tree) => boolean>> = {
   int64: Number.isInteger,
 }
 
-const goKind = (value: Tree): string =>
+const goKind = (value: JsonValue): string =>
   isList(value) ? 'array' : isMap(value) ? 'object' : typeof value === 'boolean' ? 'bool' : typeof value
 
 /** Qualifies a type with its Go package: `Label` becomes `types.Label`. */
 const goType = (type: string): string => type.replace(/([A-Z]\w*)$/, 'types.$1')
 
 /** The struct that contains a value, and the value's path. */
-interface Place {
+interface FieldLocation {
   readonly structure: string
   readonly path: readonly string[]
 }
 
-const first = <Item>(items: readonly Item[], problemOf: (item: Item) => string | undefined): string | undefined => {
+const firstError = <Item>(items: readonly Item[], errorOf: (item: Item) => string | undefined): string | undefined => {
   for (const item of items) {
-    const problem = problemOf(item)
-    if (problem !== undefined) return problem
+    const error = errorOf(item)
+    if (error !== undefined) return error
   }
   return undefined
 }
 
-function valueProblem(value: Tree, type: string, place: Place): string | undefined {
+function validateValue(value: JsonValue, type: string, location: FieldLocation): string | undefined {
   if (value === null) return undefined
-  const wrong = `cannot unmarshal ${goKind(value)} into Go struct field ${[place.structure, ...place.path].join('.')} of type ${goType(type)}`
-  const simple = SIMPLE[type]
-  if (simple) return simple(value) ? undefined : wrong
+  const mismatch = `cannot unmarshal ${goKind(value)} into Go struct field ${[location.structure, ...location.path].join('.')} of type ${goType(type)}`
+  const simple = SCALAR_CHECKS[type]
+  if (simple) return simple(value) ? undefined : mismatch
   const [, item] = /^\[\](.*)$/.exec(type) ?? []
-  if (item) return isList(value) ? first(value, (one) => valueProblem(one, item, place)) : wrong
-  if (!isMap(value)) return wrong
+  if (item) return isList(value) ? firstError(value, (element) => validateValue(element, item, location)) : mismatch
+  if (!isMap(value)) return mismatch
   const [, entry] = /^map\[string\](.*)$/.exec(type) ?? []
   return entry
-    ? first(sortedKeysOf(value), (key) => valueProblem(value[key]!, entry, place))
-    : fieldProblem(value, { structure: type, path: place.path })
+    ? firstError(sortedKeysOf(value), (key) => validateValue(value[key]!, entry, location))
+    : validateStruct(value, { structure: type, path: location.path })
 }
 
 /** Returns the first decoding error: an unknown field or a type mismatch. */
-export function fieldProblem(
-  map: TreeMap,
-  { structure, path }: Place = { structure: 'Kustomization', path: [] },
+export function validateStruct(
+  map: JsonObject,
+  { structure, path }: FieldLocation = { structure: 'Kustomization', path: [] },
   isStrict = true,
 ): string | undefined {
   const fields = fieldsOf(structure)
-  return first(sortedKeysOf(map), (key) => {
+  return firstError(sortedKeysOf(map), (key) => {
     const field = fields.find(({ name }) => name.toLowerCase() === key.toLowerCase())
-    if (field) return valueProblem(map[key]!, field.type, { structure, path: [...path, field.path] })
+    if (field) return validateValue(map[key]!, field.type, { structure, path: [...path, field.path] })
     return isStrict ? `unknown field "${key}"` : undefined
   })
 }
 
 /** Validates a plugin's configuration file. Unknown fields are allowed. */
-export const configProblem = (kind: string, config: TreeMap): string | undefined =>
-  `${kind}Plugin` in STRUCTURES ? fieldProblem(config, { structure: `${kind}Plugin`, path: [] }, false) : undefined
+export const validatePluginConfig = (kind: string, config: JsonObject): string | undefined =>
+  `${kind}Plugin` in STRUCTS ? validateStruct(config, { structure: `${kind}Plugin`, path: [] }, false) : undefined

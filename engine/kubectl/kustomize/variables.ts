@@ -3,27 +3,30 @@
  *
  * Upstream: sigs.k8s.io/kustomize/api/internal/accumulator/refvartransformer.go
  */
-import { isList, isMap, type Tree, type TreeMap, treeAt } from '../../std/tree.ts'
-import { isRefusal, type Refusal, refuse } from '../refusal.ts'
-import { atPlaces, type FieldSpec } from './fields.ts'
+import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath } from '../../std/tree.ts'
+import { isKubectlError, type KubectlError, kubectlError } from '../refusal.ts'
+import { type FieldSpec, updateFieldSpecs } from './fields.ts'
 import { sourceValue } from './replacements.ts'
-import { groupVersionIn, identityText, type Resource } from './resource.ts'
+import { formatResId, groupVersionIn, type Resource } from './resource.ts'
 
-function unmapped(name: string, kind: TreeMap, fieldPath: string, refusal: Refusal): Refusal {
-  const variable = `var '{${name} ${identityText(kind, {}).split('/')[0]} {${fieldPath}}}'`
-  return refusal.by === 'kubectl' && refusal.message.startsWith('fieldPath')
-    ? refuse(`field specified in ${variable} not found in corresponding resource`)
-    : refuse(`${variable} cannot be mapped to a field in the set of known resources`)
+function unresolvedVarError(name: string, kind: JsonObject, fieldPath: string, error: KubectlError): KubectlError {
+  const variable = `var '{${name} ${formatResId(kind, {}).split('/')[0]} {${fieldPath}}}'`
+  return error.by === 'kubectl' && error.message.startsWith('fieldPath')
+    ? kubectlError(`field specified in ${variable} not found in corresponding resource`)
+    : kubectlError(`${variable} cannot be mapped to a field in the set of known resources`)
 }
 
-function valuesOf(all: readonly Resource[], variables: readonly TreeMap[]): ReadonlyMap<string, Tree> | Refusal {
-  const values = new Map<string, Tree>()
+function resolveVars(
+  all: readonly Resource[],
+  variables: readonly JsonObject[],
+): ReadonlyMap<string, JsonValue> | KubectlError {
+  const values = new Map<string, JsonValue>()
   for (const { name, objref, fieldref } of variables) {
-    const fieldPath = treeAt(fieldref, 'fieldpath') ?? treeAt(fieldref, 'fieldPath') ?? 'metadata.name'
+    const fieldPath = jsonAtPath(fieldref, 'fieldpath') ?? jsonAtPath(fieldref, 'fieldPath') ?? 'metadata.name'
     const { apiVersion, ...target } = isMap(objref) ? objref : {}
     const kind = { ...groupVersionIn(String(apiVersion ?? '')), ...target }
     const value = sourceValue(all, { ...kind, fieldPath })
-    if (isRefusal(value)) return unmapped(String(name), kind, String(fieldPath), value)
+    if (isKubectlError(value)) return unresolvedVarError(String(name), kind, String(fieldPath), value)
     values.set(String(name), value)
   }
   return values
@@ -36,29 +39,29 @@ export interface Expanded {
 }
 
 /** Expands vars. A string that consists of a single var takes the value with its type. */
-export function withVariables(
+export function expandVars(
   all: readonly Resource[],
-  variables: readonly TreeMap[],
-  places: readonly FieldSpec[],
-): Expanded | Refusal {
-  const values = valuesOf(all, variables)
-  if (isRefusal(values)) return values
+  variables: readonly JsonObject[],
+  specs: readonly FieldSpec[],
+): Expanded | KubectlError {
+  const values = resolveVars(all, variables)
+  if (isKubectlError(values)) return values
   const unused = new Set(values.keys())
-  const valueOf = (name: string): Tree | undefined => {
+  const valueOf = (name: string): JsonValue | undefined => {
     unused.delete(name)
     return values.get(name)
   }
-  const expand = (text: Tree): Tree => {
+  const expand = (text: JsonValue): JsonValue => {
     if (typeof text !== 'string') return text
     const [, only] = /^\$\(([^)]+)\)$/.exec(text) ?? []
     if (only !== undefined) return valueOf(only) ?? text
     return text.replace(/\$\(([^)]+)\)/g, (whole, name: string) => String(valueOf(name) ?? whole))
   }
-  const change = (value: Tree | undefined): Tree | undefined => {
+  const change = (value: JsonValue | undefined): JsonValue | undefined => {
     if (isList(value)) return value.map(expand)
-    if (isMap(value)) return Object.fromEntries(Object.entries(value).map(([key, one]) => [key, expand(one)]))
+    if (isMap(value)) return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, expand(item)]))
     return value === undefined ? value : expand(value)
   }
-  const resources = values.size === 0 ? all : all.map((one) => atPlaces(one, places, change))
+  const resources = values.size === 0 ? all : all.map((item) => updateFieldSpecs(item, specs, change))
   return { resources, unused: [...unused] }
 }

@@ -6,74 +6,74 @@
 
 import {
   findResults,
-  isProblem,
+  isJsonPathError,
   type JsonPath,
-  type JsonPathProblem,
+  type JsonPathError,
   parseJsonPath,
   relaxedJsonPath,
 } from '../../lang/jsonpath/jsonpath.ts'
 import { goValue } from '../../std/go-value.ts'
-import type { TreeMap } from '../../std/tree.ts'
-import { isRefusal, type Refusal, refuse } from '../refusal.ts'
+import type { JsonObject } from '../../std/tree.ts'
+import { isKubectlError, type KubectlError, kubectlError } from '../refusal.ts'
 
 export interface CustomColumn {
   readonly header: string
   /** A parse error is reported only when the first object is printed. */
-  readonly path: JsonPath | JsonPathProblem
+  readonly path: JsonPath | JsonPathError
 }
 
-function pathFor(spec: string): CustomColumn['path'] | Refusal {
+function pathFor(spec: string): CustomColumn['path'] | KubectlError {
   const relaxed = relaxedJsonPath(spec)
-  if (isProblem(relaxed)) return refuse(relaxed.problem)
+  if (isJsonPathError(relaxed)) return kubectlError(relaxed.problem)
   return parseJsonPath(relaxed)
 }
 
 /** Parses a column specification from the command line. */
-export function parseColumns(spec: string): readonly CustomColumn[] | Refusal {
-  if (spec === '') return refuse('custom-columns format specified but no custom columns given')
+export function parseColumns(spec: string): readonly CustomColumn[] | KubectlError {
+  if (spec === '') return kubectlError('custom-columns format specified but no custom columns given')
   const columns: CustomColumn[] = []
   for (const part of spec.split(',')) {
     const colon = part.indexOf(':')
-    if (colon < 0) return refuse(`unexpected custom-columns spec: ${part}, expected <header>:<json-path-expr>`)
+    if (colon < 0) return kubectlError(`unexpected custom-columns spec: ${part}, expected <header>:<json-path-expr>`)
     const path = pathFor(part.slice(colon + 1))
-    if (isRefusal(path)) return path
+    if (isKubectlError(path)) return path
     columns.push({ header: part.slice(0, colon), path })
   }
   return columns
 }
 
 /** Parses a column file: headers on the first line, paths on the second. */
-export function parseColumnFile(text: string): readonly CustomColumn[] | Refusal {
+export function parseColumnFile(text: string): readonly CustomColumn[] | KubectlError {
   const [headers, paths] = text
     .split('\n')
     .filter((line) => line.trim() !== '')
     .map((line) => line.trim().split(/\s+/))
   if (!headers)
-    return refuse(
+    return kubectlError(
       'invalid template, missing header line. Expected format is one line of space separated headers, one line of space separated column specs.',
     )
   if (!paths)
-    return refuse(
+    return kubectlError(
       'invalid template, missing spec line. Expected format is one line of space separated headers, one line of space separated column specs.',
     )
   if (headers.length !== paths.length)
-    return refuse(`number of headers (${headers.length}) and field specifications (${paths.length}) don't match`)
+    return kubectlError(`number of headers (${headers.length}) and field specifications (${paths.length}) don't match`)
   const columns: CustomColumn[] = []
   for (const [index, header] of headers.entries()) {
     const path = pathFor(paths[index]!)
-    if (isRefusal(path)) return path
+    if (isKubectlError(path)) return path
     columns.push({ header, path })
   }
   return columns
 }
 
 /** Evaluates the columns for one object. */
-export function customCells(columns: readonly CustomColumn[], object: TreeMap): readonly string[] | Refusal {
+export function customCells(columns: readonly CustomColumn[], object: JsonObject): readonly string[] | KubectlError {
   const cells: string[] = []
   for (const { path } of columns) {
-    if (isProblem(path)) return refuse(path.problem)
+    if (isJsonPathError(path)) return kubectlError(path.problem)
     const found = findResults(path, object, { allowMissingKeys: true })
-    if (isProblem(found)) return refuse(found.problem)
+    if (isJsonPathError(found)) return kubectlError(found.problem)
     const values = found.flat()
     cells.push(values.length === 0 ? '<none>' : values.map(goValue).join(','))
   }

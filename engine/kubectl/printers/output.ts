@@ -7,7 +7,7 @@
 import { executeTemplate, parseTemplate, type Template } from '../../lang/go-template/template.ts'
 import {
   type FindOptions,
-  isProblem,
+  isJsonPathError,
   type JsonPath,
   parseJsonPath,
   printJsonPath,
@@ -15,13 +15,13 @@ import {
 } from '../../lang/jsonpath/jsonpath.ts'
 import { goQuote } from '../../std/go-text.ts'
 import { goJsonOf, goSyntax, goValue } from '../../std/go-value.ts'
-import { isList, isMap, type TreeMap, treeAt, withoutKey } from '../../std/tree.ts'
+import { isList, isMap, type JsonObject, jsonAtPath, withoutKey } from '../../std/tree.ts'
 import { formatYaml } from '../../std/yaml.ts'
 import { klog, splitGroupVersion } from '../discovery.ts'
 import type { Flags, FlagValues } from '../flags.ts'
 import { readFile } from '../paths.ts'
-import { isRefusal, type Refusal, refuse } from '../refusal.ts'
-import { type Session, say } from '../session.ts'
+import { isKubectlError, type KubectlError, kubectlError } from '../refusal.ts'
+import { type Session, writeStdout } from '../session.ts'
 import { formatKyaml } from './kyaml.ts'
 
 export const OUTPUT_FORMATS = [
@@ -39,7 +39,7 @@ export const OUTPUT_FORMATS = [
 ] as const
 
 /** The order in which help lists them. */
-const LISTED =
+const FORMATS_IN_HELP =
   '(json, yaml, kyaml, name, go-template, go-template-file, template, templatefile, jsonpath, jsonpath-as-json, jsonpath-file)'
 
 export const PRINT_FLAGS: Flags = {
@@ -48,14 +48,14 @@ export const PRINT_FLAGS: Flags = {
     default: 'true',
     help: 'Print nothing for fields and keys that a template names and an object lacks. For go-template and jsonpath.',
   },
-  output: { kind: 'string', short: 'o', help: `Output format: ${LISTED}.` },
+  output: { kind: 'string', short: 'o', help: `Output format: ${FORMATS_IN_HELP}.` },
   'show-managed-fields': { kind: 'bool', help: 'Keep metadata.managedFields in JSON and YAML.' },
   template: { kind: 'string', help: 'A template, or the path of one, for -o=go-template and -o=go-template-file.' },
 }
 
 /** Prints a sequence of objects. A printer can be stateful, for example to separate YAML documents. */
 export interface Printer {
-  readonly print: (object: TreeMap) => Refusal | undefined
+  readonly print: (object: JsonObject) => KubectlError | undefined
 }
 
 export interface PrinterOptions {
@@ -67,11 +67,11 @@ export interface PrinterOptions {
   readonly operation?: string
 }
 
-const isListObject = (object: TreeMap): boolean => isList(object.items)
+const isListObject = (object: JsonObject): boolean => isList(object.items)
 
-const withoutManaged = (object: TreeMap): TreeMap => {
+const withoutManagedFields = (object: JsonObject): JsonObject => {
   const items = object.items
-  if (isList(items)) return { ...object, items: items.map((item) => (isMap(item) ? withoutManaged(item) : item)) }
+  if (isList(items)) return { ...object, items: items.map((item) => (isMap(item) ? withoutManagedFields(item) : item)) }
   const metadata = object.metadata
   return isMap(metadata) && 'managedFields' in metadata
     ? { ...object, metadata: withoutKey(metadata, 'managedFields') }
@@ -79,20 +79,20 @@ const withoutManaged = (object: TreeMap): TreeMap => {
 }
 
 /** `deployment.apps/web` */
-export function objectName(object: TreeMap): string {
+export function objectName(object: JsonObject): string {
   const { group } = splitGroupVersion(String(object.apiVersion ?? ''))
   const kind = String(object.kind ?? '').toLowerCase()
-  const name = treeAt(object, 'metadata', 'name')
+  const name = jsonAtPath(object, 'metadata', 'name')
   return `${kind || '<unknown>'}${group ? `.${group}` : ''}/${typeof name === 'string' && name !== '' ? name : '<unknown>'}`
 }
 
 function namePrinter(session: Session, operation: string): Printer {
-  const print = (object: TreeMap): Refusal | undefined => {
+  const print = (object: JsonObject): KubectlError | undefined => {
     if (isListObject(object)) {
-      for (const item of object.items as readonly TreeMap[]) print(item)
+      for (const item of object.items as readonly JsonObject[]) print(item)
       return undefined
     }
-    say(session, `${objectName(object)}${operation && ` ${operation}`}\n`)
+    writeStdout(session, `${objectName(object)}${operation && ` ${operation}`}\n`)
     return undefined
   }
   return { print }
@@ -102,16 +102,16 @@ function yamlPrinter(session: Session, keepManaged: boolean): Printer {
   let printed = 0
   return {
     print: (object) => {
-      if (printed++ > 0) say(session, '---\n')
-      say(session, formatYaml(keepManaged ? object : withoutManaged(object)))
+      if (printed++ > 0) writeStdout(session, '---\n')
+      writeStdout(session, formatYaml(keepManaged ? object : withoutManagedFields(object)))
       return undefined
     },
   }
 }
 
-const plainPrinter = (session: Session, keepManaged: boolean, text: (object: TreeMap) => string): Printer => ({
+const plainPrinter = (session: Session, keepManaged: boolean, text: (object: JsonObject) => string): Printer => ({
   print: (object) => {
-    say(session, text(keepManaged ? object : withoutManaged(object)))
+    writeStdout(session, text(keepManaged ? object : withoutManagedFields(object)))
     return undefined
   },
 })
@@ -120,11 +120,11 @@ function jsonPathPrinter(session: Session, path: JsonPath, options: FindOptions,
   return {
     print: (object) => {
       const text = (asJson ? printJsonPathAsJson : printJsonPath)(path, object, options)
-      if (!isProblem(text)) {
-        say(session, text)
+      if (!isJsonPathError(text)) {
+        writeStdout(session, text)
         return undefined
       }
-      return refuse(
+      return kubectlError(
         `error executing jsonpath ${goQuote(path.template)}: Error executing template: ${text.problem}. Printing more information for debugging the template:\n\ttemplate was:\n\t\t${path.template}\n\tobject given to jsonpath engine was:\n\t\t${goSyntax(object)}\n\n\n`,
       )
     },
@@ -135,13 +135,13 @@ function templatePrinter(session: Session, template: Template, missingIsError: b
   return {
     print: (object) => {
       const { out, problem } = executeTemplate(template, object, missingIsError)
-      say(session, out)
+      writeStdout(session, out)
       if (problem === undefined) return undefined
-      say(
+      writeStdout(
         session,
         `Error executing template: ${problem}. Printing more information for debugging the template:\n\ttemplate was:\n\t\t${template.source}\n\traw data was:\n\t\t${goJsonOf(object, { keepOrder })}\n\tobject given to template engine was:\n\t\t${goValue(object)}\n\n`,
       )
-      return refuse(`error executing template ${goQuote(template.source)}: ${problem}`)
+      return kubectlError(`error executing template ${goQuote(template.source)}: ${problem}`)
     },
   }
 }
@@ -163,61 +163,61 @@ export function splitOutput(output: string, template: string): readonly [format:
   return [format, equals < 0 ? template : output.slice(equals + 1)]
 }
 
-function templateText(session: Session, format: string, argument: string): string | Refusal {
-  if (argument === '') return refuse('template format specified but no template given')
+function templateText(session: Session, format: string, argument: string): string | KubectlError {
+  if (argument === '') return kubectlError('template format specified but no template given')
   if (!/file$/.test(format)) return argument
   const content = readFile(session.client, argument)
   if (content === undefined)
-    return refuse(`error reading --template ${argument}, open ${argument}: no such file or directory`)
+    return kubectlError(`error reading --template ${argument}, open ${argument}: no such file or directory`)
   return typeof content === 'string' ? content : ''
 }
 
-function templated(
+function templatePrinterFor(
   session: Session,
   format: string,
   argument: string,
   flags: FlagValues,
   keepOrder: boolean,
-): Printer | Refusal {
+): Printer | KubectlError {
   const source = templateText(session, format, argument)
-  if (isRefusal(source)) return source
+  if (isKubectlError(source)) return source
   const allowMissingKeys = flags.on('allow-missing-template-keys')
   const language = TEMPLATE_FORMATS[format]!
   if (language === 'go') {
     const template = parseTemplate(source)
     return 'problem' in template
-      ? refuse(`error parsing template ${source}, ${template.problem}`)
+      ? kubectlError(`error parsing template ${source}, ${template.problem}`)
       : templatePrinter(session, template, !allowMissingKeys, keepOrder)
   }
   const path = parseJsonPath(source)
-  if (isProblem(path)) return refuse(`error parsing jsonpath ${source}, ${path.problem}`)
+  if (isJsonPathError(path)) return kubectlError(`error parsing jsonpath ${source}, ${path.problem}`)
   return jsonPathPrinter(session, path, { allowMissingKeys }, language === 'json')
 }
 
-export const unknownFormat = (output: string, formats: readonly string[] = OUTPUT_FORMATS): Refusal =>
-  refuse(
+export const unknownFormat = (output: string, formats: readonly string[] = OUTPUT_FORMATS): KubectlError =>
+  kubectlError(
     `unable to match a printer suitable for the output format ${goQuote(output)}, allowed formats are: ${[...formats].sort().join(',')}`,
   )
 
 /** Builds the printer for `-o`. The default prints the name and the operation. */
-export function printerFor(session: Session, flags: FlagValues, options: PrinterOptions = {}): Printer | Refusal {
+export function printerFor(session: Session, flags: FlagValues, options: PrinterOptions = {}): Printer | KubectlError {
   const output = flags.text('output')
   const keepOrder = options.keepOrder ?? false
   const keepManaged = flags.on('show-managed-fields')
   const template = flags.text('template')
   const [format, argument] = splitOutput(output, template)
   if (output === '' && template === '') return namePrinter(session, options.operation ?? '')
-  if (output === '') return templated(session, 'go-template', template, flags, keepOrder)
+  if (output === '') return templatePrinterFor(session, 'go-template', template, flags, keepOrder)
   // With --template, the format must not include a template.
   if (template !== '' && format !== output) return unknownFormat(output, options.formats)
-  const plain = output.toLowerCase()
-  if (plain === 'name') return namePrinter(session, '')
-  if (plain === 'yaml') return yamlPrinter(session, keepManaged)
-  if (plain === 'kyaml') return plainPrinter(session, keepManaged, (object) => formatKyaml(object, { keepOrder }))
-  if (plain === 'json')
+  const lowerCased = output.toLowerCase()
+  if (lowerCased === 'name') return namePrinter(session, '')
+  if (lowerCased === 'yaml') return yamlPrinter(session, keepManaged)
+  if (lowerCased === 'kyaml') return plainPrinter(session, keepManaged, (object) => formatKyaml(object, { keepOrder }))
+  if (lowerCased === 'json')
     return plainPrinter(session, keepManaged, (object) => `${goJsonOf(object, { indent: '    ', keepOrder })}\n`)
   return format in TEMPLATE_FORMATS
-    ? templated(session, format, argument, flags, keepOrder)
+    ? templatePrinterFor(session, format, argument, flags, keepOrder)
     : unknownFormat(output, options.formats)
 }
 
@@ -237,7 +237,7 @@ export const DRY_RUN_FLAG: Flags = {
 }
 
 /** Parses --dry-run and warns about its deprecated forms. */
-export function dryRunOf(session: Session, flags: FlagValues): DryRun | Refusal {
+export function dryRunOf(session: Session, flags: FlagValues): DryRun | KubectlError {
   const value = flags.text('dry-run')
   if (value === 'none' || value === 'client' || value === 'server') return value
   if (value === 'unchanged') {
@@ -246,14 +246,14 @@ export function dryRunOf(session: Session, flags: FlagValues): DryRun | Refusal 
   }
   if (/^(1|t|T|TRUE|true|True|0|f|F|FALSE|false|False)$/.test(value)) {
     const on = /^(1|t)/i.test(value)
-    const instead = `--dry-run=${on ? 'client' : 'none'}`
+    const replacement = `--dry-run=${on ? 'client' : 'none'}`
     klog(
       session,
       'W',
       on ? 'helpers.go:733' : 'helpers.go:736',
-      `--dry-run=${value} is deprecated (boolean value) and can be replaced with ${instead}.`,
+      `--dry-run=${value} is deprecated (boolean value) and can be replaced with ${replacement}.`,
     )
     return on ? 'client' : 'none'
   }
-  return refuse(`Invalid dry-run value (${value}). Must be "none", "server", or "client".`)
+  return kubectlError(`Invalid dry-run value (${value}). Must be "none", "server", or "client".`)
 }

@@ -6,9 +6,9 @@
  */
 import { goValue } from '../../std/go-value.ts'
 import { humanDuration } from '../../std/human-duration.ts'
-import { alignRemembering, alignRows } from '../../std/table.ts'
+import { alignRows, alignWithWidths } from '../../std/table.ts'
 import { type Millis, parseUnix } from '../../std/time.ts'
-import { isList, isMap, type Tree, type TreeMap, treeAt } from '../../std/tree.ts'
+import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath } from '../../std/tree.ts'
 import { labelText } from '../describe/text.ts'
 
 export interface TableOptions {
@@ -26,27 +26,27 @@ export interface Columns {
   readonly rows: readonly (readonly string[])[]
 }
 
-interface Definition {
+interface ColumnDefinition {
   readonly name: string
   readonly format: string
   readonly priority: number
 }
 
-const definitionsOf = (table: TreeMap): readonly Definition[] =>
+const definitionsOf = (table: JsonObject): readonly ColumnDefinition[] =>
   (isList(table.columnDefinitions) ? table.columnDefinitions : []).map((column) => ({
-    name: String(treeAt(column, 'name')),
-    format: String(treeAt(column, 'format') ?? ''),
-    priority: Number(treeAt(column, 'priority') ?? 0),
+    name: String(jsonAtPath(column, 'name')),
+    format: String(jsonAtPath(column, 'format') ?? ''),
+    priority: Number(jsonAtPath(column, 'priority') ?? 0),
   }))
 
 /** Escapes terminal control characters. */
-const harmless = (text: string): string => text.replaceAll('\u001b', '^[').replace(/\r/g, '\\r')
+const escapeControlChars = (text: string): string => text.replaceAll('\u001b', '^[').replace(/\r/g, '\\r')
 
-function cellText(cell: Tree | undefined): string {
+function cellText(cell: JsonValue | undefined): string {
   if (cell === null || cell === undefined) return ''
   if (typeof cell !== 'string') return goValue(cell)
   const end = cell.search(/[\f\n\r]/)
-  return harmless(end < 0 ? cell : `${cell.slice(0, end)}...`)
+  return escapeControlChars(end < 0 ? cell : `${cell.slice(0, end)}...`)
 }
 
 const labelCell = (labels: unknown, label: string): string => {
@@ -54,25 +54,25 @@ const labelCell = (labels: unknown, label: string): string => {
   return value === undefined ? '' : String(value)
 }
 
-export const isTable = (object: unknown): object is TreeMap => isMap(object) && object.kind === 'Table'
+export const isTable = (object: unknown): object is JsonObject => isMap(object) && object.kind === 'Table'
 
-export const tableRows = (table: TreeMap): readonly TreeMap[] =>
-  isList(table.rows) ? (table.rows as readonly TreeMap[]) : []
+export const tableRows = (table: JsonObject): readonly JsonObject[] =>
+  isList(table.rows) ? (table.rows as readonly JsonObject[]) : []
 
 function rowCells(
-  row: TreeMap,
-  shown: readonly number[],
+  row: JsonObject,
+  visible: readonly number[],
   names: readonly number[],
   options: TableOptions,
 ): readonly string[] {
   const cells = isList(row.cells) ? row.cells : []
-  const metadata = treeAt(row, 'object', 'metadata')
-  const labels = treeAt(metadata, 'labels')
-  const own = shown.map((index) =>
+  const metadata = jsonAtPath(row, 'object', 'metadata')
+  const labels = jsonAtPath(metadata, 'labels')
+  const own = visible.map((index) =>
     options.kind && names.includes(index) ? `${options.kind}/${cellText(cells[index])}` : cellText(cells[index]),
   )
   return [
-    ...(options.withNamespace ? [String(treeAt(metadata, 'namespace') ?? '')] : []),
+    ...(options.withNamespace ? [String(jsonAtPath(metadata, 'namespace') ?? '')] : []),
     ...own,
     ...options.labelColumns.map((label) => labelCell(labels, label)),
     ...(options.showLabels ? [labelText(labels)] : []),
@@ -82,32 +82,32 @@ function rowCells(
 const labelHeader = (label: string): string => label.slice(label.lastIndexOf('/') + 1).toUpperCase()
 
 /** Headers and cells of a server's table. */
-export function tableColumns(table: TreeMap, options: TableOptions): Columns {
+export function tableColumns(table: JsonObject, options: TableOptions): Columns {
   const definitions = definitionsOf(table)
   const indexes = definitions.map((_definition, index) => index)
-  const shown = indexes.filter((index) => options.wide || definitions[index]!.priority === 0)
+  const visible = indexes.filter((index) => options.wide || definitions[index]!.priority === 0)
   // Only the first name column identifies the object.
   const names = indexes
     .filter((index) => definitions[index]!.format === 'name' || definitions[index]!.name.toLowerCase() === 'name')
     .slice(0, 1)
   const headers = [
     ...(options.withNamespace ? ['NAMESPACE'] : []),
-    ...shown.map((index) => definitions[index]!.name.toUpperCase()),
+    ...visible.map((index) => definitions[index]!.name.toUpperCase()),
     ...options.labelColumns.map(labelHeader),
     ...(options.showLabels ? ['LABELS'] : []),
   ]
-  return { headers, rows: tableRows(table).map((row) => rowCells(row, shown, names, options)) }
+  return { headers, rows: tableRows(table).map((row) => rowCells(row, visible, names, options)) }
 }
 
 /** The default NAME and AGE table, used when the server returns plain objects. */
-export function plainColumns(objects: readonly TreeMap[], options: TableOptions, nowUnix: Millis): Columns {
-  const table: TreeMap = {
+export function plainColumns(objects: readonly JsonObject[], options: TableOptions, nowUnix: Millis): Columns {
+  const table: JsonObject = {
     kind: 'Table',
     columnDefinitions: [{ name: 'Name', format: 'name' }, { name: 'Age' }],
     rows: objects.map((object) => ({
       cells: [
-        String(treeAt(object, 'metadata', 'name') ?? ''),
-        ageText(treeAt(object, 'metadata', 'creationTimestamp'), nowUnix),
+        String(jsonAtPath(object, 'metadata', 'name') ?? ''),
+        ageText(jsonAtPath(object, 'metadata', 'creationTimestamp'), nowUnix),
       ],
       object,
     })),
@@ -124,7 +124,7 @@ export const tableText = ({ headers, rows }: Columns, noHeaders: boolean): strin
   alignRows(noHeaders ? rows : [headers, ...rows])
 
 /** Aligns streamed rows. Columns never become narrower than `widths`. */
-export const rememberingText = (
+export const alignStreamedRows = (
   rows: readonly (readonly string[])[],
   widths: readonly number[],
-): readonly [string, readonly number[]] => alignRemembering(rows, widths)
+): readonly [string, readonly number[]] => alignWithWidths(rows, widths)

@@ -6,21 +6,21 @@
  * Upstream: github.com/google/cel-go/cel, common/{error,source}.go
  */
 import { check, type Scope } from './check.ts'
-import { type Place, worstCost } from './cost.ts'
+import { estimateMaxCost, type SizeBound } from './cost.ts'
 import { functionsOf } from './functions.ts'
 import { LISTS } from './lists.ts'
 import { type Node, parse } from './parse.ts'
-import { answer } from './run.ts'
+import { evaluate } from './run.ts'
 import { STANDARD } from './standard.ts'
-import { TEXTS } from './texts.ts'
-import type { Mistake } from './tokens.ts'
+import { STRINGS } from './texts.ts'
+import type { SourceError } from './tokens.ts'
 import type { Type } from './types.ts'
 import type { Value } from './values.ts'
 
 export type { Scope } from './check.ts'
-export type { Place } from './cost.ts'
+export type { SizeBound } from './cost.ts'
 
-export const LANGUAGE = [...STANDARD, TEXTS, LISTS]
+export const LANGUAGE = [...STANDARD, STRINGS, LISTS]
 
 export const NO_FUNCTIONS = functionsOf()
 
@@ -28,46 +28,47 @@ export interface Program {
   readonly type: Type
   readonly ask: (names: Readonly<Record<string, Value>>) => Value
   /** The worst-case cost, given the size limits of the inputs. */
-  readonly cost: (of: Place) => number
+  readonly cost: (of: SizeBound) => number
 }
 
-export interface Unreadable {
+export interface CompileFailure {
   readonly problem: string
 }
 
 /** Non-ASCII characters get full-width markers. */
-const marksUnder = (letters: string, mark: string, wide: string): string =>
-  [...letters].map((letter) => (letter.charCodeAt(0) > 127 ? wide : mark)).join('')
+const marksUnder = (chars: string, mark: string, wide: string): string =>
+  [...chars].map((char) => (char.charCodeAt(0) > 127 ? wide : mark)).join('')
 
 /** Formats an error with its source line and a caret. */
-function shown(source: string, { at, text }: Mistake): string {
+function formatError(source: string, { at, text }: SourceError): string {
   if (source === '') return `ERROR: <input>:1:0: ${text}`
   const before = source.slice(0, at).split('\n')
   const [row, start] = [before.length, before.at(-1)!]
-  const place = `${row}:${[...start].length + 1}`
-  return `ERROR: <input>:${place}: ${text}\n | ${source.split('\n')[row - 1]}\n | ${marksUnder(start, '.', '．')}^`
+  const position = `${row}:${[...start].length + 1}`
+  return `ERROR: <input>:${position}: ${text}\n | ${source.split('\n')[row - 1]}\n | ${marksUnder(start, '.', '．')}^`
 }
 
-const told = (source: string, mistakes: readonly Mistake[]): Unreadable => ({
-  problem: [...mistakes]
+const compileFailure = (source: string, errors: readonly SourceError[]): CompileFailure => ({
+  problem: [...errors]
     .sort((one, other) => one.at - other.at)
-    .map((mistake) => shown(source, mistake))
+    .map((error) => formatError(source, error))
     .join('\n'),
 })
 
-const isNode = (parsed: Node | readonly Mistake[]): parsed is Node => 'is' in parsed
+const isNode = (parsed: Node | readonly SourceError[]): parsed is Node => 'is' in parsed
 
-export function compile(source: string, scope: Scope): Program | Unreadable {
+export function compile(source: string, scope: Scope): Program | CompileFailure {
   const node = parse(source)
-  if (!isNode(node)) return told(source, node)
-  const { types, mistakes } = check(node, scope)
-  if (mistakes.length > 0) return told(source, mistakes)
+  if (!isNode(node)) return compileFailure(source, node)
+  const { types, mistakes: errors } = check(node, scope)
+  if (errors.length > 0) return compileFailure(source, errors)
   const { functions } = scope
   return {
     type: types.get(node)!,
-    ask: (names) => answer(node, { names, functions }),
-    cost: (of) => worstCost(node, { of, types, functions }),
+    ask: (names) => evaluate(node, { names, functions }),
+    cost: (of) => estimateMaxCost(node, { of, types, functions }),
   }
 }
 
-export const isUnreadable = (compiled: Program | Unreadable): compiled is Unreadable => 'problem' in compiled
+export const isCompileFailure = (compiled: Program | CompileFailure): compiled is CompileFailure =>
+  'problem' in compiled

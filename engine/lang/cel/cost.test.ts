@@ -3,10 +3,10 @@
  * of such objects fits the budget.
  */
 import { expect, test } from 'vitest'
-import { longestOf } from '../../api/custom/sizes.ts'
+import { sizeEstimateOf } from '../../api/custom/sizes.ts'
 import { compile } from '../../api/expressions/language.ts'
 import { schemaType } from '../../api/expressions/schema-type.ts'
-import { isUnreadable } from './cel.ts'
+import { isCompileFailure } from './cel.ts'
 
 const SCHEMA = {
   type: 'object',
@@ -80,12 +80,12 @@ test.each([
   ['self.ss.sortBy(x, x)[0].contains("ab")', 231],
 ])('%s costs %d', (text, cost) => {
   const program = compile(text, { variables: { self } })
-  if (isUnreadable(program)) throw new Error(program.problem)
-  expect(program.cost(longestOf(SCHEMA))).toBe(cost)
+  if (isCompileFailure(program)) throw new Error(program.problem)
+  expect(program.cost(sizeEstimateOf(SCHEMA))).toBe(cost)
 })
 
 test('a string of unbounded size has a very large cost', () => {
   const program = compile('self.t + string(self.n) == "x"', { variables: { self } })
-  if (isUnreadable(program)) throw new Error(program.problem)
-  expect(program.cost(longestOf(SCHEMA))).toBeGreaterThan(1e9)
+  if (isCompileFailure(program)) throw new Error(program.problem)
+  expect(program.cost(sizeEstimateOf(SCHEMA))).toBeGreaterThan(1e9)
 })

@@ -3,30 +3,30 @@
  *
  * Upstream: github.com/google/cel-go/ext/{lists,sets}.go
  */
-import type { Table } from './functions.ts'
-import { bytesIn, failed, isList, optionalValue, type Special, same, type Value } from './values.ts'
+import type { FunctionTable } from './functions.ts'
+import { bytesIn, errorValue, isList, optionalValue, type TaggedValue, type Value, valueEquals } from './values.ts'
 
 type List = readonly Value[]
 
-const has = (list: List, value: Value): boolean => list.some((item) => same(item, value))
+const has = (list: List, value: Value): boolean => list.some((item) => valueEquals(item, value))
 
 const unique = (list: List): List =>
-  list.filter((value, index) => list.findIndex((other) => same(other, value)) === index)
+  list.filter((value, index) => list.findIndex((other) => valueEquals(other, value)) === index)
 
 function flat(list: List, depth = 1n): Value {
-  if (depth < 0n) return failed('level must be non-negative')
+  if (depth < 0n) return errorValue('level must be non-negative')
   return list.flatMap((item) => (isList(item) && depth > 0n ? (flat(item, depth - 1n) as List) : [item]))
 }
 
 function slice(list: List, from: bigint, to: bigint): Value {
-  if (from < 0n || to < 0n) return failed(`cannot slice(${from}, ${to}), negative indexes not supported`)
-  if (from > to) return failed(`cannot slice(${from}, ${to}), start index must be less than or equal to end index`)
-  if (to > list.length) return failed(`cannot slice(${from}, ${to}), list is length ${list.length}`)
+  if (from < 0n || to < 0n) return errorValue(`cannot slice(${from}, ${to}), negative indexes not supported`)
+  if (from > to) return errorValue(`cannot slice(${from}, ${to}), start index must be less than or equal to end index`)
+  if (to > list.length) return errorValue(`cannot slice(${from}, ${to}), list is length ${list.length}`)
   return list.slice(Number(from), Number(to))
 }
 
 const inner = (value: Value): bigint =>
-  typeof value === 'object' ? ((value as Special).is as bigint) : (value as bigint)
+  typeof value === 'object' ? ((value as TaggedValue).is as bigint) : (value as bigint)
 
 const sorted = (list: List): List =>
   [...list].sort((one, other) => (inner(one) < inner(other) ? -1 : inner(one) > inner(other) ? 1 : 0))
@@ -34,11 +34,11 @@ const sorted = (list: List): List =>
 const size = (of: List | ReadonlyMap<Value, Value>): bigint =>
   BigInt(isList(of) ? of.length : (of as Map<Value, Value>).size)
 
-const bytes = (value: Special): bigint => BigInt(bytesIn(value).length)
+const bytes = (value: TaggedValue): bigint => BigInt(bytesIn(value).length)
 
-const includes = (list: List, wanted: List): boolean => wanted.every((value) => has(list, value))
+const includes = (list: List, subset: List): boolean => subset.every((value) => has(list, value))
 
-export const LISTS: Table = {
+export const LISTS: FunctionTable = {
   'size(list(A)): int': size,
   'size(map(A, B)): int': size,
   'size(bytes): int': bytes,

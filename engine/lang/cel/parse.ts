@@ -4,10 +4,10 @@
  * Upstream: github.com/google/cel-go/parser/{parser,macro}.go
  * Left out: syntax errors after the first one that needs more than single-token recovery.
  */
-import { bytesValue, type Mistake, stringValue, type Token, wordsOf } from './tokens.ts'
+import { bytesValue, type SourceError, stringValue, type Token, tokenize } from './tokens.ts'
 import { bytesOf, uintOf, type Value } from './values.ts'
 
-interface Placed {
+interface Positioned {
   /** The source offset at which errors are reported. */
   readonly at: number
 }
@@ -18,13 +18,13 @@ export interface Entry {
   readonly isOptional: boolean
 }
 
-export interface NamedField extends Placed {
+export interface NamedField extends Positioned {
   readonly name: string
   readonly value: Node
   readonly isOptional: boolean
 }
 
-export interface Call extends Placed {
+export interface Call extends Positioned {
   readonly is: 'call'
   readonly name: string
   readonly target: Node | undefined
@@ -32,7 +32,7 @@ export interface Call extends Placed {
 }
 
 /** A comprehension: `list.all(x, x > 1)`. */
-export interface Walk extends Placed {
+export interface Comprehension extends Positioned {
   readonly is: 'walk'
   readonly name: string
   readonly range: Node
@@ -41,79 +41,79 @@ export interface Walk extends Placed {
 }
 
 export type Node =
-  | (Placed & { readonly is: 'literal'; readonly value: Value })
-  | (Placed & { readonly is: 'name'; readonly name: string })
-  | (Placed & { readonly is: 'field'; readonly of: Node; readonly name: string; readonly isOptional: boolean })
-  | (Placed & { readonly is: 'has'; readonly of: Node; readonly name: string })
-  | (Placed & { readonly is: 'list'; readonly items: readonly Node[]; readonly optional: readonly number[] })
-  | (Placed & { readonly is: 'map'; readonly entries: readonly Entry[] })
-  | (Placed & { readonly is: 'object'; readonly type: string; readonly fields: readonly NamedField[] })
+  | (Positioned & { readonly is: 'literal'; readonly value: Value })
+  | (Positioned & { readonly is: 'name'; readonly name: string })
+  | (Positioned & { readonly is: 'field'; readonly of: Node; readonly name: string; readonly isOptional: boolean })
+  | (Positioned & { readonly is: 'has'; readonly of: Node; readonly name: string })
+  | (Positioned & { readonly is: 'list'; readonly items: readonly Node[]; readonly optional: readonly number[] })
+  | (Positioned & { readonly is: 'map'; readonly entries: readonly Entry[] })
+  | (Positioned & { readonly is: 'object'; readonly type: string; readonly fields: readonly NamedField[] })
   | Call
-  | Walk
+  | Comprehension
 
-interface Reading {
+interface Parser {
   readonly text: string
   readonly tokens: readonly Token[]
-  readonly mistakes: Mistake[]
+  readonly mistakes: SourceError[]
   next: number
 }
 
 /** Aborts parsing. Never escapes this file. */
-const LOST = { lost: true }
+const ABORT = { lost: true }
 
-const peek = ({ tokens, next }: Reading, ahead = 0): Token => tokens[Math.min(next + ahead, tokens.length - 1)]!
+const peek = ({ tokens, next }: Parser, ahead = 0): Token => tokens[Math.min(next + ahead, tokens.length - 1)]!
 
-const isMark = (token: Token, ...marks: readonly string[]): boolean =>
+const isPunctuation = (token: Token, ...marks: readonly string[]): boolean =>
   (token.is === 'mark' || token.text === 'in') && marks.includes(token.text)
 
-function take(reading: Reading): Token {
-  const token = peek(reading)
-  reading.next++
+function take(parser: Parser): Token {
+  const token = peek(parser)
+  parser.next++
   return token
 }
 
-const takeMark = (reading: Reading, ...marks: readonly string[]): Token | undefined =>
-  isMark(peek(reading), ...marks) ? take(reading) : undefined
+const accept = (parser: Parser, ...marks: readonly string[]): Token | undefined =>
+  isPunctuation(peek(parser), ...marks) ? take(parser) : undefined
 
-const complain = (reading: Reading, text: string, at = peek(reading).at): void =>
-  void reading.mistakes.push({ at, text })
+const reportError = (parser: Parser, text: string, at = peek(parser).at): void =>
+  void parser.mistakes.push({ at, text })
 
-function lose(reading: Reading, text: string, at?: number): never {
-  complain(reading, `Syntax error: ${text}`, at)
-  throw LOST
+function abort(parser: Parser, text: string, at?: number): never {
+  reportError(parser, `Syntax error: ${text}`, at)
+  throw ABORT
 }
 
-const listed = (marks: readonly string[]): string => (marks.length === 1 ? marks[0]! : `{${marks.join(', ')}}`)
+const formatExpected = (marks: readonly string[]): string => (marks.length === 1 ? marks[0]! : `{${marks.join(', ')}}`)
 
 /** Consumes one of `marks`. Recovers by skipping one extraneous token or by inserting a missing one. */
-function expectMark(reading: Reading, ...marks: readonly string[]): Token {
-  const found = takeMark(reading, ...marks)
+function expectToken(parser: Parser, ...marks: readonly string[]): Token {
+  const found = accept(parser, ...marks)
   if (found) return found
-  const { text, is, at } = peek(reading)
-  const wanted = listed(marks.map((mark) => `'${mark}'`))
-  if (isMark(peek(reading, 1), ...marks)) {
-    complain(reading, `Syntax error: extraneous input '${text}' expecting ${wanted}`)
-    reading.next++
-    return take(reading)
+  const { text, is, at } = peek(parser)
+  const expected = formatExpected(marks.map((mark) => `'${mark}'`))
+  if (isPunctuation(peek(parser, 1), ...marks)) {
+    reportError(parser, `Syntax error: extraneous input '${text}' expecting ${expected}`)
+    parser.next++
+    return take(parser)
   }
-  const canGoOn = marks[0] === ':' ? begins(peek(reading)) : is === 'end'
-  if (marks.length > 1 || !canGoOn) lose(reading, `mismatched input '${text}' expecting ${wanted}`)
-  complain(reading, `Syntax error: missing ${wanted} at '${text}'`)
+  const canRecover = marks[0] === ':' ? startsExpression(peek(parser)) : is === 'end'
+  if (marks.length > 1 || !canRecover) abort(parser, `mismatched input '${text}' expecting ${expected}`)
+  reportError(parser, `Syntax error: missing ${expected} at '${text}'`)
   return { is: 'mark', text: marks[0]!, at }
 }
 
-const BEGINNINGS = `{'[', '{', '(', '.', '-', '!', 'true', 'false', 'null', NUM_FLOAT, NUM_INT, NUM_UINT, STRING, BYTES, IDENTIFIER}`
+const EXPRESSION_STARTS = `{'[', '{', '(', '.', '-', '!', 'true', 'false', 'null', NUM_FLOAT, NUM_INT, NUM_UINT, STRING, BYTES, IDENTIFIER}`
 
-const begins = (token: Token): boolean =>
+const startsExpression = (token: Token): boolean =>
   token.is === 'mark' ? ['[', '{', '(', '.', '-', '!'].includes(token.text) : token.is !== 'end' && token.text !== 'in'
 
-function expectBeginning(reading: Reading): void {
-  const token = peek(reading)
-  if (begins(token)) return
-  if (token.is === 'end' || !begins(peek(reading, 1)))
-    lose(reading, `mismatched input '${token.text}' expecting ${BEGINNINGS}`)
-  complain(reading, `Syntax error: extraneous input '${token.text}' expecting ${BEGINNINGS}`)
-  reading.next++
+function expectExpressionStart(parser: Parser): void {
+  const token = peek(parser)
+  if (startsExpression(token)) return
+  if (token.is === 'end' || !startsExpression(peek(parser, 1)))
+    abort(parser, `mismatched input '${token.text}' expecting ${EXPRESSION_STARTS}`)
+  reportError(parser, `Syntax error: extraneous input '${token.text}' expecting ${EXPRESSION_STARTS}`)
+  parser.next++
 }
 
 const call = (name: string, at: number, args: readonly Node[], target?: Node): Call => ({
@@ -124,7 +124,7 @@ const call = (name: string, at: number, args: readonly Node[], target?: Node): C
   at,
 })
 
-const ORDER: readonly (readonly string[])[] = [
+const PRECEDENCE: readonly (readonly string[])[] = [
   ['||'],
   ['&&'],
   ['<', '<=', '>=', '>', '==', '!=', 'in'],
@@ -134,77 +134,77 @@ const ORDER: readonly (readonly string[])[] = [
 
 const operatorName = (mark: string): string => (mark === 'in' ? '@in' : `_${mark}_`)
 
-function operation(reading: Reading, level = 0): Node {
-  const marks = ORDER[level]
-  if (!marks) return unary(reading)
-  let left = operation(reading, level + 1)
-  for (let mark = takeMark(reading, ...marks); mark; mark = takeMark(reading, ...marks))
-    left = call(operatorName(mark.text), mark.at, [left, operation(reading, level + 1)])
+function parseBinary(parser: Parser, level = 0): Node {
+  const marks = PRECEDENCE[level]
+  if (!marks) return parseUnary(parser)
+  let left = parseBinary(parser, level + 1)
+  for (let mark = accept(parser, ...marks); mark; mark = accept(parser, ...marks))
+    left = call(operatorName(mark.text), mark.at, [left, parseBinary(parser, level + 1)])
   return left
 }
 
-function expression(reading: Reading): Node {
-  const condition = operation(reading)
-  const mark = takeMark(reading, '?')
+function parseExpression(parser: Parser): Node {
+  const condition = parseBinary(parser)
+  const mark = accept(parser, '?')
   if (!mark) return condition
-  const first = operation(reading)
-  expectMark(reading, ':')
-  return call('_?_:_', mark.at, [condition, first, expression(reading)])
+  const first = parseBinary(parser)
+  expectToken(parser, ':')
+  return call('_?_:_', mark.at, [condition, first, parseExpression(parser)])
 }
 
-function unary(reading: Reading): Node {
-  expectBeginning(reading)
-  const mark = takeMark(reading, '!', '-')
-  if (!mark) return member(reading)
-  const { is } = peek(reading)
+function parseUnary(parser: Parser): Node {
+  expectExpressionStart(parser)
+  const mark = accept(parser, '!', '-')
+  if (!mark) return parseMember(parser)
+  const { is } = peek(parser)
   if (mark.text === '-' && (is === 'int' || is === 'double'))
-    return behind(reading, number(reading, { ...take(reading), at: mark.at }, '-'))
+    return parsePostfix(parser, parseNumber(parser, { ...take(parser), at: mark.at }, '-'))
   let count = 1
-  while (takeMark(reading, mark.text)) count++
-  const operand = unary(reading)
+  while (accept(parser, mark.text)) count++
+  const operand = parseUnary(parser)
   return count % 2 === 0 ? operand : call(`${mark.text}_`, mark.at, [operand])
 }
 
-function member(reading: Reading): Node {
-  return behind(reading, primary(reading))
+function parseMember(parser: Parser): Node {
+  return parsePostfix(parser, parsePrimary(parser))
 }
 
-function behind(reading: Reading, begun: Node): Node {
-  let node = begun
-  for (let mark = takeMark(reading, '.', '['); mark; mark = takeMark(reading, '.', '['))
-    node = mark.text === '.' ? fieldOrCall(reading, node, mark) : item(reading, node, mark)
+function parsePostfix(parser: Parser, operand: Node): Node {
+  let node = operand
+  for (let mark = accept(parser, '.', '['); mark; mark = accept(parser, '.', '['))
+    node = mark.text === '.' ? parseSelectOrCall(parser, node, mark) : parseIndex(parser, node, mark)
   return node
 }
 
-function item(reading: Reading, of: Node, { at }: Token): Node {
-  const isOptional = takeMark(reading, '?') !== undefined
-  const index = expression(reading)
-  expectMark(reading, ']')
+function parseIndex(parser: Parser, of: Node, { at }: Token): Node {
+  const isOptional = accept(parser, '?') !== undefined
+  const index = parseExpression(parser)
+  expectToken(parser, ']')
   return call(isOptional ? '_[?_]' : '_[_]', at, [of, index])
 }
 
-function fieldOrCall(reading: Reading, of: Node, dot: Token): Node {
-  const isOptional = takeMark(reading, '?') !== undefined
-  const name = take(reading)
+function parseSelectOrCall(parser: Parser, of: Node, dot: Token): Node {
+  const isOptional = accept(parser, '?') !== undefined
+  const name = take(parser)
   if (name.is !== 'name') {
-    const end = name.is === 'end' ? reading.text.length : name.at + name.text.length
-    lose(reading, `no viable alternative at input '${reading.text.slice(dot.at, end)}'`, name.at)
+    const end = name.is === 'end' ? parser.text.length : name.at + name.text.length
+    abort(parser, `no viable alternative at input '${parser.text.slice(dot.at, end)}'`, name.at)
   }
-  const open = isOptional ? undefined : takeMark(reading, '(')
+  const open = isOptional ? undefined : accept(parser, '(')
   if (!open) return { is: 'field', of, name: name.text, isOptional, at: dot.at }
-  return expanded(reading, call(name.text, open.at, args(reading), of))
+  return expandMacro(parser, call(name.text, open.at, args(parser), of))
 }
 
-function args(reading: Reading): readonly Node[] {
-  if (takeMark(reading, ')')) return []
-  const found = [expression(reading)]
-  while (takeMark(reading, ',')) found.push(expression(reading))
-  expectMark(reading, ')')
+function args(parser: Parser): readonly Node[] {
+  if (accept(parser, ')')) return []
+  const found = [parseExpression(parser)]
+  while (accept(parser, ',')) found.push(parseExpression(parser))
+  expectToken(parser, ')')
   return found
 }
 
 /** The forms of each macro, as [variables, expressions]. */
-const WALKS: Readonly<Record<string, readonly (readonly [number, number])[]>> = {
+const MACROS: Readonly<Record<string, readonly (readonly [number, number])[]>> = {
   all: [
     [1, 1],
     [2, 1],
@@ -240,140 +240,144 @@ const WALKS: Readonly<Record<string, readonly (readonly [number, number])[]>> = 
   optFlatMap: [[1, 1]],
 }
 
-function simpleName(reading: Reading, node: Node): string {
+function simpleName(parser: Parser, node: Node): string {
   if (node.is === 'name') return node.name
-  complain(reading, 'argument must be a simple name', node.at)
+  reportError(parser, 'argument must be a simple name', node.at)
   return ''
 }
 
 /** Expands a macro call; other calls are returned unchanged. */
-function expanded(reading: Reading, made: Call): Node {
-  const { name, target, args: given, at } = made
-  if (!target) return name === 'has' && given.length === 1 ? has(reading, given[0]!, at) : made
-  const form = (Object.hasOwn(WALKS, name) ? WALKS[name]! : []).find(([names, steps]) => names + steps === given.length)
-  if (!form) return made
-  const names = given.slice(0, form[0]).map((node) => simpleName(reading, node))
-  return { is: 'walk', name, range: target, names, steps: given.slice(form[0]), at }
+function expandMacro(parser: Parser, callNode: Call): Node {
+  const { name, target, args: callArgs, at } = callNode
+  if (!target) return name === 'has' && callArgs.length === 1 ? expandHas(parser, callArgs[0]!, at) : callNode
+  const form = (Object.hasOwn(MACROS, name) ? MACROS[name]! : []).find(
+    ([names, steps]) => names + steps === callArgs.length,
+  )
+  if (!form) return callNode
+  const names = callArgs.slice(0, form[0]).map((node) => simpleName(parser, node))
+  return { is: 'walk', name, range: target, names, steps: callArgs.slice(form[0]), at }
 }
 
-function has(reading: Reading, node: Node, at: number): Node {
+function expandHas(parser: Parser, node: Node, at: number): Node {
   if (node.is === 'field') return { is: 'has', of: node.of, name: node.name, at }
-  complain(reading, 'invalid argument to has() macro', node.at)
+  reportError(parser, 'invalid argument to has() macro', node.at)
   return node
 }
 
 const RESERVED =
   /^(?:as|break|const|continue|else|for|function|if|import|let|loop|package|namespace|return|var|void|while)$/
 
-const WORDS: Readonly<Record<string, Value>> = { true: true, false: false, null: null }
+const KEYWORDS: Readonly<Record<string, Value>> = { true: true, false: false, null: null }
 
-const LARGEST = 2n ** 63n
+const INT_LIMIT = 2n ** 63n
 
-function number(reading: Reading, { is, text, at }: Token, sign = ''): Node {
+function parseNumber(parser: Parser, { is, text, at }: Token, sign = ''): Node {
   if (is === 'double') return { is: 'literal', value: Number(sign + text), at }
   const amount = BigInt(text.replace(/u$/i, '')) * (sign ? -1n : 1n)
-  const fits = is === 'uint' ? amount < LARGEST * 2n : amount < LARGEST && amount >= -LARGEST
-  if (!fits) complain(reading, `invalid ${is} literal`, at)
+  const fits = is === 'uint' ? amount < INT_LIMIT * 2n : amount < INT_LIMIT && amount >= -INT_LIMIT
+  if (!fits) reportError(parser, `invalid ${is} literal`, at)
   return { is: 'literal', value: is === 'uint' ? uintOf(amount) : amount, at }
 }
 
-function primary(reading: Reading): Node {
-  const token = take(reading)
+function parsePrimary(parser: Parser): Node {
+  const token = take(parser)
   const { is, text, at } = token
-  if (is === 'mark') return bracketed(reading, token)
+  if (is === 'mark') return parseBracketed(parser, token)
   if (is === 'name')
-    return Object.hasOwn(WORDS, text) ? { is: 'literal', value: WORDS[text]!, at } : named(reading, token)
+    return Object.hasOwn(KEYWORDS, text)
+      ? { is: 'literal', value: KEYWORDS[text]!, at }
+      : parseIdentifier(parser, token)
   if (is === 'string') return { is: 'literal', value: stringValue(text), at }
   if (is === 'bytes') return { is: 'literal', value: bytesOf(bytesValue(text.slice(1))), at }
-  return number(reading, token)
+  return parseNumber(parser, token)
 }
 
-function bracketed(reading: Reading, { text, at }: Token): Node {
-  if (text === '[') return list(reading, at)
-  if (text === '{') return map(reading, at)
-  if (text === '.') return named(reading, take(reading))
-  const inside = expression(reading)
-  expectMark(reading, ')')
+function parseBracketed(parser: Parser, { text, at }: Token): Node {
+  if (text === '[') return parseList(parser, at)
+  if (text === '{') return parseMap(parser, at)
+  if (text === '.') return parseIdentifier(parser, take(parser))
+  const inside = parseExpression(parser)
+  expectToken(parser, ')')
   return inside
 }
 
 /** The number of tokens in a qualified type name before a brace (`Object.spec{`); -1 if there is none. */
-function typeLength(reading: Reading): number {
+function typeLength(parser: Parser): number {
   let length = 0
-  while (isMark(peek(reading, length), '.') && peek(reading, length + 1).is === 'name') length += 2
-  return isMark(peek(reading, length), '{') ? length : -1
+  while (isPunctuation(peek(parser, length), '.') && peek(parser, length + 1).is === 'name') length += 2
+  return isPunctuation(peek(parser, length), '{') ? length : -1
 }
 
-function named(reading: Reading, { text, at }: Token): Node {
-  if (RESERVED.test(text)) complain(reading, `reserved identifier: ${text}`, at)
-  const length = typeLength(reading)
-  if (length >= 0) return object(reading, text, length)
-  const open = takeMark(reading, '(')
-  return open ? expanded(reading, call(text, open.at, args(reading))) : { is: 'name', name: text, at }
+function parseIdentifier(parser: Parser, { text, at }: Token): Node {
+  if (RESERVED.test(text)) reportError(parser, `reserved identifier: ${text}`, at)
+  const length = typeLength(parser)
+  if (length >= 0) return parseObject(parser, text, length)
+  const open = accept(parser, '(')
+  return open ? expandMacro(parser, call(text, open.at, args(parser))) : { is: 'name', name: text, at }
 }
 
-function object(reading: Reading, first: string, length: number): Node {
+function parseObject(parser: Parser, first: string, length: number): Node {
   const type =
     first +
-    reading.tokens
-      .slice(reading.next, reading.next + length)
+    parser.tokens
+      .slice(parser.next, parser.next + length)
       .map(({ text }) => text)
       .join('')
-  reading.next += length
-  const { at } = take(reading)
+  parser.next += length
+  const { at } = take(parser)
   const fields: NamedField[] = []
-  while (!takeMark(reading, '}')) {
-    const isOptional = takeMark(reading, '?') !== undefined
-    const name = take(reading)
+  while (!accept(parser, '}')) {
+    const isOptional = accept(parser, '?') !== undefined
+    const name = take(parser)
     if (name.is !== 'name')
-      lose(reading, `mismatched input '${name.text}' expecting {'}', ',', '?', IDENTIFIER}`, name.at)
-    const colon = expectMark(reading, ':')
-    fields.push({ name: name.text, value: expression(reading), isOptional, at: colon.at })
-    if (!isMark(peek(reading), '}')) expectMark(reading, '}', ',')
+      abort(parser, `mismatched input '${name.text}' expecting {'}', ',', '?', IDENTIFIER}`, name.at)
+    const colon = expectToken(parser, ':')
+    fields.push({ name: name.text, value: parseExpression(parser), isOptional, at: colon.at })
+    if (!isPunctuation(peek(parser), '}')) expectToken(parser, '}', ',')
   }
   return { is: 'object', type, fields, at }
 }
 
-function list(reading: Reading, at: number): Node {
+function parseList(parser: Parser, at: number): Node {
   const items: Node[] = []
   const optional: number[] = []
-  while (!takeMark(reading, ']')) {
-    if (takeMark(reading, '?')) optional.push(items.length)
-    items.push(expression(reading))
-    if (!isMark(peek(reading), ']')) expectMark(reading, ']', ',')
+  while (!accept(parser, ']')) {
+    if (accept(parser, '?')) optional.push(items.length)
+    items.push(parseExpression(parser))
+    if (!isPunctuation(peek(parser), ']')) expectToken(parser, ']', ',')
   }
   return { is: 'list', items, optional, at }
 }
 
-function map(reading: Reading, at: number): Node {
+function parseMap(parser: Parser, at: number): Node {
   const entries: Entry[] = []
-  while (!takeMark(reading, '}')) {
-    const isOptional = takeMark(reading, '?') !== undefined
-    const key = expression(reading)
-    expectMark(reading, ':')
-    entries.push({ key, value: expression(reading), isOptional })
-    if (!isMark(peek(reading), '}')) expectMark(reading, '}', ',')
+  while (!accept(parser, '}')) {
+    const isOptional = accept(parser, '?') !== undefined
+    const key = parseExpression(parser)
+    expectToken(parser, ':')
+    entries.push({ key, value: parseExpression(parser), isOptional })
+    if (!isPunctuation(peek(parser), '}')) expectToken(parser, '}', ',')
   }
   return { is: 'map', entries, at }
 }
 
-function whole(reading: Reading): Node {
-  const node = expression(reading)
-  const { is, text } = peek(reading)
-  const how = peek(reading, 1).is === 'end' ? 'extraneous' : 'mismatched'
-  if (is !== 'end') lose(reading, `${how} input '${text}' expecting <EOF>`)
+function parseRoot(parser: Parser): Node {
+  const node = parseExpression(parser)
+  const { is, text } = peek(parser)
+  const how = peek(parser, 1).is === 'end' ? 'extraneous' : 'mismatched'
+  if (is !== 'end') abort(parser, `${how} input '${text}' expecting <EOF>`)
   return node
 }
 
 /** Returns the syntax tree, or the errors. */
-export function parse(text: string): Node | readonly Mistake[] {
-  const { tokens, mistakes } = wordsOf(text)
-  const reading: Reading = { text, tokens, mistakes: [...mistakes], next: 0 }
+export function parse(text: string): Node | readonly SourceError[] {
+  const { tokens, mistakes: errors } = tokenize(text)
+  const parser: Parser = { text, tokens, mistakes: [...errors], next: 0 }
   try {
-    const node = whole(reading)
-    return reading.mistakes.length > 0 ? reading.mistakes : node
+    const node = parseRoot(parser)
+    return parser.mistakes.length > 0 ? parser.mistakes : node
   } catch (thrown) {
-    if (thrown !== LOST) throw thrown
-    return reading.mistakes
+    if (thrown !== ABORT) throw thrown
+    return parser.mistakes
   }
 }

@@ -1,9 +1,9 @@
 /** Regular expressions in CEL, which have RE2 syntax. */
 import { compileRe2, type Re2 } from '../regexp/re2.ts'
-import { failed, type Value } from './values.ts'
+import { errorValue, type Value } from './values.ts'
 
 /** Calls `use` with the compiled pattern. An invalid pattern is an evaluation error. */
 export function withPattern(source: string, use: (pattern: Re2) => Value): Value {
   const pattern = compileRe2(source)
-  return 'problem' in pattern ? failed(pattern.problem) : use(pattern)
+  return 'problem' in pattern ? errorValue(pattern.problem) : use(pattern)
 }

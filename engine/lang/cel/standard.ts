@@ -8,97 +8,100 @@ import { parseDuration } from '../../std/duration.ts'
 import { goFloat } from '../../std/go-value.ts'
 import { parseUnix, unixTimestamp } from '../../std/time.ts'
 import { loadTimeZone } from '../../std/time-zone.ts'
-import type { Table } from './functions.ts'
+import type { FunctionTable } from './functions.ts'
 import { typeNamed } from './run.ts'
 import {
   bytesIn,
   bytesOf,
-  failed,
+  durationValue,
+  errorValue,
   optionalValue,
   plainNumber,
-  type Special,
-  same,
-  spanOf,
-  timeOf,
+  type TaggedValue,
+  timestampValue,
   uintOf,
   type Value,
+  valueEquals,
 } from './values.ts'
 
-type Amount = bigint | number
+type Numeric = bigint | number
 
-const amountOf = ({ is }: Special): bigint => is as bigint
+const amountOf = ({ is }: TaggedValue): bigint => is as bigint
 
 const LIMIT = 2n ** 63n
 
-const whole = (value: bigint): Value => (value < LIMIT && value >= -LIMIT ? value : failed('integer overflow'))
+const checkedInt = (value: bigint): Value => (value < LIMIT && value >= -LIMIT ? value : errorValue('integer overflow'))
 
-const positive = (value: bigint): Value =>
-  value >= 0n && value < LIMIT * 2n ? uintOf(value) : failed('unsigned integer overflow')
+const checkedUint = (value: bigint): Value =>
+  value >= 0n && value < LIMIT * 2n ? uintOf(value) : errorValue('unsigned integer overflow')
 
-const byNothing = (other: bigint, word: string, divide: () => Value): Value =>
-  other === 0n ? failed(`${word} by zero`) : divide()
+const checkDivisor = (b: bigint, operation: string, divide: () => Value): Value =>
+  b === 0n ? errorValue(`${operation} by zero`) : divide()
 
 const unsigned =
-  (operate: (one: bigint, other: bigint) => bigint) =>
-  (one: Special, other: Special): Value =>
-    positive(operate(amountOf(one), amountOf(other)))
+  (operate: (a: bigint, b: bigint) => bigint) =>
+  (a: TaggedValue, b: TaggedValue): Value =>
+    checkedUint(operate(amountOf(a), amountOf(b)))
 
-const ARITHMETIC: Table = {
-  '_+_(int, int): int': (one: bigint, other: bigint) => whole(one + other),
-  '_-_(int, int): int': (one: bigint, other: bigint) => whole(one - other),
-  '_*_(int, int): int': (one: bigint, other: bigint) => whole(one * other),
-  '_/_(int, int): int': (one: bigint, other: bigint) => byNothing(other, 'division', () => whole(one / other)),
-  '_%_(int, int): int': (one: bigint, other: bigint) => byNothing(other, 'modulus', () => one % other),
-  '-_(int): int': (value: bigint) => whole(-value),
-  '_+_(double, double): double': (one: number, other: number) => one + other,
-  '_-_(double, double): double': (one: number, other: number) => one - other,
-  '_*_(double, double): double': (one: number, other: number) => one * other,
-  '_/_(double, double): double': (one: number, other: number) => one / other,
+const ARITHMETIC: FunctionTable = {
+  '_+_(int, int): int': (a: bigint, b: bigint) => checkedInt(a + b),
+  '_-_(int, int): int': (a: bigint, b: bigint) => checkedInt(a - b),
+  '_*_(int, int): int': (a: bigint, b: bigint) => checkedInt(a * b),
+  '_/_(int, int): int': (a: bigint, b: bigint) => checkDivisor(b, 'division', () => checkedInt(a / b)),
+  '_%_(int, int): int': (a: bigint, b: bigint) => checkDivisor(b, 'modulus', () => a % b),
+  '-_(int): int': (value: bigint) => checkedInt(-value),
+  '_+_(double, double): double': (a: number, b: number) => a + b,
+  '_-_(double, double): double': (a: number, b: number) => a - b,
+  '_*_(double, double): double': (a: number, b: number) => a * b,
+  '_/_(double, double): double': (a: number, b: number) => a / b,
   '-_(double): double': (value: number) => -value,
-  '_+_(uint, uint): uint': unsigned((one, other) => one + other),
-  '_-_(uint, uint): uint': unsigned((one, other) => one - other),
-  '_*_(uint, uint): uint': unsigned((one, other) => one * other),
-  '_/_(uint, uint): uint': (one: Special, other: Special) =>
-    byNothing(amountOf(other), 'division', () => uintOf(amountOf(one) / amountOf(other))),
-  '_%_(uint, uint): uint': (one: Special, other: Special) =>
-    byNothing(amountOf(other), 'modulus', () => uintOf(amountOf(one) % amountOf(other))),
-  '_+_(string, string): string': (one: string, other: string) => one + other,
-  '_+_(bytes, bytes): bytes': (one: Special, other: Special) => bytesOf([...bytesIn(one), ...bytesIn(other)]),
-  '_+_(list(A), list(A)): list(A)': (one: readonly Value[], other: readonly Value[]) => [...one, ...other],
-  '_+_(timestamp, duration): timestamp': (time: Special, span: Special) => timeOf(amountOf(time) + amountOf(span)),
-  '_+_(duration, timestamp): timestamp': (span: Special, time: Special) => timeOf(amountOf(time) + amountOf(span)),
-  '_+_(duration, duration): duration': (one: Special, other: Special) => spanOf(amountOf(one) + amountOf(other)),
-  '_-_(timestamp, timestamp): duration': (one: Special, other: Special) => spanOf(amountOf(one) - amountOf(other)),
-  '_-_(timestamp, duration): timestamp': (time: Special, span: Special) => timeOf(amountOf(time) - amountOf(span)),
-  '_-_(duration, duration): duration': (one: Special, other: Special) => spanOf(amountOf(one) - amountOf(other)),
+  '_+_(uint, uint): uint': unsigned((a, b) => a + b),
+  '_-_(uint, uint): uint': unsigned((a, b) => a - b),
+  '_*_(uint, uint): uint': unsigned((a, b) => a * b),
+  '_/_(uint, uint): uint': (a: TaggedValue, b: TaggedValue) =>
+    checkDivisor(amountOf(b), 'division', () => uintOf(amountOf(a) / amountOf(b))),
+  '_%_(uint, uint): uint': (a: TaggedValue, b: TaggedValue) =>
+    checkDivisor(amountOf(b), 'modulus', () => uintOf(amountOf(a) % amountOf(b))),
+  '_+_(string, string): string': (a: string, b: string) => a + b,
+  '_+_(bytes, bytes): bytes': (a: TaggedValue, b: TaggedValue) => bytesOf([...bytesIn(a), ...bytesIn(b)]),
+  '_+_(list(A), list(A)): list(A)': (a: readonly Value[], b: readonly Value[]) => [...a, ...b],
+  '_+_(timestamp, duration): timestamp': (time: TaggedValue, span: TaggedValue) =>
+    timestampValue(amountOf(time) + amountOf(span)),
+  '_+_(duration, timestamp): timestamp': (span: TaggedValue, time: TaggedValue) =>
+    timestampValue(amountOf(time) + amountOf(span)),
+  '_+_(duration, duration): duration': (a: TaggedValue, b: TaggedValue) => durationValue(amountOf(a) + amountOf(b)),
+  '_-_(timestamp, timestamp): duration': (a: TaggedValue, b: TaggedValue) => durationValue(amountOf(a) - amountOf(b)),
+  '_-_(timestamp, duration): timestamp': (time: TaggedValue, span: TaggedValue) =>
+    timestampValue(amountOf(time) - amountOf(span)),
+  '_-_(duration, duration): duration': (a: TaggedValue, b: TaggedValue) => durationValue(amountOf(a) - amountOf(b)),
 }
 
-type Ordered = string | Amount | boolean | readonly number[]
+type Ordered = string | Numeric | boolean | readonly number[]
 
 function orderedForm(value: Value): Ordered {
   const plain = plainNumber(value)
-  if (typeof plain === 'object') return (plain as Special).is as Ordered
+  if (typeof plain === 'object') return (plain as TaggedValue).is as Ordered
   return plain
 }
 
 /** Strings are compared as UTF-8, which is code point order. */
 function compare(first: Value, second: Value): number {
-  const [one, other] = [orderedForm(first), orderedForm(second)]
-  if (typeof one === 'string' && typeof other === 'string') return compareLists(utf8Bytes(one), utf8Bytes(other))
-  if (Array.isArray(one) && Array.isArray(other)) return compareLists(one, other)
-  return one < other ? -1 : one > other ? 1 : 0
+  const [a, b] = [orderedForm(first), orderedForm(second)]
+  if (typeof a === 'string' && typeof b === 'string') return compareLists(utf8Bytes(a), utf8Bytes(b))
+  if (Array.isArray(a) && Array.isArray(b)) return compareLists(a, b)
+  return a < b ? -1 : a > b ? 1 : 0
 }
 
-function compareLists(one: readonly number[], other: readonly number[]): number {
-  const at = one.findIndex((byte, index) => byte !== other[index])
-  if (at < 0) return one.length === other.length ? 0 : -1
-  return at >= other.length || one[at]! > other[at]! ? 1 : -1
+function compareLists(a: readonly number[], b: readonly number[]): number {
+  const at = a.findIndex((byte, index) => byte !== b[index])
+  if (at < 0) return a.length === b.length ? 0 : -1
+  return at >= b.length || a[at]! > b[at]! ? 1 : -1
 }
 
 const NUMBERS = ['int', 'uint', 'double']
 const COMPARED = [
-  ...NUMBERS.flatMap((one) => NUMBERS.map((other) => [one, other] as const)),
-  ...['bool', 'string', 'bytes', 'timestamp', 'duration'].map((one) => [one, one] as const),
+  ...NUMBERS.flatMap((a) => NUMBERS.map((b) => [a, b] as const)),
+  ...['bool', 'string', 'bytes', 'timestamp', 'duration'].map((a) => [a, a] as const),
 ]
 
 const ORDERS: Readonly<Record<string, (order: number) => boolean>> = {
@@ -108,34 +111,31 @@ const ORDERS: Readonly<Record<string, (order: number) => boolean>> = {
   '_>=_': (order) => order >= 0,
 }
 
-const COMPARISONS: Table = Object.fromEntries(
+const COMPARISONS: FunctionTable = Object.fromEntries(
   Object.entries(ORDERS).flatMap(([name, holds]) =>
-    COMPARED.map(([one, other]) => [
-      `${name}(${one}, ${other}): bool`,
-      (left: Value, right: Value) => holds(compare(left, right)),
-    ]),
+    COMPARED.map(([a, b]) => [`${name}(${a}, ${b}): bool`, (left: Value, right: Value) => holds(compare(left, right))]),
   ),
 )
 
 const at = (list: readonly Value[], index: bigint): Value | undefined => list[Number(index)]
 
-const keyText = (key: Value): string => (typeof key === 'object' ? String((key as Special).is) : String(key))
+const keyText = (key: Value): string => (typeof key === 'object' ? String((key as TaggedValue).is) : String(key))
 
-const GENERAL: Table = {
-  '_==_(A, A): bool': same,
-  '_!=_(A, A): bool': (one: Value, other: Value) => !same(one, other),
+const GENERAL: FunctionTable = {
+  '_==_(A, A): bool': valueEquals,
+  '_!=_(A, A): bool': (a: Value, b: Value) => !valueEquals(a, b),
   '!_(bool): bool': (value: boolean) => !value,
   '_?_:_(bool, A, A): A': (condition: boolean, yes: Value, no: Value) => (condition ? yes : no),
-  '@in(A, list(A)): bool': (value: Value, list: readonly Value[]) => list.some((item) => same(item, value)),
+  '@in(A, list(A)): bool': (value: Value, list: readonly Value[]) => list.some((item) => valueEquals(item, value)),
   '@in(A, map(A, B)): bool': (key: Value, map: ReadonlyMap<Value, Value>) => map.has(key),
   '_[_](list(A), int): A': (list: readonly Value[], index: bigint) =>
-    at(list, index) ?? failed(`index out of bounds: ${index}`),
-  '_[_](optional_type(list(A)), int): optional_type(A)': ({ is }: Special, index: bigint) =>
+    at(list, index) ?? errorValue(`index out of bounds: ${index}`),
+  '_[_](optional_type(list(A)), int): optional_type(A)': ({ is }: TaggedValue, index: bigint) =>
     optionalValue(is === undefined ? undefined : at(is as readonly Value[], index)),
-  '_[_](optional_type(map(A, B)), A): optional_type(B)': ({ is }: Special, key: Value) =>
+  '_[_](optional_type(map(A, B)), A): optional_type(B)': ({ is }: TaggedValue, key: Value) =>
     optionalValue((is as ReadonlyMap<Value, Value> | undefined)?.get(key)),
   '_[_](map(A, B), A): B': (map: ReadonlyMap<Value, Value>, key: Value) =>
-    map.get(key) ?? failed(`no such key: ${keyText(key)}`),
+    map.get(key) ?? errorValue(`no such key: ${keyText(key)}`),
   '_[?_](list(A), int): optional_type(A)': (list: readonly Value[], index: bigint) => optionalValue(at(list, index)),
   '_[?_](map(A, B), A): optional_type(B)': (map: ReadonlyMap<Value, Value>, key: Value) => optionalValue(map.get(key)),
   'type(A): type(A)': typeNamed,
@@ -147,33 +147,38 @@ const ZEROS: readonly unknown[] = [null, false, 0n, 0, '']
 const isZero = (value: Value): boolean =>
   ZEROS.includes(value) || (Array.isArray(value) && value.length === 0) || (value instanceof Map && value.size === 0)
 
-const OPTIONALS: Table = {
+const OPTIONALS: FunctionTable = {
   'optional.of(A): optional_type(A)': optionalValue,
   'optional.ofNonZeroValue(A): optional_type(A)': (value: Value) => optionalValue(isZero(value) ? undefined : value),
   'optional.none(): optional_type(A)': () => optionalValue(undefined),
-  'optional_type(A).hasValue(): bool': ({ is }: Special) => is !== undefined,
-  'optional_type(A).value(): A': ({ is }: Special) =>
-    (is as Value | undefined) === undefined ? failed('optional.none() dereference') : (is as Value),
-  'optional_type(A).or(optional_type(A)): optional_type(A)': (one: Special, other: Special) =>
-    one.is === undefined ? other : one,
-  'optional_type(A).orValue(A): A': ({ is }: Special, other: Value) => (is === undefined ? other : (is as Value)),
+  'optional_type(A).hasValue(): bool': ({ is }: TaggedValue) => is !== undefined,
+  'optional_type(A).value(): A': ({ is }: TaggedValue) =>
+    (is as Value | undefined) === undefined ? errorValue('optional.none() dereference') : (is as Value),
+  'optional_type(A).or(optional_type(A)): optional_type(A)': (a: TaggedValue, b: TaggedValue) =>
+    a.is === undefined ? b : a,
+  'optional_type(A).orValue(A): A': ({ is }: TaggedValue, b: Value) => (is === undefined ? b : (is as Value)),
 }
 
 const MILLION = 1_000_000n
 
 /** The nanoseconds of a timestamp below millisecond precision. */
-const finer = (text: string): bigint => BigInt((/\.\d{3}(\d{1,6})/.exec(text)?.[1] ?? '').padEnd(6, '0') || 0)
+const subMillisecondNanos = (text: string): bigint =>
+  BigInt((/\.\d{3}(\d{1,6})/.exec(text)?.[1] ?? '').padEnd(6, '0') || 0)
 
-const unlike = (type: string): Value => failed(`type conversion error from 'string' to '${type}'`)
+const conversionError = (type: string): Value => errorValue(`type conversion error from 'string' to '${type}'`)
 
 function readTime(text: string): Value {
   const unix = parseUnix(text)
-  return unix === undefined ? unlike('google.protobuf.Timestamp') : timeOf(BigInt(unix) * MILLION + finer(text))
+  return unix === undefined
+    ? conversionError('google.protobuf.Timestamp')
+    : timestampValue(BigInt(unix) * MILLION + subMillisecondNanos(text))
 }
 
-function readSpan(text: string): Value {
+function readDuration(text: string): Value {
   const span = parseDuration(text)
-  return typeof span === 'string' ? unlike('google.protobuf.Duration') : spanOf(BigInt(Math.round(span * 1e6)))
+  return typeof span === 'string'
+    ? conversionError('google.protobuf.Duration')
+    : durationValue(BigInt(Math.round(span * 1e6)))
 }
 
 const fraction = (nanos: bigint): string =>
@@ -182,80 +187,81 @@ const fraction = (nanos: bigint): string =>
 const BILLION = 1_000_000_000n
 
 /** Unix seconds, rounded down. */
-const secondsOf = ({ is }: Special): bigint => ((is as bigint) - modulo(is as bigint, BILLION)) / BILLION
+const secondsOf = ({ is }: TaggedValue): bigint => ((is as bigint) - modulo(is as bigint, BILLION)) / BILLION
 
 const modulo = (value: bigint, by: bigint): bigint => ((value % by) + by) % by
 
-const timeText = (time: Special): string =>
+const timeText = (time: TaggedValue): string =>
   unixTimestamp(Number(secondsOf(time)) * 1000).replace('Z', `${fraction(modulo(amountOf(time), BILLION))}Z`)
 
 /** Always in seconds: `1.5s`. */
-function spanText({ is }: Special): string {
+function durationText({ is }: TaggedValue): string {
   const nanos = is as bigint
   const size = nanos < 0n ? -nanos : nanos
   return `${nanos < 0n ? '-' : ''}${size / BILLION}${fraction(size % BILLION)}s`
 }
 
-function readWhole(text: string): Value {
-  if (!/^[-+]?\d+$/.test(text)) return unlike('int')
+function readInt(text: string): Value {
+  if (!/^[-+]?\d+$/.test(text)) return conversionError('int')
   const value = BigInt(text.replace('+', ''))
-  return value < LIMIT && value >= -LIMIT ? value : unlike('int')
+  return value < LIMIT && value >= -LIMIT ? value : conversionError('int')
 }
 
-const readUnsigned = (text: string): Value => (/^\d+$/.test(text) ? uintOf(BigInt(text)) : unlike('uint'))
+const readUnsigned = (text: string): Value => (/^\d+$/.test(text) ? uintOf(BigInt(text)) : conversionError('uint'))
 
 function readDouble(text: string): Value {
   const value = Number(text)
-  return text.trim() === '' || Number.isNaN(value) ? unlike('double') : value
+  return text.trim() === '' || Number.isNaN(value) ? conversionError('double') : value
 }
 
 const TRUE = ['1', 't', 'T', 'true', 'TRUE', 'True']
 const FALSE = ['0', 'f', 'F', 'false', 'FALSE', 'False']
 
-const readBool = (text: string): Value => TRUE.includes(text) || (FALSE.includes(text) ? false : unlike('bool'))
+const readBool = (text: string): Value =>
+  TRUE.includes(text) || (FALSE.includes(text) ? false : conversionError('bool'))
 
-const CONVERSIONS: Table = {
+const CONVERSIONS: FunctionTable = {
   'string(string): string': (text: string) => text,
   'string(int): string': String,
-  'string(uint): string': (value: Special) => String(value.is),
+  'string(uint): string': (value: TaggedValue) => String(value.is),
   'string(double): string': (value: number) => goFloat(value, 6),
   'string(bool): string': String,
-  'string(bytes): string': (value: Special) => textOfUtf8(bytesIn(value)),
+  'string(bytes): string': (value: TaggedValue) => textOfUtf8(bytesIn(value)),
   'string(timestamp): string': timeText,
-  'string(duration): string': spanText,
+  'string(duration): string': durationText,
   'int(int): int': (value: bigint) => value,
-  'int(string): int': readWhole,
+  'int(string): int': readInt,
   'int(double): int': (value: number) =>
-    Number.isFinite(value) ? whole(BigInt(Math.trunc(value))) : failed('integer overflow'),
-  'int(uint): int': (value: Special) => whole(amountOf(value)),
+    Number.isFinite(value) ? checkedInt(BigInt(Math.trunc(value))) : errorValue('integer overflow'),
+  'int(uint): int': (value: TaggedValue) => checkedInt(amountOf(value)),
   'int(timestamp): int': secondsOf,
   'int(duration): int': amountOf,
-  'uint(uint): uint': (value: Special) => value,
-  'uint(int): uint': positive,
-  'uint(double): uint': (value: number) => positive(BigInt(Math.trunc(value))),
+  'uint(uint): uint': (value: TaggedValue) => value,
+  'uint(int): uint': checkedUint,
+  'uint(double): uint': (value: number) => checkedUint(BigInt(Math.trunc(value))),
   'uint(string): uint': readUnsigned,
   'double(double): double': (value: number) => value,
   'double(int): double': Number,
-  'double(uint): double': (value: Special) => Number(value.is),
+  'double(uint): double': (value: TaggedValue) => Number(value.is),
   'double(string): double': readDouble,
   'bool(bool): bool': (value: boolean) => value,
   'bool(string): bool': readBool,
-  'bytes(bytes): bytes': (value: Special) => value,
+  'bytes(bytes): bytes': (value: TaggedValue) => value,
   'bytes(string): bytes': (text: string) => bytesOf(utf8Bytes(text)),
-  'timestamp(timestamp): timestamp': (value: Special) => value,
+  'timestamp(timestamp): timestamp': (value: TaggedValue) => value,
   'timestamp(string): timestamp': readTime,
-  'timestamp(int): timestamp': (seconds: bigint) => timeOf(seconds * BILLION),
-  'duration(duration): duration': (value: Special) => value,
-  'duration(string): duration': readSpan,
-  'duration(int): duration': spanOf,
+  'timestamp(int): timestamp': (seconds: bigint) => timestampValue(seconds * BILLION),
+  'duration(duration): duration': (value: TaggedValue) => value,
+  'duration(string): duration': readDuration,
+  'duration(int): duration': durationValue,
 }
 
 /** Parses a timestamp or a duration. */
 export const valueFrom = (type: 'timestamp' | 'duration', text: string): Value =>
-  type === 'timestamp' ? readTime(text) : readSpan(text)
+  type === 'timestamp' ? readTime(text) : readDuration(text)
 
 /** The local time in seconds, in a named zone or at an offset such as `+02:00`. Undefined if the zone is unknown. */
-function shifted(time: Special, zone = 'UTC'): bigint | undefined {
+function localSeconds(time: TaggedValue, zone = 'UTC'): bigint | undefined {
   const unix = secondsOf(time)
   const [, sign, hours, minutes] = /^([-+]?)(\d\d?):(\d\d?)$/.exec(zone) ?? []
   if (sign !== undefined) return unix + BigInt(`${sign}${Number(hours) * 3600 + Number(minutes) * 60}`)
@@ -275,7 +281,7 @@ const between =
 const dayOfYear = (seconds: bigint): bigint =>
   (seconds - BigInt(parseUnix(`${textOf(seconds).slice(0, 4)}-01-01T00:00:00Z`)! / 1000)) / DAY
 
-const PARTS: Readonly<Record<string, (seconds: bigint, time: Special) => bigint>> = {
+const PARTS: Readonly<Record<string, (seconds: bigint, time: TaggedValue) => bigint>> = {
   getFullYear: between(0, 4),
   getMonth: between(5, 7, 1n),
   getDate: between(8, 10),
@@ -289,23 +295,23 @@ const PARTS: Readonly<Record<string, (seconds: bigint, time: Special) => bigint>
 }
 
 const partIn =
-  (part: (seconds: bigint, time: Special) => bigint) =>
-  (time: Special, zone?: string): Value => {
-    const seconds = shifted(time, zone)
-    return seconds === undefined ? failed(`unknown time zone ${zone}`) : part(seconds, time)
+  (part: (seconds: bigint, time: TaggedValue) => bigint) =>
+  (time: TaggedValue, zone?: string): Value => {
+    const seconds = localSeconds(time, zone)
+    return seconds === undefined ? errorValue(`unknown time zone ${zone}`) : part(seconds, time)
   }
 
-const TIMES: Table = {
+const TIMES: FunctionTable = {
   ...Object.fromEntries(
     Object.entries(PARTS).flatMap(([name, part]) => [
       [`timestamp.${name}(): int`, partIn(part)],
       [`timestamp.${name}(string): int`, partIn(part)],
     ]),
   ),
-  'duration.getHours(): int': (span: Special) => amountOf(span) / (BILLION * 3600n),
-  'duration.getMinutes(): int': (span: Special) => amountOf(span) / (BILLION * 60n),
-  'duration.getSeconds(): int': (span: Special) => amountOf(span) / BILLION,
-  'duration.getMilliseconds(): int': (span: Special) => amountOf(span) / MILLION,
+  'duration.getHours(): int': (span: TaggedValue) => amountOf(span) / (BILLION * 3600n),
+  'duration.getMinutes(): int': (span: TaggedValue) => amountOf(span) / (BILLION * 60n),
+  'duration.getSeconds(): int': (span: TaggedValue) => amountOf(span) / BILLION,
+  'duration.getMilliseconds(): int': (span: TaggedValue) => amountOf(span) / MILLION,
 }
 
-export const STANDARD: readonly Table[] = [ARITHMETIC, COMPARISONS, GENERAL, OPTIONALS, CONVERSIONS, TIMES]
+export const STANDARD: readonly FunctionTable[] = [ARITHMETIC, COMPARISONS, GENERAL, OPTIONALS, CONVERSIONS, TIMES]

@@ -5,78 +5,78 @@
  */
 import { goQuote } from '../../std/go-text.ts'
 import { goFloat } from '../../std/go-value.ts'
-import type { Table } from './functions.ts'
+import type { FunctionTable } from './functions.ts'
 import { withPattern } from './patterns.ts'
 import { STANDARD } from './standard.ts'
-import { bytesIn, failed, isFailed, isList, isMap, kindOf, type Special, type Value } from './values.ts'
+import { bytesIn, errorValue, isErrorValue, isList, isMap, kindOf, type TaggedValue, type Value } from './values.ts'
 
-const lettersOf = (text: string): readonly string[] => [...text]
+const codePointsOf = (text: string): readonly string[] => [...text]
 
-const length = (text: string): bigint => BigInt(lettersOf(text).length)
+const length = (text: string): bigint => BigInt(codePointsOf(text).length)
 
 /** Converts a UTF-16 index to a code point index; keeps -1. */
-const inLetters = (text: string, unit: number): bigint => (unit < 0 ? -1n : length(text.slice(0, unit)))
+const toCodePointIndex = (text: string, unit: number): bigint => (unit < 0 ? -1n : length(text.slice(0, unit)))
 
-function part(text: string, from: bigint, to = length(text)): Value {
-  if (from < 0n || from > length(text)) return failed(`index out of range: ${from}`)
-  if (to < 0n || to > length(text)) return failed(`index out of range: ${to}`)
-  if (from > to) return failed(`invalid substring range. start: ${from}, end: ${to}`)
-  return lettersOf(text).slice(Number(from), Number(to)).join('')
+function substring(text: string, from: bigint, to = length(text)): Value {
+  if (from < 0n || from > length(text)) return errorValue(`index out of range: ${from}`)
+  if (to < 0n || to > length(text)) return errorValue(`index out of range: ${to}`)
+  if (from > to) return errorValue(`invalid substring range. start: ${from}, end: ${to}`)
+  return codePointsOf(text).slice(Number(from), Number(to)).join('')
 }
 
 /** Like Go's `strings.SplitN`: a negative limit returns all parts, and the last part holds the remainder. */
 function split(text: string, separator: string, limit = -1n): readonly string[] {
   if (limit === 0n) return []
-  const parts = separator === '' ? lettersOf(text) : text.split(separator)
+  const parts = separator === '' ? codePointsOf(text) : text.split(separator)
   if (limit < 0n || parts.length <= limit) return parts
   const count = Number(limit) - 1
   return [...parts.slice(0, count), parts.slice(count).join(separator)]
 }
 
 function replace(text: string, from: string, to: string, limit = -1n): string {
-  if (from === '' && limit < 0n) return `${to}${lettersOf(text).join(to)}${to}`
+  if (from === '' && limit < 0n) return `${to}${codePointsOf(text).join(to)}${to}`
   const parts = limit < 0n ? split(text, from) : split(text, from, limit + 1n)
   return parts.join(to)
 }
 
 const ascii =
-  (pattern: RegExp, change: (letter: string) => string) =>
+  (pattern: RegExp, change: (char: string) => string) =>
   (text: string): string =>
     text.replace(pattern, change)
 
 function join(list: readonly Value[], separator = ''): Value {
-  return list.every((item) => typeof item === 'string') ? list.join(separator) : failed('no such overload')
+  return list.every((item) => typeof item === 'string') ? list.join(separator) : errorValue('no such overload')
 }
 
-function letterAt(text: string, index: bigint): Value {
-  if (index < 0n || index > length(text)) return failed(`index out of range: ${index}`)
-  return lettersOf(text)[Number(index)] ?? ''
+function charAt(text: string, index: bigint): Value {
+  if (index < 0n || index > length(text)) return errorValue(`index out of range: ${index}`)
+  return codePointsOf(text)[Number(index)] ?? ''
 }
 
 /** Inside lists and maps, strings are quoted and doubles have six decimals. */
-function writtenInside(value: Value): string {
+function formatElement(value: Value): string {
   if (typeof value === 'string') return goQuote(value)
-  return typeof value === 'number' ? value.toFixed(6) : written(value)
+  return typeof value === 'number' ? value.toFixed(6) : formatValue(value)
 }
 
-const pairText = ([key, value]: readonly [Value, Value]): string => `${writtenInside(key)}:${writtenInside(value)}`
+const pairText = ([key, value]: readonly [Value, Value]): string => `${formatElement(key)}:${formatElement(value)}`
 
 /** Formats a value for `%s`. */
-function written(value: Value): string {
+function formatValue(value: Value): string {
   if (value === null) return 'null'
   if (typeof value === 'string') return value
   if (typeof value === 'number') return goFloat(value)
-  if (isList(value)) return `[${value.map(writtenInside).join(', ')}]`
+  if (isList(value)) return `[${value.map(formatElement).join(', ')}]`
   if (isMap(value)) return `{${[...value].map(pairText).sort().join(', ')}}`
   if (typeof value !== 'object') return String(value)
   const text = CONVERSIONS[`string(${kindOf(value)}): string`]?.(value)
-  return typeof text === 'string' ? text : String((value as Special).is)
+  return typeof text === 'string' ? text : String((value as TaggedValue).is)
 }
 
-const CONVERSIONS = Object.assign({}, ...STANDARD) as Table
+const CONVERSIONS = Object.assign({}, ...STANDARD) as FunctionTable
 
 const asNumber = (value: Value): number | bigint | undefined => {
-  const plain = kindOf(value) === 'uint' ? ((value as Special).is as bigint) : value
+  const plain = kindOf(value) === 'uint' ? ((value as TaggedValue).is as bigint) : value
   return typeof plain === 'number' || typeof plain === 'bigint' ? plain : undefined
 }
 
@@ -92,7 +92,7 @@ const inBase = (base: number) => (value: Value) => {
 const exponent = (text: string): string => text.replace(/e([-+])(\d)$/, 'e$10$2')
 
 const CLAUSES: Readonly<Record<string, (value: Value, digits: number) => string | undefined>> = {
-  s: written,
+  s: formatValue,
   d: (value) => (typeof value === 'number' ? undefined : asNumber(value)?.toString()),
   f: (value, digits) => (asNumber(value) === undefined ? undefined : Number(asNumber(value)).toFixed(digits)),
   e: (value, digits) =>
@@ -105,7 +105,7 @@ const CLAUSES: Readonly<Record<string, (value: Value, digits: number) => string 
 
 const CLAUSE = /%(?:%|(?:\.(\d+))?([\s\S]?))/g
 
-const WANTED: Readonly<Record<string, string>> = {
+const CLAUSE_ERRORS: Readonly<Record<string, string>> = {
   d: 'decimal clause can only be used on integers, was given ',
   f: 'fixed-point clause can only be used on doubles, was given ',
   e: 'scientific clause can only be used on doubles, was given ',
@@ -117,25 +117,28 @@ const WANTED: Readonly<Record<string, string>> = {
 
 function format(text: string, args: readonly Value[]): Value {
   let next = 0
-  let wrong: Value | undefined
-  const say = (mistake: string) => {
-    wrong ??= failed(mistake)
+  let error: Value | undefined
+  const reportError = (message: string) => {
+    error ??= errorValue(message)
     return ''
   }
-  const result = text.replace(CLAUSE, (all, digits = '6', mark: string | undefined) => {
+  const result = text.replace(CLAUSE, (all, digits = '6', verb: string | undefined) => {
     if (all === '%%') return '%'
-    const clause = CLAUSES[mark ?? '']
-    if (!clause) return say(`could not parse formatting clause: unrecognized formatting clause ${goQuote(mark ?? '')}`)
-    if (next >= args.length) return say(`index ${next} out of range`)
+    const clause = CLAUSES[verb ?? '']
+    if (!clause)
+      return reportError(`could not parse formatting clause: unrecognized formatting clause ${goQuote(verb ?? '')}`)
+    if (next >= args.length) return reportError(`index ${next} out of range`)
     const value = args[next++]!
-    return clause(value, Number(digits)) ?? say(`error during formatting: ${WANTED[mark!]}${kindOf(value)}`)
+    return (
+      clause(value, Number(digits)) ?? reportError(`error during formatting: ${CLAUSE_ERRORS[verb!]}${kindOf(value)}`)
+    )
   })
-  return wrong && isFailed(wrong) ? wrong : result
+  return error && isErrorValue(error) ? error : result
 }
 
 const SPACE = /^[\s\u0085]+|[\s\u0085]+$/g
 
-export const TEXTS: Table = {
+export const STRINGS: FunctionTable = {
   'string.startsWith(string): bool': (text: string, start: string) => text.startsWith(start),
   'string.endsWith(string): bool': (text: string, end: string) => text.endsWith(end),
   'string.contains(string): bool': (text: string, inner: string) => text.includes(inner),
@@ -145,25 +148,25 @@ export const TEXTS: Table = {
     withPattern(source, (pattern) => pattern.test(text)),
   'string.size(): int': length,
   'size(string): int': length,
-  'string.charAt(int): string': letterAt,
-  'string.indexOf(string): int': (text: string, inner: string) => inLetters(text, text.indexOf(inner)),
+  'string.charAt(int): string': charAt,
+  'string.indexOf(string): int': (text: string, inner: string) => toCodePointIndex(text, text.indexOf(inner)),
   'string.indexOf(string, int): int': (text: string, inner: string, from: bigint) => {
-    const skipped = lettersOf(text).slice(0, Number(from)).join('').length
-    return inLetters(text, text.indexOf(inner, skipped))
+    const skipped = codePointsOf(text).slice(0, Number(from)).join('').length
+    return toCodePointIndex(text, text.indexOf(inner, skipped))
   },
-  'string.lastIndexOf(string): int': (text: string, inner: string) => inLetters(text, text.lastIndexOf(inner)),
+  'string.lastIndexOf(string): int': (text: string, inner: string) => toCodePointIndex(text, text.lastIndexOf(inner)),
   'string.lastIndexOf(string, int): int': (text: string, inner: string, to: bigint) => {
-    const skipped = lettersOf(text).slice(0, Number(to)).join('').length
-    return inLetters(text, text.lastIndexOf(inner, skipped))
+    const skipped = codePointsOf(text).slice(0, Number(to)).join('').length
+    return toCodePointIndex(text, text.lastIndexOf(inner, skipped))
   },
-  'string.lowerAscii(): string': ascii(/[A-Z]/g, (letter) => letter.toLowerCase()),
-  'string.upperAscii(): string': ascii(/[a-z]/g, (letter) => letter.toUpperCase()),
+  'string.lowerAscii(): string': ascii(/[A-Z]/g, (char) => char.toLowerCase()),
+  'string.upperAscii(): string': ascii(/[a-z]/g, (char) => char.toUpperCase()),
   'string.replace(string, string): string': replace,
   'string.replace(string, string, int): string': replace,
   'string.split(string): list(string)': split,
   'string.split(string, int): list(string)': split,
-  'string.substring(int): string': part,
-  'string.substring(int, int): string': part,
+  'string.substring(int): string': substring,
+  'string.substring(int, int): string': substring,
   'string.trim(): string': (text: string) => text.replace(SPACE, ''),
   'string.format(list(dyn)): string': format,
   'strings.quote(string): string': goQuote,

@@ -7,7 +7,7 @@
 import { utf8Bytes } from '../../std/base64.ts'
 
 /** An error with its source offset. */
-export interface Mistake {
+export interface SourceError {
   readonly at: number
   readonly text: string
 }
@@ -43,40 +43,40 @@ const PATTERNS: readonly (readonly [Token['is'] | 'blank', string])[] = [
   ['mark', String.raw`[=!<>]=|&&|\|\||[-+*/%<>!?:.,(){}\[\]]`],
 ]
 
-const WORD = new RegExp(PATTERNS.map(([, pattern]) => `(${pattern})`).join('|'), 'uy')
+const TOKEN = new RegExp(PATTERNS.map(([, pattern]) => `(${pattern})`).join('|'), 'uy')
 
 /** Unrecognized input, including the character that made it invalid. */
-const NO_WORD = /['"](?:\\[^\n]?|[^\\\n])*|[=&|][\s\S]?|[\s\S]/uy
+const INVALID_TOKEN = /['"](?:\\[^\n]?|[^\\\n])*|[=&|][\s\S]?|[\s\S]/uy
 
 function matchAt(pattern: RegExp, text: string, at: number): RegExpExecArray | null {
   pattern.lastIndex = at
   return pattern.exec(text)
 }
 
-export interface Words {
+export interface LexResult {
   readonly tokens: readonly Token[]
-  readonly mistakes: readonly Mistake[]
+  readonly mistakes: readonly SourceError[]
 }
 
 /** An unterminated string is reported up to its first invalid escape. */
-const upToMistake = (text: string): string => /^['"][\s\S]*?\\[^abfnrtv"'\\?xXuU0-3]/.exec(text)?.[0] ?? text
+const upToInvalidEscape = (text: string): string => /^['"][\s\S]*?\\[^abfnrtv"'\\?xXuU0-3]/.exec(text)?.[0] ?? text
 
-export function wordsOf(text: string): Words {
+export function tokenize(text: string): LexResult {
   const tokens: Token[] = []
-  const mistakes: Mistake[] = []
+  const errors: SourceError[] = []
   let at = 0
   while (at < text.length) {
-    const found = matchAt(WORD, text, at)
-    const word = found?.[0] ?? upToMistake(matchAt(NO_WORD, text, at)![0])
+    const found = matchAt(TOKEN, text, at)
+    const lexeme = found?.[0] ?? upToInvalidEscape(matchAt(INVALID_TOKEN, text, at)![0])
     const is = found ? PATTERNS[found.slice(1).findIndex((group) => group !== undefined)]![0] : undefined
-    if (is === undefined) mistakes.push({ at, text: `Syntax error: token recognition error at: '${word}'` })
-    else if (is !== 'blank') tokens.push({ is, text: word, at })
-    at += word.length
+    if (is === undefined) errors.push({ at, text: `Syntax error: token recognition error at: '${lexeme}'` })
+    else if (is !== 'blank') tokens.push({ is, text: lexeme, at })
+    at += lexeme.length
   }
-  return { tokens: [...tokens, { is: 'end', text: '<EOF>', at: text.length }], mistakes }
+  return { tokens: [...tokens, { is: 'end', text: '<EOF>', at: text.length }], mistakes: errors }
 }
 
-const LETTERS: Readonly<Record<string, string>> = {
+const SIMPLE_ESCAPES: Readonly<Record<string, string>> = {
   a: '\x07',
   b: '\b',
   f: '\f',
@@ -90,7 +90,7 @@ const unescaped = (escape: string): string => {
   const [mark = ''] = escape
   if (/[xXuU]/.test(mark)) return String.fromCodePoint(Number.parseInt(escape.slice(1), 16))
   if (/[0-3]/.test(mark)) return String.fromCodePoint(Number.parseInt(escape, 8))
-  return LETTERS[mark] ?? mark
+  return SIMPLE_ESCAPES[mark] ?? mark
 }
 
 const ESCAPE_SEQUENCE = /\\([xX]..|u.{4}|U.{8}|[0-3]..|[\s\S])/

@@ -3,7 +3,7 @@
  *
  * Upstream: github.com/google/cel-go/common/types/types.go, checker/{types,format}.go
  */
-import { rememberedByText } from '../../std/remembered.ts'
+import { memoizeByString } from '../../std/remembered.ts'
 
 export interface Type {
   readonly name: string
@@ -14,16 +14,16 @@ export interface Type {
 }
 
 /** Splits at top-level commas. */
-export function partsOf(list: string): readonly string[] {
+export function splitTypeList(list: string): readonly string[] {
   const depthAt = (at: number) => list.slice(0, at).split('(').length - list.slice(0, at).split(')').length
   const commas = [...list.matchAll(/, /g)].map(({ index }) => index).filter((at) => depthAt(at) === 0)
   return list === '' ? [] : [-2, ...commas].map((at, index) => list.slice(at + 2, commas[index]))
 }
 
 /** Parses a type such as `map(string, A)`. */
-export const typeOf: (text: string) => Type = rememberedByText((text): Type => {
+export const typeOf: (text: string) => Type = memoizeByString((text): Type => {
   const [, name = text, inside] = /^([^(]+)\((.*)\)$/.exec(text) ?? []
-  return inside === undefined ? { name } : { name, of: partsOf(inside).map(typeOf) }
+  return inside === undefined ? { name } : { name, of: splitTypeList(inside).map(typeOf) }
 })
 
 export const DYN = typeOf('dyn')
@@ -33,7 +33,7 @@ export const INT = typeOf('int')
 export const NULL = typeOf('null')
 
 /** The error type is assignable to everything, so one error does not cause more. */
-export const WRONG: Type = { name: '!error!' }
+export const ERROR_TYPE: Type = { name: '!error!' }
 
 export const listOf = (item: Type): Type => ({ name: 'list', of: [item] })
 export const mapOf = (key: Type, value: Type): Type => ({ name: 'map', of: [key, value] })
@@ -46,37 +46,37 @@ export const objectType = (name: string, fields: Readonly<Record<string, Type>>)
 
 export const isAny = ({ name }: Type): boolean => name === 'dyn' || name === '!error!'
 
-const isLetter = ({ name }: Type): boolean => name.length === 1
+const isTypeParameter = ({ name }: Type): boolean => name.length === 1
 
 /** The bindings of type parameters. */
-export type Letters = Map<string, Type>
+export type TypeBindings = Map<string, Type>
 
 const NULLABLE: readonly string[] = ['timestamp', 'duration', 'optional_type', 'null']
 
 const isNullable = ({ name, field }: Type): boolean => NULLABLE.includes(name) || field !== undefined
 
-function fitsLetter(given: Type, { name }: Type, letters: Letters): boolean {
-  const known = letters.get(name)
-  if (!known) letters.set(name, given)
-  if (!known || fits(given, known, letters)) return true
-  if (!fits(known, given, letters)) return false
-  letters.set(name, given)
+function bindTypeParameter(actual: Type, { name }: Type, bindings: TypeBindings): boolean {
+  const bound = bindings.get(name)
+  if (!bound) bindings.set(name, actual)
+  if (!bound || isAssignable(actual, bound, bindings)) return true
+  if (!isAssignable(bound, actual, bindings)) return false
+  bindings.set(name, actual)
   return true
 }
 
-export function fits(given: Type, wanted: Type, letters: Letters): boolean {
-  if (isLetter(wanted)) return fitsLetter(given, wanted, letters)
-  if (isAny(given) || isAny(wanted)) return true
-  if (given.name === 'null') return isNullable(wanted)
-  if (wanted.name === 'null') return isNullable(given)
-  if (given.name !== wanted.name || given.of?.length !== wanted.of?.length) return false
-  return (wanted.of ?? []).every((inner, index) => fits(given.of![index]!, inner, letters))
+export function isAssignable(actual: Type, expected: Type, bindings: TypeBindings): boolean {
+  if (isTypeParameter(expected)) return bindTypeParameter(actual, expected, bindings)
+  if (isAny(actual) || isAny(expected)) return true
+  if (actual.name === 'null') return isNullable(expected)
+  if (expected.name === 'null') return isNullable(actual)
+  if (actual.name !== expected.name || actual.of?.length !== expected.of?.length) return false
+  return (expected.of ?? []).every((inner, index) => isAssignable(actual.of![index]!, inner, bindings))
 }
 
 /** Replaces type parameters with their bindings. */
-export function settled(type: Type, letters: Letters): Type {
-  if (isLetter(type)) return letters.get(type.name) ?? DYN
-  return type.of ? { ...type, of: type.of.map((inner) => settled(inner, letters)) } : type
+export function substitute(type: Type, bindings: TypeBindings): Type {
+  if (isTypeParameter(type)) return bindings.get(type.name) ?? DYN
+  return type.of ? { ...type, of: type.of.map((inner) => substitute(inner, bindings)) } : type
 }
 
 /** Formats a type as upstream does. */

@@ -7,7 +7,7 @@ import { utf8Bytes } from '../../std/base64.ts'
 import { isGoInteger } from '../../std/go-value.ts'
 
 /** A tagged value. Only the functions of its type interpret `is`. */
-export interface Special {
+export interface TaggedValue {
   readonly type: string
   readonly is: unknown
 }
@@ -17,7 +17,7 @@ export interface Lazy {
   readonly lazily: (name: string) => Value | undefined
 }
 
-export interface Failed {
+export interface ErrorValue {
   readonly mistake: string
 }
 
@@ -29,31 +29,32 @@ export type Value =
   | string
   | readonly Value[]
   | ReadonlyMap<Value, Value>
-  | Special
+  | TaggedValue
   | Lazy
-  | Failed
+  | ErrorValue
 
-export const failed = (mistake: string): Failed => ({ mistake })
+export const errorValue = (mistake: string): ErrorValue => ({ mistake })
 
-const isTagged = (value: unknown): value is object =>
+const isPlainObject = (value: unknown): value is object =>
   typeof value === 'object' && value !== null && !Array.isArray(value) && !(value instanceof Map)
 
-export const isFailed = (value: unknown): value is Failed => isTagged(value) && 'mistake' in value
-export const isSpecial = (value: unknown): value is Special => isTagged(value) && 'type' in value
-export const isLazy = (value: unknown): value is Lazy => isTagged(value) && 'lazily' in value
+export const isErrorValue = (value: unknown): value is ErrorValue => isPlainObject(value) && 'mistake' in value
+export const isTaggedValue = (value: unknown): value is TaggedValue => isPlainObject(value) && 'type' in value
+export const isLazy = (value: unknown): value is Lazy => isPlainObject(value) && 'lazily' in value
 export const isMap = (value: unknown): value is ReadonlyMap<Value, Value> => value instanceof Map
 export const isList = (value: unknown): value is readonly Value[] => Array.isArray(value)
 
-export const uintOf = (amount: bigint): Special => ({ type: 'uint', is: amount })
-export const bytesOf = (bytes: readonly number[]): Special => ({ type: 'bytes', is: bytes })
-export const optionalValue = (value: Value | undefined): Special => ({ type: 'optional_type', is: value })
-export const typeValue = (name: string): Special => ({ type: 'type', is: name })
+export const uintOf = (amount: bigint): TaggedValue => ({ type: 'uint', is: amount })
+export const bytesOf = (bytes: readonly number[]): TaggedValue => ({ type: 'bytes', is: bytes })
+export const optionalValue = (value: Value | undefined): TaggedValue => ({ type: 'optional_type', is: value })
+export const typeValue = (name: string): TaggedValue => ({ type: 'type', is: name })
 
 /** Timestamps are nanoseconds since 1970; durations are nanoseconds. */
-export const timeOf = (nanos: bigint): Special => ({ type: 'timestamp', is: nanos })
-export const spanOf = (nanos: bigint): Special => ({ type: 'duration', is: nanos })
+export const timestampValue = (nanos: bigint): TaggedValue => ({ type: 'timestamp', is: nanos })
+export const durationValue = (nanos: bigint): TaggedValue => ({ type: 'duration', is: nanos })
 
-export const isOptional = (value: unknown): value is Special => isSpecial(value) && value.type === 'optional_type'
+export const isOptional = (value: unknown): value is TaggedValue =>
+  isTaggedValue(value) && value.type === 'optional_type'
 
 /** The name of a value's runtime type. */
 export function kindOf(value: Value): string {
@@ -63,33 +64,36 @@ export function kindOf(value: Value): string {
   if (typeof value === 'number') return 'double'
   if (typeof value === 'string') return 'string'
   if (isList(value)) return 'list'
-  return isSpecial(value) ? value.type : 'map'
+  return isTaggedValue(value) ? value.type : 'map'
 }
 
 const isNumber = (value: unknown): value is number | bigint => typeof value === 'number' || typeof value === 'bigint'
 
 /** Unwraps a uint, because numbers compare across types. */
 export const plainNumber = (value: Value): Value =>
-  isSpecial(value) && value.type === 'uint' ? (value.is as bigint) : value
+  isTaggedValue(value) && value.type === 'uint' ? (value.is as bigint) : value
 
-function sameMaps(one: ReadonlyMap<Value, Value>, other: ReadonlyMap<Value, Value>): boolean {
-  return one.size === other.size && [...one].every(([key, value]) => other.has(key) && same(value, other.get(key)!))
+function mapEquals(one: ReadonlyMap<Value, Value>, other: ReadonlyMap<Value, Value>): boolean {
+  return (
+    one.size === other.size && [...one].every(([key, value]) => other.has(key) && valueEquals(value, other.get(key)!))
+  )
 }
 
-function sameInside(one: unknown, other: unknown): boolean {
+function payloadEquals(one: unknown, other: unknown): boolean {
   if (Array.isArray(one) && Array.isArray(other))
-    return one.length === other.length && one.every((item, index) => sameInside(item, other[index]))
-  return same(one as Value, other as Value)
+    return one.length === other.length && one.every((item, index) => payloadEquals(item, other[index]))
+  return valueEquals(one as Value, other as Value)
 }
 
 /** Values of different types are unequal, except for numbers. */
-export function same(first: Value, second: Value): boolean {
+export function valueEquals(first: Value, second: Value): boolean {
   const [one, other] = [plainNumber(first), plainNumber(second)]
   // biome-ignore lint/suspicious/noDoubleEquals: a whole number equals another number of the same size
   if (isNumber(one) && isNumber(other)) return one == other
-  if (isList(one) && isList(other)) return one.length === other.length && one.every((item, i) => same(item, other[i]!))
-  if (isMap(one) && isMap(other)) return sameMaps(one, other)
-  if (isSpecial(one) && isSpecial(other)) return one.type === other.type && sameInside(one.is, other.is)
+  if (isList(one) && isList(other))
+    return one.length === other.length && one.every((item, i) => valueEquals(item, other[i]!))
+  if (isMap(one) && isMap(other)) return mapEquals(one, other)
+  if (isTaggedValue(one) && isTaggedValue(other)) return one.type === other.type && payloadEquals(one.is, other.is)
   return one === other
 }
 
@@ -109,9 +113,9 @@ export function jsonOfValue(value: Value): unknown {
   if (typeof value === 'bigint') return Number(value)
   if (isList(value)) return value.map(jsonOfValue)
   if (isMap(value)) return Object.fromEntries([...value].map(([key, inner]) => [String(key), jsonOfValue(inner)]))
-  return isSpecial(value) ? jsonOfValue(value.is as Value) : value
+  return isTaggedValue(value) ? jsonOfValue(value.is as Value) : value
 }
 
 /** The bytes of a string or bytes value. */
 export const bytesIn = (value: Value): readonly number[] =>
-  typeof value === 'string' ? utf8Bytes(value) : ((value as Special).is as readonly number[])
+  typeof value === 'string' ? utf8Bytes(value) : ((value as TaggedValue).is as readonly number[])

@@ -12,10 +12,10 @@ import {
   hasStringValues,
   int,
   isInt,
+  isInteger,
   isList,
   isMap,
   isTrue,
-  isWhole,
   printed,
   sprint,
   sprintf,
@@ -31,9 +31,9 @@ function sizeOf(value: Value): number {
   return fail(`len of type ${goTypeOf(value)}`)
 }
 
-function placeIn(index: Value, length: number): number {
+function indexArg(index: Value, length: number): number {
   if (index === undefined || index === null) return fail('cannot index slice/array with nil')
-  if (!isWhole(index)) return fail(`cannot index slice/array with type ${goTypeOf(index)}`)
+  if (!isInteger(index)) return fail(`cannot index slice/array with type ${goTypeOf(index)}`)
   const at = Number(index)
   return at < 0 || at > length ? fail(`index out of range: ${at}`) : at
 }
@@ -41,7 +41,7 @@ function placeIn(index: Value, length: number): number {
 function indexInto(value: Value, key: Value): Value {
   if (value === undefined || value === null) return fail('index of nil pointer')
   if (isList(value) || typeof value === 'string') {
-    const at = placeIn(key, value.length)
+    const at = indexArg(key, value.length)
     if (at === value.length) return fail(`reflect: ${isList(value) ? 'slice' : 'string'} index out of range`)
     return isList(value) ? value[at] : int(value.charCodeAt(at))
   }
@@ -58,17 +58,17 @@ function sliceOf(value: Value, ...bounds: readonly Value[]): Value {
   if (value === undefined || value === null) return fail('slice of untyped nil')
   if (typeof value !== 'string' && !isList(value)) return fail(`can't slice item of type ${goTypeOf(value)}`)
   if (bounds.length > 3) return fail(`too many slice indexes: ${bounds.length}`)
-  const [from = 0, to = value.length] = bounds.map((bound) => placeIn(bound, value.length))
+  const [from = 0, to = value.length] = bounds.map((bound) => indexArg(bound, value.length))
   return from > to ? fail(`invalid slice index: ${from} > ${to}`) : value.slice(from, to)
 }
 
-type Sort = 'none' | 'string' | 'bool' | 'int' | 'float' | 'other'
+type BasicKind = 'none' | 'string' | 'bool' | 'int' | 'float' | 'other'
 
-function sortOf(value: Value): Sort {
+function basicKindOf(value: Value): BasicKind {
   if (value === undefined || value === null) return 'none'
   if (typeof value === 'string') return 'string'
   if (typeof value === 'boolean') return 'bool'
-  return typeof value === 'number' ? 'float' : isWhole(value) ? 'int' : 'other'
+  return typeof value === 'number' ? 'float' : isInteger(value) ? 'int' : 'other'
 }
 
 const plain = (value: Value): unknown => (isInt(value) ? BigInt(Number(value)) : value)
@@ -76,22 +76,22 @@ const plain = (value: Value): unknown => (isInt(value) ? BigInt(Number(value)) :
 const incompatible = (a: Value, b: Value): never =>
   fail(`incompatible types for comparison: ${goTypeOf(a)} and ${goTypeOf(b)}`)
 
-function same(a: Value, b: Value): boolean {
-  const [left, right] = [sortOf(a), sortOf(b)]
+function isEqual(a: Value, b: Value): boolean {
+  const [left, right] = [basicKindOf(a), basicKindOf(b)]
   if (left === 'none' || right === 'none') return left === right
   if (left !== right) return incompatible(a, b)
   return left === 'other' ? fail(`non-comparable type ${sprintf('%s', [a])}: ${goTypeOf(a)}`) : plain(a) === plain(b)
 }
 
 function less(a: Value, b: Value): boolean {
-  const [left, right] = [sortOf(a), sortOf(b)]
-  if ([left, right].some((sort) => sort === 'none' || sort === 'other')) return fail('invalid type for comparison')
+  const [left, right] = [basicKindOf(a), basicKindOf(b)]
+  if ([left, right].some((kind) => kind === 'none' || kind === 'other')) return fail('invalid type for comparison')
   if (left !== right) return incompatible(a, b)
   return left === 'bool' ? fail('invalid type for comparison') : (plain(a) as number) < (plain(b) as number)
 }
 
 const equal = (first: Value, ...others: readonly Value[]): boolean =>
-  others.length === 0 ? fail('missing argument for comparison') : others.some((other) => same(first, other))
+  others.length === 0 ? fail('missing argument for comparison') : others.some((other) => isEqual(first, other))
 
 const HTML: Readonly<Record<string, string>> = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&#34;', "'": '&#39;' }
 
@@ -116,17 +116,17 @@ export const BUILT_IN: Functions = functions({
   'print(...any) string': (...values: readonly Value[]) => sprint(values),
   'println(...any) string': (...values: readonly Value[]) => `${values.map(printed).join(' ')}\n`,
   'printf(string, ...any) string': (format: string, ...values: readonly Value[]) => sprintf(format, values),
-  'html(...any) string': (...values: readonly Value[]) => sprint(values).replace(/[&<>"']/g, (letter) => HTML[letter]!),
+  'html(...any) string': (...values: readonly Value[]) => sprint(values).replace(/[&<>"']/g, (char) => HTML[char]!),
   'js(...any) string': (...values: readonly Value[]) =>
-    sprint(values).replace(/['"\\<>&=\n\r\t]/g, (letter) => SCRIPT[letter] ?? `\\${letter}`),
+    sprint(values).replace(/['"\\<>&=\n\r\t]/g, (char) => SCRIPT[char] ?? `\\${char}`),
   'urlquery(...any) string': (...values: readonly Value[]) =>
     encodeURIComponent(sprint(values))
-      .replace(/[!'()*]/g, (letter) => `%${letter.charCodeAt(0).toString(16).toUpperCase()}`)
+      .replace(/[!'()*]/g, (char) => `%${char.charCodeAt(0).toString(16).toUpperCase()}`)
       .replaceAll('%20', '+'),
   'eq(any, ...any) bool': equal,
-  'ne(any, any) bool': (a: Value, b: Value) => !same(a, b),
+  'ne(any, any) bool': (a: Value, b: Value) => !isEqual(a, b),
   'lt(any, any) bool': less,
-  'le(any, any) bool': (a: Value, b: Value) => less(a, b) || same(a, b),
-  'gt(any, any) bool': (a: Value, b: Value) => !(less(a, b) || same(a, b)),
+  'le(any, any) bool': (a: Value, b: Value) => less(a, b) || isEqual(a, b),
+  'gt(any, any) bool': (a: Value, b: Value) => !(less(a, b) || isEqual(a, b)),
   'ge(any, any) bool': (a: Value, b: Value) => !less(a, b),
 })

@@ -33,8 +33,8 @@ function functionOf(signature: string, run: GoFunction['run']): GoFunction {
 export const functions = (table: Readonly<Record<string, GoFunction['run']>>): Functions =>
   Object.fromEntries(
     Object.entries(table).map(([signature, run]) => {
-      const made = functionOf(signature, run)
-      return [made.name, made]
+      const fn = functionOf(signature, run)
+      return [fn.name, fn]
     }),
   )
 
@@ -53,7 +53,7 @@ export const TYPE_OF: Readonly<Record<Kind, string>> = {
 
 export const mayBeNil = (kind: Kind): boolean => !/^(string|int|int64|float64|bool)$/.test(kind)
 
-const FITS: Readonly<Record<Kind, (value: Value) => boolean>> = {
+const KIND_CHECKS: Readonly<Record<Kind, (value: Value) => boolean>> = {
   any: () => true,
   string: (value) => typeof value === 'string',
   int: isInt,
@@ -66,10 +66,10 @@ const FITS: Readonly<Record<Kind, (value: Value) => boolean>> = {
   ints: (value) => isList(value) && goTypeOf(value) === TYPE_OF.ints,
 }
 
-export const fits = (value: Value, kind: Kind): boolean => FITS[kind](value)
+export const matchesKind = (value: Value, kind: Kind): boolean => KIND_CHECKS[kind](value)
 
 /** Converts an argument for the implementation. Integers become plain numbers, unless the parameter is `any`. */
-export function passed(value: Value, kind: Kind): Value {
+export function toArgument(value: Value, kind: Kind): Value {
   if (kind === 'map') return value ?? NIL_MAP
   return kind === 'int' || kind === 'int64' ? Number(value) : value
 }
@@ -78,7 +78,7 @@ export function passed(value: Value, kind: Kind): Value {
 export const NIL_MAP: ValueMap = Object.freeze({})
 
 /** Converts an implementation's result to the declared kind. */
-export function given(result: unknown, kind: Kind): Value {
+export function fromResult(result: unknown, kind: Kind): Value {
   if (kind === 'int') return int(result as number)
   if (kind === 'int64') return BigInt.asIntN(64, BigInt(result as number | bigint))
   if (kind === 'strings' || kind === 'ints') return typed(result as readonly Value[], TYPE_OF[kind])

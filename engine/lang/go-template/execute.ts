@@ -7,7 +7,16 @@
 import { byteLength } from '../../std/byte-length.ts'
 import { goQuote } from '../../std/go-text.ts'
 import { sortedKeysOf } from '../../std/tree.ts'
-import { type Functions, fits, type GoFunction, given, type Kind, mayBeNil, passed, TYPE_OF } from './call.ts'
+import {
+  type Functions,
+  fromResult,
+  type GoFunction,
+  type Kind,
+  matchesKind,
+  mayBeNil,
+  TYPE_OF,
+  toArgument,
+} from './call.ts'
 import { checkLength, fail, isFault, recovering } from './fault.ts'
 import { numberLiteral } from './number-literal.ts'
 import {
@@ -20,18 +29,18 @@ import {
   type Pipeline,
   parseDefinitions,
   pipelineText,
+  type TemplateInvocation,
   textOf,
-  type Use,
 } from './parse.ts'
 import {
   goTypeOf,
   hasStringValues,
   int,
+  isInteger,
   isList,
   isMap,
   isObject,
   isTrue,
-  isWhole,
   METHODS,
   printed,
   sprint,
@@ -62,53 +71,55 @@ export function addDefinitions({ definitions }: TemplateSet, added: readonly Def
 
 /** Parses a text with the functions of a set, without adding it. The first definition is the text itself. */
 export function parseFor({ functions }: TemplateSet, name: string, text: string): readonly Definition[] {
-  const parsed = recovering(() => parseDefinitions({ name, text }, (word) => Object.hasOwn(functions, word)))
+  const parsed = recovering(() =>
+    parseDefinitions({ name, text }, (identifier) => Object.hasOwn(functions, identifier)),
+  )
   if (!isFault(parsed)) return parsed
   return fail(parsed.fault.startsWith('template: ') ? parsed.fault : `template: ${name}:1: ${parsed.fault}`)
 }
 
 /** `isBoxed` marks a value taken from a map or list, whose static Go type is `interface {}`. */
-interface Held {
+interface TypedValue {
   readonly value: Value
   readonly isBoxed: boolean
 }
 
-type Looked = Operand | Call | Pipeline | Use
+type ErrorNode = Operand | Call | Pipeline | TemplateInvocation
 
 /** The output so far, which is kept if execution fails. */
 export interface Printed {
   out: string
 }
 
-interface Run {
+interface ExecState {
   readonly set: TemplateSet
   readonly definition: Definition
-  readonly variables: [name: string, held: Held][]
+  readonly variables: [name: string, held: TypedValue][]
   readonly printed: Printed
   /** The number of `template` actions that are in progress. */
   readonly depth: number
-  looksAt: Looked | undefined
+  looksAt: ErrorNode | undefined
 }
 
-function wordsOf(looked: Looked): string {
-  if ('operands' in looked) return callText(looked)
-  if (!('is' in looked)) return pipelineText(looked)
-  if (looked.is === 'pipeline') return pipelineText(looked.pipeline)
-  if (looked.is !== 'template') return textOf(looked)
-  return `{{template ${goQuote(looked.name)}${looked.pipeline ? ` ${pipelineText(looked.pipeline)}` : ''}}}`
+function nodeText(node: ErrorNode): string {
+  if ('operands' in node) return callText(node)
+  if (!('is' in node)) return pipelineText(node)
+  if (node.is === 'pipeline') return pipelineText(node.pipeline)
+  if (node.is !== 'template') return textOf(node)
+  return `{{template ${goQuote(node.name)}${node.pipeline ? ` ${pipelineText(node.pipeline)}` : ''}}}`
 }
 
-function placeOf({ source }: Definition, at: number): string {
+function positionOf({ source }: Definition, at: number): string {
   const before = source.text.slice(0, at)
   const line = before.lastIndexOf('\n') + 1
   return `${source.name}:${before.split('\n').length}:${byteLength(before.slice(line))}`
 }
 
-function refuse({ definition, looksAt }: Run, message: string, cause?: Parameters<typeof fail>[1]): never {
-  const where = looksAt
-    ? `${placeOf(definition, looksAt.at)}: executing ${goQuote(definition.name)} at <${wordsOf(looksAt)}>`
+function execError({ definition, looksAt }: ExecState, message: string, cause?: Parameters<typeof fail>[1]): never {
+  const location = looksAt
+    ? `${positionOf(definition, looksAt.at)}: executing ${goQuote(definition.name)} at <${nodeText(looksAt)}>`
     : definition.name
-  return fail(`template: ${where}: ${message}`, cause)
+  return fail(`template: ${location}: ${message}`, cause)
 }
 
 /** Runs one template of a set. Throws a `Fault` on an execution error. */
@@ -125,25 +136,25 @@ export function executeDefinition(
   data: Value,
   into: Printed = { out: '' },
 ): string {
-  const dot: Held = { value: data ?? undefined, isBoxed: false }
-  const run: Run = { set, definition, variables: [['$', dot]], printed: into, depth: 0, looksAt: undefined }
-  const ending = recovering(() => runNodes(run, dot, definition.nodes))
-  if (!isFault(ending)) return into.out
-  return ending.fault.startsWith('template: ') ? fail(ending.fault, ending.cause) : refuse(run, ending.fault)
+  const dot: TypedValue = { value: data ?? undefined, isBoxed: false }
+  const run: ExecState = { set, definition, variables: [['$', dot]], printed: into, depth: 0, looksAt: undefined }
+  const flow = recovering(() => runNodes(run, dot, definition.nodes))
+  if (!isFault(flow)) return into.out
+  return flow.fault.startsWith('template: ') ? fail(flow.fault, flow.cause) : execError(run, flow.fault)
 }
 
 /** The control flow result of a node list. */
-type Ending = 'done' | 'break' | 'continue'
+type Flow = 'done' | 'break' | 'continue'
 
-function runNodes(run: Run, dot: Held, nodes: readonly Node[]): Ending {
+function runNodes(run: ExecState, dot: TypedValue, nodes: readonly Node[]): Flow {
   for (const node of nodes) {
-    const ending = runNode(run, dot, node)
-    if (ending !== 'done') return ending
+    const flow = runNode(run, dot, node)
+    if (flow !== 'done') return flow
   }
   return 'done'
 }
 
-function runNode(run: Run, dot: Held, node: Node): Ending {
+function runNode(run: ExecState, dot: TypedValue, node: Node): Flow {
   switch (node.is) {
     case 'text':
       run.printed.out += node.text
@@ -165,13 +176,13 @@ function runNode(run: Run, dot: Held, node: Node): Ending {
   }
 }
 
-function runCondition(run: Run, dot: Held, node: Control): Ending {
+function runCondition(run: ExecState, dot: TypedValue, node: Control): Flow {
   const depth = run.variables.length
   const value = evaluatePipeline(run, dot, node.pipeline)
   const inner = node.is === 'with' ? { value, isBoxed: false } : dot
-  const ending = isTrue(value) ? runNodes(run, inner, node.body) : runNodes(run, dot, node.otherwise)
+  const flow = isTrue(value) ? runNodes(run, inner, node.body) : runNodes(run, dot, node.otherwise)
   run.variables.length = depth
-  return ending
+  return flow
 }
 
 type Item = readonly [key: Value, value: Value]
@@ -180,16 +191,16 @@ function* countTo(end: number): Generator<Item, void> {
   for (let index = 0; index < end; index++) yield [int(index), int(index)]
 }
 
-function itemsOf(run: Run, value: Value, declared: number): Iterable<Item> {
+function itemsOf(run: ExecState, value: Value, declared: number): Iterable<Item> {
   if (value === undefined || value === null) return []
   if (isList(value)) return value.map((item, index) => [int(index), item])
   if (isMap(value)) return sortedKeysOf(value).map((key) => [key, value[key]])
-  if (!isWhole(value)) return refuse(run, `range can't iterate over ${printed(value)}`)
-  if (declared > 1) return refuse(run, `can't use ${printed(value)} to iterate over more than one variable`)
+  if (!isInteger(value)) return execError(run, `range can't iterate over ${printed(value)}`)
+  if (declared > 1) return execError(run, `can't use ${printed(value)} to iterate over more than one variable`)
   return countTo(checkLength(Number(value)))
 }
 
-function runRange(run: Run, dot: Held, { pipeline, body, otherwise }: Control): Ending {
+function runRange(run: ExecState, dot: TypedValue, { pipeline, body, otherwise }: Control): Flow {
   const outerDepth = run.variables.length
   const { declares } = pipeline
   const value = evaluatePipeline(run, dot, pipeline)
@@ -197,36 +208,36 @@ function runRange(run: Run, dot: Held, { pipeline, body, otherwise }: Control): 
   let hasItems = false
   for (const [key, item] of itemsOf(run, value, declares.length)) {
     hasItems = true
-    const held: Held = { value: item, isBoxed: !isWhole(value) }
-    const named = declares.length > 1 ? [{ value: key, isBoxed: false }, held] : [held]
+    const typedValue: TypedValue = { value: item, isBoxed: !isInteger(value) }
+    const named = declares.length > 1 ? [{ value: key, isBoxed: false }, typedValue] : [typedValue]
     for (const [index, name] of declares.entries()) declare(run, name, named[index]!, true)
-    const ending = runNodes(run, held, body)
+    const flow = runNodes(run, typedValue, body)
     run.variables.length = depth
-    if (ending === 'break') break
+    if (flow === 'break') break
   }
-  const ending = hasItems ? 'done' : runNodes(run, dot, otherwise)
+  const flow = hasItems ? 'done' : runNodes(run, dot, otherwise)
   run.variables.length = outerDepth
-  return ending
+  return flow
 }
 
-const variableNamed = (run: Run, name: string): [name: string, held: Held] =>
-  run.variables.findLast(([other]) => other === name) ?? refuse(run, `undefined variable: ${name}`)
+const variableNamed = (run: ExecState, name: string): [name: string, held: TypedValue] =>
+  run.variables.findLast(([other]) => other === name) ?? execError(run, `undefined variable: ${name}`)
 
-function declare(run: Run, name: string, held: Held, assigns: boolean): void {
-  if (assigns) variableNamed(run, name)[1] = held
-  else run.variables.push([name, held])
+function declare(run: ExecState, name: string, typedValue: TypedValue, assigns: boolean): void {
+  if (assigns) variableNamed(run, name)[1] = typedValue
+  else run.variables.push([name, typedValue])
 }
 
 /** Go allows 100,000, which no JavaScript stack holds. */
 const MAX_TEMPLATE_DEPTH = 500
 
-function runTemplate(run: Run, dot: Held, node: Use): Ending {
+function runTemplate(run: ExecState, dot: TypedValue, node: TemplateInvocation): Flow {
   run.looksAt = node
   const definition = run.set.definitions.get(node.name)
-  if (!definition) return refuse(run, `template ${goQuote(node.name)} not defined`)
-  if (run.depth >= MAX_TEMPLATE_DEPTH) return refuse(run, `exceeded maximum template depth (${MAX_TEMPLATE_DEPTH})`)
+  if (!definition) return execError(run, `template ${goQuote(node.name)} not defined`)
+  if (run.depth >= MAX_TEMPLATE_DEPTH) return execError(run, `exceeded maximum template depth (${MAX_TEMPLATE_DEPTH})`)
   const value = node.pipeline ? evaluatePipeline(run, dot, node.pipeline) : undefined
-  const inner: Held = { value, isBoxed: false }
+  const inner: TypedValue = { value, isBoxed: false }
   return runNodes(
     { ...run, definition, variables: [['$', inner]], depth: run.depth + 1, looksAt: undefined },
     inner,
@@ -235,21 +246,21 @@ function runTemplate(run: Run, dot: Held, node: Use): Ending {
 }
 
 /** The previous result in a pipeline, which is passed as the last argument. */
-type Final = readonly [] | readonly [Held]
+type Final = readonly [] | readonly [TypedValue]
 
-function evaluatePipeline(run: Run, dot: Held, pipeline: Pipeline): Value {
+function evaluatePipeline(run: ExecState, dot: TypedValue, pipeline: Pipeline): Value {
   run.looksAt = pipeline
   let final: Final = []
   for (const call of pipeline.calls) {
     const { value } = evaluateCall(run, dot, call, final)
     final = [{ value: value ?? undefined, isBoxed: false }]
   }
-  const held = final[0]!
-  for (const name of pipeline.declares) declare(run, name, held, pipeline.assigns)
-  return held.value
+  const typedValue = final[0]!
+  for (const name of pipeline.declares) declare(run, name, typedValue, pipeline.assigns)
+  return typedValue.value
 }
 
-function evaluateCall(run: Run, dot: Held, call: Call, final: Final): Held {
+function evaluateCall(run: ExecState, dot: TypedValue, call: Call, final: Final): TypedValue {
   const [first, ...others] = call.operands
   if (first.is === 'function') {
     run.looksAt = first
@@ -258,12 +269,12 @@ function evaluateCall(run: Run, dot: Held, call: Call, final: Final): Held {
   if (first.is === 'field' || first.is === 'chain' || (first.is === 'variable' && first.names.length > 0))
     return followFields(run, dot, first, { node: first, operands: others, final })
   if (first.is !== 'pipeline') run.looksAt = first
-  if (others.length > 0 || final.length > 0) refuse(run, `can't give argument to non-function ${wordsOf(first)}`)
-  if (first.is === 'nil') return refuse(run, 'nil is not a command')
+  if (others.length > 0 || final.length > 0) execError(run, `can't give argument to non-function ${nodeText(first)}`)
+  if (first.is === 'nil') return execError(run, 'nil is not a command')
   return evaluate(run, dot, first)
 }
 
-function evaluate(run: Run, dot: Held, operand: Operand): Held {
+function evaluate(run: ExecState, dot: TypedValue, operand: Operand): TypedValue {
   run.looksAt = operand
   switch (operand.is) {
     case 'dot':
@@ -283,7 +294,7 @@ function evaluate(run: Run, dot: Held, operand: Operand): Held {
   }
 }
 
-interface Given {
+interface Invocation {
   readonly node: Operand | Call
   readonly operands: readonly Operand[]
   readonly final: Final
@@ -291,67 +302,74 @@ interface Given {
 
 type WithFields = Operand & { is: 'field' | 'variable' | 'chain' }
 
-function followFields(run: Run, dot: Held, operand: WithFields, asked: Given): Held {
+function followFields(run: ExecState, dot: TypedValue, operand: WithFields, invocation: Invocation): TypedValue {
   run.looksAt = operand
-  let held = dot
-  if (operand.is === 'variable') held = variableNamed(run, operand.name)[1]
-  if (operand.is === 'chain') held = evaluate(run, dot, operand.of)
+  let typedValue = dot
+  if (operand.is === 'variable') typedValue = variableNamed(run, operand.name)[1]
+  if (operand.is === 'chain') typedValue = evaluate(run, dot, operand.of)
   for (const [index, name] of operand.names.entries()) {
     const isLast = index === operand.names.length - 1
-    held = fieldOf(run, dot, held, name, isLast ? asked : { ...asked, operands: [], final: [] })
+    typedValue = fieldOf(run, dot, typedValue, name, isLast ? invocation : { ...invocation, operands: [], final: [] })
   }
-  return held
+  return typedValue
 }
 
-function fieldOf(run: Run, dot: Held, { value, isBoxed }: Held, name: string, asked: Given): Held {
+function fieldOf(
+  run: ExecState,
+  dot: TypedValue,
+  { value, isBoxed }: TypedValue,
+  name: string,
+  invocation: Invocation,
+): TypedValue {
   const { missingKey } = run.set
-  if (value === undefined && missingKey === 'error') return refuse(run, `nil data; no entry for key ${goQuote(name)}`)
+  if (value === undefined && missingKey === 'error')
+    return execError(run, `nil data; no entry for key ${goQuote(name)}`)
   if (value === undefined) return { value, isBoxed: false }
-  if (value === null) return refuse(run, `nil pointer evaluating interface {}.${name}`)
+  if (value === null) return execError(run, `nil pointer evaluating interface {}.${name}`)
   const methods = typeof value === 'object' ? (value as ValueMap)[METHODS] : undefined
   const method = methods && Object.hasOwn(methods, name) ? methods[name] : undefined
-  if (method) return callFunction(run, dot, method, asked)
-  const isKnown = isMap(value) && Object.hasOwn(value, name)
-  if (!isMap(value) || (isObject(value) && !isKnown))
-    return refuse(run, `can't evaluate field ${name} in type ${isBoxed ? 'interface {}' : goTypeOf(value)}`)
-  if (asked.operands.length > 0 || asked.final.length > 0)
-    return refuse(run, `${name} is not a method but has arguments`)
-  if (isKnown) return { value: value[name], isBoxed: true }
-  if (missingKey === 'error') return refuse(run, `map has no entry for key ${goQuote(name)}`)
+  if (method) return callFunction(run, dot, method, invocation)
+  const hasKey = isMap(value) && Object.hasOwn(value, name)
+  if (!isMap(value) || (isObject(value) && !hasKey))
+    return execError(run, `can't evaluate field ${name} in type ${isBoxed ? 'interface {}' : goTypeOf(value)}`)
+  if (invocation.operands.length > 0 || invocation.final.length > 0)
+    return execError(run, `${name} is not a method but has arguments`)
+  if (hasKey) return { value: value[name], isBoxed: true }
+  if (missingKey === 'error') return execError(run, `map has no entry for key ${goQuote(name)}`)
   if (missingKey !== 'zero') return { value: undefined, isBoxed: false }
   return hasStringValues(value) ? { value: '', isBoxed: false } : { value: null, isBoxed: true }
 }
 
-function checkCount(run: Run, { name, takes, rest }: GoFunction, { operands, final }: Given): void {
+function checkCount(run: ExecState, { name, takes, rest }: GoFunction, { operands, final }: Invocation): void {
   const count = operands.length + final.length
   if (rest && count < takes.length)
-    refuse(run, `wrong number of args for ${name}: want at least ${takes.length} got ${operands.length}`)
+    execError(run, `wrong number of args for ${name}: want at least ${takes.length} got ${operands.length}`)
   if (!rest && count !== takes.length)
-    refuse(run, `wrong number of args for ${name}: want ${takes.length} got ${count}`)
+    execError(run, `wrong number of args for ${name}: want ${takes.length} got ${count}`)
 }
 
-function callFunction(run: Run, dot: Held, called: GoFunction, asked: Given): Held {
-  const { operands, final, node } = asked
-  checkCount(run, called, asked)
-  if (called.name === 'and' || called.name === 'or') return firstThat(run, dot, called.name === 'or', asked)
-  const kindAt = (index: number): Kind => called.takes[index] ?? called.rest!
+function callFunction(run: ExecState, dot: TypedValue, fn: GoFunction, invocation: Invocation): TypedValue {
+  const { operands, final, node } = invocation
+  checkCount(run, fn, invocation)
+  if (fn.name === 'and' || fn.name === 'or') return shortCircuit(run, dot, fn.name === 'or', invocation)
+  const kindAt = (index: number): Kind => fn.takes[index] ?? fn.rest!
   const args = operands.map((operand, index) => argumentOf(run, dot, operand, kindAt(index)))
-  if (final.length > 0) args.push(checked(run, final[0]!, kindAt(args.length)))
+  if (final.length > 0) args.push(validateType(run, final[0]!, kindAt(args.length)))
   const kinds = args.map((_arg, index) => kindAt(index))
-  const result = recovering(() => [called.run(...(args.map((arg, index) => passed(arg, kinds[index]!)) as never[]))])
-  if (!isFault(result)) return { value: given(result[0], called.gives), isBoxed: called.gives === 'any' }
+  const result = recovering(() => [fn.run(...(args.map((arg, index) => toArgument(arg, kinds[index]!)) as never[]))])
+  if (!isFault(result)) return { value: fromResult(result[0], fn.gives), isBoxed: fn.gives === 'any' }
   run.looksAt = node
-  return refuse(run, `error calling ${called.name}: ${result.fault}`, result)
+  return execError(run, `error calling ${fn.name}: ${result.fault}`, result)
 }
 
 /** Evaluates `and` and `or` with short-circuiting. */
-function firstThat(run: Run, dot: Held, wanted: boolean, { operands, final }: Given): Held {
-  let held: Held = { value: undefined, isBoxed: false }
+function shortCircuit(run: ExecState, dot: TypedValue, expected: boolean, { operands, final }: Invocation): TypedValue {
+  let typedValue: TypedValue = { value: undefined, isBoxed: false }
   for (const operand of operands) {
-    held = { value: argumentOf(run, dot, operand, 'any'), isBoxed: false }
-    if (isTrue(held.value) === wanted) return held
+    typedValue = { value: argumentOf(run, dot, operand, 'any'), isBoxed: false }
+    if (isTrue(typedValue.value) === expected) return typedValue
   }
-  return final[0] ?? held
+  return final[0] ?? typedValue
 }
 
 const CONSTANTS: Readonly<Partial<Record<Kind, string>>> = {
@@ -362,29 +380,29 @@ const CONSTANTS: Readonly<Partial<Record<Kind, string>>> = {
   bool: 'bool',
 }
 
-function argumentOf(run: Run, dot: Held, operand: Operand, kind: Kind): Value {
+function argumentOf(run: ExecState, dot: TypedValue, operand: Operand, kind: Kind): Value {
   run.looksAt = operand
-  if (operand.is === 'nil') return mayBeNil(kind) ? null : refuse(run, `cannot assign nil to ${TYPE_OF[kind]}`)
-  if (operand.is !== 'constant' && operand.is !== 'number') return checked(run, evaluate(run, dot, operand), kind)
+  if (operand.is === 'nil') return mayBeNil(kind) ? null : execError(run, `cannot assign nil to ${TYPE_OF[kind]}`)
+  if (operand.is !== 'constant' && operand.is !== 'number') return validateType(run, evaluate(run, dot, operand), kind)
   const { value } = evaluate(run, dot, operand)
-  if (kind === 'any' || fits(value, kind)) return value
+  if (kind === 'any' || matchesKind(value, kind)) return value
   if (operand.is === 'number' && kind === 'float64') return Number(value)
   const isIntegral = operand.is === 'number' && Number.isInteger(Number(value))
   if (isIntegral && kind === 'int64') return BigInt(Number(value))
   if (isIntegral && kind === 'int') return int(Number(value))
-  const wanted = CONSTANTS[kind]
-  return refuse(
+  const expected = CONSTANTS[kind]
+  return execError(
     run,
-    wanted
-      ? `expected ${wanted}; found ${operand.text}`
+    expected
+      ? `expected ${expected}; found ${operand.text}`
       : `can't handle ${operand.text} for arg of type ${TYPE_OF[kind]}`,
   )
 }
 
-function checked(run: Run, { value, isBoxed }: Held, kind: Kind): Value {
-  if (value === undefined) return mayBeNil(kind) ? null : refuse(run, `invalid value; expected ${TYPE_OF[kind]}`)
-  if (fits(value, kind)) return value
+function validateType(run: ExecState, { value, isBoxed }: TypedValue, kind: Kind): Value {
+  if (value === undefined) return mayBeNil(kind) ? null : execError(run, `invalid value; expected ${TYPE_OF[kind]}`)
+  if (matchesKind(value, kind)) return value
   if (value === null && !isBoxed && mayBeNil(kind)) return value
   const type = value === null ? 'interface {}' : goTypeOf(value)
-  return refuse(run, `wrong type for value; expected ${TYPE_OF[kind]}; got ${type}`)
+  return execError(run, `wrong type for value; expected ${TYPE_OF[kind]}; got ${type}`)
 }

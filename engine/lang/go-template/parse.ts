@@ -4,17 +4,17 @@
  * Upstream: text/template/parse/parse.go
  */
 import { goQuote } from '../../std/go-text.ts'
-import { cut, type Piece, parseFault, type Source, type Word } from './words.ts'
+import { lex, parseFault, type Segment, type Source, type Token } from './words.ts'
 
-interface Placed {
+interface Positioned {
   readonly at: number
 }
 
-export interface FieldsOf extends Placed {
+export interface FieldsOf extends Positioned {
   readonly names: readonly string[]
 }
 
-export type Operand = Placed &
+export type Operand = Positioned &
   (
     | { readonly is: 'dot' | 'nil' }
     | { readonly is: 'constant'; readonly value: boolean | string; readonly text: string }
@@ -26,24 +26,24 @@ export type Operand = Placed &
     | { readonly is: 'pipeline'; readonly pipeline: Pipeline }
   )
 
-export interface Call extends Placed {
+export interface Call extends Positioned {
   readonly operands: readonly [Operand, ...Operand[]]
 }
 
-export interface Pipeline extends Placed {
+export interface Pipeline extends Positioned {
   readonly declares: readonly string[]
   readonly assigns: boolean
   readonly calls: readonly Call[]
 }
 
-export interface Control extends Placed {
+export interface Control extends Positioned {
   readonly is: 'if' | 'with' | 'range'
   readonly pipeline: Pipeline
   readonly body: readonly Node[]
   readonly otherwise: readonly Node[]
 }
 
-export interface Use extends Placed {
+export interface TemplateInvocation extends Positioned {
   readonly is: 'template'
   readonly name: string
   readonly pipeline: Pipeline | undefined
@@ -54,7 +54,7 @@ export type Node =
   | { readonly is: 'action'; readonly pipeline: Pipeline }
   | { readonly is: 'break' | 'continue' }
   | Control
-  | Use
+  | TemplateInvocation
 
 /** A named template. */
 export interface Definition {
@@ -65,7 +65,7 @@ export interface Definition {
 
 interface Parser {
   readonly source: Source
-  readonly pieces: Iterator<Piece, void>
+  readonly pieces: Iterator<Segment, void>
   readonly isFunction: (name: string) => boolean
   readonly definitions: Definition[]
   /** The variables in scope. */
@@ -78,32 +78,32 @@ interface Parser {
 /** A cursor over the tokens of one action. */
 interface Reader {
   readonly parser: Parser
-  readonly words: readonly Word[]
+  readonly words: readonly Token[]
   at: number
 }
 
-const peek = (reader: Reader): Word => reader.words[reader.at]!
-const take = (reader: Reader): Word => reader.words[reader.at++]!
+const peek = (reader: Reader): Token => reader.words[reader.at]!
+const take = (reader: Reader): Token => reader.words[reader.at++]!
 
-const isSymbol = (word: Word | undefined, text: string): boolean => word?.is === 'symbol' && word.text === text
+const isSymbol = (token: Token | undefined, text: string): boolean => token?.is === 'symbol' && token.text === text
 
-const refuse = ({ parser }: Reader, at: number, message: string): never => parseFault(parser.source, at, message)
+const syntaxError = ({ parser }: Reader, at: number, message: string): never => parseFault(parser.source, at, message)
 
 const KEYWORDS = /^(if|with|range|else|end|define|block|template|break|continue|nil)$/
 
-function describeWord(word: Word): string {
-  if (word.is === 'end') return '"}}"'
-  return word.text === '.' || KEYWORDS.test(word.text) ? `<${word.text}>` : goQuote(word.text)
+function describeToken(token: Token): string {
+  if (token.is === 'end') return '"}}"'
+  return token.text === '.' || KEYWORDS.test(token.text) ? `<${token.text}>` : goQuote(token.text)
 }
 
-const unexpected = (reader: Reader, word: Word, context: string): never =>
-  refuse(reader, word.at, `unexpected ${describeWord(word)} in ${context}`)
+const unexpected = (reader: Reader, token: Token, context: string): never =>
+  syntaxError(reader, token.at, `unexpected ${describeToken(token)} in ${context}`)
 
 /** Parses a file into its top-level template, followed by those that it defines. */
 export function parseDefinitions(source: Source, isFunction: Parser['isFunction']): readonly Definition[] {
   const parser: Parser = {
     source,
-    pieces: cut(source),
+    pieces: lex(source),
     isFunction,
     definitions: [],
     variables: ['$'],
@@ -118,7 +118,7 @@ export function parseDefinitions(source: Source, isFunction: Parser['isFunction'
 interface List {
   readonly nodes: readonly Node[]
   /** The terminating `end` or `else` token; absent at the end of the file. */
-  readonly ended?: Word
+  readonly ended?: Token
   /** The tokens after `else`, as in `else if`. */
   readonly reader?: Reader
 }
@@ -160,10 +160,10 @@ function parseAction(reader: Reader, keyword: string): Node | undefined {
       return parseBlock(reader)
     case 'template':
       take(reader)
-      return parseUse(reader)
+      return parseInvocation(reader)
     case 'break':
     case 'continue':
-      if (reader.parser.ranges === 0) refuse(reader, peek(reader).at, `{{${keyword}}} outside {{range}}`)
+      if (reader.parser.ranges === 0) syntaxError(reader, peek(reader).at, `{{${keyword}}} outside {{range}}`)
       return { is: keyword }
     default:
       return { is: 'action', pipeline: parsePipeline(reader, 'command') }
@@ -197,12 +197,12 @@ function parseElse(reader: Reader, is: Control['is']): readonly Node[] {
   const list = parseInner(reader.parser)
   return list.ended!.text === 'end'
     ? list.nodes
-    : refuse(reader, list.ended!.at, `expected end; found {{${list.ended!.text}}}`)
+    : syntaxError(reader, list.ended!.at, `expected end; found {{${list.ended!.text}}}`)
 }
 
 function parseName(reader: Reader, context: string): string {
-  const word = take(reader)
-  return word.is === 'text' ? unquoted(word.text) : unexpected(reader, word, context)
+  const token = take(reader)
+  return token.is === 'text' ? unquoted(token.text) : unexpected(reader, token, context)
 }
 
 /** Parses the body of a named template, which has its own variable scope. */
@@ -229,7 +229,7 @@ function parseBlock(reader: Reader): Node {
   return { is: 'template', name, pipeline, at }
 }
 
-function parseUse(reader: Reader): Node {
+function parseInvocation(reader: Reader): Node {
   const { at } = peek(reader)
   const name = parseName(reader, 'template clause')
   const pipeline = peek(reader).is === 'end' ? undefined : parsePipeline(reader, 'template clause')
@@ -242,12 +242,12 @@ function parsePipeline(reader: Reader, context: string): Pipeline {
   const { at } = peek(reader)
   const declared = parseDeclarations(reader, context)
   const end = peek(reader)
-  if (end.is === 'end' || isSymbol(end, ')')) refuse(reader, end.at, `missing value for ${context}`)
+  if (end.is === 'end' || isSymbol(end, ')')) syntaxError(reader, end.at, `missing value for ${context}`)
   const calls: Call[] = []
   for (;;) {
     const call = parseCall(reader, context)
     if (calls.length > 0 && isValue(call.operands[0]))
-      refuse(reader, call.at, `non executable command in pipeline stage ${calls.length + 1}`)
+      syntaxError(reader, call.at, `non executable command in pipeline stage ${calls.length + 1}`)
     calls.push(call)
     if (!isSymbol(peek(reader), '|')) break
     take(reader)
@@ -261,21 +261,22 @@ function parsePipeline(reader: Reader, context: string): Pipeline {
 
 /** `$x := `, `$key, $value := ` and `$x = ` */
 function parseDeclarations(reader: Reader, context: string): Pick<Pipeline, 'declares' | 'assigns'> {
-  const words = reader.words.slice(reader.at)
-  const [first] = words
+  const tokens = reader.words.slice(reader.at)
+  const [first] = tokens
   const names = first?.is === 'variable' ? [first.text] : []
-  while (isSymbol(words[names.length * 2 - 1], ',') && words[names.length * 2]?.is === 'variable')
-    names.push(words[names.length * 2]!.text)
+  while (isSymbol(tokens[names.length * 2 - 1], ',') && tokens[names.length * 2]?.is === 'variable')
+    names.push(tokens[names.length * 2]!.text)
   const sign = names.length > 0 ? reader.words[reader.at + names.length * 2 - 1] : undefined
   if (!isSymbol(sign, ':=') && !isSymbol(sign, '=')) return { declares: [], assigns: false }
-  if (names.length > (context === 'range' ? 2 : 1)) refuse(reader, first!.at, `too many declarations in ${context}`)
+  if (names.length > (context === 'range' ? 2 : 1))
+    syntaxError(reader, first!.at, `too many declarations in ${context}`)
   reader.at += names.length * 2
   const { parser } = reader
   parser.variables = [...parser.variables, ...names]
   return { declares: names, assigns: sign!.text === '=' }
 }
 
-const endsCall = (word: Word): boolean => word.is === 'end' || isSymbol(word, '|') || isSymbol(word, ')')
+const endsCall = (token: Token): boolean => token.is === 'end' || isSymbol(token, '|') || isSymbol(token, ')')
 
 function parseCall(reader: Reader, context: string): Call {
   const { at } = peek(reader)
@@ -297,30 +298,30 @@ function parseOperand(reader: Reader, context: string): Operand {
   if (names.length === 0) return operand
   if (operand.is === 'field' || operand.is === 'variable')
     return { ...operand, names: [...operand.names, ...names], at }
-  if (isValue(operand)) refuse(reader, at, `unexpected . after term ${goQuote(textOf(operand))}`)
+  if (isValue(operand)) syntaxError(reader, at, `unexpected . after term ${goQuote(textOf(operand))}`)
   return { is: 'chain', of: operand, names, at }
 }
 
 function parseTerm(reader: Reader, context: string): Operand {
-  const word = take(reader)
-  const { text, at } = word
-  switch (word.is) {
+  const token = take(reader)
+  const { text, at } = token
+  switch (token.is) {
     case 'field':
       return { is: 'field', names: [text.slice(1)], at }
     case 'variable':
-      if (!reader.parser.variables.includes(text)) refuse(reader, at, `undefined variable ${goQuote(text)}`)
+      if (!reader.parser.variables.includes(text)) syntaxError(reader, at, `undefined variable ${goQuote(text)}`)
       return { is: 'variable', name: text, names: [], at }
     case 'text':
       if (text.startsWith("'") && [...unquoted(text)].length !== 1)
-        refuse(reader, at, `malformed character constant: ${text}`)
+        syntaxError(reader, at, `malformed character constant: ${text}`)
       return text.startsWith("'") ? { is: 'number', text, at } : { is: 'constant', value: unquoted(text), text, at }
     case 'number':
       return { is: 'number', text, at }
     case 'name':
-      return parseWord(reader, word)
+      return parseIdentifier(reader, token)
     default:
       if (text === '.') return { is: 'dot', at }
-      return text === '(' ? parseInParentheses(reader) : unexpected(reader, word, context)
+      return text === '(' ? parseInParentheses(reader) : unexpected(reader, token, context)
   }
 }
 
@@ -330,10 +331,10 @@ function parseInParentheses(reader: Reader): Operand {
   return { is: 'pipeline', pipeline, at: pipeline.at }
 }
 
-function parseWord(reader: Reader, { text, at }: Word): Operand {
+function parseIdentifier(reader: Reader, { text, at }: Token): Operand {
   if (text === 'true' || text === 'false') return { is: 'constant', value: text === 'true', text, at }
   if (text === 'nil') return { is: 'nil', at }
-  if (!reader.parser.isFunction(text)) refuse(reader, at, `function ${goQuote(text)} not defined`)
+  if (!reader.parser.isFunction(text)) syntaxError(reader, at, `function ${goQuote(text)} not defined`)
   return { is: 'function', name: text, at }
 }
 

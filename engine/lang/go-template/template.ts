@@ -5,14 +5,14 @@
  */
 import { textOfUtf8 } from '../../std/base64.ts'
 import { strictBase64 } from '../../std/bytes.ts'
-import type { Tree } from '../../std/tree.ts'
+import type { JsonValue } from '../../std/tree.ts'
 import { BUILT_IN } from './built-in.ts'
 import { functions } from './call.ts'
 import { addTemplate, execute, type Printed, type TemplateSet } from './execute.ts'
 import { fail, isFault, orFault } from './fault.ts'
-import { fromTree, isList, isMap, isWhole, type Value } from './values.ts'
+import { fromJson, isInteger, isList, isMap, type Value } from './values.ts'
 
-export interface TemplateProblem {
+export interface TemplateParseError {
   readonly problem: string
 }
 
@@ -21,44 +21,48 @@ export interface Template {
   readonly set: TemplateSet
 }
 
-function decoded(text: string): string {
+function base64Decode(text: string): string {
   const bytes = strictBase64(text)
   if ('corruptAt' in bytes) return fail(`base64 decode failed: illegal base64 data at input byte ${bytes.corruptAt}`)
   return textOfUtf8(bytes)
 }
 
 function exists(value: Value, ...keys: readonly Value[]): boolean {
-  let here = value
+  let current = value
   for (const key of keys) {
-    const found = isMap(here) ? here[String(key)] : isList(here) && isWhole(key) ? here[Number(key)] : undefined
+    const found = isMap(current)
+      ? current[String(key)]
+      : isList(current) && isInteger(key)
+        ? current[Number(key)]
+        : undefined
     if (found === undefined || found === null) return false
-    here = found
+    current = found
   }
   return true
 }
 
 const FUNCTIONS = {
   ...BUILT_IN,
-  ...functions({ 'exists(any, ...any) bool': exists, 'base64decode(string) string': decoded }),
+  ...functions({ 'exists(any, ...any) bool': exists, 'base64decode(string) string': base64Decode }),
 }
 
 const NAME = 'output'
 
-export function parseTemplate(source: string): Template | TemplateProblem {
+export function parseTemplate(source: string): Template | TemplateParseError {
   const set: TemplateSet = { definitions: new Map(), functions: FUNCTIONS, missingKey: 'invalid' }
   const fault = orFault(() => addTemplate(set, NAME, source))
   return isFault(fault) ? { problem: fault.fault } : { source, set }
 }
 
-export interface Executed {
+export interface ExecutionResult {
   readonly out: string
   /** The execution error, if any. */
   readonly problem?: string
 }
 
-export function executeTemplate({ set }: Template, data: Tree, missingKeyIsError = false): Executed {
+export function executeTemplate({ set }: Template, data: JsonValue, missingKeyIsError = false): ExecutionResult {
   const into: Printed = { out: '' }
   const missingKey = missingKeyIsError ? 'error' : 'invalid'
-  const done = orFault(() => execute({ ...set, missingKey }, NAME, fromTree(data), into))
-  return isFault(done) ? { out: into.out, problem: done.fault } : { out: done }
+  const result = orFault(() => execute({ ...set, missingKey }, NAME, fromJson(data), into))
+  return isFault(result) ? { out: into.out, problem: result.fault } : { out: result }
 }

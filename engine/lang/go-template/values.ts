@@ -8,7 +8,7 @@
 import { utf8Bytes } from '../../std/base64.ts'
 import { goQuote } from '../../std/go-text.ts'
 import { goFloat } from '../../std/go-value.ts'
-import { sortedKeysOf, type Tree } from '../../std/tree.ts'
+import { type JsonValue, sortedKeysOf } from '../../std/tree.ts'
 import type { GoFunction } from './call.ts'
 
 /** Go's int, boxed to distinguish it from a float64. */
@@ -58,32 +58,32 @@ export const isObject = (value: Value): boolean =>
 export const typed = <Typed extends readonly Value[] | ValueMap>(value: Typed, type: string): Typed =>
   Object.assign(value, { [TYPE]: type })
 
-export const isWhole = (value: Value): value is bigint | Int => typeof value === 'bigint' || isInt(value)
+export const isInteger = (value: Value): value is bigint | Int => typeof value === 'bigint' || isInt(value)
 
 /** Converts a JSON value. Integers become int64. */
-export function fromTree(tree: Tree): Value {
+export function fromJson(tree: JsonValue): Value {
   if (typeof tree === 'number') return Number.isInteger(tree) && Math.abs(tree) < 2 ** 63 ? BigInt(tree) : tree
-  if (Array.isArray(tree)) return tree.map(fromTree)
+  if (Array.isArray(tree)) return tree.map(fromJson)
   if (typeof tree !== 'object' || tree === null) return tree
-  return Object.fromEntries(Object.entries(tree).map(([key, value]) => [key, fromTree(value)]))
+  return Object.fromEntries(Object.entries(tree).map(([key, value]) => [key, fromJson(value)]))
 }
 
 const SAFE = BigInt(Number.MAX_SAFE_INTEGER)
 
 /** Converts to a JSON value. */
-export function toTree(value: Value): Tree {
+export function toJson(value: Value): JsonValue {
   if (value === undefined || value === null) return null
   if (isInt(value)) return Number(value)
   if (typeof value === 'bigint') return value <= SAFE && value >= -SAFE ? Number(value) : value
-  if (isList(value)) return NIL_SLICE in value ? null : value.map(toTree)
+  if (isList(value)) return NIL_SLICE in value ? null : value.map(toJson)
   if (!isMap(value)) return value
   if (value[PRINTED] !== undefined && Object.keys(value).length === 0) return value[PRINTED]
-  return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, toTree(item)]))
+  return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, toJson(item)]))
 }
 
 export function isTrue(value: Value): boolean {
   if (value === null || value === undefined || value === false || value === '') return false
-  if (typeof value === 'number' || isWhole(value)) return Number(value) !== 0
+  if (typeof value === 'number' || isInteger(value)) return Number(value) !== 0
   if (isList(value)) return value.length > 0
   return !isMap(value) || isObject(value) || Object.keys(value).length > 0
 }
@@ -118,8 +118,8 @@ export function printed(value: Value): string {
 export const sprint = (values: readonly Value[]): string =>
   values
     .map((value, index) => {
-      const apart = index > 0 && typeof value !== 'string' && typeof values[index - 1] !== 'string'
-      return (apart ? ' ' : '') + printed(value)
+      const needsSpace = index > 0 && typeof value !== 'string' && typeof values[index - 1] !== 'string'
+      return (needsSpace ? ' ' : '') + printed(value)
     })
     .join('')
 
@@ -153,8 +153,8 @@ export function sprintf(format: string, args: readonly Value[]): string {
       if (next >= args.length) return `%!${verb}(MISSING)`
       const value = args[next++]
       return isList(value) && verb !== 'v' && verb !== 'T'
-        ? inside(verb, value, style)
-        : padded(formatted(verb, value, style), style)
+        ? formatElements(verb, value, style)
+        : pad(formatVerb(verb, value, style), style)
     },
   )
   if (isReordered || next >= args.length) return text
@@ -162,7 +162,7 @@ export function sprintf(format: string, args: readonly Value[]): string {
   return `${text}%!(EXTRA ${rest.join(', ')})`
 }
 
-function padded(text: string, { flags, width }: Style): string {
+function pad(text: string, { flags, width }: Style): string {
   const missing = width - [...text].length
   if (missing <= 0) return text
   if (flags.includes('-')) return text + ' '.repeat(missing)
@@ -170,34 +170,34 @@ function padded(text: string, { flags, width }: Style): string {
   return flags.includes('0') ? sign + '0'.repeat(missing) + text.slice(sign.length) : ' '.repeat(missing) + text
 }
 
-function formatted(verb: string, value: Value, style: Style): string {
+function formatVerb(verb: string, value: Value, style: Style): string {
   if (verb === 'T') return goTypeOf(value)
-  if (verb === 'v') return style.flags.includes('#') ? syntaxOf(value) : signed(printed(value), value, style)
+  if (verb === 'v') return style.flags.includes('#') ? syntaxOf(value) : withSign(printed(value), value, style)
   if (value !== null && (isList(value) || (isMap(value) && value[PRINTED] === undefined)))
-    return inside(verb, value, style)
+    return formatElements(verb, value, style)
   const text = BY_VERB[verb]?.(value, style)
   return text ?? (value == null ? `%!${verb}(<nil>)` : `%!${verb}(${goTypeOf(value)}=${printed(value)})`)
 }
 
 /** Applies a verb to each element of a list, or each key and value of a map. */
-function inside(verb: string, value: readonly Value[] | ValueMap, style: Style): string {
+function formatElements(verb: string, value: readonly Value[] | ValueMap, style: Style): string {
   if (isList(value))
-    return `[${value.map((item) => (item == null ? '<nil>' : padded(formatted(verb, item, style), style))).join(' ')}]`
+    return `[${value.map((item) => (item == null ? '<nil>' : pad(formatVerb(verb, item, style), style))).join(' ')}]`
   const entries = sortedKeysOf(value).map(
-    (key) => `${formatted(verb, key, style)}:${formatted(verb, (value as ValueMap)[key], style)}`,
+    (key) => `${formatVerb(verb, key, style)}:${formatVerb(verb, (value as ValueMap)[key], style)}`,
   )
   return `map[${entries.join(' ')}]`
 }
 
-const signed = (text: string, value: Value, { flags }: Style): string =>
+const withSign = (text: string, value: Value, { flags }: Style): string =>
   typeof value !== 'string' && /^\d/.test(text) && flags.includes('+') ? `+${text}` : text
 
-const wholeIn =
+const integerInBase =
   (radix: number, prefix = '') =>
   (value: Value, style: Style): string | undefined => {
-    if (!isWhole(value)) return undefined
+    if (!isInteger(value)) return undefined
     const text = BigInt(isInt(value) ? Number(value) : value).toString(radix)
-    return signed(style.flags.includes('#') ? text.replace(/^-?/, `$&${prefix}`) : text, value, style)
+    return withSign(style.flags.includes('#') ? text.replace(/^-?/, `$&${prefix}`) : text, value, style)
   }
 
 const hexOf = (value: Value, style: Style): string | undefined =>
@@ -205,12 +205,12 @@ const hexOf = (value: Value, style: Style): string | undefined =>
     ? utf8Bytes(value)
         .map((byte) => byte.toString(16).padStart(2, '0'))
         .join('')
-    : wholeIn(16, '0x')(value, style)
+    : integerInBase(16, '0x')(value, style)
 
 const floatAs =
   (print: (value: number, precision: number | undefined) => string) =>
   (value: Value, style: Style): string | undefined =>
-    typeof value === 'number' ? signed(print(value, style.precision), value, style) : undefined
+    typeof value === 'number' ? withSign(print(value, style.precision), value, style) : undefined
 
 /** Unlike `toFixed`, Go rounds an exact tie to the even digit and never switches to an exponent. */
 function fixedPoint(value: number, precision = 6): string {
@@ -222,7 +222,7 @@ function fixedPoint(value: number, precision = 6): string {
 
 const withExponent = (text: string): string => text.replace(/e([-+])(\d)$/, 'e$10$2')
 
-const lettersOf = (value: Value, { precision }: Style): string | undefined =>
+const stringOf = (value: Value, { precision }: Style): string | undefined =>
   typeof value === 'string'
     ? [...value].slice(0, precision).join('')
     : isMap(value) && value[PRINTED] !== undefined
@@ -230,18 +230,18 @@ const lettersOf = (value: Value, { precision }: Style): string | undefined =>
       : undefined
 
 const BY_VERB: Readonly<Record<string, (value: Value, style: Style) => string | undefined>> = {
-  d: wholeIn(10),
-  b: wholeIn(2, '0b'),
-  o: wholeIn(8, '0'),
+  d: integerInBase(10),
+  b: integerInBase(2, '0b'),
+  o: integerInBase(8, '0'),
   x: hexOf,
   X: (value, style) => hexOf(value, style)?.toUpperCase(),
-  c: (value) => (isWhole(value) ? String.fromCodePoint(Number(value)) : undefined),
+  c: (value) => (isInteger(value) ? String.fromCodePoint(Number(value)) : undefined),
   t: (value) => (typeof value === 'boolean' ? String(value) : undefined),
-  s: lettersOf,
+  s: stringOf,
   q: (value, style) => {
-    const text = lettersOf(value, style)
+    const text = stringOf(value, style)
     if (text !== undefined) return goQuote(text)
-    return isWhole(value) ? `'${String.fromCodePoint(Number(value))}'` : undefined
+    return isInteger(value) ? `'${String.fromCodePoint(Number(value))}'` : undefined
   },
   f: floatAs(fixedPoint),
   F: floatAs(fixedPoint),

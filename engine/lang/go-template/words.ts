@@ -8,7 +8,7 @@
 import { goQuote } from '../../std/go-text.ts'
 import { fail } from './fault.ts'
 
-export interface Word {
+export interface Token {
   readonly is: 'name' | 'field' | 'variable' | 'text' | 'number' | 'symbol' | 'end'
   readonly text: string
   readonly at: number
@@ -17,9 +17,9 @@ export interface Word {
 }
 
 /** Literal text, or the tokens of an action. */
-export type Piece =
+export type Segment =
   | { readonly is: 'text'; readonly text: string; readonly at: number }
-  | { readonly is: 'action'; readonly words: readonly Word[]; readonly at: number }
+  | { readonly is: 'action'; readonly words: readonly Token[]; readonly at: number }
 
 export interface Source {
   readonly name: string
@@ -31,14 +31,14 @@ const lineAt = (text: string, at: number): number => text.slice(0, at).split('\n
 export const parseFault = ({ name, text }: Source, at: number, message: string): never =>
   fail(`template: ${name}:${lineAt(text, at)}: ${message}`)
 
-const WORD =
+const TOKEN =
   /(\.[\p{L}_][\p{L}\p{N}_]*)|(\$[\p{L}\p{N}_]*)|([\p{L}_][\p{L}\p{N}_]*)|("(?:[^"\\\n]|\\.)*"|`[^`]*`|'(?:[^'\\\n]|\\.)*')|([-+]?(?:0[xX][\da-fA-F_]*\.?[\da-fA-F_]*[pP][-+]?\d+|0[xXoObB][\da-fA-F_]+|\d[\d_]*(?:\.\d*)?(?:[eE][-+]?\d+)?|\.\d+(?:[eE][-+]?\d+)?))|(:=|[!-~])/uy
 
 const KINDS = ['', 'field', 'variable', 'name', 'text', 'number', 'symbol'] as const
 
-const BLANKS = /[ \t\r\n]*/y
+const WHITESPACE = /[ \t\r\n]*/y
 /** Excludes the space that belongs to a closing trim marker. */
-const BLANKS_WITHIN = /(?:[ \t\r\n](?!-\}\}))*/y
+const ACTION_WHITESPACE = /(?:[ \t\r\n](?!-\}\}))*/y
 const END = /(?:[ \t\r\n]-)?\}\}/y
 
 const matchAt = (pattern: RegExp, text: string, at: number): string | undefined => {
@@ -47,14 +47,14 @@ const matchAt = (pattern: RegExp, text: string, at: number): string | undefined 
 }
 
 /** `U+0025 '%'` */
-const unicodeOf = (letter: string): string =>
-  `U+${letter.codePointAt(0)!.toString(16).toUpperCase().padStart(4, '0')} '${letter}'`
+const unicodeOf = (char: string): string =>
+  `U+${char.codePointAt(0)!.toString(16).toUpperCase().padStart(4, '0')} '${char}'`
 
 /** Reports an error in an action, with the action's start line if that differs. */
 function actionFault(source: Source, from: number, at: number, message: string): never {
-  const [began, line] = [lineAt(source.text, from), lineAt(source.text, at)]
+  const [startLine, line] = [lineAt(source.text, from), lineAt(source.text, at)]
   const where = message.endsWith(' action') ? 'started' : 'in action started'
-  return parseFault(source, at, began === line ? message : `${message} ${where} at ${source.name}:${began}`)
+  return parseFault(source, at, startLine === line ? message : `${message} ${where} at ${source.name}:${startLine}`)
 }
 
 const UNCLOSED: Readonly<Record<string, string>> = {
@@ -65,19 +65,19 @@ const UNCLOSED: Readonly<Record<string, string>> = {
 }
 
 /** The characters that can end a token. */
-const APART = /[\s,|:=()]|$/y
+const TERMINATOR = /[\s,|:=()]|$/y
 
-function readWord(source: Source, from: number, at: number, apart: boolean): Word {
-  WORD.lastIndex = at
-  const match = WORD.exec(source.text)
-  const letter = String.fromCodePoint(source.text.codePointAt(at)!)
+function readToken(source: Source, from: number, at: number, apart: boolean): Token {
+  TOKEN.lastIndex = at
+  const match = TOKEN.exec(source.text)
+  const char = String.fromCodePoint(source.text.codePointAt(at)!)
   if (!match || /^["'`:]$/.test(match[0]))
-    return actionFault(source, from, at, UNCLOSED[letter] ?? `unrecognized character in action: ${unicodeOf(letter)}`)
-  const is = KINDS[match.findIndex((group, index) => index > 0 && group !== undefined)] as Word['is']
+    return actionFault(source, from, at, UNCLOSED[char] ?? `unrecognized character in action: ${unicodeOf(char)}`)
+  const is = KINDS[match.findIndex((group, index) => index > 0 && group !== undefined)] as Token['is']
   const rest = source.text.slice(at + match[0].length, at + match[0].length + 2)
   const next = rest.charAt(0)
-  const mayGoOn = is === 'symbol' || is === 'text' || /^(?:[."`]|\}\})/.test(rest)
-  if (!mayGoOn && matchAt(APART, source.text, at + match[0].length) === undefined)
+  const needsNoTerminator = is === 'symbol' || is === 'text' || /^(?:[."`]|\}\})/.test(rest)
+  if (!needsNoTerminator && matchAt(TERMINATOR, source.text, at + match[0].length) === undefined)
     return is === 'number'
       ? actionFault(source, from, at, `bad number syntax: ${goQuote(match[0] + next)}`)
       : actionFault(source, from, at, `bad character ${unicodeOf(next)}`)
@@ -85,39 +85,39 @@ function readWord(source: Source, from: number, at: number, apart: boolean): Wor
 }
 
 interface Action {
-  readonly words: readonly Word[]
+  readonly words: readonly Token[]
   /** The offset after the closing braces and any trimmed whitespace. */
   readonly end: number
 }
 
 function readAction(source: Source, from: number): Action {
-  const words: Word[] = []
+  const tokens: Token[] = []
   let depth = 0
   for (let at = from, apart = false; ; ) {
     const end = matchAt(END, source.text, at)
     if (end !== undefined) {
       if (depth > 0) return actionFault(source, from, at, 'unclosed left paren')
-      words.push({ is: 'end', text: '', at, apart })
-      return { words, end: afterAction(source, at, end) }
+      tokens.push({ is: 'end', text: '', at, apart })
+      return { words: tokens, end: afterAction(source, at, end) }
     }
     if (at >= source.text.length) return actionFault(source, from, at, 'unclosed action')
-    const blanks = matchAt(BLANKS_WITHIN, source.text, at)!
-    at += blanks.length
-    apart ||= blanks !== ''
-    if (blanks !== '') continue
-    const word = readWord(source, from, at, apart)
+    const whitespace = matchAt(ACTION_WHITESPACE, source.text, at)!
+    at += whitespace.length
+    apart ||= whitespace !== ''
+    if (whitespace !== '') continue
+    const token = readToken(source, from, at, apart)
     apart = false
-    depth += word.text === '(' ? 1 : word.text === ')' ? -1 : 0
+    depth += token.text === '(' ? 1 : token.text === ')' ? -1 : 0
     if (depth < 0) return actionFault(source, from, at, 'unexpected right paren')
-    words.push(word)
-    at += word.text.length
+    tokens.push(token)
+    at += token.text.length
     // The parser reports this as an error.
-    if (word.text === '}') return { words, end: at }
+    if (token.text === '}') return { words: tokens, end: at }
   }
 }
 
 const afterAction = ({ text }: Source, at: number, end: string): number =>
-  at + end.length + (end.length > 2 ? matchAt(BLANKS, text, at + end.length)!.length : 0)
+  at + end.length + (end.length > 2 ? matchAt(WHITESPACE, text, at + end.length)!.length : 0)
 
 function afterComment(source: Source, begin: number): number {
   const close = source.text.indexOf('*/', begin)
@@ -135,14 +135,14 @@ function withoutTrailingSpace(text: string): string {
 }
 
 /** Lexes lazily, so errors are reported in source order. */
-export function* cut(source: Source): Generator<Piece, void> {
+export function* lex(source: Source): Generator<Segment, void> {
   const { text } = source
   for (let at = 0; at < text.length; ) {
     const open = text.indexOf('{{', at)
     const trims = open >= 0 && /^-[ \t\r\n]/.test(text.slice(open + 2, open + 4))
     const between = text.slice(at, open < 0 ? text.length : open)
-    const kept = trims ? withoutTrailingSpace(between) : between
-    if (kept !== '') yield { is: 'text', text: kept, at }
+    const literal = trims ? withoutTrailingSpace(between) : between
+    if (literal !== '') yield { is: 'text', text: literal, at }
     if (open < 0) break
     const begin = open + (trims ? 4 : 2)
     if (text.startsWith('/*', begin)) {

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import type { Tree } from '../../std/tree.ts'
-import { isProblem, parseJsonPath, printJsonPath } from './jsonpath.ts'
+import type { JsonValue } from '../../std/tree.ts'
+import { isJsonPathError, parseJsonPath, printJsonPath } from './jsonpath.ts'
 
-const DATA: Tree = {
+const DATA: JsonValue = {
   items: [
     { name: 'a', size: 1 },
     { name: 'b', size: 2, ready: true },
@@ -11,9 +11,9 @@ const DATA: Tree = {
 
 function printed(template: string): string {
   const path = parseJsonPath(template)
-  if (isProblem(path)) return path.problem
+  if (isJsonPathError(path)) return path.problem
   const text = printJsonPath(path, DATA, { allowMissingKeys: true })
-  return isProblem(text) ? text.problem : text
+  return isJsonPathError(text) ? text.problem : text
 }
 
 test('a path picks fields of all items', () => {

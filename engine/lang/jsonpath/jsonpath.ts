@@ -5,7 +5,7 @@
  * Upstream: staging/src/k8s.io/client-go/util/jsonpath (parser.go, jsonpath.go)
  */
 import { goJsonOf, goType, goValue, isGoInteger } from '../../std/go-value.ts'
-import { isList, isMap, sortedKeysOf, type Tree } from '../../std/tree.ts'
+import { isList, isMap, type JsonValue, sortedKeysOf } from '../../std/tree.ts'
 
 /** One of the three numbers of `[from:to:step]`. */
 interface Bound {
@@ -37,16 +37,16 @@ export interface JsonPath {
   readonly nodes: readonly Node[]
 }
 
-export interface JsonPathProblem {
+export interface JsonPathError {
   readonly problem: string
 }
 
-export const isProblem = (value: unknown): value is JsonPathProblem =>
+export const isJsonPathError = (value: unknown): value is JsonPathError =>
   typeof value === 'object' && value !== null && 'problem' in value
 
-const problem = (text: string): JsonPathProblem => ({ problem: text })
+const jsonPathError = (text: string): JsonPathError => ({ problem: text })
 
-const isTerminator = (letter: string | undefined): boolean => letter === undefined || /[\s.,[\]$@{}]/.test(letter)
+const isTerminator = (char: string | undefined): boolean => char === undefined || /[\s.,[\]$@{}]/.test(char)
 
 const SLICE = /^(-?\d*)(:-?\d*)?(:-?\d*)?$/
 const KEY = /^'([^']*)'$/
@@ -58,11 +58,11 @@ interface Reader {
   at: number
 }
 
-type Parsed = Node[] | JsonPathProblem
+type Parsed = Node[] | JsonPathError
 
-export function parseJsonPath(template: string): JsonPath | JsonPathProblem {
+export function parseJsonPath(template: string): JsonPath | JsonPathError {
   const nodes = parseTemplate({ input: template, at: 0 })
-  return isProblem(nodes) ? nodes : { template, nodes }
+  return isJsonPathError(nodes) ? nodes : { template, nodes }
 }
 
 function parseTemplate(reader: Reader): Parsed {
@@ -75,7 +75,7 @@ function parseTemplate(reader: Reader): Parsed {
     if (open < 0) break
     reader.at++
     const inner = parseAction(reader)
-    if (isProblem(inner)) return inner
+    if (isJsonPathError(inner)) return inner
     nodes.push({ is: 'list', nodes: inner })
   }
   return nodes
@@ -88,7 +88,7 @@ function parseAction(reader: Reader): Parsed {
   for (;;) {
     const found = parseStep(reader)
     if (found === 'end') return nodes
-    if (isProblem(found)) return found
+    if (isJsonPathError(found)) return found
     nodes.push(...found)
   }
 }
@@ -97,19 +97,19 @@ function parseStep(reader: Reader): Parsed | 'end' {
   const { input } = reader
   if (input.startsWith('[?(', reader.at)) return parseFilter(reader)
   if (input.startsWith('..', reader.at)) return parseRecursive(reader)
-  const letter = input[reader.at]
+  const char = input[reader.at]
   reader.at++
-  if (letter === '}') return 'end'
-  if (letter === undefined || letter === '\n' || letter === '\r') return problem('unclosed action')
-  if (letter === ' ' || letter === '@' || letter === '$') return []
-  if (letter === '[') return parseBrackets(reader)
-  if (letter === '"' || letter === "'") return parseQuoted(reader, letter)
-  if (letter === '.') return parseField(reader)
+  if (char === '}') return 'end'
+  if (char === undefined || char === '\n' || char === '\r') return jsonPathError('unclosed action')
+  if (char === ' ' || char === '@' || char === '$') return []
+  if (char === '[') return parseBrackets(reader)
+  if (char === '"' || char === "'") return parseQuoted(reader, char)
+  if (char === '.') return parseField(reader)
   reader.at--
-  if (/[+\-\d]/.test(letter)) return parseNumber(reader)
-  if (/[\p{L}\p{Nd}_]/u.test(letter)) return parseIdentifier(reader)
-  const code = letter.codePointAt(0)!.toString(16).toUpperCase().padStart(4, '0')
-  return problem(`unrecognized character in action: U+${code} '${letter}'`)
+  if (/[+\-\d]/.test(char)) return parseNumber(reader)
+  if (/[\p{L}\p{Nd}_]/u.test(char)) return parseIdentifier(reader)
+  const code = char.codePointAt(0)!.toString(16).toUpperCase().padStart(4, '0')
+  return jsonPathError(`unrecognized character in action: U+${code} '${char}'`)
 }
 
 function readWord(reader: Reader): string {
@@ -129,7 +129,7 @@ function parseRecursive(reader: Reader): Parsed {
   const next = reader.input[reader.at]
   if (next === undefined || !/[\p{L}\p{Nd}_]/u.test(next)) return [{ is: 'recursive' }]
   const field = parseField(reader)
-  return isProblem(field) ? field : [{ is: 'recursive' }, ...field]
+  return isJsonPathError(field) ? field : [{ is: 'recursive' }, ...field]
 }
 
 function parseIdentifier(reader: Reader): Parsed {
@@ -144,14 +144,14 @@ function parseNumber(reader: Reader): Parsed {
   const [text] = /^[+-]?[\d.]*/.exec(reader.input.slice(reader.at))!
   reader.at += text.length
   const value = Number(text)
-  return text === '' || Number.isNaN(value) ? problem(`cannot parse number ${text}`) : [{ is: 'literal', value }]
+  return text === '' || Number.isNaN(value) ? jsonPathError(`cannot parse number ${text}`) : [{ is: 'literal', value }]
 }
 
 function parseQuoted(reader: Reader, quote: string): Parsed {
   const begin = reader.at
   for (; reader.input[reader.at] !== quote || reader.input[reader.at - 1] === '\\'; reader.at++) {
-    const letter = reader.input[reader.at]
-    if (letter === undefined || letter === '\n') return problem('unterminated quoted string')
+    const char = reader.input[reader.at]
+    if (char === undefined || char === '\n') return jsonPathError('unterminated quoted string')
   }
   const text = reader.input.slice(begin, reader.at++)
   return [{ is: 'text', text: unquote(text) }]
@@ -167,7 +167,7 @@ const unquote = (text: string): string =>
 function parseBrackets(reader: Reader): Parsed {
   const begin = reader.at
   const end = reader.input.slice(begin).search(/[\]\n]/)
-  if (end < 0 || reader.input[begin + end] === '\n') return problem('unterminated array')
+  if (end < 0 || reader.input[begin + end] === '\n') return jsonPathError('unterminated array')
   reader.at = begin + end + 1
   const text = reader.input.slice(begin, begin + end)
   const members = text.split(',')
@@ -180,7 +180,7 @@ function parseUnion(texts: readonly string[]): Parsed {
   const members: (readonly Node[])[] = []
   for (const text of texts) {
     const member = parsePart(`[${text.replace(/^ +| +$/g, '')}]`)
-    if (isProblem(member)) return member
+    if (isJsonPathError(member)) return member
     members.push(member)
   }
   return [{ is: 'union', members }]
@@ -188,7 +188,7 @@ function parseUnion(texts: readonly string[]): Parsed {
 
 function parseSlice(text: string): Parsed {
   const match = SLICE.exec(text)
-  if (!match) return problem(`invalid array index ${text}`)
+  if (!match) return jsonPathError(`invalid array index ${text}`)
   const [, from, to, step] = match
   const first = boundOf(from)
   const second: Bound = to ? boundOf(to.slice(1)) : { value: first.value + 1, known: true, derived: true }
@@ -201,17 +201,17 @@ const UNKNOWN: Bound = { value: 0, known: false }
 const boundOf = (text: string | undefined): Bound => (text ? { value: Number(text), known: true } : UNKNOWN)
 
 /** The end of a filter: a closing parenthesis outside of quotes. */
-function filterEnd(reader: Reader): number | JsonPathProblem {
+function filterEnd(reader: Reader): number | JsonPathError {
   let quote: string | undefined
   let closed = false
   for (let at = reader.at; at < reader.input.length; at++) {
-    const letter = reader.input[at]!
-    if (letter === '\n') break
-    if ((letter === '"' || letter === "'") && quote === undefined) quote = letter
-    else if (letter === quote && reader.input[at - 1] !== '\\') closed = true
-    else if (letter === ')' && (quote !== undefined) === closed) return at
+    const char = reader.input[at]!
+    if (char === '\n') break
+    if ((char === '"' || char === "'") && quote === undefined) quote = char
+    else if (char === quote && reader.input[at - 1] !== '\\') closed = true
+    else if (char === ')' && (quote !== undefined) === closed) return at
   }
-  return problem('unterminated filter')
+  return jsonPathError('unterminated filter')
 }
 
 function parseFilter(reader: Reader): Parsed {
@@ -219,13 +219,13 @@ function parseFilter(reader: Reader): Parsed {
   const end = filterEnd(reader)
   if (typeof end !== 'number') return end
   const text = reader.input.slice(reader.at, end)
-  if (reader.input[end + 1] !== ']') return problem('unclosed array expect ]')
+  if (reader.input[end + 1] !== ']') return jsonPathError('unclosed array expect ]')
   reader.at = end + 2
   const match = COMPARISON.exec(text)
   const left = parsePart(match ? match[1]! : text)
-  if (isProblem(left)) return left
+  if (isJsonPathError(left)) return left
   const right = match ? parsePart(match[3]!) : []
-  return isProblem(right) ? right : [{ is: 'filter', left, right, operator: match ? match[2]! : 'exists' }]
+  return isJsonPathError(right) ? right : [{ is: 'filter', left, right, operator: match ? match[2]! : 'exists' }]
 }
 
 export interface FindOptions {
@@ -233,84 +233,88 @@ export interface FindOptions {
 }
 
 /** The state of one evaluation: the open ranges and the last `end` node. */
-interface Walk extends FindOptions {
+interface EvalState extends FindOptions {
   openRanges: number
   beginning: number
   ending: number
   lastEnd: Node | undefined
 }
 
-type Found = Tree[] | JsonPathProblem
+type EvalResult = JsonValue[] | JsonPathError
 
-export function findResults(path: JsonPath, data: Tree, options: FindOptions): Tree[][] | JsonPathProblem {
+export function findResults(path: JsonPath, data: JsonValue, options: FindOptions): JsonValue[][] | JsonPathError {
   return findIn(path.nodes, data, { ...options, openRanges: 0, beginning: 0, ending: 0, lastEnd: undefined })
 }
 
-function findIn(nodes: readonly Node[], data: Tree | undefined, walk: Walk): Tree[][] | JsonPathProblem {
-  const all: Tree[][] = []
+function findIn(nodes: readonly Node[], data: JsonValue | undefined, state: EvalState): JsonValue[][] | JsonPathError {
+  const all: JsonValue[][] = []
   const start = data === undefined ? [] : [data]
   for (let at = 0; at < nodes.length; at++) {
-    const results = walkNode(start, nodes[at]!, walk)
-    if (isProblem(results)) return results
-    if (walk.ending > 0 && walk.ending <= walk.openRanges) {
-      walk.ending--
-      walk.lastEnd = nodes[at]!
+    const results = walkNode(start, nodes[at]!, state)
+    if (isJsonPathError(results)) return results
+    if (state.ending > 0 && state.ending <= state.openRanges) {
+      state.ending--
+      state.lastEnd = nodes[at]!
       break
     }
-    if (walk.beginning === 0) {
+    if (state.beginning === 0) {
       all.push(results)
       continue
     }
-    const ranged = findInRange(nodes.slice(at + 1), results, walk)
-    if (isProblem(ranged)) return ranged
+    const ranged = findInRange(nodes.slice(at + 1), results, state)
+    if (isJsonPathError(ranged)) return ranged
     all.push(...ranged)
-    const end = walk.lastEnd ? nodes.indexOf(walk.lastEnd, at + 1) : -1
+    const end = state.lastEnd ? nodes.indexOf(state.lastEnd, at + 1) : -1
     if (end >= 0) at = end
   }
   return all
 }
 
-function findInRange(nodes: readonly Node[], items: readonly Tree[], walk: Walk): Tree[][] | JsonPathProblem {
-  walk.beginning--
-  walk.openRanges++
-  const all: Tree[][] = []
+function findInRange(
+  nodes: readonly Node[],
+  items: readonly JsonValue[],
+  state: EvalState,
+): JsonValue[][] | JsonPathError {
+  state.beginning--
+  state.openRanges++
+  const all: JsonValue[][] = []
   for (const item of items.length > 0 ? items : [undefined]) {
-    const results = findIn(nodes, item, walk)
-    if (isProblem(results)) return results
+    const results = findIn(nodes, item, state)
+    if (isJsonPathError(results)) return results
     if (items.length > 0) all.push(...results)
   }
-  walk.openRanges--
+  state.openRanges--
   return all
 }
 
-function walkNodes(input: readonly Tree[], nodes: readonly Node[], walk: Walk): Found {
-  let current: Tree[] = [...input]
+function walkNodes(input: readonly JsonValue[], nodes: readonly Node[], state: EvalState): EvalResult {
+  let current: JsonValue[] = [...input]
   for (const node of nodes) {
-    const next = walkNode(current, node, walk)
-    if (isProblem(next)) return next
+    const next = walkNode(current, node, state)
+    if (isJsonPathError(next)) return next
     current = next
   }
   return current
 }
 
-function walkNode(input: readonly Tree[], node: Node, walk: Walk): Found {
+function walkNode(input: readonly JsonValue[], node: Node, state: EvalState): EvalResult {
   switch (node.is) {
     case 'list':
-      return walkNodes(input, node.nodes, walk)
+      return walkNodes(input, node.nodes, state)
     case 'text':
       return [node.text]
     case 'literal':
       return input.map(() => node.value)
     case 'identifier':
-      return walkIdentifier(input, node.name, walk)
+      return walkIdentifier(input, node.name, state)
     case 'field':
-      return walkField(input, node.name, walk)
+      return walkField(input, node.name, state)
     case 'slice':
       return walkEach(input, (value) => walkSlice(value, node.bounds))
     case 'filter':
-      return walkEach(input, (value) => walkFilter(value, node, walk))
+      return walkEach(input, (value) => walkFilter(value, node, state))
     case 'union':
-      return walkEach(node.members, (member) => walkNodes(input, member, walk))
+      return walkEach(node.members, (member) => walkNodes(input, member, state))
     case 'wildcard':
       return input.flatMap(childrenOf)
     case 'recursive':
@@ -318,38 +322,40 @@ function walkNode(input: readonly Tree[], node: Node, walk: Walk): Found {
   }
 }
 
-function walkEach<T>(input: readonly T[], step: (value: T) => Found): Found {
-  const all: Tree[] = []
+function walkEach<T>(input: readonly T[], step: (value: T) => EvalResult): EvalResult {
+  const all: JsonValue[] = []
   for (const value of input) {
     if (value === null) continue
     const found = step(value)
-    if (isProblem(found)) return found
+    if (isJsonPathError(found)) return found
     all.push(...found)
   }
   return all
 }
 
-function walkIdentifier(input: readonly Tree[], name: string, walk: Walk): Found {
+function walkIdentifier(input: readonly JsonValue[], name: string, state: EvalState): EvalResult {
   if (name === 'range') {
-    walk.beginning++
+    state.beginning++
     return [...input]
   }
-  if (name !== 'end') return problem(`unrecognized identifier ${name}`)
-  if (walk.openRanges === 0) return problem('not in range, nothing to end')
-  walk.ending++
+  if (name !== 'end') return jsonPathError(`unrecognized identifier ${name}`)
+  if (state.openRanges === 0) return jsonPathError('not in range, nothing to end')
+  state.ending++
   return []
 }
 
-function walkField(input: readonly Tree[], name: string, walk: Walk): Found {
+function walkField(input: readonly JsonValue[], name: string, state: EvalState): EvalResult {
   const found = input.flatMap((value) => (isMap(value) && Object.hasOwn(value, name) ? [value[name]!] : []))
-  return found.length === 0 && input.length > 0 && !walk.allowMissingKeys ? problem(`${name} is not found`) : found
+  return found.length === 0 && input.length > 0 && !state.allowMissingKeys
+    ? jsonPathError(`${name} is not found`)
+    : found
 }
 
-const outOfBounds = (index: number, length: number): JsonPathProblem =>
-  problem(`array index out of bounds: index ${index}, length ${length}`)
+const outOfBounds = (index: number, length: number): JsonPathError =>
+  jsonPathError(`array index out of bounds: index ${index}, length ${length}`)
 
-function walkSlice(value: Tree, [from, to, step]: readonly [Bound, Bound, Bound]): Found {
-  if (!isList(value)) return problem(`${goType(value)} is not array or slice`)
+function walkSlice(value: JsonValue, [from, to, step]: readonly [Bound, Bound, Bound]): EvalResult {
+  if (!isList(value)) return jsonPathError(`${goType(value)} is not array or slice`)
   const length = value.length
   const begin = from.value < 0 ? from.value + length : from.value
   let end = to.known ? to.value : length
@@ -357,36 +363,36 @@ function walkSlice(value: Tree, [from, to, step]: readonly [Bound, Bound, Bound]
   if (begin === end) return []
   if (begin >= length || begin < 0) return outOfBounds(begin, length)
   if (end > length || end < 0) return outOfBounds(end - 1, length)
-  if (begin > end) return problem(`starting index ${begin} is greater than ending index ${end}`)
+  if (begin > end) return jsonPathError(`starting index ${begin} is greater than ending index ${end}`)
   if (!step.known) return value.slice(begin, end)
-  if (step.value <= 0) return problem('step must be > 0')
+  if (step.value <= 0) return jsonPathError('step must be > 0')
   return value.slice(begin, end).filter((_item, index) => index % step.value === 0)
 }
 
-function walkFilter(value: Tree, filter: Node & { is: 'filter' }, walk: Walk): Found {
-  if (!isList(value)) return problem(`${goValue(value)} is not array or slice and cannot be filtered`)
-  const kept: Tree[] = []
+function walkFilter(value: JsonValue, filter: Node & { is: 'filter' }, state: EvalState): EvalResult {
+  if (!isList(value)) return jsonPathError(`${goValue(value)} is not array or slice and cannot be filtered`)
+  const matches: JsonValue[] = []
   for (const item of value) {
-    const passes = passesFilter(item, filter, walk)
-    if (isProblem(passes)) return passes
-    if (passes) kept.push(item)
+    const passes = passesFilter(item, filter, state)
+    if (isJsonPathError(passes)) return passes
+    if (passes) matches.push(item)
   }
-  return kept
+  return matches
 }
 
-function passesFilter(item: Tree, filter: Node & { is: 'filter' }, walk: Walk): boolean | JsonPathProblem {
-  const lefts = walkNodes([item], filter.left, walk)
-  if (filter.operator === 'exists') return !isProblem(lefts) && lefts.length > 0
-  if (isProblem(lefts)) return lefts
+function passesFilter(item: JsonValue, filter: Node & { is: 'filter' }, state: EvalState): boolean | JsonPathError {
+  const lefts = walkNodes([item], filter.left, state)
+  if (filter.operator === 'exists') return !isJsonPathError(lefts) && lefts.length > 0
+  if (isJsonPathError(lefts)) return lefts
   if (lefts.length === 0) return false
-  const rights = walkNodes([item], filter.right, walk)
-  if (isProblem(rights)) return rights
+  const rights = walkNodes([item], filter.right, state)
+  if (isJsonPathError(rights)) return rights
   if (rights.length === 0) return false
-  if (lefts.length > 1 || rights.length > 1) return problem('can only compare one element at a time')
+  if (lefts.length > 1 || rights.length > 1) return jsonPathError('can only compare one element at a time')
   return compare(lefts[0]!, rights[0]!, filter.operator)
 }
 
-const kindOf = (value: Tree): string =>
+const kindOf = (value: JsonValue): string =>
   typeof value === 'string' || typeof value === 'boolean'
     ? typeof value
     : isGoInteger(value)
@@ -404,50 +410,50 @@ const COMPARE: Readonly<Record<string, (a: string | number | bigint, b: string |
   '>=': (a, b) => a >= b,
 }
 
-function compare(left: Tree, right: Tree, operator: string): boolean | JsonPathProblem {
+function compare(left: JsonValue, right: JsonValue, operator: string): boolean | JsonPathError {
   const test = COMPARE[operator]
-  if (!test) return problem(`unrecognized filter operator ${operator}`)
+  if (!test) return jsonPathError(`unrecognized filter operator ${operator}`)
   const kind = kindOf(left)
-  if (kind === 'other' || kindOf(right) === 'other') return problem('invalid type for comparison')
-  if (kind !== kindOf(right)) return problem('incompatible types for comparison')
-  if (kind === 'boolean' && operator !== '==' && operator !== '!=') return problem('invalid type for comparison')
+  if (kind === 'other' || kindOf(right) === 'other') return jsonPathError('invalid type for comparison')
+  if (kind !== kindOf(right)) return jsonPathError('incompatible types for comparison')
+  if (kind === 'boolean' && operator !== '==' && operator !== '!=') return jsonPathError('invalid type for comparison')
   return test(left as string, right as string)
 }
 
-const childrenOf = (value: Tree): readonly Tree[] =>
+const childrenOf = (value: JsonValue): readonly JsonValue[] =>
   isList(value) ? value : isMap(value) ? sortedKeysOf(value).map((key) => value[key]!) : []
 
-const walkRecursive = (input: readonly Tree[]): Tree[] =>
+const walkRecursive = (input: readonly JsonValue[]): JsonValue[] =>
   input.flatMap((value) => {
     const children = childrenOf(value)
     return children.length === 0 ? [] : [value, ...walkRecursive(children)]
   })
 
-export const printOne = (value: Tree): string =>
+export const printOne = (value: JsonValue): string =>
   isList(value) || isMap(value) ? goJsonOf(value) : value === null ? '<nil>' : goValue(value)
 
-const wordFor = (value: Tree): string => (value === null ? 'null' : printOne(value))
+const formatResult = (value: JsonValue): string => (value === null ? 'null' : printOne(value))
 
 /** What `-o jsonpath` prints. */
-export function printJsonPath(path: JsonPath, data: Tree, options: FindOptions): string | JsonPathProblem {
+export function printJsonPath(path: JsonPath, data: JsonValue, options: FindOptions): string | JsonPathError {
   const all = findResults(path, data, options)
-  return isProblem(all) ? all : all.map((results) => results.map(wordFor).join(' ')).join('')
+  return isJsonPathError(all) ? all : all.map((results) => results.map(formatResult).join(' ')).join('')
 }
 
 /** What `-o jsonpath-as-json` prints: every expression as a list. */
-export function printJsonPathAsJson(path: JsonPath, data: Tree, options: FindOptions): string | JsonPathProblem {
+export function printJsonPathAsJson(path: JsonPath, data: JsonValue, options: FindOptions): string | JsonPathError {
   const all = findResults(path, data, options)
-  return isProblem(all) ? all : all.map((results) => `${goJsonOf(results, { indent: '    ' })}\n`).join('')
+  return isJsonPathError(all) ? all : all.map((results) => `${goJsonOf(results, { indent: '    ' })}\n`).join('')
 }
 
 const RELAXED = /^\{\.?([^{}]+)\}$|^\.?([^{}]+)$/
 
 /** Expands `x.y`, `.x.y` and `{x.y}` to `{.x.y}`, for --sort-by and custom columns. */
-export function relaxedJsonPath(text: string): string | JsonPathProblem {
+export function relaxedJsonPath(text: string): string | JsonPathError {
   if (text === '') return text
   const match = RELAXED.exec(text)
   if (!match)
-    return problem(
+    return jsonPathError(
       `unexpected path string, expected a 'name1.name2' or '.name1.name2' or '{name1.name2}' or '{.name1.name2}'`,
     )
   return `{.${match[1] || match[2]}}`

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { goPattern } from './go-pattern.ts'
 
 /** The messages of Go 1.26. */
-const WRONG: Readonly<Record<string, string>> = {
+const INVALID_PATTERNS: Readonly<Record<string, string>> = {
   '(a': 'missing closing ): `(a`',
   'a)': 'unexpected ): `a)`',
   '*a': 'missing argument to repetition operator: `*`',
@@ -18,11 +18,11 @@ const WRONG: Readonly<Record<string, string>> = {
 }
 
 test('invalid patterns get the error messages of Go', () => {
-  for (const [source, says] of Object.entries(WRONG))
-    expect([source, goPattern(source)]).toEqual([source, { problem: `error parsing regexp: ${says}` }])
+  for (const [source, message] of Object.entries(INVALID_PATTERNS))
+    expect([source, goPattern(source)]).toEqual([source, { problem: `error parsing regexp: ${message}` }])
 })
 
 test('accepts valid Go patterns', () => {
-  const known = ['(?i)^a\\.b$', '[(*+?)]+', '(?P<year>\\d{4})-(?:x|y)*?', '\\(\\?=', '^$', '\\\\']
-  for (const source of known) expect([source, goPattern(source) instanceof RegExp]).toEqual([source, true])
+  const valid = ['(?i)^a\\.b$', '[(*+?)]+', '(?P<year>\\d{4})-(?:x|y)*?', '\\(\\?=', '^$', '\\\\']
+  for (const source of valid) expect([source, goPattern(source) instanceof RegExp]).toEqual([source, true])
 })

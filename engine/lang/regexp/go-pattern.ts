@@ -4,19 +4,19 @@
  * Upstream: regexp/syntax
  * Left out: most Go syntax that JavaScript does not have.
  */
-import { rememberedByText } from '../../std/remembered.ts'
+import { memoizeByString } from '../../std/remembered.ts'
 
-export interface PatternProblem {
+export interface PatternError {
   readonly problem: string
 }
 
 /** JavaScript syntax that Go rejects. Matched after escapes and classes are masked. */
-const UNKNOWN: readonly (readonly [RegExp, string])[] = [
+const UNSUPPORTED_SYNTAX: readonly (readonly [RegExp, string])[] = [
   [/\(\?[=!]/, 'invalid or unsupported Perl syntax'],
   [/\(\?<[=!][^)]*\)?/, 'invalid named capture'],
 ]
 
-const MISTAKEN: readonly (readonly [RegExp, string])[] = [
+const SYNTAX_ERRORS: readonly (readonly [RegExp, string])[] = [
   [/(?<=^|\||\(|\(\?:)(?!(?<=\()\?)[*+?]/, 'missing argument to repetition operator'],
   [/[*+?][*+]+/, 'invalid nested repetition operator'],
   [/\[(?!.*\])[\s\S]*$/, 'missing closing ]'],
@@ -25,24 +25,24 @@ const MISTAKEN: readonly (readonly [RegExp, string])[] = [
 ]
 
 /** Masks escapes and character classes with underscores, preserving offsets. */
-const bare = (source: string): string =>
+const maskLiterals = (source: string): string =>
   source.replace(/\\[\s\S]/g, '__').replace(/\[\^?\]?[^\]]*\]/g, (found) => '_'.repeat(found.length))
 
 const REFERENCE = /(?<!\\)(?:\\\\)*(\\[1-9])/
 
-function firstOf(source: string, known: readonly (readonly [RegExp, string])[]): string | undefined {
-  for (const [pattern, reason] of known) {
-    const found = pattern.exec(bare(source))
+function firstError(source: string, checks: readonly (readonly [RegExp, string])[]): string | undefined {
+  for (const [pattern, reason] of checks) {
+    const found = pattern.exec(maskLiterals(source))
     if (found) return `${reason}: \`${source.slice(found.index, found.index + found[0].length)}\``
   }
   return undefined
 }
 
-function mistakeIn(source: string): string {
-  const found = firstOf(source, MISTAKEN)
+function describeSyntaxError(source: string): string {
+  const found = firstError(source, SYNTAX_ERRORS)
   if (found) return found
   if (/(?<!\\)(?:\\\\)*\\$/.test(source)) return 'trailing backslash at end of expression: ``'
-  const count = (letter: string): number => bare(source).split(letter).length
+  const count = (char: string): number => maskLiterals(source).split(char).length
   if (count('(') !== count(')'))
     return `${count('(') > count(')') ? 'missing closing )' : 'unexpected )'}: \`${source}\``
   const range = /\[[^\]]*?(.-.)[^\]]*\]/.exec(source)
@@ -50,14 +50,14 @@ function mistakeIn(source: string): string {
 }
 
 /** Translates a leading flag group such as `(?i)`. */
-export const goPattern = rememberedByText((source): RegExp | PatternProblem => {
+export const goPattern = memoizeByString((source): RegExp | PatternError => {
   const [, flags = '', rest = source] = /^\(\?([ims]+)\)([\s\S]*)$/.exec(source) ?? []
   const reference = REFERENCE.exec(source)?.[1]
-  const unknown = reference ? `invalid escape sequence: \`${reference}\`` : firstOf(rest, UNKNOWN)
+  const unknown = reference ? `invalid escape sequence: \`${reference}\`` : firstError(rest, UNSUPPORTED_SYNTAX)
   if (unknown) return { problem: `error parsing regexp: ${unknown}` }
   try {
     return new RegExp(rest.replaceAll('(?P<', '(?<').replace(/\\z/g, '$').replace(/\\A/g, '^'), `${flags}u`)
   } catch {
-    return { problem: `error parsing regexp: ${mistakeIn(source)}` }
+    return { problem: `error parsing regexp: ${describeSyntaxError(source)}` }
   }
 })

@@ -5,7 +5,7 @@
  * Left out: long names of Unicode categories (`\p{Letter}` for `\p{L}`).
  */
 import { RE2JS, RE2JSSyntaxException } from 're2js'
-import { rememberedByText } from '../../std/remembered.ts'
+import { memoizeByString } from '../../std/remembered.ts'
 
 export interface Re2 {
   /** Whether the pattern matches anywhere in the text. */
@@ -35,7 +35,7 @@ function find(pattern: RE2JS, text: string): string | undefined {
   return matcher.find() ? (matcher.group() ?? '') : undefined
 }
 
-export const compileRe2 = rememberedByText((source): Re2 | Re2Problem => {
+export const compileRe2 = memoizeByString((source): Re2 | Re2Problem => {
   try {
     const pattern = RE2JS.compile(source)
     return {

@@ -10,22 +10,24 @@ import type { KubeObject } from '../../api/object.ts'
 import type { ServedKind } from '../../api/schema.ts'
 import type { APIService, PriorityLevelConfiguration, Service, ServiceCIDR } from '../../api/types.generated.ts'
 import { contains, parseCidr, parseIpv4 } from '../../std/ipv4.ts'
-import { byLabel, type Family, gauge } from './text.ts'
+import { byLabel, gauge, type MetricFamily } from './text.ts'
 
-export type Stored = (resource: string) => readonly KubeObject[]
+export type ObjectLister = (resource: string) => readonly KubeObject[]
 
 const isUnavailable = ({ status }: APIService): boolean =>
   status?.conditions?.some(({ type, status: is }) => type === 'Available' && is !== 'True') ?? false
 
 /** The server's concurrency limit: 400 read-only and 200 mutating requests. */
-const PLACES = 600
+const TOTAL_SEATS = 600
 
 /** Divides the seats among priority levels by their shares, rounding up. */
-function placesByLevel(levels: readonly PriorityLevelConfiguration[]): Readonly<Record<string, number>> {
+function seatsByLevel(levels: readonly PriorityLevelConfiguration[]): Readonly<Record<string, number>> {
   const sharesOf = ({ spec }: PriorityLevelConfiguration): number =>
     (spec?.limited ?? spec?.exempt)?.nominalConcurrencyShares ?? 0
   const all = levels.reduce((sum, level) => sum + sharesOf(level), 0)
-  return Object.fromEntries(levels.map((level) => [level.metadata!.name, Math.ceil((PLACES * sharesOf(level)) / all)]))
+  return Object.fromEntries(
+    levels.map((level) => [level.metadata!.name, Math.ceil((TOTAL_SEATS * sharesOf(level)) / all)]),
+  )
 }
 
 /** Virtual resources such as reviews cannot be watched and are not stored. */
@@ -52,14 +54,14 @@ const PORTS = 'kube_apiserver_nodeport_allocator'
 const NODE_PORTS = 2768
 
 /** Allocated and available ClusterIPs and NodePorts. Available ports are reported only after the first allocation. */
-function takenByServices(stored: Stored): readonly Family[] {
+function allocatorMetrics(stored: ObjectLister): readonly MetricFamily[] {
   const ranges = (stored('servicecidrs.networking.k8s.io') as readonly ServiceCIDR[])
     .flatMap(({ spec }) => spec?.cidrs ?? [])
     .filter((range) => !range.includes(':'))
-  const taken = stored('ipaddresses.networking.k8s.io').map(({ metadata }) => parseIpv4(metadata.name))
+  const allocated = stored('ipaddresses.networking.k8s.io').map(({ metadata }) => parseIpv4(metadata.name))
   const used = ranges.map((range): readonly [string, number] => {
     const cidr = parseCidr(range)
-    return [range, taken.filter((address) => address !== undefined && contains(cidr, address)).length]
+    return [range, allocated.filter((address) => address !== undefined && contains(cidr, address)).length]
   })
   const free = used.map(([range, count]) => [range, 2 ** (32 - parseCidr(range).length) - 2 - count] as const)
   const ports = new Set(
@@ -76,7 +78,7 @@ function takenByServices(stored: Stored): readonly Family[] {
   ]
 }
 
-export function apiServerMetrics(kinds: readonly ServedKind[], stored: Stored): readonly Family[] {
+export function apiServerMetrics(kinds: readonly ServedKind[], stored: ObjectLister): readonly MetricFamily[] {
   const names = new Map(
     kinds
       .filter(isStored)
@@ -85,13 +87,15 @@ export function apiServerMetrics(kinds: readonly ServedKind[], stored: Stored): 
   const counts = [...names].map(([name, labels]) => ({ name, labels, value: stored(name).length }))
   const services = stored('apiservices.apiregistration.k8s.io') as readonly KubeObject[] as readonly APIService[]
   const levels = stored('prioritylevelconfigurations.flowcontrol.apiserver.k8s.io') as readonly KubeObject[]
-  const broken = Object.fromEntries(services.map((one) => [one.metadata!.name, isUnavailable(one) ? 1 : 0]))
+  const unavailable = Object.fromEntries(
+    services.map((service) => [service.metadata!.name, isUnavailable(service) ? 1 : 0]),
+  )
   return [
-    gauge('aggregator_unavailable_apiservice', UNAVAILABLE, byLabel('name', broken)),
+    gauge('aggregator_unavailable_apiservice', UNAVAILABLE, byLabel('name', unavailable)),
     gauge(
       'apiserver_flowcontrol_nominal_limit_seats',
       SEATS,
-      byLabel('priority_level', placesByLevel(levels as readonly PriorityLevelConfiguration[])),
+      byLabel('priority_level', seatsByLevel(levels as readonly PriorityLevelConfiguration[])),
     ),
     gauge('apiserver_requested_deprecated_apis', DEPRECATED, [{ labels: ENDPOINTS, value: 1 }]),
     gauge('apiserver_resource_objects', `[ALPHA] ${COUNT}`, counts),
@@ -100,7 +104,7 @@ export function apiServerMetrics(kinds: readonly ServedKind[], stored: Stored): 
       `[STABLE] ${OLD} ${COUNT}`,
       counts.map(({ name, value }) => ({ labels: { resource: name }, value })),
     ),
-    ...takenByServices(stored),
+    ...allocatorMetrics(stored),
     gauge('version_info', VERSION, [{ labels: VERSIONS, value: 1 }]),
   ]
 }
@@ -108,7 +112,7 @@ export function apiServerMetrics(kinds: readonly ServedKind[], stored: Stored): 
 const CHECK = '[STABLE] This metric records the result of a single healthcheck.'
 
 /** `/metrics/slis`: the passing health checks, by type and name. */
-export const healthMetrics = (checks: Readonly<Record<string, readonly string[]>>): readonly Family[] => [
+export const healthMetrics = (checks: Readonly<Record<string, readonly string[]>>): readonly MetricFamily[] => [
   gauge(
     'kubernetes_healthcheck',
     CHECK,

@@ -9,47 +9,47 @@
 import { amountOf, milliOf } from '../../api/quantity-units.ts'
 import { qualityOfService } from '../../kinds/core/pod/quality-of-service.ts'
 import { EPOCH, type Millis } from '../../std/time.ts'
-import type { MeasuredContainer, MeasuredMachine, MeasuredPod, Usage } from './measured.ts'
+import type { ContainerStats, MachineStats, PodStats, Usage } from './measured.ts'
 import { coreSeconds, unixSeconds } from './resource.ts'
-import { counter, type Family, gauge, type Labels, type Sample } from './text.ts'
+import { counter, gauge, type Labels, type MetricFamily, type Sample } from './text.ts'
 
 /** A cgroup with its usage and limits. A limit of 0 means unlimited. */
-interface Group extends Usage {
+interface Cgroup extends Usage {
   readonly labels: Labels
   readonly startedAt: Millis
   readonly cpuLimit: number
   readonly memoryLimit: number
 }
 
-const NOBODY: Labels = { container: '', image: '', name: '', namespace: '', pod: '' }
+const EMPTY_LABELS: Labels = { container: '', image: '', name: '', namespace: '', pod: '' }
 
 /** The systemd slice path of a Pod's cgroup. */
-function sliceOf({ pod }: MeasuredPod): string {
-  const quality = qualityOfService(pod)
-  const parent = quality === 'Guaranteed' ? 'kubepods' : `kubepods-${quality.toLowerCase()}`
-  const above = quality === 'Guaranteed' ? '' : `/${parent}.slice`
+function sliceOf({ pod }: PodStats): string {
+  const qosClass = qualityOfService(pod)
+  const parent = qosClass === 'Guaranteed' ? 'kubepods' : `kubepods-${qosClass.toLowerCase()}`
+  const above = qosClass === 'Guaranteed' ? '' : `/${parent}.slice`
   return `/kubepods.slice${above}/${parent}-pod${pod.metadata.uid.replaceAll('-', '_')}.slice`
 }
 
-const limitsOf = ({ resources }: Pick<MeasuredContainer['spec'], 'resources'>) => {
+const limitsOf = ({ resources }: Pick<ContainerStats['spec'], 'resources'>) => {
   const { cpu, memory } = (resources?.limits ?? {}) as Readonly<Record<string, string | undefined>>
   return { cpuLimit: cpu === undefined ? 0 : milliOf(cpu), memoryLimit: memory === undefined ? 0 : amountOf(memory) }
 }
 
-function groupOfContainer(measured: MeasuredContainer, ofPod: Labels): Group {
+function groupOfContainer(measured: ContainerStats, podLabels: Labels): Cgroup {
   const { container, spec } = measured
   const labels = {
     container: spec.name,
-    id: `${ofPod['id']}/cri-containerd-${container.id}.scope`,
+    id: `${podLabels['id']}/cri-containerd-${container.id}.scope`,
     image: container.imageName,
     name: container.id,
   }
-  return { ...measured, ...limitsOf(spec), labels: { ...ofPod, ...labels }, startedAt: container.startedAt }
+  return { ...measured, ...limitsOf(spec), labels: { ...podLabels, ...labels }, startedAt: container.startedAt }
 }
 
-function groupsOfPod(measured: MeasuredPod): readonly Group[] {
+function groupsOfPod(measured: PodStats): readonly Cgroup[] {
   const { namespace = '', name } = measured.pod.metadata
-  const labels = { ...NOBODY, id: sliceOf(measured), namespace, pod: name }
+  const labels = { ...EMPTY_LABELS, id: sliceOf(measured), namespace, pod: name }
   const containers = measured.containers.map((container) => groupOfContainer(container, labels))
   const total = (field: 'cpuLimit' | 'memoryLimit'): number =>
     containers.every((group) => group[field] > 0) ? containers.reduce((sum, group) => sum + group[field], 0) : 0
@@ -58,14 +58,14 @@ function groupsOfPod(measured: MeasuredPod): readonly Group[] {
 
 const PERIOD_MICROSECONDS = 100_000
 
-function ofGroups(groups: readonly Group[], now: Millis): readonly Family[] {
+function cgroupMetrics(groups: readonly Cgroup[], now: Millis): readonly MetricFamily[] {
   const at = EPOCH + now
-  const each = (value: (group: Group) => number, more: Labels = {}): readonly Sample[] =>
+  const each = (value: (group: Cgroup) => number, more: Labels = {}): readonly Sample[] =>
     groups.map((group) => ({ labels: { ...group.labels, ...more }, value: value(group), at }))
-  const spec = (value: (group: Group) => number, of = groups): readonly Sample[] =>
+  const spec = (value: (group: Cgroup) => number, of = groups): readonly Sample[] =>
     of.map((group) => ({ labels: group.labels, value: value(group) }))
   const limited = groups.filter(({ cpuLimit }) => cpuLimit > 0)
-  const quota = ({ cpuLimit }: Group) => (cpuLimit * PERIOD_MICROSECONDS) / 1000
+  const quota = ({ cpuLimit }: Cgroup) => (cpuLimit * PERIOD_MICROSECONDS) / 1000
   return [
     gauge(
       'container_last_seen',
@@ -101,9 +101,9 @@ function ofGroups(groups: readonly Group[], now: Millis): readonly Family[] {
   ]
 }
 
-function ofMachine({ machine }: MeasuredMachine): readonly Family[] {
+function machineMetrics({ machine }: MachineStats): readonly MetricFamily[] {
   const { bootId: boot_id, machineId: machine_id, kernelVersion, osImage: osVersion } = machine.identity
-  const about = (value: number): readonly Sample[] => [
+  const machineSample = (value: number): readonly Sample[] => [
     { labels: { boot_id, machine_id, system_uuid: machine_id }, value },
   ]
   const versions = { cadvisorRevision: '', cadvisorVersion: '', dockerVersion: '', kernelVersion, osVersion }
@@ -111,19 +111,23 @@ function ofMachine({ machine }: MeasuredMachine): readonly Family[] {
     "A metric with a constant '1' value labeled by kernel version, OS version, docker version, cadvisor version & cadvisor revision."
   return [
     gauge('cadvisor_version_info', version, [{ labels: versions, value: 1 }]),
-    gauge('machine_cpu_cores', 'Number of logical CPU cores.', about(machine.capacity.milliCpu / 1000)),
-    gauge('machine_memory_bytes', 'Amount of memory installed on the machine.', about(machine.capacity.memoryBytes)),
+    gauge('machine_cpu_cores', 'Number of logical CPU cores.', machineSample(machine.capacity.milliCpu / 1000)),
+    gauge(
+      'machine_memory_bytes',
+      'Amount of memory installed on the machine.',
+      machineSample(machine.capacity.memoryBytes),
+    ),
   ]
 }
 
-export function cadvisorMetrics(measured: MeasuredMachine): readonly Family[] {
+export function cadvisorMetrics(measured: MachineStats): readonly MetricFamily[] {
   const { machine, pods, now } = measured
-  const root: Group = {
+  const root: Cgroup = {
     ...measured,
-    labels: { ...NOBODY, id: '/' },
+    labels: { ...EMPTY_LABELS, id: '/' },
     startedAt: machine.kubelet.startedAt,
     cpuLimit: 0,
     memoryLimit: machine.capacity.memoryBytes,
   }
-  return [...ofGroups([root, ...pods.flatMap(groupsOfPod)], now), ...ofMachine(measured)]
+  return [...cgroupMetrics([root, ...pods.flatMap(groupsOfPod)], now), ...machineMetrics(measured)]
 }

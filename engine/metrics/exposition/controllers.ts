@@ -7,11 +7,11 @@
 import type { KubeObject } from '../../api/object.ts'
 import type { EndpointSlice, Node } from '../../api/types.generated.ts'
 import { zoneName } from '../../scheduler/cache/zones.ts'
-import type { Stored } from './api-server.ts'
-import { byLabel, counter, type Family, gauge } from './text.ts'
+import type { ObjectLister } from './api-server.ts'
+import { byLabel, counter, gauge, type MetricFamily } from './text.ts'
 
 /** The total adds and the current depth of a controller's workqueue. */
-export interface Queued {
+export interface WorkqueueStats {
   readonly controller: string
   readonly added: number
   readonly waiting: number
@@ -48,10 +48,10 @@ const QUEUES: Readonly<Record<string, string>> = {
   'ttl-controller': 'ttlcontroller',
 }
 
-function queueMetrics(queues: readonly Queued[]): readonly Family[] {
-  const known = queues.filter(({ controller }) => controller in QUEUES)
-  const each = (value: (queue: Queued) => number) =>
-    known.map((queue) => ({ labels: { name: QUEUES[queue.controller]! }, value: value(queue) }))
+function queueMetrics(queues: readonly WorkqueueStats[]): readonly MetricFamily[] {
+  const named = queues.filter(({ controller }) => controller in QUEUES)
+  const each = (value: (queue: WorkqueueStats) => number) =>
+    named.map((queue) => ({ labels: { name: QUEUES[queue.controller]! }, value: value(queue) }))
   return [
     counter(
       'workqueue_adds_total',
@@ -71,19 +71,19 @@ const zoneOf = ({ metadata }: Node): string => zoneName(metadata?.labels ?? {})
 const isReady = ({ status }: Node): boolean =>
   status?.conditions?.some(({ type, status: is }) => type === 'Ready' && is === 'True') ?? false
 
-function nodeMetrics(nodes: readonly Node[]): readonly Family[] {
+function nodeMetrics(nodes: readonly Node[]): readonly MetricFamily[] {
   const zones = [...new Set(nodes.map(zoneOf))].map(
     (zone) => [zone, nodes.filter((one) => zoneOf(one) === zone)] as const,
   )
   const each = (value: (nodes: readonly Node[]) => number) =>
-    byLabel('zone', Object.fromEntries(zones.map(([zone, inIt]) => [zone, value(inIt)])))
-  const ready = (inIt: readonly Node[]): number => inIt.filter(isReady).length
-  const [sick, health] = ['measuring number of not Ready Nodes', 'measuring percentage of healthy nodes']
+    byLabel('zone', Object.fromEntries(zones.map(([zone, zoneNodes]) => [zone, value(zoneNodes)])))
+  const ready = (zoneNodes: readonly Node[]): number => zoneNodes.filter(isReady).length
+  const [unhealthy, health] = ['measuring number of not Ready Nodes', 'measuring percentage of healthy nodes']
   const [size, per] = ['measuring number of registered Nodes', 'per zones.']
   return [
     gauge(
       'node_collector_unhealthy_nodes_in_zone',
-      `[ALPHA] Gauge ${sick} ${per}`,
+      `[ALPHA] Gauge ${unhealthy} ${per}`,
       each((all) => all.length - ready(all)),
     ),
     gauge(
@@ -100,30 +100,36 @@ function nodeMetrics(nodes: readonly Node[]): readonly Family[] {
 }
 
 const CONTROLLED = 'endpointslice-controller.k8s.io'
-const FULL = 100
+const MAX_ENDPOINTS_PER_SLICE = 100
 
-function sliceMetrics(slices: readonly EndpointSlice[]): readonly Family[] {
-  const own = slices.filter(
+function sliceMetrics(slices: readonly EndpointSlice[]): readonly MetricFamily[] {
+  const managed = slices.filter(
     ({ metadata }) => metadata?.labels?.['endpointslice.kubernetes.io/managed-by'] === CONTROLLED,
   )
   const counts = new Map<string, number>()
-  for (const { metadata, endpoints } of own) {
+  for (const { metadata, endpoints } of managed) {
     const service = `${metadata!.namespace}/${metadata!.labels!['kubernetes.io/service-name']}`
     counts.set(service, (counts.get(service) ?? 0) + (endpoints?.length ?? 0))
   }
-  const perfect = [...counts.values()].reduce((sum, count) => sum + Math.max(1, Math.ceil(count / FULL)), 0)
+  const desiredSlices = [...counts.values()].reduce(
+    (sum, count) => sum + Math.max(1, Math.ceil(count / MAX_ENDPOINTS_PER_SLICE)),
+    0,
+  )
   const all = [...counts.values()].reduce((sum, count) => sum + count, 0)
   const ideal = '[BETA] Number of EndpointSlices that would exist with perfect endpoint allocation'
   return [
-    gauge('endpoint_slice_controller_desired_endpoint_slices', ideal, perfect),
+    gauge('endpoint_slice_controller_desired_endpoint_slices', ideal, desiredSlices),
     gauge('endpoint_slice_controller_endpoints_desired', '[BETA] Number of endpoints desired', all),
-    gauge('endpoint_slice_controller_num_endpoint_slices', '[BETA] Number of EndpointSlices', own.length),
+    gauge('endpoint_slice_controller_num_endpoint_slices', '[BETA] Number of EndpointSlices', managed.length),
   ]
 }
 
 const AUTOSCALERS = 'horizontal_pod_autoscaler_controller_num_horizontal_pod_autoscalers'
 
-export function controllerManagerMetrics(stored: Stored, queues: readonly Queued[]): readonly Family[] {
+export function controllerManagerMetrics(
+  stored: ObjectLister,
+  queues: readonly WorkqueueStats[],
+): readonly MetricFamily[] {
   const listed = <T>(resource: string) => stored(resource) as readonly KubeObject[] as readonly T[]
   const autoscalers = stored('horizontalpodautoscalers.autoscaling').length
   return [

@@ -7,24 +7,36 @@
 
 import { BANNER } from '../../images/coredns.ts'
 import { parseCorefile } from '../../node/dns/corefile.ts'
-import { type Family, gauge } from './text.ts'
+import { gauge, type MetricFamily } from './text.ts'
 
 /** Plugins that configure the server and do not handle queries. */
-const ASIDE: ReadonlySet<string> = new Set(['bind', 'debug', 'health', 'pprof', 'ready', 'reload', 'root', 'tls'])
+const NON_HANDLER_PLUGINS: ReadonlySet<string> = new Set([
+  'bind',
+  'debug',
+  'health',
+  'pprof',
+  'ready',
+  'reload',
+  'root',
+  'tls',
+])
 
 const BUILD =
   "A metric with a constant '1' value labeled by version, revision, and goversion from which CoreDNS was built."
 const ENABLED = 'A metric that indicates whether a plugin is enabled on per server and zone basis.'
 
-const whole = (zone: string): string => (zone.endsWith('.') ? zone : `${zone}.`)
+const fullyQualified = (zone: string): string => (zone.endsWith('.') ? zone : `${zone}.`)
 
-export function corednsMetrics(corefile: string): readonly Family[] {
+export function corednsMetrics(corefile: string): readonly MetricFamily[] {
   const [, version = '', goversion = '', revision = ''] = /CoreDNS-(\S+)\n\S+ (\S+), (\S+)/.exec(BANNER) ?? []
   const enabled = parseCorefile(corefile).flatMap(({ zones, port, plugins }) =>
     zones.flatMap((zone) =>
       plugins
-        .filter(({ name }) => !ASIDE.has(name))
-        .map(({ name }) => ({ labels: { name, server: `dns://:${port}`, view: '', zone: whole(zone) }, value: 1 })),
+        .filter(({ name }) => !NON_HANDLER_PLUGINS.has(name))
+        .map(({ name }) => ({
+          labels: { name, server: `dns://:${port}`, view: '', zone: fullyQualified(zone) },
+          value: 1,
+        })),
     ),
   )
   return [

@@ -4,7 +4,7 @@
  * Upstream: staging/src/k8s.io/component-base/featuregate; recorded from a v1.36.3 API server
  * Left out: changing feature gates by flag or configuration.
  */
-import { type Family, gauge } from './text.ts'
+import { gauge, type MetricFamily } from './text.ts'
 
 interface Features {
   /** Empty for GA features. */
@@ -107,7 +107,7 @@ const FEATURES: readonly Features[] = [
 
 const HELP = '[BETA] This metric records the data about the stage and enablement of a k8s feature.'
 
-export const featureMetrics = (): Family =>
+export const featureMetrics = (): MetricFamily =>
   gauge(
     'kubernetes_feature_enabled',
     HELP,

@@ -7,7 +7,7 @@
  */
 import type { Chains, Match, Tables } from '../../node/network/rule.ts'
 import type { ProxyMode } from '../../node/proxy/mode.ts'
-import { type Family, gauge, type Sample } from './text.ts'
+import { gauge, type MetricFamily, type Sample } from './text.ts'
 
 const rulesIn = (chains: Chains): number =>
   Object.entries(chains).reduce((sum, [name, rules]) => sum + (name.startsWith('KUBE-') ? rules.length : 0), 0)
@@ -18,29 +18,29 @@ const commentOf = (matches: readonly Match[]): string => {
 }
 
 /** Counts each Service port once, regardless of its number of addresses. */
-function withoutLocal(chains: Chains, chain: string): number {
+function countNoLocalEndpoints(chains: Chains, chain: string): number {
   const comments = (chains[chain] ?? []).map(({ matches }) => commentOf(matches))
   return new Set(comments.filter((text) => text.endsWith('has no local endpoints'))).size
 }
 
 /** Derived from the iptables rules in every mode. The rule count is reported only in iptables mode. */
-export function kubeProxyMetrics({ filter, nat }: Tables, mode: ProxyMode): readonly Family[] {
+export function kubeProxyMetrics({ filter, nat }: Tables, mode: ProxyMode): readonly MetricFamily[] {
   const family = { ip_family: 'IPv4' }
   const tables: readonly Sample[] = Object.entries({ filter, nat }).map(([table, chains]) => ({
     labels: { table, ...family },
     value: rulesIn(chains),
   }))
-  const lost = { external: 'KUBE-EXTERNAL-SERVICES', internal: 'KUBE-SERVICES' }
-  const policies = Object.entries(lost).map(([traffic_policy, chain]) => ({
+  const chainByPolicy = { external: 'KUBE-EXTERNAL-SERVICES', internal: 'KUBE-SERVICES' }
+  const policies = Object.entries(chainByPolicy).map(([traffic_policy, chain]) => ({
     labels: { traffic_policy, ...family },
-    value: withoutLocal(filter, chain),
+    value: countNoLocalEndpoints(filter, chain),
   }))
   const none = '[ALPHA] Number of services with a Local traffic policy and no endpoints'
-  const written = gauge(
+  const ruleCounts = gauge(
     'kubeproxy_sync_proxy_rules_iptables_total',
     '[ALPHA] Total number of iptables rules owned by kube-proxy',
     tables,
   )
-  const lacking = gauge('kubeproxy_sync_proxy_rules_no_local_endpoints_total', none, policies)
-  return mode === 'iptables' ? [written, lacking] : [lacking]
+  const noLocalEndpoints = gauge('kubeproxy_sync_proxy_rules_no_local_endpoints_total', none, policies)
+  return mode === 'iptables' ? [ruleCounts, noLocalEndpoints] : [noLocalEndpoints]
 }

@@ -6,11 +6,11 @@
  */
 import { fileOn, KUBELET_CONFIG } from '../../node/host/files.ts'
 import type { Machine } from '../../node/slice.ts'
-import { isList, isMap, type Tree, type TreeMap } from '../../std/tree.ts'
+import { isList, isMap, type JsonObject, type JsonValue } from '../../std/tree.ts'
 import { parseYaml } from '../../std/yaml.ts'
 
 /** In upstream's field order. */
-const USUAL: TreeMap = {
+const DEFAULTS: JsonObject = {
   kind: 'KubeletConfiguration',
   apiVersion: 'kubelet.config.k8s.io/v1beta1',
   enableServer: true,
@@ -115,23 +115,25 @@ const USUAL: TreeMap = {
 }
 
 /** kubeadm writes zero values for unset fields. */
-const saysNothing = (value: Tree | undefined): boolean =>
+const isUnset = (value: JsonValue | undefined): boolean =>
   value === undefined || value === null || ['', '0s', '0', 0].includes(value as string | number)
 
-function withFile(usual: Tree | undefined, said: Tree | undefined): Tree {
-  if (saysNothing(said)) return usual ?? ''
-  if (!isMap(said!) || !isMap(usual ?? '')) return said!
-  const names = new Set([...Object.keys(usual as TreeMap), ...Object.keys(said)])
-  return Object.fromEntries([...names].map((name) => [name, withFile((usual as TreeMap)[name], said[name])]))
+function mergeConfig(defaults: JsonValue | undefined, configured: JsonValue | undefined): JsonValue {
+  if (isUnset(configured)) return defaults ?? ''
+  if (!isMap(configured!) || !isMap(defaults ?? '')) return configured!
+  const names = new Set([...Object.keys(defaults as JsonObject), ...Object.keys(configured)])
+  return Object.fromEntries(
+    [...names].map((name) => [name, mergeConfig((defaults as JsonObject)[name], configured[name])]),
+  )
 }
 
 /** Mirrors omitempty for empty strings, empty lists and rotateCertificates. */
-const isShown = ([name, value]: readonly [string, Tree]): boolean =>
+const isShown = ([name, value]: readonly [string, JsonValue]): boolean =>
   value !== '' && !(isList(value) && value.length === 0) && !(name === 'rotateCertificates' && value === false)
 
-export function kubeletConfigurationOf(machine: Machine): TreeMap {
+export function kubeletConfigurationOf(machine: Machine): JsonObject {
   const file = fileOn(machine, KUBELET_CONFIG)
   const read = parseYaml(file?.kind === 'file' ? file.text : '')
-  const whole = withFile(USUAL, read.ok ? read.value : {}) as TreeMap
-  return Object.fromEntries(Object.entries(whole).filter(isShown))
+  const merged = mergeConfig(DEFAULTS, read.ok ? read.value : {}) as JsonObject
+  return Object.fromEntries(Object.entries(merged).filter(isShown))
 }

@@ -5,12 +5,12 @@
  * Left out: counters and latencies; probe metrics; volume inodes.
  */
 import { recordsIn } from '../../node/kubelet/resting-pod.ts'
-import type { MeasuredMachine, MeasuredVolume } from './measured.ts'
-import { programMetrics } from './program.ts'
-import { byLabel, type Family, gauge, type Sample } from './text.ts'
+import type { MachineStats, VolumeStats } from './measured.ts'
+import { componentMetrics } from './program.ts'
+import { byLabel, gauge, type MetricFamily, type Sample } from './text.ts'
 
-function volumeMetrics({ pods }: MeasuredMachine): readonly Family[] {
-  const each = (value: (volume: MeasuredVolume) => number): readonly Sample[] =>
+function volumeMetrics({ pods }: MachineStats): readonly MetricFamily[] {
+  const each = (value: (volume: VolumeStats) => number): readonly Sample[] =>
     pods.flatMap(({ pod, volumes }) =>
       volumes.flatMap((volume) =>
         volume.claim === undefined
@@ -50,23 +50,23 @@ const ACTIVE =
 const MIRRORS = '[ALPHA] The number of mirror pods the kubelet will try to create (one per admitted static pod)'
 const EPHEMERAL = '[ALPHA] Current number of ephemeral containers in pods managed by this kubelet.'
 
-export function kubeletMetrics(measured: MeasuredMachine): readonly Family[] {
+export function kubeletMetrics(measured: MachineStats): readonly MetricFamily[] {
   const { machine, pods } = measured
   const records = recordsIn(machine)
   const isStatic = (record: (typeof records)[number]): boolean => record.mirror !== undefined
   const byOrigin = (counted: typeof records): readonly Sample[] => {
-    const own = counted.filter(isStatic).length
-    return byLabel('static', { '': counted.length - own, true: own })
+    const staticCount = counted.filter(isStatic).length
+    return byLabel('static', { '': counted.length - staticCount, true: staticCount })
   }
   const states = records.flatMap(({ runtime }) => runtime.containers.map(({ state }) => state))
   const running = Object.fromEntries(
     [...new Set(states)].map((state) => [state, states.filter((one) => one === state).length]),
   )
   const ephemeral = records.reduce((sum, { pod }) => sum + (pod.spec.ephemeralContainers?.length ?? 0), 0)
-  const wanted = records.filter(({ worker }) => worker.phase !== 'rejected')
-  const active = wanted.filter(({ worker }) => worker.phase === 'syncing' || worker.phase === 'terminating')
+  const desired = records.filter(({ worker }) => worker.phase !== 'rejected')
+  const active = desired.filter(({ worker }) => worker.phase === 'syncing' || worker.phase === 'terminating')
   return [
-    ...programMetrics(machine.kubelet.startedAt, machine.kubelet.version),
+    ...componentMetrics(machine.kubelet.startedAt, machine.kubelet.version),
     gauge(
       'kubelet_node_name',
       "[ALPHA] The node's name. The count is always 1.",
@@ -78,7 +78,7 @@ export function kubeletMetrics(measured: MeasuredMachine): readonly Family[] {
       '[ALPHA] Number of containers currently running',
       byLabel('container_state', running),
     ),
-    gauge('kubelet_desired_pods', DESIRED, byOrigin(wanted)),
+    gauge('kubelet_desired_pods', DESIRED, byOrigin(desired)),
     gauge('kubelet_active_pods', ACTIVE, byOrigin(active)),
     gauge('kubelet_mirror_pods', MIRRORS, records.filter(({ mirror }) => typeof mirror === 'string').length),
     gauge('kubelet_managed_ephemeral_containers', EPHEMERAL, ephemeral),

@@ -10,11 +10,11 @@ import { amountOf } from '../../api/quantity-units.ts'
 import type { Container, PersistentVolume, Pod } from '../../api/types.generated.ts'
 import { directoryOf } from '../../controllers/csi/disks.ts'
 import { noFiles } from '../../images/file-tree.ts'
-import { periodOf } from '../../images/request-period.ts'
+import { metricsPeriodStart } from '../../images/request-period.ts'
 import { claimNameOf } from '../../kinds/core/persistentvolumeclaim/claim-name.ts'
 import { filesBelow } from '../../node/host/files.ts'
 import { containerNamed } from '../../node/kubelet/container-kind.ts'
-import { bytesOver, writtenBy } from '../../node/kubelet/disk-limits.ts'
+import { changedBytes, writableLayerBytes } from '../../node/kubelet/disk-limits.ts'
 import type { PodRecord } from '../../node/kubelet/pod-record.ts'
 import { recordsIn } from '../../node/kubelet/resting-pod.ts'
 import { machineDisk } from '../../node/programs/tools/disks.ts'
@@ -22,8 +22,8 @@ import type { ContainerRecord } from '../../node/runtime/runtime.ts'
 import type { Machine } from '../../node/slice.ts'
 import { sortedValues } from '../../std/sorted.ts'
 import type { Millis } from '../../std/time.ts'
-import { SYSTEM } from '../samples.ts'
-import { useOfContainer, workOfContainer } from '../use.ts'
+import { SYSTEM_USAGE } from '../samples.ts'
+import { containerCpuTime, containerUsage } from '../use.ts'
 
 export interface Usage {
   /** Recent CPU usage in millicores. */
@@ -33,21 +33,21 @@ export interface Usage {
   readonly bytes: number
 }
 
-export interface MeasuredContainer extends Usage {
+export interface ContainerStats extends Usage {
   readonly container: ContainerRecord
   readonly spec: Container
   /** The size of the writable layer, in bytes. */
   readonly written: number
 }
 
-export interface MeasuredPod extends Usage {
+export interface PodStats extends Usage {
   readonly pod: Pod
   readonly startedAt: Millis
-  readonly containers: readonly MeasuredContainer[]
-  readonly volumes: readonly MeasuredVolume[]
+  readonly containers: readonly ContainerStats[]
+  readonly volumes: readonly VolumeStats[]
 }
 
-export interface MeasuredVolume {
+export interface VolumeStats {
   readonly name: string
   readonly capacity: number
   readonly used: number
@@ -61,11 +61,11 @@ export interface Disk {
   readonly images: number
 }
 
-export interface MeasuredMachine extends Usage {
+export interface MachineStats extends Usage {
   readonly machine: Machine
   readonly now: Millis
   /** Sorted by namespace and name. */
-  readonly pods: readonly MeasuredPod[]
+  readonly pods: readonly PodStats[]
   readonly disk: Disk
 }
 
@@ -75,54 +75,54 @@ const sum = (usages: readonly Usage[]): Usage => ({
   bytes: usages.reduce((total, { bytes }) => total + bytes, 0),
 })
 
-function measuredContainer(
+function containerStats(
   machine: Machine,
   record: PodRecord,
   container: ContainerRecord,
   now: Millis,
-): readonly MeasuredContainer[] {
+): readonly ContainerStats[] {
   const spec = containerNamed(record.pod, container.name)
   if (!spec || container.state !== 'running') return []
-  const { milliCpu: most } = machine.capacity
+  const { milliCpu: nodeMilliCpu } = machine.capacity
   const own = record.processes.filter((instance) => instance.container === container.id)
-  const use = useOfContainer(spec, own, periodOf(now), most)
-  const work = workOfContainer(spec, own, now - container.startedAt, most)
-  return [{ ...use, work, container, spec, written: writtenBy(machine, record, container) }]
+  const use = containerUsage(spec, own, metricsPeriodStart(now), nodeMilliCpu)
+  const work = containerCpuTime(spec, own, now - container.startedAt, nodeMilliCpu)
+  return [{ ...use, work, container, spec, written: writableLayerBytes(machine, record, container) }]
 }
 
 /** Resolves a Pod's claim to its PersistentVolume. */
-export type Claimed = (pod: Pod, claim: string) => PersistentVolume | undefined
+export type ClaimResolver = (pod: Pod, claim: string) => PersistentVolume | undefined
 
 /** A CSI volume reports its own capacity, and a local volume the host disk's. Other volumes have no stats. */
-function claimedVolume(machine: Machine, disk: Disk, volume: PersistentVolume | undefined) {
+function persistentVolumeStats(machine: Machine, disk: Disk, volume: PersistentVolume | undefined) {
   const { csi, local, capacity } = volume?.spec ?? {}
   if (local) return disk
   if (!csi) return undefined
-  const used = bytesOver(noFiles, filesBelow(machine, `${directoryOf(csi)}/globalmount`))
+  const used = changedBytes(noFiles, filesBelow(machine, `${directoryOf(csi)}/globalmount`))
   return { capacity: amountOf(capacity?.['storage'] as string), used }
 }
 
-function volumesOf(machine: Machine, { pod, volumes }: PodRecord, disk: Disk, claimed: Claimed) {
-  return (pod.spec.volumes ?? []).flatMap((volume): readonly MeasuredVolume[] => {
+function volumesOf(machine: Machine, { pod, volumes }: PodRecord, disk: Disk, resolveClaim: ClaimResolver) {
+  return (pod.spec.volumes ?? []).flatMap((volume): readonly VolumeStats[] => {
     const { name } = volume
     const claim = claimNameOf(pod.metadata.name, volume)
-    const found = claim === undefined ? undefined : claimedVolume(machine, disk, claimed(pod, claim))
+    const found = claim === undefined ? undefined : persistentVolumeStats(machine, disk, resolveClaim(pod, claim))
     if (claim !== undefined && found) return [{ name, capacity: found.capacity, used: found.used, claim }]
     const own = volumes[name]
-    return own ? [{ name, capacity: disk.capacity, used: bytesOver(noFiles, own) }] : []
+    return own ? [{ name, capacity: disk.capacity, used: changedBytes(noFiles, own) }] : []
   })
 }
 
-function measuredPod(machine: Machine, record: PodRecord, now: Millis, disk: Disk, claimed: Claimed) {
+function podStats(machine: Machine, record: PodRecord, now: Millis, disk: Disk, resolveClaim: ClaimResolver) {
   const { pod, runtime } = record
   const sandbox = runtime.sandboxes.find(({ ready }) => ready)
   if (!sandbox) return []
-  const containers = runtime.containers.flatMap((container) => measuredContainer(machine, record, container, now))
-  const volumes = volumesOf(machine, record, disk, claimed)
+  const containers = runtime.containers.flatMap((container) => containerStats(machine, record, container, now))
+  const volumes = volumesOf(machine, record, disk, resolveClaim)
   return [{ ...sum(containers), pod, startedAt: sandbox.createdAt, containers: containers.toReversed(), volumes }]
 }
 
-const keyOf = ({ pod: { metadata } }: MeasuredPod): string => `${metadata.namespace}/${metadata.name}`
+const keyOf = ({ pod: { metadata } }: PodStats): string => `${metadata.namespace}/${metadata.name}`
 
 const KIBIBYTE = 1024
 
@@ -134,14 +134,14 @@ function diskOf(machine: Machine): Disk {
 
 /** The constant system overhead since the kubelet started. */
 export const systemUsage = ({ kubelet }: Machine, now: Millis): Usage => ({
-  ...SYSTEM,
-  work: (SYSTEM.milliCpu * (now - kubelet.startedAt)) / 1000,
+  ...SYSTEM_USAGE,
+  work: (SYSTEM_USAGE.milliCpu * (now - kubelet.startedAt)) / 1000,
 })
 
-export function measured(machine: Machine, now: Millis, claimed: Claimed): MeasuredMachine {
+export function collectStats(machine: Machine, now: Millis, resolveClaim: ClaimResolver): MachineStats {
   const disk = diskOf(machine)
-  const pods: readonly MeasuredPod[] = recordsIn(machine)
-    .flatMap((record) => measuredPod(machine, record, now, disk, claimed))
+  const pods: readonly PodStats[] = recordsIn(machine)
+    .flatMap((record) => podStats(machine, record, now, disk, resolveClaim))
     .sort((one, other) => (keyOf(one) < keyOf(other) ? -1 : 1))
   return { ...sum([systemUsage(machine, now), ...pods]), machine, now, pods, disk }
 }

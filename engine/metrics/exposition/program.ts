@@ -9,7 +9,7 @@ import { LATEST, minorOf } from '../../images/registry/releases.ts'
 import type { Millis } from '../../std/time.ts'
 import { featureMetrics } from './features.ts'
 import { unixSeconds } from './resource.ts'
-import { type Family, gauge, type Labels } from './text.ts'
+import { gauge, type Labels, type MetricFamily } from './text.ts'
 
 function buildLabels(version: string): Labels {
   const { major, gitTreeState, buildDate, gitCommit, goVersion, compiler, platform } = serverVersion() as Labels
@@ -29,10 +29,10 @@ function buildLabels(version: string): Labels {
 const BUILD =
   "[BETA] A metric with a constant '1' value labeled by major, minor, git version, git commit, git tree state, build date, Go version, and compiler from which Kubernetes was built, and platform on which it is running."
 
-export const processMetrics = (startedAt: Millis): Family =>
+export const processMetrics = (startedAt: Millis): MetricFamily =>
   gauge('process_start_time_seconds', 'Start time of the process since unix epoch in seconds.', unixSeconds(startedAt))
 
-export const programMetrics = (startedAt: Millis, version = LATEST): readonly Family[] => [
+export const componentMetrics = (startedAt: Millis, version = LATEST): readonly MetricFamily[] => [
   gauge('kubernetes_build_info', BUILD, [{ labels: buildLabels(version), value: 1 }]),
   featureMetrics(),
   processMetrics(startedAt),
@@ -41,5 +41,5 @@ export const programMetrics = (startedAt: Millis, version = LATEST): readonly Fa
 const LEADER =
   "[ALPHA] Gauge of if the reporting system is master of the relevant lease, 0 indicates backup, 1 indicates master. 'name' is the string used to identify the lease. Please make sure to group by name."
 
-export const leaderMetrics = (name: string, leads: boolean): Family =>
-  gauge('leader_election_master_status', LEADER, [{ labels: { name }, value: leads ? 1 : 0 }])
+export const leaderMetrics = (name: string, isLeader: boolean): MetricFamily =>
+  gauge('leader_election_master_status', LEADER, [{ labels: { name }, value: isLeader ? 1 : 0 }])

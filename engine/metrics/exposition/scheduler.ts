@@ -4,14 +4,14 @@
  * Upstream: pkg/scheduler/metrics
  * Left out: counters (attempts, events) and latencies.
  */
-import { wholePodAmounts } from '../../api/pod-amounts.ts'
+import { effectivePodResources } from '../../api/pod-amounts.ts'
 import { amountOf } from '../../api/quantity-units.ts'
 import type { Pod } from '../../api/types.generated.ts'
 import { isTerminalPhase } from '../../kinds/core/pod/pod-state.ts'
-import { waitingPods } from '../../scheduler/queue.ts'
+import { unschedulablePods } from '../../scheduler/queue.ts'
 import type { Scheduler } from '../../scheduler/slice.ts'
 import { sortedValues } from '../../std/sorted.ts'
-import { byLabel, type Family, gauge, type Sample } from './text.ts'
+import { byLabel, gauge, type MetricFamily, type Sample } from './text.ts'
 
 const PENDING =
   "[STABLE] Number of pending pods, by the queue type. 'active' means number of pods in activeQ; 'backoff' means number of pods in backoffQ; 'unschedulable' means number of pods in unschedulablePods that the scheduler attempted to schedule and failed; 'gated' is the number of unschedulable pods that the scheduler never attempted to schedule because they are gated."
@@ -21,32 +21,32 @@ const CACHE = '[ALPHA] Number of nodes, pods, and assumed (bound) pods in the sc
 
 const PROFILE = 'default-scheduler'
 
-export function schedulerMetrics({ queue, snapshot }: Scheduler): readonly Family[] {
+export function schedulerMetrics({ queue, snapshot }: Scheduler): readonly MetricFamily[] {
   const { active, backoff, errors } = queue.lines
-  const waiting = waitingPods(queue)
+  const waiting = unschedulablePods(queue)
   const gated = waiting.filter(({ held }) => held !== undefined)
-  const refusals = sortedValues(queue.pods).flatMap(({ refusedBy }) => refusedBy)
-  const refused = [...new Set(refusals)].map((plugin) => ({
+  const failedPlugins = sortedValues(queue.pods).flatMap(({ refusedBy }) => refusedBy)
+  const unschedulableByPlugin = [...new Set(failedPlugins)].map((plugin) => ({
     labels: { plugin, profile: PROFILE },
-    value: refusals.filter((one) => one === plugin).length,
+    value: failedPlugins.filter((one) => one === plugin).length,
   }))
-  const placed = sortedValues(snapshot.usage).reduce((sum, { pods }) => sum + pods.length, 0)
+  const cachedPods = sortedValues(snapshot.usage).reduce((sum, { pods }) => sum + pods.length, 0)
   const pending = {
     active: active.size,
     backoff: backoff.size + errors.size,
     gated: gated.length,
     unschedulable: waiting.length - gated.length,
   }
-  const cached = { assumed_pods: snapshot.assumed.size, nodes: snapshot.slots.size, pods: placed }
+  const cached = { assumed_pods: snapshot.assumed.size, nodes: snapshot.slots.size, pods: cachedPods }
   return [
     gauge('scheduler_pending_pods', PENDING, byLabel('queue', pending)),
-    gauge('scheduler_unschedulable_pods', UNSCHEDULABLE, refused),
+    gauge('scheduler_unschedulable_pods', UNSCHEDULABLE, unschedulableByPlugin),
     gauge('scheduler_cache_size', CACHE, byLabel('type', cached)),
   ]
 }
 
-const asked = (word: string): string =>
-  `[STABLE] Resources ${word} workloads on the cluster, broken down by pod. This shows the resource usage the scheduler and kubelet expect per pod for resources along with the unit for the resource if any.`
+const resourceHelp = (phrase: string): string =>
+  `[STABLE] Resources ${phrase} workloads on the cluster, broken down by pod. This shows the resource usage the scheduler and kubelet expect per pod for resources along with the unit for the resource if any.`
 
 const UNITS: Readonly<Record<string, string>> = {
   cpu: 'cores',
@@ -59,33 +59,33 @@ const unitOf = (resource: string): string => UNITS[resource] ?? (resource.starts
 
 function samplesOf(pod: Pod, which: 'requests' | 'limits'): readonly Sample[] {
   const { metadata, spec } = pod
-  const about = {
+  const podLabels = {
     namespace: metadata.namespace ?? '',
     node: spec.nodeName ?? '',
     pod: metadata.name,
     priority: spec.priority === undefined ? '' : String(spec.priority),
     scheduler: spec.schedulerName ?? '',
   }
-  return Object.entries(wholePodAmounts(pod, which))
+  return Object.entries(effectivePodResources(pod, which))
     .map(([resource, amount]) => ({
-      labels: { ...about, resource, unit: unitOf(resource) },
+      labels: { ...podLabels, resource, unit: unitOf(resource) },
       value: amountOf(amount as string),
     }))
     .filter(({ value }) => value !== 0)
 }
 
-export function podResourceMetrics(pods: readonly Pod[]): readonly Family[] {
-  const going = pods.filter(({ status }) => !isTerminalPhase(status?.phase))
+export function podResourceMetrics(pods: readonly Pod[]): readonly MetricFamily[] {
+  const activePods = pods.filter(({ status }) => !isTerminalPhase(status?.phase))
   return [
     gauge(
       'kube_pod_resource_limit',
-      asked('limit for'),
-      going.flatMap((pod) => samplesOf(pod, 'limits')),
+      resourceHelp('limit for'),
+      activePods.flatMap((pod) => samplesOf(pod, 'limits')),
     ),
     gauge(
       'kube_pod_resource_request',
-      asked('requested by'),
-      going.flatMap((pod) => samplesOf(pod, 'requests')),
+      resourceHelp('requested by'),
+      activePods.flatMap((pod) => samplesOf(pod, 'requests')),
     ),
   ]
 }

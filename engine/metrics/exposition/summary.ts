@@ -7,7 +7,7 @@
 import { amountOf } from '../../api/quantity-units.ts'
 import { allocatableMemory } from '../../node/node-status.ts'
 import { type Millis, timestamp } from '../../std/time.ts'
-import type { Disk, MeasuredContainer, MeasuredMachine, MeasuredPod, MeasuredVolume, Usage } from './measured.ts'
+import type { ContainerStats, Disk, MachineStats, PodStats, Usage, VolumeStats } from './measured.ts'
 
 const NANOSECONDS = 1_000_000
 
@@ -30,77 +30,77 @@ const NO_SWAP = { swapAvailableBytes: 0, swapUsageBytes: 0 }
 
 const swap = (time: string) => ({ time, ...NO_SWAP })
 
-const space = (time: string, { capacity, used }: Pick<Disk, 'capacity' | 'used'>, usedBytes = used) => ({
+const fsStats = (time: string, { capacity, used }: Pick<Disk, 'capacity' | 'used'>, usedBytes = used) => ({
   time,
   availableBytes: Math.round(capacity - used),
   capacityBytes: capacity,
   usedBytes: Math.round(usedBytes),
 })
 
-const memoryLimit = ({ spec }: MeasuredContainer): number =>
+const memoryLimit = ({ spec }: ContainerStats): number =>
   amountOf(spec.resources?.limits?.['memory'] as string | undefined)
 
-const ofContainer = (time: string, measured: MeasuredContainer, disk: Disk) => ({
-  name: measured.spec.name,
-  startTime: timestamp(measured.container.startedAt),
-  cpu: cpu(time, measured),
-  memory: memory(time, measured, memoryLimit(measured)),
-  rootfs: space(time, disk, measured.written),
+const containerSummary = (time: string, stats: ContainerStats, disk: Disk) => ({
+  name: stats.spec.name,
+  startTime: timestamp(stats.container.startedAt),
+  cpu: cpu(time, stats),
+  memory: memory(time, stats, memoryLimit(stats)),
+  rootfs: fsStats(time, disk, stats.written),
   swap: swap(time),
 })
 
-const ofVolume = (time: string, volume: MeasuredVolume, namespace: string) => ({
-  ...space(time, volume),
+const volumeSummary = (time: string, volume: VolumeStats, namespace: string) => ({
+  ...fsStats(time, volume),
   name: volume.name,
   ...(volume.claim !== undefined && { pvcRef: { name: volume.claim, namespace } }),
 })
 
-function ofPod(time: string, measured: MeasuredPod, disk: Disk) {
-  const { containers, volumes } = measured
-  const { name, namespace = '', uid } = measured.pod.metadata
+function podSummary(time: string, stats: PodStats, disk: Disk) {
+  const { containers, volumes } = stats
+  const { name, namespace = '', uid } = stats.pod.metadata
   const limits = containers.map(memoryLimit)
   const limit = limits.includes(0) ? 0 : limits.reduce((sum, one) => sum + one, 0)
-  const own = [
+  const ephemeralUsage = [
     ...containers.map(({ written }) => written),
     ...volumes.filter(({ claim }) => !claim).map(({ used }) => used),
   ]
   return {
     podRef: { name, namespace, uid },
-    startTime: timestamp(measured.startedAt),
-    containers: containers.map((container) => ofContainer(time, container, disk)),
-    cpu: cpu(time, measured),
-    memory: memory(time, measured, limit),
-    ...(volumes.length > 0 && { volume: volumes.map((volume) => ofVolume(time, volume, namespace)) }),
-    'ephemeral-storage': space(
+    startTime: timestamp(stats.startedAt),
+    containers: containers.map((container) => containerSummary(time, container, disk)),
+    cpu: cpu(time, stats),
+    memory: memory(time, stats, limit),
+    ...(volumes.length > 0 && { volume: volumes.map((volume) => volumeSummary(time, volume, namespace)) }),
+    'ephemeral-storage': fsStats(
       time,
       disk,
-      own.reduce((sum, bytes) => sum + bytes, 0),
+      ephemeralUsage.reduce((sum, bytes) => sum + bytes, 0),
     ),
     swap: { time, swapUsageBytes: 0 },
   }
 }
 
-const podsTogether = (time: string, { pods, machine }: MeasuredMachine, startTime: string) => {
+const podsSystemContainer = (time: string, { pods, machine }: MachineStats, startTime: string) => {
   const sum = (field: keyof Usage): number => pods.reduce((total, pod) => total + pod[field], 0)
   const usage = { milliCpu: sum('milliCpu'), work: sum('work'), bytes: sum('bytes') }
   const limit = allocatableMemory(machine)
   return { name: 'pods', startTime, cpu: cpu(time, usage), memory: memory(time, usage, limit) }
 }
 
-export function summary(measured: MeasuredMachine) {
-  const { machine, pods, disk, now } = measured
+export function statsSummary(stats: MachineStats) {
+  const { machine, pods, disk, now } = stats
   const time = timestamp(now)
   const startTime = timestamp(machine.kubelet.startedAt as Millis)
-  const images = space(time, disk, disk.images)
+  const images = fsStats(time, disk, disk.images)
   const node = {
     nodeName: machine.name,
-    systemContainers: [podsTogether(time, measured, startTime)],
+    systemContainers: [podsSystemContainer(time, stats, startTime)],
     startTime,
-    cpu: cpu(time, measured),
-    memory: memory(time, measured, machine.capacity.memoryBytes),
-    fs: space(time, disk),
+    cpu: cpu(time, stats),
+    memory: memory(time, stats, machine.capacity.memoryBytes),
+    fs: fsStats(time, disk),
     runtime: { imageFs: images, containerFs: images },
     swap: swap(time),
   }
-  return { node, pods: pods.map((pod) => ofPod(time, pod, disk)) }
+  return { node, pods: pods.map((pod) => podSummary(time, pod, disk)) }
 }

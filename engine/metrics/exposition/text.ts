@@ -16,17 +16,17 @@ export interface Sample {
   readonly at?: Millis
 }
 
-export interface Family {
+export interface MetricFamily {
   readonly name: string
   readonly type: 'counter' | 'gauge'
   readonly help: string
   readonly samples: readonly Sample[]
 }
 
-type Make = (name: string, help: string, samples: number | readonly Sample[]) => Family
+type FamilyBuilder = (name: string, help: string, samples: number | readonly Sample[]) => MetricFamily
 
 const familyOf =
-  (type: Family['type']): Make =>
+  (type: MetricFamily['type']): FamilyBuilder =>
   (name, help, samples) => ({ name, type, help, samples: typeof samples === 'number' ? [{ value: samples }] : samples })
 
 export const gauge = familyOf('gauge')
@@ -36,7 +36,8 @@ export const counter = familyOf('counter')
 export const byLabel = (label: string, values: Readonly<Record<string, number>>): readonly Sample[] =>
   Object.entries(values).map(([name, value]) => ({ labels: { [label]: name }, value }))
 
-const escaped = (text: string): string => text.replace(/[\\\n"]/g, (one) => (one === '\n' ? '\\n' : `\\${one}`))
+const escapeLabelValue = (text: string): string =>
+  text.replace(/[\\\n"]/g, (one) => (one === '\n' ? '\\n' : `\\${one}`))
 
 /** The decimal exponent from which numbers are printed in scientific notation. */
 const EXPONENTS_FROM = 6
@@ -44,14 +45,14 @@ const EXPONENTS_FROM = 6
 const sortedLabels = (labels: Labels = {}): readonly (readonly [string, string])[] =>
   Object.entries(labels).sort(([one], [other]) => (one < other ? -1 : 1))
 
-function sampleText(name: string, { labels, value, at }: Sample): string {
-  const pairs = sortedLabels(labels).map(([label, text]) => `${label}="${escaped(text)}"`)
+function formatSample(name: string, { labels, value, at }: Sample): string {
+  const pairs = sortedLabels(labels).map(([label, text]) => `${label}="${escapeLabelValue(text)}"`)
   const listed = pairs.length > 0 ? `{${pairs.join(',')}}` : ''
   return `${name}${listed} ${goFloat(value, EXPONENTS_FROM)}${at === undefined ? '' : ` ${at}`}\n`
 }
 
 /** Orders samples by their label values. */
-function inOrder(one: Sample, other: Sample): number {
+function compareSamples(one: Sample, other: Sample): number {
   const others = sortedLabels(other.labels)
   for (const [i, [, text]] of sortedLabels(one.labels).entries()) {
     const against = others[i]?.[1] ?? ''
@@ -60,15 +61,15 @@ function inOrder(one: Sample, other: Sample): number {
   return 0
 }
 
-function familyText({ name, type, help, samples }: Family): string {
-  const values = samples.toSorted(inOrder).map((sample) => sampleText(name, sample))
+function formatFamily({ name, type, help, samples }: MetricFamily): string {
+  const values = samples.toSorted(compareSamples).map((sample) => formatSample(name, sample))
   return `# HELP ${name} ${help}\n# TYPE ${name} ${type}\n${values.join('')}`
 }
 
 /** Formats the families in name order, omitting those without samples. */
-export const expositionText = (families: readonly Family[]): string =>
+export const formatExposition = (families: readonly MetricFamily[]): string =>
   families
     .filter(({ samples }) => samples.length > 0)
     .toSorted((one, other) => (one.name < other.name ? -1 : 1))
-    .map(familyText)
+    .map(formatFamily)
     .join('')

@@ -7,10 +7,10 @@
  */
 
 import {
-  type Answer,
   absolute,
-  answerOf,
   canonical,
+  type DnsResponse,
+  dnsResponse,
   type Query,
   type ResourceRecord,
 } from '../../images/dns/message.ts'
@@ -25,7 +25,7 @@ export interface ZoneOptions {
 }
 
 /** Resolves a name outside the zone, such as the target of an ExternalName Service. */
-export type Lookup = (query: Query) => Answer
+export type Lookup = (query: Query) => DnsResponse
 
 /** A host and port that a name resolves to, independent of the record type. */
 interface Target {
@@ -37,9 +37,9 @@ interface Target {
 }
 
 /** `undefined` means NXDOMAIN; an empty list means that the name exists without records. */
-type Found = readonly Target[] | undefined
+type Targets = readonly Target[] | undefined
 
-interface Parsed {
+interface RecordRequest {
   readonly kind: 'svc' | 'pod'
   readonly namespace: string
   readonly service: string
@@ -60,7 +60,7 @@ const soaOf = ({ zone, ttl }: ZoneOptions, { serial = SERIAL_UNKNOWN }: DnsView)
 const withoutUnderscore = (label: string): string => (label.startsWith('_') ? label.slice(1) : label)
 
 /** The labels before the zone, read from the right: `_port._protocol.service.namespace.svc` or `endpoint.service…`. */
-function parse(labels: readonly string[]): Parsed | undefined {
+function parseRequest(labels: readonly string[]): RecordRequest | undefined {
   const [kind, namespace = '', service = '', ...rest] = labels.toReversed()
   if ((kind !== 'svc' && kind !== 'pod') || rest.length > 2) return undefined
   const parsed = { kind, namespace, service, endpoint: '', port: '', protocol: '' } as const
@@ -74,22 +74,28 @@ const dashed = (address: string): string => address.replaceAll('.', '-')
 const endpointName = ({ hostname, podName, address }: DnsEndpoint, { endpointPodNames }: ZoneOptions): string =>
   hostname ?? (endpointPodNames && podName && podName.length <= 63 ? podName : dashed(address))
 
-const isPort = ({ port, protocol }: Parsed, name: string, itsProtocol: string): boolean =>
+const matchesPort = ({ port, protocol }: RecordRequest, name: string, itsProtocol: string): boolean =>
   (port === '' || port === name.toLowerCase()) && (protocol === '' || protocol === itsProtocol.toLowerCase())
 
-function endpointTargets(view: DnsView, options: ZoneOptions, parsed: Parsed, key: string, domain: string): Target[] {
+function endpointTargets(
+  view: DnsView,
+  options: ZoneOptions,
+  parsed: RecordRequest,
+  key: string,
+  domain: string,
+): Target[] {
   return (dnsIndex(view).endpoints.get(key) ?? []).flatMap((endpoint) => {
     const name = endpointName(endpoint, options)
     if (parsed.endpoint !== '' && parsed.endpoint !== name.toLowerCase()) return []
     return endpoint.ports
-      .filter((port) => isPort(parsed, port.name, port.protocol))
+      .filter((port) => matchesPort(parsed, port.name, port.protocol))
       .map(({ port }) => ({ host: endpoint.address, isAddress: true, port, owner: `${name}.${domain}` }))
   })
 }
 
-const orNothing = (targets: readonly Target[]): Found => (targets.length > 0 ? targets : undefined)
+const nonEmpty = (targets: readonly Target[]): Targets => (targets.length > 0 ? targets : undefined)
 
-function serviceTargets(view: DnsView, options: ZoneOptions, parsed: Parsed): Found {
+function serviceTargets(view: DnsView, options: ZoneOptions, parsed: RecordRequest): Targets {
   const key = `${parsed.namespace}/${parsed.service}`
   const service = dnsIndex(view).services.get(key)
   if (!service) return undefined
@@ -101,13 +107,13 @@ function serviceTargets(view: DnsView, options: ZoneOptions, parsed: Parsed): Fo
     return [{ host: externalName, isAddress: parseIpv4(externalName) !== undefined, port: -1, owner: domain }]
   }
   if (clusterIP === 'None' || parsed.endpoint !== '')
-    return orNothing(endpointTargets(view, options, parsed, key, domain))
-  const open = ports.filter((port) => isPort(parsed, port.name ?? '', port.protocol ?? 'TCP'))
-  return orNothing(open.map(({ port }) => ({ host: clusterIP!, isAddress: true, port, owner: domain })))
+    return nonEmpty(endpointTargets(view, options, parsed, key, domain))
+  const open = ports.filter((port) => matchesPort(parsed, port.name ?? '', port.protocol ?? 'TCP'))
+  return nonEmpty(open.map(({ port }) => ({ host: clusterIP!, isAddress: true, port, owner: domain })))
 }
 
 /** Resolves a Pod name such as `10-244-0-3`. Only `pods verified` checks that the Pod exists. */
-function podTargets(view: DnsView, { pods, zone }: ZoneOptions, { service, namespace }: Parsed): Found {
+function podTargets(view: DnsView, { pods, zone }: ZoneOptions, { service, namespace }: RecordRequest): Targets {
   const address = service.replaceAll('-', '.')
   if (pods === 'disabled' || parseIpv4(address) === undefined) return undefined
   const exists = () => view.pods?.some((pod) => pod.ip === address && pod.namespace === namespace) ?? false
@@ -120,16 +126,16 @@ const labelsBefore = (name: string, zone: string): readonly string[] => {
   return inner === outer ? [] : inner.slice(0, inner.length - outer.length - 1).split('.')
 }
 
-function ownServiceTargets(view: DnsView, options: ZoneOptions): Found {
+function ownServiceTargets(view: DnsView, options: ZoneOptions): Targets {
   const [namespace = '', service = ''] = (view.ownService ?? 'kube-system/kube-dns').split('/')
   return serviceTargets(view, options, { kind: 'svc', namespace, service, endpoint: '', port: '', protocol: '' })
 }
 
-function targetsOf(view: DnsView, options: ZoneOptions, name: string): Found {
+function targetsOf(view: DnsView, options: ZoneOptions, name: string): Targets {
   const labels = labelsBefore(name, options.zone)
   if (labels.length === 0) return []
   if (labels.join('.') === 'ns.dns') return ownServiceTargets(view, options)
-  const parsed = parse(labels)
+  const parsed = parseRequest(labels)
   if (!parsed) return undefined
   if (parsed.namespace === '') return []
   if (!dnsIndex(view).namespaces.has(parsed.namespace)) return undefined
@@ -145,12 +151,12 @@ const distinct = (records: readonly ResourceRecord[]): readonly ResourceRecord[]
   })
 }
 
-const MOST_ALIASES = 7
+const MAX_CNAME_DEPTH = 7
 
 /** Follows an ExternalName. A CNAME within the zone is returned only if its target resolves. */
-function alias(zone: Zone, query: Query, { host }: Target, depth: number): readonly ResourceRecord[] {
+function followCname(zone: Zone, query: Query, { host }: Target, depth: number): readonly ResourceRecord[] {
   const { options } = zone
-  if (depth > MOST_ALIASES) return []
+  if (depth > MAX_CNAME_DEPTH) return []
   const record: ResourceRecord = { name: absolute(query.name), ttl: options.ttl, type: 'CNAME', data: absolute(host) }
   if (!canonical(host).endsWith(`.${options.zone}`)) return [record, ...zone.lookup({ ...query, name: host }).answer]
   const next = addresses(zone, { ...query, name: host }, targetsOf(zone.view, options, host) ?? [], depth + 1)
@@ -160,7 +166,7 @@ function alias(zone: Zone, query: Query, { host }: Target, depth: number): reado
 function addresses(zone: Zone, query: Query, targets: readonly Target[], depth = 0): readonly ResourceRecord[] {
   const { ttl } = zone.options
   const records = targets.flatMap((target) => {
-    if (!target.isAddress) return alias(zone, query, target, depth)
+    if (!target.isAddress) return followCname(zone, query, target, depth)
     if (query.type !== 'A') return []
     return [{ name: absolute(query.name), ttl, type: 'A', data: target.host } as const]
   })
@@ -168,7 +174,7 @@ function addresses(zone: Zone, query: Query, targets: readonly Target[], depth =
 }
 
 /** Builds SRV records. The targets share a total weight of 100. */
-function services(zone: Zone, query: Query, targets: readonly Target[]): Answer {
+function srvAnswer(zone: Zone, query: Query, targets: readonly Target[]): DnsResponse {
   const { ttl } = zone.options
   const inside = targets.filter(({ isAddress, port }) => isAddress && port !== -1)
   const weight = Math.max(1, Math.floor(100 / Math.max(1, targets.filter(({ isAddress }) => isAddress).length)))
@@ -178,7 +184,7 @@ function services(zone: Zone, query: Query, targets: readonly Target[]): Answer 
   const additional = inside.map(
     ({ host, owner }): ResourceRecord => ({ name: absolute(owner), ttl, type: 'A', data: host }),
   )
-  return answerOf(distinct(answer), distinct(additional))
+  return dnsResponse(distinct(answer), distinct(additional))
 }
 
 export interface Zone {
@@ -187,61 +193,61 @@ export interface Zone {
   readonly lookup: Lookup
 }
 
-const nothingHere = ({ view, options }: Zone): Answer => answerOf([], [], 'NOERROR', [soaOf(options, view)])
+const noData = ({ view, options }: Zone): DnsResponse => dnsResponse([], [], 'NOERROR', [soaOf(options, view)])
 
-const noSuchName = ({ view, options }: Zone): Answer => answerOf([], [], 'NXDOMAIN', [soaOf(options, view)])
+const nxDomain = ({ view, options }: Zone): DnsResponse => dnsResponse([], [], 'NXDOMAIN', [soaOf(options, view)])
 
 const DNS_SCHEMA_VERSION: Omit<ResourceRecord, 'name'> = { ttl: 28800, type: 'TXT', data: '1.1.0' }
 
 /** Only `dns-version` has a TXT record. Any other name gets an empty answer, whether or not it exists. */
-function text(zone: Zone, query: Query): Answer {
+function txtAnswer(zone: Zone, query: Query): DnsResponse {
   const labels = labelsBefore(query.name, zone.options.zone)
-  if (labels.length !== 1 || labels[0] !== 'dns-version') return nothingHere(zone)
-  return answerOf([{ name: absolute(query.name), ...DNS_SCHEMA_VERSION }])
+  if (labels.length !== 1 || labels[0] !== 'dns-version') return noData(zone)
+  return dnsResponse([{ name: absolute(query.name), ...DNS_SCHEMA_VERSION }])
 }
 
-function nameServers(zone: Zone, query: Query): Answer {
+function nameServers(zone: Zone, query: Query): DnsResponse {
   const { ttl } = zone.options
   const own = (ownServiceTargets(zone.view, zone.options) ?? []).slice(0, 1)
   const names = own.map(
     ({ owner }): ResourceRecord => ({ name: absolute(query.name), ttl, type: 'NS', data: absolute(owner) }),
   )
-  return answerOf(
+  return dnsResponse(
     names,
     own.map(({ host, owner }) => ({ name: absolute(owner), ttl, type: 'A', data: host })),
   )
 }
 
-function aliasOnly({ options }: Zone, query: Query, targets: readonly Target[]): readonly ResourceRecord[] {
+function cnameRecords({ options }: Zone, query: Query, targets: readonly Target[]): readonly ResourceRecord[] {
   const external = targets.find(({ isAddress }) => !isAddress)
   return external
     ? [{ name: absolute(query.name), ttl: options.ttl, type: 'CNAME', data: absolute(external.host) }]
     : []
 }
 
-function written(zone: Zone, query: Query, targets: readonly Target[]): Answer {
-  if (query.type === 'SRV') return services(zone, query, targets)
-  if (query.type === 'A' || query.type === 'AAAA') return answerOf(addresses(zone, query, targets))
-  if (query.type === 'CNAME') return answerOf(aliasOnly(zone, query, targets))
-  return answerOf([])
+function buildAnswer(zone: Zone, query: Query, targets: readonly Target[]): DnsResponse {
+  if (query.type === 'SRV') return srvAnswer(zone, query, targets)
+  if (query.type === 'A' || query.type === 'AAAA') return dnsResponse(addresses(zone, query, targets))
+  if (query.type === 'CNAME') return dnsResponse(cnameRecords(zone, query, targets))
+  return dnsResponse([])
 }
 
-export function answerInZone(zone: Zone, query: Query): Answer {
+export function answerInZone(zone: Zone, query: Query): DnsResponse {
   const isApex = labelsBefore(query.name, zone.options.zone).length === 0
   if (isApex && query.type === 'SOA')
-    return answerOf([{ ...soaOf(zone.options, zone.view), name: absolute(query.name) }])
+    return dnsResponse([{ ...soaOf(zone.options, zone.view), name: absolute(query.name) }])
   if (isApex && query.type === 'NS') return nameServers(zone, query)
-  if (query.type === 'TXT') return text(zone, query)
+  if (query.type === 'TXT') return txtAnswer(zone, query)
   const targets = targetsOf(zone.view, zone.options, query.name)
-  if (!targets) return noSuchName(zone)
-  const found = written(zone, query, targets)
-  return found.answer.length > 0 ? found : nothingHere(zone)
+  if (!targets) return nxDomain(zone)
+  const found = buildAnswer(zone, query, targets)
+  return found.answer.length > 0 ? found : noData(zone)
 }
 
 const REVERSE = '.in-addr.arpa'
 
 /** Answers a PTR query for a cluster IP or an endpoint IP. Returns undefined for other addresses. */
-export function reverseAnswer(view: DnsView, options: ZoneOptions, query: Query): Answer | undefined {
+export function reverseAnswer(view: DnsView, options: ZoneOptions, query: Query): DnsResponse | undefined {
   const name = canonical(query.name)
   if (query.type !== 'PTR' || !name.endsWith(REVERSE)) return undefined
   const address = name.slice(0, -REVERSE.length).split('.').toReversed().join('.')
@@ -253,5 +259,5 @@ export function reverseAnswer(view: DnsView, options: ZoneOptions, query: Query)
     : (index.byAddress.get(address) ?? []).map((e) => `${endpointName(e, options)}.${domain(e.service)}`)
   if (names.length === 0) return undefined
   const { ttl } = options
-  return answerOf(distinct(names.map((data) => ({ name: absolute(query.name), ttl, type: 'PTR', data }))))
+  return dnsResponse(distinct(names.map((data) => ({ name: absolute(query.name), ttl, type: 'PTR', data }))))
 }

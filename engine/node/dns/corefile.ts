@@ -19,7 +19,7 @@ export interface ServerBlock {
 }
 
 /** Splits a line into tokens and drops its comment. */
-const wordsOf = (line: string): readonly string[] =>
+const tokenize = (line: string): readonly string[] =>
   line
     .replace(/(^|\s)#.*/, '')
     .split(/\s+/)
@@ -33,10 +33,10 @@ interface Cursor {
 function readBlock(cursor: Cursor): Directive[] {
   const directives: Directive[] = []
   while (cursor.at < cursor.lines.length) {
-    const words = cursor.lines[cursor.at++]!
-    if (words[0] === '}') return directives
-    const opens = words.at(-1) === '{'
-    const [name, ...rest] = opens ? words.slice(0, -1) : words
+    const tokens = cursor.lines[cursor.at++]!
+    if (tokens[0] === '}') return directives
+    const opens = tokens.at(-1) === '{'
+    const [name, ...rest] = opens ? tokens.slice(0, -1) : tokens
     directives.push({ name: name!, arguments: rest, block: opens ? readBlock(cursor) : [] })
   }
   return directives
@@ -52,13 +52,13 @@ function serverBlock({ name, arguments: more, block }: Directive): ServerBlock {
 export function parseCorefile(text: string): readonly ServerBlock[] {
   const lines = text
     .split('\n')
-    .map(wordsOf)
-    .filter((words) => words.length > 0)
+    .map(tokenize)
+    .filter((tokens) => tokens.length > 0)
   return readBlock({ lines, at: 0 }).map(serverBlock)
 }
 
 /** Plugins that do not affect responses. */
-const SILENT = [
+const PASSIVE_PLUGINS = [
   'errors',
   'log',
   'health',
@@ -72,14 +72,14 @@ const SILENT = [
   'pprof',
 ]
 
-const MODELLED = ['kubernetes', 'forward', 'cache', 'loadbalance']
+const SIMULATED_PLUGINS = ['kubernetes', 'forward', 'cache', 'loadbalance']
 
 /** Lists the plugins that are not simulated, so that the caller can warn about them. */
 export const unknownPlugins = (blocks: readonly ServerBlock[]): readonly string[] => [
   ...new Set(
     blocks
       .flatMap(({ plugins }) => plugins.map(({ name }) => name))
-      .filter((name) => !SILENT.includes(name) && !MODELLED.includes(name)),
+      .filter((name) => !PASSIVE_PLUGINS.includes(name) && !SIMULATED_PLUGINS.includes(name)),
   ),
 ]
 

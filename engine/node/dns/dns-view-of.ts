@@ -4,25 +4,25 @@ import { sortedKeys, sortedValues } from '../../std/sorted.ts'
 import type { EndpointSlice, Service } from '../proxy/objects.ts'
 import type { DnsView } from './dns-view.ts'
 
-interface Remembered {
+interface CacheEntry {
   readonly slices: object
   readonly namespaces: object
   readonly view: DnsView
 }
 
-const byServices = new WeakMap<object, Remembered>()
+const byServices = new WeakMap<object, CacheEntry>()
 
-export function dnsViewOf(seen: Store): DnsView {
-  const services = collectionOf(seen, 'services').objects
-  const slices = collectionOf(seen, 'endpointslices.discovery.k8s.io').objects
-  const namespaces = collectionOf(seen, 'namespaces').objects
-  const known = byServices.get(services)
-  if (known?.slices === slices && known.namespaces === namespaces) return known.view
+export function dnsViewOf(store: Store): DnsView {
+  const services = collectionOf(store, 'services').objects
+  const slices = collectionOf(store, 'endpointslices.discovery.k8s.io').objects
+  const namespaces = collectionOf(store, 'namespaces').objects
+  const cached = byServices.get(services)
+  if (cached?.slices === slices && cached.namespaces === namespaces) return cached.view
   const view: DnsView = {
     services: sortedValues(services) as Service[],
     endpointSlices: sortedValues(slices) as EndpointSlice[],
     namespaces: sortedKeys(namespaces),
-    serial: seen.revision,
+    serial: store.revision,
   }
   byServices.set(services, { slices, namespaces, view })
   return view

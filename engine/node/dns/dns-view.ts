@@ -1,6 +1,6 @@
 /** The objects that CoreDNS watches, indexed by name and by IP address. */
 
-import { grouped } from '../../std/grouped.ts'
+import { groupBy } from '../../std/grouped.ts'
 import { type EndpointSlice, SERVICE_NAME_LABEL, type Service } from '../proxy/objects.ts'
 import { isProxied } from '../proxy/service-port.ts'
 
@@ -59,15 +59,15 @@ function computeIndex({ services, endpointSlices, namespaces }: DnsView): Index 
   return {
     services: new Map(services.map((service) => [keyOf(service), service])),
     byClusterIp: new Map(services.filter(isProxied).map((service) => [service.spec.clusterIP!, service])),
-    endpoints: grouped(endpoints, ({ service }) => service),
-    byAddress: grouped(endpoints, ({ address }) => address),
+    endpoints: groupBy(endpoints, ({ service }) => service),
+    byAddress: groupBy(endpoints, ({ address }) => address),
     namespaces: new Set(namespaces),
   }
 }
 
 export function dnsIndex(view: DnsView): Index {
-  const known = indexes.get(view)
-  if (known) return known
+  const cached = indexes.get(view)
+  if (cached) return cached
   const index = computeIndex(view)
   indexes.set(view, index)
   return index

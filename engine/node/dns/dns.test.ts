@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { answerOf, type Query, recordText } from '../../images/dns/message.ts'
+import { dnsResponse, formatRecord, type Query } from '../../images/dns/message.ts'
 import { lookUp, nslookup, parseResolvConf } from '../../images/dns/resolver.ts'
 import { smallService, smallSlice } from '../network/small-cluster.ts'
 import { parseCorefile, unknownPlugins } from './corefile.ts'
@@ -27,9 +27,9 @@ const view: DnsView = {
   namespaces: ['default'],
 }
 
-const server: DnsServer = { view, corefile: COREFILE, upstream: () => answerOf([], [], 'NXDOMAIN') }
+const server: DnsServer = { view, corefile: COREFILE, upstream: () => dnsResponse([], [], 'NXDOMAIN') }
 const ask = (query: Query) => resolve(server, query)
-const texts = (name: string, type: Query['type'] = 'A') => ask({ name, type }).answer.map(recordText)
+const texts = (name: string, type: Query['type'] = 'A') => ask({ name, type }).answer.map(formatRecord)
 
 describe('CoreDNS', () => {
   it("answers a Service's name with its address, and a headless one's with its pods'", () => {

@@ -7,9 +7,9 @@
  */
 
 import {
-  type Answer,
-  answerOf,
   canonical,
+  type DnsResponse,
+  dnsResponse,
   isWithin,
   type Query,
   type ResourceRecord,
@@ -20,7 +20,7 @@ import { type Directive, optionOf, parseCorefile, pluginOf, type ServerBlock } f
 import type { DnsView } from './dns-view.ts'
 
 /** The upstream resolvers of the `forward` plugin. Without them, forwarding returns SERVFAIL. */
-export type Upstream = (query: Query, servers: readonly string[]) => Answer
+export type Upstream = (query: Query, servers: readonly string[]) => DnsResponse
 
 export interface DnsServer {
   readonly view: DnsView
@@ -30,16 +30,16 @@ export interface DnsServer {
   readonly draw?: Draw
 }
 
-const REFUSED: Answer = { ...answerOf([], [], 'REFUSED'), flags: ['qr', 'rd'] }
+const REFUSED: DnsResponse = { ...dnsResponse([], [], 'REFUSED'), flags: ['qr', 'rd'] }
 
-const NO_UPSTREAM: Answer = { ...answerOf([], [], 'SERVFAIL'), flags: ['qr', 'rd'] }
+const NO_UPSTREAM: DnsResponse = { ...dnsResponse([], [], 'SERVFAIL'), flags: ['qr', 'rd'] }
 
 /** The block with the longest zone that holds the name. */
 function blockFor(blocks: readonly ServerBlock[], name: string): ServerBlock | undefined {
   const length = (block: ServerBlock): number =>
     Math.max(-1, ...block.zones.filter((zone) => isWithin(name, zone)).map((zone) => canonical(zone).length))
-  const fitting = blocks.filter((block) => length(block) >= 0)
-  return fitting.toSorted((a, b) => length(b) - length(a))[0]
+  const matching = blocks.filter((block) => length(block) >= 0)
+  return matching.toSorted((a, b) => length(b) - length(a))[0]
 }
 
 const DEFAULT_TTL = 5
@@ -63,19 +63,19 @@ function fallsThrough(plugin: Directive, name: string): boolean {
 }
 
 /** Runs the `kubernetes` plugin. Returns undefined if the name is outside its zones or falls through. */
-function fromCluster(server: DnsServer, plugin: Directive, query: Query, lookup: Lookup): Answer | undefined {
+function fromCluster(server: DnsServer, plugin: Directive, query: Query, lookup: Lookup): DnsResponse | undefined {
   const options = zoneOptions(plugin)
   const zone: Zone = { view: server.view, options, lookup }
   const own = plugin.arguments.find((name) => isWithin(query.name, name))
   if (own === undefined && !isWithin(query.name, options.zone)) return undefined
   const answer =
     own !== undefined && isReverse(own)
-      ? (reverseAnswer(server.view, options, query) ?? answerOf([], [], 'NXDOMAIN'))
+      ? (reverseAnswer(server.view, options, query) ?? dnsResponse([], [], 'NXDOMAIN'))
       : answerInZone(zone, query)
   return answer.rcode === 'NXDOMAIN' && fallsThrough(plugin, query.name) ? undefined : answer
 }
 
-function forwarded(server: DnsServer, block: ServerBlock, query: Query): Answer {
+function forward(server: DnsServer, block: ServerBlock, query: Query): DnsResponse {
   const plugin = block.plugins.find(
     ({ name, arguments: [zone = '.'] }) => name === 'forward' && isWithin(query.name, zone),
   )
@@ -83,32 +83,32 @@ function forwarded(server: DnsServer, block: ServerBlock, query: Query): Answer 
   return server.upstream?.(query, plugin.arguments.slice(1)) ?? NO_UPSTREAM
 }
 
-const capped = (records: readonly ResourceRecord[], ttl: number): readonly ResourceRecord[] =>
+const withTtl = (records: readonly ResourceRecord[], ttl: number): readonly ResourceRecord[] =>
   records.map((record) => ({ ...record, ttl }))
 
 const DEFAULT_CACHE_SECONDS = 3600
-const LEAST_CACHE_SECONDS = 5
+const MIN_CACHE_SECONDS = 5
 
 /** Gives all records of a cacheable response the lowest TTL among them, clamped to the cache's limits. */
-function cached(block: ServerBlock, answer: Answer): Answer {
+function applyCacheTtl(block: ServerBlock, answer: DnsResponse): DnsResponse {
   const plugin = pluginOf(block, 'cache')
   if (!plugin) return answer
   const records = [...answer.answer, ...answer.authority, ...answer.additional]
   if (records.length === 0) return answer
   const longest = Number(plugin.arguments[0] ?? DEFAULT_CACHE_SECONDS)
-  const ttl = Math.min(longest, Math.max(LEAST_CACHE_SECONDS, ...[Math.min(...records.map((record) => record.ttl))]))
+  const ttl = Math.min(longest, Math.max(MIN_CACHE_SECONDS, ...[Math.min(...records.map((record) => record.ttl))]))
   return {
     ...answer,
-    answer: capped(answer.answer, ttl),
-    authority: capped(answer.authority, ttl),
-    additional: capped(answer.additional, ttl),
+    answer: withTtl(answer.answer, ttl),
+    authority: withTtl(answer.authority, ttl),
+    additional: withTtl(answer.additional, ttl),
   }
 }
 
 const isAddress = ({ type }: ResourceRecord): boolean => type === 'A' || type === 'AAAA'
 
 /** Shuffles address records, so that clients which use the first one are spread out. */
-function balanced(server: DnsServer, block: ServerBlock, query: Query, answer: Answer): Answer {
+function loadBalance(server: DnsServer, block: ServerBlock, query: Query, answer: DnsResponse): DnsResponse {
   const { draw } = server
   const addresses = answer.answer.filter(isAddress)
   if (!draw || !pluginOf(block, 'loadbalance') || addresses.length < 2) return answer
@@ -117,19 +117,19 @@ function balanced(server: DnsServer, block: ServerBlock, query: Query, answer: A
   return { ...answer, answer: [...answer.answer.filter((record) => !isAddress(record)), ...shuffled] }
 }
 
-export function resolve(server: DnsServer, query: Query): Answer {
-  const block = blockFor(parsed(server.corefile), query.name)
+export function resolve(server: DnsServer, query: Query): DnsResponse {
+  const block = blockFor(parseCorefileCached(server.corefile), query.name)
   if (!block) return REFUSED
   const lookup: Lookup = (next) => resolve(server, next)
   const plugin = pluginOf(block, 'kubernetes')
   const own = plugin && fromCluster(server, plugin, query, lookup)
-  return balanced(server, block, query, own ?? cached(block, forwarded(server, block, query)))
+  return loadBalance(server, block, query, own ?? applyCacheTtl(block, forward(server, block, query)))
 }
 
 let lastCorefile: readonly [text: string, blocks: readonly ServerBlock[]] | undefined
 
 /** Every server reads the same Corefile, so the last one parsed is kept. */
-function parsed(text: string): readonly ServerBlock[] {
+function parseCorefileCached(text: string): readonly ServerBlock[] {
   if (lastCorefile?.[0] !== text) lastCorefile = [text, parseCorefile(text)]
   return lastCorefile[1]
 }

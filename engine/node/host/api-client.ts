@@ -6,12 +6,12 @@
  * Left out: contexts other than the first; certificate authorities (nothing is encrypted).
  */
 import type { Draft } from '../../api/object.ts'
-import { DIALLED } from '../../images/http-clients.ts'
+import { GO_DIAL_ERRORS } from '../../images/http-clients.ts'
 import { type FetchFailure, isFetchFailure } from '../../images/program.ts'
 import { textOfBase64 } from '../../std/base64.ts'
 import type { HttpRequest, HttpResponse } from '../../std/http.ts'
-import { rememberedByText } from '../../std/remembered.ts'
-import { isMap, type Tree, treeAt } from '../../std/tree.ts'
+import { memoizeByString } from '../../std/remembered.ts'
+import { isMap, type JsonValue, jsonAtPath } from '../../std/tree.ts'
 import { parseYaml } from '../../std/yaml.ts'
 
 export type Fetch = (host: string, port: number, request: HttpRequest) => HttpResponse | FetchFailure
@@ -24,23 +24,23 @@ export interface Connection {
   readonly certificate?: string
 }
 
-export interface Answer {
+export interface RestResponse {
   /** 0 if the connection failed; `message` then has the reason. */
   readonly code: number
   readonly body: Draft
   readonly message: string
 }
 
-const firstOf = (tree: Tree | undefined, list: string, entry: string, field: string): string => {
-  const value = treeAt(tree, list, 0, entry, field)
+const firstOf = (tree: JsonValue | undefined, list: string, entry: string, field: string): string => {
+  const value = jsonAtPath(tree, list, 0, entry, field)
   return typeof value === 'string' ? value : ''
 }
 
-const parsedOnce = rememberedByText(parseYaml)
+const parseYamlCached = memoizeByString(parseYaml)
 
 /** Extracts the server and credentials from a kubeconfig. `read` loads the files that it references. */
-export function connectionIn(text: string, read: (path: string) => string): Connection {
-  const parsed = parsedOnce(text)
+export function parseConnection(text: string, read: (path: string) => string): Connection {
+  const parsed = parseYamlCached(text)
   const config = parsed.ok && isMap(parsed.value) ? parsed.value : undefined
   const user = (field: string) => firstOf(config, 'users', 'user', field)
   const path = user('client-certificate')
@@ -55,13 +55,17 @@ export function connectionIn(text: string, read: (path: string) => string): Conn
 
 const PATCH = 'application/strategic-merge-patch+json'
 
-export type Ask = readonly [method: 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE', path: string, body?: Draft]
+export type RestRequest = readonly [method: 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE', path: string, body?: Draft]
 
-export function askApi(fetch: Fetch, { server, token, certificate }: Connection, [method, path, body]: Ask): Answer {
-  const place = server.replace(/^https:\/\//, '')
-  const [host = '', port = '443'] = place.split(':')
+export function callApi(
+  fetch: Fetch,
+  { server, token, certificate }: Connection,
+  [method, path, body]: RestRequest,
+): RestResponse {
+  const authority = server.replace(/^https:\/\//, '')
+  const [host = '', port = '443'] = authority.split(':')
   const type = method === 'PATCH' ? PATCH : 'application/json'
-  const answer = fetch(host, Number(port), {
+  const response = fetch(host, Number(port), {
     method,
     path,
     headers: [
@@ -71,11 +75,12 @@ export function askApi(fetch: Fetch, { server, token, certificate }: Connection,
     ],
     body: body ? JSON.stringify(body) : '',
     remote: '127.0.0.1:40000',
-    local: place,
+    local: authority,
     isSecure: true,
     ...(certificate && { certificate }),
   })
-  if (isFetchFailure(answer)) return { code: 0, body: {}, message: `dial tcp ${place}: ${DIALLED[answer.error]}` }
-  const object = answer.body.startsWith('{') ? (JSON.parse(answer.body) as Draft) : {}
-  return { code: answer.code, body: object, message: String(object.message ?? answer.body) }
+  if (isFetchFailure(response))
+    return { code: 0, body: {}, message: `dial tcp ${authority}: ${GO_DIAL_ERRORS[response.error]}` }
+  const object = response.body.startsWith('{') ? (JSON.parse(response.body) as Draft) : {}
+  return { code: response.code, body: object, message: String(object.message ?? response.body) }
 }

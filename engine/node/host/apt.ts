@@ -11,85 +11,85 @@ import { type Command, type CommandHost, type CommandOutput, isFileFailure } fro
 import { type Millis, seconds } from '../../std/time.ts'
 import type { NodeHost } from '../programs/node-host.ts'
 import {
+  APT_LIST,
+  APT_SOURCES,
+  DPKG_STATUS,
   type Installed,
   isPackage,
-  LIST,
   listedSeries,
   listText,
   PACKAGES,
   type PackageName,
   type Packages,
-  packagesIn,
   packageVersion,
+  parsePackages,
   repositoryOf,
-  SOURCES,
-  STATUS,
   statusText,
 } from './packages.ts'
 
 /** The immediate output of an operation, its duration, and the step that completes it. */
-interface Work {
+interface Operation {
   readonly first: CommandOutput
   readonly takes?: Millis
   readonly after?: () => CommandOutput
 }
 
-interface Desk {
+interface AptContext {
   readonly command: CommandHost
   readonly isAtTerminal: boolean
 }
 
-const textAt = ({ command: { files } }: Desk, path: string): string => {
+const textAt = ({ command: { files } }: AptContext, path: string): string => {
   const text = files.read(path)
   return isFileFailure(text) ? '' : text
 }
 
-const installedOn = (desk: Desk): Packages => packagesIn(textAt(desk, STATUS))
+const installedOn = (ctx: AptContext): Packages => parsePackages(textAt(ctx, DPKG_STATUS))
 
 /** Progress lines end in "Done" only on a terminal. */
-const steps = ({ isAtTerminal }: Desk, ...names: readonly string[]): string =>
+const steps = ({ isAtTerminal }: AptContext, ...names: readonly string[]): string =>
   names.map((name) => `${name}...${isAtTerminal ? ' Done' : ''}\n`).join('')
 
-const fails = (stderr: string, stdout = ''): Work => ({ first: { stdout, stderr, exit: 100 } })
+const failure = (stderr: string, stdout = ''): Operation => ({ first: { stdout, stderr, exit: 100 } })
 
 const DEBIAN = ['debian bookworm', 'debian bookworm-updates', 'debian-security bookworm-security']
 
 const MIRROR = 'https://prod-cdn.packages.k8s.io/repositories/isv:/kubernetes:/core:/stable:'
 
 /** The minor versions configured in the apt sources. */
-const wantedSeries = (desk: Desk): readonly string[] =>
-  [...textAt(desk, SOURCES).matchAll(/^deb .*stable:\/v(\d+\.\d+)\/deb/gm)].map(([, series]) => series!)
+const configuredSeries = (ctx: AptContext): readonly string[] =>
+  [...textAt(ctx, APT_SOURCES).matchAll(/^deb .*stable:\/v(\d+\.\d+)\/deb/gm)].map(([, series]) => series!)
 
-const listed = (desk: Desk): readonly string[] => listedSeries(textAt(desk, LIST))
+const listed = (ctx: AptContext): readonly string[] => listedSeries(textAt(ctx, APT_LIST))
 
 const FORBIDDEN = '403  Forbidden'
 
-const unfetched = (series: string): string =>
+const fetchError = (series: string): string =>
   `E: Failed to fetch ${repositoryOf(series)}InRelease  ${FORBIDDEN}\nE: The repository '${repositoryOf(series).slice(0, -1)}  InRelease' is not signed.\n`
 
-function update(desk: Desk): Work {
-  const { files } = desk.command
-  const [before, wanted] = [listed(desk), wantedSeries(desk)]
-  const known = wanted.filter(isSeries)
-  const told = wanted.map((series, at) => {
+function update(ctx: AptContext): Operation {
+  const { files } = ctx.command
+  const [before, requested] = [listed(ctx), configuredSeries(ctx)]
+  const known = requested.filter(isSeries)
+  const report = requested.map((series, at) => {
     const verb = isSeries(series) ? (before.includes(series) ? 'Hit' : 'Get') : 'Err'
     const line = `${verb}:${at + DEBIAN.length + 1} ${MIRROR}/v${series}/deb  InRelease`
     return verb === 'Err' ? `${line}\n  ${FORBIDDEN}\n` : `${line}${verb === 'Get' ? ' [1,227 B]' : ''}\n`
   })
   const first = DEBIAN.map((suite, at) => `Hit:${at + 1} http://deb.debian.org/${suite} InRelease\n`)
   const after = () => {
-    files.write(LIST, listText(known))
-    const stderr = wanted.filter((series) => !isSeries(series)).map(unfetched)
-    return { stdout: steps(desk, 'Reading package lists'), stderr: stderr.join(''), exit: stderr.length > 0 ? 100 : 0 }
+    files.write(APT_LIST, listText(known))
+    const stderr = requested.filter((series) => !isSeries(series)).map(fetchError)
+    return { stdout: steps(ctx, 'Reading package lists'), stderr: stderr.join(''), exit: stderr.length > 0 ? 100 : 0 }
   }
-  return { first: { stdout: [...first, ...told].join('') }, takes: seconds(1), after }
+  return { first: { stdout: [...first, ...report].join('') }, takes: seconds(1), after }
 }
 
 /** The available versions and the installed one, newest first. */
-const offered = (desk: Desk, { version }: Installed): readonly string[] =>
-  [...new Set([...listed(desk).flatMap(releasesIn), version])].sort((one, other) => compareVersions(other, one))
+const availableVersions = (ctx: AptContext, { version }: Installed): readonly string[] =>
+  [...new Set([...listed(ctx).flatMap(releasesIn), version])].sort((one, other) => compareVersions(other, one))
 
-interface Wanted {
+interface PackageChange {
   readonly name: PackageName
   readonly from: Installed
   readonly to: string
@@ -121,48 +121,48 @@ const PRESENT: Readonly<Record<string, string>> = {
   vim: '2:9.0.1378-2+deb12u2',
 }
 
-const isPresent = (word: string): boolean => Object.hasOwn(PRESENT, word)
+const isPresent = (arg: string): boolean => Object.hasOwn(PRESENT, arg)
 
 /** Resolves `kubeadm`, `kubeadm=1.36.3-1.1` or `kubeadm=1.36.3-*` to a version, or returns the failure. */
-function wantedBy(desk: Desk, word: string): Wanted | Work {
-  const [name = '', version] = word.split('=')
-  if (!isPackage(name)) return fails(`E: kubefold has only the packages ${PACKAGES.join(', ')}, not ${name}\n`)
-  const from = installedOn(desk)[name]
+function resolvePackage(ctx: AptContext, arg: string): PackageChange | Operation {
+  const [name = '', version] = arg.split('=')
+  if (!isPackage(name)) return failure(`E: kubefold has only the packages ${PACKAGES.join(', ')}, not ${name}\n`)
+  const from = installedOn(ctx)[name]
   const pattern = new RegExp(`^${(version ?? '*').replaceAll('.', '\\.').replaceAll('*', '.*')}$`)
-  const to = offered(desk, from).find((one) => pattern.test(packageVersion(one)))
+  const to = availableVersions(ctx, from).find((one) => pattern.test(packageVersion(one)))
   if (to !== undefined) return { name, from, to }
   const missing = `Package ${name} is not available, but is referred to by another package.\n${UNAVAILABLE}`
-  return fails(`E: Version '${version}' for '${name}' was not found\n`, missing)
+  return failure(`E: Version '${version}' for '${name}' was not found\n`, missing)
 }
 
-const isWork = (found: Wanted | Work): found is Work => 'first' in found
+const isOperation = (found: PackageChange | Operation): found is Operation => 'first' in found
 
-const isOlder = ({ from, to }: Wanted): boolean => compareVersions(to, from.version) < 0
+const isDowngrade = ({ from, to }: PackageChange): boolean => compareVersions(to, from.version) < 0
 
-const listOf = (title: string, wanted: readonly Wanted[]): string =>
-  wanted.length === 0 ? '' : `${title}:\n  ${wanted.map(({ name }) => name).join(' ')}\n`
+const listOf = (title: string, requested: readonly PackageChange[]): string =>
+  requested.length === 0 ? '' : `${title}:\n  ${requested.map(({ name }) => name).join(' ')}\n`
 
 /** Counts the upgradable packages that stay unchanged. */
-const leftBehind = (desk: Desk, changes: readonly Wanted[]): number =>
+const countNotUpgraded = (ctx: AptContext, changes: readonly PackageChange[]): number =>
   PACKAGES.filter((name) => {
-    const installed = installedOn(desk)[name]
+    const installed = installedOn(ctx)[name]
     const isChanged = changes.some((change) => change.name === name)
-    return !isChanged && offered(desk, installed)[0] !== installed.version
+    return !isChanged && availableVersions(ctx, installed)[0] !== installed.version
   }).length
 
-function countText(desk: Desk, changes: readonly Wanted[]): string {
-  const down = changes.filter(isOlder).length
+function countText(ctx: AptContext, changes: readonly PackageChange[]): string {
+  const down = changes.filter(isDowngrade).length
   const downgraded = down ? `${down} downgraded, ` : ''
-  return `${changes.length - down} upgraded, 0 newly installed, ${downgraded}0 to remove and ${leftBehind(desk, changes)} not upgraded.\n`
+  return `${changes.length - down} upgraded, 0 newly installed, ${downgraded}0 to remove and ${countNotUpgraded(ctx, changes)} not upgraded.\n`
 }
 
 /** Returns an error for downgrades and changes to held packages, unless a flag allows them. */
-function objection({ command: { argv } }: Desk, changes: readonly Wanted[]): string | undefined {
-  const says = (flag: string) => argv.includes(`--${flag}`) || argv.includes('--force-yes')
-  const isHeld = changes.some(({ from }) => from.isHeld) && !says('allow-change-held-packages')
-  const isDown = changes.some(isOlder) && !says('allow-downgrades')
+function confirmationError({ command: { argv } }: AptContext, changes: readonly PackageChange[]): string | undefined {
+  const hasFlag = (flag: string) => argv.includes(`--${flag}`) || argv.includes('--force-yes')
+  const isHeld = changes.some(({ from }) => from.isHeld) && !hasFlag('allow-change-held-packages')
+  const isDown = changes.some(isDowngrade) && !hasFlag('allow-downgrades')
   if (!isHeld && !isDown) return undefined
-  if (!argv.some((word) => /^(-[a-z]*y[a-z]*|--yes|--assume-yes)$/.test(word)))
+  if (!argv.some((arg) => /^(-[a-z]*y[a-z]*|--yes|--assume-yes)$/.test(arg)))
     return 'Do you want to continue? [Y/n] Abort.\n'
   return isDown
     ? 'E: Packages were downgraded and -y was used without --allow-downgrades.\n'
@@ -171,29 +171,29 @@ function objection({ command: { argv } }: Desk, changes: readonly Wanted[]): str
 
 const MEGABYTES: Readonly<Record<PackageName, number>> = { kubeadm: 12.4, kubectl: 11.6, kubelet: 13.1 }
 
-const unpacked = ({ name, from, to }: Wanted): string =>
+const unpacked = ({ name, from, to }: PackageChange): string =>
   `Preparing to unpack .../${name}_${packageVersion(to)}_amd64.deb ...\nUnpacking ${name} (${packageVersion(to)}) over (${packageVersion(from.version)}) ...\n`
 
 const FILES = '(Reading database ... 31807 files and directories currently installed.)\n'
 
-function exchange(desk: Desk, changes: readonly Wanted[]): CommandOutput {
+function applyChanges(ctx: AptContext, changes: readonly PackageChange[]): CommandOutput {
   const changed = changes.map(({ name, from, to }) => [name, { ...from, version: to }])
-  desk.command.files.write(STATUS, statusText({ ...installedOn(desk), ...Object.fromEntries(changed) }))
+  ctx.command.files.write(DPKG_STATUS, statusText({ ...installedOn(ctx), ...Object.fromEntries(changed) }))
   const done = changes.map(({ name, to }) => `Setting up ${name} (${packageVersion(to)}) ...\n`)
   return { stdout: [FILES, ...changes.map(unpacked), ...done].join(''), exit: 0 }
 }
 
-function install(desk: Desk, words: readonly string[]): Work {
-  const read = steps(desk, 'Reading package lists', 'Building dependency tree', 'Reading state information')
-  const found = words.filter((word) => !isPresent(word)).map((word) => wantedBy(desk, word))
-  const failed = found.find(isWork)
+function install(ctx: AptContext, args: readonly string[]): Operation {
+  const read = steps(ctx, 'Reading package lists', 'Building dependency tree', 'Reading state information')
+  const found = args.filter((arg) => !isPresent(arg)).map((arg) => resolvePackage(ctx, arg))
+  const failed = found.find(isOperation)
   if (failed) return { first: { ...failed.first, stdout: read + (failed.first.stdout ?? '') } }
-  const wanted = found as readonly Wanted[]
-  const changes = wanted.filter(({ from, to }) => from.version !== to)
-  const told = [
+  const requested = found as readonly PackageChange[]
+  const changes = requested.filter(({ from, to }) => from.version !== to)
+  const report = [
     read,
-    ...words.filter(isPresent).map((name) => `${name} is already the newest version (${PRESENT[name]}).\n`),
-    ...wanted
+    ...args.filter(isPresent).map((name) => `${name} is already the newest version (${PRESENT[name]}).\n`),
+    ...requested
       .filter((one) => !changes.includes(one))
       .map(({ name, to }) => `${name} is already the newest version (${packageVersion(to)}).\n`),
     listOf(
@@ -202,37 +202,40 @@ function install(desk: Desk, words: readonly string[]): Work {
     ),
     listOf(
       'The following packages will be upgraded',
-      changes.filter((one) => !isOlder(one)),
+      changes.filter((one) => !isDowngrade(one)),
     ),
-    listOf('The following packages will be DOWNGRADED', changes.filter(isOlder)),
-    countText(desk, changes),
+    listOf('The following packages will be DOWNGRADED', changes.filter(isDowngrade)),
+    countText(ctx, changes),
   ].join('')
-  return carryOut(desk, changes, told)
+  return planInstall(ctx, changes, report)
 }
 
-function carryOut(desk: Desk, changes: readonly Wanted[], told: string): Work {
-  if (changes.length === 0) return { first: { stdout: told, exit: 0 } }
-  const problem = objection(desk, changes)
-  if (problem) return problem.startsWith('E:') ? fails(problem, told) : { first: { stdout: told + problem, exit: 1 } }
+function planInstall(ctx: AptContext, changes: readonly PackageChange[], report: string): Operation {
+  if (changes.length === 0) return { first: { stdout: report, exit: 0 } }
+  const problem = confirmationError(ctx, changes)
+  if (problem)
+    return problem.startsWith('E:') ? failure(problem, report) : { first: { stdout: report + problem, exit: 1 } }
   const size = `${changes.reduce((sum, { name }) => sum + MEGABYTES[name], 0).toFixed(1)} MB`
   const fetched = changes.map(({ name, to }, at) => {
     const series = /^v(\d+\.\d+)/.exec(to)![1]
     return `Get:${at + 1} ${MIRROR}/v${series}/deb  ${name} ${packageVersion(to)} [${MEGABYTES[name]} MB]\n`
   })
-  const stdout = `${told}Need to get ${size} of archives.\n${fetched.join('')}Fetched ${size} in 1s (${size}/s)\n`
-  return { first: { stdout }, takes: seconds(3), after: () => exchange(desk, changes) }
+  const stdout = `${report}Need to get ${size} of archives.\n${fetched.join('')}Fetched ${size} in 1s (${size}/s)\n`
+  return { first: { stdout }, takes: seconds(3), after: () => applyChanges(ctx, changes) }
 }
 
 /** Upgrades all packages that are not held. */
-function upgrade(desk: Desk): Work {
-  const packages = installedOn(desk)
+function upgrade(ctx: AptContext): Operation {
+  const packages = installedOn(ctx)
   const free = PACKAGES.filter((name) => !packages[name].isHeld)
   const kept = PACKAGES.filter(
-    (name) => packages[name].isHeld && offered(desk, packages[name])[0] !== packages[name].version,
+    (name) => packages[name].isHeld && availableVersions(ctx, packages[name])[0] !== packages[name].version,
   )
-  const changes = free.map((name) => wantedBy(desk, name) as Wanted).filter(({ from, to }) => from.version !== to)
+  const changes = free
+    .map((name) => resolvePackage(ctx, name) as PackageChange)
+    .filter(({ from, to }) => from.version !== to)
   const read = steps(
-    desk,
+    ctx,
     'Reading package lists',
     'Building dependency tree',
     'Reading state information',
@@ -240,24 +243,24 @@ function upgrade(desk: Desk): Work {
   )
   const back = kept.length > 0 ? `The following packages have been kept back:\n  ${kept.join(' ')}\n` : ''
   const up = listOf('The following packages will be upgraded', changes)
-  return carryOut(desk, changes, read + back + up + countText(desk, changes))
+  return planInstall(ctx, changes, read + back + up + countText(ctx, changes))
 }
 
 const NO_SCRIPTS = '\nWARNING: apt does not have a stable CLI interface. Use with caution in scripts.\n\n'
 
-function workFor(desk: Desk): Work {
-  const { argv } = desk.command
-  const [verb = '', ...words] = argv.slice(1).filter((word) => !word.startsWith('-'))
-  if (verb === 'update') return update(desk)
-  if (verb === 'install') return install(desk, words)
-  if (verb === 'upgrade') return upgrade(desk)
-  return fails(`${argv[0]}: kubefold models only update, install and upgrade\n`)
+function operationFor(ctx: AptContext): Operation {
+  const { argv } = ctx.command
+  const [verb = '', ...args] = argv.slice(1).filter((arg) => !arg.startsWith('-'))
+  if (verb === 'update') return update(ctx)
+  if (verb === 'install') return install(ctx, args)
+  if (verb === 'upgrade') return upgrade(ctx)
+  return failure(`${argv[0]}: kubefold models only update, install and upgrade\n`)
 }
 
 export const apt = (host: NodeHost): Command<null> => ({
   run: (_state, input, command) => {
     if (input.type === 'signal') return [null, { exit: 130 }]
-    const { first, takes, after } = workFor({ command, isAtTerminal: host.isAtTerminal })
+    const { first, takes, after } = operationFor({ command, isAtTerminal: host.isAtTerminal })
     if (input.type === 'woke') return [null, after?.() ?? { exit: 0 }]
     const stderr = command.argv[0] === 'apt' && !host.isAtTerminal ? NO_SCRIPTS + (first.stderr ?? '') : first.stderr
     return [null, { ...first, ...(stderr && { stderr }), ...(takes && { wakeAt: command.now() + takes }) }]
@@ -269,8 +272,8 @@ function markedText(name: string, wasHeld: boolean, isHeld: boolean): string {
   return wasHeld ? `Canceled hold on ${name}.\n` : `${name} was already not on hold.\n`
 }
 
-function mark(desk: Desk, verb: string, names: readonly string[]): CommandOutput {
-  const packages = installedOn(desk)
+function mark(ctx: AptContext, verb: string, names: readonly string[]): CommandOutput {
+  const packages = installedOn(ctx)
   if (verb === 'showhold')
     return {
       stdout: PACKAGES.filter((name) => packages[name].isHeld)
@@ -288,15 +291,15 @@ function mark(desk: Desk, verb: string, names: readonly string[]): CommandOutput
     }
   const known = names as readonly PackageName[]
   const marked = known.map((name) => [name, { ...packages[name], isHeld: verb === 'hold' }])
-  desk.command.files.write(STATUS, statusText({ ...packages, ...Object.fromEntries(marked) }))
-  const told = known.map((name) => markedText(name, packages[name].isHeld, verb === 'hold'))
-  return { stdout: told.join(''), exit: 0 }
+  ctx.command.files.write(DPKG_STATUS, statusText({ ...packages, ...Object.fromEntries(marked) }))
+  const report = known.map((name) => markedText(name, packages[name].isHeld, verb === 'hold'))
+  return { stdout: report.join(''), exit: 0 }
 }
 
 /** Lists the available versions of a package. */
-const madison = (desk: Desk, name: string): string =>
+const madison = (ctx: AptContext, name: string): string =>
   isPackage(name)
-    ? listed(desk)
+    ? listed(ctx)
         .flatMap((series) => releasesIn(series).map((version) => ({ series, version })))
         .map(
           ({ series, version }) =>
@@ -305,19 +308,19 @@ const madison = (desk: Desk, name: string): string =>
         .join('')
     : `N: Unable to locate package ${name}\n`
 
-function cache(desk: Desk, verb: string, names: readonly string[]): CommandOutput {
+function cache(ctx: AptContext, verb: string, names: readonly string[]): CommandOutput {
   if (verb !== 'madison') return { stderr: 'apt-cache: kubefold models only madison\n', exit: 1 }
-  return { stdout: names.map((name) => madison(desk, name)).join(''), exit: 0 }
+  return { stdout: names.map((name) => madison(ctx, name)).join(''), exit: 0 }
 }
 
-const answering =
-  (answer: (desk: Desk, verb: string, names: readonly string[]) => CommandOutput) =>
+const simpleCommand =
+  (answer: (ctx: AptContext, verb: string, names: readonly string[]) => CommandOutput) =>
   (host: NodeHost): Command<null> => ({
     run: (_state, _input, command) => {
-      const [verb = '', ...names] = command.argv.slice(1).filter((word) => !word.startsWith('-'))
+      const [verb = '', ...names] = command.argv.slice(1).filter((arg) => !arg.startsWith('-'))
       return [null, answer({ command, isAtTerminal: host.isAtTerminal }, verb, names)]
     },
   })
 
-export const aptMark = answering(mark)
-export const aptCache = answering(cache)
+export const aptMark = simpleCommand(mark)
+export const aptCache = simpleCommand(cache)

@@ -5,37 +5,37 @@
  * Left out: any root other than the host filesystem.
  */
 
-import { normalPath } from '../../images/file-tree.ts'
+import { normalizePath } from '../../images/file-tree.ts'
 import type { Command } from '../../shell/command.ts'
 import type { NodeHost } from '../programs/node-host.ts'
 import { HOST } from '../slice.ts'
 import { onLogin } from './shell.ts'
-import { beginTalk, goOn, type Talk, type Talked } from './talk.ts'
+import { type Attachment, type AttachmentStep, beginAttachment, continueAttachment } from './talk.ts'
 
-const isWholeMachine = (host: NodeHost, path: string): boolean =>
+const isHostRoot = (host: NodeHost, path: string): boolean =>
   host.files().mounts.some(({ at, source }) => at === path && source.trimEnd() === 'host')
 
 const SHELLS: ReadonlySet<string | undefined> = new Set([undefined, 'sh', 'bash', '/bin/sh', '/bin/bash'])
 
-function enter(host: NodeHost, [, root = 'DIRECTORY', ...words]: readonly string[]): Talked {
-  if (!isWholeMachine(host, normalPath(root)))
+function enter(host: NodeHost, [, root = 'DIRECTORY', ...args]: readonly string[]): AttachmentStep {
+  if (!isHostRoot(host, normalizePath(root)))
     return [null, { stderr: `chroot: kubefold models only the node's root filesystem, not ${root}\n`, exit: 1 }]
-  const { turn } = host.kernel()
-  const session = `chroot-${turn.at.now}`
-  const isShell = words.length < 2 && SHELLS.has(words[0])
+  const { turn: ctx } = host.kernel()
+  const session = `chroot-${ctx.at.now}`
+  const isShell = args.length < 2 && SHELLS.has(args[0])
   const terminal = host.isAtTerminal && isShell
-  onLogin(turn, {
+  onLogin(ctx, {
     type: 'login/opened',
     session,
-    ...(!isShell && { command: words.join(' ') }),
+    ...(!isShell && { command: args.join(' ') }),
     ...(terminal && { terminal }),
   })
-  return beginTalk(turn, HOST, session, terminal)
+  return beginAttachment(ctx, HOST, session, terminal)
 }
 
-export const chroot = (host: NodeHost): Command<Talk | null> => ({
-  run: (talk, input, { argv }) => {
-    if (talk) return goOn(host.kernel().turn, talk, input)
+export const chroot = (host: NodeHost): Command<Attachment | null> => ({
+  run: (attachment, input, { argv }) => {
+    if (attachment) return continueAttachment(host.kernel().turn, attachment, input)
     return input.type === 'signal' ? [null, { exit: 130 }] : enter(host, argv)
   },
 })

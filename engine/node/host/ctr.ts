@@ -8,31 +8,37 @@
  */
 
 import type { ImageContent } from '../../images/registry/image-content.ts'
-import { isBadReference, parseImage } from '../../images/registry/image-reference.ts'
+import { isInvalidReference, parseImage } from '../../images/registry/image-reference.ts'
 import { fetchImage } from '../../images/registry/registry.ts'
-import { absolutePath, afterInput, type Command, type CommandHost, type Finished } from '../../shell/command.ts'
+import {
+  absolutePath,
+  bufferedCommand,
+  type Command,
+  type CommandHost,
+  type CommandResult,
+} from '../../shell/command.ts'
 import { sortedValues } from '../../std/sorted.ts'
 import { alignRows } from '../../std/table.ts'
 import { timestamp } from '../../std/time.ts'
 import type { PodRecord } from '../kubelet/pod-record.ts'
 import { recordsIn } from '../kubelet/resting-pod.ts'
-import { nodeChanged } from '../node.ts'
-import { imageIn } from '../podman/archives.ts'
-import { inRegistry } from '../podman/registries.ts'
+import { scheduleNodeStatusUpdate } from '../node.ts'
+import { parseImageArchive } from '../podman/archives.ts'
+import { toRegistryImage } from '../podman/registries.ts'
 import type { NodeHost } from '../programs/node-host.ts'
 import { type ImageOnDisk, withImage } from '../runtime/image-store.ts'
 import { sandboxId } from '../runtime/sandbox-id.ts'
-import type { Turn } from '../turn.ts'
+import type { NodeContext } from '../turn.ts'
 import { SANDBOX_IMAGE } from './files.ts'
-import { noRuntimeAt, SOCKET } from './kubelet-problem.ts'
+import { CRI_SOCKET, runtimeConnectionError } from './kubelet-problem.ts'
 import { containerSpec, runtimeLabels, sandboxSpec } from './runtime-spec.ts'
 import { runtimeTypeOf } from './runtimes.ts'
 import { isUp, servicesOf } from './service.ts'
 
-const CLUSTER = 'k8s.io'
+const CRI_NAMESPACE = 'k8s.io'
 
-interface Question {
-  readonly turn: Turn
+interface Invocation {
+  readonly turn: NodeContext
   readonly host: CommandHost
   readonly namespace: string
   readonly isCluster: boolean
@@ -42,9 +48,9 @@ interface Question {
   readonly input: string
 }
 
-type Verb = (question: Question) => Finished
+type Subcommand = (invocation: Invocation) => CommandResult
 
-const fail = (why: string): Finished => ({ err: `ctr: ${why}\n`, code: 1 })
+const fail = (message: string): CommandResult => ({ err: `ctr: ${message}\n`, code: 1 })
 
 const UNITS = ['B', 'KiB', 'MiB', 'GiB']
 
@@ -59,13 +65,13 @@ const tableOf = (rows: readonly (readonly string[])[], minimum: number, padding:
     { minimum, padding },
   )
 
-interface Named {
+interface ImageReference {
   readonly name: string
   readonly image: ImageOnDisk
 }
 
 /** Lists every image reference. The CRI plugin also registers each image under its ID. */
-const namesOn = ({ machine }: Turn): readonly Named[] =>
+const imageReferences = ({ machine }: NodeContext): readonly ImageReference[] =>
   sortedValues(machine.images)
     .flatMap((image) => [...image.names, image.imageId].map((name) => ({ name, image })))
     .sort((one, other) => (one.name < other.name ? -1 : 1))
@@ -74,14 +80,14 @@ const INDEX = 'application/vnd.oci.image.index.v1+json'
 const MANIFEST = 'application/vnd.oci.image.manifest.v1+json'
 
 /** Locally built images have a single-platform manifest; all others have an index. */
-const typeOf = ({ tree }: ImageContent): string => (tree ? MANIFEST : INDEX)
+const mediaTypeOf = ({ tree }: ImageContent): string => (tree ? MANIFEST : INDEX)
 
-function listImages({ turn, isCluster, isQuiet }: Question): Finished {
-  const found = isCluster ? namesOn(turn) : []
+function listImages({ turn: ctx, isCluster, isQuiet }: Invocation): CommandResult {
+  const found = isCluster ? imageReferences(ctx) : []
   if (isQuiet) return { out: found.map(({ name }) => `${name}\n`).join('') }
   const rows = found.map(({ name, image: { content, digest, sizeBytes } }) => [
     name,
-    typeOf(content),
+    mediaTypeOf(content),
     digest,
     sizeText(sizeBytes),
     'linux/amd64',
@@ -90,49 +96,49 @@ function listImages({ turn, isCluster, isQuiet }: Question): Finished {
   return { out: tableOf([['REF', 'TYPE', 'DIGEST', 'SIZE', 'PLATFORMS', 'LABELS'], ...rows], 1, 1) }
 }
 
-function keep(turn: Turn, images: Turn['machine']['images']): void {
-  turn.machine = { ...turn.machine, images }
-  nodeChanged(turn)
+function storeImages(ctx: NodeContext, images: NodeContext['machine']['images']): void {
+  ctx.machine = { ...ctx.machine, images }
+  scheduleNodeStatusUpdate(ctx)
 }
 
-function importImage({ turn, host, isCluster, operands: [file = ''], input }: Question): Finished {
+function importImage({ turn: ctx, host, isCluster, operands: [file = ''], input }: Invocation): CommandResult {
   const text = file === '-' ? input : host.files.read(absolutePath(host.directory, file))
   if (typeof text !== 'string') return fail(`open ${file}: no such file or directory`)
-  const image = imageIn(text)
+  const image = parseImageArchive(text)
   if (!image) return fail('unrecognized image format')
   const day = timestamp(host.now()).slice(0, 10)
   const names = image.names.length > 0 ? image.names : [`import-${day}@sha256:${image.id}`]
-  const said = names.map((name) => {
+  const lines = names.map((name) => {
     const reference = parseImage(name)
-    if (isBadReference(reference)) return ''
-    const content = inRegistry(image, reference)
-    if (isCluster) keep(turn, withImage(turn.machine.images, content, reference.name))
+    if (isInvalidReference(reference)) return ''
+    const content = toRegistryImage(image, reference)
+    if (isCluster) storeImages(ctx, withImage(ctx.machine.images, content, reference.name))
     return `${name.padEnd(40).slice(0, 40)}\tsaved\t\n${MANIFEST} ${content.digest}\n`
   })
-  return { out: `${said.join('')}Completed import\telapsed: 0.1 s\ttotal:   0.0 B\t(0.0 B/s)\t\n` }
+  return { out: `${lines.join('')}Completed import\telapsed: 0.1 s\ttotal:   0.0 B\t(0.0 B/s)\t\n` }
 }
 
-function pullImage({ turn, isCluster, operands: [name = ''] }: Question): Finished {
+function pullImage({ turn: ctx, isCluster, operands: [name = ''] }: Invocation): CommandResult {
   const reference = parseImage(name)
   const first = name.split('/')[0]!
-  if (isBadReference(reference) || !/[.:]/.test(first) || !name.includes('/'))
+  if (isInvalidReference(reference) || !/[.:]/.test(first) || !name.includes('/'))
     return fail(`failed to resolve reference "${name}": object required`)
-  const { images, mirror, identity } = turn.machine
+  const { images, mirror, identity } = ctx.machine
   const fetched = fetchImage(reference, mirror, undefined, identity.nameserver)
   if ('problem' in fetched) return fail(fetched.problem)
-  if (isCluster) keep(turn, withImage(images, fetched.image, reference.name))
-  return { out: `${name.padEnd(40).slice(0, 40)}\tsaved\t\n${typeOf(fetched.image)} ${fetched.image.digest}\n` }
+  if (isCluster) storeImages(ctx, withImage(images, fetched.image, reference.name))
+  return { out: `${name.padEnd(40).slice(0, 40)}\tsaved\t\n${mediaTypeOf(fetched.image)} ${fetched.image.digest}\n` }
 }
 
-function tagImage({ turn, isCluster, operands: [name = '', ...others] }: Question): Finished {
-  const found = isCluster && namesOn(turn).find((one) => one.name === name)
+function tagImage({ turn: ctx, isCluster, operands: [name = '', ...others] }: Invocation): CommandResult {
+  const found = isCluster && imageReferences(ctx).find((one) => one.name === name)
   if (!found) return fail(`image "${name}": not found`)
-  for (const other of others) keep(turn, withImage(turn.machine.images, found.image.content, other))
+  for (const other of others) storeImages(ctx, withImage(ctx.machine.images, found.image.content, other))
   return { out: others.map((other) => `${other}\n`).join('') }
 }
 
 /** A containerd container. Sandboxes are containers too. */
-interface Contained {
+interface ContainerInfo {
   readonly ID: string
   readonly Labels: object
   readonly Image: string
@@ -141,14 +147,14 @@ interface Contained {
   readonly Spec: object
 }
 
-function containedOf(turn: Turn, record: PodRecord): readonly Contained[] {
+function podContainerInfos(ctx: NodeContext, record: PodRecord): readonly ContainerInfo[] {
   const { pod, runtime } = record
-  const Runtime = { Name: runtimeTypeOf(turn, pod) }
+  const Runtime = { Name: runtimeTypeOf(ctx, pod) }
   const sandboxes = runtime.sandboxes.toReversed().map((sandbox) => {
-    const ID = sandboxId(turn, pod, sandbox.attempt)
+    const ID = sandboxId(ctx, pod, sandbox.attempt)
     const Labels = { 'io.cri-containerd.kind': 'sandbox', ...runtimeLabels(pod) }
     const CreatedAt = timestamp(sandbox.createdAt)
-    return { ID, Labels, Image: SANDBOX_IMAGE, Runtime, CreatedAt, Spec: sandboxSpec(turn.machine, pod, ID) }
+    return { ID, Labels, Image: SANDBOX_IMAGE, Runtime, CreatedAt, Spec: sandboxSpec(ctx.machine, pod, ID) }
   })
   const containers = runtime.containers.toReversed().map((container) => ({
     ID: container.id,
@@ -156,38 +162,38 @@ function containedOf(turn: Turn, record: PodRecord): readonly Contained[] {
     Image: container.imageName,
     Runtime,
     CreatedAt: timestamp(container.createdAt),
-    Spec: containerSpec(turn.machine, record, container),
+    Spec: containerSpec(ctx.machine, record, container),
   }))
   return [...sandboxes, ...containers]
 }
 
 /** Lists containers grouped by Pod, sandbox first. */
-const containedIn = ({ turn, isCluster }: Question): readonly Contained[] =>
-  isCluster ? recordsIn(turn.machine).flatMap((record) => containedOf(turn, record)) : []
+const containerInfos = ({ turn: ctx, isCluster }: Invocation): readonly ContainerInfo[] =>
+  isCluster ? recordsIn(ctx.machine).flatMap((record) => podContainerInfos(ctx, record)) : []
 
-function listContainers(question: Question): Finished {
-  const found = containedIn(question)
-  if (question.isQuiet) return { out: found.map(({ ID }) => `${ID}\n`).join('') }
+function listContainers(invocation: Invocation): CommandResult {
+  const found = containerInfos(invocation)
+  if (invocation.isQuiet) return { out: found.map(({ ID }) => `${ID}\n`).join('') }
   const rows = found.map(({ ID, Image, Runtime }) => [ID, Image, Runtime.Name])
   return { out: tableOf([['CONTAINER', 'IMAGE', 'RUNTIME'], ...rows], 4, 4) }
 }
 
 /** Unlike crictl, this requires the full ID. */
-function tellContainer(question: Question): Finished {
-  const [id] = question.operands
+function printContainerInfo(invocation: Invocation): CommandResult {
+  const [id] = invocation.operands
   if (!id) return fail('container id must be provided: invalid argument')
-  const found = containedIn(question).find(({ ID }) => ID === id)
-  if (!found) return fail(`container "${id}" in namespace "${question.namespace}": not found`)
+  const found = containerInfos(invocation).find(({ ID }) => ID === id)
+  if (!found) return fail(`container "${id}" in namespace "${invocation.namespace}": not found`)
   return { out: `${JSON.stringify(found, null, 4)}\n` }
 }
 
-const listNamespaces: Verb = ({ isQuiet }) => ({
+const listNamespaces: Subcommand = ({ isQuiet }) => ({
   out: isQuiet
-    ? `${CLUSTER}\n`
+    ? `${CRI_NAMESPACE}\n`
     : tableOf(
         [
           ['NAME', 'LABELS'],
-          [CLUSTER, ''],
+          [CRI_NAMESPACE, ''],
         ],
         1,
         1,
@@ -195,51 +201,59 @@ const listNamespaces: Verb = ({ isQuiet }) => ({
 })
 
 /** Command groups with their aliases. */
-const GROUPS: readonly (readonly [names: RegExp, verbs: Readonly<Record<string, Verb>>])[] = [
+const GROUPS: readonly (readonly [names: RegExp, verbs: Readonly<Record<string, Subcommand>>])[] = [
   [/^(?:images?|i)$/, { ls: listImages, list: listImages, import: importImage, pull: pullImage, tag: tagImage }],
-  [/^(?:containers?|c)$/, { ls: listContainers, list: listContainers, info: tellContainer }],
+  [/^(?:containers?|c)$/, { ls: listContainers, list: listContainers, info: printContainerInfo }],
   [/^(?:namespaces?|ns)$/, { ls: listNamespaces, list: listNamespaces }],
 ]
 
-const KNOWN = 'images with ls, import, pull and tag, containers with ls and info, and namespaces ls'
+const SUPPORTED_COMMANDS = 'images with ls, import, pull and tag, containers with ls and info, and namespaces ls'
 
 /** Ignored flags that take a value. */
 const WITH_VALUE = /^--?(?:a|address|timeout|connect-timeout|platform|base-name|snapshotter|label|u|user)$/
 
-interface Line {
+interface CommandLine {
   readonly namespace: string
   readonly words: readonly string[]
   readonly flags: readonly string[]
 }
 
-function lineOf({ argv, environment }: CommandHost): Line {
+function parseCommandLine({ argv, environment }: CommandHost): CommandLine {
   let namespace = environment.CONTAINERD_NAMESPACE ?? 'default'
   const words: string[] = []
   const flags: string[] = []
   for (let i = 1; i < argv.length; i++) {
-    const word = argv[i]!
-    const own = /^--?n(?:amespace)?(?:=(.*))?$/.exec(word)
+    const arg = argv[i]!
+    const own = /^--?n(?:amespace)?(?:=(.*))?$/.exec(arg)
     if (own) namespace = own[1] ?? argv[++i] ?? ''
-    else if (WITH_VALUE.test(word)) i++
-    else if (word !== '-' && word.startsWith('-')) flags.push(word)
-    else words.push(word)
+    else if (WITH_VALUE.test(arg)) i++
+    else if (arg !== '-' && arg.startsWith('-')) flags.push(arg)
+    else words.push(arg)
   }
   return { namespace, words, flags }
 }
 
 const readsInput = (host: CommandHost): boolean => {
-  const { words } = lineOf(host)
+  const { words } = parseCommandLine(host)
   return words[1] === 'import' && words[2] === '-'
 }
 
 export const ctr = (program: NodeHost): Command<string> =>
-  afterInput(readsInput, (input, host) => {
-    const { turn } = program.kernel()
-    const { namespace, words, flags } = lineOf(host)
+  bufferedCommand(readsInput, (input, host) => {
+    const { turn: ctx } = program.kernel()
+    const { namespace, words, flags } = parseCommandLine(host)
     const [group = '', name = '', ...operands] = words
-    if (!isUp(servicesOf(turn.machine).containerd)) return fail(noRuntimeAt(SOCKET))
+    if (!isUp(servicesOf(ctx.machine).containerd)) return fail(runtimeConnectionError(CRI_SOCKET))
     const verbs = GROUPS.find(([names]) => names.test(group))?.[1] ?? {}
-    if (!Object.hasOwn(verbs, name)) return { err: `ctr: kubefold models only ${KNOWN}\n`, code: 1 }
+    if (!Object.hasOwn(verbs, name)) return { err: `ctr: kubefold models only ${SUPPORTED_COMMANDS}\n`, code: 1 }
     const isQuiet = flags.some((flag) => /^--?q(?:uiet)?$/.test(flag))
-    return verbs[name]!({ turn, host, namespace, isCluster: namespace === CLUSTER, operands, isQuiet, input })
+    return verbs[name]!({
+      turn: ctx,
+      host,
+      namespace,
+      isCluster: namespace === CRI_NAMESPACE,
+      operands,
+      isQuiet,
+      input,
+    })
   })

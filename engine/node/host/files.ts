@@ -6,12 +6,12 @@
  * Left out: real key material (keys and certificates are placeholders); the contents of /var/lib/containerd.
  */
 
-import { directory, type FileNode, type Files, noFiles, textFile, withText } from '../../images/file-tree.ts'
+import { directory, type FileNode, type Files, noFiles, textFile, withTextFile } from '../../images/file-tree.ts'
 import { imageFiles } from '../../images/registry/image-files.ts'
 import { LATEST } from '../../images/registry/releases.ts'
 import { base64OfText, utf8Bytes } from '../../std/base64.ts'
 import { certificateText, pemText } from '../../std/certificate.ts'
-import { rememberedWhile } from '../../std/remembered.ts'
+import { memoizeWithDependency } from '../../std/remembered.ts'
 import { deleteSorted, getSorted, hasSorted, setSorted, sortedKeys, visitSorted } from '../../std/sorted.ts'
 import type { Machine, MachineIdentity } from '../slice.ts'
 import { kubeletConfiguration, RUNTIME_ENDPOINT } from './kubelet-configuration.ts'
@@ -22,12 +22,12 @@ const certificate = (of: string): string => `-----BEGIN CERTIFICATE-----\n${of}\
 export const KUBELET_CONFIG = '/var/lib/kubelet/config.yaml'
 export const KUBECONFIG = '/etc/kubernetes/kubelet.conf'
 export const BOOTSTRAP_KUBECONFIG = '/etc/kubernetes/bootstrap-kubelet.conf'
-export const AUTHORITY = '/etc/kubernetes/pki/ca.crt'
-export const NETWORK_CONFIG = '/etc/cni/net.d'
+export const CA_CERT_PATH = '/etc/kubernetes/pki/ca.crt'
+export const CNI_CONF_DIR = '/etc/cni/net.d'
 export const CONTAINERD_CONFIG = '/etc/containerd/config.toml'
 
 /** The kubelet's client certificate and key. */
-export const CLIENT = '/var/lib/kubelet/pki/kubelet-client-current.pem'
+export const KUBELET_CLIENT_CERT = '/var/lib/kubelet/pki/kubelet-client-current.pem'
 
 /** The kubeconfig that the kubelet writes after TLS bootstrapping. */
 export const kubeconfigOf = (server: string, authority: string): string => `apiVersion: v1
@@ -47,8 +47,8 @@ kind: Config
 users:
 - name: default-auth
   user:
-    client-certificate: ${CLIENT}
-    client-key: ${CLIENT}
+    client-certificate: ${KUBELET_CLIENT_CERT}
+    client-key: ${KUBELET_CLIENT_CERT}
 `
 
 const FLANNEL = `{
@@ -76,7 +76,7 @@ const FLANNEL = `{
 export const SANDBOX_IMAGE = 'registry.k8s.io/pause:3.10.2'
 
 /** containerd's default configuration. Installation guides change `SystemdCgroup` to true. */
-export const RUNTIME_SETTINGS = `version = 3
+export const CONTAINERD_DEFAULTS = `version = 3
 
 [plugins.'io.containerd.cri.v1.images'.pinned_images]
   sandbox = '${SANDBOX_IMAGE}'
@@ -88,7 +88,7 @@ export const RUNTIME_SETTINGS = `version = 3
     SystemdCgroup = false
 `
 
-const CONTAINERD = RUNTIME_SETTINGS.replace('SystemdCgroup = false', 'SystemdCgroup = true')
+const CONTAINERD = CONTAINERD_DEFAULTS.replace('SystemdCgroup = false', 'SystemdCgroup = true')
 
 const UNIT = '/usr/lib/systemd/system'
 
@@ -104,16 +104,16 @@ export const KUBELET_SETTINGS: Readonly<Record<string, string>> = {
 }
 
 /** The files present after `kubeadm join`. */
-const JOINED: Readonly<Record<string, string>> = {
+const JOINED_FILES: Readonly<Record<string, string>> = {
   ...KUBELET_SETTINGS,
   '/var/lib/kubelet/pki/kubelet.crt': certificate('the kubelet, for those who ask it'),
-  [AUTHORITY]: certificate('the cluster'),
+  [CA_CERT_PATH]: certificate('the cluster'),
   [KUBECONFIG]: kubeconfigOf('https://172.18.0.2:6443', base64OfText(certificate('the cluster'))),
-  [`${NETWORK_CONFIG}/10-flannel.conflist`]: FLANNEL,
+  [`${CNI_CONF_DIR}/10-flannel.conflist`]: FLANNEL,
 }
 
 /** The files of the base system and the installed packages. */
-const INSTALLED: Readonly<Record<string, string>> = {
+const INSTALLED_FILES: Readonly<Record<string, string>> = {
   ...installedTexts(LATEST),
   [CONTAINERD_CONFIG]: CONTAINERD,
   '/etc/fstab': '/dev/sda1 / ext4 errors=remount-ro 0 1\n',
@@ -172,28 +172,28 @@ const PROGRAMS =
 const DIRECTORIES =
   '/boot /etc/apt /etc/apt/keyrings /etc/modules-load.d /etc/sysctl.d /etc/kubernetes /etc/kubernetes/manifests /mnt /opt /opt/cni /opt/cni/bin /proc /var/lib /var/lib/kubelet /var/lib/containerd /var/log/pods /var/log/containers /var/lib/kubelet/pods'
 
-const PLUGINS = '/opt/cni/bin'
+const CNI_BIN_DIR = '/opt/cni/bin'
 
 /** The CNI plugins that set up a Pod's network, in invocation order. */
-const NETWORK_PLUGINS = ['loopback', 'flannel', 'bridge', 'host-local', 'portmap']
+const CNI_PLUGINS = ['loopback', 'flannel', 'bridge', 'host-local', 'portmap']
 
 /** Builds the files that all machines share. */
 function commonFiles(texts: Readonly<Record<string, string>>): Files {
   let files = imageFiles({ shell: 'debian', tools: PROGRAMS.split(' ') })
   files = deleteSorted(files, '/dev/termination-log')
   for (const path of DIRECTORIES.split(' ')) files = setSorted(files, path, directory())
-  for (const name of texts === INSTALLED ? NETWORK_PLUGINS.filter((one) => one !== 'flannel') : NETWORK_PLUGINS)
-    files = setSorted(files, `${PLUGINS}/${name}`, textFile('', 0o755))
-  return Object.entries(texts).reduce(withText, files)
+  for (const name of texts === INSTALLED_FILES ? CNI_PLUGINS.filter((one) => one !== 'flannel') : CNI_PLUGINS)
+    files = setSorted(files, `${CNI_BIN_DIR}/${name}`, textFile('', 0o755))
+  return Object.entries(texts).reduce(withTextFile, files)
 }
 
 const hostsOf = (name: string, { address }: MachineIdentity): string =>
   `127.0.0.1\tlocalhost\n::1\tlocalhost ip6-localhost ip6-loopback\n${address}\t${name}\n`
 
 /** Builds the base layer of a machine, memoized per identity. */
-function untouched(texts: Readonly<Record<string, string>>) {
+function baseLayerBuilder(texts: Readonly<Record<string, string>>) {
   let common: Files | undefined
-  return rememberedWhile((identity: MachineIdentity, name: string): Files => {
+  return memoizeWithDependency((identity: MachineIdentity, name: string): Files => {
     const own = {
       '/etc/hostname': `${name}\n`,
       '/etc/machine-id': `${identity.machineId}\n`,
@@ -201,46 +201,50 @@ function untouched(texts: Readonly<Record<string, string>>) {
       '/etc/resolv.conf': `search ${identity.searchDomain}\nnameserver ${identity.nameserver}\n`,
     }
     common ??= commonFiles(texts)
-    return Object.entries(own).reduce(withText, common)
+    return Object.entries(own).reduce(withTextFile, common)
   })
 }
 
-const [joined, onBareMachine] = [untouched({ ...INSTALLED, ...JOINED }), untouched(INSTALLED)]
+const [joined, onBareMachine] = [
+  baseLayerBuilder({ ...INSTALLED_FILES, ...JOINED_FILES }),
+  baseLayerBuilder(INSTALLED_FILES),
+]
 
 const YEAR = 365
 
 /** The client certificate that identifies a kubelet as its Node. */
-function clientOf(name: string): string {
+function kubeletClientPem(name: string): string {
   const key = utf8Bytes(`key of ${name}`)
-  const who = { commonName: `system:node:${name}`, organization: 'system:nodes', issuer: 'kubernetes' }
-  return certificateText({ ...who, names: [], from: 0, days: YEAR, key }) + pemText('EC PRIVATE KEY', key)
+  const subject = { commonName: `system:node:${name}`, organization: 'system:nodes', issuer: 'kubernetes' }
+  return certificateText({ ...subject, names: [], from: 0, days: YEAR, key }) + pemText('EC PRIVATE KEY', key)
 }
 
-const onNode = rememberedWhile(
-  (identity: MachineIdentity, name: string): Files => withText(joined(identity, name), [CLIENT, clientOf(name)]),
+const onNode = memoizeWithDependency(
+  (identity: MachineIdentity, name: string): Files =>
+    withTextFile(joined(identity, name), [KUBELET_CLIENT_CERT, kubeletClientPem(name)]),
 )
 
-const installedOn = ({ name, identity, bare }: Machine): Files => (bare ? onBareMachine : onNode)(identity, name)
+const baseLayerOf = ({ name, identity, bare }: Machine): Files => (bare ? onBareMachine : onNode)(identity, name)
 
 /** Whether `machine.files` is the complete filesystem rather than an overlay on the base layer. */
-const isWhole = ({ files }: Machine): boolean => hasSorted(files, '')
+const isFlattened = ({ files }: Machine): boolean => hasSorted(files, '')
 
 const isWithin = (path: string, top: string): boolean => path === top || path.startsWith(`${top}/`)
 
 export const fileOn = (machine: Machine, path: string): FileNode | undefined =>
-  getSorted(machine.files, path) ?? (isWhole(machine) ? undefined : getSorted(installedOn(machine), path))
+  getSorted(machine.files, path) ?? (isFlattened(machine) ? undefined : getSorted(baseLayerOf(machine), path))
 
 /** Returns the runtime's error for a missing CNI plugin, or undefined if all are installed. */
-export function pluginProblem(machine: Machine): string | undefined {
-  const missing = NETWORK_PLUGINS.find((name) => !fileOn(machine, `${PLUGINS}/${name}`))
+export function cniPluginError(machine: Machine): string | undefined {
+  const missing = CNI_PLUGINS.find((name) => !fileOn(machine, `${CNI_BIN_DIR}/${name}`))
   if (missing === undefined) return undefined
-  const isAsked = missing === 'bridge' || missing === 'host-local'
-  const why = `failed to find plugin "${missing}" in path [${PLUGINS}]`
-  return `plugin type="${isAsked ? 'flannel' : missing}" failed (add): ${isAsked ? 'failed to delegate add: ' : ''}${why}`
+  const isDelegate = missing === 'bridge' || missing === 'host-local'
+  const cause = `failed to find plugin "${missing}" in path [${CNI_BIN_DIR}]`
+  return `plugin type="${isDelegate ? 'flannel' : missing}" failed (add): ${isDelegate ? 'failed to delegate add: ' : ''}${cause}`
 }
 
 /** Copies the subtree at `path` into `files`, with paths relative to it. */
-function putBelow(files: Files, from: Files, path: string): Files {
+function copySubtree(files: Files, from: Files, path: string): Files {
   let all = files
   visitSorted(
     from,
@@ -253,23 +257,24 @@ function putBelow(files: Files, from: Files, path: string): Files {
 
 /** Returns the subtree at `path` as a filesystem of its own. */
 export function filesBelow(machine: Machine, path: string): Files {
-  const first = isWhole(machine)
+  const first = isFlattened(machine)
     ? noFiles
     : path === ''
-      ? installedOn(machine)
-      : putBelow(noFiles, installedOn(machine), path)
-  return putBelow(first, machine.files, path)
+      ? baseLayerOf(machine)
+      : copySubtree(noFiles, baseLayerOf(machine), path)
+  return copySubtree(first, machine.files, path)
 }
 
 const all = (machine: Machine): Files => setSorted(filesBelow(machine, ''), '', directory())
 
 /** Returns the machine's files with the subtree at `path` replaced. */
-export function withPart(machine: Machine, path: string, part: Files): Files {
+export function replaceSubtree(machine: Machine, path: string, subtree: Files): Files {
   const touches =
-    !isWhole(machine) && sortedKeys(installedOn(machine), path, `${path}/\uffff`).some((key) => isWithin(key, path))
+    !isFlattened(machine) && sortedKeys(baseLayerOf(machine), path, `${path}/\uffff`).some((key) => isWithin(key, path))
   let files = touches ? all(machine) : machine.files
   for (const key of sortedKeys(files, path, `${path}/\uffff`))
-    if (key !== '' && isWithin(key, path) && !hasSorted(part, key.slice(path.length))) files = deleteSorted(files, key)
-  visitSorted(part, (node, key) => void (files = setSorted(files, `${path}${key}`, node)))
+    if (key !== '' && isWithin(key, path) && !hasSorted(subtree, key.slice(path.length)))
+      files = deleteSorted(files, key)
+  visitSorted(subtree, (node, key) => void (files = setSorted(files, `${path}${key}`, node)))
   return files
 }

@@ -17,9 +17,9 @@ import type { Failure, PodRecord } from '../kubelet/pod-record.ts'
 import { recordsIn } from '../kubelet/resting-pod.ts'
 import type { NodeHost } from '../programs/node-host.ts'
 import type { Machine } from '../slice.ts'
-import type { Turn } from '../turn.ts'
+import type { NodeContext } from '../turn.ts'
 import { fileOn } from './files.ts'
-import { RESTARTED_AFTER, type ServiceEvent, type ServiceName, servicesOf } from './service.ts'
+import { RESTART_DELAY, type ServiceEvent, type ServiceName, servicesOf } from './service.ts'
 
 export interface JournalLine {
   readonly at: Millis
@@ -44,7 +44,7 @@ export function lastPid(machine: Machine, name: ServiceName): number {
 }
 
 /** `Jan 05 09:00:03` */
-const stamp = (at: Millis): string => {
+const formatTimestamp = (at: Millis): string => {
   const text = timestamp(at)
   return `${MONTHS[Number(text.slice(5, 7)) - 1]} ${text.slice(8, 10)} ${text.slice(11, 19)}`
 }
@@ -56,9 +56,9 @@ function klogHead(level: string, at: Millis): string {
   return `${level}${text.slice(5, 7)}${text.slice(8, 10)} ${text.slice(11, 19)}.${micros}`
 }
 
-type Said = readonly [after: Millis, level: string, where: string, text: string]
+type KlogEntry = readonly [after: Millis, level: string, where: string, text: string]
 
-const kubeletLine = (at: Millis, pid: number, [after, level, where, text]: Said): JournalLine => ({
+const kubeletLine = (at: Millis, pid: number, [after, level, where, text]: KlogEntry): JournalLine => ({
   at: at + after,
   from: `kubelet[${pid}]`,
   text: `${klogHead(level, at + after)} ${String(pid).padStart(7)} ${where}] ${text}`,
@@ -66,14 +66,14 @@ const kubeletLine = (at: Millis, pid: number, [after, level, where, text]: Said)
 
 const bySystemd = (at: Millis, text: string): JournalLine => ({ at, from: 'systemd[1]', text })
 
-const versionLine = ({ kubelet }: Machine): Said => [
+const versionLine = ({ kubelet }: Machine): KlogEntry => [
   310,
   'I',
   'server.go:545',
   `"Kubelet version" kubeletVersion="${kubelet.version ?? LATEST}"`,
 ]
 
-const beginning = (machine: Machine): readonly Said[] => [
+const startupEntries = (machine: Machine): readonly KlogEntry[] => [
   versionLine(machine),
   [312, 'I', 'server.go:547', '"Golang settings" GOGC="" GOMAXPROCS="" GOTRACEBACK=""'],
   [620, 'I', 'kubelet.go:485', '"Attempting to sync node with API server"'],
@@ -90,14 +90,14 @@ const beginning = (machine: Machine): readonly Said[] => [
   [1010, 'I', 'kubelet_node_status.go:75', `"Attempting to register node" node=${goQuote(machine.name)}`],
 ]
 
-const registered = ({ name }: Machine): readonly Said[] => [
+const registrationEntries = ({ name }: Machine): readonly KlogEntry[] => [
   [1100, 'I', 'kubelet_node_status.go:78', `"Successfully registered node" node=${goQuote(name)}`],
   [1620, 'I', 'apiserver.go:51', '"Watching apiserver"'],
 ]
 
-const unregistered = (name: string, why: string): readonly Said[] => {
-  const address = /dial tcp (\S+):/.exec(why)?.[1] ?? ''
-  const problem = `Post "https://${address}/api/v1/nodes": ${why}`
+const registrationFailure = (name: string, cause: string): readonly KlogEntry[] => {
+  const address = /dial tcp (\S+):/.exec(cause)?.[1] ?? ''
+  const problem = `Post "https://${address}/api/v1/nodes": ${cause}`
   return [
     [
       1100,
@@ -109,47 +109,57 @@ const unregistered = (name: string, why: string): readonly Said[] => {
 }
 
 /** The entries for a successful start. */
-function started(machine: Machine, { at, service }: ServiceEvent): readonly JournalLine[] {
+function startLines(machine: Machine, { at, service }: ServiceEvent): readonly JournalLine[] {
   const pid = pidAt(service, at)
-  const told = bySystemd(at, `Started ${TITLES[service]}.`)
+  const startedLine = bySystemd(at, `Started ${TITLES[service]}.`)
   if (service === 'containerd') {
-    const said = `time="${timestamp(at)}" level=info msg="containerd successfully booted in 0.041s"`
-    return [{ at, from: `containerd[${pid}]`, text: said }, told]
+    const entry = `time="${timestamp(at)}" level=info msg="containerd successfully booted in 0.041s"`
+    return [{ at, from: `containerd[${pid}]`, text: entry }, startedLine]
   }
   const { deaf } = servicesOf(machine).kubelet
-  const all = [...beginning(machine), ...(deaf ? unregistered(machine.name, deaf) : registered(machine))]
-  return [told, ...all.map((said) => kubeletLine(at, pid, said))]
+  const all = [
+    ...startupEntries(machine),
+    ...(deaf ? registrationFailure(machine.name, deaf) : registrationEntries(machine)),
+  ]
+  return [startedLine, ...all.map((entry) => kubeletLine(at, pid, entry))]
 }
 
-const stopped = ({ at, service }: ServiceEvent): readonly JournalLine[] => [
+const stopLines = ({ at, service }: ServiceEvent): readonly JournalLine[] => [
   bySystemd(at, `Stopping ${TITLES[service]}...`),
   bySystemd(at, `${service}.service: Deactivated successfully.`),
   bySystemd(at, `Stopped ${TITLES[service]}.`),
 ]
 
-const ending = (service: ServiceName, at: Millis): readonly JournalLine[] => [
+const exitLines = (service: ServiceName, at: Millis): readonly JournalLine[] => [
   bySystemd(at, `${service}.service: Main process exited, code=exited, status=1/FAILURE`),
   bySystemd(at, `${service}.service: Failed with result 'exit-code'.`),
 ]
 
-function failure(machine: Machine, service: ServiceName, at: Millis, why: string): readonly JournalLine[] {
+function failedStartLines(machine: Machine, service: ServiceName, at: Millis, cause: string): readonly JournalLine[] {
   const pid = pidAt(service, at)
   const began = bySystemd(at, `Started ${TITLES[service]}.`)
   if (service === 'containerd')
-    return [began, { at, from: `containerd[${pid}]`, text: `containerd: ${why}` }, ...ending(service, at)]
-  const late: readonly Said[] = why.startsWith('failed to run') ? [versionLine(machine)] : []
-  const said: Said = [330, 'E', 'run.go:72', `"command failed" err=${goQuote(why)}`]
-  return [began, ...[...late, said].map((one) => kubeletLine(at, pid, one)), ...ending(service, at + 340)]
+    return [began, { at, from: `containerd[${pid}]`, text: `containerd: ${cause}` }, ...exitLines(service, at)]
+  const late: readonly KlogEntry[] = cause.startsWith('failed to run') ? [versionLine(machine)] : []
+  const entry: KlogEntry = [330, 'E', 'run.go:72', `"command failed" err=${goQuote(cause)}`]
+  return [began, ...[...late, entry].map((one) => kubeletLine(at, pid, one)), ...exitLines(service, at + 340)]
 }
 
 /** The entries for a restart loop, limited to the last 100 restarts. */
-function failing(machine: Machine, { at, service, why = '' }: ServiceEvent, until: Millis): readonly JournalLine[] {
-  const count = Math.floor((until - at) / RESTARTED_AFTER)
+function restartLoopLines(
+  machine: Machine,
+  { at, service, why: cause = '' }: ServiceEvent,
+  until: Millis,
+): readonly JournalLine[] {
+  const count = Math.floor((until - at) / RESTART_DELAY)
   const first = Math.max(0, count - 100)
   return Array.from({ length: count - first + 1 }, (_, i) => first + i).flatMap((restart) => {
-    const begins = at + restart * RESTARTED_AFTER
+    const begins = at + restart * RESTART_DELAY
     const scheduled = `${service}.service: Scheduled restart job, restart counter is at ${restart}.`
-    return [...(restart > 0 ? [bySystemd(begins, scheduled)] : []), ...failure(machine, service, begins, why)]
+    return [
+      ...(restart > 0 ? [bySystemd(begins, scheduled)] : []),
+      ...failedStartLines(machine, service, begins, cause),
+    ]
   })
 }
 
@@ -158,41 +168,41 @@ const keyOf = ({ pod }: PodRecord): string => `${pod.metadata.namespace}/${pod.m
 const aboutPod = (record: PodRecord): string =>
   `pod=${goQuote(keyOf(record))} podUID=${goQuote(record.pod.metadata.uid)}`
 
-function trouble(record: PodRecord, [container, { reason, message }]: readonly [string, Failure]): string {
-  const why = `failed to "StartContainer" for ${goQuote(container)} with ${reason}: ${goQuote(message)}`
-  return `"Error syncing pod, skipping" err=${goQuote(why)} ${aboutPod(record)}`
+function formatSyncError(record: PodRecord, [container, { reason, message }]: readonly [string, Failure]): string {
+  const cause = `failed to "StartContainer" for ${goQuote(container)} with ${reason}: ${goQuote(message)}`
+  return `"Error syncing pod, skipping" err=${goQuote(cause)} ${aboutPod(record)}`
 }
 
 /** The kubelet's most recent entries about a Pod. */
-function ofPod(machine: Machine, record: PodRecord): readonly JournalLine[] {
+function podLines(machine: Machine, record: PodRecord): readonly JournalLine[] {
   const pid = pidAt('kubelet', machine.kubelet.startedAt)
   const begun = Math.max(0, ...record.runtime.containers.map(({ startedAt }) => startedAt))
   const seen = record.worker.syncedAt ?? begun
   const running = record.runtime.containers.filter(({ state }) => state === 'running').length > 0
   const name = keyOf(record)
-  const ready: Said = [
+  const ready: KlogEntry = [
     0,
     'I',
     'pod_startup_latency_tracker.go:148',
     `"Observed pod startup duration" pod=${goQuote(name)}`,
   ]
   const failures = Object.entries(record.failures).map(
-    (entry): Said => [0, 'E', 'pod_workers.go:1338', trouble(record, entry)],
+    (entry): KlogEntry => [0, 'E', 'pod_workers.go:1338', formatSyncError(record, entry)],
   )
   return [
     ...(running && begun >= machine.kubelet.startedAt ? [kubeletLine(begun, pid, ready)] : []),
-    ...failures.map((said) => kubeletLine(seen, pid, said)),
+    ...failures.map((entry) => kubeletLine(seen, pid, entry)),
   ]
 }
 
 /** The kubelet logs an invalid static Pod manifest on every read. Only the latest entries are shown. */
-function ofManifests(turn: Turn): readonly JournalLine[] {
-  const { machine, at } = turn
+function manifestLines(ctx: NodeContext): readonly JournalLine[] {
+  const { machine, at } = ctx
   const { startedAt } = machine.kubelet
   const period = seconds(20)
   const read = startedAt + Math.floor((at.now - startedAt) / period) * period
   const pid = pidAt('kubelet', startedAt)
-  return manifestsOf(turn).flatMap(({ path, problem }) => {
+  return manifestsOf(ctx).flatMap(({ path, problem }) => {
     if (problem === undefined) return []
     const written = fileOn(machine, path)!.modified
     const unread = `can't process config file ${goQuote(path)}: ${problem}`
@@ -205,7 +215,7 @@ function ofManifests(turn: Turn): readonly JournalLine[] {
   })
 }
 
-function ofNode({ kubelet, name }: Machine): readonly JournalLine[] {
+function nodeLines({ kubelet, name }: Machine): readonly JournalLine[] {
   if (!kubelet.trouble) return []
   const { since, message } = kubelet.trouble
   const condition = JSON.stringify({ type: 'Ready', status: 'False', reason: 'KubeletNotReady', message })
@@ -213,30 +223,34 @@ function ofNode({ kubelet, name }: Machine): readonly JournalLine[] {
   return [kubeletLine(since, pidAt('kubelet', kubelet.startedAt), [0, 'I', 'setters.go:547', text])]
 }
 
-function ofRunningKubelet(turn: Turn): readonly JournalLine[] {
-  const { machine } = turn
+function runningKubeletLines(ctx: NodeContext): readonly JournalLine[] {
+  const { machine } = ctx
   if (!machine.kubelet.running) return []
-  return [...recordsIn(machine).flatMap((record) => ofPod(machine, record)), ...ofManifests(turn), ...ofNode(machine)]
+  return [
+    ...recordsIn(machine).flatMap((record) => podLines(machine, record)),
+    ...manifestLines(ctx),
+    ...nodeLines(machine),
+  ]
 }
 
 /** All entries of the given services, oldest first. */
-export function journalOf(turn: Turn, wanted: readonly ServiceName[]): readonly JournalLine[] {
-  const { history } = servicesOf(turn.machine)
-  const lines = wanted.flatMap((name) => {
+export function journalOf(ctx: NodeContext, units: readonly ServiceName[]): readonly JournalLine[] {
+  const { history } = servicesOf(ctx.machine)
+  const lines = units.flatMap((name) => {
     const events = history.filter(({ service }) => service === name)
     return events.flatMap((event, i) => {
-      if (event.became === 'failing') return failing(turn.machine, event, events[i + 1]?.at ?? turn.at.now)
-      return event.became === 'stopped' ? stopped(event) : started(turn.machine, event)
+      if (event.became === 'failing') return restartLoopLines(ctx.machine, event, events[i + 1]?.at ?? ctx.at.now)
+      return event.became === 'stopped' ? stopLines(event) : startLines(ctx.machine, event)
     })
   })
-  const pods = wanted.includes('kubelet') ? ofRunningKubelet(turn) : []
-  return [...lines, ...pods].filter(({ at }) => at <= turn.at.now).sort((one, other) => one.at - other.at)
+  const pods = units.includes('kubelet') ? runningKubeletLines(ctx) : []
+  return [...lines, ...pods].filter(({ at }) => at <= ctx.at.now).sort((one, other) => one.at - other.at)
 }
 
-export const lineText = (machine: Machine, { at, from, text }: JournalLine): string =>
-  `${stamp(at)} ${machine.name} ${from}: ${text}\n`
+export const formatJournalLine = (machine: Machine, { at, from, text }: JournalLine): string =>
+  `${formatTimestamp(at)} ${machine.name} ${from}: ${text}\n`
 
-interface Wish {
+interface JournalOptions {
   readonly units: readonly ServiceName[]
   readonly most: number
   readonly since: Millis
@@ -259,10 +273,10 @@ const UNITS: Readonly<Record<string, Millis>> = {
 }
 
 /** `5 min ago`, `-1h`, `today`, `2026-01-05 09:00:00` */
-function instantIn(text: string, now: Millis): Millis | undefined {
+function parseTime(text: string, now: Millis): Millis | undefined {
   const [, count, unit = ''] = /^-?(\d+) ?([a-z]+?)s?(?: ago)?$/.exec(text) ?? []
   if (count !== undefined && UNITS[unit]) return now - Number(count) * UNITS[unit]
-  if (text === 'today') return instantIn(timestamp(now).slice(0, 10), now)
+  if (text === 'today') return parseTime(timestamp(now).slice(0, 10), now)
   if (text === 'now') return now
   const unix = parseUnix(`${text.length === 10 ? `${text} 00:00:00` : text}Z`.replace(' ', 'T'))
   return unix === undefined ? undefined : unix - EPOCH
@@ -285,20 +299,20 @@ const FLAGS: Readonly<Record<string, string>> = {
 const WITH_VALUE = 'unSo'
 
 /** Parses flags into a map from short name to values. */
-function flagsIn(argv: readonly string[]): ReadonlyMap<string, readonly string[]> | string {
+function parseFlags(argv: readonly string[]): ReadonlyMap<string, readonly string[]> | string {
   const found = new Map<string, readonly string[]>()
   for (let at = 1; at < argv.length; at++) {
-    const word = argv[at]!
-    const [long, value] = word.startsWith('--') ? [word.split('=', 1)[0]!, word.split('=')[1]] : [undefined, undefined]
-    const letters = long === undefined ? word.slice(1) : FLAGS[long]
-    if (letters === undefined) return `journalctl: unrecognized option '${word}'\n`
+    const arg = argv[at]!
+    const [long, value] = arg.startsWith('--') ? [arg.split('=', 1)[0]!, arg.split('=')[1]] : [undefined, undefined]
+    const letters = long === undefined ? arg.slice(1) : FLAGS[long]
+    if (letters === undefined) return `journalctl: unrecognized option '${arg}'\n`
     for (let i = 0; i < letters.length; i++) {
       const letter = letters[i]!
       if (!Object.values(FLAGS).includes(letter)) return `journalctl: invalid option -- '${letter}'\n`
       const takes = WITH_VALUE.includes(letter)
       const rest = letters.slice(i + 1)
-      const given = takes ? (value ?? (rest || argv[++at] || '')) : ''
-      found.set(letter, [...(found.get(letter) ?? []), given])
+      const flagValue = takes ? (value ?? (rest || argv[++at] || '')) : ''
+      found.set(letter, [...(found.get(letter) ?? []), flagValue])
       if (takes) break
     }
   }
@@ -307,12 +321,12 @@ function flagsIn(argv: readonly string[]): ReadonlyMap<string, readonly string[]
 
 const isService = (name: string): name is ServiceName => name === 'kubelet' || name === 'containerd'
 
-function wishOf(argv: readonly string[], now: Millis): Wish | string {
-  const flags = flagsIn(argv)
+function parseOptions(argv: readonly string[], now: Millis): JournalOptions | string {
+  const flags = parseFlags(argv)
   if (typeof flags === 'string') return flags
   const units = (flags.get('u') ?? ['containerd', 'kubelet']).map((unit) => unit.replace(/\.service$/, ''))
   const since = flags.get('S')?.[0]
-  const instant = since === undefined ? 0 : instantIn(since, now)
+  const instant = since === undefined ? 0 : parseTime(since, now)
   if (instant === undefined) return `Failed to parse timestamp: ${since}\n`
   const follows = flags.has('f')
   return {
@@ -325,28 +339,28 @@ function wishOf(argv: readonly string[], now: Millis): Wish | string {
   }
 }
 
-function textOf({ turn }: ReturnType<NodeHost['kernel']>, wish: Wish): string {
-  const lines = journalOf(turn, wish.units).filter(({ at }) => at >= wish.since)
-  const shown = wish.most === Number.POSITIVE_INFINITY ? lines : wish.most === 0 ? [] : lines.slice(-wish.most)
-  const ordered = wish.newestFirst ? shown.toReversed() : shown
-  return ordered.map((line) => (wish.isBare ? `${line.text}\n` : lineText(turn.machine, line))).join('')
+function formatJournal({ turn: ctx }: ReturnType<NodeHost['kernel']>, options: JournalOptions): string {
+  const lines = journalOf(ctx, options.units).filter(({ at }) => at >= options.since)
+  const shown = options.most === Number.POSITIVE_INFINITY ? lines : options.most === 0 ? [] : lines.slice(-options.most)
+  const ordered = options.newestFirst ? shown.toReversed() : shown
+  return ordered.map((line) => (options.isBare ? `${line.text}\n` : formatJournalLine(ctx.machine, line))).join('')
 }
 
 /** The polling interval of --follow. */
-const PERIOD = seconds(1)
+const FOLLOW_INTERVAL = seconds(1)
 
 /** In the state, `told` is the time up to which entries were printed. */
 export const journalctl = (host: NodeHost): Command<{ readonly told: Millis }> => ({
   run: (state, input, command: CommandHost): readonly [{ readonly told: Millis }, CommandOutput] => {
     const now = command.now()
     if (input.type === 'signal') return [{ told: now }, { exit: 130 }]
-    const wish = wishOf(command.argv, now)
-    if (typeof wish === 'string') return [{ told: now }, { stderr: wish, exit: 1 }]
-    const text = textOf(
+    const options = parseOptions(command.argv, now)
+    if (typeof options === 'string') return [{ told: now }, { stderr: options, exit: 1 }]
+    const text = formatJournal(
       host.kernel(),
-      state ? { ...wish, since: state.told + 1, most: Number.POSITIVE_INFINITY } : wish,
+      state ? { ...options, since: state.told + 1, most: Number.POSITIVE_INFINITY } : options,
     )
-    if (wish.follows) return [{ told: now }, { stdout: text, wakeAt: now + PERIOD }]
+    if (options.follows) return [{ told: now }, { stdout: text, wakeAt: now + FOLLOW_INTERVAL }]
     return [{ told: now }, { stdout: text || '-- No entries --\n', exit: 0 }]
   },
 })

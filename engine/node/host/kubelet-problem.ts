@@ -6,7 +6,7 @@
  * Left out: type checks of rarely edited fields, range checks, the flags in /var/lib/kubelet.
  */
 import { SERVER_HOST, SERVER_PORT } from '../../apiserver/address.ts'
-import { isList, isMap, type Tree, type TreeMap, treeAt } from '../../std/tree.ts'
+import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath } from '../../std/tree.ts'
 import { parseYaml } from '../../std/yaml.ts'
 import type { Machine } from '../slice.ts'
 import { BOOTSTRAP_KUBECONFIG, fileOn, KUBECONFIG, KUBELET_CONFIG } from './files.ts'
@@ -18,8 +18,8 @@ const textOf = (machine: Machine, path: string): string | undefined => {
 
 const MISSING = 'no such file or directory'
 
-const notLoaded = (why: string): string =>
-  `failed to load kubelet config file, path: ${KUBELET_CONFIG}, error: failed to load Kubelet config file ${KUBELET_CONFIG}, error ${why}`
+const loadError = (cause: string): string =>
+  `failed to load kubelet config file, path: ${KUBELET_CONFIG}, error: failed to load Kubelet config file ${KUBELET_CONFIG}, error ${cause}`
 
 const TYPES: Readonly<Record<string, string>> = {
   cgroupDriver: 'string',
@@ -35,68 +35,73 @@ const TYPES: Readonly<Record<string, string>> = {
   syncFrequency: 'string',
 }
 
-function wordFor(value: Tree): string {
+function jsonTypeOf(value: JsonValue): string {
   if (isList(value)) return 'array'
   return isMap(value) ? 'object' : typeof value === 'boolean' ? 'bool' : typeof value
 }
 
-const FITS: Readonly<Record<string, string>> = { string: 'string', bool: 'bool', int32: 'number', '[]string': 'array' }
-
-function wrongType(config: TreeMap): string | undefined {
-  const name = Object.keys(config).find((field) => {
-    const type = TYPES[field]
-    return type !== undefined && config[field] !== null && FITS[type] !== wordFor(config[field]!)
-  })
-  if (name === undefined) return undefined
-  return `json: cannot unmarshal ${wordFor(config[name]!)} into Go struct field KubeletConfiguration.${name} of type ${TYPES[name]}`
+const JSON_TYPES: Readonly<Record<string, string>> = {
+  string: 'string',
+  bool: 'bool',
+  int32: 'number',
+  '[]string': 'array',
 }
 
-function undecodable(text: string): string | undefined {
+function typeError(config: JsonObject): string | undefined {
+  const name = Object.keys(config).find((field) => {
+    const type = TYPES[field]
+    return type !== undefined && config[field] !== null && JSON_TYPES[type] !== jsonTypeOf(config[field]!)
+  })
+  if (name === undefined) return undefined
+  return `json: cannot unmarshal ${jsonTypeOf(config[name]!)} into Go struct field KubeletConfiguration.${name} of type ${TYPES[name]}`
+}
+
+function decodeError(text: string): string | undefined {
   const parsed = parseYaml(text)
   if (!parsed.ok) return `yaml: ${parsed.problem.says}`
   const config = isMap(parsed.value) ? parsed.value : {}
   const { apiVersion = '', kind = '' } = config
-  if (kind === 'KubeletConfiguration' && apiVersion === 'kubelet.config.k8s.io/v1beta1') return wrongType(config)
+  if (kind === 'KubeletConfiguration' && apiVersion === 'kubelet.config.k8s.io/v1beta1') return typeError(config)
   return `no kind "${String(kind)}" is registered for version "${String(apiVersion)}" in scheme "pkg/runtime/scheme.go:111"`
 }
 
-function configProblem(text: string | undefined): string | undefined {
+function configError(text: string | undefined): string | undefined {
   if (text === undefined)
-    return notLoaded(
+    return loadError(
       `failed to read kubelet config file "${KUBELET_CONFIG}", error: open ${KUBELET_CONFIG}: ${MISSING}`,
     )
-  if (text === '') return notLoaded(`kubelet config file "${KUBELET_CONFIG}" was empty`)
-  const why = undecodable(text)
-  return why && notLoaded(`failed to decode: ${why}`)
+  if (text === '') return loadError(`kubelet config file "${KUBELET_CONFIG}" was empty`)
+  const cause = decodeError(text)
+  return cause && loadError(`failed to decode: ${cause}`)
 }
 
-export const SOCKET = 'unix:///run/containerd/containerd.sock'
+export const CRI_SOCKET = 'unix:///run/containerd/containerd.sock'
 
-export const SOCKETS: ReadonlySet<string> = new Set([SOCKET, 'unix:///var/run/containerd/containerd.sock'])
+export const CRI_SOCKETS: ReadonlySet<string> = new Set([CRI_SOCKET, 'unix:///var/run/containerd/containerd.sock'])
 
-export const unavailable = (endpoint: string): string =>
+export const unavailableError = (endpoint: string): string =>
   `rpc error: code = Unavailable desc = connection error: desc = "transport: Error while dialing: dial unix ${endpoint.replace('unix://', '')}: connect: ${MISSING}"`
 
-export const noRuntimeAt = (endpoint: string): string =>
-  `validate service connection: validate CRI v1 runtime API for endpoint "${endpoint}": ${unavailable(endpoint)}`
+export const runtimeConnectionError = (endpoint: string): string =>
+  `validate service connection: validate CRI v1 runtime API for endpoint "${endpoint}": ${unavailableError(endpoint)}`
 
-function runProblem(machine: Machine, config: TreeMap, hasRuntime: boolean): string | undefined {
+function runError(machine: Machine, config: JsonObject, hasRuntime: boolean): string | undefined {
   if (textOf(machine, KUBECONFIG) === undefined && textOf(machine, BOOTSTRAP_KUBECONFIG) === undefined)
     return `unable to load bootstrap kubeconfig: stat ${BOOTSTRAP_KUBECONFIG}: ${MISSING}`
-  const authority = treeAt(config, 'authentication', 'x509', 'clientCAFile')
+  const authority = jsonAtPath(config, 'authentication', 'x509', 'clientCAFile')
   if (typeof authority === 'string' && !fileOn(machine, authority)) return `open ${authority}: ${MISSING}`
-  const endpoint = String(config.containerRuntimeEndpoint || SOCKET)
-  return hasRuntime && SOCKETS.has(endpoint) ? undefined : noRuntimeAt(endpoint)
+  const endpoint = String(config.containerRuntimeEndpoint || CRI_SOCKET)
+  return hasRuntime && CRI_SOCKETS.has(endpoint) ? undefined : runtimeConnectionError(endpoint)
 }
 
 /** Returns the error that makes the kubelet exit, or undefined if it starts. */
-export function kubeletProblem(machine: Machine, hasRuntime: boolean): string | undefined {
+export function kubeletStartupError(machine: Machine, hasRuntime: boolean): string | undefined {
   const text = textOf(machine, KUBELET_CONFIG)
-  const unread = configProblem(text)
+  const unread = configError(text)
   if (unread) return unread
   const parsed = parseYaml(text!)
-  const why = runProblem(machine, parsed.ok && isMap(parsed.value) ? parsed.value : {}, hasRuntime)
-  return why && `failed to run Kubelet: ${why}`
+  const cause = runError(machine, parsed.ok && isMap(parsed.value) ? parsed.value : {}, hasRuntime)
+  return cause && `failed to run Kubelet: ${cause}`
 }
 
 const SERVER = `${SERVER_HOST}:${SERVER_PORT}`
@@ -106,9 +111,9 @@ const ownServer = (machine: Machine): string | undefined =>
   fileOn(machine, '/etc/kubernetes/manifests/kube-apiserver.yaml') && `${machine.identity.address}:${SERVER_PORT}`
 
 /** Returns the dial error if the kubelet's kubeconfig has the wrong API server address. */
-export function serverProblem(machine: Machine): string | undefined {
+export function apiServerDialError(machine: Machine): string | undefined {
   const address = /^\s*server: *"?(?:https?:\/\/)?([^\s"/]+)/m.exec(textOf(machine, KUBECONFIG) ?? '')?.[1]
   if (address === SERVER || (address !== undefined && address === ownServer(machine))) return undefined
-  const isThere = address?.startsWith(`${SERVER_HOST}:`)
-  return `dial tcp ${address ?? ''}: connect: ${isThere ? 'connection refused' : 'no route to host'}`
+  const isHostReachable = address?.startsWith(`${SERVER_HOST}:`)
+  return `dial tcp ${address ?? ''}: connect: ${isHostReachable ? 'connection refused' : 'no route to host'}`
 }

@@ -4,34 +4,34 @@
  * Upstream: flannel-io/flannel, containernetworking/plugins/plugins/ipam/host-local
  */
 
-import { type Files, type Mount, noFiles, withText } from '../../images/file-tree.ts'
+import { type Files, type Mount, noFiles, withTextFile } from '../../images/file-tree.ts'
 import { sortedValues } from '../../std/sorted.ts'
 import { recordIn } from '../kubelet/resting-pod.ts'
 import { subnetEnv } from '../network/flannel.ts'
-import { ADDRESSES } from '../network/ip-command.ts'
+import { HOST_LOCAL_DIR } from '../network/ip-command.ts'
 import { sandboxId } from '../runtime/sandbox-id.ts'
-import type { Turn } from '../turn.ts'
+import type { NodeContext } from '../turn.ts'
 
 /** A mount that is hidden from mount listings. */
 const mount = (at: string, files: Files): Mount => ({ at, files, readOnly: true, fileSystem: '', source: '' })
 
-const filesOf = (texts: Readonly<Record<string, string>>): Files => Object.entries(texts).reduce(withText, noFiles)
+const filesOf = (texts: Readonly<Record<string, string>>): Files => Object.entries(texts).reduce(withTextFile, noFiles)
 
 /** One file per allocated IP address, containing the sandbox ID. */
-function givenAddresses(turn: Turn): Files {
-  const { machine } = turn
+function allocationFiles(ctx: NodeContext): Files {
+  const { machine } = ctx
   const { pods, lastReserved = '' } = machine.network
-  const given = sortedValues(pods).map(({ address, uid }) => {
+  const allocations = sortedValues(pods).map(({ address, uid }) => {
     const record = recordIn(machine, uid)
     const [sandbox = { attempt: 0 }] = record?.runtime.sandboxes ?? []
-    return [`/${address}`, `${record ? sandboxId(turn, record.pod, sandbox.attempt) : ''}\r\neth0`]
+    return [`/${address}`, `${record ? sandboxId(ctx, record.pod, sandbox.attempt) : ''}\r\neth0`]
   })
-  return filesOf({ ...Object.fromEntries(given), '/last_reserved_ip.0': lastReserved, '/lock': '' })
+  return filesOf({ ...Object.fromEntries(allocations), '/last_reserved_ip.0': lastReserved, '/lock': '' })
 }
 
-export const networkMounts = (turn: Turn): readonly Mount[] => [
-  ...(turn.machine.network.overlay
-    ? [mount('/run/flannel', filesOf({ '/subnet.env': subnetEnv(turn.machine.network) }))]
+export const networkMounts = (ctx: NodeContext): readonly Mount[] => [
+  ...(ctx.machine.network.overlay
+    ? [mount('/run/flannel', filesOf({ '/subnet.env': subnetEnv(ctx.machine.network) }))]
     : []),
-  ...(turn.machine.network.bridged ? [mount(ADDRESSES, givenAddresses(turn))] : []),
+  ...(ctx.machine.network.bridged ? [mount(HOST_LOCAL_DIR, allocationFiles(ctx))] : []),
 ]

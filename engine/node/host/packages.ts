@@ -9,22 +9,22 @@
 import { ALL_SERIES, LATEST, releasesIn, seriesOf } from '../../images/registry/releases.ts'
 import { isFileFailure, type ShellFiles } from '../../shell/command.ts'
 
-export const STATUS = '/var/lib/dpkg/status'
-export const SOURCES = '/etc/apt/sources.list.d/kubernetes.list'
-export const LIST =
+export const DPKG_STATUS = '/var/lib/dpkg/status'
+export const APT_SOURCES = '/etc/apt/sources.list.d/kubernetes.list'
+export const APT_LIST =
   '/var/lib/apt/lists/prod-cdn.packages.k8s.io_repositories_isv:_kubernetes:_core:_stable_deb_Packages'
 
-const ABOUT = {
+const DESCRIPTIONS = {
   kubeadm: 'Command-line utility for administering a Kubernetes cluster',
   kubectl: 'Command-line utility for interacting with a Kubernetes cluster',
   kubelet: 'Node agent for Kubernetes clusters',
 } as const
 
-export type PackageName = keyof typeof ABOUT
+export type PackageName = keyof typeof DESCRIPTIONS
 
-export const PACKAGES = Object.keys(ABOUT) as readonly PackageName[]
+export const PACKAGES = Object.keys(DESCRIPTIONS) as readonly PackageName[]
 
-export const isPackage = (name: string): name is PackageName => Object.hasOwn(ABOUT, name)
+export const isPackage = (name: string): name is PackageName => Object.hasOwn(DESCRIPTIONS, name)
 
 export interface Installed {
   /** `v1.36.3` */
@@ -46,7 +46,7 @@ Section: admin
 Maintainer: Kubernetes Authors <dev@kubernetes.io>
 Architecture: amd64
 Version: ${packageVersion(version)}
-Description: ${ABOUT[name]}
+Description: ${DESCRIPTIONS[name]}
 Homepage: https://kubernetes.io
 `
 
@@ -54,20 +54,20 @@ export const statusText = (packages: Packages): string =>
   PACKAGES.map((name) => stanza(name, packages[name])).join('\n')
 
 /** Returns undefined if the package is missing from the status file. */
-function installedIn(text: string, name: PackageName): Installed | undefined {
+function parseInstalled(text: string, name: PackageName): Installed | undefined {
   const found = text.split('\n\n').find((part) => part.startsWith(`Package: ${name}\n`))
   const version = /^Version: (\d+\.\d+\.\d+)/m.exec(found ?? '')?.[1]
   return version === undefined ? undefined : { version: `v${version}`, isHeld: /^Status: hold/m.test(found!) }
 }
 
-export const packagesIn = (text: string): Packages =>
+export const parsePackages = (text: string): Packages =>
   Object.fromEntries(
-    PACKAGES.map((name) => [name, installedIn(text, name) ?? { version: LATEST, isHeld: false }]),
+    PACKAGES.map((name) => [name, parseInstalled(text, name) ?? { version: LATEST, isHeld: false }]),
   ) as Packages
 
 export function installedVersion(files: ShellFiles, name: PackageName): string {
-  const text = files.read(STATUS)
-  return packagesIn(isFileFailure(text) ? '' : text)[name].version
+  const text = files.read(DPKG_STATUS)
+  return parsePackages(isFileFailure(text) ? '' : text)[name].version
 }
 
 export const repositoryOf = (series: string): string => `https://pkgs.k8s.io/core:/stable:/v${series}/deb/`
@@ -84,10 +84,10 @@ export const listedSeries = (text: string): readonly string[] =>
 /** The dpkg and apt files of a machine with this release installed. */
 export function installedTexts(version: string): Readonly<Record<string, string>> {
   const series = seriesOf(version)
-  const one: Installed = { version, isHeld: true }
+  const installed: Installed = { version, isHeld: true }
   return {
-    [STATUS]: statusText({ kubeadm: one, kubectl: one, kubelet: one }),
-    [SOURCES]: `deb [signed-by=/etc/apt/keyrings/kubernetes-apt-keyring.gpg] ${repositoryOf(series)} /\n`,
-    [LIST]: listText([series]),
+    [DPKG_STATUS]: statusText({ kubeadm: installed, kubectl: installed, kubelet: installed }),
+    [APT_SOURCES]: `deb [signed-by=/etc/apt/keyrings/kubernetes-apt-keyring.gpg] ${repositoryOf(series)} /\n`,
+    [APT_LIST]: listText([series]),
   }
 }

@@ -4,33 +4,33 @@
  * Upstream: pkg/kubelet/kuberuntime/logs, containerd's CRI plugin
  */
 
-import { directory, type Files, link, type Mount, noFiles, withText } from '../../images/file-tree.ts'
+import { directory, type Files, link, type Mount, noFiles, withTextFile } from '../../images/file-tree.ts'
 import { setSorted } from '../../std/sorted.ts'
 import type { PodRecord } from '../kubelet/pod-record.ts'
 import { recordsIn } from '../kubelet/resting-pod.ts'
-import { linesWithStreams } from '../log.ts'
+import { formatCriLog } from '../log.ts'
 import type { ContainerRecord } from '../runtime/runtime.ts'
-import type { Turn } from '../turn.ts'
+import type { NodeContext } from '../turn.ts'
 
-const PODS = '/var/log/pods'
+const POD_LOGS_DIR = '/var/log/pods'
 
 export function logPath({ pod }: PodRecord, { name, attempt }: ContainerRecord): string {
   const { namespace, name: podName, uid } = pod.metadata
-  return `${PODS}/${namespace}_${podName}_${uid}/${name}/${attempt}.log`
+  return `${POD_LOGS_DIR}/${namespace}_${podName}_${uid}/${name}/${attempt}.log`
 }
 
 /** A mount that is hidden from mount listings. */
 const mount = (at: string, files: Files): Mount => ({ at, files, readOnly: true, fileSystem: '', source: '' })
 
-export function logMounts({ machine }: Turn): readonly Mount[] {
+export function logMounts({ machine }: NodeContext): readonly Mount[] {
   let pods: Files = setSorted(noFiles, '', directory())
   let links: Files = pods
   for (const record of recordsIn(machine))
     for (const container of record.runtime.containers) {
       const path = logPath(record, container)
       const { namespace, name } = record.pod.metadata
-      pods = withText(pods, [path.slice(PODS.length), linesWithStreams(record, container.id)])
+      pods = withTextFile(pods, [path.slice(POD_LOGS_DIR.length), formatCriLog(record, container.id)])
       links = setSorted(links, `/${name}_${namespace}_${container.name}-${container.id}.log`, link(path))
     }
-  return [mount(PODS, pods), mount('/var/log/containers', links)]
+  return [mount(POD_LOGS_DIR, pods), mount('/var/log/containers', links)]
 }

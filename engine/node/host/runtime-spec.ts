@@ -10,7 +10,7 @@ import { amountOf } from '../../api/quantity-units.ts'
 import type { Container, Pod } from '../../api/types.generated.ts'
 import { qualityOfService } from '../../kinds/core/pod/quality-of-service.ts'
 import { containerNamed } from '../kubelet/container-kind.ts'
-import { FEWEST_SHARES, PERIOD_MICROSECONDS, quotaOf, resourcesOf, sharesOf } from '../kubelet/control-group.ts'
+import { MIN_SHARES, PERIOD_MICROSECONDS, quotaOf, resourcesOf, sharesOf } from '../kubelet/control-group.ts'
 import { oomScoreOf, SANDBOX_OOM_SCORE } from '../kubelet/oom-score.ts'
 import type { PodRecord } from '../kubelet/pod-record.ts'
 import type { ContainerRecord } from '../runtime/runtime.ts'
@@ -18,18 +18,18 @@ import type { Machine } from '../slice.ts'
 import { CONTAINERD_CONFIG, fileOn } from './files.ts'
 
 /** Guaranteed Pods are directly under kubepods; the others are under their QoS class. */
-function groupsOf(pod: Pod): readonly string[] {
-  const quality = qualityOfService(pod)
-  return ['kubepods', ...(quality === 'Guaranteed' ? [] : [quality.toLowerCase()]), `pod${pod.metadata.uid}`]
+function cgroupSegments(pod: Pod): readonly string[] {
+  const qosClass = qualityOfService(pod)
+  return ['kubepods', ...(qosClass === 'Guaranteed' ? [] : [qosClass.toLowerCase()]), `pod${pod.metadata.uid}`]
 }
 
-const isBySystemd = (machine: Machine): boolean =>
+const usesSystemdCgroups = (machine: Machine): boolean =>
   /^\s*SystemdCgroup\s*=\s*true/m.test(fileOn(machine, CONTAINERD_CONFIG)?.text ?? '')
 
 /** In systemd slice names a dash separates levels, so dashes in a UID become underscores. */
-function controlGroupOf(machine: Machine, pod: Pod, id: string): string {
-  const groups = groupsOf(pod)
-  if (!isBySystemd(machine)) return `/${groups.join('/')}/${id}`
+function cgroupPathOf(machine: Machine, pod: Pod, id: string): string {
+  const groups = cgroupSegments(pod)
+  if (!usesSystemdCgroups(machine)) return `/${groups.join('/')}/${id}`
   return `${groups.map((group) => group.replaceAll('-', '_')).join('-')}.slice:cri-containerd:${id}`
 }
 
@@ -51,11 +51,11 @@ const specOf = (oomScoreAdj: number, cgroupsPath: string, resources: object) => 
 export function containerSpec(machine: Machine, record: PodRecord, { id, name }: ContainerRecord): object {
   const container = containerNamed(record.pod, name) ?? { name }
   const score = oomScoreOf(record.pod, container, machine.capacity.memoryBytes)
-  return specOf(score, controlGroupOf(machine, record.pod, id), limitsOf(resourcesOf(record, container)))
+  return specOf(score, cgroupPathOf(machine, record.pod, id), limitsOf(resourcesOf(record, container)))
 }
 
 export const sandboxSpec = (machine: Machine, pod: Pod, id: string): object =>
-  specOf(SANDBOX_OOM_SCORE, controlGroupOf(machine, pod, id), { cpu: { shares: FEWEST_SHARES } })
+  specOf(SANDBOX_OOM_SCORE, cgroupPathOf(machine, pod, id), { cpu: { shares: MIN_SHARES } })
 
 /** The CRI labels that map a container or sandbox to its Pod. A sandbox has no container name. */
 export const runtimeLabels = ({ metadata }: Pod, container?: string) => ({

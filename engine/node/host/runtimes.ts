@@ -9,7 +9,7 @@
 import type { Pod, RuntimeClass } from '../../api/types.generated.ts'
 import { sandboxId } from '../runtime/sandbox-id.ts'
 import type { Machine } from '../slice.ts'
-import type { Turn } from '../turn.ts'
+import type { NodeContext } from '../turn.ts'
 import { CONTAINERD_CONFIG, fileOn } from './files.ts'
 
 /** Runtime types, such as `io.containerd.runsc.v1`, by handler name. */
@@ -19,13 +19,13 @@ const RUNC = 'io.containerd.runc.v2'
 const GVISOR = 'io.containerd.runsc.v1'
 
 /** The name of the CRI plugin's section, which depends on the configuration version. */
-const pluginIn = (text: string): string =>
+const criSectionName = (text: string): string =>
   /^\s*version\s*=\s*3/m.test(text) ? 'io.containerd.cri.v1.runtime' : 'io.containerd.grpc.v1.cri'
 
 /** Parses the runtime handlers in containerd's configuration. */
-export function runtimesIn(machine: Machine): Runtimes {
+export function configuredRuntimes(machine: Machine): Runtimes {
   const text = fileOn(machine, CONTAINERD_CONFIG)?.text ?? ''
-  const name = pluginIn(text)
+  const name = criSectionName(text)
   const found = text.split(/^\s*\[/m).flatMap((section) => {
     const [, plugin, handler] =
       /^plugins\.["']([^"']+)["']\.containerd\.runtimes\.["']?([\w-]+)["']?\]/.exec(section) ?? []
@@ -38,29 +38,29 @@ export function runtimesIn(machine: Machine): Runtimes {
 const PATHS = ['/usr/local/sbin', '/usr/local/bin', '/usr/sbin', '/usr/bin', '/sbin', '/bin']
 
 /** `io.containerd.runsc.v1` is the program containerd-shim-runsc-v1. */
-const programOf = (type: string): string => `containerd-shim-${type.split('.').slice(-2).join('-')}`
+const shimBinaryOf = (type: string): string => `containerd-shim-${type.split('.').slice(-2).join('-')}`
 
-const handlerOf = ({ at }: Turn, { spec }: Pod): string =>
+const handlerOf = ({ at }: NodeContext, { spec }: Pod): string =>
   at.view.get<RuntimeClass>('runtimeclasses.node.k8s.io', spec.runtimeClassName!)?.handler ?? 'runc'
 
-const typeFor = (turn: Turn, pod: Pod): string | undefined =>
-  turn.machine.services?.containerd.runtimes?.[handlerOf(turn, pod)]
+const typeFor = (ctx: NodeContext, pod: Pod): string | undefined =>
+  ctx.machine.services?.containerd.runtimes?.[handlerOf(ctx, pod)]
 
 /** Returns containerd's error if the Pod's runtime handler is unconfigured or not installed. */
-export function runtimeProblem(turn: Turn, pod: Pod, attempt: number): string | undefined {
-  const handler = handlerOf(turn, pod)
-  if (handler === 'runc' || turn.machine.isStandIn) return undefined
-  const type = typeFor(turn, pod)
+export function runtimeHandlerError(ctx: NodeContext, pod: Pod, attempt: number): string | undefined {
+  const handler = handlerOf(ctx, pod)
+  if (handler === 'runc' || ctx.machine.isStandIn) return undefined
+  const type = typeFor(ctx, pod)
   if (type === undefined) return `failed to get sandbox runtime: no runtime for "${handler}" is configured`
-  const program = programOf(type)
-  if (PATHS.some((path) => fileOn(turn.machine, `${path}/${program}`))) return undefined
-  const id = sandboxId(turn, pod, attempt)
-  const why = `runtime "${type}" binary not installed "${program}": file does not exist`
-  return `failed to start sandbox "${id}": failed to create containerd task: failed to start shim: failed to resolve runtime path: ${why}`
+  const program = shimBinaryOf(type)
+  if (PATHS.some((path) => fileOn(ctx.machine, `${path}/${program}`))) return undefined
+  const id = sandboxId(ctx, pod, attempt)
+  const cause = `runtime "${type}" binary not installed "${program}": file does not exist`
+  return `failed to start sandbox "${id}": failed to create containerd task: failed to start shim: failed to resolve runtime path: ${cause}`
 }
 
 /** The runtime type of a Pod's containers. Defaults to runc. */
-export const runtimeTypeOf = (turn: Turn, pod: Pod): string =>
-  (pod.spec.runtimeClassName !== undefined && typeFor(turn, pod)) || RUNC
+export const runtimeTypeOf = (ctx: NodeContext, pod: Pod): string =>
+  (pod.spec.runtimeClassName !== undefined && typeFor(ctx, pod)) || RUNC
 
-export const isInGvisor = (turn: Turn, pod: Pod): boolean => runtimeTypeOf(turn, pod) === GVISOR
+export const isInGvisor = (ctx: NodeContext, pod: Pod): boolean => runtimeTypeOf(ctx, pod) === GVISOR

@@ -43,18 +43,18 @@ export function servicesOf({ services, identity, kubelet, bare }: Machine): Serv
   if (services) return services
   const since = kubelet.startedAt
   const service: Service = { enabled: true, wanted: true, since }
-  const began = (name: ServiceName): ServiceEvent => ({ at: since, service: name, became: 'started' })
+  const startEvent = (name: ServiceName): ServiceEvent => ({ at: since, service: name, became: 'started' })
   return {
     bootId: identity.bootId,
     kubelet: service,
     containerd: service,
-    history: [began('containerd'), ...(bare ? [] : [began('kubelet')])],
+    history: [startEvent('containerd'), ...(bare ? [] : [startEvent('kubelet')])],
   }
 }
 
 export const isUp = ({ wanted, problem }: Service): boolean => wanted && problem === undefined
 
-const MOST_EVENTS = 200
+const MAX_HISTORY = 200
 
 export const withService = (
   services: Services,
@@ -66,11 +66,11 @@ export const withService = (
   [name]: service,
   ...(became && {
     history: [
-      ...services.history.slice(-MOST_EVENTS),
+      ...services.history.slice(-MAX_HISTORY),
       { at: service.since, service: name, became, ...(service.problem && { why: service.problem }) },
     ],
   }),
 })
 
 /** The RestartSec of the kubelet unit. */
-export const RESTARTED_AFTER: Millis = 10_000
+export const RESTART_DELAY: Millis = 10_000

@@ -10,21 +10,21 @@
 import { sortedKeys } from '../../std/sorted.ts'
 import { seconds } from '../../std/time.ts'
 import type { MachineFact } from '../fact.ts'
-import { MANIFESTS } from '../kubelet/host-path.ts'
+import { STATIC_POD_PATH } from '../kubelet/host-path.ts'
 import type { PodRecord } from '../kubelet/pod-record.ts'
-import { finished } from '../kubelet/pod-worker.ts'
+import { completeWork } from '../kubelet/pod-worker.ts'
 import { readManifests } from '../kubelet/static-pods.ts'
-import { kubeletStarted, kubeletStopped, takeUpPods, tellNode } from '../node.ts'
+import { kubeletStarted, kubeletStopped, resumePods, updateNodeStatus } from '../node.ts'
 import { NETWORK_NOT_READY } from '../node-status.ts'
 import type { Kubelet, Machine } from '../slice.ts'
-import { after, record as recordEvent, type Turn } from '../turn.ts'
-import { fileOn, filesBelow, KUBECONFIG, NETWORK_CONFIG } from './files.ts'
-import { kubeletProblem, serverProblem } from './kubelet-problem.ts'
-import { packagesIn, STATUS } from './packages.ts'
-import { runtimesIn } from './runtimes.ts'
+import { type NodeContext, record as recordEvent, scheduleAfter } from '../turn.ts'
+import { CNI_CONF_DIR, fileOn, filesBelow, KUBECONFIG } from './files.ts'
+import { apiServerDialError, kubeletStartupError } from './kubelet-problem.ts'
+import { DPKG_STATUS, parsePackages } from './packages.ts'
+import { configuredRuntimes } from './runtimes.ts'
 import {
   isUp,
-  RESTARTED_AFTER,
+  RESTART_DELAY,
   type Service,
   type ServiceEvent,
   type ServiceName,
@@ -34,94 +34,99 @@ import {
 import { onLogin } from './shell.ts'
 import { bootstrap } from './tls-bootstrap.ts'
 
-type Asked = Extract<MachineFact, { readonly type: 'service/asked' }>
+type ServiceRequest = Extract<MachineFact, { readonly type: 'service/asked' }>
 type HostFact = Extract<
   MachineFact,
   { readonly type: 'files/changed' | 'login/opened' | 'service/asked' | 'node/judged' }
 >
 
-const serviceOf = ({ machine }: Turn, name: ServiceName): Service => servicesOf(machine)[name]
+const serviceOf = ({ machine }: NodeContext, name: ServiceName): Service => servicesOf(machine)[name]
 
-function become(turn: Turn, name: ServiceName, change: Partial<Service>, became?: ServiceEvent['became']): void {
-  const { problem: _problem, deaf: _deaf, asked: _asked, ...old } = serviceOf(turn, name)
-  const since = became ? turn.at.now : old.since
-  turn.machine = {
-    ...turn.machine,
-    services: withService(servicesOf(turn.machine), name, { ...old, since, ...change }, became),
+function updateUnit(
+  ctx: NodeContext,
+  name: ServiceName,
+  change: Partial<Service>,
+  became?: ServiceEvent['became'],
+): void {
+  const { problem: _problem, deaf: _deaf, asked: _asked, ...old } = serviceOf(ctx, name)
+  const since = became ? ctx.at.now : old.since
+  ctx.machine = {
+    ...ctx.machine,
+    services: withService(servicesOf(ctx.machine), name, { ...old, since, ...change }, became),
   }
 }
 
-const withKubelet = (turn: Turn, change: Partial<Kubelet>): void => {
-  turn.machine = { ...turn.machine, kubelet: { ...turn.machine.kubelet, ...change } }
+const updateKubelet = (ctx: NodeContext, change: Partial<Kubelet>): void => {
+  ctx.machine = { ...ctx.machine, kubelet: { ...ctx.machine.kubelet, ...change } }
 }
 
 /** Runs the kubelet's startup checks, updates its unit, and returns whether it can proceed. */
-export function mayBegin(turn: Turn): boolean {
-  startWithMachine(turn)
-  const kubelet = serviceOf(turn, 'kubelet')
+export function prepareKubeletStart(ctx: NodeContext): boolean {
+  startEnabledUnits(ctx)
+  const kubelet = serviceOf(ctx, 'kubelet')
   if (!kubelet.wanted) return false
-  const problem = kubeletProblem(turn.machine, isUp(serviceOf(turn, 'containerd')))
+  const problem = kubeletStartupError(ctx.machine, isUp(serviceOf(ctx, 'containerd')))
   if (problem) {
-    if (problem !== kubelet.problem) become(turn, 'kubelet', { problem }, 'failing')
+    if (problem !== kubelet.problem) updateUnit(ctx, 'kubelet', { problem }, 'failing')
     return false
   }
-  if (!fileOn(turn.machine, KUBECONFIG)) {
-    askForCertificate(turn, kubelet)
+  if (!fileOn(ctx.machine, KUBECONFIG)) {
+    requestClientCertificate(ctx, kubelet)
     return false
   }
-  const deaf = serverProblem(turn.machine)
-  become(turn, 'kubelet', deaf ? { deaf } : {}, kubelet.asked === undefined ? 'started' : undefined)
-  turn.machine = { ...turn.machine, runtimeUp: true }
-  withKubelet(turn, {
-    version: packagesIn(fileOn(turn.machine, STATUS)?.text ?? '').kubelet.version,
-    trouble: hasNetworkConfig(turn.machine) ? null : { since: turn.at.now, message: NETWORK_NOT_READY },
+  const deaf = apiServerDialError(ctx.machine)
+  updateUnit(ctx, 'kubelet', deaf ? { deaf } : {}, kubelet.asked === undefined ? 'started' : undefined)
+  ctx.machine = { ...ctx.machine, runtimeUp: true }
+  updateKubelet(ctx, {
+    version: parsePackages(fileOn(ctx.machine, DPKG_STATUS)?.text ?? '').kubelet.version,
+    trouble: hasNetworkConfig(ctx.machine) ? null : { since: ctx.at.now, message: NETWORK_NOT_READY },
   })
   return deaf === undefined
 }
 
 /** TLS bootstrapping: requests a client certificate and polls for it every second. */
-function askForCertificate(turn: Turn, { asked }: Service): void {
-  const name = bootstrap(turn, asked)
-  if (asked === undefined) become(turn, 'kubelet', { asked: name }, 'started')
-  else if (name !== asked) become(turn, 'kubelet', { asked: name })
-  after(turn, seconds(1), { type: 'kubelet/started' })
+function requestClientCertificate(ctx: NodeContext, { asked }: Service): void {
+  const name = bootstrap(ctx, asked)
+  if (asked === undefined) updateUnit(ctx, 'kubelet', { asked: name }, 'started')
+  else if (name !== asked) updateUnit(ctx, 'kubelet', { asked: name })
+  scheduleAfter(ctx, seconds(1), { type: 'kubelet/started' })
 }
 
 /** Starts the enabled services after a reboot. */
-function startWithMachine(turn: Turn): void {
-  const { bootId } = turn.machine.identity
-  const services = servicesOf(turn.machine)
+function startEnabledUnits(ctx: NodeContext): void {
+  const { bootId } = ctx.machine.identity
+  const services = servicesOf(ctx.machine)
   if (services.bootId === bootId) return
-  turn.machine = { ...turn.machine, services: { ...services, bootId } }
+  ctx.machine = { ...ctx.machine, services: { ...services, bootId } }
   for (const name of ['containerd', 'kubelet'] as const) {
     const { enabled } = services[name]
-    const read = name === 'containerd' && { runtimes: runtimesIn(turn.machine) }
-    become(turn, name, { wanted: enabled, ...read }, enabled ? 'started' : 'stopped')
+    const read = name === 'containerd' && { runtimes: configuredRuntimes(ctx.machine) }
+    updateUnit(ctx, name, { wanted: enabled, ...read }, enabled ? 'started' : 'stopped')
   }
 }
 
-function stopKubelet(turn: Turn): void {
-  if (!serviceOf(turn, 'kubelet').wanted) return
-  if (turn.machine.kubelet.running) kubeletStopped(turn)
-  become(turn, 'kubelet', { wanted: false }, 'stopped')
+function stopKubelet(ctx: NodeContext): void {
+  if (!serviceOf(ctx, 'kubelet').wanted) return
+  if (ctx.machine.kubelet.running) kubeletStopped(ctx)
+  updateUnit(ctx, 'kubelet', { wanted: false }, 'stopped')
 }
 
-function startKubelet(turn: Turn): void {
-  const { wanted, problem } = serviceOf(turn, 'kubelet')
+function startKubelet(ctx: NodeContext): void {
+  const { wanted, problem } = serviceOf(ctx, 'kubelet')
   if (wanted && !problem) return
-  become(turn, 'kubelet', { wanted: true, ...(problem && { problem }) })
-  kubeletStarted(turn)
+  updateUnit(ctx, 'kubelet', { wanted: true, ...(problem && { problem }) })
+  kubeletStarted(ctx)
 }
 
 /** Schedules systemd's next restart of a failing kubelet, because the cause may have been fixed. */
-function retryKubelet(turn: Turn): void {
-  const { problem, since } = serviceOf(turn, 'kubelet')
+function retryKubelet(ctx: NodeContext): void {
+  const { problem, since } = serviceOf(ctx, 'kubelet')
   if (problem === undefined) return
-  const wait = RESTARTED_AFTER - ((turn.at.now - since) % RESTARTED_AFTER)
-  after(turn, wait, { type: 'service/asked', service: 'kubelet', verb: 'retry' })
+  const wait = RESTART_DELAY - ((ctx.at.now - since) % RESTART_DELAY)
+  scheduleAfter(ctx, wait, { type: 'service/asked', service: 'kubelet', verb: 'retry' })
 }
 
-function containerdProblem(machine: Machine): string | undefined {
+function containerdConfigError(machine: Machine): string | undefined {
   const text = fileOn(machine, '/etc/containerd/config.toml')?.text ?? ''
   const row = text.split('\n').findIndex((line) => /^\s*\[[^\]]*$/.test(line))
   if (row < 0) return undefined
@@ -129,118 +134,124 @@ function containerdProblem(machine: Machine): string | undefined {
   return `failed to unmarshal TOML at row ${row + 1} column ${column}: toml: expected ']' to close table name`
 }
 
-function stopContainerd(turn: Turn): void {
-  if (!serviceOf(turn, 'containerd').wanted) return
-  become(turn, 'containerd', { wanted: false }, 'stopped')
-  turn.machine = { ...turn.machine, runtimeUp: false }
-  judgeLater(turn, GIVEN_UP)
+function stopContainerd(ctx: NodeContext): void {
+  if (!serviceOf(ctx, 'containerd').wanted) return
+  updateUnit(ctx, 'containerd', { wanted: false }, 'stopped')
+  ctx.machine = { ...ctx.machine, runtimeUp: false }
+  scheduleReadinessUpdate(ctx, RUNTIME_DOWN_THRESHOLD)
 }
 
-function startContainerd(turn: Turn): void {
-  if (isUp(serviceOf(turn, 'containerd'))) return
-  const problem = containerdProblem(turn.machine)
-  const runtimes = runtimesIn(turn.machine)
-  become(turn, 'containerd', { wanted: true, runtimes, ...(problem && { problem }) }, problem ? 'failing' : 'started')
+function startContainerd(ctx: NodeContext): void {
+  if (isUp(serviceOf(ctx, 'containerd'))) return
+  const problem = containerdConfigError(ctx.machine)
+  const runtimes = configuredRuntimes(ctx.machine)
+  updateUnit(
+    ctx,
+    'containerd',
+    { wanted: true, runtimes, ...(problem && { problem }) },
+    problem ? 'failing' : 'started',
+  )
   if (problem) return
-  retryKubelet(turn)
-  after(turn, untilLook(turn), { type: 'service/asked', service: 'containerd', verb: 'found' })
+  retryKubelet(ctx)
+  scheduleAfter(ctx, untilRuntimeCheck(ctx), { type: 'service/asked', service: 'containerd', verb: 'found' })
 }
 
 /** Reconnects the kubelet to the runtime and resumes its Pods. */
-function findContainerd(turn: Turn): void {
-  if (turn.machine.runtimeUp || !isUp(serviceOf(turn, 'containerd'))) return
-  turn.machine = { ...turn.machine, runtimeUp: true }
-  if (!turn.machine.kubelet.running) return
-  takeUpPods(turn)
-  judgeLater(turn)
+function reconnectRuntime(ctx: NodeContext): void {
+  if (ctx.machine.runtimeUp || !isUp(serviceOf(ctx, 'containerd'))) return
+  ctx.machine = { ...ctx.machine, runtimeUp: true }
+  if (!ctx.machine.kubelet.running) return
+  resumePods(ctx)
+  scheduleReadinessUpdate(ctx)
 }
 
 /**
  * The kubelet checks the runtime every 5s, updates the Node status every 10s, and considers the runtime down after 30s.
  */
-const LOOKS = seconds(5)
-const TELLS = seconds(10)
-const GIVEN_UP = seconds(30)
+const RUNTIME_CHECK_INTERVAL = seconds(5)
+const STATUS_UPDATE_INTERVAL = seconds(10)
+const RUNTIME_DOWN_THRESHOLD = seconds(30)
 
-const untilNext = ({ machine, at }: Turn, period: number, from = at.now): number =>
+const untilNext = ({ machine, at }: NodeContext, period: number, from = at.now): number =>
   period - ((from - machine.kubelet.startedAt) % period)
 
-const untilLook = (turn: Turn): number => untilNext(turn, LOOKS)
+const untilRuntimeCheck = (ctx: NodeContext): number => untilNext(ctx, RUNTIME_CHECK_INTERVAL)
 
 /**
  * Schedules the Node status update that follows the next runtime check. `timeout` counts from the last successful
  * check.
  */
-function judgeLater(turn: Turn, patience = 0): void {
-  const { now } = turn.at
-  const noticed = now + untilLook(turn) + (patience && patience - LOOKS)
-  after(turn, noticed - now + untilNext(turn, TELLS, noticed), { type: 'node/judged' })
+function scheduleReadinessUpdate(ctx: NodeContext, timeout = 0): void {
+  const { now } = ctx.at
+  const noticed = now + untilRuntimeCheck(ctx) + (timeout && timeout - RUNTIME_CHECK_INTERVAL)
+  scheduleAfter(ctx, noticed - now + untilNext(ctx, STATUS_UPDATE_INTERVAL, noticed), { type: 'node/judged' })
 }
 
 const hasNetworkConfig = (machine: Machine): boolean =>
-  sortedKeys(filesBelow(machine, NETWORK_CONFIG)).some((name) => /\.(conf|conflist|json)$/.test(name))
+  sortedKeys(filesBelow(machine, CNI_CONF_DIR)).some((name) => /\.(conf|conflist|json)$/.test(name))
 
-function complaintOf({ machine }: Turn): string | undefined {
+function notReadyMessage({ machine }: NodeContext): string | undefined {
   if (!machine.runtimeUp) return 'container runtime is down'
   return hasNetworkConfig(machine) ? undefined : NETWORK_NOT_READY
 }
 
 /** Updates the Node's Ready condition if it changed. */
-function judge(turn: Turn): void {
-  const { running, trouble } = turn.machine.kubelet
-  const message = complaintOf(turn)
+function updateReadiness(ctx: NodeContext): void {
+  const { running, trouble } = ctx.machine.kubelet
+  const message = notReadyMessage(ctx)
   if (!running || message === trouble?.message) return
-  withKubelet(turn, message ? { trouble: { since: turn.at.now, message } } : { trouble: null, readyAt: turn.at.now })
-  tellNode(turn)
+  updateKubelet(ctx, message ? { trouble: { since: ctx.at.now, message } } : { trouble: null, readyAt: ctx.at.now })
+  updateNodeStatus(ctx)
 }
 
 /** Delays a Pod that does not use the host network until the CNI is ready. */
-export function waitForNetwork(turn: Turn, pod: PodRecord, message: string): PodRecord {
-  recordEvent(turn, pod.pod, 'Warning', 'NetworkNotReady', `network is not ready: ${message}`)
-  return finished(turn, pod, seconds(2))
+export function waitForNetwork(ctx: NodeContext, pod: PodRecord, message: string): PodRecord {
+  recordEvent(ctx, pod.pod, 'Warning', 'NetworkNotReady', `network is not ready: ${message}`)
+  return completeWork(ctx, pod, seconds(2))
 }
 
-const ASKED: Readonly<Record<ServiceName, Partial<Record<Asked['verb'], (turn: Turn) => void>>>> = {
-  kubelet: {
-    start: startKubelet,
-    stop: stopKubelet,
-    retry: (turn) => serviceOf(turn, 'kubelet').problem && kubeletStarted(turn),
-  },
-  containerd: { start: startContainerd, stop: stopContainerd, found: findContainerd },
-}
+const UNIT_ACTIONS: Readonly<Record<ServiceName, Partial<Record<ServiceRequest['verb'], (ctx: NodeContext) => void>>>> =
+  {
+    kubelet: {
+      start: startKubelet,
+      stop: stopKubelet,
+      retry: (ctx) => serviceOf(ctx, 'kubelet').problem && kubeletStarted(ctx),
+    },
+    containerd: { start: startContainerd, stop: stopContainerd, found: reconnectRuntime },
+  }
 
-function onServiceAsked(turn: Turn, { service, verb }: Asked): void {
+function onServiceRequest(ctx: NodeContext, { service, verb }: ServiceRequest): void {
   if (verb === 'enable' || verb === 'disable') {
-    const { problem, deaf } = serviceOf(turn, service)
-    become(turn, service, { enabled: verb === 'enable', ...(problem && { problem }), ...(deaf && { deaf }) })
+    const { problem, deaf } = serviceOf(ctx, service)
+    updateUnit(ctx, service, { enabled: verb === 'enable', ...(problem && { problem }), ...(deaf && { deaf }) })
   } else if (verb === 'restart') {
-    ASKED[service].stop!(turn)
-    ASKED[service].start!(turn)
-  } else ASKED[service][verb]?.(turn)
+    UNIT_ACTIONS[service].stop!(ctx)
+    UNIT_ACTIONS[service].start!(ctx)
+  } else UNIT_ACTIONS[service][verb]?.(ctx)
 }
 
 /** Handles changed host files. Static Pod manifests apply at once; kubelet settings apply at the next start. */
-function onFilesChanged(turn: Turn): void {
-  const hasManifests = turn.machine.manifests !== undefined || filesBelow(turn.machine, MANIFESTS).size > 1
-  if (hasManifests && !turn.machine.manifests) turn.machine = { ...turn.machine, manifests: [] }
-  if (hasManifests && turn.machine.kubelet.running) readManifests(turn)
-  turn.machine = { ...turn.machine, services: servicesOf(turn.machine) }
-  retryKubelet(turn)
-  if ((turn.machine.kubelet.trouble?.message ?? undefined) !== complaintOf(turn)) judgeLater(turn)
+function onFilesChanged(ctx: NodeContext): void {
+  const hasManifests = ctx.machine.manifests !== undefined || filesBelow(ctx.machine, STATIC_POD_PATH).size > 1
+  if (hasManifests && !ctx.machine.manifests) ctx.machine = { ...ctx.machine, manifests: [] }
+  if (hasManifests && ctx.machine.kubelet.running) readManifests(ctx)
+  ctx.machine = { ...ctx.machine, services: servicesOf(ctx.machine) }
+  retryKubelet(ctx)
+  if ((ctx.machine.kubelet.trouble?.message ?? undefined) !== notReadyMessage(ctx)) scheduleReadinessUpdate(ctx)
 }
 
-export function onHostFact(turn: Turn, fact: HostFact): void {
+export function onHostFact(ctx: NodeContext, fact: HostFact): void {
   switch (fact.type) {
     case 'files/changed':
-      onFilesChanged(turn)
+      onFilesChanged(ctx)
       break
     case 'login/opened':
-      onLogin(turn, fact)
+      onLogin(ctx, fact)
       break
     case 'service/asked':
-      onServiceAsked(turn, fact)
+      onServiceRequest(ctx, fact)
       break
     case 'node/judged':
-      judge(turn)
+      updateReadiness(ctx)
   }
 }

@@ -9,17 +9,17 @@ import type { Pod } from '../../api/types.generated.ts'
 import { fileTree, type Mount, noFiles } from '../../images/file-tree.ts'
 import type { MachineFact } from '../fact.ts'
 import type { ContainerTree } from '../kubelet/container-files.ts'
-import { give } from '../kubelet/container-process.ts'
+import { deliverInput } from '../kubelet/container-process.ts'
 import { newRecord, type PodRecord } from '../kubelet/pod-record.ts'
 import { type Environment, NO_OUTPUT, type Process } from '../runtime/process.ts'
 import { type ContainerRecord, withProcess } from '../runtime/runtime.ts'
 import { HOST, type Machine } from '../slice.ts'
-import { keepRecord, type Turn } from '../turn.ts'
+import { type NodeContext, storeRecord } from '../turn.ts'
 import { filesBelow } from './files.ts'
 import { networkMounts } from './network-files.ts'
 import { logMounts } from './pod-logs.ts'
 
-const podLike = ({ name }: Machine): Pod => ({
+const hostPseudoPod = ({ name }: Machine): Pod => ({
   apiVersion: 'v1',
   kind: 'Pod',
   metadata: { name, uid: HOST, resourceVersion: '', creationTimestamp: '' },
@@ -32,7 +32,7 @@ const podLike = ({ name }: Machine): Pod => ({
   },
 })
 
-const ALL_OF_IT: ContainerRecord = {
+const HOST_CONTAINER: ContainerRecord = {
   id: HOST,
   name: HOST,
   kind: 'regular',
@@ -53,9 +53,9 @@ const ALL_OF_IT: ContainerRecord = {
   groups: [0],
 }
 
-function fresh(machine: Machine): PodRecord {
-  const runtime = { sandboxes: [], containers: [ALL_OF_IT] }
-  return { ...newRecord(podLike(machine)), runtime, seen: runtime }
+function newHostRecord(machine: Machine): PodRecord {
+  const runtime = { sandboxes: [], containers: [HOST_CONTAINER] }
+  return { ...newRecord(hostPseudoPod(machine)), runtime, seen: runtime }
 }
 
 const ENVIRONMENT: Environment = Object.entries({
@@ -85,18 +85,18 @@ const processOf = ({ session, command, terminal }: Login): Process => ({
   output: NO_OUTPUT,
 })
 
-export function onLogin(turn: Turn, fact: Login): void {
-  const record = turn.machine.host ?? fresh(turn.machine)
-  const begun = processOf(fact)
-  const waiting = { ...record, processes: withProcess(record.processes, begun) }
-  keepRecord(turn, give(turn, waiting, begun.id, { type: 'start' }))
+export function onLogin(ctx: NodeContext, fact: Login): void {
+  const record = ctx.machine.host ?? newHostRecord(ctx.machine)
+  const shellProcess = processOf(fact)
+  const waiting = { ...record, processes: withProcess(record.processes, shellProcess) }
+  storeRecord(ctx, deliverInput(ctx, waiting, shellProcess.id, { type: 'start' }))
 }
 
 /** The host filesystem as a shell sees it. */
-export function treeOfHost(turn: Turn): ContainerTree {
-  const files = filesBelow(turn.machine, '')
+export function treeOfHost(ctx: NodeContext): ContainerTree {
+  const files = filesBelow(ctx.machine, '')
   const root: Mount = { at: '', files, readOnly: false, fileSystem: 'ext4', source: 'host ' }
   const run: Mount = { at: '/run', files: noFiles, readOnly: false, fileSystem: 'tmpfs', source: '' }
-  const mounts = [root, run, ...logMounts(turn), ...networkMounts(turn)]
-  return { tree: fileTree(mounts, () => turn.at.now), before: mounts.map((mount) => mount.files) }
+  const mounts = [root, run, ...logMounts(ctx), ...networkMounts(ctx)]
+  return { tree: fileTree(mounts, () => ctx.at.now), before: mounts.map((mount) => mount.files) }
 }

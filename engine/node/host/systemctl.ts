@@ -11,14 +11,14 @@ import { humanDuration } from '../../std/human-duration.ts'
 import { type Millis, timestamp } from '../../std/time.ts'
 import type { MachineFact } from '../fact.ts'
 import type { NodeHost } from '../programs/node-host.ts'
-import { after } from '../turn.ts'
+import { scheduleAfter } from '../turn.ts'
 import { CONTAINERD_UNIT, fileOn, KUBELET_DROP_IN, KUBELET_UNIT } from './files.ts'
-import { journalOf, lastPid, lineText, TITLES } from './journal.ts'
-import { isUp, RESTARTED_AFTER, type Service, type ServiceName, servicesOf } from './service.ts'
+import { formatJournalLine, journalOf, lastPid, TITLES } from './journal.ts'
+import { isUp, RESTART_DELAY, type Service, type ServiceName, servicesOf } from './service.ts'
 
-type Answer = CommandOutput & { readonly exit: number }
+type QueryOutput = CommandOutput & { readonly exit: number }
 
-interface Wanted {
+interface Options {
   readonly verb: string
   readonly units: readonly string[]
   /** The number of journal lines to show. */
@@ -26,11 +26,11 @@ interface Wanted {
   readonly now: boolean
 }
 
-function wantedIn(argv: readonly string[]): Wanted {
-  const at = argv.findIndex((word) => word === '-n' || word === '--lines')
-  const words = at < 0 ? argv : argv.toSpliced(at, 2)
-  const joined = /^(?:-n|--lines=)(\d+)$/.exec(argv.find((word) => /^(-n|--lines=)\d/.test(word)) ?? '')?.[1]
-  const [verb = '', ...units] = words.slice(1).filter((word) => !word.startsWith('-'))
+function parseOptions(argv: readonly string[]): Options {
+  const at = argv.findIndex((arg) => arg === '-n' || arg === '--lines')
+  const args = at < 0 ? argv : argv.toSpliced(at, 2)
+  const joined = /^(?:-n|--lines=)(\d+)$/.exec(argv.find((arg) => /^(-n|--lines=)\d/.test(arg)) ?? '')?.[1]
+  const [verb = '', ...units] = args.slice(1).filter((arg) => !arg.startsWith('-'))
   return { verb, units, lines: Number((at < 0 ? joined : argv[at + 1]) ?? 10), now: argv.includes('--now') }
 }
 
@@ -58,16 +58,16 @@ const ago = (at: Millis, now: Millis): string => `${humanDuration(now - at).repl
 
 /** Formats the Active line. A failing service is shown as waiting for its restart. */
 function activity(service: Service, now: Millis): string {
-  const { since, problem, wanted } = service
-  const last = problem ? now - ((now - since) % RESTARTED_AFTER) : since
+  const { since, problem, wanted: options } = service
+  const last = problem ? now - ((now - since) % RESTART_DELAY) : since
   const when = `since ${sinceText(last)}; ${ago(last, now)} ago`
   if (problem) return `activating (auto-restart) (Result: exit-code) ${when}`
-  return wanted ? `active (running) ${when}` : `inactive (dead) ${when}`
+  return options ? `active (running) ${when}` : `inactive (dead) ${when}`
 }
 
-function statusText(host: NodeHost, name: ServiceName, { lines: most }: Wanted): string {
-  const { turn } = host.kernel()
-  const { machine, at } = turn
+function statusText(host: NodeHost, name: ServiceName, { lines: maxLines }: Options): string {
+  const { turn: ctx } = host.kernel()
+  const { machine, at } = ctx
   const service = servicesOf(machine)[name]
   const [unit, dropIn] = FILES[name]
   const pid = lastPid(machine, name)
@@ -85,20 +85,20 @@ function statusText(host: NodeHost, name: ServiceName, { lines: most }: Wanted):
     ...(up ? [`     CGroup: /system.slice/${name}.service`, `             └─${pid} ${program}`] : []),
     '',
   ]
-  const said = journalOf(turn, [name])
-    .slice(most === 0 ? Number.POSITIVE_INFINITY : -most)
-    .map((line) => lineText(machine, line))
-  return `${lines.join('\n')}\n${said.join('')}`
+  const journalLines = journalOf(ctx, [name])
+    .slice(maxLines === 0 ? Number.POSITIVE_INFINITY : -maxLines)
+    .map((line) => formatJournalLine(machine, line))
+  return `${lines.join('\n')}\n${journalLines.join('')}`
 }
 
 const stateOf = (service: Service): string => (service.problem ? 'activating' : service.wanted ? 'active' : 'inactive')
 
 const NOT_ACTIVE = 3
 
-const asked: Readonly<Record<string, (host: NodeHost, name: ServiceName, wanted: Wanted) => Answer>> = {
-  status: (host, name, wanted) => {
+const QUERIES: Readonly<Record<string, (host: NodeHost, name: ServiceName, options: Options) => QueryOutput>> = {
+  status: (host, name, options) => {
     const service = servicesOf(host.kernel().turn.machine)[name]
-    return { stdout: statusText(host, name, wanted), exit: isUp(service) ? 0 : NOT_ACTIVE }
+    return { stdout: statusText(host, name, options), exit: isUp(service) ? 0 : NOT_ACTIVE }
   },
   'is-active': (host, name) => {
     const service = servicesOf(host.kernel().turn.machine)[name]
@@ -117,12 +117,12 @@ const asked: Readonly<Record<string, (host: NodeHost, name: ServiceName, wanted:
 
 type Verb = Extract<MachineFact, { readonly type: 'service/asked' }>['verb']
 
-const WISHES: readonly string[] = ['start', 'stop', 'restart', 'enable', 'disable']
+const CONTROL_VERBS: readonly string[] = ['start', 'stop', 'restart', 'enable', 'disable']
 
-const DONE_AFTER: Millis = 300
+const JOB_DURATION: Millis = 300
 
-function wish(host: NodeHost, service: ServiceName, verb: Verb): void {
-  after(host.kernel().turn, 0, { type: 'service/asked', service, verb })
+function enqueueJob(host: NodeHost, service: ServiceName, verb: Verb): void {
+  scheduleAfter(host.kernel().turn, 0, { type: 'service/asked', service, verb })
 }
 
 const LINK = '/etc/systemd/system/multi-user.target.wants'
@@ -138,35 +138,35 @@ const UNKNOWN: Readonly<Record<string, readonly [code: number, say: (unit: strin
   cat: [1, (unit) => `No files found for ${unit}.\n`],
 }
 
-function unknownUnit(verb: string, unit: string): Answer {
-  const [exit, say] = UNKNOWN[verb] ?? [5, () => `Failed to ${verb} ${unit}: Unit ${unit} not found.\n`]
-  return { stderr: say(unit), exit }
+function unknownUnit(verb: string, unit: string): QueryOutput {
+  const [exit, format] = UNKNOWN[verb] ?? [5, () => `Failed to ${verb} ${unit}: Unit ${unit} not found.\n`]
+  return { stderr: format(unit), exit }
 }
 
 const isService = (name: string): name is ServiceName => Object.hasOwn(FILES, name)
 
-function answer(host: NodeHost, argv: readonly string[]): CommandOutput {
-  const wanted = wantedIn(argv)
-  const { verb, units } = wanted
+function runSystemctl(host: NodeHost, argv: readonly string[]): CommandOutput {
+  const options = parseOptions(argv)
+  const { verb, units } = options
   if (verb === 'daemon-reload') return { exit: 0 }
-  if (!asked[verb] && !WISHES.includes(verb))
+  if (!QUERIES[verb] && !CONTROL_VERBS.includes(verb))
     return { stderr: `systemctl: kubefold does not model "${verb || 'list-units'}"\n`, exit: 1 }
   if (units.length === 0) return { stderr: 'Too few arguments.\n', exit: 1 }
-  return units.map((unit) => answerFor(host, wanted, unit.replace(/\.service$/, ''))).reduce(together)
+  return units.map((unit) => runForUnit(host, options, unit.replace(/\.service$/, ''))).reduce(mergeOutputs)
 }
 
-function answerFor(host: NodeHost, wanted: Wanted, name: string): CommandOutput {
-  const { verb } = wanted
+function runForUnit(host: NodeHost, options: Options, name: string): CommandOutput {
+  const { verb } = options
   if (!isService(name)) return unknownUnit(verb, `${name}.service`)
-  if (asked[verb]) return asked[verb](host, name, wanted)
+  if (QUERIES[verb]) return QUERIES[verb](host, name, options)
   const stderr = linkText(host, verb, name)
-  wish(host, name, verb as Verb)
-  if (wanted.now) wish(host, name, verb === 'enable' ? 'start' : 'stop')
-  return { ...(stderr && { stderr }), wakeAt: host.now() + DONE_AFTER }
+  enqueueJob(host, name, verb as Verb)
+  if (options.now) enqueueJob(host, name, verb === 'enable' ? 'start' : 'stop')
+  return { ...(stderr && { stderr }), wakeAt: host.now() + JOB_DURATION }
 }
 
 /** Concatenates the output for several units. The first nonzero exit code wins. */
-const together = (one: CommandOutput, other: CommandOutput): CommandOutput => ({
+const mergeOutputs = (one: CommandOutput, other: CommandOutput): CommandOutput => ({
   ...one,
   ...other,
   stdout: (one.stdout ?? '') + (other.stdout ?? ''),
@@ -177,6 +177,6 @@ const together = (one: CommandOutput, other: CommandOutput): CommandOutput => ({
 export const systemctl = (host: NodeHost): Command<null> => ({
   run: (_state, input, { argv }) => {
     if (input.type === 'signal') return [null, { exit: 130 }]
-    return [null, input.type === 'woke' ? { exit: 0 } : answer(host, argv)]
+    return [null, input.type === 'woke' ? { exit: 0 } : runSystemctl(host, argv)]
   },
 })

@@ -3,9 +3,9 @@ import type { CommandInput, CommandOutput } from '../../shell/command.ts'
 import { END_OF_INPUT, INTERRUPT } from '../../std/control-keys.ts'
 import type { Millis } from '../../std/time.ts'
 import { onSessionClosed, onSessionTyped, sessionState } from '../session.ts'
-import { keepRecord, recordOf, type Turn } from '../turn.ts'
+import { type NodeContext, recordOf, storeRecord } from '../turn.ts'
 
-export interface Talk {
+export interface Attachment {
   readonly pod: string
   readonly session: string
   /** The number of characters already relayed from each stream. */
@@ -14,33 +14,33 @@ export interface Talk {
   readonly terminal: boolean
 }
 
-export const beginTalk = (turn: Turn, pod: string, session: string, terminal: boolean): Talked =>
-  hear(turn, { pod, session, told: { stdout: 0, stderr: 0 }, terminal })
+export const beginAttachment = (ctx: NodeContext, pod: string, session: string, terminal: boolean): AttachmentStep =>
+  pollOutput(ctx, { pod, session, told: { stdout: 0, stderr: 0 }, terminal })
 
-const PERIOD: Millis = 100
+const POLL_INTERVAL: Millis = 100
 
-export type Talked = readonly [Talk | null, CommandOutput]
+export type AttachmentStep = readonly [Attachment | null, CommandOutput]
 
 /** Relays new output, and the exit code if the session has ended. */
-function hear(turn: Turn, talk: Talk): Talked {
-  const { pod, session, told } = talk
-  const { stdout, stderr, code } = sessionState(turn.machine, pod, session)
-  const said = { stdout: stdout.slice(told.stdout), stderr: stderr.slice(told.stderr) }
-  const next = { ...talk, told: { stdout: stdout.length, stderr: stderr.length } }
-  if (code === undefined) return [next, { ...said, reads: true, wakeAt: turn.at.now + PERIOD }]
-  keepRecord(turn, onSessionClosed(recordOf(turn, pod)!, session))
-  return [null, { ...said, exit: code }]
+function pollOutput(ctx: NodeContext, attachment: Attachment): AttachmentStep {
+  const { pod, session, told } = attachment
+  const { stdout, stderr, code } = sessionState(ctx.machine, pod, session)
+  const output = { stdout: stdout.slice(told.stdout), stderr: stderr.slice(told.stderr) }
+  const next = { ...attachment, told: { stdout: stdout.length, stderr: stderr.length } }
+  if (code === undefined) return [next, { ...output, reads: true, wakeAt: ctx.at.now + POLL_INTERVAL }]
+  storeRecord(ctx, onSessionClosed(recordOf(ctx, pod)!, session))
+  return [null, { ...output, exit: code }]
 }
 
-const typedBy = (input: CommandInput): string => {
+const inputText = (input: CommandInput): string => {
   if (input.type === 'signal') return INTERRUPT
   return input.type === 'input' ? input.text + (input.end ? END_OF_INPUT : '') : ''
 }
 
 /** Forwards input to the session, then polls its output. */
-export function goOn(turn: Turn, talk: Talk, input: CommandInput): Talked {
-  if (input.type === 'signal' && !talk.terminal) return [null, { exit: 130 }]
-  const text = typedBy(input)
-  if (text) keepRecord(turn, onSessionTyped(turn, recordOf(turn, talk.pod)!, talk.session, text))
-  return hear(turn, talk)
+export function continueAttachment(ctx: NodeContext, attachment: Attachment, input: CommandInput): AttachmentStep {
+  if (input.type === 'signal' && !attachment.terminal) return [null, { exit: 130 }]
+  const text = inputText(input)
+  if (text) storeRecord(ctx, onSessionTyped(ctx, recordOf(ctx, attachment.pod)!, attachment.session, text))
+  return pollOutput(ctx, attachment)
 }

@@ -6,29 +6,33 @@
  * Left out: certificate rotation.
  */
 import type { CertificateSigningRequest } from '../../api/types.generated.ts'
-import { withText } from '../../images/file-tree.ts'
+import { withTextFile } from '../../images/file-tree.ts'
 import { base64OfText, textOfBase64, utf8Bytes } from '../../std/base64.ts'
 import { certificateRequestText, pemText } from '../../std/certificate.ts'
-import { treeAt } from '../../std/tree.ts'
+import { jsonAtPath } from '../../std/tree.ts'
 import { parseYaml } from '../../std/yaml.ts'
 import { HOST } from '../slice.ts'
-import type { Turn } from '../turn.ts'
-import { type Answer, type Ask, askApi, connectionIn } from './api-client.ts'
-import { BOOTSTRAP_KUBECONFIG, CLIENT, fileOn, KUBECONFIG, kubeconfigOf } from './files.ts'
+import type { NodeContext } from '../turn.ts'
+import { callApi, parseConnection, type RestRequest, type RestResponse } from './api-client.ts'
+import { BOOTSTRAP_KUBECONFIG, fileOn, KUBECONFIG, KUBELET_CLIENT_CERT, kubeconfigOf } from './files.ts'
 
-const REQUESTS = '/apis/certificates.k8s.io/v1/certificatesigningrequests'
+const CSR_PATH = '/apis/certificates.k8s.io/v1/certificatesigningrequests'
 
-const textAt = ({ machine }: Turn, path: string): string => fileOn(machine, path)?.text ?? ''
+const textAt = ({ machine }: NodeContext, path: string): string => fileOn(machine, path)?.text ?? ''
 
-function askAsBootstrapper(turn: Turn, ask: Ask): Answer {
-  const from = { machine: turn.machine.name, pod: HOST }
-  const connection = connectionIn(textAt(turn, BOOTSTRAP_KUBECONFIG), (path) => textAt(turn, path))
-  return askApi((host, port, request) => turn.at.outside!().dial(from, host, port, request, turn), connection, ask)
+function callWithBootstrapToken(ctx: NodeContext, apiRequest: RestRequest): RestResponse {
+  const from = { machine: ctx.machine.name, pod: HOST }
+  const connection = parseConnection(textAt(ctx, BOOTSTRAP_KUBECONFIG), (path) => textAt(ctx, path))
+  return callApi(
+    (host, port, request) => ctx.at.outside!().dial(from, host, port, request, ctx),
+    connection,
+    apiRequest,
+  )
 }
 
 const keyOf = (name: string): readonly number[] => utf8Bytes(`key of ${name}`)
 
-const requestOf = (node: string) => ({
+const buildCsr = (node: string) => ({
   apiVersion: 'certificates.k8s.io/v1',
   kind: 'CertificateSigningRequest',
   metadata: { generateName: 'csr-' },
@@ -41,25 +45,26 @@ const requestOf = (node: string) => ({
   },
 })
 
-function keepCertificate(turn: Turn, certificate: string): void {
-  const parsed = parseYaml(textAt(turn, BOOTSTRAP_KUBECONFIG))
-  const cluster = (field: string) => String((parsed.ok && treeAt(parsed.value, 'clusters', 0, 'cluster', field)) || '')
-  const own = `${textOfBase64(certificate)}${pemText('EC PRIVATE KEY', keyOf(turn.machine.name))}`
+function storeCertificate(ctx: NodeContext, certificate: string): void {
+  const parsed = parseYaml(textAt(ctx, BOOTSTRAP_KUBECONFIG))
+  const cluster = (field: string) =>
+    String((parsed.ok && jsonAtPath(parsed.value, 'clusters', 0, 'cluster', field)) || '')
+  const pem = `${textOfBase64(certificate)}${pemText('EC PRIVATE KEY', keyOf(ctx.machine.name))}`
   const written = [
-    [CLIENT, own],
+    [KUBELET_CLIENT_CERT, pem],
     [KUBECONFIG, kubeconfigOf(cluster('server'), cluster('certificate-authority-data'))],
   ] as const
-  turn.machine = { ...turn.machine, files: written.reduce(withText, turn.machine.files) }
+  ctx.machine = { ...ctx.machine, files: written.reduce(withTextFile, ctx.machine.files) }
 }
 
 /** Creates the CSR, or polls an existing one. Returns its name, which is empty if it could not be created. */
-export function bootstrap(turn: Turn, asked = ''): string {
-  if (!asked) {
-    const { body } = askAsBootstrapper(turn, ['POST', REQUESTS, requestOf(turn.machine.name)])
+export function bootstrap(ctx: NodeContext, csrName = ''): string {
+  if (!csrName) {
+    const { body } = callWithBootstrapToken(ctx, ['POST', CSR_PATH, buildCsr(ctx.machine.name)])
     return (body as Partial<CertificateSigningRequest>).metadata?.name ?? ''
   }
-  const { body } = askAsBootstrapper(turn, ['GET', `${REQUESTS}/${asked}`])
+  const { body } = callWithBootstrapToken(ctx, ['GET', `${CSR_PATH}/${csrName}`])
   const certificate = (body as Partial<CertificateSigningRequest>).status?.certificate
-  if (certificate) keepCertificate(turn, certificate as string)
-  return asked
+  if (certificate) storeCertificate(ctx, certificate as string)
+  return csrName
 }

@@ -4,12 +4,12 @@
  * Upstream: cmd/kubeadm/app/phases/addons
  */
 import type { Draft } from '../../api/object.ts'
-import { besideOf } from '../../images/registry/releases.ts'
+import { componentVersionsOf } from '../../images/registry/releases.ts'
 import { formatYaml } from '../../std/yaml.ts'
-import { container, deployment, LABELS, SURROUNDINGS } from './coredns.ts'
-import { account, bound, configMap, JOINING, readable } from './objects.ts'
+import { container, deployment, LABELS, SUPPORTING_OBJECTS } from './coredns.ts'
+import { BOOTSTRAP_GROUP, configMap, readAccess, roleBinding, serviceAccountSubject } from './objects.ts'
 import { proxyConfiguration } from './proxy-configuration.ts'
-import type { Placed } from './workflow.ts'
+import type { ObjectToApply } from './workflow.ts'
 
 const SYSTEM = 'kube-system'
 
@@ -19,20 +19,20 @@ const RESOURCES: Readonly<Record<string, string>> = {
   Service: 'services',
 }
 
-const watching = (apiGroup: string, resources: readonly string[]): Draft => ({
+const listWatchRule = (apiGroup: string, resources: readonly string[]): Draft => ({
   apiGroups: [apiGroup],
   resources,
   verbs: ['list', 'watch'],
 })
 
-const COREDNS_ROLE: Placed = {
+const COREDNS_ROLE: ObjectToApply = {
   object: {
     apiVersion: 'rbac.authorization.k8s.io/v1',
     kind: 'ClusterRole',
     metadata: { name: 'system:coredns' },
     rules: [
-      watching('', ['endpoints', 'services', 'pods', 'namespaces']),
-      watching('discovery.k8s.io', ['endpointslices']),
+      listWatchRule('', ['endpoints', 'services', 'pods', 'namespaces']),
+      listWatchRule('discovery.k8s.io', ['endpointslices']),
     ],
   },
   resource: 'clusterroles',
@@ -43,7 +43,7 @@ const HEALTH_PORTS = [
   { containerPort: 8181, name: 'readiness-probe', protocol: 'TCP' },
 ]
 
-const APART: Draft = {
+const ANTI_AFFINITY: Draft = {
   podAntiAffinity: {
     preferredDuringSchedulingIgnoredDuringExecution: [
       {
@@ -61,22 +61,22 @@ const APART: Draft = {
 function corednsDeployment(version: string): Draft {
   const { spec, ...others } = deployment as { readonly spec: { readonly template: { readonly spec: Draft } } & Draft }
   const { ports, livenessProbe } = container as { readonly ports: readonly Draft[]; readonly livenessProbe: Draft }
-  const own = {
+  const corednsContainer = {
     ...container,
-    image: `registry.k8s.io/coredns/coredns:${besideOf(version).coredns}`,
+    image: `registry.k8s.io/coredns/coredns:${componentVersionsOf(version).coredns}`,
     ports: [...ports, ...HEALTH_PORTS],
     livenessProbe: { ...livenessProbe, httpGet: { path: '/health', port: 'liveness-probe', scheme: 'HTTP' } },
     readinessProbe: { httpGet: { path: '/ready', port: 'readiness-probe', scheme: 'HTTP' } },
   }
   const { template } = spec
-  const pod = { ...template.spec, affinity: APART, containers: [own] }
+  const pod = { ...template.spec, affinity: ANTI_AFFINITY, containers: [corednsContainer] }
   return { ...others, spec: { ...spec, template: { ...template, spec: pod } } }
 }
 
-export const coredns = (version: string): readonly Placed[] => [
-  ...SURROUNDINGS.map((object) => ({ object, resource: RESOURCES[String(object.kind)]!, namespace: SYSTEM })),
+export const coredns = (version: string): readonly ObjectToApply[] => [
+  ...SUPPORTING_OBJECTS.map((object) => ({ object, resource: RESOURCES[String(object.kind)]!, namespace: SYSTEM })),
   COREDNS_ROLE,
-  bound('ClusterRoleBinding', 'system:coredns', 'system:coredns', [account('coredns')]),
+  roleBinding('ClusterRoleBinding', 'system:coredns', 'system:coredns', [serviceAccountSubject('coredns')]),
   { object: corednsDeployment(version), resource: 'deployments', namespace: SYSTEM },
 ]
 
@@ -133,13 +133,13 @@ const proxyPod = (version: string): Draft => ({
   ],
 })
 
-const PROXY_ACCOUNT: Placed = {
+const PROXY_ACCOUNT: ObjectToApply = {
   object: { apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name: PROXY } },
   resource: 'serviceaccounts',
   namespace: SYSTEM,
 }
 
-const proxySet = (version: string): Placed => ({
+const proxyDaemonSet = (version: string): ObjectToApply => ({
   object: {
     apiVersion: 'apps/v1',
     kind: 'DaemonSet',
@@ -154,7 +154,7 @@ const proxySet = (version: string): Placed => ({
   namespace: SYSTEM,
 })
 
-export const kubeProxy = (version: string, server: string, podSubnet = ''): readonly Placed[] => [
+export const kubeProxy = (version: string, server: string, podSubnet = ''): readonly ObjectToApply[] => [
   configMap(
     SYSTEM,
     PROXY,
@@ -162,7 +162,7 @@ export const kubeProxy = (version: string, server: string, podSubnet = ''): read
     { labels: { app: PROXY } },
   ),
   PROXY_ACCOUNT,
-  bound('ClusterRoleBinding', 'kubeadm:node-proxier', 'system:node-proxier', [account(PROXY)]),
-  ...readable(SYSTEM, PROXY, PROXY, [JOINING]),
-  proxySet(version),
+  roleBinding('ClusterRoleBinding', 'kubeadm:node-proxier', 'system:node-proxier', [serviceAccountSubject(PROXY)]),
+  ...readAccess(SYSTEM, PROXY, PROXY, [BOOTSTRAP_GROUP]),
+  proxyDaemonSet(version),
 ]

@@ -8,7 +8,7 @@ import { base64OfText, utf8Bytes } from '../../std/base64.ts'
 import { certificateText, pemText } from '../../std/certificate.ts'
 import type { Millis } from '../../std/time.ts'
 import { formatYaml } from '../../std/yaml.ts'
-import type { Place } from './manifests.ts'
+import type { ControlPlaneNode } from './manifests.ts'
 
 export const PKI = '/etc/kubernetes/pki'
 
@@ -17,7 +17,7 @@ const YEAR = 365
 /** A placeholder key made from its path and creation time. Nothing is encrypted with it. */
 const keyOf = (path: string, from: Millis): readonly number[] => utf8Bytes(`key of ${path} since ${from}`)
 
-export interface Wish {
+export interface CertSpec {
   /** Relative to the PKI directory. */
   readonly path: string
   readonly commonName: string
@@ -27,12 +27,17 @@ export interface Wish {
   readonly issuer?: string
 }
 
-const SERVICE = ['kubernetes', 'kubernetes.default', 'kubernetes.default.svc', 'kubernetes.default.svc.cluster.local']
+const API_SERVICE_NAMES = [
+  'kubernetes',
+  'kubernetes.default',
+  'kubernetes.default.svc',
+  'kubernetes.default.svc.cluster.local',
+]
 
 /** The certificates in generation order. */
-export const wishesFor = ({ name }: Place): readonly Wish[] => [
+export const certSpecsFor = ({ name }: ControlPlaneNode): readonly CertSpec[] => [
   { path: 'ca', commonName: 'kubernetes' },
-  { path: 'apiserver', commonName: 'kube-apiserver', names: [name, ...SERVICE], issuer: 'kubernetes' },
+  { path: 'apiserver', commonName: 'kube-apiserver', names: [name, ...API_SERVICE_NAMES], issuer: 'kubernetes' },
   { path: 'apiserver-kubelet-client', commonName: 'kube-apiserver-kubelet-client', issuer: 'kubernetes' },
   { path: 'front-proxy-ca', commonName: 'front-proxy-ca' },
   { path: 'front-proxy-client', commonName: 'front-proxy-client', issuer: 'front-proxy-ca' },
@@ -43,9 +48,9 @@ export const wishesFor = ({ name }: Place): readonly Wish[] => [
   { path: 'apiserver-etcd-client', commonName: 'kube-apiserver-etcd-client', issuer: 'etcd-ca' },
 ]
 
-const certificateFor = ({ path, names = [], issuer, ...who }: Wish, from: Millis): string =>
+const certificateFor = ({ path, names = [], issuer, ...subject }: CertSpec, from: Millis): string =>
   certificateText({
-    ...who,
+    ...subject,
     ...(issuer && { issuer }),
     names,
     from,
@@ -53,26 +58,26 @@ const certificateFor = ({ path, names = [], issuer, ...who }: Wish, from: Millis
     key: keyOf(path, from),
   })
 
-export type Texts = Readonly<Record<string, string>>
+export type FileTexts = Readonly<Record<string, string>>
 
 /** Generates a certificate and its key, keyed by path. */
-export const pairFor = (wish: Wish, now: Millis): Texts => ({
-  [`${PKI}/${wish.path}.crt`]: certificateFor(wish, now),
-  [`${PKI}/${wish.path}.key`]: pemText('RSA PRIVATE KEY', keyOf(wish.path, now)),
+export const generateCertAndKey = (certSpec: CertSpec, now: Millis): FileTexts => ({
+  [`${PKI}/${certSpec.path}.crt`]: certificateFor(certSpec, now),
+  [`${PKI}/${certSpec.path}.key`]: pemText('RSA PRIVATE KEY', keyOf(certSpec.path, now)),
 })
 
 /** The key pair that signs and verifies ServiceAccount tokens. */
-export const accountKeys = (now: Millis): Texts => ({
+export const serviceAccountKeys = (now: Millis): FileTexts => ({
   [`${PKI}/sa.key`]: pemText('RSA PRIVATE KEY', keyOf('sa', now)),
   [`${PKI}/sa.pub`]: pemText('PUBLIC KEY', keyOf('sa', now)),
 })
 
-interface Owner {
+interface Subject {
   readonly commonName: string
   readonly organization?: string
 }
 
-const OWNERS: Readonly<Record<string, (node: string) => Owner>> = {
+const KUBECONFIG_SUBJECTS: Readonly<Record<string, (node: string) => Subject>> = {
   admin: () => ({ commonName: 'kubernetes-admin', organization: 'kubeadm:cluster-admins' }),
   'super-admin': () => ({ commonName: 'kubernetes-super-admin', organization: 'system:masters' }),
   kubelet: (node) => ({ commonName: `system:node:${node}`, organization: 'system:nodes' }),
@@ -81,9 +86,9 @@ const OWNERS: Readonly<Record<string, (node: string) => Owner>> = {
 }
 
 /** In the order in which they are written. */
-export const KUBECONFIGS: readonly string[] = Object.keys(OWNERS)
+export const KUBECONFIGS: readonly string[] = Object.keys(KUBECONFIG_SUBJECTS)
 
-export const kubeconfigText = (server: string, authority: string, user: string, credentials: Texts): string =>
+export const kubeconfigText = (server: string, authority: string, user: string, credentials: FileTexts): string =>
   formatYaml({
     apiVersion: 'v1',
     clusters: [{ cluster: { 'certificate-authority-data': base64OfText(authority), server }, name: 'kubernetes' }],
@@ -102,21 +107,24 @@ export interface Endpoint {
 
 /** `name`: one of KUBECONFIGS. */
 export function kubeconfigFor(name: string, node: string, { server, authority }: Endpoint, now: Millis): string {
-  const owner = OWNERS[name]!(node)
-  const own = certificateFor({ path: owner.commonName, issuer: 'kubernetes', ...owner }, now)
+  const owner = KUBECONFIG_SUBJECTS[name]!(node)
+  const clientCert = certificateFor({ path: owner.commonName, issuer: 'kubernetes', ...owner }, now)
   return kubeconfigText(server, authority, owner.commonName, {
-    'client-certificate-data': base64OfText(own),
+    'client-certificate-data': base64OfText(clientCert),
     'client-key-data': base64OfText(pemText('RSA PRIVATE KEY', keyOf(owner.commonName, now))),
   })
 }
 
 /** Generates all certificates, keys and kubeconfigs, keyed by path. */
-export function pkiFor(place: Place, now: Millis): Texts {
-  const pairs = Object.assign({}, ...wishesFor(place).map((wish) => pairFor(wish, now))) as Texts
-  const endpoint = { server: `https://${place.address}:6443`, authority: pairs[`${PKI}/ca.crt`]! }
+export function pkiFor(node: ControlPlaneNode, now: Millis): FileTexts {
+  const pairs = Object.assign(
+    {},
+    ...certSpecsFor(node).map((certSpec) => generateCertAndKey(certSpec, now)),
+  ) as FileTexts
+  const endpoint = { server: `https://${node.address}:6443`, authority: pairs[`${PKI}/ca.crt`]! }
   const configurations = KUBECONFIGS.map((name) => [
     `/etc/kubernetes/${name}.conf`,
-    kubeconfigFor(name, place.name, endpoint, now),
+    kubeconfigFor(name, node.name, endpoint, now),
   ])
-  return { ...pairs, ...accountKeys(now), ...(Object.fromEntries(configurations) as Texts) }
+  return { ...pairs, ...serviceAccountKeys(now), ...(Object.fromEntries(configurations) as FileTexts) }
 }

@@ -1,25 +1,32 @@
 /** Reads the ClusterConfiguration from the kubeadm-config ConfigMap, and detects control plane nodes. */
 import type { ConfigMap } from '../../api/types.generated.ts'
-import { treeAt } from '../../std/tree.ts'
+import { jsonAtPath } from '../../std/tree.ts'
 import { parseYaml } from '../../std/yaml.ts'
-import type { Answer } from '../host/api-client.ts'
+import type { RestResponse } from '../host/api-client.ts'
 import { KUBECONFIG } from '../host/files.ts'
-import type { ClusterWishes } from './objects.ts'
-import { SYSTEM } from './upgrade/running.ts'
-import { ADMIN, askAs, connectionFrom, type Desk, type Step, type Told } from './workflow.ts'
+import type { ClusterOptions } from './objects.ts'
+import { KUBE_SYSTEM_PATH } from './upgrade/running.ts'
+import {
+  ADMIN_KUBECONFIG,
+  callAs,
+  connectionFrom,
+  type KubeadmContext,
+  type Step,
+  type StepResult,
+} from './workflow.ts'
 
-export const CONFIGURATION = `${SYSTEM}/configmaps/kubeadm-config`
+export const KUBEADM_CONFIG_PATH = `${KUBE_SYSTEM_PATH}/configmaps/kubeadm-config`
 
 /** Sends a GET with admin.conf on control plane nodes, and with kubelet.conf elsewhere. */
-const ask = (desk: Desk, path: string): Answer =>
-  askAs(desk, connectionFrom(desk, ADMIN) ?? connectionFrom(desk, KUBECONFIG) ?? { server: '' }, ['GET', path])
+const get = (ctx: KubeadmContext, path: string): RestResponse =>
+  callAs(ctx, connectionFrom(ctx, ADMIN_KUBECONFIG) ?? connectionFrom(ctx, KUBECONFIG) ?? { server: '' }, ['GET', path])
 
-export const configMapText = (desk: Desk, path: string, field: string): string =>
-  (ask(desk, path).body as Partial<ConfigMap>).data?.[field] ?? ''
+export const configMapText = (ctx: KubeadmContext, path: string, field: string): string =>
+  (get(ctx, path).body as Partial<ConfigMap>).data?.[field] ?? ''
 
-export function wishesIn(text: string): ClusterWishes {
+export function parseClusterOptions(text: string): ClusterOptions {
   const parsed = parseYaml(text)
-  const at = (...path: readonly string[]) => (parsed.ok ? String(treeAt(parsed.value, ...path) ?? '') : '')
+  const at = (...path: readonly string[]) => (parsed.ok ? String(jsonAtPath(parsed.value, ...path) ?? '') : '')
   const [endpoint, podSubnet] = [at('controlPlaneEndpoint'), at('networking', 'podSubnet')]
   return {
     version: at('kubernetesVersion'),
@@ -29,26 +36,26 @@ export function wishesIn(text: string): ClusterWishes {
 }
 
 /** `prefix` is the phase name in the output. */
-export const reading =
+export const readConfigStep =
   (prefix: string): Step =>
-  (desk): Told => {
+  (ctx): StepResult => {
     const out = [
       `[${prefix}] Reading configuration from the "kubeadm-config" ConfigMap in namespace "kube-system"...`,
       `[${prefix}] Use 'kubeadm init phase upload-config kubeadm --config your-config-file' to re-upload it.`,
       '',
     ].join('\n')
-    const { code, message } = ask(desk, CONFIGURATION)
+    const { code, message } = get(ctx, KUBEADM_CONFIG_PATH)
     if (code !== 200) return { out, fails: `failed to get config map: ${message}` }
-    return { out, keeps: { configuration: configMapText(desk, CONFIGURATION, 'ClusterConfiguration') } }
+    return { out, keeps: { configuration: configMapText(ctx, KUBEADM_CONFIG_PATH, 'ClusterConfiguration') } }
   }
 
 /** Fails unless admin.conf is present. */
-export const needsAdmin: Step = (desk) =>
-  connectionFrom(desk, ADMIN)
+export const requireAdminClient: Step = (ctx) =>
+  connectionFrom(ctx, ADMIN_KUBECONFIG)
     ? {}
     : {
-        fails: `couldn't create a Kubernetes client from file "${ADMIN}": failed to load admin kubeconfig: open ${ADMIN}: no such file or directory`,
+        fails: `couldn't create a Kubernetes client from file "${ADMIN_KUBECONFIG}": failed to load admin kubeconfig: open ${ADMIN_KUBECONFIG}: no such file or directory`,
       }
 
-export const isControlPlane = ({ files }: Desk): boolean =>
+export const isControlPlane = ({ files }: KubeadmContext): boolean =>
   files.stat('/etc/kubernetes/manifests/kube-apiserver.yaml') !== undefined

@@ -118,7 +118,7 @@ export const deployment: Draft = {
   },
 }
 
-export const SURROUNDINGS: readonly Draft[] = [configuration, account, service]
+export const SUPPORTING_OBJECTS: readonly Draft[] = [configuration, account, service]
 
 /** In creation order. */
-export const corednsObjects: readonly Draft[] = [...SURROUNDINGS, deployment]
+export const corednsObjects: readonly Draft[] = [...SUPPORTING_OBJECTS, deployment]

@@ -8,10 +8,10 @@ import type { Pod } from '../../api/types.generated.ts'
 import { isFetchFailure } from '../../images/program.ts'
 import { minutes, seconds } from '../../std/time.ts'
 import { PKI } from './certificates.ts'
-import { placeOf } from './control-plane-machine.ts'
-import type { Place } from './manifests.ts'
+import { localNodeOf } from './control-plane-machine.ts'
+import type { ControlPlaneNode } from './manifests.ts'
 import { componentPods } from './upgrade/running.ts'
-import { type Desk, type Step, type Told, textAt } from './workflow.ts'
+import { type KubeadmContext, type Step, type StepResult, textAt } from './workflow.ts'
 
 interface EtcdMember {
   readonly ID: string
@@ -20,7 +20,7 @@ interface EtcdMember {
   readonly isLearner?: boolean
 }
 
-interface Answer {
+interface MemberResponse {
   readonly members?: readonly EtcdMember[]
   readonly error?: string
 }
@@ -31,74 +31,74 @@ const URLS = 'kubeadm.kubernetes.io/etcd.advertise-client-urls'
 const endpointsOf = (pods: readonly Pod[]): readonly string[] =>
   pods.flatMap(({ metadata }) => metadata.annotations?.[URLS] ?? [])
 
-function askAt(desk: Desk, endpoint: string, path: string, body: object): Answer | undefined {
-  const place = endpoint.replace('https://', '')
-  const [address = '', port = ''] = place.split(':')
-  const answer = desk.host.fetch(address, Number(port), {
+function callEndpoint(ctx: KubeadmContext, endpoint: string, path: string, body: object): MemberResponse | undefined {
+  const authority = endpoint.replace('https://', '')
+  const [address = '', port = ''] = authority.split(':')
+  const response = ctx.host.fetch(address, Number(port), {
     method: 'POST',
     path: `/v3/cluster/member/${path}`,
     headers: [],
     body: JSON.stringify(body),
     remote: '127.0.0.1:40000',
-    local: place,
+    local: authority,
     isSecure: true,
-    certificate: textAt(desk, `${PKI}/etcd/healthcheck-client.crt`) ?? '',
+    certificate: textAt(ctx, `${PKI}/etcd/healthcheck-client.crt`) ?? '',
   })
-  if (isFetchFailure(answer) || answer.code === 0) return undefined
-  return JSON.parse(answer.body) as Answer
+  if (isFetchFailure(response) || response.code === 0) return undefined
+  return JSON.parse(response.body) as MemberResponse
 }
 
-const NOBODY: Answer = { error: 'context deadline exceeded' }
+const TIMED_OUT: MemberResponse = { error: 'context deadline exceeded' }
 
 /** Tries each etcd endpoint and returns the first response. */
-function askEtcd(desk: Desk, path: 'add' | 'list' | 'promote' | 'remove', body: object = {}): Answer {
-  for (const endpoint of endpointsOf(componentPods(desk, 'etcd'))) {
-    const answer = askAt(desk, endpoint, path, body)
-    if (answer) return answer
+function callEtcd(ctx: KubeadmContext, path: 'add' | 'list' | 'promote' | 'remove', body: object = {}): MemberResponse {
+  for (const endpoint of endpointsOf(componentPods(ctx, 'etcd'))) {
+    const response = callEndpoint(ctx, endpoint, path, body)
+    if (response) return response
   }
-  return NOBODY
+  return TIMED_OUT
 }
 
-const peerUrlOf = ({ address }: Place): string => `https://${address}:2380`
+const peerUrlOf = ({ address }: ControlPlaneNode): string => `https://${address}:2380`
 
-const ownIn = (desk: Desk, { members = [] }: Answer): EtcdMember | undefined =>
-  members.find(({ peerURLs }) => peerURLs.includes(peerUrlOf(placeOf(desk))))
+const localMemberOf = (ctx: KubeadmContext, { members = [] }: MemberResponse): EtcdMember | undefined =>
+  members.find(({ peerURLs }) => peerURLs.includes(peerUrlOf(localNodeOf(ctx))))
 
-export const checkEtcd: Step = (desk) => {
+export const checkEtcd: Step = (ctx) => {
   const out = '[check-etcd] Checking that the etcd cluster is healthy\n'
-  const { error } = askEtcd(desk, 'list')
+  const { error } = callEtcd(ctx, 'list')
   return error ? { out, fails: `error execution phase check-etcd: etcd cluster is not healthy: ${error}` } : { out }
 }
 
 /** Adds this node as a learner. Returns the existing members, for --initial-cluster, or an error message. */
-export function announced(desk: Desk): readonly Place[] | string {
-  const answer = askEtcd(desk, 'add', { peerURLs: [peerUrlOf(placeOf(desk))], isLearner: true })
-  if (answer.error) return answer.error
-  const own = ownIn(desk, answer)
-  return (answer.members ?? [])
-    .filter((member) => member !== own)
+export function addLearner(ctx: KubeadmContext): readonly ControlPlaneNode[] | string {
+  const response = callEtcd(ctx, 'add', { peerURLs: [peerUrlOf(localNodeOf(ctx))], isLearner: true })
+  if (response.error) return response.error
+  const localMember = localMemberOf(ctx, response)
+  return (response.members ?? [])
+    .filter((member) => member !== localMember)
     .map(({ name, peerURLs: [url = ''] }) => ({ name, address: url.replace(/^https:\/\/|:\d+$/g, '') }))
 }
 
-const PATIENCE = minutes(2)
+const PROMOTE_TIMEOUT = minutes(2)
 
 const FAILED = 'error execution phase etcd-join: error creating local etcd static pod manifest file:'
 
-export const joiningFailed = (why: string): string => `${FAILED} ${why}`
+export const etcdJoinError = (cause: string): string => `${FAILED} ${cause}`
 
 /** Promotes the learner, retrying until it has started and caught up. */
-export const promote: Step = (desk): Told => {
-  const own = ownIn(desk, askEtcd(desk, 'list'))
-  const { error } = own?.isLearner ? askEtcd(desk, 'promote', { ID: own.ID }) : {}
-  if (own && !error)
+export const promoteLearner: Step = (ctx): StepResult => {
+  const localMember = localMemberOf(ctx, callEtcd(ctx, 'list'))
+  const { error } = localMember?.isLearner ? callEtcd(ctx, 'promote', { ID: localMember.ID }) : {}
+  if (localMember && !error)
     return { out: '[etcd] Waiting for the new etcd member to join the cluster. This can take up to 40s\n' }
-  if (desk.now - desk.since < PATIENCE) return { takes: seconds(0.5), again: true }
-  return { fails: joiningFailed(error ?? 'the etcd member is not started') }
+  if (ctx.now - ctx.since < PROMOTE_TIMEOUT) return { takes: seconds(0.5), again: true }
+  return { fails: etcdJoinError(error ?? 'the etcd member is not started') }
 }
 
 /** Removes this node's member, unless it is the last one. */
-export function leaveEtcd(desk: Desk): void {
-  const answer = askEtcd(desk, 'list')
-  const own = ownIn(desk, answer)
-  if (own && answer.members!.length > 1) askEtcd(desk, 'remove', { ID: own.ID })
+export function removeEtcdMember(ctx: KubeadmContext): void {
+  const response = callEtcd(ctx, 'list')
+  const localMember = localMemberOf(ctx, response)
+  if (localMember && response.members!.length > 1) callEtcd(ctx, 'remove', { ID: localMember.ID })
 }

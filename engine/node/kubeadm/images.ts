@@ -6,20 +6,20 @@
 
 import { type ImageReference, parseImage } from '../../images/registry/image-reference.ts'
 import { fetchImage, pullTime } from '../../images/registry/registry.ts'
-import { besideOf } from '../../images/registry/releases.ts'
+import { componentVersionsOf } from '../../images/registry/releases.ts'
 import { seconds } from '../../std/time.ts'
 import { RUNTIME_ENDPOINT } from '../host/kubelet-configuration.ts'
-import { noRuntimeAt } from '../host/kubelet-problem.ts'
+import { runtimeConnectionError } from '../host/kubelet-problem.ts'
 import { isUp, servicesOf } from '../host/service.ts'
-import { nodeChanged } from '../node.ts'
+import { scheduleNodeStatusUpdate } from '../node.ts'
 import { imageOnDisk, withImage } from '../runtime/image-store.ts'
-import type { Turn } from '../turn.ts'
-import { type Desk, type Told, turnOf } from './workflow.ts'
+import type { NodeContext } from '../turn.ts'
+import { type KubeadmContext, nodeContextOf, type StepResult } from './workflow.ts'
 
 export const IMAGE_COUNT = 7
 
 export function imagesFor(version: string): readonly string[] {
-  const { coredns, pause, etcd } = besideOf(version)
+  const { coredns, pause, etcd } = componentVersionsOf(version)
   return [
     ...['apiserver', 'controller-manager', 'scheduler', 'proxy'].map(
       (name) => `registry.k8s.io/kube-${name}:${version}`,
@@ -31,22 +31,22 @@ export function imagesFor(version: string): readonly string[] {
 }
 
 /** Returns the connection error if the container runtime is down. */
-export const runtimeProblem = ({ machine }: Turn): string | undefined =>
+export const criError = ({ machine }: NodeContext): string | undefined =>
   isUp(servicesOf(machine).containerd)
     ? undefined
-    : `failed to create new CRI runtime service: ${noRuntimeAt(RUNTIME_ENDPOINT)}`
+    : `failed to create new CRI runtime service: ${runtimeConnectionError(RUNTIME_ENDPOINT)}`
 
 /** Pulls one image, and reports how long that takes. */
-export function pullImage(desk: Desk, image: string): Told {
-  const turn = turnOf(desk)
-  const problem = runtimeProblem(turn)
+export function pullImage(ctx: KubeadmContext, image: string): StepResult {
+  const nodeCtx = nodeContextOf(ctx)
+  const problem = criError(nodeCtx)
   if (problem) return { fails: problem }
   const reference = parseImage(image) as ImageReference
-  const { images, mirror, identity } = turn.machine
+  const { images, mirror, identity } = nodeCtx.machine
   if (imageOnDisk(images, reference)) return { takes: seconds(0.1) }
   const fetched = fetchImage(reference, mirror, undefined, identity.nameserver)
   if ('problem' in fetched) return { fails: `failed to pull image ${image}: ${fetched.problem}` }
-  turn.machine = { ...turn.machine, images: withImage(images, fetched.image, reference.name) }
-  nodeChanged(turn)
+  nodeCtx.machine = { ...nodeCtx.machine, images: withImage(images, fetched.image, reference.name) }
+  scheduleNodeStatusUpdate(nodeCtx)
   return { takes: pullTime(fetched.image) }
 }

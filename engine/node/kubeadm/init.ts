@@ -7,74 +7,90 @@
  */
 import { hours, minutes, seconds } from '../../std/time.ts'
 import { coredns, kubeProxy } from './add-ons.ts'
-import { accountKeys, KUBECONFIGS, PKI, wishesFor } from './certificates.ts'
+import { certSpecsFor, KUBECONFIGS, PKI, serviceAccountKeys } from './certificates.ts'
 import {
-  authorityOf,
-  MAKING_KEYS,
+  caCertOf,
+  generateCertificate,
+  KEY_GENERATION_TIME,
+  localNodeOf,
   MANIFESTS,
   MANIFESTS_WRITTEN,
-  makeCertificate,
   markControlPlane,
-  placeOf,
-  waitingForControlPlane,
+  waitControlPlaneSteps,
   writeKubeconfig,
 } from './control-plane-machine.ts'
-import { startingKubelet, waitingForKubelet } from './kubelet.ts'
+import { kubeletStartSteps, waitKubeletSteps } from './kubelet.ts'
 import { manifestsFor } from './manifests.ts'
-import { ADMINISTRATORS, clusterInfo, HOW_KUBELETS_ARE, howItWasMade, JOINING_RULES } from './objects.ts'
-import { checking, FIRST_MACHINE } from './preflight.ts'
-import { pullingImages } from './pull.ts'
-import { createToken, joinLine, newTokenAt } from './tokens.ts'
-import { keyMakesSense, uploadingCertificates } from './upload-certs.ts'
-import { clusterWishes, mayIgnore, sensible, serverOf } from './wishes.ts'
-import { askAs, connectionFrom, creating, type Desk, ownVersion, type Step, saying, textAt, write } from './workflow.ts'
+import {
+  BOOTSTRAP_RBAC,
+  CLUSTER_ADMINS_BINDING,
+  clusterInfo,
+  KUBELET_CONFIG_OBJECTS,
+  kubeadmConfigObjects,
+} from './objects.ts'
+import { INIT_CHECKS, preflightStep } from './preflight.ts'
+import { prePullSteps } from './pull.ts'
+import { createToken, joinCommand, newTokenAt } from './tokens.ts'
+import { uploadCertsStep, validateCertificateKey } from './upload-certs.ts'
+import { initOptionsOf, serverOf, validateIgnoredChecks, validateInitOptions } from './wishes.ts'
+import {
+  applyStep,
+  callAs,
+  connectionFrom,
+  type KubeadmContext,
+  kubeadmVersionOf,
+  printStep,
+  type Step,
+  textAt,
+  writeFiles,
+} from './workflow.ts'
 
 /** Generates a certificate unless one was provided. */
-const certificate =
+const certificateStep =
   (at: number): Step =>
-  (desk) => {
-    const wish = wishesFor(placeOf(desk))[at]!
-    if (textAt(desk, `${PKI}/${wish.path}.crt`))
+  (ctx) => {
+    const certSpec = certSpecsFor(localNodeOf(ctx))[at]!
+    if (textAt(ctx, `${PKI}/${certSpec.path}.crt`))
       return {
-        out: `[certs] Using existing ${wish.path} certificate ${wish.issuer ? 'and key on disk' : 'authority'}\n`,
+        out: `[certs] Using existing ${certSpec.path} certificate ${certSpec.issuer ? 'and key on disk' : 'authority'}\n`,
       }
-    return makeCertificate(desk, wish)
+    return generateCertificate(ctx, certSpec)
   }
 
-const account: Step = (desk) => {
-  write(desk, accountKeys(desk.now))
-  return { out: '[certs] Generating "sa" key and public key\n', takes: MAKING_KEYS }
+const generateServiceAccountKeys: Step = (ctx) => {
+  writeFiles(ctx, serviceAccountKeys(ctx.now))
+  return { out: '[certs] Generating "sa" key and public key\n', takes: KEY_GENERATION_TIME }
 }
 
-const manifests: Step = (desk) => {
-  write(desk, manifestsFor(placeOf(desk), [], clusterWishes(desk).podSubnet, ownVersion(desk)))
+const writeManifests: Step = (ctx) => {
+  writeFiles(ctx, manifestsFor(localNodeOf(ctx), [], initOptionsOf(ctx).podSubnet, kubeadmVersionOf(ctx)))
   return { out: `[etcd] Creating static Pod manifest for local etcd in ${MANIFESTS}\n${MANIFESTS_WRITTEN}` }
 }
 
-const PATIENCE = minutes(1)
+const API_TIMEOUT = minutes(1)
 
 /**
  * Binds kubeadm:cluster-admins to cluster-admin. This needs super-admin.conf, because admin.conf has no permissions
  * yet.
  */
-const administrators: Step = (desk) => {
+const bindClusterAdmins: Step = (ctx) => {
   const path = '/apis/rbac.authorization.k8s.io/v1/clusterrolebindings'
-  const connection = connectionFrom(desk, '/etc/kubernetes/super-admin.conf') ?? { server: '' }
-  const { code, message } = askAs(desk, connection, ['POST', path, ADMINISTRATORS.object])
+  const connection = connectionFrom(ctx, '/etc/kubernetes/super-admin.conf') ?? { server: '' }
+  const { code, message } = callAs(ctx, connection, ['POST', path, CLUSTER_ADMINS_BINDING.object])
   if (code === 201 || code === 409) return {}
-  if (desk.now - desk.since < PATIENCE) return { takes: seconds(0.5), again: true }
-  const asked = `Post "${connection.server}${path}?timeout=10s"`
+  if (ctx.now - ctx.since < API_TIMEOUT) return { takes: seconds(0.5), again: true }
+  const requestText = `Post "${connection.server}${path}?timeout=10s"`
   return {
-    fails: `error execution phase wait-control-plane: cannot obtain client without bootstrap: could not bootstrap the admin user in file admin.conf: unable to create ClusterRoleBinding: ${asked}: ${message}`,
+    fails: `error execution phase wait-control-plane: cannot obtain client without bootstrap: could not bootstrap the admin user in file admin.conf: unable to create ClusterRoleBinding: ${requestText}: ${message}`,
   }
 }
 
 const DESCRIPTION = "The default bootstrap token generated by 'kubeadm init'."
 
-const firstToken: Step = (desk) => {
-  const token = desk.flags.text('token') || newTokenAt(desk)
-  const lasts = desk.flags.number('token-ttl') || hours(24)
-  const { fails } = createToken(desk, { token, description: DESCRIPTION, lasts })
+const createInitialToken: Step = (ctx) => {
+  const token = ctx.flags.text('token') || newTokenAt(ctx)
+  const lasts = ctx.flags.number('token-ttl') || hours(24)
+  const { fails } = createToken(ctx, { token, description: DESCRIPTION, lasts })
   if (fails) return { fails: `error execution phase bootstrap-token: ${fails}` }
   return {
     out: `[bootstrap-token] Using token: ${token}\n[bootstrap-token] Configuring bootstrap tokens, cluster-info ConfigMap, RBAC Roles\n`,
@@ -84,7 +100,7 @@ const firstToken: Step = (desk) => {
 
 const ALLOWED = '[bootstrap-token] Configured RBAC rules to allow'
 
-export const RULES = [
+export const RBAC_MESSAGES = [
   `${ALLOWED} Node Bootstrap tokens to get nodes`,
   `${ALLOWED} Node Bootstrap tokens to post CSRs in order for nodes to get long term certificate credentials`,
   `${ALLOWED} the csrapprover controller automatically approve CSRs from a Node Bootstrap Token`,
@@ -92,7 +108,7 @@ export const RULES = [
   `${ALLOWED} the API server kubelet client certificate to access the kubelet API`,
 ]
 
-const finalize: Step = saying(
+const finalize: Step = printStep(
   '[kubelet-finalize] Updating "/etc/kubernetes/kubelet.conf" to point to a rotatable kubelet client certificate and key',
 )
 
@@ -115,15 +131,15 @@ Run "kubectl apply -f [podnetwork].yaml" with one of the options listed at:
 
 `
 
-const FURTHER = 'You can now join any number of control-plane nodes'
+const CONTROL_PLANE_JOIN_INTRO = 'You can now join any number of control-plane nodes'
 
 /** The join command for more control plane nodes. It requires a stable controlPlaneEndpoint. */
-function leadingLine(desk: Desk): string {
-  if (!clusterWishes(desk).endpoint) return ''
-  const { token = '', certificateKey } = desk.notes
-  const line = `  ${joinLine(desk, token, { breaks: true, leads: true, ...(certificateKey && { certificateKey }) })}`
+function controlPlaneJoinHelp(ctx: KubeadmContext): string {
+  if (!initOptionsOf(ctx).endpoint) return ''
+  const { token = '', certificateKey } = ctx.notes
+  const line = `  ${joinCommand(ctx, token, { breaks: true, leads: true, ...(certificateKey && { certificateKey }) })}`
   return certificateKey
-    ? `${FURTHER} running the following command on each as root:
+    ? `${CONTROL_PLANE_JOIN_INTRO} running the following command on each as root:
 
 ${line}
 
@@ -132,7 +148,7 @@ As a safeguard, uploaded-certs will be deleted in two hours; If necessary, you c
 "kubeadm init phase upload-certs --upload-certs" to reload certs afterward.
 
 `
-    : `${FURTHER} by copying certificate authorities
+    : `${CONTROL_PLANE_JOIN_INTRO} by copying certificate authorities
 and service account keys on each node and then running the following as root:
 
 ${line}
@@ -140,66 +156,66 @@ ${line}
 `
 }
 
-const showJoinLine: Step = (desk) => ({
-  out: `${SUCCESS}${leadingLine(desk)}Then you can join any number of worker nodes by running the following on each as root:
+const showJoinCommand: Step = (ctx) => ({
+  out: `${SUCCESS}${controlPlaneJoinHelp(ctx)}Then you can join any number of worker nodes by running the following on each as root:
 
-${joinLine(desk, desk.notes.token!, { breaks: true })}
+${joinCommand(ctx, ctx.notes.token!, { breaks: true })}
 `,
 })
 
-const CERTIFICATES = wishesFor({ name: '', address: '' })
+const CERTIFICATES = certSpecsFor({ name: '', address: '' })
 
 export const INIT_STEPS: readonly Step[] = [
-  mayIgnore,
-  keyMakesSense,
-  sensible,
-  (desk) => ({
-    out: `[init] Using Kubernetes version: ${ownVersion(desk)}\n[preflight] Running pre-flight checks\n`,
+  validateIgnoredChecks,
+  validateCertificateKey,
+  validateInitOptions,
+  (ctx) => ({
+    out: `[init] Using Kubernetes version: ${kubeadmVersionOf(ctx)}\n[preflight] Running pre-flight checks\n`,
   }),
-  checking(FIRST_MACHINE),
-  ...pullingImages('preflight', ownVersion),
-  saying(`[certs] Using certificateDir folder "${PKI}"`),
-  ...CERTIFICATES.map((_wish, at) => certificate(at)),
-  account,
-  saying('[kubeconfig] Using kubeconfig folder "/etc/kubernetes"'),
+  preflightStep(INIT_CHECKS),
+  ...prePullSteps('preflight', kubeadmVersionOf),
+  printStep(`[certs] Using certificateDir folder "${PKI}"`),
+  ...CERTIFICATES.map((_spec, at) => certificateStep(at)),
+  generateServiceAccountKeys,
+  printStep('[kubeconfig] Using kubeconfig folder "/etc/kubernetes"'),
   ...KUBECONFIGS.map(
     (name): Step =>
-      (desk) =>
-        writeKubeconfig(desk, name, serverOf(desk)),
+      (ctx) =>
+        writeKubeconfig(ctx, name, serverOf(ctx)),
   ),
-  manifests,
-  ...startingKubelet(false),
-  administrators,
-  saying(
+  writeManifests,
+  ...kubeletStartSteps(false),
+  bindClusterAdmins,
+  printStep(
     `[wait-control-plane] Waiting for the kubelet to boot up the control plane as static Pods from directory ${MANIFESTS}`,
   ),
-  ...waitingForKubelet('wait-control-plane'),
-  ...waitingForControlPlane,
-  creating(
+  ...waitKubeletSteps('wait-control-plane'),
+  ...waitControlPlaneSteps,
+  applyStep(
     'upload-config/kubeadm',
-    (desk) => howItWasMade(clusterWishes(desk)),
+    (ctx) => kubeadmConfigObjects(initOptionsOf(ctx)),
     '[upload-config] Storing the configuration used in ConfigMap "kubeadm-config" in the "kube-system" Namespace',
   ),
-  creating(
+  applyStep(
     'upload-config/kubelet',
-    () => HOW_KUBELETS_ARE,
+    () => KUBELET_CONFIG_OBJECTS,
     '[kubelet] Creating a ConfigMap "kubelet-config" in namespace kube-system with the configuration for the kubelets in the cluster',
   ),
-  uploadingCertificates,
+  uploadCertsStep,
   markControlPlane,
-  firstToken,
-  creating('bootstrap-token', () => JOINING_RULES, ...RULES),
-  creating(
+  createInitialToken,
+  applyStep('bootstrap-token', () => BOOTSTRAP_RBAC, ...RBAC_MESSAGES),
+  applyStep(
     'bootstrap-token',
-    (desk) => clusterInfo({ server: serverOf(desk), authority: authorityOf(desk) }),
+    (ctx) => clusterInfo({ server: serverOf(ctx), authority: caCertOf(ctx) }),
     '[bootstrap-token] Creating the "cluster-info" ConfigMap in the "kube-public" namespace',
   ),
   finalize,
-  creating('addon/coredns', (desk) => coredns(ownVersion(desk)), '[addons] Applied essential addon: CoreDNS'),
-  creating(
+  applyStep('addon/coredns', (ctx) => coredns(kubeadmVersionOf(ctx)), '[addons] Applied essential addon: CoreDNS'),
+  applyStep(
     'addon/kube-proxy',
-    (desk) => kubeProxy(ownVersion(desk), serverOf(desk), clusterWishes(desk).podSubnet),
+    (ctx) => kubeProxy(kubeadmVersionOf(ctx), serverOf(ctx), initOptionsOf(ctx).podSubnet),
     '[addons] Applied essential addon: kube-proxy',
   ),
-  showJoinLine,
+  showJoinCommand,
 ]

@@ -4,34 +4,34 @@
  *
  * Upstream: cmd/kubeadm/app/cmd/phases/join
  */
-import type { Answer, Ask } from '../host/api-client.ts'
-import { PKI, type Wish, wishesFor } from './certificates.ts'
-import { wishesIn } from './configuration.ts'
+import type { RestRequest, RestResponse } from '../host/api-client.ts'
+import { type CertSpec, certSpecsFor, PKI } from './certificates.ts'
+import { parseClusterOptions } from './configuration.ts'
 import {
+  generateCertificate,
+  localNodeOf,
   MANIFESTS_WRITTEN,
-  makeCertificate,
   markControlPlane,
-  placeOf,
-  waitingForControlPlane,
+  waitControlPlaneSteps,
   writeKubeconfig,
 } from './control-plane-machine.ts'
-import { announced, checkEtcd, joiningFailed, promote } from './etcd-member.ts'
-import { manifestsFor, type Place } from './manifests.ts'
-import type { ClusterWishes } from './objects.ts'
-import { checking, FURTHER_MACHINE } from './preflight.ts'
-import { pullingImages } from './pull.ts'
-import { DOWNLOADING, downloaded, SECRET } from './upload-certs.ts'
-import { serverIn } from './wishes.ts'
-import { type Desk, ownVersion, type Step, saying, textAt, write } from './workflow.ts'
+import { addLearner, checkEtcd, etcdJoinError, promoteLearner } from './etcd-member.ts'
+import { type ControlPlaneNode, manifestsFor } from './manifests.ts'
+import type { ClusterOptions } from './objects.ts'
+import { CONTROL_PLANE_JOIN_CHECKS, preflightStep } from './preflight.ts'
+import { prePullSteps } from './pull.ts'
+import { CERTS_SECRET_PATH, DOWNLOADING, readDownloadedCerts } from './upload-certs.ts'
+import { apiServerUrl } from './wishes.ts'
+import { type KubeadmContext, kubeadmVersionOf, printStep, type Step, textAt, writeFiles } from './workflow.ts'
 
-export const isLeading = ({ flags }: Desk): boolean => flags.on('control-plane')
+export const isControlPlaneJoin = ({ flags }: KubeadmContext): boolean => flags.on('control-plane')
 
-const wishesOf = ({ notes }: Desk): ClusterWishes => wishesIn(notes.configuration ?? '')
+const clusterOptionsOf = ({ notes }: KubeadmContext): ClusterOptions => parseClusterOptions(notes.configuration ?? '')
 
-const notReady = (why: string): string => `error execution phase preflight: 
+const notReady = (cause: string): string => `error execution phase preflight: 
 One or more conditions for hosting a new control plane instance is not satisfied.
 
-${why}
+${cause}
 
 Please ensure that:
 * The cluster has a stable controlPlaneEndpoint address.
@@ -43,72 +43,77 @@ const UNSTABLE =
   "unable to add a new control plane instance to a cluster that doesn't have a stable controlPlaneEndpoint address"
 
 /** The shared files that can be copied manually, with the names used in error messages. */
-const BROUGHT: Readonly<Record<string, readonly [kind: string, whose: string]>> = {
+const SHARED_CERTS: Readonly<Record<string, readonly [kind: string, whose: string]>> = {
   'ca.crt': ['certificate', 'CA'],
   'sa.key': ['key', 'service account'],
   'front-proxy-ca.crt': ['certificate', 'front-proxy CA'],
   'etcd/ca.crt': ['certificate', 'etcd CA'],
 }
 
-function lacking(desk: Desk): string | undefined {
-  const lost = Object.entries(BROUGHT).flatMap(([name, [kind, whose]]) => {
+function missingCertsError(ctx: KubeadmContext): string | undefined {
+  const errors = Object.entries(SHARED_CERTS).flatMap(([name, [kind, owner]]) => {
     const path = `${PKI}/${name}`
-    if (textAt(desk, path) !== undefined) return []
+    if (textAt(ctx, path) !== undefined) return []
     const file = `${kind === 'key' ? 'private key' : kind} file ${path}`
-    return [`failure loading ${kind} for ${whose}: couldn't load the ${file}: open ${path}: no such file or directory`]
+    return [`failure loading ${kind} for ${owner}: couldn't load the ${file}: open ${path}: no such file or directory`]
   })
-  return lost.length > 1 ? `[${lost.join(', ')}]` : lost[0]
+  return errors.length > 1 ? `[${errors.join(', ')}]` : errors[0]
 }
 
-const mayLead: Step = (desk) => {
-  const why = wishesOf(desk).endpoint ? (desk.flags.text('certificate-key') ? undefined : lacking(desk)) : UNSTABLE
-  return why === undefined ? {} : { fails: notReady(why) }
+const checkControlPlanePrerequisites: Step = (ctx) => {
+  const cause = clusterOptionsOf(ctx).endpoint
+    ? ctx.flags.text('certificate-key')
+      ? undefined
+      : missingCertsError(ctx)
+    : UNSTABLE
+  return cause === undefined ? {} : { fails: notReady(cause) }
 }
 
-const bring =
-  (askOf: (desk: Desk, ask: Ask) => Answer): Step =>
-  (desk) => {
-    const key = desk.flags.text('certificate-key')
+const downloadCertsStep =
+  (call: (ctx: KubeadmContext, request: RestRequest) => RestResponse): Step =>
+  (ctx) => {
+    const key = ctx.flags.text('certificate-key')
     if (!key) return {}
-    const texts = downloaded(askOf(desk, ['GET', SECRET]), key)
+    const texts = readDownloadedCerts(call(ctx, ['GET', CERTS_SECRET_PATH]), key)
     if (typeof texts === 'string')
       return {
         out: DOWNLOADING,
         fails: `error execution phase control-plane-prepare/download-certs: error downloading certs: ${texts}`,
       }
-    write(desk, texts)
+    writeFiles(ctx, texts)
     return { out: `${DOWNLOADING}[download-certs] Saving the certificates to the folder: "${PKI}"\n` }
   }
 
-const ownCertificates = (place: Place): readonly Wish[] => wishesFor(place).filter(({ issuer }) => issuer !== undefined)
+const ownCertificates = (node: ControlPlaneNode): readonly CertSpec[] =>
+  certSpecsFor(node).filter(({ issuer }) => issuer !== undefined)
 
 /** Generates a certificate unless one was provided. */
-const certificate =
+const certificateStep =
   (at: number): Step =>
-  (desk) => {
-    const wish = ownCertificates(placeOf(desk))[at]!
-    return textAt(desk, `${PKI}/${wish.path}.crt`) === undefined
-      ? makeCertificate(desk, wish)
-      : { out: `[certs] Using the existing "${wish.path}" certificate and key\n` }
+  (ctx) => {
+    const certSpec = ownCertificates(localNodeOf(ctx))[at]!
+    return textAt(ctx, `${PKI}/${certSpec.path}.crt`) === undefined
+      ? generateCertificate(ctx, certSpec)
+      : { out: `[certs] Using the existing "${certSpec.path}" certificate and key\n` }
   }
 
 const ETCD = '/etc/kubernetes/manifests/etcd.yaml'
 
-function manifestsOf(desk: Desk, before: readonly Place[]) {
-  const { podSubnet } = wishesOf(desk)
-  const { [ETCD]: etcd = '', ...others } = manifestsFor(placeOf(desk), before, podSubnet, ownVersion(desk))
+function manifestsOf(ctx: KubeadmContext, peers: readonly ControlPlaneNode[]) {
+  const { podSubnet } = clusterOptionsOf(ctx)
+  const { [ETCD]: etcd = '', ...others } = manifestsFor(localNodeOf(ctx), peers, podSubnet, kubeadmVersionOf(ctx))
   return { etcd, others }
 }
 
-const manifests: Step = (desk) => {
-  write(desk, manifestsOf(desk, []).others)
+const writeManifests: Step = (ctx) => {
+  writeFiles(ctx, manifestsOf(ctx, []).others)
   return { out: MANIFESTS_WRITTEN }
 }
 
-const joinEtcd: Step = (desk) => {
-  const before = announced(desk)
-  if (typeof before === 'string') return { fails: joiningFailed(before) }
-  write(desk, { [ETCD]: manifestsOf(desk, before).etcd })
+const joinEtcd: Step = (ctx) => {
+  const peers = addLearner(ctx)
+  if (typeof peers === 'string') return { fails: etcdJoinError(peers) }
+  writeFiles(ctx, { [ETCD]: manifestsOf(ctx, peers).etcd })
   return {
     out: '[etcd] Announced new etcd member joining to the existing etcd cluster\n[etcd] Creating static Pod manifest for "etcd"\n',
   }
@@ -116,39 +121,41 @@ const joinEtcd: Step = (desk) => {
 
 const kubeconfig =
   (name: string): Step =>
-  (desk) =>
-    writeKubeconfig(desk, name, serverIn(wishesOf(desk)))
+  (ctx) =>
+    writeKubeconfig(ctx, name, apiServerUrl(clusterOptionsOf(ctx)))
 
 /** Skips the steps on worker nodes. */
-const leading = (steps: readonly Step[]): readonly Step[] =>
-  steps.map((step) => (desk) => (isLeading(desk) ? step(desk) : {}))
+const controlPlaneOnly = (steps: readonly Step[]): readonly Step[] =>
+  steps.map((step) => (ctx) => (isControlPlaneJoin(ctx) ? step(ctx) : {}))
 
 /** `call` sends requests with the bootstrap token. */
-export const preparing = (askOf: (desk: Desk, ask: Ask) => Answer): readonly Step[] =>
-  leading([
-    mayLead,
-    saying('[preflight] Running pre-flight checks before initializing the new control plane instance'),
-    checking(FURTHER_MACHINE),
-    ...pullingImages('preflight', ownVersion),
-    bring(askOf),
-    saying(`[certs] Using certificateDir folder "${PKI}"`),
-    ...ownCertificates({ name: '', address: '' }).map((_wish, at) => certificate(at)),
-    saying(
+export const controlPlanePrepareSteps = (
+  call: (ctx: KubeadmContext, request: RestRequest) => RestResponse,
+): readonly Step[] =>
+  controlPlaneOnly([
+    checkControlPlanePrerequisites,
+    printStep('[preflight] Running pre-flight checks before initializing the new control plane instance'),
+    preflightStep(CONTROL_PLANE_JOIN_CHECKS),
+    ...prePullSteps('preflight', kubeadmVersionOf),
+    downloadCertsStep(call),
+    printStep(`[certs] Using certificateDir folder "${PKI}"`),
+    ...ownCertificates({ name: '', address: '' }).map((_spec, at) => certificateStep(at)),
+    printStep(
       `[certs] Valid certificates and keys now exist in "${PKI}"`,
       '[certs] Using the existing "sa" key',
       '[kubeconfig] Generating kubeconfig files',
       '[kubeconfig] Using kubeconfig folder "/etc/kubernetes"',
     ),
     ...['admin', 'controller-manager', 'scheduler'].map(kubeconfig),
-    manifests,
+    writeManifests,
     checkEtcd,
   ])
 
-export const JOINING_ETCD = leading([joinEtcd, promote])
+export const ETCD_JOIN_STEPS = controlPlaneOnly([joinEtcd, promoteLearner])
 
-export const TAKING_PART = leading([markControlPlane, ...waitingForControlPlane])
+export const CONTROL_PLANE_JOIN_STEPS = controlPlaneOnly([markControlPlane, ...waitControlPlaneSteps])
 
-export const LEADS = `
+export const CONTROL_PLANE_JOINED = `
 This node has joined the cluster and a new control plane instance was created:
 
 * Certificate signing request was sent to apiserver and approval was received.

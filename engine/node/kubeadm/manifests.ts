@@ -4,8 +4,8 @@
  * Upstream: cmd/kubeadm/app/phases/{controlplane,etcd}, cmd/kubeadm/app/util/staticpod
  */
 
-import { besideOf, LATEST } from '../../images/registry/releases.ts'
-import type { Tree } from '../../std/tree.ts'
+import { componentVersionsOf, LATEST } from '../../images/registry/releases.ts'
+import type { JsonValue } from '../../std/tree.ts'
 import { formatYaml } from '../../std/yaml.ts'
 
 const PKI = '/etc/kubernetes/pki'
@@ -37,24 +37,24 @@ interface Component {
   readonly annotations?: Readonly<Record<string, string>>
 }
 
-const probing = ({ host, scheme }: Probe, path: string, times: object): Tree => ({
-  ...times,
+const httpProbe = ({ host, scheme }: Probe, path: string, timing: object): JsonValue => ({
+  ...timing,
   httpGet: { host, path, port: 'probe-port', scheme },
   timeoutSeconds: 15,
 })
 
-const SLOWLY = { initialDelaySeconds: 10, periodSeconds: 10 }
+const SLOW_PROBE_TIMING = { initialDelaySeconds: 10, periodSeconds: 10 }
 
-const containerOf = ({ name, image, flags, port, requests, probe, volumes }: Component): Tree => ({
+const containerOf = ({ name, image, flags, port, requests, probe, volumes }: Component): JsonValue => ({
   command: [name, ...Object.entries(flags).map(([flag, value]) => `--${flag}=${value}`)],
   image,
   imagePullPolicy: 'IfNotPresent',
-  livenessProbe: probing(probe, probe.live, { ...SLOWLY, failureThreshold: 8 }),
+  livenessProbe: httpProbe(probe, probe.live, { ...SLOW_PROBE_TIMING, failureThreshold: 8 }),
   name,
   ports: [{ containerPort: port, name: 'probe-port', protocol: 'TCP' }],
-  ...(probe.ready && { readinessProbe: probing(probe, probe.ready, { failureThreshold: 3, periodSeconds: 1 }) }),
+  ...(probe.ready && { readinessProbe: httpProbe(probe, probe.ready, { failureThreshold: 3, periodSeconds: 1 }) }),
   resources: { requests },
-  startupProbe: probing(probe, probe.startup, { ...SLOWLY, failureThreshold: 24 }),
+  startupProbe: httpProbe(probe, probe.startup, { ...SLOW_PROBE_TIMING, failureThreshold: 24 }),
   volumeMounts: volumes.map(({ name: volume, path, isWritten }) => ({
     mountPath: path,
     name: volume,
@@ -66,7 +66,7 @@ const byName = (one: Volume, other: Volume): number => (one.name < other.name ? 
 
 function manifest(component: Component): string {
   const { name, annotations, volumes } = component
-  const pod: Tree = {
+  const pod: JsonValue = {
     apiVersion: 'v1',
     kind: 'Pod',
     metadata: {
@@ -92,39 +92,39 @@ function manifest(component: Component): string {
 }
 
 /** The name and advertise address of a control plane node. */
-export interface Place {
+export interface ControlPlaneNode {
   readonly name: string
   readonly address: string
 }
 
-const peerUrl = ({ address }: Place): string => `https://${address}:2380`
+const peerUrl = ({ address }: ControlPlaneNode): string => `https://${address}:2380`
 
 /** `peers` are the existing etcd members. */
-function etcd(place: Place, before: readonly Place[], version: string): Component {
-  const client = `https://${place.address}:2379`
-  const secured = (prefix: string, name: string) => ({
+function etcd(node: ControlPlaneNode, peers: readonly ControlPlaneNode[], version: string): Component {
+  const client = `https://${node.address}:2379`
+  const tlsFlags = (prefix: string, name: string) => ({
     [`${prefix}cert-file`]: `${PKI}/etcd/${name}.crt`,
     [`${prefix}client-cert-auth`]: 'true',
   })
-  const members = [...before, place].map((member) => `${member.name}=${peerUrl(member)}`)
+  const members = [...peers, node].map((member) => `${member.name}=${peerUrl(member)}`)
   return {
     name: 'etcd',
-    image: `registry.k8s.io/etcd:${besideOf(version).etcd}-0`,
+    image: `registry.k8s.io/etcd:${componentVersionsOf(version).etcd}-0`,
     annotations: { 'kubeadm.kubernetes.io/etcd.advertise-client-urls': client },
     flags: {
       'advertise-client-urls': client,
-      ...secured('', 'server'),
+      ...tlsFlags('', 'server'),
       'data-dir': '/var/lib/etcd',
       'feature-gates': 'InitialCorruptCheck=true',
-      'initial-advertise-peer-urls': peerUrl(place),
+      'initial-advertise-peer-urls': peerUrl(node),
       'initial-cluster': members.join(','),
-      ...(before.length > 0 && { 'initial-cluster-state': 'existing' }),
+      ...(peers.length > 0 && { 'initial-cluster-state': 'existing' }),
       'key-file': `${PKI}/etcd/server.key`,
       'listen-client-urls': `https://127.0.0.1:2379,${client}`,
       'listen-metrics-urls': 'http://127.0.0.1:2381',
-      'listen-peer-urls': peerUrl(place),
-      name: place.name,
-      ...secured('peer-', 'peer'),
+      'listen-peer-urls': peerUrl(node),
+      name: node.name,
+      ...tlsFlags('peer-', 'peer'),
       'peer-key-file': `${PKI}/etcd/peer.key`,
       'peer-trusted-ca-file': `${PKI}/etcd/ca.crt`,
       'snapshot-count': '10000',
@@ -152,7 +152,7 @@ const OTHER_CERTIFICATES: readonly Volume[] = [
   { name: 'usr-share-ca-certificates', path: '/usr/share/ca-certificates' },
 ]
 
-const apiServer = ({ address }: Place, version: string): Component => ({
+const apiServer = ({ address }: ControlPlaneNode, version: string): Component => ({
   name: 'kube-apiserver',
   image: `registry.k8s.io/kube-apiserver:${version}`,
   annotations: { 'kubeadm.kubernetes.io/kube-apiserver.advertise-address.endpoint': `${address}:6443` },
@@ -191,7 +191,7 @@ const apiServer = ({ address }: Place, version: string): Component => ({
   volumes: [...CERTIFICATES, ...OTHER_CERTIFICATES],
 })
 
-const identified = (name: string): Readonly<Record<string, string>> => ({
+const authFlags = (name: string): Readonly<Record<string, string>> => ({
   'authentication-kubeconfig': `/etc/kubernetes/${name}.conf`,
   'authorization-kubeconfig': `/etc/kubernetes/${name}.conf`,
   'bind-address': '127.0.0.1',
@@ -209,7 +209,7 @@ const controllerManager = (podSubnet: string | undefined, version: string): Comp
   image: `registry.k8s.io/kube-controller-manager:${version}`,
   flags: {
     ...(podSubnet !== undefined && { 'allocate-node-cidrs': 'true' }),
-    ...identified('controller-manager'),
+    ...authFlags('controller-manager'),
     'client-ca-file': `${PKI}/ca.crt`,
     ...(podSubnet !== undefined && { 'cluster-cidr': podSubnet }),
     'cluster-name': 'kubernetes',
@@ -233,7 +233,7 @@ const controllerManager = (podSubnet: string | undefined, version: string): Comp
 const scheduler = (version: string): Component => ({
   name: 'kube-scheduler',
   image: `registry.k8s.io/kube-scheduler:${version}`,
-  flags: { ...identified('scheduler'), kubeconfig: '/etc/kubernetes/scheduler.conf', 'leader-elect': 'true' },
+  flags: { ...authFlags('scheduler'), kubeconfig: '/etc/kubernetes/scheduler.conf', 'leader-elect': 'true' },
   port: 10_259,
   requests: { cpu: '100m' },
   probe: { host: '127.0.0.1', scheme: 'HTTPS', live: '/livez', startup: '/livez', ready: '/readyz' },
@@ -242,15 +242,15 @@ const scheduler = (version: string): Component => ({
 
 /** Builds all manifests, keyed by path. */
 export const manifestsFor = (
-  place: Place,
-  before: readonly Place[],
+  node: ControlPlaneNode,
+  peers: readonly ControlPlaneNode[],
   podSubnet?: string,
   version = LATEST,
 ): Readonly<Record<string, string>> =>
   Object.fromEntries(
     [
-      etcd(place, before, version),
-      apiServer(place, version),
+      etcd(node, peers, version),
+      apiServer(node, version),
       controllerManager(podSubnet, version),
       scheduler(version),
     ].map((component) => [`/etc/kubernetes/manifests/${component.name}.yaml`, manifest(component)]),

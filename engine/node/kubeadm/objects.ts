@@ -11,17 +11,17 @@ import { formatYaml } from '../../std/yaml.ts'
 import { kubeletConfiguration } from '../host/kubelet-configuration.ts'
 import type { Endpoint } from './certificates.ts'
 
-export interface Made {
+export interface KubeadmObject {
   readonly object: Draft
   readonly resource: string
   readonly namespace?: string
 }
 
 const RBAC = 'rbac.authorization.k8s.io'
-export const JOINING = 'system:bootstrappers:kubeadm:default-node-token'
+export const BOOTSTRAP_GROUP = 'system:bootstrappers:kubeadm:default-node-token'
 const CLUSTER_INFO = 'cluster-info'
 
-export interface ClusterWishes {
+export interface ClusterOptions {
   /** `--control-plane-endpoint`. */
   readonly endpoint?: string
   /** `--pod-network-cidr`. Without it, Nodes get no Pod CIDR. */
@@ -30,7 +30,7 @@ export interface ClusterWishes {
   readonly version?: string
 }
 
-export const clusterConfiguration = ({ endpoint, podSubnet, version = LATEST }: ClusterWishes): string =>
+export const clusterConfiguration = ({ endpoint, podSubnet, version = LATEST }: ClusterOptions): string =>
   formatYaml({
     apiServer: {},
     apiVersion: 'kubeadm.k8s.io/v1beta4',
@@ -67,7 +67,7 @@ const infoText = ({ server, authority }: Endpoint): string =>
 
 const HASH = 'kubeadm.kubernetes.io/component-config.hash'
 
-export const configMap = (namespace: string, name: string, data: Draft, metadata: Draft = {}): Made => ({
+export const configMap = (namespace: string, name: string, data: Draft, metadata: Draft = {}): KubeadmObject => ({
   object: { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name, ...metadata }, data },
   resource: 'configmaps',
   namespace,
@@ -78,15 +78,19 @@ const isGroup = (name: string): boolean =>
 
 const subjectOf = (name: string): Draft => ({ apiGroup: RBAC, kind: isGroup(name) ? 'Group' : 'User', name })
 
-export const account = (name: string): Draft => ({ kind: 'ServiceAccount', name, namespace: 'kube-system' })
+export const serviceAccountSubject = (name: string): Draft => ({
+  kind: 'ServiceAccount',
+  name,
+  namespace: 'kube-system',
+})
 
-export const bound = (
+export const roleBinding = (
   kind: string,
   name: string,
   role: string,
   subjects: readonly Draft[],
   namespace?: string,
-): Made => ({
+): KubeadmObject => ({
   object: {
     apiVersion: `${RBAC}/v1`,
     kind,
@@ -99,13 +103,13 @@ export const bound = (
 })
 
 /** Builds a Role and RoleBinding that allow reading one object, by default a ConfigMap. */
-export const readable = (
+export const readAccess = (
   namespace: string,
   role: string,
   name: string,
-  by: readonly string[],
+  readers: readonly string[],
   resource = 'configmaps',
-): readonly Made[] => [
+): readonly KubeadmObject[] => [
   {
     object: {
       apiVersion: `${RBAC}/v1`,
@@ -116,13 +120,13 @@ export const readable = (
     resource: `roles.${RBAC}`,
     namespace,
   },
-  bound('RoleBinding', role, role, by.map(subjectOf), namespace),
+  roleBinding('RoleBinding', role, role, readers.map(subjectOf), namespace),
 ]
 
-const everywhere = (name: string, role: string, to: string): Made =>
-  bound('ClusterRoleBinding', name, role, [subjectOf(to)])
+const clusterRoleBinding = (name: string, role: string, to: string): KubeadmObject =>
+  roleBinding('ClusterRoleBinding', name, role, [subjectOf(to)])
 
-const GET_NODES: Made = {
+const GET_NODES: KubeadmObject = {
   object: {
     apiVersion: `${RBAC}/v1`,
     kind: 'ClusterRole',
@@ -132,46 +136,54 @@ const GET_NODES: Made = {
   resource: `clusterroles.${RBAC}`,
 }
 
-const APPROVING = 'system:certificates.k8s.io:certificatesigningrequests'
+const CSR_ROLE_PREFIX = 'system:certificates.k8s.io:certificatesigningrequests'
 
-export const ADMINISTRATORS: Made = everywhere('kubeadm:cluster-admins', 'cluster-admin', 'kubeadm:cluster-admins')
+export const CLUSTER_ADMINS_BINDING: KubeadmObject = clusterRoleBinding(
+  'kubeadm:cluster-admins',
+  'cluster-admin',
+  'kubeadm:cluster-admins',
+)
 
-export const howItWasMade = (wishes: ClusterWishes): readonly Made[] => [
-  configMap('kube-system', 'kubeadm-config', { ClusterConfiguration: clusterConfiguration(wishes) }),
-  ...readable('kube-system', 'kubeadm:nodes-kubeadm-config', 'kubeadm-config', [JOINING, 'system:nodes']),
+export const kubeadmConfigObjects = (options: ClusterOptions): readonly KubeadmObject[] => [
+  configMap('kube-system', 'kubeadm-config', { ClusterConfiguration: clusterConfiguration(options) }),
+  ...readAccess('kube-system', 'kubeadm:nodes-kubeadm-config', 'kubeadm-config', [BOOTSTRAP_GROUP, 'system:nodes']),
 ]
 
-export const HOW_KUBELETS_ARE: readonly Made[] = [
+export const KUBELET_CONFIG_OBJECTS: readonly KubeadmObject[] = [
   configMap(
     'kube-system',
     'kubelet-config',
     { kubelet: kubeletConfiguration() },
     { annotations: { [HASH]: 'sha256:26488e9fc7c5cb5fdda9996cda2e6651a9af5febce07ea02de11bd3ef3f49e9c' } },
   ),
-  ...readable('kube-system', 'kubeadm:kubelet-config', 'kubelet-config', ['system:nodes', JOINING]),
+  ...readAccess('kube-system', 'kubeadm:kubelet-config', 'kubelet-config', ['system:nodes', BOOTSTRAP_GROUP]),
 ]
 
 /** The RBAC rules for TLS bootstrapping and automatic CSR approval. */
-export const JOINING_RULES: readonly Made[] = [
+export const BOOTSTRAP_RBAC: readonly KubeadmObject[] = [
   GET_NODES,
-  everywhere('kubeadm:get-nodes', 'kubeadm:get-nodes', JOINING),
-  everywhere('kubeadm:kubelet-bootstrap', 'system:node-bootstrapper', JOINING),
-  everywhere('kubeadm:node-autoapprove-bootstrap', `${APPROVING}:nodeclient`, JOINING),
-  everywhere('kubeadm:node-autoapprove-certificate-rotation', `${APPROVING}:selfnodeclient`, 'system:nodes'),
-  everywhere('kubeadm:apiserver-kubelet-client', 'system:kubelet-api-admin', 'kube-apiserver-kubelet-client'),
+  clusterRoleBinding('kubeadm:get-nodes', 'kubeadm:get-nodes', BOOTSTRAP_GROUP),
+  clusterRoleBinding('kubeadm:kubelet-bootstrap', 'system:node-bootstrapper', BOOTSTRAP_GROUP),
+  clusterRoleBinding('kubeadm:node-autoapprove-bootstrap', `${CSR_ROLE_PREFIX}:nodeclient`, BOOTSTRAP_GROUP),
+  clusterRoleBinding(
+    'kubeadm:node-autoapprove-certificate-rotation',
+    `${CSR_ROLE_PREFIX}:selfnodeclient`,
+    'system:nodes',
+  ),
+  clusterRoleBinding('kubeadm:apiserver-kubelet-client', 'system:kubelet-api-admin', 'kube-apiserver-kubelet-client'),
 ]
 
 /** The public cluster-info ConfigMap, used for discovery. */
-export const clusterInfo = (endpoint: Endpoint): readonly Made[] => [
+export const clusterInfo = (endpoint: Endpoint): readonly KubeadmObject[] => [
   configMap('kube-public', CLUSTER_INFO, { kubeconfig: infoText(endpoint) }),
-  ...readable('kube-public', 'kubeadm:bootstrap-signer-clusterinfo', CLUSTER_INFO, ['system:anonymous']),
+  ...readAccess('kube-public', 'kubeadm:bootstrap-signer-clusterinfo', CLUSTER_INFO, ['system:anonymous']),
 ]
 
 /** In creation order. */
-export const kubeadmObjects = (wishes: ClusterWishes, endpoint: Endpoint): readonly Made[] => [
-  ADMINISTRATORS,
-  ...howItWasMade(wishes),
-  ...HOW_KUBELETS_ARE,
-  ...JOINING_RULES,
+export const kubeadmObjects = (options: ClusterOptions, endpoint: Endpoint): readonly KubeadmObject[] => [
+  CLUSTER_ADMINS_BINDING,
+  ...kubeadmConfigObjects(options),
+  ...KUBELET_CONFIG_OBJECTS,
+  ...BOOTSTRAP_RBAC,
   ...clusterInfo(endpoint),
 ]

@@ -9,27 +9,27 @@ import { minorOf } from '../../images/registry/releases.ts'
 import { installedVersion } from '../host/packages.ts'
 import { servicesOf } from '../host/service.ts'
 import { recordsIn } from '../kubelet/resting-pod.ts'
-import type { Turn } from '../turn.ts'
-import { runtimeProblem } from './images.ts'
-import { type Desk, ownVersion, type Step, type Told, textAt, turnOf } from './workflow.ts'
+import type { NodeContext } from '../turn.ts'
+import { criError } from './images.ts'
+import { type KubeadmContext, kubeadmVersionOf, nodeContextOf, type Step, type StepResult, textAt } from './workflow.ts'
 
-interface Found {
+interface CheckResult {
   readonly errors?: readonly string[]
   readonly warnings?: readonly string[]
 }
 
-export type Check = readonly [name: string, look: (desk: Desk) => Found]
+export type Check = readonly [name: string, look: (ctx: KubeadmContext) => CheckResult]
 
-const wrong = (isWrong: boolean, text: string): Found => (isWrong ? { errors: [text] } : {})
+const errorIf = (hasFailed: boolean, text: string): CheckResult => (hasFailed ? { errors: [text] } : {})
 
 const dashed = (path: string): string => path.replaceAll('/', '-')
 
-const noFile = (path: string): Check => [
+const fileAvailableCheck = (path: string): Check => [
   `FileAvailable-${dashed(path)}`,
-  ({ files }) => wrong(files.stat(path) !== undefined, `${path} already exists`),
+  ({ files }) => errorIf(files.stat(path) !== undefined, `${path} already exists`),
 ]
 
-const isTaken = ({ machine }: Turn, port: number): boolean =>
+const isPortInUse = ({ machine }: NodeContext, port: number): boolean =>
   recordsIn(machine).some(
     ({ pod, processes }) => pod.spec.hostNetwork && processes.some(({ ports }) => ports.includes(port)),
   ) ||
@@ -37,64 +37,64 @@ const isTaken = ({ machine }: Turn, port: number): boolean =>
 
 const KUBELET_PORT = 10_250
 
-const freePort = (port: number): Check => [
+const portOpenCheck = (port: number): Check => [
   `Port-${port}`,
-  (desk) => wrong(isTaken(turnOf(desk), port), `Port ${port} is in use`),
+  (ctx) => errorIf(isPortInUse(nodeContextOf(ctx), port), `Port ${port} is in use`),
 ]
 
-function emptyDirectory(path: string): Check {
-  const hasFiles = ({ files }: Desk) => {
+function dirAvailableCheck(path: string): Check {
+  const hasFiles = ({ files }: KubeadmContext) => {
     const names = files.list(path)
     return Array.isArray(names) && names.length > 0
   }
-  return [`DirAvailable-${dashed(path)}`, (desk) => wrong(hasFiles(desk), `${path} is not empty`)]
+  return [`DirAvailable-${dashed(path)}`, (ctx) => errorIf(hasFiles(ctx), `${path} is not empty`)]
 }
 
-const asksRuntime = (desk: Desk): Found => {
-  const problem = runtimeProblem(turnOf(desk))
+const checkRuntime = (ctx: KubeadmContext): CheckResult => {
+  const problem = criError(nodeContextOf(ctx))
   return problem ? { errors: [`could not connect to the container runtime: ${problem}`] } : {}
 }
 
 const SWAP =
   'swap is supported for cgroup v2 only. The kubelet must be properly configured to use swap. Please refer to https://kubernetes.io/docs/concepts/architecture/nodes/#swap-memory, or disable swap on the node'
 
-const hasSwap = (desk: Desk): boolean => (textAt(desk, '/proc/swaps') ?? '').trim().split('\n').length > 1
+const hasSwap = (ctx: KubeadmContext): boolean => (textAt(ctx, '/proc/swaps') ?? '').trim().split('\n').length > 1
 
 /** Checks for every node. */
 const COMMON: readonly Check[] = [
-  ['CRI', asksRuntime],
-  ['ContainerRuntimeVersion', asksRuntime],
-  ['Swap', (desk) => (hasSwap(desk) ? { warnings: [SWAP] } : {})],
+  ['CRI', checkRuntime],
+  ['ContainerRuntimeVersion', checkRuntime],
+  ['Swap', (ctx) => (hasSwap(ctx) ? { warnings: [SWAP] } : {})],
   [
     'Service-kubelet',
-    (desk) =>
-      servicesOf(turnOf(desk).machine).kubelet.enabled
+    (ctx) =>
+      servicesOf(nodeContextOf(ctx).machine).kubelet.enabled
         ? {}
         : { warnings: ["kubelet service is not enabled, please run 'systemctl enable kubelet.service'"] },
   ],
-  freePort(KUBELET_PORT),
+  portOpenCheck(KUBELET_PORT),
 ]
 
 const FORWARDING = '/proc/sys/net/ipv4/ip_forward'
 
-const FORWARDS: Check = [
+const IP_FORWARD_CHECK: Check = [
   `FileContent-${dashed(FORWARDING)}`,
-  (desk) => wrong(textAt(desk, FORWARDING)?.trim() !== '1', `${FORWARDING} contents are not set to 1`),
+  (ctx) => errorIf(textAt(ctx, FORWARDING)?.trim() !== '1', `${FORWARDING} contents are not set to 1`),
 ]
 
-const LEAST_CPUS = 2
-const LEAST_MEBIBYTES = 1700
+const MIN_CPUS = 2
+const MIN_MEBIBYTES = 1700
 
-const cpus = (desk: Desk): Found => {
-  const count = Math.floor(turnOf(desk).machine.capacity.milliCpu / 1000)
-  return wrong(count < LEAST_CPUS, `the number of available CPUs ${count} is less than the required ${LEAST_CPUS}`)
+const cpus = (ctx: KubeadmContext): CheckResult => {
+  const count = Math.floor(nodeContextOf(ctx).machine.capacity.milliCpu / 1000)
+  return errorIf(count < MIN_CPUS, `the number of available CPUs ${count} is less than the required ${MIN_CPUS}`)
 }
 
-const memory = (desk: Desk): Found => {
-  const mebibytes = Math.floor(turnOf(desk).machine.capacity.memoryBytes / 2 ** 20)
-  return wrong(
-    mebibytes < LEAST_MEBIBYTES,
-    `the system RAM (${mebibytes} MB) is less than the minimum ${LEAST_MEBIBYTES} MB`,
+const memory = (ctx: KubeadmContext): CheckResult => {
+  const mebibytes = Math.floor(nodeContextOf(ctx).machine.capacity.memoryBytes / 2 ** 20)
+  return errorIf(
+    mebibytes < MIN_MEBIBYTES,
+    `the system RAM (${mebibytes} MB) is less than the minimum ${MIN_MEBIBYTES} MB`,
   )
 }
 
@@ -104,50 +104,50 @@ const SKEWED =
   'the kubelet version is higher than the control plane version. This is not a supported version skew and may lead to a malfunctional cluster.'
 
 /** Version skew: a kubelet may be up to three minor versions older than the API server, and never newer. */
-function kubeletVersion(desk: Desk): Found {
-  const [own, kubelet] = [ownVersion(desk), installedVersion(desk.files, 'kubelet')]
+function kubeletVersion(ctx: KubeadmContext): CheckResult {
+  const [own, kubelet] = [kubeadmVersionOf(ctx), installedVersion(ctx.files, 'kubelet')]
   if (minorOf(kubelet) < minorOf(own) - 3)
-    return wrong(
+    return errorIf(
       true,
       `Kubelet version "${kubelet.slice(1)}" is lower than kubeadm can support. Please upgrade kubelet`,
     )
   const versions = `Kubelet version: "${kubelet.slice(1)}" Control plane version: "${own.slice(1)}"`
-  return wrong(minorOf(kubelet) > minorOf(own), `${SKEWED} ${versions}`)
+  return errorIf(minorOf(kubelet) > minorOf(own), `${SKEWED} ${versions}`)
 }
 
 /** Checks for control plane nodes. */
-const LEADING: readonly Check[] = [
+const CONTROL_PLANE_CHECKS: readonly Check[] = [
   ['NumCPU', cpus],
   ['Mem', memory],
   ['KubeletVersion', kubeletVersion],
-  ...[6443, 10_259, 10_257].map(freePort),
+  ...[6443, 10_259, 10_257].map(portOpenCheck),
   ...['kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'etcd'].map((name) =>
-    noFile(`${MANIFESTS}/${name}.yaml`),
+    fileAvailableCheck(`${MANIFESTS}/${name}.yaml`),
   ),
 ]
 
-const STORING: readonly Check[] = [...[2379, 2380].map(freePort), emptyDirectory('/var/lib/etcd')]
+const ETCD_CHECKS: readonly Check[] = [...[2379, 2380].map(portOpenCheck), dirAvailableCheck('/var/lib/etcd')]
 
-export const FIRST_MACHINE: readonly Check[] = [...LEADING, ...COMMON, FORWARDS, ...STORING]
+export const INIT_CHECKS: readonly Check[] = [...CONTROL_PLANE_CHECKS, ...COMMON, IP_FORWARD_CHECK, ...ETCD_CHECKS]
 
 /** The common checks have already run by this point of a join. */
-export const FURTHER_MACHINE: readonly Check[] = [...LEADING, ...STORING]
+export const CONTROL_PLANE_JOIN_CHECKS: readonly Check[] = [...CONTROL_PLANE_CHECKS, ...ETCD_CHECKS]
 
-export const UPGRADED_MACHINE: readonly Check[] = [['ContainerRuntimeVersion', asksRuntime]]
+export const UPGRADE_CHECKS: readonly Check[] = [['ContainerRuntimeVersion', checkRuntime]]
 
 /** A joining control plane node may already have ca.crt. */
-export const joiningMachine = (isLeading: boolean): readonly Check[] => [
-  noFile('/etc/kubernetes/kubelet.conf'),
-  noFile('/etc/kubernetes/bootstrap-kubelet.conf'),
+export const joinChecks = (isControlPlane: boolean): readonly Check[] => [
+  fileAvailableCheck('/etc/kubernetes/kubelet.conf'),
+  fileAvailableCheck('/etc/kubernetes/bootstrap-kubelet.conf'),
   ...COMMON,
-  ...(isLeading ? [] : [noFile('/etc/kubernetes/pki/ca.crt')]),
-  FORWARDS,
+  ...(isControlPlane ? [] : [fileAvailableCheck('/etc/kubernetes/pki/ca.crt')]),
+  IP_FORWARD_CHECK,
 ]
 
-const told = (level: 'ERROR' | 'WARNING', name: string, texts: readonly string[]): string =>
+const formatFindings = (level: 'ERROR' | 'WARNING', name: string, texts: readonly string[]): string =>
   texts.map((text) => `\t[${level} ${name}]: ${text}\n`).join('')
 
-export function isIgnored({ flags }: Desk, name: string): boolean {
+export function isIgnored({ flags }: KubeadmContext, name: string): boolean {
   const ignored = flags.list('ignore-preflight-errors').map((one) => one.toLowerCase())
   return ignored.includes('all') || ignored.includes(name.toLowerCase())
 }
@@ -156,19 +156,19 @@ const ADVICE =
   '[preflight] If you know what you are doing, you can make a check non-fatal with `--ignore-preflight-errors=...`\n'
 
 /** Runs the checks. `fails` is the final error message if any error is not ignored. */
-export function judged(desk: Desk, checks: readonly Check[], fails: string): Told {
+export function runChecks(ctx: KubeadmContext, checks: readonly Check[], fails: string): StepResult {
   let [warnings, errors] = ['', '']
-  for (const [name, look] of checks) {
-    const found = look(desk)
-    warnings += told('WARNING', name, found.warnings ?? [])
-    if (isIgnored(desk, name)) warnings += told('WARNING', name, found.errors ?? [])
-    else errors += told('ERROR', name, found.errors ?? [])
+  for (const [name, run] of checks) {
+    const found = run(ctx)
+    warnings += formatFindings('WARNING', name, found.warnings ?? [])
+    if (isIgnored(ctx, name)) warnings += formatFindings('WARNING', name, found.errors ?? [])
+    else errors += formatFindings('ERROR', name, found.errors ?? [])
   }
   if (errors === '') return { err: warnings }
   return { err: `${warnings}[preflight] Some fatal errors occurred:\n${errors}${ADVICE}`, fails }
 }
 
-export const checking =
+export const preflightStep =
   (checks: readonly Check[]): Step =>
-  (desk) =>
-    judged(desk, checks, 'error execution phase preflight: preflight checks failed')
+  (ctx) =>
+    runChecks(ctx, checks, 'error execution phase preflight: preflight checks failed')

@@ -7,74 +7,75 @@ import { isFileFailure, type ShellFiles } from '../../shell/command.ts'
 import { klogLine } from '../../std/klog.ts'
 import { EPOCH, seconds } from '../../std/time.ts'
 import { recordsIn } from '../kubelet/resting-pod.ts'
-import { after } from '../turn.ts'
-import { leaveEtcd } from './etcd-member.ts'
-import { type Step, saying, turnOf } from './workflow.ts'
+import { scheduleAfter } from '../turn.ts'
+import { removeEtcdMember } from './etcd-member.ts'
+import { nodeContextOf, printStep, type Step } from './workflow.ts'
 
 const CONFIGURATIONS = ['admin', 'super-admin', 'kubelet', 'bootstrap-kubelet', 'controller-manager', 'scheduler'].map(
   (name) => `/etc/kubernetes/${name}.conf`,
 )
 
-const EMPTIED = ['/etc/kubernetes/manifests', '/var/lib/kubelet', '/etc/kubernetes/pki']
-const DATA = '/var/lib/etcd'
+const CLEANED_DIRECTORIES = ['/etc/kubernetes/manifests', '/var/lib/kubelet', '/etc/kubernetes/pki']
+const ETCD_DATA_DIR = '/var/lib/etcd'
 
 const WHERE = 'removeetcdmember.go:105'
 const NO_ETCD = '[reset] No kubeadm config, using etcd pod spec to get data directory'
 
 /** Deletes the contents of a directory. */
-function empty(files: ShellFiles, path: string): void {
+function cleanDirectory(files: ShellFiles, path: string): void {
   const names = files.list(path)
   if (isFileFailure(names)) return
   for (const name of names) {
     const inside = `${path}/${name}`
-    if (files.stat(inside)?.kind === 'directory') empty(files, inside)
+    if (files.stat(inside)?.kind === 'directory') cleanDirectory(files, inside)
     files.remove(inside)
   }
 }
 
-const confirmed: Step = ({ flags }) =>
+const requireForce: Step = ({ flags }) =>
   flags.on('force') ? {} : { fails: 'kubefold does not prompt for confirmation; run kubeadm reset --force' }
 
-const stop: Step = (desk) => {
-  after(turnOf(desk), 0, { type: 'service/asked', service: 'kubelet', verb: 'stop' })
+const stop: Step = (ctx) => {
+  scheduleAfter(nodeContextOf(ctx), 0, { type: 'service/asked', service: 'kubelet', verb: 'stop' })
   return { out: '[reset] Stopping the kubelet service\n', takes: seconds(1) }
 }
 
 /** Kills the containers, because the stopped kubelet no longer will. */
-const endContainers: Step = (desk) => {
-  const turn = turnOf(desk)
-  for (const record of recordsIn(turn.machine))
+const killContainers: Step = (ctx) => {
+  const nodeCtx = nodeContextOf(ctx)
+  for (const record of recordsIn(nodeCtx.machine))
     for (const { id, state } of record.runtime.containers)
-      if (state === 'running') after(turn, 0, { type: 'process/killed', pod: record.pod.metadata.uid, container: id })
+      if (state === 'running')
+        scheduleAfter(nodeCtx, 0, { type: 'process/killed', pod: record.pod.metadata.uid, container: id })
   return { out: '[reset] Unmounting mounted directories in "/var/lib/kubelet"\n', takes: seconds(1) }
 }
 
 /** Removes the etcd member and its data directory. */
-const removeData: Step = (desk) => {
-  const { files, now } = desk
+const removeData: Step = (ctx) => {
+  const { files, now } = ctx
   if (!files.stat('/etc/kubernetes/manifests/etcd.yaml'))
     return { err: klogLine('W', EPOCH + now, WHERE, NO_ETCD, 155) }
-  leaveEtcd(desk)
-  empty(files, DATA)
-  return { out: `[reset] Deleted contents of the etcd data directory: ${DATA}\n` }
+  removeEtcdMember(ctx)
+  cleanDirectory(files, ETCD_DATA_DIR)
+  return { out: `[reset] Deleted contents of the etcd data directory: ${ETCD_DATA_DIR}\n` }
 }
 
 const remove: Step = ({ files }) => {
-  for (const path of EMPTIED) empty(files, path)
+  for (const path of CLEANED_DIRECTORIES) cleanDirectory(files, path)
   for (const path of CONFIGURATIONS) files.remove(path)
   return {
-    out: `[reset] Deleting contents of directories: [${EMPTIED.join(' ')}]\n[reset] Deleting files: [${CONFIGURATIONS.join(' ')}]\n`,
+    out: `[reset] Deleting contents of directories: [${CLEANED_DIRECTORIES.join(' ')}]\n[reset] Deleting files: [${CONFIGURATIONS.join(' ')}]\n`,
   }
 }
 
 export const RESET_STEPS: readonly Step[] = [
-  confirmed,
-  saying('[preflight] Running pre-flight checks'),
+  requireForce,
+  printStep('[preflight] Running pre-flight checks'),
   removeData,
   stop,
-  endContainers,
+  killContainers,
   remove,
-  saying(
+  printStep(
     '',
     'The reset process does not perform cleanup of CNI plugin configuration,',
     'network filtering rules and kubeconfig files.',

@@ -1,25 +1,25 @@
 /** Reads and validates the flags of `kubeadm init`. */
 import { SERVER_HOST, SERVER_PORT } from '../../apiserver/address.ts'
 import { parseIpv4 } from '../../std/ipv4.ts'
-import type { ClusterWishes } from './objects.ts'
-import { type Desk, ownVersion, type Step, turnOf } from './workflow.ts'
+import type { ClusterOptions } from './objects.ts'
+import { type KubeadmContext, kubeadmVersionOf, nodeContextOf, type Step } from './workflow.ts'
 
 const POD_SUBNET = '10.244.0.0/16'
 
-const wordOf = ({ flags }: Desk, flag: string): string | undefined => flags.text(flag) || undefined
+const flagValue = ({ flags }: KubeadmContext, flag: string): string | undefined => flags.text(flag) || undefined
 
-export function clusterWishes(desk: Desk): ClusterWishes {
-  const [endpoint, podSubnet] = [wordOf(desk, 'control-plane-endpoint'), wordOf(desk, 'pod-network-cidr')]
-  return { version: ownVersion(desk), ...(endpoint && { endpoint }), ...(podSubnet && { podSubnet }) }
+export function initOptionsOf(ctx: KubeadmContext): ClusterOptions {
+  const [endpoint, podSubnet] = [flagValue(ctx, 'control-plane-endpoint'), flagValue(ctx, 'pod-network-cidr')]
+  return { version: kubeadmVersionOf(ctx), ...(endpoint && { endpoint }), ...(podSubnet && { podSubnet }) }
 }
 
 /** The API server URL of a cluster with these options. */
-export const serverIn = ({ endpoint = SERVER_HOST }: ClusterWishes): string =>
+export const apiServerUrl = ({ endpoint = SERVER_HOST }: ClusterOptions): string =>
   `https://${endpoint.includes(':') ? endpoint : `${endpoint}:${SERVER_PORT}`}`
 
-export const serverOf = (desk: Desk): string => serverIn(clusterWishes(desk))
+export const serverOf = (ctx: KubeadmContext): string => apiServerUrl(initOptionsOf(ctx))
 
-function subnetProblem(subnet: string): string | undefined {
+function validatePodSubnet(subnet: string): string | undefined {
   if (subnet === POD_SUBNET) return undefined
   const [address = '', length] = subnet.split('/')
   return parseIpv4(address) === undefined || length === undefined
@@ -27,42 +27,43 @@ function subnetProblem(subnet: string): string | undefined {
     : `kubefold gives Pods addresses only from ${POD_SUBNET}, not from ${subnet}`
 }
 
-const addressProblem = (address: string): string | undefined =>
+const validateAdvertiseAddress = (address: string): string | undefined =>
   parseIpv4(address) === undefined
     ? `couldn't use "${address}" as "apiserver-advertise-address", must be ipv4 or ipv6 address`
     : undefined
 
-const ignoringProblem = (names: readonly string[]): string | undefined =>
+const ignoredChecksError = (names: readonly string[]): string | undefined =>
   names.length > 1 && names.includes('all')
     ? `ignore-preflight-errors: Invalid value: "${names.join(',').toLowerCase()}": don't specify individual checks if 'all' is used`
     : undefined
 
-export const mayIgnore: Step = ({ flags }) => {
-  const fails = ignoringProblem(flags.list('ignore-preflight-errors'))
+export const validateIgnoredChecks: Step = ({ flags }) => {
+  const fails = ignoredChecksError(flags.list('ignore-preflight-errors'))
   return fails ? { fails } : {}
 }
 
 /** The control plane endpoint is fixed in the simulation: it must be this machine or a load balancer in front of it. */
-function elsewhere(desk: Desk): string | undefined {
-  const [place = ''] = serverOf(desk).slice('https://'.length).split(':')
-  if (place !== SERVER_HOST) return `kubefold models a control plane only at ${SERVER_HOST}, not at ${place}`
-  const own = turnOf(desk).machine.identity.address
-  const isFound = own === SERVER_HOST || clusterWishes(desk).endpoint !== undefined
-  return isFound
+function validateEndpoint(ctx: KubeadmContext): string | undefined {
+  const [endpointHost = ''] = serverOf(ctx).slice('https://'.length).split(':')
+  if (endpointHost !== SERVER_HOST)
+    return `kubefold models a control plane only at ${SERVER_HOST}, not at ${endpointHost}`
+  const nodeAddress = nodeContextOf(ctx).machine.identity.address
+  const isReachable = nodeAddress === SERVER_HOST || initOptionsOf(ctx).endpoint !== undefined
+  return isReachable
     ? undefined
-    : `kubefold models a control plane only at ${SERVER_HOST}, and this machine has ${own}: --control-plane-endpoint ${SERVER_HOST}:${SERVER_PORT} selects the load balancer at that address`
+    : `kubefold models a control plane only at ${SERVER_HOST}, and this machine has ${nodeAddress}: --control-plane-endpoint ${SERVER_HOST}:${SERVER_PORT} selects the load balancer at that address`
 }
 
-export const sensible: Step = (desk) => {
-  const { podSubnet } = clusterWishes(desk)
-  const advertised = wordOf(desk, 'apiserver-advertise-address')
-  const own = turnOf(desk).machine.identity.address
+export const validateInitOptions: Step = (ctx) => {
+  const { podSubnet } = initOptionsOf(ctx)
+  const advertised = flagValue(ctx, 'apiserver-advertise-address')
+  const nodeAddress = nodeContextOf(ctx).machine.identity.address
   const fails =
-    (podSubnet && subnetProblem(podSubnet)) ||
-    (advertised && addressProblem(advertised)) ||
+    (podSubnet && validatePodSubnet(podSubnet)) ||
+    (advertised && validateAdvertiseAddress(advertised)) ||
     (advertised &&
-      advertised !== own &&
-      `kubefold supports only the machine's own address, ${own}, as the advertise address`) ||
-    elsewhere(desk)
+      advertised !== nodeAddress &&
+      `kubefold supports only the machine's own address, ${nodeAddress}, as the advertise address`) ||
+    validateEndpoint(ctx)
   return fails ? { fails } : {}
 }

@@ -9,30 +9,30 @@ import type { Draft } from '../../api/object.ts'
 import type { FlagValues } from '../../kubectl/flags.ts'
 import { type Command, type CommandOutput, isFileFailure, type ShellFiles } from '../../shell/command.ts'
 import type { Millis } from '../../std/time.ts'
-import { type Answer, type Ask, askApi, type Connection, connectionIn } from '../host/api-client.ts'
+import { type Connection, callApi, parseConnection, type RestRequest, type RestResponse } from '../host/api-client.ts'
 import { installedVersion } from '../host/packages.ts'
 import type { NodeHost } from '../programs/node-host.ts'
-import type { Turn } from '../turn.ts'
+import type { NodeContext } from '../turn.ts'
 
 /** Values that earlier steps pass to later ones. */
-export type Notes = Readonly<Record<string, string>>
+export type WorkflowData = Readonly<Record<string, string>>
 
-export interface Desk {
+export interface KubeadmContext {
   readonly host: NodeHost
   readonly files: ShellFiles
   readonly now: Millis
   readonly flags: FlagValues
   /** The positional arguments. */
   readonly words: readonly string[]
-  readonly notes: Notes
+  readonly notes: WorkflowData
   /** When the current step was first attempted. */
   readonly since: Millis
 }
 
-export interface Told {
+export interface StepResult {
   readonly out?: string
   readonly err?: string
-  readonly keeps?: Notes
+  readonly keeps?: WorkflowData
   /** The simulated duration. */
   readonly takes?: Millis
   /** Retries the step after `takes`. */
@@ -41,21 +41,21 @@ export interface Told {
   readonly fails?: string
 }
 
-export type Step = (desk: Desk) => Told
+export type Step = (ctx: KubeadmContext) => StepResult
 
 /** A step that only prints lines. */
-export const saying =
+export const printStep =
   (...lines: readonly string[]): Step =>
   () => ({ out: lines.map((line) => `${line}\n`).join('') })
 
-export const turnOf = ({ host }: Pick<Desk, 'host'>): Turn => host.kernel().turn
+export const nodeContextOf = ({ host }: Pick<KubeadmContext, 'host'>): NodeContext => host.kernel().turn
 
-export const machineName = (desk: Desk): string => turnOf(desk).machine.name
+export const machineName = (ctx: KubeadmContext): string => nodeContextOf(ctx).machine.name
 
 /** The installed kubeadm version, which is also the version of the clusters it creates. */
-export const ownVersion = ({ files }: Pick<Desk, 'files'>): string => installedVersion(files, 'kubeadm')
+export const kubeadmVersionOf = ({ files }: Pick<KubeadmContext, 'files'>): string => installedVersion(files, 'kubeadm')
 
-export function textAt({ files }: Pick<Desk, 'files'>, path: string): string | undefined {
+export function textAt({ files }: Pick<KubeadmContext, 'files'>, path: string): string | undefined {
   const text = files.read(path)
   return isFileFailure(text) ? undefined : text
 }
@@ -66,57 +66,60 @@ function makeDirectory(files: ShellFiles, path: string): void {
   files.makeDirectory(path)
 }
 
-export function write({ files }: Pick<Desk, 'files'>, texts: Notes): void {
+export function writeFiles({ files }: Pick<KubeadmContext, 'files'>, texts: WorkflowData): void {
   for (const [path, text] of Object.entries(texts)) {
     makeDirectory(files, path.slice(0, path.lastIndexOf('/')))
     files.write(path, text)
   }
 }
 
-export const ADMIN = '/etc/kubernetes/admin.conf'
+export const ADMIN_KUBECONFIG = '/etc/kubernetes/admin.conf'
 
-export const askAs = ({ host }: Pick<Desk, 'host'>, connection: Connection, ask: Ask): Answer =>
-  askApi(host.fetch, connection, ask)
+export const callAs = (
+  { host }: Pick<KubeadmContext, 'host'>,
+  connection: Connection,
+  request: RestRequest,
+): RestResponse => callApi(host.fetch, connection, request)
 
 /** Loads a kubeconfig from the host. Returns undefined if it does not exist. */
-export function connectionFrom(desk: Desk, path: string): Connection | undefined {
-  const text = textAt(desk, path)
-  return text === undefined ? undefined : connectionIn(text, (file) => textAt(desk, file) ?? '')
+export function connectionFrom(ctx: KubeadmContext, path: string): Connection | undefined {
+  const text = textAt(ctx, path)
+  return text === undefined ? undefined : parseConnection(text, (file) => textAt(ctx, file) ?? '')
 }
 
 /** Sends a request with admin.conf. */
-export const askAsAdmin = (desk: Desk, ask: Ask): Answer =>
-  askAs(desk, connectionFrom(desk, ADMIN) ?? { server: '' }, ask)
+export const callAsAdmin = (ctx: KubeadmContext, request: RestRequest): RestResponse =>
+  callAs(ctx, connectionFrom(ctx, ADMIN_KUBECONFIG) ?? { server: '' }, request)
 
-export interface Placed {
+export interface ObjectToApply {
   readonly object: Draft
   readonly resource: string
   readonly namespace?: string
 }
 
-function pathOf({ object, resource, namespace }: Placed): string {
+function pathOf({ object, resource, namespace }: ObjectToApply): string {
   const version = String(object.apiVersion)
-  const place = namespace === undefined ? '' : `/namespaces/${namespace}`
-  return `/${version.includes('/') ? 'apis' : 'api'}/${version}${place}/${resource.split('.', 1)[0]}`
+  const scope = namespace === undefined ? '' : `/namespaces/${namespace}`
+  return `/${version.includes('/') ? 'apis' : 'api'}/${version}${scope}/${resource.split('.', 1)[0]}`
 }
 
 /** Creates or replaces the objects. Returns the first error message. */
-export function apply(desk: Desk, placed: readonly Placed[]): string | undefined {
-  for (const one of placed) {
-    const path = pathOf(one)
-    const created = askAsAdmin(desk, ['POST', path, one.object])
-    const { name } = one.object.metadata as { readonly name: string }
-    const answer = created.code === 409 ? askAsAdmin(desk, ['PUT', `${path}/${name}`, one.object]) : created
-    if (answer.code === 0 || answer.code >= 400) return answer.message
+export function applyObjects(ctx: KubeadmContext, objects: readonly ObjectToApply[]): string | undefined {
+  for (const item of objects) {
+    const path = pathOf(item)
+    const created = callAsAdmin(ctx, ['POST', path, item.object])
+    const { name } = item.object.metadata as { readonly name: string }
+    const response = created.code === 409 ? callAsAdmin(ctx, ['PUT', `${path}/${name}`, item.object]) : created
+    if (response.code === 0 || response.code >= 400) return response.message
   }
   return undefined
 }
 
 /** A step that applies objects and then prints lines. */
-export const creating =
-  (phase: string, objects: (desk: Desk) => readonly Placed[], ...lines: readonly string[]): Step =>
-  (desk) => {
-    const problem = apply(desk, objects(desk))
+export const applyStep =
+  (phase: string, objects: (ctx: KubeadmContext) => readonly ObjectToApply[], ...lines: readonly string[]): Step =>
+  (ctx) => {
+    const problem = applyObjects(ctx, objects(ctx))
     return problem
       ? { fails: `error execution phase ${phase}: ${problem}` }
       : { out: lines.map((line) => `${line}\n`).join('') }
@@ -125,42 +128,42 @@ export const creating =
 interface State {
   readonly at: number
   readonly since: Millis
-  readonly notes: Notes
+  readonly notes: WorkflowData
 }
 
-export const errorText = (why: string): string =>
-  `error: ${why}\nTo see the stack trace of this error execute with --v=5 or higher\n`
+export const errorText = (message: string): string =>
+  `error: ${message}\nTo see the stack trace of this error execute with --v=5 or higher\n`
 
-function goOn(
+function runSteps(
   steps: readonly Step[],
-  begun: State,
-  desk: Omit<Desk, 'notes' | 'since'>,
+  initial: State,
+  ctx: Omit<KubeadmContext, 'notes' | 'since'>,
 ): readonly [State, CommandOutput] {
-  let { at, since, notes } = begun
+  let { at, since, notes } = initial
   let stdout = ''
   while (at < steps.length) {
-    const { out = '', err = '', keeps, takes = 0, again, fails } = steps[at]!({ ...desk, notes, since })
+    const { out = '', err = '', keeps, takes = 0, again, fails } = steps[at]!({ ...ctx, notes, since })
     stdout += out
     notes = keeps ? { ...notes, ...keeps } : notes
-    if (fails !== undefined) return [begun, { stdout, stderr: err + errorText(fails), exit: 1 }]
-    if (!again) [at, since] = [at + 1, desk.now + takes]
+    if (fails !== undefined) return [initial, { stdout, stderr: err + errorText(fails), exit: 1 }]
+    if (!again) [at, since] = [at + 1, ctx.now + takes]
     if (err || takes)
       return [
         { at, since, notes },
-        { stdout, stderr: err, wakeAt: desk.now + Math.max(takes, 1) },
+        { stdout, stderr: err, wakeAt: ctx.now + Math.max(takes, 1) },
       ]
   }
-  return [begun, { stdout, exit: 0 }]
+  return [initial, { stdout, exit: 0 }]
 }
 
 export const workflow = (
   host: NodeHost,
   steps: readonly Step[],
-  line: Pick<Desk, 'flags' | 'words'>,
+  line: Pick<KubeadmContext, 'flags' | 'words'>,
 ): Command<State> => ({
   run: (state, input, { files, now }) => {
-    const begun = state ?? { at: 0, since: now(), notes: {} }
-    if (input.type === 'signal') return [begun, { exit: 130 }]
-    return goOn(steps, begun, { ...line, host, files, now: now() })
+    const initial = state ?? { at: 0, since: now(), notes: {} }
+    if (input.type === 'signal') return [initial, { exit: 130 }]
+    return runSteps(steps, initial, { ...line, host, files, now: now() })
   },
 })

@@ -1,10 +1,10 @@
 /** Resumes the pod worker's pending step once all the containers that it is stopping have exited. */
 
-import type { Turn } from '../turn.ts'
+import type { NodeContext } from '../turn.ts'
 import { stopSandbox } from './end-pod.ts'
 import type { PodRecord } from './pod-record.ts'
 import { restartAll } from './restart-all.ts'
-import { failed, startNext } from './start-containers.ts'
+import { failCurrentStart, startNext } from './start-containers.ts'
 import { signalWaiting } from './stop-container.ts'
 
 const isStopping = (record: PodRecord): boolean => {
@@ -12,12 +12,12 @@ const isStopping = (record: PodRecord): boolean => {
   return false
 }
 
-export function goOnAfterStopping(turn: Turn, record: PodRecord): PodRecord {
-  const signalled = signalWaiting(turn, record)
+export function resumeAfterStopping(ctx: NodeContext, record: PodRecord): PodRecord {
+  const signalled = signalWaiting(ctx, record)
   if (isStopping(signalled)) return signalled
   const { step } = signalled.worker
-  if (step?.is === 'starting' && step.failing) return failed(turn, signalled, step.failing)
-  if (step?.is === 'killing') return startNext(turn, signalled, step.start, [])
-  if (step?.is === 'restarting') return restartAll(turn, signalled) || signalled
-  return step?.is === 'ending' ? stopSandbox(turn, signalled) : signalled
+  if (step?.is === 'starting' && step.failing) return failCurrentStart(ctx, signalled, step.failing)
+  if (step?.is === 'killing') return startNext(ctx, signalled, step.start, [])
+  if (step?.is === 'restarting') return restartAll(ctx, signalled) || signalled
+  return step?.is === 'ending' ? stopSandbox(ctx, signalled) : signalled
 }

@@ -13,19 +13,19 @@ export interface BackOff {
   readonly cause?: string
 }
 
-const FIRST: Millis = seconds(10)
-const MOST: Millis = minutes(5)
+const INITIAL_DELAY: Millis = seconds(10)
+const MAX_DELAY: Millis = minutes(5)
 
-const forgotten = (entry: BackOff, since: Millis): boolean => since - entry.updatedAt > 2 * MOST
+const hasExpired = (entry: BackOff, since: Millis): boolean => since - entry.updatedAt > 2 * MAX_DELAY
 
 /** The remaining delay, counted from `since`. */
 export function timeLeft(entry: BackOff | undefined, since: Millis, now: Millis): Millis {
-  if (!entry || forgotten(entry, since)) return 0
+  if (!entry || hasExpired(entry, since)) return 0
   return Math.max(0, entry.delay - (now - since))
 }
 
 /** Advances the backoff for an attempt that starts now. */
 export const nextBackOff = (entry: BackOff | undefined, since: Millis, now: Millis): BackOff =>
-  !entry || forgotten(entry, since)
-    ? { delay: FIRST, updatedAt: now }
-    : { delay: Math.min(entry.delay * 2, MOST), updatedAt: now }
+  !entry || hasExpired(entry, since)
+    ? { delay: INITIAL_DELAY, updatedAt: now }
+    : { delay: Math.min(entry.delay * 2, MAX_DELAY), updatedAt: now }

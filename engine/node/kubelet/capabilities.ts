@@ -12,44 +12,44 @@ const NAMES =
     ' ',
   )
 
-const USUAL =
+const DEFAULT_CAPABILITIES =
   'CHOWN DAC_OVERRIDE FSETID FOWNER MKNOD NET_RAW SETGID SETUID SETFCAP SETPCAP NET_BIND_SERVICE SYS_CHROOT KILL AUDIT_WRITE'.split(
     ' ',
   )
 
-const plain = (name: string): string => name.toUpperCase().replace(/^CAP_/, '')
+const normalizeName = (name: string): string => name.toUpperCase().replace(/^CAP_/, '')
 
-function heldBy({ securityContext }: Container): ReadonlySet<string> {
+function boundingSetOf({ securityContext }: Container): ReadonlySet<string> {
   if (securityContext?.privileged) return new Set(NAMES)
-  const add = (securityContext?.capabilities?.add ?? []).map(plain)
-  const drop = (securityContext?.capabilities?.drop ?? []).map(plain)
-  const start = drop.includes('ALL') ? [] : add.includes('ALL') ? NAMES : USUAL
+  const add = (securityContext?.capabilities?.add ?? []).map(normalizeName)
+  const drop = (securityContext?.capabilities?.drop ?? []).map(normalizeName)
+  const start = drop.includes('ALL') ? [] : add.includes('ALL') ? NAMES : DEFAULT_CAPABILITIES
   return new Set([...start.filter((name) => !drop.includes(name)), ...add.filter((name) => NAMES.includes(name))])
 }
 
-function mask(held: ReadonlySet<string>): string {
-  const number = NAMES.reduce((sum, name, bit) => (held.has(name) ? sum + 2 ** bit : sum), 0)
+function mask(capabilities: ReadonlySet<string>): string {
+  const number = NAMES.reduce((sum, name, bit) => (capabilities.has(name) ? sum + 2 ** bit : sum), 0)
   return number.toString(16).padStart(16, '0')
 }
 
-const NOTHING: ReadonlySet<string> = new Set()
+const EMPTY_SET: ReadonlySet<string> = new Set()
 
 /** Formats the security fields of /proc/self/status. */
-export function rightsText({ spec }: Pod, container: Container, { uid }: ContainerRecord): string {
-  const bounding = heldBy(container)
-  const effective = uid === 0 ? bounding : NOTHING
-  const own = container.securityContext
-  const mayNotGain = own?.allowPrivilegeEscalation === false
-  const seccomp = own?.seccompProfile ?? spec.securityContext?.seccompProfile
+export function formatProcStatus({ spec }: Pod, container: Container, { uid }: ContainerRecord): string {
+  const bounding = boundingSetOf(container)
+  const effective = uid === 0 ? bounding : EMPTY_SET
+  const security = container.securityContext
+  const noNewPrivs = security?.allowPrivilegeEscalation === false
+  const seccomp = security?.seccompProfile ?? spec.securityContext?.seccompProfile
   const filtered = seccomp !== undefined && seccomp.type !== 'Unconfined'
   return [
     'Name:\tsh',
-    `CapInh:\t${mask(NOTHING)}`,
+    `CapInh:\t${mask(EMPTY_SET)}`,
     `CapPrm:\t${mask(effective)}`,
     `CapEff:\t${mask(effective)}`,
     `CapBnd:\t${mask(bounding)}`,
-    `CapAmb:\t${mask(NOTHING)}`,
-    `NoNewPrivs:\t${mayNotGain ? 1 : 0}`,
+    `CapAmb:\t${mask(EMPTY_SET)}`,
+    `NoNewPrivs:\t${noNewPrivs ? 1 : 0}`,
     `Seccomp:\t${filtered ? 2 : 0}`,
     '',
   ].join('\n')

@@ -9,41 +9,48 @@ import type { Container } from '../../api/types.generated.ts'
 import { standInOf } from '../programs/catalogue.ts'
 import type { ImageOnDisk } from '../runtime/image-store.ts'
 import { readySandbox } from '../runtime/runtime.ts'
-import type { Turn } from '../turn.ts'
+import type { NodeContext } from '../turn.ts'
 import { containerEnvironment, expand, hasReferences, variablesOf } from './environment.ts'
 import { isMissing } from './missing-reference.ts'
 import type { Failure, PodRecord } from './pod-record.ts'
-import { missingProfile } from './seccomp.ts'
-import { servicesAround } from './service-environment.ts'
-import { contextFor } from './volume-content.ts'
+import { missingProfileFailure } from './seccomp.ts'
+import { linkedServices } from './service-environment.ts'
+import { fieldContextFor } from './volume-content.ts'
 
 const configError = (message: string): Failure => ({ reason: 'CreateContainerConfigError', message })
 
-export function configurationProblem(
-  turn: Turn,
+export function validateContainerConfig(
+  ctx: NodeContext,
   record: PodRecord,
   container: Container,
   image: ImageOnDisk,
 ): Failure | undefined {
   if (hasReferences(container) || container.volumeMounts?.some(({ subPathExpr }) => subPathExpr)) {
-    const context = contextFor(turn, record.pod, readySandbox(record.runtime)?.ip ?? '')
-    const environment = containerEnvironment(turn, container, context)
+    const context = fieldContextFor(ctx, record.pod, readySandbox(record.runtime)?.ip ?? '')
+    const environment = containerEnvironment(ctx, container, context)
     if (isMissing(environment)) return configError(environment.problem)
-    const inheritance = { own: [...environment], services: servicesAround(turn, record.pod) }
-    const misplaced = subPathProblem(container, variablesOf(inheritance))
-    if (misplaced) return configError(misplaced)
+    const inheritance = { own: [...environment], services: linkedServices(ctx, record.pod) }
+    const subPathError = validateSubPaths(container, variablesOf(inheritance))
+    if (subPathError) return configError(subPathError)
   }
-  const problem = userProblem(turn, record, container, image)
-  return problem === undefined ? profileProblem(turn, record, container) : configError(problem)
+  const problem = verifyRunAsNonRoot(ctx, record, container, image)
+  return problem === undefined ? validateSeccompProfile(ctx, record, container) : configError(problem)
 }
 
-function profileProblem(turn: Turn, { pod }: PodRecord, { securityContext }: Container): Failure | undefined {
+function validateSeccompProfile(
+  ctx: NodeContext,
+  { pod }: PodRecord,
+  { securityContext }: Container,
+): Failure | undefined {
   const profile = securityContext?.seccompProfile ?? pod.spec.securityContext?.seccompProfile
-  return profile?.localhostProfile ? missingProfile(turn, profile.localhostProfile) : undefined
+  return profile?.localhostProfile ? missingProfileFailure(ctx, profile.localhostProfile) : undefined
 }
 
 /** Validates subPathExpr, which can be expanded only once the environment is known. */
-function subPathProblem({ volumeMounts = [] }: Container, variables: ReadonlyMap<string, string>): string | undefined {
+function validateSubPaths(
+  { volumeMounts = [] }: Container,
+  variables: ReadonlyMap<string, string>,
+): string | undefined {
   for (const { subPathExpr } of volumeMounts) {
     const path = subPathExpr ? expand(subPathExpr, variables) : ''
     if (path.startsWith('/')) return `error SubPath \`${path}\` must not be an absolute path`
@@ -53,7 +60,7 @@ function subPathProblem({ volumeMounts = [] }: Container, variables: ReadonlyMap
 }
 
 /** With stand-ins, only the users of the modelled Docker Official Images are trusted. */
-function isUserKnown({ machine }: Turn, { pod }: PodRecord, container: Container, image: ImageOnDisk): boolean {
+function isUserKnown({ machine }: NodeContext, { pod }: PodRecord, container: Container, image: ImageOnDisk): boolean {
   const settings = machine.imageSettings
   if (standInOf(settings, pod, container)) return false
   return settings?.unknownImages !== 'stand-in' || image.repository.includes('/library/')
@@ -61,16 +68,22 @@ function isUserKnown({ machine }: Turn, { pod }: PodRecord, container: Container
 
 const DIGITS = /^\d+$/
 
-function userProblem(turn: Turn, record: PodRecord, container: Container, image: ImageOnDisk): string | undefined {
+function verifyRunAsNonRoot(
+  ctx: NodeContext,
+  record: PodRecord,
+  container: Container,
+  image: ImageOnDisk,
+): string | undefined {
   const { metadata, spec } = record.pod
   const mustNotBeRoot = container.securityContext?.runAsNonRoot ?? spec.securityContext?.runAsNonRoot
   if (!mustNotBeRoot) return undefined
-  const whose = `(pod: "${metadata.name}_${metadata.namespace}(${metadata.uid})", container: ${container.name})`
-  const asked = container.securityContext?.runAsUser ?? spec.securityContext?.runAsUser
-  if (asked !== undefined) return asked === 0 ? `container's runAsUser breaks non-root policy ${whose}` : undefined
-  if (!isUserKnown(turn, record, container, image)) return undefined
+  const suffix = `(pod: "${metadata.name}_${metadata.namespace}(${metadata.uid})", container: ${container.name})`
+  const runAsUser = container.securityContext?.runAsUser ?? spec.securityContext?.runAsUser
+  if (runAsUser !== undefined)
+    return runAsUser === 0 ? `container's runAsUser breaks non-root policy ${suffix}` : undefined
+  if (!isUserKnown(ctx, record, container, image)) return undefined
   const user = (image.content.user ?? '').split(':', 1)[0]!
-  if (user === '' || user === '0') return `container has runAsNonRoot and image will run as root ${whose}`
+  if (user === '' || user === '0') return `container has runAsNonRoot and image will run as root ${suffix}`
   if (DIGITS.test(user)) return undefined
-  return `container has runAsNonRoot and image has non-numeric user (${user}), cannot verify user is non-root ${whose}`
+  return `container has runAsNonRoot and image has non-numeric user (${user}), cannot verify user is non-root ${suffix}`
 }

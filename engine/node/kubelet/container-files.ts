@@ -14,7 +14,7 @@ import {
   fileTree,
   type Mount,
   noFiles,
-  normalPath,
+  normalizePath,
   textFile,
 } from '../../images/file-tree.ts'
 import { imageFiles } from '../../images/registry/image-files.ts'
@@ -24,20 +24,20 @@ import { host } from '../host-part.ts'
 import { imageOf } from '../runtime/image-store.ts'
 import { type ContainerRecord, readySandbox } from '../runtime/runtime.ts'
 import { HOST } from '../slice.ts'
-import type { Turn } from '../turn.ts'
-import { controlGroupMount } from './control-group.ts'
-import { heldPart, isPart } from './held-parts.ts'
-import { hostnameOf, hostsFile, resolverFile } from './host-names.ts'
+import type { NodeContext } from '../turn.ts'
+import { cgroupMount } from './control-group.ts'
+import { hasSubPath, snapshotKey } from './held-parts.ts'
+import { hostnameOf, hostsFile, resolvConf } from './host-names.ts'
 import { hostFiles } from './host-path.ts'
 import { filesOfImage } from './image-of-volume.ts'
-import { keepMount } from './kept-files.ts'
+import { persistMount } from './kept-files.ts'
 import { isMissing } from './missing-reference.ts'
 import { inMemory, isRendered, isServiceAccountVolume, renderVolume } from './mount-volumes.ts'
 import type { PodRecord } from './pod-record.ts'
-import { partOfVolume } from './sub-path.ts'
-import { unclaimed } from './volume-source.ts'
+import { resolveSubPath } from './sub-path.ts'
+import { resolveVolume } from './volume-source.ts'
 
-const single = (at: string, text: string): Mount => ({
+const fileMount = (at: string, text: string): Mount => ({
   at,
   files: setSorted(noFiles, '', textFile(text)),
   readOnly: false,
@@ -55,21 +55,26 @@ interface Source {
 }
 
 /** Finds the files of a volume, which are stored with the Pod or on the machine. */
-function sourceOf(turn: Turn, record: PodRecord, { name, ...mount }: VolumeMount, id: string): Source | undefined {
+function sourceOf(
+  ctx: NodeContext,
+  record: PodRecord,
+  { name, ...mount }: VolumeMount,
+  id: string,
+): Source | undefined {
   const named = record.pod.spec.volumes?.find((candidate) => candidate.name === name)
-  const volume = named && unclaimed(turn, record.pod, named)
+  const volume = named && resolveVolume(ctx, record.pod, named)
   if (!volume || isMissing(volume)) return undefined
-  if (volume.image) return { name: '', files: filesOfImage(turn, volume.image), fileSystem: 'overlay', readOnly: true }
+  if (volume.image) return { name: '', files: filesOfImage(ctx, volume.image), fileSystem: 'overlay', readOnly: true }
   if (volume.hostPath)
     return {
-      name: `host ${normalPath(volume.hostPath.path)}`,
-      files: hostFiles(turn, volume.hostPath.path),
+      name: `host ${normalizePath(volume.hostPath.path)}`,
+      files: hostFiles(ctx, volume.hostPath.path),
       fileSystem: 'ext4',
     }
   const files =
-    (isPart(mount) ? record.volumes[heldPart(name, id)] : undefined) ??
+    (hasSubPath(mount) ? record.volumes[snapshotKey(name, id)] : undefined) ??
     record.volumes[name] ??
-    (isServiceAccountVolume(volume) ? renderVolume(turn, record, volume) : undefined)
+    (isServiceAccountVolume(volume) ? renderVolume(ctx, record, volume) : undefined)
   return {
     name: `volume ${name}`,
     files: files ?? noFiles,
@@ -79,7 +84,7 @@ function sourceOf(turn: Turn, record: PodRecord, { name, ...mount }: VolumeMount
 }
 
 function volumeMounts(
-  turn: Turn,
+  ctx: NodeContext,
   record: PodRecord,
   container: Container,
   id: string,
@@ -87,12 +92,12 @@ function volumeMounts(
 ): Mount[] {
   const mounts: Mount[] = []
   for (const mount of container.volumeMounts ?? []) {
-    const source = sourceOf(turn, record, mount, id)
+    const source = sourceOf(ctx, record, mount, id)
     if (!source) continue
     const whole = { files: source.files, real: '' }
-    const { files, real } = mount.subPath || mount.subPathExpr ? partOfVolume(source.files, mount, variables) : whole
-    const at = normalPath(mount.mountPath)
-    const withRoot = files.size === 0 ? setSorted(noFiles, '', madeLike(source.files, turn.at.now)) : files
+    const { files, real } = mount.subPath || mount.subPathExpr ? resolveSubPath(source.files, mount, variables) : whole
+    const at = normalizePath(mount.mountPath)
+    const withRoot = files.size === 0 ? setSorted(noFiles, '', newSubPathRoot(source.files, ctx.at.now)) : files
     mounts.push({
       at,
       files: withRoot,
@@ -105,7 +110,10 @@ function volumeMounts(
 }
 
 /** A missing subPath is created with the permissions of its volume. */
-const madeLike = (files: Files, now: Millis): FileNode => ({ ...(getSorted(files, '') ?? directory()), modified: now })
+const newSubPathRoot = (files: Files, now: Millis): FileNode => ({
+  ...(getSorted(files, '') ?? directory()),
+  modified: now,
+})
 
 export interface ContainerTree {
   readonly tree: FileTree
@@ -113,56 +121,59 @@ export interface ContainerTree {
   readonly before: readonly Files[]
 }
 
-const isMade = ({ source, files }: Mount): boolean => files.size === 1 && /^volume [^\n]*\n./.test(source)
+const isNewSubPath = ({ source, files }: Mount): boolean => files.size === 1 && /^volume [^\n]*\n./.test(source)
 
-export const makesSubPaths = ({ volumeMounts: mounts = [] }: Container): boolean =>
+export const hasSubPaths = ({ volumeMounts: mounts = [] }: Container): boolean =>
   mounts.some(({ subPath, subPathExpr }) => subPath || subPathExpr)
 
 export const sysctlPath = (name: string): string => `/proc/sys/${name.replaceAll('.', '/')}`
 
 /** Creates the termination message file, writable by any user. */
-const withLastWords = (files: Files, path = ''): Files =>
+const withTerminationLog = (files: Files, path = ''): Files =>
   path === '' || hasSorted(files, path) ? files : setSorted(files, path, textFile('', 0o666))
 
 export function containerTree(
-  turn: Turn,
+  ctx: NodeContext,
   record: PodRecord,
   container: Container,
   running: ContainerRecord,
   variables: ReadonlyMap<string, string>,
 ): ContainerTree {
   const { pod } = record
-  const { machine } = turn
-  if (record.pod.metadata.uid === HOST) return host().treeOfHost(turn)
+  const { machine } = ctx
+  if (record.pod.metadata.uid === HOST) return host().treeOfHost(ctx)
   const ip = readySandbox(record.runtime)?.ip || machine.identity.address
   const image = imageOf(machine.images, running.imageDigest)
   const root: Mount = {
     at: '',
-    files: withLastWords(record.layers[running.id] ?? imageFiles(image?.content), container.terminationMessagePath),
+    files: withTerminationLog(
+      record.layers[running.id] ?? imageFiles(image?.content),
+      container.terminationMessagePath,
+    ),
     readOnly: container.securityContext?.readOnlyRootFilesystem ?? false,
     fileSystem: 'overlay',
     source: `layer ${running.id}`,
   }
   const mounts: Mount[] = [
     root,
-    single('/etc/hosts', hostsFile(pod, ip, machine.name, machine.identity)),
-    single('/etc/hostname', `${hostnameOf(pod, machine.name)}\n`),
-    single('/etc/resolv.conf', resolverFile(pod, machine.identity)),
-    ...(pod.spec.securityContext?.sysctls ?? []).map(({ name, value }) => single(sysctlPath(name), `${value}\n`)),
-    controlGroupMount(record, container),
-    ...volumeMounts(turn, record, container, running.id, variables),
+    fileMount('/etc/hosts', hostsFile(pod, ip, machine.name, machine.identity)),
+    fileMount('/etc/hostname', `${hostnameOf(pod, machine.name)}\n`),
+    fileMount('/etc/resolv.conf', resolvConf(pod, machine.identity)),
+    ...(pod.spec.securityContext?.sysctls ?? []).map(({ name, value }) => fileMount(sysctlPath(name), `${value}\n`)),
+    cgroupMount(record, container),
+    ...volumeMounts(ctx, record, container, running.id, variables),
   ]
   return {
-    tree: fileTree(mounts, () => turn.at.now, running),
-    before: mounts.map((mount) => (isMade(mount) ? noFiles : mount.files)),
+    tree: fileTree(mounts, () => ctx.at.now, running),
+    before: mounts.map((mount) => (isNewSubPath(mount) ? noFiles : mount.files)),
   }
 }
 
 /** Writes changed mounts back to their sources. */
-export function keepFiles(turn: Turn, record: PodRecord, { tree, before }: ContainerTree): PodRecord {
+export function persistFiles(ctx: NodeContext, record: PodRecord, { tree, before }: ContainerTree): PodRecord {
   let next = record
   tree.mounts.forEach((mount, i) => {
-    if (mount.files !== before[i] && mount.source !== '') next = keepMount(turn, next, mount)
+    if (mount.files !== before[i] && mount.source !== '') next = persistMount(ctx, next, mount)
   })
   return next
 }

@@ -7,10 +7,10 @@
  */
 
 import type { Container, Pod } from '../../api/types.generated.ts'
-import { rememberedByText } from '../../std/remembered.ts'
+import { memoizeByString } from '../../std/remembered.ts'
 import type { ContainerKind, ContainerRecord, PodRuntime } from '../runtime/runtime.ts'
 import { latestContainer } from '../runtime/runtime.ts'
-import { ruleFor } from './restart-rules.ts'
+import { matchingRestartRule } from './restart-rules.ts'
 
 const NO_CONTAINERS: readonly Container[] = []
 
@@ -38,7 +38,7 @@ export function kindOf(pod: Pod, name: string): ContainerKind {
 const PATHS = { init: 'initContainers', ephemeral: 'ephemeralContainers' } as const
 
 /** Memoized, because most Events refer to regular containers. */
-const regularPath = rememberedByText((name) => `spec.containers{${name}}`)
+const regularPath = memoizeByString((name) => `spec.containers{${name}}`)
 
 /** The involvedObject.fieldPath for an Event about a container. */
 export function fieldPathOf(pod: Pod, name: string): string {
@@ -57,7 +57,7 @@ export const RESTARTING_ALL = 'RestartingAllContainers'
 
 /** Whether the restart policy and rules restart a container that exited with this code. */
 export function restartsAfter(pod: Pod, container: Container, code: number): boolean {
-  if (hasRules(container) && ruleFor(container, code)) return true
+  if (hasRules(container) && matchingRestartRule(container, code)) return true
   const policy = container.restartPolicy ?? pod.spec?.restartPolicy ?? 'Always'
   return policy === 'Always' || (policy === 'OnFailure' && code !== 0)
 }

@@ -13,17 +13,17 @@ import type { FileTree } from '../../images/file-tree.ts'
 import type { FetchFailure } from '../../images/program.ts'
 import { type ProgramInput, type ProgramOutput, SIGNAL_NUMBERS, type SignalName } from '../../images/program.ts'
 import type { ImageContent } from '../../images/registry/image-content.ts'
-import { isAsked } from '../../images/web-server.ts'
+import { isControlCommand } from '../../images/web-server.ts'
 import { firstContainerId, statusOfContainer } from '../../kinds/core/pod/own-names.ts'
 import { hexId } from '../../std/hex-id.ts'
 import type { HttpRequest } from '../../std/http.ts'
 import { isMissingPart } from '../../std/part.ts'
-import { forgetful } from '../../std/remembered.ts'
+import { boundedWeakCache } from '../../std/remembered.ts'
 import type { Millis } from '../../std/time.ts'
-import { programNamed, standInOf } from '../programs/catalogue.ts'
+import { getProgram, standInOf } from '../programs/catalogue.ts'
 import type { NodeHost, NodeProgram } from '../programs/node-host.ts'
 import type { ImageOnDisk } from '../runtime/image-store.ts'
-import { type Inheritance, isStandIn, type Process, printed, withTime } from '../runtime/process.ts'
+import { appendOutput, type InitialEnvironment, isStandIn, type Process, withTime } from '../runtime/process.ts'
 import {
   type ContainerRecord,
   containerById,
@@ -33,21 +33,21 @@ import {
   withContainer,
   withProcess,
 } from '../runtime/runtime.ts'
-import { at, record as recordEvent, type Turn } from '../turn.ts'
-import { makesSubPaths } from './container-files.ts'
+import { at, type NodeContext, record as recordEvent } from '../turn.ts'
+import { hasSubPaths } from './container-files.ts'
 import { containerNamed, fieldPathOf, kindOf, RESTARTING_ALL } from './container-kind.ts'
 import { userOf } from './container-user.ts'
-import { type Answered, answerFor, listenerOn } from './local-request.ts'
+import { fetchFromPod, listenerOn, type PodResponse } from './local-request.ts'
 import { type PodRecord, withEntry } from './pod-record.ts'
-import { willBeNoticed } from './pod-worker.ts'
-import { wakeProbes } from './probe-schedule.ts'
+import { scheduleRelist } from './pod-worker.ts'
+import { resumeProbes } from './probe-schedule.ts'
 import {
   argumentsOf,
   type ContainerContext,
   contextOf,
   hostnameIn,
-  inheritanceOf,
-  keepChanges,
+  initialEnvironmentOf,
+  persistChanges,
   processOf,
   programFor,
   treeOf,
@@ -58,21 +58,27 @@ import { terminationMessage } from './termination-message.ts'
  * Derives the attempt from the Pod status when the runtime has no record. A restart by RestartAllContainers is already
  * counted.
  */
-const attemptAfter = (known: ContainerStatus | undefined): number =>
-  (known?.restartCount ?? 0) + (known?.containerID && known.state?.waiting?.reason !== RESTARTING_ALL ? 1 : 0)
+const attemptAfter = (lastStatus: ContainerStatus | undefined): number =>
+  (lastStatus?.restartCount ?? 0) +
+  (lastStatus?.containerID && lastStatus.state?.waiting?.reason !== RESTARTING_ALL ? 1 : 0)
 
-export function newContainer(turn: Turn, record: PodRecord, container: Container, image: ImageOnDisk): ContainerRecord {
+export function newContainer(
+  ctx: NodeContext,
+  record: PodRecord,
+  container: Container,
+  image: ImageOnDisk,
+): ContainerRecord {
   const { pod } = record
   const before = latestContainer(record.runtime, container.name)
-  const known = statusOfContainer(record.status, container.name)
-  const attempt = before ? before.attempt + 1 : attemptAfter(known)
+  const lastStatus = statusOfContainer(record.status, container.name)
+  const attempt = before ? before.attempt + 1 : attemptAfter(lastStatus)
   const { uid, gid, groups } = userOf(pod, container, image.content)
-  const standIn = standInOf(turn.machine.imageSettings, pod, container)
+  const standIn = standInOf(ctx.machine.imageSettings, pod, container)
   return {
     id:
       attempt === 0
         ? firstContainerId(pod.metadata.uid, container.name)
-        : hexId(turn.at.draw, 'container', pod.metadata.uid, container.name, attempt, turn.at.now),
+        : hexId(ctx.at.draw, 'container', pod.metadata.uid, container.name, attempt, ctx.at.now),
     name: container.name,
     kind: kindOf(pod, container.name),
     attempt,
@@ -81,7 +87,7 @@ export function newContainer(turn: Turn, record: PodRecord, container: Container
     imageName: image.names[0]!,
     imageDigest: image.imageId,
     stopSignal: image.content.stopSignal ?? 'SIGTERM',
-    createdAt: turn.at.now,
+    createdAt: ctx.at.now,
     startedAt: -1,
     finishedAt: -1,
     exitCode: 0,
@@ -95,7 +101,7 @@ export function newContainer(turn: Turn, record: PodRecord, container: Container
 }
 
 /** Returns runc's error for an invalid command or working directory. */
-export function startProblem(context: ContainerContext): string | undefined {
+export function containerStartError(context: ContainerContext): string | undefined {
   const { workingDir } = context.container
   const directory = workingDir && treeOf(context).stat(workingDir)
   if (directory && directory.kind !== 'directory')
@@ -104,67 +110,76 @@ export function startProblem(context: ContainerContext): string | undefined {
   return 'problem' in found ? found.problem : undefined
 }
 
-const FIRST: Process['purpose'] = { is: 'main' }
+const MAIN_PURPOSE: Process['purpose'] = { is: 'main' }
 
 const isMounted = ({ volumeMounts }: Container, below: string | undefined): boolean =>
   below !== undefined && volumeMounts?.some(({ mountPath }) => mountPath.startsWith(below)) === true
 
 /** Starts the main process of a newly created container. */
 export function startProcess(context: ContainerContext): PodRecord {
-  const { turn, record, container, running: made } = context
+  const { turn: ctx, record, container, running: created } = context
   if (container.workingDir && !treeOf(context).stat(container.workingDir))
     makeDirectories(treeOf(context), container.workingDir)
   // Accessing the filesystem creates missing subPaths in the shared volume.
-  if (makesSubPaths(container)) treeOf(context).stat('')
-  const first = { ...processOf(context, argumentsOf(context), made.id, FIRST), inheritance: inheritanceOf(context) }
-  const { beginning, readsBelow } = programNamed(first.program)
-  const isConfined = made.uid !== 0 || container.securityContext?.readOnlyRootFilesystem
-  const isOwn = isConfined || isAsked(first.argv) || isMounted(container, readsBelow)
-  if (beginning && !isOwn && isFree(record, beginning[1].listens))
-    return keepChanges(context, remembering(context, applied(turn, begun(context), first, ...beginning, false)))
-  const waiting = { ...begun(context), processes: withProcess(record.processes, first) }
-  return give(turn, keepChanges(context, waiting), made.id, { type: 'start' })
+  if (hasSubPaths(container)) treeOf(context).stat('')
+  const first = {
+    ...processOf(context, argumentsOf(context), created.id, MAIN_PURPOSE),
+    inheritance: initialEnvironmentOf(context),
+  }
+  const { beginning, configDir } = getProgram(first.program)
+  const isConfined = created.uid !== 0 || container.securityContext?.readOnlyRootFilesystem
+  const needsFullStart = isConfined || isControlCommand(first.argv) || isMounted(container, configDir)
+  if (beginning && !needsFullStart && arePortsFree(record, beginning[1].listens))
+    return persistChanges(
+      context,
+      cacheStart(context, applyOutput(ctx, markRunning(context), first, ...beginning, false)),
+    )
+  const waiting = { ...markRunning(context), processes: withProcess(record.processes, first) }
+  return deliverInput(ctx, persistChanges(context, waiting), created.id, { type: 'start' })
 }
 
-function begun({ turn, record, running: made }: ContainerContext, processes = record.processes): PodRecord {
-  const running: ContainerRecord = { ...made, state: 'running', startedAt: turn.at.now }
+function markRunning(
+  { turn: ctx, record, running: created }: ContainerContext,
+  processes = record.processes,
+): PodRecord {
+  const running: ContainerRecord = { ...created, state: 'running', startedAt: ctx.at.now }
   return { ...record, runtime: withContainer(record.runtime, running), processes }
 }
 
 /** The initial state of the last main process started from a container template. */
-interface Birth {
+interface StartSnapshot {
   readonly first: Process
   readonly content: ImageContent
-  readonly inheritance: Inheritance
+  readonly inheritance: InitialEnvironment
 }
 
-const lastBirths = forgetful<Container, Birth>()
+const startCache = boundedWeakCache<Container, StartSnapshot>()
 
 /** Caches the initial process state, if it does not depend on the individual Pod. */
-function remembering({ container, content, running }: ContainerContext, record: PodRecord): PodRecord {
+function cacheStart({ container, content, running }: ContainerContext, record: PodRecord): PodRecord {
   const first = processById(record.processes, running.id)!
   const { inheritance, environment } = first
-  if (inheritance && environment.length === 0 && !container.workingDir && !makesSubPaths(container))
-    lastBirths.set(container, { first, content, inheritance })
+  if (inheritance && environment.length === 0 && !container.workingDir && !hasSubPaths(container))
+    startCache.set(container, { first, content, inheritance })
   return record
 }
 
 /** Fast path: starts the container from the cached state of its template. Returns undefined on a cache miss. */
-export function startLikeLast(context: ContainerContext): PodRecord | undefined {
-  const { turn, record, container, content, running } = context
-  const last = running.standIn ? undefined : lastBirths.get(container)
-  if (last?.content !== content || last.inheritance !== inheritanceOf(context)) return undefined
-  if (!isFree(record, last.first.ports)) return undefined
+export function startFromCache(context: ContainerContext): PodRecord | undefined {
+  const { turn: ctx, record, container, content, running } = context
+  const last = running.standIn ? undefined : startCache.get(container)
+  if (last?.content !== content || last.inheritance !== initialEnvironmentOf(context)) return undefined
+  if (!arePortsFree(record, last.first.ports)) return undefined
   const { id } = running
-  const first = { ...last.first, id, container: id, output: withTime(last.first.output, turn.at.now) }
-  return wakeProbes(turn, begun(context, withProcess(record.processes, first)))
+  const first = { ...last.first, id, container: id, output: withTime(last.first.output, ctx.at.now) }
+  return resumeProbes(ctx, markRunning(context, withProcess(record.processes, first)))
 }
 
 /** A stand-in's ports are guesses, so they never keep a modelled server from binding. */
 const isBound = ({ processes }: PodRecord, port: number): boolean =>
   processes.some((other) => other.ports.includes(port) && !isStandIn(other))
 
-const isFree = (record: PodRecord, ports: readonly number[] = []): boolean =>
+const arePortsFree = (record: PodRecord, ports: readonly number[] = []): boolean =>
   !ports.some((port) => isBound(record, port))
 
 function makeDirectories(tree: FileTree, path: string): void {
@@ -176,28 +191,33 @@ function makeDirectories(tree: FileTree, path: string): void {
 }
 
 /** The result of delivering an input to a process. */
-export interface Given {
+export interface DeliveryResult {
   readonly record: PodRecord
   readonly output: ProgramOutput
   /** Whether repeating the input would give the same output. */
   readonly steady: boolean
 }
 
-export const give = (turn: Turn, record: PodRecord, id: string, input: ProgramInput): PodRecord =>
-  giveAsking(turn, record, id, input).record
+export const deliverInput = (ctx: NodeContext, record: PodRecord, id: string, input: ProgramInput): PodRecord =>
+  deliverWithOutput(ctx, record, id, input).record
 
-const NO_OUTPUT_AT_ALL: ProgramOutput = {}
+const EMPTY_OUTPUT: ProgramOutput = {}
 
-export function giveAsking(turn: Turn, record: PodRecord, id: string, input: ProgramInput): Given {
+export function deliverWithOutput(
+  ctx: NodeContext,
+  record: PodRecord,
+  id: string,
+  input: ProgramInput,
+): DeliveryResult {
   const instance = processById(record.processes, id)
   const running = instance && containerById(record.runtime, instance.container)
   const container = running && containerNamed(record.pod, running.name)
-  const dead = { record, output: NO_OUTPUT_AT_ALL, steady: true }
+  const dead = { record, output: EMPTY_OUTPUT, steady: true }
   if (!instance || !running || !container || instance.exiting !== undefined || running.state !== 'running') return dead
   let askedTime = false
   let current = record
-  let firstSaid = ''
-  const context = contextOf(turn, record, container, running)
+  let mainStdout = ''
+  const context = contextOf(ctx, record, container, running)
   const host: NodeHost = {
     argv: instance.argv,
     environment: instance.environment,
@@ -207,128 +227,135 @@ export function giveAsking(turn: Turn, record: PodRecord, id: string, input: Pro
     files: () => treeOf(context),
     now: () => {
       askedTime = true
-      return turn.at.now
+      return ctx.at.now
     },
-    draw: turn.at.draw,
+    draw: ctx.at.draw,
     isFirst: instance.purpose.is === 'main',
     hasInput: instance.purpose.is === 'main' ? container.stdin === true : instance.purpose.is === 'session',
     isAtTerminal:
       instance.purpose.is === 'main'
         ? container.tty === true
         : instance.purpose.is === 'session' && instance.purpose.terminal === true,
-    writeToFirst: (text) => {
-      firstSaid += text
+    writeToInitStdout: (text) => {
+      mainStdout += text
     },
     fetch: (name, port, request) => {
-      const [next, answer] = answerFor(turn, current, name, port, request, askPod)
+      const [next, response] = fetchFromPod(ctx, current, name, port, request, askPod)
       current = next
-      return answer
+      return response
     },
     ask: (nameserver, query) =>
-      turn.at.outside?.().resolve({ machine: turn.machine.name, pod: current.pod.metadata.uid }, nameserver, query),
+      ctx.at.outside?.().resolve({ machine: ctx.machine.name, pod: current.pod.metadata.uid }, nameserver, query),
     executable: (path) => imageProgram(context.content, path),
     isListening: (port) => isBound(record, port),
     container,
     pod: record.pod,
-    nodeView: () => turn.at.view,
-    watchedView: () => turn.at.outside!().look(),
-    kernel: () => ({ turn, pod: current, container, running }),
+    nodeView: () => ctx.at.view,
+    watchedView: () => ctx.at.outside!().look(),
+    kernel: () => ({ turn: ctx, pod: current, container, running }),
   }
-  const [state, output] = step(instance, input, host)
-  let next = keepChanges(context, applied(turn, current, instance, state, kept(instance, input, output), askedTime))
-  if (firstSaid) next = writeToFirst(turn, next, running.id, firstSaid)
+  const [state, output] = runProgram(instance, input, host)
+  let next = persistChanges(
+    context,
+    applyOutput(ctx, current, instance, state, withPendingTimer(instance, input, output), askedTime),
+  )
+  if (mainStdout) next = writeToMainProcess(ctx, next, running.id, mainStdout)
   return { record: next, output, steady: !askedTime && state === instance.state }
 }
 
 /** An exception while handling an HTTP request becomes a 500 response, and the program continues. */
-function step({ program, state }: Process, input: ProgramInput, host: NodeHost): readonly [unknown, ProgramOutput] {
+function runProgram(
+  { program, state }: Process,
+  input: ProgramInput,
+  host: NodeHost,
+): readonly [unknown, ProgramOutput] {
   try {
-    return programNamed(program).run(state, input, host)
+    return getProgram(program).run(state, input, host)
   } catch (fault) {
     if (input.type !== 'http' || !(fault instanceof Error) || isMissingPart(fault)) throw fault
     return [state, { response: { code: 500, headers: [], body: `kubefold: ${fault.message}\n` } }]
   }
 }
 
-function writeToFirst(turn: Turn, record: PodRecord, id: string, text: string): PodRecord {
+function writeToMainProcess(ctx: NodeContext, record: PodRecord, id: string, text: string): PodRecord {
   const first = processById(record.processes, id)
   if (!first) return record
-  const said = { ...first, output: printed(first.output, turn.at.now, 'stdout', text) }
-  return { ...record, processes: withProcess(record.processes, said) }
+  const logged = { ...first, output: appendOutput(first.output, ctx.at.now, 'stdout', text) }
+  return { ...record, processes: withProcess(record.processes, logged) }
 }
 
 /** Keeps a pending timer, unless this input is that timer firing. */
-const kept = (instance: Process, input: ProgramInput, output: ProgramOutput): ProgramOutput =>
+const withPendingTimer = (instance: Process, input: ProgramInput, output: ProgramOutput): ProgramOutput =>
   output.wakeAt === undefined && instance.wakeAt !== undefined && input.type !== 'woke'
     ? { ...output, wakeAt: instance.wakeAt }
     : output
 
-const DYING: Millis = 20
+const EXIT_DELAY: Millis = 20
 
-function asleep({ wakeAt: _woken, ...instance }: Process): Process {
+function withoutTimer({ wakeAt: _woken, ...instance }: Process): Process {
   return instance
 }
 
 /** Applies a program's output to its process: state, logs, ports, memory and timers. */
-function applied(
-  turn: Turn,
+function applyOutput(
+  ctx: NodeContext,
   record: PodRecord,
   instance: Process,
   state: unknown,
   output: ProgramOutput,
   askedTime: boolean,
 ): PodRecord {
-  const killed = output.memory !== undefined && overLimit(record, instance, output.memory)
+  const killed = output.memory !== undefined && exceedsMemoryLimit(record, instance, output.memory)
   const silent =
     !output.stdout && !output.stderr && !output.printed && output.listens === undefined && output.memory === undefined
   if (silent && state === instance.state && output.exit === undefined && output.wakeAt === instance.wakeAt)
     return record
-  const { now } = turn.at
-  let said = killed ? instance.output : printed(instance.output, now, 'stdout', output.stdout)
-  if (!killed) said = printed(said, now, 'stderr', output.stderr)
-  for (const { stream, text } of output.printed ?? []) said = printed(said, now, stream, text)
+  const { now } = ctx.at
+  let logged = killed ? instance.output : appendOutput(instance.output, now, 'stdout', output.stdout)
+  if (!killed) logged = appendOutput(logged, now, 'stderr', output.stderr)
+  for (const { stream, text } of output.printed ?? []) logged = appendOutput(logged, now, stream, text)
   let next: Process = {
-    ...(instance.wakeAt === undefined ? instance : asleep(instance)),
+    ...(instance.wakeAt === undefined ? instance : withoutTimer(instance)),
     state,
-    output: said,
+    output: logged,
     ports: output.listens ?? instance.ports,
     memory: output.memory ?? instance.memory,
   }
   if (output.milliCpu !== undefined) next = { ...next, milliCpu: output.milliCpu }
   if (output.unmetNeed !== undefined) next = { ...next, unmetNeed: output.unmetNeed }
   if (output.unmetNeed && output.unmetNeed !== instance.unmetNeed)
-    reportUnmetNeed(turn, record, instance, output.unmetNeed)
+    reportUnmetNeed(ctx, record, instance, output.unmetNeed)
   if (askedTime) next = { ...next, askedTime }
   const exit = killed ? 137 : output.exit
-  const wakeAt = exit === undefined ? output.wakeAt : now + DYING
+  const wakeAt = exit === undefined ? output.wakeAt : now + EXIT_DELAY
   if (exit !== undefined) next = { ...next, exiting: exit, ...(killed && { killedBy: 'OOM' as const }) }
   if (wakeAt !== undefined) next = { ...next, wakeAt }
   if (wakeAt !== undefined && wakeAt !== instance.wakeAt) {
-    at(turn, wakeAt, { type: 'process/woke', pod: record.pod.metadata.uid, process: instance.id, at: wakeAt })
+    at(ctx, wakeAt, { type: 'process/woke', pod: record.pod.metadata.uid, process: instance.id, at: wakeAt })
   }
   const changed = { ...record, processes: withProcess(record.processes, next) }
-  return instance.purpose.is === 'probe' ? changed : wakeProbes(turn, changed)
+  return instance.purpose.is === 'probe' ? changed : resumeProbes(ctx, changed)
 }
 
 /** Whether the process exceeds its container's memory limit and is OOM-killed. */
-function overLimit(record: PodRecord, instance: Process, memory: number): boolean {
+function exceedsMemoryLimit(record: PodRecord, instance: Process, memory: number): boolean {
   const name = containerById(record.runtime, instance.container)?.name
   const limit = name && containerNamed(record.pod, name)?.resources?.limits?.memory
-  const most = limit ? amountOf(limit as string) : 0
-  return most > 0 && memory > most
+  const limitBytes = limit ? amountOf(limit as string) : 0
+  return limitBytes > 0 && memory > limitBytes
 }
 
 /** Finds an executable that the image provides. */
 const imageProgram = ({ executables }: ImageContent, path: string): NodeProgram | undefined => {
-  const own = executables?.find((candidate) => candidate.path === path || candidate.path.endsWith(`bin/${path}`))
-  return own && programNamed(own.program)
+  const executable = executables?.find((candidate) => candidate.path === path || candidate.path.endsWith(`bin/${path}`))
+  return executable && getProgram(executable.program)
 }
 
-function reportUnmetNeed(turn: Turn, { pod, runtime }: PodRecord, instance: Process, unmetNeed: string): void {
+function reportUnmetNeed(ctx: NodeContext, { pod, runtime }: PodRecord, instance: Process, unmetNeed: string): void {
   const container = containerNamed(pod, containerById(runtime, instance.container)!.name)!
   if (container.readinessProbe) return
   recordEvent(
-    turn,
+    ctx,
     pod,
     'Warning',
     'Unhealthy',
@@ -338,13 +365,13 @@ function reportUnmetNeed(turn: Turn, { pod, runtime }: PodRecord, instance: Proc
 }
 
 export function signalContainer(
-  turn: Turn,
+  ctx: NodeContext,
   record: PodRecord,
   container: ContainerRecord,
   signal: SignalName,
 ): PodRecord {
-  if (signal === 'SIGKILL') return containerExited(turn, record, container, 128 + SIGNAL_NUMBERS.SIGKILL, 'Error')
-  return give(turn, record, container.id, { type: 'signal', signal })
+  if (signal === 'SIGKILL') return containerExited(ctx, record, container, 128 + SIGNAL_NUMBERS.SIGKILL, 'Error')
+  return deliverInput(ctx, record, container.id, { type: 'signal', signal })
 }
 
 /** Drops all process state except container logs, for one container or for all. */
@@ -355,27 +382,27 @@ export const logsOnly = (processes: Processes, container?: string): Processes =>
   })
 
 export function containerExited(
-  turn: Turn,
+  ctx: NodeContext,
   record: PodRecord,
   container: ContainerRecord,
   exitCode: number,
   reason: string,
 ): PodRecord {
-  const message = terminationMessage(turn, record, container, exitCode)
-  const ended: ContainerRecord = { ...container, state: 'exited', finishedAt: turn.at.now, exitCode, reason, message }
-  const buried: PodRecord = {
+  const message = terminationMessage(ctx, record, container, exitCode)
+  const ended: ContainerRecord = { ...container, state: 'exited', finishedAt: ctx.at.now, exitCode, reason, message }
+  const exited: PodRecord = {
     ...record,
     runtime: withContainer(record.runtime, ended),
     processes: logsOnly(record.processes, container.id),
     stopping: withEntry(record.stopping, container.id, undefined),
   }
-  const noticed = willBeNoticed(turn, buried)
-  return record.stopping[container.id] ? turn.podWorker.goOnAfterStopping(turn, noticed) : noticed
+  const noticed = scheduleRelist(ctx, exited)
+  return record.stopping[container.id] ? ctx.podWorker.goOnAfterStopping(ctx, noticed) : noticed
 }
 
 /** Runs an additional process in a container: an exec probe, a lifecycle hook or a session. */
 export function execute(
-  turn: Turn,
+  ctx: NodeContext,
   record: PodRecord,
   running: ContainerRecord,
   id: string,
@@ -384,20 +411,20 @@ export function execute(
 ): PodRecord | { readonly problem: string } {
   const container = containerNamed(record.pod, running.name)
   if (!container) return { problem: 'container not found' }
-  const context = contextOf(turn, record, container, running)
+  const context = contextOf(ctx, record, container, running)
   const found = programFor(context, argv, purpose.is)
   if ('problem' in found) return { problem: found.problem }
   const instance = processOf(context, argv, id, purpose)
-  const begun = { ...record, processes: withProcess(record.processes, instance) }
-  return give(turn, begun, id, { type: 'start' })
+  const markRunning = { ...record, processes: withProcess(record.processes, instance) }
+  return deliverInput(ctx, markRunning, id, { type: 'start' })
 }
 
 const REFUSED: FetchFailure = { error: 'refused' }
 
 /** Sends a request to the process that listens on the port. */
-export function askPod(turn: Turn, record: PodRecord, port: number, request: HttpRequest): Answered {
+export function askPod(ctx: NodeContext, record: PodRecord, port: number, request: HttpRequest): PodResponse {
   const server = listenerOn(record, port)
   if (!server) return { record, answer: REFUSED, steady: true }
-  const given = giveAsking(turn, record, server.id, { type: 'http', port, request })
+  const given = deliverWithOutput(ctx, record, server.id, { type: 'http', port, request })
   return { record: given.record, answer: given.output.response ?? REFUSED, steady: given.steady }
 }

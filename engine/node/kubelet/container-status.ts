@@ -7,9 +7,9 @@
  */
 
 import type { Container, ContainerState, ContainerStatus } from '../../api/types.generated.ts'
-import { forgetful, remembered } from '../../std/remembered.ts'
+import { boundedWeakCache, memoize } from '../../std/remembered.ts'
 import { timestamp } from '../../std/time.ts'
-import { type ContainerRecord, latestContainer, toldId } from '../runtime/runtime.ts'
+import { type ContainerRecord, latestContainer, statusContainerId } from '../runtime/runtime.ts'
 import {
   containersOf,
   ephemeralContainersOf,
@@ -34,7 +34,7 @@ const INITIALIZING = waitingState('PodInitializing')
 /** The startedAt of a container that never started. */
 const NEVER = '1970-01-01T00:00:00Z'
 
-const endedState = (container: ContainerRecord): ContainerState => ({
+const terminatedState = (container: ContainerRecord): ContainerState => ({
   terminated: {
     exitCode: container.exitCode,
     reason: container.reason,
@@ -55,13 +55,13 @@ function runningState(startedAt: string): ContainerState {
 
 function stateOf(container: ContainerRecord, before: ContainerState): ContainerState {
   if (container.state === 'running') return runningState(timestamp(container.startedAt))
-  return container.state === 'exited' ? endedState(container) : before
+  return container.state === 'exited' ? terminatedState(container) : before
 }
 
 type MountStatus = NonNullable<ContainerStatus['volumeMounts']>
 
 /** Memoized, because all Pods of a template report the same mounts. */
-const mountsTold = remembered(
+const mountStatuses = memoize(
   (mounts: NonNullable<Container['volumeMounts']>) =>
     mounts.map(({ name, mountPath, readOnly }) =>
       readOnly ? { name, mountPath, readOnly: true, recursiveReadOnly: 'Disabled' } : { name, mountPath },
@@ -69,7 +69,7 @@ const mountsTold = remembered(
 )
 
 function addMounts(status: StatusDraft, { volumeMounts }: Container): void {
-  if (volumeMounts && volumeMounts.length > 0) status.volumeMounts = mountsTold(volumeMounts)
+  if (volumeMounts && volumeMounts.length > 0) status.volumeMounts = mountStatuses(volumeMounts)
 }
 
 type StatusDraft = { -readonly [Key in keyof ContainerStatus]: ContainerStatus[Key] }
@@ -82,9 +82,9 @@ type Amounts = Readonly<Record<string, string>>
 
 /** Sets the allocated and actual resources. `had` holds the old values during a resize. */
 function addResources(status: StatusDraft, { resources }: Container, had: ContainerStatus['resources']): void {
-  const says = resources?.limits !== undefined || resources?.requests !== undefined
-  if (says && resources.requests) status.allocatedResources = resources.requests as Amounts
-  status.resources = had ?? (says ? resources : NO_RESOURCES)
+  const hasResources = resources?.limits !== undefined || resources?.requests !== undefined
+  if (hasResources && resources.requests) status.allocatedResources = resources.requests as Amounts
+  status.resources = had ?? (hasResources ? resources : NO_RESOURCES)
 }
 
 const ROOT_USER: NonNullable<ContainerStatus['user']> = { linux: { uid: 0, gid: 0, supplementalGroups: [0] } }
@@ -94,7 +94,7 @@ const userOf = ({ uid, gid, groups }: ContainerRecord): NonNullable<ContainerSta
     ? ROOT_USER
     : { linux: { uid, gid, supplementalGroups: groups } }
 
-function unseen(
+function defaultStatus(
   container: Container,
   old: ContainerStatus | undefined,
   waiting: ContainerState,
@@ -114,7 +114,7 @@ function unseen(
   return status
 }
 
-function seenStatus(
+function observedStatus(
   container: Container,
   latest: ContainerRecord,
   previous: ContainerRecord | undefined,
@@ -130,7 +130,7 @@ function seenStatus(
     restartCount: latest.attempt,
     image: latest.imageName,
     imageID: latest.imageDigest,
-    containerID: toldId(latest),
+    containerID: statusContainerId(latest),
     started: false,
   }
   addResources(status, container, had)
@@ -140,7 +140,7 @@ function seenStatus(
 }
 
 /** Sets the waiting state after a failed start, and moves a terminated state to lastState. */
-function beWaiting(status: StatusDraft, failure: Failure): void {
+function setWaiting(status: StatusDraft, failure: Failure): void {
   if (status.state?.terminated) status.lastState = status.state
   status.state = waitingState(failure.reason, failure.message)
 }
@@ -155,31 +155,31 @@ function statusOf(
   const waiting = initContainersOf(pod).length > 0 ? INITIALIZING : CREATING
   const latest = latestContainer(seen, container.name)
   const had = record.had[container.name]
-  if (latest && !isInit && !had && !latest.standIn?.rule?.needs && isPlain(container, latest, old))
-    return firstRun(container, latest)
+  if (latest && !isInit && !had && !latest.standIn?.rule?.needs && isUnprobedFirstRun(container, latest, old))
+    return firstRunStatus(container, latest)
   const previous = seen.containers.find((other) => other.name === container.name && other !== latest)
   const status = latest
-    ? seenStatus(container, latest, previous, old, waiting, had)
-    : unseen(container, old, waiting, isInit)
+    ? observedStatus(container, latest, previous, old, waiting, had)
+    : defaultStatus(container, old, waiting, isInit)
   const failure = record.failures[container.name]
   const isDone = isInit && !isSidecar(container) && succeeded(latest)
-  if (failure && !isDone && shouldRestart(pod, container, seen)) beWaiting(status, failure)
-  beProbed(status, record, container, isInit)
+  if (failure && !isDone && shouldRestart(pod, container, seen)) setWaiting(status, failure)
+  applyProbeResults(status, record, container, isInit)
   return status
 }
 
 /** Whether the container is in its first run and has no startup or readiness probe. */
-const isPlain = (
+const isUnprobedFirstRun = (
   { startupProbe, readinessProbe }: Container,
   { state, attempt }: ContainerRecord,
   old: ContainerStatus | undefined,
 ): boolean =>
   state === 'running' && attempt === 0 && !startupProbe && !readinessProbe && old?.lastState?.terminated === undefined
 
-const lastFirstRun = forgetful<Container, ContainerStatus>()
+const lastFirstRun = boundedWeakCache<Container, ContainerStatus>()
 
 /** Fast path: containers of one template that started in the same second share a status object. */
-function firstRun(container: Container, latest: ContainerRecord): ContainerStatus {
+function firstRunStatus(container: Container, latest: ContainerRecord): ContainerStatus {
   const last = lastFirstRun.get(container)
   const isSame =
     last?.state === runningState(timestamp(latest.startedAt)) &&
@@ -187,25 +187,25 @@ function firstRun(container: Container, latest: ContainerRecord): ContainerStatu
     last.image === latest.imageName &&
     last.user === userOf(latest)
   if (isSame) return last
-  const status = seenStatus(container, latest, undefined, undefined, NO_STATE, undefined)
+  const status = observedStatus(container, latest, undefined, undefined, NO_STATE, undefined)
   status.started = status.ready = true
   lastFirstRun.set(container, status)
   return status
 }
 
 /** With a readiness probe, an unmet need fails the probe instead, so that its thresholds apply. */
-const isHeldBack = (record: PodRecord, { name, readinessProbe }: Container): boolean =>
+const hasUnmetDependency = (record: PodRecord, { name, readinessProbe }: Container): boolean =>
   !readinessProbe && unmetNeedOf(record, name) !== ''
 
 /** Sets `started` and `ready` from the probe results. */
-function beProbed(status: StatusDraft, record: PodRecord, container: Container, isInit: boolean): void {
+function applyProbeResults(status: StatusDraft, record: PodRecord, container: Container, isInit: boolean): void {
   const { probes } = record
   const { state, containerID } = status
   status.started = state?.running !== undefined && isStarted(probes, container, containerID)
   status.ready =
     isInit && !isSidecar(container)
       ? state?.terminated?.exitCode === 0
-      : status.started && isReady(probes, container, containerID) && !isHeldBack(record, container)
+      : status.started && isReady(probes, container, containerID) && !hasUnmetDependency(record, container)
 }
 
 const byName = (statuses: readonly ContainerStatus[] | undefined, name: string): ContainerStatus | undefined =>
@@ -220,19 +220,19 @@ export const initStatuses = (record: PodRecord): readonly ContainerStatus[] => {
 }
 
 /** Sorts by name, as upstream does. */
-const inOrder = (statuses: ContainerStatus[]): readonly ContainerStatus[] =>
+const sortByName = (statuses: ContainerStatus[]): readonly ContainerStatus[] =>
   statuses.length < 2 ? statuses : statuses.sort((one, other) => (one.name < other.name ? -1 : 1))
 
 /** The initial statuses, shared by all Pods of a template. */
-const newStatuses = remembered((containers: readonly Container[]) =>
-  inOrder(containers.map((container) => unseen(container, undefined, CREATING, false))),
+const initialStatuses = memoize((containers: readonly Container[]) =>
+  sortByName(containers.map((container) => defaultStatus(container, undefined, CREATING, false))),
 )
 
 export function regularStatuses(record: PodRecord): readonly ContainerStatus[] {
   const { pod, status, seen } = record
   if (!status.containerStatuses && !pod.spec.initContainers && seen.containers.length === 0)
-    return newStatuses(containersOf(pod))
-  return inOrder(
+    return initialStatuses(containersOf(pod))
+  return sortByName(
     containersOf(pod).map((container) =>
       statusOf(record, container, byName(status.containerStatuses, container.name), false),
     ),
@@ -247,4 +247,4 @@ function ephemeralStatus(record: PodRecord, container: Container): ContainerStat
 }
 
 export const ephemeralStatuses = (record: PodRecord): readonly ContainerStatus[] =>
-  inOrder(ephemeralContainersOf(record.pod).map((container) => ephemeralStatus(record, container)))
+  sortByName(ephemeralContainersOf(record.pod).map((container) => ephemeralStatus(record, container)))

@@ -36,8 +36,8 @@ const groupOf = (content: ImageContent, group: string): number =>
   Number(accountRow(imageFiles(content), GROUP, group)?.[2] ?? group)
 
 /** Every Pod has a securityContext object, and most are empty. */
-function saysSomething(shared: Pod['spec']['securityContext']): boolean {
-  for (const _field in shared) return true
+function hasAnyField(podSecurity: Pod['spec']['securityContext']): boolean {
+  for (const _field in podSecurity) return true
   return false
 }
 
@@ -46,18 +46,23 @@ const ROOT: User = { uid: 0, gid: 0, groups: [0] }
 const sorted = (groups: Iterable<number>): readonly number[] => [...new Set(groups)].sort((one, other) => one - other)
 
 export function userOf({ spec }: Pod, container: Container, content: ImageContent): User {
-  const own = container.securityContext
-  const shared = spec.securityContext
-  const said = own?.runAsUser ?? shared?.runAsUser ?? content.user
-  if (said === undefined && !own && !saysSomething(shared)) return ROOT
-  const user = String(said ?? '0')
+  const containerSecurity = container.securityContext
+  const podSecurity = spec.securityContext
+  const configuredUser = containerSecurity?.runAsUser ?? podSecurity?.runAsUser ?? content.user
+  if (configuredUser === undefined && !containerSecurity && !hasAnyField(podSecurity)) return ROOT
+  const user = String(configuredUser ?? '0')
   const [name = '0', group] = user.split(':')
   const account = accountOf(content, name)
   const uid = account?.uid ?? Number(name)
   const gid =
-    own?.runAsGroup ?? shared?.runAsGroup ?? (group === undefined ? (account?.gid ?? 0) : groupOf(content, group))
-  const strict = shared?.supplementalGroupsPolicy === 'Strict'
-  const extra = [...(shared?.supplementalGroups ?? []), ...(shared?.fsGroup === undefined ? [] : [shared.fsGroup])]
+    containerSecurity?.runAsGroup ??
+    podSecurity?.runAsGroup ??
+    (group === undefined ? (account?.gid ?? 0) : groupOf(content, group))
+  const strict = podSecurity?.supplementalGroupsPolicy === 'Strict'
+  const extra = [
+    ...(podSecurity?.supplementalGroups ?? []),
+    ...(podSecurity?.fsGroup === undefined ? [] : [podSecurity.fsGroup]),
+  ]
   if (uid === 0 && gid === 0 && extra.length === 0) return ROOT
   return { uid, gid, groups: sorted([gid, ...(strict ? [] : (account?.groups ?? [])), ...extra]) }
 }

@@ -16,30 +16,30 @@ type Resources = NonNullable<Container['resources']>
 export const PERIOD_MICROSECONDS = 100_000
 
 /** The kernel's minimum CFS quota, in microseconds. */
-const LEAST_QUOTA = 1000
+const MIN_QUOTA = 1000
 
-export const FEWEST_SHARES = 2
-const MOST_SHARES = 262_144
+export const MIN_SHARES = 2
+const MAX_SHARES = 262_144
 
 /** Converts the CPU request to CPU shares. */
 export function sharesOf({ requests, limits }: Resources): number {
-  const wanted = Math.floor((milliOf(requests?.cpu ?? limits?.cpu) * 1024) / 1000)
-  return Math.min(Math.max(wanted, FEWEST_SHARES), MOST_SHARES)
+  const shares = Math.floor((milliOf(requests?.cpu ?? limits?.cpu) * 1024) / 1000)
+  return Math.min(Math.max(shares, MIN_SHARES), MAX_SHARES)
 }
 
 /** Converts CPU shares to a cgroup v2 weight from 1 to 10000. */
 const weightOf = (resources: Resources): number =>
-  1 + Math.floor(((sharesOf(resources) - FEWEST_SHARES) * 9999) / (MOST_SHARES - FEWEST_SHARES))
+  1 + Math.floor(((sharesOf(resources) - MIN_SHARES) * 9999) / (MAX_SHARES - MIN_SHARES))
 
 /** The CFS quota in microseconds per period, or undefined without a CPU limit. */
 export const quotaOf = ({ limits }: Resources): number | undefined =>
-  limits?.cpu === undefined ? undefined : Math.max(LEAST_QUOTA, (milliOf(limits.cpu) * PERIOD_MICROSECONDS) / 1000)
+  limits?.cpu === undefined ? undefined : Math.max(MIN_QUOTA, (milliOf(limits.cpu) * PERIOD_MICROSECONDS) / 1000)
 
 /** The container's actual resources, which lag the spec during a resize. */
 export const resourcesOf = ({ had }: PodRecord, container: Container): Resources =>
   had[container.name] ?? container.resources ?? {}
 
-export function controlGroupMount(record: PodRecord, container: Container): Mount {
+export function cgroupMount(record: PodRecord, container: Container): Mount {
   const resources = resourcesOf(record, container)
   const { limits } = resources
   const quota = quotaOf(resources) ?? 'max'

@@ -4,7 +4,7 @@
  * Upstream: pkg/kubelet/active_deadline.go
  */
 import { instantOf } from '../../std/time.ts'
-import { at, record as recordEvent, type Turn } from '../turn.ts'
+import { at, type NodeContext, record as recordEvent } from '../turn.ts'
 import { type PodRecord, withWorker } from './pod-record.ts'
 
 const MESSAGE = 'Pod was active on the node longer than the specified deadline'
@@ -17,15 +17,15 @@ function deadline({ pod, status }: PodRecord): number | undefined {
 }
 
 /** Schedules the deadline. Called once per Pod. */
-export function deadlineOf(turn: Turn, record: PodRecord): void {
+export function scheduleActiveDeadline(ctx: NodeContext, record: PodRecord): void {
   const when = deadline(record)
-  if (when !== undefined) at(turn, when, { type: 'deadline/passed', pod: record.pod.metadata.uid })
+  if (when !== undefined) at(ctx, when, { type: 'deadline/passed', pod: record.pod.metadata.uid })
 }
 
 /** Marks the Pod as failed if its deadline has passed. As upstream, this records an Event on every sync. */
-export function evictedIfLate(turn: Turn, record: PodRecord): PodRecord {
+export function enforceActiveDeadline(ctx: NodeContext, record: PodRecord): PodRecord {
   const when = deadline(record)
-  if (when === undefined || turn.at.now < when) return record
-  recordEvent(turn, record.pod, 'Normal', 'DeadlineExceeded', MESSAGE)
+  if (when === undefined || ctx.at.now < when) return record
+  recordEvent(ctx, record.pod, 'Normal', 'DeadlineExceeded', MESSAGE)
   return withWorker(record, { eviction: { reason: 'DeadlineExceeded', message: MESSAGE, fails: true } })
 }

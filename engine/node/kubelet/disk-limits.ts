@@ -5,7 +5,7 @@
  * Upstream: pkg/kubelet/eviction/eviction_manager.go (localStorageEviction)
  * Left out: logs are not counted.
  */
-import { wholePodAmounts } from '../../api/pod-amounts.ts'
+import { effectivePodResources } from '../../api/pod-amounts.ts'
 import { amountOf } from '../../api/quantity-units.ts'
 import type { Pod } from '../../api/types.generated.ts'
 import { type Files, noFiles } from '../../images/file-tree.ts'
@@ -16,12 +16,12 @@ import { sizeOf } from '../programs/room.ts'
 import { imageOf } from '../runtime/image-store.ts'
 import { type ContainerRecord, NO_PROCESSES } from '../runtime/runtime.ts'
 import type { Machine } from '../slice.ts'
-import { after, around, record as recordEvent, type Turn } from '../turn.ts'
+import { type NodeContext, randomLatency, record as recordEvent, scheduleAfter } from '../turn.ts'
 import { NONE, type PodRecord, withWorker } from './pod-record.ts'
-import { wake } from './pod-worker.ts'
+import { requestSync } from './pod-worker.ts'
 
 /** The average delay until the next disk usage measurement. */
-const UNTIL_MEASURED: Millis = seconds(45)
+const MEASUREMENT_DELAY: Millis = seconds(45)
 
 const GRACE_SECONDS = 1
 
@@ -29,7 +29,7 @@ const GRACE_SECONDS = 1
 const CRITICAL_PRIORITY = 2_000_000_000
 
 /** The size of the files that differ from `original`. Unchanged subtrees are skipped. */
-export function bytesOver(original: Files, files: Files): number {
+export function changedBytes(original: Files, files: Files): number {
   let bytes = 0
   visitDifferences(original, files, (_path, before, node) => {
     if (node && (before?.text !== node.text || before.size !== node.size)) bytes += sizeOf(node)
@@ -38,25 +38,28 @@ export function bytesOver(original: Files, files: Files): number {
 }
 
 /** The size of a container's writable layer, in bytes. */
-export const writtenBy = (
+export const writableLayerBytes = (
   { images }: Pick<Machine, 'images'>,
   { layers }: PodRecord,
   { id, imageDigest }: ContainerRecord,
-): number => (layers[id] ? bytesOver(imageFiles(imageOf(images, imageDigest)?.content), layers[id]) : 0)
+): number => (layers[id] ? changedBytes(imageFiles(imageOf(images, imageDigest)?.content), layers[id]) : 0)
 
-interface Use {
+interface Usage {
   readonly bytes: number
   readonly limit: unknown
   readonly complaint: (limit: string) => string
 }
 
 /** Lists usage against each limit, in upstream's order. */
-function uses(turn: Turn, record: PodRecord): readonly Use[] {
+function storageUsages(ctx: NodeContext, record: PodRecord): readonly Usage[] {
   const { pod, runtime } = record
   const volumes = (pod.spec.volumes ?? []).flatMap(({ name, emptyDir }) =>
-    emptyDir ? [{ name, emptyDir, bytes: bytesOver(noFiles, record.volumes[name] ?? noFiles) }] : [],
+    emptyDir ? [{ name, emptyDir, bytes: changedBytes(noFiles, record.volumes[name] ?? noFiles) }] : [],
   )
-  const containers = runtime.containers.map((one) => ({ name: one.name, bytes: writtenBy(turn.machine, record, one) }))
+  const containers = runtime.containers.map((container) => ({
+    name: container.name,
+    bytes: writableLayerBytes(ctx.machine, record, container),
+  }))
   const onDisk = [...containers, ...volumes.filter(({ emptyDir }) => emptyDir.medium !== 'Memory')]
   return [
     ...volumes.map(({ name, emptyDir, bytes }) => ({
@@ -66,12 +69,12 @@ function uses(turn: Turn, record: PodRecord): readonly Use[] {
     })),
     {
       bytes: onDisk.reduce((sum, { bytes }) => sum + bytes, 0),
-      limit: wholePodAmounts(pod, 'limits')['ephemeral-storage'],
+      limit: effectivePodResources(pod, 'limits')['ephemeral-storage'],
       complaint: (limit) => `Pod ephemeral local storage usage exceeds the total limit of containers ${limit}. `,
     },
     ...containers.map(({ name, bytes }) => ({
       bytes,
-      limit: pod.spec.containers.find((one) => one.name === name)?.resources?.limits?.['ephemeral-storage'],
+      limit: pod.spec.containers.find((container) => container.name === name)?.resources?.limits?.['ephemeral-storage'],
       complaint: (limit: string) => `Container ${name} exceeded its local ephemeral storage limit "${limit}". `,
     })),
   ]
@@ -81,27 +84,27 @@ const isLimited = ({ spec }: Pod): boolean =>
   (spec.volumes ?? []).some(({ emptyDir }) => emptyDir?.sizeLimit) ||
   spec.containers.some(({ resources }) => resources?.limits?.['ephemeral-storage'])
 
-function whyTooMuch(turn: Turn, record: PodRecord): string | undefined {
+function evictionMessage(ctx: NodeContext, record: PodRecord): string | undefined {
   if (!isLimited(record.pod)) return undefined
-  const excess = uses(turn, record).find(({ bytes, limit }) => limit && bytes > amountOf(String(limit)))
+  const excess = storageUsages(ctx, record).find(({ bytes, limit }) => limit && bytes > amountOf(String(limit)))
   return excess?.complaint(String(excess.limit))
 }
 
 /** Called after a write. Schedules a measurement if the Pod now exceeds a limit. */
-export function measureLater(turn: Turn, record: PodRecord): PodRecord {
+export function scheduleDiskCheck(ctx: NodeContext, record: PodRecord): PodRecord {
   const { uid } = record.pod.metadata
-  if (whyTooMuch(turn, record))
-    after(turn, around(turn, UNTIL_MEASURED, 'disk', uid), { type: 'disk/measured', pod: uid })
+  if (evictionMessage(ctx, record))
+    scheduleAfter(ctx, randomLatency(ctx, MEASUREMENT_DELAY, 'disk', uid), { type: 'disk/measured', pod: uid })
   return record
 }
 
-export function onDiskMeasured(turn: Turn, record: PodRecord): PodRecord {
+export function onDiskMeasured(ctx: NodeContext, record: PodRecord): PodRecord {
   const { pod, worker, mirror } = record
-  const message = worker.phase === 'syncing' ? whyTooMuch(turn, record) : undefined
+  const message = worker.phase === 'syncing' ? evictionMessage(ctx, record) : undefined
   if (!message || mirror !== undefined || (pod.spec.priority ?? 0) >= CRITICAL_PRIORITY) return record
-  recordEvent(turn, pod, 'Warning', 'Evicted', message)
+  recordEvent(ctx, pod, 'Warning', 'Evicted', message)
   const eviction = { reason: 'Evicted', message }
-  return wake(turn, withWorker(record, { phase: 'terminating', graceSeconds: GRACE_SECONDS, eviction }))
+  return requestSync(ctx, withWorker(record, { phase: 'terminating', graceSeconds: GRACE_SECONDS, eviction }))
 }
 
 /** Removes all of a Pod's containers with their logs and writable layers. */

@@ -8,87 +8,89 @@
 import type { PodStatus } from '../../api/types.generated.ts'
 import { isTerminalPhase } from '../../kinds/core/pod/pod-state.ts'
 import type { Millis } from '../../std/time.ts'
-import { removePod } from '../network/host-local.ts'
+import { cniDel } from '../network/host-local.ts'
 import { readySandbox } from '../runtime/runtime.ts'
-import { after, around, type Turn } from '../turn.ts'
-import { hold } from './admission.ts'
+import { type NodeContext, randomLatency, scheduleAfter } from '../turn.ts'
+import { accountRequests } from './admission.ts'
 import { initContainersOf } from './container-kind.ts'
-import { evictedIfLate } from './deadline.ts'
+import { enforceActiveDeadline } from './deadline.ts'
 import { withoutContainers } from './disk-limits.ts'
 import { NONE, type PodRecord, withWorker } from './pod-record.ts'
-import { generateStatus } from './pod-status.ts'
-import { finished, relistNow } from './pod-worker.ts'
-import { roomWasMade } from './size.ts'
+import { generatePodStatus } from './pod-status.ts'
+import { completeWork, relistNow } from './pod-worker.ts'
+import { retryDeferredResizes } from './size.ts'
 import { stopContainers } from './stop-container.ts'
-import { deleteWhenDone, tellStatus } from './tell-status.ts'
+import { deleteIfTerminated, setPodStatus } from './tell-status.ts'
 
-const STOPPING_SANDBOX: Millis = 100
+const SANDBOX_STOP_TIME: Millis = 100
 
-export function endPod(turn: Turn, record: PodRecord): PodRecord {
-  const judged = evictedIfLate(turn, record)
-  return killEverything(turn, tellStatus(turn, judged, generateStatus(turn, judged, false).status), 'end')
+export function syncTerminatingPod(ctx: NodeContext, record: PodRecord): PodRecord {
+  const checked = enforceActiveDeadline(ctx, record)
+  return killPod(ctx, setPodStatus(ctx, checked, generatePodStatus(ctx, checked, false).status), 'end')
 }
 
-export function killEverything(turn: Turn, record: PodRecord, during: 'sync' | 'end'): PodRecord {
+export function killPod(ctx: NodeContext, record: PodRecord, during: 'sync' | 'end'): PodRecord {
   const waiting = withWorker(record, { step: { is: 'ending', during } })
   const running = record.runtime.containers.filter(({ state }) => state === 'running')
   const kills = running.map((container) => ({ container, message: `Stopping container ${container.name}` }))
-  return kills.length === 0 ? turn.podWorker.goOnAfterStopping(turn, waiting) : stopContainers(turn, waiting, kills)
+  return kills.length === 0 ? ctx.podWorker.goOnAfterStopping(ctx, waiting) : stopContainers(ctx, waiting, kills)
 }
 
-export function stopSandbox(turn: Turn, record: PodRecord): PodRecord {
+export function stopSandbox(ctx: NodeContext, record: PodRecord): PodRecord {
   const { uid } = record.pod.metadata
-  const delay = readySandbox(record.runtime) ? around(turn, STOPPING_SANDBOX, 'stop', uid) : 0
-  after(turn, delay, { type: 'sandbox/stopped', pod: uid })
+  const delay = readySandbox(record.runtime) ? randomLatency(ctx, SANDBOX_STOP_TIME, 'stop', uid) : 0
+  scheduleAfter(ctx, delay, { type: 'sandbox/stopped', pod: uid })
   return record
 }
 
-function withoutSandbox(turn: Turn, record: PodRecord): PodRecord {
-  const network = removePod(turn.machine.network, record.pod.metadata.uid)
-  if (network !== turn.machine.network) turn.machine = { ...turn.machine, network }
+function withoutSandbox(ctx: NodeContext, record: PodRecord): PodRecord {
+  const network = cniDel(ctx.machine.network, record.pod.metadata.uid)
+  if (network !== ctx.machine.network) ctx.machine = { ...ctx.machine, network }
   const sandboxes = record.runtime.sandboxes.map((sandbox) => (sandbox.ready ? { ...sandbox, ready: false } : sandbox))
   return { ...record, runtime: { ...record.runtime, sandboxes } }
 }
 
-export function onSandboxStopped(turn: Turn, record: PodRecord): PodRecord {
+export function onSandboxStopped(ctx: NodeContext, record: PodRecord): PodRecord {
   const { step } = record.worker
   if (step?.is !== 'ending') return record
-  const stopped = withoutSandbox(turn, record)
-  if (step.during === 'sync') return relistNow(turn, finished(turn, stopped))
-  const judged = evictedIfLate(turn, { ...stopped, seen: stopped.runtime, relistAt: null })
-  const told = tellStatus(turn, judged, generateStatus(turn, judged, true).status)
+  const stopped = withoutSandbox(ctx, record)
+  if (step.during === 'sync') return relistNow(ctx, completeWork(ctx, stopped))
+  const checked = enforceActiveDeadline(ctx, { ...stopped, seen: stopped.runtime, relistAt: null })
+  const reported = setPodStatus(ctx, checked, generatePodStatus(ctx, checked, true).status)
   // Release the resources now, because the scheduler reuses them as soon as it sees the terminal phase.
-  hold(turn, record.pod, -1)
-  roomWasMade(turn)
-  return finished(turn, withWorker(told, { phase: 'terminated', again: true }))
+  accountRequests(ctx, record.pod, -1)
+  retryDeferredResizes(ctx)
+  return completeWork(ctx, withWorker(reported, { phase: 'terminated', again: true }))
 }
 
 /** Cleans up after all containers have stopped. */
-export function podHasEnded(turn: Turn, record: PodRecord): PodRecord {
-  const judged = evictedIfLate(turn, record)
-  const last = tellStatus(turn, judged, withFinalPhase(judged, generateStatus(turn, judged, true).status))
+export function syncTerminatedPod(ctx: NodeContext, record: PodRecord): PodRecord {
+  const checked = enforceActiveDeadline(ctx, record)
+  const last = setPodStatus(ctx, checked, withFinalPhase(checked, generatePodStatus(ctx, checked, true).status))
   const { eviction } = record.worker
   const left = eviction && !eviction.fails ? withoutContainers(last) : last
   const cleared = withWorker({ ...left, volumes: NONE, probes: NONE }, { phase: 'ended', step: null })
-  return record.removed ? forgotten(turn, cleared) : deleteWhenDone(turn, cleared)
+  return record.removed ? scheduleForget(ctx, cleared) : deleteIfTerminated(ctx, cleared)
 }
 
 /** Schedules removal of the record of a Pod whose API object is already gone. */
-const forgotten = (turn: Turn, record: PodRecord): PodRecord => {
-  after(turn, 0, { type: 'pod/forgotten', pod: record.pod.metadata.uid })
+const scheduleForget = (ctx: NodeContext, record: PodRecord): PodRecord => {
+  scheduleAfter(ctx, 0, { type: 'pod/forgotten', pod: record.pod.metadata.uid })
   return record
 }
 
 /** A Pod that is terminated before reaching a terminal phase is Failed. */
 function withFinalPhase(record: PodRecord, status: PodStatus): PodStatus {
   if (isTerminalPhase(status.phase)) return status
-  const containerStatuses = hadBegun(record) ? status.containerStatuses?.map(lost) : status.containerStatuses
+  const containerStatuses = wasInitialized(record)
+    ? status.containerStatuses?.map(markStatusUnknown)
+    : status.containerStatuses
   return { ...status, phase: 'Failed', ...(containerStatuses && { containerStatuses }) }
 }
 
 type ContainerStatuses = NonNullable<PodStatus['containerStatuses']>
 
-const lost = (status: ContainerStatuses[number]): ContainerStatuses[number] =>
+const markStatusUnknown = (status: ContainerStatuses[number]): ContainerStatuses[number] =>
   status.state?.terminated
     ? status
     : {
@@ -105,12 +107,12 @@ const lost = (status: ContainerStatuses[number]): ContainerStatuses[number] =>
       }
 
 /** Whether the Pod's stored status shows that its init containers completed. */
-function hadBegun({ pod }: PodRecord): boolean {
+function wasInitialized({ pod }: PodRecord): boolean {
   const inits = initContainersOf(pod)
   if (inits.length === 0) return true
-  const begun = (pod.status?.containerStatuses ?? []).some(
+  const hasStarted = (pod.status?.containerStatuses ?? []).some(
     (status) => status.state?.running || status.state?.terminated,
   )
   const last = pod.status?.initContainerStatuses?.find(({ name }) => name === inits.at(-1)!.name)
-  return begun || last?.state?.terminated?.exitCode === 0
+  return hasStarted || last?.state?.terminated?.exitCode === 0
 }

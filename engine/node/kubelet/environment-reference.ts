@@ -5,16 +5,16 @@
  */
 import type { Container, EnvVar, Pod } from '../../api/types.generated.ts'
 import { textOfBase64 } from '../../std/base64.ts'
-import type { Turn } from '../turn.ts'
+import type { NodeContext } from '../turn.ts'
 import { containerNamed } from './container-kind.ts'
-import type { DataHolder, Found } from './environment.ts'
-import { fromFile } from './environment-file.ts'
+import type { DataHolder, ResolvedValue } from './environment.ts'
+import { resolveFileKeyRef } from './environment-file.ts'
 import { type FieldContext, fieldValue, resourceValue } from './field-reference.ts'
 import { missing } from './missing-reference.ts'
 
-function fromConfigMap(turn: Turn, pod: Pod, variable: EnvVar): Found {
+function fromConfigMap(ctx: NodeContext, pod: Pod, variable: EnvVar): ResolvedValue {
   const { name = '', key, optional } = variable.valueFrom!.configMapKeyRef!
-  const map = turn.at.view.get<DataHolder>('configmaps', `${pod.metadata.namespace}/${name}`)
+  const map = ctx.at.view.get<DataHolder>('configmaps', `${pod.metadata.namespace}/${name}`)
   const value = map?.data?.[key]
   if (value !== undefined || optional) return value
   return missing(
@@ -22,9 +22,9 @@ function fromConfigMap(turn: Turn, pod: Pod, variable: EnvVar): Found {
   )
 }
 
-function fromSecret(turn: Turn, pod: Pod, variable: EnvVar): Found {
+function fromSecret(ctx: NodeContext, pod: Pod, variable: EnvVar): ResolvedValue {
   const { name = '', key, optional } = variable.valueFrom!.secretKeyRef!
-  const secret = turn.at.view.get<DataHolder>('secrets', `${pod.metadata.namespace}/${name}`)
+  const secret = ctx.at.view.get<DataHolder>('secrets', `${pod.metadata.namespace}/${name}`)
   const value = secret?.data?.[key]
   if (value !== undefined) return textOfBase64(value)
   if (optional) return undefined
@@ -33,12 +33,17 @@ function fromSecret(turn: Turn, pod: Pod, variable: EnvVar): Found {
   )
 }
 
-export function fromReference(turn: Turn, container: Container, variable: EnvVar, context: FieldContext): Found {
+export function resolveValueFrom(
+  ctx: NodeContext,
+  container: Container,
+  variable: EnvVar,
+  context: FieldContext,
+): ResolvedValue {
   const source = variable.valueFrom!
   if (source.fieldRef) return fieldValue(source.fieldRef.fieldPath, context)
-  if (source.configMapKeyRef) return fromConfigMap(turn, context.pod, variable)
-  if (source.secretKeyRef) return fromSecret(turn, context.pod, variable)
-  if (source.fileKeyRef) return fromFile(turn, context.pod, source.fileKeyRef)
+  if (source.configMapKeyRef) return fromConfigMap(ctx, context.pod, variable)
+  if (source.secretKeyRef) return fromSecret(ctx, context.pod, variable)
+  if (source.fileKeyRef) return resolveFileKeyRef(ctx, context.pod, source.fileKeyRef)
   if (!source.resourceFieldRef) return missing(`kubefold does not model this source of the variable ${variable.name}`)
   const { containerName } = source.resourceFieldRef
   const owner = containerName ? (containerNamed(context.pod, containerName) ?? container) : container

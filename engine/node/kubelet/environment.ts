@@ -7,13 +7,13 @@
 
 import type { KubeObject } from '../../api/object.ts'
 import type { Container, EnvFromSource, Pod } from '../../api/types.generated.ts'
-import type { Environment, Inheritance } from '../runtime/process.ts'
-import type { Turn } from '../turn.ts'
-import { fromReference } from './environment-reference.ts'
+import type { Environment, InitialEnvironment } from '../runtime/process.ts'
+import type { NodeContext } from '../turn.ts'
+import { resolveValueFrom } from './environment-reference.ts'
 import type { FieldContext } from './field-reference.ts'
-import { decoded } from './held-data.ts'
+import { decodeData } from './held-data.ts'
 import { isMissing, type MissingReference, missing } from './missing-reference.ts'
-import { servicesAround, serviceVariables } from './service-environment.ts'
+import { linkedServices, serviceVariables } from './service-environment.ts'
 
 export interface DataHolder extends KubeObject {
   readonly data?: Readonly<Record<string, string>>
@@ -21,59 +21,73 @@ export interface DataHolder extends KubeObject {
 }
 
 /** Expands `$(NAME)` if it is defined. `$$` is a literal dollar sign. */
-export function expand(text: string, known: ReadonlyMap<string, string>): string {
+export function expand(text: string, variables: ReadonlyMap<string, string>): string {
   if (!text.includes('$')) return text
   return text.replace(/\$(?:\$|\(([^()]*)\))/g, (whole, name: string | undefined) => {
     if (name === undefined) return '$'
-    return known.get(name) ?? whole
+    return variables.get(name) ?? whole
   })
 }
 
-export type Found = string | undefined | MissingReference
+export type ResolvedValue = string | undefined | MissingReference
 
-function wholeSource(turn: Turn, pod: Pod, source: EnvFromSource): Readonly<Record<string, string>> | MissingReference {
+function resolveEnvFrom(
+  ctx: NodeContext,
+  pod: Pod,
+  source: EnvFromSource,
+): Readonly<Record<string, string>> | MissingReference {
   const { configMapRef, secretRef } = source
   const reference = configMapRef ?? secretRef
   const resource = configMapRef ? 'configmaps' : 'secrets'
-  const object = turn.at.view.get<DataHolder>(resource, `${pod.metadata.namespace}/${reference?.name}`)
-  if (object) return (configMapRef ? object.data : decoded(object.data)) ?? {}
+  const object = ctx.at.view.get<DataHolder>(resource, `${pod.metadata.namespace}/${reference?.name}`)
+  if (object) return (configMapRef ? object.data : decodeData(object.data)) ?? {}
   if (reference?.optional) return {}
   return missing(`${configMapRef ? 'configmap' : 'secret'} "${reference?.name}" not found`)
 }
 
 /** Adds the `envFrom` sources in order. */
-function addSources(turn: Turn, container: Container, context: FieldContext, into: Map<string, string>): Found {
+function addEnvFrom(
+  ctx: NodeContext,
+  container: Container,
+  context: FieldContext,
+  into: Map<string, string>,
+): ResolvedValue {
   for (const source of container.envFrom ?? []) {
-    const values = wholeSource(turn, context.pod, source)
+    const values = resolveEnvFrom(ctx, context.pod, source)
     if (isMissing(values)) return values
     for (const [key, value] of Object.entries(values)) into.set(`${source.prefix ?? ''}${key}`, value)
   }
   return undefined
 }
 
-function addVariables(turn: Turn, container: Container, context: FieldContext, into: Map<string, string>): Found {
-  const known = new Map(serviceVariables(servicesAround(turn, context.pod)))
-  for (const [name, value] of into) known.set(name, value)
+function addVariables(
+  ctx: NodeContext,
+  container: Container,
+  context: FieldContext,
+  into: Map<string, string>,
+): ResolvedValue {
+  const variables = new Map(serviceVariables(linkedServices(ctx, context.pod)))
+  for (const [name, value] of into) variables.set(name, value)
   for (const variable of container.env ?? []) {
     const value = variable.valueFrom
-      ? fromReference(turn, container, variable, context)
-      : expand(variable.value ?? '', known)
+      ? resolveValueFrom(ctx, container, variable, context)
+      : expand(variable.value ?? '', variables)
     if (isMissing(value)) return value
     if (value === undefined) continue
     into.set(variable.name, value)
-    known.set(variable.name, value)
+    variables.set(variable.name, value)
   }
   return undefined
 }
 
 /** The variables that the container spec defines, or the first unresolved reference. */
 export function containerEnvironment(
-  turn: Turn,
+  ctx: NodeContext,
   container: Container,
   context: FieldContext,
 ): ReadonlyMap<string, string> | MissingReference {
   const values = new Map<string, string>()
-  const problem = addSources(turn, container, context, values) ?? addVariables(turn, container, context, values)
+  const problem = addEnvFrom(ctx, container, context, values) ?? addVariables(ctx, container, context, values)
   return isMissing(problem) ? problem : values
 }
 
@@ -82,7 +96,7 @@ export const hasReferences = ({ env, envFrom }: Container): boolean =>
   envFrom !== undefined || (env?.some(({ valueFrom }) => valueFrom !== undefined) ?? false)
 
 /** Variables from the spec come first and override Service variables. */
-export function variablesOf({ own, services }: Inheritance): ReadonlyMap<string, string> {
+export function variablesOf({ own, services }: InitialEnvironment): ReadonlyMap<string, string> {
   const ofServices = serviceVariables(services)
   return own.length === 0 ? ofServices : new Map([...own, ...ofServices, ...own])
 }

@@ -1,26 +1,26 @@
 /** Resolves a command to an executable of the image or a shell builtin, with runc's error messages. */
 import type { FileTree } from '../../images/file-tree.ts'
 import type { ImageContent } from '../../images/registry/image-content.ts'
-import { installedIn } from '../../images/registry/image-files.ts'
+import { installedCommands } from '../../images/registry/image-files.ts'
 
 export type Executable = { readonly program: string } | { readonly problem: string }
 
 export const PATH = ['/usr/local/sbin', '/usr/local/bin', '/usr/sbin', '/usr/bin', '/sbin', '/bin'] as const
 
-const problem = (name: string, why: string): Executable => ({ problem: `exec: "${name}": ${why}` })
+const execError = (name: string, cause: string): Executable => ({ problem: `exec: "${name}": ${cause}` })
 
 /** Whether the executable is a file on the PATH, such as a script in the image or one installed at runtime. */
 const isAdded = (name: string, { shell }: ImageContent, tree: () => FileTree): boolean =>
-  Boolean(shell) && PATH.some((place) => tree().stat(`${place}/${name}`))
+  Boolean(shell) && PATH.some((directory) => tree().stat(`${directory}/${name}`))
 
-function inPath(name: string, content: ImageContent, tree: () => FileTree): Executable {
+function lookPath(name: string, content: ImageContent, tree: () => FileTree): Executable {
   for (const directory of PATH) {
-    const own = content.executables?.find(({ path }) => path === `${directory}/${name}`)
-    if (own) return { program: own.program }
+    const executable = content.executables?.find(({ path }) => path === `${directory}/${name}`)
+    if (executable) return { program: executable.program }
   }
-  return installedIn(content).includes(name) || isAdded(name, content, tree)
+  return installedCommands(content).includes(name) || isAdded(name, content, tree)
     ? { program: 'shell' }
-    : problem(name, 'executable file not found in $PATH')
+    : execError(name, 'executable file not found in $PATH')
 }
 
 export function executableFor(argv: readonly string[], content: ImageContent, tree: () => FileTree): Executable {
@@ -29,13 +29,13 @@ export function executableFor(argv: readonly string[], content: ImageContent, tr
 }
 
 function executableNamed(name: string, content: ImageContent, tree: () => FileTree): Executable {
-  if (!name.includes('/')) return inPath(name, content, tree)
-  const own = content.executables?.find(({ path }) => path === name)
-  if (own) return { program: own.program }
+  if (!name.includes('/')) return lookPath(name, content, tree)
+  const executable = content.executables?.find(({ path }) => path === name)
+  if (executable) return { program: executable.program }
   const base = name.slice(name.lastIndexOf('/') + 1)
-  if (/^\/(usr\/)?s?bin\//.test(name) && installedIn(content).includes(base)) return { program: 'shell' }
+  if (/^\/(usr\/)?s?bin\//.test(name) && installedCommands(content).includes(base)) return { program: 'shell' }
   const node = tree().stat(name)
-  if (!node) return problem(name, `stat ${name}: no such file or directory`)
+  if (!node) return execError(name, `stat ${name}: no such file or directory`)
   if (node.kind === 'file' && node.mode & 0o111 && content.shell) return { program: 'shell' }
-  return problem(name, 'permission denied')
+  return execError(name, 'permission denied')
 }

@@ -5,11 +5,11 @@
  */
 import type { KubeObject } from '../../api/object.ts'
 import type { Node } from '../../api/types.generated.ts'
-import { askOfNode } from '../node-patch.ts'
-import type { Turn } from '../turn.ts'
+import { patchNode } from '../node-patch.ts'
+import type { NodeContext } from '../turn.ts'
 
-export function offerAll(turn: Turn, node: KubeObject): void {
+export function syncExtendedResources(ctx: NodeContext, node: KubeObject): void {
   const { capacity = {}, allocatable = {} } = (node as Node).status ?? {}
-  const more = Object.entries(capacity).filter(([name]) => !(name in allocatable))
-  askOfNode(turn, 'status', { status: { allocatable: Object.fromEntries(more) } })
+  const extended = Object.entries(capacity).filter(([name]) => !(name in allocatable))
+  patchNode(ctx, 'status', { status: { allocatable: Object.fromEntries(extended) } })
 }

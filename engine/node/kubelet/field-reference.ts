@@ -20,7 +20,7 @@ export interface FieldContext {
 const SUBSCRIPT = /^metadata\.(labels|annotations)\['(.*)'\]$/
 
 /** Formats one `key="value"` per line. */
-const lines = (map: Readonly<Record<string, string>> | undefined): string =>
+const formatMap = (map: Readonly<Record<string, string>> | undefined): string =>
   Object.entries(map ?? {})
     .sort(([one], [other]) => (one < other ? -1 : 1))
     .map(([key, value]) => `${key}=${goQuote(value)}`)
@@ -30,8 +30,8 @@ const FIELDS: Readonly<Record<string, (context: FieldContext) => string>> = {
   'metadata.name': ({ pod }) => pod.metadata.name,
   'metadata.namespace': ({ pod }) => pod.metadata.namespace ?? '',
   'metadata.uid': ({ pod }) => pod.metadata.uid,
-  'metadata.labels': ({ pod }) => lines(pod.metadata.labels),
-  'metadata.annotations': ({ pod }) => lines(pod.metadata.annotations),
+  'metadata.labels': ({ pod }) => formatMap(pod.metadata.labels),
+  'metadata.annotations': ({ pod }) => formatMap(pod.metadata.annotations),
   'spec.nodeName': ({ pod }) => pod.spec.nodeName ?? '',
   'spec.serviceAccountName': ({ pod }) => pod.spec.serviceAccountName ?? '',
   'status.hostIP': ({ hostIp }) => hostIp,
@@ -59,9 +59,9 @@ const ALLOCATABLE: Readonly<Record<string, (capacity: Capacity) => number>> = {
 export function resourceValue(selector: ResourceFieldSelector, container: Container, context: FieldContext): string {
   const [which, ...rest] = selector.resource.split('.')
   const resource = rest.join('.')
-  const claimed = container.resources?.[which as 'limits' | 'requests']?.[resource]
+  const declared = container.resources?.[which as 'limits' | 'requests']?.[resource]
   const fallback = which === 'limits' ? (ALLOCATABLE[resource]?.(context.allocatable) ?? 0) : 0
-  const amount = claimed === undefined ? fallback : amountOf(claimed as string)
+  const amount = declared === undefined ? fallback : amountOf(declared as string)
   const divisor = amountOf(selector.divisor as string | undefined) || 1
   return String(Math.ceil(amount / divisor - 1e-9))
 }

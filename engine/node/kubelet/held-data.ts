@@ -4,9 +4,9 @@ import type { DataHolder } from './environment.ts'
 
 type Texts = Readonly<Record<string, string>>
 
-export const decoded = (data: Texts = {}): Texts =>
+export const decodeData = (data: Texts = {}): Texts =>
   Object.fromEntries(Object.entries(data).map(([key, value]) => [key, textOfBase64(value)]))
 
 /** The volume files of a ConfigMap or Secret. */
-export const filesIn = ({ kind, data, binaryData }: DataHolder): Texts =>
-  kind === 'Secret' ? decoded(data) : { ...data, ...decoded(binaryData) }
+export const dataFilesOf = ({ kind, data, binaryData }: DataHolder): Texts =>
+  kind === 'Secret' ? decodeData(data) : { ...data, ...decodeData(binaryData) }

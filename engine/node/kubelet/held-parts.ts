@@ -9,23 +9,23 @@ import type { PodRecord } from './pod-record.ts'
 
 type Volumes = PodRecord['volumes']
 
-export const isPart = ({ subPath, subPathExpr }: Omit<VolumeMount, 'name'>): boolean =>
+export const hasSubPath = ({ subPath, subPathExpr }: Omit<VolumeMount, 'name'>): boolean =>
   Boolean(subPath) || Boolean(subPathExpr)
 
 /** The key of a container's snapshot of a volume. Volume names cannot contain spaces. */
-export const heldPart = (volume: string, containerId: string): string => `${volume} ${containerId}`
+export const snapshotKey = (volume: string, containerId: string): string => `${volume} ${containerId}`
 
 /** Snapshots the volumes that are about to be refreshed, for running containers that mount them by subPath. */
-export function heldParts({ pod, runtime, volumes }: PodRecord, renewed: ReadonlySet<string>): Volumes {
-  const held: Record<string, Files> = {}
+export function subPathSnapshots({ pod, runtime, volumes }: PodRecord, refreshed: ReadonlySet<string>): Volumes {
+  const snapshots: Record<string, Files> = {}
   for (const { id, name, state } of runtime.containers) {
     if (state !== 'running') continue
     const { volumeMounts = [] } = containerNamed(pod, name) ?? {}
     for (const mount of volumeMounts) {
-      const key = heldPart(mount.name, id)
+      const key = snapshotKey(mount.name, id)
       const files = volumes[key] ?? volumes[mount.name]
-      if (isPart(mount) && renewed.has(mount.name) && files) held[key] = files
+      if (hasSubPath(mount) && refreshed.has(mount.name) && files) snapshots[key] = files
     }
   }
-  return held
+  return snapshots
 }

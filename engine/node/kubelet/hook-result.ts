@@ -1,20 +1,21 @@
 /** Continues starting or stopping a container when its lifecycle hook has finished. */
 import type { HookName } from '../fact.ts'
 import type { ContainerRecord } from '../runtime/runtime.ts'
-import type { Turn } from '../turn.ts'
+import type { NodeContext } from '../turn.ts'
 import type { PodRecord } from './pod-record.ts'
 import { onPostStartFinished, postStartFailed } from './start-containers.ts'
-import { hookFailed, onPreStopFinished } from './stop-container.ts'
+import { onPreStopFinished, recordPreStopFailure } from './stop-container.ts'
 
 export function onHookFinished(
-  turn: Turn,
+  turn: NodeContext,
   record: PodRecord,
   container: ContainerRecord,
   hook: HookName,
   problem: string | undefined,
 ): PodRecord {
   if (hook === 'preStop') {
-    if (problem !== undefined && record.stopping[container.id]?.stage === 'hook') hookFailed(turn, record, container)
+    if (problem !== undefined && record.stopping[container.id]?.stage === 'hook')
+      recordPreStopFailure(turn, record, container)
     return onPreStopFinished(turn, record, container)
   }
   const { step } = record.worker

@@ -9,7 +9,7 @@ import { isFetchFailure } from '../../images/program.ts'
 import { seconds } from '../../std/time.ts'
 import type { HookName } from '../fact.ts'
 import { type ContainerRecord, readySandbox, withoutProcess } from '../runtime/runtime.ts'
-import { after, type Turn } from '../turn.ts'
+import { type NodeContext, scheduleAfter } from '../turn.ts'
 import { containerNamed } from './container-kind.ts'
 import { portNumber } from './container-ports.ts'
 import { askPod, execute } from './container-process.ts'
@@ -20,10 +20,10 @@ const hookProcess = (container: ContainerRecord, hook: HookName): string => `${c
 
 type Finish = (delay: number, problem?: string) => void
 
-const finishing =
-  (turn: Turn, record: PodRecord, container: ContainerRecord, hook: HookName): Finish =>
+const hookCompleter =
+  (ctx: NodeContext, record: PodRecord, container: ContainerRecord, hook: HookName): Finish =>
   (delay, problem) =>
-    after(turn, delay, {
+    scheduleAfter(ctx, delay, {
       type: 'hook/finished',
       pod: record.pod.metadata.uid,
       container: container.id,
@@ -32,37 +32,37 @@ const finishing =
     })
 
 export function runHook(
-  turn: Turn,
+  ctx: NodeContext,
   record: PodRecord,
   container: ContainerRecord,
   hook: HookName,
   handler: LifecycleHandler,
 ): PodRecord {
-  const finish = finishing(turn, record, container, hook)
-  if (handler.exec) return runCommand(turn, record, container, hook, handler.exec.command ?? [], finish)
-  if (handler.httpGet) return runRequest(turn, record, container, handler.httpGet, finish)
+  const finish = hookCompleter(ctx, record, container, hook)
+  if (handler.exec) return runExecHandler(ctx, record, container, hook, handler.exec.command ?? [], finish)
+  if (handler.httpGet) return runHttpHandler(ctx, record, container, handler.httpGet, finish)
   finish(seconds(Number(handler.sleep?.seconds ?? 0)))
   return record
 }
 
-function runCommand(
-  turn: Turn,
+function runExecHandler(
+  ctx: NodeContext,
   record: PodRecord,
   container: ContainerRecord,
   hook: HookName,
   command: readonly string[],
   finish: Finish,
 ): PodRecord {
-  const begun = execute(turn, record, container, hookProcess(container, hook), { is: 'hook', hook }, command)
-  if (!('problem' in begun)) return begun
-  finish(50, begun.problem)
+  const result = execute(ctx, record, container, hookProcess(container, hook), { is: 'hook', hook }, command)
+  if (!('problem' in result)) return result
+  finish(50, result.problem)
   return record
 }
 
 type HttpGet = NonNullable<LifecycleHandler['httpGet']>
 
-function runRequest(
-  turn: Turn,
+function runHttpHandler(
+  ctx: NodeContext,
   record: PodRecord,
   container: ContainerRecord,
   { host, port, path, scheme, httpHeaders }: HttpGet,
@@ -70,21 +70,21 @@ function runRequest(
 ): PodRecord {
   const spec = containerNamed(record.pod, container.name)
   const number = (spec && portNumber(spec, port)) ?? 0
-  const ip = readySandbox(record.runtime)?.ip || turn.machine.identity.address
+  const ip = readySandbox(record.runtime)?.ip || ctx.machine.identity.address
   const headers = (httpHeaders ?? []).map(({ name, value }) => [name, value] as const)
   const request = {
     method: 'GET',
     path: path ?? '/',
     headers,
     body: '',
-    remote: `${turn.machine.identity.address}:40000`,
+    remote: `${ctx.machine.identity.address}:40000`,
     local: `${ip}:${number}`,
   }
-  const { record: asked, answer } = askPod(turn, record, number, request)
+  const { record: updated, answer } = askPod(ctx, record, number, request)
   const url = `${(scheme ?? 'HTTP').toLowerCase()}://${host || ip}:${number}${path ?? '/'}`
   if (isFetchFailure(answer)) finish(5, `Get "${url}": dial tcp ${ip}:${number}: connect: connection refused`)
   else finish(answer.after ?? 5)
-  return asked
+  return updated
 }
 
 /** Kills the process of a preStop hook that timed out. */

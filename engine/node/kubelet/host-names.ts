@@ -8,15 +8,15 @@ import type { MachineIdentity } from '../slice.ts'
 
 const CLUSTER_DOMAIN = 'cluster.local'
 const CLUSTER_DNS = '10.96.0.10'
-const LONGEST_HOSTNAME = 63
+const MAX_HOSTNAME_LENGTH = 63
 
 const domainOf = ({ metadata, spec }: Pod): string | undefined =>
   spec.subdomain ? `${spec.subdomain}.${metadata.namespace}.svc.${CLUSTER_DOMAIN}` : undefined
 
-const shortened = (name: string): string => name.slice(0, LONGEST_HOSTNAME).replace(/[-.]+$/, '')
+const truncateHostname = (name: string): string => name.slice(0, MAX_HOSTNAME_LENGTH).replace(/[-.]+$/, '')
 
 const shortName = ({ metadata, spec }: Pod): string =>
-  spec.hostname || (metadata.name.length > LONGEST_HOSTNAME ? shortened(metadata.name) : metadata.name)
+  spec.hostname || (metadata.name.length > MAX_HOSTNAME_LENGTH ? truncateHostname(metadata.name) : metadata.name)
 
 export function hostnameOf(pod: Pod, machine: string): string {
   if (pod.spec.hostnameOverride) return pod.spec.hostnameOverride
@@ -39,9 +39,9 @@ const aliasLines = ({ spec }: Pod): readonly string[] => {
 }
 
 export function hostsFile(pod: Pod, podIp: string, machine: string, identity: MachineIdentity): string {
-  const written = (lines: readonly string[]) => `${lines.join('\n')}\n`
+  const joinLines = (lines: readonly string[]) => `${lines.join('\n')}\n`
   if (pod.spec.hostNetwork)
-    return written([
+    return joinLines([
       '# Kubernetes-managed hosts file (host network).',
       ...LOCAL,
       `${identity.address}\t${machine}`,
@@ -50,7 +50,7 @@ export function hostsFile(pod: Pod, podIp: string, machine: string, identity: Ma
   const name = pod.spec.hostnameOverride ?? shortName(pod)
   const domain = pod.spec.hostnameOverride ? undefined : domainOf(pod)
   const own = domain ? `${podIp}\t${name}.${domain}\t${name}` : `${podIp}\t${name}`
-  return written(['# Kubernetes-managed hosts file.', ...LOCAL, ...MORE_LOCAL, own, ...aliasLines(pod)])
+  return joinLines(['# Kubernetes-managed hosts file.', ...LOCAL, ...MORE_LOCAL, own, ...aliasLines(pod)])
 }
 
 interface Resolver {
@@ -87,7 +87,7 @@ function mergeOptions(base: readonly string[], own: readonly string[]): readonly
   return [...kept, ...own]
 }
 
-export function resolverFile(pod: Pod, identity: MachineIdentity): string {
+export function resolvConf(pod: Pod, identity: MachineIdentity): string {
   const base = baseResolver(pod, identity)
   const config = pod.spec.dnsConfig
   const own = (config?.options ?? []).map(({ name, value }) => (value === undefined ? `${name}` : `${name}:${value}`))

@@ -7,12 +7,12 @@
 import type { Pod } from '../../api/types.generated.ts'
 
 /** Marks image volumes in the start queue. Container names cannot contain spaces. */
-export const MARK = 'volume '
+export const IMAGE_VOLUME_PREFIX = 'volume '
 
-export const isImageVolume = (name: string): boolean => name.startsWith(MARK)
+export const isImageVolume = (name: string): boolean => name.startsWith(IMAGE_VOLUME_PREFIX)
 
 /** Prepends the Pod's image volumes to the start queue. */
 export function withImageVolumes({ spec }: Pod, containers: readonly string[]): readonly string[] {
   const volumes = spec.volumes?.filter(({ image }) => image)
-  return volumes?.length ? [...volumes.map(({ name }) => MARK + name), ...containers] : containers
+  return volumes?.length ? [...volumes.map(({ name }) => IMAGE_VOLUME_PREFIX + name), ...containers] : containers
 }

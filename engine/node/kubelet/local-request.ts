@@ -6,7 +6,7 @@ import type { FetchFailure } from '../../images/program.ts'
 import type { HttpRequest, HttpResponse } from '../../std/http.ts'
 import { isStandIn, type Process } from '../runtime/process.ts'
 import { containerById, readySandbox } from '../runtime/runtime.ts'
-import type { Turn } from '../turn.ts'
+import type { NodeContext } from '../turn.ts'
 import type { PodRecord } from './pod-record.ts'
 
 /** The process of a pod that serves a port. A modelled server takes precedence over a stand-in. */
@@ -21,7 +21,7 @@ export function listenerOn(record: PodRecord, port: number): Process | undefined
   return standIn
 }
 
-export interface Answered {
+export interface PodResponse {
   readonly record: PodRecord
   readonly answer: HttpResponse | FetchFailure
   readonly steady: boolean
@@ -31,19 +31,19 @@ const isLocal = (record: PodRecord, host: string): boolean =>
   host === 'localhost' || host.startsWith('127.') || host === readySandbox(record.runtime)?.ip
 
 /** Sends a request from a process in the Pod. Nonlocal destinations go through the cluster network. */
-export function answerFor(
-  turn: Turn,
+export function fetchFromPod(
+  ctx: NodeContext,
   record: PodRecord,
   host: string,
   port: number,
   request: HttpRequest,
-  askPod: (turn: Turn, record: PodRecord, port: number, request: HttpRequest) => Answered,
+  sendToPod: (ctx: NodeContext, record: PodRecord, port: number, request: HttpRequest) => PodResponse,
 ): readonly [PodRecord, HttpResponse | FetchFailure] {
-  const isElsewhere = record.pod.spec.hostNetwork && !listenerOn(record, port)
-  if (isLocal(record, host) && !isElsewhere) {
-    const { record: asked, answer } = askPod(turn, record, port, request)
-    return [asked, answer]
+  const isHostService = record.pod.spec.hostNetwork && !listenerOn(record, port)
+  if (isLocal(record, host) && !isHostService) {
+    const { record: updated, answer } = sendToPod(ctx, record, port, request)
+    return [updated, answer]
   }
-  const from = { machine: turn.machine.name, pod: record.pod.metadata.uid }
-  return [record, turn.at.outside?.().dial(from, host, port, request, turn) ?? { error: 'unreachable' }]
+  const from = { machine: ctx.machine.name, pod: record.pod.metadata.uid }
+  return [record, ctx.at.outside?.().dial(from, host, port, request, ctx) ?? { error: 'unreachable' }]
 }

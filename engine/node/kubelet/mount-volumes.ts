@@ -11,64 +11,64 @@ import { ancestors, directory, type Files, link, noFiles, parentOf, textFile } f
 import { setSorted } from '../../std/sorted.ts'
 import { timestamp } from '../../std/time.ts'
 import { readySandbox } from '../runtime/runtime.ts'
-import type { Turn } from '../turn.ts'
-import { hostPathProblem, makeHostPath } from './host-path.ts'
+import type { NodeContext } from '../turn.ts'
+import { checkHostPathType, makeHostPath } from './host-path.ts'
 import { isMissing, type MissingReference } from './missing-reference.ts'
 import type { PodRecord } from './pod-record.ts'
-import { type Content, contentOf, contextFor } from './volume-content.ts'
-import { unclaimed, unmodelledSourceOf } from './volume-source.ts'
+import { type Content, contentOf, fieldContextFor } from './volume-content.ts'
+import { resolveVolume, unmodelledSourceOf } from './volume-source.ts'
 
-export interface MountProblem {
+export interface MountFailure {
   readonly volume: string
   /** The message of the FailedMount Event. */
   readonly message: string
 }
 
 /** Volume types whose source may be missing. */
-const NEEDS_LOOKING: readonly (keyof Volume)[] = ['configMap', 'secret', 'hostPath', 'projected']
+const FALLIBLE_SOURCES: readonly (keyof Volume)[] = ['configMap', 'secret', 'hostPath', 'projected']
 
 /** The projected volume with the token, CA certificate and namespace. It can always be mounted. */
 export const isServiceAccountVolume = ({ name }: Volume): boolean => name.startsWith('kube-api-access-')
 
-const isTokens = (volume: Volume): boolean => volume.projected !== undefined && isServiceAccountVolume(volume)
+const isTokenVolume = (volume: Volume): boolean => volume.projected !== undefined && isServiceAccountVolume(volume)
 
 /** Returns the error of the first volume that cannot be mounted. */
-export function mountProblem(turn: Turn, pod: Pod): MountProblem | undefined {
+export function findMountFailure(ctx: NodeContext, pod: Pod): MountFailure | undefined {
   for (const named of pod.spec.volumes ?? []) {
-    if (isTokens(named)) continue
-    const volume = unclaimed(turn, pod, named)
+    if (isTokenVolume(named)) continue
+    const volume = resolveVolume(ctx, pod, named)
     if (isMissing(volume)) return { volume: named.name, message: volume.problem }
-    const problem = setUpProblem(turn, pod, volume)
+    const problem = setUpError(ctx, pod, volume)
     if (problem)
       return { volume: named.name, message: `MountVolume.SetUp failed for volume "${volume.name}" : ${problem}` }
   }
   return undefined
 }
 
-function setUpProblem(turn: Turn, pod: Pod, volume: Volume): string | undefined {
+function setUpError(ctx: NodeContext, pod: Pod, volume: Volume): string | undefined {
   const unknown = unmodelledSourceOf(volume)
   if (unknown) return `kubefold does not model ${unknown} volumes on machines`
-  if (isServiceAccountVolume(volume) || !NEEDS_LOOKING.some((kind) => volume[kind] !== undefined)) return undefined
-  return (volume.hostPath ? hostPathProblem(turn, volume.hostPath) : contentProblem(turn, pod, volume))?.problem
+  if (isServiceAccountVolume(volume) || !FALLIBLE_SOURCES.some((kind) => volume[kind] !== undefined)) return undefined
+  return (volume.hostPath ? checkHostPathType(ctx, volume.hostPath) : contentError(ctx, pod, volume))?.problem
 }
 
-function contentProblem(turn: Turn, pod: Pod, volume: Volume): MissingReference | undefined {
-  const content = contentOf(turn, contextFor(turn, pod, ''), volume)
+function contentError(ctx: NodeContext, pod: Pod, volume: Volume): MissingReference | undefined {
+  const content = contentOf(ctx, fieldContextFor(ctx, pod, ''), volume)
   return isMissing(content) ? content : undefined
 }
 
 /** `..2026_01_05_09_00_03.1234567890` */
-function hiddenName(turn: Turn, uid: string): string {
-  const { now, draw } = turn.at
+function timestampedDirName(ctx: NodeContext, uid: string): string {
+  const { now, draw } = ctx.at
   const time = timestamp(now).slice(0, -1).replace(/[-:T]/g, '_')
   return `..${time}.${1_000_000_000 + Math.floor(draw('volume', uid, now) * 3_000_000_000)}`
 }
 
 /** Writes files as upstream's AtomicWriter does: into a timestamped directory behind the `..data` symlink. */
-function projectedFiles(turn: Turn, content: Content, { metadata, spec }: Pod, mode: number): Files {
-  const hidden = `/${hiddenName(turn, metadata.uid)}`
+function projectedFiles(ctx: NodeContext, content: Content, { metadata, spec }: Pod, mode: number): Files {
+  const hidden = `/${timestampedDirName(ctx, metadata.uid)}`
   const gid = spec.securityContext?.fsGroup ?? 0
-  const { now } = turn.at
+  const { now } = ctx.at
   let files: Files = setSorted(noFiles, '', directory(mode, now))
   files = setSorted(files, hidden, directory(0o755, now))
   files = setSorted(files, '/..data', link(hidden.slice(1), now))
@@ -90,10 +90,10 @@ export const inMemory = ({ secret, projected, emptyDir }: Volume): boolean =>
   secret !== undefined || projected !== undefined || emptyDir?.medium === 'Memory'
 
 /** Generates the current files of a volume. Returns undefined if a source is missing. */
-export function renderVolume(turn: Turn, { pod, runtime }: PodRecord, volume: Volume): Files | undefined {
+export function renderVolume(ctx: NodeContext, { pod, runtime }: PodRecord, volume: Volume): Files | undefined {
   const podIp = readySandbox(runtime)?.ip ?? ''
-  const content = contentOf(turn, contextFor(turn, pod, podIp), volume)
-  return isMissing(content) ? undefined : projectedFiles(turn, content, pod, inMemory(volume) ? 0o1777 : 0o777)
+  const content = contentOf(ctx, fieldContextFor(ctx, pod, podIp), volume)
+  return isMissing(content) ? undefined : projectedFiles(ctx, content, pod, inMemory(volume) ? 0o1777 : 0o777)
 }
 
 const EMPTY_DIRECTORY: Files = setSorted(noFiles, '', directory(0o777))
@@ -105,23 +105,23 @@ function emptyDirectory({ spec }: Pod): Files {
 }
 
 /** Sets up the Pod's volumes. The ServiceAccount token volume is generated on demand instead. */
-export function mountVolumes(turn: Turn, record: PodRecord): PodRecord {
+export function mountVolumes(ctx: NodeContext, record: PodRecord): PodRecord {
   const volumes: Record<string, Files> = {}
-  let any = false
+  let hasVolumes = false
   for (const named of record.pod.spec.volumes ?? []) {
-    if (isTokens(named)) continue
-    const volume = unclaimed(turn, record.pod, named)
+    if (isTokenVolume(named)) continue
+    const volume = resolveVolume(ctx, record.pod, named)
     if (isMissing(volume)) continue
-    if (volume.hostPath) makeHostPath(turn, volume.hostPath)
+    if (volume.hostPath) makeHostPath(ctx, volume.hostPath)
     if (volume.emptyDir) {
       volumes[volume.name] = emptyDirectory(record.pod)
-      any = true
+      hasVolumes = true
     }
     if (isRendered(volume) && !isServiceAccountVolume(volume)) {
-      const files = renderVolume(turn, record, volume)
+      const files = renderVolume(ctx, record, volume)
       if (files) volumes[volume.name] = files
-      any = true
+      hasVolumes = true
     }
   }
-  return any ? { ...record, volumes, mounted: true } : { ...record, mounted: true }
+  return hasVolumes ? { ...record, volumes, mounted: true } : { ...record, mounted: true }
 }

@@ -6,13 +6,13 @@
 
 import { host } from '../host-part.ts'
 import { sandboxId } from '../runtime/sandbox-id.ts'
-import type { Turn } from '../turn.ts'
+import type { NodeContext } from '../turn.ts'
 import type { PodRecord } from './pod-record.ts'
 
-export function noNetwork(turn: Turn, { pod }: PodRecord, attempt: number): string {
-  const id = sandboxId(turn, pod, attempt)
-  const { podCidr } = turn.machine.network
-  const problem = turn.machine.services && host().pluginProblem(turn.machine)
+export function sandboxNetworkError(ctx: NodeContext, { pod }: PodRecord, attempt: number): string {
+  const id = sandboxId(ctx, pod, attempt)
+  const { podCidr } = ctx.machine.network
+  const problem = ctx.machine.services && host().cniPluginError(ctx.machine)
   const cause =
     problem ??
     (podCidr === undefined

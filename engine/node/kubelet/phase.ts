@@ -8,7 +8,7 @@ import { containersOf, initContainersOf, isSidecar, RESTARTING_ALL, restartsAfte
 
 export type Phase = 'Pending' | 'Running' | 'Succeeded' | 'Failed'
 
-interface Tally {
+interface StateCounts {
   pendingInit: number
   failedInit: number
   pendingSidecars: number
@@ -20,7 +20,7 @@ interface Tally {
   restarting: number
 }
 
-const EMPTY: Tally = {
+const EMPTY: StateCounts = {
   pendingInit: 0,
   failedInit: 0,
   pendingSidecars: 0,
@@ -35,44 +35,44 @@ const EMPTY: Tally = {
 const statusNamed = (statuses: readonly ContainerStatus[], name: string): ContainerStatus | undefined =>
   statuses.find((status) => status.name === name)
 
-type End = NonNullable<NonNullable<ContainerStatus['state']>['terminated']>
+type Terminated = NonNullable<NonNullable<ContainerStatus['state']>['terminated']>
 
-const beginsAnew = (pod: Pod, container: Container, end: End): boolean =>
-  end.reason === RESTARTING_ALL || restartsAfter(pod, container, end.exitCode)
+const willRestart = (pod: Pod, container: Container, terminated: Terminated): boolean =>
+  terminated.reason === RESTARTING_ALL || restartsAfter(pod, container, terminated.exitCode)
 
-function countInit(tally: Tally, pod: Pod, container: Container, status: ContainerStatus | undefined): void {
+function countInit(counts: StateCounts, pod: Pod, container: Container, status: ContainerStatus | undefined): void {
   const ended = status?.state?.terminated ?? (status?.state?.waiting && status.lastState?.terminated)
-  if (!ended) tally.pendingInit++
+  if (!ended) counts.pendingInit++
   else if (ended.exitCode !== 0) {
-    if (beginsAnew(pod, container, ended)) tally.pendingInit++
-    else tally.failedInit++
+    if (willRestart(pod, container, ended)) counts.pendingInit++
+    else counts.failedInit++
   }
 }
 
-function countSidecar(tally: Tally, status: ContainerStatus | undefined): void {
-  if (!status) tally.unknown++
+function countSidecar(counts: StateCounts, status: ContainerStatus | undefined): void {
+  if (!status) counts.unknown++
   else if (status.state?.running) {
-    if (!status.started) tally.pendingSidecars++
-    tally.running++
+    if (!status.started) counts.pendingSidecars++
+    counts.running++
   } else if (status.state?.waiting && !status.lastState?.terminated) {
-    tally.pendingSidecars++
-    tally.waiting++
+    counts.pendingSidecars++
+    counts.waiting++
   }
 }
 
-function countStopped(tally: Tally, pod: Pod, container: Container, end: End): void {
-  tally.stopped++
-  if (end.exitCode === 0) tally.succeeded++
-  if (beginsAnew(pod, container, end)) tally.restarting++
+function countStopped(counts: StateCounts, pod: Pod, container: Container, terminated: Terminated): void {
+  counts.stopped++
+  if (terminated.exitCode === 0) counts.succeeded++
+  if (willRestart(pod, container, terminated)) counts.restarting++
 }
 
-function countRegular(tally: Tally, pod: Pod, container: Container, status: ContainerStatus | undefined): void {
+function countRegular(counts: StateCounts, pod: Pod, container: Container, status: ContainerStatus | undefined): void {
   const state = status?.state
-  if (state?.running) tally.running++
-  else if (state?.terminated) countStopped(tally, pod, container, state.terminated)
-  else if (!state?.waiting) tally.unknown++
-  else if (status?.lastState?.terminated) countStopped(tally, pod, container, status.lastState.terminated)
-  else tally.waiting++
+  if (state?.running) counts.running++
+  else if (state?.terminated) countStopped(counts, pod, container, state.terminated)
+  else if (!state?.waiting) counts.unknown++
+  else if (status?.lastState?.terminated) countStopped(counts, pod, container, status.lastState.terminated)
+  else counts.waiting++
 }
 
 /** `ended` means that the Pod is terminal, so no container restarts regardless of its policy. */
@@ -82,25 +82,25 @@ export function phaseOf(
   statuses: readonly ContainerStatus[],
   ended: boolean,
 ): Phase {
-  const tally = { ...EMPTY }
+  const counts = { ...EMPTY }
   for (const container of initContainersOf(pod)) {
     const status = statusNamed(initStatuses, container.name)
-    if (isSidecar(container)) countSidecar(tally, status)
-    else countInit(tally, pod, container, status)
+    if (isSidecar(container)) countSidecar(counts, status)
+    else countInit(counts, pod, container, status)
   }
-  for (const container of containersOf(pod)) countRegular(tally, pod, container, statusNamed(statuses, container.name))
-  return decide(tally, statuses, ended)
+  for (const container of containersOf(pod)) countRegular(counts, pod, container, statusNamed(statuses, container.name))
+  return phaseFromCounts(counts, statuses, ended)
 }
 
-const hasBegun = (status: ContainerStatus): boolean =>
+const hasStarted = (status: ContainerStatus): boolean =>
   !status.state?.waiting || status.lastState?.terminated !== undefined
 
-function decide(tally: Tally, statuses: readonly ContainerStatus[], ended: boolean): Phase {
-  if (tally.failedInit > 0) return 'Failed'
-  if (tally.pendingInit > 0 || (tally.pendingSidecars > 0 && !statuses.some(hasBegun))) return 'Pending'
-  if (tally.waiting > 0 || tally.unknown > 0) return 'Pending'
-  if (tally.running > 0) return 'Running'
-  if (tally.stopped === 0) return 'Pending'
-  if (!ended && tally.restarting > 0) return 'Running'
-  return tally.stopped === tally.succeeded ? 'Succeeded' : 'Failed'
+function phaseFromCounts(counts: StateCounts, statuses: readonly ContainerStatus[], ended: boolean): Phase {
+  if (counts.failedInit > 0) return 'Failed'
+  if (counts.pendingInit > 0 || (counts.pendingSidecars > 0 && !statuses.some(hasStarted))) return 'Pending'
+  if (counts.waiting > 0 || counts.unknown > 0) return 'Pending'
+  if (counts.running > 0) return 'Running'
+  if (counts.stopped === 0) return 'Pending'
+  if (!ended && counts.restarting > 0) return 'Running'
+  return counts.stopped === counts.succeeded ? 'Succeeded' : 'Failed'
 }

@@ -6,9 +6,9 @@
  */
 
 import type { Container } from '../../api/types.generated.ts'
-import { remembered } from '../../std/remembered.ts'
+import { memoize } from '../../std/remembered.ts'
 import type { ContainerRecord } from '../runtime/runtime.ts'
-import { latestContainer, readySandbox, toldId } from '../runtime/runtime.ts'
+import { latestContainer, readySandbox, statusContainerId } from '../runtime/runtime.ts'
 import {
   containersOf,
   ephemeralContainersOf,
@@ -19,10 +19,10 @@ import {
   succeeded,
 } from './container-kind.ts'
 import type { PodRecord } from './pod-record.ts'
-import { condemnedBy, isStarted } from './probe-worker.ts'
+import { failedProbeOf, isStarted } from './probe-worker.ts'
 import { needsRestart } from './resize.ts'
 
-export interface Kill {
+export interface ContainerToKill {
   readonly container: ContainerRecord
   readonly message: string
   /** The probe that failed, which may have its own grace period. */
@@ -31,13 +31,13 @@ export interface Kill {
 
 export interface PodActions {
   readonly sandbox: 'none' | 'create'
-  readonly kill: readonly Kill[]
+  readonly kill: readonly ContainerToKill[]
   readonly start: readonly string[]
   /** No container will run again, so the remaining ones and the sandbox are stopped. */
   readonly killPod: boolean
 }
 
-export const NOTHING_TO_DO: PodActions = { sandbox: 'none', kill: [], start: [], killPod: false }
+export const NO_ACTIONS: PodActions = { sandbox: 'none', kill: [], start: [], killPod: false }
 
 const hasRegular = (record: PodRecord): boolean =>
   record.seen.containers.some(({ kind, state }) => kind === 'regular' && state !== 'created')
@@ -48,27 +48,27 @@ const restartable = (container: Container, record: PodRecord): boolean => {
 }
 
 /** Creates a sandbox, unless no container will be restarted. */
-function forNewSandbox(record: PodRecord): PodActions {
+function newSandboxActions(record: PodRecord): PodActions {
   const { pod, seen } = record
   if (pod.spec.restartPolicy === 'Never' && seen.sandboxes.length > 0 && seen.containers.length > 0)
-    return { ...NOTHING_TO_DO, killPod: true }
+    return { ...NO_ACTIONS, killPod: true }
   const regular = containersOf(pod).filter((container) => restartable(container, record))
-  if (regular.length === 0) return NOTHING_TO_DO
+  if (regular.length === 0) return NO_ACTIONS
   const inits = initContainersOf(pod)
   const start = inits.length > 0 && !hasRegular(record) ? [inits[0]!.name] : regular.map(({ name }) => name)
-  return { ...NOTHING_TO_DO, sandbox: 'create', start }
+  return { ...NO_ACTIONS, sandbox: 'create', start }
 }
 
-type InitVerdict = 'done' | 'wait' | 'start' | 'failed'
+type InitProgress = 'done' | 'wait' | 'start' | 'failed'
 
-function judgeSidecar(record: PodRecord, container: Container, latest: ContainerRecord | undefined): InitVerdict {
+function sidecarProgress(record: PodRecord, container: Container, latest: ContainerRecord | undefined): InitProgress {
   if (latest?.state !== 'running') return 'start'
-  return isStarted(record.probes, container, toldId(latest)) ? 'done' : 'wait'
+  return isStarted(record.probes, container, statusContainerId(latest)) ? 'done' : 'wait'
 }
 
-function judgeInit(record: PodRecord, container: Container): InitVerdict {
+function initProgress(record: PodRecord, container: Container): InitProgress {
   const latest = latestContainer(record.seen, container.name)
-  if (isSidecar(container)) return judgeSidecar(record, container, latest)
+  if (isSidecar(container)) return sidecarProgress(record, container, latest)
   if (succeeded(latest)) return 'done'
   if (latest?.state === 'running') return 'wait'
   return shouldRestart(record.pod, container, record.seen) ? 'start' : 'failed'
@@ -81,14 +81,14 @@ function initActions(record: PodRecord): {
   readonly failed: boolean
 } {
   const start: string[] = []
-  const begun = hasRegular(record)
+  const isInitialized = hasRegular(record)
   for (const container of initContainersOf(record.pod)) {
-    if (begun && !isSidecar(container)) continue
-    const verdict = judgeInit(record, container)
-    if (verdict === 'done' || (begun && verdict === 'wait')) continue
-    if (verdict === 'failed') return { start: [], done: false, failed: true }
-    if (verdict === 'start') start.push(container.name)
-    if (!begun) return { start, done: false, failed: false }
+    if (isInitialized && !isSidecar(container)) continue
+    const progress = initProgress(record, container)
+    if (progress === 'done' || (isInitialized && progress === 'wait')) continue
+    if (progress === 'failed') return { start: [], done: false, failed: true }
+    if (progress === 'start') start.push(container.name)
+    if (!isInitialized) return { start, done: false, failed: false }
   }
   return { start, done: true, failed: false }
 }
@@ -96,28 +96,28 @@ function initActions(record: PodRecord): {
 const changedImage = (container: Container, latest: ContainerRecord): boolean => latest.image !== container.image
 
 /** Returns the reason to kill a running container, if there is one. */
-function killOf(record: PodRecord, container: Container, latest: ContainerRecord): Kill | undefined {
+function killOf(record: PodRecord, container: Container, latest: ContainerRecord): ContainerToKill | undefined {
   if (changedImage(container, latest))
     return { container: latest, message: `Container ${container.name} definition changed, will be restarted` }
   if (needsRestart(record, container))
     return { container: latest, message: `Container ${container.name} resize requires restart` }
-  const probe = condemnedBy(record.probes, container, toldId(latest))
+  const probe = failedProbeOf(record.probes, container, statusContainerId(latest))
   if (!probe) return undefined
   const restart = restartsAfter(record.pod, container, 1) ? ', will be restarted' : ''
   return { container: latest, message: `Container ${container.name} failed ${probe} probe${restart}`, probe }
 }
 
-const isRestarted = (record: PodRecord, container: Container, kill: Kill): boolean =>
+const isRestarted = (record: PodRecord, container: Container, kill: ContainerToKill): boolean =>
   kill.probe === undefined || restartsAfter(record.pod, container, 1)
 
 /** Ephemeral containers that have never been started. */
-const newlyAdded = ({ pod, seen }: PodRecord): readonly string[] =>
+const newEphemeralContainers = ({ pod, seen }: PodRecord): readonly string[] =>
   ephemeralContainersOf(pod)
     .filter(({ name }) => !latestContainer(seen, name))
     .map(({ name }) => name)
 
 /** Fast path: all containers are running as desired. */
-function runsAsWanted(record: PodRecord): boolean {
+function isInDesiredState(record: PodRecord): boolean {
   const { pod, seen } = record
   if (pod.spec.initContainers || pod.spec.ephemeralContainers || !readySandbox(seen)) return false
   for (const container of containersOf(pod)) {
@@ -127,63 +127,63 @@ function runsAsWanted(record: PodRecord): boolean {
   return true
 }
 
-export function podActions(record: PodRecord): PodActions {
-  if (runsAsWanted(record)) return NOTHING_TO_DO
-  const actions = lastingActions(record)
+export function computePodActions(record: PodRecord): PodActions {
+  if (isInDesiredState(record)) return NO_ACTIONS
+  const actions = containerActions(record)
   if (!record.pod.spec.ephemeralContainers || actions.sandbox === 'create' || actions.killPod) return actions
-  return { ...actions, start: [...newlyAdded(record), ...actions.start] }
+  return { ...actions, start: [...newEphemeralContainers(record), ...actions.start] }
 }
 
 /** Whether the Pod has no containers yet and no init containers. */
 const isNew = ({ pod: { spec, metadata }, seen }: PodRecord): boolean =>
   seen.containers.length === 0 && !spec.initContainers && metadata.deletionTimestamp === undefined
 
-const namesOf = remembered((containers: readonly Container[]): readonly string[] => containers.map(({ name }) => name))
+const namesOf = memoize((containers: readonly Container[]): readonly string[] => containers.map(({ name }) => name))
 
 /** The containers to start in a newly created sandbox. */
 export function containersToStart(record: PodRecord): readonly string[] {
   const { pod, seen, runtime } = record
   if (isNew(record) && !pod.spec.ephemeralContainers) return namesOf(containersOf(pod))
-  return podActions({ ...record, seen: { ...seen, sandboxes: runtime.sandboxes } }).start
+  return computePodActions({ ...record, seen: { ...seen, sandboxes: runtime.sandboxes } }).start
 }
 
 /** The actions for init and regular containers. */
-function lastingActions(record: PodRecord): PodActions {
+function containerActions(record: PodRecord): PodActions {
   const { pod, seen } = record
   const sandbox = readySandbox(seen) ? 'none' : 'create'
-  if (isNew(record)) return { ...NOTHING_TO_DO, sandbox, start: namesOf(containersOf(pod)) }
-  if (sandbox === 'create') return forNewSandbox(record)
+  if (isNew(record)) return { ...NO_ACTIONS, sandbox, start: namesOf(containersOf(pod)) }
+  if (sandbox === 'create') return newSandboxActions(record)
   const inits = initActions(record)
-  if (inits.failed) return { ...NOTHING_TO_DO, killPod: true }
-  const kill: Kill[] = sidecarKills(record)
+  if (inits.failed) return { ...NO_ACTIONS, killPod: true }
+  const kill: ContainerToKill[] = sidecarKills(record)
   const restarted = kill.map(({ container }) => container.name)
-  if (!inits.done) return { ...NOTHING_TO_DO, kill, start: [...inits.start, ...restarted] }
+  if (!inits.done) return { ...NO_ACTIONS, kill, start: [...inits.start, ...restarted] }
   const start: string[] = [...inits.start, ...restarted]
-  let kept = 0
+  let keepCount = 0
   for (const container of containersOf(pod)) {
     const latest = latestContainer(seen, container.name)
     if (latest?.state !== 'running') {
       if (shouldRestart(pod, container, seen)) start.push(container.name)
       continue
     }
-    const condemned = killOf(record, container, latest)
-    if (!condemned) kept++
+    const toKill = killOf(record, container, latest)
+    if (!toKill) keepCount++
     else {
-      kill.push(condemned)
-      if (isRestarted(record, container, condemned)) start.push(container.name)
+      kill.push(toKill)
+      if (isRestarted(record, container, toKill)) start.push(container.name)
     }
   }
   const regular = start.some((name) => !initContainersOf(pod).some((init) => init.name === name))
-  if (kept === 0 && !regular) return { ...NOTHING_TO_DO, kill, killPod: true }
-  return { ...NOTHING_TO_DO, kill, start }
+  if (keepCount === 0 && !regular) return { ...NO_ACTIONS, kill, killPod: true }
+  return { ...NO_ACTIONS, kill, start }
 }
 
-function sidecarKills(record: PodRecord): Kill[] {
-  const kills: Kill[] = []
+function sidecarKills(record: PodRecord): ContainerToKill[] {
+  const kills: ContainerToKill[] = []
   for (const container of initContainersOf(record.pod)) {
     const latest = isSidecar(container) ? latestContainer(record.seen, container.name) : undefined
-    const condemned = latest?.state === 'running' ? killOf(record, container, latest) : undefined
-    if (condemned) kills.push(condemned)
+    const toKill = latest?.state === 'running' ? killOf(record, container, latest) : undefined
+    if (toKill) kills.push(toKill)
   }
   return kills
 }

@@ -7,58 +7,59 @@
 
 import { amountOf, quantityOf } from '../../api/quantity-units.ts'
 import type { Container, Pod, PodStatus } from '../../api/types.generated.ts'
-import { forgetful } from '../../std/remembered.ts'
+import { boundedWeakCache } from '../../std/remembered.ts'
 import { containersOf, initContainersOf, isSidecar } from './container-kind.ts'
 
-export type Amounts = Readonly<Record<string, string>>
+export type ResourceList = Readonly<Record<string, string>>
 
-type Which = 'requests' | 'limits'
+type ResourceField = 'requests' | 'limits'
 
-const claim = (container: Container, which: Which): Amounts => (container.resources?.[which] as Amounts) ?? NOTHING
+const resourceListOf = (container: Container, field: ResourceField): ResourceList =>
+  (container.resources?.[field] as ResourceList) ?? EMPTY_LIST
 
-const NOTHING: Amounts = {}
+const EMPTY_LIST: ResourceList = {}
 
-function add(into: Map<string, number>, amounts: Amounts): void {
+function add(into: Map<string, number>, amounts: ResourceList): void {
   for (const [resource, amount] of Object.entries(amounts))
     into.set(resource, (into.get(resource) ?? 0) + amountOf(amount))
 }
 
-function raise(into: Map<string, number>, other: ReadonlyMap<string, number>): void {
+function maxInto(into: Map<string, number>, other: ReadonlyMap<string, number>): void {
   for (const [resource, amount] of other) into.set(resource, Math.max(into.get(resource) ?? 0, amount))
 }
 
-function total(pod: Pod, which: Which): Map<string, number> {
+function total(pod: Pod, field: ResourceField): Map<string, number> {
   const sum = new Map<string, number>()
-  for (const container of containersOf(pod)) add(sum, claim(container, which))
+  for (const container of containersOf(pod)) add(sum, resourceListOf(container, field))
   const sidecars = new Map<string, number>()
-  const most = new Map<string, number>()
+  const initPeak = new Map<string, number>()
   for (const container of initContainersOf(pod)) {
     if (isSidecar(container)) {
-      add(sum, claim(container, which))
-      add(sidecars, claim(container, which))
-      raise(most, sidecars)
+      add(sum, resourceListOf(container, field))
+      add(sidecars, resourceListOf(container, field))
+      maxInto(initPeak, sidecars)
     } else {
       const needed = new Map(sidecars)
-      add(needed, claim(container, which))
-      raise(most, needed)
+      add(needed, resourceListOf(container, field))
+      maxInto(initPeak, needed)
     }
   }
-  raise(sum, most)
-  const whole = pod.spec.resources?.[which] as Amounts | undefined
-  for (const [resource, amount] of Object.entries(whole ?? NOTHING)) sum.set(resource, amountOf(amount))
+  maxInto(sum, initPeak)
+  const podLevel = pod.spec.resources?.[field] as ResourceList | undefined
+  for (const [resource, amount] of Object.entries(podLevel ?? EMPTY_LIST)) sum.set(resource, amountOf(amount))
   return sum
 }
 
 /** Formats the totals. A single container's quantities keep their original spelling. */
-function written(pod: Pod, which: Which): Amounts {
+function formatTotals(pod: Pod, field: ResourceField): ResourceList {
   const only = containersOf(pod).length === 1 && initContainersOf(pod).length === 0 && !pod.spec.resources
-  if (only) return claim(containersOf(pod)[0]!, which)
+  if (only) return resourceListOf(containersOf(pod)[0]!, field)
   const amounts: Record<string, string> = {}
-  for (const [resource, amount] of total(pod, which)) amounts[resource] = quantityOf(resource, amount)
+  for (const [resource, amount] of total(pod, field)) amounts[resource] = quantityOf(resource, amount)
   return amounts
 }
 
-export interface Claim {
+export interface PodRequests {
   readonly milliCpu: number
   readonly memoryBytes: number
   readonly ephemeralBytes: number
@@ -69,20 +70,20 @@ const onlyResources = ({ spec }: Pod): Container['resources'] =>
   spec.containers.length === 1 && !spec.initContainers && !spec.resources ? spec.containers[0]!.resources : undefined
 
 /** Memoizes by the shared resources object if there is one, and otherwise by the Pod spec. */
-function rememberedOf<Answer>(compute: (pod: Pod) => Answer): (pod: Pod) => Answer {
-  const answers = forgetful<object, { readonly answer: Answer }>()
+function memoizeByResources<Answer>(compute: (pod: Pod) => Answer): (pod: Pod) => Answer {
+  const cache = boundedWeakCache<object, { readonly answer: Answer }>()
   return (pod) => {
     const source = onlyResources(pod) ?? pod.spec
-    const known = answers.get(source)
-    if (known) return known.answer
+    const cached = cache.get(source)
+    if (cached) return cached.answer
     const answer = compute(pod)
-    answers.set(source, { answer })
+    cache.set(source, { answer })
     return answer
   }
 }
 
 /** The Pod's effective requests. */
-export const claimOf = rememberedOf((pod): Claim => {
+export const podRequests = memoizeByResources((pod): PodRequests => {
   const requests = total(pod, 'requests')
   return {
     milliCpu: Math.round((requests.get('cpu') ?? 0) * 1000),
@@ -91,22 +92,22 @@ export const claimOf = rememberedOf((pod): Claim => {
   }
 })
 
-type Share = Pick<PodStatus, 'resources' | 'allocatedResources'>
+type ResourceStatus = Pick<PodStatus, 'resources' | 'allocatedResources'>
 
-const NO_AMOUNTS: Share = { resources: {} }
+const NO_RESOURCE_STATUS: ResourceStatus = { resources: {} }
 
-const isEmpty = (amounts: Amounts): boolean => Object.keys(amounts).length === 0
+const isEmpty = (amounts: ResourceList): boolean => Object.keys(amounts).length === 0
 
-const asksNothing = (pod: Pod): boolean =>
+const hasNoResources = (pod: Pod): boolean =>
   !pod.spec.resources &&
   containersOf(pod).every(({ resources }) => !resources?.requests && !resources?.limits) &&
   initContainersOf(pod).every(({ resources }) => !resources?.requests && !resources?.limits)
 
 /** The pod-level `resources` and `allocatedResources` of the status. */
-export const podAmounts = rememberedOf((pod): Share => {
-  if (asksNothing(pod)) return NO_AMOUNTS
-  const requests = written(pod, 'requests')
-  const limits = written(pod, 'limits')
+export const podResourceStatus = memoizeByResources((pod): ResourceStatus => {
+  if (hasNoResources(pod)) return NO_RESOURCE_STATUS
+  const requests = formatTotals(pod, 'requests')
+  const limits = formatTotals(pod, 'limits')
   return {
     ...(!isEmpty(requests) && { allocatedResources: requests }),
     resources: { ...(!isEmpty(limits) && { limits }), ...(!isEmpty(requests) && { requests }) },

@@ -6,11 +6,11 @@
  */
 
 import type { Container, ContainerStatus, Pod, PodCondition } from '../../api/types.generated.ts'
-import { remembered, rememberedByText } from '../../std/remembered.ts'
+import { memoize, memoizeByString } from '../../std/remembered.ts'
 import { replaced } from '../../std/sorted.ts'
 import { containersOf, initContainersOf, isSidecar } from './container-kind.ts'
 import type { Phase } from './phase.ts'
-import { gateComplaints } from './readiness-gates.ts'
+import { unreadyGateMessages } from './readiness-gates.ts'
 
 export type ReadinessGates = NonNullable<Pod['spec']['readinessGates']>
 
@@ -24,26 +24,28 @@ export interface ConditionDraft {
 }
 
 /** Drafts are interned, so that they can serve as cache keys. */
-const yes = rememberedByText((type): ConditionDraft => ({ type, status: 'True' }))
+const trueCondition = memoizeByString((type): ConditionDraft => ({ type, status: 'True' }))
 
-const no = (type: string, reason?: string, message?: string): ConditionDraft => ({
+const falseCondition = (type: string, reason?: string, message?: string): ConditionDraft => ({
   type,
   status: 'False',
   ...(reason !== undefined && { reason }),
   ...(message !== undefined && { message }),
 })
 
-const NO_SANDBOX = no('PodReadyToStartContainers')
+const NO_SANDBOX = falseCondition('PodReadyToStartContainers')
 const INITIALIZED_AND_DONE: ConditionDraft = { type: 'Initialized', status: 'True', reason: 'PodCompleted' }
-const DONE = no('ContainersReady', 'PodCompleted')
-const FAILED = no('ContainersReady', 'PodFailed')
+const DONE = falseCondition('ContainersReady', 'PodCompleted')
+const FAILED = falseCondition('ContainersReady', 'PodFailed')
 
-const CONTAINERS_READY = yes('ContainersReady')
+const CONTAINERS_READY = trueCondition('ContainersReady')
 
 const UNREADY = ['ContainersReady', 'ContainersNotReady'] as const
 
 /** Memoized by the space-separated names of the unready containers. */
-const unready = rememberedByText((names) => no(...UNREADY, complaint('unready', { unknown: [], lacking: [names] })))
+const unready = memoizeByString((names) =>
+  falseCondition(...UNREADY, formatMessage('unready', { unknown: [], lacking: [names] })),
+)
 
 const named = (statuses: readonly ContainerStatus[], name: string): ContainerStatus | undefined =>
   statuses.find((status) => status.name === name)
@@ -58,7 +60,7 @@ const NOTHING_MISSING: Missing = { unknown: [], lacking: [] }
 
 const isMissing = ({ unknown, lacking }: Missing): boolean => unknown.length + lacking.length > 0
 
-function complaint(adjective: string, { unknown, lacking }: Missing): string {
+function formatMessage(adjective: string, { unknown, lacking }: Missing): string {
   const parts: string[] = []
   if (unknown.length > 0) parts.push(`containers with unknown status: [${unknown.join(' ')}]`)
   if (lacking.length > 0) parts.push(`containers with ${adjective} status: [${lacking.join(' ')}]`)
@@ -93,7 +95,7 @@ function missingReady(
   return missingOf(containers, [...initStatuses, ...statuses], hasBecomeReady)
 }
 
-export function containersReady(
+export function containersReadyCondition(
   pod: Pod,
   initStatuses: readonly ContainerStatus[],
   statuses: readonly ContainerStatus[],
@@ -102,23 +104,29 @@ export function containersReady(
   const missing = missingReady(pod, initStatuses, statuses)
   if (phase === 'Succeeded' && missing.unknown.length === 0) return DONE
   if (phase === 'Failed') return FAILED
-  if (missing.unknown.length > 0) return no(...UNREADY, complaint('unready', missing))
+  if (missing.unknown.length > 0) return falseCondition(...UNREADY, formatMessage('unready', missing))
   const { lacking } = missing
   if (lacking.length === 0) return CONTAINERS_READY
   return unready(lacking.length === 1 ? lacking[0]! : lacking.join(' '))
 }
 
 /** Derives Ready from ContainersReady, with the same reason. */
-const likeContainers = remembered((containers: ConditionDraft): ConditionDraft => ({ ...containers, type: 'Ready' }))
+const readyFromContainers = memoize((containers: ConditionDraft): ConditionDraft => ({ ...containers, type: 'Ready' }))
 
-export function podReady(pod: Pod, conditions: readonly PodCondition[], containers: ConditionDraft): ConditionDraft {
+export function podReadyCondition(
+  pod: Pod,
+  conditions: readonly PodCondition[],
+  containers: ConditionDraft,
+): ConditionDraft {
   const gates = pod.spec.readinessGates
-  if (!gates || containers.status !== 'True') return likeContainers(containers)
-  const complaints = gateComplaints(gates, conditions)
-  return complaints.length === 0 ? yes('Ready') : no('Ready', 'ReadinessGatesNotReady', complaints.join(', '))
+  if (!gates || containers.status !== 'True') return readyFromContainers(containers)
+  const messages = unreadyGateMessages(gates, conditions)
+  return messages.length === 0
+    ? trueCondition('Ready')
+    : falseCondition('Ready', 'ReadinessGatesNotReady', messages.join(', '))
 }
 
-export function initialized(
+export function initializedCondition(
   pod: Pod,
   initStatuses: readonly ContainerStatus[],
   statuses: readonly ContainerStatus[],
@@ -127,21 +135,23 @@ export function initialized(
 ): ConditionDraft {
   const inits = initContainersOf(pod)
   if (phase === 'Succeeded') return INITIALIZED_AND_DONE
-  if (inits.length === 0) return yes('Initialized')
+  if (inits.length === 0) return trueCondition('Initialized')
   const missing = missingOf(inits, initStatuses, ({ started, ready }, init) => (isSidecar(init) ? started! : ready))
   // A Pod stays initialized, even while all its containers restart.
   const isDone =
     !isMissing(missing) ||
     statuses.some(({ state }) => state?.running ?? state?.terminated) ||
     conditionOf(old, 'Initialized')?.status === 'True'
-  return isDone ? yes('Initialized') : no('Initialized', 'ContainersNotInitialized', complaint('incomplete', missing))
+  return isDone
+    ? trueCondition('Initialized')
+    : falseCondition('Initialized', 'ContainersNotInitialized', formatMessage('incomplete', missing))
 }
 
-export const readyToStart = (hasSandbox: boolean): ConditionDraft =>
-  hasSandbox ? yes('PodReadyToStartContainers') : NO_SANDBOX
+export const readyToStartCondition = (hasSandbox: boolean): ConditionDraft =>
+  hasSandbox ? trueCondition('PodReadyToStartContainers') : NO_SANDBOX
 
 /** Conditions that are present only while true. */
-const PASSING: ReadonlySet<string> = new Set(['PodResizePending', 'PodResizeInProgress'])
+const TRANSIENT_CONDITIONS: ReadonlySet<string> = new Set(['PodResizePending', 'PodResizeInProgress'])
 
 /** Merges drafts into the old conditions, setting transition times and keeping other owners' conditions. */
 export function mergeConditions(
@@ -150,24 +160,24 @@ export function mergeConditions(
   generation: number | undefined,
   now: string,
 ): readonly PodCondition[] {
-  const mine = drafts.map((draft) => mergedCondition(conditionOf(old, draft.type), draft, generation, now))
-  const others = old.filter(({ type }) => !conditionOf(mine, type) && !PASSING.has(type))
-  const merged = others.length === 0 ? mine : mine.concat(others)
-  return isSameList(merged, old) ? old : sharedList(merged)
+  const owned = drafts.map((draft) => mergedCondition(conditionOf(old, draft.type), draft, generation, now))
+  const others = old.filter(({ type }) => !conditionOf(owned, type) && !TRANSIENT_CONDITIONS.has(type))
+  const merged = others.length === 0 ? owned : owned.concat(others)
+  return isSameList(merged, old) ? old : internList(merged)
 }
 
 /** Interns condition lists by their first element, because many Pods have identical ones. */
 const lastLists = new WeakMap<PodCondition, readonly PodCondition[]>()
 
-function sharedList(made: readonly PodCondition[]): readonly PodCondition[] {
-  const last = lastLists.get(made[0]!)
-  if (last && isSameList(last, made)) return last
-  lastLists.set(made[0]!, made)
-  return made
+function internList(built: readonly PodCondition[]): readonly PodCondition[] {
+  const last = lastLists.get(built[0]!)
+  if (last && isSameList(last, built)) return last
+  lastLists.set(built[0]!, built)
+  return built
 }
 
-export const conditionOf = (conditions: readonly PodCondition[], wanted: string): PodCondition | undefined =>
-  conditions.find(({ type }) => type === wanted)
+export const conditionOf = (conditions: readonly PodCondition[], conditionType: string): PodCondition | undefined =>
+  conditions.find(({ type }) => type === conditionType)
 
 function isSameList<T>(one: readonly T[], other: readonly T[]): boolean {
   if (one.length !== other.length) return false
@@ -192,7 +202,7 @@ export function mergedCondition(
 }
 
 /** Interns the last condition built from each draft, so that Pods that transition in the same second share it. */
-const lastMade = new WeakMap<ConditionDraft, PodCondition>()
+const lastBuilt = new WeakMap<ConditionDraft, PodCondition>()
 
 function conditionSince(
   draft: ConditionDraft,
@@ -200,9 +210,9 @@ function conditionSince(
   now: string,
   since: PodCondition['lastTransitionTime'],
 ): PodCondition {
-  const last = lastMade.get(draft)
+  const last = lastBuilt.get(draft)
   if (last && last.lastTransitionTime === since && last.observedGeneration === generation && !draft.probed) return last
-  const made = {
+  const built = {
     type: draft.type,
     ...(generation !== undefined && { observedGeneration: generation }),
     status: draft.status,
@@ -211,8 +221,8 @@ function conditionSince(
     ...(draft.reason !== undefined && { reason: draft.reason }),
     ...(draft.message !== undefined && { message: draft.message }),
   } as PodCondition
-  lastMade.set(draft, made)
-  return made
+  lastBuilt.set(draft, built)
+  return built
 }
 
 /** Replaces one condition in place, or prepends it. */
@@ -223,7 +233,7 @@ export function withCondition(
   now: string,
 ): readonly PodCondition[] {
   const before = conditionOf(old, draft.type)
-  const made = mergedCondition(before, draft, generation, now)
-  if (!before) return sharedList([made, ...old])
-  return made === before ? old : sharedList(replaced(old, old.indexOf(before), made))
+  const built = mergedCondition(before, draft, generation, now)
+  if (!before) return internList([built, ...old])
+  return built === before ? old : internList(replaced(old, old.indexOf(before), built))
 }

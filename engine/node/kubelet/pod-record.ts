@@ -47,7 +47,7 @@ export type Step =
   /** Stopping all containers and then the sandbox, during a sync or during termination. */
   | { readonly is: 'ending'; readonly during: 'sync' | 'end' }
 
-export interface Worker {
+export interface PodWorker {
   /** `ended` means that cleanup is complete; `rejected` means that the Pod failed admission. */
   readonly phase: 'syncing' | 'terminating' | 'terminated' | 'ended' | 'rejected'
   /** The step in progress, or null when idle. */
@@ -75,7 +75,7 @@ export interface Stopping {
 
 export interface PodRecord {
   readonly pod: Pod
-  readonly worker: Worker
+  readonly worker: PodWorker
   readonly runtime: PodRuntime
   /** The runtime state as of the last PLEG relist. */
   readonly seen: PodRuntime
@@ -120,7 +120,7 @@ export function isEmpty(map: object): boolean {
   return true
 }
 
-export const IDLE_WORKER: Worker = {
+export const IDLE_WORKER: PodWorker = {
   phase: 'syncing',
   step: null,
   again: false,
@@ -153,7 +153,7 @@ export const newRecord = (pod: Pod): PodRecord => ({
   stopping: NONE,
 })
 
-const isSame = (one: Worker, other: Worker): boolean =>
+const isSame = (one: PodWorker, other: PodWorker): boolean =>
   one.phase === other.phase &&
   one.step === other.step &&
   one.again === other.again &&
@@ -162,19 +162,19 @@ const isSame = (one: Worker, other: Worker): boolean =>
   one.graceSeconds === other.graceSeconds &&
   one.eviction === other.eviction
 
-const either = <T>(now: T | undefined, before: T): T => (now === undefined ? before : now)
+const valueOr = <T>(now: T | undefined, before: T): T => (now === undefined ? before : now)
 
 /** Updates the worker. Returns the same record if nothing changes. */
-export function withWorker(record: PodRecord, change: Partial<Worker>): PodRecord {
+export function withWorker(record: PodRecord, change: Partial<PodWorker>): PodRecord {
   const { worker: old } = record
-  const worker: Worker = {
-    phase: either(change.phase, old.phase),
-    step: either(change.step, old.step),
-    again: either(change.again, old.again),
-    syncedAt: either(change.syncedAt, old.syncedAt),
-    dueAt: either(change.dueAt, old.dueAt),
-    graceSeconds: either(change.graceSeconds, old.graceSeconds),
-    eviction: either(change.eviction, old.eviction),
+  const worker: PodWorker = {
+    phase: valueOr(change.phase, old.phase),
+    step: valueOr(change.step, old.step),
+    again: valueOr(change.again, old.again),
+    syncedAt: valueOr(change.syncedAt, old.syncedAt),
+    dueAt: valueOr(change.dueAt, old.dueAt),
+    graceSeconds: valueOr(change.graceSeconds, old.graceSeconds),
+    eviction: valueOr(change.eviction, old.eviction),
   }
   return isSame(old, worker) ? record : { ...record, worker }
 }
@@ -187,4 +187,4 @@ export function withEntry<T>(map: Readonly<Record<string, T>>, key: string, valu
   return rest
 }
 
-export const isOver = ({ worker }: PodRecord): boolean => worker.phase === 'ended' || worker.phase === 'rejected'
+export const isFinished = ({ worker }: PodRecord): boolean => worker.phase === 'ended' || worker.phase === 'rejected'

@@ -8,25 +8,32 @@
 import { equalJson } from '../../api/equal.ts'
 import type { Container, ContainerStatus, PodCondition, PodStatus } from '../../api/types.generated.ts'
 import { isTerminalPhase } from '../../kinds/core/pod/pod-state.ts'
-import { forgetful } from '../../std/remembered.ts'
+import { boundedWeakCache } from '../../std/remembered.ts'
 import { timestamp } from '../../std/time.ts'
 import { readySandbox } from '../runtime/runtime.ts'
-import type { Turn } from '../turn.ts'
+import type { NodeContext } from '../turn.ts'
 import { hasRestartRules, initContainersOf } from './container-kind.ts'
 import { ephemeralStatuses, initStatuses, regularStatuses } from './container-status.ts'
 import { type Phase, phaseOf } from './phase.ts'
-import { podAmounts } from './pod-amounts.ts'
-import { conditionOf, containersReady, initialized, mergeConditions, podReady, readyToStart } from './pod-conditions.ts'
+import { podResourceStatus } from './pod-amounts.ts'
+import {
+  conditionOf,
+  containersReadyCondition,
+  initializedCondition,
+  mergeConditions,
+  podReadyCondition,
+  readyToStartCondition,
+} from './pod-conditions.ts'
 import type { PodRecord } from './pod-record.ts'
 import { actualPod } from './resize.ts'
-import { withRestartOfAll } from './restart-all.ts'
+import { withRestartAllCondition } from './restart-all.ts'
 import { isResizing, resizeConditions } from './size.ts'
 
 type Conditions = readonly PodCondition[]
 
 const NO_CONDITIONS: Conditions = []
 
-export interface Generated {
+export interface GeneratedStatus {
   readonly status: PodStatus
   /** The computed phase. `status.phase` lags it until the containers have stopped. */
   readonly phase: Phase
@@ -35,11 +42,11 @@ export interface Generated {
 type Statuses = readonly ContainerStatus[]
 
 /** Reuses the old list and its elements where they are equal. */
-function sameList(old: Statuses | undefined, made: Statuses): Statuses {
-  if (old === made || old?.length !== made.length) return made
-  if (made.length === 1) return sameStatus(old[0]!, made[0]!) ? old : made
+function reuseStatuses(old: Statuses | undefined, next: Statuses): Statuses {
+  if (old === next || old?.length !== next.length) return next
+  if (next.length === 1) return sameStatus(old[0]!, next[0]!) ? old : next
   let isSame = true
-  const kept = made.map((status, i) => {
+  const kept = next.map((status, i) => {
     const before = old[i]!
     if (sameStatus(before, status)) return before
     isSame = false
@@ -49,23 +56,23 @@ function sameList(old: Statuses | undefined, made: Statuses): Statuses {
 }
 
 /** The latest statuses of a template's containers, while waiting and while running. */
-interface LastTold {
+interface InternedStatuses {
   waiting: Statuses | undefined
   running: Statuses | undefined
 }
 
-const lastTold = forgetful<readonly Container[], LastTold>()
+const internedStatuses = boundedWeakCache<readonly Container[], InternedStatuses>()
 
 /** Interns statuses, so that Pods of a template that started in the same second share them. */
-function sharedStatuses(containers: readonly Container[], made: Statuses): Statuses {
-  let told = lastTold.get(containers)
-  if (!told) {
-    told = { waiting: undefined, running: undefined }
-    lastTold.set(containers, told)
+function sharedStatuses(containers: readonly Container[], next: Statuses): Statuses {
+  let reported = internedStatuses.get(containers)
+  if (!reported) {
+    reported = { waiting: undefined, running: undefined }
+    internedStatuses.set(containers, reported)
   }
-  return made[0]?.state?.running
-    ? (told.running = sameList(told.running, made))
-    : (told.waiting = sameList(told.waiting, made))
+  return next[0]?.state?.running
+    ? (reported.running = reuseStatuses(reported.running, next))
+    : (reported.waiting = reuseStatuses(reported.waiting, next))
 }
 
 function sameStatus(one: ContainerStatus, other: ContainerStatus): boolean {
@@ -96,20 +103,20 @@ function sameState(one: State, other: State): boolean {
     one.running?.startedAt === other.running?.startedAt &&
     one.waiting?.reason === other.waiting?.reason &&
     one.waiting?.message === other.waiting?.message &&
-    sameEnd(one.terminated, other.terminated)
+    sameTerminated(one.terminated, other.terminated)
   )
 }
 
-type End = NonNullable<State>['terminated']
+type Terminated = NonNullable<State>['terminated']
 
-const sameEnd = (one: End, other: End): boolean =>
+const sameTerminated = (one: Terminated, other: Terminated): boolean =>
   one?.containerID === other?.containerID &&
   one?.exitCode === other?.exitCode &&
   one?.finishedAt === other?.finishedAt &&
   one?.reason === other?.reason
 
 /** A terminal phase is reported only after all containers have stopped. */
-function toldPhase(record: PodRecord, phase: Phase, ended: boolean): Phase {
+function reportedPhase(record: PodRecord, phase: Phase, ended: boolean): Phase {
   if (!isTerminalPhase(phase) || ended || isTerminalPhase(record.status.phase)) return phase
   return (record.status.phase as Phase | undefined) ?? 'Pending'
 }
@@ -126,21 +133,21 @@ function addAddress(status: StatusDraft, record: PodRecord, hostAddress: string)
 }
 
 /** `ended` means that all containers have stopped permanently. */
-export function generateStatus(turn: Turn, record: PodRecord, ended: boolean): Generated {
+export function generatePodStatus(ctx: NodeContext, record: PodRecord, ended: boolean): GeneratedStatus {
   const { pod, status: old } = record
-  const now = timestamp(turn.at.now)
-  const inits = sameList(old.initContainerStatuses, initStatuses(record))
-  const regular = sharedStatuses(pod.spec.containers, sameList(old.containerStatuses, regularStatuses(record)))
+  const now = timestamp(ctx.at.now)
+  const inits = reuseStatuses(old.initContainerStatuses, initStatuses(record))
+  const regular = sharedStatuses(pod.spec.containers, reuseStatuses(old.containerStatuses, regularStatuses(record)))
   const { eviction } = record.worker
   const phase: Phase = eviction?.fails
     ? 'Failed'
     : phaseOf(pod, inits, regular, ended || record.worker.phase !== 'syncing')
-  const { address } = turn.machine.identity
-  const { allocatedResources, resources } = amounts(record)
+  const { address } = ctx.machine.identity
+  const { allocatedResources, resources } = resourceStatus(record)
   const status: StatusDraft = {
     ...old,
     observedGeneration: pod.metadata.generation ?? 1,
-    phase: toldPhase(record, phase, ended),
+    phase: reportedPhase(record, phase, ended),
     conditions: conditionsOf(record, inits, regular, phase, now),
     hostIP: address,
     startTime: old.startTime ?? now,
@@ -152,31 +159,31 @@ export function generateStatus(turn: Turn, record: PodRecord, ended: boolean): G
   if (allocatedResources) status.allocatedResources = allocatedResources
   if (initContainersOf(pod).length > 0) status.initContainerStatuses = inits
   if (pod.spec.ephemeralContainers)
-    status.ephemeralContainerStatuses = sameList(old.ephemeralContainerStatuses, ephemeralStatuses(record))
+    status.ephemeralContainerStatuses = reuseStatuses(old.ephemeralContainerStatuses, ephemeralStatuses(record))
   if (eviction && ended && phase === 'Failed') {
     status.reason = eviction.reason
     status.message = eviction.message
   }
   addAddress(status, record, address)
   const generated = { status, phase }
-  return hasRestartRules(pod) ? withRestartOfAll(turn, record, generated) : generated
+  return hasRestartRules(pod) ? withRestartAllCondition(ctx, record, generated) : generated
 }
 
 /**
  * The Pod's allocated and actual resources. The memory request keeps its initial value, because cgroups do not record
  * it.
  */
-function amounts(record: PodRecord): Pick<PodStatus, 'resources' | 'allocatedResources'> {
-  const aside = podAmounts(record.pod)
-  const { resources } = isResizing(record) ? podAmounts(actualPod(record)) : aside
-  const told = record.status.phase === 'Running' ? record.status.resources?.requests?.memory : undefined
-  if (told === undefined || told === resources?.requests?.memory)
-    return resources === aside.resources ? aside : { ...aside, resources: resources! }
-  return { ...aside, resources: { ...resources, requests: { ...resources?.requests, memory: told } } }
+function resourceStatus(record: PodRecord): Pick<PodStatus, 'resources' | 'allocatedResources'> {
+  const allocated = podResourceStatus(record.pod)
+  const { resources } = isResizing(record) ? podResourceStatus(actualPod(record)) : allocated
+  const reported = record.status.phase === 'Running' ? record.status.resources?.requests?.memory : undefined
+  if (reported === undefined || reported === resources?.requests?.memory)
+    return resources === allocated.resources ? allocated : { ...allocated, resources: resources! }
+  return { ...allocated, resources: { ...resources, requests: { ...resources?.requests, memory: reported } } }
 }
 
 /** The inputs and result of computing conditions, for a Pod without init containers or readiness gates. */
-interface Basis {
+interface ConditionsCacheEntry {
   readonly before: Conditions
   readonly phase: Phase
   readonly hasSandbox: boolean
@@ -186,7 +193,7 @@ interface Basis {
 }
 
 /** Keyed by container statuses, so that identical Pods share their conditions. */
-const lastConditions = forgetful<Statuses, Basis>()
+const lastConditions = boundedWeakCache<Statuses, ConditionsCacheEntry>()
 
 function conditionsOf(record: PodRecord, inits: Statuses, statuses: Statuses, phase: Phase, now: string): Conditions {
   const { pod, seen, wanted } = record
@@ -202,11 +209,11 @@ function conditionsOf(record: PodRecord, inits: Statuses, statuses: Statuses, ph
     last.now === now
   const isPlain = !pod.spec.initContainers && !pod.spec.readinessGates && !wanted && !isResizing(record)
   if (isSame && isPlain) return last.conditions
-  const containers = containersReady(pod, inits, statuses, phase)
+  const containers = containersReadyCondition(pod, inits, statuses, phase)
   const drafts = [
-    readyToStart(hasSandbox),
-    initialized(pod, inits, statuses, phase, current),
-    podReady(pod, current, containers),
+    readyToStartCondition(hasSandbox),
+    initializedCondition(pod, inits, statuses, phase, current),
+    podReadyCondition(pod, current, containers),
     containers,
     SCHEDULED,
     ...resizeConditions(record),
@@ -218,7 +225,7 @@ function conditionsOf(record: PodRecord, inits: Statuses, statuses: Statuses, ph
 
 const SCHEDULED = { type: 'PodScheduled', status: 'True' } as const
 
-const OWN: ReadonlySet<string> = new Set([
+const KUBELET_CONDITIONS: ReadonlySet<string> = new Set([
   'PodReadyToStartContainers',
   'Initialized',
   'Ready',
@@ -230,19 +237,19 @@ const OWN: ReadonlySet<string> = new Set([
 
 /** Combines the kubelet's own conditions with the latest conditions of other owners. */
 function currentConditions({ pod, status }: PodRecord): readonly PodCondition[] {
-  const told = status.conditions ?? NO_CONDITIONS
+  const reported = status.conditions ?? NO_CONDITIONS
   const delivered = pod.status?.conditions ?? NO_CONDITIONS
-  if (told === delivered) return told
-  const own = told.filter(({ type }) => OWN.has(type))
-  const others = delivered.filter(({ type }) => !OWN.has(type))
-  return [...own, ...others.map((condition) => told.find((old) => sameCondition(old, condition)) ?? condition)]
+  if (reported === delivered) return reported
+  const own = reported.filter(({ type }) => KUBELET_CONDITIONS.has(type))
+  const others = delivered.filter(({ type }) => !KUBELET_CONDITIONS.has(type))
+  return [...own, ...others.map((condition) => reported.find((old) => sameCondition(old, condition)) ?? condition)]
 }
 
 const sameCondition = (one: PodCondition, other: PodCondition): boolean =>
   one.type === other.type && one.status === other.status && one.reason === other.reason
 
 /** The status fields that the kubelet owns. */
-export const TOLD = [
+export const OWNED_STATUS_FIELDS = [
   'observedGeneration',
   'phase',
   'reason',
@@ -258,13 +265,13 @@ export const TOLD = [
 ] as const
 
 /** Compares conditions, ignoring order. */
-const sameConditions = (old: readonly PodCondition[], made: readonly PodCondition[]): boolean =>
-  old === made ||
-  (old.length === made.length && made.every((condition) => equalJson(condition, conditionOf(old, condition.type))))
+const sameConditions = (old: readonly PodCondition[], next: readonly PodCondition[]): boolean =>
+  old === next ||
+  (old.length === next.length && next.every((condition) => equalJson(condition, conditionOf(old, condition.type))))
 
 /** Whether any field that the kubelet owns has changed. */
-export const isNews = (old: PodStatus, made: PodStatus): boolean =>
-  old !== made &&
-  (old.phase !== made.phase ||
-    !sameConditions(old.conditions ?? NO_CONDITIONS, made.conditions ?? NO_CONDITIONS) ||
-    TOLD.some((key) => !equalJson(old[key], made[key])))
+export const hasStatusChanged = (old: PodStatus, next: PodStatus): boolean =>
+  old !== next &&
+  (old.phase !== next.phase ||
+    !sameConditions(old.conditions ?? NO_CONDITIONS, next.conditions ?? NO_CONDITIONS) ||
+    OWNED_STATUS_FIELDS.some((key) => !equalJson(old[key], next[key])))

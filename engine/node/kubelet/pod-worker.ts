@@ -8,65 +8,65 @@
  */
 
 import { type Millis, seconds } from '../../std/time.ts'
-import { looksTheSame } from '../runtime/runtime.ts'
-import { at, lastRelist, nextRelist, type Turn } from '../turn.ts'
+import { isSameRuntimeState } from '../runtime/runtime.ts'
+import { at, lastRelist, type NodeContext, nextRelist } from '../turn.ts'
 import { type PodRecord, withWorker } from './pod-record.ts'
 
-function due(turn: Turn, record: PodRecord, when: Millis): PodRecord {
-  at(turn, when, { type: 'pod/due', pod: record.pod.metadata.uid, at: when })
+function scheduleSync(ctx: NodeContext, record: PodRecord, when: Millis): PodRecord {
+  at(ctx, when, { type: 'pod/due', pod: record.pod.metadata.uid, at: when })
   return withWorker(record, { dueAt: when })
 }
 
 /** Requests a sync. `fresh` means that the runtime state was just relisted. */
-export function wake(turn: Turn, record: PodRecord, fresh = false): PodRecord {
+export function requestSync(ctx: NodeContext, record: PodRecord, fresh = false): PodRecord {
   const { step, syncedAt } = record.worker
   if (step) return record.worker.again ? record : withWorker(record, { again: true })
-  if (!fresh && syncedAt !== null && lastRelist(turn) <= syncedAt) return due(turn, record, nextRelist(turn))
-  return turn.podWorker.run(turn, record)
+  if (!fresh && syncedAt !== null && lastRelist(ctx) <= syncedAt) return scheduleSync(ctx, record, nextRelist(ctx))
+  return ctx.podWorker.run(ctx, record)
 }
 
 /** Ends the current operation. `requeueAfter` schedules the next sync. */
-export function finished(turn: Turn, record: PodRecord, lookAfter?: Millis): PodRecord {
-  const wanted = record.worker.again
-  const idle = withWorker(record, { step: null, again: false, syncedAt: turn.at.now, dueAt: null })
-  if (wanted) return wake(turn, idle)
-  return lookAfter === undefined ? idle : due(turn, idle, turn.at.now + lookAfter)
+export function completeWork(ctx: NodeContext, record: PodRecord, requeueAfter?: Millis): PodRecord {
+  const hasPendingUpdate = record.worker.again
+  const idle = withWorker(record, { step: null, again: false, syncedAt: ctx.at.now, dueAt: null })
+  if (hasPendingUpdate) return requestSync(ctx, idle)
+  return requeueAfter === undefined ? idle : scheduleSync(ctx, idle, ctx.at.now + requeueAfter)
 }
 
 /** Ends the current operation and immediately syncs again with the new runtime state. */
-export function finishedInSight(turn: Turn, record: PodRecord): PodRecord {
+export function completeAndRelist(ctx: NodeContext, record: PodRecord): PodRecord {
   const { worker, runtime, seen } = record
-  if (worker.again || looksTheSame(runtime, seen)) return relistNow(turn, finished(turn, record))
-  const idle = { ...worker, step: null, syncedAt: turn.at.now, dueAt: null }
-  return turn.podWorker.run(turn, { ...record, worker: idle, seen: runtime })
+  if (worker.again || isSameRuntimeState(runtime, seen)) return relistNow(ctx, completeWork(ctx, record))
+  const idle = { ...worker, step: null, syncedAt: ctx.at.now, dueAt: null }
+  return ctx.podWorker.run(ctx, { ...record, worker: idle, seen: runtime })
 }
 
-export const onDue = (turn: Turn, record: PodRecord, when: Millis): PodRecord =>
-  record.worker.dueAt === when && !record.worker.step ? turn.podWorker.run(turn, record) : record
+export const onSyncDue = (ctx: NodeContext, record: PodRecord, when: Millis): PodRecord =>
+  record.worker.dueAt === when && !record.worker.step ? ctx.podWorker.run(ctx, record) : record
 
 /** Schedules the PLEG relist that will detect a runtime change. */
-export function willBeNoticed(turn: Turn, record: PodRecord): PodRecord {
-  if (record.relistAt !== null || looksTheSame(record.runtime, record.seen)) return record
-  const when = nextRelist(turn)
-  at(turn, when, { type: 'pod/relisted', pod: record.pod.metadata.uid })
+export function scheduleRelist(ctx: NodeContext, record: PodRecord): PodRecord {
+  if (record.relistAt !== null || isSameRuntimeState(record.runtime, record.seen)) return record
+  const when = nextRelist(ctx)
+  at(ctx, when, { type: 'pod/relisted', pod: record.pod.metadata.uid })
   return { ...record, relistAt: when }
 }
 
 /** Relists immediately, after a change that the kubelet made itself. */
-export function relistNow(turn: Turn, record: PodRecord): PodRecord {
-  if (looksTheSame(record.runtime, record.seen)) return record
-  return wake(turn, { ...record, seen: record.runtime }, true)
+export function relistNow(ctx: NodeContext, record: PodRecord): PodRecord {
+  if (isSameRuntimeState(record.runtime, record.seen)) return record
+  return requestSync(ctx, { ...record, seen: record.runtime }, true)
 }
 
-export function onRelisted(turn: Turn, record: PodRecord): PodRecord {
+export function onRelisted(ctx: NodeContext, record: PodRecord): PodRecord {
   const listed = { ...record, relistAt: null }
-  if (looksTheSame(record.runtime, record.seen)) return listed
-  const pruned = withoutOldContainers({ ...listed, seen: record.runtime })
-  return wake(turn, pruned, true)
+  if (isSameRuntimeState(record.runtime, record.seen)) return listed
+  const pruned = pruneDeadContainers({ ...listed, seen: record.runtime })
+  return requestSync(ctx, pruned, true)
 }
 
 /** Container garbage collection: keeps only the most recent exited container of each name. */
-function withoutOldContainers(record: PodRecord): PodRecord {
+function pruneDeadContainers(record: PodRecord): PodRecord {
   const dead = new Map<string, number>()
   const containers = record.runtime.containers.filter(({ name, state }) => {
     if (state !== 'exited') return true
@@ -87,7 +87,7 @@ function withoutOldContainers(record: PodRecord): PodRecord {
 }
 
 /** The retry delay after a sync error: ten to fifteen seconds. */
-export const errorDelay = (turn: Turn, record: PodRecord): Millis => jittered(turn, record, seconds(10))
+export const errorDelay = (ctx: NodeContext, record: PodRecord): Millis => jittered(ctx, record, seconds(10))
 
-export const jittered = (turn: Turn, record: PodRecord, delay: Millis): Millis =>
-  Math.round(delay * (1 + 0.5 * turn.at.draw('resync', record.pod.metadata.uid, turn.at.now)))
+export const jittered = (ctx: NodeContext, record: PodRecord, delay: Millis): Millis =>
+  Math.round(delay * (1 + 0.5 * ctx.at.draw('resync', record.pod.metadata.uid, ctx.at.now)))

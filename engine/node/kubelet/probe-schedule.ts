@@ -2,13 +2,13 @@
 import type { Container, ContainerStatus, Probe } from '../../api/types.generated.ts'
 import { statusOfContainer } from '../../kinds/core/pod/own-names.ts'
 import type { Millis } from '../../std/time.ts'
-import { at, type Turn } from '../turn.ts'
+import { at, type NodeContext } from '../turn.ts'
 import { containersOf, isSidecar } from './container-kind.ts'
 import { NONE, type PodRecord } from './pod-record.ts'
 import {
   forContainer,
-  newWorker,
-  nextBeat,
+  newProbeWorker,
+  nextTick,
   PROBE_KINDS,
   type ProbeKind,
   type ProbeWorker,
@@ -16,14 +16,14 @@ import {
   probeOf,
 } from './probe-worker.ts'
 
-interface Probed {
+interface ContainerProbe {
   readonly container: Container
   readonly kind: ProbeKind
   readonly key: string
   readonly probe: Probe
 }
 
-const probesOf = (containers: readonly Container[]): readonly Probed[] =>
+const probesOf = (containers: readonly Container[]): readonly ContainerProbe[] =>
   containers.flatMap((container) =>
     PROBE_KINDS.flatMap((kind) => {
       const probe = probeOf(container, kind)
@@ -31,12 +31,12 @@ const probesOf = (containers: readonly Container[]): readonly Probed[] =>
     }),
   )
 
-const NO_PROBES: readonly Probed[] = []
+const NO_PROBES: readonly ContainerProbe[] = []
 
 const isProbed = ({ startupProbe, livenessProbe, readinessProbe }: Container): boolean =>
   (startupProbe ?? livenessProbe ?? readinessProbe) !== undefined
 
-function probesIn({ pod }: PodRecord): readonly Probed[] {
+function probesIn({ pod }: PodRecord): readonly ContainerProbe[] {
   const regular = containersOf(pod).some(isProbed) ? probesOf(containersOf(pod)) : NO_PROBES
   const { initContainers } = pod.spec
   return initContainers ? [...probesOf(initContainers.filter(isSidecar)), ...regular] : regular
@@ -46,17 +46,17 @@ export const withWorker = (record: PodRecord, key: string, worker: ProbeWorker):
   record.probes[key] === worker ? record : { ...record, probes: { ...record.probes, [key]: worker } }
 
 /** Starts the probe workers, once the Pod's volumes are mounted. */
-export function addProbeWorkers(turn: Turn, record: PodRecord, delay: Millis): PodRecord {
+export function addProbeWorkers(turn: NodeContext, record: PodRecord, delay: Millis): PodRecord {
   let next = record
   for (const { key } of probesIn(record))
-    if (!next.probes[key]) next = withWorker(next, key, newWorker(turn.at.now + delay))
+    if (!next.probes[key]) next = withWorker(next, key, newProbeWorker(turn.at.now + delay))
   return next
 }
 
 /** Upstream probes an unready container right after a status update. */
-const AT_ONCE: Millis = 20
+const IMMEDIATE_PROBE_DELAY: Millis = 20
 
-export function schedule(turn: Turn, record: PodRecord, kind: ProbeKind, name: string, when: Millis): PodRecord {
+export function schedule(turn: NodeContext, record: PodRecord, kind: ProbeKind, name: string, when: Millis): PodRecord {
   const key = probeKey(kind, name)
   const worker = record.probes[key]!
   if (worker.dueAt === when) return record
@@ -65,16 +65,16 @@ export function schedule(turn: Turn, record: PodRecord, kind: ProbeKind, name: s
 }
 
 /** After a status update, points the workers at new containers and probes unready ones immediately. */
-export function noticeContainers(turn: Turn, record: PodRecord): PodRecord {
+export function syncProbeWorkers(turn: NodeContext, record: PodRecord): PodRecord {
   if (record.probes === NONE) return record
   let next = record
   for (const { container, kind } of probesIn(record))
-    next = notice(turn, next, container, kind, statusOfContainer(record.status, container.name))
+    next = syncProbeWorker(turn, next, container, kind, statusOfContainer(record.status, container.name))
   return next
 }
 
-function notice(
-  turn: Turn,
+function syncProbeWorker(
+  turn: NodeContext,
   record: PodRecord,
   container: Container,
   kind: ProbeKind,
@@ -87,20 +87,20 @@ function notice(
   const next = withWorker(record, key, worker)
   if (worker.askedAt !== null || worker.onHold) return next
   if (kind === 'readiness' && status.started && worker.result !== 'success')
-    return schedule(turn, next, kind, container.name, turn.at.now + AT_ONCE)
+    return schedule(turn, next, kind, container.name, turn.at.now + IMMEDIATE_PROBE_DELAY)
   if (worker.dueAt !== null) return next
-  return schedule(turn, next, kind, container.name, nextBeat(worker, probeOf(container, kind)!, turn.at.now))
+  return schedule(turn, next, kind, container.name, nextTick(worker, probeOf(container, kind)!, turn.at.now))
 }
 
 /** Resumes suspended probes at their next tick, because something changed in the Pod. */
-export function wakeProbes(turn: Turn, record: PodRecord): PodRecord {
+export function resumeProbes(turn: NodeContext, record: PodRecord): PodRecord {
   if (record.probes === NONE) return record
   let next = record
   for (const { container, kind, key, probe } of probesIn(record)) {
     const worker = record.probes[key]
     const sleeps = worker && worker.containerId !== '' && worker.dueAt === null && worker.askedAt === null
     if (sleeps && !worker.onHold)
-      next = schedule(turn, next, kind, container.name, nextBeat(worker, probe, turn.at.now))
+      next = schedule(turn, next, kind, container.name, nextTick(worker, probe, turn.at.now))
   }
   return next
 }

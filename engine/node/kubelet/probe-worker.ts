@@ -30,7 +30,7 @@ export interface ProbeWorker {
 }
 
 /** `unknown` means that the probe could not be run. */
-export interface ProbeAnswer {
+export interface ProbeResult {
   readonly result: 'success' | 'failure' | 'unknown'
   readonly output: string
 }
@@ -45,13 +45,13 @@ export function probeOf(container: Container, kind: ProbeKind): Probe | undefine
   return kind === 'readiness' ? container.readinessProbe : container.startupProbe
 }
 
-const FIRST_RESULT: Readonly<Record<ProbeKind, ProbeWorker['result']>> = {
+const INITIAL_RESULT: Readonly<Record<ProbeKind, ProbeWorker['result']>> = {
   liveness: 'success',
   readiness: 'failure',
   startup: 'unknown',
 }
 
-export const newWorker = (from: Millis): ProbeWorker => ({
+export const newProbeWorker = (from: Millis): ProbeWorker => ({
   from,
   containerId: '',
   result: 'unknown',
@@ -63,35 +63,35 @@ export const newWorker = (from: Millis): ProbeWorker => ({
 })
 
 /** Resets the workers after a kubelet restart. A ready container stays ready until a probe fails. */
-export const resumed = (workers: ProbeWorkers, now: Millis): ProbeWorkers =>
+export const resumeProbeWorkers = (workers: ProbeWorkers, now: Millis): ProbeWorkers =>
   Object.fromEntries(
     Object.entries(workers).map(([key, { containerId, result }]) => [
       key,
-      { ...newWorker(now), containerId, result: key.startsWith('liveness ') ? FIRST_RESULT.liveness : result },
+      { ...newProbeWorker(now), containerId, result: key.startsWith('liveness ') ? INITIAL_RESULT.liveness : result },
     ]),
   )
 
 /** Resets the result when the container has been replaced. */
 export const forContainer = (worker: ProbeWorker, kind: ProbeKind, containerId: string): ProbeWorker =>
-  worker.containerId === containerId ? worker : { ...worker, containerId, result: FIRST_RESULT[kind], onHold: false }
+  worker.containerId === containerId ? worker : { ...worker, containerId, result: INITIAL_RESULT[kind], onHold: false }
 
 export const periodOf = (probe: Probe): Millis => (probe.periodSeconds ?? 10) * 1000
 
 /** The first tick after `now`. */
-export function nextBeat(worker: ProbeWorker, probe: Probe, now: Millis): Millis {
+export function nextTick(worker: ProbeWorker, probe: Probe, now: Millis): Millis {
   const period = periodOf(probe)
   return now < worker.from ? worker.from : worker.from + (Math.floor((now - worker.from) / period) + 1) * period
 }
 
 /** Records one probe result and applies the thresholds. */
-export function answered(worker: ProbeWorker, probe: Probe, kind: ProbeKind, success: boolean): ProbeWorker {
+export function recordResult(worker: ProbeWorker, probe: Probe, kind: ProbeKind, success: boolean): ProbeWorker {
   const run = worker.lastAnswer === success ? worker.run + 1 : 1
   const threshold = success ? (probe.successThreshold ?? 1) : (probe.failureThreshold ?? 3)
   const counted = { ...worker, lastAnswer: success, run, askedAt: null }
   if (run < threshold) return counted
-  const condemned = kind !== 'readiness' && !success
+  const isFatal = kind !== 'readiness' && !success
   const result = success ? 'success' : 'failure'
-  return condemned ? { ...counted, result, onHold: true, run: 0 } : { ...counted, result }
+  return isFatal ? { ...counted, result, onHold: true, run: 0 } : { ...counted, result }
 }
 
 const resultFor = (
@@ -113,7 +113,7 @@ export const isReady = (workers: ProbeWorkers, container: Container, id: Contain
   !container.readinessProbe || resultFor(workers, 'readiness', container.name, id) === 'success'
 
 /** Returns the liveness or startup probe that the container has failed, if any. */
-export function condemnedBy(
+export function failedProbeOf(
   workers: ProbeWorkers,
   container: Container,
   id: string,

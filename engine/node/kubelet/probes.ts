@@ -12,45 +12,57 @@ import { containerIdIn, statusOfContainer } from '../../kinds/core/pod/own-names
 import { instantOf, type Millis, timestamp } from '../../std/time.ts'
 import type { Process } from '../runtime/process.ts'
 import { type ContainerRecord, containerById, withoutProcess } from '../runtime/runtime.ts'
-import { record as recordEvent, type Turn } from '../turn.ts'
+import { type NodeContext, record as recordEvent } from '../turn.ts'
 import { containerNamed, fieldPathOf } from './container-kind.ts'
 import { portNumber } from './container-ports.ts'
 import { askPod } from './container-process.ts'
 import type { Phase } from './phase.ts'
-import { containersReady, podReady, withCondition } from './pod-conditions.ts'
+import { containersReadyCondition, podReadyCondition, withCondition } from './pod-conditions.ts'
 import type { PodRecord } from './pod-record.ts'
-import { wake } from './pod-worker.ts'
+import { requestSync } from './pod-worker.ts'
 import {
-  type Asked,
   addressOf,
-  answerLater,
-  failure,
-  notANumber,
+  failureResult,
+  invalidPortResult,
+  type ProbeAttempt,
   SUCCESS,
+  scheduleProbeResult,
   timeoutOf,
   USER_AGENT,
 } from './probe-answer.ts'
 import { schedule, withWorker } from './probe-schedule.ts'
-import { answered, isReady, nextBeat, type ProbeAnswer, type ProbeKind, probeKey, probeOf } from './probe-worker.ts'
-import { askByCommand, askByConnection, probeProcess } from './seldom-probes.ts'
-import { tellStatus } from './tell-status.ts'
+import { isReady, nextTick, type ProbeKind, type ProbeResult, probeKey, probeOf, recordResult } from './probe-worker.ts'
+import { probeProcess, runExecProbe, runSocketProbe } from './seldom-probes.ts'
+import { setPodStatus } from './tell-status.ts'
 import { unmetNeedOf } from './unmet-needs.ts'
 
-export function onProbeDue(turn: Turn, record: PodRecord, name: string, kind: ProbeKind, when: Millis): PodRecord {
+export function onProbeDue(
+  ctx: NodeContext,
+  record: PodRecord,
+  name: string,
+  kind: ProbeKind,
+  when: Millis,
+): PodRecord {
   const key = probeKey(kind, name)
   const worker = record.probes[key]
   const container = containerNamed(record.pod, name)
   const probe = container && probeOf(container, kind)
   if (!worker || !probe || worker.dueAt !== when) return record
   const idle = withWorker(record, key, { ...worker, dueAt: null })
-  const verdict = mayAsk(turn, idle, kind, name, probe)
-  if (verdict === 'stop') return idle
-  const again = nextBeat(worker, probe, turn.at.now)
-  if (verdict === 'later') return schedule(turn, idle, kind, name, again)
-  return ask(turn, idle, container, kind, probe)
+  const decision = shouldProbe(ctx, idle, kind, name, probe)
+  if (decision === 'stop') return idle
+  const nextAt = nextTick(worker, probe, ctx.at.now)
+  if (decision === 'later') return schedule(ctx, idle, kind, name, nextAt)
+  return runProbe(ctx, idle, container, kind, probe)
 }
 
-function mayAsk(turn: Turn, record: PodRecord, kind: ProbeKind, name: string, probe: Probe): 'ask' | 'later' | 'stop' {
+function shouldProbe(
+  ctx: NodeContext,
+  record: PodRecord,
+  kind: ProbeKind,
+  name: string,
+  probe: Probe,
+): 'ask' | 'later' | 'stop' {
   const status = statusOfContainer(record.status, name)
   const startedAt = status?.state?.running?.startedAt
   if (!status || startedAt === undefined || startedAt === null || record.removed) return 'stop'
@@ -61,33 +73,33 @@ function mayAsk(turn: Turn, record: PodRecord, kind: ProbeKind, name: string, pr
     (kind !== 'readiness' && (phase === 'terminating' || isDeleting(record)))
   )
     return 'stop'
-  const age = Math.floor((turn.at.now - (instantOf(startedAt as string) ?? 0)) / 1000)
+  const age = Math.floor((ctx.at.now - (instantOf(startedAt as string) ?? 0)) / 1000)
   if (age < (probe.initialDelaySeconds ?? 0)) return 'later'
   return (kind === 'startup') === (status.started ?? false) ? 'stop' : 'ask'
 }
 
 const isDeleting = ({ pod }: PodRecord): boolean => pod.metadata.deletionTimestamp !== undefined
 
-function ask(turn: Turn, record: PodRecord, container: Container, kind: ProbeKind, probe: Probe): PodRecord {
+function runProbe(ctx: NodeContext, record: PodRecord, container: Container, kind: ProbeKind, probe: Probe): PodRecord {
   const running = runningContainer(record, container.name)
   if (!running) return record
   const unmetNeed = kind === 'readiness' && unmetNeedOf(record, container.name)
-  if (unmetNeed) return digest(turn, record, container, kind, failure(unmetNeed), false)
-  const asked = probe.exec
-    ? askByCommand(turn, record, running, kind, probe)
+  if (unmetNeed) return handleProbeResult(ctx, record, container, kind, failureResult(unmetNeed), false)
+  const attempt = probe.exec
+    ? runExecProbe(ctx, record, running, kind, probe)
     : probe.httpGet
-      ? askByRequest(turn, record, container, kind, probe)
-      : askByConnection(turn, record, container, kind, probe)
-  if (!asked.answer) return waitForAnswer(turn, asked.record, container.name, kind)
-  return digest(turn, asked.record, container, kind, asked.answer, asked.steady)
+      ? runHttpProbe(ctx, record, container, kind, probe)
+      : runSocketProbe(ctx, record, container, kind, probe)
+  if (!attempt.answer) return markInFlight(ctx, attempt.record, container.name, kind)
+  return handleProbeResult(ctx, attempt.record, container, kind, attempt.answer, attempt.steady)
 }
 
 const runningContainer = (record: PodRecord, name: string): ContainerRecord | undefined =>
   record.runtime.containers.find((container) => container.name === name && container.state === 'running')
 
-function waitForAnswer(turn: Turn, record: PodRecord, name: string, kind: ProbeKind): PodRecord {
+function markInFlight(ctx: NodeContext, record: PodRecord, name: string, kind: ProbeKind): PodRecord {
   const key = probeKey(kind, name)
-  return withWorker(record, key, { ...record.probes[key]!, askedAt: turn.at.now })
+  return withWorker(record, key, { ...record.probes[key]!, askedAt: ctx.at.now })
 }
 
 function headersOf(probe: Probe): readonly (readonly [string, string])[] {
@@ -101,47 +113,59 @@ function headersOf(probe: Probe): readonly (readonly [string, string])[] {
   ]
 }
 
-function askByRequest(turn: Turn, record: PodRecord, container: Container, kind: ProbeKind, probe: Probe): Asked {
-  const { path = '/', port: wanted, scheme = 'HTTP', host } = probe.httpGet!
-  const port = portNumber(container, wanted)
-  if (port === undefined) return { record, answer: notANumber(wanted), steady: false }
-  const ip = host || addressOf(turn, record)
+function runHttpProbe(
+  ctx: NodeContext,
+  record: PodRecord,
+  container: Container,
+  kind: ProbeKind,
+  probe: Probe,
+): ProbeAttempt {
+  const { path = '/', port: portRef, scheme = 'HTTP', host } = probe.httpGet!
+  const port = portNumber(container, portRef)
+  if (port === undefined) return { record, answer: invalidPortResult(portRef), steady: false }
+  const ip = host || addressOf(ctx, record)
   const request = {
     method: 'GET',
     path,
     headers: headersOf(probe),
     body: '',
-    remote: `${turn.machine.identity.address}:${40_000 + (turn.at.now % 20_000)}`,
+    remote: `${ctx.machine.identity.address}:${40_000 + (ctx.at.now % 20_000)}`,
     local: `${ip}:${port}`,
   }
-  const { record: asked, answer, steady } = askPod(turn, record, port, request)
+  const { record: attempt, answer, steady } = askPod(ctx, record, port, request)
   const url = `${scheme.toLowerCase()}://${ip}:${port}${path}`
   if (isFetchFailure(answer))
     return {
-      record: asked,
-      answer: failure(`Get "${url}": dial tcp ${ip}:${port}: connect: connection refused`),
+      record: attempt,
+      answer: failureResult(`Get "${url}": dial tcp ${ip}:${port}: connect: connection refused`),
       steady,
     }
-  const judged = judge(answer.code)
+  const statusResult = resultForStatusCode(answer.code)
   const delay = answer.after ?? 0
-  if (delay === 0) return { record: asked, answer: judged, steady }
-  const late = delay > timeoutOf(probe)
-  const told = late
-    ? failure(`Get "${url}": context deadline exceeded (Client.Timeout exceeded while awaiting headers)`)
-    : judged
-  answerLater(turn, record, container.name, kind, turn.at.now + Math.min(delay, timeoutOf(probe)), told)
-  return { record: asked, answer: undefined, steady: false }
+  if (delay === 0) return { record: attempt, answer: statusResult, steady }
+  const isTimedOut = delay > timeoutOf(probe)
+  const reported = isTimedOut
+    ? failureResult(`Get "${url}": context deadline exceeded (Client.Timeout exceeded while awaiting headers)`)
+    : statusResult
+  scheduleProbeResult(ctx, record, container.name, kind, ctx.at.now + Math.min(delay, timeoutOf(probe)), reported)
+  return { record: attempt, answer: undefined, steady: false }
 }
 
-const judge = (code: number): ProbeAnswer =>
-  code >= 200 && code < 400 ? SUCCESS : failure(`HTTP probe failed with statuscode: ${code}`)
+const resultForStatusCode = (code: number): ProbeResult =>
+  code >= 200 && code < 400 ? SUCCESS : failureResult(`HTTP probe failed with statuscode: ${code}`)
 
 const TITLE: Readonly<Record<ProbeKind, string>> = { liveness: 'Liveness', readiness: 'Readiness', startup: 'Startup' }
 
-function complain(turn: Turn, record: PodRecord, name: string, kind: ProbeKind, { result, output }: ProbeAnswer): void {
+function recordUnhealthy(
+  ctx: NodeContext,
+  record: PodRecord,
+  name: string,
+  kind: ProbeKind,
+  { result, output }: ProbeResult,
+): void {
   const what = result === 'unknown' ? 'errored and resulted in unknown state' : 'failed'
   recordEvent(
-    turn,
+    ctx,
     record.pod,
     'Warning',
     'Unhealthy',
@@ -151,38 +175,38 @@ function complain(turn: Turn, record: PodRecord, name: string, kind: ProbeKind, 
 }
 
 /** Applies a probe result: records the Event, schedules the next probe, and updates readiness or triggers a restart. */
-export function digest(
-  turn: Turn,
+export function handleProbeResult(
+  ctx: NodeContext,
   record: PodRecord,
   container: Container,
   kind: ProbeKind,
-  answer: ProbeAnswer,
+  answer: ProbeResult,
   steady: boolean,
 ): PodRecord {
   const { name } = container
   const key = probeKey(kind, name)
   const before = record.probes[key]!
   const probe = probeOf(container, kind)!
-  if (answer.result !== 'success') complain(turn, record, name, kind, answer)
+  if (answer.result !== 'success') recordUnhealthy(ctx, record, name, kind, answer)
   const worker =
     answer.result === 'unknown'
       ? { ...before, askedAt: null }
-      : answered(before, probe, kind, answer.result === 'success')
-  const rests = steady && answer.result === 'success' && worker.result === 'success'
-  const kept = withWorker(record, key, worker)
+      : recordResult(before, probe, kind, answer.result === 'success')
+  const canSuspend = steady && answer.result === 'success' && worker.result === 'success'
+  const updated = withWorker(record, key, worker)
   const scheduled =
-    rests || worker.onHold ? kept : schedule(turn, kept, kind, name, nextBeat(worker, probe, turn.at.now))
-  return worker.result === before.result ? scheduled : resultChanged(turn, scheduled, container, kind)
+    canSuspend || worker.onHold ? updated : schedule(ctx, updated, kind, name, nextTick(worker, probe, ctx.at.now))
+  return worker.result === before.result ? scheduled : resultChanged(ctx, scheduled, container, kind)
 }
 
-function resultChanged(turn: Turn, record: PodRecord, container: Container, kind: ProbeKind): PodRecord {
-  const told = kind === 'liveness' ? record : tellStatus(turn, record, withResult(turn, record, container, kind))
-  const isTrouble = record.worker.phase === 'syncing'
-  return isTrouble ? wake(turn, told) : told
+function resultChanged(ctx: NodeContext, record: PodRecord, container: Container, kind: ProbeKind): PodRecord {
+  const reported = kind === 'liveness' ? record : setPodStatus(ctx, record, withResult(ctx, record, container, kind))
+  const needsSync = record.worker.phase === 'syncing'
+  return needsSync ? requestSync(ctx, reported) : reported
 }
 
 /** Updates only one container's `ready` or `started` and the readiness conditions, ahead of the next sync. */
-function withResult(turn: Turn, record: PodRecord, container: Container, kind: ProbeKind): PodRecord['status'] {
+function withResult(ctx: NodeContext, record: PodRecord, container: Container, kind: ProbeKind): PodRecord['status'] {
   const change = (status: ContainerStatus): ContainerStatus => {
     if (status.name !== container.name) return status
     if (kind === 'startup')
@@ -195,13 +219,13 @@ function withResult(turn: Turn, record: PodRecord, container: Container, kind: P
   const inits = status.initContainerStatuses?.map(change)
   const changed = { ...status, containerStatuses: regular, ...(inits && { initContainerStatuses: inits }) }
   if (kind === 'startup') return changed
-  const now = timestamp(turn.at.now)
+  const now = timestamp(ctx.at.now)
   const { generation } = record.pod.metadata
   const observed = Math.min(status.observedGeneration ?? 1, generation ?? 1)
-  const containers = containersReady(record.pod, inits ?? [], regular, status.phase as Phase)
+  const containers = containersReadyCondition(record.pod, inits ?? [], regular, status.phase as Phase)
   let conditions = withCondition(
     status.conditions ?? [],
-    podReady(record.pod, status.conditions ?? [], containers),
+    podReadyCondition(record.pod, status.conditions ?? [], containers),
     observed,
     now,
   )
@@ -211,7 +235,7 @@ function withResult(turn: Turn, record: PodRecord, container: Container, kind: P
 
 /** Handles an exec probe that exited before its timeout. */
 export function onProbeProcessEnded(
-  turn: Turn,
+  ctx: NodeContext,
   record: PodRecord,
   running: ContainerRecord,
   instance: Process,
@@ -223,16 +247,23 @@ export function onProbeProcessEnded(
   const worker = record.probes[probeKey(kind, running.name)]
   const container = containerNamed(record.pod, running.name)
   if (!container || !worker || worker.askedAt === null) return record
-  return digest(turn, record, container, kind, code === 0 ? SUCCESS : failure(output), !instance.askedTime)
+  return handleProbeResult(
+    ctx,
+    record,
+    container,
+    kind,
+    code === 0 ? SUCCESS : failureResult(output),
+    !instance.askedTime,
+  )
 }
 
-export function onProbeAnswered(
-  turn: Turn,
+export function onProbeResult(
+  ctx: NodeContext,
   record: PodRecord,
   name: string,
   kind: ProbeKind,
   askedAt: Millis,
-  answer: ProbeAnswer,
+  answer: ProbeResult,
 ): PodRecord {
   const worker = record.probes[probeKey(kind, name)]
   const container = containerNamed(record.pod, name)
@@ -240,5 +271,5 @@ export function onProbeAnswered(
   const id = containerIdIn(record.pod, name, worker.containerId)
   const running = containerById(record.runtime, id)
   const given = running ? { ...record, processes: withoutProcess(record.processes, probeProcess(id, kind)) } : record
-  return digest(turn, given, container, kind, answer, false)
+  return handleProbeResult(ctx, given, container, kind, answer, false)
 }

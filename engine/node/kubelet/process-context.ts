@@ -4,42 +4,42 @@
  */
 import type { Container } from '../../api/types.generated.ts'
 import type { FileTree } from '../../images/file-tree.ts'
-import { type ImageContent, startedWith } from '../../images/registry/image-content.ts'
-import { remembered } from '../../std/remembered.ts'
-import { programNamed } from '../programs/catalogue.ts'
+import { type ImageContent, resolveCommandLine } from '../../images/registry/image-content.ts'
+import { memoize } from '../../std/remembered.ts'
+import { getProgram } from '../programs/catalogue.ts'
 import { imageOf } from '../runtime/image-store.ts'
-import { type Environment, type Inheritance, NO_OUTPUT, type Process } from '../runtime/process.ts'
+import { type Environment, type InitialEnvironment, NO_OUTPUT, type Process } from '../runtime/process.ts'
 import { type ContainerRecord, processById, readySandbox } from '../runtime/runtime.ts'
-import type { Turn } from '../turn.ts'
-import { type ContainerTree, containerTree, keepFiles } from './container-files.ts'
+import type { NodeContext } from '../turn.ts'
+import { type ContainerTree, containerTree, persistFiles } from './container-files.ts'
 import { homeOf } from './container-user.ts'
 import { containerEnvironment, expand, processEnvironment, variablesOf } from './environment.ts'
 import { type Executable, executableFor } from './executable.ts'
 import { hostnameOf } from './host-names.ts'
 import { isMissing } from './missing-reference.ts'
 import type { PodRecord } from './pod-record.ts'
-import { servicesAround } from './service-environment.ts'
-import { contextFor } from './volume-content.ts'
+import { linkedServices } from './service-environment.ts'
+import { fieldContextFor } from './volume-content.ts'
 
 export interface ContainerContext {
-  readonly turn: Turn
+  readonly turn: NodeContext
   readonly record: PodRecord
   readonly container: Container
   readonly running: ContainerRecord
   readonly content: ImageContent
   /** This and the following fields are lazily computed caches. */
-  inheritance: Inheritance | undefined
+  inheritance: InitialEnvironment | undefined
   variables: ReadonlyMap<string, string> | undefined
   files: ContainerTree | undefined
 }
 
-const NOTHING: ImageContent = { shell: false }
+const EMPTY_IMAGE: ImageContent = { shell: false }
 
-const contentOf = ({ machine }: Turn, container: ContainerRecord): ImageContent =>
-  imageOf(machine.images, container.imageDigest)?.content ?? NOTHING
+const contentOf = ({ machine }: NodeContext, container: ContainerRecord): ImageContent =>
+  imageOf(machine.images, container.imageDigest)?.content ?? EMPTY_IMAGE
 
 export const contextOf = (
-  turn: Turn,
+  turn: NodeContext,
   record: PodRecord,
   container: Container,
   running: ContainerRecord,
@@ -57,26 +57,26 @@ export const contextOf = (
 const NO_ENVIRONMENT: Environment = []
 
 /** Containers without variables of their own share one initial environment per Service list. */
-const ofServicesOnly = remembered(
-  (services: Inheritance['services']): Inheritance => ({ own: NO_ENVIRONMENT, services }),
+const ofServicesOnly = memoize(
+  (services: InitialEnvironment['services']): InitialEnvironment => ({ own: NO_ENVIRONMENT, services }),
 )
 
-function findInheritance({ turn, record, container, running }: ContainerContext): Inheritance {
-  const known = processById(record.processes, running.id)?.inheritance
-  if (known) return known
-  const services = servicesAround(turn, record.pod)
+function computeInitialEnvironment({ turn, record, container, running }: ContainerContext): InitialEnvironment {
+  const stored = processById(record.processes, running.id)?.inheritance
+  if (stored) return stored
+  const services = linkedServices(turn, record.pod)
   if (!container.env && !container.envFrom) return ofServicesOnly(services)
   const podIp = readySandbox(record.runtime)?.ip || turn.machine.identity.address
-  const own = containerEnvironment(turn, container, contextFor(turn, record.pod, podIp))
+  const own = containerEnvironment(turn, container, fieldContextFor(turn, record.pod, podIp))
   return isMissing(own) ? ofServicesOnly(services) : { own: [...own], services }
 }
 
 /** The initial environment from the spec and the Services, fixed when the container started. */
-export const inheritanceOf = (context: ContainerContext): Inheritance =>
-  (context.inheritance ??= findInheritance(context))
+export const initialEnvironmentOf = (context: ContainerContext): InitialEnvironment =>
+  (context.inheritance ??= computeInitialEnvironment(context))
 
 const variablesIn = (context: ContainerContext): ReadonlyMap<string, string> =>
-  (context.variables ??= variablesOf(inheritanceOf(context)))
+  (context.variables ??= variablesOf(initialEnvironmentOf(context)))
 
 const findFiles = (context: ContainerContext): ContainerTree =>
   containerTree(context.turn, context.record, context.container, context.running, variablesIn(context))
@@ -84,8 +84,8 @@ const findFiles = (context: ContainerContext): ContainerTree =>
 export const treeOf = (context: ContainerContext): FileTree => (context.files ??= findFiles(context)).tree
 
 /** Stores any filesystem changes in the record. */
-export const keepChanges = ({ turn, files }: ContainerContext, record: PodRecord): PodRecord =>
-  files ? keepFiles(turn, record, files) : record
+export const persistChanges = ({ turn, files }: ContainerContext, record: PodRecord): PodRecord =>
+  files ? persistFiles(turn, record, files) : record
 
 export const hostnameIn = ({ record, turn }: ContainerContext): string => hostnameOf(record.pod, turn.machine.name)
 
@@ -107,7 +107,7 @@ const argumentsByImage = new WeakMap<ImageContent, readonly string[]>()
 function imageArguments(content: ImageContent): readonly string[] {
   let argv = argumentsByImage.get(content)
   if (!argv) {
-    argv = startedWith(content, content.command ?? [])
+    argv = resolveCommandLine(content, content.command ?? [])
     argumentsByImage.set(content, argv)
   }
   return argv
@@ -153,7 +153,7 @@ export function processOf(
     purpose,
     program,
     argv,
-    environment: programNamed(program).ignoresEnvironment
+    environment: getProgram(program).ignoresEnvironment
       ? NO_ENVIRONMENT
       : environmentIn(context, purpose.is === 'session' ? purpose.terminal : container.tty),
     workingDirectory: container.workingDir || content.workingDirectory || '/',

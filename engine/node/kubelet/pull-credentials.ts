@@ -9,13 +9,13 @@ import type { Pod } from '../../api/types.generated.ts'
 import type { ImageReference } from '../../images/registry/image-reference.ts'
 import type { Credentials } from '../../images/registry/registry.ts'
 import { textOfBase64 } from '../../std/base64.ts'
-import { record as recordEvent, type Turn } from '../turn.ts'
+import { type NodeContext, record as recordEvent } from '../turn.ts'
 
 interface PullSecret extends KubeObject {
   readonly data?: Readonly<Record<string, string>>
 }
 
-interface Account {
+interface AuthEntry {
   readonly username?: string
   readonly password?: string
   readonly auth?: string
@@ -27,9 +27,9 @@ const registryOf = (key: string): string => {
   return host === 'index.docker.io' || host === 'registry-1.docker.io' ? 'docker.io' : host
 }
 
-function accountIn(text: string, registry: string): Credentials | undefined {
-  const config = parsed(text)
-  const accounts = (config?.auths ?? config) as Readonly<Record<string, Account>> | undefined
+function credentialsFor(text: string, registry: string): Credentials | undefined {
+  const config = parseDockerConfig(text)
+  const accounts = (config?.auths ?? config) as Readonly<Record<string, AuthEntry>> | undefined
   for (const [key, account] of Object.entries(accounts ?? {})) {
     if (registryOf(key) !== registry) continue
     const [username = '', password = ''] = textOfBase64(account.auth ?? '').split(':')
@@ -38,7 +38,7 @@ function accountIn(text: string, registry: string): Credentials | undefined {
   return undefined
 }
 
-function parsed(text: string): { readonly auths?: unknown } | undefined {
+function parseDockerConfig(text: string): { readonly auths?: unknown } | undefined {
   try {
     return JSON.parse(text) as { readonly auths?: unknown }
   } catch {
@@ -46,22 +46,22 @@ function parsed(text: string): { readonly auths?: unknown } | undefined {
   }
 }
 
-export function pullCredentials({ at }: Turn, pod: Pod, { registry }: ImageReference): Credentials | undefined {
+export function pullCredentials({ at }: NodeContext, pod: Pod, { registry }: ImageReference): Credentials | undefined {
   for (const { name } of pod.spec.imagePullSecrets ?? []) {
     const secret = at.view.get<PullSecret>('secrets', `${pod.metadata.namespace}/${name}`)
     const text = secret?.data?.['.dockerconfigjson'] ?? secret?.data?.['.dockercfg']
-    const found = text === undefined ? undefined : accountIn(textOfBase64(text), registry)
+    const found = text === undefined ? undefined : credentialsFor(textOfBase64(text), registry)
     if (found) return found
   }
   return undefined
 }
 
 /** Records an Event for missing pull secrets. The pull is still attempted. */
-export function complainAboutPullSecrets(turn: Turn, pod: Pod): void {
+export function warnMissingPullSecrets(ctx: NodeContext, pod: Pod): void {
   const names = pod.spec.imagePullSecrets?.map(({ name }) => name)
   if (!names) return
-  const missing = names.filter((name) => !turn.at.view.get('secrets', `${pod.metadata.namespace}/${name}`))
+  const missing = names.filter((name) => !ctx.at.view.get('secrets', `${pod.metadata.namespace}/${name}`))
   if (missing.length === 0) return
   const message = `Unable to retrieve some image pull secrets (${missing.join(', ')}); attempting to pull the image may not succeed.`
-  recordEvent(turn, pod, 'Warning', 'FailedToRetrieveImagePullSecret', message)
+  recordEvent(ctx, pod, 'Warning', 'FailedToRetrieveImagePullSecret', message)
 }

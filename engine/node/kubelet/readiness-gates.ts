@@ -6,13 +6,13 @@
 import type { PodCondition } from '../../api/types.generated.ts'
 import type { ReadinessGates } from './pod-conditions.ts'
 
-export function gateComplaints(gates: ReadinessGates, conditions: readonly PodCondition[]): string[] {
-  const complaints: string[] = []
+export function unreadyGateMessages(gates: ReadinessGates, conditions: readonly PodCondition[]): string[] {
+  const messages: string[] = []
   for (const { conditionType } of gates) {
     const condition = conditions.find(({ type }) => type === conditionType)
-    if (!condition) complaints.push(`corresponding condition of pod readiness gate "${conditionType}" does not exist.`)
+    if (!condition) messages.push(`corresponding condition of pod readiness gate "${conditionType}" does not exist.`)
     else if (condition.status !== 'True')
-      complaints.push(`the status of pod readiness gate "${conditionType}" is not "True", but ${condition.status}`)
+      messages.push(`the status of pod readiness gate "${conditionType}" is not "True", but ${condition.status}`)
   }
-  return complaints
+  return messages
 }

@@ -10,17 +10,17 @@ import type { Volume } from '../../api/types.generated.ts'
 import type { Change } from '../../client/controller.ts'
 import { visitSorted } from '../../std/sorted.ts'
 import { type Millis, seconds } from '../../std/time.ts'
-import { after, type Turn } from '../turn.ts'
-import { heldParts } from './held-parts.ts'
+import { type NodeContext, scheduleAfter } from '../turn.ts'
+import { subPathSnapshots } from './held-parts.ts'
 import { isRendered, renderVolume } from './mount-volumes.ts'
 import type { PodRecord } from './pod-record.ts'
-import { wakeProbes } from './probe-schedule.ts'
-import { type KeptPod, recordIn } from './resting-pod.ts'
+import { resumeProbes } from './probe-schedule.ts'
+import { recordIn, type StoredPod } from './resting-pod.ts'
 
-const LEAST: Millis = seconds(60)
-const SPREAD: Millis = seconds(30)
+const MIN_DELAY: Millis = seconds(60)
+const JITTER: Millis = seconds(30)
 
-function uses(volume: Volume, resource: string, name: string): boolean {
+function referencesObject(volume: Volume, resource: string, name: string): boolean {
   const { configMap, secret, projected } = volume
   if (resource === 'configmaps' && configMap?.name === name) return true
   if (resource === 'secrets' && secret?.secretName === name) return true
@@ -29,30 +29,31 @@ function uses(volume: Volume, resource: string, name: string): boolean {
   )
 }
 
-const usesAny = ({ pod }: KeptPod, resource: string, namespace: string | undefined, name: string): boolean =>
-  pod.metadata.namespace === namespace && (pod.spec.volumes ?? []).some((volume) => uses(volume, resource, name))
+const usesAny = ({ pod }: StoredPod, resource: string, namespace: string | undefined, name: string): boolean =>
+  pod.metadata.namespace === namespace &&
+  (pod.spec.volumes ?? []).some((volume) => referencesObject(volume, resource, name))
 
 /** Schedules a refresh for each Pod that mounts the changed object. */
-export function refreshVolumes(turn: Turn, { resource, key }: Change): void {
+export function refreshVolumes(ctx: NodeContext, { resource, key }: Change): void {
   const namespace = namespaceOf(key)
   const name = nameOf(key)
-  visitSorted(turn.machine.pods, (kept, uid) => {
-    if (usesAny(kept, resource, namespace, name) && recordIn(turn.machine, uid)?.mounted) {
-      const delay = LEAST + Math.floor(turn.at.draw('volumes', uid, turn.at.now) * SPREAD)
-      after(turn, delay, { type: 'volumes/refreshed', pod: uid })
+  visitSorted(ctx.machine.pods, (stored, uid) => {
+    if (usesAny(stored, resource, namespace, name) && recordIn(ctx.machine, uid)?.mounted) {
+      const delay = MIN_DELAY + Math.floor(ctx.at.draw('volumes', uid, ctx.at.now) * JITTER)
+      scheduleAfter(ctx, delay, { type: 'volumes/refreshed', pod: uid })
     }
     return true
   })
 }
 
-const follows = (volume: Volume): boolean => isRendered(volume) && !volume.name.startsWith('kube-api-access-')
+const isRefreshable = (volume: Volume): boolean => isRendered(volume) && !volume.name.startsWith('kube-api-access-')
 
-export function onVolumesRefreshed(turn: Turn, record: PodRecord): PodRecord {
-  const following = (record.pod.spec.volumes ?? []).filter(follows)
-  const volumes = { ...record.volumes, ...heldParts(record, new Set(following.map(({ name }) => name))) }
-  for (const volume of following) {
-    const files = renderVolume(turn, record, volume)
+export function onVolumesRefreshed(ctx: NodeContext, record: PodRecord): PodRecord {
+  const refreshable = (record.pod.spec.volumes ?? []).filter(isRefreshable)
+  const volumes = { ...record.volumes, ...subPathSnapshots(record, new Set(refreshable.map(({ name }) => name))) }
+  for (const volume of refreshable) {
+    const files = renderVolume(ctx, record, volume)
     if (files) volumes[volume.name] = files
   }
-  return wakeProbes(turn, { ...record, volumes })
+  return resumeProbes(ctx, { ...record, volumes })
 }

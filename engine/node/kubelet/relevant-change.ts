@@ -3,7 +3,7 @@ import type { Pod } from '../../api/types.generated.ts'
 import { wasMarkedNotReady } from './reconcile-readiness.ts'
 
 /** Whether anything changed other than the status that the kubelet owns. */
-export const concernsUs = (old: Pod, pod: Pod): boolean =>
+export const isRelevantUpdate = (old: Pod, pod: Pod): boolean =>
   old.spec !== pod.spec ||
   old.metadata.generation !== pod.metadata.generation ||
   old.metadata.deletionTimestamp !== pod.metadata.deletionTimestamp ||

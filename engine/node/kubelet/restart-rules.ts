@@ -14,5 +14,5 @@ const matches = ({ exitCodes }: RestartRule, code: number): boolean => {
 export const rulesOf = ({ restartPolicyRules }: Container): readonly RestartRule[] => restartPolicyRules ?? []
 
 /** The first restart rule that matches the exit code. */
-export const ruleFor = (container: Container, code: number): RestartRule | undefined =>
+export const matchingRestartRule = (container: Container, code: number): RestartRule | undefined =>
   rulesOf(container).find((rule) => matches(rule, code))

@@ -6,49 +6,49 @@
 import { equalJson } from '../../api/equal.ts'
 import type { Pod } from '../../api/types.generated.ts'
 import { containerIdIn, statusOfContainer } from '../../kinds/core/pod/own-names.ts'
-import { forgetful } from '../../std/remembered.ts'
+import { boundedWeakCache } from '../../std/remembered.ts'
 import { getSorted, type Sorted, sortedValues } from '../../std/sorted.ts'
 import type { Millis } from '../../std/time.ts'
 import { type Process, withTime } from '../runtime/process.ts'
-import { type ContainerRecord, looksTheSame, type PodRuntime, type Processes } from '../runtime/runtime.ts'
-import { IDLE_WORKER, isEmpty, NONE, newRecord, type PodRecord, type Worker } from './pod-record.ts'
+import { type ContainerRecord, isSameRuntimeState, type PodRuntime, type Processes } from '../runtime/runtime.ts'
+import { IDLE_WORKER, isEmpty, NONE, newRecord, type PodRecord, type PodWorker } from './pod-record.ts'
 import type { ProbeWorkers } from './probe-worker.ts'
 
 /** A container and its only process, without IDs and timestamps. All of its output was printed at startup. */
-interface Likeness {
+interface ContainerTemplate {
   readonly container: ContainerRecord
   readonly first: Process
 }
 
-interface RestingContainer {
+interface CompactContainer {
   readonly createdAt: Millis
   readonly startedAt: Millis
-  readonly like: Likeness
+  readonly like: ContainerTemplate
 }
 
 /** A compact Pod. The inherited fields describe its newest container. */
-export interface RestingPod extends RestingContainer {
+export interface CompactPodState extends CompactContainer {
   readonly pod: Pod
   readonly sandboxAt: Millis
   /** Null in the common case: one container, no probes, and no sync since it started. */
-  readonly more: More | null
+  readonly more: CompactExtras | null
 }
 
-interface More {
+interface CompactExtras {
   readonly syncedAt: Millis
   readonly probes: ProbeWorkers
   /** Newest first. */
-  readonly others: readonly RestingContainer[]
+  readonly others: readonly CompactContainer[]
 }
 
-export type KeptPod = PodRecord | RestingPod
+export type StoredPod = PodRecord | CompactPodState
 
-type Pods = { readonly pods: Sorted<KeptPod>; readonly host?: PodRecord }
+type Pods = { readonly pods: Sorted<StoredPod>; readonly host?: PodRecord }
 
-const isIdle = ({ phase, step, again, dueAt, graceSeconds, eviction }: Worker): boolean =>
+const isIdle = ({ phase, step, again, dueAt, graceSeconds, eviction }: PodWorker): boolean =>
   phase === 'syncing' && !step && !again && dueAt === null && graceSeconds === null && !eviction
 
-const hasTrouble = ({ had, layers, volumes, backOff, pullBackOff, failures, stopping }: PodRecord): boolean =>
+const hasExtraState = ({ had, layers, volumes, backOff, pullBackOff, failures, stopping }: PodRecord): boolean =>
   !(isEmpty(had) && isEmpty(layers) && isEmpty(volumes) && isEmpty(stopping)) ||
   !(isEmpty(backOff) && isEmpty(pullBackOff) && isEmpty(failures))
 
@@ -62,7 +62,7 @@ const isSettled = (record: PodRecord): boolean =>
   record.mounted &&
   !record.wanted &&
   !record.removed &&
-  !hasTrouble(record)
+  !hasExtraState(record)
 
 const ownAddress = ({ spec, status }: Pod): string => (spec.hostNetwork ? '' : (status?.podIP ?? ''))
 
@@ -71,7 +71,7 @@ function isQuiet({ pod, runtime, seen, processes }: PodRecord): boolean {
   const { sandboxes, containers } = runtime
   const sandbox = sandboxes[0]
   if (!sandbox?.ready || sandboxes.length > 1 || sandbox.attempt > 0 || sandbox.ip !== ownAddress(pod)) return false
-  if (containers.length !== processes.length || !looksTheSame(runtime, seen)) return false
+  if (containers.length !== processes.length || !isSameRuntimeState(runtime, seen)) return false
   return containers.every((container, at) => isQuietIn(container, processes[processes.length - 1 - at]!))
 }
 
@@ -85,63 +85,63 @@ const isQuietIn = (
   wakeAt === undefined &&
   output.pieces.every((piece) => piece.at === startedAt)
 
-const likenessOf = (container: ContainerRecord, first: Process): Likeness => ({
+const templateOf = (container: ContainerRecord, first: Process): ContainerTemplate => ({
   container: { ...container, id: '', createdAt: 0, startedAt: 0 },
   first: { ...first, id: '', container: '', output: withTime(first.output, 0) },
 })
 
 /** Keyed by initial environment, which Pods of a namespace share, and then by image. */
-const likenesses = forgetful<object, Map<string, Likeness>>()
+const templates = boundedWeakCache<object, Map<string, ContainerTemplate>>()
 
 /** Interns a container template. */
-function sharedLikeness(container: ContainerRecord, first: Process): Likeness {
-  const born = first.inheritance ?? first.argv
-  const byImage = likenesses.get(born) ?? new Map<string, Likeness>()
+function internTemplate(container: ContainerRecord, first: Process): ContainerTemplate {
+  const environmentKey = first.inheritance ?? first.argv
+  const byImage = templates.get(environmentKey) ?? new Map<string, ContainerTemplate>()
   const last = byImage.get(container.image)
-  if (last && isAlike(last, container, first)) return last
-  const made = likenessOf(container, first)
-  likenesses.set(born, byImage.set(container.image, made))
-  return made
+  if (last && matchesTemplate(last, container, first)) return last
+  const built = templateOf(container, first)
+  templates.set(environmentKey, byImage.set(container.image, built))
+  return built
 }
 
 type Pieces = Process['output']['pieces']
 
-const saidTheSame = (one: Pieces, other: Pieces): boolean =>
+const isSameOutput = (one: Pieces, other: Pieces): boolean =>
   one.length === other.length &&
   one.every(({ text, stream }, at) => text === other[at]!.text && stream === other[at]!.stream)
 
 /** The fields that differ between instances of a template. */
-const OWN: ReadonlySet<string> = new Set(['id', 'container', 'createdAt', 'startedAt', 'output'])
+const INSTANCE_FIELDS: ReadonlySet<string> = new Set(['id', 'container', 'createdAt', 'startedAt', 'output'])
 
 function sameFields<T extends object>(one: T, other: T): boolean {
   let left = 0
   for (const name in one) {
     left++
-    if (one[name] !== other[name] && !OWN.has(name) && !equalJson(one[name], other[name])) return false
+    if (one[name] !== other[name] && !INSTANCE_FIELDS.has(name) && !equalJson(one[name], other[name])) return false
   }
   for (const _ in other) left--
   return left === 0
 }
 
-const isAlike = (last: Likeness, container: ContainerRecord, first: Process): boolean =>
+const matchesTemplate = (last: ContainerTemplate, container: ContainerRecord, first: Process): boolean =>
   sameFields(last.container, container) &&
   sameFields(last.first, first) &&
-  saidTheSame(last.first.output.pieces, first.output.pieces)
+  isSameOutput(last.first.output.pieces, first.output.pieces)
 
-const restingContainer = (container: ContainerRecord, first: Process): RestingContainer => ({
+const compactContainer = (container: ContainerRecord, first: Process): CompactContainer => ({
   createdAt: container.createdAt,
   startedAt: container.startedAt,
-  like: sharedLikeness(container, first),
+  like: internTemplate(container, first),
 })
 
-const olderOf = (containers: readonly ContainerRecord[], processes: Processes): readonly RestingContainer[] =>
-  containers.slice(1).map((container, at) => restingContainer(container, processes[containers.length - 2 - at]!))
+const olderOf = (containers: readonly ContainerRecord[], processes: Processes): readonly CompactContainer[] =>
+  containers.slice(1).map((container, at) => compactContainer(container, processes[containers.length - 2 - at]!))
 
-function resting({ pod, worker, runtime, processes, probes }: PodRecord): RestingPod {
+function compact({ pod, worker, runtime, processes, probes }: PodRecord): CompactPodState {
   const { sandboxes, containers } = runtime
   const latest = containers.length - 1
   const { createdAt, startedAt } = containers[0]!
-  const like = sharedLikeness(containers[0]!, processes[latest]!)
+  const like = internTemplate(containers[0]!, processes[latest]!)
   const syncedAt = worker.syncedAt!
   const isPlain = latest === 0 && syncedAt === startedAt && isEmpty(probes)
   const more = isPlain ? null : { syncedAt, probes, others: olderOf(containers, processes) }
@@ -149,40 +149,43 @@ function resting({ pod, worker, runtime, processes, probes }: PodRecord): Restin
 }
 
 /** Returns the form in which a record is stored: compact if possible. */
-export const keptOf = (record: PodRecord): KeptPod =>
-  isSettled(record) && record.worker.syncedAt !== null && isQuiet(record) ? resting(record) : record
+export const toStoredPod = (record: PodRecord): StoredPod =>
+  isSettled(record) && record.worker.syncedAt !== null && isQuiet(record) ? compact(record) : record
 
 const idOf = (pod: Pod, name: string): string =>
   containerIdIn(pod, name, statusOfContainer(pod.status!, name)!.containerID!)
 
-const containersOf = (resting: RestingPod): readonly RestingContainer[] => [resting, ...(resting.more?.others ?? [])]
+const containersOf = (compact: CompactPodState): readonly CompactContainer[] => [
+  compact,
+  ...(compact.more?.others ?? []),
+]
 
 /** The Pod's containers, without expanding it. IDs and timestamps may be missing. */
-export const containersIn = (kept: KeptPod): readonly ContainerRecord[] =>
-  'worker' in kept ? kept.runtime.containers : containersOf(kept).map(({ like }) => like.container)
+export const containersIn = (stored: StoredPod): readonly ContainerRecord[] =>
+  'worker' in stored ? stored.runtime.containers : containersOf(stored).map(({ like }) => like.container)
 
-function awake(resting: RestingPod): PodRecord {
-  const { pod, sandboxAt, more } = resting
-  const made: ContainerRecord[] = []
+function expandPod(compact: CompactPodState): PodRecord {
+  const { pod, sandboxAt, more } = compact
+  const built: ContainerRecord[] = []
   const processes: Process[] = []
-  for (const { createdAt, startedAt, like } of containersOf(resting)) {
+  for (const { createdAt, startedAt, like } of containersOf(compact)) {
     const id = idOf(pod, like.container.name)
-    made.push({ ...like.container, id, createdAt, startedAt })
+    built.push({ ...like.container, id, createdAt, startedAt })
     processes.unshift({ ...like.first, id, container: id, output: withTime(like.first.output, startedAt) })
   }
   const sandboxes = [{ attempt: 0, ready: true, createdAt: sandboxAt, ip: ownAddress(pod) }]
-  const runtime: PodRuntime = { sandboxes, containers: made }
-  const worker = { ...IDLE_WORKER, syncedAt: more ? more.syncedAt : resting.startedAt }
+  const runtime: PodRuntime = { sandboxes, containers: built }
+  const worker = { ...IDLE_WORKER, syncedAt: more ? more.syncedAt : compact.startedAt }
   const probes = more ? more.probes : NONE
   return { ...newRecord(pod), worker, runtime, seen: runtime, processes, mounted: true, probes }
 }
 
-export const recordFrom = (kept: KeptPod): PodRecord => ('worker' in kept ? kept : awake(kept))
+export const recordFrom = (stored: StoredPod): PodRecord => ('worker' in stored ? stored : expandPod(stored))
 
 /** Looks up a Pod's record by UID, expanding it if necessary. */
 export function recordIn({ pods, host }: Pods, uid: string): PodRecord | undefined {
-  const kept = getSorted(pods, uid)
-  if (kept) return recordFrom(kept)
+  const stored = getSorted(pods, uid)
+  if (stored) return recordFrom(stored)
   return host?.pod.metadata.uid === uid ? host : undefined
 }
 

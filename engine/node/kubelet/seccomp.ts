@@ -5,14 +5,14 @@
  * Left out: enforcing the profile. A NotModelled Event reports this.
  */
 import { fileOn } from '../host/files.ts'
-import type { Turn } from '../turn.ts'
+import type { NodeContext } from '../turn.ts'
 import type { Failure } from './pod-record.ts'
 
-const FOLDER = '/var/lib/kubelet/seccomp'
+const SECCOMP_ROOT = '/var/lib/kubelet/seccomp'
 
-export function missingProfile({ machine }: Turn, name: string): Failure | undefined {
-  const path = `${FOLDER}/${name}`
+export function missingProfileFailure({ machine }: NodeContext, name: string): Failure | undefined {
+  const path = `${SECCOMP_ROOT}/${name}`
   if (machine.isStandIn || fileOn(machine, path)) return undefined
-  const why = `cannot load seccomp profile "${path}": open ${path}: no such file or directory`
-  return { reason: 'CreateContainerError', message: `failed to create containerd container: ${why}` }
+  const cause = `cannot load seccomp profile "${path}": open ${path}: no such file or directory`
+  return { reason: 'CreateContainerError', message: `failed to create containerd container: ${cause}` }
 }

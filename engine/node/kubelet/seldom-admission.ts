@@ -5,18 +5,18 @@
  */
 import type { NodeSelectorRequirement, NodeSelectorTerm, Pod } from '../../api/types.generated.ts'
 import { isTerminalPhase } from '../../kinds/core/pod/pod-state.ts'
-import type { WantedPort } from '../network/host-local.ts'
-import type { Turn } from '../turn.ts'
+import type { PortMapping } from '../network/host-local.ts'
+import type { NodeContext } from '../turn.ts'
 import { hostPortsOf } from './container-ports.ts'
-import { type Failure, isOver, type PodRecord } from './pod-record.ts'
+import { type Failure, isFinished, type PodRecord } from './pod-record.ts'
 import { recordsIn } from './resting-pod.ts'
 
-export const systemProblem = ({ machine }: Turn, { spec }: Pod): Failure | undefined =>
+export const podOsFailure = ({ machine }: NodeContext, { spec }: Pod): Failure | undefined =>
   spec.os?.name && spec.os.name !== (machine.labels['kubernetes.io/os'] ?? 'linux')
     ? { reason: 'PodOSNotSupported', message: "Failed to admit pod as the OS field doesn't match node OS" }
     : undefined
 
-export const outOf = (resource: string, requested: number, used: number, capacity: number): Failure => ({
+export const outOfResource = (resource: string, requested: number, used: number, capacity: number): Failure => ({
   reason: `OutOf${resource}`,
   message: `Node didn't have enough resource: ${resource}, requested: ${requested}, used: ${used}, capacity: ${capacity}`,
 })
@@ -25,9 +25,9 @@ const isActive = ({ worker, status }: PodRecord): boolean =>
   worker.phase !== 'terminated' && !isTerminalPhase(status.phase)
 
 /** The other active Pods on the node. */
-const othersOn = (turn: Turn, pod: Pod): readonly PodRecord[] =>
-  recordsIn(turn.machine).filter(
-    (record) => record.pod.metadata.uid !== pod.metadata.uid && !isOver(record) && isActive(record),
+const otherActivePods = (ctx: NodeContext, pod: Pod): readonly PodRecord[] =>
+  recordsIn(ctx.machine).filter(
+    (record) => record.pod.metadata.uid !== pod.metadata.uid && !isFinished(record) && isActive(record),
   )
 
 const SAFE_SYSCTLS: ReadonlySet<string> = new Set([
@@ -49,12 +49,12 @@ const SAFE_SYSCTLS: ReadonlySet<string> = new Set([
 export const unsafeSysctlOf = (spec: Pod['spec']): { readonly name: string } | undefined =>
   spec.securityContext?.sysctls?.find(({ name }) => !SAFE_SYSCTLS.has(name))
 
-export function sysctlProblem({ machine }: Turn, { spec }: Pod): Failure | undefined {
+export function sysctlFailure({ machine }: NodeContext, { spec }: Pod): Failure | undefined {
   const unsafe = machine.isStandIn ? undefined : unsafeSysctlOf(spec)
   return unsafe && { reason: 'SysctlForbidden', message: `forbidden sysctl: "${unsafe.name}" not allowlisted` }
 }
 
-export function requirementHolds(
+export function matchesRequirement(
   value: string | undefined,
   { operator, values = [] }: NodeSelectorRequirement,
 ): boolean {
@@ -76,28 +76,28 @@ export function requirementHolds(
   }
 }
 
-const termHolds = (labels: Readonly<Record<string, string>>, name: string, term: NodeSelectorTerm): boolean =>
-  (term.matchExpressions ?? []).every((rule) => requirementHolds(labels[rule.key], rule)) &&
-  (term.matchFields ?? []).every((rule) => requirementHolds(rule.key === 'metadata.name' ? name : undefined, rule))
+const matchesTerm = (labels: Readonly<Record<string, string>>, name: string, term: NodeSelectorTerm): boolean =>
+  (term.matchExpressions ?? []).every((rule) => matchesRequirement(labels[rule.key], rule)) &&
+  (term.matchFields ?? []).every((rule) => matchesRequirement(rule.key === 'metadata.name' ? name : undefined, rule))
 
 /** Whether a node matches any of the node selector terms. */
-export const isAmong = (
+export const matchesNodeSelectorTerms = (
   terms: readonly NodeSelectorTerm[],
   labels: Readonly<Record<string, string>>,
   name: string,
-): boolean => terms.some((term) => termHolds(labels, name, term))
+): boolean => terms.some((term) => matchesTerm(labels, name, term))
 
 /** The same host port may be used twice on different host IPs. */
-const collide = (one: WantedPort, other: WantedPort): boolean =>
+const portsConflict = (one: PortMapping, other: PortMapping): boolean =>
   one.protocol === other.protocol &&
   one.port === other.port &&
   (one.hostIp === other.hostIp || one.hostIp === undefined || other.hostIp === undefined)
 
-export function portProblem(turn: Turn, pod: Pod): Failure | undefined {
-  const wanted = hostPortsOf(pod)
-  if (wanted.length === 0) return undefined
-  const taken = othersOn(turn, pod).flatMap((record) => hostPortsOf(record.pod))
-  if (!wanted.some((port) => taken.some((other) => collide(port, other)))) return undefined
+export function hostPortFailure(ctx: NodeContext, pod: Pod): Failure | undefined {
+  const requested = hostPortsOf(pod)
+  if (requested.length === 0) return undefined
+  const used = otherActivePods(ctx, pod).flatMap((record) => hostPortsOf(record.pod))
+  if (!requested.some((port) => used.some((other) => portsConflict(port, other)))) return undefined
   return {
     reason: 'NodePorts',
     message: "Predicate NodePorts failed: node(s) didn't have free ports for the requested pod ports",

@@ -5,8 +5,8 @@
  * Upstream: pkg/kubelet/envvars/envvars.go
  */
 import type { Pod, Service, ServicePort } from '../../api/types.generated.ts'
-import { remembered } from '../../std/remembered.ts'
-import type { Turn } from '../turn.ts'
+import { memoize } from '../../std/remembered.ts'
+import type { NodeContext } from '../turn.ts'
 
 const prefixOf = (name: string): string => name.toUpperCase().replaceAll('-', '_')
 
@@ -32,40 +32,40 @@ function addService(into: Map<string, string>, { metadata, spec }: Service): voi
   for (const port of ports) addPort(into, prefix, address, port)
 }
 
-const servicesFor = (turn: Turn, { metadata, spec }: Pod): readonly Service[] => {
-  const api = turn.at.view.get<Service>('services', 'default/kubernetes')
-  const linked = spec.enableServiceLinks === false ? [] : turn.at.view.list<Service>('services', metadata.namespace)
+const servicesFor = (ctx: NodeContext, { metadata, spec }: Pod): readonly Service[] => {
+  const api = ctx.at.view.get<Service>('services', 'default/kubernetes')
+  const linked = spec.enableServiceLinks === false ? [] : ctx.at.view.list<Service>('services', metadata.namespace)
   return api ? [api, ...linked] : linked
 }
 
-interface Known {
+interface CacheEntry {
   /** The version of the Service collection, to skip the lookup when nothing changed. */
   readonly version: object | undefined
   readonly linked: boolean
   readonly services: readonly Service[]
 }
 
-const known = new Map<string, Known>()
+const cache = new Map<string, CacheEntry>()
 
 const isSame = (one: readonly Service[], other: readonly Service[]): boolean =>
   one.length === other.length && one.every((service, at) => service === other[at])
 
 /** Computed lazily: a hundred Services produce about 100 kB of variables, and most programs read none. */
-export const serviceVariables = remembered((services: readonly Service[]): ReadonlyMap<string, string> => {
+export const serviceVariables = memoize((services: readonly Service[]): ReadonlyMap<string, string> => {
   const variables = new Map<string, string>()
   for (const service of services) addService(variables, service)
   return variables
 })
 
 /** The Services linked into a Pod. Returns the same list while they are unchanged. */
-export function servicesAround(turn: Turn, pod: Pod): readonly Service[] {
+export function linkedServices(ctx: NodeContext, pod: Pod): readonly Service[] {
   const namespace = pod.metadata.namespace ?? ''
   const linked = pod.spec.enableServiceLinks !== false
-  const version = turn.at.view.version?.('services')
-  const last = known.get(namespace)
+  const version = ctx.at.view.version?.('services')
+  const last = cache.get(namespace)
   if (last && version && last.version === version && last.linked === linked) return last.services
-  const found = servicesFor(turn, pod)
+  const found = servicesFor(ctx, pod)
   const services = last && isSame(last.services, found) ? last.services : found
-  known.set(namespace, { version, linked, services })
+  cache.set(namespace, { version, linked, services })
   return services
 }

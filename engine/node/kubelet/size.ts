@@ -5,10 +5,10 @@
  */
 
 import type { Container, Pod, ResourceRequirements } from '../../api/types.generated.ts'
-import { after, type Turn } from '../turn.ts'
+import { type NodeContext, scheduleAfter } from '../turn.ts'
 import type { ConditionDraft } from './pod-conditions.ts'
 import { isEmpty, type PodRecord } from './pod-record.ts'
-import type { KeptPod } from './resting-pod.ts'
+import type { StoredPod } from './resting-pod.ts'
 
 /** Whether any container's actual resources differ from its allocated resources. */
 export const isResizing = ({ had }: PodRecord): boolean => !isEmpty(had)
@@ -18,14 +18,14 @@ const NO_RESOURCES: ResourceRequirements = {}
 export const resourcesOf = ({ resources }: Container): ResourceRequirements => resources ?? NO_RESOURCES
 
 /** The latest Pod from the API server, including a deferred resize. */
-export const deliveredPod = (kept: KeptPod): Pod => ('wanted' in kept && kept.wanted?.pod) || kept.pod
+export const latestPodOf = (stored: StoredPod): Pod => ('wanted' in stored && stored.wanted?.pod) || stored.pod
 
 /** Retries the deferred resizes after a Pod has released its resources. */
-export function roomWasMade(turn: Turn): void {
-  const { waitingForRoom } = turn.machine
+export function retryDeferredResizes(ctx: NodeContext): void {
+  const { waitingForRoom } = ctx.machine
   if (waitingForRoom.length === 0) return
-  for (const pod of waitingForRoom) after(turn, 0, { type: 'resize/retried', pod })
-  turn.machine = { ...turn.machine, waitingForRoom: [] }
+  for (const pod of waitingForRoom) scheduleAfter(ctx, 0, { type: 'resize/retried', pod })
+  ctx.machine = { ...ctx.machine, waitingForRoom: [] }
 }
 
 /** The PodResizePending or PodResizeInProgress condition, if either applies. */

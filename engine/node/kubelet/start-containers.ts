@@ -10,22 +10,22 @@ import { formatDuration } from '../../std/duration.ts'
 import { type Millis, minutes } from '../../std/time.ts'
 import type { ImageOnDisk } from '../runtime/image-store.ts'
 import { type ContainerRecord, withContainer } from '../runtime/runtime.ts'
-import { after, around, record as recordEvent, type Turn } from '../turn.ts'
+import { type NodeContext, randomLatency, record as recordEvent, scheduleAfter } from '../turn.ts'
 import { nextBackOff, timeLeft } from './back-off.ts'
-import { configurationProblem } from './container-configuration.ts'
+import { validateContainerConfig } from './container-configuration.ts'
 import { containerNamed, fieldPathOf } from './container-kind.ts'
-import { newContainer, startLikeLast, startProblem, startProcess } from './container-process.ts'
+import { containerStartError, newContainer, startFromCache, startProcess } from './container-process.ts'
 import { runHook } from './hooks.ts'
 import { volumeAsContainer, volumeFailure } from './image-of-volume.ts'
 import { isImageVolume } from './image-volume.ts'
 import { type Failure, type PodRecord, type StartResult, withEntry, withWorker } from './pod-record.ts'
-import { errorDelay, finished, finishedInSight, jittered, willBeNoticed } from './pod-worker.ts'
+import { completeAndRelist, completeWork, errorDelay, jittered, scheduleRelist } from './pod-worker.ts'
 import { contextOf } from './process-context.ts'
 import { ensureImage } from './pull-image.ts'
-import { hasGrown } from './resize.ts'
+import { completeResize } from './resize.ts'
 import { stopContainers } from './stop-container.ts'
 
-const STARTING: Millis = 90
+const CONTAINER_START_TIME: Millis = 90
 
 type Queue = readonly string[]
 
@@ -37,169 +37,193 @@ const imageUserNamed = (pod: Pod, name: string): Container | undefined =>
   isImageVolume(name) ? volumeAsContainer(pod, name) : containerNamed(pod, name)
 
 /** Starts the head of the queue, which stays there until it has started or failed. */
-export function startNext(turn: Turn, record: PodRecord, queue: Queue, results: readonly StartResult[]): PodRecord {
+export function startNext(
+  ctx: NodeContext,
+  record: PodRecord,
+  queue: Queue,
+  results: readonly StartResult[],
+): PodRecord {
   const name = queue[0]
-  if (name === undefined) return conclude(turn, record, results)
+  if (name === undefined) return finishStarts(ctx, record, results)
   const container = imageUserNamed(record.pod, name)
-  if (!container) return startNext(turn, record, queue.slice(1), results)
+  if (!container) return startNext(ctx, record, queue.slice(1), results)
   const waiting = waitFor(record, queue, results)
-  const lacking = results[0] && isImageVolume(results[0].container) && volumeFailure(container, results)
-  if (lacking) return complain(turn, waiting, container, lacking, lacking.reason)
-  const held = heldBack(turn, waiting, container)
-  if ('failure' in held) return failed(turn, waiting, held.failure)
-  return withImage(turn, held.record, container)
+  const volumeError = results[0] && isImageVolume(results[0].container) && volumeFailure(container, results)
+  if (volumeError) return reportStartFailure(ctx, waiting, container, volumeError, volumeError.reason)
+  const backOffResult = doBackOff(ctx, waiting, container)
+  if ('failure' in backOffResult) return failCurrentStart(ctx, waiting, backOffResult.failure)
+  return pullAndCreate(ctx, backOffResult.record, container)
 }
 
 /** The current container failed; the next one is tried. */
-export function failed(turn: Turn, record: PodRecord, failure: Failure): PodRecord {
+export function failCurrentStart(ctx: NodeContext, record: PodRecord, failure: Failure): PodRecord {
   const { step } = record.worker
   if (step?.is !== 'starting') return record
   const container = step.queue[0]!
-  return startNext(turn, record, step.queue.slice(1), [...step.results, { container, failure }])
+  return startNext(ctx, record, step.queue.slice(1), [...step.results, { container, failure }])
 }
 
-function started(turn: Turn, record: PodRecord): PodRecord {
+function completeCurrentStart(ctx: NodeContext, record: PodRecord): PodRecord {
   const { step } = record.worker
   if (step?.is !== 'starting') return record
-  return startNext(turn, record, step.queue.slice(1), [...step.results, { container: step.queue[0]! }])
+  return startNext(ctx, record, step.queue.slice(1), [...step.results, { container: step.queue[0]! }])
 }
 
 /** `p_default(uid)` */
-const podText = ({ pod: { metadata } }: PodRecord): string => `${metadata.name}_${metadata.namespace}(${metadata.uid})`
+const formatPod = ({ pod: { metadata } }: PodRecord): string =>
+  `${metadata.name}_${metadata.namespace}(${metadata.uid})`
 
 /** The latest exited instance as of the last relist. A container that a probe just killed does not count yet. */
-const lastEnded = ({ seen }: PodRecord, name: string): ContainerRecord | undefined =>
+const lastExited = ({ seen }: PodRecord, name: string): ContainerRecord | undefined =>
   seen.containers.find((container) => container.name === name && container.state === 'exited')
 
 /** Applies CrashLoopBackOff to a container that keeps exiting. */
-function heldBack(
-  turn: Turn,
+function doBackOff(
+  ctx: NodeContext,
   record: PodRecord,
   { name }: Container,
 ): { readonly failure: Failure } | { readonly record: PodRecord } {
-  const latest = lastEnded(record, name)
+  const latest = lastExited(record, name)
   if (!latest) return { record }
   const entry = record.backOff[name]
-  if (timeLeft(entry, latest.finishedAt, turn.at.now) > 0) {
-    const message = `Back-off restarting failed container ${name} in pod ${podText(record)}`
-    recordEvent(turn, record.pod, 'Warning', 'BackOff', message, fieldPathOf(record.pod, name))
+  if (timeLeft(entry, latest.finishedAt, ctx.at.now) > 0) {
+    const message = `Back-off restarting failed container ${name} in pod ${formatPod(record)}`
+    recordEvent(ctx, record.pod, 'Warning', 'BackOff', message, fieldPathOf(record.pod, name))
     const wait = formatDuration(entry!.delay)
-    const text = `back-off ${wait} restarting failed container=${name} pod=${podText(record)}`
+    const text = `back-off ${wait} restarting failed container=${name} pod=${formatPod(record)}`
     return { failure: { reason: 'CrashLoopBackOff', message: text } }
   }
-  const next = nextBackOff(entry, latest.finishedAt, turn.at.now)
+  const next = nextBackOff(entry, latest.finishedAt, ctx.at.now)
   return { record: { ...record, backOff: withEntry(record.backOff, name, next) } }
 }
 
 /** Ensures the image and creates the container. A pull completes asynchronously. */
-function withImage(turn: Turn, record: PodRecord, container: Container): PodRecord {
-  const found = ensureImage(turn, record, container)
+function pullAndCreate(ctx: NodeContext, record: PodRecord, container: Container): PodRecord {
+  const found = ensureImage(ctx, record, container)
   if (found.is === 'waiting') return found.record
-  if (found.is === 'failed') return withoutImage(turn, found.record, container, found.failure)
-  return create(turn, record, container, found.image)
+  if (found.is === 'failed') return handleImageFailure(ctx, found.record, container, found.failure)
+  return createContainer(ctx, record, container, found.image)
 }
 
 /** Continues after a successful pull. */
-export function imageArrived(turn: Turn, record: PodRecord, image: ImageOnDisk): PodRecord {
+export function imageArrived(ctx: NodeContext, record: PodRecord, image: ImageOnDisk): PodRecord {
   const { step } = record.worker
   const container = step?.is === 'starting' ? imageUserNamed(record.pod, step.queue[0]!) : undefined
-  return container ? create(turn, record, container, image) : record
+  return container ? createContainer(ctx, record, container, image) : record
 }
 
-export function imageFailed(turn: Turn, record: PodRecord, failure: Failure): PodRecord {
+export function imageFailed(ctx: NodeContext, record: PodRecord, failure: Failure): PodRecord {
   const { step } = record.worker
   const container = step?.is === 'starting' ? imageUserNamed(record.pod, step.queue[0]!) : undefined
-  return container ? withoutImage(turn, record, container, failure) : record
+  return container ? handleImageFailure(ctx, record, container, failure) : record
 }
 
 /** An image volume's failure is reported on the containers that mount it. */
-const withoutImage = (turn: Turn, record: PodRecord, wanting: Container, failure: Failure): PodRecord =>
-  isImageVolume(wanting.name) ? failed(turn, record, failure) : complain(turn, record, wanting, failure, failure.reason)
+const handleImageFailure = (ctx: NodeContext, record: PodRecord, imageUser: Container, failure: Failure): PodRecord =>
+  isImageVolume(imageUser.name)
+    ? failCurrentStart(ctx, record, failure)
+    : reportStartFailure(ctx, record, imageUser, failure, failure.reason)
 
-function complain(turn: Turn, record: PodRecord, container: Container, failure: Failure, text: string): PodRecord {
+function reportStartFailure(
+  ctx: NodeContext,
+  record: PodRecord,
+  container: Container,
+  failure: Failure,
+  text: string,
+): PodRecord {
   const path = fieldPathOf(record.pod, container.name)
-  recordEvent(turn, record.pod, 'Warning', 'Failed', `Error: ${text}`, path)
-  return failed(turn, record, failure)
+  recordEvent(ctx, record.pod, 'Warning', 'Failed', `Error: ${text}`, path)
+  return failCurrentStart(ctx, record, failure)
 }
 
-function create(turn: Turn, record: PodRecord, container: Container, image: ImageOnDisk): PodRecord {
-  if (isImageVolume(container.name)) return started(turn, record)
-  const problem = configurationProblem(turn, record, container, image)
-  if (problem) return complain(turn, record, container, problem, problem.message)
-  const made = newContainer(turn, record, container, image)
+function createContainer(ctx: NodeContext, record: PodRecord, container: Container, image: ImageOnDisk): PodRecord {
+  if (isImageVolume(container.name)) return completeCurrentStart(ctx, record)
+  const problem = validateContainerConfig(ctx, record, container, image)
+  if (problem) return reportStartFailure(ctx, record, container, problem, problem.message)
+  const created = newContainer(ctx, record, container, image)
   const { uid } = record.pod.metadata
-  recordEvent(turn, record.pod, 'Normal', 'Created', 'Container created', fieldPathOf(record.pod, container.name))
-  after(turn, around(turn, STARTING, 'start', made.id), { type: 'container/started', pod: uid, container: made.id })
-  return { ...record, runtime: withContainer(record.runtime, made) }
+  recordEvent(ctx, record.pod, 'Normal', 'Created', 'Container created', fieldPathOf(record.pod, container.name))
+  scheduleAfter(ctx, randomLatency(ctx, CONTAINER_START_TIME, 'start', created.id), {
+    type: 'container/started',
+    pod: uid,
+    container: created.id,
+  })
+  return { ...record, runtime: withContainer(record.runtime, created) }
 }
 
-export function onContainerStarted(turn: Turn, record: PodRecord, made: ContainerRecord): PodRecord {
-  const container = containerNamed(record.pod, made.name)
-  if (!container || made.state !== 'created') return record
-  const context = contextOf(turn, record, container, made)
-  const like = startLikeLast(context)
-  const problem = like ? undefined : startProblem(context)
-  if (problem) return startFailed(turn, record, container, made, problem)
-  recordEvent(turn, record.pod, 'Normal', 'Started', 'Container started', fieldPathOf(record.pod, made.name))
-  const running = hasGrown(turn, like ?? startProcess(context), made.name)
+export function onContainerStarted(ctx: NodeContext, record: PodRecord, created: ContainerRecord): PodRecord {
+  const container = containerNamed(record.pod, created.name)
+  if (!container || created.state !== 'created') return record
+  const context = contextOf(ctx, record, container, created)
+  const cachedStart = startFromCache(context)
+  const problem = cachedStart ? undefined : containerStartError(context)
+  if (problem) return startFailed(ctx, record, container, created, problem)
+  recordEvent(ctx, record.pod, 'Normal', 'Started', 'Container started', fieldPathOf(record.pod, created.name))
+  const running = completeResize(ctx, cachedStart ?? startProcess(context), created.name)
   const hook = container.lifecycle?.postStart
-  return hook ? runHook(turn, running, made, 'postStart', hook) : started(turn, running)
+  return hook ? runHook(ctx, running, created, 'postStart', hook) : completeCurrentStart(ctx, running)
 }
 
 function startFailed(
-  turn: Turn,
+  ctx: NodeContext,
   record: PodRecord,
   container: Container,
-  made: ContainerRecord,
+  created: ContainerRecord,
   problem: string,
 ): PodRecord {
   const message = `failed to create containerd task: failed to create shim task: OCI runtime create failed: runc create failed: unable to start container process: ${problem}`
   const dead: ContainerRecord = {
-    ...made,
+    ...created,
     state: 'exited',
     startedAt: -1,
-    finishedAt: turn.at.now,
+    finishedAt: ctx.at.now,
     exitCode: 128,
     reason: 'StartError',
     message,
   }
   const recorded = { ...record, runtime: withContainer(record.runtime, dead) }
-  return complain(turn, recorded, container, { reason: 'RunContainerError', message }, message)
+  return reportStartFailure(ctx, recorded, container, { reason: 'RunContainerError', message }, message)
 }
 
-export const onPostStartFinished = started
+export const onPostStartFinished = completeCurrentStart
 
 /** Kills a container whose postStart hook failed. */
-export function postStartFailed(turn: Turn, record: PodRecord, container: ContainerRecord, message: string): PodRecord {
+export function postStartFailed(
+  ctx: NodeContext,
+  record: PodRecord,
+  container: ContainerRecord,
+  message: string,
+): PodRecord {
   const { step } = record.worker
   if (step?.is !== 'starting') return record
   const path = fieldPathOf(record.pod, container.name)
-  recordEvent(turn, record.pod, 'Warning', 'FailedPostStartHook', 'PostStartHook failed', path)
+  recordEvent(ctx, record.pod, 'Warning', 'FailedPostStartHook', 'PostStartHook failed', path)
   const failing = { reason: 'PostStartHookError', message }
   const ending = withWorker(record, { step: { ...step, failing } })
-  return stopContainers(turn, ending, [{ container, message: 'FailedPostStartHook' }])
+  return stopContainers(ctx, ending, [{ container, message: 'FailedPostStartHook' }])
 }
 
 const isBackOff = ({ failure }: StartResult): boolean => failure?.reason === 'CrashLoopBackOff'
 
 /** Finishes the sync after every queue entry has been tried. */
-function conclude(turn: Turn, record: PodRecord, results: readonly StartResult[]): PodRecord {
+function finishStarts(ctx: NodeContext, record: PodRecord, results: readonly StartResult[]): PodRecord {
   let failures = record.failures
   for (const { container, failure } of results)
     if (failures[container] !== failure) failures = withEntry(failures, container, failure)
-  const noted = failures === record.failures ? record : { ...record, failures }
+  const updated = failures === record.failures ? record : { ...record, failures }
   if (results.some((result) => result.failure && !isBackOff(result)))
-    return willBeNoticed(turn, finished(turn, noted, errorDelay(turn, noted)))
-  if (results.some(isBackOff)) return willBeNoticed(turn, finished(turn, noted, backOffDelay(turn, noted, results)))
-  return finishedInSight(turn, noted)
+    return scheduleRelist(ctx, completeWork(ctx, updated, errorDelay(ctx, updated)))
+  if (results.some(isBackOff))
+    return scheduleRelist(ctx, completeWork(ctx, updated, backOffDelay(ctx, updated, results)))
+  return completeAndRelist(ctx, updated)
 }
 
 /** The delay until the earliest backoff expires, capped at a minute before jitter. */
-function backOffDelay(turn: Turn, record: PodRecord, results: readonly StartResult[]): Millis {
-  let least = minutes(1)
+function backOffDelay(ctx: NodeContext, record: PodRecord, results: readonly StartResult[]): Millis {
+  let shortest = minutes(1)
   for (const { container } of results.filter(isBackOff)) {
-    const since = lastEnded(record, container)?.finishedAt ?? turn.at.now
-    least = Math.min(least, timeLeft(record.backOff[container], since, turn.at.now))
+    const since = lastExited(record, container)?.finishedAt ?? ctx.at.now
+    shortest = Math.min(shortest, timeLeft(record.backOff[container], since, ctx.at.now))
   }
-  return jittered(turn, record, least)
+  return jittered(ctx, record, shortest)
 }

@@ -15,7 +15,7 @@ const PATH = '/etc/kubernetes/manifests/web.yaml'
 const manifest = (image: string): string =>
   `apiVersion: v1\nkind: Pod\nmetadata: {name: web}\nspec: {containers: [{name: main, image: "${image}"}]}\n`
 
-const begun = (files: Readonly<Record<string, string>> = { [PATH]: manifest('nginx:1.27') }): World => {
+const startCluster = (files: Readonly<Record<string, string>> = { [PATH]: manifest('nginx:1.27') }): World => {
   const [first, second] = nodes(2)
   return settle(newCluster({ machines: [{ ...first!, files }, second!] }), minutes(5))
 }
@@ -24,7 +24,7 @@ const mirrorIn = ({ server }: World): Pod | undefined =>
   getObject(server.store, 'pods', 'default/web-node-1') as Pod | undefined
 
 /** Edits or deletes the manifest on the machine. */
-function edited(world: World, text: string | undefined): World {
+function editManifest(world: World, text: string | undefined): World {
   const machine = machineOf(world, 'node-1')
   const files = text === undefined ? deleteSorted(machine.files, PATH) : setSorted(machine.files, PATH, textFile(text))
   return act(withMachine(world, 'node-1', { ...machine, files }), { type: 'files/changed', machine: 'node-1' })
@@ -36,7 +36,7 @@ const onMachine = (world: World): readonly string[] =>
   )
 
 test('runs a static Pod and creates its mirror Pod', () => {
-  const mirror = mirrorIn(begun())!
+  const mirror = mirrorIn(startCluster())!
   const { annotations = {}, ownerReferences, uid } = mirror.metadata
   expect(mirror.status?.phase).toBe('Running')
   expect(ownerReferences).toMatchObject([{ kind: 'Node', name: 'node-1', controller: true }])
@@ -52,7 +52,7 @@ test('runs a static Pod before the Node is registered', () => {
 })
 
 test('recreates a deleted mirror Pod without restarting the static Pod', () => {
-  const world = begun()
+  const world = startCluster()
   const before = mirrorIn(world)!
   const ask = { verb: 'delete', resource: 'pods', namespace: 'default', name: 'web-node-1' } as const
   const after = run(act(world, { type: 'ask/arrived', from: 'node-1', ask }), world.now + seconds(1))
@@ -63,8 +63,8 @@ test('recreates a deleted mirror Pod without restarting the static Pod', () => {
 })
 
 test('starts the Pod of a changed manifest after the old one has terminated', () => {
-  const before = begun()
-  const world = edited(before, manifest('nginx:1.28'))
+  const before = startCluster()
+  const world = editManifest(before, manifest('nginx:1.28'))
   expect(onMachine(world)).toEqual(['nginx:1.27'])
   expect(onMachine(run(world, world.now + seconds(9)))).toEqual([])
   const after = run(world, world.now + minutes(1))
@@ -74,14 +74,14 @@ test('starts the Pod of a changed manifest after the old one has terminated', ()
 })
 
 test('removes the Pod and its mirror when the manifest is deleted', () => {
-  const gone = edited(begun(), undefined)
+  const gone = editManifest(startCluster(), undefined)
   const after = settle(gone, gone.now + minutes(2))
   expect(onMachine(after)).toEqual([])
   expect(mirrorIn(after)).toBeUndefined()
 })
 
 test('ignores invalid manifests and hidden files', () => {
-  const world = begun({
+  const world = startCluster({
     '/etc/kubernetes/manifests/.web.yaml.swp': manifest('nginx:1.27'),
     '/etc/kubernetes/manifests/service.yaml': 'apiVersion: v1\nkind: Service\nmetadata: {name: web}\n',
     '/etc/kubernetes/manifests/broken.yaml': 'a: b: c\n',

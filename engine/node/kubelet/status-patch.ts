@@ -6,12 +6,12 @@
 import { equalJson } from '../../api/equal.ts'
 import type { Draft } from '../../api/object.ts'
 import type { PodCondition, PodStatus } from '../../api/types.generated.ts'
-import { TOLD } from './pod-status.ts'
+import { OWNED_STATUS_FIELDS } from './pod-status.ts'
 
 const NO_CONDITIONS: readonly PodCondition[] = []
 
 /** Adds nulls for the fields that a condition no longer has. */
-function withLosses(before: PodCondition | undefined, condition: PodCondition): Draft {
+function withRemovedFields(before: PodCondition | undefined, condition: PodCondition): Draft {
   const losesReason = before?.reason !== undefined && condition.reason === undefined
   const losesMessage = before?.message !== undefined && condition.message === undefined
   if (!losesReason && !losesMessage) return condition as unknown as Draft
@@ -19,29 +19,30 @@ function withLosses(before: PodCondition | undefined, condition: PodCondition): 
 }
 
 /** Conditions merge by type, so only changed ones are sent. */
-function conditionPatch(old: readonly PodCondition[], made: readonly PodCondition[]): readonly Draft[] {
+function conditionPatch(old: readonly PodCondition[], next: readonly PodCondition[]): readonly Draft[] {
   const changed: Draft[] = []
-  for (const condition of made) {
+  for (const condition of next) {
     const before = old.find(({ type }) => type === condition.type)
-    if (!equalJson(before, condition)) changed.push(withLosses(before, condition))
+    if (!equalJson(before, condition)) changed.push(withRemovedFields(before, condition))
   }
   for (const { type } of old)
-    if (!made.some((condition) => condition.type === type)) changed.push({ type, $patch: 'delete' })
+    if (!next.some((condition) => condition.type === type)) changed.push({ type, $patch: 'delete' })
   return changed
 }
 
-const isLonger = (old: PodStatus, made: PodStatus): boolean =>
-  (made.conditions?.length ?? 0) > (old.conditions?.length ?? 0)
+const hasMoreConditions = (old: PodStatus, next: PodStatus): boolean =>
+  (next.conditions?.length ?? 0) > (old.conditions?.length ?? 0)
 
 /** The strategic merge patch from one status to the next. */
-export function statusPatch(uid: string, old: PodStatus, made: PodStatus): Draft {
+export function statusPatch(uid: string, old: PodStatus, next: PodStatus): Draft {
   const status: Record<string, unknown> = {}
-  for (const key of TOLD) if (!equalJson(old[key], made[key])) status[key] = made[key] ?? null
-  if (old.conditions && !made.conditions) status.conditions = null
-  const conditions = conditionPatch(old.conditions ?? NO_CONDITIONS, made.conditions ?? NO_CONDITIONS)
-  if (conditions.length > 0 && made.conditions) {
+  for (const key of OWNED_STATUS_FIELDS) if (!equalJson(old[key], next[key])) status[key] = next[key] ?? null
+  if (old.conditions && !next.conditions) status.conditions = null
+  const conditions = conditionPatch(old.conditions ?? NO_CONDITIONS, next.conditions ?? NO_CONDITIONS)
+  if (conditions.length > 0 && next.conditions) {
     status.conditions = conditions
-    if (isLonger(old, made)) status['$setElementOrder/conditions'] = made.conditions.map(({ type }) => ({ type }))
+    if (hasMoreConditions(old, next))
+      status['$setElementOrder/conditions'] = next.conditions.map(({ type }) => ({ type }))
   }
   return { metadata: { uid }, status }
 }

@@ -8,20 +8,20 @@
 import type { Container, Pod } from '../../api/types.generated.ts'
 import { type Millis, seconds } from '../../std/time.ts'
 import type { ContainerRecord } from '../runtime/runtime.ts'
-import { at, record as recordEvent, type Turn } from '../turn.ts'
+import { at, type NodeContext, record as recordEvent } from '../turn.ts'
 import { containerNamed, fieldPathOf, initContainersOf, isSidecar } from './container-kind.ts'
 import { containerExited, signalContainer } from './container-process.ts'
 import { abandonHook, runHook } from './hooks.ts'
-import type { Kill } from './pod-actions.ts'
+import type { ContainerToKill } from './pod-actions.ts'
 import { type PodRecord, type Stopping, withEntry } from './pod-record.ts'
 
 /** The minimum grace period, which avoids unnecessary SIGKILLs. */
-const LEAST_SECONDS = 2
+const MIN_GRACE_SECONDS = 2
 
 const graceOf = (pod: Pod, record: PodRecord): number =>
   record.worker.graceSeconds ?? pod.metadata.deletionGracePeriodSeconds ?? pod.spec.terminationGracePeriodSeconds ?? 30
 
-function graceFor(record: PodRecord, container: Container | undefined, kill: Kill): number {
+function graceFor(record: PodRecord, container: Container | undefined, kill: ContainerToKill): number {
   const probe = kill.probe === 'startup' ? container?.startupProbe : kill.probe && container?.livenessProbe
   return probe?.terminationGracePeriodSeconds ?? graceOf(record.pod, record)
 }
@@ -32,32 +32,32 @@ const withStopping = (record: PodRecord, id: string, stopping: Stopping | undefi
 })
 
 /** Starts stopping the containers. The worker resumes when all have exited. */
-export function stopContainers(turn: Turn, record: PodRecord, kills: readonly Kill[]): PodRecord {
+export function stopContainers(ctx: NodeContext, record: PodRecord, kills: readonly ContainerToKill[]): PodRecord {
   let next = record
-  for (const kill of kills) next = beginStopping(turn, next, kill)
-  return turn.podWorker.goOnAfterStopping(turn, next)
+  for (const kill of kills) next = beginStopping(ctx, next, kill)
+  return ctx.podWorker.goOnAfterStopping(ctx, next)
 }
 
-function beginStopping(turn: Turn, record: PodRecord, kill: Kill): PodRecord {
+function beginStopping(ctx: NodeContext, record: PodRecord, kill: ContainerToKill): PodRecord {
   const { id, name } = kill.container
   if (record.stopping[id]) return record
-  recordEvent(turn, record.pod, 'Normal', 'Killing', kill.message, fieldPathOf(record.pod, name))
+  recordEvent(ctx, record.pod, 'Normal', 'Killing', kill.message, fieldPathOf(record.pod, name))
   const container = containerNamed(record.pod, name)
   const graceSeconds = graceFor(record, container, kill)
-  const deadline = turn.at.now + seconds(graceSeconds)
+  const deadline = ctx.at.now + seconds(graceSeconds)
   const hook = graceSeconds > 0 ? container?.lifecycle?.preStop : undefined
-  const stopping: Stopping = { since: turn.at.now, graceSeconds, stage: hook ? 'hook' : 'waiting', deadline }
-  const begun = withStopping(record, id, stopping)
-  if (!hook) return signalWhenItsTurn(turn, begun, kill.container)
-  stageEnds(turn, begun, id, deadline)
-  return runHook(turn, begun, kill.container, 'preStop', hook)
+  const stopping: Stopping = { since: ctx.at.now, graceSeconds, stage: hook ? 'hook' : 'waiting', deadline }
+  const updated = withStopping(record, id, stopping)
+  if (!hook) return signalInOrder(ctx, updated, kill.container)
+  scheduleStageDeadline(ctx, updated, id, deadline)
+  return runHook(ctx, updated, kill.container, 'preStop', hook)
 }
 
-const stageEnds = (turn: Turn, record: PodRecord, container: string, when: Millis): void =>
-  at(turn, when, { type: 'grace/ended', pod: record.pod.metadata.uid, container })
+const scheduleStageDeadline = (ctx: NodeContext, record: PodRecord, container: string, when: Millis): void =>
+  at(ctx, when, { type: 'grace/ended', pod: record.pod.metadata.uid, container })
 
 /** A sidecar may stop once the regular containers and all later sidecars have exited. */
-function isItsTurn(record: PodRecord, { name, kind }: ContainerRecord): boolean {
+function mayStop(record: PodRecord, { name, kind }: ContainerRecord): boolean {
   if (kind === 'regular' || record.worker.step?.is !== 'ending') return true
   const inits = initContainersOf(record.pod)
   const index = inits.findIndex((init) => init.name === name)
@@ -68,41 +68,41 @@ function isItsTurn(record: PodRecord, { name, kind }: ContainerRecord): boolean 
   )
 }
 
-function signalWhenItsTurn(turn: Turn, record: PodRecord, container: ContainerRecord): PodRecord {
+function signalInOrder(ctx: NodeContext, record: PodRecord, container: ContainerRecord): PodRecord {
   const stopping = record.stopping[container.id]!
-  if (!isItsTurn(record, container)) return withStopping(record, container.id, { ...stopping, stage: 'waiting' })
-  const spent = Math.floor((turn.at.now - stopping.since) / 1000)
-  const left = Math.max(LEAST_SECONDS, stopping.graceSeconds - spent)
-  const deadline = turn.at.now + seconds(left)
-  stageEnds(turn, record, container.id, deadline)
+  if (!mayStop(record, container)) return withStopping(record, container.id, { ...stopping, stage: 'waiting' })
+  const spent = Math.floor((ctx.at.now - stopping.since) / 1000)
+  const remaining = Math.max(MIN_GRACE_SECONDS, stopping.graceSeconds - spent)
+  const deadline = ctx.at.now + seconds(remaining)
+  scheduleStageDeadline(ctx, record, container.id, deadline)
   const signalled = withStopping(record, container.id, { ...stopping, stage: 'signalled', deadline })
-  return signalContainer(turn, signalled, container, container.stopSignal)
+  return signalContainer(ctx, signalled, container, container.stopSignal)
 }
 
 /** Signals the waiting containers that may now stop. */
-export function signalWaiting(turn: Turn, record: PodRecord): PodRecord {
+export function signalWaiting(ctx: NodeContext, record: PodRecord): PodRecord {
   let next = record
   for (const container of record.runtime.containers)
     if (next.stopping[container.id]?.stage === 'waiting' && container.state === 'running')
-      next = signalWhenItsTurn(turn, next, container)
+      next = signalInOrder(ctx, next, container)
   return next
 }
 
-export function onPreStopFinished(turn: Turn, record: PodRecord, container: ContainerRecord): PodRecord {
+export function onPreStopFinished(ctx: NodeContext, record: PodRecord, container: ContainerRecord): PodRecord {
   if (record.stopping[container.id]?.stage !== 'hook') return record
-  return turn.podWorker.goOnAfterStopping(turn, signalWhenItsTurn(turn, record, container))
+  return ctx.podWorker.goOnAfterStopping(ctx, signalInOrder(ctx, record, container))
 }
 
 /** Abandons the preStop hook, or sends SIGKILL. */
-export function onGraceEnded(turn: Turn, record: PodRecord, container: ContainerRecord): PodRecord {
+export function onGraceEnded(ctx: NodeContext, record: PodRecord, container: ContainerRecord): PodRecord {
   const stopping = record.stopping[container.id]
-  if (!stopping || stopping.deadline > turn.at.now || container.state !== 'running') return record
+  if (!stopping || stopping.deadline > ctx.at.now || container.state !== 'running') return record
   if (stopping.stage === 'hook') {
-    hookFailed(turn, record, container)
-    return onPreStopFinished(turn, abandonHook(record, container), container)
+    recordPreStopFailure(ctx, record, container)
+    return onPreStopFinished(ctx, abandonHook(record, container), container)
   }
-  return containerExited(turn, record, container, 137, 'Error')
+  return containerExited(ctx, record, container, 137, 'Error')
 }
 
-export const hookFailed = (turn: Turn, record: PodRecord, { name }: ContainerRecord): void =>
-  recordEvent(turn, record.pod, 'Warning', 'FailedPreStopHook', 'PreStopHook failed', fieldPathOf(record.pod, name))
+export const recordPreStopFailure = (ctx: NodeContext, record: PodRecord, { name }: ContainerRecord): void =>
+  recordEvent(ctx, record.pod, 'Warning', 'FailedPreStopHook', 'PreStopHook failed', fieldPathOf(record.pod, name))

@@ -4,28 +4,28 @@
  * Upstream: pkg/volume/util/subpath
  */
 import type { VolumeMount } from '../../api/types.generated.ts'
-import { type Files, fileTree, type Mount, noFiles, normalPath } from '../../images/file-tree.ts'
+import { type Files, fileTree, type Mount, noFiles, normalizePath } from '../../images/file-tree.ts'
 import { setSorted, visitSorted } from '../../std/sorted.ts'
 import { expand } from './environment.ts'
 
 /** Returns the subtree at `path` as a filesystem of its own. */
-function below(files: Files, path: string): Files {
-  let part = noFiles
+function subtreeAt(files: Files, path: string): Files {
+  let subtree = noFiles
   visitSorted(
     files,
     (node, key) => {
-      if (key === path || key.startsWith(`${path}/`)) part = setSorted(part, key.slice(path.length), node)
+      if (key === path || key.startsWith(`${path}/`)) subtree = setSorted(subtree, key.slice(path.length), node)
       return true
     },
     path,
     `${path}/\uffff`,
   )
-  return part
+  return subtree
 }
 
 function subPathOf(mount: VolumeMount, variables: ReadonlyMap<string, string>): string {
-  if (mount.subPathExpr) return normalPath(expand(mount.subPathExpr, variables))
-  return mount.subPath ? normalPath(mount.subPath) : ''
+  if (mount.subPathExpr) return normalizePath(expand(mount.subPathExpr, variables))
+  return mount.subPath ? normalizePath(mount.subPath) : ''
 }
 
 const resolvedSub = (files: Files, sub: string): string => {
@@ -46,24 +46,24 @@ function realPath(files: Files, path: string): string {
 }
 
 /** Returns the files at a mount's subPath, and the resolved path within the volume. */
-export function partOfVolume(
+export function resolveSubPath(
   all: Files,
   mount: VolumeMount,
   variables: ReadonlyMap<string, string>,
 ): { readonly files: Files; readonly real: string } {
   const sub = subPathOf(mount, variables)
   const real = sub && fileTree([rootMount(all)], () => 0).stat(sub) ? realPath(all, sub) : sub
-  return { files: real ? below(all, real) : all, real }
+  return { files: real ? subtreeAt(all, real) : all, real }
 }
 
 /** Replaces the subtree at `path`. */
-export function grafted(files: Files, path: string, part: Files): Files {
+export function graftSubtree(files: Files, path: string, subtree: Files): Files {
   let result = noFiles
   visitSorted(files, (node, key) => {
     if (key !== path && !key.startsWith(`${path}/`)) result = setSorted(result, key, node)
     return true
   })
-  visitSorted(part, (node, key) => {
+  visitSorted(subtree, (node, key) => {
     result = setSorted(result, `${path}${key}`, node)
     return true
   })

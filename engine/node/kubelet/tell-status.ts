@@ -8,27 +8,27 @@
 
 import type { Pod, PodStatus } from '../../api/types.generated.ts'
 import type { ClientFact } from '../../client/component.ts'
-import type { Ask } from '../../client/controller.ts'
+import type { ApiRequest } from '../../client/controller.ts'
 import { seconds } from '../../std/time.ts'
-import { after, type Turn } from '../turn.ts'
-import { isOver, type PodRecord } from './pod-record.ts'
-import { isNews } from './pod-status.ts'
-import { concernsUs } from './relevant-change.ts'
+import { type NodeContext, scheduleAfter } from '../turn.ts'
+import { isFinished, type PodRecord } from './pod-record.ts'
+import { hasStatusChanged } from './pod-status.ts'
+import { isRelevantUpdate } from './relevant-change.ts'
 import { statusPatch } from './status-patch.ts'
 
-export const tellStatus = (turn: Turn, record: PodRecord, status: PodStatus): PodRecord =>
-  status === record.status ? record : tell(turn, record, status)
+export const setPodStatus = (ctx: NodeContext, record: PodRecord, status: PodStatus): PodRecord =>
+  status === record.status ? record : syncPodStatus(ctx, record, status)
 
 const withStatus = (record: PodRecord, status: PodStatus): PodRecord =>
   status === record.status ? record : { ...record, status }
 
 /** Sends the status if it changed and no request is in flight. */
-function tell(turn: Turn, record: PodRecord, status = record.status): PodRecord {
+function syncPodStatus(ctx: NodeContext, record: PodRecord, status = record.status): PodRecord {
   const { told, mirror } = record
   if (record.telling || record.removed || mirror === null) return withStatus(record, status)
-  if (!isNews(told, status)) return deleteWhenDone(turn, withStatus(record, status))
+  if (!hasStatusChanged(told, status)) return deleteIfTerminated(ctx, withStatus(record, status))
   const { namespace = '', name, uid } = record.pod.metadata
-  const ask: Ask = {
+  const ask: ApiRequest = {
     verb: 'patch',
     patchType: 'strategic',
     resource: 'pods',
@@ -37,7 +37,7 @@ function tell(turn: Turn, record: PodRecord, status = record.status): PodRecord 
     name,
     foreseen: { uid: mirror ?? uid, of: told, status },
   }
-  turn.orders.push({ do: 'ask', ask, tag: uid })
+  ctx.orders.push({ do: 'ask', ask, tag: uid })
   return { ...record, status, told: status, telling: true }
 }
 
@@ -45,18 +45,18 @@ function tell(turn: Turn, record: PodRecord, status = record.status): PodRecord 
  * Adds the patch body to a request. The kubelet normally sends only the precomputed result; the patch is needed when
  * the stored Pod has changed since.
  */
-export function withPatch({ foreseen, ...ask }: Ask): Ask {
+export function withStatusPatch({ foreseen, ...ask }: ApiRequest): ApiRequest {
   if (ask.body) return ask
   const { uid, of, status } = foreseen!
   return { ...ask, body: statusPatch(uid, of, status) }
 }
 
 /** Deletes the API object with a zero grace period, once the Pod is cleaned up. */
-export function deleteWhenDone(turn: Turn, record: PodRecord): PodRecord {
+export function deleteIfTerminated(ctx: NodeContext, record: PodRecord): PodRecord {
   const { namespace, name, uid, deletionTimestamp } = record.pod.metadata
-  if (!isOver(record) || record.telling || record.removed || deletionTimestamp === undefined) return record
+  if (!isFinished(record) || record.telling || record.removed || deletionTimestamp === undefined) return record
   const options = { gracePeriodSeconds: 0, preconditions: { uid } }
-  turn.orders.push({
+  ctx.orders.push({
     do: 'ask',
     ask: { verb: 'delete', resource: 'pods', namespace: namespace!, name, options },
     tag: uid,
@@ -66,7 +66,7 @@ export function deleteWhenDone(turn: Turn, record: PodRecord): PodRecord {
 
 /** Whether the kubelet and the API server agree on the Pod, with nothing pending. */
 const isSettled = ({ pod, status, told, wanted, worker }: PodRecord, stored: Pod): boolean =>
-  worker.phase === 'syncing' && wanted === null && status === told && !concernsUs(pod, stored)
+  worker.phase === 'syncing' && wanted === null && status === told && !isRelevantUpdate(pod, stored)
 
 /**
  * Adopts the Pod from the response, so that the kubelet shares objects with the store instead of keeping equal copies.
@@ -77,15 +77,20 @@ function withStored(record: PodRecord, stored: Pod | undefined): PodRecord {
   return { ...record, telling: false, pod: stored, status, told: status }
 }
 
-type Answer = Extract<ClientFact, { type: 'response/arrived' }>
+type ResponseFact = Extract<ClientFact, { type: 'response/arrived' }>
 
 /** Handles the response. A failed update is retried after ten seconds, the period of upstream's status manager. */
-export function statusAnswered(turn: Turn, record: PodRecord, { status: refusal, object }: Answer): PodRecord {
-  if (!refusal) return tell(turn, withStored(record, object as Pod | undefined))
-  const answered = { ...record, telling: false }
-  if (refusal.reason === 'NotFound') return answered
-  after(turn, seconds(10), { type: 'status/retried', pod: record.pod.metadata.uid })
-  return { ...answered, told: record.pod.status ?? {}, telling: true }
+export function onStatusResponse(
+  ctx: NodeContext,
+  record: PodRecord,
+  { status: error, object }: ResponseFact,
+): PodRecord {
+  if (!error) return syncPodStatus(ctx, withStored(record, object as Pod | undefined))
+  const idle = { ...record, telling: false }
+  if (error.reason === 'NotFound') return idle
+  scheduleAfter(ctx, seconds(10), { type: 'status/retried', pod: record.pod.metadata.uid })
+  return { ...idle, told: record.pod.status ?? {}, telling: true }
 }
 
-export const tellAgain = (turn: Turn, record: PodRecord): PodRecord => tell(turn, { ...record, telling: false })
+export const retryStatusUpdate = (ctx: NodeContext, record: PodRecord): PodRecord =>
+  syncPodStatus(ctx, { ...record, telling: false })

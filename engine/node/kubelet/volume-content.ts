@@ -6,35 +6,35 @@
  */
 
 import type { KeyToPath, Pod, Volume, VolumeProjection } from '../../api/types.generated.ts'
-import { signed, tokenClaims } from '../../apiserver/service-account-claims.ts'
+import { signToken, tokenClaims } from '../../apiserver/service-account-claims.ts'
 import { instantOf, seconds } from '../../std/time.ts'
 import { allocatableEphemeral, allocatableMemory } from '../node-status.ts'
-import type { Turn } from '../turn.ts'
+import type { NodeContext } from '../turn.ts'
 import { containerNamed } from './container-kind.ts'
 import type { DataHolder } from './environment.ts'
 import { type FieldContext, fieldValue, resourceValue } from './field-reference.ts'
-import { filesIn } from './held-data.ts'
+import { dataFilesOf } from './held-data.ts'
 import { isMissing, type MissingReference } from './missing-reference.ts'
 
-export const contextFor = (turn: Turn, pod: Pod, podIp: string): FieldContext => ({
+export const fieldContextFor = (ctx: NodeContext, pod: Pod, podIp: string): FieldContext => ({
   pod,
   podIp,
-  hostIp: turn.machine.identity.address,
+  hostIp: ctx.machine.identity.address,
   allocatable: {
-    ...turn.machine.capacity,
-    memoryBytes: allocatableMemory(turn.machine),
-    ephemeralBytes: allocatableEphemeral(turn.machine),
+    ...ctx.machine.capacity,
+    memoryBytes: allocatableMemory(ctx.machine),
+    ephemeralBytes: allocatableEphemeral(ctx.machine),
   },
 })
 
 /** Path within the volume → text and mode. */
 export type Content = ReadonlyMap<string, { readonly text: string; readonly mode: number }>
 
-type Found = Content | MissingReference
+type ContentResult = Content | MissingReference
 
-const NOTHING: Content = new Map()
+const NO_CONTENT: Content = new Map()
 
-const USUAL_MODE = 0o644
+const DEFAULT_MODE = 0o644
 
 type Projected = NonNullable<Volume['projected']>
 type TokenProjection = NonNullable<VolumeProjection['serviceAccountToken']>
@@ -54,7 +54,7 @@ function itemsOf(
   return content
 }
 
-interface HeldSource {
+interface ObjectSource {
   readonly kind: 'configmap' | 'secret'
   readonly name: string
   readonly optional: boolean
@@ -62,7 +62,7 @@ interface HeldSource {
 }
 
 /** The ConfigMap or Secret behind a volume or projection. Secret volumes use `secretName`; the others use `name`. */
-function heldSource({ configMap, secret }: Volume | VolumeProjection): HeldSource | undefined {
+function objectSourceOf({ configMap, secret }: Volume | VolumeProjection): ObjectSource | undefined {
   const source = configMap ?? secret
   if (!source) return undefined
   const name = ('secretName' in source ? source.secretName : 'name' in source ? source.name : undefined) ?? ''
@@ -70,24 +70,29 @@ function heldSource({ configMap, secret }: Volume | VolumeProjection): HeldSourc
 }
 
 const filesOf = (object: DataHolder): Readonly<Record<string, string>> =>
-  object.kind === 'Secret' || object.binaryData ? filesIn(object) : (object.data ?? {})
+  object.kind === 'Secret' || object.binaryData ? dataFilesOf(object) : (object.data ?? {})
 
 const MISSING_KEY = {
   configmap: 'configmap references non-existent config key',
   secret: 'references non-existent secret key',
 } as const
 
-function held(turn: Turn, pod: Pod, { kind, name, optional, items }: HeldSource, mode: number): Found {
-  const object = turn.at.view.get<DataHolder>(`${kind}s`, `${pod.metadata.namespace}/${name}`)
-  if (!object) return optional ? NOTHING : { problem: `${kind} "${name}" not found` }
+function objectContent(
+  ctx: NodeContext,
+  pod: Pod,
+  { kind, name, optional, items }: ObjectSource,
+  mode: number,
+): ContentResult {
+  const object = ctx.at.view.get<DataHolder>(`${kind}s`, `${pod.metadata.namespace}/${name}`)
+  if (!object) return optional ? NO_CONTENT : { problem: `${kind} "${name}" not found` }
   const content = itemsOf(filesOf(object), items, mode)
   if (typeof content !== 'string') return content
-  return optional ? NOTHING : { problem: `${MISSING_KEY[kind]}: ${content}` }
+  return optional ? NO_CONTENT : { problem: `${MISSING_KEY[kind]}: ${content}` }
 }
 
 type DownwardItems = NonNullable<NonNullable<Volume['downwardAPI']>['items']>
 
-function downward(items: DownwardItems | undefined, context: FieldContext, mode: number): Content {
+function downwardApiContent(items: DownwardItems | undefined, context: FieldContext, mode: number): Content {
   const content = new Map<string, { text: string; mode: number }>()
   for (const { path, fieldRef, resourceFieldRef, mode: own } of items ?? []) {
     const container = resourceFieldRef && containerNamed(context.pod, resourceFieldRef.containerName ?? '')
@@ -102,47 +107,60 @@ function downward(items: DownwardItems | undefined, context: FieldContext, mode:
 }
 
 /** The kubelet renews a token at 80% of its lifetime. */
-const RENEWED_AFTER = 0.8
+const RENEWAL_FRACTION = 0.8
 
-function tokenOf(turn: Turn, { pod }: FieldContext, { audience, expirationSeconds = 3600 }: TokenProjection): string {
+function tokenOf(
+  ctx: NodeContext,
+  { pod }: FieldContext,
+  { audience, expirationSeconds = 3600 }: TokenProjection,
+): string {
   const { namespace = '', name, uid, creationTimestamp } = pod.metadata
   const account = pod.spec.serviceAccountName ?? 'default'
-  const accountUid = turn.at.view.get('serviceaccounts', `${namespace}/${account}`)?.metadata.uid ?? ''
-  const nodeUid = turn.at.view.get('nodes', turn.machine.name)?.metadata.uid ?? ''
+  const accountUid = ctx.at.view.get('serviceaccounts', `${namespace}/${account}`)?.metadata.uid ?? ''
+  const nodeUid = ctx.at.view.get('nodes', ctx.machine.name)?.metadata.uid ?? ''
   const began = instantOf(creationTimestamp) ?? 0
-  const period = seconds(expirationSeconds * RENEWED_AFTER)
-  const issued = began + Math.floor(Math.max(0, turn.at.now - began) / period) * period
-  const wish = {
+  const period = seconds(expirationSeconds * RENEWAL_FRACTION)
+  const issued = began + Math.floor(Math.max(0, ctx.at.now - began) / period) * period
+  const tokenRequest = {
     audiences: audience ? [audience] : [],
     expirationSeconds,
-    bound: { node: { name: turn.machine.name, uid: nodeUid }, pod: { name, uid } },
+    bound: { node: { name: ctx.machine.name, uid: nodeUid }, pod: { name, uid } },
   }
-  const at = { draw: turn.at.draw, now: issued }
-  return signed(tokenClaims({ namespace, name: account, uid: accountUid }, wish, at), turn.at.draw)
+  const at = { draw: ctx.at.draw, now: issued }
+  return signToken(tokenClaims({ namespace, name: account, uid: accountUid }, tokenRequest, at), ctx.at.draw)
 }
 
 const CERTIFICATE = '-----BEGIN CERTIFICATE-----\nkubefold\n-----END CERTIFICATE-----\n'
 
 /** A Pod may start before the root CA publisher has created kube-root-ca.crt in its namespace. */
-const isComing = (turn: Turn, pod: Pod, { kind, name }: HeldSource): boolean =>
+const isPendingRootCa = (ctx: NodeContext, pod: Pod, { kind, name }: ObjectSource): boolean =>
   kind === 'configmap' &&
   name === 'kube-root-ca.crt' &&
-  !turn.at.view.get('configmaps', `${pod.metadata.namespace}/${name}`)
+  !ctx.at.view.get('configmaps', `${pod.metadata.namespace}/${name}`)
 
-function projection(turn: Turn, context: FieldContext, source: VolumeProjection, mode: number): Found {
+function projectionContent(
+  ctx: NodeContext,
+  context: FieldContext,
+  source: VolumeProjection,
+  mode: number,
+): ContentResult {
   const { downwardAPI, serviceAccountToken } = source
-  const from = heldSource(source)
-  if (from && isComing(turn, context.pod, from)) return new Map([['ca.crt', { text: CERTIFICATE, mode }]])
-  if (from) return held(turn, context.pod, from, mode)
+  const from = objectSourceOf(source)
+  if (from && isPendingRootCa(ctx, context.pod, from)) return new Map([['ca.crt', { text: CERTIFICATE, mode }]])
+  if (from) return objectContent(ctx, context.pod, from, mode)
   if (serviceAccountToken)
-    return new Map([[serviceAccountToken.path, { text: tokenOf(turn, context, serviceAccountToken), mode }]])
-  return downward(downwardAPI?.items, context, mode)
+    return new Map([[serviceAccountToken.path, { text: tokenOf(ctx, context, serviceAccountToken), mode }]])
+  return downwardApiContent(downwardAPI?.items, context, mode)
 }
 
-function projected(turn: Turn, context: FieldContext, { sources, defaultMode = USUAL_MODE }: Projected): Found {
+function projectedContent(
+  ctx: NodeContext,
+  context: FieldContext,
+  { sources, defaultMode = DEFAULT_MODE }: Projected,
+): ContentResult {
   const content = new Map<string, { text: string; mode: number }>()
   for (const source of sources ?? []) {
-    const part = projection(turn, context, source, defaultMode)
+    const part = projectionContent(ctx, context, source, defaultMode)
     if (isMissing(part)) return part
     for (const [path, file] of part) content.set(path, file)
   }
@@ -150,10 +168,12 @@ function projected(turn: Turn, context: FieldContext, { sources, defaultMode = U
 }
 
 /** The contents of a generated volume, or the missing reference. */
-export function contentOf(turn: Turn, context: FieldContext, volume: Volume): Found {
+export function contentOf(ctx: NodeContext, context: FieldContext, volume: Volume): ContentResult {
   const { configMap, secret, downwardAPI, projected: parts } = volume
-  const mode = (configMap ?? secret ?? downwardAPI)?.defaultMode ?? USUAL_MODE
-  const source = heldSource(volume)
-  if (source) return held(turn, context.pod, source, mode)
-  return downwardAPI ? downward(downwardAPI.items, context, mode) : projected(turn, context, parts ?? {})
+  const mode = (configMap ?? secret ?? downwardAPI)?.defaultMode ?? DEFAULT_MODE
+  const source = objectSourceOf(volume)
+  if (source) return objectContent(ctx, context.pod, source, mode)
+  return downwardAPI
+    ? downwardApiContent(downwardAPI.items, context, mode)
+    : projectedContent(ctx, context, parts ?? {})
 }

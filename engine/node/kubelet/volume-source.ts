@@ -2,15 +2,15 @@
 
 import type { Pod, Volume } from '../../api/types.generated.ts'
 import { claimNameOf } from '../../kinds/core/persistentvolumeclaim/claim-name.ts'
-import type { Turn } from '../turn.ts'
-import { behindClaim } from './claimed-volume.ts'
+import type { NodeContext } from '../turn.ts'
+import { resolveClaim } from './claimed-volume.ts'
 import type { MissingReference } from './missing-reference.ts'
 
 /** Resolves a claim to the volume behind it, or returns the message for the FailedMount Event. */
-export function unclaimed(turn: Turn, pod: Pod, volume: Volume): Volume | MissingReference {
+export function resolveVolume(ctx: NodeContext, pod: Pod, volume: Volume): Volume | MissingReference {
   const claim = claimNameOf(pod.metadata.name, volume)
-  const source = claim === undefined ? volume : behindClaim(turn, pod, volume, claim)
-  const isReplaced = turn.machine.isStandIn && 'name' in source && unmodelledSourceOf(source) !== undefined
+  const source = claim === undefined ? volume : resolveClaim(ctx, pod, volume, claim)
+  const isReplaced = ctx.machine.isStandIn && 'name' in source && unmodelledSourceOf(source) !== undefined
   return isReplaced ? { name: source.name, emptyDir: {} } : source
 }
 

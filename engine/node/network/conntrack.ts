@@ -16,7 +16,7 @@ export interface Tuple {
 }
 
 /** A conntrack entry: the tuple of the first packet, and the expected tuple of replies before reverse NAT. */
-export interface Conversation {
+export interface ConntrackEntry {
   readonly protocol: Protocol
   readonly original: Tuple
   readonly reply: Tuple
@@ -36,13 +36,13 @@ const reversed = ({ source, sourcePort, destination, destinationPort }: Tuple): 
   destinationPort: sourcePort,
 })
 
-const same = (a: Tuple, b: Tuple): boolean =>
+const isSameTuple = (a: Tuple, b: Tuple): boolean =>
   a.source === b.source &&
   a.sourcePort === b.sourcePort &&
   a.destination === b.destination &&
   a.destinationPort === b.destinationPort
 
-export const begin = (packet: Packet): Conversation => ({
+export const newConntrackEntry = (packet: Packet): ConntrackEntry => ({
   protocol: packet.protocol,
   original: tupleOf(packet),
   reply: reversed(packet),
@@ -51,44 +51,44 @@ export const begin = (packet: Packet): Conversation => ({
 export type Direction = 'original' | 'reply'
 
 export interface Tracked {
-  readonly conversation: Conversation
+  readonly conversation: ConntrackEntry
   readonly direction: Direction
 }
 
 /** Finds the entry and direction of a packet. */
-export function findConversation(entries: readonly Conversation[], packet: Packet): Tracked | undefined {
-  for (const conversation of entries) {
-    if (conversation.protocol !== packet.protocol) continue
-    if (same(conversation.original, packet)) return { conversation, direction: 'original' }
-    if (same(conversation.reply, packet)) return { conversation, direction: 'reply' }
+export function findConntrackEntry(entries: readonly ConntrackEntry[], packet: Packet): Tracked | undefined {
+  for (const entry of entries) {
+    if (entry.protocol !== packet.protocol) continue
+    if (isSameTuple(entry.original, packet)) return { conversation: entry, direction: 'original' }
+    if (isSameTuple(entry.reply, packet)) return { conversation: entry, direction: 'reply' }
   }
   return undefined
 }
 
 /** The tuple after NAT, which is the reverse of the other direction's tuple. */
-const leaving = ({ conversation, direction }: Tracked): Tuple =>
-  reversed(direction === 'original' ? conversation.reply : conversation.original)
+const translatedTuple = ({ conversation: entry, direction }: Tracked): Tuple =>
+  reversed(direction === 'original' ? entry.reply : entry.original)
 
 /** Applies DNAT, or reverses SNAT on a reply. */
 export function rewriteDestination<P extends Packet>(packet: P, tracked: Tracked): P {
-  const { destination, destinationPort } = leaving(tracked)
+  const { destination, destinationPort } = translatedTuple(tracked)
   return { ...packet, destination, destinationPort }
 }
 
 /** Applies SNAT, or reverses DNAT on a reply. */
 export function rewriteSource<P extends Packet>(packet: P, tracked: Tracked): P {
-  const { source, sourcePort } = leaving(tracked)
+  const { source, sourcePort } = translatedTuple(tracked)
   return { ...packet, source, sourcePort }
 }
 
 /** Records DNAT: replies will come from this address. */
-export const withDnat = (conversation: Conversation, address: string, port: number): Conversation => ({
-  ...conversation,
-  reply: { ...conversation.reply, source: address, sourcePort: port },
+export const withDnat = (entry: ConntrackEntry, address: string, port: number): ConntrackEntry => ({
+  ...entry,
+  reply: { ...entry.reply, source: address, sourcePort: port },
 })
 
 /** Records SNAT: replies will go to this address. */
-export const withSnat = (conversation: Conversation, address: string, port: number): Conversation => ({
-  ...conversation,
-  reply: { ...conversation.reply, destination: address, destinationPort: port },
+export const withSnat = (entry: ConntrackEntry, address: string, port: number): ConntrackEntry => ({
+  ...entry,
+  reply: { ...entry.reply, destination: address, destinationPort: port },
 })

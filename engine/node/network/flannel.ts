@@ -87,8 +87,8 @@ const leasesByNodes = new WeakMap<Sorted<KubeObject>, FlannelLeases>()
 
 /** The leases of all Nodes in a store, memoized on the collection. */
 export function leasesOf(nodes: Sorted<KubeObject>): FlannelLeases {
-  const known = leasesByNodes.get(nodes)
-  if (known) return known
+  const cached = leasesByNodes.get(nodes)
+  if (cached) return cached
   let leases: FlannelLeases = emptySorted()
   visitSorted(nodes, (node) => {
     leases = withNode(leases, undefined, node)
@@ -99,11 +99,11 @@ export function leasesOf(nodes: Sorted<KubeObject>): FlannelLeases {
 }
 
 /** Sets the leases that a machine's flanneld sees. Routes, neighbor and FDB entries are derived from them. */
-export const flannelSees = (network: MachineNetwork, leases: FlannelLeases): MachineNetwork =>
+export const withFlannelLeases = (network: MachineNetwork, leases: FlannelLeases): MachineNetwork =>
   network.leases === leases ? network : { ...network, leases }
 
 /** Starts flanneld with the Node's Pod CIDR, which creates subnet.env and flannel.1. */
-export const flannelStarts = (network: MachineNetwork, podCidr: string): MachineNetwork =>
+export const withFlannelStarted = (network: MachineNetwork, podCidr: string): MachineNetwork =>
   network.overlay && network.podCidr === podCidr ? network : { ...network, podCidr, overlay: true }
 
 /** Finds the remote lease that contains an address. All Pod CIDRs have the same prefix length. */
@@ -132,7 +132,7 @@ export const subnetEnv = ({ clusterCidr, podCidr, backend }: MachineNetwork): st
       ].join('\n')
 
 const range = (text: string): Range => ({ cidr: parseCidr(text) })
-const outside = (text: string): Range => ({ ...range(text), not: true })
+const notInRange = (text: string): Range => ({ ...range(text), not: true })
 
 const MASQUERADE = [comment('flanneld masq')]
 const FORWARD = [comment('flanneld forward')]
@@ -149,9 +149,9 @@ const masqueradeRules = (pods: string, own: string): readonly Rule[] => [
   { matches: [{ match: 'mark', mark: 0x4000 }, ...MASQUERADE], target: { to: 'RETURN' } },
   masquerade(range(own), range(pods), 'RETURN'),
   masquerade(range(pods), range(own), 'RETURN'),
-  masquerade(outside(pods), range(own), 'RETURN'),
-  masquerade(range(pods), outside('224.0.0.0/4'), 'MASQUERADE'),
-  masquerade(outside(pods), range(pods), 'MASQUERADE'),
+  masquerade(notInRange(pods), range(own), 'RETURN'),
+  masquerade(range(pods), notInRange('224.0.0.0/4'), 'MASQUERADE'),
+  masquerade(notInRange(pods), range(pods), 'MASQUERADE'),
 ]
 
 /** The rules flanneld writes. */

@@ -7,9 +7,9 @@
 
 import { formatIpv4, parseIpv4 } from '../../std/ipv4.ts'
 import {
-  begin,
-  type Conversation,
-  findConversation,
+  type ConntrackEntry,
+  findConntrackEntry,
+  newConntrackEntry,
   rewriteDestination,
   rewriteSource,
   type Tracked,
@@ -17,25 +17,25 @@ import {
   withSnat,
 } from './conntrack.ts'
 import { type MachineNetwork, type PodLink, vethOf } from './machine-network.ts'
-import type { Machines } from './machines.ts'
-import { type Decision, decide, type Passing, type Surroundings } from './netfilter.ts'
-import type { Frame, Hop, InterfaceHop, Outcome, Packet, Place } from './packet.ts'
+import type { NetworkTopology } from './machines.ts'
+import { type Decision, evaluateHook, type MatchContext, type MatchFields } from './netfilter.ts'
+import type { Frame, Hop, InterfaceHop, NetworkLocation, Outcome, Packet } from './packet.ts'
 import { isLocalAddress } from './route.ts'
 import type { ConnectionState, Hook, TableName, Tables } from './rule.ts'
 import { machineTables } from './tables.ts'
 
 /** The state accumulated by one trace, over the request and the reply. */
-export interface Walk {
-  readonly machines: Machines
+export interface TraceState {
+  readonly machines: NetworkTopology
   readonly hops: Hop[]
-  readonly conversations: Map<string, Conversation[]>
+  readonly conversations: Map<string, ConntrackEntry[]>
   readonly remembered: { readonly node: string; readonly endpointChain: string; readonly source: string }[]
   readonly resolved: Set<string>
 }
 
 export interface Arrived {
   readonly arrived: true
-  readonly place: Place
+  readonly place: NetworkLocation
   readonly packet: Packet
 }
 
@@ -49,7 +49,7 @@ export interface Stopped {
 
 export type Arrival = Arrived | Stopped
 
-export interface Flight {
+export interface PacketState {
   readonly node: string
   readonly network: MachineNetwork
   readonly tables: Tables
@@ -60,7 +60,7 @@ export interface Flight {
   mark: number
 }
 
-export const newWalk = (machines: Machines): Walk => ({
+export const newTraceState = (machines: NetworkTopology): TraceState => ({
   machines,
   hops: [],
   conversations: new Map(),
@@ -68,55 +68,55 @@ export const newWalk = (machines: Machines): Walk => ({
   resolved: new Set(),
 })
 
-export const arrivedAt = (place: Place, packet: Packet): Arrived => ({ arrived: true, place, packet })
+export const arrivedAt = (place: NetworkLocation, packet: Packet): Arrived => ({ arrived: true, place, packet })
 
-export const failed = (outcome: Outcome, words: string): Stopped => ({ arrived: false, outcome, words })
+export const stoppedWith = (outcome: Outcome, message: string): Stopped => ({ arrived: false, outcome, words: message })
 
 const PORT_UNREACHABLE = 'destination unreachable code 3'
 
 export const machineOff = (node: string): Stopped =>
-  failed('lost', `${node} is not running, so the packet is not forwarded`)
+  stoppedWith('lost', `${node} is not running, so the packet is not forwarded`)
 
 const endpointText = ({ destination, destinationPort }: Packet): string => `${destination}:${destinationPort}`
 
 export const podFrame = (link: PodLink): string => `${link.name}/eth0`
 
-export function see(walk: Walk, hop: Omit<InterfaceHop, 'hop'>): void {
-  walk.hops.push({ hop: 'interface', ...hop })
+export function recordHop(state: TraceState, hop: Omit<InterfaceHop, 'hop'>): void {
+  state.hops.push({ hop: 'interface', ...hop })
 }
 
-export function seeAtBridge(walk: Walk, node: string, frame: Frame, packet: Packet): void {
-  see(walk, { node, interface: 'cni0', frame, packet })
+export function recordAtBridge(state: TraceState, node: string, frame: Frame, packet: Packet): void {
+  recordHop(state, { node, interface: 'cni0', frame, packet })
 }
 
-export const seeAtVeth = (walk: Walk, node: string, link: PodLink, frame: Frame, packet: Packet): void =>
-  see(walk, { node, interface: vethOf(link), pod: link.name, frame, packet })
+export const recordAtVeth = (state: TraceState, node: string, link: PodLink, frame: Frame, packet: Packet): void =>
+  recordHop(state, { node, interface: vethOf(link), pod: link.name, frame, packet })
 
-export const seeInPod = (walk: Walk, node: string, link: PodLink, frame: Frame, packet: Packet): void =>
-  see(walk, { node, interface: 'eth0', pod: link.name, frame, packet })
+export const recordInPod = (state: TraceState, node: string, link: PodLink, frame: Frame, packet: Packet): void =>
+  recordHop(state, { node, interface: 'eth0', pod: link.name, frame, packet })
 
 const isIcmpError = ({ note }: Packet): boolean => note.startsWith('destination unreachable')
 
-function statesOf({ packet, fresh, tracked }: Flight): readonly ConnectionState[] {
+function statesOf({ packet, fresh, tracked }: PacketState): readonly ConnectionState[] {
   if (isIcmpError(packet)) return ['RELATED']
-  const conversation = tracked?.conversation
-  const redirected = conversation && conversation.original.destination !== conversation.reply.source
+  const entry = tracked?.conversation
+  const redirected = entry && entry.original.destination !== entry.reply.source
   return [fresh ? 'NEW' : 'ESTABLISHED', ...(redirected ? (['DNAT'] as const) : [])]
 }
 
-function passingOf(flight: Flight): Passing {
-  const { protocol, source, destination, destinationPort } = flight.packet
+function matchFieldsOf(current: PacketState): MatchFields {
+  const { protocol, source, destination, destinationPort } = current.packet
   return {
     protocol,
     source: parseIpv4(source) ?? 0,
     destination: parseIpv4(destination) ?? 0,
     destinationPort,
-    states: statesOf(flight),
-    mark: flight.mark,
+    states: statesOf(current),
+    mark: current.mark,
   }
 }
 
-function surroundings({ machines }: Walk, { node, network, packet }: Flight): Surroundings {
+function matchContextOf({ machines }: TraceState, { node, network, packet }: PacketState): MatchContext {
   return {
     isLocal: (address) => isLocalAddress(network, formatIpv4(address)),
     takes: (share, chain, index, always) =>
@@ -125,92 +125,112 @@ function surroundings({ machines }: Walk, { node, network, packet }: Flight): Su
   }
 }
 
-function consult(walk: Walk, flight: Flight, table: TableName, hook: Hook): Decision {
-  const decision = decide(flight.tables[table], hook, passingOf(flight), surroundings(walk, flight))
+function runTable(state: TraceState, current: PacketState, table: TableName, hook: Hook): Decision {
+  const decision = evaluateHook(current.tables[table], hook, matchFieldsOf(current), matchContextOf(state, current))
   const { rules, remembered } = decision
-  if (rules.length > 0) walk.hops.push({ hop: 'rules', node: flight.node, hook, table, rules })
+  if (rules.length > 0) state.hops.push({ hop: 'rules', node: current.node, hook, table, rules })
   for (const endpointChain of remembered)
-    walk.remembered.push({ node: flight.node, endpointChain, source: flight.packet.source })
-  flight.mark = decision.mark
+    state.remembered.push({ node: current.node, endpointChain, source: current.packet.source })
+  current.mark = decision.mark
   return decision
 }
 
-export function conversationsOf(walk: Walk, node: string): Conversation[] {
-  const list = walk.conversations.get(node) ?? []
-  walk.conversations.set(node, list)
+export function conntrackOf(state: TraceState, node: string): ConntrackEntry[] {
+  const list = state.conversations.get(node) ?? []
+  state.conversations.set(node, list)
   return list
 }
 
-function track(walk: Walk, flight: Flight, conversation: Conversation): void {
-  const list = conversationsOf(walk, flight.node)
-  const index = flight.tracked ? list.indexOf(flight.tracked.conversation) : -1
-  if (index >= 0) list[index] = conversation
-  else list.push(conversation)
-  flight.tracked = { conversation, direction: 'original' }
+function track(state: TraceState, current: PacketState, entry: ConntrackEntry): void {
+  const list = conntrackOf(state, current.node)
+  const index = current.tracked ? list.indexOf(current.tracked.conversation) : -1
+  if (index >= 0) list[index] = entry
+  else list.push(entry)
+  current.tracked = { conversation: entry, direction: 'original' }
 }
 
 /** Removes the unconfirmed conntrack entry of a dropped first packet. */
-function forget(walk: Walk, { node, tracked, fresh }: Flight): void {
+function dropUnconfirmed(state: TraceState, { node, tracked, fresh }: PacketState): void {
   if (!fresh || !tracked) return
-  const list = conversationsOf(walk, node)
+  const list = conntrackOf(state, node)
   list.splice(list.indexOf(tracked.conversation), 1)
 }
 
 /** Enters a machine's network stack: applies an existing conntrack entry, or runs the mangle and nat tables. */
-export function enter(walk: Walk, node: string, packet: Packet, hook: 'PREROUTING' | 'OUTPUT'): Flight | Stopped {
-  const network = walk.machines.network(node)
+export function enterStack(
+  state: TraceState,
+  node: string,
+  packet: Packet,
+  hook: 'PREROUTING' | 'OUTPUT',
+): PacketState | Stopped {
+  const network = state.machines.network(node)
   if (!network) return machineOff(node)
-  const tables = machineTables(network, walk.machines.proxyTables(node))
-  const flight: Flight = { node, network, tables, packet, tracked: undefined, fresh: false, mark: 0 }
-  if (isIcmpError(packet)) return flight
-  flight.tracked = findConversation(conversationsOf(walk, node), packet)
-  if (flight.tracked) {
-    flight.packet = rewriteDestination(packet, flight.tracked)
-    return flight
+  const tables = machineTables(network, state.machines.proxyTables(node))
+  const current: PacketState = { node, network, tables, packet, tracked: undefined, fresh: false, mark: 0 }
+  if (isIcmpError(packet)) return current
+  current.tracked = findConntrackEntry(conntrackOf(state, node), packet)
+  if (current.tracked) {
+    current.packet = rewriteDestination(packet, current.tracked)
+    return current
   }
-  flight.fresh = true
-  const stopped = screen(walk, flight, hook, 'mangle')
+  current.fresh = true
+  const stopped = filterPacket(state, current, hook, 'mangle')
   if (stopped) return stopped
-  const { target } = consult(walk, flight, 'nat', hook)
-  const conversation = begin(packet)
-  track(walk, flight, target?.to === 'DNAT' ? withDnat(conversation, target.address, target.port) : conversation)
-  flight.packet = rewriteDestination(packet, flight.tracked!)
-  return flight
+  const { target } = runTable(state, current, 'nat', hook)
+  const entry = newConntrackEntry(packet)
+  track(state, current, target?.to === 'DNAT' ? withDnat(entry, target.address, target.port) : entry)
+  current.packet = rewriteDestination(packet, current.tracked!)
+  return current
 }
 
 /** Runs POSTROUTING, which applies masquerading. */
-export function leave(walk: Walk, flight: Flight, outgoing: string): void {
-  if (!flight.tracked) return
-  if (flight.fresh && consult(walk, flight, 'nat', 'POSTROUTING').verdict === 'MASQUERADE') {
-    const { source, sourcePort } = flight.packet
-    const drawn = walk.machines.draw('masquerade port', flight.node, source, sourcePort, outgoing)
-    const port = flight.packet.protocol === 'icmp' ? sourcePort : 1024 + Math.floor(drawn * (65536 - 1024))
-    track(walk, flight, withSnat(flight.tracked.conversation, outgoing, port))
+export function runPostrouting(state: TraceState, current: PacketState, outgoing: string): void {
+  if (!current.tracked) return
+  if (current.fresh && runTable(state, current, 'nat', 'POSTROUTING').verdict === 'MASQUERADE') {
+    const { source, sourcePort } = current.packet
+    const drawn = state.machines.draw('masquerade port', current.node, source, sourcePort, outgoing)
+    const port = current.packet.protocol === 'icmp' ? sourcePort : 1024 + Math.floor(drawn * (65536 - 1024))
+    track(state, current, withSnat(current.tracked.conversation, outgoing, port))
   }
-  flight.packet = rewriteSource(flight.packet, flight.tracked)
+  current.packet = rewriteSource(current.packet, current.tracked)
 }
 
 const lastRule = (rules: readonly string[]): string => rules.at(-1) ?? ''
 
 /** Runs a filtering table at a hook. Returns undefined if the packet is accepted. */
-export function screen(walk: Walk, flight: Flight, hook: Hook, table: TableName = 'filter'): Stopped | undefined {
-  const { verdict, rules } = consult(walk, flight, table, hook)
+export function filterPacket(
+  state: TraceState,
+  current: PacketState,
+  hook: Hook,
+  table: TableName = 'filter',
+): Stopped | undefined {
+  const { verdict, rules } = runTable(state, current, table, hook)
   if (verdict !== 'DROP' && verdict !== 'REJECT') return undefined
-  forget(walk, flight)
-  const where = `on ${flight.node} by the rule "${lastRule(rules)}"`
-  const { packet } = flight
-  if (verdict === 'DROP') return failed('dropped', `the packet to ${endpointText(packet)} was dropped ${where}`)
-  const said = { node: flight.node, about: packet, note: PORT_UNREACHABLE }
-  return { ...failed('rejected', `the connection to ${endpointText(packet)} was refused ${where}`), said }
+  dropUnconfirmed(state, current)
+  const where = `on ${current.node} by the rule "${lastRule(rules)}"`
+  const { packet } = current
+  if (verdict === 'DROP') return stoppedWith('dropped', `the packet to ${endpointText(packet)} was dropped ${where}`)
+  const icmpError = { node: current.node, about: packet, note: PORT_UNREACHABLE }
+  return {
+    ...stoppedWith('rejected', `the connection to ${endpointText(packet)} was refused ${where}`),
+    said: icmpError,
+  }
 }
 
 /** Enforces NetworkPolicies on a connection's first packet, after DNAT and before SNAT. */
-export function policed(walk: Walk, flight: Flight, hook: 'INPUT' | 'POSTROUTING'): Stopped | undefined {
-  const { node, packet, fresh } = flight
-  const judged = fresh ? walk.machines.judge?.(node, hook, packet) : undefined
-  if (!judged || judged.reasons.length === 0) return undefined
-  walk.hops.push({ hop: 'rules', node, hook, table: 'policies', rules: judged.reasons })
-  if (judged.allowed) return undefined
-  forget(walk, flight)
-  return failed('dropped', `the packet to ${endpointText(packet)} was dropped on ${node}: ${judged.reasons.at(-1)}`)
+export function enforcePolicies(
+  state: TraceState,
+  current: PacketState,
+  hook: 'INPUT' | 'POSTROUTING',
+): Stopped | undefined {
+  const { node, packet, fresh } = current
+  const decision = fresh ? state.machines.judge?.(node, hook, packet) : undefined
+  if (!decision || decision.reasons.length === 0) return undefined
+  state.hops.push({ hop: 'rules', node, hook, table: 'policies', rules: decision.reasons })
+  if (decision.allowed) return undefined
+  dropUnconfirmed(state, current)
+  return stoppedWith(
+    'dropped',
+    `the packet to ${endpointText(packet)} was dropped on ${node}: ${decision.reasons.at(-1)}`,
+  )
 }

@@ -16,7 +16,7 @@ export interface PodIdentity {
 }
 
 /** A host port that a container requests. */
-export type WantedPort = Omit<HostPort, 'address' | 'uid'>
+export type PortMapping = Omit<HostPort, 'address' | 'uid'>
 
 /** Finds the next free address, skipping the network, gateway and broadcast addresses. */
 function nextAddress(network: MachineNetwork, range: Cidr): string | undefined {
@@ -34,7 +34,7 @@ function nextAddress(network: MachineNetwork, range: Cidr): string | undefined {
 const isUnused = ({ nextIndex }: MachineNetwork, count: number): boolean => nextIndex - FIRST_POD_INDEX < count
 
 /** The plugin's error for an exhausted range. */
-export const noAddressLeft = (podCidr: string): string => {
+export const rangeExhaustedError = (podCidr: string): string => {
   const range = parseCidr(podCidr)
   return `no IP addresses available in range set: ${formatIpv4(range.base + 1)}-${formatIpv4(lastOf(range) - 1)}`
 }
@@ -43,31 +43,31 @@ export const noAddressLeft = (podCidr: string): string => {
  * CNI ADD: attaches a Pod and returns its IP address. Idempotent. The address is undefined if the node has no Pod CIDR
  * or no free address.
  */
-export function addPod(
+export function cniAdd(
   network: MachineNetwork,
   pod: PodIdentity,
-  ports: readonly WantedPort[] = [],
+  ports: readonly PortMapping[] = [],
 ): readonly [network: MachineNetwork, address: string | undefined] {
-  const known = getSorted(network.pods, pod.uid)
-  if (known) return [network, known.address]
+  const existing = getSorted(network.pods, pod.uid)
+  if (existing) return [network, existing.address]
   const address = network.podCidr === undefined ? undefined : nextAddress(network, parseCidr(network.podCidr))
   if (address === undefined) return [network, undefined]
   const { uid, name } = pod
   const link: PodLink = { uid, name, address, index: network.nextIndex }
-  const grown: MachineNetwork = {
+  const updated: MachineNetwork = {
     ...network,
     pods: setSorted(network.pods, uid, link),
     lastReserved: address,
     bridged: true,
     nextIndex: network.nextIndex + 1,
   }
-  if (ports.length === 0) return [grown, address]
+  if (ports.length === 0) return [updated, address]
   const opened = ports.map((port) => ({ ...port, address, uid }))
-  return [{ ...grown, hostPorts: [...network.hostPorts, ...opened] }, address]
+  return [{ ...updated, hostPorts: [...network.hostPorts, ...opened] }, address]
 }
 
 /** CNI DEL: detaches a Pod. Returns the same network if it was not attached. */
-export function removePod(network: MachineNetwork, uid: string): MachineNetwork {
+export function cniDel(network: MachineNetwork, uid: string): MachineNetwork {
   const pods = deleteSorted(network.pods, uid)
   if (pods === network.pods) return network
   const { hostPorts } = network
@@ -79,7 +79,7 @@ export function removePod(network: MachineNetwork, uid: string): MachineNetwork 
 }
 
 /** Removes all Pod interfaces after a reboot. The last reserved address persists. */
-export const unplugAll = (network: MachineNetwork): MachineNetwork => ({
+export const detachAllPods = (network: MachineNetwork): MachineNetwork => ({
   ...network,
   pods: emptySorted(),
   hostPorts: [],

@@ -29,16 +29,16 @@ const TO_LOCAL: readonly Rule[] = [
 
 /** Hairpin and loopback traffic is masqueraded, so that replies return through the host. */
 function rulesFor({ protocol, port, hostIp, address, targetPort }: HostPort): readonly Rule[] {
-  const asked = {
+  const baseRule = {
     protocol,
     matches: [{ match: 'port', protocol, port } as const],
     ...(hostIp && { destination: { cidr: parseCidr(`${hostIp}/32`) } }),
   }
   const marked = jump('CNI-HOSTPORT-SETMARK')
   return [
-    { ...asked, source: { cidr: parseCidr(`${address}/32`) }, target: marked },
-    { ...asked, source: LOOPBACK, target: marked },
-    { ...asked, target: { to: 'DNAT', address, port: targetPort } },
+    { ...baseRule, source: { cidr: parseCidr(`${address}/32`) }, target: marked },
+    { ...baseRule, source: LOOPBACK, target: marked },
+    { ...baseRule, target: { to: 'DNAT', address, port: targetPort } },
   ]
 }
 

@@ -86,7 +86,7 @@ const LOOPBACK: Link = {
   ],
 }
 
-const ownAddress = (mac: string) => ['inet6', `${linkLocal(mac)}/64 scope link `] as const
+const linkLocalAddress = (mac: string) => ['inet6', `${linkLocal(mac)}/64 scope link `] as const
 
 const broadcastOf = (cidr: string): string => formatIpv4(lastOf(parseCidr(cidr)))
 
@@ -98,24 +98,27 @@ export const vethMac = ({ uid }: PodLink): string => macOf('veth', uid)
 
 function uplinkOf({ node, address, uplink }: MachineNetwork): Link {
   const hardware = macOf(node, 'eth0')
-  const own = [['inet', `${address}/${lengthOf(uplink.cidr)} scope global eth0`] as const, ownAddress(hardware)]
-  return { index: 2, name: 'eth0', mtu: 1500, isUp: true, queue: 1000, hardware, addresses: own }
+  const assigned = [
+    ['inet', `${address}/${lengthOf(uplink.cidr)} scope global eth0`] as const,
+    linkLocalAddress(hardware),
+  ]
+  return { index: 2, name: 'eth0', mtu: 1500, isUp: true, queue: 1000, hardware, addresses: assigned }
 }
 
 const OVERLAY_MTU = 1450
 
 function overlayOf({ node, podCidr }: MachineNetwork): Link {
   const hardware = macOf(node, 'flannel.1')
-  const own = [['inet', `${vtepAddress(podCidr!)}/32 scope global flannel.1`] as const, ownAddress(hardware)]
-  return { index: 3, name: 'flannel.1', mtu: OVERLAY_MTU, hardware, addresses: own }
+  const assigned = [['inet', `${vtepAddress(podCidr!)}/32 scope global flannel.1`] as const, linkLocalAddress(hardware)]
+  return { index: 3, name: 'flannel.1', mtu: OVERLAY_MTU, hardware, addresses: assigned }
 }
 
 function bridgeOf({ node, podCidr }: MachineNetwork): Link {
   const hardware = macOf(node, 'cni0')
   const cidr = podCidr!
   const text = `${gatewayOf(cidr)}/${lengthOf(cidr)} brd ${broadcastOf(cidr)} scope global cni0`
-  const own = [['inet', text] as const, ownAddress(hardware)]
-  return { index: 4, name: 'cni0', mtu: OVERLAY_MTU, isUp: true, queue: 1000, hardware, addresses: own }
+  const assigned = [['inet', text] as const, linkLocalAddress(hardware)]
+  return { index: 4, name: 'cni0', mtu: OVERLAY_MTU, isUp: true, queue: 1000, hardware, addresses: assigned }
 }
 
 function vethLink(link: PodLink): Link {
@@ -131,7 +134,7 @@ function vethLink(link: PodLink): Link {
     isUp: true,
     ...(isDown && { isDown: 'here' as const }),
     hardware,
-    addresses: [ownAddress(hardware)],
+    addresses: [linkLocalAddress(hardware)],
   }
 }
 
@@ -149,7 +152,7 @@ export const machineLinks = (network: MachineNetwork): readonly Link[] => [
 ]
 
 /** The kube-ipvs0 interface that kube-proxy creates in IPVS mode. */
-export const balancingLink = ({ node, nextIndex }: MachineNetwork, addresses: readonly string[]): Link => ({
+export const ipvsLink = ({ node, nextIndex }: MachineNetwork, addresses: readonly string[]): Link => ({
   index: nextIndex,
   name: 'kube-ipvs0',
   mtu: 1500,
@@ -188,18 +191,18 @@ const sortedLines = (lines: readonly string[]): string =>
     .join('')
 
 /** The remote VXLAN tunnel endpoints. */
-const remoteEnds = (network: MachineNetwork): readonly FlannelLease[] =>
+const remoteVteps = (network: MachineNetwork): readonly FlannelLease[] =>
   network.backend === 'vxlan' ? otherLeases(network) : []
 
 /** `ip neigh`. flanneld writes permanent entries for flannel.1, so it needs no ARP. */
 export const ipNeigh = (network: MachineNetwork): string =>
   sortedLines([
-    ...remoteEnds(network).map(({ podCidr, mac }) => `${vtepAddress(podCidr)} dev flannel.1 lladdr ${mac} PERMANENT`),
+    ...remoteVteps(network).map(({ podCidr, mac }) => `${vtepAddress(podCidr)} dev flannel.1 lladdr ${mac} PERMANENT`),
     ...linksOf(network).map((link) => `${link.address} dev cni0 lladdr ${podMac(link)} REACHABLE`),
   ])
 
 /** The multicast groups of every Ethernet interface: all hosts, and its IPv6 solicited-node address. */
-const groupsOf = (name: string, mac: string, ...more: readonly string[]): readonly string[] =>
+const multicastEntries = (name: string, mac: string, ...more: readonly string[]): readonly string[] =>
   ['01:00:5e:00:00:01', '33:33:00:00:00:01', `33:33:ff:${mac.slice(9)}`, ...more].map(
     (group) => `${group} dev ${name} self permanent`,
   )
@@ -207,20 +210,23 @@ const groupsOf = (name: string, mac: string, ...more: readonly string[]): readon
 function bridgeEntries({ node, bridged }: MachineNetwork): readonly string[] {
   if (!bridged) return []
   const mac = macOf(node, 'cni0')
-  return [...groupsOf('cni0', mac, '01:00:5e:00:00:6a', '33:33:00:00:00:6a'), `${mac} dev cni0 master cni0 permanent`]
+  return [
+    ...multicastEntries('cni0', mac, '01:00:5e:00:00:6a', '33:33:00:00:00:6a'),
+    `${mac} dev cni0 master cni0 permanent`,
+  ]
 }
 
 const portEntries = (link: PodLink): readonly string[] => [
-  ...groupsOf(vethOf(link), vethMac(link)),
+  ...multicastEntries(vethOf(link), vethMac(link)),
   `${vethMac(link)} dev ${vethOf(link)} master cni0 permanent`,
   `${podMac(link)} dev ${vethOf(link)} master cni0`,
 ]
 
 /** `bridge fdb show`: the port or remote machine for each MAC address. */
 export function bridgeFdb(network: MachineNetwork): string {
-  const remote = remoteEnds(network).map(({ mac, publicIp }) => `${mac} dev flannel.1 dst ${publicIp} self permanent`)
-  const own = groupsOf('eth0', macOf(network.node, 'eth0'))
-  const entries = [...own, ...remote, ...bridgeEntries(network), ...linksOf(network).flatMap(portEntries)]
+  const remote = remoteVteps(network).map(({ mac, publicIp }) => `${mac} dev flannel.1 dst ${publicIp} self permanent`)
+  const assigned = multicastEntries('eth0', macOf(network.node, 'eth0'))
+  const entries = [...assigned, ...remote, ...bridgeEntries(network), ...linksOf(network).flatMap(portEntries)]
   return entries
     .toSorted()
     .map((line) => (line.endsWith('permanent') ? `${line}\n` : `${line} \n`))
@@ -251,16 +257,16 @@ export const cniConfig = ({ podCidr, clusterCidr }: MachineNetwork): string =>
   ].join('\n')
 
 /** The directory in which host-local records its allocations. */
-export const ADDRESSES = '/var/lib/cni/networks/cbr0'
+export const HOST_LOCAL_DIR = '/var/lib/cni/networks/cbr0'
 
 /** host-local's files: one per allocated address, the last reserved address and a lock. */
 export const hostLocalFiles = (network: MachineNetwork): readonly string[] => [
   ...linksOf(network)
     .map(({ address }) => address)
     .toSorted((a, b) => parseIpv4(a)! - parseIpv4(b)!)
-    .map((address) => `${ADDRESSES}/${address}`),
-  `${ADDRESSES}/last_reserved_ip.0`,
-  `${ADDRESSES}/lock`,
+    .map((address) => `${HOST_LOCAL_DIR}/${address}`),
+  `${HOST_LOCAL_DIR}/last_reserved_ip.0`,
+  `${HOST_LOCAL_DIR}/lock`,
 ]
 
 /** `sysctl` output for the settings that cluster networking needs. */
@@ -277,11 +283,11 @@ export function podLinks(network: MachineNetwork, uid: string): readonly Link[] 
   const hardware = podMac(link)
   const text = `${link.address}/${lengthOf(cidr)} brd ${broadcastOf(cidr)} scope global eth0`
   const ends = { peer: link.index, elsewhere: 'link-netnsid 0' }
-  const own = [['inet', text] as const, ownAddress(hardware)]
+  const assigned = [['inet', text] as const, linkLocalAddress(hardware)]
   const down = link.isDown && { isDown: 'there' as const }
   return [
     LOOPBACK,
-    { index: 2, name: 'eth0', ...ends, mtu: OVERLAY_MTU, isUp: true, ...down, hardware, addresses: own },
+    { index: 2, name: 'eth0', ...ends, mtu: OVERLAY_MTU, isUp: true, ...down, hardware, addresses: assigned },
   ]
 }
 

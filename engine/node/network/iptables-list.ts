@@ -7,7 +7,7 @@
 import { hex, isHook, not } from './iptables-save.ts'
 import type { Chains, Match, Range, Rule, Target } from './rule.ts'
 
-export interface Listing {
+export interface ListOptions {
   /** -n: prints addresses and ports as numbers. */
   readonly isNumeric: boolean
   /** -v: adds counters and interfaces. */
@@ -30,9 +30,11 @@ const PORT_NAMES: Readonly<Record<number, string>> = {
 
 const RECENT = 'side: source mask: 255.255.255.255'
 
-type MatchWords = { readonly [M in Match['match']]: (match: Extract<Match, { match: M }>, listing: Listing) => string }
+type MatchFormatters = {
+  readonly [M in Match['match']]: (match: Extract<Match, { match: M }>, options: ListOptions) => string
+}
 
-const MATCH_WORDS: MatchWords = {
+const MATCH_FORMATTERS: MatchFormatters = {
   comment: ({ comment }) => `/* ${comment} */`,
   port: ({ protocol, port }, { isNumeric }) =>
     port === undefined ? protocol : `${protocol} dpt:${(!isNumeric && PORT_NAMES[port]) || port}`,
@@ -47,7 +49,7 @@ const MATCH_WORDS: MatchWords = {
   nfacct: ({ counter }) => `nfacct-name  ${counter}`,
 }
 
-function targetWords(target: Target | undefined): string | undefined {
+function formatTargetOptions(target: Target | undefined): string | undefined {
   if (target?.to === 'DNAT') return `to:${target.address}:${target.port}`
   if (target?.to === 'MARK') return `MARK ${target.value === 0 ? 'xor' : 'or'} ${hex(target.mask)}`
   if (target?.to === 'REJECT') return 'reject-with icmp-port-unreachable'
@@ -56,27 +58,30 @@ function targetWords(target: Target | undefined): string | undefined {
 
 const nameOf = (target: Target | undefined): string => (target?.to === 'chain' ? target.chain : (target?.to ?? ''))
 
-function rangeColumn(range: Range | undefined, { isNumeric }: Listing): string {
+function rangeColumn(range: Range | undefined, { isNumeric }: ListOptions): string {
   const text = range?.cidr.text.replace(/\/32$/, '') ?? (isNumeric ? '0.0.0.0/0' : 'anywhere')
   return `${range?.not ? '!' : ' '}${text.padEnd(19)} `
 }
 
-function ruleLine(rule: Rule, index: number, listing: Listing): string {
-  const { isNumeric, isVerbose, hasLineNumbers } = listing
-  const wordsOf = MATCH_WORDS as Record<string, (match: Match, listing: Listing) => string>
-  const words = [...rule.matches.map((match) => wordsOf[match.match]!(match, listing)), targetWords(rule.target)]
+function ruleLine(rule: Rule, index: number, options: ListOptions): string {
+  const { isNumeric, isVerbose, hasLineNumbers } = options
+  const formatters = MATCH_FORMATTERS as Record<string, (match: Match, options: ListOptions) => string>
+  const details = [
+    ...rule.matches.map((match) => formatters[match.match]!(match, options)),
+    formatTargetOptions(rule.target),
+  ]
   return [
     hasLineNumbers ? `${String(index + 1).padEnd(4)} ` : '',
     isVerbose ? '    0     0 ' : '',
     `${nameOf(rule.target).padEnd(9)}  ${(rule.protocol ?? 'all').padEnd(4)} -- `,
     isVerbose ? ` ${isNumeric ? '*      *      ' : 'any    any    '}` : '',
-    rangeColumn(rule.source, listing),
-    rangeColumn(rule.destination, listing),
-    ...words.map((word) => (word === undefined ? '' : ` ${word}`)),
+    rangeColumn(rule.source, options),
+    rangeColumn(rule.destination, options),
+    ...details.map((detail) => (detail === undefined ? '' : ` ${detail}`)),
   ].join('')
 }
 
-function title(chains: Chains, chain: string, { isVerbose }: Listing): string {
+function title(chains: Chains, chain: string, { isVerbose }: ListOptions): string {
   if (isHook(chain)) return `Chain ${chain} (policy ACCEPT${isVerbose ? ' 0 packets, 0 bytes' : ''})`
   const jumps = Object.values(chains)
     .flat()
@@ -84,14 +89,14 @@ function title(chains: Chains, chain: string, { isVerbose }: Listing): string {
   return `Chain ${chain} (${jumps.length} references)`
 }
 
-const headings = ({ isVerbose, hasLineNumbers }: Listing): string =>
+const headings = ({ isVerbose, hasLineNumbers }: ListOptions): string =>
   [
     hasLineNumbers ? 'num  ' : '',
     isVerbose ? ' pkts bytes target     prot opt in     out     ' : 'target     prot opt ',
     'source               destination         ',
   ].join('')
 
-export function listChain(chains: Chains, chain: string, listing: Listing): string {
-  const rules = (chains[chain] ?? []).map((rule, index) => ruleLine(rule, index, listing))
-  return `${[title(chains, chain, listing), headings(listing), ...rules].join('\n')}\n`
+export function listChain(chains: Chains, chain: string, options: ListOptions): string {
+  const rules = (chains[chain] ?? []).map((rule, index) => ruleLine(rule, index, options))
+  return `${[title(chains, chain, options), headings(options), ...rules].join('\n')}\n`
 }

@@ -29,7 +29,7 @@ export interface Uplink {
 }
 
 /** The network that the machines share with the user's computer. */
-export const WIRE: Uplink = { cidr: '172.18.0.0/16', gateway: '172.18.0.1' }
+export const NODE_NETWORK: Uplink = { cidr: '172.18.0.0/16', gateway: '172.18.0.1' }
 
 export interface MachineNetwork {
   readonly node: string

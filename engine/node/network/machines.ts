@@ -4,11 +4,11 @@
  */
 import type { Draw } from '../../std/draw.ts'
 import type { MachineNetwork } from './machine-network.ts'
-import type { Packet, Place } from './packet.ts'
-import type { Judgement } from './policies.ts'
+import type { NetworkLocation, Packet } from './packet.ts'
+import type { PolicyDecision } from './policies.ts'
 import type { Protocol, Tables } from './rule.ts'
 
-export interface Machines {
+export interface NetworkTopology {
   /** Undefined if the machine does not exist or is off. */
   readonly network: (node: string) => MachineNetwork | undefined
   /** The rules that kube-proxy has programmed on a machine. */
@@ -18,15 +18,15 @@ export interface Machines {
   /** Whether a host outside the cluster has this address on the node network. */
   readonly isNeighbour?: (address: string) => boolean
   /** Whether a process is listening. For a Pod, the address is always its own. */
-  readonly listens: (place: Place, protocol: Protocol, address: string, port: number) => boolean
+  readonly listens: (place: NetworkLocation, protocol: Protocol, address: string, port: number) => boolean
   /** Whether two machines are partitioned. `outside` counts as a machine. */
   readonly isCut?: (from: string, to: string) => boolean
   /** Session affinity: whether the machine sent this source to this endpoint within the given time. */
   readonly remembers?: (node: string, endpointChain: string, source: string, seconds: number) => boolean
   /** The NetworkPolicy decision for a connection's first packet, or undefined if no policy applies. */
-  readonly judge?: (node: string, hook: 'INPUT' | 'POSTROUTING', packet: Packet) => Judgement | undefined
+  readonly judge?: (node: string, hook: 'INPUT' | 'POSTROUTING', packet: Packet) => PolicyDecision | undefined
   /** Whether the ARP cache of a machine's cni0, or of a Pod, has this address. Defaults to true. */
-  readonly knowsNeighbour?: (asker: string, address: string) => boolean
+  readonly hasArpEntry?: (requester: string, address: string) => boolean
   /** The machine to which an external packet is routed if no machine has its address, as for a load balancer IP. */
   readonly outsideRoute?: (packet: Packet) => string | undefined
   /** Keyed randomness. */

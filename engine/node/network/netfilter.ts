@@ -11,7 +11,7 @@ import { printRule } from './iptables-save.ts'
 import type { Chains, ConnectionState, Match, Protocol, Range, Rule, Target } from './rule.ts'
 
 /** The packet fields that rules can match. */
-export interface Passing {
+export interface MatchFields {
   readonly protocol: Protocol
   readonly source: Ipv4
   readonly destination: Ipv4
@@ -20,7 +20,7 @@ export interface Passing {
   readonly mark: number
 }
 
-export interface Surroundings {
+export interface MatchContext {
   readonly isLocal: (address: Ipv4) => boolean
   /**
    * The `statistic` match: true with probability share / 2^31. With `always`, the result is the same for all
@@ -41,12 +41,12 @@ export interface Decision {
   readonly remembered: readonly string[]
 }
 
-interface Progress {
+interface Evaluation {
   readonly chains: Chains
-  readonly around: Surroundings
+  readonly around: MatchContext
   readonly rules: string[]
   readonly remembered: string[]
-  passing: Passing
+  passing: MatchFields
   decided: Target | undefined
   /** The chains of Services with session affinity. */
   readonly sticky: Set<string>
@@ -55,11 +55,12 @@ interface Progress {
 const inRange = (range: Range | undefined, address: Ipv4): boolean =>
   range === undefined || contains(range.cidr, address) !== (range.not === true)
 
-const sideOf = (passing: Passing, side: 'src' | 'dst'): Ipv4 => (side === 'src' ? passing.source : passing.destination)
+const sideOf = (passing: MatchFields, side: 'src' | 'dst'): Ipv4 =>
+  side === 'src' ? passing.source : passing.destination
 
 type MatchTest<M extends Match['match']> = (
   match: Extract<Match, { match: M }>,
-  progress: Progress,
+  evaluation: Evaluation,
   chain: string,
   index: number,
 ) => boolean
@@ -83,28 +84,28 @@ const TESTS: { readonly [M in Match['match']]: MatchTest<M> } = {
   },
 }
 
-function matches(rule: Rule, progress: Progress, chain: string, index: number): boolean {
-  const { passing } = progress
+function matches(rule: Rule, evaluation: Evaluation, chain: string, index: number): boolean {
+  const { passing } = evaluation
   if (rule.protocol && rule.protocol !== passing.protocol) return false
   if (!inRange(rule.destination, passing.destination) || !inRange(rule.source, passing.source)) return false
   return rule.matches.every((match) =>
-    (TESTS[match.match] as MatchTest<typeof match.match>)(match, progress, chain, index),
+    (TESTS[match.match] as MatchTest<typeof match.match>)(match, evaluation, chain, index),
   )
 }
 
-interface Lookup {
+interface ChainIndex {
   readonly byDestination: ReadonlyMap<Ipv4, readonly number[]>
   readonly always: readonly number[]
 }
 
 const LONG_CHAIN = 24
 
-const lookups = new WeakMap<readonly Rule[], Lookup>()
+const chainIndexes = new WeakMap<readonly Rule[], ChainIndex>()
 
 /** Indexes a long chain by destination address, since thousands of Services share KUBE-SERVICES. */
-function lookupOf(rules: readonly Rule[]): Lookup {
-  const known = lookups.get(rules)
-  if (known) return known
+function indexChain(rules: readonly Rule[]): ChainIndex {
+  const cached = chainIndexes.get(rules)
+  if (cached) return cached
   const byDestination = new Map<Ipv4, number[]>()
   const always: number[] = []
   rules.forEach(({ destination }, index) => {
@@ -114,43 +115,43 @@ function lookupOf(rules: readonly Rule[]): Lookup {
     if (single) byDestination.set(destination.cidr.base, list)
   })
   const lookup = { byDestination, always }
-  lookups.set(rules, lookup)
+  chainIndexes.set(rules, lookup)
   return lookup
 }
 
 function candidates(rules: readonly Rule[], destination: Ipv4): Iterable<number> {
   if (rules.length < LONG_CHAIN) return rules.keys()
-  const { byDestination, always } = lookupOf(rules)
+  const { byDestination, always } = indexChain(rules)
   return [...(byDestination.get(destination) ?? []), ...always].sort((a, b) => a - b)
 }
 
 /** Returns whether the target ended evaluation. MARK does not. */
-function applyTarget(target: Target, progress: Progress): boolean {
-  if (target.to === 'chain') return follow(target.chain, progress)
+function applyTarget(target: Target, evaluation: Evaluation): boolean {
+  if (target.to === 'chain') return evaluateChain(target.chain, evaluation)
   if (target.to === 'MARK') {
-    const { passing } = progress
-    progress.passing = { ...passing, mark: (passing.mark & ~target.mask) | target.value }
+    const { passing } = evaluation
+    evaluation.passing = { ...passing, mark: (passing.mark & ~target.mask) | target.value }
     return false
   }
-  progress.decided = target
+  evaluation.decided = target
   return true
 }
 
-function follow(chain: string, progress: Progress): boolean {
-  const rules = progress.chains[chain] ?? []
-  for (const index of candidates(rules, progress.passing.destination)) {
+function evaluateChain(chain: string, evaluation: Evaluation): boolean {
+  const rules = evaluation.chains[chain] ?? []
+  for (const index of candidates(rules, evaluation.passing.destination)) {
     const rule = rules[index]!
-    if (!rule.target || !matches(rule, progress, chain, index)) continue
-    progress.rules.push(printRule(chain, rule))
+    if (!rule.target || !matches(rule, evaluation, chain, index)) continue
+    evaluation.rules.push(printRule(chain, rule))
     if (rule.target.to === 'RETURN') return false
-    if (applyTarget(rule.target, progress)) return true
+    if (applyTarget(rule.target, evaluation)) return true
   }
   return false
 }
 
 /** Evaluates the chain of a hook. The default policy is ACCEPT. */
-export function decide(chains: Chains, hook: string, passing: Passing, around: Surroundings): Decision {
-  const progress: Progress = {
+export function evaluateHook(chains: Chains, hook: string, passing: MatchFields, around: MatchContext): Decision {
+  const evaluation: Evaluation = {
     chains,
     around,
     passing,
@@ -159,8 +160,8 @@ export function decide(chains: Chains, hook: string, passing: Passing, around: S
     decided: undefined,
     sticky: new Set(),
   }
-  follow(hook, progress)
-  const { decided, rules, remembered } = progress
+  evaluateChain(hook, evaluation)
+  const { decided, rules, remembered } = evaluation
   const verdict = (decided?.to ?? 'ACCEPT') as Decision['verdict']
-  return { verdict, ...(decided ? { target: decided } : {}), mark: progress.passing.mark, rules, remembered }
+  return { verdict, ...(decided ? { target: decided } : {}), mark: evaluation.passing.mark, rules, remembered }
 }

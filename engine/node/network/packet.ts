@@ -15,12 +15,12 @@ export interface Packet {
 }
 
 /** A sender or receiver: a Pod, a host process, or a client outside the cluster. */
-export type Place =
+export type NetworkLocation =
   | { readonly of: 'pod'; readonly node: string; readonly uid: string }
   | { readonly of: 'machine'; readonly node: string }
   | { readonly of: 'outside' }
 
-export const OUTSIDE: Place = { of: 'outside' }
+export const OUTSIDE: NetworkLocation = { of: 'outside' }
 
 /** The source and destination interfaces of a frame: `client-1/eth0`, `node-1/cni0`, `outside/br0`, `broadcast`. */
 export interface Frame {
@@ -28,7 +28,7 @@ export interface Frame {
   readonly destination: string
 }
 
-interface Seen {
+interface Capture {
   /** Undefined outside the cluster. */
   readonly node?: string
   readonly interface: string
@@ -37,7 +37,7 @@ interface Seen {
   readonly frame: Frame
 }
 
-export interface InterfaceHop extends Seen {
+export interface InterfaceHop extends Capture {
   readonly hop: 'interface'
   readonly packet: Packet
   /** The packet encapsulated by flannel.1. */
@@ -45,7 +45,7 @@ export interface InterfaceHop extends Seen {
 }
 
 /** An ARP request or reply. */
-export interface ArpHop extends Seen {
+export interface ArpHop extends Capture {
   readonly hop: 'arp'
   readonly says: string
 }
@@ -83,7 +83,7 @@ export type Outcome =
   /** The reply came from an unexpected address or went to another host. */
   | 'misdirected'
 
-export interface Verdict {
+export interface TraceVerdict {
   readonly outcome: Outcome
   /** A one-sentence explanation for the user. */
   readonly words: string

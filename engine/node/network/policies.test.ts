@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { NetworkPolicy, NetworkPolicyPeer, NetworkPolicySpec, Pod } from '../../api/types.generated.ts'
-import { judge, type PolicedPod, selects } from './policies.ts'
+import { evaluatePolicies, type PodWithPolicies, selectsPod } from './policies.ts'
 import type { Protocol } from './rule.ts'
 
 const metadata = { uid: '', resourceVersion: '1', creationTimestamp: '2026-01-05T09:00:00Z' }
@@ -13,7 +13,7 @@ const policy = (name: string, spec: NetworkPolicySpec, namespace = 'default'): N
 })
 
 /** `shop/web` is the Pod with the label app=web in the namespace with the label team=shop. */
-function pod(name: string, policies: readonly NetworkPolicy[] = []): PolicedPod {
+function pod(name: string, policies: readonly NetworkPolicy[] = []): PodWithPolicies {
   const [namespace = '', app = ''] = name.split('/')
   const ports = [{ name: 'http', containerPort: 8080 }]
   const object: Pod = {
@@ -25,11 +25,11 @@ function pod(name: string, policies: readonly NetworkPolicy[] = []): PolicedPod 
   return {
     pod: object,
     namespaceLabels: { team: namespace },
-    policies: policies.filter((one) => one.metadata.namespace === namespace && selects(one, object)),
+    policies: policies.filter((one) => one.metadata.namespace === namespace && selectsPod(one, object)),
   }
 }
 
-interface Asked {
+interface Attempt {
   readonly from?: string
   readonly to?: string
   readonly port?: number
@@ -38,8 +38,8 @@ interface Asked {
   readonly destination?: string
 }
 
-function allows(policies: readonly NetworkPolicy[], asked: Asked): boolean {
-  const { from, to, port = 80, protocol = 'tcp', source = '10.244.0.2', destination = '10.244.1.2' } = asked
+function allows(policies: readonly NetworkPolicy[], attempt: Attempt): boolean {
+  const { from, to, port = 80, protocol = 'tcp', source = '10.244.0.2', destination = '10.244.1.2' } = attempt
   const packet = {
     protocol,
     source,
@@ -50,8 +50,11 @@ function allows(policies: readonly NetworkPolicy[], asked: Asked): boolean {
     length: 60,
     note: 'S',
   }
-  return judge({ packet, source: from ? pod(from, policies) : undefined, target: to ? pod(to, policies) : undefined })
-    .allowed
+  return evaluatePolicies({
+    packet,
+    source: from ? pod(from, policies) : undefined,
+    target: to ? pod(to, policies) : undefined,
+  }).allowed
 }
 
 const from = (...peers: readonly NetworkPolicyPeer[]): readonly NetworkPolicy[] => [
@@ -71,9 +74,9 @@ describe('peer selection', () => {
     ['default/web', false, true],
     ['default/guest', false, false],
     ['other/web', false, false],
-  ])('%s: by two selectors in one item %s, in two items %s', (asks, one, two) => {
-    expect(allows(both, { from: asks, to: 'default/db' })).toBe(one)
-    expect(allows(either, { from: asks, to: 'default/db' })).toBe(two)
+  ])('%s: by two selectors in one item %s, in two items %s', (client, one, two) => {
+    expect(allows(both, { from: client, to: 'default/db' })).toBe(one)
+    expect(allows(either, { from: client, to: 'default/db' })).toBe(two)
   })
 
   it('an empty selector matches all Pods in the namespace, or all namespaces', () => {
@@ -147,8 +150,8 @@ it('reports the deciding rule', () => {
     length: 60,
     note: 'S',
   } as const
-  const judged = (known: readonly NetworkPolicy[]) =>
-    judge({ packet, source: undefined, target: pod('default/db', known) }).reasons
-  expect(judged(policies)).toEqual(['into default/db: ingress[1] of open allows it'])
-  expect(judged(policies.slice(0, 1))).toEqual(['into default/db: no rule of closed allows it'])
+  const reasonsFor = (applicable: readonly NetworkPolicy[]) =>
+    evaluatePolicies({ packet, source: undefined, target: pod('default/db', applicable) }).reasons
+  expect(reasonsFor(policies)).toEqual(['into default/db: ingress[1] of open allows it'])
+  expect(reasonsFor(policies.slice(0, 1))).toEqual(['into default/db: no rule of closed allows it'])
 })

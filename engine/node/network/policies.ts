@@ -11,7 +11,7 @@ import { contains, parseCidr, parseIpv4 } from '../../std/ipv4.ts'
 import type { Packet } from './packet.ts'
 
 /** A Pod with the data needed to match selectors. */
-export interface PolicedPod {
+export interface PodWithPolicies {
   readonly pod: Pod
   readonly namespaceLabels: Labels | undefined
   /** The policies that select the Pod. */
@@ -19,25 +19,29 @@ export interface PolicedPod {
 }
 
 /** The first packet of a connection, and the Pods at either end. */
-export interface Opening {
+export interface NewConnection {
   readonly packet: Packet
-  readonly source: PolicedPod | undefined
-  readonly target: PolicedPod | undefined
+  readonly source: PodWithPolicies | undefined
+  readonly target: PodWithPolicies | undefined
 }
 
-export interface Judgement {
+export interface PolicyDecision {
   readonly allowed: boolean
   /** The reasons for the decision, in evaluation order. */
   readonly reasons: readonly string[]
 }
 
-export const selects = ({ spec }: NetworkPolicy, { metadata }: Pod): boolean =>
+export const selectsPod = ({ spec }: NetworkPolicy, { metadata }: Pod): boolean =>
   matchesSelector(spec.podSelector ?? {}, metadata.labels)
 
-const isIn = (address: string, range: string): boolean => contains(parseCidr(range), parseIpv4(address) ?? 0)
+const isInCidr = (address: string, range: string): boolean => contains(parseCidr(range), parseIpv4(address) ?? 0)
 
 /** Without a namespaceSelector, only Pods in the policy's namespace match. With both selectors, both must match. */
-function isPeer({ podSelector, namespaceSelector }: NetworkPolicyPeer, policy: NetworkPolicy, other: PolicedPod) {
+function matchesPeerSelectors(
+  { podSelector, namespaceSelector }: NetworkPolicyPeer,
+  policy: NetworkPolicy,
+  other: PodWithPolicies,
+) {
   const { labels, namespace } = other.pod.metadata
   const matches = (selector: LabelSelector | undefined, found: Labels | undefined) =>
     selector === undefined || matchesSelector(selector, found)
@@ -48,14 +52,19 @@ function isPeer({ podSelector, namespaceSelector }: NetworkPolicyPeer, policy: N
 }
 
 /** Whether a `from` or `to` entry matches the other end. */
-function isMeant(peer: NetworkPolicyPeer, policy: NetworkPolicy, address: string, other: PolicedPod | undefined) {
+function matchesPeer(
+  peer: NetworkPolicyPeer,
+  policy: NetworkPolicy,
+  address: string,
+  other: PodWithPolicies | undefined,
+) {
   const { ipBlock } = peer
-  if (!ipBlock) return other !== undefined && isPeer(peer, policy, other)
-  return isIn(address, ipBlock.cidr) && !ipBlock.except?.some((range) => isIn(address, range))
+  if (!ipBlock) return other !== undefined && matchesPeerSelectors(peer, policy, other)
+  return isInCidr(address, ipBlock.cidr) && !ipBlock.except?.some((range) => isInCidr(address, range))
 }
 
 /** A named port refers to a container port of the target Pod. */
-function isPort({ protocol, port, endPort }: NetworkPolicyPort, { packet, target }: Opening): boolean {
+function matchesPort({ protocol, port, endPort }: NetworkPolicyPort, { packet, target }: NewConnection): boolean {
   const { destinationPort: asked } = packet
   if ((protocol ?? 'TCP').toLowerCase() !== packet.protocol) return false
   if (port === undefined) return true
@@ -80,14 +89,14 @@ const peersOf = (rule: { readonly from?: readonly NetworkPolicyPeer[]; readonly 
   rule.from ?? rule.to ?? []
 
 /** The index of the first rule that allows the connection, or -1. */
-function allowingRule(policy: NetworkPolicy, { rules }: Direction, opening: Opening): number {
-  const { packet, source, target } = opening
+function allowingRule(policy: NetworkPolicy, { rules }: Direction, connection: NewConnection): number {
+  const { packet, source, target } = connection
   const [address, other] = rules === 'ingress' ? [packet.source, source] : [packet.destination, target]
   return (policy.spec[rules] ?? []).findIndex((rule) => {
     const [ports, peers] = [rule.ports ?? [], peersOf(rule)]
     return (
-      (ports.length === 0 || ports.some((port) => isPort(port, opening))) &&
-      (peers.length === 0 || peers.some((peer) => isMeant(peer, policy, address, other)))
+      (ports.length === 0 || ports.some((port) => matchesPort(port, connection))) &&
+      (peers.length === 0 || peers.some((peer) => matchesPeer(peer, policy, address, other)))
     )
   })
 }
@@ -95,12 +104,16 @@ function allowingRule(policy: NetworkPolicy, { rules }: Direction, opening: Open
 const nameOf = ({ metadata }: Pod | NetworkPolicy): string => `${metadata.namespace}/${metadata.name}`
 
 /** Evaluates one direction for one Pod. Returns undefined if the Pod is not isolated in that direction. */
-function judgeDirection(direction: Direction, of: PolicedPod | undefined, opening: Opening): Judgement | undefined {
+function evaluateDirection(
+  direction: Direction,
+  of: PodWithPolicies | undefined,
+  connection: NewConnection,
+): PolicyDecision | undefined {
   const policies = of?.policies.filter(({ spec }) => spec.policyTypes?.includes(direction.type)) ?? []
   if (!of || policies.length === 0) return undefined
   const where = `${direction.way} ${nameOf(of.pod)}`
   for (const policy of policies) {
-    const index = allowingRule(policy, direction, opening)
+    const index = allowingRule(policy, direction, connection)
     if (index >= 0)
       return { allowed: true, reasons: [`${where}: ${direction.rules}[${index}] of ${policy.metadata.name} allows it`] }
   }
@@ -109,9 +122,9 @@ function judgeDirection(direction: Direction, of: PolicedPod | undefined, openin
 }
 
 /** Checks the source's egress rules, then the target's ingress rules. */
-export function judge(opening: Opening): Judgement {
-  const out = judgeDirection(EGRESS, opening.source, opening)
+export function evaluatePolicies(connection: NewConnection): PolicyDecision {
+  const out = evaluateDirection(EGRESS, connection.source, connection)
   if (out && !out.allowed) return out
-  const into = judgeDirection(INGRESS, opening.target, opening)
+  const into = evaluateDirection(INGRESS, connection.target, connection)
   return { allowed: into?.allowed ?? true, reasons: [...(out?.reasons ?? []), ...(into?.reasons ?? [])] }
 }

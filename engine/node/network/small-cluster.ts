@@ -1,5 +1,5 @@
 /** A test fixture: two machines with a client Pod, web Pods and Services. */
-import { drawing } from '../../std/draw.ts'
+import { drawForSeed } from '../../std/draw.ts'
 import { emptySorted } from '../../std/sorted.ts'
 import { iptablesRules } from '../proxy/iptables.ts'
 import { type EndpointSlice, SERVICE_NAME_LABEL, type Service } from '../proxy/objects.ts'
@@ -7,14 +7,14 @@ import {
   type FlannelLeases,
   type FlannelNode,
   flannelAnnotations,
-  flannelSees,
-  flannelStarts,
+  withFlannelLeases,
+  withFlannelStarted,
   withNode,
 } from './flannel.ts'
-import { addPod } from './host-local.ts'
+import { cniAdd } from './host-local.ts'
 import { type MachineNetwork, machineNetwork } from './machine-network.ts'
-import type { Machines } from './machines.ts'
-import type { Place } from './packet.ts'
+import type { NetworkTopology } from './machines.ts'
+import type { NetworkLocation } from './packet.ts'
 
 const UPLINK = { cidr: '172.18.0.0/16', gateway: '172.18.0.1' }
 
@@ -47,7 +47,7 @@ export const smallSlice = (service: string, port: number, addresses: readonly st
 })
 
 const bareNetwork = (ordinal: number): MachineNetwork =>
-  flannelStarts(machineNetwork(`node-${ordinal}`, `172.18.0.${ordinal + 2}`, UPLINK), `10.244.${ordinal - 1}.0/24`)
+  withFlannelStarted(machineNetwork(`node-${ordinal}`, `172.18.0.${ordinal + 2}`, UPLINK), `10.244.${ordinal - 1}.0/24`)
 
 const nodeOf = (network: MachineNetwork): FlannelNode => ({
   apiVersion: 'v1',
@@ -56,22 +56,22 @@ const nodeOf = (network: MachineNetwork): FlannelNode => ({
   spec: { podCIDR: network.podCidr! },
 })
 
-const plugged = (network: MachineNetwork, ...names: readonly string[]): MachineNetwork =>
-  names.reduce((grown, name) => addPod(grown, { uid: name, name })[0], network)
+const withPods = (network: MachineNetwork, ...names: readonly string[]): MachineNetwork =>
+  names.reduce((current, name) => cniAdd(current, { uid: name, name })[0], network)
 
 /** On node-1 `client` (10.244.0.2) and `near` (10.244.0.3), on node-2 `far` (10.244.1.2); the web listens on port 80. */
 export const smallNetworks = (): readonly MachineNetwork[] => {
   const bare = [bareNetwork(1), bareNetwork(2)]
   const leases = bare.reduce<FlannelLeases>((all, network) => withNode(all, undefined, nodeOf(network)), emptySorted())
-  const [first, second] = bare.map((network) => flannelSees(network, leases))
-  return [plugged(first!, 'client', 'near'), plugged(second!, 'far')]
+  const [first, second] = bare.map((network) => withFlannelLeases(network, leases))
+  return [withPods(first!, 'client', 'near'), withPods(second!, 'far')]
 }
 
 export function smallCluster(
   services: readonly Service[],
   endpointSlices: readonly EndpointSlice[],
-  extra: Partial<Machines> = {},
-): Machines {
+  extra: Partial<NetworkTopology> = {},
+): NetworkTopology {
   const networks = smallNetworks()
   const view = { services, endpointSlices }
   const named = (node: string) => networks.find((network) => network.node === node)
@@ -80,10 +80,11 @@ export function smallCluster(
     network: named,
     proxyTables: (node) => iptablesRules(view, proxies.find(({ name }) => name === node)!),
     nodeOf: (address) => networks.find((network) => network.address === address)?.node,
-    listens: (place: Place, _protocol, _address, port) => place.of === 'pod' && place.uid !== 'client' && port === 80,
-    draw: drawing(7),
+    listens: (place: NetworkLocation, _protocol, _address, port) =>
+      place.of === 'pod' && place.uid !== 'client' && port === 80,
+    draw: drawForSeed(7),
     ...extra,
   }
 }
 
-export const CLIENT: Place = { of: 'pod', node: 'node-1', uid: 'client' }
+export const CLIENT: NetworkLocation = { of: 'pod', node: 'node-1', uid: 'client' }

@@ -28,7 +28,7 @@ const KUBELET: Tables = {
   filter: { INPUT: TO_FIREWALL, OUTPUT: TO_FIREWALL, 'KUBE-FIREWALL': [BLOCK_MARTIANS], 'KUBE-KUBELET-CANARY': [] },
 }
 
-function joined(parts: readonly Chains[]): Chains {
+function mergeChains(parts: readonly Chains[]): Chains {
   const chains: Record<string, readonly Rule[]> = { ...parts[0] }
   for (const part of parts.slice(1))
     for (const chain of Object.keys(part)) chains[chain] = [...(chains[chain] ?? []), ...part[chain]!]
@@ -37,10 +37,10 @@ function joined(parts: readonly Chains[]): Chains {
 
 const byProxy = new WeakMap<Tables, Map<string, Tables>>()
 
-const joinedTables = (parts: readonly Tables[]): Tables => ({
-  mangle: joined(parts.map(({ mangle }) => mangle)),
-  nat: joined(parts.map(({ nat }) => nat)),
-  filter: joined(parts.map(({ filter }) => filter)),
+const mergeTables = (parts: readonly Tables[]): Tables => ({
+  mangle: mergeChains(parts.map(({ mangle }) => mangle)),
+  nat: mergeChains(parts.map(({ nat }) => nat)),
+  filter: mergeChains(parts.map(({ filter }) => filter)),
 })
 
 /**
@@ -51,7 +51,7 @@ export function machineTables(network: MachineNetwork, proxy: Tables): Tables {
   const key = `${network.clusterCidr} ${network.overlay ? network.podCidr : ''}`
   const perProxy = byProxy.get(proxy) ?? new Map<string, Tables>()
   byProxy.set(proxy, perProxy)
-  const tables = perProxy.get(key) ?? joinedTables([proxy, KUBELET, flannelRules(network)])
+  const tables = perProxy.get(key) ?? mergeTables([proxy, KUBELET, flannelRules(network)])
   perProxy.set(key, tables)
   return network.hostPorts.length === 0 ? tables : withHostPorts(tables, network.hostPorts)
 }
@@ -59,9 +59,9 @@ export function machineTables(network: MachineNetwork, proxy: Tables): Tables {
 const byPorts = new WeakMap<readonly HostPort[], { readonly rest: Tables; readonly tables: Tables }>()
 
 function withHostPorts(rest: Tables, ports: readonly HostPort[]): Tables {
-  const known = byPorts.get(ports)
-  if (known?.rest === rest) return known.tables
-  const tables = joinedTables([rest, hostPortRules(ports)])
+  const cached = byPorts.get(ports)
+  if (cached?.rest === rest) return cached.tables
+  const tables = mergeTables([rest, hostPortRules(ports)])
   byPorts.set(ports, { rest, tables })
   return tables
 }

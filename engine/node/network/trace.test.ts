@@ -89,8 +89,8 @@ describe('the source a pod sees', () => {
   })
 
   it("is flannel.1's address for a host process", () => {
-    const asked = connect(smallCluster([web], far), { of: 'machine', node: 'node-1' }, '10.96.0.7', 8080)
-    expect(asked.sourceSeen).toBe('10.244.0.0')
+    const connection = connect(smallCluster([web], far), { of: 'machine', node: 'node-1' }, '10.96.0.7', 8080)
+    expect(connection.sourceSeen).toBe('10.244.0.0')
   })
 })
 

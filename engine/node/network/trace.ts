@@ -5,16 +5,16 @@
  * Left out: application data (the simulated images handle it), retransmissions, bandwidth.
  */
 
-import type { Conversation } from './conntrack.ts'
-import { type Arrival, newWalk, type Stopped, type Walk } from './flight.ts'
+import type { ConntrackEntry } from './conntrack.ts'
+import { type Arrival, newTraceState, type Stopped, type TraceState } from './flight.ts'
 import { podLink } from './machine-network.ts'
-import type { Machines } from './machines.ts'
-import type { Hop, Outcome, Packet, Place, Verdict } from './packet.ts'
+import type { NetworkTopology } from './machines.ts'
+import type { Hop, NetworkLocation, Outcome, Packet, TraceVerdict } from './packet.ts'
 import type { Protocol } from './rule.ts'
 import { fromMachine, fromOutside, fromPod, sourceFor } from './walk.ts'
 
-export interface Question {
-  readonly from: Place
+export interface TraceQuery {
+  readonly from: NetworkLocation
   /** The source address of an external client. */
   readonly fromAddress?: string
   readonly protocol: Protocol
@@ -30,37 +30,37 @@ export interface Trace {
   readonly hops: readonly Hop[]
   /** The index in `hops` at which the reply starts. */
   readonly turn: number
-  readonly verdict: Verdict
+  readonly verdict: TraceVerdict
   /** The receiver, and the request as it arrived. */
-  readonly reached?: { readonly place: Place; readonly packet: Packet }
+  readonly reached?: { readonly place: NetworkLocation; readonly packet: Packet }
   /** Each machine's conntrack entries after the exchange, excluding those of ICMP errors. */
-  readonly conntrack: Readonly<Record<string, readonly Conversation[]>>
+  readonly conntrack: Readonly<Record<string, readonly ConntrackEntry[]>>
   /** New session affinity entries for the caller to store. */
   readonly remembered: readonly { readonly node: string; readonly endpointChain: string; readonly source: string }[]
 }
 
 const LENGTHS: Readonly<Record<Protocol, number>> = { tcp: 60, udp: 34, sctp: 68, icmp: 84 }
 
-const NOTES: Readonly<Record<Protocol, string>> = { tcp: 'S', udp: '', sctp: 'INIT', icmp: 'echo request' }
+const REQUEST_NOTES: Readonly<Record<Protocol, string>> = { tcp: 'S', udp: '', sctp: 'INIT', icmp: 'echo request' }
 
-const ANSWERS: Readonly<Record<Protocol, string>> = { tcp: 'S.', udp: '', sctp: 'INIT ACK', icmp: 'echo reply' }
+const REPLY_NOTES: Readonly<Record<Protocol, string>> = { tcp: 'S.', udp: '', sctp: 'INIT ACK', icmp: 'echo reply' }
 
-function sourceOf({ network }: Machines, { from, fromAddress, address }: Question): string | undefined {
+function sourceOf({ network }: NetworkTopology, { from, fromAddress, address }: TraceQuery): string | undefined {
   if (from.of === 'outside') return fromAddress
   const place = network(from.node)
   if (!place) return undefined
   return from.of === 'pod' ? podLink(place, from.uid)?.address : sourceFor(place, address)
 }
 
-function send(walk: Walk, from: Place, packet: Packet): Arrival {
-  if (from.of === 'outside') return fromOutside(walk, packet)
-  if (from.of === 'machine') return fromMachine(walk, from.node, packet)
-  const link = podLink(walk.machines.network(from.node)!, from.uid)
-  return link ? fromPod(walk, from.node, link, packet) : { arrived: false, outcome: 'lost', words: 'the pod is gone' }
+function send(state: TraceState, from: NetworkLocation, packet: Packet): Arrival {
+  if (from.of === 'outside') return fromOutside(state, packet)
+  if (from.of === 'machine') return fromMachine(state, from.node, packet)
+  const link = podLink(state.machines.network(from.node)!, from.uid)
+  return link ? fromPod(state, from.node, link, packet) : { arrived: false, outcome: 'lost', words: 'the pod is gone' }
 }
 
-function requestOf(machines: Machines, question: Question, source: string): Packet {
-  const { protocol, address, port = 0, attempt = 0 } = question
+function requestOf(machines: NetworkTopology, query: TraceQuery, source: string): Packet {
+  const { protocol, address, port = 0, attempt = 0 } = query
   const drawn = machines.draw('source port', source, address, port, attempt)
   return {
     protocol,
@@ -70,13 +70,13 @@ function requestOf(machines: Machines, question: Question, source: string): Pack
     destinationPort: port,
     ttl: 64,
     length: LENGTHS[protocol],
-    note: NOTES[protocol],
+    note: REQUEST_NOTES[protocol],
   }
 }
 
 const REFUSAL_LENGTHS: Partial<Record<Protocol, number>> = { tcp: 40, sctp: 48 }
 
-function answerTo(request: Packet, isOpen: boolean): Packet {
+function replyTo(request: Packet, isOpen: boolean): Packet {
   const { protocol, source, sourcePort, destination, destinationPort } = request
   const refusal = protocol === 'tcp' ? '.R' : protocol === 'sctp' ? 'ABORT' : 'udp port unreachable'
   return {
@@ -87,49 +87,57 @@ function answerTo(request: Packet, isOpen: boolean): Packet {
     destinationPort: sourcePort,
     ttl: 64,
     length: isOpen ? LENGTHS[protocol] : (REFUSAL_LENGTHS[protocol] ?? request.length + 28),
-    note: isOpen ? ANSWERS[protocol] : refusal,
+    note: isOpen ? REPLY_NOTES[protocol] : refusal,
   }
 }
 
-const samePlace = (a: Place, b: Place): boolean =>
+const isSameLocation = (a: NetworkLocation, b: NetworkLocation): boolean =>
   a.of === b.of &&
   (a.of === 'outside' || b.of === 'outside' || a.node === b.node) &&
   (a.of !== 'pod' || b.of !== 'pod' || a.uid === b.uid)
 
 /** A reply is accepted only if its tuple is the reverse of the request's. */
-const isAnswerTo = (request: Packet, answer: Packet): boolean =>
-  answer.source === request.destination &&
-  answer.sourcePort === request.destinationPort &&
-  answer.destination === request.source &&
-  answer.destinationPort === request.sourcePort
+const isReplyTo = (request: Packet, reply: Packet): boolean =>
+  reply.source === request.destination &&
+  reply.sourcePort === request.destinationPort &&
+  reply.destination === request.source &&
+  reply.destinationPort === request.sourcePort
 
-const describe = (walk: Walk, place: Place): string => {
+const describe = (state: TraceState, place: NetworkLocation): string => {
   if (place.of === 'outside') return 'a machine outside the cluster'
   if (place.of === 'machine') return place.node
-  const link = podLink(walk.machines.network(place.node)!, place.uid)
+  const link = podLink(state.machines.network(place.node)!, place.uid)
   return `${link?.name} on ${place.node}`
 }
 
-function judge(walk: Walk, from: Place, request: Packet, reached: Place, isOpen: boolean, back: Arrival): Verdict {
-  if (!back.arrived) return { outcome: back.outcome, words: `the reply was lost: ${back.words}` }
-  if (!samePlace(back.place, from) || !isAnswerTo(request, back.packet)) {
-    const { source } = back.packet
-    const words = `${describe(walk, reached)} answered, but the reply came from an unexpected address, ${source}`
+function verdictOf(
+  state: TraceState,
+  from: NetworkLocation,
+  request: Packet,
+  reached: NetworkLocation,
+  isOpen: boolean,
+  replyArrival: Arrival,
+): TraceVerdict {
+  if (!replyArrival.arrived)
+    return { outcome: replyArrival.outcome, words: `the reply was lost: ${replyArrival.words}` }
+  if (!isSameLocation(replyArrival.place, from) || !isReplyTo(request, replyArrival.packet)) {
+    const { source } = replyArrival.packet
+    const words = `${describe(state, reached)} answered, but the reply came from an unexpected address, ${source}`
     return { outcome: 'misdirected', words }
   }
-  const who = describe(walk, reached)
-  if (isOpen) return { outcome: 'answered', words: `${who} answered` }
+  const receiver = describe(state, reached)
+  if (isOpen) return { outcome: 'answered', words: `${receiver} answered` }
   return {
     outcome: 'closed',
-    words: `it reached ${who}, but no process listens on port ${request.destinationPort} there`,
+    words: `it reached ${receiver}, but no process listens on port ${request.destinationPort} there`,
   }
 }
 
 /** Sends an ICMP error back to the source. */
-function sayBack(walk: Walk, { node, about, note }: NonNullable<Stopped['said']>): void {
-  const network = walk.machines.network(node)
+function sendIcmpError(state: TraceState, { node, about, note }: NonNullable<Stopped['said']>): void {
+  const network = state.machines.network(node)
   if (!network || about.source === undefined) return
-  fromMachine(walk, node, {
+  fromMachine(state, node, {
     protocol: 'icmp',
     source: sourceFor(network, about.source),
     sourcePort: 0,
@@ -141,41 +149,41 @@ function sayBack(walk: Walk, { node, about, note }: NonNullable<Stopped['said']>
   })
 }
 
-function finish(walk: Walk, verdict: Verdict, turn: number, reached?: Trace['reached']): Trace {
-  const kept = [...walk.conversations].filter(([, list]) => list.length > 0)
-  const conntrack = Object.fromEntries(kept.map(([node, list]) => [node, [...list]]))
-  const { hops, remembered } = walk
+function finish(state: TraceState, verdict: TraceVerdict, turn: number, reached?: Trace['reached']): Trace {
+  const nonEmpty = [...state.conversations].filter(([, list]) => list.length > 0)
+  const conntrack = Object.fromEntries(nonEmpty.map(([node, list]) => [node, [...list]]))
+  const { hops, remembered } = state
   return { hops, turn, verdict, ...(reached ? { reached } : {}), conntrack, remembered }
 }
 
 /** Removes the conntrack entries of a TCP connection that was reset during the handshake. */
-function dropReset(walk: Walk, request: Packet, isOpen: boolean): void {
+function dropReset(state: TraceState, request: Packet, isOpen: boolean): void {
   if (isOpen || request.protocol !== 'tcp') return
-  for (const [node, list] of walk.conversations)
-    walk.conversations.set(
+  for (const [node, list] of state.conversations)
+    state.conversations.set(
       node,
       list.filter(({ protocol }) => protocol !== request.protocol),
     )
 }
 
-export function trace(machines: Machines, question: Question): Trace {
-  const walk = newWalk(machines)
-  const source = sourceOf(machines, question)
-  if (source === undefined) return finish(walk, { outcome: 'lost', words: 'the sender does not exist' }, 0)
-  const request = requestOf(machines, question, source)
-  const there = send(walk, question.from, request)
-  const turn = walk.hops.length
-  if (!there.arrived) {
-    const { conntrack } = finish(walk, { outcome: there.outcome, words: there.words }, turn)
-    if (there.said) sayBack(walk, there.said)
-    return { ...finish(walk, { outcome: there.outcome, words: there.words }, turn), conntrack }
+export function trace(machines: NetworkTopology, query: TraceQuery): Trace {
+  const state = newTraceState(machines)
+  const source = sourceOf(machines, query)
+  if (source === undefined) return finish(state, { outcome: 'lost', words: 'the sender does not exist' }, 0)
+  const request = requestOf(machines, query, source)
+  const arrival = send(state, query.from, request)
+  const turn = state.hops.length
+  if (!arrival.arrived) {
+    const { conntrack } = finish(state, { outcome: arrival.outcome, words: arrival.words }, turn)
+    if (arrival.said) sendIcmpError(state, arrival.said)
+    return { ...finish(state, { outcome: arrival.outcome, words: arrival.words }, turn), conntrack }
   }
-  const { protocol, destination, destinationPort } = there.packet
-  const isOpen = protocol === 'icmp' || machines.listens(there.place, protocol, destination, destinationPort)
-  const back = send(walk, there.place, answerTo(there.packet, isOpen))
-  const verdict = judge(walk, question.from, request, there.place, isOpen, back)
-  dropReset(walk, request, isOpen)
-  return finish(walk, verdict, turn, there)
+  const { protocol, destination, destinationPort } = arrival.packet
+  const isOpen = protocol === 'icmp' || machines.listens(arrival.place, protocol, destination, destinationPort)
+  const replyArrival = send(state, arrival.place, replyTo(arrival.packet, isOpen))
+  const verdict = verdictOf(state, query.from, request, arrival.place, isOpen, replyArrival)
+  dropReset(state, request, isOpen)
+  return finish(state, verdict, turn, arrival)
 }
 
 /** The error from the client's system call, or undefined on success. */
@@ -193,7 +201,7 @@ const ERRORS: Readonly<Record<Outcome, string | undefined>> = {
 export const UNREACHABLE_AFTER_MILLIS = 3000
 
 export interface Connection extends Trace {
-  readonly answeredBy?: Place
+  readonly answeredBy?: NetworkLocation
   /** The destination after DNAT. `sourceSeen` is the source after SNAT. */
   readonly arrivedAt?: { readonly address: string; readonly port: number }
   readonly sourceSeen?: string
@@ -210,8 +218,8 @@ const DELAYS: Partial<Record<Outcome, number>> = {
 }
 
 export function connect(
-  machines: Machines,
-  from: Place,
+  machines: NetworkTopology,
+  from: NetworkLocation,
   address: string,
   port: number,
   protocol: Protocol = 'tcp',

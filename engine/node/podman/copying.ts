@@ -11,12 +11,12 @@ import {
   type FileNode,
   type Files,
   noFiles,
-  normalPath,
+  normalizePath,
   parentOf,
   textFile,
 } from '../../images/file-tree.ts'
 import { isFileFailure, type ShellFiles } from '../../shell/command.ts'
-import { isRegular, matchesPattern } from '../../shell/pattern.ts'
+import { isValidRegExp, matchesPattern } from '../../shell/pattern.ts'
 import { getSorted, setSorted, sortedEntries, sortedFrom } from '../../std/sorted.ts'
 import type { Millis } from '../../std/time.ts'
 
@@ -40,35 +40,35 @@ export function filesBelow(files: ShellFiles, root: string, below = ''): Files {
   return found
 }
 
-interface Rule {
+interface IgnoreRule {
   readonly pattern: RegExp
   readonly isIgnored: boolean
 }
 
 /** Parses a `.dockerignore` line: `*` stays within a directory, `**` crosses directories, and `!` negates. */
-function ruleOf(line: string): Rule {
+function parseIgnoreRule(line: string): IgnoreRule {
   const source = line
     .replace(/^!/, '')
     .replace(/^\/|\/$/g, '')
     .split(/(\*\*\/?|\*|\?)/)
-    .map((part) => WILD[part] ?? part.replace(/[.+^$(){}|\\]/g, '\\$&'))
+    .map((part) => WILDCARDS[part] ?? part.replace(/[.+^$(){}|\\]/g, '\\$&'))
     .join('')
-  return { pattern: new RegExp(isRegular(source) ? `^/${source}(/|$)` : '(?!)'), isIgnored: !line.startsWith('!') }
+  return { pattern: new RegExp(isValidRegExp(source) ? `^/${source}(/|$)` : '(?!)'), isIgnored: !line.startsWith('!') }
 }
 
-const WILD: Readonly<Record<string, string>> = { '**/': '(.*/)?', '**': '.*', '*': '[^/]*', '?': '[^/]' }
+const WILDCARDS: Readonly<Record<string, string>> = { '**/': '(.*/)?', '**': '.*', '*': '[^/]*', '?': '[^/]' }
 
 /** Removes ignored files. The last matching rule wins. */
 export function withoutIgnored(files: Files): Files {
   const text = getSorted(files, '/.containerignore')?.text ?? getSorted(files, '/.dockerignore')?.text ?? ''
   const lines = text.split('\n').map((line) => line.trim())
-  const rules = lines.filter((line) => line !== '' && !line.startsWith('#')).map(ruleOf)
+  const rules = lines.filter((line) => line !== '' && !line.startsWith('#')).map(parseIgnoreRule)
   if (rules.length === 0) return files
-  const isLeft = (path: string) => !rules.findLast(({ pattern }) => pattern.test(path))?.isIgnored
-  return sortedFrom(sortedEntries(files).filter(([path]) => isLeft(path)))
+  const isIncluded = (path: string) => !rules.findLast(({ pattern }) => pattern.test(path))?.isIgnored
+  return sortedFrom(sortedEntries(files).filter(([path]) => isIncluded(path)))
 }
 
-export interface Order {
+export interface CopySpec {
   readonly sources: readonly string[]
   readonly target: string
   readonly owner: { readonly uid: number; readonly gid: number }
@@ -77,8 +77,8 @@ export interface Order {
 }
 
 /** Expands a source, which is a path or a glob. */
-function meant(from: Files, source: string): readonly string[] {
-  const path = normalPath(source)
+function expandSource(from: Files, source: string): readonly string[] {
+  const path = normalizePath(source)
   if (path === '' || getSorted(from, path)) return [path]
   return sortedEntries(from).flatMap(([one]) =>
     parentOf(one) === parentOf(path) && matchesPattern(baseName(one), baseName(path)) ? [one] : [],
@@ -88,14 +88,14 @@ function meant(from: Files, source: string): readonly string[] {
 const isWithin = (path: string, root: string): boolean => path.startsWith(`${root}/`)
 
 /** Copies files, or returns the first missing source. `moved` maps source to target paths, for tracking executables. */
-export function copied(
+export function copyFiles(
   into: Files,
   from: Files,
-  { sources, target, owner, mode, now }: Order,
+  { sources, target, owner, mode, now }: CopySpec,
 ): { readonly files: Files; readonly moved: ReadonlyMap<string, string> } | string {
   let files = into
   const moved = new Map<string, string>()
-  const to = normalPath(target)
+  const to = normalizePath(target)
   const put = (path: string, node: FileNode, source: string) => {
     for (const above of ancestors(parentOf(path)))
       if (!getSorted(files, above)) files = setSorted(files, above, { ...directory(0o755, now), ...owner })
@@ -103,7 +103,7 @@ export function copied(
     files = setSorted(files, path, own)
     moved.set(source, path)
   }
-  const found = sources.map((source) => meant(from, source))
+  const found = sources.map((source) => expandSource(from, source))
   const missing = found.findIndex((paths) => paths.length === 0)
   if (missing >= 0) return sources[missing]!
   const paths = found.flat()

@@ -5,7 +5,7 @@
  * Left out: heredocs, RUN mounts.
  */
 
-export interface Step {
+export interface Instruction {
   /** In upper case, such as `COPY`. */
   readonly keyword: string
   /** `--from=build` → `{ from: 'build' }` */
@@ -20,13 +20,13 @@ export interface Stage {
   /** The base image or an earlier stage. */
   readonly base: string
   readonly name: string
-  readonly steps: readonly Step[]
+  readonly steps: readonly Instruction[]
 }
 
 export type Variables = ReadonlyMap<string, string>
 
 /** `$NAME`, `${NAME}`, `${NAME:-otherwise}`, `${NAME:+instead}`. */
-export const expanded = (text: string, variables: Variables): string =>
+export const expandVariables = (text: string, variables: Variables): string =>
   text.replace(/\\\$|\$(\w+)|\$\{(\w+)(?::([-+])([^}]*))?\}/g, (whole, plain, braced, sign, other = '') => {
     if (whole === '\\$') return '$'
     const value = variables.get(plain ?? braced) ?? ''
@@ -35,13 +35,13 @@ export const expanded = (text: string, variables: Variables): string =>
   })
 
 /** Splits text into words, honoring and removing quotes. */
-export const wordsOf = (text: string): readonly string[] =>
+export const splitWords = (text: string): readonly string[] =>
   [...text.matchAll(/(?:"(?:\\.|[^"])*"|'[^']*'|[^\s"'])+/g)].map(([word]) =>
     word.replace(/"((?:\\.|[^"])*)"|'([^']*)'/g, (_, double, single) => double ?? single),
   )
 
 /** Parses the JSON form `["a", "b"]`, or returns undefined. */
-export function listOf(text: string): readonly string[] | undefined {
+export function parseJsonForm(text: string): readonly string[] | undefined {
   if (!/^\s*\[.*\]\s*$/s.test(text)) return undefined
   try {
     return JSON.parse(text) as readonly string[]
@@ -57,14 +57,14 @@ function joinedLines(text: string): readonly string[] {
   let open = ''
   for (const line of lines) {
     const whole = open + line
-    const goesOn = whole.endsWith('\\')
-    open = goesOn ? whole.slice(0, -1) : ''
-    if (!goesOn && whole.trim() !== '') joined.push(whole.trim())
+    const isContinued = whole.endsWith('\\')
+    open = isContinued ? whole.slice(0, -1) : ''
+    if (!isContinued && whole.trim() !== '') joined.push(whole.trim())
   }
   return joined
 }
 
-function stepOf(line: string): Step {
+function parseInstruction(line: string): Instruction {
   const [, keyword = '', after = ''] = /^(\S+)\s*(.*)$/s.exec(line)!
   const flags: Record<string, string> = {}
   let rest = after
@@ -76,18 +76,18 @@ function stepOf(line: string): Step {
 }
 
 /** `values` are the `--build-arg` values. Returns a string on error. */
-export function readDockerfile(text: string, values: Variables): readonly Stage[] | string {
-  const stages: (Stage & { steps: Step[] })[] = []
-  const outside = new Map<string, string>()
-  for (const step of joinedLines(text).map(stepOf)) {
+export function parseDockerfile(text: string, values: Variables): readonly Stage[] | string {
+  const stages: (Stage & { steps: Instruction[] })[] = []
+  const globalArgs = new Map<string, string>()
+  for (const step of joinedLines(text).map(parseInstruction)) {
     if (step.keyword === 'FROM') {
-      const rest = expanded(step.rest, outside)
-      const [base = '', , name = String(stages.length)] = wordsOf(rest)
+      const rest = expandVariables(step.rest, globalArgs)
+      const [base = '', , name = String(stages.length)] = splitWords(rest)
       stages.push({ base, name, steps: [{ ...step, text: `FROM ${rest}` }] })
     } else if (stages.length > 0) stages.at(-1)!.steps.push(step)
     else if (step.keyword === 'ARG') {
       const [name = '', value = ''] = step.rest.split('=')
-      outside.set(name, values.get(name) ?? value.replace(/^"(.*)"$/, '$1'))
+      globalArgs.set(name, values.get(name) ?? value.replace(/^"(.*)"$/, '$1'))
     } else return 'reading multiple stages: stage 1 requires a FROM instruction ("")'
   }
   return stages.length > 0 ? stages : 'reading multiple stages: no FROM statement found'

@@ -8,13 +8,13 @@
 import type { Pod } from '../../api/types.generated.ts'
 import { viewOf } from '../../client/view.ts'
 import { emptyStore } from '../../etcd/store.ts'
-import { answerOf } from '../../images/dns/message.ts'
+import { dnsResponse } from '../../images/dns/message.ts'
 import type { Files } from '../../images/file-tree.ts'
 import type { ImageContent } from '../../images/registry/image-content.ts'
 import { imageFiles } from '../../images/registry/image-files.ts'
 import type { At } from '../../std/at.ts'
 import { type Millis, minutes } from '../../std/time.ts'
-import { execute, give } from '../kubelet/container-process.ts'
+import { deliverInput, execute } from '../kubelet/container-process.ts'
 import { userOf } from '../kubelet/container-user.ts'
 import { newRecord, type PodRecord } from '../kubelet/pod-record.ts'
 import { newTurn } from '../new-turn.ts'
@@ -22,9 +22,9 @@ import { withImage } from '../runtime/image-store.ts'
 import type { OutputPiece } from '../runtime/process.ts'
 import { type ContainerRecord, processById } from '../runtime/runtime.ts'
 import { newMachine } from '../slice.ts'
-import type { Outside, Turn } from '../turn.ts'
+import type { ClusterAccess, NodeContext } from '../turn.ts'
 
-export interface Ran {
+export interface RunResult {
   readonly printed: readonly OutputPiece[]
   /** Undefined if the command never exits. */
   readonly code: number | undefined
@@ -45,7 +45,12 @@ const podFor = (id: string, environment: Readonly<Record<string, string>>): Pod 
   },
 })
 
-function beginning(turn: Turn, pod: Pod, content: ImageContent, id: string): readonly [PodRecord, ContainerRecord] {
+function initialRecord(
+  ctx: NodeContext,
+  pod: Pod,
+  content: ImageContent,
+  id: string,
+): readonly [PodRecord, ContainerRecord] {
   const running: ContainerRecord = {
     id,
     name: NAME,
@@ -56,35 +61,35 @@ function beginning(turn: Turn, pod: Pod, content: ImageContent, id: string): rea
     imageName: id,
     imageDigest: `own@sha256:${id}`,
     stopSignal: 'SIGTERM',
-    createdAt: turn.at.now,
-    startedAt: turn.at.now,
+    createdAt: ctx.at.now,
+    startedAt: ctx.at.now,
     finishedAt: -1,
     exitCode: 0,
     reason: '',
     message: '',
     ...userOf(pod, pod.spec.containers[0]!, content),
   }
-  const sandbox = { attempt: 0, ready: true, createdAt: turn.at.now, ip: ADDRESS }
+  const sandbox = { attempt: 0, ready: true, createdAt: ctx.at.now, ip: ADDRESS }
   const runtime = { sandboxes: [sandbox], containers: [running] }
   return [{ ...newRecord(pod), runtime, seen: runtime }, running]
 }
 
 /** A network in which every name resolves and every connection times out. */
 const NETWORK = {
-  resolve: (_from, _nameserver, { name, type }) => answerOf([{ name, type, ttl: 60, data: '203.0.113.7' }]),
+  resolve: (_from, _nameserver, { name, type }) => dnsResponse([{ name, type, ttl: 60, data: '203.0.113.7' }]),
   dial: () => ({ error: 'timeout' }),
-} as Partial<Outside> as Outside
+} as Partial<ClusterAccess> as ClusterAccess
 
 /** A command that runs longer is considered never to exit. */
-const PATIENCE: Millis = minutes(10)
+const MAX_RUN_TIME: Millis = minutes(10)
 
-export function runInside(
+export function runInContainer(
   content: ImageContent,
   argv: readonly string[],
   environment: Readonly<Record<string, string>>,
   { now, draw }: At,
   id: string,
-): Ran | string {
+): RunResult | string {
   const machine = newMachine({ name: 'desk', address: ADDRESS }, draw)
   const image = { ...content, repository: 'own', tags: [], digest: `sha256:${id}`, sizeBytes: 0 }
   const at = (time: Millis) => ({
@@ -93,19 +98,19 @@ export function runInside(
     view: viewOf(emptyStore(), { now: time, draw }),
     outside: () => NETWORK,
   })
-  let turn = newTurn({ ...machine, images: withImage(machine.images, image, id) }, at(now))
-  const [record, running] = beginning(turn, podFor(id, environment), content, id)
-  const begun = execute(turn, record, running, id, { is: 'session', session: id }, argv)
-  if ('problem' in begun) return begun.problem
-  let next = begun
+  let ctx = newTurn({ ...machine, images: withImage(machine.images, image, id) }, at(now))
+  const [record, running] = initialRecord(ctx, podFor(id, environment), content, id)
+  const execution = execute(ctx, record, running, id, { is: 'session', session: id }, argv)
+  if ('problem' in execution) return execution.problem
+  let next = execution
   for (;;) {
     const process = processById(next.processes, id)!
     const { exiting, wakeAt, output } = process
-    if (exiting !== undefined || wakeAt === undefined || wakeAt > now + PATIENCE) {
+    if (exiting !== undefined || wakeAt === undefined || wakeAt > now + MAX_RUN_TIME) {
       const files = next.layers[id] ?? imageFiles(content)
-      return { printed: output.pieces, code: exiting, files, took: turn.at.now - now }
+      return { printed: output.pieces, code: exiting, files, took: ctx.at.now - now }
     }
-    turn = { ...turn, at: at(wakeAt) }
-    next = give(turn, next, id, { type: 'woke' })
+    ctx = { ...ctx, at: at(wakeAt) }
+    next = deliverInput(ctx, next, id, { type: 'woke' })
   }
 }

@@ -2,7 +2,7 @@
 import { ageText, sizeText } from '../../std/rough.ts'
 import { alignRows } from '../../std/table.ts'
 import type { Millis } from '../../std/time.ts'
-import { type OwnImage, shortId, sizeOf } from './own-image.ts'
+import { type LocalImage, shortId, sizeOf } from './own-image.ts'
 
 const STYLE = { minimum: 12, padding: 2 }
 
@@ -10,7 +10,7 @@ const DIGITS = 3
 
 const spaced = (size: string): string => size.replace(/(?<=\d)(?=[A-Za-z])/, ' ')
 
-function rowsOf(image: OwnImage, now: Millis): readonly (readonly string[])[] {
+function rowsOf(image: LocalImage, now: Millis): readonly (readonly string[])[] {
   const rest = [shortId(image.id), ageText(image.createdAt, now), spaced(sizeText(sizeOf(image), DIGITS))]
   if (image.names.length === 0) return [['<none>', '<none>', ...rest]]
   return image.names.map((name) => {
@@ -20,18 +20,18 @@ function rowsOf(image: OwnImage, now: Millis): readonly (readonly string[])[] {
 }
 
 /** Intermediate images are shown only with `--all`. */
-export const shownImages = (images: readonly OwnImage[], all: boolean): readonly OwnImage[] =>
+export const shownImages = (images: readonly LocalImage[], all: boolean): readonly LocalImage[] =>
   images
     .filter(({ id, names }) => all || names.length > 0 || !images.some(({ parent }) => parent === id))
     .toSorted((one, other) => other.createdAt - one.createdAt)
 
 /** The fields available to `--format` templates. */
-export const imageFields = (images: readonly OwnImage[], now: Millis): readonly object[] =>
+export const imageFields = (images: readonly LocalImage[], now: Millis): readonly object[] =>
   images
     .flatMap((image) => rowsOf(image, now))
     .map(([Repository, Tag, ID, Created, Size]) => ({ Repository, Tag, ID, Created, CreatedSince: Created, Size }))
 
-export const imageTable = (images: readonly OwnImage[], now: Millis): string =>
+export const imageTable = (images: readonly LocalImage[], now: Millis): string =>
   alignRows(
     [['REPOSITORY', 'TAG', 'IMAGE ID', 'CREATED', 'SIZE'], ...images.flatMap((image) => rowsOf(image, now))],
     STYLE,
@@ -39,27 +39,27 @@ export const imageTable = (images: readonly OwnImage[], now: Millis): string =>
 
 const WIDTH = 45
 
-const cut = (text: string): string => (text.length > WIDTH ? `${text.slice(0, WIDTH - 3)}...` : text)
+const truncate = (text: string): string => (text.length > WIDTH ? `${text.slice(0, WIDTH - 3)}...` : text)
 
 /** The ID of the oldest image whose top layer is this one. */
-function firstWith(images: readonly OwnImage[], { history }: OwnImage, at: number): string {
-  const sameFiles = (one: OwnImage) => one.history.findLast(({ sizeBytes }) => sizeBytes > 0) === history[at]
+function imageIdOfLayer(images: readonly LocalImage[], { history }: LocalImage, at: number): string {
+  const sameFiles = (one: LocalImage) => one.history.findLast(({ sizeBytes }) => sizeBytes > 0) === history[at]
   const [first] = images
     .filter(sameFiles)
     .toSorted((one, other) => one.createdAt - other.createdAt || one.history.length - other.history.length)
   return first ? shortId(first.id) : '<missing>'
 }
 
-export function historyTable(images: readonly OwnImage[], image: OwnImage, now: Millis, whole: boolean): string {
+export function historyTable(images: readonly LocalImage[], image: LocalImage, now: Millis, noTrunc: boolean): string {
   const { history } = image
   let seen = -1
   const rows = history.map((_, index) => {
-    const place = history.length - 1 - index
-    const { by, at, sizeBytes, comment = '' } = history[place]!
-    const layer = history.findLastIndex((one, other) => other <= place && one.sizeBytes > 0)
-    const id = layer === seen || layer < 0 ? '<missing>' : firstWith(images, image, layer)
+    const position = history.length - 1 - index
+    const { by, at, sizeBytes, comment = '' } = history[position]!
+    const layer = history.findLastIndex((one, other) => other <= position && one.sizeBytes > 0)
+    const id = layer === seen || layer < 0 ? '<missing>' : imageIdOfLayer(images, image, layer)
     seen = layer
-    return [id, ageText(at, now), whole ? by : cut(by), sizeText(sizeBytes, DIGITS), comment]
+    return [id, ageText(at, now), noTrunc ? by : truncate(by), sizeText(sizeBytes, DIGITS), comment]
   })
   return alignRows([['ID', 'CREATED', 'CREATED BY', 'SIZE', 'COMMENT'], ...rows], STYLE)
 }

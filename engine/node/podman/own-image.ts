@@ -6,20 +6,20 @@
 import type { FileNode, Files } from '../../images/file-tree.ts'
 import { digestOf, type ImageContent, type RegistryImage } from '../../images/registry/image-content.ts'
 import { imageFiles } from '../../images/registry/image-files.ts'
-import { isBadReference, parseImage } from '../../images/registry/image-reference.ts'
+import { isInvalidReference, parseImage } from '../../images/registry/image-reference.ts'
 import { visitSorted } from '../../std/sorted.ts'
 import { visitDifferences } from '../../std/sorted-differences.ts'
 import type { Millis } from '../../std/time.ts'
 
 /** A history entry. Only entries that changed files have a layer. */
-export interface Deed {
+export interface HistoryEntry {
   readonly by: string
   readonly at: Millis
   readonly sizeBytes: number
   readonly comment?: string
 }
 
-export interface OwnImage {
+export interface LocalImage {
   /** 64 hexadecimal digits. */
   readonly id: string
   /** Fully qualified, newest first. */
@@ -27,40 +27,40 @@ export interface OwnImage {
   readonly createdAt: Millis
   readonly content: ImageContent
   /** Oldest first. */
-  readonly history: readonly Deed[]
+  readonly history: readonly HistoryEntry[]
   readonly parent?: string
   /** The cache key of the instruction that produced this image from its parent. */
   readonly deed?: string
 }
 
-export const sizeOf = ({ history }: OwnImage): number => history.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0)
+export const sizeOf = ({ history }: LocalImage): number => history.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0)
 
-export const filesOf = ({ content }: OwnImage): Files => imageFiles(content)
+export const filesOf = ({ content }: LocalImage): Files => imageFiles(content)
 
 export const idOf = (...parts: readonly unknown[]): string => digestOf(parts.join('\n')).slice('sha256:'.length)
 
 export const shortId = (id: string): string => id.slice(0, 12)
 
 /** Qualifies a name. A short name belongs to `localhost`. */
-export function ownName(name: string): string {
+export function qualifyLocalName(name: string): string {
   const parsed = parseImage(name)
-  if (isBadReference(parsed)) return name
+  if (isInvalidReference(parsed)) return name
   const isShort = parsed.registry === 'docker.io' && !name.startsWith('docker.io/')
   return isShort ? `localhost/${name}${/:[^/]*$/.test(name) ? '' : ':latest'}` : parsed.name
 }
 
 /** Finds an image by local name, registry name or ID prefix. */
-export function findOwn(images: readonly OwnImage[], name: string): OwnImage | undefined {
+export function findLocalImage(images: readonly LocalImage[], name: string): LocalImage | undefined {
   const parsed = parseImage(name)
-  const wanted = [ownName(name), isBadReference(parsed) ? name : parsed.name]
+  const candidates = [qualifyLocalName(name), isInvalidReference(parsed) ? name : parsed.name]
   return (
-    wanted.map((one) => images.find(({ names }) => names.includes(one))).find(Boolean) ??
+    candidates.map((one) => images.find(({ names }) => names.includes(one))).find(Boolean) ??
     (/^[0-9a-f]{6,}$/.test(name) ? images.find(({ id }) => id.startsWith(name)) : undefined)
   )
 }
 
 /** Tags an image, removing the name from any other image. */
-export const named = (images: readonly OwnImage[], image: OwnImage, name: string): readonly OwnImage[] =>
+export const withTag = (images: readonly LocalImage[], image: LocalImage, name: string): readonly LocalImage[] =>
   [...images.filter(({ id }) => id !== image.id), image].map((one) => {
     const others = one.names.filter((other) => other !== name)
     if (one.id === image.id) return { ...one, names: [name, ...others] }
@@ -72,10 +72,10 @@ const MONTH: Millis = 30 * 24 * 3_600_000
 /**
  * Converts a registry image to a local one, with one layer and a creation time a month before the simulation starts.
  */
-export function fetchedImage(
+export function fromRegistryImage(
   { repository, tags, digest, sizeBytes, ...content }: RegistryImage,
   name: string,
-): OwnImage {
+): LocalImage {
   const at = -MONTH
   const line = JSON.stringify(content.command ?? content.entrypoint ?? [])
   const history = [

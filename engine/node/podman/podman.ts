@@ -5,28 +5,28 @@
  * Left out: detached containers, volumes, networks, Compose, confirmation prompts.
  */
 
-import { passedOverText } from '../../images/passed-over.ts'
-import { type RegistryImage, startedWith } from '../../images/registry/image-content.ts'
-import { isBadReference, parseImage } from '../../images/registry/image-reference.ts'
+import { ignoredOptionsWarning } from '../../images/passed-over.ts'
+import { type RegistryImage, resolveCommandLine } from '../../images/registry/image-content.ts'
+import { isInvalidReference, parseImage } from '../../images/registry/image-reference.ts'
 import { type Command, type CommandHost, type CommandOutput, isFileFailure } from '../../shell/command.ts'
 import type { Millis } from '../../std/time.ts'
-import { archiveOf, FORMATS, imageIn } from './archives.ts'
-import { build, type Said } from './build.ts'
-import { runInside } from './inside.ts'
-import { byTemplate, inspected } from './inspect.ts'
+import { archiveOf, FORMATS, parseImageArchive } from './archives.ts'
+import { build, type OutputChunk } from './build.ts'
+import { runInContainer } from './inside.ts'
+import { formatInspect, renderTemplate } from './inspect.ts'
 import { historyTable, imageFields, imageTable, shownImages } from './lists.ts'
-import { findOwn, idOf, named, type OwnImage, ownName, shortId } from './own-image.ts'
-import { fetchOwn, notFound, push, travelling } from './registries.ts'
+import { findLocalImage, idOf, type LocalImage, qualifyLocalName, shortId, withTag } from './own-image.ts'
+import { copyProgress, notFound, pullToLocal, push } from './registries.ts'
 
 /** The local images, and those pushed to registries. */
-export interface Shelf {
-  readonly images: readonly OwnImage[]
+export interface ImageStore {
+  readonly images: readonly LocalImage[]
   readonly pushed: readonly RegistryImage[]
 }
 
 interface Result {
-  readonly shelf?: Shelf
-  readonly said: readonly Said[]
+  readonly shelf?: ImageStore
+  readonly said: readonly OutputChunk[]
   /** Undefined if the command runs until interrupted. */
   readonly code: number | undefined
 }
@@ -37,13 +37,13 @@ const failed = (text: string): Result => ({ said: [{ text: `Error: ${text}\n`, i
 
 const printed = (text: string): Result => ({ said: [{ text }], code: 0 })
 
-interface Line {
+interface CommandLine {
   readonly flags: ReadonlyMap<string, readonly string[]>
   readonly operands: readonly string[]
 }
 
 /** The flags that take a value, by subcommand, mapped to their long names. */
-const VALUES: Readonly<Record<string, Readonly<Record<string, string>>>> = {
+const VALUE_FLAGS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   build: { t: 'tag', tag: 'tag', f: 'file', file: 'file', 'build-arg': 'build-arg', target: 'target' },
   images: { f: 'filter', filter: 'filter', format: 'format' },
   inspect: { f: 'format', format: 'format' },
@@ -83,37 +83,37 @@ const SWITCHES: Readonly<Record<string, string>> = {
 /** Unsupported flags that take a value. */
 const WITH_VALUE = /^--(platform|label|network|memory|cpus|hostname|cap-add|cap-drop|env-file)$/
 
-function passedOver(verb: string, { flags }: Line): readonly Said[] {
-  const known = [...Object.values(VALUES[verb] ?? {}), ...(SWITCHES[verb]?.split(' ') ?? [])]
+function ignoredFlagWarnings(verb: string, { flags }: CommandLine): readonly OutputChunk[] {
+  const known = [...Object.values(VALUE_FLAGS[verb] ?? {}), ...(SWITCHES[verb]?.split(' ') ?? [])]
   const others = [...flags.keys()].filter((name) => !known.includes(name))
   const written = others.map((name) => `${name.length > 1 ? '--' : '-'}${name}`)
-  return written.length > 0 ? [{ text: passedOverText('podman', written), isError: true }] : []
+  return written.length > 0 ? [{ text: ignoredOptionsWarning('podman', written), isError: true }] : []
 }
 
-function lineOf(verb: string, words: readonly string[]): Line {
+function parseCommandLine(verb: string, args: readonly string[]): CommandLine {
   const flags = new Map<string, string[]>()
   const operands: string[] = []
-  const values = VALUES[verb] ?? {}
-  for (let at = 0; at < words.length; at++) {
-    const word = words[at]!
-    const isOperand = !word.startsWith('-') || word === '-' || (verb === 'run' && operands.length > 0)
+  const values = VALUE_FLAGS[verb] ?? {}
+  for (let at = 0; at < args.length; at++) {
+    const arg = args[at]!
+    const isOperand = !arg.startsWith('-') || arg === '-' || (verb === 'run' && operands.length > 0)
     if (isOperand) {
-      operands.push(word)
+      operands.push(arg)
       continue
     }
-    const [name = '', given] = word.replace(/^--?/, '').split(/=(.*)/s)
-    const known = values[name] ?? (word.startsWith('--') ? undefined : values[name.slice(-1)])
-    const value = known || WITH_VALUE.test(word) ? (given ?? words[++at] ?? '') : 'true'
+    const [name = '', given] = arg.replace(/^--?/, '').split(/=(.*)/s)
+    const known = values[name] ?? (arg.startsWith('--') ? undefined : values[name.slice(-1)])
+    const value = known || WITH_VALUE.test(arg) ? (given ?? args[++at] ?? '') : 'true'
     const wanted = known ?? name
     flags.set(wanted, [...(flags.get(wanted) ?? []), value])
   }
   return { flags, operands }
 }
 
-const isQuiet = ({ flags }: Line): boolean => flags.has('q') || flags.has('quiet')
+const isQuiet = ({ flags }: CommandLine): boolean => flags.has('q') || flags.has('quiet')
 
 /** The last argument is the content of stdin. */
-type Verb = (line: Line, shelf: Shelf, host: CommandHost, given: string) => Result
+type Subcommand = (line: CommandLine, shelf: ImageStore, host: CommandHost, given: string) => Result
 
 const absolute = ({ directory }: CommandHost, path: string): string =>
   (path.startsWith('/') ? path : `${directory}/${path}`).replace(/(\/\.)?\/*$/, '').replaceAll('/./', '/')
@@ -123,20 +123,20 @@ const pairOf = (text: string, environment: CommandHost['environment'] = {}): rea
   return at < 0 ? [text, environment[text] ?? ''] : [text.slice(0, at), text.slice(at + 1)]
 }
 
-const buildImage: Verb = ({ flags, operands }, shelf, host) => {
+const buildImage: Subcommand = ({ flags, operands }, shelf, host) => {
   if (operands.length === 0) return failed('no context directory and no Containerfile specified')
   const context = absolute(host, operands[0]!)
   const own = flags.get('file')?.at(-1)
-  const places = own ? [absolute(host, own)] : [`${context}/Containerfile`, `${context}/Dockerfile`]
-  const dockerfile = places.map((path) => host.files.read(path)).find((text) => !isFileFailure(text))
+  const paths = own ? [absolute(host, own)] : [`${context}/Containerfile`, `${context}/Dockerfile`]
+  const dockerfile = paths.map((path) => host.files.read(path)).find((text) => !isFileFailure(text))
   if (typeof dockerfile !== 'string')
     return failed(
       own
-        ? `the specified Containerfile or Dockerfile does not exist, ${places[0]}: no such file or directory`
+        ? `the specified Containerfile or Dockerfile does not exist, ${paths[0]}: no such file or directory`
         : `no Containerfile or Dockerfile specified or found in context directory, ${context}: no such file or directory`,
     )
   const target = flags.get('target')?.at(-1)
-  const wish = {
+  const buildOptions = {
     dockerfile,
     context,
     names: flags.get('tag') ?? [],
@@ -144,16 +144,19 @@ const buildImage: Verb = ({ flags, operands }, shelf, host) => {
     ignoresCache: flags.has('no-cache'),
     ...(target !== undefined && { target }),
   }
-  const { images, said, code } = build(shelf.images, wish, host.files, shelf, { now: host.now(), draw: host.draw })
+  const { images, said, code } = build(shelf.images, buildOptions, host.files, shelf, {
+    now: host.now(),
+    draw: host.draw,
+  })
   return { shelf: { ...shelf, images }, said: isQuiet({ flags, operands }) && code === 0 ? lastLine(said) : said, code }
 }
 
 /** The last line of build output, which is the image ID. */
-const lastLine = (said: readonly Said[]): readonly Said[] => [
+const lastLine = (said: readonly OutputChunk[]): readonly OutputChunk[] => [
   { text: `${said.at(-1)!.text.trimEnd().split('\n').at(-1)}\n` },
 ]
 
-const listImages: Verb = ({ flags, operands }, { images }, host) => {
+const listImages: Subcommand = ({ flags, operands }, { images }, host) => {
   const shown = shownImages(images, flags.has('a') || flags.has('all'))
   const filter = flags.get('filter')?.at(-1)
   if (filter !== undefined && !/^(reference|dangling)=/.test(filter))
@@ -161,25 +164,25 @@ const listImages: Verb = ({ flags, operands }, { images }, host) => {
       `invalid image filter "${filter.split('=')[0]}": must be in the format "filter=value or filter!=value"`,
     )
   const wanted = operands[0] ?? /^reference=(.*)/.exec(filter ?? '')?.[1]
-  const isNameless = filter === 'dangling=true'
+  const isDangling = filter === 'dangling=true'
   const found = shown.filter(({ names }) =>
-    isNameless ? names.length === 0 : wanted === undefined || names.some((name) => name.includes(wanted)),
+    isDangling ? names.length === 0 : wanted === undefined || names.some((name) => name.includes(wanted)),
   )
   const format = flags.get('format')?.at(-1)
   if (format !== undefined) {
-    const told = byTemplate('images', imageFields(found, host.now()), format)
-    return 'problem' in told ? failed(told.problem) : printed(told.out)
+    const rendered = renderTemplate('images', imageFields(found, host.now()), format)
+    return 'problem' in rendered ? failed(rendered.problem) : printed(rendered.out)
   }
   if (isQuiet({ flags, operands })) return printed(found.map(({ id }) => `${shortId(id)}\n`).join(''))
   return printed(imageTable(found, host.now()))
 }
 
 const withImage =
-  (react: (image: OwnImage, line: Line, shelf: Shelf, host: CommandHost) => Result): Verb =>
+  (handler: (image: LocalImage, line: CommandLine, shelf: ImageStore, host: CommandHost) => Result): Subcommand =>
   (line, shelf, host) => {
     const name = line.operands[0] ?? ''
-    const image = findOwn(shelf.images, name)
-    return image ? react(image, line, shelf, host) : failed(`${name}: image not known`)
+    const image = findLocalImage(shelf.images, name)
+    return image ? handler(image, line, shelf, host) : failed(`${name}: image not known`)
   }
 
 const showHistory = withImage((image, { flags }, { images }, host) =>
@@ -189,7 +192,7 @@ const showHistory = withImage((image, { flags }, { images }, host) =>
 const tagImage = withImage((image, { operands }, shelf) => {
   const images = operands.slice(1).reduce((all, name) => {
     const now = all.find(({ id }) => id === image.id)!
-    return named(all, now, ownName(name))
+    return withTag(all, now, qualifyLocalName(name))
   }, shelf.images)
   return { shelf: { ...shelf, images }, said: [], code: 0 }
 })
@@ -206,23 +209,23 @@ const pushImage = withImage((image, line, shelf) => {
   return { shelf: { ...shelf, pushed: [...others, pushed] }, said: isQuiet(line) ? [] : said, code: 0 }
 })
 
-const pullImage: Verb = ({ operands }, shelf) => {
+const pullImage: Subcommand = ({ operands }, shelf) => {
   const [name = ''] = operands
   const reference = parseImage(name)
-  if (isBadReference(reference)) return failed(reference.problem)
-  const { images, image, said } = fetchOwn(shelf.images, name, shelf)
+  if (isInvalidReference(reference)) return failed(reference.problem)
+  const { images, image, said } = pullToLocal(shelf.images, name, shelf)
   if (!image) return { said: [...said, { text: notFound(name, reference), isError: true }], code: FAILED }
   return { shelf: { ...shelf, images }, said: [...said, { text: `${image.id}\n` }], code: 0 }
 }
 
 /** Deletes an untagged image and any parents that only it used. */
-function withoutNameless(
-  all: readonly OwnImage[],
+function deleteUntagged(
+  all: readonly LocalImage[],
   id: string,
-): readonly [left: readonly OwnImage[], gone: readonly string[]] {
+): readonly [left: readonly LocalImage[], gone: readonly string[]] {
   let images = all
   const gone: string[] = []
-  const isFree = (one: OwnImage) => one.names.length === 0 && !images.some(({ parent }) => parent === one.id)
+  const isFree = (one: LocalImage) => one.names.length === 0 && !images.some(({ parent }) => parent === one.id)
   for (let next = images.find((one) => one.id === id); next && isFree(next); ) {
     const { id: own, parent } = next
     gone.push(own)
@@ -236,16 +239,16 @@ const removeImage = withImage((image, { operands, flags }, shelf) => {
   const [wanted = ''] = operands
   const isOne = image.names.length > 1 && !image.id.startsWith(wanted) && !flags.has('f')
   const lost = isOne
-    ? image.names.filter((name) => [ownName(wanted), parseImageName(wanted)].includes(name))
+    ? image.names.filter((name) => [qualifyLocalName(wanted), parseImageName(wanted)].includes(name))
     : image.names
   const left = { ...image, names: image.names.filter((name) => !lost.includes(name)) }
   const kept = shelf.images.map((one) => (one.id === image.id ? left : one))
-  const [images, gone] = withoutNameless(kept, image.id)
+  const [images, gone] = deleteUntagged(kept, image.id)
   const said = [...lost.map((name) => `Untagged: ${name}\n`), ...gone.map((id) => `Deleted: ${id}\n`)]
   return { shelf: { ...shelf, images }, said: said.map((text) => ({ text })), code: 0 }
 })
 
-const removeImages: Verb = (line, shelf, host, given) => {
+const removeImages: Subcommand = (line, shelf, host, given) => {
   if (line.operands.length === 0) return failed('image name or ID must be specified')
   return line.operands.reduce<Result>(
     (before, name) => {
@@ -257,11 +260,11 @@ const removeImages: Verb = (line, shelf, host, given) => {
 }
 
 /** Deletes dangling images. */
-const prune: Verb = (_line, shelf) => {
-  const nameless = shownImages(shelf.images, false).filter(({ names }) => names.length === 0)
+const prune: Subcommand = (_line, shelf) => {
+  const dangling = shownImages(shelf.images, false).filter(({ names }) => names.length === 0)
   let { images } = shelf
-  const said = nameless.flatMap(({ id }): readonly Said[] => {
-    const [left, gone] = withoutNameless(images, id)
+  const said = dangling.flatMap(({ id }): readonly OutputChunk[] => {
+    const [left, gone] = deleteUntagged(images, id)
     images = left
     return gone.map((text) => ({ text: `${text}\n` }))
   })
@@ -270,25 +273,25 @@ const prune: Verb = (_line, shelf) => {
 
 const parseImageName = (name: string): string => {
   const parsed = parseImage(name)
-  return isBadReference(parsed) ? name : parsed.name
+  return isInvalidReference(parsed) ? name : parsed.name
 }
 
-const STAYS =
+const NO_DETACHED_CONTAINERS =
   'kubefold does not model long-running local containers. Push the image and run it in the cluster: kubectl run NAME --image=IMAGE'
 
-const runImage: Verb = ({ flags, operands }, shelf, host) => {
-  if (['d', 'detach', 'publish', 'volume'].some((flag) => flags.has(flag))) return failed(STAYS)
-  const [name = '', ...words] = operands
-  const known = findOwn(shelf.images, name)
+const runImage: Subcommand = ({ flags, operands }, shelf, host) => {
+  if (['d', 'detach', 'publish', 'volume'].some((flag) => flags.has(flag))) return failed(NO_DETACHED_CONTAINERS)
+  const [name = '', ...args] = operands
+  const known = findLocalImage(shelf.images, name)
   const fetched = known ? undefined : pullImage({ flags, operands: [name] }, shelf, host, '')
   if (fetched?.code) return fetched
   const images = fetched?.shelf?.images ?? shelf.images
-  const image = known ?? findOwn(images, name)!
+  const image = known ?? findLocalImage(images, name)!
   const { content } = image
   const entrypoint = flags.get('entrypoint')
   const argv = entrypoint
-    ? [...entrypoint, ...words]
-    : startedWith(content, words.length > 0 ? words : (content.command ?? []))
+    ? [...entrypoint, ...args]
+    : resolveCommandLine(content, args.length > 0 ? args : (content.command ?? []))
   const own = {
     ...content,
     ...(flags.has('user') && { user: flags.get('user')!.at(-1)! }),
@@ -296,7 +299,7 @@ const runImage: Verb = ({ flags, operands }, shelf, host) => {
   }
   const environment = Object.fromEntries((flags.get('env') ?? []).map((text) => pairOf(text, host.environment)))
   const at = { now: host.now(), draw: host.draw }
-  const ran = runInside(own, argv, environment, at, idOf('container', image.id, at.now))
+  const ran = runInContainer(own, argv, environment, at, idOf('container', image.id, at.now))
   const before = (fetched?.said ?? []).slice(0, -1)
   const then = { shelf: { ...shelf, images } }
   if (typeof ran === 'string') {
@@ -304,7 +307,7 @@ const runImage: Verb = ({ flags, operands }, shelf, host) => {
     return { ...then, said: [...before, { text, isError: true }], code: 127 }
   }
   let last: Millis = at.now
-  const said = ran.printed.map(({ text, stream, at: when }): Said => {
+  const said = ran.printed.map(({ text, stream, at: when }): OutputChunk => {
     const after = when - last
     last = when
     return { text, after, ...(stream === 'stderr' && { isError: true }) }
@@ -312,17 +315,17 @@ const runImage: Verb = ({ flags, operands }, shelf, host) => {
   return { ...then, said: [...before, ...said], code: ran.code }
 }
 
-const inspectImages: Verb = ({ flags, operands }, { images }) => {
+const inspectImages: Subcommand = ({ flags, operands }, { images }) => {
   if (operands.length === 0) return failed('no names or ids specified')
-  const found = operands.flatMap((name) => findOwn(images, name) ?? [])
-  const told = inspected(found, flags.get('format')?.at(-1))
-  if ('problem' in told) return failed(told.problem)
-  const missing = operands.find((name) => !findOwn(images, name))
-  if (missing === undefined) return printed(told.out)
-  return { said: [{ text: told.out }, ...failed(`no such object: "${missing}"`).said], code: FAILED }
+  const found = operands.flatMap((name) => findLocalImage(images, name) ?? [])
+  const rendered = formatInspect(found, flags.get('format')?.at(-1))
+  if ('problem' in rendered) return failed(rendered.problem)
+  const missing = operands.find((name) => !findLocalImage(images, name))
+  if (missing === undefined) return printed(rendered.out)
+  return { said: [{ text: rendered.out }, ...failed(`no such object: "${missing}"`).said], code: FAILED }
 }
 
-function savingProblem({ flags, operands }: Line, { images }: Shelf, host: CommandHost): string | undefined {
+function validateSave({ flags, operands }: CommandLine, { images }: ImageStore, host: CommandHost): string | undefined {
   const format = flags.get('format')?.at(-1) ?? 'docker-archive'
   const output = flags.get('output')?.at(-1)
   if (operands.length === 0) return 'need at least 1 argument'
@@ -331,23 +334,23 @@ function savingProblem({ flags, operands }: Line, { images }: Shelf, host: Comma
   if (output?.includes(':')) return `invalid filename (should not contain ':') "${output}"`
   if (output === undefined && host.isTerminal.output) return 'refusing to save to terminal. Use -o flag or redirect'
   if (flags.has('m')) return 'kubefold saves one image at a time'
-  if (!findOwn(images, operands[0]!)) return `${operands[0]}: image not known`
+  if (!findLocalImage(images, operands[0]!)) return `${operands[0]}: image not known`
   const isTaken = output !== undefined && host.files.stat(absolute(host, output)) !== undefined
   return isTaken && format === 'docker-archive' ? "docker-archive doesn't support modifying existing images" : undefined
 }
 
 /** Operands after the first are additional tags. */
-const saveImage: Verb = (line, shelf, host) => {
+const saveImage: Subcommand = (line, shelf, host) => {
   const { flags, operands } = line
-  const problem = savingProblem(line, shelf, host)
+  const problem = validateSave(line, shelf, host)
   if (problem !== undefined) return failed(problem)
-  const image = findOwn(shelf.images, operands[0]!)!
+  const image = findLocalImage(shelf.images, operands[0]!)!
   const isId = image.id.startsWith(operands[0]!)
-  const own = image.names.find((name) => name === ownName(operands[0]!)) ?? parseImageName(operands[0]!)
-  const names = [...operands.slice(1).map(ownName), ...(isId ? [] : [own])]
+  const own = image.names.find((name) => name === qualifyLocalName(operands[0]!)) ?? parseImageName(operands[0]!)
+  const names = [...operands.slice(1).map(qualifyLocalName), ...(isId ? [] : [own])]
   const text = archiveOf(flags.get('format')?.at(-1) ?? 'docker-archive', { ...image, names })
   const output = flags.get('output')?.at(-1)
-  const said = isQuiet(line) ? [] : travelling(image, SAVING).slice(1)
+  const said = isQuiet(line) ? [] : copyProgress(image, ARCHIVE_TIME).slice(1)
   if (output === undefined) return { said: [...said, { text }], code: 0 }
   const failure = host.files.write(absolute(host, output), text)
   return failure
@@ -355,26 +358,26 @@ const saveImage: Verb = (line, shelf, host) => {
     : { said, code: 0 }
 }
 
-const SAVING: Millis = 300
+const ARCHIVE_TIME: Millis = 300
 
 const NO_IMAGE = 'payload does not match any of the supported image formats:\n * oci-archive, docker-archive'
 
-const loadImage: Verb = (line, shelf, host, given) => {
+const loadImage: Subcommand = (line, shelf, host, given) => {
   const input = line.flags.get('input')?.at(-1)
   if (line.operands.length > 0) return failed('`podman load` takes no arguments')
   const text = input === undefined ? given : host.files.read(absolute(host, input))
   if (isFileFailure(text)) return failed(`faccessat ${input}: ${text.failure.toLowerCase()}`)
-  const image = imageIn(text)
+  const image = parseImageArchive(text)
   if (!image) return failed(NO_IMAGE)
   const known = shelf.images.find(({ id }) => id === image.id) ?? { ...image, names: [] }
   const images = image.names.reduceRight(
-    (all, name) => named(all, all.find(({ id }) => id === image.id) ?? known, name),
+    (all, name) => withTag(all, all.find(({ id }) => id === image.id) ?? known, name),
     shelf.images,
   )
   const loaded = (image.names.length > 0 ? image.names : [`sha256:${image.id}`]).map(
     (name) => `Loaded image: ${name}\n`,
   )
-  const said = isQuiet(line) ? [] : travelling(image, SAVING)
+  const said = isQuiet(line) ? [] : copyProgress(image, ARCHIVE_TIME)
   return { shelf: { ...shelf, images }, said: [...said, { text: loaded.join('') }], code: 0 }
 }
 
@@ -382,7 +385,7 @@ const LOGGED_IN = `Authenticating with existing credentials for docker.io
 Existing credentials are valid. Already logged in to docker.io
 `
 
-const VERBS: Readonly<Record<string, Verb>> = {
+const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
   build: buildImage,
   history: showHistory,
   images: listImages,
@@ -421,7 +424,19 @@ Available Commands:
 `
 
 /** Subcommands for long-running containers, which are not simulated. */
-const OF_CONTAINERS = ['attach', 'compose', 'cp', 'create', 'exec', 'kill', 'logs', 'restart', 'rm', 'start', 'stop']
+const CONTAINER_SUBCOMMANDS = [
+  'attach',
+  'compose',
+  'cp',
+  'create',
+  'exec',
+  'kill',
+  'logs',
+  'restart',
+  'rm',
+  'start',
+  'stop',
+]
 
 /** `podman image ls` is `podman images`. */
 const GROUPS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
@@ -429,35 +444,36 @@ const GROUPS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   image: { list: 'images', ls: 'images', rm: 'rmi' },
 }
 
-function carryOut(shelf: Shelf, host: CommandHost, given: string): Result {
+function runSubcommand(shelf: ImageStore, host: CommandHost, given: string): Result {
   const [program = '', first = '', ...rest] = host.argv
   const group = rest.length > 0 ? GROUPS[first] : undefined
   const isGrouped = group !== undefined
   const verb = group ? (group[rest[0]!] ?? rest[0]!) : first
-  const known = Object.hasOwn(VERBS, verb) && (verb !== 'prune' || isGrouped) ? VERBS[verb] : undefined
+  const known = Object.hasOwn(SUBCOMMANDS, verb) && (verb !== 'prune' || isGrouped) ? SUBCOMMANDS[verb] : undefined
   if (known) {
-    const line = lineOf(verb, isGrouped ? rest.slice(1) : rest)
+    const line = parseCommandLine(verb, isGrouped ? rest.slice(1) : rest)
     const result = known(line, shelf, host, given)
-    return { ...result, said: [...passedOver(verb, line), ...result.said] }
+    return { ...result, said: [...ignoredFlagWarnings(verb, line), ...result.said] }
   }
   if (verb === '' || verb === 'help' || verb === '--help') return printed(HELP)
   if (verb === 'ps') return printed(NO_CONTAINERS)
   if (verb === '--version' || verb === '-v') return printed('podman version 5.8.2\n')
   if (verb === 'version') return printed('Client:       Podman Engine\nVersion:      5.8.2\nAPI Version:  5.8.2\n')
-  if (OF_CONTAINERS.includes(verb)) return failed(STAYS)
+  if (CONTAINER_SUBCOMMANDS.includes(verb)) return failed(NO_DETACHED_CONTAINERS)
   return failed(`unrecognized command \`${program} ${verb}\`\nTry 'podman --help' for more information`)
 }
 
-interface Talking {
-  readonly left: readonly Said[]
+interface PendingOutput {
+  readonly left: readonly OutputChunk[]
   readonly code: number | null
 }
 
 /** Whether a chunk is delayed or goes to the other stream. */
-const isLater = ({ after = 0, isError }: Said, first: Said): boolean => after > 0 || isError !== first.isError
+const isLater = ({ after = 0, isError }: OutputChunk, first: OutputChunk): boolean =>
+  after > 0 || isError !== first.isError
 
 /** Emits the output that is due and schedules the rest. */
-function talk({ left, code }: Talking, host: CommandHost): readonly [Talking, CommandOutput] {
+function flushOutput({ left, code }: PendingOutput, host: CommandHost): readonly [PendingOutput, CommandOutput] {
   const later = left.findIndex((one, at) => at > 0 && isLater(one, left[0]!))
   const [due, rest] = later < 0 ? [left, []] : [left.slice(0, later), left.slice(later)]
   const text = due.map((one) => one.text).join('')
@@ -470,29 +486,30 @@ function talk({ left, code }: Talking, host: CommandHost): readonly [Talking, Co
 const EMULATED = 'Emulate Docker CLI using podman. Create /etc/containers/nodocker to quiet msg.\n'
 
 /** The stdin received so far. */
-interface Reading {
+interface PendingInput {
   readonly given: string
 }
 
 /** Only `podman load` without --input reads stdin. */
 const isReading = ({ argv }: CommandHost): boolean =>
-  argv.includes('load') && !argv.some((word) => /^(-q?i|--input)/.test(word))
+  argv.includes('load') && !argv.some((arg) => /^(-q?i|--input)/.test(arg))
 
 /** `save` stores the updated image store. */
 export function podman(
-  state: Talking | Reading | undefined,
+  state: PendingOutput | PendingInput | undefined,
   input: Parameters<Command['run']>[1],
   host: CommandHost,
-  shelf: Shelf,
-  keep: (shelf: Shelf) => void,
-): readonly [Talking | Reading, CommandOutput] {
+  shelf: ImageStore,
+  save: (shelf: ImageStore) => void,
+): readonly [PendingOutput | PendingInput, CommandOutput] {
   if (input.type === 'signal') return [{ left: [], code: 130 }, { exit: 130 }]
-  if (state && 'left' in state) return input.type === 'input' ? [state, { reads: !input.end }] : talk(state, host)
+  if (state && 'left' in state)
+    return input.type === 'input' ? [state, { reads: !input.end }] : flushOutput(state, host)
   const given = (state?.given ?? '') + (input.type === 'input' ? input.text : '')
   if (isReading(host) && !(input.type === 'input' && input.end)) return [{ given }, { reads: true }]
-  const result = carryOut(shelf, host, given)
-  if (result.shelf) keep(result.shelf)
+  const result = runSubcommand(shelf, host, given)
+  if (result.shelf) save(result.shelf)
   const isDocker = host.argv[0] === 'docker'
-  const said: readonly Said[] = isDocker ? [{ text: EMULATED, isError: true }, ...result.said] : result.said
-  return talk({ left: said, code: result.code ?? null }, host)
+  const said: readonly OutputChunk[] = isDocker ? [{ text: EMULATED, isError: true }, ...result.said] : result.said
+  return flushOutput({ left: said, code: result.code ?? null }, host)
 }

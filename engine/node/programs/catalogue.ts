@@ -9,20 +9,20 @@ import { nginx } from './nginx.ts'
 import type { NodeProgram } from './node-host.ts'
 
 /** Caches each program after its first use. */
-const known: Record<string, NodeProgram | undefined> = { coredns, pause } as Record<string, NodeProgram>
+const programCache: Record<string, NodeProgram | undefined> = { coredns, pause } as Record<string, NodeProgram>
 
 const seldom = part<typeof import('./seldom.ts')>('programs')
 
 /** A name may carry a parameter: a version in `nginx 1.27.5`, a port in `stand-in 8080`. */
-function made(name: string): NodeProgram {
+function createProgram(name: string): NodeProgram {
   const [program, rest = ''] = name.split(' ')
   if (program === 'nginx') return nginx(rest) as NodeProgram
-  const found = program === 'stand-in' ? (seldom().standIn(Number(rest)) as NodeProgram) : seldom().SELDOM[name]
+  const found = program === 'stand-in' ? (seldom().standIn(Number(rest)) as NodeProgram) : seldom().PROGRAMS[name]
   if (!found) throw new Error(`unknown program ${name}`)
   return found
 }
 
-export const programNamed = (name: string): NodeProgram => (known[name] ??= made(name))
+export const getProgram = (name: string): NodeProgram => (programCache[name] ??= createProgram(name))
 
 /**
  * Returns undefined if the container runs the built-in model of its image, which is always the case on a machine

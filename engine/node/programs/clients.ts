@@ -7,14 +7,14 @@
 
 import { baseName } from '../../images/file-tree.ts'
 import type { ProgramOutput } from '../../images/program.ts'
-import { isUnderstood, python } from '../../images/python/python.ts'
+import { isSupportedScript, python } from '../../images/python/python.ts'
 import { mysql } from '../../images/sql/mysql.ts'
 import { psql } from '../../images/sql/psql.ts'
-import { page, serving } from '../../images/web-server.ts'
+import { htmlResponse, httpServer } from '../../images/web-server.ts'
 import type { NodeHost, NodeProgram } from './node-host.ts'
 import { anyProgram } from './stand-in.ts'
 
-const missing = ({ argv }: NodeHost): ProgramOutput => ({
+const unsupported = ({ argv }: NodeHost): ProgramOutput => ({
   stderr: `${baseName(argv[0] ?? '')}: kubefold does not support these arguments\n`,
   exit: 1,
 })
@@ -28,20 +28,26 @@ const interpreter: NodeProgram<null> = {
   run: (state, input, host) => {
     if (input.type !== 'start') return anyProgram.run(state, input, host)
     if (host.argv.length === 1 && !host.hasInput) return [null, { exit: 0 }]
-    return host.isFirst || host.isOfFirst ? anyProgram.run(state, input, host) : [null, missing(host)]
+    return host.isFirst || host.isChildOfInit ? anyProgram.run(state, input, host) : [null, unsupported(host)]
   },
 }
 
-const once = (run: (host: NodeHost) => ProgramOutput): NodeProgram<null> => ({
+const oneShot = (run: (host: NodeHost) => ProgramOutput): NodeProgram<null> => ({
   ignoresEnvironment: true,
   run: (_state, input, host) => [null, input.type === 'start' ? run(host) : {}],
 })
 
 /** A client that supports only a ping command, which succeeds if the local port is listening. */
-const asking = (port: number, isAsked: RegExp, up: string, down: string, exit: number): NodeProgram<null> =>
-  once((host) => {
-    if (!isAsked.test(host.argv.join(' '))) return missing(host)
-    return host.isListening(port) ? { stdout: up, exit: 0 } : { stderr: down, exit }
+const pingClient = (
+  port: number,
+  pingPattern: RegExp,
+  successOutput: string,
+  failureOutput: string,
+  exit: number,
+): NodeProgram<null> =>
+  oneShot((host) => {
+    if (!pingPattern.test(host.argv.join(' '))) return unsupported(host)
+    return host.isListening(port) ? { stdout: successOutput, exit: 0 } : { stderr: failureOutput, exit }
   })
 
 const PING_DOWN =
@@ -50,19 +56,19 @@ const PING_DOWN =
 const MONGO_DOWN = 'MongoNetworkError: connect ECONNREFUSED 127.0.0.1:27017\n'
 
 /** `python3 -m http.server 8080` serves the working directory. */
-const fileServer = serving({
-  ports: ({ argv }) => [Number(argv.find((word) => /^\d+$/.test(word)) ?? 8000)],
+const fileServer = httpServer({
+  ports: ({ argv }) => [Number(argv.find((arg) => /^\d+$/.test(arg)) ?? 8000)],
   banner: ({ argv }) => {
-    const port = argv.find((word) => /^\d+$/.test(word)) ?? '8000'
+    const port = argv.find((arg) => /^\d+$/.test(arg)) ?? '8000'
     return `Serving HTTP on 0.0.0.0 port ${port} (http://0.0.0.0:${port}/) ...\n`
   },
   answer: ({ path }, { files, workingDirectory }) => {
-    const place = `${workingDirectory.replace(/\/$/, '')}${path.split('?')[0]}`
-    const text = files().read(place.endsWith('/') ? `${place}index.html` : place)
-    if (typeof text === 'string') return page(text)
-    const names = files().list(place)
-    if (!Array.isArray(names)) return page('<h1>Error response</h1>\n<p>Error code: 404</p>\n', 404)
-    return page(`<h1>Directory listing for ${path}</h1>\n${names.map((name) => `<li>${name}</li>\n`).join('')}`)
+    const target = `${workingDirectory.replace(/\/$/, '')}${path.split('?')[0]}`
+    const text = files().read(target.endsWith('/') ? `${target}index.html` : target)
+    if (typeof text === 'string') return htmlResponse(text)
+    const names = files().list(target)
+    if (!Array.isArray(names)) return htmlResponse('<h1>Error response</h1>\n<p>Error code: 404</p>\n', 404)
+    return htmlResponse(`<h1>Directory listing for ${path}</h1>\n${names.map((name) => `<li>${name}</li>\n`).join('')}`)
   },
 })
 
@@ -70,7 +76,7 @@ const fileServer = serving({
 const pythonOrServer: NodeProgram = {
   run: (state, input, host) => {
     if (host.argv.includes('http.server')) return (fileServer as NodeProgram).run(state, input, host)
-    const isServer = (host.isFirst || host.isOfFirst) && !isUnderstood(host)
+    const isServer = (host.isFirst || host.isChildOfInit) && !isSupportedScript(host)
     return ((isServer ? anyProgram : python) as NodeProgram).run(state, input, host)
   },
 }
@@ -81,14 +87,14 @@ This message shows that your installation appears to be working correctly.
 `
 
 export const CLIENTS = {
-  'hello-world': once(() => ({ stdout: HELLO, exit: 0 })),
+  'hello-world': oneShot(() => ({ stdout: HELLO, exit: 0 })),
   interpreter,
   python: pythonOrServer,
   'mysql-client': mysql,
-  mysqladmin: asking(3306, / ping\b/, 'mysqld is alive\n', PING_DOWN, 1),
-  mongosh: asking(27_017, /\b(?:ping|hello|isMaster)\b/, '{ ok: 1 }\n', MONGO_DOWN, 1),
+  mysqladmin: pingClient(3306, / ping\b/, 'mysqld is alive\n', PING_DOWN, 1),
+  mongosh: pingClient(27_017, /\b(?:ping|hello|isMaster)\b/, '{ ok: 1 }\n', MONGO_DOWN, 1),
   psql,
-  'pg-isready': asking(
+  'pg-isready': pingClient(
     5432,
     /./,
     '/var/run/postgresql:5432 - accepting connections\n',

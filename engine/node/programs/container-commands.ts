@@ -12,36 +12,36 @@ import { dig, getent } from '../../images/dig.ts'
 import { etcdctl } from '../../images/etcd/etcdctl.ts'
 import { etcdutl } from '../../images/etcd/etcdutl.ts'
 import { wget } from '../../images/http-clients.ts'
-import { hostname, id, type Tell, uname, whoami } from '../../images/identity.ts'
+import { hostname, type IdentityCommand, id, uname, whoami } from '../../images/identity.ts'
 import { listFiles } from '../../images/list-files.ts'
 import { memoryLimitOf } from '../../images/memory-limit.ts'
-import { hasOldLookup, lookUpName, lookUpNameOfOld, netcat } from '../../images/name-lookup.ts'
-import { tellingOfOptions } from '../../images/passed-over.ts'
+import { busyboxNslookup, hasLegacyNslookup, legacyBusyboxNslookup, netcat } from '../../images/name-lookup.ts'
+import { warnAboutIgnoredOptions } from '../../images/passed-over.ts'
 import type { ProgramInput } from '../../images/program.ts'
 import { BUSYBOX_PATH } from '../../images/registry/image-files.ts'
 import {
-  atOnce,
   type Command,
   type CommandHost,
   type CommandInput,
+  type CommandResult,
   type FileFailure,
-  type Finished,
   isFileFailure,
+  simpleCommand,
 } from '../../shell/command.ts'
 import { COMMANDS } from '../../shell/commands/index.ts'
 import { END_OF_INPUT } from '../../std/control-keys.ts'
 import { host } from '../host-part.ts'
 import { KERNEL_VERSION } from '../slice.ts'
 import type { NodeHost, NodeProgram } from './node-host.ts'
-import { mountOptions, toldMounts } from './shell-files.ts'
-import { toolNamed } from './tools/index.ts'
+import { mountOptions, visibleMounts } from './shell-files.ts'
+import { createTool } from './tools/index.ts'
 
-type Make = (host: NodeHost) => Command
+type CommandFactory = (host: NodeHost) => Command
 
-const saying =
-  (run: (host: NodeHost, command: CommandHost) => Finished): Make =>
+const instantCommand =
+  (run: (host: NodeHost, command: CommandHost) => CommandResult): CommandFactory =>
   (host) =>
-    atOnce((command) => run(host, command))
+    simpleCommand((command) => run(host, command))
 
 /** A gVisor sandbox reports its own kernel version. */
 function kernelOf({ kernel }: NodeHost): string {
@@ -49,27 +49,27 @@ function kernelOf({ kernel }: NodeHost): string {
   return pod.pod.spec.runtimeClassName && host().isInGvisor(turn, pod.pod) ? '4.19.0-gvisor' : KERNEL_VERSION
 }
 
-const ofItself = (tell: Tell): Make =>
-  saying((program, { argv, files }) => {
+const identityCommand = (describe: IdentityCommand): CommandFactory =>
+  instantCommand((program, { argv, files }) => {
     const { hostname: name, user } = program
-    return tell({ hostname: name, user, kernelVersion: () => kernelOf(program), read: files.read }, argv)
+    return describe({ hostname: name, user, kernelVersion: () => kernelOf(program), read: files.read }, argv)
   })
 
 /** When it is run directly instead of by a shell, `env` prints only the container's environment. */
-const environmentBy =
-  (name: 'env' | 'printenv'): Make =>
+const envCommand =
+  (name: 'env' | 'printenv'): CommandFactory =>
   (host) => {
     const alone = host.argv.length === 1 && host.argv[0]!.endsWith('env')
     const all = () => host.environment.map(([name, value]) => `${name}=${value}\n`).join('')
-    return alone ? atOnce(() => ({ out: all() })) : COMMANDS[name]!
+    return alone ? simpleCommand(() => ({ out: all() })) : COMMANDS[name]!
   }
 
 const DEVICES: Readonly<Record<string, string>> = { cgroup2: 'cgroup', ext4: '/dev/sda1' }
 
 /** Lists the mounts, filtered by `-t TYPE`. */
-function mountedText(host: NodeHost, argv: readonly string[]): string {
+function formatMounts(host: NodeHost, argv: readonly string[]): string {
   const type = argv.includes('-t') ? argv[argv.indexOf('-t') + 1] : undefined
-  return toldMounts(host)
+  return visibleMounts(host)
     .filter(({ fileSystem }) => type === undefined || fileSystem === type)
     .map((mount) => {
       const { at, fileSystem } = mount
@@ -78,93 +78,96 @@ function mountedText(host: NodeHost, argv: readonly string[]): string {
     .join('')
 }
 
-const mount = (host: NodeHost, { argv }: CommandHost): Finished =>
+const mount = (host: NodeHost, { argv }: CommandHost): CommandResult =>
   argv.length === 1 || (argv.length === 3 && argv[1] === '-t')
-    ? { out: mountedText(host, argv) }
+    ? { out: formatMounts(host, argv) }
     : { err: 'mount: kubefold supports only listing mounts: "mount" or "mount -t TYPE"\n', code: 1 }
 
 const isFound = (text: string | FileFailure): text is string => !isFileFailure(text)
 
-const settingPath = (name: string): string => `/proc/sys/${name.replaceAll('.', '/')}`
+const sysctlPath = (name: string): string => `/proc/sys/${name.replaceAll('.', '/')}`
 
-const SETTINGS = '/etc/sysctl.d'
+const SYSCTL_DIR = '/etc/sysctl.d'
 
 /** The configuration files to load: all of /etc/sysctl.d with `--system`, or one file with `-p`. */
-function settingsFiles({ argv, files }: CommandHost): readonly string[] {
+function sysctlFiles({ argv, files }: CommandHost): readonly string[] {
   if (argv[1] === '-p') return [argv[2] ?? '/etc/sysctl.conf']
-  const names = argv[1] === '--system' ? files.list(SETTINGS) : []
-  return isFileFailure(names) ? [] : names.map((name) => `${SETTINGS}/${name}`)
+  const names = argv[1] === '--system' ? files.list(SYSCTL_DIR) : []
+  return isFileFailure(names) ? [] : names.map((name) => `${SYSCTL_DIR}/${name}`)
 }
 
-function sysctl(command: CommandHost): Finished {
-  const applied = settingsFiles(command).map((path): Finished => {
+function sysctl(command: CommandHost): CommandResult {
+  const applied = sysctlFiles(command).map((path): CommandResult => {
     const text = command.files.read(path)
     if (!isFound(text)) return { err: `sysctl: cannot open "${path}": No such file or directory\n`, code: 1 }
     const lines = text.split('\n').filter((line) => /^\s*[^#;\s]/.test(line))
-    const { out = '', ...rest } = set(command, lines)
+    const { out = '', ...rest } = applySysctls(command, lines)
     return { out: `${command.argv[1] === '-p' ? '' : `* Applying ${path} ...\n`}${out}`, ...rest }
   })
   if (applied.length === 0)
-    return set(
+    return applySysctls(
       command,
       command.argv.slice(1).filter((word) => !word.startsWith('-')),
     )
-  const err = applied.map((one) => one.err ?? '').join('')
-  return { out: applied.map((one) => one.out ?? '').join(''), err, ...(err && { code: 1 }) }
+  const err = applied.map((result) => result.err ?? '').join('')
+  return { out: applied.map((result) => result.out ?? '').join(''), err, ...(err && { code: 1 }) }
 }
 
 /**
  * Prints sysctls (`NAME`) or sets them (`NAME=VALUE`). A Pod sees the sysctls of its securityContext; setting them
  * works on a machine.
  */
-function set({ argv, files }: CommandHost, words: readonly string[]): Finished {
-  const told = words.map((word) => {
+function applySysctls({ argv, files }: CommandHost, items: readonly string[]): CommandResult {
+  const results = items.map((word) => {
     const [name = '', value] = word.trim().split(/ *= */)
-    if (!isFound(files.read(settingPath(name)))) return { err: `sysctl: error: '${name}' is an unknown key\n` }
-    const failed = value === undefined ? undefined : files.write(settingPath(name), `${value}\n`)
+    if (!isFound(files.read(sysctlPath(name)))) return { err: `sysctl: error: '${name}' is an unknown key\n` }
+    const failed = value === undefined ? undefined : files.write(sysctlPath(name), `${value}\n`)
     if (failed) return { err: `sysctl: error setting key '${name}': ${failed.failure}\n` }
-    return { out: `${argv.includes('-n') ? '' : `${name} = `}${String(files.read(settingPath(name))).trimEnd()}\n` }
+    return { out: `${argv.includes('-n') ? '' : `${name} = `}${String(files.read(sysctlPath(name))).trimEnd()}\n` }
   })
-  const [out, err] = [told.map((one) => one.out ?? '').join(''), told.map((one) => one.err ?? '').join('')]
+  const [out, err] = [
+    results.map((result) => result.out ?? '').join(''),
+    results.map((result) => result.err ?? '').join(''),
+  ]
   return { out, err, ...(err && { code: 1 }) }
 }
 
 /** Picks BIND's nslookup if the image has dig, and busybox's otherwise. */
 function nslookupOf(host: NodeHost) {
   if (host.files().lstat('/bin/dig')) return bindNslookup
-  return hasOldLookup(host.kernel().container.image) ? lookUpNameOfOld : lookUpName
+  return hasLegacyNslookup(host.kernel().container.image) ? legacyBusyboxNslookup : busyboxNslookup
 }
 
-const OWN: Readonly<Record<string, Make>> = {
-  ls: (host) => atOnce((command) => listFiles(host, command)),
-  env: environmentBy('env'),
-  printenv: environmentBy('printenv'),
-  hostname: ofItself(hostname),
-  id: ofItself(id),
-  whoami: ofItself(whoami),
-  uname: ofItself(uname),
+const CONTAINER_COMMANDS: Readonly<Record<string, CommandFactory>> = {
+  ls: (host) => simpleCommand((command) => listFiles(host, command)),
+  env: envCommand('env'),
+  printenv: envCommand('printenv'),
+  hostname: identityCommand(hostname),
+  id: identityCommand(id),
+  whoami: identityCommand(whoami),
+  uname: identityCommand(uname),
   wget,
   curl,
-  nslookup: saying((host, { argv }) => nslookupOf(host)(host, argv)),
+  nslookup: instantCommand((host, { argv }) => nslookupOf(host)(host, argv)),
   nc: netcat,
-  dig: saying(dig),
-  getent: saying(getent),
-  mount: saying(mount),
-  sysctl: saying((_host, command) => sysctl(command)),
+  dig: instantCommand(dig),
+  getent: instantCommand(getent),
+  mount: instantCommand(mount),
+  sysctl: instantCommand((_host, command) => sysctl(command)),
   tar,
 }
 
 /** Containers run in the C locale, so messages use ASCII quotes. */
-const PLAIN_QUOTES: Rewording = [[/[‘’]/g, "'"]]
+const PLAIN_QUOTES: Replacements = [[/[‘’]/g, "'"]]
 
 const NO_FILE = '(No such file or directory|Permission denied)'
 
-const cannotOpen = (name: string): Rewording => [
+const cannotOpen = (name: string): Replacements => [
   [new RegExp(`^${name}: (?!can't)(.*?): ${NO_FILE}$`, 'gm'), `${name}: can't open '$1': $2`],
 ]
 
 /** Rewrites GNU error messages to their busybox equivalents. */
-const BUSYBOX_WORDS: Readonly<Record<string, Rewording>> = {
+const BUSYBOX_MESSAGES: Readonly<Record<string, Replacements>> = {
   cat: [...cannotOpen('cat'), [/^cat: .*: Is a directory$/gm, 'cat: read error: Is a directory']],
   chmod: [[/^chmod: invalid mode: (.*)\n.*$/gm, 'chmod: invalid mode $1']],
   cp: [
@@ -198,22 +201,22 @@ const BUSYBOX_WORDS: Readonly<Record<string, Rewording>> = {
   touch: [[/^touch: cannot touch '(.*?)': (.*)$/gm, 'touch: $1: $2']],
 }
 
-type Rewording = readonly (readonly [RegExp, string])[]
+type Replacements = readonly (readonly [RegExp, string])[]
 
-const reworded = (command: Command, words: Rewording): Command => ({
+const withRewrittenErrors = (command: Command, items: Replacements): Command => ({
   ...command,
   run: (state, input, host) => {
     const [next, output] = command.run(state, input, host)
     const { stderr } = output
-    const inItsWords = (text: string) => words.reduce((said, [pattern, own]) => said.replace(pattern, own), text)
-    return [next, stderr ? { ...output, stderr: inItsWords(stderr) } : output]
+    const rewrite = (text: string) => items.reduce((message, [pattern, own]) => message.replace(pattern, own), text)
+    return [next, stderr ? { ...output, stderr: rewrite(stderr) } : output]
   },
 })
 
-function shared(name: string, { files }: NodeHost): Command | undefined {
+function sharedCommand(name: string, { files }: NodeHost): Command | undefined {
   const command = Object.hasOwn(COMMANDS, name) ? COMMANDS[name] : undefined
-  const own = files().lstat(BUSYBOX_PATH) ? (BUSYBOX_WORDS[name] ?? []) : []
-  return command && reworded(command, [...PLAIN_QUOTES, ...own])
+  const own = files().lstat(BUSYBOX_PATH) ? (BUSYBOX_MESSAGES[name] ?? []) : []
+  return command && withRewrittenErrors(command, [...PLAIN_QUOTES, ...own])
 }
 
 function programInput(input: CommandInput): ProgramInput {
@@ -230,7 +233,7 @@ const asCommand = (program: NodeProgram, host: NodeHost): Command => ({
       argv: command.argv,
       environment: Object.entries(command.environment),
       isFirst: false,
-      ...(host.isFirst && { isOfFirst: true }),
+      ...(host.isFirst && { isChildOfInit: true }),
     }
     const [next, output] = program.run(state ?? undefined, programInput(input), own)
     if (output.memory && output.memory > (memoryLimitOf(host) || Number.POSITIVE_INFINITY))
@@ -254,7 +257,7 @@ const KILLED = 137
 const FOREVER = 1e12
 
 /** Programs that are installed on machines as well as in images. */
-const ON_MACHINES: ReadonlyMap<string, NodeProgram> = new Map(
+const HOST_PROGRAMS: ReadonlyMap<string, NodeProgram> = new Map(
   Object.entries({ etcdctl, etcdutl } as Record<string, NodeProgram>),
 )
 
@@ -262,10 +265,10 @@ export function containerCommand(name: string, host: NodeHost): Command | undefi
   const program = host.executable(name)
   if (program) return asCommand(program, host)
   if (!host.files().lstat(`/bin/${name}`)) return undefined
-  if (ON_MACHINES.has(name)) return asCommand(ON_MACHINES.get(name)!, host)
-  const make = Object.hasOwn(OWN, name) ? OWN[name] : undefined
-  return tellingOfOptions(name, make?.(host) ?? shared(name, host) ?? toolNamed(name, host))
+  if (HOST_PROGRAMS.has(name)) return asCommand(HOST_PROGRAMS.get(name)!, host)
+  const factory = Object.hasOwn(CONTAINER_COMMANDS, name) ? CONTAINER_COMMANDS[name] : undefined
+  return warnAboutIgnoredOptions(name, factory?.(host) ?? sharedCommand(name, host) ?? createTool(name, host))
 }
 
 export const commandNames = (): readonly string[] =>
-  [...new Set([...Object.keys(OWN), ...Object.keys(COMMANDS)])].sort()
+  [...new Set([...Object.keys(CONTAINER_COMMANDS), ...Object.keys(COMMANDS)])].sort()

@@ -8,15 +8,15 @@
  * flags. kube-proxy's rules exist even without its Pod.
  */
 
-import { healthy, isHealthCheck } from '../../images/grpc-health.ts'
+import { healthCheckResponse, isHealthCheck } from '../../images/grpc-health.ts'
 import { isFetchFailure, type ProgramOutput } from '../../images/program.ts'
-import { readSchedulerFile } from '../../images/scheduler-file.ts'
-import { fileProblem } from '../../images/server-files.ts'
-import { isProbe, plain, serving } from '../../images/web-server.ts'
+import { parseSchedulerConfig } from '../../images/scheduler-file.ts'
+import { validateConfigFile } from '../../images/server-files.ts'
+import { httpServer, isProbe, textResponse } from '../../images/web-server.ts'
 import { type HttpRequest, type HttpResponse, pathOf } from '../../std/http.ts'
 import { klogLine } from '../../std/klog.ts'
 import { EPOCH, type Millis, microTimestamp, seconds } from '../../std/time.ts'
-import { chosenIn } from '../proxy/choice.ts'
+import { parseProxyConfig } from '../proxy/choice.ts'
 import type { NodeHost, NodeProgram } from './node-host.ts'
 
 /** The value of a flag, `--kubeconfig=/etc/…` */
@@ -24,9 +24,9 @@ const flagOf = ({ argv }: NodeHost, name: string): string | undefined =>
   argv.find((word) => word.startsWith(`--${name}=`))?.slice(name.length + 3)
 
 /** Flags that name files, in the order in which they are read, each with its error prefix. */
-type Named = readonly (readonly [flag: string, says: string])[]
+type FileFlags = readonly (readonly [flag: string, says: string])[]
 
-const API_SERVER: Named = [
+const API_SERVER: FileFlags = [
   ['tls-cert-file', 'open'],
   ['tls-private-key-file', 'open'],
   ['service-account-signing-key-file', 'failed to parse service-account-issuer-key-file: open'],
@@ -40,7 +40,7 @@ const API_SERVER: Named = [
 
 const DELEGATED = 'failed to get delegated authentication kubeconfig: '
 
-const CONTROLLER_MANAGER: Named = [
+const CONTROLLER_MANAGER: FileFlags = [
   ['kubeconfig', 'stat'],
   ['authentication-kubeconfig', `${DELEGATED}${DELEGATED}stat`],
   ['client-ca-file', 'unable to load client CA provider: open'],
@@ -48,13 +48,13 @@ const CONTROLLER_MANAGER: Named = [
   ['authorization-kubeconfig', 'failed to get delegated authorization kubeconfig: stat'],
 ]
 
-const SCHEDULER: Named = [
+const SCHEDULER: FileFlags = [
   ['kubeconfig', 'stat'],
   ['authentication-kubeconfig', `${DELEGATED}${DELEGATED}stat`],
   ['authorization-kubeconfig', 'failed to get delegated authorization kubeconfig: stat'],
 ]
 
-const ETCD: Named = [
+const ETCD: FileFlags = [
   ['peer-cert-file', 'discovery failed'],
   ['peer-key-file', 'discovery failed'],
   ['peer-trusted-ca-file', 'discovery failed'],
@@ -63,108 +63,112 @@ const ETCD: Named = [
   ['trusted-ca-file', 'listener failed'],
 ]
 
-interface Lost {
+interface MissingFile {
   readonly says: string
   readonly path: string
 }
 
-function lostIn(named: Named, host: NodeHost): Lost | undefined {
-  for (const [flag, says] of named) {
+function findMissingFile(fileFlags: FileFlags, host: NodeHost): MissingFile | undefined {
+  for (const [flag, log] of fileFlags) {
     const path = flagOf(host, flag)
-    if (path !== undefined && typeof host.files().read(path) !== 'string') return { says, path }
+    if (path !== undefined && typeof host.files().read(path) !== 'string') return { says: log, path }
   }
   return undefined
 }
 
 /** Quotes a value like klog: multi-line values become an indented block. */
-const quoted = (why: string): string =>
-  why.includes('\n') ? `<\n\t${why.trimEnd().replaceAll('\n', '\n\t')}\n >` : JSON.stringify(why)
+const klogQuote = (reason: string): string =>
+  reason.includes('\n') ? `<\n\t${reason.trimEnd().replaceAll('\n', '\n\t')}\n >` : JSON.stringify(reason)
 
-const failed = (host: NodeHost, why: string): string =>
-  klogLine('E', EPOCH + host.now(), 'run.go:72', `"command failed" err=${quoted(why)}`)
+const commandFailed = (host: NodeHost, reason: string): string =>
+  klogLine('E', EPOCH + host.now(), 'run.go:72', `"command failed" err=${klogQuote(reason)}`)
 
-const missing =
-  (named: Named) =>
+const checkFiles =
+  (fileFlags: FileFlags) =>
   (host: NodeHost): string | undefined => {
-    const lost = lostIn(named, host)
-    return lost && failed(host, `${lost.says} ${lost.path}: no such file or directory`)
+    const missingFile = findMissingFile(fileFlags, host)
+    return missingFile && commandFailed(host, `${missingFile.says} ${missingFile.path}: no such file or directory`)
   }
 
-function missingForEtcd(host: NodeHost): string | undefined {
-  const lost = lostIn(ETCD, host)
-  if (!lost) return undefined
-  const caller = `etcdmain/etcd.go:${lost.says === 'discovery failed' ? 183 : 198}`
-  const error = `open ${lost.path}: no such file or directory`
-  return `${JSON.stringify({ level: 'fatal', ts: microTimestamp(host.now()), caller, msg: lost.says, error })}\n`
+function checkEtcdFiles(host: NodeHost): string | undefined {
+  const missingFile = findMissingFile(ETCD, host)
+  if (!missingFile) return undefined
+  const caller = `etcdmain/etcd.go:${missingFile.says === 'discovery failed' ? 183 : 198}`
+  const error = `open ${missingFile.path}: no such file or directory`
+  return `${JSON.stringify({ level: 'fatal', ts: microTimestamp(host.now()), caller, msg: missingFile.says, error })}\n`
 }
 
-const HEALTH: ReadonlySet<string> = new Set(['/healthz', '/livez', '/readyz'])
+const HEALTH_PATHS: ReadonlySet<string> = new Set(['/healthz', '/livez', '/readyz'])
 
 /** Forwards requests to the simulated component, which has the stored data. */
-const answeredBy =
+const forwardTo =
   (component: 'etcd' | 'kube-apiserver') =>
   (request: HttpRequest, host: NodeHost): HttpResponse => {
-    if (isHealthCheck(request) && component === 'etcd') return healthy()
-    if (isProbe(request) && component === 'etcd') return plain('ok')
+    if (isHealthCheck(request) && component === 'etcd') return healthCheckResponse()
+    if (isProbe(request) && component === 'etcd') return textResponse('ok')
     const { turn } = host.kernel()
-    const asked = isProbe(request) ? { ...request, isSecure: true } : request
-    const answer = turn.at.outside!().component(turn.machine.name, component, asked)
-    return isProbe(request) && answer.code !== 200 ? plain('etcd failed: reason withheld', 500) : answer
+    const forwarded = isProbe(request) ? { ...request, isSecure: true } : request
+    const answer = turn.at.outside!().component(turn.machine.name, component, forwarded)
+    return isProbe(request) && answer.code !== 200 ? textResponse('etcd failed: reason withheld', 500) : answer
   }
 
 const health = (request: HttpRequest): HttpResponse =>
-  HEALTH.has(pathOf(request)) ? plain('ok') : plain('404 page not found\n', 404)
+  HEALTH_PATHS.has(pathOf(request)) ? textResponse('ok') : textResponse('404 page not found\n', 404)
 
 /** Startup depends on files, so the program has no precomputed start output. */
-function starting(ports: readonly number[], answer: Answer, hindrance: Hindrance): NodeProgram<string> {
-  const instead = (host: NodeHost) => {
-    const why = hindrance(host)
-    return why === undefined ? undefined : { stderr: why, exit: 1 }
+function componentProgram(ports: readonly number[], answer: Handler, checkStartup: StartupCheck): NodeProgram<string> {
+  const earlyExit = (host: NodeHost) => {
+    const reason = checkStartup(host)
+    return reason === undefined ? undefined : { stderr: reason, exit: 1 }
   }
-  const { beginning: _, ...program } = serving({ ports, answer, instead })
+  const { beginning: _, ...program } = httpServer({ ports, answer, instead: earlyExit })
   return program
 }
 
-type Answer = (request: HttpRequest, host: NodeHost) => HttpResponse
-type Hindrance = (host: NodeHost) => string | undefined
+type Handler = (request: HttpRequest, host: NodeHost) => HttpResponse
+type StartupCheck = (host: NodeHost) => string | undefined
 
 /** How long kube-apiserver tries to reach etcd before it exits. */
-const PATIENCE: Millis = seconds(20)
-const RETRY: Millis = seconds(1)
+const ETCD_CONNECT_TIMEOUT: Millis = seconds(20)
+const ETCD_RETRY_INTERVAL: Millis = seconds(1)
 
 const CONNECTING = 'connecting since '
 
 /** Whether the first address in `--etcd-servers` accepts connections. */
-function findsEtcd(host: NodeHost): boolean {
+function canReachEtcd(host: NodeHost): boolean {
   const [, address = '', port = ''] = /^https?:\/\/([^:]+):(\d+)/.exec(flagOf(host, 'etcd-servers') ?? '') ?? []
   const request = { method: 'GET', path: '/health', headers: [], body: '', remote: '', local: `${address}:${port}` }
   return !isFetchFailure(host.fetch(address, Number(port), request))
 }
 
 /** Flags that name configuration files which are validated at startup. */
-const TOLD = ['encryption-provider-config', 'audit-policy-file']
+const CONFIG_FILE_FLAGS = ['encryption-provider-config', 'audit-policy-file']
 
-function wrongFile(host: NodeHost): string | undefined {
-  for (const flag of TOLD) {
+function checkConfigFiles(host: NodeHost): string | undefined {
+  for (const flag of CONFIG_FILE_FLAGS) {
     const path = flagOf(host, flag)
     const text = path === undefined ? undefined : host.files().read(path)
-    const why = path && fileProblem(flag, path, typeof text === 'string' ? text : undefined)
-    if (why) return failed(host, why)
+    const reason = path && validateConfigFile(flag, path, typeof text === 'string' ? text : undefined)
+    if (reason) return commandFailed(host, reason)
   }
   return undefined
 }
 
 /** With `--config`, the scheduler ignores `--kubeconfig`. */
-function schedulerProblem(host: NodeHost): string | undefined {
+function checkSchedulerConfig(host: NodeHost): string | undefined {
   const path = flagOf(host, 'config')
-  if (path === undefined) return missing(SCHEDULER)(host)
+  if (path === undefined) return checkFiles(SCHEDULER)(host)
   const text = host.files().read(path)
-  if (typeof text !== 'string') return failed(host, `open ${path}: no such file or directory`)
-  const read = readSchedulerFile(text)
-  return 'problem' in read ? failed(host, read.problem) : missing(SCHEDULER.slice(1))(host)
+  if (typeof text !== 'string') return commandFailed(host, `open ${path}: no such file or directory`)
+  const read = parseSchedulerConfig(text)
+  return 'problem' in read ? commandFailed(host, read.problem) : checkFiles(SCHEDULER.slice(1))(host)
 }
 
-const server = starting([6443], answeredBy('kube-apiserver'), (host) => missing(API_SERVER)(host) ?? wrongFile(host))
+const server = componentProgram(
+  [6443],
+  forwardTo('kube-apiserver'),
+  (host) => checkFiles(API_SERVER)(host) ?? checkConfigFiles(host),
+)
 
 /** kube-apiserver does not listen until it has connected to etcd. */
 const apiServer: NodeProgram<string> = {
@@ -172,17 +176,18 @@ const apiServer: NodeProgram<string> = {
   run: (state, input, host) => {
     const isConnecting = state?.startsWith(CONNECTING) ?? false
     if (input.type !== 'start' && !(isConnecting && input.type === 'woke')) return server.run(state, input, host)
-    const begun = server.run(undefined, { type: 'start' }, host)
-    if (begun[1].exit !== undefined || findsEtcd(host)) return begun
+    const started = server.run(undefined, { type: 'start' }, host)
+    if (started[1].exit !== undefined || canReachEtcd(host)) return started
     const since = isConnecting ? Number(state!.slice(CONNECTING.length)) : host.now()
-    if (host.now() - since < PATIENCE) return [`${CONNECTING}${since}`, { wakeAt: host.now() + RETRY }]
-    return ['', { stderr: failed(host, 'error creating storage factory: context deadline exceeded'), exit: 1 }]
+    if (host.now() - since < ETCD_CONNECT_TIMEOUT)
+      return [`${CONNECTING}${since}`, { wakeAt: host.now() + ETCD_RETRY_INTERVAL }]
+    return ['', { stderr: commandFailed(host, 'error creating storage factory: context deadline exceeded'), exit: 1 }]
   },
 }
 
 const METRICS_PORT = 10_249
 
-const proxy = serving({ ports: [METRICS_PORT, 10_256], answer: health })
+const proxy = httpServer({ ports: [METRICS_PORT, 10_256], answer: health })
 
 const MODES = ['iptables', 'ipvs', 'nftables']
 
@@ -192,27 +197,28 @@ const UNKNOWN_MODE =
 const DEPRECATED =
   "The ipvs proxier is now deprecated and may be removed in a future release. Please use 'nftables' instead."
 
-const LINES: Readonly<Record<string, number>> = { iptables: 137, ipvs: 194, nftables: 254 }
+const LOG_LINE_NUMBERS: Readonly<Record<string, number>> = { iptables: 137, ipvs: 194, nftables: 254 }
 
 /**
  * Validates and logs the proxy mode. The machine's network stack reads the mode and the IPVS scheduler from the
  * returned state.
  */
-function proxyBegins(host: NodeHost): readonly [string, ProgramOutput] {
+function startProxy(host: NodeHost): readonly [string, ProgramOutput] {
   const path = flagOf(host, 'config') ?? ''
   const text = host.files().read(path)
   if (path && typeof text !== 'string')
-    return ['', { stderr: failed(host, `failed complete: open ${path}: no such file or directory`), exit: 1 }]
-  const { mode, scheduler } = chosenIn(typeof text === 'string' ? text : '')
-  const wrong = `KubeProxyConfiguration.Mode.ProxyMode: Invalid value: ${JSON.stringify(mode)}: ${UNKNOWN_MODE}`
-  if (mode && !MODES.includes(mode)) return ['', { stderr: failed(host, `failed validate: ${wrong}`), exit: 1 }]
+    return ['', { stderr: commandFailed(host, `failed complete: open ${path}: no such file or directory`), exit: 1 }]
+  const { mode, scheduler } = parseProxyConfig(typeof text === 'string' ? text : '')
+  const invalidMode = `KubeProxyConfiguration.Mode.ProxyMode: Invalid value: ${JSON.stringify(mode)}: ${UNKNOWN_MODE}`
+  if (mode && !MODES.includes(mode))
+    return ['', { stderr: commandFailed(host, `failed validate: ${invalidMode}`), exit: 1 }]
   const used = mode || 'iptables'
-  const says = (level: 'E' | 'I', line: number, words: string) =>
-    klogLine(level, EPOCH + host.now(), `server_linux.go:${line}`, JSON.stringify(words))
+  const log = (level: 'E' | 'I', line: number, message: string) =>
+    klogLine(level, EPOCH + host.now(), `server_linux.go:${line}`, JSON.stringify(message))
   const stderr = [
-    ...(mode ? [] : [says('I', 49, 'Using iptables proxy')]),
-    says('I', LINES[used]!, `Using ${used} Proxier`),
-    ...(used === 'ipvs' ? [says('E', 196, DEPRECATED)] : []),
+    ...(mode ? [] : [log('I', 49, 'Using iptables proxy')]),
+    log('I', LOG_LINE_NUMBERS[used]!, `Using ${used} Proxier`),
+    ...(used === 'ipvs' ? [log('E', 196, DEPRECATED)] : []),
   ]
   return [`${used} ${scheduler || 'rr'}`, { stderr: stderr.join('') }]
 }
@@ -220,19 +226,19 @@ function proxyBegins(host: NodeHost): readonly [string, ProgramOutput] {
 const kubeProxy: NodeProgram<string> = {
   ignoresEnvironment: true,
   run: (state, input, host) => {
-    const isAsked = input.type === 'http' && input.port === METRICS_PORT && pathOf(input.request) === '/proxyMode'
-    if (isAsked) return [state ?? '', { response: plain((state ?? '').split(' ', 1)[0]!) }]
+    const isModeRequest = input.type === 'http' && input.port === METRICS_PORT && pathOf(input.request) === '/proxyMode'
+    if (isModeRequest) return [state ?? '', { response: textResponse((state ?? '').split(' ', 1)[0]!) }]
     const [, output] = proxy.run(state, input, host)
     if (input.type !== 'start' || output.exit !== undefined) return [state ?? '', output]
-    const [begun, said] = proxyBegins(host)
-    return [begun, { ...output, ...said }]
+    const [started, startOutput] = startProxy(host)
+    return [started, { ...output, ...startOutput }]
   },
 }
 
 export const CONTROL_PLANE: Readonly<Record<string, NodeProgram<string>>> = {
-  etcd: starting([2379, 2380, 2381], answeredBy('etcd'), missingForEtcd),
+  etcd: componentProgram([2379, 2380, 2381], forwardTo('etcd'), checkEtcdFiles),
   'kube-apiserver': apiServer,
-  'kube-controller-manager': starting([10_257], health, missing(CONTROLLER_MANAGER)),
-  'kube-scheduler': starting([10_259], health, schedulerProblem),
+  'kube-controller-manager': componentProgram([10_257], health, checkFiles(CONTROLLER_MANAGER)),
+  'kube-scheduler': componentProgram([10_259], health, checkSchedulerConfig),
   'kube-proxy': kubeProxy,
 }

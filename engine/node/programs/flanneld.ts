@@ -6,28 +6,29 @@
  */
 
 import type { Node } from '../../api/types.generated.ts'
-import { type ProgramOutput, unhandled } from '../../images/program.ts'
+import { defaultSignalAction, type ProgramOutput } from '../../images/program.ts'
 import { klogLine } from '../../std/klog.ts'
 import { EPOCH } from '../../std/time.ts'
 import { startFlannel } from '../node.ts'
 import type { NodeHost, NodeProgram } from './node-host.ts'
 
-function join(host: NodeHost): ProgramOutput {
+function joinOverlay(host: NodeHost): ProgramOutput {
   const { turn } = host.kernel()
   const { name, network } = turn.machine
-  const range = turn.at.view.get<Node>('nodes', name)?.spec?.podCIDR
-  if (range === undefined) {
-    const why = `Error registering network: failed to acquire lease: node "${name}" pod cidr not assigned`
-    return { stderr: klogLine('E', EPOCH + host.now(), 'main.go:359', why), exit: 1 }
+  const podCidr = turn.at.view.get<Node>('nodes', name)?.spec?.podCIDR
+  if (podCidr === undefined) {
+    const message = `Error registering network: failed to acquire lease: node "${name}" pod cidr not assigned`
+    return { stderr: klogLine('E', EPOCH + host.now(), 'main.go:359', message), exit: 1 }
   }
-  if (!network.overlay) startFlannel(turn, range)
+  if (!network.overlay) startFlannel(turn, podCidr)
   return {}
 }
 
 export const flanneld: NodeProgram<null> = {
   ignoresEnvironment: true,
   run: (_state, input, host) => {
-    if (input.type === 'signal') return [null, input.signal === 'SIGTERM' ? { exit: 0 } : unhandled(input.signal, host)]
-    return [null, input.type === 'start' ? join(host) : {}]
+    if (input.type === 'signal')
+      return [null, input.signal === 'SIGTERM' ? { exit: 0 } : defaultSignalAction(input.signal, host)]
+    return [null, input.type === 'start' ? joinOverlay(host) : {}]
   },
 }

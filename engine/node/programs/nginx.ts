@@ -5,7 +5,7 @@
  * Left out: configuration written inside the container.
  */
 
-import { isAsked, page, serving } from '../../images/web-server.ts'
+import { htmlResponse, httpServer, isControlCommand } from '../../images/web-server.ts'
 import type { HttpRequest, HttpResponse } from '../../std/http.ts'
 import { pathOf } from '../../std/http.ts'
 import { part } from '../../std/part.ts'
@@ -13,41 +13,41 @@ import type { NodeHost, NodeProgram } from './node-host.ts'
 
 const seldom = part<typeof import('./seldom.ts')>('programs')
 
-const ROOT = '/usr/share/nginx/html'
+const DOCUMENT_ROOT = '/usr/share/nginx/html'
 
 function answer(request: HttpRequest, host: NodeHost, name: string): HttpResponse {
-  const found = pageFor(request, host)
-  return { ...found, headers: [['Server', name], ...(found.headers ?? [])] }
+  const response = pageFor(request, host)
+  return { ...response, headers: [['Server', name], ...(response.headers ?? [])] }
 }
 
 function pageFor(request: HttpRequest, host: NodeHost): HttpResponse {
   const path = pathOf(request)
   const file = path.endsWith('/') ? `${path}index.html` : path
-  const text = host.files().read(`${ROOT}${file}`)
-  return typeof text === 'string' ? page(text) : seldom().nginxError(404)
+  const text = host.files().read(`${DOCUMENT_ROOT}${file}`)
+  return typeof text === 'string' ? htmlResponse(text) : seldom().nginxError(404)
 }
 
 const bannerOf = (name: string): string =>
   `/docker-entrypoint.sh: Configuration complete; ready for start up\n${name}: start worker processes\n`
 
-const CONFIGURATION = '/etc/nginx'
+const CONFIG_DIR = '/etc/nginx'
 
 export function nginx(version: string): NodeProgram<string> {
   const name = `nginx/${version}`
-  const plain = serving<NodeHost>({
+  const defaultServer = httpServer<NodeHost>({
     ports: [80],
     banner: bannerOf(name),
     answer: (request, host) => answer(request, host, name),
-    log: (...access) => seldom().accessLine(...access),
-    instead: (host) => seldom().nginxInstead(host, name),
+    log: (...access) => seldom().formatAccessLogLine(...access),
+    instead: (host) => seldom().nginxEarlyExit(host, name),
   })
-  const isConfigured = (host: NodeHost) => host.files().mounts.some(({ at }) => at.startsWith(CONFIGURATION))
+  const isConfigured = (host: NodeHost) => host.files().mounts.some(({ at }) => at.startsWith(CONFIG_DIR))
   return {
-    ...plain,
-    readsBelow: CONFIGURATION,
+    ...defaultServer,
+    configDir: CONFIG_DIR,
     run: (state, input, host) =>
-      isConfigured(host) && !isAsked(host.argv)
+      isConfigured(host) && !isControlCommand(host.argv)
         ? seldom().configuredNginx(name)(state, input, host)
-        : plain.run(state, input, host),
+        : defaultServer.run(state, input, host),
   }
 }

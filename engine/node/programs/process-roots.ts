@@ -6,34 +6,34 @@
  */
 
 import type { FileTree } from '../../images/file-tree.ts'
-import { withUsualFiles } from './nginx/usual-files.ts'
+import { withDefaultNginxFiles } from './nginx/usual-files.ts'
 import type { NodeHost } from './node-host.ts'
 import { filesOfProcess } from './tools/processes.ts'
 
 const ROOT = /^\/proc\/(\d+)\/root(\/.*)?$/
 
 /** Returns the file tree that a path refers to and the path within it. */
-function behind(host: NodeHost, own: FileTree, path: string): readonly [FileTree, string] {
+function resolveRoot(host: NodeHost, base: FileTree, path: string): readonly [FileTree, string] {
   const [, pid, inside = ''] = path.startsWith('/proc/') ? (ROOT.exec(path) ?? []) : []
   const tree = pid === undefined ? undefined : filesOfProcess(host, Number(pid))
-  return tree ? [tree, inside] : [own, path]
+  return tree ? [tree, inside] : [base, path]
 }
 
-function withRoots(host: NodeHost, own: FileTree): FileTree {
-  const through =
-    <Found>(look: (tree: FileTree, path: string) => Found) =>
+function withRoots(host: NodeHost, base: FileTree): FileTree {
+  const redirected =
+    <Found>(operation: (tree: FileTree, path: string) => Found) =>
     (path: string): Found =>
-      look(...behind(host, own, path))
+      operation(...resolveRoot(host, base, path))
   return {
-    ...own,
-    stat: through((tree, path) => tree.stat(path)),
-    lstat: through((tree, path) => tree.lstat(path)),
-    read: through((tree, path) => tree.read(path)),
-    list: through((tree, path) => tree.list(path)),
+    ...base,
+    stat: redirected((tree, path) => tree.stat(path)),
+    lstat: redirected((tree, path) => tree.lstat(path)),
+    read: redirected((tree, path) => tree.read(path)),
+    list: redirected((tree, path) => tree.list(path)),
   }
 }
 
-export function withProcessRoots(plain: NodeHost): NodeHost {
-  const host = withUsualFiles(plain)
+export function withProcessRoots(baseHost: NodeHost): NodeHost {
+  const host = withDefaultNginxFiles(baseHost)
   return { ...host, files: () => withRoots(host, host.files()) }
 }

@@ -50,13 +50,13 @@ import { shell } from './shell.ts'
 import { standInHook, standInProbe } from './stand-in/exec.ts'
 import { standInServer } from './stand-in/server.ts'
 
-export { accessLine } from '../../images/access-log.ts'
+export { formatAccessLogLine } from '../../images/access-log.ts'
 export { errorPage as nginxError } from '../../images/nginx/sites.ts'
 export { standInFor } from '../../images/stand-in/choice.ts'
-export { configuredNginx, nginxInstead } from './nginx/instead.ts'
+export { configuredNginx, nginxEarlyExit } from './nginx/instead.ts'
 export { standIn } from './stand-in.ts'
 
-export const SELDOM: Readonly<Record<string, NodeProgram>> = {
+export const PROGRAMS: Readonly<Record<string, NodeProgram>> = {
   ...CLIENTS,
   ...CONTROL_PLANE,
   ...ZOOKEEPER,

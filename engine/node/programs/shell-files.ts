@@ -5,51 +5,51 @@
 
 import { userName } from '../../images/accounts.ts'
 import type { Mount } from '../../images/file-tree.ts'
-import { treeFiles } from '../../images/tree-files.ts'
+import { toShellFiles } from '../../images/tree-files.ts'
 import type { ShellFiles } from '../../shell/command.ts'
 import { readDevice } from '../../shell/devices.ts'
-import { rightsText } from '../kubelet/capabilities.ts'
+import { formatProcStatus } from '../kubelet/capabilities.ts'
 import { oomScoreOf } from '../kubelet/oom-score.ts'
 import { HOST } from '../slice.ts'
 import type { NodeHost } from './node-host.ts'
-import { roomIn } from './room.ts'
+import { tmpfsCapacity } from './room.ts'
 import { processesIn } from './tools/processes.ts'
 
-const FIRST_OUTPUT: ReadonlySet<string> = new Set(['/proc/1/fd/1', '/proc/1/fd/2'])
+const INIT_OUTPUT_PATHS: ReadonlySet<string> = new Set(['/proc/1/fd/1', '/proc/1/fd/2'])
 
 /** The options column of /proc/mounts. */
 export function mountOptions(host: NodeHost, mount: Mount): string {
-  const room = roomIn(host, mount)
-  const size = room === undefined ? '' : `,size=${Math.floor(room / 1024)}k,inode64,noswap`
+  const capacity = tmpfsCapacity(host, mount)
+  const size = capacity === undefined ? '' : `,size=${Math.floor(capacity / 1024)}k,inode64,noswap`
   return `${mount.readOnly ? 'ro' : 'rw'},relatime${size}`
 }
 
 /** The mounts that /proc/mounts lists. Mounts without a file system type are internal. */
-export const toldMounts = (host: NodeHost): readonly Mount[] =>
+export const visibleMounts = (host: NodeHost): readonly Mount[] =>
   host.files().mounts.filter(({ fileSystem }) => fileSystem !== '')
 
 const mountLines = (host: NodeHost): string =>
-  toldMounts(host)
+  visibleMounts(host)
     .map((mount) => {
       const { at, fileSystem } = mount
       return `${fileSystem} ${at || '/'} ${fileSystem} ${mountOptions(host, mount)} 0 0\n`
     })
     .join('')
 
-const rights = (host: NodeHost): string => {
+const procStatus = (host: NodeHost): string => {
   const { pod, container, running } = host.kernel()
-  return rightsText(pod.pod, container, running)
+  return formatProcStatus(pod.pod, container, running)
 }
 
 /** /proc/self/uid_map: the identity mapping, or a private range if the Pod has `hostUsers: false`. */
-function users(host: NodeHost): string {
+function uidMap(host: NodeHost): string {
   const { metadata, spec } = host.kernel().pod.pod
   if (spec.hostUsers !== false) return '         0          0 4294967295\n'
-  const first = MANY * (1 + Math.floor(host.draw('users', metadata.uid) * 30_000))
-  return `${'0'.padStart(10)} ${String(first).padStart(10)} ${String(MANY).padStart(10)}\n`
+  const first = USER_NAMESPACE_SIZE * (1 + Math.floor(host.draw('users', metadata.uid) * 30_000))
+  return `${'0'.padStart(10)} ${String(first).padStart(10)} ${String(USER_NAMESPACE_SIZE).padStart(10)}\n`
 }
 
-const MANY = 65_536
+const USER_NAMESPACE_SIZE = 65_536
 
 /** /proc/1/cmdline. A title that the process set itself is a single argument. */
 function commandLine(host: NodeHost): string {
@@ -60,48 +60,50 @@ function commandLine(host: NodeHost): string {
 const environment = (host: NodeHost): string => host.environment.map(([name, value]) => `${name}=${value}\0`).join('')
 
 /** Whether this is a login shell on the machine instead of a container. */
-const isLoggedIn = (host: NodeHost): boolean => host.kernel().pod.pod.metadata.uid === HOST
+const isHostShell = (host: NodeHost): boolean => host.kernel().pod.pod.metadata.uid === HOST
 
 /** /proc/self/cgroup. A container has its own cgroup namespace and sees itself at the root. */
-const controlGroup = (host: NodeHost): string =>
-  isLoggedIn(host) ? '0::/user.slice/user-0.slice/session-1.scope\n' : '0::/\n'
+const cgroupFile = (host: NodeHost): string =>
+  isHostShell(host) ? '0::/user.slice/user-0.slice/session-1.scope\n' : '0::/\n'
 
 function oomScore(host: NodeHost): string {
   const { turn, pod, container } = host.kernel()
-  return `${isLoggedIn(host) ? 0 : oomScoreOf(pod.pod, container, turn.machine.capacity.memoryBytes)}\n`
+  return `${isHostShell(host) ? 0 : oomScoreOf(pod.pod, container, turn.machine.capacity.memoryBytes)}\n`
 }
 
-const PROC: Readonly<Record<string, (host: NodeHost) => string>> = {
+const VIRTUAL_FILES: Readonly<Record<string, (host: NodeHost) => string>> = {
   '/proc/mounts': mountLines,
   '/proc/self/mounts': mountLines,
   '/proc/1/mounts': mountLines,
-  '/proc/self/cgroup': controlGroup,
+  '/proc/self/cgroup': cgroupFile,
   '/proc/1/cmdline': commandLine,
   '/proc/1/environ': environment,
   '/proc/1/oom_score_adj': oomScore,
   '/proc/self/oom_score_adj': oomScore,
-  '/proc/1/status': rights,
-  '/proc/self/status': rights,
-  '/proc/self/uid_map': users,
+  '/proc/1/status': procStatus,
+  '/proc/self/status': procStatus,
+  '/proc/self/uid_map': uidMap,
   '/proc/sys/net/ipv4/ip_unprivileged_port_start': () => '0\n',
   '/dev/null': () => '',
 }
 
 export function shellFiles(host: NodeHost): ShellFiles {
   const { files } = host
-  const plain = treeFiles(files(), ({ uid }) => userName(uid))
+  const base = toShellFiles(files(), ({ uid }) => userName(uid))
   return {
-    ...plain,
+    ...base,
     read: (path) =>
-      PROC[path]?.(host) ?? readDevice(path, host.draw, host.now) ?? (FIRST_OUTPUT.has(path) ? '' : plain.read(path)),
+      VIRTUAL_FILES[path]?.(host) ??
+      readDevice(path, host.draw, host.now) ??
+      (INIT_OUTPUT_PATHS.has(path) ? '' : base.read(path)),
     chown: (path, uid, gid) => {
       if (host.user.uid !== 0) return { failure: 'Operation not permitted' }
-      return plain.chown!(path, uid, gid)
+      return base.chown!(path, uid, gid)
     },
     write: (path, text) => {
       if (path === '/dev/null') return undefined
-      if (!FIRST_OUTPUT.has(path)) return plain.write(path, text)
-      host.writeToFirst(text)
+      if (!INIT_OUTPUT_PATHS.has(path)) return base.write(path, text)
+      host.writeToInitStdout(text)
       return undefined
     },
   }

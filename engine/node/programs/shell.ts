@@ -8,18 +8,18 @@
 
 import { baseName } from '../../images/file-tree.ts'
 import {
-  environmentOf,
+  defaultSignalAction,
+  getEnv,
   type ProgramInput,
   type ProgramOutput,
   type SignalName,
-  unhandled,
 } from '../../images/program.ts'
 import { BUSYBOX_PATH } from '../../images/registry/image-files.ts'
 import type { ShellHost, ShellInput, ShellOutput } from '../../shell/interpreter/context.ts'
-import { readInvocation } from '../../shell/invocation.ts'
+import { parseInvocation } from '../../shell/invocation.ts'
 import { parseScript } from '../../shell/parse.ts'
 import { resume, TIME_FOR_STEPS } from '../../shell/run.ts'
-import { type Frame, isIdle, MAIN, newShell, type Shell, typedAhead, withScript } from '../../shell/state.ts'
+import { type Frame, isIdle, MAIN_TASK, newShell, type Shell, takeTypeAhead, withScript } from '../../shell/state.ts'
 import type { Script } from '../../shell/syntax.ts'
 import { END_OF_INPUT, INTERRUPT } from '../../std/control-keys.ts'
 import { type Millis, seconds } from '../../std/time.ts'
@@ -37,7 +37,7 @@ interface ShellState {
   readonly unfinished: string
   /** The script is CPU-bound. */
   readonly isBusy?: true
-  readonly loop?: Loop
+  readonly loop?: LoopDetector
   /** The ports of servers that the script started, by task ID. */
   readonly ports?: Readonly<Record<number, readonly number[]>>
 }
@@ -46,7 +46,7 @@ interface ShellState {
  * Cycle detection for a busy shell. If it returns to a saved state without reading anything external, it loops forever
  * and need not be run again.
  */
-interface Loop {
+interface LoopDetector {
   readonly text: string
   /** The time slices left until the saved state is replaced, and the current window size. */
   readonly left: number
@@ -57,9 +57,9 @@ interface Loop {
 
 const SHELLS: ReadonlySet<string> = new Set(['sh', 'ash', 'bash', 'dash', 'zsh'])
 
-const quoted = (word: string): string => `'${word.replaceAll("'", "'\\''")}'`
+const shellQuote = (word: string): string => `'${word.replaceAll("'", "'\\''")}'`
 
-interface Line {
+interface Invocation {
   readonly name: string
   /** Undefined if the shell reads commands from stdin. */
   readonly script: string | undefined
@@ -69,9 +69,9 @@ interface Line {
 const unknownOption = (name: string, letter: string): string =>
   baseName(name) === 'bash' ? `${name}: -${letter}: invalid option` : `${name}: illegal option -${letter}`
 
-function shellLine(name: string, args: readonly string[], host: NodeHost): Line {
-  const { prelude, from, rest, unknown } = readInvocation(args)
-  if (unknown) return { name, script: `echo ${quoted(unknownOption(name, unknown))} >&2; exit 2`, positional: [] }
+function parseShellArgs(name: string, args: readonly string[], host: NodeHost): Invocation {
+  const { prelude, from, rest, unknown } = parseInvocation(args)
+  if (unknown) return { name, script: `echo ${shellQuote(unknownOption(name, unknown))} >&2; exit 2`, positional: [] }
   if (from === 'word') return { name: rest[1] ?? name, script: `${prelude}${rest[0] ?? ''}`, positional: rest.slice(2) }
   if (from === 'input') return { name, script: undefined, positional: rest }
   const [file = '', ...positional] = rest
@@ -92,69 +92,71 @@ function scriptAt({ files }: NodeHost, path: string): string | undefined {
 }
 
 /** Derives the script and its arguments from the process's command line. */
-function lineOf(host: NodeHost): Line {
+function invocationOf(host: NodeHost): Invocation {
   const [first = 'sh', ...args] = host.argv
   const name = baseName(first)
-  if (SHELLS.has(name)) return shellLine(first, args, host)
-  if (name === 'busybox' && args[0] && SHELLS.has(args[0])) return shellLine(args[0], args.slice(1), host)
+  if (SHELLS.has(name)) return parseShellArgs(first, args, host)
+  if (name === 'busybox' && args[0] && SHELLS.has(args[0])) return parseShellArgs(args[0], args.slice(1), host)
   const words = name === 'busybox' ? args : isApplet(first) ? [name, ...args] : host.argv
-  const path = first.includes('/') ? first : PATH.map((place) => `${place}/${first}`).find((one) => scriptAt(host, one))
+  const path = first.includes('/')
+    ? first
+    : PATH.map((dir) => `${dir}/${first}`).find((candidate) => scriptAt(host, candidate))
   const script = path && scriptAt(host, path)
   if (script) return { name: path, script, positional: args }
-  return { name: 'sh', script: words.map(quoted).join(' '), positional: [] }
+  return { name: 'sh', script: words.map(shellQuote).join(' '), positional: [] }
 }
 
-function begin(host: NodeHost): ShellState | ProgramOutput {
-  const { name, script, positional } = lineOf(host)
+function start(host: NodeHost): ShellState | ProgramOutput {
+  const { name, script, positional } = invocationOf(host)
   const environment = { ...Object.fromEntries(host.environment), SHLVL: '1' }
   const shell = newShell({ name, environment, directory: host.workingDirectory, positional })
   if (script === undefined) return host.hasInput ? { shell, interactive: true, unfinished: '' } : { exit: 0 }
   const parsed = parseScript(script)
   if ('script' in parsed) return { shell: withScript(shell, parsed.script), interactive: false, unfinished: '' }
-  const why = 'error' in parsed ? parsed.error : 'syntax error: unterminated quoted string'
-  return { stderr: `${name}: ${why}\n`, exit: 2 }
+  const reason = 'error' in parsed ? parsed.error : 'syntax error: unterminated quoted string'
+  return { stderr: `${name}: ${reason}\n`, exit: 2 }
 }
 
 /** A shell's error message style. The message for a missing path differs between reading and writing. */
-interface Wording {
+interface ErrorStyle {
   readonly line: string
   readonly cannot: string
   readonly missing: Readonly<Record<'read' | 'write', string>>
 }
 
-const ASH: Wording = {
+const ASH: ErrorStyle = {
   line: '',
   cannot: "can't",
   missing: { read: 'no such file', write: 'nonexistent directory' },
 }
 
 /** Debian's `sh`, which includes the line number. */
-const DASH: Wording = {
+const DASH: ErrorStyle = {
   line: '1: ',
   cannot: 'cannot',
   missing: { read: 'No such file', write: 'Directory nonexistent' },
 }
 
 /** Undefined for bash, whose messages are the interpreter's default. */
-const wordingOf = ({ argv, files }: NodeHost): Wording | undefined =>
+const errorStyleOf = ({ argv, files }: NodeHost): ErrorStyle | undefined =>
   baseName(argv[0] ?? '') === 'bash' ? undefined : files().lstat(BUSYBOX_PATH) ? ASH : DASH
 
 function notFound(host: NodeHost, name: string): string | undefined {
-  const wording = wordingOf(host)
-  return wording && `${wording.line}${name}: not found`
+  const style = errorStyleOf(host)
+  return style && `${style.line}${name}: not found`
 }
 
 function notOpened(host: NodeHost, path: string, failure: string, mode: 'read' | 'write'): string | undefined {
-  const wording = wordingOf(host)
-  if (!wording) return undefined
-  const why = failure === 'No such file or directory' ? wording.missing[mode] : failure
-  return `${wording.line}${wording.cannot} ${mode === 'read' ? 'open' : 'create'} ${path}: ${why}`
+  const style = errorStyleOf(host)
+  if (!style) return undefined
+  const reason = failure === 'No such file or directory' ? style.missing[mode] : failure
+  return `${style.line}${style.cannot} ${mode === 'read' ? 'open' : 'create'} ${path}: ${reason}`
 }
 
-const hostOf = (host: NodeHost): ShellHost => ({
+const createShellHost = (host: NodeHost): ShellHost => ({
   notFound: (name) => notFound(host, name),
   notOpened: (path, failure, mode) => notOpened(host, path, failure, mode),
-  echoesEscapes: wordingOf(host) === DASH,
+  echoesEscapes: errorStyleOf(host) === DASH,
   files: shellFiles(host),
   now: host.now,
   draw: host.draw,
@@ -166,7 +168,7 @@ const hostOf = (host: NodeHost): ShellHost => ({
   rows: 24,
 })
 
-function outputOf({ printed, wakeAt, done }: ShellOutput, ends: boolean): ProgramOutput {
+function toProgramOutput({ printed, wakeAt, done }: ShellOutput, ends: boolean): ProgramOutput {
   return {
     ...(printed.length > 0 && { printed }),
     ...(wakeAt !== undefined && { wakeAt }),
@@ -175,27 +177,27 @@ function outputOf({ printed, wakeAt, done }: ShellOutput, ends: boolean): Progra
 }
 
 /** Wraps a host to call `onRead` whenever the shell uses state that may change. */
-function watched(host: ShellHost, tell: () => void): ShellHost {
-  const telling =
-    <Args extends readonly unknown[], Result>(ask: (...args: Args) => Result) =>
+function trackReads(host: ShellHost, onRead: () => void): ShellHost {
+  const tracked =
+    <Args extends readonly unknown[], Result>(fn: (...args: Args) => Result) =>
     (...args: Args): Result => {
-      tell()
-      return ask(...args)
+      onRead()
+      return fn(...args)
     }
-  const files = Object.fromEntries(Object.entries(host.files).map(([name, ask]) => [name, telling(ask as () => void)]))
+  const files = Object.fromEntries(Object.entries(host.files).map(([name, fn]) => [name, tracked(fn as () => void)]))
   return {
     ...host,
     files: files as unknown as ShellHost['files'],
-    now: telling(host.now),
-    draw: telling(host.draw),
-    command: telling(host.command),
+    now: tracked(host.now),
+    draw: tracked(host.draw),
+    command: tracked(host.command),
   }
 }
 
-const NO_LOOP: Loop = { text: '', left: 1, turns: 1, count: 0 }
+const NO_LOOP: LoopDetector = { text: '', left: 1, turns: 1, count: 0 }
 
 /** One step of Brent's cycle detection: the saved state is replaced at doubling intervals. */
-const nextLoop = ({ text, left, turns, count }: Loop, now: string): Loop =>
+const advanceDetector = ({ text, left, turns, count }: LoopDetector, now: string): LoopDetector =>
   left > 1
     ? { text, left: left - 1, turns, count: count + 1 }
     : { text: now, left: 2 * turns, turns: 2 * turns, count: count + 1 }
@@ -203,34 +205,35 @@ const nextLoop = ({ text, left, turns, count }: Loop, now: string): Loop =>
 /**
  * After this many busy time slices the shell backs off exponentially, so that it cannot slow down the whole simulation.
  */
-const PATIENCE = 32
+const BACKOFF_THRESHOLD = 32
 
-const pauseOf = ({ count }: Loop): Millis => Math.min(TIME_FOR_STEPS * 2 ** Math.max(0, count - PATIENCE), seconds(1))
+const backoffDelay = ({ count }: LoopDetector): Millis =>
+  Math.min(TIME_FOR_STEPS * 2 ** Math.max(0, count - BACKOFF_THRESHOLD), seconds(1))
 
 /** Handles the result of a time slice. `isPure` means that the shell read no external state. */
-function after(
+function finishSlice(
   { isBusy: _, loop, ...state }: ShellState,
   [shell, output]: readonly [Shell, ShellOutput],
-  isAlone: boolean,
+  isPure: boolean,
   host: NodeHost,
 ): readonly [ShellState, ProgramOutput] {
   const next = { ...state, shell }
-  const said = outputOf(output, !state.interactive)
-  if (!output.isBusy) return [next, said]
-  const text = isAlone && output.printed.length === 0 ? JSON.stringify(shell) : ''
+  const produced = toProgramOutput(output, !state.interactive)
+  if (!output.isBusy) return [next, produced]
+  const text = isPure && output.printed.length === 0 ? JSON.stringify(shell) : ''
   if (text !== '' && text === loop?.text) return [{ ...next, isBusy: true }, {}]
-  const kept = nextLoop(loop ?? NO_LOOP, text)
+  const detector = advanceDetector(loop ?? NO_LOOP, text)
   return [
-    { ...next, isBusy: true, loop: kept },
-    { ...said, wakeAt: host.now() + pauseOf(kept) },
+    { ...next, isBusy: true, loop: detector },
+    { ...produced, wakeAt: host.now() + backoffDelay(detector) },
   ]
 }
 
-function goOn(state: ShellState, input: ShellInput, host: NodeHost): readonly [ShellState, ProgramOutput] {
-  let isAlone = state.loop !== undefined
-  const own = hostOf(withProcessRoots(host))
-  const lent = isAlone ? watched(own, () => (isAlone = false)) : own
-  return after(state, resume(state.shell, input, lent), isAlone, host)
+function resumeShell(state: ShellState, input: ShellInput, host: NodeHost): readonly [ShellState, ProgramOutput] {
+  let isPure = state.loop !== undefined
+  const shellHost = createShellHost(withProcessRoots(host))
+  const effectiveHost = isPure ? trackReads(shellHost, () => (isPure = false)) : shellHost
+  return finishSlice(state, resume(state.shell, input, effectiveHost), isPure, host)
 }
 
 const TRAP_NAMES: Readonly<Record<SignalName, readonly string[]>> = {
@@ -244,60 +247,60 @@ const TRAP_NAMES: Readonly<Record<SignalName, readonly string[]>> = {
 }
 
 function trapFor({ shell }: ShellState, signal: SignalName): string | undefined {
-  const { traps } = shell.tasks[MAIN]!.scope
+  const { traps } = shell.tasks[MAIN_TASK]!.scope
   const name = TRAP_NAMES[signal].find((candidate) => traps[candidate] !== undefined)
   return name === undefined ? undefined : traps[name]
 }
 
 /** A trap interrupts `wait`. */
 function withoutWait(shell: Shell): Shell {
-  const main = shell.tasks[MAIN]!
+  const main = shell.tasks[MAIN_TASK]!
   const frames = main.frames.filter(({ is }) => is !== 'wait')
   return frames.length === main.frames.length
     ? shell
-    : { ...shell, tasks: { ...shell.tasks, [MAIN]: { ...main, frames } } }
+    : { ...shell, tasks: { ...shell.tasks, [MAIN_TASK]: { ...main, frames } } }
 }
 
 function onSignal(state: ShellState, signal: SignalName, host: NodeHost): readonly [ShellState, ProgramOutput] {
   const trap = trapFor(state, signal)
-  if (trap === undefined) return [state, unhandled(signal, host)]
+  if (trap === undefined) return [state, defaultSignalAction(signal, host)]
   const parsed = parseScript(trap)
   const script: Script = 'script' in parsed ? parsed.script : []
   const interrupted = { ...state, shell: withoutWait(state.shell) }
-  return goOn(interrupted, { type: 'trapped', script }, host)
+  return resumeShell(interrupted, { type: 'trapped', script }, host)
 }
 
 /** Passes input to the foreground command. Ctrl-D signals EOF. */
-function onTypedAtProgram(state: ShellState, text: string, host: NodeHost): readonly [ShellState, ProgramOutput] {
-  if (!text.endsWith(END_OF_INPUT)) return goOn(state, { type: 'typed', text }, host)
+function onProgramInput(state: ShellState, text: string, host: NodeHost): readonly [ShellState, ProgramOutput] {
+  if (!text.endsWith(END_OF_INPUT)) return resumeShell(state, { type: 'typed', text }, host)
   const rest = text.slice(0, -1)
-  const [read, said] = rest === '' ? [state, {}] : goOn(state, { type: 'typed', text: rest }, host)
-  const [ended, output] = goOn(read, { type: 'endOfInput' }, host)
-  return [ended, { ...output, printed: [...(said.printed ?? []), ...(output.printed ?? [])] }]
+  const [read, produced] = rest === '' ? [state, {}] : resumeShell(state, { type: 'typed', text: rest }, host)
+  const [ended, output] = resumeShell(read, { type: 'endOfInput' }, host)
+  return [ended, { ...output, printed: [...(produced.printed ?? []), ...(output.printed ?? [])] }]
 }
 
 /** Runs the input that preceded EOF as a script, then exits. */
-function onLastTyped(state: ShellState, text: string, host: NodeHost): readonly [ShellState, ProgramOutput] {
-  if (text === '') return [state, { exit: state.shell.tasks[MAIN]!.scope.lastCode }]
+function onEndOfInput(state: ShellState, text: string, host: NodeHost): readonly [ShellState, ProgramOutput] {
+  if (text === '') return [state, { exit: state.shell.tasks[MAIN_TASK]!.scope.lastCode }]
   const parsed = parseScript(text)
   if (!('script' in parsed)) return [state, { stderr: 'sh: syntax error: unexpected end of file\n', exit: 2 }]
   const last = { ...state, interactive: false, unfinished: '', shell: withScript(state.shell, parsed.script) }
-  return goOn(last, { type: 'go' }, host)
+  return resumeShell(last, { type: 'go' }, host)
 }
 
 /** Runs a complete command, or buffers an incomplete one. */
-function onTyped(state: ShellState, text: string, host: NodeHost): readonly [ShellState, ProgramOutput] {
-  if (text === INTERRUPT) return goOn({ ...state, unfinished: '' }, { type: 'interrupt' }, host)
-  if (!state.interactive || !isIdle(state.shell)) return onTypedAtProgram(state, text, host)
+function onStdin(state: ShellState, text: string, host: NodeHost): readonly [ShellState, ProgramOutput] {
+  if (text === INTERRUPT) return resumeShell({ ...state, unfinished: '' }, { type: 'interrupt' }, host)
+  if (!state.interactive || !isIdle(state.shell)) return onProgramInput(state, text, host)
   const typed = state.unfinished + text
-  if (typed.includes(END_OF_INPUT)) return onLastTyped(state, typed.slice(0, typed.indexOf(END_OF_INPUT)), host)
+  if (typed.includes(END_OF_INPUT)) return onEndOfInput(state, typed.slice(0, typed.indexOf(END_OF_INPUT)), host)
   const parsed = parseScript(typed)
   if ('incomplete' in parsed) return [{ ...state, unfinished: typed }, {}]
   if ('error' in parsed) return [{ ...state, unfinished: '' }, { stderr: `sh: ${parsed.error}\n` }]
   const ready = { ...state, unfinished: '', shell: withScript(state.shell, parsed.script) }
-  const resumed = resume(ready.shell, { type: 'go' }, hostOf(withProcessRoots(host)))
+  const resumed = resume(ready.shell, { type: 'go' }, createShellHost(withProcessRoots(host)))
   const { done } = resumed[1]
-  const [next, output] = after(ready, resumed, false, host)
+  const [next, output] = finishSlice(ready, resumed, false, host)
   const left = done !== undefined && /(^|\n|;)\s*exit\b/.test(typed)
   return [next, left ? { ...output, exit: done & 255 } : output]
 }
@@ -305,25 +308,25 @@ function onTyped(state: ShellState, text: string, host: NodeHost): readonly [She
 /** busybox prints `/ # `; bash prints `root@web:/# `. */
 function promptOf({ shell, unfinished }: ShellState, host: NodeHost): string {
   if (unfinished !== '') return '> '
-  const { directory } = shell.tasks[MAIN]!.scope
+  const { directory } = shell.tasks[MAIN_TASK]!.scope
   const mark = host.user.uid === 0 ? '#' : '$'
   if (baseName(host.argv[0] ?? 'sh') !== 'bash') return `${directory} ${mark} `
-  const home = environmentOf(host, 'HOME') ?? '/'
+  const home = getEnv(host, 'HOME') ?? '/'
   const shown = home !== '/' && `${directory}/`.startsWith(`${home}/`) ? `~${directory.slice(home.length)}` : directory
   return `${host.user.uid === 0 ? 'root' : host.user.uid}@${host.hostname}:${shown}${mark} `
 }
 
-type Turned = readonly [ShellState | null, ProgramOutput]
+type StepResult = readonly [ShellState | null, ProgramOutput]
 
-type Running = Extract<Frame, { is: 'program' }>
+type ProgramFrame = Extract<Frame, { is: 'program' }>
 
 /** The program of the image that a task is running, as in `sh -c 'prepare; exec nginx'` or `httpd -f & sleep 1d`. */
-function serverIn({ shell, interactive }: ShellState, task: number, host: NodeHost): Running | undefined {
+function serverIn({ shell, interactive }: ShellState, task: number, host: NodeHost): ProgramFrame | undefined {
   const frame = shell.tasks[task]?.frames.at(-1)
   return !interactive && frame?.is === 'program' && host.executable(frame.name) ? frame : undefined
 }
 
-const hostOfServer = (host: NodeHost, { argv, environment }: Running): NodeHost => ({
+const hostOfServer = (host: NodeHost, { argv, environment }: ProgramFrame): NodeHost => ({
   ...host,
   argv,
   environment: Object.entries(environment),
@@ -331,11 +334,11 @@ const hostOfServer = (host: NodeHost, { argv, environment }: Running): NodeHost 
 
 /** Routes an input to the task that listens on its port, or to the main task. */
 function taskFor({ ports = {} }: ShellState, input: ProgramInput): number {
-  if (input.type !== 'http' && input.type !== 'line') return MAIN
-  return Number(Object.keys(ports).find((task) => ports[Number(task)]!.includes(input.port)) ?? MAIN)
+  if (input.type !== 'http' && input.type !== 'line') return MAIN_TASK
+  return Number(Object.keys(ports).find((task) => ports[Number(task)]!.includes(input.port)) ?? MAIN_TASK)
 }
 
-function serve(state: ShellState, id: number, server: Running, input: ProgramInput, host: NodeHost): Turned {
+function serve(state: ShellState, id: number, server: ProgramFrame, input: ProgramInput, host: NodeHost): StepResult {
   const [next, output] = host.executable(server.name)!.run(server.state, input, hostOfServer(host, server))
   if (next === server.state) return [state, output]
   const task = state.shell.tasks[id]!
@@ -343,7 +346,7 @@ function serve(state: ShellState, id: number, server: Running, input: ProgramInp
   return [{ ...state, shell: { ...state.shell, tasks: { ...state.shell.tasks, [id]: { ...task, frames } } } }, output]
 }
 
-function portsOf(server: Running, host: NodeHost): readonly number[] {
+function portsOf(server: ProgramFrame, host: NodeHost): readonly number[] {
   const [, { listens = [] }] = host
     .executable(server.name)!
     .run(undefined, { type: 'start' }, hostOfServer(host, server))
@@ -351,15 +354,15 @@ function portsOf(server: Running, host: NodeHost): readonly number[] {
 }
 
 /** Updates the listening ports after the script has started or stopped servers. */
-function opening([state, output]: Turned, host: NodeHost): Turned {
+function syncPorts([state, output]: StepResult, host: NodeHost): StepResult {
   if (!state || state.interactive || output.exit !== undefined) return [state, output]
-  const { ports: known = {}, shell } = state
+  const { ports: previous = {}, shell } = state
   const serving = Object.keys(shell.tasks)
     .map(Number)
     .filter((task) => serverIn(state, task, host))
-  if (serving.length === Object.keys(known).length && serving.every((task) => known[task])) return [state, output]
+  if (serving.length === Object.keys(previous).length && serving.every((task) => previous[task])) return [state, output]
   const ports = Object.fromEntries(
-    serving.map((task) => [task, known[task] ?? portsOf(serverIn(state, task, host)!, host)]),
+    serving.map((task) => [task, previous[task] ?? portsOf(serverIn(state, task, host)!, host)]),
   )
   return [
     { ...state, ports },
@@ -367,26 +370,31 @@ function opening([state, output]: Turned, host: NodeHost): Turned {
   ]
 }
 
-const piecesOf = ({ printed = [], stdout, stderr }: ProgramOutput): NonNullable<ProgramOutput['printed']> => [
+const chunksOf = ({ printed = [], stdout, stderr }: ProgramOutput): NonNullable<ProgramOutput['printed']> => [
   ...printed,
   ...(stdout ? [{ stream: 'stdout', text: stdout } as const] : []),
   ...(stderr ? [{ stream: 'stderr', text: stderr } as const] : []),
 ]
 
 /** Prints the prompt when an interactive shell on a TTY becomes idle. */
-function prompted([state, output]: Turned, before: ShellState | null, input: ProgramInput, host: NodeHost): Turned {
+function withPrompt(
+  [state, output]: StepResult,
+  before: ShellState | null,
+  input: ProgramInput,
+  host: NodeHost,
+): StepResult {
   if (!state?.interactive || !host.isAtTerminal || output.exit !== undefined || !isIdle(state.shell))
     return [state, output]
   if (before && input.type !== 'stdin' && isIdle(before.shell)) return [state, output]
   const { stdout: _out, stderr: _err, ...rest } = output
-  return [state, { ...rest, printed: [...piecesOf(output), { stream: 'stdout', text: promptOf(state, host) }] }]
+  return [state, { ...rest, printed: [...chunksOf(output), { stream: 'stdout', text: promptOf(state, host) }] }]
 }
 
-function turn(state: ShellState | null, input: ProgramInput, host: NodeHost): Turned {
+function step(state: ShellState | null, input: ProgramInput, host: NodeHost): StepResult {
   if (!state) {
-    const begun = begin(host)
-    if (!('shell' in begun)) return [null, begun]
-    return begun.interactive ? [begun, {}] : goOn(begun, { type: 'go' }, host)
+    const started = start(host)
+    if (!('shell' in started)) return [null, started]
+    return started.interactive ? [started, {}] : resumeShell(started, { type: 'go' }, host)
   }
   const task = taskFor(state, input)
   const server = serverIn(state, task, host)
@@ -394,26 +402,26 @@ function turn(state: ShellState | null, input: ProgramInput, host: NodeHost): Tu
   if (server && input.type !== 'woke' && input.type !== 'stdin' && !isTrapped)
     return serve(state, task, server, input, host)
   if (input.type === 'signal') return onSignal(state, input.signal, host)
-  if (input.type === 'stdin') return onTyped(state, input.text, host)
-  return goOn(state, { type: 'go' }, host)
+  if (input.type === 'stdin') return onStdin(state, input.text, host)
+  return resumeShell(state, { type: 'go' }, host)
 }
 
 /** Runs type-ahead lines that the last command did not read, and echoes them after the prompt. */
-function withTyped([state, output]: Turned, host: NodeHost): Turned {
-  const ahead = state?.interactive && output.exit === undefined ? typedAhead(state.shell) : undefined
+function runTypeAhead([state, output]: StepResult, host: NodeHost): StepResult {
+  const ahead = state?.interactive && output.exit === undefined ? takeTypeAhead(state.shell) : undefined
   if (!state || !ahead) return [state, output]
   const text = `${ahead.line}\n`
   const input: ProgramInput = { type: 'stdin', text }
   const before = { ...state, shell: ahead.rest }
-  const [next, said] = withTyped(prompted(onTyped(before, text, host), before, input, host), host)
+  const [next, produced] = runTypeAhead(withPrompt(onStdin(before, text, host), before, input, host), host)
   const echo = host.isAtTerminal ? [{ stream: 'stdout', text } as const] : []
-  const { stdout: _out, stderr: _err, ...rest } = said
-  return [next, { ...rest, printed: [...piecesOf(output), ...echo, ...piecesOf(said)] }]
+  const { stdout: _out, stderr: _err, ...rest } = produced
+  return [next, { ...rest, printed: [...chunksOf(output), ...echo, ...chunksOf(produced)] }]
 }
 
 export const shell: NodeProgram<ShellState | null> = {
   run: (before, input, host) => {
     const state = before ?? null
-    return withTyped(prompted(opening(turn(state, input, host), host), state, input, host), host)
+    return runTypeAhead(withPrompt(syncPorts(step(state, input, host), host), state, input, host), host)
   },
 }

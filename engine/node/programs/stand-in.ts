@@ -7,86 +7,87 @@
  */
 
 import type { Container, Pod } from '../../api/types.generated.ts'
-import { healthy, isHealthCheck } from '../../images/grpc-health.ts'
+import { healthCheckResponse, isHealthCheck } from '../../images/grpc-health.ts'
 import type { ProgramOutput } from '../../images/program.ts'
 import { listener } from '../../images/small-programs.ts'
-import { plain } from '../../images/web-server.ts'
+import { textResponse } from '../../images/web-server.ts'
 import type { HttpRequest, HttpResponse } from '../../std/http.ts'
 import { containersOf, isSidecar, kindOf } from '../kubelet/container-kind.ts'
 import { portNumber } from '../kubelet/container-ports.ts'
 import { imageOf } from '../runtime/image-store.ts'
 import type { NodeHost, NodeProgram } from './node-host.ts'
 
-const NOTHING = 'kubefold does not model what is in this image'
+const NOT_MODELED = 'kubefold does not model what is in this image'
 
 /** The response to every ordinary request. */
-export const standInAnswer = plain('kubefold runs a stand-in here, because it does not model this image\n')
+export const standInAnswer = textResponse('kubefold runs a stand-in here, because it does not model this image\n')
 
 export const standInBanner = (ports: readonly number[]): string =>
-  `${NOTHING}: a stand-in ${ports.length === 0 ? 'runs' : `listens on port ${ports.join(', ')}`}\n`
+  `${NOT_MODELED}: a stand-in ${ports.length === 0 ? 'runs' : `listens on port ${ports.join(', ')}`}\n`
 
 /** The container's declared TCP ports and the ports of its probes. */
 function portsOf(container: Container): readonly number[] {
   const { livenessProbe, readinessProbe, startupProbe, ports = [] } = container
-  const asked = [livenessProbe, readinessProbe, startupProbe].flatMap((probe) => {
+  const requested = [livenessProbe, readinessProbe, startupProbe].flatMap((probe) => {
     const port = probe?.httpGet?.port ?? probe?.tcpSocket?.port ?? probe?.grpc?.port
     return port === undefined ? [] : (portNumber(container, port) ?? [])
   })
-  const named = ports.filter(({ protocol = 'TCP' }) => protocol === 'TCP').map(({ containerPort }) => containerPort)
-  return [...new Set([...named, ...asked])]
+  const declared = ports.filter(({ protocol = 'TCP' }) => protocol === 'TCP').map(({ containerPort }) => containerPort)
+  return [...new Set([...declared, ...requested])]
 }
 
 /** The ports used if the container declares none. */
-const USUAL = [80, 8080]
+const DEFAULT_PORTS = [80, 8080]
 
-function listensOn({ kernel, isListening }: NodeHost): readonly number[] {
+function listenPorts({ kernel, isListening }: NodeHost): readonly number[] {
   const { container, pod, running, turn } = kernel()
   const exposed = imageOf(turn.machine.images, running.imageDigest)?.content.exposes ?? []
   const own = [...new Set([...portsOf(container), ...exposed])]
   const others = containersOf(pod.pod).flatMap(portsOf)
-  const wanted = own.length > 0 ? own : USUAL.filter((port) => !others.includes(port))
-  return wanted.filter((port) => !isListening(port))
+  const candidates = own.length > 0 ? own : DEFAULT_PORTS.filter((port) => !others.includes(port))
+  return candidates.filter((port) => !isListening(port))
 }
 
 /**
  * Whether the container must run to completion: a regular init container, or any container of a Pod that is not always
  * restarted.
  */
-const isToEnd = (pod: Pod, container: Container): boolean =>
+const runsToCompletion = (pod: Pod, container: Container): boolean =>
   kindOf(pod, container.name) === 'init' ? !isSidecar(container) : pod.spec.restartPolicy !== 'Always'
 
-function begin(host: NodeHost): ProgramOutput {
-  if (!host.isFirst && !host.isOfFirst) return { stdout: `${NOTHING}: ${host.argv[0]} does nothing\n`, exit: 0 }
+function start(host: NodeHost): ProgramOutput {
+  if (!host.isFirst && !host.isChildOfInit) return { stdout: `${NOT_MODELED}: ${host.argv[0]} does nothing\n`, exit: 0 }
   const { container, pod } = host.kernel()
-  if (isToEnd(pod.pod, container)) return { stdout: `${NOTHING}: a stand-in exits successfully\n`, exit: 0 }
-  const listens = listensOn(host)
+  if (runsToCompletion(pod.pod, container))
+    return { stdout: `${NOT_MODELED}: a stand-in exits successfully\n`, exit: 0 }
+  const listens = listenPorts(host)
   return { listens, stdout: standInBanner(listens) }
 }
 
 /** As an admission webhook, it allows every request and warns that no controller acts on the object. */
-function reviewed(request: HttpRequest): HttpResponse | undefined {
+function handleAdmissionReview(request: HttpRequest): HttpResponse | undefined {
   if (!request.body.includes('"AdmissionReview"')) return undefined
-  const { apiVersion, kind, request: asked } = JSON.parse(request.body) as Review
+  const { apiVersion, kind, request: requested } = JSON.parse(request.body) as AdmissionReview
   const warnings = [
-    `kubefold does not model a controller for kind ${asked.kind.kind}: the object is stored but has no effect`,
+    `kubefold does not model a controller for kind ${requested.kind.kind}: the object is stored but has no effect`,
   ]
-  const body = JSON.stringify({ apiVersion, kind, response: { uid: asked.uid, allowed: true, warnings } })
+  const body = JSON.stringify({ apiVersion, kind, response: { uid: requested.uid, allowed: true, warnings } })
   return { code: 200, headers: [['Content-Type', 'application/json']], body }
 }
 
-interface Review {
+interface AdmissionReview {
   readonly apiVersion: string
   readonly kind: string
   readonly request: { readonly uid: string; readonly kind: { readonly kind: string } }
 }
 
 export const standInResponse = (request: HttpRequest): HttpResponse =>
-  isHealthCheck(request) ? healthy() : (reviewed(request) ?? standInAnswer)
+  isHealthCheck(request) ? healthCheckResponse() : (handleAdmissionReview(request) ?? standInAnswer)
 
 export const anyProgram: NodeProgram<null> = {
   ignoresEnvironment: true,
   run: (_state, input, host) => {
-    if (input.type === 'start') return [null, begin(host)]
+    if (input.type === 'start') return [null, start(host)]
     if (input.type === 'signal') return [null, { exit: 0 }]
     return [null, input.type === 'http' ? { response: standInResponse(input.request) } : {}]
   },

@@ -14,26 +14,26 @@ export interface ServiceChains {
   readonly firewall: string
 }
 
-const LETTERS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZ234567'
+const BASE32_ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZ234567'
 
 /** The first 16 base32 characters (80 bits) of the SHA-256 hash. */
 export function hash(text: string): string {
   const digits = sha256(text).slice(0, 20)
-  let letters = ''
+  let encoded = ''
   for (let at = 0; at < 20; at += 5) {
     const bits = Number.parseInt(digits.slice(at, at + 5), 16)
-    for (let shift = 15; shift >= 0; shift -= 5) letters += LETTERS.charAt((bits >> shift) & 31)
+    for (let shift = 15; shift >= 0; shift -= 5) encoded += BASE32_ALPHABET.charAt((bits >> shift) & 31)
   }
-  return letters
+  return encoded
 }
 
 export function serviceChains({ name, protocol }: ServicePort): ServiceChains {
-  const letters = hash(name + protocol)
+  const encoded = hash(name + protocol)
   return {
-    cluster: `KUBE-SVC-${letters}`,
-    local: `KUBE-SVL-${letters}`,
-    external: `KUBE-EXT-${letters}`,
-    firewall: `KUBE-FW-${letters}`,
+    cluster: `KUBE-SVC-${encoded}`,
+    local: `KUBE-SVL-${encoded}`,
+    external: `KUBE-EXT-${encoded}`,
+    firewall: `KUBE-FW-${encoded}`,
   }
 }
 

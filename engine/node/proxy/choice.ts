@@ -6,26 +6,26 @@ import type { Machine } from '../slice.ts'
 import type { ProxyMode } from './mode.ts'
 import type { ProxyNode, ProxyView } from './objects.ts'
 
-export interface ProxyChoice {
+export interface ProxyConfig {
   readonly mode: ProxyMode
   /** The IPVS scheduler, such as `rr` for round-robin. */
   readonly scheduler: string
 }
 
 /** A machine's kube-proxy: its configuration and the objects that it has seen. */
-export interface Proxying extends ProxyChoice {
+export interface ProxyState extends ProxyConfig {
   readonly view: ProxyView
   readonly node: ProxyNode
 }
 
-const USUAL: ProxyChoice = { mode: 'iptables', scheduler: 'rr' }
+const DEFAULT_CONFIG: ProxyConfig = { mode: 'iptables', scheduler: 'rr' }
 
-const wordAfter = (text: string, key: RegExp): string => key.exec(text)?.[1] ?? ''
+const matchValue = (text: string, key: RegExp): string => key.exec(text)?.[1] ?? ''
 
 /** Extracts `mode` and `ipvs.scheduler`. Each is empty if unset. */
-export const chosenIn = (configuration: string): { readonly mode: string; readonly scheduler: string } => ({
-  mode: wordAfter(configuration, /^mode:[ \t]*["']?([^\s"'#]*)/m),
-  scheduler: wordAfter(configuration, /^ipvs:\n(?:[ \t].*\n)*?[ \t]+scheduler:[ \t]*["']?([^\s"'#]*)/m),
+export const parseProxyConfig = (configuration: string): { readonly mode: string; readonly scheduler: string } => ({
+  mode: matchValue(configuration, /^mode:[ \t]*["']?([^\s"'#]*)/m),
+  scheduler: matchValue(configuration, /^ipvs:\n(?:[ \t].*\n)*?[ \t]+scheduler:[ \t]*["']?([^\s"'#]*)/m),
 })
 
 const METRICS_PORT = 10_249
@@ -45,10 +45,10 @@ function readState(machine: Machine): string {
 }
 
 /** Defaults to iptables mode unless a kube-proxy Pod is running on the machine. */
-export function choiceOn(machine: Machine): ProxyChoice {
-  if (!machine.bare) return USUAL
+export function proxyConfigOf(machine: Machine): ProxyConfig {
+  if (!machine.bare) return DEFAULT_CONFIG
   const state = stateOn.get(machine.pods) ?? readState(machine)
   stateOn.set(machine.pods, state)
   const [mode, scheduler] = state.split(' ')
-  return scheduler ? { mode: mode as ProxyMode, scheduler } : USUAL
+  return scheduler ? { mode: mode as ProxyMode, scheduler } : DEFAULT_CONFIG
 }

@@ -79,7 +79,7 @@ export const usesLocal = (port: ServicePort): boolean =>
 const isDraining = ({ ready, serving, terminating }: Endpoint): boolean => !ready && serving && terminating
 
 /** Hints apply only if every ready endpoint has one and at least one matches this node or zone. */
-function preferred(ready: readonly Endpoint[], { name, zone }: ProxyNode): readonly Endpoint[] {
+function applyTopologyHints(ready: readonly Endpoint[], { name, zone }: ProxyNode): readonly Endpoint[] {
   const forNode = ready.filter(({ nodes }) => nodes.includes(name))
   if (forNode.length > 0 && ready.every(({ nodes }) => nodes.length > 0)) return forNode
   const forZone = zone === undefined ? [] : ready.filter(({ zones }) => zones.includes(zone))
@@ -89,13 +89,13 @@ function preferred(ready: readonly Endpoint[], { name, zone }: ProxyNode): reado
 
 function clusterEndpoints(all: readonly Endpoint[], node: ProxyNode): readonly Endpoint[] {
   const ready = all.filter((endpoint) => endpoint.ready)
-  return ready.length > 0 ? preferred(ready, node) : all.filter(isDraining)
+  return ready.length > 0 ? applyTopologyHints(ready, node) : all.filter(isDraining)
 }
 
 function localEndpoints(all: readonly Endpoint[]): readonly Endpoint[] {
-  const here = all.filter(({ local }) => local)
-  const ready = here.filter((endpoint) => endpoint.ready)
-  return ready.length > 0 ? ready : here.filter(isDraining)
+  const onNode = all.filter(({ local }) => local)
+  const ready = onNode.filter((endpoint) => endpoint.ready)
+  return ready.length > 0 ? ready : onNode.filter(isDraining)
 }
 
 export function usableEndpoints(all: readonly Endpoint[], port: ServicePort, node: ProxyNode): UsableEndpoints {

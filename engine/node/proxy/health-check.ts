@@ -22,7 +22,7 @@ export function localEndpointCount({ services, endpointSlices }: ProxyView, key:
 }
 
 /** The complete HTTP response, without the Date header. */
-export function healthAnswer(view: ProxyView, key: string, node: ProxyNode): string {
+export function healthCheckResponse(view: ProxyView, key: string, node: ProxyNode): string {
   const count = localEndpointCount(view, key, node)
   const [namespace, name] = key.split('/')
   const body = `{\n\t"service": {\n\t\t"namespace": "${namespace}",\n\t\t"name": "${name}"\n\t},\n\t"localEndpoints": ${count},\n\t"serviceProxyHealthy": true\n}`

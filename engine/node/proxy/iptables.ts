@@ -18,20 +18,20 @@ const isNew: Match = { match: 'conntrack', states: ['NEW'] }
 
 const marked: Match = { match: 'mark', mark: MASQUERADE_MARK }
 
-const to = (chain: string, note: string, ...first: readonly Match[]): Rule => ({
+const jumpRule = (chain: string, note: string, ...first: readonly Match[]): Rule => ({
   matches: [...first, comment(note)],
   target: jump(chain),
 })
 
-const FIREWALL = to('KUBE-PROXY-FIREWALL', 'kubernetes load balancer firewall', isNew)
-const PORTALS = to('KUBE-SERVICES', 'kubernetes service portals')
-const NEW_PORTALS = to('KUBE-SERVICES', 'kubernetes service portals', isNew)
-const EXTERNAL = to('KUBE-EXTERNAL-SERVICES', 'kubernetes externally-visible service portals', isNew)
+const FIREWALL = jumpRule('KUBE-PROXY-FIREWALL', 'kubernetes load balancer firewall', isNew)
+const PORTALS = jumpRule('KUBE-SERVICES', 'kubernetes service portals')
+const NEW_PORTALS = jumpRule('KUBE-SERVICES', 'kubernetes service portals', isNew)
+const EXTERNAL = jumpRule('KUBE-EXTERNAL-SERVICES', 'kubernetes externally-visible service portals', isNew)
 
 const NAT: Chains = {
   PREROUTING: [PORTALS],
   OUTPUT: [PORTALS],
-  POSTROUTING: [to('KUBE-POSTROUTING', 'kubernetes postrouting rules')],
+  POSTROUTING: [jumpRule('KUBE-POSTROUTING', 'kubernetes postrouting rules')],
   'KUBE-MARK-MASQ': [{ matches: [], target: { to: 'MARK', value: MASQUERADE_MARK, mask: MASQUERADE_MARK } }],
   'KUBE-NODEPORTS': [],
   'KUBE-POSTROUTING': [
@@ -62,8 +62,8 @@ const FORWARD_RULES: readonly Rule[] = [
 ]
 
 const FILTER: Chains = {
-  INPUT: [FIREWALL, to('KUBE-NODEPORTS', 'kubernetes health check service ports'), EXTERNAL],
-  FORWARD: [FIREWALL, to('KUBE-FORWARD', 'kubernetes forwarding rules'), NEW_PORTALS, EXTERNAL],
+  INPUT: [FIREWALL, jumpRule('KUBE-NODEPORTS', 'kubernetes health check service ports'), EXTERNAL],
+  FORWARD: [FIREWALL, jumpRule('KUBE-FORWARD', 'kubernetes forwarding rules'), NEW_PORTALS, EXTERNAL],
   OUTPUT: [FIREWALL, NEW_PORTALS],
   'KUBE-EXTERNAL-SERVICES': [],
   'KUBE-FORWARD': FORWARD_RULES,
@@ -86,16 +86,16 @@ const NODE_PORTS_LAST: Rule = {
 const endpointCount = (slices: readonly EndpointSlice[]): number =>
   slices.reduce((count, { endpoints }) => count + (endpoints?.length ?? 0), 0)
 
-interface Remembered {
+interface CacheEntry {
   readonly slices: readonly EndpointSlice[]
   readonly node: ProxyNode
   readonly terse: boolean
   readonly rules: readonly ServiceRules[]
 }
 
-const byService = new WeakMap<Service, Map<string, Remembered>>()
+const byService = new WeakMap<Service, Map<string, CacheEntry>>()
 
-const same = (a: readonly unknown[], b: readonly unknown[]): boolean =>
+const isSameList = (a: readonly unknown[], b: readonly unknown[]): boolean =>
   a.length === b.length && a.every((item, index) => item === b[index])
 
 function computeRules(service: Service, slices: readonly EndpointSlice[], node: ProxyNode, terse: boolean) {
@@ -111,10 +111,11 @@ function rulesOf(
   node: ProxyNode,
   terse: boolean,
 ): readonly ServiceRules[] {
-  const perNode = byService.get(service) ?? new Map<string, Remembered>()
+  const perNode = byService.get(service) ?? new Map<string, CacheEntry>()
   byService.set(service, perNode)
-  const known = perNode.get(node.name)
-  if (known && sameNode(known.node, node) && known.terse === terse && same(known.slices, slices)) return known.rules
+  const cached = perNode.get(node.name)
+  if (cached && sameNode(cached.node, node) && cached.terse === terse && isSameList(cached.slices, slices))
+    return cached.rules
   const rules = computeRules(service, slices, node, terse)
   perNode.set(node.name, { slices, node, terse, rules })
   return rules
@@ -155,8 +156,8 @@ const byView = new WeakMap<ProxyView, Map<string, readonly [ProxyNode, Tables]>>
 export function iptablesRules(view: ProxyView, node: ProxyNode): Tables {
   const perNode = byView.get(view) ?? new Map<string, readonly [ProxyNode, Tables]>()
   byView.set(view, perNode)
-  const known = perNode.get(node.name)
-  if (known && sameNode(known[0], node)) return known[1]
+  const cached = perNode.get(node.name)
+  if (cached && sameNode(cached[0], node)) return cached[1]
   const tables = computeTables(view, node)
   perNode.set(node.name, [node, tables])
   return tables

@@ -16,7 +16,7 @@ const FILTER = 'KUBE-IPVS-FILTER'
 const REFUSED =
   '-m conntrack --ctstate NEW -m set --match-set KUBE-IPVS-IPS dst -j REJECT --reject-with icmp-port-unreachable'
 
-const rejecting = (address: string): Rule => ({
+const rejectRule = (address: string): Rule => ({
   destination: { cidr: parseCidr(`${address}/32`) },
   matches: [{ match: 'conntrack', states: ['NEW'] }],
   target: { to: 'REJECT' },
@@ -29,30 +29,30 @@ const computed = new WeakMap<Tables, Tables>()
  * The tables used for tracing. Service IPs are bound to the node, so an unknown port is rejected rather than dropped.
  */
 export function ipvsTables(view: ProxyView, node: ProxyNode): Tables {
-  const usual = iptablesRules(view, node)
-  const known = computed.get(usual)
-  if (known) return known
-  const { FORWARD = [], OUTPUT = [], ...others } = usual.filter
+  const baseTables = iptablesRules(view, node)
+  const cached = computed.get(baseTables)
+  if (cached) return cached
+  const { FORWARD = [], OUTPUT = [], ...others } = baseTables.filter
   const last: Rule = { matches: [], target: jump(FILTER), text: `-j ${FILTER}` }
   const filter: Chains = {
     ...others,
     FORWARD: [...FORWARD, last],
     OUTPUT: [...OUTPUT, last],
-    [FILTER]: boundAddresses(view, []).map(rejecting),
+    [FILTER]: boundAddresses(view, []).map(rejectRule),
   }
-  const tables = { ...usual, filter }
-  computed.set(usual, tables)
+  const tables = { ...baseTables, filter }
+  computed.set(baseTables, tables)
   return tables
 }
 
-const note = (comment: string): string => `-m comment --comment "${comment}"`
+const commentArgs = (comment: string): string => `-m comment --comment "${comment}"`
 
-const set = (name: string, sides: string): string => `-m set --match-set ${name} ${sides}`
+const matchSetArgs = (name: string, sides: string): string => `-m set --match-set ${name} ${sides}`
 
 /** A rule that is written only if its ipset is not empty. */
-type ForSet = readonly [comment: string, name: string, sides: string, does: string, protocol?: string]
+type SetRule = readonly [comment: string, name: string, sides: string, does: string, protocol?: string]
 
-const nodePort = (protocol: string): readonly ForSet[] => {
+const nodePort = (protocol: string): readonly SetRule[] => {
   const name = protocol.toUpperCase()
   const port = `nodeport ${name} port`
   return [
@@ -70,12 +70,12 @@ const SOURCE_IP = 'Kubernetes service load balancer ip + port + source IP for pa
 const EXTERNAL = 'Kubernetes service external ip + port for masquerade and filter purpose'
 const EXTERNAL_LOCAL = 'Kubernetes service external ip + port with externalTrafficPolicy=local'
 
-const PORTALS = `${note('kubernetes service portals')} -j KUBE-SERVICES`
-const PROXY_FIREWALL = `${note('kube-proxy firewall rules')} -j KUBE-PROXY-FIREWALL`
+const PORTALS = `${commentArgs('kubernetes service portals')} -j KUBE-SERVICES`
+const PROXY_FIREWALL = `${commentArgs('kube-proxy firewall rules')} -j KUBE-PROXY-FIREWALL`
 
 /** Accepts traffic to external IPs that comes from another machine or goes to a local address. */
-const externally = (comment: string, name: string): readonly string[] => {
-  const start = `${note(comment)} ${set(name, 'dst,dst')}`
+const externalIpRules = (comment: string, name: string): readonly string[] => {
+  const start = `${commentArgs(comment)} ${matchSetArgs(name, 'dst,dst')}`
   return [
     `${start} -m physdev ! --physdev-is-in -m addrtype ! --src-type LOCAL -j ACCEPT`,
     `${start} -m addrtype --dst-type LOCAL -j ACCEPT`,
@@ -85,35 +85,37 @@ const externally = (comment: string, name: string): readonly string[] => {
 const ifFilled = (filled: ReadonlySet<string>, name: string, lines: readonly string[]): readonly string[] =>
   filled.has(name) ? lines : []
 
-const forSets = (filled: ReadonlySet<string>, all: readonly ForSet[]): readonly string[] =>
-  all.flatMap(([comment, name, sides, does, protocol]) =>
-    ifFilled(filled, name, [`${protocol ? `-p ${protocol} ` : ''}${note(comment)} ${set(name, sides)} -j ${does}`]),
+const forSets = (filled: ReadonlySet<string>, all: readonly SetRule[]): readonly string[] =>
+  all.flatMap(([comment, name, sides, target, protocol]) =>
+    ifFilled(filled, name, [
+      `${protocol ? `-p ${protocol} ` : ''}${commentArgs(comment)} ${matchSetArgs(name, sides)} -j ${target}`,
+    ]),
   )
 
-type Texts = Readonly<Record<string, readonly string[]>>
+type RuleTexts = Readonly<Record<string, readonly string[]>>
 
 function servicesChain(filled: ReadonlySet<string>, { clusterCidr }: ProxyNode): readonly string[] {
   const inSet = (name: string, lines: readonly string[]) => ifFilled(filled, name, lines)
-  const strangers = clusterCidr ? `! -s ${clusterCidr} ` : ''
+  const nonPodSource = clusterCidr ? `! -s ${clusterCidr} ` : ''
   const sides = clusterCidr ? 'dst,dst' : 'src,dst'
-  const masqueraded = `${strangers}${note(CLUSTER_IP)} ${set('KUBE-CLUSTER-IP', sides)} -j KUBE-MARK-MASQ`
+  const masqueraded = `${nonPodSource}${commentArgs(CLUSTER_IP)} ${matchSetArgs('KUBE-CLUSTER-IP', sides)} -j KUBE-MARK-MASQ`
   return [
     '-s 127.0.0.0/8 -j RETURN',
     ...forSets(filled, [['Kubernetes service lb portal', 'KUBE-LOAD-BALANCER', 'dst,dst', 'KUBE-LOAD-BALANCER']]),
     ...inSet('KUBE-CLUSTER-IP', [masqueraded]),
     ...forSets(filled, [[EXTERNAL, 'KUBE-EXTERNAL-IP', 'dst,dst', 'KUBE-MARK-MASQ']]),
-    ...inSet('KUBE-EXTERNAL-IP', externally(EXTERNAL, 'KUBE-EXTERNAL-IP')),
-    ...inSet('KUBE-EXTERNAL-IP-LOCAL', externally(EXTERNAL_LOCAL, 'KUBE-EXTERNAL-IP-LOCAL')),
+    ...inSet('KUBE-EXTERNAL-IP', externalIpRules(EXTERNAL, 'KUBE-EXTERNAL-IP')),
+    ...inSet('KUBE-EXTERNAL-IP-LOCAL', externalIpRules(EXTERNAL_LOCAL, 'KUBE-EXTERNAL-IP-LOCAL')),
     '-m addrtype --dst-type LOCAL -j KUBE-NODE-PORT',
-    ...inSet('KUBE-CLUSTER-IP', [`${set('KUBE-CLUSTER-IP', 'dst,dst')} -j ACCEPT`]),
-    ...inSet('KUBE-LOAD-BALANCER', [`${set('KUBE-LOAD-BALANCER', 'dst,dst')} -j ACCEPT`]),
+    ...inSet('KUBE-CLUSTER-IP', [`${matchSetArgs('KUBE-CLUSTER-IP', 'dst,dst')} -j ACCEPT`]),
+    ...inSet('KUBE-LOAD-BALANCER', [`${matchSetArgs('KUBE-LOAD-BALANCER', 'dst,dst')} -j ACCEPT`]),
   ]
 }
 
-const natTexts = (filled: ReadonlySet<string>, node: ProxyNode): Texts => ({
+const natTexts = (filled: ReadonlySet<string>, node: ProxyNode): RuleTexts => ({
   PREROUTING: [PORTALS],
   OUTPUT: [PORTALS],
-  POSTROUTING: [`${note('kubernetes postrouting rules')} -j KUBE-POSTROUTING`],
+  POSTROUTING: [`${commentArgs('kubernetes postrouting rules')} -j KUBE-POSTROUTING`],
   'KUBE-LOAD-BALANCER': [
     ...forSets(filled, [[BALANCER_LOCAL, 'KUBE-LOAD-BALANCER-LOCAL', 'dst,dst', 'RETURN']]),
     '-j KUBE-MARK-MASQ',
@@ -124,30 +126,34 @@ const natTexts = (filled: ReadonlySet<string>, node: ProxyNode): Texts => ({
     ...forSets(filled, [[LOOP_BACK, 'KUBE-LOOP-BACK', 'dst,dst,src', 'MASQUERADE']]),
     '-m mark ! --mark 0x4000/0x4000 -j RETURN',
     '-j MARK --set-xmark 0x4000/0x0',
-    `${note('kubernetes service traffic requiring SNAT')} -j MASQUERADE --random-fully`,
+    `${commentArgs('kubernetes service traffic requiring SNAT')} -j MASQUERADE --random-fully`,
   ],
   'KUBE-SERVICES': servicesChain(filled, node),
 })
 
 const ALLOWED = ['KUBE-LOAD-BALANCER', 'KUBE-CLUSTER-IP', 'KUBE-EXTERNAL-IP', 'KUBE-EXTERNAL-IP-LOCAL']
 
-const HEALTH_CHECKS = set('KUBE-HEALTH-CHECK-NODE-PORT', 'dst')
+const HEALTH_CHECKS = matchSetArgs('KUBE-HEALTH-CHECK-NODE-PORT', 'dst')
 
-const filterTexts = (filled: ReadonlySet<string>): Texts => ({
+const filterTexts = (filled: ReadonlySet<string>): RuleTexts => ({
   INPUT: [
-    `${note('kubernetes ipvs access filter')} -j ${FILTER}`,
+    `${commentArgs('kubernetes ipvs access filter')} -j ${FILTER}`,
     PROXY_FIREWALL,
-    `${note('kubernetes health check rules')} -j KUBE-NODE-PORT`,
+    `${commentArgs('kubernetes health check rules')} -j KUBE-NODE-PORT`,
   ],
-  FORWARD: [PROXY_FIREWALL, `${note('kubernetes forwarding rules')} -j KUBE-FORWARD`],
-  OUTPUT: [`${note('kubernetes ipvs access filter')} -j KUBE-IPVS-OUT-FILTER`],
+  FORWARD: [PROXY_FIREWALL, `${commentArgs('kubernetes forwarding rules')} -j KUBE-FORWARD`],
+  OUTPUT: [`${commentArgs('kubernetes ipvs access filter')} -j KUBE-IPVS-OUT-FILTER`],
   'KUBE-FORWARD': [
-    `${note('kubernetes forwarding rules')} -m mark --mark 0x4000/0x4000 -j ACCEPT`,
-    `${note('kubernetes forwarding conntrack rule')} -m conntrack --ctstate RELATED,ESTABLISHED -j ACCEPT`,
+    `${commentArgs('kubernetes forwarding rules')} -m mark --mark 0x4000/0x4000 -j ACCEPT`,
+    `${commentArgs('kubernetes forwarding conntrack rule')} -m conntrack --ctstate RELATED,ESTABLISHED -j ACCEPT`,
   ],
-  [FILTER]: [...ALLOWED.map((name) => `${set(name, 'dst,dst')} -j RETURN`), `${HEALTH_CHECKS} -j RETURN`, REFUSED],
+  [FILTER]: [
+    ...ALLOWED.map((name) => `${matchSetArgs(name, 'dst,dst')} -j RETURN`),
+    `${HEALTH_CHECKS} -j RETURN`,
+    REFUSED,
+  ],
   'KUBE-IPVS-OUT-FILTER': [],
-  'KUBE-NODE-PORT': [`${note('Kubernetes health check node port')} ${HEALTH_CHECKS} -j ACCEPT`],
+  'KUBE-NODE-PORT': [`${commentArgs('Kubernetes health check node port')} ${HEALTH_CHECKS} -j ACCEPT`],
   'KUBE-PROXY-FIREWALL': forSets(filled, [
     [FIREWALL, 'KUBE-LOAD-BALANCER-FW', 'dst,dst', 'KUBE-SOURCE-RANGES-FIREWALL'],
   ]),
@@ -160,7 +166,7 @@ const filterTexts = (filled: ReadonlySet<string>): Texts => ({
   ],
 })
 
-const chainsOf = (texts: Texts): Chains =>
+const chainsOf = (texts: RuleTexts): Chains =>
   Object.fromEntries(
     Object.entries(texts).map(([chain, lines]) => [chain, lines.map((text): Rule => ({ matches: [], text }))]),
   )

@@ -15,13 +15,13 @@ const web = smallService('web', {
   sessionAffinity: 'ClientIP',
   ports: [{ port: 80, nodePort: 30080 }],
 })
-const balanced = { ...web, status: { loadBalancer: { ingress: [{ ip: '172.18.0.200' }] } } }
-const view = { services: [balanced], endpointSlices: [smallSlice('web', 80, ['10.244.0.3', '10.244.1.2'])] }
-const own = [node.address]
+const withIngress = { ...web, status: { loadBalancer: { ingress: [{ ip: '172.18.0.200' }] } } }
+const view = { services: [withIngress], endpointSlices: [smallSlice('web', 80, ['10.244.0.3', '10.244.1.2'])] }
+const nodeAddresses = [node.address]
 
 describe('kube-proxy in IPVS mode', () => {
   it('creates a virtual server per address, and uses local endpoints for external traffic with policy Local', () => {
-    const servers = virtualServers(view, node, own).map(({ address, port, persistent, endpoints }) => [
+    const servers = virtualServers(view, node, nodeAddresses).map(({ address, port, persistent, endpoints }) => [
       `${address}:${port}`,
       persistent,
       endpoints.map((one) => one.address),
@@ -31,11 +31,11 @@ describe('kube-proxy in IPVS mode', () => {
       ['172.18.0.3:30080', 10800, ['10.244.0.3']],
       ['172.18.0.200:80', 10800, ['10.244.0.3']],
     ])
-    expect(boundAddresses(view, own)).toEqual(['10.96.0.7', '172.18.0.200'])
+    expect(boundAddresses(view, nodeAddresses)).toEqual(['10.96.0.7', '172.18.0.200'])
   })
 
   it('puts addresses and ports into ipsets, with one rule per set', () => {
-    const filled = ipSets(view, node, own).filter(({ entries }) => entries.length > 0)
+    const filled = ipSets(view, node, nodeAddresses).filter(({ entries }) => entries.length > 0)
     expect(Object.fromEntries(filled.map(({ name, entries }) => [name, entries.join(' ')]))).toEqual({
       'KUBE-LOOP-BACK': '10.244.0.3,tcp:80,10.244.0.3',
       'KUBE-CLUSTER-IP': '10.96.0.7,tcp:80',

@@ -11,13 +11,13 @@ import type { ProxyNode, ProxyView } from './objects.ts'
 import { type ServicePort, servicePorts } from './service-port.ts'
 import { slicesOf } from './slices.ts'
 
-interface Served {
+interface PortEndpoints {
   readonly port: ServicePort
   readonly all: readonly Endpoint[]
   readonly usable: UsableEndpoints
 }
 
-function served({ services, endpointSlices }: ProxyView, node: ProxyNode): readonly Served[] {
+function portEndpoints({ services, endpointSlices }: ProxyView, node: ProxyNode): readonly PortEndpoints[] {
   return services.flatMap((service) => {
     const slices = slicesOf(endpointSlices, service)
     return servicePorts(service).map((port) => {
@@ -37,40 +37,44 @@ export interface VirtualServer {
 }
 
 /** A Local policy uses local endpoints, and falls back to all if there are none. */
-const behind = ({ cluster, local }: UsableEndpoints, isLocal: boolean): readonly Endpoint[] =>
+const realServers = ({ cluster, local }: UsableEndpoints, isLocal: boolean): readonly Endpoint[] =>
   isLocal && local.length > 0 ? local : cluster
 
-const inOrder = (a: VirtualServer, b: VirtualServer): number =>
+const compareServers = (a: VirtualServer, b: VirtualServer): number =>
   Number(a.protocol > b.protocol) - Number(a.protocol < b.protocol) ||
   parseIpv4(a.address)! - parseIpv4(b.address)! ||
   a.port - b.port
 
 /** The virtual servers in `ipvsadm` order. NodePorts are served on every node address. */
-export function virtualServers(view: ProxyView, node: ProxyNode, own: readonly string[]): readonly VirtualServer[] {
-  const servers = served(view, node).flatMap(({ port, usable }) => {
+export function virtualServers(
+  view: ProxyView,
+  node: ProxyNode,
+  nodeAddresses: readonly string[],
+): readonly VirtualServer[] {
+  const servers = portEndpoints(view, node).flatMap(({ port, usable }) => {
     const { protocol, affinitySeconds: persistent } = port
     const at = (address: string, number: number, isLocal: boolean): VirtualServer => ({
       address,
       port: number,
       protocol,
       persistent,
-      endpoints: behind(usable, isLocal),
+      endpoints: realServers(usable, isLocal),
     })
     return [
       at(port.clusterIp, port.port, port.internalLocal),
       ...[...port.externalIps, ...port.loadBalancerIps].map((address) => at(address, port.port, port.externalLocal)),
-      ...(port.nodePort ? own.map((address) => at(address, port.nodePort, port.externalLocal)) : []),
+      ...(port.nodePort ? nodeAddresses.map((address) => at(address, port.nodePort, port.externalLocal)) : []),
     ]
   })
-  return servers.sort(inOrder)
+  return servers.sort(compareServers)
 }
 
 /** The addresses bound to kube-ipvs0, which make the kernel treat Service traffic as local. */
-export function boundAddresses({ services }: ProxyView, own: readonly string[]): readonly string[] {
+export function boundAddresses({ services }: ProxyView, nodeAddresses: readonly string[]): readonly string[] {
   const ports = services.flatMap(servicePorts)
   const addresses = ports.flatMap(({ clusterIp, externalIps, loadBalancerIps }) => [
     clusterIp,
-    ...[...externalIps, ...loadBalancerIps].filter((address) => !own.includes(address)),
+    ...[...externalIps, ...loadBalancerIps].filter((address) => !nodeAddresses.includes(address)),
   ])
   return [...new Set(addresses)]
 }
@@ -105,7 +109,7 @@ const TYPES: Readonly<Record<string, SetType>> = {
 
 type Entry = readonly [set: string, entry: string]
 
-function balancerEntries(port: ServicePort, { address }: ProxyNode): readonly Entry[] {
+function loadBalancerEntries(port: ServicePort, { address }: ProxyNode): readonly Entry[] {
   return port.loadBalancerIps.flatMap((ip): readonly Entry[] => {
     const entry = `${ip},${port.protocol}:${port.port}`
     const ranges = port.sourceRanges
@@ -120,16 +124,19 @@ function balancerEntries(port: ServicePort, { address }: ProxyNode): readonly En
   })
 }
 
-function nodePortEntries({ nodePort, protocol, externalLocal }: ServicePort, own: readonly string[]): readonly Entry[] {
+function nodePortEntries(
+  { nodePort, protocol, externalLocal }: ServicePort,
+  nodeAddresses: readonly string[],
+): readonly Entry[] {
   if (!nodePort) return []
   const isHashed = protocol === 'sctp'
   const end = `${protocol.toUpperCase()}${isHashed ? '-HASH' : ''}`
-  const entries = isHashed ? own.map((address) => `${address},${protocol}:${nodePort}`) : [String(nodePort)]
+  const entries = isHashed ? nodeAddresses.map((address) => `${address},${protocol}:${nodePort}`) : [String(nodePort)]
   const sets = externalLocal ? [`KUBE-NODE-PORT-${end}`, `KUBE-NODE-PORT-LOCAL-${end}`] : [`KUBE-NODE-PORT-${end}`]
   return sets.flatMap((set) => entries.map((entry) => [set, entry] as const))
 }
 
-function entriesOf({ port, all }: Served, node: ProxyNode, own: readonly string[]): readonly Entry[] {
+function entriesOf({ port, all }: PortEndpoints, node: ProxyNode, nodeAddresses: readonly string[]): readonly Entry[] {
   const { protocol } = port
   const external = port.externalLocal ? 'KUBE-EXTERNAL-IP-LOCAL' : 'KUBE-EXTERNAL-IP'
   return [
@@ -138,16 +145,16 @@ function entriesOf({ port, all }: Served, node: ProxyNode, own: readonly string[
       .map((one) => ['KUBE-LOOP-BACK', `${one.address},${protocol}:${one.port},${one.address}`] as const),
     ['KUBE-CLUSTER-IP', `${port.clusterIp},${protocol}:${port.port}`],
     ...port.externalIps.map((ip) => [external, `${ip},${protocol}:${port.port}`] as const),
-    ...balancerEntries(port, node),
-    ...nodePortEntries(port, own),
+    ...loadBalancerEntries(port, node),
+    ...nodePortEntries(port, nodeAddresses),
     ...(port.healthCheckNodePort ? [['KUBE-HEALTH-CHECK-NODE-PORT', String(port.healthCheckNodePort)] as const] : []),
   ]
 }
 
 /** All ipsets, including empty ones. */
-export function ipSets(view: ProxyView, node: ProxyNode, own: readonly string[]): readonly IpSet[] {
-  const entries = served(view, node).flatMap((one) => entriesOf(one, node, own))
-  const bound = boundAddresses(view, own).map((address) => ['KUBE-IPVS-IPS', address] as const)
+export function ipSets(view: ProxyView, node: ProxyNode, nodeAddresses: readonly string[]): readonly IpSet[] {
+  const entries = portEndpoints(view, node).flatMap((one) => entriesOf(one, node, nodeAddresses))
+  const bound = boundAddresses(view, nodeAddresses).map((address) => ['KUBE-IPVS-IPS', address] as const)
   return Object.entries(TYPES).map(([name, type]) => {
     const found = [...entries, ...bound].filter(([set]) => set === name).map(([, entry]) => entry)
     return { name, type, entries: [...new Set(found)].sort() }

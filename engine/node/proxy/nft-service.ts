@@ -30,7 +30,7 @@ export interface NftService {
   readonly chains: readonly NftChain[]
 }
 
-interface Subject {
+interface PortContext {
   readonly port: ServicePort
   readonly usable: UsableEndpoints
   readonly node: ProxyNode
@@ -68,19 +68,19 @@ function element(port: ServicePort, address: string, note: string, verdict: stri
   }
 }
 
-function nodePortElement({ port, node }: Subject, note: string, verdict: string, target: Target): NftElement {
+function nodePortElement({ port, node }: PortContext, note: string, verdict: string, target: Target): NftElement {
   const { protocol, nodePort } = port
   const does: Rule = { destination: range(node.address), protocol, matches: [at(port, nodePort)], target }
   return { text: `${protocol} . ${nodePort}${note} : ${verdict}`, does }
 }
 
-const hasInternal = ({ port, usable }: Subject): boolean =>
+const hasInternal = ({ port, usable }: PortContext): boolean =>
   usable.any && (!port.internalLocal || usable.local.length > 0)
 
-const hasExternal = ({ port, usable }: Subject): boolean =>
+const hasExternal = ({ port, usable }: PortContext): boolean =>
   usable.any && (!port.externalLocal || usable.local.length > 0)
 
-const refusal = ({ usable }: Subject): readonly [verdict: string, target: Target] =>
+const noEndpointsVerdict = ({ usable }: PortContext): readonly [verdict: string, target: Target] =>
   usable.any ? ['drop', { to: 'DROP' }] : ['goto reject-chain', jump('reject-chain')]
 
 const externalAddresses = ({ externalIps, loadBalancerIps }: ServicePort): readonly string[] => [
@@ -88,50 +88,50 @@ const externalAddresses = ({ externalIps, loadBalancerIps }: ServicePort): reado
   ...loadBalancerIps,
 ]
 
-function serviceIps(subject: Subject): readonly NftElement[] {
-  const { port, names, usable } = subject
+function serviceIps(ctx: PortContext): readonly NftElement[] {
+  const { port, names, usable } = ctx
   const to = (address: string, chain: string) => element(port, address, '', `goto ${chain}`, jump(chain))
   const inner = port.internalLocal ? names.local : names.cluster
   return [
-    ...(hasInternal(subject) ? [to(port.clusterIp, inner)] : []),
+    ...(hasInternal(ctx) ? [to(port.clusterIp, inner)] : []),
     ...(usable.any ? externalAddresses(port).map((address) => to(address, names.external)) : []),
   ]
 }
 
-function emptyServices(subject: Subject): readonly NftElement[] {
-  const { port } = subject
-  const [verdict, target] = refusal(subject)
+function emptyServices(ctx: PortContext): readonly NftElement[] {
+  const { port } = ctx
+  const [verdict, target] = noEndpointsVerdict(ctx)
   const addresses = [
-    ...(hasInternal(subject) ? [] : [port.clusterIp]),
-    ...(hasExternal(subject) ? [] : externalAddresses(port)),
+    ...(hasInternal(ctx) ? [] : [port.clusterIp]),
+    ...(hasExternal(ctx) ? [] : externalAddresses(port)),
   ]
   return addresses.map((address) => element(port, address, ` comment "${port.name}"`, verdict, target))
 }
 
-function nodePorts(subject: Subject): readonly NftElement[] {
-  const { port, names, usable } = subject
+function nodePorts(ctx: PortContext): readonly NftElement[] {
+  const { port, names, usable } = ctx
   if (port.nodePort === 0 || !usable.any) return []
-  return [nodePortElement(subject, '', `goto ${names.external}`, jump(names.external))]
+  return [nodePortElement(ctx, '', `goto ${names.external}`, jump(names.external))]
 }
 
-function emptyNodePorts(subject: Subject): readonly NftElement[] {
-  const { port } = subject
-  if (port.nodePort === 0 || hasExternal(subject)) return []
-  return [nodePortElement(subject, ` comment "${port.name}"`, ...refusal(subject))]
+function emptyNodePorts(ctx: PortContext): readonly NftElement[] {
+  const { port } = ctx
+  if (port.nodePort === 0 || hasExternal(ctx)) return []
+  return [nodePortElement(ctx, ` comment "${port.name}"`, ...noEndpointsVerdict(ctx))]
 }
 
-const isFirewalled = ({ port, usable }: Subject): boolean => usable.any && port.sourceRanges.length > 0
+const isFirewalled = ({ port, usable }: PortContext): boolean => usable.any && port.sourceRanges.length > 0
 
-function firewalled(subject: Subject): readonly NftElement[] {
-  const { port, names } = subject
-  if (!isFirewalled(subject)) return []
+function firewalled(ctx: PortContext): readonly NftElement[] {
+  const { port, names } = ctx
+  if (!isFirewalled(ctx)) return []
   const chain = names.firewall
   return port.loadBalancerIps.map((address) => element(port, address, '', `goto ${chain}`, jump(chain)))
 }
 
 const withoutFullLength = (cidr: string): string => cidr.replace(/\/32$/, '')
 
-function firewallChain({ port, names, node }: Subject): NftChain {
+function firewallChain({ port, names, node }: PortContext): NftChain {
   const address = parseIpv4(node.address) ?? 0
   const fromNode = port.sourceRanges.some((source) => contains(parseCidr(source), address))
   const sources = [...port.sourceRanges, ...(fromNode ? port.loadBalancerIps : [])]
@@ -144,7 +144,7 @@ function firewallChain({ port, names, node }: Subject): NftChain {
 }
 
 /** Masquerades hairpin traffic, which only local endpoints can produce. */
-function hairpins({ port, usable }: Subject): readonly NftElement[] {
+function hairpins({ port, usable }: PortContext): readonly NftElement[] {
   const { protocol } = port
   return usable.reachable
     .filter(({ local }) => local)
@@ -166,7 +166,7 @@ const MARK = `meta mark set meta mark | 0x0000${MASQUERADE_MARK.toString(16)}`
 
 const marking: Target = { to: 'MARK', value: MASQUERADE_MARK, mask: MASQUERADE_MARK }
 
-function shortCircuit({ names, node }: Subject): readonly NftRule[] {
+function shortCircuit({ names, node }: PortContext): readonly NftRule[] {
   const fromHere: Match = { match: 'addrtype', side: 'src', type: 'LOCAL' }
   const all = jump(names.cluster)
   const pods = node.clusterCidr
@@ -187,18 +187,18 @@ function shortCircuit({ names, node }: Subject): readonly NftRule[] {
   ]
 }
 
-function externalChain(subject: Subject): NftChain {
-  const { port, names } = subject
+function externalChain(ctx: PortContext): NftChain {
+  const { port, names } = ctx
   const mark: NftRule = { text: `${MARK} comment "masquerade"`, does: [{ matches: [], target: marking }] }
   const policy = port.externalLocal ? names.local : names.cluster
   return {
     name: names.external,
-    rules: [...(port.externalLocal ? shortCircuit(subject) : [mark]), ...(hasExternal(subject) ? [goto(policy)] : [])],
+    rules: [...(port.externalLocal ? shortCircuit(ctx) : [mark]), ...(hasExternal(ctx) ? [goto(policy)] : [])],
   }
 }
 
 /** Expresses a uniform choice among n targets as rules with probabilities 1/n, 1/(n-1) and so on. */
-const shares = (targets: readonly Target[], protocol?: ServicePort['protocol']): readonly Rule[] =>
+const uniformRules = (targets: readonly Target[], protocol?: ServicePort['protocol']): readonly Rule[] =>
   targets.map((target, index) => {
     const left = targets.length - index
     const matches: Match[] = left > 1 ? [{ match: 'statistic', share: Math.round(0x80000000 / left) }] : []
@@ -207,13 +207,13 @@ const shares = (targets: readonly Target[], protocol?: ServicePort['protocol']):
 
 const dnat = ({ address, port }: Endpoint): Target => ({ to: 'DNAT', address, port })
 
-function plainChoice({ protocol }: ServicePort, endpoints: readonly Endpoint[]): readonly NftRule[] {
+function randomEndpointRules({ protocol }: ServicePort, endpoints: readonly Endpoint[]): readonly NftRule[] {
   const map = endpoints.map(({ address, port }, index) => `${index} : ${address} . ${port}`).join(', ')
   const text = `meta l4proto ${protocol} dnat ip to numgen random mod ${endpoints.length} map { ${map} }`
-  return [{ text, does: shares(endpoints.map(dnat), protocol) }]
+  return [{ text, does: uniformRules(endpoints.map(dnat), protocol) }]
 }
 
-function stickyChoice(port: ServicePort, endpoints: readonly Endpoint[]): readonly NftRule[] {
+function affinityRules(port: ServicePort, endpoints: readonly Endpoint[]): readonly NftRule[] {
   const chains = endpoints.map((endpoint) => `endpoint-${endpointBase(port, endpoint)}`)
   const again = endpoints.map((endpoint, index): NftRule => {
     const remembered = `affinity-${endpointBase(port, endpoint)}`
@@ -222,11 +222,11 @@ function stickyChoice(port: ServicePort, endpoints: readonly Endpoint[]): readon
   })
   const map = chains.map((chain, index) => `${index} : goto ${chain}`).join(', ')
   const text = `numgen random mod ${chains.length} vmap { ${map} }`
-  return [...again, { text, does: shares(chains.map(jump)) }]
+  return [...again, { text, does: uniformRules(chains.map(jump)) }]
 }
 
-const choose = (port: ServicePort, endpoints: readonly Endpoint[]): readonly NftRule[] =>
-  port.affinitySeconds === undefined ? plainChoice(port, endpoints) : stickyChoice(port, endpoints)
+const endpointRules = (port: ServicePort, endpoints: readonly Endpoint[]): readonly NftRule[] =>
+  port.affinitySeconds === undefined ? randomEndpointRules(port, endpoints) : affinityRules(port, endpoints)
 
 function endpointChain(port: ServicePort, endpoint: Endpoint): NftChain {
   const base = endpointBase(port, endpoint)
@@ -268,29 +268,29 @@ const affinitySet = (port: ServicePort, endpoint: Endpoint): NftSet => ({
   elements: [],
 })
 
-function chainsOf(subject: Subject): readonly NftChain[] {
-  const { port, usable, names } = subject
+function chainsOf(ctx: PortContext): readonly NftChain[] {
+  const { port, usable, names } = ctx
   const sticky = port.affinitySeconds !== undefined
   return [
     ...(sticky ? usable.reachable.map((endpoint) => endpointChain(port, endpoint)) : []),
-    ...(usable.cluster.length > 0 ? [{ name: names.cluster, rules: choose(port, usable.cluster) }] : []),
-    ...(usable.local.length > 0 ? [{ name: names.local, rules: choose(port, usable.local) }] : []),
-    ...(usable.any && isExternallyAccessible(port) ? [externalChain(subject)] : []),
-    ...(isFirewalled(subject) && port.loadBalancerIps.length > 0 ? [firewallChain(subject)] : []),
+    ...(usable.cluster.length > 0 ? [{ name: names.cluster, rules: endpointRules(port, usable.cluster) }] : []),
+    ...(usable.local.length > 0 ? [{ name: names.local, rules: endpointRules(port, usable.local) }] : []),
+    ...(usable.any && isExternallyAccessible(port) ? [externalChain(ctx)] : []),
+    ...(isFirewalled(ctx) && port.loadBalancerIps.length > 0 ? [firewallChain(ctx)] : []),
   ]
 }
 
 export function nftService(port: ServicePort, usable: UsableEndpoints, node: ProxyNode): NftService {
-  const subject: Subject = { port, usable, node, names: namesOf(port) }
+  const ctx: PortContext = { port, usable, node, names: namesOf(port) }
   return {
     clusterIp: port.clusterIp,
-    serviceIps: serviceIps(subject),
-    nodePorts: nodePorts(subject),
-    emptyServices: emptyServices(subject),
-    emptyNodePorts: emptyNodePorts(subject),
-    firewalled: firewalled(subject),
-    hairpins: hairpins(subject),
+    serviceIps: serviceIps(ctx),
+    nodePorts: nodePorts(ctx),
+    emptyServices: emptyServices(ctx),
+    emptyNodePorts: emptyNodePorts(ctx),
+    firewalled: firewalled(ctx),
+    hairpins: hairpins(ctx),
     affinity: port.affinitySeconds === undefined ? [] : usable.reachable.map((endpoint) => affinitySet(port, endpoint)),
-    chains: chainsOf(subject),
+    chains: chainsOf(ctx),
   }
 }

@@ -61,16 +61,18 @@ const chainText = ({ name, base, comment, rules }: NftChain): string =>
 export const nftList = ({ comment, sets, chains }: NftTable): string =>
   `table ip kube-proxy {\n\tcomment "${comment}"\n${[...sets.map(setText), ...chains.map(chainText)].join('\n')}}\n`
 
-const worded = ({ text, does }: NftRule): readonly Rule[] => does.map((rule) => ({ ...rule, text }))
+const equivalentRules = ({ text, does }: NftRule): readonly Rule[] => does.map((rule) => ({ ...rule, text }))
 
 /** Converts the table for tracing: base chains at their hooks, and the others by name. */
 export function nftTables({ chains }: NftTable): Tables {
   const others = Object.fromEntries(
-    chains.filter(({ base }) => !base).map(({ name, rules }) => [name, rules.flatMap(worded)]),
+    chains.filter(({ base }) => !base).map(({ name, rules }) => [name, rules.flatMap(equivalentRules)]),
   )
   const hooksOf = (table: TableName): Chains =>
     Object.fromEntries(
-      chains.filter(({ base }) => base?.table === table).map(({ base, rules }) => [base!.hook, rules.flatMap(worded)]),
+      chains
+        .filter(({ base }) => base?.table === table)
+        .map(({ base, rules }) => [base!.hook, rules.flatMap(equivalentRules)]),
     )
   return {
     mangle: { ...others, ...hooksOf('mangle') },

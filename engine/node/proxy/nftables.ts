@@ -19,7 +19,7 @@ const isNew: Match = { match: 'conntrack', states: ['NEW'] }
 
 const jumpTo = (chain: string): NftRule => ({ text: `jump ${chain}`, does: [{ matches: [], target: jump(chain) }] })
 
-const newTo = (chain: string): NftRule => ({
+const jumpIfNew = (chain: string): NftRule => ({
   text: `ct state new jump ${chain}`,
   does: [{ matches: [isNew], target: jump(chain) }],
 })
@@ -34,23 +34,23 @@ const BASE_CHAINS: readonly NftChain[] = [
   {
     name: 'filter-prerouting-pre-dnat',
     base: base('mangle', 'prerouting', 'dstnat - 10'),
-    rules: [newTo('firewall-check')],
+    rules: [jumpIfNew('firewall-check')],
   },
-  { name: 'filter-output-pre-dnat', base: base('mangle', 'output', '-110'), rules: [newTo('firewall-check')] },
+  { name: 'filter-output-pre-dnat', base: base('mangle', 'output', '-110'), rules: [jumpIfNew('firewall-check')] },
   {
     name: 'filter-input',
     base: base('filter', 'input', 'filter'),
-    rules: [newTo('nodeport-endpoints-check'), newTo('service-endpoints-check')],
+    rules: [jumpIfNew('nodeport-endpoints-check'), jumpIfNew('service-endpoints-check')],
   },
   {
     name: 'filter-forward',
     base: base('filter', 'forward', 'filter'),
-    rules: [newTo('service-endpoints-check'), newTo('cluster-ips-check')],
+    rules: [jumpIfNew('service-endpoints-check'), jumpIfNew('cluster-ips-check')],
   },
   {
     name: 'filter-output',
     base: base('filter', 'output', 'filter'),
-    rules: [newTo('service-endpoints-check'), newTo('cluster-ips-check')],
+    rules: [jumpIfNew('service-endpoints-check'), jumpIfNew('cluster-ips-check')],
   },
   { name: 'nat-prerouting', base: base('nat', 'prerouting', 'dstnat'), rules: [jumpTo('services')] },
   { name: 'nat-output', base: base('nat', 'output', '-100'), rules: [jumpTo('services')] },
@@ -63,11 +63,11 @@ const REJECT_CHAIN: NftChain = {
   rules: [{ text: 'reject', does: [{ matches: [], target: { to: 'REJECT' } }] }],
 }
 
-const doing = (elements: readonly NftElement[]): readonly Rule[] => elements.map(({ does }) => does)
+const rulesOf = (elements: readonly NftElement[]): readonly Rule[] => elements.map(({ does }) => does)
 
 const lookup = (map: string, elements: readonly NftElement[], what = 'ip daddr . meta l4proto'): NftRule => ({
   text: `${what} . th dport vmap @${map}`,
-  does: doing(elements),
+  does: rulesOf(elements),
 })
 
 const NODE_PORT = 'ip daddr @nodeport-ips meta l4proto'
@@ -75,13 +75,13 @@ const NODE_PORT = 'ip daddr @nodeport-ips meta l4proto'
 const MARK_BITS = `0x0000${MASQUERADE_MARK.toString(16)}`
 
 /** The elements and chains of all Service ports. */
-type Gathered = { readonly [K in Exclude<keyof NftService, 'clusterIp'>]: NftService[K] } & {
+type CombinedServices = { readonly [K in Exclude<keyof NftService, 'clusterIp'>]: NftService[K] } & {
   readonly clusterIps: readonly string[]
 }
 
-function markRule({ clusterIps }: Gathered, { clusterCidr, masqueradeAll }: ProxyNode): readonly NftRule[] {
+function markRule({ clusterIps }: CombinedServices, { clusterCidr, masqueradeAll }: ProxyNode): readonly NftRule[] {
   if (!masqueradeAll && !clusterCidr) return []
-  const strangers = masqueradeAll ? '' : ` ip saddr != ${clusterCidr}`
+  const nonPodSource = masqueradeAll ? '' : ` ip saddr != ${clusterCidr}`
   const note = masqueradeAll ? 'masquerade all clusterIP traffic' : 'masquerade clusterIP traffic from outside cluster'
   const does = clusterIps.map(
     (address): Rule => ({
@@ -91,11 +91,11 @@ function markRule({ clusterIps }: Gathered, { clusterCidr, masqueradeAll }: Prox
       target: { to: 'MARK', value: MASQUERADE_MARK, mask: MASQUERADE_MARK },
     }),
   )
-  const text = `ip daddr @cluster-ips${strangers} meta mark set meta mark | ${MARK_BITS} comment "${note}"`
+  const text = `ip daddr @cluster-ips${nonPodSource} meta mark set meta mark | ${MARK_BITS} comment "${note}"`
   return [{ text, does }]
 }
 
-function masquerading({ hairpins }: Gathered): NftChain {
+function masquerading({ hairpins }: CombinedServices): NftChain {
   const marked: Rule = { matches: [{ match: 'mark', mark: MASQUERADE_MARK }], target: { to: 'MASQUERADE' } }
   return {
     name: 'masquerading',
@@ -106,14 +106,14 @@ function masquerading({ hairpins }: Gathered): NftChain {
       },
       {
         text: 'ct status dnat ip saddr . ip daddr . meta l4proto . th dport @hairpin-connections masquerade fully-random',
-        does: doing(hairpins),
+        does: rulesOf(hairpins),
       },
     ],
   }
 }
 
-function clusterIpsCheck({ clusterIps }: Gathered, { serviceCidrs = [] }: ProxyNode): NftChain {
-  const towards = (cidr: string, to: 'REJECT' | 'DROP'): Rule => ({
+function clusterIpsCheck({ clusterIps }: CombinedServices, { serviceCidrs = [] }: ProxyNode): NftChain {
+  const destinationRule = (cidr: string, to: 'REJECT' | 'DROP'): Rule => ({
     destination: { cidr: parseCidr(cidr) },
     matches: [],
     target: { to },
@@ -121,16 +121,16 @@ function clusterIpsCheck({ clusterIps }: Gathered, { serviceCidrs = [] }: ProxyN
   const ranges = serviceCidrs.length === 1 ? serviceCidrs[0] : `{ ${serviceCidrs.join(', ')} }`
   const drop: NftRule = {
     text: `ip daddr ${ranges} drop comment "Drop traffic to unallocated ClusterIPs"`,
-    does: serviceCidrs.map((cidr) => towards(cidr, 'DROP')),
+    does: serviceCidrs.map((cidr) => destinationRule(cidr, 'DROP')),
   }
   const reject: NftRule = {
     text: 'ip daddr @cluster-ips reject comment "Reject traffic to invalid ports of ClusterIPs"',
-    does: clusterIps.map((address) => towards(address, 'REJECT')),
+    does: clusterIps.map((address) => destinationRule(address, 'REJECT')),
   }
   return { name: 'cluster-ips-check', rules: [reject, ...(serviceCidrs.length > 0 ? [drop] : [])] }
 }
 
-const sharedChains = (all: Gathered, node: ProxyNode): readonly NftChain[] => [
+const sharedChains = (all: CombinedServices, node: ProxyNode): readonly NftChain[] => [
   { name: 'nodeport-endpoints-check', rules: [lookup('no-endpoint-nodeports', all.emptyNodePorts, NODE_PORT)] },
   { name: 'service-endpoints-check', rules: [lookup('no-endpoint-services', all.emptyServices)] },
   { name: 'firewall-check', rules: [lookup('firewall-ips', all.firewalled)] },
@@ -167,7 +167,7 @@ const setOf = (
 
 const CONNECTION = 'type ipv4_addr . ipv4_addr . inet_proto . inet_service'
 
-const setsOf = (all: Gathered, { address }: ProxyNode): readonly NftSet[] => [
+const setsOf = (all: CombinedServices, { address }: ProxyNode): readonly NftSet[] => [
   setOf('set', 'hairpin-connections', CONNECTION, 'service hairpin connections', texts(all.hairpins)),
   setOf('set', 'cluster-ips', 'type ipv4_addr', 'Active ClusterIPs', all.clusterIps),
   setOf('set', 'nodeport-ips', 'type ipv4_addr', 'IPs that accept NodePort traffic', [address]),
@@ -203,7 +203,7 @@ const setsOf = (all: Gathered, { address }: ProxyNode): readonly NftSet[] => [
   ...all.affinity,
 ]
 
-function gather(ports: readonly NftService[]): Gathered {
+function combine(ports: readonly NftService[]): CombinedServices {
   return {
     clusterIps: [...new Set(ports.map(({ clusterIp }) => clusterIp))],
     serviceIps: ports.flatMap((port) => port.serviceIps),
@@ -219,9 +219,9 @@ function gather(ports: readonly NftService[]): Gathered {
 
 function servicesOf({ services, endpointSlices }: ProxyView, node: ProxyNode): readonly NftService[] {
   return services.flatMap((service) => {
-    const own = slicesOf(endpointSlices, service)
+    const slices = slicesOf(endpointSlices, service)
     return servicePorts(service).map((port) =>
-      nftService(port, usableEndpoints(endpointsOf(own, port, node.name), port, node), node),
+      nftService(port, usableEndpoints(endpointsOf(slices, port, node.name), port, node), node),
     )
   })
 }
@@ -237,9 +237,9 @@ const byView = new WeakMap<ProxyView, Map<string, readonly [ProxyNode, NftRules]
 export function nftablesRules(view: ProxyView, node: ProxyNode): NftRules {
   const perNode = byView.get(view) ?? new Map<string, readonly [ProxyNode, NftRules]>()
   byView.set(view, perNode)
-  const known = perNode.get(node.name)
-  if (known && sameNode(known[0], node)) return known[1]
-  const all = gather(servicesOf(view, node))
+  const cached = perNode.get(node.name)
+  if (cached && sameNode(cached[0], node)) return cached[1]
+  const all = combine(servicesOf(view, node))
   const table: NftTable = {
     comment: 'rules for kube-proxy',
     sets: setsOf(all, node),

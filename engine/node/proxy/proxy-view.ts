@@ -8,11 +8,11 @@ import type { EndpointSlice, ProxyView, Service } from './objects.ts'
 
 const views = new WeakMap<object, WeakMap<object, ProxyView>>()
 
-export function proxyViewOf(seen: Store): ProxyView {
-  const services = collectionOf(seen, 'services').objects
-  const slices = collectionOf(seen, 'endpointslices.discovery.k8s.io').objects
-  const known = views.get(services)?.get(slices)
-  if (known) return known
+export function proxyViewOf(store: Store): ProxyView {
+  const services = collectionOf(store, 'services').objects
+  const slices = collectionOf(store, 'endpointslices.discovery.k8s.io').objects
+  const cached = views.get(services)?.get(slices)
+  if (cached) return cached
   const view: ProxyView = {
     services: sortedValues(services) as Service[],
     endpointSlices: sortedValues(slices) as EndpointSlice[],

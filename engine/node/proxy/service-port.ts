@@ -41,7 +41,7 @@ const affinityOf = ({ spec }: Service): number | undefined =>
     : undefined
 
 /** Traffic to a load balancer with ipMode Proxy must reach it, so its IP is not intercepted. */
-const balancerIps = ({ status }: Service): readonly string[] =>
+const loadBalancerVips = ({ status }: Service): readonly string[] =>
   (status?.loadBalancer?.ingress ?? []).flatMap(({ ip, ipMode }) => (ip && ipMode !== 'Proxy' ? [ip] : []))
 
 function portOf(service: Service, { name = '', protocol = 'TCP', port, nodePort = 0 }: ServicePortSpec): ServicePort {
@@ -55,7 +55,7 @@ function portOf(service: Service, { name = '', protocol = 'TCP', port, nodePort 
     port,
     nodePort,
     externalIps: spec.externalIPs ?? [],
-    loadBalancerIps: balancerIps(service),
+    loadBalancerIps: loadBalancerVips(service),
     sourceRanges: spec.loadBalancerSourceRanges ?? [],
     internalLocal: spec.internalTrafficPolicy === 'Local',
     externalLocal,

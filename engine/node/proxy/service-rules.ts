@@ -17,7 +17,7 @@ export interface ServiceRules {
   readonly filter: Chains
 }
 
-interface Subject {
+interface PortContext {
   readonly port: ServicePort
   readonly usable: UsableEndpoints
   readonly node: ProxyNode
@@ -26,7 +26,7 @@ interface Subject {
   readonly terse: boolean
 }
 
-interface Draft {
+interface RuleBuffer {
   readonly nat: Record<string, Rule[]>
   readonly filter: Record<string, Rule[]>
 }
@@ -43,97 +43,108 @@ function add(chains: Record<string, Rule[]>, chain: string, ...rules: readonly R
   else chains[chain] = [...rules]
 }
 
-const towards = ({ protocol }: ServicePort, address: string, port: number, note: string, target: Target): Rule => ({
+const destinationRule = (
+  { protocol }: ServicePort,
+  address: string,
+  port: number,
+  note: string,
+  target: Target,
+): Rule => ({
   destination: range(address),
   protocol,
   matches: [comment(note), { match: 'port', protocol, port }],
   target,
 })
 
-const hasInternal = ({ port, usable }: Subject): boolean =>
+const hasInternal = ({ port, usable }: PortContext): boolean =>
   usable.any && (!port.internalLocal || usable.local.length > 0)
 
-const hasExternal = ({ port, usable }: Subject): boolean =>
+const hasExternal = ({ port, usable }: PortContext): boolean =>
   usable.any && (!port.externalLocal || usable.local.length > 0)
 
-const usesFirewall = ({ port, usable }: Subject): boolean =>
+const usesFirewall = ({ port, usable }: PortContext): boolean =>
   usable.any && port.loadBalancerIps.length > 0 && port.sourceRanges.length > 0
 
 /** REJECT if the Service has no endpoints; DROP if a Local policy finds none on this node. */
-const refusal = ({ port, usable }: Subject): readonly [note: string, target: Target] =>
+const noEndpointsVerdict = ({ port, usable }: PortContext): readonly [note: string, target: Target] =>
   usable.any
     ? [`${port.name} has no local endpoints`, { to: 'DROP' }]
     : [`${port.name} has no endpoints`, { to: 'REJECT' }]
 
-function captureClusterIp(draft: Draft, subject: Subject): void {
-  const { port, chains } = subject
-  const caught = (note: string, target: Target): Rule => towards(port, port.clusterIp, port.port, note, target)
+function captureClusterIp(buffer: RuleBuffer, ctx: PortContext): void {
+  const { port, chains } = ctx
+  const captureRule = (note: string, target: Target): Rule =>
+    destinationRule(port, port.clusterIp, port.port, note, target)
   const chain = port.internalLocal ? chains.local : chains.cluster
-  if (hasInternal(subject)) add(draft.nat, 'KUBE-SERVICES', caught(`${port.name} cluster IP`, jump(chain)))
-  else add(draft.filter, 'KUBE-SERVICES', caught(...refusal(subject)))
+  if (hasInternal(ctx)) add(buffer.nat, 'KUBE-SERVICES', captureRule(`${port.name} cluster IP`, jump(chain)))
+  else add(buffer.filter, 'KUBE-SERVICES', captureRule(...noEndpointsVerdict(ctx)))
 }
 
 /** Captures external IPs or load balancer IPs. `kind` appears in the rule comment. */
 function captureAddresses(
-  draft: Draft,
-  subject: Subject,
+  buffer: RuleBuffer,
+  ctx: PortContext,
   addresses: readonly string[],
   kind: string,
   chain: string,
 ): void {
-  const { port, usable } = subject
+  const { port, usable } = ctx
   for (const address of addresses) {
     if (usable.any)
-      add(draft.nat, 'KUBE-SERVICES', towards(port, address, port.port, `${port.name} ${kind} IP`, jump(chain)))
-    if (!hasExternal(subject)) {
-      const [note, target] = refusal(subject)
-      add(draft.filter, 'KUBE-EXTERNAL-SERVICES', towards(port, address, port.port, note, target))
+      add(
+        buffer.nat,
+        'KUBE-SERVICES',
+        destinationRule(port, address, port.port, `${port.name} ${kind} IP`, jump(chain)),
+      )
+    if (!hasExternal(ctx)) {
+      const [note, target] = noEndpointsVerdict(ctx)
+      add(buffer.filter, 'KUBE-EXTERNAL-SERVICES', destinationRule(port, address, port.port, note, target))
     }
   }
 }
 
-function shieldBalancer(draft: Draft, { port, chains }: Subject): void {
+function dropUnlistedSources(buffer: RuleBuffer, { port, chains }: PortContext): void {
   const note = `${port.name} traffic not accepted by ${chains.firewall}`
   for (const address of port.loadBalancerIps)
-    add(draft.filter, 'KUBE-PROXY-FIREWALL', towards(port, address, port.port, note, { to: 'DROP' }))
+    add(buffer.filter, 'KUBE-PROXY-FIREWALL', destinationRule(port, address, port.port, note, { to: 'DROP' }))
 }
 
-function captureNodePort(draft: Draft, subject: Subject): void {
-  const { port, chains, usable } = subject
+function captureNodePort(buffer: RuleBuffer, ctx: PortContext): void {
+  const { port, chains, usable } = ctx
   const { protocol, nodePort } = port
-  const here: Match = { match: 'port', protocol, port: nodePort }
+  const portMatch: Match = { match: 'port', protocol, port: nodePort }
   if (usable.any) {
-    const caught: Rule = { protocol, matches: [comment(port.name), here], target: jump(chains.external) }
+    const captureRule: Rule = { protocol, matches: [comment(port.name), portMatch], target: jump(chains.external) }
     const counter: Match = { match: 'nfacct', counter: 'localhost_nps_accepted_pkts' }
-    const counted: Rule = { ...caught, destination: LOCALHOST, matches: [...caught.matches, counter] }
-    add(draft.nat, 'KUBE-NODEPORTS', counted, caught)
+    const counted: Rule = { ...captureRule, destination: LOCALHOST, matches: [...captureRule.matches, counter] }
+    add(buffer.nat, 'KUBE-NODEPORTS', counted, captureRule)
   }
-  if (hasExternal(subject)) return
-  const [note, target] = refusal(subject)
+  if (hasExternal(ctx)) return
+  const [note, target] = noEndpointsVerdict(ctx)
   const local: Match = { match: 'addrtype', side: 'dst', type: 'LOCAL' }
-  add(draft.filter, 'KUBE-EXTERNAL-SERVICES', { protocol, matches: [comment(note), local, here], target })
+  add(buffer.filter, 'KUBE-EXTERNAL-SERVICES', { protocol, matches: [comment(note), local, portMatch], target })
 }
 
-function admitHealthChecks(draft: Draft, { port }: Subject): void {
+function admitHealthChecks(buffer: RuleBuffer, { port }: PortContext): void {
   const matches: Match[] = [
     comment(`${port.name} health check node port`),
     { match: 'port', protocol: 'tcp', port: port.healthCheckNodePort },
   ]
-  add(draft.filter, 'KUBE-NODEPORTS', { protocol: 'tcp', matches, target: { to: 'ACCEPT' } })
+  add(buffer.filter, 'KUBE-NODEPORTS', { protocol: 'tcp', matches, target: { to: 'ACCEPT' } })
 }
 
 /** Masquerades ClusterIP traffic from outside the Pod CIDR, so that replies return through this node. */
-function masqueradeInternal(draft: Draft, subject: Subject): void {
-  const { port, chains, node } = subject
-  if (!hasInternal(subject)) return
-  const rule = towards(port, port.clusterIp, port.port, `${port.name} cluster IP`, MARK_FOR_MASQUERADE)
+function masqueradeInternal(buffer: RuleBuffer, ctx: PortContext): void {
+  const { port, chains, node } = ctx
+  if (!hasInternal(ctx)) return
+  const rule = destinationRule(port, port.clusterIp, port.port, `${port.name} cluster IP`, MARK_FOR_MASQUERADE)
   const chain = port.internalLocal ? chains.local : chains.cluster
-  if (node.masqueradeAll) add(draft.nat, chain, rule)
-  else if (node.clusterCidr) add(draft.nat, chain, { source: { ...range(node.clusterCidr), not: true }, ...rule })
+  if (node.masqueradeAll) add(buffer.nat, chain, rule)
+  else if (node.clusterCidr) add(buffer.nat, chain, { source: { ...range(node.clusterCidr), not: true }, ...rule })
 }
 
 /** externalTrafficPolicy Local applies only to external clients. Traffic from Pods and the node uses all endpoints. */
-function shortCircuit({ port, chains, node }: Subject): Rule[] {
+function shortCircuit({ port, chains, node }: PortContext): Rule[] {
   const note = (text: string) => comment(`${text} for ${port.name} external destinations`)
   const fromHere: Match = { match: 'addrtype', side: 'src', type: 'LOCAL' }
   const all = jump(chains.cluster)
@@ -144,22 +155,22 @@ function shortCircuit({ port, chains, node }: Subject): Rule[] {
   ]
 }
 
-function externalChain(draft: Draft, subject: Subject): void {
-  const { port, chains } = subject
+function externalChain(buffer: RuleBuffer, ctx: PortContext): void {
+  const { port, chains } = ctx
   const note = comment(`masquerade traffic for ${port.name} external destinations`)
-  const rules = port.externalLocal ? shortCircuit(subject) : [{ matches: [note], target: MARK_FOR_MASQUERADE }]
-  add(draft.nat, chains.external, ...rules)
+  const rules = port.externalLocal ? shortCircuit(ctx) : [{ matches: [note], target: MARK_FOR_MASQUERADE }]
+  add(buffer.nat, chains.external, ...rules)
   const policy = port.externalLocal ? chains.local : chains.cluster
-  if (hasExternal(subject)) add(draft.nat, chains.external, { matches: [], target: jump(policy) })
+  if (hasExternal(ctx)) add(buffer.nat, chains.external, { matches: [], target: jump(policy) })
 }
 
-function firewallChain(draft: Draft, { port, chains, node }: Subject): void {
+function firewallChain(buffer: RuleBuffer, { port, chains, node }: PortContext): void {
   const note = comment(`${port.name} loadbalancer IP`)
   const admit = (source: string): Rule => ({ source: range(source), matches: [note], target: jump(chains.external) })
   const address = parseIpv4(node.address) ?? 0
   const fromNode = port.sourceRanges.some((source) => contains(parseCidr(source), address))
   add(
-    draft.nat,
+    buffer.nat,
     chains.firewall,
     ...port.sourceRanges.map(admit),
     ...(fromNode ? port.loadBalancerIps.map(admit) : []),
@@ -167,60 +178,66 @@ function firewallChain(draft: Draft, { port, chains, node }: Subject): void {
   )
 }
 
-const note = ({ terse }: Subject, text: string): Match[] => (terse ? [] : [comment(text)])
+const note = ({ terse }: PortContext, text: string): Match[] => (terse ? [] : [comment(text)])
 
 /** A match with probability 1/n, rounded to ten digits as kube-proxy writes it and stored as a fraction of 2^31. */
-const oneIn = (left: number): Match => ({
+const oneIn = (remaining: number): Match => ({
   match: 'statistic',
-  share: Math.round(Number((1 / left).toFixed(10)) * 0x80000000),
+  share: Math.round(Number((1 / remaining).toFixed(10)) * 0x80000000),
 })
 
 /** Writes the session affinity rules, and then the rules that pick an endpoint at random. */
-function spread(draft: Draft, subject: Subject, chain: string, endpoints: readonly Endpoint[]): void {
-  const { port } = subject
+function writeEndpointSelection(
+  buffer: RuleBuffer,
+  ctx: PortContext,
+  chain: string,
+  endpoints: readonly Endpoint[],
+): void {
+  const { port } = ctx
   const rule = (endpoint: Endpoint, ...more: readonly Match[]): Rule => ({
-    matches: [...note(subject, `${port.name} -> ${endpoint.address}:${endpoint.port}`), ...more],
+    matches: [...note(ctx, `${port.name} -> ${endpoint.address}:${endpoint.port}`), ...more],
     target: jump(endpointChain(port, endpoint)),
   })
   const seconds = port.affinitySeconds
-  const again = (endpoint: Endpoint): Match => ({
+  const affinityMatch = (endpoint: Endpoint): Match => ({
     match: 'recent',
     remembered: endpointChain(port, endpoint),
     seconds: seconds ?? 0,
   })
-  if (seconds !== undefined) add(draft.nat, chain, ...endpoints.map((endpoint) => rule(endpoint, again(endpoint))))
+  if (seconds !== undefined)
+    add(buffer.nat, chain, ...endpoints.map((endpoint) => rule(endpoint, affinityMatch(endpoint))))
   const last = endpoints.length - 1
   const share = (index: number): Match[] => (index < last ? [oneIn(endpoints.length - index)] : [])
-  add(draft.nat, chain, ...endpoints.map((endpoint, index) => rule(endpoint, ...share(index))))
+  add(buffer.nat, chain, ...endpoints.map((endpoint, index) => rule(endpoint, ...share(index))))
 }
 
 /** Writes an endpoint's chain, which marks hairpin traffic for masquerading and applies DNAT. */
-function endpointRules(draft: Draft, subject: Subject, endpoint: Endpoint): void {
-  const { port } = subject
+function endpointRules(buffer: RuleBuffer, ctx: PortContext, endpoint: Endpoint): void {
+  const { port } = ctx
   const { protocol } = port
   const chain = endpointChain(port, endpoint)
   const remember: Match[] = port.affinitySeconds === undefined ? [] : [{ match: 'recent', remember: chain }]
   add(
-    draft.nat,
+    buffer.nat,
     chain,
-    { source: range(endpoint.address), matches: note(subject, port.name), target: MARK_FOR_MASQUERADE },
+    { source: range(endpoint.address), matches: note(ctx, port.name), target: MARK_FOR_MASQUERADE },
     {
       protocol,
-      matches: [...note(subject, port.name), ...remember, { match: 'port', protocol }],
+      matches: [...note(ctx, port.name), ...remember, { match: 'port', protocol }],
       target: { to: 'DNAT', address: endpoint.address, port: endpoint.port },
     },
   )
 }
 
-function capture(draft: Draft, subject: Subject): void {
-  const { port, chains } = subject
-  captureClusterIp(draft, subject)
-  captureAddresses(draft, subject, port.externalIps, 'external', chains.external)
-  const firewalled = usesFirewall(subject)
-  captureAddresses(draft, subject, port.loadBalancerIps, 'loadbalancer', firewalled ? chains.firewall : chains.external)
-  if (firewalled) shieldBalancer(draft, subject)
-  if (port.nodePort !== 0) captureNodePort(draft, subject)
-  if (port.healthCheckNodePort !== 0) admitHealthChecks(draft, subject)
+function capture(buffer: RuleBuffer, ctx: PortContext): void {
+  const { port, chains } = ctx
+  captureClusterIp(buffer, ctx)
+  captureAddresses(buffer, ctx, port.externalIps, 'external', chains.external)
+  const firewalled = usesFirewall(ctx)
+  captureAddresses(buffer, ctx, port.loadBalancerIps, 'loadbalancer', firewalled ? chains.firewall : chains.external)
+  if (firewalled) dropUnlistedSources(buffer, ctx)
+  if (port.nodePort !== 0) captureNodePort(buffer, ctx)
+  if (port.healthCheckNodePort !== 0) admitHealthChecks(buffer, ctx)
 }
 
 export function serviceRules(
@@ -229,14 +246,15 @@ export function serviceRules(
   node: ProxyNode,
   terse: boolean,
 ): ServiceRules {
-  const subject: Subject = { port, usable, node, chains: serviceChains(port), terse }
-  const draft: Draft = { nat: {}, filter: {} }
-  capture(draft, subject)
-  masqueradeInternal(draft, subject)
-  if (usable.any && isExternallyAccessible(port)) externalChain(draft, subject)
-  if (usesFirewall(subject)) firewallChain(draft, subject)
-  if (usable.cluster.length > 0 && usesCluster(port)) spread(draft, subject, subject.chains.cluster, usable.cluster)
-  if (usable.local.length > 0 && usesLocal(port)) spread(draft, subject, subject.chains.local, usable.local)
-  for (const endpoint of usable.reachable) endpointRules(draft, subject, endpoint)
-  return draft
+  const ctx: PortContext = { port, usable, node, chains: serviceChains(port), terse }
+  const buffer: RuleBuffer = { nat: {}, filter: {} }
+  capture(buffer, ctx)
+  masqueradeInternal(buffer, ctx)
+  if (usable.any && isExternallyAccessible(port)) externalChain(buffer, ctx)
+  if (usesFirewall(ctx)) firewallChain(buffer, ctx)
+  if (usable.cluster.length > 0 && usesCluster(port))
+    writeEndpointSelection(buffer, ctx, ctx.chains.cluster, usable.cluster)
+  if (usable.local.length > 0 && usesLocal(port)) writeEndpointSelection(buffer, ctx, ctx.chains.local, usable.local)
+  for (const endpoint of usable.reachable) endpointRules(buffer, ctx, endpoint)
+  return buffer
 }

@@ -1,5 +1,5 @@
 /** Finds a Service's EndpointSlices by their service-name label. */
-import { grouped } from '../../std/grouped.ts'
+import { groupBy } from '../../std/grouped.ts'
 import { type EndpointSlice, SERVICE_NAME_LABEL, type Service } from './objects.ts'
 
 const NONE: readonly EndpointSlice[] = []
@@ -7,9 +7,9 @@ const NONE: readonly EndpointSlice[] = []
 const byList = new WeakMap<readonly EndpointSlice[], ReadonlyMap<string, readonly EndpointSlice[]>>()
 
 function byService(slices: readonly EndpointSlice[]): ReadonlyMap<string, readonly EndpointSlice[]> {
-  const known = byList.get(slices)
-  if (known) return known
-  const found = grouped(slices, ({ metadata }) => `${metadata.namespace}/${metadata.labels?.[SERVICE_NAME_LABEL]}`)
+  const cached = byList.get(slices)
+  if (cached) return cached
+  const found = groupBy(slices, ({ metadata }) => `${metadata.namespace}/${metadata.labels?.[SERVICE_NAME_LABEL]}`)
   byList.set(slices, found)
   return found
 }

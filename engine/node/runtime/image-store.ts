@@ -2,7 +2,7 @@
 
 import type { RegistryImage } from '../../images/registry/image-content.ts'
 import type { ImageReference } from '../../images/registry/image-reference.ts'
-import { rememberedByText, rememberedWhile } from '../../std/remembered.ts'
+import { memoizeByString, memoizeWithDependency } from '../../std/remembered.ts'
 import { getSorted, type Sorted, setSorted, sortedValues, visitSorted } from '../../std/sorted.ts'
 
 export interface ImageOnDisk {
@@ -29,7 +29,7 @@ export const imageOnDisk = (images: Sorted<ImageOnDisk>, reference: ImageReferen
   reference.digest === undefined ? findNamed(images, reference.name) : getSorted(images, reference.digest)
 
 /** Interned, so that machines that pulled the same image share one object. */
-const fetched = rememberedWhile((content: RegistryImage, name: string): ImageOnDisk => {
+const internImage = memoizeWithDependency((content: RegistryImage, name: string): ImageOnDisk => {
   const { digest, sizeBytes, repository } = content
   return { digest, repository, imageId: `${repository}@${digest}`, names: [name], sizeBytes, content }
 })
@@ -37,7 +37,7 @@ const fetched = rememberedWhile((content: RegistryImage, name: string): ImageOnD
 export function withImage(images: Sorted<ImageOnDisk>, content: RegistryImage, name: string): Sorted<ImageOnDisk> {
   const old = getSorted(images, content.digest)
   if (old?.names.includes(name)) return images
-  return setSorted(images, content.digest, old ? { ...old, names: [...old.names, name] } : fetched(content, name))
+  return setSorted(images, content.digest, old ? { ...old, names: [...old.names, name] } : internImage(content, name))
 }
 
 /** The images for the Node status: the 50 largest, in descending size. */
@@ -46,7 +46,7 @@ export const imagesBySize = (images: Sorted<ImageOnDisk>): readonly ImageOnDisk[
     .sort((one, other) => other.sizeBytes - one.sizeBytes)
     .slice(0, 50)
 
-const digestIn = rememberedByText((imageId) => imageId.slice(imageId.indexOf('@') + 1))
+const digestIn = memoizeByString((imageId) => imageId.slice(imageId.indexOf('@') + 1))
 
 /** Finds an image by the imageID of a container status. */
 export const imageOf = (images: Sorted<ImageOnDisk>, imageId: string): ImageOnDisk | undefined =>

@@ -17,7 +17,7 @@ export type ProcessPurpose =
 export type Environment = readonly (readonly [name: string, value: string])[]
 
 /** A container's initial environment: the variables from its spec and the Services that existed when it started. */
-export interface Inheritance {
+export interface InitialEnvironment {
   readonly own: Environment
   readonly services: readonly Service[]
 }
@@ -31,7 +31,7 @@ export interface Process {
   readonly argv: readonly string[]
   readonly environment: Environment
   /** The initial environment, set on the main process and reused by later ones. */
-  readonly inheritance?: Inheritance
+  readonly inheritance?: InitialEnvironment
   readonly workingDirectory: string
   readonly state: unknown
   readonly wakeAt?: Millis
@@ -46,14 +46,14 @@ export interface Process {
   /** Whether the program has read the clock. */
   readonly askedTime?: boolean
   /** Counts of requests served, excluding the kubelet's. */
-  readonly answered?: Answered
+  readonly answered?: RequestCounts
   /** The exit code, set shortly before the exit takes effect. */
   readonly exiting?: number
   readonly killedBy?: SignalName | 'OOM'
 }
 
 /** Request counts: `now` in the period starting at `since`, `before` in the previous period, and `all` in total. */
-export interface Answered {
+export interface RequestCounts {
   readonly since: Millis
   readonly now: number
   readonly before: number
@@ -78,19 +78,24 @@ export interface OutputPiece {
 export const NO_OUTPUT: Output = { pieces: [], length: 0 }
 
 /** Stands in for log rotation: the oldest half is dropped at this limit. */
-const MOST_PIECES = 2000
+const MAX_CHUNKS = 2000
 
-export function printed(output: Output, at: Millis, stream: 'stdout' | 'stderr', text: string | undefined): Output {
+export function appendOutput(
+  output: Output,
+  at: Millis,
+  stream: 'stdout' | 'stderr',
+  text: string | undefined,
+): Output {
   if (!text) return output
-  const kept = output.pieces.length >= MOST_PIECES ? output.pieces.slice(MOST_PIECES >> 1) : output.pieces
-  return { pieces: [...kept, { at, stream, text }], length: output.length + text.length }
+  const retained = output.pieces.length >= MAX_CHUNKS ? output.pieces.slice(MAX_CHUNKS >> 1) : output.pieces
+  return { pieces: [...retained, { at, stream, text }], length: output.length + text.length }
 }
 
 /** Sets the timestamp of every chunk. */
 export const withTime = ({ pieces, length }: Output, at: Millis): Output =>
   pieces.length === 0 ? NO_OUTPUT : { pieces: pieces.map((piece) => ({ ...piece, at })), length }
 
-export const textOf = (output: Output, stream?: 'stdout' | 'stderr'): string => {
+export const outputText = (output: Output, stream?: 'stdout' | 'stderr'): string => {
   let text = ''
   for (const piece of output.pieces) if (!stream || piece.stream === stream) text += piece.text
   return text

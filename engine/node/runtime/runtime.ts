@@ -75,14 +75,14 @@ export function withProcess(processes: Processes, instance: Process): Processes 
   return index < 0 ? processes.concat(instance) : replaced(processes, index, instance)
 }
 
-export const withoutProcess = (processes: Processes, gone: string): Processes =>
-  processes.filter(({ id }) => id !== gone)
+export const withoutProcess = (processes: Processes, removedId: string): Processes =>
+  processes.filter(({ id }) => id !== removedId)
 
 export const containerById = (runtime: PodRuntime, id: string): ContainerRecord | undefined =>
   runtime.containers.find((container) => container.id === id)
 
 /** The containerID as stored in the Pod status. */
-export const toldId = ({ id, attempt }: ContainerRecord): string =>
+export const statusContainerId = ({ id, attempt }: ContainerRecord): string =>
   attempt === 0 ? FIRST_CONTAINER : `containerd://${id}`
 
 export const latestContainer = (runtime: PodRuntime, name: string): ContainerRecord | undefined =>
@@ -93,8 +93,8 @@ export const readySandbox = (runtime: PodRuntime): Sandbox | undefined =>
 
 export const withContainer = (runtime: PodRuntime, container: ContainerRecord): PodRuntime => {
   const { sandboxes, containers } = runtime
-  const place = containers.findIndex(({ id }) => id === container.id)
-  return { sandboxes, containers: place < 0 ? [container, ...containers] : replaced(containers, place, container) }
+  const index = containers.findIndex(({ id }) => id === container.id)
+  return { sandboxes, containers: index < 0 ? [container, ...containers] : replaced(containers, index, container) }
 }
 
 export const withSandbox = (runtime: PodRuntime, sandbox: Sandbox): PodRuntime => {
@@ -103,7 +103,7 @@ export const withSandbox = (runtime: PodRuntime, sandbox: Sandbox): PodRuntime =
 }
 
 /** Whether a relist would see no change. Compares sandboxes and containers by identity. */
-export function looksTheSame(one: PodRuntime, other: PodRuntime): boolean {
+export function isSameRuntimeState(one: PodRuntime, other: PodRuntime): boolean {
   if (one === other) return true
   if (one.sandboxes.length !== other.sandboxes.length || one.containers.length !== other.containers.length) return false
   return (

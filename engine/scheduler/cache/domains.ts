@@ -4,7 +4,7 @@
  */
 import { type Sorted, visitSorted } from '../../std/sorted.ts'
 import { visitDifferences } from '../../std/sorted-differences.ts'
-import type { NodeFacts } from './node-facts.ts'
+import type { NodeInfo } from './node-facts.ts'
 
 export const NO_DOMAIN = -1
 
@@ -16,20 +16,20 @@ export interface Domains {
   readonly incomplete: boolean
 }
 
-type Facts = Sorted<NodeFacts, number>
+type NodeInfos = Sorted<NodeInfo, number>
 
 /** One more than the highest slot in use. */
-function slotsOf(facts: Facts): number {
-  let node = facts
-  while (node.height > 0) node = node.values[node.values.length - 1] as Facts
+function slotCount(nodes: NodeInfos): number {
+  let node = nodes
+  while (node.height > 0) node = node.values[node.values.length - 1] as NodeInfos
   return (node.keys[node.keys.length - 1] ?? -1) + 1
 }
 
-function divide(facts: Facts, label: string): Domains {
+function partitionNodes(nodes: NodeInfos, label: string): Domains {
   const numbers = new Map<string, number>()
-  const bySlot = new Int32Array(slotsOf(facts)).fill(NO_DOMAIN)
+  const bySlot = new Int32Array(slotCount(nodes)).fill(NO_DOMAIN)
   let incomplete = false
-  visitSorted(facts, ({ labels }, slot) => {
+  visitSorted(nodes, ({ labels }, slot) => {
     const value = labels[label]
     if (value === undefined) incomplete = true
     else {
@@ -42,23 +42,23 @@ function divide(facts: Facts, label: string): Domains {
 }
 
 /** Cached domains by topology key, for the most recent set of nodes. */
-let last: { readonly facts: Facts; readonly byLabel: Map<string, Domains> } | undefined
+let last: { readonly facts: NodeInfos; readonly byLabel: Map<string, Domains> } | undefined
 
 /** Node updates often change images or taints but rarely labels, so the cache usually survives them. */
-function areLabelledAlike(before: Facts, after: Facts): boolean {
-  let alike = true
+function haveSameLabels(before: NodeInfos, after: NodeInfos): boolean {
+  let same = true
   visitDifferences(before, after, (_, was, is) => {
-    alike &&= was !== undefined && was.labels === is?.labels
+    same &&= was !== undefined && was.labels === is?.labels
   })
-  return alike
+  return same
 }
 
-export function domainsOf(facts: Facts, label: string): Domains {
-  if (last?.facts !== facts)
-    last = { facts, byLabel: last && areLabelledAlike(last.facts, facts) ? last.byLabel : new Map() }
-  const known = last.byLabel.get(label)
-  if (known) return known
-  const domains = divide(facts, label)
+export function domainsOf(nodes: NodeInfos, label: string): Domains {
+  if (last?.facts !== nodes)
+    last = { facts: nodes, byLabel: last && haveSameLabels(last.facts, nodes) ? last.byLabel : new Map() }
+  const cached = last.byLabel.get(label)
+  if (cached) return cached
+  const domains = partitionNodes(nodes, label)
   last.byLabel.set(label, domains)
   return domains
 }

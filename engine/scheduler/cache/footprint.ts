@@ -4,12 +4,12 @@
  * Pods instead of individual Pods.
  */
 import type { Labels } from '../../api/selector.ts'
-import { rememberedForAlike } from '../alike.ts'
+import { memoizeByEquivalence } from '../alike.ts'
 import type { Affinity, Pod } from '../objects.ts'
-import { type Load, loadOf } from './load.ts'
+import { type PodUsage, podUsageOf } from './load.ts'
 
 /** The fields of a Pod that other Pods' constraints match against. */
-export interface Looks {
+export interface PodAttributes {
   readonly namespace: string
   readonly labels: Labels
   /** The Pod is terminating, so topology spread ignores it. */
@@ -19,29 +19,29 @@ export interface Looks {
 }
 
 /** Equal for Pods with equal attributes. */
-export type CrowdKey = string
+export type GroupKey = string
 
-export interface Footprint {
-  readonly load: Load
-  readonly crowd: CrowdKey
-  readonly looks: Looks
+export interface CachedPod {
+  readonly load: PodUsage
+  readonly crowd: GroupKey
+  readonly looks: PodAttributes
   readonly priority: number
 }
 
 const NO_LABELS: Labels = {}
 
-function textOfLabels(labels: Labels): string {
+function formatLabels(labels: Labels): string {
   let text = ''
   for (const name in labels) text += `${name}=${labels[name]},`
   return text
 }
 
-function crowdOf({ namespace, labels, leaving, podAffinity, podAntiAffinity }: Looks): CrowdKey {
+function groupKeyOf({ namespace, labels, leaving, podAffinity, podAntiAffinity }: PodAttributes): GroupKey {
   const terms = podAffinity || podAntiAffinity ? JSON.stringify([podAffinity ?? null, podAntiAffinity ?? null]) : ''
-  return `${namespace};${textOfLabels(labels)};${leaving ? 'leaving' : ''};${terms}`
+  return `${namespace};${formatLabels(labels)};${leaving ? 'leaving' : ''};${terms}`
 }
 
-function looksOf({ metadata, spec }: Pod): Looks {
+function attributesOf({ metadata, spec }: Pod): PodAttributes {
   const { podAffinity, podAntiAffinity } = spec.affinity ?? {}
   return {
     namespace: metadata.namespace ?? '',
@@ -52,15 +52,15 @@ function looksOf({ metadata, spec }: Pod): Looks {
   }
 }
 
-export const footprintOf = rememberedForAlike((pod): Footprint => {
-  const looks = looksOf(pod)
-  return { load: loadOf(pod), crowd: crowdOf(looks), looks, priority: pod.spec.priority ?? 0 }
+export const cachedPodOf = memoizeByEquivalence((pod): CachedPod => {
+  const attributes = attributesOf(pod)
+  return { load: podUsageOf(pod), crowd: groupKeyOf(attributes), looks: attributes, priority: pod.spec.priority ?? 0 }
 })
 
-export const isChoosy = ({ looks }: Footprint): boolean =>
-  looks.podAffinity !== undefined || looks.podAntiAffinity !== undefined
+export const hasPodAffinity = ({ looks: attributes }: CachedPod): boolean =>
+  attributes.podAffinity !== undefined || attributes.podAntiAffinity !== undefined
 
-const sameText = (a: unknown, b: unknown): boolean => a === b || JSON.stringify(a) === JSON.stringify(b)
+const sameJson = (a: unknown, b: unknown): boolean => a === b || JSON.stringify(a) === JSON.stringify(b)
 
-export const sameFootprint = (one: Footprint, other: Footprint): boolean =>
-  one === other || (one.crowd === other.crowd && sameText(one.load, other.load))
+export const sameCachedPod = (a: CachedPod, b: CachedPod): boolean =>
+  a === b || (a.crowd === b.crowd && sameJson(a.load, b.load))

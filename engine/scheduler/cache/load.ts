@@ -2,8 +2,8 @@
  * The resources and host ports that a Pod uses on its node. They are stored with the placement, so removing the Pod
  * subtracts exactly what was added.
  */
-import { rememberedForAlike } from '../alike.ts'
-import { type Amounts, amountsOf } from '../amounts.ts'
+import { memoizeByEquivalence } from '../alike.ts'
+import { type Resources, resourcesOf } from '../amounts.ts'
 import type { Container, Pod } from '../objects.ts'
 import { podRequests } from '../pod-requests.ts'
 
@@ -13,10 +13,10 @@ export interface HostPort {
   readonly port: number
 }
 
-export interface Load {
-  readonly requests: Amounts
+export interface PodUsage {
+  readonly requests: Resources
   /** Upstream's NonZeroRequested: containers without requests count as 100m and 200 MiB. */
-  readonly counted: Amounts
+  readonly counted: Resources
   readonly ports: readonly HostPort[]
 }
 
@@ -34,21 +34,21 @@ const NONE: readonly Container[] = []
 /** Host ports of regular and sidecar containers, which hold them for the lifetime of the Pod. */
 function hostPorts({ spec }: Pod): readonly HostPort[] {
   const sidecars = (spec.initContainers ?? NONE).filter((container) => container.restartPolicy === 'Always')
-  const lasting = sidecars.length > 0 ? [...sidecars, ...spec.containers] : spec.containers
-  return lasting.some((container) => container.ports) ? lasting.flatMap(portsOfContainer) : NO_PORTS
+  const longRunning = sidecars.length > 0 ? [...sidecars, ...spec.containers] : spec.containers
+  return longRunning.some((container) => container.ports) ? longRunning.flatMap(portsOfContainer) : NO_PORTS
 }
 
 export interface Demand {
-  readonly load: Load
+  readonly load: PodUsage
   /** The requests used when scoring nodes for this Pod. */
-  readonly scored: Amounts
+  readonly scored: Resources
 }
 
-export const demandOf = rememberedForAlike((pod): Demand => {
+export const demandOf = memoizeByEquivalence((pod): Demand => {
   const { requests, counted, scored } = podRequests(pod)
-  const onNode = amountsOf(counted)
-  const load = { requests: amountsOf(requests), counted: onNode, ports: hostPorts(pod) }
-  return { load, scored: scored === counted ? onNode : amountsOf(scored) }
+  const onNode = resourcesOf(counted)
+  const load = { requests: resourcesOf(requests), counted: onNode, ports: hostPorts(pod) }
+  return { load, scored: scored === counted ? onNode : resourcesOf(scored) }
 })
 
-export const loadOf = (pod: Pod): Load => demandOf(pod).load
+export const podUsageOf = (pod: Pod): PodUsage => demandOf(pod).load

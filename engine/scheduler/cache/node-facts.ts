@@ -5,15 +5,15 @@
  * Upstream: pkg/scheduler/framework/types.go (NodeInfo)
  */
 import { equalJson } from '../../api/equal.ts'
-import { type Amounts, amountsOf, numbersOf } from '../amounts.ts'
+import { parseResourceList, type Resources, resourcesOf } from '../amounts.ts'
 import type { Node, Taint } from '../objects.ts'
 
-export interface NodeFacts {
+export interface NodeInfo {
   readonly name: string
   readonly labels: Readonly<Record<string, string>>
   readonly taints: readonly Taint[]
   readonly unschedulable: boolean
-  readonly allocatable: Amounts
+  readonly allocatable: Resources
   readonly allowedPods: number
   /** Image size in bytes, by image name. */
   readonly images: Readonly<Record<string, number>>
@@ -27,14 +27,14 @@ function imagesOf(node: Node): Readonly<Record<string, number>> {
   return images
 }
 
-function readFacts(node: Node): NodeFacts {
-  const allocatable = numbersOf(node.status?.allocatable)
+function buildNodeInfo(node: Node): NodeInfo {
+  const allocatable = parseResourceList(node.status?.allocatable)
   return {
     name: node.metadata.name,
     labels: node.metadata.labels ?? {},
     taints: node.spec?.taints ?? [],
     unschedulable: node.spec?.unschedulable ?? false,
-    allocatable: amountsOf(allocatable),
+    allocatable: resourcesOf(allocatable),
     allowedPods: allocatable['pods'] ?? 0,
     images: imagesOf(node),
     features: node.status?.declaredFeatures ?? [],
@@ -42,14 +42,14 @@ function readFacts(node: Node): NodeFacts {
 }
 
 /** Builds the record, reusing the unchanged fields of the previous one. */
-export function nodeFacts(node: Node, before?: NodeFacts): NodeFacts {
-  const now: Record<string, unknown> = { ...readFacts(node) }
-  if (!before) return now as unknown as NodeFacts
+export function nodeInfoOf(node: Node, before?: NodeInfo): NodeInfo {
+  const current: Record<string, unknown> = { ...buildNodeInfo(node) }
+  if (!before) return current as unknown as NodeInfo
   let changed = false
-  for (const field of Object.keys(now)) {
-    const old = before[field as keyof NodeFacts]
-    if (equalJson(old, now[field])) now[field] = old
+  for (const field of Object.keys(current)) {
+    const old = before[field as keyof NodeInfo]
+    if (equalJson(old, current[field])) current[field] = old
     else changed = true
   }
-  return changed ? (now as unknown as NodeFacts) : before
+  return changed ? (current as unknown as NodeInfo) : before
 }

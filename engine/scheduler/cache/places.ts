@@ -5,62 +5,62 @@
 import type { Sorted } from '../../std/sorted.ts'
 import { getSorted } from '../../std/sorted.ts'
 import { visitDifferences } from '../../std/sorted-differences.ts'
-import type { NodeFacts } from './node-facts.ts'
+import type { NodeInfo } from './node-facts.ts'
 import { type Snapshot, type Usage, visitUsage } from './snapshot.ts'
 
-export interface Place {
+export interface NodeState {
   readonly slot: number
-  readonly facts: NodeFacts
+  readonly facts: NodeInfo
   readonly usage: Usage
 }
 
 /** Indexed by slot. Free slots are undefined. */
-export type Places = readonly (Place | undefined)[]
+export type NodeStates = readonly (NodeState | undefined)[]
 
 /**
  * An append-only log of changed slots. Each consumer keeps its own offset, and must recompute everything when the array
  * is replaced.
  */
-export type Changes = readonly number[]
+export type ChangeLog = readonly number[]
 
-export function placeAt({ facts, usage }: Snapshot, slot: number): Place | undefined {
-  const known = getSorted(facts, slot)
-  return known && { slot, facts: known, usage: getSorted(usage, slot)! }
+export function nodeStateAt({ facts, usage }: Snapshot, slot: number): NodeState | undefined {
+  const info = getSorted(facts, slot)
+  return info && { slot, facts: info, usage: getSorted(usage, slot)! }
 }
 
-interface Copy {
-  facts: Sorted<NodeFacts, number>
+interface NodeListCache {
+  facts: Sorted<NodeInfo, number>
   usage: Sorted<Usage, number>
-  readonly places: (Place | undefined)[]
+  readonly places: (NodeState | undefined)[]
   changes: number[]
 }
 
 /** The most recent list, updated incrementally because successive snapshots differ in few nodes. */
-let last: Copy | undefined
+let last: NodeListCache | undefined
 
-const MOST_CHANGES = 100_000
+const MAX_CHANGES = 100_000
 
-function bringUpToDate(copy: Copy, snapshot: Snapshot): void {
-  if (copy.changes.length > MOST_CHANGES) copy.changes = []
-  const { places, changes } = copy
-  visitDifferences(copy.facts, snapshot.facts, (slot) => {
-    places[slot] = placeAt(snapshot, slot)
+function updateCache(cache: NodeListCache, snapshot: Snapshot): void {
+  if (cache.changes.length > MAX_CHANGES) cache.changes = []
+  const { places, changes } = cache
+  visitDifferences(cache.facts, snapshot.facts, (slot) => {
+    places[slot] = nodeStateAt(snapshot, slot)
     changes.push(slot)
   })
-  visitUsage(copy.usage, snapshot.usage, (slot, usage) => {
+  visitUsage(cache.usage, snapshot.usage, (slot, usage) => {
     const facts = places[slot]?.facts
     places[slot] = facts && usage && { slot, facts, usage }
     changes.push(slot)
   })
-  copy.facts = snapshot.facts
-  copy.usage = snapshot.usage
+  cache.facts = snapshot.facts
+  cache.usage = snapshot.usage
 }
 
 const EMPTY: Sorted<never, number> = { height: 0, size: 0, keys: [], values: [] }
 
 /** The result is valid until the next call with a different snapshot. */
-export function placesOf(snapshot: Snapshot): { readonly places: Places; readonly changes: Changes } {
+export function nodeStatesOf(snapshot: Snapshot): { readonly places: NodeStates; readonly changes: ChangeLog } {
   last ??= { facts: EMPTY, usage: EMPTY, places: [], changes: [] }
-  if (last.facts !== snapshot.facts || last.usage !== snapshot.usage) bringUpToDate(last, snapshot)
+  if (last.facts !== snapshot.facts || last.usage !== snapshot.usage) updateCache(last, snapshot)
   return last
 }

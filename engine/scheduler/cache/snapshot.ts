@@ -16,36 +16,43 @@ import {
   sortedEntries,
 } from '../../std/sorted.ts'
 import { visitDifferences } from '../../std/sorted-differences.ts'
-import { type Amounts, addAmounts, NOTHING } from '../amounts.ts'
+import { addResources, type Resources, ZERO_RESOURCES } from '../amounts.ts'
 import type { Pod } from '../objects.ts'
-import { type CrowdKey, type Footprint, footprintOf, isChoosy, type Looks, sameFootprint } from './footprint.ts'
-import { type HostPort, type Load, NO_PORTS } from './load.ts'
-import type { NodeFacts } from './node-facts.ts'
+import {
+  type CachedPod,
+  cachedPodOf,
+  type GroupKey,
+  hasPodAffinity,
+  type PodAttributes,
+  sameCachedPod,
+} from './footprint.ts'
+import { type HostPort, NO_PORTS, type PodUsage } from './load.ts'
+import type { NodeInfo } from './node-facts.ts'
 import { withNode, withoutNode, type Zones, zoneName } from './zones.ts'
 
 /** The Pods on a node and their total resource usage. */
 export interface Usage {
-  readonly requests: Amounts
-  readonly counted: Amounts
+  readonly requests: Resources
+  readonly counted: Resources
   readonly ports: readonly HostPort[]
   readonly pods: readonly Key[]
   /** Parallel to `pods`. */
-  readonly footprints: readonly Footprint[]
+  readonly footprints: readonly CachedPod[]
 }
 
-interface Whereabouts {
+interface Placement {
   readonly node: string
-  readonly footprint: Footprint
+  readonly footprint: CachedPod
 }
 
 /** A group of identical Pods with Pod affinity or anti-affinity. */
-interface Choosy {
-  readonly looks: Looks
+interface AffinityGroup {
+  readonly looks: PodAttributes
   readonly pods: number
 }
 
 /** The number of nodes that have an image, and its size on the first node that reported it. */
-export interface ImageSpread {
+export interface ImageSummary {
   readonly size: number
   readonly nodes: number
 }
@@ -55,19 +62,25 @@ export interface Snapshot {
   readonly slots: Sorted<number>
   readonly freeSlots: readonly number[]
   readonly nextSlot: number
-  readonly facts: Sorted<NodeFacts, number>
+  readonly facts: Sorted<NodeInfo, number>
   readonly usage: Sorted<Usage, number>
   readonly zones: Zones
-  readonly images: Sorted<ImageSpread>
+  readonly images: Sorted<ImageSummary>
   /** Pods that this scheduler has placed, but whose binding the informer has not delivered yet. */
-  readonly assumed: Sorted<Whereabouts>
+  readonly assumed: Sorted<Placement>
   /** Pods bound to a node that is not in the cache. */
-  readonly strays: Sorted<Whereabouts>
+  readonly strays: Sorted<Placement>
   /** Pods with Pod affinity or anti-affinity. */
-  readonly choosy: Sorted<Choosy, CrowdKey>
+  readonly choosy: Sorted<AffinityGroup, GroupKey>
 }
 
-export const UNUSED: Usage = { requests: NOTHING, counted: NOTHING, ports: NO_PORTS, pods: [], footprints: [] }
+export const EMPTY_USAGE: Usage = {
+  requests: ZERO_RESOURCES,
+  counted: ZERO_RESOURCES,
+  ports: NO_PORTS,
+  pods: [],
+  footprints: [],
+}
 
 export const emptySnapshot = (): Snapshot => ({
   slots: emptySorted(),
@@ -82,32 +95,32 @@ export const emptySnapshot = (): Snapshot => ({
   choosy: emptySorted(),
 })
 
-export const factsOfNode = (snapshot: Snapshot, name: string): NodeFacts | undefined => {
+export const getNodeInfo = (snapshot: Snapshot, name: string): NodeInfo | undefined => {
   const slot = getSorted(snapshot.slots, name)
   return slot === undefined ? undefined : getSorted(snapshot.facts, slot)
 }
 
 /** The most recent usage change: one Pod added or removed. */
-interface Step {
+interface UsageChange {
   readonly from: Snapshot['usage']
   readonly to: Snapshot['usage']
   readonly slot: number
   readonly usage: Usage
-  readonly footprint: Footprint
+  readonly footprint: CachedPod
   readonly sign: 1 | -1
 }
 
-let last: Step | undefined
+let last: UsageChange | undefined
 
 function withUsage(
   from: Snapshot['usage'],
   slot: number,
   usage: Usage,
-  footprint: Footprint,
+  cachedPod: CachedPod,
   sign: 1 | -1,
 ): Snapshot['usage'] {
   const to = setSorted(from, slot, usage)
-  last = { from, to, slot, usage, footprint, sign }
+  last = { from, to, slot, usage, footprint: cachedPod, sign }
   return to
 }
 
@@ -122,71 +135,71 @@ export function visitUsage(
   else visitDifferences(from, to, (slot, _, usage) => visit(slot, usage))
 }
 
-const NOBODY: readonly Footprint[] = []
+const NO_PODS: readonly CachedPod[] = []
 
 /** New Pods are appended, so the common prefix usually covers the whole old list. */
-function visitList(before: readonly Footprint[], after: readonly Footprint[], slot: number, visit: VisitMove): void {
+function visitList(before: readonly CachedPod[], after: readonly CachedPod[], slot: number, visit: VisitMove): void {
   let same = 0
   while (same < before.length && before[same] === after[same]) same++
   for (let i = same; i < after.length; i++) visit(after[i]!, slot, 1)
   for (let i = same; i < before.length; i++) visit(before[i]!, slot, -1)
 }
 
-export type VisitMove = (footprint: Footprint, slot: number, sign: 1 | -1) => void
+export type VisitMove = (cachedPod: CachedPod, slot: number, sign: 1 | -1) => void
 
 /** Visits each Pod added (+1) or removed (-1) between two snapshots. */
 export function visitMoves(from: Snapshot['usage'], to: Snapshot['usage'], visit: VisitMove): void {
   if (last?.from === from && last.to === to) visit(last.footprint, last.slot, last.sign)
   else
     visitDifferences(from, to, (slot, before, after) =>
-      visitList(before?.footprints ?? NOBODY, after?.footprints ?? NOBODY, slot, visit),
+      visitList(before?.footprints ?? NO_PODS, after?.footprints ?? NO_PODS, slot, visit),
     )
 }
 
 /** Removes by swapping in the last item, as upstream does. The order breaks ties between preemption victims. */
 function without<T>(list: readonly T[], index: number): readonly T[] {
-  const left = list.slice(0, -1)
-  if (index < left.length) left[index] = list[list.length - 1]!
-  return left
+  const remaining = list.slice(0, -1)
+  if (index < remaining.length) remaining[index] = list[list.length - 1]!
+  return remaining
 }
 
-function withoutPorts(ports: readonly HostPort[], gone: readonly HostPort[]): readonly HostPort[] {
-  const left = [...ports]
-  for (const { ip, protocol, port } of gone) {
-    const index = left.findIndex((held) => held.port === port && held.ip === ip && held.protocol === protocol)
-    if (index >= 0) left.splice(index, 1)
+function withoutPorts(ports: readonly HostPort[], removed: readonly HostPort[]): readonly HostPort[] {
+  const remaining = [...ports]
+  for (const { ip, protocol, port } of removed) {
+    const index = remaining.findIndex((held) => held.port === port && held.ip === ip && held.protocol === protocol)
+    if (index >= 0) remaining.splice(index, 1)
   }
-  return left
+  return remaining
 }
 
 /** Allocates the exact size, because these arrays are long-lived and `push` over-allocates. */
 const withLast = <T>(list: readonly T[], item: T): readonly T[] => inserted(list, list.length, item)
 
-function loaded(usage: Usage, key: Key, footprint: Footprint): Usage {
-  const { requests, counted, ports }: Load = footprint.load
+function addUsage(usage: Usage, key: Key, cachedPod: CachedPod): Usage {
+  const { requests, counted, ports }: PodUsage = cachedPod.load
   return {
-    requests: addAmounts(usage.requests, requests),
-    counted: addAmounts(usage.counted, counted),
+    requests: addResources(usage.requests, requests),
+    counted: addResources(usage.counted, counted),
     ports: ports.length > 0 ? [...usage.ports, ...ports] : usage.ports,
     pods: withLast(usage.pods, key),
-    footprints: withLast(usage.footprints, footprint),
+    footprints: withLast(usage.footprints, cachedPod),
   }
 }
 
-function unloaded(usage: Usage, index: number): Usage {
-  const { requests, counted, ports }: Load = usage.footprints[index]!.load
+function removeUsage(usage: Usage, index: number): Usage {
+  const { requests, counted, ports }: PodUsage = usage.footprints[index]!.load
   return {
-    requests: addAmounts(usage.requests, requests, -1),
-    counted: addAmounts(usage.counted, counted, -1),
+    requests: addResources(usage.requests, requests, -1),
+    counted: addResources(usage.counted, counted, -1),
     ports: ports.length > 0 ? withoutPorts(usage.ports, ports) : usage.ports,
     pods: without(usage.pods, index),
     footprints: without(usage.footprints, index),
   }
 }
 
-function countChoosy(choosy: Snapshot['choosy'], footprint: Footprint, sign: 1 | -1): Snapshot['choosy'] {
-  if (!isChoosy(footprint)) return choosy
-  const { crowd, looks } = footprint
+function countAffinityGroup(choosy: Snapshot['choosy'], cachedPod: CachedPod, sign: 1 | -1): Snapshot['choosy'] {
+  if (!hasPodAffinity(cachedPod)) return choosy
+  const { crowd, looks } = cachedPod
   const pods = (getSorted(choosy, crowd)?.pods ?? 0) + sign
   return pods > 0 ? setSorted(choosy, crowd, { looks, pods }) : deleteSorted(choosy, crowd)
 }
@@ -195,49 +208,50 @@ function countChoosy(choosy: Snapshot['choosy'], footprint: Footprint, sign: 1 |
  * Adds a Pod to a node, or to `strays` if the node is unknown. Pass `assumed` to update the assumed Pods in the same
  * copy.
  */
-export function place(
+export function addPod(
   snapshot: Snapshot,
   key: Key,
   node: string,
-  footprint: Footprint,
+  cachedPod: CachedPod,
   assumed = snapshot.assumed,
   slot = getSorted(snapshot.slots, node),
 ): Snapshot {
-  if (slot === undefined) return { ...snapshot, assumed, strays: setSorted(snapshot.strays, key, { node, footprint }) }
+  if (slot === undefined)
+    return { ...snapshot, assumed, strays: setSorted(snapshot.strays, key, { node, footprint: cachedPod }) }
   const usage = getSorted(snapshot.usage, slot)!
   return {
     ...snapshot,
     assumed,
-    usage: withUsage(snapshot.usage, slot, loaded(usage, key, footprint), footprint, 1),
-    choosy: countChoosy(snapshot.choosy, footprint, 1),
+    usage: withUsage(snapshot.usage, slot, addUsage(usage, key, cachedPod), cachedPod, 1),
+    choosy: countAffinityGroup(snapshot.choosy, cachedPod, 1),
   }
 }
 
-export function displace(snapshot: Snapshot, key: Key, node: string): Snapshot {
+export function removePod(snapshot: Snapshot, key: Key, node: string): Snapshot {
   const slot = getSorted(snapshot.slots, node)
   if (slot === undefined) return { ...snapshot, strays: deleteSorted(snapshot.strays, key) }
   const usage = getSorted(snapshot.usage, slot)!
   const index = usage.pods.indexOf(key)
   if (index < 0) return snapshot
-  const footprint = usage.footprints[index]!
+  const cachedPod = usage.footprints[index]!
   return {
     ...snapshot,
-    usage: withUsage(snapshot.usage, slot, unloaded(usage, index), footprint, -1),
-    choosy: countChoosy(snapshot.choosy, footprint, -1),
+    usage: withUsage(snapshot.usage, slot, removeUsage(usage, index), cachedPod, -1),
+    choosy: countAffinityGroup(snapshot.choosy, cachedPod, -1),
   }
 }
 
 /** Counts the Pod on the node before the binding is confirmed. */
-export const assume = (snapshot: Snapshot, key: Key, node: string, footprint: Footprint, slot?: number): Snapshot =>
-  place(snapshot, key, node, footprint, setSorted(snapshot.assumed, key, { node, footprint }), slot)
+export const assumePod = (snapshot: Snapshot, key: Key, node: string, cachedPod: CachedPod, slot?: number): Snapshot =>
+  addPod(snapshot, key, node, cachedPod, setSorted(snapshot.assumed, key, { node, footprint: cachedPod }), slot)
 
-export function unassume(snapshot: Snapshot, key: Key): Snapshot {
+export function forgetPod(snapshot: Snapshot, key: Key): Snapshot {
   const assumed = getSorted(snapshot.assumed, key)
   if (!assumed) return snapshot
-  return { ...displace(snapshot, key, assumed.node), assumed: deleteSorted(snapshot.assumed, key) }
+  return { ...removePod(snapshot, key, assumed.node), assumed: deleteSorted(snapshot.assumed, key) }
 }
 
-function footprintAt({ slots, usage, strays }: Snapshot, key: Key, node: string): Footprint | undefined {
+function getCachedPod({ slots, usage, strays }: Snapshot, key: Key, node: string): CachedPod | undefined {
   const slot = getSorted(slots, node)
   if (slot === undefined) return getSorted(strays, key)?.footprint
   const { pods, footprints } = getSorted(usage, slot)!
@@ -245,40 +259,40 @@ function footprintAt({ slots, usage, strays }: Snapshot, key: Key, node: string)
 }
 
 /** Confirms an assumed Pod or applies a Pod update. Usage is untouched if no relevant field changed. */
-export function confirm(snapshot: Snapshot, key: Key, pod: Pod): Snapshot {
+export function confirmPod(snapshot: Snapshot, key: Key, pod: Pod): Snapshot {
   const node = pod.spec.nodeName!
-  const footprint = footprintOf(pod)
+  const cachedPod = cachedPodOf(pod)
   const assumed = getSorted(snapshot.assumed, key)
-  if (assumed?.node === node && sameFootprint(assumed.footprint, footprint))
+  if (assumed?.node === node && sameCachedPod(assumed.footprint, cachedPod))
     return { ...snapshot, assumed: deleteSorted(snapshot.assumed, key) }
-  if (assumed) return place(unassume(snapshot, key), key, node, footprint)
-  const known = footprintAt(snapshot, key, node)
-  if (known && sameFootprint(known, footprint)) return snapshot
-  return place(known ? displace(snapshot, key, node) : snapshot, key, node, footprint)
+  if (assumed) return addPod(forgetPod(snapshot, key), key, node, cachedPod)
+  const cached = getCachedPod(snapshot, key, node)
+  if (cached && sameCachedPod(cached, cachedPod)) return snapshot
+  return addPod(cached ? removePod(snapshot, key, node) : snapshot, key, node, cachedPod)
 }
 
-type Images = NodeFacts['images']
+type Images = NodeInfo['images']
 
-function countImages(spread: Sorted<ImageSpread>, images: Images, sign: 1 | -1): Sorted<ImageSpread> {
+function countImages(spread: Sorted<ImageSummary>, images: Images, sign: 1 | -1): Sorted<ImageSummary> {
   for (const name in images) {
-    const known = getSorted(spread, name)
-    const nodes = (known?.nodes ?? 0) + sign
-    const size = known?.size ?? images[name]!
+    const cached = getSorted(spread, name)
+    const nodes = (cached?.nodes ?? 0) + sign
+    const size = cached?.size ?? images[name]!
     spread = nodes > 0 ? setSorted(spread, name, { size, nodes }) : deleteSorted(spread, name)
   }
   return spread
 }
 
 /** Adds the Pods that were observed before their node. */
-function gatherStrays(snapshot: Snapshot, name: string): Snapshot {
-  for (const [key, { node, footprint }] of sortedEntries(snapshot.strays)) {
+function addEarlyPods(snapshot: Snapshot, name: string): Snapshot {
+  for (const [key, { node, footprint: cachedPod }] of sortedEntries(snapshot.strays)) {
     if (node !== name) continue
-    snapshot = place({ ...snapshot, strays: deleteSorted(snapshot.strays, key) }, key, node, footprint)
+    snapshot = addPod({ ...snapshot, strays: deleteSorted(snapshot.strays, key) }, key, node, cachedPod)
   }
   return snapshot
 }
 
-export function addNode(snapshot: Snapshot, facts: NodeFacts): Snapshot {
+export function addNode(snapshot: Snapshot, facts: NodeInfo): Snapshot {
   const slot = snapshot.freeSlots[0] ?? snapshot.nextSlot
   const grown: Snapshot = {
     ...snapshot,
@@ -286,18 +300,18 @@ export function addNode(snapshot: Snapshot, facts: NodeFacts): Snapshot {
     freeSlots: snapshot.freeSlots.slice(1),
     nextSlot: Math.max(snapshot.nextSlot, slot + 1),
     facts: setSorted(snapshot.facts, slot, facts),
-    usage: setSorted(snapshot.usage, slot, UNUSED),
+    usage: setSorted(snapshot.usage, slot, EMPTY_USAGE),
     zones: withNode(snapshot.zones, zoneName(facts.labels), slot),
     images: countImages(snapshot.images, facts.images, 1),
   }
-  return snapshot.strays.size > 0 ? gatherStrays(grown, facts.name) : grown
+  return snapshot.strays.size > 0 ? addEarlyPods(grown, facts.name) : grown
 }
 
 function moveZone(zones: Zones, slot: number, from: string, to: string): Zones {
   return from === to ? zones : withNode(withoutNode(zones, from, slot), to, slot)
 }
 
-export function changeNode(snapshot: Snapshot, before: NodeFacts, after: NodeFacts): Snapshot {
+export function updateNode(snapshot: Snapshot, before: NodeInfo, after: NodeInfo): Snapshot {
   if (before === after) return snapshot
   const slot = getSorted(snapshot.slots, after.name)!
   const { images } = snapshot
@@ -317,9 +331,9 @@ export function removeNode(snapshot: Snapshot, name: string): Snapshot {
   const facts = getSorted(snapshot.facts, slot)!
   const { pods, footprints } = getSorted(snapshot.usage, slot)!
   let { choosy, strays } = snapshot
-  for (const [index, footprint] of footprints.entries()) {
-    choosy = countChoosy(choosy, footprint, -1)
-    strays = setSorted(strays, pods[index]!, { node: name, footprint })
+  for (const [index, cachedPod] of footprints.entries()) {
+    choosy = countAffinityGroup(choosy, cachedPod, -1)
+    strays = setSorted(strays, pods[index]!, { node: name, footprint: cachedPod })
   }
   return {
     ...snapshot,

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { footprintOf } from './footprint.ts'
-import { nodeFacts } from './node-facts.ts'
-import { addNode, emptySnapshot, place, type Snapshot } from './snapshot.ts'
-import { type Description, plainTallies, rememberingTallies } from './tally.ts'
+import { cachedPodOf } from './footprint.ts'
+import { nodeInfoOf } from './node-facts.ts'
+import { addNode, addPod, emptySnapshot, type Snapshot } from './snapshot.ts'
+import { cachedPodCounter, type PodMatcher, uncachedPodCounter } from './tally.ts'
 
 const NODES = ['one', 'two', 'three']
 
@@ -12,7 +12,7 @@ const APPS = Array.from({ length: 700 }, (_, app) => `app-${app}`)
 const metadata = (name: string) => ({ name, uid: name, resourceVersion: '1', creationTimestamp: '' })
 
 const empty = NODES.reduce(
-  (snapshot, name) => addNode(snapshot, nodeFacts({ apiVersion: 'v1', kind: 'Node', metadata: metadata(name) })),
+  (snapshot, name) => addNode(snapshot, nodeInfoOf({ apiVersion: 'v1', kind: 'Node', metadata: metadata(name) })),
   emptySnapshot(),
 )
 
@@ -23,10 +23,10 @@ function withPod(snapshot: Snapshot, app: string, index: number): Snapshot {
     metadata: { ...metadata(app), labels: { app } },
     spec: { containers: [] },
   }
-  return place(snapshot, app, NODES[index % NODES.length]!, footprintOf(pod))
+  return addPod(snapshot, app, NODES[index % NODES.length]!, cachedPodOf(pod))
 }
 
-const podsOf = (app: string): Description => ({
+const podsOf = (app: string): PodMatcher => ({
   text: app,
   label: `app=${app}`,
   fits: ({ labels }) => labels.app === app,
@@ -38,13 +38,13 @@ test('a counter that reuses an evicted buffer starts from zero', () => {
   let snapshot = empty
   for (const [index, app] of APPS.entries()) {
     snapshot = withPod(snapshot, app, index)
-    expect(byNode(rememberingTallies(snapshot)(podsOf(app)))).toEqual(byNode(plainTallies(snapshot)(podsOf(app))))
+    expect(byNode(cachedPodCounter(snapshot)(podsOf(app)))).toEqual(byNode(uncachedPodCounter(snapshot)(podsOf(app))))
   }
 })
 
 test('all counters of one snapshot stay valid when the cache overflows', () => {
   const snapshot = APPS.reduce(withPod, empty)
-  const descriptions = APPS.map(podsOf)
-  const tallies = descriptions.map(rememberingTallies(snapshot))
-  expect(tallies.map(byNode)).toEqual(descriptions.map(plainTallies(snapshot)).map(byNode))
+  const matchers = APPS.map(podsOf)
+  const tallies = matchers.map(cachedPodCounter(snapshot))
+  expect(tallies.map(byNode)).toEqual(matchers.map(uncachedPodCounter(snapshot)).map(byNode))
 })

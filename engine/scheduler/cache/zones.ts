@@ -4,7 +4,7 @@
  *
  * Upstream: pkg/scheduler/backend/cache/node_tree.go
  */
-import type { NodeFacts } from './node-facts.ts'
+import type { NodeInfo } from './node-facts.ts'
 
 export interface Zone {
   readonly name: string
@@ -14,22 +14,22 @@ export interface Zone {
 
 export type Zones = readonly Zone[]
 
-type Labels = NodeFacts['labels']
+type Labels = NodeInfo['labels']
 
 /** The deprecated beta labels take precedence. */
-const labelled = (labels: Labels, what: 'region' | 'zone'): string =>
-  labels[`failure-domain.beta.kubernetes.io/${what}`] ?? labels[`topology.kubernetes.io/${what}`] ?? ''
+const topologyLabel = (labels: Labels, level: 'region' | 'zone'): string =>
+  labels[`failure-domain.beta.kubernetes.io/${level}`] ?? labels[`topology.kubernetes.io/${level}`] ?? ''
 
 /** The key combines region and zone. Nodes with neither label form one zone. */
 export function zoneName(labels: Labels): string {
-  const region = labelled(labels, 'region')
-  const zone = labelled(labels, 'zone')
+  const region = topologyLabel(labels, 'region')
+  const zone = topologyLabel(labels, 'zone')
   return region || zone ? `${region}:\u0000:${zone}` : ''
 }
 
 export function withNode(zones: Zones, name: string, slot: number): Zones {
-  const known = zones.some((zone) => zone.name === name)
-  if (!known) return [...zones, { name, slots: [slot] }]
+  const cached = zones.some((zone) => zone.name === name)
+  if (!cached) return [...zones, { name, slots: [slot] }]
   return zones.map((zone) => (zone.name === name ? { name, slots: [...zone.slots, slot] } : zone))
 }
 
@@ -46,13 +46,13 @@ function roundRobin(zones: Zones): Int32Array {
   return Int32Array.from(order)
 }
 
-const known = new WeakMap<Zones, Int32Array>()
+const cached = new WeakMap<Zones, Int32Array>()
 
 /** The slots of all nodes, in search order. */
 export function searchOrder(zones: Zones): Int32Array {
-  const remembered = known.get(zones)
-  if (remembered) return remembered
+  const existing = cached.get(zones)
+  if (existing) return existing
   const order = roundRobin(zones)
-  known.set(zones, order)
+  cached.set(zones, order)
   return order
 }

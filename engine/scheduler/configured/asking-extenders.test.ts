@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { Pod } from '../objects.ts'
-import { askToFilter, askToPrioritize, type ExtenderAnswer, type ExtenderQuestion } from './asking-extenders.ts'
+import { callFilter, callPrioritize, type ExtenderRequest, type ExtenderResponse } from './asking-extenders.ts'
 
 const pod = { metadata: { name: 'p', namespace: 'default', uid: '1' }, spec: { containers: [] } } as unknown as Pod
 const nodes = ['a', 'b'].map((name) => ({ metadata: { name } })) as never
@@ -12,16 +12,22 @@ const extender = {
   nodeCacheCapable: true,
 }
 
-const filtered = (answer: ExtenderAnswer) => askToFilter(extender, pod, nodes, () => answer)
-const saying = (body: string, code = 200) => filtered({ code, body })
+const filtered = (response: ExtenderResponse) => callFilter(extender, pod, nodes, () => response)
+const respondWith = (body: string, code = 200) => filtered({ code, body })
 
 test('response fields are matched case-insensitively, as in Go', () => {
   const body = '{"nodenames": ["b"], "FAILEDNODES": {"a": "too small"}}'
-  expect(saying(body)).toEqual({ names: ['b'], failed: { a: 'too small' }, unresolvable: {} })
+  expect(respondWith(body)).toEqual({ names: ['b'], failed: { a: 'too small' }, unresolvable: {} })
 })
 
 test('an invalid response gives the same error as kube-scheduler', () => {
-  const errors = [saying(''), saying('hello'), saying('[]'), saying('{}', 404), saying('{"Error": "out of order"}')]
+  const errors = [
+    respondWith(''),
+    respondWith('hello'),
+    respondWith('[]'),
+    respondWith('{}', 404),
+    respondWith('{"Error": "out of order"}'),
+  ]
   expect(errors).toEqual([
     { error: 'EOF' },
     { error: "invalid character 'h' looking for beginning of value" },
@@ -33,18 +39,18 @@ test('an invalid response gives the same error as kube-scheduler', () => {
 })
 
 test('NodeNames is ignored unless the extender is nodeCacheCapable', () => {
-  const answer = { code: 200, body: '{"NodeNames": ["a"]}' }
-  expect(askToFilter({ ...extender, nodeCacheCapable: false }, pod, nodes, () => answer)).toMatchObject({ names: [] })
+  const response = { code: 200, body: '{"NodeNames": ["a"]}' }
+  expect(callFilter({ ...extender, nodeCacheCapable: false }, pod, nodes, () => response)).toMatchObject({ names: [] })
 })
 
 test('extender scores are scaled by 10 and by the weight', () => {
-  const asked: ExtenderQuestion[] = []
-  const call = (question: ExtenderQuestion): ExtenderAnswer => {
-    asked.push(question)
+  const requests: ExtenderRequest[] = []
+  const call = (request: ExtenderRequest): ExtenderResponse => {
+    requests.push(request)
     return { code: 200, body: '[{"Host": "a", "Score": 10}]' }
   }
-  expect(askToPrioritize(extender, pod, nodes, call)).toEqual([
+  expect(callPrioritize(extender, pod, nodes, call)).toEqual([
     { extender: 'http://10.0.0.1/', node: 'a', score: 10, points: 300 },
   ])
-  expect(asked.map(({ url, timeout }) => [url, timeout])).toEqual([['http://10.0.0.1/rate', 5000]])
+  expect(requests.map(({ url, timeout }) => [url, timeout])).toEqual([['http://10.0.0.1/rate', 5000]])
 })

@@ -11,48 +11,48 @@ import type { KubeObject } from '../../api/object.ts'
 import { getSorted } from '../../std/sorted.ts'
 import type { Failed } from '../advice.ts'
 import {
-  enoughOf,
-  explain,
-  type Fit,
-  type Outcome,
-  refusalOfOthers,
-  refusedBeforehand,
-  remembering,
-  type Situation,
-  type Way,
+  type Algorithm,
+  buildFitError,
+  type CycleState,
+  cachedAlgorithm,
+  excludedNodesStatus,
+  feasibleNodeTarget,
+  preFilterError,
+  type ScheduleOutcome,
+  type ScheduleResult,
 } from '../attempt.ts'
-import type { Place } from '../cache/places.ts'
-import { UNUSED } from '../cache/snapshot.ts'
+import type { NodeState } from '../cache/places.ts'
+import { EMPTY_USAGE } from '../cache/snapshot.ts'
 import type { Extender, ProfileConfiguration } from '../configuration.ts'
-import type { Incoming } from '../incoming.ts'
-import { contributions, type Judge, sumOf, type Verdict } from '../judging.ts'
-import { regarding } from '../nominations.ts'
+import type { PodInfo } from '../incoming.ts'
+import { type NodeEvaluator, type PluginStatus, runScorePlugins, sumScores } from '../judging.ts'
+import { withNominatedPods } from '../nominations.ts'
 import type { Cluster, Scores } from '../plugin.ts'
 import { EXTENDER } from '../profile.ts'
-import { refused, unresolvable } from '../refusal.ts'
-import { type Found, findFeasible, namedSlots, nodesToFind } from '../search.ts'
+import { unresolvable, unschedulable } from '../refusal.ts'
+import { findFeasible, namedSlots, numFeasibleNodesToFind, type SearchResult } from '../search.ts'
 import {
-  askToFilter,
-  askToPrioritize,
   type Call,
+  callFilter,
+  callPrioritize,
+  type ExtenderFilterResult,
+  type ExtenderScore,
   hasFailed,
   isInterested,
-  type Opinion,
-  type Sifted,
 } from './asking-extenders.ts'
-import { emptied, isFresh, type Ranking, signatureOf } from './ranking.ts'
+import { isFresh, type Ranking, rankByHeap, signatureOf } from './ranking.ts'
 
 /** The extenders, and the previous Pod's node ranking. */
-export interface Consulted {
+export interface ExtenderContext {
   readonly extenders: readonly Extender[]
   readonly call: Call
   readonly configuration: ProfileConfiguration
   readonly ranking: Ranking | undefined
 }
 
-export interface ConsultedFit extends Fit {
-  readonly found: Found
-  readonly opinions: readonly Opinion[]
+export interface ExtendedResult extends ScheduleResult {
+  readonly found: SearchResult
+  readonly opinions: readonly ExtenderScore[]
   /** The cluster as the Score plugins saw it. */
   readonly seen: Cluster
   readonly ranking: Ranking | undefined
@@ -60,16 +60,16 @@ export interface ConsultedFit extends Fit {
   readonly hinted?: string
 }
 
-interface Trial extends Consulted {
-  readonly situation: Situation
-  readonly incoming: Incoming
+interface Cycle extends ExtenderContext {
+  readonly situation: CycleState
+  readonly incoming: PodInfo
   readonly cluster: Cluster
   readonly signature: string | undefined
 }
 
-interface Left {
+interface FilteredNodes {
   readonly slots: readonly number[]
-  readonly refusals: ReadonlyMap<number, Verdict>
+  readonly refusals: ReadonlyMap<number, PluginStatus>
   /** An extender returned full Node objects, so the Pods and images on them are lost, as upstream. */
   readonly isBare: boolean
 }
@@ -79,39 +79,51 @@ const nameAt = ({ places }: Cluster, slot: number): string => places[slot]!.fact
 const nodesAt = (cluster: Cluster, slots: readonly number[]): readonly KubeObject[] =>
   slots.flatMap((slot) => cluster.view.get('nodes', nameAt(cluster, slot)) ?? [])
 
-const SILENTLY = unresolvable()
+const NO_REASON = unresolvable()
 
-function refusalBy({ failed, unresolvable: never }: Sifted, name: string): Verdict {
-  const [always, today] = [never[name], failed[name]]
-  const refusal = always !== undefined ? unresolvable(always) : today !== undefined ? refused(today) : SILENTLY
+function extenderStatus({ failed, unresolvable: permanent }: ExtenderFilterResult, name: string): PluginStatus {
+  const [permanentReason, reason] = [permanent[name], failed[name]]
+  const refusal =
+    permanentReason !== undefined
+      ? unresolvable(permanentReason)
+      : reason !== undefined
+        ? unschedulable(reason)
+        : NO_REASON
   return { plugin: EXTENDER, refusal }
 }
 
 /** Runs each extender's filter in order. */
-function sift({ extenders, call, cluster, incoming }: Trial, slots: readonly number[]): Left | Failed {
-  const refusals = new Map<number, Verdict>()
-  let [left, isBare] = [slots, false]
+function findNodesThatPassExtenders(
+  { extenders, call, cluster, incoming: podInfo }: Cycle,
+  slots: readonly number[],
+): FilteredNodes | Failed {
+  const refusals = new Map<number, PluginStatus>()
+  let [remaining, isBare] = [slots, false]
   for (const extender of extenders) {
-    if (left.length === 0) break
-    const sifted = askToFilter(extender, incoming.pod, nodesAt(cluster, left), call)
-    if (hasFailed(sifted)) {
+    if (remaining.length === 0) break
+    const result = callFilter(extender, podInfo.pod, nodesAt(cluster, remaining), call)
+    if (hasFailed(result)) {
       if (extender.ignorable) continue
-      return sifted
+      return result
     }
-    const names = new Set(sifted.names)
-    for (const slot of left)
-      if (!names.has(nameAt(cluster, slot))) refusals.set(slot, refusalBy(sifted, nameAt(cluster, slot)))
-    left = sifted.names.map((name) => getSorted(cluster.snapshot.slots, name)!)
+    const names = new Set(result.names)
+    for (const slot of remaining)
+      if (!names.has(nameAt(cluster, slot))) refusals.set(slot, extenderStatus(result, nameAt(cluster, slot)))
+    remaining = result.names.map((name) => getSorted(cluster.snapshot.slots, name)!)
     isBare ||= !!extender.filterVerb && !extender.nodeCacheCapable
   }
-  return { slots: left, refusals, isBare }
+  return { slots: remaining, refusals, isBare }
 }
 
-const bare = ({ slot, facts }: Place): Place => ({ slot, facts: { ...facts, images: {} }, usage: UNUSED })
+const withoutPodsAndImages = ({ slot, facts }: NodeState): NodeState => ({
+  slot,
+  facts: { ...facts, images: {} },
+  usage: EMPTY_USAGE,
+})
 
-const withBarePlaces = (cluster: Cluster): Cluster => ({
+const withEmptyNodes = (cluster: Cluster): Cluster => ({
   ...cluster,
-  places: cluster.places.map((place) => place && bare(place)),
+  places: cluster.places.map((nodeState) => nodeState && withoutPodsAndImages(nodeState)),
 })
 
 /**
@@ -119,60 +131,67 @@ const withBarePlaces = (cluster: Cluster): Cluster => ({
  * scores.
  */
 function totalsOf(
-  { situation, incoming }: Trial,
+  { situation: state, incoming: podInfo }: Cycle,
   seen: Cluster,
   slots: readonly number[],
-  said: readonly Opinion[],
+  results: readonly ExtenderScore[],
 ): Scores {
-  const { profile, view } = situation
-  const totals = sumOf(contributions(profile, incoming, seen, slots), slots.length)
-  for (const { node, points } of said) {
+  const { profile, view } = state
+  const totals = sumScores(runScorePlugins(profile, podInfo, seen, slots), slots.length)
+  for (const { node, points } of results) {
     const at = slots.findIndex((slot) => nameAt(seen, slot) === node)
     if (at >= 0) totals[at]! += points
   }
-  if (said.length > 0)
-    slots.forEach((slot, at) => void (totals[at]! += view.draw('equals', incoming.pod.metadata.uid, slot, view.now)))
+  if (results.length > 0)
+    slots.forEach((slot, at) => void (totals[at]! += view.draw('equals', podInfo.pod.metadata.uid, slot, view.now)))
   return totals
 }
 
 /** A single feasible node is not scored. */
-function choose(trial: Trial, { slots, isBare }: Left, evaluated: number, start: number): ConsultedFit {
-  const { situation, incoming, extenders, call, signature } = trial
-  const seen = isBare ? withBarePlaces(trial.cluster) : trial.cluster
+function choose(cycle: Cycle, { slots, isBare }: FilteredNodes, evaluated: number, start: number): ExtendedResult {
+  const { situation: state, incoming: podInfo, extenders, call, signature } = cycle
+  const seen = isBare ? withEmptyNodes(cycle.cluster) : cycle.cluster
   const names = slots.map((slot) => nameAt(seen, slot))
   const isAlone = slots.length === 1
   const nodes = isAlone ? [] : nodesAt(seen, slots)
-  const opinions = isAlone ? [] : extenders.flatMap((one) => askToPrioritize(one, incoming.pod, nodes, call))
-  const [best, ...others] = isAlone ? [0] : emptied(totalsOf(trial, seen, slots, opinions))
+  const opinions = isAlone ? [] : extenders.flatMap((extender) => callPrioritize(extender, podInfo.pod, nodes, call))
+  const [best, ...others] = isAlone ? [0] : rankByHeap(totalsOf(cycle, seen, slots, opinions))
   const [node, rest] = [names[best!]!, others.map((at) => names[at]!)]
   const ranking =
     signature !== undefined && rest.length > 0
-      ? { signature, nodes: rest, since: situation.view.now, taken: node }
+      ? { signature, nodes: rest, since: state.view.now, taken: node }
       : undefined
   const found = { feasible: slots, evaluated }
   return { fits: true, node, slot: slots[best!]!, start, found, opinions, seen, ranking }
 }
 
 /** Returns the next node of the ranking, if the previous Pod filled its node. */
-function nextBest({ ranking, signature, cluster, situation }: Trial, verdict: Judge['verdict']): string | undefined {
-  if (!ranking || !isFresh(ranking, signature, situation.view.now)) return undefined
+function nextBest(
+  { ranking, signature, cluster, situation: state }: Cycle,
+  verdict: NodeEvaluator['verdict'],
+): string | undefined {
+  if (!ranking || !isFresh(ranking, signature, state.view.now)) return undefined
   const taken = getSorted(cluster.snapshot.slots, ranking.taken)
   return taken !== undefined && verdict(taken) ? ranking.nodes[0] : undefined
 }
 
 /** Tries the nominated or hinted node. */
-function firstChoice(trial: Trial, hinted: string | undefined, verdict: Judge['verdict']): ConsultedFit | undefined {
-  const { incoming, cluster, situation, ranking } = trial
-  const name = incoming.pod.status?.nominatedNodeName || hinted
+function tryPreferredNode(
+  cycle: Cycle,
+  hinted: string | undefined,
+  verdict: NodeEvaluator['verdict'],
+): ExtendedResult | undefined {
+  const { incoming: podInfo, cluster, situation: state, ranking } = cycle
+  const name = podInfo.pod.status?.nominatedNodeName || hinted
   const slot = name ? getSorted(cluster.snapshot.slots, name) : undefined
   if (slot === undefined || verdict(slot)) return undefined
-  const left = sift(trial, [slot])
-  if (hasFailed(left) || left.slots.length === 0) return undefined
-  const fit = choose(trial, left, 1, situation.start)
+  const remaining = findNodesThatPassExtenders(cycle, [slot])
+  if (hasFailed(remaining) || remaining.slots.length === 0) return undefined
+  const fit = choose(cycle, remaining, 1, state.start)
   return hinted ? { ...fit, ranking: { ...ranking!, nodes: ranking!.nodes.slice(1), taken: name! } } : fit
 }
 
-const wentWrong = (start: number, error: string): Outcome => ({
+const errorOutcome = (start: number, error: string): ScheduleOutcome => ({
   fits: false,
   start,
   verdicts: new Map(),
@@ -180,46 +199,46 @@ const wentWrong = (start: number, error: string): Outcome => ({
   error,
 })
 
-function searchAll(trial: Trial, verdict: Judge['verdict']): Outcome | ConsultedFit {
-  const { situation, incoming, cluster, extenders } = trial
-  const { profile, start } = situation
-  const candidates = namedSlots(cluster, profile, incoming) ?? cluster.order
+function searchAll(cycle: Cycle, verdict: NodeEvaluator['verdict']): ScheduleOutcome | ExtendedResult {
+  const { situation: state, incoming: podInfo, cluster, extenders } = cycle
+  const { profile, start } = state
+  const candidates = namedSlots(cluster, profile, podInfo) ?? cluster.order
   let error: string | undefined
-  const noting: Judge['verdict'] = (slot) => {
-    const said = verdict(slot)
-    error ??= said?.refusal.error
-    return said
+  const filterAndRecordError: NodeEvaluator['verdict'] = (slot) => {
+    const results = verdict(slot)
+    error ??= results?.refusal.error
+    return results
   }
   const enough =
     extenders.length > 0
-      ? nodesToFind(profile.percentageOfNodesToScore, candidates.length)
-      : enoughOf(situation, candidates)
-  const found = findFeasible(candidates, start, enough, noting)
+      ? numFeasibleNodesToFind(profile.percentageOfNodesToScore, candidates.length)
+      : feasibleNodeTarget(state, candidates)
+  const found = findFeasible(candidates, start, enough, filterAndRecordError)
   const next = (start + found.evaluated) % cluster.order.length
-  if (error) return wentWrong(next, error)
-  const left = sift(trial, found.feasible)
-  if (hasFailed(left)) return wentWrong(next, left.error)
-  if (left.slots.length > 0) return choose(trial, left, found.evaluated, next)
-  const said: Judge['verdict'] = (slot) => verdict(slot) ?? left.refusals.get(slot)
-  return explain(candidates, said, refusalOfOthers(profile, incoming), next)
+  if (error) return errorOutcome(next, error)
+  const remaining = findNodesThatPassExtenders(cycle, found.feasible)
+  if (hasFailed(remaining)) return errorOutcome(next, remaining.error)
+  if (remaining.slots.length > 0) return choose(cycle, remaining, found.evaluated, next)
+  const results: NodeEvaluator['verdict'] = (slot) => verdict(slot) ?? remaining.refusals.get(slot)
+  return buildFitError(candidates, results, excludedNodesStatus(profile, podInfo), next)
 }
 
-export function consult(
-  situation: Situation,
-  incoming: Incoming,
-  consulted: Consulted,
-  way: Way = remembering,
-): Outcome | ConsultedFit {
-  const { profile, nominations } = situation
-  const cluster = way.cluster(situation)
-  const judge = way.judge(profile, incoming, cluster)
-  if ('refusal' in judge) return refusedBeforehand(situation.start, judge)
-  const verdict = regarding(nominations, judge, profile, incoming, cluster, way)
-  const isUnadvised = consulted.extenders.length === 0
-  const signature = isUnadvised ? signatureOf(profile, consulted.configuration, incoming) : undefined
-  const extenders = consulted.extenders.filter((extender) => isInterested(extender, incoming.pod))
-  const trial: Trial = { ...consulted, extenders, situation, incoming, cluster, signature }
-  const hinted = incoming.pod.status?.nominatedNodeName ? undefined : nextBest(trial, judge.verdict)
-  const outcome = firstChoice(trial, hinted, verdict) ?? searchAll(trial, verdict)
+export function schedulePodWithExtenders(
+  state: CycleState,
+  podInfo: PodInfo,
+  ctx: ExtenderContext,
+  algorithm: Algorithm = cachedAlgorithm,
+): ScheduleOutcome | ExtendedResult {
+  const { profile, nominations } = state
+  const cluster = algorithm.cluster(state)
+  const evaluator = algorithm.judge(profile, podInfo, cluster)
+  if ('refusal' in evaluator) return preFilterError(state.start, evaluator)
+  const verdict = withNominatedPods(nominations, evaluator, profile, podInfo, cluster, algorithm)
+  const hasNoExtenders = ctx.extenders.length === 0
+  const signature = hasNoExtenders ? signatureOf(profile, ctx.configuration, podInfo) : undefined
+  const extenders = ctx.extenders.filter((extender) => isInterested(extender, podInfo.pod))
+  const cycle: Cycle = { ...ctx, extenders, situation: state, incoming: podInfo, cluster, signature }
+  const hinted = podInfo.pod.status?.nominatedNodeName ? undefined : nextBest(cycle, evaluator.verdict)
+  const outcome = tryPreferredNode(cycle, hinted, verdict) ?? searchAll(cycle, verdict)
   return hinted && outcome.fits ? { ...outcome, hinted } : outcome
 }

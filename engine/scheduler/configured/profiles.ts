@@ -6,64 +6,71 @@
  * pkg/scheduler/scheduler.go
  */
 import { seconds } from '../../std/time.ts'
-import type { Configuration, PluginChoice, PluginSet, ProfileConfiguration } from '../configuration.ts'
+import type { Configuration, PluginEntry, PluginSet, ProfileConfiguration } from '../configuration.ts'
 import type { AnyPlugin } from '../plugin.ts'
 import type { NodeResourcesFitArgs } from '../plugins/node-resources-fit.ts'
 import {
-  DEFAULT,
+  buildProfile,
+  DEFAULT_PLUGINS,
   DEFAULT_SCHEDULER,
   EXTENDER,
   POST_FILTERS,
   type Profile,
   type Profiles,
-  profileOfPlugins,
-  type Weighted,
+  type WeightedPlugin,
 } from '../profile.ts'
 import type { BackoffLimits } from '../queue.ts'
 
-const switchedOff = ({ disabled = [] }: PluginSet, name: string): boolean =>
+const isDisabled = ({ disabled = [] }: PluginSet, name: string): boolean =>
   disabled.some((choice) => choice.name === '*' || choice.name === name)
 
 /** Applies a plugin set's `enabled` and `disabled` lists to the defaults. */
-function chosen(standing: readonly PluginChoice[], set: PluginSet = {}): readonly PluginChoice[] {
+function mergePluginSet(defaults: readonly PluginEntry[], set: PluginSet = {}): readonly PluginEntry[] {
   const enabled = set.enabled ?? []
-  const kept = standing.filter(({ name }) => !switchedOff(set, name))
-  const changed = kept.map((choice) => ({ ...choice, ...enabled.find(({ name }) => name === choice.name) }))
-  return [...changed, ...enabled.filter(({ name }) => !kept.some((choice) => choice.name === name))]
+  const retained = defaults.filter(({ name }) => !isDisabled(set, name))
+  const changed = retained.map((choice) => ({ ...choice, ...enabled.find(({ name }) => name === choice.name) }))
+  return [...changed, ...enabled.filter(({ name }) => !retained.some((choice) => choice.name === name))]
 }
 
-const weightOf = ({ name, weight }: PluginChoice): number =>
-  weight || DEFAULT.find((row) => row.name === name)?.weight || 1
+const weightOf = ({ name, weight }: PluginEntry): number =>
+  weight || DEFAULT_PLUGINS.find((row) => row.name === name)?.weight || 1
 
 /** Resources marked `ignoredByScheduler`, which NodeResourcesFit does not check. */
-const leftToExtenders = ({ extenders = [] }: Configuration): readonly string[] =>
+const ignoredExtenderResources = ({ extenders = [] }: Configuration): readonly string[] =>
   extenders.flatMap(({ managedResources = [] }) =>
     managedResources.flatMap(({ name, ignoredByScheduler }) => (ignoredByScheduler ? name : [])),
   )
 
-function settingsOf(configuration: Configuration, { pluginConfig = [] }: ProfileConfiguration, name: string): object {
+function pluginArgsOf(configuration: Configuration, { pluginConfig = [] }: ProfileConfiguration, name: string): object {
   const args = pluginConfig.find((settings) => settings.name === name)?.args ?? {}
   if (name !== 'NodeResourcesFit') return args
   const { ignoredResources = [] } = args as NodeResourcesFitArgs
-  return { ...args, ignoredResources: [...ignoredResources, ...leftToExtenders(configuration)] }
+  return { ...args, ignoredResources: [...ignoredResources, ...ignoredExtenderResources(configuration)] }
 }
 
 /** The scheduler cannot know why an extender rejected a node, so any event requeues the Pod. */
-const EXTENDERS: AnyPlugin = { name: EXTENDER, looksAt: 'cluster', wakes: () => true, wakesFor: () => true }
+const EXTENDERS: AnyPlugin = {
+  name: EXTENDER,
+  looksAt: 'cluster',
+  queueingHint: () => true,
+  storageOrDeviceHint: () => true,
+}
 
 function makeProfile(configuration: Configuration, profile: ProfileConfiguration): Profile {
   const plugins = new Map(
-    DEFAULT.flatMap(({ name, make }) => (make ? [[name, make(settingsOf(configuration, profile, name))]] : [])),
+    DEFAULT_PLUGINS.flatMap(({ name, make }) =>
+      make ? [[name, make(pluginArgsOf(configuration, profile, name))]] : [],
+    ),
   )
-  const everywhere = chosen(DEFAULT, profile.plugins?.['multiPoint'])
-  const at = (point: string) => chosen(everywhere, profile.plugins?.[point])
-  const weighted = (choices: readonly PluginChoice[]): readonly Weighted[] =>
+  const everywhere = mergePluginSet(DEFAULT_PLUGINS, profile.plugins?.['multiPoint'])
+  const at = (point: string) => mergePluginSet(everywhere, profile.plugins?.[point])
+  const weighted = (choices: readonly PluginEntry[]): readonly WeightedPlugin[] =>
     choices.flatMap((choice) => {
       const plugin = plugins.get(choice.name)
       return plugin ? { plugin, weight: weightOf(choice) } : []
     })
   const others = configuration.extenders?.length ? [{ plugin: EXTENDERS, weight: 0 }] : []
-  return profileOfPlugins(
+  return buildProfile(
     profile.schedulerName ?? DEFAULT_SCHEDULER,
     profile.percentageOfNodesToScore ?? configuration.percentageOfNodesToScore ?? 0,
     {
@@ -75,16 +82,16 @@ function makeProfile(configuration: Configuration, profile: ProfileConfiguration
   )
 }
 
-const known = new WeakMap<Configuration, Profiles>()
+const cache = new WeakMap<Configuration, Profiles>()
 
 const ALL_DEFAULTS: readonly ProfileConfiguration[] = [{}]
 
 export function profilesOf(configuration: Configuration): Profiles {
-  const made = known.get(configuration)
-  if (made) return made
+  const cached = cache.get(configuration)
+  if (cached) return cached
   const profiles = (configuration.profiles ?? ALL_DEFAULTS).map((profile) => makeProfile(configuration, profile))
   const fresh = new Map(profiles.map((profile) => [profile.schedulerName, profile]))
-  known.set(configuration, fresh)
+  cache.set(configuration, fresh)
   return fresh
 }
 

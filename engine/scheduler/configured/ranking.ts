@@ -7,7 +7,7 @@
  */
 import { type Millis, seconds } from '../../std/time.ts'
 import type { ProfileConfiguration } from '../configuration.ts'
-import type { Incoming } from '../incoming.ts'
+import type { PodInfo } from '../incoming.ts'
 import type { Pod } from '../objects.ts'
 import type { PodTopologySpreadArgs } from '../plugins/pod-topology-spread.ts'
 import type { Profile } from '../profile.ts'
@@ -22,16 +22,16 @@ export interface Ranking {
   readonly taken: string
 }
 
-const LONGEST: Millis = seconds(0.5)
+const MAX_BATCH_AGE: Millis = seconds(0.5)
 
-export const isFresh = ({ signature, since }: Ranking, wanted: string | undefined, now: Millis): boolean =>
-  signature === wanted && now - since <= LONGEST
+export const isFresh = ({ signature, since }: Ranking, expected: string | undefined, now: Millis): boolean =>
+  signature === expected && now - since <= MAX_BATCH_AGE
 
 /** ConfigMap and Secret volumes do not affect scheduling. */
 const volumesOf = ({ spec }: Pod): string =>
   JSON.stringify((spec.volumes ?? []).filter((volume) => !('configMap' in volume) && !('secret' in volume)))
 
-const isSpread = ({ scorers, filters }: Profile, { pluginConfig = [] }: ProfileConfiguration): boolean => {
+const hasDefaultSpread = ({ scorers, filters }: Profile, { pluginConfig = [] }: ProfileConfiguration): boolean => {
   const name = 'PodTopologySpread'
   if (!filters.some((plugin) => plugin.name === name) && !scorers.some(({ plugin }) => plugin.name === name))
     return false
@@ -43,22 +43,23 @@ const isSpread = ({ scorers, filters }: Profile, { pluginConfig = [] }: ProfileC
 export function signatureOf(
   profile: Profile,
   configuration: ProfileConfiguration,
-  { pod, signature }: Incoming,
+  { pod, signature }: PodInfo,
 ): string | undefined {
   const { affinity, topologySpreadConstraints = [], resourceClaims = [] } = pod.spec
   if (affinity?.podAffinity || affinity?.podAntiAffinity) return undefined
-  if (topologySpreadConstraints.length + resourceClaims.length > 0 || isSpread(profile, configuration)) return undefined
+  if (topologySpreadConstraints.length + resourceClaims.length > 0 || hasDefaultSpread(profile, configuration))
+    return undefined
   return `${profile.schedulerName};${signature};${JSON.stringify(pod.metadata.labels ?? {})};${volumesOf(pod)}`
 }
 
 /** Returns indexes in the order in which they pop off a max-heap. The first is the one that `selectHost` returns. */
-export function emptied(scores: ArrayLike<number>): readonly number[] {
-  const heap = Array.from(scores, (_, place) => place)
+export function rankByHeap(scores: ArrayLike<number>): readonly number[] {
+  const heap = Array.from(scores, (_, index) => index)
   const better = (one: number, other: number): boolean => scores[heap[one]!]! > scores[heap[other]!]!
   const swap = (one: number, other: number): void => {
-    const kept = heap[one]!
+    const saved = heap[one]!
     heap[one] = heap[other]!
-    heap[other] = kept
+    heap[other] = saved
   }
   const sink = (from: number, size: number): void => {
     for (let at = from; ; ) {

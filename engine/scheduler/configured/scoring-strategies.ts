@@ -13,7 +13,7 @@ import {
   weightedMean,
 } from '../scoring-strategy.ts'
 
-export interface CurvePoint {
+export interface UtilizationShapePoint {
   readonly utilization: number
   readonly score: number
 }
@@ -21,7 +21,7 @@ export interface CurvePoint {
 export interface ScoringStrategy {
   readonly type?: 'LeastAllocated' | 'MostAllocated' | 'RequestedToCapacityRatio'
   readonly resources?: readonly WeightedResource[]
-  readonly requestedToCapacityRatio?: { readonly shape?: readonly CurvePoint[] }
+  readonly requestedToCapacityRatio?: { readonly shape?: readonly UtilizationShapePoint[] }
 }
 
 const mostAllocated: Rating = (requested, capacity) => Math.trunc((Math.min(requested, capacity) * 100) / capacity)
@@ -29,7 +29,7 @@ const mostAllocated: Rating = (requested, capacity) => Math.trunc((Math.min(requ
 /** Shape scores range from 0 to 10, node scores from 0 to 100. */
 const CURVE_SCALE = 10
 
-function onCurve(shape: readonly CurvePoint[], utilization: number): number {
+function interpolate(shape: readonly UtilizationShapePoint[], utilization: number): number {
   const index = shape.findIndex((point) => utilization <= point.utilization)
   if (index < 0) return shape[shape.length - 1]!.score * CURVE_SCALE
   const right = shape[index]!
@@ -39,15 +39,15 @@ function onCurve(shape: readonly CurvePoint[], utilization: number): number {
   return left.score * CURVE_SCALE + Math.trunc(rise / (right.utilization - left.utilization))
 }
 
-const alongCurve =
-  (shape: readonly CurvePoint[]): Rating =>
+const requestedToCapacityRatioScore =
+  (shape: readonly UtilizationShapePoint[]): Rating =>
   (requested, capacity) =>
-    onCurve(shape, requested > capacity ? 100 : Math.trunc((requested * 100) / capacity))
+    interpolate(shape, requested > capacity ? 100 : Math.trunc((requested * 100) / capacity))
 
 export function scorerOf({ type, resources = [], requestedToCapacityRatio }: ScoringStrategy): ResourceScorer {
   const counted = resources.length > 0 ? resources : CPU_AND_MEMORY
   if (type !== 'RequestedToCapacityRatio')
     return weightedMean(counted, type === 'MostAllocated' ? mostAllocated : leastAllocated)
-  const rating = alongCurve(requestedToCapacityRatio?.shape ?? [])
+  const rating = requestedToCapacityRatioScore(requestedToCapacityRatio?.shape ?? [])
   return weightedMean(counted, rating, (points) => points > 0, Math.round)
 }

@@ -3,7 +3,7 @@ import { type KubeObject, keyFor } from '../../api/object.ts'
 import type { PersistentVolume, PersistentVolumeClaim, Pod, StorageClass, Volume } from '../../api/types.generated.ts'
 import type { View } from '../../client/controller.ts'
 import { claimNameOf } from '../../kinds/core/persistentvolumeclaim/claim-name.ts'
-import type { News } from '../event.ts'
+import type { ClusterEvent } from '../event.ts'
 import type { Pod as KnownPod } from '../objects.ts'
 
 export const VOLUMES = 'persistentvolumes'
@@ -37,7 +37,7 @@ export const volumeOf = (view: View, { spec }: PersistentVolumeClaim): Persisten
   view.get<PersistentVolume>(VOLUMES, spec?.volumeName ?? '')
 
 /** Whether the event concerns one of the Pod's claims. `named` excludes ephemeral volumes. */
-export function isOfClaim({ of, after }: News, pod: KnownPod, named = false): boolean {
+export function isEventForPodClaim({ of, after }: ClusterEvent, pod: KnownPod, named = false): boolean {
   if (of !== 'PersistentVolumeClaim' || !after) return false
   const { metadata } = after as KubeObject
   if (metadata.namespace !== pod.metadata.namespace) return false
@@ -46,5 +46,5 @@ export function isOfClaim({ of, after }: News, pod: KnownPod, named = false): bo
   )
 }
 
-export const nodeMayHelp = ({ of, change }: News): boolean =>
+export const isNodeAddOrLabelChange = ({ of, change }: ClusterEvent): boolean =>
   of === 'Node' && (change === 'Add' || change === 'UpdateNodeLabel')

@@ -19,130 +19,162 @@ import type { View } from '../../client/controller.ts'
 import { randomUid } from '../../std/draw.ts'
 import { quantityOf, quantityText, valueOfQuantity } from '../../std/quantity.ts'
 import { timestamp } from '../../std/time.ts'
-import type { NodeFacts } from '../cache/node-facts.ts'
-import type { Refusal } from '../refusal.ts'
+import type { NodeInfo } from '../cache/node-facts.ts'
+import type { FilterFailure } from '../refusal.ts'
 import { hasUntolerated } from '../tolerating.ts'
-import { hasEnough, type Share, shareOf } from './device-capacity.ts'
-import { failed, matches, type Selector, selectorsOf } from './device-selectors.ts'
-import { devicesIn, type Item, type Nearby, nearbyOf, poolmates, type Stock } from './device-stock.ts'
+import { type ConsumedCapacity, consumedCapacityOf, fitsCapacity } from './device-capacity.ts'
+import { matches, pluginError, type Selector, selectorsOf } from './device-selectors.ts'
+import {
+  type DeviceInventory,
+  devicesForNode,
+  devicesIn,
+  type NodeDevices,
+  type PoolDevice,
+  slicesOfPool,
+} from './device-stock.ts'
 
 export type Allocation = AllocationResult
 
-type Wanted = ExactDeviceRequest | DeviceSubRequest
+type DeviceRequest = ExactDeviceRequest | DeviceSubRequest
 
 /** A request or subrequest, with its device count and candidate devices. */
 interface Option {
   readonly request: string
-  readonly wanted: Wanted
+  readonly wanted: DeviceRequest
   readonly selectors: readonly Selector[]
   readonly count: number
-  readonly items: readonly Item[]
+  readonly items: readonly PoolDevice[]
 }
 
 /** The alternatives for one request, in priority order. */
-interface Task {
+interface RequestOptions {
   readonly claim: ResourceClaim
   readonly options: readonly Option[]
 }
 
 /** A device allocated to a request, with the capacity it consumes. */
-interface Pick {
+interface Assignment {
   readonly claim: ResourceClaim
   readonly option: Option
-  readonly item: Item
-  readonly share: Share | undefined
+  readonly item: PoolDevice
+  readonly share: ConsumedCapacity | undefined
 }
 
-const pickFor = (claim: ResourceClaim, option: Option, item: Item): Pick => ({
+const assignmentFor = (claim: ResourceClaim, option: Option, item: PoolDevice): Assignment => ({
   claim,
   option,
   item,
-  share: shareOf(item.device, option.wanted.capacity?.requests),
+  share: consumedCapacityOf(item.device, option.wanted.capacity?.requests),
 })
 
 /** `allocationMode: All`: every matching device with enough capacity. At least one is required. */
-function allOf(stock: Stock, claim: ResourceClaim, option: Option, { incomplete }: Nearby): Option | Refusal {
+function allMatchingDevices(
+  inventory: DeviceInventory,
+  claim: ResourceClaim,
+  option: Option,
+  { incomplete }: NodeDevices,
+): Option | FilterFailure {
   if (incomplete.length > 0)
-    return failed(
+    return pluginError(
       `${nameOf(claim, option.request)}: asks for all devices, but resource pool ${incomplete[0]} is currently being updated`,
     )
-  const items: Item[] = []
+  const items: PoolDevice[] = []
   for (const item of option.items) {
-    const verdict = matches(item, option.selectors)
-    if (typeof verdict !== 'boolean') return verdict
-    if (verdict && hasRoom(stock, pickFor(claim, option, item), [])) items.push(item)
+    const matched = matches(item, option.selectors)
+    if (typeof matched !== 'boolean') return matched
+    if (matched && hasCapacity(inventory, assignmentFor(claim, option, item), [])) items.push(item)
   }
   return { ...option, items, count: Math.max(items.length, 1) }
 }
 
 function optionFor(
-  stock: Stock,
+  inventory: DeviceInventory,
   claim: ResourceClaim,
   request: string,
-  wanted: Wanted,
-  nearby: Nearby,
-): Option | Refusal {
-  const kind = stock.view.get<DeviceClass>('deviceclasses.resource.k8s.io', wanted.deviceClassName)
+  deviceRequest: DeviceRequest,
+  available: NodeDevices,
+): Option | FilterFailure {
+  const kind = inventory.view.get<DeviceClass>('deviceclasses.resource.k8s.io', deviceRequest.deviceClassName)
   const selectors = [
-    ...selectorsOf(`class ${wanted.deviceClassName}`, kind?.spec.selectors),
-    ...selectorsOf(`claim ${keyOf(claim)}`, wanted.selectors),
+    ...selectorsOf(`class ${deviceRequest.deviceClassName}`, kind?.spec.selectors),
+    ...selectorsOf(`claim ${keyOf(claim)}`, deviceRequest.selectors),
   ]
-  const option = { request, wanted, selectors, count: wanted.count ?? 1, items: nearby.items }
-  return wanted.allocationMode === 'All' ? allOf(stock, claim, option, nearby) : option
+  const option = { request, wanted: deviceRequest, selectors, count: deviceRequest.count ?? 1, items: available.items }
+  return deviceRequest.allocationMode === 'All' ? allMatchingDevices(inventory, claim, option, available) : option
 }
 
-const MOST_DEVICES = 32
+const MAX_DEVICES = 32
 
-function tasksFor(stock: Stock, claim: ResourceClaim, nearby: Nearby): readonly Task[] | Refusal {
-  const tasks: Task[] = []
+function requestOptionsFor(
+  inventory: DeviceInventory,
+  claim: ResourceClaim,
+  available: NodeDevices,
+): readonly RequestOptions[] | FilterFailure {
+  const tasks: RequestOptions[] = []
   for (const { name, exactly, firstAvailable = [] } of claim.spec.devices?.requests ?? []) {
-    const wanted: readonly (readonly [string, Wanted])[] = exactly
+    const deviceRequest: readonly (readonly [string, DeviceRequest])[] = exactly
       ? [[name, exactly]]
-      : firstAvailable.map((one) => [`${name}/${one.name}`, one])
+      : firstAvailable.map((entry) => [`${name}/${entry.name}`, entry])
     const options: Option[] = []
-    for (const [request, one] of wanted) {
-      const option = optionFor(stock, claim, request, one, nearby)
+    for (const [request, entry] of deviceRequest) {
+      const option = optionFor(inventory, claim, request, entry, available)
       if ('reasons' in option) return option
       options.push(option)
     }
     tasks.push({ claim, options })
   }
-  const fewest = tasks.reduce((sum, { options }) => sum + Math.min(...options.map(({ count }) => count)), 0)
-  return fewest > MOST_DEVICES
-    ? failed(`claim ${keyOf(claim)}: number of requested devices ${fewest} exceeds the claim limit of ${MOST_DEVICES}`)
+  const minDevices = tasks.reduce((sum, { options }) => sum + Math.min(...options.map(({ count }) => count)), 0)
+  return minDevices > MAX_DEVICES
+    ? pluginError(
+        `claim ${keyOf(claim)}: number of requested devices ${minDevices} exceeds the claim limit of ${MAX_DEVICES}`,
+      )
     : tasks
 }
 
 /** A request with admin access may use devices that are allocated to other claims. */
-const isForAdministrator = (wanted: Wanted): boolean => 'adminAccess' in wanted && wanted.adminAccess === true
+const hasAdminAccess = (deviceRequest: DeviceRequest): boolean =>
+  'adminAccess' in deviceRequest && deviceRequest.adminAccess === true
 
-function isInUse({ taken }: Stock, { claim, option, item }: Pick, picks: readonly Pick[]): boolean {
+function isInUse(
+  { taken }: DeviceInventory,
+  { claim, option, item }: Assignment,
+  assignments: readonly Assignment[],
+): boolean {
   if (item.device.allowMultipleAllocations) return false
-  const rivals = picks.filter((pick) => pick.item.id === item.id)
-  return isForAdministrator(option.wanted)
-    ? rivals.some((pick) => pick.claim === claim)
-    : taken.has(item.id) || rivals.length > 0
+  const sameDevice = assignments.filter((assignment) => assignment.item.id === item.id)
+  return hasAdminAccess(option.wanted)
+    ? sameDevice.some((assignment) => assignment.claim === claim)
+    : taken.has(item.id) || sameDevice.length > 0
 }
 
 /** Whether the device has the requested capacity, after other allocations if it is shared. */
-function hasRoom({ shares }: Stock, { item, share }: Pick, picks: readonly Pick[]): boolean {
+function hasCapacity(
+  { shares }: DeviceInventory,
+  { item, share }: Assignment,
+  assignments: readonly Assignment[],
+): boolean {
   if (!share) return false
-  const rivals = item.device.allowMultipleAllocations ? picks.filter((pick) => pick.item.id === item.id) : []
-  return hasEnough(item.device, [
+  const sameDevice = item.device.allowMultipleAllocations
+    ? assignments.filter((assignment) => assignment.item.id === item.id)
+    : []
+  return fitsCapacity(item.device, [
     share,
     ...(shares.get(item.id) ?? []),
-    ...rivals.flatMap(({ share: other }) => (other ? [other] : [])),
+    ...sameDevice.flatMap(({ share: other }) => (other ? [other] : [])),
   ])
 }
 
-function attributeOf({ device, slice }: Item, name: string): string | undefined {
+function attributeOf({ device, slice }: PoolDevice, name: string): string | undefined {
   const [domain, id = ''] = name.split('/')
   const attribute = device.attributes?.[name] ?? (domain === slice.spec.driver ? device.attributes?.[id] : undefined)
   return attribute && JSON.stringify(attribute)
 }
 
-function getOn({ requests, matchAttribute, distinctAttribute }: DeviceConstraint, picks: readonly Pick[]): boolean {
-  const concerned = picks.filter(
+function satisfiesConstraint(
+  { requests, matchAttribute, distinctAttribute }: DeviceConstraint,
+  assignments: readonly Assignment[],
+): boolean {
+  const concerned = assignments.filter(
     ({ option: { request } }) =>
       !requests || requests.includes(request) || requests.includes(request.split('/', 1)[0]!),
   )
@@ -151,24 +183,28 @@ function getOn({ requests, matchAttribute, distinctAttribute }: DeviceConstraint
   return new Set(values).size === (matchAttribute ? Math.min(1, values.length) : values.length)
 }
 
-const getsOn = (pick: Pick, picks: readonly Pick[]): boolean => {
-  const own = [...picks, pick].filter(({ claim }) => claim === pick.claim)
-  return (pick.claim.spec.devices?.constraints ?? []).every((constraint) => getOn(constraint, own))
+const satisfiesConstraints = (assignment: Assignment, assignments: readonly Assignment[]): boolean => {
+  const own = [...assignments, assignment].filter(({ claim }) => claim === assignment.claim)
+  return (assignment.claim.spec.devices?.constraints ?? []).every((constraint) => satisfiesConstraint(constraint, own))
 }
 
 const amountOf = (value: string | undefined): number => (value === undefined ? 0 : valueOfQuantity(quantityOf(value)))
 
 /** The capacity of a shared counter. */
-const sharedIn = (slices: readonly ResourceSlice[], set: string, counter: string): number =>
+const sharedCounterCapacity = (slices: readonly ResourceSlice[], set: string, counter: string): number =>
   slices
     .flatMap(({ spec }) => spec.sharedCounters ?? [])
     .filter(({ name }) => name === set)
     .reduce((sum, { counters }) => sum + amountOf(counters[counter]?.value), 0)
 
 /** The partitions of a device must not exceed its shared counters. */
-function hasCounters(stock: Stock, { item }: Pick, picks: readonly Pick[]): boolean {
-  const used = new Set([...stock.taken, ...stock.shares.keys(), ...picks.map((pick) => pick.item.id)])
-  const slices = poolmates(stock, item)
+function hasCounters(inventory: DeviceInventory, { item }: Assignment, assignments: readonly Assignment[]): boolean {
+  const used = new Set([
+    ...inventory.taken,
+    ...inventory.shares.keys(),
+    ...assignments.map((assignment) => assignment.item.id),
+  ])
+  const slices = slicesOfPool(inventory, item)
   const users = devicesIn(slices).filter(({ id }) => id === item.id || used.has(id))
   return (item.device.consumesCounters ?? []).every(({ counterSet, counters }) =>
     Object.keys(counters).every((name) => {
@@ -176,26 +212,30 @@ function hasCounters(stock: Stock, { item }: Pick, picks: readonly Pick[]): bool
         (device.consumesCounters ?? [])
           .filter((consumed) => consumed.counterSet === counterSet)
           .reduce((sum, consumed) => sum + amountOf(consumed.counters[name]?.value), 0)
-      return users.reduce((sum, user) => sum + use(user), 0) <= sharedIn(slices, counterSet, name)
+      return users.reduce((sum, user) => sum + use(user), 0) <= sharedCounterCapacity(slices, counterSet, name)
     }),
   )
 }
 
-function isSuitable(stock: Stock, pick: Pick, picks: readonly Pick[]): boolean | Refusal {
-  const { item, option } = pick
-  if (isInUse(stock, pick, picks)) return false
-  const verdict = matches(item, option.selectors)
-  if (verdict !== true) return verdict
+function isSuitable(
+  inventory: DeviceInventory,
+  assignment: Assignment,
+  assignments: readonly Assignment[],
+): boolean | FilterFailure {
+  const { item, option } = assignment
+  if (isInUse(inventory, assignment, assignments)) return false
+  const matched = matches(item, option.selectors)
+  if (matched !== true) return matched
   const isFree =
-    hasRoom(stock, pick, picks) &&
-    hasCounters(stock, pick, picks) &&
+    hasCapacity(inventory, assignment, assignments) &&
+    hasCounters(inventory, assignment, assignments) &&
     !hasUntolerated(item.device.taints ?? [], option.wanted.tolerations)
-  if (!isFree || getsOn(pick, picks)) return isFree
+  if (!isFree || satisfiesConstraints(assignment, assignments)) return isFree
   // With `allocationMode: All`, a violated constraint is an error.
   return (
     option.wanted.allocationMode === 'All' &&
-    failed(
-      `${nameOf(pick.claim, option.request)}: cannot add device ${item.id} because a claim constraint would not be satisfied`,
+    pluginError(
+      `${nameOf(assignment.claim, option.request)}: cannot add device ${item.id} because a claim constraint would not be satisfied`,
     )
   )
 }
@@ -204,71 +244,83 @@ function isSuitable(stock: Stock, pick: Pick, picks: readonly Pick[]): boolean |
 const nameOf = (claim: ResourceClaim, request: string): string =>
   `claim ${keyOf(claim)}, request ${request.split('/').at(-1)}`
 
-type Outcome = readonly Pick[] | Refusal | undefined
+type Outcome = readonly Assignment[] | FilterFailure | undefined
 
-function search(stock: Stock, tasks: readonly Task[], picks: readonly Pick[]): Outcome {
+function search(
+  inventory: DeviceInventory,
+  tasks: readonly RequestOptions[],
+  assignments: readonly Assignment[],
+): Outcome {
   const [task, ...rest] = tasks
-  if (!task) return picks
+  if (!task) return assignments
   for (const option of task.options) {
-    const found = take(stock, task.claim, option, option.count, 0, rest, picks)
+    const found = allocateDevices(inventory, task.claim, option, option.count, 0, rest, assignments)
     if (found) return found
   }
   return undefined
 }
 
 /** Allocates the remaining devices of a request, starting at index `from`, and then the other requests. */
-function take(
-  stock: Stock,
+function allocateDevices(
+  inventory: DeviceInventory,
   claim: ResourceClaim,
   option: Option,
-  left: number,
+  remaining: number,
   from: number,
-  rest: readonly Task[],
-  picks: readonly Pick[],
+  rest: readonly RequestOptions[],
+  assignments: readonly Assignment[],
 ): Outcome {
-  if (left === 0) return search(stock, rest, picks)
-  for (let i = from; i + left <= option.items.length; i++) {
-    const pick = pickFor(claim, option, option.items[i]!)
-    const verdict = isSuitable(stock, pick, picks)
-    if (typeof verdict !== 'boolean') return verdict
-    const found = verdict && take(stock, claim, option, left - 1, i + 1, rest, [...picks, pick])
+  if (remaining === 0) return search(inventory, rest, assignments)
+  for (let i = from; i + remaining <= option.items.length; i++) {
+    const assignment = assignmentFor(claim, option, option.items[i]!)
+    const matched = isSuitable(inventory, assignment, assignments)
+    if (typeof matched !== 'boolean') return matched
+    const found =
+      matched && allocateDevices(inventory, claim, option, remaining - 1, i + 1, rest, [...assignments, assignment])
     if (found) return found
   }
   return undefined
 }
 
 /** The nodes that can access the devices. Undefined means all nodes. */
-function placeOf(picks: readonly Pick[], node: NodeFacts): Allocation['nodeSelector'] {
-  const places = picks.map(({ item }) => (item.slice.spec.perDeviceNodeSelection ? item.device : item.slice.spec))
-  if (places.some(({ nodeName }) => nodeName) || picks.some(({ item }) => item.device.bindsToNode))
+function nodeSelectorOf(assignments: readonly Assignment[], node: NodeInfo): Allocation['nodeSelector'] {
+  const scopes = assignments.map(({ item }) => (item.slice.spec.perDeviceNodeSelection ? item.device : item.slice.spec))
+  if (scopes.some(({ nodeName }) => nodeName) || assignments.some(({ item }) => item.device.bindsToNode))
     return { nodeSelectorTerms: [{ matchFields: [{ key: 'metadata.name', operator: 'In', values: [node.name] }] }] }
-  const terms = places.flatMap(({ nodeSelector }) => nodeSelector?.nodeSelectorTerms ?? [])
+  const terms = scopes.flatMap(({ nodeSelector }) => nodeSelector?.nodeSelectorTerms ?? [])
   const matchExpressions = terms.flatMap((term) => term.matchExpressions ?? [])
-  const distinct = [...new Map(matchExpressions.map((one) => [JSON.stringify(one), one])).values()]
+  const distinct = [...new Map(matchExpressions.map((entry) => [JSON.stringify(entry), entry])).values()]
   return distinct.length > 0 ? { nodeSelectorTerms: [{ matchExpressions: distinct }] } : undefined
 }
 
 type Configuration = NonNullable<NonNullable<Allocation['devices']>['config']>
 
-const wantedBy = ({ spec }: ResourceClaim, request: string): Wanted | undefined => {
+const findRequest = ({ spec }: ResourceClaim, request: string): DeviceRequest | undefined => {
   const [name, alternative] = request.split('/')
-  const found = spec.devices?.requests?.find((one) => one.name === name)
-  return found?.exactly ?? found?.firstAvailable?.find((one) => one.name === alternative)
+  const found = spec.devices?.requests?.find((entry) => entry.name === name)
+  return found?.exactly ?? found?.firstAvailable?.find((entry) => entry.name === alternative)
 }
 
 /** DeviceClass configuration comes before claim configuration. */
 function configurationOf(claim: ResourceClaim, requests: readonly string[], view: View): Configuration {
-  const classOf = (request: string): string => wantedBy(claim, request)?.deviceClassName ?? ''
+  const classOf = (request: string): string => findRequest(claim, request)?.deviceClassName ?? ''
   const ofClasses = [...new Set(requests.map(classOf))].flatMap((name) => {
     const { config = [] } = view.get<DeviceClass>('deviceclasses.resource.k8s.io', name)?.spec ?? {}
     const own = requests.filter((request) => classOf(request) === name)
-    return config.map((one) => ({ source: 'FromClass' as const, requests: own, ...one }))
+    return config.map((entry) => ({ source: 'FromClass' as const, requests: own, ...entry }))
   })
-  return [...ofClasses, ...(claim.spec.devices?.config ?? []).map((one) => ({ source: 'FromClaim' as const, ...one }))]
+  return [
+    ...ofClasses,
+    ...(claim.spec.devices?.config ?? []).map((entry) => ({ source: 'FromClaim' as const, ...entry })),
+  ]
 }
 
 /** Builds the DeviceRequestAllocationResult. */
-function resultOf({ claim, option: { request, wanted }, item, share }: Pick, ordinal: number, view: View) {
+function resultOf(
+  { claim, option: { request, wanted: deviceRequest }, item, share }: Assignment,
+  ordinal: number,
+  view: View,
+) {
   const { device, slice } = item
   const { bindingConditions, bindingFailureConditions } = device
   const consumed = Object.entries(share ?? {}).map(([name, amount]) => [name, quantityText(amount)])
@@ -277,8 +329,8 @@ function resultOf({ claim, option: { request, wanted }, item, share }: Pick, ord
     driver: slice.spec.driver,
     pool: slice.spec.pool.name,
     device: device.name,
-    ...(isForAdministrator(wanted) && { adminAccess: true }),
-    ...(wanted.tolerations && { tolerations: wanted.tolerations }),
+    ...(hasAdminAccess(deviceRequest) && { adminAccess: true }),
+    ...(deviceRequest.tolerations && { tolerations: deviceRequest.tolerations }),
     ...(bindingConditions && { bindingConditions }),
     ...(bindingFailureConditions && { bindingFailureConditions }),
     ...(device.allowMultipleAllocations && {
@@ -288,11 +340,16 @@ function resultOf({ claim, option: { request, wanted }, item, share }: Pick, ord
   }
 }
 
-function allocationOf(claim: ResourceClaim, picks: readonly Pick[], node: NodeFacts, view: View): Allocation {
-  const own = picks.filter((pick) => pick.claim === claim)
+function allocationOf(
+  claim: ResourceClaim,
+  assignments: readonly Assignment[],
+  node: NodeInfo,
+  view: View,
+): Allocation {
+  const own = assignments.filter((assignment) => assignment.claim === claim)
   const config = configurationOf(claim, [...new Set(own.map(({ option }) => option.request))], view)
-  const nodeSelector = placeOf(own, node)
-  const results = own.map((pick, ordinal) => resultOf(pick, ordinal, view))
+  const nodeSelector = nodeSelectorOf(own, node)
+  const results = own.map((assignment, ordinal) => resultOf(assignment, ordinal, view))
   return {
     devices: { results, ...(config.length > 0 && { config }) },
     ...(nodeSelector && { nodeSelector }),
@@ -302,19 +359,19 @@ function allocationOf(claim: ResourceClaim, picks: readonly Pick[], node: NodeFa
 
 /** Allocates all claims on a node. Returns undefined if they do not fit, or an error status if a claim is invalid. */
 export function allocate(
-  stock: Stock,
+  inventory: DeviceInventory,
   claims: readonly ResourceClaim[],
-  node: NodeFacts,
-): readonly Allocation[] | Refusal | undefined {
+  node: NodeInfo,
+): readonly Allocation[] | FilterFailure | undefined {
   if (claims.length === 0) return []
-  const nearby = nearbyOf(stock, node)
-  const tasks: Task[] = []
+  const available = devicesForNode(inventory, node)
+  const tasks: RequestOptions[] = []
   for (const claim of claims) {
-    const own = tasksFor(stock, claim, nearby)
+    const own = requestOptionsFor(inventory, claim, available)
     if ('reasons' in own) return own
     tasks.push(...own)
   }
-  const picks = search(stock, tasks, [])
-  if (!picks || 'reasons' in picks) return picks
-  return claims.map((claim) => allocationOf(claim, picks, node, stock.view))
+  const assignments = search(inventory, tasks, [])
+  if (!assignments || 'reasons' in assignments) return assignments
+  return claims.map((claim) => allocationOf(claim, assignments, node, inventory.view))
 }

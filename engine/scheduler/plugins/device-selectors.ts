@@ -4,12 +4,12 @@
  * Upstream: staging/src/k8s.io/dynamic-resource-allocation/cel
  */
 import { quantityOfText, versionOfText } from '../../api/expressions/amounts.ts'
-import { selects } from '../../api/expressions/device.ts'
+import { evaluateDeviceSelector } from '../../api/expressions/device.ts'
 import type { DeviceAttribute, DeviceSelector } from '../../api/types.generated.ts'
 import type { Value } from '../../lang/cel/values.ts'
-import { isFailed } from '../../lang/cel/values.ts'
-import type { Refusal } from '../refusal.ts'
-import type { Item } from './device-stock.ts'
+import { isErrorValue } from '../../lang/cel/values.ts'
+import type { FilterFailure } from '../refusal.ts'
+import type { PoolDevice } from './device-stock.ts'
 
 function attributeValue({ int, bool, string, version }: DeviceAttribute): Value {
   if (version !== undefined) return versionOfText(version)
@@ -23,10 +23,10 @@ function attributeValue({ int, bool, string, version }: DeviceAttribute): Value 
 function byDomain<Given>(
   named: Readonly<Record<string, Given>>,
   driver: string,
-  asked: readonly string[],
+  referenced: readonly string[],
   read: (value: Given) => Value,
 ): Value {
-  const domains = new Map([driver, ...asked].map((domain) => [domain, new Map<string, Value>()]))
+  const domains = new Map([driver, ...referenced].map((domain) => [domain, new Map<string, Value>()]))
   for (const [name, value] of Object.entries(named)) {
     const [id = '', domain = driver] = name.split('/').reverse()
     domains.set(domain, (domains.get(domain) ?? new Map<string, Value>()).set(id, read(value)))
@@ -36,19 +36,21 @@ function byDomain<Given>(
 
 const DOMAIN = /\b(?:attributes|capacity)\[\s*(["'])(.+?)\1\s*\]/g
 
-function described({ device, slice }: Item, selectors: readonly Selector[]): Value {
-  const asked = selectors.flatMap(({ expression }) => [...expression.matchAll(DOMAIN)].map(([, , domain]) => domain!))
+function toCelDevice({ device, slice }: PoolDevice, selectors: readonly Selector[]): Value {
+  const referenced = selectors.flatMap(({ expression }) =>
+    [...expression.matchAll(DOMAIN)].map(([, , domain]) => domain!),
+  )
   const { driver } = slice.spec
   return new Map<Value, Value>([
     ['driver', driver],
-    ['attributes', byDomain(device.attributes ?? {}, driver, asked, attributeValue)],
-    ['capacity', byDomain(device.capacity ?? {}, driver, asked, ({ value }) => quantityOfText(value))],
+    ['attributes', byDomain(device.attributes ?? {}, driver, referenced, attributeValue)],
+    ['capacity', byDomain(device.capacity ?? {}, driver, referenced, ({ value }) => quantityOfText(value))],
     ['allowMultipleAllocations', device.allowMultipleAllocations ?? false],
   ])
 }
 
 /** An error status for an invalid claim, which fails the cycle on any node. */
-export const failed = (message: string): Refusal => ({
+export const pluginError = (message: string): FilterFailure => ({
   reasons: [message],
   unresolvable: false,
   error: `running "DynamicResources" filter plugin: ${message}`,
@@ -64,12 +66,12 @@ export const selectorsOf = (owner: string, selectors: readonly DeviceSelector[] 
   selectors.map(({ cel }, index) => ({ whose: `${owner}: selector #${index}`, expression: cel?.expression ?? '' }))
 
 /** A CEL runtime error is an error status, not a mismatch. */
-export function matches(item: Item, selectors: readonly Selector[]): boolean | Refusal {
-  const device = described(item, selectors)
+export function matches(item: PoolDevice, selectors: readonly Selector[]): boolean | FilterFailure {
+  const device = toCelDevice(item, selectors)
   for (const { whose, expression } of selectors) {
-    const answer = selects(expression, device)
-    if (isFailed(answer)) return failed(`${whose}: CEL runtime error: ${answer.mistake}`)
-    if (answer !== true) return false
+    const result = evaluateDeviceSelector(expression, device)
+    if (isErrorValue(result)) return pluginError(`${whose}: CEL runtime error: ${result.mistake}`)
+    if (result !== true) return false
   }
   return true
 }

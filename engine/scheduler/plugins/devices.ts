@@ -8,23 +8,29 @@ import { type KubeObject, keyFor } from '../../api/object.ts'
 import type { Pod as ApiPod, DeviceClass, ResourceClaim } from '../../api/types.generated.ts'
 import type { View } from '../../client/controller.ts'
 import type { Millis } from '../../std/time.ts'
-import type { Situation, Unfit } from '../attempt.ts'
-import { loadOf } from '../cache/load.ts'
-import type { NodeFacts } from '../cache/node-facts.ts'
-import { placeAt } from '../cache/places.ts'
-import type { BelongingEvent } from '../event.ts'
+import type { CycleState, FitError } from '../attempt.ts'
+import { podUsageOf } from '../cache/load.ts'
+import type { NodeInfo } from '../cache/node-facts.ts'
+import { nodeStateAt } from '../cache/places.ts'
+import type { StorageOrDeviceEvent } from '../event.ts'
 import { selectsNode } from '../node-selecting.ts'
 import type { NodeSelector, Pod } from '../objects.ts'
-import { type AnyPlugin, type Plugin, stretch } from '../plugin.ts'
+import { type AnyPlugin, defaultNormalizeScore, type Plugin } from '../plugin.ts'
 import type { Profile } from '../profile.ts'
-import { type Refusal, unresolvable } from '../refusal.ts'
-import { nodeMayHelp } from './claims.ts'
+import { type FilterFailure, unresolvable } from '../refusal.ts'
+import { isNodeAddOrLabelChange } from './claims.ts'
 import { type Allocation, allocate } from './device-allocation.ts'
-import { whyNeverReady } from './device-readiness.ts'
-import { type Stock, stockOf } from './device-stock.ts'
-import { claimsDevices, dynamicResources } from './dynamic-resources.ts'
-import type { Wishes } from './node-resources-fit.ts'
-import { isLeftToDriver, ownClaim, type Served, servedFor, storedClaim } from './served-resources.ts'
+import { bindingErrorOf } from './device-readiness.ts'
+import { type DeviceInventory, inventoryOf } from './device-stock.ts'
+import { dynamicResources, hasResourceClaims } from './dynamic-resources.ts'
+import type { ResourceRequests } from './node-resources-fit.ts'
+import {
+  buildExtendedClaim,
+  type DraBackedResources,
+  draBackedResources,
+  findExtendedClaim,
+  isProvidedByDra,
+} from './served-resources.ts'
 
 export const DEVICE_CLAIMS = 'resourceclaims.resource.k8s.io'
 
@@ -34,7 +40,7 @@ export const DEVICE_CLAIMS = 'resourceclaims.resource.k8s.io'
 const claimNames = ({ spec, status }: ApiPod): readonly (string | undefined)[] =>
   (spec.resourceClaims ?? []).map(
     ({ name, resourceClaimName }) =>
-      resourceClaimName ?? status?.resourceClaimStatuses?.find((made) => made.name === name)?.resourceClaimName,
+      resourceClaimName ?? status?.resourceClaimStatuses?.find((entry) => entry.name === name)?.resourceClaimName,
   )
 
 export const deviceClaimsOf = (pod: KubeObject, view: View): readonly (ResourceClaim | undefined)[] =>
@@ -42,21 +48,21 @@ export const deviceClaimsOf = (pod: KubeObject, view: View): readonly (ResourceC
     name === undefined ? undefined : view.get<ResourceClaim>(DEVICE_CLAIMS, keyFor(pod.metadata.namespace, name)),
   )
 
-const isThere = (claim: ResourceClaim | undefined): claim is ResourceClaim => claim !== undefined
+const exists = (claim: ResourceClaim | undefined): claim is ResourceClaim => claim !== undefined
 
 export const isReservedFor = ({ status }: ResourceClaim, { metadata }: KubeObject): boolean =>
   (status?.reservedFor ?? []).some(({ uid }) => uid === metadata.uid)
 
-const MOST_USERS = 256
+const RESERVED_FOR_MAX_SIZE = 256
 
 /** Rejects a claim that references a missing DeviceClass. */
-function missingClass({ spec }: ResourceClaim, view: View): Refusal | undefined {
+function validateDeviceClasses({ spec }: ResourceClaim, view: View): FilterFailure | undefined {
   for (const { name, exactly, firstAvailable = [] } of spec.devices?.requests ?? [])
-    for (const [request, wanted] of exactly
+    for (const [request, deviceRequest] of exactly
       ? [[name, exactly] as const]
-      : firstAvailable.map((one) => [`${name}/${one.name}`, one] as const))
-      if (!view.get<DeviceClass>('deviceclasses.resource.k8s.io', wanted.deviceClassName))
-        return unresolvable(`request ${request}: device class ${wanted.deviceClassName} does not exist`)
+      : firstAvailable.map((subrequest) => [`${name}/${subrequest.name}`, subrequest] as const))
+      if (!view.get<DeviceClass>('deviceclasses.resource.k8s.io', deviceRequest.deviceClassName))
+        return unresolvable(`request ${request}: device class ${deviceRequest.deviceClassName} does not exist`)
   return undefined
 }
 
@@ -64,30 +70,30 @@ interface Prepared {
   readonly pod: Pod
   readonly claims: readonly ResourceClaim[]
   /** The Pod's extended resources that DRA drivers can provide. */
-  readonly served: Served
-  readonly stock: Stock
+  readonly served: DraBackedResources
+  readonly stock: DeviceInventory
 }
 
-function prepare(pod: Pod, view: View): Prepared | Refusal {
-  const claims = deviceClaimsOf(pod, view).filter(isThere)
-  const served = servedFor(pod, view)
+function prepare(pod: Pod, view: View): Prepared | FilterFailure {
+  const claims = deviceClaimsOf(pod, view).filter(exists)
+  const served = draBackedResources(pod, view)
   for (const claim of claims) {
-    const isFull = (claim.status?.reservedFor?.length ?? 0) >= MOST_USERS && !isReservedFor(claim, pod)
+    const isFull = (claim.status?.reservedFor?.length ?? 0) >= RESERVED_FOR_MAX_SIZE && !isReservedFor(claim, pod)
     if (claim.status?.allocation && isFull) return unresolvable('resourceclaim in use')
-    const refusal = claim.status?.allocation ? undefined : missingClass(claim, view)
-    if (refusal) return refusal
+    const status = claim.status?.allocation ? undefined : validateDeviceClasses(claim, view)
+    if (status) return status
   }
-  return { pod, claims, served, stock: stockOf(view) }
+  return { pod, claims, served, stock: inventoryOf(view) }
 }
 
-const ELSEWHERE = unresolvable('resourceclaim not available on the node')
-const LEFT_BEHIND = unresolvable('cannot schedule extended resource claim')
-const NOT_ALL = unresolvable('cannot allocate all claims')
+const CLAIM_NOT_AVAILABLE = unresolvable('resourceclaim not available on the node')
+const STALE_EXTENDED_CLAIM = unresolvable('cannot schedule extended resource claim')
+const CANNOT_ALLOCATE = unresolvable('cannot allocate all claims')
 
 /** Whether the claim's allocation is usable on the node. */
-function isUseful(claim: ResourceClaim, node: NodeFacts, now: Millis): boolean {
+function isUsableOnNode(claim: ResourceClaim, node: NodeInfo, now: Millis): boolean {
   const selector = claim.status?.allocation?.nodeSelector as NodeSelector | undefined
-  return (selector === undefined || selectsNode(selector, node)) && whyNeverReady(claim, now) === undefined
+  return (selector === undefined || selectsNode(selector, node)) && bindingErrorOf(claim, now) === undefined
 }
 
 const unallocated = (claims: readonly ResourceClaim[]): readonly ResourceClaim[] =>
@@ -97,149 +103,152 @@ const unallocated = (claims: readonly ResourceClaim[]): readonly ResourceClaim[]
  * Allocates the unallocated claims on a node, or returns why that fails. The Pod's extended resource claim, if any,
  * comes last.
  */
-function onNode({ pod, claims, served, stock }: Prepared, node: NodeFacts): readonly Allocation[] | Refusal {
-  if (served.size > 0 && storedClaim(pod, stock.view)) return LEFT_BEHIND
-  const own = ownClaim(pod, served, node)
+function allocateOnNode(
+  { pod, claims, served, stock }: Prepared,
+  node: NodeInfo,
+): readonly Allocation[] | FilterFailure {
+  if (served.size > 0 && findExtendedClaim(pod, stock.view)) return STALE_EXTENDED_CLAIM
+  const own = buildExtendedClaim(pod, served, node)
   const allocations = allocate(stock, unallocated(own ? [...claims, own.claim] : claims), node)
   if (allocations && 'reasons' in allocations) return allocations
-  if (!allocations) return NOT_ALL
-  return claims.every((claim) => isUseful(claim, node, stock.view.now)) ? allocations : ELSEWHERE
+  if (!allocations) return CANNOT_ALLOCATE
+  return claims.every((claim) => isUsableOnNode(claim, node, stock.view.now)) ? allocations : CLAIM_NOT_AVAILABLE
 }
 
-const MOST_ALTERNATIVES = 8
+const MAX_SUBREQUESTS = 8
 
 /** Earlier `firstAvailable` subrequests score higher. */
-function preference(prepared: Prepared, node: NodeFacts): number {
+function scoreNode(prepared: Prepared, node: NodeInfo): number {
   const { claims } = prepared
-  const fresh = onNode(prepared, node)
+  const fresh = allocateOnNode(prepared, node)
   if ('reasons' in fresh) return 0
-  const given = [...claims.flatMap(({ status }) => status?.allocation ?? []), ...fresh]
-  const names = new Set(given.flatMap(({ devices }) => (devices?.results ?? []).map(({ request }) => request)))
+  const allocations = [...claims.flatMap(({ status }) => status?.allocation ?? []), ...fresh]
+  const names = new Set(allocations.flatMap(({ devices }) => (devices?.results ?? []).map(({ request }) => request)))
   return claims.reduce((sum, { spec }) => {
     const chosen = (spec.devices?.requests ?? []).map(({ name, firstAvailable = [] }) =>
-      firstAvailable.findIndex((one) => names.has(`${name}/${one.name}`)),
+      firstAvailable.findIndex((subrequest) => names.has(`${name}/${subrequest.name}`)),
     )
-    return chosen.reduce((points, index) => (index < 0 ? points : points + MOST_ALTERNATIVES - index), sum)
+    return chosen.reduce((points, index) => (index < 0 ? points : points + MAX_SUBREQUESTS - index), sum)
   }, 0)
 }
 
-const isOwn = ({ after }: BelongingEvent, pod: Pod): boolean =>
+const isPodClaim = ({ after }: StorageOrDeviceEvent, pod: Pod): boolean =>
   claimNames(pod as unknown as ApiPod).includes(after?.metadata.name)
 
-function claimHelps(event: BelongingEvent, pod: Pod): boolean {
+function isSchedulableAfterClaimChange(event: StorageOrDeviceEvent, pod: Pod): boolean {
   const [before, after] = [event.before, event.after] as [ResourceClaim | undefined, ResourceClaim | undefined]
   if (before?.status?.allocation && !after?.status?.allocation) return true
-  return after !== undefined && after.metadata.namespace === pod.metadata.namespace && isOwn(event, pod)
+  return after !== undefined && after.metadata.namespace === pod.metadata.namespace && isPodClaim(event, pod)
 }
 
 const devices: Plugin<Prepared, Prepared> = {
   name: 'DynamicResources',
   looksAt: 'cluster',
-  holds: (pod, view) => (deviceClaimsOf(pod, view).every(isThere) ? undefined : 'a claim is missing'),
+  holds: (pod, view) => (deviceClaimsOf(pod, view).every(exists) ? undefined : 'a claim is missing'),
   prepare({ pod }, { view }) {
     const prepared = prepare(pod, view)
     return 'reasons' in prepared || prepared.claims.length + prepared.served.size > 0 ? prepared : undefined
   },
   filter(_, { facts }, prepared) {
-    const found = onNode(prepared, facts)
+    const found = allocateOnNode(prepared, facts)
     return 'reasons' in found ? found : undefined
   },
   rate({ pod }, { view }) {
     const prepared = prepare(pod, view)
     return 'reasons' in prepared ? undefined : prepared
   },
-  score: (_, { facts }, prepared) => preference(prepared, facts),
-  spread: (scores, count) => stretch(scores, count, false),
+  score: (_, { facts }, prepared) => scoreNode(prepared, facts),
+  spread: (scores, count) => defaultNormalizeScore(scores, count, false),
   // A new object disables caching, because free devices change with every Pod.
-  goesBy: () => ({}),
-  wakes: (event) => nodeMayHelp(event) || event.change === 'UpdatePodGeneratedResourceClaim',
-  wakesFor: (event, pod) =>
+  predicates: () => ({}),
+  queueingHint: (event) => isNodeAddOrLabelChange(event) || event.change === 'UpdatePodGeneratedResourceClaim',
+  storageOrDeviceHint: (event, pod) =>
     event.of === 'ResourceClaim'
-      ? claimHelps(event, pod)
+      ? isSchedulableAfterClaimChange(event, pod)
       : (event.of === 'ResourceSlice' || event.of === 'DeviceClass') && event.change !== 'Delete',
 }
 
-interface Fitting {
-  readonly wishes: Wishes
-  readonly served: Served
+interface FitState {
+  readonly wishes: ResourceRequests
+  readonly served: DraBackedResources
 }
 
 /** Wraps NodeResourcesFit to ignore extended resources that a DRA driver provides. */
-const fitting = (fit: Plugin<Wishes>): Plugin<Fitting> => ({
+const withDraResources = (fit: Plugin<ResourceRequests>): Plugin<FitState> => ({
   ...fit,
   looksAt: 'cluster',
-  prepare: (incoming, cluster) => ({
-    wishes: fit.prepare!(incoming, cluster) as Wishes,
-    served: servedFor(incoming.pod, cluster.view),
+  prepare: (podInfo, cluster) => ({
+    wishes: fit.prepare!(podInfo, cluster) as ResourceRequests,
+    served: draBackedResources(podInfo.pod, cluster.view),
   }),
-  filter: (incoming, place, { wishes, served }) =>
+  filter: (podInfo, nodeState, { wishes, served }) =>
     fit.filter!(
-      incoming,
-      place,
-      wishes.filter(({ resource }) => !isLeftToDriver(served, resource, place.facts)),
+      podInfo,
+      nodeState,
+      wishes.filter(({ resource }) => !isProvidedByDra(served, resource, nodeState.facts)),
     ),
-  wakesFor: ({ of, change }) => of === 'DeviceClass' && change !== 'Delete',
+  storageOrDeviceHint: ({ of, change }) => of === 'DeviceClass' && change !== 'Delete',
 })
 
-const known = new WeakMap<Profile, Profile>()
+const cache = new WeakMap<Profile, Profile>()
 
 /** Returns the profile for Pods that have ResourceClaims or request extended resources. */
 export function withDevices(profile: Profile, pod: Pod): Profile {
-  if (!claimsDevices(pod) && Object.keys(loadOf(pod).requests.others).length === 0) return profile
-  const made = known.get(profile)
-  if (made) return made
-  const inPlace = (plugin: AnyPlugin): AnyPlugin =>
-    plugin === dynamicResources ? devices : plugin.name === 'NodeResourcesFit' ? fitting(plugin) : plugin
-  const all = profile.all.map(inPlace)
-  const isOn = all.includes(devices)
+  if (!hasResourceClaims(pod) && Object.keys(podUsageOf(pod).requests.others).length === 0) return profile
+  const entry = cache.get(profile)
+  if (entry) return entry
+  const substitute = (plugin: AnyPlugin): AnyPlugin =>
+    plugin === dynamicResources ? devices : plugin.name === 'NodeResourcesFit' ? withDraResources(plugin) : plugin
+  const all = profile.all.map(substitute)
+  const isEnabled = all.includes(devices)
   const fresh: Profile = {
     ...profile,
     claims: true,
     all,
-    holding: isOn ? [...profile.holding, devices] : profile.holding,
-    filters: isOn ? [...profile.filters.map(inPlace), devices] : profile.filters,
-    scorers: profile.scorers.map(({ plugin, weight }) => ({ plugin: inPlace(plugin), weight })),
+    holding: isEnabled ? [...profile.holding, devices] : profile.holding,
+    filters: isEnabled ? [...profile.filters.map(substitute), devices] : profile.filters,
+    scorers: profile.scorers.map(({ plugin, weight }) => ({ plugin: substitute(plugin), weight })),
   }
-  known.set(profile, fresh)
+  cache.set(profile, fresh)
   return fresh
 }
 
-const isOnlyFor = ({ status }: ResourceClaim, { metadata }: KubeObject): boolean =>
+const isReservedOnlyFor = ({ status }: ResourceClaim, { metadata }: KubeObject): boolean =>
   (status?.reservedFor ?? []).every(({ uid }) => uid === metadata.uid)
 
-export const withoutDevices = (claim: ResourceClaim): ResourceClaim => {
+export const deallocate = (claim: ResourceClaim): ResourceClaim => {
   const { allocation: _, reservedFor: __, devices: ___, ...status } = claim.status ?? {}
   return { ...claim, status }
 }
 
 /** Finds a claim whose allocation blocks the Pod and that no other Pod has reserved, so that it can be deallocated. */
-export function uselessClaim(
-  { snapshot, view }: Pick<Situation, 'snapshot' | 'view'>,
+export function findClaimToDeallocate(
+  { snapshot, view }: Pick<CycleState, 'snapshot' | 'view'>,
   pod: Pod,
-  { verdicts }: Unfit,
+  { verdicts }: FitError,
 ): ResourceClaim | undefined {
-  const nodes = [...verdicts].flatMap(([slot, { refusal }]) =>
-    refusal === ELSEWHERE ? (placeAt(snapshot, slot)?.facts ?? []) : [],
+  const nodes = [...verdicts].flatMap(([slot, { refusal: status }]) =>
+    status === CLAIM_NOT_AVAILABLE ? (nodeStateAt(snapshot, slot)?.facts ?? []) : [],
   )
   return deviceClaimsOf(pod, view)
-    .filter(isThere)
-    .find((claim) => isOnlyFor(claim, pod) && nodes.some((node) => !isUseful(claim, node, view.now)))
+    .filter(exists)
+    .find((claim) => isReservedOnlyFor(claim, pod) && nodes.some((node) => !isUsableOnNode(claim, node, view.now)))
 }
 
 /**
  * The Pod's claims, allocated and reserved for it. The extended resource claim, which does not exist yet, comes last.
  */
-export function claimsWritten(pod: Pod, node: NodeFacts, view: View): readonly ResourceClaim[] {
-  const claims = deviceClaimsOf(pod, view).filter(isThere)
-  const served = servedFor(pod, view)
-  const own = ownClaim(pod, served, node)
-  const allocations = onNode({ pod, claims, served, stock: stockOf(view) }, node)
+export function allocatedClaims(pod: Pod, node: NodeInfo, view: View): readonly ResourceClaim[] {
+  const claims = deviceClaimsOf(pod, view).filter(exists)
+  const served = draBackedResources(pod, view)
+  const own = buildExtendedClaim(pod, served, node)
+  const allocations = allocateOnNode({ pod, claims, served, stock: inventoryOf(view) }, node)
   const fresh = 'reasons' in allocations ? [] : [...allocations]
-  const user = { resource: 'pods', name: pod.metadata.name, uid: pod.metadata.uid }
+  const consumer = { resource: 'pods', name: pod.metadata.name, uid: pod.metadata.uid }
   return [...claims, ...(own ? [own.claim] : [])].flatMap((claim) => {
     const allocation = claim.status?.allocation ?? fresh.shift()
     if (!allocation || isReservedFor(claim, pod)) return []
-    const status = { ...claim.status, allocation, reservedFor: [...(claim.status?.reservedFor ?? []), user] }
+    const status = { ...claim.status, allocation, reservedFor: [...(claim.status?.reservedFor ?? []), consumer] }
     return { ...claim, status }
   })
 }

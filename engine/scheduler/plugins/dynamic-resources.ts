@@ -9,7 +9,7 @@ import type { Plugin } from '../plugin.ts'
 
 export const dynamicResources: Plugin = { name: 'DynamicResources', looksAt: 'node', score: () => 0 }
 
-export const claimsDevices = ({ spec }: Pod): boolean =>
+export const hasResourceClaims = ({ spec }: Pod): boolean =>
   spec.resourceClaims !== undefined && spec.resourceClaims.length > 0
 
 /** The PostFilter message for a Pod without claims. */

@@ -5,16 +5,16 @@
  */
 import { domainsOf, NO_DOMAIN } from '../cache/domains.ts'
 import { NOT_CHOSEN, type Totals } from '../cache/tally.ts'
-import type { Event, NodeEvent, PodEvent } from '../event.ts'
+import type { NodeEvent, NodeOrPodEvent, PodEvent } from '../event.ts'
 import type { Pod } from '../objects.ts'
 import type { Cluster } from '../plugin.ts'
-import { type Refusal, refused, unresolvable } from '../refusal.ts'
+import { type FilterFailure, unresolvable, unschedulable } from '../refusal.ts'
 import { type Constraint, hasLabels } from '../spreading.ts'
 
-const UNEVEN = refused("node(s) didn't match pod topology spread constraints")
+const SKEW_EXCEEDED = unschedulable("node(s) didn't match pod topology spread constraints")
 const NO_LABEL = unresolvable("node(s) didn't match pod topology spread constraints (missing required label)")
 
-export interface Hard {
+export interface SpreadFilterState {
   readonly constraint: Constraint
   readonly totals: Totals
   readonly domainOf: Int32Array
@@ -22,52 +22,66 @@ export interface Hard {
   readonly fewest: number
 }
 
-function fewestPods({ byDomain, domains }: Totals, minDomains: number): number {
+function minMatchNum({ byDomain, domains }: Totals, minDomains: number): number {
   if (domains < minDomains) return 0
-  let fewest = Number.POSITIVE_INFINITY
-  for (const count of byDomain) if (count !== NOT_CHOSEN && count < fewest) fewest = count
-  return fewest
+  let minimum = Number.POSITIVE_INFINITY
+  for (const count of byDomain) if (count !== NOT_CHOSEN && count < minimum) minimum = count
+  return minimum
 }
 
-export function hardOf({ tallies, snapshot }: Cluster, constraint: Constraint): Hard {
+export function spreadFilterStateOf({ tallies, snapshot }: Cluster, constraint: Constraint): SpreadFilterState {
   const totals = tallies(constraint.counted).totals(constraint.label, constraint.choice)
   const domainOf = domainsOf(snapshot.facts, constraint.label).bySlot
-  return { constraint, totals, domainOf, fewest: fewestPods(totals, constraint.minDomains) }
+  return { constraint, totals, domainOf, fewest: minMatchNum(totals, constraint.minDomains) }
 }
 
-export function breaks({ constraint, totals, domainOf, fewest }: Hard, slot: number): Refusal | undefined {
+export function checkSkew(
+  { constraint, totals, domainOf, fewest: minimum }: SpreadFilterState,
+  slot: number,
+): FilterFailure | undefined {
   const domain = domainOf[slot]!
   if (domain === NO_DOMAIN) return NO_LABEL
   const pods = Math.max(0, totals.byDomain[domain]!) + (constraint.countsItself ? 1 : 0)
-  return pods - fewest > constraint.maxSkew ? UNEVEN : undefined
+  return pods - minimum > constraint.maxSkew ? SKEW_EXCEEDED : undefined
 }
 
-const counts = ({ counted }: Constraint, { metadata }: Pod): boolean =>
+const matchesConstraint = ({ counted }: Constraint, { metadata }: Pod): boolean =>
   counted.fits({ namespace: metadata.namespace ?? '', labels: metadata.labels ?? {}, leaving: false }, '')
 
 const isAnother = (other: Pod | undefined, pod: Pod): boolean => other?.metadata.uid !== pod.metadata.uid
 
-function podHelps({ of, change, before, after }: PodEvent, pod: Pod, constraints: readonly Constraint[]): boolean {
+function isSchedulableAfterPodChange(
+  { of, change, before, after }: PodEvent,
+  pod: Pod,
+  constraints: readonly Constraint[],
+): boolean {
   if ((after ?? before)?.metadata.namespace !== pod.metadata.namespace) return false
   if (of === 'UnschedulablePod' && isAnother(after, pod)) return false
-  if (change === 'Add') return constraints.some((constraint) => counts(constraint, after!))
-  if (change === 'Delete') return constraints.some((constraint) => counts(constraint, before!))
+  if (change === 'Add') return constraints.some((constraint) => matchesConstraint(constraint, after!))
+  if (change === 'Delete') return constraints.some((constraint) => matchesConstraint(constraint, before!))
   if (change !== 'UpdatePodLabel') return false
-  return constraints.some((constraint) => counts(constraint, before!) !== counts(constraint, after!))
+  return constraints.some(
+    (constraint) => matchesConstraint(constraint, before!) !== matchesConstraint(constraint, after!),
+  )
 }
 
 const NODE_CHANGES: ReadonlySet<string> = new Set(['Add', 'Delete', 'UpdateNodeLabel', 'UpdateNodeTaint'])
 
-function nodeHelps({ change, before, after }: NodeEvent, constraints: readonly Constraint[]): boolean {
+function isSchedulableAfterNodeChange(
+  { change, before, after }: NodeEvent,
+  constraints: readonly Constraint[],
+): boolean {
   if (!NODE_CHANGES.has(change)) return false
-  const was = before !== undefined && hasLabels(before, constraints)
-  const is = after !== undefined && hasLabels(after, constraints)
-  if (was !== is) return true
-  if (!was) return false
+  const matchedBefore = before !== undefined && hasLabels(before, constraints)
+  const matchesNow = after !== undefined && hasLabels(after, constraints)
+  if (matchedBefore !== matchesNow) return true
+  if (!matchedBefore) return false
   return (
     before.taints !== after!.taints || constraints.some(({ label }) => before.labels[label] !== after!.labels[label])
   )
 }
 
-export const evensOut = (event: Event, pod: Pod, constraints: readonly Constraint[]): boolean =>
-  event.of === 'Node' ? nodeHelps(event, constraints) : podHelps(event, pod, constraints)
+export const spreadQueueingHint = (event: NodeOrPodEvent, pod: Pod, constraints: readonly Constraint[]): boolean =>
+  event.of === 'Node'
+    ? isSchedulableAfterNodeChange(event, constraints)
+    : isSchedulableAfterPodChange(event, pod, constraints)

@@ -5,34 +5,34 @@
  * Upstream: pkg/scheduler/framework/plugins/imagelocality
  */
 import { getSorted } from '../../std/sorted.ts'
-import { rememberedForAlike } from '../alike.ts'
+import { memoizeByEquivalence } from '../alike.ts'
 import type { Container } from '../objects.ts'
-import { type Cluster, HIGHEST_SCORE, type Plugin } from '../plugin.ts'
+import { type Cluster, MAX_NODE_SCORE, type Plugin } from '../plugin.ts'
 
 const MEBIBYTE = 1024 * 1024
-const LEAST_BYTES = 23 * MEBIBYTE
-const MOST_BYTES_PER_CONTAINER = 1000 * MEBIBYTE
+const MIN_THRESHOLD = 23 * MEBIBYTE
+const MAX_CONTAINER_THRESHOLD = 1000 * MEBIBYTE
 
 /** The default tag is `latest`. */
-const normalized = (image: string): string =>
+const normalizedImageName = (image: string): string =>
   image.lastIndexOf(':') <= image.lastIndexOf('/') ? `${image}:latest` : image
 
 const NONE: readonly Container[] = []
 
-const imagesOf = rememberedForAlike(({ spec }): readonly string[] =>
-  [...(spec.initContainers ?? NONE), ...spec.containers].map(({ image }) => normalized(image ?? '')),
+const imagesOf = memoizeByEquivalence(({ spec }): readonly string[] =>
+  [...(spec.initContainers ?? NONE), ...spec.containers].map(({ image }) => normalizedImageName(image ?? '')),
 )
 
 /** The image size, scaled by the fraction of nodes that have it. */
-function worth({ snapshot }: Cluster, image: string): number {
+function scaledImageScore({ snapshot }: Cluster, image: string): number {
   const spread = getSorted(snapshot.images, image)
   return spread ? Math.trunc(spread.size * (spread.nodes / snapshot.facts.size)) : 0
 }
 
-export function pointsFor(bytes: number, containers: number): number {
-  const most = MOST_BYTES_PER_CONTAINER * containers
-  const counted = Math.min(Math.max(bytes, LEAST_BYTES), most)
-  return Math.trunc((HIGHEST_SCORE * (counted - LEAST_BYTES)) / (most - LEAST_BYTES))
+export function calculatePriority(bytes: number, containers: number): number {
+  const maxThreshold = MAX_CONTAINER_THRESHOLD * containers
+  const clamped = Math.min(Math.max(bytes, MIN_THRESHOLD), maxThreshold)
+  return Math.trunc((MAX_NODE_SCORE * (clamped - MIN_THRESHOLD)) / (maxThreshold - MIN_THRESHOLD))
 }
 
 /**
@@ -50,14 +50,16 @@ export const imageLocality: Plugin<unknown, readonly string[]> = {
   },
   isAbsolute: true,
   spread(scores, count, images, cluster) {
-    const worths = images.map((image) => worth(cluster, image))
-    if (worths.every((bytes) => bytes === 0)) scores.fill(0, 0, count)
-    else for (let i = 0; i < count; i++) scores[i] = pointsFor(bytesOf(scores[i]!, worths), worths.length)
+    const scaledSizes = images.map((image) => scaledImageScore(cluster, image))
+    if (scaledSizes.every((bytes) => bytes === 0)) scores.fill(0, 0, count)
+    else
+      for (let i = 0; i < count; i++)
+        scores[i] = calculatePriority(bytesOf(scores[i]!, scaledSizes), scaledSizes.length)
   },
 }
 
-function bytesOf(bits: number, worths: readonly number[]): number {
+function bytesOf(bits: number, scaledSizes: readonly number[]): number {
   let sum = 0
-  for (let i = 0; i < worths.length; i++) if (Math.floor(bits / 2 ** i) % 2 === 1) sum += worths[i]!
+  for (let i = 0; i < scaledSizes.length; i++) if (Math.floor(bits / 2 ** i) % 2 === 1) sum += scaledSizes[i]!
   return sum
 }

@@ -7,25 +7,31 @@
 
 import type { Pod } from '../objects.ts'
 import type { Cluster, Plugin } from '../plugin.ts'
-import type { Musts, Rated } from './nearby-pods.ts'
-import { mustsOf, ratedBy, refusalAt, scoreAll, wakes } from './nearby-pods.ts'
+import type { AffinityFilterState, AffinityScoreState } from './nearby-pods.ts'
+import {
+  affinityFilterStateOf,
+  affinityQueueingHint,
+  affinityScoreStateOf,
+  filterByAffinity,
+  scoreAll,
+} from './nearby-pods.ts'
 
 export interface InterPodAffinityArgs {
   readonly hardPodAffinityWeight?: number
   readonly ignorePreferredTermsOfExistingPods?: boolean
 }
 
-const isChoosy = ({ spec: { affinity } }: Pod): boolean =>
+const hasAffinityTerms = ({ spec: { affinity } }: Pod): boolean =>
   affinity?.podAffinity !== undefined || affinity?.podAntiAffinity !== undefined
 
-const anybodyMinds = (pod: Pod, { snapshot }: Cluster): boolean => isChoosy(pod) || snapshot.choosy.size > 0
+const isApplicable = (pod: Pod, { snapshot }: Cluster): boolean => hasAffinityTerms(pod) || snapshot.choosy.size > 0
 
-export const interPodAffinity = (args: InterPodAffinityArgs): Plugin<Musts, Rated> => ({
+export const interPodAffinity = (args: InterPodAffinityArgs): Plugin<AffinityFilterState, AffinityScoreState> => ({
   name: 'InterPodAffinity',
   looksAt: 'cluster',
-  prepare: ({ pod }, cluster) => (anybodyMinds(pod, cluster) ? mustsOf(cluster, pod) : undefined),
-  filter: (_, { slot }, musts) => refusalAt(slot, musts),
-  rate: ({ pod }, cluster) => (anybodyMinds(pod, cluster) ? ratedBy(args, pod, cluster) : undefined),
+  prepare: ({ pod }, cluster) => (isApplicable(pod, cluster) ? affinityFilterStateOf(cluster, pod) : undefined),
+  filter: (_, { slot }, state) => filterByAffinity(slot, state),
+  rate: ({ pod }, cluster) => (isApplicable(pod, cluster) ? affinityScoreStateOf(args, pod, cluster) : undefined),
   scoreAll: (scores, feasible, rated) => scoreAll(scores, feasible, rated),
-  wakes: (event, pod) => wakes(event, pod),
+  queueingHint: (event, pod) => affinityQueueingHint(event, pod),
 })

@@ -4,41 +4,41 @@
  * Upstream: pkg/scheduler/framework/plugins/nodeaffinity
  */
 
-import type { NodeFacts } from '../cache/node-facts.ts'
-import type { Event } from '../event.ts'
-import { namedNodes, selectsNode, termHolds, wantsNode } from '../node-selecting.ts'
-import type { NodeAffinity, Pod, PreferredNodes } from '../objects.ts'
-import { type Plugin, stretch } from '../plugin.ts'
+import type { NodeInfo } from '../cache/node-facts.ts'
+import type { NodeOrPodEvent } from '../event.ts'
+import { matchesNodeTerm, matchesRequiredNodeAffinity, namedNodes, selectsNode } from '../node-selecting.ts'
+import type { NodeAffinity, Pod, PreferredSchedulingTerm } from '../objects.ts'
+import { defaultNormalizeScore, type Plugin } from '../plugin.ts'
 import { unresolvable } from '../refusal.ts'
 
 export interface NodeAffinityArgs {
   readonly addedAffinity?: NodeAffinity
 }
 
-const NOT_WANTED = unresolvable("node(s) didn't match Pod's node affinity/selector")
+const NOT_MATCHED = unresolvable("node(s) didn't match Pod's node affinity/selector")
 const NOT_ENFORCED = unresolvable("node(s) didn't match scheduler-enforced node affinity")
 const CONFLICT = unresolvable('pod affinity terms conflict')
 
-const NONE: readonly PreferredNodes[] = []
+const NONE: readonly PreferredSchedulingTerm[] = []
 
-const preferred = (affinity: NodeAffinity | undefined): readonly PreferredNodes[] =>
+const preferred = (affinity: NodeAffinity | undefined): readonly PreferredSchedulingTerm[] =>
   affinity?.preferredDuringSchedulingIgnoredDuringExecution ?? NONE
 
-function points(preferences: readonly PreferredNodes[], node: NodeFacts): number {
+function scorePreferences(preferences: readonly PreferredSchedulingTerm[], node: NodeInfo): number {
   let sum = 0
-  for (const { weight, preference } of preferences) if (termHolds(preference, node)) sum += weight
+  for (const { weight, preference } of preferences) if (matchesNodeTerm(preference, node)) sum += weight
   return sum
 }
 
-export function nodeAffinity({ addedAffinity }: NodeAffinityArgs): Plugin<unknown, readonly PreferredNodes[]> {
+export function nodeAffinity({ addedAffinity }: NodeAffinityArgs): Plugin<unknown, readonly PreferredSchedulingTerm[]> {
   const enforced = addedAffinity?.requiredDuringSchedulingIgnoredDuringExecution
-  const allows = (node: NodeFacts): boolean => enforced === undefined || selectsNode(enforced, node)
-  const suits = (pod: Pod, node: NodeFacts | undefined): boolean =>
-    node !== undefined && allows(node) && wantsNode(pod, node)
+  const allows = (node: NodeInfo): boolean => enforced === undefined || selectsNode(enforced, node)
+  const matches = (pod: Pod, node: NodeInfo | undefined): boolean =>
+    node !== undefined && allows(node) && matchesRequiredNodeAffinity(pod, node)
 
-  const wakes = ({ of, change, before, after }: Event, pod: Pod): boolean => {
+  const isSchedulableAfterNodeChange = ({ of, change, before, after }: NodeOrPodEvent, pod: Pod): boolean => {
     if (of !== 'Node' || (change !== 'Add' && change !== 'UpdateNodeLabel')) return false
-    return suits(pod, after) && !suits(pod, before)
+    return matches(pod, after) && !matches(pod, before)
   }
 
   return {
@@ -46,13 +46,14 @@ export function nodeAffinity({ addedAffinity }: NodeAffinityArgs): Plugin<unknow
     looksAt: 'node',
     prepare: ({ pod }) => (namedNodes(pod)?.length === 0 ? CONFLICT : true),
     only: ({ pod }) => namedNodes(pod),
-    filter: ({ pod }, { facts }) => (!allows(facts) ? NOT_ENFORCED : wantsNode(pod, facts) ? undefined : NOT_WANTED),
+    filter: ({ pod }, { facts }) =>
+      !allows(facts) ? NOT_ENFORCED : matchesRequiredNodeAffinity(pod, facts) ? undefined : NOT_MATCHED,
     rate({ pod }) {
       const preferences = [...preferred(addedAffinity), ...preferred(pod.spec.affinity?.nodeAffinity)]
       return preferences.length > 0 ? preferences : undefined
     },
-    score: (_, { facts }, preferences) => points(preferences, facts),
-    spread: (scores, count) => stretch(scores, count, false),
-    wakes,
+    score: (_, { facts }, preferences) => scorePreferences(preferences, facts),
+    spread: (scores, count) => defaultNormalizeScore(scores, count, false),
+    queueingHint: isSchedulableAfterNodeChange,
   }
 }

@@ -6,8 +6,8 @@
  * Left out: all features but the one below. The others are disabled by the default feature gates.
  */
 
-import type { NodeFacts } from '../cache/node-facts.ts'
-import type { Event } from '../event.ts'
+import type { NodeInfo } from '../cache/node-facts.ts'
+import type { NodeOrPodEvent } from '../event.ts'
 import type { Container, Pod } from '../objects.ts'
 import type { Plugin } from '../plugin.ts'
 import { unresolvable } from '../refusal.ts'
@@ -17,23 +17,24 @@ const NOT_DECLARED = unresolvable("node(s) didn't match Pod's required features"
 const restartsAll = ({ restartPolicyRules }: Container): boolean =>
   restartPolicyRules?.some(({ action }) => action === 'RestartAllContainers') ?? false
 
-const NEEDS: readonly (readonly [feature: string, needed: (pod: Pod) => boolean])[] = [
+const FEATURES: readonly (readonly [feature: string, needed: (pod: Pod) => boolean])[] = [
   [
     'RestartAllContainersOnContainerExits',
     ({ spec }) => spec.containers.some(restartsAll) || (spec.initContainers ?? []).some(restartsAll),
   ],
 ]
 
-const needsOf = (pod: Pod): readonly string[] => NEEDS.filter(([, needed]) => needed(pod)).map(([feature]) => feature)
+const requiredFeatures = (pod: Pod): readonly string[] =>
+  FEATURES.filter(([, needed]) => needed(pod)).map(([feature]) => feature)
 
-const declares = (node: NodeFacts | undefined, needs: readonly string[]): boolean =>
-  node !== undefined && needs.every((feature) => node.features.includes(feature))
+const declares = (node: NodeInfo | undefined, required: readonly string[]): boolean =>
+  node !== undefined && required.every((feature) => node.features.includes(feature))
 
-function wakes({ of, change, after }: Event, pod: Pod): boolean {
+function isSchedulableAfterNodeChange({ of, change, after }: NodeOrPodEvent, pod: Pod): boolean {
   return (
     of === 'Node' &&
     (change === 'Add' || change === 'UpdateNodeDeclaredFeature') &&
-    declares(after as NodeFacts, needsOf(pod))
+    declares(after as NodeInfo, requiredFeatures(pod))
   )
 }
 
@@ -41,9 +42,9 @@ export const nodeDeclaredFeatures: Plugin<readonly string[]> = {
   name: 'NodeDeclaredFeatures',
   looksAt: 'node',
   prepare({ pod }) {
-    const needs = needsOf(pod)
-    return needs.length > 0 ? needs : undefined
+    const required = requiredFeatures(pod)
+    return required.length > 0 ? required : undefined
   },
-  filter: (_, { facts }, needs) => (declares(facts, needs) ? undefined : NOT_DECLARED),
-  wakes,
+  filter: (_, { facts }, required) => (declares(facts, required) ? undefined : NOT_DECLARED),
+  queueingHint: isSchedulableAfterNodeChange,
 }

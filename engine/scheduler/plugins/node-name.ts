@@ -12,5 +12,5 @@ export const nodeName: Plugin = {
   name: 'NodeName',
   looksAt: 'node',
   filter: ({ pod }, { facts }) => (pod.spec.nodeName && pod.spec.nodeName !== facts.name ? ANOTHER_NODE : undefined),
-  wakes: ({ of, change }) => of === 'Node' && change === 'Add',
+  queueingHint: ({ of, change }) => of === 'Node' && change === 'Add',
 }

@@ -4,31 +4,33 @@
  * Upstream: pkg/scheduler/framework/plugins/nodeports
  */
 
-import { type HostPort, loadOf } from '../cache/load.ts'
-import type { Event } from '../event.ts'
+import { type HostPort, podUsageOf } from '../cache/load.ts'
+import type { NodeOrPodEvent } from '../event.ts'
 import type { Pod } from '../objects.ts'
 import type { Plugin } from '../plugin.ts'
-import { refused } from '../refusal.ts'
+import { unschedulable } from '../refusal.ts'
 
-const TAKEN = refused("node(s) didn't have free ports for the requested pod ports")
+const PORT_IN_USE = unschedulable("node(s) didn't have free ports for the requested pod ports")
 
-const EVERY_ADDRESS = '0.0.0.0'
+const WILDCARD_IP = '0.0.0.0'
 
-const collide = (a: HostPort, b: HostPort): boolean =>
-  a.port === b.port && a.protocol === b.protocol && (a.ip === b.ip || a.ip === EVERY_ADDRESS || b.ip === EVERY_ADDRESS)
+const conflicts = (a: HostPort, b: HostPort): boolean =>
+  a.port === b.port && a.protocol === b.protocol && (a.ip === b.ip || a.ip === WILDCARD_IP || b.ip === WILDCARD_IP)
 
-const anyCollide = (wanted: readonly HostPort[], held: readonly HostPort[]): boolean =>
-  wanted.some((port) => held.some((other) => collide(port, other)))
+const hasConflict = (requested: readonly HostPort[], used: readonly HostPort[]): boolean =>
+  requested.some((port) => used.some((other) => conflicts(port, other)))
 
-function portsFreed({ change, before }: Event, pod: Pod): boolean {
-  return change === 'Delete' && before !== undefined && anyCollide(loadOf(pod).ports, loadOf(before as Pod).ports)
+function portsFreed({ change, before }: NodeOrPodEvent, pod: Pod): boolean {
+  return (
+    change === 'Delete' && before !== undefined && hasConflict(podUsageOf(pod).ports, podUsageOf(before as Pod).ports)
+  )
 }
 
 export const nodePorts: Plugin = {
   name: 'NodePorts',
   looksAt: 'place',
   prepare: ({ load }) => (load.ports.length > 0 ? true : undefined),
-  filter: ({ load }, { usage }) => (anyCollide(load.ports, usage.ports) ? TAKEN : undefined),
-  wakes: (event, pod) =>
+  filter: ({ load }, { usage }) => (hasConflict(load.ports, usage.ports) ? PORT_IN_USE : undefined),
+  queueingHint: (event, pod) =>
     event.of === 'Node' ? event.change === 'Add' : event.of === 'AssignedPod' && portsFreed(event, pod),
 }

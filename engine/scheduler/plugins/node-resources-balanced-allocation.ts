@@ -4,46 +4,46 @@
  *
  * Upstream: pkg/scheduler/framework/plugins/noderesources/balanced_allocation.go
  */
-import { amountOf } from '../amounts.ts'
+import { resourceValue } from '../amounts.ts'
 import type { Plugin } from '../plugin.ts'
-import { capacityFor, takenOf } from '../scored-amounts.ts'
+import { capacityFor, requestedOnNode } from '../scored-amounts.ts'
 import { CPU_AND_MEMORY, type WeightedResource } from '../scoring-strategy.ts'
 
 export interface NodeResourcesBalancedAllocationArgs {
   readonly resources?: readonly WeightedResource[]
 }
 
-function deviation(shares: readonly number[]): number {
-  if (shares.length < 2) return 0
-  if (shares.length === 2) return Math.abs((shares[0]! - shares[1]!) / 2)
-  const mean = shares.reduce((sum, share) => sum + share, 0) / shares.length
-  const squares = shares.reduce((sum, share) => sum + (share - mean) * (share - mean), 0)
-  return Math.sqrt(squares / shares.length)
+function deviation(fractions: readonly number[]): number {
+  if (fractions.length < 2) return 0
+  if (fractions.length === 2) return Math.abs((fractions[0]! - fractions[1]!) / 2)
+  const mean = fractions.reduce((sum, fraction) => sum + fraction, 0) / fractions.length
+  const squares = fractions.reduce((sum, fraction) => sum + (fraction - mean) * (fraction - mean), 0)
+  return Math.sqrt(squares / fractions.length)
 }
 
 /** 100 if all resources have the same utilization. */
-const balance = (shares: readonly number[]): number => Math.trunc((1 - deviation(shares)) * 100)
+const balance = (fractions: readonly number[]): number => Math.trunc((1 - deviation(fractions)) * 100)
 
 /** An unchanged balance scores 75. */
-const pointsFor = (withPod: number, without: number): number => Math.floor((withPod - without + 150) / 2)
+const scoreChange = (withPod: number, without: number): number => Math.floor((withPod - without + 150) / 2)
 
 export function nodeResourcesBalancedAllocation(args: NodeResourcesBalancedAllocationArgs): Plugin<unknown, true> {
   const resources = args.resources ?? CPU_AND_MEMORY
   return {
     name: 'NodeResourcesBalancedAllocation',
     looksAt: 'place',
-    rate: ({ load }) => resources.some(({ name }) => amountOf(load.requests, name) > 0) || undefined,
-    score({ load: { requests } }, place) {
+    rate: ({ load }) => resources.some(({ name }) => resourceValue(load.requests, name) > 0) || undefined,
+    score({ load: { requests } }, nodeState) {
       const withPod: number[] = []
       const without: number[] = []
       for (const { name } of resources) {
-        const capacity = capacityFor(requests, name, place)
+        const capacity = capacityFor(requests, name, nodeState)
         if (capacity === 0) continue
-        const taken = takenOf(name, place, place.usage.requests)
-        withPod.push(Math.min((taken + amountOf(requests, name)) / capacity, 1))
-        without.push(Math.min(taken / capacity, 1))
+        const requested = requestedOnNode(name, nodeState, nodeState.usage.requests)
+        withPod.push(Math.min((requested + resourceValue(requests, name)) / capacity, 1))
+        without.push(Math.min(requested / capacity, 1))
       }
-      return pointsFor(balance(withPod), balance(without))
+      return scoreChange(balance(withPod), balance(without))
     },
   }
 }

@@ -5,18 +5,18 @@
  * Upstream: pkg/scheduler/framework/plugins/noderesources/fit.go
  */
 
-import { remembered } from '../../std/remembered.ts'
-import { type Amounts, amountOf } from '../amounts.ts'
-import { loadOf } from '../cache/load.ts'
-import type { NodeFacts } from '../cache/node-facts.ts'
-import type { Place } from '../cache/places.ts'
+import { memoize } from '../../std/remembered.ts'
+import { type Resources, resourceValue } from '../amounts.ts'
+import { podUsageOf } from '../cache/load.ts'
+import type { NodeInfo } from '../cache/node-facts.ts'
+import type { NodeState } from '../cache/places.ts'
 import type { ScoringStrategy } from '../configured/scoring-strategies.ts'
 import { scorerOf } from '../configured/scoring-strategies.ts'
-import type { Event, NodeEvent, PodEvent } from '../event.ts'
+import type { NodeEvent, NodeOrPodEvent, PodEvent } from '../event.ts'
 import type { Pod } from '../objects.ts'
 import type { Plugin } from '../plugin.ts'
-import type { Refusal } from '../refusal.ts'
-import { isLeftToOthers } from '../scored-amounts.ts'
+import type { FilterFailure } from '../refusal.ts'
+import { isIgnoredResource } from '../scored-amounts.ts'
 import { weightedMean } from '../scoring-strategy.ts'
 
 export interface NodeResourcesFitArgs {
@@ -26,75 +26,84 @@ export interface NodeResourcesFitArgs {
 }
 
 /** The Pod's non-zero requests. */
-export type Wishes = readonly { readonly resource: string; readonly amount: number }[]
+export type ResourceRequests = readonly { readonly resource: string; readonly amount: number }[]
 
-const OWN_AMOUNTS = ['cpu', 'memory', 'ephemeral-storage']
+const STANDARD_RESOURCES = ['cpu', 'memory', 'ephemeral-storage']
 
-export const wishesOf = (requests: Amounts): Wishes =>
-  [...OWN_AMOUNTS, ...Object.keys(requests.others)]
-    .map((resource) => ({ resource, amount: amountOf(requests, resource) }))
+export const nonZeroRequests = (requests: Resources): ResourceRequests =>
+  [...STANDARD_RESOURCES, ...Object.keys(requests.others)]
+    .map((resource) => ({ resource, amount: resourceValue(requests, resource) }))
     .filter(({ amount }) => amount > 0)
 
 /** Lists the insufficient resources. The status is unresolvable if the Pod would not fit even on the empty node. */
-function shortages({ facts, usage }: Place, wishes: Wishes): Refusal | undefined {
+function fitsRequest({ facts, usage }: NodeState, requested: ResourceRequests): FilterFailure | undefined {
   let reasons: string[] | undefined
   let unresolvable = false
   if (usage.pods.length + 1 > facts.allowedPods) reasons = ['Too many pods']
-  for (const { resource, amount } of wishes) {
-    const capacity = amountOf(facts.allocatable, resource)
-    if (amount <= capacity - amountOf(usage.requests, resource)) continue
+  for (const { resource, amount } of requested) {
+    const capacity = resourceValue(facts.allocatable, resource)
+    if (amount <= capacity - resourceValue(usage.requests, resource)) continue
     ;(reasons ??= []).push(`Insufficient ${resource}`)
     unresolvable ||= amount > capacity
   }
   return reasons && { reasons, unresolvable }
 }
 
-const fitsEmpty = ({ allocatable, allowedPods }: NodeFacts, wishes: Wishes): boolean =>
-  allowedPods >= 1 && wishes.every(({ resource, amount }) => amount <= amountOf(allocatable, resource))
+const fitsEmptyNode = ({ allocatable, allowedPods }: NodeInfo, requested: ResourceRequests): boolean =>
+  allowedPods >= 1 && requested.every(({ resource, amount }) => amount <= resourceValue(allocatable, resource))
 
-const hasMore = (before: NodeFacts, after: NodeFacts, wishes: Wishes): boolean =>
+const hasMoreAllocatable = (before: NodeInfo, after: NodeInfo, requested: ResourceRequests): boolean =>
   after.allowedPods > before.allowedPods ||
-  wishes.some(({ resource }) => amountOf(after.allocatable, resource) > amountOf(before.allocatable, resource))
+  requested.some(
+    ({ resource }) => resourceValue(after.allocatable, resource) > resourceValue(before.allocatable, resource),
+  )
 
-function nodeHelps({ change, before, after }: NodeEvent, wishes: Wishes): boolean {
+function isSchedulableAfterNodeChange({ change, before, after }: NodeEvent, requested: ResourceRequests): boolean {
   if (change !== 'Add' && change !== 'UpdateNodeAllocatable') return false
-  if (!after || !fitsEmpty(after, wishes)) return false
-  return before === undefined || hasMore(before, after, wishes)
+  if (!after || !fitsEmptyNode(after, requested)) return false
+  return before === undefined || hasMoreAllocatable(before, after, requested)
 }
 
-const asksLess = (before: Pod, after: Pod, wishes: Wishes): boolean => {
-  const [old, now] = [loadOf(before).requests, loadOf(after).requests]
-  return wishes.some(({ resource }) => amountOf(now, resource) < amountOf(old, resource))
+const requestsDecreased = (before: Pod, after: Pod, requested: ResourceRequests): boolean => {
+  const [old, now] = [podUsageOf(before).requests, podUsageOf(after).requests]
+  return requested.some(({ resource }) => resourceValue(now, resource) < resourceValue(old, resource))
 }
 
-const isSame = (a: Pod, b: Pod): boolean => a.metadata.uid === b.metadata.uid
+const isSamePod = (a: Pod, b: Pod): boolean => a.metadata.uid === b.metadata.uid
 
 /**
  * Resources are freed when an assigned Pod is deleted or scaled down. The pending Pod may also fit after its own
  * requests shrink.
  */
-function podHelps({ of, change, before, after }: PodEvent, pod: Pod, wishes: Wishes): boolean {
+function isSchedulableAfterPodEvent(
+  { of, change, before, after }: PodEvent,
+  pod: Pod,
+  requested: ResourceRequests,
+): boolean {
   if (change === 'Delete') return of === 'AssignedPod'
   if (change !== 'UpdatePodScaleDown' || !before || !after) return false
-  if (of === 'AssignedPod') return asksLess(before, after, wishes)
-  return isSame(after, pod) && asksLess(before, after, wishesOf(loadOf(before).requests))
+  if (of === 'AssignedPod') return requestsDecreased(before, after, requested)
+  return isSamePod(after, pod) && requestsDecreased(before, after, nonZeroRequests(podUsageOf(before).requests))
 }
 
-const makesRoom = (event: Event, pod: Pod, wishes: Wishes): boolean =>
-  event.of === 'Node' ? nodeHelps(event, wishes) : podHelps(event, pod, wishes)
+const fitQueueingHint = (event: NodeOrPodEvent, pod: Pod, requested: ResourceRequests): boolean =>
+  event.of === 'Node'
+    ? isSchedulableAfterNodeChange(event, requested)
+    : isSchedulableAfterPodEvent(event, pod, requested)
 
-export function nodeResourcesFit(args: NodeResourcesFitArgs): Plugin<Wishes> {
+export function nodeResourcesFit(args: NodeResourcesFitArgs): Plugin<ResourceRequests> {
   const score = args.scoringStrategy ? scorerOf(args.scoringStrategy) : weightedMean()
-  const wishes = remembered(
-    (requests: Amounts): Wishes => wishesOf(requests).filter(({ resource }) => !isLeftToOthers(args, resource)),
+  const requested = memoize(
+    (requests: Resources): ResourceRequests =>
+      nonZeroRequests(requests).filter(({ resource }) => !isIgnoredResource(args, resource)),
   )
-  const wanted = (pod: Pod): Wishes => wishes(loadOf(pod).requests)
+  const requestedBy = (pod: Pod): ResourceRequests => requested(podUsageOf(pod).requests)
   return {
     name: 'NodeResourcesFit',
     looksAt: 'place',
-    prepare: ({ load }) => wishes(load.requests),
-    filter: (_, place, wishes) => shortages(place, wishes),
-    score: ({ scored }, place) => score(scored, place),
-    wakes: (event, pod) => makesRoom(event, pod, wanted(pod)),
+    prepare: ({ load }) => requested(load.requests),
+    filter: (_, nodeState, requested) => fitsRequest(nodeState, requested),
+    score: ({ scored }, nodeState) => score(scored, nodeState),
+    queueingHint: (event, pod) => fitQueueingHint(event, pod, requestedBy(pod)),
   }
 }

@@ -11,17 +11,17 @@ import { isTolerated } from '../tolerating.ts'
 
 const CORDONED = unresolvable('node(s) were unschedulable')
 
-const CORDON: Taint = { key: 'node.kubernetes.io/unschedulable', effect: 'NoSchedule' }
+const UNSCHEDULABLE_TAINT: Taint = { key: 'node.kubernetes.io/unschedulable', effect: 'NoSchedule' }
 
-const doesNotMind = ({ spec }: Pod): boolean => isTolerated(CORDON, spec.tolerations)
+const toleratesUnschedulable = ({ spec }: Pod): boolean => isTolerated(UNSCHEDULABLE_TAINT, spec.tolerations)
 
 export const nodeUnschedulable: Plugin = {
   name: 'NodeUnschedulable',
   looksAt: 'node',
-  filter: ({ pod }, { facts }) => (facts.unschedulable && !doesNotMind(pod) ? CORDONED : undefined),
-  wakes(event, pod) {
+  filter: ({ pod }, { facts }) => (facts.unschedulable && !toleratesUnschedulable(pod) ? CORDONED : undefined),
+  queueingHint(event, pod) {
     if (event.of === 'UnschedulablePod')
-      return event.change === 'UpdatePodToleration' && doesNotMind(event.after ?? pod)
+      return event.change === 'UpdatePodToleration' && toleratesUnschedulable(event.after ?? pod)
     if (event.of !== 'Node' || (event.change !== 'Add' && event.change !== 'UpdateNodeTaint')) return false
     return event.after?.unschedulable === false
   },

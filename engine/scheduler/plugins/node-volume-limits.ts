@@ -7,13 +7,13 @@
 import type { KubeObject } from '../../api/object.ts'
 import type { CSINode, VolumeAttachment } from '../../api/types.generated.ts'
 import type { View } from '../../client/controller.ts'
-import type { News } from '../event.ts'
+import type { ClusterEvent } from '../event.ts'
 import type { Pod } from '../objects.ts'
-import { refused } from '../refusal.ts'
-import { claimsOf, classOf, isOfClaim, volumeOf, volumesOf } from './claims.ts'
-import type { VolumeRule } from './volume-rules.ts'
+import { unschedulable } from '../refusal.ts'
+import { claimsOf, classOf, isEventForPodClaim, volumeOf, volumesOf } from './claims.ts'
+import type { VolumePlugin } from './volume-rules.ts'
 
-const TOO_MANY = refused('node(s) exceed max volume count')
+const TOO_MANY = unschedulable('node(s) exceed max volume count')
 
 /** The CSI driver of each volume, by unique volume name. */
 type Attached = ReadonlyMap<string, string>
@@ -51,17 +51,17 @@ const attachmentsTo = (node: string, view: View): Attached =>
   )
 
 const countOf = (drivers: Iterable<string>, driver: string): number =>
-  [...drivers].filter((one) => one === driver).length
+  [...drivers].filter((name) => name === driver).length
 
-function isOver(wanted: Attached, limits: ReadonlyMap<string, number>, there: Attached): boolean {
-  const fresh = [...wanted].filter(([volume]) => !there.has(volume)).map(([, driver]) => driver)
-  return fresh.some(
+function exceedsLimit(requested: Attached, limits: ReadonlyMap<string, number>, attached: Attached): boolean {
+  const added = [...requested].filter(([volume]) => !attached.has(volume)).map(([, driver]) => driver)
+  return added.some(
     (driver) =>
-      countOf(there.values(), driver) + countOf(fresh, driver) > (limits.get(driver) ?? Number.POSITIVE_INFINITY),
+      countOf(attached.values(), driver) + countOf(added, driver) > (limits.get(driver) ?? Number.POSITIVE_INFINITY),
   )
 }
 
-const raisesLimit = ({ before, after }: News): boolean => {
+const raisesLimit = ({ before, after }: ClusterEvent): boolean => {
   const old = limitsOf(before as CSINode | undefined)
   return [...limitsOf(after as CSINode)].some(([driver, count]) => count > (old.get(driver) ?? 0))
 }
@@ -69,24 +69,24 @@ const raisesLimit = ({ before, after }: News): boolean => {
 const hasClaims = (pod: KubeObject): boolean =>
   volumesOf(pod).some(({ persistentVolumeClaim, ephemeral }) => persistentVolumeClaim ?? ephemeral)
 
-export const nodeVolumeLimits: VolumeRule = {
+export const nodeVolumeLimits: VolumePlugin = {
   prepare({ pod }, { view }) {
-    const wanted = attachedBy(pod, view)
-    if (wanted.size === 0) return undefined
+    const requested = attachedBy(pod, view)
+    if (requested.size === 0) return undefined
     return ({ facts, usage }) => {
       const limits = limitsOf(view.get<CSINode>('csinodes.storage.k8s.io', facts.name))
       if (limits.size === 0) return undefined
       const others = usage.pods.flatMap((key) => view.get<Pod>('pods', key) ?? [])
-      const there = new Map([
+      const attached = new Map([
         ...attachmentsTo(facts.name, view),
         ...others.flatMap((other) => [...attachedBy(other, view)]),
       ])
-      return isOver(wanted, limits, there) ? TOO_MANY : undefined
+      return exceedsLimit(requested, limits, attached) ? TOO_MANY : undefined
     }
   },
-  wakes: (event, pod) =>
+  queueingHint: (event, pod) =>
     (event.of === 'CSINode' && (event.change === 'Add' || raisesLimit(event))) ||
     (event.of === 'AssignedPod' && event.change === 'Delete' && hasClaims(event.before as Pod)) ||
     (event.of === 'VolumeAttachment' && event.change === 'Delete') ||
-    (event.change === 'Add' && isOfClaim(event, pod)),
+    (event.change === 'Add' && isEventForPodClaim(event, pod)),
 }

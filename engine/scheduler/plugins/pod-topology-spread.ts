@@ -5,12 +5,12 @@
  * Upstream: pkg/scheduler/framework/plugins/podtopologyspread
  */
 
-import { forgetful } from '../../std/remembered.ts'
+import { boundedWeakCache } from '../../std/remembered.ts'
 import { type Domains, domainsOf, NO_DOMAIN } from '../cache/domains.ts'
-import type { Tally } from '../cache/tally.ts'
-import type { Event } from '../event.ts'
+import type { PodCounts } from '../cache/tally.ts'
+import type { NodeOrPodEvent } from '../event.ts'
 import type { Pod, TopologySpreadConstraint } from '../objects.ts'
-import { type ByCount, type Cluster, HIGHEST_SCORE, type Plugin, type Scores, type Surroundings } from '../plugin.ts'
+import { type ByCount, type Cluster, type Handle, MAX_NODE_SCORE, type Plugin, type Scores } from '../plugin.ts'
 import {
   type Constraint,
   defaultConstraints,
@@ -21,8 +21,8 @@ import {
   SYSTEM_DEFAULTS,
   workloadBasis,
 } from '../spreading.ts'
-import type { Hard } from './hard-spreading.ts'
-import { breaks, evensOut, hardOf } from './hard-spreading.ts'
+import type { SpreadFilterState } from './hard-spreading.ts'
+import { checkSkew, spreadFilterStateOf, spreadQueueingHint } from './hard-spreading.ts'
 
 export interface PodTopologySpreadArgs {
   readonly defaultingType?: 'System' | 'List'
@@ -30,87 +30,90 @@ export interface PodTopologySpreadArgs {
 }
 
 /** A constraint whose topology key exists on at least one node. */
-interface Dividing {
+interface ActiveConstraint {
   readonly constraint: Constraint
   readonly domains: Domains
 }
 
-interface Soft {
+interface SoftConstraint {
   readonly allowance: number
   /** Matching Pods by node slot for the hostname key, otherwise by domain index. */
-  readonly counts: Tally['bySlot']
+  readonly counts: PodCounts['bySlot']
   readonly byDomain: boolean
   readonly domainOf: Int32Array
   /** The topology normalizing weight, which grows with the number of domains. */
   readonly weight: number
 }
 
-interface Rated {
+interface PreScoreState {
   readonly cluster: Cluster
   readonly constraints: readonly Constraint[]
-  readonly dividing: readonly Dividing[]
+  readonly dividing: readonly ActiveConstraint[]
   /** Nodes that lack a topology key score zero. */
   readonly everyLabelNeeded: boolean
 }
 
-type Facts = Cluster['snapshot']['facts']
+type NodeInfos = Cluster['snapshot']['facts']
 
-const known = forgetful<readonly Constraint[], { readonly facts: Facts; readonly dividing: readonly Dividing[] }>()
+const cache = boundedWeakCache<
+  readonly Constraint[],
+  { readonly facts: NodeInfos; readonly dividing: readonly ActiveConstraint[] }
+>()
 
-function dividingOf(constraints: readonly Constraint[], facts: Facts): readonly Dividing[] {
-  const last = known.get(constraints)
+function activeConstraints(constraints: readonly Constraint[], facts: NodeInfos): readonly ActiveConstraint[] {
+  const last = cache.get(constraints)
   if (last?.facts === facts) return last.dividing
   const dividing = constraints
     .map((constraint) => ({ constraint, domains: domainsOf(facts, constraint.label) }))
     .filter(({ domains }) => domains.count > 0)
-  known.set(constraints, { facts, dividing })
+  cache.set(constraints, { facts, dividing })
   return dividing
 }
 
 /** Counts the domains of the feasible nodes. Nodes without the label form one more domain. */
-function domainsAmong(
+function countDomains(
   { bySlot, count, incomplete }: Domains,
   slots: readonly number[],
   ignored: ReadonlySet<number>,
 ): number {
-  const most = count + (incomplete ? 1 : 0)
+  const max = count + (incomplete ? 1 : 0)
   const seen = new Set<number>()
   for (const slot of slots) {
-    if (seen.size === most) break
+    if (seen.size === max) break
     if (!ignored.has(slot)) seen.add(bySlot[slot]!)
   }
   return seen.size
 }
 
-function softOf(
+function softConstraintOf(
   { tallies }: Cluster,
-  { constraint, domains }: Dividing,
+  { constraint, domains }: ActiveConstraint,
   feasible: readonly number[],
   ignored: ReadonlySet<number>,
-): Soft {
+): SoftConstraint {
   const { label, choice, counted, maxSkew } = constraint
   const tally = tallies(counted)
   const ownDomain = label === HOSTNAME
-  const among = ownDomain ? feasible.length - ignored.size : domainsAmong(domains, feasible, ignored)
+  const domainCount = ownDomain ? feasible.length - ignored.size : countDomains(domains, feasible, ignored)
   return {
     allowance: maxSkew - 1,
     counts: ownDomain ? tally.bySlot : tally.totals(label, choice).byDomain,
     byDomain: !ownDomain,
     domainOf: domains.bySlot,
-    weight: Math.log(among + 2),
+    weight: Math.log(domainCount + 2),
   }
 }
 
 const NONE_IGNORED: ReadonlySet<number> = new Set()
 
-const lackingLabels = (
+const nodesMissingLabels = (
   { places }: Cluster,
   constraints: readonly Constraint[],
   feasible: readonly number[],
 ): ReadonlySet<number> => new Set(feasible.filter((slot) => !hasLabels(places[slot]!.facts, constraints)))
 
-function addPoints(
-  { allowance, counts, byDomain, domainOf, weight }: Soft,
+function addScores(
+  { allowance, counts, byDomain, domainOf, weight }: SoftConstraint,
   scores: Scores,
   feasible: readonly number[],
 ): void {
@@ -123,58 +126,58 @@ function addPoints(
 }
 
 /** Inverts a score, so that fewer matching Pods score higher. */
-const turned = (score: number, least: number, most: number): number =>
-  most === 0 ? HIGHEST_SCORE : Math.trunc((HIGHEST_SCORE * (most + least - score)) / most)
+const invertScore = (score: number, min: number, max: number): number =>
+  max === 0 ? MAX_NODE_SCORE : Math.trunc((MAX_NODE_SCORE * (max + min - score)) / max)
 
-function turnAround(scores: Scores, feasible: readonly number[], ignored: ReadonlySet<number>): void {
-  let least = Number.POSITIVE_INFINITY
-  let most = 0
+function normalizeScores(scores: Scores, feasible: readonly number[], ignored: ReadonlySet<number>): void {
+  let min = Number.POSITIVE_INFINITY
+  let max = 0
   for (let i = 0; i < feasible.length; i++) {
     const score = Math.round(scores[i]!)
     scores[i] = score
-    if ((score >= least && score <= most) || ignored.has(feasible[i]!)) continue
-    least = Math.min(least, score)
-    most = Math.max(most, score)
+    if ((score >= min && score <= max) || ignored.has(feasible[i]!)) continue
+    min = Math.min(min, score)
+    max = Math.max(max, score)
   }
-  for (let i = 0; i < feasible.length; i++) scores[i] = turned(scores[i]!, least, most)
+  for (let i = 0; i < feasible.length; i++) scores[i] = invertScore(scores[i]!, min, max)
   if (ignored.size > 0) for (let i = 0; i < feasible.length; i++) if (ignored.has(feasible[i]!)) scores[i] = 0
 }
 
-function scoreAll(scores: Scores, feasible: readonly number[], rated: Rated): void {
-  const { cluster, constraints, dividing, everyLabelNeeded } = rated
-  const ignored = everyLabelNeeded ? lackingLabels(cluster, constraints, feasible) : NONE_IGNORED
+function scoreAll(scores: Scores, feasible: readonly number[], state: PreScoreState): void {
+  const { cluster, constraints, dividing, everyLabelNeeded } = state
+  const ignored = everyLabelNeeded ? nodesMissingLabels(cluster, constraints, feasible) : NONE_IGNORED
   scores.fill(0, 0, feasible.length)
-  for (const one of dividing) addPoints(softOf(cluster, one, feasible, ignored), scores, feasible)
-  turnAround(scores, feasible, ignored)
+  for (const active of dividing) addScores(softConstraintOf(cluster, active, feasible, ignored), scores, feasible)
+  normalizeScores(scores, feasible, ignored)
 }
 
 /** Fast path for the default constraints in a cluster without zone labels. */
-function byCount({ dividing, everyLabelNeeded }: Rated): ByCount | undefined {
+function byCount({ dividing, everyLabelNeeded }: PreScoreState): ByCount | undefined {
   const [only] = dividing
   if (!only || dividing.length > 1 || everyLabelNeeded) return undefined
   const { constraint, domains } = only
   if (constraint.label !== HOSTNAME || domains.incomplete) return undefined
   return {
     counted: constraint.counted,
-    points(feasible, fewest, most) {
+    points(feasible, min, max) {
       const weight = Math.log(feasible + 2)
       const score = (pods: number) => Math.round(pods * weight + constraint.maxSkew - 1)
-      return (count) => turned(score(count), score(fewest), score(most))
+      return (count) => invertScore(score(count), score(min), score(max))
     },
   }
 }
 
-export function podTopologySpread(args: PodTopologySpreadArgs): Plugin<readonly Hard[], Rated> {
-  const bySystem = args.defaultingType !== 'List'
-  const defaults = bySystem ? SYSTEM_DEFAULTS : (args.defaultConstraints ?? [])
+export function podTopologySpread(args: PodTopologySpreadArgs): Plugin<readonly SpreadFilterState[], PreScoreState> {
+  const systemDefaulted = args.defaultingType !== 'List'
+  const defaults = systemDefaulted ? SYSTEM_DEFAULTS : (args.defaultConstraints ?? [])
   const rulesFor = (mode: Mode) => defaults.filter(({ whenUnsatisfiable }) => whenUnsatisfiable === mode)
   const rules = { DoNotSchedule: rulesFor('DoNotSchedule'), ScheduleAnyway: rulesFor('ScheduleAnyway') }
-  const constraintsOf = (pod: Pod, mode: Mode, around: Surroundings): readonly Constraint[] =>
-    ownConstraints(pod, mode) ?? defaultConstraints(pod, rules[mode], !bySystem, around)
+  const constraintsOf = (pod: Pod, mode: Mode, handle: Handle): readonly Constraint[] =>
+    ownConstraints(pod, mode) ?? defaultConstraints(pod, rules[mode], !systemDefaulted, handle)
 
-  const wakes = (event: Event, pod: Pod, around: Surroundings): boolean => {
-    const constraints = constraintsOf(pod, 'DoNotSchedule', around)
-    return evensOut(event, pod, constraints)
+  const hint = (event: NodeOrPodEvent, pod: Pod, handle: Handle): boolean => {
+    const constraints = constraintsOf(pod, 'DoNotSchedule', handle)
+    return spreadQueueingHint(event, pod, constraints)
   }
 
   return {
@@ -182,24 +185,31 @@ export function podTopologySpread(args: PodTopologySpreadArgs): Plugin<readonly 
     looksAt: 'cluster',
     prepare({ pod }, cluster) {
       const constraints = constraintsOf(pod, 'DoNotSchedule', cluster)
-      return constraints.length > 0 ? constraints.map((constraint) => hardOf(cluster, constraint)) : undefined
+      return constraints.length > 0
+        ? constraints.map((constraint) => spreadFilterStateOf(cluster, constraint))
+        : undefined
     },
     filter(_, { slot }, hard) {
       for (const rule of hard) {
-        const broken = breaks(rule, slot)
-        if (broken) return broken
+        const violation = checkSkew(rule, slot)
+        if (violation) return violation
       }
       return undefined
     },
     rate({ pod }, cluster) {
       const constraints = constraintsOf(pod, 'ScheduleAnyway', cluster)
       if (constraints.length === 0) return undefined
-      const everyLabelNeeded = !bySystem || (pod.spec.topologySpreadConstraints?.length ?? 0) > 0
-      return { cluster, constraints, dividing: dividingOf(constraints, cluster.snapshot.facts), everyLabelNeeded }
+      const everyLabelNeeded = !systemDefaulted || (pod.spec.topologySpreadConstraints?.length ?? 0) > 0
+      return {
+        cluster,
+        constraints,
+        dividing: activeConstraints(constraints, cluster.snapshot.facts),
+        everyLabelNeeded,
+      }
     },
     scoreAll,
     byCount,
-    goesBy: ({ pod }, { view }) => workloadBasis(pod, view),
-    wakes,
+    predicates: ({ pod }, { view }) => workloadBasis(pod, view),
+    queueingHint: hint,
   }
 }

@@ -5,14 +5,14 @@
  */
 import type { Plugin } from '../plugin.ts'
 
-const quoted = (names: readonly string[]): string => `[${names.join(' ')}]`
+const formatList = (names: readonly string[]): string => `[${names.join(' ')}]`
 
 export const schedulingGates: Plugin = {
   name: 'SchedulingGates',
   looksAt: 'node',
   holds({ spec }) {
     const gates = (spec.schedulingGates ?? []).map(({ name }) => name)
-    return gates.length > 0 ? `waiting for scheduling gates: ${quoted(gates)}` : undefined
+    return gates.length > 0 ? `waiting for scheduling gates: ${formatList(gates)}` : undefined
   },
-  wakes: ({ of, change }) => of === 'UnschedulablePod' && change === 'UpdatePodSchedulingGatesEliminated',
+  queueingHint: ({ of, change }) => of === 'UnschedulablePod' && change === 'UpdatePodSchedulingGatesEliminated',
 }

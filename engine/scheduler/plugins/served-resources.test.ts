@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
-import type { NodeFacts } from '../cache/node-facts.ts'
+import type { NodeInfo } from '../cache/node-facts.ts'
 import type { Pod } from '../objects.ts'
-import { ownClaim } from './served-resources.ts'
+import { buildExtendedClaim } from './served-resources.ts'
 
 const GPU = 'example.com/gpu'
 
-const wanting = (name: string, count: number, more = {}) => {
+const containerWithGpus = (name: string, count: number, more = {}) => {
   const limits = { [GPU]: String(count) }
   return { name, resources: { requests: { ...limits, cpu: '10m' }, limits }, ...more }
 }
@@ -13,18 +13,23 @@ const wanting = (name: string, count: number, more = {}) => {
 const pod = {
   metadata: { name: 'p', namespace: 'default', uid: '1' },
   spec: {
-    initContainers: [wanting('i', 2), wanting('j', 4), wanting('s', 1, { restartPolicy: 'Always' }), wanting('k', 1)],
-    containers: [wanting('m', 1), wanting('n', 2)],
+    initContainers: [
+      containerWithGpus('i', 2),
+      containerWithGpus('j', 4),
+      containerWithGpus('s', 1, { restartPolicy: 'Always' }),
+      containerWithGpus('k', 1),
+    ],
+    containers: [containerWithGpus('m', 1), containerWithGpus('n', 2)],
   },
 } as unknown as Pod
 
-const node = (others: object) => ({ allocatable: { others } }) as NodeFacts
+const node = (others: object) => ({ allocatable: { others } }) as NodeInfo
 
 /** The expected values were recorded from a real kube-scheduler. */
 test('init containers reuse the devices of containers that start later', () => {
-  const { claim, mappings } = ownClaim(pod, new Map([[GPU, 'gpus']]), node({}))!
-  const told = claim.spec.devices!.requests!.map(({ name, exactly }) => [name, exactly!.count])
-  expect(told).toEqual([
+  const { claim, mappings } = buildExtendedClaim(pod, new Map([[GPU, 'gpus']]), node({}))!
+  const requests = claim.spec.devices!.requests!.map(({ name, exactly }) => [name, exactly!.count])
+  expect(requests).toEqual([
     ['container-2-request-1', 1],
     ['container-4-request-1', 1],
     ['container-5-request-1', 2],
@@ -43,5 +48,5 @@ test('init containers reuse the devices of containers that start later', () => {
 })
 
 test('a node that has the resource itself needs no driver', () => {
-  expect(ownClaim(pod, new Map([[GPU, 'gpus']]), node({ [GPU]: 8 }))).toBeUndefined()
+  expect(buildExtendedClaim(pod, new Map([[GPU, 'gpus']]), node({ [GPU]: 8 }))).toBeUndefined()
 })

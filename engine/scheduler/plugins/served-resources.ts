@@ -16,8 +16,8 @@ import type {
 } from '../../api/types.generated.ts'
 import type { View } from '../../client/controller.ts'
 import { unitsOf } from '../amounts.ts'
-import { loadOf } from '../cache/load.ts'
-import type { NodeFacts } from '../cache/node-facts.ts'
+import { podUsageOf } from '../cache/load.ts'
+import type { NodeInfo } from '../cache/node-facts.ts'
 import type { Pod } from '../objects.ts'
 
 /** The prefix of the implicit extended resource name of every DeviceClass. */
@@ -27,124 +27,132 @@ const nameOf = ({ metadata }: KubeObject): string => metadata.name
 
 /** The newest class wins. Ties go to the first name. */
 const latestFirst = (a: DeviceClass, b: DeviceClass): number => {
-  const [one, other] = [a, b].map(({ metadata }) => metadata.creationTimestamp ?? '') as [string, string]
-  return one === other ? (nameOf(a) < nameOf(b) ? -1 : 1) : one > other ? -1 : 1
+  const [entry, other] = [a, b].map(({ metadata }) => metadata.creationTimestamp ?? '') as [string, string]
+  return entry === other ? (nameOf(a) < nameOf(b) ? -1 : 1) : entry > other ? -1 : 1
 }
 
 /** A class that loses the tie for its explicit resource name does not get its implicit name either. */
-const isOutdone = (one: DeviceClass, classes: readonly DeviceClass[]): boolean =>
+const isShadowed = (entry: DeviceClass, classes: readonly DeviceClass[]): boolean =>
   classes.some(
     ({ spec, metadata }) =>
       spec.extendedResourceName !== undefined &&
-      spec.extendedResourceName === one.spec.extendedResourceName &&
-      metadata.creationTimestamp === one.metadata.creationTimestamp &&
-      metadata.name < one.metadata.name,
+      spec.extendedResourceName === entry.spec.extendedResourceName &&
+      metadata.creationTimestamp === entry.metadata.creationTimestamp &&
+      metadata.name < entry.metadata.name,
   )
 
-function classServing(resource: string, classes: readonly DeviceClass[]): DeviceClass | undefined {
+function classForResource(resource: string, classes: readonly DeviceClass[]): DeviceClass | undefined {
   if (resource.startsWith(IMPLICIT))
-    return classes.find((one) => nameOf(one) === resource.slice(IMPLICIT.length) && !isOutdone(one, classes))
+    return classes.find((entry) => nameOf(entry) === resource.slice(IMPLICIT.length) && !isShadowed(entry, classes))
   return classes.filter(({ spec }) => spec.extendedResourceName === resource).sort(latestFirst)[0]
 }
 
 /** The DeviceClass name for each of the Pod's extended resources. */
-export type Served = ReadonlyMap<string, string>
+export type DraBackedResources = ReadonlyMap<string, string>
 
-const NOTHING_SERVED: Served = new Map()
+const NO_RESOURCES: DraBackedResources = new Map()
 
-export function servedFor(pod: Pod, view: View): Served {
-  const wanted = Object.entries(loadOf(pod).requests.others).filter(([, amount]) => amount > 0)
-  if (wanted.length === 0) return NOTHING_SERVED
+export function draBackedResources(pod: Pod, view: View): DraBackedResources {
+  const requested = Object.entries(podUsageOf(pod).requests.others).filter(([, amount]) => amount > 0)
+  if (requested.length === 0) return NO_RESOURCES
   const classes = view.list<DeviceClass>('deviceclasses.resource.k8s.io')
   return new Map(
-    wanted.flatMap(([resource]) => {
-      const serving = classServing(resource, classes)
-      return serving ? [[resource, nameOf(serving)]] : []
+    requested.flatMap(([resource]) => {
+      const deviceClass = classForResource(resource, classes)
+      return deviceClass ? [[resource, nameOf(deviceClass)]] : []
     }),
   )
 }
 
 /** A node that advertises the resource provides it without DRA. */
-export const isLeftToDriver = (served: Served, resource: string, { allocatable }: NodeFacts): boolean =>
+export const isProvidedByDra = (served: DraBackedResources, resource: string, { allocatable }: NodeInfo): boolean =>
   served.has(resource) && !allocatable.others[resource]
 
 type Mapping = ContainerExtendedResourceRequest
 type Container = ApiPod['spec']['containers'][number]
 
 /** A device request for one container, or for several that never run concurrently. */
-interface Share {
+interface CountedRequest {
   readonly name: string
   readonly count: number
 }
 
-interface Part {
-  readonly shares: readonly Share[]
+interface RequestsAndMappings {
+  readonly shares: readonly CountedRequest[]
   readonly mappings: readonly Mapping[]
 }
 
-const wishOf = ({ resources }: Container, resource: string): number =>
+const requestedCount = ({ resources }: Container, resource: string): number =>
   unitsOf(resource, resources?.requests?.[resource] ?? 0)
 
 /** For example, `container-0-request-1` is the first container's second resource request, sorted by name. */
-function shareName(at: number, { resources }: Container, resource: string): string {
+function requestNameOf(at: number, { resources }: Container, resource: string): string {
   const names = Object.keys(resources?.requests ?? {}).sort()
   return `container-${at}-request-${names.indexOf(resource)}`
 }
 
 /** Maps a container to the requests of containers that start later, and adds a request for any shortfall. */
-function partFor(at: number, container: Container, resource: string, later: readonly Share[]): Part {
+function mapContainer(
+  at: number,
+  container: Container,
+  resource: string,
+  later: readonly CountedRequest[],
+): RequestsAndMappings {
   const mappings: Mapping[] = []
   const use = (requestName: string): void =>
     void mappings.push({ containerName: container.name, resourceName: resource, requestName })
-  let missing = wishOf(container, resource)
+  let missing = requestedCount(container, resource)
   for (const { name, count } of later) {
     if (missing <= 0) break
     use(name)
     missing -= count
   }
   if (missing <= 0) return { shares: [], mappings }
-  const name = shareName(at, container, resource)
+  const name = requestNameOf(at, container, resource)
   use(name)
   return { shares: [{ name, count: missing }], mappings }
 }
 
-const isLasting = (container: Container, at: number, beginning: number): boolean =>
-  at >= beginning || container.restartPolicy === 'Always'
+const isLongRunning = (container: Container, at: number, initCount: number): boolean =>
+  at >= initCount || container.restartPolicy === 'Always'
 
 /** Regular init containers run one at a time, so the largest of their requests serves all of them. */
-function partsOf({ spec }: ApiPod, resource: string): Part {
+function mapContainers({ spec }: ApiPod, resource: string): RequestsAndMappings {
   const first = spec.initContainers ?? []
   const all = [...first, ...spec.containers].map((container, at) => ({ container, at }))
-  const lasting = all.filter(({ container, at }) => isLasting(container, at, first.length))
-  const kept = lasting.map(({ container, at }) => ({ at, ...partFor(at, container, resource, []) }))
-  const passing = all
-    .filter((one) => !lasting.includes(one))
+  const longRunning = all.filter(({ container, at }) => isLongRunning(container, at, first.length))
+  const longRunningRequests = longRunning.map(({ container, at }) => ({
+    at,
+    ...mapContainer(at, container, resource, []),
+  }))
+  const initRequests = all
+    .filter((entry) => !longRunning.includes(entry))
     .map(({ container, at }) => {
-      const later = kept.filter((part) => part.at >= at).flatMap(({ shares }) => shares)
-      return partFor(at, container, resource, later)
+      const later = longRunningRequests.filter((part) => part.at >= at).flatMap(({ shares }) => shares)
+      return mapContainer(at, container, resource, later)
     })
-  const extra = passing.flatMap(({ shares }) => shares)
-  const largest = extra.reduce<Share | undefined>(
-    (most, one) => (most && most.count >= one.count ? most : one),
+  const extra = initRequests.flatMap(({ shares }) => shares)
+  const largest = extra.reduce<CountedRequest | undefined>(
+    (max, entry) => (max && max.count >= entry.count ? max : entry),
     undefined,
   )
   const renamed = (mapping: Mapping): Mapping =>
     extra.some(({ name }) => name === mapping.requestName) ? { ...mapping, requestName: largest!.name } : mapping
   return {
-    shares: [...(largest ? [largest] : []), ...kept.flatMap(({ shares }) => shares)],
+    shares: [...(largest ? [largest] : []), ...longRunningRequests.flatMap(({ shares }) => shares)],
     mappings: [
-      ...kept.flatMap(({ mappings }) => mappings),
-      ...passing.flatMap(({ mappings }) => mappings.map(renamed)),
+      ...longRunningRequests.flatMap(({ mappings }) => mappings),
+      ...initRequests.flatMap(({ mappings }) => mappings.map(renamed)),
     ],
   }
 }
 
-export const OWN_CLAIM = 'resource.kubernetes.io/extended-resource-claim'
+export const EXTENDED_CLAIM_ANNOTATION = 'resource.kubernetes.io/extended-resource-claim'
 
 /** A placeholder name until the claim is created. */
 const UNNAMED = '<extended-resources>'
 
-export interface OwnClaim {
+export interface ExtendedResourceClaim {
   readonly claim: ResourceClaim
   readonly mappings: readonly Mapping[]
 }
@@ -152,10 +160,14 @@ export interface OwnClaim {
 const byName = (a: DeviceRequest, b: DeviceRequest): number => (a.name < b.name ? -1 : 1)
 
 /** Builds the extended resource claim for a node. Returns undefined if the node advertises all the resources. */
-export function ownClaim(pod: Pod, served: Served, node: NodeFacts): OwnClaim | undefined {
-  const resources = [...served.keys()].filter((resource) => isLeftToDriver(served, resource, node)).sort()
+export function buildExtendedClaim(
+  pod: Pod,
+  served: DraBackedResources,
+  node: NodeInfo,
+): ExtendedResourceClaim | undefined {
+  const resources = [...served.keys()].filter((resource) => isProvidedByDra(served, resource, node)).sort()
   if (resources.length === 0) return undefined
-  const parts = resources.map((resource) => ({ resource, ...partsOf(pod as unknown as ApiPod, resource) }))
+  const parts = resources.map((resource) => ({ resource, ...mapContainers(pod as unknown as ApiPod, resource) }))
   const requests = parts.flatMap(({ resource, shares }) =>
     shares.map(({ name, count }): DeviceRequest => {
       const deviceClassName = served.get(resource)!
@@ -168,7 +180,7 @@ export function ownClaim(pod: Pod, served: Served, node: NodeFacts): OwnClaim | 
     generateName: `${name}-extended-resources-`,
     namespace,
     uid: '',
-    annotations: { [OWN_CLAIM]: 'true' },
+    annotations: { [EXTENDED_CLAIM_ANNOTATION]: 'true' },
     ownerReferences: [{ apiVersion: 'v1', kind: 'Pod', name, uid, controller: true }],
   }
   const claim = { apiVersion: 'resource.k8s.io/v1', kind: 'ResourceClaim', metadata, spec: { devices: { requests } } }
@@ -176,12 +188,12 @@ export function ownClaim(pod: Pod, served: Served, node: NodeFacts): OwnClaim | 
   return { claim: claim as unknown as ResourceClaim, mappings: parts.flatMap(({ mappings }) => mappings) }
 }
 
-export const isOwnClaim = ({ metadata }: KubeObject, pod: KubeObject): boolean =>
-  metadata.annotations?.[OWN_CLAIM] === 'true' &&
+export const isExtendedClaimOf = ({ metadata }: KubeObject, pod: KubeObject): boolean =>
+  metadata.annotations?.[EXTENDED_CLAIM_ANNOTATION] === 'true' &&
   (metadata.ownerReferences ?? []).some(({ uid }) => uid === pod.metadata.uid)
 
 /** Finds an existing extended resource claim of the Pod. */
-export const storedClaim = (pod: KubeObject, view: View): ResourceClaim | undefined =>
+export const findExtendedClaim = (pod: KubeObject, view: View): ResourceClaim | undefined =>
   view
     .list<ResourceClaim>('resourceclaims.resource.k8s.io', pod.metadata.namespace)
-    .find((claim) => isOwnClaim(claim, pod))
+    .find((claim) => isExtendedClaimOf(claim, pod))

@@ -4,20 +4,20 @@
  *
  * Upstream: pkg/scheduler/framework/plugins/tainttoleration
  */
-import type { Event } from '../event.ts'
+import type { NodeOrPodEvent } from '../event.ts'
 import type { Pod } from '../objects.ts'
-import { type Plugin, stretch } from '../plugin.ts'
+import { defaultNormalizeScore, type Plugin } from '../plugin.ts'
 import { unresolvable } from '../refusal.ts'
 import { hasUntolerated, isTolerated } from '../tolerating.ts'
 
 const UNTOLERATED = unresolvable('node(s) had untolerated taint(s)')
 
 /** True if a node was added or changed so that the Pod tolerates all of its taints. */
-function nodeOpens(event: Event, { spec }: Pod): boolean {
+function isSchedulableAfterNodeChange(event: NodeOrPodEvent, { spec }: Pod): boolean {
   if (event.of !== 'Node' || (event.change !== 'Add' && event.change !== 'UpdateNodeTaint')) return false
   const { before, after } = event
-  const wasClosed = before === undefined || hasUntolerated(before.taints, spec.tolerations)
-  return wasClosed && after !== undefined && !hasUntolerated(after.taints, spec.tolerations)
+  const wasUntolerated = before === undefined || hasUntolerated(before.taints, spec.tolerations)
+  return wasUntolerated && after !== undefined && !hasUntolerated(after.taints, spec.tolerations)
 }
 
 export const taintToleration: Plugin<unknown, Pod['spec']['tolerations'] & object> = {
@@ -27,7 +27,7 @@ export const taintToleration: Plugin<unknown, Pod['spec']['tolerations'] & objec
   rate: ({ pod }) => (pod.spec.tolerations ?? []).filter(({ effect }) => !effect || effect === 'PreferNoSchedule'),
   score: (_, { facts }, tolerations) =>
     facts.taints.filter((taint) => taint.effect === 'PreferNoSchedule' && !isTolerated(taint, tolerations)).length,
-  spread: (scores, count) => stretch(scores, count, true),
-  wakes: (event, pod) =>
-    event.of === 'UnschedulablePod' ? event.change === 'UpdatePodToleration' : nodeOpens(event, pod),
+  spread: (scores, count) => defaultNormalizeScore(scores, count, true),
+  queueingHint: (event, pod) =>
+    event.of === 'UnschedulablePod' ? event.change === 'UpdatePodToleration' : isSchedulableAfterNodeChange(event, pod),
 }

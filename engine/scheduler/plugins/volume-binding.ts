@@ -15,30 +15,38 @@ import type {
   StorageClass,
 } from '../../api/types.generated.ts'
 import type { View } from '../../client/controller.ts'
-import { bySize, freeFor, reservedFor } from '../../kinds/core/persistentvolume/match.ts'
+import { bySize, findAvailableVolumes, findPreBoundVolume } from '../../kinds/core/persistentvolume/match.ts'
 import { compareQuantities, quantityOf, valueOfQuantity } from '../../std/quantity.ts'
-import type { NodeFacts } from '../cache/node-facts.ts'
-import type { News } from '../event.ts'
+import type { NodeInfo } from '../cache/node-facts.ts'
+import type { ClusterEvent } from '../event.ts'
 import { selectsNode } from '../node-selecting.ts'
 import type { NodeSelector } from '../objects.ts'
-import { type Refusal, unresolvable } from '../refusal.ts'
-import { claimsOf, classOf, isOfClaim, type NamedClaim, nodeMayHelp, VOLUMES, volumeOf } from './claims.ts'
-import type { VolumeRule } from './volume-rules.ts'
+import { type FilterFailure, unresolvable } from '../refusal.ts'
+import {
+  claimsOf,
+  classOf,
+  isEventForPodClaim,
+  isNodeAddOrLabelChange,
+  type NamedClaim,
+  VOLUMES,
+  volumeOf,
+} from './claims.ts'
+import type { VolumePlugin } from './volume-rules.ts'
 
 export const SELECTED_NODE = 'volume.kubernetes.io/selected-node'
-const COMPLETED = 'pv.kubernetes.io/bind-completed'
+const BIND_COMPLETED = 'pv.kubernetes.io/bind-completed'
 
 const UNBOUND = unresolvable('pod has unbound immediate PersistentVolumeClaims')
 
-const ELSEWHERE = "node(s) didn't match PersistentVolume's node affinity"
-const NONE_FREE = "node(s) didn't find available persistent volumes to bind"
-const TOO_LITTLE = 'node(s) did not have enough free storage'
-const GONE = 'node(s) unavailable due to one or more pvc(s) bound to non-existent pv(s)'
+const NODE_CONFLICT = "node(s) didn't match PersistentVolume's node affinity"
+const BIND_CONFLICT = "node(s) didn't find available persistent volumes to bind"
+const NOT_ENOUGH_SPACE = 'node(s) did not have enough free storage'
+const PV_NOT_EXIST = 'node(s) unavailable due to one or more pvc(s) bound to non-existent pv(s)'
 
 const ownedBy = (claim: PersistentVolumeClaim, pod: KubeObject): boolean =>
   (claim.metadata.ownerReferences ?? []).some(({ uid, controller }) => controller && uid === pod.metadata.uid)
 
-function trouble({ name, claim, isEphemeral }: NamedClaim, pod: KubeObject): string | undefined {
+function validateClaim({ name, claim, isEphemeral }: NamedClaim, pod: KubeObject): string | undefined {
   const quoted = JSON.stringify(name)
   if (!claim) return `waiting for ephemeral volume controller to create the persistentvolumeclaim ${quoted}`
   if (claim.status?.phase === 'Lost')
@@ -50,95 +58,102 @@ function trouble({ name, claim, isEphemeral }: NamedClaim, pod: KubeObject): str
 
 /** Whether the PersistentVolume controller has completed the binding. */
 export const isBound = ({ metadata, spec }: PersistentVolumeClaim): boolean =>
-  Boolean(spec?.volumeName) && metadata.annotations?.[COMPLETED] !== undefined
+  Boolean(spec?.volumeName) && metadata.annotations?.[BIND_COMPLETED] !== undefined
 
-const waitsForPod = (view: View, claim: PersistentVolumeClaim): boolean =>
+const isDelayBinding = (view: View, claim: PersistentVolumeClaim): boolean =>
   !claim.spec?.volumeName && classOf(view, claim)?.volumeBindingMode === 'WaitForFirstConsumer'
 
-const isReachable = ({ spec }: PersistentVolume, node: NodeFacts): boolean => {
+const matchesNodeAffinity = ({ spec }: PersistentVolume, node: NodeInfo): boolean => {
   const required = spec?.nodeAffinity?.required as NodeSelector | undefined
   return required === undefined || selectsNode(required, node)
 }
 
-const askedBy = ({ spec }: PersistentVolumeClaim) =>
+const requestedStorage = ({ spec }: PersistentVolumeClaim) =>
   quantityOf((spec?.resources?.requests?.['storage'] as string) ?? '0')
 
-const byWish = (a: PersistentVolumeClaim, b: PersistentVolumeClaim): number => compareQuantities(askedBy(a), askedBy(b))
+const byRequestedSize = (a: PersistentVolumeClaim, b: PersistentVolumeClaim): number =>
+  compareQuantities(requestedStorage(a), requestedStorage(b))
 
 /** Returns the volume pre-bound to the claim, or else the smallest available one that the node can access. */
-function freeVolume(
+function findMatchingVolume(
   claim: PersistentVolumeClaim,
-  node: NodeFacts,
+  node: NodeInfo,
   volumes: readonly PersistentVolume[],
 ): PersistentVolume | undefined {
-  const kept = reservedFor(volumes, claim)
-  if (kept) return isReachable(kept, node) ? kept : undefined
-  return freeFor(volumes, claim)
-    .filter((volume) => isReachable(volume, node))
+  const preBound = findPreBoundVolume(volumes, claim)
+  if (preBound) return matchesNodeAffinity(preBound, node) ? preBound : undefined
+  return findAvailableVolumes(volumes, claim)
+    .filter((volume) => matchesNodeAffinity(volume, node))
     .sort(bySize)[0]
 }
 
-const isAllowed = ({ allowedTopologies = [] }: StorageClass, { labels }: NodeFacts): boolean =>
+const matchesAllowedTopologies = ({ allowedTopologies = [] }: StorageClass, { labels }: NodeInfo): boolean =>
   allowedTopologies.length === 0 ||
   allowedTopologies.some(({ matchLabelExpressions = [] }) =>
     matchLabelExpressions.every(({ key, values }) => values.includes(labels[key] ?? '')),
   )
 
-function hasRoom(view: View, claim: PersistentVolumeClaim, { metadata, provisioner }: StorageClass, node: NodeFacts) {
+function hasEnoughCapacity(
+  view: View,
+  claim: PersistentVolumeClaim,
+  { metadata, provisioner }: StorageClass,
+  node: NodeInfo,
+) {
   const driver = view.get<CSIDriver>('csidrivers.storage.k8s.io', provisioner)
   if (!driver?.spec?.storageCapacity) return true
-  const size = valueOfQuantity(askedBy(claim))
-  return view.list<CSIStorageCapacity>('csistoragecapacities.storage.k8s.io').some((place) => {
-    const most = place.maximumVolumeSize ?? place.capacity
-    const suffices = most !== undefined && valueOfQuantity(quantityOf(String(most))) >= size
-    const isHere = place.nodeTopology !== undefined && matchesSelector(place.nodeTopology, node.labels)
-    return place.storageClassName === metadata.name && suffices && isHere
+  const size = valueOfQuantity(requestedStorage(claim))
+  return view.list<CSIStorageCapacity>('csistoragecapacities.storage.k8s.io').some((segment) => {
+    const limit = segment.maximumVolumeSize ?? segment.capacity
+    const suffices = limit !== undefined && valueOfQuantity(quantityOf(String(limit))) >= size
+    const isHere = segment.nodeTopology !== undefined && matchesSelector(segment.nodeTopology, node.labels)
+    return segment.storageClassName === metadata.name && suffices && isHere
   })
 }
 
-const NOBODY = 'kubernetes.io/no-provisioner'
+const NO_PROVISIONER = 'kubernetes.io/no-provisioner'
 
 /** Returns the reason if a volume cannot be provisioned on the node. */
-function whyNotMade(view: View, claim: PersistentVolumeClaim, node: NodeFacts): string | undefined {
+function checkVolumeProvision(view: View, claim: PersistentVolumeClaim, node: NodeInfo): string | undefined {
   const storageClass = classOf(view, claim)
-  if (!storageClass || storageClass.provisioner === NOBODY || !isAllowed(storageClass, node)) return NONE_FREE
-  return hasRoom(view, claim, storageClass, node) ? undefined : TOO_LITTLE
+  if (!storageClass || storageClass.provisioner === NO_PROVISIONER || !matchesAllowedTopologies(storageClass, node))
+    return BIND_CONFLICT
+  return hasEnoughCapacity(view, claim, storageClass, node) ? undefined : NOT_ENOUGH_SPACE
 }
 
 /** How the Pod's unbound claims are satisfied on a node. */
-export interface Arrangement {
+export interface PodVolumes {
   /** Static bindings. */
   readonly bound: readonly (readonly [PersistentVolumeClaim, PersistentVolume])[]
   /** Claims that need dynamic provisioning. */
   readonly made: readonly PersistentVolumeClaim[]
 }
 
-function arrange(
+function findPodVolumes(
   view: View,
-  waiting: readonly PersistentVolumeClaim[],
-  node: NodeFacts,
+  unbound: readonly PersistentVolumeClaim[],
+  node: NodeInfo,
   volumes: readonly PersistentVolume[],
-): Arrangement | string {
+): PodVolumes | string {
   const bound: [PersistentVolumeClaim, PersistentVolume][] = []
   const made: PersistentVolumeClaim[] = []
-  for (const claim of [...waiting].sort(byWish)) {
+  for (const claim of [...unbound].sort(byRequestedSize)) {
     const selected = claim.metadata.annotations?.[SELECTED_NODE]
-    if (selected !== undefined && selected !== node.name) return NONE_FREE
-    const left = volumes.filter((volume) => !bound.some(([, taken]) => taken === volume))
-    const volume = selected === undefined ? freeVolume(claim, node, left) : undefined
-    const why = volume ? undefined : whyNotMade(view, claim, node)
-    if (why) return why
+    if (selected !== undefined && selected !== node.name) return BIND_CONFLICT
+    const available = volumes.filter((volume) => !bound.some(([, taken]) => taken === volume))
+    const volume = selected === undefined ? findMatchingVolume(claim, node, available) : undefined
+    const reason = volume ? undefined : checkVolumeProvision(view, claim, node)
+    if (reason) return reason
     if (volume) bound.push([claim, volume])
     else made.push(claim)
   }
   return { bound, made }
 }
 
-function boundTrouble(view: View, claims: readonly PersistentVolumeClaim[], node: NodeFacts): string | undefined {
+function checkBoundClaims(view: View, claims: readonly PersistentVolumeClaim[], node: NodeInfo): string | undefined {
   for (const claim of claims) {
     const volume = volumeOf(view, claim)
-    if (!volume) return GONE
-    if (!isReachable(volume, node)) return ELSEWHERE
+    if (!volume) return PV_NOT_EXIST
+    if (!matchesNodeAffinity(volume, node)) return NODE_CONFLICT
   }
   return undefined
 }
@@ -146,39 +161,40 @@ function boundTrouble(view: View, claims: readonly PersistentVolumeClaim[], node
 const claimsIn = (pod: KubeObject, view: View): readonly PersistentVolumeClaim[] =>
   claimsOf(pod, view).flatMap(({ claim }) => claim ?? [])
 
-export function arrangementFor(pod: KubeObject, node: NodeFacts, view: View): Arrangement {
-  const waiting = claimsIn(pod, view).filter((claim) => !isBound(claim))
-  const arranged = arrange(view, waiting, node, view.list<PersistentVolume>(VOLUMES))
-  return typeof arranged === 'string' ? { bound: [], made: [] } : arranged
+export function podVolumesFor(pod: KubeObject, node: NodeInfo, view: View): PodVolumes {
+  const unbound = claimsIn(pod, view).filter((claim) => !isBound(claim))
+  const result = findPodVolumes(view, unbound, node, view.list<PersistentVolume>(VOLUMES))
+  return typeof result === 'string' ? { bound: [], made: [] } : result
 }
 
-const refusalFor = (reasons: readonly (string | undefined)[]): Refusal | undefined => {
-  const said = reasons.filter((reason) => reason !== undefined)
-  return said.length > 0 ? unresolvable(...said) : undefined
+const toStatus = (reasons: readonly (string | undefined)[]): FilterFailure | undefined => {
+  const present = reasons.filter((reason) => reason !== undefined)
+  return present.length > 0 ? unresolvable(...present) : undefined
 }
 
-const HELPFUL: ReadonlySet<string> = new Set(['PersistentVolume', 'StorageClass', 'CSIStorageCapacity'])
+const RELEVANT_KINDS: ReadonlySet<string> = new Set(['PersistentVolume', 'StorageClass', 'CSIStorageCapacity'])
 
-const mayHelp = ({ of, change }: News): boolean =>
-  (HELPFUL.has(of) && change !== 'Delete') || (of === 'CSINode' && change === 'Add')
+const isRelevantStorageEvent = ({ of, change }: ClusterEvent): boolean =>
+  (RELEVANT_KINDS.has(of) && change !== 'Delete') || (of === 'CSINode' && change === 'Add')
 
-export const volumeBinding: VolumeRule = {
+export const volumeBinding: VolumePlugin = {
   prepare({ pod }, { view }) {
     const named = claimsOf(pod, view)
     if (named.length === 0) return undefined
     for (const claim of named) {
-      const why = trouble(claim, pod)
-      if (why) return unresolvable(why)
+      const reason = validateClaim(claim, pod)
+      if (reason) return unresolvable(reason)
     }
     const claims = claimsIn(pod, view)
-    const waiting = claims.filter((claim) => !isBound(claim))
-    if (!waiting.every((claim) => waitsForPod(view, claim))) return UNBOUND
-    const volumes = waiting.length > 0 ? view.list<PersistentVolume>(VOLUMES) : []
+    const unbound = claims.filter((claim) => !isBound(claim))
+    if (!unbound.every((claim) => isDelayBinding(view, claim))) return UNBOUND
+    const volumes = unbound.length > 0 ? view.list<PersistentVolume>(VOLUMES) : []
     const bound = claims.filter(isBound)
     return ({ facts }) => {
-      const arranged = arrange(view, waiting, facts, volumes)
-      return refusalFor([boundTrouble(view, bound, facts), typeof arranged === 'string' ? arranged : undefined])
+      const result = findPodVolumes(view, unbound, facts, volumes)
+      return toStatus([checkBoundClaims(view, bound, facts), typeof result === 'string' ? result : undefined])
     }
   },
-  wakes: (event, pod) => nodeMayHelp(event) || isOfClaim(event, pod) || mayHelp(event),
+  queueingHint: (event, pod) =>
+    isNodeAddOrLabelChange(event) || isEventForPodClaim(event, pod) || isRelevantStorageEvent(event),
 }

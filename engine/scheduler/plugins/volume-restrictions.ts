@@ -7,16 +7,16 @@
 
 import type { Volume } from '../../api/types.generated.ts'
 import { sortedValues } from '../../std/sorted.ts'
-import type { Place } from '../cache/places.ts'
-import type { News } from '../event.ts'
+import type { NodeState } from '../cache/places.ts'
+import type { ClusterEvent } from '../event.ts'
 import type { Pod } from '../objects.ts'
 import type { Cluster } from '../plugin.ts'
-import { refused, unresolvable } from '../refusal.ts'
-import { claimsOf, isOfClaim, volumesOf } from './claims.ts'
-import type { VolumeRule } from './volume-rules.ts'
+import { unresolvable, unschedulable } from '../refusal.ts'
+import { claimsOf, isEventForPodClaim, volumesOf } from './claims.ts'
+import type { VolumePlugin } from './volume-rules.ts'
 
-const DISK_IN_USE = refused('node(s) had no available disk')
-const CLAIM_IN_USE = refused(
+const DISK_IN_USE = unschedulable('node(s) had no available disk')
+const CLAIM_IN_USE = unschedulable(
   'node(s) unavailable due to PersistentVolumeClaim with ReadWriteOncePod access mode already in-use by another pod',
 )
 
@@ -24,62 +24,62 @@ interface Disk {
   readonly readOnly?: boolean
 }
 
-const bothRead = (one: Disk, other: Disk): boolean => one.readOnly === true && other.readOnly === true
+const bothReadOnly = (one: Disk, other: Disk): boolean => one.readOnly === true && other.readOnly === true
 
 /** Whether two volumes use the same disk and at least one is writable. */
-function clash(one: Volume, other: Volume): boolean {
+function isVolumeConflict(one: Volume, other: Volume): boolean {
   const [a, b] = [one.gcePersistentDisk, other.gcePersistentDisk]
-  if (a && b && a.pdName === b.pdName) return !bothRead(a, b)
+  if (a && b && a.pdName === b.pdName) return !bothReadOnly(a, b)
   if (one.awsElasticBlockStore && one.awsElasticBlockStore.volumeID === other.awsElasticBlockStore?.volumeID)
     return true
   const [c, d] = [one.iscsi, other.iscsi]
-  if (c && d && c.iqn === d.iqn) return !bothRead(c, d)
+  if (c && d && c.iqn === d.iqn) return !bothReadOnly(c, d)
   const [e, f] = [one.rbd, other.rbd]
   if (!e || !f || e.pool !== f.pool || e.image !== f.image) return false
-  return e.monitors.some((monitor) => f.monitors.includes(monitor)) && !bothRead(e, f)
+  return e.monitors.some((monitor) => f.monitors.includes(monitor)) && !bothReadOnly(e, f)
 }
 
-const disksClash = (one: Pod, other: Pod): boolean =>
-  volumesOf(one).some((volume) => volumesOf(other).some((taken) => clash(volume, taken)))
+const haveDiskConflict = (one: Pod, other: Pod): boolean =>
+  volumesOf(one).some((volume) => volumesOf(other).some((taken) => isVolumeConflict(volume, taken)))
 
-const podsOn = ({ usage }: Pick<Place, 'usage'>, { view }: Cluster): readonly Pod[] =>
+const podsOn = ({ usage }: Pick<NodeState, 'usage'>, { view }: Cluster): readonly Pod[] =>
   usage.pods.flatMap((key) => view.get<Pod>('pods', key) ?? [])
 
-const makesClaim = (pod: Pod, names: ReadonlySet<string>): boolean =>
+const usesClaim = (pod: Pod, names: ReadonlySet<string>): boolean =>
   volumesOf(pod).some(({ persistentVolumeClaim }) => names.has(persistentVolumeClaim?.claimName ?? ''))
 
 /** Whether an assigned Pod uses one of these claims. */
-function isTaken(names: ReadonlySet<string>, namespace: string | undefined, cluster: Cluster): boolean {
+function isClaimInUse(names: ReadonlySet<string>, namespace: string | undefined, cluster: Cluster): boolean {
   if (names.size === 0) return false
   return sortedValues(cluster.snapshot.usage).some((usage) =>
-    podsOn({ usage }, cluster).some((pod) => pod.metadata.namespace === namespace && makesClaim(pod, names)),
+    podsOn({ usage }, cluster).some((pod) => pod.metadata.namespace === namespace && usesClaim(pod, names)),
   )
 }
 
 const claimNames = (pod: Pod): ReadonlySet<string> =>
   new Set(volumesOf(pod).flatMap(({ persistentVolumeClaim }) => persistentVolumeClaim?.claimName ?? []))
 
-function setsFree({ of, change, before }: News, pod: Pod): boolean {
+function isSchedulableAfterPodDeleted({ of, change, before }: ClusterEvent, pod: Pod): boolean {
   if (of !== 'AssignedPod' || change !== 'Delete') return false
-  const gone = before as Pod
-  if (gone.metadata.namespace !== pod.metadata.namespace) return false
-  return disksClash(pod, gone) || makesClaim(gone, claimNames(pod))
+  const deleted = before as Pod
+  if (deleted.metadata.namespace !== pod.metadata.namespace) return false
+  return haveDiskConflict(pod, deleted) || usesClaim(deleted, claimNames(pod))
 }
 
-export const volumeRestrictions: VolumeRule = {
+export const volumeRestrictions: VolumePlugin = {
   prepare({ pod }, cluster) {
     const claims = claimsOf(pod, cluster.view).filter(({ isEphemeral }) => !isEphemeral)
-    const lost = claims.find(({ claim }) => !claim)
-    if (lost) return unresolvable(`persistentvolumeclaim ${JSON.stringify(lost.name)} not found`)
-    const single = claims.filter(({ claim }) => claim?.spec?.accessModes?.includes('ReadWriteOncePod'))
-    const taken = isTaken(new Set(single.map(({ name }) => name)), pod.metadata.namespace, cluster)
-    return (place) => {
-      if (podsOn(place, cluster).some((other) => disksClash(pod, other))) return DISK_IN_USE
+    const missing = claims.find(({ claim }) => !claim)
+    if (missing) return unresolvable(`persistentvolumeclaim ${JSON.stringify(missing.name)} not found`)
+    const exclusive = claims.filter(({ claim }) => claim?.spec?.accessModes?.includes('ReadWriteOncePod'))
+    const taken = isClaimInUse(new Set(exclusive.map(({ name }) => name)), pod.metadata.namespace, cluster)
+    return (nodeState) => {
+      if (podsOn(nodeState, cluster).some((other) => haveDiskConflict(pod, other))) return DISK_IN_USE
       return taken ? CLAIM_IN_USE : undefined
     }
   },
-  wakes: (event, pod) =>
+  queueingHint: (event, pod) =>
     (event.of === 'Node' && event.change === 'Add') ||
-    setsFree(event, pod) ||
-    (event.change === 'Add' && isOfClaim(event, pod, true)),
+    isSchedulableAfterPodDeleted(event, pod) ||
+    (event.change === 'Add' && isEventForPodClaim(event, pod, true)),
 }

@@ -1,23 +1,23 @@
 /** The registry of volume plugins, by name. */
 
-import type { Place } from '../cache/places.ts'
-import type { News } from '../event.ts'
-import type { Incoming } from '../incoming.ts'
+import type { NodeState } from '../cache/places.ts'
+import type { ClusterEvent } from '../event.ts'
+import type { PodInfo } from '../incoming.ts'
 import type { Pod } from '../objects.ts'
 import type { Cluster } from '../plugin.ts'
-import type { Refusal } from '../refusal.ts'
+import type { FilterFailure } from '../refusal.ts'
 import { nodeVolumeLimits } from './node-volume-limits.ts'
 import { volumeBinding } from './volume-binding.ts'
 import { volumeRestrictions } from './volume-restrictions.ts'
 import { volumeZone } from './volume-zone.ts'
 
-export interface VolumeRule {
+export interface VolumePlugin {
   /** Returns a node filter, a status that rejects every node, or undefined to skip the plugin. */
   readonly prepare: (
-    incoming: Incoming,
+    podInfo: PodInfo,
     cluster: Cluster,
-  ) => Refusal | ((place: Place) => Refusal | undefined) | undefined
-  readonly wakes: (event: News, pod: Pod) => boolean
+  ) => FilterFailure | ((nodeState: NodeState) => FilterFailure | undefined) | undefined
+  readonly queueingHint: (event: ClusterEvent, pod: Pod) => boolean
 }
 
 export const VOLUME_RULES = {
@@ -25,6 +25,6 @@ export const VOLUME_RULES = {
   NodeVolumeLimits: nodeVolumeLimits,
   VolumeBinding: volumeBinding,
   VolumeZone: volumeZone,
-} as const satisfies Readonly<Record<string, VolumeRule>>
+} as const satisfies Readonly<Record<string, VolumePlugin>>
 
-export type VolumeRules = Readonly<Record<keyof typeof VOLUME_RULES, VolumeRule>>
+export type VolumePlugins = Readonly<Record<keyof typeof VOLUME_RULES, VolumePlugin>>

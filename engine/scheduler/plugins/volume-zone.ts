@@ -6,10 +6,10 @@
  */
 import type { PersistentVolume } from '../../api/types.generated.ts'
 import { unresolvable } from '../refusal.ts'
-import { claimsOf, isOfClaim, nodeMayHelp, volumeOf } from './claims.ts'
-import type { VolumeRule } from './volume-rules.ts'
+import { claimsOf, isEventForPodClaim, isNodeAddOrLabelChange, volumeOf } from './claims.ts'
+import type { VolumePlugin } from './volume-rules.ts'
 
-const ELSEWHERE = unresolvable('node(s) had no available volume zone')
+const ZONE_CONFLICT = unresolvable('node(s) had no available volume zone')
 
 /** Maps the deprecated beta labels to the current ones. */
 const LABELS: Readonly<Record<string, string>> = {
@@ -19,34 +19,35 @@ const LABELS: Readonly<Record<string, string>> = {
   'topology.kubernetes.io/region': 'topology.kubernetes.io/region',
 }
 
-interface Area {
+interface VolumeTopology {
   readonly label: string
   readonly values: readonly string[]
 }
 
-const areasOf = ({ metadata }: PersistentVolume): readonly Area[] =>
+const topologiesOf = ({ metadata }: PersistentVolume): readonly VolumeTopology[] =>
   Object.keys(LABELS).flatMap((label) => {
     const value = metadata.labels?.[label]
     return value === undefined ? [] : [{ label, values: value.split('__') }]
   })
 
-export const volumeZone: VolumeRule = {
+export const volumeZone: VolumePlugin = {
   prepare({ pod }, { view }) {
     const claims = claimsOf(pod, view).filter(({ isEphemeral }) => !isEphemeral)
-    const areas = claims.flatMap(({ claim }) => {
+    const topologies = claims.flatMap(({ claim }) => {
       const volume = claim && volumeOf(view, claim)
-      return volume ? areasOf(volume) : []
+      return volume ? topologiesOf(volume) : []
     })
-    if (areas.length === 0) return undefined
+    if (topologies.length === 0) return undefined
     return ({ facts: { labels } }) => {
       if (!Object.keys(LABELS).some((label) => label in labels)) return undefined
-      const isThere = ({ label, values }: Area) => values.includes(labels[label] ?? labels[LABELS[label]!] ?? '')
-      return areas.every(isThere) ? undefined : ELSEWHERE
+      const matchesNode = ({ label, values }: VolumeTopology) =>
+        values.includes(labels[label] ?? labels[LABELS[label]!] ?? '')
+      return topologies.every(matchesNode) ? undefined : ZONE_CONFLICT
     }
   },
-  wakes: (event, pod) =>
-    nodeMayHelp(event) ||
-    isOfClaim(event, pod, true) ||
+  queueingHint: (event, pod) =>
+    isNodeAddOrLabelChange(event) ||
+    isEventForPodClaim(event, pod, true) ||
     (event.of === 'StorageClass' && event.change === 'Add') ||
     (event.of === 'PersistentVolume' && event.change !== 'Delete'),
 }

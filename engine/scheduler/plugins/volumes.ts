@@ -5,10 +5,10 @@
 import type { Volume } from '../../api/types.generated.ts'
 import type { Pod } from '../objects.ts'
 import type { Plugin } from '../plugin.ts'
-import type { VolumeRules } from './volume-rules.ts'
+import type { VolumePlugins } from './volume-rules.ts'
 import { VOLUME_RULES } from './volume-rules.ts'
 
-const minds = ({
+const constrainsScheduling = ({
   persistentVolumeClaim,
   ephemeral,
   gcePersistentDisk,
@@ -20,20 +20,22 @@ const minds = ({
 
 /** Whether the Pod has a volume that constrains scheduling. */
 export function hasVolumes({ spec }: Pod): boolean {
-  for (const volume of (spec.volumes ?? []) as unknown as readonly Volume[]) if (minds(volume)) return true
+  for (const volume of (spec.volumes ?? []) as unknown as readonly Volume[])
+    if (constrainsScheduling(volume)) return true
   return false
 }
 
-const volumePlugin = (name: keyof VolumeRules): Plugin<ReturnType<VolumeRules[typeof name]['prepare']> & object> => ({
+const volumePlugin = (
+  name: keyof VolumePlugins,
+): Plugin<ReturnType<VolumePlugins[typeof name]['prepare']> & object> => ({
   name,
   looksAt: 'cluster',
-  prepare: (incoming, cluster) =>
-    hasVolumes(incoming.pod) ? VOLUME_RULES[name].prepare(incoming, cluster) : undefined,
-  filter: (_, place, judge) => ('reasons' in judge ? judge : judge(place)),
-  wakes: (event, pod) => VOLUME_RULES[name].wakes(event, pod),
-  wakesFor: (event, pod) => VOLUME_RULES[name].wakes(event, pod),
+  prepare: (podInfo, cluster) => (hasVolumes(podInfo.pod) ? VOLUME_RULES[name].prepare(podInfo, cluster) : undefined),
+  filter: (_, nodeState, check) => ('reasons' in check ? check : check(nodeState)),
+  queueingHint: (event, pod) => VOLUME_RULES[name].queueingHint(event, pod),
+  storageOrDeviceHint: (event, pod) => VOLUME_RULES[name].queueingHint(event, pod),
   // A new object disables caching for Pods with volumes.
-  goesBy: ({ pod }) => (hasVolumes(pod) ? {} : undefined),
+  predicates: ({ pod }) => (hasVolumes(pod) ? {} : undefined),
 })
 
 export const volumeRestrictions = volumePlugin('VolumeRestrictions')

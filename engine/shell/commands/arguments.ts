@@ -2,7 +2,7 @@
  * getopt-style option parsing for the shell's utilities: short options, combined or with values, and long options.
  * Unknown options produce the GNU error message.
  */
-import { absolutePath, type CommandHost, type Finished, isFileFailure } from '../command.ts'
+import { absolutePath, type CommandHost, type CommandResult, isFileFailure } from '../command.ts'
 
 export interface Arguments {
   readonly flags: ReadonlySet<string>
@@ -10,7 +10,7 @@ export interface Arguments {
   readonly operands: readonly string[]
 }
 
-export interface Grammar {
+export interface OptionSpec {
   /** Short options without a value. */
   readonly flags?: string
   /** Short options that take a value. */
@@ -25,10 +25,10 @@ export interface Grammar {
  * Parses the arguments after the command name, or returns an error message. After `maxOperands` operands, option
  * parsing stops, because the rest belongs to another command.
  */
-export function readArguments(
+export function parseArguments(
   argv: readonly string[],
-  grammar: Grammar,
-  most = Number.POSITIVE_INFINITY,
+  spec: OptionSpec,
+  maxOperands = Number.POSITIVE_INFINITY,
 ): Arguments | string {
   const flags = new Set<string>()
   const values: Record<string, string> = {}
@@ -39,54 +39,54 @@ export function readArguments(
       operands.push(...rest)
       break
     }
-    if (!arg.startsWith('-') || arg === '-' || operands.length >= most) operands.push(arg)
+    if (!arg.startsWith('-') || arg === '-' || operands.length >= maxOperands) operands.push(arg)
     else {
-      const problem = arg.startsWith('--')
-        ? readLong(arg, rest, grammar, flags, values)
-        : readShort(arg, rest, grammar, flags, values)
-      if (problem) return `${argv[0]}: ${problem}\nTry '${argv[0]} --help' for more information.`
+      const error = arg.startsWith('--')
+        ? parseLongOption(arg, rest, spec, flags, values)
+        : parseShortOptions(arg, rest, spec, flags, values)
+      if (error) return `${argv[0]}: ${error}\nTry '${argv[0]} --help' for more information.`
     }
   }
   return { flags, values, operands }
 }
 
-function keepValue({ lines }: Grammar, values: Record<string, string>, letter: string, value: string): void {
-  const before = lines?.includes(letter) ? values[letter] : undefined
-  values[letter] = before === undefined ? value : `${before}\n${value}`
+function storeValue({ lines }: OptionSpec, values: Record<string, string>, option: string, value: string): void {
+  const before = lines?.includes(option) ? values[option] : undefined
+  values[option] = before === undefined ? value : `${before}\n${value}`
 }
 
-function readLong(
+function parseLongOption(
   arg: string,
   rest: string[],
-  grammar: Grammar,
+  spec: OptionSpec,
   flags: Set<string>,
   values: Record<string, string>,
 ): string | undefined {
   const [name = '', value] = arg.slice(2).split(/=(.*)/s)
-  const letter = grammar.long?.[name]
-  if (letter === undefined) return `unrecognized option '${arg}'`
-  if (grammar.values?.includes(letter)) keepValue(grammar, values, letter, value ?? rest.shift() ?? '')
-  else flags.add(letter)
+  const option = spec.long?.[name]
+  if (option === undefined) return `unrecognized option '${arg}'`
+  if (spec.values?.includes(option)) storeValue(spec, values, option, value ?? rest.shift() ?? '')
+  else flags.add(option)
   return undefined
 }
 
-function readShort(
+function parseShortOptions(
   arg: string,
   rest: string[],
-  grammar: Grammar,
+  spec: OptionSpec,
   flags: Set<string>,
   values: Record<string, string>,
 ): string | undefined {
   for (let i = 1; i < arg.length; i++) {
-    const letter = arg.charAt(i)
-    if (grammar.values?.includes(letter)) {
+    const option = arg.charAt(i)
+    if (spec.values?.includes(option)) {
       const value = arg.slice(i + 1) || rest.shift()
-      if (value === undefined) return `option requires an argument -- '${letter}'`
-      keepValue(grammar, values, letter, value)
+      if (value === undefined) return `option requires an argument -- '${option}'`
+      storeValue(spec, values, option, value)
       return undefined
     }
-    if (!grammar.flags?.includes(letter)) return `invalid option -- '${letter}'`
-    flags.add(letter)
+    if (!spec.flags?.includes(option)) return `invalid option -- '${option}'`
+    flags.add(option)
   }
   return undefined
 }
@@ -122,7 +122,7 @@ export function readFiles(
   return { texts, err }
 }
 
-export const usage = (problem: string, code = 2): Finished => ({ err: `${problem}\n`, code })
+export const usageError = (error: string, code = 2): CommandResult => ({ err: `${error}\n`, code })
 
 /** Splits text into lines. The final newline is optional. */
 export const linesOf = (text: string): string[] => {

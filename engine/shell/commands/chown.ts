@@ -4,39 +4,39 @@
  * Upstream: GNU coreutils 9
  */
 import type { CommandHost, FileFailure } from '../command.ts'
-import { each, pathIn, withArguments } from './files.ts'
+import { commandWithOptions, forEachOperand, pathIn } from './files.ts'
 
 /** Resolves a user or group name to its ID. */
-function numberOf({ files }: CommandHost, list: string, name: string): number | undefined {
+function resolveId({ files }: CommandHost, database: string, name: string): number | undefined {
   if (/^\d+$/.test(name)) return Number(name)
-  const text = files.read(list)
+  const text = files.read(database)
   const row = typeof text === 'string' ? text.split('\n').find((line) => line.startsWith(`${name}:`)) : undefined
   return row === undefined ? undefined : Number(row.split(':')[2])
 }
 
-function changeBelow(
+function changeRecursively(
   host: CommandHost,
   path: string,
   change: (path: string) => FileFailure | undefined,
 ): string | undefined {
   const names = host.files.list(path)
-  const below = Array.isArray(names) ? names.map((name) => changeBelow(host, `${path}/${name}`, change)) : []
+  const below = Array.isArray(names) ? names.map((name) => changeRecursively(host, `${path}/${name}`, change)) : []
   return change(path)?.failure ?? below.find((failed) => failed !== undefined)
 }
 
-export const chown = withArguments(
+export const chown = commandWithOptions(
   'Change the owner of files: chown OWNER:GROUP FILE; -R for recursive.',
   { flags: 'Rvhf', long: { recursive: 'R' } },
-  ({ operands: [whose = '', ...names], flags }, host) => {
-    const [owner = '', group] = whose.split(/[:.]/)
-    const uid = owner === '' ? undefined : numberOf(host, '/etc/passwd', owner)
-    const gid = group ? numberOf(host, '/etc/group', group) : undefined
-    if (owner !== '' && uid === undefined) return { err: `chown: invalid user: ‘${whose}’\n`, code: 1 }
-    if (group && gid === undefined) return { err: `chown: invalid group: ‘${whose}’\n`, code: 1 }
+  ({ operands: [ownerSpec = '', ...names], flags }, host) => {
+    const [owner = '', group] = ownerSpec.split(/[:.]/)
+    const uid = owner === '' ? undefined : resolveId(host, '/etc/passwd', owner)
+    const gid = group ? resolveId(host, '/etc/group', group) : undefined
+    if (owner !== '' && uid === undefined) return { err: `chown: invalid user: ‘${ownerSpec}’\n`, code: 1 }
+    if (group && gid === undefined) return { err: `chown: invalid group: ‘${ownerSpec}’\n`, code: 1 }
     const change = (path: string) => host.files.chown?.(path, uid, gid)
-    return each(host, names, (path, name) => {
+    return forEachOperand(host, names, (path, name) => {
       if (!host.files.stat(path)) return `cannot access '${name}': No such file or directory`
-      const failed = flags.has('R') ? changeBelow(host, pathIn(host, name), change) : change(path)?.failure
+      const failed = flags.has('R') ? changeRecursively(host, pathIn(host, name), change) : change(path)?.failure
       return failed && `changing ownership of '${name}': ${failed}`
     })
   },

@@ -3,7 +3,7 @@ import type { CommandHost, CommandOutput } from '../command.ts'
 import { COMMANDS } from './index.ts'
 
 /** Runs a command to completion, passing all input at once. */
-function play(
+function runCommand(
   argv: readonly string[],
   input = '',
   files: Record<string, string> = {},
@@ -99,12 +99,12 @@ const CASES: readonly (readonly [argv: string[], input: string, out: string])[] 
 
 for (const [argv, input, out] of CASES)
   test(argv.join(' '), () => {
-    expect(play(argv, input)).toEqual({ out, err: '', code: 0 })
+    expect(runCommand(argv, input)).toEqual({ out, err: '', code: 0 })
   })
 
 test('awk redirects output to files', () => {
   const files: Record<string, string> = { '/home/all': 'old\n' }
-  expect(play(['awk', '{print $2 > $1".txt"; print $1 >> "all"} END {print NR}'], FRUIT, files).out).toBe('4\n')
+  expect(runCommand(['awk', '{print $2 > $1".txt"; print $1 >> "all"} END {print NR}'], FRUIT, files).out).toBe('4\n')
   expect(files).toEqual({
     '/home/all': 'old\npear\napple\nfig\napple\n',
     '/home/pear.txt': '3\n',
@@ -119,16 +119,19 @@ test.each([
   ['s/fig/kiwi', "char 10: unterminated `s' command"],
   ['k', "char 1: unknown command: `k'"],
 ])('sed reports the position of the syntax error in %s', (script, problem) => {
-  const { err, code } = play(['sed', script], FRUIT)
+  const { err, code } = runCommand(['sed', script], FRUIT)
   expect({ err, code }).toEqual({ err: `sed: -e expression #1, ${problem}\n`, code: 1 })
 })
 
 test('an unknown option is named in the error', () => {
-  expect(play(['sort', '-Z'], FRUIT)).toMatchObject({ code: 2, err: expect.stringContaining("invalid option -- 'Z'") })
+  expect(runCommand(['sort', '-Z'], FRUIT)).toMatchObject({
+    code: 2,
+    err: expect.stringContaining("invalid option -- 'Z'"),
+  })
 })
 
 test('a missing file is named in the error', () => {
-  expect(play(['cat', 'nosuch'])).toMatchObject({ code: 1, err: 'cat: nosuch: No such file or directory\n' })
+  expect(runCommand(['cat', 'nosuch'])).toMatchObject({ code: 1, err: 'cat: nosuch: No such file or directory\n' })
 })
 
 const PODS = '{"items":[{"name":"a","n":2,"labels":{"app":"web"}},{"name":"b","n":1,"labels":{}}]}\n'
@@ -149,10 +152,10 @@ const JQ: readonly (readonly [argv: string[], out: string])[] = [
 
 for (const [args, out] of JQ)
   test(`jq ${args.join(' ')}`, () => {
-    expect(play(['jq', ...args], PODS)).toEqual({ out, err: '', code: 0 })
+    expect(runCommand(['jq', ...args], PODS)).toEqual({ out, err: '', code: 0 })
   })
 
-const JQ_REFUSALS: readonly (readonly [filter: string, code: number, err: string])[] = [
+const JQ_ERRORS: readonly (readonly [filter: string, code: number, err: string])[] = [
   ['.items.name', 5, 'jq: error (at <stdin>:1): Cannot index array with string "name"\n'],
   ['.nothing[]', 5, 'jq: error (at <stdin>:1): Cannot iterate over null (null)\n'],
   [
@@ -167,13 +170,13 @@ const JQ_REFUSALS: readonly (readonly [filter: string, code: number, err: string
   ],
 ]
 
-for (const [filter, code, err] of JQ_REFUSALS)
+for (const [filter, code, err] of JQ_ERRORS)
   test(`jq rejects ${filter}`, () => {
-    expect(play(['jq', filter], PODS)).toEqual({ out: '', err, code })
+    expect(runCommand(['jq', filter], PODS)).toEqual({ out: '', err, code })
   })
 
 test('jq reports the position of invalid JSON input', () => {
-  expect(play(['jq', '.'], 'Error from server\n')).toMatchObject({
+  expect(runCommand(['jq', '.'], 'Error from server\n')).toMatchObject({
     code: 4,
     err: 'parse error: Invalid numeric literal at line 1, column 6\n',
   })

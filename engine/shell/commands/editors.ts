@@ -8,7 +8,7 @@ import type { Command } from '../command.ts'
 
 /** The file named in an editor's arguments. */
 export const editedPath = (argv: readonly string[]): string | undefined =>
-  argv.slice(1).find((word) => !word.startsWith('-') && !word.startsWith('+'))
+  argv.slice(1).find((arg) => !arg.startsWith('-') && !arg.startsWith('+'))
 
 const editor: Command<null> = {
   about: 'Open a file in the editor: vi FILE.',

@@ -5,43 +5,43 @@
  */
 import { decodeBase64, encodeBase64, textOfUtf8 } from '../../std/base64.ts'
 import { isGzip, gzip as pack, gunzip as unpack } from '../../std/gzip.ts'
-import { afterInput, type Command, type Finished } from '../command.ts'
-import { joinLines, readArguments, readFiles, usage } from './arguments.ts'
+import { bufferedCommand, type Command, type CommandResult } from '../command.ts'
+import { joinLines, parseArguments, readFiles, usageError } from './arguments.ts'
 import { bytesOf } from './hexdump.ts'
 
 const GRAMMAR = { flags: 'di', values: 'w', long: { decode: 'd', wrap: 'w', 'ignore-garbage': 'i' } } as const
 
-const wrapped = (text: string, width: number): string =>
+const wrapLines = (text: string, width: number): string =>
   width === 0 ? text : joinLines(text.match(new RegExp(`.{1,${width}}`, 'g')) ?? [])
 
-function decoded(text: string): Finished {
-  const letters = text.replace(/\s+/g, '')
-  if (!/^[A-Za-z0-9+/]*={0,2}$/.test(letters)) return { err: 'base64: invalid input\n', code: 1 }
-  return { out: textOfUtf8(decodeBase64(letters.padEnd(Math.ceil(letters.length / 4) * 4, '='))) }
+function decode(text: string): CommandResult {
+  const compact = text.replace(/\s+/g, '')
+  if (!/^[A-Za-z0-9+/]*={0,2}$/.test(compact)) return { err: 'base64: invalid input\n', code: 1 }
+  return { out: textOfUtf8(decodeBase64(compact.padEnd(Math.ceil(compact.length / 4) * 4, '='))) }
 }
 
-export const base64 = afterInput(
+export const base64 = bufferedCommand(
   (host) => {
-    const args = readArguments(host.argv, GRAMMAR)
+    const args = parseArguments(host.argv, GRAMMAR)
     return typeof args !== 'string' && (args.operands.length === 0 || args.operands[0] === '-')
   },
   (input, host) => {
-    const args = readArguments(host.argv, GRAMMAR)
-    if (typeof args === 'string') return usage(args, 1)
+    const args = parseArguments(host.argv, GRAMMAR)
+    if (typeof args === 'string') return usageError(args, 1)
     const { texts, err } = readFiles(host, args.operands, input)
     if (err) return { err, code: 1 }
     const text = texts.map((file) => file.text).join('')
     return args.flags.has('d')
-      ? decoded(text)
-      : { out: wrapped(encodeBase64(bytesOf(text)), Number(args.values.w ?? 76)) }
+      ? decode(text)
+      : { out: wrapLines(encodeBase64(bytesOf(text)), Number(args.values.w ?? 76)) }
   },
   'Encode in base64, or decode with -d.',
 ) as Command
 
-const ZIP = { flags: 'cdfkq', long: { decompress: 'd', stdout: 'c' } } as const
+const GZIP_OPTIONS = { flags: 'cdfkq', long: { decompress: 'd', stdout: 'c' } } as const
 
-function zipped(name: string, input: string, unpacks: boolean): Finished {
-  if (!unpacks) return { out: textOfUtf8(pack(bytesOf(input))) }
+function runGzip(name: string, input: string, decompresses: boolean): CommandResult {
+  if (!decompresses) return { out: textOfUtf8(pack(bytesOf(input))) }
   const bytes = bytesOf(input)
   if (!isGzip(bytes)) return { err: `${name}: stdin: not in gzip format\n`, code: 1 }
   const unpacked = unpack(bytes)
@@ -51,18 +51,18 @@ function zipped(name: string, input: string, unpacks: boolean): Finished {
 }
 
 /** `gunzip` and `zcat` are `gzip -d`. */
-const zip = (always: boolean, about: string): Command =>
-  afterInput(
+const gzipCommand = (alwaysDecompresses: boolean, about: string): Command =>
+  bufferedCommand(
     () => true,
     (input, { argv }) => {
-      const args = readArguments(argv, ZIP)
-      if (typeof args === 'string') return usage(args, 1)
+      const args = parseArguments(argv, GZIP_OPTIONS)
+      if (typeof args === 'string') return usageError(args, 1)
       if (args.operands.some((operand) => operand !== '-'))
         return { err: `${argv[0]}: kubefold supports only standard input\n`, code: 1 }
-      return zipped(argv[0]!, input, always || args.flags.has('d'))
+      return runGzip(argv[0]!, input, alwaysDecompresses || args.flags.has('d'))
     },
     about,
   ) as Command
 
-export const gzip = zip(false, 'Compress standard input, or decompress it with -d.')
-export const gunzip = zip(true, 'Decompress standard input.')
+export const gzip = gzipCommand(false, 'Compress standard input, or decompress it with -d.')
+export const gunzip = gzipCommand(true, 'Decompress standard input.')

@@ -3,127 +3,131 @@
  *
  * Upstream: POSIX expr, GNU coreutils 9
  */
-import { atOnce, type Finished } from '../command.ts'
+import { type CommandResult, simpleCommand } from '../command.ts'
 
 type Value = string | number
 
-interface Words {
+interface Cursor {
   readonly all: readonly string[]
   at: number
 }
 
-interface Wrong {
+interface ExprError {
   readonly expr: string
 }
 
-const wrong = (expr: string): Wrong => ({ expr })
+const exprError = (expr: string): ExprError => ({ expr })
 
 const numberOf = (value: Value): number => {
-  if (!/^-?\d+$/.test(String(value))) throw wrong('non-integer argument')
+  if (!/^-?\d+$/.test(String(value))) throw exprError('non-integer argument')
   return Number(value)
 }
 
-const isNothing = (value: Value): boolean => value === '' || /^-?0+$/.test(String(value))
+const isNullOrZero = (value: Value): boolean => value === '' || /^-?0+$/.test(String(value))
 
 const areNumbers = (...values: readonly Value[]): boolean => values.every((value) => /^-?\d+$/.test(String(value)))
 
 /** Compares numerically if both values are integers, and as strings otherwise. */
-const order = (one: Value, other: Value): number =>
-  areNumbers(one, other) ? Number(one) - Number(other) : String(one) < String(other) ? -1 : Number(one !== other)
+const compare = (left: Value, right: Value): number =>
+  areNumbers(left, right) ? Number(left) - Number(right) : String(left) < String(right) ? -1 : Number(left !== right)
 
 /** The length of the anchored match, or the first capture group if the pattern has one. */
-function matched(text: Value, pattern: Value): Value {
+function matchPattern(text: Value, pattern: Value): Value {
   const source = String(pattern).replaceAll(/\\([(){}])|([(){}|+?])/g, (_all, open, plain) => open ?? `\\${plain}`)
   const found = new RegExp(`^(?:${source.replace(/^\^/, '')})`).exec(String(text))
   return /\\\(/.test(String(pattern)) ? (found?.[1] ?? '') : (found?.[0].length ?? 0)
 }
 
-const divided = (one: Value, other: Value, by: (a: number, b: number) => number): number => {
-  if (numberOf(other) === 0) throw wrong('division by zero')
-  return by(numberOf(one), numberOf(other))
+const divide = (left: Value, right: Value, by: (a: number, b: number) => number): number => {
+  if (numberOf(right) === 0) throw exprError('division by zero')
+  return by(numberOf(left), numberOf(right))
 }
 
-type Operator = (one: Value, other: Value) => Value
+type Operator = (left: Value, right: Value) => Value
 
 /** Binary operators, from the lowest to the highest precedence. */
-const LEVELS: readonly Readonly<Record<string, Operator>>[] = [
-  { '|': (one, other) => (isNothing(one) ? (isNothing(other) ? 0 : other) : one) },
-  { '&': (one, other) => (isNothing(one) || isNothing(other) ? 0 : one) },
+const PRECEDENCE_LEVELS: readonly Readonly<Record<string, Operator>>[] = [
+  { '|': (left, right) => (isNullOrZero(left) ? (isNullOrZero(right) ? 0 : right) : left) },
+  { '&': (left, right) => (isNullOrZero(left) || isNullOrZero(right) ? 0 : left) },
   {
-    '<': (one, other) => Number(order(one, other) < 0),
-    '<=': (one, other) => Number(order(one, other) <= 0),
-    '=': (one, other) => Number(order(one, other) === 0),
-    '==': (one, other) => Number(order(one, other) === 0),
-    '!=': (one, other) => Number(order(one, other) !== 0),
-    '>=': (one, other) => Number(order(one, other) >= 0),
-    '>': (one, other) => Number(order(one, other) > 0),
+    '<': (left, right) => Number(compare(left, right) < 0),
+    '<=': (left, right) => Number(compare(left, right) <= 0),
+    '=': (left, right) => Number(compare(left, right) === 0),
+    '==': (left, right) => Number(compare(left, right) === 0),
+    '!=': (left, right) => Number(compare(left, right) !== 0),
+    '>=': (left, right) => Number(compare(left, right) >= 0),
+    '>': (left, right) => Number(compare(left, right) > 0),
   },
-  { '+': (one, other) => numberOf(one) + numberOf(other), '-': (one, other) => numberOf(one) - numberOf(other) },
+  { '+': (left, right) => numberOf(left) + numberOf(right), '-': (left, right) => numberOf(left) - numberOf(right) },
   {
-    '*': (one, other) => numberOf(one) * numberOf(other),
-    '/': (one, other) => divided(one, other, (a, b) => Math.trunc(a / b)),
-    '%': (one, other) => divided(one, other, (a, b) => a % b),
+    '*': (left, right) => numberOf(left) * numberOf(right),
+    '/': (left, right) => divide(left, right, (a, b) => Math.trunc(a / b)),
+    '%': (left, right) => divide(left, right, (a, b) => a % b),
   },
-  { ':': matched },
+  { ':': matchPattern },
 ]
 
-function next(words: Words): string {
-  const word = words.all[words.at++]
-  if (word === undefined) throw wrong(`syntax error: missing argument after ‘${words.all.at(-1)}’`)
-  return word
+function next(cursor: Cursor): string {
+  const token = cursor.all[cursor.at++]
+  if (token === undefined) throw exprError(`syntax error: missing argument after ‘${cursor.all.at(-1)}’`)
+  return token
 }
 
 /** Prefix keywords. */
-const FUNCTIONS: Readonly<Record<string, (words: Words) => Value>> = {
-  length: (words) => String(single(words)).length,
-  match: (words) => matched(single(words), single(words)),
-  index: (words) => {
-    const [text, letters] = [String(single(words)), String(single(words))]
+const FUNCTIONS: Readonly<Record<string, (cursor: Cursor) => Value>> = {
+  length: (cursor) => String(evaluatePrimary(cursor)).length,
+  match: (cursor) => matchPattern(evaluatePrimary(cursor), evaluatePrimary(cursor)),
+  index: (cursor) => {
+    const [text, letters] = [String(evaluatePrimary(cursor)), String(evaluatePrimary(cursor))]
     return 1 + [...text].findIndex((letter) => letters.includes(letter))
   },
-  substr: (words) => {
-    const [text, from, length] = [String(single(words)), numberOf(single(words)), numberOf(single(words))]
+  substr: (cursor) => {
+    const [text, from, length] = [
+      String(evaluatePrimary(cursor)),
+      numberOf(evaluatePrimary(cursor)),
+      numberOf(evaluatePrimary(cursor)),
+    ]
     return from < 1 || length < 1 ? '' : text.slice(from - 1, from - 1 + length)
   },
 }
 
-function single(words: Words): Value {
-  const word = next(words)
-  if (Object.hasOwn(FUNCTIONS, word)) return FUNCTIONS[word]!(words)
-  if (word !== '(') return word
-  const value = valueAt(words, 0)
-  if (next(words) !== ')') throw wrong('syntax error: expecting ‘)’')
+function evaluatePrimary(cursor: Cursor): Value {
+  const token = next(cursor)
+  if (Object.hasOwn(FUNCTIONS, token)) return FUNCTIONS[token]!(cursor)
+  if (token !== '(') return token
+  const value = evaluateLevel(cursor, 0)
+  if (next(cursor) !== ')') throw exprError('syntax error: expecting ‘)’')
   return value
 }
 
-function valueAt(words: Words, level: number): Value {
-  const operators = LEVELS[level]
-  if (!operators) return single(words)
-  let value = valueAt(words, level + 1)
+function evaluateLevel(cursor: Cursor, level: number): Value {
+  const operators = PRECEDENCE_LEVELS[level]
+  if (!operators) return evaluatePrimary(cursor)
+  let value = evaluateLevel(cursor, level + 1)
   for (
-    let word = words.all[words.at];
-    word !== undefined && Object.hasOwn(operators, word);
-    word = words.all[words.at]
+    let token = cursor.all[cursor.at];
+    token !== undefined && Object.hasOwn(operators, token);
+    token = cursor.all[cursor.at]
   ) {
-    words.at++
-    value = operators[word]!(value, valueAt(words, level + 1))
+    cursor.at++
+    value = operators[token]!(value, evaluateLevel(cursor, level + 1))
   }
   return value
 }
 
-function computed(all: readonly string[]): Finished {
-  const words: Words = { all, at: 0 }
-  const value = valueAt(words, 0)
-  if (words.at < all.length) throw wrong(`syntax error: unexpected argument ‘${all[words.at]}’`)
-  return { out: `${value}\n`, code: isNothing(value) ? 1 : 0 }
+function evaluate(all: readonly string[]): CommandResult {
+  const cursor: Cursor = { all, at: 0 }
+  const value = evaluateLevel(cursor, 0)
+  if (cursor.at < all.length) throw exprError(`syntax error: unexpected argument ‘${all[cursor.at]}’`)
+  return { out: `${value}\n`, code: isNullOrZero(value) ? 1 : 0 }
 }
 
-export const expr = atOnce(({ argv }) => {
+export const expr = simpleCommand(({ argv }) => {
   if (argv.length === 1) return { err: "expr: missing operand\nTry 'expr --help' for more information.\n", code: 2 }
   try {
-    return computed(argv.slice(1))
+    return evaluate(argv.slice(1))
   } catch (thrown) {
-    if (typeof (thrown as Partial<Wrong>).expr !== 'string') throw thrown
-    return { err: `expr: ${(thrown as Wrong).expr}\n`, code: 2 }
+    if (typeof (thrown as Partial<ExprError>).expr !== 'string') throw thrown
+    return { err: `expr: ${(thrown as ExprError).expr}\n`, code: 2 }
   }
 }, 'Evaluate an expression: expr 1 + 2.')

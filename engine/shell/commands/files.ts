@@ -7,46 +7,44 @@
 import type { Millis } from '../../std/time.ts'
 import {
   absolutePath,
-  afterInput,
-  atOnce,
+  bufferedCommand,
   type Command,
   type CommandHost,
+  type CommandResult,
   type FileStat,
-  type Finished,
   isFileFailure,
-  ownKind,
+  lstatKind,
+  simpleCommand,
 } from '../command.ts'
-import { type Arguments, type Grammar, joinLines, readArguments, usage } from './arguments.ts'
-import { dateText } from './time.ts'
+import { type Arguments, joinLines, type OptionSpec, parseArguments, usageError } from './arguments.ts'
+import { strftime } from './time.ts'
 
-export const withArguments = (
+export const commandWithOptions = (
   about: string,
-  grammar: Grammar,
-  run: (args: Arguments, host: CommandHost) => Finished,
+  grammar: OptionSpec,
+  run: (args: Arguments, host: CommandHost) => CommandResult,
 ): Command =>
-  atOnce((host) => {
-    const args = readArguments(host.argv, grammar)
-    return typeof args === 'string' ? usage(args) : run(args, host)
+  simpleCommand((host) => {
+    const args = parseArguments(host.argv, grammar)
+    return typeof args === 'string' ? usageError(args) : run(args, host)
   }, about)
 
 export const pathIn = (host: CommandHost, path: string): string => absolutePath(host.directory, path)
 
 /** Applies `act` to each operand and collects the errors. */
-export function each(
+export function forEachOperand(
   host: CommandHost,
   operands: readonly string[],
   act: (path: string, name: string) => string | undefined,
-): Finished {
-  if (operands.length === 0) return usage(`${host.argv[0]}: missing operand`, 1)
-  const problems = operands.flatMap((name) => act(pathIn(host, name), name) ?? [])
-  return problems.length > 0
-    ? { err: joinLines(problems.map((problem) => `${host.argv[0]}: ${problem}`)), code: 1 }
-    : {}
+): CommandResult {
+  if (operands.length === 0) return usageError(`${host.argv[0]}: missing operand`, 1)
+  const errors = operands.flatMap((name) => act(pathIn(host, name), name) ?? [])
+  return errors.length > 0 ? { err: joinLines(errors.map((problem) => `${host.argv[0]}: ${problem}`)), code: 1 } : {}
 }
 
-export const KIND_LETTERS = { file: '-', directory: 'd', link: 'l' } as const
+export const TYPE_CHARS = { file: '-', directory: 'd', link: 'l' } as const
 
-export const permissions = (mode: number): string =>
+export const formatPermissions = (mode: number): string =>
   [6, 3, 0]
     .map((shift) => (mode >> shift) & 7)
     .map((bits) => `${bits & 4 ? 'r' : '-'}${bits & 2 ? 'w' : '-'}${bits & 1 ? 'x' : '-'}`)
@@ -58,41 +56,41 @@ const BLOCK = 4096
 const sizeOf = ({ kind, size, target }: FileStat): number => target?.length ?? (kind === 'directory' ? BLOCK : size)
 
 /** The disk usage in KiB, rounded up to whole blocks. */
-const roomFor = (stat: FileStat): number => (Math.ceil(sizeOf(stat) / BLOCK) * BLOCK) / 1024
+const diskUsageOf = (stat: FileStat): number => (Math.ceil(sizeOf(stat) / BLOCK) * BLOCK) / 1024
 
 /** GNU `ls` shows the year instead of the time for files older than six months. */
 const HALF_A_YEAR: Millis = 15_778_476_000
 
 const longTime = (modified: Millis, now: Millis): string =>
-  dateText(modified, now - modified > HALF_A_YEAR ? '%b %e  %Y' : '%b %e %H:%M')
+  strftime(modified, now - modified > HALF_A_YEAR ? '%b %e  %Y' : '%b %e %H:%M')
 
 /** Formats `ls -l` lines with aligned sizes. */
 function longLines(names: readonly string[], stats: readonly FileStat[], now: Millis): readonly string[] {
   const width = Math.max(0, ...stats.map((stat) => String(sizeOf(stat)).length))
   return names.map((name, at) => {
     const { mode, owner = 'root root', modified, target } = stats[at]!
-    const kind = ownKind(stats[at]!)
+    const kind = lstatKind(stats[at]!)
     const links = kind === 'directory' ? 2 : 1
     const size = String(sizeOf(stats[at]!)).padStart(width)
     const end = target ? ` -> ${target}` : ''
-    return `${KIND_LETTERS[kind]}${permissions(mode)} ${links} ${owner} ${size} ${longTime(modified, now)} ${name}${end}`
+    return `${TYPE_CHARS[kind]}${formatPermissions(mode)} ${links} ${owner} ${size} ${longTime(modified, now)} ${name}${end}`
   })
 }
 
-function listed(host: CommandHost, path: string, names: readonly string[], args: Arguments): string[] {
-  const own = names.filter((name) => args.flags.has('a') || args.flags.has('A') || !name.startsWith('.'))
-  const shown = args.flags.has('a') ? ['.', '..', ...own] : own
+function listDirectory(host: CommandHost, path: string, names: readonly string[], args: Arguments): string[] {
+  const visible = names.filter((name) => args.flags.has('a') || args.flags.has('A') || !name.startsWith('.'))
+  const shown = args.flags.has('a') ? ['.', '..', ...visible] : visible
   if (!args.flags.has('l')) return shown
   const stats = shown.map((name) => host.files.stat(absolutePath(path, name)) ?? DIRECTORY)
-  const total = stats.reduce((sum, stat) => sum + roomFor(stat), 0)
+  const total = stats.reduce((sum, stat) => sum + diskUsageOf(stat), 0)
   return [`total ${total}`, ...longLines(shown, stats, host.now())]
 }
 
 const DIRECTORY: FileStat = { kind: 'directory', mode: 0o755, size: 0, modified: 0 }
 
 /** Prints files first, then each directory under a heading. */
-export const ls = withArguments('List a directory.', { flags: 'laA1hRtrd', long: { all: 'a' } }, (args, host) => {
-  const problems: string[] = []
+export const ls = commandWithOptions('List a directory.', { flags: 'laA1hRtrd', long: { all: 'a' } }, (args, host) => {
+  const errors: string[] = []
   const files: string[] = []
   const directories: string[][] = []
   const operands = args.operands.length > 0 ? args.operands : ['.']
@@ -101,16 +99,16 @@ export const ls = withArguments('List a directory.', { flags: 'laA1hRtrd', long:
     const names = host.files.list(path)
     const stat = host.files.stat(path)
     if (!isFileFailure(names) && !args.flags.has('d'))
-      directories.push([...(operands.length > 1 ? [`${name}:`] : []), ...listed(host, path, names, args)])
+      directories.push([...(operands.length > 1 ? [`${name}:`] : []), ...listDirectory(host, path, names, args)])
     else if (stat || !isFileFailure(names)) files.push(name)
-    else problems.push(`ls: cannot access '${name}': No such file or directory`)
+    else errors.push(`ls: cannot access '${name}': No such file or directory`)
   }
   files.sort()
   const stats = files.map((name) => host.files.stat(pathIn(host, name)) ?? DIRECTORY)
   const shown = args.flags.has('l') ? longLines(files, stats, host.now()) : files
   const blocks = files.length > 0 ? [shown, ...directories] : directories
   const lines = blocks.flatMap((block, i) => (i > 0 ? ['', ...block] : block))
-  return { out: joinLines(lines), err: joinLines(problems), code: problems.length > 0 ? 2 : 0 }
+  return { out: joinLines(lines), err: joinLines(errors), code: errors.length > 0 ? 2 : 0 }
 })
 
 function makeWithParents(host: CommandHost, path: string): string | undefined {
@@ -125,17 +123,17 @@ function makeWithParents(host: CommandHost, path: string): string | undefined {
 
 /** Parses an octal or symbolic mode. */
 const modeBits = (mode: string, before: number): number | undefined =>
-  /^[0-7]+$/.test(mode) ? Number.parseInt(mode, 8) : changedMode(mode, before)
+  /^[0-7]+$/.test(mode) ? Number.parseInt(mode, 8) : applySymbolicMode(mode, before)
 
-export const mkdir = withArguments(
+export const mkdir = commandWithOptions(
   'Create directories; -p creates parents, -m MODE sets permissions.',
   { flags: 'pv', values: 'm', long: { parents: 'p', mode: 'm' } },
   ({ flags, values, operands }, host) => {
     const mode = values.m === undefined ? undefined : modeBits(values.m, 0o755)
-    return each(host, operands, (path, name) => {
-      const isThere = host.files.stat(path) !== undefined
+    return forEachOperand(host, operands, (path, name) => {
+      const exists = host.files.stat(path) !== undefined
       const failed = flags.has('p') ? makeWithParents(host, path) : host.files.makeDirectory(path)?.failure
-      if (!failed && !isThere && mode !== undefined) host.files.chmod?.(path, mode)
+      if (!failed && !exists && mode !== undefined) host.files.chmod?.(path, mode)
       return failed && `cannot create directory ‘${name}’: ${failed}`
     })
   },
@@ -148,35 +146,35 @@ function removeTree(host: CommandHost, path: string): string | undefined {
   return host.files.remove(path)?.failure
 }
 
-export const rm = withArguments(
+export const rm = commandWithOptions(
   'Remove files; -r removes directories, -f ignores missing files.',
   { flags: 'rfRv', long: { recursive: 'r', force: 'f' } },
   (args, host) =>
-    each(host, args.operands, (path, name) => {
+    forEachOperand(host, args.operands, (path, name) => {
       const stat = host.files.stat(path)
       if (!stat) return args.flags.has('f') ? undefined : `cannot remove '${name}': No such file or directory`
       const deep = args.flags.has('r') || args.flags.has('R')
-      if (ownKind(stat) === 'directory' && !deep) return `cannot remove '${name}': Is a directory`
+      if (lstatKind(stat) === 'directory' && !deep) return `cannot remove '${name}': Is a directory`
       const failed = removeTree(host, path)
       return failed && `cannot remove '${name}': ${failed}`
     }),
 )
 
-export const rmdir = withArguments('Remove empty directories.', {}, (args, host) =>
-  each(host, args.operands, (path, name) => {
+export const rmdir = commandWithOptions('Remove empty directories.', {}, (args, host) =>
+  forEachOperand(host, args.operands, (path, name) => {
     const failed = host.files.remove(path)?.failure
     return failed && `failed to remove '${name}': ${failed}`
   }),
 )
 
-export const touch = withArguments('Create empty files if they do not exist.', { flags: 'c' }, (args, host) =>
-  each(host, args.operands, (path, name) => {
+export const touch = commandWithOptions('Create empty files if they do not exist.', { flags: 'c' }, (args, host) =>
+  forEachOperand(host, args.operands, (path, name) => {
     const failed = host.files.stat(path) ? undefined : host.files.write(path, '')
     return failed && `cannot touch '${name}': ${failed.failure}`
   }),
 )
 
-export const lastPart = (path: string): string => path.slice(path.lastIndexOf('/') + 1)
+export const baseName = (path: string): string => path.slice(path.lastIndexOf('/') + 1)
 
 function copyTree(host: CommandHost, from: string, to: string): string | undefined {
   const names = host.files.list(from)
@@ -188,55 +186,57 @@ function copyTree(host: CommandHost, from: string, to: string): string | undefin
   return names.map((name) => copyTree(host, `${from}/${name}`, `${to}/${name}`)).find((failed) => failed !== undefined)
 }
 
-function transfer(host: CommandHost, { operands, flags }: Arguments, moving: boolean): Finished {
+function transfer(host: CommandHost, { operands, flags }: Arguments, moving: boolean): CommandResult {
   const target = operands.at(-1)
-  if (target === undefined || operands.length < 2) return usage(`${host.argv[0]}: missing file operand`, 1)
+  if (target === undefined || operands.length < 2) return usageError(`${host.argv[0]}: missing file operand`, 1)
   const into = host.files.stat(pathIn(host, target))?.kind === 'directory'
-  return each(host, operands.slice(0, -1), (path, name) => {
+  return forEachOperand(host, operands.slice(0, -1), (path, name) => {
     const stat = host.files.stat(path)
     if (!stat) return `cannot stat '${name}': No such file or directory`
     if (stat.kind === 'directory' && !moving && !flags.has('r') && !flags.has('a'))
       return `-r not specified; omitting directory '${name}'`
-    const to = into ? `${target.replace(/\/$/, '')}/${lastPart(path)}` : target
-    const isThere = host.files.stat(pathIn(host, to)) !== undefined
-    if (flags.has('i') && isThere) return `kubefold cannot prompt to overwrite '${to}': omit -i`
-    if (flags.has('n') && isThere) return undefined
+    const to = into ? `${target.replace(/\/$/, '')}/${baseName(path)}` : target
+    const exists = host.files.stat(pathIn(host, to)) !== undefined
+    if (flags.has('i') && exists) return `kubefold cannot prompt to overwrite '${to}': omit -i`
+    if (flags.has('n') && exists) return undefined
     const failed = copyTree(host, path, pathIn(host, to)) ?? (moving ? removeTree(host, path) : undefined)
     return failed && `cannot ${moving ? `move '${name}' to` : 'create regular file'} '${to}': ${failed}`
   })
 }
 
-export const cp = withArguments(
+export const cp = commandWithOptions(
   'Copy files; -r directories.',
   { flags: 'raRfvinpu', long: { recursive: 'r' } },
   (args, host) => transfer(host, args, false),
 )
 
-export const mv = withArguments('Move or rename files.', { flags: 'fvin' }, (args, host) => transfer(host, args, true))
+export const mv = commandWithOptions('Move or rename files.', { flags: 'fvin' }, (args, host) =>
+  transfer(host, args, true),
+)
 
-const WHOSE: Readonly<Record<string, number>> = { u: 0o700, g: 0o070, o: 0o007, a: 0o777 }
-const MAY: Readonly<Record<string, number>> = { r: 0o444, w: 0o222, x: 0o111 }
+const CLASS_MASKS: Readonly<Record<string, number>> = { u: 0o700, g: 0o070, o: 0o007, a: 0o777 }
+const PERMISSION_MASKS: Readonly<Record<string, number>> = { r: 0o444, w: 0o222, x: 0o111 }
 
 const bitsOf = (letters: string, bits: Readonly<Record<string, number>>): number =>
   [...letters].reduce((all, letter) => all | bits[letter]!, 0)
 
 /** Applies a symbolic mode such as `u+x,go-w` or `=r`. Returns undefined if it is invalid. */
-function changedMode(words: string, mode: number): number | undefined {
-  if (!/^[ugoa]*[-+=][rwx]*(,[ugoa]*[-+=][rwx]*)*$/.test(words)) return undefined
-  return words.split(',').reduce((before, word) => {
-    const [, whose = '', change, may = ''] = /^([ugoa]*)(.)(.*)$/.exec(word)!
-    const mask = bitsOf(whose || 'a', WHOSE)
-    const bits = bitsOf(may, MAY) & mask
+function applySymbolicMode(clauses: string, mode: number): number | undefined {
+  if (!/^[ugoa]*[-+=][rwx]*(,[ugoa]*[-+=][rwx]*)*$/.test(clauses)) return undefined
+  return clauses.split(',').reduce((before, clause) => {
+    const [, classes = '', change, permissionChars = ''] = /^([ugoa]*)(.)(.*)$/.exec(clause)!
+    const mask = bitsOf(classes || 'a', CLASS_MASKS)
+    const bits = bitsOf(permissionChars, PERMISSION_MASKS) & mask
     if (change === '=') return (before & ~mask) | bits
     return change === '+' ? before | bits : before & ~bits
   }, mode)
 }
 
-export const chmod = withArguments(
+export const chmod = commandWithOptions(
   'Change permissions, in octal or as u+x.',
   { flags: 'R' },
   ({ operands: [mode = '', ...names] }, host) =>
-    each(host, names, (path, name) => {
+    forEachOperand(host, names, (path, name) => {
       const stat = host.files.stat(path)
       if (!stat) return `cannot access '${name}': No such file or directory`
       const bits = modeBits(mode, stat.mode)
@@ -246,33 +246,37 @@ export const chmod = withArguments(
     }),
 )
 
-export const basename = withArguments(
+export const basename = commandWithOptions(
   'Print the last component of a path.',
   {},
   ({ operands: [path = '', suffix = ''] }) => {
-    const name = lastPart(path.replace(/\/+$/, ''))
+    const name = baseName(path.replace(/\/+$/, ''))
     return {
       out: `${suffix !== '' && name.endsWith(suffix) && name !== suffix ? name.slice(0, -suffix.length) : name}\n`,
     }
   },
 )
 
-export const dirname = withArguments('Print a path without its last component.', {}, ({ operands: [path = ''] }) => {
-  const at = path.replace(/\/+$/, '').lastIndexOf('/')
-  return { out: `${at < 0 ? '.' : at === 0 ? '/' : path.slice(0, at)}\n` }
-})
+export const dirname = commandWithOptions(
+  'Print a path without its last component.',
+  {},
+  ({ operands: [path = ''] }) => {
+    const at = path.replace(/\/+$/, '').lastIndexOf('/')
+    return { out: `${at < 0 ? '.' : at === 0 ? '/' : path.slice(0, at)}\n` }
+  },
+)
 
-export const tee = afterInput(
+export const tee = bufferedCommand(
   () => true,
   (input, host) => {
-    const args = readArguments(host.argv, { flags: 'a', long: { append: 'a' } })
-    if (typeof args === 'string') return usage(args)
-    const wrote = each(host, args.operands.length > 0 ? args.operands : ['/dev/null'], (path, name) => {
+    const args = parseArguments(host.argv, { flags: 'a', long: { append: 'a' } })
+    if (typeof args === 'string') return usageError(args)
+    const result = forEachOperand(host, args.operands.length > 0 ? args.operands : ['/dev/null'], (path, name) => {
       const old = args.flags.has('a') ? host.files.read(path) : ''
       const failed = path === '/dev/null' ? undefined : host.files.write(path, (isFileFailure(old) ? '' : old) + input)
       return failed && `${name}: ${failed.failure}`
     })
-    return { ...wrote, out: input }
+    return { ...result, out: input }
   },
   'Copy standard input to files and to standard output.',
 ) as Command

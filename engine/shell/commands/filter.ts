@@ -2,12 +2,12 @@
  * A builder for text filters. It parses options, reads the files or stdin, and passes their content to a function that
  * produces the output.
  */
-import { afterInput, type Command, type CommandHost, type Finished } from '../command.ts'
-import { type Arguments, type Grammar, type NamedText, readArguments, readFiles, usage } from './arguments.ts'
+import { bufferedCommand, type Command, type CommandHost, type CommandResult } from '../command.ts'
+import { type Arguments, type NamedText, type OptionSpec, parseArguments, readFiles, usageError } from './arguments.ts'
 
 export interface Filter {
   readonly about: string
-  readonly grammar: Grammar
+  readonly grammar: OptionSpec
   /** How many operands come before the files: 1 for `grep PATTERN`. */
   readonly leading?: number | ((args: Arguments) => number)
   /** Whether the command opens its files itself and never reads stdin. */
@@ -16,14 +16,14 @@ export interface Filter {
   readonly unreadable?: number
   /** Whether to suppress errors about unreadable files. */
   readonly isSilent?: (args: Arguments) => boolean
-  readonly run: (texts: readonly NamedText[], args: Arguments, host: CommandHost) => Finished
+  readonly run: (texts: readonly NamedText[], args: Arguments, host: CommandHost) => CommandResult
 }
 
 const leadingOf = ({ leading = 0 }: Filter, args: Arguments): number =>
   typeof leading === 'number' ? leading : leading(args)
 
 function needsInput(filter: Filter, host: CommandHost): boolean {
-  const args = readArguments(host.argv, filter.grammar)
+  const args = parseArguments(host.argv, filter.grammar)
   if (typeof args === 'string' || isHelp(host) || filter.findsFiles?.(args)) return false
   const files = args.operands.slice(leadingOf(filter, args))
   return args.operands.length >= leadingOf(filter, args) && (files.length === 0 || files.includes('-'))
@@ -32,7 +32,7 @@ function needsInput(filter: Filter, host: CommandHost): boolean {
 const isHelp = (host: CommandHost): boolean => host.argv[1] === '--help'
 
 /** Generates the `--help` text from the option specification. */
-function help(filter: Filter, host: CommandHost): string {
+function formatHelp(filter: Filter, host: CommandHost): string {
   const { flags = '', values = '', long = {} } = filter.grammar
   const name = (letter: string) => Object.keys(long).find((key) => long[key] === letter)
   const row = (letter: string, value: string) => `  -${letter}${value}${name(letter) ? `, --${name(letter)}` : ''}\n`
@@ -41,21 +41,21 @@ function help(filter: Filter, host: CommandHost): string {
   return `Usage: ${host.argv[0]} [OPTION]... [FILE]...\n${filter.about}\n${rows ? `\nOptions:\n${rows}` : ''}`
 }
 
-function run(filter: Filter, input: string, host: CommandHost): Finished {
-  if (isHelp(host)) return { out: help(filter, host) }
-  const args = readArguments(host.argv, filter.grammar)
-  if (typeof args === 'string') return usage(args)
+function run(filter: Filter, input: string, host: CommandHost): CommandResult {
+  if (isHelp(host)) return { out: formatHelp(filter, host) }
+  const args = parseArguments(host.argv, filter.grammar)
+  if (typeof args === 'string') return usageError(args)
   const leading = leadingOf(filter, args)
-  if (args.operands.length < leading) return usage(`${host.argv[0]}: missing operand`)
+  if (args.operands.length < leading) return usageError(`${host.argv[0]}: missing operand`)
   const { texts, err } = readFiles(host, args.operands.slice(leading), input)
-  const done = filter.run(texts, args, host)
-  if (err === '') return done
-  const told = filter.isSilent?.(args) ? '' : err
-  return { ...done, err: told + (done.err ?? ''), code: filter.unreadable ?? (done.code || 1) }
+  const result = filter.run(texts, args, host)
+  if (err === '') return result
+  const readErrors = filter.isSilent?.(args) ? '' : err
+  return { ...result, err: readErrors + (result.err ?? ''), code: filter.unreadable ?? (result.code || 1) }
 }
 
 export const filter = (definition: Filter): Command =>
-  afterInput(
+  bufferedCommand(
     (host) => needsInput(definition, host),
     (input, host) => run(definition, input, host),
     definition.about,

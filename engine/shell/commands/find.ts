@@ -4,11 +4,11 @@
  * Upstream: GNU findutils 4
  * Left out: -prune, -printf, -regex, ownership tests, times other than mtime.
  */
-import { absolutePath, type Command, type CommandHost, type FileStat, isFileFailure, ownKind } from '../command.ts'
+import { absolutePath, type Command, type CommandHost, type FileStat, isFileFailure, lstatKind } from '../command.ts'
 import { matchesPattern } from '../pattern.ts'
 import { joinLines } from './arguments.ts'
 
-interface Found {
+interface Entry {
   readonly path: string
   readonly depth: number
   readonly stat: FileStat
@@ -21,11 +21,11 @@ const namesIn = ({ files }: CommandHost, path: string): readonly string[] => {
   return isFileFailure(names) ? [] : names
 }
 
-function walk(host: CommandHost, path: string, depth: number): Found[] {
+function walk(host: CommandHost, path: string, depth: number): Entry[] {
   const absolute = absolutePath(host.directory, path)
   const stat = host.files.stat(absolute) ?? (absolute === '/' ? ROOT : undefined)
   if (!stat) return []
-  const names = ownKind(stat) === 'directory' ? namesIn(host, absolute) : []
+  const names = lstatKind(stat) === 'directory' ? namesIn(host, absolute) : []
   const below = names.flatMap((name) => walk(host, `${path === '/' ? '' : path}/${name}`, depth + 1))
   return [{ path, depth, stat }, ...below]
 }
@@ -33,9 +33,9 @@ function walk(host: CommandHost, path: string, depth: number): Found[] {
 const nameOf = (path: string): string => path.replace(/\/+$/, '').replace(/^.*\//, '') || path
 
 /** Compares with a numeric argument: `3` is exactly, `+3` more and `-3` less. */
-function isCount(asked: string, value: number): boolean {
-  const count = Math.abs(Number.parseInt(asked, 10))
-  return asked.startsWith('+') ? value > count : asked.startsWith('-') ? value < count : value === count
+function matchesCount(spec: string, value: number): boolean {
+  const count = Math.abs(Number.parseInt(spec, 10))
+  return spec.startsWith('+') ? value > count : spec.startsWith('-') ? value < count : value === count
 }
 
 const UNITS: Readonly<Record<string, number>> = { c: 1, k: 1024, M: 1024 ** 2, G: 1024 ** 3 }
@@ -46,108 +46,111 @@ const KINDS: Readonly<Record<string, string>> = { f: 'file', d: 'directory', l: 
 const [MINUTE, DAY] = [60_000, 86_400_000]
 
 /** Tests that take one argument. */
-const TESTS: Readonly<Record<string, (found: Found, value: string, host: CommandHost) => boolean>> = {
+const TESTS: Readonly<Record<string, (entry: Entry, value: string, host: CommandHost) => boolean>> = {
   '-name': ({ path }, value) => matchesPattern(nameOf(path), value),
   '-iname': ({ path }, value) => matchesPattern(nameOf(path).toLowerCase(), value.toLowerCase()),
   '-path': ({ path }, value) => matchesPattern(path, value),
-  '-type': ({ stat }, value) => KINDS[value] === ownKind(stat),
+  '-type': ({ stat }, value) => KINDS[value] === lstatKind(stat),
   '-maxdepth': ({ depth }, value) => depth <= Number(value),
   '-mindepth': ({ depth }, value) => depth >= Number(value),
-  '-mmin': ({ stat }, value, host) => isCount(value, Math.ceil((host.now() - stat.modified) / MINUTE)),
-  '-mtime': ({ stat }, value, host) => isCount(value, Math.floor((host.now() - stat.modified) / DAY)),
+  '-mmin': ({ stat }, value, host) => matchesCount(value, Math.ceil((host.now() - stat.modified) / MINUTE)),
+  '-mtime': ({ stat }, value, host) => matchesCount(value, Math.floor((host.now() - stat.modified) / DAY)),
   '-newer': ({ stat }, value, host) =>
     stat.modified > (host.files.stat(absolutePath(host.directory, value))?.modified ?? 0),
   '-size': ({ stat }, value) =>
-    isCount(value, Math.ceil((stat.kind === 'directory' ? 8 * BLOCK : stat.size) / (UNITS[value.at(-1)!] ?? BLOCK))),
+    matchesCount(
+      value,
+      Math.ceil((stat.kind === 'directory' ? 8 * BLOCK : stat.size) / (UNITS[value.at(-1)!] ?? BLOCK)),
+    ),
 }
 
 /** The actions collected during the walk. */
-interface Deeds {
+interface Actions {
   readonly printed: string[]
   readonly deleted: string[]
   readonly commands: string[][]
 }
 
-type Expression = (found: Found, deeds: Deeds) => boolean
+type Expression = (entry: Entry, actions: Actions) => boolean
 
 /** Creates the error that the parser throws. */
-const wrong = (text: string): { readonly find: string } => ({ find: text })
+const findError = (text: string): { readonly find: string } => ({ find: text })
 
-interface Reading {
+interface Parser {
   readonly words: string[]
   readonly host: CommandHost
   /** Whether the expression has an action, which disables the implicit -print. */
   isActing: boolean
 }
 
-function readCommand({ words }: Reading): Expression {
-  const end = words.findIndex((word, at) => word === ';' || (word === '+' && words[at - 1] === '{}'))
-  if (end < 0) throw wrong("missing argument to `-exec'")
+function parseExec({ words }: Parser): Expression {
+  const end = words.findIndex((token, at) => token === ';' || (token === '+' && words[at - 1] === '{}'))
+  if (end < 0) throw findError("missing argument to `-exec'")
   const [command, last] = [words.splice(0, end), words.shift()]
-  const together: string[] = command.slice(0, -1)
+  const batch: string[] = command.slice(0, -1)
   return ({ path }, { commands }) => {
-    if (last === ';') commands.push(command.map((word) => word.replaceAll('{}', path)))
+    if (last === ';') commands.push(command.map((token) => token.replaceAll('{}', path)))
     else {
-      if (!commands.includes(together)) commands.push(together)
-      together.push(path)
+      if (!commands.includes(batch)) commands.push(batch)
+      batch.push(path)
     }
     return true
   }
 }
 
-const noted =
-  (list: keyof Pick<Deeds, 'printed' | 'deleted'>): Expression =>
-  ({ path }, deeds) =>
-    deeds[list].push(path) > 0
+const collectInto =
+  (list: keyof Pick<Actions, 'printed' | 'deleted'>): Expression =>
+  ({ path }, actions) =>
+    actions[list].push(path) > 0
 
-function readPrimary(reading: Reading): Expression {
-  const { words, host } = reading
-  const word = words.shift()
-  if (word === undefined) throw wrong('expected an expression')
-  if (word === '!' || word === '-not') {
-    const inner = readPrimary(reading)
-    return (found, deeds) => !inner(found, deeds)
+function parsePrimary(parser: Parser): Expression {
+  const { words, host } = parser
+  const token = words.shift()
+  if (token === undefined) throw findError('expected an expression')
+  if (token === '!' || token === '-not') {
+    const inner = parsePrimary(parser)
+    return (entry, actions) => !inner(entry, actions)
   }
-  if (word === '(') {
-    const inner = readAny(reading)
+  if (token === '(') {
+    const inner = parseOr(parser)
     if (words.shift() !== ')')
-      throw wrong("invalid expression; I was expecting to find a ')' somewhere but did not see one.")
+      throw findError("invalid expression; I was expecting to find a ')' somewhere but did not see one.")
     return inner
   }
-  if (word === '-empty') return ({ path, stat }) => isEmpty(host, absolutePath(host.directory, path), stat)
-  if (['-print', '-delete', '-exec'].includes(word)) {
-    reading.isActing = true
-    return word === '-exec' ? readCommand(reading) : noted(word === '-print' ? 'printed' : 'deleted')
+  if (token === '-empty') return ({ path, stat }) => isEmpty(host, absolutePath(host.directory, path), stat)
+  if (['-print', '-delete', '-exec'].includes(token)) {
+    parser.isActing = true
+    return token === '-exec' ? parseExec(parser) : collectInto(token === '-print' ? 'printed' : 'deleted')
   }
-  const test = TESTS[word]
-  if (!test) throw wrong(`unknown predicate \`${word}'`)
+  const test = TESTS[token]
+  if (!test) throw findError(`unknown predicate \`${token}'`)
   const value = words.shift()
-  if (value === undefined) throw wrong(`missing argument to \`${word}'`)
-  return (found) => test(found, value, host)
+  if (value === undefined) throw findError(`missing argument to \`${token}'`)
+  return (entry) => test(entry, value, host)
 }
 
 const isEmpty = (host: CommandHost, path: string, { kind, size }: FileStat): boolean =>
   kind === 'directory' ? namesIn(host, path).length === 0 : size === 0
 
-function readAll(reading: Reading): Expression {
-  const parts = [readPrimary(reading)]
-  while (reading.words.length > 0 && !/^(-o|-or|\))$/.test(reading.words[0]!)) {
-    if (/^(-a|-and)$/.test(reading.words[0]!)) reading.words.shift()
-    parts.push(readPrimary(reading))
+function parseAnd(parser: Parser): Expression {
+  const parts = [parsePrimary(parser)]
+  while (parser.words.length > 0 && !/^(-o|-or|\))$/.test(parser.words[0]!)) {
+    if (/^(-a|-and)$/.test(parser.words[0]!)) parser.words.shift()
+    parts.push(parsePrimary(parser))
   }
-  return (found, deeds) => parts.every((part) => part(found, deeds))
+  return (entry, actions) => parts.every((part) => part(entry, actions))
 }
 
-function readAny(reading: Reading): Expression {
-  const parts = [readAll(reading)]
-  while (/^(-o|-or)$/.test(reading.words[0] ?? '')) {
-    reading.words.shift()
-    parts.push(readAll(reading))
+function parseOr(parser: Parser): Expression {
+  const parts = [parseAnd(parser)]
+  while (/^(-o|-or)$/.test(parser.words[0] ?? '')) {
+    parser.words.shift()
+    parts.push(parseAnd(parser))
   }
-  return (found, deeds) => parts.some((part) => part(found, deeds))
+  return (entry, actions) => parts.some((part) => part(entry, actions))
 }
 
-const quoted = (word: string): string => `'${word.replaceAll("'", "'\\''")}'`
+const shellQuote = (token: string): string => `'${token.replaceAll("'", "'\\''")}'`
 
 /** Deletes children before their directory. */
 const remove = (host: CommandHost, paths: readonly string[]): readonly string[] =>
@@ -160,17 +163,17 @@ function search(host: CommandHost) {
   const args = host.argv.slice(1)
   const first = args.findIndex((arg) => /^([-!(]|-.*)/.test(arg))
   const paths = args.slice(0, first < 0 ? args.length : first)
-  const reading: Reading = { words: first < 0 ? [] : args.slice(first), host, isActing: false }
-  const expression = reading.words.length > 0 ? readAny(reading) : () => true
-  if (reading.words.length > 0) throw wrong(`paths must precede expression: \`${reading.words[0]}'`)
-  const deeds: Deeds = { printed: [], deleted: [], commands: [] }
+  const parser: Parser = { words: first < 0 ? [] : args.slice(first), host, isActing: false }
+  const expression = parser.words.length > 0 ? parseOr(parser) : () => true
+  if (parser.words.length > 0) throw findError(`paths must precede expression: \`${parser.words[0]}'`)
+  const actions: Actions = { printed: [], deleted: [], commands: [] }
   const missing: string[] = []
   for (const path of paths.length > 0 ? paths : ['.']) {
     const all = walk(host, path, 0)
     if (all.length === 0) missing.push(`find: ‘${path}’: No such file or directory`)
-    for (const found of all) if (expression(found, deeds) && !reading.isActing) deeds.printed.push(found.path)
+    for (const entry of all) if (expression(entry, actions) && !parser.isActing) actions.printed.push(entry.path)
   }
-  return { ...deeds, problems: [...missing, ...remove(host, deeds.deleted)] }
+  return { ...actions, problems: [...missing, ...remove(host, actions.deleted)] }
 }
 
 export const find: Command<number> = {
@@ -181,10 +184,10 @@ export const find: Command<number> = {
     try {
       const { printed, commands, problems } = search(host)
       const [stdout, stderr, code] = [joinLines(printed), joinLines(problems), problems.length > 0 ? 1 : 0]
-      const said = { ...(stdout && { stdout }), ...(stderr && { stderr }) }
-      if (commands.length === 0) return [code, { ...said, exit: code }]
-      const script = commands.map((words) => words.map(quoted).join(' ')).join('; ')
-      return [code, { ...said, runs: { argv: ['sh', '-c', script] } }]
+      const output = { ...(stdout && { stdout }), ...(stderr && { stderr }) }
+      if (commands.length === 0) return [code, { ...output, exit: code }]
+      const script = commands.map((words) => words.map(shellQuote).join(' ')).join('; ')
+      return [code, { ...output, runs: { argv: ['sh', '-c', script] } }]
     } catch (thrown) {
       const { find: problem } = thrown as { readonly find?: string }
       if (problem === undefined) throw thrown

@@ -4,8 +4,8 @@
  * Upstream: GNU grep 3
  * Left out: back-references and `-P` features that JavaScript lacks, `-r` through symlinks, colors, `-z`.
  */
-import { absolutePath, type Command, type CommandHost, type Finished, isFileFailure } from '../command.ts'
-import { type Arguments, type Grammar, joinLines, linesOf, type NamedText, readArguments } from './arguments.ts'
+import { absolutePath, type Command, type CommandHost, type CommandResult, isFileFailure } from '../command.ts'
+import { type Arguments, joinLines, linesOf, type NamedText, type OptionSpec, parseArguments } from './arguments.ts'
 import { filter } from './filter.ts'
 import { streaming } from './streaming.ts'
 
@@ -26,7 +26,7 @@ const CLASSES: Readonly<Record<string, string>> = {
 const ANCHORS = /\\[(|]\^|\[\^?|\\.|\^|\$(?!$|\\[)|])/g
 
 /** Translates a POSIX regular expression to JavaScript. In basic syntax, `\+ \? \| \( \) \{ \}` are the operators. */
-export function regularSource(pattern: string, extended: boolean): string {
+export function toRegExpSource(pattern: string, extended: boolean): string {
   const classes = pattern.replace(/\[:(\w+):\]/g, (whole, name) => CLASSES[name] ?? whole)
   const words = classes.replace(/\\[<>]/g, '\\b')
   if (extended) return words
@@ -36,13 +36,13 @@ export function regularSource(pattern: string, extended: boolean): string {
     .replace(/^\*/, '\\*')
 }
 
-const escaped = (text: string): string => text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&')
+const escapeRegExp = (text: string): string => text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&')
 
 function patternOf({ flags, values, operands }: Arguments): RegExp | string {
   const lines = (values.e ?? operands[0] ?? '').split('\n')
   const source = lines
     .map((line) => (flags.has('P') ? line.replace(/^(.*)\\K/s, '(?<=$1)') : line))
-    .map((line) => (flags.has('F') ? escaped(line) : regularSource(line, flags.has('E') || flags.has('P'))))
+    .map((line) => (flags.has('F') ? escapeRegExp(line) : toRegExpSource(line, flags.has('E') || flags.has('P'))))
     .map((line) => (flags.has('w') ? `\\b(?:${line})\\b` : flags.has('x') ? `^(?:${line})$` : line))
     .join('|')
   try {
@@ -59,7 +59,7 @@ interface Hit {
 }
 
 /** Matching lines with their `-A`, `-B` and `-C` context; undefined marks a gap. */
-function around(lines: readonly Hit[], before: number, after: number): (Hit | undefined)[] {
+function withContext(lines: readonly Hit[], before: number, after: number): (Hit | undefined)[] {
   const shown: (Hit | undefined)[] = []
   let last = -1
   for (const [index, { hit }] of lines.entries()) {
@@ -81,7 +81,7 @@ function showLines(hits: readonly Hit[], name: string, pattern: RegExp, args: Ar
     return hits
       .filter(({ hit }) => hit)
       .flatMap((hit) => (hit.line.match(pattern) ?? []).map((found) => prefix(hit, ':') + found))
-  const lines = around(hits, Number(values.B ?? values.C ?? 0), Number(values.A ?? values.C ?? 0))
+  const lines = withContext(hits, Number(values.B ?? values.C ?? 0), Number(values.A ?? values.C ?? 0))
   return lines.map((hit) => (hit ? prefix(hit, hit.hit ? ':' : '-') + hit.line : '--'))
 }
 
@@ -94,10 +94,10 @@ function searchText(
   const { flags, values } = args
   const matches = (line: string) => line.search(pattern) >= 0
   const all = linesOf(text.text).map((line, at) => ({ line, number: at + 1, hit: matches(line) !== flags.has('v') }))
-  const most = Number(values.m ?? Number.POSITIVE_INFINITY)
+  const maxCount = Number(values.m ?? Number.POSITIVE_INFINITY)
   let seen = 0
-  const hits = all.map((hit) => (hit.hit && ++seen > most ? { ...hit, hit: false } : hit))
-  const count = Math.min(seen, most)
+  const hits = all.map((hit) => (hit.hit && ++seen > maxCount ? { ...hit, hit: false } : hit))
+  const count = Math.min(seen, maxCount)
   const found = count > 0
   if (flags.has('q')) return { lines: [], found }
   if (flags.has('c')) return { lines: [`${name ? `${name}:` : ''}${count}`], found }
@@ -109,26 +109,27 @@ function searchText(
 const isRecursive = ({ flags }: Arguments): boolean => flags.has('r') || flags.has('R')
 
 /** Reads all files under a path, for `-r`. */
-function below(host: CommandHost, path: string): NamedText[] {
+function readRecursively(host: CommandHost, path: string): NamedText[] {
   const absolute = absolutePath(host.directory, path)
   const names = host.files.list(absolute)
-  if (!isFileFailure(names)) return names.flatMap((name) => below(host, path === '' ? name : `${path}/${name}`))
+  if (!isFileFailure(names))
+    return names.flatMap((name) => readRecursively(host, path === '' ? name : `${path}/${name}`))
   const text = host.files.read(absolute)
   return isFileFailure(text) ? [] : [{ name: path, text }]
 }
 
-function search(texts: readonly NamedText[], args: Arguments, host: CommandHost): Finished {
+function search(texts: readonly NamedText[], args: Arguments, host: CommandHost): CommandResult {
   const pattern = patternOf(args)
   if (typeof pattern === 'string') return { err: `${pattern}\n`, code: 2 }
   const recursive = isRecursive(args)
   const paths = args.operands.slice(args.values.e === undefined ? 1 : 0)
-  const all = recursive ? (paths.length > 0 ? paths : ['']).flatMap((path) => below(host, path)) : texts
-  const named = (args.flags.has('H') || all.length > 1 || recursive) && !args.flags.has('h')
-  const results = all.map((text) => searchText(text, named ? text.name : '', pattern, args))
+  const all = recursive ? (paths.length > 0 ? paths : ['']).flatMap((path) => readRecursively(host, path)) : texts
+  const showsNames = (args.flags.has('H') || all.length > 1 || recursive) && !args.flags.has('h')
+  const results = all.map((text) => searchText(text, showsNames ? text.name : '', pattern, args))
   return { out: joinLines(results.flatMap(({ lines }) => lines)), code: results.some(({ found }) => found) ? 0 : 1 }
 }
 
-const GRAMMAR: Grammar = {
+const GRAMMAR: OptionSpec = {
   flags: 'ivnclLoqwxEFPrRhHs',
   values: 'eABCm',
   lines: 'e',
@@ -163,28 +164,28 @@ const GREP = filter({
   run: search,
 })
 
-const given = ({ argv }: CommandHost): Arguments => {
-  const args = readArguments(argv, GRAMMAR)
+const parsedArgs = ({ argv }: CommandHost): Arguments => {
+  const args = parseArguments(argv, GRAMMAR)
   return typeof args === 'string' ? { flags: new Set(), values: {}, operands: [] } : args
 }
 
 export const grep = streaming(GREP, {
   /** Line numbers, counts and context need the whole input. */
   isLineByLine: (host) => {
-    const { flags, values } = given(host)
+    const { flags, values } = parsedArgs(host)
     return !/[nclLq]/.test([...flags].join('')) && !/[ABCm]/.test(Object.keys(values).join(''))
   },
   hasEnough: (host, _text, end) => {
-    const { flags, values } = given(host)
-    const isOne = flags.has('q') || flags.has('l')
-    if (!isOne && values.m === undefined) return false
+    const { flags, values } = parsedArgs(host)
+    const stopsAtFirstMatch = flags.has('q') || flags.has('l')
+    if (!stopsAtFirstMatch && values.m === undefined) return false
     const { exit, stdout = '' } = end()
-    return exit === 0 && (isOne || stdout.split('\n').length > Number(values.m))
+    return exit === 0 && (stopsAtFirstMatch || stdout.split('\n').length > Number(values.m))
   },
 })
 
 /** A variant of grep with an implied option. */
-const always = (option: string): Command => ({
+const withOption = (option: string): Command => ({
   ...grep,
   run: (state, input, host) => {
     const [name = '', ...rest] = host.argv
@@ -192,5 +193,5 @@ const always = (option: string): Command => ({
   },
 })
 
-export const egrep = always('-E')
-export const fgrep = always('-F')
+export const egrep = withOption('-E')
+export const fgrep = withOption('-F')

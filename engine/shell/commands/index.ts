@@ -13,12 +13,12 @@ import { jq } from './jq/jq.ts'
 import { ln, mktemp, readlink, realpath, stat } from './paths.ts'
 import { sed } from './sed/sed.ts'
 import { sudo } from './sudo.ts'
-import { SUMS } from './sums.ts'
+import { CHECKSUM_COMMANDS } from './sums.ts'
 import { cat, column, cut, head, less, nl, paste, rev, sort, tac, tail, tr, uniq, wc } from './text.ts'
-import { date, env, printenv, seq, sleep, timed, timeout, watch, xargs, yes } from './time.ts'
+import { date, env, printenv, seq, sleep, timeCommand, timeout, watch, xargs, yes } from './time.ts'
 
 export const COMMANDS: Readonly<Record<string, Command>> = {
-  ...SUMS,
+  ...CHECKSUM_COMMANDS,
   awk,
   base64,
   basename,
@@ -67,7 +67,7 @@ export const COMMANDS: Readonly<Record<string, Command>> = {
   tac,
   tail,
   tee,
-  time: timed,
+  time: timeCommand,
   timeout,
   touch,
   tr,

@@ -7,46 +7,48 @@
 import { EPOCH } from '../../std/time.ts'
 import {
   absolutePath,
-  atOnce,
   type CommandHost,
+  type CommandResult,
   type FileStat,
-  type Finished,
   isFileFailure,
-  ownKind,
+  lstatKind,
+  simpleCommand,
 } from '../command.ts'
-import { joinLines, readArguments, usage } from './arguments.ts'
-import { each, KIND_LETTERS, lastPart, pathIn, permissions, withArguments } from './files.ts'
-import { dateText } from './time.ts'
+import { joinLines, parseArguments, usageError } from './arguments.ts'
+import { baseName, commandWithOptions, forEachOperand, formatPermissions, pathIn, TYPE_CHARS } from './files.ts'
+import { strftime } from './time.ts'
 
 const linkAt = ({ files }: CommandHost, path: string): string | undefined => files.stat(path)?.target
 
 /** More symlinks than this indicate a loop. */
-const MOST_LINKS = 40
+const MAX_SYMLINKS = 40
 
 /** Resolves all symlinks in a path. */
 function realPath(host: CommandHost, path: string, links = 0): string | undefined {
-  let [at, left] = ['', path.split('/').filter(Boolean)]
-  while (left.length > 0) {
-    const next = `${at}/${left[0]}`
-    left = left.slice(1)
+  let [at, remaining] = ['', path.split('/').filter(Boolean)]
+  while (remaining.length > 0) {
+    const next = `${at}/${remaining[0]}`
+    remaining = remaining.slice(1)
     const target = linkAt(host, next)
     if (target === undefined) at = next
-    else if (links > MOST_LINKS) return undefined
-    else return realPath(host, [absolutePath(at || '/', target), ...left].join('/'), links + 1)
+    else if (links > MAX_SYMLINKS) return undefined
+    else return realPath(host, [absolutePath(at || '/', target), ...remaining].join('/'), links + 1)
   }
   return at || '/'
 }
 
-const pathsFound = (found: readonly (string | undefined)[]): Finished => ({
+const pathsFound = (found: readonly (string | undefined)[]): CommandResult => ({
   out: joinLines(found.filter((path) => path !== undefined)),
   code: found.includes(undefined) ? 1 : 0,
 })
 
-export const realpath = withArguments('Print the resolved absolute path.', { flags: 'emsqz' }, ({ operands }, host) =>
-  pathsFound(operands.map((name) => realPath(host, pathIn(host, name)))),
+export const realpath = commandWithOptions(
+  'Print the resolved absolute path.',
+  { flags: 'emsqz' },
+  ({ operands }, host) => pathsFound(operands.map((name) => realPath(host, pathIn(host, name)))),
 )
 
-export const readlink = withArguments(
+export const readlink = commandWithOptions(
   'Print the target of a symlink; -f resolves all symlinks.',
   { flags: 'fenmqsv' },
   ({ operands, flags }, host) => {
@@ -55,14 +57,15 @@ export const readlink = withArguments(
   },
 )
 
-export const ln = withArguments(
+export const ln = commandWithOptions(
   'Create links: ln -s TARGET NAME; -f replaces an existing file.',
   { flags: 'sfnTv', long: { symbolic: 's', force: 'f' } },
   ({ operands, flags }, host) => {
     const { files } = host
-    const [target = '', name = lastPart(target)] = operands
-    const given = pathIn(host, name)
-    const path = files.stat(given)?.kind === 'directory' && !flags.has('n') ? `${given}/${lastPart(target)}` : given
+    const [target = '', name = baseName(target)] = operands
+    const namePath = pathIn(host, name)
+    const path =
+      files.stat(namePath)?.kind === 'directory' && !flags.has('n') ? `${namePath}/${baseName(target)}` : namePath
     if (files.stat(path) && !flags.has('f'))
       return { err: `ln: failed to create symbolic link '${name}': File exists\n`, code: 1 }
     if (files.stat(path)) files.remove(path)
@@ -78,19 +81,21 @@ export const ln = withArguments(
   },
 )
 
-const LETTERS = 'abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789'
+const NAME_CHARS = 'abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789'
 
 /** Replaces the trailing Xs with random characters. */
-const drawn = (template: string, { draw, now }: CommandHost): string =>
+const fillTemplate = (template: string, { draw, now }: CommandHost): string =>
   template.replace(/X+$/, (marks) =>
-    [...marks].map((_mark, at) => LETTERS[Math.floor(draw('mktemp', template, now(), at) * LETTERS.length)]).join(''),
+    [...marks]
+      .map((_mark, at) => NAME_CHARS[Math.floor(draw('mktemp', template, now(), at) * NAME_CHARS.length)])
+      .join(''),
   )
 
-export const mktemp = withArguments(
+export const mktemp = commandWithOptions(
   'Create a temporary file; -d creates a directory, -u only prints a name.',
   { flags: 'duqt', values: 'p' },
   ({ operands: [template = '/tmp/tmp.XXXXXXXXXX'], flags, values }, host) => {
-    const path = pathIn(host, drawn(values.p ? `${values.p}/${template.replace(/^.*\//, '')}` : template, host))
+    const path = pathIn(host, fillTemplate(values.p ? `${values.p}/${template.replace(/^.*\//, '')}` : template, host))
     const make = flags.has('d') ? host.files.makeDirectory(path) : host.files.write(path, '')
     const failed = flags.has('u') ? undefined : make
     const kind = flags.has('d') ? 'directory' : 'file'
@@ -104,20 +109,20 @@ const KIND_NAMES = { file: 'regular file', directory: 'directory', link: 'symbol
 
 const modeDigits = ({ mode }: FileStat): string => (mode & 0o7777).toString(8)
 
-const modeText = (found: FileStat): string => KIND_LETTERS[ownKind(found)] + permissions(found.mode)
+const modeText = (found: FileStat): string => TYPE_CHARS[lstatKind(found)] + formatPermissions(found.mode)
 
 const ownersOf = ({ owner = 'root root' }: FileStat): readonly string[] => {
   const [user = 'root', group = user] = owner.split(/\s+/)
   return [user, group]
 }
 
-const timeText = ({ modified }: FileStat): string => dateText(modified, '%Y-%m-%d %H:%M:%S.000000000 +0000')
+const timeText = ({ modified }: FileStat): string => strftime(modified, '%Y-%m-%d %H:%M:%S.000000000 +0000')
 
 /** The format specifiers of `stat -c`. */
 const FIELDS: Readonly<Record<string, (stat: FileStat, name: string) => string | number>> = {
   a: modeDigits,
   A: modeText,
-  F: (found) => (ownKind(found) === 'file' && found.size === 0 ? 'regular empty file' : KIND_NAMES[ownKind(found)]),
+  F: (found) => (lstatKind(found) === 'file' && found.size === 0 ? 'regular empty file' : KIND_NAMES[lstatKind(found)]),
   g: (stat) => (ownersOf(stat)[1] === 'root' ? 0 : 1000),
   G: (stat) => ownersOf(stat)[1]!,
   n: (_stat, name) => name,
@@ -128,23 +133,23 @@ const FIELDS: Readonly<Record<string, (stat: FileStat, name: string) => string |
   Y: ({ modified }) => Math.floor((EPOCH + modified) / 1000),
 }
 
-const WHOLE = `  File: %n
+const DEFAULT_FORMAT = `  File: %n
   Size: %s        %F
 Access: (0%a/%A)  Uid: ( %U)   Gid: ( %G)
 Modify: %y`
 
-function statOf(host: CommandHost): Finished {
-  const args = readArguments(host.argv, { flags: 'L', values: 'c', long: { format: 'c', printf: 'c' } })
-  if (typeof args === 'string') return usage(args)
+function runStat(host: CommandHost): CommandResult {
+  const args = parseArguments(host.argv, { flags: 'L', values: 'c', long: { format: 'c', printf: 'c' } })
+  if (typeof args === 'string') return usageError(args)
   let out = ''
-  const done = each(host, args.operands, (path, name) => {
+  const done = forEachOperand(host, args.operands, (path, name) => {
     const found = host.files.stat(path)
     if (!found) return `cannot statx '${name}': No such file or directory`
-    const fill = (all: string, letter: string) => String(FIELDS[letter]?.(found, name) ?? all)
-    out += `${(args.values.c ?? WHOLE).replaceAll(/%(\w)/g, fill)}\n`
+    const fill = (all: string, specifier: string) => String(FIELDS[specifier]?.(found, name) ?? all)
+    out += `${(args.values.c ?? DEFAULT_FORMAT).replaceAll(/%(\w)/g, fill)}\n`
     return undefined
   })
   return { ...done, out }
 }
 
-export const stat = atOnce(statOf, 'Print file metadata: stat -c FORMAT FILE.')
+export const stat = simpleCommand(runStat, 'Print file metadata: stat -c FORMAT FILE.')

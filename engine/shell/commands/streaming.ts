@@ -4,14 +4,14 @@
  */
 import type { Command, CommandHost, CommandOutput } from '../command.ts'
 
-interface Reading {
+interface StreamState {
   /** The input that has not been processed yet. */
   readonly text: string
   /** The exit code so far. */
   readonly code?: number
 }
 
-export interface Streaming {
+export interface StreamingOptions {
   /** Whether each line can be processed independently. */
   readonly isLineByLine?: (host: CommandHost) => boolean
   /** Whether more input would not change the result. `end` returns the result for the input so far. */
@@ -21,31 +21,31 @@ export interface Streaming {
 const NEVER = (): boolean => false
 
 /** Keeps the lowest exit code, so that one matching line means success. */
-const better = (one: number | undefined, other: number): number => Math.min(one ?? other, other)
+const bestCode = (previous: number | undefined, current: number): number => Math.min(previous ?? current, current)
 
 /** Adds streaming to a command that buffers all of its input. */
-export function streaming(command: Command, { isLineByLine = NEVER, hasEnough = NEVER }: Streaming): Command {
+export function streaming(command: Command, { isLineByLine = NEVER, hasEnough = NEVER }: StreamingOptions): Command {
   const endWith = (text: string, host: CommandHost): CommandOutput =>
     command.run(text, { type: 'input', text: '', end: true }, host)[1]
-  const atEnd = ({ text, code }: Reading, host: CommandHost): CommandOutput => {
+  const atEnd = ({ text, code }: StreamState, host: CommandHost): CommandOutput => {
     if (text === '' && code !== undefined) return { exit: code }
     const output = endWith(text, host)
-    return output.exit === undefined ? output : { ...output, exit: better(code, output.exit) }
+    return output.exit === undefined ? output : { ...output, exit: bestCode(code, output.exit) }
   }
   return {
     ...command,
     run: (state, input, host) => {
       if (input.type !== 'input') return command.run(undefined, input, host)
-      const { text: before = '', code } = (state || {}) as Partial<Reading>
+      const { text: before = '', code } = (state || {}) as Partial<StreamState>
       const text = before + input.text
-      const reading = code === undefined ? { text } : { text, code }
-      if (input.end || hasEnough(host, text, () => endWith(text, host))) return [null, atEnd(reading, host)]
-      const whole = isLineByLine(host) ? text.lastIndexOf('\n') + 1 : 0
-      if (whole === 0) return [reading, { reads: true }]
-      const { exit = 0, ...said } = endWith(text.slice(0, whole), host)
+      const pending = code === undefined ? { text } : { text, code }
+      if (input.end || hasEnough(host, text, () => endWith(text, host))) return [null, atEnd(pending, host)]
+      const completeLength = isLineByLine(host) ? text.lastIndexOf('\n') + 1 : 0
+      if (completeLength === 0) return [pending, { reads: true }]
+      const { exit = 0, ...output } = endWith(text.slice(0, completeLength), host)
       return [
-        { text: text.slice(whole), code: better(code, exit) },
-        { ...said, reads: true },
+        { text: text.slice(completeLength), code: bestCode(code, exit) },
+        { ...output, reads: true },
       ]
     },
   }

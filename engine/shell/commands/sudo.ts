@@ -3,19 +3,19 @@
  *
  * Left out: `-u` has no effect; root shells (`-i`, `-s`).
  */
-import { handingOver } from '../command.ts'
+import { wrapperCommand } from '../command.ts'
 
 /** Options that take a value. */
-const TAKING_VALUES = /^(-[ugCDhpRTU]|--(user|group|host|prompt))$/
+const VALUE_OPTIONS = /^(-[ugCDhpRTU]|--(user|group|host|prompt))$/
 
-function givenTo(argv: readonly string[]): readonly string[] {
-  const words = argv.slice(1)
-  while (words[0]?.startsWith('-')) if (TAKING_VALUES.test(words.shift()!)) words.shift()
-  return words
+function commandOf(argv: readonly string[]): readonly string[] {
+  const args = argv.slice(1)
+  while (args[0]?.startsWith('-')) if (VALUE_OPTIONS.test(args.shift()!)) args.shift()
+  return args
 }
 
-export const sudo = handingOver(({ argv }) => {
-  const words = givenTo(argv)
-  if (words.length === 0) return { exit: 0 }
-  return { runs: { argv: words[0]!.includes('=') ? ['env', ...words] : words } }
+export const sudo = wrapperCommand(({ argv }) => {
+  const args = commandOf(argv)
+  if (args.length === 0) return { exit: 0 }
+  return { runs: { argv: args[0]!.includes('=') ? ['env', ...args] : args } }
 }, 'Run a command; privileges do not change.')

@@ -5,9 +5,9 @@
  * Left out: locale-aware sorting; forms of `head -c` and `tail -c` other than a plain count.
  */
 import { byteLength } from '../../std/byte-length.ts'
-import { restOf } from '../../std/rest-of.ts'
-import { absolutePath, type Command, type CommandHost, type Finished, isFileFailure } from '../command.ts'
-import { type Grammar, joinLines, linesOf, type NamedText, readArguments } from './arguments.ts'
+import { copySuffix } from '../../std/rest-of.ts'
+import { absolutePath, type Command, type CommandHost, type CommandResult, isFileFailure } from '../command.ts'
+import { joinLines, linesOf, type NamedText, type OptionSpec, parseArguments } from './arguments.ts'
 import { type Filter, filter } from './filter.ts'
 import { streaming } from './streaming.ts'
 
@@ -26,7 +26,7 @@ const perFile = (texts: readonly NamedText[], quiet: boolean, show: (text: strin
     .join('')
 
 /** `head -5` is `head -n 5`, `tail +5` is `tail -n +5`. */
-const withCount = (argv: readonly string[]): string[] =>
+const normalizeCount = (argv: readonly string[]): string[] =>
   argv.flatMap((arg, index) => {
     if (index === 0 || /^-[nc]$/.test(argv[index - 1]!)) return [arg]
     if (/^-\d+$/.test(arg)) return ['-n', arg.slice(1)]
@@ -36,12 +36,12 @@ const withCount = (argv: readonly string[]): string[] =>
 /** Splits into lines and keeps the newlines. */
 const wholeLines = (text: string): readonly string[] => text.match(/[^\n]*\n|[^\n]+$/g) ?? []
 
-const counted = (command: Command): Command => ({
+const withCountShorthand = (command: Command): Command => ({
   ...command,
-  run: (state, input, host) => command.run(state, input, { ...host, argv: withCount(host.argv) }),
+  run: (state, input, host) => command.run(state, input, { ...host, argv: normalizeCount(host.argv) }),
 })
 
-const HEAD: Grammar = { flags: 'qv', values: 'nc', long: { lines: 'n', bytes: 'c', quiet: 'q' } }
+const HEAD: OptionSpec = { flags: 'qv', values: 'nc', long: { lines: 'n', bytes: 'c', quiet: 'q' } }
 
 const firstLines = filter({
   about: 'Print the first 10 lines of each FILE; -n sets the count.',
@@ -58,15 +58,15 @@ const firstLines = filter({
 })
 
 /** Whether `head` has enough input. A negative count needs all of it. */
-const isFull = ({ argv }: CommandHost, text: string): boolean => {
-  const args = readArguments(argv, HEAD)
+const headHasEnough = ({ argv }: CommandHost, text: string): boolean => {
+  const args = parseArguments(argv, HEAD)
   if (typeof args === 'string') return true
   const { n = '10', c } = args.values
   if ((c ?? n).startsWith('-')) return false
   return c === undefined ? text.split('\n').length > Number(n) : text.length >= Number(c)
 }
 
-export const head = counted(streaming(firstLines, { hasEnough: isFull }))
+export const head = withCountShorthand(streaming(firstLines, { hasEnough: headHasEnough }))
 
 const lastLines = (text: string, count: string): string =>
   wholeLines(text)
@@ -83,44 +83,48 @@ const TAIL: Filter = {
   }),
 }
 
-const endOfFiles = filter(TAIL)
+const tailOnce = filter(TAIL)
 
-const LOOK_AGAIN = 1000
+const POLL_INTERVAL = 1000
 const NEVER = 1e12
 /** /dev/null never grows, so the common `tail -f /dev/null` is not polled. */
-const EMPTY = '/dev/null'
+const DEV_NULL = '/dev/null'
 
 /** Reads what was appended to each file. `lengths` holds the offsets already printed. */
-function grown(host: CommandHost, lengths: readonly number[], names: readonly string[]): readonly [number[], string] {
+function readAppended(
+  host: CommandHost,
+  lengths: readonly number[],
+  names: readonly string[],
+): readonly [number[], string] {
   let out = ''
   const now = names.map((name, at) => {
     const text = host.files.read(absolutePath(host.directory, name))
     if (isFileFailure(text)) return 0
-    out += restOf(text, text.length < lengths[at]! ? 0 : (lengths[at] ?? 0))
+    out += copySuffix(text, text.length < lengths[at]! ? 0 : (lengths[at] ?? 0))
     return text.length
   })
   return [now, out]
 }
 
 /** With -f, tail keeps running and prints appended data. */
-const following: Command = {
-  ...endOfFiles,
+const tailFollow: Command = {
+  ...tailOnce,
   run: (state, input, host) => {
-    const args = readArguments(host.argv, TAIL.grammar)
+    const args = parseArguments(host.argv, TAIL.grammar)
     const follows = typeof args !== 'string' && (args.flags.has('f') || args.flags.has('F')) && args.operands.length > 0
-    if (!follows || input.type === 'signal') return endOfFiles.run(state, input, host)
-    const wakeAt = host.now() + (args.operands.every((name) => name === EMPTY) ? NEVER : LOOK_AGAIN)
+    if (!follows || input.type === 'signal') return tailOnce.run(state, input, host)
+    const wakeAt = host.now() + (args.operands.every((name) => name === DEV_NULL) ? NEVER : POLL_INTERVAL)
     if (input.type !== 'woke') {
-      const [, { stdout, stderr }] = endOfFiles.run(undefined, input, host)
-      const [lengths] = grown(host, [], args.operands)
+      const [, { stdout, stderr }] = tailOnce.run(undefined, input, host)
+      const [lengths] = readAppended(host, [], args.operands)
       return [lengths, { ...(stdout && { stdout }), ...(stderr && { stderr }), wakeAt }]
     }
-    const [lengths, stdout] = grown(host, state as readonly number[], args.operands)
+    const [lengths, stdout] = readAppended(host, state as readonly number[], args.operands)
     return [lengths, { stdout, wakeAt }]
   },
 }
 
-export const tail = counted(following)
+export const tail = withCountShorthand(tailFollow)
 
 /** `less` does not page, because the terminal has its own scrollback. */
 export const less = filter({
@@ -167,8 +171,8 @@ export const wc = filter({
   about: 'Count lines, words and bytes.',
   grammar: { flags: 'lwcmL', long: { lines: 'l', words: 'w', bytes: 'c', chars: 'm', 'max-line-length': 'L' } },
   run: (texts, { flags, operands }) => {
-    const asked = flags.size === 0 ? new Set(['l', 'w', 'c']) : flags
-    const kinds = (['l', 'w', 'm', 'c', 'L'] as const).filter((kind) => asked.has(kind))
+    const selected = flags.size === 0 ? new Set(['l', 'w', 'c']) : flags
+    const kinds = (['l', 'w', 'm', 'c', 'L'] as const).filter((kind) => selected.has(kind))
     const rows = texts.map(({ name, text }) => ({ name, counts: kinds.map((kind) => COUNTS[kind](text)) }))
     const total = {
       name: 'total',
@@ -235,7 +239,7 @@ function compareBy(flags: string, left: string, right: string): number {
 }
 
 /** `sort -c`: reports the first line that is out of order. */
-function disorder({ name, text }: NamedText, compare: (a: string, b: string) => number): Finished {
+function checkSorted({ name, text }: NamedText, compare: (a: string, b: string) => number): CommandResult {
   const lines = linesOf(text)
   const at = lines.findIndex((line, index) => index > 0 && compare(lines[index - 1]!, line) > 0)
   return at < 0 ? {} : { err: `sort: ${name}:${at + 1}: disorder: ${lines[at]}\n`, code: 1 }
@@ -267,15 +271,15 @@ export const sort = filter({
             .slice(key.from - 1, key.to)
             .join(values.t ?? ' ')
         : line
-    const how = key?.flags || global
+    const orderFlags = key?.flags || global
     const last =
       flags.has('s') || flags.has('u')
         ? () => 0
         : (a: string, b: string) => compareBy(global.replace(/[^r]/g, ''), a, b)
-    const compare = (a: string, b: string) => compareBy(how, part(a), part(b)) || last(a, b)
-    if (flags.has('c')) return disorder(texts[0]!, compare)
+    const compare = (a: string, b: string) => compareBy(orderFlags, part(a), part(b)) || last(a, b)
+    if (flags.has('c')) return checkSorted(texts[0]!, compare)
     const sorted = allLines(texts).toSorted(compare)
-    const same = (a: string, b: string | undefined) => b !== undefined && compareBy(how, part(a), part(b)) === 0
+    const same = (a: string, b: string | undefined) => b !== undefined && compareBy(orderFlags, part(a), part(b)) === 0
     return { out: joinLines(flags.has('u') ? sorted.filter((line, at) => !same(line, sorted[at - 1])) : sorted) }
   },
 })
@@ -291,9 +295,11 @@ export const uniq = filter({
       if (last && same(last.line, line)) last.count++
       else runs.push({ line, count: 1 })
     }
-    const kept = runs.filter(({ count }) => (!flags.has('d') || count > 1) && (!flags.has('u') || count === 1))
+    const selectedRuns = runs.filter(({ count }) => (!flags.has('d') || count > 1) && (!flags.has('u') || count === 1))
     return {
-      out: joinLines(kept.map(({ line, count }) => (flags.has('c') ? `${String(count).padStart(7)} ${line}` : line))),
+      out: joinLines(
+        selectedRuns.map(({ line, count }) => (flags.has('c') ? `${String(count).padStart(7)} ${line}` : line)),
+      ),
     }
   },
 })
@@ -334,12 +340,14 @@ export const cut = streaming(
           code: 1,
         }
       const isListed = positions(list)
-      const wanted = (position: number) => isListed(position) !== flags.has('C')
+      const isSelected = (position: number) => isListed(position) !== flags.has('C')
       const delimiter = values.d ?? '\t'
       const pick = (line: string) => {
-        if (values.f === undefined) return [...line].filter((_letter, at) => wanted(at + 1)).join('')
+        if (values.f === undefined) return [...line].filter((_letter, at) => isSelected(at + 1)).join('')
         const fields = line.split(delimiter)
-        return fields.length === 1 ? line : fields.filter((_field, at) => wanted(at + 1)).join(values.o ?? delimiter)
+        return fields.length === 1
+          ? line
+          : fields.filter((_field, at) => isSelected(at + 1)).join(values.o ?? delimiter)
       }
       const lines = allLines(texts).filter((line) => !flags.has('s') || line.includes(delimiter))
       return { out: joinLines(lines.map(pick)) }
@@ -357,7 +365,7 @@ const CLASSES: Readonly<Record<string, string>> = {
 }
 
 /** Expands a set such as `a-z`, `[:upper:]` or `\n` to its characters. */
-function lettersOf(set: string): string[] {
+function expandSet(set: string): string[] {
   const plain = set
     .replace(
       /\[:(\w+):\]/g,
@@ -366,32 +374,32 @@ function lettersOf(set: string): string[] {
         (name === 'alpha' ? CLASSES.upper! + CLASSES.lower! : CLASSES.upper! + CLASSES.lower! + CLASSES.digit!),
     )
     .replace(/\\([0-7]{1,3})/g, (_whole, digits) => String.fromCharCode(Number.parseInt(digits, 8)))
-    .replace(/\\([nrt\\])/g, (_whole, letter) => ({ n: '\n', r: '\r', t: '\t', '\\': '\\' })[letter as 'n'])
-  const letters: string[] = []
+    .replace(/\\([nrt\\])/g, (_whole, char) => ({ n: '\n', r: '\r', t: '\t', '\\': '\\' })[char as 'n'])
+  const chars: string[] = []
   for (let i = 0; i < plain.length; i++) {
-    if (plain[i + 1] !== '-' || i + 2 >= plain.length) letters.push(plain[i]!)
+    if (plain[i + 1] !== '-' || i + 2 >= plain.length) chars.push(plain[i]!)
     else {
       for (let code = plain.charCodeAt(i); code <= plain.charCodeAt(i + 2); code++)
-        letters.push(String.fromCharCode(code))
+        chars.push(String.fromCharCode(code))
       i += 2
     }
   }
-  return letters
+  return chars
 }
 
 const translate = (text: string, flags: ReadonlySet<string>, first: string, second: string | undefined): string => {
-  const from = lettersOf(first)
-  const to = second === undefined ? [] : lettersOf(second)
-  const inSet = (letter: string) => from.includes(letter) !== flags.has('c')
-  const changed = [...text].flatMap((letter) => {
-    if (!inSet(letter)) return [letter]
+  const from = expandSet(first)
+  const to = second === undefined ? [] : expandSet(second)
+  const inSet = (char: string) => from.includes(char) !== flags.has('c')
+  const changed = [...text].flatMap((char) => {
+    if (!inSet(char)) return [char]
     if (flags.has('d')) return []
-    if (to.length === 0) return [letter]
-    return [flags.has('c') ? to.at(-1)! : to[Math.min(from.indexOf(letter), to.length - 1)]!]
+    if (to.length === 0) return [char]
+    return [flags.has('c') ? to.at(-1)! : to[Math.min(from.indexOf(char), to.length - 1)]!]
   })
   if (!flags.has('s')) return changed.join('')
   const squeezed = new Set(to.length > 0 ? to : from)
-  return changed.filter((letter, at) => letter !== changed[at - 1] || !squeezed.has(letter)).join('')
+  return changed.filter((char, at) => char !== changed[at - 1] || !squeezed.has(char)).join('')
 }
 
 /** tr reads only stdin; its operands are sets. */
@@ -442,7 +450,7 @@ export const column = filter({
 })
 
 /** Shows tabs as `^I` and line ends as `$`. */
-const seen = (line: string, ends: boolean, tabs: boolean): string =>
+const showInvisibles = (line: string, ends: boolean, tabs: boolean): string =>
   (tabs ? line.replaceAll('\t', '^I') : line) + (ends ? '$' : '')
 
 export const cat = filter({
@@ -466,7 +474,7 @@ export const cat = filter({
     const isNumbered = (line: string) => (has('b') ? line !== '' : has('n'))
     const lines = linesOf(allText(texts)).filter((line, at, all) => !has('s') || line !== '' || all[at - 1] !== '')
     const shown = lines.map(
-      (line) => (isNumbered(line) ? `${String(++number).padStart(6)}\t` : '') + seen(line, ends, tabs),
+      (line) => (isNumbered(line) ? `${String(++number).padStart(6)}\t` : '') + showInvisibles(line, ends, tabs),
     )
     const isOpen = !allText(texts).endsWith('\n')
     return { out: isOpen ? joinLines(shown).replace(/\$?\n$/, '') : joinLines(shown) }

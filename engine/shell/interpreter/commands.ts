@@ -2,16 +2,16 @@
 import { evaluate } from '../arithmetic.ts'
 import { withElement, withList } from '../arrays.ts'
 import { type Expansion, expandPattern, expandText, expandWords, substitutionsIn } from '../expand.ts'
-import { MAIN, type Task } from '../state.ts'
+import { MAIN_TASK, type Task } from '../state.ts'
 import type { Assignment, Node, Word } from '../syntax.ts'
-import { testWords, wordsTested } from '../test-words.ts'
-import type { Work } from './context.ts'
+import { evaluateConditional, wordsTested } from '../test-words.ts'
+import type { Interpreter } from './context.ts'
 import { endTask } from './exit.ts'
 import { startCommand } from './lookup.ts'
-import { complain, write } from './pipes.ts'
-import { redirected, wordsOf } from './redirects.ts'
+import { printError, write } from './pipes.ts'
+import { applyRedirects, wordsOf } from './redirects.ts'
 import { type Advance, abandon, scriptFrame, spawn } from './tasks.ts'
-import { expansionFor, setVariable, substituted } from './variables.ts'
+import { expansionFor, runSubstitutions, setVariable } from './variables.ts'
 
 const wordsAssigned = ({ index = [], value, list = [] }: Assignment): readonly Word[] => [index, value, ...list]
 
@@ -34,7 +34,7 @@ const wordsNeeded = (node: Node): readonly Word[] => {
 
 /** `[[ a && "$(b)" ]]` short-circuits, so b runs only if it is needed. */
 const wordsOfNode =
-  (work: Work, task: Task, node: Node) =>
+  (work: Interpreter, task: Task, node: Node) =>
   (outputs: readonly string[]): readonly Word[] =>
     node.is === 'test' && substitutionsIn(node.words).length > 0
       ? [...wordsTested(node.words, expansionFor(work, task, outputs)), ...wordsOf(node.redirects)]
@@ -43,21 +43,21 @@ const wordsOfNode =
 export const advanceNode: Advance<'node'> = (work, task, frame) => {
   const { child } = frame
   try {
-    const outputs = substituted(work, task, frame, wordsOfNode(work, task, frame.node))
+    const outputs = runSubstitutions(work, task, frame, wordsOfNode(work, task, frame.node))
     // Starting the next substitution counts as progress, so that its task is scheduled.
     if (!outputs) return frame.child !== child
     startNode(work, task, frame.node, expansionFor(work, task, outputs))
   } catch (thrown) {
     const { expansion } = thrown as { expansion?: string }
     if (expansion === undefined) throw thrown
-    complain(work, task, expansion)
-    if (work.host.interactive && task.id === MAIN) abandon(work, task, 1)
+    printError(work, task, expansion)
+    if (work.host.interactive && task.id === MAIN_TASK) abandon(work, task, 1)
     else endTask(work, task, 1)
   }
   return true
 }
 
-function startNode(work: Work, task: Task, node: Node, expansion: Expansion): void {
+function startNode(work: Interpreter, task: Task, node: Node, expansion: Expansion): void {
   if (node.is === 'simple') return startSimple(work, task, node, expansion)
   task.frames.pop()
   if (node.is === 'function') {
@@ -65,31 +65,32 @@ function startNode(work: Work, task: Task, node: Node, expansion: Expansion): vo
     task.scope.lastCode = 0
     return
   }
-  const start = compound(task, node, expansion, work)
-  const channels = redirected(work, task, node.redirects, expansion)
-  if (typeof channels === 'string') return void refuse(work, task, channels)
+  const start = prepareCompound(task, node, expansion, work)
+  const channels = applyRedirects(work, task, node.redirects, expansion)
+  if (typeof channels === 'string') return void failWithError(work, task, channels)
   if (node.redirects.length > 0) task.frames.push({ is: 'restore', channels: task.channels })
   task.channels = channels
   start()
 }
 
 /** Quotes a word for display. */
-const shown = (word: string): string => (/^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`)
+const quoteForTrace = (word: string): string =>
+  /^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`
 
 /** Prints the `set -x` trace, with one more `+` for each level of substitution. */
-function trace(work: Work, task: Task, text: string): void {
+function trace(work: Interpreter, task: Task, text: string): void {
   if (task.scope.options.xtrace) write(work, task, 2, `${'+'.repeat(1 + (task.scope.depth ?? 0))} ${text}\n`)
 }
 
-function refuse(work: Work, task: Task, text: string): void {
-  complain(work, task, text)
+function failWithError(work: Interpreter, task: Task, text: string): void {
+  printError(work, task, text)
   task.scope.lastCode = 1
 }
 
 type Compound = Exclude<Node, { is: 'simple' | 'function' }>
 
 /** Expands the words of a compound command and returns a function that starts it. */
-function compound(task: Task, node: Compound, expansion: Expansion, work: Work): () => void {
+function prepareCompound(task: Task, node: Compound, expansion: Expansion, work: Interpreter): () => void {
   switch (node.is) {
     case 'group':
       return () => void task.frames.push(scriptFrame(node.body))
@@ -109,7 +110,7 @@ function compound(task: Task, node: Compound, expansion: Expansion, work: Work):
       return () => startCase(task, node, subject, expansion)
     }
     case 'test': {
-      const { holds, asked, groups } = testWords(node.words, expansion)
+      const { holds, asked, groups } = evaluateConditional(node.words, expansion)
       for (const question of asked) trace(work, task, `[[ ${question} ]]`)
       return () => {
         if (groups) task.scope.variables = withList(task.scope.variables, 'BASH_REMATCH', groups)
@@ -138,7 +139,7 @@ function startCase(task: Task, node: Extract<Node, { is: 'case' }>, subject: str
  * Expands an assignment and returns a function that applies it, so that the rest of the command still sees the old
  * value.
  */
-function assigned(task: Task, one: Assignment, expansion: Expansion): readonly [string, string, () => void] {
+function prepareAssignment(task: Task, one: Assignment, expansion: Expansion): readonly [string, string, () => void] {
   const { name, adds, index, list } = one
   const { scope } = task
   const key = index && expansion.keyOf(name, expandText(index, expansion))
@@ -157,14 +158,14 @@ function assigned(task: Task, one: Assignment, expansion: Expansion): readonly [
   return [name, text, assign]
 }
 
-function startSimple(work: Work, task: Task, node: Extract<Node, { is: 'simple' }>, expansion: Expansion): void {
-  const assignments = node.assignments.map((one) => assigned(task, one, expansion))
+function startSimple(work: Interpreter, task: Task, node: Extract<Node, { is: 'simple' }>, expansion: Expansion): void {
+  const assignments = node.assignments.map((one) => prepareAssignment(task, one, expansion))
   const argv = expandWords(node.words, expansion)
-  const channels = redirected(work, task, node.redirects, expansion)
+  const channels = applyRedirects(work, task, node.redirects, expansion)
   task.frames.pop()
-  if (typeof channels === 'string') return refuse(work, task, channels)
-  for (const [name, value] of assignments) trace(work, task, `${name}=${shown(value)}`)
-  if (argv.length > 0) trace(work, task, argv.map(shown).join(' '))
+  if (typeof channels === 'string') return failWithError(work, task, channels)
+  for (const [name, value] of assignments) trace(work, task, `${name}=${quoteForTrace(value)}`)
+  if (argv.length > 0) trace(work, task, argv.map(quoteForTrace).join(' '))
   if (argv.length === 0) {
     for (const [, , assign] of assignments) assign()
     if (substitutionsIn(wordsNeeded(node)).length === 0) task.scope.lastCode = 0

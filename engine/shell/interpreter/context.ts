@@ -12,7 +12,7 @@ export interface ShellHost {
   readonly command: (name: string) => Command | undefined
   readonly commandNames: () => readonly string[]
   /** Returns a hint to print when a command is not found. */
-  readonly insteadOf?: (name: string) => string | undefined
+  readonly hintFor?: (name: string) => string | undefined
   /** The "command not found" message of a shell other than bash. */
   readonly notFound?: (name: string) => string | undefined
   /** Whether `echo` interprets escapes without `-e`, as in dash. */
@@ -53,10 +53,10 @@ export interface ShellOutput {
 }
 
 /** The mutable working copy of a shell during one `resume` call. */
-export interface Work {
+export interface Interpreter {
   /** Builtins such as `exec` start commands, and commands include builtins, so this is passed instead of imported. */
   readonly startCommand: (
-    work: Work,
+    work: Interpreter,
     task: Task,
     argv: readonly string[],
     assignments: Readonly<Record<string, string>>,

@@ -1,6 +1,6 @@
 /** Advances lists, pipelines, conditionals, loops and function calls by one step. */
-import { type Channel, type Frame, MAIN, type Task } from '../state.ts'
-import type { Work } from './context.ts'
+import { type Channel, type Frame, MAIN_TASK, type Task } from '../state.ts'
+import type { Interpreter } from './context.ts'
 import { failFast } from './exit.ts'
 import { inputOf, write } from './pipes.ts'
 import { type Advance, isRunning, jobsOf, nodeFrame, popWith, scriptFrame, spawn } from './tasks.ts'
@@ -28,11 +28,12 @@ function endScript(task: Task): boolean {
   return true
 }
 
-function startJob(work: Work, task: Task, frame: Extract<Frame, { is: 'script' }>): boolean {
+function startJob(work: Interpreter, task: Task, frame: Extract<Frame, { is: 'script' }>): boolean {
   const item = frame.script[frame.item]!
   const channels = { ...task.channels, 0: { to: 'nothing' } as const }
   const job = spawn(work, task, [scriptFrame([{ ...item, background: false }])], channels, item.text)
-  if (work.host.interactive && task.id === MAIN) write(work, task, 2, `[${jobsOf(work).length}] ${1000 + job.id}\n`)
+  if (work.host.interactive && task.id === MAIN_TASK)
+    write(work, task, 2, `[${jobsOf(work).length}] ${1000 + job.id}\n`)
   task.scope.lastCode = 0
   frame.item++
   frame.pipeline = 0
@@ -57,7 +58,7 @@ function pipelineCode(task: Task, children: readonly Task[]): number {
   return (failed ?? children.at(-1)!).code!
 }
 
-function startPipeline(work: Work, task: Task, frame: Extract<Frame, { is: 'pipeline' }>): boolean {
+function startPipeline(work: Interpreter, task: Task, frame: Extract<Frame, { is: 'pipeline' }>): boolean {
   const { commands } = frame.pipeline
   if (commands.length === 1) {
     frame.children = []

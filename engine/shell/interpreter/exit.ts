@@ -1,16 +1,16 @@
 /** Ends a task, and runs its EXIT trap. */
 import { runText } from '../run-text.ts'
-import { MAIN, type Task } from '../state.ts'
-import type { Work } from './context.ts'
+import { MAIN_TASK, type Task } from '../state.ts'
+import type { Interpreter } from './context.ts'
 
 /** `set -e`: exits the task if a command fails outside a condition or an `&&`/`||` list. */
-export function failFast(work: Work, task: Task): boolean {
-  if (!task.scope.options.errexit || isAskedAbout(task)) return true
+export function failFast(work: Interpreter, task: Task): boolean {
+  if (!task.scope.options.errexit || isInCondition(task)) return true
   endTask(work, task, task.scope.lastCode)
   return true
 }
 
-const isAskedAbout = (task: Task): boolean =>
+const isInCondition = (task: Task): boolean =>
   task.frames.some((frame) => {
     if (frame.is === 'if' || frame.is === 'while') return frame.condition
     if (frame.is !== 'script') return false
@@ -19,16 +19,16 @@ const isAskedAbout = (task: Task): boolean =>
   })
 
 /** Ends a task after running its EXIT trap. The main task stays alive so that an interactive shell can continue. */
-export function endTask(work: Work, task: Task, code: number): void {
+export function endTask(work: Interpreter, task: Task, code: number): void {
   task.frames = []
   task.scope.lastCode = code
-  if (saysGoodbye(work, task)) return
-  if (task.id !== MAIN) task.code = code
-  else exited(work, code)
+  if (runExitTrap(work, task)) return
+  if (task.id !== MAIN_TASK) task.code = code
+  else recordExit(work, code)
 }
 
 /** Starts the EXIT trap if it is set and has not run. */
-export function saysGoodbye(work: Work, task: Task): boolean {
+export function runExitTrap(work: Interpreter, task: Task): boolean {
   const trap = task.scope.traps.EXIT
   if (!trap) return false
   const code = task.scope.lastCode
@@ -38,9 +38,9 @@ export function saysGoodbye(work: Work, task: Task): boolean {
   return true
 }
 
-const exited = (work: Work, code: number): void => {
+const recordExit = (work: Interpreter, code: number): void => {
   exits.set(work, code)
 }
 
 /** The exit codes of shells that called `exit` during the current `resume`. */
-export const exits = new WeakMap<Work, number>()
+export const exits = new WeakMap<Interpreter, number>()

@@ -1,7 +1,7 @@
 /** Reading from and writing to file descriptors: pipes, files and the terminal. */
 import { isFileFailure } from '../command.ts'
 import type { Channel, Channels, Task } from '../state.ts'
-import type { Work } from './context.ts'
+import type { Interpreter } from './context.ts'
 import { isRunning } from './tasks.ts'
 
 const channelsHeld = (task: Task): readonly Channels[] => [
@@ -16,14 +16,14 @@ const holds = (task: Task, pipe: number, writing: boolean): boolean =>
     ),
   )
 
-export const hasWriter = (work: Work, pipe: number): boolean =>
+export const hasWriter = (work: Interpreter, pipe: number): boolean =>
   [...work.tasks.values()].some((task) => isRunning(task) && holds(task, pipe, true))
 
-export const hasReader = (work: Work, pipe: number): boolean =>
+export const hasReader = (work: Interpreter, pipe: number): boolean =>
   [...work.tasks.values()].some((task) => isRunning(task) && holds(task, pipe, false))
 
 /** Writes to a task's file descriptor. Returns false on a broken pipe. */
-export function write(work: Work, task: Task, descriptor: number, text: string): boolean {
+export function write(work: Interpreter, task: Task, descriptor: number, text: string): boolean {
   if (text === '') return true
   const channel = task.channels[descriptor] ?? { to: 'nothing' }
   if (channel.to === 'terminal') work.printed.push({ stream: channel.stream, text })
@@ -39,22 +39,22 @@ export const FIRST_CAPTURE = 1_000_000
 
 export const isCapture = (pipe: number): boolean => pipe >= FIRST_CAPTURE
 
-function appendFile(work: Work, path: string, text: string): void {
+function appendFile(work: Interpreter, path: string, text: string): void {
   const old = work.host.files.read(path)
   work.host.files.write(path, (isFileFailure(old) ? '' : old) + text)
 }
 
-export const complain = (work: Work, task: Task, text: string): void =>
+export const printError = (work: Interpreter, task: Task, text: string): void =>
   void write(work, task, 2, `${work.name}: ${text}\n`)
 
-export function textPipe(work: Work, text: string): Channel {
+export function textPipe(work: Interpreter, text: string): Channel {
   const pipe = work.nextId++
   work.pipes.set(pipe, text)
   return { to: 'pipe', pipe }
 }
 
 /** Returns a task's pending input, whether it is at EOF, and a function that puts back the unread rest. */
-export function inputOf(work: Work, task: Task): { text: string; end: boolean; leave: (rest: string) => void } {
+export function inputOf(work: Interpreter, task: Task): { text: string; end: boolean; leave: (rest: string) => void } {
   const channel = task.channels[0] ?? { to: 'nothing' }
   if (channel.to === 'pipe') {
     const leave = (rest: string) => void work.pipes.set(channel.pipe, rest)
@@ -70,7 +70,7 @@ export function inputOf(work: Work, task: Task): { text: string; end: boolean; l
 }
 
 /** Consumes the pending input of a program. Returns undefined if the read would block. */
-export function takeInput(work: Work, task: Task): { text: string; end: boolean } | undefined {
+export function takeInput(work: Interpreter, task: Task): { text: string; end: boolean } | undefined {
   const channel = task.channels[0] ?? { to: 'nothing' }
   if (channel.to === 'pipe') {
     const text = work.pipes.get(channel.pipe) ?? ''

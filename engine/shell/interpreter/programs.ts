@@ -1,21 +1,21 @@
 /** Runs an external program: feeds it input, writes its output and starts its child processes. */
 import type { Command, CommandHost, CommandInput } from '../command.ts'
 import { type Frame, type Task, variablesOf } from '../state.ts'
-import type { Work } from './context.ts'
+import type { Interpreter } from './context.ts'
 import { isThere, startCommand } from './lookup.ts'
 import { FIRST_CAPTURE, isTerminal, takeInput, textPipe, write } from './pipes.ts'
 import { type Advance, endGroup, isRunning, popWith, spawn } from './tasks.ts'
 
 type ProgramFrame = Extract<Frame, { is: 'program' }>
 
-function nextInput(work: Work, task: Task, frame: ProgramFrame): CommandInput | undefined {
+function nextInput(work: Interpreter, task: Task, frame: ProgramFrame): CommandInput | undefined {
   switch (frame.waits) {
     case 'start':
       return { type: 'start' }
     case 'time':
       return work.host.now() >= frame.wakeAt ? { type: 'woke' } : undefined
     case 'child':
-      return endedChild(work, frame) ?? tiredOfChild(work, frame)
+      return endedChild(work, frame) ?? killChildOnTimeout(work, frame)
     case 'input': {
       const taken = takeInput(work, task)
       if (taken) return { type: 'input', ...taken }
@@ -24,7 +24,7 @@ function nextInput(work: Work, task: Task, frame: ProgramFrame): CommandInput | 
   }
 }
 
-function endedChild(work: Work, frame: ProgramFrame): CommandInput | undefined {
+function endedChild(work: Interpreter, frame: ProgramFrame): CommandInput | undefined {
   const child = work.tasks.get(frame.child!)!
   if (isRunning(child)) return undefined
   const output = frame.capture === null ? '' : (work.pipes.get(frame.capture) ?? '')
@@ -34,13 +34,13 @@ function endedChild(work: Work, frame: ProgramFrame): CommandInput | undefined {
 }
 
 /** Kills the child if the parent's timer has expired. */
-function tiredOfChild(work: Work, frame: ProgramFrame): CommandInput | undefined {
+function killChildOnTimeout(work: Interpreter, frame: ProgramFrame): CommandInput | undefined {
   if (frame.wakeAt <= 0 || work.host.now() < frame.wakeAt) return undefined
   endGroup(work, frame.child!)
   return { type: 'woke' }
 }
 
-const hostFor = (work: Work, task: Task, frame: ProgramFrame): CommandHost => ({
+const hostFor = (work: Interpreter, task: Task, frame: ProgramFrame): CommandHost => ({
   argv: frame.argv,
   environment: frame.environment,
   directory: task.scope.directory,
@@ -71,7 +71,7 @@ export const advanceProgram: Advance<'program'> = (work, task, frame) => {
   return true
 }
 
-function waitFor(work: Work, task: Task, frame: ProgramFrame, output: ReturnType<Command['run']>[1]): void {
+function waitFor(work: Interpreter, task: Task, frame: ProgramFrame, output: ReturnType<Command['run']>[1]): void {
   frame.wakeAt = output.wakeAt ?? 0
   if (output.runs) return runChild(work, task, frame, output.runs)
   if (output.reads) frame.waits = 'input'
@@ -80,7 +80,7 @@ function waitFor(work: Work, task: Task, frame: ProgramFrame, output: ReturnType
 }
 
 function runChild(
-  work: Work,
+  work: Interpreter,
   task: Task,
   frame: ProgramFrame,
   runs: NonNullable<ReturnType<Command['run']>[1]['runs']>,
@@ -103,7 +103,7 @@ function runChild(
  * Sends SIGINT to a program. Returns its exit code, or undefined if it keeps running, as `kubectl exec -it` does when
  * it forwards Ctrl-C.
  */
-export function interruptProgram(work: Work, task: Task, frame: ProgramFrame): number | undefined {
+export function interruptProgram(work: Interpreter, task: Task, frame: ProgramFrame): number | undefined {
   const command = work.host.command(frame.name)!
   const [state, output] = command.run(frame.state, { type: 'signal', signal: 'SIGINT' }, hostFor(work, task, frame))
   write(work, task, 1, output.stdout ?? '')

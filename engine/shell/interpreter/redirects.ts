@@ -3,12 +3,12 @@ import { absolutePath, type FileFailure, isFileFailure } from '../command.ts'
 import { type Expansion, expandText } from '../expand.ts'
 import type { Channel, Channels, Task } from '../state.ts'
 import type { Redirect, Word } from '../syntax.ts'
-import type { Work } from './context.ts'
+import type { Interpreter } from './context.ts'
 import { textPipe } from './pipes.ts'
 
 export const wordsOf = (redirects: readonly Redirect[]): readonly Word[] => redirects.map(({ target }) => target)
 
-function opened(work: Work, task: Task, redirect: Redirect, target: string): Channel | string {
+function openRedirect(work: Interpreter, task: Task, redirect: Redirect, target: string): Channel | string {
   const path = absolutePath(task.scope.directory, target)
   if (redirect.kind === '<<') return textPipe(work, target)
   if (redirect.kind === '<<<') return textPipe(work, `${target}\n`)
@@ -19,15 +19,15 @@ function opened(work: Work, task: Task, redirect: Redirect, target: string): Cha
   return redirect.kind === '<' ? openForReading(work, path, target) : openForWriting(work, path, target, redirect.kind)
 }
 
-const notOpened = ({ host }: Work, target: string, { failure }: FileFailure, mode: 'read' | 'write'): string =>
+const notOpened = ({ host }: Interpreter, target: string, { failure }: FileFailure, mode: 'read' | 'write'): string =>
   host.notOpened?.(target, failure, mode) ?? `${target}: ${failure}`
 
-function openForReading(work: Work, path: string, target: string): Channel | string {
+function openForReading(work: Interpreter, path: string, target: string): Channel | string {
   const text = work.host.files.read(path)
   return isFileFailure(text) ? notOpened(work, target, text, 'read') : textPipe(work, text)
 }
 
-function openForWriting(work: Work, path: string, target: string, kind: string): Channel | string {
+function openForWriting(work: Interpreter, path: string, target: string, kind: string): Channel | string {
   const { files } = work.host
   const old = kind === '>' || !files.stat(path) ? '' : files.read(path)
   const failed = isFileFailure(old) ? old : files.write(path, old)
@@ -35,8 +35,8 @@ function openForWriting(work: Work, path: string, target: string, kind: string):
 }
 
 /** Applies redirections. Returns the new channels or an error message. */
-export function redirected(
-  work: Work,
+export function applyRedirects(
+  work: Interpreter,
   task: Task,
   redirects: readonly Redirect[],
   expansion: Expansion,
@@ -44,7 +44,7 @@ export function redirected(
   let { channels } = task
   for (const redirect of redirects) {
     const target = expandText(redirect.target, expansion)
-    const channel = opened(work, { ...task, channels }, redirect, target)
+    const channel = openRedirect(work, { ...task, channels }, redirect, target)
     if (typeof channel === 'string') return channel
     channels = { ...channels, [redirect.descriptor]: channel }
   }

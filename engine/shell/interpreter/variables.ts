@@ -4,11 +4,11 @@ import { elementsOf, keyOf, valueOf } from '../arrays.ts'
 import { type Expansion, substitutionsIn } from '../expand.ts'
 import type { Frame, Scope, Task } from '../state.ts'
 import type { Word } from '../syntax.ts'
-import type { Work } from './context.ts'
+import type { Interpreter } from './context.ts'
 import { FIRST_CAPTURE } from './pipes.ts'
 import { isRunning, scriptFrame, spawn } from './tasks.ts'
 
-export function variable(work: Work, task: Task, name: string): string | undefined {
+export function getVariable(work: Interpreter, task: Task, name: string): string | undefined {
   const { scope } = task
   switch (name) {
     case '?':
@@ -32,7 +32,7 @@ export function variable(work: Work, task: Task, name: string): string | undefin
   }
 }
 
-const lastJob = (work: Work): number =>
+const lastJob = (work: Interpreter): number =>
   Math.max(0, ...[...work.tasks.values()].filter((task) => task.job).map(({ id }) => id))
 
 export function setVariable(task: Task, name: string, value: string, exported?: boolean): void {
@@ -42,14 +42,14 @@ export function setVariable(task: Task, name: string, value: string, exported?: 
 }
 
 /** Evaluates an array subscript. */
-function calculated(text: string, get: (name: string) => string | undefined): number {
+function evaluateSubscript(text: string, get: (name: string) => string | undefined): number {
   const value = evaluate(text, { get: (name) => get(name) ?? '', set: () => undefined })
   return typeof value === 'number' ? value : 0
 }
 
-export function expansionFor(work: Work, task: Task, outputs: readonly string[]): Expansion {
+export function expansionFor(work: Interpreter, task: Task, outputs: readonly string[]): Expansion {
   const get = (name: string) => {
-    const value = variable(work, task, name)
+    const value = getVariable(work, task, name)
     if (value === undefined && task.scope.options.nounset) throw { expansion: `${name}: unbound variable` }
     return value
   }
@@ -57,18 +57,18 @@ export function expansionFor(work: Work, task: Task, outputs: readonly string[])
     get,
     set: (name, value) => setVariable(task, name, value),
     elements: (name) => elementsOf(task.scope.variables, name),
-    keyOf: (name, index) => keyOf(task.scope.variables, name, index, (text) => calculated(text, get)),
+    keyOf: (name, index) => keyOf(task.scope.variables, name, index, (text) => evaluateSubscript(text, get)),
     positional: task.scope.positional,
     outputs: [...outputs],
-    filesMade: 0,
+    processSubstitutionCount: 0,
     files: work.host.files,
     directory: task.scope.directory,
   }
 }
 
 /** Runs a frame's command substitutions in order. Returns their outputs once all have exited. */
-export function substituted(
-  work: Work,
+export function runSubstitutions(
+  work: Interpreter,
   task: Task,
   frame: Extract<Frame, { is: 'node' }>,
   wordsFor: (outputs: readonly string[]) => readonly Word[],

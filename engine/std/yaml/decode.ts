@@ -4,7 +4,7 @@
  * Upstream: go.yaml.in/yaml/v2 (decode.go), sigs.k8s.io/yaml (YAMLToJSON)
  */
 import { goFloat } from '../go-value.ts'
-import { isList, isMap, type Tree } from '../tree.ts'
+import { isList, isMap, type JsonValue } from '../tree.ts'
 import { followAlias, isMergeKey, MAX_DEPTH, TOO_DEEP, type YamlNode } from './node.ts'
 import { fail } from './problem.ts'
 import { keyName, resolveScalar } from './resolve.ts'
@@ -44,7 +44,7 @@ function countNode(decoder: Decoder, node: YamlNode): void {
 }
 
 /** Go's `%#v`. */
-function goSyntax(value: Tree): string {
+function goSyntax(value: JsonValue): string {
   if (value === null) return 'interface {}(nil)'
   if (isList(value)) return `[]interface {}{${value.map(goSyntax).join(', ')}}`
   if (!isMap(value)) return typeof value === 'string' ? JSON.stringify(value) : String(value)
@@ -65,21 +65,21 @@ function decodeKey(decoder: Decoder, key: YamlNode): string {
   return keyName(value, target.text)
 }
 
-function setField(map: Record<string, Tree>, name: string, value: Tree): void {
+function setField(map: Record<string, JsonValue>, name: string, value: JsonValue): void {
   if (name !== '__proto__') map[name] = value
   else Object.defineProperty(map, name, { value, enumerable: true, configurable: true, writable: true })
 }
 
 /** The entries that `<<` brings in, in the order to set them: in a list of mappings, the first one wins. */
-function mergedEntries(decoder: Decoder, value: YamlNode): readonly [string, Tree][] {
+function mergedEntries(decoder: Decoder, value: YamlNode): readonly [string, JsonValue][] {
   return (value.kind === 'sequence' ? [...value.children].reverse() : [value]).flatMap((source) => {
     const map = decodeNode(decoder, source)
     return isMap(map) ? Object.entries(map) : fail('map merge requires map or sequence of maps as the value', source)
   })
 }
 
-function decodeMapping(decoder: Decoder, { children }: YamlNode): Tree {
-  const map: Record<string, Tree> = {}
+function decodeMapping(decoder: Decoder, { children }: YamlNode): JsonValue {
+  const map: Record<string, JsonValue> = {}
   const keys = new Map<string, YamlNode>()
   for (let index = 0; index < children.length; index += 2) {
     const key = children[index]!
@@ -99,7 +99,7 @@ function decodeMapping(decoder: Decoder, { children }: YamlNode): Tree {
   return map
 }
 
-function decodeAlias(decoder: Decoder, alias: YamlNode): Tree {
+function decodeAlias(decoder: Decoder, alias: YamlNode): JsonValue {
   if (decoder.openAliases.has(alias)) fail(`anchor '${alias.text}' value contains itself`, alias)
   decoder.openAliases.add(alias)
   const value = decodeNode(decoder, followAlias(alias))
@@ -107,14 +107,14 @@ function decodeAlias(decoder: Decoder, alias: YamlNode): Tree {
   return value
 }
 
-function decodeScalar(decoder: Decoder, node: YamlNode): Tree {
+function decodeScalar(decoder: Decoder, node: YamlNode): JsonValue {
   const value = resolveScalar(node, decoder.keepsWords)
   return typeof value === 'number' && !Number.isFinite(value)
     ? fail(`json: unsupported value: ${goFloat(value)}`, node)
     : value
 }
 
-function decodeNode(decoder: Decoder, node: YamlNode): Tree {
+function decodeNode(decoder: Decoder, node: YamlNode): JsonValue {
   countNode(decoder, node)
   if (node.kind === 'plain' || node.kind === 'string') return decodeScalar(decoder, node)
   if (node.kind === 'alias') return decodeAlias(decoder, node)
@@ -127,7 +127,7 @@ function decodeNode(decoder: Decoder, node: YamlNode): Tree {
 
 export interface Decoded {
   /** The last value of a duplicate key wins. */
-  readonly value: Tree
+  readonly value: JsonValue
   readonly duplicates: readonly DuplicateKey[]
 }
 

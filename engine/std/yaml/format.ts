@@ -6,7 +6,7 @@
  * Left out: keys longer than 128 characters are written like shorter ones.
  */
 import { goFloat, isGoInteger } from '../go-value.ts'
-import { isList, isMap, type Tree, type TreeMap } from '../tree.ts'
+import { isList, isMap, type JsonObject, type JsonValue } from '../tree.ts'
 import { inferScalar } from './resolve.ts'
 
 const LINE_WIDTH = 80
@@ -156,16 +156,16 @@ function textScalar(text: string, place: Place): string {
   return single ? singleQuoted(text, place) : doubleQuoted(text, place)
 }
 
-function scalar(value: Tree, place: Place): string {
+function scalar(value: JsonValue, place: Place): string {
   if (typeof value === 'string') return textScalar(value, place)
   if (typeof value === 'number') return isGoInteger(value) ? String(BigInt(value)) : goFloat(value)
   return String(value)
 }
 
-const isEmpty = (value: Tree): boolean =>
+const isEmpty = (value: JsonValue): boolean =>
   isList(value) ? value.length === 0 : isMap(value) && Object.keys(value).length === 0
 
-const emptyText = (value: Tree): string => (isList(value) ? '[]' : '{}')
+const emptyText = (value: JsonValue): string => (isList(value) ? '[]' : '{}')
 
 export interface YamlStyle {
   /** Keep the order of keys instead of sorting them as go-yaml does. */
@@ -174,7 +174,7 @@ export interface YamlStyle {
   readonly indentsLists?: boolean
 }
 
-function mapLines(map: TreeMap, indent: number, out: string[], style: YamlStyle): void {
+function mapLines(map: JsonObject, indent: number, out: string[], style: YamlStyle): void {
   const keys = style.keepOrder ? Object.keys(map) : Object.keys(map).sort(compareYamlKeys)
   const pad = ' '.repeat(indent)
   for (const key of keys) {
@@ -191,7 +191,7 @@ function mapLines(map: TreeMap, indent: number, out: string[], style: YamlStyle)
   }
 }
 
-function listLines(list: readonly Tree[], indent: number, out: string[], style: YamlStyle): void {
+function listLines(list: readonly JsonValue[], indent: number, out: string[], style: YamlStyle): void {
   const dash = `${' '.repeat(indent)}- `
   for (const value of list) {
     if (isEmpty(value)) out.push(dash + emptyText(value))
@@ -205,7 +205,7 @@ function listLines(list: readonly Tree[], indent: number, out: string[], style: 
 }
 
 /** YAML of a value, as `-o yaml` prints it, ending in a line break. */
-export function formatYaml(value: Tree, style: YamlStyle = {}): string {
+export function formatYaml(value: JsonValue, style: YamlStyle = {}): string {
   const out: string[] = []
   if (isEmpty(value)) out.push(emptyText(value))
   else if (isMap(value)) mapLines(value, 0, out, style)

@@ -119,7 +119,7 @@ export function Checker({ language, examples }: Props) {
     stopChecks()
     setRun(undefined)
   }
-  const choose = (event: Event) => {
+  const selectExample = (event: Event) => {
     const { value } = event.currentTarget as HTMLSelectElement
     stop()
     setResults(undefined)
@@ -130,7 +130,7 @@ export function Checker({ language, examples }: Props) {
       <div class="checker-bar">
         <label>
           {strings.example}{' '}
-          <select onChange={choose}>
+          <select onChange={selectExample}>
             {examples.map(({ name }) => (
               <option key={name}>{name}</option>
             ))}

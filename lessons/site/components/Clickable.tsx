@@ -15,7 +15,7 @@ interface ClickableProps {
 }
 
 export function Clickable({ resource, key_, label, selected, className, children }: ClickableProps) {
-  const choose = () => select({ resource, key: key_ })
+  const handleSelect = () => select({ resource, key: key_ })
   const isSelected = selected?.resource === resource && selected.key === key_
   return (
     // biome-ignore lint/a11y/useSemanticElements: SVG has no button
@@ -24,11 +24,11 @@ export function Clickable({ resource, key_, label, selected, className, children
       tabindex={0}
       aria-pressed={isSelected}
       class={`clickable ${className}${isSelected ? ' selected' : ''}`}
-      onClick={choose}
+      onClick={handleSelect}
       onKeyDown={(event) => {
         if (event.key !== 'Enter' && event.key !== ' ') return
         event.preventDefault()
-        choose()
+        handleSelect()
       }}
     >
       <title>{label}</title>

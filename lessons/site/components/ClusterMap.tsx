@@ -3,11 +3,11 @@ import { useEffect, useMemo, useRef, useState } from 'preact/hooks'
 import { showPane } from '../page/connection.ts'
 import { chipsOf, type Layout, layoutOf } from '../page/map-layout.ts'
 import { wiresOf } from '../page/map-wires.ts'
-import { chosenServices, podsBehind } from '../page/related.ts'
+import { relatedPods, selectedServices } from '../page/related.ts'
 import type { Strings } from '../page/strings.ts'
-import { useScene, useShown } from '../page/use-shown.ts'
-import type { Happening, Scene } from '../worker/scene.ts'
-import { Frame, type Lit } from './Frame.tsx'
+import { useScene, useUiState } from '../page/use-shown.ts'
+import type { ActivityEntry, Scene } from '../worker/scene.ts'
+import { Frame, type MapElementProps } from './Frame.tsx'
 import { ControlPlane, IngressBox, ServiceBox, Workload } from './MapCards.tsx'
 import { Chip, NodeFrame, Plugs, Wires } from './MapNodes.tsx'
 
@@ -15,42 +15,48 @@ function useSize() {
   const element = useRef<HTMLDivElement>(null)
   const [size, setSize] = useState({ width: 640, height: 320 })
   useEffect(() => {
-    const watcher = new ResizeObserver(([entry]) => {
+    const observer = new ResizeObserver(([entry]) => {
       const { width, height } = entry!.contentRect
       if (width > 0) setSize({ width: Math.floor(width), height: Math.floor(height) })
     })
-    watcher.observe(element.current!)
-    return () => watcher.disconnect()
+    observer.observe(element.current!)
+    return () => observer.disconnect()
   }, [])
   return [element, size] as const
 }
 
 /** The writes of the last 1.5 seconds of simulated time. */
-const justNow = ({ happenings }: Scene, now: number): readonly Happening[] =>
+const recentActivity = ({ happenings }: Scene, now: number): readonly ActivityEntry[] =>
   happenings.filter(({ at }) => at > now - 1500)
 
 export function ClusterMap({ words }: { readonly words: Strings }) {
   const [element, { width, height }] = useSize()
   const scene = useScene()
-  const selected = useShown((shown) => shown.selected)
-  const second = useShown((shown) => Math.floor((shown.frame?.now ?? 0) / 500) * 500)
+  const selected = useUiState((shown) => shown.selected)
+  const second = useUiState((shown) => Math.floor((shown.frame?.now ?? 0) / 500) * 500)
   const layout = useMemo(() => scene && layoutOf(scene, width, height), [scene, width, height])
   return (
     <div class="map-pane">
       <div class="map" ref={element}>
         {layout && scene ? (
-          <Picture layout={layout} scene={scene} now={second} words={words} selected={selected} />
+          <MapSvg layout={layout} scene={scene} now={second} words={words} selected={selected} />
         ) : (
           <p class="opening">{words.opening}</p>
         )}
       </div>
-      <LastHappening happening={scene?.happenings.at(-1)} words={words} />
+      <LatestActivity happening={scene?.happenings.at(-1)} words={words} />
     </div>
   )
 }
 
 /** Shows the latest write and its author. Clicking it opens the activity log. */
-function LastHappening({ happening, words }: { readonly happening: Happening | undefined; readonly words: Strings }) {
+function LatestActivity({
+  happening,
+  words,
+}: {
+  readonly happening: ActivityEntry | undefined
+  readonly words: Strings
+}) {
   if (!happening) return null
   return (
     <button type="button" class="last-happening" title={words.log} onClick={() => showPane('log')}>
@@ -59,9 +65,9 @@ function LastHappening({ happening, words }: { readonly happening: Happening | u
   )
 }
 
-type PictureProps = Lit & { readonly layout: Layout; readonly scene: Scene; readonly now: number }
+type PictureProps = MapElementProps & { readonly layout: Layout; readonly scene: Scene; readonly now: number }
 
-function Empty({ layout, scene, words }: PictureProps) {
+function EmptyState({ layout, scene, words }: PictureProps) {
   const isIdle = layout.workloads.length + layout.ingresses.length + layout.services.length + scene.pods.length === 0
   const middle = layout.width / 2
   return (
@@ -80,7 +86,7 @@ function Empty({ layout, scene, words }: PictureProps) {
   )
 }
 
-function Tray({ layout: { tray }, words }: PictureProps) {
+function UnscheduledTray({ layout: { tray }, words }: PictureProps) {
   if (!tray) return null
   return (
     <g>
@@ -92,13 +98,13 @@ function Tray({ layout: { tray }, words }: PictureProps) {
   )
 }
 
-export function Picture(props: PictureProps) {
+export function MapSvg(props: PictureProps) {
   const { layout, scene, now, words, selected } = props
-  const lately = justNow(scene, now)
-  const fresh = new Set(lately.map(({ resource, key }) => `${resource} ${key}`))
-  const related = podsBehind(scene, selected)
+  const recent = recentActivity(scene, now)
+  const fresh = new Set(recent.map(({ resource, key }) => `${resource} ${key}`))
+  const related = relatedPods(scene, selected)
   const wires = wiresOf(layout)
-  const doors = chosenServices(scene, selected)
+  const highlightedServices = selectedServices(scene, selected)
   return (
     // biome-ignore lint/a11y/useSemanticElements: an SVG group of selectable elements
     <svg viewBox={`0 0 ${layout.width} ${layout.height}`} role="group" aria-label={words.map}>
@@ -106,14 +112,14 @@ export function Picture(props: PictureProps) {
         words={words}
         parts={scene.parts}
         box={layout.control}
-        awake={new Set(lately.map(({ who }) => who))}
+        awake={new Set(recent.map(({ who }) => who))}
       />
       {layout.nodes.map((box) => (
         <NodeFrame key={box.node.name} box={box} words={words} selected={selected} />
       ))}
-      <Empty {...props} />
-      <Wires wires={wires} chosen={doors} />
-      <Tray {...props} />
+      <EmptyState {...props} />
+      <Wires wires={wires} chosen={highlightedServices} />
+      <UnscheduledTray {...props} />
       {layout.workloads.map((card) => (
         <Workload key={card.deployment?.key ?? card.rows[0]!.set.key} card={card} words={words} selected={selected} />
       ))}
@@ -133,7 +139,7 @@ export function Picture(props: PictureProps) {
           fresh={fresh.has(`pods ${chip.pod.key}`)}
         />
       ))}
-      <Plugs wires={wires} chosen={doors} />
+      <Plugs wires={wires} chosen={highlightedServices} />
     </svg>
   )
 }

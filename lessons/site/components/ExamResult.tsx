@@ -1,31 +1,31 @@
 /** The exam result: the score by domain and by question, and the reason for each failed task. */
 import { useEffect, useRef } from 'preact/hooks'
-import { sentence } from '../../../engine/check/grading/sentences.ts'
-import { byDomain, inOrder, pointsFor, totalOf } from '../page/exam.ts'
-import type { ExamSentence, Say } from '../page/exam-strings.ts'
+import { formatCheckMessage } from '../../../engine/check/grading/sentences.ts'
+import { pointsFor, scoresByDomain, shuffleQuestions, totalOf } from '../page/exam.ts'
+import type { ExamStringKey, Translate } from '../page/exam-strings.ts'
 import { type Language, STRINGS } from '../page/strings.ts'
 import type { Graded } from '../worker/exercise.ts'
 import type { ExamProps } from './ExamRoom.tsx'
 import { Task } from './ExercisePanel.tsx'
 import type { Question } from './exercise-texts.ts'
 
-const short = (points: number): string => String(Number(points.toFixed(1)))
+const formatPoints = (points: number): string => String(Number(points.toFixed(1)))
 
 interface ResultProps {
   readonly question: Question
   readonly found: Graded | undefined
   readonly language: Language
   readonly practise: () => void
-  readonly say: Say
+  readonly say: Translate
 }
 
 /** Explains a failed task. A task that depends on another refers to it by number. */
 function reasonFor(id: string, { found, question: { prose }, language }: ResultProps): string | undefined {
   const unmet = found?.tasks.find((task) => task.id === id)?.unmet
   if (!unmet) return undefined
-  const place = prose.tasks.findIndex((task) => task.id === unmet.facts.task) + 1
-  const facts = place > 0 ? { ...unmet.facts, task: String(place) } : unmet.facts
-  return sentence(unmet.says, facts, language, prose.says)
+  const taskNumber = prose.tasks.findIndex((task) => task.id === unmet.facts.task) + 1
+  const facts = taskNumber > 0 ? { ...unmet.facts, task: String(taskNumber) } : unmet.facts
+  return formatCheckMessage(unmet.says, facts, language, prose.says)
 }
 
 function QuestionResult(props: ResultProps) {
@@ -35,7 +35,9 @@ function QuestionResult(props: ResultProps) {
     <details class="question-result">
       <summary>
         <span>{prose.title}</span>
-        <b class={found?.done ? 'met' : ''}>{say('part', { got: short(pointsFor(question, found)), of: points })}</b>
+        <b class={found?.done ? 'met' : ''}>
+          {say('part', { got: formatPoints(pointsFor(question, found)), of: points })}
+        </b>
       </summary>
       {!found && <p class="quiet">{say('untouched')}</p>}
       <ol class="tasks">
@@ -61,14 +63,14 @@ function QuestionResult(props: ResultProps) {
 }
 
 export function ExamResult({ exam, run, change, begin, say }: ExamProps) {
-  const scores = byDomain(exam.questions, run)
+  const scores = scoresByDomain(exam.questions, run)
   const points = totalOf(scores)
   const hasPassed = points >= exam.pass
-  const verdict = useRef<HTMLHeadingElement>(null)
-  useEffect(() => verdict.current?.focus({ preventScroll: true }), [])
+  const heading = useRef<HTMLHeadingElement>(null)
+  useEffect(() => heading.current?.focus({ preventScroll: true }), [])
   return (
     <div class="exam-result exercise not-content">
-      <h2 ref={verdict} tabIndex={-1} class={hasPassed ? 'met' : ''}>
+      <h2 ref={heading} tabIndex={-1} class={hasPassed ? 'met' : ''}>
         {say(hasPassed ? 'passed' : 'failed', { points })}
       </h2>
       <p class="quiet">{say('needed', { pass: exam.pass })}</p>
@@ -82,13 +84,13 @@ export function ExamResult({ exam, run, change, begin, say }: ExamProps) {
         <tbody>
           {scores.map(({ domain, got, of }) => (
             <tr key={domain}>
-              <td>{say(domain as ExamSentence)}</td>
-              <td>{say('part', { got: short(got), of })}</td>
+              <td>{say(domain as ExamStringKey)}</td>
+              <td>{say('part', { got: formatPoints(got), of })}</td>
             </tr>
           ))}
         </tbody>
       </table>
-      {inOrder(exam.questions, run.seed).map((question) => (
+      {shuffleQuestions(exam.questions, run.seed).map((question) => (
         <QuestionResult
           key={question.id}
           question={question}

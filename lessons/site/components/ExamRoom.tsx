@@ -4,8 +4,8 @@
  */
 import type { ComponentChildren } from 'preact'
 import { useLayoutEffect, useState } from 'preact/hooks'
-import { type ExamRun, keepRun, keptRun, newRun, stageName } from '../page/exam.ts'
-import { type Say, sayIn } from '../page/exam-strings.ts'
+import { type ExamRun, loadRun, newRun, saveRun, stageName } from '../page/exam.ts'
+import { examTranslator, type Translate } from '../page/exam-strings.ts'
 import { progressIn } from '../page/progress.ts'
 import type { Language } from '../page/strings.ts'
 import { ExamResult } from './ExamResult.tsx'
@@ -29,22 +29,22 @@ export interface ExamProps {
   readonly run: ExamRun
   readonly change: (next: (run: ExamRun) => ExamRun) => void
   readonly begin: () => void
-  readonly say: Say
+  readonly say: Translate
 }
 
 function useRun({ id, questions, minutes }: Exam) {
   const [run, setRun] = useState<ExamRun | undefined>(undefined)
-  useLayoutEffect(() => setRun(keptRun(id, questions)), [])
+  useLayoutEffect(() => setRun(loadRun(id, questions)), [])
   const change = (next: (run: ExamRun) => ExamRun) =>
     setRun((before) => {
       const after = next(before!)
-      keepRun(id, after)
+      saveRun(id, after)
       return after
     })
   return { run, change, begin: () => change((before) => newRun(questions, (before?.seed ?? 0) + 1, minutes)) }
 }
 
-function Before({ exam, begin, say }: Omit<ExamProps, 'run' | 'change'>) {
+function ExamIntro({ exam, begin, say }: Omit<ExamProps, 'run' | 'change'>) {
   const [points, setPoints] = useState(0)
   useLayoutEffect(() => setPoints(progressIn(exam.id).points ?? 0), [])
   return (
@@ -85,14 +85,14 @@ function Practice({ exam, run, change, say }: ExamProps) {
 
 export function ExamRoom({ exam, children }: { readonly exam: Exam; readonly children?: ComponentChildren }) {
   const { run, change, begin } = useRun(exam)
-  const say = sayIn(exam.language)
+  const say = examTranslator(exam.language)
   if (!run)
     return (
       <>
         {children}
-        <Before exam={exam} begin={begin} say={say} />
+        <ExamIntro exam={exam} begin={begin} say={say} />
       </>
     )
-  const Part = run.practised !== undefined ? Practice : run.over ? ExamResult : ExamSitting
-  return <Part exam={exam} run={run} change={change} begin={begin} say={say} />
+  const Screen = run.practised !== undefined ? Practice : run.over ? ExamResult : ExamSitting
+  return <Screen exam={exam} run={run} change={change} begin={begin} say={say} />
 }

@@ -3,23 +3,23 @@
  * until the end.
  */
 import { useEffect, useRef, useState } from 'preact/hooks'
-import { ask, current, showPane, subscribe } from '../page/connection.ts'
+import { getState, queryWorker, showPane, subscribe } from '../page/connection.ts'
 import {
-  byDomain,
   type ExamRun,
-  goOn,
-  inOrder,
+  formatTime,
   isPaused,
   isTouched,
-  leftOf,
   openQuestion,
   pause,
-  timeText,
+  remainingTime,
+  resume,
+  scoresByDomain,
+  shuffleQuestions,
   toggleFlag,
   totalOf,
 } from '../page/exam.ts'
-import type { Say } from '../page/exam-strings.ts'
-import { noteProgress, progressIn } from '../page/progress.ts'
+import type { Translate } from '../page/exam-strings.ts'
+import { progressIn, saveProgress } from '../page/progress.ts'
 import { STRINGS } from '../page/strings.ts'
 import type { Graded } from '../worker/exercise.ts'
 import { type Exam, type ExamProps, QuestionStage } from './ExamRoom.tsx'
@@ -27,30 +27,30 @@ import { Task } from './ExercisePanel.tsx'
 import type { Question } from './exercise-texts.ts'
 
 /** Resolves when the cluster has loaded or failed to load. */
-const opened = (): Promise<void> =>
-  new Promise((settle) => {
-    const look = () => {
-      if (current().opening) return
+const whenClusterLoaded = (): Promise<void> =>
+  new Promise((resolve) => {
+    const check = () => {
+      if (getState().opening) return
       stop()
-      settle()
+      resolve()
     }
-    const stop = subscribe(look)
-    look()
+    const stop = subscribe(check)
+    check()
   })
 
 /** Grades the open question. Keeps the previous result if the cluster crashed or never loaded. */
-async function gradeOpen({ open, found }: ExamRun, isReloaded: boolean): Promise<Graded | undefined> {
-  if (isReloaded) await opened()
-  const { frame, crashed } = current()
+async function gradeOpenQuestion({ open, found }: ExamRun, isReloaded: boolean): Promise<Graded | undefined> {
+  if (isReloaded) await whenClusterLoaded()
+  const { frame, crashed } = getState()
   if (!frame || crashed !== undefined) return found[open]
-  return frame.undoable ? ask({ asks: 'grade', exercise: open }).catch(() => found[open]) : undefined
+  return frame.undoable ? queryWorker({ asks: 'grade', exercise: open }).catch(() => found[open]) : undefined
 }
 
-function noteResult({ id, pass, questions }: Exam, run: ExamRun): void {
-  const points = totalOf(byDomain(questions, run))
+function saveResult({ id, pass, questions }: Exam, run: ExamRun): void {
+  const points = totalOf(scoresByDomain(questions, run))
   const before = progressIn(id)
   const met = questions.filter((question) => run.found[question.id]?.done).map((question) => question.id)
-  noteProgress(id, {
+  saveProgress(id, {
     done: before.done || points >= pass,
     met: [...new Set([...before.met, ...met])],
     points: Math.max(points, before.points ?? 0),
@@ -58,16 +58,16 @@ function noteResult({ id, pass, questions }: Exam, run: ExamRun): void {
 }
 
 /** Grades the open question before leaving it. The controls are disabled meanwhile. */
-function useLeaving({ exam, run, change }: ExamProps) {
+function useLeaveQuestion({ exam, run, change }: ExamProps) {
   const [isLeaving, setLeaving] = useState(false)
   const isReloaded = useRef(!isPaused(run) && isTouched(run.open))
   const leave = async (next: (run: ExamRun) => ExamRun) => {
     setLeaving(true)
-    const found = isPaused(run) ? run.found[run.open] : await gradeOpen(run, isReloaded.current)
+    const found = isPaused(run) ? run.found[run.open] : await gradeOpenQuestion(run, isReloaded.current)
     isReloaded.current = false
     change((now) => {
       const after = next({ ...now, found: { ...now.found, [run.open]: found } })
-      if (after.over) noteResult(exam, after)
+      if (after.over) saveResult(exam, after)
       return after
     })
     setLeaving(false)
@@ -77,25 +77,25 @@ function useLeaving({ exam, run, change }: ExamProps) {
 
 /** The remaining time. The exam ends at zero, but not while a question is being graded. */
 function useClock(run: ExamRun, isLeaving: boolean, end: () => void): number {
-  const [left, setLeft] = useState(() => leftOf(run))
+  const [remaining, setRemaining] = useState(() => remainingTime(run))
   useEffect(() => {
-    const look = () => setLeft(leftOf(run))
-    look()
+    const check = () => setRemaining(remainingTime(run))
+    check()
     if (isPaused(run)) return
-    const ticking = setInterval(look, 500)
-    return () => clearInterval(ticking)
+    const timer = setInterval(check, 500)
+    return () => clearInterval(timer)
   }, [run.until])
   useEffect(() => {
-    if (left === 0 && !isLeaving) end()
-  }, [left === 0, isLeaving])
-  return left
+    if (remaining === 0 && !isLeaving) end()
+  }, [remaining === 0, isLeaving])
+  return remaining
 }
 
-const TOLD_MINUTES: readonly number[] = [60, 30, 10, 5, 1]
+const ANNOUNCED_MINUTES: readonly number[] = [60, 30, 10, 5, 1]
 
 /** Screen readers announce the time only at certain minutes. */
-function Clock({ left, say }: { readonly left: number; readonly say: Say }) {
-  const minutes = Math.ceil(left / 60_000)
+function Clock({ left: remaining, say }: { readonly left: number; readonly say: Translate }) {
+  const minutes = Math.ceil(remaining / 60_000)
   return (
     <>
       <span
@@ -104,10 +104,10 @@ function Clock({ left, say }: { readonly left: number; readonly say: Say }) {
         aria-live="off"
         aria-label={say('timeLeft')}
       >
-        {timeText(left)}
+        {formatTime(remaining)}
       </span>
       <span class="visually-hidden" role="status">
-        {TOLD_MINUTES.includes(minutes) ? say('minutesLeft', { minutes }) : ''}
+        {ANNOUNCED_MINUTES.includes(minutes) ? say('minutesLeft', { minutes }) : ''}
       </span>
     </>
   )
@@ -119,12 +119,12 @@ interface EndProps {
   readonly left: number
   readonly end: () => void
   readonly disabled: boolean
-  readonly say: Say
+  readonly say: Translate
 }
 
-function End({ run, questions, left, end, disabled, say }: EndProps) {
+function EndExamButton({ run, questions, left: remaining, end, disabled, say }: EndProps) {
   const dialog = useRef<HTMLDialogElement>(null)
-  const facts = { time: timeText(left), unseen: questions - run.seen.length, flagged: run.flagged.length }
+  const facts = { time: formatTime(remaining), unseen: questions - run.seen.length, flagged: run.flagged.length }
   return (
     <>
       <button type="button" disabled={disabled} onClick={() => dialog.current?.showModal()}>
@@ -149,7 +149,7 @@ interface ListProps {
   readonly run: ExamRun
   readonly go: (id: string) => void
   readonly disabled: boolean
-  readonly say: Say
+  readonly say: Translate
 }
 
 function QuestionList({ questions, run, go, disabled, say }: ListProps) {
@@ -183,7 +183,17 @@ function QuestionList({ questions, run, go, disabled, say }: ListProps) {
 }
 
 /** The question's tasks and answer fields. The title takes focus, so screen readers announce it. */
-function QuestionText({ question, place, exam, say }: { question: Question; place: number; exam: Exam; say: Say }) {
+function QuestionText({
+  question,
+  place,
+  exam,
+  say,
+}: {
+  question: Question
+  place: number
+  exam: Exam
+  say: Translate
+}) {
   const title = useRef<HTMLHeadingElement>(null)
   useEffect(() => title.current?.focus(), [question.id])
   const { prose, points } = question
@@ -212,7 +222,7 @@ const Paused = ({ change, say }: Pick<ExamProps, 'change' | 'say'>) => (
   <div class="exam-pause">
     <h2>{say('paused')}</h2>
     <p>{say('pausedHelp')}</p>
-    <button type="button" class="main" onClick={() => change(goOn)}>
+    <button type="button" class="main" onClick={() => change(resume)}>
       {say('goOn')}
     </button>
   </div>
@@ -255,11 +265,11 @@ function OpenQuestion({ exam, run, change, say, questions, go, isLeaving }: Open
 
 export function ExamSitting(props: ExamProps) {
   const { exam, run, say } = props
-  const { isLeaving, leave } = useLeaving(props)
-  const stop = (now: ExamRun) => pause(now, leftOf(now))
+  const { isLeaving, leave } = useLeaveQuestion(props)
+  const stop = (now: ExamRun) => pause(now, remainingTime(now))
   const end = () => void leave((now) => ({ ...stop(now), over: true }))
-  const left = useClock(run, isLeaving, end)
-  const questions = inOrder(exam.questions, run.seed)
+  const remaining = useClock(run, isLeaving, end)
+  const questions = shuffleQuestions(exam.questions, run.seed)
   const go = (id: string) => {
     if (id === run.open) return
     showPane('lesson')
@@ -268,13 +278,20 @@ export function ExamSitting(props: ExamProps) {
   return (
     <div class={`exam-room not-content${isPaused(run) ? '' : ' lesson-page'}`} aria-busy={isLeaving}>
       <header class="exam-bar">
-        <Clock left={left} say={say} />
+        <Clock left={remaining} say={say} />
         {!isPaused(run) && (
           <button type="button" disabled={isLeaving} onClick={() => void leave(stop)}>
             {say('pause')}
           </button>
         )}
-        <End run={run} questions={questions.length} left={left} end={end} disabled={isLeaving} say={say} />
+        <EndExamButton
+          run={run}
+          questions={questions.length}
+          left={remaining}
+          end={end}
+          disabled={isLeaving}
+          say={say}
+        />
       </header>
       {isPaused(run) ? <Paused {...props} /> : <OpenQuestion {...props} {...{ questions, go, isLeaving }} />}
     </div>

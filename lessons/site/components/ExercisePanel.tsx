@@ -3,11 +3,11 @@
  * first unmet task explains what is missing.
  */
 import { useEffect, useRef, useState } from 'preact/hooks'
-import { sentence } from '../../../engine/check/grading/sentences.ts'
-import { ask, order, propose, startOver } from '../page/connection.ts'
-import { type ExerciseProgress, noteProgress, progressIn } from '../page/progress.ts'
+import { formatCheckMessage } from '../../../engine/check/grading/sentences.ts'
+import { queryWorker, sendCommand, startOver, suggestCommand } from '../page/connection.ts'
+import { type ExerciseProgress, progressIn, saveProgress } from '../page/progress.ts'
 import { type Language, STRINGS, type Strings } from '../page/strings.ts'
-import { useShown } from '../page/use-shown.ts'
+import { useUiState } from '../page/use-shown.ts'
 import type { Graded } from '../worker/exercise.ts'
 import type { ExerciseProse } from './exercise-texts.ts'
 import { ICONS } from './icons.tsx'
@@ -23,46 +23,46 @@ type TaskProse = ExerciseProse['tasks'][number]
 type TaskState = Graded['tasks'][number]
 
 /** The minimum interval between gradings. */
-const PATIENCE_MILLIS = 700
+const MIN_GRADING_INTERVAL = 700
 
 /**
  * Grading may simulate minutes on a copy of the world, which blocks the user's cluster. The interval is therefore at
  * least this multiple of the last grading's duration.
  */
-const REST = 5
+const GRADING_BACKOFF_FACTOR = 5
 
 /** Whether a task depends on simulated traffic, which changes without user input. */
-const goesOn = (graded: Graded | undefined): boolean =>
+const dependsOnTraffic = (graded: Graded | undefined): boolean =>
   graded?.tasks.some(({ unmet }) => unmet?.facts.asked !== undefined) ?? false
 
 /** The grading interval for such tasks, in simulated time. */
-const BETWEEN_LOOKS = 10_000
+const TRAFFIC_GRADING_INTERVAL = 10_000
 
 /** Grades the exercise again after every write or answer. */
 function useGrade(exercise: string): Graded | undefined {
-  const revision = useShown((shown) => (shown.frame?.looking ? -1 : (shown.scene?.revision ?? -1)))
-  const busy = useShown((shown) => shown.frame?.busy)
-  const deeds = useShown((shown) => shown.deeds)
+  const revision = useUiState((shown) => (shown.frame?.looking ? -1 : (shown.scene?.revision ?? -1)))
+  const busy = useUiState((shown) => shown.frame?.busy)
+  const actionCount = useUiState((shown) => shown.deeds)
   const [graded, setGraded] = useState<Graded | undefined>(undefined)
-  const time = useShown(({ frame }) => Math.floor((frame?.now ?? 0) / BETWEEN_LOOKS))
-  const look = goesOn(graded) ? time : 0
-  const waiting = useRef(false)
-  const took = useRef(0)
+  const time = useUiState(({ frame }) => Math.floor((frame?.now ?? 0) / TRAFFIC_GRADING_INTERVAL))
+  const tick = dependsOnTraffic(graded) ? time : 0
+  const isScheduled = useRef(false)
+  const lastDuration = useRef(0)
   useEffect(() => {
-    if (revision < 0 || waiting.current) return
-    waiting.current = true
+    if (revision < 0 || isScheduled.current) return
+    isScheduled.current = true
     setTimeout(
       () => {
-        waiting.current = false
-        const asked = performance.now()
-        void ask({ asks: 'grade', exercise }).then((found) => {
-          took.current = performance.now() - asked
+        isScheduled.current = false
+        const startedAt = performance.now()
+        void queryWorker({ asks: 'grade', exercise }).then((found) => {
+          lastDuration.current = performance.now() - startedAt
           setGraded(found)
         })
       },
-      Math.max(PATIENCE_MILLIS, REST * took.current),
+      Math.max(MIN_GRADING_INTERVAL, GRADING_BACKOFF_FACTOR * lastDuration.current),
     )
-  }, [revision, busy, deeds, look])
+  }, [revision, busy, actionCount, tick])
   return graded
 }
 
@@ -70,27 +70,29 @@ function useProgress(
   exercise: string,
   graded: Graded | undefined,
 ): readonly [ExerciseProgress, (hint: string) => void] {
-  const [known, setKnown] = useState<ExerciseProgress>(() => ({ done: false, met: [], hints: [], answers: {} }))
-  useEffect(() => setKnown(progressIn(exercise)), [])
+  const [progress, setProgress] = useState<ExerciseProgress>(() => ({ done: false, met: [], hints: [], answers: {} }))
+  useEffect(() => setProgress(progressIn(exercise)), [])
   useEffect(() => {
     if (!graded?.loaded) return
     const met = graded.tasks.filter(({ state }) => state === 'met').map(({ id }) => id)
     const before = progressIn(exercise)
     if (met.some((id) => !before.met.includes(id)) || (graded.done && !before.done))
-      setKnown(noteProgress(exercise, { done: before.done || graded.done, met: [...new Set([...before.met, ...met])] }))
+      setProgress(
+        saveProgress(exercise, { done: before.done || graded.done, met: [...new Set([...before.met, ...met])] }),
+      )
   }, [graded])
-  const note = (hint: string) =>
-    setKnown(noteProgress(exercise, { hints: [...new Set([...progressIn(exercise).hints, hint])] }))
-  return [known, note]
+  const recordHint = (hint: string) =>
+    setProgress(saveProgress(exercise, { hints: [...new Set([...progressIn(exercise).hints, hint])] }))
+  return [progress, recordHint]
 }
 
 /** Disabled until the cluster has loaded, because submitting earlier would reload the page. */
 function AnswerForm({ task, words }: { readonly task: string; readonly words: Strings }) {
   const [text, setText] = useState('')
-  const isOpen = useShown(({ frame }) => frame !== undefined)
+  const isOpen = useUiState(({ frame }) => frame !== undefined)
   const submit = (event: Event) => {
     event.preventDefault()
-    if (text.trim() !== '') order({ order: 'enter', lines: [`answer ${task} ${text.trim()}`] })
+    if (text.trim() !== '') sendCommand({ order: 'enter', lines: [`answer ${task} ${text.trim()}`] })
   }
   return (
     <form class="answer" onSubmit={submit}>
@@ -153,7 +155,7 @@ function Solution({ lines, words }: { readonly lines: readonly string[]; readonl
       <ol>
         {lines.map((line) => (
           <li key={line}>
-            <button type="button" onClick={() => propose(line)} title={words.run}>
+            <button type="button" onClick={() => suggestCommand(line)} title={words.run}>
               <code>{line}</code>
             </button>
           </li>
@@ -164,25 +166,25 @@ function Solution({ lines, words }: { readonly lines: readonly string[]; readonl
 }
 
 /** The explanation for the first unmet task that is not blocked by another. */
-function nearestMiss(
+function firstUnmetTask(
   graded: Graded | undefined,
   prose: ExerciseProse,
   language: Language,
 ): readonly [id: string, says: string] | undefined {
   const next = graded?.tasks.find(({ state, unmet }) => state !== 'met' && unmet?.says !== 'first')
   if (!next?.unmet) return undefined
-  return [next.id, sentence(next.unmet.says, next.unmet.facts, language, prose.says)]
+  return [next.id, formatCheckMessage(next.unmet.says, next.unmet.facts, language, prose.says)]
 }
 
 export function ExercisePanel({ exercise, language, prose }: ExercisePanelProps) {
   const words = STRINGS[language]
   const graded = useGrade(exercise)
-  const [known, noteHint] = useProgress(exercise, graded)
-  const touched = useShown((shown) => shown.frame?.undoable ?? false) || goesOn(graded)
+  const [progress, noteHint] = useProgress(exercise, graded)
+  const touched = useUiState((shown) => shown.frame?.undoable ?? false) || dependsOnTraffic(graded)
   if (!prose) return <p class="quiet">{words.notLoaded}</p>
-  const miss = touched ? nearestMiss(graded, prose, language) : undefined
+  const miss = touched ? firstUnmetTask(graded, prose, language) : undefined
   const stateOf = (id: string) => graded?.tasks.find((task) => task.id === id)
-  const hintsOf = (id: string) => known.hints.filter((hint) => hint.startsWith(`${id}/`)).length
+  const hintsOf = (id: string) => progress.hints.filter((hint) => hint.startsWith(`${id}/`)).length
   return (
     <section class="exercise not-content" aria-label={words.exercise}>
       <header>
@@ -204,7 +206,7 @@ export function ExercisePanel({ exercise, language, prose }: ExercisePanelProps)
         ))}
       </ol>
       <p class="verdict" role="status" aria-live="polite">
-        {graded?.done ? words.solved : known.done ? words.solvedBefore : ''}
+        {graded?.done ? words.solved : progress.done ? words.solvedBefore : ''}
       </p>
       <footer>
         <Solution lines={prose.solution} words={words} />

@@ -1,13 +1,13 @@
 /** The file editor. Saving writes the same files that `cat` and `kubectl apply -f` read in the terminal. */
 import { useEffect, useRef, useState } from 'preact/hooks'
-import { ask, notify, order, propose, showPane } from '../page/connection.ts'
-import { refuseLargePastes } from '../page/large-paste.ts'
+import { notify, queryWorker, sendCommand, showPane, suggestCommand } from '../page/connection.ts'
+import { rejectLargePastes } from '../page/large-paste.ts'
 import type { Strings } from '../page/strings.ts'
-import { useShown } from '../page/use-shown.ts'
+import { useUiState } from '../page/use-shown.ts'
 import type { YamlEditor } from '../page/yaml-editor.ts'
 import type { FileProblem } from '../worker/problems.ts'
 
-interface EditingProps {
+interface FileEditorProps {
   readonly path: string
   readonly words: Strings
   /** A terminal command, such as `kubectl edit`, is waiting for the editor to close. */
@@ -29,9 +29,9 @@ function Problems({ problems, words }: { readonly problems: readonly FileProblem
 }
 
 /** Matches the API server's request size limit. */
-const LARGEST_FILE = 3 * 1024 * 1024
+const MAX_FILE_SIZE = 3 * 1024 * 1024
 
-interface Opened {
+interface EditorState {
   readonly element: { readonly current: HTMLDivElement | null }
   readonly problems: readonly FileProblem[]
   readonly isDirty: boolean
@@ -40,51 +40,51 @@ interface Opened {
 }
 
 /** Opens an editor for the file while the component is mounted. */
-function useEditor({ path, words, waits }: EditingProps): Opened {
+function useEditor({ path, words, waits }: FileEditorProps): EditorState {
   const element = useRef<HTMLDivElement>(null)
   const editor = useRef<YamlEditor | undefined>(undefined)
   const [problems, setProblems] = useState<readonly FileProblem[]>([])
   const [isDirty, setDirty] = useState(false)
   const check = async (text: string) => {
     const isManifest = /\.ya?ml$|^\/tmp\//.test(path) || waits
-    const found = isManifest && text.length <= LARGEST_FILE ? await ask({ asks: 'problems', text }) : []
+    const found = isManifest && text.length <= MAX_FILE_SIZE ? await queryWorker({ asks: 'problems', text }) : []
     setProblems(found)
     return found
   }
-  const refuse = (letters: number) => notify(words.tooLarge.replace('{size}', megabytes(letters)))
+  const warnTooLarge = (characters: number) => notify(words.tooLarge.replace('{size}', megabytes(characters)))
   const save = () => {
     const text = editor.current?.text() ?? ''
-    if (text.length > LARGEST_FILE) refuse(text.length)
-    else if (editor.current) order({ order: 'save', path, text })
-    setDirty(text.length > LARGEST_FILE)
-    return text.length <= LARGEST_FILE
+    if (text.length > MAX_FILE_SIZE) warnTooLarge(text.length)
+    else if (editor.current) sendCommand({ order: 'save', path, text })
+    setDirty(text.length > MAX_FILE_SIZE)
+    return text.length <= MAX_FILE_SIZE
   }
   useEffect(() => {
-    let isGone = false
-    refuseLargePastes(element.current!, LARGEST_FILE, refuse)
-    void Promise.all([import('../page/yaml-editor.ts'), ask({ asks: 'file', path })]).then(
+    let isUnmounted = false
+    rejectLargePastes(element.current!, MAX_FILE_SIZE, warnTooLarge)
+    void Promise.all([import('../page/yaml-editor.ts'), queryWorker({ asks: 'file', path })]).then(
       ([{ openYamlEditor }, text]) => {
-        if (isGone) return
+        if (isUnmounted) return
         const host = { label: path, save: () => void save(), changed: () => setDirty(true), problems: check }
         editor.current = openYamlEditor(element.current!, text ?? '', host)
         if (waits) editor.current.focus()
       },
     )
     return () => {
-      isGone = true
+      isUnmounted = true
       editor.current?.dispose()
     }
   }, [path])
   return { element, problems, isDirty, save }
 }
 
-const megabytes = (letters: number): string => (letters / 1024 / 1024).toFixed(1)
+const megabytes = (characters: number): string => (characters / 1024 / 1024).toFixed(1)
 
 /** Save and apply buttons, or buttons that return to the waiting terminal command. */
-function EditingButtons({ path, words, waits, close, save }: EditingProps & Pick<Opened, 'save'>) {
-  const finish = (keeping: boolean) => {
-    if (keeping && !save()) return
-    order({ order: 'press', press: 'endOfInput' })
+function FileEditorButtons({ path, words, waits, close, save }: FileEditorProps & Pick<EditorState, 'save'>) {
+  const finish = (shouldSave: boolean) => {
+    if (shouldSave && !save()) return
+    sendCommand({ order: 'press', press: 'endOfInput' })
     close()
   }
   const buttons = waits
@@ -93,7 +93,7 @@ function EditingButtons({ path, words, waits, close, save }: EditingProps & Pick
         { says: words.quitEditor, act: () => finish(false) },
       ]
     : [
-        { says: words.applyIt, act: () => save() && propose(`kubectl apply -f ${path}`) },
+        { says: words.applyIt, act: () => save() && suggestCommand(`kubectl apply -f ${path}`) },
         { says: words.save, act: save },
       ]
   return (
@@ -107,7 +107,7 @@ function EditingButtons({ path, words, waits, close, save }: EditingProps & Pick
   )
 }
 
-function Editing(props: EditingProps) {
+function FileEditor(props: FileEditorProps) {
   const { element, problems, isDirty, save } = useEditor(props)
   const { path, words } = props
   return (
@@ -117,7 +117,7 @@ function Editing(props: EditingProps) {
         <span class="quiet" aria-live="polite">
           {isDirty ? words.unsaved : ''}
         </span>
-        <EditingButtons {...props} save={save} />
+        <FileEditorButtons {...props} save={save} />
       </div>
       <div class="editor" ref={element} />
       <Problems problems={problems} words={words} />
@@ -126,28 +126,28 @@ function Editing(props: EditingProps) {
 }
 
 function useFiles(): readonly [files: readonly string[], refresh: () => void] {
-  const happened = useShown((shown) =>
+  const refreshKey = useUiState((shown) =>
     shown.frame?.busy ? -1 : shown.frame?.prompt === undefined ? 0 : shown.frame.ends - (shown.frame.ends % 2000),
   )
   const [files, setFiles] = useState<readonly string[]>([])
-  const refresh = () => void ask({ asks: 'files' }).then(setFiles)
-  useEffect(refresh, [happened])
+  const refresh = () => void queryWorker({ asks: 'files' }).then(setFiles)
+  useEffect(refresh, [refreshKey])
   return [files, refresh]
 }
 
 export function FilesPane({ words }: { readonly words: Strings }) {
   const [files, refresh] = useFiles()
-  const [chosen, setChosen] = useState<string | undefined>(undefined)
-  const waiting = useShown((shown) => shown.frame?.editing)
-  const path = waiting ?? chosen ?? files[0]
+  const [selectedPath, setSelectedPath] = useState<string | undefined>(undefined)
+  const terminalEditPath = useUiState((shown) => shown.frame?.editing)
+  const path = terminalEditPath ?? selectedPath ?? files[0]
   const add = (event: Event) => {
     event.preventDefault()
     const input = (event.currentTarget as HTMLFormElement).elements.namedItem('name') as HTMLInputElement
     const name = input.value.trim()
     if (name === '') return
-    if (!files.includes(name)) order({ order: 'save', path: name, text: '' })
+    if (!files.includes(name)) sendCommand({ order: 'save', path: name, text: '' })
     input.value = ''
-    setChosen(name)
+    setSelectedPath(name)
     refresh()
   }
   return (
@@ -160,8 +160,8 @@ export function FilesPane({ words }: { readonly words: Strings }) {
               <button
                 type="button"
                 aria-current={file === path ? 'true' : undefined}
-                onClick={() => setChosen(file)}
-                disabled={waiting !== undefined}
+                onClick={() => setSelectedPath(file)}
+                disabled={terminalEditPath !== undefined}
               >
                 {file}
               </button>
@@ -179,11 +179,11 @@ export function FilesPane({ words }: { readonly words: Strings }) {
         </form>
       </nav>
       {path !== undefined && (
-        <Editing
+        <FileEditor
           key={path}
           path={path}
           words={words}
-          waits={waiting !== undefined}
+          waits={terminalEditPath !== undefined}
           close={() => showPane('terminal')}
         />
       )}

@@ -3,7 +3,7 @@ import type { Box } from '../page/map-layout.ts'
 import type { Strings } from '../page/strings.ts'
 
 /** The props that all map elements share. */
-export interface Lit {
+export interface MapElementProps {
   readonly words: Strings
   readonly selected: Selection | undefined
 }

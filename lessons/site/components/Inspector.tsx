@@ -1,9 +1,9 @@
 /** The inspector for the selected object: a summary, `kubectl describe` output, YAML and suggested commands. */
 import { useEffect, useRef, useState } from 'preact/hooks'
-import { ask, order, propose, type Selection, select } from '../page/connection.ts'
+import { queryWorker, type Selection, select, sendCommand, suggestCommand } from '../page/connection.ts'
 import type { Strings } from '../page/strings.ts'
-import { useShown } from '../page/use-shown.ts'
-import type { Inspected } from '../worker/messages.ts'
+import { useUiState } from '../page/use-shown.ts'
+import type { InspectionFormat } from '../worker/messages.ts'
 import type {
   DeploymentView,
   IngressView,
@@ -14,7 +14,7 @@ import type {
   ServiceView,
 } from '../worker/scene.ts'
 import { ICONS } from './icons.tsx'
-import { LOOK_SENTENCES } from './MapNodes.tsx'
+import { POD_STATE_LABELS } from './MapNodes.tsx'
 import { Sign } from './Sign.tsx'
 
 const KINDS: Readonly<Record<string, string>> = {
@@ -46,7 +46,7 @@ const COMMANDS: Readonly<Record<string, readonly string[]>> = {
   'replicasets.apps': ['kubectl get rs $ -o wide'],
 }
 
-function Proposals({
+function SuggestedCommands({
   resource,
   key_,
   words,
@@ -61,7 +61,7 @@ function Proposals({
         const command = pattern.replace('$', nameIn(key_)) + flagsFor(key_)
         return (
           <li key={pattern}>
-            <button type="button" onClick={() => propose(command)}>
+            <button type="button" onClick={() => suggestCommand(command)}>
               <code>{command}</code>
             </button>
           </li>
@@ -79,7 +79,7 @@ function PodSummary({ pod, words }: { readonly pod: PodView; readonly words: Str
         <svg width="14" height="14" viewBox="-7 -7 14 14" aria-hidden="true">
           <Sign look={pod.look} x={0} y={0} size={6} />
         </svg>{' '}
-        {pod.says} · {words[LOOK_SENTENCES[pod.look]]}
+        {pod.says} · {words[POD_STATE_LABELS[pod.look]]}
         {pod.lately !== '' && <div class="quiet">{pod.lately}</div>}
       </dd>
       <dt>{words.node}</dt>
@@ -117,7 +117,7 @@ function NodeSummary({ node, words }: { readonly node: NodeView; readonly words:
           type="button"
           class={node.powered ? 'danger' : ''}
           title={command}
-          onClick={() => order({ order: 'enter', lines: [command] })}
+          onClick={() => sendCommand({ order: 'enter', lines: [command] })}
         >
           {node.powered ? words.killNode : words.bootNode}
         </button>
@@ -126,22 +126,22 @@ function NodeSummary({ node, words }: { readonly node: NodeView; readonly words:
   )
 }
 
-type Facts = readonly (readonly [name: string, value: string | number])[]
+type Fields = readonly (readonly [name: string, value: string | number])[]
 
-const deploymentFacts = ({ ready, wanted, updated, available }: DeploymentView, words: Strings): Facts => [
+const deploymentFields = ({ ready, wanted, updated, available }: DeploymentView, words: Strings): Fields => [
   [words.ready, `${ready}/${wanted}`],
   [words.updated, updated],
   [words.available, available],
 ]
 
-const replicaSetFacts = ({ ready, wanted, owner, image, revision }: ReplicaSetView, words: Strings): Facts => [
+const replicaSetFields = ({ ready, wanted, owner, image, revision }: ReplicaSetView, words: Strings): Fields => [
   [words.ready, `${ready}/${wanted}`],
   [words.owner, owner || words.none],
   [words.image, image],
   [words.revision, revision || words.none],
 ]
 
-const serviceFacts = ({ type, address, ports, endpoints }: ServiceView, words: Strings): Facts => [
+const serviceFields = ({ type, address, ports, endpoints }: ServiceView, words: Strings): Fields => [
   [words.type, type],
   [words.address, address],
   [words.ports, ports],
@@ -151,44 +151,52 @@ const serviceFacts = ({ type, address, ports, endpoints }: ServiceView, words: S
   ],
 ]
 
-const ingressFacts = ({ hosts, services }: IngressView, words: Strings): Facts => [
+const ingressFields = ({ hosts, services }: IngressView, words: Strings): Fields => [
   [words.hosts, hosts.join(', ') || words.none],
   [words.services, services.map(nameIn).join(', ') || words.none],
 ]
 
 /** Empty if the object does not exist at the displayed time. */
-function factsOf(scene: Scene, { resource, key }: Selection, words: Strings): Facts {
-  const isChosen = (one: { readonly key: string }) => one.key === key
-  const deployment = resource === 'deployments.apps' && scene.deployments.find(isChosen)
-  if (deployment) return deploymentFacts(deployment, words)
-  const set = resource === 'replicasets.apps' && scene.replicaSets.find(isChosen)
-  if (set) return replicaSetFacts(set, words)
-  const ingress = resource === 'ingresses.networking.k8s.io' && scene.ingresses.find(isChosen)
-  if (ingress) return ingressFacts(ingress, words)
-  const service = resource === 'services' && scene.services.find(isChosen)
-  return service ? serviceFacts(service, words) : []
+function fieldsOf(scene: Scene, { resource, key }: Selection, words: Strings): Fields {
+  const isSelected = (item: { readonly key: string }) => item.key === key
+  const deployment = resource === 'deployments.apps' && scene.deployments.find(isSelected)
+  if (deployment) return deploymentFields(deployment, words)
+  const set = resource === 'replicasets.apps' && scene.replicaSets.find(isSelected)
+  if (set) return replicaSetFields(set, words)
+  const ingress = resource === 'ingresses.networking.k8s.io' && scene.ingresses.find(isSelected)
+  if (ingress) return ingressFields(ingress, words)
+  const service = resource === 'services' && scene.services.find(isSelected)
+  return service ? serviceFields(service, words) : []
 }
 
 function Summary({ chosen, words }: { readonly chosen: Selection; readonly words: Strings }) {
-  const scene = useShown((shown) => shown.scene)
+  const scene = useUiState((shown) => shown.scene)
   if (!scene) return null
   const pod = chosen.resource === 'pods' && scene.pods.find(({ key }) => key === chosen.key)
   if (pod) return <PodSummary pod={pod} words={words} />
   const node = chosen.resource === 'nodes' && scene.nodes.find(({ name }) => name === chosen.key)
   if (node) return <NodeSummary node={node} words={words} />
-  const facts = factsOf(scene, chosen, words)
-  if (facts.length === 0) return <p class="quiet">{words.gone}</p>
+  const fields = fieldsOf(scene, chosen, words)
+  if (fields.length === 0) return <p class="quiet">{words.gone}</p>
   return (
-    <dl>{facts.map(([name, value]) => [<dt key={name}>{name}</dt>, <dd key={`${name}=`}>{String(value)}</dd>])}</dl>
+    <dl>{fields.map(([name, value]) => [<dt key={name}>{name}</dt>, <dd key={`${name}=`}>{String(value)}</dd>])}</dl>
   )
 }
 
-function Text({ chosen, as, words }: { readonly chosen: Selection; readonly as: Inspected; readonly words: Strings }) {
-  const revision = useShown((shown) => shown.scene?.revision)
+function Text({
+  chosen,
+  as,
+  words,
+}: {
+  readonly chosen: Selection
+  readonly as: InspectionFormat
+  readonly words: Strings
+}) {
+  const revision = useUiState((shown) => shown.scene?.revision)
   const [text, setText] = useState<string | undefined>(undefined)
   useEffect(() => {
     let current = true
-    void ask({ asks: 'inspection', ...chosen, as }).then((answer) => current && setText(answer))
+    void queryWorker({ asks: 'inspection', ...chosen, as }).then((answer) => current && setText(answer))
     return () => {
       current = false
     }
@@ -214,12 +222,12 @@ function useFocusWhileOpen(chosen: Selection | undefined) {
   return element
 }
 
-type Side = 'summary' | Inspected
-const SIDES: readonly Side[] = ['summary', 'describe', 'yaml']
+type Tab = 'summary' | InspectionFormat
+const TABS: readonly Tab[] = ['summary', 'describe', 'yaml']
 
 export function Inspector({ words }: { readonly words: Strings }) {
-  const chosen = useShown((shown) => shown.selected)
-  const [side, setSide] = useState<Side>('summary')
+  const chosen = useUiState((shown) => shown.selected)
+  const [activeTab, setActiveTab] = useState<Tab>('summary')
   const element = useFocusWhileOpen(chosen)
   if (!chosen) return null
   return (
@@ -239,19 +247,19 @@ export function Inspector({ words }: { readonly words: Strings }) {
         </button>
       </header>
       <div class="sides">
-        {SIDES.map((one) => (
-          <button key={one} type="button" aria-pressed={side === one} onClick={() => setSide(one)}>
-            {words[one]}
+        {TABS.map((item) => (
+          <button key={item} type="button" aria-pressed={activeTab === item} onClick={() => setActiveTab(item)}>
+            {words[item]}
           </button>
         ))}
       </div>
       <div class="inspector-body">
-        {side === 'summary' ? (
+        {activeTab === 'summary' ? (
           <Summary chosen={chosen} words={words} />
         ) : (
-          <Text chosen={chosen} as={side} words={words} />
+          <Text chosen={chosen} as={activeTab} words={words} />
         )}
-        {side === 'summary' && <Proposals resource={chosen.resource} key_={chosen.key} words={words} />}
+        {activeTab === 'summary' && <SuggestedCommands resource={chosen.resource} key_={chosen.key} words={words} />}
       </div>
     </aside>
   )

@@ -2,12 +2,12 @@
 import { useEffect, useRef } from 'preact/hooks'
 import type { Language, Strings } from '../page/strings.ts'
 import { ICONS } from './icons.tsx'
-import { LOOK_SENTENCES } from './MapNodes.tsx'
+import { POD_STATE_LABELS } from './MapNodes.tsx'
 import { Sign } from './Sign.tsx'
 
-type Rows = readonly (readonly [keys: string, en: string, zh: string])[]
+type Shortcuts = readonly (readonly [keys: string, en: string, zh: string])[]
 
-const ROWS: Rows = [
+const SHORTCUTS: Shortcuts = [
   ['Tab', 'complete; twice lists what is possible', '补全；按两次列出候选'],
   ['↑ ↓', 'older and newer commands', '上一条、下一条命令'],
   ['Ctrl R', 'search older commands', '搜索历史命令'],
@@ -25,16 +25,16 @@ const ROWS: Rows = [
   ['?', 'this help', '本帮助'],
 ]
 
-const LOOKS = ['waiting', 'starting', 'unready', 'ready', 'failing', 'leaving', 'done'] as const
+const POD_STATES = ['waiting', 'starting', 'unready', 'ready', 'failing', 'leaving', 'done'] as const
 
 const Legend = ({ words }: { readonly words: Strings }) => (
   <ul class="legend" aria-label={words.legend}>
-    {LOOKS.map((look) => (
+    {POD_STATES.map((look) => (
       <li key={look}>
         <svg width="16" height="16" viewBox="-8 -8 16 16" aria-hidden="true">
           <Sign look={look} x={0} y={0} size={6} />
         </svg>
-        {words[LOOK_SENTENCES[look]]}
+        {words[POD_STATE_LABELS[look]]}
       </li>
     ))}
   </ul>
@@ -62,7 +62,7 @@ export function KeyboardHelp({ words, language, open, close }: HelpProps) {
         </button>
       </header>
       <dl>
-        {ROWS.map(([keys, en, zh]) => [
+        {SHORTCUTS.map(([keys, en, zh]) => [
           <dt key={keys}>
             <kbd>{keys}</kbd>
           </dt>,

@@ -1,25 +1,25 @@
 /** The cluster invariants, evaluated live, with the objects that violate them. */
 import { useEffect, useState } from 'preact/hooks'
-import { ask } from '../page/connection.ts'
+import { queryWorker } from '../page/connection.ts'
 import type { Strings } from '../page/strings.ts'
-import { useShown } from '../page/use-shown.ts'
-import type { Law } from '../worker/laws.ts'
+import { useUiState } from '../page/use-shown.ts'
+import type { Invariant } from '../worker/laws.ts'
 import { ICONS } from './icons.tsx'
 
 export function LawsPane({ words }: { readonly words: Strings }) {
-  const revision = useShown((shown) => shown.scene?.revision)
-  const [laws, setLaws] = useState<readonly Law[]>([])
+  const revision = useUiState((shown) => shown.scene?.revision)
+  const [invariants, setInvariants] = useState<readonly Invariant[]>([])
   useEffect(() => {
-    let current = true
-    void ask({ asks: 'laws' }).then((answer) => current && setLaws(answer))
+    let isCurrent = true
+    void queryWorker({ asks: 'laws' }).then((result) => isCurrent && setInvariants(result))
     return () => {
-      current = false
+      isCurrent = false
     }
   }, [revision])
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a list that scrolls must be reachable by keyboard
     <ul class="laws" tabIndex={0} aria-label={words.laws}>
-      {laws.map(({ sentence, because, kind, broken }) => (
+      {invariants.map(({ sentence, because, kind, broken }) => (
         <li key={sentence} class={broken.length > 0 ? (kind === 'always' ? 'broken' : 'open') : 'holds'}>
           <span class="law-sign">{broken.length > 0 ? '○' : ICONS.check}</span>
           <div>

@@ -1,28 +1,28 @@
 /** The upper half of the cluster map: the control plane, workloads, Services and Ingresses. */
 import {
   type Box,
-  cutOff,
   type IngressCard,
   type ServiceCard,
-  shortened,
+  truncateEnd,
+  truncateMiddle,
   type WorkloadCard,
 } from '../page/map-layout.ts'
 import type { Strings } from '../page/strings.ts'
-import type { PartView } from '../worker/scene.ts'
+import type { ComponentView } from '../worker/scene.ts'
 import { Clickable } from './Clickable.tsx'
-import { Frame, type Lit } from './Frame.tsx'
+import { Frame, type MapElementProps } from './Frame.tsx'
 import { Sign } from './Sign.tsx'
 
-interface PartProps {
+interface ControlPlaneProps {
   readonly words: Strings
-  readonly parts: readonly PartView[]
+  readonly parts: readonly ComponentView[]
   readonly box: Box
   readonly awake: ReadonlySet<string>
 }
 
-function partPills(words: Strings, parts: readonly PartView[], awake: ReadonlySet<string>) {
-  const state = (name: string) => parts.find((part) => part.name === name)?.state ?? 'up'
-  const broken = parts.some((part) => part.name !== 'kube-scheduler' && part.state !== 'up')
+function componentPills(words: Strings, parts: readonly ComponentView[], awake: ReadonlySet<string>) {
+  const state = (name: string) => parts.find((component) => component.name === name)?.state ?? 'up'
+  const broken = parts.some((component) => component.name !== 'kube-scheduler' && component.state !== 'up')
   return [
     { name: words.apiserver, state: 'up', lit: awake.size > 0 },
     { name: words.etcd, state: 'up', lit: awake.size > 0 },
@@ -32,7 +32,7 @@ function partPills(words: Strings, parts: readonly PartView[], awake: ReadonlySe
 }
 
 /** The four control plane components. A dot lights up when one has just made a write. */
-export function ControlPlane({ words, parts, box, awake }: PartProps) {
+export function ControlPlane({ words, parts, box, awake }: ControlPlaneProps) {
   const label = box.width > 620 ? 116 : 0
   const width = (box.width - label - 8 * 5) / 4
   return (
@@ -43,14 +43,14 @@ export function ControlPlane({ words, parts, box, awake }: PartProps) {
           {words.controlPlane}
         </text>
       )}
-      {partPills(words, parts, awake).map((pill, at) => {
+      {componentPills(words, parts, awake).map((pill, at) => {
         const x = box.x + label + 8 + at * (width + 8)
         return (
           <g key={pill.name} class={`part ${pill.state}${pill.lit ? ' lit' : ''}`}>
             <rect x={x} y={box.y + 8} width={width} height={box.height - 16} rx={5} />
             <circle cx={x + 13} cy={box.y + box.height / 2} r={3.5} />
             <text x={x + 23} y={box.y + 25.5}>
-              {cutOff(pill.name, Math.floor((width - 24) / 5.8))}
+              {truncateEnd(pill.name, Math.floor((width - 24) / 5.8))}
             </text>
           </g>
         )
@@ -60,11 +60,11 @@ export function ControlPlane({ words, parts, box, awake }: PartProps) {
 }
 
 /** The number of name characters that fit next to a count. */
-const roomIn = ({ width }: Box): number => Math.floor((width - 62) / 7.3)
+const nameWidthIn = ({ width }: Box): number => Math.floor((width - 62) / 7.3)
 
-type RowProps = Lit & { readonly card: WorkloadCard; readonly row: WorkloadCard['rows'][number] }
+type RowProps = MapElementProps & { readonly card: WorkloadCard; readonly row: WorkloadCard['rows'][number] }
 
-function SetRow({ card, row: { set, y, beads, more }, words, selected }: RowProps) {
+function ReplicaSetRow({ card, row: { set, y, beads, more }, words, selected }: RowProps) {
   const right = card.x + card.width - 12
   return (
     <Clickable
@@ -77,7 +77,7 @@ function SetRow({ card, row: { set, y, beads, more }, words, selected }: RowProp
       <rect x={card.x + 4} y={y} width={card.width - 8} height={36} rx={5} class="hit" />
       <path d={`M${card.x + 8} ${y - 2}v12h5`} class="branch" />
       <text x={card.x + 16} y={y + 13} class={`name small${set.wanted === 0 ? ' faint' : ''}`}>
-        {shortened(set.name, roomIn(card) + 1)}
+        {truncateMiddle(set.name, nameWidthIn(card) + 1)}
       </text>
       <text x={right} y={y + 13} class="count small" text-anchor="end">
         {`${set.ready}/${set.wanted}`}
@@ -90,7 +90,7 @@ function SetRow({ card, row: { set, y, beads, more }, words, selected }: RowProp
   )
 }
 
-export function Workload({ card, ...lit }: Lit & { readonly card: WorkloadCard }) {
+export function Workload({ card, ...shared }: MapElementProps & { readonly card: WorkloadCard }) {
   const { deployment, rows } = card
   return (
     <g>
@@ -99,16 +99,16 @@ export function Workload({ card, ...lit }: Lit & { readonly card: WorkloadCard }
         <Clickable
           resource="deployments.apps"
           key_={deployment.key}
-          selected={lit.selected}
+          selected={shared.selected}
           className="title"
-          label={`Deployment ${deployment.name}, ${deployment.ready}/${deployment.wanted} ${lit.words.ready}`}
+          label={`Deployment ${deployment.name}, ${deployment.ready}/${deployment.wanted} ${shared.words.ready}`}
         >
           <rect x={card.x + 4} y={card.y + 4} width={card.width - 8} height={36} rx={5} class="hit" />
           <text x={card.x + 12} y={card.y + 16} class="kind">
             Deployment
           </text>
           <text x={card.x + 12} y={card.y + 32} class="name strong">
-            {shortened(deployment.name, roomIn(card))}
+            {truncateMiddle(deployment.name, nameWidthIn(card))}
           </text>
           <text x={card.x + card.width - 12} y={card.y + 32} class="count" text-anchor="end">
             {`${deployment.ready}/${deployment.wanted}`}
@@ -120,24 +120,30 @@ export function Workload({ card, ...lit }: Lit & { readonly card: WorkloadCard }
         </text>
       )}
       {rows.map((row) => (
-        <SetRow key={row.set.key} card={card} row={row} {...lit} />
+        <ReplicaSetRow key={row.set.key} card={card} row={row} {...shared} />
       ))}
     </g>
   )
 }
 
 /** Three centred lines: the kind, the name and the target. */
-const Sayings = ({ box, says }: { readonly box: Box; readonly says: readonly [string, string, string] }) => (
+const CardLabels = ({ box, says }: { readonly box: Box; readonly says: readonly [string, string, string] }) => (
   <>
-    {(['kind', 'name strong', 'count small'] as const).map((look, at) => (
-      <text key={look} x={box.x + box.width / 2} y={box.y + [16, 32, 47][at]!} class={look} text-anchor="middle">
+    {(['kind', 'name strong', 'count small'] as const).map((textClass, at) => (
+      <text
+        key={textClass}
+        x={box.x + box.width / 2}
+        y={box.y + [16, 32, 47][at]!}
+        class={textClass}
+        text-anchor="middle"
+      >
         {says[at]}
       </text>
     ))}
   </>
 )
 
-export function IngressBox({ card, words, selected }: Lit & { readonly card: IngressCard }) {
+export function IngressBox({ card, words, selected }: MapElementProps & { readonly card: IngressCard }) {
   const { key, name, hosts, services } = card.ingress
   const [host = '*'] = hosts
   const more = hosts.length > 1 ? ` +${hosts.length - 1}` : ''
@@ -150,9 +156,13 @@ export function IngressBox({ card, words, selected }: Lit & { readonly card: Ing
       label={`Ingress ${name}, ${hosts.join(', ') || '*'}, ${services.length} ${words.services}`}
     >
       <Frame box={card} radius={7} className="card" />
-      <Sayings
+      <CardLabels
         box={card}
-        says={['Ingress', shortened(name, 15), `${cutOff(host, 14 - more.length)}${more} → ${services.length}`]}
+        says={[
+          'Ingress',
+          truncateMiddle(name, 15),
+          `${truncateEnd(host, 14 - more.length)}${more} → ${services.length}`,
+        ]}
       />
     </Clickable>
   )
@@ -163,7 +173,7 @@ export function ServiceBox({
   lane,
   words,
   selected,
-}: Lit & { readonly card: ServiceCard; readonly lane: number }) {
+}: MapElementProps & { readonly card: ServiceCard; readonly lane: number }) {
   const { service } = card
   const ready = service.endpoints.filter((endpoint) => endpoint.ready).length
   return (
@@ -175,9 +185,9 @@ export function ServiceBox({
       label={`Service ${service.name}, ${service.address}:${service.ports}, ${ready} ${words.endpoints}`}
     >
       <Frame box={card} radius={card.height / 2} className="card" />
-      <Sayings
+      <CardLabels
         box={card}
-        says={['Service', shortened(service.name, 15), `:${shortened(service.ports, 10)} → ${ready}`]}
+        says={['Service', truncateMiddle(service.name, 15), `:${truncateMiddle(service.ports, 10)} → ${ready}`]}
       />
     </Clickable>
   )

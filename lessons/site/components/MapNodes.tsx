@@ -1,14 +1,14 @@
 /** The lower half of the cluster map: nodes, their Pods, and the lines from Services to Pods. */
 import type { ComponentChildren } from 'preact'
-import { cutOff, GUTTER, type NodeBox, type PodChip, shortened } from '../page/map-layout.ts'
+import { GUTTER, type NodeBox, type PodChip, truncateEnd, truncateMiddle } from '../page/map-layout.ts'
 import type { Wire } from '../page/map-wires.ts'
-import type { Sentence, Strings } from '../page/strings.ts'
-import type { Look, PodView } from '../worker/scene.ts'
+import type { StringKey, Strings } from '../page/strings.ts'
+import type { PodDisplayState, PodView } from '../worker/scene.ts'
 import { Clickable } from './Clickable.tsx'
-import { Frame, type Lit } from './Frame.tsx'
+import { Frame, type MapElementProps } from './Frame.tsx'
 import { Sign } from './Sign.tsx'
 
-export const LOOK_SENTENCES: Readonly<Record<Look, Sentence>> = {
+export const POD_STATE_LABELS: Readonly<Record<PodDisplayState, StringKey>> = {
   ready: 'lookReady',
   unready: 'lookUnready',
   starting: 'lookStarting',
@@ -19,15 +19,15 @@ export const LOOK_SENTENCES: Readonly<Record<Look, Sentence>> = {
 }
 
 /** The character widths of a chip's name and of its caption. */
-const LETTER = 6.65
-const SMALL_LETTER = 6.05
+const CHAR_WIDTH = 6.65
+const SMALL_CHAR_WIDTH = 6.05
 
-const ON_ITS_WAY: ReadonlySet<Look> = new Set(['waiting', 'starting', 'unready'])
+const STARTING_STATES: ReadonlySet<PodDisplayState> = new Set(['waiting', 'starting', 'unready'])
 
 /** While a Pod is starting, its latest Event is more informative than its status. */
-const caption = ({ look, says, lately }: PodView): string => (ON_ITS_WAY.has(look) && lately) || says
+const caption = ({ look, says, lately }: PodView): string => (STARTING_STATES.has(look) && lately) || says
 
-type ChipProps = Lit & {
+type ChipProps = MapElementProps & {
   readonly chip: PodChip
   /** The Pod belongs to the selected object. */
   readonly related: boolean
@@ -38,15 +38,15 @@ type ChipProps = Lit & {
 function ChipText({ chip }: { readonly chip: PodChip }) {
   const { pod, x, y, width } = chip
   const restarted = pod.restarts > 0 ? `↻${pod.restarts}` : ''
-  const room = width - 32
+  const textWidth = width - 32
   return (
     <g>
       <Sign look={pod.look} x={x + 15} y={y + chip.height / 2} size={6} />
       <text x={x + 27} y={y + 14.5} class="name small">
-        {shortened(pod.name, Math.floor((room - (restarted ? 24 : 0)) / LETTER))}
+        {truncateMiddle(pod.name, Math.floor((textWidth - (restarted ? 24 : 0)) / CHAR_WIDTH))}
       </text>
       <text x={x + 27} y={y + 27} class="says">
-        {cutOff(caption(pod), Math.floor(room / SMALL_LETTER))}
+        {truncateEnd(caption(pod), Math.floor(textWidth / SMALL_CHAR_WIDTH))}
       </text>
       {restarted && (
         <text x={x + width - 7} y={y + 14.5} class="count small" text-anchor="end">
@@ -85,10 +85,10 @@ function nodeState({ node }: NodeBox, words: Strings): string {
   return node.cordoned ? words.cordoned : ''
 }
 
-export function NodeFrame({ box, words, selected }: Lit & { readonly box: NodeBox }) {
+export function NodeFrame({ box, words, selected }: MapElementProps & { readonly box: NodeBox }) {
   const { node } = box
   const state = nodeState(box, words)
-  const hasRoom = node.name.length * LETTER + node.address.length * SMALL_LETTER < box.width - 40
+  const hasRoom = node.name.length * CHAR_WIDTH + node.address.length * SMALL_CHAR_WIDTH < box.width - 40
   const kind = node.powered && node.ready ? (node.cordoned ? 'cordoned' : 'up') : 'down'
   return (
     <Clickable
@@ -124,22 +124,22 @@ interface WiresProps {
 }
 
 /** Hidden from screen readers, because the Service's label has the same information. */
-const Silent = ({ children }: { readonly children: ComponentChildren }) => (
+const Decorative = ({ children }: { readonly children: ComponentChildren }) => (
   // biome-ignore lint/a11y/noAriaHiddenOnFocusable: lines are not focusable
   <g aria-hidden="true">{children}</g>
 )
 
 /** Dashed lines lead to Pods that are not ready. */
 export const Wires = ({ wires, chosen }: WiresProps) => (
-  <Silent>
+  <Decorative>
     {wires.map((wire) => (
       <path key={`${wire.service} ${wire.path}`} d={wire.path} class={wireClass(wire, chosen)} />
     ))}
-  </Silent>
+  </Decorative>
 )
 
 export const Plugs = ({ wires, chosen }: WiresProps) => (
-  <Silent>
+  <Decorative>
     {wires.map((wire) => (
       <circle
         key={`${wire.service} ${wire.path}`}
@@ -149,5 +149,5 @@ export const Plugs = ({ wires, chosen }: WiresProps) => (
         class={`plug ${wireClass(wire, chosen)}`}
       />
     ))}
-  </Silent>
+  </Decorative>
 )

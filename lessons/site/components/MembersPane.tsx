@@ -2,7 +2,7 @@
  * The etcd members: their connectivity, the leader, and the tail of each Raft log. Each entry shows its term, and
  * uncommitted entries have a different border.
  */
-import type { Sentence, Strings } from '../page/strings.ts'
+import type { StringKey, Strings } from '../page/strings.ts'
 import { useScene } from '../page/use-shown.ts'
 import type { EntryView, MemberRole, MemberView } from '../worker/members.ts'
 
@@ -10,24 +10,26 @@ const WIDTH = 300
 const HEIGHT = 170
 const RADIUS = 56
 
-const placeOf = (at: number, count: number) => {
+const positionOf = (at: number, count: number) => {
   const angle = (at / count) * 2 * Math.PI - Math.PI / 2
   return { x: WIDTH / 2 + RADIUS * 1.5 * Math.cos(angle), y: HEIGHT / 2 + 12 + RADIUS * Math.sin(angle) }
 }
 
 /** Decorative: the table below has the same information. */
 function Ring({ members }: { readonly members: readonly MemberView[] }) {
-  const placed = members.map((member, at) => ({ member, ...placeOf(at, members.length) }))
+  const positioned = members.map((member, at) => ({ member, ...positionOf(at, members.length) }))
   return (
     <svg class="member-ring" viewBox={`0 0 ${WIDTH} ${HEIGHT}`} aria-hidden="true">
-      {placed.flatMap((one, at) =>
-        placed.slice(at + 1).map((other) => {
-          const isWhole = one.member.hears.includes(other.member.name)
+      {positioned.flatMap((one, at) =>
+        positioned.slice(at + 1).map((other) => {
+          const isConnected = one.member.hears.includes(other.member.name)
           const name = `${one.member.name} ${other.member.name}`
-          return <line key={name} x1={one.x} y1={one.y} x2={other.x} y2={other.y} class={isWhole ? 'whole' : 'cut'} />
+          return (
+            <line key={name} x1={one.x} y1={one.y} x2={other.x} y2={other.y} class={isConnected ? 'whole' : 'cut'} />
+          )
         }),
       )}
-      {placed.map(({ member, x, y }) => (
+      {positioned.map(({ member, x, y }) => (
         <g key={member.name} class={`member ${member.role}`}>
           <circle cx={x} cy={y} r={19} />
           <text x={x} y={y + 5}>
@@ -39,7 +41,7 @@ function Ring({ members }: { readonly members: readonly MemberView[] }) {
   )
 }
 
-const ROLES: Readonly<Record<MemberRole, Sentence>> = {
+const ROLES: Readonly<Record<MemberRole, StringKey>> = {
   leads: 'memberLeads',
   follows: 'memberFollows',
   asks: 'memberAsks',

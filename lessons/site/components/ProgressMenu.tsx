@@ -1,11 +1,11 @@
 /** The menu for exporting, importing and erasing the user's progress. */
 import { useRef, useState } from 'preact/hooks'
-import { eraseProgress, exported, importProgress } from '../page/progress.ts'
+import { eraseProgress, exportProgress, importProgress } from '../page/progress.ts'
 import type { Strings } from '../page/strings.ts'
 
 function download(): void {
   const link = document.createElement('a')
-  link.href = URL.createObjectURL(new Blob([exported()], { type: 'application/json' }))
+  link.href = URL.createObjectURL(new Blob([exportProgress()], { type: 'application/json' }))
   link.download = 'kubefold-progress.json'
   link.click()
   setTimeout(() => URL.revokeObjectURL(link.href), 1000)
@@ -13,12 +13,12 @@ function download(): void {
 
 export function ProgressMenu({ words }: { readonly words: Strings }) {
   const file = useRef<HTMLInputElement>(null)
-  const [says, setSays] = useState('')
-  const read = async () => {
-    const chosen = file.current?.files?.[0]
-    if (!chosen) return
-    if (importProgress(await chosen.text())) location.reload()
-    else setSays(words.notOurs)
+  const [message, setMessage] = useState('')
+  const importFile = async () => {
+    const selectedFile = file.current?.files?.[0]
+    if (!selectedFile) return
+    if (importProgress(await selectedFile.text())) location.reload()
+    else setMessage(words.notOurs)
   }
   return (
     <details class="progress-menu">
@@ -39,8 +39,8 @@ export function ProgressMenu({ words }: { readonly words: Strings }) {
         >
           {words.eraseProgress}
         </button>
-        <input ref={file} type="file" accept="application/json" hidden onChange={() => void read()} />
-        <p role="status">{says}</p>
+        <input ref={file} type="file" accept="application/json" hidden onChange={() => void importFile()} />
+        <p role="status">{message}</p>
       </div>
     </details>
   )

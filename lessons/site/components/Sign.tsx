@@ -1,9 +1,9 @@
 /** The icon for a Pod's state. Each state has its own shape, so that it does not rely on colour alone. */
-import type { Look } from '../worker/scene.ts'
+import type { PodDisplayState } from '../worker/scene.ts'
 
 interface SignProps {
   /** Undefined for a desired Pod that does not exist yet. */
-  readonly look: Look | undefined
+  readonly look: PodDisplayState | undefined
   readonly x: number
   readonly y: number
   /** Half of the icon's width. */
@@ -13,7 +13,7 @@ interface SignProps {
 const triangle = (r: number): string => `M0 ${-r}L${r * 1.1} ${r * 0.9}H${-r * 1.1}z`
 const cross = (r: number): string => `M${-r} ${-r}L${r} ${r}M${r} ${-r}L${-r} ${r}`
 
-function shape(look: Look | undefined, r: number) {
+function shape(look: PodDisplayState | undefined, r: number) {
   switch (look) {
     case 'ready':
       return <circle r={r} class="fill" />

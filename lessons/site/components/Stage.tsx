@@ -4,22 +4,22 @@
  */
 import { useEffect, useState } from 'preact/hooks'
 import {
-  ask,
   closeStage,
-  current,
   dismissNotice,
+  getState,
   openStage,
-  order,
   type Pane,
+  queryWorker,
   reopenWithoutLast,
+  sendCommand,
   showPane,
   showSystem,
   startOver,
 } from '../page/connection.ts'
-import { linkedIn } from '../page/link.ts'
-import { type Language, type Sentence, STRINGS, type Strings } from '../page/strings.ts'
-import { useShown } from '../page/use-shown.ts'
-import type { Beginning, Refusal } from '../worker/messages.ts'
+import { sessionInUrl } from '../page/link.ts'
+import { type Language, STRINGS, type StringKey, type Strings } from '../page/strings.ts'
+import { useUiState } from '../page/use-shown.ts'
+import type { LoadError, StageOrigin } from '../worker/messages.ts'
 import { ClusterMap } from './ClusterMap.tsx'
 import { FilesPane } from './FilesPane.tsx'
 import { Inspector } from './Inspector.tsx'
@@ -35,15 +35,15 @@ interface StageProps {
   /** The key under which the session is saved. */
   readonly name: string
   readonly language: Language
-  readonly beginning: Beginning
+  readonly beginning: StageOrigin
   /** Playground mode, in which the user can switch presets. */
   readonly free?: boolean
   /** Exam mode hides the invariants and disables share links. */
   readonly exam?: boolean
 }
 
-const UPPER: readonly Pane[] = ['map', 'members', 'table', 'files', 'log', 'laws']
-const NARROW: readonly Pane[] = ['lesson', 'map', 'terminal', 'files', 'log']
+const UPPER_PANES: readonly Pane[] = ['map', 'members', 'table', 'files', 'log', 'laws']
+const NARROW_PANES: readonly Pane[] = ['lesson', 'map', 'terminal', 'files', 'log']
 
 function UpperPane({ pane, words }: { readonly pane: Pane; readonly words: Strings }) {
   switch (pane) {
@@ -62,7 +62,7 @@ function UpperPane({ pane, words }: { readonly pane: Pane; readonly words: Strin
   }
 }
 
-const REFUSALS: Readonly<Record<Refusal, Sentence>> = {
+const LOAD_ERROR_MESSAGES: Readonly<Record<LoadError, StringKey>> = {
   cut: 'linkCut',
   'other-version': 'linkOtherVersion',
   edited: 'linkEdited',
@@ -71,10 +71,10 @@ const REFUSALS: Readonly<Record<Refusal, Sentence>> = {
 }
 
 function Notices({ words }: { readonly words: Strings }) {
-  const notice = useShown((shown) => shown.notice)
-  const refused = useShown((shown) => shown.refused)
-  const restored = useShown((shown) => shown.restored)
-  const crashed = useShown((shown) => shown.crashed)
+  const notice = useUiState((shown) => shown.notice)
+  const loadError = useUiState((shown) => shown.refused)
+  const restored = useUiState((shown) => shown.restored)
+  const crashed = useUiState((shown) => shown.crashed)
   if (crashed !== undefined)
     return (
       <div class="notice crashed" role="alert">
@@ -89,11 +89,11 @@ function Notices({ words }: { readonly words: Strings }) {
         </button>
       </div>
     )
-  const says = notice ?? (refused ? words[REFUSALS[refused]] : restored ? words.restored : undefined)
-  if (says === undefined) return null
+  const message = notice ?? (loadError ? words[LOAD_ERROR_MESSAGES[loadError]] : restored ? words.restored : undefined)
+  if (message === undefined) return null
   return (
     <div class="notice" role="status">
-      <p>{says}</p>
+      <p>{message}</p>
       {restored && (
         <button type="button" onClick={() => startOver()}>
           {words.startOver}
@@ -107,45 +107,45 @@ function Notices({ words }: { readonly words: Strings }) {
 }
 
 /** Shows the files pane when a terminal command opens an editor. */
-function useEditorWish(): void {
-  const editing = useShown((shown) => shown.frame?.editing)
+function useShowEditor(): void {
+  const editing = useUiState((shown) => shown.frame?.editing)
   useEffect(() => {
     if (editing !== undefined) showPane('files')
   }, [editing])
 }
 
 /** Exposes the active pane to the page's CSS, for the narrow layout. */
-function usePaneOnPage(): void {
-  const pane = useShown((shown) => shown.pane)
+function usePaneAttribute(): void {
+  const pane = useUiState((shown) => shown.pane)
   useEffect(() => {
     document.documentElement.dataset.pane = pane
   }, [pane])
 }
 
 /** Shows a pane and focuses its main control. */
-const goTo = (pane: Pane, part: string) => (): void => {
+const focusPane = (pane: Pane, selector: string) => (): void => {
   showPane(pane)
-  requestAnimationFrame(() => document.querySelector<HTMLElement>(part)?.focus())
+  requestAnimationFrame(() => document.querySelector<HTMLElement>(selector)?.focus())
 }
 
 const ALT_KEYS: Readonly<Record<string, () => void>> = {
-  Digit1: goTo('lesson', '.lesson-page :is(h1, h2)'),
-  Digit2: goTo('map', '.stage .clickable'),
-  Digit3: goTo('terminal', '.xterm-helper-textarea'),
-  Digit4: goTo('files', '.file-list button'),
-  KeyP: () => order({ order: 'pace', speed: current().frame?.speed === 0 ? 1 : 0 }),
-  KeyS: () => order({ order: 'step' }),
+  Digit1: focusPane('lesson', '.lesson-page :is(h1, h2)'),
+  Digit2: focusPane('map', '.stage .clickable'),
+  Digit3: focusPane('terminal', '.xterm-helper-textarea'),
+  Digit4: focusPane('files', '.file-list button'),
+  KeyP: () => sendCommand({ order: 'pace', speed: getState().frame?.speed === 0 ? 1 : 0 }),
+  KeyS: () => sendCommand({ order: 'step' }),
 }
 
 const isTyping = (target: EventTarget | null): boolean =>
   target instanceof HTMLElement && (target.isContentEditable || /^(INPUT|TEXTAREA|SELECT)$/.test(target.tagName))
 
-function useKeys(help: () => void): void {
+function useShortcuts(help: () => void): void {
   useEffect(() => {
     const onKey = (event: KeyboardEvent) => {
-      const act = event.altKey && !event.ctrlKey && !event.metaKey ? ALT_KEYS[event.code] : undefined
-      if (act) event.preventDefault()
-      act?.()
+      const handler = event.altKey && !event.ctrlKey && !event.metaKey ? ALT_KEYS[event.code] : undefined
+      if (handler) event.preventDefault()
+      handler?.()
       if (event.key === '?' && !isTyping(event.target)) help()
     }
     addEventListener('keydown', onKey, { capture: true })
@@ -153,9 +153,9 @@ function useKeys(help: () => void): void {
   }, [])
 }
 
-async function openHere({ name, beginning, exam }: StageProps): Promise<void> {
-  Object.assign(globalThis, { kubefoldHash: () => ask({ asks: 'hash' }) })
-  openStage({ name, beginning }, exam ? undefined : await linkedIn(location.href))
+async function openForPage({ name, beginning, exam }: StageProps): Promise<void> {
+  Object.assign(globalThis, { kubefoldHash: () => queryWorker({ asks: 'hash' }) })
+  openStage({ name, beginning }, exam ? undefined : await sessionInUrl(location.href))
   if (exam) dismissNotice()
 }
 
@@ -168,21 +168,21 @@ const PRESETS = [
   ['three-control-planes', 'threeControlPlanes'],
 ] as const
 
-function PresetChoice({ words, preset }: { readonly words: Strings; readonly preset: string }) {
-  const [chosen, setChosen] = useState(preset)
+function PresetSelect({ words, preset }: { readonly words: Strings; readonly preset: string }) {
+  const [selected, setSelected] = useState(preset)
   return (
     <label class="preset">
       <span>{words.preset}</span>
       <select
-        value={chosen}
+        value={selected}
         onChange={({ currentTarget: { value } }) => {
-          setChosen(value)
+          setSelected(value)
           startOver({ preset: value, seed: 1 })
         }}
       >
-        {PRESETS.map(([name, sentence]) => (
+        {PRESETS.map(([name, labelKey]) => (
           <option key={name} value={name}>
-            {words[sentence]}
+            {words[labelKey]}
           </option>
         ))}
       </select>
@@ -192,38 +192,40 @@ function PresetChoice({ words, preset }: { readonly words: Strings; readonly pre
 
 export function Stage(props: StageProps) {
   const words = STRINGS[props.language]
-  const [helping, setHelping] = useState(false)
-  const upper = useShown((shown) => shown.upper)
-  const pane = useShown((shown) => shown.pane)
-  const system = useShown((shown) => shown.system)
-  const hasMembers = useShown((shown) => shown.scene?.members !== undefined)
+  const [isHelpOpen, setHelpOpen] = useState(false)
+  const upper = useUiState((shown) => shown.upper)
+  const pane = useUiState((shown) => shown.pane)
+  const system = useUiState((shown) => shown.system)
+  const hasMembers = useUiState((shown) => shown.scene?.members !== undefined)
   useEffect(() => {
-    void openHere(props)
+    void openForPage(props)
     return closeStage
   }, [])
   useEffect(() => {
-    if (props.free && current().pane === 'lesson') showPane('terminal')
+    if (props.free && getState().pane === 'lesson') showPane('terminal')
   }, [])
-  useEditorWish()
-  usePaneOnPage()
-  useKeys(() => setHelping(true))
-  const narrow = props.free ? NARROW.slice(1) : NARROW
+  useShowEditor()
+  usePaneAttribute()
+  useShortcuts(() => setHelpOpen(true))
+  const narrow = props.free ? NARROW_PANES.slice(1) : NARROW_PANES
   return (
     <div class="stage not-content">
       <Notices words={words} />
       <section class="upper" aria-label={words[upper as 'map']}>
         <div class="tabs">
-          {UPPER.filter((one) => (one !== 'members' || hasMembers) && (one !== 'laws' || !props.exam)).map((one) => (
-            <button
-              key={one}
-              type="button"
-              class={NARROW.includes(one) && one !== 'map' ? 'below-too' : ''}
-              aria-pressed={one === upper}
-              onClick={() => showPane(one)}
-            >
-              {words[one]}
-            </button>
-          ))}
+          {UPPER_PANES.filter((tab) => (tab !== 'members' || hasMembers) && (tab !== 'laws' || !props.exam)).map(
+            (tab) => (
+              <button
+                key={tab}
+                type="button"
+                class={NARROW_PANES.includes(tab) && tab !== 'map' ? 'below-too' : ''}
+                aria-pressed={tab === upper}
+                onClick={() => showPane(tab)}
+              >
+                {words[tab]}
+              </button>
+            ),
+          )}
           <label class="system">
             <input
               type="checkbox"
@@ -232,7 +234,7 @@ export function Stage(props: StageProps) {
             />
             {words.system}
           </label>
-          {props.free && <PresetChoice words={words} preset={props.beginning.preset} />}
+          {props.free && <PresetSelect words={words} preset={props.beginning.preset} />}
         </div>
         <div class="upper-body">
           <UpperPane pane={upper} words={words} />
@@ -240,20 +242,20 @@ export function Stage(props: StageProps) {
         </div>
       </section>
       <TerminalPane words={words} free={props.free ?? false} />
-      <TimeBar words={words} help={() => setHelping(true)} exam={props.exam ?? false} />
+      <TimeBar words={words} help={() => setHelpOpen(true)} exam={props.exam ?? false} />
       <nav class="pane-bar" aria-label={words.lesson}>
-        {narrow.map((one) => (
+        {narrow.map((tab) => (
           <button
-            key={one}
+            key={tab}
             type="button"
-            aria-pressed={one === pane || (one === 'map' && !NARROW.includes(pane))}
-            onClick={() => showPane(one)}
+            aria-pressed={tab === pane || (tab === 'map' && !NARROW_PANES.includes(pane))}
+            onClick={() => showPane(tab)}
           >
-            {words[one === 'log' ? 'logShort' : one === 'lesson' && props.exam ? 'question' : one]}
+            {words[tab === 'log' ? 'logShort' : tab === 'lesson' && props.exam ? 'question' : tab]}
           </button>
         ))}
       </nav>
-      <KeyboardHelp words={words} language={props.language} open={helping} close={() => setHelping(false)} />
+      <KeyboardHelp words={words} language={props.language} open={isHelpOpen} close={() => setHelpOpen(false)} />
     </div>
   )
 }

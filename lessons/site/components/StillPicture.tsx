@@ -6,32 +6,32 @@ import { seconds } from '../../../engine/std/time.ts'
 import { layoutOf } from '../page/map-layout.ts'
 import type { Strings } from '../page/strings.ts'
 import { withoutSystem } from '../page/use-shown.ts'
-import { happeningsOf } from '../worker/happenings.ts'
+import { activityOf } from '../worker/happenings.ts'
 import { sceneOf } from '../worker/scene.ts'
-import { Picture } from './ClusterMap.tsx'
+import { MapSvg } from './ClusterMap.tsx'
 
-function momentOf(): ReturnType<typeof sceneOf> & { readonly now: number } {
+function simulateRollout(): ReturnType<typeof sceneOf> & { readonly now: number } {
   const { run, advance, world } = cluster({ nodes: 3, files: { 'web.yaml': WEB } })
   run('kubectl apply -f web.yaml')
   advance(seconds(20))
   run('kubectl set image deployment/web nginx=nginx:1.28')
   advance(seconds(4))
-  return { ...withoutSystem(sceneOf(world(), happeningsOf(world(), 0))), now: world().now }
+  return { ...withoutSystem(sceneOf(world(), activityOf(world(), 0))), now: world().now }
 }
 
 /** Rendered at two sizes, because text that is scaled down with the image is unreadable. */
-const SHAPES = [
+const SIZES = [
   { width: 620, height: 380, className: 'for-wide' },
   { width: 356, height: 400, className: 'for-narrow' },
 ] as const
 
 export function StillPicture({ words }: { readonly words: Strings }) {
-  const scene = momentOf()
+  const scene = simulateRollout()
   return (
     <div class="map still" inert>
-      {SHAPES.map(({ width, height, className }) => (
+      {SIZES.map(({ width, height, className }) => (
         <div key={className} class={className}>
-          <Picture
+          <MapSvg
             layout={layoutOf(scene, width, height)}
             scene={scene}
             now={scene.now}

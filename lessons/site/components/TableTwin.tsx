@@ -4,14 +4,14 @@ import { type Selection, select } from '../page/connection.ts'
 import type { Strings } from '../page/strings.ts'
 import { useScene } from '../page/use-shown.ts'
 import type { NodeView, Scene, ServiceView } from '../worker/scene.ts'
-import { LOOK_SENTENCES } from './MapNodes.tsx'
+import { POD_STATE_LABELS } from './MapNodes.tsx'
 
 interface Row {
   readonly chosen: Selection
   readonly cells: readonly (string | number)[]
 }
 
-interface Sheet {
+interface TableData {
   readonly title: string
   readonly columns: readonly string[]
   readonly rows: readonly Row[]
@@ -19,7 +19,7 @@ interface Sheet {
 
 const shortKey = (key: string): string => (key.startsWith('default/') ? key.slice(8) : key)
 
-const listed = (names: readonly string[], words: Strings): string => names.join(', ') || words.none
+const formatList = (names: readonly string[], words: Strings): string => names.join(', ') || words.none
 
 const nodeState = ({ powered, ready, cordoned }: NodeView, words: Strings): string => {
   if (!powered) return words.powerOff
@@ -34,7 +34,7 @@ function sheet<T extends { readonly key: string }>(
   columns: readonly string[],
   objects: readonly T[],
   cellsOf: (object: T) => Row['cells'],
-): Sheet {
+): TableData {
   const rows = objects.map((object) => {
     const { key } = object
     return { chosen: { resource, key }, cells: [shortKey(key), ...cellsOf(object)] }
@@ -42,7 +42,7 @@ function sheet<T extends { readonly key: string }>(
   return { title, columns, rows }
 }
 
-const workloadSheets = ({ deployments, replicaSets, pods }: Scene, words: Strings): readonly Sheet[] => [
+const workloadTables = ({ deployments, replicaSets, pods }: Scene, words: Strings): readonly TableData[] => [
   sheet(words.deployments, 'deployments.apps', [words.name, words.ready], deployments, ({ ready, wanted }) => [
     `${ready}/${wanted}`,
   ]),
@@ -60,7 +60,7 @@ const workloadSheets = ({ deployments, replicaSets, pods }: Scene, words: String
     pods,
     ({ ready, says, look, restarts, node, ip }) => [
       ready,
-      `${says} (${words[LOOK_SENTENCES[look]]})`,
+      `${says} (${words[POD_STATE_LABELS[look]]})`,
       restarts,
       node || words.none,
       ip || words.none,
@@ -71,33 +71,33 @@ const workloadSheets = ({ deployments, replicaSets, pods }: Scene, words: String
 const readyPods = ({ endpoints }: ServiceView): readonly string[] =>
   endpoints.filter(({ ready }) => ready).map(({ pod }) => shortKey(pod))
 
-const doorSheets = ({ ingresses, services }: Scene, words: Strings): readonly Sheet[] => [
+const networkTables = ({ ingresses, services }: Scene, words: Strings): readonly TableData[] => [
   sheet(
     words.ingresses,
     'ingresses.networking.k8s.io',
     [words.name, words.hosts, words.services],
     ingresses,
-    (ingress) => [listed(ingress.hosts, words), listed(ingress.services.map(shortKey), words)],
+    (ingress) => [formatList(ingress.hosts, words), formatList(ingress.services.map(shortKey), words)],
   ),
   sheet(
     words.services,
     'services',
     [words.name, words.type, words.address, words.ports, words.endpoints],
     services,
-    (service) => [service.type, service.address, service.ports, listed(readyPods(service), words)],
+    (service) => [service.type, service.address, service.ports, formatList(readyPods(service), words)],
   ),
 ]
 
-function sheetsOf(scene: Scene, words: Strings): readonly Sheet[] {
+function tablesOf(scene: Scene, words: Strings): readonly TableData[] {
   const nodes = scene.nodes.map((node) => ({ ...node, key: node.name }))
-  const nodeSheet = sheet(words.nodes, 'nodes', [words.name, words.status, words.address], nodes, (node) => [
+  const nodeTable = sheet(words.nodes, 'nodes', [words.name, words.status, words.address], nodes, (node) => [
     nodeState(node, words),
     node.address,
   ])
-  return [nodeSheet, ...workloadSheets(scene, words), ...doorSheets(scene, words)]
+  return [nodeTable, ...workloadTables(scene, words), ...networkTables(scene, words)]
 }
 
-function SheetTable({ sheet }: { readonly sheet: Sheet }) {
+function SheetTable({ sheet }: { readonly sheet: TableData }) {
   return (
     <table>
       <caption>{sheet.title}</caption>
@@ -131,11 +131,11 @@ function SheetTable({ sheet }: { readonly sheet: Sheet }) {
 export function TableTwin({ words }: { readonly words: Strings }) {
   const scene = useScene()
   if (!scene) return <p class="opening">{words.opening}</p>
-  const sheets = sheetsOf(scene, words).filter(({ rows }) => rows.length > 0)
+  const tables = tablesOf(scene, words).filter(({ rows }) => rows.length > 0)
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must be reachable by keyboard
     <section class="tables" aria-label={words.table} tabIndex={0}>
-      {sheets.map((sheet) => (
+      {tables.map((sheet) => (
         <SheetTable key={sheet.title} sheet={sheet} />
       ))}
     </section>

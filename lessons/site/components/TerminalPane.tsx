@@ -1,21 +1,21 @@
 /** The terminal, with a plain input line and extra keys for touch devices. */
 import { useEffect, useRef, useState } from 'preact/hooks'
 import {
-  ask,
-  current,
+  commandHistory,
+  getState,
   notify,
+  onCommandSuggested,
   onPrinted,
-  onProposed,
-  order,
-  propose,
+  queryWorker,
   select,
+  sendCommand,
   subscribe,
-  typedBefore,
+  suggestCommand,
 } from '../page/connection.ts'
 import type { Strings } from '../page/strings.ts'
 import type { TerminalScreen } from '../page/terminal-screen.ts'
-import { followTheme } from '../page/theme.ts'
-import { useShown } from '../page/use-shown.ts'
+import { watchTheme } from '../page/theme.ts'
+import { useUiState } from '../page/use-shown.ts'
 import type { Scene } from '../worker/scene.ts'
 
 function selectionFor(scene: Scene | undefined, word: string): { resource: string; key: string } | undefined {
@@ -36,10 +36,10 @@ function selectionFor(scene: Scene | undefined, word: string): { resource: strin
 
 /** Input is rejected with a notice while the user is viewing the past. */
 function enter(lines: readonly string[], words: Strings): boolean {
-  const { frame } = current()
+  const { frame } = getState()
   if (!frame) return false
   if (frame.looking) notify(words.past)
-  else order({ order: 'enter', lines })
+  else sendCommand({ order: 'enter', lines })
   return !frame.looking
 }
 
@@ -47,30 +47,30 @@ async function open(element: HTMLElement, words: Strings): Promise<TerminalScree
   const { openTerminal } = await import('../page/terminal-screen.ts')
   return openTerminal(element, {
     label: words.terminalLabel,
-    typedBefore: typedBefore(),
+    typedBefore: commandHistory(),
     enter: (lines) => enter(lines, words),
-    press: (press) => order({ order: 'press', press }),
-    refuse: (letters) => notify(words.tooLong.replace('{size}', String(Math.round(letters / 1000)))),
-    complete: (line) => ask({ asks: 'completion', line }),
-    knows: (word) => selectionFor(current().scene, word) !== undefined,
-    choose: (word) => select(selectionFor(current().scene, word)),
+    press: (press) => sendCommand({ order: 'press', press }),
+    refuse: (characters) => notify(words.tooLong.replace('{size}', String(Math.round(characters / 1000)))),
+    complete: (line) => queryWorker({ asks: 'completion', line }),
+    knows: (word) => selectionFor(getState().scene, word) !== undefined,
+    choose: (word) => select(selectionFor(getState().scene, word)),
   })
 }
 
 function connect(screen: TerminalScreen): () => void {
-  const followPrompt = () => screen.setPrompt(current().frame?.prompt ?? '')
-  const follow = [
+  const followPrompt = () => screen.setPrompt(getState().frame?.prompt ?? '')
+  const subscriptions = [
     onPrinted(screen.print),
     subscribe(followPrompt),
-    followTheme(screen.setDark),
-    onProposed((command) => {
+    watchTheme(screen.setDark),
+    onCommandSuggested((command) => {
       screen.propose(command)
       if (matchMedia('(pointer: fine)').matches) screen.focus()
     }),
   ]
   followPrompt()
   return () => {
-    for (const stop of follow) stop()
+    for (const stop of subscriptions) stop()
     screen.dispose()
   }
 }
@@ -82,11 +82,11 @@ const TOUCH_KEYS: readonly (readonly [label: string, data: string])[] = [
   ['↓', '\u001b[B'],
 ]
 
-const SIGNS = ['|', '-', '/', '"', '>'] as const
+const TOUCH_SYMBOLS = ['|', '-', '/', '"', '>'] as const
 
 function TouchLine({ words, screen }: { readonly words: Strings; readonly screen: () => TerminalScreen | undefined }) {
   const [text, setText] = useState('')
-  useEffect(() => onProposed(setText), [])
+  useEffect(() => onCommandSuggested(setText), [])
   const submit = (event: Event) => {
     event.preventDefault()
     if (enter([text], words)) setText('')
@@ -103,9 +103,9 @@ function TouchLine({ words, screen }: { readonly words: Strings; readonly screen
             {label}
           </button>
         ))}
-        {SIGNS.map((sign) => (
-          <button key={sign} type="button" onClick={() => setText(text + sign)}>
-            {sign}
+        {TOUCH_SYMBOLS.map((symbol) => (
+          <button key={symbol} type="button" onClick={() => setText(text + symbol)}>
+            {symbol}
           </button>
         ))}
       </div>
@@ -128,13 +128,13 @@ function TouchLine({ words, screen }: { readonly words: Strings; readonly screen
 }
 
 async function completeTouch(text: string, setText: (text: string) => void): Promise<void> {
-  const { from, words, open: goesOn } = await ask({ asks: 'completion', line: text })
-  const { commonBeginning } = await import('../page/line-editor.ts')
+  const { from, words, open: isPartial } = await queryWorker({ asks: 'completion', line: text })
+  const { commonPrefix: commonBeginning } = await import('../page/line-editor.ts')
   if (words.length > 0)
-    setText(text.slice(0, from) + commonBeginning(words) + (words.length === 1 && !goesOn ? ' ' : ''))
+    setText(text.slice(0, from) + commonBeginning(words) + (words.length === 1 && !isPartial ? ' ' : ''))
 }
 
-const STARTERS = [
+const STARTER_COMMANDS = [
   'kubectl apply -f guestbook.yaml',
   'kubectl create deployment web --image=nginx --replicas=3',
   'kubectl get nodes',
@@ -142,13 +142,13 @@ const STARTERS = [
 
 /** Suggested first commands, shown until the user has done something. */
 function Starters({ words }: { readonly words: Strings }) {
-  const isUntouched = useShown(({ frame }) => frame !== undefined && !frame.undoable && !frame.redoable)
+  const isUntouched = useUiState(({ frame }) => frame !== undefined && !frame.undoable && !frame.redoable)
   if (!isUntouched) return null
   return (
     <p class="starters">
       {words.tryThis}
-      {STARTERS.map((command) => (
-        <button key={command} type="button" onClick={() => propose(command)}>
+      {STARTER_COMMANDS.map((command) => (
+        <button key={command} type="button" onClick={() => suggestCommand(command)}>
           <code>{command}</code>
         </button>
       ))}
@@ -167,15 +167,15 @@ export function TerminalPane({ words, free }: TerminalPaneProps) {
   const screen = useRef<TerminalScreen | undefined>(undefined)
   useEffect(() => {
     let stop = () => {}
-    let gone = false
+    let isUnmounted = false
     void open(element.current!, words).then((opened) => {
-      if (gone) return opened.dispose()
+      if (isUnmounted) return opened.dispose()
       screen.current = opened
       stop = connect(opened)
       Object.assign(globalThis, { kubefoldTerminal: opened })
     })
     return () => {
-      gone = true
+      isUnmounted = true
       stop()
       Object.assign(globalThis, { kubefoldTerminal: undefined })
     }

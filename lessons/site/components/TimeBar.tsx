@@ -1,9 +1,9 @@
 /** The time controls: pause, step, speed, scrubbing through the past, and branching from it. */
 import { useEffect, useRef, useState } from 'preact/hooks'
-import { ask, current, notify, order, startOver } from '../page/connection.ts'
+import { getState, notify, queryWorker, sendCommand, startOver } from '../page/connection.ts'
 import { linkFor } from '../page/link.ts'
 import type { Strings } from '../page/strings.ts'
-import { useShown } from '../page/use-shown.ts'
+import { useUiState } from '../page/use-shown.ts'
 import type { Frame } from '../worker/messages.ts'
 import { ICONS } from './icons.tsx'
 
@@ -49,7 +49,7 @@ export function BarButton({ icon, says, hint, act, pressed, disabled, worded }: 
 }
 
 async function share(words: Strings): Promise<void> {
-  const link = await linkFor(await ask({ asks: 'link' }), location.href)
+  const link = await linkFor(await queryWorker({ asks: 'link' }), location.href)
   history.replaceState(undefined, '', link)
   const copied = await navigator.clipboard?.writeText(link).then(
     () => true,
@@ -60,19 +60,19 @@ async function share(words: Strings): Promise<void> {
 
 /** Sends at most one seek per animation frame. */
 function useScrubbing(): (at: number) => void {
-  const wanted = useRef<number | undefined>(undefined)
+  const pendingTime = useRef<number | undefined>(undefined)
   return (at) => {
-    if (wanted.current === undefined)
+    if (pendingTime.current === undefined)
       requestAnimationFrame(() => {
-        order({ order: 'look', at: wanted.current })
-        wanted.current = undefined
+        sendCommand({ order: 'look', at: pendingTime.current })
+        pendingTime.current = undefined
       })
-    wanted.current = at
+    pendingTime.current = at
   }
 }
 
 function Scrubber({ frame, words }: { readonly frame: Frame; readonly words: Strings }) {
-  const look = useScrubbing()
+  const seek = useScrubbing()
   return (
     <input
       type="range"
@@ -83,20 +83,20 @@ function Scrubber({ frame, words }: { readonly frame: Frame; readonly words: Str
       max={Math.max(frame.ends, frame.begins + 1)}
       step={100}
       value={frame.now}
-      onInput={({ currentTarget }) => look(Number(currentTarget.value))}
+      onInput={({ currentTarget }) => seek(Number(currentTarget.value))}
       style={{ '--done': `${(100 * (frame.now - frame.begins)) / Math.max(1, frame.ends - frame.begins)}%` }}
     />
   )
 }
 
-function Past({ words }: { readonly words: Strings }) {
+function PastBanner({ words }: { readonly words: Strings }) {
   return (
     <div class="past" role="status">
       <span>{words.past}</span>
-      <button type="button" onClick={() => order({ order: 'branch' })}>
+      <button type="button" onClick={() => sendCommand({ order: 'branch' })}>
         {words.branch}
       </button>
-      <button type="button" onClick={() => order({ order: 'look', at: undefined })}>
+      <button type="button" onClick={() => sendCommand({ order: 'look', at: undefined })}>
         {words.toPresent}
       </button>
     </div>
@@ -104,12 +104,12 @@ function Past({ words }: { readonly words: Strings }) {
 }
 
 /** Remembers the speed at which playback resumes. */
-function usePace(speed: number): readonly [playing: boolean, toggle: () => void] {
+function usePlayback(speed: number): readonly [playing: boolean, toggle: () => void] {
   const [last, setLast] = useState(1)
   useEffect(() => {
     if (speed > 0) setLast(speed)
   }, [speed])
-  return [speed > 0, () => order({ order: 'pace', speed: speed > 0 ? 0 : last })]
+  return [speed > 0, () => sendCommand({ order: 'pace', speed: speed > 0 ? 0 : last })]
 }
 
 const EMPTY_FRAME: Frame = {
@@ -127,7 +127,7 @@ const EMPTY_FRAME: Frame = {
   redoable: false,
 }
 
-interface PartProps {
+interface ControlsProps {
   readonly words: Strings
   readonly frame: Frame
   readonly isReady: boolean
@@ -135,11 +135,11 @@ interface PartProps {
 }
 
 /** Play, pause, step, speed and run until idle. */
-function Pace({ words, frame, isReady }: PartProps) {
-  const [isPlaying, toggle] = usePace(frame.speed)
+function PlaybackControls({ words, frame, isReady }: ControlsProps) {
+  const [isPlaying, toggle] = usePlayback(frame.speed)
   const step = () => {
-    if (current().frame?.speed !== 0) order({ order: 'pace', speed: 0 })
-    order({ order: 'step' })
+    if (getState().frame?.speed !== 0) sendCommand({ order: 'pace', speed: 0 })
+    sendCommand({ order: 'step' })
   }
   return (
     <>
@@ -156,7 +156,7 @@ function Pace({ words, frame, isReady }: PartProps) {
             key={speed}
             type="button"
             aria-pressed={frame.speed === speed}
-            onClick={() => order({ order: 'pace', speed })}
+            onClick={() => sendCommand({ order: 'pace', speed })}
             disabled={!isReady}
           >
             {`×${speed}`}
@@ -167,7 +167,7 @@ function Pace({ words, frame, isReady }: PartProps) {
         icon="quiet"
         says={words.quiet}
         hint={words.quietHint}
-        act={() => order({ order: 'settle' })}
+        act={() => sendCommand({ order: 'settle' })}
         pressed={frame.settling}
         disabled={!isReady}
       />
@@ -176,17 +176,17 @@ function Pace({ words, frame, isReady }: PartProps) {
 }
 
 /** Undo, redo, share and reset. */
-function Deeds({ words, frame, isReady, exam }: PartProps) {
+function HistoryControls({ words, frame, isReady, exam }: ControlsProps) {
   return (
     <>
       <BarButton
         icon="undo"
         says={words.undo}
         hint={words.undoHint}
-        act={() => order({ order: 'undo' })}
+        act={() => sendCommand({ order: 'undo' })}
         disabled={!frame.undoable}
       />
-      <BarButton icon="redo" says={words.redo} act={() => order({ order: 'redo' })} disabled={!frame.redoable} />
+      <BarButton icon="redo" says={words.redo} act={() => sendCommand({ order: 'redo' })} disabled={!frame.redoable} />
       {!exam && (
         <BarButton
           icon="share"
@@ -208,21 +208,21 @@ interface TimeBarProps {
 }
 
 export function TimeBar({ words, help, exam }: TimeBarProps) {
-  const shown = useShown((shown) => shown.frame)
+  const shown = useUiState((shown) => shown.frame)
   const frame = shown ?? EMPTY_FRAME
-  const part = { words, frame, exam, isReady: shown !== undefined }
+  const controlsProps = { words, frame, exam, isReady: shown !== undefined }
   const [stepped, setStepped] = useState('')
-  useEffect(() => setStepped((known) => frame.stepped ?? (frame.speed > 0 ? '' : known)), [frame])
+  useEffect(() => setStepped((previous) => frame.stepped ?? (frame.speed > 0 ? '' : previous)), [frame])
   return (
     <div class="time-bar" role="toolbar" aria-label={words.timeLabel}>
-      {frame.looking && <Past words={words} />}
+      {frame.looking && <PastBanner words={words} />}
       <div class="time-row">
-        <Pace {...part} />
+        <PlaybackControls {...controlsProps} />
         <Scrubber frame={frame} words={words} />
         <output class="clock" aria-label={words.timeLabel} aria-live="off">
           {clockText(frame.now - frame.begins)}
         </output>
-        <Deeds {...part} />
+        <HistoryControls {...controlsProps} />
         <BarButton icon="keys" says={words.keysHelp} hint={`${words.keysHelp} (?)`} act={help} />
       </div>
       {stepped !== '' && (

@@ -61,7 +61,7 @@ export async function lessonsIn(language: Language): Promise<readonly LessonEntr
   const pages = (await getCollection('docs')) as readonly Page[]
   return pages
     .filter(({ id, data }) => data.lesson !== undefined && languageOfId(id) === language)
-    .toSorted((one, other) => one.data.lesson! - other.data.lesson!)
+    .toSorted((a, b) => a.data.lesson! - b.data.lesson!)
     .map(({ id, data: { title, description = '', minutes = 0, stage, exam } }) => ({
       id: plainId(id),
       exercise: stage?.exercise ?? exam?.id,

@@ -4,7 +4,7 @@ import type { ExamQuestion } from '../../../engine/check/grading/exercise.ts'
 import type { Language } from '../page/strings.ts'
 import { presetOfExercise } from '../worker/beginnings.ts'
 import { exercisesFrom } from '../worker/exercise.ts'
-import type { Beginning } from '../worker/messages.ts'
+import type { StageOrigin } from '../worker/messages.ts'
 
 const FILES = import.meta.glob<string>('../../../exercises/*/*/*.{yaml,sh,mdx}', {
   query: '?raw',
@@ -51,12 +51,12 @@ const linesOf = (script: string): readonly string[] =>
 
 export function proseOf(id: string, language: Language): ExerciseProse | undefined {
   const folder = folderOf(id)
-  const known = EXERCISES.get(id)
-  if (folder === undefined || !known) return undefined
+  const entry = EXERCISES.get(id)
+  if (folder === undefined || !entry) return undefined
   const { title = id, tasks = {}, hints = {}, says = {} } = frontMatterOf(FILES[`${folder}${language}.mdx`])
   return {
     title,
-    tasks: known.exercise.tasks.map((task) => ({
+    tasks: entry.exercise.tasks.map((task) => ({
       id: task.id,
       text: tasks[task.id] ?? task.id,
       answered: task.mode === 'answer',
@@ -77,9 +77,9 @@ export interface Question extends ExamQuestion {
 
 /** The questions of an exam. For `cka`, those whose id starts with `cka/`. */
 export const questionsOf = (exam: string, language: Language): readonly Question[] =>
-  [...EXERCISES.values()].flatMap(({ exercise: { id, exam: worth } }) =>
-    worth && id.startsWith(`${exam}/`)
-      ? [{ id, ...worth, preset: presetOfExercise(id), prose: proseOf(id, language)! }]
+  [...EXERCISES.values()].flatMap(({ exercise: { id, exam: scoring } }) =>
+    scoring && id.startsWith(`${exam}/`)
+      ? [{ id, ...scoring, preset: presetOfExercise(id), prose: proseOf(id, language)! }]
       : [],
   )
 
@@ -90,8 +90,8 @@ export function beginningFor({
 }: {
   readonly preset?: string | undefined
   readonly exercise?: string | undefined
-}): Beginning {
-  const known = exercise === undefined ? undefined : EXERCISES.get(exercise)
-  if (known) return { preset: presetOfExercise(known.exercise.id), seed: known.exercise.seed }
+}): StageOrigin {
+  const entry = exercise === undefined ? undefined : EXERCISES.get(exercise)
+  if (entry) return { preset: presetOfExercise(entry.exercise.id), seed: entry.exercise.seed }
   return { preset: preset ?? 'three-nodes', seed: 1 }
 }

@@ -9,9 +9,9 @@ it('takes the whole paragraph and nothing else', () => {
 })
 
 it('groups files by engine module', () => {
-  const rooms = leftOut({
+  const modules = leftOut({
     '../engine/b/x.ts': '/** A.\n * Left out: c.\n */',
     '../engine/a/y.ts': '/** B.\n * Left out: d. */',
   })
-  expect(rooms.map(({ room }) => room)).toEqual(['engine/a', 'engine/b'])
+  expect(modules.map(({ room }) => room)).toEqual(['engine/a', 'engine/b'])
 })

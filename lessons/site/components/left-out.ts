@@ -5,7 +5,7 @@ export interface LeftOutFile {
   readonly says: string
 }
 
-export interface Room {
+export interface ModuleOmissions {
   readonly room: string
   readonly files: readonly LeftOutFile[]
 }
@@ -25,14 +25,14 @@ export function leftOutIn(text: string): string | undefined {
 }
 
 /** Groups the paragraphs by engine module, sorted by path. */
-export function leftOut(texts: Readonly<Record<string, string>>): readonly Room[] {
-  const rooms = new Map<string, LeftOutFile[]>()
+export function leftOut(texts: Readonly<Record<string, string>>): readonly ModuleOmissions[] {
+  const modules = new Map<string, LeftOutFile[]>()
   for (const path of Object.keys(texts).sort()) {
     const says = leftOutIn(texts[path]!)
     if (says === undefined) continue
-    const short = path.slice(path.indexOf('engine/'))
-    const room = short.split('/').slice(0, 2).join('/')
-    rooms.set(room, [...(rooms.get(room) ?? []), { path: short, says }])
+    const relativePath = path.slice(path.indexOf('engine/'))
+    const room = relativePath.split('/').slice(0, 2).join('/')
+    modules.set(room, [...(modules.get(room) ?? []), { path: relativePath, says }])
   }
-  return [...rooms].map(([room, files]) => ({ room, files }))
+  return [...modules].map(([room, files]) => ({ room, files }))
 }

@@ -2,14 +2,14 @@
 
 const WIDE =
   /[\u1100-\u115f\u2e80-\u303e\u3041-\u33ff\u3400-\u4dbf\u4e00-\ua4cf\ua960-\ua97c\uac00-\ud7a3\uf900-\ufaff\ufe30-\ufe6f\uff00-\uff60\uffe0-\uffe6\u{1f300}-\u{1f64f}\u{1f680}-\u{1f6ff}\u{1f900}-\u{1f9ff}\u{20000}-\u{3fffd}]/u
-const NONE = /\p{Mn}|\p{Me}|\u200b|\u200c|\u200d|\ufe0f/u
+const ZERO_WIDTH = /\p{Mn}|\p{Me}|\u200b|\u200c|\u200d|\ufe0f/u
 
 const COLOURS = /\x1b\[[\d;]*m/g
 
-export function widthOf(letter: string): number {
-  if (letter.length === 1 && letter < '\u0300') return 1
-  if (NONE.test(letter)) return 0
-  return WIDE.test(letter) ? 2 : 1
+export function widthOf(char: string): number {
+  if (char.length === 1 && char < '\u0300') return 1
+  if (ZERO_WIDTH.test(char)) return 0
+  return WIDE.test(char) ? 2 : 1
 }
 
 export interface Cell {
@@ -18,16 +18,16 @@ export interface Cell {
 }
 
 /** The cursor position after printing text from column 0. A wide character is never split across rows. */
-export function endOf(text: string, columns: number): Cell {
+export function cursorAfter(text: string, columns: number): Cell {
   let row = 0
   let column = 0
-  for (const letter of text.replace(COLOURS, '')) {
-    if (letter === '\n') {
+  for (const char of text.replace(COLOURS, '')) {
+    if (char === '\n') {
       row++
       column = 0
       continue
     }
-    const width = widthOf(letter)
+    const width = widthOf(char)
     if (column + width > columns) {
       row++
       column = 0

@@ -3,9 +3,18 @@
  * components subscribe to. The user's actions are saved in sessionStorage, so they survive a reload or an engine crash.
  */
 import type { Shared } from '../../../engine/cluster/history.ts'
-import type { Answers, Beginning, Frame, News, Order, Piece, Question, Refusal } from '../worker/messages.ts'
+import type {
+  Frame,
+  LoadError,
+  OutputChunk,
+  Query,
+  QueryResults,
+  StageOrigin,
+  WorkerCommand,
+  WorkerMessage,
+} from '../worker/messages.ts'
 import type { Scene } from '../worker/scene.ts'
-import { keep, keptText } from './storage.ts'
+import { loadText, store } from './storage.ts'
 
 export interface Selection {
   readonly resource: string
@@ -13,7 +22,7 @@ export interface Selection {
 }
 
 /** The UI state that the page's islands share. */
-export interface Shown {
+export interface UiState {
   readonly frame: Frame | undefined
   readonly scene: Scene | undefined
   readonly selected: Selection | undefined
@@ -24,7 +33,7 @@ export interface Shown {
   /** A message to show to the user. */
   readonly notice: string | undefined
   /** Why a share link or the saved session could not be loaded. */
-  readonly refused: Refusal | undefined
+  readonly refused: LoadError | undefined
   /** The session was restored from storage. */
   readonly restored: boolean
   readonly opening: boolean
@@ -37,13 +46,13 @@ export interface Shown {
 
 export interface Stage {
   readonly name: string
-  readonly beginning: Beginning
+  readonly beginning: StageOrigin
 }
 
 type Listener = () => void
-type PrintListener = (pieces: readonly Piece[], anew: boolean) => void
+type PrintListener = (pieces: readonly OutputChunk[], shouldClear: boolean) => void
 
-export const NOTHING_SHOWN: Shown = {
+export const INITIAL_STATE: UiState = {
   frame: undefined,
   scene: undefined,
   selected: undefined,
@@ -58,20 +67,23 @@ export const NOTHING_SHOWN: Shown = {
   system: false,
 }
 
-let shown: Shown = NOTHING_SHOWN
+let quoteForTrace: UiState = INITIAL_STATE
 let worker: Worker | undefined
 let stage: Stage | undefined
 let nextId = 1
-let done: Shared | undefined
+let savedSession: Shared | undefined
 const listeners = new Set<Listener>()
 const printListeners = new Set<PrintListener>()
 const commandListeners = new Set<(command: string) => void>()
-const questions = new Map<number, { readonly settle: (answer: never) => void; readonly fail: (says: string) => void }>()
+const pendingRequests = new Map<
+  number,
+  { readonly settle: (answer: never) => void; readonly fail: (errorMessage: string) => void }
+>()
 
-export const current = (): Shown => shown
+export const getState = (): UiState => quoteForTrace
 
-function show(change: Partial<Shown>): void {
-  shown = { ...shown, ...change }
+function setState(change: Partial<UiState>): void {
+  quoteForTrace = { ...quoteForTrace, ...change }
   for (const listener of listeners) listener()
 }
 
@@ -81,11 +93,11 @@ export function subscribe(listener: Listener): () => void {
 }
 
 /** The output so far, for a terminal that mounts later. */
-let printed: readonly Piece[] = []
+let printed: readonly OutputChunk[] = []
 
-function print(pieces: readonly Piece[], anew: boolean): void {
-  printed = anew ? pieces : [...printed, ...pieces]
-  for (const listener of printListeners) listener(pieces, anew)
+function print(pieces: readonly OutputChunk[], shouldClear: boolean): void {
+  printed = shouldClear ? pieces : [...printed, ...pieces]
+  for (const listener of printListeners) listener(pieces, shouldClear)
 }
 
 export function onPrinted(listener: PrintListener): () => void {
@@ -95,12 +107,12 @@ export function onPrinted(listener: PrintListener): () => void {
 }
 
 /** Subscribes to commands that the page suggests for the prompt. */
-export function onProposed(listener: (command: string) => void): () => void {
+export function onCommandSuggested(listener: (command: string) => void): () => void {
   commandListeners.add(listener)
   return () => commandListeners.delete(listener)
 }
 
-export function propose(command: string): void {
+export function suggestCommand(command: string): void {
   for (const listener of commandListeners) listener(command)
   showPane('terminal')
 }
@@ -108,19 +120,20 @@ export function propose(command: string): void {
 /** A narrow screen shows one pane at a time. */
 export type Pane = 'lesson' | 'terminal' | 'map' | 'table' | 'files' | 'log' | 'laws' | 'members'
 
-export const showPane = (pane: Pane): void => show({ pane, upper: UPPER.has(pane) ? pane : shown.upper })
+export const showPane = (pane: Pane): void =>
+  setState({ pane, upper: UPPER_PANES.has(pane) ? pane : quoteForTrace.upper })
 
-const UPPER: ReadonlySet<Pane> = new Set(['map', 'table', 'files', 'log', 'laws', 'members'])
+const UPPER_PANES: ReadonlySet<Pane> = new Set(['map', 'table', 'files', 'log', 'laws', 'members'])
 
 export const sessionName = (name: string): string => `session.${name}`
 
 function onFrame(frame: Frame): void {
   if (frame.shared && stage) {
-    done = frame.shared
-    keep('sessionStorage', sessionName(stage.name), frame.shared.deeds.length > 0 ? frame.shared : undefined)
+    savedSession = frame.shared
+    store('sessionStorage', sessionName(stage.name), frame.shared.deeds.length > 0 ? frame.shared : undefined)
   }
   if (frame.printed) print(frame.printed.pieces, frame.printed.anew)
-  show({
+  setState({
     frame,
     opening: false,
     ...(frame.scene && { scene: frame.scene }),
@@ -129,113 +142,117 @@ function onFrame(frame: Frame): void {
 }
 
 /** Resolves or rejects a pending request. */
-function onAnswer(
+function settleRequest(
   id: number,
-  answer: (question: { settle: (answer: never) => void; fail: (says: string) => void }) => void,
+  answer: (question: { settle: (answer: never) => void; fail: (errorMessage: string) => void }) => void,
 ): void {
-  const question = questions.get(id)
-  questions.delete(id)
+  const question = pendingRequests.get(id)
+  pendingRequests.delete(id)
   if (question) answer(question)
 }
 
-function onNews(news: News): void {
-  if (news.news === 'frame') onFrame(news.frame)
-  else if (news.news === 'answer') onAnswer(news.id, ({ settle }) => settle(news.answer as never))
-  else if (news.news === 'refused') show({ refused: news.why, restored: false, opening: false })
-  else if (news.id !== undefined) onAnswer(news.id, ({ fail }) => fail(news.says))
-  else show({ crashed: news.says, opening: false })
+function handleWorkerMessage(message: WorkerMessage): void {
+  if (message.news === 'frame') onFrame(message.frame)
+  else if (message.news === 'answer')
+    settleRequest(message.id, ({ settle: resolve }) => resolve(message.answer as never))
+  else if (message.news === 'refused') setState({ refused: message.why, restored: false, opening: false })
+  else if (message.id !== undefined) settleRequest(message.id, ({ fail: reject }) => reject(message.says))
+  else setState({ crashed: message.says, opening: false })
 }
 
 function startWorker(): Worker {
   const started = new Worker(new URL('../worker/worker.ts', import.meta.url), { type: 'module' })
-  started.addEventListener('message', ({ data }: MessageEvent<News>) => onNews(data))
+  started.addEventListener('message', ({ data }: MessageEvent<WorkerMessage>) => handleWorkerMessage(data))
   started.addEventListener('error', (event) =>
-    show({ crashed: event.message || 'The engine could not be loaded.', opening: false }),
+    setState({ crashed: event.message || 'The engine could not be loaded.', opening: false }),
   )
   return started
 }
 
-export function order(what: Order): void {
-  worker?.postMessage(what)
+export function sendCommand(command: WorkerCommand): void {
+  worker?.postMessage(command)
 }
 
-export function ask<K extends Question['asks']>(question: Extract<Question, { asks: K }>): Promise<Answers[K]> {
+export function queryWorker<K extends Query['asks']>(question: Extract<Query, { asks: K }>): Promise<QueryResults[K]> {
   const id = nextId++
-  return new Promise((settle, fail) => {
-    questions.set(id, { settle: settle as (answer: never) => void, fail: (says) => fail(new Error(says)) })
-    order({ order: 'ask', id, question })
+  return new Promise((resolve, reject) => {
+    pendingRequests.set(id, {
+      settle: resolve as (answer: never) => void,
+      fail: (errorMessage) => reject(new Error(errorMessage)),
+    })
+    sendCommand({ order: 'ask', id, question })
   })
 }
 
-function restart(first: Order): void {
+function restart(first: WorkerCommand): void {
   worker?.terminate()
-  questions.clear()
+  pendingRequests.clear()
   worker = startWorker()
   print([], true)
-  order(first)
+  sendCommand(first)
 }
 
 /** Opens a stage from a share link, the saved session, or its preset, in that order. */
 export function openStage(opened: Stage, linked: string | undefined): void {
   stage = opened
-  const before = keptText('sessionStorage', sessionName(opened.name))
+  const before = loadText('sessionStorage', sessionName(opened.name))
   const text = linked ?? before
   const { beginning } = opened
-  show({ ...NOTHING_SHOWN, pane: shown.pane, restored: linked === undefined && before !== undefined })
+  setState({ ...INITIAL_STATE, pane: quoteForTrace.pane, restored: linked === undefined && before !== undefined })
   restart(text === undefined ? { order: 'begin', beginning } : { order: 'open', text, beginning })
 }
 
 /** Saves the session and terminates the worker. */
 export function closeStage(): void {
-  keepTime()
+  saveTime()
   worker?.terminate()
-  worker = stage = done = undefined
-  show({ ...NOTHING_SHOWN, pane: shown.pane })
+  worker = stage = savedSession = undefined
+  setState({ ...INITIAL_STATE, pane: quoteForTrace.pane })
 }
 
 /** Discards the session and restarts the cluster. */
 export function startOver(beginning = stage?.beginning): void {
   if (!stage || !beginning) return
   stage = { ...stage, beginning }
-  keep('sessionStorage', sessionName(stage.name), undefined)
-  show({ ...NOTHING_SHOWN, pane: shown.pane })
+  store('sessionStorage', sessionName(stage.name), undefined)
+  setState({ ...INITIAL_STATE, pane: quoteForTrace.pane })
   restart({ order: 'begin', beginning })
 }
 
 /** After a crash, replays all actions except the last. */
 export function reopenWithoutLast(): void {
-  const deeds = done?.deeds.slice(0, -1) ?? []
-  if (!stage || !done || deeds.length === 0) {
+  const actions = savedSession?.deeds.slice(0, -1) ?? []
+  if (!stage || !savedSession || actions.length === 0) {
     startOver()
     return
   }
-  const text = JSON.stringify({ ...done, deeds, until: deeds.at(-1)!.at })
-  show({ ...NOTHING_SHOWN, pane: shown.pane })
+  const text = JSON.stringify({ ...savedSession, deeds: actions, until: actions.at(-1)!.at })
+  setState({ ...INITIAL_STATE, pane: quoteForTrace.pane })
   restart({ order: 'open', text, beginning: stage.beginning })
 }
 
-export const showSystem = (system: boolean): void => show({ system })
+export const showSystem = (system: boolean): void => setState({ system })
 
-export const select = (selected: Selection | undefined): void => show({ selected })
+export const select = (selected: Selection | undefined): void => setState({ selected })
 
-export const dismissNotice = (): void => show({ notice: undefined, refused: undefined, restored: false })
+export const dismissNotice = (): void => setState({ notice: undefined, refused: undefined, restored: false })
 
-export const notify = (notice: string): void => show({ notice })
+export const notify = (notice: string): void => setState({ notice })
 
 /** The command history, oldest first. */
-export const typedBefore = (): readonly string[] =>
-  (done?.deeds ?? []).flatMap(({ fact }) =>
+export const commandHistory = (): readonly string[] =>
+  (savedSession?.deeds ?? []).flatMap(({ fact }) =>
     fact.type === 'line/entered' && fact.line.trim() !== '' ? [fact.line] : [],
   )
 
 /** Saves the simulated time when the tab is hidden, because browsers give no reliable event on close. */
-function keepTime(): void {
-  if (!stage || !done || done.deeds.length === 0 || !shown.frame) return
-  keep('sessionStorage', sessionName(stage.name), { ...done, until: shown.frame.ends })
+function saveTime(): void {
+  if (!stage || !savedSession || savedSession.deeds.length === 0 || !quoteForTrace.frame) return
+  store('sessionStorage', sessionName(stage.name), { ...savedSession, until: quoteForTrace.frame.ends })
 }
 
 if (typeof document !== 'undefined')
   document.addEventListener('visibilitychange', () => {
-    order({ order: 'rest', resting: document.hidden })
-    if (document.hidden) keepTime()
+    sendCommand({ order: 'rest', resting: document.hidden })
+    if (document.hidden) saveTime()
   })

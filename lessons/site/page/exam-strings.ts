@@ -1,5 +1,5 @@
 /** The UI strings of the exam pages, by language. They are separate so that lesson pages do not load them. */
-import { sentence } from '../../../engine/check/grading/sentences.ts'
+import { formatCheckMessage } from '../../../engine/check/grading/sentences.ts'
 import type { Language } from './strings.ts'
 
 const EN = {
@@ -54,9 +54,9 @@ const EN = {
   runtime: 'Monitoring, logging and runtime security',
 } as const
 
-export type ExamSentence = keyof typeof EN
+export type ExamStringKey = keyof typeof EN
 
-const ZH_CN: Readonly<Record<ExamSentence, string>> = {
+const ZH_CN: Readonly<Record<ExamStringKey, string>> = {
   awaits: '{questions} 道题，{minutes} 分钟。满分 100 分，{pass} 分及格。',
   start: '开始考试',
   reached: '你目前的最好成绩：{points} 分。',
@@ -110,9 +110,9 @@ const ZH_CN: Readonly<Record<ExamSentence, string>> = {
 
 const STRINGS: Readonly<Record<Language, Readonly<Record<string, string>>>> = { en: EN, 'zh-cn': ZH_CN }
 
-export type Say = (says: ExamSentence, facts?: Readonly<Record<string, string | number>>) => string
+export type Translate = (key: ExamStringKey, values?: Readonly<Record<string, string | number>>) => string
 
-export const sayIn =
-  (language: Language): Say =>
-  (says, facts = {}) =>
-    sentence(says, facts as Readonly<Record<string, string>>, language, STRINGS[language])
+export const examTranslator =
+  (language: Language): Translate =>
+  (key, values = {}) =>
+    formatCheckMessage(key, values as Readonly<Record<string, string>>, language, STRINGS[language])

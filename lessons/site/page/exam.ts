@@ -5,7 +5,7 @@
 import { draw } from '../../../engine/std/draw.ts'
 import type { Graded } from '../worker/exercise.ts'
 import { sessionName } from './connection.ts'
-import { keep, kept, keptText } from './storage.ts'
+import { load, loadText, store } from './storage.ts'
 
 export interface ExamRun {
   /** Seeds the clusters and the question order. */
@@ -25,7 +25,7 @@ export interface ExamRun {
   readonly practised?: string
 }
 
-export interface Worth {
+export interface ScoredQuestion {
   readonly id: string
   readonly domain: string
   readonly points: number
@@ -40,29 +40,31 @@ export const stageName = (id: string, practised: boolean): string => `exams/${pr
 
 /** Whether the user has done anything in the question's cluster during this attempt. */
 export const isTouched = (id: string): boolean =>
-  keptText('sessionStorage', sessionName(stageName(id, false))) !== undefined
+  loadText('sessionStorage', sessionName(stageName(id, false))) !== undefined
 
-export const inOrder = <T extends { readonly id: string }>(questions: readonly T[], seed: number): readonly T[] =>
-  questions.toSorted((one, other) => draw(seed, 'question', one.id) - draw(seed, 'question', other.id))
+export const shuffleQuestions = <T extends { readonly id: string }>(
+  questions: readonly T[],
+  seed: number,
+): readonly T[] => questions.toSorted((a, b) => draw(seed, 'question', a.id) - draw(seed, 'question', b.id))
 
 /** The saved attempt. Undefined if there is none, or if it belongs to other questions. */
-export function keptRun(exam: string, questions: readonly Worth[]): ExamRun | undefined {
-  const run = kept<ExamRun>('sessionStorage', runName(exam))
+export function loadRun(exam: string, questions: readonly ScoredQuestion[]): ExamRun | undefined {
+  const run = load<ExamRun>('sessionStorage', runName(exam))
   return run?.found && questions.some(({ id }) => id === run.open) ? run : undefined
 }
 
-export const keepRun = (exam: string, run: ExamRun): boolean => keep('sessionStorage', runName(exam), run)
+export const saveRun = (exam: string, run: ExamRun): boolean => store('sessionStorage', runName(exam), run)
 
 /** Starts an attempt, discarding the clusters of the previous one. */
-export function newRun(questions: readonly Worth[], seed: number, minutes: number): ExamRun {
+export function newRun(questions: readonly ScoredQuestion[], seed: number, minutes: number): ExamRun {
   for (const { id } of questions)
-    for (const practised of [true, false]) keep('sessionStorage', sessionName(stageName(id, practised)), undefined)
-  const { id } = inOrder(questions, seed)[0]!
+    for (const practised of [true, false]) store('sessionStorage', sessionName(stageName(id, practised)), undefined)
+  const { id } = shuffleQuestions(questions, seed)[0]!
   const leftMillis = minutes * MINUTE_MILLIS
   return { seed, until: Date.now() + leftMillis, leftMillis, open: id, seen: [id], flagged: [], found: {}, over: false }
 }
 
-export const leftOf = ({ until, leftMillis }: ExamRun): number =>
+export const remainingTime = ({ until, leftMillis }: ExamRun): number =>
   until === undefined ? leftMillis : Math.max(0, until - Date.now())
 
 export const isPaused = ({ until }: ExamRun): boolean => until === undefined
@@ -71,7 +73,7 @@ export function pause({ until: _, ...run }: ExamRun, leftMillis: number): ExamRu
   return { ...run, leftMillis }
 }
 
-export const goOn = (run: ExamRun): ExamRun => ({ ...run, until: Date.now() + run.leftMillis })
+export const resume = (run: ExamRun): ExamRun => ({ ...run, until: Date.now() + run.leftMillis })
 
 export const openQuestion = (run: ExamRun, id: string): ExamRun => ({
   ...run,
@@ -85,14 +87,14 @@ export const toggleFlag = (run: ExamRun): ExamRun => ({
 })
 
 /** A partly solved question earns partial points. */
-export const pointsFor = ({ points }: Worth, found: Graded | undefined): number =>
+export const pointsFor = ({ points }: ScoredQuestion, found: Graded | undefined): number =>
   found?.loaded ? (points * found.score.got) / found.score.of : 0
 
 /** `1:59:07` */
-export function timeText(millis: number): string {
+export function formatTime(millis: number): string {
   const seconds = Math.ceil(millis / 1000)
-  const two = (part: number) => String(part).padStart(2, '0')
-  return `${Math.floor(seconds / 3600)}:${two(Math.floor(seconds / 60) % 60)}:${two(seconds % 60)}`
+  const pad = (part: number) => String(part).padStart(2, '0')
+  return `${Math.floor(seconds / 3600)}:${pad(Math.floor(seconds / 60) % 60)}:${pad(seconds % 60)}`
 }
 
 export interface DomainScore {
@@ -102,16 +104,16 @@ export interface DomainScore {
 }
 
 /** Sorted by weight, highest first. */
-export function byDomain(questions: readonly Worth[], { found }: ExamRun): readonly DomainScore[] {
+export function scoresByDomain(questions: readonly ScoredQuestion[], { found }: ExamRun): readonly DomainScore[] {
   const scores = [...new Set(questions.map(({ domain }) => domain))].map((domain) => {
-    const mine = questions.filter((question) => question.domain === domain)
+    const inDomain = questions.filter((question) => question.domain === domain)
     return {
       domain,
-      got: mine.reduce((sum, question) => sum + pointsFor(question, found[question.id]), 0),
-      of: mine.reduce((sum, { points }) => sum + points, 0),
+      got: inDomain.reduce((sum, question) => sum + pointsFor(question, found[question.id]), 0),
+      of: inDomain.reduce((sum, { points }) => sum + points, 0),
     }
   })
-  return scores.toSorted((one, other) => other.of - one.of)
+  return scores.toSorted((a, b) => b.of - a.of)
 }
 
 /** Rounds down, with a tolerance for floating-point error. */

@@ -31,10 +31,10 @@ const SEQUENCES: Readonly<Record<string, string>> = {
 
 const PASTE = /^\u001b\[200~([\s\S]*?)(?:\u001b\[201~)?$/
 
-export type Typed = { readonly key: string } | { readonly text: string }
+export type KeyInput = { readonly key: string } | { readonly text: string }
 
 /** Parses one chunk of input as a named key or as text. */
-export function typedBy(data: string): Typed {
+export function parseInput(data: string): KeyInput {
   const pasted = PASTE.exec(data)
   if (pasted) return { text: pasted[1]!.replace(/\r\n?/g, '\n') }
   const key = SEQUENCES[data]

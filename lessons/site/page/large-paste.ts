@@ -2,13 +2,13 @@
  * Rejects oversized pastes before they are processed, because tens of megabytes would freeze the browser for minutes.
  */
 
-export function refuseLargePastes(element: HTMLElement, most: number, refuse: (letters: number) => void): void {
-  const look = (event: ClipboardEvent) => {
-    const letters = event.clipboardData?.getData('text/plain').length ?? 0
-    if (letters <= most) return
+export function rejectLargePastes(element: HTMLElement, maxLength: number, onReject: (length: number) => void): void {
+  const handlePaste = (event: ClipboardEvent) => {
+    const length = event.clipboardData?.getData('text/plain').length ?? 0
+    if (length <= maxLength) return
     event.preventDefault()
     event.stopPropagation()
-    refuse(letters)
+    onReject(length)
   }
-  element.addEventListener('paste', look, { capture: true })
+  element.addEventListener('paste', handlePaste, { capture: true })
 }

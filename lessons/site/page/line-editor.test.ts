@@ -1,14 +1,14 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { endOf } from './cell-width.ts'
-import { typedBy } from './keys.ts'
-import { commonBeginning, entered, type Line, newLine, pressed, searchPrompt, typed } from './line-editor.ts'
+import { cursorAfter } from './cell-width.ts'
+import { parseInput } from './keys.ts'
+import { applyKey, applyText, commonPrefix, type Line, newLine, searchPrompt, submitLine } from './line-editor.ts'
 
 /** Applies keys in order. A single character is typed as text. */
 const play = (line: Line, ...keys: readonly string[]): Line =>
-  keys.reduce((now, key) => (key.length === 1 ? typed(now, key) : pressed(now, key)), line)
+  keys.reduce((now, key) => (key.length === 1 ? applyText(now, key) : applyKey(now, key)), line)
 
-const line = (text: string): Line => typed(newLine(), text)
+const line = (text: string): Line => applyText(newLine(), text)
 
 describe('the line editor', () => {
   it('moves by words and cuts what readline cuts', () => {
@@ -19,7 +19,7 @@ describe('the line editor', () => {
   })
 
   it('navigates the history and returns to the draft', () => {
-    const before = typed(newLine(['one', 'two']), 'dra')
+    const before = applyText(newLine(['one', 'two']), 'dra')
     expect(play(before, 'up').text).toBe('two')
     expect(play(before, 'up', 'up', 'up').text).toBe('one')
     expect(play(before, 'up', 'up', 'down', 'down').text).toBe('dra')
@@ -34,9 +34,9 @@ describe('the line editor', () => {
   })
 
   it('adds entered lines to the history without duplicates', () => {
-    const twice = entered(typed(entered(line('ls')), 'ls'))
+    const twice = submitLine(applyText(submitLine(line('ls')), 'ls'))
     expect(twice.before).toEqual(['ls'])
-    expect(entered(line('  ')).before).toEqual([])
+    expect(submitLine(line('  ')).before).toEqual([])
   })
 
   it('never moves the cursor outside the text or into a surrogate pair', () => {
@@ -72,25 +72,25 @@ describe('the line editor', () => {
 
 describe('terminal input', () => {
   it('is a key, a text or a paste', () => {
-    expect(typedBy('\u001b[A')).toEqual({ key: 'up' })
-    expect(typedBy('\u0012')).toEqual({ key: 'ctrl-r' })
-    expect(typedBy('你好')).toEqual({ text: '你好' })
-    expect(typedBy('\u001b[200~a\rb\u001b[201~')).toEqual({ text: 'a\nb' })
+    expect(parseInput('\u001b[A')).toEqual({ key: 'up' })
+    expect(parseInput('\u0012')).toEqual({ key: 'ctrl-r' })
+    expect(parseInput('你好')).toEqual({ text: '你好' })
+    expect(parseInput('\u001b[200~a\rb\u001b[201~')).toEqual({ text: 'a\nb' })
   })
 })
 
 describe('the cursor position', () => {
   it('counts wide characters twice, ignores colour codes, and wraps', () => {
-    expect(endOf('你好', 80)).toEqual({ row: 0, column: 4 })
-    expect(endOf('\u001b[32m~$ \u001b[0m', 80)).toEqual({ row: 0, column: 3 })
-    expect(endOf('abcd', 4)).toEqual({ row: 1, column: 0 })
-    expect(endOf('abc你', 4)).toEqual({ row: 1, column: 2 })
+    expect(cursorAfter('你好', 80)).toEqual({ row: 0, column: 4 })
+    expect(cursorAfter('\u001b[32m~$ \u001b[0m', 80)).toEqual({ row: 0, column: 3 })
+    expect(cursorAfter('abcd', 4)).toEqual({ row: 1, column: 0 })
+    expect(cursorAfter('abc你', 4)).toEqual({ row: 1, column: 2 })
   })
 })
 
 describe('completion', () => {
   it('extends to the longest common prefix', () => {
-    expect(commonBeginning(['deployments.apps', 'deploy', 'describe'])).toBe('de')
-    expect(commonBeginning([])).toBe('')
+    expect(commonPrefix(['deployments.apps', 'deploy', 'describe'])).toBe('de')
+    expect(commonPrefix([])).toBe('')
   })
 })

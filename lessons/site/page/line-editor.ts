@@ -38,10 +38,10 @@ export const replaceFrom = (line: Line, from: number, text: string): Line =>
   withText(line, line.text.slice(0, from) + text + line.text.slice(line.cursor), from + text.length)
 
 /** Submits the line, adding it to the history unless it is empty or a repeat. */
-export function entered({ text, before }: Line): Line {
+export function submitLine({ text, before }: Line): Line {
   const lines = text.split('\n').filter((one) => one.trim() !== '')
-  const remembered = lines.length === 0 || lines.at(-1) === before.at(-1) ? before : [...before, ...lines]
-  return newLine(remembered)
+  const history = lines.length === 0 || lines.at(-1) === before.at(-1) ? before : [...before, ...lines]
+  return newLine(history)
 }
 
 const leftOf = ({ text, cursor }: Line): number => cursor - ([...text.slice(0, cursor)].at(-1)?.length ?? 0)
@@ -58,68 +58,68 @@ function cutBetween(line: Line, from: number, to: number): Line {
   return cut === '' ? line : { ...withText(line, line.text.slice(0, from) + line.text.slice(to), from), cut }
 }
 
-const moved = (line: Line, cursor: number): Line => ({ ...line, cursor })
+const moveCursor = (line: Line, cursor: number): Line => ({ ...line, cursor })
 
-const erased = (line: Line, from: number, to: number): Line =>
+const eraseRange = (line: Line, from: number, to: number): Line =>
   withText(line, line.text.slice(0, from) + line.text.slice(to), from)
 
-function older(line: Line): Line {
+function previousHistory(line: Line): Line {
   if (line.at === 0) return line
   const draft = line.at === line.before.length ? line.text : line.draft
   return { ...withText(line, line.before[line.at - 1]!), at: line.at - 1, draft }
 }
 
-function newer(line: Line): Line {
+function nextHistory(line: Line): Line {
   if (line.at === line.before.length) return line
   return { ...withText(line, line.before[line.at + 1] ?? line.draft), at: line.at + 1 }
 }
 
-function searched(line: Line, wanted: string, from: number): Line {
-  const found = wanted === '' ? -1 : line.before.findLastIndex((text, index) => index <= from && text.includes(wanted))
-  if (found < 0) return { ...line, search: { wanted, found: line.search?.found ?? line.before.length } }
+function searchHistory(line: Line, query: string, from: number): Line {
+  const found = query === '' ? -1 : line.before.findLastIndex((text, index) => index <= from && text.includes(query))
+  if (found < 0) return { ...line, search: { wanted: query, found: line.search?.found ?? line.before.length } }
   const text = line.before[found]!
-  return { ...withText(line, text, text.indexOf(wanted)), at: found, search: { wanted, found } }
+  return { ...withText(line, text, text.indexOf(query)), at: found, search: { wanted: query, found } }
 }
 
 const searchOlder = (line: Line): Line =>
   line.search
-    ? searched(line, line.search.wanted, line.search.found - 1)
+    ? searchHistory(line, line.search.wanted, line.search.found - 1)
     : { ...line, search: { wanted: '', found: line.before.length } }
 
 const KEYS: Readonly<Record<string, (line: Line) => Line>> = {
-  'ctrl-a': (line) => moved(line, 0),
-  'ctrl-b': (line) => moved(line, leftOf(line)),
-  'ctrl-d': (line) => erased(line, line.cursor, rightOf(line)),
-  'ctrl-e': (line) => moved(line, line.text.length),
-  'ctrl-f': (line) => moved(line, rightOf(line)),
-  'ctrl-h': (line) => erased(line, leftOf(line), line.cursor),
+  'ctrl-a': (line) => moveCursor(line, 0),
+  'ctrl-b': (line) => moveCursor(line, leftOf(line)),
+  'ctrl-d': (line) => eraseRange(line, line.cursor, rightOf(line)),
+  'ctrl-e': (line) => moveCursor(line, line.text.length),
+  'ctrl-f': (line) => moveCursor(line, rightOf(line)),
+  'ctrl-h': (line) => eraseRange(line, leftOf(line), line.cursor),
   'ctrl-k': (line) => cutBetween(line, line.cursor, line.text.length),
-  'ctrl-n': newer,
-  'ctrl-p': older,
+  'ctrl-n': nextHistory,
+  'ctrl-p': previousHistory,
   'ctrl-r': searchOlder,
   'ctrl-u': (line) => cutBetween(line, 0, line.cursor),
   'ctrl-w': (line) => cutBetween(line, shellWordLeft(line), line.cursor),
   'ctrl-y': (line) => insert(line, line.cut),
-  'alt-b': (line) => moved(line, wordLeft(line)),
+  'alt-b': (line) => moveCursor(line, wordLeft(line)),
   'alt-d': (line) => cutBetween(line, line.cursor, wordRight(line)),
-  'alt-f': (line) => moved(line, wordRight(line)),
+  'alt-f': (line) => moveCursor(line, wordRight(line)),
   'alt-backspace': (line) => cutBetween(line, wordLeft(line), line.cursor),
-  backspace: (line) => erased(line, leftOf(line), line.cursor),
-  delete: (line) => erased(line, line.cursor, rightOf(line)),
-  down: newer,
-  end: (line) => moved(line, line.text.length),
-  home: (line) => moved(line, 0),
-  left: (line) => moved(line, leftOf(line)),
-  right: (line) => moved(line, rightOf(line)),
-  up: older,
+  backspace: (line) => eraseRange(line, leftOf(line), line.cursor),
+  delete: (line) => eraseRange(line, line.cursor, rightOf(line)),
+  down: nextHistory,
+  end: (line) => moveCursor(line, line.text.length),
+  home: (line) => moveCursor(line, 0),
+  left: (line) => moveCursor(line, leftOf(line)),
+  right: (line) => moveCursor(line, rightOf(line)),
+  up: previousHistory,
 }
 
 const leaveSearch = (line: Line): Line => (line.search ? { ...line, search: undefined } : line)
 
 /** Applies an editing key. An unknown key leaves the text unchanged. */
-export function pressed(line: Line, key: string): Line {
+export function applyKey(line: Line, key: string): Line {
   const { search } = line
-  if (search && key === 'backspace') return searched(line, search.wanted.slice(0, -1), line.before.length - 1)
+  if (search && key === 'backspace') return searchHistory(line, search.wanted.slice(0, -1), line.before.length - 1)
   if (search && (key === 'ctrl-g' || key === 'escape'))
     return { ...withText(leaveSearch(line), line.draft), at: line.before.length }
   const change = KEYS[key]
@@ -127,16 +127,16 @@ export function pressed(line: Line, key: string): Line {
 }
 
 /** Inserts typed or pasted text, or extends the query during a search. */
-export function typed(line: Line, text: string): Line {
+export function applyText(line: Line, text: string): Line {
   if (!line.search) return insert(line, text)
-  return searched(line, line.search.wanted + text, line.before.length - 1)
+  return searchHistory(line, line.search.wanted + text, line.before.length - 1)
 }
 
 /** The prompt during a reverse search. */
 export const searchPrompt = ({ search }: Line): string | undefined =>
   search && `(reverse-i-search)\`${search.wanted}': `
 
-export function commonBeginning(words: readonly string[]): string {
+export function commonPrefix(words: readonly string[]): string {
   let common = words[0] ?? ''
   for (const word of words) while (!word.startsWith(common)) common = common.slice(0, -1)
   return common

@@ -19,7 +19,7 @@ export interface Box {
   readonly height: number
 }
 
-export interface Bead {
+export interface ReplicaDot {
   readonly x: number
   readonly y: number
   /** Undefined for a desired Pod that does not exist yet. */
@@ -29,7 +29,7 @@ export interface Bead {
 export interface SetRow {
   readonly set: ReplicaSetView
   readonly y: number
-  readonly beads: readonly Bead[]
+  readonly beads: readonly ReplicaDot[]
   readonly more: number
 }
 
@@ -73,44 +73,48 @@ const GAP = 12
 const CONTROL_HEIGHT = 42
 const TITLE_HEIGHT = 42
 const ROW_HEIGHT = 38
-const BEAD = 15
+const DOT_SIZE = 15
 const CARD_WIDTH = 196
 const SERVICE_WIDTH = 136
 const SERVICE_HEIGHT = 58
 const NODE_MIN_WIDTH = 142
 const NODE_HEADER = 30
 /** Keeps a node with few Pods from filling a tall screen. */
-const MOST_NODE_HEIGHT = 240
+const MAX_NODE_HEIGHT = 240
 const CHIP_HEIGHT = 34
 const CHIP_GAP = 6
 /** Minimum chip widths. An unscheduled Pod needs more space for its reason. */
-const LEAST_CHIP = 170
-const LEAST_WAITING_CHIP = 400
+const MIN_CHIP_WIDTH = 170
+const MIN_UNSCHEDULED_CHIP_WIDTH = 400
 /** The space left of each chip column, for the lines from Services. */
 export const GUTTER = 14
-const SMALL = 20
+const ICON_SIZE = 20
 /** Above this number of Pods on a node, only icons are shown. */
-const MOST_CHIPS = 8
+const MAX_CHIPS = 8
 /** The gap below the cards, where the lines run. */
 const BUS = 24
 
 /** The two newest ReplicaSets and any that have or need Pods, up to three. */
 function shownSets(sets: readonly ReplicaSetView[]): readonly ReplicaSetView[] {
-  const newestFirst = sets.toSorted((one, other) => Number(other.revision) - Number(one.revision))
+  const newestFirst = sets.toSorted((a, b) => Number(b.revision) - Number(a.revision))
   return newestFirst.filter((set, index) => set.wanted > 0 || set.present > 0 || index < 2).slice(0, 3)
 }
 
-function beadsOf(
+function replicaDots(
   set: ReplicaSetView,
   pods: readonly PodView[],
   x: number,
   y: number,
   width: number,
 ): Omit<SetRow, 'set' | 'y'> {
-  const fit = Math.floor(width / BEAD)
+  const fit = Math.floor(width / DOT_SIZE)
   const count = Math.max(set.wanted, pods.length)
   const shown = Math.min(count, count > fit ? fit - 2 : fit)
-  const beads = Array.from({ length: shown }, (_none, at) => ({ x: x + at * BEAD + BEAD / 2, y, pod: pods[at] }))
+  const beads = Array.from({ length: shown }, (_none, at) => ({
+    x: x + at * DOT_SIZE + DOT_SIZE / 2,
+    y,
+    pod: pods[at],
+  }))
   return { beads, more: count - shown }
 }
 
@@ -121,7 +125,7 @@ interface Cursor {
 }
 
 /** Places the next box in a wrapping row. */
-function place(cursor: Cursor, width: number, height: number, total: number): Box {
+function placeBox(cursor: Cursor, width: number, height: number, total: number): Box {
   if (cursor.x > GAP && cursor.x + width > total - GAP) {
     cursor.x = GAP
     cursor.y += cursor.rowHeight + GAP
@@ -144,10 +148,10 @@ function workloadCard(
 ): WorkloadCard {
   const shown = deployment ? shownSets(sets) : sets
   const width = Math.min(CARD_WIDTH, (total - 3 * GAP) / 2)
-  const box = place(cursor, width, TITLE_HEIGHT + Math.max(1, shown.length) * ROW_HEIGHT + 4, total)
+  const box = placeBox(cursor, width, TITLE_HEIGHT + Math.max(1, shown.length) * ROW_HEIGHT + 4, total)
   const rows = shown.map((set, at): SetRow => {
     const y = box.y + TITLE_HEIGHT + at * ROW_HEIGHT
-    return { set, y, ...beadsOf(set, podsBySet.get(set.key) ?? [], box.x + 14, y + 26, box.width - 28) }
+    return { set, y, ...replicaDots(set, podsBySet.get(set.key) ?? [], box.x + 14, y + 26, box.width - 28) }
   })
   return { ...box, deployment, rows }
 }
@@ -157,8 +161,8 @@ function groupPods(pods: readonly PodView[]): ReadonlyMap<string, readonly PodVi
   for (const pod of pods) {
     if (pod.owner === '') continue
     const key = `${pod.namespace}/${pod.owner}`
-    const known = bySet.get(key)
-    if (known) known.push(pod)
+    const group = bySet.get(key)
+    if (group) group.push(pod)
     else bySet.set(key, [pod])
   }
   return bySet
@@ -181,25 +185,25 @@ interface Chips {
 }
 
 /** Lays out Pods as rows of icons. */
-function signsIn(pods: readonly PodView[], box: Box): Chips {
-  const step = SMALL + 4
+function layOutIcons(pods: readonly PodView[], box: Box): Chips {
+  const step = ICON_SIZE + 4
   const perRow = Math.max(1, Math.floor((box.width - GUTTER) / step))
   const chips = pods.map((pod, at) => ({
     pod,
     small: true,
     x: box.x + GUTTER + (at % perRow) * step,
     y: box.y + Math.floor(at / perRow) * step,
-    width: SMALL,
-    height: SMALL,
+    width: ICON_SIZE,
+    height: ICON_SIZE,
   }))
   return { chips, bottom: box.y + Math.ceil(pods.length / perRow) * step }
 }
 
 /** Lays out Pods in columns of at least `minWidth`. */
-function chipsIn(pods: readonly PodView[], box: Box, least: number): Chips {
-  if (pods.length > MOST_CHIPS) return signsIn(pods, box)
+function layOutChips(pods: readonly PodView[], box: Box, minWidth: number): Chips {
+  if (pods.length > MAX_CHIPS) return layOutIcons(pods, box)
   const inner = box.width - CHIP_GAP
-  const perRow = Math.max(1, Math.floor(inner / (least + GUTTER)))
+  const perRow = Math.max(1, Math.floor(inner / (minWidth + GUTTER)))
   const column = inner / perRow
   const step = CHIP_HEIGHT + CHIP_GAP
   const chips = pods.map((pod, at) => ({
@@ -224,11 +228,11 @@ function nodeBoxes(scene: Scene, top: number, total: number, minHeight: number):
     const row = scene.nodes.slice(first, first + perRow).map((node, at) => {
       const x = GAP + at * (width + GAP)
       const pods = scene.pods.filter((pod) => pod.node === node.name)
-      return { node, x, ...chipsIn(pods, { x, y: y + NODE_HEADER, width, height: 0 }, LEAST_CHIP) }
+      return { node, x, ...layOutChips(pods, { x, y: y + NODE_HEADER, width, height: 0 }, MIN_CHIP_WIDTH) }
     })
     const rows = Math.ceil(count / perRow)
     const height = Math.max(
-      rows === 1 ? Math.min(minHeight, MOST_NODE_HEIGHT) : 0,
+      rows === 1 ? Math.min(minHeight, MAX_NODE_HEIGHT) : 0,
       104,
       ...row.map(({ bottom }) => bottom - y + 2),
     )
@@ -241,7 +245,11 @@ function nodeBoxes(scene: Scene, top: number, total: number, minHeight: number):
 function trayFor(scene: Scene, y: number, total: number): Layout['tray'] {
   const pods = scene.pods.filter(({ node, look }) => node === '' && look !== 'done')
   if (pods.length === 0) return undefined
-  const { chips, bottom } = chipsIn(pods, { x: GAP, y: y + 24, width: total - 2 * GAP, height: 0 }, LEAST_WAITING_CHIP)
+  const { chips, bottom } = layOutChips(
+    pods,
+    { x: GAP, y: y + 24, width: total - 2 * GAP, height: 0 },
+    MIN_UNSCHEDULED_CHIP_WIDTH,
+  )
   return { x: GAP, y, width: total - 2 * GAP, height: bottom - y + 2, pods: chips }
 }
 
@@ -250,9 +258,9 @@ export function layoutOf(scene: Scene, width: number, height: number): Layout {
   const control = { x: GAP, y: GAP, width: width - 2 * GAP, height: CONTROL_HEIGHT }
   const cursor: Cursor = { x: GAP, y: control.y + control.height + GAP, rowHeight: 0 }
   const workloads = workloadCards(scene, cursor, width)
-  const door = (): Box => place(cursor, SERVICE_WIDTH, SERVICE_HEIGHT, width)
-  const ingresses = scene.ingresses.map((ingress) => ({ ingress, ...door() }))
-  const services = scene.services.map((service) => ({ service, ...door() }))
+  const nextCard = (): Box => placeBox(cursor, SERVICE_WIDTH, SERVICE_HEIGHT, width)
+  const ingresses = scene.ingresses.map((ingress) => ({ ingress, ...nextCard() }))
+  const services = scene.services.map((service) => ({ service, ...nextCard() }))
   const belowCards = cursor.rowHeight > 0 ? cursor.y + cursor.rowHeight + BUS : cursor.y + 26
   const tray = trayFor(scene, belowCards, width)
   const top = tray ? tray.y + tray.height + BUS : belowCards
@@ -268,12 +276,12 @@ export const chipsOf = ({ nodes, tray }: Layout): readonly PodChip[] => [
 ]
 
 /** Shortens a name such as `web-7887448d46-26gbk` in the middle, because its ends are more informative. */
-export function shortened(name: string, letters: number): string {
-  if (name.length <= letters) return name
-  const tail = Math.min(6, Math.floor(letters / 2))
-  return `${name.slice(0, Math.max(1, letters - tail - 1))}…${name.slice(-tail)}`
+export function truncateMiddle(name: string, maxLength: number): string {
+  if (name.length <= maxLength) return name
+  const tail = Math.min(6, Math.floor(maxLength / 2))
+  return `${name.slice(0, Math.max(1, maxLength - tail - 1))}…${name.slice(-tail)}`
 }
 
 /** Truncates text with an ellipsis. */
-export const cutOff = (text: string, letters: number): string =>
-  text.length <= letters ? text : `${text.slice(0, Math.max(1, letters - 1))}…`
+export const truncateEnd = (text: string, maxLength: number): string =>
+  text.length <= maxLength ? text : `${text.slice(0, Math.max(1, maxLength - 1))}…`

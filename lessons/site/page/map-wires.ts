@@ -24,12 +24,12 @@ const CORNER = 5
 /** The point one corner radius toward another point, or halfway if that is closer. */
 function towards([x, y]: Point, [toX, toY]: Point): Point {
   const length = Math.hypot(toX - x, toY - y)
-  const part = length === 0 ? 0 : Math.min(CORNER, length / 2) / length
-  return [x + (toX - x) * part, y + (toY - y) * part]
+  const fraction = length === 0 ? 0 : Math.min(CORNER, length / 2) / length
+  return [x + (toX - x) * fraction, y + (toY - y) * fraction]
 }
 
 /** An SVG path through the points, with rounded corners. */
-export function rounded(points: readonly Point[]): string {
+export function roundedPath(points: readonly Point[]): string {
   const corners = points
     .slice(1, -1)
     .map((corner, at) => `L${towards(corner, points[at]!)}Q${corner} ${towards(corner, points[at + 2]!)}`)
@@ -40,23 +40,23 @@ function wireTo(chip: PodChip, from: Box, busY: number, lane: number): Pick<Wire
   const middle = from.x + from.width / 2
   const x = chip.x - (GUTTER - 4) + lane * LANE
   const y = chip.y + chip.height / 2 + (lane - 1) * LANE
-  const way: readonly Point[] = [
+  const route: readonly Point[] = [
     [middle, from.y + from.height],
     [middle, busY],
     [x, busY],
     [x, y],
     [chip.x, y],
   ]
-  return { path: rounded(way), x: chip.x, y }
+  return { path: roundedPath(route), x: chip.x, y }
 }
 
 /** If a node shows only icons, one line to its first matching Pod represents all of them. */
-function reached({ service }: ServiceCard, layout: Layout): readonly (readonly [PodChip, boolean])[] {
+function endpointChips({ service }: ServiceCard, layout: Layout): readonly (readonly [PodChip, boolean])[] {
   const ready = new Map(service.endpoints.map((endpoint) => [endpoint.pod, endpoint.ready]))
-  const isBehind = ({ pod }: PodChip) => ready.has(pod.key)
+  const isEndpoint = ({ pod }: PodChip) => ready.has(pod.key)
   const inNodes = layout.nodes.flatMap(({ pods }) => {
-    const behind = pods.filter(isBehind)
-    return behind[0]?.small ? behind.slice(0, 1) : behind
+    const endpoints = pods.filter(isEndpoint)
+    return endpoints[0]?.small ? endpoints.slice(0, 1) : endpoints
   })
   return inNodes.map((chip) => [chip, ready.get(chip.pod.key)!])
 }
@@ -65,7 +65,7 @@ export function wiresOf(layout: Layout): readonly Wire[] {
   const top = layout.nodes[0]?.y ?? 0
   return layout.services.flatMap((card, at) => {
     const lane = at % LANES
-    return reached(card, layout).map(([chip, ready]) => ({
+    return endpointChips(card, layout).map(([chip, ready]) => ({
       service: card.service.key,
       lane,
       ready,

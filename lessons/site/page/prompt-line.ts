@@ -3,28 +3,28 @@
  * engine.
  */
 import type { Terminal } from '@xterm/xterm'
-import type { Completed, Piece } from '../worker/messages.ts'
-import { endOf } from './cell-width.ts'
-import { typedBy } from './keys.ts'
+import type { Completions, OutputChunk } from '../worker/messages.ts'
+import { cursorAfter } from './cell-width.ts'
+import { parseInput } from './keys.ts'
 import {
-  commonBeginning,
-  entered,
+  applyKey,
+  applyText,
+  commonPrefix,
   type Line,
   newLine,
-  pressed,
   replaceFrom,
   searchPrompt,
-  typed,
+  submitLine,
 } from './line-editor.ts'
 
 /** The callbacks that the terminal needs from the page. */
 export interface TerminalHost {
   /** Returns false if input cannot be accepted now. */
-  readonly enter: (lines: readonly string[]) => boolean
+  readonly enter: (toCrlf: readonly string[]) => boolean
   readonly press: (press: 'interrupt' | 'endOfInput') => void
-  readonly complete: (line: string) => Promise<Completed>
+  readonly complete: (line: string) => Promise<Completions>
   /** Called when input is too long for the prompt. */
-  readonly refuse: (letters: number) => void
+  readonly refuse: (length: number) => void
   /** Whether a word names an object on the map. */
   readonly knows: (word: string) => boolean
   readonly choose: (word: string) => void
@@ -57,25 +57,25 @@ export const newPromptLine = (terminal: Terminal, host: TerminalHost): PromptLin
 })
 
 /** A longer line would freeze the page, because it is redrawn on every key. */
-export const LONGEST_LINE = 100_000
+export const MAX_LINE_LENGTH = 100_000
 
 const CLEAR_BELOW = '\x1b[J'
-const WIPE = '\x1b[2J\x1b[3J\x1b[H'
+const CLEAR_SCREEN = '\x1b[2J\x1b[3J\x1b[H'
 const MOVES = /\x1b\[[\d;]*[HJ]/g
 const PROMPT = /^((?:\S*[$#]|\S*>) )(.*)$/s
 
 /** Converts newlines to CRLF. */
-const lines = (text: string): string => text.replaceAll('\n', '\r\n')
+const toCrlf = (text: string): string => text.replaceAll('\n', '\r\n')
 
 /** Styles each line separately, so that text after the last newline is unstyled. */
 const styled = (style: string, text: string): string =>
   text.replace(/[^\n]+/g, (line) => `\x1b[${style}m${line}\x1b[0m`)
 
-function coloured({ stream, text }: Piece): string {
-  if (stream === 'stderr') return lines(styled('31', text))
-  if (stream === 'stdout') return lines(text)
+function coloured({ stream, text }: OutputChunk): string {
+  if (stream === 'stderr') return toCrlf(styled('31', text))
+  if (stream === 'stdout') return toCrlf(text)
   const [, prompt = '', rest = text] = PROMPT.exec(text) ?? []
-  return styled('32', prompt) + lines(styled('1', rest))
+  return styled('32', prompt) + toCrlf(styled('1', rest))
 }
 
 /** The offset after the last sequence that moves the cursor or clears the screen. */
@@ -87,26 +87,26 @@ function afterControl(text: string): number {
 const erase = ({ rowsAbove }: PromptLine): string => `${rowsAbove > 0 ? `\x1b[${rowsAbove}A` : ''}\r${CLEAR_BELOW}`
 
 /** Renders the prompt and the line, and positions the cursor. */
-function drawn(at: PromptLine): string {
+function renderLine(at: PromptLine): string {
   const { line, openText, terminal } = at
   const leader = searchPrompt(line) ?? at.prompt
   const before = openText + leader
-  const whole = endOf(before + line.text, terminal.cols)
-  const cursor = endOf(before + line.text.slice(0, line.cursor), terminal.cols)
+  const end = cursorAfter(before + line.text, terminal.cols)
+  const cursor = cursorAfter(before + line.text.slice(0, line.cursor), terminal.cols)
   at.rowsAbove = cursor.row
-  const wraps = whole.column === 0 && whole.row > 0 && !line.text.endsWith('\n')
-  const up = whole.row - cursor.row
+  const wraps = end.column === 0 && end.row > 0 && !line.text.endsWith('\n')
+  const up = end.row - cursor.row
   const back = `${up > 0 ? `\x1b[${up}A` : ''}\r${cursor.column > 0 ? `\x1b[${cursor.column}C` : ''}`
-  return `${openText}\x1b[32m${leader}\x1b[0m${lines(line.text)}${wraps ? '\r\n' : ''}${back}`
+  return `${openText}\x1b[32m${leader}\x1b[0m${toCrlf(line.text)}${wraps ? '\r\n' : ''}${back}`
 }
 
 export function redraw(at: PromptLine): void {
   const start = erase(at)
-  at.terminal.write(start + drawn(at))
+  at.terminal.write(start + renderLine(at))
 }
 
 /** Formats completion candidates in columns, like a shell. */
-export function listing(words: readonly string[], columns: number): string {
+export function formatColumns(words: readonly string[], columns: number): string {
   const width = Math.max(...words.map((word) => word.length)) + 2
   const perRow = Math.max(1, Math.floor(columns / width))
   const rows = Math.ceil(words.length / perRow)
@@ -123,19 +123,19 @@ async function completeWord(at: PromptLine, again: boolean): Promise<void> {
   const before = at.line.text.slice(0, at.line.cursor)
   const { from, words, open } = await at.host.complete(before)
   if (at.line.text.slice(0, at.line.cursor) !== before || words.length === 0) return
-  const common = commonBeginning(words)
+  const common = commonPrefix(words)
   const isOnly = words.length === 1
   if (common.length > before.length - from || isOnly)
     at.line = replaceFrom(at.line, from, common + (isOnly && !open ? ' ' : ''))
   else if (again) {
-    at.terminal.write(`\r\n${lines(listing(words, at.terminal.cols))}`)
+    at.terminal.write(`\r\n${toCrlf(formatColumns(words, at.terminal.cols))}`)
     at.rowsAbove = 0
   }
   redraw(at)
 }
 
 function submit(at: PromptLine): void {
-  if (at.host.enter(at.line.text.split('\n'))) at.line = entered(at.line)
+  if (at.host.enter(at.line.text.split('\n'))) at.line = submitLine(at.line)
 }
 
 /** Keys that do more than edit the line. */
@@ -148,7 +148,7 @@ const CONTROL: Readonly<Record<string, (at: PromptLine) => void>> = {
   },
   'ctrl-l': (at) => {
     at.rowsAbove = 0
-    at.terminal.write(WIPE + drawn(at))
+    at.terminal.write(CLEAR_SCREEN + renderLine(at))
   },
   tab: (at) => void completeWord(at, at.tabs > 1),
 }
@@ -159,45 +159,45 @@ function onKey(at: PromptLine, key: string): void {
   if (key === 'ctrl-d' && at.line.text === '') at.host.press('endOfInput')
   else if (control) control(at)
   else {
-    at.line = pressed(at.line, key)
+    at.line = applyKey(at.line, key)
     redraw(at)
   }
 }
 
 function onText(at: PromptLine, text: string): void {
   at.tabs = 0
-  if (at.line.text.length + text.length > LONGEST_LINE) return at.host.refuse(text.length)
-  at.line = typed(at.line, text)
+  if (at.line.text.length + text.length > MAX_LINE_LENGTH) return at.host.refuse(text.length)
+  at.line = applyText(at.line, text)
   redraw(at)
 }
 
 /** Handles raw terminal input. */
-export function takeInput(at: PromptLine, data: string): void {
-  const what = typedBy(data)
-  if ('key' in what) onKey(at, what.key)
-  else onText(at, what.text)
+export function handleInput(at: PromptLine, data: string): void {
+  const input = parseInput(data)
+  if ('key' in input) onKey(at, input.key)
+  else onText(at, input.text)
 }
 
 /** Prints above the prompt. `shouldClear` clears the screen first. */
-export function print(at: PromptLine, pieces: readonly Piece[], anew: boolean): void {
-  const start = anew ? WIPE : erase(at)
-  if (anew) at.openText = ''
+export function print(at: PromptLine, pieces: readonly OutputChunk[], shouldClear: boolean): void {
+  const start = shouldClear ? CLEAR_SCREEN : erase(at)
+  if (shouldClear) at.openText = ''
   at.rowsAbove = 0
   const text = at.openText + pieces.map(coloured).join('')
   const end = Math.max(text.lastIndexOf('\n') + 1, afterControl(text))
   at.openText = text.slice(end)
-  at.terminal.write(start + text.slice(0, end) + drawn(at))
+  at.terminal.write(start + text.slice(0, end) + renderLine(at))
 }
 
 export function setPrompt(at: PromptLine, prompt: string): void {
   if (prompt === at.prompt) return
   const start = erase(at)
   at.prompt = prompt
-  at.terminal.write(start + drawn(at))
+  at.terminal.write(start + renderLine(at))
 }
 
 /** Puts a command at the prompt without running it. */
-export function propose(at: PromptLine, command: string): void {
+export function setCommand(at: PromptLine, command: string): void {
   at.line = { ...newLine(at.line.before), text: command, cursor: command.length }
   redraw(at)
   at.terminal.scrollToBottom()

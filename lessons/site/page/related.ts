@@ -6,25 +6,26 @@ const namespaceOf = (key: string): string => key.slice(0, key.indexOf('/') + 1)
 
 function setsOf({ replicaSets }: Scene, { resource, key }: Selection): readonly string[] {
   if (resource === 'replicasets.apps') return [key]
-  const made = replicaSets.filter((set) => namespaceOf(set.key) + set.owner === key)
-  return resource === 'deployments.apps' ? made.map((set) => set.key) : []
+  const owned = replicaSets.filter((set) => namespaceOf(set.key) + set.owner === key)
+  return resource === 'deployments.apps' ? owned.map((set) => set.key) : []
 }
 
 /** The keys of the selected Service, or of the selected Ingress's backends. */
-export function chosenServices({ ingresses }: Scene, chosen: Selection | undefined): ReadonlySet<string> {
-  if (chosen?.resource === 'services') return new Set([chosen.key])
-  const ingress = chosen?.resource === 'ingresses.networking.k8s.io' && ingresses.find(({ key }) => key === chosen.key)
+export function selectedServices({ ingresses }: Scene, selection: Selection | undefined): ReadonlySet<string> {
+  if (selection?.resource === 'services') return new Set([selection.key])
+  const ingress =
+    selection?.resource === 'ingresses.networking.k8s.io' && ingresses.find(({ key }) => key === selection.key)
   return new Set(ingress ? ingress.services : [])
 }
 
 /** The keys of the Pods behind a Service or an Ingress, or owned by a Deployment or a ReplicaSet. */
-export function podsBehind(scene: Scene, chosen: Selection | undefined): ReadonlySet<string> {
-  if (!chosen) return new Set()
-  const doors = chosenServices(scene, chosen)
-  if (doors.size > 0)
+export function relatedPods(scene: Scene, selection: Selection | undefined): ReadonlySet<string> {
+  if (!selection) return new Set()
+  const serviceKeys = selectedServices(scene, selection)
+  if (serviceKeys.size > 0)
     return new Set(
-      scene.services.flatMap(({ key, endpoints }) => (doors.has(key) ? endpoints.map(({ pod }) => pod) : [])),
+      scene.services.flatMap(({ key, endpoints }) => (serviceKeys.has(key) ? endpoints.map(({ pod }) => pod) : [])),
     )
-  const sets = new Set(setsOf(scene, chosen))
+  const sets = new Set(setsOf(scene, selection))
   return new Set(scene.pods.filter((pod) => sets.has(`${pod.namespace}/${pod.owner}`)).map(({ key }) => key))
 }

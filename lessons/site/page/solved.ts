@@ -3,12 +3,12 @@ import { progressIn } from './progress.ts'
 import { STRINGS } from './strings.ts'
 
 function mark(link: HTMLElement): void {
-  const sign = document.createElement('span')
-  sign.className = 'solved'
-  sign.role = 'img'
-  sign.ariaLabel = STRINGS[document.documentElement.lang === 'zh-CN' ? 'zh-cn' : 'en'].met
-  sign.textContent = '✓'
-  link.append(' ', sign)
+  const checkMark = document.createElement('span')
+  checkMark.className = 'solved'
+  checkMark.role = 'img'
+  checkMark.ariaLabel = STRINGS[document.documentElement.lang === 'zh-CN' ? 'zh-cn' : 'en'].met
+  checkMark.textContent = '✓'
+  link.append(' ', checkMark)
 }
 
 export function markSolved(): void {

@@ -3,37 +3,37 @@
  * closed.
  */
 
-export type Place = 'localStorage' | 'sessionStorage'
+export type StorageArea = 'localStorage' | 'sessionStorage'
 
 const PREFIX = 'kubefold.'
 
-const refused = new Map<string, string>()
+const memoryFallback = new Map<string, string>()
 
 /** Stores a value, or removes it if it is undefined. Returns false if the browser rejects the write. */
-export function keep(place: Place, name: string, value: unknown): boolean {
+export function store(area: StorageArea, name: string, value: unknown): boolean {
   const text = JSON.stringify(value) as string | undefined
-  refused.delete(name)
+  memoryFallback.delete(name)
   try {
-    if (text === undefined) globalThis[place].removeItem(PREFIX + name)
-    else globalThis[place].setItem(PREFIX + name, text)
+    if (text === undefined) globalThis[area].removeItem(PREFIX + name)
+    else globalThis[area].setItem(PREFIX + name, text)
     return true
   } catch {
-    if (text !== undefined) refused.set(name, text)
+    if (text !== undefined) memoryFallback.set(name, text)
     return false
   }
 }
 
 /** The raw stored text. The caller validates it. */
-export function keptText(place: Place, name: string): string | undefined {
+export function loadText(area: StorageArea, name: string): string | undefined {
   try {
-    return refused.get(name) ?? globalThis[place].getItem(PREFIX + name) ?? undefined
+    return memoryFallback.get(name) ?? globalThis[area].getItem(PREFIX + name) ?? undefined
   } catch {
     return undefined
   }
 }
 
-export function kept<T>(place: Place, name: string): T | undefined {
-  const text = keptText(place, name)
+export function load<T>(area: StorageArea, name: string): T | undefined {
+  const text = loadText(area, name)
   try {
     return text === undefined ? undefined : (JSON.parse(text) as T)
   } catch {

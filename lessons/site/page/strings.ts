@@ -163,8 +163,8 @@ const EN = {
   assumptions: 'Assumptions',
 } as const
 
-export type Sentence = keyof typeof EN
-export type Strings = Readonly<Record<Sentence, string>>
+export type StringKey = keyof typeof EN
+export type Strings = Readonly<Record<StringKey, string>>
 
 const ZH_CN: Strings = {
   terminal: '终端',

@@ -4,21 +4,21 @@ import { Unicode11Addon } from '@xterm/addon-unicode11'
 import { WebLinksAddon } from '@xterm/addon-web-links'
 import '@xterm/xterm/css/xterm.css'
 import { type ILink, type ITheme, Terminal } from '@xterm/xterm'
-import type { Piece } from '../worker/messages.ts'
-import { refuseLargePastes } from './large-paste.ts'
+import type { OutputChunk } from '../worker/messages.ts'
+import { rejectLargePastes } from './large-paste.ts'
 import {
-  LONGEST_LINE,
+  handleInput,
+  MAX_LINE_LENGTH,
   newPromptLine,
   print,
-  propose,
   redraw,
+  setCommand,
   setPrompt,
   type TerminalHost,
-  takeInput,
 } from './prompt-line.ts'
 
 export interface TerminalScreen {
-  readonly print: (pieces: readonly Piece[], anew: boolean) => void
+  readonly print: (pieces: readonly OutputChunk[], shouldClear: boolean) => void
   readonly setPrompt: (prompt: string) => void
   /** Puts a command at the prompt without running it. */
   readonly propose: (command: string) => void
@@ -72,10 +72,10 @@ const BRACKETED_PASTE = '\x1b[?2004h'
 const WORD = /[a-z0-9][a-z0-9.-]*[a-z0-9]/g
 
 function newTerminal(): Terminal {
-  const calm = matchMedia('(prefers-reduced-motion: reduce)').matches
+  const prefersReducedMotion = matchMedia('(prefers-reduced-motion: reduce)').matches
   const terminal = new Terminal({
     allowProposedApi: true,
-    cursorBlink: !calm,
+    cursorBlink: !prefersReducedMotion,
     cursorStyle: 'bar',
     fontFamily: 'ui-monospace, "SFMono-Regular", "JetBrains Mono", Menlo, Consolas, "DejaVu Sans Mono", monospace',
     fontSize: 12.5,
@@ -123,7 +123,7 @@ function linkNames(terminal: Terminal, host: TerminalHost): void {
 }
 
 function textOf({ buffer: { active } }: Terminal): string {
-  const rows = Array.from({ length: active.length }, (_none, at) => active.getLine(at))
+  const rows = Array.from({ length: active.length }, (_none, promptLine) => active.getLine(promptLine))
   return rows.map((row) => row?.translateToString(true) ?? '').join('\n')
 }
 
@@ -131,36 +131,36 @@ function textOf({ buffer: { active } }: Terminal): string {
 function fitTo(element: HTMLElement, terminal: Terminal): ResizeObserver {
   const fit = new FitAddon()
   terminal.loadAddon(fit)
-  const watcher = new ResizeObserver(() => fit.fit())
-  watcher.observe(element)
+  const observer = new ResizeObserver(() => fit.fit())
+  observer.observe(element)
   fit.fit()
-  return watcher
+  return observer
 }
 
 export function openTerminal(element: HTMLElement, host: TerminalHost): TerminalScreen {
   const terminal = newTerminal()
   terminal.open(element)
   terminal.textarea?.setAttribute('aria-label', host.label)
-  refuseLargePastes(element, LONGEST_LINE, host.refuse)
+  rejectLargePastes(element, MAX_LINE_LENGTH, host.refuse)
   letFocusOut(terminal)
   linkNames(terminal, host)
   terminal.write(BRACKETED_PASTE)
-  const at = newPromptLine(terminal, host)
-  terminal.onData((data) => takeInput(at, data))
-  terminal.onResize(() => redraw(at))
-  const watcher = fitTo(element, terminal)
+  const promptLine = newPromptLine(terminal, host)
+  terminal.onData((data) => handleInput(promptLine, data))
+  terminal.onResize(() => redraw(promptLine))
+  const observer = fitTo(element, terminal)
   return {
-    print: (pieces, anew) => print(at, pieces, anew),
-    setPrompt: (prompt) => setPrompt(at, prompt),
-    propose: (command) => propose(at, command),
-    key: (data) => takeInput(at, data),
+    print: (pieces, shouldClear) => print(promptLine, pieces, shouldClear),
+    setPrompt: (prompt) => setPrompt(promptLine, prompt),
+    propose: (command) => setCommand(promptLine, command),
+    key: (data) => handleInput(promptLine, data),
     focus: () => terminal.focus(),
     setDark: (dark) => {
       terminal.options.theme = dark ? DARK : LIGHT
     },
     text: () => textOf(terminal),
     dispose: () => {
-      watcher.disconnect()
+      observer.disconnect()
       terminal.dispose()
     },
   }

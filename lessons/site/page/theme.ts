@@ -3,9 +3,9 @@
 const isDark = (): boolean => document.documentElement.dataset.theme !== 'light'
 
 /** Calls the listener now and after every change. Returns an unsubscribe function. */
-export function followTheme(tell: (dark: boolean) => void): () => void {
-  tell(isDark())
-  const observer = new MutationObserver(() => tell(isDark()))
+export function watchTheme(listener: (dark: boolean) => void): () => void {
+  listener(isDark())
+  const observer = new MutationObserver(() => listener(isDark()))
   observer.observe(document.documentElement, { attributes: true, attributeFilter: ['data-theme'] })
   return () => observer.disconnect()
 }

@@ -1,5 +1,5 @@
 /** Adds a button to each command in a lesson that puts it at the prompt without running it. */
-import { propose } from './connection.ts'
+import { suggestCommand } from './connection.ts'
 import { STRINGS } from './strings.ts'
 
 const isChinese = (): boolean => document.documentElement.lang === 'zh-CN'
@@ -19,7 +19,7 @@ function typeButton(command: string): HTMLButtonElement {
   button.textContent = '▸'
   button.title = STRINGS[isChinese() ? 'zh-cn' : 'en'].run
   button.setAttribute('aria-label', `${button.title}: ${command}`)
-  button.addEventListener('click', () => propose(command))
+  button.addEventListener('click', () => suggestCommand(command))
   return button
 }
 

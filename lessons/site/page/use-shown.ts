@@ -1,18 +1,18 @@
 /** Hooks that subscribe components to the shared UI state. */
 import { useLayoutEffect, useMemo, useState } from 'preact/hooks'
 import type { Scene } from '../worker/scene.ts'
-import { current, NOTHING_SHOWN, type Shown, subscribe } from './connection.ts'
+import { getState, INITIAL_STATE, subscribe, type UiState } from './connection.ts'
 
 /**
  * Rerenders when the selected value changes. It starts from the initial state that the build rendered, because an
  * island that hydrates late would otherwise keep stale markup.
  */
-export function useShown<T>(pick: (shown: Shown) => T): T {
-  const [value, setValue] = useState(() => pick(NOTHING_SHOWN))
+export function useUiState<T>(selector: (state: UiState) => T): T {
+  const [value, setValue] = useState(() => selector(INITIAL_STATE))
   useLayoutEffect(() => {
-    const look = () => setValue(() => pick(current()))
-    look()
-    return subscribe(look)
+    const refresh = () => setValue(() => selector(getState()))
+    refresh()
+    return subscribe(refresh)
   }, [])
   return value
 }
@@ -26,12 +26,12 @@ export const withoutSystem = (scene: Scene): Scene => ({
   replicaSets: scene.replicaSets.filter((set) => !isSystem(set)),
   services: scene.services.filter((service) => !isSystem(service)),
   ingresses: scene.ingresses.filter((ingress) => !isSystem(ingress)),
-  happenings: scene.happenings.filter((happening) => !isSystem(happening)),
+  happenings: scene.happenings.filter((entry) => !isSystem(entry)),
 })
 
 /** The scene, without system objects unless they are enabled. */
 export function useScene(): Scene | undefined {
-  const scene = useShown((shown) => shown.scene)
-  const system = useShown((shown) => shown.system)
+  const scene = useUiState((state) => state.scene)
+  const system = useUiState((state) => state.system)
   return useMemo(() => (scene && !system ? withoutSystem(scene) : scene), [scene, system])
 }

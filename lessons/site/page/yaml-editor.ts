@@ -13,7 +13,7 @@ import { Compartment, EditorState } from '@codemirror/state'
 import { drawSelection, EditorView, highlightActiveLine, keymap, lineNumbers } from '@codemirror/view'
 import { tags } from '@lezer/highlight'
 import type { FileProblem } from '../worker/problems.ts'
-import { followTheme } from './theme.ts'
+import { watchTheme } from './theme.ts'
 
 export interface YamlEditorHost {
   readonly problems: (text: string) => Promise<readonly FileProblem[]>
@@ -37,7 +37,7 @@ const DARK_STYLE = HighlightStyle.define([
   { tag: [tags.punctuation, tags.separator, tags.meta], color: '#8a97a5' },
 ])
 
-const FRAME = EditorView.theme({
+const EDITOR_THEME = EditorView.theme({
   '&': { height: '100%', fontSize: '13px', backgroundColor: 'transparent' },
   '.cm-scroller': { fontFamily: 'var(--mono)', lineHeight: '1.5' },
   '.cm-gutters': { backgroundColor: 'transparent', color: 'var(--faint)', border: 'none' },
@@ -89,14 +89,14 @@ export function openYamlEditor(parent: HTMLElement, text: string, host: YamlEdit
         yaml(),
         lint,
         style.of([]),
-        FRAME,
+        EDITOR_THEME,
         keymap.of([save, indentWithTab, ...defaultKeymap, ...historyKeymap, ...lintKeymap]),
         EditorView.contentAttributes.of({ 'aria-label': host.label, tabindex: '0' }),
         EditorView.updateListener.of((update) => update.docChanged && host.changed(update.state.doc.toString())),
       ],
     }),
   })
-  const stop = followTheme((dark) => view.dispatch({ effects: style.reconfigure(styleFor(dark)) }))
+  const stop = watchTheme((dark) => view.dispatch({ effects: style.reconfigure(styleFor(dark)) }))
   return {
     text: () => view.state.doc.toString(),
     setText: (next) => view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert: next } }),

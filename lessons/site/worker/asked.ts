@@ -8,7 +8,7 @@ import { type Exercises, exercisesFrom, exerciseWorld, type Graded, grade } from
 
 export { complete } from './complete.ts'
 export { inspect } from './inspect.ts'
-export { lawsOf } from './laws.ts'
+export { evaluateInvariants } from './laws.ts'
 export { problemsOf } from './problems.ts'
 
 /** The exercises of lessons, excluding exams. */
@@ -28,7 +28,8 @@ const exam = part<typeof import('./exam.ts')>('exam')
 const exercisesWith = (id: string): Exercises => (EXERCISES.has(id) ? EXERCISES : exam().QUESTIONS)
 
 /** The initial world of an exercise. Undefined if the exercise does not exist. */
-export const beginExercise = (id: string, seed: number): World | undefined => exerciseWorld(exercisesWith(id), id, seed)
+export const createExerciseWorld = (id: string, seed: number): World | undefined =>
+  exerciseWorld(exercisesWith(id), id, seed)
 
-export const gradeExercise = (id: string, began: World, world: World): Graded =>
-  grade(exercisesWith(id), id, began, world)
+export const gradeExercise = (id: string, initial: World, world: World): Graded =>
+  grade(exercisesWith(id), id, initial, world)

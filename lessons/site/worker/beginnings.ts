@@ -5,10 +5,12 @@ import { part } from '../../../engine/std/part.ts'
 
 export const asked = part<typeof import('./asked.ts')>('asked')
 
-const EXERCISE = 'exercise:'
+const EXERCISE_PREFIX = 'exercise:'
 
-export const presetOfExercise = (id: string): string => EXERCISE + id
+export const presetOfExercise = (id: string): string => EXERCISE_PREFIX + id
 
 /** Undefined if the preset does not exist. */
-export const beginningOf = (preset: string, seed: number): World | undefined =>
-  preset.startsWith(EXERCISE) ? asked().beginExercise(preset.slice(EXERCISE.length), seed) : presetWorld(preset, seed)
+export const initialWorldOf = (preset: string, seed: number): World | undefined =>
+  preset.startsWith(EXERCISE_PREFIX)
+    ? asked().createExerciseWorld(preset.slice(EXERCISE_PREFIX.length), seed)
+    : presetWorld(preset, seed)

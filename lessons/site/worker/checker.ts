@@ -38,7 +38,7 @@ export type CheckerResponse = { readonly id: number } & (
 const FILE = 'check.yaml'
 const SEED = 1
 
-const shownFinding = (finding: Finding): ShownFinding => ({
+const toShownFinding = (finding: Finding): ShownFinding => ({
   line: finding.place.line,
   headline: headline(finding),
   severity: finding.severity,
@@ -52,9 +52,9 @@ interface Result {
   readonly shared?: Shared
 }
 
-const shown = (summary: string, { findings, assumptions = [], shared }: Result): ShownResult => ({
+const toShownResult = (summary: string, { findings, assumptions = [], shared }: Result): ShownResult => ({
   summary,
-  findings: findings.map(shownFinding),
+  findings: findings.map(toShownFinding),
   assumptions,
   ...(shared && { shared }),
 })
@@ -64,14 +64,14 @@ const checksIn = (manifests: readonly Manifest[]): readonly Manifest[] =>
 
 function problemsIn(text: string): readonly FileProblem[] {
   const { manifests, findings } = readManifests(text, FILE)
-  const ofChecks = checksIn(manifests).flatMap(({ object, placeOf }) => {
+  const checkProblems = checksIn(manifests).flatMap(({ object, placeOf }) => {
     const { errors, warnings } = readCheckFile(object)
     return [...errors, ...warnings].map(({ path, message, fix = '' }) => ({
       line: placeOf(path).line,
       says: `${message}. ${fix}`.trim(),
     }))
   })
-  return [...findings.map(({ place, message }) => ({ line: place.line, says: message })), ...ofChecks]
+  return [...findings.map(({ place, message }) => ({ line: place.line, says: message })), ...checkProblems]
 }
 
 /** The page has no other files. */
@@ -85,10 +85,10 @@ const unreadableManifests = ({ placeOf }: Manifest): Finding => ({
 function runAll(text: string, onRun: (done: number, runs: number) => void): readonly ShownResult[] {
   const { manifests, findings } = readManifests(text, FILE)
   const checks = checksIn(manifests)
-  if (findings.length > 0) return [shown(`${FILE} was not checked`, { findings })]
+  if (findings.length > 0) return [toShownResult(`${FILE} was not checked`, { findings })]
   if (checks.length === 0 && manifests.length > 0) {
     const result = checkManifests(manifests, SEED)
-    return [shown(result.says, result)]
+    return [toShownResult(result.says, result)]
   }
   return checks.map((manifest) => {
     const inputsOf = (check: CheckFile) => ({
@@ -97,7 +97,7 @@ function runAll(text: string, onRun: (done: number, runs: number) => void): read
       findings: check.manifests.length > 0 ? [unreadableManifests(manifest)] : [],
     })
     const result = runCheck({ manifest, inputsOf, seed: SEED, onRun })
-    return shown(summarizeCheck(result), result)
+    return toShownResult(summarizeCheck(result), result)
   })
 }
 

@@ -6,7 +6,7 @@
 import { act } from '../../../engine/cluster/run.ts'
 import { borrowFiles } from '../../../engine/cluster/terminal/terminal.ts'
 import { terminalOf, type World } from '../../../engine/cluster/world.ts'
-import { isProblem } from '../../../engine/images/file-tree.ts'
+import { isFileError } from '../../../engine/images/file-tree.ts'
 import { NO_SPACE } from '../../../engine/kubectl/completion.ts'
 import { BUILTINS } from '../../../engine/shell/builtins.ts'
 import { absolutePath } from '../../../engine/shell/command.ts'
@@ -14,7 +14,7 @@ import { EDITORS } from '../../../engine/shell/commands/editors.ts'
 import { COMMANDS } from '../../../engine/shell/commands/index.ts'
 import { directoryOf, isIdle } from '../../../engine/shell/state.ts'
 import { lastKey, sortedValues } from '../../../engine/std/sorted.ts'
-import type { Completed } from './messages.ts'
+import type { Completions } from './messages.ts'
 import { TERMINAL } from './session.ts'
 
 /** Matches up to the last command separator. */
@@ -43,10 +43,10 @@ export const commandNames = (): readonly string[] =>
     .filter((name) => /^\w/.test(name))
     .sort()
 
-const quoted = (word: string): string => `'${word.replaceAll("'", "'\\''")}'`
+const shellQuote = (word: string): string => `'${word.replaceAll("'", "'\\''")}'`
 
 /** Runs a command line in a discarded copy of the world, and returns its stdout. */
-export function tryOut(world: World, line: string): string {
+export function captureOutput(world: World, line: string): string {
   const after = act(world, { type: 'line/entered', terminal: TERMINAL, line })
   const from = (lastKey(terminalOf(world, TERMINAL).printed) ?? 0) + 1
   const printed = sortedValues(terminalOf(after, TERMINAL).printed, from)
@@ -56,7 +56,7 @@ export function tryOut(world: World, line: string): string {
     .join('')
 }
 
-interface Offer {
+interface Candidates {
   readonly words: readonly string[]
   readonly open: boolean
   readonly files: boolean
@@ -64,8 +64,8 @@ interface Offer {
 
 const NO_FILES = 4
 
-function kubectlOffer(world: World, words: readonly string[]): Offer {
-  const lines = tryOut(world, `kubectl __complete ${words.map(quoted).join(' ')}`)
+function completeKubectl(world: World, words: readonly string[]): Candidates {
+  const lines = captureOutput(world, `kubectl __complete ${words.map(shellQuote).join(' ')}`)
     .split('\n')
     .filter(Boolean)
   const directive = Number(lines.at(-1)?.slice(1) ?? NO_FILES)
@@ -76,35 +76,35 @@ function kubectlOffer(world: World, words: readonly string[]): Offer {
   }
 }
 
-function filesOffer(world: World, prefix: string): Offer {
+function completeFiles(world: World, prefix: string): Candidates {
   const terminal = terminalOf(world, TERMINAL)
   const { tree } = borrowFiles(terminal, () => world.now)
   const directory = prefix.slice(0, prefix.lastIndexOf('/') + 1)
   const path = absolutePath(directoryOf(terminal.shell), directory)
   const names = tree.list(path)
   const inside = path === '/' ? '' : path
-  const words = (isProblem(names) ? [] : names)
+  const words = (isFileError(names) ? [] : names)
     .filter((name) => !name.startsWith('.') || prefix.slice(directory.length).startsWith('.'))
     .map((name) => directory + name + (tree.stat(`${inside}/${name}`)?.kind === 'directory' ? '/' : ''))
   const found = words.filter((word) => word.startsWith(prefix))
   return { words: found, open: found.length === 1 && found[0]!.endsWith('/'), files: false }
 }
 
-function offerFor(world: World, words: readonly string[]): Offer {
+function candidatesFor(world: World, words: readonly string[]): Candidates {
   const word = words.at(-1)!
   if (words.length === 1)
     return { words: commandNames().filter((name) => name.startsWith(word)), open: false, files: false }
-  if (words[0] !== 'kubectl' && words[0] !== 'k') return filesOffer(world, word)
-  const offer = kubectlOffer(world, words.slice(1))
+  if (words[0] !== 'kubectl' && words[0] !== 'k') return completeFiles(world, word)
+  const candidates = completeKubectl(world, words.slice(1))
   const wantsFile = /^(-f|--filename|-k|--kustomize)$/.test(words.at(-2)!)
-  return offer.files || wantsFile ? filesOffer(world, word) : offer
+  return candidates.files || wantsFile ? completeFiles(world, word) : candidates
 }
 
 /** Returns the completions for the end of the line. */
-export function complete(world: World, line: string): Completed {
+export function complete(world: World, line: string): Completions {
   const { words, from } = wordsAt(line)
   if (!isIdle(terminalOf(world, TERMINAL).shell)) return { from, words: [], open: false }
-  const offer = offerFor(world, words)
-  const known = [...new Set(offer.words)].filter((word) => word.startsWith(words.at(-1)!))
-  return { from, words: known, open: offer.open }
+  const candidates = candidatesFor(world, words)
+  const matches = [...new Set(candidates.words)].filter((word) => word.startsWith(words.at(-1)!))
+  return { from, words: matches, open: candidates.open }
 }

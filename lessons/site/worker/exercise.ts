@@ -1,18 +1,18 @@
 /** Loads, starts and grades exercises. The caller supplies the files, so this runs both in the worker and in tests. */
 import { beginExercise, gradingOf } from '../../../engine/check/grading/begin.ts'
 import { type Exercise, readExercise } from '../../../engine/check/grading/exercise.ts'
-import { type Graded as GradedWorld, gradeWorld } from '../../../engine/check/grading/grade.ts'
+import { type GradeResult as GradedWorld, gradeWorld } from '../../../engine/check/grading/grade.ts'
 import { HOME_FILES } from '../../../engine/cluster/presets/named.ts'
 import type { World } from '../../../engine/cluster/world.ts'
 
-export interface KnownExercise {
+export interface LoadedExercise {
   readonly exercise: Exercise
   /** The files in its `scene` folder, by path relative to the exercise folder. */
   readonly files: Readonly<Record<string, string>>
 }
 
 /** By id. */
-export type Exercises = ReadonlyMap<string, KnownExercise>
+export type Exercises = ReadonlyMap<string, LoadedExercise>
 
 export interface Graded extends GradedWorld {
   /** False if the exercise is unknown, in which case the panel shows a notice. */
@@ -23,7 +23,7 @@ const NOT_LOADED: Graded = { loaded: false, tasks: [], score: { got: 0, of: 0 },
 
 /** Parses exercises from file contents by path: each `exercise.yaml` and its `scene` folder. */
 export function exercisesFrom(texts: Readonly<Record<string, string>>): Exercises {
-  const found = new Map<string, KnownExercise>()
+  const found = new Map<string, LoadedExercise>()
   for (const [path, text] of Object.entries(texts)) {
     if (!path.endsWith('/exercise.yaml')) continue
     const exercise = readExercise(text)
@@ -38,12 +38,12 @@ export function exercisesFrom(texts: Readonly<Record<string, string>>): Exercise
 
 /** The initial world of an exercise. Undefined if the exercise does not exist. */
 export function exerciseWorld(exercises: Exercises, id: string, seed: number): World | undefined {
-  const known = exercises.get(id)
-  return known && beginExercise(known.exercise, { ...HOME_FILES, ...known.files }, seed)
+  const entry = exercises.get(id)
+  return entry && beginExercise(entry.exercise, { ...HOME_FILES, ...entry.files }, seed)
 }
 
-export function grade(exercises: Exercises, id: string, beginning: World, world: World): Graded {
-  const known = exercises.get(id)
-  if (!known) return NOT_LOADED
-  return { loaded: true, ...gradeWorld(known.exercise, world, gradingOf(known.exercise, beginning, world)) }
+export function grade(exercises: Exercises, id: string, initial: World, world: World): Graded {
+  const entry = exercises.get(id)
+  if (!entry) return NOT_LOADED
+  return { loaded: true, ...gradeWorld(entry.exercise, world, gradingOf(entry.exercise, initial, world)) }
 }

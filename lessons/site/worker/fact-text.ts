@@ -2,12 +2,23 @@
 import type { Fact } from '../../../engine/cluster/fact.ts'
 
 /** The fields that identify a fact, in display order. */
-const TELLING = ['client', 'machine', 'from', 'key', 'container', 'image', 'probe', 'line', 'path', 'press'] as const
+const IDENTIFYING_FIELDS = [
+  'client',
+  'machine',
+  'from',
+  'key',
+  'container',
+  'image',
+  'probe',
+  'line',
+  'path',
+  'press',
+] as const
 
 /** `request/arrived · deployment-controller · default/web` */
-export function factText(fact: Fact): string {
+export function formatFact(fact: Fact): string {
   const fields = fact as Readonly<Record<string, unknown>>
-  const told = TELLING.map((name) => fields[name]).filter((value) => typeof value === 'string')
-  const ask = fact.type === 'ask/arrived' ? [`${fact.ask.verb} ${fact.ask.resource}`] : []
-  return [fact.type, ...told, ...ask].join(' · ')
+  const values = IDENTIFYING_FIELDS.map((name) => fields[name]).filter((value) => typeof value === 'string')
+  const request = fact.type === 'ask/arrived' ? [`${fact.ask.verb} ${fact.ask.resource}`] : []
+  return [fact.type, ...values, ...request].join(' · ')
 }

@@ -3,7 +3,7 @@
  * have changed.
  */
 
-import { beginningOf, sharedFrom } from '../../../engine/cluster/history.ts'
+import { sharedFrom, startTimeOf } from '../../../engine/cluster/history.ts'
 import type { PrintedText, Terminal } from '../../../engine/cluster/terminal/terminal.ts'
 import { promptOf } from '../../../engine/cluster/terminal/terminal.ts'
 import { terminalOf, type World } from '../../../engine/cluster/world.ts'
@@ -11,13 +11,13 @@ import { absolutePath } from '../../../engine/shell/command.ts'
 import { EDITORS, editedPath } from '../../../engine/shell/commands/editors.ts'
 import { isIdle, type Shell } from '../../../engine/shell/state.ts'
 import { getSorted, lastKey, sortedEntries } from '../../../engine/std/sorted.ts'
-import { happeningsOf } from './happenings.ts'
+import { activityOf } from './happenings.ts'
 import type { Frame } from './messages.ts'
 import { sceneOf } from './scene.ts'
 import { type Session, TERMINAL } from './session.ts'
 
 /** What the page has received so far. */
-export interface Sent {
+export interface SentState {
   readonly store: World['server']['store'] | undefined
   readonly faults: World['faults'] | undefined
   readonly controlPlane: World['controlPlane']
@@ -28,7 +28,7 @@ export interface Sent {
   readonly from: number
 }
 
-export const nothingSent = (from: number): Sent => ({
+export const initialSentState = (from: number): SentState => ({
   store: undefined,
   faults: undefined,
   controlPlane: undefined,
@@ -49,26 +49,26 @@ function editedFile(shell: Shell): string | undefined {
   return undefined
 }
 
-const isSame = (one: PrintedText | undefined, other: PrintedText | undefined): boolean =>
+const isSameOutput = (one: PrintedText | undefined, other: PrintedText | undefined): boolean =>
   one?.at === other?.at && one?.text === other?.text && one?.stream === other?.stream
 
 /** The new output. Returns all of it if the output already sent was undone. */
-function printedSince({ printed }: Terminal, sent: Sent): Frame['printed'] {
+function printedSince({ printed }: Terminal, sent: SentState): Frame['printed'] {
   const last = lastKey(printed) ?? 0
-  const extends_ = sent.number === 0 || isSame(getSorted(printed, sent.number), sent.printed)
-  if (extends_ && last === sent.number) return undefined
-  const entries = sortedEntries(printed, extends_ ? sent.number + 1 : undefined)
-  return { anew: !extends_, pieces: entries.map(([, { stream, text }]) => ({ stream, text })) }
+  const isContinuation = sent.number === 0 || isSameOutput(getSorted(printed, sent.number), sent.printed)
+  if (isContinuation && last === sent.number) return undefined
+  const entries = sortedEntries(printed, isContinuation ? sent.number + 1 : undefined)
+  return { anew: !isContinuation, pieces: entries.map(([, { stream, text }]) => ({ stream, text })) }
 }
 
 function promptFor(terminal: Terminal): string {
   return isIdle(terminal.shell) ? promptOf(terminal) : ''
 }
 
-function steadyPart({ history, seen, looking, speed, settling, undone }: Session, terminal: Terminal): Frame {
+function baseFrame({ history, seen, looking, speed, settling, undone }: Session, terminal: Terminal): Frame {
   return {
     now: seen.now,
-    begins: beginningOf(history),
+    begins: startTimeOf(history),
     ends: history.world.now,
     looking: looking !== undefined,
     speed,
@@ -83,23 +83,23 @@ function steadyPart({ history, seen, looking, speed, settling, undone }: Session
 }
 
 /** If `includeScene` is false, a scene update waits for a later frame. */
-export function frameOf(session: Session, sent: Sent, drawing = true): readonly [Frame, Sent] {
+export function frameOf(session: Session, sent: SentState, includeScene = true): readonly [Frame, SentState] {
   const { seen, history, stepped } = session
   const { store } = seen.server
   const terminal = terminalOf(seen, TERMINAL)
   const printed = printedSince(terminal, sent)
   const { faults, controlPlane } = seen
-  const isDrawn = store === sent.store && faults === sent.faults && controlPlane === sent.controlPlane
-  const changed = drawing && !isDrawn
+  const isSceneCurrent = store === sent.store && faults === sent.faults && controlPlane === sent.controlPlane
+  const changed = includeScene && !isSceneCurrent
   const frame: Frame = {
-    ...steadyPart(session, terminal),
-    ...(changed && { scene: sceneOf(seen, happeningsOf(seen, sent.from)) }),
+    ...baseFrame(session, terminal),
+    ...(changed && { scene: sceneOf(seen, activityOf(seen, sent.from)) }),
     ...(printed && { printed }),
     ...(stepped !== undefined && { stepped }),
     ...(history.deeds.length !== sent.deeds && { shared: sharedFrom(history) }),
   }
   const number = lastKey(terminal.printed) ?? 0
-  const pictured = changed ? { store, faults, controlPlane } : {}
+  const sceneInputs = changed ? { store, faults, controlPlane } : {}
   const printedLast = getSorted(terminal.printed, number)
-  return [frame, { ...sent, ...pictured, printed: printedLast, number, deeds: history.deeds.length }]
+  return [frame, { ...sent, ...sceneInputs, printed: printedLast, number, deeds: history.deeds.length }]
 }

@@ -4,12 +4,12 @@ import type { KubeObject, ManagedFieldsEntry } from '../../../engine/api/object.
 import type { Deployment, Event, Node, Pod, ReplicaSet } from '../../../engine/api/types.generated.ts'
 import type { World } from '../../../engine/cluster/world.ts'
 import { changesSince, compactedTo, type LoggedChange } from '../../../engine/etcd/store.ts'
-import { remembered } from '../../../engine/std/remembered.ts'
+import { memoize } from '../../../engine/std/remembered.ts'
 import { instantOf } from '../../../engine/std/time.ts'
-import { type Happening, podView } from './scene.ts'
+import { type ActivityEntry, podView } from './scene.ts'
 
 /** Resources whose writes would drown out the others. */
-const QUIET: ReadonlySet<string> = new Set([
+const IGNORED_RESOURCES: ReadonlySet<string> = new Set([
   'leases.coordination.k8s.io',
   'endpoints',
   'clusterroles.rbac.authorization.k8s.io',
@@ -18,16 +18,17 @@ const QUIET: ReadonlySet<string> = new Set([
   'ipaddresses.networking.k8s.io',
 ])
 
-const timesOf = (entry: ManagedFieldsEntry): string => `${entry.manager} ${entry.subresource ?? ''} ${entry.time ?? ''}`
+const entryKey = (entry: ManagedFieldsEntry): string =>
+  `${entry.manager} ${entry.subresource ?? ''} ${entry.time ?? ''}`
 
 /** The field manager whose entry was added or updated. */
 function writerOf({ before, after }: LoggedChange): string {
-  const known = new Set(before?.metadata.managedFields?.map(timesOf))
+  const previous = new Set(before?.metadata.managedFields?.map(entryKey))
   const entries = after?.metadata.managedFields ?? []
-  return (entries.findLast((entry) => !known.has(timesOf(entry))) ?? entries.at(-1))?.manager ?? ''
+  return (entries.findLast((entry) => !previous.has(entryKey(entry))) ?? entries.at(-1))?.manager ?? ''
 }
 
-function podStory(before: Pod, after: Pod): string | undefined {
+function describePodChange(before: Pod, after: Pod): string | undefined {
   if (!before.metadata.deletionTimestamp && after.metadata.deletionTimestamp) return 'is asked to stop'
   if (!before.spec?.nodeName && after.spec?.nodeName) return `is bound to ${after.spec.nodeName}`
   const [was, is] = [podView(before), podView(after)]
@@ -35,7 +36,7 @@ function podStory(before: Pod, after: Pod): string | undefined {
   return was.ready === is.ready ? undefined : `${is.ready} ready`
 }
 
-function countsStory(before: ReplicaSet | Deployment, after: ReplicaSet | Deployment): string | undefined {
+function describeReplicaChange(before: ReplicaSet | Deployment, after: ReplicaSet | Deployment): string | undefined {
   const [was, is] = [before.spec?.replicas, after.spec?.replicas]
   if (was !== is) return `is to have ${is}, had ${was}`
   const [wasReady, isReady] = [before.status?.readyReplicas ?? 0, after.status?.readyReplicas ?? 0]
@@ -46,41 +47,42 @@ function countsStory(before: ReplicaSet | Deployment, after: ReplicaSet | Deploy
 const readiness = (node: Node): string =>
   node.status?.conditions?.find(({ type }) => type === 'Ready')?.status === 'True' ? 'Ready' : 'NotReady'
 
-function nodeStory(before: Node, after: Node): string | undefined {
+function describeNodeChange(before: Node, after: Node): string | undefined {
   if (readiness(before) !== readiness(after)) return `is ${readiness(after)}`
   if (before.spec?.unschedulable !== after.spec?.unschedulable)
     return after.spec?.unschedulable ? 'is cordoned' : 'is uncordoned'
   return undefined
 }
 
-const STORIES: Readonly<Record<string, (before: never, after: never) => string | undefined>> = {
-  pods: podStory,
-  'replicasets.apps': countsStory,
-  'deployments.apps': countsStory,
-  nodes: nodeStory,
+const DESCRIBERS: Readonly<Record<string, (before: never, after: never) => string | undefined>> = {
+  pods: describePodChange,
+  'replicasets.apps': describeReplicaChange,
+  'deployments.apps': describeReplicaChange,
+  nodes: describeNodeChange,
 }
 
-function story({ resource, before, after }: LoggedChange): string | undefined {
+function describeUpdate({ resource, before, after }: LoggedChange): string | undefined {
   if (!before) return 'is created'
   if (!after) return 'is gone'
   if (!before.metadata.deletionTimestamp && after.metadata.deletionTimestamp) return 'is being deleted'
-  return STORIES[resource]?.(before as never, after as never)
+  return DESCRIBERS[resource]?.(before as never, after as never)
 }
 
 /** A log entry without its time. */
-type Told = Omit<Happening, 'at'>
+type UntimedEntry = Omit<ActivityEntry, 'at'>
 
 const isBinding = ({ resource, before, after }: LoggedChange): boolean =>
   resource === 'pods' && !(before as Pod | undefined)?.spec?.nodeName && !!(after as Pod | undefined)?.spec?.nodeName
 
 /** Event reasons that duplicate another entry. `REPEATED` matches those whose repeats are omitted. */
-const TOLD = new Set(['Scheduled'])
+const REDUNDANT_REASONS = new Set(['Scheduled'])
 const REPEATED = /^(BackOff|Unhealthy|FailedScheduling)$/
 
 /** Describes an Event about a Pod. */
-function wordOf({ revision, before, after }: LoggedChange): Told | undefined {
+function entryForEvent({ revision, before, after }: LoggedChange): UntimedEntry | undefined {
   const { involvedObject: about, reason = '', message = '', reportingComponent: who = '' } = (after ?? before) as Event
-  if (!after || about.kind !== 'Pod' || TOLD.has(reason) || (before && REPEATED.test(reason))) return undefined
+  if (!after || about.kind !== 'Pod' || REDUNDANT_REASONS.has(reason) || (before && REPEATED.test(reason)))
+    return undefined
   const key = `${about.namespace}/${about.name}`
   return { revision, who, what: `Pod ${shortKey(key)}: ${message}`, resource: 'pods', key }
 }
@@ -88,14 +90,14 @@ function wordOf({ revision, before, after }: LoggedChange): Told | undefined {
 const shortKey = (key: string): string => (key.startsWith('default/') ? key.slice('default/'.length) : key)
 
 /** Describes a change. Undefined if it is not worth showing. */
-function toldOf(change: LoggedChange): Told | undefined {
+function entryForChange(change: LoggedChange): UntimedEntry | undefined {
   const { revision, resource, key, before, after } = change
-  if (resource === 'events') return wordOf(change)
-  const told = QUIET.has(resource) ? undefined : story(change)
-  if (told === undefined) return undefined
+  if (resource === 'events') return entryForEvent(change)
+  const described = IGNORED_RESOURCES.has(resource) ? undefined : describeUpdate(change)
+  if (described === undefined) return undefined
   const { kind } = (after ?? before) as KubeObject
   const who = isBinding(change) ? 'kube-scheduler' : writerOf(change)
-  return { revision, who, what: `${kind} ${shortKey(key)} ${told}`, resource, key }
+  return { revision, who, what: `${kind} ${shortKey(key)} ${described}`, resource, key }
 }
 
 /** Changes have no timestamp, so this uses the object's latest one, accurate to a second. */
@@ -105,21 +107,24 @@ function instantOfChange({ after, before }: LoggedChange): number {
   return Math.max(instantOf(metadata.creationTimestamp ?? '') ?? 0, ...times)
 }
 
-const readChange = remembered((change: LoggedChange) => ({ instant: instantOfChange(change), told: toldOf(change) }))
+const readChange = memoize((change: LoggedChange) => ({
+  instant: instantOfChange(change),
+  told: entryForChange(change),
+}))
 
-const LOOKED_AT = 2000
-const MOST = 200
+const MAX_CHANGES_SCANNED = 2000
+const MAX_ENTRIES = 200
 
 /** The latest entries, oldest first. Times are clamped so that they never decrease. */
-export function happeningsOf(world: World, from: number): readonly Happening[] {
+export function activityOf(world: World, from: number): readonly ActivityEntry[] {
   const { store } = world.server
-  const since = Math.max(from, store.revision - LOOKED_AT, compactedTo(store))
-  const happenings: Happening[] = []
+  const since = Math.max(from, store.revision - MAX_CHANGES_SCANNED, compactedTo(store))
+  const entries: ActivityEntry[] = []
   let at = 0
   for (const change of changesSince(store, since) ?? []) {
-    const { instant, told } = readChange(change)
+    const { instant, told: described } = readChange(change)
     at = Math.max(at, instant)
-    if (told) happenings.push({ ...told, at })
+    if (described) entries.push({ ...described, at })
   }
-  return happenings.slice(-MOST)
+  return entries.slice(-MAX_ENTRIES)
 }

@@ -4,14 +4,14 @@ import { terminalOf, type World } from '../../../engine/cluster/world.ts'
 import { getSorted, sortedEntries } from '../../../engine/std/sorted.ts'
 import { TERMINAL } from './session.ts'
 
-const inHome = `${HOME}/`
+const HOME_PREFIX = `${HOME}/`
 
 export const filesIn = (world: World): readonly string[] =>
-  sortedEntries(terminalOf(world, TERMINAL).files, inHome, `${HOME}0`)
+  sortedEntries(terminalOf(world, TERMINAL).files, HOME_PREFIX, `${HOME}0`)
     .filter(([path, { kind }]) => kind === 'file' && !path.includes('/.'))
-    .map(([path]) => path.slice(inHome.length))
+    .map(([path]) => path.slice(HOME_PREFIX.length))
 
-export const pathOf = (name: string): string => (name.startsWith('/') ? name : inHome + name)
+export const pathOf = (name: string): string => (name.startsWith('/') ? name : HOME_PREFIX + name)
 
 export const fileIn = (world: World, name: string): string | undefined =>
   getSorted(terminalOf(world, TERMINAL).files, pathOf(name))?.text

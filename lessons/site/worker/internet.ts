@@ -1,17 +1,17 @@
 /** Fetches a real URL when a command references one. Nothing is fetched otherwise. */
-import { lendInternet, type Page } from '../../../engine/cluster/internet.ts'
+import { type Page, setInternetFetcher } from '../../../engine/cluster/internet.ts'
 import { missing } from '../../../engine/std/part.ts'
 
-const PAGE = 'page '
+const PAGE_PREFIX = 'page '
 
-lendInternet((address) => missing(PAGE + address))
+setInternetFetcher((url) => missing(PAGE_PREFIX + url))
 
 /** Returns the URL if the missing dependency is a web page. */
-export const addressIn = (part: string): string | undefined =>
-  part.startsWith(PAGE) ? part.slice(PAGE.length) : undefined
+export const urlOfMissingPage = (part: string): string | undefined =>
+  part.startsWith(PAGE_PREFIX) ? part.slice(PAGE_PREFIX.length) : undefined
 
 /** Rewrites URLs that do not allow cross-origin requests to equivalent ones that do. */
-const OPEN: readonly (readonly [usual: RegExp, open: string])[] = [
+const CORS_MIRRORS: readonly (readonly [usual: RegExp, open: string])[] = [
   [
     /^https:\/\/(?:k8s|kubernetes)\.io\/examples\//,
     'https://raw.githubusercontent.com/kubernetes/website/main/content/en/examples/',
@@ -19,21 +19,21 @@ const OPEN: readonly (readonly [usual: RegExp, open: string])[] = [
   [/^https:\/\/github\.com\/([^/]+\/[^/]+)\/(?:raw|blob)\//, 'https://raw.githubusercontent.com/$1/'],
 ]
 
-const openAddress = (address: string): string =>
-  OPEN.reduce((found, [usual, open]) => found.replace(usual, open), address)
+const corsFriendlyUrl = (url: string): string =>
+  CORS_MIRRORS.reduce((found, [pattern, replacement]) => found.replace(pattern, replacement), url)
 
-const LONGEST_MILLIS = 20_000
+const FETCH_TIMEOUT_MILLIS = 20_000
 
-const CLOSED: Page = {
+const FETCH_FAILED: Page = {
   error: 'no-such-host',
   why: 'this browser may not read it: open the address in a tab, and paste the text into a file',
 }
 
-export async function fetchPage(address: string): Promise<Page> {
+export async function fetchPage(url: string): Promise<Page> {
   try {
-    const response = await fetch(openAddress(address), { signal: AbortSignal.timeout(LONGEST_MILLIS) })
+    const response = await fetch(corsFriendlyUrl(url), { signal: AbortSignal.timeout(FETCH_TIMEOUT_MILLIS) })
     return { code: response.status, body: await response.text() }
   } catch {
-    return CLOSED
+    return FETCH_FAILED
   }
 }

@@ -1,22 +1,22 @@
 /** The field descriptions for `kubectl explain`, fetched on first use. */
-import { type Descriptions, lendDescriptions } from '../../../engine/api/descriptions.ts'
+import { type Descriptions, setDescriptionProvider } from '../../../engine/api/descriptions.ts'
 import { missing } from '../../../engine/std/part.ts'
 
-export const TEXTS = 'descriptions'
+export const DESCRIPTIONS = 'descriptions'
 
-let texts: Descriptions | undefined
+let descriptions: Descriptions | undefined
 
-lendDescriptions(() => texts ?? missing(TEXTS))
+setDescriptionProvider(() => descriptions ?? missing(DESCRIPTIONS))
 
 /** Returns whether the fetch succeeded. On failure, fields have no descriptions. */
-export async function fetchTexts(): Promise<boolean> {
-  const address = `${import.meta.env.BASE_URL.replace(/\/$/, '')}/descriptions.json`
+export async function fetchDescriptions(): Promise<boolean> {
+  const url = `${import.meta.env.BASE_URL.replace(/\/$/, '')}/descriptions.json`
   try {
-    const response = await fetch(address)
-    texts = response.ok ? ((await response.json()) as Descriptions) : {}
+    const response = await fetch(url)
+    descriptions = response.ok ? ((await response.json()) as Descriptions) : {}
     return response.ok
   } catch {
-    texts = {}
+    descriptions = {}
     return false
   }
 }

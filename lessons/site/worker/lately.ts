@@ -4,18 +4,18 @@ import { objectsBetween, type Store } from '../../../engine/etcd/store.ts'
 
 /** Event names start with the object's name and a dot. `'/'` is the character after `'.'`. */
 function eventsAbout(store: Store, { metadata: { namespace, name, uid } }: Pod): readonly Event[] {
-  const beginning = `${namespace}/${name}`
-  const events = objectsBetween(store, 'events', `${beginning}.`, `${beginning}/`)
+  const prefix = `${namespace}/${name}`
+  const events = objectsBetween(store, 'events', `${prefix}.`, `${prefix}/`)
   return (events as readonly unknown[] as readonly Event[]).filter(({ involvedObject }) => involvedObject.uid === uid)
 }
 
-const written = ({ metadata }: Event): number => Number(metadata.resourceVersion)
+const revisionOf = ({ metadata }: Event): number => Number(metadata.resourceVersion)
 
 /**
  * `Pulling image "registry.example/team/web:2"` → `Pulling web:2`. Failures show the message, and other Events only the
  * reason.
  */
-const inShort = ({ reason = '', message = '' }: Event): string =>
+const summarize = ({ reason = '', message = '' }: Event): string =>
   reason === 'Pulling'
     ? message.replace(/image "(?:.*\/)?(.*)"/, '$1')
     : /^(Unhealthy|Failed)/.test(reason)
@@ -23,8 +23,8 @@ const inShort = ({ reason = '', message = '' }: Event): string =>
       : reason
 
 /** Empty if the Pod has no Events. */
-export function lastWordOn(store: Store, pod: Pod): string {
+export function latestEventSummary(store: Store, pod: Pod): string {
   const events = eventsAbout(store, pod)
-  const last = events.toSorted((one, other) => written(one) - written(other)).at(-1)
-  return last ? inShort(last) : ''
+  const last = events.toSorted((a, b) => revisionOf(a) - revisionOf(b)).at(-1)
+  return last ? summarize(last) : ''
 }

@@ -1,10 +1,15 @@
 /** Evaluates the built-in invariants against the current world. */
 import { PROPERTIES } from '../../../engine/check/properties/cluster.ts'
-import { nameOfObject, type Property, sentenceOf, type Violation } from '../../../engine/check/properties/property.ts'
+import {
+  descriptionOfProperty,
+  nameOfObject,
+  type Property,
+  type Violation,
+} from '../../../engine/check/properties/property.ts'
 import type { World } from '../../../engine/cluster/world.ts'
 import { listObjects } from '../../../engine/etcd/store.ts'
 
-export interface Law {
+export interface Invariant {
   readonly sentence: string
   readonly because: string
   readonly kind: 'always' | 'eventually'
@@ -14,7 +19,7 @@ export interface Law {
 const objectName = (kind: string, namespace: string | undefined, name: string): string =>
   nameOfObject(kind, namespace ? `${namespace}/${name}` : name)
 
-function brokenIn(property: Property, world: World): readonly Violation[] | undefined {
+function violationsOf(property: Property, world: World): readonly Violation[] | undefined {
   if ('eventually' in property) return property.broken(world)
   if (!('always' in property)) return undefined
   return listObjects(world.server.store, property.of).flatMap((object) => {
@@ -25,12 +30,12 @@ function brokenIn(property: Property, world: World): readonly Violation[] | unde
 }
 
 /** Includes only properties of a single state. Properties of transitions need a Check run. */
-export function lawsOf(world: World): readonly Law[] {
+export function evaluateInvariants(world: World): readonly Invariant[] {
   return PROPERTIES.flatMap((property) => {
-    const broken = brokenIn(property, world)
+    const broken = violationsOf(property, world)
     const kind = 'always' in property ? ('always' as const) : ('eventually' as const)
     return broken
-      ? [{ sentence: sentenceOf(property), because: property.because, kind, broken: broken.slice(0, 5) }]
+      ? [{ sentence: descriptionOfProperty(property), because: property.because, kind, broken: broken.slice(0, 5) }]
       : []
   })
 }

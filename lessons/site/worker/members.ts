@@ -23,7 +23,7 @@ export interface MemberView {
 }
 
 /** The number of log entries shown per member. */
-const SHOWN = 12
+const ENTRIES_SHOWN = 12
 
 const isRunning = ({ controlPlane, faults }: World, name: string): boolean =>
   !hasSorted(faults.down, name) && getSorted(controlPlane!.running, name)?.etcd !== undefined
@@ -40,17 +40,14 @@ export function membersOf(world: World): readonly MemberView[] | undefined {
   if (!world.controlPlane) return undefined
   const members = sortedValues(world.controlPlane.etcd)
   const last = Math.max(...members.map(({ log }) => lastIndex(log)))
-  const indexes = Array.from({ length: SHOWN }, (_none, at) => last - SHOWN + 1 + at)
-  const hears = (one: string, other: string) =>
-    one !== other &&
-    isRunning(world, one) &&
-    isRunning(world, other) &&
-    !hasSorted(world.faults.cut, linkName([one, other]))
+  const indexes = Array.from({ length: ENTRIES_SHOWN }, (_none, at) => last - ENTRIES_SHOWN + 1 + at)
+  const canReach = (from: string, to: string) =>
+    from !== to && isRunning(world, from) && isRunning(world, to) && !hasSorted(world.faults.cut, linkName([from, to]))
   return members.map((member) => ({
     name: member.name,
     role: roleOf(world, member),
     term: member.term,
-    hears: members.map(({ name }) => name).filter((name) => hears(member.name, name)),
+    hears: members.map(({ name }) => name).filter((name) => canReach(member.name, name)),
     entries: indexes.map((index) => ({
       index,
       term: getSorted(member.log.entries, index)?.term,

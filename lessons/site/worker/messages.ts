@@ -5,22 +5,22 @@
 import type { Fact } from '../../../engine/cluster/fact.ts'
 import type { Shared, Unreadable } from '../../../engine/cluster/history.ts'
 import type { Graded } from './exercise.ts'
-import type { Law } from './laws.ts'
+import type { Invariant } from './laws.ts'
 import type { FileProblem } from './problems.ts'
 import type { Scene } from './scene.ts'
 
 /** The preset and seed that a stage starts from. */
-export interface Beginning {
+export interface StageOrigin {
   readonly preset: string
   readonly seed: number
 }
 
-export type Inspected = 'yaml' | 'describe'
+export type InspectionFormat = 'yaml' | 'describe'
 
 /** A query, which gets exactly one response with the same `id`. */
-export type Question =
+export type Query =
   | { readonly asks: 'completion'; readonly line: string }
-  | { readonly asks: 'inspection'; readonly resource: string; readonly key: string; readonly as: Inspected }
+  | { readonly asks: 'inspection'; readonly resource: string; readonly key: string; readonly as: InspectionFormat }
   | { readonly asks: 'link' }
   | { readonly asks: 'hash' }
   | { readonly asks: 'files' }
@@ -29,7 +29,7 @@ export type Question =
   | { readonly asks: 'laws' }
   | { readonly asks: 'grade'; readonly exercise: string }
 
-export interface Completed {
+export interface Completions {
   /** The offset of the word being completed. */
   readonly from: number
   readonly words: readonly string[]
@@ -37,22 +37,22 @@ export interface Completed {
   readonly open: boolean
 }
 
-export interface Answers {
-  readonly completion: Completed
+export interface QueryResults {
+  readonly completion: Completions
   readonly inspection: string
   readonly link: Shared
   readonly hash: string
   readonly files: readonly string[]
   readonly file: string | undefined
   readonly problems: readonly FileProblem[]
-  readonly laws: readonly Law[]
+  readonly laws: readonly Invariant[]
   readonly grade: Graded
 }
 
-export type Order =
-  | { readonly order: 'begin'; readonly beginning: Beginning }
+export type WorkerCommand =
+  | { readonly order: 'begin'; readonly beginning: StageOrigin }
   /** Opens a session from a share link or storage. Falls back to `beginning` if it is unreadable. */
-  | { readonly order: 'open'; readonly text: string; readonly beginning: Beginning }
+  | { readonly order: 'open'; readonly text: string; readonly beginning: StageOrigin }
   | { readonly order: 'enter'; readonly lines: readonly string[] }
   | { readonly order: 'press'; readonly press: 'interrupt' | 'endOfInput' }
   | { readonly order: 'save'; readonly path: string; readonly text: string }
@@ -65,9 +65,9 @@ export type Order =
   | { readonly order: 'undo' }
   | { readonly order: 'redo' }
   | { readonly order: 'rest'; readonly resting: boolean }
-  | { readonly order: 'ask'; readonly id: number; readonly question: Question }
+  | { readonly order: 'ask'; readonly id: number; readonly question: Query }
 
-export interface Piece {
+export interface OutputChunk {
   readonly stream: 'stdout' | 'stderr' | 'typed'
   readonly text: string
 }
@@ -91,7 +91,7 @@ export interface Frame {
   readonly redoable: boolean
   /** Absent if unchanged since the last frame. */
   readonly scene?: Scene
-  readonly printed?: { readonly anew: boolean; readonly pieces: readonly Piece[] }
+  readonly printed?: { readonly anew: boolean; readonly pieces: readonly OutputChunk[] }
   /** The fact that the last single step processed. */
   readonly stepped?: string
   /** The session for the page to save. Absent if there are no new actions. */
@@ -99,10 +99,10 @@ export interface Frame {
 }
 
 /** Why a session or resource could not be loaded. */
-export type Refusal = Unreadable | 'no-such-cluster' | 'no-texts'
+export type LoadError = Unreadable | 'no-such-cluster' | 'no-texts'
 
-export type News =
+export type WorkerMessage =
   | { readonly news: 'frame'; readonly frame: Frame }
-  | { readonly news: 'answer'; readonly id: number; readonly answer: Answers[keyof Answers] }
-  | { readonly news: 'refused'; readonly why: Refusal }
+  | { readonly news: 'answer'; readonly id: number; readonly answer: QueryResults[keyof QueryResults] }
+  | { readonly news: 'refused'; readonly why: LoadError }
   | { readonly news: 'crashed'; readonly says: string; readonly id?: number }

@@ -4,44 +4,44 @@
  */
 import { isMissingPart } from '../../../engine/std/part.ts'
 
-const OF_ENGINE = import.meta.glob(['../../../engine/parts/*.ts', '!**/index.ts'])
-const OF_WORKER = import.meta.glob('./late/*.ts')
+const ENGINE_MODULES = import.meta.glob(['../../../engine/parts/*.ts', '!**/index.ts'])
+const WORKER_MODULES = import.meta.glob('./late/*.ts')
 
 export const loadPart = (name: string): Promise<unknown> =>
-  (OF_ENGINE[`../../../engine/parts/${name}.ts`] ?? OF_WORKER[`./late/${name}.ts`])!()
+  (ENGINE_MODULES[`../../../engine/parts/${name}.ts`] ?? WORKER_MODULES[`./late/${name}.ts`])!()
 
 type Load = (part: string) => Promise<unknown>
 
 type Work = () => void
 
 /** The queued work, in order. Undefined while no module is loading. */
-let waiting: Work[] | undefined
+let pending: Work[] | undefined
 
-function goOn(): void {
-  const work = waiting ?? []
-  waiting = undefined
-  for (const one of work) one()
+function runPending(): void {
+  const work = pending ?? []
+  pending = undefined
+  for (const task of work) task()
 }
 
 /** Runs the work now, or once the modules that it needs are loaded. */
-export function withParts(work: Work, load: Load, failed: (problem: unknown) => void): void {
-  const again = () => withParts(work, load, failed)
-  if (waiting) {
-    waiting.push(again)
+export function withParts(work: Work, load: Load, onError: (error: unknown) => void): void {
+  const retry = () => withParts(work, load, onError)
+  if (pending) {
+    pending.push(retry)
     return
   }
   try {
     work()
-  } catch (problem) {
-    if (!isMissingPart(problem)) {
-      failed(problem)
+  } catch (error) {
+    if (!isMissingPart(error)) {
+      onError(error)
       return
     }
-    waiting = [again]
-    load(problem.part).then(goOn, () => {
-      waiting = waiting?.slice(1)
-      failed(new Error('A part of the cluster could not be loaded. Is this computer offline?'))
-      goOn()
+    pending = [retry]
+    load(error.part).then(runPending, () => {
+      pending = pending?.slice(1)
+      onError(new Error('A part of the cluster could not be loaded. Is this computer offline?'))
+      runPending()
     })
   }
 }

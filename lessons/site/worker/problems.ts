@@ -3,7 +3,7 @@ import { isMap, isPair, isScalar, isSeq, LineCounter, type Node, parseDocument }
 import { decode } from '../../../engine/api/decode.ts'
 import { kindOfObject } from '../../../engine/api/schema-table.ts'
 import { part as partOfEngine } from '../../../engine/std/part.ts'
-import type { TreeMap } from '../../../engine/std/tree.ts'
+import type { JsonObject } from '../../../engine/std/tree.ts'
 import { parseYaml, splitYaml, type YamlPart } from '../../../engine/std/yaml.ts'
 
 const checks = partOfEngine<typeof import('../../../engine/check/spec/command.ts')>('checks')
@@ -15,7 +15,7 @@ export interface FileProblem {
 }
 
 /** `spec.containers[0].image` → `spec`, `containers`, 0, `image` */
-const stepsOf = (path: string): readonly (string | number)[] =>
+const parsePath = (path: string): readonly (string | number)[] =>
   [...path.matchAll(/\[(\d+)\]|([^.[\]]+)/g)].map(([, index, name]) => (index === undefined ? name! : Number(index)))
 
 function childOf(node: unknown, step: string | number): unknown {
@@ -36,8 +36,8 @@ function offsetOf(root: unknown, steps: readonly (string | number)[]): number {
   for (const step of steps) {
     const child = childOf(node, step)
     if (child === undefined) return offset
-    const place = (isPair(child) ? child.key : child) as Node
-    offset = place.range?.[0] ?? offset
+    const location = (isPair(child) ? child.key : child) as Node
+    offset = location.range?.[0] ?? offset
     node = isPair(child) ? child.value : child
   }
   return offset
@@ -46,7 +46,7 @@ function offsetOf(root: unknown, steps: readonly (string | number)[]): number {
 function lineOf({ text, firstLine }: YamlPart, path: string): number {
   const lineCounter = new LineCounter()
   const { contents } = parseDocument(text, { lineCounter, logLevel: 'silent' })
-  return firstLine - 1 + lineCounter.linePos(offsetOf(contents, stepsOf(path))).line
+  return firstLine - 1 + lineCounter.linePos(offsetOf(contents, parsePath(path))).line
 }
 
 /** Extracts the field path from a decoder message. */
@@ -56,20 +56,20 @@ function pathIn(message: string): string {
 }
 
 /** A Check is validated by the checker, not by the API server. */
-function checkProblems(part: YamlPart, check: TreeMap): readonly FileProblem[] {
+function checkProblems(yamlDocument: YamlPart, check: JsonObject): readonly FileProblem[] {
   const { errors, warnings } = checks().readCheckFile(check)
   return [...errors, ...warnings].map(({ path, message, fix = '' }) => {
-    const place = path.map((step) => (/^\d+$/.test(step) ? `[${step}]` : step)).join('.')
-    return { line: lineOf(part, place), says: `${message}. ${fix}`.trim() }
+    const location = path.map((step) => (/^\d+$/.test(step) ? `[${step}]` : step)).join('.')
+    return { line: lineOf(yamlDocument, location), says: `${message}. ${fix}`.trim() }
   })
 }
 
-function kindProblems(part: YamlPart, value: unknown): readonly FileProblem[] {
+function kindProblems(yamlDocument: YamlPart, value: unknown): readonly FileProblem[] {
   const { apiVersion, kind } = (value ?? {}) as { apiVersion?: unknown; kind?: unknown }
-  const at = (path: string, says: string) => [{ line: lineOf(part, path), says }]
+  const at = (path: string, says: string) => [{ line: lineOf(yamlDocument, path), says }]
   if (typeof apiVersion !== 'string') return at('apiVersion', 'apiVersion not set')
   if (typeof kind !== 'string') return at('kind', 'kind not set')
-  if (kind === 'Check' && apiVersion.startsWith('kubefold/')) return checkProblems(part, value as TreeMap)
+  if (kind === 'Check' && apiVersion.startsWith('kubefold/')) return checkProblems(yamlDocument, value as JsonObject)
   const served = kindOfObject(apiVersion, kind)
   if (!served) return at('kind', `no matches for kind "${kind}" in version "${apiVersion}"`)
   const { strictErrors, error } = decode(value, served.type, 'Warn')
@@ -77,10 +77,11 @@ function kindProblems(part: YamlPart, value: unknown): readonly FileProblem[] {
   return messages.flatMap((message) => at(pathIn(message), message))
 }
 
-function partProblems(part: YamlPart): readonly FileProblem[] {
-  const parsed = parseYaml(part.text)
-  if (!parsed.ok) return [{ line: part.firstLine - 1 + Math.max(1, parsed.problem.line), says: parsed.problem.message }]
-  return parsed.empty ? [] : kindProblems(part, parsed.value)
+function documentProblems(yamlDocument: YamlPart): readonly FileProblem[] {
+  const parsed = parseYaml(yamlDocument.text)
+  if (!parsed.ok)
+    return [{ line: yamlDocument.firstLine - 1 + Math.max(1, parsed.problem.line), says: parsed.problem.message }]
+  return parsed.empty ? [] : kindProblems(yamlDocument, parsed.value)
 }
 
-export const problemsOf = (text: string): readonly FileProblem[] => splitYaml(text).flatMap(partProblems)
+export const problemsOf = (text: string): readonly FileProblem[] => splitYaml(text).flatMap(documentProblems)

@@ -12,23 +12,23 @@ import type {
   ReplicaSet,
   Service,
 } from '../../../engine/api/types.generated.ts'
-import { COHORTS } from '../../../engine/cluster/announce.ts'
+import { SHARED_INFORMERS } from '../../../engine/cluster/announce.ts'
 import type { World } from '../../../engine/cluster/world.ts'
 import { getObject, listObjects, objectsByIndex, type Store } from '../../../engine/etcd/store.ts'
 import { podStatusText } from '../../../engine/kinds/core/pod/row.ts'
-import { remembered } from '../../../engine/std/remembered.ts'
+import { memoize } from '../../../engine/std/remembered.ts'
 import { hasSorted, sortedKeys } from '../../../engine/std/sorted.ts'
 import { instantOf } from '../../../engine/std/time.ts'
-import { lastWordOn } from './lately.ts'
+import { latestEventSummary } from './lately.ts'
 import { type MemberView, membersOf } from './members.ts'
 
 /** A Pod's display state. Each has its own shape and colour. */
-export type Look = 'waiting' | 'starting' | 'ready' | 'unready' | 'failing' | 'done' | 'leaving'
+export type PodDisplayState = 'waiting' | 'starting' | 'ready' | 'unready' | 'failing' | 'done' | 'leaving'
 
 export interface ContainerView {
   readonly name: string
   readonly image: string
-  readonly look: Look
+  readonly look: PodDisplayState
   readonly says: string
   readonly restarts: number
 }
@@ -39,7 +39,7 @@ export interface PodView {
   readonly name: string
   readonly node: string
   readonly ip: string
-  readonly look: Look
+  readonly look: PodDisplayState
   /** The STATUS column of `kubectl get pods`. */
   readonly says: string
   /** A summary of its latest Event, for a Pod that is starting or failing. */
@@ -100,13 +100,13 @@ export interface IngressView {
 }
 
 /** A control plane component. */
-export interface PartView {
+export interface ComponentView {
   readonly name: string
   readonly state: 'up' | 'down' | 'stalled'
 }
 
 /** An entry in the activity log. */
-export interface Happening {
+export interface ActivityEntry {
   readonly revision: number
   readonly at: number
   readonly who: string
@@ -117,14 +117,14 @@ export interface Happening {
 
 export interface Scene {
   readonly revision: number
-  readonly parts: readonly PartView[]
+  readonly parts: readonly ComponentView[]
   readonly nodes: readonly NodeView[]
   readonly pods: readonly PodView[]
   readonly replicaSets: readonly ReplicaSetView[]
   readonly deployments: readonly DeploymentView[]
   readonly services: readonly ServiceView[]
   readonly ingresses: readonly IngressView[]
-  readonly happenings: readonly Happening[]
+  readonly happenings: readonly ActivityEntry[]
   /** Present only if the control plane runs on simulated machines. */
   readonly members?: readonly MemberView[]
 }
@@ -135,27 +135,28 @@ const keyOf = ({ metadata }: KubeObject): string =>
 const ownerName = ({ metadata }: KubeObject, kind: string): string =>
   metadata.ownerReferences?.find((owner) => owner.controller && owner.kind === kind)?.name ?? ''
 
-const TROUBLE = /BackOff|Err|Crash|Invalid|OOMKilled|ContainerCannotRun|DeadlineExceeded|Evicted|Unknown|NodeLost/
+const FAILURE_REASONS =
+  /BackOff|Err|Crash|Invalid|OOMKilled|ContainerCannotRun|DeadlineExceeded|Evicted|Unknown|NodeLost/
 
-function containerLook({ ready, state, started }: ContainerStatus): readonly [Look, string] {
+function containerDisplayState({ ready, state, started }: ContainerStatus): readonly [PodDisplayState, string] {
   if (state?.terminated)
     return [state.terminated.exitCode === 0 ? 'done' : 'failing', state.terminated.reason ?? 'Ended']
   const waiting = state?.waiting?.reason
-  if (waiting !== undefined) return [TROUBLE.test(waiting) ? 'failing' : 'starting', waiting]
+  if (waiting !== undefined) return [FAILURE_REASONS.test(waiting) ? 'failing' : 'starting', waiting]
   if (!state?.running) return ['waiting', 'Waiting']
   return ready ? ['ready', 'Running'] : [started === false ? 'starting' : 'unready', 'Running, not ready']
 }
 
 function containerView(status: ContainerStatus): ContainerView {
-  const [look, says] = containerLook(status)
-  return { name: status.name, image: status.image, look, says, restarts: status.restartCount }
+  const [look, statusText] = containerDisplayState(status)
+  return { name: status.name, image: status.image, look, says: statusText, restarts: status.restartCount }
 }
 
-function podLook(pod: Pod, says: string): Look {
+function podDisplayState(pod: Pod, statusText: string): PodDisplayState {
   if (pod.metadata.deletionTimestamp !== undefined) return 'leaving'
   const phase = pod.status?.phase
   if (phase === 'Succeeded') return 'done'
-  if (phase === 'Failed' || TROUBLE.test(says)) return 'failing'
+  if (phase === 'Failed' || FAILURE_REASONS.test(statusText)) return 'failing'
   if (!pod.spec?.nodeName) return 'waiting'
   const ready = pod.status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True')
   if (ready) return 'ready'
@@ -163,7 +164,7 @@ function podLook(pod: Pod, says: string): Look {
 }
 
 function makePodView(pod: Pod): PodView {
-  const says = podStatusText(pod)
+  const statusText = podStatusText(pod)
   const statuses = [...(pod.status?.initContainerStatuses ?? []), ...(pod.status?.containerStatuses ?? [])]
   const main = pod.status?.containerStatuses ?? []
   return {
@@ -172,8 +173,8 @@ function makePodView(pod: Pod): PodView {
     name: pod.metadata.name,
     node: pod.spec?.nodeName ?? '',
     ip: pod.status?.podIP ?? '',
-    look: podLook(pod, says),
-    says,
+    look: podDisplayState(pod, statusText),
+    says: statusText,
     lately: '',
     ready: `${main.filter(({ ready }) => ready).length}/${pod.spec?.containers?.length ?? 0}`,
     restarts: statuses.reduce((sum, { restartCount }) => sum + restartCount, 0),
@@ -207,18 +208,18 @@ const makeDeploymentView = (deployment: Deployment): DeploymentView => ({
 })
 
 /** Objects are immutable, so each version is converted once. */
-export const podView = remembered(makePodView)
-const SETTLED: ReadonlySet<Look> = new Set(['ready', 'done', 'leaving'])
+export const podView = memoize(makePodView)
+const SETTLED: ReadonlySet<PodDisplayState> = new Set(['ready', 'done', 'leaving'])
 
 function podAt(store: Store, pod: Pod): PodView {
   const view = podView(pod)
-  return SETTLED.has(view.look) ? view : { ...view, lately: lastWordOn(store, pod) }
+  return SETTLED.has(view.look) ? view : { ...view, lately: latestEventSummary(store, pod) }
 }
 
-const replicaSetView = remembered(makeReplicaSetView)
-const deploymentView = remembered(makeDeploymentView)
+const replicaSetView = memoize(makeReplicaSetView)
+const deploymentView = memoize(makeDeploymentView)
 
-const EFFECTS = /^node\.kubernetes\.io\/(not-ready|unreachable)/
+const READINESS_TAINTS = /^node\.kubernetes\.io\/(not-ready|unreachable)/
 
 function nodeView(node: Node, world: World): NodeView {
   const { name } = node.metadata
@@ -229,7 +230,7 @@ function nodeView(node: Node, world: World): NodeView {
     powered: !hasSorted(world.faults.down, name),
     address: node.status?.addresses?.find(({ type }) => type === 'InternalIP')?.address ?? '',
     taints: (node.spec?.taints ?? [])
-      .filter(({ key }) => !EFFECTS.test(key ?? ''))
+      .filter(({ key }) => !READINESS_TAINTS.test(key ?? ''))
       .map(({ key, effect }) => `${key}:${effect}`),
   }
 }
@@ -273,36 +274,36 @@ function makeIngressView(ingress: Ingress): IngressView {
   }
 }
 
-const ingressView = remembered(makeIngressView)
+const ingressView = memoize(makeIngressView)
 
-function partState(world: World, name: string): PartView['state'] {
+function componentState(world: World, name: string): ComponentView['state'] {
   if (hasSorted(world.faults.down, name)) return 'down'
   return hasSorted(world.faults.stalled, name) ? 'stalled' : 'up'
 }
 
 /** The components that can be stopped, by their fault target name. The API server and etcd are not among them. */
-function partsOf(world: World): readonly PartView[] {
-  const scheduler = COHORTS.filter((name) => name === 'kube-scheduler')
-  return [...scheduler, ...sortedKeys(world.controllers)].map((name) => ({ name, state: partState(world, name) }))
+function componentsOf(world: World): readonly ComponentView[] {
+  const scheduler = SHARED_INFORMERS.filter((name) => name === 'kube-scheduler')
+  return [...scheduler, ...sortedKeys(world.controllers)].map((name) => ({ name, state: componentState(world, name) }))
 }
 
 /** The built-in `kubernetes` Service is hidden. */
-const isOwnDoor = ({ metadata }: KubeObject): boolean =>
+const isKubernetesService = ({ metadata }: KubeObject): boolean =>
   metadata.namespace === 'default' && metadata.name === 'kubernetes'
 
-export function sceneOf(world: World, happenings: readonly Happening[]): Scene {
+export function sceneOf(world: World, happenings: readonly ActivityEntry[]): Scene {
   const { store } = world.server
   const members = membersOf(world)
   return {
     ...(members && { members }),
     revision: store.revision,
-    parts: partsOf(world),
+    parts: componentsOf(world),
     nodes: (listObjects(store, 'nodes') as readonly Node[]).map((node) => nodeView(node, world)),
     pods: (listObjects(store, 'pods') as readonly Pod[]).map((pod) => podAt(store, pod)),
     replicaSets: (listObjects(store, 'replicasets.apps') as readonly ReplicaSet[]).map(replicaSetView),
     deployments: (listObjects(store, 'deployments.apps') as readonly Deployment[]).map(deploymentView),
     services: (listObjects(store, 'services') as readonly Service[])
-      .filter((service) => !isOwnDoor(service))
+      .filter((service) => !isKubernetesService(service))
       .map((service) => serviceView(service, store)),
     ingresses: (listObjects(store, 'ingresses.networking.k8s.io') as readonly Ingress[]).map(ingressView),
     happenings,

@@ -4,22 +4,33 @@ import { presetWorld } from '../../../engine/cluster/presets/named.ts'
 import { hashWorld } from '../../../engine/cluster/save.ts'
 import { getObject } from '../../../engine/etcd/store.ts'
 import { complete } from './complete.ts'
-import { frameOf, nothingSent } from './frames.ts'
+import { frameOf, initialSentState } from './frames.ts'
 import { problemsOf } from './problems.ts'
-import { beginSession, branch, enter, happen, look, pass, redo, type Session, stepOnce, undo } from './session.ts'
+import {
+  advance,
+  applyAction,
+  beginSession,
+  branch,
+  enter,
+  redo,
+  type Session,
+  seek,
+  stepOnce,
+  undo,
+} from './session.ts'
 import '../../../engine/parts/index.ts'
 
-const BEGINNING = presetWorld('two-nodes', 1)!
-const begin = (): Session => beginSession('two-nodes', 1, BEGINNING)
+const INITIAL_WORLD = presetWorld('two-nodes', 1)!
+const begin = (): Session => beginSession('two-nodes', 1, INITIAL_WORLD)
 const never = () => false
 
 /** Advances time in slices of at most `maxFacts` facts. */
-function passInSlices(session: Session, millis: number, most: number): Session {
+function passInSlices(session: Session, millis: number, maxFacts: number): Session {
   const until = session.history.world.now + millis
   let next = session
   while (next.history.world.now < until) {
     let count = 0
-    next = pass(next, until, () => count++ >= most)
+    next = advance(next, until, () => count++ >= maxFacts)
   }
   return next
 }
@@ -28,27 +39,27 @@ const hashOf = ({ history }: Session): string => hashWorld(history.world)
 
 describe('a session', () => {
   it('reaches the same world with any slice size, and through a share link', () => {
-    const play = (most: number) =>
+    const play = (maxFacts: number) =>
       passInSlices(
-        enter(passInSlices(enter(begin(), ['kubectl apply -f web.yaml']), 3000, most), [
+        enter(passInSlices(enter(begin(), ['kubectl apply -f web.yaml']), 3000, maxFacts), [
           'kubectl scale deployment web --replicas=1',
         ]),
         9000,
-        most,
+        maxFacts,
       )
     const once = play(1)
     expect(hashOf(play(7))).toBe(hashOf(once))
     expect(hashOf(play(1000))).toBe(hashOf(once))
-    expect(hashWorld(openShared(sharedFrom(once.history), BEGINNING).world)).toBe(hashOf(once))
+    expect(hashWorld(openShared(sharedFrom(once.history), INITIAL_WORLD).world)).toBe(hashOf(once))
   })
 
   it('records a fetched URL with its command, shares it in links, and undoes both together', () => {
     const address = 'https://example.com/one.yaml'
     const body = 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: one}\n'
-    const fetched = happen(begin(), { type: 'page/fetched', address, page: { code: 200, body } })
+    const fetched = applyAction(begin(), { type: 'page/fetched', address, page: { code: 200, body } })
     const applied = enter(fetched, [`kubectl create -f ${address}`])
-    expect(hashOf(undo(applied))).toBe(hashWorld(BEGINNING))
-    const { world } = openShared(sharedFrom(applied.history), BEGINNING)
+    expect(hashOf(undo(applied))).toBe(hashWorld(INITIAL_WORLD))
+    const { world } = openShared(sharedFrom(applied.history), INITIAL_WORLD)
     expect(getObject(world.server.store, 'configmaps', 'default/one')).toBeDefined()
     expect(hashWorld(world)).toBe(hashOf(applied))
   })
@@ -57,22 +68,22 @@ describe('a session', () => {
     const one = enter(begin(), ['kubectl run one --image=nginx'])
     const two = enter(one, ['kubectl run two --image=nginx'])
     expect(hashOf(undo(two))).toBe(hashOf(one))
-    expect(hashOf(undo(undo(two)))).toBe(hashWorld(BEGINNING))
+    expect(hashOf(undo(undo(two)))).toBe(hashWorld(INITIAL_WORLD))
     expect(hashOf(redo(undo(two)))).toBe(hashOf(two))
   })
 
   it('views the past without changing it, and branches from there', () => {
-    const later = pass(enter(begin(), ['kubectl run one --image=nginx']), BEGINNING.now + 5000, never)
-    const looking = look(later, BEGINNING.now)
+    const later = advance(enter(begin(), ['kubectl run one --image=nginx']), INITIAL_WORLD.now + 5000, never)
+    const looking = seek(later, INITIAL_WORLD.now)
     expect(hashWorld(looking.seen)).not.toBe(hashOf(later))
     expect(hashOf(looking)).toBe(hashOf(later))
-    expect(branch(looking).history.world.now).toBe(BEGINNING.now)
+    expect(branch(looking).history.world.now).toBe(INITIAL_WORLD.now)
   })
 
   it('queues pasted lines until the previous command ends', () => {
     const pasted = enter(begin(), ['sleep 2', 'echo done'])
     expect(pasted.waiting).toEqual(['echo done'])
-    expect(pass(pasted, BEGINNING.now + 3000, never).waiting).toEqual([])
+    expect(advance(pasted, INITIAL_WORLD.now + 3000, never).waiting).toEqual([])
   })
 
   it('steps one fact and names it', () => {
@@ -85,7 +96,7 @@ describe('a session', () => {
 
 describe('a frame', () => {
   it('holds only what is new', () => {
-    const [first, sent] = frameOf(begin(), nothingSent(BEGINNING.server.store.revision))
+    const [first, sent] = frameOf(begin(), initialSentState(INITIAL_WORLD.server.store.revision))
     expect(first.scene?.nodes).toHaveLength(2)
     const [second] = frameOf(begin(), sent)
     expect(second.scene).toBeUndefined()
@@ -94,7 +105,7 @@ describe('a frame', () => {
 
   it('reprints the terminal after its output was undone', () => {
     const typed = enter(begin(), ['echo one'])
-    const [, sent] = frameOf(typed, nothingSent(0))
+    const [, sent] = frameOf(typed, initialSentState(0))
     const [frame] = frameOf(enter(undo(typed), ['echo two']), sent)
     expect(frame.printed?.anew).toBe(true)
     expect(frame.printed?.pieces.map(({ text }) => text).join('')).toBe('~$ echo two\ntwo\n')
@@ -103,7 +114,7 @@ describe('a frame', () => {
 
 describe('completion', () => {
   it('knows commands, verbs, live names and files', () => {
-    const { history } = pass(enter(begin(), ['kubectl run solo --image=nginx']), BEGINNING.now + 2000, never)
+    const { history } = advance(enter(begin(), ['kubectl run solo --image=nginx']), INITIAL_WORLD.now + 2000, never)
     expect(complete(history.world, 'kubec').words).toEqual(['kubectl'])
     expect(complete(history.world, 'kubectl descr').words).toEqual(['describe'])
     expect(complete(history.world, 'kubectl get pod s').words).toEqual(['solo'])

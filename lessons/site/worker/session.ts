@@ -3,18 +3,25 @@
  * functions on the session; worker.ts owns the clock and the messaging.
  */
 import type { Fact } from '../../../engine/cluster/fact.ts'
-import { beginHistory, branchAt, doNow, type History, passTime, worldAt } from '../../../engine/cluster/history.ts'
+import {
+  advanceHistory,
+  beginHistory,
+  branchAt,
+  applyAction as doNow,
+  type History,
+  worldAt,
+} from '../../../engine/cluster/history.ts'
 import { nextFact } from '../../../engine/cluster/run.ts'
 import { terminalOf, type World } from '../../../engine/cluster/world.ts'
 import { isIdle, type Shell } from '../../../engine/shell/state.ts'
 import { nextDue } from '../../../engine/std/agenda.ts'
 import { type Millis, seconds } from '../../../engine/std/time.ts'
-import { factText } from './fact-text.ts'
+import { formatFact } from './fact-text.ts'
 
 export const TERMINAL = 'main'
 
 /** The state of a run until idle: the last revision, when it was written, and the time limit. */
-interface Settling {
+interface IdleWait {
   readonly revision: number
   readonly since: Millis
   readonly limit: Millis
@@ -27,7 +34,7 @@ export interface Session {
   /** The past instant being viewed, if any. */
   readonly looking: Millis | undefined
   readonly seen: World
-  readonly settling: Settling | undefined
+  readonly settling: IdleWait | undefined
   /** Input lines queued until the terminal is ready. */
   readonly waiting: readonly string[]
   readonly undone: readonly History[]
@@ -57,8 +64,8 @@ const withHistory = (session: Session, history: History): Session => ({
   seen: session.looking === undefined ? history.world : session.seen,
 })
 
-const SILENCE: Millis = seconds(10)
-const LONGEST_WAIT: Millis = seconds(3600)
+const IDLE_PERIOD: Millis = seconds(10)
+const MAX_IDLE_WAIT: Millis = seconds(3600)
 
 const wantsInput = (shell: Shell): boolean =>
   Object.values(shell.tasks).some((task) => {
@@ -66,81 +73,84 @@ const wantsInput = (shell: Shell): boolean =>
     return task.code === null && (top?.is === 'read' || (top?.is === 'program' && top.waits === 'input'))
   })
 
-function takesLine({ world }: History): boolean {
+function acceptsInput({ world }: History): boolean {
   const { shell } = terminalOf(world, TERMINAL)
   return isIdle(shell) || wantsInput(shell)
 }
 
-const entering = ({ speed }: Session, line: string): Fact => ({
+const lineEnteredFact = ({ speed }: Session, line: string): Fact => ({
   type: 'line/entered',
   terminal: TERMINAL,
   line,
   ...(speed === 0 && { inPause: true }),
 })
 
-function takeWaiting(session: Session): Session {
+function drainQueuedLines(session: Session): Session {
   let { history, waiting } = session
-  while (waiting.length > 0 && takesLine(history)) {
-    history = doNow(history, entering(session, waiting[0]!))
+  while (waiting.length > 0 && acceptsInput(history)) {
+    history = doNow(history, lineEnteredFact(session, waiting[0]!))
     waiting = waiting.slice(1)
   }
   return waiting === session.waiting ? session : { ...withHistory(session, history), waiting }
 }
 
 /** Applies a user action now, and clears the redo stack. */
-export function happen(session: Session, fact: Fact): Session {
+export function applyAction(session: Session, fact: Fact): Session {
   const present: Session = { ...session, undone: [], stepped: undefined }
-  return takeWaiting(withHistory(present, doNow(present.history, fact)))
+  return drainQueuedLines(withHistory(present, doNow(present.history, fact)))
 }
 
 /** Queues typed or pasted lines. A single line goes directly to a running command. */
 export function enter(session: Session, lines: readonly string[]): Session {
   const present: Session = { ...session, undone: [], stepped: undefined, waiting: [...session.waiting, ...lines] }
-  if (takesLine(present.history) || lines.length !== 1 || session.waiting.length > 0) return takeWaiting(present)
-  return happen(session, entering(session, lines[0]!))
+  if (acceptsInput(present.history) || lines.length !== 1 || session.waiting.length > 0)
+    return drainQueuedLines(present)
+  return applyAction(session, lineEnteredFact(session, lines[0]!))
 }
 
 /** An interrupt also discards the queued lines. */
 export const press = (session: Session, key: 'interrupt' | 'endOfInput'): Session =>
-  happen(
+  applyAction(
     { ...session, waiting: key === 'interrupt' ? [] : session.waiting },
     { type: 'key/pressed', terminal: TERMINAL, press: key },
   )
 
-function stillSettling(settling: Settling, { server, now }: World): Settling | undefined {
+function updateIdleWait(settling: IdleWait, { server, now }: World): IdleWait | undefined {
   const { revision } = server.store
   const since = revision === settling.revision ? settling.since : now
-  const quiet = now >= since + SILENCE || now >= settling.limit
-  return quiet ? undefined : { ...settling, revision, since }
+  const isIdleNow = now >= since + IDLE_PERIOD || now >= settling.limit
+  return isIdleNow ? undefined : { ...settling, revision, since }
 }
 
 /** Processes the next fact if it is due by `until`. */
-function passOne(session: Session, until: Millis): Session {
+function advanceOne(session: Session, until: Millis): Session {
   const { world } = session.history
   const due = nextDue(world.agenda)
-  const next = due === undefined || due > until ? passTime(session.history, until) : passTime(session.history, due, 1)
-  const passed = takeWaiting(withHistory({ ...session, stepped: undefined }, next))
+  const next =
+    due === undefined || due > until ? advanceHistory(session.history, until) : advanceHistory(session.history, due, 1)
+  const passed = drainQueuedLines(withHistory({ ...session, stepped: undefined }, next))
   const { settling } = passed
-  return settling ? { ...passed, settling: stillSettling(settling, passed.history.world) } : passed
+  return settling ? { ...passed, settling: updateIdleWait(settling, passed.history.world) } : passed
 }
 
 /** Advances time to `until`, or until `shouldYield` returns true. */
-export function pass(session: Session, until: Millis, over: () => boolean): Session {
+export function advance(session: Session, until: Millis, shouldYield: () => boolean): Session {
   let next = session
-  while (next.history.world.now < until && !over()) next = passOne(next, until)
+  while (next.history.world.now < until && !shouldYield()) next = advanceOne(next, until)
   return next
 }
 
 /** Advances time until the cluster is idle, or until `shouldYield` returns true. */
-export function passUntilQuiet(session: Session, over: () => boolean): Session {
+export function advanceUntilIdle(session: Session, shouldYield: () => boolean): Session {
   let next = session
-  while (next.settling && !over()) next = passOne(next, Math.min(next.settling.since + SILENCE, next.settling.limit))
+  while (next.settling && !shouldYield())
+    next = advanceOne(next, Math.min(next.settling.since + IDLE_PERIOD, next.settling.limit))
   return next
 }
 
-export const settleDown = (session: Session): Session => {
+export const runUntilIdle = (session: Session): Session => {
   const { world } = session.history
-  const settling = { revision: world.server.store.revision, since: world.now, limit: world.now + LONGEST_WAIT }
+  const settling = { revision: world.server.store.revision, since: world.now, limit: world.now + MAX_IDLE_WAIT }
   return { ...session, settling, looking: undefined, seen: world }
 }
 
@@ -150,20 +160,20 @@ export function stepOnce(session: Session): Session {
   const fact = nextFact(world)
   const due = nextDue(world.agenda)
   if (!fact || due === undefined) return session
-  const stepped = takeWaiting(withHistory(session, passTime(session.history, Math.max(due, world.now), 1)))
-  return { ...stepped, stepped: factText(fact), settling: undefined }
+  const stepped = drainQueuedLines(withHistory(session, advanceHistory(session.history, Math.max(due, world.now), 1)))
+  return { ...stepped, stepped: formatFact(fact), settling: undefined }
 }
 
-export const setPace = (session: Session, speed: number): Session => ({ ...session, speed, settling: undefined })
+export const setSpeed = (session: Session, speed: number): Session => ({ ...session, speed, settling: undefined })
 
 /** Views a past instant, or the present if `at` is undefined or not in the past. */
-export function look(session: Session, at: Millis | undefined): Session {
+export function seek(session: Session, at: Millis | undefined): Session {
   const { history } = session
   if (at === undefined || at >= history.world.now) return { ...session, looking: undefined, seen: history.world }
   return { ...session, looking: at, seen: worldAt(history, at), settling: undefined }
 }
 
-const onBranch = (session: Session, history: History): Session => ({
+const switchHistory = (session: Session, history: History): Session => ({
   ...session,
   history,
   looking: undefined,
@@ -178,22 +188,22 @@ export function branch(session: Session): Session {
   const { history, looking, undone } = session
   return looking === undefined
     ? session
-    : { ...onBranch(session, branchAt(history, looking)), undone: [...undone, history] }
+    : { ...switchHistory(session, branchAt(history, looking)), undone: [...undone, history] }
 }
 
 /** The history just before its last action. Other actions at the same instant are kept. */
-function beforeLast(history: History): History {
+function beforeLastAction(history: History): History {
   const last = history.deeds.at(-1)!
   let earlier = branchAt(history, last.at - 1)
-  for (const deed of history.deeds.slice(earlier.deeds.length, -1))
-    earlier = doNow(passTime(earlier, deed.at, deed.happened - earlier.world.happened), deed.fact)
-  return passTime(earlier, last.at, last.happened - earlier.world.happened)
+  for (const action of history.deeds.slice(earlier.deeds.length, -1))
+    earlier = doNow(advanceHistory(earlier, action.at, action.happened - earlier.world.happened), action.fact)
+  return advanceHistory(earlier, last.at, last.happened - earlier.world.happened)
 }
 
 /** Also undoes the URL fetches that belong to the last action. */
-function beforeLastDone(history: History): History {
-  const earlier = beforeLast(history)
-  return earlier.deeds.at(-1)?.fact.type === 'page/fetched' ? beforeLastDone(earlier) : earlier
+function beforeLastUserAction(history: History): History {
+  const earlier = beforeLastAction(history)
+  return earlier.deeds.at(-1)?.fact.type === 'page/fetched' ? beforeLastUserAction(earlier) : earlier
 }
 
 /** Undoes the last action. */
@@ -201,10 +211,10 @@ export function undo(session: Session): Session {
   const { history, undone } = session
   return history.deeds.length === 0
     ? session
-    : { ...onBranch(session, beforeLastDone(history)), undone: [...undone, history] }
+    : { ...switchHistory(session, beforeLastUserAction(history)), undone: [...undone, history] }
 }
 
 export function redo(session: Session): Session {
   const history = session.undone.at(-1)
-  return history ? { ...onBranch(session, history), undone: session.undone.slice(0, -1) } : session
+  return history ? { ...switchHistory(session, history), undone: session.undone.slice(0, -1) } : session
 }

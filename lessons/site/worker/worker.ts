@@ -5,27 +5,27 @@
 import { openShared, readShared, sharedFrom } from '../../../engine/cluster/history.ts'
 import { hashWorld } from '../../../engine/cluster/save.ts'
 import type { World } from '../../../engine/cluster/world.ts'
-import { asked, beginningOf } from './beginnings.ts'
-import { frameOf, nothingSent, type Sent } from './frames.ts'
+import { asked, initialWorldOf } from './beginnings.ts'
+import { frameOf, initialSentState, type SentState } from './frames.ts'
 import { fileIn, filesIn, pathOf } from './home.ts'
-import { addressIn, fetchPage } from './internet.ts'
-import { fetchTexts, TEXTS } from './late-texts.ts'
-import type { Answers, Beginning, News, Order, Question } from './messages.ts'
+import { fetchPage, urlOfMissingPage } from './internet.ts'
+import { DESCRIPTIONS, fetchDescriptions } from './late-texts.ts'
+import type { Query, QueryResults, StageOrigin, WorkerCommand, WorkerMessage } from './messages.ts'
 import { loadPart, withParts } from './parts.ts'
 import {
+  advance,
+  advanceUntilIdle,
+  applyAction,
   beginSession,
   branch,
   enter,
-  happen,
-  look,
   newSession,
-  pass,
-  passUntilQuiet,
   press,
   redo,
+  runUntilIdle,
   type Session,
-  setPace,
-  settleDown,
+  seek,
+  setSpeed,
   stepOnce,
   TERMINAL,
   undo,
@@ -34,167 +34,170 @@ import {
 const SLICE_MILLIS = 8
 const FRAME_MILLIS = 40
 /** The minimum interval between scene updates while time is running, which limits the rendering cost. */
-const PICTURE_MILLIS = 120
+const SCENE_MILLIS = 120
 /** The maximum real time to catch up on, after a suspended tab or a slow simulation. */
-const MOST_BEHIND_MILLIS = 250
+const MAX_CATCH_UP_MILLIS = 250
 
 let session: Session | undefined
 /** The stage's initial world. */
-let began: World | undefined
-let sent: Sent = nothingSent(0)
-let resting = false
+let initialWorld: World | undefined
+let sent: SentState = initialSentState(0)
+let isSuspended = false
 /** The real times of the last catch-up, the last frame and the last scene update. */
-let caughtUp = 0
-let framed = 0
-let pictured = 0
+let lastCatchUp = 0
+let lastFrame = 0
+let lastScene = 0
 
-const tell = (news: News): void => postMessage(news)
+const post = (message: WorkerMessage): void => postMessage(message)
 
-function sendFrame(drawing = true): void {
+function sendFrame(includeScene = true): void {
   if (!session) return
-  const [frame, after] = frameOf(session, sent, drawing)
+  const [frame, after] = frameOf(session, sent, includeScene)
   sent = after
-  framed = performance.now()
-  if (frame.scene) pictured = framed
+  lastFrame = performance.now()
+  if (frame.scene) lastScene = lastFrame
   session = { ...session, stepped: undefined }
-  tell({ news: 'frame', frame })
+  post({ news: 'frame', frame })
 }
 
-function adopt(next: Session, beginning: World): void {
+function startSession(next: Session, beginning: World): void {
   session = next
-  began = beginning
-  sent = nothingSent(beginning.server.store.revision)
-  caughtUp = performance.now()
+  initialWorld = beginning
+  sent = initialSentState(beginning.server.store.revision)
+  lastCatchUp = performance.now()
   sendFrame()
 }
 
-function begin({ preset, seed }: Beginning): void {
-  const world = beginningOf(preset, seed)
-  if (world) adopt(beginSession(preset, seed, world), world)
-  else tell({ news: 'refused', why: 'no-such-cluster' })
+function begin({ preset, seed }: StageOrigin): void {
+  const world = initialWorldOf(preset, seed)
+  if (world) startSession(beginSession(preset, seed, world), world)
+  else post({ news: 'refused', why: 'no-such-cluster' })
 }
 
 /** Opens a shared or saved session. If that fails, starts from the fallback and reports why. */
-function open(text: string, otherwise: Beginning): void {
+function open(text: string, fallback: StageOrigin): void {
   const shared = readShared(text)
-  const world = typeof shared === 'string' ? undefined : beginningOf(shared.preset, shared.seed)
+  const world = typeof shared === 'string' ? undefined : initialWorldOf(shared.preset, shared.seed)
   if (typeof shared !== 'string' && world) {
-    adopt(newSession(openShared(shared, world)), world)
+    startSession(newSession(openShared(shared, world)), world)
     return
   }
-  begin(otherwise)
-  tell({ news: 'refused', why: typeof shared === 'string' ? shared : 'no-such-cluster' })
+  begin(fallback)
+  post({ news: 'refused', why: typeof shared === 'string' ? shared : 'no-such-cluster' })
 }
 
-type Transition = { [K in Order['order']]?: (session: Session, order: Extract<Order, { order: K }>) => Session }
+type Transition = {
+  [K in WorkerCommand['order']]?: (session: Session, command: Extract<WorkerCommand, { order: K }>) => Session
+}
 
 const TRANSITIONS: Transition = {
   enter: (now, { lines }) => enter(now, lines),
-  press: (now, order) => press(now, order.press),
-  save: (now, { path, text }) => happen(now, { type: 'file/saved', terminal: TERMINAL, path: pathOf(path), text }),
-  happen: (now, { fact }) => happen(now, fact),
-  pace: (now, { speed }) => setPace(now, speed),
+  press: (now, command) => press(now, command.press),
+  save: (now, { path, text }) => applyAction(now, { type: 'file/saved', terminal: TERMINAL, path: pathOf(path), text }),
+  happen: (now, { fact }) => applyAction(now, fact),
+  pace: (now, { speed }) => setSpeed(now, speed),
   step: stepOnce,
-  settle: settleDown,
-  look: (now, { at }) => look(now, at),
+  settle: runUntilIdle,
+  look: (now, { at }) => seek(now, at),
   branch,
   undo,
   redo,
 }
 
-const ANSWERS: { [K in Question['asks']]: (now: Session, question: Extract<Question, { asks: K }>) => Answers[K] } = {
-  completion: (now, { line }) => asked().complete(now.history.world, line),
-  inspection: ({ seen }, { resource, key, as }) => asked().inspect(seen, resource, key, as),
-  link: ({ history }) => sharedFrom(history),
-  hash: ({ history }) => hashWorld(history.world),
-  files: ({ seen }) => filesIn(seen),
-  file: ({ seen }, { path }) => fileIn(seen, path),
-  problems: (_now, { text }) => asked().problemsOf(text),
-  laws: ({ seen }) => asked().lawsOf(seen),
-  grade: ({ history }, { exercise }) => asked().gradeExercise(exercise, began!, history.world),
+const QUERY_HANDLERS: { [K in Query['asks']]: (now: Session, query: Extract<Query, { asks: K }>) => QueryResults[K] } =
+  {
+    completion: (now, { line }) => asked().complete(now.history.world, line),
+    inspection: ({ seen }, { resource, key, as }) => asked().inspect(seen, resource, key, as),
+    link: ({ history }) => sharedFrom(history),
+    hash: ({ history }) => hashWorld(history.world),
+    files: ({ seen }) => filesIn(seen),
+    file: ({ seen }, { path }) => fileIn(seen, path),
+    problems: (_now, { text }) => asked().problemsOf(text),
+    laws: ({ seen }) => asked().evaluateInvariants(seen),
+    grade: ({ history }, { exercise }) => asked().gradeExercise(exercise, initialWorld!, history.world),
+  }
+
+function handleQuery(now: Session, id: number, query: Query): void {
+  const handler = QUERY_HANDLERS[query.asks] as (now: Session, query: Query) => QueryResults[keyof QueryResults]
+  post({ news: 'answer', id, answer: handler(now, query) })
 }
 
-function answer(now: Session, id: number, question: Question): void {
-  const find = ANSWERS[question.asks] as (now: Session, question: Question) => Answers[keyof Answers]
-  tell({ news: 'answer', id, answer: find(now, question) })
+function setSuspended(pausing: boolean): void {
+  isSuspended = pausing
+  lastCatchUp = performance.now()
 }
 
-function rest(pausing: boolean): void {
-  resting = pausing
-  caughtUp = performance.now()
-}
-
-function change(order: Order): void {
-  const transition = TRANSITIONS[order.order] as ((now: Session, order: Order) => Session) | undefined
+function applyTransition(command: WorkerCommand): void {
+  const transition = TRANSITIONS[command.order] as ((now: Session, command: WorkerCommand) => Session) | undefined
   if (!session || !transition) return
-  session = transition(session, order)
+  session = transition(session, command)
   // Guarded separately, so that the action is not repeated if rendering needs a module that is not loaded.
   guarded(sendFrame)
 }
 
-function follow(order: Order): void {
-  if (order.order === 'begin') begin(order.beginning)
-  else if (order.order === 'open') open(order.text, order.beginning)
-  else if (order.order === 'rest') rest(order.resting)
-  else if (order.order !== 'ask') change(order)
-  else if (session) answer(session, order.id, order.question)
+function handleCommand(command: WorkerCommand): void {
+  if (command.order === 'begin') begin(command.beginning)
+  else if (command.order === 'open') open(command.text, command.beginning)
+  else if (command.order === 'rest') setSuspended(command.resting)
+  else if (command.order !== 'ask') applyTransition(command)
+  else if (session) handleQuery(session, command.id, command.question)
 }
 
 /** The response is recorded in the history, so that a share link replays without network access. */
-async function bringPage(address: string): Promise<void> {
-  const page = await fetchPage(address)
-  if (session) session = happen(session, { type: 'page/fetched', address, page })
+async function recordFetchedPage(url: string): Promise<void> {
+  const page = await fetchPage(url)
+  if (session) session = applyAction(session, { type: 'page/fetched', address: url, page })
 }
 
 /** A failure to fetch descriptions is tolerated. A failure to load code is not. */
 async function load(part: string): Promise<void> {
-  const address = addressIn(part)
-  if (address !== undefined) await bringPage(address)
-  else if (part !== TEXTS) await loadPart(part)
-  else if (!(await fetchTexts())) tell({ news: 'refused', why: 'no-texts' })
+  const url = urlOfMissingPage(part)
+  if (url !== undefined) await recordFetchedPage(url)
+  else if (part !== DESCRIPTIONS) await loadPart(part)
+  else if (!(await fetchDescriptions())) post({ news: 'refused', why: 'no-texts' })
 }
 
 /** Reports errors to the page, which keeps the user's actions and offers recovery. */
 function guarded(work: () => void, id?: number): void {
-  withParts(work, load, (problem) => {
-    tell({
+  withParts(work, load, (error) => {
+    post({
       news: 'crashed',
-      says: problem instanceof Error ? problem.message : String(problem),
+      says: error instanceof Error ? error.message : String(error),
       ...(id !== undefined && { id }),
     })
     if (id === undefined) session = undefined
   })
 }
 
-addEventListener('message', ({ data }: MessageEvent<Order>) => {
-  guarded(() => follow(data), data.order === 'ask' ? data.id : undefined)
+addEventListener('message', ({ data }: MessageEvent<WorkerCommand>) => {
+  guarded(() => handleCommand(data), data.order === 'ask' ? data.id : undefined)
 })
 
 /** Advances the world to match real time, for at most one slice. */
-function catchUp(now: Session, real: number): Session {
+function catchUp(now: Session, realNow: number): Session {
   const end = performance.now() + SLICE_MILLIS
-  const over = () => performance.now() >= end
-  if (now.settling) return passUntilQuiet(now, over)
+  const shouldYield = () => performance.now() >= end
+  if (now.settling) return advanceUntilIdle(now, shouldYield)
   if (now.speed === 0 || now.looking !== undefined) return now
-  const behind = Math.min(real - caughtUp, MOST_BEHIND_MILLIS)
-  const target = Math.floor(now.history.world.now + behind * now.speed)
-  return pass(now, target, over)
+  const lag = Math.min(realNow - lastCatchUp, MAX_CATCH_UP_MILLIS)
+  const target = Math.floor(now.history.world.now + lag * now.speed)
+  return advance(now, target, shouldYield)
 }
 
-function slice(): void {
-  const real = performance.now()
-  if (session && !resting) {
+function runSlice(): void {
+  const realNow = performance.now()
+  if (session && !isSuspended) {
     const before = session
-    session = catchUp(session, real)
+    session = catchUp(session, realNow)
     const passed = session.history.world.now - before.history.world.now
     const waits = passed === 0 && session.speed > 0 && !session.settling
-    if (!waits || real - caughtUp > MOST_BEHIND_MILLIS) caughtUp = real
-    if (session !== before && real - framed >= FRAME_MILLIS) sendFrame(real - pictured >= PICTURE_MILLIS)
+    if (!waits || realNow - lastCatchUp > MAX_CATCH_UP_MILLIS) lastCatchUp = realNow
+    if (session !== before && realNow - lastFrame >= FRAME_MILLIS) sendFrame(realNow - lastScene >= SCENE_MILLIS)
   }
-  setTimeout(() => guarded(slice), session?.settling ? 0 : 16)
+  setTimeout(() => guarded(runSlice), session?.settling ? 0 : 16)
 }
 
-guarded(slice)
+guarded(runSlice)
 
 // Preloads the modules that the first command needs, without delaying the first frame.
 for (const part of ['person', 'asked']) loadPart(part).catch(() => undefined)

@@ -9,10 +9,10 @@ import type { HorizontalPodAutoscaler } from '../../../engine/api/types.generate
 import { handle } from '../../../engine/apiserver/handle.ts'
 import { indexRules } from '../../../engine/apiserver/indexes.ts'
 import { type ApiServer, newApiServer } from '../../../engine/apiserver/server.ts'
-import type { Command, EventNote } from '../../../engine/client/controller.ts'
+import type { Command, EventSpec } from '../../../engine/client/controller.ts'
 import { controllerUser, requestOf } from '../../../engine/client/informed.ts'
 import { viewOf } from '../../../engine/client/view.ts'
-import { autoscalerLookingEvery } from '../../../engine/controllers/podautoscaler/controller.ts'
+import { autoscalerWithSyncPeriod } from '../../../engine/controllers/podautoscaler/controller.ts'
 import { changesSince, emptyStore, put } from '../../../engine/etcd/store.ts'
 import { hours, type Millis, seconds, timestamp } from '../../../engine/std/time.ts'
 import type { ReplayedItem } from '../replay.ts'
@@ -47,7 +47,7 @@ interface Decision {
   readonly table: Table
   readonly hpa: HorizontalPodAutoscaler['spec']
   readonly then: readonly Written[]
-  readonly events: readonly Pick<EventNote, 'type' | 'reason' | 'message'>[]
+  readonly events: readonly Pick<EventSpec, 'type' | 'reason' | 'message'>[]
 }
 
 const NAMESPACE = 'demo'
@@ -176,7 +176,7 @@ interface Course {
   server: ApiServer
   memory: unknown
   readonly written: Omit<Written, 't'>[]
-  readonly said: EventNote[]
+  readonly said: EventSpec[]
 }
 
 type Scaled = KubeObject & { readonly spec: { readonly replicas: number }; readonly status?: unknown }
@@ -224,7 +224,7 @@ const withTimes = <T>(value: T): T =>
 /** Looks for as long as the recorder watched, and on if not everything has been written by then. */
 function played(decision: Decision): Course {
   const { then: recorded } = decision
-  const controller = withMeasurements(autoscalerLookingEvery(PERIOD), () => tableOf(decision))
+  const controller = withMeasurements(autoscalerWithSyncPeriod(PERIOD), () => tableOf(decision))
   const course: Course = { server: serverFor(decision), memory: { due: 0 }, written: [], said: [] }
   const isOver = (at: Millis): boolean =>
     at > 2 * LOOKED_FOR || (at + LATE > LOOKED_FOR && course.written.length >= recorded.length)

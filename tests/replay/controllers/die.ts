@@ -4,7 +4,7 @@
  */
 import type { KubeObject } from '../../../engine/api/object.ts'
 import type { Job, Pod } from '../../../engine/api/types.generated.ts'
-import { targetOf } from '../../../engine/controllers/daemon/daemon-pod.ts'
+import { targetNodeName } from '../../../engine/controllers/daemon/daemon-pod.ts'
 import type { EndpointSlice } from '../../../engine/controllers/endpointslice/endpointslice.ts'
 import { type Draw, draw } from '../../../engine/std/draw.ts'
 import type { EventLine, Line } from './recording.ts'
@@ -63,7 +63,7 @@ function daemonOrder(lines: readonly Line[]): ReadonlyMap<string, number> {
   const places = new Map<string, number>()
   for (const line of lines) {
     if (line.is !== 'write' || line.who !== 'daemon-set-controller' || !line.call.startsWith('create pods')) continue
-    const node = targetOf(line.last as Pod) ?? ''
+    const node = targetNodeName(line.last as Pod) ?? ''
     if (!places.has(node)) places.set(node, places.size)
   }
   return places

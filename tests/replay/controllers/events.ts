@@ -4,9 +4,9 @@
  */
 
 import { isDeleting, type KubeObject } from '../../../engine/api/object.ts'
-import type { EventNote } from '../../../engine/client/controller.ts'
-import { recordingOf } from '../../../engine/client/events.ts'
-import { emptyStore, listObjects, say } from '../../../engine/etcd/store.ts'
+import type { EventSpec } from '../../../engine/client/controller.ts'
+import { buildEventWrite } from '../../../engine/client/events.ts'
+import { emptyStore, listObjects, storeEvent } from '../../../engine/etcd/store.ts'
 import type { Millis } from '../../../engine/std/time.ts'
 import type { Noted } from './mind.ts'
 import type { EventLine, Line, Recording, WriteLine } from './recording.ts'
@@ -19,7 +19,7 @@ const saidAlone = (message: string): string => (message.startsWith(COMBINED) ? m
 const idOf = (on: string, type: string, reason: string, message: string): string =>
   `${on} ${type} ${reason}: ${message}`
 
-const idOfNote = ({ about, type, reason, message }: EventNote): string =>
+const idOfNote = ({ about, type, reason, message }: EventSpec): string =>
   idOf(`${about.kind}/${about.metadata.name}`, type, reason, message)
 
 export const tells = ({ on, type, reason, message }: EventLine, { note }: Noted): boolean =>
@@ -86,10 +86,10 @@ const endingOf = (lines: readonly Line[]): ReadonlyMap<string, Millis> =>
 function ownCounts(notes: readonly Noted[], speaker: Speaker, endings: ReadonlyMap<string, Millis>): Counts {
   let store = emptyStore()
   for (const { note, key, at } of notes) {
-    const recording = recordingOf(store, note, { component: speaker.sourceFor(key) }, { now: at, seed: 1 })
+    const recording = buildEventWrite(store, note, { component: speaker.sourceFor(key) }, { now: at, seed: 1 })
     const isNew = recording?.before === undefined
     if (isNew && at > (endings.get(note.about.metadata.namespace ?? '') ?? Number.POSITIVE_INFINITY)) continue
-    if (recording) store = say(store, recording.about, recording.before, recording.brief)
+    if (recording) store = storeEvent(store, recording.about, recording.before, recording.brief)
   }
   const events = listObjects(store, 'events') as readonly EventObject[]
   return new Map(

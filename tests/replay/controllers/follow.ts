@@ -11,7 +11,7 @@ import type { Request, Response } from '../../../engine/apiserver/request.ts'
 import type { ApiServer } from '../../../engine/apiserver/server.ts'
 import { newApiServer } from '../../../engine/apiserver/server.ts'
 import type { Command, Controller } from '../../../engine/client/controller.ts'
-import { controllerUser, filledIn, overwriting, requestOf } from '../../../engine/client/informed.ts'
+import { buildStatusRetry, controllerUser, requestOf, substitute } from '../../../engine/client/informed.ts'
 import { changesSince, getObject, type LoggedChange, put, type Store } from '../../../engine/etcd/store.ts'
 import type { At } from '../../../engine/std/at.ts'
 import type { Draw } from '../../../engine/std/draw.ts'
@@ -123,13 +123,13 @@ function afterRefusal(
   store: Store,
 ): Mind {
   if (tolerates(command, status)) return proceed(mind, key, rest, now)
-  const noted = command.onRefusal ? withNote(mind, key, filledIn(command.onRefusal, status.message ?? ''), now) : mind
+  const noted = command.onRefusal ? withNote(mind, key, substitute(command.onRefusal, status.message ?? ''), now) : mind
   const batch = rest.filter(
     (one): one is AskCommand => one.do === 'ask' && one.batch !== undefined && one.batch === command.batch,
   )
-  if (command.insists) return proceed(noted, key, [...overwriting(command, store), ...rest], now)
+  if (command.insists) return proceed(noted, key, [...buildStatusRetry(command, store), ...rest], now)
   const instead: readonly Command[] = command.otherwise
-    ? filledIn(command.otherwise, status.message ?? '')
+    ? substitute(command.otherwise, status.message ?? '')
     : [{ do: 'retry' }]
   // The rest of a batch goes on, whatever becomes of it.
   const others = batch.map((one): AskCommand => ({ ...one, otherwise: instead }))
@@ -242,7 +242,7 @@ function matchPlan(following: Following, mind: Mind, key: Key, index: number): M
     if (command.ask.patchType === 'apply')
       following.owned.set(idOfAsk(command).join(' '), changes.at(-1)!.after?.metadata.managedFields)
     const name = line.last.metadata.name
-    const noted = command.onSuccess ? withNote(mind, key, filledIn(command.onSuccess, name), line.at) : mind
+    const noted = command.onSuccess ? withNote(mind, key, substitute(command.onSuccess, name), line.at) : mind
     return { mind: proceed(withOwn(noted, own), key, rest, line.at), lines: changes.length }
   }
   return undefined
@@ -362,7 +362,9 @@ const fewOf = (minds: readonly Mind[]): readonly Mind[] =>
 
 /** The same minds when so much time has passed. */
 const passed = (following: Following, minds: readonly Mind[], index: number, until: Millis): readonly Mind[] =>
-  following.controller.asksBeyond ? fewOf(minds.flatMap((mind) => polled(following, mind, index, until))) : minds
+  following.controller.readsAggregatedApis
+    ? fewOf(minds.flatMap((mind) => polled(following, mind, index, until)))
+    : minds
 
 /** Every course of events in which the controller looks at a key and is about to ask for something. */
 function* looks(following: Following, mind: Mind, index: number, now: Millis): Generator<readonly [Mind, Key]> {
@@ -504,7 +506,7 @@ function quieten(
   const revision = tape.revisions[index]!
   const heard = hearing(following, mind, index, now)
   // Who looks from time to time may be about to look.
-  const until = controller.asksBeyond ? now - CLOCK_SLACK : now
+  const until = controller.readsAggregatedApis ? now - CLOCK_SLACK : now
   let state = withoutBackoffs(tape, wake(passed(following, [heard], index, until).at(-1)!, until))
   for (let round = 0; round < 4; round++) {
     const keys = [...state.plans.keys(), ...state.dirty.keys()]

@@ -4,8 +4,8 @@
  */
 import type { KubeObject } from '../../../engine/api/object.ts'
 import { matchesLabels } from '../../../engine/api/selector.ts'
-import { isMistake, parseSelector } from '../../../engine/api/selector-text.ts'
-import type { AnswerTo, Controller, View } from '../../../engine/client/controller.ts'
+import { isSelectorError, parseSelector } from '../../../engine/api/selector-text.ts'
+import type { AggregatedApiGetter, Controller, View } from '../../../engine/client/controller.ts'
 import { type Millis, seconds, timestamp } from '../../../engine/std/time.ts'
 
 type Amounts = Readonly<Record<string, string>>
@@ -20,7 +20,7 @@ export interface Table {
   readonly age?: number
 }
 
-type Answered = ReturnType<AnswerTo>
+type Answered = ReturnType<AggregatedApiGetter>
 
 const USUAL_AGE = 5
 
@@ -38,7 +38,7 @@ function nearest<T>(table: Readonly<Record<string, T>> | undefined, name: string
 
 function podsIn(view: View, namespace: string, selector: string): readonly KubeObject[] {
   const parsed = parseSelector(selector)
-  if (isMistake(parsed)) throw new Error(parsed.mistake)
+  if (isSelectorError(parsed)) throw new Error(parsed.mistake)
   return view.list('pods', namespace).filter(({ metadata }) => matchesLabels(parsed, metadata.labels))
 }
 
@@ -61,7 +61,7 @@ function ofExternal({ external }: Table, metric: string, selector: string): Answ
 
 /** Answers as that API did, at one moment. */
 const answering =
-  (view: View, table: Table): AnswerTo =>
+  (view: View, table: Table): AggregatedApiGetter =>
   (path) => {
     const url = new URL(path, 'http://metrics')
     const [, group = '', , , namespace = '', resource = '', name = '', metric = ''] = url.pathname.slice(1).split('/')
@@ -94,7 +94,7 @@ export const withMeasurements = (controller: Controller, tableAt: (now: Millis) 
     const get = view.get
     const seeing: View = {
       ...view,
-      answerTo: answering(view, tableAt(view.now)),
+      getAggregated: answering(view, tableAt(view.now)),
       get(resource, of) {
         return isCustomApi(resource, of) ? { metadata: { name: of } } : get.call(this, resource, of)
       },

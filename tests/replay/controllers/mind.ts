@@ -6,7 +6,7 @@
 
 import type { Key } from '../../../engine/api/object.ts'
 import { indexRules } from '../../../engine/apiserver/indexes.ts'
-import type { Command, Controller, EventNote, View } from '../../../engine/client/controller.ts'
+import type { Command, Controller, EventSpec, View } from '../../../engine/client/controller.ts'
 import { viewOf, withOwnWrite } from '../../../engine/client/view.ts'
 import { changesSince, type LoggedChange, type Store } from '../../../engine/etcd/store.ts'
 import type { Draw } from '../../../engine/std/draw.ts'
@@ -29,7 +29,7 @@ export interface Mind {
 
 /** What was to be recorded, and when. */
 export interface Noted {
-  readonly note: EventNote
+  readonly note: EventSpec
   /** The key that was being looked at. */
   readonly key: Key
   readonly at: Millis
@@ -63,7 +63,7 @@ export const withDirty = (mind: Mind, keys: readonly Key[]): Mind =>
     ? mind
     : { ...mind, dirty: new Map([...mind.dirty, ...keys.map((key) => [key, mind.seen] as const)]) }
 
-export const withNote = (mind: Mind, key: Key, note: EventNote, at: Millis): Mind => ({
+export const withNote = (mind: Mind, key: Key, note: EventSpec, at: Millis): Mind => ({
   ...mind,
   notes: [...mind.notes, { note, key, at }],
 })

@@ -5,7 +5,7 @@
 import { type KubeObject, keyOf } from '../../../engine/api/object.ts'
 import { indexRules } from '../../../engine/apiserver/indexes.ts'
 import type { Controller } from '../../../engine/client/controller.ts'
-import { autoscalerLookingEvery } from '../../../engine/controllers/podautoscaler/controller.ts'
+import { autoscalerWithSyncPeriod } from '../../../engine/controllers/podautoscaler/controller.ts'
 import { emptyStore, put, remove, type Store } from '../../../engine/etcd/store.ts'
 import { seconds } from '../../../engine/std/time.ts'
 import { dieOf } from './die.ts'
@@ -74,7 +74,7 @@ function speakerDifference(recording: Recording, tape: Tape, speaker: Speaker): 
 /** The autoscaler looked every second, and what was measured is in the script. */
 function autoscalerIn({ lines }: Recording): Controller {
   const steps = lines.flatMap((line) => (line.is === 'step' && line.does.metrics ? [line] : []))
-  return withMeasurements(autoscalerLookingEvery(seconds(1)), (now) =>
+  return withMeasurements(autoscalerWithSyncPeriod(seconds(1)), (now) =>
     Object.assign({}, ...steps.filter(({ at }) => at < now).map(({ does }) => does.metrics)),
   )
 }

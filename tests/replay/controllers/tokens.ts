@@ -3,7 +3,7 @@
  * found in, and what was signed with them, which the recorder kept to itself.
  */
 
-import { signed } from '../../../engine/kinds/core/secret/bootstrap-token.ts'
+import { signDetached } from '../../../engine/kinds/core/secret/bootstrap-token.ts'
 import { CERTIFICATE } from '../../../engine/kinds/core/serviceaccount/certificate.ts'
 import { base64OfText, textOfBase64 } from '../../../engine/std/base64.ts'
 import { EPOCH, type Millis, unixTimestamp } from '../../../engine/std/time.ts'
@@ -36,7 +36,7 @@ function withSignatures(line: RawLine, lines: readonly RawLine[]): RawLine {
     const id = name.slice(SIGNATURE.length)
     const token = lines.find((one) => one.name === `bootstrap-token-${id}` && dataOf(one)['token-secret'])
     const key = textOfBase64((token && dataOf(token)['token-secret']) ?? '')
-    return [name, signed((info && dataOf(info).kubeconfig) ?? '', { id, secret: key })]
+    return [name, signDetached((info && dataOf(info).kubeconfig) ?? '', { id, secret: key })]
   })
   return found.length > 0 ? withData(line, Object.fromEntries(found)) : line
 }

@@ -6,7 +6,7 @@ import type { ShellHost } from '../../../engine/shell/interpreter/context.ts'
 import { parseScript } from '../../../engine/shell/parse.ts'
 import { resume } from '../../../engine/shell/run.ts'
 import { newShell, type Shell, withScript } from '../../../engine/shell/state.ts'
-import { drawing } from '../../../engine/std/draw.ts'
+import { drawForSeed } from '../../../engine/std/draw.ts'
 import { HOME, WORK } from './inputs.ts'
 
 export interface Surroundings {
@@ -29,7 +29,7 @@ const hostFor = ({ files, now, send }: Surroundings): ShellHost => {
   return {
     files,
     now,
-    draw: (...purpose) => drawing(1)(now(), ...purpose),
+    draw: (...purpose) => drawForSeed(1)(now(), ...purpose),
     command: (name) => (Object.hasOwn(commands, name) ? commands[name] : undefined),
     commandNames: () => Object.keys(commands),
     interactive: false,

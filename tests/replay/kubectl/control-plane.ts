@@ -1,7 +1,7 @@
 /** The control plane of the recorded sessions: our world without machines, three fake nodes, and who may speak to it. */
-import { JSON_FORM } from '../../../engine/apiserver/http/accept.ts'
+import { JSON_FORMAT } from '../../../engine/apiserver/http/accept.ts'
 import type { HttpResponse as Served } from '../../../engine/apiserver/http/message.ts'
-import { representEvents } from '../../../engine/apiserver/http/represent-event.ts'
+import { transformWatchEvents } from '../../../engine/apiserver/http/represent-event.ts'
 import type { User } from '../../../engine/apiserver/request.ts'
 import { nextEvents } from '../../../engine/apiserver/watch.ts'
 import { answerHttp } from '../../../engine/cluster/front-door.ts'
@@ -13,7 +13,7 @@ import type { HttpRequest, HttpResponse } from '../../../engine/kubectl/client.t
 import { encodeQuery } from '../../../engine/kubectl/query.ts'
 import { bodyText } from '../../../engine/kubectl/session.ts'
 import { nextDue } from '../../../engine/std/agenda.ts'
-import { type Draw, loadDie } from '../../../engine/std/draw.ts'
+import { type Draw, overrideDraw } from '../../../engine/std/draw.ts'
 import { EPOCH } from '../../../engine/std/time.ts'
 import { type Ask, Fakelet, type FakePod } from './fakelet.ts'
 import { dieOf, type RecordedNames } from './names.ts'
@@ -76,7 +76,7 @@ export class ControlPlane {
     request: { method: string; path: string; headers: Record<string, string>; body: string },
     user: User | undefined,
   ): Served {
-    loadDie(this.world.seed, this.#die)
+    overrideDraw(this.world.seed, this.#die)
     const [world, response] = answerHttp(this.world, { type: 'http/arrived', request, ...(user && { user }) })
     this.world = world
     return response
@@ -84,7 +84,7 @@ export class ControlPlane {
 
   /** Lets the cluster and its nodes work until an instant. */
   advance(until: number): void {
-    loadDie(this.world.seed, this.#die)
+    overrideDraw(this.world.seed, this.#die)
     for (;;) {
       this.#look()
       const world = nextDue(this.world.agenda) ?? Number.POSITIVE_INFINITY
@@ -140,7 +140,7 @@ export class ControlPlane {
         method: request.method,
         path: request.path + encodeQuery(query),
         headers: {
-          accept: JSON_FORM.mediaType,
+          accept: JSON_FORMAT.mediaType,
           ...headers,
           ...(!base && { authorization: `Bearer ${credentials.token}` }),
         },
@@ -162,6 +162,6 @@ export class ControlPlane {
     if (!served.watch) return { ...said, body: served.body }
     const { watch, form, include } = served.watch
     const [, events] = nextEvents(watch, this.world.server.store, this.world.now)
-    return { ...said, body: { events: representEvents(events, watch, form, this.world.now, include) } }
+    return { ...said, body: { events: transformWatchEvents(events, watch, form, this.world.now, include) } }
   }
 }

@@ -4,7 +4,7 @@
  */
 import type { KubeObject } from '../../../engine/api/object.ts'
 import { unixTimestamp } from '../../../engine/std/time.ts'
-import { treeAt } from '../../../engine/std/tree.ts'
+import { jsonAtPath } from '../../../engine/std/tree.ts'
 
 type Plain = Record<string, unknown>
 
@@ -116,7 +116,7 @@ export class Fakelet {
       body: { status },
       agent,
     })
-    this.#lease(name, { apiVersion: 'v1', kind: 'Node', name, uid: treeAt(node, 'metadata', 'uid') })
+    this.#lease(name, { apiVersion: 'v1', kind: 'Node', name, uid: jsonAtPath(node, 'metadata', 'uid') })
   }
 
   /** The first has the Node as its owner. */

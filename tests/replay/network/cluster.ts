@@ -2,14 +2,14 @@
 import {
   type FlannelLeases,
   flannelAnnotations,
-  flannelSees,
-  flannelStarts,
+  withFlannelLeases,
+  withFlannelStarted,
   withNode,
 } from '../../../engine/node/network/flannel.ts'
-import { addPod } from '../../../engine/node/network/host-local.ts'
+import { cniAdd } from '../../../engine/node/network/host-local.ts'
 import { type MachineNetwork, machineNetwork } from '../../../engine/node/network/machine-network.ts'
-import type { Machines } from '../../../engine/node/network/machines.ts'
-import type { Place } from '../../../engine/node/network/packet.ts'
+import type { NetworkTopology } from '../../../engine/node/network/machines.ts'
+import type { NetworkLocation } from '../../../engine/node/network/packet.ts'
 import type { Protocol } from '../../../engine/node/network/rule.ts'
 import { type ProxyMode, proxyTables } from '../../../engine/node/proxy/mode.ts'
 import {
@@ -19,7 +19,7 @@ import {
   SERVICE_NAME_LABEL,
   type Service,
 } from '../../../engine/node/proxy/objects.ts'
-import { drawing } from '../../../engine/std/draw.ts'
+import { drawForSeed } from '../../../engine/std/draw.ts'
 import { formatIpv4, parseIpv4 } from '../../../engine/std/ipv4.ts'
 import { emptySorted } from '../../../engine/std/sorted.ts'
 
@@ -142,7 +142,7 @@ export const proxyNodes = (fixtures: Fixtures): Readonly<Record<string, ProxyNod
 export const podUid = (name: string): string => `uid-of-${name}`
 
 function plugged(network: MachineNetwork, name: string, ip: string): MachineNetwork {
-  const [next, address] = addPod(
+  const [next, address] = cniAdd(
     { ...network, lastReserved: formatIpv4(parseIpv4(ip)! - 1) },
     { uid: podUid(name), name },
   )
@@ -154,7 +154,7 @@ function plugged(network: MachineNetwork, name: string, ip: string): MachineNetw
 export function networks(fixtures: Fixtures, pods: Addresses): Readonly<Record<string, MachineNetwork>> {
   let leases: FlannelLeases = emptySorted()
   const bare = Object.keys(fixtures.nodes).map((node) =>
-    flannelStarts(
+    withFlannelStarted(
       { ...machineNetwork(node, nodeAddress(fixtures, node), UPLINK), backend: fixtures.backend ?? 'vxlan' },
       fixtures.nodes[node]!.podCIDR,
     ),
@@ -169,7 +169,7 @@ export function networks(fixtures: Fixtures, pods: Addresses): Readonly<Record<s
   const all = { [COREDNS.name]: COREDNS, ...pods }
   return Object.fromEntries(
     bare.map((network) => {
-      let full = flannelSees(network, leases)
+      let full = withFlannelLeases(network, leases)
       for (const [name, { ip, node }] of Object.entries(all))
         if (node === network.node && ip?.startsWith('10.244.')) full = plugged(full, name, ip)
       return [network.node, full]
@@ -202,16 +202,16 @@ export interface Situation {
   readonly view: ProxyView
   /** Ports on which kube-proxy itself answers health checks. */
   readonly healthPorts?: readonly number[]
-  readonly extra?: Partial<Machines>
+  readonly extra?: Partial<NetworkTopology>
 }
 
-export function machinesOf({ fixtures, addresses, pods, view, healthPorts = [], extra }: Situation): Machines {
+export function machinesOf({ fixtures, addresses, pods, view, healthPorts = [], extra }: Situation): NetworkTopology {
   const byNode = networks(fixtures, addresses)
   const nodes = proxyNodes(fixtures)
   const named = new Map(pods.map((pod) => [pod.metadata.name, pod]))
   const isOpen = (pod: RecordedPod, protocol: Protocol, port: number) =>
     listenersOf(pod).some((open) => open.protocol === protocol && open.port === port)
-  const listens = (place: Place, protocol: Protocol, _address: string, port: number): boolean => {
+  const listens = (place: NetworkLocation, protocol: Protocol, _address: string, port: number): boolean => {
     if (place.of === 'outside') return protocol === 'tcp' && port === OUTSIDE_PORT
     if (place.of === 'machine')
       return (
@@ -229,7 +229,7 @@ export function machinesOf({ fixtures, addresses, pods, view, healthPorts = [], 
     nodeOf: (address) => Object.values(nodes).find((node) => node.address === address)?.name,
     listens,
     outsideRoute: () => 'node-1',
-    draw: drawing(1),
+    draw: drawForSeed(1),
     ...extra,
   }
 }

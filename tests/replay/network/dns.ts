@@ -1,20 +1,20 @@
 /** dns-answers and dns-search: CoreDNS's answers, and what a resolver in a pod asks it. */
 
 import {
-  type Answer,
   absolute,
-  answerOf,
+  type DnsResponse,
+  dnsResponse,
+  formatRecord,
   type Query,
   type RecordType,
   type ResourceRecord,
-  recordText,
 } from '../../../engine/images/dns/message.ts'
 import {
-  type Asked,
+  type DnsExchange,
+  formatNslookup,
   lookUp,
   nslookup,
   nslookupExitCode,
-  nslookupText,
   parseResolvConf,
 } from '../../../engine/images/dns/resolver.ts'
 import type { DnsView } from '../../../engine/node/dns/dns-view.ts'
@@ -132,13 +132,17 @@ const KNOWN = /^((www\.)?example\.com|host\.example\.internal)\.$/
 
 const soa = (name: string, ttl: number, data: string): ResourceRecord => ({ name, ttl, type: 'SOA', data })
 
-function upstream({ name, type }: Query): Answer {
+function upstream({ name, type }: Query): DnsResponse {
   const asked = absolute(name)
   const isKnown = KNOWN.test(asked)
-  if (isKnown && type === 'A') return answerOf([{ name: asked, ttl: 300, type, data: '203.0.113.10' }])
+  if (isKnown && type === 'A') return dnsResponse([{ name: asked, ttl: 300, type, data: '203.0.113.10' }])
   if (isKnown && type === 'AAAA')
-    return answerOf([], [], 'NOERROR', [soa(asked, 300, 'ns.example.com. admin.example.com. 1 7200 3600 1209600 300')])
-  return answerOf([], [], 'NXDOMAIN', [soa('.', 900, 'a.root-servers.example. nstld.example. 1 1800 900 604800 900')])
+    return dnsResponse([], [], 'NOERROR', [
+      soa(asked, 300, 'ns.example.com. admin.example.com. 1 7200 3600 1209600 300'),
+    ])
+  return dnsResponse([], [], 'NXDOMAIN', [
+    soa('.', 900, 'a.root-servers.example. nstld.example. 1 1800 900 604800 900'),
+  ])
 }
 
 const serverOf = (fixtures: Fixtures, recorded: Answers): DnsServer => ({
@@ -162,7 +166,7 @@ function answerDifference(server: DnsServer, recorded: Recorded): string | undef
   if (ours.rcode !== recorded.rcode) return `rcode: ours ${ours.rcode}, recorded ${recorded.rcode}`
   if (ours.flags.join() !== recorded.flags.join()) return `flags: ours ${ours.flags}, recorded ${recorded.flags}`
   for (const section of ['answer', 'authority', 'additional'] as const) {
-    const text = normalised(ours[section].map(recordText))
+    const text = normalised(ours[section].map(formatRecord))
     if (text !== normalised(recorded[section]))
       return `${section}: ours ${text} | recorded ${normalised(recorded[section])}`
   }
@@ -184,7 +188,7 @@ interface Search {
   readonly lookups: readonly RecordedLookup[]
 }
 
-const askedText = ({ query, answer }: Asked): string => `${query.type} ${query.name} udp: ${answer.rcode}`
+const askedText = ({ query, answer }: DnsExchange): string => `${query.type} ${query.name} udp: ${answer.rcode}`
 
 /** The two types of a name go out side by side and are logged in either order; names one after the other. */
 function pairs(lines: readonly string[]): readonly string[] {
@@ -202,13 +206,17 @@ function pairs(lines: readonly string[]): readonly string[] {
 const EXIT_NOTE = 'command terminated with exit code 1\n'
 
 /** nslookup sends all its questions at once: they are logged and answered in any order, and printed in that one. */
-function nslookupDifference(nameserver: string, recorded: RecordedLookup, asked: readonly Asked[]): string | undefined {
+function nslookupDifference(
+  nameserver: string,
+  recorded: RecordedLookup,
+  asked: readonly DnsExchange[],
+): string | undefined {
   const ours = asked.map(askedText)
   if (ours.toSorted().join('\n') !== recorded.asked.toSorted().join('\n'))
     return `asked: ours ${ours.join('; ')} | recorded ${recorded.asked.join('; ')}`
   const code = nslookupExitCode(asked)
   if (code !== recorded.rc) return `exit code: ours ${code}, recorded ${recorded.rc}`
-  const printed = (order: readonly Asked[]) => nslookupText(nameserver, order) + (code === 0 ? '' : EXIT_NOTE)
+  const printed = (order: readonly DnsExchange[]) => formatNslookup(nameserver, order) + (code === 0 ? '' : EXIT_NOTE)
   const paragraphs = (text: string) =>
     text
       .split('\n\n')
@@ -222,7 +230,7 @@ function nslookupDifference(nameserver: string, recorded: RecordedLookup, asked:
 
 function wgetDifference(
   recorded: RecordedLookup,
-  asked: readonly Asked[],
+  asked: readonly DnsExchange[],
   addresses: readonly string[],
 ): string | undefined {
   const [ours, theirs] = [pairs(asked.map(askedText)), pairs(recorded.asked)]

@@ -1,17 +1,17 @@
 /** services-iptables and services-nftables: the rules on every node and who answers whom, in each stage of each situation. */
 import { iptablesSave } from '../../../engine/node/network/iptables-save.ts'
-import type { Machines } from '../../../engine/node/network/machines.ts'
-import type { Place } from '../../../engine/node/network/packet.ts'
+import type { NetworkTopology } from '../../../engine/node/network/machines.ts'
+import type { NetworkLocation } from '../../../engine/node/network/packet.ts'
 import type { TableName } from '../../../engine/node/network/rule.ts'
 import { machineTables } from '../../../engine/node/network/tables.ts'
 import { type Connection, connect } from '../../../engine/node/network/trace.ts'
-import { healthAnswer } from '../../../engine/node/proxy/health-check.ts'
+import { healthCheckResponse } from '../../../engine/node/proxy/health-check.ts'
 import { iptablesRules } from '../../../engine/node/proxy/iptables.ts'
 import type { ProxyMode } from '../../../engine/node/proxy/mode.ts'
 import { nftList } from '../../../engine/node/proxy/nft-table.ts'
 import { nftablesRules } from '../../../engine/node/proxy/nftables.ts'
 import type { EndpointSlice, ProxyView, Service } from '../../../engine/node/proxy/objects.ts'
-import { drawing } from '../../../engine/std/draw.ts'
+import { drawForSeed } from '../../../engine/std/draw.ts'
 import type { ReplayedItem } from '../replay.ts'
 import {
   type Addresses,
@@ -208,7 +208,7 @@ function printed(connection: Connection, source: string, address: string, port: 
   return [failed(error)]
 }
 
-function placeOf(source: string, fixtures: Addresses): Place {
+function placeOf(source: string, fixtures: Addresses): NetworkLocation {
   if (source === 'outside') return { of: 'outside' }
   if (!source.startsWith('pod:')) return { of: 'machine', node: source }
   const name = source.slice('pod:'.length)
@@ -216,13 +216,13 @@ function placeOf(source: string, fixtures: Addresses): Place {
 }
 
 /** Every way the draws among endpoints can fall. */
-function everyConnection(ask: (draw: Machines['draw']) => Connection): readonly Connection[] {
+function everyConnection(ask: (draw: NetworkTopology['draw']) => Connection): readonly Connection[] {
   const found: Connection[] = []
   const pending: (readonly boolean[])[] = [[]]
   while (pending.length > 0) {
     const taken = pending.pop()!
     const fallen: boolean[] = []
-    const rest = drawing(1)
+    const rest = drawForSeed(1)
     const connection = ask((...purpose) => {
       if (purpose[0] !== 'endpoint') return rest(...purpose)
       const takes = taken[fallen.length] ?? true
@@ -243,13 +243,13 @@ const outcomeOf = (text: string): string => (FAILURE.test(text) ? text : 'answer
 interface Asked {
   readonly key: string
   readonly recorded: Readonly<Record<string, number>>
-  readonly machines: Machines
+  readonly machines: NetworkTopology
   readonly addresses: Addresses
 }
 
 function possibleTexts(
   { key, machines, addresses }: Asked,
-  remembers?: Machines['remembers'],
+  remembers?: NetworkTopology['remembers'],
 ): readonly (readonly [Connection, readonly string[]])[] {
   const [, source, address, port] = KEY.exec(key)!
   const from = placeOf(source!, addresses)
@@ -261,7 +261,7 @@ function possibleTexts(
 
 /** Affinity: from the second connection on, what was remembered of the first one holds. */
 function withMemory(asked: Asked, first: Connection): readonly string[] {
-  const remembers: Machines['remembers'] = (node, chain, source) =>
+  const remembers: NetworkTopology['remembers'] = (node, chain, source) =>
     first.remembered.some(
       (memory) => memory.node === node && memory.endpointChain === chain && memory.source === source,
     )
@@ -311,7 +311,7 @@ function* askedOf(
       const reached = connect(machines, { of: 'outside' }, node.address, healthPort!, 'tcp', {
         fromAddress: OUTSIDE_ADDRESS,
       })
-      const ours = reached.error ?? healthAnswer(view, 'default/svc', node)
+      const ours = reached.error ?? healthCheckResponse(view, 'default/svc', node)
       if (ours !== recorded)
         yield `${stage.stage}, ${key}: ours ${JSON.stringify(ours)}, recorded ${JSON.stringify(recorded)}`
     } else if (typeof recorded === 'string') {
@@ -322,7 +322,7 @@ function* askedOf(
 }
 
 /** Asking takes half a minute: when the stage itself came to its end meanwhile, the later questions belong to the next one. */
-function lateDifference(asked: readonly Asked[], next: Machines): string | undefined {
+function lateDifference(asked: readonly Asked[], next: NetworkTopology): string | undefined {
   const now = asked.map(trafficDifference)
   const from = now.findIndex((difference) => difference !== undefined)
   if (from < 0) return undefined
@@ -335,7 +335,7 @@ function* trafficDifferences(
   view: ProxyView,
   stage: Stage,
   pods: readonly RecordedPod[],
-  next: Machines | undefined,
+  next: NetworkTopology | undefined,
 ): Iterable<string> {
   const asked: Asked[] = []
   for (const one of askedOf(fixtures, view, stage, pods)) {

@@ -1,7 +1,7 @@
 /** snapshot: what the commands on the nodes and in the pods show, of all that the cluster put there. */
 import { parseResolvConf } from '../../../engine/images/dns/resolver.ts'
 import { FLANNEL_CONDITION, flannelAnnotations, subnetEnv } from '../../../engine/node/network/flannel.ts'
-import { addPod, removePod } from '../../../engine/node/network/host-local.ts'
+import { cniAdd, cniDel } from '../../../engine/node/network/host-local.ts'
 import {
   bridgeFdb,
   bridgeLink,
@@ -46,8 +46,8 @@ const lastOctet = (address: string): number => Number(address.split('.')[3])
 
 /** Somebody came and went: host-local gave an address that is free again. */
 function passedBy(network: MachineNetwork): MachineNetwork {
-  const [next] = addPod(network, { uid: 'gone', name: 'gone' })
-  return removePod(next, 'gone')
+  const [next] = cniAdd(network, { uid: 'gone', name: 'gone' })
+  return cniDel(next, 'gone')
 }
 
 const MOST_GONE = 300
@@ -60,8 +60,8 @@ function replugged(empty: MachineNetwork, pods: Addresses, lastReserved: string)
   let network = empty
   for (const [name, { ip }] of own.sort(([, a], [, b]) => lastOctet(a.ip!) - lastOctet(b.ip!))) {
     const identity = { uid: podUid(name), name, namespace: 'default' }
-    for (let i = 0; i < MOST_GONE && addPod(network, identity)[1] !== ip; i++) network = passedBy(network)
-    network = addPod(network, identity)[0]
+    for (let i = 0; i < MOST_GONE && cniAdd(network, identity)[1] !== ip; i++) network = passedBy(network)
+    network = cniAdd(network, identity)[0]
   }
   for (let i = 0; network.lastReserved !== lastReserved && i < MOST_GONE; i++) network = passedBy(network)
   return network
@@ -208,7 +208,7 @@ function* differences(fixtures: Fixtures, item: Item): Iterable<string | undefin
   const symbols: Symbols = { ours: new Map(), theirs: new Map() }
   const all = new Map<string, MachineNetwork>()
   for (const [node, recorded] of Object.entries(item.nodes)) {
-    const bare = removePod({ ...empty[node]!, nextIndex: 5 }, podUid(COREDNS.name))
+    const bare = cniDel({ ...empty[node]!, nextIndex: 5 }, podUid(COREDNS.name))
     const { lastReserved: _, ...fresh } = bare
     const last = /last_reserved_ip\.0: ([\d.]+)/.exec(recorded['host-local']!)?.[1] ?? ''
     const network = replugged(fresh, item.pods, last)

@@ -1,9 +1,9 @@
 /** walks: every packet of a conversation, at every interface it passed, against the way the engine says it takes. */
-import type { Conversation } from '../../../engine/node/network/conntrack.ts'
-import type { Machines } from '../../../engine/node/network/machines.ts'
-import type { ArpHop, Hop, InterfaceHop, Packet, Place } from '../../../engine/node/network/packet.ts'
+import type { ConntrackEntry } from '../../../engine/node/network/conntrack.ts'
+import type { NetworkTopology } from '../../../engine/node/network/machines.ts'
+import type { ArpHop, Hop, InterfaceHop, NetworkLocation, Packet } from '../../../engine/node/network/packet.ts'
 import type { Protocol } from '../../../engine/node/network/rule.ts'
-import { type Question, type Trace, trace } from '../../../engine/node/network/trace.ts'
+import { type Trace, type TraceQuery, trace } from '../../../engine/node/network/trace.ts'
 import type { ReplayedItem } from '../replay.ts'
 import { type Addresses, COREDNS, type Fixtures, fixturesView, machinesOf, OUTSIDE_ADDRESS, podUid } from './cluster.ts'
 import { filesIn, readJson, readShared } from './files.ts'
@@ -81,7 +81,7 @@ function learnedBefore(run: Run, isOwn: (hop: RecordedHop) => boolean): Readonly
  * Before each walk the recorder makes the bridges forget their neighbours; what pods still know shows in whether they
  * ask.
  */
-const coldFor = (run: Run, learned: ReadonlySet<string>): Machines['knowsNeighbour'] => {
+const coldFor = (run: Run, learned: ReadonlySet<string>): NetworkTopology['hasArpEntry'] => {
   const asking = new Set(
     run.hops.filter(({ arp, eth }) => arp && eth.endsWith('> broadcast')).map(({ eth }) => eth.split('/')[0]!),
   )
@@ -92,7 +92,7 @@ const coldFor = (run: Run, learned: ReadonlySet<string>): Machines['knowsNeighbo
   }
 }
 
-function machinesFor(fixtures: Fixtures, run: Run, extra: Partial<Machines>): Machines {
+function machinesFor(fixtures: Fixtures, run: Run, extra: Partial<NetworkTopology>): NetworkTopology {
   const machines = machinesOf({
     fixtures,
     addresses: { ...fixtures.addresses, ...run.pods },
@@ -100,13 +100,13 @@ function machinesFor(fixtures: Fixtures, run: Run, extra: Partial<Machines>): Ma
     view: fixturesView(fixtures),
     extra,
   })
-  const dns: Machines['listens'] = (place, protocol, address, port) =>
+  const dns: NetworkTopology['listens'] = (place, protocol, address, port) =>
     (place.of === 'pod' && place.uid === podUid(COREDNS.name) && port === 53) ||
     machines.listens(place, protocol, address, port)
   return { ...machines, listens: dns }
 }
 
-function placeOf(name: string, run: Run): Place {
+function placeOf(name: string, run: Run): NetworkLocation {
   if (name === 'outside') return { of: 'outside' }
   const pod = run.pods[name]
   return pod ? { of: 'pod', node: pod.node, uid: podUid(name) } : { of: 'machine', node: name }
@@ -119,7 +119,7 @@ function addressOf(to: string, fixtures: Fixtures, run: Run): string {
   return to
 }
 
-const questionOf = ({ from, to, port, protocol = 'tcp' }: Command, fixtures: Fixtures, run: Run): Question => ({
+const questionOf = ({ from, to, port, protocol = 'tcp' }: Command, fixtures: Fixtures, run: Run): TraceQuery => ({
   from: placeOf(from, run),
   fromAddress: OUTSIDE_ADDRESS,
   protocol,
@@ -372,8 +372,8 @@ function addressesOf(hops: readonly Hop[], run: Run): ReadonlySet<string> {
   ])
 }
 
-function conntrackTexts(list: readonly Conversation[] = []): readonly string[] {
-  const tuple = ({ source, destination, sourcePort, destinationPort }: Conversation['original'], isIcmp: boolean) =>
+function conntrackTexts(list: readonly ConntrackEntry[] = []): readonly string[] {
+  const tuple = ({ source, destination, sourcePort, destinationPort }: ConntrackEntry['original'], isIcmp: boolean) =>
     `src=${source} dst=${destination}${isIcmp ? '' : ` sport=${sourcePort} dport=${destinationPort}`}`
   return list.map(
     ({ protocol, original, reply }) =>
@@ -424,7 +424,7 @@ function walkDifference(fixtures: Fixtures, item: Item, run: Run): string | unde
   const warm = trace(machinesFor(fixtures, run, {}), question)
   const addresses = addressesOf(warm.hops, run)
   const learned = learnedBefore(run, (hop) => isOfConversation(hop, addresses))
-  const cold = trace(machinesFor(fixtures, run, { knowsNeighbour: coldFor(run, learned)! }), question)
+  const cold = trace(machinesFor(fixtures, run, { hasArpEntry: coldFor(run, learned)! }), question)
   const taps = new Set([
     ...Object.entries(run.pods).flatMap(([name, { node }]) => [`${node} pod ${name} eth0`, `${node} veth of ${name}`]),
     ...[...new Set(run.hops.map(({ at }) => at))],

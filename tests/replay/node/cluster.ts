@@ -3,8 +3,8 @@
  * recorder's images. Every version of a pod and of an Event is kept as it is written.
  */
 import type { KubeObject } from '../../../engine/api/object.ts'
-import { spelledOut } from '../../../engine/apiserver/in-few-words.ts'
-import type { KubeletQuestion } from '../../../engine/apiserver/subresources/kubelet.ts'
+import { expandStored } from '../../../engine/apiserver/in-few-words.ts'
+import type { KubeletRequest } from '../../../engine/apiserver/subresources/kubelet.ts'
 import type { Fact } from '../../../engine/cluster/fact.ts'
 import { answerHttp } from '../../../engine/cluster/front-door.ts'
 import { logOptions, logText } from '../../../engine/cluster/kubelet-answers.ts'
@@ -16,7 +16,7 @@ import { machineOf, storeOf, terminalOf, type World, withMachine } from '../../.
 import { changesSince, getObject } from '../../../engine/etcd/store.ts'
 import type { RegistryImage } from '../../../engine/images/registry/image-content.ts'
 import type { Answer } from '../../../engine/index.ts'
-import { CONTAINERD_CONFIG, RUNTIME_SETTINGS } from '../../../engine/node/host/files.ts'
+import { CONTAINERD_CONFIG, CONTAINERD_DEFAULTS } from '../../../engine/node/host/files.ts'
 import { withImage } from '../../../engine/node/runtime/image-store.ts'
 import { nextDue, takeNext } from '../../../engine/std/agenda.ts'
 import { lastKey, sortedEntries } from '../../../engine/std/sorted.ts'
@@ -33,7 +33,7 @@ export interface WrittenVersion {
 const TERMINAL = 'main'
 const MEMORY = 25_276_510_208
 /** The recorder's machines have no systemd. */
-const FILES = { [CONTAINERD_CONFIG]: RUNTIME_SETTINGS }
+const FILES = { [CONTAINERD_CONFIG]: CONTAINERD_DEFAULTS }
 const ADMIN = { name: 'kubernetes-admin', groups: ['system:masters', 'system:authenticated'] }
 
 const warm = new Map<number, World>()
@@ -91,7 +91,7 @@ export class RecordedCluster {
 
   pod(name: string): KubeObject | undefined {
     const pod = getObject(storeOf(this.world), 'pods', `${this.#namespace}/${name}`)
-    return pod && spelledOut(pod)
+    return pod && expandStored(pod)
   }
 
   #keep(before: World, by: readonly string[]): void {
@@ -101,7 +101,7 @@ export class RecordedCluster {
       if (!key.startsWith(`${this.#namespace}/`) || (resource !== 'pods' && resource !== 'events')) continue
       const type = !old ? 'ADDED' : after ? 'MODIFIED' : 'DELETED'
       const list = resource === 'pods' ? this.versions : this.events
-      list.push({ at: this.now, type, by, object: spelledOut((after ?? old)!) })
+      list.push({ at: this.now, type, by, object: expandStored((after ?? old)!) })
     }
   }
 
@@ -139,7 +139,7 @@ export class RecordedCluster {
     const headers = { accept: 'application/json', 'content-type': contentType }
     const request = { method, path, headers, body: body === undefined ? '' : JSON.stringify(body) }
     const log = (_service: string, asked: unknown) => {
-      const question = asked as KubeletQuestion
+      const question = asked as KubeletRequest
       return logText(before, question, logOptions(question, before))
     }
     const [world, response] = answerHttp(before, { type: 'http/arrived', request, user: ADMIN }, log)

@@ -1,6 +1,6 @@
 /** Plays a recorded scenario on machines of ours: the same steps, the same inputs, at the same pace. */
 import type { KubeObject } from '../../../engine/api/object.ts'
-import { isBadReference, parseImage } from '../../../engine/images/registry/image-reference.ts'
+import { isInvalidReference, parseImage } from '../../../engine/images/registry/image-reference.ts'
 import { EPOCH, instantOf, parseUnix } from '../../../engine/std/time.ts'
 import { RecordedCluster, type WrittenVersion } from './cluster.ts'
 import { normalOutput } from './compare.ts'
@@ -140,7 +140,7 @@ class Player {
     )
     for (const image of named) {
       const reference = parseImage(image)
-      if (isBadReference(reference)) continue
+      if (isInvalidReference(reference)) continue
       const content = RECORDER_IMAGES.find(
         ({ repository, tags }) => repository === reference.repository && tags.includes(reference.tag ?? ''),
       )

@@ -1,10 +1,10 @@
 /** The API server that is asked about objects: nobody but the one who asks changes anything there. */
 import type { KubeObject } from '../../../engine/api/object.ts'
 import { kindOfObject, resourceNameOf } from '../../../engine/api/schema-table.ts'
-import { KINDS, looking } from '../../../engine/apiserver/bootstrap/look.ts'
+import { BOOTSTRAP_RESOURCES, ensureBootstrapped } from '../../../engine/apiserver/bootstrap/look.ts'
 import { handle } from '../../../engine/apiserver/handle.ts'
 import type { HttpRequest, HttpResponse } from '../../../engine/apiserver/http/message.ts'
-import { type Door, serveHttp } from '../../../engine/apiserver/http/serve-http.ts'
+import { type Connection, serveHttp } from '../../../engine/apiserver/http/serve-http.ts'
 import { indexRules } from '../../../engine/apiserver/indexes.ts'
 import type { Request } from '../../../engine/apiserver/request.ts'
 import { resourceNamed, storedName } from '../../../engine/apiserver/resources.ts'
@@ -13,10 +13,10 @@ import type { View } from '../../../engine/client/controller.ts'
 import { definitionController } from '../../../engine/controllers/apiextensions/controller.ts'
 import { flowSchemaController } from '../../../engine/controllers/flowcontrol/controller.ts'
 import { emptyStore, getObject, listObjects, put } from '../../../engine/etcd/store.ts'
-import { drawing } from '../../../engine/std/draw.ts'
+import { drawForSeed } from '../../../engine/std/draw.ts'
 import type { Fields } from './recording.ts'
 
-export const ADMIN: Door = {
+export const ADMIN: Connection = {
   user: { name: 'kubernetes-admin', uid: 'u0', groups: ['system:masters', 'system:authenticated'] },
   tokens: () => undefined,
 }
@@ -79,7 +79,7 @@ export function withObject(server: ApiServer, object: KubeObject): ApiServer {
   return { ...server, store }
 }
 
-export const draw = drawing(7)
+export const draw = drawForSeed(7)
 
 /** The server after a request, and its answer. */
 export const ask = (server: ApiServer, request: HttpRequest, now = NOW): readonly [ApiServer, HttpResponse] =>
@@ -108,7 +108,7 @@ export const warningsOf = ({ headers }: HttpResponse): readonly string[] => {
 export function readyServer(): ApiServer {
   const started = newApiServer(emptyStore(), { at: 0, written: [] })
   const prepared = [...PRIORITIES, ...NAMESPACES].reduce(withObject, started)
-  return KINDS.reduce((server, kind) => looking(server, kind, { now: NOW, draw }), prepared)
+  return BOOTSTRAP_RESOURCES.reduce((server, kind) => ensureBootstrapped(server, kind, { now: NOW, draw }), prepared)
 }
 
 /** Controllers that are a part of the server, and cannot be stopped. */

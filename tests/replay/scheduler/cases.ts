@@ -5,21 +5,21 @@
  */
 import { isDeepStrictEqual } from 'node:util'
 import type { Key } from '../../../engine/api/object.ts'
-import { amountOf } from '../../../engine/scheduler/amounts.ts'
-import { attempt, type Outcome } from '../../../engine/scheduler/attempt.ts'
-import { footprintOf } from '../../../engine/scheduler/cache/footprint.ts'
-import { assume, factsOfNode, unassume } from '../../../engine/scheduler/cache/snapshot.ts'
+import { resourceValue } from '../../../engine/scheduler/amounts.ts'
+import { type ScheduleOutcome, schedulePod } from '../../../engine/scheduler/attempt.ts'
+import { cachedPodOf } from '../../../engine/scheduler/cache/footprint.ts'
+import { assumePod, forgetPod, getNodeInfo } from '../../../engine/scheduler/cache/snapshot.ts'
 import type { Configuration } from '../../../engine/scheduler/configuration.ts'
-import { type ConsultedFit, consult } from '../../../engine/scheduler/configured/consulting.ts'
-import { consultedFor } from '../../../engine/scheduler/configured/scheduler.ts'
-import { situationOf, unfitText } from '../../../engine/scheduler/cycle.ts'
-import { type Incoming, incomingOf } from '../../../engine/scheduler/incoming.ts'
-import { contributions, plainJudge, sumOf } from '../../../engine/scheduler/judging.ts'
+import { type ExtendedResult, schedulePodWithExtenders } from '../../../engine/scheduler/configured/consulting.ts'
+import { extenderContextFor } from '../../../engine/scheduler/configured/scheduler.ts'
+import { cycleStateOf, formatFitError } from '../../../engine/scheduler/cycle.ts'
+import { type PodInfo, podInfoOf } from '../../../engine/scheduler/incoming.ts'
+import { runScorePlugins, sumScores, uncachedEvaluator } from '../../../engine/scheduler/judging.ts'
 import type { Pod } from '../../../engine/scheduler/objects.ts'
-import { plainly } from '../../../engine/scheduler/plainly.ts'
-import { isBackingOff, type QueuedPod, takePod } from '../../../engine/scheduler/queue.ts'
+import { uncachedAlgorithm } from '../../../engine/scheduler/plainly.ts'
+import { isBackingOff, popPod, type QueuedPod } from '../../../engine/scheduler/queue.ts'
 import { reserve } from '../../../engine/scheduler/reserving.ts'
-import { capacityFor, takenOf } from '../../../engine/scheduler/scored-amounts.ts'
+import { capacityFor, requestedOnNode } from '../../../engine/scheduler/scored-amounts.ts'
 import { backoffLimits, type Scheduler } from '../../../engine/scheduler/slice.ts'
 import { profileOf } from '../../../engine/scheduler/waking.ts'
 import { deleteSorted, getSorted, sortedValues } from '../../../engine/std/sorted.ts'
@@ -71,17 +71,22 @@ export interface RecordedCase {
 /** Families in which the scheduler had one worker and was started for the case: nothing was left to a race. */
 const EXACT = new Set(['serial', 'many-nodes'])
 
-function scoresOf(slice: Scheduler, cluster: Cluster, incoming: Incoming, outcome: Outcome & { fits: true }): Json {
+function scoresOf(
+  slice: Scheduler,
+  cluster: Cluster,
+  incoming: PodInfo,
+  outcome: ScheduleOutcome & { fits: true },
+): Json {
   const { feasible } = outcome.found!
   const profile = profileOf(slice, incoming.pod)!
-  const { seen, opinions = [] } = outcome as Partial<ConsultedFit>
-  const world = seen ?? plainly.cluster(situationOf(slice, profile, viewOf(cluster)))
+  const { seen, opinions = [] } = outcome as Partial<ExtendedResult>
+  const world = seen ?? uncachedAlgorithm.cluster(cycleStateOf(slice, profile, viewOf(cluster)))
   const names = feasible.map((slot) => world.places[slot]!.facts.name)
   const sorted = [...names].sort()
   if (feasible.length === 1) return { feasible: sorted, best: sorted }
-  const said = contributions(profile, incoming, world, feasible)
+  const said = runScorePlugins(profile, incoming, world, feasible)
   if (said.length === 0) return {}
-  const totals = [...sumOf(said, feasible.length)]
+  const totals = [...sumScores(said, feasible.length)]
   for (const { node, points } of opinions) totals[names.indexOf(node)]! += points
   const highest = Math.max(...totals)
   const index = (name: string) => names.indexOf(name)
@@ -99,7 +104,7 @@ function scoresOf(slice: Scheduler, cluster: Cluster, incoming: Incoming, outcom
   }
 }
 
-const argumentsOf = (slice: Scheduler, incoming: Incoming, plugin: string): Json => {
+const argumentsOf = (slice: Scheduler, incoming: PodInfo, plugin: string): Json => {
   const { profiles = [{}] } = slice.configuration ?? {}
   const name = incoming.pod.spec.schedulerName
   const profile = profiles.find((one) => (one.schedulerName ?? 'default-scheduler') === name)
@@ -111,8 +116,8 @@ const DEFAULTS = [{ name: 'cpu' }, { name: 'memory' }]
 /** What the two plugins that score by resources worked with. */
 function resourcesOf(
   slice: Scheduler,
-  world: ReturnType<typeof plainly.cluster>,
-  incoming: Incoming,
+  world: ReturnType<typeof uncachedAlgorithm.cluster>,
+  incoming: PodInfo,
   names: readonly string[],
 ): Json {
   const profile = profileOf(slice, incoming.pod)!
@@ -130,7 +135,7 @@ function resourcesOf(
         const counted = fit ? at.usage.counted : at.usage.requests
         const capacity = resources.map((one: Json) => capacityFor(load, one.name, at))
         const requested = resources.map((one: Json, index: number) =>
-          capacity[index] === 0 ? 0 : takenOf(one.name, at, counted) + amountOf(load, one.name),
+          capacity[index] === 0 ? 0 : requestedOnNode(one.name, at, counted) + resourceValue(load, one.name),
         )
         return [name, [capacity, requested, plugin.score!(incoming, at, true)]]
       }),
@@ -148,17 +153,17 @@ interface Attempted {
 
 function beginning(cluster: Cluster): Attempted | undefined {
   const { slice } = cluster
-  const taken = takePod(slice.queue)
+  const taken = popPod(slice.queue)
   const pod = taken && (collection(cluster, 'pods').get(taken.queued.key) as Pod | undefined)
   if (!taken || !pod) return undefined
   const key = taken.queued.key
   if (slice.snapshot.facts.size === 0)
     return { key, told: { outcome: 'unschedulable', message: 'no nodes available to schedule pods' } }
-  const incoming = incomingOf(pod)
-  const situation = situationOf(slice, profileOf(slice, pod)!, viewOf(cluster))
+  const incoming = podInfoOf(pod)
+  const situation = cycleStateOf(slice, profileOf(slice, pod)!, viewOf(cluster))
   const outcome = slice.configuration
-    ? consult(situation, incoming, consultedFor(slice, pod, callIn(cluster)), plainly)
-    : attempt(situation, incoming, plainly)
+    ? schedulePodWithExtenders(situation, incoming, extenderContextFor(slice, pod, callIn(cluster)), uncachedAlgorithm)
+    : schedulePod(situation, incoming, uncachedAlgorithm)
   if (!outcome.fits && outcome.error !== undefined) return { key, told: { outcome: 'error', message: outcome.error } }
   if (!outcome.fits) {
     return {
@@ -166,12 +171,12 @@ function beginning(cluster: Cluster): Attempted | undefined {
       told: {
         outcome: 'unschedulable',
         unschedulablePlugins: outcome.refusedBy,
-        message: unfitText(slice.snapshot.facts.size, outcome),
+        message: formatFitError(slice.snapshot.facts.size, outcome),
       },
     }
   }
   const { evaluated, feasible } = outcome.found!
-  const { hinted } = outcome as Partial<ConsultedFit>
+  const { hinted } = outcome as Partial<ExtendedResult>
   const anyOf = profileOf(slice, pod)!.scorers.length === 0 ? fittingNodes(cluster, incoming) : undefined
   const told = {
     outcome: 'bound',
@@ -184,12 +189,12 @@ function beginning(cluster: Cluster): Attempted | undefined {
   return { key, told, ...(anyOf && { anyOf }) }
 }
 
-function fittingNodes(cluster: Cluster, incoming: Incoming): readonly string[] {
+function fittingNodes(cluster: Cluster, incoming: PodInfo): readonly string[] {
   const { slice } = cluster
   const profile = profileOf(slice, incoming.pod)!
-  const situation = situationOf(slice, profile, viewOf(cluster))
-  const world = plainly.cluster(situation)
-  const judge = plainJudge(profile, incoming, world)
+  const situation = cycleStateOf(slice, profile, viewOf(cluster))
+  const world = uncachedAlgorithm.cluster(situation)
+  const judge = uncachedEvaluator(profile, incoming, world)
   if ('refusal' in judge) return []
   return [...world.order].flatMap((slot) => (judge.verdict(slot) ? [] : [world.places[slot]!.facts.name]))
 }
@@ -232,7 +237,7 @@ export class Observer {
   /** Equal nodes stand in the ranking in the order in which they were found, which was a race. */
   private rankAsRecorded(): void {
     const { slice } = this.cluster
-    const key = takePod(slice.queue)?.queued.key
+    const key = popPod(slice.queue)?.queued.key
     const wanted = key && this.wanted(key, this.storyOf(key).attempts.length)?.batch?.hinted
     const { ranking } = slice
     const [first] = ranking?.nodes ?? []
@@ -290,7 +295,7 @@ export class Observer {
     const { node: bound, expected } = this.wanted(key, this.storyOf(key).attempts.length) ?? {}
     const node = expected ?? bound
     const assumed = getSorted(slice.snapshot.assumed, key)
-    if (!node || !assumed || assumed.node === node || !factsOfNode(slice.snapshot, node)) return [slice, orders]
+    if (!node || !assumed || assumed.node === node || !getNodeInfo(slice.snapshot, node)) return [slice, orders]
     if (this.trying?.anyOf?.includes(node))
       this.trying.told = { ...this.trying.told, node, feasible: [node], best: [node] }
     const moved = orders.map((order) =>
@@ -303,13 +308,13 @@ export class Observer {
     const nodes = ranking?.nodes.map((name) => (name === node ? assumed.node : name))
     const placed = {
       ...slice,
-      snapshot: assume(unassume(slice.snapshot, key), key, node, footprintOf(pod)),
+      snapshot: assumePod(forgetPod(slice.snapshot, key), key, node, cachedPodOf(pod)),
       ...(ranking && nodes && { ranking: { ...ranking, nodes, taken: node } }),
     }
     if (!getSorted(slice.reservations, key)) return [placed, moved]
     const free = { ...placed, reservations: deleteSorted(slice.reservations, key) }
     this.trying!.told = { ...this.trying!.told, node }
-    return reserve(free, incomingOf(pod), node, viewOf(this.cluster)) ?? [placed, moved]
+    return reserve(free, podInfoOf(pod), node, viewOf(this.cluster)) ?? [placed, moved]
   }
 
   finish(orders: readonly Json[], after: Scheduler): void {

@@ -8,32 +8,32 @@ import type { KindContext } from '../../../engine/api/kind.ts'
 import { mergePatch } from '../../../engine/api/merge-patch.ts'
 import type { Key, KubeObject, ResourceName } from '../../../engine/api/object.ts'
 import { keyFor, keyOf } from '../../../engine/api/object.ts'
-import type { Problem } from '../../../engine/api/problem.ts'
+import type { FieldError } from '../../../engine/api/problem.ts'
 import type { TypeName } from '../../../engine/api/schema.ts'
 import { type LabelSelector, matchesSelector } from '../../../engine/api/selector.ts'
 import { failure, type Status } from '../../../engine/api/status.ts'
 import { strategicMerge } from '../../../engine/api/strategic-merge.ts'
 import { taintNodesByCondition } from '../../../engine/apiserver/admission/taint-nodes-by-condition.ts'
-import type { Exchange } from '../../../engine/apiserver/exchange.ts'
+import type { RequestContext } from '../../../engine/apiserver/exchange.ts'
 import { indexRules } from '../../../engine/apiserver/indexes.ts'
 import { EXISTENCE } from '../../../engine/client/aspects.ts'
-import type { AtClient, ClientFact, Order } from '../../../engine/client/component.ts'
-import type { Ask, Change, Controller, EventNote, View } from '../../../engine/client/controller.ts'
+import type { ClientContext, ClientFact, Effect } from '../../../engine/client/component.ts'
+import type { ApiRequest, Change, Controller, EventSpec, View } from '../../../engine/client/controller.ts'
 import { nodeLifecycleController } from '../../../engine/controllers/nodelifecycle/controller.ts'
 import { resourceClaimController } from '../../../engine/controllers/resourceclaim/controller.ts'
 import { ephemeralVolumeController } from '../../../engine/controllers/volume/ephemeral.ts'
 import { volumeBinder } from '../../../engine/controllers/volume/persistentvolume/controller.ts'
-import { spelledOut, subjectOf } from '../../../engine/kinds/core/event/at-length.ts'
+import { formatEventMessage, involvedObjectOf } from '../../../engine/kinds/core/event/at-length.ts'
 import { podKind } from '../../../engine/kinds/core/pod/kind.ts'
 import { validatePod } from '../../../engine/kinds/core/pod/validate.ts'
 import type { Configuration } from '../../../engine/scheduler/configuration.ts'
 import type { Call } from '../../../engine/scheduler/configured/asking-extenders.ts'
-import { configuredScheduler, throughBinders } from '../../../engine/scheduler/configured/scheduler.ts'
+import { applyExtenderBindings, configuredScheduler } from '../../../engine/scheduler/configured/scheduler.ts'
 import type { SchedulerFact } from '../../../engine/scheduler/fact.ts'
 import type { Pod, PodCondition, PodSpec, Quantities, Taint, Toleration } from '../../../engine/scheduler/objects.ts'
 import { newScheduler, type Scheduler, scheduler } from '../../../engine/scheduler/scheduler.ts'
 import { type Agenda, emptyAgenda, nextDue, schedule, takeNext } from '../../../engine/std/agenda.ts'
-import { drawing } from '../../../engine/std/draw.ts'
+import { drawForSeed } from '../../../engine/std/draw.ts'
 import { type Millis, timestamp } from '../../../engine/std/time.ts'
 import type { Json } from './cases.ts'
 import { askExtender } from './extender.ts'
@@ -109,15 +109,15 @@ export interface Cluster {
   before: ((fact: Fact) => void) | undefined
   /** Is told what a fact has led to. */
   watch:
-    | ((fact: Fact, before: Scheduler, after: Scheduler, orders: readonly Order<SchedulerFact>[]) => void)
+    | ((fact: Fact, before: Scheduler, after: Scheduler, orders: readonly Effect<SchedulerFact>[]) => void)
     | undefined
   /** May change what a fact has led to. */
   mend:
     | ((
         fact: Fact,
         slice: Scheduler,
-        orders: readonly Order<SchedulerFact>[],
-      ) => readonly [Scheduler, readonly Order<SchedulerFact>[]])
+        orders: readonly Effect<SchedulerFact>[],
+      ) => readonly [Scheduler, readonly Effect<SchedulerFact>[]])
     | undefined
 }
 
@@ -188,7 +188,7 @@ export const viewOf = (cluster: Cluster): View => {
       .map(([, object]) => object as never)
   return {
     now: cluster.now,
-    draw: drawing(1),
+    draw: drawForSeed(1),
     get: (resource, key) => collection(cluster, resource).get(key) as never,
     list,
     by: (resource, index, value) => {
@@ -212,7 +212,7 @@ function tell(cluster: Cluster, change: Change): void {
   later(cluster, 0, { type: 'changes/delivered', changes: [change] })
   const isNewOrGone = !change.before || !change.after
   for (const controller of cluster.controllers.filter(
-    ({ goesBy }) => isNewOrGone || goesBy?.[change.resource] !== EXISTENCE,
+    ({ predicates }) => isNewOrGone || predicates?.[change.resource] !== EXISTENCE,
   ))
     for (const key of controller.watches[change.resource]?.(change, viewOf(cluster)) ?? [])
       later(cluster, REACTING, { type: 'concern', controller, key })
@@ -298,7 +298,7 @@ function admitted(cluster: Cluster, pod: Manifest): Manifest {
   return { ...pod, spec }
 }
 
-const invalid = (name: string, problems: readonly Problem[]): Status => {
+const invalid = (name: string, problems: readonly FieldError[]): Status => {
   const texts = problems.map(({ field, message }) => `${field}: ${message}`)
   const text = texts.length === 1 ? texts[0]! : `[${texts.join(', ')}]`
   const causes = problems.map(({ type, field, message }) => ({ reason: type, message, field }))
@@ -337,7 +337,7 @@ const withBeginning = (object: Manifest): Manifest =>
 /** Admission puts it on; the recorder had that plugin off where nobody would take it off again. */
 function withTaint({ controllers }: Cluster, object: Manifest): Manifest {
   if (object.kind !== 'Node' || !controllers.includes(nodeLifecycleController)) return object
-  return (taintNodesByCondition.mutate!({ object } as never, undefined as never, undefined as never) as Exchange)
+  return (taintNodesByCondition.mutate!({ object } as never, undefined as never, undefined as never) as RequestContext)
     .object as Manifest
 }
 
@@ -494,7 +494,7 @@ interface Binding {
 
 function carryOut(
   cluster: Cluster,
-  { verb, resource, subresource, namespace, name = '', body }: Ask,
+  { verb, resource, subresource, namespace, name = '', body }: ApiRequest,
 ): Status | undefined {
   const key = keyFor(namespace, name)
   const what = `${verb} ${resource}/${subresource ?? ''}`
@@ -511,12 +511,12 @@ function carryOut(
 
 function record(
   cluster: Cluster,
-  { about, type, reason, message: words, filling, action = '', from }: EventNote & { readonly from?: string },
+  { about, type, reason, message: words, filling, action = '', from }: EventSpec & { readonly from?: string },
 ): void {
   const reportingComponent = from ?? (about as Pod).spec.schedulerName ?? 'default-scheduler'
   const key = keyOf(about)
   const { uid, resourceVersion } = about.metadata
-  const message = spelledOut(words, filling, subjectOf(about))
+  const message = formatEventMessage(words, filling, involvedObjectOf(about))
   cluster.events.push({
     about: key,
     uid,
@@ -530,7 +530,7 @@ function record(
 }
 
 /** What an answer holds: the object as it is now, or why it is not what was wished. */
-function answerTo(cluster: Cluster, ask: Ask): { readonly status: Status } | { readonly object?: Manifest } {
+function answerTo(cluster: Cluster, ask: ApiRequest): { readonly status: Status } | { readonly object?: Manifest } {
   const status = carryOut(cluster, ask)
   if (status) return { status }
   const all = collection(cluster, ask.resource)
@@ -538,7 +538,7 @@ function answerTo(cluster: Cluster, ask: Ask): { readonly status: Status } | { r
   return object ? { object } : {}
 }
 
-function obey(cluster: Cluster, order: Order<SchedulerFact>): void {
+function obey(cluster: Cluster, order: Effect<SchedulerFact>): void {
   if (order.do === 'record') record(cluster, order)
   else if (order.do === 'after') later(cluster, order.delay, order.fact)
   else {
@@ -547,7 +547,7 @@ function obey(cluster: Cluster, order: Order<SchedulerFact>): void {
   }
 }
 
-const atOf = (cluster: Cluster, luck: number): AtClient => ({
+const atOf = (cluster: Cluster, luck: number): ClientContext => ({
   now: cluster.now,
   draw: (...purpose) => (purpose.includes('which') ? luck : 0),
   view: viewOf(cluster),
@@ -577,7 +577,7 @@ function happen(cluster: Cluster, fact: Fact): void {
   cluster.slice = slice
   cluster.watch?.(fact, before, slice, orders)
   if (slice.configuration)
-    [cluster.slice, orders] = throughBinders([slice, orders], atOf(cluster, 0), callIn(cluster, cluster.calls))
+    [cluster.slice, orders] = applyExtenderBindings([slice, orders], atOf(cluster, 0), callIn(cluster, cluster.calls))
   for (const order of orders) obey(cluster, order)
 }
 

@@ -4,7 +4,7 @@
  */
 import type { Key } from '../../../engine/api/object.ts'
 import type { Status } from '../../../engine/api/status.ts'
-import type { ExtenderAnswer, ExtenderQuestion } from '../../../engine/scheduler/configured/asking-extenders.ts'
+import type { ExtenderRequest, ExtenderResponse } from '../../../engine/scheduler/configured/asking-extenders.ts'
 import type { Json } from './cases.ts'
 
 type Bind = (key: Key, node: string) => Status | undefined
@@ -77,7 +77,7 @@ function answer(path: string, body: Json, calls: Json[], bind: Bind): Json {
   return answered.answer
 }
 
-export function askExtender({ url, body }: ExtenderQuestion, calls: Json[], bind: Bind): ExtenderAnswer {
+export function askExtender({ url, body }: ExtenderRequest, calls: Json[], bind: Bind): ExtenderResponse {
   const { hostname, port, pathname } = new URL(url)
   if (port !== '23009') return { problem: `dial tcp ${hostname}:${port}: connect: connection refused` }
   return { code: 200, body: JSON.stringify(answer(pathname, JSON.parse(body), calls, bind)) }

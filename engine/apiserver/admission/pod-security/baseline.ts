@@ -9,14 +9,14 @@ import { APP_ARMOR } from '../../../kinds/core/pod/app-armor.ts'
 import {
   containersOf,
   containersWhere,
-  culprits,
+  findOffenders,
+  formatOffenders,
   named,
   type PodLike,
   plural,
   quoted,
   sorted,
   type Violation,
-  whoIs,
 } from './wording.ts'
 
 export type Check = (pod: PodLike) => Violation | undefined
@@ -30,8 +30,8 @@ const isForbiddenAnnotation = ([name, value]: readonly [string, string]): boolea
 
 export const appArmorProfile: Check = (pod) => {
   const values: string[] = []
-  const who = whoIs(
-    culprits(pod, ({ appArmorProfile: { type = '' } = {} }) => {
+  const offenders = formatOffenders(
+    findOffenders(pod, ({ appArmorProfile: { type = '' } = {} }) => {
       if (PROFILES.includes(type)) return false
       values.push(type)
       return true
@@ -39,7 +39,7 @@ export const appArmorProfile: Check = (pod) => {
   )
   const annotations = Object.entries(pod.metadata?.annotations ?? {}).filter(isForbiddenAnnotation)
   const annotated = annotations.length > 0 ? [plural('annotation', annotations)] : []
-  const setters = [who, ...annotated].filter(Boolean).join(' and ')
+  const setters = [offenders, ...annotated].filter(Boolean).join(' and ')
   if (!setters) return undefined
   const all = sorted([...values, ...annotations.map(([name, value]) => `${name}="${value}"`)])
   const reason = plural('forbidden AppArmor profile', all)
@@ -52,19 +52,19 @@ const DEFAULT_CAPABILITIES =
   )
 
 /** Describes the containers that add forbidden capabilities. */
-export function addedBeyond(pod: PodLike, allowed: readonly string[]): string {
+export function describeForbiddenCapabilities(pod: PodLike, allowed: readonly string[]): string {
   const added: string[] = []
-  const who = containersWhere(pod, ({ capabilities }) => {
-    const beyond = (capabilities?.add ?? []).filter((one) => !allowed.includes(one))
+  const offenders = containersWhere(pod, ({ capabilities }) => {
+    const beyond = (capabilities?.add ?? []).filter((item) => !allowed.includes(item))
     added.push(...beyond)
     return beyond.length > 0
   })
-  if (who.length === 0) return ''
-  return `${named('container', who)} must not include ${quoted(sorted(added))} in securityContext.capabilities.add`
+  if (offenders.length === 0) return ''
+  return `${named('container', offenders)} must not include ${quoted(sorted(added))} in securityContext.capabilities.add`
 }
 
 export const defaultCapabilities: Check = (pod) =>
-  violation('non-default capabilities', addedBeyond(pod, DEFAULT_CAPABILITIES))
+  violation('non-default capabilities', describeForbiddenCapabilities(pod, DEFAULT_CAPABILITIES))
 
 const HOST_NAMESPACES = ['hostNetwork', 'hostPID', 'hostIPC'] as const
 
@@ -79,8 +79,13 @@ export const hostPathVolumes: Check = ({ spec }) => {
 }
 
 /** Formats a detail such as `container "c" uses hostPort 80`. */
-function uses(pod: PodLike, thing: string, usedBy: (one: Container) => readonly string[], quote = quoted): string {
-  const found = containersOf(pod).filter((one) => usedBy(one).length > 0)
+function describeUse(
+  pod: PodLike,
+  thing: string,
+  usedBy: (item: Container) => readonly string[],
+  quote = quoted,
+): string {
+  const found = containersOf(pod).filter((item) => usedBy(item).length > 0)
   if (found.length === 0) return ''
   const all = sorted(found.flatMap(usedBy))
   const names = found.map(({ name }) => name)
@@ -92,7 +97,7 @@ const plain = (texts: readonly string[]): string => texts.join(', ')
 export const hostPorts: Check = (pod) =>
   violation(
     'hostPort',
-    uses(
+    describeUse(
       pod,
       'hostPort',
       ({ ports = [] }) => ports.flatMap(({ hostPort }) => (hostPort ? [`${hostPort}`] : [])),
@@ -101,18 +106,18 @@ export const hostPorts: Check = (pod) =>
   )
 
 /** The hosts that a container's probes and lifecycle hooks make the kubelet connect to. */
-function knockedAt({ livenessProbe, readinessProbe, startupProbe, lifecycle }: Container): readonly string[] {
+function probeHostsOf({ livenessProbe, readinessProbe, startupProbe, lifecycle }: Container): readonly string[] {
   const handlers = [livenessProbe, readinessProbe, startupProbe, lifecycle?.postStart, lifecycle?.preStop]
   return handlers
-    .flatMap((one) => [one?.httpGet?.host, one?.tcpSocket?.host])
+    .flatMap((item) => [item?.httpGet?.host, item?.tcpSocket?.host])
     .filter((host) => host !== undefined && host !== '') as string[]
 }
 
 export const hostProbes: Check = (pod) =>
-  violation('probe or lifecycle host', uses(pod, 'probe or lifecycle host', knockedAt))
+  violation('probe or lifecycle host', describeUse(pod, 'probe or lifecycle host', probeHostsOf))
 
-const containersMustNotSet = (who: readonly string[], what: string): string =>
-  who.length === 0 ? '' : `${named('container', who)} must not set securityContext.${what}`
+const containersMustNotSet = (offenders: readonly string[], what: string): string =>
+  offenders.length === 0 ? '' : `${named('container', offenders)} must not set securityContext.${what}`
 
 export const privileged: Check = (pod) =>
   violation(
@@ -124,18 +129,18 @@ export const privileged: Check = (pod) =>
   )
 
 export const procMount: Check = (pod) => {
-  const isOpen = ({ procMount: mount = 'Default' }: { readonly procMount?: string }) => mount !== 'Default'
+  const isUnmasked = ({ procMount: mount = 'Default' }: { readonly procMount?: string }) => mount !== 'Default'
   const values = containersOf(pod).flatMap(({ securityContext = {} }) =>
-    isOpen(securityContext) ? [securityContext.procMount!] : [],
+    isUnmasked(securityContext) ? [securityContext.procMount!] : [],
   )
   return violation(
     'procMount',
-    containersMustNotSet(containersWhere(pod, isOpen), `procMount to ${quoted(sorted(values))}`),
+    containersMustNotSet(containersWhere(pod, isUnmasked), `procMount to ${quoted(sorted(values))}`),
   )
 }
 
 /** Skips a check for Pods in a user namespace, whose root is unprivileged on the node. */
-export const unlessOwnUsers =
+export const unlessUserNamespace =
   (check: Check): Check =>
   (pod) =>
     pod.spec?.hostUsers === false ? undefined : check(pod)
@@ -145,35 +150,38 @@ export const seLinuxOptions =
   (pod) => {
     const bad: string[] = []
     const more = new Set<string>()
-    const who = culprits(pod, ({ seLinuxOptions: { type = '', user, role } = {} }) => {
+    const offenders = findOffenders(pod, ({ seLinuxOptions: { type = '', user, role } = {} }) => {
       const wrongType = type !== '' && !types.includes(type)
       if (wrongType) bad.push(type)
       if (user) more.add('user')
       if (role) more.add('role')
       return wrongType || Boolean(user) || Boolean(role)
     })
-    if (!whoIs(who)) return undefined
-    const said = [
+    if (!formatOffenders(offenders)) return undefined
+    const details = [
       ...(bad.length > 0 ? [named('type', sorted(bad))] : []),
       ...['user', 'role'].filter((field) => more.has(field)).map((field) => `${field} may not be set`),
     ]
-    return violation('seLinuxOptions', `${whoIs(who)} set forbidden securityContext.seLinuxOptions: ${said.join('; ')}`)
+    return violation(
+      'seLinuxOptions',
+      `${formatOffenders(offenders)} set forbidden securityContext.seLinuxOptions: ${details.join('; ')}`,
+    )
   }
 
 /** Rejects explicitly unconfined seccomp profiles. */
 export const unconfined: Check = (pod) => {
   const values: string[] = []
-  const who = whoIs(
-    culprits(pod, ({ seccompProfile: { type } = {} }) => {
+  const offenders = formatOffenders(
+    findOffenders(pod, ({ seccompProfile: { type } = {} }) => {
       if (type === undefined || PROFILES.includes(type)) return false
       values.push(type)
       return true
     }),
   )
-  if (!who) return undefined
+  if (!offenders) return undefined
   return violation(
     'seccompProfile',
-    `${who} must not set securityContext.seccompProfile.type to ${quoted(sorted(values))}`,
+    `${offenders} must not set securityContext.seccompProfile.type to ${quoted(sorted(values))}`,
   )
 }
 
@@ -185,6 +193,9 @@ export const sysctls =
   }
 
 export const hostProcess: Check = (pod) => {
-  const who = whoIs(culprits(pod, ({ windowsOptions }) => windowsOptions?.hostProcess === true))
-  return violation('hostProcess', who && `${who} must not set securityContext.windowsOptions.hostProcess=true`)
+  const offenders = formatOffenders(findOffenders(pod, ({ windowsOptions }) => windowsOptions?.hostProcess === true))
+  return violation(
+    'hostProcess',
+    offenders && `${offenders} must not set securityContext.windowsOptions.hostProcess=true`,
+  )
 }

@@ -9,7 +9,7 @@ import type { Labels } from '../../../api/selector.ts'
 import type { Namespace, Pod } from '../../../api/types.generated.ts'
 import { getObject, listObjects } from '../../../etcd/store.ts'
 import { withAppArmor } from '../../../kinds/core/pod/app-armor.ts'
-import { type Exchange, type Stage, warned } from '../../exchange.ts'
+import { type RequestContext, type Stage, withWarnings } from '../../exchange.ts'
 import { forbidden } from '../../refusals.ts'
 import { type Policy, violationsOf } from './standards.ts'
 import type { PodLike, Violation } from './wording.ts'
@@ -26,34 +26,34 @@ function policyOf(labels: Labels, mode: Mode): Policy {
 
 const nameOf = ({ level, version }: Policy): string => `"${level}:${version}"`
 
-const atLength = (violations: readonly Violation[]): string =>
+const formatViolations = (violations: readonly Violation[]): string =>
   violations.map(({ reason, detail }) => `${reason} (${detail})`).join(', ')
 
-const labelsAround = ({ store, object }: Exchange): Labels =>
+const namespaceLabelsOf = ({ store, object }: RequestContext): Labels =>
   getObject(store, 'namespaces', object!.metadata.namespace ?? '')?.metadata.labels ?? {}
 
-function warnedOf(exchange: Exchange, labels: Labels, pod: PodLike): Exchange {
+function addWarnings(ctx: RequestContext, labels: Labels, pod: PodLike): RequestContext {
   const policy = policyOf(labels, 'warn')
   const violations = violationsOf(policy, pod)
-  if (violations.length === 0) return exchange
-  return warned(exchange, [`would violate PodSecurity ${nameOf(policy)}: ${atLength(violations)}`])
+  if (violations.length === 0) return ctx
+  return withWarnings(ctx, [`would violate PodSecurity ${nameOf(policy)}: ${formatViolations(violations)}`])
 }
 
 /** An update is checked only if it adds ephemeral containers. */
-const isOfConcern = ({ old, object }: Exchange): boolean => {
+const needsEvaluation = ({ old, object }: RequestContext): boolean => {
   const count = (pod: Pod): number => pod.spec?.ephemeralContainers?.length ?? 0
   return !old || count(old as Pod) !== count(object as Pod)
 }
 
-const securePod: Stage = (exchange) => {
-  if (!isOfConcern(exchange)) return exchange
-  const pod = withAppArmor(exchange.object as Pod)
-  const labels = labelsAround(exchange)
+const validatePod: Stage = (ctx) => {
+  if (!needsEvaluation(ctx)) return ctx
+  const pod = withAppArmor(ctx.object as Pod)
+  const labels = namespaceLabelsOf(ctx)
   const policy = policyOf(labels, 'enforce')
   const violations = violationsOf(policy, pod)
-  if (violations.length === 0) return warnedOf(exchange, labels, pod)
-  const why = `violates PodSecurity ${nameOf(policy)}: ${atLength(violations)}`
-  return forbidden(exchange.resource, pod.metadata.name, why)
+  if (violations.length === 0) return addWarnings(ctx, labels, pod)
+  const message = `violates PodSecurity ${nameOf(policy)}: ${formatViolations(violations)}`
+  return forbidden(ctx.resource, pod.metadata.name, message)
 }
 
 interface Templated {
@@ -64,10 +64,10 @@ interface Templated {
   }
 }
 
-const secureTemplate: Stage = (exchange) => {
-  const { template, spec } = exchange.object as Templated
+const validatePodController: Stage = (ctx) => {
+  const { template, spec } = ctx.object as Templated
   const pod = template ?? spec?.template ?? spec?.jobTemplate?.spec?.template
-  return pod ? warnedOf(exchange, labelsAround(exchange), pod) : exchange
+  return pod ? addWarnings(ctx, namespaceLabelsOf(ctx), pod) : ctx
 }
 
 const LEVELS = ['privileged', 'baseline', 'restricted']
@@ -81,38 +81,37 @@ const andOthers = (count: number): string =>
   count === 0 ? '' : ` (and ${count} other ${count === 1 ? 'pod' : 'pods'})`
 
 /** Groups Pods that have the same violations into one warning. */
-function complaints(policy: Policy, pods: readonly Pod[]): readonly string[] {
+function warningsForPods(policy: Policy, pods: readonly Pod[]): readonly string[] {
   const byReason = new Map<string, string[]>()
   for (const pod of pods) {
     const reasons = violationsOf(policy, pod).map(({ reason }) => reason)
-    const said = reasons.join(', ')
-    if (said) byReason.set(said, [...(byReason.get(said) ?? []), pod.metadata.name])
+    const summary = reasons.join(', ')
+    if (summary) byReason.set(summary, [...(byReason.get(summary) ?? []), pod.metadata.name])
   }
-  return [...byReason].map(([said, names]) => `${names.sort()[0]}${andOthers(names.length - 1)}: ${said}`).sort()
+  return [...byReason].map(([summary, names]) => `${names.sort()[0]}${andOthers(names.length - 1)}: ${summary}`).sort()
 }
 
-const secureNamespace: Stage = (exchange) => {
-  const { name, labels = {} } = (exchange.object as Namespace).metadata
+const validateNamespace: Stage = (ctx) => {
+  const { name, labels = {} } = (ctx.object as Namespace).metadata
   const policy = policyOf(labels, 'enforce')
-  if (!isStricter(policy, policyOf(exchange.old?.metadata.labels ?? {}, 'enforce'))) return exchange
-  const said = complaints(policy, listObjects(exchange.store, 'pods', name) as readonly Pod[])
-  if (said.length === 0) return exchange
+  if (!isStricter(policy, policyOf(ctx.old?.metadata.labels ?? {}, 'enforce'))) return ctx
+  const summary = warningsForPods(policy, listObjects(ctx.store, 'pods', name) as readonly Pod[])
+  if (summary.length === 0) return ctx
   const head = `existing pods in namespace "${name}" violate the new PodSecurity enforce level ${nameOf(policy)}`
-  return warned(exchange, [head, ...said])
+  return withWarnings(ctx, [head, ...summary])
 }
 
 const BY_RESOURCE: Readonly<Record<string, Stage>> = {
-  pods: securePod,
-  namespaces: secureNamespace,
-  podtemplates: secureTemplate,
-  replicationcontrollers: secureTemplate,
-  'replicasets.apps': secureTemplate,
-  'deployments.apps': secureTemplate,
-  'statefulsets.apps': secureTemplate,
-  'daemonsets.apps': secureTemplate,
-  'jobs.batch': secureTemplate,
-  'cronjobs.batch': secureTemplate,
+  pods: validatePod,
+  namespaces: validateNamespace,
+  podtemplates: validatePodController,
+  replicationcontrollers: validatePodController,
+  'replicasets.apps': validatePodController,
+  'deployments.apps': validatePodController,
+  'statefulsets.apps': validatePodController,
+  'daemonsets.apps': validatePodController,
+  'jobs.batch': validatePodController,
+  'cronjobs.batch': validatePodController,
 }
 
-export const secure: Stage = (exchange, server, at) =>
-  BY_RESOURCE[exchange.resource.name]?.(exchange, server, at) ?? exchange
+export const validatePodSecurity: Stage = (ctx, server, at) => BY_RESOURCE[ctx.resource.name]?.(ctx, server, at) ?? ctx

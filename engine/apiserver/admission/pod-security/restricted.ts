@@ -3,8 +3,8 @@
  *
  * Upstream: staging/src/k8s.io/pod-security-admission/policy
  */
-import { addedBeyond, type Check, unconfined } from './baseline.ts'
-import { containersWhere, culprits, named, plural, quoted, sorted, whoIs } from './wording.ts'
+import { type Check, describeForbiddenCapabilities, unconfined } from './baseline.ts'
+import { containersWhere, findOffenders, formatOffenders, named, plural, quoted, sorted } from './wording.ts'
 
 /** Skips a Linux-only check for Windows Pods. */
 export const onLinux =
@@ -13,17 +13,17 @@ export const onLinux =
     pod.spec?.os?.name === 'windows' ? undefined : check(pod)
 
 export const noEscalation: Check = (pod) => {
-  const who = containersWhere(pod, ({ allowPrivilegeEscalation }) => allowPrivilegeEscalation !== false)
-  if (who.length === 0) return undefined
-  const detail = `${named('container', who)} must set securityContext.allowPrivilegeEscalation=false`
+  const offenders = containersWhere(pod, ({ allowPrivilegeEscalation }) => allowPrivilegeEscalation !== false)
+  if (offenders.length === 0) return undefined
+  const detail = `${named('container', offenders)} must set securityContext.allowPrivilegeEscalation=false`
   return { reason: 'allowPrivilegeEscalation != false', detail }
 }
 
-export const fewCapabilities: Check = (pod) => {
+export const restrictedCapabilities: Check = (pod) => {
   const keeping = containersWhere(pod, ({ capabilities }) => !capabilities?.drop?.includes('ALL'))
   const details = [
     keeping.length > 0 ? `${named('container', keeping)} must set securityContext.capabilities.drop=["ALL"]` : '',
-    addedBeyond(pod, ['NET_BIND_SERVICE']),
+    describeForbiddenCapabilities(pod, ['NET_BIND_SERVICE']),
   ].filter(Boolean)
   return details.length > 0 ? { reason: 'unrestricted capabilities', detail: details.join('; ') } : undefined
 }
@@ -57,30 +57,32 @@ export const restrictedVolumes: Check = ({ spec }) => {
 }
 
 /** Describes the containers that leave a required field unset when the Pod does too. */
-const silent = (isOpen: boolean, containers: readonly string[], must: string): string =>
-  isOpen && containers.length > 0 ? `pod or ${named('container', containers)} must set securityContext.${must}` : ''
+const describeUnset = (isUnsetOnPod: boolean, containers: readonly string[], must: string): string =>
+  isUnsetOnPod && containers.length > 0
+    ? `pod or ${named('container', containers)} must set securityContext.${must}`
+    : ''
 
 export const nonRoot: Check = (pod) => {
   const reason = 'runAsNonRoot != true'
-  const who = whoIs(culprits(pod, ({ runAsNonRoot }) => runAsNonRoot === false))
-  if (who) return { reason, detail: `${who} must not set securityContext.runAsNonRoot=false` }
-  const open = containersWhere(pod, ({ runAsNonRoot }) => runAsNonRoot === undefined)
-  const detail = silent(!pod.spec?.securityContext?.runAsNonRoot, open, 'runAsNonRoot=true')
+  const offenders = formatOffenders(findOffenders(pod, ({ runAsNonRoot }) => runAsNonRoot === false))
+  if (offenders) return { reason, detail: `${offenders} must not set securityContext.runAsNonRoot=false` }
+  const unset = containersWhere(pod, ({ runAsNonRoot }) => runAsNonRoot === undefined)
+  const detail = describeUnset(!pod.spec?.securityContext?.runAsNonRoot, unset, 'runAsNonRoot=true')
   return detail ? { reason, detail } : undefined
 }
 
 export const notUserZero: Check = (pod) => {
-  const who = whoIs(culprits(pod, ({ runAsUser }) => runAsUser === 0))
-  return who ? { reason: 'runAsUser=0', detail: `${who} must not set runAsUser=0` } : undefined
+  const offenders = formatOffenders(findOffenders(pod, ({ runAsUser }) => runAsUser === 0))
+  return offenders ? { reason: 'runAsUser=0', detail: `${offenders} must not set runAsUser=0` } : undefined
 }
 
 export const seccomp: Check = (pod) => {
-  const refused = unconfined(pod)
-  if (refused) return refused
-  const open = containersWhere(pod, ({ seccompProfile }) => !seccompProfile?.type)
-  const detail = silent(
+  const violation = unconfined(pod)
+  if (violation) return violation
+  const unset = containersWhere(pod, ({ seccompProfile }) => !seccompProfile?.type)
+  const detail = describeUnset(
     !pod.spec?.securityContext?.seccompProfile?.type,
-    open,
+    unset,
     'seccompProfile.type to "RuntimeDefault" or "Localhost"',
   )
   return detail ? { reason: 'seccompProfile', detail } : undefined

@@ -18,14 +18,14 @@ import {
   seLinuxOptions,
   sysctls,
   unconfined,
-  unlessOwnUsers,
+  unlessUserNamespace,
 } from './baseline.ts'
 import {
-  fewCapabilities,
   noEscalation,
   nonRoot,
   notUserZero,
   onLinux,
+  restrictedCapabilities,
   restrictedVolumes,
   seccomp,
 } from './restricted.ts'
@@ -38,7 +38,7 @@ export interface Policy {
 }
 
 /** The versions of a check, by the minor version that introduced them. */
-interface Matter {
+interface VersionedCheck {
   /** The baseline check that this one overrides. */
   readonly instead?: string
   readonly since: Readonly<Record<number, Check>>
@@ -64,7 +64,7 @@ const SYSCTLS_32 = [...SYSCTLS_29, 'net.ipv4.tcp_rmem', 'net.ipv4.tcp_wmem']
 const CONTAINER_TYPES = ['container_t', 'container_init_t', 'container_kvm_t']
 
 /** In reporting order. */
-const BASELINE: Readonly<Record<string, Matter>> = {
+const BASELINE: Readonly<Record<string, VersionedCheck>> = {
   appArmorProfile: { since: { 0: appArmorProfile } },
   capabilities: { since: { 0: defaultCapabilities } },
   hostNamespaces: { since: { 0: hostNamespaces } },
@@ -72,7 +72,7 @@ const BASELINE: Readonly<Record<string, Matter>> = {
   hostPorts: { since: { 0: hostPorts } },
   hostProbes: { since: { 34: hostProbes } },
   privileged: { since: { 0: privileged } },
-  procMount: { since: { 0: procMount, 35: unlessOwnUsers(procMount) } },
+  procMount: { since: { 0: procMount, 35: unlessUserNamespace(procMount) } },
   seLinuxOptions: {
     since: { 0: seLinuxOptions(...CONTAINER_TYPES), 31: seLinuxOptions(...CONTAINER_TYPES, 'container_engine_t') },
   },
@@ -83,19 +83,19 @@ const BASELINE: Readonly<Record<string, Matter>> = {
   hostProcess: { since: { 0: hostProcess } },
 }
 
-const RESTRICTED: Readonly<Record<string, Matter>> = {
+const RESTRICTED: Readonly<Record<string, VersionedCheck>> = {
   escalation: { since: { 8: noEscalation, 25: onLinux(noEscalation) } },
-  capabilities: { instead: 'capabilities', since: { 22: fewCapabilities, 25: onLinux(fewCapabilities) } },
+  capabilities: { instead: 'capabilities', since: { 22: restrictedCapabilities, 25: onLinux(restrictedCapabilities) } },
   procMount: { instead: 'procMount', since: { 35: procMount } },
   volumes: { instead: 'hostPathVolumes', since: { 0: restrictedVolumes } },
-  nonRoot: { since: { 0: nonRoot, 35: unlessOwnUsers(nonRoot) } },
-  userZero: { since: { 23: notUserZero, 35: unlessOwnUsers(notUserZero) } },
+  nonRoot: { since: { 0: nonRoot, 35: unlessUserNamespace(nonRoot) } },
+  userZero: { since: { 23: notUserZero, 35: unlessUserNamespace(notUserZero) } },
   seccompProfile: { instead: 'seccompProfile', since: { 19: seccomp, 25: onLinux(seccomp) } },
 }
 
 const minorOf = (version: string): number => (version === 'latest' ? 1000 : Number(version.slice('v1.'.length)))
 
-function checkOf({ since }: Matter, minor: number): Check | undefined {
+function checkOf({ since }: VersionedCheck, minor: number): Check | undefined {
   const newest = Math.max(
     ...Object.keys(since)
       .map(Number)
@@ -107,10 +107,11 @@ function checkOf({ since }: Matter, minor: number): Check | undefined {
 function checksOf({ level, version }: Policy): readonly Check[] {
   if (level === 'privileged') return []
   const minor = minorOf(version)
-  const more = level === 'restricted' ? Object.values(RESTRICTED).filter((matter) => checkOf(matter, minor)) : []
-  const settled = new Set(more.map(({ instead }) => instead))
-  const basic = Object.entries(BASELINE).flatMap(([name, matter]) => (settled.has(name) ? [] : [matter]))
-  return [...basic, ...more].flatMap((matter) => checkOf(matter, minor) ?? [])
+  const restricted =
+    level === 'restricted' ? Object.values(RESTRICTED).filter((versioned) => checkOf(versioned, minor)) : []
+  const overridden = new Set(restricted.map(({ instead }) => instead))
+  const baseline = Object.entries(BASELINE).flatMap(([name, versioned]) => (overridden.has(name) ? [] : [versioned]))
+  return [...baseline, ...restricted].flatMap((versioned) => checkOf(versioned, minor) ?? [])
 }
 
 export const violationsOf = (policy: Policy, pod: PodLike): readonly Violation[] =>

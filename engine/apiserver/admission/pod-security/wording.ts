@@ -26,21 +26,21 @@ export const plural = (word: string, list: readonly unknown[]): string => (list.
 export const named = (word: string, names: readonly string[]): string => `${plural(word, names)} ${quoted(names)}`
 
 /** Whether the Pod's security context matches, and the containers whose context does. */
-export interface Culprits {
+export interface Offenders {
   readonly pod: boolean
   readonly containers: readonly string[]
 }
 
-export const containersWhere = (pod: PodLike, holds: (context: SecurityContext) => boolean): readonly string[] =>
+export const containersWhere = (pod: PodLike, predicate: (context: SecurityContext) => boolean): readonly string[] =>
   containersOf(pod)
-    .filter(({ securityContext = {} }) => holds(securityContext))
+    .filter(({ securityContext = {} }) => predicate(securityContext))
     .map(({ name }) => name)
 
-export const culprits = (pod: PodLike, holds: (context: SecurityContext) => boolean): Culprits => ({
-  pod: holds((pod.spec?.securityContext ?? {}) as SecurityContext),
-  containers: containersWhere(pod, holds),
+export const findOffenders = (pod: PodLike, predicate: (context: SecurityContext) => boolean): Offenders => ({
+  pod: predicate((pod.spec?.securityContext ?? {}) as SecurityContext),
+  containers: containersWhere(pod, predicate),
 })
 
 /** `pod and container "c"`, or an empty string if there are no offenders. */
-export const whoIs = ({ pod, containers }: Culprits): string =>
+export const formatOffenders = ({ pod, containers }: Offenders): string =>
   [...(pod ? ['pod'] : []), ...(containers.length > 0 ? [named('container', containers)] : [])].join(' and ')

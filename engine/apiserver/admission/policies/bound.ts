@@ -4,31 +4,34 @@
  * Upstream: staging/src/k8s.io/apiserver/pkg/admission/plugin/policy/generic
  * Left out: the informer delay. A policy takes effect as soon as it is written.
  */
-import { type PolicySpec, readPolicy } from '../../../api/expressions/policy.ts'
+import { compilePolicy, type PolicySpec } from '../../../api/expressions/policy.ts'
 import type { KubeObject, ResourceName } from '../../../api/object.ts'
 import type { ServedKind } from '../../../api/schema.ts'
 import type { ValidatingAdmissionPolicyBindingSpec } from '../../../api/types.generated.ts'
 import { listObjects } from '../../../etcd/store.ts'
 import type { Value } from '../../../lang/cel/values.ts'
-import { remembered } from '../../../std/remembered.ts'
-import { type Names, namesFor, withVariables } from './asked.ts'
-import { matchedVersion, matchingOf } from './match.ts'
-import { isProblem, parametersFor } from './parameters.ts'
-import type { Told } from './told.ts'
+import { memoize } from '../../../std/remembered.ts'
+import { type Activation, activationFor, withVariables } from './asked.ts'
+import { matchCriteriaOf, matchedVersion } from './match.ts'
+import { collectParams, isParamsError } from './parameters.ts'
+import type { AdmissionAttributes } from './told.ts'
 
 export type Policy = KubeObject & { readonly spec: PolicySpec }
 export type Binding = KubeObject & { readonly spec: ValidatingAdmissionPolicyBindingSpec }
 
-export interface Bound {
+export interface BoundPolicy {
   readonly policy: Policy
   readonly binding: Binding
 }
 
-export const readingOf = remembered(({ spec }: Policy) => readPolicy(spec))
+export const compiledPolicyOf = memoize(({ spec }: Policy) => compilePolicy(spec))
 
 const GROUP = 'admissionregistration.k8s.io'
 
-export function boundPolicies({ exchange }: Told, which: 'validating' | 'mutating'): readonly Bound[] {
+export function boundPolicies(
+  { exchange }: AdmissionAttributes,
+  which: 'validating' | 'mutating',
+): readonly BoundPolicy[] {
   const all = (what: string): readonly KubeObject[] =>
     listObjects(exchange.store, `${which}admission${what}.${GROUP}` as ResourceName)
   const bindings = all('policybindings') as readonly Binding[]
@@ -38,45 +41,49 @@ export function boundPolicies({ exchange }: Told, which: 'validating' | 'mutatin
 }
 
 /** The API version in which the request matches both the policy and the binding, if it does. */
-function versionFor({ policy, binding }: Bound, told: Told): ServedKind | undefined {
+function versionFor({ policy, binding }: BoundPolicy, attrs: AdmissionAttributes): ServedKind | undefined {
   const { matchConstraints = {} } = policy.spec
   const { matchResources } = binding.spec
-  const version = matchedVersion(matchingOf(matchConstraints), told)
-  return version && (!matchResources || matchedVersion(matchingOf(matchResources), told)) ? version : undefined
+  const version = matchedVersion(matchCriteriaOf(matchConstraints), attrs)
+  return version && (!matchResources || matchedVersion(matchCriteriaOf(matchResources), attrs)) ? version : undefined
 }
 
 /** One evaluation of a bound policy. There is one per parameter object. */
-export interface Asking extends Bound {
+export interface PolicyInvocation extends BoundPolicy {
   readonly version: ServedKind
-  readonly names: Names
+  readonly names: Activation
   readonly params: Value | undefined
 }
 
-export interface Misconfigured extends Bound {
+export interface Misconfigured extends BoundPolicy {
   /** `failed to configure binding: no params found …` */
   readonly problem: string
   readonly isOfPolicy: boolean
 }
 
-export const isMisconfigured = (asking: Asking | Misconfigured): asking is Misconfigured => 'problem' in asking
+export const isMisconfigured = (invocation: PolicyInvocation | Misconfigured): invocation is Misconfigured =>
+  'problem' in invocation
 
-export function askingsFor(bound: Bound, told: Told): readonly (Asking | Misconfigured)[] {
-  const version = versionFor(bound, told)
+export function invocationsFor(
+  bound: BoundPolicy,
+  attrs: AdmissionAttributes,
+): readonly (PolicyInvocation | Misconfigured)[] {
+  const version = versionFor(bound, attrs)
   if (!version) return []
   const { policy, binding } = bound
-  const found = parametersFor(told, policy.spec.paramKind, binding.spec.paramRef)
-  if (isProblem(found)) {
+  const found = collectParams(attrs, policy.spec.paramKind, binding.spec.paramRef)
+  if (isParamsError(found)) {
     const isOfPolicy = found.isOfPolicy === true
     const problem = `failed to configure ${isOfPolicy ? 'policy' : 'binding'}: ${found.problem}`
     return [{ ...bound, problem, isOfPolicy }]
   }
-  const names = namesFor(told, version)
+  const names = activationFor(attrs, version)
   return found.map((params) => ({
     ...bound,
     version,
     params,
-    names: withVariables(names, readingOf(policy).variables, params),
+    names: withVariables(names, compiledPolicyOf(policy).variables, params),
   }))
 }
 
-export const isStrict = ({ spec }: Policy): boolean => spec.failurePolicy !== 'Ignore'
+export const failsClosed = ({ spec }: Policy): boolean => spec.failurePolicy !== 'Ignore'

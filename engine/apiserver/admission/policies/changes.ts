@@ -4,38 +4,42 @@
  * Upstream: staging/src/k8s.io/apiserver/pkg/admission/plugin/webhook/mutating/dispatcher.go
  */
 import type { FieldValidation } from '../../../api/decode.ts'
-import { readAs } from '../../../api/decode-body.ts'
+import { decodeAs } from '../../../api/decode-body.ts'
 import { equalJson } from '../../../api/equal.ts'
 import { jsonPatch, type Operation } from '../../../api/json-patch.ts'
 import type { Draft, KubeObject } from '../../../api/object.ts'
 import type { Status } from '../../../api/status.ts'
-import type { Exchange } from '../../exchange.ts'
+import type { RequestContext } from '../../exchange.ts'
 import { internalError } from '../../refusals.ts'
-import type { Told } from './told.ts'
+import type { AdmissionAttributes } from './told.ts'
 
 /** Replaces the object and marks the request as untrusted. Returns the same context if nothing changed. */
-export function changedTo({ exchange, object }: Told, draft: Draft, mode: FieldValidation): Exchange | Status {
+export function withMutatedObject(
+  { exchange, object }: AdmissionAttributes,
+  draft: Draft,
+  mode: FieldValidation,
+): RequestContext | Status {
   if (equalJson(object, draft)) return exchange
   const { resource, served, request } = exchange
-  const { object: read, error } = readAs(served, draft, mode)
+  const { object: read, error } = decodeAs(served, draft, mode)
   if (error !== undefined) return internalError(error)
   const { managedFields } = exchange.object!.metadata
   const decoded = { ...read, metadata: { ...(read.metadata as object), managedFields } } as KubeObject
-  const { trusted: _, ...asked } = request
-  return { ...exchange, request: asked, object: resource.strategy.defaults?.(decoded as never) ?? decoded }
+  const { trusted: _, ...untrusted } = request
+  return { ...exchange, request: untrusted, object: resource.strategy.defaults?.(decoded as never) ?? decoded }
 }
 
 const OPERATIONS = ['add', 'copy', 'move', 'remove', 'replace', 'test']
 
-const lastPart = (path: string): string => path.slice(path.lastIndexOf('/') + 1)
+const lastSegment = (path: string): string => path.slice(path.lastIndexOf('/') + 1)
 
 /** The error message of upstream's JSON patch library. */
-function whyNot({ op = '', path = '', from = '' }: Operation): string {
-  const missing = (what: string) => `Unable to remove nonexistent key: ${lastPart(what)}: missing value`
+function patchErrorOf({ op = '', path = '', from = '' }: Operation): string {
+  const missing = (what: string) => `Unable to remove nonexistent key: ${lastSegment(what)}: missing value`
   if (op === 'remove') return `error in remove for path: '${path}': ${missing(path)}`
-  if (op === 'move') return `error in move for path: '${lastPart(from)}': ${missing(from)}`
-  if (op === 'add' && /^\d+$/.test(lastPart(path)))
-    return `error in add for path: '${path}': Unable to access invalid index: ${lastPart(path)}: invalid index referenced`
+  if (op === 'move') return `error in move for path: '${lastSegment(from)}': ${missing(from)}`
+  if (op === 'add' && /^\d+$/.test(lastSegment(path)))
+    return `error in add for path: '${path}': Unable to access invalid index: ${lastSegment(path)}: invalid index referenced`
   if (op === 'replace') return `replace operation does not apply: doc is missing path: ${path}: missing value`
   if (op === 'test') return `testing value ${path} failed: test failed`
   if (op === 'add') return `add operation does not apply: doc is missing path: "${path}": missing value`
@@ -43,12 +47,12 @@ function whyNot({ op = '', path = '', from = '' }: Operation): string {
 }
 
 /** Returns the patched object or an error message. */
-export function patchedBy(object: Draft, operations: readonly Operation[]): Draft | string {
+export function applyAdmissionPatch(object: Draft, operations: readonly Operation[]): Draft | string {
   let patched: unknown = object
   for (const operation of operations) {
     if (!OPERATIONS.includes(operation.op ?? '')) return `Unexpected kind: ${operation.op}`
     patched = jsonPatch(patched, [operation])
-    if (patched === undefined) return whyNot(operation)
+    if (patched === undefined) return patchErrorOf(operation)
   }
   return patched as Draft
 }

@@ -5,7 +5,7 @@
  * Upstream: staging/src/k8s.io/apiextensions-apiserver/pkg/apiserver/conversion
  * Left out: conversion for watches and built-in controllers; v1beta1 ConversionReview.
  */
-import { type Convert, lending } from '../../../api/custom/elsewhere.ts'
+import { type Convert, withConverter } from '../../../api/custom/elsewhere.ts'
 import type { JsonMap } from '../../../api/custom/inside.ts'
 import type { KubeObject } from '../../../api/object.ts'
 import { failure } from '../../../api/status.ts'
@@ -13,31 +13,31 @@ import type { CustomResourceDefinition } from '../../../api/types.generated.ts'
 import { getObject, type Store } from '../../../etcd/store.ts'
 import { randomUid } from '../../../std/draw.ts'
 import type { Request, Response } from '../../request.ts'
-import { DEFINITIONS } from '../../resources.ts'
-import type { ApiServer, AtServer } from '../../server.ts'
-import { callOf, codeProblem, parsed } from './webhooks.ts'
+import { CRD_RESOURCE } from '../../resources.ts'
+import type { ApiServer, ServerContext } from '../../server.ts'
+import { messageForStatusCode, postToWebhook, tryParseJson } from './webhooks.ts'
 
-const PATIENCE_SECONDS = 30
+const TIMEOUT_SECONDS = 30
 
 const REVIEW = 'apiextensions.k8s.io/v1'
 
 /** Thrown and caught within this file. It fails the request with this message. */
-interface NotConverted {
+interface ConversionError {
   readonly notConverted: string
 }
 
-const notConverted = (object: JsonMap, what: string): NotConverted => {
+const notConverted = (object: JsonMap, what: string): ConversionError => {
   const { apiVersion, kind } = object
   return { notConverted: `conversion webhook for ${apiVersion}, Kind=${kind} ${what}` }
 }
 
-interface Reviewed {
+interface ConversionResponse {
   readonly uid?: string
   readonly convertedObjects?: readonly KubeObject[] | null
   readonly result?: { readonly status?: string; readonly message?: string }
 }
 
-function problemIn(response: Reviewed | undefined, uid: string): string | undefined {
+function validateResponse(response: ConversionResponse | undefined, uid: string): string | undefined {
   if (!response) return 'failed: no response provided'
   if (response.uid !== uid) return `failed: expected response.uid="${uid}", got ${JSON.stringify(response.uid ?? '')}`
   const { status = '', message } = response.result ?? {}
@@ -51,9 +51,10 @@ const IDENTITY = ['name', 'namespace', 'uid'] as const
 const NAMES = { name: 'name', namespace: 'namespace', uid: 'UID' } as const
 
 /** Checks that the result has the requested version and the same identity. */
-function strangeness(before: KubeObject, after: KubeObject, wanted: string): string | undefined {
+function validateConvertedObject(before: KubeObject, after: KubeObject, desiredVersion: string): string | undefined {
   const at = 'returned invalid object at index 0: invalid'
-  if (after.apiVersion !== wanted) return `${at} groupVersion (expected ${wanted}, received ${after.apiVersion})`
+  if (after.apiVersion !== desiredVersion)
+    return `${at} groupVersion (expected ${desiredVersion}, received ${after.apiVersion})`
   if (after.kind !== before.kind) return `${at} kind (expected ${before.kind}, received ${after.kind})`
   const changed = IDENTITY.find((field) => (before.metadata[field] ?? '') !== (after.metadata?.[field] ?? ''))
   if (!changed) return undefined
@@ -62,40 +63,40 @@ function strangeness(before: KubeObject, after: KubeObject, wanted: string): str
 }
 
 /** The webhook may change only labels and annotations in metadata. */
-function withOwnMetadata(before: KubeObject, after: KubeObject): KubeObject {
+function restoreMetadata(before: KubeObject, after: KubeObject): KubeObject {
   const { labels, annotations } = after.metadata
   const { labels: _, annotations: __, ...metadata } = before.metadata
   return { ...after, metadata: { ...metadata, ...(labels && { labels }), ...(annotations && { annotations }) } }
 }
 
-function asking({ spec }: CustomResourceDefinition, store: Store, at: AtServer): Convert {
+function webhookConverter({ spec }: CustomResourceDefinition, store: Store, at: ServerContext): Convert {
   const { clientConfig = {} } = spec.conversion?.webhook ?? {}
   return (object, desiredAPIVersion) => {
     const before = object as unknown as KubeObject
     const uid = randomUid(at.draw, 'conversion', before.metadata.uid ?? '', desiredAPIVersion, store.revision, at.now)
     const request = { uid, desiredAPIVersion, objects: [object] }
     const review = { kind: 'ConversionReview', apiVersion: REVIEW, request }
-    const webhook = { clientConfig, timeoutSeconds: PATIENCE_SECONDS }
-    const answer = callOf(webhook, JSON.stringify(review), store, at)
-    if ('problem' in answer) throw notConverted(object, `failed: ${answer.problem}`)
-    if (answer.code > 299) throw notConverted(object, `failed: ${codeProblem(answer.code)}`)
-    const response = parsed(answer.body)?.response as Reviewed | undefined
-    const problem = problemIn(response, uid)
+    const webhook = { clientConfig, timeoutSeconds: TIMEOUT_SECONDS }
+    const result = postToWebhook(webhook, JSON.stringify(review), store, at)
+    if ('problem' in result) throw notConverted(object, `failed: ${result.problem}`)
+    if (result.code > 299) throw notConverted(object, `failed: ${messageForStatusCode(result.code)}`)
+    const response = tryParseJson(result.body)?.response as ConversionResponse | undefined
+    const problem = validateResponse(response, uid)
     if (problem) throw notConverted(object, problem)
     const after = response!.convertedObjects![0]!
-    const strange = strangeness(before, after, desiredAPIVersion)
-    if (strange) throw notConverted(object, strange)
-    return withOwnMetadata(before, after) as unknown as JsonMap
+    const invalid = validateConvertedObject(before, after, desiredAPIVersion)
+    if (invalid) throw notConverted(object, invalid)
+    return restoreMetadata(before, after) as unknown as JsonMap
   }
 }
 
 /** Caches conversions for the duration of one request. */
-function once(convert: Convert): Convert {
-  const known = new Map<string, JsonMap>()
+function cacheConversions(convert: Convert): Convert {
+  const cache = new Map<string, JsonMap>()
   return (object, apiVersion) => {
-    const place = `${apiVersion} ${JSON.stringify(object)}`
-    const found = known.get(place) ?? convert(object, apiVersion)
-    known.set(place, found)
+    const key = `${apiVersion} ${JSON.stringify(object)}`
+    const found = cache.get(key) ?? convert(object, apiVersion)
+    cache.set(key, found)
     return found
   }
 }
@@ -103,21 +104,26 @@ function once(convert: Convert): Convert {
 type Handled = readonly [ApiServer, Response]
 
 /** Lists are served from the watch cache, which cannot initialise while an object fails to convert. */
-function refused({ verb }: Request, message: string): Response {
+function conversionFailure({ verb }: Request, message: string): Response {
   if (verb !== 'list') return { code: 500, body: failure(500, '', message) }
   const retry = { retryAfterSeconds: 1 }
   return { code: 429, body: failure(429, 'TooManyRequests', 'storage is (re)initializing', retry) }
 }
 
 /** Handles a request with the resource's conversion webhook installed. */
-export function converting(server: ApiServer, request: Request, at: AtServer, handle: () => Handled): Handled {
-  const definition = getObject(server.store, DEFINITIONS, request.resource) as CustomResourceDefinition | undefined
+export function withConversionWebhook(
+  server: ApiServer,
+  request: Request,
+  at: ServerContext,
+  handle: () => Handled,
+): Handled {
+  const definition = getObject(server.store, CRD_RESOURCE, request.resource) as CustomResourceDefinition | undefined
   if (!definition) return handle()
   try {
-    return lending(once(asking(definition, server.store, at)), handle)
+    return withConverter(cacheConversions(webhookConverter(definition, server.store, at)), handle)
   } catch (thrown) {
-    const { notConverted: message } = thrown as Partial<NotConverted>
+    const { notConverted: message } = thrown as Partial<ConversionError>
     if (message === undefined) throw thrown
-    return [server, refused(request, message)]
+    return [server, conversionFailure(request, message)]
   }
 }

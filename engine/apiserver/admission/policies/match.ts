@@ -7,44 +7,51 @@ import type { ServedKind } from '../../../api/schema.ts'
 import { type LabelSelector, type Labels, matchesSelector } from '../../../api/selector.ts'
 import type { MatchResources, RuleWithOperations } from '../../../api/types.generated.ts'
 import { getObject } from '../../../etcd/store.ts'
-import { nameIn, type Told } from './told.ts'
+import { type AdmissionAttributes, requestNameOf } from './told.ts'
 
 type Rule = RuleWithOperations & { readonly resourceNames?: readonly string[] }
 
-export type Matching = Pick<MatchResources, 'matchPolicy' | 'namespaceSelector' | 'objectSelector'> & {
+export type MatchCriteria = Pick<MatchResources, 'matchPolicy' | 'namespaceSelector' | 'objectSelector'> & {
   readonly rules?: readonly Rule[]
   readonly excluded?: readonly Rule[]
 }
 
-const holds = (list: readonly string[] | undefined, value: string): boolean =>
+const includesOrWildcard = (list: readonly string[] | undefined, value: string): boolean =>
   list?.includes('*') === true || list?.includes(value) === true
 
 /** `pods` does not match `pods/status`. Either side of the slash may be a wildcard. */
-function namesResource(patterns: readonly string[] | undefined, resource: string, subresource: string): boolean {
+function matchesResource(patterns: readonly string[] | undefined, resource: string, subresource: string): boolean {
   return (patterns ?? []).some((pattern) => {
-    const [wanted, part = ''] = pattern.split('/')
-    return (wanted === '*' || wanted === resource) && (part === subresource || (part === '*' && subresource !== ''))
+    const [patternResource, patternSubresource = ''] = pattern.split('/')
+    return (
+      (patternResource === '*' || patternResource === resource) &&
+      (patternSubresource === subresource || (patternSubresource === '*' && subresource !== ''))
+    )
   })
 }
 
-function isOfScope(scope: string | undefined, { exchange }: Told): boolean {
+function matchesScope(scope: string | undefined, { exchange }: AdmissionAttributes): boolean {
   if (scope === undefined || scope === '*') return true
   return (scope === 'Namespaced') === exchange.resource.namespaced
 }
 
-const isMeant = (rule: Rule, told: Told, { group, version, plural }: ServedKind): boolean =>
-  holds(rule.operations, told.operation) &&
-  holds(rule.apiGroups, group) &&
-  holds(rule.apiVersions, version) &&
-  namesResource(rule.resources, plural, told.subresource) &&
-  isOfScope(rule.scope, told) &&
-  (!rule.resourceNames?.length || rule.resourceNames.includes(nameIn(told)))
+const matchesRule = (rule: Rule, attrs: AdmissionAttributes, { group, version, plural }: ServedKind): boolean =>
+  includesOrWildcard(rule.operations, attrs.operation) &&
+  includesOrWildcard(rule.apiGroups, group) &&
+  includesOrWildcard(rule.apiVersions, version) &&
+  matchesResource(rule.resources, plural, attrs.subresource) &&
+  matchesScope(rule.scope, attrs) &&
+  (!rule.resourceNames?.length || rule.resourceNames.includes(requestNameOf(attrs)))
 
 /** The version that a rule matches: the requested one, or any served version if matchPolicy is Equivalent. */
-function versionMeant(rules: readonly Rule[], told: Told, matchPolicy = 'Equivalent'): ServedKind | undefined {
-  const { served, resource } = told.exchange
+function findMatchingVersion(
+  rules: readonly Rule[],
+  attrs: AdmissionAttributes,
+  matchPolicy = 'Equivalent',
+): ServedKind | undefined {
+  const { served, resource } = attrs.exchange
   const versions = matchPolicy === 'Exact' ? [served] : [served, ...resource.versions]
-  return versions.find((version) => rules.some((rule) => isMeant(rule, told, version)))
+  return versions.find((version) => rules.some((rule) => matchesRule(rule, attrs, version)))
 }
 
 interface Labelled {
@@ -53,37 +60,46 @@ interface Labelled {
 
 const labelsOf = (object: unknown): Labels | undefined => (object as Labelled | undefined)?.metadata?.labels
 
-const isOpen = (selector: LabelSelector | undefined): boolean =>
+const isEmptySelector = (selector: LabelSelector | undefined): boolean =>
   !selector || (Object.keys(selector.matchLabels ?? {}).length === 0 && !selector.matchExpressions?.length)
 
 /** A Namespace is matched by its own labels. Other cluster-scoped objects always match. */
-function isInNamespace(selector: LabelSelector | undefined, { exchange, object, old }: Told): boolean {
-  if (isOpen(selector)) return true
+function matchesNamespaceSelector(
+  selector: LabelSelector | undefined,
+  { exchange, object, old }: AdmissionAttributes,
+): boolean {
+  if (isEmptySelector(selector)) return true
   const { request, resource, store } = exchange
   if (resource.name === 'namespaces') return matchesSelector(selector, labelsOf(object ?? old))
   if (!request.namespace) return true
   return matchesSelector(selector, labelsOf(getObject(store, 'namespaces', request.namespace)))
 }
 
-const isLabelled = (selector: LabelSelector | undefined, { object, old }: Told): boolean =>
-  isOpen(selector) ||
+const matchesObjectSelector = (selector: LabelSelector | undefined, { object, old }: AdmissionAttributes): boolean =>
+  isEmptySelector(selector) ||
   [object, old].some(
     (one) => one !== undefined && one.metadata !== undefined && matchesSelector(selector, labelsOf(one)),
   )
 
 /** Admission configuration is exempt, so that a broken policy or webhook can always be removed. */
-const isExempt = ({ exchange }: Told): boolean => exchange.resource.group === 'admissionregistration.k8s.io'
+const isExempt = ({ exchange }: AdmissionAttributes): boolean =>
+  exchange.resource.group === 'admissionregistration.k8s.io'
 
 /** The API version in which the request matches, or undefined. Absent rules match every request. */
-export function matchedVersion(matching: Matching, told: Told): ServedKind | undefined {
-  const { rules, excluded = [], matchPolicy, namespaceSelector, objectSelector } = matching
-  if (isExempt(told) || !isInNamespace(namespaceSelector, told) || !isLabelled(objectSelector, told)) return undefined
-  if (versionMeant(excluded, told, matchPolicy)) return undefined
-  return rules ? versionMeant(rules, told, matchPolicy) : told.exchange.served
+export function matchedVersion(criteria: MatchCriteria, attrs: AdmissionAttributes): ServedKind | undefined {
+  const { rules, excluded = [], matchPolicy, namespaceSelector, objectSelector } = criteria
+  if (
+    isExempt(attrs) ||
+    !matchesNamespaceSelector(namespaceSelector, attrs) ||
+    !matchesObjectSelector(objectSelector, attrs)
+  )
+    return undefined
+  if (findMatchingVersion(excluded, attrs, matchPolicy)) return undefined
+  return rules ? findMatchingVersion(rules, attrs, matchPolicy) : attrs.exchange.served
 }
 
 /** For policies and bindings, an empty rule list means no restriction. */
-export const matchingOf = ({ resourceRules, excludeResourceRules, ...rest }: MatchResources): Matching => ({
+export const matchCriteriaOf = ({ resourceRules, excludeResourceRules, ...rest }: MatchResources): MatchCriteria => ({
   ...rest,
   ...(resourceRules?.length && { rules: resourceRules }),
   ...(excludeResourceRules && { excluded: excludeResourceRules }),

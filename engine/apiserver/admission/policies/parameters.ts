@@ -13,23 +13,27 @@ import type { ParamKind, ParamRef } from '../../../api/types.generated.ts'
 import { getObject, listObjects } from '../../../etcd/store.ts'
 import { type Value, valueOfJson } from '../../../lang/cel/values.ts'
 import { kindsIn, storedName } from '../../resources.ts'
-import type { Told } from './told.ts'
+import type { AdmissionAttributes } from './told.ts'
 
-export interface NoParameters {
+export interface ParamsError {
   readonly problem: string
   /** The error is in the policy, not in the binding. */
   readonly isOfPolicy?: true
 }
 
-export const isProblem = (found: readonly unknown[] | NoParameters): found is NoParameters => 'problem' in found
+export const isParamsError = (found: readonly unknown[] | ParamsError): found is ParamsError => 'problem' in found
 
-const kindNamed = ({ exchange }: Told, { apiVersion, kind }: ParamKind): ServedKind | undefined =>
+const findParamKind = ({ exchange }: AdmissionAttributes, { apiVersion, kind }: ParamKind): ServedKind | undefined =>
   kindsIn(exchange.store).find(
     (served) => served.kind === kind && joinGroupVersion(served.group, served.version) === apiVersion,
   )
 
-function objectsMeant(told: Told, served: ServedKind, ref: ParamRef): readonly KubeObject[] | NoParameters {
-  const { store, request } = told.exchange
+function findParamObjects(
+  attrs: AdmissionAttributes,
+  served: ServedKind,
+  ref: ParamRef,
+): readonly KubeObject[] | ParamsError {
+  const { store, request } = attrs.exchange
   const resource = storedName(resourceNameOf(served))
   const namespace = served.namespaced ? ref.namespace || request.namespace : undefined
   if (served.namespaced && !namespace)
@@ -42,27 +46,27 @@ function objectsMeant(told: Told, served: ServedKind, ref: ParamRef): readonly K
   return found ? [found] : []
 }
 
-const NONE = 'no params found for policy binding with `Deny` parameterNotFoundAction'
+const NO_PARAMS_FOUND = 'no params found for policy binding with `Deny` parameterNotFoundAction'
 
 /**
  * The policy is evaluated once per returned value. Without a paramKind that is `undefined`, and without a paramRef it
  * is null.
  */
-export function parametersFor(
-  told: Told,
+export function collectParams(
+  attrs: AdmissionAttributes,
   kind: ParamKind | undefined,
   ref: ParamRef | undefined,
-): readonly (Value | undefined)[] | NoParameters {
+): readonly (Value | undefined)[] | ParamsError {
   if (!kind) return [undefined]
-  const served = kindNamed(told, kind)
+  const served = findParamKind(attrs, kind)
   if (!served)
     return {
       problem: `failed to find resource referenced by paramKind: '${kind.apiVersion}, Kind=${kind.kind}'`,
       isOfPolicy: true,
     }
   if (!ref) return [null]
-  const found = objectsMeant(told, served, ref)
-  if (isProblem(found)) return found
-  if (found.length === 0) return ref.parameterNotFoundAction === 'Allow' ? [] : { problem: NONE }
+  const found = findParamObjects(attrs, served, ref)
+  if (isParamsError(found)) return found
+  if (found.length === 0) return ref.parameterNotFoundAction === 'Allow' ? [] : { problem: NO_PARAMS_FOUND }
   return found.map(valueOfJson)
 }

@@ -5,79 +5,83 @@
  * Upstream: staging/src/k8s.io/apiserver/pkg/admission/{reinvocation.go,plugin/policy,plugin/webhook}
  */
 import { isStatus, type Status } from '../../../api/status.ts'
-import type { Exchange } from '../../exchange.ts'
-import type { AtServer } from '../../server.ts'
+import type { RequestContext } from '../../exchange.ts'
+import type { ServerContext } from '../../server.ts'
 import { boundPolicies } from './bound.ts'
-import { changedByPolicy } from './mutating.ts'
-import { operationOf, toldOf } from './told.ts'
-import { heldAgainstPolicies } from './validating.ts'
-import { askedWebhook, webhooksIn } from './webhooks.ts'
+import { runMutatingPolicy } from './mutating.ts'
+import { admissionAttributesOf, operationOf } from './told.ts'
+import { runValidatingPolicies } from './validating.ts'
+import { runWebhook, webhooksIn } from './webhooks.ts'
 
-export { converting } from './conversion.ts'
+export { withConversionWebhook } from './conversion.ts'
 
 /** A mutating policy or webhook. */
-interface Changer {
+interface Mutator {
   /** When to reinvoke: after any mutation ('always'), or only after a later mutator's ('behind'). */
-  readonly isAskedAgain: 'always' | 'behind' | undefined
-  readonly change: (exchange: Exchange) => Exchange | Status
+  readonly reinvocation: 'always' | 'behind' | undefined
+  readonly change: (ctx: RequestContext) => RequestContext | Status
 }
 
-function changersFor(exchange: Exchange, at: AtServer): readonly Changer[] {
-  const policies = boundPolicies(toldOf(exchange), 'mutating').map((bound) => ({
-    isAskedAgain: bound.policy.spec.reinvocationPolicy === 'IfNeeded' ? ('always' as const) : undefined,
-    change: (given: Exchange) => changedByPolicy(given, bound),
+function mutatorsFor(ctx: RequestContext, at: ServerContext): readonly Mutator[] {
+  const policies = boundPolicies(admissionAttributesOf(ctx), 'mutating').map((bound) => ({
+    reinvocation: bound.policy.spec.reinvocationPolicy === 'IfNeeded' ? ('always' as const) : undefined,
+    change: (input: RequestContext) => runMutatingPolicy(input, bound),
   }))
-  const webhooks = webhooksIn(exchange.store, 'mutating').map((webhook) => ({
-    isAskedAgain: webhook.reinvocationPolicy === 'IfNeeded' ? ('behind' as const) : undefined,
-    change: (given: Exchange) => askedWebhook(given, webhook, true, at),
+  const webhooks = webhooksIn(ctx.store, 'mutating').map((webhook) => ({
+    reinvocation: webhook.reinvocationPolicy === 'IfNeeded' ? ('behind' as const) : undefined,
+    change: (input: RequestContext) => runWebhook(input, webhook, true, at),
   }))
   return [...policies, ...webhooks]
 }
 
-interface Round {
-  readonly exchange: Exchange
+interface PassResult {
+  readonly exchange: RequestContext
   /** The object after each mutator. */
   readonly left: readonly unknown[]
 }
 
-function round(begun: Exchange, changers: readonly Changer[]): Round | Status {
+function runPass(initial: RequestContext, mutators: readonly Mutator[]): PassResult | Status {
   const left: unknown[] = []
-  let exchange = begun
-  for (const { change } of changers) {
-    const next = change(exchange)
+  let ctx = initial
+  for (const { change: runMutatingAdmission } of mutators) {
+    const next = runMutatingAdmission(ctx)
     if (isStatus(next)) return next
-    exchange = next
-    left.push(exchange.object)
-    if (exchange.refused) return { exchange, left }
+    ctx = next
+    left.push(ctx.object)
+    if (ctx.refused) return { exchange: ctx, left }
   }
-  return { exchange, left }
+  return { exchange: ctx, left }
 }
 
 /** The mutating phase; Scale objects are not mutated. `fillIn` reinvokes the built-in mutating plugins. */
-export function change(exchange: Exchange, fillIn: (exchange: Exchange) => Exchange | Status, at: AtServer) {
-  if (hasOneRound(exchange)) return look(exchange, at)
-  const changers = exchange.request.subresource === 'scale' ? [] : changersFor(exchange, at)
-  const first = round(exchange, changers)
+export function runMutatingAdmission(
+  ctx: RequestContext,
+  fillIn: (ctx: RequestContext) => RequestContext | Status,
+  at: ServerContext,
+) {
+  if (skipsMutation(ctx)) return runValidatingAdmission(ctx, at)
+  const mutators = ctx.request.subresource === 'scale' ? [] : mutatorsFor(ctx, at)
+  const first = runPass(ctx, mutators)
   if (isStatus(first) || first.exchange.refused) return isStatus(first) ? first : first.exchange
-  if (first.exchange.object === exchange.object) return first.exchange
+  if (first.exchange.object === ctx.object) return first.exchange
   const filled = fillIn(first.exchange)
   if (isStatus(filled)) return filled
-  const again = changers.filter(
-    ({ isAskedAgain }, index) =>
-      isAskedAgain === 'always' || (isAskedAgain === 'behind' && first.left[index] !== filled.object),
+  const reinvoked = mutators.filter(
+    ({ reinvocation }, index) =>
+      reinvocation === 'always' || (reinvocation === 'behind' && first.left[index] !== filled.object),
   )
-  const second = round(filled, again)
+  const second = runPass(filled, reinvoked)
   return isStatus(second) ? second : second.exchange
 }
 
 /** The validating phase. */
-export function look(exchange: Exchange, at: AtServer): Exchange | Status {
-  const held = heldAgainstPolicies(exchange, toldOf(exchange))
-  if (isStatus(held)) return held
-  let current = held
-  for (const webhook of webhooksIn(exchange.store, 'validating')) {
+export function runValidatingAdmission(ctx: RequestContext, at: ServerContext): RequestContext | Status {
+  const validated = runValidatingPolicies(ctx, admissionAttributesOf(ctx))
+  if (isStatus(validated)) return validated
+  let current = validated
+  for (const webhook of webhooksIn(ctx.store, 'validating')) {
     if (current.refused) return current
-    const next = askedWebhook(current, webhook, false, at)
+    const next = runWebhook(current, webhook, false, at)
     if (isStatus(next)) return next
     current = next
   }
@@ -85,7 +89,7 @@ export function look(exchange: Exchange, at: AtServer): Exchange | Status {
 }
 
 /** Requests without an object to store (deletes, connects, reviews, bindings) are only validated. */
-function hasOneRound(exchange: Exchange): boolean {
-  const operation = operationOf(exchange)
-  return operation === 'DELETE' || operation === 'CONNECT' || !exchange.object
+function skipsMutation(ctx: RequestContext): boolean {
+  const operation = operationOf(ctx)
+  return operation === 'DELETE' || operation === 'CONNECT' || !ctx.object
 }

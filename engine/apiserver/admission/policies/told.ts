@@ -7,24 +7,24 @@ import type { Draft, KubeObject } from '../../../api/object.ts'
 import { scaleOf } from '../../../api/scale.ts'
 import type { ServedKind } from '../../../api/schema.ts'
 import { splitGroupVersion } from '../../../api/schema-table.ts'
-import type { Exchange } from '../../exchange.ts'
-import { spelledOut } from '../../in-few-words.ts'
-import { type Options, withGroup } from '../../request.ts'
+import type { RequestContext } from '../../exchange.ts'
+import { expandStored } from '../../in-few-words.ts'
+import { type Options, withAuthenticatedGroup } from '../../request.ts'
 import { apiVersionOf } from '../../resources.ts'
 import { userInfo } from '../../subresources/self-subject-review.ts'
-import { withOwnersSpelledOut } from '../../versions.ts'
+import { withExpandedManagedFields } from '../../versions.ts'
 
 export type Operation = 'CREATE' | 'UPDATE' | 'DELETE' | 'CONNECT'
 
-export interface Told {
-  readonly exchange: Exchange
+export interface AdmissionAttributes {
+  readonly exchange: RequestContext
   readonly operation: Operation
   readonly subresource: string
   readonly object: Draft | undefined
   readonly old: Draft | undefined
 }
 
-const STREAMS: Readonly<Record<string, string>> = {
+const CONNECT_OPTION_KINDS: Readonly<Record<string, string>> = {
   attach: 'PodAttachOptions',
   exec: 'PodExecOptions',
   portforward: 'PodPortForwardOptions',
@@ -34,17 +34,17 @@ const STREAMS: Readonly<Record<string, string>> = {
 const FLAGS: readonly string[] = ['stdin', 'stdout', 'stderr', 'tty']
 
 /** Stream options arrive as query strings, so boolean flags are converted. */
-const streamOptions = (asked: Draft): Draft =>
+const streamOptions = (query: Draft): Draft =>
   Object.fromEntries(
-    Object.entries(asked).flatMap(([name, value]) => {
+    Object.entries(query).flatMap(([name, value]) => {
       if (!FLAGS.includes(name)) return [[name, value]]
       return value === 'false' || value === '0' ? [] : [[name, true]]
     }),
   )
 
-export function operationOf({ request, object, old }: Exchange): Operation {
+export function operationOf({ request, object, old }: RequestContext): Operation {
   if (request.verb === 'delete' || request.verb === 'deletecollection') return 'DELETE'
-  if (request.subresource !== undefined && request.subresource in STREAMS) return 'CONNECT'
+  if (request.subresource !== undefined && request.subresource in CONNECT_OPTION_KINDS) return 'CONNECT'
   return old && object ? 'UPDATE' : 'CREATE'
 }
 
@@ -55,37 +55,37 @@ function withoutBlanks(object: KubeObject): Draft {
 }
 
 /** Expands compact fields. Names derived from the uid are skipped while there is no uid. */
-const shown = ({ served }: Exchange, object: KubeObject): KubeObject =>
-  withOwnersSpelledOut(served, object.metadata.uid ? spelledOut(object) : object)
+const expandObject = ({ served }: RequestContext, object: KubeObject): KubeObject =>
+  withExpandedManagedFields(served, object.metadata.uid ? expandStored(object) : object)
 
-function objectIn(exchange: Exchange, object: KubeObject | undefined): Draft | undefined {
+function objectIn(exchange: RequestContext, object: KubeObject | undefined): Draft | undefined {
   if (!object) return undefined
-  const whole = shown(exchange, object)
-  return exchange.request.subresource === 'scale' ? scaleOf(whole, exchange.served) : withoutBlanks(whole)
+  const expanded = expandObject(exchange, object)
+  return exchange.request.subresource === 'scale' ? scaleOf(expanded, exchange.served) : withoutBlanks(expanded)
 }
 
 /** An unconditional update takes the stored resourceVersion. */
-function versioned(object: KubeObject | undefined, old: KubeObject | undefined): KubeObject | undefined {
+function withStoredVersion(object: KubeObject | undefined, old: KubeObject | undefined): KubeObject | undefined {
   if (!object || !old || object.metadata.resourceVersion) return object
   return { ...object, metadata: { ...object.metadata, resourceVersion: old.metadata.resourceVersion } }
 }
 
 /** For subresources with their own body kind, the body is the admitted object. */
-function bodyIn({ request, body }: Exchange): Draft {
-  const kind = STREAMS[request.subresource ?? '']
+function bodyIn({ request, body }: RequestContext): Draft {
+  const kind = CONNECT_OPTION_KINDS[request.subresource ?? '']
   if (kind) return { kind, apiVersion: 'v1', ...streamOptions((request.body ?? {}) as Draft) }
   const { namespace, name } = request
   const metadata = { name, ...(namespace && { namespace }), ...(body?.metadata as object) }
   return { ...body, metadata } as Draft
 }
 
-export function toldOf(exchange: Exchange): Told {
+export function admissionAttributesOf(exchange: RequestContext): AdmissionAttributes {
   const operation = operationOf(exchange)
   const subresource = exchange.request.subresource ?? ''
   if (operation === 'DELETE')
     return { exchange, operation, subresource, object: undefined, old: objectIn(exchange, exchange.old) }
   if (!exchange.object) return { exchange, operation, subresource, object: bodyIn(exchange), old: undefined }
-  const object = objectIn(exchange, versioned(exchange.object, exchange.old))
+  const object = objectIn(exchange, withStoredVersion(exchange.object, exchange.old))
   return { exchange, operation, subresource, object, old: objectIn(exchange, exchange.old) }
 }
 
@@ -100,12 +100,12 @@ const optionsOf = ({ dryRun, fieldManager, fieldValidation, ...rest }: Options):
 
 const OPTIONS = { CREATE: 'CreateOptions', UPDATE: 'UpdateOptions', DELETE: 'DeleteOptions' } as const
 
-interface Kinded {
+interface TypeMeta {
   readonly kind?: string
   readonly apiVersion?: string
 }
 
-function kindOf(object: Kinded | undefined) {
+function kindOf(object: TypeMeta | undefined) {
   const [version, group] = splitGroupVersion(object?.apiVersion ?? 'v1')
   return { group, version, kind: object?.kind ?? '' }
 }
@@ -113,35 +113,35 @@ function kindOf(object: Kinded | undefined) {
 const resourceOf = ({ group, version, plural }: ServedKind) => ({ group, version, resource: plural })
 
 /** Empty for deletecollection. */
-export const nameIn = ({ exchange, object }: Told): string => {
+export const requestNameOf = ({ exchange, object }: AdmissionAttributes): string => {
   const { name } = (object?.metadata ?? {}) as { readonly name?: string }
   return name ?? exchange.request.name ?? ''
 }
 
 /** The object's name in error messages. */
-export function calledName({ exchange, object }: Told): string {
+export function displayNameOf({ exchange, object }: AdmissionAttributes): string {
   const { name, generateName } = (object?.metadata ?? {}) as { readonly name?: string; readonly generateName?: string }
   return exchange.request.name || name || generateName || 'Unknown'
 }
 
 /** Builds the AdmissionRequest in the matched version. */
-export function requestFor(told: Told, matched: ServedKind): Draft {
-  const { exchange, operation, subresource, object, old } = told
+export function buildAdmissionRequest(attrs: AdmissionAttributes, matched: ServedKind): Draft {
+  const { exchange, operation, subresource, object, old } = attrs
   const { request, served } = exchange
-  const seen = inVersion(told, matched)
+  const objects = inVersion(attrs, matched)
   return {
-    kind: kindOf(seen.object ?? seen.old),
+    kind: kindOf(objects.object ?? objects.old),
     resource: resourceOf(matched),
     ...(subresource && { subResource: subresource }),
     requestKind: kindOf(object ?? old),
     requestResource: resourceOf(served),
     ...(subresource && { requestSubResource: subresource }),
-    ...(nameIn(told) && { name: nameIn(told) }),
+    ...(requestNameOf(attrs) && { name: requestNameOf(attrs) }),
     ...(request.namespace && { namespace: request.namespace }),
     operation,
-    userInfo: userInfo(withGroup(request.user)),
-    object: seen.object ?? null,
-    oldObject: seen.old ?? null,
+    userInfo: userInfo(withAuthenticatedGroup(request.user)),
+    object: objects.object ?? null,
+    oldObject: objects.old ?? null,
     dryRun: request.options?.dryRun === true,
     options:
       operation === 'CONNECT'
@@ -150,16 +150,16 @@ export function requestFor(told: Told, matched: ServedKind): Draft {
   }
 }
 
-type Seen = Pick<Told, 'object' | 'old'>
+type VersionedObjects = Pick<AdmissionAttributes, 'object' | 'old'>
 
 /** Converts objects of the resource's own kind to the matched version. */
-export function inVersion(told: Told, matched: ServedKind): Seen {
-  const { exchange, object, old } = told
+export function inVersion(attrs: AdmissionAttributes, matched: ServedKind): VersionedObjects {
+  const { exchange, object, old } = attrs
   const { strategy } = exchange.resource
   const apiVersion = apiVersionOf(matched)
-  const converted = (given: Draft | undefined): Draft | undefined => {
-    if (!given || given.kind !== matched.kind || given.apiVersion === apiVersion) return given
-    const stored = strategy.toStored ? strategy.toStored(given as never) : given
+  const converted = (input: Draft | undefined): Draft | undefined => {
+    if (!input || input.kind !== matched.kind || input.apiVersion === apiVersion) return input
+    const stored = strategy.toStored ? strategy.toStored(input as never) : input
     return (strategy.fromStored?.(stored as never, apiVersion) ?? { ...stored, apiVersion }) as Draft
   }
   return { object: converted(object), old: converted(old) }

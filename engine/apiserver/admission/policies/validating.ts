@@ -7,78 +7,95 @@
 import type { Expression } from '../../../api/expressions/policy.ts'
 import { failure, type Reason, type Status } from '../../../api/status.ts'
 import type { Validation } from '../../../api/types.generated.ts'
-import { isFailed } from '../../../lang/cel/values.ts'
-import { type Exchange, warned } from '../../exchange.ts'
+import { isErrorValue } from '../../../lang/cel/values.ts'
+import { type RequestContext, withWarnings } from '../../exchange.ts'
 import { forbidden } from '../../refusals.ts'
-import { answerOf, conditionsHold, type Names } from './asked.ts'
-import { type Asking, askingsFor, type Bound, boundPolicies, isMisconfigured, isStrict, readingOf } from './bound.ts'
-import { calledName, type Told } from './told.ts'
+import { type Activation, evaluateExpression, evaluateMatchConditions } from './asked.ts'
+import {
+  type BoundPolicy,
+  boundPolicies,
+  compiledPolicyOf,
+  failsClosed,
+  invocationsFor,
+  isMisconfigured,
+  type PolicyInvocation,
+} from './bound.ts'
+import { type AdmissionAttributes, displayNameOf } from './told.ts'
 
-interface Objection extends Bound {
+interface PolicyViolation extends BoundPolicy {
   readonly message: string
   readonly reason?: string
   /** Set if the policy or binding is misconfigured. The request is then denied regardless of validationActions. */
   readonly wrong?: 'policy' | 'binding'
 }
 
-const MOST_LETTERS = 5 * 1024
+const MAX_MESSAGE_LENGTH = 5 * 1024
 
 /** Evaluates a messageExpression. Multi-line and overlong results are ignored. */
-function saidBy(expression: Expression, names: Names): string {
-  const said = expression.program ? answerOf(expression, names) : undefined
-  if (typeof said !== 'string' || said.includes('\n') || said.length > MOST_LETTERS) return ''
-  return said.trim()
+function evaluateMessage(expression: Expression, names: Activation): string {
+  const text = expression.program ? evaluateExpression(expression, names) : undefined
+  if (typeof text !== 'string' || text.includes('\n') || text.length > MAX_MESSAGE_LENGTH) return ''
+  return text.trim()
 }
 
-type ReadValidation = ReturnType<typeof readingOf>['validations'][number]
+type CompiledValidation = ReturnType<typeof compiledPolicyOf>['validations'][number]
 
-function objectionOf(asking: Asking, read: ReadValidation, { message, reason }: Validation): readonly Objection[] {
-  const { policy, binding, names } = asking
-  const answer = answerOf(read, names)
-  if (answer === true) return []
-  if (isFailed(answer)) return isStrict(policy) ? [{ policy, binding, message: answer.mistake }] : []
-  const said = saidBy(read.message, names) || message?.trim() || `failed expression: ${read.text.trim()}`
-  return [{ policy, binding, message: said, ...(reason && { reason }) }]
+function evaluateValidation(
+  invocation: PolicyInvocation,
+  compiled: CompiledValidation,
+  { message, reason }: Validation,
+): readonly PolicyViolation[] {
+  const { policy, binding, names } = invocation
+  const result = evaluateExpression(compiled, names)
+  if (result === true) return []
+  if (isErrorValue(result)) return failsClosed(policy) ? [{ policy, binding, message: result.mistake }] : []
+  const text =
+    evaluateMessage(compiled.message, names) || message?.trim() || `failed expression: ${compiled.text.trim()}`
+  return [{ policy, binding, message: text, ...(reason && { reason }) }]
 }
 
-function objectionsOf(asking: Asking): readonly Objection[] {
-  const { policy, binding, names } = asking
-  const { conditions, validations } = readingOf(policy)
-  const holds = conditionsHold(conditions, names)
-  if (typeof holds === 'string') return isStrict(policy) ? [{ policy, binding, message: holds }] : []
-  return holds ? validations.flatMap((read, index) => objectionOf(asking, read, policy.spec.validations![index]!)) : []
+function evaluateInvocation(invocation: PolicyInvocation): readonly PolicyViolation[] {
+  const { policy, binding, names } = invocation
+  const { conditions, validations } = compiledPolicyOf(policy)
+  const matches = evaluateMatchConditions(conditions, names)
+  if (typeof matches === 'string') return failsClosed(policy) ? [{ policy, binding, message: matches }] : []
+  return matches
+    ? validations.flatMap((compiled, index) =>
+        evaluateValidation(invocation, compiled, policy.spec.validations![index]!),
+      )
+    : []
 }
 
-function objectionsTo(told: Told, bound: Bound): readonly Objection[] {
-  return askingsFor(bound, told).flatMap((asking): readonly Objection[] => {
-    if (!isMisconfigured(asking)) return objectionsOf(asking)
-    if (!isStrict(asking.policy)) return []
-    return [{ ...bound, message: asking.problem, wrong: asking.isOfPolicy ? 'policy' : 'binding' }]
+function evaluatePolicy(attrs: AdmissionAttributes, bound: BoundPolicy): readonly PolicyViolation[] {
+  return invocationsFor(bound, attrs).flatMap((invocation): readonly PolicyViolation[] => {
+    if (!isMisconfigured(invocation)) return evaluateInvocation(invocation)
+    if (!failsClosed(invocation.policy)) return []
+    return [{ ...bound, message: invocation.problem, wrong: invocation.isOfPolicy ? 'policy' : 'binding' }]
   })
 }
 
-const acts = ({ binding, wrong }: Objection, action: 'Deny' | 'Warn'): boolean =>
+const hasAction = ({ binding, wrong }: PolicyViolation, action: 'Deny' | 'Warn'): boolean =>
   wrong ? action === 'Deny' : binding.spec.validationActions?.includes(action) === true
 
 const CODES: Readonly<Record<string, number>> = { Forbidden: 403, RequestEntityTooLarge: 413, Unauthorized: 401 }
 
-const called = ({ policy, binding, wrong }: Objection): string =>
+const describePolicy = ({ policy, binding, wrong }: PolicyViolation): string =>
   `ValidatingAdmissionPolicy '${policy.metadata.name}'${wrong === 'policy' ? '' : ` with binding '${binding.metadata.name}'`}`
 
-function refusal(told: Told, objection: Objection): Status {
-  const { message } = objection
-  const reason = (objection.reason ?? 'Invalid') as Reason
-  const said = `${called(objection)} denied request: ${message}`
-  const { message: whole = '', details } = forbidden(told.exchange.resource, calledName(told), said)
-  return failure(CODES[reason] ?? 422, reason, whole, { ...details, causes: [{ message: said }] })
+function deniedStatus(attrs: AdmissionAttributes, violation: PolicyViolation): Status {
+  const { message } = violation
+  const reason = (violation.reason ?? 'Invalid') as Reason
+  const text = `${describePolicy(violation)} denied request: ${message}`
+  const { message: whole = '', details } = forbidden(attrs.exchange.resource, displayNameOf(attrs), text)
+  return failure(CODES[reason] ?? 422, reason, whole, { ...details, causes: [{ message: text }] })
 }
 
-export function heldAgainstPolicies(exchange: Exchange, told: Told): Exchange | Status {
-  const objections = boundPolicies(told, 'validating').flatMap((bound) => objectionsTo(told, bound))
-  const warnings = objections
-    .filter((one) => acts(one, 'Warn'))
-    .map((one) => `Validation failed for ${called(one)}: ${one.message}`)
-  const denied = objections.find((one) => acts(one, 'Deny'))
-  const after = warned(exchange, warnings)
-  return denied ? { ...after, refused: refusal(told, denied) } : after
+export function runValidatingPolicies(ctx: RequestContext, attrs: AdmissionAttributes): RequestContext | Status {
+  const violations = boundPolicies(attrs, 'validating').flatMap((bound) => evaluatePolicy(attrs, bound))
+  const warnings = violations
+    .filter((violation) => hasAction(violation, 'Warn'))
+    .map((violation) => `Validation failed for ${describePolicy(violation)}: ${violation.message}`)
+  const denied = violations.find((violation) => hasAction(violation, 'Deny'))
+  const after = withWarnings(ctx, warnings)
+  return denied ? { ...after, refused: deniedStatus(attrs, denied) } : after
 }

@@ -6,7 +6,7 @@
  * is accepted); call latency, except that slow webhooks time out.
  */
 import type { Expression } from '../../../api/expressions/policy.ts'
-import { conditionsOf } from '../../../api/expressions/policy.ts'
+import { compileMatchConditions } from '../../../api/expressions/policy.ts'
 import type { Operation } from '../../../api/json-patch.ts'
 import type { Draft, KubeObject, ResourceName } from '../../../api/object.ts'
 import type { ServedKind } from '../../../api/schema.ts'
@@ -15,17 +15,17 @@ import type { MutatingWebhook, Service, ValidatingWebhook, WebhookClientConfig }
 import { getObject, listObjects, type Store } from '../../../etcd/store.ts'
 import { textOfBase64 } from '../../../std/base64.ts'
 import { randomUid } from '../../../std/draw.ts'
-import { remembered } from '../../../std/remembered.ts'
+import { memoize } from '../../../std/remembered.ts'
 import { seconds } from '../../../std/time.ts'
-import { type Exchange, warned } from '../../exchange.ts'
+import { type RequestContext, withWarnings } from '../../exchange.ts'
 import { forbidden, internalError } from '../../refusals.ts'
-import type { AtServer } from '../../server.ts'
-import type { ProxyAnswer } from '../../subresources/proxy.ts'
-import { targetBehind } from '../../subresources/proxy.ts'
-import { conditionsHold, namesFor } from './asked.ts'
-import { changedTo, patchedBy } from './changes.ts'
+import type { ServerContext } from '../../server.ts'
+import type { ProxyResponse } from '../../subresources/proxy.ts'
+import { pickServiceEndpoint } from '../../subresources/proxy.ts'
+import { activationFor, evaluateMatchConditions } from './asked.ts'
+import { applyAdmissionPatch, withMutatedObject } from './changes.ts'
 import { matchedVersion } from './match.ts'
-import { calledName, requestFor, type Told, toldOf } from './told.ts'
+import { type AdmissionAttributes, admissionAttributesOf, buildAdmissionRequest, displayNameOf } from './told.ts'
 
 export type Webhook = ValidatingWebhook & Partial<MutatingWebhook>
 
@@ -36,26 +36,26 @@ export function webhooksIn(store: Store, which: 'validating' | 'mutating'): read
   return (listObjects(store, resource) as readonly Configuration[]).flatMap(({ webhooks = [] }) => webhooks)
 }
 
-const conditionsFor = remembered(({ matchConditions }: Webhook): readonly Expression[] =>
-  conditionsOf(matchConditions, ''),
+const conditionsFor = memoize(({ matchConditions }: Webhook): readonly Expression[] =>
+  compileMatchConditions(matchConditions, ''),
 )
 
-type Called = Pick<Webhook, 'clientConfig' | 'timeoutSeconds'>
+type WebhookTarget = Pick<Webhook, 'clientConfig' | 'timeoutSeconds'>
 
 /** A call to a webhook configured by URL. */
-export interface WebhookQuestion {
+export interface WebhookCall {
   readonly url: string
   readonly timeoutSeconds: number
   readonly body: string
 }
 
-type Answer = ProxyAnswer | { readonly problem: string }
+type CallResult = ProxyResponse | { readonly problem: string }
 
 const urlOf = ({ url, service }: WebhookClientConfig): string =>
   url ?? `https://${service!.name}.${service!.namespace}.svc:${service!.port ?? 443}${service!.path ?? ''}`
 
 /** The dial error for a URL that nothing in the simulation serves. */
-function silence(url: string): string {
+function dialErrorFor(url: string): string {
   const [, host = '', port = '443'] = /^https:\/\/(\[[^\]]*\]|[^:/]+)(?::(\d+))?/.exec(url) ?? []
   return /^[\d.]+$|^\[/.test(host)
     ? `dial tcp ${host}:${port}: connect: connection refused`
@@ -64,45 +64,45 @@ function silence(url: string): string {
 
 const UNTRUSTED = 'tls: failed to verify certificate: x509: certificate signed by unknown authority'
 
-function askService(
-  { clientConfig: { service } }: Called,
+function callService(
+  { clientConfig: { service } }: WebhookTarget,
   url: string,
   body: string,
   store: Store,
-  at: AtServer,
-): Answer {
+  at: ServerContext,
+): CallResult {
   const { namespace, name, port = 443 } = service!
   const found = getObject(store, 'services', `${namespace}/${name}`) as Service | undefined
   if (!found) return { problem: `service ${JSON.stringify(name)} not found` }
-  const target = targetBehind(store, found, String(port), at)
+  const target = pickServiceEndpoint(store, found, String(port), at)
   const refused = { problem: `dial tcp ${found.spec?.clusterIP}:${port}: connect: connection refused` }
   if (isStatus(target)) return refused
   const path = url.replace(/^https:\/\/[^/?]*/, '')
   const headers = [['Content-Type', 'application/json']] as const
   const request = { scheme: 'https', port: String(port), path, asked: path, method: 'POST', headers, body }
-  const answer = at.call?.('proxy', { namespace, ...target, request }) as ProxyAnswer | Status | undefined
-  return !answer || isStatus(answer) ? refused : answer
+  const result = at.call?.('proxy', { namespace, ...target, request }) as ProxyResponse | Status | undefined
+  return !result || isStatus(result) ? refused : result
 }
 
 /** Fails the call if there is no caBundle or the response exceeds the timeout. */
-function heard(answer: Answer, { clientConfig, timeoutSeconds = 10 }: Called): Answer {
-  if ('problem' in answer) return answer
+function checkTlsAndTimeout(result: CallResult, { clientConfig, timeoutSeconds = 10 }: WebhookTarget): CallResult {
+  if ('problem' in result) return result
   if (!clientConfig.caBundle) return { problem: UNTRUSTED }
-  return (answer.after ?? 0) > seconds(timeoutSeconds) ? { problem: 'context deadline exceeded' } : answer
+  return (result.after ?? 0) > seconds(timeoutSeconds) ? { problem: 'context deadline exceeded' } : result
 }
 
-export function callOf(webhook: Called, body: string, store: Store, at: AtServer): Answer {
+export function postToWebhook(webhook: WebhookTarget, body: string, store: Store, at: ServerContext): CallResult {
   const { clientConfig, timeoutSeconds = 10 } = webhook
   const url = `${urlOf(clientConfig)}?timeout=${timeoutSeconds}s`
-  const question: WebhookQuestion = { url, timeoutSeconds, body }
-  const asked = clientConfig.service
-    ? askService(webhook, url, body, store, at)
-    : ((at.call?.('webhook', question) as Answer | undefined) ?? { problem: silence(url) })
-  const answer = heard(asked, webhook)
-  return 'problem' in answer ? { problem: `Post "${url}": ${answer.problem}` } : answer
+  const call: WebhookCall = { url, timeoutSeconds, body }
+  const raw = clientConfig.service
+    ? callService(webhook, url, body, store, at)
+    : ((at.call?.('webhook', call) as CallResult | undefined) ?? { problem: dialErrorFor(url) })
+  const result = checkTlsAndTimeout(raw, webhook)
+  return 'problem' in result ? { problem: `Post "${url}": ${result.problem}` } : result
 }
 
-interface Reviewed {
+interface AdmissionResponse {
   readonly uid?: string
   readonly allowed?: boolean
   readonly status?: Partial<Status>
@@ -112,12 +112,12 @@ interface Reviewed {
 }
 
 /** A call error or invalid response, which is subject to failurePolicy. */
-interface Fault {
+interface CallError {
   readonly fault: string
 }
 
-const fault = (text: string): Fault => ({ fault: text })
-const notCalled = (text: string): Fault => fault(`failed to call webhook: ${text}`)
+const fault = (text: string): CallError => ({ fault: text })
+const callFailed = (text: string): CallError => fault(`failed to call webhook: ${text}`)
 
 const CODES: Readonly<Record<number, string>> = {
   400: 'the server rejected our request for an unknown reason',
@@ -125,7 +125,7 @@ const CODES: Readonly<Record<number, string>> = {
   404: 'the server could not find the requested resource',
 }
 
-export const codeProblem = (code: number): string =>
+export const messageForStatusCode = (code: number): string =>
   CODES[code] ??
   (code >= 500
     ? 'an error on the server ("unknown") has prevented the request from succeeding'
@@ -135,7 +135,7 @@ const NO_KIND =
   `couldn't get version/kind; json parse error: json: cannot unmarshal string into Go value of type ` +
   'struct { APIVersion string "json:\\"apiVersion,omitempty\\""; Kind string "json:\\"kind,omitempty\\"" }'
 
-export function parsed(text: string): Draft | undefined {
+export function tryParseJson(text: string): Draft | undefined {
   try {
     return JSON.parse(text) as Draft
   } catch {
@@ -145,37 +145,47 @@ export function parsed(text: string): Draft | undefined {
 
 const VERSION = 'admission.k8s.io/v1'
 
-function reviewIn(answer: Answer): Draft | Fault {
-  if ('problem' in answer) return notCalled(answer.problem)
-  const { code, body } = answer
-  if (code < 200 || code > 299) return notCalled(codeProblem(code))
-  if (body === '') return notCalled(`0-length response with status code: ${code} and content type: application/json`)
-  const review = parsed(body)
-  if (typeof review !== 'object' || review === null) return notCalled(NO_KIND)
+function decodeReview(result: CallResult): Draft | CallError {
+  if ('problem' in result) return callFailed(result.problem)
+  const { code, body } = result
+  if (code < 200 || code > 299) return callFailed(messageForStatusCode(code))
+  if (body === '') return callFailed(`0-length response with status code: ${code} and content type: application/json`)
+  const review = tryParseJson(body)
+  if (typeof review !== 'object' || review === null) return callFailed(NO_KIND)
   if (review.apiVersion === VERSION) return review
   const version = String(review.apiVersion ?? '').split('/')[1] ?? ''
-  return notCalled(`converting (${version}.AdmissionReview) to (v1.AdmissionReview): unknown conversion`)
+  return callFailed(`converting (${version}.AdmissionReview) to (v1.AdmissionReview): unknown conversion`)
 }
 
-function wrongWith(reviewed: Reviewed | undefined, uid: string, mayPatch: boolean): string | undefined {
-  if (!reviewed) return 'webhook response was absent'
-  if (reviewed.uid !== uid) return `expected response.uid="${uid}", got ${JSON.stringify(reviewed.uid ?? '')}`
-  if (!mayPatch && reviewed.patch) return 'validating webhook may not return response.patch'
-  if (!mayPatch && reviewed.patchType) return 'validating webhook may not return response.patchType'
-  if (reviewed.patch && !reviewed.patchType) return 'webhook returned response.patch but not response.patchType'
-  if (reviewed.patchType && !reviewed.patch) return 'webhook returned response.patchType but not response.patch'
+function verifyAdmissionResponse(
+  admissionResponse: AdmissionResponse | undefined,
+  uid: string,
+  mayPatch: boolean,
+): string | undefined {
+  if (!admissionResponse) return 'webhook response was absent'
+  if (admissionResponse.uid !== uid)
+    return `expected response.uid="${uid}", got ${JSON.stringify(admissionResponse.uid ?? '')}`
+  if (!mayPatch && admissionResponse.patch) return 'validating webhook may not return response.patch'
+  if (!mayPatch && admissionResponse.patchType) return 'validating webhook may not return response.patchType'
+  if (admissionResponse.patch && !admissionResponse.patchType)
+    return 'webhook returned response.patch but not response.patchType'
+  if (admissionResponse.patchType && !admissionResponse.patch)
+    return 'webhook returned response.patchType but not response.patch'
   return undefined
 }
 
-interface Asked {
+interface WebhookInvocation {
   readonly webhook: Webhook
-  readonly told: Told
+  readonly told: AdmissionAttributes
   readonly version: ServedKind
   readonly mayPatch: boolean
 }
 
-function ask({ webhook, told, version, mayPatch }: Asked, at: AtServer): Reviewed | Fault {
-  const { store, key, resource, request } = told.exchange
+function sendReview(
+  { webhook, told: attrs, version, mayPatch }: WebhookInvocation,
+  at: ServerContext,
+): AdmissionResponse | CallError {
+  const { store, key, resource, request } = attrs.exchange
   const uid = randomUid(
     at.draw,
     'review',
@@ -185,61 +195,80 @@ function ask({ webhook, told, version, mayPatch }: Asked, at: AtServer): Reviewe
     store.revision,
     at.now,
   )
-  const review = { kind: 'AdmissionReview', apiVersion: VERSION, request: { uid, ...requestFor(told, version) } }
-  const answer = reviewIn(callOf(webhook, JSON.stringify(review), store, at))
-  if ('fault' in answer) return answer
-  const reviewed = answer.response as Reviewed | undefined
-  const wrong = wrongWith(reviewed, uid, mayPatch)
-  return wrong === undefined ? reviewed! : fault(`received invalid webhook response: ${wrong}`)
+  const review = {
+    kind: 'AdmissionReview',
+    apiVersion: VERSION,
+    request: { uid, ...buildAdmissionRequest(attrs, version) },
+  }
+  const result = decodeReview(postToWebhook(webhook, JSON.stringify(review), store, at))
+  if ('fault' in result) return result
+  const admissionResponse = result.response as AdmissionResponse | undefined
+  const invalid = verifyAdmissionResponse(admissionResponse, uid, mayPatch)
+  return invalid === undefined ? admissionResponse! : fault(`received invalid webhook response: ${invalid}`)
 }
 
 /** A denial uses the webhook's message and status code, if it provides them. */
-function refusal({ name }: Webhook, { status = {} }: Reviewed): Status {
+function deniedStatus({ name }: Webhook, { status = {} }: AdmissionResponse): Status {
   const { message, reason, code } = status
-  const said = message || reason
-  const how = said ? `denied the request: ${said}` : 'denied the request without explanation'
+  const explanation = message || reason
+  const how = explanation ? `denied the request: ${explanation}` : 'denied the request without explanation'
   return {
     ...failure(code && code >= 400 ? code : 400, reason && message ? reason : '', `admission webhook "${name}" ${how}`),
   }
 }
 
 /** The matched version, undefined if the webhook does not match, or an error from its match conditions. */
-function versionFor(webhook: Webhook, told: Told): ServedKind | Status | undefined {
+function versionFor(webhook: Webhook, attrs: AdmissionAttributes): ServedKind | Status | undefined {
   // Unlike a policy binding, a webhook without rules matches no request.
-  const version = webhook.rules ? matchedVersion(webhook, told) : undefined
+  const version = webhook.rules ? matchedVersion(webhook, attrs) : undefined
   if (!version || !webhook.matchConditions?.length) return version
-  const holds = conditionsHold(conditionsFor(webhook), namesFor(told, version))
-  if (typeof holds === 'boolean') return holds ? version : undefined
-  return webhook.failurePolicy === 'Ignore' ? undefined : forbidden(told.exchange.resource, calledName(told), holds)
+  const matches = evaluateMatchConditions(conditionsFor(webhook), activationFor(attrs, version))
+  if (typeof matches === 'boolean') return matches ? version : undefined
+  return webhook.failurePolicy === 'Ignore'
+    ? undefined
+    : forbidden(attrs.exchange.resource, displayNameOf(attrs), matches)
 }
 
-function patched(told: Told, { patch = '' }: Reviewed): Exchange | Status | Fault {
-  const operations = parsed(textOfBase64(patch)) as readonly Operation[] | undefined
+function applyResponsePatch(
+  attrs: AdmissionAttributes,
+  { patch = '' }: AdmissionResponse,
+): RequestContext | Status | CallError {
+  const operations = tryParseJson(textOfBase64(patch)) as readonly Operation[] | undefined
   const begins = textOfBase64(patch).replace(/^\{/, '')[0]
   if (!operations)
     return fault(
       `received undecodable patch in webhook response: invalid character '${begins}' looking for beginning of object key string`,
     )
-  const object = patchedBy(told.object!, operations)
-  return typeof object === 'string' ? internalError(object) : changedTo(told, object, 'Ignore')
+  const object = applyAdmissionPatch(attrs.object!, operations)
+  return typeof object === 'string' ? internalError(object) : withMutatedObject(attrs, object, 'Ignore')
 }
 
-const isFault = (value: object): value is Fault => 'fault' in value
+const isFault = (value: object): value is CallError => 'fault' in value
 
 /** Calls a webhook if it matches, and applies its patch, warnings or denial. */
-export function askedWebhook(exchange: Exchange, webhook: Webhook, mayPatch: boolean, at: AtServer): Exchange | Status {
-  const told = toldOf(exchange)
-  const version = versionFor(webhook, told)
-  if (!version || isStatus(version)) return version ?? exchange
-  const reviewed = ask({ webhook, told, version, mayPatch }, at)
-  const after = isFault(reviewed) ? reviewed : answered(exchange, webhook, told, reviewed)
+export function runWebhook(
+  ctx: RequestContext,
+  webhook: Webhook,
+  mayPatch: boolean,
+  at: ServerContext,
+): RequestContext | Status {
+  const attrs = admissionAttributesOf(ctx)
+  const version = versionFor(webhook, attrs)
+  if (!version || isStatus(version)) return version ?? ctx
+  const admissionResponse = sendReview({ webhook, told: attrs, version, mayPatch }, at)
+  const after = isFault(admissionResponse) ? admissionResponse : applyResponse(ctx, webhook, attrs, admissionResponse)
   if (!isFault(after)) return after
-  if (webhook.failurePolicy === 'Ignore') return exchange
+  if (webhook.failurePolicy === 'Ignore') return ctx
   return internalError(`failed calling webhook "${webhook.name}": ${after.fault}`)
 }
 
-function answered(exchange: Exchange, webhook: Webhook, told: Told, reviewed: Reviewed): Exchange | Status | Fault {
-  const after = warned(exchange, reviewed.warnings ?? [])
-  if (!reviewed.allowed) return { ...after, refused: refusal(webhook, reviewed) }
-  return reviewed.patch ? patched({ ...told, exchange: after }, reviewed) : after
+function applyResponse(
+  ctx: RequestContext,
+  webhook: Webhook,
+  attrs: AdmissionAttributes,
+  admissionResponse: AdmissionResponse,
+): RequestContext | Status | CallError {
+  const after = withWarnings(ctx, admissionResponse.warnings ?? [])
+  if (!admissionResponse.allowed) return { ...after, refused: deniedStatus(webhook, admissionResponse) }
+  return admissionResponse.patch ? applyResponsePatch({ ...attrs, exchange: after }, admissionResponse) : after
 }

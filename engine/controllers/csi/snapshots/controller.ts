@@ -13,8 +13,8 @@ import type { PersistentVolume, PersistentVolumeClaim } from '../../../api/types
 import { type Change, type Command, type Controller, CUSTOM, type View } from '../../../client/controller.ts'
 import { timestamp, unixTimestamp } from '../../../std/time.ts'
 import { create, patch, record, remove, update, updateStatus } from '../../ask.ts'
-import { oneStep, withoutFinalizer } from '../../steps.ts'
-import { CLAIMS, isRunning, LOOK_LATER, VOLUMES } from '../provisioning.ts'
+import { withoutFinalizer, writeAndRequeue } from '../../steps.ts'
+import { CLAIMS, isRunning, REQUEUE_LATER, VOLUMES } from '../provisioning.ts'
 import {
   CONTENTS,
   contentNameOf,
@@ -25,22 +25,23 @@ import {
   type SnapshotClass,
   type SnapshotContent,
 } from './objects.ts'
-import { BEING_DELETED, HELD_CONTENT, takeSnapshot } from './taking.ts'
+import { BEING_DELETED, CONTENT_FINALIZER, syncDriverSnapshot } from './taking.ts'
 
 const NAME = 'snapshot-controller'
 
 const PROTECTION = 'snapshot.storage.kubernetes.io'
 const AS_SOURCE = `${PROTECTION}/volumesnapshot-as-source-protection`
 const BOUND = `${PROTECTION}/volumesnapshot-bound-protection`
-const HELD_CLAIM = `${PROTECTION}/pvc-as-source-protection`
-const DEFAULT = `${PROTECTION}/is-default-class`
+const CLAIM_FINALIZER = `${PROTECTION}/pvc-as-source-protection`
+const DEFAULT_CLASS_ANNOTATION = `${PROTECTION}/is-default-class`
 
 const withFinalizer = <T extends KubeObject>(object: T, finalizer: string): T => ({
   ...object,
   metadata: { ...object.metadata, finalizers: [...(object.metadata.finalizers ?? []), finalizer] },
 })
 
-const has = ({ metadata }: KubeObject, finalizer: string): boolean => metadata.finalizers?.includes(finalizer) ?? false
+const hasFinalizer = ({ metadata }: KubeObject, finalizer: string): boolean =>
+  metadata.finalizers?.includes(finalizer) ?? false
 
 const isReady = ({ status }: Snapshot): boolean => status?.readyToUse === true
 
@@ -48,8 +49,8 @@ const isReady = ({ status }: Snapshot): boolean => status?.readyToUse === true
 function fail(view: View, snapshot: Snapshot, reason: string, message: string, more: object = {}): readonly Command[] {
   if (snapshot.status?.error?.message === message) return [{ do: 'retry' }]
   const error = { message, time: timestamp(view.now) }
-  const told: Snapshot = { ...snapshot, status: { ...snapshot.status, ...more, error } }
-  return [updateStatus(SNAPSHOTS, told), record(snapshot, 'Warning', reason, message), { do: 'retry' }]
+  const updated: Snapshot = { ...snapshot, status: { ...snapshot.status, ...more, error } }
+  return [updateStatus(SNAPSHOTS, updated), record(snapshot, 'Warning', reason, message), { do: 'retry' }]
 }
 
 const NOT_READY = { readyToUse: false }
@@ -75,7 +76,7 @@ function sourceOf(view: View, snapshot: Snapshot): Source | string {
 }
 
 /** Returns an error message if the content cannot be created. */
-function hindrance(view: View, snapshot: Snapshot, source: Source | string): string | undefined {
+function validateSource(view: View, snapshot: Snapshot, source: Source | string): string | undefined {
   const { name } = snapshot.metadata
   if (!claimOf(view, snapshot))
     return `snapshot controller failed to update ${name} on API server: cannot get claim from snapshot`
@@ -103,62 +104,68 @@ function contentFor(snapshot: Snapshot, { volume }: Source, { metadata, driver, 
   }
 }
 
-function begin(view: View, snapshot: Snapshot, found: SnapshotClass): readonly Command[] {
+function createContent(view: View, snapshot: Snapshot, found: SnapshotClass): readonly Command[] {
   const source = sourceOf(view, snapshot)
-  const why = hindrance(view, snapshot, source)
-  if (typeof source === 'string' || why) {
-    const says = `Failed to create snapshot content with error ${why}`
-    return fail(view, snapshot, 'SnapshotContentCreationFailed', says, NOT_READY)
+  const cause = validateSource(view, snapshot, source)
+  if (typeof source === 'string' || cause) {
+    const message = `Failed to create snapshot content with error ${cause}`
+    return fail(view, snapshot, 'SnapshotContentCreationFailed', message, NOT_READY)
   }
-  if (!has(source.claim, HELD_CLAIM)) return oneStep(update(CLAIMS, withFinalizer(source.claim, HELD_CLAIM)))
-  const says = `Waiting for a snapshot ${keyOf(snapshot)} to be created by the CSI driver.`
+  if (!hasFinalizer(source.claim, CLAIM_FINALIZER))
+    return writeAndRequeue(update(CLAIMS, withFinalizer(source.claim, CLAIM_FINALIZER)))
+  const message = `Waiting for a snapshot ${keyOf(snapshot)} to be created by the CSI driver.`
   return [
     create(CONTENTS, undefined, contentFor(snapshot, source, found)),
-    record(snapshot, 'Normal', 'CreatingSnapshot', says),
+    record(snapshot, 'Normal', 'CreatingSnapshot', message),
     { do: 'lookAgain', after: 0 },
   ]
 }
 
 /** The default VolumeSnapshotClass for the volume's driver. */
-function usualClass(view: View, snapshot: Snapshot): SnapshotClass | string {
+function defaultClass(view: View, snapshot: Snapshot): SnapshotClass | string {
   const source = sourceOf(view, snapshot)
   if (typeof source === 'string') return source
   const driver = source.volume.spec?.csi?.driver
   if (driver === undefined) return `snapshotting non-CSI volumes is not supported, snapshot:${keyOf(snapshot)}`
-  const usual = view
+  const defaults = view
     .list<SnapshotClass>(SNAPSHOT_CLASSES)
-    .filter((one) => one.metadata.annotations?.[DEFAULT] === 'true' && one.driver === driver)
-  if (usual.length > 1) return `${usual.length} default snapshot classes were found`
-  return usual[0] ?? 'cannot find default snapshot class'
+    .filter((one) => one.metadata.annotations?.[DEFAULT_CLASS_ANNOTATION] === 'true' && one.driver === driver)
+  if (defaults.length > 1) return `${defaults.length} default snapshot classes were found`
+  return defaults[0] ?? 'cannot find default snapshot class'
 }
 
 function withClass(view: View, snapshot: Snapshot): readonly Command[] {
   const name = snapshot.spec.volumeSnapshotClassName
   if (name !== undefined) {
     const found = view.get<SnapshotClass>(SNAPSHOT_CLASSES, name)
-    const why = `volumesnapshotclass.snapshot.storage.k8s.io ${JSON.stringify(name)} not found`
+    const cause = `volumesnapshotclass.snapshot.storage.k8s.io ${JSON.stringify(name)} not found`
     return found
-      ? begin(view, snapshot, found)
-      : fail(view, snapshot, 'GetSnapshotClassFailed', `Failed to get snapshot class with error ${why}`)
+      ? createContent(view, snapshot, found)
+      : fail(view, snapshot, 'GetSnapshotClassFailed', `Failed to get snapshot class with error ${cause}`)
   }
-  const usual = usualClass(view, snapshot)
-  if (typeof usual !== 'string')
-    return oneStep(patch(SNAPSHOTS, snapshot, 'merge', { spec: { volumeSnapshotClassName: usual.metadata.name } }))
+  const defaults = defaultClass(view, snapshot)
+  if (typeof defaults !== 'string')
+    return writeAndRequeue(
+      patch(SNAPSHOTS, snapshot, 'merge', { spec: { volumeSnapshotClassName: defaults.metadata.name } }),
+    )
   return fail(
     view,
     snapshot,
     'SetDefaultSnapshotClassFailed',
-    `Failed to set default snapshot class with error ${usual}`,
+    `Failed to set default snapshot class with error ${defaults}`,
   )
 }
 
 const NANOSECONDS_A_SECOND = 1e9
 
-function statusFor({ status }: Snapshot, { metadata, status: made }: SnapshotContent): NonNullable<Snapshot['status']> {
-  const { creationTime, restoreSize, readyToUse = false, error } = made ?? {}
-  const { error: _told, ...known } = status ?? {}
+function statusFor(
+  { status }: Snapshot,
+  { metadata, status: contentStatus }: SnapshotContent,
+): NonNullable<Snapshot['status']> {
+  const { creationTime, restoreSize, readyToUse = false, error } = contentStatus ?? {}
+  const { error: _told, ...previous } = status ?? {}
   return {
-    ...known,
+    ...previous,
     boundVolumeSnapshotContentName: metadata.name,
     ...(creationTime !== undefined && { creationTime: unixText(creationTime) }),
     readyToUse,
@@ -169,17 +176,17 @@ function statusFor({ status }: Snapshot, { metadata, status: made }: SnapshotCon
 
 const unixText = (nanoseconds: number): string => unixTimestamp(Math.floor(nanoseconds / NANOSECONDS_A_SECOND) * 1000)
 
-function tell(snapshot: Snapshot, content: SnapshotContent): readonly Command[] {
+function updateSnapshotStatus(snapshot: Snapshot, content: SnapshotContent): readonly Command[] {
   const status = statusFor(snapshot, content)
   if (equalJson(status, snapshot.status)) return []
   const key = keyOf(snapshot)
-  const news = (isNews: boolean, reason: string, message: string): readonly Command[] =>
-    isNews ? [record(snapshot, 'Normal', reason, message)] : []
+  const eventIf = (shouldRecord: boolean, reason: string, message: string): readonly Command[] =>
+    shouldRecord ? [record(snapshot, 'Normal', reason, message)] : []
   const isCreated = status.creationTime !== undefined && snapshot.status?.creationTime === undefined
   return [
-    ...news(isCreated, 'SnapshotCreated', `Snapshot ${key} was successfully created by the CSI driver.`),
-    ...news(status.readyToUse === true && !isReady(snapshot), 'SnapshotReady', `Snapshot ${key} is ready to use.`),
-    ...oneStep(updateStatus(SNAPSHOTS, { ...snapshot, status } as Snapshot)),
+    ...eventIf(isCreated, 'SnapshotCreated', `Snapshot ${key} was successfully created by the CSI driver.`),
+    ...eventIf(status.readyToUse === true && !isReady(snapshot), 'SnapshotReady', `Snapshot ${key} is ready to use.`),
+    ...writeAndRequeue(updateStatus(SNAPSHOTS, { ...snapshot, status } as Snapshot)),
   ]
 }
 
@@ -190,74 +197,78 @@ function bind(view: View, snapshot: Snapshot): readonly Command[] {
     const missing = 'VolumeSnapshotContent is missing'
     return fail(view, snapshot, 'SnapshotContentMissing', missing, NOT_READY)
   }
-  if (content.spec.volumeSnapshotRef.uid) return tell(snapshot, content)
+  if (content.spec.volumeSnapshotRef.uid) return updateSnapshotStatus(snapshot, content)
   const volumeSnapshotRef = { ...content.spec.volumeSnapshotRef, uid: snapshot.metadata.uid }
-  return oneStep(update(CONTENTS, { ...content, spec: { ...content.spec, volumeSnapshotRef } } as SnapshotContent))
+  return writeAndRequeue(
+    update(CONTENTS, { ...content, spec: { ...content.spec, volumeSnapshotRef } } as SnapshotContent),
+  )
 }
 
 /** Removes the claim's finalizer when no snapshot of it is in progress. */
-function freeClaim(view: View, { metadata, spec }: Snapshot): readonly Command[] {
+function releaseClaim(view: View, { metadata, spec }: Snapshot): readonly Command[] {
   const name = spec.source.persistentVolumeClaimName
   const claim = name && view.get<PersistentVolumeClaim>(CLAIMS, keyFor(metadata.namespace, name))
-  if (!claim || !has(claim, HELD_CLAIM)) return []
+  if (!claim || !hasFinalizer(claim, CLAIM_FINALIZER)) return []
   const isUsed = view
     .list<Snapshot>(SNAPSHOTS, metadata.namespace)
     .some((one) => one.spec.source.persistentVolumeClaimName === name && !isReady(one) && !isDeleting(one))
-  return isUsed ? [] : [update(CLAIMS, withoutFinalizer(claim, HELD_CLAIM))]
+  return isUsed ? [] : [update(CLAIMS, withoutFinalizer(claim, CLAIM_FINALIZER))]
 }
 
-const isFrom = ({ spec, status }: PersistentVolumeClaim, name: string): boolean =>
+const isRestoringFrom = ({ spec, status }: PersistentVolumeClaim, name: string): boolean =>
   status?.phase === 'Pending' && spec?.dataSource?.kind === 'VolumeSnapshot' && spec.dataSource.name === name
 
-function letGo(view: View, snapshot: Snapshot): readonly Command[] {
-  if (!has(snapshot, AS_SOURCE) && !has(snapshot, BOUND)) return []
+function finalizeSnapshot(view: View, snapshot: Snapshot): readonly Command[] {
+  if (!hasFinalizer(snapshot, AS_SOURCE) && !hasFinalizer(snapshot, BOUND)) return []
   const { namespace, name } = snapshot.metadata
   const content = contentOf(view, snapshot)
-  if (content && view.list<PersistentVolumeClaim>(CLAIMS, namespace).some((claim) => isFrom(claim, name)))
+  if (content && view.list<PersistentVolumeClaim>(CLAIMS, namespace).some((claim) => isRestoringFrom(claim, name)))
     return [
       record(snapshot, 'Warning', 'SnapshotDeletePending', 'Snapshot is being used to restore a PVC'),
       { do: 'retry' },
     ]
   if (content && content.metadata.annotations?.[BEING_DELETED] === undefined)
-    return oneStep(patch(CONTENTS, content, 'merge', { metadata: { annotations: { [BEING_DELETED]: 'yes' } } }))
-  const goesToo = content?.spec.deletionPolicy === 'Delete'
-  if (content && goesToo && !isDeleting(content)) return oneStep(remove(CONTENTS, content))
+    return writeAndRequeue(patch(CONTENTS, content, 'merge', { metadata: { annotations: { [BEING_DELETED]: 'yes' } } }))
+  const deletesContent = content?.spec.deletionPolicy === 'Delete'
+  if (content && deletesContent && !isDeleting(content)) return writeAndRequeue(remove(CONTENTS, content))
   const freed = withoutFinalizer(snapshot, AS_SOURCE)
-  const left = goesToo ? freed : withoutFinalizer(freed, BOUND)
-  return left.metadata.finalizers?.length === snapshot.metadata.finalizers?.length ? [] : [update(SNAPSHOTS, left)]
+  const finalized = deletesContent ? freed : withoutFinalizer(freed, BOUND)
+  return finalized.metadata.finalizers?.length === snapshot.metadata.finalizers?.length
+    ? []
+    : [update(SNAPSHOTS, finalized)]
 }
 
-function settleSnapshot(view: View, key: Key): readonly Command[] {
+function syncSnapshot(view: View, key: Key): readonly Command[] {
   const snapshot = view.get<Snapshot>(SNAPSHOTS, key)
   if (!snapshot) return []
-  const freed = freeClaim(view, snapshot)
+  const freed = releaseClaim(view, snapshot)
   if (freed.length > 0) return [...freed, { do: 'lookAgain', after: 0 }]
-  if (isDeleting(snapshot)) return letGo(view, snapshot)
-  if (!has(snapshot, AS_SOURCE)) return oneStep(update(SNAPSHOTS, withFinalizer(snapshot, AS_SOURCE)))
+  if (isDeleting(snapshot)) return finalizeSnapshot(view, snapshot)
+  if (!hasFinalizer(snapshot, AS_SOURCE)) return writeAndRequeue(update(SNAPSHOTS, withFinalizer(snapshot, AS_SOURCE)))
   const content = contentOf(view, snapshot)
   const isBound = snapshot.status?.boundVolumeSnapshotContentName !== undefined
-  if (content?.spec.deletionPolicy === 'Delete' && isBound && !has(snapshot, BOUND))
-    return oneStep(update(SNAPSHOTS, withFinalizer(snapshot, BOUND)))
+  if (content?.spec.deletionPolicy === 'Delete' && isBound && !hasFinalizer(snapshot, BOUND))
+    return writeAndRequeue(update(SNAPSHOTS, withFinalizer(snapshot, BOUND)))
   if (snapshot.spec.source.volumeSnapshotContentName !== undefined) return bind(view, snapshot)
-  if (content) return tell(snapshot, content)
+  if (content) return updateSnapshotStatus(snapshot, content)
   return isReady(snapshot)
     ? fail(view, snapshot, 'SnapshotContentMissing', 'VolumeSnapshotContent is missing', NOT_READY)
     : withClass(view, snapshot)
 }
 
-function settleContent(view: View, name: Key, memory: unknown): readonly Command[] {
+function syncContent(view: View, name: Key, memory: unknown): readonly Command[] {
   const content = view.get<SnapshotContent>(CONTENTS, name)
   if (!content) return []
-  if (content.spec.volumeSnapshotRef.uid && !isDeleting(content) && !has(content, HELD_CONTENT))
-    return oneStep(update(CONTENTS, withFinalizer(content, HELD_CONTENT)))
-  return takeSnapshot(view, content, memory)
+  if (content.spec.volumeSnapshotRef.uid && !isDeleting(content) && !hasFinalizer(content, CONTENT_FINALIZER))
+    return writeAndRequeue(update(CONTENTS, withFinalizer(content, CONTENT_FINALIZER)))
+  return syncDriverSnapshot(view, content, memory)
 }
 
 function reconcile(view: View, key: Key, memory: unknown): readonly Command[] {
-  if (!isRunning(view, `kube-system/app.kubernetes.io/name=${NAME}`)) return [LOOK_LATER]
+  if (!isRunning(view, `kube-system/app.kubernetes.io/name=${NAME}`)) return [REQUEUE_LATER]
   const space = key.indexOf(' ')
   const name = key.slice(space + 1)
-  return key.slice(0, space) === CONTENTS ? settleContent(view, name, memory) : settleSnapshot(view, name)
+  return key.slice(0, space) === CONTENTS ? syncContent(view, name, memory) : syncSnapshot(view, name)
 }
 
 /** A content enqueues its snapshot. A class enqueues all snapshots. */

@@ -17,7 +17,7 @@ export interface SnapshotClass extends KubeObject {
   readonly deletionPolicy: 'Delete' | 'Retain'
 }
 
-export interface Trouble {
+export interface SnapshotError {
   readonly message?: string
   readonly time?: string
 }
@@ -32,7 +32,7 @@ export interface Snapshot extends KubeObject {
     readonly creationTime?: string
     readonly readyToUse?: boolean
     readonly restoreSize?: string
-    readonly error?: Trouble
+    readonly error?: SnapshotError
   }
 }
 
@@ -50,7 +50,7 @@ export interface SnapshotContent extends KubeObject {
     readonly creationTime?: number
     readonly readyToUse?: boolean
     readonly restoreSize?: number
-    readonly error?: Trouble
+    readonly error?: SnapshotError
   }
 }
 
@@ -67,6 +67,6 @@ export function contentOf(view: View, snapshot: Snapshot): SnapshotContent | und
   const found = view.get<SnapshotContent>(CONTENTS, contentNameOf(snapshot))
   const { namespace, name, uid } = found?.spec.volumeSnapshotRef ?? {}
   const { metadata } = snapshot
-  const isMeant = namespace === metadata.namespace && name === metadata.name && (!uid || uid === metadata.uid)
-  return isMeant ? found : undefined
+  const matches = namespace === metadata.namespace && name === metadata.name && (!uid || uid === metadata.uid)
+  return matches ? found : undefined
 }

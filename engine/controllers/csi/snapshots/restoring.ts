@@ -12,7 +12,7 @@ import { CLAIMS, VOLUMES } from '../provisioning.ts'
 import { CONTENTS, SNAPSHOTS, type Snapshot, type SnapshotContent } from './objects.ts'
 
 /** The driver's handle of the source snapshot or volume. */
-export interface Original {
+export interface ContentSource {
   readonly handle: string
 }
 
@@ -37,13 +37,13 @@ function handleOfSnapshot(
   if (content.spec.driver !== provisioner)
     return `snapshotcontent ${bound} for snapshot ${name} is not handled by CSI driver of StorageClass ${metadata.name}`
   if (!readyToUse) return `snapshot ${name} is not Ready`
-  const [wanted, least] = [sizeOf(claim), amountOf(restoreSize)]
-  if (wanted < least)
-    return `requested volume size ${wanted} is less than the size ${least} for the source snapshot ${name}`
+  const [requested, minimum] = [sizeOf(claim), amountOf(restoreSize)]
+  if (requested < minimum)
+    return `requested volume size ${requested} is less than the size ${minimum} for the source snapshot ${name}`
   return { handle: content.status?.snapshotHandle ?? '' }
 }
 
-function handleOfClaim(view: View, claim: PersistentVolumeClaim, name: string): Original | string {
+function handleOfClaim(view: View, claim: PersistentVolumeClaim, name: string): ContentSource | string {
   const source = view.get<PersistentVolumeClaim>(CLAIMS, keyFor(claim.metadata.namespace, name))
   if (!source)
     return `error getting PVC ${name} (namespace "${claim.metadata.namespace}") from api server: persistentvolumeclaims "${name}" not found`
@@ -54,11 +54,11 @@ function handleOfClaim(view: View, claim: PersistentVolumeClaim, name: string): 
 }
 
 /** Returns undefined if there is no data source, or an error message if it is unusable. */
-export function originalOf(
+export function contentSourceOf(
   view: View,
   claim: PersistentVolumeClaim,
   storageClass: StorageClass,
-): Original | string | undefined {
+): ContentSource | string | undefined {
   const { kind, name = '' } = claim.spec?.dataSource ?? {}
   if (kind === undefined) return undefined
   const found =

@@ -12,20 +12,21 @@ import type { PersistentVolume } from '../../../api/types.generated.ts'
 import type { Command, View } from '../../../client/controller.ts'
 import { EPOCH } from '../../../std/time.ts'
 import { patchStatus, update } from '../../ask.ts'
-import { oneStep, withoutFinalizer } from '../../steps.ts'
-import { CONTROLLER, inTwo, NAME } from '../disk-driver.ts'
+import { withoutFinalizer, writeAndRequeue } from '../../steps.ts'
+import { CONTROLLER, NAME, runOperation } from '../disk-driver.ts'
 import { copyDisk, eraseDisk } from '../disks.ts'
-import { isRunning, LOOK_LATER, VOLUMES } from '../provisioning.ts'
+import { isRunning, REQUEUE_LATER, VOLUMES } from '../provisioning.ts'
 import { CONTENTS, type SnapshotContent } from './objects.ts'
 
 /** Marks a content whose VolumeSnapshot is being deleted. */
 export const BEING_DELETED = 'snapshot.storage.kubernetes.io/volumesnapshot-being-deleted'
 
-export const HELD_CONTENT = 'snapshot.storage.kubernetes.io/volumesnapshotcontent-bound-protection'
+export const CONTENT_FINALIZER = 'snapshot.storage.kubernetes.io/volumesnapshotcontent-bound-protection'
 
 const NANOSECONDS = 1_000_000
 
-const tell = (content: SnapshotContent, status: object): Command => patchStatus(CONTENTS, content, 'merge', { status })
+const patchContentStatus = (content: SnapshotContent, status: object): Command =>
+  patchStatus(CONTENTS, content, 'merge', { status })
 
 function sizeOf(view: View, volumeHandle: string): number {
   const volumes = view.list<PersistentVolume>(VOLUMES)
@@ -33,31 +34,38 @@ function sizeOf(view: View, volumeHandle: string): number {
   return amountOf(volume?.spec?.capacity?.['storage'] as string | undefined)
 }
 
-function take(view: View, content: SnapshotContent, memory: unknown): readonly Command[] {
-  const { volumeHandle, snapshotHandle: known } = content.spec.source
+function createSnapshot(view: View, content: SnapshotContent, memory: unknown): readonly Command[] {
+  const { volumeHandle, snapshotHandle: existingHandle } = content.spec.source
   const creationTime = (EPOCH + view.now) * NANOSECONDS
-  if (volumeHandle === undefined) return [tell(content, { snapshotHandle: known, creationTime, readyToUse: true })]
+  if (volumeHandle === undefined)
+    return [patchContentStatus(content, { snapshotHandle: existingHandle, creationTime, readyToUse: true })]
   const snapshotHandle = `snap-${content.metadata.uid.slice(0, 8)}`
   const status = { snapshotHandle, creationTime, readyToUse: true, restoreSize: sizeOf(view, volumeHandle) }
-  return inTwo(view, memory, 'copied', [copyDisk(NAME, volumeHandle, snapshotHandle)], [tell(content, status)])
+  return runOperation(
+    view,
+    memory,
+    'copied',
+    [copyDisk(NAME, volumeHandle, snapshotHandle)],
+    [patchContentStatus(content, status)],
+  )
 }
 
 /** With deletion policy Retain, only the API object is removed. */
-function throwAway(content: SnapshotContent): readonly Command[] {
+function deleteSnapshot(content: SnapshotContent): readonly Command[] {
   if (content.metadata.annotations?.[BEING_DELETED] === undefined && content.spec.volumeSnapshotRef.uid) return []
   const handle = content.spec.deletionPolicy === 'Delete' ? content.status?.snapshotHandle : undefined
   if (handle !== undefined)
-    return oneStep(eraseDisk(NAME, handle)).concat(
-      tell(content, { snapshotHandle: null, creationTime: null, readyToUse: null, restoreSize: null }),
+    return writeAndRequeue(eraseDisk(NAME, handle)).concat(
+      patchContentStatus(content, { snapshotHandle: null, creationTime: null, readyToUse: null, restoreSize: null }),
     )
-  return content.metadata.finalizers?.includes(HELD_CONTENT)
-    ? [update(CONTENTS, withoutFinalizer(content, HELD_CONTENT))]
+  return content.metadata.finalizers?.includes(CONTENT_FINALIZER)
+    ? [update(CONTENTS, withoutFinalizer(content, CONTENT_FINALIZER))]
     : []
 }
 
-export function takeSnapshot(view: View, content: SnapshotContent, memory: unknown): readonly Command[] {
+export function syncDriverSnapshot(view: View, content: SnapshotContent, memory: unknown): readonly Command[] {
   if (content.spec.driver !== NAME) return []
-  if (!isRunning(view, CONTROLLER)) return [LOOK_LATER]
-  if (isDeleting(content)) return throwAway(content)
-  return content.status?.readyToUse ? [] : take(view, content, memory)
+  if (!isRunning(view, CONTROLLER)) return [REQUEUE_LATER]
+  if (isDeleting(content)) return deleteSnapshot(content)
+  return content.status?.readyToUse ? [] : createSnapshot(view, content, memory)
 }

@@ -9,82 +9,85 @@ import { type Key, keyFor, keyOf } from '../../../api/object.ts'
 import type { PersistentVolume, PersistentVolumeClaim, Pod, StorageClass } from '../../../api/types.generated.ts'
 import type { Command, Controller, View } from '../../../client/controller.ts'
 import {
-  annotated,
   BOUND_BY_CONTROLLER,
-  claimedBy,
-  closest,
-  freeFor,
-  isFor,
-  mismatch,
-  reservedFor,
+  bindVolumeToClaim,
+  checkVolumeSatisfiesClaim,
+  findAvailableVolumes,
+  findBestMatch,
+  findPreBoundVolume,
+  isVolumeBoundToClaim,
+  withMissingAnnotations,
 } from '../../../kinds/core/persistentvolume/match.ts'
 import { isPodTerminal } from '../../../kinds/core/pod/pod-state.ts'
 import { record, update, updateStatus } from '../../ask.ts'
-import { oneStep } from '../../steps.ts'
-import { reclaim, unbound } from './reclaim.ts'
-import { CLAIMS, keyOfVolume, looking, tellPhase, untilResync, VOLUMES } from './steps.ts'
+import { writeAndRequeue } from '../../steps.ts'
+import { reclaimVolume, unbindVolume } from './reclaim.ts'
+import { CLAIMS, claimAndVolumeReconciler, keyOfVolume, untilResync, updateVolumePhase, VOLUMES } from './steps.ts'
 
 const CLASSES = 'storageclasses.storage.k8s.io'
 
-const COMPLETED = 'pv.kubernetes.io/bind-completed'
+const BIND_COMPLETED = 'pv.kubernetes.io/bind-completed'
 const PROVISIONER = ['volume.beta.kubernetes.io/storage-provisioner', 'volume.kubernetes.io/storage-provisioner']
 const DEFAULT_CLASS = 'storageclass.kubernetes.io/is-default-class'
 const SELECTED_NODE = 'volume.kubernetes.io/selected-node'
-const SIZE_BEFORE = 'volume.alpha.kubernetes.io/pre-resize-capacity'
+const PRE_RESIZE_CAPACITY = 'volume.alpha.kubernetes.io/pre-resize-capacity'
 
 /** The volume's claim is bound to a different volume. */
-function giveUp(view: View, volume: PersistentVolume, memory: unknown): readonly Command[] {
+function handleClaimBoundElsewhere(view: View, volume: PersistentVolume, memory: unknown): readonly Command[] {
   const { persistentVolumeReclaimPolicy: policy } = volume.spec ?? {}
-  const wasMade = volume.metadata.annotations?.['pv.kubernetes.io/provisioned-by'] !== undefined
-  return wasMade && policy === 'Delete' ? reclaim(view, volume, memory) : oneStep(update(VOLUMES, unbound(volume)))
+  const isProvisioned = volume.metadata.annotations?.['pv.kubernetes.io/provisioned-by'] !== undefined
+  return isProvisioned && policy === 'Delete'
+    ? reclaimVolume(view, volume, memory)
+    : writeAndRequeue(update(VOLUMES, unbindVolume(volume)))
 }
 
-function settleVolume(view: View, volume: PersistentVolume, memory: unknown): readonly Command[] {
+function syncVolume(view: View, volume: PersistentVolume, memory: unknown): readonly Command[] {
   const { claimRef, volumeMode = 'Filesystem' } = volume.spec ?? {}
   const { name } = volume.metadata
-  if (!claimRef?.uid) return tellPhase(volume, 'Available')
+  if (!claimRef?.uid) return updateVolumePhase(volume, 'Available')
   const claim = view.get<PersistentVolumeClaim>(CLAIMS, keyFor(claimRef.namespace, claimRef.name ?? ''))
-  if (claim?.metadata.uid !== claimRef.uid) return reclaim(view, volume, memory)
-  const { volumeName, volumeMode: wanted = 'Filesystem' } = claim.spec ?? {}
-  if (volumeName) return volumeName === name ? tellPhase(volume, 'Bound') : giveUp(view, volume, memory)
-  if (wanted === volumeMode) return []
-  const why = 'due to incompatible volumeMode.'
+  if (claim?.metadata.uid !== claimRef.uid) return reclaimVolume(view, volume, memory)
+  const { volumeName, volumeMode: requestedMode = 'Filesystem' } = claim.spec ?? {}
+  if (volumeName)
+    return volumeName === name ? updateVolumePhase(volume, 'Bound') : handleClaimBoundElsewhere(view, volume, memory)
+  if (requestedMode === volumeMode) return []
+  const cause = 'due to incompatible volumeMode.'
   return [
     record(
       volume,
       'Warning',
       'VolumeMismatch',
-      `Cannot bind PersistentVolume to requested PersistentVolumeClaim ${JSON.stringify(claimRef.name)} ${why}`,
+      `Cannot bind PersistentVolume to requested PersistentVolumeClaim ${JSON.stringify(claimRef.name)} ${cause}`,
     ),
     record(
       claim,
       'Warning',
       'VolumeMismatch',
-      `Cannot bind PersistentVolume ${JSON.stringify(name)} to requested PersistentVolumeClaim ${why}`,
+      `Cannot bind PersistentVolume ${JSON.stringify(name)} to requested PersistentVolumeClaim ${cause}`,
     ),
   ]
 }
 
 function withVolume(claim: PersistentVolumeClaim, { metadata }: PersistentVolume): PersistentVolumeClaim {
-  if (claim.spec?.volumeName) return annotated(claim, [COMPLETED])
+  if (claim.spec?.volumeName) return withMissingAnnotations(claim, [BIND_COMPLETED])
   const named = { ...claim, spec: { ...claim.spec, volumeName: metadata.name } } as PersistentVolumeClaim
-  return annotated(named, [COMPLETED, BOUND_BY_CONTROLLER])
+  return withMissingAnnotations(named, [BIND_COMPLETED, BOUND_BY_CONTROLLER])
 }
 
 /** Performs the next of the four writes: volume spec, volume status, claim spec, claim status. */
 function bind(volume: PersistentVolume, claim: PersistentVolumeClaim): readonly Command[] {
-  const ours = claimedBy(volume, claim)
-  if (ours !== volume) return oneStep(update(VOLUMES, ours))
-  const told = tellPhase(volume, 'Bound')
-  if (told.length > 0) return told
-  const theirs = withVolume(claim, volume)
-  if (theirs !== claim) return oneStep(update(CLAIMS, theirs))
-  return claim.status?.phase === 'Bound' ? [] : [updateStatus(CLAIMS, bound(claim, volume))]
+  const boundVolume = bindVolumeToClaim(volume, claim)
+  if (boundVolume !== volume) return writeAndRequeue(update(VOLUMES, boundVolume))
+  const result = updateVolumePhase(volume, 'Bound')
+  if (result.length > 0) return result
+  const boundClaim = withVolume(claim, volume)
+  if (boundClaim !== claim) return writeAndRequeue(update(CLAIMS, boundClaim))
+  return claim.status?.phase === 'Bound' ? [] : [updateStatus(CLAIMS, withBoundStatus(claim, volume))]
 }
 
-function bound(claim: PersistentVolumeClaim, { metadata, spec }: PersistentVolume): PersistentVolumeClaim {
+function withBoundStatus(claim: PersistentVolumeClaim, { metadata, spec }: PersistentVolume): PersistentVolumeClaim {
   const { accessModes, capacity, volumeAttributesClassName } = spec ?? {}
-  const before = metadata.annotations?.[SIZE_BEFORE]
+  const before = metadata.annotations?.[PRE_RESIZE_CAPACITY]
   const status = {
     ...claim.status,
     phase: 'Bound',
@@ -95,73 +98,77 @@ function bound(claim: PersistentVolumeClaim, { metadata, spec }: PersistentVolum
   return { ...claim, status } as PersistentVolumeClaim
 }
 
-function lose(claim: PersistentVolumeClaim, reason: string, message: string): readonly Command[] {
+function markClaimLost(claim: PersistentVolumeClaim, reason: string, message: string): readonly Command[] {
   if (claim.status?.phase === 'Lost') return []
   const { accessModes: _, capacity: __, ...status } = claim.status ?? {}
   const lost = { ...claim, status: { ...status, phase: 'Lost' } } as PersistentVolumeClaim
   return [updateStatus(CLAIMS, lost), record(claim, 'Warning', reason, message)]
 }
 
-function keepBound(view: View, claim: PersistentVolumeClaim): readonly Command[] {
+function syncBoundClaim(view: View, claim: PersistentVolumeClaim): readonly Command[] {
   const { volumeName } = claim.spec ?? {}
   if (!volumeName)
-    return lose(claim, 'ClaimLost', 'Bound claim has lost reference to PersistentVolume. Data on the volume is lost!')
+    return markClaimLost(
+      claim,
+      'ClaimLost',
+      'Bound claim has lost reference to PersistentVolume. Data on the volume is lost!',
+    )
   const volume = view.get<PersistentVolume>(VOLUMES, volumeName)
-  if (!volume) return lose(claim, 'ClaimLost', 'Bound claim has lost its PersistentVolume. Data on the volume is lost!')
-  if (!volume.spec?.claimRef || isFor(volume, claim)) return bind(volume, claim)
-  return lose(claim, 'ClaimMisbound', 'Two claims are bound to the same volume, this one is bound incorrectly')
+  if (!volume)
+    return markClaimLost(claim, 'ClaimLost', 'Bound claim has lost its PersistentVolume. Data on the volume is lost!')
+  if (!volume.spec?.claimRef || isVolumeBoundToClaim(volume, claim)) return bind(volume, claim)
+  return markClaimLost(claim, 'ClaimMisbound', 'Two claims are bound to the same volume, this one is bound incorrectly')
 }
 
-function bindNamed(view: View, claim: PersistentVolumeClaim, name: string): readonly Command[] {
+function bindRequestedVolume(view: View, claim: PersistentVolumeClaim, name: string): readonly Command[] {
   const volume = view.get<PersistentVolume>(VOLUMES, name)
   if (!volume) return []
-  if (isFor(volume, claim)) return bind(volume, claim)
+  if (isVolumeBoundToClaim(volume, claim)) return bind(volume, claim)
   if (volume.spec?.claimRef)
     return [record(claim, 'Warning', 'FailedBinding', `volume "${name}" already bound to a different claim.`)]
-  const why = mismatch(volume, claim)
-  if (why === undefined) return bind(volume, claim)
-  return [record(claim, 'Warning', 'VolumeMismatch', `Cannot bind to requested volume "${name}": ${why}`)]
+  const cause = checkVolumeSatisfiesClaim(volume, claim)
+  if (cause === undefined) return bind(volume, claim)
+  return [record(claim, 'Warning', 'VolumeMismatch', `Cannot bind to requested volume "${name}": ${cause}`)]
 }
 
 /** Annotates the claim with the name of the external provisioner. */
-function askProvisioner(claim: PersistentVolumeClaim, provisioner: string): readonly Command[] {
-  const asking = annotated(claim, PROVISIONER, provisioner)
-  if (asking !== claim) return oneStep(update(CLAIMS, asking))
+function provisionExternally(claim: PersistentVolumeClaim, provisioner: string): readonly Command[] {
+  const annotatedClaim = withMissingAnnotations(claim, PROVISIONER, provisioner)
+  if (annotatedClaim !== claim) return writeAndRequeue(update(CLAIMS, annotatedClaim))
   const who = `either by the external provisioner '${provisioner}' or manually by the system administrator`
-  const remedy =
-    'If volume creation is delayed, please verify that the provisioner is running and correctly registered.'
-  const told = `Waiting for a volume to be created ${who}. ${remedy}`
-  return [record(claim, 'Normal', 'ExternalProvisioning', told)]
+  const hint = 'If volume creation is delayed, please verify that the provisioner is running and correctly registered.'
+  const result = `Waiting for a volume to be created ${who}. ${hint}`
+  return [record(claim, 'Normal', 'ExternalProvisioning', result)]
 }
 
 function provision(view: View, claim: PersistentVolumeClaim, className: string): readonly Command[] {
   const storageClass = view.get<StorageClass>(CLASSES, className)
-  const failed = (why: string) => [record(claim, 'Warning', 'ProvisioningFailed', why)]
+  const failed = (cause: string) => [record(claim, 'Warning', 'ProvisioningFailed', cause)]
   if (!storageClass) return failed(`storageclass.storage.k8s.io ${JSON.stringify(className)} not found`)
   const { provisioner } = storageClass
   return provisioner.startsWith('kubernetes.io/')
     ? failed(`no volume plugin matched name: ${provisioner}`)
-    : askProvisioner(claim, provisioner)
+    : provisionExternally(claim, provisioner)
 }
 
 const defaultClass = (view: View): StorageClass | undefined =>
   view.list<StorageClass>(CLASSES).findLast(({ metadata }) => metadata.annotations?.[DEFAULT_CLASS] === 'true')
 
 /** A claim without a class is assigned the default StorageClass retroactively. */
-function withoutVolume(view: View, claim: PersistentVolumeClaim): readonly Command[] {
+function handleNoMatch(view: View, claim: PersistentVolumeClaim): readonly Command[] {
   const { storageClassName } = claim.spec ?? {}
   if (storageClassName) return provision(view, claim, storageClassName)
   const standard = storageClassName === undefined ? defaultClass(view) : undefined
   if (standard) {
     const spec = { ...claim.spec, storageClassName: standard.metadata.name }
-    return oneStep(update(CLAIMS, { ...claim, spec } as PersistentVolumeClaim))
+    return writeAndRequeue(update(CLAIMS, { ...claim, spec } as PersistentVolumeClaim))
   }
-  const told = 'no persistent volumes available for this claim and no storage class is set'
-  return [record(claim, 'Normal', 'FailedBinding', told)]
+  const result = 'no persistent volumes available for this claim and no storage class is set'
+  return [record(claim, 'Normal', 'FailedBinding', result)]
 }
 
 /** Records which consumer a WaitForFirstConsumer claim is waiting for. */
-function waitForPod(view: View, claim: PersistentVolumeClaim): readonly Command[] {
+function recordDelayedBinding(view: View, claim: PersistentVolumeClaim): readonly Command[] {
   const waiting = view
     .by<Pod>('pods', 'uses', `${CLAIMS}/${keyOf(claim)}`)
     .filter((pod) => !isPodTerminal(pod) && !pod.spec.nodeName)
@@ -177,15 +184,18 @@ function findVolume(view: View, claim: PersistentVolumeClaim): readonly Command[
   const mode = view.get<StorageClass>(CLASSES, claim.spec?.storageClassName ?? '')?.volumeBindingMode
   const waits = mode === 'WaitForFirstConsumer'
   const volumes = view.list<PersistentVolume>(VOLUMES)
-  const volume = reservedFor(volumes, claim) ?? (waits ? undefined : closest(freeFor(volumes, claim)))
+  const volume =
+    findPreBoundVolume(volumes, claim) ?? (waits ? undefined : findBestMatch(findAvailableVolumes(volumes, claim)))
   if (volume) return bind(volume, claim)
-  return waits && annotations?.[SELECTED_NODE] === undefined ? waitForPod(view, claim) : withoutVolume(view, claim)
+  return waits && annotations?.[SELECTED_NODE] === undefined
+    ? recordDelayedBinding(view, claim)
+    : handleNoMatch(view, claim)
 }
 
-function settleClaim(view: View, claim: PersistentVolumeClaim): readonly Command[] {
-  if (claim.metadata.annotations?.[COMPLETED] !== undefined) return keepBound(view, claim)
+function syncClaim(view: View, claim: PersistentVolumeClaim): readonly Command[] {
+  if (claim.metadata.annotations?.[BIND_COMPLETED] !== undefined) return syncBoundClaim(view, claim)
   const { volumeName } = claim.spec ?? {}
-  const plan = volumeName ? bindNamed(view, claim, volumeName) : findVolume(view, claim)
+  const plan = volumeName ? bindRequestedVolume(view, claim, volumeName) : findVolume(view, claim)
   const isWaiting = plan.every((command) => command.do === 'record')
   return isWaiting ? [...plan, { do: 'lookAgain', after: untilResync(view) }] : plan
 }
@@ -197,9 +207,9 @@ function keysOfVolume(volume: PersistentVolume): readonly Key[] {
   return claimRef?.uid ? [own, keyFor(claimRef.namespace, claimRef.name ?? '')] : [own]
 }
 
-function keysOfClaim(claim: PersistentVolumeClaim, isThere: boolean): readonly Key[] {
+function keysOfClaim(claim: PersistentVolumeClaim, exists: boolean): readonly Key[] {
   const { volumeName } = claim.spec ?? {}
-  return [...(isThere ? [keyOf(claim)] : []), ...(volumeName ? [keyOfVolume(volumeName)] : [])]
+  return [...(exists ? [keyOf(claim)] : []), ...(volumeName ? [keyOfVolume(volumeName)] : [])]
 }
 
 export const volumeBinder: Controller = {
@@ -210,5 +220,5 @@ export const volumeBinder: Controller = {
     [VOLUMES]: ({ before, after }) => keysOfVolume((after ?? before) as PersistentVolume),
     [CLAIMS]: ({ before, after }) => keysOfClaim((after ?? before) as PersistentVolumeClaim, after !== undefined),
   },
-  reconcile: looking(settleClaim, settleVolume),
+  reconcile: claimAndVolumeReconciler(syncClaim, syncVolume),
 }

@@ -7,52 +7,52 @@
 import { type Draft, isDeleting, type Key, keyFor, keyOf } from '../../../api/object.ts'
 import type { PersistentVolume, Pod } from '../../../api/types.generated.ts'
 import type { Command, View } from '../../../client/controller.ts'
-import { BOUND_BY_CONTROLLER, without } from '../../../kinds/core/persistentvolume/match.ts'
+import { BOUND_BY_CONTROLLER, withoutAnnotation } from '../../../kinds/core/persistentvolume/match.ts'
 import { isPodTerminal } from '../../../kinds/core/pod/pod-state.ts'
 import { quantityOf, valueOfQuantity } from '../../../std/quantity.ts'
 import { type Millis, seconds } from '../../../std/time.ts'
 import { create, record, remove, update } from '../../ask.ts'
-import { oneStep } from '../../steps.ts'
-import { fail, tellPhase, untilResync, VOLUMES } from './steps.ts'
+import { writeAndRequeue } from '../../steps.ts'
+import { failVolume, untilResync, updateVolumePhase, VOLUMES } from './steps.ts'
 
 /** Clears the binding. A volume that a user pre-bound keeps its `claimRef`, without the uid. */
-export function unbound(volume: PersistentVolume): PersistentVolume {
+export function unbindVolume(volume: PersistentVolume): PersistentVolume {
   const { claimRef, ...spec } = volume.spec ?? {}
   if (volume.metadata.annotations?.[BOUND_BY_CONTROLLER] !== undefined)
-    return without({ ...volume, spec } as PersistentVolume, BOUND_BY_CONTROLLER)
-  const { uid: _, ...kept } = claimRef ?? {}
-  return { ...volume, spec: { ...spec, claimRef: kept } } as PersistentVolume
+    return withoutAnnotation({ ...volume, spec } as PersistentVolume, BOUND_BY_CONTROLLER)
+  const { uid: _, ...preBinding } = claimRef ?? {}
+  return { ...volume, spec: { ...spec, claimRef: preBinding } } as PersistentVolume
 }
 
 const PROVISIONED_BY = 'pv.kubernetes.io/provisioned-by'
 const DELETABLE = /^\/tmp\/.+/
 
 /** Whether an external provisioner is responsible for deleting the volume. */
-const isOthers = ({ metadata, spec }: PersistentVolume): boolean =>
+const isExternallyProvisioned = ({ metadata, spec }: PersistentVolume): boolean =>
   spec?.csi !== undefined || !(metadata.annotations?.[PROVISIONED_BY] ?? 'kubernetes.io/').startsWith('kubernetes.io/')
 
-function deleted(volume: PersistentVolume): readonly Command[] {
-  if (isOthers(volume) || isDeleting(volume)) return []
+function deleteVolume(volume: PersistentVolume): readonly Command[] {
+  if (isExternallyProvisioned(volume) || isDeleting(volume)) return []
   const path = volume.spec?.hostPath?.path
   const none = `error getting deleter volume plugin for volume ${JSON.stringify(volume.metadata.name)}: no volume plugin matched`
-  if (path === undefined) return fail(volume, 'VolumeFailedDelete', none)
+  if (path === undefined) return failVolume(volume, 'VolumeFailedDelete', none)
   return DELETABLE.test(path)
     ? [remove(VOLUMES, volume)]
-    : fail(volume, 'VolumeFailedDelete', `host_path deleter only supports /tmp/.+ but received provided ${path}`)
+    : failVolume(volume, 'VolumeFailedDelete', `host_path deleter only supports /tmp/.+ but received provided ${path}`)
 }
 
 const NAMESPACE = 'default'
 const SCRUB = 'test -e /scrub && find /scrub -mindepth 1 -delete && test -z "$(ls -A /scrub)" || exit 1'
 
 /** The recycler's timeout: 30 seconds per GiB, with a minimum. */
-function secondsFor({ spec }: PersistentVolume): number {
+function recycleTimeoutSeconds({ spec }: PersistentVolume): number {
   const gibibytes = Math.floor(valueOfQuantity(quantityOf(spec?.capacity?.storage ?? '0')) / 2 ** 30)
   return Math.max(spec?.nfs ? 300 : 60, 30 * gibibytes)
 }
 
 const recyclerName = ({ metadata }: PersistentVolume): string => `recycler-for-${metadata.name}`
 
-function recycler(volume: PersistentVolume): Draft {
+function buildRecyclerPod(volume: PersistentVolume): Draft {
   const { hostPath, nfs } = volume.spec ?? {}
   const container = {
     name: 'pv-recycler',
@@ -66,7 +66,7 @@ function recycler(volume: PersistentVolume): Draft {
     kind: 'Pod',
     metadata: { name: recyclerName(volume), namespace: NAMESPACE },
     spec: {
-      activeDeadlineSeconds: secondsFor(volume),
+      activeDeadlineSeconds: recycleTimeoutSeconds(volume),
       restartPolicy: 'Never',
       volumes: [{ name: 'vol', ...(hostPath ? { hostPath } : { nfs }) }],
       containers: [container],
@@ -75,9 +75,9 @@ function recycler(volume: PersistentVolume): Draft {
 }
 
 /** The poll interval for the recycler Pod. */
-const LOOKING: Millis = seconds(0.5)
+const POLL_INTERVAL: Millis = seconds(0.5)
 
-type Told = Command & { readonly do: 'record' }
+type EventCommand = Command & { readonly do: 'record' }
 
 interface PodEvent {
   readonly involvedObject: { readonly kind: string; readonly name: string }
@@ -86,30 +86,32 @@ interface PodEvent {
 }
 
 /** Forwards the Events of the recycler Pod, and of earlier Pods with its name, to the volume. */
-const retold = (view: View, volume: PersistentVolume, pod: Pod): readonly Told[] =>
+const forwardedEvents = (view: View, volume: PersistentVolume, pod: Pod): readonly EventCommand[] =>
   view
     .list<never>('events', NAMESPACE)
     .filter(({ involvedObject: about }: PodEvent) => about.kind === 'Pod' && about.name === pod.metadata.name)
-    .map(({ type, message }: PodEvent) => record(volume, type, 'RecyclerPod', `Recycler pod: ${message}`) as Told)
+    .map(
+      ({ type, message }: PodEvent) => record(volume, type, 'RecyclerPod', `Recycler pod: ${message}`) as EventCommand,
+    )
 
 /** The Event messages already forwarded, or the time of the next retry. */
 type Memory = readonly string[] | Millis | undefined
 
 const remember = (value: Memory): Command => ({ do: 'remember', value })
 
-function watched(view: View, volume: PersistentVolume, pod: Pod, memory: Memory): readonly Command[] {
-  const events = retold(view, volume, pod)
+function watchRecycler(view: View, volume: PersistentVolume, pod: Pod, memory: Memory): readonly Command[] {
+  const events = forwardedEvents(view, volume, pod)
   const fresh = events.filter(({ message }) => !(Array.isArray(memory) && memory.includes(message)))
   if (!isPodTerminal(pod))
-    return [...fresh, remember(events.map(({ message }) => message)), { do: 'lookAgain', after: LOOKING }]
+    return [...fresh, remember(events.map(({ message }) => message)), { do: 'lookAgain', after: POLL_INTERVAL }]
   const ended = [...fresh, remove('pods', pod)]
   if (pod.status?.phase === 'Succeeded') {
-    const freed = oneStep(update(VOLUMES, unbound(volume)))
+    const freed = writeAndRequeue(update(VOLUMES, unbindVolume(volume)))
     return [...ended, remember(undefined), record(volume, 'Normal', 'VolumeRecycled', 'Volume recycled'), ...freed]
   }
-  const why = pod.status?.message ?? 'pod failed, pod.Status.Message unknown'
-  const told = fail(volume, 'VolumeFailedRecycle', `Recycle failed: failed to recycle volume: ${why}`)
-  return [...ended, remember(view.now + untilResync(view)), ...told]
+  const cause = pod.status?.message ?? 'pod failed, pod.Status.Message unknown'
+  const failure = failVolume(volume, 'VolumeFailedRecycle', `Recycle failed: failed to recycle volume: ${cause}`)
+  return [...ended, remember(view.now + untilResync(view)), ...failure]
 }
 
 const usersOf = (view: View, { spec }: PersistentVolume): readonly Key[] =>
@@ -118,24 +120,24 @@ const usersOf = (view: View, { spec }: PersistentVolume): readonly Key[] =>
     .filter((pod) => !isPodTerminal(pod))
     .map(keyOf)
 
-function recycled(view: View, volume: PersistentVolume, memory: Memory): readonly Command[] {
+function recycleVolume(view: View, volume: PersistentVolume, memory: Memory): readonly Command[] {
   const { hostPath, nfs } = volume.spec ?? {}
-  if (!hostPath && !nfs) return fail(volume, 'VolumeFailedRecycle', 'No recycler plugin found for the volume!')
+  if (!hostPath && !nfs) return failVolume(volume, 'VolumeFailedRecycle', 'No recycler plugin found for the volume!')
   if (typeof memory === 'number' && memory > view.now) return [{ do: 'lookAgain', after: memory - view.now }]
   const users = usersOf(view, volume)
   if (users.length > 0)
     return [record(volume, 'Normal', 'VolumeFailedRecycle', `Volume is used by pods: ${[...users].sort().join(',')}`)]
-  const working = view.get<Pod>('pods', keyFor(NAMESPACE, recyclerName(volume)))
-  return working
-    ? watched(view, volume, working, memory)
-    : [create('pods', NAMESPACE, recycler(volume)), { do: 'lookAgain', after: LOOKING }]
+  const recyclerPod = view.get<Pod>('pods', keyFor(NAMESPACE, recyclerName(volume)))
+  return recyclerPod
+    ? watchRecycler(view, volume, recyclerPod, memory)
+    : [create('pods', NAMESPACE, buildRecyclerPod(volume)), { do: 'lookAgain', after: POLL_INTERVAL }]
 }
 
 /** Marks the volume Released, and then applies its reclaim policy. */
-export function reclaim(view: View, volume: PersistentVolume, memory: unknown): readonly Command[] {
+export function reclaimVolume(view: View, volume: PersistentVolume, memory: unknown): readonly Command[] {
   const { phase } = volume.status ?? {}
-  if (phase !== 'Released' && phase !== 'Failed') return tellPhase(volume, 'Released')
+  if (phase !== 'Released' && phase !== 'Failed') return updateVolumePhase(volume, 'Released')
   const policy = volume.spec?.persistentVolumeReclaimPolicy
-  if (policy === 'Delete') return deleted(volume)
-  return policy === 'Recycle' ? recycled(view, volume, memory as Memory) : []
+  if (policy === 'Delete') return deleteVolume(volume)
+  return policy === 'Recycle' ? recycleVolume(view, volume, memory as Memory) : []
 }

@@ -3,7 +3,7 @@
  *
  * Upstream: pkg/registry/admissionregistration/{validating,mutating}admissionpolicy
  */
-import { filling } from '../../../api/filling.ts'
+import { defaulter } from '../../../api/filling.ts'
 import { defineKind } from '../../../api/kind.ts'
 import type {
   MutatingAdmissionPolicy,
@@ -12,8 +12,8 @@ import type {
   ValidatingAdmissionPolicySpec,
 } from '../../../api/types.generated.ts'
 import { AGE, age, integer, NAME, text, UNSET } from '../../columns.ts'
-import { specChanged, twoDoors, withoutStatus } from '../../doors.ts'
-import { statusAlone } from '../../status-alone.ts'
+import { preserveSpecOrStatus, specChanged, withoutStatus } from '../../doors.ts'
+import { resetObjectMetaForStatus } from '../../status-alone.ts'
 import { matchResources } from '../match.ts'
 import { validateMutatingPolicy, validateValidatingPolicy, validateValidatingPolicyUpdate } from '../validate.ts'
 
@@ -24,13 +24,14 @@ export const validatingAdmissionPolicyKind = defineKind<ValidatingAdmissionPolic
   resource: 'validatingadmissionpolicies.admissionregistration.k8s.io',
   needsResourceVersion: true,
   plainFinalizers: true,
-  defaults: filling<ValidatingAdmissionPolicy>(
+  defaults: defaulter<ValidatingAdmissionPolicy>(
     {},
-    { spec: filling<ValidatingAdmissionPolicySpec>({ failurePolicy: 'Fail' }, { matchConstraints: matchResources }) },
+    { spec: defaulter<ValidatingAdmissionPolicySpec>({ failurePolicy: 'Fail' }, { matchConstraints: matchResources }) },
   ),
   prepareCreate: withoutStatus<ValidatingAdmissionPolicy>({}),
-  statusAlone: true,
-  prepareUpdate: (policy, old, door) => statusAlone(twoDoors(policy, old, door), old, door),
+  isStatusOnly: true,
+  prepareUpdate: (policy, old, subresource) =>
+    resetObjectMetaForStatus(preserveSpecOrStatus(policy, old, subresource), old, subresource),
   bumpsGeneration: specChanged,
   validate: validateValidatingPolicy,
   validateUpdate: validateValidatingPolicyUpdate,
@@ -47,9 +48,9 @@ export const mutatingAdmissionPolicyKind = defineKind<MutatingAdmissionPolicy>({
   resource: 'mutatingadmissionpolicies.admissionregistration.k8s.io',
   needsResourceVersion: true,
   plainFinalizers: true,
-  defaults: filling<MutatingAdmissionPolicy>(
+  defaults: defaulter<MutatingAdmissionPolicy>(
     {},
-    { spec: filling<MutatingAdmissionPolicySpec>({ failurePolicy: 'Fail' }, { matchConstraints: matchResources }) },
+    { spec: defaulter<MutatingAdmissionPolicySpec>({ failurePolicy: 'Fail' }, { matchConstraints: matchResources }) },
   ),
   bumpsGeneration: specChanged,
   validate: validateMutatingPolicy,

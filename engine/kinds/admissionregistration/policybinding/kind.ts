@@ -3,7 +3,7 @@
  *
  * Upstream: pkg/registry/admissionregistration/{validating,mutating}admissionpolicybinding
  */
-import { filling } from '../../../api/filling.ts'
+import { defaulter } from '../../../api/filling.ts'
 import { goSelector } from '../../../api/go-selector.ts'
 import { type Column, defineKind } from '../../../api/kind.ts'
 import type {
@@ -29,9 +29,9 @@ export const validatingAdmissionPolicyBindingKind = defineKind<ValidatingAdmissi
   resource: 'validatingadmissionpolicybindings.admissionregistration.k8s.io',
   needsResourceVersion: true,
   plainFinalizers: true,
-  defaults: filling<ValidatingAdmissionPolicyBinding>(
+  defaults: defaulter<ValidatingAdmissionPolicyBinding>(
     {},
-    { spec: filling<ValidatingAdmissionPolicyBindingSpec>({}, { matchResources }) },
+    { spec: defaulter<ValidatingAdmissionPolicyBindingSpec>({}, { matchResources }) },
   ),
   bumpsGeneration: specChanged,
   validate: validateValidatingBinding,
@@ -49,9 +49,9 @@ export const mutatingAdmissionPolicyBindingKind = defineKind<MutatingAdmissionPo
   resource: 'mutatingadmissionpolicybindings.admissionregistration.k8s.io',
   needsResourceVersion: true,
   plainFinalizers: true,
-  defaults: filling<MutatingAdmissionPolicyBinding>(
+  defaults: defaulter<MutatingAdmissionPolicyBinding>(
     {},
-    { spec: filling<MutatingAdmissionPolicyBindingSpec>({}, { matchResources }) },
+    { spec: defaulter<MutatingAdmissionPolicyBindingSpec>({}, { matchResources }) },
   ),
   bumpsGeneration: specChanged,
   validate: validateMutatingBinding,

@@ -3,7 +3,7 @@
  *
  * Upstream: pkg/registry/admissionregistration/{validating,mutating}webhookconfiguration
  */
-import { every, filling } from '../../../api/filling.ts'
+import { defaultEach, defaulter } from '../../../api/filling.ts'
 import { defineKind } from '../../../api/kind.ts'
 import type {
   MutatingWebhook,
@@ -14,21 +14,24 @@ import type {
   WebhookClientConfig,
 } from '../../../api/types.generated.ts'
 import { AGE, age, integer, NAME } from '../../columns.ts'
-import { contentChanged, EVERYTHING } from '../match.ts'
+import { contentChanged, MATCH_DEFAULTS } from '../match.ts'
 import { validateWebhooks } from '../validate.ts'
 
-const usual = { ...EVERYTHING, failurePolicy: 'Fail', timeoutSeconds: 10 } as const
+const webhookDefaults = { ...MATCH_DEFAULTS, failurePolicy: 'Fail', timeoutSeconds: 10 } as const
 
-const inner = {
-  clientConfig: filling<WebhookClientConfig>({}, { service: filling({ port: 443 }) }),
-  rules: every<RuleWithOperations>(filling({ scope: '*' })),
+const nestedDefaults = {
+  clientConfig: defaulter<WebhookClientConfig>({}, { service: defaulter({ port: 443 }) }),
+  rules: defaultEach<RuleWithOperations>(defaulter({ scope: '*' })),
 }
 
 export const validatingWebhookConfigurationKind = defineKind<ValidatingWebhookConfiguration>({
   resource: 'validatingwebhookconfigurations.admissionregistration.k8s.io',
   needsResourceVersion: true,
   plainFinalizers: true,
-  defaults: filling<ValidatingWebhookConfiguration>({}, { webhooks: every(filling<ValidatingWebhook>(usual, inner)) }),
+  defaults: defaulter<ValidatingWebhookConfiguration>(
+    {},
+    { webhooks: defaultEach(defaulter<ValidatingWebhook>(webhookDefaults, nestedDefaults)) },
+  ),
   bumpsGeneration: contentChanged,
   validate: validateWebhooks,
   validateUpdate: validateWebhooks,
@@ -44,9 +47,13 @@ export const mutatingWebhookConfigurationKind = defineKind<MutatingWebhookConfig
   resource: 'mutatingwebhookconfigurations.admissionregistration.k8s.io',
   needsResourceVersion: true,
   plainFinalizers: true,
-  defaults: filling<MutatingWebhookConfiguration>(
+  defaults: defaulter<MutatingWebhookConfiguration>(
     {},
-    { webhooks: every(filling<MutatingWebhook>({ ...usual, reinvocationPolicy: 'Never' }, inner)) },
+    {
+      webhooks: defaultEach(
+        defaulter<MutatingWebhook>({ ...webhookDefaults, reinvocationPolicy: 'Never' }, nestedDefaults),
+      ),
+    },
   ),
   bumpsGeneration: contentChanged,
   validate: validateWebhooks,

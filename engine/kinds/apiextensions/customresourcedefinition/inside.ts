@@ -25,17 +25,17 @@ const byName =
     )
 
 const schemaOrList = (value: unknown): unknown => ({
-  Schema: isSchema(value) ? printedSchema(value) : null,
-  JSONSchemas: Array.isArray(value) ? value.map(printedSchema) : null,
+  Schema: isSchema(value) ? toInternalSchema(value) : null,
+  JSONSchemas: Array.isArray(value) ? value.map(toInternalSchema) : null,
 })
 
 const schemaOrBool = (value: unknown): unknown => ({
   Allows: value !== false,
-  Schema: isSchema(value) ? printedSchema(value) : null,
+  Schema: isSchema(value) ? toInternalSchema(value) : null,
 })
 
 const schemaOrNames = (value: unknown): unknown => ({
-  Schema: isSchema(value) ? printedSchema(value) : null,
+  Schema: isSchema(value) ? toInternalSchema(value) : null,
   Property: Array.isArray(value) ? value : null,
 })
 
@@ -51,13 +51,16 @@ const RULE: readonly Field[] = [
   ['optionalOldSelf', 'OptionalOldSelf'],
 ]
 
-const printedBy =
+const converterFor =
   (fields: readonly Field[]) =>
   (value: Props): Props =>
     Object.fromEntries(
-      fields.map(([name, inside, zero = null, print]) => {
-        const said = value[name]
-        return [inside, said === undefined || said === null ? zero : print ? print(said as never) : said]
+      fields.map(([name, goName, zero = null, print]) => {
+        const fieldValue = value[name]
+        return [
+          goName,
+          fieldValue === undefined || fieldValue === null ? zero : print ? print(fieldValue as never) : fieldValue,
+        ]
       }),
     )
 
@@ -87,21 +90,21 @@ const SCHEMA: readonly Field[] = [
   ['minProperties', 'MinProperties'],
   ['required', 'Required'],
   ['items', 'Items', null, schemaOrList],
-  ['allOf', 'AllOf', null, eachOf(printedSchema)],
-  ['oneOf', 'OneOf', null, eachOf(printedSchema)],
-  ['anyOf', 'AnyOf', null, eachOf(printedSchema)],
-  ['not', 'Not', null, printedSchema],
-  ['properties', 'Properties', null, byName(printedSchema)],
+  ['allOf', 'AllOf', null, eachOf(toInternalSchema)],
+  ['oneOf', 'OneOf', null, eachOf(toInternalSchema)],
+  ['anyOf', 'AnyOf', null, eachOf(toInternalSchema)],
+  ['not', 'Not', null, toInternalSchema],
+  ['properties', 'Properties', null, byName(toInternalSchema)],
   ['additionalProperties', 'AdditionalProperties', null, schemaOrBool],
-  ['patternProperties', 'PatternProperties', null, byName(printedSchema)],
+  ['patternProperties', 'PatternProperties', null, byName(toInternalSchema)],
   ['dependencies', 'Dependencies', null, byName(schemaOrNames)],
   ['additionalItems', 'AdditionalItems', null, schemaOrBool],
-  ['definitions', 'Definitions', null, byName(printedSchema)],
+  ['definitions', 'Definitions', null, byName(toInternalSchema)],
   [
     'externalDocs',
     'ExternalDocs',
     null,
-    printedBy([
+    converterFor([
       ['description', 'Description', ''],
       ['url', 'URL', ''],
     ]),
@@ -113,26 +116,26 @@ const SCHEMA: readonly Field[] = [
   ['x-kubernetes-list-map-keys', 'XListMapKeys'],
   ['x-kubernetes-list-type', 'XListType'],
   ['x-kubernetes-map-type', 'XMapType'],
-  ['x-kubernetes-validations', 'XValidations', null, eachOf(printedBy(RULE))],
+  ['x-kubernetes-validations', 'XValidations', null, eachOf(converterFor(RULE))],
 ]
 
-export function printedSchema(schema: JSONSchemaProps): object {
-  return printedBy(SCHEMA)(schema as Props)
+export function toInternalSchema(schema: JSONSchemaProps): object {
+  return converterFor(SCHEMA)(schema as Props)
 }
 
 /** The fields allowed at the schema root when the status subresource is enabled. */
-const AT_ROOT =
+const ALLOWED_AT_ROOT =
   'Description Type Format Title Maximum ExclusiveMaximum Minimum ExclusiveMinimum MaxLength MinLength Pattern MaxItems MinItems UniqueItems MultipleOf Required Items Properties ExternalDocs Example XPreserveUnknownFields XValidations'
 
-export const ONLY_AT_ROOT = `only [${AT_ROOT}] fields are allowed at the root of the schema if the status subresource is enabled`
+export const ONLY_AT_ROOT = `only [${ALLOWED_AT_ROOT}] fields are allowed at the root of the schema if the status subresource is enabled`
 
 /** Finds a root `type` or field that the status subresource does not allow. */
-export function saysTooMuch(schema: JSONSchemaProps): 'type' | 'field' | undefined {
-  const printed = printedSchema(schema) as Props
-  for (const [, inside, zero = null] of SCHEMA) {
-    if (printed[inside] === zero) continue
-    if (inside === 'Type' && schema.type !== 'object') return 'type'
-    if (!AT_ROOT.split(' ').includes(inside)) return 'field'
+export function findDisallowedAtRoot(schema: JSONSchemaProps): 'type' | 'field' | undefined {
+  const printed = toInternalSchema(schema) as Props
+  for (const [, goName, zero = null] of SCHEMA) {
+    if (printed[goName] === zero) continue
+    if (goName === 'Type' && schema.type !== 'object') return 'type'
+    if (!ALLOWED_AT_ROOT.split(' ').includes(goName)) return 'field'
   }
   return undefined
 }
@@ -158,19 +161,19 @@ const VERSION: readonly Field[] = [
   ['storage', 'Storage', false],
   ['deprecated', 'Deprecated', false],
   ['deprecationWarning', 'DeprecationWarning'],
-  ['schema', 'Schema', null, printedBy([['openAPIV3Schema', 'OpenAPIV3Schema', null, printedSchema]])],
+  ['schema', 'Schema', null, converterFor([['openAPIV3Schema', 'OpenAPIV3Schema', null, toInternalSchema]])],
   [
     'subresources',
     'Subresources',
     null,
-    printedBy([
+    converterFor([
       ['status', 'Status'],
-      ['scale', 'Scale', null, printedBy(SCALE)],
+      ['scale', 'Scale', null, converterFor(SCALE)],
     ]),
   ],
-  ['additionalPrinterColumns', 'AdditionalPrinterColumns', null, eachOf(printedBy(COLUMN))],
-  ['selectableFields', 'SelectableFields', null, eachOf(printedBy([['jsonPath', 'JSONPath', '']]))],
+  ['additionalPrinterColumns', 'AdditionalPrinterColumns', null, eachOf(converterFor(COLUMN))],
+  ['selectableFields', 'SelectableFields', null, eachOf(converterFor([['jsonPath', 'JSONPath', '']]))],
 ]
 
-export const printedVersion = (version: CustomResourceDefinitionVersion): object =>
-  printedBy(VERSION)(version as unknown as Props)
+export const toInternalVersion = (version: CustomResourceDefinitionVersion): object =>
+  converterFor(VERSION)(version as unknown as Props)

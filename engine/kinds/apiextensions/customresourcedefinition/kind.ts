@@ -4,7 +4,7 @@
  * Upstream:
  * staging/src/k8s.io/apiextensions-apiserver/pkg/{registry/customresourcedefinition,apis/apiextensions/v1/defaults.go}
  */
-import { filling, withField } from '../../../api/filling.ts'
+import { defaulter, withField } from '../../../api/filling.ts'
 import { defineKind } from '../../../api/kind.ts'
 import type {
   ApiextensionsV1ServiceReference,
@@ -16,33 +16,33 @@ import type {
   WebhookConversion,
 } from '../../../api/types.generated.ts'
 import { type Millis, timestamp } from '../../../std/time.ts'
-import { specChanged, twoDoors } from '../../doors.ts'
+import { preserveSpecOrStatus, specChanged } from '../../doors.ts'
 import { validateDefinition, validateDefinitionUpdate } from './validate.ts'
 import { definitionWarnings } from './warnings.ts'
 
-const names = filling<CustomResourceDefinitionNames>({
+const names = defaulter<CustomResourceDefinitionNames>({
   singular: ({ kind }) => kind?.toLowerCase() || undefined,
   listKind: ({ kind }) => (kind ? `${kind}List` : undefined),
 })
 
 /** `preserveUnknownFields: false` is the default in v1, so it is dropped. */
-const withoutOldWord = (spec: CustomResourceDefinitionSpec): CustomResourceDefinitionSpec =>
+const dropPreserveUnknownFields = (spec: CustomResourceDefinitionSpec): CustomResourceDefinitionSpec =>
   spec.preserveUnknownFields === false ? withField(spec, 'preserveUnknownFields', undefined) : spec
 
-const client = filling<ApiextensionsV1WebhookClientConfig>(
+const client = defaulter<ApiextensionsV1WebhookClientConfig>(
   {},
-  { service: filling<ApiextensionsV1ServiceReference>({ port: 443 }) },
+  { service: defaulter<ApiextensionsV1ServiceReference>({ port: 443 }) },
 )
 
-const conversion = filling<CustomResourceConversion>(
+const conversion = defaulter<CustomResourceConversion>(
   {},
-  { webhook: filling<WebhookConversion>({}, { clientConfig: client }) },
+  { webhook: defaulter<WebhookConversion>({}, { clientConfig: client }) },
 )
 
-const spec = filling<CustomResourceDefinitionSpec>({ conversion: { strategy: 'None' } }, { names, conversion })
+const spec = defaulter<CustomResourceDefinitionSpec>({ conversion: { strategy: 'None' } }, { names, conversion })
 
 /** A new CRD has no accepted names yet, and its storage version in `storedVersions`. */
-const installing = (definition: CustomResourceDefinition): CustomResourceDefinition => ({
+const withInitialStatus = (definition: CustomResourceDefinition): CustomResourceDefinition => ({
   ...definition,
   status: {
     conditions: null as unknown as [],
@@ -55,18 +55,18 @@ const installing = (definition: CustomResourceDefinition): CustomResourceDefinit
 })
 
 /** Adds a new storage version to `status.storedVersions`. */
-function withStored(definition: CustomResourceDefinition): CustomResourceDefinition {
+function withStoredVersion(definition: CustomResourceDefinition): CustomResourceDefinition {
   const { spec, status } = definition
   const storage = spec?.versions?.find((version) => version.storage)?.name
-  const known = status?.storedVersions ?? []
-  if (!status || storage === undefined || known.includes(storage)) return definition
-  return { ...definition, status: { ...status, storedVersions: [...known, storage] } }
+  const stored = status?.storedVersions ?? []
+  if (!status || storage === undefined || stored.includes(storage)) return definition
+  return { ...definition, status: { ...status, storedVersions: [...stored, storage] } }
 }
 
 const FINALIZER = 'customresourcecleanup.apiextensions.k8s.io'
 
 /** Adds the finalizer that deletes all custom resources before the CRD. */
-function ending(definition: CustomResourceDefinition, now: Millis): CustomResourceDefinition {
+function markTerminating(definition: CustomResourceDefinition, now: Millis): CustomResourceDefinition {
   const { metadata, status } = definition
   const { finalizers = [] } = metadata
   const condition = {
@@ -87,12 +87,12 @@ export const customResourceDefinitionKind = defineKind<CustomResourceDefinition>
   resource: 'customresourcedefinitions.apiextensions.k8s.io',
   needsResourceVersion: true,
   plainFinalizers: true,
-  defaults: filling<CustomResourceDefinition>({}, { spec: (value) => withoutOldWord(spec(value)) }),
-  ending,
-  prepareCreate: installing,
+  defaults: defaulter<CustomResourceDefinition>({}, { spec: (value) => dropPreserveUnknownFields(spec(value)) }),
+  ending: markTerminating,
+  prepareCreate: withInitialStatus,
   prepareUpdate: (object, old, subresource) => {
-    const kept = twoDoors(object, old, subresource)
-    return subresource === 'status' && kept.status?.storedVersions?.length ? kept : withStored(kept)
+    const prepared = preserveSpecOrStatus(object, old, subresource)
+    return subresource === 'status' && prepared.status?.storedVersions?.length ? prepared : withStoredVersion(prepared)
   },
   bumpsGeneration: specChanged,
   validate: validateDefinition,

@@ -4,9 +4,9 @@
  *
  * Upstream: staging/src/k8s.io/apiextensions-apiserver/pkg/apiserver/schema/{validation,complete,convert}.go
  */
-import type { Problem } from '../../../api/problem.ts'
+import type { FieldError } from '../../../api/problem.ts'
 import type { JSONSchemaProps } from '../../../api/types.generated.ts'
-import { FINE, itemsOf } from '../../../api/validate/check.ts'
+import { itemsOf, NO_ERRORS } from '../../../api/validate/check.ts'
 import { forbidden, invalid, required } from '../../../api/validate/problems.ts'
 import { compileRe2 } from '../../../lang/regexp/re2.ts'
 
@@ -14,7 +14,7 @@ export const isSchema = (value: unknown): value is JSONSchemaProps =>
   typeof value === 'object' && value !== null && !Array.isArray(value)
 
 /** The direct subschemas, each with its path step. */
-export function below(schema: JSONSchemaProps): readonly (readonly [way: string, schema: JSONSchemaProps])[] {
+export function subschemasOf(schema: JSONSchemaProps): readonly (readonly [way: string, schema: JSONSchemaProps])[] {
   const { properties = {}, additionalProperties, items, not } = schema
   return [
     ...(isSchema(additionalProperties) ? [['additionalProperties', additionalProperties] as const] : []),
@@ -23,7 +23,7 @@ export function below(schema: JSONSchemaProps): readonly (readonly [way: string,
       .map((name) => [`properties[${name}]`, properties[name] ?? {}] as const),
     ...(not ? [['not', not] as const] : []),
     ...(['allOf', 'oneOf', 'anyOf'] as const).flatMap((name) =>
-      itemsOf(schema[name]).map((one, index) => [`${name}[${index}]`, one ?? {}] as const),
+      itemsOf(schema[name]).map((subschema, index) => [`${name}[${index}]`, subschema ?? {}] as const),
     ),
     ...(isSchema(items) ? [['items', items] as const] : []),
   ]
@@ -49,7 +49,7 @@ export function unsupportedIn(schema: JSONSchemaProps): string | undefined {
   if (schema['x-kubernetes-preserve-unknown-fields'] === false)
     return "internal error: 'x-kubernetes-preserve-unknown-fields' must be true or undefined"
   if (Array.isArray(schema.items)) return "OpenAPIV3Schema 'items' must be a schema, but is an array"
-  for (const [, inner] of below(schema)) {
+  for (const [, inner] of subschemasOf(schema)) {
     const found = unsupportedIn(inner)
     if (found) return found
   }
@@ -58,7 +58,7 @@ export function unsupportedIn(schema: JSONSchemaProps): string | undefined {
 
 type Level = 'root' | 'field' | 'item'
 
-const UNTYPED: Readonly<Record<Level, string>> = {
+const MISSING_TYPE_ERRORS: Readonly<Record<Level, string>> = {
   root: 'must not be empty at the root',
   field: 'must not be empty for specified object fields',
   item: 'must not be empty for specified array items',
@@ -66,48 +66,52 @@ const UNTYPED: Readonly<Record<Level, string>> = {
 
 const isIntOrString = ({ anyOf }: JSONSchemaProps): boolean =>
   anyOf?.length === 2 &&
-  anyOf.every((one, index) => Object.keys(one).join() === 'type' && one.type === ['integer', 'string'][index])
+  anyOf.every(
+    (subschema, index) => Object.keys(subschema).join() === 'type' && subschema.type === ['integer', 'string'][index],
+  )
 
-function typeProblems(schema: JSONSchemaProps, path: string, level: Level): readonly Problem[] {
+function validateType(schema: JSONSchemaProps, path: string, level: Level): readonly FieldError[] {
   const { type } = schema
   const isFree = schema['x-kubernetes-preserve-unknown-fields'] || schema['x-kubernetes-int-or-string']
   const embedded = 'must be object if x-kubernetes-embedded-resource is true'
   const isEmbedded = schema['x-kubernetes-embedded-resource'] && type !== 'object'
   return [
-    ...(isEmbedded ? [type ? invalid(`${path}.type`, type, embedded) : required(`${path}.type`, embedded)] : FINE),
-    ...(type || isFree || isEmbedded ? FINE : [required(`${path}.type`, UNTYPED[level])]),
+    ...(isEmbedded ? [type ? invalid(`${path}.type`, type, embedded) : required(`${path}.type`, embedded)] : NO_ERRORS),
+    ...(type || isFree || isEmbedded ? NO_ERRORS : [required(`${path}.type`, MISSING_TYPE_ERRORS[level])]),
     ...(level === 'root' && type && type !== 'object'
       ? [invalid(`${path}.type`, type, 'must be object at the root')]
-      : FINE),
+      : NO_ERRORS),
   ]
 }
 
 const METADATA = 'must not specify anything other than name and generateName, but metadata is implicitly specified'
 
 /** In root metadata, only `name` and `generateName` may be constrained. */
-function metadataProblems(schema: JSONSchemaProps, path: string, level: Level): readonly Problem[] {
+function validateMetadata(schema: JSONSchemaProps, path: string, level: Level): readonly FieldError[] {
   const { properties = {}, type, default: _default, ...others } = schema
   const isOfNames = Object.keys(properties).every((name) => name === 'name' || name === 'generateName')
   return [
-    ...(type === 'object' ? FINE : [invalid(`${path}.type`, type ?? '', 'must be object')]),
-    ...(level === 'root' && !(isOfNames && !Object.values(others).some(isFilled)) ? [forbidden(path, METADATA)] : FINE),
+    ...(type === 'object' ? NO_ERRORS : [invalid(`${path}.type`, type ?? '', 'must be object')]),
+    ...(level === 'root' && !(isOfNames && !Object.values(others).some(isFilled))
+      ? [forbidden(path, METADATA)]
+      : NO_ERRORS),
   ]
 }
 
 /** Validates `apiVersion`, `kind` and `metadata` of a root or embedded resource. */
-function resourceProblems(schema: JSONSchemaProps, path: string, level: Level): readonly Problem[] {
+function validateResourceFields(schema: JSONSchemaProps, path: string, level: Level): readonly FieldError[] {
   const isEmbedded = schema['x-kubernetes-embedded-resource'] === true
   const { properties = {}, additionalProperties } = schema
-  if (level !== 'root' && !isEmbedded) return FINE
+  if (level !== 'root' && !isEmbedded) return NO_ERRORS
   const texts = ['kind', 'apiVersion'].filter((name) => properties[name] && properties[name].type !== 'string')
   const isEmpty = Object.keys(properties).length === 0 && !schema['x-kubernetes-preserve-unknown-fields']
   return [
     ...texts.map((name) => invalid(`${path}.properties[${name}].type`, properties[name]!.type ?? '', 'must be string')),
-    ...(properties.metadata ? metadataProblems(properties.metadata, `${path}.properties[metadata]`, level) : FINE),
+    ...(properties.metadata ? validateMetadata(properties.metadata, `${path}.properties[metadata]`, level) : NO_ERRORS),
     ...(isEmbedded && additionalProperties !== undefined
       ? [forbidden(`${path}.additionalProperties`, 'must not be used if x-kubernetes-embedded-resource is set')]
-      : FINE),
-    ...(isEmbedded && isEmpty ? [required(`${path}.properties`, EMPTY)] : FINE),
+      : NO_ERRORS),
+    ...(isEmbedded && isEmpty ? [required(`${path}.properties`, EMPTY)] : NO_ERRORS),
   ]
 }
 
@@ -115,53 +119,55 @@ const EMPTY = 'must not be empty if x-kubernetes-embedded-resource is true witho
 
 const EXCLUSIVE = ['x-kubernetes-preserve-unknown-fields', 'x-kubernetes-embedded-resource'] as const
 
-function structure(schema: JSONSchemaProps, path: string, level: Level): readonly Problem[] {
+function validateStructure(schema: JSONSchemaProps, path: string, level: Level): readonly FieldError[] {
   const { type, items, properties = {}, additionalProperties } = schema
   const both = schema['x-kubernetes-int-or-string'] ? EXCLUSIVE.filter((name) => schema[name]) : []
   return [
-    ...(type === 'array' && !isSchema(items) ? [required(`${path}.items`, 'must be specified')] : FINE),
-    ...(isSchema(items) ? structure(items, `${path}.items`, 'item') : FINE),
+    ...(type === 'array' && !isSchema(items) ? [required(`${path}.items`, 'must be specified')] : NO_ERRORS),
+    ...(isSchema(items) ? validateStructure(items, `${path}.items`, 'item') : NO_ERRORS),
     ...Object.keys(properties).flatMap((name) =>
-      structure(properties[name] ?? {}, `${path}.properties[${name}]`, 'field'),
+      validateStructure(properties[name] ?? {}, `${path}.properties[${name}]`, 'field'),
     ),
     ...(level === 'root' && additionalProperties !== undefined
       ? [forbidden(`${path}.additionalProperties`, 'must not be used at the root')]
-      : FINE),
+      : NO_ERRORS),
     ...(isSchema(additionalProperties)
-      ? structure(additionalProperties, `${path}.additionalProperties`, 'field')
-      : FINE),
+      ? validateStructure(additionalProperties, `${path}.additionalProperties`, 'field')
+      : NO_ERRORS),
     ...both.map((name) => invalid(`${path}.${name}`, true, 'must be false if x-kubernetes-int-or-string is true')),
-    ...restrictions(schema, path, isIntOrString(schema), isIntOrString(schema.allOf?.[0] ?? {})),
-    ...typeProblems(schema, path, level),
-    ...resourceProblems(schema, path, level),
+    ...validateValueValidations(schema, path, isIntOrString(schema), isIntOrString(schema.allOf?.[0] ?? {})),
+    ...validateType(schema, path, level),
+    ...validateResourceFields(schema, path, level),
   ]
 }
 
 /** Checks value validations. The int-or-string pair is allowed in `anyOf` and in `allOf[0].anyOf`. */
-function restrictions(
+function validateValueValidations(
   schema: JSONSchemaProps,
   path: string,
   mayBePair = false,
   mayBeginWithPair = false,
-): readonly Problem[] {
+): readonly FieldError[] {
   const { pattern, not } = schema
   const read = compileRe2(pattern ?? '')
-  const wrong = 'problem' in read ? read.problem : undefined
+  const patternError = 'problem' in read ? read.problem : undefined
   return [
-    ...(mayBePair ? FINE : itemsOf(schema.anyOf).flatMap((one, index) => nested(one, `${path}.anyOf[${index}]`))),
-    ...itemsOf(schema.allOf).flatMap((one, index) =>
-      nested(one, `${path}.allOf[${index}]`, mayBeginWithPair && index === 0),
+    ...(mayBePair
+      ? NO_ERRORS
+      : itemsOf(schema.anyOf).flatMap((subschema, index) => validateNested(subschema, `${path}.anyOf[${index}]`))),
+    ...itemsOf(schema.allOf).flatMap((subschema, index) =>
+      validateNested(subschema, `${path}.allOf[${index}]`, mayBeginWithPair && index === 0),
     ),
-    ...itemsOf(schema.oneOf).flatMap((one, index) => nested(one, `${path}.oneOf[${index}]`)),
-    ...(not ? nested(not, `${path}.not`) : FINE),
-    ...(wrong
-      ? [invalid(`${path}.pattern`, pattern, `must be a valid regular expression, but isn't: ${wrong}`)]
-      : FINE),
+    ...itemsOf(schema.oneOf).flatMap((subschema, index) => validateNested(subschema, `${path}.oneOf[${index}]`)),
+    ...(not ? validateNested(not, `${path}.not`) : NO_ERRORS),
+    ...(patternError
+      ? [invalid(`${path}.pattern`, pattern, `must be a valid regular expression, but isn't: ${patternError}`)]
+      : NO_ERRORS),
   ]
 }
 
 /** The keywords that are forbidden inside value validations, with the value that the error message requires. */
-const OUTSIDE: Readonly<Partial<Record<keyof JSONSchemaProps, 'empty' | 'undefined' | 'false'>>> = {
+const FORBIDDEN_WHEN_NESTED: Readonly<Partial<Record<keyof JSONSchemaProps, 'empty' | 'undefined' | 'false'>>> = {
   type: 'empty',
   additionalProperties: 'undefined',
   default: 'undefined',
@@ -178,60 +184,74 @@ const OUTSIDE: Readonly<Partial<Record<keyof JSONSchemaProps, 'empty' | 'undefin
 }
 
 /** `additionalProperties: false` counts as unset. */
-const isSaid = (schema: JSONSchemaProps, name: keyof JSONSchemaProps): boolean =>
+const isSet = (schema: JSONSchemaProps, name: keyof JSONSchemaProps): boolean =>
   name === 'default'
     ? schema.default !== undefined
     : schema[name] === true || isSchema(schema[name]) || isFilled(schema[name])
 
-function nested(schema: JSONSchemaProps, path: string, mayBePair = false): readonly Problem[] {
+function validateNested(schema: JSONSchemaProps, path: string, mayBePair = false): readonly FieldError[] {
   const { items, properties = {} } = schema
-  const said = (Object.keys(OUTSIDE) as (keyof JSONSchemaProps)[]).filter((name) => isSaid(schema, name))
+  const setKeywords = (Object.keys(FORBIDDEN_WHEN_NESTED) as (keyof JSONSchemaProps)[]).filter((name) =>
+    isSet(schema, name),
+  )
   return [
-    ...restrictions(schema, path, mayBePair),
-    ...(isSchema(items) ? nested(items, `${path}.items`) : FINE),
-    ...Object.keys(properties).flatMap((name) => nested(properties[name] ?? {}, `${path}.properties[${name}]`)),
-    ...said.map((name) => forbidden(`${path}.${name}`, `must be ${OUTSIDE[name]} to be structural`)),
+    ...validateValueValidations(schema, path, mayBePair),
+    ...(isSchema(items) ? validateNested(items, `${path}.items`) : NO_ERRORS),
+    ...Object.keys(properties).flatMap((name) => validateNested(properties[name] ?? {}, `${path}.properties[${name}]`)),
+    ...setKeywords.map((name) =>
+      forbidden(`${path}.${name}`, `must be ${FORBIDDEN_WHEN_NESTED[name]} to be structural`),
+    ),
     ...(properties.metadata
       ? [forbidden(`${path}.properties[metadata]`, 'must not be specified in a nested context')]
-      : FINE),
+      : NO_ERRORS),
   ]
 }
 
 /** Every field that a value validation mentions must also be declared outside it. */
-function completeness(
+function validateCompleteness(
   inside: JSONSchemaProps,
   outside: JSONSchemaProps | undefined,
   path: string,
-  way: string,
-): readonly Problem[] {
-  if (!outside) return [required(path, `because it is defined in ${way}`)]
+  subPath: string,
+): readonly FieldError[] {
+  if (!outside) return [required(path, `because it is defined in ${subPath}`)]
   const { items, properties = {} } = inside
   return [
-    ...alternatives(inside, outside, path, way),
+    ...validateJunctors(inside, outside, path, subPath),
     ...(isSchema(items)
-      ? completeness(items, isSchema(outside.items) ? outside.items : undefined, `${path}.items`, `${way}.items`)
-      : FINE),
+      ? validateCompleteness(
+          items,
+          isSchema(outside.items) ? outside.items : undefined,
+          `${path}.items`,
+          `${subPath}.items`,
+        )
+      : NO_ERRORS),
     ...Object.keys(properties).flatMap((name) => {
       const field = `properties[${name}]`
-      return completeness(properties[name] ?? {}, outside.properties?.[name], `${path}.${field}`, `${way}.${field}`)
+      return validateCompleteness(
+        properties[name] ?? {},
+        outside.properties?.[name],
+        `${path}.${field}`,
+        `${subPath}.${field}`,
+      )
     }),
   ]
 }
 
-function alternatives(
+function validateJunctors(
   schema: JSONSchemaProps,
   outside: JSONSchemaProps,
   path: string,
-  way: string,
-): readonly Problem[] {
-  const all = below(schema).filter(([name]) => /^(not$|allOf|anyOf|oneOf)/.test(name))
-  return all.flatMap(([name, one]) => completeness(one, outside, path, `${way}.${name}`))
+  subPath: string,
+): readonly FieldError[] {
+  const all = subschemasOf(schema).filter(([name]) => /^(not$|allOf|anyOf|oneOf)/.test(name))
+  return all.flatMap(([name, subschema]) => validateCompleteness(subschema, outside, path, `${subPath}.${name}`))
 }
 
-const lineOf = ({ field, message }: Problem): string => `${field}: ${message}`
+const lineOf = ({ field, message }: FieldError): string => `${field}: ${message}`
 
 /** Sorted, because upstream's order is random. */
-export const structuralProblems = (schema: JSONSchemaProps, path: string): readonly Problem[] =>
-  [...structure(schema, path, 'root'), ...alternatives(schema, schema, path, path)].sort((one, other) =>
-    lineOf(one) < lineOf(other) ? -1 : lineOf(one) > lineOf(other) ? 1 : 0,
+export const validateStructural = (schema: JSONSchemaProps, path: string): readonly FieldError[] =>
+  [...validateStructure(schema, path, 'root'), ...validateJunctors(schema, schema, path, path)].sort(
+    (subschema, other) => (lineOf(subschema) < lineOf(other) ? -1 : lineOf(subschema) > lineOf(other) ? 1 : 0),
   )

@@ -7,9 +7,9 @@
  */
 
 import { hasCondition } from '../../../api/custom/conditions.ts'
-import { selectable } from '../../../api/custom/selectable.ts'
+import { validateSelectableFields } from '../../../api/custom/selectable.ts'
 import { equalJson } from '../../../api/equal.ts'
-import type { Problem } from '../../../api/problem.ts'
+import type { FieldError } from '../../../api/problem.ts'
 import type {
   CustomResourceColumnDefinition,
   CustomResourceConversion,
@@ -25,21 +25,21 @@ import {
   type Check,
   child,
   each,
-  FINE,
-  filled,
   first,
+  ifNotEmpty,
   itemsOf,
   like,
   must,
-  need,
+  NO_ERRORS,
   oneOf,
+  requiredField,
 } from '../../../api/validate/check.ts'
 import { dns1035Label, dnsSubdomain } from '../../../api/validate/formats.ts'
 import { forbidden, invalid, required } from '../../../api/validate/problems.ts'
 import { reviewVersions, webhookClient } from '../../../api/validate/webhook-clients.ts'
-import { ONLY_AT_ROOT, printedSchema, printedVersion, saysTooMuch } from './inside.ts'
-import { schemaProblems } from './schema.ts'
-import { below } from './structural.ts'
+import { findDisallowedAtRoot, ONLY_AT_ROOT, toInternalSchema, toInternalVersion } from './inside.ts'
+import { validateSchema } from './schema.ts'
+import { subschemasOf } from './structural.ts'
 
 const label = like(dns1035Label)
 
@@ -49,20 +49,20 @@ const mixedCase: Check<string> = (name, path) =>
   )
 
 const names = all<CustomResourceDefinitionNames>(
-  need('plural'),
-  need('singular'),
-  need('kind'),
-  need('listKind'),
-  filled('plural', label),
-  filled('singular', label),
-  filled('kind', mixedCase),
-  filled('listKind', mixedCase),
-  filled('shortNames', each(label)),
+  requiredField('plural'),
+  requiredField('singular'),
+  requiredField('kind'),
+  requiredField('listKind'),
+  ifNotEmpty('plural', label),
+  ifNotEmpty('singular', label),
+  ifNotEmpty('kind', mixedCase),
+  ifNotEmpty('listKind', mixedCase),
+  ifNotEmpty('shortNames', each(label)),
   ({ kind, listKind }, path) =>
     kind && kind === listKind
       ? [invalid(child(path, 'listKind'), listKind, 'kind and listKind may not be the same')]
-      : FINE,
-  filled('categories', each(label)),
+      : NO_ERRORS,
+  ifNotEmpty('categories', each(label)),
 )
 
 const COLUMN_TYPES = ['boolean', 'date', 'integer', 'number', 'string']
@@ -74,13 +74,13 @@ const among = (list: readonly string[]): Check<string> =>
 const simplePath: Check<string> = must((path) => path.startsWith('.'), 'must be a simple json path starting with .')
 
 const column: Check<CustomResourceColumnDefinition> = (value, path) => [
-  ...need<CustomResourceColumnDefinition, 'name'>('name')(value, path),
-  ...need<CustomResourceColumnDefinition, 'type'>(
+  ...requiredField<CustomResourceColumnDefinition, 'name'>('name')(value, path),
+  ...requiredField<CustomResourceColumnDefinition, 'type'>(
     'type',
     among(COLUMN_TYPES),
     `must be one of ${COLUMN_TYPES}`,
   )(value, path),
-  ...filled<CustomResourceColumnDefinition, 'format'>('format', among(COLUMN_FORMATS))(value, path),
+  ...ifNotEmpty<CustomResourceColumnDefinition, 'format'>('format', among(COLUMN_FORMATS))(value, path),
   ...(value.jsonPath ? simplePath(value.jsonPath, child(path, 'JSONPath')) : [required(child(path, 'JSONPath'))]),
 ]
 
@@ -91,36 +91,36 @@ const under = (part: string): Check<string> =>
   )
 
 const scale = all<CustomResourceSubresourceScale>(
-  need('specReplicasPath', under('spec')),
-  need('statusReplicasPath', under('status')),
-  filled('labelSelectorPath', simplePath),
+  requiredField('specReplicasPath', under('spec')),
+  requiredField('statusReplicasPath', under('status')),
+  ifNotEmpty('labelSelectorPath', simplePath),
 )
 
 type Version = CustomResourceDefinitionVersion
 
 /** A per-version field, with its error paths when it is shared and when it is not. */
-interface Part {
+interface VersionField {
   readonly field: keyof Version
   readonly shared: string
   readonly own: string
-  readonly check: (version: Version, path: string) => readonly Problem[]
+  readonly check: (version: Version, path: string) => readonly FieldError[]
 }
 
 const ONLY_OBJECT =
   'only "object" is allowed as the type at the root of the schema if the status subresource is enabled'
 
-function schemaOf({ schema, subresources }: Version, path: string): readonly Problem[] {
+function schemaOf({ schema, subresources }: Version, path: string): readonly FieldError[] {
   const root = schema?.openAPIV3Schema
-  if (!root) return FINE
-  const tooMuch = subresources?.status === undefined ? undefined : saysTooMuch(root)
+  if (!root) return NO_ERRORS
+  const disallowed = subresources?.status === undefined ? undefined : findDisallowedAtRoot(root)
   return [
-    ...(tooMuch === 'type' ? [invalid(`${path}.type`, root.type ?? '', ONLY_OBJECT)] : FINE),
-    ...(tooMuch === 'field' ? [invalid(path, printedSchema(root), ONLY_AT_ROOT)] : FINE),
-    ...schemaProblems(root, path),
+    ...(disallowed === 'type' ? [invalid(`${path}.type`, root.type ?? '', ONLY_OBJECT)] : NO_ERRORS),
+    ...(disallowed === 'field' ? [invalid(path, toInternalSchema(root), ONLY_AT_ROOT)] : NO_ERRORS),
+    ...validateSchema(root, path),
   ]
 }
 
-const PARTS: readonly Part[] = [
+const VERSION_FIELDS: readonly VersionField[] = [
   {
     field: 'schema',
     shared: 'validation.openAPIV3Schema',
@@ -131,7 +131,7 @@ const PARTS: readonly Part[] = [
     field: 'subresources',
     shared: 'subresources',
     own: 'subresources',
-    check: ({ subresources }, path) => (subresources?.scale ? scale(subresources.scale, `${path}.scale`) : FINE),
+    check: ({ subresources }, path) => (subresources?.scale ? scale(subresources.scale, `${path}.scale`) : NO_ERRORS),
   },
   {
     field: 'additionalPrinterColumns',
@@ -143,7 +143,7 @@ const PARTS: readonly Part[] = [
     field: 'selectableFields',
     shared: 'selectableFields',
     own: 'selectableFields',
-    check: (version, path) => (version.selectableFields?.length ? selectable(version, path) : FINE),
+    check: (version, path) => (version.selectableFields?.length ? validateSelectableFields(version, path) : NO_ERRORS),
   },
 ]
 
@@ -151,58 +151,71 @@ const NO_SCHEMA = 'may only be set when `version.schema.openAPIV3Schema` is not 
 const NO_SHARED_SCHEMA = 'may only be set when validations.schema is included'
 
 /** Selectable fields need a schema at the same level: shared or per version. */
-const checked = (part: Part, one: Version, path: string, beside: readonly Part[], said: string): readonly Problem[] =>
-  part.field === 'selectableFields' && one.selectableFields?.length && !beside.some(({ field }) => field === 'schema')
-    ? [invalid(path, '', said)]
-    : part.check(one, path)
+const validateVersionField = (
+  part: VersionField,
+  crdVersion: Version,
+  path: string,
+  siblings: readonly VersionField[],
+  text: string,
+): readonly FieldError[] =>
+  part.field === 'selectableFields' &&
+  crdVersion.selectableFields?.length &&
+  !siblings.some(({ field }) => field === 'schema')
+    ? [invalid(path, '', text)]
+    : part.check(crdVersion, path)
 
-const isShared = ({ field }: Part, [first, ...others]: readonly Version[]): boolean =>
+const isShared = ({ field }: VersionField, [first, ...others]: readonly Version[]): boolean =>
   others.every((other) => equalJson(first![field], other[field]))
 
 const DEPRECATED_ONLY = 'can only be set for deprecated versions'
 
-const LONGEST_WARNING = 256
+const MAX_WARNING_LENGTH = 256
 
 /** The warning is sent in an HTTP header, so it must be short and printable. */
-function warningProblems({ deprecated, deprecationWarning: text }: Version, path: string): readonly Problem[] {
-  if (text === undefined) return FINE
+function validateDeprecationWarning(
+  { deprecated, deprecationWarning: text }: Version,
+  path: string,
+): readonly FieldError[] {
+  if (text === undefined) return NO_ERRORS
   if (!deprecated) return [invalid(path, text, DEPRECATED_ONLY)]
-  const odd = [...text].findIndex((letter) => /[\p{C}\p{Zl}\p{Zp}]|(?! )\p{Zs}/u.test(letter))
+  const unprintableAt = [...text].findIndex((char) => /[\p{C}\p{Zl}\p{Zp}]|(?! )\p{Zs}/u.test(char))
   const details = [
-    ...(text.length > LONGEST_WARNING ? [`must be <= ${LONGEST_WARNING} characters long`] : []),
+    ...(text.length > MAX_WARNING_LENGTH ? [`must be <= ${MAX_WARNING_LENGTH} characters long`] : []),
     ...(text === '' ? ['must not be an empty string'] : []),
-    ...(odd < 0 ? [] : [`must only contain printable UTF-8 characters; non-printable character found at index ${odd}`]),
+    ...(unprintableAt < 0
+      ? []
+      : [`must only contain printable UTF-8 characters; non-printable character found at index ${unprintableAt}`]),
   ]
   return details.map((detail) => invalid(path, text, detail))
 }
 
-const version = (value: Version, path: string, own: readonly Part[]): readonly Problem[] => [
+const version = (value: Version, path: string, own: readonly VersionField[]): readonly FieldError[] => [
   ...label(value.name ?? '', `${path}.name`),
-  ...warningProblems(value, `${path}.deprecationWarning`),
-  ...own.flatMap((part) => checked(part, value, `${path}.${part.own}`, own, NO_SCHEMA)),
+  ...validateDeprecationWarning(value, `${path}.deprecationWarning`),
+  ...own.flatMap((part) => validateVersionField(part, value, `${path}.${part.own}`, own, NO_SCHEMA)),
 ]
 
 /** Converts versions to their internal form, which omits the shared fields. */
-function printed(versions: readonly Version[], shared: readonly Part[]): readonly object[] {
+function toInternalVersions(versions: readonly Version[], shared: readonly VersionField[]): readonly object[] {
   const common = shared.map(({ field }) => field)
-  return versions.map((one) => {
-    const own = Object.entries(one ?? {}).filter(([name]) => !common.includes(name as keyof Version))
-    return printedVersion(Object.fromEntries(own) as Version)
+  return versions.map((crdVersion) => {
+    const own = Object.entries(crdVersion ?? {}).filter(([name]) => !common.includes(name as keyof Version))
+    return toInternalVersion(Object.fromEntries(own) as Version)
   })
 }
 
 function storage(
-  given: CustomResourceDefinitionSpec['versions'],
+  specified: CustomResourceDefinitionSpec['versions'],
   path: string,
-  shared: readonly Part[],
-): readonly Problem[] {
-  const versions = itemsOf(given)
-  const quoted = given ? printed(versions, shared) : null
+  shared: readonly VersionField[],
+): readonly FieldError[] {
+  const versions = itemsOf(specified)
+  const quoted = specified ? toInternalVersions(versions, shared) : null
   const isUnique = new Set(versions.map(({ name }) => name)).size === versions.length
   return [
-    ...(isUnique ? FINE : [invalid(path, quoted, 'must contain unique version names')]),
-    ...(versions.filter((one) => one.storage).length === 1
-      ? FINE
+    ...(isUnique ? NO_ERRORS : [invalid(path, quoted, 'must contain unique version names')]),
+    ...(versions.filter((crdVersion) => crdVersion.storage).length === 1
+      ? NO_ERRORS
       : [invalid(path, quoted, 'must have exactly one version marked as storage version')]),
   ]
 }
@@ -212,7 +225,7 @@ const NO_WEBHOOK = 'should not be set when strategy is not set to Webhook'
 const conversion: Check<CustomResourceConversion> = ({ strategy, webhook }, path) => {
   const client = child(path, 'webhookClientConfig')
   const reviews = child(path, 'conversionReviewVersions')
-  const wrong = strategy
+  const strategyErrors = strategy
     ? oneOf('None', 'Webhook')(strategy, child(path, 'strategy'))
     : [required(child(path, 'strategy'))]
   if (strategy === 'Webhook')
@@ -223,9 +236,9 @@ const conversion: Check<CustomResourceConversion> = ({ strategy, webhook }, path
       ...reviewVersions(webhook?.conversionReviewVersions ?? [], reviews),
     ]
   return [
-    ...wrong,
-    ...(webhook?.clientConfig ? [forbidden(client, NO_WEBHOOK)] : FINE),
-    ...(webhook?.conversionReviewVersions?.length ? [forbidden(reviews, NO_WEBHOOK)] : FINE),
+    ...strategyErrors,
+    ...(webhook?.clientConfig ? [forbidden(client, NO_WEBHOOK)] : NO_ERRORS),
+    ...(webhook?.conversionReviewVersions?.length ? [forbidden(reviews, NO_WEBHOOK)] : NO_ERRORS),
   ]
 }
 
@@ -233,19 +246,19 @@ const NO_PRUNING =
   'cannot set to true, set x-kubernetes-preserve-unknown-fields to true in spec.versions[*].schema instead'
 
 const hasDefaults = (schema: JSONSchemaProps): boolean =>
-  schema.default !== undefined || below(schema).some(([, inner]) => hasDefaults(inner))
+  schema.default !== undefined || subschemasOf(schema).some(([, inner]) => hasDefaults(inner))
 
 /** `preserveUnknownFields` rules out defaults and conversion. */
-function keepingProblems(
+function validatePreserveUnknownFields(
   { versions, conversion: how, preserveUnknownFields }: CustomResourceDefinitionSpec,
   path: string,
 ) {
-  const schemas = itemsOf(versions).map((one) => one.schema?.openAPIV3Schema)
+  const schemas = itemsOf(versions).map((crdVersion) => crdVersion.schema?.openAPIV3Schema)
   const withDefaults = preserveUnknownFields && schemas.some((schema) => schema && hasDefaults(schema))
   const converts = preserveUnknownFields && how?.strategy !== undefined && how.strategy !== 'None'
   return {
-    defaults: withDefaults ? [invalid(`${path}.preserveUnknownFields`, true, NO_DEFAULTS)] : FINE,
-    conversion: converts ? [invalid(`${path}.conversion.strategy`, how.strategy, NO_CONVERSION)] : FINE,
+    defaults: withDefaults ? [invalid(`${path}.preserveUnknownFields`, true, NO_DEFAULTS)] : NO_ERRORS,
+    conversion: converts ? [invalid(`${path}.conversion.strategy`, how.strategy, NO_CONVERSION)] : NO_ERRORS,
   }
 }
 
@@ -259,34 +272,36 @@ const group = first<string>(
 
 const spec: Check<CustomResourceDefinitionSpec> = (value, path) => {
   const versions = itemsOf(value.versions)
-  const shared = versions.length === 0 ? [] : PARTS.filter((part) => isShared(part, versions))
-  const own = PARTS.filter((part) => !shared.includes(part))
-  const keeping = keepingProblems(value, path)
+  const shared = versions.length === 0 ? [] : VERSION_FIELDS.filter((part) => isShared(part, versions))
+  const own = VERSION_FIELDS.filter((part) => !shared.includes(part))
+  const preserveErrors = validatePreserveUnknownFields(value, path)
   return [
-    ...need<CustomResourceDefinitionSpec, 'group'>('group', group)(value, path),
-    ...need<CustomResourceDefinitionSpec, 'scope'>('scope', oneOf('Cluster', 'Namespaced'))(value, path),
-    ...versions.flatMap((one, index) =>
-      one.schema?.openAPIV3Schema ? FINE : [required(`${path}.versions[${index}].schema.openAPIV3Schema`)],
+    ...requiredField<CustomResourceDefinitionSpec, 'group'>('group', group)(value, path),
+    ...requiredField<CustomResourceDefinitionSpec, 'scope'>('scope', oneOf('Cluster', 'Namespaced'))(value, path),
+    ...versions.flatMap((crdVersion, index) =>
+      crdVersion.schema?.openAPIV3Schema ? NO_ERRORS : [required(`${path}.versions[${index}].schema.openAPIV3Schema`)],
     ),
-    ...keeping.defaults,
-    ...versions.flatMap((one, index) => version(one, `${path}.versions[${index}]`, own)),
+    ...preserveErrors.defaults,
+    ...versions.flatMap((crdVersion, index) => version(crdVersion, `${path}.versions[${index}]`, own)),
     ...storage(value.versions, `${path}.versions`, shared),
-    ...(versions.length > 0 && versions[0]!.name ? label(versions[0]!.name, `${path}.version`) : FINE),
+    ...(versions.length > 0 && versions[0]!.name ? label(versions[0]!.name, `${path}.version`) : NO_ERRORS),
     ...names(value.names ?? {}, `${path}.names`),
-    ...shared.flatMap((part) => checked(part, versions[0]!, `${path}.${part.shared}`, shared, NO_SHARED_SCHEMA)),
-    ...keeping.conversion,
-    ...(value.conversion ? conversion(value.conversion, `${path}.conversion`) : FINE),
+    ...shared.flatMap((part) =>
+      validateVersionField(part, versions[0]!, `${path}.${part.shared}`, shared, NO_SHARED_SCHEMA),
+    ),
+    ...preserveErrors.conversion,
+    ...(value.conversion ? conversion(value.conversion, `${path}.conversion`) : NO_ERRORS),
   ]
 }
 
 const NAMED = 'must be spec.names.plural+"."+spec.group'
 
 /** The name must be `<plural>.<group>`, which also rules out `generateName`. */
-function named({ metadata, spec }: CustomResourceDefinition): readonly Problem[] {
-  const wanted = `${spec?.names?.plural ?? ''}.${spec?.group ?? ''}`
+function validateName({ metadata, spec }: CustomResourceDefinition): readonly FieldError[] {
+  const desired = `${spec?.names?.plural ?? ''}.${spec?.group ?? ''}`
   return (['generateName', 'name'] as const).flatMap((field) => {
     const name = metadata[field]
-    return !name || name === wanted ? FINE : [invalid(`metadata.${field}`, name, NAMED)]
+    return !name || name === desired ? NO_ERRORS : [invalid(`metadata.${field}`, name, NAMED)]
   })
 }
 
@@ -295,84 +310,90 @@ const migrationNeeded = (name: string): string =>
   `migration ensures no data remains persisted in ${name} and removes ${name} from status.storedVersions`
 
 /** A version cannot be removed while objects may still be stored in it. */
-function stored({ spec, status }: CustomResourceDefinition): readonly Problem[] {
+function validateStoredVersions({ spec, status }: CustomResourceDefinition): readonly FieldError[] {
   const path = 'status.storedVersions'
   const versions = itemsOf(status?.storedVersions)
-  const known = itemsOf(spec?.versions).map(({ name }) => name)
+  const declared = itemsOf(spec?.versions).map(({ name }) => name)
   // Upstream consumes each stored version once, so a duplicate name counts as missing.
   const unstored = itemsOf(spec?.versions).filter(
-    ({ name, storage: isStored }, index) => isStored && (!versions.includes(name) || known.indexOf(name) < index),
+    ({ name, storage: isStored }, index) => isStored && (!versions.includes(name) || declared.indexOf(name) < index),
   )
   if (versions.length === 0) return [invalid(path, null, 'must have at least one stored version')]
   return [
     ...versions.flatMap((name, index) =>
-      known.includes(name) ? FINE : [invalid(`${path}[${index}]`, name, migrationNeeded(name))],
+      declared.includes(name) ? NO_ERRORS : [invalid(`${path}[${index}]`, name, migrationNeeded(name))],
     ),
     ...unstored.map(({ name }) => invalid(path, versions, `must have the storage version ${name}`)),
   ]
 }
 
-const wanted = (definition: CustomResourceDefinition): readonly Problem[] =>
+const desired = (definition: CustomResourceDefinition): readonly FieldError[] =>
   spec(definition.spec ?? ({} as CustomResourceDefinitionSpec), 'spec')
 
 const APPROVED = 'api-approved.kubernetes.io'
-const ASK = 'see https://github.com/kubernetes/enhancements/pull/1111'
-const BY_WHOM = 'with either a URL or a reason starting with "unapproved"'
+const SEE_KEP = 'see https://github.com/kubernetes/enhancements/pull/1111'
+const APPROVAL_FORMAT = 'with either a URL or a reason starting with "unapproved"'
 
 const approval = ({ metadata: { annotations } }: CustomResourceDefinition): string => annotations?.[APPROVED] ?? ''
 
 /** Groups under k8s.io and kubernetes.io require the approval annotation. */
-function approved(definition: CustomResourceDefinition): readonly Problem[] {
-  if (!/(^|\.)(k8s|kubernetes)\.io$/.test(definition.spec?.group ?? '')) return FINE
-  const said = approval(definition)
+function validateApproval(definition: CustomResourceDefinition): readonly FieldError[] {
+  if (!/(^|\.)(k8s|kubernetes)\.io$/.test(definition.spec?.group ?? '')) return NO_ERRORS
+  const text = approval(definition)
   const field = `metadata.annotations[${APPROVED}]`
   const must = `protected groups must have approval annotation "${APPROVED}"`
-  if (said === '') return [required(field, `${must}, ${ASK}`)]
-  return /^(unapproved|https?:\/\/[^/]+)/.test(said) ? FINE : [invalid(field, said, `${must} ${BY_WHOM}, ${ASK}`)]
+  if (text === '') return [required(field, `${must}, ${SEE_KEP}`)]
+  return /^(unapproved|https?:\/\/[^/]+)/.test(text)
+    ? NO_ERRORS
+    : [invalid(field, text, `${must} ${APPROVAL_FORMAT}, ${SEE_KEP}`)]
 }
 
-const pruned = ({ spec }: CustomResourceDefinition): readonly Problem[] =>
-  spec?.preserveUnknownFields ? [invalid('spec.preserveUnknownFields', true, NO_PRUNING)] : FINE
+const validatePruning = ({ spec }: CustomResourceDefinition): readonly FieldError[] =>
+  spec?.preserveUnknownFields ? [invalid('spec.preserveUnknownFields', true, NO_PRUNING)] : NO_ERRORS
 
-export const validateDefinition = (definition: CustomResourceDefinition): readonly Problem[] => [
-  ...named(definition),
-  ...wanted(definition),
-  ...stored(definition),
-  ...approved(definition),
-  ...pruned(definition),
+export const validateDefinition = (definition: CustomResourceDefinition): readonly FieldError[] => [
+  ...validateName(definition),
+  ...desired(definition),
+  ...validateStoredVersions(definition),
+  ...validateApproval(definition),
+  ...validatePruning(definition),
 ]
 
 type Read = (spec: CustomResourceDefinitionSpec) => unknown
 
-const GROUP: readonly (readonly [field: string, Read])[] = [
+const IMMUTABLE_FIELDS: readonly (readonly [field: string, Read])[] = [
   ['spec.group', ({ group }) => group],
   ['spec.names.plural', ({ names }) => names?.plural],
 ]
 
 /** Immutable once the CRD is Established. */
-const ESTABLISHED: typeof GROUP = [
+const IMMUTABLE_WHEN_ESTABLISHED: typeof IMMUTABLE_FIELDS = [
   ['spec.scope', ({ scope }) => scope],
   ['spec.names.kind', ({ names }) => names?.kind],
 ]
 
-const unchanged = (definition: CustomResourceDefinition, old: CustomResourceDefinition): readonly Problem[] =>
-  [...(hasCondition(old, 'Established') ? ESTABLISHED : []), ...GROUP].flatMap(([field, read]) =>
-    read(definition.spec ?? {}) === read(old.spec)
-      ? FINE
-      : [invalid(field, read(definition.spec ?? {}) ?? '', 'field is immutable')],
+const validateImmutableFields = (
+  definition: CustomResourceDefinition,
+  old: CustomResourceDefinition,
+): readonly FieldError[] =>
+  [...(hasCondition(old, 'Established') ? IMMUTABLE_WHEN_ESTABLISHED : []), ...IMMUTABLE_FIELDS].flatMap(
+    ([field, read]) =>
+      read(definition.spec ?? {}) === read(old.spec)
+        ? NO_ERRORS
+        : [invalid(field, read(definition.spec ?? {}) ?? '', 'field is immutable')],
   )
 
 export const validateDefinitionUpdate = (
   definition: CustomResourceDefinition,
   old: CustomResourceDefinition,
   subresource: string,
-): readonly Problem[] =>
+): readonly FieldError[] =>
   subresource === 'status'
-    ? FINE
+    ? NO_ERRORS
     : [
-        ...wanted(definition),
-        ...unchanged(definition, old),
-        ...stored(definition),
-        ...approved(definition),
-        ...(old.spec?.preserveUnknownFields ? FINE : pruned(definition)),
+        ...desired(definition),
+        ...validateImmutableFields(definition, old),
+        ...validateStoredVersions(definition),
+        ...validateApproval(definition),
+        ...(old.spec?.preserveUnknownFields ? NO_ERRORS : validatePruning(definition)),
       ]

@@ -16,14 +16,14 @@ function schemasIn(value: unknown): readonly Schema[] {
 const withType = ({ type, format }: Schema): string =>
   typeof type === 'string' && typeof format === 'string' ? format : ''
 
-const formats = (schemas: readonly Schema[]): readonly string[] =>
+const formatWarnings = (schemas: readonly Schema[]): readonly string[] =>
   schemas
     .filter((schema) => withType(schema) && !isKnownFormat(schema.type, schema.format!))
     .map(({ format }) => `unrecognized format ${JSON.stringify(format)}`)
 
 const COMPOUND: readonly unknown[] = ['object', 'array']
 
-const sets = (schemas: readonly Schema[]): readonly string[] =>
+const setWarnings = (schemas: readonly Schema[]): readonly string[] =>
   schemas
     .filter((schema) => schema['x-kubernetes-list-type'] === 'set' && COMPOUND.includes(itemSchema(schema)?.type))
     .map(
@@ -31,9 +31,9 @@ const sets = (schemas: readonly Schema[]): readonly string[] =>
         `x-kubernetes-list-type: set for items of type ${JSON.stringify(itemSchema(schema)!.type)} is not supported by server-side apply or CEL validation rules`,
     )
 
-function allFor(definition: CustomResourceDefinition): readonly string[] {
+function allWarnings(definition: CustomResourceDefinition): readonly string[] {
   const schemas = definition.spec.versions.flatMap(({ schema }) => schemasIn(schema?.openAPIV3Schema))
-  return [...formats(schemas), ...[...new Set(sets(schemas))].sort()]
+  return [...formatWarnings(schemas), ...[...new Set(setWarnings(schemas))].sort()]
 }
 
 /** An update reports only new warnings. */
@@ -42,6 +42,6 @@ export function definitionWarnings(
   old: CustomResourceDefinition | undefined,
 ): readonly string[] {
   if (definition.spec === old?.spec) return []
-  const known = old ? allFor(old) : []
-  return allFor(definition).filter((text) => !known.includes(text))
+  const previous = old ? allWarnings(old) : []
+  return allWarnings(definition).filter((text) => !previous.includes(text))
 }

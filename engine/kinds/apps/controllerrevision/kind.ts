@@ -7,19 +7,20 @@
 import { defineKind } from '../../../api/kind.ts'
 import { isMap } from '../../../api/merge-patch.ts'
 import { controllerOf } from '../../../api/object.ts'
-import type { Problem } from '../../../api/problem.ts'
+import type { FieldError } from '../../../api/problem.ts'
 import type { ControllerRevision } from '../../../api/types.generated.ts'
-import { FINE, notNegative } from '../../../api/validate/check.ts'
-import { unchanged } from '../../../api/validate/immutable.ts'
+import { NO_ERRORS, notNegative } from '../../../api/validate/check.ts'
+import { validateImmutableField } from '../../../api/validate/immutable.ts'
 import { required } from '../../../api/validate/problems.ts'
 import { AGE, age, NAME, NONE, text } from '../../columns.ts'
 
-function kept(data: unknown): readonly Problem[] {
+function validateData(data: unknown): readonly FieldError[] {
   if (data === undefined || data === null) return [required('data', 'data is mandatory')]
-  return isMap(data) ? FINE : [required('data', 'data must be a valid JSON object')]
+  return isMap(data) ? NO_ERRORS : [required('data', 'data must be a valid JSON object')]
 }
 
-const counted = ({ revision }: ControllerRevision): readonly Problem[] => notNegative(revision ?? 0, 'revision')
+const validateRevision = ({ revision }: ControllerRevision): readonly FieldError[] =>
+  notNegative(revision ?? 0, 'revision')
 
 /** `deployment.apps/web` */
 function ownerText(object: ControllerRevision): string {
@@ -31,8 +32,11 @@ function ownerText(object: ControllerRevision): string {
 
 export const controllerRevisionKind = defineKind<ControllerRevision>({
   resource: 'controllerrevisions.apps',
-  validate: (object) => [...kept(object.data), ...counted(object)],
-  validateUpdate: (object, old) => [...counted(object), ...unchanged('data', object.data, old.data)],
+  validate: (object) => [...validateData(object.data), ...validateRevision(object)],
+  validateUpdate: (object, old) => [
+    ...validateRevision(object),
+    ...validateImmutableField('data', object.data, old.data),
+  ],
   columns: [NAME, text('Controller'), text('Revision'), AGE],
   row: (object, nowUnix) => [
     object.metadata.name,

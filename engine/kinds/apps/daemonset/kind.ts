@@ -4,7 +4,7 @@
  * Upstream: pkg/registry/apps/daemonset, pkg/apis/apps/v1/defaults.go
  */
 import { equalJson } from '../../../api/equal.ts'
-import { type Fill, filling, inTurn } from '../../../api/filling.ts'
+import { composeDefaulters, type Defaulter, defaulter } from '../../../api/filling.ts'
 import { defineKind } from '../../../api/kind.ts'
 import type { DaemonSet, DaemonSetSpec, DaemonSetUpdateStrategy } from '../../../api/types.generated.ts'
 import {
@@ -21,23 +21,29 @@ import {
 } from '../../columns.ts'
 import { defaultPodTemplate } from '../../core/pod/defaults.ts'
 import { workloadWithoutDisabled } from '../../core/pod/disabled-fields.ts'
-import { specChanged, twoDoors, withoutStatus } from '../../doors.ts'
+import { preserveSpecOrStatus, specChanged, withoutStatus } from '../../doors.ts'
 import { templateWarnings } from '../template-warnings.ts'
 import { validateDaemonSet, validateDaemonSetUpdate } from './validate.ts'
 
-const rolling = { maxUnavailable: 1, maxSurge: 0 }
+const rollingUpdateDefaults = { maxUnavailable: 1, maxSurge: 0 }
 
-const rolled = filling<DaemonSetUpdateStrategy>({ rollingUpdate: rolling }, { rollingUpdate: filling(rolling) })
+const defaultRollingUpdate = defaulter<DaemonSetUpdateStrategy>(
+  { rollingUpdate: rollingUpdateDefaults },
+  { rollingUpdate: defaulter(rollingUpdateDefaults) },
+)
 
 /** With OnDelete, unset rolling update fields are zero. */
-const notRolled = filling<DaemonSetUpdateStrategy>({}, { rollingUpdate: filling({ maxUnavailable: 0, maxSurge: 0 }) })
+const defaultOnDelete = defaulter<DaemonSetUpdateStrategy>(
+  {},
+  { rollingUpdate: defaulter({ maxUnavailable: 0, maxSurge: 0 }) },
+)
 
-const strategy: Fill<DaemonSetUpdateStrategy> = (said) => {
-  const filled = filling<DaemonSetUpdateStrategy>({ type: 'RollingUpdate' })(said)
-  return filled.type === 'RollingUpdate' ? rolled(filled) : notRolled(filled)
+const strategy: Defaulter<DaemonSetUpdateStrategy> = (specified) => {
+  const filled = defaulter<DaemonSetUpdateStrategy>({ type: 'RollingUpdate' })(specified)
+  return filled.type === 'RollingUpdate' ? defaultRollingUpdate(filled) : defaultOnDelete(filled)
 }
 
-const spec = filling<DaemonSetSpec>(
+const spec = defaulter<DaemonSetSpec>(
   { updateStrategy: strategy({}), revisionHistoryLimit: 10 },
   { template: defaultPodTemplate, updateStrategy: strategy },
 )
@@ -47,27 +53,28 @@ const GENERATION = 'deprecated.daemonset.template.generation'
 
 const generationOf = (set: DaemonSet): number => Number(set.metadata.annotations?.[GENERATION] ?? 0)
 
-const counted = (set: DaemonSet, count: number): DaemonSet => ({
+const withTemplateGeneration = (set: DaemonSet, count: number): DaemonSet => ({
   ...set,
   metadata: { ...set.metadata, annotations: { ...set.metadata.annotations, [GENERATION]: String(count) } },
 })
 
-const keepsCount = (set: DaemonSet): DaemonSet =>
-  set.metadata.annotations?.[GENERATION] === undefined ? counted(set, 0) : set
+const defaultTemplateGeneration = (set: DaemonSet): DaemonSet =>
+  set.metadata.annotations?.[GENERATION] === undefined ? withTemplateGeneration(set, 0) : set
 
 const isNewTemplate = (set: DaemonSet, old: DaemonSet): boolean => !equalJson(set.spec?.template, old.spec?.template)
 
-function prepareUpdate(set: DaemonSet, old: DaemonSet, door: string): DaemonSet {
-  const kept = workloadWithoutDisabled(twoDoors(set, old, door))
-  return counted(kept, generationOf(old) + (isNewTemplate(kept, old) ? 1 : 0))
+function prepareUpdate(set: DaemonSet, old: DaemonSet, subresource: string): DaemonSet {
+  const prepared = workloadWithoutDisabled(preserveSpecOrStatus(set, old, subresource))
+  return withTemplateGeneration(prepared, generationOf(old) + (isNewTemplate(prepared, old) ? 1 : 0))
 }
 
-const zeros = { currentNumberScheduled: 0, desiredNumberScheduled: 0, numberMisscheduled: 0, numberReady: 0 }
+const initialStatus = { currentNumberScheduled: 0, desiredNumberScheduled: 0, numberMisscheduled: 0, numberReady: 0 }
 
 export const daemonSetKind = defineKind<DaemonSet>({
   resource: 'daemonsets.apps',
-  defaults: inTurn(keepsCount, filling<DaemonSet>({}, { spec })),
-  prepareCreate: (set) => withoutStatus<DaemonSet>(zeros)(counted(workloadWithoutDisabled(set), 1)),
+  defaults: composeDefaulters(defaultTemplateGeneration, defaulter<DaemonSet>({}, { spec })),
+  prepareCreate: (set) =>
+    withoutStatus<DaemonSet>(initialStatus)(withTemplateGeneration(workloadWithoutDisabled(set), 1)),
   prepareUpdate,
   validate: validateDaemonSet,
   validateUpdate: validateDaemonSetUpdate,

@@ -6,50 +6,50 @@
  */
 
 import { equalJson } from '../../../api/equal.ts'
-import { type Fill, filling, once, withField } from '../../../api/filling.ts'
+import { type Defaulter, defaulter, once, withField } from '../../../api/filling.ts'
 import { defineKind } from '../../../api/kind.ts'
 import type { Deployment, DeploymentSpec, DeploymentStrategy } from '../../../api/types.generated.ts'
 import { AGE, age, CONTAINER_COLUMNS, containerCells, NAME, selectorText, text, wide } from '../../columns.ts'
 import { defaultPodTemplate } from '../../core/pod/defaults.ts'
 import { workloadWithoutDisabled } from '../../core/pod/disabled-fields.ts'
-import { specChanged, twoDoors, withoutStatus } from '../../doors.ts'
+import { preserveSpecOrStatus, specChanged, withoutStatus } from '../../doors.ts'
 import { workloadWarnings } from '../template-warnings.ts'
 import { validateDeployment, validateDeploymentUpdate } from './validate.ts'
 
-const rolling = { maxUnavailable: '25%', maxSurge: '25%' }
+const rollingUpdateDefaults = { maxUnavailable: '25%', maxSurge: '25%' }
 
-const strategy = filling<DeploymentStrategy>({
+const strategy = defaulter<DeploymentStrategy>({
   type: 'RollingUpdate',
-  rollingUpdate: ({ type }) => (type === 'RollingUpdate' ? rolling : undefined),
+  rollingUpdate: ({ type }) => (type === 'RollingUpdate' ? rollingUpdateDefaults : undefined),
 })
 
-const rollingStrategy = filling<DeploymentStrategy>({}, { rollingUpdate: filling(rolling) })
+const rollingStrategy = defaulter<DeploymentStrategy>({}, { rollingUpdate: defaulter(rollingUpdateDefaults) })
 
 /** `maxSurge` and `maxUnavailable` are defaulted only for RollingUpdate. */
-const fillStrategy: Fill<DeploymentStrategy> = (said) => {
-  const filled = strategy(said)
+const fillStrategy: Defaulter<DeploymentStrategy> = (specified) => {
+  const filled = strategy(specified)
   return filled.type === 'RollingUpdate' ? rollingStrategy(filled) : filled
 }
 
 const spec = once(
-  filling<DeploymentSpec>(
+  defaulter<DeploymentSpec>(
     { replicas: 1, revisionHistoryLimit: 10, progressDeadlineSeconds: 600, strategy: fillStrategy({}) },
     { template: defaultPodTemplate, strategy: fillStrategy },
   ),
 )
 
 /** An update of the status subresource cannot change labels either. */
-function doors(object: Deployment, old: Deployment, subresource: string): Deployment {
-  const kept = twoDoors(object, old, subresource)
-  if (subresource !== 'status') return kept
-  return withField(kept, 'metadata', withField(kept.metadata, 'labels', old.metadata.labels))
+function prepareForUpdate(object: Deployment, old: Deployment, subresource: string): Deployment {
+  const prepared = preserveSpecOrStatus(object, old, subresource)
+  if (subresource !== 'status') return prepared
+  return withField(prepared, 'metadata', withField(prepared.metadata, 'labels', old.metadata.labels))
 }
 
 export const deploymentKind = defineKind<Deployment>({
   resource: 'deployments.apps',
-  defaults: filling<Deployment>({}, { spec }),
+  defaults: defaulter<Deployment>({}, { spec }),
   prepareCreate: withoutStatus<Deployment>({}),
-  prepareUpdate: doors,
+  prepareUpdate: prepareForUpdate,
   bumpsGeneration: (object, old) =>
     specChanged(object, old) || !equalJson(object.metadata.annotations, old.metadata.annotations),
   withoutDisabled: workloadWithoutDisabled,

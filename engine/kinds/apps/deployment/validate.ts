@@ -3,7 +3,7 @@
  *
  * Upstream: pkg/apis/apps/validation/validation.go (ValidateDeployment)
  */
-import type { Problem } from '../../../api/problem.ts'
+import type { FieldError } from '../../../api/problem.ts'
 import type {
   Deployment,
   DeploymentSpec,
@@ -11,23 +11,23 @@ import type {
   DeploymentStrategy,
   RollingUpdateDeployment,
 } from '../../../api/types.generated.ts'
-import { all, at, type Check, FINE, join, notNegative } from '../../../api/validate/check.ts'
-import { unchanged } from '../../../api/validate/immutable.ts'
+import { all, at, type Check, join, NO_ERRORS, notNegative } from '../../../api/validate/check.ts'
+import { validateImmutableField } from '../../../api/validate/immutable.ts'
 import { internalForm } from '../../../api/validate/internal-form.ts'
 import { forbidden, invalid, notSupported } from '../../../api/validate/problems.ts'
-import { isZeroShare, shareOrCount, upToHundredPercent } from '../../../api/validate/shares.ts'
+import { isZeroIntOrPercent, nonNegativeIntOrPercent, upToHundredPercent } from '../../../api/validate/shares.ts'
 import { workloadSelector, workloadTemplate } from '../validate-workload.ts'
 
 /** A rolling update could not progress with both `maxSurge` and `maxUnavailable` at 0. */
-const room: Check<RollingUpdateDeployment> = ({ maxUnavailable = 0, maxSurge = 0 }, path) =>
-  isZeroShare(maxUnavailable) && isZeroShare(maxSurge)
+const notBothZero: Check<RollingUpdateDeployment> = ({ maxUnavailable = 0, maxSurge = 0 }, path) =>
+  isZeroIntOrPercent(maxUnavailable) && isZeroIntOrPercent(maxSurge)
     ? [invalid(`${path}.maxUnavailable`, maxUnavailable, 'may not be 0 when `maxSurge` is 0')]
-    : FINE
+    : NO_ERRORS
 
 const rollingUpdate = all<RollingUpdateDeployment>(
-  at('maxUnavailable', shareOrCount),
-  at('maxSurge', shareOrCount),
-  room,
+  at('maxUnavailable', nonNegativeIntOrPercent),
+  at('maxSurge', nonNegativeIntOrPercent),
+  notBothZero,
   at('maxUnavailable', upToHundredPercent),
 )
 
@@ -36,18 +36,18 @@ const strategy: Check<DeploymentStrategy> = (value, path) => {
   if (type === 'Recreate') {
     return rolling
       ? [forbidden(`${path}.rollingUpdate`, "may not be specified when strategy `type` is 'Recreate'")]
-      : FINE
+      : NO_ERRORS
   }
-  if (type === 'RollingUpdate') return rolling ? rollingUpdate(rolling, `${path}.rollingUpdate`) : FINE
+  if (type === 'RollingUpdate') return rolling ? rollingUpdate(rolling, `${path}.rollingUpdate`) : NO_ERRORS
   return [notSupported(path, internalForm('DeploymentStrategy', value, 'apps.v1'), ['Recreate', 'RollingUpdate'])]
 }
 
 const deadline: Check<DeploymentSpec> = ({ progressDeadlineSeconds: seconds, minReadySeconds = 0 }, path) => {
-  if (seconds === undefined) return FINE
+  if (seconds === undefined) return NO_ERRORS
   const field = `${path}.progressDeadlineSeconds`
   return [
     ...notNegative(seconds, field),
-    ...(seconds <= minReadySeconds ? [invalid(field, seconds, 'must be greater than minReadySeconds')] : FINE),
+    ...(seconds <= minReadySeconds ? [invalid(field, seconds, 'must be greater than minReadySeconds')] : NO_ERRORS),
   ]
 }
 
@@ -63,16 +63,18 @@ const spec = all<DeploymentSpec>(
 
 const NO_SPEC = {} as DeploymentSpec
 
-export const validateDeployment = (object: Deployment): readonly Problem[] => spec(object.spec ?? NO_SPEC, 'spec')
+export const validateDeployment = (object: Deployment): readonly FieldError[] => spec(object.spec ?? NO_SPEC, 'spec')
 
 const notMoreThan =
-  (name: keyof DeploymentStatus, most: keyof DeploymentStatus, said: string): Check<DeploymentStatus> =>
+  (name: keyof DeploymentStatus, limit: keyof DeploymentStatus, detail: string): Check<DeploymentStatus> =>
   (status, path) => {
     const value = (status[name] as number | undefined) ?? 0
-    return value > ((status[most] as number | undefined) ?? 0) ? [invalid(`${path}.${name}`, value, said)] : FINE
+    return value > ((status[limit] as number | undefined) ?? 0)
+      ? [invalid(`${path}.${name}`, value, detail)]
+      : NO_ERRORS
   }
 
-const ABOVE = 'cannot be greater than status.replicas'
+const EXCEEDS_REPLICAS = 'cannot be greater than status.replicas'
 
 const status = all<DeploymentStatus>(
   at('observedGeneration', notNegative),
@@ -83,22 +85,29 @@ const status = all<DeploymentStatus>(
   at('unavailableReplicas', notNegative),
   at('terminatingReplicas', notNegative),
   at('collisionCount', notNegative),
-  notMoreThan('updatedReplicas', 'replicas', ABOVE),
-  notMoreThan('readyReplicas', 'replicas', ABOVE),
-  notMoreThan('availableReplicas', 'replicas', ABOVE),
+  notMoreThan('updatedReplicas', 'replicas', EXCEEDS_REPLICAS),
+  notMoreThan('readyReplicas', 'replicas', EXCEEDS_REPLICAS),
+  notMoreThan('availableReplicas', 'replicas', EXCEEDS_REPLICAS),
   notMoreThan('availableReplicas', 'readyReplicas', 'cannot be greater than readyReplicas'),
 )
 
 /** `collisionCount` cannot decrease. */
-const collisions: (object: Deployment, old: Deployment) => readonly Problem[] = (object, old) => {
+const validateCollisionCount: (object: Deployment, old: Deployment) => readonly FieldError[] = (object, old) => {
   const count = object.status?.collisionCount
   const before = old.status?.collisionCount
   return before !== undefined && (count === undefined || count < before)
     ? [invalid('status.collisionCount', count, 'cannot be decremented')]
-    : FINE
+    : NO_ERRORS
 }
 
-export function validateDeploymentUpdate(object: Deployment, old: Deployment, subresource: string): readonly Problem[] {
-  if (subresource === 'status') return join(status(object.status ?? {}, 'status'), collisions(object, old))
-  return join(validateDeployment(object), unchanged('spec.selector', object.spec?.selector, old.spec?.selector))
+export function validateDeploymentUpdate(
+  object: Deployment,
+  old: Deployment,
+  subresource: string,
+): readonly FieldError[] {
+  if (subresource === 'status') return join(status(object.status ?? {}, 'status'), validateCollisionCount(object, old))
+  return join(
+    validateDeployment(object),
+    validateImmutableField('spec.selector', object.spec?.selector, old.spec?.selector),
+  )
 }

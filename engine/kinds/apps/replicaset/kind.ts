@@ -5,24 +5,24 @@
  * Upstream: pkg/registry/apps/replicaset, pkg/apis/apps/{v1/defaults.go,validation}
  */
 
-import { filling, once } from '../../../api/filling.ts'
+import { defaulter, once } from '../../../api/filling.ts'
 import { defineKind } from '../../../api/kind.ts'
 import type { ReplicaSet, ReplicaSetSpec } from '../../../api/types.generated.ts'
 import { AGE, age, CONTAINER_COLUMNS, containerCells, integer, NAME, selectorText, wide } from '../../columns.ts'
 import { defaultPodTemplate } from '../../core/pod/defaults.ts'
 import { workloadWithoutDisabled } from '../../core/pod/disabled-fields.ts'
-import { specChanged, twoDoors, withoutStatus } from '../../doors.ts'
+import { preserveSpecOrStatus, specChanged, withoutStatus } from '../../doors.ts'
 import { workloadWarnings } from '../template-warnings.ts'
 import { validateReplicaSet, validateReplicaSetUpdate } from './validate.ts'
 
 export const replicaSetKind = defineKind<ReplicaSet>({
   resource: 'replicasets.apps',
-  defaults: filling<ReplicaSet>(
+  defaults: defaulter<ReplicaSet>(
     {},
-    { spec: once(filling<ReplicaSetSpec>({ replicas: 1 }, { template: defaultPodTemplate })) },
+    { spec: once(defaulter<ReplicaSetSpec>({ replicas: 1 }, { template: defaultPodTemplate })) },
   ),
   prepareCreate: withoutStatus<ReplicaSet>({ replicas: 0 }),
-  prepareUpdate: twoDoors,
+  prepareUpdate: preserveSpecOrStatus,
   bumpsGeneration: specChanged,
   withoutDisabled: workloadWithoutDisabled,
   validate: validateReplicaSet,

@@ -3,10 +3,10 @@
  *
  * Upstream: pkg/apis/apps/validation/validation.go (ValidateReplicaSet)
  */
-import type { Problem } from '../../../api/problem.ts'
+import type { FieldError } from '../../../api/problem.ts'
 import type { ReplicaSet, ReplicaSetSpec, ReplicaSetStatus } from '../../../api/types.generated.ts'
-import { all, at, type Check, FINE, join, notNegative } from '../../../api/validate/check.ts'
-import { unchanged } from '../../../api/validate/immutable.ts'
+import { all, at, type Check, join, NO_ERRORS, notNegative } from '../../../api/validate/check.ts'
+import { validateImmutableField } from '../../../api/validate/immutable.ts'
 import { invalid } from '../../../api/validate/problems.ts'
 import { workloadSelector, workloadTemplate } from '../validate-workload.ts'
 
@@ -19,16 +19,18 @@ const spec = all<ReplicaSetSpec>(
 
 const NO_SPEC = {} as ReplicaSetSpec
 
-export const validateReplicaSet = (object: ReplicaSet): readonly Problem[] => spec(object.spec ?? NO_SPEC, 'spec')
+export const validateReplicaSet = (object: ReplicaSet): readonly FieldError[] => spec(object.spec ?? NO_SPEC, 'spec')
 
 const notMoreThan =
-  (name: keyof ReplicaSetStatus, most: keyof ReplicaSetStatus, said: string): Check<ReplicaSetStatus> =>
+  (name: keyof ReplicaSetStatus, limit: keyof ReplicaSetStatus, detail: string): Check<ReplicaSetStatus> =>
   (status, path) => {
     const value = (status[name] as number | undefined) ?? 0
-    return value > ((status[most] as number | undefined) ?? 0) ? [invalid(`${path}.${name}`, value, said)] : FINE
+    return value > ((status[limit] as number | undefined) ?? 0)
+      ? [invalid(`${path}.${name}`, value, detail)]
+      : NO_ERRORS
   }
 
-const ABOVE = 'cannot be greater than status.replicas'
+const EXCEEDS_REPLICAS = 'cannot be greater than status.replicas'
 
 const status = all<ReplicaSetStatus>(
   at('replicas', notNegative),
@@ -37,13 +39,20 @@ const status = all<ReplicaSetStatus>(
   at('availableReplicas', notNegative),
   at('observedGeneration', notNegative),
   at('terminatingReplicas', notNegative),
-  notMoreThan('fullyLabeledReplicas', 'replicas', ABOVE),
-  notMoreThan('readyReplicas', 'replicas', ABOVE),
-  notMoreThan('availableReplicas', 'replicas', ABOVE),
+  notMoreThan('fullyLabeledReplicas', 'replicas', EXCEEDS_REPLICAS),
+  notMoreThan('readyReplicas', 'replicas', EXCEEDS_REPLICAS),
+  notMoreThan('availableReplicas', 'replicas', EXCEEDS_REPLICAS),
   notMoreThan('availableReplicas', 'readyReplicas', 'cannot be greater than readyReplicas'),
 )
 
-export function validateReplicaSetUpdate(object: ReplicaSet, old: ReplicaSet, subresource: string): readonly Problem[] {
+export function validateReplicaSetUpdate(
+  object: ReplicaSet,
+  old: ReplicaSet,
+  subresource: string,
+): readonly FieldError[] {
   if (subresource === 'status') return status(object.status ?? { replicas: 0 }, 'status')
-  return join(validateReplicaSet(object), unchanged('spec.selector', object.spec?.selector, old.spec?.selector))
+  return join(
+    validateReplicaSet(object),
+    validateImmutableField('spec.selector', object.spec?.selector, old.spec?.selector),
+  )
 }

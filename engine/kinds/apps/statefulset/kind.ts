@@ -4,7 +4,7 @@
  *
  * Upstream: pkg/registry/apps/statefulset, pkg/apis/apps/v1/defaults.go
  */
-import { every, type Fill, filling, inTurn, once, withField } from '../../../api/filling.ts'
+import { composeDefaulters, type Defaulter, defaultEach, defaulter, once, withField } from '../../../api/filling.ts'
 import { defineKind } from '../../../api/kind.ts'
 import type {
   PersistentVolumeClaim,
@@ -18,29 +18,29 @@ import { defaultClaimSpec } from '../../core/persistentvolumeclaim/defaults.ts'
 import { defaultPodTemplate } from '../../core/pod/defaults.ts'
 import { workloadWithoutDisabled } from '../../core/pod/disabled-fields.ts'
 import { claimWarnings } from '../../core/pod/warnings.ts'
-import { specChanged, twoDoors, withoutStatus } from '../../doors.ts'
-import { isWantedAnew, templateWarnings } from '../template-warnings.ts'
+import { preserveSpecOrStatus, specChanged, withoutStatus } from '../../doors.ts'
+import { generationChanged, templateWarnings } from '../template-warnings.ts'
 import { validateStatefulSet, validateStatefulSetUpdate } from './validate.ts'
 
-const partition = filling<StatefulSetUpdateStrategy>({}, { rollingUpdate: filling({ partition: 0 }) })
+const partition = defaulter<StatefulSetUpdateStrategy>({}, { rollingUpdate: defaulter({ partition: 0 }) })
 
 /** `rollingUpdate` is created only if `type` is unset. */
-const strategy: Fill<StatefulSetUpdateStrategy> = (said) => {
-  const filled = said.type ? said : { rollingUpdate: {}, ...said, type: 'RollingUpdate' as const }
+const strategy: Defaulter<StatefulSetUpdateStrategy> = (specified) => {
+  const filled = specified.type ? specified : { rollingUpdate: {}, ...specified, type: 'RollingUpdate' as const }
   return filled.type === 'RollingUpdate' ? partition(filled) : filled
 }
 
 const retention = { whenDeleted: 'Retain', whenScaled: 'Retain' }
 
 /** Claim templates are defaulted like complete PVCs, including their status. */
-const claimTemplate: Fill<PersistentVolumeClaim> = (claim) => ({
-  ...filling<PersistentVolumeClaim>({}, { spec: defaultClaimSpec })(claim),
+const claimTemplate: Defaulter<PersistentVolumeClaim> = (claim) => ({
+  ...defaulter<PersistentVolumeClaim>({}, { spec: defaultClaimSpec })(claim),
   apiVersion: 'v1',
   kind: 'PersistentVolumeClaim',
   status: { ...claim.status, phase: claim.status?.phase ?? 'Pending' },
 })
 
-const spec = filling<StatefulSetSpec>(
+const spec = defaulter<StatefulSetSpec>(
   {
     podManagementPolicy: 'OrderedReady',
     updateStrategy: strategy({}),
@@ -51,26 +51,26 @@ const spec = filling<StatefulSetSpec>(
   {
     template: defaultPodTemplate,
     updateStrategy: strategy,
-    persistentVolumeClaimRetentionPolicy: filling(retention),
-    volumeClaimTemplates: every(once(claimTemplate)),
+    persistentVolumeClaimRetentionPolicy: defaulter(retention),
+    volumeClaimTemplates: defaultEach(once(claimTemplate)),
   },
 )
 
 /** Drops `maxUnavailable`, because the MaxUnavailableStatefulSet feature gate is off. */
-const oneByOne: Fill<StatefulSetUpdateStrategy> = filling<StatefulSetUpdateStrategy>(
+const dropMaxUnavailable: Defaulter<StatefulSetUpdateStrategy> = defaulter<StatefulSetUpdateStrategy>(
   {},
   { rollingUpdate: (rolling) => withField(rolling, 'maxUnavailable', undefined) },
 )
 
-const withoutDisabled: Fill<StatefulSet> = inTurn(
+const withoutDisabled: Defaulter<StatefulSet> = composeDefaulters(
   workloadWithoutDisabled,
-  filling<StatefulSet>({}, { spec: filling({}, { updateStrategy: oneByOne }) }),
+  defaulter<StatefulSet>({}, { spec: defaulter({}, { updateStrategy: dropMaxUnavailable }) }),
 )
 
 const ALL_REVISIONS =
   'spec.revisionHistoryLimit: a negative value retains all historical revisions; a value >= 0 is recommended'
 
-const ownWarnings = ({ spec }: StatefulSet): readonly string[] => [
+const specWarnings = ({ spec }: StatefulSet): readonly string[] => [
   ...(spec?.volumeClaimTemplates ?? []).flatMap(({ spec: claim }, index) =>
     claimWarnings(claim, `spec.volumeClaimTemplates[${index}]`),
   ),
@@ -80,12 +80,15 @@ const ownWarnings = ({ spec }: StatefulSet): readonly string[] => [
 export const statefulSetKind = defineKind<StatefulSet>({
   resource: 'statefulsets.apps',
   nameFormat: dnsLabel,
-  defaults: filling<StatefulSet>({}, { spec }),
-  prepareCreate: inTurn(withoutDisabled, withoutStatus<StatefulSet>({ replicas: 0, availableReplicas: 0 })),
-  prepareUpdate: (set, old, subresource) => withoutDisabled(twoDoors(set, old, subresource)),
+  defaults: defaulter<StatefulSet>({}, { spec }),
+  prepareCreate: composeDefaulters(withoutDisabled, withoutStatus<StatefulSet>({ replicas: 0, availableReplicas: 0 })),
+  prepareUpdate: (set, old, subresource) => withoutDisabled(preserveSpecOrStatus(set, old, subresource)),
   validate: validateStatefulSet,
   validateUpdate: validateStatefulSetUpdate,
-  warnings: (set, old) => [...templateWarnings(set, old), ...(isWantedAnew(set, old) || !old ? ownWarnings(set) : [])],
+  warnings: (set, old) => [
+    ...templateWarnings(set, old),
+    ...(generationChanged(set, old) || !old ? specWarnings(set) : []),
+  ],
   bumpsGeneration: specChanged,
   columns: [NAME, text('Ready'), AGE, ...CONTAINER_COLUMNS],
   row: ({ metadata, spec, status }, nowUnix) => [

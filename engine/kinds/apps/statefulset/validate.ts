@@ -5,7 +5,7 @@
  * Upstream: pkg/apis/apps/validation/validation.go (ValidateStatefulSet)
  */
 import { equalJson } from '../../../api/equal.ts'
-import type { Problem } from '../../../api/problem.ts'
+import type { FieldError } from '../../../api/problem.ts'
 import type {
   PodTemplateSpec,
   StatefulSet,
@@ -13,7 +13,17 @@ import type {
   StatefulSetSpec,
   StatefulSetStatus,
 } from '../../../api/types.generated.ts'
-import { all, at, type Check, each, FINE, filled, like, notNegative, oneOf } from '../../../api/validate/check.ts'
+import {
+  all,
+  at,
+  type Check,
+  each,
+  ifNotEmpty,
+  like,
+  NO_ERRORS,
+  notNegative,
+  oneOf,
+} from '../../../api/validate/check.ts'
 import { dnsLabel } from '../../../api/validate/formats.ts'
 import { internalForm } from '../../../api/validate/internal-form.ts'
 import { forbidden, invalid, required } from '../../../api/validate/problems.ts'
@@ -22,48 +32,55 @@ import { claimSpec } from '../../core/persistentvolumeclaim/validate-spec.ts'
 import { notAbove } from '../validate-status.ts'
 import { workloadSelector, workloadTemplate } from '../validate-workload.ts'
 
-const management: Check<StatefulSetSpec> = ({ podManagementPolicy: policy }, path) => {
+const podManagementPolicy: Check<StatefulSetSpec> = ({ podManagementPolicy: policy }, path) => {
   const field = `${path}.podManagementPolicy`
   if (!policy) return [required(field)]
   const isKnown = policy === 'OrderedReady' || policy === 'Parallel'
-  return isKnown ? FINE : [invalid(field, policy, "must be 'OrderedReady' or 'Parallel'")]
+  return isKnown ? NO_ERRORS : [invalid(field, policy, "must be 'OrderedReady' or 'Parallel'")]
 }
 
-const strategy: Check<StatefulSetSpec> = ({ updateStrategy: said = {} }, path) => {
+const strategy: Check<StatefulSetSpec> = ({ updateStrategy: specified = {} }, path) => {
   const field = `${path}.updateStrategy`
-  const { type, rollingUpdate } = said
+  const { type, rollingUpdate } = specified
   if (!type) return [required(field)]
   if (type === 'RollingUpdate') return notNegative(rollingUpdate?.partition ?? 0, `${field}.rollingUpdate.partition`)
   if (type !== 'OnDelete') {
-    const shown = internalForm('StatefulSetUpdateStrategy', said, 'apps.v1')
+    const shown = internalForm('StatefulSetUpdateStrategy', specified, 'apps.v1')
     return [invalid(field, shown, "must be 'RollingUpdate' or 'OnDelete'")]
   }
-  if (!rollingUpdate) return FINE
+  if (!rollingUpdate) return NO_ERRORS
   const shown = internalForm('RollingUpdateStatefulSetStrategy', { partition: 0, ...rollingUpdate }, 'apps.v1')
   return [invalid(`${field}.rollingUpdate`, shown, "only allowed for updateStrategy 'RollingUpdate'")]
 }
 
-const fate = oneOf('Retain', 'Delete')
+const retentionPolicyType = oneOf('Retain', 'Delete')
 
-const retention = all<StatefulSetPersistentVolumeClaimRetentionPolicy>(at('whenDeleted', fate), at('whenScaled', fate))
+const retention = all<StatefulSetPersistentVolumeClaimRetentionPolicy>(
+  at('whenDeleted', retentionPolicyType),
+  at('whenScaled', retentionPolicyType),
+)
 
 /** The template as Pods will see it: each claim template becomes a volume and replaces any volume of the same name. */
 function withClaims({ template = {}, volumeClaimTemplates: claims = [] }: StatefulSetSpec): PodTemplateSpec {
   if (claims.length === 0 || !template.spec) return template
   const names = [...new Set(claims.map(({ metadata }) => metadata?.name ?? ''))]
-  const own = (template.spec.volumes ?? []).filter(({ name }) => !names.includes(name))
+  const otherVolumes = (template.spec.volumes ?? []).filter(({ name }) => !names.includes(name))
   const claimed = names.map((name) => ({ name, persistentVolumeClaim: { claimName: name } }))
-  return { ...template, spec: { ...template.spec, volumes: [...claimed, ...own] } }
+  return { ...template, spec: { ...template.spec, volumes: [...claimed, ...otherVolumes] } }
 }
 
 const template = workloadTemplate('StatefulSet', '')
 
-const templateAgain: Check<StatefulSetSpec> = (spec, path) => [
+const templateWithClaims: Check<StatefulSetSpec> = (spec, path) => [
   ...template({ ...spec, template: withClaims(spec) }, path),
   ...labels(spec.template?.metadata?.labels ?? {}, `${path}.template.labels`),
 ]
 
-const policies = all<StatefulSetSpec>(management, strategy, at('persistentVolumeClaimRetentionPolicy', retention))
+const policies = all<StatefulSetSpec>(
+  podManagementPolicy,
+  strategy,
+  at('persistentVolumeClaimRetentionPolicy', retention),
+)
 
 const numbers = all<StatefulSetSpec>(
   at('replicas', notNegative),
@@ -71,7 +88,7 @@ const numbers = all<StatefulSetSpec>(
   at('ordinals', ({ start = 0 }, path) => notNegative(start, `${path}.start`)),
 )
 
-const selected = all<StatefulSetSpec>(workloadSelector('statefulset'), templateAgain)
+const selectorAndTemplate = all<StatefulSetSpec>(workloadSelector('statefulset'), templateWithClaims)
 
 const NO_SPEC = {} as StatefulSetSpec
 
@@ -80,19 +97,20 @@ const claims = each<NonNullable<StatefulSetSpec['volumeClaimTemplates']>[number]
 )
 
 /** Immutable fields are validated only on create. */
-const whole = all<StatefulSetSpec>(
+const specOnCreate = all<StatefulSetSpec>(
   policies,
   at('volumeClaimTemplates', claims),
   numbers,
-  filled('serviceName', like(dnsLabel)),
-  selected,
+  ifNotEmpty('serviceName', like(dnsLabel)),
+  selectorAndTemplate,
 )
 
-export const validateStatefulSet = ({ spec: said = NO_SPEC }: StatefulSet): readonly Problem[] => whole(said, 'spec')
+export const validateStatefulSet = ({ spec: specified = NO_SPEC }: StatefulSet): readonly FieldError[] =>
+  specOnCreate(specified, 'spec')
 
-const changeable = all<StatefulSetSpec>(policies, numbers, selected)
+const mutableSpec = all<StatefulSetSpec>(policies, numbers, selectorAndTemplate)
 
-const CHANGEABLE = [
+const MUTABLE_FIELDS = [
   'replicas',
   'ordinals',
   'template',
@@ -102,12 +120,12 @@ const CHANGEABLE = [
   'minReadySeconds',
 ]
 
-const FIXED =
+const IMMUTABLE_ERROR =
   "updates to statefulset spec for fields other than 'replicas', 'ordinals', 'template', 'updateStrategy', " +
   "'revisionHistoryLimit', 'persistentVolumeClaimRetentionPolicy' and 'minReadySeconds' are forbidden"
 
-const fixed = (said: StatefulSetSpec = NO_SPEC): object =>
-  Object.fromEntries(Object.entries(said).filter(([name]) => !CHANGEABLE.includes(name)))
+const immutableFieldsOf = (specified: StatefulSetSpec = NO_SPEC): object =>
+  Object.fromEntries(Object.entries(specified).filter(([name]) => !MUTABLE_FIELDS.includes(name)))
 
 const status = all<StatefulSetStatus>(
   at('replicas', notNegative),
@@ -124,8 +142,12 @@ const status = all<StatefulSetStatus>(
   notAbove('availableReplicas', 'readyReplicas'),
 )
 
-export function validateStatefulSetUpdate(set: StatefulSet, old: StatefulSet, door: string): readonly Problem[] {
-  if (door === 'status') return status(set.status ?? { replicas: 0 }, 'status')
-  const isSame = equalJson(fixed(set.spec), fixed(old.spec))
-  return [...changeable(set.spec ?? NO_SPEC, 'spec'), ...(isSame ? FINE : [forbidden('spec', FIXED)])]
+export function validateStatefulSetUpdate(
+  set: StatefulSet,
+  old: StatefulSet,
+  subresource: string,
+): readonly FieldError[] {
+  if (subresource === 'status') return status(set.status ?? { replicas: 0 }, 'status')
+  const isSame = equalJson(immutableFieldsOf(set.spec), immutableFieldsOf(old.spec))
+  return [...mutableSpec(set.spec ?? NO_SPEC, 'spec'), ...(isSame ? NO_ERRORS : [forbidden('spec', IMMUTABLE_ERROR)])]
 }

@@ -13,7 +13,7 @@ import type {
   MetricTarget,
 } from '../../../api/types.generated.ts'
 import { internalForm } from '../../../api/validate/internal-form.ts'
-import { processorMetric, USUAL_UTILIZATION } from './defaults.ts'
+import { cpuUtilizationMetric, DEFAULT_CPU_UTILIZATION } from './defaults.ts'
 
 const PREFIX = 'autoscaling.alpha.kubernetes.io/'
 const METRICS = `${PREFIX}metrics`
@@ -21,10 +21,10 @@ const BEHAVIOR = `${PREFIX}behavior`
 const CURRENT_METRICS = `${PREFIX}current-metrics`
 const CONDITIONS = `${PREFIX}conditions`
 
-type Old = AutoscalingV1HorizontalPodAutoscaler
+type V1Autoscaler = AutoscalingV1HorizontalPodAutoscaler
 type Fields = Readonly<Record<string, unknown>>
 
-const said = (fields: Fields): Fields =>
+const omitUndefined = (fields: Fields): Fields =>
   Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined))
 
 const typeOfTarget = ({ targetAverageUtilization, targetValue }: Fields): MetricTarget['type'] => {
@@ -32,60 +32,61 @@ const typeOfTarget = ({ targetAverageUtilization, targetValue }: Fields): Metric
   return targetValue === undefined ? 'AverageValue' : 'Value'
 }
 
-type Amounts = Partial<MetricTarget>
+type MetricValues = Partial<MetricTarget>
 type Which = 'target' | 'current'
 
 /**
  * Converts a metric to the flat v1 form that the annotations use. Unknown current values become 0, and unset targets
  * are omitted.
  */
-const toOld =
+const metricToV1 =
   (which: Which) =>
   (metric: MetricSpec | MetricStatus): Fields => {
     const { type, resource, containerResource, pods, object, external } = metric as MetricSpec
     const zero = which === 'current' ? '0' : undefined
-    const amountsOf = (source: object): Amounts => (source as Readonly<Record<Which, Amounts>>)[which]
+    const valuesOf = (source: object): MetricValues => (source as Readonly<Record<Which, MetricValues>>)[which]
     const usageOf = (source: NonNullable<MetricSpec['resource']>) => ({
       name: source.name,
-      [`${which}AverageUtilization`]: amountsOf(source).averageUtilization,
-      [`${which}AverageValue`]: amountsOf(source).averageValue ?? zero,
+      [`${which}AverageUtilization`]: valuesOf(source).averageUtilization,
+      [`${which}AverageValue`]: valuesOf(source).averageValue ?? zero,
     })
-    return said({
+    return omitUndefined({
       type,
-      resource: resource && said(usageOf(resource)),
+      resource: resource && omitUndefined(usageOf(resource)),
       containerResource:
-        containerResource && said({ ...usageOf(containerResource), container: containerResource.container }),
+        containerResource && omitUndefined({ ...usageOf(containerResource), container: containerResource.container }),
       pods:
         pods &&
-        said({
+        omitUndefined({
           metricName: pods.metric.name,
-          [`${which}AverageValue`]: amountsOf(pods).averageValue ?? zero,
+          [`${which}AverageValue`]: valuesOf(pods).averageValue ?? zero,
           selector: pods.metric.selector,
         }),
       object:
         object &&
-        said({
+        omitUndefined({
           target: object.describedObject,
           metricName: object.metric.name,
-          [`${which}Value`]: amountsOf(object).value ?? '0',
+          [`${which}Value`]: valuesOf(object).value ?? '0',
           selector: object.metric.selector,
-          averageValue: amountsOf(object).averageValue,
+          averageValue: valuesOf(object).averageValue,
         }),
       external:
         external &&
-        said({
+        omitUndefined({
           metricName: external.metric.name,
           metricSelector: external.metric.selector,
-          [`${which}Value`]: amountsOf(external).value ?? zero,
-          [`${which}AverageValue`]: amountsOf(external).averageValue,
+          [`${which}Value`]: valuesOf(external).value ?? zero,
+          [`${which}AverageValue`]: valuesOf(external).averageValue,
         }),
     })
   }
 
-const metricOf = (old: Fields): Fields => said({ name: old.metricName, selector: old.selector ?? old.metricSelector })
+const metricOf = (old: Fields): Fields =>
+  omitUndefined({ name: old.metricName, selector: old.selector ?? old.metricSelector })
 
 const targetOf = (old: Fields): Fields =>
-  said({
+  omitUndefined({
     type: typeOfTarget(old),
     averageUtilization: old.targetAverageUtilization,
     averageValue: old.targetAverageValue ?? old.averageValue,
@@ -96,12 +97,12 @@ const targetOf = (old: Fields): Fields =>
 function sourceFrom(name: string, old: Fields): Fields {
   const target = targetOf(old)
   if (name === 'resource' || name === 'containerResource')
-    return said({ name: old.name, container: old.container, target })
-  return said({ describedObject: name === 'object' ? old.target : undefined, metric: metricOf(old), target })
+    return omitUndefined({ name: old.name, container: old.container, target })
+  return omitUndefined({ describedObject: name === 'object' ? old.target : undefined, metric: metricOf(old), target })
 }
 
 const currentOf = (old: Fields): Fields =>
-  said({
+  omitUndefined({
     averageUtilization: old.currentAverageUtilization,
     averageValue: old.currentAverageValue ?? old.averageValue,
     value: old.currentValue,
@@ -110,11 +111,11 @@ const currentOf = (old: Fields): Fields =>
 function statusFrom(name: string, old: Fields): Fields {
   const current = currentOf(old)
   if (name === 'resource' || name === 'containerResource')
-    return said({ name: old.name, current, container: old.container })
-  return said({ metric: metricOf(old), current, describedObject: name === 'object' ? old.target : undefined })
+    return omitUndefined({ name: old.name, current, container: old.container })
+  return omitUndefined({ metric: metricOf(old), current, describedObject: name === 'object' ? old.target : undefined })
 }
 
-const fromOld =
+const metricFromV1 =
   <Metric>(sourceOf: (name: string, old: Fields) => Fields) =>
   ({ type, ...sources }: Fields): Metric =>
     ({
@@ -122,19 +123,19 @@ const fromOld =
       ...Object.fromEntries(Object.entries(sources).map(([name, old]) => [name, sourceOf(name, old as Fields)])),
     }) as Metric
 
-const isProcessor = ({ resource }: MetricSpec): boolean =>
+const isCpuUtilization = ({ resource }: MetricSpec): boolean =>
   resource?.name === 'cpu' && resource.target.averageUtilization !== undefined
 
 /** Converts internal field names to JSON names (`ScaleUp` → `scaleUp`) and drops nulls. */
-function asWritten(value: unknown): unknown {
-  if (Array.isArray(value)) return value.map(asWritten)
+function toJsonNames(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(toJsonNames)
   if (typeof value !== 'object' || value === null) return value
   const fields = Object.entries(value).filter(([, inner]) => inner !== null)
-  return Object.fromEntries(fields.map(([name, inner]) => [name[0]!.toLowerCase() + name.slice(1), asWritten(inner)]))
+  return Object.fromEntries(fields.map(([name, inner]) => [name[0]!.toLowerCase() + name.slice(1), toJsonNames(inner)]))
 }
 
 /** Returns undefined for invalid JSON. */
-function parsed(text: string | undefined): unknown {
+function parseAnnotation(text: string | undefined): unknown {
   try {
     return text === undefined ? undefined : JSON.parse(text)
   } catch {
@@ -147,7 +148,7 @@ const isFields = (value: unknown): value is Fields =>
 
 /** Anything but a list of objects is ignored. */
 function listIn(text: string | undefined): readonly Fields[] {
-  const list = parsed(text)
+  const list = parseAnnotation(text)
   return Array.isArray(list) && list.every(isFields) ? list : []
 }
 
@@ -156,24 +157,24 @@ function withAnnotations(object: KubeObject, annotations: Fields): KubeObject['m
   return Object.keys(annotations).length > 0 ? { ...metadata, annotations: annotations as never } : metadata
 }
 
-export function toFirstVersion(scaler: HorizontalPodAutoscaler): Old {
-  const { metrics = [], behavior, ...spec } = scaler.spec!
-  const processor = metrics.find(isProcessor)
-  const others = metrics.filter((metric) => metric !== processor)
-  const target = processor?.resource?.target.averageUtilization
-  const { currentMetrics, conditions, ...status } = scaler.status ?? {}
+export function toV1(hpa: HorizontalPodAutoscaler): V1Autoscaler {
+  const { metrics = [], behavior, ...spec } = hpa.spec!
+  const cpu = metrics.find(isCpuUtilization)
+  const others = metrics.filter((metric) => metric !== cpu)
+  const target = cpu?.resource?.target.averageUtilization
+  const { currentMetrics, conditions, ...status } = hpa.status ?? {}
   const used = currentMetrics?.find(({ resource }) => resource?.name === 'cpu')?.resource
-  const annotations = said({
-    ...scaler.metadata.annotations,
-    [METRICS]: others.length > 0 ? JSON.stringify(others.map(toOld('target'))) : undefined,
-    [CURRENT_METRICS]: currentMetrics?.length ? JSON.stringify(currentMetrics.map(toOld('current'))) : undefined,
+  const annotations = omitUndefined({
+    ...hpa.metadata.annotations,
+    [METRICS]: others.length > 0 ? JSON.stringify(others.map(metricToV1('target'))) : undefined,
+    [CURRENT_METRICS]: currentMetrics?.length ? JSON.stringify(currentMetrics.map(metricToV1('current'))) : undefined,
     [CONDITIONS]: conditions?.length ? JSON.stringify(conditions) : undefined,
     [BEHAVIOR]: behavior && JSON.stringify(internalForm('HorizontalPodAutoscalerBehavior', behavior, 'autoscaling.v2')),
   })
   return {
-    ...scaler,
+    ...hpa,
     apiVersion: 'autoscaling/v1',
-    metadata: withAnnotations(scaler, annotations),
+    metadata: withAnnotations(hpa, annotations),
     spec: { ...spec, ...(target !== undefined && { targetCPUUtilizationPercentage: target }) },
     status: {
       currentReplicas: 0,
@@ -186,12 +187,12 @@ export function toFirstVersion(scaler: HorizontalPodAutoscaler): Old {
   }
 }
 
-const processorStatus = (averageUtilization: number): MetricStatus => ({
+const cpuStatus = (averageUtilization: number): MetricStatus => ({
   type: 'Resource',
   resource: { name: 'cpu', current: { averageValue: '0', averageUtilization } },
 })
 
-export function fromFirstVersion(old: Old): HorizontalPodAutoscaler {
+export function fromV1(old: V1Autoscaler): HorizontalPodAutoscaler {
   const {
     [METRICS]: metrics,
     [BEHAVIOR]: behavior,
@@ -200,30 +201,30 @@ export function fromFirstVersion(old: Old): HorizontalPodAutoscaler {
     ...annotations
   } = old.metadata.annotations ?? {}
   const { targetCPUUtilizationPercentage: target, ...spec } = old.spec!
-  const others = listIn(metrics).map(fromOld<MetricSpec>(sourceFrom))
-  const isAlone = target === undefined && others.length === 0
-  const processor = isAlone ? USUAL_UTILIZATION : target
+  const others = listIn(metrics).map(metricFromV1<MetricSpec>(sourceFrom))
+  const hasNoMetrics = target === undefined && others.length === 0
+  const cpu = hasNoMetrics ? DEFAULT_CPU_UTILIZATION : target
   const { currentCPUUtilizationPercentage: used, currentReplicas, ...status } = old.status ?? {}
-  const current = listIn(measured).map(fromOld<MetricStatus>(statusFrom))
-  const isTold = used === undefined || current.some(({ resource }) => resource?.name === 'cpu')
-  const currentMetrics = [...current, ...(isTold ? [] : [processorStatus(used)])]
-  const known = listIn(conditions)
-  const moves = parsed(behavior)
+  const current = listIn(measured).map(metricFromV1<MetricStatus>(statusFrom))
+  const hasCpuStatus = used === undefined || current.some(({ resource }) => resource?.name === 'cpu')
+  const currentMetrics = [...current, ...(hasCpuStatus ? [] : [cpuStatus(used)])]
+  const parsedConditions = listIn(conditions)
+  const parsedBehavior = parseAnnotation(behavior)
   return {
     ...old,
     apiVersion: 'autoscaling/v2',
     metadata: withAnnotations(old as unknown as KubeObject, annotations),
     spec: {
       ...spec,
-      metrics: [...others, ...(processor === undefined ? [] : [processorMetric(processor)])],
-      ...(isFields(moves) && { behavior: asWritten(moves) }),
+      metrics: [...others, ...(cpu === undefined ? [] : [cpuUtilizationMetric(cpu)])],
+      ...(isFields(parsedBehavior) && { behavior: toJsonNames(parsedBehavior) }),
     },
     status: {
       desiredReplicas: 0,
       ...status,
       ...(currentReplicas && { currentReplicas }),
       currentMetrics: currentMetrics.length > 0 ? currentMetrics : null,
-      ...(known.length > 0 && { conditions: known }),
+      ...(parsedConditions.length > 0 && { conditions: parsedConditions }),
     },
   } as unknown as HorizontalPodAutoscaler
 }

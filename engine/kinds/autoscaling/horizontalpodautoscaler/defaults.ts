@@ -3,7 +3,7 @@
  *
  * Upstream: pkg/apis/autoscaling/v2/defaults.go
  */
-import { filling } from '../../../api/filling.ts'
+import { defaulter } from '../../../api/filling.ts'
 import type {
   HorizontalPodAutoscaler,
   HorizontalPodAutoscalerBehavior,
@@ -12,31 +12,34 @@ import type {
   MetricSpec,
 } from '../../../api/types.generated.ts'
 
-export const USUAL_UTILIZATION = 80
+export const DEFAULT_CPU_UTILIZATION = 80
 
-export const processorMetric = (averageUtilization: number): MetricSpec => ({
+export const cpuUtilizationMetric = (averageUtilization: number): MetricSpec => ({
   type: 'Resource',
   resource: { name: 'cpu', target: { type: 'Utilization', averageUtilization } },
 })
 
-const doubling = { type: 'Percent', value: 100, periodSeconds: 15 } as const
+const hundredPercentPolicy = { type: 'Percent', value: 100, periodSeconds: 15 } as const
 
-const up: HPAScalingRules = {
+const scaleUpDefaults: HPAScalingRules = {
   stabilizationWindowSeconds: 0,
   selectPolicy: 'Max',
-  policies: [{ type: 'Pods', value: 4, periodSeconds: 15 }, doubling],
+  policies: [{ type: 'Pods', value: 4, periodSeconds: 15 }, hundredPercentPolicy],
 }
 
-const down: HPAScalingRules = { selectPolicy: 'Max', policies: [doubling] }
+const scaleDownDefaults: HPAScalingRules = { selectPolicy: 'Max', policies: [hundredPercentPolicy] }
 
-const behavior = filling<HorizontalPodAutoscalerBehavior>(
-  { scaleUp: up, scaleDown: down },
-  { scaleUp: filling(up), scaleDown: filling(down) },
+const behavior = defaulter<HorizontalPodAutoscalerBehavior>(
+  { scaleUp: scaleUpDefaults, scaleDown: scaleDownDefaults },
+  { scaleUp: defaulter(scaleUpDefaults), scaleDown: defaulter(scaleDownDefaults) },
 )
 
-const spec = filling<HorizontalPodAutoscalerSpec>(
-  { minReplicas: 1, metrics: ({ metrics }) => (metrics?.length ? metrics : [processorMetric(USUAL_UTILIZATION)]) },
+const spec = defaulter<HorizontalPodAutoscalerSpec>(
+  {
+    minReplicas: 1,
+    metrics: ({ metrics }) => (metrics?.length ? metrics : [cpuUtilizationMetric(DEFAULT_CPU_UTILIZATION)]),
+  },
   { behavior },
 )
 
-export const defaultAutoscaler = filling<HorizontalPodAutoscaler>({}, { spec })
+export const defaultAutoscaler = defaulter<HorizontalPodAutoscaler>({}, { spec })

@@ -8,51 +8,55 @@ import { defineKind } from '../../../api/kind.ts'
 import type { KubeObject } from '../../../api/object.ts'
 import type { AutoscalingV1HorizontalPodAutoscaler, HorizontalPodAutoscaler } from '../../../api/types.generated.ts'
 import { AGE, age, NAME, text, UNSET } from '../../columns.ts'
-import { twoDoors } from '../../doors.ts'
-import { fromFirstVersion, toFirstVersion } from './convert.ts'
+import { preserveSpecOrStatus } from '../../doors.ts'
+import { fromV1, toV1 } from './convert.ts'
 import { defaultAutoscaler } from './defaults.ts'
 import { targetsText } from './row.ts'
 import { validateAutoscaler, validateStatus } from './validate.ts'
 
-const FIRST = 'autoscaling/v1'
+const V1 = 'autoscaling/v1'
 
-const isFirst = ({ apiVersion }: Pick<KubeObject, 'apiVersion'>): boolean => apiVersion === FIRST
+const isV1 = ({ apiVersion }: Pick<KubeObject, 'apiVersion'>): boolean => apiVersion === V1
 
 /** Converts to v2, the storage version. */
-const current = (scaler: HorizontalPodAutoscaler): HorizontalPodAutoscaler =>
-  isFirst(scaler) ? fromFirstVersion(scaler as unknown as AutoscalingV1HorizontalPodAutoscaler) : scaler
+const toStorageVersion = (hpa: HorizontalPodAutoscaler): HorizontalPodAutoscaler =>
+  isV1(hpa) ? fromV1(hpa as unknown as AutoscalingV1HorizontalPodAutoscaler) : hpa
 
 /** Converts back to the version of the request. */
-const asCame = (scaler: HorizontalPodAutoscaler, came: HorizontalPodAutoscaler): HorizontalPodAutoscaler =>
-  isFirst(came) ? (toFirstVersion(scaler) as unknown as HorizontalPodAutoscaler) : scaler
+const toRequestVersion = (hpa: HorizontalPodAutoscaler, original: HorizontalPodAutoscaler): HorizontalPodAutoscaler =>
+  isV1(original) ? (toV1(hpa) as unknown as HorizontalPodAutoscaler) : hpa
 
-const NEW = { desiredReplicas: 0, currentMetrics: null } as unknown as NonNullable<HorizontalPodAutoscaler['status']>
+const INITIAL_STATUS = { desiredReplicas: 0, currentMetrics: null } as unknown as NonNullable<
+  HorizontalPodAutoscaler['status']
+>
 
 const targetText = ({ scaleTargetRef: to }: NonNullable<HorizontalPodAutoscaler['spec']>): string =>
   `${to.kind}/${to.name}`
 
 export const horizontalPodAutoscalerKind = defineKind<HorizontalPodAutoscaler>({
   resource: 'horizontalpodautoscalers.autoscaling',
-  defaults: (scaler) => asCame(defaultAutoscaler(current(scaler)), scaler),
-  toStored: current,
-  fromStored: (scaler, apiVersion) =>
-    apiVersion === FIRST ? (toFirstVersion(scaler) as unknown as HorizontalPodAutoscaler) : scaler,
-  prepareCreate: (scaler) => asCame({ ...current(scaler), status: NEW }, scaler),
-  prepareUpdate: (scaler, old, door) => asCame(twoDoors(current(scaler), current(old), door), scaler),
-  validate: (scaler) => validateAutoscaler(current(scaler)),
-  validateUpdate: (scaler, _old, door) =>
-    door === 'status' ? validateStatus(current(scaler).status ?? {}, 'status') : validateAutoscaler(current(scaler)),
+  defaults: (hpa) => toRequestVersion(defaultAutoscaler(toStorageVersion(hpa)), hpa),
+  toStored: toStorageVersion,
+  fromStored: (hpa, apiVersion) => (apiVersion === V1 ? (toV1(hpa) as unknown as HorizontalPodAutoscaler) : hpa),
+  prepareCreate: (hpa) => toRequestVersion({ ...toStorageVersion(hpa), status: INITIAL_STATUS }, hpa),
+  prepareUpdate: (hpa, old, subresource) =>
+    toRequestVersion(preserveSpecOrStatus(toStorageVersion(hpa), toStorageVersion(old), subresource), hpa),
+  validate: (hpa) => validateAutoscaler(toStorageVersion(hpa)),
+  validateUpdate: (hpa, _old, subresource) =>
+    subresource === 'status'
+      ? validateStatus(toStorageVersion(hpa).status ?? {}, 'status')
+      : validateAutoscaler(toStorageVersion(hpa)),
   columns: [NAME, ...['Reference', 'Targets', 'MinPods', 'MaxPods', 'Replicas'].map(text), AGE],
-  row: (came, nowUnix) => {
-    const scaler = current(came)
+  row: (original, nowUnix) => {
+    const hpa = toStorageVersion(original)
     return [
-      scaler.metadata.name,
-      targetText(scaler.spec!),
-      targetsText(scaler),
-      scaler.spec?.minReplicas === undefined ? UNSET : String(scaler.spec.minReplicas),
-      scaler.spec?.maxReplicas ?? 0,
-      scaler.status?.currentReplicas ?? 0,
-      age(scaler.metadata.creationTimestamp, nowUnix),
+      hpa.metadata.name,
+      targetText(hpa.spec!),
+      targetsText(hpa),
+      hpa.spec?.minReplicas === undefined ? UNSET : String(hpa.spec.minReplicas),
+      hpa.spec?.maxReplicas ?? 0,
+      hpa.status?.currentReplicas ?? 0,
+      age(hpa.metadata.creationTimestamp, nowUnix),
     ]
   },
 })

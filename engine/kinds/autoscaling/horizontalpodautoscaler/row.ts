@@ -18,22 +18,22 @@ function metricText(metric: MetricSpec, status: MetricStatus | undefined): strin
   if (!source) return '<unknown type>'
   const { target, name } = metric[source] as NonNullable<MetricSpec['resource']>
   const current = status?.[source]?.current
-  const named = name === undefined ? '' : `${name}: `
+  const prefix = name === undefined ? '' : `${name}: `
   if (target.averageUtilization !== undefined) {
     const used = current?.averageUtilization
-    return `${named}${used === undefined ? UNKNOWN : `${used}%`}/${target.averageUtilization}%`
+    return `${prefix}${used === undefined ? UNKNOWN : `${used}%`}/${target.averageUtilization}%`
   }
   if (target.averageValue !== undefined)
-    return `${named}${current?.averageValue ?? UNKNOWN}/${target.averageValue}${marksAverage(source) ? ' (avg)' : ''}`
-  return `${named}${current?.value ?? UNKNOWN}/${target.value}`
+    return `${prefix}${current?.averageValue ?? UNKNOWN}/${target.averageValue}${marksAverage(source) ? ' (avg)' : ''}`
+  return `${prefix}${current?.value ?? UNKNOWN}/${target.value}`
 }
 
-const MOST_SHOWN = 2
+const MAX_SHOWN = 2
 
 export function targetsText({ spec, status }: HorizontalPodAutoscaler): string {
   const metrics = spec?.metrics ?? []
   if (metrics.length === 0) return '<none>'
-  const texts = metrics.slice(0, MOST_SHOWN).map((metric, index) => metricText(metric, status?.currentMetrics?.[index]))
-  const more = metrics.length - MOST_SHOWN
+  const texts = metrics.slice(0, MAX_SHOWN).map((metric, index) => metricText(metric, status?.currentMetrics?.[index]))
+  const more = metrics.length - MAX_SHOWN
   return texts.join(', ') + (more > 0 ? ` + ${more} more...` : '')
 }

@@ -5,7 +5,7 @@
  */
 import { isNegativeAmount, isPositiveAmount } from '../../../api/amounts.ts'
 import { pathSegment } from '../../../api/path-segment.ts'
-import type { Problem } from '../../../api/problem.ts'
+import type { FieldError } from '../../../api/problem.ts'
 import type {
   ContainerResourceMetricSource,
   CrossVersionObjectReference,
@@ -27,13 +27,13 @@ import {
   at,
   type Check,
   each,
-  FINE,
   itemsOf,
   like,
   must,
-  need,
+  NO_ERRORS,
   notNegative,
   oneOf,
+  requiredField,
 } from '../../../api/validate/check.ts'
 import { dnsLabel } from '../../../api/validate/formats.ts'
 import { forbidden, invalid, notSupported, required } from '../../../api/validate/problems.ts'
@@ -45,11 +45,14 @@ const groupVersion: Check<CrossVersionObjectReference> = ({ apiVersion = '', kin
   if (apiVersion.split('/').length > 2)
     return [invalid(field, apiVersion, `unexpected GroupVersion string: ${apiVersion}`)]
   return apiVersion.includes('/') || kind === 'ReplicationController'
-    ? FINE
+    ? NO_ERRORS
     : [invalid(field, apiVersion, 'apiVersion must specify API group')]
 }
 
-const reference = all<CrossVersionObjectReference>(need('kind', like(pathSegment)), need('name', like(pathSegment)))
+const reference = all<CrossVersionObjectReference>(
+  requiredField('kind', like(pathSegment)),
+  requiredField('name', like(pathSegment)),
+)
 
 const positive: Check<string> = must(isPositiveAmount, 'must be positive')
 
@@ -58,75 +61,78 @@ const TARGETS = ['Utilization', 'Value', 'AverageValue']
 const target: Check<Partial<MetricTarget>> = (value, path) => {
   const type = value.type ?? ''
   return [
-    ...(type ? FINE : [required(`${path}.type`, 'must specify a metric target type')]),
+    ...(type ? NO_ERRORS : [required(`${path}.type`, 'must specify a metric target type')]),
     ...(TARGETS.includes(type)
-      ? FINE
+      ? NO_ERRORS
       : [invalid(`${path}.type`, type, 'must be either Utilization, Value, or AverageValue')]),
     ...at<Partial<MetricTarget>, 'value'>('value', positive)(value, path),
     ...at<Partial<MetricTarget>, 'averageValue'>('averageValue', positive)(value, path),
     ...at<Partial<MetricTarget>, 'averageUtilization'>(
       'averageUtilization',
-      must((share) => share > 0, 'must be greater than 0'),
+      must((amount) => amount > 0, 'must be greater than 0'),
     )(value, path),
   ]
 }
 
-const NOTHING: Partial<MetricTarget> = {}
+const EMPTY_TARGET: Partial<MetricTarget> = {}
 
 /** Requires exactly one of `averageValue` and `averageUtilization`. */
-function rawOrShare({ averageValue, averageUtilization }: Partial<MetricTarget>, path: string): readonly Problem[] {
+function valueOrUtilization(
+  { averageValue, averageUtilization }: Partial<MetricTarget>,
+  path: string,
+): readonly FieldError[] {
   if (averageValue === undefined && averageUtilization === undefined)
     return [required(`${path}.averageUtilization`, 'must set either a target raw value or a target utilization')]
   return averageValue !== undefined && averageUtilization !== undefined
     ? [forbidden(`${path}.averageValue`, 'may not set both a target raw value and a target utilization')]
-    : FINE
+    : NO_ERRORS
 }
 
-const usage: Check<{ readonly target?: MetricTarget }> = ({ target: wanted = NOTHING }, path) => [
-  ...target(wanted, `${path}.target`),
-  ...rawOrShare(wanted, `${path}.target`),
+const usage: Check<{ readonly target?: MetricTarget }> = ({ target: metricTarget = EMPTY_TARGET }, path) => [
+  ...target(metricTarget, `${path}.target`),
+  ...valueOrUtilization(metricTarget, `${path}.target`),
 ]
 
 const resource = all<ResourceMetricSource>(
-  need('name', () => FINE, 'must specify a resource name'),
+  requiredField('name', () => NO_ERRORS, 'must specify a resource name'),
   usage,
 )
 
 const containerResource = all<ContainerResourceMetricSource>(
-  need('name', containerResourceName, 'must specify a resource name'),
-  need('container', like(dnsLabel), 'must specify a container'),
+  requiredField('name', containerResourceName, 'must specify a resource name'),
+  requiredField('container', like(dnsLabel), 'must specify a container'),
   usage,
 )
 
 /** The metric's selector is not validated. */
-const identifier: Check<MetricIdentifier> = need('name', like(pathSegment), 'must specify a metric name')
+const identifier: Check<MetricIdentifier> = requiredField('name', like(pathSegment), 'must specify a metric name')
 
-interface Measured {
+interface MetricSource {
   readonly metric?: MetricIdentifier
   readonly target?: MetricTarget
 }
 
-const measured: Check<Measured> = ({ metric = {} as MetricIdentifier, target: wanted = NOTHING }, path) => [
-  ...identifier(metric, `${path}.metric`),
-  ...target(wanted, `${path}.target`),
-]
+const metricSource: Check<MetricSource> = (
+  { metric = {} as MetricIdentifier, target: metricTarget = EMPTY_TARGET },
+  path,
+) => [...identifier(metric, `${path}.metric`), ...target(metricTarget, `${path}.target`)]
 
 const pods: Check<PodsMetricSource> = (value, path) => {
   const isMissing = value.target?.averageValue === undefined
-  const said = 'must specify a positive target averageValue'
-  return [...measured(value, path), ...(isMissing ? [required(`${path}.target.averageValue`, said)] : FINE)]
+  const detail = 'must specify a positive target averageValue'
+  return [...metricSource(value, path), ...(isMissing ? [required(`${path}.target.averageValue`, detail)] : NO_ERRORS)]
 }
 
 const total =
-  (either: string): Check<Measured> =>
+  (either: string): Check<MetricSource> =>
   (value, path) => {
-    const { value: whole, averageValue } = value.target ?? NOTHING
-    const missing = whole === undefined && averageValue === undefined
-    return [...measured(value, path), ...(missing ? [required(`${path}.target.averageValue`, either)] : FINE)]
+    const { value: targetValue, averageValue } = value.target ?? EMPTY_TARGET
+    const missing = targetValue === undefined && averageValue === undefined
+    return [...metricSource(value, path), ...(missing ? [required(`${path}.target.averageValue`, either)] : NO_ERRORS)]
   }
 
 const totalOfObject = total('must set either a target value or averageValue')
-const totalOutside = total('must set either a target value for metric or a per-pod target')
+const totalOfExternal = total('must set either a target value for metric or a per-pod target')
 
 const object: Check<ObjectMetricSource> = (value, path) => [
   ...reference(value.describedObject ?? {}, `${path}.describedObject`),
@@ -134,10 +140,10 @@ const object: Check<ObjectMetricSource> = (value, path) => [
 ]
 
 const external: Check<ExternalMetricSource> = (value, path) => {
-  const { value: whole, averageValue } = value.target ?? NOTHING
-  const both = whole !== undefined && averageValue !== undefined
-  const said = 'may not set both a target value for metric and a per-pod target'
-  return [...totalOutside(value, path), ...(both ? [forbidden(`${path}.target.value`, said)] : FINE)]
+  const { value: targetValue, averageValue } = value.target ?? EMPTY_TARGET
+  const both = targetValue !== undefined && averageValue !== undefined
+  const detail = 'may not set both a target value for metric and a per-pod target'
+  return [...totalOfExternal(value, path), ...(both ? [forbidden(`${path}.target.value`, detail)] : NO_ERRORS)]
 }
 
 /** The source field of each metric type. */
@@ -154,27 +160,35 @@ const TYPES = Object.keys(SOURCES).sort()
 const metric: Check<MetricSpec> = (value, path) => {
   const type: string = value.type ?? ''
   const field = `${path}.type`
-  const strange = notSupported(field, type, TYPES)
+  const unsupportedType = notSupported(field, type, TYPES)
   const present = Object.values(SOURCES).filter((source) => value[source.field] !== undefined)
   const [first] = present
-  const inside = first ? (first.check as Check<unknown>)(value[first.field], `${path}.${first.field}`) : FINE
+  const sourceErrors = first ? (first.check as Check<unknown>)(value[first.field], `${path}.${first.field}`) : NO_ERRORS
   const expected = SOURCES[type as keyof typeof SOURCES]?.field
   const tooMany = present
     .filter((source) => present.length > 1 && source.field !== expected)
     .map((source) => forbidden(`${path}.${source.field}`, 'must populate the given metric source only'))
   if (type === '')
-    return [required(field, 'must specify a metric source type'), strange, ...inside, strange, ...tooMany]
-  if (!expected) return [strange, ...inside, strange, ...tooMany]
-  const isThere = present.some((source) => source.field === expected)
+    return [
+      required(field, 'must specify a metric source type'),
+      unsupportedType,
+      ...sourceErrors,
+      unsupportedType,
+      ...tooMany,
+    ]
+  if (!expected) return [unsupportedType, ...sourceErrors, unsupportedType, ...tooMany]
+  const isPopulated = present.some((source) => source.field === expected)
   return [
-    ...inside,
-    ...(isThere ? FINE : [required(`${path}.${expected}`, 'must populate information for the given metric source')]),
+    ...sourceErrors,
+    ...(isPopulated
+      ? NO_ERRORS
+      : [required(`${path}.${expected}`, 'must populate information for the given metric source')]),
     ...tooMany,
   ]
 }
 
-const LONGEST_WINDOW = 3600
-const LONGEST_PERIOD = 1800
+const MAX_STABILIZATION_WINDOW = 3600
+const MAX_PERIOD = 1800
 
 const aboveZero: Check<number> = must((value) => value > 0, 'must be greater than zero')
 
@@ -182,7 +196,7 @@ const policy: Check<HPAScalingPolicy> = ({ type, value, periodSeconds: period = 
   ...oneOf('Percent', 'Pods')(type ?? '', `${path}.type`),
   ...aboveZero(value ?? 0, `${path}.value`),
   ...aboveZero(period, `${path}.periodSeconds`),
-  ...must<number>((time) => time <= LONGEST_PERIOD, `must be less than or equal to ${LONGEST_PERIOD}`)(
+  ...must<number>((time) => time <= MAX_PERIOD, `must be less than or equal to ${MAX_PERIOD}`)(
     period,
     `${path}.periodSeconds`,
   ),
@@ -193,48 +207,48 @@ const rules = all<HPAScalingRules>(
     'stabilizationWindowSeconds',
     all(
       must((time) => time >= 0, 'must be greater than or equal to zero'),
-      must((time) => time <= LONGEST_WINDOW, `must be less than or equal to ${LONGEST_WINDOW}`),
+      must((time) => time <= MAX_STABILIZATION_WINDOW, `must be less than or equal to ${MAX_STABILIZATION_WINDOW}`),
     ),
   ),
   at('selectPolicy', oneOf('Disabled', 'Max', 'Min')),
   ({ policies }, path) =>
-    itemsOf(policies).length > 0 ? FINE : [required(`${path}.policies`, 'must specify at least one Policy')],
+    itemsOf(policies).length > 0 ? NO_ERRORS : [required(`${path}.policies`, 'must specify at least one Policy')],
   at('policies', each(policy)),
   at(
     'tolerance',
-    must((share) => !isNegativeAmount(share), 'must be greater than or equal to 0'),
+    must((amount) => !isNegativeAmount(amount), 'must be greater than or equal to 0'),
   ),
 )
 
-const LEAST = 'must be greater than or equal to 1'
+const AT_LEAST_ONE = 'must be greater than or equal to 1'
 
-const bounds: Check<HorizontalPodAutoscalerSpec> = ({ minReplicas: least, maxReplicas: most = 0 }, path) => [
-  ...(least !== undefined && least < 1 ? [invalid(`${path}.minReplicas`, least, LEAST)] : FINE),
-  ...(most === 0 ? [required(`${path}.maxReplicas`, 'must be set and greater than 0')] : FINE),
-  ...(most < 0 ? [invalid(`${path}.maxReplicas`, most, LEAST)] : FINE),
-  ...(least !== undefined && most < least
-    ? [invalid(`${path}.maxReplicas`, most, 'must be greater than or equal to `minReplicas`')]
-    : FINE),
+const bounds: Check<HorizontalPodAutoscalerSpec> = ({ minReplicas: min, maxReplicas: max = 0 }, path) => [
+  ...(min !== undefined && min < 1 ? [invalid(`${path}.minReplicas`, min, AT_LEAST_ONE)] : NO_ERRORS),
+  ...(max === 0 ? [required(`${path}.maxReplicas`, 'must be set and greater than 0')] : NO_ERRORS),
+  ...(max < 0 ? [invalid(`${path}.maxReplicas`, max, AT_LEAST_ONE)] : NO_ERRORS),
+  ...(min !== undefined && max < min
+    ? [invalid(`${path}.maxReplicas`, max, 'must be greater than or equal to `minReplicas`')]
+    : NO_ERRORS),
 ]
 
-const NO_PODS = 'must specify at least one Object or External metric to support scaling to zero replicas'
+const SCALE_TO_ZERO_ERROR = 'must specify at least one Object or External metric to support scaling to zero replicas'
 
 /** Scaling to zero needs a metric that does not come from Pods. */
-const fromZero: Check<HorizontalPodAutoscalerSpec> = ({ minReplicas, metrics }, path) =>
+const scaleToZero: Check<HorizontalPodAutoscalerSpec> = ({ minReplicas, metrics }, path) =>
   minReplicas === 0 && !itemsOf(metrics).some(({ type }) => type === 'Object' || type === 'External')
-    ? [forbidden(`${path}.metrics`, NO_PODS)]
-    : FINE
+    ? [forbidden(`${path}.metrics`, SCALE_TO_ZERO_ERROR)]
+    : NO_ERRORS
 
 const spec = all<HorizontalPodAutoscalerSpec>(
   bounds,
   (value, path) => all(reference, groupVersion)(value.scaleTargetRef ?? {}, `${path}.scaleTargetRef`),
   at('metrics', each(metric)),
-  fromZero,
+  scaleToZero,
   at('behavior', all(at('scaleUp', rules), at('scaleDown', rules))),
 )
 
-export const validateAutoscaler = (scaler: HorizontalPodAutoscaler): readonly Problem[] =>
-  spec(scaler.spec ?? ({} as HorizontalPodAutoscalerSpec), 'spec')
+export const validateAutoscaler = (hpa: HorizontalPodAutoscaler): readonly FieldError[] =>
+  spec(hpa.spec ?? ({} as HorizontalPodAutoscalerSpec), 'spec')
 
 export const validateStatus = all<Partial<HorizontalPodAutoscalerStatus>>(
   at('currentReplicas', notNegative),

@@ -3,13 +3,14 @@
  *
  * Upstream: pkg/registry/batch/cronjob/strategy.go, pkg/apis/batch/v1/defaults.go
  */
-import { filling, inTurn } from '../../../api/filling.ts'
+import { composeDefaulters, defaulter } from '../../../api/filling.ts'
 import { defineKind } from '../../../api/kind.ts'
 import type { CronJob, CronJobSpec, JobTemplateSpec } from '../../../api/types.generated.ts'
-import { isWantedAnew, namingWarnings } from '../../apps/template-warnings.ts'
+import { generationChanged, namingWarnings } from '../../apps/template-warnings.ts'
 import {
   AGE,
   age,
+  booleanColumn,
   CONTAINER_COLUMNS,
   containerCells,
   integer,
@@ -17,36 +18,35 @@ import {
   NONE,
   selectorText,
   text,
-  truth,
   UNSET,
   wide,
 } from '../../columns.ts'
 import { workloadWithoutDisabled } from '../../core/pod/disabled-fields.ts'
 import { podTemplateWarnings } from '../../core/pod/warnings.ts'
-import { specChanged, twoDoors, withoutStatus } from '../../doors.ts'
+import { preserveSpecOrStatus, specChanged, withoutStatus } from '../../doors.ts'
 import { defaultJobTemplate } from '../job/defaults.ts'
 import { validateCronJob, validateCronJobUpdate } from './validate.ts'
 
-const spec = filling<CronJobSpec>(
+const spec = defaulter<CronJobSpec>(
   { concurrencyPolicy: 'Allow', suspend: false, successfulJobsHistoryLimit: 3, failedJobsHistoryLimit: 1 },
-  { jobTemplate: filling({}, { spec: defaultJobTemplate }) },
+  { jobTemplate: defaulter({}, { spec: defaultJobTemplate }) },
 )
 
-const withoutDisabled = filling<CronJob>(
+const withoutDisabled = defaulter<CronJob>(
   {},
-  { spec: filling({}, { jobTemplate: workloadWithoutDisabled<JobTemplateSpec> }) },
+  { spec: defaulter({}, { jobTemplate: workloadWithoutDisabled<JobTemplateSpec> }) },
 )
 
 export const cronJobKind = defineKind<CronJob>({
   resource: 'cronjobs.batch',
-  defaults: filling<CronJob>({}, { spec }),
-  prepareCreate: inTurn(withoutDisabled, withoutStatus<CronJob>({})),
-  prepareUpdate: (job, old, subresource) => withoutDisabled(twoDoors(job, old, subresource)),
+  defaults: defaulter<CronJob>({}, { spec }),
+  prepareCreate: composeDefaulters(withoutDisabled, withoutStatus<CronJob>({})),
+  prepareUpdate: (job, old, subresource) => withoutDisabled(preserveSpecOrStatus(job, old, subresource)),
   validate: validateCronJob,
   validateUpdate: validateCronJobUpdate,
   warnings: (job, old) => [
     ...namingWarnings(job, old),
-    ...(isWantedAnew(job, old)
+    ...(generationChanged(job, old)
       ? podTemplateWarnings(job.spec?.jobTemplate.spec?.template, 'spec.jobTemplate.spec.template')
       : []),
   ],
@@ -55,7 +55,7 @@ export const cronJobKind = defineKind<CronJob>({
     NAME,
     text('Schedule'),
     text('Timezone'),
-    truth('Suspend'),
+    booleanColumn('Suspend'),
     integer('Active'),
     text('Last Schedule'),
     AGE,

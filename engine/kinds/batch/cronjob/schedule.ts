@@ -6,7 +6,7 @@
  */
 import { parseDuration } from '../../../std/duration.ts'
 import { goQuote } from '../../../std/go-text.ts'
-import { rememberedByText } from '../../../std/remembered.ts'
+import { memoizeByString } from '../../../std/remembered.ts'
 import { type Millis, seconds } from '../../../std/time.ts'
 
 export interface Field {
@@ -121,7 +121,7 @@ function parseDescriptor(text: string): Parsed<Schedule> {
 const ZONE_PREFIX = /^(?:CRON_)?TZ=\S+\s+/
 
 /** Returns the schedule, or upstream's error message. */
-export const parseSchedule = rememberedByText((text): Parsed<Schedule> => {
+export const parseSchedule = memoizeByString((text): Parsed<Schedule> => {
   const schedule = text.replace(ZONE_PREFIX, '')
   return schedule.startsWith('@') ? parseDescriptor(schedule) : parseCalendar(schedule)
 })

@@ -3,20 +3,20 @@
  *
  * Upstream: pkg/apis/batch/validation/validation.go (ValidateCronJobCreate)
  */
-import type { Problem } from '../../../api/problem.ts'
+import type { FieldError } from '../../../api/problem.ts'
 import type { CronJob, CronJobSpec, JobSpec, JobTemplateSpec } from '../../../api/types.generated.ts'
-import { all, at, type Check, FINE, need, notNegative, oneOf } from '../../../api/validate/check.ts'
-import { asWritten } from '../../../api/validate/internal-form.ts'
+import { all, at, type Check, NO_ERRORS, notNegative, oneOf, requiredField } from '../../../api/validate/check.ts'
+import { withJsonTags } from '../../../api/validate/internal-form.ts'
 import { invalid, notSupported } from '../../../api/validate/problems.ts'
 import { loadTimeZone } from '../../../std/time-zone.ts'
 import { jobSpec } from '../job/validate.ts'
 import { scheduleError } from './schedule.ts'
 
 const schedule: Check<string> = (text, path) => {
-  const mistake = scheduleError(text)
-  if (mistake) return [invalid(path, text, mistake)]
-  const said = 'cannot use TZ or CRON_TZ in schedule, use timeZone field instead'
-  return text.includes('TZ') ? [invalid(path, text, said)] : FINE
+  const error = scheduleError(text)
+  if (error) return [invalid(path, text, error)]
+  const detail = 'cannot use TZ or CRON_TZ in schedule, use timeZone field instead'
+  return text.includes('TZ') ? [invalid(path, text, detail)] : NO_ERRORS
 }
 
 /** Upstream loads zones by file name, so they are case-sensitive. */
@@ -28,42 +28,48 @@ const ZONE = new RegExp(
 
 const timeZone: Check<string> = (zone, path) => {
   if (zone === '') return [invalid(path, zone, 'timeZone must be nil or non-empty string')]
-  const said = 'timeZone must be an explicit time zone as defined in https://www.iana.org/time-zones'
-  if (zone.toLowerCase() === 'local') return [invalid(path, zone, said)]
-  return ZONE.test(zone) && loadTimeZone(zone) ? FINE : [invalid(path, zone, `unknown time zone ${zone}`)]
+  const detail = 'timeZone must be an explicit time zone as defined in https://www.iana.org/time-zones'
+  if (zone.toLowerCase() === 'local') return [invalid(path, zone, detail)]
+  return ZONE.test(zone) && loadTimeZone(zone) ? NO_ERRORS : [invalid(path, zone, `unknown time zone ${zone}`)]
 }
 
 /** The template cannot have a selector, because each Job gets a generated one. */
-const unselected: Check<JobSpec> = ({ selector, manualSelector }, path) => [
+const noSelector: Check<JobSpec> = ({ selector, manualSelector }, path) => [
   ...(selector
-    ? [invalid(`${path}.selector`, asWritten('meta.v1.LabelSelector', selector), '`selector` will be auto-generated')]
-    : FINE),
-  ...(manualSelector ? [notSupported(`${path}.manualSelector`, true, ['nil', 'false'])] : FINE),
+    ? [
+        invalid(
+          `${path}.selector`,
+          withJsonTags('meta.v1.LabelSelector', selector),
+          '`selector` will be auto-generated',
+        ),
+      ]
+    : NO_ERRORS),
+  ...(manualSelector ? [notSupported(`${path}.manualSelector`, true, ['nil', 'false'])] : NO_ERRORS),
 ]
 
 const template: Check<JobTemplateSpec> = ({ spec = {} as JobSpec }, path) =>
-  all(jobSpec, unselected)(spec, `${path}.spec`)
+  all(jobSpec, noSelector)(spec, `${path}.spec`)
 
 const spec = all<CronJobSpec>(
-  need('schedule', schedule),
+  requiredField('schedule', schedule),
   at('startingDeadlineSeconds', notNegative),
   at('timeZone', timeZone),
-  need('concurrencyPolicy', oneOf('Allow', 'Forbid', 'Replace')),
+  requiredField('concurrencyPolicy', oneOf('Allow', 'Forbid', 'Replace')),
   (value, path) => template(value.jobTemplate ?? {}, `${path}.jobTemplate`),
   at('successfulJobsHistoryLimit', notNegative),
   at('failedJobsHistoryLimit', notNegative),
 )
 
 /** The controller appends 11 characters to form Job names. */
-const LONGEST_NAME = 52
+const MAX_NAME_LENGTH = 52
 
 const NO_SPEC = {} as CronJobSpec
 
-export const validateCronJobUpdate = (job: CronJob): readonly Problem[] => spec(job.spec ?? NO_SPEC, 'spec')
+export const validateCronJobUpdate = (job: CronJob): readonly FieldError[] => spec(job.spec ?? NO_SPEC, 'spec')
 
-export function validateCronJob(job: CronJob): readonly Problem[] {
+export function validateCronJob(job: CronJob): readonly FieldError[] {
   const { name = '' } = job.metadata
-  const tooLong = name.length > LONGEST_NAME
-  const said = `must be no more than ${LONGEST_NAME} characters`
-  return [...validateCronJobUpdate(job), ...(tooLong ? [invalid('metadata.name', name, said)] : FINE)]
+  const tooLong = name.length > MAX_NAME_LENGTH
+  const detail = `must be no more than ${MAX_NAME_LENGTH} characters`
+  return [...validateCronJobUpdate(job), ...(tooLong ? [invalid('metadata.name', name, detail)] : NO_ERRORS)]
 }

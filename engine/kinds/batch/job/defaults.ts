@@ -3,29 +3,33 @@
  *
  * Upstream: pkg/apis/batch/v1/defaults.go
  */
-import { every, type Fill, filling, inTurn, withField } from '../../../api/filling.ts'
+import { composeDefaulters, type Defaulter, defaultEach, defaulter, withField } from '../../../api/filling.ts'
 import type { Job, JobSpec, PodFailurePolicyRule } from '../../../api/types.generated.ts'
 import { defaultPodTemplate } from '../../core/pod/defaults.ts'
 
 type Condition = NonNullable<PodFailurePolicyRule['onPodConditions']>[number]
 
-const holds: Fill<Condition> = (condition) => (condition.status ? condition : { ...condition, status: 'True' })
+const defaultConditionStatus: Defaulter<Condition> = (condition) =>
+  condition.status ? condition : { ...condition, status: 'True' }
 
-const rule = filling<PodFailurePolicyRule>({}, { onPodConditions: every(holds) })
+const rule = defaulter<PodFailurePolicyRule>({}, { onPodConditions: defaultEach(defaultConditionStatus) })
 
 /** The defaults that also apply to a CronJob's Job template. */
-export const defaultJobTemplate = filling<JobSpec>(
+export const defaultJobTemplate = defaulter<JobSpec>(
   {},
-  { template: defaultPodTemplate, podFailurePolicy: filling({}, { rules: every(rule) }) },
+  { template: defaultPodTemplate, podFailurePolicy: defaulter({}, { rules: defaultEach(rule) }) },
 )
 
-const NEVER = 2_147_483_647
+const MAX_INT32 = 2_147_483_647
 
-const spec = inTurn<JobSpec>(
-  (said) => (said.completions == null && said.parallelism == null ? { ...said, completions: 1, parallelism: 1 } : said),
-  filling<JobSpec>({
+const spec = composeDefaulters<JobSpec>(
+  (specified) =>
+    specified.completions == null && specified.parallelism == null
+      ? { ...specified, completions: 1, parallelism: 1 }
+      : specified,
+  defaulter<JobSpec>({
     parallelism: 1,
-    backoffLimit: ({ backoffLimitPerIndex }) => (backoffLimitPerIndex == null ? 6 : NEVER),
+    backoffLimit: ({ backoffLimitPerIndex }) => (backoffLimitPerIndex == null ? 6 : MAX_INT32),
     completionMode: 'NonIndexed',
     suspend: false,
     podReplacementPolicy: ({ podFailurePolicy }) => (podFailurePolicy ? 'Failed' : 'TerminatingOrFailed'),
@@ -36,8 +40,10 @@ const spec = inTurn<JobSpec>(
 
 /** A Job without labels gets those of its Pod template, on write and again on read. */
 export const withTemplateLabels = (job: Job): Job => {
-  const own = job.spec?.template.metadata?.labels
-  return own && !job.metadata.labels ? withField(job, 'metadata', { ...job.metadata, labels: own }) : job
+  const templateLabels = job.spec?.template.metadata?.labels
+  return templateLabels && !job.metadata.labels
+    ? withField(job, 'metadata', { ...job.metadata, labels: templateLabels })
+    : job
 }
 
-export const defaultJob = inTurn<Job>(withTemplateLabels, filling<Job>({}, { spec }))
+export const defaultJob = composeDefaulters<Job>(withTemplateLabels, defaulter<Job>({}, { spec }))

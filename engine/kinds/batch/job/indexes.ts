@@ -13,16 +13,16 @@ export type Indexes = readonly Interval[]
 
 export const INDEX = 'batch.kubernetes.io/job-completion-index'
 
-const WHOLE = /^\d+$/
+const DIGITS = /^\d+$/
 
 /** A Pod's completion index; undefined if it is missing or out of range. */
 export function indexOf({ metadata }: Pod, completions: number): number | undefined {
   const text = metadata.annotations?.[INDEX] ?? ''
   const index = Number(text)
-  return WHOLE.test(text) && index < completions ? index : undefined
+  return DIGITS.test(text) && index < completions ? index : undefined
 }
 
-function joined(intervals: Iterable<Interval>): Indexes {
+function mergeIntervals(intervals: Iterable<Interval>): Indexes {
   const result: [number, number][] = []
   for (const [first, last] of [...intervals].sort(([a], [b]) => a - b)) {
     const before = result.at(-1)
@@ -39,13 +39,13 @@ export function readIndexes(text: string | undefined, completions: number): Inde
     const [first, last = first] = part.split('-').map(Number)
     return [first!, Math.min(last!, completions - 1)]
   })
-  return joined(intervals.filter(([first, last]) => first <= last))
+  return mergeIntervals(intervals.filter(([first, last]) => first <= last))
 }
 
 export const withIndexes = (indexes: Indexes, more: Iterable<number>): Indexes =>
-  joined([...indexes, ...[...more].map((index): Interval => [index, index])])
+  mergeIntervals([...indexes, ...[...more].map((index): Interval => [index, index])])
 
-export const allIndexes = (...sets: readonly Indexes[]): Indexes => joined(sets.flat())
+export const allIndexes = (...sets: readonly Indexes[]): Indexes => mergeIntervals(sets.flat())
 
 const intervalText = ([first, last]: Interval): string => {
   if (first === last) return String(first)

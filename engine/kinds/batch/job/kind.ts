@@ -3,12 +3,12 @@
  *
  * Upstream: pkg/registry/batch/job/strategy.go
  */
-import { inTurn } from '../../../api/filling.ts'
+import { composeDefaulters } from '../../../api/filling.ts'
 import { defineKind } from '../../../api/kind.ts'
 import type { Job } from '../../../api/types.generated.ts'
 import { workloadWarnings } from '../../apps/template-warnings.ts'
 import { workloadWithoutDisabled } from '../../core/pod/disabled-fields.ts'
-import { specChanged, twoDoors, withoutStatus } from '../../doors.ts'
+import { preserveSpecOrStatus, specChanged, withoutStatus } from '../../doors.ts'
 import { defaultJob, withTemplateLabels } from './defaults.ts'
 import { jobColumns, jobRow } from './row.ts'
 import { validateJob, validateJobUpdate } from './validate.ts'
@@ -19,18 +19,18 @@ const UID = 'batch.kubernetes.io/controller-uid'
  * Generates the selector and the legacy and prefixed `controller-uid` and `job-name` labels. A Job that shares its
  * template's labels gets them too. Existing values are kept, and validation rejects wrong ones.
  */
-function withOwnLabels(job: Job): Job {
+function generateSelector(job: Job): Job {
   const { spec, metadata } = job
   if (!spec || spec.manualSelector) return job
   const uid = metadata.uid ?? ''
-  const own = {
+  const generated = {
     'controller-uid': uid,
     'job-name': metadata.name ?? '',
     [UID]: uid,
     'batch.kubernetes.io/job-name': metadata.name ?? '',
   }
   const template = spec.template
-  const labels = { ...own, ...template.metadata?.labels }
+  const labels = { ...generated, ...template.metadata?.labels }
   const shared = metadata.labels !== undefined && metadata.labels === template.metadata?.labels
   return {
     ...job,
@@ -47,9 +47,9 @@ export const jobKind = defineKind<Job>({
   resource: 'jobs.batch',
   defaults: defaultJob,
   toStored: withTemplateLabels,
-  prepareCreate: inTurn(workloadWithoutDisabled, withoutStatus<Job>({})),
-  beginCreate: withOwnLabels,
-  prepareUpdate: (job, old, subresource) => workloadWithoutDisabled(twoDoors(job, old, subresource)),
+  prepareCreate: composeDefaulters(workloadWithoutDisabled, withoutStatus<Job>({})),
+  beginCreate: generateSelector,
+  prepareUpdate: (job, old, subresource) => workloadWithoutDisabled(preserveSpecOrStatus(job, old, subresource)),
   validate: validateJob,
   validateUpdate: validateJobUpdate,
   warnings: workloadWarnings,

@@ -19,14 +19,15 @@ export const jobColumns: readonly Column[] = [
   wide('Selector'),
 ]
 
-const ENDED = ['Complete', 'Failed']
-const UNDER_WAY = ['Suspended', 'FailureTarget', 'SuccessCriteriaMet']
+const FINISHED_CONDITIONS = ['Complete', 'Failed']
+const INTERIM_CONDITIONS = ['Suspended', 'FailureTarget', 'SuccessCriteriaMet']
 
 function state({ metadata, status }: Job): string {
-  const is = (type: string) => status?.conditions?.some((one) => one.type === type && one.status === 'True')
-  const ended = ENDED.find(is)
+  const is = (type: string) =>
+    status?.conditions?.some((condition) => condition.type === type && condition.status === 'True')
+  const ended = FINISHED_CONDITIONS.find(is)
   if (ended) return ended
-  return metadata.deletionTimestamp ? 'Terminating' : (UNDER_WAY.find(is) ?? 'Running')
+  return metadata.deletionTimestamp ? 'Terminating' : (INTERIM_CONDITIONS.find(is) ?? 'Running')
 }
 
 function completions({ spec, status }: Job): string {

@@ -12,74 +12,81 @@ import type {
   SuccessPolicy,
   SuccessPolicyRule,
 } from '../../../api/types.generated.ts'
-import { type Check, each, FINE, fewItems, itemsOf, like, notNegative } from '../../../api/validate/check.ts'
+import { atMostItems, type Check, each, itemsOf, like, NO_ERRORS, notNegative } from '../../../api/validate/check.ts'
 import { qualifiedName } from '../../../api/validate/formats.ts'
-import { duplicate, invalid, notSupported, refused, required, tooLong } from '../../../api/validate/problems.ts'
+import {
+  duplicate,
+  invalid,
+  invalidWithoutValue,
+  notSupported,
+  required,
+  tooLong,
+} from '../../../api/validate/problems.ts'
 import { goQuote } from '../../../std/go-text.ts'
 
-const MOST_RULES = 20
-const MOST_CODES = 255
-const MOST_CONDITIONS = 20
-const MOST_INDEX_BYTES = 64 * 1024
+const MAX_RULES = 20
+const MAX_EXIT_CODES = 255
+const MAX_CONDITIONS = 20
+const MAX_INDEX_BYTES = 64 * 1024
 
-const chosen =
+const requiredEnum =
   (...supported: readonly string[]): Check<string> =>
   (value, path) => {
     if (value === '') return [required(path, `valid values: [${supported.map(goQuote).join(' ')}]`)]
-    return supported.includes(value) ? FINE : [notSupported(path, value, supported)]
+    return supported.includes(value) ? NO_ERRORS : [notSupported(path, value, supported)]
   }
 
-const inOrder = (codes: readonly number[]): boolean =>
+const isSorted = (codes: readonly number[]): boolean =>
   codes.every((code, index) => index === 0 || codes[index - 1]! <= code)
 
 const codes = (list: readonly number[] | null, operator: string, path: string) => {
   const values = itemsOf(list)
   if (values.length === 0) return [invalid(path, list, 'at least one value is required')]
   return [
-    ...fewItems(MOST_CODES)(values, path),
+    ...atMostItems(MAX_EXIT_CODES)(values, path),
     ...values.flatMap((code, index) => [
       ...(operator === 'In' && code === 0
         ? [invalid(`${path}[${index}]`, code, 'must not be 0 for the In operator')]
-        : FINE),
-      ...(values.indexOf(code) < index ? [duplicate(`${path}[${index}]`, code)] : FINE),
+        : NO_ERRORS),
+      ...(values.indexOf(code) < index ? [duplicate(`${path}[${index}]`, code)] : NO_ERRORS),
     ]),
-    ...(inOrder(values) ? FINE : [invalid(path, values, 'must be ordered')]),
+    ...(isSorted(values) ? NO_ERRORS : [invalid(path, values, 'must be ordered')]),
   ]
 }
 
 const exitCodes =
   (containers: readonly string[]): Check<PodFailurePolicyOnExitCodesRequirement> =>
   ({ operator = '', containerName, values }, path) => {
-    const said = 'must be one of the container or initContainer names in the pod template'
+    const detail = 'must be one of the container or initContainer names in the pod template'
     return [
-      ...chosen('In', 'NotIn')(operator, `${path}.operator`),
+      ...requiredEnum('In', 'NotIn')(operator, `${path}.operator`),
       ...(containerName === undefined || containers.includes(containerName)
-        ? FINE
-        : [invalid(`${path}.containerName`, containerName, said)]),
+        ? NO_ERRORS
+        : [invalid(`${path}.containerName`, containerName, detail)]),
       ...codes(values as readonly number[] | null, operator, `${path}.values`),
     ]
   }
 
 const condition: Check<PodFailurePolicyOnPodConditionsPattern> = ({ type, status }, path) => [
   ...like(qualifiedName)(type ?? '', `${path}.type`),
-  ...chosen('False', 'True', 'Unknown')(status ?? '', `${path}.status`),
+  ...requiredEnum('False', 'True', 'Unknown')(status ?? '', `${path}.status`),
 ]
 
 const action = (spec: JobSpec): Check<string> => {
-  const known = chosen('Count', 'FailIndex', 'FailJob', 'Ignore')
+  const supportedAction = requiredEnum('Count', 'FailIndex', 'FailJob', 'Ignore')
   return (value, path) =>
     value === 'FailIndex' && spec.backoffLimitPerIndex === undefined
       ? [invalid(path, value, 'requires the backoffLimitPerIndex to be set')]
-      : known(value, path)
+      : supportedAction(value, path)
 }
 
-const oneReason: Check<PodFailurePolicyRule> = ({ onExitCodes, onPodConditions }, path) => {
+const exactlyOneRequirement: Check<PodFailurePolicyRule> = ({ onExitCodes, onPodConditions }, path) => {
   const conditions = itemsOf(onPodConditions).length > 0
   if (onExitCodes && conditions)
-    return [refused(path, 'specifying both OnExitCodes and OnPodConditions is not supported')]
+    return [invalidWithoutValue(path, 'specifying both OnExitCodes and OnPodConditions is not supported')]
   return onExitCodes || conditions
-    ? FINE
-    : [refused(path, 'specifying one of OnExitCodes and OnPodConditions is required')]
+    ? NO_ERRORS
+    : [invalidWithoutValue(path, 'specifying one of OnExitCodes and OnPodConditions is required')]
 }
 
 export function podFailurePolicy(spec: JobSpec): Check<PodFailurePolicy> {
@@ -87,14 +94,14 @@ export function podFailurePolicy(spec: JobSpec): Check<PodFailurePolicy> {
   const names = [...itemsOf(containers), ...itemsOf(initContainers)].map(({ name }) => name)
   const rule: Check<PodFailurePolicyRule> = (value, path) => [
     ...action(spec)(value.action ?? '', `${path}.action`),
-    ...(value.onExitCodes ? exitCodes(names)(value.onExitCodes, `${path}.onExitCodes`) : FINE),
-    ...fewItems(MOST_CONDITIONS)(itemsOf(value.onPodConditions), `${path}.onPodConditions`),
+    ...(value.onExitCodes ? exitCodes(names)(value.onExitCodes, `${path}.onExitCodes`) : NO_ERRORS),
+    ...atMostItems(MAX_CONDITIONS)(itemsOf(value.onPodConditions), `${path}.onPodConditions`),
     ...each(condition)(itemsOf(value.onPodConditions), `${path}.onPodConditions`),
-    ...oneReason(value, path),
+    ...exactlyOneRequirement(value, path),
   ]
   return ({ rules }, path) => {
     const list = itemsOf(rules)
-    return [...fewItems(MOST_RULES)(list, `${path}.rules`), ...each(rule)(list, `${path}.rules`)]
+    return [...atMostItems(MAX_RULES)(list, `${path}.rules`), ...each(rule)(list, `${path}.rules`)]
   }
 }
 
@@ -126,8 +133,10 @@ export function countIndexes(text: string, completions: number): number | string
   return count
 }
 
-const enough = (count: number, most: number, what: string, path: string) =>
-  count > most ? [invalid(path, count, `must be less than or equal to ${most} (the number of ${what})`)] : FINE
+const atMost = (count: number, max: number, description: string, path: string) =>
+  count > max
+    ? [invalid(path, count, `must be less than or equal to ${max} (the number of ${description})`)]
+    : NO_ERRORS
 
 const successRule =
   (completions: number): Check<SuccessPolicyRule> =>
@@ -136,15 +145,19 @@ const successRule =
       return [required(path, 'at least one of succeededCount or succeededIndexes must be specified')]
     const total = indexes === undefined ? completions : countIndexes(indexes, completions)
     const field = `${path}.succeededCount`
-    const named = 'indexes in the specified succeededIndexes field'
+    const limitName = 'indexes in the specified succeededIndexes field'
     return [
-      ...((indexes?.length ?? 0) > MOST_INDEX_BYTES ? [tooLong(`${path}.succeededIndexes`, MOST_INDEX_BYTES)] : FINE),
+      ...((indexes?.length ?? 0) > MAX_INDEX_BYTES
+        ? [tooLong(`${path}.succeededIndexes`, MAX_INDEX_BYTES)]
+        : NO_ERRORS),
       ...(typeof total === 'string'
         ? [invalid(`${path}.succeededIndexes`, indexes, `error parsing succeededIndexes: ${total}`)]
-        : FINE),
-      ...(count === undefined ? FINE : notNegative(count, field)),
-      ...enough(count ?? 0, completions, 'specified completions', field),
-      ...(indexes === undefined ? FINE : enough(count ?? 0, typeof total === 'string' ? 0 : total, named, field)),
+        : NO_ERRORS),
+      ...(count === undefined ? NO_ERRORS : notNegative(count, field)),
+      ...atMost(count ?? 0, completions, 'specified completions', field),
+      ...(indexes === undefined
+        ? NO_ERRORS
+        : atMost(count ?? 0, typeof total === 'string' ? 0 : total, limitName, field)),
     ]
   }
 
@@ -155,5 +168,5 @@ export const successPolicy =
     const field = `${path}.rules`
     if (list.length === 0)
       return [required(field, 'at least one rules must be specified when the successPolicy is specified')]
-    return [...fewItems(MOST_RULES)(list, field), ...each(successRule(completions))(list, field)]
+    return [...atMostItems(MAX_RULES)(list, field), ...each(successRule(completions))(list, field)]
   }

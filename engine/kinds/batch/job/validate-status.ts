@@ -5,11 +5,11 @@
  * Upstream: pkg/apis/batch/validation/validation.go (ValidateJobStatusUpdate), pkg/registry/batch/job/strategy.go
  */
 import { equalJson } from '../../../api/equal.ts'
-import type { Problem } from '../../../api/problem.ts'
+import type { FieldError } from '../../../api/problem.ts'
 import type { Job, JobStatus } from '../../../api/types.generated.ts'
-import { all, at, type Check, FINE, itemsOf, notNegative } from '../../../api/validate/check.ts'
+import { all, at, type Check, itemsOf, NO_ERRORS, notNegative } from '../../../api/validate/check.ts'
 import { internalForm } from '../../../api/validate/internal-form.ts'
-import { duplicate, invalid, refused, required } from '../../../api/validate/problems.ts'
+import { duplicate, invalid, invalidWithoutValue, required } from '../../../api/validate/problems.ts'
 import { firstCommon, readIndexes } from './indexes.ts'
 import { countIndexes } from './validate-policies.ts'
 
@@ -19,7 +19,7 @@ const uncounted: Check<NonNullable<JobStatus['uncountedTerminatedPods']>> = ({ s
   return uids.flatMap((uid, index) => {
     const field = index < first ? `${path}.succeeded[${index}]` : `${path}.failed[${index - first}]`
     if (uid === '') return [invalid(field, uid, 'must not be empty')]
-    return uids.indexOf(uid) < index ? [duplicate(field, uid)] : FINE
+    return uids.indexOf(uid) < index ? [duplicate(field, uid)] : NO_ERRORS
   })
 }
 
@@ -33,7 +33,7 @@ const counts = all<JobStatus>(
 )
 
 /** The status with its conditions as flags. */
-function standingOf({ status = {} }: Job) {
+function summarizeStatus({ status = {} }: Job) {
   const holds = (type: string): boolean =>
     itemsOf(status.conditions).some((condition) => condition.type === type && condition.status === 'True')
   const isComplete = holds('Complete')
@@ -48,41 +48,46 @@ function standingOf({ status = {} }: Job) {
   }
 }
 
-type Standing = ReturnType<typeof standingOf>
+type StatusSummary = ReturnType<typeof summarizeStatus>
 
 const CONDITIONS = 'status.conditions'
 
-const cannotSet = (holds: boolean, what: string): Problem | false => holds && refused(CONDITIONS, `cannot set ${what}`)
+const cannotSet = (holds: boolean, what: string): FieldError | false =>
+  holds && invalidWithoutValue(CONDITIONS, `cannot set ${what}`)
 
 const isIndexed = ({ spec }: Job): boolean => spec?.completionMode === 'Indexed'
 
-function unreadable(name: 'completedIndexes' | 'failedIndexes', now: Standing, { spec }: Job): Problem | false {
-  if (spec?.completions === undefined || now[name] === undefined) return false
-  const read = countIndexes(now[name], spec.completions)
-  return typeof read === 'string' && invalid(`status.${name}`, now[name], `error parsing ${name}: ${read}`)
+function validateIndexFormat(
+  name: 'completedIndexes' | 'failedIndexes',
+  current: StatusSummary,
+  { spec }: Job,
+): FieldError | false {
+  if (spec?.completions === undefined || current[name] === undefined) return false
+  const count = countIndexes(current[name], spec.completions)
+  return typeof count === 'string' && invalid(`status.${name}`, current[name], `error parsing ${name}: ${count}`)
 }
 
-function overlapping({ completedIndexes, failedIndexes }: Standing, { spec }: Job): Problem | false {
+function validateNoOverlap({ completedIndexes, failedIndexes }: StatusSummary, { spec }: Job): FieldError | false {
   if (!failedIndexes || spec?.completions === undefined) return false
   const both = firstCommon(
     readIndexes(completedIndexes, spec.completions),
     readIndexes(failedIndexes, spec.completions),
   )
-  const said = `failedIndexes and completedIndexes overlap at index: ${both}`
-  return both !== undefined && invalid('status.failedIndexes', failedIndexes, said)
+  const detail = `failedIndexes and completedIndexes overlap at index: ${both}`
+  return both !== undefined && invalid('status.failedIndexes', failedIndexes, detail)
 }
 
-type Rule = (now: Standing, job: Job) => Problem | false
+type Rule = (current: StatusSummary, job: Job) => FieldError | false
 
 /** A rule runs only if one of its listed fields changed. A rule without fields always runs. */
-const RULES: readonly (readonly [rule: Rule, ...about: readonly (keyof Standing)[]])[] = [
+const RULES: readonly (readonly [rule: Rule, ...about: readonly (keyof StatusSummary)[]])[] = [
   [
-    (now) => cannotSet(now.isComplete && now.hasFailed, 'Complete=True and Failed=true conditions'),
+    (current) => cannotSet(current.isComplete && current.hasFailed, 'Complete=True and Failed=true conditions'),
     'isComplete',
     'hasFailed',
   ],
   [
-    (now) => cannotSet(now.isComplete && now.isToFail, 'Complete=True and FailureTarget=true conditions'),
+    (current) => cannotSet(current.isComplete && current.isToFail, 'Complete=True and FailureTarget=true conditions'),
     'isComplete',
     'isToFail',
   ],
@@ -116,15 +121,18 @@ const RULES: readonly (readonly [rule: Rule, ...about: readonly (keyof Standing)
     'completionTime',
   ],
   [
-    (now) =>
-      cannotSet(now.hasFailed && !now.isToFail, 'Failed=True condition without the FailureTarget=true condition'),
+    (current) =>
+      cannotSet(
+        current.hasFailed && !current.isToFail,
+        'Failed=True condition without the FailureTarget=true condition',
+      ),
     'hasFailed',
     'failedIndexes',
   ],
   [
-    (now) =>
+    (current) =>
       cannotSet(
-        now.isComplete && !now.hasSucceeded,
+        current.isComplete && !current.hasSucceeded,
         'Complete=True condition without the SuccessCriteriaMet=true condition',
       ),
     'isComplete',
@@ -157,9 +165,10 @@ const RULES: readonly (readonly [rule: Rule, ...about: readonly (keyof Standing)
     'isOver',
     'uncountedTerminatedPods',
   ],
-  [(now, job) => unreadable('completedIndexes', now, job), 'completedIndexes'],
+  [(current, job) => validateIndexFormat('completedIndexes', current, job), 'completedIndexes'],
   [
-    (now, job) => job.spec?.backoffLimitPerIndex !== undefined && unreadable('failedIndexes', now, job),
+    (current, job) =>
+      job.spec?.backoffLimitPerIndex !== undefined && validateIndexFormat('failedIndexes', current, job),
     'failedIndexes',
   ],
   [
@@ -184,7 +193,7 @@ const RULES: readonly (readonly [rule: Rule, ...about: readonly (keyof Standing)
       ),
     'failedIndexes',
   ],
-  [overlapping, 'failedIndexes', 'completedIndexes'],
+  [validateNoOverlap, 'failedIndexes', 'completedIndexes'],
   [
     ({ terminating = 0, isOver }) =>
       terminating > 0 &&
@@ -199,25 +208,31 @@ const RULES: readonly (readonly [rule: Rule, ...about: readonly (keyof Standing)
     'ready',
     'active',
   ],
-  [(now) => cannotSet(now.hasSucceeded && now.hasFailed, 'SuccessCriteriaMet=True and Failed=true conditions')],
-  [(now) => cannotSet(now.hasSucceeded && now.isToFail, 'SuccessCriteriaMet=True and FailureTarget=true conditions')],
   [
-    (now, { spec }) =>
+    (current) =>
+      cannotSet(current.hasSucceeded && current.hasFailed, 'SuccessCriteriaMet=True and Failed=true conditions'),
+  ],
+  [
+    (current) =>
+      cannotSet(current.hasSucceeded && current.isToFail, 'SuccessCriteriaMet=True and FailureTarget=true conditions'),
+  ],
+  [
+    (current, { spec }) =>
       cannotSet(
-        spec?.successPolicy !== undefined && !now.hasSucceeded && now.isComplete,
+        spec?.successPolicy !== undefined && !current.hasSucceeded && current.isComplete,
         'Complete=True for Job with SuccessPolicy unless SuccessCriteriaMet=True',
       ),
   ],
 ]
 
-const FINAL = { hasFailed: 'Failed', isComplete: 'Complete', isToFail: 'FailureTarget' } as const
+const TERMINAL_CONDITIONS = { hasFailed: 'Failed', isComplete: 'Complete', isToFail: 'FailureTarget' } as const
 
-const decreased = (name: 'failed' | 'succeeded', now: Standing, before: Standing): Problem | false =>
-  (now[name] ?? 0) < (before[name] ?? 0) &&
-  invalid(`status.${name}`, now[name] ?? 0, `cannot decrease the ${name} counter`)
+const decreased = (name: 'failed' | 'succeeded', current: StatusSummary, before: StatusSummary): FieldError | false =>
+  (current[name] ?? 0) < (before[name] ?? 0) &&
+  invalid(`status.${name}`, current[name] ?? 0, `cannot decrease the ${name} counter`)
 
 /** An elastic Indexed Job, whose completions equal its parallelism, can be scaled down. */
-const mayShrink = (job: Job): boolean => isIndexed(job) && job.spec?.completions === job.spec?.parallelism
+const isElastic = (job: Job): boolean => isIndexed(job) && job.spec?.completions === job.spec?.parallelism
 
 const isResuming = ({ status }: Job, old: Job): boolean => {
   const suspended = (conditions: JobStatus['conditions']) =>
@@ -225,43 +240,54 @@ const isResuming = ({ status }: Job, old: Job): boolean => {
   return suspended(old.status?.conditions) === 'True' && suspended(status?.conditions) === 'False'
 }
 
-const movedTimes = (now: Standing, before: Standing, job: Job, old: Job): readonly (Problem | false)[] => [
-  now.completionTime !== undefined &&
+const validateTimestamps = (
+  current: StatusSummary,
+  before: StatusSummary,
+  job: Job,
+  old: Job,
+): readonly (FieldError | false)[] => [
+  current.completionTime !== undefined &&
     before.completionTime !== undefined &&
-    now.completionTime !== before.completionTime &&
-    invalid('status.completionTime', now.completionTime, 'field is immutable'),
+    current.completionTime !== before.completionTime &&
+    invalid('status.completionTime', current.completionTime, 'field is immutable'),
   before.startTime !== undefined &&
-    now.startTime !== before.startTime &&
+    current.startTime !== before.startTime &&
     !job.spec?.suspend &&
     !isResuming(job, old) &&
-    invalid('status.startTime', now.startTime, 'field is immutable for unsuspended job once set'),
+    invalid('status.startTime', current.startTime, 'field is immutable for unsuspended job once set'),
 ]
 
 /** Rejects changes that undo a terminal condition, a counter or a timestamp. */
-const takenBack = (now: Standing, before: Standing, job: Job, old: Job): readonly (Problem | false)[] => [
-  ...Object.entries(FINAL).map(([name, type]) => {
-    const isLost = before[name as keyof typeof FINAL] && !now[name as keyof typeof FINAL]
-    return isLost && refused(CONDITIONS, `cannot disable the terminal ${type}=True condition`)
+const validateIrreversible = (
+  current: StatusSummary,
+  before: StatusSummary,
+  job: Job,
+  old: Job,
+): readonly (FieldError | false)[] => [
+  ...Object.entries(TERMINAL_CONDITIONS).map(([name, type]) => {
+    const isLost =
+      before[name as keyof typeof TERMINAL_CONDITIONS] && !current[name as keyof typeof TERMINAL_CONDITIONS]
+    return isLost && invalidWithoutValue(CONDITIONS, `cannot disable the terminal ${type}=True condition`)
   }),
-  decreased('failed', now, before),
-  !mayShrink(job) && decreased('succeeded', now, before),
-  ...movedTimes(now, before, job, old),
+  decreased('failed', current, before),
+  !isElastic(job) && decreased('succeeded', current, before),
+  ...validateTimestamps(current, before, job, old),
   before.hasSucceeded &&
-    !now.hasSucceeded &&
-    refused(CONDITIONS, 'cannot disable the SuccessCriteriaMet=True condition'),
+    !current.hasSucceeded &&
+    invalidWithoutValue(CONDITIONS, 'cannot disable the SuccessCriteriaMet=True condition'),
   before.isComplete &&
     !before.hasSucceeded &&
-    cannotSet(now.hasSucceeded, 'SuccessCriteriaMet=True for Job already has Complete=true conditions'),
+    cannotSet(current.hasSucceeded, 'SuccessCriteriaMet=True for Job already has Complete=true conditions'),
 ]
 
-export function validateJobStatus(job: Job, old: Job): readonly Problem[] {
-  const [now, before] = [standingOf(job), standingOf(old)]
-  const found = RULES.map(
-    ([rule, ...about]) =>
-      (about.length === 0 || about.some((name) => !equalJson(now[name], before[name]))) && rule(now, job),
+export function validateJobStatus(job: Job, old: Job): readonly FieldError[] {
+  const [current, before] = [summarizeStatus(job), summarizeStatus(old)]
+  const results = RULES.map(
+    ([rule, ...fields]) =>
+      (fields.length === 0 || fields.some((name) => !equalJson(current[name], before[name]))) && rule(current, job),
   )
   return [
     ...counts(job.status ?? {}, 'status'),
-    ...[...found, ...takenBack(now, before, job, old)].filter((problem) => problem !== false),
+    ...[...results, ...validateIrreversible(current, before, job, old)].filter((error) => error !== false),
   ]
 }

@@ -4,29 +4,29 @@
  * Upstream: pkg/apis/batch/validation/validation.go (ValidateJob)
  */
 import { equalJson } from '../../../api/equal.ts'
-import type { Problem } from '../../../api/problem.ts'
+import type { FieldError } from '../../../api/problem.ts'
 import { matchesSelector } from '../../../api/selector.ts'
 import type { Job, JobSpec, PodSpec } from '../../../api/types.generated.ts'
-import { all, at, type Check, FINE, itemsOf, notNegative } from '../../../api/validate/check.ts'
+import { all, at, type Check, itemsOf, NO_ERRORS, notNegative } from '../../../api/validate/check.ts'
 import { dnsLabel } from '../../../api/validate/formats.ts'
-import { unchanged } from '../../../api/validate/immutable.ts'
-import { asWritten, internalForm } from '../../../api/validate/internal-form.ts'
+import { validateImmutableField } from '../../../api/validate/immutable.ts'
+import { internalForm, withJsonTags } from '../../../api/validate/internal-form.ts'
 import { invalid, notSupported, required, tooLong } from '../../../api/validate/problems.ts'
-import { labelSelector, unselected } from '../../../api/validate/selectors.ts'
-import { sortedTree } from '../../../std/tree.ts'
+import { labelSelector, selectorMismatchError } from '../../../api/validate/selectors.ts'
+import { withSortedKeys } from '../../../std/tree.ts'
 import { internalPodSpec, internalTemplate } from '../../core/pod/internal-spec.ts'
 import { podTemplate } from '../../core/pod/validate.ts'
 import { domainPrefixed } from '../../networking/ingressclass/validate.ts'
 import { podFailurePolicy, successPolicy } from './validate-policies.ts'
 import { validateJobStatus } from './validate-status.ts'
 
-const MOST_LETTERS = 63
-const MOST_AT_ONCE = 100_000
-const MOST_OF_MANY = 10_000
+const MAX_MANAGED_BY_LENGTH = 63
+const MAX_INDEXED_COUNT = 100_000
+const MAX_FOR_HIGH_COMPLETIONS = 10_000
 
 const managedBy: Check<string> = (name, path) => [
   ...domainPrefixed(name, path),
-  ...(name.length > MOST_LETTERS ? [tooLong(path, MOST_LETTERS)] : FINE),
+  ...(name.length > MAX_MANAGED_BY_LENGTH ? [tooLong(path, MAX_MANAGED_BY_LENGTH)] : NO_ERRORS),
 ]
 
 const isIndexed = ({ completionMode }: JobSpec): boolean => completionMode === 'Indexed'
@@ -34,20 +34,25 @@ const isIndexed = ({ completionMode }: JobSpec): boolean => completionMode === '
 const failedIndexes: Check<JobSpec> = ({ maxFailedIndexes, backoffLimitPerIndex }, path) =>
   maxFailedIndexes !== undefined && backoffLimitPerIndex === undefined
     ? [required(`${path}.backoffLimitPerIndex`, 'when maxFailedIndexes is specified')]
-    : FINE
+    : NO_ERRORS
 
-const upTo = (most: number): string => `must be less than or equal to ${most}`
+const upTo = (max: number): string => `must be less than or equal to ${max}`
 
 /** With `backoffLimitPerIndex` and very high completions, `parallelism` and `maxFailedIndexes` have lower limits. */
-const counted: Check<JobSpec> = ({ completions = 0, parallelism = 0, maxFailedIndexes: failed, ...spec }, path) => {
-  if (completions <= MOST_AT_ONCE || spec.backoffLimitPerIndex === undefined) return FINE
-  const when = `when completions are above ${MOST_AT_ONCE} and used with backoff limit per index`
+const highCompletions: Check<JobSpec> = (
+  { completions = 0, parallelism = 0, maxFailedIndexes: failed, ...spec },
+  path,
+) => {
+  if (completions <= MAX_INDEXED_COUNT || spec.backoffLimitPerIndex === undefined) return NO_ERRORS
+  const when = `when completions are above ${MAX_INDEXED_COUNT} and used with backoff limit per index`
   const tooHigh = (name: string, value: number) =>
-    value > MOST_OF_MANY ? [invalid(`${path}.${name}`, value, `${upTo(MOST_OF_MANY)} ${when}`)] : FINE
+    value > MAX_FOR_HIGH_COMPLETIONS
+      ? [invalid(`${path}.${name}`, value, `${upTo(MAX_FOR_HIGH_COMPLETIONS)} ${when}`)]
+      : NO_ERRORS
   return [
     ...(failed === undefined
-      ? [required(`${path}.maxFailedIndexes`, `must be specified when completions is above ${MOST_AT_ONCE}`)]
-      : FINE),
+      ? [required(`${path}.maxFailedIndexes`, `must be specified when completions is above ${MAX_INDEXED_COUNT}`)]
+      : NO_ERRORS),
     ...tooHigh('parallelism', parallelism),
     ...tooHigh('maxFailedIndexes', failed ?? 0),
   ]
@@ -56,58 +61,60 @@ const counted: Check<JobSpec> = ({ completions = 0, parallelism = 0, maxFailedIn
 const indexed: Check<JobSpec> = (spec, path) => {
   const { completions, parallelism = 0, maxFailedIndexes: failed } = spec
   return [
-    ...(completions === undefined ? [required(`${path}.completions`, 'when completion mode is Indexed')] : FINE),
-    ...(parallelism > MOST_AT_ONCE
-      ? [invalid(`${path}.parallelism`, parallelism, `${upTo(MOST_AT_ONCE)} when completion mode is Indexed`)]
-      : FINE),
+    ...(completions === undefined ? [required(`${path}.completions`, 'when completion mode is Indexed')] : NO_ERRORS),
+    ...(parallelism > MAX_INDEXED_COUNT
+      ? [invalid(`${path}.parallelism`, parallelism, `${upTo(MAX_INDEXED_COUNT)} when completion mode is Indexed`)]
+      : NO_ERRORS),
     ...(completions !== undefined && failed !== undefined && failed > completions
       ? [invalid(`${path}.maxFailedIndexes`, failed, 'must be less than or equal to completions')]
-      : FINE),
-    ...(failed !== undefined && failed > MOST_AT_ONCE
-      ? [invalid(`${path}.maxFailedIndexes`, failed, upTo(MOST_AT_ONCE))]
-      : FINE),
-    ...counted(spec, path),
+      : NO_ERRORS),
+    ...(failed !== undefined && failed > MAX_INDEXED_COUNT
+      ? [invalid(`${path}.maxFailedIndexes`, failed, upTo(MAX_INDEXED_COUNT))]
+      : NO_ERRORS),
+    ...highCompletions(spec, path),
   ]
 }
 
 const notIndexed: Check<JobSpec> = (spec, path) =>
   (['backoffLimitPerIndex', 'maxFailedIndexes'] as const).flatMap((name) =>
-    spec[name] === undefined ? FINE : [invalid(`${path}.${name}`, spec[name], 'requires indexed completion mode')],
+    spec[name] === undefined ? NO_ERRORS : [invalid(`${path}.${name}`, spec[name], 'requires indexed completion mode')],
   )
 
 const mode: Check<JobSpec> = (spec, path) => {
-  const { completionMode: said } = spec
-  if (said === undefined || said === 'NonIndexed') return notIndexed(spec, path)
+  const { completionMode: specified } = spec
+  if (specified === undefined || specified === 'NonIndexed') return notIndexed(spec, path)
   return isIndexed(spec)
     ? indexed(spec, path)
-    : [notSupported(`${path}.completionMode`, said, ['NonIndexed', 'Indexed'])]
+    : [notSupported(`${path}.completionMode`, specified, ['NonIndexed', 'Indexed'])]
 }
 
 const success: Check<JobSpec> = (spec, path) => {
-  const { successPolicy: said } = spec
-  if (!said) return FINE
+  const { successPolicy: specified } = spec
+  if (!specified) return NO_ERRORS
   const field = `${path}.successPolicy`
-  if (isIndexed(spec)) return successPolicy(spec.completions ?? 0)(said, field)
-  return [invalid(field, internalForm('SuccessPolicy', said, 'batch.v1'), 'requires indexed completion mode')]
+  if (isIndexed(spec)) return successPolicy(spec.completions ?? 0)(specified, field)
+  return [invalid(field, internalForm('SuccessPolicy', specified, 'batch.v1'), 'requires indexed completion mode')]
 }
 
-const replacement: Check<JobSpec> = ({ podReplacementPolicy: said, podFailurePolicy: policy }, path) => {
-  if (said === undefined) return FINE
+const replacement: Check<JobSpec> = ({ podReplacementPolicy: specified, podFailurePolicy: policy }, path) => {
+  if (specified === undefined) return NO_ERRORS
   const supported = policy ? ['Failed'] : ['Failed', 'TerminatingOrFailed']
-  return supported.includes(said) ? FINE : [notSupported(`${path}.podReplacementPolicy`, said, supported)]
+  return supported.includes(specified)
+    ? NO_ERRORS
+    : [notSupported(`${path}.podReplacementPolicy`, specified, supported)]
 }
 
-const ENDING = ['OnFailure', 'Never']
+const RESTART_POLICIES = ['OnFailure', 'Never']
 
 /** Pods with `restartPolicy: Always` would never complete. */
 const restart: Check<JobSpec> = ({ template, podFailurePolicy: policy }, path) => {
   const field = `${path}.template.spec.restartPolicy`
-  const said = template?.spec?.restartPolicy ?? ''
-  if (said === '' || said === 'Always') return [required(field, 'valid values: "OnFailure", "Never"')]
-  if (!ENDING.includes(said)) return [notSupported(field, said, ENDING)]
-  return policy && said !== 'Never'
-    ? [invalid(field, said, 'only "Never" is supported when podFailurePolicy is specified')]
-    : FINE
+  const specified = template?.spec?.restartPolicy ?? ''
+  if (specified === '' || specified === 'Always') return [required(field, 'valid values: "OnFailure", "Never"')]
+  if (!RESTART_POLICIES.includes(specified)) return [notSupported(field, specified, RESTART_POLICIES)]
+  return policy && specified !== 'Never'
+    ? [invalid(field, specified, 'only "Never" is supported when podFailurePolicy is specified')]
+    : NO_ERRORS
 }
 
 export const jobSpec = all<JobSpec>(
@@ -122,18 +129,18 @@ export const jobSpec = all<JobSpec>(
   at('managedBy', managedBy),
   mode,
   (spec, path) =>
-    spec.podFailurePolicy ? podFailurePolicy(spec)(spec.podFailurePolicy, `${path}.podFailurePolicy`) : FINE,
+    spec.podFailurePolicy ? podFailurePolicy(spec)(spec.podFailurePolicy, `${path}.podFailurePolicy`) : NO_ERRORS,
   success,
   replacement,
   (spec, path) => podTemplate(spec.template ?? {}, `${path}.template`),
   restart,
 )
 
-const selected: Check<JobSpec> = ({ selector, template }, path) => {
+const selectorMatches: Check<JobSpec> = ({ selector, template }, path) => {
   const labels = template?.metadata?.labels
   const problems = selector ? labelSelector(selector, `${path}.selector`) : [required(`${path}.selector`)]
   if (selector && (problems.length > 0 || matchesSelector(selector, labels))) return problems
-  return [...problems, unselected(`${path}.template`, labels)]
+  return [...problems, selectorMismatchError(`${path}.template`, labels)]
 }
 
 const UID = 'controller-uid'
@@ -147,50 +154,53 @@ function hasNewLabels({ spec }: Job): boolean {
 }
 
 /** Without `manualSelector`, the selector and labels must be the generated ones. */
-function ownSelector({ metadata, spec }: Job, old?: Job): readonly Problem[] {
-  if (!spec?.selector || spec.manualSelector) return FINE
-  const own = { [UID]: metadata.uid ?? '', [NAME]: metadata.name ?? '' }
-  const wanted = !old || hasNewLabels(old) ? { ...own, [PREFIX + UID]: own[UID]!, [PREFIX + NAME]: own[NAME]! } : own
+function validateGeneratedSelector({ metadata, spec }: Job, old?: Job): readonly FieldError[] {
+  if (!spec?.selector || spec.manualSelector) return NO_ERRORS
+  const legacy = { [UID]: metadata.uid ?? '', [NAME]: metadata.name ?? '' }
+  const expected =
+    !old || hasNewLabels(old) ? { ...legacy, [PREFIX + UID]: legacy[UID]!, [PREFIX + NAME]: legacy[NAME]! } : legacy
   const labels = spec.template?.metadata?.labels ?? {}
-  const wrong = Object.entries(wanted).flatMap(([key, value]) => {
+  const errors = Object.entries(expected).flatMap(([key, value]) => {
     const field = `spec.template.metadata.labels[${key}]`
-    if (labels[key] === value) return FINE
+    if (labels[key] === value) return NO_ERRORS
     return [
-      key in labels ? invalid(field, sortedTree(labels), `must be '${value}'`) : required(field, `must be '${value}'`),
+      key in labels
+        ? invalid(field, withSortedKeys(labels), `must be '${value}'`)
+        : required(field, `must be '${value}'`),
     ]
   })
   const isSelector = labelSelector(spec.selector, '').length === 0
-  if (!isSelector || matchesSelector(spec.selector, wanted)) return wrong
-  const shown = asWritten('meta.v1.LabelSelector', spec.selector)
-  return [...wrong, invalid('spec.selector', shown, '`selector` not auto-generated')]
+  if (!isSelector || matchesSelector(spec.selector, expected)) return errors
+  const shown = withJsonTags('meta.v1.LabelSelector', spec.selector)
+  return [...errors, invalid('spec.selector', shown, '`selector` not auto-generated')]
 }
 
 /** The Pod with the highest index has the longest host name. */
-function hostNames({ metadata: { name = '' }, spec }: Job): readonly Problem[] {
-  if (!spec || !isIndexed(spec) || !spec.completions || spec.completions < 0) return FINE
+function validatePodHostnames({ metadata: { name = '' }, spec }: Job): readonly FieldError[] {
+  if (!spec || !isIndexed(spec) || !spec.completions || spec.completions < 0) return NO_ERRORS
   const longest = `${name}-${spec.completions - 1}`
-  if (dnsLabel(longest).length === 0) return FINE
+  if (dnsLabel(longest).length === 0) return NO_ERRORS
   return [invalid('metadata.name', name, `will not able to create pod with invalid DNS label: ${longest}`)]
 }
 
 const NO_SPEC = {} as JobSpec
 const NO_POD = {} as PodSpec
 
-const whole = all<JobSpec>(jobSpec, selected)
+const fullSpec = all<JobSpec>(jobSpec, selectorMatches)
 
-export const validateJob = (job: Job): readonly Problem[] => [
-  ...ownSelector(job),
-  ...whole(job.spec ?? NO_SPEC, 'spec'),
-  ...hostNames(job),
+export const validateJob = (job: Job): readonly FieldError[] => [
+  ...validateGeneratedSelector(job),
+  ...fullSpec(job.spec ?? NO_SPEC, 'spec'),
+  ...validatePodHostnames(job),
 ]
 
 /** An Indexed Job's `completions` can change if it stays equal to `parallelism`. */
-function completions(spec: JobSpec, old: JobSpec): readonly Problem[] {
+function completions(spec: JobSpec, old: JobSpec): readonly FieldError[] {
   const field = 'spec.completions'
-  if (!isIndexed(spec)) return unchanged(field, spec.completions, old.completions)
-  if (spec.completions === undefined || spec.completions === old.completions) return FINE
+  if (!isIndexed(spec)) return validateImmutableField(field, spec.completions, old.completions)
+  if (spec.completions === undefined || spec.completions === old.completions) return NO_ERRORS
   return spec.completions === spec.parallelism
-    ? FINE
+    ? NO_ERRORS
     : [invalid(field, spec.completions, 'can only be modified in tandem with spec.parallelism')]
 }
 
@@ -198,7 +208,7 @@ const isSuspended = ({ status }: Job): boolean =>
   itemsOf(status?.conditions).some((condition) => condition.type === 'Suspended' && condition.status === 'True')
 
 /** Scheduling directives and resources are mutable while a Job is suspended and has no active Pods. */
-const mayMove = ({ spec, status = {} }: Job): boolean =>
+const hasMutableScheduling = ({ spec, status = {} }: Job): boolean =>
   spec?.suspend === true &&
   (status.startTime === undefined || isSuspended({ status } as Job)) &&
   (status.active ?? 0) === 0
@@ -212,44 +222,44 @@ function withoutPlacement({ template = {} }: JobSpec): object {
   return { spec: { ...spec, affinity: others, kept } }
 }
 
-function template(job: Job, old: Job): readonly Problem[] {
+function template(job: Job, old: Job): readonly FieldError[] {
   const [now, before] = [job.spec ?? NO_SPEC, old.spec ?? NO_SPEC]
-  const isFree = mayMove(old)
-  const isSame = isFree
+  const isMutable = hasMutableScheduling(old)
+  const isSame = isMutable
     ? equalJson(withoutPlacement(now), withoutPlacement(before))
     : equalJson(now.template, before.template)
-  if (isSame) return FINE
-  if (isFree)
+  if (isSame) return NO_ERRORS
+  if (isMutable)
     return [invalid('spec.template.spec', internalPodSpec(now.template?.spec ?? NO_POD), 'field is immutable')]
   return [invalid('spec.template', internalTemplate(now.template ?? {}), 'field is immutable')]
 }
 
 const POLICIES = { podFailurePolicy: 'PodFailurePolicy', successPolicy: 'SuccessPolicy' } as const
 
-const fixed = (name: keyof JobSpec, now: JobSpec, before: JobSpec): readonly Problem[] => {
+const validateImmutable = (name: keyof JobSpec, now: JobSpec, before: JobSpec): readonly FieldError[] => {
   const type = POLICIES[name as keyof typeof POLICIES]
   const value = now[name]
-  if (equalJson(value, before[name])) return FINE
+  if (equalJson(value, before[name])) return NO_ERRORS
   const shown = type && value ? internalForm(type, value as object, 'batch.v1') : value
   return [invalid(`spec.${name}`, shown, 'field is immutable')]
 }
 
-export function validateJobUpdate(job: Job, old: Job, door: string): readonly Problem[] {
-  if (door === 'status') return validateJobStatus(job, old)
+export function validateJobUpdate(job: Job, old: Job, subresource: string): readonly FieldError[] {
+  if (subresource === 'status') return validateJobStatus(job, old)
   const [now, before] = [job.spec ?? NO_SPEC, old.spec ?? NO_SPEC]
-  const again = whole(now, 'spec')
+  const specErrors = fullSpec(now, 'spec')
   return [
-    ...ownSelector(job, old),
-    ...again,
-    ...hostNames(job),
-    ...again,
+    ...validateGeneratedSelector(job, old),
+    ...specErrors,
+    ...validatePodHostnames(job),
+    ...specErrors,
     ...completions(now, before),
-    ...fixed('selector', now, before),
+    ...validateImmutable('selector', now, before),
     ...template(job, old),
-    ...fixed('completionMode', now, before),
-    ...fixed('podFailurePolicy', now, before),
-    ...fixed('backoffLimitPerIndex', now, before),
-    ...fixed('managedBy', now, before),
-    ...fixed('successPolicy', now, before),
+    ...validateImmutable('completionMode', now, before),
+    ...validateImmutable('podFailurePolicy', now, before),
+    ...validateImmutable('backoffLimitPerIndex', now, before),
+    ...validateImmutable('managedBy', now, before),
+    ...validateImmutable('successPolicy', now, before),
   ]
 }

@@ -11,7 +11,7 @@ import { AGE, age, NAME, text } from '../../columns.ts'
 import { validateLease } from './validate.ts'
 
 /** Coordinated leader election is off by default: its two fields are dropped. */
-function withoutElection(lease: Lease): Lease {
+function dropCoordinatedElectionFields(lease: Lease): Lease {
   const { spec } = lease
   if (spec?.strategy === undefined && spec?.preferredHolder === undefined) return lease
   const { strategy: _strategy, preferredHolder: _holder, ...kept } = spec
@@ -23,7 +23,7 @@ export const leaseKind = defineKind<Lease>({
   createsOnUpdate: true,
   needsResourceVersion: true,
   plainFinalizers: true,
-  withoutDisabled: withoutElection,
+  withoutDisabled: dropCoordinatedElectionFields,
   validate: validateLease,
   validateUpdate: validateLease,
   columns: [NAME, text('Holder'), AGE],

@@ -3,7 +3,7 @@
  *
  * Upstream: pkg/apis/coordination/validation/validation.go
  */
-import type { Problem } from '../../../api/problem.ts'
+import type { FieldError } from '../../../api/problem.ts'
 import type { Lease, LeaseSpec } from '../../../api/types.generated.ts'
 import { all, at, must, notNegative } from '../../../api/validate/check.ts'
 
@@ -15,4 +15,4 @@ const spec = all<LeaseSpec>(
   at('leaseTransitions', notNegative),
 )
 
-export const validateLease = (object: Lease): readonly Problem[] => spec(object.spec ?? {}, 'spec')
+export const validateLease = (object: Lease): readonly FieldError[] => spec(object.spec ?? {}, 'spec')

@@ -1,9 +1,9 @@
 /** Validation of ConfigMaps. */
-import type { Problem } from '../../../api/problem.ts'
+import type { FieldError } from '../../../api/problem.ts'
 import type { ConfigMap } from '../../../api/types.generated.ts'
-import { all, at, type Check, eachEntry, FINE, join } from '../../../api/validate/check.ts'
+import { all, at, type Check, eachEntry, join, NO_ERRORS } from '../../../api/validate/check.ts'
 import { configMapKey } from '../../../api/validate/formats.ts'
-import { frozen } from '../../../api/validate/immutable.ts'
+import { validateImmutableData } from '../../../api/validate/immutable.ts'
 import { invalid, tooLong } from '../../../api/validate/problems.ts'
 import { base64Length } from '../../../std/base64.ts'
 import { byteLength } from '../../../std/byte-length.ts'
@@ -25,11 +25,13 @@ const notInBoth: Check<ConfigMap> = ({ data, binaryData }) =>
     .map((key) => invalid(`data[${key}]`, key, 'duplicate of key present in binaryData'))
 
 const notTooLarge: Check<ConfigMap> = ({ data, binaryData }) =>
-  sizeOf(data, byteLength) + sizeOf(binaryData, base64Length) > MAX_DATA_BYTES ? [tooLong('[]', MAX_DATA_BYTES)] : FINE
+  sizeOf(data, byteLength) + sizeOf(binaryData, base64Length) > MAX_DATA_BYTES
+    ? [tooLong('[]', MAX_DATA_BYTES)]
+    : NO_ERRORS
 
 const configMap = all<ConfigMap>(at('data', dataKeys), notInBoth, at('binaryData', dataKeys), notTooLarge)
 
-export const validateConfigMap = (object: ConfigMap): readonly Problem[] => configMap(object, '')
+export const validateConfigMap = (object: ConfigMap): readonly FieldError[] => configMap(object, '')
 
-export const validateConfigMapUpdate = (object: ConfigMap, old: ConfigMap): readonly Problem[] =>
-  join(frozen(object, old, 'data', 'binaryData'), validateConfigMap(object))
+export const validateConfigMapUpdate = (object: ConfigMap, old: ConfigMap): readonly FieldError[] =>
+  join(validateImmutableData(object, old, 'data', 'binaryData'), validateConfigMap(object))

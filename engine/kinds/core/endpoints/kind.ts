@@ -4,7 +4,7 @@
  * Upstream: pkg/registry/core/endpoint, pkg/apis/core/v1/defaults.go
  */
 
-import { every, filling } from '../../../api/filling.ts'
+import { defaultEach, defaulter } from '../../../api/filling.ts'
 import { defineKind } from '../../../api/kind.ts'
 import type { EndpointSubset, Endpoints } from '../../../api/types.generated.ts'
 import { AGE, age, firstThree, NAME, NONE, text } from '../../columns.ts'
@@ -21,7 +21,10 @@ const addresses = ({ addresses = [], ports = [] }: EndpointSubset): readonly str
 export const endpointsKind = defineKind<Endpoints>({
   resource: 'endpoints',
   createsOnUpdate: true,
-  defaults: filling<Endpoints>({}, { subsets: every(filling({}, { ports: every(filling({ protocol: 'TCP' })) })) }),
+  defaults: defaulter<Endpoints>(
+    {},
+    { subsets: defaultEach(defaulter({}, { ports: defaultEach(defaulter({ protocol: 'TCP' })) })) },
+  ),
   validate: validateEndpoints,
   validateUpdate: validateEndpoints,
   columns: [NAME, text('Endpoints'), AGE],

@@ -5,38 +5,40 @@
  */
 import { managedAfterUpdate } from '../../../api/apply/managed-fields.ts'
 import { ownedShape } from '../../../api/apply/shape.ts'
-import { emptyValueOf } from '../../../api/empty-value.ts'
+import { zeroValueOf } from '../../../api/empty-value.ts'
 import { type Draft, type Key, type KubeObject, nameOf } from '../../../api/object.ts'
-import { drawing, randomUid } from '../../../std/draw.ts'
+import { drawForSeed, randomUid } from '../../../std/draw.ts'
 import { microTimestamp, nanosecondName, timestamp } from '../../../std/time.ts'
-import type { BriefEvent } from './brief.ts'
+import type { CompactEvent } from './brief.ts'
 
 /** The involved object. */
-export interface Subject {
+export interface InvolvedObject {
   readonly uid: string
   /** The Event's namespace; `default` for cluster-scoped objects. */
   readonly namespace: string
   readonly name: string
 }
 
-export const subjectOf = ({ metadata: { uid = '', namespace = 'default', name } }: KubeObject): Subject => ({
+export const involvedObjectOf = ({
+  metadata: { uid = '', namespace = 'default', name },
+}: KubeObject): InvolvedObject => ({
   uid,
   namespace,
   name,
 })
 
-export const keyOfBrief = ({ at, made }: BriefEvent, { namespace, name }: Subject): Key =>
+export const eventKeyOf = ({ at, made }: CompactEvent, { namespace, name }: InvolvedObject): Key =>
   `${namespace}/${name}.${nanosecondName(at, (made - 1) % 1_000_000)}`
 
 /** Fills in a message template: `%k` is the object's key and `%s` the argument. */
-export const spelledOut = (
+export const formatEventMessage = (
   message: string,
   filling: string | null | undefined,
-  { namespace, name }: Subject,
+  { namespace, name }: InvolvedObject,
 ): string =>
   filling == null ? message : message.replace('%k', () => `${namespace}/${name}`).replace('%s', () => filling)
 
-const reference = ({ words, version }: BriefEvent, { uid, namespace, name }: Subject): Draft => ({
+const reference = ({ words, version }: CompactEvent, { uid, namespace, name }: InvolvedObject): Draft => ({
   kind: words.kind,
   ...(words.isNamespaced && { namespace }),
   name,
@@ -46,7 +48,7 @@ const reference = ({ words, version }: BriefEvent, { uid, namespace, name }: Sub
   ...(words.fieldPath !== '' && { fieldPath: words.fieldPath }),
 })
 
-const ofNewForm = ({ source, words, at, count, last }: BriefEvent): Draft => ({
+const seriesFields = ({ source, words, at, count, last }: CompactEvent): Draft => ({
   source: {},
   firstTimestamp: null,
   lastTimestamp: null,
@@ -57,7 +59,7 @@ const ofNewForm = ({ source, words, at, count, last }: BriefEvent): Draft => ({
   ...(count > 1 && { series: { count, lastObservedTime: microTimestamp(last) } }),
 })
 
-const ofOldForm = ({ source: { component, host }, at, count, last }: BriefEvent): Draft => ({
+const legacyFields = ({ source: { component, host }, at, count, last }: CompactEvent): Draft => ({
   source: { component, ...(host !== undefined && { host }) },
   firstTimestamp: timestamp(at),
   lastTimestamp: timestamp(last),
@@ -69,29 +71,29 @@ const ofOldForm = ({ source: { component, host }, at, count, last }: BriefEvent)
 
 const EVENT = 'core.v1.Event'
 
-function ownersOf(said: Draft, { source, last }: BriefEvent) {
-  const who = { manager: source.program ?? source.component, operation: 'Update', apiVersion: 'v1' } as const
-  const versions = { old: emptyValueOf(EVENT), now: said, shape: ownedShape(EVENT) }
-  return managedAfterUpdate(undefined, versions, who, timestamp(last), undefined)
+function managedFieldsOf(fields: Draft, { source, last }: CompactEvent) {
+  const manager = { manager: source.program ?? source.component, operation: 'Update', apiVersion: 'v1' } as const
+  const versions = { old: zeroValueOf(EVENT), now: fields, shape: ownedShape(EVENT) }
+  return managedAfterUpdate(undefined, versions, manager, timestamp(last), undefined)
 }
 
-export function eventAtLength(brief: BriefEvent, subject: Subject): KubeObject {
-  const { words, at, revision } = brief
-  const key = keyOfBrief(brief, subject)
-  const said: Draft = {
-    involvedObject: reference(brief, subject),
+export function expandEvent(compact: CompactEvent, involved: InvolvedObject): KubeObject {
+  const { words, at, revision } = compact
+  const key = eventKeyOf(compact, involved)
+  const fields: Draft = {
+    involvedObject: reference(compact, involved),
     reason: words.reason,
-    message: spelledOut(brief.words.message, brief.filling, subject),
+    message: formatEventMessage(compact.words.message, compact.filling, involved),
     type: words.type,
-    ...(brief.source.series ? ofNewForm(brief) : ofOldForm(brief)),
+    ...(compact.source.series ? seriesFields(compact) : legacyFields(compact)),
   }
   const metadata = {
     name: nameOf(key),
-    namespace: subject.namespace,
-    managedFields: ownersOf(said, brief),
-    uid: randomUid(drawing(words.seed), 'events', key, 0, 0),
+    namespace: involved.namespace,
+    managedFields: managedFieldsOf(fields, compact),
+    uid: randomUid(drawForSeed(words.seed), 'events', key, 0, 0),
     resourceVersion: String(revision),
     creationTimestamp: timestamp(at),
   }
-  return { apiVersion: 'v1', kind: 'Event', metadata, ...said }
+  return { apiVersion: 'v1', kind: 'Event', metadata, ...fields }
 }

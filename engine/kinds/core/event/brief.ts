@@ -18,7 +18,7 @@ export interface EventSource {
 }
 
 /** The fields that many Events share. */
-export interface Words {
+export interface EventTemplate {
   readonly type: 'Normal' | 'Warning'
   readonly reason: string
   /** A template: `%s` is the Event's argument and `%k` the key of the involved object. */
@@ -34,9 +34,9 @@ export interface Words {
   readonly seed: number
 }
 
-export interface BriefEvent {
+export interface CompactEvent {
   readonly source: EventSource
-  readonly words: Words
+  readonly words: EventTemplate
   /** The argument for `%s`; null if the message is literal. */
   readonly filling: string | null
   /** The involved object's resourceVersion; 0 if it had none. */

@@ -5,36 +5,37 @@
  * Upstream: no counterpart
  */
 import type { Millis } from '../../../std/time.ts'
-import type { BriefEvent, EventSource, Words } from './brief.ts'
+import type { CompactEvent, EventSource, EventTemplate } from './brief.ts'
 
 /**
  * The namespace and the object's name, then six slots per Event: source, template, argument, resourceVersion, time and
  * revision. For a repeated Event, the time slot holds the whole compact Event.
  */
-export type Sayings = readonly (EventSource | Words | string | number | BriefEvent | null)[]
+export type PackedEvents = readonly (EventSource | EventTemplate | string | number | CompactEvent | null)[]
 
-export const PLACES = 6
-export const FIRST = 2
+export const SLOTS_PER_EVENT = 6
+export const HEADER_SLOTS = 2
 
-export const wordsAt = (sayings: Sayings, at: number): Words => sayings[at + 1] as Words
-export const timeAt = (sayings: Sayings, at: number): Millis | BriefEvent => sayings[at + 4] as Millis | BriefEvent
+export const templateAt = (packed: PackedEvents, at: number): EventTemplate => packed[at + 1] as EventTemplate
+export const timeAt = (packed: PackedEvents, at: number): Millis | CompactEvent =>
+  packed[at + 4] as Millis | CompactEvent
 
 /** The offsets of a source's Events. For a source that uses series, all Events count. */
-export function placesOf({ component, host, series }: EventSource, sayings: Sayings): readonly number[] {
-  const places: number[] = []
-  for (let at = FIRST; at < sayings.length; at += PLACES) {
-    const said = sayings[at] as EventSource
-    if (series || (said.component === component && said.host === host)) places.push(at)
+export function offsetsOfSource({ component, host, series }: EventSource, packed: PackedEvents): readonly number[] {
+  const offsets: number[] = []
+  for (let at = HEADER_SLOTS; at < packed.length; at += SLOTS_PER_EVENT) {
+    const source = packed[at] as EventSource
+    if (series || (source.component === component && source.host === host)) offsets.push(at)
   }
-  return places
+  return offsets
 }
 
-export function briefAt(sayings: Sayings, place: number): BriefEvent {
-  const at = timeAt(sayings, place)
+export function compactEventAt(packed: PackedEvents, offset: number): CompactEvent {
+  const at = timeAt(packed, offset)
   if (typeof at !== 'number') return at
-  const [source, words, filling, version, , revision] = sayings.slice(place) as [
+  const [source, words, filling, version, , revision] = packed.slice(offset) as [
     EventSource,
-    Words,
+    EventTemplate,
     string | null,
     number,
     Millis,
@@ -44,15 +45,24 @@ export function briefAt(sayings: Sayings, place: number): BriefEvent {
 }
 
 /** The offset of the Event written at this revision; the array's length if there is none. */
-export function placeOf(sayings: Sayings, revision: number): number {
-  let at = FIRST
-  while (at < sayings.length && sayings[at + 5] !== revision) at += PLACES
+export function offsetOfRevision(packed: PackedEvents, revision: number): number {
+  let at = HEADER_SLOTS
+  while (at < packed.length && packed[at + 5] !== revision) at += SLOTS_PER_EVENT
   return at
 }
 
 /** Replaces the Event written at revision `before`, or appends a new one. */
-export function withSaying(sayings: Sayings, brief: BriefEvent, before = brief.revision): Sayings {
-  const { source, words, filling, version, at, revision, count } = brief
-  const time = count === 1 ? at : brief
-  return sayings.toSpliced(placeOf(sayings, before), PLACES, source, words, filling, version, time, revision)
+export function withPackedEvent(packed: PackedEvents, event: CompactEvent, before = event.revision): PackedEvents {
+  const { source, words, filling, version, at, revision, count } = event
+  const time = count === 1 ? at : event
+  return packed.toSpliced(
+    offsetOfRevision(packed, before),
+    SLOTS_PER_EVENT,
+    source,
+    words,
+    filling,
+    version,
+    time,
+    revision,
+  )
 }

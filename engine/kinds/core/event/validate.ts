@@ -4,9 +4,9 @@
  *
  * Upstream: pkg/apis/core/validation/events.go
  */
-import type { Problem } from '../../../api/problem.ts'
+import type { FieldError } from '../../../api/problem.ts'
 import type { Event } from '../../../api/types.generated.ts'
-import { all, type Check, FINE } from '../../../api/validate/check.ts'
+import { all, type Check, NO_ERRORS } from '../../../api/validate/check.ts'
 import { dnsSubdomain, qualifiedName } from '../../../api/validate/formats.ts'
 import { invalid, required } from '../../../api/validate/problems.ts'
 import { byteLength } from '../../../std/byte-length.ts'
@@ -19,22 +19,25 @@ const forClusterScope = ({ eventTime }: Event): readonly string[] =>
 
 const sameNamespace: Check<Event> = (event) => {
   const { namespace = '' } = event.metadata
-  const about = event.involvedObject.namespace ?? ''
-  const fits = about === '' ? forClusterScope(event).includes(namespace) : event.eventTime || about === namespace
-  return fits ? FINE : [invalid('involvedObject.namespace', about, MISMATCH)]
+  const involvedNamespace = event.involvedObject.namespace ?? ''
+  const isValid =
+    involvedNamespace === ''
+      ? forClusterScope(event).includes(namespace)
+      : event.eventTime || involvedNamespace === namespace
+  return isValid ? NO_ERRORS : [invalid('involvedObject.namespace', involvedNamespace, MISMATCH)]
 }
 
 type TextField = 'reportingInstance' | 'action' | 'reason' | 'message'
 
 const atMost =
-  (field: TextField, most: number): Check<Event> =>
+  (field: TextField, max: number): Check<Event> =>
   (event) =>
-    byteLength(event[field] ?? '') > most ? [invalid(field, '', `can have at most ${most} characters`)] : FINE
+    byteLength(event[field] ?? '') > max ? [invalid(field, '', `can have at most ${max} characters`)] : NO_ERRORS
 
-const said =
+const requiredField =
   (field: TextField): Check<Event> =>
   (event) =>
-    event[field] ? FINE : [required(field)]
+    event[field] ? NO_ERRORS : [required(field)]
 
 /** The field's name differs between the two API groups. */
 type ReporterField = 'reportingComponent' | 'reportingController'
@@ -42,16 +45,16 @@ type ReporterField = 'reportingComponent' | 'reportingController'
 const reporter =
   (field: ReporterField): Check<Event> =>
   ({ reportingComponent: name = '' }) => [
-    ...(name === '' ? [required(field)] : FINE),
+    ...(name === '' ? [required(field)] : NO_ERRORS),
     ...qualifiedName(name).map((detail) => invalid(field, name, detail)),
   ]
 
 const afterReporter = all<Event>(
-  said('reportingInstance'),
+  requiredField('reportingInstance'),
   atMost('reportingInstance', 128),
-  said('action'),
+  requiredField('action'),
   atMost('action', 128),
-  said('reason'),
+  requiredField('reason'),
   atMost('reason', 128),
   atMost('message', 1024),
 )
@@ -59,18 +62,18 @@ const afterReporter = all<Event>(
 const namespaceName: Check<Event> = ({ metadata: { namespace = '' } }) =>
   dnsSubdomain(namespace).map((detail) => invalid('namespace', namespace, detail))
 
-const ofNewForm = (field: ReporterField): Check<Event> => all<Event>(reporter(field), afterReporter)
+const newStyleChecks = (field: ReporterField): Check<Event> => all<Event>(reporter(field), afterReporter)
 
-export const eventProblems = (field: ReporterField): ((event: Event) => readonly Problem[]) => {
-  const newForm = ofNewForm(field)
+export const eventValidator = (field: ReporterField): ((event: Event) => readonly FieldError[]) => {
+  const newForm = newStyleChecks(field)
   const event = all<Event>(
     sameNamespace,
-    (value, path) => (value.eventTime ? newForm(value, path) : FINE),
+    (value, path) => (value.eventTime ? newForm(value, path) : NO_ERRORS),
     namespaceName,
   )
   return (object) => event(object, '')
 }
 
-export const validateEvent = eventProblems('reportingComponent')
+export const validateEvent = eventValidator('reportingComponent')
 
-export const validateEventUpdate = (object: Event): readonly Problem[] => validateEvent(object)
+export const validateEventUpdate = (object: Event): readonly FieldError[] => validateEvent(object)

@@ -4,13 +4,13 @@
  * Upstream: pkg/registry/core/limitrange, pkg/apis/core/v1/defaults.go
  */
 import { roundedAmounts } from '../../../api/amounts.ts'
-import { every, type Fill, filling, inTurn } from '../../../api/filling.ts'
+import { composeDefaulters, type Defaulter, defaultEach, defaulter } from '../../../api/filling.ts'
 import { defineKind } from '../../../api/kind.ts'
 import type { LimitRange, LimitRangeItem } from '../../../api/types.generated.ts'
 import { randomUid } from '../../../std/draw.ts'
 import { validateLimitRange } from './validate.ts'
 
-const rounded = filling<LimitRangeItem>(
+const rounded = defaulter<LimitRangeItem>(
   {},
   {
     max: roundedAmounts,
@@ -22,12 +22,12 @@ const rounded = filling<LimitRangeItem>(
 )
 
 /** For containers, `default` falls back to `max`, and `defaultRequest` to `default` and then `min`. */
-const item: Fill<LimitRangeItem> = (said) => {
-  if (said.type !== 'Container') return said
-  const limits = { ...said.max, ...said.default }
-  const requests = { ...said.min, ...limits, ...said.defaultRequest }
+const defaultItem: Defaulter<LimitRangeItem> = (specified) => {
+  if (specified.type !== 'Container') return specified
+  const limits = { ...specified.max, ...specified.default }
+  const requests = { ...specified.min, ...limits, ...specified.defaultRequest }
   return {
-    ...said,
+    ...specified,
     ...(Object.keys(limits).length > 0 && { default: limits }),
     ...(Object.keys(requests).length > 0 && { defaultRequest: requests }),
   }
@@ -35,7 +35,10 @@ const item: Fill<LimitRangeItem> = (said) => {
 
 export const limitRangeKind = defineKind<LimitRange>({
   resource: 'limitranges',
-  defaults: filling<LimitRange>({}, { spec: filling({}, { limits: every(inTurn(rounded, item)) }) }),
+  defaults: defaulter<LimitRange>(
+    {},
+    { spec: defaulter({}, { limits: defaultEach(composeDefaulters(rounded, defaultItem)) }) },
+  ),
   beginCreate: (object, { draw, now }) =>
     object.metadata.name
       ? object

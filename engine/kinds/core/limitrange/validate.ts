@@ -4,16 +4,16 @@
  * Upstream: pkg/apis/core/validation/validation.go (ValidateLimitRange)
  */
 import { compareAmounts } from '../../../api/amounts.ts'
-import type { Problem } from '../../../api/problem.ts'
+import type { FieldError } from '../../../api/problem.ts'
 import type { LimitRange, LimitRangeItem } from '../../../api/types.generated.ts'
-import { type Check, FINE, first, like, must } from '../../../api/validate/check.ts'
+import { type Check, first, like, must, NO_ERRORS } from '../../../api/validate/check.ts'
 import { qualifiedName } from '../../../api/validate/formats.ts'
 import { duplicate, forbidden, invalid, required } from '../../../api/validate/problems.ts'
 import { containerResourceName, mayOvercommit, resourceName } from '../../../api/validate/resource-names.ts'
 import { milliValueOfQuantity, quantityOf } from '../../../std/quantity.ts'
 
-type Amounts = Readonly<Record<string, string>>
-type Part = 'max' | 'min' | 'default' | 'defaultRequest' | 'maxLimitRequestRatio'
+type ResourceList = Readonly<Record<string, string>>
+type LimitField = 'max' | 'min' | 'default' | 'defaultRequest' | 'maxLimitRequestRatio'
 
 const TYPES = ['Pod', 'Container', 'PersistentVolumeClaim']
 
@@ -22,34 +22,37 @@ const typeName: Check<string> = first(
   must((name) => name.includes('/') || TYPES.includes(name), 'must be a standard limit type or fully qualified'),
 )
 
-const amountsOf = (item: LimitRangeItem, part: Part): Amounts => (item[part] ?? {}) as Amounts
+const amountsOf = (item: LimitRangeItem, limitField: LimitField): ResourceList =>
+  (item[limitField] ?? {}) as ResourceList
 
-function names(item: LimitRangeItem, part: Part, path: string): readonly Problem[] {
+function validateNames(item: LimitRangeItem, limitField: LimitField, path: string): readonly FieldError[] {
   const check = item.type === 'Pod' || item.type === 'Container' ? containerResourceName : resourceName
-  return Object.keys(amountsOf(item, part)).flatMap((name) => check(name, `${path}.${part}[${name}]`))
+  return Object.keys(amountsOf(item, limitField)).flatMap((name) => check(name, `${path}.${limitField}[${name}]`))
 }
 
 const NOT_OF_PODS = "may not be specified when `type` is 'Pod'"
 
-const givenByItself = (item: LimitRangeItem, path: string): readonly Problem[] =>
-  (['default', 'defaultRequest'] as const).flatMap((part) => {
-    if (item.type !== 'Pod') return names(item, part, path)
-    return Object.keys(amountsOf(item, part)).length > 0 ? [forbidden(`${path}.${part}`, NOT_OF_PODS)] : FINE
+const validateDefaults = (item: LimitRangeItem, path: string): readonly FieldError[] =>
+  (['default', 'defaultRequest'] as const).flatMap((limitField) => {
+    if (item.type !== 'Pod') return validateNames(item, limitField, path)
+    return Object.keys(amountsOf(item, limitField)).length > 0
+      ? [forbidden(`${path}.${limitField}`, NOT_OF_PODS)]
+      : NO_ERRORS
   })
 
 const NO_STORAGE = 'either minimum or maximum storage value is required, but neither was provided'
 
-const storage = ({ type, min = {}, max = {} }: LimitRangeItem, path: string): readonly Problem[] =>
+const storage = ({ type, min = {}, max = {} }: LimitRangeItem, path: string): readonly FieldError[] =>
   type === 'PersistentVolumeClaim' && !('storage' in min) && !('storage' in max)
     ? [required(`${path}.limits`, NO_STORAGE)]
-    : FINE
+    : NO_ERRORS
 
 interface Rule {
-  readonly less: Part
-  readonly more: Part
+  readonly less: LimitField
+  readonly more: LimitField
   /** The field that the error is reported on, and the one whose value it quotes. */
-  readonly at: Part
-  readonly quoted: Part
+  readonly at: LimitField
+  readonly quoted: LimitField
 }
 
 /** In each rule, `less` must not exceed `more`. */
@@ -62,7 +65,7 @@ const ORDER: readonly Rule[] = [
   { less: 'default', more: 'max', at: 'default', quoted: 'max' },
 ]
 
-const CALLED: Readonly<Record<Part, string>> = {
+const LABELS: Readonly<Record<LimitField, string>> = {
   min: 'min value',
   max: 'max value',
   default: 'default value',
@@ -70,71 +73,74 @@ const CALLED: Readonly<Record<Part, string>> = {
   maxLimitRequestRatio: 'ratio',
 }
 
-const calledAbove = ({ less, more }: Rule): string =>
-  less === 'defaultRequest' && more === 'default' ? 'default limit value' : CALLED[more]
+const upperLabelOf = ({ less, more }: Rule): string =>
+  less === 'defaultRequest' && more === 'default' ? 'default limit value' : LABELS[more]
 
-function order(item: LimitRangeItem, name: string, path: string): readonly Problem[] {
+function validateOrder(item: LimitRangeItem, name: string, path: string): readonly FieldError[] {
   return ORDER.flatMap((rule) => {
     const [less, more] = [amountsOf(item, rule.less)[name], amountsOf(item, rule.more)[name]]
-    if (less === undefined || more === undefined || compareAmounts(less, more) <= 0) return FINE
-    const said = `${CALLED[rule.less]} ${less} is greater than ${calledAbove(rule)} ${more}`
-    return [invalid(`${path}.${rule.at}[${name}]`, rule.quoted === rule.less ? less : more, said)]
+    if (less === undefined || more === undefined || compareAmounts(less, more) <= 0) return NO_ERRORS
+    const detail = `${LABELS[rule.less]} ${less} is greater than ${upperLabelOf(rule)} ${more}`
+    return [invalid(`${path}.${rule.at}[${name}]`, rule.quoted === rule.less ? less : more, detail)]
   })
 }
 
 const milli = (amount: string): number => milliValueOfQuantity(quantityOf(amount))
 
 /** `maxLimitRequestRatio` must be between 1 and max/min. */
-function ratio(item: LimitRangeItem, name: string, path: string): readonly Problem[] {
-  const [wanted, least, most] = (['maxLimitRequestRatio', 'min', 'max'] as const).map(
-    (part) => amountsOf(item, part)[name],
+function validateRatio(item: LimitRangeItem, name: string, path: string): readonly FieldError[] {
+  const [maxRatio, min, max] = (['maxLimitRequestRatio', 'min', 'max'] as const).map(
+    (limitField) => amountsOf(item, limitField)[name],
   )
-  if (wanted === undefined) return FINE
+  if (maxRatio === undefined) return NO_ERRORS
   const field = `${path}.maxLimitRequestRatio[${name}]`
-  const small = compareAmounts(wanted, '1') < 0 ? [invalid(field, wanted, `ratio ${wanted} is less than 1`)] : FINE
-  if (least === undefined || most === undefined) return small
-  const limit = milli(most) / milli(least)
-  const above = milli(wanted) / 1000 > limit
+  const tooSmall =
+    compareAmounts(maxRatio, '1') < 0 ? [invalid(field, maxRatio, `ratio ${maxRatio} is less than 1`)] : NO_ERRORS
+  if (min === undefined || max === undefined) return tooSmall
+  const limit = milli(max) / milli(min)
+  const above = milli(maxRatio) / 1000 > limit
   return [
-    ...small,
-    ...(above ? [invalid(field, wanted, `ratio ${wanted} is greater than max/min = ${limit.toFixed(6)}`)] : FINE),
+    ...tooSmall,
+    ...(above
+      ? [invalid(field, maxRatio, `ratio ${maxRatio} is greater than max/min = ${limit.toFixed(6)}`)]
+      : NO_ERRORS),
   ]
 }
 
-function exact(item: LimitRangeItem, name: string, path: string): readonly Problem[] {
+function validateNonOvercommit(item: LimitRangeItem, name: string, path: string): readonly FieldError[] {
   const [limit, request] = [amountsOf(item, 'default')[name], amountsOf(item, 'defaultRequest')[name]]
-  if (mayOvercommit(name) || limit === undefined || request === undefined || limit === request) return FINE
-  const said = `default value ${limit} must equal to defaultRequest value ${request} in ${name}`
-  return [invalid(`${path}.defaultRequest[${name}]`, request, said)]
+  if (mayOvercommit(name) || limit === undefined || request === undefined || limit === request) return NO_ERRORS
+  const detail = `default value ${limit} must equal to defaultRequest value ${request} in ${name}`
+  return [invalid(`${path}.defaultRequest[${name}]`, request, detail)]
 }
 
-const PARTS: readonly Part[] = ['max', 'min', 'default', 'defaultRequest', 'maxLimitRequestRatio']
+const LIMIT_FIELDS: readonly LimitField[] = ['max', 'min', 'default', 'defaultRequest', 'maxLimitRequestRatio']
 
 const namesIn = (item: LimitRangeItem): readonly string[] =>
-  [...new Set(PARTS.flatMap((part) => Object.keys(amountsOf(item, part))))].sort()
+  [...new Set(LIMIT_FIELDS.flatMap((limitField) => Object.keys(amountsOf(item, limitField))))].sort()
 
-const limit = (item: LimitRangeItem, path: string): readonly Problem[] => [
-  ...names(item, 'max', path),
-  ...names(item, 'min', path),
-  ...givenByItself(item, path),
+const limit = (item: LimitRangeItem, path: string): readonly FieldError[] => [
+  ...validateNames(item, 'max', path),
+  ...validateNames(item, 'min', path),
+  ...validateDefaults(item, path),
   ...storage(item, path),
-  ...names(item, 'maxLimitRequestRatio', path),
+  ...validateNames(item, 'maxLimitRequestRatio', path),
   ...namesIn(item).flatMap((name) => [
-    ...order(item, name, path),
-    ...ratio(item, name, path),
-    ...exact(item, name, path),
+    ...validateOrder(item, name, path),
+    ...validateRatio(item, name, path),
+    ...validateNonOvercommit(item, name, path),
   ]),
 ]
 
-export function validateLimitRange({ spec }: LimitRange): readonly Problem[] {
+export function validateLimitRange({ spec }: LimitRange): readonly FieldError[] {
   const limits = spec?.limits ?? []
   return limits.flatMap((item, index) => {
     const path = `spec.limits[${index}]`
     const type = item.type ?? ''
-    const isAgain = limits.findIndex((other) => (other.type ?? '') === type) < index
+    const isDuplicate = limits.findIndex((other) => (other.type ?? '') === type) < index
     return [
       ...typeName(type, `${path}.type`),
-      ...(isAgain ? [duplicate(`${path}.type`, type)] : FINE),
+      ...(isDuplicate ? [duplicate(`${path}.type`, type)] : NO_ERRORS),
       ...limit(item, path),
     ]
   })

@@ -5,7 +5,7 @@
  * Upstream: pkg/registry/core/namespace, pkg/apis/core/{v1/defaults.go,validation}
  */
 
-import { filling, withField } from '../../../api/filling.ts'
+import { defaulter, withField } from '../../../api/filling.ts'
 import { defineKind } from '../../../api/kind.ts'
 import type { Namespace } from '../../../api/types.generated.ts'
 import { dnsLabel } from '../../../api/validate/formats.ts'
@@ -15,14 +15,14 @@ import { validateNamespace, validateNamespaceUpdate } from './validate.ts'
 const NAME_LABEL = 'kubernetes.io/metadata.name'
 
 /** Adds the name as a label, so that namespace selectors can match it. */
-function labelled(namespace: Namespace): Namespace {
+function withNameLabel(namespace: Namespace): Namespace {
   const { name, labels } = namespace.metadata
   if (!name || labels?.[NAME_LABEL] === name) return namespace
   const metadata = withField(namespace.metadata, 'labels', { ...labels, [NAME_LABEL]: name })
   return withField(namespace, 'metadata', metadata)
 }
 
-const withPhase = filling<Namespace>({}, { status: filling({ phase: 'Active' }) })
+const withPhase = defaulter<Namespace>({}, { status: defaulter({ phase: 'Active' }) })
 
 function prepareCreate(namespace: Namespace): Namespace {
   const finalizers = namespace.spec?.finalizers ?? []
@@ -33,15 +33,15 @@ function prepareCreate(namespace: Namespace): Namespace {
 /** `spec.finalizers` can change only through the `finalize` subresource. */
 function prepareUpdate(namespace: Namespace, old: Namespace, subresource: string): Namespace {
   if (subresource === 'finalize') return withField(namespace, 'status', old.status)
-  const kept = withField(namespace, 'spec', old.spec)
-  return subresource === 'status' ? kept : withField(kept, 'status', old.status)
+  const prepared = withField(namespace, 'spec', old.spec)
+  return subresource === 'status' ? prepared : withField(prepared, 'status', old.status)
 }
 
 export const namespaceKind = defineKind<Namespace>({
   resource: 'namespaces',
-  defaults: (namespace) => withPhase(labelled(namespace)),
+  defaults: (namespace) => withPhase(withNameLabel(namespace)),
   prepareCreate,
-  beginCreate: labelled,
+  beginCreate: withNameLabel,
   prepareUpdate,
   nameFormat: dnsLabel,
   validate: validateNamespace,

@@ -3,9 +3,9 @@
  *
  * Upstream: pkg/apis/core/validation/validation.go (ValidateNamespace)
  */
-import type { Problem } from '../../../api/problem.ts'
+import type { FieldError } from '../../../api/problem.ts'
 import type { Namespace } from '../../../api/types.generated.ts'
-import { FINE } from '../../../api/validate/check.ts'
+import { NO_ERRORS } from '../../../api/validate/check.ts'
 import { qualifiedName } from '../../../api/validate/formats.ts'
 import { invalid } from '../../../api/validate/problems.ts'
 
@@ -13,12 +13,12 @@ const STANDARD = ['kubernetes', 'orphan', 'foregroundDeletion']
 
 const FIELD = 'spec.finalizers'
 
-function finalizerProblems(finalizer: string): readonly Problem[] {
+function validateFinalizer(finalizer: string): readonly FieldError[] {
   const standard = finalizer.includes('/') || STANDARD.includes(finalizer)
   return [
     ...qualifiedName(finalizer).map((detail) => invalid(FIELD, finalizer, detail)),
     ...(standard
-      ? FINE
+      ? NO_ERRORS
       : [invalid(FIELD, finalizer, 'name is neither a standard finalizer name nor is it fully qualified')]),
   ]
 }
@@ -30,44 +30,44 @@ const MODES = ['enforce', 'audit', 'warn']
 const SECURITY = 'pod-security.kubernetes.io/'
 
 /** Validates the Pod Security Admission labels. */
-function securityProblems({ metadata: { labels = {} } }: Namespace): readonly Problem[] {
+function validatePodSecurityLabels({ metadata: { labels = {} } }: Namespace): readonly FieldError[] {
   return MODES.flatMap((mode) => {
     const level = labels[`${SECURITY}${mode}`]
     const version = labels[`${SECURITY}${mode}-version`]
     const field = `metadata.labels[${SECURITY}${mode}`
     return [
       ...(level === undefined || LEVELS.includes(level)
-        ? FINE
+        ? NO_ERRORS
         : [invalid(`${field}]`, level, `must be one of ${LEVELS.join(', ')}`)]),
       ...(version === undefined || /^(latest|v1\.(0|[1-9]\d*))$/.test(version)
-        ? FINE
+        ? NO_ERRORS
         : [invalid(`${field}-version]`, version, 'must be "latest" or "v1.x"')]),
     ]
   })
 }
 
 /** Pod Security labels are checked only if the rest is valid, as upstream does that in admission. */
-export function validateNamespace(namespace: Namespace): readonly Problem[] {
-  const problems = finalizersOf(namespace).flatMap(finalizerProblems)
-  return problems.length > 0 ? problems : securityProblems(namespace)
+export function validateNamespace(namespace: Namespace): readonly FieldError[] {
+  const errors = finalizersOf(namespace).flatMap(validateFinalizer)
+  return errors.length > 0 ? errors : validatePodSecurityLabels(namespace)
 }
 
 /** The phase must be Terminating during deletion and Active otherwise. */
-function phaseProblems({ metadata, status }: Namespace): readonly Problem[] {
-  const wanted = metadata.deletionTimestamp ? 'Terminating' : 'Active'
+function validatePhase({ metadata, status }: Namespace): readonly FieldError[] {
+  const expected = metadata.deletionTimestamp ? 'Terminating' : 'Active'
   const { phase = '' as const } = status ?? {}
-  if (phase === wanted) return FINE
-  const said = metadata.deletionTimestamp
+  if (phase === expected) return NO_ERRORS
+  const detail = metadata.deletionTimestamp
     ? "may only be 'Terminating' if `deletionTimestamp` is not empty"
     : "may only be 'Active' if `deletionTimestamp` is empty"
-  return [invalid('status.Phase', phase, said)]
+  return [invalid('status.Phase', phase, detail)]
 }
 
 export function validateNamespaceUpdate(
   namespace: Namespace,
   _old: Namespace,
   subresource: string,
-): readonly Problem[] {
-  if (subresource === 'status') return phaseProblems(namespace)
-  return subresource === 'finalize' ? validateNamespace(namespace) : securityProblems(namespace)
+): readonly FieldError[] {
+  if (subresource === 'status') return validatePhase(namespace)
+  return subresource === 'finalize' ? validateNamespace(namespace) : validatePodSecurityLabels(namespace)
 }

@@ -6,11 +6,11 @@
  */
 
 import { roundedAmounts } from '../../../api/amounts.ts'
-import { filling, withField } from '../../../api/filling.ts'
+import { defaulter, withField } from '../../../api/filling.ts'
 import { defineKind } from '../../../api/kind.ts'
 import type { Node } from '../../../api/types.generated.ts'
 import { AGE, NAME, text, wide } from '../../columns.ts'
-import { twoDoors } from '../../doors.ts'
+import { preserveSpecOrStatus } from '../../doors.ts'
 import { nodeRow } from './row.ts'
 import { validateNode, validateNodeUpdate } from './validate.ts'
 import { nodeWarnings } from './warnings.ts'
@@ -18,14 +18,14 @@ import { nodeWarnings } from './warnings.ts'
 type Spec = NonNullable<Node['spec']>
 
 /** Keeps `podCIDR` and `podCIDRs` in sync. If they differ, `podCIDR` wins. */
-function inStep(spec: Spec): Spec {
+function syncPodCidrs(spec: Spec): Spec {
   const { podCIDR = '', podCIDRs = [] } = spec
   if (podCIDR === (podCIDRs[0] ?? '')) return spec
   return podCIDR === '' ? { ...spec, podCIDR: podCIDRs[0]! } : { ...spec, podCIDRs: [podCIDR] }
 }
 
 /** Drops the fields of dynamic kubelet configuration, which was removed. */
-const withoutConfig = filling<Node>(
+const withoutConfig = defaulter<Node>(
   {},
   {
     spec: (spec) => withField(spec, 'configSource', undefined),
@@ -35,17 +35,17 @@ const withoutConfig = filling<Node>(
 
 export const nodeKind = defineKind<Node>({
   resource: 'nodes',
-  defaults: filling<Node>(
+  defaults: defaulter<Node>(
     {},
     {
-      spec: inStep,
-      status: filling(
+      spec: syncPodCidrs,
+      status: defaulter(
         { allocatable: ({ capacity }) => capacity },
         { capacity: roundedAmounts, allocatable: roundedAmounts },
       ),
     },
   ),
-  prepareUpdate: twoDoors,
+  prepareUpdate: preserveSpecOrStatus,
   withoutDisabled: withoutConfig,
   validate: validateNode,
   // Upstream runs both the create and the update validation, and reports the errors of both.

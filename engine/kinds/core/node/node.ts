@@ -48,10 +48,10 @@ export const UNINITIALIZED = 'node.cloudprovider.kubernetes.io/uninitialized'
 
 export const taintsOf = ({ spec }: Node): readonly Taint[] => spec?.taints ?? []
 
-export const readiness = ({ status }: Node): NodeCondition | undefined =>
+export const readyConditionOf = ({ status }: Node): NodeCondition | undefined =>
   status?.conditions?.find(({ type }) => type === 'Ready')
 
-export const isNodeReady = (node: Node): boolean => readiness(node)?.status === 'True'
+export const isNodeReady = (node: Node): boolean => readyConditionOf(node)?.status === 'True'
 
 /** The region and zone as one key. Nodes without these labels share one zone. */
 export function zoneOf({ metadata }: Node): string {

@@ -3,7 +3,7 @@
  *
  * Upstream: pkg/api/node/util.go
  */
-const OLD_LABELS: Readonly<Record<string, string>> = {
+const DEPRECATED_LABELS: Readonly<Record<string, string>> = {
   'beta.kubernetes.io/arch': 'deprecated since v1.14; use "kubernetes.io/arch" instead',
   'beta.kubernetes.io/os': 'deprecated since v1.14; use "kubernetes.io/os" instead',
   'failure-domain.beta.kubernetes.io/region': 'deprecated since v1.17; use "topology.kubernetes.io/region" instead',
@@ -12,4 +12,4 @@ const OLD_LABELS: Readonly<Record<string, string>> = {
 }
 
 /** `deprecated since v1.14; use "kubernetes.io/os" instead` */
-export const oldLabel = (label: string): string | undefined => OLD_LABELS[label]
+export const labelDeprecationOf = (label: string): string | undefined => DEPRECATED_LABELS[label]

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { KubeObject } from '../../../api/object.ts'
 import { deleteSorted, setSorted, sortedFrom } from '../../../std/sorted.ts'
-import { placesOf, REGION, ZONE } from './places.ts'
+import { clusterTopologyOf, REGION, ZONE } from './places.ts'
 
 const node = (name: string, labels: Record<string, string> = {}): KubeObject => ({
   apiVersion: 'v1',
@@ -17,15 +17,15 @@ const nodes = sortedFrom([
 ])
 
 test('reflects the nodes passed in, regardless of earlier calls', () => {
-  expect([...placesOf(deleteSorted(nodes, 'one')).ofNodes.keys()]).toEqual(['two'])
-  expect(placesOf(nodes).ofNodes.get('one')).toEqual({ zone: 'west-1a', region: 'west-1' })
-  expect(placesOf(setSorted(nodes, 'one', node('one'))).ofNodes.get('one')).toEqual({})
+  expect([...clusterTopologyOf(deleteSorted(nodes, 'one')).ofNodes.keys()]).toEqual(['two'])
+  expect(clusterTopologyOf(nodes).ofNodes.get('one')).toEqual({ zone: 'west-1a', region: 'west-1' })
+  expect(clusterTopologyOf(setSorted(nodes, 'one', node('one'))).ofNodes.get('one')).toEqual({})
 })
 
 test('returns the same object until a node is added, removed or changes zone', () => {
-  const before = placesOf(nodes)
-  expect(placesOf(setSorted(nodes, 'one', node('one', { ...WEST, disk: 'fast' })))).toBe(before)
-  const moved = placesOf(setSorted(nodes, 'two', node('two', WEST)))
+  const before = clusterTopologyOf(nodes)
+  expect(clusterTopologyOf(setSorted(nodes, 'one', node('one', { ...WEST, disk: 'fast' })))).toBe(before)
+  const moved = clusterTopologyOf(setSorted(nodes, 'two', node('two', WEST)))
   expect(moved).not.toBe(before)
-  expect(placesOf(deleteSorted(nodes, 'two'))).not.toBe(moved)
+  expect(clusterTopologyOf(deleteSorted(nodes, 'two'))).not.toBe(moved)
 })

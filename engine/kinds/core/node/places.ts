@@ -11,44 +11,44 @@ import { visitDifferences } from '../../../std/sorted-differences.ts'
 export const ZONE = 'topology.kubernetes.io/zone'
 export const REGION = 'topology.kubernetes.io/region'
 
-export interface Place {
+export interface NodeTopology {
   readonly zone: string | undefined
   readonly region: string | undefined
 }
 
-const NOWHERE: Place = { zone: undefined, region: undefined }
+const NO_TOPOLOGY: NodeTopology = { zone: undefined, region: undefined }
 
-function placeOf({ metadata: { labels } }: KubeObject): Place {
-  const place = { zone: labels?.[ZONE], region: labels?.[REGION] }
-  return isSame(place, NOWHERE) ? NOWHERE : place
+function topologyOfNode({ metadata: { labels } }: KubeObject): NodeTopology {
+  const topology = { zone: labels?.[ZONE], region: labels?.[REGION] }
+  return isSame(topology, NO_TOPOLOGY) ? NO_TOPOLOGY : topology
 }
 
-const isSame = (one: Place, other: Place | undefined): boolean =>
+const isSame = (one: NodeTopology, other: NodeTopology | undefined): boolean =>
   other !== undefined && one.zone === other.zone && one.region === other.region
 
-export interface Places {
+export interface ClusterTopology {
   /** By node name. */
-  readonly ofNodes: ReadonlyMap<string, Place>
+  readonly ofNodes: ReadonlyMap<string, NodeTopology>
 }
 
-const ofNodes = new Map<string, Place>()
-let places: Places = { ofNodes }
-let known = emptySorted<KubeObject>()
+const ofNodes = new Map<string, NodeTopology>()
+let current: ClusterTopology = { ofNodes }
+let lastNodes = emptySorted<KubeObject>()
 
-function move(name: string, _: unknown, node: KubeObject | undefined): void {
-  const place = node && placeOf(node)
-  if (place && isSame(place, ofNodes.get(name))) return
-  if (place) ofNodes.set(name, place)
+function updateNode(name: string, _: unknown, node: KubeObject | undefined): void {
+  const topology = node && topologyOfNode(node)
+  if (topology && isSame(topology, ofNodes.get(name))) return
+  if (topology) ofNodes.set(name, topology)
   else ofNodes.delete(name)
-  places = { ofNodes }
+  current = { ofNodes }
 }
 
 /**
  * Returns the same reference until a node is added, removed or changes its topology. The result is valid until the next
  * call.
  */
-export function placesOf(nodes: Sorted<KubeObject>): Places {
-  visitDifferences(known, nodes, move)
-  known = nodes
-  return places
+export function clusterTopologyOf(nodes: Sorted<KubeObject>): ClusterTopology {
+  visitDifferences(lastNodes, nodes, updateNode)
+  lastNodes = nodes
+  return current
 }

@@ -12,8 +12,8 @@ const READY: Readonly<Record<string, string>> = { True: 'Ready' }
 
 function statusText({ spec, status }: Node): string {
   const ready = status?.conditions?.find(({ type }) => type === 'Ready')
-  const words = [ready ? (READY[ready.status] ?? 'NotReady') : 'Unknown']
-  return (spec?.unschedulable ? [...words, 'SchedulingDisabled'] : words).join(',')
+  const states = [ready ? (READY[ready.status] ?? 'NotReady') : 'Unknown']
+  return (spec?.unschedulable ? [...states, 'SchedulingDisabled'] : states).join(',')
 }
 
 const ROLE_PREFIX = 'node-role.kubernetes.io/'
@@ -31,8 +31,8 @@ export function nodeRoles({ metadata }: Node): readonly string[] {
   return [...new Set(roles)].sort()
 }
 
-const address = ({ status }: Node, wanted: string): string =>
-  status?.addresses?.find(({ type }) => type === wanted)?.address || NONE
+const address = ({ status }: Node, addressType: string): string =>
+  status?.addresses?.find(({ type }) => type === addressType)?.address || NONE
 
 function kernelText({ status }: Node): string {
   const { kernelVersion, architecture } = status?.nodeInfo ?? {}

@@ -3,62 +3,62 @@
  *
  * Upstream: pkg/apis/core/validation/validation.go (ValidateNode, ValidateNodeUpdate)
  */
-import type { Problem } from '../../../api/problem.ts'
+import type { FieldError } from '../../../api/problem.ts'
 import type { Node, NodeConfigSource, Taint } from '../../../api/types.generated.ts'
-import { addressRange } from '../../../api/validate/addresses.ts'
-import { type Check, each, FINE, must } from '../../../api/validate/check.ts'
-import { familyOfRange, isDualStack } from '../../../api/validate/families.ts'
+import { cidrCheck } from '../../../api/validate/addresses.ts'
+import { type Check, each, must, NO_ERRORS } from '../../../api/validate/check.ts'
+import { familyOfCidr, isDualStack } from '../../../api/validate/families.ts'
 import { internalForm } from '../../../api/validate/internal-form.ts'
-import { duplicate, forbidden, internalProblem, invalid } from '../../../api/validate/problems.ts'
+import { duplicate, forbidden, internalFieldError, invalid } from '../../../api/validate/problems.ts'
 import { resourceQuantity } from '../../../api/validate/resource-names.ts'
 import { goQuote } from '../../../std/go-text.ts'
 import { taint } from '../pod/validate-affinity.ts'
 
 /** Taints must be unique by key and effect. Upstream reports them under `metadata`. */
 const taints: Check<readonly Taint[]> = (list, path) => {
-  const taken = new Set<string>()
+  const seen = new Set<string>()
   return list.flatMap((value, index) => {
     const field = `${path}[${index}]`
     const key = `${value.key}:${value.effect}`
-    const twice = taken.has(key)
-    taken.add(key)
+    const isDuplicate = seen.has(key)
+    seen.add(key)
     const shown = () => internalForm('Taint', value)
     return [
       ...taint(value, field),
-      ...(twice ? [duplicate(field, shown(), 'taints must be unique by key and effect pair')] : FINE),
+      ...(isDuplicate ? [duplicate(field, shown(), 'taints must be unique by key and effect pair')] : NO_ERRORS),
     ]
   })
 }
 
 const TAINTS = 'metadata.taints'
 
-function amounts(list: Readonly<Record<string, string>> | undefined, path: string): readonly Problem[] {
+function validateQuantities(list: Readonly<Record<string, string>> | undefined, path: string): readonly FieldError[] {
   return Object.entries(list ?? {}).flatMap(([name, amount]) => resourceQuantity(name)(amount, `${path}.${name}`))
 }
 
-const resources = ({ status }: Node): readonly Problem[] => [
-  ...amounts(status?.capacity, 'status.capacity'),
-  ...amounts(status?.allocatable, 'status.allocatable'),
+const resources = ({ status }: Node): readonly FieldError[] => [
+  ...validateQuantities(status?.capacity, 'status.capacity'),
+  ...validateQuantities(status?.allocatable, 'status.allocatable'),
 ]
 
 const PER_FAMILY = 'may specify no more than one CIDR for each IP family'
 
-function notParsed(ranges: readonly string[]): readonly Problem[] {
-  const index = ranges.findIndex((range) => familyOfRange(range) === undefined)
-  if (index < 0) return FINE
-  const said = `invalid PodCIDRs. failed to check with dual stack with error:invalid CIDR[${index}]: <nil> (invalid CIDR address: ${ranges[index]})`
-  return [internalProblem('spec.podCIDRs', said)]
+function validateCidrSyntax(ranges: readonly string[]): readonly FieldError[] {
+  const index = ranges.findIndex((range) => familyOfCidr(range) === undefined)
+  if (index < 0) return NO_ERRORS
+  const detail = `invalid PodCIDRs. failed to check with dual stack with error:invalid CIDR[${index}]: <nil> (invalid CIDR address: ${ranges[index]})`
+  return [internalFieldError('spec.podCIDRs', detail)]
 }
 
-function podRanges({ spec }: Node): readonly Problem[] {
+function validatePodCidrs({ spec }: Node): readonly FieldError[] {
   const ranges = spec?.podCIDRs ?? []
   const path = 'spec.podCIDRs'
-  const wrong = each(addressRange)(ranges, path)
-  if (ranges.length < 2) return wrong
+  const errors = each(cidrCheck)(ranges, path)
+  if (ranges.length < 2) return errors
   return [
-    ...wrong,
-    ...notParsed(ranges),
-    ...(isDualStack(ranges, familyOfRange) && ranges.length === 2 ? FINE : [invalid(path, ranges, PER_FAMILY)]),
+    ...errors,
+    ...validateCidrSyntax(ranges),
+    ...(isDualStack(ranges, familyOfCidr) && ranges.length === 2 ? NO_ERRORS : [invalid(path, ranges, PER_FAMILY)]),
   ]
 }
 
@@ -72,62 +72,64 @@ const featureName = must<string>(
   (name) => `invalid feature name ${goQuote(name)}: ${FEATURE_FORM}`,
 )
 
-const declaredFeatures = ({ status }: Node): readonly Problem[] =>
+const declaredFeatures = ({ status }: Node): readonly FieldError[] =>
   (status?.declaredFeatures ?? []).flatMap((name, index, all) => {
     const path = `status.declaredFeatures[${index}]`
     const before = all[index - 1] ?? ''
     if (index > 0 && name === before) return [duplicate(path, name)]
     return [
-      ...(name < before ? [invalid(path, name, 'list must be sorted alphabetically')] : FINE),
+      ...(name < before ? [invalid(path, name, 'list must be sorted alphabetically')] : NO_ERRORS),
       ...featureName(name, path),
     ]
   })
 
-export const validateNode = (node: Node): readonly Problem[] => [
+export const validateNode = (node: Node): readonly FieldError[] => [
   ...taints(node.spec?.taints ?? [], TAINTS),
   ...resources(node),
-  ...podRanges(node),
+  ...validatePodCidrs(node),
   ...declaredFeatures(node),
 ]
 
-const FIRST_ONLY = (what: string): string => `node updates may not change ${what} except from "" to valid`
+const setOnceError = (field: string): string => `node updates may not change ${field} except from "" to valid`
 
-function keptRanges({ spec }: Node, old: Node): readonly Problem[] {
+function validatePodCidrsUnchanged({ spec }: Node, old: Node): readonly FieldError[] {
   const before = old.spec?.podCIDRs ?? []
   const ranges = spec?.podCIDRs ?? []
-  const problem = forbidden('spec.podCIDRs', FIRST_ONLY('podCIDR'))
-  if (before.length === 0) return FINE
-  if (before.length !== ranges.length) return [problem]
-  return before.filter((range, index) => range !== ranges[index]).map(() => problem)
+  const error = forbidden('spec.podCIDRs', setOnceError('podCIDR'))
+  if (before.length === 0) return NO_ERRORS
+  if (before.length !== ranges.length) return [error]
+  return before.filter((range, index) => range !== ranges[index]).map(() => error)
 }
 
-const keptProvider = ({ spec }: Node, old: Node): readonly Problem[] =>
+const validateProviderIdUnchanged = ({ spec }: Node, old: Node): readonly FieldError[] =>
   old.spec?.providerID && old.spec.providerID !== spec?.providerID
-    ? [forbidden('spec.providerID', FIRST_ONLY('providerID'))]
-    : FINE
+    ? [forbidden('spec.providerID', setOnceError('providerID'))]
+    : NO_ERRORS
 
-function addressesOnce({ status }: Node): readonly Problem[] {
-  const taken = new Set<string>()
+function validateUniqueAddresses({ status }: Node): readonly FieldError[] {
+  const seen = new Set<string>()
   return (status?.addresses ?? []).flatMap((address, index) => {
     const key = `${address.type}=${address.address}`
-    const twice = taken.has(key)
-    taken.add(key)
-    return twice ? [duplicate(`status.addresses[${index}]`, internalForm('NodeAddress', address))] : FINE
+    const isDuplicate = seen.has(key)
+    seen.add(key)
+    return isDuplicate ? [duplicate(`status.addresses[${index}]`, internalForm('NodeAddress', address))] : NO_ERRORS
   })
 }
 
 const ONE_SOURCE = 'exactly one reference subfield must be non-nil'
 
-const configSource = (source: NodeConfigSource | undefined, path: string): readonly Problem[] =>
-  source && !source.configMap ? [invalid(path, internalForm('NodeConfigSource', source), ONE_SOURCE)] : FINE
+const configSource = (source: NodeConfigSource | undefined, path: string): readonly FieldError[] =>
+  source && !source.configMap ? [invalid(path, internalForm('NodeConfigSource', source), ONE_SOURCE)] : NO_ERRORS
 
-export const validateNodeUpdate = (node: Node, old: Node): readonly Problem[] => [
+export const validateNodeUpdate = (node: Node, old: Node): readonly FieldError[] => [
   ...declaredFeatures(node),
   ...resources(node),
-  ...addressesOnce(node),
-  ...keptRanges(node, old),
-  ...keptProvider(node, old),
+  ...validateUniqueAddresses(node),
+  ...validatePodCidrsUnchanged(node, old),
+  ...validateProviderIdUnchanged(node, old),
   ...configSource(node.spec?.configSource, 'spec.configSource'),
   ...taints(node.spec?.taints ?? [], TAINTS),
-  ...(node.spec?.externalID === old.spec?.externalID ? FINE : [forbidden('spec.externalID', 'may not be updated')]),
+  ...(node.spec?.externalID === old.spec?.externalID
+    ? NO_ERRORS
+    : [forbidden('spec.externalID', 'may not be updated')]),
 ]

@@ -4,9 +4,9 @@
  * Upstream: pkg/api/node/util.go (GetWarningsForNode)
  */
 import type { Node } from '../../../api/types.generated.ts'
-import { spellingOfRange } from '../../../api/validate/spelling.ts'
+import { warningsForCidr } from '../../../api/validate/spelling.ts'
 
 export const nodeWarnings = ({ spec }: Node): readonly string[] => [
   ...(spec?.externalID ? ['spec.externalID: this field is deprecated, and is unused by Kubernetes'] : []),
-  ...(spec?.podCIDRs ?? []).flatMap((range, index) => spellingOfRange(range, `spec.podCIDRs[${index}]`)),
+  ...(spec?.podCIDRs ?? []).flatMap((range, index) => warningsForCidr(range, `spec.podCIDRs[${index}]`)),
 ]

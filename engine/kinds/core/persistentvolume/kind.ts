@@ -4,53 +4,58 @@
  * Upstream: pkg/registry/core/persistentvolume, pkg/apis/core/v1/defaults.go
  */
 import { roundedAmounts } from '../../../api/amounts.ts'
-import { filling, type Inner } from '../../../api/filling.ts'
+import { defaulter, type NestedDefaulters } from '../../../api/filling.ts'
 import { defineKind } from '../../../api/kind.ts'
 import type { PersistentVolume, PersistentVolumeSpec } from '../../../api/types.generated.ts'
 import { type Millis, timestamp } from '../../../std/time.ts'
 import { AGE, age, NAME, text, UNSET, wide } from '../../columns.ts'
-import { twoDoors, withoutStatus } from '../../doors.ts'
-import { STORAGE } from '../pod/defaults.ts'
-import { goneSources } from '../pod/volume-warnings.ts'
+import { preserveSpecOrStatus, withoutStatus } from '../../doors.ts'
+import { VOLUME_SOURCE_DEFAULTS } from '../pod/defaults.ts'
+import { deprecatedSourceWarnings } from '../pod/volume-warnings.ts'
 import { accessModesText } from './access-modes.ts'
 import { validateVolume, validateVolumeUpdate } from './validate.ts'
 
 /** Volume source defaults, also used for the inline volume of a VolumeAttachment. */
-export const storage = STORAGE as Inner<PersistentVolumeSpec>
+export const volumeSourceDefaults = VOLUME_SOURCE_DEFAULTS as NestedDefaulters<PersistentVolumeSpec>
 
-const spec = filling<PersistentVolumeSpec>(
+const spec = defaulter<PersistentVolumeSpec>(
   { persistentVolumeReclaimPolicy: 'Retain', volumeMode: 'Filesystem' },
-  { ...storage, capacity: roundedAmounts },
+  { ...volumeSourceDefaults, capacity: roundedAmounts },
 )
 
 const claimText = ({ namespace, name }: { readonly namespace?: string; readonly name?: string }): string =>
   `${namespace ?? ''}/${name ?? ''}`
 
-const RECYCLE =
+const RECYCLE_WARNING =
   'spec.persistentVolumeReclaimPolicy: The Recycle reclaim policy is deprecated. Instead, the recommended approach is to use dynamic provisioning.'
 
 function warnings({ spec }: PersistentVolume): readonly string[] {
   const { flocker: _, quobyte: __, ...warned } = spec ?? {}
-  const gone = goneSources(warned, 'spec')
-  return spec?.persistentVolumeReclaimPolicy === 'Recycle' ? [RECYCLE, ...gone] : gone
+  const deprecations = deprecatedSourceWarnings(warned, 'spec')
+  return spec?.persistentVolumeReclaimPolicy === 'Recycle' ? [RECYCLE_WARNING, ...deprecations] : deprecations
 }
 
 /** Maintains `lastPhaseTransitionTime` unless the client sets it. */
-function withTransition(volume: PersistentVolume, { status: before }: PersistentVolume, now: Millis): PersistentVolume {
+function withPhaseTransitionTime(
+  volume: PersistentVolume,
+  { status: before }: PersistentVolume,
+  now: Millis,
+): PersistentVolume {
   const { status } = volume
-  const { phase, lastPhaseTransitionTime: told } = status ?? {}
-  const known = before?.lastPhaseTransitionTime
+  const { phase, lastPhaseTransitionTime: specified } = status ?? {}
+  const previous = before?.lastPhaseTransitionTime
   const isSame = phase === before?.phase
-  if (isSame ? told || !known : told && told !== known) return volume
-  return { ...volume, status: { ...status, lastPhaseTransitionTime: isSame ? known! : timestamp(now) } }
+  if (isSame ? specified || !previous : specified && specified !== previous) return volume
+  return { ...volume, status: { ...status, lastPhaseTransitionTime: isSame ? previous! : timestamp(now) } }
 }
 
 export const persistentVolumeKind = defineKind<PersistentVolume>({
   resource: 'persistentvolumes',
-  defaults: filling<PersistentVolume>({}, { spec, status: filling({ phase: 'Pending' }) }),
+  defaults: defaulter<PersistentVolume>({}, { spec, status: defaulter({ phase: 'Pending' }) }),
   prepareCreate: (volume, { now }) =>
     withoutStatus<PersistentVolume>({ phase: 'Pending', lastPhaseTransitionTime: timestamp(now) })(volume),
-  prepareUpdate: (volume, old, subresource, { now }) => withTransition(twoDoors(volume, old, subresource), old, now),
+  prepareUpdate: (volume, old, subresource, { now }) =>
+    withPhaseTransitionTime(preserveSpecOrStatus(volume, old, subresource), old, now),
   validate: validateVolume,
   validateUpdate: validateVolumeUpdate,
   warnings,

@@ -12,12 +12,12 @@ import { compareQuantities, quantityOf } from '../../../std/quantity.ts'
 
 const sizeOf = ({ spec }: PersistentVolume) => quantityOf(spec?.capacity?.storage ?? '0')
 
-const askedBy = ({ spec }: PersistentVolumeClaim) => quantityOf(spec?.resources?.requests?.storage ?? '0')
+const requestedSizeOf = ({ spec }: PersistentVolumeClaim) => quantityOf(spec?.resources?.requests?.storage ?? '0')
 
 const classOf = ({ spec }: PersistentVolume | PersistentVolumeClaim): string => spec?.storageClassName ?? ''
 
 /** Whether the volume's `claimRef` names this claim. A pre-bound volume has no UID there. */
-export function isFor({ spec }: PersistentVolume, { metadata }: PersistentVolumeClaim): boolean {
+export function isVolumeBoundToClaim({ spec }: PersistentVolume, { metadata }: PersistentVolumeClaim): boolean {
   const { namespace, name, uid } = spec?.claimRef ?? {}
   return namespace === metadata.namespace && name === metadata.name && (!uid || uid === metadata.uid)
 }
@@ -25,7 +25,7 @@ export function isFor({ spec }: PersistentVolume, { metadata }: PersistentVolume
 export const BOUND_BY_CONTROLLER = 'pv.kubernetes.io/bound-by-controller'
 
 /** Adds the annotations that are missing. */
-export function annotated<T extends KubeObject>(object: T, names: readonly string[], value = 'yes'): T {
+export function withMissingAnnotations<T extends KubeObject>(object: T, names: readonly string[], value = 'yes'): T {
   const { annotations } = object.metadata
   const added = Object.fromEntries(
     names.filter((name) => annotations?.[name] === undefined).map((name) => [name, value]),
@@ -35,61 +35,72 @@ export function annotated<T extends KubeObject>(object: T, names: readonly strin
     : { ...object, metadata: { ...object.metadata, annotations: { ...annotations, ...added } } }
 }
 
-export function without<T extends KubeObject>(object: T, name: string): T {
+export function withoutAnnotation<T extends KubeObject>(object: T, name: string): T {
   const { annotations, ...metadata } = object.metadata
-  const left = Object.entries(annotations ?? {}).filter(([one]) => one !== name)
-  return { ...object, metadata: { ...metadata, ...(left.length > 0 && { annotations: Object.fromEntries(left) }) } }
+  const remaining = Object.entries(annotations ?? {}).filter(([key]) => key !== name)
+  return {
+    ...object,
+    metadata: { ...metadata, ...(remaining.length > 0 && { annotations: Object.fromEntries(remaining) }) },
+  }
 }
 
 /** Sets the volume's `claimRef`. */
-export function claimedBy(volume: PersistentVolume, { metadata }: PersistentVolumeClaim): PersistentVolume {
+export function bindVolumeToClaim(volume: PersistentVolume, { metadata }: PersistentVolumeClaim): PersistentVolume {
   const { namespace, name, uid, resourceVersion } = metadata
   if (volume.spec?.claimRef?.uid === uid) return volume
   const claimRef = { kind: 'PersistentVolumeClaim', namespace, name, uid, apiVersion: 'v1', resourceVersion }
-  const named = { ...volume, spec: { ...volume.spec, claimRef } } as PersistentVolume
-  return volume.spec?.claimRef ? named : annotated(named, [BOUND_BY_CONTROLLER])
+  const bound = { ...volume, spec: { ...volume.spec, claimRef } } as PersistentVolume
+  return volume.spec?.claimRef ? bound : withMissingAnnotations(bound, [BOUND_BY_CONTROLLER])
 }
 
 const isTooSmall = (volume: PersistentVolume, claim: PersistentVolumeClaim): boolean =>
-  compareQuantities(sizeOf(volume), askedBy(claim)) < 0
+  compareQuantities(sizeOf(volume), requestedSizeOf(claim)) < 0
 
 /** Why the volume's attributes class, volume mode or access modes do not satisfy the claim. */
-function misuse({ spec: has }: PersistentVolume, { spec: wants }: PersistentVolumeClaim): string | undefined {
-  if ((has?.volumeAttributesClassName ?? '') !== (wants?.volumeAttributesClassName ?? ''))
+function modeMismatch(
+  { spec: volumeSpec }: PersistentVolume,
+  { spec: claimSpec }: PersistentVolumeClaim,
+): string | undefined {
+  if ((volumeSpec?.volumeAttributesClassName ?? '') !== (claimSpec?.volumeAttributesClassName ?? ''))
     return 'volumeAttributesClassName does not match'
-  if ((has?.volumeMode ?? 'Filesystem') !== (wants?.volumeMode ?? 'Filesystem')) return 'incompatible volumeMode'
-  const modes = has?.accessModes ?? []
-  return (wants?.accessModes ?? []).every((mode) => modes.includes(mode)) ? undefined : 'incompatible accessMode'
+  if ((volumeSpec?.volumeMode ?? 'Filesystem') !== (claimSpec?.volumeMode ?? 'Filesystem'))
+    return 'incompatible volumeMode'
+  const modes = volumeSpec?.accessModes ?? []
+  return (claimSpec?.accessModes ?? []).every((mode) => modes.includes(mode)) ? undefined : 'incompatible accessMode'
 }
 
 /** Why the volume does not satisfy the claim; undefined if it does. */
-export function mismatch(volume: PersistentVolume, claim: PersistentVolumeClaim): string | undefined {
+export function checkVolumeSatisfiesClaim(volume: PersistentVolume, claim: PersistentVolumeClaim): string | undefined {
   if (isTooSmall(volume, claim)) return 'requested PV is too small'
-  return classOf(volume) === classOf(claim) ? misuse(volume, claim) : 'storageClassName does not match'
+  return classOf(volume) === classOf(claim) ? modeMismatch(volume, claim) : 'storageClassName does not match'
 }
 
 /** The volume that is pre-bound to the claim, regardless of its StorageClass. */
-export const reservedFor = (
+export const findPreBoundVolume = (
   volumes: readonly PersistentVolume[],
   claim: PersistentVolumeClaim,
 ): PersistentVolume | undefined =>
   volumes.find(
-    (volume) => isFor(volume, claim) && !isDeleting(volume) && !isTooSmall(volume, claim) && !misuse(volume, claim),
+    (volume) =>
+      isVolumeBoundToClaim(volume, claim) &&
+      !isDeleting(volume) &&
+      !isTooSmall(volume, claim) &&
+      !modeMismatch(volume, claim),
   )
 
 /** The Available volumes that satisfy the claim. */
-export function freeFor(
+export function findAvailableVolumes(
   volumes: readonly PersistentVolume[],
   claim: PersistentVolumeClaim,
 ): readonly PersistentVolume[] {
-  const wanted = claim.spec?.selector
+  const selector = claim.spec?.selector
   return volumes.filter(
     (volume) =>
       !volume.spec?.claimRef &&
       volume.status?.phase === 'Available' &&
       !isDeleting(volume) &&
-      mismatch(volume, claim) === undefined &&
-      (!wanted || matchesSelector(wanted, volume.metadata.labels)),
+      checkVolumeSatisfiesClaim(volume, claim) === undefined &&
+      (!selector || matchesSelector(selector, volume.metadata.labels)),
   )
 }
 
@@ -98,5 +109,5 @@ export const bySize = (a: PersistentVolume, b: PersistentVolume): number => comp
 const modesOf = ({ spec }: PersistentVolume): number => spec?.accessModes?.length ?? 0
 
 /** Prefers fewer access modes, then a smaller capacity. */
-export const closest = (volumes: readonly PersistentVolume[]): PersistentVolume | undefined =>
+export const findBestMatch = (volumes: readonly PersistentVolume[]): PersistentVolume | undefined =>
   [...volumes].sort((a, b) => modesOf(a) - modesOf(b) || bySize(a, b))[0]

@@ -5,7 +5,7 @@
  */
 import { isPositiveAmount } from '../../../api/amounts.ts'
 import { equalJson } from '../../../api/equal.ts'
-import type { Problem } from '../../../api/problem.ts'
+import type { FieldError } from '../../../api/problem.ts'
 import type {
   AzureFilePersistentVolumeSource,
   CinderPersistentVolumeSource,
@@ -21,9 +21,20 @@ import type {
   StorageOSPersistentVolumeSource,
   VolumeNodeAffinity,
 } from '../../../api/types.generated.ts'
-import { all, at, type Check, FINE, filled, itemsOf, like, must, need, oneOf } from '../../../api/validate/check.ts'
+import {
+  all,
+  at,
+  type Check,
+  ifNotEmpty,
+  itemsOf,
+  like,
+  must,
+  NO_ERRORS,
+  oneOf,
+  requiredField,
+} from '../../../api/validate/check.ts'
 import { dnsLabel, dnsSubdomain } from '../../../api/validate/formats.ts'
-import { unchanged } from '../../../api/validate/immutable.ts'
+import { validateImmutableField } from '../../../api/validate/immutable.ts'
 import { internalForm } from '../../../api/validate/internal-form.ts'
 import { noBacksteps } from '../../../api/validate/paths.ts'
 import { forbidden, invalid, notSupported, required } from '../../../api/validate/problems.ts'
@@ -34,12 +45,15 @@ import { accessModes } from '../persistentvolumeclaim/validate-spec.ts'
 import { nodeSelector } from '../pod/validate-affinity.ts'
 import * as ofPods from '../pod/validate-volume-sources.ts'
 
-const secretRef = all<SecretReference>(need('name', like(dnsSubdomain)), need('namespace', like(dnsLabel)))
-const reference = all<SecretReference>(need('name'), need('namespace'))
+const secretRef = all<SecretReference>(
+  requiredField('name', like(dnsSubdomain)),
+  requiredField('namespace', like(dnsLabel)),
+)
+const reference = all<SecretReference>(requiredField('name'), requiredField('namespace'))
 
 const csi = all<CSIPersistentVolumeSource>(
   (value, path) => ofPods.driverName(value.driver ?? '', `${path}.driver`),
-  need('volumeHandle'),
+  requiredField('volumeHandle'),
   at('controllerPublishSecretRef', secretRef),
   at('controllerExpandSecretRef', secretRef),
   at('nodePublishSecretRef', secretRef),
@@ -47,12 +61,12 @@ const csi = all<CSIPersistentVolumeSource>(
 )
 
 const azureFile = all<AzureFilePersistentVolumeSource>(
-  need('secretName'),
-  need('shareName'),
-  at('secretNamespace', (name, path) => (name === '' ? [required(path)] : FINE)),
+  requiredField('secretName'),
+  requiredField('shareName'),
+  at('secretNamespace', (name, path) => (name === '' ? [required(path)] : NO_ERRORS)),
 )
 
-const cinder = all<CinderPersistentVolumeSource>(need('volumeID'), at('secretRef', reference))
+const cinder = all<CinderPersistentVolumeSource>(requiredField('volumeID'), at('secretRef', reference))
 
 const glusterfs = all<GlusterfsPersistentVolumeSource>(
   ofPods.glusterfs,
@@ -65,7 +79,7 @@ const glusterfs = all<GlusterfsPersistentVolumeSource>(
 
 const storageos = all<StorageOSPersistentVolumeSource>(
   ofPods.storageos as Check<StorageOSPersistentVolumeSource>,
-  at('secretRef', need('namespace')),
+  at('secretRef', requiredField('namespace')),
 )
 
 /** The error messages are shorter than for an iSCSI volume in a Pod. */
@@ -73,11 +87,11 @@ const iscsi = all<ISCSIPersistentVolumeSource>(
   (value, path) =>
     ofPods
       .iscsi(value as ISCSIVolumeSource, path)
-      .map((problem) => ({ ...problem, message: problem.message.replace(' starting with iqn, eui, or naa', '') })),
-  at('secretRef', need('name')),
+      .map((error) => ({ ...error, message: error.message.replace(' starting with iqn, eui, or naa', '') })),
+  at('secretRef', requiredField('name')),
 )
 
-const local = need<LocalVolumeSource, 'path'>('path', noBacksteps)
+const local = requiredField<LocalVolumeSource, 'path'>('path', noBacksteps)
 
 type Source = Exclude<keyof PersistentVolumeSpec, 'capacity' | 'accessModes' | 'claimRef'>
 
@@ -115,9 +129,9 @@ const sourcesIn = (spec: PersistentVolumeSpec): readonly Source[] => NAMES.filte
 const shownSource = (name: Source): string => (name === 'gcePersistentDisk' ? 'persistentDisk' : name)
 
 /** Upstream does not reject `flexVolume` as a second source. */
-const oneMore: Check<Source> = (name, path) =>
+const extraSource: Check<Source> = (name, path) =>
   name === 'flexVolume'
-    ? FINE
+    ? NO_ERRORS
     : [forbidden(path.replace(/cephfs$/, 'cephFS'), 'may not specify more than 1 volume type')]
 
 const source: Check<PersistentVolumeSpec> = (spec, path) => {
@@ -125,7 +139,7 @@ const source: Check<PersistentVolumeSpec> = (spec, path) => {
   if (!first) return [required(path, 'must specify a volume type')]
   return [
     ...SOURCES[first]!(spec[first] as never, `${path}.${shownSource(first)}`),
-    ...more.flatMap((name) => oneMore(name, `${path}.${name}`)),
+    ...more.flatMap((name) => extraSource(name, `${path}.${name}`)),
   ]
 }
 
@@ -137,8 +151,8 @@ const capacity: Check<PersistentVolumeSpec> = ({ capacity: amounts }, path) => {
   const inOrder = amounts ? Object.fromEntries(names.map((name) => [name, amounts[name]])) : null
   const isStorage = names.length === 1 && names[0] === 'storage'
   return [
-    ...(names.length === 0 ? [required(field)] : FINE),
-    ...(isStorage ? FINE : [notSupported(field, inOrder, ['storage'])]),
+    ...(names.length === 0 ? [required(field)] : NO_ERRORS),
+    ...(isStorage ? NO_ERRORS : [notSupported(field, inOrder, ['storage'])]),
     ...names.flatMap((name) => amount(amounts![name]!, `${field}[${name}]`)),
   ]
 }
@@ -148,35 +162,35 @@ const affinity: Check<VolumeNodeAffinity> = ({ required: nodes }, path) =>
     ? nodeSelector(nodes, `${path}.required`)
     : [required(`${path}.required`, 'must specify required node constraints')]
 
-const places: Check<PersistentVolumeSpec> = (value, path) =>
+const localNeedsAffinity: Check<PersistentVolumeSpec> = (value, path) =>
   sourcesIn(value)[0] === 'local' && !value.nodeAffinity
     ? [required(`${path}.nodeAffinity`, 'Local volume requires node affinity')]
-    : FINE
+    : NO_ERRORS
 
 /** Recycling a hostPath of `/` would erase the node. */
 const notRoot: Check<PersistentVolumeSpec> = ({ hostPath, persistentVolumeReclaimPolicy: policy }, path) =>
   policy === 'Recycle' && /^\/[/.]*$/.test(hostPath?.path ?? '')
     ? [forbidden(`${path}.persistentVolumeReclaimPolicy`, "may not be 'recycle' for a hostPath mount of '/'")]
-    : FINE
+    : NO_ERRORS
 
 const attributes: Check<PersistentVolumeSpec> = ({ volumeAttributesClassName: name, csi: driver }, path) => {
-  if (name === undefined) return FINE
+  if (name === undefined) return NO_ERRORS
   const field = `${path}.volumeAttributesClassName`
-  const wrong = name === '' ? [required(field, 'an empty string is disallowed')] : like(dnsSubdomain)(name, field)
-  const said = 'has to be specified when using volumeAttributesClassName'
-  return [...wrong, ...(driver ? FINE : [required(`${path}.csi`, said)])]
+  const errors = name === '' ? [required(field, 'an empty string is disallowed')] : like(dnsSubdomain)(name, field)
+  const value = 'has to be specified when using volumeAttributesClassName'
+  return [...errors, ...(driver ? NO_ERRORS : [required(`${path}.csi`, value)])]
 }
 
 const spec = all<PersistentVolumeSpec>(
-  ({ accessModes: modes }, path) => (itemsOf(modes).length > 0 ? FINE : [required(`${path}.accessModes`)]),
+  ({ accessModes: modes }, path) => (itemsOf(modes).length > 0 ? NO_ERRORS : [required(`${path}.accessModes`)]),
   at('accessModes', accessModes),
   capacity,
-  filled('persistentVolumeReclaimPolicy', oneOf('Delete', 'Recycle', 'Retain')),
+  ifNotEmpty('persistentVolumeReclaimPolicy', oneOf('Delete', 'Recycle', 'Retain')),
   at('nodeAffinity', affinity),
   source,
-  places,
+  localNeedsAffinity,
   notRoot,
-  filled('storageClassName', like(dnsSubdomain)),
+  ifNotEmpty('storageClassName', like(dnsSubdomain)),
   at('volumeMode', oneOf('Block', 'Filesystem')),
   attributes,
 )
@@ -185,55 +199,58 @@ const INLINE = 'in the context of inline volumes'
 
 /** Validates the inline volume of a VolumeAttachment, which must be a CSI volume without a claim. */
 export const inlineVolume: Check<PersistentVolumeSpec> = (value, path) => {
-  const not = (name: 'capacity' | 'claimRef' | 'nodeAffinity'): readonly Problem[] =>
-    value[name] === undefined ? FINE : [forbidden(`${path}.${name}`, `may not be specified ${INLINE}`)]
+  const forbidField = (name: 'capacity' | 'claimRef' | 'nodeAffinity'): readonly FieldError[] =>
+    value[name] === undefined ? NO_ERRORS : [forbidden(`${path}.${name}`, `may not be specified ${INLINE}`)]
   const { csi: driver, persistentVolumeReclaimPolicy: policy = 'Retain', volumeMode = 'Filesystem' } = value
   return [
-    ...not('capacity'),
-    ...not('claimRef'),
+    ...forbidField('capacity'),
+    ...forbidField('claimRef'),
     ...(policy === 'Retain'
-      ? FINE
+      ? NO_ERRORS
       : [forbidden(`${path}.persistentVolumeReclaimPolicy`, `may only be Retain ${INLINE}`)]),
-    ...not('nodeAffinity'),
-    ...(driver ? FINE : [required(`${path}.csi`, `has to be specified ${INLINE}`)]),
-    ...(itemsOf(value.accessModes).length > 0 ? FINE : [required(`${path}.accessModes`)]),
+    ...forbidField('nodeAffinity'),
+    ...(driver ? NO_ERRORS : [required(`${path}.csi`, `has to be specified ${INLINE}`)]),
+    ...(itemsOf(value.accessModes).length > 0 ? NO_ERRORS : [required(`${path}.accessModes`)]),
     ...at<PersistentVolumeSpec, 'accessModes'>('accessModes', accessModes)(value, path),
     ...source(value, path),
-    ...places(value, path),
+    ...localNeedsAffinity(value, path),
     ...(volumeMode === 'Filesystem'
-      ? FINE
+      ? NO_ERRORS
       : [forbidden(`${path}.volumeMode`, `may not specify volumeMode other than Filesystem ${INLINE}`)]),
   ]
 }
 
 const NO_SPEC: PersistentVolumeSpec = {}
 
-export const validateVolume = (volume: PersistentVolume): readonly Problem[] => spec(volume.spec ?? NO_SPEC, 'spec')
+export const validateVolume = (volume: PersistentVolume): readonly FieldError[] => spec(volume.spec ?? NO_SPEC, 'spec')
 
 /** In the internal type, the sources directly follow `capacity`. */
-function sourceText(said: PersistentVolumeSpec): string {
-  const form = Object.entries(internalForm('PersistentVolumeSpec', said))
+function sourceText(value: PersistentVolumeSpec): string {
+  const form = Object.entries(internalForm('PersistentVolumeSpec', value))
   return goJson(Object.fromEntries(form.slice(1, 1 + NAMES.length)), ' ')
 }
 
 /** `controllerExpandSecretRef` may be added after creation. */
 const withoutNewSecret = (now: PersistentVolumeSpec, { csi: before }: PersistentVolumeSpec): PersistentVolumeSpec => {
   if (!before || before.controllerExpandSecretRef || !now.csi?.controllerExpandSecretRef) return now
-  const { controllerExpandSecretRef: _, ...kept } = now.csi
-  return { ...now, csi: kept }
+  const { controllerExpandSecretRef: _, ...rest } = now.csi
+  return { ...now, csi: rest }
 }
 
-const sourceFixed = (given: PersistentVolumeSpec, before: PersistentVolumeSpec): readonly Problem[] => {
-  const now = withoutNewSecret(given, before)
-  if (NAMES.every((name) => equalJson(now[name], before[name]))) return FINE
+const validateSourceImmutable = (
+  updated: PersistentVolumeSpec,
+  before: PersistentVolumeSpec,
+): readonly FieldError[] => {
+  const now = withoutNewSecret(updated, before)
+  if (NAMES.every((name) => equalJson(now[name], before[name]))) return NO_ERRORS
   const difference = unifiedDiff(sourceText(before), sourceText(now))
   const field = 'spec.persistentvolumesource'
   return [forbidden(field, `${field} is immutable after creation\n${difference}`)]
 }
 
-const PLACED = 'field is immutable, except for updating from beta label to GA'
+const AFFINITY_IMMUTABLE = 'field is immutable, except for updating from beta label to GA'
 
-const NEWER_LABELS: Readonly<Record<string, string>> = {
+const GA_LABELS: Readonly<Record<string, string>> = {
   'beta.kubernetes.io/arch': 'kubernetes.io/arch',
   'beta.kubernetes.io/instance-type': 'node.kubernetes.io/instance-type',
   'beta.kubernetes.io/os': 'kubernetes.io/os',
@@ -242,41 +259,44 @@ const NEWER_LABELS: Readonly<Record<string, string>> = {
 }
 
 /** Applies allowed changes from beta to GA label keys. As upstream, a label without a GA name maps to the empty key. */
-const renamed = (before: NodeSelectorTerm, now: NodeSelectorTerm | undefined): NodeSelectorTerm => ({
+const withGaLabels = (before: NodeSelectorTerm, now: NodeSelectorTerm | undefined): NodeSelectorTerm => ({
   ...before,
   ...(before.matchExpressions && {
-    matchExpressions: before.matchExpressions.map((one, index) => {
+    matchExpressions: before.matchExpressions.map((requirement, index) => {
       const key = now?.matchExpressions?.[index]?.key
-      return key === (NEWER_LABELS[one.key] ?? '') ? { ...one, key } : one
+      return key === (GA_LABELS[requirement.key] ?? '') ? { ...requirement, key } : requirement
     }),
   }),
 })
 
 const termsOf = (affinity: VolumeNodeAffinity | undefined) => affinity?.required?.nodeSelectorTerms ?? []
 
-function placeFixed({ nodeAffinity: now }: PersistentVolumeSpec, { nodeAffinity: before }: PersistentVolumeSpec) {
-  if (!before || equalJson(now, before)) return FINE
-  const terms = termsOf(before).map((term, index) => renamed(term, termsOf(now)[index]))
-  if (now && equalJson(termsOf(now), terms)) return FINE
-  return [invalid('nodeAffinity', now && internalForm('VolumeNodeAffinity', now), PLACED)]
+function validateAffinityImmutable(
+  { nodeAffinity: now }: PersistentVolumeSpec,
+  { nodeAffinity: before }: PersistentVolumeSpec,
+) {
+  if (!before || equalJson(now, before)) return NO_ERRORS
+  const terms = termsOf(before).map((term, index) => withGaLabels(term, termsOf(now)[index]))
+  if (now && equalJson(termsOf(now), terms)) return NO_ERRORS
+  return [invalid('nodeAffinity', now && internalForm('VolumeNodeAffinity', now), AFFINITY_IMMUTABLE)]
 }
 
 export function validateVolumeUpdate(
   volume: PersistentVolume,
   old: PersistentVolume,
-  door: string,
-): readonly Problem[] {
-  if (door === 'status') return FINE
+  subresource: string,
+): readonly FieldError[] {
+  if (subresource === 'status') return NO_ERRORS
   const [now, before] = [volume.spec ?? NO_SPEC, old.spec ?? NO_SPEC]
-  const again = validateVolume(volume)
+  const specErrors = validateVolume(volume)
   return [
-    ...again,
-    ...again,
-    ...sourceFixed(now, before),
-    ...unchanged('volumeMode', now.volumeMode, before.volumeMode),
-    ...placeFixed(now, before),
+    ...specErrors,
+    ...specErrors,
+    ...validateSourceImmutable(now, before),
+    ...validateImmutableField('volumeMode', now.volumeMode, before.volumeMode),
+    ...validateAffinityImmutable(now, before),
     ...(before.volumeAttributesClassName !== undefined && now.volumeAttributesClassName === undefined
       ? [forbidden('spec.volumeAttributesClassName', 'update from non-nil value to nil is forbidden')]
-      : FINE),
+      : NO_ERRORS),
   ]
 }

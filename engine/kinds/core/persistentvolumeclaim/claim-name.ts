@@ -7,5 +7,5 @@ export const claimNameOf = (pod: string, { name, persistentVolumeClaim, ephemera
   persistentVolumeClaim?.claimName ?? (ephemeral && `${pod}-${name}`)
 
 /** Whether the Pod has generic ephemeral volumes, for which claims must be created. */
-export const bringsTemplates = (pod: KubeObject): boolean =>
+export const hasEphemeralVolumes = (pod: KubeObject): boolean =>
   ((pod as Pod).spec?.volumes ?? []).some(({ ephemeral }) => ephemeral !== undefined)

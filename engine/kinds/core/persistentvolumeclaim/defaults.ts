@@ -4,35 +4,35 @@
  * Upstream: pkg/registry/core/persistentvolumeclaim (NormalizeDataSources), pkg/apis/core/v1/defaults.go
  */
 import { roundedAmounts } from '../../../api/amounts.ts'
-import { type Fill, filling, withField } from '../../../api/filling.ts'
+import { type Defaulter, defaulter, withField } from '../../../api/filling.ts'
 import type { PersistentVolumeClaimSpec, TypedLocalObjectReference } from '../../../api/types.generated.ts'
 
-export const defaultClaimSpec = filling<PersistentVolumeClaimSpec>(
+export const defaultClaimSpec = defaulter<PersistentVolumeClaimSpec>(
   { volumeMode: 'Filesystem' },
-  { resources: filling({}, { limits: roundedAmounts, requests: roundedAmounts }) },
+  { resources: defaulter({}, { limits: roundedAmounts, requests: roundedAmounts }) },
 )
 
-const isKnown = ({ apiGroup, kind }: TypedLocalObjectReference): boolean =>
+const isSupportedSource = ({ apiGroup, kind }: TypedLocalObjectReference): boolean =>
   apiGroup ? apiGroup === 'snapshot.storage.k8s.io' && kind === 'VolumeSnapshot' : kind === 'PersistentVolumeClaim'
 
 /**
  * Drops a lone `dataSource` that is not a PVC or VolumeSnapshot, and a cross-namespace `dataSourceRef`, whose feature
  * gate is off.
  */
-const knownSources: Fill<PersistentVolumeClaimSpec> = (said) => {
-  const near = said.dataSourceRef?.namespace ? withField(said, 'dataSourceRef', undefined) : said
-  const isAlone = near.dataSource && !near.dataSourceRef
-  return isAlone && !isKnown(near.dataSource!) ? withField(near, 'dataSource', undefined) : near
+const dropUnsupportedSources: Defaulter<PersistentVolumeClaimSpec> = (specified) => {
+  const local = specified.dataSourceRef?.namespace ? withField(specified, 'dataSourceRef', undefined) : specified
+  const isAlone = local.dataSource && !local.dataSourceRef
+  return isAlone && !isSupportedSource(local.dataSource!) ? withField(local, 'dataSource', undefined) : local
 }
 
 const hasSource = ({ dataSource, dataSourceRef }: PersistentVolumeClaimSpec): boolean =>
   dataSource !== undefined || dataSourceRef !== undefined
 
 /** If the old claim had a source, nothing is dropped, so validation reports the change. */
-export const withBothSources =
-  (old: PersistentVolumeClaimSpec = {}): Fill<PersistentVolumeClaimSpec> =>
-  (said) => {
-    const spec = hasSource(old) ? said : knownSources(said)
+export const normalizeDataSources =
+  (old: PersistentVolumeClaimSpec = {}): Defaulter<PersistentVolumeClaimSpec> =>
+  (specified) => {
+    const spec = hasSource(old) ? specified : dropUnsupportedSources(specified)
     const { dataSource, dataSourceRef } = spec
     if (dataSourceRef?.namespace) return spec
     if (dataSource && !dataSourceRef) return { ...spec, dataSourceRef: dataSource }

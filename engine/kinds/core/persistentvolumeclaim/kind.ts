@@ -3,34 +3,34 @@
  *
  * Upstream: pkg/registry/core/persistentvolumeclaim
  */
-import { type Fill, filling, inTurn } from '../../../api/filling.ts'
+import { composeDefaulters, type Defaulter, defaulter } from '../../../api/filling.ts'
 import { defineKind } from '../../../api/kind.ts'
 import type { PersistentVolumeClaim } from '../../../api/types.generated.ts'
 import { AGE, age, NAME, text, UNSET, wide } from '../../columns.ts'
-import { twoDoors, withoutStatus } from '../../doors.ts'
+import { preserveSpecOrStatus, withoutStatus } from '../../doors.ts'
 import { accessModesText } from '../persistentvolume/access-modes.ts'
 import { claimWarnings } from '../pod/warnings.ts'
-import { defaultClaimSpec, withBothSources } from './defaults.ts'
+import { defaultClaimSpec, normalizeDataSources } from './defaults.ts'
 import { validateClaim, validateClaimUpdate } from './validate.ts'
 
-const withSources = (old?: PersistentVolumeClaim): Fill<PersistentVolumeClaim> =>
-  filling<PersistentVolumeClaim>({}, { spec: withBothSources(old?.spec) })
+const withSources = (old?: PersistentVolumeClaim): Defaulter<PersistentVolumeClaim> =>
+  defaulter<PersistentVolumeClaim>({}, { spec: normalizeDataSources(old?.spec) })
 
-const OLD_CLASS = 'volume.beta.kubernetes.io/storage-class'
-const OLD_CLASS_WARNING = `metadata.annotations[${OLD_CLASS}]: deprecated since v1.8; use "storageClassName" attribute instead`
+const BETA_CLASS_ANNOTATION = 'volume.beta.kubernetes.io/storage-class'
+const BETA_CLASS_WARNING = `metadata.annotations[${BETA_CLASS_ANNOTATION}]: deprecated since v1.8; use "storageClassName" attribute instead`
 
 export const persistentVolumeClaimKind = defineKind<PersistentVolumeClaim>({
   resource: 'persistentvolumeclaims',
-  defaults: filling<PersistentVolumeClaim>(
+  defaults: defaulter<PersistentVolumeClaim>(
     { status: { phase: 'Pending' } },
-    { spec: defaultClaimSpec, status: filling({ phase: 'Pending' }) },
+    { spec: defaultClaimSpec, status: defaulter({ phase: 'Pending' }) },
   ),
-  prepareCreate: inTurn(withSources(), withoutStatus<PersistentVolumeClaim>({ phase: 'Pending' })),
-  prepareUpdate: (claim, old, door) => withSources(old)(twoDoors(claim, old, door)),
+  prepareCreate: composeDefaulters(withSources(), withoutStatus<PersistentVolumeClaim>({ phase: 'Pending' })),
+  prepareUpdate: (claim, old, subresource) => withSources(old)(preserveSpecOrStatus(claim, old, subresource)),
   validate: validateClaim,
   validateUpdate: validateClaimUpdate,
   warnings: ({ metadata, spec }) => [
-    ...(metadata.annotations?.[OLD_CLASS] === undefined ? [] : [OLD_CLASS_WARNING]),
+    ...(metadata.annotations?.[BETA_CLASS_ANNOTATION] === undefined ? [] : [BETA_CLASS_WARNING]),
     ...claimWarnings(spec, 'spec'),
   ],
   columns: [

@@ -6,14 +6,14 @@
 
 import { isPositiveAmount } from '../../../api/amounts.ts'
 import { equalJson } from '../../../api/equal.ts'
-import { annotationProblems } from '../../../api/meta-validation.ts'
+import { validateAnnotations } from '../../../api/meta-validation.ts'
 import type {
   PersistentVolumeClaimSpec,
   PersistentVolumeClaimTemplate,
   TypedLocalObjectReference,
   TypedObjectReference,
 } from '../../../api/types.generated.ts'
-import { all, at, type Check, FINE, filled, like, need, oneOf } from '../../../api/validate/check.ts'
+import { all, at, type Check, ifNotEmpty, like, NO_ERRORS, oneOf, requiredField } from '../../../api/validate/check.ts'
 import { dnsLabel, dnsSubdomain } from '../../../api/validate/formats.ts'
 import { forbidden, invalid, notSupported, required } from '../../../api/validate/problems.ts'
 import { labelSelector, labels } from '../../../api/validate/selectors.ts'
@@ -22,47 +22,50 @@ export const ACCESS_MODES = ['ReadOnlyMany', 'ReadWriteMany', 'ReadWriteOnce', '
 
 /** ReadWriteOncePod cannot be combined with other access modes. */
 export const accessModes: Check<readonly string[]> = (modes, path) => {
-  const strange = modes.filter((mode) => !ACCESS_MODES.includes(mode))
-  const alone = modes.includes('ReadWriteOncePod')
-  const together = modes.some((mode) => mode !== 'ReadWriteOncePod' && ACCESS_MODES.includes(mode))
+  const unsupported = modes.filter((mode) => !ACCESS_MODES.includes(mode))
+  const hasOncePod = modes.includes('ReadWriteOncePod')
+  const hasOthers = modes.some((mode) => mode !== 'ReadWriteOncePod' && ACCESS_MODES.includes(mode))
   return [
-    ...strange.map((mode) => notSupported(path, mode, ACCESS_MODES)),
-    ...(alone && together ? [forbidden(path, 'may not use ReadWriteOncePod with other access modes')] : []),
+    ...unsupported.map((mode) => notSupported(path, mode, ACCESS_MODES)),
+    ...(hasOncePod && hasOthers ? [forbidden(path, 'may not use ReadWriteOncePod with other access modes')] : []),
   ]
 }
 
 const someAccessMode: Check<PersistentVolumeClaimSpec> = ({ accessModes: modes = [] }, path) =>
-  modes.length > 0 ? FINE : [required(`${path}.accessModes`, 'at least 1 access mode is required')]
+  modes.length > 0 ? NO_ERRORS : [required(`${path}.accessModes`, 'at least 1 access mode is required')]
 
 const storage: Check<PersistentVolumeClaimSpec> = ({ resources }, path) => {
-  const asked = resources?.requests?.storage
+  const requested = resources?.requests?.storage
   const field = `${path}.resources[storage]`
-  if (asked === undefined) return [required(field)]
-  return isPositiveAmount(asked) ? FINE : [invalid(field, asked, 'must be greater than zero')]
+  if (requested === undefined) return [required(field)]
+  return isPositiveAmount(requested) ? NO_ERRORS : [invalid(field, requested, 'must be greater than zero')]
 }
 
 const ofDefaultGroup: Check<TypedLocalObjectReference> = ({ apiGroup, kind }, path) =>
   apiGroup || kind === 'PersistentVolumeClaim'
-    ? FINE
+    ? NO_ERRORS
     : [invalid(path, kind ?? '', "must be 'PersistentVolumeClaim' when referencing the default apiGroup")]
 
 const source = all<TypedLocalObjectReference>(
-  need('name'),
-  need('kind'),
+  requiredField('name'),
+  requiredField('kind'),
   ofDefaultGroup,
-  filled('apiGroup', like(dnsSubdomain)),
+  ifNotEmpty('apiGroup', like(dnsSubdomain)),
 )
 
-const sourceRef = all<TypedObjectReference>(source as Check<TypedObjectReference>, filled('namespace', like(dnsLabel)))
+const sourceRef = all<TypedObjectReference>(
+  source as Check<TypedObjectReference>,
+  ifNotEmpty('namespace', like(dnsLabel)),
+)
 
 const className = like(dnsSubdomain)
 
 /** `dataSource` and `dataSourceRef` must agree, and `dataSource` cannot express a namespace. */
 const sameSource: Check<PersistentVolumeClaimSpec> = ({ dataSource, dataSourceRef }, path) => {
-  if (!dataSource || !dataSourceRef) return FINE
+  if (!dataSource || !dataSourceRef) return NO_ERRORS
   if (dataSourceRef.namespace)
     return [invalid(path, {}, 'may not be specified when dataSourceRef.namespace is specified')]
-  return equalJson(dataSource, dataSourceRef) ? FINE : [invalid(path, {}, 'must match dataSourceRef')]
+  return equalJson(dataSource, dataSourceRef) ? NO_ERRORS : [invalid(path, {}, 'must match dataSourceRef')]
 }
 
 export const claimSpec = all<PersistentVolumeClaimSpec>(
@@ -70,19 +73,19 @@ export const claimSpec = all<PersistentVolumeClaimSpec>(
   at('selector', labelSelector),
   at('accessModes', accessModes),
   storage,
-  filled('storageClassName', className),
+  ifNotEmpty('storageClassName', className),
   at('volumeMode', oneOf('Block', 'Filesystem')),
   at('dataSource', source),
   at('dataSourceRef', sourceRef),
   sameSource,
-  filled('volumeAttributesClassName', className),
+  ifNotEmpty('volumeAttributesClassName', className),
 )
 
 const ALLOWED_METADATA = ['labels', 'annotations']
 
 /** A template's metadata may have only labels and annotations. */
 export const templateMetadata: Check<NonNullable<PersistentVolumeClaimTemplate['metadata']>> = (metadata, path) => [
-  ...annotationProblems(metadata.annotations, `${path}.annotations`),
+  ...validateAnnotations(metadata.annotations, `${path}.annotations`),
   ...labels(metadata.labels ?? {}, `${path}.labels`),
   ...Object.keys(metadata)
     .filter((name) => !ALLOWED_METADATA.includes(name))

@@ -5,10 +5,10 @@
  */
 import type { Pod, PodStatus } from '../../../api/types.generated.ts'
 
-function inStep(status: PodStatus): PodStatus {
+function syncStatusIps(status: PodStatus): PodStatus {
   const { podIP = '', podIPs = [] } = status
   if (podIP === (podIPs[0]?.ip ?? '')) return status
   return podIP === '' ? { ...status, podIP: podIPs[0]!.ip } : { ...status, podIPs: [{ ip: podIP }] }
 }
 
-export const addressesInStep = (pod: Pod): Pod => (pod.status ? { ...pod, status: inStep(pod.status) } : pod)
+export const syncPodIps = (pod: Pod): Pod => (pod.status ? { ...pod, status: syncStatusIps(pod.status) } : pod)

@@ -4,7 +4,7 @@
  * Upstream: pkg/registry/core/pod/strategy.go (applyAppArmorVersionSkew)
  */
 import { equalJson } from '../../../api/equal.ts'
-import { every, filling } from '../../../api/filling.ts'
+import { defaultEach, defaulter } from '../../../api/filling.ts'
 import type { AppArmorProfile, Container, Pod, PodSpec } from '../../../api/types.generated.ts'
 
 export const APP_ARMOR = 'container.apparmor.security.beta.kubernetes.io/'
@@ -23,7 +23,7 @@ function profileFrom(annotation: string): AppArmorProfile | undefined {
  * The profile that a container sets only by annotation, if it differs from the Pod's; null if the annotation is
  * invalid.
  */
-export function saidInAnnotation({ metadata, spec }: Pod, { name, securityContext }: Container) {
+export function annotationOnlyProfile({ metadata, spec }: Pod, { name, securityContext }: Container) {
   const annotation = metadata.annotations?.[APP_ARMOR + name]
   if (annotation === undefined || securityContext?.appArmorProfile || spec?.os?.name === 'windows') return undefined
   const profile = profileFrom(annotation) ?? null
@@ -31,11 +31,11 @@ export function saidInAnnotation({ metadata, spec }: Pod, { name, securityContex
 }
 
 export function withAppArmor(pod: Pod): Pod {
-  const containers = every<Container>((container) => {
-    const appArmorProfile = saidInAnnotation(pod, container)
+  const containers = defaultEach<Container>((container) => {
+    const appArmorProfile = annotationOnlyProfile(pod, container)
     return appArmorProfile
       ? { ...container, securityContext: { ...container.securityContext, appArmorProfile } }
       : container
   })
-  return filling<Pod>({}, { spec: filling<PodSpec>({}, { initContainers: containers, containers }) })(pod)
+  return defaulter<Pod>({}, { spec: defaulter<PodSpec>({}, { initContainers: containers, containers }) })(pod)
 }

@@ -6,7 +6,15 @@
  */
 
 import { roundedAmounts } from '../../../api/amounts.ts'
-import { every, type Fill, filling, type Inner, inTurn, once, withField } from '../../../api/filling.ts'
+import {
+  composeDefaulters,
+  type Defaulter,
+  defaultEach,
+  defaulter,
+  type NestedDefaulters,
+  once,
+  withField,
+} from '../../../api/filling.ts'
 import type {
   Container,
   DownwardAPIVolumeFile,
@@ -29,33 +37,36 @@ import type {
 } from '../../../api/types.generated.ts'
 import { defaultClaimSpec } from '../persistentvolumeclaim/defaults.ts'
 import { pullPolicyOf } from './image-name.ts'
-import { withResourcesOfAll } from './resources-of-all.ts'
+import { withPodLevelDefaults } from './resources-of-all.ts'
 
 const FILE_MODE = 0o644
 
-const httpGet = filling<HTTPGetAction>({ path: '/', scheme: 'HTTP' })
+const httpGet = defaulter<HTTPGetAction>({ path: '/', scheme: 'HTTP' })
 
 /** Rounds container and Pod-level resource quantities. */
-export const resourceAmounts = filling<ResourceRequirements>({}, { limits: roundedAmounts, requests: roundedAmounts })
-
-const probe = filling<Probe>(
-  { timeoutSeconds: 1, periodSeconds: 10, successThreshold: 1, failureThreshold: 3 },
-  { httpGet, grpc: filling({ service: '' }) },
+export const defaultResourceRequirements = defaulter<ResourceRequirements>(
+  {},
+  { limits: roundedAmounts, requests: roundedAmounts },
 )
 
-const handler = filling<LifecycleHandler>({}, { httpGet })
+const probe = defaulter<Probe>(
+  { timeoutSeconds: 1, periodSeconds: 10, successThreshold: 1, failureThreshold: 3 },
+  { httpGet, grpc: defaulter({ service: '' }) },
+)
 
-const lifecycle = filling<Lifecycle>({}, { postStart: handler, preStop: handler })
+const handler = defaulter<LifecycleHandler>({}, { httpGet })
 
-const fieldRef = filling<ObjectFieldSelector>({ apiVersion: 'v1' })
-const resourceFieldRef = filling<ResourceFieldSelector>({ divisor: '0' })
-const fileKeyRef = filling<FileKeySelector>({ optional: false })
+const lifecycle = defaulter<Lifecycle>({}, { postStart: handler, preStop: handler })
 
-const envVar = filling<EnvVar>({}, { valueFrom: filling({}, { fieldRef, resourceFieldRef, fileKeyRef }) })
+const fieldRef = defaulter<ObjectFieldSelector>({ apiVersion: 'v1' })
+const resourceFieldRef = defaulter<ResourceFieldSelector>({ divisor: '0' })
+const fileKeyRef = defaulter<FileKeySelector>({ optional: false })
+
+const envVar = defaulter<EnvVar>({}, { valueFrom: defaulter({}, { fieldRef, resourceFieldRef, fileKeyRef }) })
 
 /** Upstream defaults every kind of container alike, ephemeral ones included. */
 const container = once(
-  filling<Container>(
+  defaulter<Container>(
     {
       imagePullPolicy: ({ image }) => pullPolicyOf(image ?? ''),
       resources: {},
@@ -63,9 +74,9 @@ const container = once(
       terminationMessagePolicy: 'File',
     },
     {
-      resources: resourceAmounts,
-      ports: every(filling({ protocol: 'TCP' })),
-      env: every(envVar),
+      resources: defaultResourceRequirements,
+      ports: defaultEach(defaulter({ protocol: 'TCP' })),
+      env: defaultEach(envVar),
       livenessProbe: probe,
       readinessProbe: probe,
       startupProbe: probe,
@@ -74,58 +85,58 @@ const container = once(
   ),
 )
 
-const downwardItems = every<DownwardAPIVolumeFile>(filling({}, { fieldRef, resourceFieldRef }))
+const downwardItems = defaultEach<DownwardAPIVolumeFile>(defaulter({}, { fieldRef, resourceFieldRef }))
 
-const projection = filling<VolumeProjection>(
+const projection = defaulter<VolumeProjection>(
   {},
   {
-    downwardAPI: filling({}, { items: downwardItems }),
-    serviceAccountToken: filling({ expirationSeconds: 3600 }),
+    downwardAPI: defaulter({}, { items: downwardItems }),
+    serviceAccountToken: defaulter({ expirationSeconds: 3600 }),
   },
 )
 
-const claimTemplate = filling<PersistentVolumeClaimTemplate>({}, { spec: defaultClaimSpec })
+const claimTemplate = defaulter<PersistentVolumeClaimTemplate>({}, { spec: defaultClaimSpec })
 
 /** Defaults for the volume sources that Pods and PersistentVolumes share. */
-export const STORAGE = {
-  hostPath: filling({ type: '' }),
-  iscsi: filling({ iscsiInterface: 'default' }),
-  rbd: filling({ pool: 'rbd', user: 'admin', keyring: '/etc/ceph/keyring' }),
-  azureDisk: filling({ cachingMode: 'ReadWrite', fsType: 'ext4', kind: 'Shared', readOnly: false }),
-  scaleIO: filling({ fsType: 'xfs', storageMode: 'ThinProvisioned' }),
-} satisfies Inner<Volume>
+export const VOLUME_SOURCE_DEFAULTS = {
+  hostPath: defaulter({ type: '' }),
+  iscsi: defaulter({ iscsiInterface: 'default' }),
+  rbd: defaulter({ pool: 'rbd', user: 'admin', keyring: '/etc/ceph/keyring' }),
+  azureDisk: defaulter({ cachingMode: 'ReadWrite', fsType: 'ext4', kind: 'Shared', readOnly: false }),
+  scaleIO: defaulter({ fsType: 'xfs', storageMode: 'ThinProvisioned' }),
+} satisfies NestedDefaulters<Volume>
 
-const volumeSource = filling<Volume>(
+const volumeSource = defaulter<Volume>(
   {},
   {
-    ...STORAGE,
-    secret: filling({ defaultMode: FILE_MODE }),
-    configMap: filling({ defaultMode: FILE_MODE }),
-    downwardAPI: filling({ defaultMode: FILE_MODE }, { items: downwardItems }),
-    projected: filling({ defaultMode: FILE_MODE }, { sources: every(projection) }),
-    image: filling({ pullPolicy: ({ reference }) => pullPolicyOf(reference ?? '') }),
-    ephemeral: filling({}, { volumeClaimTemplate: claimTemplate }),
+    ...VOLUME_SOURCE_DEFAULTS,
+    secret: defaulter({ defaultMode: FILE_MODE }),
+    configMap: defaulter({ defaultMode: FILE_MODE }),
+    downwardAPI: defaulter({ defaultMode: FILE_MODE }, { items: downwardItems }),
+    projected: defaulter({ defaultMode: FILE_MODE }, { sources: defaultEach(projection) }),
+    image: defaulter({ pullPolicy: ({ reference }) => pullPolicyOf(reference ?? '') }),
+    ephemeral: defaulter({}, { volumeClaimTemplate: claimTemplate }),
   },
 )
 
 /** A volume without a source is an emptyDir. */
-const volume: Fill<Volume> = (value) => {
+const volume: Defaulter<Volume> = (value) => {
   for (const name in value) if (name !== 'name') return volumeSource(value)
   return { ...value, emptyDir: {} }
 }
 
 /** Keeps the deprecated `serviceAccount` field in sync with `serviceAccountName`. */
-const serviceAccount: Fill<PodSpec> = (spec) => {
+const serviceAccount: Defaulter<PodSpec> = (spec) => {
   const name = spec.serviceAccountName || spec.serviceAccount
   if (!name) return spec
   return withField(withField(spec, 'serviceAccountName', name), 'serviceAccount', name)
 }
 
 /** The defaults shared by Pods and templates. */
-export const defaultPodSpec: Fill<PodSpec> = once(
-  inTurn(
+export const defaultPodSpec: Defaulter<PodSpec> = once(
+  composeDefaulters(
     serviceAccount,
-    filling<PodSpec>(
+    defaulter<PodSpec>(
       {
         restartPolicy: 'Always',
         terminationGracePeriodSeconds: 30,
@@ -134,25 +145,25 @@ export const defaultPodSpec: Fill<PodSpec> = once(
         schedulerName: 'default-scheduler',
       },
       {
-        containers: every(container),
-        initContainers: every(container),
-        ephemeralContainers: every<EphemeralContainer>(container as Fill<EphemeralContainer>),
-        volumes: every(volume),
+        containers: defaultEach(container),
+        initContainers: defaultEach(container),
+        ephemeralContainers: defaultEach<EphemeralContainer>(container as Defaulter<EphemeralContainer>),
+        volumes: defaultEach(volume),
         overhead: roundedAmounts,
-        resources: resourceAmounts,
+        resources: defaultResourceRequirements,
       },
     ),
   ),
 )
 
 /** A template always gets `metadata`. */
-export const defaultPodTemplate: Fill<PodTemplateSpec> = filling<PodTemplateSpec>(
+export const defaultPodTemplate: Defaulter<PodTemplateSpec> = defaulter<PodTemplateSpec>(
   { metadata: {} },
   { spec: defaultPodSpec },
 )
 
 /** A missing request defaults to the limit. */
-const requestsFromLimits: Fill<ResourceRequirements> = (resources) => {
+const requestsFromLimits: Defaulter<ResourceRequirements> = (resources) => {
   const { limits, requests } = resources
   if (!limits) return resources
   const missing = Object.keys(limits).filter((name) => requests?.[name] === undefined)
@@ -160,32 +171,32 @@ const requestsFromLimits: Fill<ResourceRequirements> = (resources) => {
   return { ...resources, requests: { ...limits, ...requests } }
 }
 
-const podContainer = once(filling<Container>({}, { resources: requestsFromLimits }))
+const podContainer = once(defaulter<Container>({}, { resources: requestsFromLimits }))
 
 /** With `hostNetwork`, `hostPort` defaults to `containerPort`. */
 const hostPort = once(
-  filling<Container>(
+  defaulter<Container>(
     {},
     {
-      ports: every(filling({ hostPort: ({ containerPort }) => containerPort || undefined })),
+      ports: defaultEach(defaulter({ hostPort: ({ containerPort }) => containerPort || undefined })),
     },
   ),
 )
 
-const hostPorts = filling<PodSpec>({}, { containers: every(hostPort), initContainers: every(hostPort) })
+const hostPorts = defaulter<PodSpec>({}, { containers: defaultEach(hostPort), initContainers: defaultEach(hostPort) })
 
 /** Defaults Pod-level resources from the containers. Also runs after the containers have changed. */
-export const withWhole = (spec: PodSpec): PodSpec => (spec.resources ? withResourcesOfAll(spec) : spec)
+export const defaultPodLevelResources = (spec: PodSpec): PodSpec => (spec.resources ? withPodLevelDefaults(spec) : spec)
 
-const podOnly = inTurn<PodSpec>(
-  filling<PodSpec>(
+const podOnly = composeDefaulters<PodSpec>(
+  defaulter<PodSpec>(
     { enableServiceLinks: true },
-    { containers: every(podContainer), initContainers: every(podContainer) },
+    { containers: defaultEach(podContainer), initContainers: defaultEach(podContainer) },
   ),
   (spec) => (spec.hostNetwork ? hostPorts(spec) : spec),
-  withWhole,
+  defaultPodLevelResources,
 )
 
-const defaultSpecOfPod = once(inTurn(defaultPodSpec, podOnly))
+const defaultSpecOfPod = once(composeDefaulters(defaultPodSpec, podOnly))
 
-export const defaultPod: Fill<Pod> = filling<Pod>({}, { spec: defaultSpecOfPod })
+export const defaultPod: Defaulter<Pod> = defaulter<Pod>({}, { spec: defaultSpecOfPod })

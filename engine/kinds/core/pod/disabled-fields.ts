@@ -3,7 +3,7 @@
  *
  * Upstream: pkg/api/pod/util.go (DropDisabledPodFields)
  */
-import { every, type Fill, filling, inTurn, once, withField } from '../../../api/filling.ts'
+import { composeDefaulters, type Defaulter, defaultEach, defaulter, once, withField } from '../../../api/filling.ts'
 import type {
   Container,
   ContainerStatus,
@@ -17,58 +17,58 @@ import type {
   VolumeProjection,
 } from '../../../api/types.generated.ts'
 
-const projection: Fill<VolumeProjection> = (source) =>
+const projection: Defaulter<VolumeProjection> = (source) =>
   withField(withField(source, 'clusterTrustBundle', undefined), 'podCertificate', undefined)
 
 /** Memoized, because all Pods share one service account token volume. */
-const projected = once(filling<NonNullable<Volume['projected']>>({}, { sources: every(projection) }))
+const projected = once(defaulter<NonNullable<Volume['projected']>>({}, { sources: defaultEach(projection) }))
 
-const volume = filling<Volume>({}, { projected })
+const volume = defaulter<Volume>({}, { projected })
 
-const stopSignal: Fill<Lifecycle> = (lifecycle) => withField(lifecycle, 'stopSignal', undefined)
+const stopSignal: Defaulter<Lifecycle> = (lifecycle) => withField(lifecycle, 'stopSignal', undefined)
 
 const isEmpty = (value: object): boolean => Object.keys(value).length === 0
 
 /** Removes a lifecycle that had only `stopSignal`. */
-const container: Fill<Container> = (value) => {
+const container: Defaulter<Container> = (value) => {
   if (value.lifecycle?.stopSignal === undefined) return value
   const lifecycle = stopSignal(value.lifecycle)
   return withField(value, 'lifecycle', isEmpty(lifecycle) ? undefined : lifecycle)
 }
 
-const specWithoutDisabled: Fill<PodSpec> = inTurn<PodSpec>(
-  filling(
+const specWithoutDisabled: Defaulter<PodSpec> = composeDefaulters<PodSpec>(
+  defaulter(
     {},
     {
-      volumes: every(volume),
-      containers: every(container),
-      initContainers: every(container),
-      ephemeralContainers: every(container as Fill<EphemeralContainer>),
+      volumes: defaultEach(volume),
+      containers: defaultEach(container),
+      initContainers: defaultEach(container),
+      ephemeralContainers: defaultEach(container as Defaulter<EphemeralContainer>),
     },
   ),
   (spec) => withField(spec, 'schedulingGroup', undefined),
 )
 
-const containerStatus = filling<ContainerStatus>(
+const containerStatus = defaulter<ContainerStatus>(
   {},
-  { volumeMounts: every((mount) => withField(mount, 'volumeStatus', undefined)) },
+  { volumeMounts: defaultEach((mount) => withField(mount, 'volumeStatus', undefined)) },
 )
 
-const status = inTurn<PodStatus>(
-  filling(
+const status = composeDefaulters<PodStatus>(
+  defaulter(
     {},
     {
-      containerStatuses: every(containerStatus),
-      initContainerStatuses: every(containerStatus),
-      ephemeralContainerStatuses: every(containerStatus),
+      containerStatuses: defaultEach(containerStatus),
+      initContainerStatuses: defaultEach(containerStatus),
+      ephemeralContainerStatuses: defaultEach(containerStatus),
     },
   ),
-  (said) => withField(said, 'nodeAllocatableResourceClaimStatuses', undefined),
+  (podStatus) => withField(podStatus, 'nodeAllocatableResourceClaimStatuses', undefined),
 )
 
-export const podWithoutDisabled = filling<Pod>({}, { spec: specWithoutDisabled, status })
+export const podWithoutDisabled = defaulter<Pod>({}, { spec: specWithoutDisabled, status })
 
-export const templateWithoutDisabled = once(filling<PodTemplateSpec>({}, { spec: specWithoutDisabled }))
+export const templateWithoutDisabled = once(defaulter<PodTemplateSpec>({}, { spec: specWithoutDisabled }))
 
 interface Workload {
   readonly spec?: { readonly template?: PodTemplateSpec }
@@ -76,6 +76,6 @@ interface Workload {
 
 export function workloadWithoutDisabled<T extends Workload>(object: T): T {
   const template = object.spec?.template
-  const kept = template && templateWithoutDisabled(template)
-  return kept === template ? object : { ...object, spec: { ...object.spec, template: kept } }
+  const cleaned = template && templateWithoutDisabled(template)
+  return cleaned === template ? object : { ...object, spec: { ...object.spec, template: cleaned } }
 }

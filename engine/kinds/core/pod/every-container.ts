@@ -3,12 +3,12 @@
  *
  * Upstream: pkg/api/v1/pod/util.go (VisitContainersWithPath)
  */
-import type { Problem } from '../../../api/problem.ts'
+import type { FieldError } from '../../../api/problem.ts'
 import type { Container, PodSpec } from '../../../api/types.generated.ts'
 
-export type Visit = (container: Container, path: string) => readonly Problem[]
+export type Visit = (container: Container, path: string) => readonly FieldError[]
 
-export const everyContainer = <Found = Problem>(
+export const visitContainers = <Found = FieldError>(
   spec: PodSpec,
   path: string,
   visit: (container: Container, path: string) => readonly Found[],

@@ -7,8 +7,8 @@
 import type { Pod } from '../../../api/types.generated.ts'
 import { isTerminalPhase } from './pod-state.ts'
 
-export function podGracePeriod({ spec, status }: Pod, asked: number | undefined): number {
-  const wanted = asked ?? spec?.terminationGracePeriodSeconds ?? 30
+export function podGracePeriod({ spec, status }: Pod, requested: number | undefined): number {
+  const period = requested ?? spec?.terminationGracePeriodSeconds ?? 30
   if (!spec?.nodeName || isTerminalPhase(status?.phase)) return 0
-  return wanted < 0 ? 1 : wanted
+  return period < 0 ? 1 : period
 }

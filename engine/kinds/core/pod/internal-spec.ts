@@ -3,13 +3,13 @@
  * security context.
  */
 import type { PodSpec, PodTemplateSpec } from '../../../api/types.generated.ts'
-import { asWritten, internalForm } from '../../../api/validate/internal-form.ts'
+import { internalForm, withJsonTags } from '../../../api/validate/internal-form.ts'
 
-const OF_CONTEXT = ['hostNetwork', 'hostPID', 'hostIPC', 'shareProcessNamespace', 'hostUsers'] as const
+const SECURITY_CONTEXT_FIELDS = ['hostNetwork', 'hostPID', 'hostIPC', 'shareProcessNamespace', 'hostUsers'] as const
 
-const BARE: readonly (keyof PodSpec)[] = ['hostNetwork', 'hostPID', 'hostIPC']
+const NON_POINTER_FIELDS: readonly (keyof PodSpec)[] = ['hostNetwork', 'hostPID', 'hostIPC']
 
-const GO: Readonly<Record<string, string>> = {
+const GO_NAMES: Readonly<Record<string, string>> = {
   hostNetwork: 'HostNetwork',
   hostPID: 'HostPID',
   hostIPC: 'HostIPC',
@@ -19,14 +19,14 @@ const GO: Readonly<Record<string, string>> = {
 
 /** In the internal template type, ObjectMeta is embedded. */
 export const internalTemplate = ({ metadata = {}, spec = {} as PodSpec }: PodTemplateSpec): object => ({
-  ...asWritten('meta.v1.ObjectMeta', metadata),
+  ...withJsonTags('meta.v1.ObjectMeta', metadata),
   Spec: internalPodSpec(spec),
 })
 
 export function internalPodSpec(spec: PodSpec): object {
-  const moved = OF_CONTEXT.map((name): [string, unknown] => [
-    GO[name]!,
-    spec[name] ?? (BARE.includes(name) ? false : null),
+  const moved = SECURITY_CONTEXT_FIELDS.map((name): [string, unknown] => [
+    GO_NAMES[name]!,
+    spec[name] ?? (NON_POINTER_FIELDS.includes(name) ? false : null),
   ])
   const form = internalForm('PodSpec', spec) as Readonly<Record<string, unknown>>
   const context = form.SecurityContext as object | null

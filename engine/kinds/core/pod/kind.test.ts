@@ -17,21 +17,21 @@ test('Pods of one template share one spec, before and after the defaults', () =>
 })
 
 test('a spec shared by a thousand Pods is validated once', () => {
-  let looks = 0
+  let reads = 0
   const container = new Proxy(
     { name: 'app', image: 'nginx', imagePullPolicy: 'Always', terminationMessagePolicy: 'File' },
     {
       get(target, name) {
-        if (name === 'image') looks += 1
+        if (name === 'image') reads += 1
         return Reflect.get(target, name)
       },
     },
   )
   const shared = podKind.defaults!(pod('p', { spec: { containers: [container] } as PodSpec }))
   podKind.validate!({ ...shared, metadata: { ...shared.metadata, name: 'p-first' } })
-  const before = looks
+  const before = reads
   for (let i = 0; i < 1000; i += 1) podKind.validate!({ ...shared, metadata: { ...shared.metadata, name: `p-${i}` } })
-  expect(looks).toBe(before)
+  expect(reads).toBe(before)
 })
 
 test('an image without a tag is pulled every time, one with a tag when it is missing', () => {

@@ -11,7 +11,7 @@ import { defaultPod } from './defaults.ts'
 import { podWithoutDisabled } from './disabled-fields.ts'
 import { podFields } from './fields.ts'
 import { podGracePeriod } from './grace-period.ts'
-import { preparePodCreate, preparePodUpdate, withProfiles } from './prepare.ts'
+import { preparePodCreate, preparePodUpdate, withAppArmorFields } from './prepare.ts'
 import { podColumns, podRow } from './row.ts'
 import { validatePod } from './validate.ts'
 import { validatePodUpdate } from './validate-update.ts'
@@ -20,7 +20,7 @@ import { podWarnings } from './warnings.ts'
 export const podKind = defineKind<Pod>({
   resource: 'pods',
   defaults: defaultPod,
-  toStored: withProfiles,
+  toStored: withAppArmorFields,
   prepareCreate: preparePodCreate,
   prepareUpdate: preparePodUpdate,
   bumpsGeneration: specChanged,

@@ -4,7 +4,7 @@
  * Upstream: pkg/registry/core/pod/strategy.go
  */
 
-import { every, type Fill, filling, withField } from '../../../api/filling.ts'
+import { type Defaulter, defaultEach, defaulter, withField } from '../../../api/filling.ts'
 import type {
   Affinity,
   LabelSelector,
@@ -30,7 +30,7 @@ interface KeyedSelector {
 }
 
 const withKeys =
-  <T extends KeyedSelector>(labels: Labels): Fill<T> =>
+  <T extends KeyedSelector>(labels: Labels): Defaulter<T> =>
   (term) => {
     const more = [
       ...expressions(term.matchLabelKeys, 'In', labels),
@@ -43,19 +43,19 @@ const withKeys =
 
 /** Merges `matchLabelKeys` and `mismatchLabelKeys` into the selectors of affinity terms and spread constraints. */
 export function withLabelKeys(spec: PodSpec, labels: Labels): PodSpec {
-  const term: Fill<PodAffinityTerm> = withKeys(labels)
-  const ofPods = filling<NonNullable<Affinity['podAffinity'] & Affinity['podAntiAffinity']>>(
+  const term: Defaulter<PodAffinityTerm> = withKeys(labels)
+  const ofPods = defaulter<NonNullable<Affinity['podAffinity'] & Affinity['podAntiAffinity']>>(
     {},
     {
-      requiredDuringSchedulingIgnoredDuringExecution: every(term),
-      preferredDuringSchedulingIgnoredDuringExecution: every(filling({}, { podAffinityTerm: term })),
+      requiredDuringSchedulingIgnoredDuringExecution: defaultEach(term),
+      preferredDuringSchedulingIgnoredDuringExecution: defaultEach(defaulter({}, { podAffinityTerm: term })),
     },
   )
-  return filling<PodSpec>(
+  return defaulter<PodSpec>(
     {},
     {
-      affinity: filling({}, { podAffinity: ofPods, podAntiAffinity: ofPods }),
-      topologySpreadConstraints: every<TopologySpreadConstraint>(withKeys(labels)),
+      affinity: defaulter({}, { podAffinity: ofPods, podAntiAffinity: ofPods }),
+      topologySpreadConstraints: defaultEach<TopologySpreadConstraint>(withKeys(labels)),
     },
   )(spec)
 }

@@ -17,13 +17,16 @@ export const UNNAMED_VOLUME = 'kube-api-access-'
 /** The stored placeholder for the ID of a container that has not restarted. */
 export const FIRST_CONTAINER = 'containerd://'
 
-const plainly: Draw = (...purpose) => draw(0, ...purpose)
+const fixedSeedDraw: Draw = (...purpose) => draw(0, ...purpose)
 
-export const firstContainerId = (uid: string, container: string): string => hexId(plainly, 'container', uid, container)
+export const firstContainerId = (uid: string, container: string): string =>
+  hexId(fixedSeedDraw, 'container', uid, container)
 
 /** The runtime ID for a `containerID` in a stored status. */
-export const containerIdIn = (pod: Pod, container: string, told: string): string =>
-  told === FIRST_CONTAINER ? firstContainerId(uidOnMachine(pod), container) : told.slice(FIRST_CONTAINER.length)
+export const containerIdIn = (pod: Pod, container: string, containerId: string): string =>
+  containerId === FIRST_CONTAINER
+    ? firstContainerId(uidOnMachine(pod), container)
+    : containerId.slice(FIRST_CONTAINER.length)
 
 /** Container names are unique across init, regular and ephemeral containers. */
 export const statusOfContainer = (
@@ -32,44 +35,47 @@ export const statusOfContainer = (
 ): ContainerStatus | undefined =>
   [...initContainerStatuses, ...containerStatuses, ...ephemeralContainerStatuses].find(({ name }) => name === container)
 
-interface OwnNames {
+interface DerivedNames {
   readonly volume: string
   readonly firstContainer: (name: string) => string
 }
 
-const STORED: OwnNames = { volume: UNNAMED_VOLUME, firstContainer: () => FIRST_CONTAINER }
+const STORED: DerivedNames = { volume: UNNAMED_VOLUME, firstContainer: () => FIRST_CONTAINER }
 
-function namesOf(pod: Pod): OwnNames {
+function namesOf(pod: Pod): DerivedNames {
   const uid = uidOnMachine(pod)
   return {
-    volume: UNNAMED_VOLUME + randomSuffix(plainly, uid),
+    volume: UNNAMED_VOLUME + randomSuffix(fixedSeedDraw, uid),
     firstContainer: (name) => FIRST_CONTAINER + firstContainerId(uid, name),
   }
 }
 
 type Named = { readonly name: string }
 
-const renamed = <T extends Named>(list: readonly T[], from: string, to: string): readonly T[] =>
-  list.map((one) => (one.name === from ? { ...one, name: to } : one))
+const renameIn = <T extends Named>(list: readonly T[], from: string, to: string): readonly T[] =>
+  list.map((item) => (item.name === from ? { ...item, name: to } : item))
 
-type Told = Pick<Container & ContainerStatus, 'name' | 'volumeMounts' | 'containerID'>
+type ContainerFields = Pick<Container & ContainerStatus, 'name' | 'volumeMounts' | 'containerID'>
 
 /** Renames within a container or a container status. */
-const retold = (one: Told, from: OwnNames, to: OwnNames): Told => ({
-  ...one,
-  ...(one.volumeMounts && { volumeMounts: renamed<Named>(one.volumeMounts, from.volume, to.volume) as [] }),
-  ...(one.containerID === from.firstContainer(one.name) && { containerID: to.firstContainer(one.name) }),
+const renameInContainer = (item: ContainerFields, from: DerivedNames, to: DerivedNames): ContainerFields => ({
+  ...item,
+  ...(item.volumeMounts && { volumeMounts: renameIn<Named>(item.volumeMounts, from.volume, to.volume) as [] }),
+  ...(item.containerID === from.firstContainer(item.name) && { containerID: to.firstContainer(item.name) }),
 })
 
 /** Matches the container lists of a spec or status. */
 const OF_CONTAINERS = /[cC]ontainer(s|Statuses)$/
 
-const withNames = <T extends object>(part: T, from: OwnNames, to: OwnNames): T =>
+const withNames = <T extends object>(part: T, from: DerivedNames, to: DerivedNames): T =>
   Object.fromEntries(
     Object.entries(part).map(([field, value]) => {
       if (!Array.isArray(value)) return [field, value]
-      if (field === 'volumes') return [field, renamed(value, from.volume, to.volume)]
-      return [field, OF_CONTAINERS.test(field) ? value.map((one: Told) => retold(one, from, to)) : value]
+      if (field === 'volumes') return [field, renameIn(value, from.volume, to.volume)]
+      return [
+        field,
+        OF_CONTAINERS.test(field) ? value.map((item: ContainerFields) => renameInContainer(item, from, to)) : value,
+      ]
     }),
   ) as T
 
@@ -77,14 +83,14 @@ const withNames = <T extends object>(part: T, from: OwnNames, to: OwnNames): T =
  * The store omits an IP list that only repeats the single IP. An empty list records that the client sent only the
  * single field.
  */
-const LISTS: Readonly<Record<string, 'hostIPs' | 'podIPs'>> = { hostIP: 'hostIPs', podIP: 'podIPs' }
+const IP_LISTS: Readonly<Record<string, 'hostIPs' | 'podIPs'>> = { hostIP: 'hostIPs', podIP: 'podIPs' }
 
-export function withLists(pod: Pod): Pod {
+export function expandIpLists(pod: Pod): Pod {
   const { status } = pod
   if (!status) return pod
   const fields = Object.entries(status).flatMap(([field, value]) => {
     if (field === 'hostIPs' && value.length === 0) return []
-    const list = LISTS[field]
+    const list = IP_LISTS[field]
     return list && !status[list]
       ? [
           [field, value],
@@ -95,29 +101,29 @@ export function withLists(pod: Pod): Pod {
   return { ...pod, status: Object.fromEntries(fields) }
 }
 
-function withoutLists({ hostIPs = [], podIPs = [], ...status }: PodStatus): PodStatus {
+function compactIpLists({ hostIPs = [], podIPs = [], ...status }: PodStatus): PodStatus {
   const { hostIP, podIP } = status
   const differs = (list: PodStatus['podIPs'], address: string | undefined) =>
     !equalJson(list, address === undefined ? [] : [{ ip: address }])
   return { ...status, ...(differs(hostIPs, hostIP) && { hostIPs }), ...(differs(podIPs, podIP) && { podIPs }) }
 }
 
-export function withOwnNames(pod: Pod): Pod {
+export function expandDerivedNames(pod: Pod): Pod {
   const { spec, status } = pod
   const names = namesOf(pod)
-  return withLists({
+  return expandIpLists({
     ...pod,
     ...(spec && { spec: withNames(spec, STORED, names) }),
     ...(status && { status: withNames(status, STORED, names) }),
   })
 }
 
-export function withoutOwnNames(pod: Pod): Pod {
+export function compactDerivedNames(pod: Pod): Pod {
   const { spec, status } = pod
   const names = namesOf(pod)
   return {
     ...pod,
     ...(spec && { spec: withNames(spec, names, STORED) }),
-    ...(status && { status: withoutLists(withNames(status, names, STORED)) }),
+    ...(status && { status: compactIpLists(withNames(status, names, STORED)) }),
   }
 }

@@ -24,7 +24,7 @@ const portText = ({ name = '', hostPort = 0, containerPort, protocol, hostIP = '
   `{Name:${name} HostPort:${hostPort} ContainerPort:${containerPort} Protocol:${protocol} HostIP:${hostIP}}`
 
 /** How two ports with the same number and protocol conflict; undefined if their host ports differ. */
-function likeness(one: ContainerPort, other: ContainerPort): string | undefined {
+function conflictOf(one: ContainerPort, other: ContainerPort): string | undefined {
   const [port, otherPort] = [one.hostPort ?? 0, other.hostPort ?? 0]
   const [address, otherAddress] = [one.hostIP ?? '', other.hostIP ?? '']
   if (port === otherPort && address === otherAddress) return 'duplicate'
@@ -37,8 +37,8 @@ export function portWarnings(port: ContainerPort, path: string, { all, byName }:
   if (port.hostIP && !port.hostPort) warnings.push(`${path}: hostIP set without hostPort: ${portText(port)}`)
   for (const other of all) {
     if (other.port.containerPort !== port.containerPort || other.port.protocol !== port.protocol) continue
-    const like = likeness(port, other.port)
-    if (like) warnings.push(`${path}: ${like} port definition with ${other.path}`)
+    const conflict = conflictOf(port, other.port)
+    if (conflict) warnings.push(`${path}: ${conflict} port definition with ${other.path}`)
   }
   all.push({ port, path })
   if (!port.name) return warnings

@@ -7,43 +7,44 @@
 
 import { compareAmounts, isZeroAmount } from '../../../api/amounts.ts'
 import type { Pod, PodSpec, ResourceRequirements } from '../../../api/types.generated.ts'
-import { remembered } from '../../../std/remembered.ts'
+import { memoize } from '../../../std/remembered.ts'
 
 export type QualityOfService = 'Guaranteed' | 'Burstable' | 'BestEffort'
 
 const COMPUTE = ['cpu', 'memory'] as const
 
-type Amounts = Readonly<Record<string, string>> | undefined
+type ResourceList = Readonly<Record<string, string>> | undefined
 
-const asks = (amounts: Amounts, name: string): boolean => {
+const isNonZero = (amounts: ResourceList, name: string): boolean => {
   const amount = amounts?.[name]
   return amount !== undefined && !isZeroAmount(amount)
 }
 
-const asksAnything = ({ requests, limits }: ResourceRequirements): boolean =>
-  COMPUTE.some((name) => asks(requests, name) || asks(limits, name))
+const hasComputeResources = ({ requests, limits }: ResourceRequirements): boolean =>
+  COMPUTE.some((name) => isNonZero(requests, name) || isNonZero(limits, name))
 
-const takesWhatItAsks = ({ requests, limits }: ResourceRequirements): boolean =>
+const isGuaranteed = ({ requests, limits }: ResourceRequirements): boolean =>
   COMPUTE.every(
     (name) =>
-      asks(limits, name) && (requests?.[name] === undefined || compareAmounts(requests[name]!, limits![name]!) === 0),
+      isNonZero(limits, name) &&
+      (requests?.[name] === undefined || compareAmounts(requests[name]!, limits![name]!) === 0),
   )
 
 /** Pod-level resources take precedence over those of the containers. */
-function claimsOf({ resources, containers, initContainers }: PodSpec): readonly ResourceRequirements[] {
+function requirementsOf({ resources, containers, initContainers }: PodSpec): readonly ResourceRequirements[] {
   if (resources) return [resources]
   return [...(initContainers ?? []), ...(containers ?? [])].map((container) => container.resources ?? {})
 }
 
-function classOf(claims: readonly ResourceRequirements[]): QualityOfService {
-  if (!claims.some(asksAnything)) return 'BestEffort'
-  return claims.every(takesWhatItAsks) ? 'Guaranteed' : 'Burstable'
+function classOf(requirements: readonly ResourceRequirements[]): QualityOfService {
+  if (!requirements.some(hasComputeResources)) return 'BestEffort'
+  return requirements.every(isGuaranteed) ? 'Guaranteed' : 'Burstable'
 }
 
 /** Fast path for single-container Pods, whose resources are shared by all Pods of a template. */
-const classOfOne = remembered((claim: ResourceRequirements) => classOf([claim]))
+const classOfOne = memoize((requirement: ResourceRequirements) => classOf([requirement]))
 
 export function qualityOfService({ spec }: Pod): QualityOfService {
-  const claims = spec ? claimsOf(spec) : []
-  return claims.length === 1 ? classOfOne(claims[0]!) : classOf(claims)
+  const requirements = spec ? requirementsOf(spec) : []
+  return requirements.length === 1 ? classOfOne(requirements[0]!) : classOf(requirements)
 }

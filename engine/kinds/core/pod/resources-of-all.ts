@@ -5,22 +5,29 @@
  */
 import type { PodSpec } from '../../../api/types.generated.ts'
 import { isHugePages } from '../../../api/validate/resource-names.ts'
-import { aggregate } from './validate-resources.ts'
+import { aggregateContainerResources } from './validate-resources.ts'
 
-type Amounts = Readonly<Record<string, string>>
+type ResourceList = Readonly<Record<string, string>>
 
-const only = (amounts: Amounts, wanted: (name: string) => boolean): Amounts =>
-  Object.fromEntries(Object.entries(amounts).filter(([name]) => wanted(name)))
+const filterResources = (amounts: ResourceList, predicate: (name: string) => boolean): ResourceList =>
+  Object.fromEntries(Object.entries(amounts).filter(([name]) => predicate(name)))
 
 const isCompute = (name: string): boolean => name === 'cpu' || name === 'memory'
 
-export function withResourcesOfAll(spec: PodSpec): PodSpec {
-  const { limits: ownLimits = {}, requests: ownRequests = {} } = spec.resources ?? {}
-  if (Object.keys({ ...ownLimits, ...ownRequests }).length === 0) return spec
-  const pages = only(aggregate(spec, 'limits'), (name) => isHugePages(name) && ownRequests[name] === undefined)
-  const limits = { ...pages, ...ownLimits }
+export function withPodLevelDefaults(spec: PodSpec): PodSpec {
+  const { limits: podLimits = {}, requests: podRequests = {} } = spec.resources ?? {}
+  if (Object.keys({ ...podLimits, ...podRequests }).length === 0) return spec
+  const hugePages = filterResources(
+    aggregateContainerResources(spec, 'limits'),
+    (name) => isHugePages(name) && podRequests[name] === undefined,
+  )
+  const limits = { ...hugePages, ...podLimits }
   if (Object.keys(limits).length === 0) return spec
-  const supported = only(limits, (name) => isCompute(name) || isHugePages(name))
-  const requests = { ...supported, ...only(aggregate(spec, 'requests'), isCompute), ...ownRequests }
+  const supported = filterResources(limits, (name) => isCompute(name) || isHugePages(name))
+  const requests = {
+    ...supported,
+    ...filterResources(aggregateContainerResources(spec, 'requests'), isCompute),
+    ...podRequests,
+  }
   return { ...spec, resources: { ...spec.resources, limits, ...(Object.keys(requests).length > 0 && { requests }) } }
 }

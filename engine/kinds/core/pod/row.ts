@@ -24,13 +24,13 @@ export const podColumns: readonly Column[] = [
   wide('Readiness Gates'),
 ]
 
-interface Tally {
+interface RestartSummary {
   readonly count: number
   readonly last: Millis | undefined
 }
 
 /** The total restart count and the time of the last termination before a restart. */
-function restartsOf(statuses: readonly ContainerStatus[]): Tally {
+function restartsOf(statuses: readonly ContainerStatus[]): RestartSummary {
   let count = 0
   let last: Millis | undefined
   for (const { restartCount, lastState } of statuses) {
@@ -42,33 +42,33 @@ function restartsOf(statuses: readonly ContainerStatus[]): Tally {
   return { count, last }
 }
 
-const restartsText = ({ count, last }: Tally, nowUnix: Millis): string =>
+const restartsText = ({ count, last }: RestartSummary, nowUnix: Millis): string =>
   count > 0 && last !== undefined ? `${count} (${humanDuration(nowUnix - last)} ago)` : String(count)
 
 export const isSidecar = ({ restartPolicy }: Container): boolean => restartPolicy === 'Always'
 
-const holds = ({ status }: Pod, type: string): boolean =>
+const hasTrueCondition = ({ status }: Pod, type: string): boolean =>
   status?.conditions?.some((condition) => condition.type === type && condition.status === 'True') ?? false
 
 /** A terminated container's reason, signal or exit code. */
-function endText({ state }: ContainerStatus): string | undefined {
+function terminationText({ state }: ContainerStatus): string | undefined {
   const ended = state?.terminated
   if (!ended) return undefined
   return ended.reason || (ended.signal ? `Signal:${ended.signal}` : `ExitCode:${ended.exitCode}`)
 }
 
 /** The `Init:` status of an init container; undefined if it succeeded or is a started sidecar. */
-function initTrouble(status: ContainerStatus, sidecar: boolean, progress: string): string | undefined {
+function initStatusText(status: ContainerStatus, sidecar: boolean, progress: string): string | undefined {
   if (status.state?.terminated?.exitCode === 0) return undefined
   if (sidecar && status.started) return undefined
   const waiting = status.state?.waiting?.reason
-  return `Init:${endText(status) ?? (waiting && waiting !== 'PodInitializing' ? waiting : progress)}`
+  return `Init:${terminationText(status) ?? (waiting && waiting !== 'PodInitializing' ? waiting : progress)}`
 }
 
 interface Progress {
   readonly reason: string
   readonly ready: number
-  readonly restarts: Tally
+  readonly restarts: RestartSummary
 }
 
 /** Scans init containers up to the first unfinished one. */
@@ -77,14 +77,14 @@ function initProgress(pod: Pod, sidecars: ReadonlySet<string>): Progress | { rea
   let ready = 0
   for (const [index, status] of statuses.entries()) {
     const sidecar = sidecars.has(status.name)
-    const reason = initTrouble(status, sidecar, `${index}/${pod.spec?.initContainers?.length ?? 0}`)
+    const reason = initStatusText(status, sidecar, `${index}/${pod.spec?.initContainers?.length ?? 0}`)
     if (reason !== undefined) return { reason, ready, restarts: restartsOf(statuses.slice(0, index + 1)) }
     if (sidecar && status.ready && status.state?.terminated?.exitCode !== 0) ready++
   }
   return { ready }
 }
 
-function reasonBefore(pod: Pod): string {
+function podLevelReason(pod: Pod): string {
   const gated = pod.status?.conditions?.some(
     ({ type, reason }) => type === 'PodScheduled' && reason === 'SchedulingGated',
   )
@@ -97,19 +97,20 @@ const isServing = ({ ready, state }: ContainerStatus): boolean => ready && state
 function mainReason(pod: Pod, before: string): string {
   const statuses = pod.status?.containerStatuses ?? []
   let reason = before
-  for (const status of statuses.toReversed()) reason = status.state?.waiting?.reason || endText(status) || reason
+  for (const status of statuses.toReversed())
+    reason = status.state?.waiting?.reason || terminationText(status) || reason
   if (reason !== 'Completed' || !statuses.some(isServing)) return reason
-  return holds(pod, 'Ready') ? 'Running' : 'NotReady'
+  return hasTrueCondition(pod, 'Ready') ? 'Running' : 'NotReady'
 }
 
 function progressOf(pod: Pod): Progress {
   const sidecars = new Set(pod.spec?.initContainers?.filter(isSidecar).map(({ name }) => name))
   const init = initProgress(pod, sidecars)
-  if ('reason' in init && !holds(pod, 'Initialized')) return init
+  if ('reason' in init && !hasTrueCondition(pod, 'Initialized')) return init
   const statuses = pod.status?.containerStatuses ?? []
   const restarting = pod.status?.initContainerStatuses?.filter(({ name }) => sidecars.has(name)) ?? []
   return {
-    reason: mainReason(pod, 'reason' in init ? init.reason : reasonBefore(pod)),
+    reason: mainReason(pod, 'reason' in init ? init.reason : podLevelReason(pod)),
     ready: init.ready + statuses.filter(isServing).length,
     restarts: restartsOf([...restarting, ...statuses]),
   }
@@ -125,7 +126,7 @@ function gatesText(pod: Pod): string {
   const gates = pod.spec?.readinessGates ?? []
   return gates.length === 0
     ? NONE
-    : `${gates.filter(({ conditionType }) => holds(pod, conditionType)).length}/${gates.length}`
+    : `${gates.filter(({ conditionType }) => hasTrueCondition(pod, conditionType)).length}/${gates.length}`
 }
 
 /** The STATUS column, also used by `describe` and the website. */

@@ -12,31 +12,31 @@ type Containers = readonly Container[] | undefined
 const sameNames = (some: Containers = [], others: Containers = []): boolean =>
   some.length === others.length && some.every(({ name }, index) => name === others[index]!.name)
 
-const withNewSizes = (old: Containers, now: Containers = []): Containers =>
+const withNewResources = (old: Containers, now: Containers = []): Containers =>
   old?.map((container, index) => {
     const { resources, resizePolicy } = now[index]!
     return withField(withField(container, 'resources', resources), 'resizePolicy', resizePolicy)
   })
 
 /** Keeps the old Pod, except for `managedFields`. */
-const withOwners = (old: Pod, { metadata }: Pod): Pod => ({
+const withManagedFieldsOf = (old: Pod, { metadata }: Pod): Pod => ({
   ...old,
   metadata: withField(old.metadata, 'managedFields', metadata.managedFields),
 })
 
 /** Mismatched containers are left for validation to reject. */
-export function throughResize(pod: Pod, old: Pod): Pod {
+export function prepareResizeUpdate(pod: Pod, old: Pod): Pod {
   const [now, before] = [pod.spec, old.spec]
   if (!now || !before) return pod
   const match = sameNames(now.containers, before.containers) && sameNames(now.initContainers, before.initContainers)
   if (!match) return pod
-  return withField(withOwners(old, pod), 'spec', {
-    ...withField(before, 'initContainers', withNewSizes(before.initContainers, now.initContainers)),
-    containers: withNewSizes(before.containers, now.containers)!,
+  return withField(withManagedFieldsOf(old, pod), 'spec', {
+    ...withField(before, 'initContainers', withNewResources(before.initContainers, now.initContainers)),
+    containers: withNewResources(before.containers, now.containers)!,
   })
 }
 
-export function throughEphemeral(pod: Pod, old: Pod): Pod {
+export function prepareEphemeralContainersUpdate(pod: Pod, old: Pod): Pod {
   const spec = old.spec && withField(old.spec, 'ephemeralContainers', pod.spec?.ephemeralContainers)
-  return withField(withOwners(old, pod), 'spec', spec)
+  return withField(withManagedFieldsOf(old, pod), 'spec', spec)
 }

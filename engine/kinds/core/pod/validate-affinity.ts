@@ -4,7 +4,7 @@
  * Upstream: pkg/apis/core/validation/validation.go (validateAffinity, ValidateTolerations,
  * validateTopologySpreadConstraints)
  */
-import type { Problem } from '../../../api/problem.ts'
+import type { FieldError } from '../../../api/problem.ts'
 import type {
   Affinity,
   LabelSelector,
@@ -21,22 +21,22 @@ import type {
   TopologySpreadConstraint,
   WeightedPodAffinityTerm,
 } from '../../../api/types.generated.ts'
-import { all, at, type Check, each, FINE, like, must, oneOf } from '../../../api/validate/check.ts'
+import { all, at, type Check, each, like, must, NO_ERRORS, oneOf } from '../../../api/validate/check.ts'
 import { dnsLabel, dnsSubdomain, labelValue } from '../../../api/validate/formats.ts'
 import { duplicate, forbidden, invalid, notSupported, required } from '../../../api/validate/problems.ts'
 import { labelKey, labelSelector, labelText } from '../../../api/validate/selectors.ts'
 
-const VALUES_FOR: Readonly<Record<string, (count: number, path: string) => readonly Problem[]>> = (() => {
+const VALUES_FOR: Readonly<Record<string, (count: number, path: string) => readonly FieldError[]>> = (() => {
   const some = (count: number, path: string) =>
-    count > 0 ? FINE : [required(path, "must be specified when `operator` is 'In' or 'NotIn'")]
+    count > 0 ? NO_ERRORS : [required(path, "must be specified when `operator` is 'In' or 'NotIn'")]
   const none = (count: number, path: string) =>
-    count === 0 ? FINE : [forbidden(path, "may not be specified when `operator` is 'Exists' or 'DoesNotExist'")]
+    count === 0 ? NO_ERRORS : [forbidden(path, "may not be specified when `operator` is 'Exists' or 'DoesNotExist'")]
   const one = (count: number, path: string) =>
-    count === 1 ? FINE : [required(path, "must be specified single value when `operator` is 'Lt' or 'Gt'")]
+    count === 1 ? NO_ERRORS : [required(path, "must be specified single value when `operator` is 'Lt' or 'Gt'")]
   return { In: some, NotIn: some, Exists: none, DoesNotExist: none, Gt: one, Lt: one }
 })()
 
-const unknownOperator = (operator: string | undefined, path: string): Problem =>
+const unknownOperator = (operator: string | undefined, path: string): FieldError =>
   invalid(`${path}.operator`, operator ?? '', 'not a valid selector operator')
 
 /** Invalid label values are allowed in preferred terms. */
@@ -45,7 +45,7 @@ const labelRequirement =
   ({ key = '', operator, values = [] }, path) => [
     ...(VALUES_FOR[operator]?.(values.length, `${path}.values`) ?? [unknownOperator(operator, path)]),
     ...labelKey(key, `${path}.key`),
-    ...(strict ? each(labelText)(values, `${path}.values`) : FINE),
+    ...(strict ? each(labelText)(values, `${path}.values`) : NO_ERRORS),
   ]
 
 /** `metadata.name` is the only selectable node field. */
@@ -55,7 +55,7 @@ const fieldRequirement: Check<NodeSelectorRequirement> = ({ key = '', operator, 
   return [
     ...(count
       ? values.length === 1
-        ? FINE
+        ? NO_ERRORS
         : [required(`${path}.values`, single)]
       : [unknownOperator(operator, path)]),
     ...(key === 'metadata.name'
@@ -90,8 +90,8 @@ const nodeAffinity = all<NodeAffinity>(
   at('preferredDuringSchedulingIgnoredDuringExecution', each(preferredNode)),
 )
 
-function labelKeys(keys: readonly string[], selector: LabelSelector | undefined, path: string): readonly Problem[] {
-  if (keys.length === 0) return FINE
+function labelKeys(keys: readonly string[], selector: LabelSelector | undefined, path: string): readonly FieldError[] {
+  if (keys.length === 0) return NO_ERRORS
   return selector
     ? each(labelKey)(keys, path)
     : [forbidden(path, 'must not be specified when labelSelector is not set')]
@@ -100,14 +100,16 @@ function labelKeys(keys: readonly string[], selector: LabelSelector | undefined,
 /**
  * `matchLabelKeys` were already merged into the selector, so a repeated key means that the user specified it in both.
  */
-const keysSaidTwice: Check<Pick<PodAffinityTerm, 'labelSelector' | 'matchLabelKeys'>> = (term, path) => {
+const noKeyInBoth: Check<Pick<PodAffinityTerm, 'labelSelector' | 'matchLabelKeys'>> = (term, path) => {
   const { labelSelector: selector, matchLabelKeys = [] } = term
   const seen = new Set(Object.keys(selector?.matchLabels ?? {}))
   return (selector?.matchExpressions ?? []).flatMap(({ key }) => {
     const index = matchLabelKeys.lastIndexOf(key)
-    const twice = index >= 0 && seen.has(key)
+    const isDuplicate = index >= 0 && seen.has(key)
     seen.add(key)
-    return twice ? [invalid(`${path}[${index}]`, key, 'exists in both matchLabelKeys and labelSelector')] : FINE
+    return isDuplicate
+      ? [invalid(`${path}[${index}]`, key, 'exists in both matchLabelKeys and labelSelector')]
+      : NO_ERRORS
   })
 }
 
@@ -116,17 +118,17 @@ const matchKeys: Check<PodAffinityTerm> = (term, path) => {
   return [
     ...labelKeys(matchLabelKeys, selector, `${path}.matchLabelKeys`),
     ...labelKeys(mismatchLabelKeys, selector, `${path}.mismatchLabelKeys`),
-    ...keysSaidTwice(term, path),
+    ...noKeyInBoth(term, path),
     ...matchLabelKeys.flatMap((key, index) =>
       mismatchLabelKeys.includes(key)
         ? [invalid(`${path}.matchLabelKeys[${index}]`, key, 'exists in both matchLabelKeys and mismatchLabelKeys')]
-        : FINE,
+        : NO_ERRORS,
     ),
   ]
 }
 
 const topologyKey: Check<{ readonly topologyKey?: string }> = ({ topologyKey: key = '' }, path) => [
-  ...(key === '' ? [required(`${path}.topologyKey`, 'can not be empty')] : FINE),
+  ...(key === '' ? [required(`${path}.topologyKey`, 'can not be empty')] : NO_ERRORS),
   ...labelKey(key, `${path}.topologyKey`),
 ]
 
@@ -156,31 +158,31 @@ export const affinity = all<Affinity>(
 
 const EFFECTS = ['NoSchedule', 'PreferNoSchedule', 'NoExecute']
 
-const EVERYTHING = 'operator must be Exists when `key` is empty, which means "match all values and all keys"'
+const EMPTY_KEY_ERROR = 'operator must be Exists when `key` is empty, which means "match all values and all keys"'
 
 /** Upstream reports a wrong value under the operator. */
-function tolerationValue(operator: string, value: string, path: string): readonly Problem[] {
+function tolerationValue(operator: string, value: string, path: string): readonly FieldError[] {
   const field = `${path}.operator`
   if (operator === 'Exists') {
-    return value === '' ? FINE : [invalid(field, value, "value must be empty when `operator` is 'Exists'")]
+    return value === '' ? NO_ERRORS : [invalid(field, value, "value must be empty when `operator` is 'Exists'")]
   }
   if (operator === 'Lt' || operator === 'Gt') return [notSupported(field, operator, ['Equal', 'Exists', 'Lt', 'Gt'])]
   if (operator !== '' && operator !== 'Equal') return [notSupported(field, operator, ['Equal', 'Exists'])]
   const details = labelValue(value)
-  return details.length === 0 ? FINE : [invalid(field, value, details.join(';'))]
+  return details.length === 0 ? NO_ERRORS : [invalid(field, value, details.join(';'))]
 }
 
 const toleration: Check<Toleration> = (value, path) => {
   const { key = '', effect = '', tolerationSeconds } = value
   const operator: string = value.operator ?? ''
   return [
-    ...(key === '' ? FINE : labelKey(key, `${path}.key`)),
-    ...(key === '' && operator !== 'Exists' ? [invalid(`${path}.operator`, operator, EVERYTHING)] : FINE),
+    ...(key === '' ? NO_ERRORS : labelKey(key, `${path}.key`)),
+    ...(key === '' && operator !== 'Exists' ? [invalid(`${path}.operator`, operator, EMPTY_KEY_ERROR)] : NO_ERRORS),
     ...(tolerationSeconds !== undefined && effect !== 'NoExecute'
       ? [invalid(`${path}.effect`, effect, "effect must be 'NoExecute' when `tolerationSeconds` is set")]
-      : FINE),
+      : NO_ERRORS),
     ...tolerationValue(operator, value.value ?? '', path),
-    ...(effect === '' ? FINE : oneOf(...EFFECTS)(effect, `${path}.effect`)),
+    ...(effect === '' ? NO_ERRORS : oneOf(...EFFECTS)(effect, `${path}.effect`)),
   ]
 }
 
@@ -191,7 +193,7 @@ export const taint: Check<Taint> = ({ key = '', value = '', effect = '' }, path)
   const details = labelValue(value)
   return [
     ...labelKey(key, `${path}.key`),
-    ...(details.length === 0 ? FINE : [invalid(`${path}.value`, value, details.join(';'))]),
+    ...(details.length === 0 ? NO_ERRORS : [invalid(`${path}.value`, value, details.join(';'))]),
     ...(effect === '' ? [required(`${path}.effect`)] : oneOf(...EFFECTS)(effect, `${path}.effect`)),
   ]
 }
@@ -202,13 +204,13 @@ function minDomains(
   { minDomains: count, whenUnsatisfiable: action = '' as never }: TopologySpreadConstraint,
   path: string,
 ) {
-  if (count === undefined) return FINE
-  const said = `can only use minDomains if whenUnsatisfiable=DoNotSchedule, not ${action}`
-  return [...positive(count, path), ...(action === 'DoNotSchedule' ? FINE : [invalid(path, count, said)])]
+  if (count === undefined) return NO_ERRORS
+  const detail = `can only use minDomains if whenUnsatisfiable=DoNotSchedule, not ${action}`
+  return [...positive(count, path), ...(action === 'DoNotSchedule' ? NO_ERRORS : [invalid(path, count, detail)])]
 }
 
 function spreadKeys({ matchLabelKeys = [], labelSelector: selector }: TopologySpreadConstraint, path: string) {
-  if (matchLabelKeys.length === 0) return FINE
+  if (matchLabelKeys.length === 0) return NO_ERRORS
   if (!selector) return [forbidden(path, 'must not be specified when labelSelector is not set')]
   return each(labelKey)(matchLabelKeys, path)
 }
@@ -217,7 +219,7 @@ const policy = oneOf('Honor', 'Ignore')
 
 const spread = all<TopologySpreadConstraint>(
   (value, path) => positive(value.maxSkew ?? 0, `${path}.maxSkew`),
-  (value, path) => (value.topologyKey ? FINE : [required(`${path}.topologyKey`, 'can not be empty')]),
+  (value, path) => (value.topologyKey ? NO_ERRORS : [required(`${path}.topologyKey`, 'can not be empty')]),
   (value, path) => oneOf('DoNotSchedule', 'ScheduleAnyway')(value.whenUnsatisfiable ?? '', `${path}.whenUnsatisfiable`),
 )
 
@@ -226,7 +228,7 @@ const spreadRest = all<TopologySpreadConstraint>(
   at('nodeAffinityPolicy', policy),
   at('nodeTaintsPolicy', policy),
   (value, path) => spreadKeys(value, `${path}.matchLabelKeys`),
-  keysSaidTwice,
+  noKeyInBoth,
   at('labelSelector', labelSelector),
 )
 
@@ -235,12 +237,12 @@ export const spreadConstraints: Check<readonly TopologySpreadConstraint[]> = (li
   list.flatMap((constraint, index) => {
     const at = `${path}[${index}]`
     const { topologyKey: key = '', whenUnsatisfiable: action = '' } = constraint as Partial<TopologySpreadConstraint>
-    const again = list
+    const isRepeated = list
       .slice(index + 1)
       .some((other) => (other.topologyKey ?? '') === key && (other.whenUnsatisfiable ?? '') === action)
     return [
       ...spread(constraint, at),
-      ...(again ? [duplicate(`${at}.{topologyKey, whenUnsatisfiable}`, `{${key}, ${action}}`)] : FINE),
+      ...(isRepeated ? [duplicate(`${at}.{topologyKey, whenUnsatisfiable}`, `{${key}, ${action}}`)] : NO_ERRORS),
       ...spreadRest(constraint, at),
     ]
   })

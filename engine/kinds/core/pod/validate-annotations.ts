@@ -6,14 +6,14 @@
  * validateSeccompAnnotationsAndFields)
  * Left out: the obsolete tolerations annotation.
  */
-import type { Problem } from '../../../api/problem.ts'
+import type { FieldError } from '../../../api/problem.ts'
 import type { PodSpec, SeccompProfile } from '../../../api/types.generated.ts'
-import { FINE } from '../../../api/validate/check.ts'
+import { NO_ERRORS } from '../../../api/validate/check.ts'
 import { localPath } from '../../../api/validate/paths.ts'
 import { forbidden, invalid } from '../../../api/validate/problems.ts'
 import { goQuote } from '../../../std/go-text.ts'
 import { APP_ARMOR } from './app-armor.ts'
-import { everyContainer, type Visit } from './every-container.ts'
+import { type Visit, visitContainers } from './every-container.ts'
 import { MIRROR } from './pod-state.ts'
 
 type Annotations = Readonly<Record<string, string>>
@@ -22,19 +22,19 @@ const DELETION_COST = 'controller.kubernetes.io/pod-deletion-cost'
 export const SECCOMP_POD = 'seccomp.security.alpha.kubernetes.io/pod'
 export const SECCOMP_CONTAINER = 'container.seccomp.security.alpha.kubernetes.io/'
 
-function deletionCost(annotations: Annotations, path: string): readonly Problem[] {
+function deletionCost(annotations: Annotations, path: string): readonly FieldError[] {
   const cost = annotations[DELETION_COST]
-  if (cost === undefined || (/^(0|-?[1-9]\d*)$/.test(cost) && Math.abs(Number(cost)) <= 2 ** 31 - 1)) return FINE
+  if (cost === undefined || (/^(0|-?[1-9]\d*)$/.test(cost) && Math.abs(Number(cost)) <= 2 ** 31 - 1)) return NO_ERRORS
   return [invalid(`${path}[${DELETION_COST}]`, cost, 'must be a 32bit integer')]
 }
 
-function seccompValue(profile: string, path: string): readonly Problem[] {
-  if (['runtime/default', 'docker/default', 'unconfined'].includes(profile)) return FINE
+function seccompValue(profile: string, path: string): readonly FieldError[] {
+  if (['runtime/default', 'docker/default', 'unconfined'].includes(profile)) return NO_ERRORS
   if (profile.startsWith('localhost/')) return localPath(profile.slice('localhost/'.length), path)
   return [invalid(path, profile, 'must be a valid seccomp profile')]
 }
 
-const seccomp = (annotations: Annotations, path: string): readonly Problem[] =>
+const seccomp = (annotations: Annotations, path: string): readonly FieldError[] =>
   Object.keys(annotations)
     .filter((key) => key === SECCOMP_POD || key.startsWith(SECCOMP_CONTAINER))
     .sort((a, b) => Number(b === SECCOMP_POD) - Number(a === SECCOMP_POD))
@@ -48,27 +48,27 @@ const hasContainer = (spec: PodSpec, name: string): boolean =>
 const isAppArmor = (profile: string): boolean =>
   profile === '' || profile === 'runtime/default' || profile === 'unconfined' || profile.startsWith('localhost/')
 
-const appArmor = (annotations: Annotations, spec: PodSpec, path: string): readonly Problem[] =>
+const appArmor = (annotations: Annotations, spec: PodSpec, path: string): readonly FieldError[] =>
   Object.keys(annotations)
     .filter((key) => key.startsWith(APP_ARMOR))
     .flatMap((key) => {
       const name = key.slice(APP_ARMOR.length)
       const profile = annotations[key]!
       return [
-        ...(hasContainer(spec, name) ? FINE : [invalid(`${path}[${key}]`, name, 'container not found')]),
+        ...(hasContainer(spec, name) ? NO_ERRORS : [invalid(`${path}[${key}]`, name, 'container not found')]),
         ...(isAppArmor(profile)
-          ? FINE
+          ? NO_ERRORS
           : [invalid(`${path}[${key}]`, profile, `invalid AppArmor profile name: ${goQuote(profile)}`)]),
       ]
     })
 
-export function podAnnotations(annotations: Annotations, spec: PodSpec, path: string): readonly Problem[] {
+export function podAnnotations(annotations: Annotations, spec: PodSpec, path: string): readonly FieldError[] {
   const mirror = annotations[MIRROR]
-  const lost = mirror !== undefined && !spec.nodeName
+  const lacksNodeName = mirror !== undefined && !spec.nodeName
   return [
-    ...(lost
+    ...(lacksNodeName
       ? [invalid(`${path}[${MIRROR}]`, mirror, 'must set spec.nodeName if mirror pod annotation is set')]
-      : FINE),
+      : NO_ERRORS),
     ...deletionCost(annotations, path),
     ...seccomp(annotations, path),
     ...appArmor(annotations, spec, path),
@@ -81,37 +81,42 @@ interface Profile {
 }
 
 /** The annotation values for each profile type. */
-const SPELLINGS: Readonly<Record<string, readonly string[]>> = {
+const ANNOTATION_VALUES: Readonly<Record<string, readonly string[]>> = {
   Unconfined: ['unconfined'],
   RuntimeDefault: ['runtime/default', 'docker/default'],
 }
 
-function matches(annotation: string, profile: Profile, path: string, what: string): readonly Problem[] {
+function matches(annotation: string, profile: Profile, path: string, feature: string): readonly FieldError[] {
   const { type = '', localhostProfile } = profile
-  const wrongType = forbidden(`${path}.type`, `${what} type in annotation and field must match`)
+  const wrongType = forbidden(`${path}.type`, `${feature} type in annotation and field must match`)
   if (type !== 'Localhost') {
-    return (SPELLINGS[type]?.includes(annotation) ?? true) ? FINE : [wrongType]
+    return (ANNOTATION_VALUES[type]?.includes(annotation) ?? true) ? NO_ERRORS : [wrongType]
   }
   if (!annotation.startsWith('localhost/')) return [wrongType]
   return annotation.slice('localhost/'.length) === localhostProfile
-    ? FINE
-    : [forbidden(`${path}.localhostProfile`, `${what} profile in annotation and field must match`)]
+    ? NO_ERRORS
+    : [forbidden(`${path}.localhostProfile`, `${feature} profile in annotation and field must match`)]
 }
 
-const said = (annotations: Annotations, key: string, profile: Profile | undefined, path: string, what: string) =>
-  profile && annotations[key] !== undefined ? matches(annotations[key]!, profile, path, what) : FINE
+const matchIfBothSet = (
+  annotations: Annotations,
+  key: string,
+  profile: Profile | undefined,
+  path: string,
+  feature: string,
+) => (profile && annotations[key] !== undefined ? matches(annotations[key]!, profile, path, feature) : NO_ERRORS)
 
 /** If both an annotation and a field are set, they must match. */
 export function annotationsMatchFields(
   annotations: Annotations | undefined,
   spec: PodSpec,
   path: string,
-): readonly Problem[] {
-  if (!annotations) return FINE
+): readonly FieldError[] {
+  if (!annotations) return NO_ERRORS
   const context = spec.securityContext
   const ofPod: SeccompProfile | undefined = context?.seccompProfile
   const seccompOf: Visit = ({ name, securityContext }, at) =>
-    said(
+    matchIfBothSet(
       annotations,
       SECCOMP_CONTAINER + name,
       securityContext?.seccompProfile,
@@ -119,7 +124,7 @@ export function annotationsMatchFields(
       'seccomp',
     )
   const appArmorOf: Visit = ({ name, securityContext }, at) =>
-    said(
+    matchIfBothSet(
       annotations,
       APP_ARMOR + name,
       securityContext?.appArmorProfile ?? context?.appArmorProfile,
@@ -127,8 +132,8 @@ export function annotationsMatchFields(
       'apparmor',
     )
   return [
-    ...said(annotations, SECCOMP_POD, ofPod, `${path}.securityContext.seccompProfile`, 'seccomp'),
-    ...everyContainer(spec, path, seccompOf),
-    ...(spec.os?.name === 'windows' ? FINE : everyContainer(spec, path, appArmorOf)),
+    ...matchIfBothSet(annotations, SECCOMP_POD, ofPod, `${path}.securityContext.seccompProfile`, 'seccomp'),
+    ...visitContainers(spec, path, seccompOf),
+    ...(spec.os?.name === 'windows' ? NO_ERRORS : visitContainers(spec, path, appArmorOf)),
   ]
 }

@@ -12,7 +12,17 @@ import type {
   PodSpec,
   ResourceFieldSelector,
 } from '../../../api/types.generated.ts'
-import { all, type Check, each, FINE, filled, itemsOf, join, like, need } from '../../../api/validate/check.ts'
+import {
+  all,
+  type Check,
+  each,
+  ifNotEmpty,
+  itemsOf,
+  join,
+  like,
+  NO_ERRORS,
+  requiredField,
+} from '../../../api/validate/check.ts'
 import {
   asPrefix,
   configMapKey,
@@ -23,10 +33,10 @@ import {
 } from '../../../api/validate/formats.ts'
 import { noBacksteps } from '../../../api/validate/paths.ts'
 import { invalid, notFound, notSupported, required } from '../../../api/validate/problems.ts'
-import { everyContainer } from './every-container.ts'
+import { visitContainers } from './every-container.ts'
 
 /** The downward API fields allowed in environment variables. */
-const IN_ENV = [
+const ENV_FIELD_PATHS = [
   'metadata.name',
   'metadata.namespace',
   'metadata.uid',
@@ -38,12 +48,18 @@ const IN_ENV = [
   'status.podIPs',
 ]
 
-const IN_FILES = ['metadata.annotations', 'metadata.labels', 'metadata.name', 'metadata.namespace', 'metadata.uid']
+const VOLUME_FIELD_PATHS = [
+  'metadata.annotations',
+  'metadata.labels',
+  'metadata.name',
+  'metadata.namespace',
+  'metadata.uid',
+]
 
 /** All downward API fields. Environment variables and volumes each allow a subset. */
-const KNOWN: ReadonlySet<string> = new Set([
-  ...IN_ENV,
-  ...IN_FILES,
+const ALL_FIELD_PATHS: ReadonlySet<string> = new Set([
+  ...ENV_FIELD_PATHS,
+  ...VOLUME_FIELD_PATHS,
   'spec.restartPolicy',
   'spec.schedulerName',
   'status.phase',
@@ -56,11 +72,11 @@ const SUBSCRIPTED: Readonly<Record<string, (key: string) => string>> = {
   'metadata.labels': (key) => key,
 }
 
-function conversionMistake(version: string, path: string): string | undefined {
+function conversionError(version: string, path: string): string | undefined {
   if (version !== 'v1') return `unsupported pod version: ${version}`
   const name = SUBSCRIPT.exec(path)?.[1]
-  const known = name === undefined ? KNOWN.has(path) : SUBSCRIPTED[name] !== undefined
-  return known ? undefined : `field label not supported: ${name ?? path}`
+  const isSupported = name === undefined ? ALL_FIELD_PATHS.has(path) : SUBSCRIPTED[name] !== undefined
+  return isSupported ? undefined : `field label not supported: ${name ?? path}`
 }
 
 const fieldSelector =
@@ -68,11 +84,11 @@ const fieldSelector =
   ({ apiVersion, fieldPath }, path) => {
     if (!apiVersion) return [required(`${path}.apiVersion`)]
     if (!fieldPath) return [required(`${path}.fieldPath`)]
-    const mistake = conversionMistake(apiVersion, fieldPath)
-    if (mistake) return [invalid(`${path}.fieldPath`, fieldPath, `error converting fieldPath: ${mistake}`)]
+    const detail = conversionError(apiVersion, fieldPath)
+    if (detail) return [invalid(`${path}.fieldPath`, fieldPath, `error converting fieldPath: ${detail}`)]
     const [, name, key] = SUBSCRIPT.exec(fieldPath) ?? []
     if (name !== undefined) return like(qualifiedName)(SUBSCRIPTED[name]!(key!), path)
-    return allowed.includes(fieldPath) ? FINE : [notSupported(`${path}.fieldPath`, fieldPath, allowed)]
+    return allowed.includes(fieldPath) ? NO_ERRORS : [notSupported(`${path}.fieldPath`, fieldPath, allowed)]
   }
 
 const RESOURCES = [
@@ -108,11 +124,11 @@ const DIVISORS: readonly Divisors[] = [
 ]
 
 const divisor: Check<ResourceFieldSelector> = ({ resource, divisor: value }, path) => {
-  if (value === undefined || value === '0') return FINE
+  if (value === undefined || value === '0') return NO_ERRORS
   const rule = DIVISORS.find(({ of }) => of.test(resource))
-  if (!rule || rule.allowed.includes(value)) return FINE
-  const said = `only divisor's values ${rule.said} are supported with the ${rule.resource} resource`
-  return [invalid(`${path}.divisor`, resource, said)]
+  if (!rule || rule.allowed.includes(value)) return NO_ERRORS
+  const message = `only divisor's values ${rule.said} are supported with the ${rule.resource} resource`
+  return [invalid(`${path}.divisor`, resource, message)]
 }
 
 const resourceName =
@@ -121,14 +137,14 @@ const resourceName =
     if (inFile && !containerName) return [required(`${path}.containerName`)]
     if (!resource) return [required(`${path}.resource`)]
     return RESOURCES.includes(resource) || HUGE_PAGES.test(resource)
-      ? FINE
+      ? NO_ERRORS
       : [notSupported(`${path}.resource`, resource, RESOURCES)]
   }
 
 const resourceSelector = (inFile: boolean): Check<ResourceFieldSelector> =>
   all<ResourceFieldSelector>(resourceName(inFile), divisor)
 
-export const fieldInFile = fieldSelector(IN_FILES)
+export const fieldInFile = fieldSelector(VOLUME_FIELD_PATHS)
 export const resourceInFile = resourceSelector(true)
 
 interface KeySelector {
@@ -138,25 +154,25 @@ interface KeySelector {
 
 const keySelector = all<KeySelector>(
   (value, path) => like(dnsSubdomain)(value.name ?? '', `${path}.name`),
-  need('key', like(configMapKey)),
+  requiredField('key', like(configMapKey)),
 )
 
 const fileKey = all<FileKeySelector>(
-  need('key', like(envVarName)),
-  need('volumeName', like(dnsLabel)),
-  need('path', noBacksteps),
+  requiredField('key', like(envVarName)),
+  requiredField('volumeName', like(dnsLabel)),
+  requiredField('path', noBacksteps),
 )
 
 /** The volume of a `fileKeyRef` must be an emptyDir of the same Pod. */
-export const filesOfVariables: Check<PodSpec> = (spec, path) =>
-  everyContainer(spec, path, ({ env }, at) =>
+export const fileKeyRefVolumes: Check<PodSpec> = (spec, path) =>
+  visitContainers(spec, path, ({ env }, at) =>
     itemsOf(env).flatMap(({ valueFrom }, index) => {
-      if (!valueFrom?.fileKeyRef) return FINE
+      if (!valueFrom?.fileKeyRef) return NO_ERRORS
       const { volumeName = '' } = valueFrom.fileKeyRef
       const field = `${at}.env[${index}].valueFrom.fileKeyRef.volumeName`
       const volume = spec.volumes?.find(({ name }) => name === volumeName)
       if (!volume) return [notFound(field, volumeName)]
-      return volume.emptyDir ? FINE : [invalid(field, volumeName, 'referenced volume must be of type emptyDir')]
+      return volume.emptyDir ? NO_ERRORS : [invalid(field, volumeName, 'referenced volume must be of type emptyDir')]
     }),
   )
 
@@ -165,28 +181,28 @@ type Sources = readonly (readonly [name: string, check: Check<never>])[]
 /** Validates and counts the sources that are set. */
 function checkSources(value: object, path: string, sources: Sources) {
   let count = 0
-  let problems = FINE
+  let errors = NO_ERRORS
   for (const [name, check] of sources) {
     const source = (value as Record<string, never>)[name]
     if (source === undefined) continue
     count++
-    problems = join(problems, check(source, `${path}.${name}`))
+    errors = join(errors, check(source, `${path}.${name}`))
   }
-  return { count, problems }
+  return { count, problems: errors }
 }
 
 const NO_SOURCE =
   'must specify one of: `fieldRef`, `resourceFieldRef`, `configMapKeyRef`, `secretKeyRef` or `fileKeyRef`'
 const TWO_SOURCES = 'may not have more than one field specified at a time'
 
-function countMistake(count: number, value: string | undefined): string | undefined {
+function sourceCountError(count: number, value: string | undefined): string | undefined {
   if (count === 0) return NO_SOURCE
   if (value) return 'may not be specified when `value` is not empty'
   return count > 1 ? TWO_SOURCES : undefined
 }
 
 const SOURCES: Sources = [
-  ['fieldRef', fieldSelector(IN_ENV)],
+  ['fieldRef', fieldSelector(ENV_FIELD_PATHS)],
   ['resourceFieldRef', resourceSelector(false)],
   ['configMapKeyRef', keySelector],
   ['secretKeyRef', keySelector],
@@ -194,19 +210,21 @@ const SOURCES: Sources = [
 ]
 
 const valueFrom: Check<EnvVar> = ({ value, valueFrom: source }, path) => {
-  if (!source) return FINE
-  const { count, problems } = checkSources(source satisfies EnvVarSource, `${path}.valueFrom`, SOURCES)
-  const mistake = countMistake(count, value)
-  return mistake ? [...problems, invalid(`${path}.valueFrom`, '', mistake)] : problems
+  if (!source) return NO_ERRORS
+  const { count, problems: errors } = checkSources(source satisfies EnvVarSource, `${path}.valueFrom`, SOURCES)
+  const detail = sourceCountError(count, value)
+  return detail ? [...errors, invalid(`${path}.valueFrom`, '', detail)] : errors
 }
 
-export const environment: Check<readonly EnvVar[]> = each(all<EnvVar>(need('name', like(envVarName)), valueFrom))
+export const environment: Check<readonly EnvVar[]> = each(
+  all<EnvVar>(requiredField('name', like(envVarName)), valueFrom),
+)
 
-const referenced = need<{ readonly name?: string }, 'name'>('name', (name, path) =>
+const referenced = requiredField<{ readonly name?: string }, 'name'>('name', (name, path) =>
   like((text) => dnsSubdomain(asPrefix(text)))(name, path),
 )
 
-const SETS: Sources = [
+const ENV_FROM_SOURCES: Sources = [
   ['configMapRef', referenced],
   ['secretRef', referenced],
 ]
@@ -215,12 +233,12 @@ const SETS: Sources = [
 const envFrom =
   (listPath: string): Check<EnvFromSource> =>
   (value, path) => {
-    const prefix = filled<EnvFromSource, 'prefix'>('prefix', like(envVarName))(value, path)
-    const { count, problems } = checkSources(value, path, SETS)
-    const found = join(prefix, problems)
+    const prefix = ifNotEmpty<EnvFromSource, 'prefix'>('prefix', like(envVarName))(value, path)
+    const { count, problems: errors } = checkSources(value, path, ENV_FROM_SOURCES)
+    const found = join(prefix, errors)
     if (count === 1) return found
-    const mistake = count === 0 ? 'must specify one of: `configMapRef` or `secretRef`' : TWO_SOURCES
-    return [...found, invalid(listPath, '', mistake)]
+    const detail = count === 0 ? 'must specify one of: `configMapRef` or `secretRef`' : TWO_SOURCES
+    return [...found, invalid(listPath, '', detail)]
   }
 
 export const environmentFrom: Check<readonly EnvFromSource[]> = (list, path) => each(envFrom(path))(list, path)

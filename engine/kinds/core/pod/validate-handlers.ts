@@ -14,7 +14,17 @@ import type {
   SleepAction,
   TCPSocketAction,
 } from '../../../api/types.generated.ts'
-import { all, at, type Check, FINE, join, must, need, notNegative, oneOf } from '../../../api/validate/check.ts'
+import {
+  all,
+  at,
+  type Check,
+  join,
+  must,
+  NO_ERRORS,
+  notNegative,
+  oneOf,
+  requiredField,
+} from '../../../api/validate/check.ts'
 import { httpHeaderName } from '../../../api/validate/formats.ts'
 import { portNumber, portNumberOrName } from '../../../api/validate/ports.ts'
 import { forbidden, invalid, required } from '../../../api/validate/problems.ts'
@@ -24,9 +34,9 @@ import type { SpecContext } from './spec-context.ts'
 const headers: Check<HTTPGetAction> = ({ httpHeaders = [] }, path) =>
   httpHeaders.flatMap(({ name }) => httpHeaderName(name).map((detail) => invalid(`${path}.httpHeaders`, name, detail)))
 
-const exec = all<ExecAction>(need('command'))
+const exec = all<ExecAction>(requiredField('command'))
 const httpGet = all<HTTPGetAction>(
-  need('path'),
+  requiredField('path'),
   (value, path) => portNumberOrName(value.port ?? 0, `${path}.port`),
   (value, path) => oneOf('HTTP', 'HTTPS')(value.scheme ?? '', `${path}.scheme`),
   headers,
@@ -38,7 +48,7 @@ const sleep =
   ({ gracePeriod }: SpecContext): Check<SleepAction> =>
   ({ seconds }, path) =>
     gracePeriod === undefined || (seconds >= 0 && seconds <= gracePeriod)
-      ? FINE
+      ? NO_ERRORS
       : [invalid(path, seconds, `must be non-negative and less than terminationGracePeriodSeconds (${gracePeriod})`)]
 
 type Handlers = Readonly<Record<string, Check<never>>>
@@ -72,12 +82,14 @@ const numbers = all<Probe>(
 
 const probe = all<Probe>(oneHandler(PROBE_HANDLERS), numbers)
 
-const once: Check<Probe> = (value, path) =>
-  value.successThreshold === 1 ? FINE : [invalid(`${path}.successThreshold`, value.successThreshold ?? 0, 'must be 1')]
+const successThresholdOfOne: Check<Probe> = (value, path) =>
+  value.successThreshold === 1
+    ? NO_ERRORS
+    : [invalid(`${path}.successThreshold`, value.successThreshold ?? 0, 'must be 1')]
 
 const noGracePeriod: Check<Probe> = ({ terminationGracePeriodSeconds: seconds }, path) =>
   seconds === undefined
-    ? FINE
+    ? NO_ERRORS
     : [invalid(`${path}.terminationGracePeriodSeconds`, seconds, 'must not be set for readinessProbes')]
 
 const lifecycle = (context: SpecContext): Check<Lifecycle> => {
@@ -89,9 +101,9 @@ const lifecycle = (context: SpecContext): Check<Lifecycle> => {
 export const hooksAndProbes = (context: SpecContext): Check<Container> =>
   all<Container>(
     at('lifecycle', lifecycle(context)),
-    at('livenessProbe', all(probe, once)),
+    at('livenessProbe', all(probe, successThresholdOfOne)),
     at('readinessProbe', all(probe, noGracePeriod)),
-    at('startupProbe', all(probe, once)),
+    at('startupProbe', all(probe, successThresholdOfOne)),
   )
 
 /** An init container that is not a sidecar cannot have hooks or probes. */

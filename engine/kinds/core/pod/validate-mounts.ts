@@ -3,9 +3,9 @@
  *
  * Upstream: pkg/apis/core/validation/validation.go (ValidateVolumeMounts, ValidateVolumeDevices)
  */
-import type { Problem } from '../../../api/problem.ts'
+import type { FieldError } from '../../../api/problem.ts'
 import type { Container, VolumeDevice, VolumeMount } from '../../../api/types.generated.ts'
-import { type Check, FINE, filled } from '../../../api/validate/check.ts'
+import { type Check, ifNotEmpty, NO_ERRORS } from '../../../api/validate/check.ts'
 import { localPath } from '../../../api/validate/paths.ts'
 import { forbidden, invalid, notFound, notSupported, required } from '../../../api/validate/problems.ts'
 import type { SpecContext } from './spec-context.ts'
@@ -13,19 +13,23 @@ import type { SpecContext } from './spec-context.ts'
 const PROPAGATIONS = ['Bidirectional', 'HostToContainer', 'None']
 
 /** Upstream reports subPath, propagation and read-only errors on the list, not on the item. */
-function propagation({ mountPropagation: mode }: VolumeMount, container: Container, path: string): readonly Problem[] {
-  if (mode === undefined) return FINE
+function propagation(
+  { mountPropagation: mode }: VolumeMount,
+  container: Container,
+  path: string,
+): readonly FieldError[] {
+  if (mode === undefined) return NO_ERRORS
   if (!PROPAGATIONS.includes(mode)) return [notSupported(path, mode, PROPAGATIONS)]
   return mode === 'Bidirectional' && !container.securityContext?.privileged
     ? [forbidden(path, 'Bidirectional mount propagation is available only to privileged containers')]
-    : FINE
+    : NO_ERRORS
 }
 
 const READ_ONLY = ['Disabled', 'Enabled', 'IfPossible']
 
-function recursiveReadOnly(mount: VolumeMount, path: string): readonly Problem[] {
+function recursiveReadOnly(mount: VolumeMount, path: string): readonly FieldError[] {
   const { recursiveReadOnly: mode, mountPropagation } = mount
-  if (mode === undefined || mode === 'Disabled') return FINE
+  if (mode === undefined || mode === 'Disabled') return NO_ERRORS
   if (!READ_ONLY.includes(mode)) return [notSupported(path, mode, READ_ONLY)]
   return [
     ...(mount.readOnly ? [] : [forbidden(path, 'may only be specified when readOnly is true')]),
@@ -35,47 +39,48 @@ function recursiveReadOnly(mount: VolumeMount, path: string): readonly Problem[]
   ]
 }
 
-function subPaths(mount: VolumeMount, path: string, listPath: string, ofImage: boolean): readonly Problem[] {
+function subPaths(mount: VolumeMount, path: string, listPath: string, ofImage: boolean): readonly FieldError[] {
   const { subPath, subPathExpr } = mount
   const fields = ['subPath', 'subPathExpr'] as const
   const inImage = ofImage
     ? fields.flatMap((name) =>
         mount[name] ? [invalid(`${path}.${name}`, mount[name], 'not allowed in image volume sources')] : [],
       )
-    : FINE
+    : NO_ERRORS
   const both =
     subPath && subPathExpr
       ? [invalid(`${path}.subPathExpr`, subPathExpr, 'subPathExpr and subPath are mutually exclusive')]
-      : FINE
+      : NO_ERRORS
   return [
     ...inImage,
-    ...filled<VolumeMount, 'subPath'>('subPath', localPath)(mount, listPath),
+    ...ifNotEmpty<VolumeMount, 'subPath'>('subPath', localPath)(mount, listPath),
     ...both,
-    ...filled<VolumeMount, 'subPathExpr'>('subPathExpr', localPath)(mount, listPath),
+    ...ifNotEmpty<VolumeMount, 'subPathExpr'>('subPathExpr', localPath)(mount, listPath),
   ]
 }
 
-function mountName({ name }: VolumeMount, path: string, { volumes }: SpecContext): readonly Problem[] {
-  const problems = name ? FINE : [required(`${path}.name`)]
-  return volumes.has(name) ? problems : [...problems, notFound(`${path}.name`, name ?? '')]
+function mountName({ name }: VolumeMount, path: string, { volumes }: SpecContext): readonly FieldError[] {
+  const errors = name ? NO_ERRORS : [required(`${path}.name`)]
+  return volumes.has(name) ? errors : [...errors, notFound(`${path}.name`, name ?? '')]
 }
 
-interface Taken {
+interface UsedNames {
   readonly names: ReadonlySet<string>
   readonly paths: ReadonlySet<string>
 }
 
-const devicesOf = ({ volumeDevices = [] }: Container): Taken => ({
+const devicesOf = ({ volumeDevices = [] }: Container): UsedNames => ({
   names: new Set(volumeDevices.map(({ name }) => name)),
   paths: new Set(volumeDevices.map(({ devicePath }) => devicePath)),
 })
 
-const mountsOf = ({ volumeMounts = [] }: Container): Taken => ({
+const mountsOf = ({ volumeMounts = [] }: Container): UsedNames => ({
   names: new Set(volumeMounts.map(({ name }) => name)),
   paths: new Set(volumeMounts.map(({ mountPath }) => mountPath)),
 })
 
-const when = (holds: boolean, problem: () => Problem): readonly Problem[] => (holds ? [problem()] : FINE)
+const when = (condition: boolean, makeError: () => FieldError): readonly FieldError[] =>
+  condition ? [makeError()] : NO_ERRORS
 
 export const volumeMounts =
   (context: SpecContext, container: Container): Check<readonly VolumeMount[]> =>
@@ -85,12 +90,12 @@ export const volumeMounts =
     return mounts.flatMap((mount, index) => {
       const path = `${listPath}[${index}]`
       const { name, mountPath = '' } = mount
-      const twice = points.has(mountPath)
+      const isDuplicate = points.has(mountPath)
       points.add(mountPath)
       return [
         ...mountName(mount, path, context),
         ...when(mountPath === '', () => required(`${path}.mountPath`)),
-        ...when(twice, () => invalid(`${path}.mountPath`, mountPath, 'must be unique')),
+        ...when(isDuplicate, () => invalid(`${path}.mountPath`, mountPath, 'must be unique')),
         ...when(devices.names.has(name), () =>
           invalid(`${path}.name`, name, 'must not already exist in volumeDevices'),
         ),
@@ -106,24 +111,24 @@ export const volumeMounts =
 
 const BLOCK = 'can only use volume source type of PersistentVolumeClaim or Ephemeral for block mode'
 
-function deviceName(name: string, path: string, { volumes }: SpecContext, twice: boolean): readonly Problem[] {
+function deviceName(name: string, path: string, { volumes }: SpecContext, isDuplicate: boolean): readonly FieldError[] {
   const volume = volumes.get(name)
   const isBlock = volume?.persistentVolumeClaim !== undefined || volume?.ephemeral !== undefined
   return [
     ...when(name === '', () => required(path)),
-    ...when(twice, () => invalid(path, name, 'must be unique')),
+    ...when(isDuplicate, () => invalid(path, name, 'must be unique')),
     ...when(volume !== undefined && !isBlock, () => invalid(path, name, BLOCK)),
     ...when(volume === undefined, () => notFound(path, name)),
   ]
 }
 
-function devicePath(value: string, path: string, taken: Set<string>): readonly Problem[] {
-  const twice = taken.has(value)
+function devicePath(value: string, path: string, seen: Set<string>): readonly FieldError[] {
+  const isDuplicate = seen.has(value)
   const backsteps = value.split('/').includes('..')
-  if (!backsteps) taken.add(value)
+  if (!backsteps) seen.add(value)
   return [
     ...when(value === '', () => required(path)),
-    ...when(twice, () => invalid(path, value, 'must be unique')),
+    ...when(isDuplicate, () => invalid(path, value, 'must be unique')),
     ...when(backsteps, () => invalid(path, value, "can not contain backsteps ('..')")),
   ]
 }
@@ -134,17 +139,17 @@ export const volumeDevices =
     const names = new Set<string>()
     const paths = new Set<string>()
     const mounts = mountsOf(container)
-    return devices.flatMap(({ name = '', devicePath: place = '' }, index) => {
+    return devices.flatMap(({ name = '', devicePath: target = '' }, index) => {
       const path = `${listPath}[${index}]`
-      const found = [
+      const errorsOfItem = [
         ...deviceName(name, `${path}.name`, context, names.has(name)),
-        ...devicePath(place, `${path}.devicePath`, paths),
+        ...devicePath(target, `${path}.devicePath`, paths),
         ...when(mounts.names.has(name), () => invalid(`${path}.name`, name, 'must not already exist in volumeMounts')),
-        ...when(mounts.paths.has(place), () =>
-          invalid(`${path}.devicePath`, place, 'must not already exist as a path in volumeMounts'),
+        ...when(mounts.paths.has(target), () =>
+          invalid(`${path}.devicePath`, target, 'must not already exist as a path in volumeMounts'),
         ),
       ]
       if (name) names.add(name)
-      return found
+      return errorsOfItem
     })
   }

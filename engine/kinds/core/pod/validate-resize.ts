@@ -5,44 +5,46 @@
  */
 import { equalJson } from '../../../api/equal.ts'
 import { withField } from '../../../api/filling.ts'
-import type { Problem } from '../../../api/problem.ts'
+import type { FieldError } from '../../../api/problem.ts'
 import type { Container, Pod, PodSpec, ResourceRequirements } from '../../../api/types.generated.ts'
-import { FINE } from '../../../api/validate/check.ts'
+import { NO_ERRORS } from '../../../api/validate/check.ts'
 import { forbidden, invalid } from '../../../api/validate/problems.ts'
 import { MIRROR } from './pod-state.ts'
 import { qualityOfService } from './quality-of-service.ts'
-import { podProblems } from './validate.ts'
+import { validatePodMetadataAndSpec } from './validate.ts'
 
 const NO_SPEC: PodSpec = { containers: [] }
 
-type Amounts = Readonly<Record<string, string>>
+type ResourceList = Readonly<Record<string, string>>
 
 /** Static Pods and Windows Pods cannot be resized. */
-function never({ metadata, spec = NO_SPEC }: Pod): Problem | undefined {
+function unsupportedResize({ metadata, spec = NO_SPEC }: Pod): FieldError | undefined {
   if (metadata.annotations?.[MIRROR] !== undefined) return forbidden('', 'static pods cannot be resized')
   return spec.os?.name === 'windows' ? forbidden('', 'windows pods cannot be resized') : undefined
 }
 
 const isSidecar = ({ restartPolicy }: Container): boolean => restartPolicy === 'Always'
 
-const removed = (now: Amounts = {}, before: Amounts = {}): boolean =>
+const removed = (now: ResourceList = {}, before: ResourceList = {}): boolean =>
   Object.keys(before).some((name) => now[name] === undefined)
 
 const removals = (
   now: ResourceRequirements = {},
   before: ResourceRequirements = {},
   path: string,
-): readonly Problem[] => [
+): readonly FieldError[] => [
   ...(removed(now.requests, before.requests)
     ? [forbidden(`${path}.requests`, 'resource requests cannot be removed')]
-    : FINE),
-  ...(removed(now.limits, before.limits) ? [forbidden(`${path}.limits`, 'resource limits cannot be removed')] : FINE),
+    : NO_ERRORS),
+  ...(removed(now.limits, before.limits)
+    ? [forbidden(`${path}.limits`, 'resource limits cannot be removed')]
+    : NO_ERRORS),
 ]
 
 const RESIZABLE = ['cpu', 'memory']
 
 /** The resource list with CPU and memory reset to their old values. */
-function amountsBefore(now: Amounts | undefined, before: Amounts | undefined): Amounts | undefined {
+function amountsBefore(now: ResourceList | undefined, before: ResourceList | undefined): ResourceList | undefined {
   const others = Object.entries(now ?? {}).filter(([name]) => !RESIZABLE.includes(name))
   const restored = Object.entries(before ?? {}).filter(([name]) => RESIZABLE.includes(name))
   return before || others.length > 0 ? Object.fromEntries([...others, ...restored]) : undefined
@@ -59,55 +61,57 @@ function restored(now: Container, before: Container | undefined): Container {
   return { ...now, resources: before?.resources?.claims ? resources : rest }
 }
 
-const ONLY = 'only cpu and memory resources are mutable'
+const ONLY_CPU_AND_MEMORY = 'only cpu and memory resources are mutable'
 
-function otherChanges(spec: PodSpec, old: PodSpec): readonly Problem[] {
+function otherChanges(spec: PodSpec, old: PodSpec): readonly FieldError[] {
   const containers = spec.containers.flatMap((container, index) =>
-    equalJson(restored(container, old.containers[index]), old.containers[index]) ? FINE : [forbidden('spec', ONLY)],
+    equalJson(restored(container, old.containers[index]), old.containers[index])
+      ? NO_ERRORS
+      : [forbidden('spec', ONLY_CPU_AND_MEMORY)],
   )
   const init = (spec.initContainers ?? []).flatMap((container, index) => {
     const before = old.initContainers?.[index]
     if (isSidecar(container)) {
-      const said = 'only cpu and memory resources for sidecar containers are mutable'
-      return equalJson(restored(container, before), before) ? FINE : [forbidden('spec', said)]
+      const detail = 'only cpu and memory resources for sidecar containers are mutable'
+      return equalJson(restored(container, before), before) ? NO_ERRORS : [forbidden('spec', detail)]
     }
     return equalJson(container, before)
-      ? FINE
+      ? NO_ERRORS
       : [forbidden('spec', 'resources for non-sidecar init containers are immutable')]
   })
   return [...containers, ...init]
 }
 
-function anyChange(spec: PodSpec, old: PodSpec): readonly Problem[] {
+function anyChange(spec: PodSpec, old: PodSpec): readonly FieldError[] {
   const containers = spec.containers.map((container, index) => restored(container, old.containers[index]))
   return equalJson(
     { ...spec, containers, initContainers: old.initContainers },
     { ...old, initContainers: old.initContainers },
   )
-    ? FINE
-    : [forbidden('spec', ONLY)]
+    ? NO_ERRORS
+    : [forbidden('spec', ONLY_CPU_AND_MEMORY)]
 }
 
-const COUNTED = ['containers', 'initContainers'] as const
+const CONTAINER_LISTS = ['containers', 'initContainers'] as const
 
 /** Containers cannot be added or removed. */
-const otherCount = (spec: PodSpec, old: PodSpec): readonly Problem[] =>
-  COUNTED.filter((list) => (spec[list]?.length ?? 0) !== (old[list]?.length ?? 0)).map((list) =>
+const validateContainerCount = (spec: PodSpec, old: PodSpec): readonly FieldError[] =>
+  CONTAINER_LISTS.filter((list) => (spec[list]?.length ?? 0) !== (old[list]?.length ?? 0)).map((list) =>
     forbidden(`spec.${list}`, 'containers may not be added or removed on resize'),
   )
 
 const RENAMED = 'containers may not be renamed or reordered on resize'
 
 /** Containers are compared by position, so names and order must match. */
-function sameContainers(spec: PodSpec, old: PodSpec): readonly Problem[] {
-  return COUNTED.flatMap((list) =>
+function sameContainers(spec: PodSpec, old: PodSpec): readonly FieldError[] {
+  return CONTAINER_LISTS.flatMap((list) =>
     (spec[list] ?? []).flatMap(({ name }, index) =>
-      old[list]?.[index]?.name === name ? FINE : [forbidden(`spec.${list}[${index}].name`, RENAMED)],
+      old[list]?.[index]?.name === name ? NO_ERRORS : [forbidden(`spec.${list}[${index}].name`, RENAMED)],
     ),
   )
 }
 
-function removalsOf(spec: PodSpec, old: PodSpec): readonly Problem[] {
+function removalsOf(spec: PodSpec, old: PodSpec): readonly FieldError[] {
   const sidecars = (old.initContainers ?? []).flatMap((container, index) =>
     isSidecar(container)
       ? removals(
@@ -115,7 +119,7 @@ function removalsOf(spec: PodSpec, old: PodSpec): readonly Problem[] {
           container.resources,
           `spec.initContainers[${index}].resources`,
         )
-      : FINE,
+      : NO_ERRORS,
   )
   const containers = old.containers.flatMap((container, index) =>
     removals(spec.containers[index]?.resources, container.resources, `spec.containers[${index}].resources`),
@@ -123,23 +127,23 @@ function removalsOf(spec: PodSpec, old: PodSpec): readonly Problem[] {
   return [...sidecars, ...containers]
 }
 
-export function validateResize(pod: Pod, old: Pod): readonly Problem[] {
-  const refusal = never(old)
-  if (refusal) return [refusal]
+export function validateResize(pod: Pod, old: Pod): readonly FieldError[] {
+  const unsupported = unsupportedResize(old)
+  if (unsupported) return [unsupported]
   const [spec, before] = [pod.spec ?? NO_SPEC, old.spec ?? NO_SPEC]
-  const counted = otherCount(spec, before)
-  if (counted.length > 0) return counted
-  const renamed = sameContainers(spec, before)
-  if (renamed.length > 0) return renamed
-  const quality = qualityOfService(pod)
-  const said = 'Pod QOS Class may not change as a result of resizing'
-  const problems = [
-    ...podProblems(pod),
-    ...(quality === (old.status?.qosClass ?? qualityOfService(old))
-      ? FINE
-      : [invalid('spec', old.status?.qosClass, said)]),
+  const countErrors = validateContainerCount(spec, before)
+  if (countErrors.length > 0) return countErrors
+  const nameErrors = sameContainers(spec, before)
+  if (nameErrors.length > 0) return nameErrors
+  const qosClass = qualityOfService(pod)
+  const detail = 'Pod QOS Class may not change as a result of resizing'
+  const errors = [
+    ...validatePodMetadataAndSpec(pod),
+    ...(qosClass === (old.status?.qosClass ?? qualityOfService(old))
+      ? NO_ERRORS
+      : [invalid('spec', old.status?.qosClass, detail)]),
     ...removalsOf(spec, before),
     ...otherChanges(spec, before),
   ]
-  return problems.length > 0 ? problems : anyChange(spec, before)
+  return errors.length > 0 ? errors : anyChange(spec, before)
 }

@@ -5,9 +5,9 @@
  */
 
 import { addAmounts, compareAmounts, isMultipleOfAmount } from '../../../api/amounts.ts'
-import type { Problem } from '../../../api/problem.ts'
+import type { FieldError } from '../../../api/problem.ts'
 import type { Container, CoreV1ResourceClaim, PodSpec, ResourceRequirements } from '../../../api/types.generated.ts'
-import { type Check, FINE, join, like } from '../../../api/validate/check.ts'
+import { type Check, join, like, NO_ERRORS } from '../../../api/validate/check.ts'
 import { dnsLabel } from '../../../api/validate/formats.ts'
 import { duplicate, forbidden, invalid, notFound, notSupported, required } from '../../../api/validate/problems.ts'
 import {
@@ -19,24 +19,24 @@ import {
   resourceQuantity,
 } from '../../../api/validate/resource-names.ts'
 
-type Amounts = Readonly<Record<string, string>>
+type ResourceList = Readonly<Record<string, string>>
 
-const sorted = (amounts: Amounts | undefined): readonly (readonly [string, string])[] =>
+const sorted = (amounts: ResourceList | undefined): readonly (readonly [string, string])[] =>
   Object.entries(amounts ?? {}).sort(([a], [b]) => (a < b ? -1 : 1))
 
-function hugePages(name: string, amount: string, path: string): readonly Problem[] {
-  if (!isHugePages(name) || isMultipleOfAmount(amount, name.slice(HUGE_PAGES.length))) return FINE
+function hugePages(name: string, amount: string, path: string): readonly FieldError[] {
+  if (!isHugePages(name) || isMultipleOfAmount(amount, name.slice(HUGE_PAGES.length))) return NO_ERRORS
   return [invalid(path, amount, `${amount} is not positive integer multiple of ${name}`)]
 }
 
-const amountAlone = (check: Check<string>, name: string, amount: string, path: string): readonly Problem[] =>
+const validateResource = (check: Check<string>, name: string, amount: string, path: string): readonly FieldError[] =>
   join(check(name, path), resourceQuantity(name)(amount, path))
 
 /** A request cannot exceed its limit, and must equal it for resources that cannot be overcommitted. */
-function withinLimit(name: string, amount: string, limit: string | undefined, path: string): readonly Problem[] {
+function withinLimit(name: string, amount: string, limit: string | undefined, path: string): readonly FieldError[] {
   if (limit === undefined) {
-    const said = 'Limit must be set for non overcommitable resources'
-    return mayOvercommit(name) ? FINE : [required(`${path}.limits`, said)]
+    const detail = 'Limit must be set for non overcommitable resources'
+    return mayOvercommit(name) ? NO_ERRORS : [required(`${path}.limits`, detail)]
   }
   const order = compareAmounts(amount, limit)
   if (order !== 0 && !mayOvercommit(name)) {
@@ -44,14 +44,16 @@ function withinLimit(name: string, amount: string, limit: string | undefined, pa
   }
   return order > 0
     ? [invalid(`${path}.requests`, amount, `must be less than or equal to ${name} limit of ${limit}`)]
-    : FINE
+    : NO_ERRORS
 }
 
 const isCompute = (name: string): boolean => name === 'cpu' || name === 'memory'
 
 const hugePagesAlone: Check<ResourceRequirements> = ({ requests, limits }, path) => {
   const names = Object.keys({ ...requests, ...limits })
-  return names.some(isHugePages) && !names.some(isCompute) ? [forbidden(path, 'HugePages require cpu or memory')] : FINE
+  return names.some(isHugePages) && !names.some(isCompute)
+    ? [forbidden(path, 'HugePages require cpu or memory')]
+    : NO_ERRORS
 }
 
 const requirements =
@@ -59,12 +61,12 @@ const requirements =
   (value, path) => {
     const limits = sorted(value.limits).flatMap(([name, amount]) => {
       const field = `${path}.limits[${name}]`
-      return [...amountAlone(nameCheck, name, amount, field), ...hugePages(name, amount, field)]
+      return [...validateResource(nameCheck, name, amount, field), ...hugePages(name, amount, field)]
     })
     const requests = sorted(value.requests).flatMap(([name, amount]) => {
       const field = `${path}.requests[${name}]`
       return [
-        ...amountAlone(nameCheck, name, amount, field),
+        ...validateResource(nameCheck, name, amount, field),
         ...withinLimit(name, amount, value.limits?.[name], path),
         ...hugePages(name, amount, field),
       ]
@@ -74,7 +76,7 @@ const requirements =
   }
 
 /** Finds a duplicate. A reference to a whole claim overlaps with one to any of its requests. */
-function taken(names: ReadonlySet<string>, { name, request }: CoreV1ResourceClaim): string | undefined {
+function findOverlap(names: ReadonlySet<string>, { name, request }: CoreV1ResourceClaim): string | undefined {
   if (names.has(name)) return name
   const key = request ? `${name}/${request}` : name
   if (names.has(key)) return key
@@ -83,46 +85,46 @@ function taken(names: ReadonlySet<string>, { name, request }: CoreV1ResourceClai
 
 function claimsOf(
   claims: readonly CoreV1ResourceClaim[],
-  known: ReadonlySet<string>,
+  declared: ReadonlySet<string>,
   path: string,
-): readonly Problem[] {
+): readonly FieldError[] {
   const names = new Set<string>()
   return claims.flatMap((claim, index) => {
     const field = `${path}[${index}]`
     const { name, request } = claim
     if (!name) return [required(field)]
-    const twice = taken(names, claim)
-    const wrongRequest = request && !names.has(name) ? like(dnsLabel)(request, `${field}.request`) : FINE
+    const overlap = findOverlap(names, claim)
+    const requestErrors = request && !names.has(name) ? like(dnsLabel)(request, `${field}.request`) : NO_ERRORS
     if (!names.has(name)) names.add(request ? `${name}/${request}` : name)
     return [
-      ...wrongRequest,
-      ...(twice === undefined ? FINE : [duplicate(field, twice)]),
-      ...(known.has(name) ? FINE : [notFound(field, name, knownClaims(known))]),
+      ...requestErrors,
+      ...(overlap === undefined ? NO_ERRORS : [duplicate(field, overlap)]),
+      ...(declared.has(name) ? NO_ERRORS : [notFound(field, name, knownClaims(declared))]),
     ]
   })
 }
 
-const knownClaims = (known: ReadonlySet<string>): string =>
-  `must be one of the names in pod.spec.resourceClaims${known.size === 0 ? ' which is empty' : `: ${[...known].sort().join(', ')}`}`
+const knownClaims = (declared: ReadonlySet<string>): string =>
+  `must be one of the names in pod.spec.resourceClaims${declared.size === 0 ? ' which is empty' : `: ${[...declared].sort().join(', ')}`}`
 
 export const containerResources = (claimNames: ReadonlySet<string>): Check<ResourceRequirements> =>
   requirements(containerResourceName, claimNames)
 
 /** Pod overhead is validated like a limit. */
-export const overhead: Check<Amounts> = (amounts, path) =>
+export const overhead: Check<ResourceList> = (amounts, path) =>
   requirements(containerResourceName, new Set())({ limits: amounts }, path)
 
 const POD_LEVEL = ['cpu', HUGE_PAGES, 'memory']
 
 const podLevelName: Check<string> = (name, path) => {
-  const problems = resourceName(name, path)
-  if (problems.length > 0) return problems
-  return isCompute(name) || isHugePages(name) ? FINE : [notSupported(path, name, POD_LEVEL)]
+  const errors = resourceName(name, path)
+  if (errors.length > 0) return errors
+  return isCompute(name) || isHugePages(name) ? NO_ERRORS : [notSupported(path, name, POD_LEVEL)]
 }
 
 const isSidecar = ({ restartPolicy }: Container): boolean => restartPolicy === 'Always'
 
-function largest(a: Amounts, b: Amounts): Amounts {
+function maxResources(a: ResourceList, b: ResourceList): ResourceList {
   const merged: Record<string, string> = { ...a }
   for (const [name, amount] of Object.entries(b)) {
     const before = merged[name]
@@ -131,7 +133,7 @@ function largest(a: Amounts, b: Amounts): Amounts {
   return merged
 }
 
-function sum(a: Amounts, b: Amounts): Amounts {
+function addResources(a: ResourceList, b: ResourceList): ResourceList {
   const merged: Record<string, string> = { ...a }
   for (const [name, amount] of Object.entries(b))
     merged[name] = merged[name] === undefined ? amount : addAmounts(merged[name], amount)
@@ -142,55 +144,63 @@ function sum(a: Amounts, b: Amounts): Amounts {
  * The Pod's effective resources: the maximum of all long-running containers together, and of each init container plus
  * the sidecars before it.
  */
-export function aggregate({ containers, initContainers = [] }: PodSpec, list: 'requests' | 'limits'): Amounts {
-  let sidecars: Amounts = {}
-  let starting: Amounts = {}
+export function aggregateContainerResources(
+  { containers, initContainers = [] }: PodSpec,
+  list: 'requests' | 'limits',
+): ResourceList {
+  let sidecars: ResourceList = {}
+  let starting: ResourceList = {}
   for (const container of initContainers) {
     const amounts = container.resources?.[list] ?? {}
-    if (isSidecar(container)) sidecars = sum(sidecars, amounts)
-    starting = largest(starting, isSidecar(container) ? sidecars : sum(sidecars, amounts))
+    if (isSidecar(container)) sidecars = addResources(sidecars, amounts)
+    starting = maxResources(starting, isSidecar(container) ? sidecars : addResources(sidecars, amounts))
   }
-  const running = (containers ?? []).reduce((total, { resources }) => sum(total, resources?.[list] ?? {}), sidecars)
-  return largest(running, starting)
+  const running = (containers ?? []).reduce(
+    (total, { resources }) => addResources(total, resources?.[list] ?? {}),
+    sidecars,
+  )
+  return maxResources(running, starting)
 }
 
 /** A Pod-level value must cover the aggregate of the containers. */
-const enoughForAll = (spec: PodSpec, list: 'requests' | 'limits', path: string): readonly Problem[] =>
-  sorted(aggregate(spec, list)).flatMap(([name, needed]) => {
-    const asked = spec.resources?.[list]?.[name]
+const coversContainers = (spec: PodSpec, list: 'requests' | 'limits', path: string): readonly FieldError[] =>
+  sorted(aggregateContainerResources(spec, list)).flatMap(([name, needed]) => {
+    const podLevel = spec.resources?.[list]?.[name]
     const counts = isHugePages(name) || (list === 'requests' && isCompute(name))
-    const said = `must be greater than or equal to aggregate container ${list} of ${needed}`
-    return asked !== undefined && counts && compareAmounts(needed, asked) > 0
-      ? [invalid(`${path}.${list}[${name}]`, asked, said)]
-      : FINE
+    const detail = `must be greater than or equal to aggregate container ${list} of ${needed}`
+    return podLevel !== undefined && counts && compareAmounts(needed, podLevel) > 0
+      ? [invalid(`${path}.${list}[${name}]`, podLevel, detail)]
+      : NO_ERRORS
   })
 
-function noContainerAbove({ containers, resources }: PodSpec, path: string): readonly Problem[] {
+function noContainerAbove({ containers, resources }: PodSpec, path: string): readonly FieldError[] {
   return (containers ?? []).flatMap((container, index) =>
     sorted(container.resources?.limits).flatMap(([name, limit]) => {
-      const most = resources?.limits?.[name]
-      return most !== undefined && compareAmounts(limit, most) > 0
+      const podLimit = resources?.limits?.[name]
+      return podLimit !== undefined && compareAmounts(limit, podLimit) > 0
         ? [
             invalid(
               `${path}.containers[${index}][${name}].limits`,
               limit,
-              `must be less than or equal to pod limits of ${most}`,
+              `must be less than or equal to pod limits of ${podLimit}`,
             ),
           ]
-        : FINE
+        : NO_ERRORS
     }),
   )
 }
 
 /** Validates Pod-level resources against those of the containers. */
-export function podResources(spec: PodSpec, claimNames: ReadonlySet<string>, path: string): readonly Problem[] {
+export function podResources(spec: PodSpec, claimNames: ReadonlySet<string>, path: string): readonly FieldError[] {
   const { resources } = spec
-  if (!resources) return FINE
+  if (!resources) return NO_ERRORS
   return [
-    ...(resources.claims ? [forbidden(`${path}.claims`, 'claims may not be set for Resources at pod-level')] : FINE),
+    ...(resources.claims
+      ? [forbidden(`${path}.claims`, 'claims may not be set for Resources at pod-level')]
+      : NO_ERRORS),
     ...requirements(podLevelName, claimNames)(resources, path),
-    ...enoughForAll(spec, 'requests', path),
-    ...enoughForAll(spec, 'limits', path),
+    ...coversContainers(spec, 'requests', path),
+    ...coversContainers(spec, 'limits', path),
     ...noContainerAbove(spec, path),
   ]
 }

@@ -3,24 +3,24 @@
  *
  * Upstream: pkg/apis/core/validation/validation.go (ValidatePodStatusUpdate)
  */
-import type { Problem } from '../../../api/problem.ts'
+import type { FieldError } from '../../../api/problem.ts'
 import type { Container, ContainerStatus, Pod, PodSpec, PodStatus } from '../../../api/types.generated.ts'
-import { between, type Check, each, FINE, like, notNegative, oneOf } from '../../../api/validate/check.ts'
+import { between, type Check, each, like, NO_ERRORS, notNegative, oneOf } from '../../../api/validate/check.ts'
 import { familyOf, ip, isDualStack } from '../../../api/validate/families.ts'
 import { dnsLabel, dnsSubdomain } from '../../../api/validate/formats.ts'
-import { unchanged } from '../../../api/validate/immutable.ts'
+import { validateImmutableField } from '../../../api/validate/immutable.ts'
 import { duplicate, forbidden, invalid, required } from '../../../api/validate/problems.ts'
 import { labelKey } from '../../../api/validate/selectors.ts'
 
-const OWN_CONDITIONS = ['PodScheduled', 'Ready', 'Initialized']
+const SYSTEM_CONDITIONS = ['PodScheduled', 'Ready', 'Initialized']
 
-const conditions = ({ conditions: list = [] }: PodStatus): readonly Problem[] =>
+const conditions = ({ conditions: list = [] }: PodStatus): readonly FieldError[] =>
   list.flatMap(({ type }, index) =>
-    OWN_CONDITIONS.includes(type) ? FINE : labelKey(type, `status.conditions[${index}].Type`),
+    SYSTEM_CONDITIONS.includes(type) ? NO_ERRORS : labelKey(type, `status.conditions[${index}].Type`),
   )
 
 function nominated({ nominatedNodeName: now = '' }: PodStatus, { nominatedNodeName: before = '' }: PodStatus) {
-  return now === '' || now === before ? FINE : like(dnsSubdomain)(now, 'status.nominatedNodeName')
+  return now === '' || now === before ? NO_ERRORS : like(dnsSubdomain)(now, 'status.nominatedNodeName')
 }
 
 type MayRestart = (status: ContainerStatus) => boolean
@@ -36,27 +36,27 @@ function transitions(
   now: readonly ContainerStatus[] | undefined,
   before: readonly ContainerStatus[] | undefined,
   path: string,
-  may: MayRestart,
-): readonly Problem[] {
+  canRestart: MayRestart,
+): readonly FieldError[] {
   return (before ?? []).flatMap((old, index) => {
-    if (!old.state?.terminated || may(old)) return FINE
-    const again = now?.find(({ name }) => name === old.name)
-    return again && !again.state?.terminated
+    if (!old.state?.terminated || canRestart(old)) return NO_ERRORS
+    const current = now?.find(({ name }) => name === old.name)
+    return current && !current.state?.terminated
       ? [forbidden(`${path}[${index}].state`, 'may not be transitioned to non-terminated state')]
-      : FINE
+      : NO_ERRORS
   })
 }
 
 /** A container with its own `restartPolicy` may restart regardless of the Pod's. */
 function mayContainerRestart(spec: PodSpec, list: 'containers' | 'initContainers'): MayRestart {
-  const may = mayRestart(spec)
+  const canRestart = mayRestart(spec)
   const own = new Set(
     (spec[list] ?? []).filter(({ restartPolicy }) => restartPolicy !== undefined).map(({ name }) => name),
   )
-  return (status) => own.has(status.name) || may(status)
+  return (status) => own.has(status.name) || canRestart(status)
 }
 
-function endings(now: PodStatus, before: PodStatus, spec: PodSpec): readonly Problem[] {
+function validateStateTransitions(now: PodStatus, before: PodStatus, spec: PodSpec): readonly FieldError[] {
   return [
     ...transitions(
       now.containerStatuses,
@@ -79,18 +79,21 @@ function endings(now: PodStatus, before: PodStatus, spec: PodSpec): readonly Pro
   ]
 }
 
-function claims({ resourceClaimStatuses: list = [] }: PodStatus, { resourceClaims = [] }: PodSpec): readonly Problem[] {
-  const taken = new Set<string>()
+function claims(
+  { resourceClaimStatuses: list = [] }: PodStatus,
+  { resourceClaims = [] }: PodSpec,
+): readonly FieldError[] {
+  const seen = new Set<string>()
   return list.flatMap(({ name, resourceClaimName }, index) => {
     const field = `status.resourceClaimStatuses[${index}].name`
-    const twice = taken.has(name)
-    taken.add(name)
+    const isDuplicate = seen.has(name)
+    seen.add(name)
     return [
       ...(resourceClaims.some((claim) => claim.name === name)
-        ? FINE
+        ? NO_ERRORS
         : [invalid(field, name, 'must match the name of an entry in `spec.resourceClaims`')]),
-      ...(twice ? [duplicate(field, name)] : FINE),
-      ...(resourceClaimName === undefined ? FINE : like(dnsSubdomain)(resourceClaimName, field)),
+      ...(isDuplicate ? [duplicate(field, name)] : NO_ERRORS),
+      ...(resourceClaimName === undefined ? NO_ERRORS : like(dnsSubdomain)(resourceClaimName, field)),
     ]
   })
 }
@@ -100,35 +103,35 @@ interface Address {
 }
 
 /** At most one IP per family, without duplicates. */
-function addresses(list: readonly Address[], path: string): readonly Problem[] {
+function addresses(list: readonly Address[], path: string): readonly FieldError[] {
   const texts = list.map((address) => address.ip ?? '')
-  const wrong = texts.flatMap((text, index) => ip(text, `${path}[${index}]`))
-  if (texts.length < 2) return wrong
+  const errors = texts.flatMap((text, index) => ip(text, `${path}[${index}]`))
+  if (texts.length < 2) return errors
   const shown = list.map((address) => ({ IP: address.ip ?? '' }))
-  const said = 'may specify no more than one IP for each IP family'
+  const detail = 'may specify no more than one IP for each IP family'
   return [
-    ...wrong,
-    ...(isDualStack(texts, familyOf) && texts.length === 2 ? FINE : [invalid(path, shown, said)]),
+    ...errors,
+    ...(isDualStack(texts, familyOf) && texts.length === 2 ? NO_ERRORS : [invalid(path, shown, detail)]),
     ...texts.flatMap((text, index) =>
-      texts.indexOf(text) < index ? [duplicate(`${path}[${index}]`, shown[index])] : FINE,
+      texts.indexOf(text) < index ? [duplicate(`${path}[${index}]`, shown[index])] : NO_ERRORS,
     ),
   ]
 }
 
-const hostAddress = ({ hostIP = '', hostIPs = [] }: PodStatus): readonly Problem[] =>
+const hostAddress = ({ hostIP = '', hostIPs = [] }: PodStatus): readonly FieldError[] =>
   hostIPs.length > 0 && hostIPs[0]!.ip !== hostIP
     ? [invalid('status.hostIPs[0].ip', hostIPs[0]!.ip, 'must be equal to `hostIP`')]
-    : FINE
+    : NO_ERRORS
 
-type Seen = readonly ContainerStatus[] | undefined
+type ContainerStatuses = readonly ContainerStatus[] | undefined
 
 const userId: Check<number> = between(0, 2147483647)
 
 /** Validates the Linux user and group IDs. */
-function users(list: Seen, path: string, { os }: PodSpec): readonly Problem[] {
+function users(list: ContainerStatuses, path: string, { os }: PodSpec): readonly FieldError[] {
   return (list ?? []).flatMap(({ user }, index) => {
     const field = `${path}[${index}].user.linux`
-    if (!user?.linux) return FINE
+    if (!user?.linux) return NO_ERRORS
     if (os?.name === 'windows') return [forbidden(field, 'cannot be set for a windows pod')]
     const { uid = 0, gid = 0, supplementalGroups = [] } = user.linux
     return [
@@ -141,38 +144,45 @@ function users(list: Seen, path: string, { os }: PodSpec): readonly Problem[] {
 
 type Allocated = NonNullable<ContainerStatus['allocatedResourcesStatus']>[number]
 
-const OF_CLAIMS =
+const UNKNOWN_CLAIM =
   "must match one of the container's resource claims in a format 'claim:<claimName>/<request>' or 'claim:<claimName>' if request is empty"
 
 /** An allocated resource must be one that the container requests. */
-function askedFor({ name }: Allocated, { resources }: Container, path: string): readonly Problem[] {
+function validateRequested({ name }: Allocated, { resources }: Container, path: string): readonly FieldError[] {
   const claims = (resources?.claims ?? []).map(
     (claim) => `claim:${claim.name}${claim.request ? `/${claim.request}` : ''}`,
   )
   const isClaim = name.startsWith('claim:')
-  const asked = isClaim ? claims : Object.keys(resources?.requests ?? {})
-  return asked.includes(name)
-    ? FINE
-    : [invalid(`${path}.name`, name, isClaim ? OF_CLAIMS : "must match one of the container's resource requests")]
+  const requested = isClaim ? claims : Object.keys(resources?.requests ?? {})
+  return requested.includes(name)
+    ? NO_ERRORS
+    : [invalid(`${path}.name`, name, isClaim ? UNKNOWN_CLAIM : "must match one of the container's resource requests")]
 }
 
 const healthOf = oneOf('Healthy', 'Unhealthy', 'Unknown')
 
-function devices({ resources = [] }: Allocated, path: string): readonly Problem[] {
+function devices({ resources = [] }: Allocated, path: string): readonly FieldError[] {
   const ids = resources.map(({ resourceID }) => resourceID)
   return resources.flatMap(({ health = '', resourceID }, index) => {
     const field = `${path}.resources[${index}]`
-    const twice = ids.indexOf(resourceID) < index
-    return [...healthOf(health, `${field}.health`), ...(twice ? [duplicate(`${field}.resourceID`, resourceID)] : FINE)]
+    const isDuplicate = ids.indexOf(resourceID) < index
+    return [
+      ...healthOf(health, `${field}.health`),
+      ...(isDuplicate ? [duplicate(`${field}.resourceID`, resourceID)] : NO_ERRORS),
+    ]
   })
 }
 
-const allocated = (list: Seen, path: string, containers: readonly Container[] = []): readonly Problem[] =>
+const allocated = (
+  list: ContainerStatuses,
+  path: string,
+  containers: readonly Container[] = [],
+): readonly FieldError[] =>
   (list ?? []).flatMap(({ name, allocatedResourcesStatus = [] }, index) =>
-    allocatedResourcesStatus.flatMap((given, at) => {
+    allocatedResourcesStatus.flatMap((resource, at) => {
       const field = `${path}[${index}].allocatedResourcesStatus[${at}]`
-      const container = containers.find((one) => one.name === name)
-      return [...(container ? askedFor(given, container, field) : FINE), ...devices(given, field)]
+      const container = containers.find((item) => item.name === name)
+      return [...(container ? validateRequested(resource, container, field) : NO_ERRORS), ...devices(resource, field)]
     }),
   )
 
@@ -180,45 +190,45 @@ type Mapping = NonNullable<PodStatus['extendedResourceClaimStatus']>['requestMap
 
 const MAPPED = ['containerName', 'resourceName', 'requestName'] as const
 
-const SAID_OF_NAMES = 'must match the name of an entry in spec.initContainers.name or spec.containers.name'
+const UNKNOWN_CONTAINER = 'must match the name of an entry in spec.initContainers.name or spec.containers.name'
 
-const SAID_OF_REQUESTS =
+const UNKNOWN_RESOURCE =
   'must match the extended resource name of an entry in spec.initContainers.resources.requests or spec.containers.resources.requests'
 
 /** A mapping must refer to an extended resource that the container requests. */
-function asked({ containerName, resourceName }: Mapping, containers: readonly Container[], path: string) {
+function requested({ containerName, resourceName }: Mapping, containers: readonly Container[], path: string) {
   const container = containers.find(({ name }) => name === containerName)
-  if (!container) return [invalid(`${path}.containerName`, containerName ?? '', SAID_OF_NAMES)]
-  const isAsked = resourceName.includes('/') && container.resources?.requests?.[resourceName] !== undefined
-  return isAsked ? FINE : [invalid(`${path}.resourceName`, resourceName, SAID_OF_REQUESTS)]
+  if (!container) return [invalid(`${path}.containerName`, containerName ?? '', UNKNOWN_CONTAINER)]
+  const isRequested = resourceName.includes('/') && container.resources?.requests?.[resourceName] !== undefined
+  return isRequested ? NO_ERRORS : [invalid(`${path}.resourceName`, resourceName, UNKNOWN_RESOURCE)]
 }
 
 /** Mappings must be unique. */
 function mapping(list: readonly Mapping[], index: number, containers: readonly Container[], path: string) {
-  const one = list[index]!
+  const item = list[index]!
   const field = `${path}.requestMappings[${index}]`
-  const twice = list.slice(0, index).some((other) => MAPPED.every((key) => other[key] === one[key]))
+  const isDuplicate = list.slice(0, index).some((other) => MAPPED.every((key) => other[key] === item[key]))
   return [
-    ...asked(one, containers, field),
-    ...like(dnsLabel)(one.requestName ?? '', `${path}.requestName`),
-    ...(twice ? MAPPED.map((key) => duplicate(`${field}.${key}`, one[key])) : FINE),
+    ...requested(item, containers, field),
+    ...like(dnsLabel)(item.requestName ?? '', `${path}.requestName`),
+    ...(isDuplicate ? MAPPED.map((key) => duplicate(`${field}.${key}`, item[key])) : NO_ERRORS),
   ]
 }
 
 /** Validates the status of extended resources that are backed by DRA. */
-function extended({ extendedResourceClaimStatus: claim }: PodStatus, spec: PodSpec): readonly Problem[] {
-  if (!claim) return FINE
+function extended({ extendedResourceClaimStatus: claim }: PodStatus, spec: PodSpec): readonly FieldError[] {
+  if (!claim) return NO_ERRORS
   const path = 'status.extendedResourceClaimStatus'
   const { requestMappings: list = [], resourceClaimName: name } = claim
   const containers = [...(spec.initContainers ?? []), ...spec.containers]
   return [
-    ...(list?.length ? FINE : [required(`${path}.requestMappings`, 'at least one request mapping is required')]),
+    ...(list?.length ? NO_ERRORS : [required(`${path}.requestMappings`, 'at least one request mapping is required')]),
     ...(list ?? []).flatMap((_one, index) => mapping(list, index, containers, path)),
     ...(name ? like(dnsSubdomain)(name, `${path}.resourceClaimName`) : [required(`${path}.resourceClaimName`)]),
   ]
 }
 
-const noAllocated = ({ ephemeralContainerStatuses: list = [] }: PodStatus): readonly Problem[] =>
+const noAllocated = ({ ephemeralContainerStatuses: list = [] }: PodStatus): readonly FieldError[] =>
   list.flatMap(({ allocatedResourcesStatus }, index) =>
     allocatedResourcesStatus?.length
       ? [
@@ -227,19 +237,19 @@ const noAllocated = ({ ephemeralContainerStatuses: list = [] }: PodStatus): read
             'must not be specified in container status',
           ),
         ]
-      : FINE,
+      : NO_ERRORS,
   )
 
-export function validatePodStatus(pod: Pod, old: Pod): readonly Problem[] {
+export function validatePodStatus(pod: Pod, old: Pod): readonly FieldError[] {
   const [now, before] = [pod.status ?? {}, old.status ?? {}]
-  if (now === before) return FINE
+  if (now === before) return NO_ERRORS
   const spec = old.spec ?? { containers: [] }
   return [
     ...conditions(now),
     ...nominated(now, before),
     ...notNegative(now.observedGeneration ?? 0, 'status.observedGeneration'),
-    ...unchanged('status.qosClass', now.qosClass, before.qosClass),
-    ...endings(now, before, spec),
+    ...validateImmutableField('status.qosClass', now.qosClass, before.qosClass),
+    ...validateStateTransitions(now, before, spec),
     ...claims(now, spec),
     ...extended(now, spec),
     ...addresses(now.podIPs ?? [], 'status.podIPs'),

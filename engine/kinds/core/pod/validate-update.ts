@@ -6,7 +6,7 @@
  */
 import { equalJson } from '../../../api/equal.ts'
 import { withField } from '../../../api/filling.ts'
-import type { Problem } from '../../../api/problem.ts'
+import type { FieldError } from '../../../api/problem.ts'
 import type {
   Affinity,
   Container,
@@ -17,7 +17,7 @@ import type {
   PodSpec,
   Toleration,
 } from '../../../api/types.generated.ts'
-import { between, FINE } from '../../../api/validate/check.ts'
+import { between, NO_ERRORS } from '../../../api/validate/check.ts'
 import { internalForm } from '../../../api/validate/internal-form.ts'
 import { forbidden, invalid, required } from '../../../api/validate/problems.ts'
 import { goJson } from '../../../std/go-text.ts'
@@ -25,7 +25,7 @@ import { unifiedDiff } from '../../../std/unified-diff.ts'
 import { APP_ARMOR } from './app-armor.ts'
 import { internalPodSpec } from './internal-spec.ts'
 import { MIRROR } from './pod-state.ts'
-import { podProblems } from './validate.ts'
+import { validatePodMetadataAndSpec } from './validate.ts'
 import { tolerations } from './validate-affinity.ts'
 import { podAnnotations } from './validate-annotations.ts'
 import { validateEphemeralContainers } from './validate-ephemeral.ts'
@@ -37,36 +37,36 @@ const NO_SPEC: PodSpec = { containers: [] }
 type Annotations = Readonly<Record<string, string>>
 
 /** The AppArmor and mirror Pod annotations are immutable. */
-function annotationChanges(now: Annotations, before: Annotations): readonly Problem[] {
-  const said = (key: string, what: string): readonly Problem[] => {
+function annotationChanges(now: Annotations, before: Annotations): readonly FieldError[] {
+  const detail = (key: string, action: string): readonly FieldError[] => {
     const field = `metadata.annotations[${key}]`
-    if (key.startsWith(APP_ARMOR)) return [forbidden(field, `may not ${what} AppArmor annotations`)]
-    return key === MIRROR ? [forbidden(field, `may not ${what} mirror pod annotation`)] : FINE
+    if (key.startsWith(APP_ARMOR)) return [forbidden(field, `may not ${action} AppArmor annotations`)]
+    return key === MIRROR ? [forbidden(field, `may not ${action} mirror pod annotation`)] : NO_ERRORS
   }
   const changed = Object.keys(before).filter((key) => now[key] !== before[key])
   const added = Object.keys(now).filter((key) => before[key] === undefined)
-  return [...changed.flatMap((key) => said(key, 'remove or update')), ...added.flatMap((key) => said(key, 'add'))]
+  return [...changed.flatMap((key) => detail(key, 'remove or update')), ...added.flatMap((key) => detail(key, 'add'))]
 }
 
-export function annotationUpdateProblems(pod: Pod, old: Pod): readonly Problem[] {
+export function validateAnnotationUpdate(pod: Pod, old: Pod): readonly FieldError[] {
   const now = pod.metadata.annotations ?? {}
-  if (pod.metadata.annotations === old.metadata.annotations) return FINE
+  if (pod.metadata.annotations === old.metadata.annotations) return NO_ERRORS
   return [
     ...annotationChanges(now, old.metadata.annotations ?? {}),
     ...podAnnotations(now, pod.spec ?? NO_SPEC, 'metadata.annotations'),
   ]
 }
 
-const imageProblems = (list: readonly Container[], path: string): readonly Problem[] =>
+const validateImages = (list: readonly Container[], path: string): readonly FieldError[] =>
   list.flatMap(({ image = '' }, index) => [
-    ...(image === '' ? [required(`${path}[${index}].image`)] : FINE),
+    ...(image === '' ? [required(`${path}[${index}].image`)] : NO_ERRORS),
     ...(image.trim() === image
-      ? FINE
+      ? NO_ERRORS
       : [invalid(`${path}[${index}].image`, image, 'must not have leading or trailing whitespace')]),
   ])
 
 interface ListChange {
-  readonly problems: readonly Problem[]
+  readonly problems: readonly FieldError[]
   /** Skips the remaining checks. */
   readonly stop: boolean
 }
@@ -78,42 +78,42 @@ function containerChanges(
 ): ListChange {
   const [list, old] = [now ?? [], before ?? []]
   return list.length === old.length
-    ? { problems: imageProblems(list, path), stop: false }
+    ? { problems: validateImages(list, path), stop: false }
     : { problems: [forbidden(path, 'pod updates may not add or remove containers')], stop: true }
 }
 
-const MOST_SECONDS = 2147483647
+const MAX_DEADLINE_SECONDS = 2147483647
 
 /** A deadline can be set or shortened. */
 function deadlineChanges(now: number | undefined, before: number | undefined): ListChange {
   const field = 'spec.activeDeadlineSeconds'
   if (now === undefined) {
-    const said = 'must not update from a positive integer to nil value'
-    return { problems: before === undefined ? FINE : [invalid(field, undefined, said)], stop: false }
+    const detail = 'must not update from a positive integer to nil value'
+    return { problems: before === undefined ? NO_ERRORS : [invalid(field, undefined, detail)], stop: false }
   }
-  const wrong = between(0, MOST_SECONDS)(now, field)
-  if (wrong.length > 0) return { problems: wrong, stop: true }
-  const later = before !== undefined && before < now
-  return later
+  const rangeErrors = between(0, MAX_DEADLINE_SECONDS)(now, field)
+  if (rangeErrors.length > 0) return { problems: rangeErrors, stop: true }
+  const isExtended = before !== undefined && before < now
+  return isExtended
     ? { problems: [invalid(field, now, 'must be less than or equal to previous value')], stop: true }
-    : { problems: FINE, stop: false }
+    : { problems: NO_ERRORS, stop: false }
 }
 
 const withoutSeconds = ({ tolerationSeconds: _seconds, ...rest }: Toleration): object => rest
 
-function tolerationChanges(now: readonly Toleration[], before: readonly Toleration[]): readonly Problem[] {
-  const kept = before.every((old) =>
+function tolerationChanges(now: readonly Toleration[], before: readonly Toleration[]): readonly FieldError[] {
+  const isPreserved = before.every((old) =>
     now.some((toleration) => equalJson(withoutSeconds(old), withoutSeconds(toleration))),
   )
-  return kept
+  return isPreserved
     ? tolerations(now, 'spec.tolerations')
     : [forbidden('spec.tolerations', 'existing toleration can not be modified except its tolerationSeconds')]
 }
 
-const gateChanges = (now: readonly PodSchedulingGate[], before: readonly PodSchedulingGate[]): readonly Problem[] =>
+const gateChanges = (now: readonly PodSchedulingGate[], before: readonly PodSchedulingGate[]): readonly FieldError[] =>
   now.flatMap(({ name = '' }, index) =>
     before.some((old) => (old.name ?? '') === name)
-      ? FINE
+      ? NO_ERRORS
       : [
           forbidden(
             `spec.schedulingGates[${index}].name`,
@@ -135,7 +135,7 @@ const withImages = (now: readonly Container[] | undefined, before: readonly Cont
 
 /** Resets the mutable fields to their old values. Any remaining difference is forbidden. */
 function withoutAllowedChanges(spec: PodSpec, old: PodSpec): PodSpec {
-  const forgiven =
+  const gracePeriod =
     (old.terminationGracePeriodSeconds ?? 0) < 0 && spec.terminationGracePeriodSeconds === 1
       ? old.terminationGracePeriodSeconds
       : spec.terminationGracePeriodSeconds
@@ -144,23 +144,23 @@ function withoutAllowedChanges(spec: PodSpec, old: PodSpec): PodSpec {
   munged = withField(munged, 'activeDeadlineSeconds', old.activeDeadlineSeconds)
   munged = withField(munged, 'schedulingGates', old.schedulingGates)
   munged = withField(munged, 'tolerations', old.tolerations)
-  return withField(munged, 'terminationGracePeriodSeconds', forgiven)
+  return withField(munged, 'terminationGracePeriodSeconds', gracePeriod)
 }
 
 interface Munged {
   readonly spec: PodSpec
-  readonly problems: readonly Problem[]
+  readonly problems: readonly FieldError[]
 }
 
 /** A gated Pod can add entries to its `nodeSelector`. */
 function gatedSelector(spec: PodSpec, old: PodSpec): Munged {
   const [now, before] = [spec.nodeSelector, old.nodeSelector]
-  if (equalJson(now ?? {}, before ?? {})) return { spec, problems: FINE }
-  const kept = Object.entries(before ?? {}).every(([key, value]) => now?.[key] === value)
-  const said = 'only additions to spec.nodeSelector are allowed (no mutations or deletions)'
+  if (equalJson(now ?? {}, before ?? {})) return { spec, problems: NO_ERRORS }
+  const isPreserved = Object.entries(before ?? {}).every(([key, value]) => now?.[key] === value)
+  const detail = 'only additions to spec.nodeSelector are allowed (no mutations or deletions)'
   return {
     spec: withField(spec, 'nodeSelector', before),
-    problems: kept ? FINE : [invalid('spec.nodeSelector', now, said)],
+    problems: isPreserved ? NO_ERRORS : [invalid('spec.nodeSelector', now, detail)],
   }
 }
 
@@ -175,19 +175,19 @@ function onlyAdds(now: NodeSelectorTerm, before: NodeSelectorTerm): boolean {
 
 const TERMS = 'spec.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms'
 
-function termChanges(now: NodeAffinity | undefined, before: NodeAffinity | undefined): readonly Problem[] {
+function termChanges(now: NodeAffinity | undefined, before: NodeAffinity | undefined): readonly FieldError[] {
   const required = before?.requiredDuringSchedulingIgnoredDuringExecution
   const old = required?.nodeSelectorTerms ?? []
   const terms = now?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms
-  if (old.length === 0) return FINE
+  if (old.length === 0) return NO_ERRORS
   const printed = (term: NodeSelectorTerm) => internalForm('NodeSelectorTerm', term)
   if (old.length !== (terms ?? []).length) {
-    const said = 'no additions/deletions to non-empty NodeSelectorTerms list are allowed'
-    return [invalid(TERMS, terms?.map(printed), said)]
+    const detail = 'no additions/deletions to non-empty NodeSelectorTerms list are allowed'
+    return [invalid(TERMS, terms?.map(printed), detail)]
   }
   return old.flatMap((term, index) =>
     onlyAdds(terms![index]!, term)
-      ? FINE
+      ? NO_ERRORS
       : [
           invalid(
             `${TERMS}[${index}]`,
@@ -202,32 +202,32 @@ const isEmpty = (value: object | undefined): boolean => value === undefined || O
 
 function gatedAffinity(spec: PodSpec, old: PodSpec): Munged {
   const [now, before] = [spec.affinity?.nodeAffinity, old.affinity?.nodeAffinity]
-  if (equalJson(now, before)) return { spec, problems: FINE }
+  if (equalJson(now, before)) return { spec, problems: NO_ERRORS }
   const munged: Affinity = withField(spec.affinity ?? {}, 'nodeAffinity', before)
-  const gone = isEmpty(munged) && old.affinity === undefined
-  return { spec: withField(spec, 'affinity', gone ? undefined : munged), problems: termChanges(now, before) }
+  const isUnset = isEmpty(munged) && old.affinity === undefined
+  return { spec: withField(spec, 'affinity', isUnset ? undefined : munged), problems: termChanges(now, before) }
 }
 
 const specText = (spec: PodSpec): string => goJson(internalPodSpec(spec), ' ')
 
-function leftDifference(spec: PodSpec, old: PodSpec): readonly Problem[] {
+function validateRemainingChanges(spec: PodSpec, old: PodSpec): readonly FieldError[] {
   const munged = withoutAllowedChanges(spec, old)
   const gated = (old.schedulingGates ?? []).length > 0
-  const selected = gated ? gatedSelector(munged, old) : { spec: munged, problems: FINE }
-  const placed = gated ? gatedAffinity(selected.spec, old) : { spec: selected.spec, problems: FINE }
+  const selected = gated ? gatedSelector(munged, old) : { spec: munged, problems: NO_ERRORS }
+  const placed = gated ? gatedAffinity(selected.spec, old) : { spec: selected.spec, problems: NO_ERRORS }
   const problems = [...selected.problems, ...placed.problems]
   if (equalJson(placed.spec, old)) return problems
   const difference = unifiedDiff(specText(old), specText(placed.spec))
   return [...problems, forbidden('spec', `pod updates may not change fields other than ${UPDATABLE}\n${difference}`)]
 }
 
-function specChanges(spec: PodSpec, old: PodSpec): readonly Problem[] {
+function specChanges(spec: PodSpec, old: PodSpec): readonly FieldError[] {
   const steps = [
     () => containerChanges(spec.containers, old.containers, 'spec.containers'),
     () => containerChanges(spec.initContainers, old.initContainers, 'spec.initContainers'),
     () => deadlineChanges(spec.activeDeadlineSeconds, old.activeDeadlineSeconds),
   ]
-  let problems: readonly Problem[] = FINE
+  let problems: readonly FieldError[] = NO_ERRORS
   for (const step of steps) {
     const { problems: found, stop } = step()
     problems = [...problems, ...found]
@@ -237,21 +237,21 @@ function specChanges(spec: PodSpec, old: PodSpec): readonly Problem[] {
     ...problems,
     ...tolerationChanges(spec.tolerations ?? [], old.tolerations ?? []),
     ...gateChanges(spec.schedulingGates ?? [], old.schedulingGates ?? []),
-    ...(equalJson(spec, old) ? FINE : leftDifference(spec, old)),
+    ...(equalJson(spec, old) ? NO_ERRORS : validateRemainingChanges(spec, old)),
   ]
 }
 
-function validateMain(pod: Pod, old: Pod): readonly Problem[] {
-  const annotations = annotationUpdateProblems(pod, old)
+function validateMain(pod: Pod, old: Pod): readonly FieldError[] {
+  const annotations = validateAnnotationUpdate(pod, old)
   if (pod.spec === old.spec) return annotations
-  return [...podProblems(pod), ...annotations, ...specChanges(pod.spec ?? NO_SPEC, old.spec ?? NO_SPEC)]
+  return [...validatePodMetadataAndSpec(pod), ...annotations, ...specChanges(pod.spec ?? NO_SPEC, old.spec ?? NO_SPEC)]
 }
 
-const DOORS: Readonly<Record<string, (pod: Pod, old: Pod) => readonly Problem[]>> = {
-  status: (pod, old) => [...annotationUpdateProblems(pod, old), ...validatePodStatus(pod, old)],
+const SUBRESOURCE_VALIDATORS: Readonly<Record<string, (pod: Pod, old: Pod) => readonly FieldError[]>> = {
+  status: (pod, old) => [...validateAnnotationUpdate(pod, old), ...validatePodStatus(pod, old)],
   ephemeralcontainers: validateEphemeralContainers,
   resize: validateResize,
 }
 
-export const validatePodUpdate = (pod: Pod, old: Pod, subresource: string): readonly Problem[] =>
-  (DOORS[subresource] ?? validateMain)(pod, old)
+export const validatePodUpdate = (pod: Pod, old: Pod, subresource: string): readonly FieldError[] =>
+  (SUBRESOURCE_VALIDATORS[subresource] ?? validateMain)(pod, old)

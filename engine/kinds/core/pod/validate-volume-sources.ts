@@ -44,13 +44,13 @@ import {
   between,
   type Check,
   each,
-  FINE,
-  filled,
   first,
+  ifNotEmpty,
   like,
   must,
-  need,
+  NO_ERRORS,
   oneOf,
+  requiredField,
 } from '../../../api/validate/check.ts'
 import { dnsLabel, dnsSubdomain } from '../../../api/validate/formats.ts'
 import { localPath, localUnreservedPath, noBacksteps } from '../../../api/validate/paths.ts'
@@ -67,7 +67,7 @@ export const fileMode: Check<number> = must(
 export const emptyDir: Check<EmptyDirVolumeSource> = ({ sizeLimit }, path) =>
   sizeLimit !== undefined && isNegativeAmount(sizeLimit)
     ? [forbidden(`${path}.sizeLimit`, 'SizeLimit field must be a valid resource quantity')]
-    : FINE
+    : NO_ERRORS
 
 const HOST_PATH_TYPES = [
   '',
@@ -81,30 +81,46 @@ const HOST_PATH_TYPES = [
 ]
 
 export const hostPath = first<HostPathVolumeSource>(
-  need('path'),
+  requiredField('path'),
   all(at('path', noBacksteps), at('type', oneOf(...HOST_PATH_TYPES))),
 )
 
-export const gitRepo = all<GitRepoVolumeSource>(need('repository'), at('directory', localPath))
+export const gitRepo = all<GitRepoVolumeSource>(requiredField('repository'), at('directory', localPath))
 
 /** 0 means the whole disk and is allowed, despite the message. */
 const partition: Check<number> = must((number) => number >= 0 && number <= 255, 'must be between 1 and 255, inclusive')
 
-export const gcePersistentDisk = all<GCEPersistentDiskVolumeSource>(need('pdName'), at('partition', partition))
+export const gcePersistentDisk = all<GCEPersistentDiskVolumeSource>(requiredField('pdName'), at('partition', partition))
 
-export const awsElasticBlockStore = all<AWSElasticBlockStoreVolumeSource>(need('volumeID'), at('partition', partition))
+export const awsElasticBlockStore = all<AWSElasticBlockStoreVolumeSource>(
+  requiredField('volumeID'),
+  at('partition', partition),
+)
 
-const keyToPath = all<KeyToPath>(need('key'), need('path'), at('path', localUnreservedPath), at('mode', fileMode))
+const keyToPath = all<KeyToPath>(
+  requiredField('key'),
+  requiredField('path'),
+  at('path', localUnreservedPath),
+  at('mode', fileMode),
+)
 
 export const keysToPaths = each(keyToPath)
 
-export const secret = all<SecretVolumeSource>(need('secretName'), at('defaultMode', fileMode), at('items', keysToPaths))
+export const secret = all<SecretVolumeSource>(
+  requiredField('secretName'),
+  at('defaultMode', fileMode),
+  at('items', keysToPaths),
+)
 
-export const configMap = all<ConfigMapVolumeSource>(need('name'), at('defaultMode', fileMode), at('items', keysToPaths))
+export const configMap = all<ConfigMapVolumeSource>(
+  requiredField('name'),
+  at('defaultMode', fileMode),
+  at('items', keysToPaths),
+)
 
 const absolute: Check<string> = must((path) => path.startsWith('/'), 'must be an absolute path')
 
-export const nfs = all<NFSVolumeSource>(need('server'), need('path'), (value, path) =>
+export const nfs = all<NFSVolumeSource>(requiredField('server'), requiredField('path'), (value, path) =>
   absolute(value.path ?? '', `${path}.path`),
 )
 
@@ -118,44 +134,44 @@ const ISCSI_NAMES: Readonly<Record<string, RegExp>> = {
 const iscsiName: Check<string> = (name, path) => {
   const pattern = ISCSI_NAMES[name.slice(0, 3)]
   if (!pattern) return [invalid(path, name, 'must be valid format starting with iqn, eui, or naa')]
-  return pattern.test(name) ? FINE : [invalid(path, name, 'must be valid format')]
+  return pattern.test(name) ? NO_ERRORS : [invalid(path, name, 'must be valid format')]
 }
 
 const unit = between(0, 255)
 
 const chapSecret: Check<ISCSIVolumeSource> = ({ chapAuthDiscovery, chapAuthSession, secretRef }, path) =>
-  (chapAuthDiscovery || chapAuthSession) && !secretRef ? [required(`${path}.secretRef`)] : FINE
+  (chapAuthDiscovery || chapAuthSession) && !secretRef ? [required(`${path}.secretRef`)] : NO_ERRORS
 
 export const iscsi = all<ISCSIVolumeSource>(
-  need('targetPortal'),
-  need('iqn', iscsiName),
+  requiredField('targetPortal'),
+  requiredField('iqn', iscsiName),
   at('lun', unit),
   chapSecret,
   at('initiatorName', iscsiName, 'initiatorname'),
 )
 
-export const glusterfs = all<GlusterfsVolumeSource>(need('endpoints'), need('path'))
+export const glusterfs = all<GlusterfsVolumeSource>(requiredField('endpoints'), requiredField('path'))
 
 const oneDataset: Check<FlockerVolumeSource> = ({ datasetName, datasetUUID }, path) => {
   if (!datasetName && !datasetUUID) return [required(path, 'one of datasetName and datasetUUID is required')]
   return datasetName && datasetUUID
     ? [invalid(path, 'resource', 'datasetName and datasetUUID can not be specified simultaneously')]
-    : FINE
+    : NO_ERRORS
 }
 
 const noSlash: Check<string> = must((name) => !name.includes('/'), "must not contain '/'")
 
 export const flocker = all<FlockerVolumeSource>(oneDataset, at('datasetName', noSlash))
 
-export const persistentVolumeClaim = all<PersistentVolumeClaimVolumeSource>(need('claimName'))
+export const persistentVolumeClaim = all<PersistentVolumeClaimVolumeSource>(requiredField('claimName'))
 
-export const rbd = all<RBDVolumeSource>(need('monitors'), need('image'))
+export const rbd = all<RBDVolumeSource>(requiredField('monitors'), requiredField('image'))
 
-const named = need<{ readonly name?: string }, 'name'>('name')
+const named = requiredField<{ readonly name?: string }, 'name'>('name')
 
-export const cinder = all<CinderVolumeSource>(need('volumeID'), at('secretRef', named))
+export const cinder = all<CinderVolumeSource>(requiredField('volumeID'), at('secretRef', named))
 
-export const cephfs = all<CephFSVolumeSource>(need('monitors'))
+export const cephfs = all<CephFSVolumeSource>(requiredField('monitors'))
 
 const PAIRS = 'must be a host:port pair or multiple pairs separated by commas'
 
@@ -172,20 +188,20 @@ const registry: Check<QuobyteVolumeSource> = ({ registry: pairs, tenant = '' }, 
     .map(() => invalid(`${path}.registry`, pairs, PAIRS))
 }
 
-export const quobyte = all<QuobyteVolumeSource>(registry, need('volume'))
+export const quobyte = all<QuobyteVolumeSource>(registry, requiredField('volume'))
 
 const fieldOrResource: Check<DownwardAPIVolumeFile> = (file, path) => {
   if (file.fieldRef) {
     const both = 'fieldRef and resourceFieldRef can not be specified simultaneously'
-    const problems = fieldInFile(file.fieldRef, `${path}.fieldRef`)
-    return file.resourceFieldRef ? [...problems, invalid(path, 'resource', both)] : problems
+    const errors = fieldInFile(file.fieldRef, `${path}.fieldRef`)
+    return file.resourceFieldRef ? [...errors, invalid(path, 'resource', both)] : errors
   }
   if (file.resourceFieldRef) return resourceInFile(file.resourceFieldRef, `${path}.resourceFieldRef`)
   return [required(path, 'one of fieldRef and resourceFieldRef is required')]
 }
 
 export const downwardFile = all<DownwardAPIVolumeFile>(
-  need('path'),
+  requiredField('path'),
   at('path', localUnreservedPath),
   fieldOrResource,
   at('mode', fileMode),
@@ -204,56 +220,60 @@ const worldWideNames: Check<FCVolumeSource> = ({ targetWWNs = [], wwids = [] }, 
   }
   return targetWWNs.length > 0 && wwids.length > 0
     ? [invalid(field, targetWWNs, 'targetWWNs and wwids can not be specified simultaneously')]
-    : FINE
+    : NO_ERRORS
 }
 
 const unitOfTarget: Check<FCVolumeSource> = ({ targetWWNs = [], lun }, path) => {
-  if (targetWWNs.length === 0) return FINE
+  if (targetWWNs.length === 0) return NO_ERRORS
   if (lun === undefined) return [required(`${path}.lun`, 'lun is required if targetWWNs is specified')]
   return unit(lun, `${path}.lun`)
 }
 
 export const fc = all<FCVolumeSource>(worldWideNames, unitOfTarget)
 
-const ownOptions: Check<FlexVolumeSource> = ({ options = {} }, path) =>
+const noReservedOptions: Check<FlexVolumeSource> = ({ options = {} }, path) =>
   Object.keys(options)
     .filter((key) => /\.(kubernetes|k8s)\.io$/i.test(`.${key.split('/')[0]}`) && key !== '')
     .map((key) => invalid(`${path}.options[${key}]`, key, 'kubernetes.io and k8s.io namespaces are reserved'))
 
-export const flexVolume = all<FlexVolumeSource>(need('driver'), ownOptions)
+export const flexVolume = all<FlexVolumeSource>(requiredField('driver'), noReservedOptions)
 
-export const azureFile = all<AzureFileVolumeSource>(need('secretName'), need('shareName'))
+export const azureFile = all<AzureFileVolumeSource>(requiredField('secretName'), requiredField('shareName'))
 
-export const vsphereVolume = all<VsphereVirtualDiskVolumeSource>(need('volumePath'))
+export const vsphereVolume = all<VsphereVirtualDiskVolumeSource>(requiredField('volumePath'))
 
-export const photonPersistentDisk = all<PhotonPersistentDiskVolumeSource>(need('pdID'))
+export const photonPersistentDisk = all<PhotonPersistentDiskVolumeSource>(requiredField('pdID'))
 
-export const portworxVolume = all<PortworxVolumeSource>(need('volumeID'))
+export const portworxVolume = all<PortworxVolumeSource>(requiredField('volumeID'))
 
 const MANAGED_DISK = '/subscriptions/{sub-id}/resourcegroups/{group-name}/providers/microsoft.compute/disks/{disk-id}'
 const BLOB_DISK = 'https://{account-name}.blob.core.windows.net/{container-name}/{disk-name}.vhd'
 
 const diskAddress: Check<AzureDiskVolumeSource> = ({ kind, diskURI = '' }, path) => {
-  if (kind === undefined) return FINE
+  if (kind === undefined) return NO_ERRORS
   const [prefix, form] = kind === 'Managed' ? ['/subscriptions/', MANAGED_DISK] : ['https://', BLOB_DISK]
-  return diskURI.startsWith(prefix) ? FINE : [notSupported(`${path}.diskURI`, diskURI, [form])]
+  return diskURI.startsWith(prefix) ? NO_ERRORS : [notSupported(`${path}.diskURI`, diskURI, [form])]
 }
 
 export const azureDisk = all<AzureDiskVolumeSource>(
-  need('diskName'),
-  need('diskURI'),
+  requiredField('diskName'),
+  requiredField('diskURI'),
   at('cachingMode', oneOf('None', 'ReadOnly', 'ReadWrite')),
   at('kind', oneOf('Dedicated', 'Managed', 'Shared')),
   diskAddress,
 )
 
 export const storageos = all<StorageOSVolumeSource>(
-  need('volumeName', like(dnsLabel)),
-  filled('volumeNamespace', like(dnsLabel)),
+  requiredField('volumeName', like(dnsLabel)),
+  ifNotEmpty('volumeNamespace', like(dnsLabel)),
   at('secretRef', named),
 )
 
-export const scaleIO = all<ScaleIOVolumeSource>(need('gateway'), need('system'), need('volumeName'))
+export const scaleIO = all<ScaleIOVolumeSource>(
+  requiredField('gateway'),
+  requiredField('system'),
+  requiredField('volumeName'),
+)
 
 export const driverName: Check<string> = (name, path) => {
   if (name === '') return [required(path)]
@@ -265,7 +285,7 @@ export const driverName: Check<string> = (name, path) => {
 
 /** As upstream, an invalid Secret name is reported on `csi.name`. */
 const publishSecret: Check<CSIVolumeSource> = ({ nodePublishSecretRef: secretRef }, path) => {
-  if (!secretRef) return FINE
+  if (!secretRef) return NO_ERRORS
   return secretRef.name
     ? like(dnsSubdomain)(secretRef.name, `${path}.name`)
     : [required(`${path}.nodePublishSecretRef.name`)]
@@ -283,4 +303,7 @@ export const ephemeral: Check<EphemeralVolumeSource> = ({ volumeClaimTemplate },
 
 export const PULL_POLICIES = ['Always', 'IfNotPresent', 'Never']
 
-export const image = all<ImageVolumeSource>(need('reference'), need('pullPolicy', oneOf(...PULL_POLICIES)))
+export const image = all<ImageVolumeSource>(
+  requiredField('reference'),
+  requiredField('pullPolicy', oneOf(...PULL_POLICIES)),
+)

@@ -3,7 +3,7 @@
  *
  * Upstream: pkg/apis/core/validation/validation.go (ValidateVolumes)
  */
-import type { Problem } from '../../../api/problem.ts'
+import type { FieldError } from '../../../api/problem.ts'
 import type {
   ConfigMapProjection,
   DownwardAPIProjection,
@@ -15,7 +15,7 @@ import type {
   Volume,
   VolumeProjection,
 } from '../../../api/types.generated.ts'
-import { all, at, type Check, FINE, join, like, must } from '../../../api/validate/check.ts'
+import { all, at, type Check, join, like, must, NO_ERRORS } from '../../../api/validate/check.ts'
 import { dnsLabel, dnsSubdomain } from '../../../api/validate/formats.ts'
 import { localUnreservedPath } from '../../../api/validate/paths.ts'
 import { duplicate, forbidden, invalid, required } from '../../../api/validate/problems.ts'
@@ -25,37 +25,41 @@ import * as sources from './validate-volume-sources.ts'
 /** The sources of a projected volume share one directory. */
 type TakenPaths = Set<string>
 
-interface Place {
+interface ProjectionContext {
   /** The field path on which upstream reports conflicting files. */
   readonly volumePath: string
   readonly taken: TakenPaths
 }
 
-function claimPath({ volumePath, taken }: Place, path: string | undefined, said: string): readonly Problem[] {
-  if (!path) return FINE
-  if (taken.has(path)) return [invalid(volumePath, said, 'conflicting duplicate paths')]
+function claimPath(
+  { volumePath, taken }: ProjectionContext,
+  path: string | undefined,
+  value: string,
+): readonly FieldError[] {
+  if (!path) return NO_ERRORS
+  if (taken.has(path)) return [invalid(volumePath, value, 'conflicting duplicate paths')]
   taken.add(path)
-  return FINE
+  return NO_ERRORS
 }
 
 const projectedItems =
-  (place: Place): Check<{ readonly name?: string; readonly items?: readonly KeyToPath[] }> =>
+  (ctx: ProjectionContext): Check<{ readonly name?: string; readonly items?: readonly KeyToPath[] }> =>
   ({ name = '', items = [] }, path) => {
-    let problems = name === '' ? [required(`${path}.name`)] : FINE
+    let errors = name === '' ? [required(`${path}.name`)] : NO_ERRORS
     for (const [index, item] of items.entries()) {
-      const found = sources.keysToPaths([item], '').map((problem) => moved(problem, `${path}.items[${index}]`))
-      problems = join(join(problems, found), claimPath(place, item.path, name))
+      const found = sources.keysToPaths([item], '').map((error) => atPath(error, `${path}.items[${index}]`))
+      errors = join(join(errors, found), claimPath(ctx, item.path, name))
     }
-    return problems
+    return errors
   }
 
 /** Rewrites the path of an error from a one-item list to the item's real position. */
-const moved = (problem: Problem, path: string): Problem => ({ ...problem, field: problem.field.replace('[0]', path) })
+const atPath = (error: FieldError, path: string): FieldError => ({ ...error, field: error.field.replace('[0]', path) })
 
 const projectedFiles =
-  (place: Place): Check<DownwardAPIProjection> =>
+  (ctx: ProjectionContext): Check<DownwardAPIProjection> =>
   ({ items = [] }, path) =>
-    items.flatMap((file) => [...sources.downwardFile(file, path), ...claimPath(place, file.path, file.path)])
+    items.flatMap((file) => [...sources.downwardFile(file, path), ...claimPath(ctx, file.path, file.path)])
 
 const TEN_MINUTES = 600
 
@@ -65,7 +69,7 @@ const expiration = all<number>(
 )
 
 const token =
-  ({ volumePath }: Place): Check<ServiceAccountTokenProjection> =>
+  ({ volumePath }: ProjectionContext): Check<ServiceAccountTokenProjection> =>
   ({ expirationSeconds = 0, path: file }, path) =>
     join(
       expiration(expirationSeconds, `${path}.expirationSeconds`),
@@ -73,27 +77,27 @@ const token =
     )
 
 const projection =
-  (place: Place): Check<VolumeProjection> =>
+  (ctx: ProjectionContext): Check<VolumeProjection> =>
   (source, path) => {
-    const problems = all<VolumeProjection>(
-      at('secret', projectedItems(place) as Check<SecretProjection>),
-      at('configMap', projectedItems(place) as Check<ConfigMapProjection>),
-      at('downwardAPI', projectedFiles(place)),
-      at('serviceAccountToken', token(place)),
+    const errors = all<VolumeProjection>(
+      at('secret', projectedItems(ctx) as Check<SecretProjection>),
+      at('configMap', projectedItems(ctx) as Check<ConfigMapProjection>),
+      at('downwardAPI', projectedFiles(ctx)),
+      at('serviceAccountToken', token(ctx)),
     )(source, path)
     const count = Object.keys(source).length
-    return count > 1 ? [...problems, forbidden(path, 'may not specify more than 1 volume type per source')] : problems
+    return count > 1 ? [...errors, forbidden(path, 'may not specify more than 1 volume type per source')] : errors
   }
 
 const projectedSources: Check<ProjectedVolumeSource> = (value, path) => {
-  const place = { volumePath: path, taken: new Set<string>() }
-  return (value.sources ?? []).flatMap((source, index) => projection(place)(source, `${path}.sources[${index}]`))
+  const ctx = { volumePath: path, taken: new Set<string>() }
+  return (value.sources ?? []).flatMap((source, index) => projection(ctx)(source, `${path}.sources[${index}]`))
 }
 
 const projected = all<ProjectedVolumeSource>(at('defaultMode', sources.fileMode), projectedSources)
 
 /** The volume sources in upstream's order, with the field names that its errors use where they differ. */
-const KINDS: readonly (readonly [name: keyof Volume, check: Check<never>, shown?: string, extra?: string])[] = [
+const SOURCES: readonly (readonly [name: keyof Volume, check: Check<never>, shown?: string, extra?: string])[] = [
   ['emptyDir', sources.emptyDir],
   ['hostPath', sources.hostPath],
   ['gitRepo', sources.gitRepo],
@@ -135,13 +139,13 @@ const iscsiNames: Check<Volume> = ({ name, iscsi }, path) =>
           'Total length of <volume name>:<iscsi.targetPortal> must be under 64 characters if iscsi.initiatorName is specified.',
         ),
       ]
-    : FINE
+    : NO_ERRORS
 
 /** The generated PVC name, `<pod>-<volume>`, must be valid. */
 const claimName =
   (podName: string | undefined): Check<Volume> =>
   ({ name }, path) => {
-    if (!podName || !name) return FINE
+    if (!podName || !name) return NO_ERRORS
     const claim = `${podName}-${name}`
     return dnsSubdomain(claim).map((detail) => invalid(`${path}.name`, name, `PVC name "${claim}": ${detail}`))
   }
@@ -149,38 +153,46 @@ const claimName =
 const source =
   (podName: string | undefined): Check<Volume> =>
   (volume, path) => {
-    let problems = FINE
+    let errors = NO_ERRORS
     let count = 0
-    for (const [name, check, shown = name, extra = name] of KINDS) {
+    for (const [name, check, shown = name, extra = name] of SOURCES) {
       const value = volume[name] as never
       if (value === undefined) continue
       if (count++ > 0) {
-        problems = [...problems, forbidden(`${path}.${extra}`, 'may not specify more than 1 volume type')]
+        errors = [...errors, forbidden(`${path}.${extra}`, 'may not specify more than 1 volume type')]
       } else {
-        problems = join(problems, check(value, `${path}.${shown}`))
-        if (name === 'ephemeral') problems = join(problems, claimName(podName)(volume, path))
+        errors = join(errors, check(value, `${path}.${shown}`))
+        if (name === 'ephemeral') errors = join(errors, claimName(podName)(volume, path))
       }
-      if (name === 'iscsi') problems = join(problems, iscsiNames(volume, path))
+      if (name === 'iscsi') errors = join(errors, iscsiNames(volume, path))
     }
-    return count === 0 ? [required(path, 'must specify a volume type')] : problems
+    return count === 0 ? [required(path, 'must specify a volume type')] : errors
   }
 
-const nameProblems = ({ name }: Volume, path: string, taken: ReadonlySet<string>): readonly Problem[] =>
-  join(name ? like(dnsLabel)(name, path) : [required(path)], taken.has(name ?? '') ? [duplicate(path, name)] : FINE)
+const validateVolumeName = ({ name }: Volume, path: string, taken: ReadonlySet<string>): readonly FieldError[] =>
+  join(
+    name ? like(dnsLabel)(name, path) : [required(path)],
+    taken.has(name ?? '') ? [duplicate(path, name)] : NO_ERRORS,
+  )
 
 /** A volume cannot reference the PVC of one of the Pod's ephemeral volumes. */
-function ownClaim({ volumes = [] }: PodSpec, volume: Volume, path: string, podName: string | undefined) {
-  const wanted = volume.persistentVolumeClaim?.claimName
-  const made = podName && volumes.some(({ name, ephemeral }) => ephemeral && `${podName}-${name}` === wanted)
-  return made
+function noEphemeralClaimReference(
+  { volumes = [] }: PodSpec,
+  volume: Volume,
+  path: string,
+  podName: string | undefined,
+) {
+  const referenced = volume.persistentVolumeClaim?.claimName
+  const isGenerated = podName && volumes.some(({ name, ephemeral }) => ephemeral && `${podName}-${name}` === referenced)
+  return isGenerated
     ? [
         invalid(
           `${path}.persistentVolumeClaim.claimName`,
-          wanted,
+          referenced,
           'must not reference a PVC that gets created for an ephemeral volume',
         ),
       ]
-    : FINE
+    : NO_ERRORS
 }
 
 /** Returns the valid volumes, which mounts can refer to, and the errors. */
@@ -188,18 +200,18 @@ export function checkVolumes(
   spec: PodSpec,
   podName: string | undefined,
   path: string,
-): readonly [good: ReadonlyMap<string, Volume>, problems: readonly Problem[]] {
-  const good = new Map<string, Volume>()
+): readonly [good: ReadonlyMap<string, Volume>, problems: readonly FieldError[]] {
+  const valid = new Map<string, Volume>()
   const taken = new Set<string>()
-  let problems = FINE
+  let errors = NO_ERRORS
   for (const [index, volume] of (spec.volumes ?? []).entries()) {
     const at = `${path}[${index}]`
-    const found = join(source(podName)(volume, at), nameProblems(volume, `${at}.name`, taken))
+    const found = join(source(podName)(volume, at), validateVolumeName(volume, `${at}.name`, taken))
     if (found.length === 0) {
-      good.set(volume.name, volume)
+      valid.set(volume.name, volume)
       taken.add(volume.name)
     }
-    problems = join(join(problems, found), ownClaim(spec, volume, at, podName))
+    errors = join(join(errors, found), noEphemeralClaimReference(spec, volume, at, podName))
   }
-  return [good, problems]
+  return [valid, errors]
 }

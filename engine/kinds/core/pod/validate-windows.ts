@@ -3,13 +3,13 @@
  *
  * Upstream: pkg/apis/core/validation/validation.go (validateWindows…, validateLinux)
  */
-import type { Problem } from '../../../api/problem.ts'
+import type { FieldError } from '../../../api/problem.ts'
 import type { PodSpec, WindowsSecurityContextOptions } from '../../../api/types.generated.ts'
-import { all, at, type Check, FINE, first, like, must } from '../../../api/validate/check.ts'
+import { all, at, type Check, first, like, must, NO_ERRORS } from '../../../api/validate/check.ts'
 import { dnsSubdomain } from '../../../api/validate/formats.ts'
 import { forbidden, invalid, notSupported, required } from '../../../api/validate/problems.ts'
 import { byteLength } from '../../../std/byte-length.ts'
-import { everyContainer } from './every-container.ts'
+import { visitContainers } from './every-container.ts'
 
 const KIBIBYTES = 64
 
@@ -25,12 +25,12 @@ const RESERVED = /["/\\:;|=,+*?<>@[\]]/
 const domainOf = (name: string): string | undefined => (name.includes('\\') ? name.split('\\')[0] : undefined)
 const userOf = (name: string): string => name.slice(name.indexOf('\\') + 1)
 
-const longestDomain: Check<string> = must(
+const domainLength: Check<string> = must(
   (name) => byteLength(domainOf(name) ?? '') < 256,
   "runAsUserName's Domain length must be under 256 characters",
 )
 
-const knownDomain: Check<string> = must((name) => {
+const domainFormat: Check<string> = must((name) => {
   const domain = domainOf(name)
   return domain === undefined || NETBIOS.test(domain) || DOMAIN.test(domain)
 }, "runAsUserName's Domain doesn't match the NetBios nor the DNS format")
@@ -42,8 +42,8 @@ const userLength: Check<string> = first(
 )
 
 const parts = all<string>(
-  longestDomain,
-  knownDomain,
+  domainLength,
+  domainFormat,
   userLength,
   must((name) => !/^[. ]+$/.test(userOf(name)), "runAsUserName's User cannot contain only periods or spaces"),
   must(
@@ -72,30 +72,34 @@ export const hostProcesses: Check<PodSpec> = (spec, path) => {
   const ofPod = hostProcessOf(spec.securityContext?.windowsOptions)
   let containers = 0
   let hostContainers = 0
-  const different = everyContainer(spec, path, (container, at) => {
+  const different = visitContainers(spec, path, (container, at) => {
     const own = hostProcessOf(container.securityContext?.windowsOptions)
     containers++
     if (own ?? ofPod) hostContainers++
-    if (ofPod === undefined || own === undefined || own === ofPod) return FINE
-    const said = `pod hostProcess value must be identical if both are specified, was ${ofPod}`
-    return [invalid(`${at}.securityContext.windowsOptions.hostProcess`, own, said)]
+    if (ofPod === undefined || own === undefined || own === ofPod) return NO_ERRORS
+    const detail = `pod hostProcess value must be identical if both are specified, was ${ofPod}`
+    return [invalid(`${at}.securityContext.windowsOptions.hostProcess`, own, detail)]
   })
   if (hostContainers === 0) return different
   const all = 'If pod contains any hostProcess containers then all containers must be HostProcess containers'
   const network = 'hostNetwork must be true if pod contains any hostProcess containers'
   return [
     ...different,
-    ...(hostContainers === containers ? FINE : [invalid(path, '', all)]),
-    ...(spec.hostNetwork ? FINE : [invalid(`${path}.hostNetwork`, false, network)]),
+    ...(hostContainers === containers ? NO_ERRORS : [invalid(path, '', all)]),
+    ...(spec.hostNetwork ? NO_ERRORS : [invalid(`${path}.hostNetwork`, false, network)]),
   ]
 }
 
 const LINUX_ONLY = 'windows options cannot be set for a linux pod'
 
 const linux: Check<PodSpec> = (spec, path) => [
-  ...(spec.securityContext?.windowsOptions ? [forbidden(`${path}.securityContext.windowsOptions`, LINUX_ONLY)] : FINE),
-  ...everyContainer(spec, path, (container, at) =>
-    container.securityContext?.windowsOptions ? [forbidden(`${at}.securityContext.windowsOptions`, LINUX_ONLY)] : FINE,
+  ...(spec.securityContext?.windowsOptions
+    ? [forbidden(`${path}.securityContext.windowsOptions`, LINUX_ONLY)]
+    : NO_ERRORS),
+  ...visitContainers(spec, path, (container, at) =>
+    container.securityContext?.windowsOptions
+      ? [forbidden(`${at}.securityContext.windowsOptions`, LINUX_ONLY)]
+      : NO_ERRORS,
   ),
 ]
 
@@ -134,19 +138,19 @@ const NOT_IN_WINDOWS_CONTAINERS = [
 const valueAt = (value: unknown, path: string): unknown =>
   path.split('.').reduce<unknown>((inner, name) => (inner as Record<string, unknown> | undefined)?.[name], value)
 
-const forbiddenAt = (value: object, path: string, fields: readonly string[]): readonly Problem[] =>
+const forbiddenAt = (value: object, path: string, fields: readonly string[]): readonly FieldError[] =>
   fields
     .filter((field) => valueAt(value, field) !== undefined)
     .map((field) => forbidden(`${path}.${field}`, 'cannot be set for a windows pod'))
 
 const windows: Check<PodSpec> = (spec, path) => [
   ...forbiddenAt(spec, path, NOT_ON_WINDOWS),
-  ...everyContainer(spec, path, (container, at) => forbiddenAt(container, at, NOT_IN_WINDOWS_CONTAINERS)),
+  ...visitContainers(spec, path, (container, at) => forbiddenAt(container, at, NOT_IN_WINDOWS_CONTAINERS)),
 ]
 
 /** If `spec.os` is set, the fields of the other OS are forbidden. */
 export const operatingSystem: Check<PodSpec> = (spec, path) => {
-  if (!spec.os) return FINE
+  if (!spec.os) return NO_ERRORS
   const { name } = spec.os
   if (!name) return [required(`${path}.os.name`)]
   if (name === 'linux') return linux(spec, path)

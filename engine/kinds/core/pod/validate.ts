@@ -3,21 +3,21 @@
  *
  * Upstream: pkg/apis/core/validation/validation.go (ValidatePodCreate, ValidatePodTemplateSpec)
  */
-import { annotationProblems } from '../../../api/meta-validation.ts'
-import type { Problem } from '../../../api/problem.ts'
+import { validateAnnotations } from '../../../api/meta-validation.ts'
+import type { FieldError } from '../../../api/problem.ts'
 import type { Pod, PodSpec, PodTemplateSpec } from '../../../api/types.generated.ts'
-import { type Check, FINE, join, remembered } from '../../../api/validate/check.ts'
+import { type Check, join, memoizeCheck, NO_ERRORS } from '../../../api/validate/check.ts'
 import { forbidden } from '../../../api/validate/problems.ts'
 import { labels } from '../../../api/validate/selectors.ts'
 import { annotationsMatchFields, podAnnotations } from './validate-annotations.ts'
 import { trimmedImage } from './validate-container.ts'
-import { podSpecProblems } from './validate-spec.ts'
+import { validatePodSpec } from './validate-spec.ts'
 
 const NO_SPEC: PodSpec = { containers: [] }
 
 const tokenWithoutAccount: Check<PodSpec> = (spec, path) =>
   spec.serviceAccountName
-    ? FINE
+    ? NO_ERRORS
     : (spec.volumes ?? []).flatMap(({ projected }, index) =>
         (projected?.sources ?? []).flatMap(({ serviceAccountToken }, source) =>
           serviceAccountToken
@@ -27,67 +27,77 @@ const tokenWithoutAccount: Check<PodSpec> = (spec, path) =>
                   'must not be specified when serviceAccountName is not set',
                 ),
               ]
-            : FINE,
+            : NO_ERRORS,
         ),
       )
 
-function ofSpec(spec: PodSpec, podName: string | undefined): readonly Problem[] {
+function validateSpec(spec: PodSpec, podName: string | undefined): readonly FieldError[] {
   const images = (['containers', 'initContainers'] as const).flatMap((list) =>
     (spec[list] ?? []).flatMap((container, index) => trimmedImage(container, `spec.${list}[${index}]`)),
   )
   return [
-    ...podSpecProblems(spec, 'spec', { isPod: true, ...(podName && { podName }) }),
+    ...validatePodSpec(spec, 'spec', { isPod: true, ...(podName && { podName }) }),
     ...tokenWithoutAccount(spec, 'spec'),
     ...images,
   ]
 }
 
-const shared = remembered((spec: PodSpec) => ofSpec(spec, undefined))
+const validateSharedSpec = memoizeCheck((spec: PodSpec) => validateSpec(spec, undefined))
 
 /** Only ephemeral volumes make validation depend on the Pod's name. */
-const isNamed = ({ volumes = [] }: PodSpec): boolean => volumes.some(({ ephemeral }) => ephemeral !== undefined)
+const dependsOnPodName = ({ volumes = [] }: PodSpec): boolean =>
+  volumes.some(({ ephemeral }) => ephemeral !== undefined)
 
-const specOf = (pod: Pod): readonly Problem[] => {
+const validateSpecOfPod = (pod: Pod): readonly FieldError[] => {
   const spec = pod.spec ?? NO_SPEC
-  return isNamed(spec) ? ofSpec(spec, pod.metadata.name) : shared(spec)
+  return dependsOnPodName(spec) ? validateSpec(spec, pod.metadata.name) : validateSharedSpec(spec)
 }
 
 /** The checks that create and update share. */
-export const podProblems = (pod: Pod): readonly Problem[] =>
-  join(podAnnotations(pod.metadata.annotations ?? {}, pod.spec ?? NO_SPEC, 'metadata.annotations'), specOf(pod))
+export const validatePodMetadataAndSpec = (pod: Pod): readonly FieldError[] =>
+  join(
+    podAnnotations(pod.metadata.annotations ?? {}, pod.spec ?? NO_SPEC, 'metadata.annotations'),
+    validateSpecOfPod(pod),
+  )
 
-const onlyLater: Check<PodSpec> = (spec, path) => [
-  ...(spec.ephemeralContainers?.length ? [forbidden(`${path}.ephemeralContainers`, 'cannot be set on create')] : FINE),
+const forbiddenOnCreate: Check<PodSpec> = (spec, path) => [
+  ...(spec.ephemeralContainers?.length
+    ? [forbidden(`${path}.ephemeralContainers`, 'cannot be set on create')]
+    : NO_ERRORS),
   ...(spec.nodeName && spec.schedulingGates?.length
     ? [forbidden(`${path}.nodeName`, 'cannot be set until all schedulingGates have been cleared')]
-    : FINE),
+    : NO_ERRORS),
 ]
 
-export function validatePod(pod: Pod): readonly Problem[] {
+export function validatePod(pod: Pod): readonly FieldError[] {
   const spec = pod.spec ?? NO_SPEC
-  const atBirth = join(onlyLater(spec, 'spec'), annotationsMatchFields(pod.metadata.annotations, spec, 'spec'))
-  return join(podProblems(pod), atBirth)
+  const createErrors = join(
+    forbiddenOnCreate(spec, 'spec'),
+    annotationsMatchFields(pod.metadata.annotations, spec, 'spec'),
+  )
+  return join(validatePodMetadataAndSpec(pod), createErrors)
 }
 
-function templateProblems({ metadata, spec = NO_SPEC }: PodTemplateSpec, path: string): readonly Problem[] {
+function validateTemplate({ metadata, spec = NO_SPEC }: PodTemplateSpec, path: string): readonly FieldError[] {
   const { annotations = {} } = metadata ?? {}
   return [
     ...labels(metadata?.labels ?? {}, `${path}.labels`),
-    ...annotationProblems(annotations, `${path}.annotations`),
+    ...validateAnnotations(annotations, `${path}.annotations`),
     ...podAnnotations(annotations, spec, `${path}.annotations`),
-    ...podSpecProblems(spec, `${path}.spec`, { isPod: false }),
+    ...validatePodSpec(spec, `${path}.spec`, { isPod: false }),
     ...annotationsMatchFields(annotations, spec, `${path}.spec`),
     ...(spec.ephemeralContainers?.length
       ? [forbidden(`${path}.spec.ephemeralContainers`, 'ephemeral containers not allowed in pod template')]
-      : FINE),
+      : NO_ERRORS),
   ]
 }
 
 /** One memoized validator per field path, because errors contain the path. */
-const byPlace = new Map<string, (template: PodTemplateSpec) => readonly Problem[]>()
+const validatorsByPath = new Map<string, (template: PodTemplateSpec) => readonly FieldError[]>()
 
-export function podTemplate(template: PodTemplateSpec, path: string): readonly Problem[] {
-  let check = byPlace.get(path)
-  if (!check) byPlace.set(path, (check = remembered((value: PodTemplateSpec) => templateProblems(value, path))))
+export function podTemplate(template: PodTemplateSpec, path: string): readonly FieldError[] {
+  let check = validatorsByPath.get(path)
+  if (!check)
+    validatorsByPath.set(path, (check = memoizeCheck((value: PodTemplateSpec) => validateTemplate(value, path))))
   return check(template)
 }

@@ -17,7 +17,7 @@ type Warnings = readonly string[]
 const NONE: Warnings = []
 
 /** Deprecated volume plugins, in upstream's order and with its spelling. */
-const GONE: readonly (readonly [name: keyof Volume, shown: string, since: string])[] = [
+const DEPRECATED_PLUGINS: readonly (readonly [name: keyof Volume, shown: string, since: string])[] = [
   ['photonPersistentDisk', 'photonPersistentDisk', 'deprecated in v1.11, non-functional in v1.16+'],
   ['gitRepo', 'gitRepo', 'deprecated in v1.11, and disabled by default in v1.33+'],
   ['scaleIO', 'scaleIO', 'deprecated in v1.16, non-functional in v1.22+'],
@@ -29,20 +29,22 @@ const GONE: readonly (readonly [name: keyof Volume, shown: string, since: string
   ['rbd', 'rbd', 'deprecated in v1.28, non-functional in v1.31+'],
 ]
 
-export const goneSources = (source: Readonly<Record<string, unknown>>, path: string): Warnings =>
-  GONE.filter(([name]) => source[name] !== undefined).map(([, shown, since]) => `${path}.${shown}: ${since}`)
+export const deprecatedSourceWarnings = (source: Readonly<Record<string, unknown>>, path: string): Warnings =>
+  DEPRECATED_PLUGINS.filter(([name]) => source[name] !== undefined).map(
+    ([, shown, since]) => `${path}.${shown}: ${since}`,
+  )
 
-interface Placed {
+interface VolumeFile {
   readonly path: string
   readonly said: string
 }
 
-const named = (what: string, name: string | undefined): string => `${what} ${goQuote(name ?? '')}`
+const named = (label: string, name: string | undefined): string => `${label} ${goQuote(name ?? '')}`
 
 /** The files of one projection source, in upstream's order. */
-function placedBy(source: VolumeProjection): readonly Placed[] {
+function filesOf(source: VolumeProjection): readonly VolumeFile[] {
   const { secret, configMap, downwardAPI, serviceAccountToken } = source
-  const items = (list: readonly { readonly path: string }[] | undefined, said: string): readonly Placed[] =>
+  const items = (list: readonly { readonly path: string }[] | undefined, said: string): readonly VolumeFile[] =>
     (list ?? []).map(({ path }) => ({ path, said }))
   return [
     ...items(secret?.items, named('Secret', secret?.name)),
@@ -55,19 +57,19 @@ function placedBy(source: VolumeProjection): readonly Placed[] {
 const overlaps = (a: string, b: string): boolean => a === b || a.startsWith(`${b}/`) || b.startsWith(`${a}/`)
 
 /** Warns about each file that overlaps with a file of an earlier source. */
-function inTheWay(volume: string, sources: readonly (readonly Placed[])[], kind = ''): Warnings {
-  const before: Placed[] = []
-  return sources.flatMap((placed) => {
-    const warnings = placed.flatMap(({ path, said }) =>
+function findOverlaps(volume: string, sources: readonly (readonly VolumeFile[])[], kind = ''): Warnings {
+  const before: VolumeFile[] = []
+  return sources.flatMap((files) => {
+    const warnings = files.flatMap(({ path, said }) =>
       before
         .filter((other) => overlaps(path, other.path))
         .map((other) => {
           const [here, there] = kind ? [` (${said})`, ` (${other.said})`] : ['', '']
-          const what = kind || said
-          return `${named('volume', volume)} (${what}): overlapping paths: ${goQuote(path)}${here} with ${goQuote(other.path)}${there}`
+          const label = kind || said
+          return `${named('volume', volume)} (${label}): overlapping paths: ${goQuote(path)}${here} with ${goQuote(other.path)}${there}`
         }),
     )
-    before.push(...placed)
+    before.push(...files)
     return warnings
   })
 }
@@ -75,11 +77,11 @@ function inTheWay(volume: string, sources: readonly (readonly Placed[])[], kind 
 const isEmptySource = (source: VolumeProjection): boolean => Object.keys(source).length === 0
 
 /** Treats each file of a non-projected volume as its own source. */
-const alone = (volume: string, source: VolumeProjection | undefined): Warnings =>
+const singleSourceOverlaps = (volume: string, source: VolumeProjection | undefined): Warnings =>
   source
-    ? inTheWay(
+    ? findOverlaps(
         volume,
-        placedBy(source).map((file) => [file]),
+        filesOf(source).map((file) => [file]),
       )
     : NONE
 
@@ -95,10 +97,10 @@ const asProjection = (
 
 export const overlapWarnings = (volumes: readonly Volume[]): Warnings =>
   volumes.flatMap(({ name, projected, secret, configMap, downwardAPI }) => {
-    if (!projected) return alone(name, asProjection(secret, configMap, downwardAPI))
+    if (!projected) return singleSourceOverlaps(name, asProjection(secret, configMap, downwardAPI))
     const sources = projected.sources ?? []
     return [
       ...(sources.some(isEmptySource) ? [`${named('volume', name)} (Projected) has no sources provided`] : NONE),
-      ...inTheWay(name, sources.map(placedBy), 'Projected'),
+      ...findOverlaps(name, sources.map(filesOf), 'Projected'),
     ]
   })

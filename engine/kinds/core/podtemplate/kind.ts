@@ -4,9 +4,9 @@
  * Upstream: pkg/registry/core/podtemplate
  */
 import { equalJson } from '../../../api/equal.ts'
-import { filling } from '../../../api/filling.ts'
+import { defaulter } from '../../../api/filling.ts'
 import { defineKind } from '../../../api/kind.ts'
-import type { Problem } from '../../../api/problem.ts'
+import type { FieldError } from '../../../api/problem.ts'
 import type { PodTemplate } from '../../../api/types.generated.ts'
 import { containerCells, labelsText, NAME, text } from '../../columns.ts'
 import { defaultPodTemplate } from '../pod/defaults.ts'
@@ -14,13 +14,13 @@ import { templateWithoutDisabled } from '../pod/disabled-fields.ts'
 import { podTemplate as podTemplateProblems } from '../pod/validate.ts'
 import { podTemplateWarnings } from '../pod/warnings.ts'
 
-const validate = ({ template = {} }: PodTemplate): readonly Problem[] => podTemplateProblems(template, 'template')
+const validate = ({ template = {} }: PodTemplate): readonly FieldError[] => podTemplateProblems(template, 'template')
 
-const withoutDisabled = filling<PodTemplate>({}, { template: templateWithoutDisabled })
+const withoutDisabled = defaulter<PodTemplate>({}, { template: templateWithoutDisabled })
 
 export const podTemplateKind = defineKind<PodTemplate>({
   resource: 'podtemplates',
-  defaults: filling<PodTemplate>({}, { template: defaultPodTemplate }),
+  defaults: defaulter<PodTemplate>({}, { template: defaultPodTemplate }),
   prepareCreate: withoutDisabled,
   prepareUpdate: withoutDisabled,
   validate,

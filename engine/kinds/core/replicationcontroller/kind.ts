@@ -3,35 +3,35 @@
  *
  * Upstream: pkg/registry/core/replicationcontroller, pkg/apis/core/v1/defaults.go
  */
-import { filling, inTurn, withField } from '../../../api/filling.ts'
+import { composeDefaulters, defaulter, withField } from '../../../api/filling.ts'
 import { defineKind } from '../../../api/kind.ts'
 import type { ReplicationController, ReplicationControllerSpec } from '../../../api/types.generated.ts'
 import { longName } from '../../../api/validate/formats.ts'
 import { workloadWarnings } from '../../apps/template-warnings.ts'
 import { AGE, age, CONTAINER_COLUMNS, containerCells, integer, labelsText, NAME, wide } from '../../columns.ts'
-import { specChanged, twoDoors, withoutStatus } from '../../doors.ts'
+import { preserveSpecOrStatus, specChanged, withoutStatus } from '../../doors.ts'
 import { defaultPodTemplate } from '../pod/defaults.ts'
 import { workloadWithoutDisabled } from '../pod/disabled-fields.ts'
 import { validateReplicationController, validateReplicationControllerUpdate } from './validate.ts'
 
-const spec = filling<ReplicationControllerSpec>(
+const spec = defaulter<ReplicationControllerSpec>(
   { selector: ({ template }) => template?.metadata?.labels, replicas: 1 },
   { template: defaultPodTemplate },
 )
 
 /** The labels default to those of the Pod template. */
 const labels = (controller: ReplicationController): ReplicationController => {
-  const own = controller.spec?.template?.metadata?.labels
-  if (!own || controller.metadata.labels) return controller
-  return withField(controller, 'metadata', { ...controller.metadata, labels: own })
+  const templateLabels = controller.spec?.template?.metadata?.labels
+  if (!templateLabels || controller.metadata.labels) return controller
+  return withField(controller, 'metadata', { ...controller.metadata, labels: templateLabels })
 }
 
 export const replicationControllerKind = defineKind<ReplicationController>({
   resource: 'replicationcontrollers',
   nameFormat: longName,
-  defaults: inTurn(labels, filling<ReplicationController>({}, { spec })),
-  prepareCreate: inTurn(workloadWithoutDisabled, withoutStatus<ReplicationController>({ replicas: 0 })),
-  prepareUpdate: (object, old, subresource) => workloadWithoutDisabled(twoDoors(object, old, subresource)),
+  defaults: composeDefaulters(labels, defaulter<ReplicationController>({}, { spec })),
+  prepareCreate: composeDefaulters(workloadWithoutDisabled, withoutStatus<ReplicationController>({ replicas: 0 })),
+  prepareUpdate: (object, old, subresource) => workloadWithoutDisabled(preserveSpecOrStatus(object, old, subresource)),
   validate: validateReplicationController,
   validateUpdate: validateReplicationControllerUpdate,
   warnings: workloadWarnings,

@@ -3,15 +3,15 @@
  *
  * Upstream: pkg/apis/core/validation/validation.go (ValidateReplicationController)
  */
-import type { Problem } from '../../../api/problem.ts'
+import type { FieldError } from '../../../api/problem.ts'
 import type {
   ReplicationController,
   ReplicationControllerSpec,
   ReplicationControllerStatus,
 } from '../../../api/types.generated.ts'
-import { all, at, type Check, FINE, notNegative } from '../../../api/validate/check.ts'
+import { all, at, type Check, NO_ERRORS, notNegative } from '../../../api/validate/check.ts'
 import { required } from '../../../api/validate/problems.ts'
-import { unselected } from '../../../api/validate/selectors.ts'
+import { selectorMismatchError } from '../../../api/validate/selectors.ts'
 import { notAbove } from '../../apps/validate-status.ts'
 import { alwaysRunning } from '../../apps/validate-workload.ts'
 
@@ -20,24 +20,24 @@ type Labels = Readonly<Record<string, string>>
 const selects = (selector: Labels, labels: Labels = {}): boolean =>
   Object.entries(selector).every(([key, value]) => labels[key] === value)
 
-const template: Check<ReplicationControllerSpec> = ({ selector = {}, template: said }, path) => {
+const template: Check<ReplicationControllerSpec> = ({ selector = {}, template: podTemplate }, path) => {
   const field = `${path}.template`
-  if (!said) return [required(field)]
-  const labels = said.metadata?.labels
+  if (!podTemplate) return [required(field)]
+  const labels = podTemplate.metadata?.labels
   return [
-    ...(selects(selector, labels) ? FINE : [unselected(field, labels)]),
-    ...alwaysRunning('ReplicationController')(said, field),
+    ...(selects(selector, labels) ? NO_ERRORS : [selectorMismatchError(field, labels)]),
+    ...alwaysRunning('ReplicationController')(podTemplate, field),
   ]
 }
 
 const spec = all<ReplicationControllerSpec>(
   at('minReadySeconds', notNegative),
-  ({ selector = {} }, path) => (Object.keys(selector).length > 0 ? FINE : [required(`${path}.selector`)]),
+  ({ selector = {} }, path) => (Object.keys(selector).length > 0 ? NO_ERRORS : [required(`${path}.selector`)]),
   at('replicas', notNegative),
   template,
 )
 
-export const validateReplicationController = (object: ReplicationController): readonly Problem[] =>
+export const validateReplicationController = (object: ReplicationController): readonly FieldError[] =>
   spec(object.spec ?? {}, 'spec')
 
 const status = all<ReplicationControllerStatus>(
@@ -55,6 +55,6 @@ const status = all<ReplicationControllerStatus>(
 export const validateReplicationControllerUpdate = (
   object: ReplicationController,
   _old: ReplicationController,
-  door: string,
-): readonly Problem[] =>
-  door === 'status' ? status(object.status ?? { replicas: 0 }, 'status') : validateReplicationController(object)
+  subresource: string,
+): readonly FieldError[] =>
+  subresource === 'status' ? status(object.status ?? { replicas: 0 }, 'status') : validateReplicationController(object)

@@ -8,7 +8,7 @@
  */
 
 import type { KubeObject, ResourceName } from '../../../api/object.ts'
-import { type Amounts, wholePodAmounts } from '../../../api/pod-amounts.ts'
+import { effectivePodResources, type ResourceAmounts } from '../../../api/pod-amounts.ts'
 import type { PersistentVolumeClaim, Pod, ResourceQuota, Service } from '../../../api/types.generated.ts'
 import type { Millis } from '../../../std/time.ts'
 import { instantOf } from '../../../std/time.ts'
@@ -17,7 +17,7 @@ import { isTerminalPhase } from '../pod/pod-state.ts'
 const COUNT = 'count/'
 
 /** Resources with a legacy count quota under their bare name. */
-const BY_NAME: readonly string[] = [
+const LEGACY_COUNTS: readonly string[] = [
   'configmaps',
   'persistentvolumeclaims',
   'replicationcontrollers',
@@ -33,7 +33,7 @@ export function countedBy(name: string): ResourceName {
   if (name.startsWith(COUNT)) return name.slice(COUNT.length)
   if (name.startsWith('services.')) return 'services'
   if (STORAGE.test(name)) return 'persistentvolumeclaims'
-  return BY_NAME.includes(name) ? name : 'pods'
+  return LEGACY_COUNTS.includes(name) ? name : 'pods'
 }
 
 /** Terminal Pods, and deleted Pods past their grace period, use no quota. */
@@ -48,21 +48,21 @@ const BARE = ['cpu', 'memory', 'ephemeral-storage']
 
 const isBare = (name: string): boolean => BARE.includes(name) || name.startsWith('hugepages-')
 
-const prefixed = (amounts: Amounts, prefix: string): Amounts =>
+const prefixed = (amounts: ResourceAmounts, prefix: string): ResourceAmounts =>
   Object.fromEntries(Object.entries(amounts).map(([name, amount]) => [prefix + name, amount]))
 
-export const podClaims = (requests: Amounts, limits: Amounts): Amounts => ({
+export const podComputeUsage = (requests: ResourceAmounts, limits: ResourceAmounts): ResourceAmounts => ({
   ...Object.fromEntries(Object.entries(requests).filter(([name]) => isBare(name))),
   ...prefixed(requests, 'requests.'),
   ...prefixed(limits, 'limits.'),
 })
 
-const podUsage = (pod: Pod, now: Millis): Amounts =>
+const podUsage = (pod: Pod, now: Millis): ResourceAmounts =>
   isCharged(pod, now)
-    ? { pods: '1', ...podClaims(wholePodAmounts(pod, 'requests'), wholePodAmounts(pod, 'limits')) }
+    ? { pods: '1', ...podComputeUsage(effectivePodResources(pod, 'requests'), effectivePodResources(pod, 'limits')) }
     : {}
 
-function serviceUsage({ spec }: Service): Amounts {
+function serviceUsage({ spec }: Service): ResourceAmounts {
   const ports = spec?.ports ?? []
   const opened = spec?.allocateLoadBalancerNodePorts === false ? ports.filter(({ nodePort }) => nodePort) : ports
   if (spec?.type === 'NodePort') return { services: '1', 'services.nodeports': String(ports.length) }
@@ -70,33 +70,33 @@ function serviceUsage({ spec }: Service): Amounts {
   return { services: '1', 'services.loadbalancers': '1', 'services.nodeports': String(opened.length) }
 }
 
-function claimUsage({ spec }: PersistentVolumeClaim): Amounts {
-  const storage = (spec?.resources?.requests as Amounts | undefined)?.storage
-  const own: Amounts = { persistentvolumeclaims: '1', ...(storage && { 'requests.storage': storage }) }
+function claimUsage({ spec }: PersistentVolumeClaim): ResourceAmounts {
+  const storage = (spec?.resources?.requests as ResourceAmounts | undefined)?.storage
+  const usage: ResourceAmounts = { persistentvolumeclaims: '1', ...(storage && { 'requests.storage': storage }) }
   const owner = spec?.storageClassName && `${spec.storageClassName}.storageclass.storage.k8s.io/`
-  return owner ? { ...own, ...prefixed(own, owner) } : own
+  return owner ? { ...usage, ...prefixed(usage, owner) } : usage
 }
 
-export function usageOf(resource: ResourceName, object: KubeObject, now: Millis): Amounts {
+export function usageOf(resource: ResourceName, object: KubeObject, now: Millis): ResourceAmounts {
   const count = { [COUNT + resource]: '1' }
   if (resource === 'pods') return { ...count, ...podUsage(object as Pod, now) }
   if (resource === 'services') return { ...count, ...serviceUsage(object as Service) }
   if (resource === 'persistentvolumeclaims') return { ...count, ...claimUsage(object as PersistentVolumeClaim) }
-  return BY_NAME.includes(resource) ? { ...count, [resource]: '1' } : count
+  return LEGACY_COUNTS.includes(resource) ? { ...count, [resource]: '1' } : count
 }
 
-const asksNothing = (pod: Pod): boolean => pod.status?.qosClass === 'BestEffort' || !asksSomething(pod)
+const isBestEffort = (pod: Pod): boolean => pod.status?.qosClass === 'BestEffort' || !hasComputeResources(pod)
 
-const asksSomething = ({ spec }: Pod): boolean =>
-  [spec, ...(spec?.containers ?? []), ...(spec?.initContainers ?? [])].some((one) =>
-    [one?.resources?.requests, one?.resources?.limits].some((amounts) =>
-      ['cpu', 'memory'].some((name) => (amounts as Amounts | undefined)?.[name] !== undefined),
+const hasComputeResources = ({ spec }: Pod): boolean =>
+  [spec, ...(spec?.containers ?? []), ...(spec?.initContainers ?? [])].some((holder) =>
+    [holder?.resources?.requests, holder?.resources?.limits].some((amounts) =>
+      ['cpu', 'memory'].some((name) => (amounts as ResourceAmounts | undefined)?.[name] !== undefined),
     ),
   )
 
-const ends = ({ spec }: Pod): boolean => spec?.activeDeadlineSeconds !== undefined
+const hasDeadline = ({ spec }: Pod): boolean => spec?.activeDeadlineSeconds !== undefined
 
-const looksElsewhere = ({ spec }: Pod): boolean => {
+const usesCrossNamespaceAffinity = ({ spec }: Pod): boolean => {
   const { podAffinity, podAntiAffinity } = spec?.affinity ?? {}
   return [podAffinity, podAntiAffinity]
     .flatMap((affinity) => [
@@ -112,7 +112,7 @@ interface Scope {
   readonly values?: readonly string[]
 }
 
-function hasClass({ spec }: Pod, { operator = 'Exists', values = [] }: Scope): boolean {
+function matchesPriorityClass({ spec }: Pod, { operator = 'Exists', values = [] }: Scope): boolean {
   const name = spec?.priorityClassName ?? ''
   if (operator === 'Exists') return name !== ''
   if (operator === 'DoesNotExist') return name === ''
@@ -120,16 +120,16 @@ function hasClass({ spec }: Pod, { operator = 'Exists', values = [] }: Scope): b
 }
 
 const SCOPES: Readonly<Record<string, (pod: Pod, scope: Scope) => boolean>> = {
-  Terminating: ends,
-  NotTerminating: (pod) => !ends(pod),
-  BestEffort: asksNothing,
-  NotBestEffort: (pod) => !asksNothing(pod),
-  PriorityClass: hasClass,
-  CrossNamespacePodAffinity: looksElsewhere,
+  Terminating: hasDeadline,
+  NotTerminating: (pod) => !hasDeadline(pod),
+  BestEffort: isBestEffort,
+  NotBestEffort: (pod) => !isBestEffort(pod),
+  PriorityClass: matchesPriorityClass,
+  CrossNamespacePodAffinity: usesCrossNamespaceAffinity,
 }
 
 /** Whether the quota's scopes match the object. Only Pods can match a scope. */
-export function isMeant({ spec }: ResourceQuota, resource: ResourceName, object: KubeObject): boolean {
+export function matchesQuotaScopes({ spec }: ResourceQuota, resource: ResourceName, object: KubeObject): boolean {
   const scopes: readonly Scope[] = [
     ...(spec?.scopes ?? []).map((scopeName) => ({ scopeName })),
     ...((spec?.scopeSelector?.matchExpressions ?? []) as readonly Scope[]),

@@ -3,52 +3,58 @@
  *
  * Upstream: pkg/apis/core/validation/validation.go (ValidateResourceQuota), pkg/apis/core/helper/helpers.go
  */
-import type { Problem } from '../../../api/problem.ts'
+import type { FieldError } from '../../../api/problem.ts'
 import type { ResourceQuota, ResourceQuotaSpec } from '../../../api/types.generated.ts'
-import { FINE } from '../../../api/validate/check.ts'
+import { NO_ERRORS } from '../../../api/validate/check.ts'
 import { internalForm } from '../../../api/validate/internal-form.ts'
 import { invalid, required } from '../../../api/validate/problems.ts'
 import { isHugePages, resourceName, resourceQuantity } from '../../../api/validate/resource-names.ts'
 
-type Amounts = Readonly<Record<string, string>>
+type ResourceList = Readonly<Record<string, string>>
 
-const words = (text: string): readonly string[] => text.split(' ')
+const splitNames = (text: string): readonly string[] => text.split(' ')
 
-const OF_PODS = words('pods cpu memory requests.cpu requests.memory limits.cpu limits.memory')
+const POD_RESOURCES = splitNames('pods cpu memory requests.cpu requests.memory limits.cpu limits.memory')
 
-const COUNTED: ReadonlySet<string> = new Set([
-  ...OF_PODS,
-  ...words('ephemeral-storage requests.storage requests.ephemeral-storage limits.ephemeral-storage resourcequotas'),
-  ...words('services replicationcontrollers secrets persistentvolumeclaims configmaps services.nodeports'),
+const STANDARD_QUOTA_RESOURCES: ReadonlySet<string> = new Set([
+  ...POD_RESOURCES,
+  ...splitNames(
+    'ephemeral-storage requests.storage requests.ephemeral-storage limits.ephemeral-storage resourcequotas',
+  ),
+  ...splitNames('services replicationcontrollers secrets persistentvolumeclaims configmaps services.nodeports'),
   'services.loadbalancers',
 ])
 
-const isCounted = (name: string): boolean => COUNTED.has(name) || isHugePages(name.replace(/^requests\./, ''))
+const isStandardQuotaResource = (name: string): boolean =>
+  STANDARD_QUOTA_RESOURCES.has(name) || isHugePages(name.replace(/^requests\./, ''))
 
-const countedName = (name: string, path: string): readonly Problem[] => [
+const validateQuotaResourceName = (name: string, path: string): readonly FieldError[] => [
   ...resourceName(name, path),
-  ...(name.includes('/') || isCounted(name) ? FINE : [invalid(path, name, 'must be a standard resource for quota')]),
+  ...(name.includes('/') || isStandardQuotaResource(name)
+    ? NO_ERRORS
+    : [invalid(path, name, 'must be a standard resource for quota')]),
 ]
 
-const amounts = (map: Amounts = {}, path: string): readonly Problem[] =>
+const amounts = (map: ResourceList = {}, path: string): readonly FieldError[] =>
   Object.entries(map).flatMap(([name, amount]) => {
     const at = `${path}[${name}]`
-    return [...countedName(name, at), ...resourceQuantity(name)(amount, at)]
+    return [...validateQuotaResourceName(name, at), ...resourceQuantity(name)(amount, at)]
   })
 
 /** The standard resources that each scope can apply to. */
 const SCOPES: Readonly<Record<string, readonly string[]>> = {
-  Terminating: OF_PODS,
-  NotTerminating: OF_PODS,
-  NotBestEffort: OF_PODS,
-  PriorityClass: OF_PODS,
-  CrossNamespacePodAffinity: OF_PODS,
+  Terminating: POD_RESOURCES,
+  NotTerminating: POD_RESOURCES,
+  NotBestEffort: POD_RESOURCES,
+  PriorityClass: POD_RESOURCES,
+  CrossNamespacePodAffinity: POD_RESOURCES,
   BestEffort: ['pods'],
   VolumeAttributesClass: ['persistentvolumeclaims', 'requests.storage'],
 }
 
 const misapplied = ({ hard = {} }: ResourceQuotaSpec, scope: string): number =>
-  Object.keys(hard).filter((name) => isCounted(name) && SCOPES[scope] && !SCOPES[scope].includes(name)).length
+  Object.keys(hard).filter((name) => isStandardQuotaResource(name) && SCOPES[scope] && !SCOPES[scope].includes(name))
+    .length
 
 const CONFLICTS = [
   ['BestEffort', 'NotBestEffort'],
@@ -58,19 +64,20 @@ const CONFLICTS = [
 const conflicts = (scopes: readonly string[]): number =>
   CONFLICTS.filter((pair) => pair.every((scope) => scopes.includes(scope))).length
 
-const times = (count: number, problem: () => Problem): readonly Problem[] => Array.from({ length: count }, problem)
+const times = (count: number, makeError: () => FieldError): readonly FieldError[] =>
+  Array.from({ length: count }, makeError)
 
 const MISAPPLIED = 'unsupported scope applied to resource'
 
-function scopes(spec: ResourceQuotaSpec): readonly Problem[] {
+function scopes(spec: ResourceQuotaSpec): readonly FieldError[] {
   const { scopes: list = [] } = spec
-  const wrong = (detail: string) => () => invalid('spec.scopes', list, detail)
+  const errorWith = (detail: string) => () => invalid('spec.scopes', list, detail)
   return [
     ...list.flatMap((scope) => [
-      ...times(scope in SCOPES ? 0 : 1, wrong('unsupported scope')),
-      ...times(misapplied(spec, scope), wrong(MISAPPLIED)),
+      ...times(scope in SCOPES ? 0 : 1, errorWith('unsupported scope')),
+      ...times(misapplied(spec, scope), errorWith(MISAPPLIED)),
     ]),
-    ...times(conflicts(list), wrong('conflicting scopes')),
+    ...times(conflicts(list), errorWith('conflicting scopes')),
   ]
 }
 
@@ -84,51 +91,55 @@ const ONLY_EXISTS =
 
 const WITH_VALUES = ['PriorityClass', 'VolumeAttributesClass']
 
-function values({ operator = '' as never, values: list = [] }: Requirement): readonly Problem[] {
+function values({ operator = '' as never, values: list = [] }: Requirement): readonly FieldError[] {
   if (operator === 'In' || operator === 'NotIn') {
-    const said = "must be at least one value when `operator` is 'In' or 'NotIn' for scope selector"
-    return list.length > 0 ? FINE : [required(`${FIELD}.values`, said)]
+    const detail = "must be at least one value when `operator` is 'In' or 'NotIn' for scope selector"
+    return list.length > 0 ? NO_ERRORS : [required(`${FIELD}.values`, detail)]
   }
   if (operator === 'Exists' || operator === 'DoesNotExist') {
-    const said = "must be no value when `operator` is 'Exist' or 'DoesNotExist' for scope selector"
-    return list.length === 0 ? FINE : [invalid(`${FIELD}.values`, list, said)]
+    const detail = "must be no value when `operator` is 'Exist' or 'DoesNotExist' for scope selector"
+    return list.length === 0 ? NO_ERRORS : [invalid(`${FIELD}.values`, list, detail)]
   }
   return [invalid(`${FIELD}.operator`, operator, 'not a valid selector operator')]
 }
 
-function scopeSelector(spec: ResourceQuotaSpec): readonly Problem[] {
+function scopeSelector(spec: ResourceQuotaSpec): readonly FieldError[] {
   const { scopeSelector: selector } = spec
-  if (!selector) return FINE
+  if (!selector) return NO_ERRORS
   const list = selector.matchExpressions ?? []
-  const wrong = (detail: string) => () => invalid(FIELD, internalForm('ScopeSelector', selector), detail)
+  const errorWith = (detail: string) => () => invalid(FIELD, internalForm('ScopeSelector', selector), detail)
   const found = list.flatMap((requirement) => {
     const scope: string = requirement.scopeName ?? ''
     const mustExist = scope in SCOPES && !WITH_VALUES.includes(scope) && requirement.operator !== 'Exists'
     return [
-      ...(scope in SCOPES ? FINE : [invalid(`${FIELD}.scopeName`, scope, 'unsupported scope')]),
-      ...times(misapplied(spec, scope), wrong(MISAPPLIED)),
-      ...(mustExist ? [invalid(`${FIELD}.operator`, requirement.operator ?? '', ONLY_EXISTS)] : FINE),
+      ...(scope in SCOPES ? NO_ERRORS : [invalid(`${FIELD}.scopeName`, scope, 'unsupported scope')]),
+      ...times(misapplied(spec, scope), errorWith(MISAPPLIED)),
+      ...(mustExist ? [invalid(`${FIELD}.operator`, requirement.operator ?? '', ONLY_EXISTS)] : NO_ERRORS),
       ...values(requirement),
     ]
   })
-  return [...found, ...times(conflicts(list.map(({ scopeName }) => scopeName)), wrong('conflicting scopes'))]
+  return [...found, ...times(conflicts(list.map(({ scopeName }) => scopeName)), errorWith('conflicting scopes'))]
 }
 
-const status = ({ status: seen = {} }: ResourceQuota): readonly Problem[] => [
+const status = ({ status: seen = {} }: ResourceQuota): readonly FieldError[] => [
   ...amounts(seen.hard, 'status.hard'),
   ...amounts(seen.used, 'status.used'),
 ]
 
-export function validateQuota(quota: ResourceQuota): readonly Problem[] {
+export function validateQuota(quota: ResourceQuota): readonly FieldError[] {
   const { spec = {} } = quota
   return [...amounts(spec.hard, 'spec.hard'), ...scopes(spec), ...scopeSelector(spec), ...status(quota)]
 }
 
 const asSet = (list: readonly string[] | undefined): string => [...new Set(list)].sort().join()
 
-export function validateQuotaUpdate(quota: ResourceQuota, old: ResourceQuota, subresource: string): readonly Problem[] {
+export function validateQuotaUpdate(
+  quota: ResourceQuota,
+  old: ResourceQuota,
+  subresource: string,
+): readonly FieldError[] {
   if (subresource === 'status') return status(quota)
   const list = quota.spec?.scopes
   const isSame = asSet(list) === asSet(old.spec?.scopes)
-  return [...validateQuota(quota), ...(isSame ? FINE : [invalid('spec.scopes', list, 'field is immutable')])]
+  return [...validateQuota(quota), ...(isSame ? NO_ERRORS : [invalid('spec.scopes', list, 'field is immutable')])]
 }

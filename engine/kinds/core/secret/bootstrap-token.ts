@@ -7,20 +7,20 @@
 import type { KubeObject } from '../../../api/object.ts'
 import type { Secret } from '../../../api/types.generated.ts'
 import { base64OfText, encodeBase64, textOfBase64 } from '../../../std/base64.ts'
-import { signature } from '../../../std/digests.ts'
+import { hmacSha256 } from '../../../std/digests.ts'
 import { instantOf, type Millis } from '../../../std/time.ts'
 
 const TYPE = 'bootstrap.kubernetes.io/token'
 const NAME = /^bootstrap-token-([a-z0-9]{6})$/
 
-export const isToken = (secret: KubeObject | undefined): secret is Secret =>
+export const isBootstrapToken = (secret: KubeObject | undefined): secret is Secret =>
   (secret as Secret | undefined)?.type === TYPE && secret!.metadata.namespace === 'kube-system'
 
-export const said = ({ data }: Secret, field: string): string => textOfBase64(data?.[field] ?? '')
+export const tokenField = ({ data }: Secret, field: string): string => textOfBase64(data?.[field] ?? '')
 
 /** The time until the token expires; undefined if it never does. */
 export function timeLeft(secret: Secret, now: Millis): Millis | undefined {
-  const until = said(secret, 'expiration')
+  const until = tokenField(secret, 'expiration')
   return until === '' ? undefined : (instantOf(until) ?? now) - now
 }
 
@@ -35,19 +35,19 @@ export function usableToken(
   usage: 'authentication' | 'signing',
   now: Millis,
 ): BootstrapToken | undefined {
-  const [id, key] = [said(secret, 'token-id'), said(secret, 'token-secret')]
-  const isGood = NAME.exec(secret.metadata.name)?.[1] === id && (timeLeft(secret, now) ?? 1) > 0
-  return isGood && key && said(secret, `usage-bootstrap-${usage}`) === 'true' ? { id, secret: key } : undefined
+  const [id, key] = [tokenField(secret, 'token-id'), tokenField(secret, 'token-secret')]
+  const isValid = NAME.exec(secret.metadata.name)?.[1] === id && (timeLeft(secret, now) ?? 1) > 0
+  return isValid && key && tokenField(secret, `usage-bootstrap-${usage}`) === 'true' ? { id, secret: key } : undefined
 }
 
 /** The key prefix of the signatures in the cluster-info ConfigMap. */
-export const SIGNED = 'jws-kubeconfig-'
+export const JWS_KEY_PREFIX = 'jws-kubeconfig-'
 
-const forUrls = (base64: string): string => base64.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '')
+const toBase64Url = (base64: string): string => base64.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '')
 
 /** Creates a detached JWS signature. */
-export function signed(text: string, { id, secret }: BootstrapToken): string {
-  const header = forUrls(base64OfText(JSON.stringify({ alg: 'HS256', kid: id })))
-  const proof = signature(secret, `${header}.${forUrls(base64OfText(text))}`)
-  return `${header}..${forUrls(encodeBase64(proof))}`
+export function signDetached(text: string, { id, secret }: BootstrapToken): string {
+  const header = toBase64Url(base64OfText(JSON.stringify({ alg: 'HS256', kid: id })))
+  const mac = hmacSha256(secret, `${header}.${toBase64Url(base64OfText(text))}`)
+  return `${header}..${toBase64Url(encodeBase64(mac))}`
 }

@@ -7,7 +7,7 @@
  * this).
  */
 
-import { filling, inTurn, withField } from '../../../api/filling.ts'
+import { composeDefaulters, defaulter, withField } from '../../../api/filling.ts'
 import { defineKind } from '../../../api/kind.ts'
 import type { Secret } from '../../../api/types.generated.ts'
 import { base64OfText, textOfBase64 } from '../../../std/base64.ts'
@@ -15,11 +15,11 @@ import { AGE, age, NAME, text } from '../../columns.ts'
 import { validateSecret, validateSecretUpdate } from './validate.ts'
 
 /** `stringData` overrides `data` for the same key. */
-function encoded(secret: Secret): Secret {
+function mergeStringData(secret: Secret): Secret {
   const { stringData, ...rest } = secret
   if (!stringData) return secret
-  const written = Object.entries(stringData).map(([key, value]) => [key, base64OfText(value)])
-  return withField(rest as Secret, 'data', { ...secret.data, ...Object.fromEntries(written) })
+  const entries = Object.entries(stringData).map(([key, value]) => [key, base64OfText(value)])
+  return withField(rest as Secret, 'data', { ...secret.data, ...Object.fromEntries(entries) })
 }
 
 const PEM = '-----BEGIN '
@@ -37,7 +37,7 @@ function secretWarnings({ type, data }: Secret): readonly string[] {
 
 export const secretKind = defineKind<Secret>({
   resource: 'secrets',
-  defaults: inTurn(encoded, filling<Secret>({ type: 'Opaque' })),
+  defaults: composeDefaulters(mergeStringData, defaulter<Secret>({ type: 'Opaque' })),
   validate: validateSecret,
   validateUpdate: validateSecretUpdate,
   warnings: secretWarnings,

@@ -1,37 +1,37 @@
 /** Validation of Secrets, including the keys that each type requires. */
 
-import type { Problem } from '../../../api/problem.ts'
+import type { FieldError } from '../../../api/problem.ts'
 import type { Secret } from '../../../api/types.generated.ts'
-import { all, at, type Check, FINE, join } from '../../../api/validate/check.ts'
-import { frozen, unchanged } from '../../../api/validate/immutable.ts'
-import { mistakeInJson } from '../../../api/validate/json-text.ts'
+import { all, at, type Check, join, NO_ERRORS } from '../../../api/validate/check.ts'
+import { validateImmutableData, validateImmutableField } from '../../../api/validate/immutable.ts'
+import { jsonObjectErrorOf } from '../../../api/validate/json-text.ts'
 import { invalid, required, tooLong } from '../../../api/validate/problems.ts'
 import { base64Length, textOfBase64 } from '../../../std/base64.ts'
 import { dataKeys, MAX_DATA_BYTES, sizeOf } from '../configmap/validate.ts'
 
 const notTooLarge: Check<Secret> = ({ data }) =>
-  sizeOf(data, base64Length) > MAX_DATA_BYTES ? [tooLong('data', MAX_DATA_BYTES)] : FINE
+  sizeOf(data, base64Length) > MAX_DATA_BYTES ? [tooLong('data', MAX_DATA_BYTES)] : NO_ERRORS
 
 const has = (secret: Secret, key: string): boolean => secret.data?.[key] !== undefined
 
-const missing = (key: string): Problem => required(`data[${key}]`)
+const missing = (key: string): FieldError => required(`data[${key}]`)
 
 /** Requires all of these keys. */
 const keys =
-  (...wanted: readonly string[]): Check<Secret> =>
+  (...names: readonly string[]): Check<Secret> =>
   (secret) =>
-    wanted.filter((key) => !has(secret, key)).map(missing)
+    names.filter((key) => !has(secret, key)).map(missing)
 
 /** Requires at least one of these keys; its value may be empty. */
 const anyKey =
-  (...wanted: readonly string[]): Check<Secret> =>
+  (...names: readonly string[]): Check<Secret> =>
   (secret) =>
-    wanted.some((key) => has(secret, key)) ? FINE : wanted.map(missing)
+    names.some((key) => has(secret, key)) ? NO_ERRORS : names.map(missing)
 
 const filledKey =
   (key: string): Check<Secret> =>
   (secret) =>
-    secret.data?.[key] ? FINE : [missing(key)]
+    secret.data?.[key] ? NO_ERRORS : [missing(key)]
 
 /** Requires a JSON object. The error must not reveal the value. */
 const jsonKey =
@@ -39,14 +39,14 @@ const jsonKey =
   (secret) => {
     const value = secret.data?.[key]
     if (value === undefined) return [missing(key)]
-    const mistake = mistakeInJson(textOfBase64(value))
-    return mistake === undefined ? FINE : [invalid(`data[${key}]`, '<secret contents redacted>', mistake)]
+    const error = jsonObjectErrorOf(textOfBase64(value))
+    return error === undefined ? NO_ERRORS : [invalid(`data[${key}]`, '<secret contents redacted>', error)]
   }
 
 const ACCOUNT = 'kubernetes.io/service-account.name'
 
 const namesAccount: Check<Secret> = ({ metadata }) =>
-  metadata.annotations?.[ACCOUNT] ? FINE : [required(`metadata.annotations[${ACCOUNT}]`)]
+  metadata.annotations?.[ACCOUNT] ? NO_ERRORS : [required(`metadata.annotations[${ACCOUNT}]`)]
 
 const BY_TYPE: Readonly<Record<string, Check<Secret>>> = {
   'kubernetes.io/service-account-token': namesAccount,
@@ -60,10 +60,13 @@ const BY_TYPE: Readonly<Record<string, Check<Secret>>> = {
 const secret = all<Secret>(
   at('data', dataKeys),
   notTooLarge,
-  (value, path) => BY_TYPE[value.type ?? '']?.(value, path) ?? FINE,
+  (value, path) => BY_TYPE[value.type ?? '']?.(value, path) ?? NO_ERRORS,
 )
 
-export const validateSecret = (object: Secret): readonly Problem[] => secret(object, '')
+export const validateSecret = (object: Secret): readonly FieldError[] => secret(object, '')
 
-export const validateSecretUpdate = (object: Secret, old: Secret): readonly Problem[] =>
-  join(unchanged('type', object.type, old.type), join(frozen(object, old, 'data'), validateSecret(object)))
+export const validateSecretUpdate = (object: Secret, old: Secret): readonly FieldError[] =>
+  join(
+    validateImmutableField('type', object.type, old.type),
+    join(validateImmutableData(object, old, 'data'), validateSecret(object)),
+  )

@@ -8,30 +8,30 @@
 import ipaddr from 'ipaddr.js'
 import type { KindContext } from '../../../api/kind.ts'
 import type { KubeObject } from '../../../api/object.ts'
-import type { Problem } from '../../../api/problem.ts'
+import type { FieldError } from '../../../api/problem.ts'
 import type { IPFamily, Service, ServiceCIDR, ServiceSpec } from '../../../api/types.generated.ts'
-import { familyOf, familyOfRange } from '../../../api/validate/families.ts'
+import { familyOf, familyOfCidr } from '../../../api/validate/families.ts'
 import { invalid } from '../../../api/validate/problems.ts'
 import { contains, nth, parseCidr, parseIpv4 } from '../../../std/ipv4.ts'
 import type { ClusterFamilies } from './families.ts'
 import { isHeadless, needsClusterIP } from './types.ts'
 
 const ADDRESSES = 'ipaddresses.networking.k8s.io'
-const RANGES = 'servicecidrs.networking.k8s.io'
+const SERVICE_CIDRS = 'servicecidrs.networking.k8s.io'
 
 /** The Service CIDR if no ServiceCIDR object exists. */
-const USUAL_RANGES = ['10.96.0.0/16']
+const DEFAULT_SERVICE_CIDRS = ['10.96.0.0/16']
 
 const rangesOf = (context: KindContext): readonly string[] =>
-  context.get<ServiceCIDR>(RANGES, 'kubernetes')?.spec?.cidrs ?? USUAL_RANGES
+  context.get<ServiceCIDR>(SERVICE_CIDRS, 'kubernetes')?.spec?.cidrs ?? DEFAULT_SERVICE_CIDRS
 
 export const clusterFamilies = (context: KindContext): ClusterFamilies =>
-  rangesOf(context).map((range) => familyOfRange(range) as IPFamily)
+  rangesOf(context).map((range) => familyOfCidr(range) as IPFamily)
 
 const rangeOf = (context: KindContext, family: IPFamily): string =>
-  rangesOf(context).find((range) => familyOfRange(range) === family)!
+  rangesOf(context).find((range) => familyOfCidr(range) === family)!
 
-export type Allocated<T> = { readonly value: T } | { readonly problems: readonly Problem[] }
+export type Allocated<T> = { readonly value: T } | { readonly problems: readonly FieldError[] }
 
 const isIPv6Range = (range: string): boolean => range.includes(':')
 
@@ -70,32 +70,37 @@ function freeAddress(range: string, context: KindContext, owner: string): string
 }
 
 function notIn(address: string, range: string): boolean {
-  if (familyOf(address) !== familyOfRange(range)) return true
+  if (familyOf(address) !== familyOfCidr(range)) return true
   return isIPv6Range(range)
     ? !ipaddr.IPv6.parse(address).match(ipaddr.IPv6.parseCIDR(range))
     : !contains(parseCidr(range), parseIpv4(address)!)
 }
 
 /** The network and broadcast addresses cannot be allocated. */
-const isOuter = (address: string, range: string): boolean =>
+const isNetworkOrBroadcast = (address: string, range: string): boolean =>
   address === addressAt(range, 0) || (!isIPv6Range(range) && address === addressAt(range, sizeOf(range) - 1))
 
-function chosen(address: string, range: string, context: KindContext, own: readonly string[]): string | undefined {
+function checkRequestedIp(
+  address: string,
+  range: string,
+  context: KindContext,
+  owned: readonly string[],
+): string | undefined {
   if (context.dryRun && notIn(address, range))
     return `the provided IP (${address}) is not in the valid range. The range of valid IPs is ${range}`
-  if (!context.dryRun && (notIn(address, range) || isOuter(address, range)))
+  if (!context.dryRun && (notIn(address, range) || isNetworkOrBroadcast(address, range)))
     return 'the provided network does not match the current range'
-  const isFree = context.dryRun || own.includes(address) || !context.get(ADDRESSES, address)
+  const isFree = context.dryRun || owned.includes(address) || !context.get(ADDRESSES, address)
   return isFree ? undefined : 'provided IP is already allocated'
 }
 
 export const ownerOf = ({ metadata }: KubeObject): string => `${metadata.namespace}/${metadata.name}`
 
 /** Allocates one IP per family. Requested and already owned IPs are kept. */
-export function allocateAddresses(
+export function allocateClusterIps(
   service: Service,
   spec: ServiceSpec,
-  own: readonly string[],
+  owned: readonly string[],
   context: KindContext,
 ): Allocated<ServiceSpec> {
   if (!needsClusterIP(spec)) return { value: spec }
@@ -104,11 +109,13 @@ export function allocateAddresses(
   const owner = ownerOf(service)
   const addresses: string[] = []
   for (const [index, family] of ipFamilies.entries()) {
-    const asked = clusterIPs[index]
+    const requested = clusterIPs[index]
     const range = rangeOf(context, family)
-    const wrong = asked && chosen(asked, range, context, own)
-    if (wrong) return { problems: [invalid('spec.clusterIPs', clusterIPs, `failed to allocate IP ${asked}: ${wrong}`)] }
-    const address = asked || (context.dryRun ? addressAt(range, 0) : freeAddress(range, context, `${owner} ${family}`))
+    const error = requested && checkRequestedIp(requested, range, context, owned)
+    if (error)
+      return { problems: [invalid('spec.clusterIPs', clusterIPs, `failed to allocate IP ${requested}: ${error}`)] }
+    const address =
+      requested || (context.dryRun ? addressAt(range, 0) : freeAddress(range, context, `${owner} ${family}`))
     if (!address)
       return { problems: [invalid('spec.clusterIPs', clusterIPs, `failed to allocate a serviceIP: range is full`)] }
     addresses.push(address)
@@ -117,7 +124,7 @@ export function allocateAddresses(
 }
 
 /** The IPAddress objects for a Service's ClusterIPs, which are stored together with it. */
-export function addressesOf(service: Service): readonly KubeObject[] {
+export function ipAddressObjectsOf(service: Service): readonly KubeObject[] {
   const { clusterIPs = [], ipFamilies = [] } = service.spec ?? {}
   const { namespace, name } = service.metadata
   return clusterIPs

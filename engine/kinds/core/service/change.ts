@@ -9,8 +9,8 @@ import { withField } from '../../../api/filling.ts'
 import type { KindContext } from '../../../api/kind.ts'
 import type { Status } from '../../../api/status.ts'
 import type { Service, ServiceSpec } from '../../../api/types.generated.ts'
-import { numbersOf, set } from './ports.ts'
-import { allocated, refusal, takesPorts } from './prepare.ts'
+import { nodePortSetOf, withNodePort } from './ports.ts'
+import { allocateServiceResources, canHaveNodePorts, invalidService } from './prepare.ts'
 import {
   isExternal,
   isLoadBalancer,
@@ -22,35 +22,35 @@ import {
 } from './types.ts'
 
 /** Old clients set only `clusterIP`. If only that field changed, `clusterIPs` follows it. */
-function inStepAgain(spec: ServiceSpec, old: ServiceSpec): ServiceSpec {
-  const isAlone = !spec.clusterIPs?.length || equalJson(spec.clusterIPs, old.clusterIPs)
-  if (spec.clusterIP === old.clusterIP || !isAlone) return spec
+function normalizeClusterIps(spec: ServiceSpec, old: ServiceSpec): ServiceSpec {
+  const isOnlyClusterIp = !spec.clusterIPs?.length || equalJson(spec.clusterIPs, old.clusterIPs)
+  if (spec.clusterIP === old.clusterIP || !isOnlyClusterIp) return spec
   return withField(spec, 'clusterIPs', spec.clusterIP ? [spec.clusterIP] : undefined)
 }
 
 /** Restores omitted allocations: the ClusterIP, node ports (by port name) and the health check port. */
-function remembered(spec: ServiceSpec, old: ServiceSpec): ServiceSpec {
-  const withAddress = needsClusterIP(old) && needsClusterIP(spec) ? rememberedAddress(spec, old) : spec
-  const withPorts = needsNodePort(old) && needsNodePort(spec) ? rememberedPorts(withAddress, old) : withAddress
+function patchAllocatedValues(spec: ServiceSpec, old: ServiceSpec): ServiceSpec {
+  const withAddress = needsClusterIP(old) && needsClusterIP(spec) ? patchClusterIps(spec, old) : spec
+  const withPorts = needsNodePort(old) && needsNodePort(spec) ? patchNodePorts(withAddress, old) : withAddress
   const health = needsHealthCheckPort(old) && needsHealthCheckPort(spec) && !spec.healthCheckNodePort
   return health ? withField(withPorts, 'healthCheckNodePort', old.healthCheckNodePort) : withPorts
 }
 
-function rememberedAddress(spec: ServiceSpec, old: ServiceSpec): ServiceSpec {
+function patchClusterIps(spec: ServiceSpec, old: ServiceSpec): ServiceSpec {
   const withOne = spec.clusterIP ? spec : withField(spec, 'clusterIP', old.clusterIP)
   const same = !withOne.clusterIPs?.length && withOne.clusterIP === old.clusterIP
   return same ? withField(withOne, 'clusterIPs', old.clusterIPs) : withOne
 }
 
-function rememberedPorts(spec: ServiceSpec, old: ServiceSpec): ServiceSpec {
-  const before = numbersOf(old)
-  const used = new Set([...numbersOf(spec)].filter((port) => before.has(port)))
+function patchNodePorts(spec: ServiceSpec, old: ServiceSpec): ServiceSpec {
+  const before = nodePortSetOf(old)
+  const used = new Set([...nodePortSetOf(spec)].filter((port) => before.has(port)))
   const byName = new Map((old.ports ?? []).map(({ name = '', nodePort = 0 }) => [name, nodePort]))
   const ports = (spec.ports ?? []).map((port) => {
-    const known = byName.get(port.name ?? '') ?? 0
-    if (port.nodePort || known === 0 || used.has(known)) return port
-    used.add(known)
-    return set(port, known)
+    const previous = byName.get(port.name ?? '') ?? 0
+    if (port.nodePort || previous === 0 || used.has(previous)) return port
+    used.add(previous)
+    return withNodePort(port, previous)
   })
   return spec.ports ? withField(spec, 'ports', ports) : spec
 }
@@ -59,22 +59,24 @@ const unchanged = (spec: ServiceSpec, old: ServiceSpec, field: keyof ServiceSpec
   equalJson(spec[field], old[field])
 
 /** Fields that depend on the type. They are cleared when they are no longer needed, unless the update changed them. */
-const DEPENDENT: readonly (readonly [needs: (spec: ServiceSpec) => boolean, fields: readonly (keyof ServiceSpec)[]])[] =
-  [
-    [needsClusterIP, ['clusterIP', 'clusterIPs', 'ipFamilies', 'ipFamilyPolicy', 'internalTrafficPolicy']],
-    [needsHealthCheckPort, ['healthCheckNodePort']],
-    [isExternal, ['externalTrafficPolicy']],
-    [isLoadBalancer, ['allocateLoadBalancerNodePorts', 'loadBalancerClass']],
-  ]
+const TYPE_DEPENDENT_FIELDS: readonly (readonly [
+  needs: (spec: ServiceSpec) => boolean,
+  fields: readonly (keyof ServiceSpec)[],
+])[] = [
+  [needsClusterIP, ['clusterIP', 'clusterIPs', 'ipFamilies', 'ipFamilyPolicy', 'internalTrafficPolicy']],
+  [needsHealthCheckPort, ['healthCheckNodePort']],
+  [isExternal, ['externalTrafficPolicy']],
+  [isLoadBalancer, ['allocateLoadBalancerNodePorts', 'loadBalancerClass']],
+]
 
 /** Whether the update requests no new node port. */
 function noNewPorts(spec: ServiceSpec, old: ServiceSpec): boolean {
-  const before = numbersOf(old)
-  return [...numbersOf(spec)].every((port) => before.has(port))
+  const before = nodePortSetOf(old)
+  return [...nodePortSetOf(spec)].every((port) => before.has(port))
 }
 
 function withoutNodePorts(spec: ServiceSpec, old: ServiceSpec): ServiceSpec {
-  if (!takesPorts(old) || takesPorts(spec) || !noNewPorts(spec, old)) return spec
+  if (!canHaveNodePorts(old) || canHaveNodePorts(spec) || !noNewPorts(spec, old)) return spec
   return withField(
     spec,
     'ports',
@@ -82,19 +84,19 @@ function withoutNodePorts(spec: ServiceSpec, old: ServiceSpec): ServiceSpec {
   )
 }
 
-function withoutUseless(spec: ServiceSpec, old: ServiceSpec): ServiceSpec {
-  let kept = withoutNodePorts(spec, old)
-  for (const [needs, fields] of DEPENDENT) {
+function dropTypeDependentFields(spec: ServiceSpec, old: ServiceSpec): ServiceSpec {
+  let updated = withoutNodePorts(spec, old)
+  for (const [needs, fields] of TYPE_DEPENDENT_FIELDS) {
     if (!needs(old) || needs(spec)) continue
-    for (const field of fields) if (unchanged(spec, old, field)) kept = withField(kept, field, undefined)
+    for (const field of fields) if (unchanged(spec, old, field)) updated = withField(updated, field, undefined)
   }
-  return kept
+  return updated
 }
 
 /** Clears the load balancer status if the type is no longer LoadBalancer. */
-function keptStatus(service: Service, old: Service): Service['status'] {
-  const isBalanced = service.spec !== undefined && isLoadBalancer(service.spec)
-  return isBalanced || !old.status?.loadBalancer?.ingress ? old.status : { ...old.status, loadBalancer: {} }
+function statusAfterUpdate(service: Service, old: Service): Service['status'] {
+  const hasLoadBalancer = service.spec !== undefined && isLoadBalancer(service.spec)
+  return hasLoadBalancer || !old.status?.loadBalancer?.ingress ? old.status : { ...old.status, loadBalancer: {} }
 }
 
 export function prepareServiceUpdate(
@@ -105,9 +107,12 @@ export function prepareServiceUpdate(
 ): Service | Status {
   if (subresource === 'status') return withField(service, 'spec', old.spec)
   const before = old.spec ?? NO_SPEC
-  const kept = withField(service, 'status', keptStatus(service, old))
-  if (service.spec === old.spec) return kept
-  const said = withoutUseless(inStepAgain(remembered(specOf(service), before), before), before)
-  const result = allocated(service, said, before, context)
-  return 'problems' in result ? refusal(service, result.problems) : withField(kept, 'spec', result.value)
+  const updated = withField(service, 'status', statusAfterUpdate(service, old))
+  if (service.spec === old.spec) return updated
+  const requested = dropTypeDependentFields(
+    normalizeClusterIps(patchAllocatedValues(specOf(service), before), before),
+    before,
+  )
+  const result = allocateServiceResources(service, requested, before, context)
+  return 'problems' in result ? invalidService(service, result.problems) : withField(updated, 'spec', result.value)
 }

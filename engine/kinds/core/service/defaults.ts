@@ -3,7 +3,7 @@
  *
  * Upstream: pkg/apis/core/v1/defaults.go (SetDefaults_Service)
  */
-import { every, type Fill, filling, inTurn, withField } from '../../../api/filling.ts'
+import { composeDefaulters, type Defaulter, defaultEach, defaulter, withField } from '../../../api/filling.ts'
 import type {
   LoadBalancerIngress,
   LoadBalancerStatus,
@@ -17,15 +17,15 @@ import { isExternal } from './types.ts'
 const AFFINITY_SECONDS = 10_800
 
 /** `targetPort` defaults to `port`; 0 and the empty string count as unset. */
-const targetPort: Fill<ServicePort> = (port) =>
+const targetPort: Defaulter<ServicePort> = (port) =>
   port.targetPort === undefined || port.targetPort === 0 || port.targetPort === ''
     ? withField(port, 'targetPort', port.port)
     : port
 
-const port = inTurn(filling<ServicePort>({ protocol: 'TCP' }), targetPort)
+const port = composeDefaulters(defaulter<ServicePort>({ protocol: 'TCP' }), targetPort)
 
 /** The session affinity timeout applies only to ClientIP affinity. */
-const affinity: Fill<ServiceSpec> = (spec) => {
+const affinity: Defaulter<ServiceSpec> = (spec) => {
   if (spec.sessionAffinity !== 'ClientIP') return withField(spec, 'sessionAffinityConfig', undefined)
   const timeoutSeconds = spec.sessionAffinityConfig?.clientIP?.timeoutSeconds ?? AFFINITY_SECONDS
   return spec.sessionAffinityConfig?.clientIP?.timeoutSeconds === timeoutSeconds
@@ -33,22 +33,22 @@ const affinity: Fill<ServiceSpec> = (spec) => {
     : withField(spec, 'sessionAffinityConfig', { clientIP: { timeoutSeconds } })
 }
 
-const spec = inTurn<ServiceSpec>(
-  filling<ServiceSpec>({ sessionAffinity: 'None', type: 'ClusterIP' }, { ports: every(port) }),
+const spec = composeDefaulters<ServiceSpec>(
+  defaulter<ServiceSpec>({ sessionAffinity: 'None', type: 'ClusterIP' }, { ports: defaultEach(port) }),
   affinity,
-  filling<ServiceSpec>({
-    externalTrafficPolicy: (said) => (isExternal(said) ? 'Cluster' : undefined),
+  defaulter<ServiceSpec>({
+    externalTrafficPolicy: (serviceSpec) => (isExternal(serviceSpec) ? 'Cluster' : undefined),
     internalTrafficPolicy: ({ type }) => (type === 'ExternalName' ? undefined : 'Cluster'),
     allocateLoadBalancerNodePorts: ({ type }) => (type === 'LoadBalancer' ? true : undefined),
   }),
 )
 
 /** A load balancer IP defaults to `ipMode: VIP`. */
-const ingress = filling<LoadBalancerIngress>({ ipMode: ({ ip }) => (ip ? 'VIP' : undefined) })
+const ingress = defaulter<LoadBalancerIngress>({ ipMode: ({ ip }) => (ip ? 'VIP' : undefined) })
 
-const status = filling<ServiceStatus>(
+const status = defaulter<ServiceStatus>(
   {},
-  { loadBalancer: filling<LoadBalancerStatus>({}, { ingress: every(ingress) }) },
+  { loadBalancer: defaulter<LoadBalancerStatus>({}, { ingress: defaultEach(ingress) }) },
 )
 
-export const defaultService: Fill<Service> = filling<Service>({}, { spec, status })
+export const defaultService: Defaulter<Service> = defaulter<Service>({}, { spec, status })

@@ -4,28 +4,28 @@
  * Upstream: pkg/registry/core/service/storage/alloc.go (initIPFamilyFields)
  */
 import { equalJson } from '../../../api/equal.ts'
-import type { Problem } from '../../../api/problem.ts'
+import type { FieldError } from '../../../api/problem.ts'
 import type { IPFamily, IPFamilyPolicy, ServiceSpec } from '../../../api/types.generated.ts'
-import { FINE } from '../../../api/validate/check.ts'
+import { NO_ERRORS } from '../../../api/validate/check.ts'
 import { familyOf } from '../../../api/validate/families.ts'
 import { invalid } from '../../../api/validate/problems.ts'
 import { isExternalName } from './types.ts'
-import { addressProblems } from './validate-addresses.ts'
+import { validateClusterIps } from './validate-addresses.ts'
 
 /** The families of the cluster's Service CIDRs, primary first. */
 export type ClusterFamilies = readonly IPFamily[]
 
-export type Settled = { readonly spec: ServiceSpec } | { readonly problems: readonly Problem[] }
+export type IpFamilyResult = { readonly spec: ServiceSpec } | { readonly problems: readonly FieldError[] }
 
 const POLICY = 'spec.ipFamilyPolicy'
 
-const isBare = ({ clusterIP, selector = {} }: ServiceSpec): boolean =>
+const isHeadlessWithoutSelector = ({ clusterIP, selector = {} }: ServiceSpec): boolean =>
   clusterIP === 'None' && Object.keys(selector).length === 0
 
 function policyOf(spec: ServiceSpec, old: ServiceSpec | undefined): IPFamilyPolicy {
   if (spec.ipFamilyPolicy !== undefined) return spec.ipFamilyPolicy
   if (old?.ipFamilyPolicy) return old.ipFamilyPolicy
-  return isBare(spec) ? 'RequireDualStack' : 'SingleStack'
+  return isHeadlessWithoutSelector(spec) ? 'RequireDualStack' : 'SingleStack'
 }
 
 const same = (spec: ServiceSpec, old: ServiceSpec, field: 'clusterIPs' | 'ipFamilies'): boolean =>
@@ -35,7 +35,7 @@ const shortened = (spec: ServiceSpec, old: ServiceSpec, field: 'clusterIPs' | 'i
   (spec[field] ?? []).length > 0 && (spec[field] ?? []).length < (old[field] ?? []).length
 
 /** A change to SingleStack drops the secondary IP and family. */
-function downgraded(spec: ServiceSpec, old: ServiceSpec): ServiceSpec {
+function toSingleStack(spec: ServiceSpec, old: ServiceSpec): ServiceSpec {
   const { clusterIPs = [], ipFamilies = [] } = spec
   return {
     ...spec,
@@ -44,38 +44,38 @@ function downgraded(spec: ServiceSpec, old: ServiceSpec): ServiceSpec {
   }
 }
 
-function releaseProblems(spec: ServiceSpec, old: ServiceSpec): readonly Problem[] {
-  const said = (what: string) =>
-    invalid(POLICY, spec.ipFamilyPolicy, `must be 'SingleStack' to release the secondary ${what}`)
+function validateRelease(spec: ServiceSpec, old: ServiceSpec): readonly FieldError[] {
+  const said = (subject: string) =>
+    invalid(POLICY, spec.ipFamilyPolicy, `must be 'SingleStack' to release the secondary ${subject}`)
   return [
-    ...(shortened(spec, old, 'clusterIPs') ? [said('cluster IP')] : FINE),
-    ...(shortened(spec, old, 'ipFamilies') ? [said('IP family')] : FINE),
+    ...(shortened(spec, old, 'clusterIPs') ? [said('cluster IP')] : NO_ERRORS),
+    ...(shortened(spec, old, 'ipFamilies') ? [said('IP family')] : NO_ERRORS),
   ]
 }
 
-function singleStackProblems({ ipFamilyPolicy, clusterIPs = [], ipFamilies = [] }: ServiceSpec): readonly Problem[] {
-  if (ipFamilyPolicy !== 'SingleStack') return FINE
-  const said = (what: string) =>
+function validateSingleStack({ ipFamilyPolicy, clusterIPs = [], ipFamilies = [] }: ServiceSpec): readonly FieldError[] {
+  if (ipFamilyPolicy !== 'SingleStack') return NO_ERRORS
+  const said = (subject: string) =>
     invalid(
       POLICY,
       ipFamilyPolicy,
-      `must be 'RequireDualStack' or 'PreferDualStack' when multiple ${what} are specified`,
+      `must be 'RequireDualStack' or 'PreferDualStack' when multiple ${subject} are specified`,
     )
   return [
-    ...(clusterIPs.length === 2 ? [said('cluster IPs')] : FINE),
-    ...(ipFamilies.length === 2 ? [said('IP families')] : FINE),
+    ...(clusterIPs.length === 2 ? [said('cluster IPs')] : NO_ERRORS),
+    ...(ipFamilies.length === 2 ? [said('IP families')] : NO_ERRORS),
   ]
 }
 
 interface Inferred {
   readonly families: readonly IPFamily[]
-  readonly problems: readonly Problem[]
+  readonly problems: readonly FieldError[]
 }
 
 /** Infers families from the requested ClusterIPs. */
-function inferred({ clusterIPs = [], ipFamilies = [] }: ServiceSpec, cluster: ClusterFamilies): Inferred {
+function inferFamilies({ clusterIPs = [], ipFamilies = [] }: ServiceSpec, cluster: ClusterFamilies): Inferred {
   const families = [...ipFamilies]
-  const problems: Problem[] = []
+  const problems: FieldError[] = []
   for (const [index, address] of clusterIPs.entries()) {
     if (address === 'None') break
     if (index < ipFamilies.length) continue
@@ -91,35 +91,39 @@ function inferred({ clusterIPs = [], ipFamilies = [] }: ServiceSpec, cluster: Cl
 const other = (family: IPFamily): IPFamily => (family === 'IPv4' ? 'IPv6' : 'IPv4')
 
 /** A headless Service without a selector can have both families, whatever the cluster supports. */
-function bareFamilies(families: readonly IPFamily[], policy: IPFamilyPolicy, cluster: ClusterFamilies) {
+function selectorlessFamilies(families: readonly IPFamily[], policy: IPFamilyPolicy, cluster: ClusterFamilies) {
   const some = families.length > 0 ? families : [cluster[0]!]
   return some.length < 2 && policy !== 'SingleStack' ? [...some, other(some[0]!)] : some
 }
 
-function notOffered(
+function validateClusterSupport(
   families: readonly IPFamily[],
   policy: IPFamilyPolicy,
   cluster: ClusterFamilies,
-): readonly Problem[] {
+): readonly FieldError[] {
   const dual = policy === 'RequireDualStack' && cluster.length < 2
   return [
-    ...(dual ? [invalid(POLICY, policy, 'this cluster is not configured for dual-stack services')] : FINE),
+    ...(dual ? [invalid(POLICY, policy, 'this cluster is not configured for dual-stack services')] : NO_ERRORS),
     ...families.flatMap((family, index) =>
       cluster.includes(family)
-        ? FINE
+        ? NO_ERRORS
         : [invalid(`spec.ipFamilies[${index}]`, family, 'not configured on this cluster')],
     ),
   ]
 }
 
-function offered(families: readonly IPFamily[], policy: IPFamilyPolicy, cluster: ClusterFamilies): readonly IPFamily[] {
+function completeFamilies(
+  families: readonly IPFamily[],
+  policy: IPFamilyPolicy,
+  cluster: ClusterFamilies,
+): readonly IPFamily[] {
   const some = families.length > 0 ? families : [cluster[0]!]
   const both = policy !== 'SingleStack' && some.length === 1 && cluster.length === 2
   return both ? [...some, other(some[0]!)] : some
 }
 
 /** An unchanged PreferDualStack Service keeps its families. */
-const isContent = (spec: ServiceSpec, old: ServiceSpec | undefined): boolean =>
+const isUnchangedPreferDualStack = (spec: ServiceSpec, old: ServiceSpec | undefined): boolean =>
   old !== undefined &&
   spec.ipFamilyPolicy === 'PreferDualStack' &&
   old.ipFamilyPolicy === 'PreferDualStack' &&
@@ -128,20 +132,25 @@ const isContent = (spec: ServiceSpec, old: ServiceSpec | undefined): boolean =>
   same(spec, old, 'ipFamilies')
 
 /** Returns the spec with its IP family fields set, or the errors. */
-export function settleFamilies(asked: ServiceSpec, old: ServiceSpec | undefined, cluster: ClusterFamilies): Settled {
-  if (isExternalName(asked) || isContent(asked, old)) return { spec: asked }
-  const policy = policyOf(asked, old)
-  const said: ServiceSpec = { ...asked, ipFamilyPolicy: policy }
-  const malformed = addressProblems(said)
+export function initIpFamilies(
+  requested: ServiceSpec,
+  old: ServiceSpec | undefined,
+  cluster: ClusterFamilies,
+): IpFamilyResult {
+  if (isExternalName(requested) || isUnchangedPreferDualStack(requested, old)) return { spec: requested }
+  const policy = policyOf(requested, old)
+  const said: ServiceSpec = { ...requested, ipFamilyPolicy: policy }
+  const malformed = validateClusterIps(said)
   if (malformed.length > 0) return { problems: malformed }
-  const spec = old && policy === 'SingleStack' ? downgraded(said, old) : said
-  const released = old && policy !== 'SingleStack' ? releaseProblems(spec, old) : FINE
-  const { families, problems } = inferred(spec, cluster)
-  const contradictory = [...released, ...singleStackProblems(spec), ...problems]
+  const spec = old && policy === 'SingleStack' ? toSingleStack(said, old) : said
+  const released = old && policy !== 'SingleStack' ? validateRelease(spec, old) : NO_ERRORS
+  const { families, problems } = inferFamilies(spec, cluster)
+  const contradictory = [...released, ...validateSingleStack(spec), ...problems]
   if (contradictory.length > 0) return { problems: contradictory }
-  if (isBare(spec)) return { spec: { ...spec, ipFamilies: bareFamilies(families, policy, cluster) } }
-  const missing = notOffered(families, policy, cluster)
+  if (isHeadlessWithoutSelector(spec))
+    return { spec: { ...spec, ipFamilies: selectorlessFamilies(families, policy, cluster) } }
+  const missing = validateClusterSupport(families, policy, cluster)
   return missing.length > 0
     ? { problems: missing }
-    : { spec: { ...spec, ipFamilies: offered(families, policy, cluster) } }
+    : { spec: { ...spec, ipFamilies: completeFamilies(families, policy, cluster) } }
 }

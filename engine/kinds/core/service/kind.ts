@@ -10,7 +10,7 @@ import { defineKind } from '../../../api/kind.ts'
 import type { Service } from '../../../api/types.generated.ts'
 import { dnsLabel } from '../../../api/validate/formats.ts'
 import { AGE, NAME, text, wide } from '../../columns.ts'
-import { addressesOf } from './allocate.ts'
+import { ipAddressObjectsOf } from './allocate.ts'
 import { prepareServiceUpdate } from './change.ts'
 import { defaultService } from './defaults.ts'
 import { beginServiceCreate } from './prepare.ts'
@@ -33,7 +33,7 @@ export const serviceKind = defineKind<Service>({
   beginCreate: beginServiceCreate,
   prepareUpdate: prepareServiceUpdate,
   createsOnUpdate: true,
-  companions: addressesOf,
+  companions: ipAddressObjectsOf,
   nameFormat: dnsLabel,
   withoutDisabled: withoutPolicy,
   validate: validateService,

@@ -5,7 +5,7 @@
  */
 import { withField } from '../../../api/filling.ts'
 import type { KindContext } from '../../../api/kind.ts'
-import type { Problem } from '../../../api/problem.ts'
+import type { FieldError } from '../../../api/problem.ts'
 import type { Service, ServicePort, ServiceSpec } from '../../../api/types.generated.ts'
 import { invalid } from '../../../api/validate/problems.ts'
 import { type Allocated, ownerOf } from './allocate.ts'
@@ -16,7 +16,7 @@ const LAST_PORT = 32_767
 const RESERVED_PORTS = 86
 
 /** `mine` holds the node ports that this request has allocated so far. */
-interface PortsTaken {
+interface UsedPorts {
   readonly mine: ReadonlySet<number>
   readonly isTaken: (port: number) => boolean
 }
@@ -37,75 +37,78 @@ function portsOfOthers(
 }
 
 /** A dry run returns the port after the highest requested one, or one above the range. */
-const nextTriedPort = (mine: ReadonlySet<number>): number => (mine.size > 0 ? Math.max(...mine) : 32_768) + 1
+const nextDryRunPort = (mine: ReadonlySet<number>): number => (mine.size > 0 ? Math.max(...mine) : 32_768) + 1
 
-function freePort(taken: PortsTaken, context: KindContext, purpose: string): number | undefined {
+function freePort(used: UsedPorts, context: KindContext, purpose: string): number | undefined {
   const span = LAST_PORT - FIRST_PORT + 1 - RESERVED_PORTS
-  const start = Math.floor(context.draw('node-port', purpose, taken.mine.size) * span)
+  const start = Math.floor(context.draw('node-port', purpose, used.mine.size) * span)
   for (let i = 0; i < span; i++) {
     const port = FIRST_PORT + RESERVED_PORTS + ((start + i) % span)
-    if (!taken.mine.has(port) && !taken.isTaken(port)) return port
+    if (!used.mine.has(port) && !used.isTaken(port)) return port
   }
   return undefined
 }
 
-const anyPort = (taken: PortsTaken, context: KindContext, purpose: string): number | undefined =>
-  context.dryRun ? nextTriedPort(taken.mine) : freePort(taken, context, purpose)
+const anyPort = (used: UsedPorts, context: KindContext, purpose: string): number | undefined =>
+  context.dryRun ? nextDryRunPort(used.mine) : freePort(used, context, purpose)
 
 /** Why a requested port cannot be allocated. */
-function portRefusal(port: number, taken: PortsTaken, context: KindContext): string | undefined {
-  if (taken.mine.has(port)) return 'provided port is already allocated'
+function checkRequestedPort(port: number, used: UsedPorts, context: KindContext): string | undefined {
+  if (used.mine.has(port)) return 'provided port is already allocated'
   if (context.dryRun) return undefined
   if (port < FIRST_PORT || port > LAST_PORT) {
     return `provided port is not in the valid range. The range of valid ports is ${FIRST_PORT}-${LAST_PORT}`
   }
-  return taken.isTaken(port) ? 'provided port is already allocated' : undefined
+  return used.isTaken(port) ? 'provided port is already allocated' : undefined
 }
 
 const samePortNumber = (port: ServicePort, list: readonly ServicePort[]): number =>
   list.find((other) => other.port === port.port && (other.nodePort ?? 0) > 0)?.nodePort ?? 0
 
-export const set = (port: ServicePort, nodePort: number): ServicePort => withField(port, 'nodePort', nodePort)
+export const withNodePort = (port: ServicePort, nodePort: number): ServicePort => withField(port, 'nodePort', nodePort)
 
-export const numbersOf = ({ ports = [] }: ServiceSpec): ReadonlySet<number> =>
+export const nodePortSetOf = ({ ports = [] }: ServiceSpec): ReadonlySet<number> =>
   new Set(ports.map(({ nodePort }) => nodePort ?? 0).filter((port) => port > 0))
 
 type Ports = readonly ServicePort[]
 
 interface PortPlan {
   readonly ports: Ports
-  readonly problem?: Problem
+  readonly problem?: FieldError
 }
 
 /** Allocates ports in order. Entries with the same `port` and different protocols share a node port. */
 function planPorts(
   ports: Ports,
   old: ServiceSpec | undefined,
-  mayGive: boolean,
+  mayAllocate: boolean,
   service: Service,
   context: KindContext,
 ): PortPlan {
-  const held = old ? numbersOf(old) : new Set<number>()
+  const held = old ? nodePortSetOf(old) : new Set<number>()
   const others = portsOfOthers(service, old, context)
-  const taken = { mine: new Set<number>(), isTaken: (port: number) => held.has(port) || others(port) }
+  const used = { mine: new Set<number>(), isTaken: (port: number) => held.has(port) || others(port) }
   const byNumber = new Map<number, number>()
   const planned: ServicePort[] = []
   for (const [index, port] of ports.entries()) {
-    const asked = port.nodePort ?? 0
-    if (asked === 0 && !mayGive) {
+    const requested = port.nodePort ?? 0
+    if (requested === 0 && !mayAllocate) {
       planned.push(port)
       continue
     }
-    const known = byNumber.get(port.port) ?? 0
-    const wanted = known !== 0 && asked !== known ? asked || known : asked || samePortNumber(port, ports)
-    const isNew = known === 0 || (asked !== 0 && asked !== known)
-    const refused = isNew && wanted !== 0 && !held.has(wanted) ? portRefusal(wanted, taken, context) : undefined
-    if (refused) return { ports, problem: invalid(`spec.ports[${index}].nodePort`, wanted, refused) }
-    const given = wanted || known || anyPort(taken, context, `${service.metadata.namespace}/${service.metadata.name}`)
-    if (!given) return { ports, problem: invalid(`spec.ports[${index}].nodePort`, 0, 'range is full') }
-    taken.mine.add(given)
-    if (known === 0) byNumber.set(port.port, given)
-    planned.push(set(port, given))
+    const shared = byNumber.get(port.port) ?? 0
+    const candidate =
+      shared !== 0 && requested !== shared ? requested || shared : requested || samePortNumber(port, ports)
+    const isNew = shared === 0 || (requested !== 0 && requested !== shared)
+    const error =
+      isNew && candidate !== 0 && !held.has(candidate) ? checkRequestedPort(candidate, used, context) : undefined
+    if (error) return { ports, problem: invalid(`spec.ports[${index}].nodePort`, candidate, error) }
+    const allocatedPort =
+      candidate || shared || anyPort(used, context, `${service.metadata.namespace}/${service.metadata.name}`)
+    if (!allocatedPort) return { ports, problem: invalid(`spec.ports[${index}].nodePort`, 0, 'range is full') }
+    used.mine.add(allocatedPort)
+    if (shared === 0) byNumber.set(port.port, allocatedPort)
+    planned.push(withNodePort(port, allocatedPort))
   }
   return { ports: planned }
 }
@@ -129,31 +132,31 @@ function withHealthCheckPort(
   context: KindContext,
 ): Allocated<ServiceSpec> {
   if (!needsHealthCheckPort(spec) || (old && needsHealthCheckPort(old))) return { value: spec }
-  const taken = { mine: numbersOf(spec), isTaken: portsOfOthers(service, old, context) }
-  const asked = spec.healthCheckNodePort ?? 0
-  const refused = asked !== 0 ? portRefusal(asked, taken, context) : undefined
-  if (refused) {
+  const used = { mine: nodePortSetOf(spec), isTaken: portsOfOthers(service, old, context) }
+  const requested = spec.healthCheckNodePort ?? 0
+  const error = requested !== 0 ? checkRequestedPort(requested, used, context) : undefined
+  if (error) {
     return {
       problems: [
         invalid(
           'spec.healthCheckNodePort',
-          asked,
-          `failed to allocate requested HealthCheck NodePort ${asked}: ${refused}`,
+          requested,
+          `failed to allocate requested HealthCheck NodePort ${requested}: ${error}`,
         ),
       ],
     }
   }
-  const port = asked || anyPort(taken, context, `health ${service.metadata.namespace}/${service.metadata.name}`)
+  const port = requested || anyPort(used, context, `health ${service.metadata.namespace}/${service.metadata.name}`)
   return { value: withField(spec, 'healthCheckNodePort', port) }
 }
 
 /** Allocates the node ports and the health check node port. */
-export function withPorts(
+export function allocateNodePorts(
   service: Service,
   spec: ServiceSpec,
   old: ServiceSpec | undefined,
   context: KindContext,
 ): Allocated<ServiceSpec> {
-  const ported = withNodePorts(spec, old, service, context)
-  return 'problems' in ported ? ported : withHealthCheckPort(ported.value, old, service, context)
+  const result = withNodePorts(spec, old, service, context)
+  return 'problems' in result ? result : withHealthCheckPort(result.value, old, service, context)
 }

@@ -6,46 +6,48 @@
 
 import { invalidStatus } from '../../../api/invalid.ts'
 import type { KindContext } from '../../../api/kind.ts'
-import type { Problem } from '../../../api/problem.ts'
+import type { FieldError } from '../../../api/problem.ts'
 import type { Status } from '../../../api/status.ts'
 import type { Service, ServiceSpec } from '../../../api/types.generated.ts'
-import { type Allocated, allocateAddresses, clusterFamilies } from './allocate.ts'
-import { settleFamilies } from './families.ts'
-import { withPorts } from './ports.ts'
+import { type Allocated, allocateClusterIps, clusterFamilies } from './allocate.ts'
+import { initIpFamilies } from './families.ts'
+import { allocateNodePorts } from './ports.ts'
 import { isExternalName, isLoadBalancer, specOf } from './types.ts'
 
 /** Copies `clusterIP` to `clusterIPs`. */
-const inStep = (spec: ServiceSpec): ServiceSpec =>
+const withClusterIps = (spec: ServiceSpec): ServiceSpec =>
   spec.clusterIP && !spec.clusterIPs?.length ? { ...spec, clusterIPs: [spec.clusterIP] } : spec
 
 /** Whether the type can have node ports, even if none are allocated automatically. */
-export const takesPorts = (spec: ServiceSpec): boolean => spec.type === 'NodePort' || isLoadBalancer(spec)
+export const canHaveNodePorts = (spec: ServiceSpec): boolean => spec.type === 'NodePort' || isLoadBalancer(spec)
 
 /** Sets the IP families and allocates ClusterIPs and node ports. */
-export function allocated(
+export function allocateServiceResources(
   service: Service,
   spec: ServiceSpec,
   old: ServiceSpec | undefined,
   context: KindContext,
 ): Allocated<ServiceSpec> {
-  const settled = settleFamilies(spec, old, clusterFamilies(context))
-  if ('problems' in settled) return settled
+  const withFamilies = initIpFamilies(spec, old, clusterFamilies(context))
+  if ('problems' in withFamilies) return withFamilies
   const needsAddresses =
-    !old || isExternalName(old) || (settled.spec.clusterIPs ?? []).length < (settled.spec.ipFamilies ?? []).length
+    !old ||
+    isExternalName(old) ||
+    (withFamilies.spec.clusterIPs ?? []).length < (withFamilies.spec.ipFamilies ?? []).length
   const addressed = needsAddresses
-    ? allocateAddresses(service, settled.spec, old?.clusterIPs ?? [], context)
-    : { value: settled.spec }
-  if ('problems' in addressed || !takesPorts(addressed.value)) return addressed
-  return withPorts(service, addressed.value, old, context)
+    ? allocateClusterIps(service, withFamilies.spec, old?.clusterIPs ?? [], context)
+    : { value: withFamilies.spec }
+  if ('problems' in addressed || !canHaveNodePorts(addressed.value)) return addressed
+  return allocateNodePorts(service, addressed.value, old, context)
 }
 
-export const refusal = (service: Service, problems: readonly Problem[]): Status =>
-  invalidStatus('Service', service.metadata.name ?? '', problems)
+export const invalidService = (service: Service, errors: readonly FieldError[]): Status =>
+  invalidStatus('Service', service.metadata.name ?? '', errors)
 
-const FRESH = { loadBalancer: {} }
+const INITIAL_STATUS = { loadBalancer: {} }
 
 export function beginServiceCreate(service: Service, context: KindContext): Service | Status {
-  const result = allocated(service, inStep(specOf(service)), undefined, context)
-  if ('problems' in result) return refusal(service, result.problems)
-  return { ...service, spec: result.value, status: FRESH }
+  const result = allocateServiceResources(service, withClusterIps(specOf(service)), undefined, context)
+  if ('problems' in result) return invalidService(service, result.problems)
+  return { ...service, spec: result.value, status: INITIAL_STATUS }
 }

@@ -8,14 +8,14 @@ import type { Service, ServicePort } from '../../../api/types.generated.ts'
 import type { Millis } from '../../../std/time.ts'
 import { age, labelsText, NONE } from '../../columns.ts'
 
-function balancerText({ spec, status }: Service): string {
-  const given = (status?.loadBalancer?.ingress ?? []).map(({ ip, hostname }) => ip || hostname || '')
-  const all = [...given.filter((address) => address !== ''), ...(spec?.externalIPs ?? [])]
+function loadBalancerText({ spec, status }: Service): string {
+  const assigned = (status?.loadBalancer?.ingress ?? []).map(({ ip, hostname }) => ip || hostname || '')
+  const all = [...assigned.filter((address) => address !== ''), ...(spec?.externalIPs ?? [])]
   return all.length > 0 ? all.join(',') : '<pending>'
 }
 
 function externalText(service: Service): string {
-  if (service.spec?.type === 'LoadBalancer') return balancerText(service)
+  if (service.spec?.type === 'LoadBalancer') return loadBalancerText(service)
   if (service.spec?.type === 'ExternalName') return service.spec.externalName ?? ''
   return service.spec?.externalIPs?.join(',') || (service.spec?.type ? NONE : '<unknown>')
 }

@@ -3,9 +3,9 @@
  *
  * Upstream: pkg/apis/core/validation/validation.go (ValidateServiceClusterIPsRelatedFields)
  */
-import type { Problem } from '../../../api/problem.ts'
+import type { FieldError } from '../../../api/problem.ts'
 import type { ServiceSpec } from '../../../api/types.generated.ts'
-import { FINE, oneOf } from '../../../api/validate/check.ts'
+import { NO_ERRORS, oneOf } from '../../../api/validate/check.ts'
 import { familyOf, ip, isDualStack } from '../../../api/validate/families.ts'
 import { duplicate, invalid, notSupported, required } from '../../../api/validate/problems.ts'
 import { isExternalName, isHeadless } from './types.ts'
@@ -14,59 +14,63 @@ const ADDRESSES = 'spec.clusterIPs'
 const FAMILIES: readonly string[] = ['IPv4', 'IPv6']
 
 /** `clusterIP` must equal the first of `clusterIPs`. */
-function inStep({ clusterIP, clusterIPs = [] }: ServiceSpec): readonly Problem[] {
+function matchesClusterIp({ clusterIP, clusterIPs = [] }: ServiceSpec): readonly FieldError[] {
   if (!clusterIP) {
     return clusterIPs.length === 0
-      ? FINE
+      ? NO_ERRORS
       : [invalid(ADDRESSES, clusterIPs, 'must be empty when `clusterIP` is not specified')]
   }
   if (clusterIPs.length === 0) return [required(ADDRESSES)]
-  return clusterIPs[0] === clusterIP ? FINE : [invalid(ADDRESSES, clusterIPs, 'first value must match `clusterIP`')]
+  return clusterIPs[0] === clusterIP
+    ? NO_ERRORS
+    : [invalid(ADDRESSES, clusterIPs, 'first value must match `clusterIP`')]
 }
 
-function families({ ipFamilies = [] }: ServiceSpec): readonly Problem[] {
+function families({ ipFamilies = [] }: ServiceSpec): readonly FieldError[] {
   return ipFamilies.flatMap((family, index) => {
     const field = `spec.ipFamilies[${index}]`
     return [
-      ...(FAMILIES.includes(family) ? FINE : [notSupported(field, family, FAMILIES)]),
-      ...(ipFamilies.indexOf(family) < index ? [duplicate(field, family)] : FINE),
+      ...(FAMILIES.includes(family) ? NO_ERRORS : [notSupported(field, family, FAMILIES)]),
+      ...(ipFamilies.indexOf(family) < index ? [duplicate(field, family)] : NO_ERRORS),
     ]
   })
 }
 
-const policy = ({ ipFamilyPolicy: value }: ServiceSpec): readonly Problem[] =>
-  value === undefined ? FINE : oneOf('PreferDualStack', 'RequireDualStack', 'SingleStack')(value, 'spec.ipFamilyPolicy')
+const policy = ({ ipFamilyPolicy: value }: ServiceSpec): readonly FieldError[] =>
+  value === undefined
+    ? NO_ERRORS
+    : oneOf('PreferDualStack', 'RequireDualStack', 'SingleStack')(value, 'spec.ipFamilyPolicy')
 
 /** Either `None` alone, or IP addresses. */
-function addresses({ clusterIPs = [] }: ServiceSpec): readonly Problem[] {
+function addresses({ clusterIPs = [] }: ServiceSpec): readonly FieldError[] {
   if (clusterIPs[0] !== 'None') return clusterIPs.flatMap((address, index) => ip(address, `${ADDRESSES}[${index}]`))
-  return clusterIPs.length > 1 ? [invalid(ADDRESSES, clusterIPs, "'None' must be the first and only value")] : FINE
+  return clusterIPs.length > 1 ? [invalid(ADDRESSES, clusterIPs, "'None' must be the first and only value")] : NO_ERRORS
 }
 
-function addressesFitFamilies(spec: ServiceSpec): readonly Problem[] {
+function addressesFitFamilies(spec: ServiceSpec): readonly FieldError[] {
   const { clusterIPs = [], ipFamilies = [] } = spec
-  if (isHeadless(spec)) return FINE
+  if (isHeadless(spec)) return NO_ERRORS
   return clusterIPs.slice(0, ipFamilies.length).flatMap((address, index) => {
-    const wanted = ipFamilies[index]
-    if (!FAMILIES.includes(wanted ?? '')) return FINE
-    const said = `expected an ${wanted} value as indicated by \`ipFamilies[${index}]\``
-    return familyOf(address) === wanted ? FINE : [invalid(`${ADDRESSES}[${index}]`, address, said)]
+    const family = ipFamilies[index]
+    if (!FAMILIES.includes(family ?? '')) return NO_ERRORS
+    const detail = `expected an ${family} value as indicated by \`ipFamilies[${index}]\``
+    return familyOf(address) === family ? NO_ERRORS : [invalid(`${ADDRESSES}[${index}]`, address, detail)]
   })
 }
 
-function notTooMany({ clusterIPs = [] }: ServiceSpec): readonly Problem[] {
-  return clusterIPs.length > 2 ? [invalid(ADDRESSES, clusterIPs, 'may only hold up to 2 values')] : FINE
+function notTooMany({ clusterIPs = [] }: ServiceSpec): readonly FieldError[] {
+  return clusterIPs.length > 2 ? [invalid(ADDRESSES, clusterIPs, 'may only hold up to 2 values')] : NO_ERRORS
 }
 
-function onePerFamily({ clusterIPs = [] }: ServiceSpec): readonly Problem[] {
+function onePerFamily({ clusterIPs = [] }: ServiceSpec): readonly FieldError[] {
   return clusterIPs.length > 1 && !isDualStack(clusterIPs, familyOf)
     ? [invalid(ADDRESSES, clusterIPs, 'may specify no more than one IP for each IP family')]
-    : FINE
+    : NO_ERRORS
 }
 
-export function addressProblems(spec: ServiceSpec): readonly Problem[] {
-  if (isExternalName(spec)) return FINE
+export function validateClusterIps(spec: ServiceSpec): readonly FieldError[] {
+  if (isExternalName(spec)) return NO_ERRORS
   const malformed = addresses(spec)
-  const first = [...inStep(spec), ...families(spec), ...policy(spec), ...malformed, ...notTooMany(spec)]
+  const first = [...matchesClusterIp(spec), ...families(spec), ...policy(spec), ...malformed, ...notTooMany(spec)]
   return malformed.length > 0 ? first : [...first, ...onePerFamily(spec), ...addressesFitFamilies(spec)]
 }

@@ -3,10 +3,10 @@
  *
  * Upstream: pkg/apis/core/validation/validation.go (ValidateService, ValidateServiceUpdate)
  */
-import type { Problem } from '../../../api/problem.ts'
+import type { FieldError } from '../../../api/problem.ts'
 import type { LoadBalancerIngress, Service, ServicePort, ServiceSpec } from '../../../api/types.generated.ts'
-import { addressRange, ordinaryIP } from '../../../api/validate/addresses.ts'
-import { all, at, type Check, each, FINE, like, must, need, oneOf } from '../../../api/validate/check.ts'
+import { cidrCheck, nonSpecialIP } from '../../../api/validate/addresses.ts'
+import { all, at, type Check, each, like, must, NO_ERRORS, oneOf, requiredField } from '../../../api/validate/check.ts'
 import { familyOf, ip } from '../../../api/validate/families.ts'
 import { dnsLabel, dnsSubdomain, qualifiedName } from '../../../api/validate/formats.ts'
 import { internalForm } from '../../../api/validate/internal-form.ts'
@@ -22,22 +22,22 @@ import {
   needsHealthCheckPort,
   specOf,
 } from './types.ts'
-import { addressProblems } from './validate-addresses.ts'
+import { validateClusterIps } from './validate-addresses.ts'
 import { checkPortChange, classChange, familyChanges } from './validate-changes.ts'
 
 const somePorts: Check<ServiceSpec> = (spec) =>
-  spec.ports?.length || isHeadless(spec) || isExternalName(spec) ? FINE : [required('spec.ports')]
+  spec.ports?.length || isHeadless(spec) || isExternalName(spec) ? NO_ERRORS : [required('spec.ports')]
 
 const notHeadless: Check<ServiceSpec> = (spec) =>
   isHeadless(spec) && (spec.type === 'NodePort' || spec.type === 'LoadBalancer')
     ? [invalid('spec.clusterIPs[0]', 'None', `may not be set to 'None' for ${spec.type} services`)]
-    : FINE
+    : NO_ERRORS
 
 const NOT_OF_EXTERNAL_NAME = ['clusterIPs', 'ipFamilies', 'ipFamilyPolicy'] as const
 
 /** An ExternalName Service cannot have ClusterIP fields. */
 const externalName: Check<ServiceSpec> = (spec) => {
-  if (!isExternalName(spec)) return FINE
+  if (!isExternalName(spec)) return NO_ERRORS
   const name = (spec.externalName ?? '').replace(/\.$/, '')
   return [
     ...NOT_OF_EXTERNAL_NAME.filter((field) => spec[field] !== undefined && spec[field]?.length !== 0).map((field) =>
@@ -49,99 +49,102 @@ const externalName: Check<ServiceSpec> = (spec) => {
 
 const portRest = all<ServicePort>(
   (port, path) => portNumber(port.port ?? 0, `${path}.port`),
-  need('protocol', oneOf(...PROTOCOLS)),
+  requiredField('protocol', oneOf(...PROTOCOLS)),
   at('targetPort', portNumberOrName),
   at('appProtocol', like(qualifiedName)),
 )
 
 const ports: Check<readonly ServicePort[]> = (list, path) => {
-  const taken = new Set<string>()
+  const seen = new Set<string>()
   return list.flatMap((port, index) => {
     const field = `${path}[${index}]`
     const name = port.name ?? ''
-    const missing = name === '' && list.length > 1 ? [required(`${field}.name`)] : FINE
-    const wrong = name === '' ? missing : like(dnsLabel)(name, `${field}.name`)
-    const twice = name !== '' && taken.has(name) ? [duplicate(`${field}.name`, name)] : FINE
-    taken.add(name)
-    return [...wrong, ...twice, ...portRest(port, field)]
+    const missing = name === '' && list.length > 1 ? [required(`${field}.name`)] : NO_ERRORS
+    const errors = name === '' ? missing : like(dnsLabel)(name, `${field}.name`)
+    const repeated = name !== '' && seen.has(name) ? [duplicate(`${field}.name`, name)] : NO_ERRORS
+    seen.add(name)
+    return [...errors, ...repeated, ...portRest(port, field)]
   })
 }
 
-const LONGEST_AFFINITY = 86_400
+const MAX_AFFINITY_SECONDS = 86_400
 
 const affinityTime: Check<number> = must(
-  (seconds) => seconds > 0 && seconds <= LONGEST_AFFINITY,
-  `must be greater than 0 and less than ${LONGEST_AFFINITY}`,
+  (seconds) => seconds > 0 && seconds <= MAX_AFFINITY_SECONDS,
+  `must be greater than 0 and less than ${MAX_AFFINITY_SECONDS}`,
 )
 
 const affinity: Check<ServiceSpec> = ({ sessionAffinity, sessionAffinityConfig: config }) => {
-  if (sessionAffinity !== 'ClientIP') return FINE
+  if (sessionAffinity !== 'ClientIP') return NO_ERRORS
   const seconds = config?.clientIP?.timeoutSeconds
   const field = 'spec.sessionAffinityConfig.clientIP.timeoutSeconds'
-  return seconds === undefined ? FINE : affinityTime(seconds, field)
+  return seconds === undefined ? NO_ERRORS : affinityTime(seconds, field)
 }
 
 /** Checks the syntax first, then that the IP is not a special address. */
 const externalIP: Check<string> = (text, path) => {
-  const wrong = ip(text, path)
-  return wrong.length > 0 ? wrong : ordinaryIP(text, path)
+  const errors = ip(text, path)
+  return errors.length > 0 ? errors : nonSpecialIP(text, path)
 }
 
 const noNodePorts: Check<ServiceSpec> = ({ type, ports: list = [] }) =>
   type === 'ClusterIP'
     ? list.flatMap(({ nodePort }, index) =>
-        nodePort ? [forbidden(`spec.ports[${index}].nodePort`, "may not be used when `type` is 'ClusterIP'")] : FINE,
+        nodePort
+          ? [forbidden(`spec.ports[${index}].nodePort`, "may not be used when `type` is 'ClusterIP'")]
+          : NO_ERRORS,
       )
-    : FINE
+    : NO_ERRORS
 
 /** Node ports and Service ports must each be unique per protocol. */
-const portsOnce: Check<ServiceSpec> = ({ ports: list = [] }) => {
+const uniquePorts: Check<ServiceSpec> = ({ ports: list = [] }) => {
   const nodePorts = new Set<string>()
-  const own = new Set<string>()
-  const onMachines = list.flatMap(({ protocol = '', nodePort }, index) => {
-    if (!nodePort) return FINE
+  const servicePorts = new Set<string>()
+  const nodePortErrors = list.flatMap(({ protocol = '', nodePort }, index) => {
+    if (!nodePort) return NO_ERRORS
     const key = `${protocol} ${nodePort}`
-    const twice = nodePorts.has(key)
+    const repeated = nodePorts.has(key)
     nodePorts.add(key)
-    return twice ? [duplicate(`spec.ports[${index}].nodePort`, nodePort)] : FINE
+    return repeated ? [duplicate(`spec.ports[${index}].nodePort`, nodePort)] : NO_ERRORS
   })
-  const onService = list.flatMap(({ protocol = '', port }, index) => {
+  const portErrors = list.flatMap(({ protocol = '', port }, index) => {
     const key = `${protocol} ${port}`
-    const twice = own.has(key)
-    own.add(key)
+    const repeated = servicePorts.has(key)
+    servicePorts.add(key)
     const shown = () => internalForm('ServicePort', { protocol, port })
-    return twice ? [duplicate(`spec.ports[${index}]`, shown())] : FINE
+    return repeated ? [duplicate(`spec.ports[${index}]`, shown())] : NO_ERRORS
   })
-  return [...onMachines, ...onService]
+  return [...nodePortErrors, ...portErrors]
 }
 
-const ONLY_BALANCED = "may only be used when `type` is 'LoadBalancer'"
+const LOAD_BALANCER_ONLY = "may only be used when `type` is 'LoadBalancer'"
 
-const RANGES = 'service.beta.kubernetes.io/load-balancer-source-ranges'
+const SOURCE_RANGES_ANNOTATION = 'service.beta.kubernetes.io/load-balancer-source-ranges'
 
 /** The ranges can also come from a comma-separated legacy annotation. Surrounding spaces are allowed. */
-function sourceRanges({ metadata: { annotations }, spec = NO_SPEC }: Service): readonly Problem[] {
+function sourceRanges({ metadata: { annotations }, spec = NO_SPEC }: Service): readonly FieldError[] {
   const { loadBalancerSourceRanges: ranges = [] } = spec
-  const noted = ranges.length === 0 ? annotations?.[RANGES] : undefined
-  if (ranges.length === 0 && noted === undefined) return FINE
-  const field = noted === undefined ? 'spec.LoadBalancerSourceRanges' : `metadata.annotations[${RANGES}]`
-  const check: Check<string> = (range, path) => addressRange(range.trim(), noted === undefined ? path : field)
+  const annotation = ranges.length === 0 ? annotations?.[SOURCE_RANGES_ANNOTATION] : undefined
+  if (ranges.length === 0 && annotation === undefined) return NO_ERRORS
+  const field =
+    annotation === undefined ? 'spec.LoadBalancerSourceRanges' : `metadata.annotations[${SOURCE_RANGES_ANNOTATION}]`
+  const check: Check<string> = (range, path) => cidrCheck(range.trim(), annotation === undefined ? path : field)
   return [
-    ...(isLoadBalancer(spec) ? FINE : [forbidden(field, ONLY_BALANCED)]),
-    ...each(check)(noted?.trim() ? noted.split(',') : ranges, field),
+    ...(isLoadBalancer(spec) ? NO_ERRORS : [forbidden(field, LOAD_BALANCER_ONLY)]),
+    ...each(check)(annotation?.trim() ? annotation.split(',') : ranges, field),
   ]
 }
 
-const balancerPorts: Check<ServiceSpec> = (spec) =>
+const loadBalancerNodePorts: Check<ServiceSpec> = (spec) =>
   spec.allocateLoadBalancerNodePorts !== undefined && !isLoadBalancer(spec)
-    ? [forbidden('spec.allocateLoadBalancerNodePorts', ONLY_BALANCED)]
-    : FINE
+    ? [forbidden('spec.allocateLoadBalancerNodePorts', LOAD_BALANCER_ONLY)]
+    : NO_ERRORS
 
-const balancerClass: Check<ServiceSpec> = (spec) => {
+const validateLoadBalancerClass: Check<ServiceSpec> = (spec) => {
   const { loadBalancerClass: name } = spec
-  if (name === undefined) return FINE
+  if (name === undefined) return NO_ERRORS
   const field = 'spec.loadBalancerClass'
-  return isLoadBalancer(spec) ? like(qualifiedName)(name, field) : [forbidden(field, ONLY_BALANCED)]
+  return isLoadBalancer(spec) ? like(qualifiedName)(name, field) : [forbidden(field, LOAD_BALANCER_ONLY)]
 }
 
 const POLICIES = ['Cluster', 'Local']
@@ -154,16 +157,16 @@ const externalPolicy: Check<ServiceSpec> = (spec) => {
       ? [required(field)]
       : oneOf(...POLICIES)(policy, field)
     : policy === ''
-      ? FINE
+      ? NO_ERRORS
       : [invalid(field, policy, 'may only be set for externally-accessible services')]
   return [...ofPolicy, ...healthCheck(spec, port)]
 }
 
-function healthCheck(spec: ServiceSpec, port: number): readonly Problem[] {
+function healthCheck(spec: ServiceSpec, port: number): readonly FieldError[] {
   const field = 'spec.healthCheckNodePort'
   if (needsHealthCheckPort(spec)) return port === 0 ? [required(field)] : portNumber(port, field)
-  const said = "may only be set when `type` is 'LoadBalancer' and `externalTrafficPolicy` is 'Local'"
-  return port === 0 ? FINE : [invalid(field, port, said)]
+  const detail = "may only be set when `type` is 'LoadBalancer' and `externalTrafficPolicy` is 'Local'"
+  return port === 0 ? NO_ERRORS : [invalid(field, port, detail)]
 }
 
 const beforeRanges = all<ServiceSpec>(
@@ -172,18 +175,18 @@ const beforeRanges = all<ServiceSpec>(
   externalName,
   (value) => ports(value.ports ?? [], 'spec.ports'),
   at('selector', labels),
-  need('sessionAffinity', oneOf('ClientIP', 'None')),
+  requiredField('sessionAffinity', oneOf('ClientIP', 'None')),
   affinity,
-  addressProblems,
+  validateClusterIps,
   at('externalIPs', each(externalIP)),
-  need('type', oneOf('ClusterIP', 'ExternalName', 'LoadBalancer', 'NodePort')),
+  requiredField('type', oneOf('ClusterIP', 'ExternalName', 'LoadBalancer', 'NodePort')),
   noNodePorts,
-  portsOnce,
+  uniquePorts,
 )
 
 const afterRanges = all<ServiceSpec>(
-  balancerPorts,
-  balancerClass,
+  loadBalancerNodePorts,
+  validateLoadBalancerClass,
   externalPolicy,
   at('internalTrafficPolicy', oneOf(...POLICIES)),
   at('trafficDistribution', oneOf('PreferClose', 'PreferSameZone', 'PreferSameNode')),
@@ -193,15 +196,15 @@ const HINTS = 'service.kubernetes.io/topology-aware-hints'
 const MODE = 'service.kubernetes.io/topology-mode'
 
 /** The deprecated and the current topology annotation must agree. */
-function topology({ metadata: { annotations = {} } }: Service): readonly Problem[] {
+function topology({ metadata: { annotations = {} } }: Service): readonly FieldError[] {
   const hints = annotations[HINTS]
   const mode = annotations[MODE]
   return mode !== undefined && hints !== undefined && mode !== hints
     ? [invalid(`metadata.annotations[${MODE}]`, mode, `must match annotations[${HINTS}] when both are specified`)]
-    : FINE
+    : NO_ERRORS
 }
 
-export const validateService = (service: Service): readonly Problem[] => [
+export const validateService = (service: Service): readonly FieldError[] => [
   ...topology(service),
   ...beforeRanges(specOf(service), 'spec'),
   ...sourceRanges(service),
@@ -209,19 +212,21 @@ export const validateService = (service: Service): readonly Problem[] => [
 ]
 
 const ingress: Check<LoadBalancerIngress> = ({ ip: address = '', ipMode, hostname = '' }, path) => [
-  ...(address === '' ? FINE : ip(address, `${path}.ip`)),
+  ...(address === '' ? NO_ERRORS : ip(address, `${path}.ip`)),
   ...(ipMode === undefined
     ? address === ''
-      ? FINE
+      ? NO_ERRORS
       : [required(`${path}.ipMode`, 'must be specified when `ip` is set')]
     : address === ''
       ? [forbidden(`${path}.ipMode`, 'may not be specified when `ip` is not set')]
       : oneOf('Proxy', 'VIP')(ipMode, `${path}.ipMode`)),
-  ...(hostname === '' ? FINE : like(dnsSubdomain)(hostname, `${path}.hostname`)),
-  ...(familyOf(hostname) ? [invalid(`${path}.hostname`, hostname, 'must be a DNS name, not an IP address')] : FINE),
+  ...(hostname === '' ? NO_ERRORS : like(dnsSubdomain)(hostname, `${path}.hostname`)),
+  ...(familyOf(hostname)
+    ? [invalid(`${path}.hostname`, hostname, 'must be a DNS name, not an IP address')]
+    : NO_ERRORS),
 ]
 
-function statusProblems(service: Service): readonly Problem[] {
+function validateServiceStatus(service: Service): readonly FieldError[] {
   const list = service.status?.loadBalancer?.ingress ?? []
   const field = 'status.loadBalancer.ingress'
   if (list.length > 0 && !isLoadBalancer(specOf(service))) {
@@ -230,13 +235,13 @@ function statusProblems(service: Service): readonly Problem[] {
   return each(ingress)(list, field)
 }
 
-export function validateServiceUpdate(service: Service, old: Service, subresource: string): readonly Problem[] {
-  if (subresource === 'status') return statusProblems(service)
+export function validateServiceUpdate(service: Service, old: Service, subresource: string): readonly FieldError[] {
+  if (subresource === 'status') return validateServiceStatus(service)
   const [now, before] = [specOf(service), specOf(old)]
   return [
     ...familyChanges(now, before),
     ...classChange(now, before),
-    ...balancerClass(now, 'spec'),
+    ...validateLoadBalancerClass(now, 'spec'),
     ...checkPortChange(now, before),
     ...validateService(service),
   ]

@@ -4,16 +4,16 @@
  * Upstream: pkg/registry/core/serviceaccount
  */
 
-import { every, filling } from '../../../api/filling.ts'
+import { defaultEach, defaulter } from '../../../api/filling.ts'
 import { defineKind } from '../../../api/kind.ts'
 import type { ServiceAccount } from '../../../api/types.generated.ts'
 import { AGE, age, NAME } from '../../columns.ts'
 
 /** Keeps only the names in `secrets`. */
-const namesOnly = filling<ServiceAccount>(
+const namesOnly = defaulter<ServiceAccount>(
   {},
   {
-    secrets: every((secret) => {
+    secrets: defaultEach((secret) => {
       if (!secret.name) return {}
       return Object.keys(secret).length === 1 ? secret : { name: secret.name }
     }),

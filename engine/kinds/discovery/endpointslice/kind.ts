@@ -6,7 +6,7 @@
  */
 
 import { equalJson } from '../../../api/equal.ts'
-import { every, filling, withField } from '../../../api/filling.ts'
+import { defaultEach, defaulter, withField } from '../../../api/filling.ts'
 import { defineKind } from '../../../api/kind.ts'
 import type { EndpointSlice } from '../../../api/types.generated.ts'
 import { AGE, age, firstThree, NAME, text, UNSET } from '../../columns.ts'
@@ -24,12 +24,12 @@ function bumpsGeneration(slice: EndpointSlice, old: EndpointSlice): boolean {
 
 export const endpointSliceKind = defineKind<EndpointSlice>({
   resource: 'endpointslices.discovery.k8s.io',
-  defaults: filling<EndpointSlice>({}, { ports: every(filling({ name: '', protocol: 'TCP' })) }),
+  defaults: defaulter<EndpointSlice>({}, { ports: defaultEach(defaulter({ name: '', protocol: 'TCP' })) }),
   bumpsGeneration,
   // A field of v1beta1 that v1 can still read back but not write.
-  withoutDisabled: filling<EndpointSlice>(
+  withoutDisabled: defaulter<EndpointSlice>(
     {},
-    { endpoints: every((endpoint) => withField(endpoint, 'deprecatedTopology', undefined)) },
+    { endpoints: defaultEach((endpoint) => withField(endpoint, 'deprecatedTopology', undefined)) },
   ),
   validate: validateEndpointSlice,
   validateUpdate: validateEndpointSliceUpdate,

@@ -4,21 +4,32 @@
  * Upstream: pkg/apis/discovery/validation/validation.go
  */
 import { equalJson } from '../../../api/equal.ts'
-import type { Problem } from '../../../api/problem.ts'
+import type { FieldError } from '../../../api/problem.ts'
 import type { DiscoveryV1EndpointPort, Endpoint, EndpointSlice } from '../../../api/types.generated.ts'
-import { canonicalIP, ordinaryIP } from '../../../api/validate/addresses.ts'
-import { all, at, type Check, each, FINE, fewItems, join, like, need, oneOf } from '../../../api/validate/check.ts'
+import { canonicalIP, nonSpecialIP } from '../../../api/validate/addresses.ts'
+import {
+  all,
+  at,
+  atMostItems,
+  type Check,
+  each,
+  join,
+  like,
+  NO_ERRORS,
+  oneOf,
+  requiredField,
+} from '../../../api/validate/check.ts'
 import { type Family, familyOf, ipText } from '../../../api/validate/families.ts'
 import { dnsLabel, dnsSubdomain, qualifiedName } from '../../../api/validate/formats.ts'
-import { unchanged } from '../../../api/validate/immutable.ts'
+import { validateImmutableField } from '../../../api/validate/immutable.ts'
 import { PROTOCOLS } from '../../../api/validate/ports.ts'
 import { duplicate, invalid, required, tooMany } from '../../../api/validate/problems.ts'
 import { labels, labelText } from '../../../api/validate/selectors.ts'
 
-const MOST_ADDRESSES = 100
-const MOST_PORTS = 20_000
-const MOST_ENDPOINTS = 1000
-const MOST_HINTS = 8
+const MAX_ADDRESSES = 100
+const MAX_PORTS = 20_000
+const MAX_ENDPOINTS = 1000
+const MAX_HINTS = 8
 
 /** Upstream reports an address of the wrong family at the list. */
 const addressOf =
@@ -27,9 +38,9 @@ const addressOf =
     const details = ipText(text)
     if (details.length > 0) return details.map((detail) => invalid(path, text, detail))
     const list = path.slice(0, path.lastIndexOf('['))
-    const wrong =
+    const errors =
       familyOf(text) === family ? canonicalIP(text, path) : [invalid(list, text, `must be an ${family} address`)]
-    return join(wrong, ordinaryIP(text, path))
+    return join(errors, nonSpecialIP(text, path))
   }
 
 /** An FQDN needs at least two segments and may have a trailing dot. */
@@ -39,7 +50,7 @@ const domain: Check<string> = (text, path) => {
   const details = dnsSubdomain(name)
   if (details.length > 0) return details.map((detail) => invalid(path, name, detail))
   return name.includes('.')
-    ? FINE
+    ? NO_ERRORS
     : [invalid(path, name, 'should be a domain with at least two segments separated by dots')]
 }
 
@@ -55,9 +66,9 @@ const addresses =
     const list = endpoint.addresses ?? []
     const field = `${path}.addresses`
     if (list.length === 0) return [required(field, 'must contain at least 1 address')]
-    const many = fewItems(MOST_ADDRESSES)(list, field)
+    const countErrors = atMostItems(MAX_ADDRESSES)(list, field)
     const check = ADDRESS[type]
-    return check ? join(many, each(check)(list, field)) : many
+    return check ? join(countErrors, each(check)(list, field)) : countErrors
   }
 
 interface Named {
@@ -68,12 +79,12 @@ interface Named {
 const hints =
   (format: Check<string>): Check<readonly Named[]> =>
   (list, path) => {
-    if (list.length > MOST_HINTS) return [tooMany(path, list.length, MOST_HINTS)]
-    const taken = new Set<string>()
+    if (list.length > MAX_HINTS) return [tooMany(path, list.length, MAX_HINTS)]
+    const seen = new Set<string>()
     return list.flatMap(({ name = '' }, index) => {
       const field = `${path}[${index}].name`
-      if (taken.has(name)) return [duplicate(field, name)]
-      taken.add(name)
+      if (seen.has(name)) return [duplicate(field, name)]
+      seen.add(name)
       return format(name, field)
     })
   }
@@ -87,10 +98,10 @@ const endpoint = (type: string): Check<Endpoint> =>
     at('hints', all(at('forZones', hints(labelText)), at('forNodes', hints(like(dnsSubdomain))))),
   )
 
-const endpoints = (slice: EndpointSlice): readonly Problem[] => {
+const endpoints = (slice: EndpointSlice): readonly FieldError[] => {
   const list = slice.endpoints ?? []
-  return list.length > MOST_ENDPOINTS
-    ? [tooMany('endpoints', list.length, MOST_ENDPOINTS)]
+  return list.length > MAX_ENDPOINTS
+    ? [tooMany('endpoints', list.length, MAX_ENDPOINTS)]
     : each(endpoint(slice.addressType))(list, 'endpoints')
 }
 
@@ -103,30 +114,30 @@ const portRest = all<DiscoveryV1EndpointPort>(
 )
 
 const ports: Check<readonly DiscoveryV1EndpointPort[]> = (list, path) => {
-  if (list.length > MOST_PORTS) return [tooMany(path, list.length, MOST_PORTS)]
-  const taken = new Set<string>()
+  if (list.length > MAX_PORTS) return [tooMany(path, list.length, MAX_PORTS)]
+  const seen = new Set<string>()
   return list.flatMap((port, index) => {
     const field = `${path}[${index}]`
     const name = port.name ?? ''
-    const wrong = name === '' ? FINE : like(dnsLabel)(name, `${field}.name`)
-    const twice = taken.has(name) ? [duplicate(`${field}.name`, name)] : FINE
-    taken.add(name)
-    return [...wrong, ...twice, ...portRest(port, field)]
+    const errors = name === '' ? NO_ERRORS : like(dnsLabel)(name, `${field}.name`)
+    const duplicates = seen.has(name) ? [duplicate(`${field}.name`, name)] : NO_ERRORS
+    seen.add(name)
+    return [...errors, ...duplicates, ...portRest(port, field)]
   })
 }
 
-const addressType = need<EndpointSlice, 'addressType'>('addressType', oneOf('FQDN', 'IPv4', 'IPv6'))
+const addressType = requiredField<EndpointSlice, 'addressType'>('addressType', oneOf('FQDN', 'IPv4', 'IPv6'))
 
-const whole = (slice: EndpointSlice, look: boolean): readonly Problem[] => [
+const validateSlice = (slice: EndpointSlice, checksEndpoints: boolean): readonly FieldError[] => [
   ...addressType(slice, ''),
   ...ports(slice.ports ?? [], 'ports'),
-  ...(look ? endpoints(slice) : FINE),
+  ...(checksEndpoints ? endpoints(slice) : NO_ERRORS),
 ]
 
-export const validateEndpointSlice = (slice: EndpointSlice): readonly Problem[] => whole(slice, true)
+export const validateEndpointSlice = (slice: EndpointSlice): readonly FieldError[] => validateSlice(slice, true)
 
 /** Unchanged endpoints are not validated again. */
-export const validateEndpointSliceUpdate = (slice: EndpointSlice, old: EndpointSlice): readonly Problem[] => [
-  ...whole(slice, !equalJson(slice.endpoints, old.endpoints)),
-  ...unchanged('addressType', slice.addressType, old.addressType),
+export const validateEndpointSliceUpdate = (slice: EndpointSlice, old: EndpointSlice): readonly FieldError[] => [
+  ...validateSlice(slice, !equalJson(slice.endpoints, old.endpoints)),
+  ...validateImmutableField('addressType', slice.addressType, old.addressType),
 ]

@@ -13,7 +13,7 @@ export const eventsV1Kind = defineKind<EventsV1Event>({
   resource: 'events.events.k8s.io',
   toStored: toCoreEvent as never,
   fromStored: toEventsV1 as never,
-  validateFirst: (event, _context, door) => (door === undefined ? validateLegacy(event) : []),
+  validateFirst: (event, _context, subresource) => (subresource === undefined ? validateLegacy(event) : []),
   validate: validateEventsV1,
   validateUpdate: validateEventsV1Update,
   createsOnUpdate: true,

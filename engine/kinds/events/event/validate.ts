@@ -4,38 +4,38 @@
  * Upstream: pkg/apis/core/validation/events.go
  */
 import { equalJson } from '../../../api/equal.ts'
-import type { Problem } from '../../../api/problem.ts'
+import type { FieldError } from '../../../api/problem.ts'
 import type { Event, EventsV1Event } from '../../../api/types.generated.ts'
-import { FINE } from '../../../api/validate/check.ts'
-import { unchanged } from '../../../api/validate/immutable.ts'
+import { NO_ERRORS } from '../../../api/validate/check.ts'
+import { validateImmutableField } from '../../../api/validate/immutable.ts'
 import { internalForm } from '../../../api/validate/internal-form.ts'
 import { invalid, required } from '../../../api/validate/problems.ts'
-import { eventProblems } from '../../core/event/validate.ts'
+import { eventValidator } from '../../core/event/validate.ts'
 import { toCoreEvent } from './convert.ts'
 
-const legacyProblems = eventProblems('reportingController')
+const validateCoreFields = eventValidator('reportingController')
 
-function seriesProblems({ series }: Event): readonly Problem[] {
-  if (!series) return FINE
+function validateSeries({ series }: Event): readonly FieldError[] {
+  if (!series) return NO_ERRORS
   return [
-    ...((series.count ?? 0) < 2 ? [invalid('series.count', '', 'should be at least 2')] : FINE),
-    ...(series.lastObservedTime ? FINE : [required('series.lastObservedTime')]),
+    ...((series.count ?? 0) < 2 ? [invalid('series.count', '', 'should be at least 2')] : NO_ERRORS),
+    ...(series.lastObservedTime ? NO_ERRORS : [required('series.lastObservedTime')]),
   ]
 }
 
-const needsUnset = (field: string, isSet: boolean): readonly Problem[] =>
-  isSet ? [invalid(field, '', 'needs to be unset')] : FINE
+const needsUnset = (field: string, isSet: boolean): readonly FieldError[] =>
+  isSet ? [invalid(field, '', 'needs to be unset')] : NO_ERRORS
 
 /** The checks that both API groups share. */
-export const validateLegacy = (object: EventsV1Event): readonly Problem[] => legacyProblems(toCoreEvent(object))
+export const validateLegacy = (object: EventsV1Event): readonly FieldError[] => validateCoreFields(toCoreEvent(object))
 
-export function validateEventsV1(object: EventsV1Event): readonly Problem[] {
+export function validateEventsV1(object: EventsV1Event): readonly FieldError[] {
   const event = toCoreEvent(object)
   const { type = '', source } = event
   return [
-    ...seriesProblems(event),
-    ...(event.eventTime ? FINE : [required('eventTime')]),
-    ...(type === 'Normal' || type === 'Warning' ? FINE : [invalid('type', '', `has invalid value: ${type}`)]),
+    ...validateSeries(event),
+    ...(event.eventTime ? NO_ERRORS : [required('eventTime')]),
+    ...(type === 'Normal' || type === 'Warning' ? NO_ERRORS : [invalid('type', '', `has invalid value: ${type}`)]),
     ...needsUnset('firstTimestamp', Boolean(event.firstTimestamp)),
     ...needsUnset('lastTimestamp', Boolean(event.lastTimestamp)),
     ...needsUnset('count', Boolean(event.count)),
@@ -44,7 +44,7 @@ export function validateEventsV1(object: EventsV1Event): readonly Problem[] {
 }
 
 /** In upstream's order, which lists `reason` twice. */
-const FIXED = [
+const IMMUTABLE_FIELDS = [
   'involvedObject',
   'reason',
   'message',
@@ -72,20 +72,20 @@ const shownAs: Readonly<Record<string, (value: never) => unknown>> = {
   eventTime: (time) => time,
 }
 
-function changes(field: (typeof FIXED)[number], event: Event, old: Event): readonly Problem[] {
+function validateUnchanged(field: (typeof IMMUTABLE_FIELDS)[number], event: Event, old: Event): readonly FieldError[] {
   const { [field]: show = (text = '') => text } = shownAs
   const [now, before] = [show(event[field] as never), show(old[field] as never)]
-  return unchanged(SHOWN[field] ?? field, now, before)
+  return validateImmutableField(REPORTED_NAMES[field] ?? field, now, before)
 }
 
-const SHOWN: Readonly<Record<string, string>> = { reportingComponent: 'reportingController' }
+const REPORTED_NAMES: Readonly<Record<string, string>> = { reportingComponent: 'reportingController' }
 
-export function validateEventsV1Update(object: EventsV1Event, before: EventsV1Event): readonly Problem[] {
+export function validateEventsV1Update(object: EventsV1Event, before: EventsV1Event): readonly FieldError[] {
   const event = toCoreEvent(object)
   const old = toCoreEvent(before)
   return [
-    ...legacyProblems(event),
-    ...(equalJson(event.series, old.series) ? FINE : seriesProblems(event)),
-    ...FIXED.flatMap((field) => changes(field, event, old)),
+    ...validateCoreFields(event),
+    ...(equalJson(event.series, old.series) ? NO_ERRORS : validateSeries(event)),
+    ...IMMUTABLE_FIELDS.flatMap((field) => validateUnchanged(field, event, old)),
   ]
 }

@@ -6,33 +6,35 @@
 import { defineKind } from '../../../api/kind.ts'
 import type { Ingress, IngressRule, IngressStatus } from '../../../api/types.generated.ts'
 import { AGE, age, NAME, NONE, text } from '../../columns.ts'
-import { specChanged, twoDoors, withoutStatus } from '../../doors.ts'
+import { preserveSpecOrStatus, specChanged, withoutStatus } from '../../doors.ts'
 import { validateIngress, validateIngressUpdate } from './validate.ts'
 
-const MOST_HOSTS = 3
+const MAX_HOSTS = 3
 
 /** Rules without a host are not listed next to named hosts, but count toward "more". */
 function hosts(rules: readonly IngressRule[]): string {
-  const named = rules.filter(({ host }) => host).slice(0, MOST_HOSTS)
-  const isMore = named.length === MOST_HOSTS && named.at(-1) !== rules.at(-1)
+  const named = rules.filter(({ host }) => host).slice(0, MAX_HOSTS)
+  const hasMore = named.length === MAX_HOSTS && named.at(-1) !== rules.at(-1)
   const shown = named.map(({ host }) => host).join(',') || '*'
-  return isMore ? `${shown} + ${rules.length - MOST_HOSTS} more...` : shown
+  return hasMore ? `${shown} + ${rules.length - MAX_HOSTS} more...` : shown
 }
 
 const addresses = (status: IngressStatus | undefined): string =>
   (status?.loadBalancer?.ingress ?? []).map(({ ip, hostname }) => ip || hostname || '').join(',')
 
-const CLASS = 'kubernetes.io/ingress.class'
-const OLD_CLASS = `annotation "${CLASS}" is deprecated, please use 'spec.ingressClassName' instead`
+const CLASS_ANNOTATION = 'kubernetes.io/ingress.class'
+const CLASS_ANNOTATION_WARNING = `annotation "${CLASS_ANNOTATION}" is deprecated, please use 'spec.ingressClassName' instead`
 
 export const ingressKind = defineKind<Ingress>({
   resource: 'ingresses.networking.k8s.io',
   prepareCreate: withoutStatus<Ingress>({ loadBalancer: {} }),
-  prepareUpdate: twoDoors,
+  prepareUpdate: preserveSpecOrStatus,
   validate: validateIngress,
   validateUpdate: validateIngressUpdate,
   warnings: ({ metadata, spec }, old) =>
-    !old && metadata.annotations?.[CLASS] !== undefined && spec?.ingressClassName === undefined ? [OLD_CLASS] : [],
+    !old && metadata.annotations?.[CLASS_ANNOTATION] !== undefined && spec?.ingressClassName === undefined
+      ? [CLASS_ANNOTATION_WARNING]
+      : [],
   bumpsGeneration: specChanged,
   columns: [NAME, ...['Class', 'Hosts', 'Address', 'Ports'].map(text), AGE],
   row: ({ metadata, spec, status }, nowUnix) => [

@@ -3,7 +3,7 @@
  *
  * Upstream: pkg/apis/networking/validation/validation.go (ValidateIngressCreate)
  */
-import type { Problem } from '../../../api/problem.ts'
+import type { FieldError } from '../../../api/problem.ts'
 import type {
   HTTPIngressPath,
   Ingress,
@@ -14,7 +14,17 @@ import type {
   IngressSpec,
   IngressTLS,
 } from '../../../api/types.generated.ts'
-import { all, at, type Check, each, FINE, filled, itemsOf, like, need } from '../../../api/validate/check.ts'
+import {
+  all,
+  at,
+  type Check,
+  each,
+  ifNotEmpty,
+  itemsOf,
+  like,
+  NO_ERRORS,
+  requiredField,
+} from '../../../api/validate/check.ts'
 import { familyOf, ip } from '../../../api/validate/families.ts'
 import { dnsLabel, dnsSubdomain, portName, wildcardSubdomain } from '../../../api/validate/formats.ts'
 import { portNumber } from '../../../api/validate/ports.ts'
@@ -24,13 +34,13 @@ import { typedReference } from '../ingressclass/validate.ts'
 const hostName: Check<string> = (host, path) => like(host.includes('*') ? wildcardSubdomain : dnsSubdomain)(host, path)
 
 const host: Check<string> = (name, path) => [
-  ...(familyOf(name) ? [invalid(path, name, 'must be a DNS name, not an IP address')] : FINE),
+  ...(familyOf(name) ? [invalid(path, name, 'must be a DNS name, not an IP address')] : NO_ERRORS),
   ...hostName(name, path),
 ]
 
-const serviceNamed = need<IngressServiceBackend, 'name'>('name', like(dnsLabel))
+const serviceNamed = requiredField<IngressServiceBackend, 'name'>('name', like(dnsLabel))
 
-const service = (value: IngressServiceBackend, path: string): readonly Problem[] => {
+const service = (value: IngressServiceBackend, path: string): readonly FieldError[] => {
   const { name = '', number = 0 } = value.port ?? {}
   const field = `${path}.service`
   const named = serviceNamed(value, field)
@@ -46,25 +56,27 @@ const backend: Check<IngressBackend> = ({ resource, service: to }, path) => {
   return to ? service(to, path) : [invalid(path, '', 'resource or service backend is required')]
 }
 
-const NOT_WITHIN = ['//', '/./', '/../', '%2f', '%2F']
-const NOT_AT_THE_END = ['/..', '/.']
+const INVALID_SEQUENCES = ['//', '/./', '/../', '%2f', '%2F']
+const INVALID_SUFFIXES = ['/..', '/.']
 
 const absolute: Check<string> = (text, path) =>
-  text.startsWith('/') ? FINE : [invalid(path, text, 'must be an absolute path')]
+  text.startsWith('/') ? NO_ERRORS : [invalid(path, text, 'must be an absolute path')]
 
 /** Exact and Prefix paths must be normalized. */
-const plainPath: Check<string> = (text, path) => [
+const normalizedPath: Check<string> = (text, path) => [
   ...absolute(text, path),
-  ...NOT_WITHIN.filter((part) => text.includes(part)).map((part) => invalid(path, text, `must not contain '${part}'`)),
-  ...NOT_AT_THE_END.filter((end) => text.endsWith(end)).map((end) => invalid(path, text, `cannot end with '${end}'`)),
+  ...INVALID_SEQUENCES.filter((part) => text.includes(part)).map((part) =>
+    invalid(path, text, `must not contain '${part}'`),
+  ),
+  ...INVALID_SUFFIXES.filter((end) => text.endsWith(end)).map((end) => invalid(path, text, `cannot end with '${end}'`)),
 ]
 
 const PATH_TYPES = ['Exact', 'ImplementationSpecific', 'Prefix']
 
-function pathOfType(type: string, text: string, path: string): readonly Problem[] {
+function pathOfType(type: string, text: string, path: string): readonly FieldError[] {
   if (!PATH_TYPES.includes(type)) return [notSupported(`${path}.pathType`, type, PATH_TYPES)]
-  if (type === 'ImplementationSpecific') return text === '' ? FINE : absolute(text, `${path}.path`)
-  return plainPath(text, `${path}.path`)
+  if (type === 'ImplementationSpecific') return text === '' ? NO_ERRORS : absolute(text, `${path}.path`)
+  return normalizedPath(text, `${path}.path`)
 }
 
 const httpPath: Check<HTTPIngressPath> = (value, path) => {
@@ -75,48 +87,52 @@ const httpPath: Check<HTTPIngressPath> = (value, path) => {
 
 const rule: Check<IngressRule> = (value, path) => {
   const paths = itemsOf(value.http?.paths)
-  const missing = value.http && paths.length === 0 ? [required(`${path}.http.paths`)] : FINE
+  const missing = value.http && paths.length === 0 ? [required(`${path}.http.paths`)] : NO_ERRORS
   return [
-    ...(value.host ? host(value.host, `${path}.host`) : FINE),
+    ...(value.host ? host(value.host, `${path}.host`) : NO_ERRORS),
     ...missing,
     ...each(httpPath)(paths, `${path}.http.paths`),
   ]
 }
 
-const tls = all<IngressTLS>(at('hosts', each(hostName)), filled('secretName', like(dnsSubdomain)))
+const tls = all<IngressTLS>(at('hosts', each(hostName)), ifNotEmpty('secretName', like(dnsSubdomain)))
 
-const somewhere: Check<IngressSpec> = ({ rules, defaultBackend }, path) =>
+const rulesOrDefaultBackend: Check<IngressSpec> = ({ rules, defaultBackend }, path) =>
   itemsOf(rules).length > 0 || defaultBackend
-    ? FINE
+    ? NO_ERRORS
     : [invalid(path, rules ?? null, 'either `defaultBackend` or `rules` must be specified')]
 
 const spec = all<IngressSpec>(
-  somewhere,
+  rulesOrDefaultBackend,
   at('defaultBackend', backend),
   at('rules', each(rule)),
   at('tls', each(tls)),
   at('ingressClassName', like(dnsSubdomain)),
 )
 
-const CLASS = 'kubernetes.io/ingress.class'
+const CLASS_ANNOTATION = 'kubernetes.io/ingress.class'
 
-export function validateIngress(ingress: Ingress): readonly Problem[] {
-  const { spec: said = {}, metadata } = ingress
-  const old = metadata.annotations?.[CLASS]
-  const differs = old !== undefined && said.ingressClassName !== undefined && old !== said.ingressClassName
-  const because = 'must match `ingressClassName` when both are specified'
-  return [...spec(said, 'spec'), ...(differs ? [invalid(`annotations.${CLASS}`, old, because)] : FINE)]
+export function validateIngress(ingress: Ingress): readonly FieldError[] {
+  const { spec: ingressSpec = {}, metadata } = ingress
+  const old = metadata.annotations?.[CLASS_ANNOTATION]
+  const differs =
+    old !== undefined && ingressSpec.ingressClassName !== undefined && old !== ingressSpec.ingressClassName
+  const detail = 'must match `ingressClassName` when both are specified'
+  return [
+    ...spec(ingressSpec, 'spec'),
+    ...(differs ? [invalid(`annotations.${CLASS_ANNOTATION}`, old, detail)] : NO_ERRORS),
+  ]
 }
 
 const ingressPoint = all<IngressLoadBalancerIngress>(
-  filled('ip', ip),
-  filled('hostname', (name, path) => [
+  ifNotEmpty('ip', ip),
+  ifNotEmpty('hostname', (name, path) => [
     ...like(dnsSubdomain)(name, path),
-    ...(familyOf(name) ? [invalid(path, name, 'must be a DNS name, not an IP address')] : FINE),
+    ...(familyOf(name) ? [invalid(path, name, 'must be a DNS name, not an IP address')] : NO_ERRORS),
   ]),
 )
 
-export const validateIngressUpdate = (ingress: Ingress, _old: Ingress, door: string): readonly Problem[] =>
-  door === 'status'
+export const validateIngressUpdate = (ingress: Ingress, _old: Ingress, subresource: string): readonly FieldError[] =>
+  subresource === 'status'
     ? each(ingressPoint)(itemsOf(ingress.status?.loadBalancer?.ingress), 'status.loadBalancer.ingress')
     : spec(ingress.spec ?? {}, 'spec')

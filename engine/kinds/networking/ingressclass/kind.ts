@@ -3,7 +3,7 @@
  *
  * Upstream: pkg/registry/networking/ingressclass, pkg/apis/networking/v1/defaults.go
  */
-import { filling } from '../../../api/filling.ts'
+import { defaulter } from '../../../api/filling.ts'
 import { defineKind } from '../../../api/kind.ts'
 import type { IngressClass, IngressClassSpec } from '../../../api/types.generated.ts'
 import { AGE, age, NAME, NONE, text } from '../../columns.ts'
@@ -17,9 +17,9 @@ const DEFAULT = 'ingressclass.kubernetes.io/is-default-class'
 
 export const ingressClassKind = defineKind<IngressClass>({
   resource: 'ingressclasses.networking.k8s.io',
-  defaults: filling<IngressClass>(
+  defaults: defaulter<IngressClass>(
     {},
-    { spec: filling<IngressClassSpec>({}, { parameters: filling({ scope: 'Cluster' }) }) },
+    { spec: defaulter<IngressClassSpec>({}, { parameters: defaulter({ scope: 'Cluster' }) }) },
   ),
   validate: validateIngressClass,
   validateUpdate: validateIngressClassUpdate,

@@ -3,23 +3,23 @@
  *
  * Upstream: pkg/registry/networking/networkpolicy, pkg/apis/networking/v1/defaults.go
  */
-import { every, filling } from '../../../api/filling.ts'
+import { defaultEach, defaulter } from '../../../api/filling.ts'
 import { defineKind } from '../../../api/kind.ts'
 import type { NetworkPolicy, NetworkPolicyPort, NetworkPolicySpec } from '../../../api/types.generated.ts'
 import { AGE, age, NAME, selectorText, text } from '../../columns.ts'
 import { specChanged } from '../../doors.ts'
 import { validateNetworkPolicy } from './validate.ts'
 
-const ports = every<NetworkPolicyPort>(filling({ protocol: 'TCP' }))
+const ports = defaultEach<NetworkPolicyPort>(defaulter({ protocol: 'TCP' }))
 
-const spec = filling<NetworkPolicySpec>(
+const spec = defaulter<NetworkPolicySpec>(
   { policyTypes: ({ egress }) => (egress?.length ? ['Ingress', 'Egress'] : ['Ingress']) },
-  { ingress: every(filling({}, { ports })), egress: every(filling({}, { ports })) },
+  { ingress: defaultEach(defaulter({}, { ports })), egress: defaultEach(defaulter({}, { ports })) },
 )
 
 export const networkPolicyKind = defineKind<NetworkPolicy>({
   resource: 'networkpolicies.networking.k8s.io',
-  defaults: filling<NetworkPolicy>({}, { spec }),
+  defaults: defaulter<NetworkPolicy>({}, { spec }),
   validate: validateNetworkPolicy,
   validateUpdate: validateNetworkPolicy,
   bumpsGeneration: specChanged,

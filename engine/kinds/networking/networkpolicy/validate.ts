@@ -4,7 +4,7 @@
  * Upstream: pkg/apis/networking/validation/validation.go (ValidateNetworkPolicySpec)
  */
 import ipaddr from 'ipaddr.js'
-import type { Problem } from '../../../api/problem.ts'
+import type { FieldError } from '../../../api/problem.ts'
 import type {
   IPBlock,
   NetworkPolicy,
@@ -12,8 +12,8 @@ import type {
   NetworkPolicyPort,
   NetworkPolicySpec,
 } from '../../../api/types.generated.ts'
-import { addressRange } from '../../../api/validate/addresses.ts'
-import { all, at, type Check, each, FINE, itemsOf, like } from '../../../api/validate/check.ts'
+import { cidrCheck } from '../../../api/validate/addresses.ts'
+import { all, at, type Check, each, itemsOf, like, NO_ERRORS } from '../../../api/validate/check.ts'
 import { portName } from '../../../api/validate/formats.ts'
 import { portNumber } from '../../../api/validate/ports.ts'
 import { forbidden, invalid, notSupported, required } from '../../../api/validate/problems.ts'
@@ -21,24 +21,27 @@ import { labelSelector } from '../../../api/validate/selectors.ts'
 
 const PROTOCOLS = ['TCP', 'UDP', 'SCTP']
 
-function portRange({ port, endPort: end }: NetworkPolicyPort, path: string): readonly Problem[] {
+function portRange({ port, endPort: end }: NetworkPolicyPort, path: string): readonly FieldError[] {
   const field = `${path}.endPort`
   if (port === undefined || port === null)
-    return end === undefined ? FINE : [invalid(field, end, 'may not be specified when `port` is not specified')]
+    return end === undefined ? NO_ERRORS : [invalid(field, end, 'may not be specified when `port` is not specified')]
   if (typeof port === 'string') {
     const misplaced =
-      end === undefined ? FINE : [invalid(field, end, 'may not be specified when `port` is non-numeric')]
+      end === undefined ? NO_ERRORS : [invalid(field, end, 'may not be specified when `port` is non-numeric')]
     return [...misplaced, ...like(portName)(port, `${path}.port`)]
   }
   if (end === undefined) return portNumber(port, `${path}.port`)
-  const below = end < port ? [invalid(field, port, 'must be greater than or equal to `port`')] : FINE
+  const below = end < port ? [invalid(field, port, 'must be greater than or equal to `port`')] : NO_ERRORS
   return [...portNumber(port, `${path}.port`), ...below, ...portNumber(end, field)]
 }
 
 const port: Check<NetworkPolicyPort> = (value, path) => {
   const { protocol } = value
-  const strange = protocol !== undefined && !PROTOCOLS.includes(protocol)
-  return [...(strange ? [notSupported(`${path}.protocol`, protocol, PROTOCOLS)] : FINE), ...portRange(value, path)]
+  const isUnsupported = protocol !== undefined && !PROTOCOLS.includes(protocol)
+  return [
+    ...(isUnsupported ? [notSupported(`${path}.protocol`, protocol, PROTOCOLS)] : NO_ERRORS),
+    ...portRange(value, path),
+  ]
 }
 
 function isWithin(range: string, outer: string): boolean {
@@ -49,27 +52,27 @@ function isWithin(range: string, outer: string): boolean {
 
 const block: Check<IPBlock> = ({ cidr, except }, path) => {
   if (!cidr) return [required(`${path}.cidr`)]
-  const wrong = addressRange(cidr, `${path}.cidr`)
-  if (wrong.length > 0) return wrong
+  const errors = cidrCheck(cidr, `${path}.cidr`)
+  if (errors.length > 0) return errors
   return each<string>((range, field) => {
-    const malformed = addressRange(range, field)
+    const malformed = cidrCheck(range, field)
     if (malformed.length > 0) return malformed
-    return isWithin(range, cidr) ? FINE : [invalid(field, range, 'must be a strict subset of `cidr`')]
+    return isWithin(range, cidr) ? NO_ERRORS : [invalid(field, range, 'must be a strict subset of `cidr`')]
   })(itemsOf(except), `${path}.except`)
 }
 
-const someone: Check<NetworkPolicyPeer> = ({ podSelector, namespaceSelector, ipBlock }, path) => {
+const onePeerType: Check<NetworkPolicyPeer> = ({ podSelector, namespaceSelector, ipBlock }, path) => {
   if (!podSelector && !namespaceSelector && !ipBlock) return [required(path, 'must specify a peer')]
   return ipBlock && (podSelector || namespaceSelector)
     ? [forbidden(path, 'may not specify both ipBlock and another peer')]
-    : FINE
+    : NO_ERRORS
 }
 
 const peer = all<NetworkPolicyPeer>(
   at('podSelector', labelSelector),
   at('namespaceSelector', labelSelector),
   at('ipBlock', block),
-  someone,
+  onePeerType,
 )
 
 const TYPES = ['Ingress', 'Egress']
@@ -79,7 +82,7 @@ const types: Check<NetworkPolicySpec> = ({ policyTypes }, path) => {
   const field = `${path}.policyTypes`
   if (list.length > TYPES.length) return [invalid(field, list, 'may not specify more than two policyTypes')]
   return list.flatMap((type, index) =>
-    TYPES.includes(type) ? FINE : [notSupported(`${field}[${index}]`, type, TYPES)],
+    TYPES.includes(type) ? NO_ERRORS : [notSupported(`${field}[${index}]`, type, TYPES)],
   )
 }
 
@@ -90,5 +93,5 @@ const spec = all<NetworkPolicySpec>(
   types,
 )
 
-export const validateNetworkPolicy = (policy: NetworkPolicy): readonly Problem[] =>
+export const validateNetworkPolicy = (policy: NetworkPolicy): readonly FieldError[] =>
   spec(policy.spec ?? ({} as NetworkPolicySpec), 'spec')

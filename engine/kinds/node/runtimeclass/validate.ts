@@ -4,35 +4,35 @@
  * Upstream: pkg/apis/node/validation/validation.go
  */
 import { equalJson } from '../../../api/equal.ts'
-import type { Problem } from '../../../api/problem.ts'
+import type { FieldError } from '../../../api/problem.ts'
 import type { RuntimeClass, Scheduling, Toleration } from '../../../api/types.generated.ts'
-import { all, at, type Check, FINE, like, need } from '../../../api/validate/check.ts'
+import { all, at, type Check, like, NO_ERRORS, requiredField } from '../../../api/validate/check.ts'
 import { dnsLabel } from '../../../api/validate/formats.ts'
-import { unchanged } from '../../../api/validate/immutable.ts'
+import { validateImmutableField } from '../../../api/validate/immutable.ts'
 import { internalForm } from '../../../api/validate/internal-form.ts'
 import { duplicate } from '../../../api/validate/problems.ts'
 import { labels } from '../../../api/validate/selectors.ts'
 import { tolerations } from '../../core/pod/validate-affinity.ts'
 import { overhead } from '../../core/pod/validate-resources.ts'
 
-const once: Check<readonly Toleration[]> = (list, path) =>
+const noDuplicates: Check<readonly Toleration[]> = (list, path) =>
   list.flatMap((toleration, index) =>
     list.findIndex((other) => equalJson(other, toleration)) < index
       ? [duplicate(`${path}[${index}]`, internalForm('Toleration', toleration))]
-      : FINE,
+      : NO_ERRORS,
   )
 
-const scheduling = all<Scheduling>(at('nodeSelector', labels), at('tolerations', all(tolerations, once)))
+const scheduling = all<Scheduling>(at('nodeSelector', labels), at('tolerations', all(tolerations, noDuplicates)))
 
-const whole = all<RuntimeClass>(
-  need('handler', like(dnsLabel)),
+const runtimeClass = all<RuntimeClass>(
+  requiredField('handler', like(dnsLabel)),
   at('overhead', ({ podFixed = {} }, path) => overhead(podFixed, path)),
   at('scheduling', scheduling),
 )
 
-export const validateRuntimeClass = (object: RuntimeClass): readonly Problem[] => whole(object, '')
+export const validateRuntimeClass = (object: RuntimeClass): readonly FieldError[] => runtimeClass(object, '')
 
-export const validateRuntimeClassUpdate = (object: RuntimeClass, old: RuntimeClass): readonly Problem[] => [
+export const validateRuntimeClassUpdate = (object: RuntimeClass, old: RuntimeClass): readonly FieldError[] => [
   ...validateRuntimeClass(object),
-  ...unchanged('handler', object.handler, old.handler),
+  ...validateImmutableField('handler', object.handler, old.handler),
 ]

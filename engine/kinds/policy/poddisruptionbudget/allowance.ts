@@ -10,7 +10,7 @@ import { type Millis, timestamp } from '../../../std/time.ts'
 const TYPE = 'DisruptionAllowed'
 
 /** Sets the condition from `disruptionsAllowed`, or reports `failure` as SyncFailed. */
-export function withAllowance(
+export function withDisruptionAllowedCondition(
   { metadata }: PodDisruptionBudget,
   status: PodDisruptionBudgetStatus,
   now: Millis,
@@ -18,14 +18,14 @@ export function withAllowance(
 ): PodDisruptionBudgetStatus {
   const allowed = (status.disruptionsAllowed ?? 0) > 0
   const before = status.conditions?.find(({ type }) => type === TYPE)
-  const is = allowed ? 'True' : 'False'
+  const conditionStatus = allowed ? 'True' : 'False'
   const condition: Condition = {
     type: TYPE,
-    status: is,
+    status: conditionStatus,
     observedGeneration: failure === undefined ? (status.observedGeneration ?? 0) : (metadata.generation ?? 0),
-    lastTransitionTime: before?.status === is ? before.lastTransitionTime : timestamp(now),
+    lastTransitionTime: before?.status === conditionStatus ? before.lastTransitionTime : timestamp(now),
     reason: failure !== undefined ? 'SyncFailed' : allowed ? 'SufficientPods' : 'InsufficientPods',
     message: failure ?? '',
   }
-  return { ...status, conditions: [condition, ...(status.conditions ?? []).filter((one) => one !== before)] }
+  return { ...status, conditions: [condition, ...(status.conditions ?? []).filter((other) => other !== before)] }
 }

@@ -6,10 +6,10 @@
 import { defineKind } from '../../../api/kind.ts'
 import type { PodDisruptionBudget } from '../../../api/types.generated.ts'
 import { AGE, age, integer, NAME, text } from '../../columns.ts'
-import { specChanged, twoDoors, withoutStatus } from '../../doors.ts'
+import { preserveSpecOrStatus, specChanged, withoutStatus } from '../../doors.ts'
 import { validateBudget, validateBudgetUpdate } from './validate.ts'
 
-const shareText = (share: number | string | undefined): string => (share === undefined ? 'N/A' : String(share))
+const intOrPercentText = (value: number | string | undefined): string => (value === undefined ? 'N/A' : String(value))
 
 export const podDisruptionBudgetKind = defineKind<PodDisruptionBudget>({
   resource: 'poddisruptionbudgets.policy',
@@ -23,13 +23,13 @@ export const podDisruptionBudgetKind = defineKind<PodDisruptionBudget>({
     disruptionsAllowed: 0,
     expectedPods: 0,
   }),
-  prepareUpdate: twoDoors,
+  prepareUpdate: preserveSpecOrStatus,
   bumpsGeneration: specChanged,
   columns: [NAME, text('Min Available'), text('Max Unavailable'), integer('Allowed Disruptions'), AGE],
   row: ({ metadata, spec, status }, nowUnix) => [
     metadata.name,
-    shareText(spec?.minAvailable),
-    shareText(spec?.maxUnavailable),
+    intOrPercentText(spec?.minAvailable),
+    intOrPercentText(spec?.maxUnavailable),
     status?.disruptionsAllowed ?? 0,
     age(metadata.creationTimestamp, nowUnix),
   ],

@@ -3,36 +3,36 @@
  *
  * Upstream: pkg/apis/policy/validation/validation.go
  */
-import type { Problem } from '../../../api/problem.ts'
+import type { FieldError } from '../../../api/problem.ts'
 import type {
   PodDisruptionBudget,
   PodDisruptionBudgetSpec,
   PodDisruptionBudgetStatus,
 } from '../../../api/types.generated.ts'
-import { all, at, type Check, FINE, notNegative, oneOf } from '../../../api/validate/check.ts'
+import { all, at, type Check, NO_ERRORS, notNegative, oneOf } from '../../../api/validate/check.ts'
 import { conditions } from '../../../api/validate/conditions.ts'
 import { internalForm } from '../../../api/validate/internal-form.ts'
 import { invalid } from '../../../api/validate/problems.ts'
 import { labelSelector } from '../../../api/validate/selectors.ts'
-import { shareOrCount, upToHundredPercent } from '../../../api/validate/shares.ts'
+import { nonNegativeIntOrPercent, upToHundredPercent } from '../../../api/validate/shares.ts'
 
-const share = all(shareOrCount, upToHundredPercent)
+const intOrPercent = all(nonNegativeIntOrPercent, upToHundredPercent)
 
-const oneSide: Check<PodDisruptionBudgetSpec> = (spec, path) => {
-  if (spec.minAvailable === undefined || spec.maxUnavailable === undefined) return FINE
+const notBothSet: Check<PodDisruptionBudgetSpec> = (spec, path) => {
+  if (spec.minAvailable === undefined || spec.maxUnavailable === undefined) return NO_ERRORS
   const shown = internalForm('PodDisruptionBudgetSpec', spec, 'policy.v1')
   return [invalid(path, shown, 'minAvailable and maxUnavailable cannot be both set')]
 }
 
 const spec = all<PodDisruptionBudgetSpec>(
-  oneSide,
-  at('minAvailable', share),
-  at('maxUnavailable', share),
+  notBothSet,
+  at('minAvailable', intOrPercent),
+  at('maxUnavailable', intOrPercent),
   at('selector', labelSelector),
   at('unhealthyPodEvictionPolicy', oneOf('AlwaysAllow', 'IfHealthyBudget')),
 )
 
-export const validateBudget = (object: PodDisruptionBudget): readonly Problem[] => spec(object.spec ?? {}, 'spec')
+export const validateBudget = (object: PodDisruptionBudget): readonly FieldError[] => spec(object.spec ?? {}, 'spec')
 
 const status = all<PodDisruptionBudgetStatus>(
   at('disruptionsAllowed', notNegative),
@@ -46,7 +46,7 @@ export const validateBudgetUpdate = (
   object: PodDisruptionBudget,
   _old: PodDisruptionBudget,
   subresource: string,
-): readonly Problem[] =>
+): readonly FieldError[] =>
   subresource === 'status'
     ? status(object.status ?? ({} as PodDisruptionBudgetStatus), 'status')
     : validateBudget(object)

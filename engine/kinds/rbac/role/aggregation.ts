@@ -10,23 +10,26 @@ import type { ClusterRole, PolicyRule } from '../../../api/types.generated.ts'
 
 export const AGGREGATOR = 'clusterrole-aggregation-controller'
 
-const withoutTwice = (rules: readonly PolicyRule[]): readonly PolicyRule[] =>
+const dedupeRules = (rules: readonly PolicyRule[]): readonly PolicyRule[] =>
   rules.filter((rule, i) => rules.findIndex((other) => equalJson(rule, other)) === i)
 
 /** `roles` must be sorted by name. */
-export function sumOf(
+export function aggregatedRulesOf(
   { metadata, aggregationRule }: ClusterRole,
   roles: readonly ClusterRole[],
 ): readonly PolicyRule[] {
   const others = roles.filter((role) => role.metadata.name !== metadata.name)
-  const parts = (aggregationRule?.clusterRoleSelectors ?? []).flatMap((selector) =>
+  const matched = (aggregationRule?.clusterRoleSelectors ?? []).flatMap((selector) =>
     others.filter((role) => matchesSelector(selector, role.metadata.labels)),
   )
-  return withoutTwice(parts.flatMap(({ rules }) => rules ?? []))
+  return dedupeRules(matched.flatMap(({ rules }) => rules ?? []))
 }
 
 /** The apply configuration that sets the aggregated rules. */
-export const summed = ({ apiVersion, kind, metadata: { name } }: ClusterRole, rules: readonly PolicyRule[]) => ({
+export const aggregationApplyConfig = (
+  { apiVersion, kind, metadata: { name } }: ClusterRole,
+  rules: readonly PolicyRule[],
+) => ({
   apiVersion,
   kind,
   metadata: { name },

@@ -4,7 +4,7 @@
  * Upstream: pkg/registry/rbac/{rolebinding,clusterrolebinding}, pkg/apis/rbac/v1/defaults.go
  */
 
-import { every, type Fill, filling } from '../../../api/filling.ts'
+import { type Defaulter, defaultEach, defaulter } from '../../../api/filling.ts'
 import { type Column, defineKind, type KindStrategy } from '../../../api/kind.ts'
 import { pathSegment } from '../../../api/path-segment.ts'
 import type { ClusterRoleBinding, RoleBinding, Subject } from '../../../api/types.generated.ts'
@@ -13,20 +13,20 @@ import { roleRefChanges, validateClusterRoleBinding, validateRoleBinding } from 
 
 const GROUP = 'rbac.authorization.k8s.io'
 
-export const PEOPLE = ['User', 'Group']
+export const USER_AND_GROUP_KINDS = ['User', 'Group']
 
 /** An empty `apiGroup` counts as unset. */
-const inGroup = <T extends { readonly apiGroup?: string }>(one: T): T =>
-  one.apiGroup ? one : { ...one, apiGroup: GROUP }
+const defaultApiGroup = <T extends { readonly apiGroup?: string }>(ref: T): T =>
+  ref.apiGroup ? ref : { ...ref, apiGroup: GROUP }
 
-const subject: Fill<Subject> = (one) => (PEOPLE.includes(one.kind) ? inGroup(one) : one)
+const subject: Defaulter<Subject> = (ref) => (USER_AND_GROUP_KINDS.includes(ref.kind) ? defaultApiGroup(ref) : ref)
 
-const fill = filling<RoleBinding>({}, { roleRef: inGroup, subjects: every(subject) })
+const fill = defaulter<RoleBinding>({}, { roleRef: defaultApiGroup, subjects: defaultEach(subject) })
 
 const columns: readonly Column[] = [NAME, text('Role'), AGE, ...['Users', 'Groups', 'ServiceAccounts'].map(wide)]
 
-const named = (subjects: readonly Subject[], kind: string): readonly Subject[] =>
-  subjects.filter((one) => one.kind === kind)
+const subjectsOfKind = (subjects: readonly Subject[], kind: string): readonly Subject[] =>
+  subjects.filter((ref) => ref.kind === kind)
 
 const binding = <T extends RoleBinding | ClusterRoleBinding>(
   resource: string,
@@ -42,12 +42,12 @@ const binding = <T extends RoleBinding | ClusterRoleBinding>(
       metadata.name,
       `${roleRef.kind}/${roleRef.name}`,
       age(metadata.creationTimestamp, nowUnix),
-      ...PEOPLE.map((kind) =>
-        named(subjects, kind)
+      ...USER_AND_GROUP_KINDS.map((kind) =>
+        subjectsOfKind(subjects, kind)
           .map(({ name }) => name)
           .join(', '),
       ),
-      named(subjects, 'ServiceAccount')
+      subjectsOfKind(subjects, 'ServiceAccount')
         .map(({ namespace, name }) => `${namespace ?? ''}/${name}`)
         .join(', '),
     ],
@@ -62,5 +62,5 @@ export const roleBindingKind = defineKind<RoleBinding>({
 export const clusterRoleBindingKind = defineKind<ClusterRoleBinding>({
   ...binding<ClusterRoleBinding>('clusterrolebindings.rbac.authorization.k8s.io', validateClusterRoleBinding),
   createsOnUpdate: true,
-  defaults: fill as unknown as Fill<ClusterRoleBinding>,
+  defaults: fill as unknown as Defaulter<ClusterRoleBinding>,
 })

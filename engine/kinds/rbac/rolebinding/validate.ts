@@ -5,9 +5,9 @@
  */
 import { equalJson } from '../../../api/equal.ts'
 import { pathSegment } from '../../../api/path-segment.ts'
-import type { Problem } from '../../../api/problem.ts'
+import type { FieldError } from '../../../api/problem.ts'
 import type { ClusterRoleBinding, RoleBinding, RoleRef, Subject } from '../../../api/types.generated.ts'
-import { type Check, each, FINE, like, need, oneOf } from '../../../api/validate/check.ts'
+import { type Check, each, like, NO_ERRORS, oneOf, requiredField } from '../../../api/validate/check.ts'
 import { dnsSubdomain } from '../../../api/validate/formats.ts'
 import { internalForm } from '../../../api/validate/internal-form.ts'
 import { invalid, notSupported, required } from '../../../api/validate/problems.ts'
@@ -16,37 +16,41 @@ type Binding = RoleBinding | ClusterRoleBinding
 
 const GROUP = 'rbac.authorization.k8s.io'
 
-const named = need<RoleRef, 'name'>('name', like(pathSegment))
+const named = requiredField<RoleRef, 'name'>('name', like(pathSegment))
 
 const roleRef =
   (kinds: readonly string[]): Check<RoleRef> =>
   (ref, path) => [
     ...oneOf(GROUP)(ref.apiGroup ?? '', `${path}.apiGroup`),
-    ...(kinds.includes(ref.kind) ? FINE : [notSupported(`${path}.kind`, ref.kind ?? '', kinds)]),
+    ...(kinds.includes(ref.kind) ? NO_ERRORS : [notSupported(`${path}.kind`, ref.kind ?? '', kinds)]),
     ...named(ref, path),
   ]
 
-function account({ name, apiGroup = '', namespace }: Subject, path: string, namespaced: boolean): readonly Problem[] {
+function account(
+  { name, apiGroup = '', namespace }: Subject,
+  path: string,
+  namespaced: boolean,
+): readonly FieldError[] {
   return [
-    ...(name ? like(dnsSubdomain)(name, `${path}.name`) : FINE),
+    ...(name ? like(dnsSubdomain)(name, `${path}.name`) : NO_ERRORS),
     ...oneOf('')(apiGroup, `${path}.apiGroup`),
-    ...(namespaced || namespace ? FINE : [required(`${path}.namespace`)]),
+    ...(namespaced || namespace ? NO_ERRORS : [required(`${path}.namespace`)]),
   ]
 }
 
 const subject =
   (namespaced: boolean): Check<Subject> =>
-  (one, path) => {
-    const nameless = one.name ? FINE : [required(`${path}.name`)]
-    if (one.kind === 'ServiceAccount') return [...nameless, ...account(one, path, namespaced)]
-    if (one.kind === 'User' || one.kind === 'Group')
-      return [...nameless, ...oneOf(GROUP)(one.apiGroup ?? '', `${path}.apiGroup`)]
-    return [...nameless, notSupported(`${path}.kind`, one.kind ?? '', ['ServiceAccount', 'User', 'Group'])]
+  (value, path) => {
+    const nameErrors = value.name ? NO_ERRORS : [required(`${path}.name`)]
+    if (value.kind === 'ServiceAccount') return [...nameErrors, ...account(value, path, namespaced)]
+    if (value.kind === 'User' || value.kind === 'Group')
+      return [...nameErrors, ...oneOf(GROUP)(value.apiGroup ?? '', `${path}.apiGroup`)]
+    return [...nameErrors, notSupported(`${path}.kind`, value.kind ?? '', ['ServiceAccount', 'User', 'Group'])]
   }
 
 const binding =
   (namespaced: boolean, kinds: readonly string[]) =>
-  ({ roleRef: ref = {} as RoleRef, subjects = [] }: Binding): readonly Problem[] => [
+  ({ roleRef: ref = {} as RoleRef, subjects = [] }: Binding): readonly FieldError[] => [
     ...roleRef(kinds)(ref, 'roleRef'),
     ...each(subject(namespaced))(subjects, 'subjects'),
   ]
@@ -54,7 +58,7 @@ const binding =
 export const validateRoleBinding = binding(true, ['Role', 'ClusterRole'])
 export const validateClusterRoleBinding = binding(false, ['ClusterRole'])
 
-export const roleRefChanges = (object: Binding, old: Binding): readonly Problem[] =>
+export const roleRefChanges = (object: Binding, old: Binding): readonly FieldError[] =>
   equalJson(object.roleRef, old.roleRef)
-    ? FINE
+    ? NO_ERRORS
     : [invalid('roleRef', internalForm('RoleRef', object.roleRef ?? {}, 'rbac.v1'), 'cannot change roleRef')]

@@ -4,19 +4,19 @@
  * Upstream: pkg/registry/scheduling/priorityclass, pkg/apis/scheduling/v1/defaults.go
  */
 
-import { filling } from '../../../api/filling.ts'
+import { defaulter } from '../../../api/filling.ts'
 import { defineKind } from '../../../api/kind.ts'
 import type { PriorityClass } from '../../../api/types.generated.ts'
-import { AGE, age, integer, NAME, text, truth } from '../../columns.ts'
+import { AGE, age, booleanColumn, integer, NAME, text } from '../../columns.ts'
 import { validatePriorityClass, validatePriorityClassUpdate } from './validate.ts'
 
 export const priorityClassKind = defineKind<PriorityClass>({
   resource: 'priorityclasses.scheduling.k8s.io',
-  defaults: filling<PriorityClass>({ preemptionPolicy: 'PreemptLowerPriority' }),
+  defaults: defaulter<PriorityClass>({ preemptionPolicy: 'PreemptLowerPriority' }),
   bumpsGeneration: () => false,
   validate: validatePriorityClass,
   validateUpdate: validatePriorityClassUpdate,
-  columns: [NAME, integer('Value'), truth('Global-Default'), AGE, text('PreemptionPolicy')],
+  columns: [NAME, integer('Value'), booleanColumn('Global-Default'), AGE, text('PreemptionPolicy')],
   row: ({ metadata, value, globalDefault, preemptionPolicy }, nowUnix) => [
     metadata.name,
     value ?? 0,

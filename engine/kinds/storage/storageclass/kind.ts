@@ -3,11 +3,11 @@
  *
  * Upstream: pkg/registry/storage/storageclass, pkg/apis/storage/v1/defaults.go
  */
-import { filling } from '../../../api/filling.ts'
+import { defaulter } from '../../../api/filling.ts'
 import { defineKind } from '../../../api/kind.ts'
 import type { StorageClass } from '../../../api/types.generated.ts'
 import { AGE, age, NAME, text } from '../../columns.ts'
-import { oldLabel } from '../../core/node/old-labels.ts'
+import { labelDeprecationOf } from '../../core/node/old-labels.ts'
 import { validateStorageClass, validateStorageClassUpdate } from './validate.ts'
 
 const DEFAULT = ['storageclass.kubernetes.io/is-default-class', 'storageclass.beta.kubernetes.io/is-default-class']
@@ -18,14 +18,14 @@ const isDefault = ({ metadata }: StorageClass): boolean =>
 const warnings = ({ allowedTopologies = [] }: StorageClass): readonly string[] =>
   allowedTopologies.flatMap(({ matchLabelExpressions = [] }, term) =>
     matchLabelExpressions.flatMap(({ key }, index) => {
-      const old = oldLabel(key)
+      const old = labelDeprecationOf(key)
       return old ? [`allowedTopologies[${term}].matchLabelExpressions[${index}].key: ${old}`] : []
     }),
   )
 
 export const storageClassKind = defineKind<StorageClass>({
   resource: 'storageclasses.storage.k8s.io',
-  defaults: filling<StorageClass>({ reclaimPolicy: 'Delete', volumeBindingMode: 'Immediate' }),
+  defaults: defaulter<StorageClass>({ reclaimPolicy: 'Delete', volumeBindingMode: 'Immediate' }),
   validate: validateStorageClass,
   validateUpdate: validateStorageClassUpdate,
   warnings,

@@ -4,37 +4,47 @@
  * Upstream: pkg/apis/storage/validation/validation.go
  */
 import { equalJson } from '../../../api/equal.ts'
-import type { Problem } from '../../../api/problem.ts'
+import type { FieldError } from '../../../api/problem.ts'
 import type {
   StorageClass,
   TopologySelectorLabelRequirement,
   TopologySelectorTerm,
 } from '../../../api/types.generated.ts'
-import { all, type Check, FINE, fewBytes, filled, itemsOf, need, oneOf } from '../../../api/validate/check.ts'
+import {
+  all,
+  atMostBytes,
+  type Check,
+  ifNotEmpty,
+  itemsOf,
+  NO_ERRORS,
+  oneOf,
+  requiredField,
+} from '../../../api/validate/check.ts'
 import { qualifiedName } from '../../../api/validate/formats.ts'
-import { unchanged } from '../../../api/validate/immutable.ts'
+import { validateImmutableField } from '../../../api/validate/immutable.ts'
 import { duplicate, invalid, required, tooLong } from '../../../api/validate/problems.ts'
 import { labelKey } from '../../../api/validate/selectors.ts'
 
 export const provisioner: Check<string> = (name, path) =>
   qualifiedName(name.toLowerCase()).map((detail) => invalid(path, name.toLowerCase(), detail))
 
-const MOST_PARAMETERS = 512
-const MOST_BYTES = 256 * 1024
+const MAX_PARAMETERS = 512
+const MAX_PARAMETER_BYTES = 256 * 1024
 
-type Texts = Readonly<Record<string, string>>
+type StringMap = Readonly<Record<string, string>>
 
-export const sizeOfAll: Check<Texts> = (map, path) => fewBytes(MOST_BYTES)(Object.entries(map).flat().join(''), path)
+export const totalSize: Check<StringMap> = (map, path) =>
+  atMostBytes(MAX_PARAMETER_BYTES)(Object.entries(map).flat().join(''), path)
 
-export const parameters: Check<Texts> = (map, path) => {
-  if (Object.keys(map).length > MOST_PARAMETERS) return [tooLong(path, MOST_PARAMETERS)]
-  return [...('' in map ? [invalid(path, '', 'field can not be empty.')] : FINE), ...sizeOfAll(map, path)]
+export const parameters: Check<StringMap> = (map, path) => {
+  if (Object.keys(map).length > MAX_PARAMETERS) return [tooLong(path, MAX_PARAMETERS)]
+  return [...('' in map ? [invalid(path, '', 'field can not be empty.')] : NO_ERRORS), ...totalSize(map, path)]
 }
 
 const requirement: Check<TopologySelectorLabelRequirement> = ({ key = '', values }, path) => [
-  ...(itemsOf(values).length === 0 ? [required(`${path}.values`)] : FINE),
+  ...(itemsOf(values).length === 0 ? [required(`${path}.values`)] : NO_ERRORS),
   ...itemsOf(values).flatMap((value, index) =>
-    values.indexOf(value) < index ? [duplicate(`${path}.values[${index}]`, value)] : FINE,
+    values.indexOf(value) < index ? [duplicate(`${path}.values[${index}]`, value)] : NO_ERRORS,
   ),
   ...labelKey(key, `${path}.key`),
 ]
@@ -42,41 +52,43 @@ const requirement: Check<TopologySelectorLabelRequirement> = ({ key = '', values
 const term: Check<TopologySelectorTerm> = ({ matchLabelExpressions: list = [] }, path) =>
   list.flatMap((expression, index) => {
     const at = `${path}.matchLabelExpressions[${index}]`
-    const isAgain = list.findIndex(({ key }) => key === expression.key) < index
-    return [...requirement(expression, at), ...(isAgain ? [duplicate(`${at}.key`, expression.key)] : FINE)]
+    const isDuplicate = list.findIndex(({ key }) => key === expression.key) < index
+    return [...requirement(expression, at), ...(isDuplicate ? [duplicate(`${at}.key`, expression.key)] : NO_ERRORS)]
   })
 
 /** Normalizes a term, so that the order of its values does not matter. */
-const meaning = ({ matchLabelExpressions: list = [] }: TopologySelectorTerm): object =>
+const normalizeTerm = ({ matchLabelExpressions: list = [] }: TopologySelectorTerm): object =>
   Object.fromEntries(list.map(({ key, values }) => [key, itemsOf(values).toSorted()]))
 
 /** As upstream, an empty term counts as a duplicate of every term in the list. */
-function sameBefore(terms: readonly TopologySelectorTerm[], index: number): number {
-  const own = meaning(terms[index]!)
-  const before = terms.slice(0, index).filter((other) => equalJson(meaning(other), own)).length
-  return equalJson(own, {}) ? before + terms.length : before
+function countDuplicates(terms: readonly TopologySelectorTerm[], index: number): number {
+  const normalized = normalizeTerm(terms[index]!)
+  const before = terms.slice(0, index).filter((other) => equalJson(normalizeTerm(other), normalized)).length
+  return equalJson(normalized, {}) ? before + terms.length : before
 }
 
 const topologies: Check<readonly TopologySelectorTerm[]> = (terms, path) =>
-  terms.flatMap((one, index) => {
+  terms.flatMap((item, index) => {
     const at = `${path}[${index}]`
-    const again = Array.from({ length: sameBefore(terms, index) }, () => duplicate(`${at}.matchLabelExpressions`, ''))
-    return [...term(one, at), ...again]
+    const duplicates = Array.from({ length: countDuplicates(terms, index) }, () =>
+      duplicate(`${at}.matchLabelExpressions`, ''),
+    )
+    return [...term(item, at), ...duplicates]
   })
 
-const whole = all<StorageClass>(
-  need('provisioner', provisioner),
+const storageClass = all<StorageClass>(
+  requiredField('provisioner', provisioner),
   (object, _path) => parameters(object.parameters ?? {}, 'parameters'),
-  filled('reclaimPolicy', oneOf('Delete', 'Retain')),
+  ifNotEmpty('reclaimPolicy', oneOf('Delete', 'Retain')),
   (object, _path) => oneOf('Immediate', 'WaitForFirstConsumer')(object.volumeBindingMode ?? '', 'volumeBindingMode'),
   (object, _path) => topologies(object.allowedTopologies ?? [], 'allowedTopologies'),
 )
 
-export const validateStorageClass = (object: StorageClass): readonly Problem[] => whole(object, '')
+export const validateStorageClass = (object: StorageClass): readonly FieldError[] => storageClass(object, '')
 
-const FIXED = ['parameters', 'provisioner', 'reclaimPolicy', 'volumeBindingMode'] as const
+const IMMUTABLE_FIELDS = ['parameters', 'provisioner', 'reclaimPolicy', 'volumeBindingMode'] as const
 
-export const validateStorageClassUpdate = (object: StorageClass, old: StorageClass): readonly Problem[] => [
+export const validateStorageClassUpdate = (object: StorageClass, old: StorageClass): readonly FieldError[] => [
   ...validateStorageClass(object),
-  ...FIXED.flatMap((field) => unchanged(field, object[field], old[field])),
+  ...IMMUTABLE_FIELDS.flatMap((field) => validateImmutableField(field, object[field], old[field])),
 ]

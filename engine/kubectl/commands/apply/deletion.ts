@@ -1,5 +1,5 @@
 /** Builds the DeleteOptions for `kubectl apply` from --cascade and --grace-period. */
-import type { TreeMap } from '../../../std/tree.ts'
+import type { JsonObject } from '../../../std/tree.ts'
 import type { Invocation } from '../../command.ts'
 import type { DryRun } from '../../printers/output.ts'
 
@@ -11,7 +11,7 @@ export const PROPAGATION: Readonly<Record<string, string>> = {
   false: 'Orphan',
 }
 
-export function deletionOf({ flags }: Pick<Invocation, 'flags'>, dryRun: DryRun): TreeMap {
+export function deleteOptionsOf({ flags }: Pick<Invocation, 'flags'>, dryRun: DryRun): JsonObject {
   const grace = flags.number('grace-period')
   return {
     ...(grace >= 0 && { gracePeriodSeconds: grace }),

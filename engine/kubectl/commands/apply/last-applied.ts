@@ -3,49 +3,49 @@
  * last-applied-configuration annotation.
  */
 import { goJsonOf } from '../../../std/go-value.ts'
-import { type TreeMap, treeAt, withTreeAt } from '../../../std/tree.ts'
+import { type JsonObject, jsonAtPath, withJsonAtPath } from '../../../std/tree.ts'
 import { formatYaml } from '../../../std/yaml.ts'
-import type { Command, Ending, Invocation } from '../../command.ts'
+import type { Command, CommandResult, Invocation } from '../../command.ts'
 import { typeThenNames } from '../../complete-values.ts'
-import { aboutTarget, afterEditor, openEditor } from '../../editor.ts'
+import { afterEditor, formatTargetRef, openEditor } from '../../editor.ts'
 import { ALL_FLAG, SELECTOR_FLAG } from '../../flag-groups.ts'
 import { DRY_RUN_FLAG, dryRunOf, dryRunSuffix, PRINT_FLAGS, printerFor } from '../../printers/output.ts'
-import { isRefusal, type Refusal, refuse, severalRefusals } from '../../refusal.ts'
-import { ask, say } from '../../session.ts'
-import { mergeDiff } from '../../strategic-diff.ts'
-import { FILENAME_FLAGS, filesOf, findObjects, getTarget, type Target, targetPath } from '../../targets.ts'
+import { combineErrors, isKubectlError, type KubectlError, kubectlError } from '../../refusal.ts'
+import { requestObject, writeStdout } from '../../session.ts'
+import { createJsonMergePatch } from '../../strategic-diff.ts'
+import { FILENAME_FLAGS, filenameOptionsOf, findObjects, getTarget, type Target, targetPath } from '../../targets.ts'
 import { fieldManagerFlag, fieldValidationOf, LAST_APPLIED, managerOf } from '../create/generator.ts'
 
-const noteOf = (object: TreeMap): string | undefined => {
-  const text = treeAt(object, 'metadata', 'annotations', LAST_APPLIED)
+const annotationOf = (object: JsonObject): string | undefined => {
+  const text = jsonAtPath(object, 'metadata', 'annotations', LAST_APPLIED)
   return typeof text === 'string' ? text : undefined
 }
 
-function view(invocation: Invocation): Ending {
+function view(invocation: Invocation): CommandResult {
   const { args, flags, session } = invocation
   const output = flags.text('output')
   const found = findObjects(session, {
     args,
-    ...filesOf(flags),
+    ...filenameOptionsOf(flags),
     labelSelector: flags.text('selector'),
     all: flags.on('all'),
     typeMeansAll: flags.on('all'),
     latest: true,
   })
-  if (isRefusal(found)) return found
+  if (isKubectlError(found)) return found
   const texts: string[] = []
   for (const { object } of found.targets) {
-    const note = noteOf(object)
+    const annotation = annotationOf(object)
     // Upstream discards its error for a missing annotation.
-    if (note !== undefined) texts.push(note)
+    if (annotation !== undefined) texts.push(annotation)
   }
-  if (found.refusals.length > 0) return severalRefusals(found.refusals)
+  if (found.refusals.length > 0) return combineErrors(found.refusals)
   for (const [index, text] of texts.entries()) {
-    const value = JSON.parse(text) as TreeMap
-    if (output === 'json') say(session, `${goJsonOf(value, { indent: '  ', keepOrder: true })}\n`)
-    else if (output === 'yaml') say(session, (index > 0 ? '---\n' : '') + formatYaml(value))
+    const value = JSON.parse(text) as JsonObject
+    if (output === 'json') writeStdout(session, `${goJsonOf(value, { indent: '  ', keepOrder: true })}\n`)
+    else if (output === 'yaml') writeStdout(session, (index > 0 ? '---\n' : '') + formatYaml(value))
     else
-      return refuse(
+      return kubectlError(
         `Unexpected -o output mode: ${output}, the flag 'output' must be one of yaml|json\nSee 'kubectl apply view-last-applied -h' for help and examples`,
       )
   }
@@ -67,47 +67,50 @@ export const viewLastApplied: Command = {
   complete: typeThenNames,
 }
 
-function setNote(
+function setAnnotation(
   invocation: Invocation,
   target: Target,
-  printed: (object: TreeMap) => Refusal | undefined,
-): Refusal | undefined {
+  print: (object: JsonObject) => KubectlError | undefined,
+): KubectlError | undefined {
   const { flags, session } = invocation
   const dryRun = dryRunOf(session, flags)
-  if (isRefusal(dryRun)) return dryRun
+  if (isKubectlError(dryRun)) return dryRun
   const live = getTarget(session, target)
-  if (isRefusal(live)) return live
-  if (noteOf(live) === undefined && !flags.on('create-annotation'))
-    return refuse(
+  if (isKubectlError(live)) return live
+  if (annotationOf(live) === undefined && !flags.on('create-annotation'))
+    return kubectlError(
       `no last-applied-configuration annotation found on resource: ${target.name}, to create the annotation, run the command with --create-annotation`,
     )
   const text = `${goJsonOf(target.object)}\n`
-  const patch = mergeDiff(live, withTreeAt(live, ['metadata', 'annotations', LAST_APPLIED], text) as TreeMap)
+  const patch = createJsonMergePatch(
+    live,
+    withJsonAtPath(live, ['metadata', 'annotations', LAST_APPLIED], text) as JsonObject,
+  )
   if (Object.keys(patch).length === 0) {
-    say(session, `set-last-applied ${target.name}: no changes required.\n`)
+    writeStdout(session, `set-last-applied ${target.name}: no changes required.\n`)
     return undefined
   }
-  if (dryRun === 'client') return printed(live)
-  const patched = ask(session, {
+  if (dryRun === 'client') return print(live)
+  const patched = requestObject(session, {
     method: 'PATCH',
     path: targetPath(target),
     query: { ...(dryRun === 'server' && { dryRun: 'All' }) },
     contentType: 'application/merge-patch+json',
     body: patch,
   })
-  return isRefusal(patched) ? patched : printed(patched)
+  return isKubectlError(patched) ? patched : print(patched)
 }
 
-function set(invocation: Invocation): Ending {
+function set(invocation: Invocation): CommandResult {
   const { args, flags, session } = invocation
   const dryRun = dryRunOf(session, flags)
-  if (isRefusal(dryRun)) return dryRun
+  if (isKubectlError(dryRun)) return dryRun
   const found = findObjects(session, { args, filenames: flags.list('filename') })
-  if (isRefusal(found)) return found
+  if (isKubectlError(found)) return found
   const printer = printerFor(session, flags, { operation: `configured${dryRunSuffix(dryRun)}` })
-  if (isRefusal(printer)) return printer
-  const refusals = found.targets.map((target) => setNote(invocation, target, printer.print)).filter(isRefusal)
-  return severalRefusals([...refusals, ...found.refusals])
+  if (isKubectlError(printer)) return printer
+  const errors = found.targets.map((target) => setAnnotation(invocation, target, printer.print)).filter(isKubectlError)
+  return combineErrors([...errors, ...found.refusals])
 }
 
 export const setLastApplied: Command = {
@@ -127,38 +130,38 @@ export const setLastApplied: Command = {
 const HEADING =
   "# Please edit the 'last-applied-configuration' annotations below.\n# Lines beginning with a '#' will be ignored, and an empty file will abort the edit.\n#\n"
 
-const NO_NOTE =
+const NO_ANNOTATION =
   'no last-applied-configuration annotation found on resources, to create the annotation, use command `kubectl apply set-last-applied --create-annotation`'
 
-function edit(invocation: Invocation): Ending {
+function edit(invocation: Invocation): CommandResult {
   const { args, flags, session } = invocation
   const found = findObjects(session, { args, filenames: flags.list('filename'), latest: true })
-  if (isRefusal(found)) return found
-  const refusal = severalRefusals(found.refusals)
-  if (refusal) return refusal
-  const noted = found.targets.filter(({ object }) => noteOf(object) !== undefined)
-  if (!noted[0]) return refuse(NO_NOTE)
-  const notes = noted.map(({ object }) => JSON.parse(noteOf(object)!) as TreeMap)
-  return openEditor(invocation, notes, aboutTarget(noted[0]), {}, HEADING)
+  if (isKubectlError(found)) return found
+  const error = combineErrors(found.refusals)
+  if (error) return error
+  const annotated = found.targets.filter(({ object }) => annotationOf(object) !== undefined)
+  if (!annotated[0]) return kubectlError(NO_ANNOTATION)
+  const configurations = annotated.map(({ object }) => JSON.parse(annotationOf(object)!) as JsonObject)
+  return openEditor(invocation, configurations, formatTargetRef(annotated[0]), {}, HEADING)
 }
 
 /** Writes the edited documents to the annotation. */
-function saveNotes(invocation: Invocation, edited: readonly Target[]): Refusal | undefined {
+function saveAnnotations(invocation: Invocation, edited: readonly Target[]): KubectlError | undefined {
   const { flags, session } = invocation
   const fieldValidation = fieldValidationOf(flags)
-  if (isRefusal(fieldValidation)) return fieldValidation
+  if (isKubectlError(fieldValidation)) return fieldValidation
   const printer = printerFor(session, flags, { operation: 'edited' })
-  if (isRefusal(printer)) return printer
+  if (isKubectlError(printer)) return printer
   for (const target of edited) {
-    const patched = ask(session, {
+    const patched = requestObject(session, {
       method: 'PATCH',
       path: targetPath(target),
       query: { ...managerOf(flags), fieldValidation },
       contentType: 'application/merge-patch+json',
       body: { metadata: { annotations: { [LAST_APPLIED]: `${goJsonOf(target.object)}\n` } } },
     })
-    const refusal = isRefusal(patched) ? patched : printer.print(target.object)
-    if (refusal) return refusal
+    const error = isKubectlError(patched) ? patched : printer.print(target.object)
+    if (error) return error
   }
   return undefined
 }
@@ -182,6 +185,6 @@ export const editLastApplied: Command = {
   },
   run: edit,
   follow: (invocation, progress, ended) =>
-    afterEditor(invocation, progress, ended, (edited) => saveNotes(invocation, edited)),
+    afterEditor(invocation, progress, ended, (edited) => saveAnnotations(invocation, edited)),
   complete: typeThenNames,
 }

@@ -4,15 +4,15 @@
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/apply/prune.go
  */
-import { type TreeMap, treeAt } from '../../../std/tree.ts'
+import { type JsonObject, jsonAtPath } from '../../../std/tree.ts'
 import type { Invocation } from '../../command.ts'
 import { klog, type Resource, resourceForKind } from '../../discovery.ts'
 import { type DryRun, dryRunSuffix, printerFor } from '../../printers/output.ts'
-import { isRefusal, messageOf, type Refusal, refuse } from '../../refusal.ts'
-import { ask } from '../../session.ts'
-import { getListing, itemsOf, type Target, targetOf, targetPath } from '../../targets.ts'
+import { isKubectlError, type KubectlError, kubectlError, messageOf } from '../../refusal.ts'
+import { requestObject } from '../../session.ts'
+import { itemsOf, listObjects, type Target, targetOf, targetPath } from '../../targets.ts'
 import { LAST_APPLIED } from '../create/generator.ts'
-import { deletionOf } from './deletion.ts'
+import { deleteOptionsOf } from './deletion.ts'
 
 /** The objects and namespaces that an apply visited. Visited objects are not pruned. */
 export interface Visited {
@@ -22,73 +22,82 @@ export interface Visited {
 
 const NAMESPACED =
   'core/v1/ConfigMap core/v1/Endpoints core/v1/PersistentVolumeClaim core/v1/Pod core/v1/ReplicationController core/v1/Secret core/v1/Service batch/v1/Job batch/v1/CronJob networking.k8s.io/v1/Ingress apps/v1/DaemonSet apps/v1/Deployment apps/v1/ReplicaSet apps/v1/StatefulSet'
-const EVERYWHERE = 'core/v1/Namespace core/v1/PersistentVolume'
+const CLUSTER_SCOPED = 'core/v1/Namespace core/v1/PersistentVolume'
 
-const OUTLIVED =
+const DEPRECATION_WARNING =
   'Deprecated: kubectl apply will no longer prune non-namespaced resources by default when used with the --namespace flag in a future release. To preserve the current behaviour, list the resources you want to target explicitly in the --prune-allowlist flag.'
 
 /** The error for a kind that has no REST mapping. */
-function unmapped(refusal: Refusal, { group, version, kind }: Readonly<Record<'group' | 'version' | 'kind', string>>) {
-  const isNamespaced = !EVERYWHERE.includes(`/${kind}`)
-  const about = `invalid resource ${group}/${version}, Kind=${kind}, Namespaced=${isNamespaced}`
-  return refuse(`error retrieving RESTMappings to prune: ${about}: ${messageOf(refusal)}`)
+function restMappingError(
+  error: KubectlError,
+  { group, version, kind }: Readonly<Record<'group' | 'version' | 'kind', string>>,
+) {
+  const isNamespaced = !CLUSTER_SCOPED.includes(`/${kind}`)
+  const description = `invalid resource ${group}/${version}, Kind=${kind}, Namespaced=${isNamespaced}`
+  return kubectlError(`error retrieving RESTMappings to prune: ${description}: ${messageOf(error)}`)
 }
 
 /** The resources in --prune-allowlist, or the default allowlist. */
-export function kindsToPrune({ flags, session }: Invocation): readonly Resource[] | Refusal {
-  const asked = flags.list('prune-allowlist')
-  if (asked.length === 0) klog(session, 'W', 'prune.go:71', OUTLIVED)
+export function kindsToPrune({ flags, session }: Invocation): readonly Resource[] | KubectlError {
+  const allowlist = flags.list('prune-allowlist')
+  if (allowlist.length === 0) klog(session, 'W', 'prune.go:71', DEPRECATION_WARNING)
   const resources: Resource[] = []
-  for (const text of asked.length > 0 ? asked : `${NAMESPACED} ${EVERYWHERE}`.split(' ')) {
+  for (const text of allowlist.length > 0 ? allowlist : `${NAMESPACED} ${CLUSTER_SCOPED}`.split(' ')) {
     const [group = '', version = '', kind = ''] = text.split('/')
     const apiVersion = group === 'core' || group === '' ? version : `${group}/${version}`
     const resource = resourceForKind(session, apiVersion, kind)
-    if (isRefusal(resource)) return unmapped(resource, { group: group === 'core' ? '' : group, version, kind })
-    if (!resource) return refuse(`no matches for kind "${kind}" in version "${apiVersion}"`)
+    if (isKubectlError(resource))
+      return restMappingError(resource, { group: group === 'core' ? '' : group, version, kind })
+    if (!resource) return kubectlError(`no matches for kind "${kind}" in version "${apiVersion}"`)
     resources.push(resource)
   }
   return resources
 }
 
-const wasApplied = (object: TreeMap): boolean => treeAt(object, 'metadata', 'annotations', LAST_APPLIED) !== undefined
+const wasApplied = (object: JsonObject): boolean =>
+  jsonAtPath(object, 'metadata', 'annotations', LAST_APPLIED) !== undefined
 
-export function goes(invocation: Invocation, target: Target, dryRun: DryRun): Refusal | undefined {
+export function deletePruned(invocation: Invocation, target: Target, dryRun: DryRun): KubectlError | undefined {
   if (dryRun === 'client') return undefined
-  const body = { apiVersion: 'v1', kind: 'DeleteOptions', ...deletionOf(invocation, dryRun) }
+  const body = { apiVersion: 'v1', kind: 'DeleteOptions', ...deleteOptionsOf(invocation, dryRun) }
   const path = targetPath(target)
-  const gone = ask(invocation.session, { method: 'DELETE', path, contentType: 'application/json', body })
-  return isRefusal(gone) ? gone : undefined
+  const deleted = requestObject(invocation.session, { method: 'DELETE', path, contentType: 'application/json', body })
+  return isKubectlError(deleted) ? deleted : undefined
 }
 
 /** Lists each resource and visits the objects to prune. */
-export function eachPruned(
+export function visitPrunable(
   invocation: Invocation,
   { uids, namespaces }: Visited,
-  visit: (target: Target) => Refusal | undefined,
-): Refusal | undefined {
+  visit: (target: Target) => KubectlError | undefined,
+): KubectlError | undefined {
   const { flags, session } = invocation
   const resources = kindsToPrune(invocation)
-  if (isRefusal(resources)) return resources
-  const places = [
+  if (isKubectlError(resources)) return resources
+  const scopes = [
     ...namespaces.flatMap((namespace) =>
       resources.filter(({ namespaced }) => namespaced).map((resource) => ({ resource, namespace })),
     ),
     ...resources.filter(({ namespaced }) => !namespaced).map((resource) => ({ resource, namespace: undefined })),
   ]
-  for (const { resource, namespace } of places) {
-    const list = getListing(session, { resource, namespace, labelSelector: flags.text('selector'), fieldSelector: '' })
-    if (isRefusal(list)) return list
+  for (const { resource, namespace } of scopes) {
+    const list = listObjects(session, { resource, namespace, labelSelector: flags.text('selector'), fieldSelector: '' })
+    if (isKubectlError(list)) return list
     for (const object of itemsOf(list, resource)) {
-      if (!wasApplied(object) || uids.includes(String(treeAt(object, 'metadata', 'uid')))) continue
-      const refusal = visit(targetOf(resource, object))
-      if (refusal) return refusal
+      if (!wasApplied(object) || uids.includes(String(jsonAtPath(object, 'metadata', 'uid')))) continue
+      const error = visit(targetOf(resource, object))
+      if (error) return error
     }
   }
   return undefined
 }
 
-export function prune(invocation: Invocation, dryRun: DryRun, visited: Visited): Refusal | undefined {
+export function prune(invocation: Invocation, dryRun: DryRun, visited: Visited): KubectlError | undefined {
   const printer = printerFor(invocation.session, invocation.flags, { operation: `pruned${dryRunSuffix(dryRun)}` })
-  if (isRefusal(printer)) return printer
-  return eachPruned(invocation, visited, (target) => goes(invocation, target, dryRun) ?? printer.print(target.object))
+  if (isKubectlError(printer)) return printer
+  return visitPrunable(
+    invocation,
+    visited,
+    (target) => deletePruned(invocation, target, dryRun) ?? printer.print(target.object),
+  )
 }

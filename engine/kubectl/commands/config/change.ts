@@ -4,17 +4,24 @@
  *
  * Upstream: staging/src/k8s.io/client-go/tools/clientcmd/config.go
  */
-import { sameTree } from '../../../std/tree.ts'
+import { jsonEquals } from '../../../std/tree.ts'
 import { formatYaml } from '../../../std/yaml.ts'
 import type { Invocation } from '../../command.ts'
-import { configFiles, configTree, EMPTY_CONFIG, type Kubeconfig, loadConfig, readConfigFile } from '../../kubeconfig.ts'
+import {
+  configFiles,
+  EMPTY_CONFIG,
+  type Kubeconfig,
+  loadConfig,
+  readConfigFile,
+  serializeConfig,
+} from '../../kubeconfig.ts'
 import { absolutePath } from '../../paths.ts'
-import { isRefusal, type Refusal } from '../../refusal.ts'
+import { isKubectlError, type KubectlError } from '../../refusal.ts'
 
-export type Part = 'clusters' | 'users' | 'contexts'
+export type ConfigSection = 'clusters' | 'users' | 'contexts'
 
 /** Loads the merged kubeconfig. The file named by --kubeconfig need not exist yet. */
-export function configOf({ flags, session }: Invocation): Kubeconfig | Refusal {
+export function configOf({ flags, session }: Invocation): Kubeconfig | KubectlError {
   const { client } = session
   const [file] = configFiles(client, flags)
   if (flags.text('kubeconfig')) return readConfigFile(client, file!) ?? EMPTY_CONFIG
@@ -29,34 +36,34 @@ export function defaultFile({ flags, session }: Invocation): string {
 }
 
 /** Rewrites a file if its content changes, or if `always` is set. */
-export function changeFile(
+export function modifyConfigFile(
   { session }: Invocation,
   file: string,
   change: (config: Kubeconfig) => Kubeconfig,
   always = false,
-): Refusal | undefined {
+): KubectlError | undefined {
   const { client } = session
   const config = readConfigFile(client, file) ?? EMPTY_CONFIG
-  if (isRefusal(config)) return config
-  const [before, after] = [configTree(config), configTree(change(config))]
-  if (always || !sameTree(before, after)) client.files.write(absolutePath(client, file), formatYaml(after))
+  if (isKubectlError(config)) return config
+  const [before, after] = [serializeConfig(config), serializeConfig(change(config))]
+  if (always || !jsonEquals(before, after)) client.files.write(absolutePath(client, file), formatYaml(after))
   return undefined
 }
 
 /** Writes one entry, or deletes it if `entry` is undefined. */
-export function changeEntry(
+export function writeEntry(
   invocation: Invocation,
   config: Kubeconfig,
-  part: Part,
+  section: ConfigSection,
   name: string,
-  entry: Kubeconfig[Part][string] | undefined,
-): Refusal | undefined {
-  const file = config.origins[`${part}/${name}`] ?? defaultFile(invocation)
-  return changeFile(invocation, file, (old) => {
-    const { [name]: _old, ...others } = old[part]
-    return { ...old, [part]: entry === undefined ? others : { ...others, [name]: entry } }
+  entry: Kubeconfig[ConfigSection][string] | undefined,
+): KubectlError | undefined {
+  const file = config.origins[`${section}/${name}`] ?? defaultFile(invocation)
+  return modifyConfigFile(invocation, file, (old) => {
+    const { [name]: _old, ...others } = old[section]
+    return { ...old, [section]: entry === undefined ? others : { ...others, [name]: entry } }
   })
 }
 
-export const changeCurrent = (invocation: Invocation, name: string): Refusal | undefined =>
-  changeFile(invocation, defaultFile(invocation), (old) => ({ ...old, currentContext: name }))
+export const setCurrentContext = (invocation: Invocation, name: string): KubectlError | undefined =>
+  modifyConfigFile(invocation, defaultFile(invocation), (old) => ({ ...old, currentContext: name }))

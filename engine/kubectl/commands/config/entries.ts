@@ -4,27 +4,27 @@
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/config
  */
 import { goQuote } from '../../../std/go-text.ts'
-import { isList, isMap, type Tree, type TreeMap, withoutKey } from '../../../std/tree.ts'
-import type { Command, Ending, Invocation } from '../../command.ts'
+import { isList, isMap, type JsonObject, type JsonValue, withoutKey } from '../../../std/tree.ts'
+import type { Command, CommandResult, Invocation } from '../../command.ts'
 import { helpText } from '../../help.ts'
 import { fileAsBase64, type Kubeconfig } from '../../kubeconfig.ts'
 import { absolutePath, readFile } from '../../paths.ts'
-import { isRefusal, type Refusal, refuse } from '../../refusal.ts'
-import { complain, say } from '../../session.ts'
-import { changeCurrent, changeEntry, configOf, defaultFile, type Part } from './change.ts'
+import { isKubectlError, type KubectlError, kubectlError } from '../../refusal.ts'
+import { writeStderr, writeStdout } from '../../session.ts'
+import { type ConfigSection, configOf, defaultFile, setCurrentContext, writeEntry } from './change.ts'
 
 /** Prints the command's help and returns an error, as upstream does for invalid arguments. */
-export function helpAndRefuse({ path, session }: Invocation, command: Command, message: string): Refusal {
-  say(session, helpText(path, command))
-  return refuse(message)
+export function helpError({ path, session }: Invocation, command: Command, message: string): KubectlError {
+  writeStdout(session, helpText(path, command))
+  return kubectlError(message)
 }
 
-const unexpected = (invocation: Invocation, command: Command): Refusal =>
-  helpAndRefuse(invocation, command, `Unexpected args: [${invocation.args.join(' ')}]`)
+const unexpectedArgsError = (invocation: Invocation, command: Command): KubectlError =>
+  helpError(invocation, command, `Unexpected args: [${invocation.args.join(' ')}]`)
 
 /** Copies the flags that were set into the entry. An empty value removes the field. */
-function withFields(entry: TreeMap, { flags }: Invocation, names: readonly string[]): TreeMap {
-  const result: Record<string, Tree> = { ...entry }
+function withFields(entry: JsonObject, { flags }: Invocation, names: readonly string[]): JsonObject {
+  const result: Record<string, JsonValue> = { ...entry }
   for (const name of names) {
     if (!flags.given(name)) continue
     if (flags.text(name) === '') delete result[name]
@@ -33,26 +33,26 @@ function withFields(entry: TreeMap, { flags }: Invocation, names: readonly strin
   return result
 }
 
-function runSetContext(invocation: Invocation): Ending {
+function runSetContext(invocation: Invocation): CommandResult {
   const { args, flags, session } = invocation
   const current = flags.on('current')
-  if (current && args.length > 0) return refuse('you cannot specify both a context name and --current')
-  if (!current && args.length === 0) return refuse('you must specify a non-empty context name or --current')
-  if (!current && args.length !== 1) return unexpected(invocation, setContext)
+  if (current && args.length > 0) return kubectlError('you cannot specify both a context name and --current')
+  if (!current && args.length === 0) return kubectlError('you must specify a non-empty context name or --current')
+  if (!current && args.length !== 1) return unexpectedArgsError(invocation, setContext)
   const config = configOf(invocation)
-  if (isRefusal(config)) return config
+  if (isKubectlError(config)) return config
   const name = current ? config.currentContext : args[0]!
-  if (name === '') return refuse('no current context is set')
+  if (name === '') return kubectlError('no current context is set')
   const old = config.contexts[name]
-  const refusal = changeEntry(
+  const error = writeEntry(
     invocation,
     config,
     'contexts',
     name,
     withFields(old ?? {}, invocation, ['cluster', 'user', 'namespace']),
   )
-  if (!refusal) say(session, `Context ${goQuote(name)} ${old ? 'modified' : 'created'}.\n`)
-  return refusal
+  if (!error) writeStdout(session, `Context ${goQuote(name)} ${old ? 'modified' : 'created'}.\n`)
+  return error
 }
 
 export const setContext: Command = {
@@ -70,21 +70,21 @@ export const setContext: Command = {
   complete: (invocation) => contextNames(invocation),
 }
 
-function runUseContext(invocation: Invocation): Ending {
+function runUseContext(invocation: Invocation): CommandResult {
   const { args, session } = invocation
-  if (args.length !== 1) return unexpected(invocation, useContext)
+  if (args.length !== 1) return unexpectedArgsError(invocation, useContext)
   const config = configOf(invocation)
-  if (isRefusal(config)) return config
-  if (args[0] === '') return refuse('empty context names are not allowed')
-  if (!(args[0]! in config.contexts)) return refuse(`no context exists with the name: ${goQuote(args[0]!)}`)
-  const refusal = changeCurrent(invocation, args[0]!)
-  if (!refusal) say(session, `Switched to context ${goQuote(args[0]!)}.\n`)
-  return refusal
+  if (isKubectlError(config)) return config
+  if (args[0] === '') return kubectlError('empty context names are not allowed')
+  if (!(args[0]! in config.contexts)) return kubectlError(`no context exists with the name: ${goQuote(args[0]!)}`)
+  const error = setCurrentContext(invocation, args[0]!)
+  if (!error) writeStdout(session, `Switched to context ${goQuote(args[0]!)}.\n`)
+  return error
 }
 
-function namesIn(invocation: Invocation, part: Part): readonly string[] {
+function namesIn(invocation: Invocation, section: ConfigSection): readonly string[] {
   const config = configOf(invocation)
-  return isRefusal(config) || invocation.args.length > 0 ? [] : Object.keys(config[part])
+  return isKubectlError(config) || invocation.args.length > 0 ? [] : Object.keys(config[section])
 }
 
 const contextNames = (invocation: Invocation): readonly string[] => namesIn(invocation, 'contexts')
@@ -100,24 +100,26 @@ export const useContext: Command = {
   complete: contextNames,
 }
 
-function runRename(invocation: Invocation): Ending {
+function runRename(invocation: Invocation): CommandResult {
   const { args, session } = invocation
-  if (args.length !== 2) return unexpected(invocation, renameContext)
+  if (args.length !== 2) return unexpectedArgsError(invocation, renameContext)
   const [from, to] = args as [string, string]
   const config = configOf(invocation)
-  if (isRefusal(config)) return config
+  if (isKubectlError(config)) return config
   const file = defaultFile(invocation)
   const context = config.contexts[from]
-  if (!context) return refuse(`cannot rename the context ${goQuote(from)}, it's not in ${file}`)
+  if (!context) return kubectlError(`cannot rename the context ${goQuote(from)}, it's not in ${file}`)
   if (to in config.contexts)
-    return refuse(`cannot rename the context ${goQuote(from)}, the context ${goQuote(to)} already exists in ${file}`)
+    return kubectlError(
+      `cannot rename the context ${goQuote(from)}, the context ${goQuote(to)} already exists in ${file}`,
+    )
   const origins = { ...config.origins, [`contexts/${to}`]: config.origins[`contexts/${from}`]! }
-  const refusal =
-    changeEntry(invocation, config, 'contexts', from, undefined) ??
-    changeEntry(invocation, { ...config, origins }, 'contexts', to, context) ??
-    (config.currentContext === from ? changeCurrent(invocation, to) : undefined)
-  if (!refusal) say(session, `Context ${goQuote(from)} renamed to ${goQuote(to)}.\n`)
-  return refusal
+  const error =
+    writeEntry(invocation, config, 'contexts', from, undefined) ??
+    writeEntry(invocation, { ...config, origins }, 'contexts', to, context) ??
+    (config.currentContext === from ? setCurrentContext(invocation, to) : undefined)
+  if (!error) writeStdout(session, `Context ${goQuote(from)} renamed to ${goQuote(to)}.\n`)
+  return error
 }
 
 export const renameContext: Command = {
@@ -130,52 +132,52 @@ export const renameContext: Command = {
   complete: contextNames,
 }
 
-const WORDS: Readonly<Record<Part, string>> = { clusters: 'cluster', users: 'user', contexts: 'context' }
+const ENTRY_NOUNS: Readonly<Record<ConfigSection, string>> = { clusters: 'cluster', users: 'user', contexts: 'context' }
 
-function runDelete(invocation: Invocation, part: Part, command: Command): Ending {
+function runDelete(invocation: Invocation, section: ConfigSection, command: Command): CommandResult {
   const { args, path, session } = invocation
-  const word = WORDS[part]
-  if (args.length !== 1 && part === 'users')
-    return refuse(`user to delete is required\nSee '${path} -h' for help and examples`)
+  const noun = ENTRY_NOUNS[section]
+  if (args.length !== 1 && section === 'users')
+    return kubectlError(`user to delete is required\nSee '${path} -h' for help and examples`)
   if (args.length !== 1) {
-    say(session, helpText(path, command))
+    writeStdout(session, helpText(path, command))
     return undefined
   }
   const name = args[0]!
   const config = configOf(invocation)
-  if (isRefusal(config)) return config
+  if (isKubectlError(config)) return config
   const file = defaultFile(invocation)
-  if (!(name in config[part])) return refuse(`cannot delete ${word} ${name}, not in ${file}`)
-  if (part === 'contexts' && name === config.currentContext)
-    complain(
+  if (!(name in config[section])) return kubectlError(`cannot delete ${noun} ${name}, not in ${file}`)
+  if (section === 'contexts' && name === config.currentContext)
+    writeStderr(
       session,
       'warning: this removed your active context, use "kubectl config use-context" to select a different one\n',
     )
-  const refusal = changeEntry(invocation, config, part, name, undefined)
-  if (!refusal) say(session, `deleted ${word} ${name} from ${file}\n`)
-  return refusal
+  const error = writeEntry(invocation, config, section, name, undefined)
+  if (!error) writeStdout(session, `deleted ${noun} ${name} from ${file}\n`)
+  return error
 }
 
-function deleter(part: Part): Command {
-  const word = WORDS[part]
+function buildDeleteCommand(section: ConfigSection): Command {
+  const noun = ENTRY_NOUNS[section]
   const command: Command = {
-    name: `delete-${word}`,
+    name: `delete-${noun}`,
     usage: 'NAME',
-    short: `Delete the specified ${word} from the kubeconfig`,
-    examples: [`kubectl config delete-${word} old`],
+    short: `Delete the specified ${noun} from the kubeconfig`,
+    examples: [`kubectl config delete-${noun} old`],
     flags: {},
-    run: (invocation) => runDelete(invocation, part, command),
-    complete: (invocation) => namesIn(invocation, part),
+    run: (invocation) => runDelete(invocation, section, command),
+    complete: (invocation) => namesIn(invocation, section),
   }
   return command
 }
 
-export const deleteCluster = deleter('clusters')
-export const deleteContext = deleter('contexts')
-export const deleteUser = deleter('users')
+export const deleteCluster = buildDeleteCommand('clusters')
+export const deleteContext = buildDeleteCommand('contexts')
+export const deleteUser = buildDeleteCommand('users')
 
 /** Stores a file's absolute path in the entry, or its content with --embed-certs. */
-function withFile(entry: TreeMap, { flags, session }: Invocation, name: string): TreeMap | Refusal {
+function withFile(entry: JsonObject, { flags, session }: Invocation, name: string): JsonObject | KubectlError {
   if (!flags.given(name)) return entry
   const path = flags.text(name)
   const { [name]: _path, [`${name}-data`]: _data, ...rest } = entry
@@ -183,24 +185,24 @@ function withFile(entry: TreeMap, { flags, session }: Invocation, name: string):
   if (!flags.on('embed-certs')) return { ...rest, [name]: absolutePath(session.client, path) }
   const content = readFile(session.client, path)
   if (content === undefined)
-    return refuse(`could not stat ${name} file ${path}: stat ${path}: no such file or directory`)
+    return kubectlError(`could not stat ${name} file ${path}: stat ${path}: no such file or directory`)
   return { ...rest, [`${name}-data`]: fileAsBase64(content) }
 }
 
-function clusterAfter(invocation: Invocation, old: TreeMap): TreeMap | Refusal {
+function modifyCluster(invocation: Invocation, old: JsonObject): JsonObject | KubectlError {
   const { flags } = invocation
   const authority = flags.text('certificate-authority')
   if (authority && flags.on('insecure-skip-tls-verify'))
-    return refuse('you cannot specify a certificate authority and insecure mode at the same time')
-  if (flags.on('embed-certs') && !authority) return refuse('you must specify a --certificate-authority to embed')
+    return kubectlError('you cannot specify a certificate authority and insecure mode at the same time')
+  if (flags.on('embed-certs') && !authority) return kubectlError('you must specify a --certificate-authority to embed')
   // Changing the server resets tls-server-name. insecure-skip-tls-verify is kept only if the flag is passed again.
-  const known = flags.given('server') ? withoutKey(old, 'tls-server-name') : old
+  const base = flags.given('server') ? withoutKey(old, 'tls-server-name') : old
   const {
     'insecure-skip-tls-verify': _switch,
     'certificate-authority': file,
     'certificate-authority-data': data,
     ...fields
-  } = withFields(known, invocation, ['server', 'tls-server-name', 'proxy-url'])
+  } = withFields(base, invocation, ['server', 'tls-server-name', 'proxy-url'])
   if (flags.on('insecure-skip-tls-verify')) return { ...fields, 'insecure-skip-tls-verify': true }
   const trusted = {
     ...fields,
@@ -210,23 +212,23 @@ function clusterAfter(invocation: Invocation, old: TreeMap): TreeMap | Refusal {
   return withFile(trusted, invocation, 'certificate-authority')
 }
 
-const setter =
+const buildSetHandler =
   (
-    part: 'clusters' | 'users',
-    word: string,
-    change: (invocation: Invocation, old: TreeMap) => TreeMap | Refusal,
+    section: 'clusters' | 'users',
+    noun: string,
+    change: (invocation: Invocation, old: JsonObject) => JsonObject | KubectlError,
     command: () => Command,
   ) =>
-  (invocation: Invocation): Ending => {
+  (invocation: Invocation): CommandResult => {
     const { args, session } = invocation
-    if (args.length !== 1) return unexpected(invocation, command())
-    const config: Kubeconfig | Refusal = configOf(invocation)
-    if (isRefusal(config)) return config
-    const entry = change(invocation, config[part][args[0]!] ?? {})
-    if (isRefusal(entry)) return entry
-    const refusal = changeEntry(invocation, config, part, args[0]!, entry)
-    if (!refusal) say(session, `${word} ${goQuote(args[0]!)} set.\n`)
-    return refusal
+    if (args.length !== 1) return unexpectedArgsError(invocation, command())
+    const config: Kubeconfig | KubectlError = configOf(invocation)
+    if (isKubectlError(config)) return config
+    const entry = change(invocation, config[section][args[0]!] ?? {})
+    if (isKubectlError(entry)) return entry
+    const error = writeEntry(invocation, config, section, args[0]!, entry)
+    if (!error) writeStdout(session, `${noun} ${goQuote(args[0]!)} set.\n`)
+    return error
   }
 
 const EMBED = { kind: 'bool', help: 'Embed the file contents in the kubeconfig.' } as const
@@ -245,24 +247,24 @@ export const setCluster: Command = {
     server: { kind: 'string', help: 'The address of the server.' },
     'tls-server-name': { kind: 'string', help: 'The name that the certificate must have.' },
   },
-  run: setter('clusters', 'Cluster', clusterAfter, () => setCluster),
+  run: buildSetHandler('clusters', 'Cluster', modifyCluster, () => setCluster),
 }
 
 /** `NAME=value` sets a variable and `NAME-` removes it. */
-function execEnv(old: readonly TreeMap[], changes: readonly string[]): readonly TreeMap[] | Refusal {
+function execEnv(old: readonly JsonObject[], changes: readonly string[]): readonly JsonObject[] | KubectlError {
   let env = [...old]
   for (const change of changes) {
     const at = change.indexOf('=')
     const name = at > 0 ? change.slice(0, at) : change.slice(0, -1)
-    if (at < 0 && !change.endsWith('-')) return refuse(`invalid exec-env format: ${change}`)
+    if (at < 0 && !change.endsWith('-')) return kubectlError(`invalid exec-env format: ${change}`)
     env = env.filter((entry) => entry.name !== name)
     if (at > 0) env.push({ name, value: change.slice(at + 1) })
   }
   return env
 }
 
-function withExec(entry: TreeMap, { flags }: Invocation): TreeMap | Refusal {
-  const given = [
+function withExec(entry: JsonObject, { flags }: Invocation): JsonObject | KubectlError {
+  const execFlags = [
     'exec-command',
     'exec-api-version',
     'exec-arg',
@@ -271,15 +273,15 @@ function withExec(entry: TreeMap, { flags }: Invocation): TreeMap | Refusal {
     'exec-provide-cluster-info',
   ].filter((name) => flags.given(name))
   const old = isMap(entry.exec) ? entry.exec : undefined
-  if (given.length === 0 || (!old && !flags.given('exec-command'))) return entry
-  const env = execEnv(isList(old?.env) ? (old.env as readonly TreeMap[]) : [], flags.list('exec-env'))
-  if (isRefusal(env)) return env
+  if (execFlags.length === 0 || (!old && !flags.given('exec-command'))) return entry
+  const env = execEnv(isList(old?.env) ? (old.env as readonly JsonObject[]) : [], flags.list('exec-env'))
+  if (isKubectlError(env)) return env
   const oldArgs = isList(old?.args) ? old.args : null
   const apiVersion = flags.text('exec-api-version') || String(old?.apiVersion ?? '')
   // Only the alpha and beta API versions have a default interactiveMode.
-  const usual = old?.interactiveMode ?? (/alpha|beta/.test(apiVersion) ? 'IfAvailable' : '')
-  const mode = flags.text('exec-interactive-mode') || usual
-  const exec: TreeMap = {
+  const defaultMode = old?.interactiveMode ?? (/alpha|beta/.test(apiVersion) ? 'IfAvailable' : '')
+  const mode = flags.text('exec-interactive-mode') || defaultMode
+  const exec: JsonObject = {
     command: flags.given('exec-command') ? flags.text('exec-command') : (old?.command ?? ''),
     args: flags.given('exec-arg') ? flags.list('exec-arg') : oldArgs,
     env: env.length > 0 || isList(old?.env) ? env : null,
@@ -292,11 +294,11 @@ function withExec(entry: TreeMap, { flags }: Invocation): TreeMap | Refusal {
   return { ...entry, exec }
 }
 
-function withProvider(entry: TreeMap, { flags }: Invocation): TreeMap {
+function withProvider(entry: JsonObject, { flags }: Invocation): JsonObject {
   if (!flags.given('auth-provider') && !flags.given('auth-provider-arg')) return entry
   const old = isMap(entry['auth-provider']) ? entry['auth-provider'] : undefined
   if (!old && !flags.text('auth-provider')) return entry
-  const config: Record<string, Tree> = { ...(isMap(old?.config) ? old.config : {}) }
+  const config: Record<string, JsonValue> = { ...(isMap(old?.config) ? old.config : {}) }
   for (const pair of flags.list('auth-provider-arg')) {
     const at = pair.indexOf('=')
     if (at > 0) config[pair.slice(0, at)] = pair.slice(at + 1)
@@ -305,21 +307,21 @@ function withProvider(entry: TreeMap, { flags }: Invocation): TreeMap {
   return { ...entry, 'auth-provider': { name: flags.text('auth-provider') || String(old?.name ?? ''), config } }
 }
 
-function credentialsProblem({ flags }: Invocation): Refusal | undefined {
+function validateCredentialFlags({ flags }: Invocation): KubectlError | undefined {
   if (flags.on('embed-certs') && !flags.text('client-certificate') && !flags.text('client-key'))
-    return refuse('you must specify a --client-certificate or --client-key to embed')
+    return kubectlError('you must specify a --client-certificate or --client-key to embed')
   if (flags.text('token') && flags.text('username'))
-    return refuse(
+    return kubectlError(
       'you cannot specify more than one authentication method at the same time: --token, --username/--password',
     )
   return undefined
 }
 
-function userAfter(invocation: Invocation, old: TreeMap): TreeMap | Refusal {
+function modifyUser(invocation: Invocation, old: JsonObject): JsonObject | KubectlError {
   const { flags } = invocation
-  const problem = credentialsProblem(invocation)
-  if (problem) return problem
-  let entry: TreeMap | Refusal = withFields(old, invocation, ['token', 'username', 'password'])
+  const error = validateCredentialFlags(invocation)
+  if (error) return error
+  let entry: JsonObject | KubectlError = withFields(old, invocation, ['token', 'username', 'password'])
   if (flags.text('token')) {
     const { username: _username, password: _password, ...rest } = entry
     entry = rest
@@ -328,24 +330,27 @@ function userAfter(invocation: Invocation, old: TreeMap): TreeMap | Refusal {
     entry = rest
   }
   for (const name of ['client-certificate', 'client-key']) {
-    entry = withFile(entry as TreeMap, invocation, name)
-    if (isRefusal(entry)) return entry
+    entry = withFile(entry as JsonObject, invocation, name)
+    if (isKubectlError(entry)) return entry
   }
-  return withExec(withProvider(entry as TreeMap, invocation), invocation)
+  return withExec(withProvider(entry as JsonObject, invocation), invocation)
 }
 
-const text = (help: string) => ({ kind: 'string', help }) as const
+const stringFlag = (help: string) => ({ kind: 'string', help }) as const
 
-function runSetCredentials(invocation: Invocation): Ending {
-  const wrong = invocation.flags.list('exec-env').find((pair) => !pair.includes('=') && !pair.endsWith('-'))
-  if (wrong !== undefined) return helpAndRefuse(invocation, setCredentials, `invalid exec-env format: ${wrong}`)
-  const odd = invocation.flags.list('auth-provider-arg').find((pair) => !pair.includes('=') && !pair.endsWith('-'))
-  if (odd !== undefined) return helpAndRefuse(invocation, setCredentials, `invalid auth-provider-arg format: ${odd}`)
+function runSetCredentials(invocation: Invocation): CommandResult {
+  const invalidEnv = invocation.flags.list('exec-env').find((pair) => !pair.includes('=') && !pair.endsWith('-'))
+  if (invalidEnv !== undefined) return helpError(invocation, setCredentials, `invalid exec-env format: ${invalidEnv}`)
+  const invalidArg = invocation.flags
+    .list('auth-provider-arg')
+    .find((pair) => !pair.includes('=') && !pair.endsWith('-'))
+  if (invalidArg !== undefined)
+    return helpError(invocation, setCredentials, `invalid auth-provider-arg format: ${invalidArg}`)
   if (invocation.args.length !== 1)
-    return helpAndRefuse(invocation, setCredentials, `unexpected args: [${invocation.args.join(' ')}]`)
+    return helpError(invocation, setCredentials, `unexpected args: [${invocation.args.join(' ')}]`)
   if (!['', 'IfAvailable', 'Never', 'Always'].includes(invocation.flags.text('exec-interactive-mode')))
-    return refuse('invalid interactive mode type, can be only IfAvailable, Never, Always')
-  return setter('users', 'User', userAfter, () => setCredentials)(invocation)
+    return kubectlError('invalid interactive mode type, can be only IfAvailable, Never, Always')
+  return buildSetHandler('users', 'User', modifyUser, () => setCredentials)(invocation)
 }
 
 export const setCredentials: Command = {
@@ -355,20 +360,20 @@ export const setCredentials: Command = {
   short: 'Set a user entry in kubeconfig',
   examples: ['kubectl config set-credentials mia --token=secret'],
   flags: {
-    'auth-provider': text('The provider of credentials.'),
+    'auth-provider': stringFlag('The provider of credentials.'),
     'auth-provider-arg': { kind: 'stringSlice', help: 'key=value pairs for the provider.' },
-    'client-certificate': text('The file with the certificate.'),
-    'client-key': text('The file with the key.'),
+    'client-certificate': stringFlag('The file with the certificate.'),
+    'client-key': stringFlag('The file with the key.'),
     'embed-certs': EMBED,
-    'exec-api-version': text('The API version of the exec plugin.'),
+    'exec-api-version': stringFlag('The API version of the exec plugin.'),
     'exec-arg': { kind: 'stringSlice', help: 'Arguments of the program.' },
-    'exec-command': text('The command of the exec credential plugin.'),
+    'exec-command': stringFlag('The command of the exec credential plugin.'),
     'exec-env': { kind: 'stringArray', help: 'key=value variables of the program.' },
-    'exec-interactive-mode': text('Whether the exec plugin may prompt for input.'),
+    'exec-interactive-mode': stringFlag('Whether the exec plugin may prompt for input.'),
     'exec-provide-cluster-info': { kind: 'bool', help: 'Pass cluster information to the exec plugin.' },
-    password: text('The password.'),
-    token: text('The token.'),
-    username: text('The name of the user.'),
+    password: stringFlag('The password.'),
+    token: stringFlag('The token.'),
+    username: stringFlag('The name of the user.'),
   },
   run: runSetCredentials,
 }

@@ -6,22 +6,22 @@
 import { base64OfText } from '../../../std/base64.ts'
 import { strictBase64 } from '../../../std/bytes.ts'
 import { goQuote } from '../../../std/go-text.ts'
-import type { Tree } from '../../../std/tree.ts'
+import type { JsonValue } from '../../../std/tree.ts'
 import { sortedKeysOf, withoutKey } from '../../../std/tree.ts'
-import type { Command, Ending, Invocation } from '../../command.ts'
+import type { Command, CommandResult, Invocation } from '../../command.ts'
 import { addressOf } from '../../go-types.ts'
 import { fieldsOf } from '../../kubeconfig.ts'
-import { isRefusal, type Refusal, refuse } from '../../refusal.ts'
-import { say } from '../../session.ts'
-import { changeCurrent, changeEntry, changeFile, configOf, defaultFile, type Part } from './change.ts'
-import { helpAndRefuse } from './entries.ts'
+import { isKubectlError, type KubectlError, kubectlError } from '../../refusal.ts'
+import { writeStdout } from '../../session.ts'
+import { type ConfigSection, configOf, defaultFile, modifyConfigFile, setCurrentContext, writeEntry } from './change.ts'
+import { helpError } from './entries.ts'
 
-const PARTS = { clusters: 'cluster', users: 'user', contexts: 'context' } as const
-const SWITCHES = ['insecure-skip-tls-verify', 'disable-compression']
+const SECTIONS = { clusters: 'cluster', users: 'user', contexts: 'context' } as const
+const BOOLEAN_FIELDS = ['insecure-skip-tls-verify', 'disable-compression']
 
 /** The target of a path: a section, an entry in it, or a field of that entry. */
 interface Property {
-  readonly part: Part
+  readonly part: ConfigSection
   readonly name?: string
   readonly field?: string
 }
@@ -30,83 +30,84 @@ interface Property {
  * Parses a path such as `contexts.dev.namespace`. An entry name can contain dots, so it ends before the first segment
  * that is a field name.
  */
-function propertyOf(path: string): Property | Refusal {
-  const [part = '', ...words] = path.split('.')
-  if (!Object.hasOwn(PARTS, part)) return refuse(`unable to parse ${path} after [] at api.Config`)
-  if (words.length === 0) return { part: part as Part }
-  const fields = fieldsOf(PARTS[part as Part])
-  const at = words.findIndex((word, index) => index > 0 && fields.includes(word))
-  if (at < 0) return { part: part as Part, name: words.join('.') }
-  return at === words.length - 1
-    ? { part: part as Part, name: words.slice(0, at).join('.'), field: words[at]! }
-    : refuse(`unable to parse one or more field values of ${path}`)
+function parseProperty(path: string): Property | KubectlError {
+  const [part = '', ...segments] = path.split('.')
+  if (!Object.hasOwn(SECTIONS, part)) return kubectlError(`unable to parse ${path} after [] at api.Config`)
+  if (segments.length === 0) return { part: part as ConfigSection }
+  const fields = fieldsOf(SECTIONS[part as ConfigSection])
+  const at = segments.findIndex((segment, index) => index > 0 && fields.includes(segment))
+  if (at < 0) return { part: part as ConfigSection, name: segments.join('.') }
+  return at === segments.length - 1
+    ? { part: part as ConfigSection, name: segments.slice(0, at).join('.'), field: segments[at]! }
+    : kubectlError(`unable to parse one or more field values of ${path}`)
 }
 
-const parsedSwitch = (text: string): boolean | Refusal =>
+const parseBool = (text: string): boolean | KubectlError =>
   /^(1|0|[tTfF]|true|false|True|False|TRUE|FALSE)$/.test(text)
     ? /^(1|t)/i.test(text)
-    : refuse(`strconv.ParseBool: parsing ${goQuote(text)}: invalid syntax`)
+    : kubectlError(`strconv.ParseBool: parsing ${goQuote(text)}: invalid syntax`)
 
-function parsedValue({ flags }: Invocation, field: string, text: string): Tree | Refusal {
-  if (SWITCHES.includes(field)) return parsedSwitch(text)
+function parseValue({ flags }: Invocation, field: string, text: string): JsonValue | KubectlError {
+  if (BOOLEAN_FIELDS.includes(field)) return parseBool(text)
   if (!field.endsWith('-data')) return text
   if (flags.on('set-raw-bytes')) return base64OfText(text)
   const bytes = strictBase64(text)
   return 'corruptAt' in bytes
-    ? refuse(`error decoding input value: illegal base64 data at input byte ${bytes.corruptAt}`)
+    ? kubectlError(`error decoding input value: illegal base64 data at input byte ${bytes.corruptAt}`)
     : text
 }
 
 /** Sets a top-level property. */
-function setOwn(invocation: Invocation, path: string, text: string): Refusal | undefined {
-  if (path === 'current-context') return changeCurrent(invocation, text)
-  const value = path === 'preferences.colors' ? parsedSwitch(text) : text
-  return isRefusal(value) ? value : changeFile(invocation, defaultFile(invocation), (old) => old, true)
+function setTopLevel(invocation: Invocation, path: string, text: string): KubectlError | undefined {
+  if (path === 'current-context') return setCurrentContext(invocation, text)
+  const value = path === 'preferences.colors' ? parseBool(text) : text
+  return isKubectlError(value) ? value : modifyConfigFile(invocation, defaultFile(invocation), (old) => old, true)
 }
 
-const OWN = ['current-context', 'kind', 'apiVersion', 'preferences']
+const TOP_LEVEL = ['current-context', 'kind', 'apiVersion', 'preferences']
 
-function setProperty(invocation: Invocation, path: string, text: string): Refusal | undefined {
+function setProperty(invocation: Invocation, path: string, text: string): KubectlError | undefined {
   const [first = '', ...rest] = path.split('.')
-  if (OWN.includes(first) && rest.length > 0 && first !== 'preferences')
-    return refuse(`unable to parse one or more field values of ${path}`)
-  if (OWN.includes(first)) return setOwn(invocation, path, text)
-  const property = propertyOf(path)
-  if (isRefusal(property)) return property
+  if (TOP_LEVEL.includes(first) && rest.length > 0 && first !== 'preferences')
+    return kubectlError(`unable to parse one or more field values of ${path}`)
+  if (TOP_LEVEL.includes(first)) return setTopLevel(invocation, path, text)
+  const property = parseProperty(path)
+  if (isKubectlError(property)) return property
   const { part, name, field } = property
   const config = configOf(invocation)
-  if (isRefusal(config)) return config
+  if (isKubectlError(config)) return config
   if (name === undefined || field === undefined) {
     const entries = sortedKeysOf(config[part]).map((key) => `${key}:${addressOf(invocation.session.client, part, key)}`)
-    return refuse(`can't set a map to a value: map[${entries.join(' ')}]`)
+    return kubectlError(`can't set a map to a value: map[${entries.join(' ')}]`)
   }
-  const value = parsedValue(invocation, field, text)
-  if (isRefusal(value)) return value
+  const value = parseValue(invocation, field, text)
+  if (isKubectlError(value)) return value
   const others = withoutKey(config[part][name] ?? {}, field)
-  return changeEntry(invocation, config, part, name, value === false ? others : { ...others, [field]: value })
+  return writeEntry(invocation, config, part, name, value === false ? others : { ...others, [field]: value })
 }
 
-function unsetProperty(invocation: Invocation, path: string): Refusal | undefined {
-  if (path === 'current-context') return changeCurrent(invocation, '')
+function unsetProperty(invocation: Invocation, path: string): KubectlError | undefined {
+  if (path === 'current-context') return setCurrentContext(invocation, '')
   if (path === 'preferences') return undefined
-  const property = propertyOf(path)
-  if (isRefusal(property)) return property
+  const property = parseProperty(path)
+  if (isKubectlError(property)) return property
   const { part, name, field } = property
-  if (name === undefined) return changeFile(invocation, defaultFile(invocation), (old) => ({ ...old, [part]: {} }))
+  if (name === undefined)
+    return modifyConfigFile(invocation, defaultFile(invocation), (old) => ({ ...old, [part]: {} }))
   const config = configOf(invocation)
-  if (isRefusal(config)) return config
+  if (isKubectlError(config)) return config
   const entry = config[part][name]
-  if (field === undefined) return entry && changeEntry(invocation, config, part, name, undefined)
-  if (!entry) return refuse(`current map key \`${name}\` is invalid`)
-  return changeEntry(invocation, config, part, name, withoutKey(entry, field))
+  if (field === undefined) return entry && writeEntry(invocation, config, part, name, undefined)
+  if (!entry) return kubectlError(`current map key \`${name}\` is invalid`)
+  return writeEntry(invocation, config, part, name, withoutKey(entry, field))
 }
 
-function runSet(invocation: Invocation): Ending {
+function runSet(invocation: Invocation): CommandResult {
   const { args, session } = invocation
-  if (args.length !== 2) return helpAndRefuse(invocation, setValue, `Unexpected args: [${args.join(' ')}]`)
-  const refusal = setProperty(invocation, args[0]!, args[1]!)
-  if (!refusal) say(session, `Property ${goQuote(args[0]!)} set.\n`)
-  return refusal
+  if (args.length !== 2) return helpError(invocation, setValue, `Unexpected args: [${args.join(' ')}]`)
+  const error = setProperty(invocation, args[0]!, args[1]!)
+  if (!error) writeStdout(session, `Property ${goQuote(args[0]!)} set.\n`)
+  return error
 }
 
 export const setValue: Command = {
@@ -118,12 +119,12 @@ export const setValue: Command = {
   run: runSet,
 }
 
-function runUnset(invocation: Invocation): Ending {
+function runUnset(invocation: Invocation): CommandResult {
   const { args, session } = invocation
-  if (args.length !== 1) return helpAndRefuse(invocation, unsetValue, `Unexpected args: [${args.join(' ')}]`)
-  const refusal = unsetProperty(invocation, args[0]!)
-  if (!refusal) say(session, `Property ${goQuote(args[0]!)} unset.\n`)
-  return refusal
+  if (args.length !== 1) return helpError(invocation, unsetValue, `Unexpected args: [${args.join(' ')}]`)
+  const error = unsetProperty(invocation, args[0]!)
+  if (!error) writeStdout(session, `Property ${goQuote(args[0]!)} unset.\n`)
+  return error
 }
 
 export const unsetValue: Command = {

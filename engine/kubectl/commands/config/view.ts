@@ -4,41 +4,41 @@
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/config
  */
 import { alignRows } from '../../../std/table.ts'
-import type { Tree, TreeMap } from '../../../std/tree.ts'
-import type { Command, Ending, Invocation } from '../../command.ts'
-import { configTree, type Entries, fileAsBase64, type Kubeconfig } from '../../kubeconfig.ts'
+import type { JsonObject, JsonValue } from '../../../std/tree.ts'
+import type { Command, CommandResult, Invocation } from '../../command.ts'
+import { type Entries, fileAsBase64, type Kubeconfig, serializeConfig } from '../../kubeconfig.ts'
 import { absolutePath, baseDirectory, joinPath } from '../../paths.ts'
 import { PRINT_FLAGS, printerFor } from '../../printers/output.ts'
-import { isRefusal, type Refusal, refuse, severalRefusals, usageRefusal } from '../../refusal.ts'
-import { say } from '../../session.ts'
+import { combineErrors, isKubectlError, type KubectlError, kubectlError, usageError } from '../../refusal.ts'
+import { writeStdout } from '../../session.ts'
 import { configOf } from './change.ts'
 
-const only = (entries: Entries, name: string): Entries => (name in entries ? { [name]: entries[name]! } : {})
+const pickEntry = (entries: Entries, name: string): Entries => (name in entries ? { [name]: entries[name]! } : {})
 
 /** Keeps only one context, with its cluster and user. */
-function minified(config: Kubeconfig, name: string): Kubeconfig | Refusal {
+function minifyConfig(config: Kubeconfig, name: string): Kubeconfig | KubectlError {
   const context = config.contexts[name]
-  if (name === '') return refuse('current-context must exist in order to minify')
-  if (!context) return refuse(`cannot locate context ${name}`)
+  if (name === '') return kubectlError('current-context must exist in order to minify')
+  if (!context) return kubectlError(`cannot locate context ${name}`)
   if (context.cluster && !(String(context.cluster) in config.clusters))
-    return refuse(`cannot locate cluster ${String(context.cluster)}`)
+    return kubectlError(`cannot locate cluster ${String(context.cluster)}`)
   return {
     ...config,
     currentContext: name,
     contexts: { [name]: context },
-    clusters: only(config.clusters, String(context.cluster ?? '')),
-    users: only(config.users, String(context.user ?? '')),
+    clusters: pickEntry(config.clusters, String(context.cluster ?? '')),
+    users: pickEntry(config.users, String(context.user ?? '')),
   }
 }
 
 const DATA = ['certificate-authority-data', 'client-certificate-data', 'client-key-data']
 const SECRETS = ['password', 'token']
 
-const mapEntries = (entries: Entries, change: (entry: TreeMap) => TreeMap): Entries =>
+const mapEntries = (entries: Entries, change: (entry: JsonObject) => JsonObject): Entries =>
   Object.fromEntries(Object.entries(entries).map(([name, entry]) => [name, change(entry)]))
 
-function concealed(entry: TreeMap): TreeMap {
-  const hide = (key: string, value: Tree): Tree =>
+function redactSecrets(entry: JsonObject): JsonObject {
+  const hide = (key: string, value: JsonValue): JsonValue =>
     DATA.includes(key) ? 'DATA+OMITTED' : SECRETS.includes(key) ? 'REDACTED' : value
   return Object.fromEntries(Object.entries(entry).map(([key, value]) => [key, hide(key, value)]))
 }
@@ -46,7 +46,7 @@ function concealed(entry: TreeMap): TreeMap {
 const FILES = ['certificate-authority', 'client-certificate', 'client-key']
 
 /** Inlines the certificate and key files that an entry refers to. */
-function embedded({ session }: Invocation, entry: TreeMap, origin: string): TreeMap | Refusal {
+function embedFiles({ session }: Invocation, entry: JsonObject, origin: string): JsonObject | KubectlError {
   const { client } = session
   let result = entry
   for (const key of FILES) {
@@ -54,44 +54,45 @@ function embedded({ session }: Invocation, entry: TreeMap, origin: string): Tree
     if (typeof path !== 'string' || path === '') continue
     const file = absolutePath(client, path.startsWith('/') ? path : joinPath(baseDirectory(origin), path))
     const content = client.files.read(file)
-    if (content === undefined) return refuse(`open ${file}: no such file or directory`)
+    if (content === undefined) return kubectlError(`open ${file}: no such file or directory`)
     const { [key]: _path, ...rest } = result
     result = { ...rest, [`${key}-data`]: fileAsBase64(content) }
   }
   return result
 }
 
-function flattened(invocation: Invocation, config: Kubeconfig): Kubeconfig | Refusal {
-  const parts: Record<string, Entries> = {}
-  for (const part of ['users', 'clusters'] as const) {
-    const entries: Record<string, TreeMap> = {}
-    for (const name of Object.keys(config[part]).sort()) {
-      const entry = embedded(invocation, config[part][name]!, config.origins[`${part}/${name}`] ?? '')
-      if (isRefusal(entry)) return entry
+function flattenConfig(invocation: Invocation, config: Kubeconfig): Kubeconfig | KubectlError {
+  const sections: Record<string, Entries> = {}
+  for (const section of ['users', 'clusters'] as const) {
+    const entries: Record<string, JsonObject> = {}
+    for (const name of Object.keys(config[section]).sort()) {
+      const entry = embedFiles(invocation, config[section][name]!, config.origins[`${section}/${name}`] ?? '')
+      if (isKubectlError(entry)) return entry
       entries[name] = entry
     }
-    parts[part] = entries
+    sections[section] = entries
   }
-  return { ...config, ...parts }
+  return { ...config, ...sections }
 }
 
-function runView(invocation: Invocation): Ending {
+function runView(invocation: Invocation): CommandResult {
   const { args, flags, path, session } = invocation
-  if (args.length > 0) return usageRefusal(path, `unexpected arguments: [${args.join(' ')}]`)
+  if (args.length > 0) return usageError(path, `unexpected arguments: [${args.join(' ')}]`)
   const printer = printerFor(session, flags, { keepOrder: true })
-  if (isRefusal(printer)) return printer
-  if (!flags.on('merge') && !flags.text('kubeconfig')) return refuse('if merge==false a precise file must be specified')
-  const whole = configOf(invocation)
-  if (isRefusal(whole)) return whole
-  const chosen = flags.on('minify') ? minified(whole, flags.text('context') || whole.currentContext) : whole
-  if (isRefusal(chosen)) return chosen
-  const flat = flags.on('flatten') ? flattened(invocation, chosen) : chosen
-  if (isRefusal(flat)) return flat
+  if (isKubectlError(printer)) return printer
+  if (!flags.on('merge') && !flags.text('kubeconfig'))
+    return kubectlError('if merge==false a precise file must be specified')
+  const merged = configOf(invocation)
+  if (isKubectlError(merged)) return merged
+  const selected = flags.on('minify') ? minifyConfig(merged, flags.text('context') || merged.currentContext) : merged
+  if (isKubectlError(selected)) return selected
+  const flat = flags.on('flatten') ? flattenConfig(invocation, selected) : selected
+  if (isKubectlError(flat)) return flat
   const shown =
     flags.on('raw') || flags.on('flatten')
       ? flat
-      : { ...flat, clusters: mapEntries(flat.clusters, concealed), users: mapEntries(flat.users, concealed) }
-  return printer.print(configTree(shown))
+      : { ...flat, clusters: mapEntries(flat.clusters, redactSecrets), users: mapEntries(flat.users, redactSecrets) }
+  return printer.print(serializeConfig(shown))
 }
 
 export const viewConfig: Command = {
@@ -121,26 +122,26 @@ const contextRow = (config: Kubeconfig, name: string): readonly string[] => {
   ]
 }
 
-function runGetContexts(invocation: Invocation): Ending {
+function runGetContexts(invocation: Invocation): CommandResult {
   const { args, flags, session } = invocation
   const output = flags.text('output')
   if (output !== '' && output !== 'name')
-    return refuse(
+    return kubectlError(
       `--output ${output} is not available in kubectl config get-contexts; resetting to default output format`,
     )
   const config = configOf(invocation)
-  if (isRefusal(config)) return config
-  const wanted = args.length > 0 ? args : Object.keys(config.contexts)
-  const names = wanted.filter((name) => name in config.contexts).toSorted()
-  const refusals = wanted
+  if (isKubectlError(config)) return config
+  const requested = args.length > 0 ? args : Object.keys(config.contexts)
+  const names = requested.filter((name) => name in config.contexts).toSorted()
+  const errors = requested
     .filter((name) => !(name in config.contexts))
-    .map((name) => refuse(`context ${name} not found`))
-  if (output === 'name') say(session, names.map((name) => `${name}\n`).join(''))
+    .map((name) => kubectlError(`context ${name} not found`))
+  if (output === 'name') writeStdout(session, names.map((name) => `${name}\n`).join(''))
   else {
     const headers = flags.on('no-headers') ? [] : [['CURRENT', 'NAME', 'CLUSTER', 'AUTHINFO', 'NAMESPACE']]
-    say(session, alignRows([...headers, ...names.map((name) => contextRow(config, name))]))
+    writeStdout(session, alignRows([...headers, ...names.map((name) => contextRow(config, name))]))
   }
-  return severalRefusals(refusals)
+  return combineErrors(errors)
 }
 
 export const getContexts: Command = {
@@ -156,12 +157,15 @@ export const getContexts: Command = {
 }
 
 const listNames =
-  (part: 'clusters' | 'users') =>
-  (invocation: Invocation): Ending => {
+  (section: 'clusters' | 'users') =>
+  (invocation: Invocation): CommandResult => {
     const config = configOf(invocation)
-    if (isRefusal(config)) return config
-    const names = Object.keys(config[part])
-    say(invocation.session, ['NAME', ...(part === 'users' ? names.sort() : names)].map((name) => `${name}\n`).join(''))
+    if (isKubectlError(config)) return config
+    const names = Object.keys(config[section])
+    writeStdout(
+      invocation.session,
+      ['NAME', ...(section === 'users' ? names.sort() : names)].map((name) => `${name}\n`).join(''),
+    )
     return undefined
   }
 
@@ -191,9 +195,9 @@ export const currentContext: Command = {
   flags: {},
   run: (invocation) => {
     const config = configOf(invocation)
-    if (isRefusal(config)) return config
-    if (config.currentContext === '') return refuse('current-context is not set')
-    say(invocation.session, `${config.currentContext}\n`)
+    if (isKubectlError(config)) return config
+    if (config.currentContext === '') return kubectlError('current-context is not set')
+    writeStdout(invocation.session, `${config.currentContext}\n`)
     return undefined
   },
 }

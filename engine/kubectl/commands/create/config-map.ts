@@ -1,53 +1,53 @@
 /** `kubectl create configmap`: generates a ConfigMap from files, env files and literals. */
 import { goQuote } from '../../../std/go-text.ts'
 import { goJsonOf } from '../../../std/go-value.ts'
-import type { TreeMap } from '../../../std/tree.ts'
+import type { JsonObject } from '../../../std/tree.ts'
 import type { Invocation } from '../../command.ts'
-import { isRefusal, type Refusal, refuse } from '../../refusal.ts'
-import { base64Of, configKeyProblem, contentHash, DATA_FLAGS, type Entry, entriesFrom } from './files.ts'
+import { isKubectlError, type KubectlError, kubectlError } from '../../refusal.ts'
+import { base64Of, contentHash, DATA_FLAGS, type Entry, entriesFrom, validateConfigKey } from './files.ts'
 import { generatorCommand } from './generator.ts'
 
-function problemWith(entries: readonly Entry[], name: string): Refusal | undefined {
+function validateKeys(entries: readonly Entry[], name: string): KubectlError | undefined {
   const seen = new Map<string, Entry>()
   for (const entry of entries) {
     const { key } = entry
-    const problem = configKeyProblem(key)
-    if (problem) return refuse(`${goQuote(key)} is not a valid key name for a ConfigMap: ${problem}`)
-    const part = typeof entry.content === 'string' ? 'Data' : 'BinaryData'
-    const known = seen.get(key)
-    const where = known && typeof known.content !== 'string' ? 'BinaryData' : known ? 'Data' : part
-    if (known)
-      return refuse(
-        `cannot add key ${goQuote(key)}, another key by that name already exists in ${where} for ConfigMap ${goQuote(name)}`,
+    const error = validateConfigKey(key)
+    if (error) return kubectlError(`${goQuote(key)} is not a valid key name for a ConfigMap: ${error}`)
+    const field = typeof entry.content === 'string' ? 'Data' : 'BinaryData'
+    const existing = seen.get(key)
+    const existingField = existing && typeof existing.content !== 'string' ? 'BinaryData' : existing ? 'Data' : field
+    if (existing)
+      return kubectlError(
+        `cannot add key ${goQuote(key)}, another key by that name already exists in ${existingField} for ConfigMap ${goQuote(name)}`,
       )
     seen.set(key, entry)
   }
   return undefined
 }
 
-export function configMapHash(name: string, data: TreeMap, binaryData: TreeMap): string {
+export function configMapHash(name: string, data: JsonObject, binaryData: JsonObject): string {
   const hasBinary = Object.keys(binaryData).length > 0
   return contentHash(goJsonOf({ ...(hasBinary && { binaryData }), data, kind: 'ConfigMap', name }))
 }
 
-function configMapOf({ session, flags }: Invocation, name: string): TreeMap | Refusal {
+function buildConfigMap({ session, flags }: Invocation, name: string): JsonObject | KubectlError {
   if (
     flags.list('from-env-file').length > 0 &&
     (flags.list('from-file').length > 0 || flags.list('from-literal').length > 0)
   )
-    return refuse('from-env-file cannot be combined with from-file or from-literal')
+    return kubectlError('from-env-file cannot be combined with from-file or from-literal')
   const entries = entriesFrom(session.client, flags, 'files')
-  if (isRefusal(entries)) return entries
-  const problem = problemWith(entries, name)
-  if (problem) return problem
+  if (isKubectlError(entries)) return entries
+  const error = validateKeys(entries, name)
+  if (error) return error
   const data = Object.fromEntries(
     entries.flatMap(({ key, content }) => (typeof content === 'string' ? [[key, content]] : [])),
   )
   const binaryData = Object.fromEntries(
     entries.flatMap(({ key, content }) => (typeof content === 'string' ? [] : [[key, base64Of(content)]])),
   )
-  const full = flags.on('append-hash') ? `${name}-${configMapHash(name, data, binaryData)}` : name
-  return { metadata: { name: full }, data, binaryData }
+  const fullName = flags.on('append-hash') ? `${name}-${configMapHash(name, data, binaryData)}` : name
+  return { metadata: { name: fullName }, data, binaryData }
 }
 
 export const createConfigMap = generatorCommand({
@@ -66,6 +66,6 @@ export const createConfigMap = generatorCommand({
     plural: 'configmaps',
     namespaced: true,
     failure: 'failed to create configmap: ',
-    object: configMapOf,
+    object: buildConfigMap,
   },
 })

@@ -1,9 +1,9 @@
 /** `kubectl create deployment`: generates a Deployment with one container per image. */
 
 import { randomSuffix } from '../../../std/draw.ts'
-import type { TreeMap } from '../../../std/tree.ts'
+import type { JsonObject } from '../../../std/tree.ts'
 import type { Invocation } from '../../command.ts'
-import { type Refusal, refuse, usageRefusal } from '../../refusal.ts'
+import { type KubectlError, kubectlError, usageError } from '../../refusal.ts'
 import { generatorCommand } from './generator.ts'
 
 /** Derives a container name from an image reference by dropping the registry, path, tag and digest. */
@@ -21,19 +21,20 @@ function nameForContainer({ session }: Invocation, image: string): string {
   return /[_.]/.test(name) ? `${name.replaceAll(/[_.]/g, '-')}-${randomSuffix(session.client.draw, image)}` : name
 }
 
-function nameOf({ args, dashAt, path }: Invocation): string | Refusal {
+function nameOf({ args, dashAt, path }: Invocation): string | KubectlError {
   const names = dashAt < 0 ? args : args.slice(0, dashAt)
-  return names.length === 1 ? names[0]! : usageRefusal(path, `exactly one NAME is required, got ${names.length}`)
+  return names.length === 1 ? names[0]! : usageError(path, `exactly one NAME is required, got ${names.length}`)
 }
 
 export const commandAfterName = ({ args, dashAt }: Invocation): readonly string[] =>
   dashAt < 0 ? args.slice(1) : args.slice(dashAt)
 
-function deploymentOf(invocation: Invocation, name: string): TreeMap | Refusal {
+function buildDeployment(invocation: Invocation, name: string): JsonObject | KubectlError {
   const { flags } = invocation
   const images = flags.list('image')
   const command = commandAfterName(invocation)
-  if (images.length > 1 && command.length > 0) return refuse('cannot specify multiple --image options and command')
+  if (images.length > 1 && command.length > 0)
+    return kubectlError('cannot specify multiple --image options and command')
   const labels = { app: name }
   const port = flags.number('port')
   const containers = images.map((image, index) => ({
@@ -72,8 +73,8 @@ export const createDeployment = generatorCommand({
     plural: 'deployments',
     namespaced: true,
     failure: 'failed to create deployment: ',
-    mayBeNameless: true,
+    allowsEmptyName: true,
     name: nameOf,
-    object: deploymentOf,
+    object: buildDeployment,
   },
 })

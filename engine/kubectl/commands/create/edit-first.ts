@@ -3,53 +3,53 @@
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/create/create.go (RunEditOnCreate)
  */
-import type { EndedProgram, Ending, Invocation, Progress } from '../../command.ts'
+import type { CommandResult, Invocation, ProgramResult, Progress } from '../../command.ts'
 import { pathOf } from '../../discovery.ts'
-import { aboutTarget, afterEditor, openEditor } from '../../editor.ts'
+import { afterEditor, formatTargetRef, openEditor } from '../../editor.ts'
 import { printerFor } from '../../printers/output.ts'
-import { isRefusal, type Refusal, severalRefusals } from '../../refusal.ts'
-import { ask } from '../../session.ts'
-import { filesOf, planTargets, type Target } from '../../targets.ts'
-import { withNote } from '../apply.ts'
+import { combineErrors, isKubectlError, type KubectlError } from '../../refusal.ts'
+import { requestObject } from '../../session.ts'
+import { filenameOptionsOf, planTargets, type Target } from '../../targets.ts'
+import { withAppliedConfiguration } from '../apply.ts'
 import { fieldValidationOf, managerOf } from './generator.ts'
 
-export function editFirst(invocation: Invocation): Ending {
+export function runEditOnCreate(invocation: Invocation): CommandResult {
   const { flags, session } = invocation
   const plan = planTargets(session, {
     args: [],
-    ...filesOf(flags),
+    ...filenameOptionsOf(flags),
     labelSelector: flags.text('selector'),
   })
-  if (isRefusal(plan)) return plan
-  const refusal = plan.is === 'targets' ? severalRefusals(plan.refusals) : undefined
-  return refusal ?? editNext(invocation, plan.is === 'targets' ? plan.targets : [])
+  if (isKubectlError(plan)) return plan
+  const error = plan.is === 'targets' ? combineErrors(plan.refusals) : undefined
+  return error ?? editNext(invocation, plan.is === 'targets' ? plan.targets : [])
 }
 
-function editNext(invocation: Invocation, [first, ...left]: readonly Target[]): Ending {
-  return first && openEditor(invocation, [first.object], aboutTarget(first), { left })
+function editNext(invocation: Invocation, [first, ...left]: readonly Target[]): CommandResult {
+  return first && openEditor(invocation, [first.object], formatTargetRef(first), { left })
 }
 
-function createEdited(invocation: Invocation, targets: readonly Target[]): Refusal | undefined {
+function createEdited(invocation: Invocation, targets: readonly Target[]): KubectlError | undefined {
   const { flags, session } = invocation
   const printer = printerFor(session, flags, { operation: 'created' })
-  if (isRefusal(printer)) return printer
+  if (isKubectlError(printer)) return printer
   const fieldValidation = fieldValidationOf(flags)
-  if (isRefusal(fieldValidation)) return fieldValidation
+  if (isKubectlError(fieldValidation)) return fieldValidation
   for (const { resource, namespace, object } of targets) {
-    const created = ask(session, {
+    const created = requestObject(session, {
       method: 'POST',
       path: pathOf(resource, namespace || undefined),
       query: { ...managerOf(flags), fieldValidation },
       contentType: 'application/json',
-      body: flags.on('save-config') ? withNote(object) : object,
+      body: flags.on('save-config') ? withAppliedConfiguration(object) : object,
     })
-    const refusal = isRefusal(created) ? created : printer.print(created)
-    if (refusal) return refusal
+    const error = isKubectlError(created) ? created : printer.print(created)
+    if (error) return error
   }
   return undefined
 }
 
-export function createAfterEdit(invocation: Invocation, progress: Progress, ended?: EndedProgram): Ending {
+export function createAfterEdit(invocation: Invocation, progress: Progress, ended?: ProgramResult): CommandResult {
   const { left } = progress as { readonly left: readonly Target[] }
   return (
     afterEditor(invocation, progress, ended, (saved) => createEdited(invocation, saved)) ?? editNext(invocation, left)

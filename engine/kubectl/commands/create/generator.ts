@@ -7,13 +7,13 @@
 
 import { typedObject } from '../../../api/typed.ts'
 import { goJsonOf } from '../../../std/go-value.ts'
-import { isMap, type TreeMap } from '../../../std/tree.ts'
-import type { Command, Ending, Invocation } from '../../command.ts'
+import { isMap, type JsonObject } from '../../../std/tree.ts'
+import type { Command, CommandResult, Invocation } from '../../command.ts'
 import type { Flags, FlagValues } from '../../flags.ts'
 import { connectionOf } from '../../kubeconfig.ts'
 import { DRY_RUN_FLAG, type DryRun, dryRunOf, dryRunSuffix, PRINT_FLAGS, printerFor } from '../../printers/output.ts'
-import { isRefusal, messageOf, type Refusal, refuse, usageRefusal } from '../../refusal.ts'
-import { ACCEPT_TYPED, ask, type Session } from '../../session.ts'
+import { isKubectlError, type KubectlError, kubectlError, messageOf, usageError } from '../../refusal.ts'
+import { ACCEPT_TYPED, requestObject, type Session } from '../../session.ts'
 
 export const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration'
 
@@ -55,16 +55,16 @@ const DIRECTIVE: Readonly<Record<string, string>> = {
 }
 
 /** Maps --validate to the `fieldValidation` query parameter. */
-export function fieldValidationOf(flags: FlagValues): string | Refusal {
+export function fieldValidationOf(flags: FlagValues): string | KubectlError {
   const option = flags.text('validate')
   return (
     DIRECTIVE[option.toLowerCase()] ??
-    refuse(`invalid - validate option "${option}"; must be one of: strict (or true), warn, ignore (or false)`)
+    kubectlError(`invalid - validate option "${option}"; must be one of: strict (or true), warn, ignore (or false)`)
   )
 }
 
 /** Adds the last-applied-configuration annotation, for --save-config. */
-export function withLastApplied(object: TreeMap, keepOrder: boolean): TreeMap {
+export function withLastApplied(object: JsonObject, keepOrder: boolean): JsonObject {
   const metadata = isMap(object.metadata) ? object.metadata : {}
   const { [LAST_APPLIED]: _old, ...annotations } = isMap(metadata.annotations) ? metadata.annotations : {}
   const bare = { ...object, metadata: { ...metadata, ...(isMap(metadata.annotations) && { annotations }) } }
@@ -73,9 +73,9 @@ export function withLastApplied(object: TreeMap, keepOrder: boolean): TreeMap {
 }
 
 /** Requires exactly one NAME argument. */
-export const nameOf = ({ args, path, dashAt }: Invocation): string | Refusal => {
+export const nameOf = ({ args, path, dashAt }: Invocation): string | KubectlError => {
   const names = dashAt < 0 ? args : args.slice(0, dashAt)
-  return names.length === 1 ? names[0]! : usageRefusal(path, `exactly one NAME is required, got ${names.length}`)
+  return names.length === 1 ? names[0]! : usageError(path, `exactly one NAME is required, got ${names.length}`)
 }
 
 export interface Generator {
@@ -86,11 +86,11 @@ export interface Generator {
   /** The prefix of server errors, such as `failed to create configmap: `. */
   readonly failure?: string
   /** Builds the object, without apiVersion, kind and namespace. */
-  readonly object: (invocation: Invocation, name: string, dryRun: DryRun) => TreeMap | Refusal
+  readonly object: (invocation: Invocation, name: string, dryRun: DryRun) => JsonObject | KubectlError
   /** Upstream checks for an empty name only in some generators and leaves the rest to the server. */
-  readonly mayBeNameless?: true
+  readonly allowsEmptyName?: true
   /** Overrides how the name is read from the arguments. */
-  readonly name?: (invocation: Invocation) => string | Refusal
+  readonly name?: (invocation: Invocation) => string | KubectlError
 }
 
 export interface GeneratorCommand {
@@ -110,13 +110,13 @@ const groupPath = (apiVersion: string): string =>
 function post(
   session: Session,
   generator: Generator,
-  object: TreeMap,
+  object: JsonObject,
   namespace: string,
   query: Record<string, string>,
-): TreeMap | Refusal {
+): JsonObject | KubectlError {
   const scope = generator.namespaced ? `/namespaces/${namespace}` : ''
   const path = `${groupPath(generator.apiVersion)}${scope}/${generator.plural}`
-  const created = ask(session, {
+  const created = requestObject(session, {
     method: 'POST',
     path,
     query,
@@ -124,38 +124,38 @@ function post(
     contentType: 'application/json',
     body: object,
   })
-  if (!isRefusal(created) || !generator.failure) return created
-  return refuse(generator.failure + messageOf(created))
+  if (!isKubectlError(created) || !generator.failure) return created
+  return kubectlError(generator.failure + messageOf(created))
 }
 
-function namespaceIn(object: TreeMap, namespace: string | undefined): TreeMap {
+function withNamespace(object: JsonObject, namespace: string | undefined): JsonObject {
   if (!namespace) return object
   const metadata = isMap(object.metadata) ? object.metadata : {}
   return { ...object, metadata: { ...metadata, namespace } }
 }
 
-function run(invocation: Invocation, generator: Generator): Ending {
+function run(invocation: Invocation, generator: Generator): CommandResult {
   const { flags, session } = invocation
   const name = (generator.name ?? nameOf)(invocation)
-  if (isRefusal(name)) return name
+  if (isKubectlError(name)) return name
   const dryRun = dryRunOf(session, flags)
-  if (isRefusal(dryRun)) return dryRun
+  if (isKubectlError(dryRun)) return dryRun
   const printer = printerFor(session, flags, { keepOrder: true, operation: `created${dryRunSuffix(dryRun)}` })
-  if (isRefusal(printer)) return printer
+  if (isKubectlError(printer)) return printer
   const fieldValidation = fieldValidationOf(flags)
-  if (isRefusal(fieldValidation)) return fieldValidation
-  if (name === '' && !generator.mayBeNameless) return refuse('name must be specified')
-  const made = generator.object(invocation, name, dryRun)
-  if (isRefusal(made)) return made
+  if (isKubectlError(fieldValidation)) return fieldValidation
+  if (name === '' && !generator.allowsEmptyName) return kubectlError('name must be specified')
+  const generated = generator.object(invocation, name, dryRun)
+  if (isKubectlError(generated)) return generated
   const connection = connectionOf(session.client, session.flags)
-  const namespace = isRefusal(connection) ? 'default' : connection.namespace
-  const named = namespaceIn(made, generator.namespaced && flags.given('namespace') ? namespace : undefined)
+  const namespace = isKubectlError(connection) ? 'default' : connection.namespace
+  const named = withNamespace(generated, generator.namespaced && flags.given('namespace') ? namespace : undefined)
   const typed = typedObject({ apiVersion: generator.apiVersion, kind: generator.kind, ...named })
   const object = flags.on('save-config') ? withLastApplied(typed, true) : typed
   if (dryRun === 'client') return printer.print(typedObject(object))
   const query = { ...(dryRun === 'server' && { dryRun: 'All' }), ...managerOf(flags), fieldValidation }
   const created = post(session, generator, object, namespace, query)
-  return isRefusal(created)
+  return isKubectlError(created)
     ? created
     : printer.print(typedObject({ ...created, apiVersion: generator.apiVersion, kind: generator.kind }))
 }
@@ -171,10 +171,10 @@ export const generatorCommand = ({ generator, flags, ...rest }: GeneratorCommand
 })
 
 /** Parses like Go's strconv.ParseUint, with the same error messages. */
-export function parseUint(text: string, limit: number): number | Refusal {
-  if (!/^\d+$/.test(text)) return refuse(`strconv.ParseUint: parsing "${text}": invalid syntax`)
-  return Number(text) > limit ? refuse(`strconv.ParseUint: parsing "${text}": value out of range`) : Number(text)
+export function parseUint(text: string, limit: number): number | KubectlError {
+  if (!/^\d+$/.test(text)) return kubectlError(`strconv.ParseUint: parsing "${text}": invalid syntax`)
+  return Number(text) > limit ? kubectlError(`strconv.ParseUint: parsing "${text}": value out of range`) : Number(text)
 }
 
 /** Parses an IntOrString. */
-export const intOrText = (text: string): number | string => (/^[+-]?\d+$/.test(text) ? Number(text) : text)
+export const parseIntOrString = (text: string): number | string => (/^[+-]?\d+$/.test(text) ? Number(text) : text)

@@ -1,14 +1,14 @@
 /** `kubectl create ingress`: rules of the form host/path=service:port[,tls[=secret]]. */
-import type { Tree, TreeMap } from '../../../std/tree.ts'
+import type { JsonObject, JsonValue } from '../../../std/tree.ts'
 import type { Invocation } from '../../command.ts'
-import { type Refusal, refuse } from '../../refusal.ts'
+import { type KubectlError, kubectlError } from '../../refusal.ts'
 import { generatorCommand } from './generator.ts'
 
 const RULE = /^(([\w*.-]*)(\/[^=,]*))=([\w.-]+:[\w-]+)(,.*)?$/
 
-const portOf = (port: string): TreeMap => (/^\d+$/.test(port) ? { number: Number(port) } : { name: port })
+const portOf = (port: string): JsonObject => (/^\d+$/.test(port) ? { number: Number(port) } : { name: port })
 
-function backendOf(text: string): TreeMap {
+function backendOf(text: string): JsonObject {
   const [name = '', port = ''] = text.split(':')
   return { service: { name, port: portOf(port) } }
 }
@@ -22,55 +22,58 @@ interface Rule {
 }
 
 function parseRule(text: string): Rule {
-  const [place = '', ...options] = text.split(',')
-  const [where = '', backend = ''] = place.split('=')
-  const slash = where.indexOf('/')
+  const [route = '', ...options] = text.split(',')
+  const [hostAndPath = '', backend = ''] = route.split('=')
+  const slash = hostAndPath.indexOf('/')
   const tls = options.length === 1 ? options[0]! : undefined
   return {
-    host: where.slice(0, slash),
-    path: where.slice(slash),
+    host: hostAndPath.slice(0, slash),
+    path: hostAndPath.slice(slash),
     backend,
     secret: tls === undefined ? undefined : (tls.split('=')[1] ?? ''),
   }
 }
 
-const pathOf = ({ path, backend }: Rule): TreeMap =>
+const pathOf = ({ path, backend }: Rule): JsonObject =>
   path.endsWith('*')
     ? { path: path.slice(0, -1), pathType: 'Prefix', backend: backendOf(backend) }
     : { path, pathType: 'Exact', backend: backendOf(backend) }
 
-function rulesOf(rules: readonly Rule[]): Tree[] {
+function rulesOf(rules: readonly Rule[]): JsonValue[] {
   const hosts = [...new Set(rules.map(({ host }) => host))]
   return hosts.map((host) => ({ host, http: { paths: rules.filter((rule) => rule.host === host).map(pathOf) } }))
 }
 
 /** Builds one TLS entry per Secret. Each host appears once. */
-function tlsOf(rules: readonly Rule[]): Tree[] {
+function tlsOf(rules: readonly Rule[]): JsonValue[] {
   const seen = new Set<string>()
   const entries: { hosts: string[]; secretName: string }[] = []
   for (const { host, secret } of rules) {
     if (secret === undefined || seen.has(host)) continue
     seen.add(host)
-    const known = entries.find(({ secretName }) => secretName === secret)
-    if (known) known.hosts.push(host)
+    const existing = entries.find(({ secretName }) => secretName === secret)
+    if (existing) existing.hosts.push(host)
     else if (host || secret) entries.push({ hosts: host ? [host] : [], secretName: secret })
   }
   return entries
 }
 
-function ingressOf({ flags }: Invocation, name: string): TreeMap | Refusal {
+function buildIngress({ flags }: Invocation, name: string): JsonObject | KubectlError {
   const [rules, annotations, backend] = [flags.list('rule'), flags.list('annotation'), flags.text('default-backend')]
   if (!backend && rules.length === 0)
-    return refuse(
+    return kubectlError(
       'not enough information provided: every ingress has to either specify a default-backend (which catches all traffic) or a list of rules (which catch specific paths)',
     )
-  const wrong = rules.find((rule) => !RULE.test(rule))
-  if (wrong !== undefined)
-    return refuse(`rule ${wrong} is invalid and should be in format host/path=svcname:svcport[,tls[=secret]]`)
-  const odd = annotations.find((annotation) => !annotation.includes('='))
-  if (odd !== undefined) return refuse(`annotation ${odd} is invalid and should be in format key=[value]`)
+  const invalidRule = rules.find((rule) => !RULE.test(rule))
+  if (invalidRule !== undefined)
+    return kubectlError(
+      `rule ${invalidRule} is invalid and should be in format host/path=svcname:svcport[,tls[=secret]]`,
+    )
+  const invalidAnnotation = annotations.find((annotation) => !annotation.includes('='))
+  if (invalidAnnotation !== undefined)
+    return kubectlError(`annotation ${invalidAnnotation} is invalid and should be in format key=[value]`)
   if (backend && backend.split(':').length !== 2)
-    return refuse('default-backend should be in format servicename:serviceport')
+    return kubectlError('default-backend should be in format servicename:serviceport')
   const parsed = rules.map(parseRule)
   const pairs = annotations.map((text) => [text.slice(0, text.indexOf('=')), text.slice(text.indexOf('=') + 1)])
   return {
@@ -102,7 +105,7 @@ export const createIngress = generatorCommand({
     plural: 'ingresses',
     namespaced: true,
     failure: 'failed to create ingress: ',
-    mayBeNameless: true,
-    object: ingressOf,
+    allowsEmptyName: true,
+    object: buildIngress,
   },
 })

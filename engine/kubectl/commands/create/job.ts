@@ -1,42 +1,42 @@
 /** `kubectl create job` and `kubectl create cronjob`. */
-import { isMap, type TreeMap, treeAt } from '../../../std/tree.ts'
+import { isMap, type JsonObject, jsonAtPath } from '../../../std/tree.ts'
 import type { Invocation } from '../../command.ts'
-import { isRefusal, type Refusal, refuse } from '../../refusal.ts'
+import { isKubectlError, type KubectlError, kubectlError } from '../../refusal.ts'
 import { findObjects } from '../../targets.ts'
 import { commandAfterName } from './deployment.ts'
 import { generatorCommand, nameOf } from './generator.ts'
 
-const podTemplate = (name: string, image: string, command: readonly string[], restartPolicy: string): TreeMap => ({
+const podTemplate = (name: string, image: string, command: readonly string[], restartPolicy: string): JsonObject => ({
   spec: { containers: [{ name, image, ...(command.length > 0 && { command }) }], restartPolicy },
 })
 
-function jobOf(invocation: Invocation, name: string): TreeMap | Refusal {
+function buildJob(invocation: Invocation, name: string): JsonObject | KubectlError {
   const { flags } = invocation
   const [image, from] = [flags.text('image'), flags.text('from')]
   const command = commandAfterName(invocation)
-  if (Boolean(image) === Boolean(from)) return refuse('either --image or --from must be specified')
-  if (from && command.length > 0) return refuse('cannot specify --from and command')
+  if (Boolean(image) === Boolean(from)) return kubectlError('either --image or --from must be specified')
+  if (from && command.length > 0) return kubectlError('cannot specify --from and command')
   if (from) return jobFromCronJob(invocation, name, from)
   return { metadata: { name }, spec: { template: podTemplate(name, image, command, 'Never') } }
 }
 
 /** Builds a Job from a CronJob's jobTemplate. */
-function jobFromCronJob({ session }: Invocation, name: string, from: string): TreeMap | Refusal {
+function jobFromCronJob({ session }: Invocation, name: string, from: string): JsonObject | KubectlError {
   const found = findObjects(session, { args: [from], latest: true })
-  if (isRefusal(found)) return found
-  const [refusal] = found.refusals
-  if (refusal) return refusal
+  if (isKubectlError(found)) return found
+  const [error] = found.refusals
+  if (error) return error
   const target = found.targets[0]
-  if (found.targets.length !== 1 || !target) return refuse('from must be an existing cronjob')
-  if (target.object.kind !== 'CronJob') return refuse(`unknown object type *v1.${String(target.object.kind)}`)
-  const template = treeAt(target.object, 'spec', 'jobTemplate')
-  const annotations = treeAt(template, 'metadata', 'annotations')
-  const labels = treeAt(template, 'metadata', 'labels')
+  if (found.targets.length !== 1 || !target) return kubectlError('from must be an existing cronjob')
+  if (target.object.kind !== 'CronJob') return kubectlError(`unknown object type *v1.${String(target.object.kind)}`)
+  const template = jsonAtPath(target.object, 'spec', 'jobTemplate')
+  const annotations = jsonAtPath(template, 'metadata', 'annotations')
+  const labels = jsonAtPath(template, 'metadata', 'labels')
   const owner = {
     apiVersion: 'batch/v1',
     kind: 'CronJob',
     name: target.name,
-    uid: String(treeAt(target.object, 'metadata', 'uid')),
+    uid: String(jsonAtPath(target.object, 'metadata', 'uid')),
     controller: true,
   }
   return {
@@ -46,7 +46,7 @@ function jobFromCronJob({ session }: Invocation, name: string, from: string): Tr
       ...(isMap(labels) && { labels }),
       ownerReferences: [owner],
     },
-    spec: treeAt(template, 'spec') ?? {},
+    spec: jsonAtPath(template, 'spec') ?? {},
   }
 }
 
@@ -65,13 +65,13 @@ export const createJob = generatorCommand({
     plural: 'jobs',
     namespaced: true,
     failure: 'failed to create job: ',
-    mayBeNameless: true,
+    allowsEmptyName: true,
     name: nameOf,
-    object: jobOf,
+    object: buildJob,
   },
 })
 
-function cronJobOf(invocation: Invocation, name: string): TreeMap {
+function buildCronJob(invocation: Invocation, name: string): JsonObject {
   const { flags } = invocation
   const template = podTemplate(
     name,
@@ -102,8 +102,8 @@ export const createCronJob = generatorCommand({
     plural: 'cronjobs',
     namespaced: true,
     failure: 'failed to create cronjob: ',
-    mayBeNameless: true,
+    allowsEmptyName: true,
     name: nameOf,
-    object: cronJobOf,
+    object: buildCronJob,
   },
 })

@@ -1,26 +1,26 @@
 /** `kubectl create rolebinding` and `kubectl create clusterrolebinding`. */
-import type { Tree, TreeMap } from '../../../std/tree.ts'
+import type { JsonObject, JsonValue } from '../../../std/tree.ts'
 import type { Invocation } from '../../command.ts'
 import type { Flags } from '../../flags.ts'
-import { isRefusal, type Refusal, refuse } from '../../refusal.ts'
+import { isKubectlError, type KubectlError, kubectlError } from '../../refusal.ts'
 import { generatorCommand } from './generator.ts'
 
 const GROUP = 'rbac.authorization.k8s.io'
 
-export function serviceAccountSubject(text: string): Tree | Refusal {
+export function serviceAccountSubject(text: string): JsonValue | KubectlError {
   const [namespace, name, ...rest] = text.split(':')
-  if (!namespace || !name || rest.length > 0) return refuse('serviceaccount must be <namespace>:<name>')
+  if (!namespace || !name || rest.length > 0) return kubectlError('serviceaccount must be <namespace>:<name>')
   return { kind: 'ServiceAccount', name, namespace }
 }
 
-export const userSubject = (name: string): TreeMap => ({ kind: 'User', apiGroup: GROUP, name })
-export const groupSubject = (name: string): TreeMap => ({ kind: 'Group', apiGroup: GROUP, name })
+export const userSubject = (name: string): JsonObject => ({ kind: 'User', apiGroup: GROUP, name })
+export const groupSubject = (name: string): JsonObject => ({ kind: 'Group', apiGroup: GROUP, name })
 
-function subjectsOf(flags: Invocation['flags']): Tree[] | Refusal {
-  const subjects: Tree[] = [...flags.list('user').map(userSubject), ...flags.list('group').map(groupSubject)]
+function subjectsOf(flags: Invocation['flags']): JsonValue[] | KubectlError {
+  const subjects: JsonValue[] = [...flags.list('user').map(userSubject), ...flags.list('group').map(groupSubject)]
   for (const text of flags.list('serviceaccount')) {
     const subject = serviceAccountSubject(text)
-    if (isRefusal(subject)) return subject
+    if (isKubectlError(subject)) return subject
     subjects.push(subject)
   }
   return subjects
@@ -35,9 +35,9 @@ const SUBJECT_FLAGS: Flags = {
   user: { kind: 'stringArray', help: 'A user to bind; may be given several times.' },
 }
 
-function bindingOf(flags: Invocation['flags'], name: string, kind: string, role: string): TreeMap | Refusal {
+function buildBinding(flags: Invocation['flags'], name: string, kind: string, role: string): JsonObject | KubectlError {
   const subjects = subjectsOf(flags)
-  return isRefusal(subjects)
+  return isKubectlError(subjects)
     ? subjects
     : { metadata: { name }, subjects, roleRef: { apiGroup: GROUP, kind, name: role } }
 }
@@ -61,8 +61,9 @@ export const createRoleBinding = generatorCommand({
     failure: 'failed to create rolebinding: ',
     object: ({ flags }, name) => {
       const [role, clusterRole] = [flags.text('role'), flags.text('clusterrole')]
-      if (Boolean(role) === Boolean(clusterRole)) return refuse('exactly one of clusterrole or role must be specified')
-      return role ? bindingOf(flags, name, 'Role', role) : bindingOf(flags, name, 'ClusterRole', clusterRole)
+      if (Boolean(role) === Boolean(clusterRole))
+        return kubectlError('exactly one of clusterrole or role must be specified')
+      return role ? buildBinding(flags, name, 'Role', role) : buildBinding(flags, name, 'ClusterRole', clusterRole)
     },
   },
 })
@@ -80,7 +81,7 @@ export const createClusterRoleBinding = generatorCommand({
     plural: 'clusterrolebindings',
     namespaced: false,
     failure: 'failed to create clusterrolebinding: ',
-    mayBeNameless: true,
-    object: ({ flags }, name) => bindingOf(flags, name, 'ClusterRole', flags.text('clusterrole')),
+    allowsEmptyName: true,
+    object: ({ flags }, name) => buildBinding(flags, name, 'ClusterRole', flags.text('clusterrole')),
   },
 })

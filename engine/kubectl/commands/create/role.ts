@@ -1,10 +1,10 @@
 /** `kubectl create role` and `kubectl create clusterrole`. */
-import type { Tree, TreeMap } from '../../../std/tree.ts'
+import type { JsonObject, JsonValue } from '../../../std/tree.ts'
 import type { Invocation } from '../../command.ts'
 import { resourceFor } from '../../discovery.ts'
 import type { Flags } from '../../flags.ts'
-import { isRefusal, type Refusal, refuse, refuseBare } from '../../refusal.ts'
-import { complain, type Session } from '../../session.ts'
+import { bareError, isKubectlError, type KubectlError, kubectlError } from '../../refusal.ts'
+import { type Session, writeStderr } from '../../session.ts'
 import { generatorCommand } from './generator.ts'
 
 const VERBS = new Set(
@@ -41,62 +41,64 @@ const verbsOf = (flags: Invocation['flags']): readonly string[] => {
 }
 
 /** Resolves a resource to its plural name and group through discovery. */
-function resolve(session: Session, { resource, group, subresource }: RuleResource): RuleResource | Refusal {
+function resolve(session: Session, { resource, group, subresource }: RuleResource): RuleResource | KubectlError {
   const found = resourceFor(session, group ? `${resource}.${group}` : resource, 2)
-  if (!isRefusal(found)) return { resource: found.plural, group: found.group, subresource }
-  return found.by === 'kubectl' ? refuseBare(found.message) : found
+  if (!isKubectlError(found)) return { resource: found.plural, group: found.group, subresource }
+  return found.by === 'kubectl' ? bareError(found.message) : found
 }
 
-function checkedResources(
+function validateResources(
   session: Session,
   resources: readonly RuleResource[],
   verbs: readonly string[],
-): readonly RuleResource[] | Refusal {
+): readonly RuleResource[] | KubectlError {
   const resolved: RuleResource[] = []
-  for (const asked of resources) {
-    if (asked.resource === '') return refuse('resource must be specified if apiGroup/subresource specified')
-    const found = resolve(session, asked)
-    if (asked.resource === '*') {
-      resolved.push(asked)
+  for (const requested of resources) {
+    if (requested.resource === '') return kubectlError('resource must be specified if apiGroup/subresource specified')
+    const found = resolve(session, requested)
+    if (requested.resource === '*') {
+      resolved.push(requested)
       continue
     }
-    const { resource, group } = isRefusal(found) ? asked : found
+    const { resource, group } = isKubectlError(found) ? requested : found
     const special = verbs.filter((verb) => SPECIAL_VERBS[verb])
-    const wrong = special.find((verb) => !SPECIAL_VERBS[verb]!.includes(group ? `${resource}.${group}` : resource))
-    if (wrong) return refuse(`can not perform '${wrong}' on '${resource}' in group '${group}'`)
-    if (isRefusal(found) && special.length === 0) return found
-    resolved.push(isRefusal(found) ? asked : found)
+    const invalidVerb = special.find(
+      (verb) => !SPECIAL_VERBS[verb]!.includes(group ? `${resource}.${group}` : resource),
+    )
+    if (invalidVerb) return kubectlError(`can not perform '${invalidVerb}' on '${resource}' in group '${group}'`)
+    if (isKubectlError(found) && special.length === 0) return found
+    resolved.push(isKubectlError(found) ? requested : found)
   }
   return resolved
 }
 
-function rulesFor(verbs: readonly string[], resources: readonly RuleResource[], names: readonly string[]): Tree[] {
+function rulesFor(verbs: readonly string[], resources: readonly RuleResource[], names: readonly string[]): JsonValue[] {
   const groups = [...new Set(resources.map(({ group }) => group))].sort()
   return groups.map((group) => ({
     verbs,
     apiGroups: [group],
     resources: unique(
       resources
-        .filter((one) => one.group === group)
-        .map((one) => (one.subresource ? `${one.resource}/${one.subresource}` : one.resource)),
+        .filter((item) => item.group === group)
+        .map((item) => (item.subresource ? `${item.resource}/${item.subresource}` : item.resource)),
     ),
     resourceNames: unique(names),
   }))
 }
 
-function warnOfVerbs(session: Session, verbs: readonly string[]): void {
+function warnNonStandardVerbs(session: Session, verbs: readonly string[]): void {
   for (const verb of verbs)
-    if (!VERBS.has(verb)) complain(session, `Warning: '${verb}' is not a standard resource verb\n`)
+    if (!VERBS.has(verb)) writeStderr(session, `Warning: '${verb}' is not a standard resource verb\n`)
 }
 
-function roleOf({ session, flags }: Invocation, name: string): TreeMap | Refusal {
+function buildRole({ session, flags }: Invocation, name: string): JsonObject | KubectlError {
   const verbs = verbsOf(flags)
-  if (verbs.length === 0) return refuse('at least one verb must be specified')
-  warnOfVerbs(session, verbs)
-  const asked = flags.list('resource').map(parseResource)
-  if (asked.length === 0) return refuse('at least one resource must be specified')
-  const resources = checkedResources(session, asked, verbs)
-  return isRefusal(resources)
+  if (verbs.length === 0) return kubectlError('at least one verb must be specified')
+  warnNonStandardVerbs(session, verbs)
+  const requested = flags.list('resource').map(parseResource)
+  if (requested.length === 0) return kubectlError('at least one resource must be specified')
+  const resources = validateResources(session, requested, verbs)
+  return isKubectlError(resources)
     ? resources
     : { metadata: { name }, rules: rulesFor(verbs, resources, flags.list('resource-name')) }
 }
@@ -122,45 +124,46 @@ export const createRole = generatorCommand({
     kind: 'Role',
     plural: 'roles',
     namespaced: true,
-    object: roleOf,
+    object: buildRole,
   },
 })
 
-function urlProblem(verbs: readonly string[], urls: readonly string[]): Refusal | undefined {
-  const verb = verbs.find((one) => !URL_VERBS.has(one))
-  if (verb !== undefined) return refuse(`invalid verb: '${verb}' for nonResourceURL`)
+function validateNonResourceUrls(verbs: readonly string[], urls: readonly string[]): KubectlError | undefined {
+  const verb = verbs.find((item) => !URL_VERBS.has(item))
+  if (verb !== undefined) return kubectlError(`invalid verb: '${verb}' for nonResourceURL`)
   for (const url of urls) {
     if (url === '*') continue
-    if (!url.startsWith('/')) return refuse('nonResourceURL should start with /')
+    if (!url.startsWith('/')) return kubectlError('nonResourceURL should start with /')
     if (url.slice(0, -1).includes('*'))
-      return refuse("nonResourceURL only supports wildcard matches when '*' is at the end")
+      return kubectlError("nonResourceURL only supports wildcard matches when '*' is at the end")
   }
   return undefined
 }
 
-function aggregated(flags: Invocation['flags'], name: string): TreeMap | Refusal {
+function buildAggregatedRole(flags: Invocation['flags'], name: string): JsonObject | KubectlError {
   const others = ['verb', 'resource', 'resource-name', 'non-resource-url'].some((flag) => flags.list(flag).length > 0)
   if (others)
-    return refuse('aggregation rule must be specified without nonResourceURLs, verbs, resources or resourceNames')
+    return kubectlError('aggregation rule must be specified without nonResourceURLs, verbs, resources or resourceNames')
   const pairs = flags
     .list('aggregation-rule')
     .map((pair) => [pair.slice(0, pair.indexOf('=')).trim(), pair.slice(pair.indexOf('=') + 1)])
   return { metadata: { name }, aggregationRule: { clusterRoleSelectors: [{ matchLabels: Object.fromEntries(pairs) }] } }
 }
 
-function clusterRoleOf({ session, flags }: Invocation, name: string): TreeMap | Refusal {
-  if (flags.list('aggregation-rule').length > 0) return aggregated(flags, name)
+function buildClusterRole({ session, flags }: Invocation, name: string): JsonObject | KubectlError {
+  if (flags.list('aggregation-rule').length > 0) return buildAggregatedRole(flags, name)
   const verbs = verbsOf(flags)
-  const asked = flags.list('resource').map(parseResource)
+  const requested = flags.list('resource').map(parseResource)
   const urls = unique(flags.list('non-resource-url'))
-  if (verbs.length === 0) return refuse('at least one verb must be specified')
-  if (asked.length === 0 && urls.length === 0) return refuse('one of resource or nonResourceURL must be specified')
-  if (asked.length > 0) warnOfVerbs(session, verbs)
-  const resources = checkedResources(session, asked, verbs)
-  if (isRefusal(resources)) return resources
-  const problem = urls.length > 0 ? urlProblem(verbs, urls) : undefined
-  if (problem) return problem
-  const urlRule: Tree[] = urls.length > 0 ? [{ verbs, nonResourceURLs: urls }] : []
+  if (verbs.length === 0) return kubectlError('at least one verb must be specified')
+  if (requested.length === 0 && urls.length === 0)
+    return kubectlError('one of resource or nonResourceURL must be specified')
+  if (requested.length > 0) warnNonStandardVerbs(session, verbs)
+  const resources = validateResources(session, requested, verbs)
+  if (isKubectlError(resources)) return resources
+  const error = urls.length > 0 ? validateNonResourceUrls(verbs, urls) : undefined
+  if (error) return error
+  const urlRule: JsonValue[] = urls.length > 0 ? [{ verbs, nonResourceURLs: urls }] : []
   return { metadata: { name }, rules: [...rulesFor(verbs, resources, flags.list('resource-name')), ...urlRule] }
 }
 
@@ -187,6 +190,6 @@ export const createClusterRole = generatorCommand({
     kind: 'ClusterRole',
     plural: 'clusterroles',
     namespaced: false,
-    object: clusterRoleOf,
+    object: buildClusterRole,
   },
 })

@@ -7,11 +7,11 @@ import { base64OfText } from '../../../std/base64.ts'
 import { isKeyOf } from '../../../std/certificate.ts'
 import { goQuote } from '../../../std/go-text.ts'
 import { goJsonOf } from '../../../std/go-value.ts'
-import type { TreeMap } from '../../../std/tree.ts'
+import type { JsonObject } from '../../../std/tree.ts'
 import type { Command, Invocation } from '../../command.ts'
 import { readFile } from '../../paths.ts'
-import { isRefusal, type Refusal, refuse } from '../../refusal.ts'
-import { base64Of, configKeyProblem, contentHash, DATA_FLAGS, type Entry, entriesFrom } from './files.ts'
+import { isKubectlError, type KubectlError, kubectlError } from '../../refusal.ts'
+import { base64Of, contentHash, DATA_FLAGS, type Entry, entriesFrom, validateConfigKey } from './files.ts'
 import { type Generator, generatorCommand } from './generator.ts'
 
 const SECRET: Omit<Generator, 'object'> = {
@@ -22,39 +22,39 @@ const SECRET: Omit<Generator, 'object'> = {
   failure: 'failed to create secret ',
 }
 
-const hashOf = (name: string, type: string, data: TreeMap): string =>
+const hashOf = (name: string, type: string, data: JsonObject): string =>
   contentHash(goJsonOf({ data: Object.keys(data).length > 0 ? data : {}, kind: 'Secret', name, type }))
 
-const secretNamed = (invocation: Invocation, name: string, type: string, data: TreeMap): TreeMap => ({
+const buildSecret = (invocation: Invocation, name: string, type: string, data: JsonObject): JsonObject => ({
   metadata: { name: invocation.flags.on('append-hash') ? `${name}-${hashOf(name, type, data)}` : name },
   data,
   type,
 })
 
-function problemWith(entries: readonly Entry[]): Refusal | undefined {
+function validateKeys(entries: readonly Entry[]): KubectlError | undefined {
   const seen = new Set<string>()
   for (const { key } of entries) {
-    const problem = configKeyProblem(key)
-    if (problem) return refuse(`${goQuote(key)} is not valid key name for a Secret ${problem}`)
-    if (seen.has(key)) return refuse(`cannot add key ${key}, another key by that name already exists`)
+    const error = validateConfigKey(key)
+    if (error) return kubectlError(`${goQuote(key)} is not valid key name for a Secret ${error}`)
+    if (seen.has(key)) return kubectlError(`cannot add key ${key}, another key by that name already exists`)
     seen.add(key)
   }
   return undefined
 }
 
-const dataOf = (entries: readonly Entry[]): TreeMap =>
+const dataOf = (entries: readonly Entry[]): JsonObject =>
   Object.fromEntries(entries.map(({ key, content }) => [key, base64Of(content)]))
 
-function genericOf(invocation: Invocation, name: string): TreeMap | Refusal {
+function buildGenericSecret(invocation: Invocation, name: string): JsonObject | KubectlError {
   const { session, flags } = invocation
   if (
     flags.list('from-env-file').length > 0 &&
     (flags.list('from-file').length > 0 || flags.list('from-literal').length > 0)
   )
-    return refuse('from-env-file cannot be combined with from-file or from-literal')
+    return kubectlError('from-env-file cannot be combined with from-file or from-literal')
   const entries = entriesFrom(session.client, flags, 'literals')
-  if (isRefusal(entries)) return entries
-  return problemWith(entries) ?? secretNamed(invocation, name, flags.text('type'), dataOf(entries))
+  if (isKubectlError(entries)) return entries
+  return validateKeys(entries) ?? buildSecret(invocation, name, flags.text('type'), dataOf(entries))
 }
 
 const APPEND_HASH = { 'append-hash': DATA_FLAGS['append-hash']! }
@@ -65,7 +65,7 @@ const createGeneric = generatorCommand({
   short: 'Create a secret from a local file, directory, or literal value',
   examples: ['kubectl create secret generic login --from-literal=word=open'],
   flags: { ...DATA_FLAGS, type: { kind: 'string', help: 'The type of the Secret.' } },
-  generator: { ...SECRET, object: genericOf },
+  generator: { ...SECRET, object: buildGenericSecret },
 })
 
 const DOCKER_CONFIG = '.dockerconfigjson'
@@ -83,26 +83,26 @@ function dockerConfigOf(flags: Invocation['flags']): string {
   return goJsonOf({ auths: { [flags.text('docker-server')]: entry } }, { keepOrder: true })
 }
 
-function dockerOf(invocation: Invocation, name: string): TreeMap | Refusal {
+function buildDockerRegistrySecret(invocation: Invocation, name: string): JsonObject | KubectlError {
   const { session, flags } = invocation
   const files = flags.list('from-file')
-  const given = flags.text('docker-username') && flags.text('docker-password') && flags.text('docker-server')
-  if (files.length === 0 && !given)
-    return refuse(
+  const hasCredentials = flags.text('docker-username') && flags.text('docker-password') && flags.text('docker-server')
+  if (files.length === 0 && !hasCredentials)
+    return kubectlError(
       'either --from-file or the combination of --docker-username, --docker-password and --docker-server is required',
     )
   if (files.length === 0)
-    return secretNamed(invocation, name, 'kubernetes.io/dockerconfigjson', {
+    return buildSecret(invocation, name, 'kubernetes.io/dockerconfigjson', {
       [DOCKER_CONFIG]: base64OfText(dockerConfigOf(flags)),
     })
   const entries: Entry[] = []
   for (const source of files) {
     const path = source.includes('=') ? source.slice(source.indexOf('=') + 1) : source
     const content = readFile(session.client, path)
-    if (content === undefined) return refuse(`error reading ${path}: no such file or directory`)
+    if (content === undefined) return kubectlError(`error reading ${path}: no such file or directory`)
     entries.push({ key: source.includes('=') ? source.slice(0, source.indexOf('=')) : DOCKER_CONFIG, content })
   }
-  return problemWith(entries) ?? secretNamed(invocation, name, 'kubernetes.io/dockerconfigjson', dataOf(entries))
+  return validateKeys(entries) ?? buildSecret(invocation, name, 'kubernetes.io/dockerconfigjson', dataOf(entries))
 }
 
 const createDockerRegistry = generatorCommand({
@@ -121,39 +121,39 @@ const createDockerRegistry = generatorCommand({
     'docker-username': { kind: 'string', help: 'The user name at the registry.' },
     'from-file': { kind: 'stringSlice', help: 'A docker configuration file to take as it is.' },
   },
-  generator: { ...SECRET, object: dockerOf },
+  generator: { ...SECRET, object: buildDockerRegistrySecret },
 })
 
 const PEM = /-----BEGIN ([A-Z ]+)-----/
 
 /** Validates a certificate and key by their first PEM blocks, with the error messages of Go's crypto/tls. */
-function pemProblem(cert: string, key: string): string | undefined {
-  const found = PEM.exec(cert)?.[1]
-  if (!found) return 'tls: failed to find any PEM data in certificate input'
-  if (found.endsWith('PRIVATE KEY'))
+function validateKeyPair(cert: string, key: string): string | undefined {
+  const certType = PEM.exec(cert)?.[1]
+  if (!certType) return 'tls: failed to find any PEM data in certificate input'
+  if (certType.endsWith('PRIVATE KEY'))
     return 'tls: failed to find certificate PEM data in certificate input, but did find a private key; PEM inputs may have been switched'
-  if (found !== 'CERTIFICATE')
-    return `tls: failed to find "CERTIFICATE" PEM block in certificate input after skipping PEM blocks of the following types: [${found}]`
-  const private_ = PEM.exec(key)?.[1]
-  if (!private_) return 'tls: failed to find any PEM data in key input'
-  if (private_ === 'CERTIFICATE') return 'tls: found a certificate rather than a key in the PEM for the private key'
+  if (certType !== 'CERTIFICATE')
+    return `tls: failed to find "CERTIFICATE" PEM block in certificate input after skipping PEM blocks of the following types: [${certType}]`
+  const keyType = PEM.exec(key)?.[1]
+  if (!keyType) return 'tls: failed to find any PEM data in key input'
+  if (keyType === 'CERTIFICATE') return 'tls: found a certificate rather than a key in the PEM for the private key'
   return isKeyOf(key, cert) ? undefined : 'tls: private key does not match public key'
 }
 
-function tlsOf(invocation: Invocation, name: string): TreeMap | Refusal {
+function buildTlsSecret(invocation: Invocation, name: string): JsonObject | KubectlError {
   const { session, flags } = invocation
   const [cert, key] = [flags.text('cert'), flags.text('key')]
-  if (!cert || !key) return refuse('key and cert must be specified')
+  if (!cert || !key) return kubectlError('key and cert must be specified')
   const contents: string[] = []
   for (const path of [cert, key]) {
     const content = readFile(session.client, path)
-    if (content === undefined) return refuse(`Cannot read file ${path}, open ${path}: no such file or directory`)
+    if (content === undefined) return kubectlError(`Cannot read file ${path}, open ${path}: no such file or directory`)
     contents.push(typeof content === 'string' ? content : '')
   }
-  const problem = pemProblem(contents[0]!, contents[1]!)
-  if (problem) return refuse(problem)
+  const error = validateKeyPair(contents[0]!, contents[1]!)
+  if (error) return kubectlError(error)
   const data = { 'tls.crt': base64OfText(contents[0]!), 'tls.key': base64OfText(contents[1]!) }
-  return secretNamed(invocation, name, 'kubernetes.io/tls', data)
+  return buildSecret(invocation, name, 'kubernetes.io/tls', data)
 }
 
 const createTls = generatorCommand({
@@ -166,7 +166,7 @@ const createTls = generatorCommand({
     cert: { kind: 'string', help: 'The file with the certificate, as PEM.' },
     key: { kind: 'string', help: 'The file with the private key that belongs to it.' },
   },
-  generator: { ...SECRET, mayBeNameless: true, object: tlsOf },
+  generator: { ...SECRET, allowsEmptyName: true, object: buildTlsSecret },
 })
 
 export const createSecret: Command = {

@@ -1,42 +1,41 @@
 /** `kubectl create service`, with one subcommand per Service type. */
-import type { Tree, TreeMap } from '../../../std/tree.ts'
+import type { JsonObject, JsonValue } from '../../../std/tree.ts'
 import type { Command, Invocation } from '../../command.ts'
 import type { Flags } from '../../flags.ts'
-import { isRefusal, type Refusal, refuse } from '../../refusal.ts'
+import { isKubectlError, type KubectlError, kubectlError } from '../../refusal.ts'
 import { type Generator, generatorCommand, parseUint } from './generator.ts'
 
 const TCP_FLAG: Flags = { tcp: { kind: 'stringSlice', help: 'A pair port:targetPort; may be given several times.' } }
 
 /** Returns the error message for an invalid port name, or undefined. */
-export function portNameProblem(name: string): string | undefined {
-  const problems: string[] = []
-  if (name.length > 15) problems.push('must be no more than 15 characters')
-  if (!/^[-a-z0-9]+$/.test(name))
-    problems.push('must contain only alpha-numeric characters (a-z, 0-9), and hyphens (-)')
-  if (!/[a-z]/.test(name)) problems.push('must contain at least one letter (a-z)')
-  if (name.includes('--')) problems.push('must not contain consecutive hyphens')
-  if (name.startsWith('-') || name.endsWith('-')) problems.push('must not begin or end with a hyphen')
-  return problems.length > 0 ? problems.join(',') : undefined
+export function validatePortName(name: string): string | undefined {
+  const errors: string[] = []
+  if (name.length > 15) errors.push('must be no more than 15 characters')
+  if (!/^[-a-z0-9]+$/.test(name)) errors.push('must contain only alpha-numeric characters (a-z, 0-9), and hyphens (-)')
+  if (!/[a-z]/.test(name)) errors.push('must contain at least one letter (a-z)')
+  if (name.includes('--')) errors.push('must not contain consecutive hyphens')
+  if (name.startsWith('-') || name.endsWith('-')) errors.push('must not begin or end with a hyphen')
+  return errors.length > 0 ? errors.join(',') : undefined
 }
 
-function parsePorts(text: string): readonly [port: number, target: number | string] | Refusal {
+function parsePorts(text: string): readonly [port: number, target: number | string] | KubectlError {
   const [first = '', second] = text.split(':')
   const port = parseUint(first, 65535)
-  if (isRefusal(port)) return port
+  if (isKubectlError(port)) return port
   if (second === undefined) return [port, port]
   if (/^[+-]?\d+$/.test(second)) {
     const target = Number(second)
-    return target < 1 || target > 65535 ? refuse('must be between 1 and 65535, inclusive') : [port, target]
+    return target < 1 || target > 65535 ? kubectlError('must be between 1 and 65535, inclusive') : [port, target]
   }
-  const problem = portNameProblem(second)
-  return problem ? refuse(problem) : [port, second]
+  const error = validatePortName(second)
+  return error ? kubectlError(error) : [port, second]
 }
 
-function servicePorts(pairs: readonly string[], nodePort: number): Tree[] | Refusal {
-  const ports: Tree[] = []
+function servicePorts(pairs: readonly string[], nodePort: number): JsonValue[] | KubectlError {
+  const ports: JsonValue[] = []
   for (const pair of pairs) {
     const parsed = parsePorts(pair)
-    if (isRefusal(parsed)) return parsed
+    if (isKubectlError(parsed)) return parsed
     const [port, targetPort] = parsed
     ports.push({
       name: pair.replaceAll(':', '-'),
@@ -51,17 +50,17 @@ function servicePorts(pairs: readonly string[], nodePort: number): Tree[] | Refu
 
 const DNS_SUBDOMAIN = /^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$/
 
-function serviceOf(invocation: Invocation, name: string, type: string): TreeMap | Refusal {
+function buildService(invocation: Invocation, name: string, type: string): JsonObject | KubectlError {
   const { flags } = invocation
   const clusterIP = type === 'ClusterIP' ? flags.text('clusterip') : ''
   const externalName = type === 'ExternalName' ? flags.text('external-name') : ''
   const pairs = flags.list('tcp')
   if (clusterIP !== 'None' && pairs.length === 0 && type !== 'ExternalName')
-    return refuse('at least one tcp port specifier must be provided')
+    return kubectlError('at least one tcp port specifier must be provided')
   if (type === 'ExternalName' && !DNS_SUBDOMAIN.test(externalName))
-    return refuse(`invalid service external name ${externalName}`)
+    return kubectlError(`invalid service external name ${externalName}`)
   const ports = servicePorts(pairs, type === 'NodePort' ? flags.number('node-port') : 0)
-  if (isRefusal(ports)) return ports
+  if (isKubectlError(ports)) return ports
   const labels = { app: name }
   return { metadata: { name, labels }, spec: { ports, selector: labels, clusterIP, type, externalName } }
 }
@@ -72,8 +71,8 @@ const generatorFor = (type: string): Generator => ({
   plural: 'services',
   namespaced: true,
   failure: `failed to create ${type} service: `,
-  mayBeNameless: true,
-  object: (invocation, name) => serviceOf(invocation, name, type),
+  allowsEmptyName: true,
+  object: (invocation, name) => buildService(invocation, name, type),
 })
 
 const clusterIp = generatorCommand({

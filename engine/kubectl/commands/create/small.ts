@@ -1,11 +1,11 @@
 /** `kubectl create serviceaccount`, `quota`, `priorityclass` and `poddisruptionbudget`. */
-import { isMistake, parseSelector } from '../../../api/selector-text.ts'
+import { isSelectorError, parseSelector } from '../../../api/selector-text.ts'
 import { goQuote } from '../../../std/go-text.ts'
-import type { Tree, TreeMap } from '../../../std/tree.ts'
+import type { JsonObject, JsonValue } from '../../../std/tree.ts'
 import type { Invocation } from '../../command.ts'
 import { canonicalQuantity } from '../../quantities.ts'
-import { isRefusal, type Refusal, refuse } from '../../refusal.ts'
-import { generatorCommand, intOrText } from './generator.ts'
+import { isKubectlError, type KubectlError, kubectlError } from '../../refusal.ts'
+import { generatorCommand, parseIntOrString } from './generator.ts'
 
 export const createServiceAccount = generatorCommand({
   name: 'serviceaccount',
@@ -25,12 +25,12 @@ export const createServiceAccount = generatorCommand({
 })
 
 /** `cpu=1,memory=2Gi` */
-export function parseResources(text: string): TreeMap | Refusal {
-  const resources: Record<string, Tree> = {}
+export function parseResources(text: string): JsonObject | KubectlError {
+  const resources: Record<string, JsonValue> = {}
   for (const statement of text === '' ? [] : text.split(',')) {
     const parts = statement.split('=')
-    if (parts.length !== 2) return refuse(`Invalid argument syntax ${statement}, expected <resource>=<value>`)
-    if (!QUANTITY.test(parts[1]!)) return refuse(QUANTITY_RULE)
+    if (parts.length !== 2) return kubectlError(`Invalid argument syntax ${statement}, expected <resource>=<value>`)
+    if (!QUANTITY.test(parts[1]!)) return kubectlError(QUANTITY_RULE)
     resources[parts[0]!] = canonicalQuantity(parts[1]!)
   }
   return resources
@@ -39,11 +39,11 @@ export function parseResources(text: string): TreeMap | Refusal {
 const QUANTITY = /^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$/
 const QUANTITY_RULE = "quantities must match the regular expression '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'"
 
-function quotaOf({ flags }: Invocation, name: string): TreeMap | Refusal {
+function buildResourceQuota({ flags }: Invocation, name: string): JsonObject | KubectlError {
   const hard = parseResources(flags.text('hard'))
-  if (isRefusal(hard)) return hard
+  if (isKubectlError(hard)) return hard
   const scopes = flags.text('scopes') === '' ? [] : flags.text('scopes').split(',')
-  if (scopes.includes('')) return refuse('invalid resource quota scope ""')
+  if (scopes.includes('')) return kubectlError('invalid resource quota scope ""')
   return { metadata: { name }, spec: { hard, scopes } }
 }
 
@@ -63,7 +63,7 @@ export const createQuota = generatorCommand({
     plural: 'resourcequotas',
     namespaced: true,
     failure: 'failed to create quota: ',
-    object: quotaOf,
+    object: buildResourceQuota,
   },
 })
 
@@ -89,7 +89,7 @@ export const createPriorityClass = generatorCommand({
     plural: 'priorityclasses',
     namespaced: false,
     failure: 'failed to create priorityclass: ',
-    mayBeNameless: true,
+    allowsEmptyName: true,
     object: ({ flags }, name) => ({
       metadata: { name },
       value: flags.number('value'),
@@ -103,11 +103,12 @@ export const createPriorityClass = generatorCommand({
 const COUNT_OR_PERCENT = /^[0-9]+%?$/
 
 /** Parses a selector string into a LabelSelector. `!=`, `<` and `>` are rejected. */
-export function labelSelectorOf(text: string): TreeMap | Refusal {
+export function parseToLabelSelector(text: string): JsonObject | KubectlError {
   const parsed = parseSelector(text)
-  if (isMistake(parsed)) return refuse(`couldn't parse the selector string ${goQuote(text)}: ${parsed.mistake}`)
-  const matchLabels: Record<string, Tree> = {}
-  const matchExpressions: Tree[] = []
+  if (isSelectorError(parsed))
+    return kubectlError(`couldn't parse the selector string ${goQuote(text)}: ${parsed.mistake}`)
+  const matchLabels: Record<string, JsonValue> = {}
+  const matchExpressions: JsonValue[] = []
   for (const { key, operator, values } of parsed as readonly {
     key: string
     operator: string
@@ -118,26 +119,28 @@ export function labelSelectorOf(text: string): TreeMap | Refusal {
     else if (operator === 'notin') matchExpressions.push({ key, operator: 'NotIn', values })
     else if (operator === 'exists') matchExpressions.push({ key, operator: 'Exists' })
     else if (operator === '!') matchExpressions.push({ key, operator: 'DoesNotExist' })
-    else return refuse(`${goQuote(operator)} is not a valid label selector operator`)
+    else return kubectlError(`${goQuote(operator)} is not a valid label selector operator`)
   }
   return { matchLabels, matchExpressions }
 }
 
-function budgetOf({ flags }: Invocation, name: string): TreeMap | Refusal {
-  const [least, most] = [flags.text('min-available'), flags.text('max-unavailable')]
-  if (flags.text('selector') === '') return refuse('a selector must be specified')
-  if (!least && !most) return refuse('one of min-available or max-unavailable must be specified')
-  if (least && most) return refuse('min-available and max-unavailable cannot be both specified')
-  if (least && !COUNT_OR_PERCENT.test(least)) return refuse('invalid format specified for min-available')
-  if (most && !COUNT_OR_PERCENT.test(most)) return refuse('invalid format specified for max-unavailable')
-  const selector = labelSelectorOf(flags.text('selector'))
-  if (isRefusal(selector)) return selector
+function buildPodDisruptionBudget({ flags }: Invocation, name: string): JsonObject | KubectlError {
+  const [minAvailable, maxUnavailable] = [flags.text('min-available'), flags.text('max-unavailable')]
+  if (flags.text('selector') === '') return kubectlError('a selector must be specified')
+  if (!minAvailable && !maxUnavailable) return kubectlError('one of min-available or max-unavailable must be specified')
+  if (minAvailable && maxUnavailable) return kubectlError('min-available and max-unavailable cannot be both specified')
+  if (minAvailable && !COUNT_OR_PERCENT.test(minAvailable))
+    return kubectlError('invalid format specified for min-available')
+  if (maxUnavailable && !COUNT_OR_PERCENT.test(maxUnavailable))
+    return kubectlError('invalid format specified for max-unavailable')
+  const selector = parseToLabelSelector(flags.text('selector'))
+  if (isKubectlError(selector)) return selector
   return {
     metadata: { name },
     spec: {
-      ...(least && { minAvailable: intOrText(least) }),
+      ...(minAvailable && { minAvailable: parseIntOrString(minAvailable) }),
       selector,
-      ...(most && { maxUnavailable: intOrText(most) }),
+      ...(maxUnavailable && { maxUnavailable: parseIntOrString(maxUnavailable) }),
     },
   }
 }
@@ -159,6 +162,6 @@ export const createPodDisruptionBudget = generatorCommand({
     plural: 'poddisruptionbudgets',
     namespaced: true,
     failure: 'failed to create poddisruptionbudgets: ',
-    object: budgetOf,
+    object: buildPodDisruptionBudget,
   },
 })

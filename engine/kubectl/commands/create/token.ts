@@ -1,16 +1,16 @@
 /** `kubectl create token`: requests a ServiceAccount token through the TokenRequest API. */
-import { type TreeMap, treeAt } from '../../../std/tree.ts'
-import type { Command, Ending, Invocation } from '../../command.ts'
+import { type JsonObject, jsonAtPath } from '../../../std/tree.ts'
+import type { Command, CommandResult, Invocation } from '../../command.ts'
 import { objectNames } from '../../complete-values.ts'
 import { PRINT_FLAGS, printerFor } from '../../printers/output.ts'
-import { isRefusal, messageOf, refuse } from '../../refusal.ts'
-import { ACCEPT_TYPED, ask, say } from '../../session.ts'
+import { isKubectlError, kubectlError, messageOf } from '../../refusal.ts'
+import { ACCEPT_TYPED, requestObject, writeStdout } from '../../session.ts'
 import { namespaceOf } from '../../targets.ts'
 import { nameOf } from './generator.ts'
 
 const BOUND_KINDS: Readonly<Record<string, string>> = { Node: 'v1', Pod: 'v1', Secret: 'v1' }
 
-function specOf({ flags }: Invocation): TreeMap {
+function specOf({ flags }: Invocation): JsonObject {
   const [kind, name, uid] = ['bound-object-kind', 'bound-object-name', 'bound-object-uid'].map((flag) =>
     flags.text(flag),
   )
@@ -22,7 +22,7 @@ function specOf({ flags }: Invocation): TreeMap {
   }
 }
 
-function problemWith({ flags }: Invocation): string | undefined {
+function validateOptions({ flags }: Invocation): string | undefined {
   const [kind, name, uid] = ['bound-object-kind', 'bound-object-name', 'bound-object-uid'].map((flag) =>
     flags.text(flag),
   )
@@ -38,30 +38,31 @@ function problemWith({ flags }: Invocation): string | undefined {
   return name ? undefined : '--bound-object-name is required if --bound-object-kind is provided'
 }
 
-function run(invocation: Invocation): Ending {
+function run(invocation: Invocation): CommandResult {
   const { flags, session } = invocation
   const name = nameOf(invocation)
-  if (isRefusal(name)) return name
-  const isBare = flags.text('output') === '' && flags.text('template') === ''
+  if (isKubectlError(name)) return name
+  const printsTokenOnly = flags.text('output') === '' && flags.text('template') === ''
   const printer = printerFor(session, flags, { keepOrder: true })
-  if (isRefusal(printer)) return printer
-  const problem = problemWith(invocation)
-  if (problem) return refuse(problem)
-  const answer = ask(session, {
+  if (isKubectlError(printer)) return printer
+  const error = validateOptions(invocation)
+  if (error) return kubectlError(error)
+  const response = requestObject(session, {
     method: 'POST',
     path: `/api/v1/namespaces/${namespaceOf(session)}/serviceaccounts/${name}/token`,
     accept: ACCEPT_TYPED,
     contentType: 'application/json',
     body: { kind: 'TokenRequest', apiVersion: 'authentication.k8s.io/v1', metadata: {}, spec: specOf(invocation) },
   })
-  if (isRefusal(answer)) return refuse(`failed to create token: ${messageOf(answer)}`)
-  const token = treeAt(answer, 'status', 'token')
-  if (typeof token !== 'string' || token === '') return refuse('failed to create token: no token in server response')
-  if (isBare) {
-    say(session, session.client.printsToTerminal ? `${token}\n` : token)
+  if (isKubectlError(response)) return kubectlError(`failed to create token: ${messageOf(response)}`)
+  const token = jsonAtPath(response, 'status', 'token')
+  if (typeof token !== 'string' || token === '')
+    return kubectlError('failed to create token: no token in server response')
+  if (printsTokenOnly) {
+    writeStdout(session, session.client.printsToTerminal ? `${token}\n` : token)
     return undefined
   }
-  return printer.print({ ...answer, kind: 'TokenRequest', apiVersion: 'authentication.k8s.io/v1' })
+  return printer.print({ ...response, kind: 'TokenRequest', apiVersion: 'authentication.k8s.io/v1' })
 }
 
 export const createToken: Command = {

@@ -5,36 +5,36 @@
  */
 
 import { unixTimestamp } from '../../../std/time.ts'
-import type { TreeMap } from '../../../std/tree.ts'
-import type { Command, Ending, Invocation } from '../../command.ts'
+import type { JsonObject } from '../../../std/tree.ts'
+import type { Command, CommandResult, Invocation } from '../../command.ts'
 import { someTypesThenNames } from '../../complete-values.ts'
 import { mapAt, textAt } from '../../describe/text.ts'
 import { groupKind, resourceName } from '../../discovery.ts'
 import { PRINT_FLAGS, printerFor } from '../../printers/output.ts'
-import { isRefusal, messageOf, type Refusal, refuse, severalRefusals } from '../../refusal.ts'
-import { ask } from '../../session.ts'
+import { combineErrors, isKubectlError, type KubectlError, kubectlError, messageOf } from '../../refusal.ts'
+import { requestObject } from '../../session.ts'
 import { type Target, targetPath } from '../../targets.ts'
 import { fieldManagerFlag, managerOf } from '../create/generator.ts'
-import { ACCEPT_ANY, findRollouts, missingResource, ROLLOUT_FLAGS, sayNothingFound } from './subjects.ts'
+import { ACCEPT_ANY, findRollouts, missingResource, printNoResources, ROLLOUT_FLAGS } from './subjects.ts'
 
 /** Returns a patch or an error message. */
-type Change = (target: Target, invocation: Invocation) => TreeMap | string
+type PatchBuilder = (target: Target, invocation: Invocation) => JsonObject | string
 
 const isPaused = ({ object }: Target): boolean => mapAt(object, 'spec').paused === true
 
-const pauseChange: Change = (target) => {
+const buildPausePatch: PatchBuilder = (target) => {
   if (groupKind(target.resource) !== 'Deployment.apps') return 'pausing is not supported'
   return isPaused(target) ? 'is already paused' : { spec: { paused: true } }
 }
 
-const resumeChange: Change = (target) => {
+const buildResumePatch: PatchBuilder = (target) => {
   if (groupKind(target.resource) !== 'Deployment.apps') return 'resuming is not supported'
   return isPaused(target) ? { spec: { paused: null } } : 'is not paused'
 }
 
 const RESTARTED_AT = 'kubectl.kubernetes.io/restartedAt'
 
-const restartChange: Change = (target, { session }) => {
+const buildRestartPatch: PatchBuilder = (target, { session }) => {
   if (!['Deployment.apps', 'DaemonSet.apps', 'StatefulSet.apps'].includes(groupKind(target.resource)))
     return 'restarting is not supported'
   if (isPaused(target)) return "can't restart paused deployment (run rollout resume first)"
@@ -43,9 +43,14 @@ const restartChange: Change = (target, { session }) => {
   return { spec: { template: { metadata: { annotations: { [RESTARTED_AT]: now } } } } }
 }
 
-function sendChange(invocation: Invocation, target: Target, body: TreeMap, operation: string): Refusal | undefined {
+function sendPatch(
+  invocation: Invocation,
+  target: Target,
+  body: JsonObject,
+  operation: string,
+): KubectlError | undefined {
   const { flags, session } = invocation
-  const changed = ask(session, {
+  const changed = requestObject(session, {
     method: 'PATCH',
     path: targetPath(target),
     query: managerOf(flags),
@@ -53,33 +58,39 @@ function sendChange(invocation: Invocation, target: Target, body: TreeMap, opera
     contentType: 'application/strategic-merge-patch+json',
     body,
   })
-  if (isRefusal(changed)) return refuse(`failed to patch: ${messageOf(changed)}`)
+  if (isKubectlError(changed)) return kubectlError(`failed to patch: ${messageOf(changed)}`)
   const printer = printerFor(session, flags, { keepOrder: true, operation })
-  return isRefusal(printer) ? printer : printer.print(changed)
+  return isKubectlError(printer) ? printer : printer.print(changed)
 }
 
-function change(invocation: Invocation, target: Target, changeOf: Change, operation: string): Refusal | undefined {
-  const wanted = changeOf(target, invocation)
-  if (typeof wanted === 'string') return refuse(`error: ${resourceName(target.resource)} "${target.name}" ${wanted}`)
-  if (Object.keys(wanted).length === 0)
-    return refuse(
+function patchWorkload(
+  invocation: Invocation,
+  target: Target,
+  buildPatch: PatchBuilder,
+  operation: string,
+): KubectlError | undefined {
+  const patch = buildPatch(target, invocation)
+  if (typeof patch === 'string')
+    return kubectlError(`error: ${resourceName(target.resource)} "${target.name}" ${patch}`)
+  if (Object.keys(patch).length === 0)
+    return kubectlError(
       `failed to create patch for ${target.name}: if restart has already been triggered within the past second, please wait before attempting to trigger another`,
     )
-  return sendChange(invocation, target, wanted, operation)
+  return sendPatch(invocation, target, patch, operation)
 }
 
-const runChange =
-  (changeOf: Change, operation: string) =>
-  (invocation: Invocation): Ending => {
+const runPatch =
+  (buildPatch: PatchBuilder, operation: string) =>
+  (invocation: Invocation): CommandResult => {
     const missing = missingResource(invocation)
     if (missing) return missing
     const found = findRollouts(invocation)
-    if (isRefusal(found)) return found
-    if (found.targets.length === 0 && found.refusals.length === 0) sayNothingFound(invocation)
-    const refusals = found.targets
-      .map((target) => change(invocation, target, changeOf, operation))
-      .filter((refusal) => refusal !== undefined)
-    return severalRefusals([...found.refusals, ...refusals])
+    if (isKubectlError(found)) return found
+    if (found.targets.length === 0 && found.refusals.length === 0) printNoResources(invocation)
+    const errors = found.targets
+      .map((target) => patchWorkload(invocation, target, buildPatch, operation))
+      .filter((error) => error !== undefined)
+    return combineErrors([...found.refusals, ...errors])
   }
 
 const FLAGS = { ...fieldManagerFlag('kubectl-rollout'), ...ROLLOUT_FLAGS, ...PRINT_FLAGS }
@@ -91,7 +102,7 @@ export const rolloutPause: Command = {
   help: 'Stop a Deployment from acting on changes of its template.',
   examples: ['kubectl rollout pause deployment/web'],
   flags: FLAGS,
-  run: runChange(pauseChange, 'paused'),
+  run: runPatch(buildPausePatch, 'paused'),
   complete: someTypesThenNames(['deployment']),
 }
 
@@ -102,7 +113,7 @@ export const rolloutResume: Command = {
   help: 'Let a paused Deployment act on changes again.',
   examples: ['kubectl rollout resume deployment/web'],
   flags: FLAGS,
-  run: runChange(resumeChange, 'resumed'),
+  run: runPatch(buildResumePatch, 'resumed'),
   complete: someTypesThenNames(['deployment']),
 }
 
@@ -113,6 +124,6 @@ export const rolloutRestart: Command = {
   help: 'Trigger a rollout that replaces all Pods.',
   examples: ['kubectl rollout restart deployment/web'],
   flags: FLAGS,
-  run: runChange(restartChange, 'restarted'),
+  run: runPatch(buildRestartPatch, 'restarted'),
   complete: someTypesThenNames(['deployment', 'daemonset', 'statefulset']),
 }

@@ -5,40 +5,40 @@
  * Upstream: staging/src/k8s.io/kubectl/pkg/polymorphichelpers/history.go
  */
 
-import { isMap, type TreeMap, treeAt, withoutKey, withTreeAt } from '../../../std/tree.ts'
-import { askTyped, itemsIn } from '../../describe/describer.ts'
+import { isMap, type JsonObject, jsonAtPath, withJsonAtPath, withoutKey } from '../../../std/tree.ts'
+import { getTyped, itemsIn } from '../../describe/describer.ts'
 import { replicaSetsOf } from '../../describe/kinds/deployment.ts'
 import { labelSelectorText, listAt, mapAt, textAt } from '../../describe/text.ts'
 import { groupKind, type Resource } from '../../discovery.ts'
 import { CHANGE_CAUSE } from '../../flag-groups.ts'
-import { isRefusal, type Refusal, refuse } from '../../refusal.ts'
+import { isKubectlError, type KubectlError, kubectlError } from '../../refusal.ts'
 import type { Session } from '../../session.ts'
 import { type Target, targetPath } from '../../targets.ts'
 import { withKindOf } from './subjects.ts'
 
 export interface Revision {
   readonly number: number
-  readonly template: TreeMap
+  readonly template: JsonObject
   readonly changeCause: string
   /** The ReplicaSet or ControllerRevision that stores the revision. */
-  readonly keeper: TreeMap
+  readonly keeper: JsonObject
   /** The object that -o prints: the ReplicaSet, or the workload with this revision's template. */
-  readonly object: TreeMap
+  readonly object: JsonObject
 }
 
 export interface History {
   /** The live workload. */
-  readonly workload: TreeMap
+  readonly workload: JsonObject
   readonly revisions: readonly Revision[]
 }
 
 export const REVISION = 'deployment.kubernetes.io/revision'
 
-function replicaSetRevision(set: TreeMap): Revision {
+function replicaSetRevision(set: JsonObject): Revision {
   const template = mapAt(set, 'spec', 'template')
   const changeCause = textAt(set, 'metadata', 'annotations', CHANGE_CAUSE)
   const annotated = changeCause
-    ? (withTreeAt(template, ['metadata', 'annotations', CHANGE_CAUSE], changeCause) as TreeMap)
+    ? (withJsonAtPath(template, ['metadata', 'annotations', CHANGE_CAUSE], changeCause) as JsonObject)
     : template
   return {
     number: Number(textAt(set, 'metadata', 'annotations', REVISION)),
@@ -49,28 +49,28 @@ function replicaSetRevision(set: TreeMap): Revision {
   }
 }
 
-function controllerRevision(workload: TreeMap, revision: TreeMap): Revision {
-  const data = treeAt(revision, 'data', 'spec', 'template')
+function controllerRevision(workload: JsonObject, revision: JsonObject): Revision {
+  const data = jsonAtPath(revision, 'data', 'spec', 'template')
   const template = isMap(data) ? withoutKey(data, '$patch') : {}
   return {
     number: Number(revision.revision),
     template,
     changeCause: textAt(revision, 'metadata', 'annotations', CHANGE_CAUSE),
     keeper: revision,
-    object: withTreeAt(workload, ['spec', 'template'], template) as TreeMap,
+    object: withJsonAtPath(workload, ['spec', 'template'], template) as JsonObject,
   }
 }
 
 const isOwnedBy =
   (uid: string) =>
-  (object: TreeMap): boolean =>
+  (object: JsonObject): boolean =>
     listAt(object, 'metadata', 'ownerReferences').some((owner) => owner.controller === true && owner.uid === uid)
 
-function controllerRevisions(session: Session, workload: TreeMap): readonly Revision[] {
+function controllerRevisions(session: Session, workload: JsonObject): readonly Revision[] {
   const path = `/apis/apps/v1/namespaces/${textAt(workload, 'metadata', 'namespace')}/controllerrevisions`
-  const list = askTyped(session, path, { labelSelector: labelSelectorText(mapAt(workload, 'spec', 'selector')) })
-  const own = itemsIn(list).filter(isOwnedBy(textAt(workload, 'metadata', 'uid')))
-  return own.map((revision) => controllerRevision(workload, revision))
+  const list = getTyped(session, path, { labelSelector: labelSelectorText(mapAt(workload, 'spec', 'selector')) })
+  const owned = itemsIn(list).filter(isOwnedBy(textAt(workload, 'metadata', 'uid')))
+  return owned.map((revision) => controllerRevision(workload, revision))
 }
 
 const KINDS = ['Deployment.apps', 'DaemonSet.apps', 'StatefulSet.apps']
@@ -78,21 +78,25 @@ const KINDS = ['Deployment.apps', 'DaemonSet.apps', 'StatefulSet.apps']
 /** Workload kinds that have no revision history. */
 const WITHOUT_HISTORY = ['Job.batch', 'CronJob.batch', 'Pod', 'ReplicaSet.apps', 'ReplicationController']
 
-function noHistory(resource: Resource, role: string): Refusal {
+function unsupportedKindError(resource: Resource, role: string): KubectlError {
   const kind = groupKind(resource)
-  if (WITHOUT_HISTORY.includes(kind)) return refuse(`no ${role} has been implemented for "${kind}"`)
-  const wanted = role === 'rollbacker' ? role : 'history'
-  return refuse(
-    `error retrieving ${wanted} for "${kind}", no visitor method exists for {${resource.group} ${resource.kind}}`,
+  if (WITHOUT_HISTORY.includes(kind)) return kubectlError(`no ${role} has been implemented for "${kind}"`)
+  const noun = role === 'rollbacker' ? role : 'history'
+  return kubectlError(
+    `error retrieving ${noun} for "${kind}", no visitor method exists for {${resource.group} ${resource.kind}}`,
   )
 }
 
 /** Returns all revisions, oldest first. `role` appears in the error for unsupported kinds. */
-export function historyOf(session: Session, target: Target, role: 'history viewer' | 'rollbacker'): History | Refusal {
-  if (!KINDS.includes(groupKind(target.resource))) return noHistory(target.resource, role)
-  const answer = askTyped(session, targetPath(target))
-  if (isRefusal(answer)) return answer
-  const workload = withKindOf(answer, target.resource)
+export function historyOf(
+  session: Session,
+  target: Target,
+  role: 'history viewer' | 'rollbacker',
+): History | KubectlError {
+  if (!KINDS.includes(groupKind(target.resource))) return unsupportedKindError(target.resource, role)
+  const response = getTyped(session, targetPath(target))
+  if (isKubectlError(response)) return response
+  const workload = withKindOf(response, target.resource)
   const revisions =
     target.resource.kind === 'Deployment'
       ? replicaSetsOf({ session, object: workload, chunk: undefined }).all.map(replicaSetRevision)

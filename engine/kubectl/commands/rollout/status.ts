@@ -6,82 +6,82 @@
 
 import { goQuote } from '../../../std/go-text.ts'
 import type { Millis } from '../../../std/time.ts'
-import { isMap, type TreeMap, treeAt } from '../../../std/tree.ts'
-import { type Command, type Ending, goOn, type Invocation } from '../../command.ts'
+import { isMap, type JsonObject, jsonAtPath } from '../../../std/tree.ts'
+import { type Command, type CommandResult, continueWith, type Invocation } from '../../command.ts'
 import { someTypesThenNames } from '../../complete-values.ts'
 import { listAt } from '../../describe/text.ts'
 import { groupKind } from '../../discovery.ts'
-import { isRefusal, type Refusal, refuse, severalRefusals } from '../../refusal.ts'
-import { say } from '../../session.ts'
-import { newsOf, type ObjectPlace, placeOf } from '../../watch-object.ts'
-import { findRollouts, missingResource, ROLLOUT_FLAGS, sayNothingFound } from './subjects.ts'
+import { combineErrors, isKubectlError, type KubectlError, kubectlError } from '../../refusal.ts'
+import { writeStdout } from '../../session.ts'
+import { type ObjectWatchCursor, objectCursorFor, pollObjectWatch } from '../../watch-object.ts'
+import { findRollouts, missingResource, printNoResources, ROLLOUT_FLAGS } from './subjects.ts'
 
-interface Stage {
+interface RolloutStatus {
   readonly text: string
   readonly done: boolean
 }
 
-const count = (object: TreeMap, ...path: string[]): number => Number(treeAt(object, ...path) ?? 0)
+const count = (object: JsonObject, ...path: string[]): number => Number(jsonAtPath(object, ...path) ?? 0)
 
-const isObserved = (object: TreeMap): boolean =>
+const isObserved = (object: JsonObject): boolean =>
   count(object, 'metadata', 'generation') <= count(object, 'status', 'observedGeneration')
 
-const nameOf = (object: TreeMap): string => goQuote(String(treeAt(object, 'metadata', 'name')))
+const nameOf = (object: JsonObject): string => goQuote(String(jsonAtPath(object, 'metadata', 'name')))
 
-const waiting = (text: string): Stage => ({ text: `${text}\n`, done: false })
-const finished = (text: string): Stage => ({ text: `${text}\n`, done: true })
+const waiting = (text: string): RolloutStatus => ({ text: `${text}\n`, done: false })
+const finished = (text: string): RolloutStatus => ({ text: `${text}\n`, done: true })
 
 const REVISION = ['metadata', 'annotations', 'deployment.kubernetes.io/revision']
 
-function deploymentStage(object: TreeMap, revision: number): Stage | Refusal {
-  const running = Number(treeAt(object, ...REVISION) ?? 0)
+function deploymentStatus(object: JsonObject, revision: number): RolloutStatus | KubectlError {
+  const running = Number(jsonAtPath(object, ...REVISION) ?? 0)
   if (revision > 0 && running !== revision)
-    return refuse(`desired revision (${revision}) is different from the running revision (${running})`)
+    return kubectlError(`desired revision (${revision}) is different from the running revision (${running})`)
   const name = nameOf(object)
   if (!isObserved(object)) return waiting('Waiting for deployment spec update to be observed...')
   const progressing = listAt(object, 'status', 'conditions').find(({ type }) => type === 'Progressing')
   if (progressing?.reason === 'ProgressDeadlineExceeded')
-    return refuse(`deployment ${name} exceeded its progress deadline`)
-  const wanted = count(object, 'spec', 'replicas')
+    return kubectlError(`deployment ${name} exceeded its progress deadline`)
+  const desired = count(object, 'spec', 'replicas')
   const [all, updated, available] = ['replicas', 'updatedReplicas', 'availableReplicas'].map((field) =>
     count(object, 'status', field),
   ) as [number, number, number]
-  const begin = `Waiting for deployment ${name} rollout to finish:`
-  if (updated < wanted) return waiting(`${begin} ${updated} out of ${wanted} new replicas have been updated...`)
-  if (all > updated) return waiting(`${begin} ${all - updated} old replicas are pending termination...`)
-  if (available < updated) return waiting(`${begin} ${available} of ${updated} updated replicas are available...`)
+  const prefix = `Waiting for deployment ${name} rollout to finish:`
+  if (updated < desired) return waiting(`${prefix} ${updated} out of ${desired} new replicas have been updated...`)
+  if (all > updated) return waiting(`${prefix} ${all - updated} old replicas are pending termination...`)
+  if (available < updated) return waiting(`${prefix} ${available} of ${updated} updated replicas are available...`)
   return finished(`deployment ${name} successfully rolled out`)
 }
 
 const NOT_ROLLING = 'rollout status is only available for RollingUpdate strategy type'
 
-function daemonSetStage(object: TreeMap): Stage | Refusal {
-  if (treeAt(object, 'spec', 'updateStrategy', 'type') !== 'RollingUpdate') return refuse(NOT_ROLLING)
+function daemonSetStatus(object: JsonObject): RolloutStatus | KubectlError {
+  if (jsonAtPath(object, 'spec', 'updateStrategy', 'type') !== 'RollingUpdate') return kubectlError(NOT_ROLLING)
   if (!isObserved(object)) return waiting('Waiting for daemon set spec update to be observed...')
-  const [wanted, updated, available] = ['desiredNumberScheduled', 'updatedNumberScheduled', 'numberAvailable'].map(
+  const [desired, updated, available] = ['desiredNumberScheduled', 'updatedNumberScheduled', 'numberAvailable'].map(
     (field) => count(object, 'status', field),
   ) as [number, number, number]
-  const begin = `Waiting for daemon set ${nameOf(object)} rollout to finish:`
-  if (updated < wanted) return waiting(`${begin} ${updated} out of ${wanted} new pods have been updated...`)
-  if (available < wanted) return waiting(`${begin} ${available} of ${wanted} updated pods are available...`)
+  const prefix = `Waiting for daemon set ${nameOf(object)} rollout to finish:`
+  if (updated < desired) return waiting(`${prefix} ${updated} out of ${desired} new pods have been updated...`)
+  if (available < desired) return waiting(`${prefix} ${available} of ${desired} updated pods are available...`)
   return finished(`daemon set ${nameOf(object)} successfully rolled out`)
 }
 
-function statefulSetStage(object: TreeMap): Stage | Refusal {
-  if (treeAt(object, 'spec', 'updateStrategy', 'type') !== 'RollingUpdate') return refuse(NOT_ROLLING)
+function statefulSetStatus(object: JsonObject): RolloutStatus | KubectlError {
+  if (jsonAtPath(object, 'spec', 'updateStrategy', 'type') !== 'RollingUpdate') return kubectlError(NOT_ROLLING)
   if (count(object, 'status', 'observedGeneration') === 0 || !isObserved(object))
     return waiting('Waiting for statefulset spec update to be observed...')
-  const wanted = count(object, 'spec', 'replicas')
+  const desired = count(object, 'spec', 'replicas')
   const ready = count(object, 'status', 'readyReplicas')
   const updated = count(object, 'status', 'updatedReplicas')
-  const text = (field: string): string => String(treeAt(object, 'status', field) ?? '')
-  if (ready < wanted) return waiting(`Waiting for ${wanted - ready} pods to be ready...`)
-  const rolling = treeAt(object, 'spec', 'updateStrategy', 'rollingUpdate')
+  const text = (field: string): string => String(jsonAtPath(object, 'status', field) ?? '')
+  if (ready < desired) return waiting(`Waiting for ${desired - ready} pods to be ready...`)
+  const rolling = jsonAtPath(object, 'spec', 'updateStrategy', 'rollingUpdate')
   if (isMap(rolling)) {
-    const share = wanted - Number(rolling.partition ?? 0)
-    if (rolling.partition !== undefined && updated < share)
+    const expected = desired - Number(rolling.partition ?? 0)
+    if (rolling.partition !== undefined && updated < expected)
       return waiting(
-        `Waiting for partitioned roll out to finish: ${updated} out of ${share} new pods have been updated...`,
+        `Waiting for partitioned roll out to finish: ${updated} out of ${expected} new pods have been updated...`,
       )
     return finished(`partitioned roll out complete: ${updated} new pods have been updated...`)
   }
@@ -94,61 +94,62 @@ function statefulSetStage(object: TreeMap): Stage | Refusal {
   )
 }
 
-const STAGES: Readonly<Record<string, (object: TreeMap, revision: number) => Stage | Refusal>> = {
-  'Deployment.apps': deploymentStage,
-  'DaemonSet.apps': daemonSetStage,
-  'StatefulSet.apps': statefulSetStage,
-}
+const STATUS_VIEWERS: Readonly<Record<string, (object: JsonObject, revision: number) => RolloutStatus | KubectlError>> =
+  {
+    'Deployment.apps': deploymentStatus,
+    'DaemonSet.apps': daemonSetStatus,
+    'StatefulSet.apps': statefulSetStatus,
+  }
 
-interface Followed extends ObjectPlace {
+interface WatchedWorkload extends ObjectWatchCursor {
   readonly groupKind: string
 }
 
-interface Following {
-  readonly places: readonly Followed[]
+interface StatusWatch {
+  readonly places: readonly WatchedWorkload[]
   readonly until: Millis
-  readonly refusals: readonly Refusal[]
+  readonly refusals: readonly KubectlError[]
 }
 
 /** Prints a status line for each new watch event. Returns true when there is nothing more to wait for. */
-function look({ flags, session }: Invocation, place: Followed): Followed | Refusal | true {
-  const news = newsOf(session, place)
-  if (isRefusal(news)) return news
-  for (const { type, object } of news.events) {
-    if (type === 'DELETED') return refuse('object has been deleted')
-    const stage = STAGES[place.groupKind]!(object, flags.number('revision'))
-    if (isRefusal(stage)) return stage
-    say(session, stage.text)
-    if (stage.done || !flags.on('watch')) return true
+function pollStatus({ flags, session }: Invocation, place: WatchedWorkload): WatchedWorkload | KubectlError | true {
+  const batch = pollObjectWatch(session, place)
+  if (isKubectlError(batch)) return batch
+  for (const { type, object } of batch.events) {
+    if (type === 'DELETED') return kubectlError('object has been deleted')
+    const status = STATUS_VIEWERS[place.groupKind]!(object, flags.number('revision'))
+    if (isKubectlError(status)) return status
+    writeStdout(session, status.text)
+    if (status.done || !flags.on('watch')) return true
   }
-  return { ...place, ...news.place }
+  return { ...place, ...batch.place }
 }
 
-function goOnFollowing(invocation: Invocation, { places, until, refusals }: Following): Ending {
+function continueWatch(invocation: Invocation, { places, until, refusals }: StatusWatch): CommandResult {
   const [place, ...rest] = places
-  if (!place) return severalRefusals(refusals)
-  const seen = look(invocation, place)
-  if (seen === true) return goOnFollowing(invocation, { places: rest, until, refusals })
-  if (isRefusal(seen)) return goOnFollowing(invocation, { places: rest, until, refusals: [...refusals, seen] })
+  if (!place) return combineErrors(refusals)
+  const result = pollStatus(invocation, place)
+  if (result === true) return continueWatch(invocation, { places: rest, until, refusals })
+  if (isKubectlError(result)) return continueWatch(invocation, { places: rest, until, refusals: [...refusals, result] })
   const { now } = invocation.session.client
-  if (now >= until) return refuse('timed out waiting for the condition')
-  return goOn({ following: { places: [seen, ...rest], until, refusals } }, Math.min(200, until - now))
+  if (now >= until) return kubectlError('timed out waiting for the condition')
+  return continueWith({ following: { places: [result, ...rest], until, refusals } }, Math.min(200, until - now))
 }
 
-function run(invocation: Invocation): Ending {
+function run(invocation: Invocation): CommandResult {
   const { flags, session } = invocation
   const missing = missingResource(invocation)
   if (missing) return missing
   const revision = flags.number('revision')
-  if (revision < 0) return refuse(`revision must be a positive integer: ${revision}`)
+  if (revision < 0) return kubectlError(`revision must be a positive integer: ${revision}`)
   const found = findRollouts(invocation)
-  if (isRefusal(found)) return found
-  if (found.targets.length === 0 && found.refusals.length === 0) sayNothingFound(invocation)
-  const foreign = found.targets.find(({ resource }) => !(groupKind(resource) in STAGES))
-  if (foreign) return refuse(`no status viewer has been implemented for ${groupKind(foreign.resource)}`)
+  if (isKubectlError(found)) return found
+  if (found.targets.length === 0 && found.refusals.length === 0) printNoResources(invocation)
+  const unsupported = found.targets.find(({ resource }) => !(groupKind(resource) in STATUS_VIEWERS))
+  if (unsupported) return kubectlError(`no status viewer has been implemented for ${groupKind(unsupported.resource)}`)
   const timeout = flags.number('timeout')
-  return goOnFollowing(invocation, {
-    places: found.targets.map((target) => ({ ...placeOf(target), groupKind: groupKind(target.resource) })),
+  return continueWatch(invocation, {
+    places: found.targets.map((target) => ({ ...objectCursorFor(target), groupKind: groupKind(target.resource) })),
     until: timeout > 0 ? session.client.now + timeout : Number.MAX_SAFE_INTEGER,
     refusals: found.refusals,
   })
@@ -167,6 +168,6 @@ export const rolloutStatus: Command = {
     watch: { kind: 'bool', short: 'w', default: 'true', help: 'Watch until the rollout is complete.' },
   },
   run,
-  follow: (invocation, progress) => goOnFollowing(invocation, (progress as { following: Following }).following),
+  follow: (invocation, progress) => continueWatch(invocation, (progress as { following: StatusWatch }).following),
   complete: someTypesThenNames(['deployment', 'daemonset', 'statefulset'], true),
 }

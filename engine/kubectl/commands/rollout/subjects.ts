@@ -1,12 +1,12 @@
 /** Resolves the workloads that a `kubectl rollout` subcommand operates on, and defines the shared flags. */
-import type { TreeMap } from '../../../std/tree.ts'
+import type { JsonObject } from '../../../std/tree.ts'
 import type { Invocation } from '../../command.ts'
 import type { Resource } from '../../discovery.ts'
 import { SELECTOR_FLAG } from '../../flag-groups.ts'
 import type { Flags } from '../../flags.ts'
-import { type Refusal, refuse } from '../../refusal.ts'
-import { complain } from '../../session.ts'
-import { FILENAME_FLAGS, type Found, filesOf, findTypedObjects, namespaceOf } from '../../targets.ts'
+import { type KubectlError, kubectlError } from '../../refusal.ts'
+import { writeStderr } from '../../session.ts'
+import { FILENAME_FLAGS, type FoundObjects, filenameOptionsOf, findTypedObjects, namespaceOf } from '../../targets.ts'
 
 export const ROLLOUT_FLAGS: Flags = {
   ...FILENAME_FLAGS('Files, directories or addresses that name the objects.'),
@@ -16,25 +16,25 @@ export const ROLLOUT_FLAGS: Flags = {
 /** The Accept header that upstream's resource builder sends for typed objects. */
 export const ACCEPT_ANY = 'application/json, */*'
 
-export function missingResource({ args, flags }: Invocation): Refusal | undefined {
+export function missingResource({ args, flags }: Invocation): KubectlError | undefined {
   const named = args.length > 0 || flags.list('filename').length > 0 || flags.text('kustomize') !== ''
-  return named ? undefined : refuse('required resource not specified')
+  return named ? undefined : kubectlError('required resource not specified')
 }
 
-export const findRollouts = ({ args, flags, session }: Invocation): Found | Refusal =>
+export const findRollouts = ({ args, flags, session }: Invocation): FoundObjects | KubectlError =>
   findTypedObjects(session, {
     args,
-    ...filesOf(flags),
+    ...filenameOptionsOf(flags),
     labelSelector: flags.text('selector'),
     typeMeansAll: true,
     latest: true,
     question: { accept: ACCEPT_ANY },
   })
 
-export const sayNothingFound = ({ session }: Invocation): void =>
-  complain(session, `No resources found in ${namespaceOf(session)} namespace.\n`)
+export const printNoResources = ({ session }: Invocation): void =>
+  writeStderr(session, `No resources found in ${namespaceOf(session)} namespace.\n`)
 
-export const withKindOf = (object: TreeMap, resource: Resource): TreeMap => ({
+export const withKindOf = (object: JsonObject, resource: Resource): JsonObject => ({
   apiVersion: resource.group ? `${resource.group}/${resource.version}` : resource.version,
   kind: resource.kind,
   ...object,

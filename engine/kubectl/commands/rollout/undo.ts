@@ -4,20 +4,20 @@
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/rollout/rollout_undo.go, pkg/polymorphichelpers/rollback.go
  */
 
-import { sameTree, type TreeMap, withoutKey } from '../../../std/tree.ts'
-import type { Command, Ending, Invocation } from '../../command.ts'
+import { type JsonObject, jsonEquals, withoutKey } from '../../../std/tree.ts'
+import type { Command, CommandResult, Invocation } from '../../command.ts'
 import { someTypesThenNames } from '../../complete-values.ts'
 import { podTemplateText } from '../../describe/pod-template.ts'
 import { mapAt, textAt } from '../../describe/text.ts'
 import { DRY_RUN_FLAG, type DryRun, dryRunOf, dryRunSuffix, PRINT_FLAGS, printerFor } from '../../printers/output.ts'
-import { isRefusal, messageOf, type Refusal, refuse, severalRefusals } from '../../refusal.ts'
-import { ACCEPT_TYPED, ask, complain } from '../../session.ts'
+import { combineErrors, isKubectlError, type KubectlError, kubectlError, messageOf } from '../../refusal.ts'
+import { ACCEPT_TYPED, requestObject, writeStderr } from '../../session.ts'
 import { type Target, targetPath } from '../../targets.ts'
 import { LAST_APPLIED } from '../create/generator.ts'
 import { type History, historyOf, REVISION, type Revision } from './revisions.ts'
 import { findRollouts, missingResource, ROLLOUT_FLAGS } from './subjects.ts'
 
-const KEPT = [
+const ANNOTATIONS_TO_SKIP = [
   LAST_APPLIED,
   REVISION,
   'deployment.kubernetes.io/revision-history',
@@ -26,95 +26,103 @@ const KEPT = [
   'deprecated.deployment.rollback.to',
 ]
 
-const withoutHash = (template: TreeMap): TreeMap => {
+const withoutHash = (template: JsonObject): JsonObject => {
   const metadata = mapAt(template, 'metadata')
   return { ...template, metadata: { ...metadata, labels: withoutKey(mapAt(metadata, 'labels'), 'pod-template-hash') } }
 }
 
-const noRevision = (number: number): Refusal => refuse(`unable to find specified revision ${number} in history`)
+const noRevision = (number: number): KubectlError =>
+  kubectlError(`unable to find specified revision ${number} in history`)
 
 /** Finds the revision to roll back to. 0 means the previous one. */
-function chosen({ workload, revisions }: History, number: number): Revision | Refusal {
-  if (number > 0) return revisions.find((one) => one.number === number) ?? noRevision(number)
+function findRevision({ workload, revisions }: History, number: number): Revision | KubectlError {
+  if (number > 0) return revisions.find((entry) => entry.number === number) ?? noRevision(number)
   if (revisions.length > 1) return revisions.at(-2)!
   return workload.kind === 'Deployment'
-    ? refuse(`no rollout history found for deployment "${textAt(workload, 'metadata', 'name')}"`)
-    : refuse('no last revision to roll back to')
+    ? kubectlError(`no rollout history found for deployment "${textAt(workload, 'metadata', 'name')}"`)
+    : kubectlError('no last revision to roll back to')
 }
 
-function annotationsAfter(workload: TreeMap, set: TreeMap): TreeMap {
-  const own = Object.entries(mapAt(workload, 'metadata', 'annotations')).filter(([key]) => KEPT.includes(key))
-  const old = Object.entries(mapAt(set, 'metadata', 'annotations')).filter(([key]) => !KEPT.includes(key))
+function rollbackAnnotations(workload: JsonObject, set: JsonObject): JsonObject {
+  const own = Object.entries(mapAt(workload, 'metadata', 'annotations')).filter(([key]) =>
+    ANNOTATIONS_TO_SKIP.includes(key),
+  )
+  const old = Object.entries(mapAt(set, 'metadata', 'annotations')).filter(
+    ([key]) => !ANNOTATIONS_TO_SKIP.includes(key),
+  )
   return Object.fromEntries([...own, ...old])
 }
 
 /** A Deployment gets a JSON patch. Other kinds get the patch stored in their ControllerRevision. */
-function patchFor(workload: TreeMap, revision: Revision): { readonly contentType: string; readonly body: TreeMap } {
+function patchFor(
+  workload: JsonObject,
+  revision: Revision,
+): { readonly contentType: string; readonly body: JsonObject } {
   if (workload.kind !== 'Deployment')
     return { contentType: 'application/strategic-merge-patch+json', body: mapAt(revision.keeper, 'data') }
   const operations = [
     { op: 'replace', path: '/spec/template', value: withoutHash(mapAt(revision.keeper, 'spec', 'template')) },
-    { op: 'replace', path: '/metadata/annotations', value: annotationsAfter(workload, revision.keeper) },
+    { op: 'replace', path: '/metadata/annotations', value: rollbackAnnotations(workload, revision.keeper) },
   ]
-  return { contentType: 'application/json-patch+json', body: operations as unknown as TreeMap }
+  return { contentType: 'application/json-patch+json', body: operations as unknown as JsonObject }
 }
 
 /** Returns the operation to print, or an error. */
-function rollBack({ flags, session }: Invocation, target: Target, dryRun: DryRun): string | Refusal {
+function rollBack({ flags, session }: Invocation, target: Target, dryRun: DryRun): string | KubectlError {
   const number = flags.number('to-revision')
   if (number < 0) return noRevision(number)
   const history = historyOf(session, target, 'rollbacker')
-  if (isRefusal(history)) return history
+  if (isKubectlError(history)) return history
   const { workload } = history
-  const revision = chosen(history, number)
-  if (isRefusal(revision)) return revision
+  const revision = findRevision(history, number)
+  if (isKubectlError(revision)) return revision
   const isDeployment = workload.kind === 'Deployment'
   const described = podTemplateText(isDeployment ? mapAt(revision.keeper, 'spec', 'template') : revision.template)
   if (dryRun === 'client') return isDeployment ? described : `will roll back to ${described}`
   if (mapAt(workload, 'spec').paused === true)
-    return refuse(
+    return kubectlError(
       "you cannot rollback a paused deployment; resume it first with 'kubectl rollout resume' and try again",
     )
-  const present = mapAt(workload, 'spec', 'template')
+  const current = mapAt(workload, 'spec', 'template')
   const same = isDeployment
-    ? sameTree(withoutHash(mapAt(revision.keeper, 'spec', 'template')), withoutHash(present))
-    : sameTree(revision.template, present)
+    ? jsonEquals(withoutHash(mapAt(revision.keeper, 'spec', 'template')), withoutHash(current))
+    : jsonEquals(revision.template, current)
   if (same) return `skipped rollback (current template already matches revision ${number})`
-  const patched = ask(session, {
+  const patched = requestObject(session, {
     method: 'PATCH',
     path: targetPath(target),
     query: { ...(dryRun === 'server' && { dryRun: 'All' }) },
     accept: ACCEPT_TYPED,
     ...patchFor(workload, revision),
   })
-  return isRefusal(patched) ? refuse(`failed restoring revision ${number}: ${messageOf(patched)}`) : 'rolled back'
+  return isKubectlError(patched)
+    ? kubectlError(`failed restoring revision ${number}: ${messageOf(patched)}`)
+    : 'rolled back'
 }
 
-function undo(invocation: Invocation, target: Target, dryRun: DryRun): Refusal | undefined {
+function undo(invocation: Invocation, target: Target, dryRun: DryRun): KubectlError | undefined {
   const { flags, session } = invocation
   if (LAST_APPLIED in mapAt(target.object, 'metadata', 'annotations'))
-    complain(
+    writeStderr(
       session,
       `Warning: resource ${target.resource.plural}/${target.name} was previously managed with 'kubectl apply'. Rolling back will not update the ${LAST_APPLIED} annotation, which may cause unexpected behavior on future 'kubectl apply' operations. Consider using 'kubectl apply' with your previous configuration file instead.\n`,
     )
-  const done = rollBack(invocation, target, dryRun)
-  if (isRefusal(done)) return done
-  const printer = printerFor(session, flags, { keepOrder: true, operation: done + dryRunSuffix(dryRun) })
-  return isRefusal(printer) ? printer : printer.print(target.object)
+  const result = rollBack(invocation, target, dryRun)
+  if (isKubectlError(result)) return result
+  const printer = printerFor(session, flags, { keepOrder: true, operation: result + dryRunSuffix(dryRun) })
+  return isKubectlError(printer) ? printer : printer.print(target.object)
 }
 
-function run(invocation: Invocation): Ending {
+function run(invocation: Invocation): CommandResult {
   const { flags, session } = invocation
   const dryRun = dryRunOf(session, flags)
-  if (isRefusal(dryRun)) return dryRun
+  if (isKubectlError(dryRun)) return dryRun
   const missing = missingResource(invocation)
   if (missing) return missing
   const found = findRollouts(invocation)
-  if (isRefusal(found)) return found
-  const refusals = found.targets
-    .map((target) => undo(invocation, target, dryRun))
-    .filter((refusal) => refusal !== undefined)
-  return severalRefusals([...found.refusals, ...refusals])
+  if (isKubectlError(found)) return found
+  const errors = found.targets.map((target) => undo(invocation, target, dryRun)).filter((error) => error !== undefined)
+  return combineErrors([...found.refusals, ...errors])
 }
 
 export const rolloutUndo: Command = {

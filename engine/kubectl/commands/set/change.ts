@@ -6,16 +6,16 @@
  */
 
 import { kindOfObject } from '../../../api/schema-table.ts'
-import { typedObject, typeProblem } from '../../../api/typed.ts'
-import { isList, isMap, type Tree, type TreeMap, treeAt, withTreeAt } from '../../../std/tree.ts'
+import { decodeErrorOf, typedObject } from '../../../api/typed.ts'
+import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath, withJsonAtPath } from '../../../std/tree.ts'
 import type { Invocation } from '../../command.ts'
 import { CHANGE_CAUSE } from '../../flag-groups.ts'
 import { goTypeOf } from '../../go-types.ts'
 import { type DryRun, dryRunSuffix, type Printer, printerFor } from '../../printers/output.ts'
-import { isRefusal, messageOf, type Refusal, refuse } from '../../refusal.ts'
-import { ask } from '../../session.ts'
-import { twoWayPatch } from '../../strategic-diff.ts'
-import { type Found, filesOf, findTypedObjects, type Target, targetPath } from '../../targets.ts'
+import { isKubectlError, type KubectlError, kubectlError, messageOf } from '../../refusal.ts'
+import { requestObject } from '../../session.ts'
+import { createTwoWayMergePatch } from '../../strategic-diff.ts'
+import { type FoundObjects, filenameOptionsOf, findTypedObjects, type Target, targetPath } from '../../targets.ts'
 import { managerOf } from '../create/generator.ts'
 
 /** The path of the Pod spec in each kind. */
@@ -30,15 +30,18 @@ const POD_SPEC: Readonly<Record<string, readonly string[]>> = {
   CronJob: ['spec', 'jobTemplate', 'spec', 'template', 'spec'],
 }
 
-export const podSpecPath = (object: TreeMap): readonly string[] | undefined => POD_SPEC[String(object.kind)]
+export const podSpecPath = (object: JsonObject): readonly string[] | undefined => POD_SPEC[String(object.kind)]
 
 /** Updates an object's Pod spec. Returns an error if the kind has none. */
-export function withPodSpec(object: TreeMap, change: (spec: TreeMap) => TreeMap | Refusal): TreeMap | Refusal {
+export function withPodSpec(
+  object: JsonObject,
+  change: (spec: JsonObject) => JsonObject | KubectlError,
+): JsonObject | KubectlError {
   const path = podSpecPath(object)
-  if (!path) return refuse(`the object is not a pod or does not have a pod template: ${goTypeOf(object)}`)
-  const spec = treeAt(object, ...path)
+  if (!path) return kubectlError(`the object is not a pod or does not have a pod template: ${goTypeOf(object)}`)
+  const spec = jsonAtPath(object, ...path)
   const changed = change(isMap(spec) ? spec : {})
-  return isRefusal(changed) ? changed : (withTreeAt(object, path, changed) as TreeMap)
+  return isKubectlError(changed) ? changed : (withJsonAtPath(object, path, changed) as JsonObject)
 }
 
 /** Matches a name against a pattern with `*` wildcards. */
@@ -48,26 +51,26 @@ export function matchesName(name: string, pattern: string): boolean {
   return new RegExp(`^${escaped.join('.*')}$`).test(name)
 }
 
-export const containersOf = (spec: TreeMap, list: 'containers' | 'initContainers'): readonly TreeMap[] => {
+export const containersOf = (spec: JsonObject, list: 'containers' | 'initContainers'): readonly JsonObject[] => {
   const value = spec[list]
-  return isList(value) ? (value as readonly TreeMap[]) : []
+  return isList(value) ? (value as readonly JsonObject[]) : []
 }
 
 /** Updates the containers that match a pattern. Returns undefined if none matches. */
 export function withContainers(
-  spec: TreeMap,
+  spec: JsonObject,
   pattern: string,
-  change: (container: TreeMap) => TreeMap | Refusal,
-): TreeMap | Refusal | undefined {
+  change: (container: JsonObject) => JsonObject | KubectlError,
+): JsonObject | KubectlError | undefined {
   let found = false
   let result = spec
   for (const list of ['containers', 'initContainers'] as const) {
-    const changed: Tree[] = []
+    const changed: JsonValue[] = []
     for (const container of containersOf(spec, list)) {
-      const picked = matchesName(String(container.name), pattern)
-      const next = picked ? change(container) : container
-      if (isRefusal(next)) return next
-      found ||= picked
+      const isMatch = matchesName(String(container.name), pattern)
+      const next = isMatch ? change(container) : container
+      if (isKubectlError(next)) return next
+      found ||= isMatch
       changed.push(next)
     }
     if (changed.length > 0) result = { ...result, [list]: changed }
@@ -76,11 +79,11 @@ export function withContainers(
 }
 
 /** With --record, stores the command line in the change-cause annotation. */
-function recorded({ path, args, flags }: Invocation, object: TreeMap): TreeMap {
+function recordChangeCause({ path, args, flags }: Invocation, object: JsonObject): JsonObject {
   if (!flags.given('record') || !flags.on('record')) return object
-  const said = [path, ...args, ...flags.names.map((name) => `--${name}=${flags.text(name)}`)].join(' ')
-  const metadata = object.metadata as TreeMap
-  const annotations = { ...(metadata.annotations as TreeMap | undefined), [CHANGE_CAUSE]: said }
+  const commandLine = [path, ...args, ...flags.names.map((name) => `--${name}=${flags.text(name)}`)].join(' ')
+  const metadata = object.metadata as JsonObject
+  const annotations = { ...(metadata.annotations as JsonObject | undefined), [CHANGE_CAUSE]: commandLine }
   return { ...object, metadata: { ...metadata, annotations } }
 }
 
@@ -99,81 +102,81 @@ export interface ChangeOptions {
 /**
  * The object's name in errors. With --local it uses the kind, and upstream appends a newline if the kind has a group.
  */
-function named({ resource, name }: Target, local: boolean): string {
+function objectName({ resource, name }: Target, local: boolean): string {
   if (!local) return `${resource.plural}/${name}`
   return resource.group ? `${resource.singular}.${resource.group}/${name}\n` : `${resource.singular}/${name}`
 }
 
 /** The decode error of a manifest that does not match its kind's schema. */
-function misfit({ source, object }: Target): Refusal | undefined {
-  const problem = source && typeProblem(object)
-  return problem ? refuse(`unable to decode "${source}": ${problem}`) : undefined
+function decodeError({ source, object }: Target): KubectlError | undefined {
+  const problem = source && decodeErrorOf(object)
+  return problem ? kubectlError(`unable to decode "${source}": ${problem}`) : undefined
 }
 
 /** Resolves the target objects and normalizes them as typed objects. */
-export function findTyped(invocation: Invocation, resources: readonly string[]): Found | Refusal {
+export function findTyped(invocation: Invocation, resources: readonly string[]): FoundObjects | KubectlError {
   const { flags, session } = invocation
   const local = flags.on('local')
   const found = findTypedObjects(session, {
     args: local ? [] : resources,
-    ...filesOf(flags),
+    ...filenameOptionsOf(flags),
     labelSelector: local || !flags.given('selector') ? '' : flags.text('selector'),
     typeMeansAll: flags.on('all'),
     local,
     latest: !local,
   })
-  if (isRefusal(found)) return found
-  const [first] = [...found.refusals, ...found.targets.map(misfit).filter(isRefusal)]
+  if (isKubectlError(found)) return found
+  const [first] = [...found.refusals, ...found.targets.map(decodeError).filter(isKubectlError)]
   if (first) return first
   return { ...found, targets: found.targets.map((target) => ({ ...target, object: typedObject(target.object) })) }
 }
 
 /** Modifies each object, then prints or patches it. Returns the errors. */
-export function changeObjects(
+export function patchObjects(
   invocation: Invocation,
   targets: readonly Target[],
-  change: (object: TreeMap) => TreeMap | Refusal | undefined,
+  change: (object: JsonObject) => JsonObject | KubectlError | undefined,
   options: ChangeOptions,
-): readonly Refusal[] | Refusal {
+): readonly KubectlError[] | KubectlError {
   const { flags, session } = invocation
   const printer = printerFor(session, flags, {
     keepOrder: true,
     operation: `${options.operation}${dryRunSuffix(options.dryRun)}`,
   })
-  if (isRefusal(printer)) return printer
-  const refusals: Refusal[] = []
+  if (isKubectlError(printer)) return printer
+  const refusals: KubectlError[] = []
   for (const target of targets) {
     const changed = change(target.object)
     if (changed === undefined) continue
-    const refusal = isRefusal(changed)
+    const error = isKubectlError(changed)
       ? options.isTerse
         ? changed
-        : refuse(`error: ${named(target, flags.on('local'))} ${messageOf(changed)}\n`)
-      : sendChange(invocation, target, typedObject(recorded(invocation, changed)), options, printer)
-    if (refusal) refusals.push(refusal)
+        : kubectlError(`error: ${objectName(target, flags.on('local'))} ${messageOf(changed)}\n`)
+      : sendPatch(invocation, target, typedObject(recordChangeCause(invocation, changed)), options, printer)
+    if (error) refusals.push(error)
   }
   return refusals
 }
 
-function sendChange(
+function sendPatch(
   { flags, session }: Invocation,
   target: Target,
-  changed: TreeMap,
+  changed: JsonObject,
   options: ChangeOptions,
   printer: Printer,
-): Refusal | undefined {
+): KubectlError | undefined {
   const type = kindOfObject(String(changed.apiVersion), String(changed.kind))?.type
-  const patch = twoWayPatch(target.object, changed, type)
+  const patch = createTwoWayMergePatch(target.object, changed, type)
   if (Object.keys(patch).length === 0 && !options.always) return undefined
   if (flags.on('local') || options.dryRun === 'client') return printer.print(changed)
-  const actual = ask(session, {
+  const actual = requestObject(session, {
     method: 'PATCH',
     path: targetPath(target),
     query: { ...(options.dryRun === 'server' && { dryRun: 'All' }), ...managerOf(flags) },
     contentType: 'application/strategic-merge-patch+json',
     body: patch,
   })
-  if (isRefusal(actual)) return options.failure ? refuse(`${options.failure}${messageOf(actual)}`) : actual
+  if (isKubectlError(actual)) return options.failure ? kubectlError(`${options.failure}${messageOf(actual)}`) : actual
   return printer.print(typedObject(actual))
 }
 

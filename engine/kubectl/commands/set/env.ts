@@ -2,39 +2,39 @@
 
 import { decodeBase64, textOfUtf8 } from '../../../std/base64.ts'
 import { goQuote } from '../../../std/go-text.ts'
-import { isList, isMap, sortedKeysOf, type Tree, type TreeMap, treeAt } from '../../../std/tree.ts'
-import type { Command, Ending, Invocation } from '../../command.ts'
-import { ALL_FLAG, changeFlags, LOCAL_FLAG, SELECTOR_FLAG } from '../../flag-groups.ts'
+import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath, sortedKeysOf } from '../../../std/tree.ts'
+import type { Command, CommandResult, Invocation } from '../../command.ts'
+import { ALL_FLAG, LOCAL_FLAG, mutationFlags, SELECTOR_FLAG } from '../../flag-groups.ts'
 import { type DryRun, dryRunOf, printerFor } from '../../printers/output.ts'
-import { isRefusal, type Refusal, refuse, severalRefusals } from '../../refusal.ts'
-import { ACCEPT_TYPED, ask, type Session, say, warn } from '../../session.ts'
+import { combineErrors, isKubectlError, type KubectlError, kubectlError } from '../../refusal.ts'
+import { ACCEPT_TYPED, requestObject, type Session, warn, writeStdout } from '../../session.ts'
 import { FILENAME_FLAGS, findObjects, namespaceOf, type Target } from '../../targets.ts'
-import { envNameProblem } from '../create/files.ts'
+import { validateEnvName } from '../create/files.ts'
 import {
-  changeObjects,
   containersOf,
   findTyped,
   matchesName,
+  patchObjects,
   podSpecPath,
   withContainers,
   withPodSpec,
 } from './change.ts'
 
-const isEnvArgument = (word: string): boolean => word.includes('=') || word.endsWith('-')
+const isEnvArgument = (arg: string): boolean => arg.includes('=') || arg.endsWith('-')
 
 /** Resources come before variables. */
 function splitArguments(
   args: readonly string[],
-): readonly [resources: readonly string[], env: readonly string[]] | Refusal {
+): readonly [resources: readonly string[], env: readonly string[]] | KubectlError {
   const at = args.findIndex(isEnvArgument)
   if (at < 0) return [args, []]
-  if (args.slice(at).some((word) => !isEnvArgument(word)))
-    return refuse(`all resources must be specified before environment changes: ${args.join(' ')}`)
+  if (args.slice(at).some((arg) => !isEnvArgument(arg)))
+    return kubectlError(`all resources must be specified before environment changes: ${args.join(' ')}`)
   return [args.slice(0, at), args.slice(at)]
 }
 
 interface EnvChanges {
-  readonly set: readonly TreeMap[]
+  readonly set: readonly JsonObject[]
   readonly remove: readonly string[]
 }
 
@@ -45,26 +45,26 @@ function stdinPairs(text: string): readonly string[] {
     .map((line) => line.trim())
 }
 
-function parseEnv(words: readonly string[], stdin: string): EnvChanges | Refusal {
-  const set: TreeMap[] = []
+function parseEnv(envArgs: readonly string[], stdin: string): EnvChanges | KubectlError {
+  const set: JsonObject[] = []
   const remove: string[] = []
   const known = new Set<string>()
-  const all = words.flatMap((word) => (word === '-' ? stdinPairs(stdin) : [word]))
-  for (const word of all) {
-    const equals = word.indexOf('=')
-    if (equals < 0 && word.endsWith('-')) {
-      remove.push(word.slice(0, -1))
+  const all = envArgs.flatMap((arg) => (arg === '-' ? stdinPairs(stdin) : [arg]))
+  for (const arg of all) {
+    const equals = arg.indexOf('=')
+    if (equals < 0 && arg.endsWith('-')) {
+      remove.push(arg.slice(0, -1))
       continue
     }
-    if (equals < 0) return refuse(`unknown environment variable: ${word}`)
-    const name = word.slice(0, equals)
-    const problem = envNameProblem(name)
-    if (problem) return refuse(`${goQuote(name)} is not a valid key name: ${problem}`)
-    if (!known.has(name)) set.push({ name, value: word.slice(equals + 1) })
+    if (equals < 0) return kubectlError(`unknown environment variable: ${arg}`)
+    const name = arg.slice(0, equals)
+    const error = validateEnvName(name)
+    if (error) return kubectlError(`${goQuote(name)} is not a valid key name: ${error}`)
+    if (!known.has(name)) set.push({ name, value: arg.slice(equals + 1) })
     known.add(name)
   }
   return remove.some((name) => known.has(name))
-    ? refuse('can not both modify and remove the same environment variable in the same command')
+    ? kubectlError('can not both modify and remove the same environment variable in the same command')
     : { set, remove }
 }
 
@@ -74,7 +74,7 @@ const SOURCES: Readonly<Record<string, 'configMapKeyRef' | 'secretKeyRef'>> = {
 }
 
 /** Variables for the keys of a ConfigMap or Secret. */
-function envFrom(invocation: Invocation): readonly TreeMap[] | Refusal {
+function envFrom(invocation: Invocation): readonly JsonObject[] | KubectlError {
   const { flags, session } = invocation
   const local = flags.on('local')
   const found = findObjects(session, {
@@ -83,12 +83,12 @@ function envFrom(invocation: Invocation): readonly TreeMap[] | Refusal {
     local,
     latest: !local,
   })
-  if (isRefusal(found)) return found
+  if (isKubectlError(found)) return found
   if (found.refusals[0]) return found.refusals[0]
-  const env: TreeMap[] = []
+  const env: JsonObject[] = []
   for (const { object, name } of found.targets) {
     const source = SOURCES[String(object.kind)]
-    if (!source) return refuse('unsupported resource specified in --from')
+    if (!source) return kubectlError('unsupported resource specified in --from')
     const data = isMap(object.data) ? object.data : {}
     const keys = flags.list('keys')
     for (const key of sortedKeysOf(data).filter((one) => keys.length === 0 || keys.includes(one))) {
@@ -100,138 +100,152 @@ function envFrom(invocation: Invocation): readonly TreeMap[] | Refusal {
   return env
 }
 
-const envOf = (container: TreeMap): readonly TreeMap[] =>
-  isList(container.env) ? (container.env as readonly TreeMap[]) : []
+const envOf = (container: JsonObject): readonly JsonObject[] =>
+  isList(container.env) ? (container.env as readonly JsonObject[]) : []
 
-function updatedEnv(existing: readonly TreeMap[], { set, remove }: EnvChanges): readonly TreeMap[] {
-  const kept = existing.filter(({ name }) => !remove.includes(String(name)))
-  const replaced = kept.map((variable) => set.find(({ name }) => name === variable.name) ?? variable)
+function updatedEnv(existing: readonly JsonObject[], { set, remove }: EnvChanges): readonly JsonObject[] {
+  const remaining = existing.filter(({ name }) => !remove.includes(String(name)))
+  const replaced = remaining.map((variable) => set.find(({ name }) => name === variable.name) ?? variable)
   const added = set.filter(
     ({ name }) => !existing.some((variable) => variable.name === name) && !remove.includes(String(name)),
   )
   return [...replaced, ...added]
 }
 
-function overwriteProblem(existing: readonly TreeMap[], { set }: EnvChanges): Refusal | undefined {
-  const taken = set.flatMap(({ name, value }) => {
+function validateNoOverwrites(existing: readonly JsonObject[], { set }: EnvChanges): KubectlError | undefined {
+  const conflicts = set.flatMap(({ name, value }) => {
     const known = existing.find((variable) => variable.name === name)
     return known && known.value !== value
-      ? [refuse(`'${String(name)}' already has a value (${String(known.value ?? '')}), and --overwrite is false`)]
+      ? [kubectlError(`'${String(name)}' already has a value (${String(known.value ?? '')}), and --overwrite is false`)]
       : []
   })
-  return severalRefusals(taken)
+  return combineErrors(conflicts)
 }
 
-function referenceText(from: Tree): string {
-  const ref = (kind: string): string => String(treeAt(from, kind, 'name'))
-  if (treeAt(from, 'configMapKeyRef'))
-    return `configmap ${ref('configMapKeyRef')}, key ${String(treeAt(from, 'configMapKeyRef', 'key'))}`
-  if (treeAt(from, 'secretKeyRef'))
-    return `secret ${ref('secretKeyRef')}, key ${String(treeAt(from, 'secretKeyRef', 'key'))}`
-  if (treeAt(from, 'fieldRef')) return `field path ${String(treeAt(from, 'fieldRef', 'fieldPath'))}`
-  const container = treeAt(from, 'resourceFieldRef', 'containerName')
+function referenceText(from: JsonValue): string {
+  const ref = (kind: string): string => String(jsonAtPath(from, kind, 'name'))
+  if (jsonAtPath(from, 'configMapKeyRef'))
+    return `configmap ${ref('configMapKeyRef')}, key ${String(jsonAtPath(from, 'configMapKeyRef', 'key'))}`
+  if (jsonAtPath(from, 'secretKeyRef'))
+    return `secret ${ref('secretKeyRef')}, key ${String(jsonAtPath(from, 'secretKeyRef', 'key'))}`
+  if (jsonAtPath(from, 'fieldRef')) return `field path ${String(jsonAtPath(from, 'fieldRef', 'fieldPath'))}`
+  const container = jsonAtPath(from, 'resourceFieldRef', 'containerName')
   const prefix = typeof container === 'string' && container ? `${container}/` : ''
-  return `resource field ${prefix}${String(treeAt(from, 'resourceFieldRef', 'resource'))}`
+  return `resource field ${prefix}${String(jsonAtPath(from, 'resourceFieldRef', 'resource'))}`
 }
 
 /** Caches fetched ConfigMaps and Secrets by path. */
-type Read = Map<string, TreeMap | Refusal>
+type ResourceStore = Map<string, JsonObject | KubectlError>
 
-function readOnce(session: Session, path: string, read: Read): TreeMap | Refusal {
-  const known = read.get(path) ?? ask(session, { method: 'GET', path, accept: ACCEPT_TYPED })
-  read.set(path, known)
+function readOnce(session: Session, path: string, store: ResourceStore): JsonObject | KubectlError {
+  const known = store.get(path) ?? requestObject(session, { method: 'GET', path, accept: ACCEPT_TYPED })
+  store.set(path, known)
   return known
 }
 
-function resolved({ session }: Invocation, from: Tree, read: Read): string | Refusal {
+function resolveEnvValue({ session }: Invocation, from: JsonValue, store: ResourceStore): string | KubectlError {
   for (const [kind, plural] of [
     ['configMapKeyRef', 'configmaps'],
     ['secretKeyRef', 'secrets'],
   ] as const) {
-    const name = treeAt(from, kind, 'name')
+    const name = jsonAtPath(from, kind, 'name')
     if (typeof name !== 'string') continue
-    const object = readOnce(session, `/api/v1/namespaces/${namespaceOf(session)}/${plural}/${name}`, read)
-    if (isRefusal(object)) return object
-    const value = treeAt(object, 'data', String(treeAt(from, kind, 'key')))
+    const object = readOnce(session, `/api/v1/namespaces/${namespaceOf(session)}/${plural}/${name}`, store)
+    if (isKubectlError(object)) return object
+    const value = jsonAtPath(object, 'data', String(jsonAtPath(from, kind, 'key')))
     return typeof value !== 'string'
-      ? refuse('key not found')
+      ? kubectlError('key not found')
       : plural === 'secrets'
         ? textOfUtf8(decodeBase64(value))
         : value
   }
-  return refuse('the reference is not resolved')
+  return kubectlError('the reference is not resolved')
 }
 
-function listContainer(invocation: Invocation, target: Target, container: TreeMap, env: readonly TreeMap[]): void {
+function listContainer(
+  invocation: Invocation,
+  target: Target,
+  container: JsonObject,
+  env: readonly JsonObject[],
+): void {
   const { flags, session } = invocation
-  say(session, `# ${target.resource.kind} ${target.name}, container ${String(container.name)}\n`)
-  const read: Read = new Map()
+  writeStdout(session, `# ${target.resource.kind} ${target.name}, container ${String(container.name)}\n`)
+  const store: ResourceStore = new Map()
   for (const variable of env) {
     const from = variable.valueFrom
     if (!isMap(from)) {
-      say(session, `${String(variable.name)}=${String(variable.value ?? '')}\n`)
+      writeStdout(session, `${String(variable.name)}=${String(variable.value ?? '')}\n`)
       continue
     }
-    const value = flags.on('resolve') ? resolved(invocation, from, read) : undefined
+    const value = flags.on('resolve') ? resolveEnvValue(invocation, from, store) : undefined
     const known = typeof value === 'string'
-    say(
+    writeStdout(
       session,
       known ? `${String(variable.name)}=${value}\n` : `# ${String(variable.name)} from ${referenceText(from)}\n`,
     )
   }
 }
 
-const warnOfNone = ({ flags, session }: Invocation, { kind, metadata }: TreeMap): void =>
+const warnNoMatchingContainers = ({ flags, session }: Invocation, { kind, metadata }: JsonObject): void =>
   warn(
     session,
-    `${kind}/${treeAt(metadata, 'name')} does not have any containers matching ${goQuote(flags.text('containers'))}`,
+    `${kind}/${jsonAtPath(metadata, 'name')} does not have any containers matching ${goQuote(flags.text('containers'))}`,
   )
 
-function listEnv(invocation: Invocation, targets: readonly Target[], changes: EnvChanges): Ending {
+function listEnv(invocation: Invocation, targets: readonly Target[], changes: EnvChanges): CommandResult {
   const pattern = invocation.flags.text('containers')
   for (const target of targets) {
     const path = podSpecPath(target.object)
-    const spec = path ? treeAt(target.object, ...path) : undefined
+    const spec = path ? jsonAtPath(target.object, ...path) : undefined
     if (!isMap(spec)) continue
     const all = [...containersOf(spec, 'containers'), ...containersOf(spec, 'initContainers')]
-    const picked = all.filter(({ name }) => matchesName(String(name), pattern))
-    if (picked.length === 0) warnOfNone(invocation, target.object)
-    for (const container of picked) listContainer(invocation, target, container, updatedEnv(envOf(container), changes))
+    const matching = all.filter(({ name }) => matchesName(String(name), pattern))
+    if (matching.length === 0) warnNoMatchingContainers(invocation, target.object)
+    for (const container of matching)
+      listContainer(invocation, target, container, updatedEnv(envOf(container), changes))
   }
   return undefined
 }
 
-function changeEnv(invocation: Invocation, object: TreeMap, changes: EnvChanges): TreeMap | Refusal | undefined {
+function changeEnv(
+  invocation: Invocation,
+  object: JsonObject,
+  changes: EnvChanges,
+): JsonObject | KubectlError | undefined {
   const { flags } = invocation
   const pattern = flags.text('containers')
   return withPodSpec(object, (spec) => {
     const changed = withContainers(spec, pattern, (container) => {
-      const problem = flags.on('overwrite') ? undefined : overwriteProblem(envOf(container), changes)
-      return problem ?? { ...container, env: updatedEnv(envOf(container), changes) }
+      const error = flags.on('overwrite') ? undefined : validateNoOverwrites(envOf(container), changes)
+      return error ?? { ...container, env: updatedEnv(envOf(container), changes) }
     })
-    if (changed === undefined) warnOfNone(invocation, object)
+    if (changed === undefined) warnNoMatchingContainers(invocation, object)
     return changed ?? spec
   })
 }
 
-function problemWith({ flags }: Invocation, resources: readonly string[], dryRun: DryRun): Refusal | undefined {
+function validateOptions(
+  { flags }: Invocation,
+  resources: readonly string[],
+  dryRun: DryRun,
+): KubectlError | undefined {
   if (flags.on('local') && dryRun === 'server')
-    return refuse('cannot specify --local and --dry-run=server - did you mean --dry-run=client?')
+    return kubectlError('cannot specify --local and --dry-run=server - did you mean --dry-run=client?')
   if (flags.list('filename').length === 0 && resources.length === 0)
-    return refuse('one or more resources must be specified as <resource> <name> or <resource>/<name>')
-  if (flags.on('list') && flags.text('output')) return refuse('--list and --output may not be specified together')
+    return kubectlError('one or more resources must be specified as <resource> <name> or <resource>/<name>')
+  if (flags.on('list') && flags.text('output')) return kubectlError('--list and --output may not be specified together')
   return flags.list('keys').length > 0 && !flags.text('from')
-    ? refuse('when specifying --keys, a configmap or secret must be provided with --from')
+    ? kubectlError('when specifying --keys, a configmap or secret must be provided with --from')
     : undefined
 }
 
-function changesOf(invocation: Invocation, words: readonly string[]): EnvChanges | Refusal {
+function changesOf(invocation: Invocation, envArgs: readonly string[]): EnvChanges | KubectlError {
   const { flags, session } = invocation
   const stdin = typeof session.client.stdin === 'string' ? session.client.stdin : ''
-  const parsed = parseEnv([...flags.list('env'), ...words], stdin)
-  if (isRefusal(parsed)) return parsed
+  const parsed = parseEnv([...flags.list('env'), ...envArgs], stdin)
+  if (isKubectlError(parsed)) return parsed
   const from = flags.text('from') ? envFrom(invocation) : []
-  if (isRefusal(from)) return from
+  if (isKubectlError(from)) return from
   const prefix = flags.text('prefix')
   return {
     set: [...parsed.set, ...from].map((variable) => ({ ...variable, name: prefix + String(variable.name) })),
@@ -239,29 +253,29 @@ function changesOf(invocation: Invocation, words: readonly string[]): EnvChanges
   }
 }
 
-function run(invocation: Invocation): Ending {
+function run(invocation: Invocation): CommandResult {
   const { args, flags, session } = invocation
-  if (flags.on('all') && flags.text('selector')) return refuse('cannot set --all and --selector at the same time')
+  if (flags.on('all') && flags.text('selector')) return kubectlError('cannot set --all and --selector at the same time')
   const split = splitArguments(args)
-  if (isRefusal(split)) return split
-  const [resources, words] = split
+  if (isKubectlError(split)) return split
+  const [resources, envArgs] = split
   const dryRun = dryRunOf(session, flags)
-  if (isRefusal(dryRun)) return dryRun
+  if (isKubectlError(dryRun)) return dryRun
   const printer = printerFor(session, flags)
-  if (isRefusal(printer)) return printer
-  const problem = problemWith(invocation, resources, dryRun)
-  if (problem) return problem
-  const changes = changesOf(invocation, words)
-  if (isRefusal(changes)) return changes
+  if (isKubectlError(printer)) return printer
+  const error = validateOptions(invocation, resources, dryRun)
+  if (error) return error
+  const changes = changesOf(invocation, envArgs)
+  if (isKubectlError(changes)) return changes
   const found = findTyped(invocation, resources)
-  if (isRefusal(found)) return found
+  if (isKubectlError(found)) return found
   if (flags.on('list')) return listEnv(invocation, found.targets, changes)
-  const refusals = changeObjects(invocation, found.targets, (object) => changeEnv(invocation, object, changes), {
+  const errors = patchObjects(invocation, found.targets, (object) => changeEnv(invocation, object, changes), {
     dryRun,
     operation: 'env updated',
     failure: 'failed to patch env update to pod template: ',
   })
-  return isRefusal(refusals) ? refusals : severalRefusals(refusals)
+  return isKubectlError(errors) ? errors : combineErrors(errors)
 }
 
 export const setEnv: Command = {
@@ -275,7 +289,7 @@ export const setEnv: Command = {
   ],
   flags: {
     ...ALL_FLAG,
-    ...changeFlags('kubectl-set'),
+    ...mutationFlags('kubectl-set'),
     containers: {
       kind: 'string',
       short: 'c',

@@ -1,16 +1,16 @@
 /** `kubectl set resources`: requests and limits of containers. */
-import { isMap, type TreeMap } from '../../../std/tree.ts'
-import type { Command, Ending, Invocation } from '../../command.ts'
-import { ALL_FLAG, changeFlags, LOCAL_FLAG, RECORD_FLAG, SELECTOR_FLAG } from '../../flag-groups.ts'
+import { isMap, type JsonObject } from '../../../std/tree.ts'
+import type { Command, CommandResult, Invocation } from '../../command.ts'
+import { ALL_FLAG, LOCAL_FLAG, mutationFlags, RECORD_FLAG, SELECTOR_FLAG } from '../../flag-groups.ts'
 import { dryRunOf, printerFor } from '../../printers/output.ts'
-import { isRefusal, type Refusal, refuse, severalRefusals } from '../../refusal.ts'
+import { combineErrors, isKubectlError, type KubectlError, kubectlError } from '../../refusal.ts'
 import { FILENAME_FLAGS } from '../../targets.ts'
 import { parseResources } from '../create/small.ts'
-import { changeObjects, findTyped, LOCAL_ARGUMENTS, withContainers, withPodSpec } from './change.ts'
+import { findTyped, LOCAL_ARGUMENTS, patchObjects, withContainers, withPodSpec } from './change.ts'
 
-function withResources(container: TreeMap, limits: TreeMap, requests: TreeMap): TreeMap {
+function withResources(container: JsonObject, limits: JsonObject, requests: JsonObject): JsonObject {
   const before = isMap(container.resources) ? container.resources : {}
-  const merged = (field: string, added: TreeMap): TreeMap => ({
+  const merged = (field: string, added: JsonObject): JsonObject => ({
     ...(isMap(before[field]) ? before[field] : {}),
     ...added,
   })
@@ -20,40 +20,40 @@ function withResources(container: TreeMap, limits: TreeMap, requests: TreeMap): 
   }
 }
 
-function run(invocation: Invocation): Ending {
+function run(invocation: Invocation): CommandResult {
   const { args, flags, session } = invocation
   const dryRun = dryRunOf(session, flags)
-  if (isRefusal(dryRun)) return dryRun
+  if (isKubectlError(dryRun)) return dryRun
   const printer = printerFor(session, flags)
-  if (isRefusal(printer)) return printer
-  if (flags.on('local') && args.length > 0) return refuse(LOCAL_ARGUMENTS)
+  if (isKubectlError(printer)) return printer
+  if (flags.on('local') && args.length > 0) return kubectlError(LOCAL_ARGUMENTS)
   const found = findTyped(invocation, args)
-  if (isRefusal(found)) return found
+  if (isKubectlError(found)) return found
   if (flags.on('local') && dryRun === 'server')
-    return refuse('cannot specify --local and --dry-run=server - did you mean --dry-run=client?')
-  if (flags.on('all') && flags.text('selector')) return refuse('cannot set --all and --selector at the same time')
+    return kubectlError('cannot specify --local and --dry-run=server - did you mean --dry-run=client?')
+  if (flags.on('all') && flags.text('selector')) return kubectlError('cannot set --all and --selector at the same time')
   if (!flags.text('limits') && !flags.text('requests'))
-    return refuse('you must specify an update to requests or limits (in the form of --requests/--limits)')
+    return kubectlError('you must specify an update to requests or limits (in the form of --requests/--limits)')
   const limits = parseResources(flags.text('limits'))
-  if (isRefusal(limits)) return limits
+  if (isKubectlError(limits)) return limits
   const requests = parseResources(flags.text('requests'))
-  if (isRefusal(requests)) return requests
-  const missing: Refusal[] = []
-  const change = (object: TreeMap) =>
+  if (isKubectlError(requests)) return requests
+  const missing: KubectlError[] = []
+  const change = (object: JsonObject) =>
     withPodSpec(object, (spec) => {
       const changed = withContainers(spec, flags.text('containers'), (container) =>
         withResources(container, limits, requests),
       )
       if (changed === undefined)
-        missing.push(refuse(`error: unable to find container named ${flags.text('containers')}`))
+        missing.push(kubectlError(`error: unable to find container named ${flags.text('containers')}`))
       return changed ?? spec
     })
-  const refusals = changeObjects(invocation, found.targets, change, {
+  const errors = patchObjects(invocation, found.targets, change, {
     dryRun,
     operation: 'resource requirements updated',
     failure: 'failed to patch resources update to pod template ',
   })
-  return isRefusal(refusals) ? refusals : severalRefusals([...missing, ...refusals])
+  return isKubectlError(errors) ? errors : combineErrors([...missing, ...errors])
 }
 
 export const setResources: Command = {
@@ -63,7 +63,7 @@ export const setResources: Command = {
   examples: ['kubectl set resources deployment web --limits=cpu=200m,memory=512Mi --requests=cpu=100m'],
   flags: {
     ...ALL_FLAG,
-    ...changeFlags('kubectl-set'),
+    ...mutationFlags('kubectl-set'),
     containers: {
       kind: 'string',
       short: 'c',

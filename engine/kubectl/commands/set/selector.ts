@@ -1,12 +1,12 @@
 /** `kubectl set selector`: sets the label selector of a Service. */
-import { type TreeMap, withTreeAt } from '../../../std/tree.ts'
-import type { Command, Ending, Invocation } from '../../command.ts'
-import { ALL_FLAG, changeFlags, LOCAL_FLAG, RECORD_FLAG } from '../../flag-groups.ts'
+import { type JsonObject, withJsonAtPath } from '../../../std/tree.ts'
+import type { Command, CommandResult, Invocation } from '../../command.ts'
+import { ALL_FLAG, LOCAL_FLAG, mutationFlags, RECORD_FLAG } from '../../flag-groups.ts'
 import { dryRunOf, printerFor } from '../../printers/output.ts'
-import { isRefusal, type Refusal, refuse, severalRefusals } from '../../refusal.ts'
+import { combineErrors, isKubectlError, type KubectlError, kubectlError } from '../../refusal.ts'
 import { FILENAME_FLAGS } from '../../targets.ts'
-import { labelSelectorOf } from '../create/small.ts'
-import { changeObjects, findTyped } from './change.ts'
+import { parseToLabelSelector } from '../create/small.ts'
+import { findTyped, patchObjects } from './change.ts'
 
 interface Expression {
   readonly key: string
@@ -14,34 +14,36 @@ interface Expression {
   readonly values?: readonly string[]
 }
 
-function problemWith(object: TreeMap, selector: TreeMap): Refusal | undefined {
-  if (object.kind !== 'Service') return refuse('setting a selector is only supported for Services')
+function validateSelector(object: JsonObject, selector: JsonObject): KubectlError | undefined {
+  if (object.kind !== 'Service') return kubectlError('setting a selector is only supported for Services')
   const expressions = selector.matchExpressions as unknown as readonly Expression[]
   const texts = expressions.map(({ key, operator, values = [] }) => `{${key} ${operator} [${values.join(' ')}]}`)
-  return texts.length > 0 ? refuse(`match expression [${texts.join(' ')}] not supported on this object`) : undefined
+  return texts.length > 0
+    ? kubectlError(`match expression [${texts.join(' ')}] not supported on this object`)
+    : undefined
 }
 
-function withSelector(object: TreeMap, selector: TreeMap, version: string): TreeMap {
-  const changed = withTreeAt(object, ['spec', 'selector'], selector.matchLabels as TreeMap) as TreeMap
-  return version ? (withTreeAt(changed, ['metadata', 'resourceVersion'], version) as TreeMap) : changed
+function withSelector(object: JsonObject, selector: JsonObject, version: string): JsonObject {
+  const changed = withJsonAtPath(object, ['spec', 'selector'], selector.matchLabels as JsonObject) as JsonObject
+  return version ? (withJsonAtPath(changed, ['metadata', 'resourceVersion'], version) as JsonObject) : changed
 }
 
 /** The last argument is the selector; those before it are resources. */
-function run(invocation: Invocation): Ending {
+function run(invocation: Invocation): CommandResult {
   const { args, flags, session } = invocation
   const dryRun = dryRunOf(session, flags)
-  if (isRefusal(dryRun)) return dryRun
+  if (isKubectlError(dryRun)) return dryRun
   const printer = printerFor(session, flags)
-  if (isRefusal(printer)) return printer
-  if (args.length === 0) return refuse('one selector is required')
-  const selector = labelSelectorOf(args.at(-1)!)
-  if (isRefusal(selector)) return selector
+  if (isKubectlError(printer)) return printer
+  if (args.length === 0) return kubectlError('one selector is required')
+  const selector = parseToLabelSelector(args.at(-1)!)
+  if (isKubectlError(selector)) return selector
   const found = findTyped(invocation, args.slice(0, -1))
-  if (isRefusal(found)) return found
-  const refusals = changeObjects(
+  if (isKubectlError(found)) return found
+  const errors = patchObjects(
     invocation,
     found.targets,
-    (object) => problemWith(object, selector) ?? withSelector(object, selector, flags.text('resource-version')),
+    (object) => validateSelector(object, selector) ?? withSelector(object, selector, flags.text('resource-version')),
     {
       dryRun,
       operation: 'selector updated',
@@ -50,7 +52,7 @@ function run(invocation: Invocation): Ending {
       always: true,
     },
   )
-  return isRefusal(refusals) ? refusals : severalRefusals(refusals)
+  return isKubectlError(errors) ? errors : combineErrors(errors)
 }
 
 export const setSelector: Command = {
@@ -61,7 +63,7 @@ export const setSelector: Command = {
   flags: {
     ...ALL_FLAG,
     all: { kind: 'bool', help: 'All objects of these types in the namespace.' },
-    ...changeFlags('kubectl-set'),
+    ...mutationFlags('kubectl-set'),
     filename: { kind: 'stringSlice', short: 'f', help: 'A file with the objects to change.' },
     ...LOCAL_FLAG,
     local: { kind: 'bool', help: 'Operate on the file without contacting the server.' },

@@ -1,24 +1,24 @@
 /** `kubectl set serviceaccount`: sets the ServiceAccount of a Pod template. */
-import type { Command, Ending, Invocation } from '../../command.ts'
-import { ALL_FLAG, changeFlags, LOCAL_FLAG, RECORD_FLAG } from '../../flag-groups.ts'
+import type { Command, CommandResult, Invocation } from '../../command.ts'
+import { ALL_FLAG, LOCAL_FLAG, mutationFlags, RECORD_FLAG } from '../../flag-groups.ts'
 import { dryRunOf, printerFor } from '../../printers/output.ts'
-import { isRefusal, refuse, severalRefusals } from '../../refusal.ts'
+import { combineErrors, isKubectlError, kubectlError } from '../../refusal.ts'
 import { FILENAME_FLAGS } from '../../targets.ts'
-import { changeObjects, findTyped, withPodSpec } from './change.ts'
+import { findTyped, patchObjects, withPodSpec } from './change.ts'
 
-function run(invocation: Invocation): Ending {
+function run(invocation: Invocation): CommandResult {
   const { args, flags, session } = invocation
   const dryRun = dryRunOf(session, flags)
-  if (isRefusal(dryRun)) return dryRun
+  if (isKubectlError(dryRun)) return dryRun
   if (flags.on('local') && dryRun === 'server')
-    return refuse('cannot specify --local and --dry-run=server - did you mean --dry-run=client?')
+    return kubectlError('cannot specify --local and --dry-run=server - did you mean --dry-run=client?')
   const printer = printerFor(session, flags)
-  if (isRefusal(printer)) return printer
-  if (args.length === 0) return refuse('serviceaccount is required')
+  if (isKubectlError(printer)) return printer
+  if (args.length === 0) return kubectlError('serviceaccount is required')
   const serviceAccountName = args.at(-1)!
   const found = findTyped(invocation, flags.on('local') ? [] : args.slice(0, -1))
-  if (isRefusal(found)) return found
-  const refusals = changeObjects(
+  if (isKubectlError(found)) return found
+  const errors = patchObjects(
     invocation,
     found.targets,
     (object) => withPodSpec(object, (spec) => ({ ...spec, serviceAccountName })),
@@ -29,7 +29,7 @@ function run(invocation: Invocation): Ending {
       always: true,
     },
   )
-  return isRefusal(refusals) ? refusals : severalRefusals(refusals)
+  return isKubectlError(errors) ? errors : combineErrors(errors)
 }
 
 export const setServiceAccount: Command = {
@@ -40,7 +40,7 @@ export const setServiceAccount: Command = {
   examples: ['kubectl set serviceaccount deployment web robot'],
   flags: {
     ...ALL_FLAG,
-    ...changeFlags('kubectl-set'),
+    ...mutationFlags('kubectl-set'),
     ...FILENAME_FLAGS('A file, directory or - with the objects to change.'),
     ...LOCAL_FLAG,
     ...RECORD_FLAG,

@@ -1,18 +1,18 @@
 /** `kubectl set subject`: adds users, groups and service accounts to a binding. */
-import { isList, sameTree, type Tree, type TreeMap } from '../../../std/tree.ts'
-import type { Command, Ending, Invocation } from '../../command.ts'
-import { ALL_FLAG, changeFlags, LOCAL_FLAG, SELECTOR_FLAG } from '../../flag-groups.ts'
+import { isList, type JsonObject, type JsonValue, jsonEquals } from '../../../std/tree.ts'
+import type { Command, CommandResult, Invocation } from '../../command.ts'
+import { ALL_FLAG, LOCAL_FLAG, mutationFlags, SELECTOR_FLAG } from '../../flag-groups.ts'
 import { dryRunOf, printerFor } from '../../printers/output.ts'
-import { isRefusal, type Refusal, refuse, severalRefusals } from '../../refusal.ts'
+import { combineErrors, isKubectlError, type KubectlError, kubectlError } from '../../refusal.ts'
 import { FILENAME_FLAGS, namespaceOf, type Target } from '../../targets.ts'
 import { groupSubject, userSubject } from '../create/role-binding.ts'
-import { changeObjects, findTyped, LOCAL_ARGUMENTS } from './change.ts'
+import { findTyped, LOCAL_ARGUMENTS, patchObjects } from './change.ts'
 
 const uniqueSorted = (list: readonly string[]): readonly string[] => [...new Set(list)].sort()
 
-const asSubject = (subject: TreeMap): TreeMap => subject
+const asSubject = (subject: JsonObject): JsonObject => subject
 
-function subjectsOf({ flags, session }: Invocation): readonly TreeMap[] {
+function subjectsOf({ flags, session }: Invocation): readonly JsonObject[] {
   const accounts = uniqueSorted(flags.list('serviceaccount')).map((text) => {
     const [namespace = '', name = ''] = text.split(':')
     return { kind: 'ServiceAccount', name, namespace: namespace || namespaceOf(session) }
@@ -24,46 +24,48 @@ function subjectsOf({ flags, session }: Invocation): readonly TreeMap[] {
   ].map(asSubject)
 }
 
-function problemWith({ flags }: Invocation, targets: readonly Target[]): Refusal | undefined {
-  if (flags.on('all') && flags.text('selector')) return refuse('cannot set --all and --selector at the same time')
+function validateOptions({ flags }: Invocation, targets: readonly Target[]): KubectlError | undefined {
+  if (flags.on('all') && flags.text('selector')) return kubectlError('cannot set --all and --selector at the same time')
   const accounts = flags.list('serviceaccount')
   if (flags.list('user').length + flags.list('group').length + accounts.length === 0)
-    return refuse('you must specify at least one value of user, group or serviceaccount')
+    return kubectlError('you must specify at least one value of user, group or serviceaccount')
   for (const account of accounts) {
     const [namespace, name, ...rest] = account.split(':')
-    if (!name || rest.length > 0) return refuse('serviceaccount must be <namespace>:<name>')
+    if (!name || rest.length > 0) return kubectlError('serviceaccount must be <namespace>:<name>')
     if (!namespace && targets.some(({ resource }) => resource.kind === 'ClusterRoleBinding'))
-      return refuse('serviceaccount must be <namespace>:<name>, namespace must be specified')
+      return kubectlError('serviceaccount must be <namespace>:<name>, namespace must be specified')
   }
   return undefined
 }
 
-function withSubjects(object: TreeMap, added: readonly TreeMap[]): TreeMap | Refusal | undefined {
+function withSubjects(object: JsonObject, added: readonly JsonObject[]): JsonObject | KubectlError | undefined {
   if (!/RoleBinding$/.test(String(object.kind)))
-    return refuse('setting subjects is only supported for RoleBinding/ClusterRoleBinding')
+    return kubectlError('setting subjects is only supported for RoleBinding/ClusterRoleBinding')
   const before = isList(object.subjects) ? object.subjects : []
-  const fresh: readonly Tree[] = added.filter((subject) => !before.some((known) => sameTree(known, subject)))
-  return fresh.length === 0 ? undefined : { ...object, subjects: [...before, ...fresh] }
+  const missing: readonly JsonValue[] = added.filter(
+    (subject) => !before.some((existing) => jsonEquals(existing, subject)),
+  )
+  return missing.length === 0 ? undefined : { ...object, subjects: [...before, ...missing] }
 }
 
-function run(invocation: Invocation): Ending {
+function run(invocation: Invocation): CommandResult {
   const { args, flags, session } = invocation
   const dryRun = dryRunOf(session, flags)
-  if (isRefusal(dryRun)) return dryRun
+  if (isKubectlError(dryRun)) return dryRun
   const printer = printerFor(session, flags)
-  if (isRefusal(printer)) return printer
-  if (flags.on('local') && args.length > 0) return refuse(LOCAL_ARGUMENTS)
+  if (isKubectlError(printer)) return printer
+  if (flags.on('local') && args.length > 0) return kubectlError(LOCAL_ARGUMENTS)
   const found = findTyped(invocation, args)
-  if (isRefusal(found)) return found
-  const problem = problemWith(invocation, found.targets)
-  if (problem) return problem
+  if (isKubectlError(found)) return found
+  const error = validateOptions(invocation, found.targets)
+  if (error) return error
   const subjects = subjectsOf(invocation)
-  const refusals = changeObjects(invocation, found.targets, (object) => withSubjects(object, subjects), {
+  const errors = patchObjects(invocation, found.targets, (object) => withSubjects(object, subjects), {
     dryRun,
     operation: 'subjects updated',
     failure: 'failed to patch subjects to rolebinding: ',
   })
-  return isRefusal(refusals) ? refusals : severalRefusals(refusals)
+  return isKubectlError(errors) ? errors : combineErrors(errors)
 }
 
 export const setSubject: Command = {
@@ -74,7 +76,7 @@ export const setSubject: Command = {
   examples: ['kubectl set subject rolebinding readers --user=noah'],
   flags: {
     ...ALL_FLAG,
-    ...changeFlags('kubectl-set'),
+    ...mutationFlags('kubectl-set'),
     ...FILENAME_FLAGS('A file, directory or - with the bindings to change.'),
     group: { kind: 'stringArray', help: 'A group to bind; may be given several times.' },
     ...LOCAL_FLAG,

@@ -5,10 +5,10 @@
  */
 
 import { base64Length } from '../../../std/base64.ts'
-import { type Describe, eventsAbout } from '../describer.ts'
+import { type Describer, searchEvents } from '../describer.ts'
 import { eventLines, headText, mapAt, textAt } from '../text.ts'
 
-export const describeConfigMap: Describe = (request) => {
+export const describeConfigMap: Describer = (request) => {
   const { object, nowUnix } = request
   const data = mapAt(object, 'data')
   const binary = mapAt(object, 'binaryData')
@@ -25,6 +25,6 @@ export const describeConfigMap: Describe = (request) => {
     '\nBinaryData\n====\n',
     ...binaries,
     '\n',
-    eventLines(eventsAbout(request), nowUnix),
+    eventLines(searchEvents(request), nowUnix),
   ].join('')
 }

@@ -4,16 +4,16 @@
  * Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go
  */
 
-import { type TreeMap, treeAt } from '../../../std/tree.ts'
-import { type Describe, eventsAbout } from '../describer.ts'
+import { type JsonObject, jsonAtPath } from '../../../std/tree.ts'
+import { type Describer, searchEvents } from '../describer.ts'
 import { podTemplateText } from '../pod-template.ts'
 import {
   eventLines,
   field,
+  formatRfc1123,
   headText,
   labelSelectorText,
   listAt,
-  longTime,
   mapAt,
   orNone,
   orUnset,
@@ -23,7 +23,7 @@ import {
 
 const seconds = (text: string): string => (text ? `${text}s` : '<unset>')
 
-function jobText(job: TreeMap): string {
+function jobTemplateText(job: JsonObject): string {
   const deadline = textAt(job, 'activeDeadlineSeconds')
   return [
     field('Selector', job.selector === undefined ? '<unset>' : labelSelectorText(job.selector)),
@@ -34,24 +34,24 @@ function jobText(job: TreeMap): string {
   ].join('')
 }
 
-export const describeCronJob: Describe = (request) => {
+export const describeCronJob: Describer = (request) => {
   const { object, nowUnix } = request
-  const said = (name: string): string => textAt(object, 'spec', name)
-  const suspend = treeAt(object, 'spec', 'suspend')
+  const specField = (name: string): string => textAt(object, 'spec', name)
+  const suspend = jsonAtPath(object, 'spec', 'suspend')
   const last = textAt(object, 'status', 'lastScheduleTime')
   const active = listAt(object, 'status', 'active').map((job) => textAt(job, 'name'))
   return [
     headText(object),
-    field('Schedule', said('schedule')),
-    field('Concurrency Policy', said('concurrencyPolicy')),
+    field('Schedule', specField('schedule')),
+    field('Concurrency Policy', specField('concurrencyPolicy')),
     field('Suspend', suspend === undefined ? '<unset>' : printBool(suspend)),
-    field('Time Zone', orUnset(said('timeZone'))),
-    field('Successful Job History Limit', orUnset(said('successfulJobsHistoryLimit'))),
-    field('Failed Job History Limit', orUnset(said('failedJobsHistoryLimit'))),
-    field('Starting Deadline Seconds', seconds(said('startingDeadlineSeconds'))),
-    jobText(mapAt(object, 'spec', 'jobTemplate', 'spec')),
-    field('Last Schedule Time', last ? longTime(last) : '<unset>'),
+    field('Time Zone', orUnset(specField('timeZone'))),
+    field('Successful Job History Limit', orUnset(specField('successfulJobsHistoryLimit'))),
+    field('Failed Job History Limit', orUnset(specField('failedJobsHistoryLimit'))),
+    field('Starting Deadline Seconds', seconds(specField('startingDeadlineSeconds'))),
+    jobTemplateText(mapAt(object, 'spec', 'jobTemplate', 'spec')),
+    field('Last Schedule Time', last ? formatRfc1123(last) : '<unset>'),
     field('Active Jobs', orNone(active.join(', '))),
-    eventLines(eventsAbout(request), nowUnix),
+    eventLines(searchEvents(request), nowUnix),
   ].join('')
 }

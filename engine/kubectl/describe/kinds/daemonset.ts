@@ -4,8 +4,8 @@
  * Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go
  */
 
-import { treeAt } from '../../../std/tree.ts'
-import { type Describe, eventsAbout } from '../describer.ts'
+import { jsonAtPath } from '../../../std/tree.ts'
+import { type Describer, searchEvents } from '../describer.ts'
 import { podTemplateText } from '../pod-template.ts'
 import { annotationsText, eventLines, field, labelLines, labelSelectorText, labelText, mapAt, textAt } from '../text.ts'
 import { podsStatusText } from './replicaset.ts'
@@ -19,19 +19,19 @@ const COUNTS: readonly (readonly [string, string])[] = [
   ['Number of Nodes Misscheduled', 'numberMisscheduled'],
 ]
 
-export const describeDaemonSet: Describe = (request) => {
+export const describeDaemonSet: Describer = (request) => {
   const { object, nowUnix } = request
   const pods = podsStatusText(request)
   return [
     field('Name', textAt(object, 'metadata', 'name')),
     field('Namespace', textAt(object, 'metadata', 'namespace')),
     field('Selector', labelSelectorText(mapAt(object, 'spec', 'selector'))),
-    field('Node-Selector', labelText(treeAt(object, 'spec', 'template', 'spec', 'nodeSelector'))),
-    labelLines('Labels', treeAt(object, 'metadata', 'labels')),
-    annotationsText('Annotations', treeAt(object, 'metadata', 'annotations')),
+    field('Node-Selector', labelText(jsonAtPath(object, 'spec', 'template', 'spec', 'nodeSelector'))),
+    labelLines('Labels', jsonAtPath(object, 'metadata', 'labels')),
+    annotationsText('Annotations', jsonAtPath(object, 'metadata', 'annotations')),
     ...COUNTS.map(([title, count]) => `${title}: ${textAt(object, 'status', count) || 0}\n`),
     field('Pods Status', pods),
     podTemplateText(mapAt(object, 'spec', 'template')),
-    eventLines(eventsAbout(request), nowUnix),
+    eventLines(searchEvents(request), nowUnix),
   ].join('')
 }

@@ -4,31 +4,31 @@
  * Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go, pkg/util/deployment
  */
 
-import { sameTree, type TreeMap, treeAt, withoutKey } from '../../../std/tree.ts'
-import { askTyped, type Describe, type DescribeRequest, eventsAbout, itemsIn } from '../describer.ts'
+import { type JsonObject, jsonAtPath, jsonEquals, withoutKey } from '../../../std/tree.ts'
+import { type DescribeRequest, type Describer, getTyped, itemsIn, searchEvents } from '../describer.ts'
 import { podTemplateText } from '../pod-template.ts'
 import {
   annotationsText,
   eventLines,
   field,
+  formatRfc1123,
   labelLines,
   labelSelectorText,
   listAt,
-  longTime,
   mapAt,
-  reasonConditions,
   textAt,
+  workloadConditionLines,
 } from '../text.ts'
 
 const HASH = 'pod-template-hash'
 
-const bareTemplate = (object: TreeMap): TreeMap => {
+const templateWithoutHash = (object: JsonObject): JsonObject => {
   const template = mapAt(object, 'spec', 'template')
   const metadata = mapAt(template, 'metadata')
   return { ...template, metadata: { ...metadata, labels: withoutKey(mapAt(metadata, 'labels'), HASH) } }
 }
 
-const byAge = (a: TreeMap, b: TreeMap): number => {
+const byAge = (a: JsonObject, b: JsonObject): number => {
   const [left, right] = [a, b].map(
     (set) => `${textAt(set, 'metadata', 'creationTimestamp')} ${textAt(set, 'metadata', 'name')}`,
   )
@@ -37,12 +37,12 @@ const byAge = (a: TreeMap, b: TreeMap): number => {
 
 /** Lists the ReplicaSets that a Deployment controls and finds the one that matches its current template. */
 export function replicaSetsOf({ session, object, chunk }: Pick<DescribeRequest, 'session' | 'object' | 'chunk'>): {
-  readonly old: readonly TreeMap[]
-  readonly current: TreeMap | undefined
-  readonly all: readonly TreeMap[]
+  readonly old: readonly JsonObject[]
+  readonly current: JsonObject | undefined
+  readonly all: readonly JsonObject[]
 } {
   const path = `/apis/apps/v1/namespaces/${textAt(object, 'metadata', 'namespace')}/replicasets`
-  const list = askTyped(session, path, {
+  const list = getTyped(session, path, {
     labelSelector: labelSelectorText(mapAt(object, 'spec', 'selector')),
     limit: chunk,
   })
@@ -52,12 +52,12 @@ export function replicaSetsOf({ session, object, chunk }: Pick<DescribeRequest, 
       listAt(set, 'metadata', 'ownerReferences').some((owner) => owner.controller === true && owner.uid === uid),
     )
     .toSorted(byAge)
-  const wanted = bareTemplate(object)
-  const current = all.find((set) => sameTree(bareTemplate(set), wanted))
+  const template = templateWithoutHash(object)
+  const current = all.find((set) => jsonEquals(templateWithoutHash(set), template))
   return { all, current, old: all.filter((set) => set !== current) }
 }
 
-const setsText = (sets: readonly TreeMap[]): string =>
+const replicaSetsText = (sets: readonly JsonObject[]): string =>
   sets
     .map(
       (set) =>
@@ -65,22 +65,22 @@ const setsText = (sets: readonly TreeMap[]): string =>
     )
     .join(', ') || '<none>'
 
-function replicasText(object: TreeMap): string {
+function replicasText(object: JsonObject): string {
   const count = (name: string): string => textAt(object, 'status', name) || '0'
   return `${textAt(object, 'spec', 'replicas')} desired | ${count('updatedReplicas')} updated | ${count('replicas')} total | ${count('availableReplicas')} available | ${count('unavailableReplicas')} unavailable`
 }
 
-export const describeDeployment: Describe = (request) => {
+export const describeDeployment: Describer = (request) => {
   const { object, nowUnix } = request
-  const events = eventsAbout(request)
+  const events = searchEvents(request)
   const { old, current } = replicaSetsOf(request)
-  const rolling = treeAt(object, 'spec', 'strategy', 'rollingUpdate')
+  const rolling = jsonAtPath(object, 'spec', 'strategy', 'rollingUpdate')
   return [
     field('Name', textAt(object, 'metadata', 'name')),
     field('Namespace', textAt(object, 'metadata', 'namespace')),
-    field('CreationTimestamp', longTime(textAt(object, 'metadata', 'creationTimestamp'))),
-    labelLines('Labels', treeAt(object, 'metadata', 'labels')),
-    annotationsText('Annotations', treeAt(object, 'metadata', 'annotations')),
+    field('CreationTimestamp', formatRfc1123(textAt(object, 'metadata', 'creationTimestamp'))),
+    labelLines('Labels', jsonAtPath(object, 'metadata', 'labels')),
+    annotationsText('Annotations', jsonAtPath(object, 'metadata', 'annotations')),
     field('Selector', labelSelectorText(mapAt(object, 'spec', 'selector'))),
     field('Replicas', replicasText(object)),
     field('StrategyType', textAt(object, 'spec', 'strategy', 'type')),
@@ -92,9 +92,10 @@ export const describeDeployment: Describe = (request) => {
         )
       : '',
     podTemplateText(mapAt(object, 'spec', 'template')),
-    reasonConditions(listAt(object, 'status', 'conditions')),
+    workloadConditionLines(listAt(object, 'status', 'conditions')),
     old.length > 0 || current
-      ? field('OldReplicaSets', setsText(old)) + field('NewReplicaSet', setsText(current ? [current] : []))
+      ? field('OldReplicaSets', replicaSetsText(old)) +
+        field('NewReplicaSet', replicaSetsText(current ? [current] : []))
       : '',
     eventLines(events, nowUnix),
   ].join('')

@@ -4,18 +4,18 @@
  * Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go
  */
 
-import type { TreeMap } from '../../../std/tree.ts'
-import { type Describe, eventsAbout } from '../describer.ts'
+import type { JsonObject } from '../../../std/tree.ts'
+import { type Describer, searchEvents } from '../describer.ts'
 import { eventLines, headText, line, listAt, orNone, orUnset, textAt } from '../text.ts'
 
-const addressesText = (subset: TreeMap, name: string): string =>
+const addressesText = (subset: JsonObject, name: string): string =>
   orNone(
     listAt(subset, name)
       .map((address) => textAt(address, 'ip'))
       .join(','),
   )
 
-function portsText(ports: readonly TreeMap[]): string {
+function portsText(ports: readonly JsonObject[]): string {
   if (ports.length === 0) return ''
   const rows = ports.map((port) =>
     line(2, [orUnset(textAt(port, 'name')), textAt(port, 'port'), textAt(port, 'protocol')].join('\t')),
@@ -23,7 +23,7 @@ function portsText(ports: readonly TreeMap[]): string {
   return `  Ports:\n    Name\tPort\tProtocol\n    ----\t----\t--------\n${rows.join('')}`
 }
 
-const subsetText = (subset: TreeMap): string =>
+const subsetText = (subset: JsonObject): string =>
   [
     line(1, `Addresses:\t${addressesText(subset, 'addresses')}`),
     line(1, `NotReadyAddresses:\t${addressesText(subset, 'notReadyAddresses')}`),
@@ -31,8 +31,8 @@ const subsetText = (subset: TreeMap): string =>
     '\n',
   ].join('')
 
-export const describeEndpoints: Describe = (request) => {
+export const describeEndpoints: Describer = (request) => {
   const { object, nowUnix } = request
   const subsets = listAt(object, 'subsets').map(subsetText)
-  return [headText(object), 'Subsets:\n', ...subsets, eventLines(eventsAbout(request), nowUnix)].join('')
+  return [headText(object), 'Subsets:\n', ...subsets, eventLines(searchEvents(request), nowUnix)].join('')
 }

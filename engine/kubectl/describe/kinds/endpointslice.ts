@@ -4,11 +4,11 @@
  * Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go
  */
 
-import type { TreeMap } from '../../../std/tree.ts'
-import { type Describe, eventsAbout } from '../describer.ts'
+import type { JsonObject } from '../../../std/tree.ts'
+import { type Describer, searchEvents } from '../describer.ts'
 import { eventLines, field, headText, line, listAt, orNone, orUnset, textAt } from '../text.ts'
 
-function portsText(slice: TreeMap): string {
+function portsText(slice: JsonObject): string {
   const ports = listAt(slice, 'ports')
   if (ports.length === 0) return 'Ports: <unset>\n'
   const rows = ports.map((port) =>
@@ -17,7 +17,7 @@ function portsText(slice: TreeMap): string {
   return `Ports:\n  Name\tPort\tProtocol\n  ----\t----\t--------\n${rows.join('')}`
 }
 
-function endpointText(endpoint: TreeMap): string {
+function endpointText(endpoint: JsonObject): string {
   const target = textAt(endpoint, 'targetRef', 'name')
   return [
     line(1, `- Addresses:\t${orNone(listAt(endpoint, 'addresses').join(', '))}`),
@@ -30,7 +30,7 @@ function endpointText(endpoint: TreeMap): string {
   ].join('')
 }
 
-export const describeEndpointSlice: Describe = (request) => {
+export const describeEndpointSlice: Describer = (request) => {
   const { object: slice, nowUnix } = request
   const endpoints = listAt(slice, 'endpoints')
   return [
@@ -38,6 +38,6 @@ export const describeEndpointSlice: Describe = (request) => {
     field('AddressType', textAt(slice, 'addressType')),
     portsText(slice),
     endpoints.length === 0 ? 'Endpoints: <none>\n' : `Endpoints:\n${endpoints.map(endpointText).join('')}`,
-    eventLines(eventsAbout(request), nowUnix),
+    eventLines(searchEvents(request), nowUnix),
   ].join('')
 }

@@ -4,52 +4,53 @@
  * Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go
  */
 
-import { isMap, type TreeMap } from '../../../std/tree.ts'
-import { type Describe, eventsAbout } from '../describer.ts'
-import { eventLines, field, headText, line, listAt, longTime, mapAt, orUnset, textAt } from '../text.ts'
+import { isMap, type JsonObject } from '../../../std/tree.ts'
+import { type Describer, searchEvents } from '../describer.ts'
+import { eventLines, field, formatRfc1123, headText, line, listAt, mapAt, orUnset, textAt } from '../text.ts'
 
-type Titles = (metric: TreeMap, target: string) => string
+type TitleFormatter = (metric: JsonObject, target: string) => string
 
 /** The title of a metric, by source type. `target` names the field that holds the target value. */
-const TITLES: Readonly<Record<string, Titles>> = {
+const TITLES: Readonly<Record<string, TitleFormatter>> = {
   external: (metric, target) => `"${textAt(metric, 'metric', 'name')}" (${kindOfTarget(target)})`,
   pods: (metric) => `"${textAt(metric, 'metric', 'name')}" on pods`,
   object: (metric, target) => {
     const [kind, name] = ['kind', 'name'].map((part) => textAt(metric, 'describedObject', part))
     return `"${textAt(metric, 'metric', 'name')}" on ${kind}/${name} (${kindOfTarget(target)})`
   },
-  resource: (metric, target) => `resource ${textAt(metric, 'name')} on pods${shareText(target)}`,
+  resource: (metric, target) => `resource ${textAt(metric, 'name')} on pods${utilizationSuffix(target)}`,
   containerResource: (metric, target) =>
-    `resource ${textAt(metric, 'name')} of container "${textAt(metric, 'container')}" on pods${shareText(target)}`,
+    `resource ${textAt(metric, 'name')} of container "${textAt(metric, 'container')}" on pods${utilizationSuffix(target)}`,
 }
 
 const kindOfTarget = (target: string): string => (target === 'averageValue' ? 'target average value' : 'target value')
 
-const shareText = (target: string): string => (target === 'averageUtilization' ? '  (as a percentage of request)' : '')
+const utilizationSuffix = (target: string): string =>
+  target === 'averageUtilization' ? '  (as a percentage of request)' : ''
 
 /** For an Object metric, `target.type` selects the field even if a different one is set. */
-function targetField(source: string, target: TreeMap): string {
+function targetField(source: string, target: JsonObject): string {
   if (source === 'object') return target.type === 'AverageValue' ? 'averageValue' : 'value'
   return ['averageUtilization', 'averageValue'].find((name) => textAt(target, name)) ?? 'value'
 }
 
-function amountText(current: TreeMap, target: string): string {
+function currentValueText(current: JsonObject, target: string): string {
   const amount = textAt(current, target)
   if (!amount) return '<unknown>'
   return target === 'averageUtilization' ? `${amount}% (${textAt(current, 'averageValue')})` : amount
 }
 
-function metricText(metric: TreeMap, status: TreeMap | undefined): string {
+function metricText(metric: JsonObject, status: JsonObject | undefined): string {
   const source = Object.keys(TITLES).find((name) => isMap(metric[name]))
   if (!source) return line(1, `<unknown metric type "${textAt(metric, 'type')}">`)
-  const about = mapAt(metric, source)
-  const target = targetField(source, mapAt(about, 'target'))
-  const current = amountText(mapAt(status, source, 'current'), target)
-  const wanted = (textAt(about, 'target', target) || '<nil>') + (target === 'averageUtilization' ? '%' : '')
-  return line(1, `${TITLES[source]!(about, target)}:\t${current} / ${wanted}`)
+  const metricSource = mapAt(metric, source)
+  const target = targetField(source, mapAt(metricSource, 'target'))
+  const current = currentValueText(mapAt(status, source, 'current'), target)
+  const desired = (textAt(metricSource, 'target', target) || '<nil>') + (target === 'averageUtilization' ? '%' : '')
+  return line(1, `${TITLES[source]!(metricSource, target)}:\t${current} / ${desired}`)
 }
 
-function directionText(title: string, rules: unknown): string {
+function scalingRulesText(title: string, rules: unknown): string {
   if (!isMap(rules)) return ''
   const window = textAt(rules, 'stabilizationWindowSeconds')
   const policies = listAt(rules, 'policies').map((policy) =>
@@ -68,25 +69,25 @@ function directionText(title: string, rules: unknown): string {
 
 function behaviorText(behavior: unknown): string {
   if (!isMap(behavior)) return ''
-  return `Behavior:\n${directionText('Scale Up', behavior.scaleUp)}${directionText('Scale Down', behavior.scaleDown)}`
+  return `Behavior:\n${scalingRulesText('Scale Up', behavior.scaleUp)}${scalingRulesText('Scale Down', behavior.scaleDown)}`
 }
 
-function conditionsText(conditions: readonly TreeMap[]): string {
+function conditionsText(conditions: readonly JsonObject[]): string {
   if (conditions.length === 0) return ''
-  const rows = conditions.map((one) =>
-    line(1, ['type', 'status', 'reason', 'message'].map((name) => textAt(one, name)).join('\t')),
+  const rows = conditions.map((condition) =>
+    line(1, ['type', 'status', 'reason', 'message'].map((name) => textAt(condition, name)).join('\t')),
   )
   return `Conditions:\n  Type\tStatus\tReason\tMessage\n  ----\t------\t------\t-------\n${rows.join('')}`
 }
 
-export const describeAutoscaler: Describe = (request) => {
+export const describeHorizontalPodAutoscaler: Describer = (request) => {
   const { object, nowUnix } = request
   const [kind, name] = ['kind', 'name'].map((part) => textAt(object, 'spec', 'scaleTargetRef', part))
   const current = listAt(object, 'status', 'currentMetrics')
   const replicas = (part: string): string => textAt(object, 'status', part) || '0'
   return [
     headText(object),
-    field('CreationTimestamp', longTime(textAt(object, 'metadata', 'creationTimestamp'))),
+    field('CreationTimestamp', formatRfc1123(textAt(object, 'metadata', 'creationTimestamp'))),
     field('Reference', `${kind}/${name}`),
     field('Metrics', '( current / target )'),
     ...listAt(object, 'spec', 'metrics').map((metric, index) => metricText(metric, current[index])),
@@ -95,6 +96,6 @@ export const describeAutoscaler: Describe = (request) => {
     behaviorText(mapAt(object, 'spec').behavior),
     field(`${kind} pods`, `${replicas('currentReplicas')} current / ${replicas('desiredReplicas')} desired`),
     conditionsText(listAt(object, 'status', 'conditions')),
-    eventLines(eventsAbout(request), nowUnix),
+    eventLines(searchEvents(request), nowUnix),
   ].join('')
 }

@@ -4,20 +4,20 @@
  * Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go
  */
 
-import { isMap, type TreeMap, treeAt } from '../../../std/tree.ts'
-import { isRefusal } from '../../refusal.ts'
+import { isMap, type JsonObject, jsonAtPath } from '../../../std/tree.ts'
+import { isKubectlError } from '../../refusal.ts'
 import type { Session } from '../../session.ts'
-import { askTyped, type Describe, eventsAbout, itemsIn } from '../describer.ts'
+import { type Describer, getTyped, itemsIn, searchEvents } from '../describer.ts'
 import { annotationsText, eventLines, field, labelLines, line, listAt, mapAt, orNone, textAt } from '../text.ts'
 import { endpointsText } from './service.ts'
 
-function resourceText(resource: TreeMap): string {
+function resourceText(resource: JsonObject): string {
   const [kind, name] = [textAt(resource, 'kind'), textAt(resource, 'name')]
   return `APIGroup: ${orNone(textAt(resource, 'apiGroup'))}, Kind: ${kind}, Name: ${name}`
 }
 
 /** `web:80 (10.244.1.4:80)` */
-function backendText(session: Session, namespace: string, backend: TreeMap): string {
+function backendText(session: Session, namespace: string, backend: JsonObject): string {
   if (!isMap(backend.service)) return isMap(backend.resource) ? resourceText(backend.resource) : ''
   const [name, number, portName] = [
     textAt(backend.service, 'name'),
@@ -25,32 +25,32 @@ function backendText(session: Session, namespace: string, backend: TreeMap): str
     textAt(backend.service, 'port', 'name'),
   ]
   const title = `${name}:${number || portName}`
-  const slices = askTyped(session, `/apis/discovery.k8s.io/v1/namespaces/${namespace}/endpointslices`, {
+  const slices = getTyped(session, `/apis/discovery.k8s.io/v1/namespaces/${namespace}/endpointslices`, {
     labelSelector: `kubernetes.io/service-name=${name}`,
   })
-  const service = askTyped(session, `/api/v1/namespaces/${namespace}/services/${name}`)
-  if (isRefusal(service)) return `${title} (<error: ${service.by === 'server' ? service.message : ''}>)`
-  const port = listAt(service, 'spec', 'ports').find((one) =>
-    number ? textAt(one, 'port') === number : textAt(one, 'name') === portName,
+  const service = getTyped(session, `/api/v1/namespaces/${namespace}/services/${name}`)
+  if (isKubectlError(service)) return `${title} (<error: ${service.by === 'server' ? service.message : ''}>)`
+  const port = listAt(service, 'spec', 'ports').find((entry) =>
+    number ? textAt(entry, 'port') === number : textAt(entry, 'name') === portName,
   )
   return `${title} (${endpointsText(itemsIn(slices), textAt(port, 'name'))})`
 }
 
-const tlsText = (entry: TreeMap): string => {
+const tlsText = (entry: JsonObject): string => {
   const hosts = listAt(entry, 'hosts').join(',')
   const secret = textAt(entry, 'secretName')
   return line(1, secret ? `${secret} terminates ${hosts}` : `SNI routes ${hosts}`)
 }
 
-export const describeIngress: Describe = (request) => {
+export const describeIngress: Describer = (request) => {
   const { object, session, nowUnix } = request
-  const events = eventsAbout(request)
+  const events = searchEvents(request)
   const spec = mapAt(object, 'spec')
   const namespace = textAt(object, 'metadata', 'namespace')
   const addresses = listAt(object, 'status', 'loadBalancer', 'ingress').map(
-    (one) => textAt(one, 'ip') || textAt(one, 'hostname'),
+    (entry) => textAt(entry, 'ip') || textAt(entry, 'hostname'),
   )
-  const fallback = isMap(spec.defaultBackend) ? backendText(session, namespace, spec.defaultBackend) : '<default>'
+  const defaultBackend = isMap(spec.defaultBackend) ? backendText(session, namespace, spec.defaultBackend) : '<default>'
   const tls = listAt(spec, 'tls').map(tlsText)
   const rules = listAt(spec, 'rules')
     .filter((rule) => isMap(rule.http))
@@ -62,15 +62,15 @@ export const describeIngress: Describe = (request) => {
     ])
   return [
     field('Name', textAt(object, 'metadata', 'name')),
-    labelLines('Labels', treeAt(object, 'metadata', 'labels')),
+    labelLines('Labels', jsonAtPath(object, 'metadata', 'labels')),
     field('Namespace', namespace),
     field('Address', addresses.join(',')),
     field('Ingress Class', orNone(textAt(spec, 'ingressClassName'))),
-    field('Default backend', fallback),
+    field('Default backend', defaultBackend),
     tls.length ? `TLS:\n${tls.join('')}` : '',
     'Rules:\n  Host\tPath\tBackends\n  ----\t----\t--------\n',
-    ...(rules.length ? rules : [line(1, `*\t*\t${fallback}`)]),
-    annotationsText('Annotations', treeAt(object, 'metadata', 'annotations')),
+    ...(rules.length ? rules : [line(1, `*\t*\t${defaultBackend}`)]),
+    annotationsText('Annotations', jsonAtPath(object, 'metadata', 'annotations')),
     eventLines(events, nowUnix),
   ].join('')
 }

@@ -4,13 +4,13 @@
  * Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go
  */
 
-import { isMap, treeAt } from '../../../std/tree.ts'
-import { type Describe, eventsAbout } from '../describer.ts'
+import { isMap, jsonAtPath } from '../../../std/tree.ts'
+import { type Describer, searchEvents } from '../describer.ts'
 import { clusterHeadText, eventLines, field, line, textAt } from '../text.ts'
 
-export const describeIngressClass: Describe = (request) => {
+export const describeIngressClass: Describer = (request) => {
   const { object, nowUnix } = request
-  const parameters = treeAt(object, 'spec', 'parameters')
+  const parameters = jsonAtPath(object, 'spec', 'parameters')
   return [
     clusterHeadText(object),
     field('Controller', textAt(object, 'spec', 'controller')),
@@ -22,6 +22,6 @@ export const describeIngressClass: Describe = (request) => {
           line(1, `Name:\t${textAt(parameters, 'name')}`),
         ]
       : []),
-    eventLines(eventsAbout(request), nowUnix),
+    eventLines(searchEvents(request), nowUnix),
   ].join('')
 }

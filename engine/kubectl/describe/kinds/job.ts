@@ -6,14 +6,14 @@
 
 import { humanDuration } from '../../../std/human-duration.ts'
 import { parseUnix } from '../../../std/time.ts'
-import type { TreeMap } from '../../../std/tree.ts'
-import { type Describe, eventsAbout } from '../describer.ts'
+import type { JsonObject } from '../../../std/tree.ts'
+import { type Describer, searchEvents } from '../describer.ts'
 import { podTemplateText } from '../pod-template.ts'
-import { controlledBy, eventLines, field, headText, labelSelectorText, longTime, mapAt, textAt } from '../text.ts'
+import { controlledBy, eventLines, field, formatRfc1123, headText, labelSelectorText, mapAt, textAt } from '../text.ts'
 
-const said = (title: string, text: string): string => (text ? field(title, text) : '')
+const optionalField = (title: string, text: string): string => (text ? field(title, text) : '')
 
-const SPEC: readonly (readonly [title: string, name: string])[] = [
+const SPEC_FIELDS: readonly (readonly [title: string, name: string])[] = [
   ['Parallelism', 'parallelism'],
   ['Completions', 'completions'],
   ['Completion Mode', 'completionMode'],
@@ -22,18 +22,18 @@ const SPEC: readonly (readonly [title: string, name: string])[] = [
   ['TTL Seconds After Finished', 'ttlSecondsAfterFinished'],
 ]
 
-function timeLines(object: TreeMap): string {
+function timeLines(object: JsonObject): string {
   const [start, end] = [textAt(object, 'status', 'startTime'), textAt(object, 'status', 'completionTime')]
   const deadline = textAt(object, 'spec', 'activeDeadlineSeconds')
   return [
-    start && field('Start Time', longTime(start)),
-    end && field('Completed At', longTime(end)),
+    start && field('Start Time', formatRfc1123(start)),
+    end && field('Completed At', formatRfc1123(end)),
     start && end && field('Duration', humanDuration(parseUnix(end)! - parseUnix(start)!)),
     deadline && field('Active Deadline Seconds', `${deadline}s`),
   ].join('')
 }
 
-function podLines(object: TreeMap): string {
+function podLines(object: JsonObject): string {
   const count = (name: string): string => textAt(object, 'status', name) || '0'
   // `status.ready` is unset until the Job controller has synced the Job.
   const ready = textAt(object, 'status', 'ready') === '' ? '' : ` (${count('ready')} Ready)`
@@ -43,17 +43,17 @@ function podLines(object: TreeMap): string {
   return field('Pods Statuses', pods) + (isIndexed ? field('Completed Indexes', indexes || '<none>') : '')
 }
 
-export const describeJob: Describe = (request) => {
+export const describeJob: Describer = (request) => {
   const { object, nowUnix } = request
   return [
     headText(object, field('Selector', labelSelectorText(mapAt(object, 'spec', 'selector')))),
     controlledBy(object),
-    ...SPEC.map(([title, name]) =>
-      said(title, textAt(object, 'spec', name) || (name === 'completions' ? '<unset>' : '')),
+    ...SPEC_FIELDS.map(([title, name]) =>
+      optionalField(title, textAt(object, 'spec', name) || (name === 'completions' ? '<unset>' : '')),
     ),
     timeLines(object),
     podLines(object),
     podTemplateText(mapAt(object, 'spec', 'template')),
-    eventLines(eventsAbout(request), nowUnix),
+    eventLines(searchEvents(request), nowUnix),
   ].join('')
 }

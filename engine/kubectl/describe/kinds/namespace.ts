@@ -4,13 +4,13 @@
  * Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go
  */
 
-import type { TreeMap } from '../../../std/tree.ts'
-import { askTyped, type Describe, itemsIn } from '../describer.ts'
-import { datedConditions, field, headText, line, textAt } from '../text.ts'
+import type { JsonObject } from '../../../std/tree.ts'
+import { type Describer, getTyped, itemsIn } from '../describer.ts'
+import { field, headText, line, textAt, timedConditionLines } from '../text.ts'
 import { limitsTable } from './limitrange.ts'
 import { scopesText, usageLines } from './resourcequota.ts'
 
-const quotaText = (quota: TreeMap): string =>
+const quotaText = (quota: JsonObject): string =>
   [
     line(1, `Name:\t${textAt(quota, 'metadata', 'name')}`),
     scopesText(quota, 1, '*'),
@@ -18,20 +18,20 @@ const quotaText = (quota: TreeMap): string =>
     usageLines(quota, 1),
   ].join('')
 
-const quotasText = (quotas: readonly TreeMap[]): string =>
+const quotasText = (quotas: readonly JsonObject[]): string =>
   quotas.length === 0 ? '\nNo resource quota.\n' : `\nResource Quotas\n${quotas.map(quotaText).join('')}`
 
-const limitsText = (ranges: readonly TreeMap[]): string =>
+const limitsText = (ranges: readonly JsonObject[]): string =>
   ranges.length === 0 ? '\nNo LimitRange resource.\n' : `\nResource Limits\n${limitsTable(ranges, ' ')}`
 
-export const describeNamespace: Describe = ({ session, object, chunk }) => {
+export const describeNamespace: Describer = ({ session, object, chunk }) => {
   const path = `/api/v1/namespaces/${textAt(object, 'metadata', 'name')}`
-  const quotas = itemsIn(askTyped(session, `${path}/resourcequotas`, { limit: chunk }))
-  const ranges = itemsIn(askTyped(session, `${path}/limitranges`, { limit: chunk }))
+  const quotas = itemsIn(getTyped(session, `${path}/resourcequotas`, { limit: chunk }))
+  const ranges = itemsIn(getTyped(session, `${path}/limitranges`, { limit: chunk }))
   return [
     headText(object),
     field('Status', textAt(object, 'status', 'phase')),
-    datedConditions(object),
+    timedConditionLines(object),
     quotasText(quotas),
     limitsText(ranges),
   ].join('')

@@ -3,10 +3,10 @@
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go
  */
-import { type Describe, eventsAbout } from '../describer.ts'
-import { clusterHeadText, datedConditions, eventLines, field, line, listAt, textAt } from '../text.ts'
+import { type Describer, searchEvents } from '../describer.ts'
+import { clusterHeadText, eventLines, field, line, listAt, textAt, timedConditionLines } from '../text.ts'
 
-export const describeIPAddress: Describe = (request) => {
+export const describeIPAddress: Describer = (request) => {
   const { object, nowUnix } = request
   const parent = (title: string, name: string) => line(1, `${title}:\t${textAt(object, 'spec', 'parentRef', name)}`)
   return [
@@ -16,17 +16,17 @@ export const describeIPAddress: Describe = (request) => {
     parent('Resource', 'resource'),
     parent('Namespace', 'namespace'),
     parent('Name', 'name'),
-    eventLines(eventsAbout(request), nowUnix),
+    eventLines(searchEvents(request), nowUnix),
   ].join('')
 }
 
-export const describeServiceRange: Describe = (request) => {
+export const describeServiceCIDR: Describer = (request) => {
   const { object, nowUnix } = request
-  const conditions = datedConditions(object)
+  const conditions = timedConditionLines(object)
   return [
     clusterHeadText(object),
     field('CIDRs', listAt(object, 'spec', 'cidrs').join(', ')),
     conditions && `Status:\n${conditions}`,
-    eventLines(eventsAbout(request), nowUnix),
+    eventLines(searchEvents(request), nowUnix),
   ].join('')
 }

@@ -4,8 +4,8 @@
  * Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go
  */
 
-import { isMap, type TreeMap, treeAt } from '../../../std/tree.ts'
-import type { Describe } from '../describer.ts'
+import { isMap, type JsonObject, jsonAtPath } from '../../../std/tree.ts'
+import type { Describer } from '../describer.ts'
 import { annotationsText, field, labelLines, labelSelectorText, line, listAt, mapAt, textAt } from '../text.ts'
 
 /** Ingress and egress rules are formatted alike and differ only in these terms. */
@@ -18,7 +18,7 @@ type Direction = keyof typeof DIRECTIONS
 
 const PAD = '  '
 
-function peerLines(peer: TreeMap): readonly string[] {
+function peerLines(peer: JsonObject): readonly string[] {
   const selectors = [
     ['NamespaceSelector', peer.namespaceSelector],
     ['PodSelector', peer.podSelector],
@@ -31,12 +31,12 @@ function peerLines(peer: TreeMap): readonly string[] {
   ]
 }
 
-function portText(port: TreeMap): string {
+function portText(port: JsonObject): string {
   const [first, last] = [textAt(port, 'port') || '<nil>', textAt(port, 'endPort')]
   return `To Port${last ? ' Range' : ''}: ${first}${last && `-${last}`}/${textAt(port, 'protocol') || 'TCP'}`
 }
 
-function ruleLines(rule: TreeMap, direction: Direction): readonly string[] {
+function ruleLines(rule: JsonObject, direction: Direction): readonly string[] {
   const { peers: name, title, end } = DIRECTIONS[direction]
   const ports = listAt(rule, 'ports').map(portText)
   const peers = listAt(rule, name).flatMap((peer) => [`${title}:`, ...peerLines(peer)])
@@ -46,7 +46,7 @@ function ruleLines(rule: TreeMap, direction: Direction): readonly string[] {
   ]
 }
 
-function directionText(object: TreeMap, direction: Direction): string {
+function directionText(object: JsonObject, direction: Direction): string {
   const types = listAt(object, 'spec', 'policyTypes').map((type) => String(type).toLowerCase())
   if (!types.includes(direction)) return line(1, `Not affecting ${direction} traffic`)
   const rules = listAt(object, 'spec', direction).map((rule) => ruleLines(rule, direction))
@@ -56,7 +56,7 @@ function directionText(object: TreeMap, direction: Direction): string {
   return line(1, `Allowing ${direction} traffic:`) + lines.map((text) => line(2, text)).join('')
 }
 
-export const describeNetworkPolicy: Describe = ({ object }) => {
+export const describeNetworkPolicy: Describer = ({ object }) => {
   const selector = mapAt(object, 'spec', 'podSelector')
   const everyPod = '<none> (Allowing the specific traffic to all pods in this namespace)'
   return [
@@ -66,8 +66,8 @@ export const describeNetworkPolicy: Describe = ({ object }) => {
       'Created on',
       `${textAt(object, 'metadata', 'creationTimestamp').replace('T', ' ').replace('Z', '')} +0000 UTC`,
     ),
-    labelLines('Labels', treeAt(object, 'metadata', 'labels')),
-    annotationsText('Annotations', treeAt(object, 'metadata', 'annotations')),
+    labelLines('Labels', jsonAtPath(object, 'metadata', 'labels')),
+    annotationsText('Annotations', jsonAtPath(object, 'metadata', 'annotations')),
     'Spec:\n',
     line(1, `PodSelector:     ${Object.keys(selector).length ? labelSelectorText(selector) : everyPod}`),
     directionText(object, 'ingress'),

@@ -13,29 +13,29 @@ import {
   valueOfQuantity,
 } from '../../../std/quantity.ts'
 import type { Millis } from '../../../std/time.ts'
-import { sortedKeysOf, type TreeMap, withTreeAt } from '../../../std/tree.ts'
-import { isRefusal, messageOf } from '../../refusal.ts'
-import { askTyped, type Describe, type DescribeRequest, eventsAbout, itemsIn } from '../describer.ts'
-import { type AmountKind, type Amounts, addAmounts, podAmounts } from '../pod-amounts.ts'
+import { type JsonObject, sortedKeysOf, withJsonAtPath } from '../../../std/tree.ts'
+import { isKubectlError, messageOf } from '../../refusal.ts'
+import { type DescribeRequest, type Describer, getTyped, itemsIn, searchEvents } from '../describer.ts'
+import { addResourceList, podResources, type QuantityMap, type ResourceField } from '../pod-amounts.ts'
 import {
   annotationsText,
   eventLines,
   field,
+  formatRfc1123,
   labelLines,
   line,
   listAt,
-  longTime,
   mapAt,
   sinceText,
   textAt,
 } from '../text.ts'
 
-const taintText = (taint: TreeMap): string =>
+const taintText = (taint: JsonObject): string =>
   `${textAt(taint, 'key')}${taint.value ? `=${textAt(taint, 'value')}` : ''}:${textAt(taint, 'effect')}`
 
-function taintLines(taints: readonly TreeMap[]): string {
+function taintLines(taints: readonly JsonObject[]): string {
   if (taints.length === 0) return 'Taints:\t<none>\n'
-  const order = (taint: TreeMap): string => `${textAt(taint, 'effect')},${textAt(taint, 'key')}`
+  const order = (taint: JsonObject): string => `${textAt(taint, 'effect')},${textAt(taint, 'key')}`
   return `Taints:${taints
     .toSorted((a, b) => (order(a) < order(b) ? -1 : 1))
     .map((taint) => `\t${taintText(taint)}\n`)
@@ -43,13 +43,13 @@ function taintLines(taints: readonly TreeMap[]): string {
 }
 
 function leaseText({ session, object }: DescribeRequest): string {
-  const lease = askTyped(
+  const lease = getTyped(
     session,
     `/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases/${textAt(object, 'metadata', 'name')}`,
   )
-  if (isRefusal(lease)) return field('Lease', `Failed to get lease: ${messageOf(lease)}`)
+  if (isKubectlError(lease)) return field('Lease', `Failed to get lease: ${messageOf(lease)}`)
   const time = (name: string): string =>
-    textAt(lease, 'spec', name) ? longTime(textAt(lease, 'spec', name)) : '<unset>'
+    textAt(lease, 'spec', name) ? formatRfc1123(textAt(lease, 'spec', name)) : '<unset>'
   return [
     'Lease:\n',
     line(1, `HolderIdentity:\t${textAt(lease, 'spec', 'holderIdentity') || '<unset>'}`),
@@ -58,44 +58,44 @@ function leaseText({ session, object }: DescribeRequest): string {
   ].join('')
 }
 
-function conditionsText(conditions: readonly TreeMap[]): string {
+function conditionsText(conditions: readonly JsonObject[]): string {
   if (conditions.length === 0) return ''
-  const rows = conditions.map((one) =>
+  const rows = conditions.map((entry) =>
     line(
       1,
       [
-        textAt(one, 'type'),
-        textAt(one, 'status'),
-        longTime(textAt(one, 'lastHeartbeatTime')),
-        longTime(textAt(one, 'lastTransitionTime')),
-        textAt(one, 'reason'),
-        textAt(one, 'message'),
+        textAt(entry, 'type'),
+        textAt(entry, 'status'),
+        formatRfc1123(textAt(entry, 'lastHeartbeatTime')),
+        formatRfc1123(textAt(entry, 'lastTransitionTime')),
+        textAt(entry, 'reason'),
+        textAt(entry, 'message'),
       ].join(' \t'),
     ),
   )
   return `Conditions:\n  Type\tStatus\tLastHeartbeatTime\tLastTransitionTime\tReason\tMessage\n  ----\t------\t-----------------\t------------------\t------\t-------\n${rows.join('')}`
 }
 
-function amountsText(title: string, amounts: TreeMap): string {
-  const names = sortedKeysOf(amounts)
+function resourceListText(title: string, resources: JsonObject): string {
+  const names = sortedKeysOf(resources)
   if (names.length === 0) return ''
-  return `${title}:\n${names.map((name) => line(1, `${name}:\t${quantityText(quantityOf(String(amounts[name])))}`)).join('')}`
+  return `${title}:\n${names.map((name) => line(1, `${name}:\t${quantityText(quantityOf(String(resources[name])))}`)).join('')}`
 }
 
-const MOST_POOLS = 10
+const MAX_POOLS = 10
 
 /** Counts the node-local ResourceSlices and their devices by driver and pool. */
-function devicesText(slices: readonly TreeMap[]): string {
+function resourceSlicesText(slices: readonly JsonObject[]): string {
   if (slices.length === 0) return ''
-  const keyOf = ({ spec }: TreeMap): string => `${textAt(spec, 'driver')}\t${textAt(spec, 'pool', 'name')}`
+  const keyOf = ({ spec }: JsonObject): string => `${textAt(spec, 'driver')}\t${textAt(spec, 'pool', 'name')}`
   const rows = [...new Set(slices.map(keyOf))].sort().map((key) => {
     const own = slices.filter((slice) => keyOf(slice) === key)
     return line(1, `${key}\t${own.length}\t${own.flatMap((slice) => listAt(slice, 'spec', 'devices')).length}`)
   })
-  const more = rows.length > MOST_POOLS ? line(1, `...and ${rows.length - MOST_POOLS} more pools`) : ''
+  const more = rows.length > MAX_POOLS ? line(1, `...and ${rows.length - MAX_POOLS} more pools`) : ''
   return [
     'Node-Local ResourceSlices:\n  Driver\tPool\tSlices\tDevices\n  ------\t----\t------\t-------\n',
-    ...rows.slice(0, MOST_POOLS),
+    ...rows.slice(0, MAX_POOLS),
     more,
   ].join('')
 }
@@ -112,91 +112,97 @@ const SYSTEM = [
   ['Kubelet Version', 'kubeletVersion'],
 ] as const
 
-const systemText = (node: TreeMap): string =>
+const systemText = (node: JsonObject): string =>
   `System Info:\n${SYSTEM.map(([title, name]) => line(1, `${title}:\t${textAt(node, 'status', 'nodeInfo', name)}`)).join('')}`
 
 const ZERO = quantityOf('0')
 
 /** Formats a quantity with its percentage of the Node's allocatable resources. */
-interface Shares {
-  readonly allocatable: TreeMap
-  readonly text: (amounts: Amounts, name: string) => string
+interface UsageFormatter {
+  readonly allocatable: JsonObject
+  readonly text: (resources: QuantityMap, name: string) => string
 }
 
-function sharesOf(node: TreeMap): Shares {
+function usageFormatterFor(node: JsonObject): UsageFormatter {
   const own = mapAt(node, 'status', 'allocatable')
   const allocatable = Object.keys(own).length > 0 ? own : mapAt(node, 'status', 'capacity')
   const size = (name: string, amount: Quantity): number =>
     name === 'cpu' ? milliValueOfQuantity(amount) : valueOfQuantity(amount)
   return {
     allocatable,
-    text: (amounts, name) => {
-      const amount = amounts.get(name) ?? ZERO
-      const whole = allocatable[name] === undefined ? 0 : size(name, quantityOf(String(allocatable[name])))
-      return `${quantityText(amount)} (${whole === 0 ? 0 : Math.trunc((size(name, amount) / whole) * 100)}%)`
+    text: (resources, name) => {
+      const amount = resources.get(name) ?? ZERO
+      const capacity = allocatable[name] === undefined ? 0 : size(name, quantityOf(String(allocatable[name])))
+      return `${quantityText(amount)} (${capacity === 0 ? 0 : Math.trunc((size(name, amount) / capacity) * 100)}%)`
     },
   }
 }
 
-function podLine(pod: TreeMap, shares: Shares, nowUnix: Millis): string {
-  const requests = podAmounts(pod, 'requests')
-  const limits = podAmounts(pod, 'limits')
+function podLine(pod: JsonObject, usage: UsageFormatter, nowUnix: Millis): string {
+  const requests = podResources(pod, 'requests')
+  const limits = podResources(pod, 'limits')
   const cells = [
     textAt(pod, 'metadata', 'namespace'),
     textAt(pod, 'metadata', 'name'),
     '',
-    ...['cpu', 'memory'].flatMap((name) => [shares.text(requests, name), shares.text(limits, name)]),
+    ...['cpu', 'memory'].flatMap((name) => [usage.text(requests, name), usage.text(limits, name)]),
     sinceText(textAt(pod, 'metadata', 'creationTimestamp'), nowUnix),
   ]
   return line(1, cells.join('\t'))
 }
 
-function totalOf(pods: readonly TreeMap[], kind: AmountKind): Amounts {
+function totalOf(pods: readonly JsonObject[], kind: ResourceField): QuantityMap {
   const total = new Map<string, Quantity>()
-  for (const pod of pods) addAmounts(total, podAmounts(pod, kind))
+  for (const pod of pods) addResourceList(total, podResources(pod, kind))
   return total
 }
 
-const isOwnAmount = (name: string): boolean => name.includes('/') && !name.includes('kubernetes.io/')
+const isExtendedResource = (name: string): boolean => name.includes('/') && !name.includes('kubernetes.io/')
 
-function podsText(node: TreeMap, pods: readonly TreeMap[], nowUnix: Millis): string {
-  const shares = sharesOf(node)
+function podsText(node: JsonObject, pods: readonly JsonObject[], nowUnix: Millis): string {
+  const usage = usageFormatterFor(node)
   const requests = totalOf(pods, 'requests')
   const limits = totalOf(pods, 'limits')
-  const names = sortedKeysOf(shares.allocatable)
+  const names = sortedKeysOf(usage.allocatable)
   const rows = ['cpu', 'memory', 'ephemeral-storage', ...names.filter((name) => name.startsWith('hugepages-'))]
-  const amount = (amounts: Amounts, name: string): string => quantityText(amounts.get(name) ?? ZERO)
+  const amount = (resources: QuantityMap, name: string): string => quantityText(resources.get(name) ?? ZERO)
   return [
     `Non-terminated Pods:\t(${pods.length} in total)\n`,
     '  Namespace\tName\t\tCPU Requests\tCPU Limits\tMemory Requests\tMemory Limits\tAge\n',
     '  ---------\t----\t\t------------\t----------\t---------------\t-------------\t---\n',
-    ...pods.map((pod) => podLine(pod, shares, nowUnix)),
+    ...pods.map((pod) => podLine(pod, usage, nowUnix)),
     'Allocated resources:\n  (Total limits may be over 100 percent, i.e., overcommitted.)\n',
     '  Resource\tRequests\tLimits\n  --------\t--------\t------\n',
-    ...rows.map((name) => line(1, `${name}\t${shares.text(requests, name)}\t${shares.text(limits, name)}`)),
-    ...names.filter(isOwnAmount).map((name) => line(1, `${name}\t${amount(requests, name)}\t${amount(limits, name)}`)),
+    ...rows.map((name) => line(1, `${name}\t${usage.text(requests, name)}\t${usage.text(limits, name)}`)),
+    ...names
+      .filter(isExtendedResource)
+      .map((name) => line(1, `${name}\t${amount(requests, name)}\t${amount(limits, name)}`)),
   ].join('')
 }
 
 /** Controllers record a Node's Events under its UID, but the kubelet uses the Node's name as the UID. */
-function nodeEvents(request: DescribeRequest): readonly TreeMap[] | undefined {
-  const byUid = eventsAbout(request)
-  const renamed = withTreeAt(request.object, ['metadata', 'uid'], textAt(request.object, 'metadata', 'name')) as TreeMap
-  const byName = eventsAbout({ ...request, object: renamed })
+function nodeEvents(request: DescribeRequest): readonly JsonObject[] | undefined {
+  const byUid = searchEvents(request)
+  const renamed = withJsonAtPath(
+    request.object,
+    ['metadata', 'uid'],
+    textAt(request.object, 'metadata', 'name'),
+  ) as JsonObject
+  const byName = searchEvents({ ...request, object: renamed })
   return byUid && [...byUid, ...(byName ?? [])]
 }
 
-export const describeNode: Describe = (request) => {
+export const describeNode: Describer = (request) => {
   const { object: node, session, nowUnix, chunk } = request
   const name = textAt(node, 'metadata', 'name')
-  const pods = askTyped(session, '/api/v1/pods', {
+  const pods = getTyped(session, '/api/v1/pods', {
     fieldSelector: `spec.nodeName=${name},status.phase!=Succeeded,status.phase!=Failed`,
     limit: chunk,
   })
-  const hidden = isRefusal(pods) && pods.by === 'server' && pods.status.reason === 'Forbidden'
-  if (isRefusal(pods) && !hidden) return pods
+  const isForbidden = isKubectlError(pods) && pods.by === 'server' && pods.status.reason === 'Forbidden'
+  if (isKubectlError(pods) && !isForbidden) return pods
   const events = nodeEvents(request)
-  const slices = askTyped(session, '/apis/resource.k8s.io/v1/resourceslices', {
+  const slices = getTyped(session, '/apis/resource.k8s.io/v1/resourceslices', {
     fieldSelector: `spec.nodeName=${name}`,
   })
   const cidr = textAt(node, 'spec', 'podCIDR')
@@ -207,22 +213,22 @@ export const describeNode: Describe = (request) => {
     field('Roles', nodeRoles(node as never).join(',') || '<none>'),
     labelLines('Labels', mapAt(node, 'metadata', 'labels')),
     annotationsText('Annotations', mapAt(node, 'metadata', 'annotations')),
-    field('CreationTimestamp', longTime(textAt(node, 'metadata', 'creationTimestamp'))),
+    field('CreationTimestamp', formatRfc1123(textAt(node, 'metadata', 'creationTimestamp'))),
     taintLines(listAt(node, 'spec', 'taints')),
     field('Unschedulable', mapAt(node, 'spec').unschedulable === true),
     leaseText(request),
     conditionsText(listAt(node, 'status', 'conditions')),
     `Addresses:\n${listAt(node, 'status', 'addresses')
-      .map((one) => line(1, `${textAt(one, 'type')}:\t${textAt(one, 'address')}`))
+      .map((entry) => line(1, `${textAt(entry, 'type')}:\t${textAt(entry, 'address')}`))
       .join('')}`,
-    amountsText('Capacity', mapAt(node, 'status', 'capacity')),
-    amountsText('Allocatable', mapAt(node, 'status', 'allocatable')),
-    isRefusal(slices) ? '' : devicesText(itemsIn(slices)),
+    resourceListText('Capacity', mapAt(node, 'status', 'capacity')),
+    resourceListText('Allocatable', mapAt(node, 'status', 'allocatable')),
+    isKubectlError(slices) ? '' : resourceSlicesText(itemsIn(slices)),
     systemText(node),
     cidr ? field('PodCIDR', cidr) : '',
     cidrs ? field('PodCIDRs', cidrs) : '',
     provider ? field('ProviderID', provider) : '',
-    isRefusal(pods) ? 'Pods:\tnot authorized\n' : podsText(node, itemsIn(pods), nowUnix),
+    isKubectlError(pods) ? 'Pods:\tnot authorized\n' : podsText(node, itemsIn(pods), nowUnix),
     eventLines(events, nowUnix),
   ].join('')
 }

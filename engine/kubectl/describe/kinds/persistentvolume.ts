@@ -5,8 +5,8 @@
  */
 
 import { accessModesText } from '../../../kinds/core/persistentvolume/access-modes.ts'
-import { isMap, type TreeMap, treeAt } from '../../../std/tree.ts'
-import { type Describe, eventsAbout } from '../describer.ts'
+import { isMap, type JsonObject, jsonAtPath } from '../../../std/tree.ts'
+import { type Describer, searchEvents } from '../describer.ts'
 import {
   annotationsText,
   eventLines,
@@ -22,13 +22,13 @@ import {
 } from '../text.ts'
 import { sourceLines } from '../volumes.ts'
 
-function expressionText(expression: TreeMap): string {
+function expressionText(expression: JsonObject): string {
   const values = listAt(expression, 'values').join(', ')
   return `${textAt(expression, 'key')} ${textAt(expression, 'operator').toLowerCase()}${values && ` [${values}]`}`
 }
 
-function affinityText(object: TreeMap): string {
-  const required = treeAt(object, 'spec', 'nodeAffinity', 'required')
+function affinityText(object: JsonObject): string {
+  const required = jsonAtPath(object, 'spec', 'nodeAffinity', 'required')
   if (!isMap(required)) return field('Node Affinity', '<none>')
   const terms = listAt(required, 'nodeSelectorTerms').map((term, index) =>
     termText(2, index, listAt(term, 'matchExpressions').map(expressionText)),
@@ -37,19 +37,19 @@ function affinityText(object: TreeMap): string {
 }
 
 /** Handles the `local` source, which only PersistentVolumes have. */
-const sourceText = (spec: TreeMap): string =>
+const sourceText = (spec: JsonObject): string =>
   isMap(spec.local)
     ? line(2, 'Type:\tLocalVolume (a persistent volume backed by local storage on a node)') +
       line(2, `Path:\t${textAt(spec.local, 'path')}`)
     : sourceLines(spec)
 
-export const describePersistentVolume: Describe = (request) => {
+export const describePersistentVolume: Describer = (request) => {
   const { object, nowUnix } = request
   const [namespace, claim] = ['namespace', 'name'].map((name) => textAt(object, 'spec', 'claimRef', name))
   return [
     field('Name', textAt(object, 'metadata', 'name')),
-    labelLines('Labels', treeAt(object, 'metadata', 'labels')),
-    annotationsText('Annotations', treeAt(object, 'metadata', 'annotations')),
+    labelLines('Labels', jsonAtPath(object, 'metadata', 'labels')),
+    annotationsText('Annotations', jsonAtPath(object, 'metadata', 'annotations')),
     finalizersText(object),
     field('StorageClass', textAt(object, 'spec', 'storageClassName')),
     field('Status', phaseText(object, nowUnix)),
@@ -61,6 +61,6 @@ export const describePersistentVolume: Describe = (request) => {
     affinityText(object),
     field('Message', textAt(object, 'status', 'message')),
     `Source:\n${sourceText(mapAt(object, 'spec'))}`,
-    eventLines(eventsAbout(request), nowUnix),
+    eventLines(searchEvents(request), nowUnix),
   ].join('')
 }

@@ -6,19 +6,19 @@
 
 import { qualityOfService } from '../../../kinds/core/pod/quality-of-service.ts'
 import type { Millis } from '../../../std/time.ts'
-import { isMap, type TreeMap, treeAt } from '../../../std/tree.ts'
-import { containersText, type FieldReader, resourceLines } from '../containers.ts'
-import { type Describe, eventsAbout } from '../describer.ts'
-import { spreadLines } from '../pod-template.ts'
+import { isMap, type JsonObject, jsonAtPath } from '../../../std/tree.ts'
+import { containersText, type EnvVarResolver, resourceLines } from '../containers.ts'
+import { type Describer, searchEvents } from '../describer.ts'
+import { topologySpreadLines } from '../pod-template.ts'
 import {
   annotationsText,
   controlledBy,
   eventLines,
   field,
+  formatRfc1123,
   labelLines,
   line,
   listAt,
-  longTime,
   mapAt,
   sinceText,
   textAt,
@@ -29,12 +29,12 @@ import { volumesText } from '../volumes.ts'
 const optional = (title: string, value: string): string => (value ? field(title, value) : '')
 
 /** kubectl resolves only two downward API fields. */
-const fieldReader =
-  (pod: TreeMap): FieldReader =>
+const envValueRetriever =
+  (pod: JsonObject): EnvVarResolver =>
   (path) =>
     path === 'metadata.name' || path === 'metadata.namespace' ? textAt(pod, ...path.split('.')) : ''
 
-function statusText(pod: TreeMap, nowUnix: Millis): string {
+function statusText(pod: JsonObject, nowUnix: Millis): string {
   const phase = textAt(pod, 'status', 'phase')
   const deleted = textAt(pod, 'metadata', 'deletionTimestamp')
   if (deleted && phase !== 'Failed' && phase !== 'Succeeded')
@@ -45,8 +45,8 @@ function statusText(pod: TreeMap, nowUnix: Millis): string {
   return field('Status', phase)
 }
 
-function seccompText(pod: TreeMap): string {
-  const profile = treeAt(pod, 'spec', 'securityContext', 'seccompProfile')
+function seccompText(pod: JsonObject): string {
+  const profile = jsonAtPath(pod, 'spec', 'securityContext', 'seccompProfile')
   if (!isMap(profile)) return ''
   return (
     field('SeccompProfile', textAt(profile, 'type')) +
@@ -54,7 +54,7 @@ function seccompText(pod: TreeMap): string {
   )
 }
 
-function addressText(pod: TreeMap): string {
+function addressText(pod: JsonObject): string {
   const addresses = listAt(pod, 'status', 'podIPs')
   const lines =
     addresses.length === 0
@@ -63,7 +63,7 @@ function addressText(pod: TreeMap): string {
   return field('IP', textAt(pod, 'status', 'podIP')) + lines
 }
 
-function gatesText(pod: TreeMap): string {
+function readinessGatesText(pod: JsonObject): string {
   const gates = listAt(pod, 'spec', 'readinessGates')
   if (gates.length === 0) return ''
   const conditions = listAt(pod, 'status', 'conditions')
@@ -74,13 +74,13 @@ function gatesText(pod: TreeMap): string {
   return `Readiness Gates:\n  Type\tStatus\n${rows.join('')}`
 }
 
-function conditionsText(pod: TreeMap): string {
+function conditionsText(pod: JsonObject): string {
   const conditions = listAt(pod, 'status', 'conditions')
   if (conditions.length === 0) return ''
   return `Conditions:\n  Type\tStatus\n${conditions.map(({ type, status }) => line(1, `${String(type)} \t${String(status)} `)).join('')}`
 }
 
-function identityText(pod: TreeMap): string {
+function identityText(pod: JsonObject): string {
   const spec = mapAt(pod, 'spec')
   const node = textAt(spec, 'nodeName')
   const start = textAt(pod, 'status', 'startTime')
@@ -92,30 +92,30 @@ function identityText(pod: TreeMap): string {
     optional('Runtime Class Name', textAt(spec, 'runtimeClassName')),
     optional('Service Account', textAt(spec, 'serviceAccountName')),
     field('Node', node ? `${node}/${textAt(pod, 'status', 'hostIP')}` : '<none>'),
-    start ? field('Start Time', longTime(start)) : '',
-    labelLines('Labels', treeAt(pod, 'metadata', 'labels')),
-    annotationsText('Annotations', treeAt(pod, 'metadata', 'annotations')),
+    start ? field('Start Time', formatRfc1123(start)) : '',
+    labelLines('Labels', jsonAtPath(pod, 'metadata', 'labels')),
+    annotationsText('Annotations', jsonAtPath(pod, 'metadata', 'annotations')),
   ].join('')
 }
 
-function containerText(pod: TreeMap): string {
+function containerText(pod: JsonObject): string {
   const spec = mapAt(pod, 'spec')
-  const read = fieldReader(pod)
-  const part = (title: string, list: string, statuses: string): string =>
+  const read = envValueRetriever(pod)
+  const section = (title: string, list: string, statuses: string): string =>
     listAt(spec, list).length > 0 || list === 'containers'
       ? containersText(title, listAt(spec, list), { statuses: listAt(pod, 'status', statuses), read })
       : ''
   return (
-    part('Init Containers', 'initContainers', 'initContainerStatuses') +
-    part('Containers', 'containers', 'containerStatuses') +
-    part('Ephemeral Containers', 'ephemeralContainers', 'ephemeralContainerStatuses')
+    section('Init Containers', 'initContainers', 'initContainerStatuses') +
+    section('Containers', 'containers', 'containerStatuses') +
+    section('Ephemeral Containers', 'ephemeralContainers', 'ephemeralContainerStatuses')
   )
 }
 
-export const describePod: Describe = (request) => {
+export const describePod: Describer = (request) => {
   const { object: pod, nowUnix } = request
   const spec = mapAt(pod, 'spec')
-  const events = eventsAbout(request, false)
+  const events = searchEvents(request, false)
   return [
     identityText(pod),
     statusText(pod, nowUnix),
@@ -127,13 +127,13 @@ export const describePod: Describe = (request) => {
     optional('NominatedNodeName', textAt(pod, 'status', 'nominatedNodeName')),
     isMap(spec.resources) ? `Resources:\n${resourceLines(spec.resources, 1)}` : '',
     containerText(pod),
-    gatesText(pod),
+    readinessGatesText(pod),
     conditionsText(pod),
     volumesText(listAt(spec, 'volumes')),
     field('QoS Class', textAt(pod, 'status', 'qosClass') || qualityOfService(pod as never)),
     labelLines('Node-Selectors', spec.nodeSelector),
     tolerationLines('Tolerations', listAt(spec, 'tolerations')),
-    spreadLines(listAt(spec, 'topologySpreadConstraints'), ''),
+    topologySpreadLines(listAt(spec, 'topologySpreadConstraints'), ''),
     eventLines(events, nowUnix),
   ].join('')
 }

@@ -4,8 +4,8 @@
  * Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go
  */
 
-import { treeAt } from '../../../std/tree.ts'
-import { type Describe, eventsAbout } from '../describer.ts'
+import { jsonAtPath } from '../../../std/tree.ts'
+import { type Describer, searchEvents } from '../describer.ts'
 import { eventLines, field, labelSelectorText, line, textAt } from '../text.ts'
 
 const STATUS: readonly (readonly [title: string, name: string])[] = [
@@ -15,17 +15,21 @@ const STATUS: readonly (readonly [title: string, name: string])[] = [
   ['Total', 'expectedPods'],
 ]
 
-export const describePodDisruptionBudget: Describe = (request) => {
+export const describePodDisruptionBudget: Describer = (request) => {
   const { object, nowUnix } = request
-  const [least, most] = ['minAvailable', 'maxUnavailable'].map((name) => textAt(object, 'spec', name))
-  const selector = treeAt(object, 'spec', 'selector')
+  const [minAvailable, maxUnavailable] = ['minAvailable', 'maxUnavailable'].map((name) => textAt(object, 'spec', name))
+  const selector = jsonAtPath(object, 'spec', 'selector')
   return [
     field('Name', textAt(object, 'metadata', 'name')),
     field('Namespace', textAt(object, 'metadata', 'namespace')),
-    least ? field('Min available', least) : most ? field('Max unavailable', most) : '',
+    minAvailable
+      ? field('Min available', minAvailable)
+      : maxUnavailable
+        ? field('Max unavailable', maxUnavailable)
+        : '',
     field('Selector', selector === undefined ? '<unset>' : labelSelectorText(selector)),
     'Status:\n',
     ...STATUS.map(([title, name]) => line(2, `${title}:\t${textAt(object, 'status', name) || 0}`)),
-    eventLines(eventsAbout(request), nowUnix),
+    eventLines(searchEvents(request), nowUnix),
   ].join('')
 }

@@ -4,11 +4,11 @@
  * Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go
  */
 
-import { treeAt } from '../../../std/tree.ts'
-import { type Describe, eventsAbout } from '../describer.ts'
+import { jsonAtPath } from '../../../std/tree.ts'
+import { type Describer, searchEvents } from '../describer.ts'
 import { eventLines, field, labelText, textAt } from '../text.ts'
 
-export const describePriorityClass: Describe = (request) => {
+export const describePriorityClass: Describer = (request) => {
   const { object, nowUnix } = request
   return [
     field('Name', textAt(object, 'metadata', 'name')),
@@ -16,7 +16,7 @@ export const describePriorityClass: Describe = (request) => {
     field('GlobalDefault', object.globalDefault === true),
     field('PreemptionPolicy', textAt(object, 'preemptionPolicy')),
     field('Description', textAt(object, 'description')),
-    field('Annotations', labelText(treeAt(object, 'metadata', 'annotations'))),
-    eventLines(eventsAbout(request), nowUnix),
+    field('Annotations', labelText(jsonAtPath(object, 'metadata', 'annotations'))),
+    eventLines(searchEvents(request), nowUnix),
   ].join('')
 }

@@ -4,9 +4,9 @@
  * Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go
  */
 
-import type { TreeMap } from '../../../std/tree.ts'
-import { isRefusal } from '../../refusal.ts'
-import { askTyped, type Describe, type DescribeRequest, eventsAbout, itemsIn } from '../describer.ts'
+import type { JsonObject } from '../../../std/tree.ts'
+import { isKubectlError } from '../../refusal.ts'
+import { type DescribeRequest, type Describer, getTyped, itemsIn, searchEvents } from '../describer.ts'
 import { podTemplateText } from '../pod-template.ts'
 import {
   controlledBy,
@@ -16,11 +16,11 @@ import {
   labelSelectorText,
   listAt,
   mapAt,
-  reasonConditions,
   textAt,
+  workloadConditionLines,
 } from '../text.ts'
 
-const isOwnedBy = (pod: TreeMap, uid: string): boolean =>
+const isOwnedBy = (pod: JsonObject, uid: string): boolean =>
   listAt(pod, 'metadata', 'ownerReferences').some((owner) => owner.controller === true && owner.uid === uid)
 
 /** `2 Running / 0 Waiting / 0 Succeeded / 0 Failed` */
@@ -29,14 +29,14 @@ export function podsStatusText(
   labelSelector = labelSelectorText(mapAt(object, 'spec', 'selector')),
 ): string {
   const path = `/api/v1/namespaces/${textAt(object, 'metadata', 'namespace')}/pods`
-  const list = askTyped(session, path, { labelSelector, limit: chunk })
-  if (isRefusal(list)) return `error in fetching pods: ${list.by === 'server' ? list.message : ''}`
+  const list = getTyped(session, path, { labelSelector, limit: chunk })
+  if (isKubectlError(list)) return `error in fetching pods: ${list.by === 'server' ? list.message : ''}`
   const pods = itemsIn(list).filter((pod) => isOwnedBy(pod, textAt(object, 'metadata', 'uid')))
   const count = (phase: string): number => pods.filter((pod) => textAt(pod, 'status', 'phase') === phase).length
   return `${count('Running')} Running / ${count('Pending')} Waiting / ${count('Succeeded')} Succeeded / ${count('Failed')} Failed`
 }
 
-export const describeReplicaSet: Describe = (request) => {
+export const describeReplicaSet: Describer = (request) => {
   const { object, nowUnix } = request
   const pods = podsStatusText(request)
   return [
@@ -48,7 +48,7 @@ export const describeReplicaSet: Describe = (request) => {
     ),
     field('Pods Status', pods),
     podTemplateText(mapAt(object, 'spec', 'template')),
-    reasonConditions(listAt(object, 'status', 'conditions')),
-    eventLines(eventsAbout(request), nowUnix),
+    workloadConditionLines(listAt(object, 'status', 'conditions')),
+    eventLines(searchEvents(request), nowUnix),
   ].join('')
 }

@@ -3,12 +3,12 @@
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go
  */
-import { type Describe, eventsAbout } from '../describer.ts'
+import { type Describer, searchEvents } from '../describer.ts'
 import { podTemplateText } from '../pod-template.ts'
-import { eventLines, field, headText, labelText, listAt, mapAt, reasonConditions, textAt } from '../text.ts'
+import { eventLines, field, headText, labelText, listAt, mapAt, textAt, workloadConditionLines } from '../text.ts'
 import { podsStatusText } from './replicaset.ts'
 
-export const describeReplicationController: Describe = (request) => {
+export const describeReplicationController: Describer = (request) => {
   const { object, nowUnix } = request
   const selector = labelText(mapAt(object, 'spec', 'selector'))
   const pods = podsStatusText(request, selector)
@@ -20,7 +20,7 @@ export const describeReplicationController: Describe = (request) => {
     ),
     field('Pods Status', pods),
     podTemplateText(mapAt(object, 'spec', 'template')),
-    reasonConditions(listAt(object, 'status', 'conditions')),
-    eventLines(eventsAbout(request), nowUnix),
+    workloadConditionLines(listAt(object, 'status', 'conditions')),
+    eventLines(searchEvents(request), nowUnix),
   ].join('')
 }

@@ -4,8 +4,8 @@
  * Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go
  */
 
-import { sortedKeysOf, type TreeMap } from '../../../std/tree.ts'
-import type { Describe } from '../describer.ts'
+import { type JsonObject, sortedKeysOf } from '../../../std/tree.ts'
+import type { Describer } from '../describer.ts'
 import { field, line, listAt, mapAt, textAt } from '../text.ts'
 
 const SCOPES: Readonly<Record<string, string>> = {
@@ -20,7 +20,7 @@ const SCOPES: Readonly<Record<string, string>> = {
 }
 
 /** The quota's scopes, followed by a bulleted explanation of each. */
-export function scopesText(quota: TreeMap, level: number, bullet: string): string {
+export function scopesText(quota: JsonObject, level: number, bullet: string): string {
   const scopes = listAt(quota, 'spec', 'scopes').map(String).sort()
   if (scopes.length === 0) return ''
   const texts = scopes.flatMap((scope) => SCOPES[scope] ?? [])
@@ -28,14 +28,14 @@ export function scopesText(quota: TreeMap, level: number, bullet: string): strin
 }
 
 /** One line per resource, with its usage and hard limit. */
-export function usageLines(quota: TreeMap, level: number): string {
+export function usageLines(quota: JsonObject, level: number): string {
   const hard = mapAt(quota, 'status', 'hard')
   return sortedKeysOf(hard)
     .map((name) => line(level, `${name}\t${textAt(quota, 'status', 'used', name)}\t${textAt(hard, name)}`))
     .join('')
 }
 
-export const describeResourceQuota: Describe = ({ object }) =>
+export const describeResourceQuota: Describer = ({ object }) =>
   [
     field('Name', textAt(object, 'metadata', 'name')),
     field('Namespace', textAt(object, 'metadata', 'namespace')),

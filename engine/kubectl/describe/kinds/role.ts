@@ -4,8 +4,8 @@
  * Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go, staging/src/k8s.io/kubectl/pkg/util/rbac/rbac.go
  */
 
-import type { TreeMap } from '../../../std/tree.ts'
-import type { Describe } from '../describer.ts'
+import type { JsonObject } from '../../../std/tree.ts'
+import type { Describer } from '../describer.ts'
 import { clusterHeadText, line, listAt } from '../text.ts'
 
 interface Row {
@@ -16,10 +16,10 @@ interface Row {
   readonly verbs: readonly string[]
 }
 
-const textsAt = (rule: TreeMap, name: string): readonly string[] => listAt(rule, name).map(String)
+const textsAt = (rule: JsonObject, name: string): readonly string[] => listAt(rule, name).map(String)
 
 /** A row for each resource, name and verb. */
-function rowsOf(rule: TreeMap): readonly Row[] {
+function breakdownRule(rule: JsonObject): readonly Row[] {
   const names = textsAt(rule, 'resourceNames')
   const verbs = textsAt(rule, 'verbs')
   const resources = textsAt(rule, 'apiGroups').flatMap((group) =>
@@ -36,37 +36,37 @@ function rowsOf(rule: TreeMap): readonly Row[] {
 }
 
 /** Merges rows with the same group, resource and name. Non-resource URLs keep one row per verb. */
-function merged(rows: readonly Row[]): readonly Row[] {
+function compactRules(rows: readonly Row[]): readonly Row[] {
   const found = new Map<string, Row>()
   for (const row of rows) {
     const key = row.url ? `${row.url} ${row.verbs}` : [row.group, row.resource, row.name].join(' ')
-    const known = found.get(key)
-    found.set(key, known ? { ...known, verbs: [...new Set([...known.verbs, ...row.verbs])] } : row)
+    const existing = found.get(key)
+    found.set(key, existing ? { ...existing, verbs: [...new Set([...existing.verbs, ...row.verbs])] } : row)
   }
   return [...found.values()]
 }
 
 /** Upstream sorts rules by how Go prints them, which begins with the verbs. */
-const orderOf = ({ verbs, group, resource, name, url }: Row): string =>
+const sortKeyOf = ({ verbs, group, resource, name, url }: Row): string =>
   `[${verbs.join(' ')}],[${group}],[${resource}],[${name}],[${url}]`
 
-const inOrder = (a: Row, b: Row): number => {
-  const [left, right] = [orderOf(a), orderOf(b)]
+const compareRows = (a: Row, b: Row): number => {
+  const [left, right] = [sortKeyOf(a), sortKeyOf(b)]
   return left < right ? -1 : left > right ? 1 : 0
 }
 
 function resourceText({ resource, group }: Row): string {
-  const [name, part] = resource.split('/')
-  return `${name}${group ? `.${group}` : ''}${part ? `/${part}` : ''}`
+  const [name, subresource] = resource.split('/')
+  return `${name}${group ? `.${group}` : ''}${subresource ? `/${subresource}` : ''}`
 }
 
-export const describeRole: Describe = ({ object }) =>
+export const describeRole: Describer = ({ object }) =>
   [
     clusterHeadText(object),
     'PolicyRule:\n',
     line(1, 'Resources\tNon-Resource URLs\tResource Names\tVerbs'),
     line(1, '---------\t-----------------\t--------------\t-----'),
-    ...[...merged(listAt(object, 'rules').flatMap(rowsOf))]
-      .sort(inOrder)
+    ...[...compactRules(listAt(object, 'rules').flatMap(breakdownRule))]
+      .sort(compareRows)
       .map((row) => line(1, `${resourceText(row)}\t[${row.url}]\t[${row.name}]\t[${row.verbs.join(' ')}]`)),
   ].join('')

@@ -3,10 +3,10 @@
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go
  */
-import type { Describe } from '../describer.ts'
+import type { Describer } from '../describer.ts'
 import { clusterHeadText, line, listAt, textAt } from '../text.ts'
 
-export const describeRoleBinding: Describe = ({ object }) =>
+export const describeRoleBinding: Describer = ({ object }) =>
   [
     clusterHeadText(object),
     'Role:\n',

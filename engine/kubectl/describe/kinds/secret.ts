@@ -5,12 +5,12 @@
  */
 
 import { base64Length, textOfBase64 } from '../../../std/base64.ts'
-import type { Describe } from '../describer.ts'
+import type { Describer } from '../describer.ts'
 import { field, headText, mapAt, textAt } from '../text.ts'
 
 const TOKEN_TYPE = 'kubernetes.io/service-account-token'
 
-export const describeSecret: Describe = ({ object }) => {
+export const describeSecret: Describer = ({ object }) => {
   const data = mapAt(object, 'data')
   const isToken = object.type === TOKEN_TYPE
   const rows = Object.keys(data)

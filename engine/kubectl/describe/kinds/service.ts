@@ -4,19 +4,19 @@
  * Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go
  */
 
-import { isList, type TreeMap } from '../../../std/tree.ts'
-import { askTyped, type Describe, eventsAbout, itemsIn } from '../describer.ts'
+import { isList, type JsonObject } from '../../../std/tree.ts'
+import { type Describer, getTyped, itemsIn, searchEvents } from '../describer.ts'
 import { eventLines, field, headText, labelText, listAt, mapAt, orNone, textAt } from '../text.ts'
 
-const MOST_ENDPOINTS = 3
+const MAX_ENDPOINTS = 3
 
-const isReady = (endpoint: TreeMap): boolean => mapAt(endpoint, 'conditions').ready !== false
+const isReady = (endpoint: JsonObject): boolean => mapAt(endpoint, 'conditions').ready !== false
 
 const hostPort = (address: string, port: string): string =>
   address.includes(':') ? `[${address}]:${port}` : `${address}:${port}`
 
 /** The addresses of the ready endpoints for a port. */
-function addressesOf(slice: TreeMap, portName: string): readonly string[] {
+function addressesOf(slice: JsonObject, portName: string): readonly string[] {
   const addresses = listAt(slice, 'endpoints')
     .filter(isReady)
     .map((endpoint) => textAt(endpoint, 'addresses', 0))
@@ -27,21 +27,21 @@ function addressesOf(slice: TreeMap, portName: string): readonly string[] {
     .flatMap((port) => addresses.map((address) => hostPort(address, textAt(port, 'port'))))
 }
 
-export function endpointsText(slices: readonly TreeMap[], portName: string): string {
+export function endpointsText(slices: readonly JsonObject[], portName: string): string {
   if (slices.length === 0) return '<none>'
   const all = slices.flatMap((slice) => addressesOf(slice, portName))
-  const shown = all.slice(0, MOST_ENDPOINTS).join(',')
-  return all.length > MOST_ENDPOINTS ? `${shown} + ${all.length - MOST_ENDPOINTS} more...` : shown
+  const shown = all.slice(0, MAX_ENDPOINTS).join(',')
+  return all.length > MAX_ENDPOINTS ? `${shown} + ${all.length - MAX_ENDPOINTS} more...` : shown
 }
 
-const joined = (object: TreeMap, ...path: string[]): string => {
+const joinList = (object: JsonObject, ...path: string[]): string => {
   const list = listAt(object, ...path)
   return isList(list) ? list.join(',') : ''
 }
 
 const optional = (title: string, value: string): string => (value ? field(title, value) : '')
 
-function portText(port: TreeMap, slices: readonly TreeMap[]): string {
+function portText(port: JsonObject, slices: readonly JsonObject[]): string {
   const name = textAt(port, 'name') || '<unset>'
   const protocol = textAt(port, 'protocol')
   const nodePort = textAt(port, 'nodePort')
@@ -54,7 +54,7 @@ function portText(port: TreeMap, slices: readonly TreeMap[]): string {
   ].join('')
 }
 
-const ingressText = (service: TreeMap): string =>
+const ingressText = (service: JsonObject): string =>
   listAt(service, 'status', 'loadBalancer', 'ingress')
     .map((entry) =>
       textAt(entry, 'ip')
@@ -63,24 +63,24 @@ const ingressText = (service: TreeMap): string =>
     )
     .join(', ')
 
-export const describeService: Describe = (request) => {
+export const describeService: Describer = (request) => {
   const { object: service, session, nowUnix } = request
   const spec = mapAt(service, 'spec')
   const namespace = textAt(service, 'metadata', 'namespace')
   const labelSelector = `kubernetes.io/service-name=${textAt(service, 'metadata', 'name')}`
   const slices = itemsIn(
-    askTyped(session, `/apis/discovery.k8s.io/v1/namespaces/${namespace}/endpointslices`, { labelSelector }),
+    getTyped(session, `/apis/discovery.k8s.io/v1/namespaces/${namespace}/endpointslices`, { labelSelector }),
   )
-  const events = eventsAbout(request)
+  const events = searchEvents(request)
   return [
     headText(service),
     field('Selector', labelText(spec.selector)),
     field('Type', textAt(spec, 'type')),
     optional('IP Family Policy', textAt(spec, 'ipFamilyPolicy')),
-    field('IP Families', orNone(joined(spec, 'ipFamilies'))),
+    field('IP Families', orNone(joinList(spec, 'ipFamilies'))),
     field('IP', textAt(spec, 'clusterIP')),
-    field('IPs', orNone(joined(spec, 'clusterIPs'))),
-    optional('External IPs', joined(spec, 'externalIPs')),
+    field('IPs', orNone(joinList(spec, 'clusterIPs'))),
+    optional('External IPs', joinList(spec, 'externalIPs')),
     optional('Desired LoadBalancer IP', textAt(spec, 'loadBalancerIP')),
     optional('External Name', textAt(spec, 'externalName')),
     optional('LoadBalancer Ingress', ingressText(service)),
@@ -89,7 +89,7 @@ export const describeService: Describe = (request) => {
     optional('External Traffic Policy', textAt(spec, 'externalTrafficPolicy')),
     optional('Internal Traffic Policy', textAt(spec, 'internalTrafficPolicy')),
     optional('HealthCheck NodePort', textAt(spec, 'healthCheckNodePort')),
-    optional('LoadBalancer Source Ranges', joined(spec, 'loadBalancerSourceRanges')),
+    optional('LoadBalancer Source Ranges', joinList(spec, 'loadBalancerSourceRanges')),
     optional('Traffic Distribution', textAt(spec, 'trafficDistribution')),
     eventLines(events, nowUnix),
   ].join('')

@@ -3,7 +3,7 @@
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go
  */
-import { type Describe, eventsAbout } from '../describer.ts'
+import { type Describer, searchEvents } from '../describer.ts'
 import { eventLines, headText, listAt } from '../text.ts'
 
 function namesText(title: string, names: readonly string[]): string {
@@ -11,12 +11,12 @@ function namesText(title: string, names: readonly string[]): string {
   return names.map((name, index) => `${index === 0 ? title : ' '.repeat(title.length)}\t${name}\n`).join('')
 }
 
-export const describeServiceAccount: Describe = (request) => {
+export const describeServiceAccount: Describer = (request) => {
   const { object, nowUnix } = request
   const pullSecrets = listAt(object, 'imagePullSecrets').map(({ name }) => String(name))
   return [
     headText(object),
     namesText('Image pull secrets:', pullSecrets),
-    eventLines(eventsAbout(request), nowUnix),
+    eventLines(searchEvents(request), nowUnix),
   ].join('')
 }

@@ -4,24 +4,24 @@
  * Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go
  */
 
-import { type TreeMap, treeAt } from '../../../std/tree.ts'
-import { type Describe, eventsAbout } from '../describer.ts'
+import { type JsonObject, jsonAtPath } from '../../../std/tree.ts'
+import { type Describer, searchEvents } from '../describer.ts'
 import { podTemplateText } from '../pod-template.ts'
 import {
   annotationsText,
   eventLines,
   field,
+  formatRfc1123,
   labelLines,
   labelSelectorText,
   line,
   listAt,
-  longTime,
   mapAt,
   textAt,
 } from '../text.ts'
 import { podsStatusText } from './replicaset.ts'
 
-function strategyText(object: TreeMap): string {
+function strategyText(object: JsonObject): string {
   const rolling = mapAt(object, 'spec', 'updateStrategy', 'rollingUpdate')
   return [
     field('Update Strategy', textAt(object, 'spec', 'updateStrategy', 'type')),
@@ -30,29 +30,29 @@ function strategyText(object: TreeMap): string {
   ].join('')
 }
 
-const claimText = (claim: TreeMap): string =>
+const claimText = (claim: JsonObject): string =>
   [
     line(1, `Name:\t${textAt(claim, 'metadata', 'name')}`),
     line(1, `StorageClass:\t${textAt(claim, 'spec', 'storageClassName')}`),
-    labelLines('  Labels', treeAt(claim, 'metadata', 'labels')),
-    labelLines('  Annotations', treeAt(claim, 'metadata', 'annotations')),
+    labelLines('  Labels', jsonAtPath(claim, 'metadata', 'labels')),
+    labelLines('  Annotations', jsonAtPath(claim, 'metadata', 'annotations')),
     line(1, `Capacity:\t${textAt(claim, 'spec', 'resources', 'requests', 'storage') || '<default>'}`),
     line(1, `Access Modes:\t[${listAt(claim, 'spec', 'accessModes').join(' ')}]`),
   ].join('')
 
-const claimsText = (claims: readonly TreeMap[]): string =>
+const claimsText = (claims: readonly JsonObject[]): string =>
   claims.length === 0 ? field('Volume Claims', '<none>') : `Volume Claims:\n${claims.map(claimText).join('')}`
 
-export const describeStatefulSet: Describe = (request) => {
+export const describeStatefulSet: Describer = (request) => {
   const { object, nowUnix } = request
   const pods = podsStatusText(request)
   return [
     field('Name', textAt(object, 'metadata', 'name')),
     field('Namespace', textAt(object, 'metadata', 'namespace')),
-    field('CreationTimestamp', longTime(textAt(object, 'metadata', 'creationTimestamp'))),
+    field('CreationTimestamp', formatRfc1123(textAt(object, 'metadata', 'creationTimestamp'))),
     field('Selector', labelSelectorText(mapAt(object, 'spec', 'selector'))),
-    labelLines('Labels', treeAt(object, 'metadata', 'labels')),
-    annotationsText('Annotations', treeAt(object, 'metadata', 'annotations')),
+    labelLines('Labels', jsonAtPath(object, 'metadata', 'labels')),
+    annotationsText('Annotations', jsonAtPath(object, 'metadata', 'annotations')),
     field(
       'Replicas',
       `${textAt(object, 'spec', 'replicas')} desired | ${textAt(object, 'status', 'replicas') || 0} total`,
@@ -61,6 +61,6 @@ export const describeStatefulSet: Describe = (request) => {
     field('Pods Status', pods),
     podTemplateText(mapAt(object, 'spec', 'template')),
     claimsText(listAt(object, 'spec', 'volumeClaimTemplates')),
-    eventLines(eventsAbout(request), nowUnix),
+    eventLines(searchEvents(request), nowUnix),
   ].join('')
 }

@@ -4,11 +4,11 @@
  * Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go
  */
 
-import { type TreeMap, treeAt } from '../../../std/tree.ts'
-import { type Describe, eventsAbout } from '../describer.ts'
-import { clusterHeadText, eventLines, field, labelText, line, listAt, longTime, textAt } from '../text.ts'
+import { type JsonObject, jsonAtPath } from '../../../std/tree.ts'
+import { type Describer, searchEvents } from '../describer.ts'
+import { clusterHeadText, eventLines, field, formatRfc1123, labelText, line, listAt, textAt } from '../text.ts'
 
-function driverText(driver: TreeMap): string {
+function driverText(driver: JsonObject): string {
   const count = textAt(driver, 'allocatable', 'count')
   const keys = listAt(driver, 'topologyKeys')
   return [
@@ -19,25 +19,25 @@ function driverText(driver: TreeMap): string {
   ].join('')
 }
 
-export const describeNodeDrivers: Describe = (request) => {
+export const describeCSINode: Describer = (request) => {
   const { object, nowUnix } = request
   const drivers = listAt(object, 'spec', 'drivers')
   return [
     clusterHeadText(object),
-    field('CreationTimestamp', longTime(textAt(object, 'metadata', 'creationTimestamp'))),
+    field('CreationTimestamp', formatRfc1123(textAt(object, 'metadata', 'creationTimestamp'))),
     'Spec:\n',
     drivers.length > 0 ? `${line(1, 'Drivers:')}${drivers.map(driverText).join('')}` : '',
-    eventLines(eventsAbout(request), nowUnix),
+    eventLines(searchEvents(request), nowUnix),
   ].join('')
 }
 
-export const describeAttributesClass: Describe = (request) => {
+export const describeVolumeAttributesClass: Describer = (request) => {
   const { object, nowUnix } = request
   return [
     field('Name', textAt(object, 'metadata', 'name')),
-    field('Annotations', labelText(treeAt(object, 'metadata', 'annotations'))),
+    field('Annotations', labelText(jsonAtPath(object, 'metadata', 'annotations'))),
     field('DriverName', textAt(object, 'driverName')),
     field('Parameters', labelText(object.parameters)),
-    eventLines(eventsAbout(request), nowUnix),
+    eventLines(searchEvents(request), nowUnix),
   ].join('')
 }

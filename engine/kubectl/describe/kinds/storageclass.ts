@@ -4,38 +4,41 @@
  * Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go
  */
 
-import { type TreeMap, treeAt } from '../../../std/tree.ts'
-import { type Describe, eventsAbout } from '../describer.ts'
+import { type JsonObject, jsonAtPath } from '../../../std/tree.ts'
+import { type Describer, searchEvents } from '../describer.ts'
 import { eventLines, field, labelText, line, listAt, printBool, termText, textAt } from '../text.ts'
 
-const DEFAULTS = ['storageclass.kubernetes.io/is-default-class', 'storageclass.beta.kubernetes.io/is-default-class']
+const DEFAULT_CLASS_ANNOTATIONS = [
+  'storageclass.kubernetes.io/is-default-class',
+  'storageclass.beta.kubernetes.io/is-default-class',
+]
 
 function mountText(options: readonly unknown[]): string {
   if (options.length === 0) return field('MountOptions', '<none>')
   return `MountOptions:\n${options.map((option) => line(1, String(option))).join('')}`
 }
 
-function topologiesText(terms: readonly TreeMap[]): string {
+function topologiesText(terms: readonly JsonObject[]): string {
   const texts = terms.map((term, index) =>
     termText(
       1,
       index,
       listAt(term, 'matchLabelExpressions').map(
-        (one) => `${textAt(one, 'key')} in [${listAt(one, 'values').join(', ')}]`,
+        (expression) => `${textAt(expression, 'key')} in [${listAt(expression, 'values').join(', ')}]`,
       ),
     ),
   )
   return texts.length ? `AllowedTopologies:\t\n${texts.join('')}` : ''
 }
 
-export const describeStorageClass: Describe = (request) => {
+export const describeStorageClass: Describer = (request) => {
   const { object, nowUnix } = request
-  const isDefault = DEFAULTS.some((name) => textAt(object, 'metadata', 'annotations', name) === 'true')
+  const isDefault = DEFAULT_CLASS_ANNOTATIONS.some((name) => textAt(object, 'metadata', 'annotations', name) === 'true')
   const { allowVolumeExpansion: expansion } = object
   return [
     field('Name', textAt(object, 'metadata', 'name')),
     field('IsDefaultClass', isDefault ? 'Yes' : 'No'),
-    field('Annotations', labelText(treeAt(object, 'metadata', 'annotations'))),
+    field('Annotations', labelText(jsonAtPath(object, 'metadata', 'annotations'))),
     field('Provisioner', textAt(object, 'provisioner')),
     field('Parameters', labelText(object.parameters)),
     field('AllowVolumeExpansion', expansion === undefined ? '<unset>' : printBool(expansion)),
@@ -43,6 +46,6 @@ export const describeStorageClass: Describe = (request) => {
     field('ReclaimPolicy', textAt(object, 'reclaimPolicy')),
     field('VolumeBindingMode', textAt(object, 'volumeBindingMode')),
     topologiesText(listAt(object, 'allowedTopologies')),
-    eventLines(eventsAbout(request), nowUnix),
+    eventLines(searchEvents(request), nowUnix),
   ].join('')
 }

@@ -10,38 +10,47 @@ import { parseDuration } from '../../../std/duration.ts'
 import { goQuote } from '../../../std/go-text.ts'
 import { sizeText } from '../../../std/rough.ts'
 import { instantOf, type Millis, timestamp } from '../../../std/time.ts'
-import { sortedTree, type Tree } from '../../../std/tree.ts'
+import { type JsonValue, withSortedKeys } from '../../../std/tree.ts'
 import { formatYaml } from '../../../std/yaml.ts'
 import { logOfContainer } from '../../log.ts'
-import { after, keepRecord, type Turn } from '../../turn.ts'
+import { type NodeContext, scheduleAfter, storeRecord } from '../../turn.ts'
 import { logPath } from '../pod-logs.ts'
 import { containerSpec } from '../runtime-spec.ts'
 import { runtimeTypeOf } from '../runtimes.ts'
 import { valueOf } from './line.ts'
-import { containersOn, type Held } from './lists.ts'
-import { type Answer, fail, type Question, say, sayLines, sayTable, shown, type Verb } from './question.ts'
+import { type ContainerEntry, containersOn } from './lists.ts'
+import {
+  type CrictlOutput,
+  fail,
+  formatId,
+  type Invocation,
+  printLines,
+  printTable,
+  printText,
+  type Subcommand,
+} from './question.ts'
 
 /** Finds a container by ID prefix, or returns the error message. */
-export function meant(turn: Turn, id: string | undefined): Held | string {
+export function findContainer(ctx: NodeContext, id: string | undefined): ContainerEntry | string {
   if (!id) return 'ID cannot be empty'
   const notFound = `rpc error: code = NotFound desc = an error occurred when try to find container "${id}": not found`
-  return containersOn(turn).find((held) => held.id.startsWith(id)) ?? notFound
+  return containersOn(ctx).find((entry) => entry.id.startsWith(id)) ?? notFound
 }
 
-const idsOf = ({ operands }: Question): readonly string[] => (operands.length > 0 ? operands : [''])
+const idsOf = ({ operands }: Invocation): readonly string[] => (operands.length > 0 ? operands : [''])
 
 /** Runs an action on each container in order, and stops at the first failure. */
 const forEach =
-  (act: (question: Question, held: Held) => Answer) =>
-  (question: Question): Answer => {
+  (act: (invocation: Invocation, entry: ContainerEntry) => CrictlOutput) =>
+  (invocation: Invocation): CrictlOutput => {
     let stdout = ''
-    for (const id of idsOf(question)) {
-      const held = meant(question.turn, id)
-      const answer = typeof held === 'string' ? fail(question, held) : act(question, held)
-      if (answer.exit !== 0) return { ...answer, stdout }
-      stdout += answer.stdout
+    for (const id of idsOf(invocation)) {
+      const entry = findContainer(invocation.turn, id)
+      const output = typeof entry === 'string' ? fail(invocation, entry) : act(invocation, entry)
+      if (output.exit !== 0) return { ...output, stdout }
+      stdout += output.stdout
     }
-    return say(stdout)
+    return printText(stdout)
   }
 
 /** Parses a timestamp, or a duration before now. */
@@ -50,34 +59,34 @@ function sinceOf(text: string, now: Millis): Millis | undefined {
   return typeof duration === 'number' ? now - duration : instantOf(text)
 }
 
-function logOf(question: Question, { record, container }: Held): Answer {
-  const { flags, turn } = question
+function logOf(invocation: Invocation, { record, container }: ContainerEntry): CrictlOutput {
+  const { flags, turn: ctx } = invocation
   const attempt = container.attempt - (flags.has('previous') ? 1 : 0)
-  const wanted = record.runtime.containers.find((one) => one.name === container.name && one.attempt === attempt)
-  if (!wanted) return fail(question, `previous terminated container ${container.name} not found`)
+  const instance = record.runtime.containers.find((one) => one.name === container.name && one.attempt === attempt)
+  if (!instance) return fail(invocation, `previous terminated container ${container.name} not found`)
   const [tail = '-1', since] = [valueOf(flags, 'tail'), valueOf(flags, 'since')]
-  if (!/^-?\d+$/.test(tail)) return fail(question, `invalid value ${goQuote(tail)} for flag -tail: parse error`)
-  const sinceTime = since === undefined ? 0 : sinceOf(since, turn.at.now)
-  if (sinceTime === undefined) return fail(question, `failed to parse value as time or duration: ${goQuote(since!)}`)
+  if (!/^-?\d+$/.test(tail)) return fail(invocation, `invalid value ${goQuote(tail)} for flag -tail: parse error`)
+  const sinceTime = since === undefined ? 0 : sinceOf(since, ctx.at.now)
+  if (sinceTime === undefined) return fail(invocation, `failed to parse value as time or duration: ${goQuote(since!)}`)
   const options = {
     timestamps: flags.has('timestamps'),
     sinceTime,
     ...(Number(tail) >= 0 && { tailLines: Number(tail) }),
   }
-  return say(logOfContainer(record, wanted.id, options))
+  return printText(logOfContainer(record, instance.id, options))
 }
 
-export const logs: Verb = {
+export const logs: Subcommand = {
   flags: 'previous,p tail= since= timestamps,t',
-  answer: (question) =>
-    question.operands.length > 1
-      ? fail(question, 'logs takes one container ID; put flags before the ID')
-      : forEach(logOf)(question),
+  answer: (invocation) =>
+    invocation.operands.length > 1
+      ? fail(invocation, 'logs takes one container ID; put flags before the ID')
+      : forEach(logOf)(invocation),
 }
 
 const instant = (at: Millis): string => (at <= 0 ? '0001-01-01T00:00:00Z' : timestamp(at))
 
-function statusOf({ record, container, labels }: Held): object {
+function statusOf({ record, container, labels }: ContainerEntry): object {
   const { id, name, attempt, state, createdAt, startedAt, finishedAt, exitCode, reason, message } = container
   return {
     createdAt: instant(createdAt),
@@ -96,76 +105,76 @@ function statusOf({ record, container, labels }: Held): object {
   }
 }
 
-function inspected({ turn, flags }: Question, held: Held): object {
-  const { record, container, sandbox } = held
-  const runtimeSpec = containerSpec(turn.machine, record, container)
-  const info = { runtimeSpec, runtimeType: runtimeTypeOf(turn, record.pod), sandboxID: sandbox }
-  return { ...(!flags.has('quiet') && { info }), status: statusOf(held) }
+function buildInspection({ turn: ctx, flags }: Invocation, entry: ContainerEntry): object {
+  const { record, container, sandbox } = entry
+  const runtimeSpec = containerSpec(ctx.machine, record, container)
+  const info = { runtimeSpec, runtimeType: runtimeTypeOf(ctx, record.pod), sandboxID: sandbox }
+  return { ...(!flags.has('quiet') && { info }), status: statusOf(entry) }
 }
 
-function byTemplate(question: Question, told: Tree): Answer {
-  const template = parseTemplate(valueOf(question.flags, 'template') ?? '')
-  const done = 'problem' in template ? { out: '', ...template } : executeTemplate(template, told, true)
-  return done.problem === undefined ? sayLines([done.out]) : fail(question, `execute template: ${done.problem}`)
+function printWithTemplate(invocation: Invocation, document: JsonValue): CrictlOutput {
+  const template = parseTemplate(valueOf(invocation.flags, 'template') ?? '')
+  const done = 'problem' in template ? { out: '', ...template } : executeTemplate(template, document, true)
+  return done.problem === undefined ? printLines([done.out]) : fail(invocation, `execute template: ${done.problem}`)
 }
 
-function print(question: Question, told: Tree): Answer {
-  const format = valueOf(question.flags, 'output') ?? 'json'
-  if (format === 'json') return sayLines([JSON.stringify(told, null, 2)])
-  if (format === 'yaml') return sayLines([formatYaml(told)])
+function print(invocation: Invocation, document: JsonValue): CrictlOutput {
+  const format = valueOf(invocation.flags, 'output') ?? 'json'
+  if (format === 'json') return printLines([JSON.stringify(document, null, 2)])
+  if (format === 'yaml') return printLines([formatYaml(document)])
   return format === 'go-template'
-    ? byTemplate(question, told)
-    : fail(question, `unsupported format: ${goQuote(format)}`)
+    ? printWithTemplate(invocation, document)
+    : fail(invocation, `unsupported format: ${goQuote(format)}`)
 }
 
 /** Prints one container as an object and several as a list. */
-function inspectAll(question: Question): Answer {
-  const found = idsOf(question).map((id) => meant(question.turn, id))
-  const problem = found.find((held) => typeof held === 'string')
-  if (problem !== undefined) return fail(question, problem)
-  const told = found.map((held) => inspected(question, held as Held) as Tree)
-  return print(question, sortedTree(told.length === 1 ? told[0]! : told))
+function inspectAll(invocation: Invocation): CrictlOutput {
+  const found = idsOf(invocation).map((id) => findContainer(invocation.turn, id))
+  const problem = found.find((entry) => typeof entry === 'string')
+  if (problem !== undefined) return fail(invocation, problem)
+  const document = found.map((entry) => buildInspection(invocation, entry as ContainerEntry) as JsonValue)
+  return print(invocation, withSortedKeys(document.length === 1 ? document[0]! : document))
 }
 
-export const inspect: Verb = { flags: 'output,o= template= quiet,q', answer: inspectAll }
+export const inspect: Subcommand = { flags: 'output,o= template= quiet,q', answer: inspectAll }
 
 const MEBIBYTE = 2 ** 20
 
-function usageOf({ flags }: Question, { record, id, name }: Held): readonly string[] {
+function usageOf({ flags }: Invocation, { record, id, name }: ContainerEntry): readonly string[] {
   const own = record.processes.filter((running) => running.container === id)
   const bytes = own.reduce((sum, { memory }) => sum + (memory || 4 * MEBIBYTE), 0)
-  return [shown(flags, id), name, '0.00', sizeText(bytes, 4), '0B', '0', '0B']
+  return [formatId(flags, id), name, '0.00', sizeText(bytes, 4), '0B', '0', '0B']
 }
 
-function listUsage(question: Question): Answer {
-  const { turn, flags, operands } = question
+function listUsage(invocation: Invocation): CrictlOutput {
+  const { turn: ctx, flags, operands } = invocation
   const [id = valueOf(flags, 'id') ?? ''] = operands
-  const rows = containersOn(turn)
-    .filter((held) => held.container.state === 'running' && held.id.startsWith(id))
+  const rows = containersOn(ctx)
+    .filter((entry) => entry.container.state === 'running' && entry.id.startsWith(id))
     .filter(({ sandbox }) => sandbox.startsWith(valueOf(flags, 'pod') ?? ''))
-    .map((held) => usageOf(question, held))
-  return sayTable([['CONTAINER', 'NAME', 'CPU %', 'MEM', 'DISK', 'INODES', 'SWAP'], ...rows])
+    .map((entry) => usageOf(invocation, entry))
+  return printTable([['CONTAINER', 'NAME', 'CPU %', 'MEM', 'DISK', 'INODES', 'SWAP'], ...rows])
 }
 
-export const stats: Verb = { flags: 'id= pod,p=', answer: listUsage }
+export const stats: Subcommand = { flags: 'id= pod,p=', answer: listUsage }
 
 /** Kills the container asynchronously. The kubelet notices at its next PLEG relist. */
-function kill({ turn }: Question, { record, id }: Held): Answer {
-  after(turn, 0, { type: 'process/killed', pod: record.pod.metadata.uid, container: id })
-  return sayLines([id])
+function kill({ turn: ctx }: Invocation, { record, id }: ContainerEntry): CrictlOutput {
+  scheduleAfter(ctx, 0, { type: 'process/killed', pod: record.pod.metadata.uid, container: id })
+  return printLines([id])
 }
 
-function remove(question: Question, held: Held): Answer {
-  const { record, container, id } = held
+function remove(invocation: Invocation, entry: ContainerEntry): CrictlOutput {
+  const { record, container, id } = entry
   if (container.state === 'running')
-    return question.flags.has('force')
-      ? kill(question, held)
-      : fail(question, `container ${goQuote(id)} is running, please stop it first`)
+    return invocation.flags.has('force')
+      ? kill(invocation, entry)
+      : fail(invocation, `container ${goQuote(id)} is running, please stop it first`)
   const containers = record.runtime.containers.filter((other) => other !== container)
-  keepRecord(question.turn, { ...record, runtime: { ...record.runtime, containers } })
-  return sayLines([id])
+  storeRecord(invocation.turn, { ...record, runtime: { ...record.runtime, containers } })
+  return printLines([id])
 }
 
-export const stop: Verb = { flags: '', answer: forEach(kill) }
+export const stop: Subcommand = { flags: '', answer: forEach(kill) }
 
-export const rm: Verb = { flags: 'force,f', answer: forEach(remove) }
+export const rm: Subcommand = { flags: 'force,f', answer: forEach(remove) }

@@ -11,22 +11,23 @@ import type { Command, CommandHost } from '../../../shell/command.ts'
 import { END_OF_INPUT } from '../../../std/control-keys.ts'
 import type { NodeHost } from '../../programs/node-host.ts'
 import { onSessionOpened, onSessionTyped } from '../../session.ts'
-import { keepRecord, recordOf } from '../../turn.ts'
-import { noRuntimeAt, SOCKET, SOCKETS } from '../kubelet-problem.ts'
+import { recordOf, storeRecord } from '../../turn.ts'
+import { CRI_SOCKET, CRI_SOCKETS, runtimeConnectionError } from '../kubelet-problem.ts'
 import { isUp, servicesOf } from '../service.ts'
-import { beginTalk, goOn, type Talk, type Talked } from '../talk.ts'
-import { inspect, logs, meant, rm, stats, stop } from './containers.ts'
+import { type Attachment, type AttachmentStep, beginAttachment, continueAttachment } from '../talk.ts'
+import { findContainer, inspect, logs, rm, stats, stop } from './containers.ts'
 import { images, pull } from './images.ts'
-import { readLine, valueOf } from './line.ts'
+import { parseCommandLine, valueOf } from './line.ts'
 import { pods, ps } from './lists.ts'
-import { fail, type Question, say, type Verb } from './question.ts'
+import { fail, type Invocation, printText, type Subcommand } from './question.ts'
 
-const version: Verb = {
+const version: Subcommand = {
   flags: '',
-  answer: () => say('Version:  0.1.0\nRuntimeName:  containerd\nRuntimeVersion:  v2.4.2\nRuntimeApiVersion:  v1\n'),
+  answer: () =>
+    printText('Version:  0.1.0\nRuntimeName:  containerd\nRuntimeVersion:  v2.4.2\nRuntimeApiVersion:  v1\n'),
 }
 
-const VERBS: Readonly<Record<string, Verb>> = {
+const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
   ps,
   pods,
   images,
@@ -41,47 +42,47 @@ const VERBS: Readonly<Record<string, Verb>> = {
   version,
 }
 
-const OWN_FLAGS = 'runtime-endpoint,r= version,v'
+const GLOBAL_FLAGS = 'runtime-endpoint,r= version,v'
 const EXEC_FLAGS = 'interactive,i tty,t'
 
-function exec(question: Question): Talked {
-  const { turn, flags, operands } = question
-  const held = meant(turn, operands[0])
-  if (typeof held === 'string') return [null, fail(question, held)]
-  const { record, container } = held
+function exec(invocation: Invocation): AttachmentStep {
+  const { turn: ctx, flags, operands } = invocation
+  const entry = findContainer(ctx, operands[0])
+  if (typeof entry === 'string') return [null, fail(invocation, entry)]
+  const { record, container } = entry
   const pod = record.pod.metadata.uid
-  const session = `crictl-${turn.at.now}`
-  const terminal = flags.has('tty') && question.host.isAtTerminal
+  const session = `crictl-${ctx.at.now}`
+  const terminal = flags.has('tty') && invocation.host.isAtTerminal
   const fact = { container: container.name, session, argv: operands.slice(1), ...(terminal && { terminal }) }
-  keepRecord(turn, onSessionOpened(turn, record, fact))
-  if (!flags.has('interactive')) keepRecord(turn, onSessionTyped(turn, recordOf(turn, pod)!, session, END_OF_INPUT))
-  return beginTalk(turn, pod, session, terminal)
+  storeRecord(ctx, onSessionOpened(ctx, record, fact))
+  if (!flags.has('interactive')) storeRecord(ctx, onSessionTyped(ctx, recordOf(ctx, pod)!, session, END_OF_INPUT))
+  return beginAttachment(ctx, pod, session, terminal)
 }
 
-const refuse = (why: string): Talked => [null, { stderr: `crictl: ${why}\n`, exit: 1 }]
+const usageError = (message: string): AttachmentStep => [null, { stderr: `crictl: ${message}\n`, exit: 1 }]
 
-function carryOut(host: NodeHost, [name = '', ...words]: readonly string[]): Talked {
-  const verb = Object.hasOwn(VERBS, name) ? VERBS[name] : undefined
-  if (!verb && name !== 'exec')
-    return refuse(`kubefold does not model "${name}", only ${Object.keys(VERBS).join(', ')}, exec`)
-  const line = readLine(words, verb?.flags ?? EXEC_FLAGS)
-  if (typeof line === 'string') return refuse(line)
-  const question = { ...line, turn: host.kernel().turn, host }
-  return verb ? [null, verb.answer(question)] : exec(question)
+function runSubcommand(host: NodeHost, [name = '', ...args]: readonly string[]): AttachmentStep {
+  const subcommand = Object.hasOwn(SUBCOMMANDS, name) ? SUBCOMMANDS[name] : undefined
+  if (!subcommand && name !== 'exec')
+    return usageError(`kubefold does not model "${name}", only ${Object.keys(SUBCOMMANDS).join(', ')}, exec`)
+  const line = parseCommandLine(args, subcommand?.flags ?? EXEC_FLAGS)
+  if (typeof line === 'string') return usageError(line)
+  const invocation = { ...line, turn: host.kernel().turn, host }
+  return subcommand ? [null, subcommand.answer(invocation)] : exec(invocation)
 }
 
-function begin(host: NodeHost, argv: readonly string[]): Talked {
-  const line = readLine(argv.slice(1), OWN_FLAGS)
-  if (typeof line === 'string') return refuse(line)
-  if (line.flags.has('version')) return [null, say('crictl version v1.36.0\n')]
-  const endpoint = (valueOf(line.flags, 'runtime-endpoint') ?? SOCKET).replace(/^\//, 'unix:///')
-  const answers = SOCKETS.has(endpoint) && isUp(servicesOf(host.kernel().turn.machine).containerd)
-  return answers ? carryOut(host, line.operands) : [null, fail({ host }, noRuntimeAt(endpoint))]
+function start(host: NodeHost, argv: readonly string[]): AttachmentStep {
+  const line = parseCommandLine(argv.slice(1), GLOBAL_FLAGS)
+  if (typeof line === 'string') return usageError(line)
+  if (line.flags.has('version')) return [null, printText('crictl version v1.36.0\n')]
+  const endpoint = (valueOf(line.flags, 'runtime-endpoint') ?? CRI_SOCKET).replace(/^\//, 'unix:///')
+  const isReachable = CRI_SOCKETS.has(endpoint) && isUp(servicesOf(host.kernel().turn.machine).containerd)
+  return isReachable ? runSubcommand(host, line.operands) : [null, fail({ host }, runtimeConnectionError(endpoint))]
 }
 
-export const crictl = (host: NodeHost): Command<Talk | null> => ({
-  run: (talk, input, { argv }: CommandHost): Talked => {
-    if (talk) return goOn(host.kernel().turn, talk, input)
-    return input.type === 'signal' ? [null, { exit: 130 }] : begin(host, argv)
+export const crictl = (host: NodeHost): Command<Attachment | null> => ({
+  run: (attachment, input, { argv }: CommandHost): AttachmentStep => {
+    if (attachment) return continueAttachment(host.kernel().turn, attachment, input)
+    return input.type === 'signal' ? [null, { exit: 130 }] : start(host, argv)
   },
 })

@@ -7,7 +7,7 @@
 /** Values by long flag name. A boolean flag has an empty value for each occurrence. */
 export type Flags = ReadonlyMap<string, readonly string[]>
 
-export interface Line {
+export interface CommandLine {
   readonly flags: Flags
   readonly operands: readonly string[]
 }
@@ -19,33 +19,33 @@ interface Flag {
 }
 
 /** `state,s=` is --state or -s with a value. */
-function flagOf(text: string): Flag {
-  const [name = '', letter] = text.replace('=', '').split(',')
-  return { name, letter, takesValue: text.endsWith('=') }
+function parseFlagSpec(text: string): Flag {
+  const [name = '', shorthand] = text.replace('=', '').split(',')
+  return { name, letter: shorthand, takesValue: text.endsWith('=') }
 }
 
 /** Resolves one flag or a group of shorthands. Returns undefined if any is unknown. */
-function flagsIn(word: string, known: readonly Flag[]): readonly Flag[] | undefined {
-  const named = (text: string) => known.find(({ name, letter }) => name === text || letter === text)
-  const bare = word.replace(/^--?/, '')
-  const found = named(bare) || word.startsWith('--') ? [named(bare)] : [...bare].map(named)
+function flagsIn(arg: string, supported: readonly Flag[]): readonly Flag[] | undefined {
+  const named = (text: string) => supported.find(({ name, letter: shorthand }) => name === text || shorthand === text)
+  const bare = arg.replace(/^--?/, '')
+  const found = named(bare) || arg.startsWith('--') ? [named(bare)] : [...bare].map(named)
   return found.length > 0 && found.every((flag) => flag !== undefined) ? found : undefined
 }
 
-const listOf = (known: readonly Flag[]): string => known.map(({ name }) => `--${name}`).join(', ') || 'no flag'
+const listOf = (supported: readonly Flag[]): string => supported.map(({ name }) => `--${name}`).join(', ') || 'no flag'
 
 /** Parses flags up to the first operand. `grammar` lists the supported flags. Returns a string on error. */
-export function readLine(words: readonly string[], grammar: string): Line | string {
-  const known = grammar.split(' ').filter(Boolean).map(flagOf)
+export function parseCommandLine(args: readonly string[], grammar: string): CommandLine | string {
+  const supported = grammar.split(' ').filter(Boolean).map(parseFlagSpec)
   const flags = new Map<string, readonly string[]>()
-  const operands = [...words]
+  const operands = [...args]
   while (operands[0]?.startsWith('-')) {
-    const [word = '', attached] = operands.shift()!.split(/=(.*)/s)
-    const meant = flagsIn(word, known)
-    if (!meant) return `kubefold does not model ${word} here, only ${listOf(known)}`
-    for (const { name, takesValue } of meant) {
+    const [arg = '', attached] = operands.shift()!.split(/=(.*)/s)
+    const matched = flagsIn(arg, supported)
+    if (!matched) return `kubefold does not model ${arg} here, only ${listOf(supported)}`
+    for (const { name, takesValue } of matched) {
       const value = takesValue ? (attached ?? operands.shift()) : ''
-      if (value === undefined) return `flag needs an argument: ${word}`
+      if (value === undefined) return `flag needs an argument: ${arg}`
       if (takesValue || attached !== 'false') flags.set(name, [...(flags.get(name) ?? []), value])
     }
   }

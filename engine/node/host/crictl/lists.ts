@@ -11,10 +11,19 @@ import type { PodRecord } from '../../kubelet/pod-record.ts'
 import { recordsIn } from '../../kubelet/resting-pod.ts'
 import type { ContainerRecord } from '../../runtime/runtime.ts'
 import { sandboxId } from '../../runtime/sandbox-id.ts'
-import type { Turn } from '../../turn.ts'
+import type { NodeContext } from '../../turn.ts'
 import { runtimeLabels } from '../runtime-spec.ts'
 import { type Flags, valueOf } from './line.ts'
-import { type Answer, fail, imageId, type Question, sayLines, sayTable, shown, type Verb } from './question.ts'
+import {
+  type CrictlOutput,
+  fail,
+  formatId,
+  type Invocation,
+  imageId,
+  printLines,
+  printTable,
+  type Subcommand,
+} from './question.ts'
 
 /** The fields of a container or sandbox that flags can filter on. */
 interface Entry {
@@ -27,7 +36,7 @@ interface Entry {
   readonly createdAt: Millis
 }
 
-export interface Held extends Entry {
+export interface ContainerEntry extends Entry {
   readonly record: PodRecord
   readonly container: ContainerRecord
   readonly sandbox: string
@@ -37,22 +46,22 @@ const byAge = (one: Entry, other: Entry): number => other.createdAt - one.create
 
 const STATES = { created: 'Created', running: 'Running', exited: 'Exited' } as const
 
-function heldOf(turn: Turn, record: PodRecord, container: ContainerRecord): Held {
+function containerEntry(ctx: NodeContext, record: PodRecord, container: ContainerRecord): ContainerEntry {
   const { id, name, attempt, createdAt } = container
   const { namespace = '' } = record.pod.metadata
   const labels = runtimeLabels(record.pod, name)
-  const sandbox = sandboxId(turn, record.pod, record.runtime.sandboxes[0]?.attempt ?? 0)
+  const sandbox = sandboxId(ctx, record.pod, record.runtime.sandboxes[0]?.attempt ?? 0)
   return { id, name, namespace, labels, state: STATES[container.state], attempt, createdAt, record, container, sandbox }
 }
 
-export const containersOn = (turn: Turn): readonly Held[] =>
-  recordsIn(turn.machine)
-    .flatMap((record) => record.runtime.containers.map((container) => heldOf(turn, record, container)))
+export const containersOn = (ctx: NodeContext): readonly ContainerEntry[] =>
+  recordsIn(ctx.machine)
+    .flatMap((record) => record.runtime.containers.map((container) => containerEntry(ctx, record, container)))
     .sort(byAge)
 
-const sandboxesOf = (turn: Turn, { pod, runtime }: PodRecord): readonly Entry[] =>
+const sandboxesOf = (ctx: NodeContext, { pod, runtime }: PodRecord): readonly Entry[] =>
   runtime.sandboxes.map(({ attempt, ready, createdAt }) => ({
-    id: sandboxId(turn, pod, attempt),
+    id: sandboxId(ctx, pod, attempt),
     name: pod.metadata.name,
     namespace: pod.metadata.namespace ?? '',
     labels: { ...pod.metadata.labels, ...runtimeLabels(pod) },
@@ -61,11 +70,11 @@ const sandboxesOf = (turn: Turn, { pod, runtime }: PodRecord): readonly Entry[] 
     createdAt,
   }))
 
-const CHOOSING = 'id= name= namespace= label= state,s= latest,l last,n= quiet,q no-trunc'
+const FILTER_FLAGS = 'id= name= namespace= label= state,s= latest,l last,n= quiet,q no-trunc'
 
 const patternOf = (flags: Flags, name: string) => goPattern(valueOf(flags, name) ?? '')
 
-function patternProblem(flags: Flags, name: string): string | undefined {
+function validatePattern(flags: Flags, name: string): string | undefined {
   const pattern = patternOf(flags, name)
   return 'problem' in pattern
     ? `invalid regular expression ${goQuote(valueOf(flags, name)!)}: ${pattern.problem}`
@@ -78,26 +87,26 @@ interface States {
   readonly told: string
 }
 
-function choiceProblem(flags: Flags, states: States): string | undefined {
+function validateFilters(flags: Flags, states: States): string | undefined {
   const label = flags.get('label')?.find((pair) => pair.split('=').length !== 2)
   if (label !== undefined) return `incorrectly specified label: ${label}`
   const last = valueOf(flags, 'last') ?? '0'
   if (!/^-?\d+$/.test(last)) return `invalid value ${goQuote(last)} for flag -last: parse error`
   const state = valueOf(flags, 'state')?.toLowerCase()
   if (state && !states.names.includes(state)) return `--state should be ${states.told}`
-  return patternProblem(flags, 'name') ?? patternProblem(flags, 'namespace')
+  return validatePattern(flags, 'name') ?? validatePattern(flags, 'namespace')
 }
 
-const isChosen = (flags: Flags, { id, name, namespace, labels }: Entry): boolean =>
+const matchesFilters = (flags: Flags, { id, name, namespace, labels }: Entry): boolean =>
   id.startsWith(valueOf(flags, 'id') ?? '') &&
   (patternOf(flags, 'name') as RegExp).test(name) &&
   (patternOf(flags, 'namespace') as RegExp).test(namespace) &&
   (flags.get('label') ?? []).map((pair) => pair.split('=')).every(([key, value]) => labels[key!] === value)
 
 /** The limit set by --last or --latest; 0 means no limit. */
-const newestOf = (flags: Flags): number => Math.max(Number(valueOf(flags, 'last') ?? 0), flags.has('latest') ? 1 : 0)
+const limitOf = (flags: Flags): number => Math.max(Number(valueOf(flags, 'last') ?? 0), flags.has('latest') ? 1 : 0)
 
-const isIn = (state: string | undefined, entry: Entry): boolean =>
+const hasState = (state: string | undefined, entry: Entry): boolean =>
   !state || entry.state.toLowerCase() === state.toLowerCase()
 
 interface Table<T extends Entry> {
@@ -106,47 +115,51 @@ interface Table<T extends Entry> {
   readonly row: (entry: T) => readonly string[]
 }
 
-function list<T extends Entry>(question: Question, entries: readonly T[], { states, headings, row }: Table<T>): Answer {
-  const { flags } = question
-  const problem = choiceProblem(flags, states)
-  if (problem) return fail(question, problem)
-  const chosen = entries.filter((entry) => isChosen(flags, entry)).slice(0, newestOf(flags) || undefined)
-  return flags.has('quiet') ? sayLines(chosen.map(({ id }) => id)) : sayTable([headings, ...chosen.map(row)])
+function list<T extends Entry>(
+  invocation: Invocation,
+  entries: readonly T[],
+  { states, headings, row }: Table<T>,
+): CrictlOutput {
+  const { flags } = invocation
+  const problem = validateFilters(flags, states)
+  if (problem) return fail(invocation, problem)
+  const chosen = entries.filter((entry) => matchesFilters(flags, entry)).slice(0, limitOf(flags) || undefined)
+  return flags.has('quiet') ? printLines(chosen.map(({ id }) => id)) : printTable([headings, ...chosen.map(row)])
 }
 
 /** Lists running containers by default. --last and --latest include every state. */
-function listContainers(question: Question): Answer {
-  const { turn, flags } = question
-  const state = newestOf(flags) > 0 ? undefined : (valueOf(flags, 'state') ?? (flags.has('all') ? '' : 'running'))
-  const found = containersOn(turn).filter(
-    (held) => isIn(state, held) && held.sandbox.startsWith(valueOf(flags, 'pod') ?? ''),
+function listContainers(invocation: Invocation): CrictlOutput {
+  const { turn: ctx, flags } = invocation
+  const state = limitOf(flags) > 0 ? undefined : (valueOf(flags, 'state') ?? (flags.has('all') ? '' : 'running'))
+  const found = containersOn(ctx).filter(
+    (entry) => hasState(state, entry) && entry.sandbox.startsWith(valueOf(flags, 'pod') ?? ''),
   )
-  return list(question, found, {
+  return list(invocation, found, {
     states: { names: ['created', 'running', 'exited', 'unknown'], told: 'one of created, running, exited or unknown' },
     headings: ['CONTAINER', 'IMAGE', 'CREATED', 'STATE', 'NAME', 'ATTEMPT', 'POD ID', 'POD', 'NAMESPACE'],
-    row: (held) => [
-      shown(flags, held.id),
-      shown(flags, imageId(held.container.imageDigest)),
-      ageText(held.createdAt, turn.at.now),
-      held.state,
-      held.name,
-      String(held.attempt),
-      shown(flags, held.sandbox),
-      held.record.pod.metadata.name,
-      held.namespace,
+    row: (entry) => [
+      formatId(flags, entry.id),
+      formatId(flags, imageId(entry.container.imageDigest)),
+      ageText(entry.createdAt, ctx.at.now),
+      entry.state,
+      entry.name,
+      String(entry.attempt),
+      formatId(flags, entry.sandbox),
+      entry.record.pod.metadata.name,
+      entry.namespace,
     ],
   })
 }
 
-function listSandboxes(question: Question): Answer {
-  const { turn, flags } = question
-  const all = recordsIn(turn.machine).flatMap((record) => sandboxesOf(turn, record))
-  return list(question, all.filter((entry) => isIn(valueOf(flags, 'state'), entry)).sort(byAge), {
+function listSandboxes(invocation: Invocation): CrictlOutput {
+  const { turn: ctx, flags } = invocation
+  const all = recordsIn(ctx.machine).flatMap((record) => sandboxesOf(ctx, record))
+  return list(invocation, all.filter((entry) => hasState(valueOf(flags, 'state'), entry)).sort(byAge), {
     states: { names: ['ready', 'notready'], told: 'ready or notready' },
     headings: ['POD ID', 'CREATED', 'STATE', 'NAME', 'NAMESPACE', 'ATTEMPT', 'RUNTIME'],
     row: ({ id, createdAt, state, name, namespace, attempt }) => [
-      shown(flags, id),
-      ageText(createdAt, turn.at.now),
+      formatId(flags, id),
+      ageText(createdAt, ctx.at.now),
       state,
       name,
       namespace,
@@ -156,6 +169,6 @@ function listSandboxes(question: Question): Answer {
   })
 }
 
-export const ps: Verb = { flags: `all,a pod,p= ${CHOOSING}`, answer: listContainers }
+export const ps: Subcommand = { flags: `all,a pod,p= ${FILTER_FLAGS}`, answer: listContainers }
 
-export const pods: Verb = { flags: CHOOSING, answer: listSandboxes }
+export const pods: Subcommand = { flags: FILTER_FLAGS, answer: listSandboxes }

@@ -7,41 +7,41 @@ import { goQuote } from '../../../std/go-text.ts'
 import { alignRows } from '../../../std/table.ts'
 import { timestamp } from '../../../std/time.ts'
 import type { NodeHost } from '../../programs/node-host.ts'
-import type { Turn } from '../../turn.ts'
-import type { Flags, Line } from './line.ts'
+import type { NodeContext } from '../../turn.ts'
+import type { CommandLine, Flags } from './line.ts'
 
-export interface Question extends Line {
-  readonly turn: Turn
+export interface Invocation extends CommandLine {
+  readonly turn: NodeContext
   readonly host: NodeHost
 }
 
-export type Answer = CommandOutput
+export type CrictlOutput = CommandOutput
 
-export interface Verb {
+export interface Subcommand {
   /** The supported flags, in the grammar of `parseCommandLine`. */
   readonly flags: string
-  readonly answer: (question: Question) => Answer
+  readonly answer: (question: Invocation) => CrictlOutput
 }
 
-export const say = (stdout: string): Answer => ({ stdout, exit: 0 })
+export const printText = (stdout: string): CrictlOutput => ({ stdout, exit: 0 })
 
-export const sayLines = (lines: readonly string[]): Answer => say(joinLines(lines))
+export const printLines = (lines: readonly string[]): CrictlOutput => printText(joinLines(lines))
 
-export const sayTable = (rows: readonly (readonly string[])[]): Answer =>
-  say(alignRows(rows, { minimum: 20, padding: 3 }))
+export const printTable = (rows: readonly (readonly string[])[]): CrictlOutput =>
+  printText(alignRows(rows, { minimum: 20, padding: 3 }))
 
-export const fail = ({ host }: Pick<Question, 'host'>, why: string): Answer => ({
+export const fail = ({ host }: Pick<Invocation, 'host'>, message: string): CrictlOutput => ({
   stderr: host.isAtTerminal
-    ? `ERRO[0000] ${why}\n`
-    : `time=${goQuote(timestamp(host.now()))} level=error msg=${goQuote(why)}\n`,
+    ? `ERRO[0000] ${message}\n`
+    : `time=${goQuote(timestamp(host.now()))} level=error msg=${goQuote(message)}\n`,
   exit: 1,
 })
 
-const SHORT = 13
+const TRUNCATED_ID_LENGTH = 13
 
 /** Truncates an ID for a table, unless --no-trunc is set. */
-export const shown = (flags: Flags, id: string): string =>
-  flags.has('no-trunc') ? id : id.replace('sha256:', '').slice(0, SHORT)
+export const formatId = (flags: Flags, id: string): string =>
+  flags.has('no-trunc') ? id : id.replace('sha256:', '').slice(0, TRUNCATED_ID_LENGTH)
 
 /** Derives an image ID from a digest, which may have a repository prefix. */
 export const imageId = (digest: string): string => digestOf(`image ${digest.slice(digest.indexOf('@') + 1)}`)

@@ -5,78 +5,78 @@
  * Upstream: cmd/kubeadm/app/cmd/upgrade/{apply,node}.go, cmd/kubeadm/app/cmd/phases/upgrade
  * Left out: the confirmation prompt; --yes is required instead.
  */
-import { isControlPlane, needsAdmin, reading, wishesIn } from '../configuration.ts'
-import { RULES } from '../init.ts'
-import { configMap, JOINING_RULES } from '../objects.ts'
-import { checking, UPGRADED_MACHINE } from '../preflight.ts'
-import { pullingImages } from '../pull.ts'
-import { creating, type Desk, ownVersion, type Step, saying } from '../workflow.ts'
-import { healthy } from './health.ts'
-import { judgeVersions } from './policy.ts'
+import { isControlPlane, parseClusterOptions, readConfigStep, requireAdminClient } from '../configuration.ts'
+import { RBAC_MESSAGES } from '../init.ts'
+import { BOOTSTRAP_RBAC, configMap } from '../objects.ts'
+import { preflightStep, UPGRADE_CHECKS } from '../preflight.ts'
+import { prePullSteps } from '../pull.ts'
+import { applyStep, type KubeadmContext, kubeadmVersionOf, printStep, type Step } from '../workflow.ts'
+import { healthCheckSteps } from './health.ts'
+import { enforceVersionPolicies } from './policy.ts'
 import { kubeletsOf, serverVersionOf } from './running.ts'
-import { REPLACING } from './static-pods.ts'
-import { configureKubelet, kubeletConfigured, upgradeAddOns } from './this-node.ts'
+import { STATIC_POD_UPGRADE_STEPS } from './static-pods.ts'
+import { configureKubelet, reportKubeletConfig, upgradeAddOns } from './this-node.ts'
 
 const VERSION = /^v?\d+\.\d+\.\d+$/
 
-const needsVersion: Step = ({ words }) =>
+const requireVersion: Step = ({ words }) =>
   words.length === 1 ? {} : { fails: 'missing one or more required arguments. Required arguments: [version]' }
 
-const choose: Step = (desk) => {
-  const [word = ''] = desk.words
-  if (!VERSION.test(word))
+const validateTarget: Step = (ctx) => {
+  const [arg = ''] = ctx.words
+  if (!VERSION.test(arg))
     return {
-      fails: `error execution phase preflight: version "${word}" doesn't match patterns for neither semantic version nor labels (stable, latest, ...)`,
+      fails: `error execution phase preflight: version "${arg}" doesn't match patterns for neither semantic version nor labels (stable, latest, ...)`,
     }
-  const wanted = `v${word.replace('v', '')}`
-  const [cluster, kubeadm] = [serverVersionOf(desk), ownVersion(desk)]
+  const wanted = `v${arg.replace('v', '')}`
+  const [cluster, kubeadm] = [serverVersionOf(ctx), kubeadmVersionOf(ctx)]
   const chosen = [
     `[upgrade/preflight] You have chosen to upgrade the cluster version to "${wanted}"`,
     `[upgrade/versions] Cluster version: ${cluster}`,
     `[upgrade/versions] kubeadm version: ${kubeadm}`,
     '',
   ].join('\n')
-  const versions = { wanted, cluster, kubeadm, kubelets: kubeletsOf(desk) }
-  const { out = '', fails } = judgeVersions(versions, desk.flags.on('force'))
+  const versions = { wanted, cluster, kubeadm, kubelets: kubeletsOf(ctx) }
+  const { out = '', fails } = enforceVersionPolicies(versions, ctx.flags.on('force'))
   return { out: chosen + out, keeps: { target: wanted }, ...(fails && { fails }) }
 }
 
-const confirmed: Step = ({ flags, words }) =>
+const requireConfirmation: Step = ({ flags, words }) =>
   flags.on('yes') || flags.on('force')
     ? {}
     : { fails: `kubefold does not prompt for confirmation; run kubeadm upgrade apply ${words[0]} --yes` }
 
-const targetOf = ({ notes }: Desk): string => notes.target ?? ''
+const targetOf = ({ notes }: KubeadmContext): string => notes.target ?? ''
 
-const replacing: Step = (desk) => ({
-  out: `[upgrade/control-plane] Upgrading your static Pod-hosted control plane to version "${targetOf(desk)}" (timeout: 5m0s)...\n`,
+const announceUpgrade: Step = (ctx) => ({
+  out: `[upgrade/control-plane] Upgrading your static Pod-hosted control plane to version "${targetOf(ctx)}" (timeout: 5m0s)...\n`,
 })
 
 /** Updates only kubernetesVersion, preserving other edits to the ClusterConfiguration. */
-const newConfiguration = ({ notes }: Desk) => {
+const newConfiguration = ({ notes }: KubeadmContext) => {
   const text = (notes.configuration ?? '').replace(/^kubernetesVersion: .*$/m, `kubernetesVersion: ${notes.target}`)
   return [configMap('kube-system', 'kubeadm-config', { ClusterConfiguration: text })]
 }
 
-const done: Step = (desk) => ({
-  out: `\n[upgrade] SUCCESS! A control plane node of your cluster was upgraded to "${targetOf(desk)}".\n\n[upgrade] Now please proceed with upgrading the rest of the nodes by following the right order.\n`,
+const announceSuccess: Step = (ctx) => ({
+  out: `\n[upgrade] SUCCESS! A control plane node of your cluster was upgraded to "${targetOf(ctx)}".\n\n[upgrade] Now please proceed with upgrading the rest of the nodes by following the right order.\n`,
 })
 
-const kubeconfigs = saying('[upgrade/kubeconfig] The kubeconfig files for this node were successfully upgraded!')
+const kubeconfigs = printStep('[upgrade/kubeconfig] The kubeconfig files for this node were successfully upgraded!')
 
 export const APPLY_STEPS: readonly Step[] = [
-  needsVersion,
-  needsAdmin,
-  reading('upgrade'),
-  saying('[upgrade/preflight] Running preflight checks'),
-  checking(UPGRADED_MACHINE),
-  ...healthy('error execution phase preflight: '),
-  choose,
-  confirmed,
-  ...pullingImages('upgrade/preflight', targetOf),
-  replacing,
-  ...REPLACING,
-  creating(
+  requireVersion,
+  requireAdminClient,
+  readConfigStep('upgrade'),
+  printStep('[upgrade/preflight] Running preflight checks'),
+  preflightStep(UPGRADE_CHECKS),
+  ...healthCheckSteps('error execution phase preflight: '),
+  validateTarget,
+  requireConfirmation,
+  ...prePullSteps('upgrade/preflight', targetOf),
+  announceUpgrade,
+  ...STATIC_POD_UPGRADE_STEPS,
+  applyStep(
     'upload-config/kubeadm',
     newConfiguration,
     '[upload-config] Storing the configuration used in ConfigMap "kubeadm-config" in the "kube-system" Namespace',
@@ -84,42 +84,44 @@ export const APPLY_STEPS: readonly Step[] = [
   ),
   kubeconfigs,
   configureKubelet,
-  kubeletConfigured,
-  creating(
+  reportKubeletConfig,
+  applyStep(
     'bootstrap-token',
-    () => JOINING_RULES,
+    () => BOOTSTRAP_RBAC,
     '[upgrade/bootstrap-token] Configuring bootstrap token and cluster-info RBAC rules',
-    ...RULES,
+    ...RBAC_MESSAGES,
   ),
   upgradeAddOns,
-  done,
+  announceSuccess,
 ]
 
 /** The target is the version in the ClusterConfiguration. */
-const follow: Step = ({ notes }) => ({ keeps: { target: wishesIn(notes.configuration ?? '').version ?? '' } })
+const targetClusterVersion: Step = ({ notes }) => ({
+  keeps: { target: parseClusterOptions(notes.configuration ?? '').version ?? '' },
+})
 
-const onControlPlane = (steps: readonly Step[], instead: string): readonly Step[] => [
+const onControlPlane = (steps: readonly Step[], skipMessage: string): readonly Step[] => [
   ...steps.map(
     (step): Step =>
-      (desk) =>
-        isControlPlane(desk) ? step(desk) : {},
+      (ctx) =>
+        isControlPlane(ctx) ? step(ctx) : {},
   ),
-  (desk) => (isControlPlane(desk) ? {} : { out: `${instead} Not a control plane node.\n` }),
+  (ctx) => (isControlPlane(ctx) ? {} : { out: `${skipMessage} Not a control plane node.\n` }),
 ]
 
-const following: Step = (desk) => ({
-  out: `[upgrade/control-plane] Upgrading your Static Pod-hosted control plane instance to version "${targetOf(desk)}"...\n`,
+const announceNodeUpgrade: Step = (ctx) => ({
+  out: `[upgrade/control-plane] Upgrading your Static Pod-hosted control plane instance to version "${targetOf(ctx)}"...\n`,
 })
 
 export const NODE_STEPS: readonly Step[] = [
-  reading('upgrade'),
-  follow,
-  saying('[upgrade/preflight] Running pre-flight checks'),
-  checking(UPGRADED_MACHINE),
-  ...onControlPlane(pullingImages('upgrade/preflight', targetOf), '[upgrade/preflight] Skipping prepull.'),
-  ...onControlPlane([following, ...REPLACING], '[upgrade/control-plane] Skipping phase.'),
+  readConfigStep('upgrade'),
+  targetClusterVersion,
+  printStep('[upgrade/preflight] Running pre-flight checks'),
+  preflightStep(UPGRADE_CHECKS),
+  ...onControlPlane(prePullSteps('upgrade/preflight', targetOf), '[upgrade/preflight] Skipping prepull.'),
+  ...onControlPlane([announceNodeUpgrade, ...STATIC_POD_UPGRADE_STEPS], '[upgrade/control-plane] Skipping phase.'),
   ...onControlPlane([kubeconfigs], '[upgrade/kubeconfig] Skipping phase.'),
   configureKubelet,
-  kubeletConfigured,
+  reportKubeletConfig,
   upgradeAddOns,
 ]

@@ -6,11 +6,11 @@
  */
 import type { Draft } from '../../../api/object.ts'
 import type { Job, Node } from '../../../api/types.generated.ts'
-import { besideOf } from '../../../images/registry/releases.ts'
+import { componentVersionsOf } from '../../../images/registry/releases.ts'
 import { EPOCH, seconds } from '../../../std/time.ts'
-import { type Check, judged } from '../preflight.ts'
-import { askAsAdmin, type Desk, ownVersion, type Step, type Told } from '../workflow.ts'
-import { listed } from './running.ts'
+import { type Check, runChecks } from '../preflight.ts'
+import { callAsAdmin, type KubeadmContext, kubeadmVersionOf, type Step, type StepResult } from '../workflow.ts'
+import { listObjects } from './running.ts'
 
 const NAME = 'upgrade-health-check'
 const JOBS = '/apis/batch/v1/namespaces/kube-system/jobs'
@@ -29,51 +29,53 @@ const jobFor = (name: string, version: string): Draft => ({
         restartPolicy: 'Never',
         securityContext: { runAsUser: 999, runAsGroup: 999, runAsNonRoot: true },
         tolerations: [{ key: ROLE, effect: 'NoSchedule' }],
-        containers: [{ name: NAME, image: `registry.k8s.io/pause:${besideOf(version).pause}`, args: ['-v'] }],
+        containers: [
+          { name: NAME, image: `registry.k8s.io/pause:${componentVersionsOf(version).pause}`, args: ['-v'] },
+        ],
       },
     },
   },
 })
 
-const nodesOf = (desk: Desk): readonly Node[] => listed<Node>(desk, '/api/v1/nodes')
+const nodesOf = (ctx: KubeadmContext): readonly Node[] => listObjects<Node>(ctx, '/api/v1/nodes')
 
 /** The Job is skipped if all Nodes are unschedulable. */
-const createJob: Step = (desk) => {
-  const job = `${NAME}-${EPOCH + desk.now}`
+const createJob: Step = (ctx) => {
+  const job = `${NAME}-${EPOCH + ctx.now}`
   const out = '[upgrade] Running cluster health checks\n'
-  if (nodesOf(desk).every(({ spec }) => spec?.unschedulable)) return { out, keeps: { job: '' } }
-  const { code, message } = askAsAdmin(desk, ['POST', JOBS, jobFor(job, ownVersion(desk))])
+  if (nodesOf(ctx).every(({ spec }) => spec?.unschedulable)) return { out, keeps: { job: '' } }
+  const { code, message } = callAsAdmin(ctx, ['POST', JOBS, jobFor(job, kubeadmVersionOf(ctx))])
   return { out, keeps: { job, ...(code !== 201 && { refused: message }) } }
 }
 
-const isDone = (desk: Desk): boolean => {
-  const { body } = askAsAdmin(desk, ['GET', `${JOBS}/${desk.notes.job}`])
+const isDone = (ctx: KubeadmContext): boolean => {
+  const { body } = callAsAdmin(ctx, ['GET', `${JOBS}/${ctx.notes.job}`])
   const { conditions = [] } = (body as Partial<Job>).status ?? {}
   return conditions.some(({ type, status }) => type === 'Complete' && status === 'True')
 }
 
-const PATIENCE = seconds(60)
+const JOB_TIMEOUT = seconds(60)
 
 const isReady = ({ status }: Node): boolean =>
   (status?.conditions ?? []).some(({ type, status: is }) => type === 'Ready' && is === 'True')
 
-function unreadyIn(desk: Desk): string | undefined {
-  const names = nodesOf(desk)
+function notReadyError(ctx: KubeadmContext): string | undefined {
+  const names = nodesOf(ctx)
     .filter((node) => node.metadata.labels?.[ROLE] !== undefined && !isReady(node))
     .map(({ metadata }) => metadata.name)
   return names.length > 0 ? `there are NotReady control-planes in the cluster: [${names.join(' ')}]` : undefined
 }
 
-function missingIn({ files }: Desk): string | undefined {
+function missingManifestsError({ files }: KubeadmContext): string | undefined {
   const missing = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler']
     .map((name) => `/etc/kubernetes/manifests/${name}.yaml`)
     .filter((path) => !files.stat(path))
   return missing.length > 0 ? `manifest files not found: [${missing.join(' ')}]` : undefined
 }
 
-const found = (problem: string | undefined) => () => (problem ? { errors: [problem] } : {})
+const checkFor = (problem: string | undefined) => () => (problem ? { errors: [problem] } : {})
 
-function jobProblem({ notes }: Desk, isInTime: boolean): string | undefined {
+function jobError({ notes }: KubeadmContext, isInTime: boolean): string | undefined {
   const { job, refused } = notes
   if (refused) return `could not create Job "${job}" in the namespace "kube-system": ${refused}`
   return isInTime
@@ -81,19 +83,19 @@ function jobProblem({ notes }: Desk, isInTime: boolean): string | undefined {
     : `Job "${job}" in the namespace "kube-system" did not complete in 1m0s: no condition of type Complete`
 }
 
-const judge =
+const evaluateHealth =
   (prefix: string): Step =>
-  (desk): Told => {
-    const { job, refused } = desk.notes
-    const isInTime = job === '' || refused !== undefined || isDone(desk)
-    if (!isInTime && desk.now - desk.since < PATIENCE) return { takes: seconds(1), again: true }
+  (ctx): StepResult => {
+    const { job, refused } = ctx.notes
+    const isInTime = job === '' || refused !== undefined || isDone(ctx)
+    if (!isInTime && ctx.now - ctx.since < JOB_TIMEOUT) return { takes: seconds(1), again: true }
     const checks: readonly Check[] = [
-      ['CreateJob', found(jobProblem(desk, isInTime))],
-      ['ControlPlaneNodesReady', found(unreadyIn(desk))],
-      ['StaticPodManifest', found(missingIn(desk))],
+      ['CreateJob', checkFor(jobError(ctx, isInTime))],
+      ['ControlPlaneNodesReady', checkFor(notReadyError(ctx))],
+      ['StaticPodManifest', checkFor(missingManifestsError(ctx))],
     ]
-    return judged(desk, checks, `${prefix}preflight checks failed`)
+    return runChecks(ctx, checks, `${prefix}preflight checks failed`)
   }
 
 /** `prefix` starts the error message. */
-export const healthy = (prefix: string): readonly Step[] => [createJob, judge(prefix)]
+export const healthCheckSteps = (prefix: string): readonly Step[] => [createJob, evaluateHealth(prefix)]

@@ -4,28 +4,35 @@
  * Upstream: cmd/kubeadm/app/cmd/upgrade/plan.go, cmd/kubeadm/app/phases/upgrade/compute.go
  */
 
-import { besideOf, compareVersions, LATEST, minorOf, releasesIn, seriesOf } from '../../../images/registry/releases.ts'
+import {
+  compareVersions,
+  componentVersionsOf,
+  LATEST,
+  minorOf,
+  releasesIn,
+  seriesOf,
+} from '../../../images/registry/releases.ts'
 import { klogLine } from '../../../std/klog.ts'
 import { alignRows } from '../../../std/table.ts'
 import { EPOCH } from '../../../std/time.ts'
-import { needsAdmin, reading } from '../configuration.ts'
-import { type Desk, ownVersion, type Step, saying } from '../workflow.ts'
-import { healthy } from './health.ts'
-import { corednsVersion, kubeletsOf, type Running, versionsOf } from './running.ts'
+import { readConfigStep, requireAdminClient } from '../configuration.ts'
+import { type KubeadmContext, kubeadmVersionOf, printStep, type Step } from '../workflow.ts'
+import { healthCheckSteps } from './health.ts'
+import { type ComponentVersion, corednsVersion, kubeletsOf, versionsOf } from './running.ts'
 
 type Row = readonly string[]
 
-const HEADS: Row = ['COMPONENT', 'NODE', 'CURRENT', 'TARGET']
+const HEADINGS: Row = ['COMPONENT', 'NODE', 'CURRENT', 'TARGET']
 
 const table = (rows: readonly Row[]): string => alignRows(rows, { minimum: 10, padding: 3 })
 
-const rowsOf = (component: string, running: readonly Running[], target: string): readonly Row[] =>
+const rowsOf = (component: string, running: readonly ComponentVersion[], target: string): readonly Row[] =>
   running.map(({ node, version }) => [component, node, version, target])
 
 /** The latest release, capped at kubeadm's own minor version. */
-function latestFor(own: string): readonly [version: string, warning: string | undefined] {
-  if (minorOf(own) >= minorOf(LATEST)) return [LATEST, undefined]
-  const series = seriesOf(own)
+function latestFor(kubeadmVersion: string): readonly [version: string, warning: string | undefined] {
+  if (minorOf(kubeadmVersion) >= minorOf(LATEST)) return [LATEST, undefined]
+  const series = seriesOf(kubeadmVersion)
   return [releasesIn(series)[0]!, `remote version is much newer: ${LATEST}; falling back to: stable-${series}`]
 }
 
@@ -45,24 +52,24 @@ function upgradesFor(cluster: string, stable: string, patch: string): readonly U
 
 const LINE = `${'_'.repeat(69)}\n\n`
 
-function upgradeText(desk: Desk, cluster: string, { title, target }: Upgrade): string {
-  const own = ownVersion(desk)
+function formatUpgrade(ctx: KubeadmContext, cluster: string, { title, target }: Upgrade): string {
+  const kubeadmVersion = kubeadmVersionOf(ctx)
   const components = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'].flatMap((name) =>
-    rowsOf(name, versionsOf(desk, name), target),
+    rowsOf(name, versionsOf(ctx, name), target),
   )
   const rows = [
-    HEADS,
+    HEADINGS,
     ...components,
     ['kube-proxy', '', cluster.slice(1), target],
-    ['CoreDNS', '', corednsVersion(desk), besideOf(own).coredns],
-    ...rowsOf('etcd', versionsOf(desk, 'etcd'), `${besideOf(target).etcd}-0`),
+    ['CoreDNS', '', corednsVersion(ctx), componentVersionsOf(kubeadmVersion).coredns],
+    ...rowsOf('etcd', versionsOf(ctx, 'etcd'), `${componentVersionsOf(target).etcd}-0`),
   ]
   const note =
-    compareVersions(own, target) < 0
+    compareVersions(kubeadmVersion, target) < 0
       ? `Note: Before you can perform this upgrade, you have to update kubeadm to ${target}.\n\n`
       : ''
   return `Components that must be upgraded manually after you have upgraded the control plane with 'kubeadm upgrade apply':
-${table([HEADS, ...rowsOf('kubelet', kubeletsOf(desk), target)])}
+${table([HEADINGS, ...rowsOf('kubelet', kubeletsOf(ctx), target)])}
 Upgrade to the latest ${title}:
 
 ${table(rows)}
@@ -85,18 +92,18 @@ ${table([
   ['kubelet.config.k8s.io', 'v1beta1', 'v1beta1', 'no'],
 ])}${LINE}`
 
-const show: Step = (desk) => {
-  const cluster = versionsOf(desk, 'kube-apiserver').at(-1)?.version ?? ''
-  const own = ownVersion(desk)
-  const [latest, warning] = latestFor(own)
-  const [stable = latest] = desk.words
+const printPlan: Step = (ctx) => {
+  const cluster = versionsOf(ctx, 'kube-apiserver').at(-1)?.version ?? ''
+  const kubeadmVersion = kubeadmVersionOf(ctx)
+  const [latest, warning] = latestFor(kubeadmVersion)
+  const [stable = latest] = ctx.words
   const series = seriesOf(cluster)
-  const patch = desk.words[0] ?? releasesIn(series)[0]!
+  const patch = ctx.words[0] ?? releasesIn(series)[0]!
   const upgrades = upgradesFor(cluster, stable, patch)
-  const told = [
+  const summary = [
     '[upgrade] Fetching available versions to upgrade to',
     `[upgrade/versions] Cluster version: ${cluster.slice(1)}`,
-    `[upgrade/versions] kubeadm version: ${own}`,
+    `[upgrade/versions] kubeadm version: ${kubeadmVersion}`,
     `[upgrade/versions] Target version: ${stable}`,
     ...(compareVersions(cluster, stable) <= 0
       ? [`[upgrade/versions] Latest version in the v${series} series: ${patch}`]
@@ -104,17 +111,17 @@ const show: Step = (desk) => {
     '',
     '',
   ].join('\n')
-  const plan = upgrades.map((upgrade) => upgradeText(desk, cluster, upgrade)).join('')
+  const plan = upgrades.map((upgrade) => formatUpgrade(ctx, cluster, upgrade)).join('')
   return {
-    out: told + (plan && plan + CONFIGURATIONS),
-    ...(warning && desk.words.length === 0 && { err: klogLine('I', EPOCH + desk.now, 'version.go:260', warning, 640) }),
+    out: summary + (plan && plan + CONFIGURATIONS),
+    ...(warning && ctx.words.length === 0 && { err: klogLine('I', EPOCH + ctx.now, 'version.go:260', warning, 640) }),
   }
 }
 
 export const PLAN_STEPS: readonly Step[] = [
-  needsAdmin,
-  saying('[preflight] Running pre-flight checks.'),
-  reading('upgrade/config'),
-  ...healthy('[upgrade/health] FATAL: '),
-  show,
+  requireAdminClient,
+  printStep('[preflight] Running pre-flight checks.'),
+  readConfigStep('upgrade/config'),
+  ...healthCheckSteps('[upgrade/health] FATAL: '),
+  printPlan,
 ]

@@ -5,14 +5,14 @@
  * Left out: pre-release versions.
  */
 import { compareVersions, minorOf } from '../../../images/registry/releases.ts'
-import type { Running } from './running.ts'
+import type { ComponentVersion } from './running.ts'
 
 interface Versions {
   /** The target version. */
   readonly wanted: string
   readonly cluster: string
   readonly kubeadm: string
-  readonly kubelets: readonly Running[]
+  readonly kubelets: readonly ComponentVersion[]
 }
 
 /** The number of minor versions by which a kubelet may lag the API server. */
@@ -20,59 +20,61 @@ const KUBELET_SKEW = 3
 
 /** Errors that --force cannot bypass. */
 function fatalErrors({ wanted, cluster, kubeadm }: Versions): readonly string[] {
-  const [to, from, own] = [minorOf(wanted), minorOf(cluster), minorOf(kubeadm)]
+  const [to, from, kubeadmMinor] = [minorOf(wanted), minorOf(cluster), minorOf(kubeadm)]
   const chosen = `Specified version to upgrade to "${wanted}" is`
   const down = `Specified version to downgrade to "${wanted}" is too low; kubeadm can downgrade only 1 minor version at a time`
   return [
-    ...(to < own - 1
+    ...(to < kubeadmMinor - 1
       ? [
           `${chosen} equal to or lower than the minimum supported version "${cluster}". Please specify a higher version to upgrade to`,
         ]
       : []),
     ...(to > from + 1 ? [`${chosen} too high; kubeadm can upgrade only 1 minor version at a time`] : []),
     ...(to < from - 1 ? [down] : []),
-    ...(to > own
+    ...(to > kubeadmMinor
       ? [
-          `${chosen} at least one minor release higher than the kubeadm minor release (${to} > ${own}). Such an upgrade is not supported`,
+          `${chosen} at least one minor release higher than the kubeadm minor release (${to} > ${kubeadmMinor}). Such an upgrade is not supported`,
         ]
       : []),
   ]
 }
 
-function otherErrors({ wanted, kubeadm, kubelets }: Versions): readonly string[] {
-  const [to, own] = [minorOf(wanted), minorOf(kubeadm)]
+function skippableErrors({ wanted, kubeadm, kubelets }: Versions): readonly string[] {
+  const [to, kubeadmMinor] = [minorOf(wanted), minorOf(kubeadm)]
   const old = [...new Set(kubelets.map(({ version }) => version))].filter((one) => to > minorOf(one) + KUBELET_SKEW)
   return [
-    ...(to === own && compareVersions(wanted, kubeadm) > 0
+    ...(to === kubeadmMinor && compareVersions(wanted, kubeadm) > 0
       ? [
           `Specified version to upgrade to "${wanted}" is higher than the kubeadm version "${kubeadm}". Upgrade kubeadm first using the tool you used to install kubeadm`,
         ]
       : []),
-    ...(own > to ? [`Kubeadm version ${kubeadm} can only be used to upgrade to Kubernetes version 1.${own}`] : []),
+    ...(kubeadmMinor > to
+      ? [`Kubeadm version ${kubeadm} can only be used to upgrade to Kubernetes version 1.${kubeadmMinor}`]
+      : []),
     ...(old.length > 0
       ? [`There are kubelets in this cluster that are too old that have these versions [${old.join(' ')}]`]
       : []),
   ]
 }
 
-const listed = (errors: readonly string[]): string => errors.map((error) => `\t- ${error}\n`).join('')
+const formatErrors = (errors: readonly string[]): string => errors.map((error) => `\t- ${error}\n`).join('')
 
-export interface Verdict {
+export interface PolicyResult {
   readonly fails?: string
   readonly out?: string
 }
 
-export function judgeVersions(versions: Versions, isForced: boolean): Verdict {
-  const [fatal, others] = [fatalErrors(versions), otherErrors(versions)]
+export function enforceVersionPolicies(versions: Versions, isForced: boolean): PolicyResult {
+  const [fatal, others] = [fatalErrors(versions), skippableErrors(versions)]
   const invalid = 'error execution phase preflight: the version argument is invalid due to these'
   if (fatal.length > 0)
     return {
-      fails: `${invalid} fatal errors:\n\n${listed(fatal)}\nPlease fix the misalignments highlighted above and try upgrading again`,
+      fails: `${invalid} fatal errors:\n\n${formatErrors(fatal)}\nPlease fix the misalignments highlighted above and try upgrading again`,
     }
   if (others.length === 0) return {}
   if (!isForced)
-    return { fails: `${invalid} errors:\n\n${listed(others)}\nCan be bypassed if you pass the --force flag` }
+    return { fails: `${invalid} errors:\n\n${formatErrors(others)}\nCan be bypassed if you pass the --force flag` }
   return {
-    out: `[upgrade/preflight] Found ${others.length} potential version compatibility errors but skipping since the --force flag is set: \n\n${listed(others)}`,
+    out: `[upgrade/preflight] Found ${others.length} potential version compatibility errors but skipping since the --force flag is set: \n\n${formatErrors(others)}`,
   }
 }

@@ -1,41 +1,41 @@
 /** Finds the versions of running components, from Pod image tags and Node status. */
 import type { Draft } from '../../../api/object.ts'
 import type { Deployment, Node, Pod } from '../../../api/types.generated.ts'
-import { askAsAdmin, type Desk } from '../workflow.ts'
+import { callAsAdmin, type KubeadmContext } from '../workflow.ts'
 
-export interface Running {
+export interface ComponentVersion {
   readonly node: string
   readonly version: string
 }
 
-export const listed = <Kind>(desk: Desk, path: string): readonly Kind[] => {
-  const { items = [] } = askAsAdmin(desk, ['GET', path]).body as { readonly items?: readonly Kind[] }
+export const listObjects = <Kind>(ctx: KubeadmContext, path: string): readonly Kind[] => {
+  const { items = [] } = callAsAdmin(ctx, ['GET', path]).body as { readonly items?: readonly Kind[] }
   return items
 }
 
 const tagOf = (image = ''): string => image.slice(image.lastIndexOf(':') + 1)
 
-const byVersion = (one: Running, other: Running): number => (one.version < other.version ? -1 : 1)
+const byVersion = (one: ComponentVersion, other: ComponentVersion): number => (one.version < other.version ? -1 : 1)
 
-export const SYSTEM = '/api/v1/namespaces/kube-system'
+export const KUBE_SYSTEM_PATH = '/api/v1/namespaces/kube-system'
 
-export const componentPods = (desk: Desk, component: string): readonly Pod[] =>
-  listed<Pod>(desk, `${SYSTEM}/pods?labelSelector=component%3D${component}`)
+export const componentPods = (ctx: KubeadmContext, component: string): readonly Pod[] =>
+  listObjects<Pod>(ctx, `${KUBE_SYSTEM_PATH}/pods?labelSelector=component%3D${component}`)
 
-export const versionsOf = (desk: Desk, component: string): readonly Running[] =>
-  componentPods(desk, component)
+export const versionsOf = (ctx: KubeadmContext, component: string): readonly ComponentVersion[] =>
+  componentPods(ctx, component)
     .map(({ spec }) => ({ node: spec.nodeName ?? '', version: tagOf(spec.containers[0]?.image) }))
     .sort(byVersion)
 
-export const kubeletsOf = (desk: Desk): readonly Running[] =>
-  listed<Node>(desk, '/api/v1/nodes')
+export const kubeletsOf = (ctx: KubeadmContext): readonly ComponentVersion[] =>
+  listObjects<Node>(ctx, '/api/v1/nodes')
     .map(({ metadata, status }) => ({ node: metadata.name, version: status?.nodeInfo?.kubeletVersion ?? '' }))
     .sort(byVersion)
 
-export function corednsVersion(desk: Desk): string {
-  const { body } = askAsAdmin(desk, ['GET', '/apis/apps/v1/namespaces/kube-system/deployments/coredns'])
+export function corednsVersion(ctx: KubeadmContext): string {
+  const { body } = callAsAdmin(ctx, ['GET', '/apis/apps/v1/namespaces/kube-system/deployments/coredns'])
   return tagOf((body as Partial<Deployment>).spec?.template.spec?.containers[0]?.image)
 }
 
-export const serverVersionOf = (desk: Desk): string =>
-  String((askAsAdmin(desk, ['GET', '/version']).body as Draft).gitVersion ?? '')
+export const serverVersionOf = (ctx: KubeadmContext): string =>
+  String((callAsAdmin(ctx, ['GET', '/version']).body as Draft).gitVersion ?? '')

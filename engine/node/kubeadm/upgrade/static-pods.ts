@@ -9,21 +9,21 @@ import type { Pod } from '../../../api/types.generated.ts'
 import { minutes, seconds, timestamp } from '../../../std/time.ts'
 import { CONFIG_HASH } from '../../kubelet/manifest.ts'
 import { renewNamed } from '../certs.ts'
-import { wishesIn } from '../configuration.ts'
-import { placeOf } from '../control-plane-machine.ts'
+import { parseClusterOptions } from '../configuration.ts'
+import { localNodeOf } from '../control-plane-machine.ts'
 import { manifestsFor } from '../manifests.ts'
 import {
-  askAsAdmin,
-  type Desk,
+  callAsAdmin,
+  type KubeadmContext,
   machineName,
-  type Notes,
+  printStep,
   type Step,
-  saying,
-  type Told,
+  type StepResult,
   textAt,
-  write,
+  type WorkflowData,
+  writeFiles,
 } from '../workflow.ts'
-import { componentPods, SYSTEM } from './running.ts'
+import { componentPods, KUBE_SYSTEM_PATH } from './running.ts'
 
 /** The components in upgrade order, with the certificates renewed for each. */
 const CERTIFICATES: Readonly<Record<string, readonly string[]>> = {
@@ -33,96 +33,98 @@ const CERTIFICATES: Readonly<Record<string, readonly string[]>> = {
   'kube-scheduler': ['scheduler.conf'],
 }
 
-const SAYS = '[upgrade/staticpods]'
+const PREFIX = '[upgrade/staticpods]'
 
 const pathOf = (component: string): string => `/etc/kubernetes/manifests/${component}.yaml`
 
-const backupOf = ({ notes }: Desk, component: string): string => `${notes.backup}/${component}.yaml`
+const backupOf = ({ notes }: KubeadmContext, component: string): string => `${notes.backup}/${component}.yaml`
 
 /** `2026-01-05-09-10-00` */
-const dated = (desk: Desk): string => timestamp(desk.now).slice(0, 19).replaceAll(/[T:]/g, '-')
+const timestampSuffix = (ctx: KubeadmContext): string => timestamp(ctx.now).slice(0, 19).replaceAll(/[T:]/g, '-')
 
-export const temporary = (desk: Desk, name: string): string => `/etc/kubernetes/tmp/${name}-${dated(desk)}`
+export const tempDirectory = (ctx: KubeadmContext, name: string): string =>
+  `/etc/kubernetes/tmp/${name}-${timestampSuffix(ctx)}`
 
-function newManifests(desk: Desk): Notes {
-  const { podSubnet } = wishesIn(desk.notes.configuration ?? '')
-  return manifestsFor(placeOf(desk), [], podSubnet, desk.notes.target)
+function newManifests(ctx: KubeadmContext): WorkflowData {
+  const { podSubnet } = parseClusterOptions(ctx.notes.configuration ?? '')
+  return manifestsFor(localNodeOf(ctx), [], podSubnet, ctx.notes.target)
 }
 
-const isNew = (desk: Desk, component: string): boolean =>
-  newManifests(desk)[pathOf(component)] !== textAt(desk, pathOf(component))
+const hasChanged = (ctx: KubeadmContext, component: string): boolean =>
+  newManifests(ctx)[pathOf(component)] !== textAt(ctx, pathOf(component))
 
-const begin: Step = (desk) => {
-  const number = Math.floor(desk.host.draw('manifests', desk.now) * 4_000_000_000)
+const begin: Step = (ctx) => {
+  const number = Math.floor(ctx.host.draw('manifests', ctx.now) * 4_000_000_000)
   return {
-    out: `${SAYS} Writing new Static Pod manifests to "/etc/kubernetes/tmp/kubeadm-upgraded-manifests${number}"\n`,
-    keeps: { backup: temporary(desk, 'kubeadm-backup-manifests'), replaced: '' },
+    out: `${PREFIX} Writing new Static Pod manifests to "/etc/kubernetes/tmp/kubeadm-upgraded-manifests${number}"\n`,
+    keeps: { backup: tempDirectory(ctx, 'kubeadm-backup-manifests'), replaced: '' },
   }
 }
 
 /** The config hash on the mirror Pod, which identifies the manifest that the kubelet runs. */
-function hashOf(desk: Desk, component: string): string {
-  const { body } = askAsAdmin(desk, ['GET', `${SYSTEM}/pods/${component}-${machineName(desk)}`])
+function hashOf(ctx: KubeadmContext, component: string): string {
+  const { body } = callAsAdmin(ctx, ['GET', `${KUBE_SYSTEM_PATH}/pods/${component}-${machineName(ctx)}`])
   return (body as Partial<Pod>).metadata?.annotations?.[CONFIG_HASH] ?? ''
 }
 
 const replace =
   (component: string): Step =>
-  (desk): Told => {
-    const preparing = `${SAYS} Preparing for "${component}" upgrade\n`
-    const [path, backup] = [pathOf(component), backupOf(desk, component)]
+  (ctx): StepResult => {
+    const preparing = `${PREFIX} Preparing for "${component}" upgrade\n`
+    const [path, backup] = [pathOf(component), backupOf(ctx, component)]
     // Upgrading the API server renews its etcd client certificate, so etcd is restarted too.
-    const isTouched = isNew(desk, component) || (component === 'etcd' && isNew(desk, 'kube-apiserver'))
+    const isTouched = hasChanged(ctx, component) || (component === 'etcd' && hasChanged(ctx, 'kube-apiserver'))
     if (!isTouched) {
-      const out = `${preparing}${SAYS} Current and new manifests of ${component} are equal, skipping upgrade\n`
+      const out = `${preparing}${PREFIX} Current and new manifests of ${component} are equal, skipping upgrade\n`
       return { out, keeps: { waits: '' } }
     }
     const names = CERTIFICATES[component]!
-    for (const name of names) renewNamed(desk, name)
-    const renewed = names.map((name) => `${SAYS} Renewing ${name} certificate\n`).join('')
-    const moved = isNew(desk, component)
-      ? `${SAYS} Moving new manifest to "${path}" and backing up old manifest to "${backup}"\n`
-      : `${SAYS} Restarting the ${component} static pod and backing up its manifest to "${backup}"\n`
-    const hash = isNew(desk, component) ? hashOf(desk, component) : 'as before'
-    write(desk, { [backup]: textAt(desk, path) ?? '', [path]: newManifests(desk)[path]! })
-    const waiting = `${SAYS} Waiting for the kubelet to restart the component\n${SAYS} This can take up to 5m0s\n`
-    const replaced = `${desk.notes.replaced} ${component}`.trim()
+    for (const name of names) renewNamed(ctx, name)
+    const renewed = names.map((name) => `${PREFIX} Renewing ${name} certificate\n`).join('')
+    const moved = hasChanged(ctx, component)
+      ? `${PREFIX} Moving new manifest to "${path}" and backing up old manifest to "${backup}"\n`
+      : `${PREFIX} Restarting the ${component} static pod and backing up its manifest to "${backup}"\n`
+    const hash = hasChanged(ctx, component) ? hashOf(ctx, component) : 'as before'
+    writeFiles(ctx, { [backup]: textAt(ctx, path) ?? '', [path]: newManifests(ctx)[path]! })
+    const waiting = `${PREFIX} Waiting for the kubelet to restart the component\n${PREFIX} This can take up to 5m0s\n`
+    const replaced = `${ctx.notes.replaced} ${component}`.trim()
     return { out: preparing + renewed + moved + waiting, keeps: { waits: hash, replaced }, takes: seconds(1) }
   }
 
-const PATIENCE = minutes(5)
+const RESTART_TIMEOUT = minutes(5)
 
 /** Restores the old manifests. etcd is rolled back only if it was the component that failed. */
-function takenBack(desk: Desk, component: string): Told {
-  for (const one of (desk.notes.replaced ?? '').split(' '))
-    if (one !== 'etcd' || component === 'etcd') write(desk, { [pathOf(one)]: textAt(desk, backupOf(desk, one)) ?? '' })
-  const why = `static Pod hash for component ${component} on Node ${machineName(desk)} did not change after 5m0s: context deadline exceeded`
+function rollBack(ctx: KubeadmContext, component: string): StepResult {
+  for (const replaced of (ctx.notes.replaced ?? '').split(' '))
+    if (replaced !== 'etcd' || component === 'etcd')
+      writeFiles(ctx, { [pathOf(replaced)]: textAt(ctx, backupOf(ctx, replaced)) ?? '' })
+  const cause = `static Pod hash for component ${component} on Node ${machineName(ctx)} did not change after 5m0s: context deadline exceeded`
   return {
-    fails: `error execution phase control-plane: couldn't complete the static pod upgrade: couldn't upgrade control plane. kubeadm has tried to recover everything into the earlier state. Errors faced: ${why}`,
+    fails: `error execution phase control-plane: couldn't complete the static pod upgrade: couldn't upgrade control plane. kubeadm has tried to recover everything into the earlier state. Errors faced: ${cause}`,
   }
 }
 
-const running =
+const waitForComponent =
   (component: string): Step =>
-  (desk): Told => {
-    const { waits = '' } = desk.notes
+  (ctx): StepResult => {
+    const { waits = '' } = ctx.notes
     if (waits === '') return {}
-    const hash = hashOf(desk, component)
-    const pods = hash === '' || hash === waits ? [] : componentPods(desk, component)
+    const hash = hashOf(ctx, component)
+    const pods = hash === '' || hash === waits ? [] : componentPods(ctx, component)
     if (pods.length > 0 && pods.every(({ status }) => status?.phase === 'Running'))
       return {
-        out: `[apiclient] Found ${pods.length} Pods for label selector component=${component}\n${SAYS} Component "${component}" upgraded successfully!\n`,
+        out: `[apiclient] Found ${pods.length} Pods for label selector component=${component}\n${PREFIX} Component "${component}" upgraded successfully!\n`,
       }
-    return desk.now - desk.since < PATIENCE ? { takes: seconds(1), again: true } : takenBack(desk, component)
+    return ctx.now - ctx.since < RESTART_TIMEOUT ? { takes: seconds(1), again: true } : rollBack(ctx, component)
   }
 
 /** Requires `target` (the version) and `configuration` (the ClusterConfiguration) in the workflow data. */
-export const REPLACING: readonly Step[] = [
+export const STATIC_POD_UPGRADE_STEPS: readonly Step[] = [
   begin,
   ...Object.keys(CERTIFICATES).flatMap((component) => [
     replace(component),
-    running(component),
-    ...(component === 'etcd' ? [saying('[upgrade/etcd] Waiting for etcd to become available')] : []),
+    waitForComponent(component),
+    ...(component === 'etcd' ? [printStep('[upgrade/etcd] Waiting for etcd to become available')] : []),
   ]),
-  saying('[upgrade/control-plane] The control plane instance for this node was successfully upgraded!'),
+  printStep('[upgrade/control-plane] The control plane instance for this node was successfully upgraded!'),
 ]

@@ -14,10 +14,10 @@ import {
   fakeGitServer,
   grpcHealthChecking,
   guestbook,
+  livenessServer,
   netTest,
   porter,
   serveHostname,
-  sickSoon,
   testWebserver,
 } from './serving.ts'
 import { admissionWebhook } from './webhook.ts'
@@ -39,7 +39,7 @@ const COMMANDS = {
   'fake-gitserver': fakeGitServer,
   'grpc-health-checking': grpcHealthChecking,
   guestbook,
-  liveness: sickSoon,
+  liveness: livenessServer,
   'logs-generator': logsGenerator,
   mounttest: mountTest,
   netexec: netExec,
@@ -52,13 +52,13 @@ const COMMANDS = {
   webhook: admissionWebhook,
 } as Readonly<Record<string, NodeProgram>>
 
-const unknown = (name: string): NodeProgram => ({
+const unsupportedCommand = (name: string): NodeProgram => ({
   run: () => [null, { stderr: `Error: kubefold's agnhost does not support the command "${name}"\n`, exit: 1 }],
 })
 
 export const agnhost: NodeProgram = {
   run: (state, input, host) => {
     const name = host.argv[1] ?? 'pause'
-    return (Object.hasOwn(COMMANDS, name) ? COMMANDS[name]! : unknown(name)).run(state, input, host)
+    return (Object.hasOwn(COMMANDS, name) ? COMMANDS[name]! : unsupportedCommand(name)).run(state, input, host)
   },
 }

@@ -4,56 +4,60 @@
  * Upstream: test/images/agnhost/crd-conversion-webhook
  */
 
-import { plain, serving } from '../../../images/web-server.ts'
+import { httpServer, textResponse } from '../../../images/web-server.ts'
 import type { HttpRequest, HttpResponse } from '../../../std/http.ts'
 import { pathOf } from '../../../std/http.ts'
 import { flagNumber } from './flags.ts'
 
-interface Converted {
+interface CustomObject {
   readonly apiVersion: string
   readonly hostPort?: string
   readonly host?: string
   readonly port?: string
 }
 
-const FIRST = 'stable.example.com/v1'
-const SECOND = 'stable.example.com/v2'
+const V1 = 'stable.example.com/v1'
+const V2 = 'stable.example.com/v2'
 
 /** Returns the converted object or an error message. */
-function convert(object: Converted, wanted: string): Converted | string {
+function convert(object: CustomObject, desiredVersion: string): CustomObject | string {
   const { hostPort, host, port, ...rest } = object
-  const same = { ...rest, apiVersion: wanted }
-  if (object.apiVersion === FIRST && wanted === SECOND) {
-    if (hostPort === undefined) return same
+  const converted = { ...rest, apiVersion: desiredVersion }
+  if (object.apiVersion === V1 && desiredVersion === V2) {
+    if (hostPort === undefined) return converted
     const parts = hostPort.split(':')
-    return parts.length === 2 ? { ...same, host: parts[0]!, port: parts[1]! } : `invalid hostPort value \`${hostPort}\``
+    return parts.length === 2
+      ? { ...converted, host: parts[0]!, port: parts[1]! }
+      : `invalid hostPort value \`${hostPort}\``
   }
-  if (object.apiVersion === SECOND && wanted === FIRST)
-    return host === undefined && port === undefined ? same : { ...same, hostPort: `${host ?? ''}:${port ?? ''}` }
-  return `unexpected conversion version "${wanted}"`
+  if (object.apiVersion === V2 && desiredVersion === V1)
+    return host === undefined && port === undefined
+      ? converted
+      : { ...converted, hostPort: `${host ?? ''}:${port ?? ''}` }
+  return `unexpected conversion version "${desiredVersion}"`
 }
 
-interface Review {
+interface ConversionReview {
   readonly apiVersion: string
   readonly kind: string
   readonly request: {
     readonly uid: string
     readonly desiredAPIVersion: string
-    readonly objects: readonly Converted[]
+    readonly objects: readonly CustomObject[]
   }
 }
 
-function reviewed(request: HttpRequest): HttpResponse {
+function handleConversionReview(request: HttpRequest): HttpResponse {
   const path = pathOf(request)
-  if (path === '/readyz') return plain('ok')
-  if (path !== '/crdconvert') return plain('404 page not found\n', 404)
-  const { apiVersion, kind, request: asked } = JSON.parse(request.body) as Review
-  const convertedObjects = asked.objects.map((object) => convert(object, asked.desiredAPIVersion))
-  const message = convertedObjects.find((one) => typeof one === 'string')
+  if (path === '/readyz') return textResponse('ok')
+  if (path !== '/crdconvert') return textResponse('404 page not found\n', 404)
+  const { apiVersion, kind, request: review } = JSON.parse(request.body) as ConversionReview
+  const convertedObjects = review.objects.map((object) => convert(object, review.desiredAPIVersion))
+  const message = convertedObjects.find((result) => typeof result === 'string')
   const response =
     message === undefined
-      ? { uid: asked.uid, convertedObjects, result: { metadata: {}, status: 'Success' } }
-      : { uid: asked.uid, convertedObjects: null, result: { metadata: {}, message, status: 'Failure' } }
+      ? { uid: review.uid, convertedObjects, result: { metadata: {}, status: 'Success' } }
+      : { uid: review.uid, convertedObjects: null, result: { metadata: {}, message, status: 'Failure' } }
   return {
     code: 200,
     headers: [['Content-Type', 'application/json']],
@@ -61,8 +65,8 @@ function reviewed(request: HttpRequest): HttpResponse {
   }
 }
 
-export const conversionWebhook = serving({
+export const conversionWebhook = httpServer({
   ports: (host) => [flagNumber(host, 'port', 443)],
-  answer: reviewed,
+  answer: handleConversionReview,
   ends: { SIGTERM: 2, SIGINT: 2 },
 })

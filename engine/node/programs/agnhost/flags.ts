@@ -8,9 +8,9 @@ type Argv = Pick<ProgramHost, 'argv'>
 
 /** Returns the value of the first flag that has one of these names. */
 export function flagText({ argv }: Argv, ...names: readonly string[]): string | undefined {
-  for (const [at, word] of argv.entries()) {
-    const [, name = '', value] = /^--?([\w-]+)(?:=(.*))?$/s.exec(word) ?? []
-    if (names.includes(name)) return value ?? argv[at + 1]
+  for (const [index, arg] of argv.entries()) {
+    const [, name = '', value] = /^--?([\w-]+)(?:=(.*))?$/s.exec(arg) ?? []
+    if (names.includes(name)) return value ?? argv[index + 1]
   }
   return undefined
 }

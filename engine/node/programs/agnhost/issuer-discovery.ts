@@ -5,64 +5,64 @@
  * Upstream: test/images/agnhost/openidmetadata
  * Left out: issuers outside the cluster. Claims are printed as JSON instead of in Go's format.
  */
-import { AUDIENCE, type Claims, claimsOf, KEY } from '../../../apiserver/service-account-claims.ts'
+import { AUDIENCE, type Claims, claimsOf, KEY_ID } from '../../../apiserver/service-account-claims.ts'
 import { fileText } from '../../../images/asker.ts'
-import { urlOf } from '../../../images/http-clients.ts'
+import { parseUrl } from '../../../images/http-clients.ts'
 import { isFetchFailure, type Program, type ProgramHost } from '../../../images/program.ts'
 import { EPOCH, slashedTime } from '../../../std/time.ts'
 import { flagText } from './flags.ts'
 
-const ACCOUNT_TOKEN = '/var/run/secrets/kubernetes.io/serviceaccount/token'
+const TOKEN_PATH = '/var/run/secrets/kubernetes.io/serviceaccount/token'
 
-type Found = { readonly [Name in string]?: unknown }
+type JsonDocument = { readonly [Name in string]?: unknown }
 
 /** Fetches JSON from the API server with the Pod's ServiceAccount token. Returns an error message on failure. */
-function read(address: string, host: ProgramHost): Found | string {
-  const url = urlOf(address)!
-  const answer = host.fetch(url.host, url.port, {
+function fetchJson(address: string, host: ProgramHost): JsonDocument | string {
+  const url = parseUrl(address)!
+  const response = host.fetch(url.host, url.port, {
     method: 'GET',
     path: url.path,
-    headers: [['Authorization', `Bearer ${fileText(host, ACCOUNT_TOKEN)}`]],
+    headers: [['Authorization', `Bearer ${fileText(host, TOKEN_PATH)}`]],
     body: '',
     remote: '127.0.0.1:50000',
     local: `${url.host}:${url.port}`,
     isSecure: url.isSecure,
   })
-  if (isFetchFailure(answer)) return `Get "${address}": ${answer.error}`
-  return answer.code === 200 ? (JSON.parse(answer.body) as Found) : `${answer.code}: ${answer.body}`
+  if (isFetchFailure(response)) return `Get "${address}": ${response.error}`
+  return response.code === 200 ? (JSON.parse(response.body) as JsonDocument) : `${response.code}: ${response.body}`
 }
 
 /** Returns the validation error, or undefined if the token is valid. */
-function objection(claims: Claims | undefined, host: ProgramHost): string | undefined {
-  const provider = read(`${AUDIENCE}/.well-known/openid-configuration`, host)
+function validateToken(claims: Claims | undefined, host: ProgramHost): string | undefined {
+  const provider = fetchJson(`${AUDIENCE}/.well-known/openid-configuration`, host)
   if (typeof provider === 'string') return provider
-  const found = read(String(provider.jwks_uri), host)
-  if (typeof found === 'string') return `fetching keys ${found}`
-  const keys = found.keys as readonly { readonly kid: string }[]
-  if (!claims || !keys.some(({ kid }) => kid === KEY)) return 'failed to verify signature'
+  const jwks = fetchJson(String(provider.jwks_uri), host)
+  if (typeof jwks === 'string') return `fetching keys ${jwks}`
+  const keys = jwks.keys as readonly { readonly kid: string }[]
+  if (!claims || !keys.some(({ kid }) => kid === KEY_ID)) return 'failed to verify signature'
   const audience = flagText(host, 'audience') ?? ''
   if (!claims.aud.includes(audience))
     return `oidc: expected audience ${JSON.stringify(audience)} got ${JSON.stringify(claims.aud)}`
   return claims.exp * 1000 < EPOCH + host.now() ? 'oidc: token is expired' : undefined
 }
 
-function linesFor(host: ProgramHost): { readonly lines: readonly string[]; readonly exit: number } {
+function runValidation(host: ProgramHost): { readonly lines: readonly string[]; readonly exit: number } {
   const claims = claimsOf(fileText(host, flagText(host, 'token-path') ?? ''), host.draw)
-  const begun = ['OK: Got token', 'validating with in-cluster discovery', `OK: got issuer ${claims?.iss}`]
-  const problem = objection(claims, host)
-  if (problem) return { lines: [...begun, `failed to validate with in-cluster discovery: ${problem}`], exit: 1 }
+  const preamble = ['OK: Got token', 'validating with in-cluster discovery', `OK: got issuer ${claims?.iss}`]
+  const error = validateToken(claims, host)
+  if (error) return { lines: [...preamble, `failed to validate with in-cluster discovery: ${error}`], exit: 1 }
   const valid = [
     `OK: Constructed OIDC provider for issuer ${claims!.iss}`,
     'OK: Validated signature on JWT',
     'OK: Got valid claims from token!',
     `Full, validated claims: \n${JSON.stringify(claims)}`,
   ]
-  return { lines: [...begun, ...valid], exit: 0 }
+  return { lines: [...preamble, ...valid], exit: 0 }
 }
 
 export const issuerDiscovery: Program<null> = {
   run: (_state, _input, host) => {
-    const { lines, exit } = linesFor(host)
+    const { lines, exit } = runValidation(host)
     return [null, { stderr: lines.map((line) => `${slashedTime(host.now())} ${line}\n`).join(''), exit }]
   },
 }

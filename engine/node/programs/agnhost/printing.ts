@@ -10,24 +10,29 @@ import { pick } from '../../../std/draw.ts'
 import { timestamp } from '../../../std/time.ts'
 import { flagDuration, flagText } from './flags.ts'
 
-const printing = (say: (host: ProgramHost) => ProgramOutput): Program<null> => ({
-  run: (_state, _input, host) => [null, { exit: 0, ...say(host) }],
+const oneShot = (produce: (host: ProgramHost) => ProgramOutput): Program<null> => ({
+  run: (_state, _input, host) => [null, { exit: 0, ...produce(host) }],
 })
 
-export const entrypointTester = printing(({ argv }) => ({ stdout: `[${argv.join(' ')}]\n` }))
-export const etcHosts = printing((host) => ({ stdout: `${fileText(host, '/etc/hosts')}\n` }))
-export const dnsSuffix = printing((host) => ({ stdout: `${resolverConfig(host).search.join(',')}\n` }))
-export const dnsServerList = printing((host) => ({ stdout: `${resolverConfig(host).nameservers.join(',')}\n` }))
+export const entrypointTester = oneShot(({ argv }) => ({ stdout: `[${argv.join(' ')}]\n` }))
+export const etcHosts = oneShot((host) => ({ stdout: `${fileText(host, '/etc/hosts')}\n` }))
+export const dnsSuffix = oneShot((host) => ({ stdout: `${resolverConfig(host).search.join(',')}\n` }))
+export const dnsServerList = oneShot((host) => ({ stdout: `${resolverConfig(host).nameservers.join(',')}\n` }))
 
-const PROBLEMS = { refused: 'REFUSED', timeout: 'TIMEOUT', 'no-such-host': 'DNS', unreachable: 'OTHER' } as const
+const FAILURE_CATEGORIES = {
+  refused: 'REFUSED',
+  timeout: 'TIMEOUT',
+  'no-such-host': 'DNS',
+  unreachable: 'OTHER',
+} as const
 
 /** Opens a TCP connection and prints the failure category, if any. */
-export const connect = printing((host) => {
-  const [, name, port] = /^(.+):(\d+)$/.exec(host.argv.slice(2).find((word) => !word.startsWith('-')) ?? '') ?? []
+export const connect = oneShot((host) => {
+  const [, name, port] = /^(.+):(\d+)$/.exec(host.argv.slice(2).find((arg) => !arg.startsWith('-')) ?? '') ?? []
   if (!name) return { stderr: 'UNKNOWN: address: missing port in address\n', exit: 1 }
   const request = { method: 'GET', path: '/', headers: [], body: '', remote: '127.0.0.1:50000', local: '' }
-  const answer = host.fetch(name, Number(port), request)
-  return isFetchFailure(answer) ? { stderr: `${PROBLEMS[answer.error]}\n`, exit: 1 } : {}
+  const response = host.fetch(name, Number(port), request)
+  return isFetchFailure(response) ? { stderr: `${FAILURE_CATEGORIES[response.error]}\n`, exit: 1 } : {}
 })
 
 const METHODS = ['GET', 'POST', 'PUT']
@@ -35,13 +40,13 @@ const NAMESPACES = ['kube-system', 'default', 'ns']
 
 /** `I0105 09:00:05.000000       1 logs_generator.go:76] 3 GET /api/v1/namespaces/ns/pods/x2k 404` */
 function logLine(line: number, { draw, now, hostname }: ProgramHost): string {
-  const drawn = (purpose: string) => draw('log line', hostname, line, purpose)
+  const random = (purpose: string) => draw('log line', hostname, line, purpose)
   const [, month, day, clock] = /^\d+-(\d+)-(\d+)T(.*)Z$/.exec(timestamp(now()))!
   const micros = String((now() % 1000) * 1000).padStart(6, '0')
-  const pod = Math.floor((0.1 + drawn('pod') * 0.9) * 36 ** 4).toString(36)
-  const path = `/api/v1/namespaces/${pick(NAMESPACES, drawn('namespace'))}/pods/${pod}`
-  const code = 200 + Math.floor(drawn('code') * 400)
-  return `I${month}${day} ${clock}.${micros}       1 logs_generator.go:76] ${line} ${pick(METHODS, drawn('method'))} ${path} ${code}\n`
+  const pod = Math.floor((0.1 + random('pod') * 0.9) * 36 ** 4).toString(36)
+  const path = `/api/v1/namespaces/${pick(NAMESPACES, random('namespace'))}/pods/${pod}`
+  const code = 200 + Math.floor(random('code') * 400)
+  return `I${month}${day} ${clock}.${micros}       1 logs_generator.go:76] ${line} ${pick(METHODS, random('method'))} ${path} ${code}\n`
 }
 
 /** Writes `--log-lines-total` lines, spread evenly over `--run-duration`. */

@@ -6,16 +6,10 @@
  * Left out: UDP, SCTP, TLS; nettest's requests to its peers; named services in gRPC health checks.
  */
 
-import { isProblem } from '../../../images/file-tree.ts'
-import { type Health, healthy, isHealthCheck } from '../../../images/grpc-health.ts'
-import {
-  environmentOf,
-  isFetchFailure,
-  type Program,
-  type ProgramHost,
-  type ProgramOutput,
-} from '../../../images/program.ts'
-import { page, plain, serving, sniffed } from '../../../images/web-server.ts'
+import { isFileError } from '../../../images/file-tree.ts'
+import { healthCheckResponse, isHealthCheck, type ServingStatus } from '../../../images/grpc-health.ts'
+import { getEnv, isFetchFailure, type Program, type ProgramHost, type ProgramOutput } from '../../../images/program.ts'
+import { htmlResponse, httpServer, sniffedResponse, textResponse } from '../../../images/web-server.ts'
 import { type HttpRequest, type HttpResponse, pathOf, queryOf } from '../../../std/http.ts'
 import { type Millis, seconds } from '../../../std/time.ts'
 import { flagNumber, flagText } from './flags.ts'
@@ -23,77 +17,80 @@ import { flagNumber, flagText } from './flags.ts'
 /** The exit codes of a Go program that has no signal handler. */
 const GO_EXITS = { SIGTERM: 2, SIGINT: 2 } as const
 
-export const serveHostname = serving({
+export const serveHostname = httpServer({
   ports: (host) => [flagNumber(host, 'port', 9376)],
   banner: () => 'Serving on port 9376.\n',
-  answer: (_request, host) => plain(host.hostname),
+  answer: (_request, host) => textResponse(host.hostname),
   ends: GO_EXITS,
 })
 
-function fileAt(request: HttpRequest, { files }: ProgramHost): HttpResponse {
+function serveFile(request: HttpRequest, { files }: ProgramHost): HttpResponse {
   const path = pathOf(request)
   const text = files().read(path)
-  if (!isProblem(text)) return plain(text)
+  if (!isFileError(text)) return textResponse(text)
   const names = files().list(path === '/' ? '' : path)
-  if (isProblem(names)) return plain('404 page not found\n', 404)
-  return page(`<pre>\n${names.map((name) => `<a href="${name}">${name}</a>\n`).join('')}</pre>\n`)
+  if (isFileError(names)) return textResponse('404 page not found\n', 404)
+  return htmlResponse(`<pre>\n${names.map((name) => `<a href="${name}">${name}</a>\n`).join('')}</pre>\n`)
 }
 
 /** Serves the container's file system. */
-export const testWebserver = serving({
+export const testWebserver = httpServer({
   ports: (host) => [flagNumber(host, 'port', 80)],
-  answer: fileAt,
+  answer: serveFile,
   ends: GO_EXITS,
 })
 
 const HEALTHY_FOR = seconds(10)
 
-function liveness(startedAt: number, request: HttpRequest, host: ProgramHost): HttpResponse {
+function handleLiveness(startedAt: number, request: HttpRequest, host: ProgramHost): HttpResponse {
   const path = pathOf(request)
   if (path === '/redirect') return { code: 302, headers: [['Location', queryOf(request).get('loc') ?? '']], body: '' }
   const age = host.now() - startedAt
-  if (path === '/started') return plain(`${age / 1000}s`)
-  if (path !== '/healthz') return plain('404 page not found\n', 404)
-  return age > HEALTHY_FOR ? plain(`error: ${age / 1000}`, 500) : plain('ok')
+  if (path === '/started') return textResponse(`${age / 1000}s`)
+  if (path !== '/healthz') return textResponse('404 page not found\n', 404)
+  return age > HEALTHY_FOR ? textResponse(`error: ${age / 1000}`, 500) : textResponse('ok')
 }
 
 /** /healthz succeeds for ten seconds and fails afterwards. */
-export const sickSoon: Program<number> = {
+export const livenessServer: Program<number> = {
   run: (state, input, host) => {
     const startedAt = state ?? host.now()
     if (input.type === 'start') return [startedAt, { listens: [8080] }]
     if (input.type === 'signal') return [startedAt, { exit: GO_EXITS.SIGTERM }]
-    return [startedAt, input.type === 'http' ? { response: liveness(startedAt, input.request, host) } : {}]
+    return [startedAt, input.type === 'http' ? { response: handleLiveness(startedAt, input.request, host) } : {}]
   },
 }
 
-interface Speaker {
+interface HealthServerState {
   readonly startedAt: Millis
   /** The status forced through /make-serving or /make-not-serving. */
-  readonly made?: Health
+  readonly made?: ServingStatus
 }
 
-const MAKES: Readonly<Record<string, Health>> = { '/make-serving': 'SERVING', '/make-not-serving': 'NOT_SERVING' }
+const STATUS_BY_PATH: Readonly<Record<string, ServingStatus>> = {
+  '/make-serving': 'SERVING',
+  '/make-not-serving': 'NOT_SERVING',
+}
 
-function healthOf({ startedAt, made }: Speaker, host: ProgramHost): Health {
+function healthOf({ startedAt, made: forced }: HealthServerState, host: ProgramHost): ServingStatus {
   const healthyFor = flagNumber(host, 'delay-unhealthy-sec', -1)
   const isOver = healthyFor >= 0 && host.now() - startedAt >= seconds(healthyFor)
-  return made === 'NOT_SERVING' || isOver ? 'NOT_SERVING' : 'SERVING'
+  return forced === 'NOT_SERVING' || isOver ? 'NOT_SERVING' : 'SERVING'
 }
 
 /** Serves gRPC health checks, and HTTP endpoints that set the reported status. */
-export const grpcHealthChecking: Program<Speaker> = {
-  run: (known, input, host) => {
-    const state = known ?? { startedAt: host.now() }
+export const grpcHealthChecking: Program<HealthServerState> = {
+  run: (previous, input, host) => {
+    const state = previous ?? { startedAt: host.now() }
     if (input.type === 'start')
       return [state, { listens: [flagNumber(host, 'port', 5000), flagNumber(host, 'http-port', 8080)] }]
     if (input.type === 'signal') return [state, { exit: GO_EXITS.SIGTERM }]
     if (input.type !== 'http') return [state, {}]
     const { request } = input
-    if (isHealthCheck(request)) return [state, { response: healthy(healthOf(state, host)) }]
-    const made = MAKES[pathOf(request)]
-    if (!made) return [state, { response: plain('404 page not found\n', 404) }]
-    return [{ ...state, made }, { response: plain(`${(host.now() - state.startedAt) / 1000}s`) }]
+    if (isHealthCheck(request)) return [state, { response: healthCheckResponse(healthOf(state, host)) }]
+    const forced = STATUS_BY_PATH[pathOf(request)]
+    if (!forced) return [state, { response: textResponse('404 page not found\n', 404) }]
+    return [{ ...state, made: forced }, { response: textResponse(`${(host.now() - state.startedAt) / 1000}s`) }]
   },
 }
 
@@ -101,85 +98,87 @@ const PORT_VARIABLE = /^SERVE_(?:TCP_|TLS_)?PORT_(\d+)$/
 
 const portOf = ({ local }: HttpRequest): string => local.slice(local.lastIndexOf(':') + 1)
 
-function ported(request: HttpRequest, host: ProgramHost): HttpResponse {
+function handlePorter(request: HttpRequest, host: ProgramHost): HttpResponse {
   const names = ['SERVE_PORT_', 'SERVE_TCP_PORT_', 'SERVE_TLS_PORT_'].map((prefix) => prefix + portOf(request))
-  const value = names.map((name) => environmentOf(host, name)).find((text) => text !== undefined) ?? ''
+  const value = names.map((name) => getEnv(host, name)).find((text) => text !== undefined) ?? ''
   const isJson = host.argv.some((word) => /^--json-response(=true)?$/.test(word))
-  return sniffed(isJson ? JSON.stringify({ Method: request.method, Body: value }) : value)
+  return sniffedResponse(isJson ? JSON.stringify({ Method: request.method, Body: value }) : value)
 }
 
 /** Responds on each port with the value of its SERVE_PORT_<port> environment variable. */
-export const porter = serving({
+export const porter = httpServer({
   ports: (host) => host.environment.flatMap(([name]) => Number(PORT_VARIABLE.exec(name)?.[1] ?? []) || []),
-  answer: ported,
+  answer: handlePorter,
   ends: GO_EXITS,
 })
 
-export const fakeGitServer = serving({
+export const fakeGitServer = httpServer({
   ports: () => [8000],
-  answer: () => plain('I am a fake git server'),
+  answer: () => textResponse('I am a fake git server'),
   ends: GO_EXITS,
 })
 
-interface Book {
+interface Guestbook {
   readonly entries: Readonly<Record<string, string>>
   readonly replicas: readonly string[]
 }
 
-const EMPTY_BOOK: Book = { entries: {}, replicas: [] }
+const EMPTY_BOOK: Guestbook = { entries: {}, replicas: [] }
 
-type Turned = readonly [Book, ProgramOutput]
+type GuestbookStep = readonly [Guestbook, ProgramOutput]
 
 /** Calls another guestbook server. Returns undefined on failure. */
-function askBook(host: ProgramHost, name: string, path: string): string | undefined {
+function callPeer(host: ProgramHost, name: string, path: string): string | undefined {
   const port = flagNumber(host, 'backend-port', 6379)
   const request = { method: 'GET', path, headers: [], body: '', remote: '127.0.0.1:50000', local: `${name}:${port}` }
   const answer = host.fetch(name, port, request)
   return isFetchFailure(answer) || answer.code >= 400 ? undefined : answer.body
 }
 
-const NO_ANSWER = plain('encountered error: connect: connection refused\n', 417)
+const BACKEND_UNAVAILABLE = textResponse('encountered error: connect: connection refused\n', 417)
 
-function inBook(book: Book, request: HttpRequest, host: ProgramHost): readonly [Book, HttpResponse] {
+function handleGuestbook(book: Guestbook, request: HttpRequest, host: ProgramHost): readonly [Guestbook, HttpResponse] {
   const query = queryOf(request)
   const [key, value] = [query.get('key') ?? '', query.get('value') ?? '']
   switch (pathOf(request)) {
     case '/register': {
       const replicas = [...book.replicas, query.get('host') ?? '']
-      return [{ ...book, replicas }, plain(JSON.stringify({ data: book.entries }))]
+      return [{ ...book, replicas }, textResponse(JSON.stringify({ data: book.entries }))]
     }
     case '/get':
-      return [book, plain(JSON.stringify({ data: key ? (book.entries[key] ?? '') : book.entries }))]
+      return [book, textResponse(JSON.stringify({ data: key ? (book.entries[key] ?? '') : book.entries }))]
     case '/set': {
-      for (const replica of book.replicas) askBook(host, replica, `/set?key=${key}&value=${value}`)
-      return [{ ...book, entries: { ...book.entries, [key]: value } }, plain('{"message":"Updated"}')]
+      for (const replica of book.replicas) callPeer(host, replica, `/set?key=${key}&value=${value}`)
+      return [{ ...book, entries: { ...book.entries, [key]: value } }, textResponse('{"message":"Updated"}')]
     }
     case '/guestbook': {
       const isSet = query.get('cmd') === 'set'
       const path = `/${isSet ? 'set' : 'get'}?key=${key}&value=${value}`
-      const said = askBook(host, isSet ? 'agnhost-primary' : 'agnhost-replica', path)
-      return [book, said === undefined ? NO_ANSWER : plain(said)]
+      const reply = callPeer(host, isSet ? 'agnhost-primary' : 'agnhost-replica', path)
+      return [book, reply === undefined ? BACKEND_UNAVAILABLE : textResponse(reply)]
     }
     default:
-      return [book, plain('404 page not found\n', 404)]
+      return [book, textResponse('404 page not found\n', 404)]
   }
 }
 
-const TRY_AGAIN = seconds(1)
+const RETRY_INTERVAL = seconds(1)
 
 /** Registers a replica with its primary and copies the entries, retrying until the primary responds. */
-function register(book: Book, host: ProgramHost): Turned {
+function register(book: Guestbook, host: ProgramHost): GuestbookStep {
   const primary = flagText(host, 'replicaof')
   if (!primary) return [book, {}]
-  const own = host.files().read('/etc/hosts')
-  const line = isProblem(own) ? undefined : own.split('\n').find((text) => text.split(/\s+/).includes(host.hostname))
-  const said = askBook(host, primary, `/register?host=${line?.split(/\s+/)[0] ?? host.hostname}`)
-  if (said === undefined) return [book, { wakeAt: host.now() + TRY_AGAIN }]
-  return [{ ...book, entries: JSON.parse(said).data }, { stderr: `Registered to node: ${primary}\n` }]
+  const hosts = host.files().read('/etc/hosts')
+  const line = isFileError(hosts)
+    ? undefined
+    : hosts.split('\n').find((text) => text.split(/\s+/).includes(host.hostname))
+  const reply = callPeer(host, primary, `/register?host=${line?.split(/\s+/)[0] ?? host.hostname}`)
+  if (reply === undefined) return [book, { wakeAt: host.now() + RETRY_INTERVAL }]
+  return [{ ...book, entries: JSON.parse(reply).data }, { stderr: `Registered to node: ${primary}\n` }]
 }
 
 /** A key-value store that writes to a primary and reads from replicas. */
-export const guestbook: Program<Book> = {
+export const guestbook: Program<Guestbook> = {
   run: (state, input, host) => {
     const book = state ?? EMPTY_BOOK
     if (input.type === 'start')
@@ -187,35 +186,35 @@ export const guestbook: Program<Book> = {
     if (input.type === 'signal') return [book, { exit: GO_EXITS.SIGTERM }]
     if (input.type === 'woke') return register(book, host)
     if (input.type !== 'http') return [book, {}]
-    const [next, response] = inBook(book, input.request, host)
+    const [next, response] = handleGuestbook(book, input.request, host)
     return [next, { response }]
   },
 }
 
-type Heard = Readonly<Record<string, number>>
+type ReceivedCounts = Readonly<Record<string, number>>
 
 const sourceIn = ({ body }: HttpRequest): string => /"Source"\s*:\s*"([^"]*)"/.exec(body)?.[1] ?? ''
 
 /** Counts the /write requests of each peer. */
-export const netTest: Program<Heard> = {
+export const netTest: Program<ReceivedCounts> = {
   run: (state, input, host) => {
-    const heard = state ?? {}
+    const received = state ?? {}
     if (input.type === 'start') return [{}, { listens: [flagNumber(host, 'port', 8080)] }]
-    if (input.type === 'signal') return [heard, { exit: GO_EXITS.SIGTERM }]
-    if (input.type !== 'http') return [heard, {}]
+    if (input.type === 'signal') return [received, { exit: GO_EXITS.SIGTERM }]
+    if (input.type !== 'http') return [received, {}]
     const { request } = input
     switch (pathOf(request)) {
       case '/read': {
-        const told = { Hostname: host.hostname, Sent: {}, Received: heard, Errors: null, Log: null }
-        return [heard, { response: plain(JSON.stringify({ ...told, StillContactingPeers: true })) }]
+        const report = { Hostname: host.hostname, Sent: {}, Received: received, Errors: null, Log: null }
+        return [received, { response: textResponse(JSON.stringify({ ...report, StillContactingPeers: true })) }]
       }
       case '/write': {
         const source = sourceIn(request)
-        const response = plain(JSON.stringify({ Hostname: host.hostname }))
-        return [{ ...heard, [source]: (heard[source] ?? 0) + 1 }, { response }]
+        const response = textResponse(JSON.stringify({ Hostname: host.hostname }))
+        return [{ ...received, [source]: (received[source] ?? 0) + 1 }, { response }]
       }
       default:
-        return [heard, { response: plain('404 page not found\n', 404) }]
+        return [received, { response: textResponse('404 page not found\n', 404) }]
     }
   },
 }

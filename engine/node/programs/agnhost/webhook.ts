@@ -4,140 +4,142 @@
  * Upstream: test/images/agnhost/webhook
  */
 
-import { plain, serving } from '../../../images/web-server.ts'
+import { httpServer, textResponse } from '../../../images/web-server.ts'
 import { base64OfText } from '../../../std/base64.ts'
 import type { HttpRequest, HttpResponse } from '../../../std/http.ts'
 import { pathOf } from '../../../std/http.ts'
 import { hours, type Millis, seconds } from '../../../std/time.ts'
 import { flagNumber, flagText } from './flags.ts'
 
-type Texts = Readonly<Record<string, string>>
+type StringMap = Readonly<Record<string, string>>
 
 interface Container {
   readonly name: string
 }
 
-interface Reviewed {
-  readonly metadata?: { readonly name?: string; readonly labels?: Texts }
-  readonly data?: Texts
+interface ReviewedObject {
+  readonly metadata?: { readonly name?: string; readonly labels?: StringMap }
+  readonly data?: StringMap
   readonly spec?: { readonly containers?: readonly Container[]; readonly initContainers?: readonly Container[] }
   readonly stdin?: boolean
   readonly container?: string
 }
 
-type Verdict = Readonly<Record<string, unknown>>
+type AdmissionResponse = Readonly<Record<string, unknown>>
 
-const FINE: Verdict = { allowed: true }
+const ALLOWED: AdmissionResponse = { allowed: true }
 
-const refusing = (...reasons: readonly (string | false)[]): Verdict => {
+const deny = (...reasons: readonly (string | false)[]): AdmissionResponse => {
   const message = reasons.filter(Boolean).join(' ')
-  return message ? { allowed: false, status: { metadata: {}, message } } : FINE
+  return message ? { allowed: false, status: { metadata: {}, message } } : ALLOWED
 }
 
 /** Denies with `status.reason` instead of `status.message`, as some upstream handlers do. */
-const because = (holds: boolean, reason: string): Verdict =>
-  holds ? { allowed: false, status: { metadata: {}, reason } } : FINE
+const denyWithReason = (condition: boolean, reason: string): AdmissionResponse =>
+  condition ? { allowed: false, status: { metadata: {}, reason } } : ALLOWED
 
-const adding = (path: string, value: unknown): Verdict => ({
+const addPatch = (path: string, value: unknown): AdmissionResponse => ({
   allowed: true,
   patchType: 'JSONPatch',
   patch: base64OfText(JSON.stringify([{ op: 'add', path, value }])),
 })
 
-const markOn = (texts: Texts | undefined): string | undefined => texts?.['webhook-e2e-test']
+const markerOf = (map: StringMap | undefined): string | undefined => map?.['webhook-e2e-test']
 
-const isMarked = (texts: Texts | undefined): boolean => markOn(texts) === 'webhook-disallow'
+const isMarked = (map: StringMap | undefined): boolean => markerOf(map) === 'webhook-disallow'
 
-const has = (containers: readonly Container[] | undefined, name: string): boolean =>
-  containers?.some((one) => one.name === name) === true
+const hasContainer = (containers: readonly Container[] | undefined, name: string): boolean =>
+  containers?.some((container) => container.name === name) === true
 
 /** Each invocation adds the next stage, so that tests can observe the order of webhooks. */
-function inStages({ data = {} }: Reviewed): Verdict {
-  if (data['mutation-stage-1'] === 'yes') return adding('/data/mutation-stage-2', 'yes')
-  return data['mutation-start'] === 'yes' ? adding('/data/mutation-stage-1', 'yes') : FINE
+function mutateInStages({ data = {} }: ReviewedObject): AdmissionResponse {
+  if (data['mutation-stage-1'] === 'yes') return addPatch('/data/mutation-stage-2', 'yes')
+  return data['mutation-start'] === 'yes' ? addPatch('/data/mutation-stage-1', 'yes') : ALLOWED
 }
 
 const ADDED = 'webhook-added-init-container'
 const SIDECAR = 'webhook-added-sidecar'
 
-const withInitContainer = ({ metadata, spec }: Reviewed): Verdict =>
-  metadata?.name !== 'webhook-to-be-mutated' || has(spec?.initContainers, ADDED)
-    ? FINE
-    : adding('/spec/initContainers', [{ image: 'webhook-added-image', name: ADDED, resources: {} }])
+const withInitContainer = ({ metadata, spec }: ReviewedObject): AdmissionResponse =>
+  metadata?.name !== 'webhook-to-be-mutated' || hasContainer(spec?.initContainers, ADDED)
+    ? ALLOWED
+    : addPatch('/spec/initContainers', [{ image: 'webhook-added-image', name: ADDED, resources: {} }])
 
-type Judge = (object: Reviewed, sidecar: string, operation: string) => Verdict
+type AdmitFunc = (object: ReviewedObject, sidecar: string, operation: string) => AdmissionResponse
 
 /** `webhook-disallow` denies writes and `webhook-nondeletable` denies deletion. */
-const guarding =
-  (what: string, unwanted: string): Judge =>
+const denyMarked =
+  (resource: string, unwanted: string): AdmitFunc =>
   ({ data }, _sidecar, operation) =>
     operation === 'DELETE'
-      ? because(
-          markOn(data) === 'webhook-nondeletable',
-          `the ${what} cannot be deleted because it contains unwanted key and value`,
+      ? denyWithReason(
+          markerOf(data) === 'webhook-nondeletable',
+          `the ${resource} cannot be deleted because it contains unwanted key and value`,
         )
-      : because(isMarked(data), `the ${what} contains unwanted ${unwanted}`)
+      : denyWithReason(isMarked(data), `the ${resource} contains unwanted ${unwanted}`)
 
-const PATHS: Readonly<Record<string, Judge>> = {
-  '/always-deny': () => refusing('this webhook denies all requests'),
+const HANDLERS: Readonly<Record<string, AdmitFunc>> = {
+  '/always-deny': () => deny('this webhook denies all requests'),
   '/add-label': ({ metadata }) =>
     metadata?.labels
-      ? adding('/metadata/labels/added-label', 'yes')
-      : adding('/metadata/labels', { 'added-label': 'yes' }),
+      ? addPatch('/metadata/labels/added-label', 'yes')
+      : addPatch('/metadata/labels', { 'added-label': 'yes' }),
   '/pods': ({ metadata, spec }) =>
-    refusing(
+    deny(
       isMarked(metadata?.labels) && 'the pod contains unwanted label;',
       spec?.containers?.some(({ name }) => name.includes('webhook-disallow')) === true &&
         'the pod contains unwanted container name;',
     ),
   '/pods/attach': ({ stdin, container }) =>
-    refusing(stdin === true && container === 'container1' && "attaching to pod 'to-be-attached-pod' is not allowed"),
+    deny(stdin === true && container === 'container1' && "attaching to pod 'to-be-attached-pod' is not allowed"),
   '/mutating-pods': withInitContainer,
   '/mutating-pods-sidecar': ({ spec }, image) =>
-    has(spec?.containers, SIDECAR) ? FINE : adding('/spec/containers/-', { image, name: SIDECAR, resources: {} }),
-  '/configmaps': guarding('configmap', 'key and value'),
-  '/mutating-configmaps': inStages,
-  '/custom-resource': guarding('custom resource', 'data'),
-  '/always-allow-delay-5s': () => FINE,
-  '/mutating-custom-resource': inStages,
-  '/crd': ({ metadata }) => because(isMarked(metadata?.labels), 'the crd contains unwanted label'),
+    hasContainer(spec?.containers, SIDECAR)
+      ? ALLOWED
+      : addPatch('/spec/containers/-', { image, name: SIDECAR, resources: {} }),
+  '/configmaps': denyMarked('configmap', 'key and value'),
+  '/mutating-configmaps': mutateInStages,
+  '/custom-resource': denyMarked('custom resource', 'data'),
+  '/always-allow-delay-5s': () => ALLOWED,
+  '/mutating-custom-resource': mutateInStages,
+  '/crd': ({ metadata }) => denyWithReason(isMarked(metadata?.labels), 'the crd contains unwanted label'),
 }
 
-interface Review {
+interface AdmissionReview {
   readonly apiVersion: string
   readonly kind: string
   readonly request: {
     readonly uid: string
     readonly operation: string
-    readonly object: Reviewed | null
-    readonly oldObject: Reviewed | null
+    readonly object: ReviewedObject | null
+    readonly oldObject: ReviewedObject | null
   }
 }
 
 /** The response delay. `wait-forever` exceeds every webhook timeout. */
-function thinking(path: string, { metadata }: Reviewed): Millis {
+function responseDelay(path: string, { metadata }: ReviewedObject): Millis {
   if (path === '/always-allow-delay-5s') return seconds(5)
-  return path === '/pods' && markOn(metadata?.labels) === 'wait-forever' ? hours(1) : 0
+  return path === '/pods' && markerOf(metadata?.labels) === 'wait-forever' ? hours(1) : 0
 }
 
-function reviewed(request: HttpRequest, sidecar: string): HttpResponse {
+function handleAdmissionReview(request: HttpRequest, sidecar: string): HttpResponse {
   const path = pathOf(request)
-  if (path === '/readyz') return plain('ok')
-  const judge = PATHS[path]
-  if (!judge) return plain('404 page not found\n', 404)
-  const { apiVersion, kind, request: asked } = JSON.parse(request.body) as Review
-  const object = asked.object ?? asked.oldObject ?? {}
-  const response = { uid: asked.uid, ...judge(object, sidecar, asked.operation) }
+  if (path === '/readyz') return textResponse('ok')
+  const admit = HANDLERS[path]
+  if (!admit) return textResponse('404 page not found\n', 404)
+  const { apiVersion, kind, request: review } = JSON.parse(request.body) as AdmissionReview
+  const object = review.object ?? review.oldObject ?? {}
+  const response = { uid: review.uid, ...admit(object, sidecar, review.operation) }
   return {
     code: 200,
-    after: thinking(path, object),
+    after: responseDelay(path, object),
     headers: [['Content-Type', 'application/json']],
     body: JSON.stringify({ kind, apiVersion, response }),
   }
 }
 
-export const admissionWebhook = serving({
+export const admissionWebhook = httpServer({
   ports: (host) => [flagNumber(host, 'port', 443)],
-  answer: (request, host) => reviewed(request, flagText(host, 'sidecar-image') ?? ''),
+  answer: (request, host) => handleAdmissionReview(request, flagText(host, 'sidecar-image') ?? ''),
   ends: { SIGTERM: 2, SIGINT: 2 },
 })

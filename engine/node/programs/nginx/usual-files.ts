@@ -9,14 +9,14 @@ import {
   ancestors,
   type FileTree,
   fileTree,
-  isProblem,
+  isFileError,
   noFiles,
-  normalPath,
-  withText,
+  normalizePath,
+  withTextFile,
 } from '../../../images/file-tree.ts'
 import type { NodeHost } from '../node-host.ts'
 
-const TOP = '/etc/nginx'
+const CONFIG_DIR = '/etc/nginx'
 
 const MAIN = `
 user  nginx;
@@ -69,41 +69,41 @@ const SITE = `server {
 }
 `
 
-const FILES = Object.entries({ [`${TOP}/nginx.conf`]: MAIN, [`${TOP}/conf.d/default.conf`]: SITE })
-const MOUNT = { at: '', files: FILES.reduce(withText, noFiles), readOnly: true, fileSystem: 'overlay', source: '' }
-const USUAL = fileTree([MOUNT], () => 0)
+const FILES = Object.entries({ [`${CONFIG_DIR}/nginx.conf`]: MAIN, [`${CONFIG_DIR}/conf.d/default.conf`]: SITE })
+const MOUNT = { at: '', files: FILES.reduce(withTextFile, noFiles), readOnly: true, fileSystem: 'overlay', source: '' }
+const DEFAULTS = fileTree([MOUNT], () => 0)
 
 /** A volume hides the files under its mount point. */
 const isHidden = ({ mounts }: FileTree, path: string): boolean =>
-  mounts.some(({ at }) => at.startsWith(TOP) && `${path}/`.startsWith(`${at}/`))
+  mounts.some(({ at }) => at.startsWith(CONFIG_DIR) && `${path}/`.startsWith(`${at}/`))
 
-function withUsual(own: FileTree): FileTree {
-  const usual = (path: string): FileTree | undefined =>
-    path.startsWith('/etc') && !isHidden(own, normalPath(path)) ? USUAL : undefined
+function overlayDefaults(base: FileTree): FileTree {
+  const defaultsFor = (path: string): FileTree | undefined =>
+    path.startsWith('/etc') && !isHidden(base, normalizePath(path)) ? DEFAULTS : undefined
   /** Creates the parent directories that exist only in the overlay, so that a file can be written there. */
-  const makePlace = (path: string): void => {
-    for (const directory of ancestors(normalPath(path)).slice(0, -1))
-      if (!own.stat(directory) && usual(directory)?.stat(directory)) own.makeDirectory(directory)
+  const createParents = (path: string): void => {
+    for (const directory of ancestors(normalizePath(path)).slice(0, -1))
+      if (!base.stat(directory) && defaultsFor(directory)?.stat(directory)) base.makeDirectory(directory)
   }
   return {
-    ...own,
-    stat: (path) => own.stat(path) ?? usual(path)?.stat(path),
-    lstat: (path) => own.lstat(path) ?? usual(path)?.lstat(path),
+    ...base,
+    stat: (path) => base.stat(path) ?? defaultsFor(path)?.stat(path),
+    lstat: (path) => base.lstat(path) ?? defaultsFor(path)?.lstat(path),
     read: (path) => {
-      const text = own.read(path)
-      return isProblem(text) ? (usual(path)?.read(path) ?? text) : text
+      const text = base.read(path)
+      return isFileError(text) ? (defaultsFor(path)?.read(path) ?? text) : text
     },
     list: (path) => {
-      const [names, more] = [own.list(path), usual(path)?.list(path)]
-      if (!more || isProblem(more)) return names
-      return isProblem(names) ? more : [...new Set([...names, ...more])].sort()
+      const [names, more] = [base.list(path), defaultsFor(path)?.list(path)]
+      if (!more || isFileError(more)) return names
+      return isFileError(names) ? more : [...new Set([...names, ...more])].sort()
     },
     write: (path, ...rest) => {
-      makePlace(path)
-      return own.write(path, ...rest)
+      createParents(path)
+      return base.write(path, ...rest)
     },
   }
 }
 
-export const withUsualFiles = (host: NodeHost): NodeHost =>
-  host.executable('nginx') ? { ...host, files: () => withUsual(host.files()) } : host
+export const withDefaultNginxFiles = (host: NodeHost): NodeHost =>
+  host.executable('nginx') ? { ...host, files: () => overlayDefaults(host.files()) } : host

@@ -1,6 +1,6 @@
 /** Exec probes and lifecycle hooks in a stand-in container. */
 
-import { environmentOf } from '../../../images/program.ts'
+import { getEnv } from '../../../images/program.ts'
 import type { Millis } from '../../../std/time.ts'
 import { processById } from '../../runtime/runtime.ts'
 import type { NodeHost, NodeProgram } from '../node-host.ts'
@@ -25,9 +25,7 @@ const SLEEP = /\bsleep[\s=]+["']?(?:(\d+(?:\.\d+)?)([smhd]?)|inf)/g
 
 /** The total of the `sleep` commands in a command line. Loops count once. */
 function sleepTimeOf(host: NodeHost): Millis {
-  const line = host.argv
-    .join(' ')
-    .replace(VARIABLE, (_all, name, fallback) => environmentOf(host, name) ?? fallback ?? '')
+  const line = host.argv.join(' ').replace(VARIABLE, (_all, name, fallback) => getEnv(host, name) ?? fallback ?? '')
   let total = 0
   for (const [, amount = '1', unit = 'd'] of line.matchAll(SLEEP)) total += Number(amount) * UNITS[unit]!
   return Math.round(total)

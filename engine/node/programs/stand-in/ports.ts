@@ -2,7 +2,7 @@
 import type { Container, Pod, Service } from '../../../api/types.generated.ts'
 import type { View } from '../../../client/controller.ts'
 import { standInFor } from '../../../images/stand-in/choice.ts'
-import { forgetful } from '../../../std/remembered.ts'
+import { boundedWeakCache } from '../../../std/remembered.ts'
 import { portNumber } from '../../kubelet/container-ports.ts'
 import { imageOf } from '../../runtime/image-store.ts'
 import type { Kernel } from '../node-host.ts'
@@ -36,7 +36,7 @@ function indexServices(services: readonly Service[]): ServiceIndex {
   return index
 }
 
-const indexes = forgetful<object, ServiceIndex>()
+const indexes = boundedWeakCache<object, ServiceIndex>()
 
 function serviceIndexOf(view: View): ServiceIndex {
   const version = view.version?.('services')

@@ -8,7 +8,7 @@ import { milliOf } from '../../../api/quantity-units.ts'
 import type { Container, Pod } from '../../../api/types.generated.ts'
 import type { FetchFailure, ProgramOutput } from '../../../images/program.ts'
 import type { ImageRule } from '../../../images/registry/image-settings.ts'
-import { isProbe, plain } from '../../../images/web-server.ts'
+import { isProbe, textResponse } from '../../../images/web-server.ts'
 import type { HttpRequest, HttpResponse } from '../../../std/http.ts'
 import { type Millis, seconds } from '../../../std/time.ts'
 import { isSidecar } from '../../kubelet/container-kind.ts'
@@ -139,7 +139,7 @@ function terminate(state: State, host: NodeHost): Step {
 function respond(request: HttpRequest, host: NodeHost): HttpResponse {
   const { pod, running } = host.kernel()
   const unmet = pod.processes.find(({ id }) => id === running.id)?.unmetNeed
-  return unmet && !isProbe(request) ? plain(`${unmet}\n`, 503) : standInResponse(request)
+  return unmet && !isProbe(request) ? textResponse(`${unmet}\n`, 503) : standInResponse(request)
 }
 
 const STOP_SIGNALS: readonly string[] = ['SIGTERM', 'SIGINT', 'SIGQUIT']

@@ -5,10 +5,10 @@
  * Left out: skip, seek, conversions, stdin and stdout; realistic timing.
  */
 
-import { type FileTree, isProblem } from '../../../images/file-tree.ts'
-import { absolutePath, type CommandHost, type Finished } from '../../../shell/command.ts'
+import { type FileTree, isFileError } from '../../../images/file-tree.ts'
+import { absolutePath, type CommandHost, type CommandResult } from '../../../shell/command.ts'
 import type { NodeHost } from '../node-host.ts'
-import { roomAt, sizeOf } from '../room.ts'
+import { availableBytes, sizeOf } from '../room.ts'
 import { isBusybox } from './kernel-view.ts'
 
 const UNITS: Readonly<Record<string, number>> = {
@@ -22,13 +22,13 @@ const UNITS: Readonly<Record<string, number>> = {
   G: 1024 ** 3,
 }
 
-const bytesOf = (text: string): number => {
+const parseSize = (text: string): number => {
   const [, digits, unit = ''] = /^(\d+)([a-zA-Z]?)(?:i?B)?$/.exec(text) ?? []
   return Number(digits ?? 0) * (UNITS[unit] ?? 1)
 }
 
 /** Infinite sources. Only the size of their output is stored. */
-const ENDLESS: ReadonlySet<string> = new Set(['/dev/zero', '/dev/urandom', '/dev/random'])
+const INFINITE_DEVICES: ReadonlySet<string> = new Set(['/dev/zero', '/dev/urandom', '/dev/random'])
 
 interface Source {
   readonly text: string
@@ -36,14 +36,14 @@ interface Source {
 }
 
 function sourceOf(files: FileTree, path: string): Source | undefined {
-  if (ENDLESS.has(path)) return { text: '', size: Number.POSITIVE_INFINITY }
+  if (INFINITE_DEVICES.has(path)) return { text: '', size: Number.POSITIVE_INFINITY }
   if (path === '/dev/null') return { text: '', size: 0 }
   const node = files.stat(path)
   return node?.kind === 'file' ? { text: node.text, size: sizeOf(node) } : undefined
 }
 
 /** The transfer summary. GNU dd prints the size in both SI and binary units. */
-function amount(host: NodeHost, bytes: number): string {
+function formatSummary(host: NodeHost, bytes: number): string {
   const mebibytes = (bytes / 1024 ** 2).toFixed(1)
   if (isBusybox(host))
     return `${bytes} bytes (${mebibytes}MB) copied, 0.010000 seconds, ${(bytes / 1024 ** 2 / 0.01).toFixed(1)}MB/s`
@@ -51,33 +51,34 @@ function amount(host: NodeHost, bytes: number): string {
   return `${bytes} bytes (${both}) copied, 0.01 s, ${(bytes / 1e7).toFixed(1)} GB/s`
 }
 
-const records = (bytes: number, block: number): string => `${Math.floor(bytes / block)}+${bytes % block === 0 ? 0 : 1}`
+const formatRecords = (bytes: number, block: number): string =>
+  `${Math.floor(bytes / block)}+${bytes % block === 0 ? 0 : 1}`
 
-export function dd(host: NodeHost, { argv, directory }: CommandHost): Finished {
-  const wanted = Object.fromEntries(argv.slice(1).map((word) => word.split(/=(.*)/s, 2))) as Record<string, string>
-  if (!wanted.if || !wanted.of)
+export function dd(host: NodeHost, { argv, directory }: CommandHost): CommandResult {
+  const operands = Object.fromEntries(argv.slice(1).map((arg) => arg.split(/=(.*)/s, 2))) as Record<string, string>
+  if (!operands.if || !operands.of)
     return { err: 'dd: kubefold models only copying between files: specify if= and of=\n', code: 1 }
   const files = host.files()
-  const block = bytesOf(wanted.bs ?? '512')
-  const from = absolutePath(directory, wanted.if)
+  const block = parseSize(operands.bs ?? '512')
+  const from = absolutePath(directory, operands.if)
   const source = sourceOf(files, from)
-  if (!source) return { err: `dd: can't open '${wanted.if}': No such file or directory\n`, code: 1 }
-  const asked = Math.min(
+  if (!source) return { err: `dd: can't open '${operands.if}': No such file or directory\n`, code: 1 }
+  const requested = Math.min(
     source.size,
-    wanted.count === undefined ? Number.POSITIVE_INFINITY : Number(wanted.count) * block,
+    operands.count === undefined ? Number.POSITIVE_INFINITY : Number(operands.count) * block,
   )
-  const to = absolutePath(directory, wanted.of)
-  const room = to === '/dev/null' ? Number.POSITIVE_INFINITY : roomAt(host, to)
-  const copied = Math.min(asked, room)
+  const to = absolutePath(directory, operands.of)
+  const available = to === '/dev/null' ? Number.POSITIVE_INFINITY : availableBytes(host, to)
+  const copied = Math.min(requested, available)
   if (copied === Number.POSITIVE_INFINITY)
     return { err: `dd: kubefold does not model unbounded copies: specify count=\n`, code: 1 }
   const problem = to === '/dev/null' ? undefined : files.write(to, source.text.slice(0, copied), undefined, copied)
-  if (isProblem(problem)) return { err: `dd: can't open '${wanted.of}': ${problem.problem}\n`, code: 1 }
-  const isFull = copied < asked
-  const read = isFull ? Math.min(asked, (Math.floor(copied / block) + 1) * block) : copied
-  const said = `${records(read, block)} records in\n${records(copied, block)} records out\n`
+  if (isFileError(problem)) return { err: `dd: can't open '${operands.of}': ${problem.problem}\n`, code: 1 }
+  const isFull = copied < requested
+  const read = isFull ? Math.min(requested, (Math.floor(copied / block) + 1) * block) : copied
+  const counts = `${formatRecords(read, block)} records in\n${formatRecords(copied, block)} records out\n`
   return {
-    err: `${isFull ? `dd: error writing '${wanted.of}': No space left on device\n` : ''}${said}${wanted.status === 'none' ? '' : `${amount(host, copied)}\n`}`,
+    err: `${isFull ? `dd: error writing '${operands.of}': No space left on device\n` : ''}${counts}${operands.status === 'none' ? '' : `${formatSummary(host, copied)}\n`}`,
     ...(isFull && { code: 1 }),
   }
 }

@@ -6,14 +6,14 @@
  * Left out: inodes, masked paths under /proc.
  */
 
-import { type FileTree, isProblem, type Mount } from '../../../images/file-tree.ts'
-import { absolutePath, type CommandHost, type Finished } from '../../../shell/command.ts'
-import { readArguments } from '../../../shell/commands/arguments.ts'
+import { type FileTree, isFileError, type Mount } from '../../../images/file-tree.ts'
+import { absolutePath, type CommandHost, type CommandResult } from '../../../shell/command.ts'
+import { parseArguments } from '../../../shell/commands/arguments.ts'
 import { sortedValues } from '../../../std/sorted.ts'
 import type { Machine } from '../../slice.ts'
 import type { NodeHost } from '../node-host.ts'
-import { roomIn } from '../room.ts'
-import { toldMounts } from '../shell-files.ts'
+import { tmpfsCapacity } from '../room.ts'
+import { visibleMounts } from '../shell-files.ts'
 import { busyboxUsage, isBusybox } from './kernel-view.ts'
 import { humanSize } from './processes.ts'
 
@@ -26,7 +26,7 @@ interface Disk {
 }
 
 const KIB = 1024
-const OF_THE_SYSTEM = 3_900_000
+const OS_USAGE_KIB = 3_900_000
 
 /** The size in KiB, rounded up to 4 KiB blocks. */
 const blocksOf = (bytes: number): number => Math.ceil(bytes / 4096) * 4
@@ -39,25 +39,25 @@ const sizeOf = ({ files }: Mount): number =>
 
 export function machineDisk({ capacity, images }: Machine): Pick<Disk, 'size' | 'used'> {
   const pulled = sortedValues(images).reduce((sum, image) => sum + image.sizeBytes / KIB, 0)
-  return { size: Math.floor(capacity.ephemeralBytes / KIB), used: Math.round(OF_THE_SYSTEM + pulled * 2.5) }
+  return { size: Math.floor(capacity.ephemeralBytes / KIB), used: Math.round(OS_USAGE_KIB + pulled * 2.5) }
 }
 
-const SMALL = 65_536
+const DEV_TMPFS_KIB = 65_536
 
 /** Pseudo file systems (cgroup2, /proc) are not listed. */
 const hasSize = ({ at, fileSystem }: Mount): boolean => fileSystem !== 'cgroup2' && !at.startsWith('/proc')
 
 function disksOf(host: NodeHost): readonly Disk[] {
   const disk = machineDisk(host.kernel().turn.machine)
-  const [root, ...others] = toldMounts(host)
+  const [root, ...others] = visibleMounts(host)
     .filter(hasSize)
     .map((mount): Disk => {
       if (mount.fileSystem === 'tmpfs')
-        return { name: 'tmpfs', size: Math.floor(roomIn(host, mount)! / KIB), used: sizeOf(mount), at: mount.at }
+        return { name: 'tmpfs', size: Math.floor(tmpfsCapacity(host, mount)! / KIB), used: sizeOf(mount), at: mount.at }
       return { name: mount.fileSystem === 'overlay' ? 'overlay' : '/dev/sda1', ...disk, at: mount.at || '/' }
     })
-  const device = { name: 'tmpfs', size: SMALL, used: 0, at: '/dev' }
-  return [root!, device, ...others, { name: 'shm', size: SMALL, used: 0, at: '/dev/shm' }]
+  const device = { name: 'tmpfs', size: DEV_TMPFS_KIB, used: 0, at: '/dev' }
+  return [root!, device, ...others, { name: 'shm', size: DEV_TMPFS_KIB, used: 0, at: '/dev/shm' }]
 }
 
 /** GNU rounds up, and shows one decimal of small numbers. */
@@ -65,28 +65,30 @@ function gnuSize(kibibytes: number): string {
   if (kibibytes === 0) return '0'
   const power = Math.min(3, Math.floor(Math.log2(kibibytes) / 10))
   const count = kibibytes / KIB ** power
-  const shown = count < 10 ? (Math.ceil(count * 10) / 10).toFixed(1) : String(Math.ceil(count))
-  return `${shown}${'KMGT'[power]}`
+  const format = count < 10 ? (Math.ceil(count * 10) / 10).toFixed(1) : String(Math.ceil(count))
+  return `${format}${'KMGT'[power]}`
 }
 
-const gnuDisks = (disks: readonly Disk[], isHuman: boolean): string => {
-  const shown = isHuman ? gnuSize : String
+const formatGnuDf = (disks: readonly Disk[], isHuman: boolean): string => {
+  const format = isHuman ? gnuSize : String
   const titles = ['Filesystem', isHuman ? 'Size' : '1K-blocks', 'Used', isHuman ? 'Avail' : 'Available', 'Use%']
   const rows = disks.map(({ name, size, used }) => {
     const percent = `${Math.ceil((used * 100) / size)}%`
-    return [name, shown(size), shown(used), shown(size - used), percent]
+    return [name, format(size), format(used), format(size - used), percent]
   })
-  const widths = [14, 5, 5, 5, 4].map((least, i) => Math.max(least, ...[titles, ...rows].map((row) => row[i]!.length)))
+  const widths = [14, 5, 5, 5, 4].map((minWidth, i) =>
+    Math.max(minWidth, ...[titles, ...rows].map((row) => row[i]!.length)),
+  )
   const line = (row: readonly string[], at: string) =>
     `${row.map((text, i) => (i === 0 ? text.padEnd(widths[i]!) : text.padStart(widths[i]!))).join(' ')} ${at}\n`
   return line(titles, 'Mounted on') + rows.map((row, i) => line(row, disks[i]!.at)).join('')
 }
 
-function busyboxDisks(disks: readonly Disk[], isHuman: boolean, unit: number): string {
-  const shown = (size: number) => (isHuman ? humanSize(size) : String(Math.round(size / unit)))
+function formatBusyboxDf(disks: readonly Disk[], isHuman: boolean, unit: number): string {
+  const format = (size: number) => (isHuman ? humanSize(size) : String(Math.round(size / unit)))
   const title = isHuman ? 'Size' : unit === 1 ? '1K-blocks' : '1M-blocks'
   const lines = disks.map(({ name, size, used, at }) => {
-    const sizes = [size, used, size - used].map((count) => shown(count).padStart(9)).join(' ')
+    const sizes = [size, used, size - used].map((count) => format(count).padStart(9)).join(' ')
     return `${name.padEnd(20)} ${sizes} ${String(Math.round((used * 100) / size)).padStart(3)}% ${at}\n`
   })
   return `${'Filesystem'.padEnd(20)} ${title.padStart(9)}      Used Available Use% Mounted on\n${lines.join('')}`
@@ -98,54 +100,55 @@ const diskAt = (disks: readonly Disk[], path: string): Disk =>
     .filter(({ at }) => at === '/' || path === at || path.startsWith(`${at}/`))
     .toSorted((a, b) => b.at.length - a.at.length)[0]!
 
-export function df(host: NodeHost, { argv, directory }: CommandHost): Finished {
-  const read = readArguments(argv, { flags: 'PkmhTai', values: 'Bt' })
-  if (typeof read === 'string')
+export function df(host: NodeHost, { argv, directory }: CommandHost): CommandResult {
+  const parsed = parseArguments(argv, { flags: 'PkmhTai', values: 'Bt' })
+  if (typeof parsed === 'string')
     return busyboxUsage(
       'df',
       '[-PkmhTai] [-B SIZE] [-t TYPE] [FILESYSTEM]...',
-      read.split('\n')[0]!.replace('df: ', ''),
+      parsed.split('\n')[0]!.replace('df: ', ''),
     )
-  const { flags, operands } = read
+  const { flags, operands } = parsed
   const all = disksOf(host)
   const paths = operands.map((name) => absolutePath(directory, name))
-  const lost = operands.filter((_name, i) => paths[i] !== '/' && !host.files().stat(paths[i]!))
-  if (lost.length > 0) return { err: lost.map((name) => `df: ${name}: No such file or directory\n`).join(''), code: 1 }
+  const missing = operands.filter((_name, i) => paths[i] !== '/' && !host.files().stat(paths[i]!))
+  if (missing.length > 0)
+    return { err: missing.map((name) => `df: ${name}: No such file or directory\n`).join(''), code: 1 }
   const disks = paths.length > 0 ? paths.map((path) => diskAt(all, path)) : all
-  if (!isBusybox(host)) return { out: gnuDisks(disks, flags.has('h')) }
-  return { out: busyboxDisks(disks, flags.has('h'), flags.has('m') ? KIB : 1) }
+  if (!isBusybox(host)) return { out: formatGnuDf(disks, flags.has('h')) }
+  return { out: formatBusyboxDf(disks, flags.has('h'), flags.has('m') ? KIB : 1) }
 }
 
-interface Measured {
+interface DiskUsage {
   readonly path: string
   readonly size: number
 }
 
 /** A directory itself takes one block. */
-const OF_A_DIRECTORY = 4
+const DIRECTORY_KIB = 4
 
 /** Returns the size of a path and reports each directory in post-order. */
-function measure(files: FileTree, path: string, each: (found: Measured) => void): number {
+function measure(files: FileTree, path: string, visit: (found: DiskUsage) => void): number {
   const node = files.lstat(path || '/')
   if (node?.kind === 'link') return 0
   const names = files.list(path || '/')
-  if (isProblem(names)) return blocksOf(node?.size ?? node?.text.length ?? 0)
+  if (isFileError(names)) return blocksOf(node?.size ?? node?.text.length ?? 0)
   const inside = names.filter((name) => path !== '' || !['proc', 'sys', 'dev'].includes(name))
-  const size = inside.reduce((sum, name) => sum + measure(files, `${path}/${name}`, each), OF_A_DIRECTORY)
-  each({ path, size })
+  const size = inside.reduce((sum, name) => sum + measure(files, `${path}/${name}`, visit), DIRECTORY_KIB)
+  visit({ path, size })
   return size
 }
 
-export function du(host: NodeHost, { argv, directory }: CommandHost): Finished {
-  const read = readArguments(argv, { flags: 'aHLscxhmk', values: 'd', long: { 'max-depth': 'd' } })
-  if (typeof read === 'string')
-    return busyboxUsage('du', '[-aHLdclsxhmk] [FILE]...', read.split('\n')[0]!.replace('du: ', ''))
-  const { flags, values, operands } = read
-  const shown = (size: number) => {
+export function du(host: NodeHost, { argv, directory }: CommandHost): CommandResult {
+  const parsed = parseArguments(argv, { flags: 'aHLscxhmk', values: 'd', long: { 'max-depth': 'd' } })
+  if (typeof parsed === 'string')
+    return busyboxUsage('du', '[-aHLdclsxhmk] [FILE]...', parsed.split('\n')[0]!.replace('du: ', ''))
+  const { flags, values, operands } = parsed
+  const format = (size: number) => {
     if (flags.has('h')) return isBusybox(host) ? humanSize(size) : gnuSize(size)
     return String(flags.has('m') ? Math.ceil(size / KIB) : size)
   }
-  const deepest = flags.has('s') ? 0 : Number(values.d ?? Number.POSITIVE_INFINITY)
+  const maxDepth = flags.has('s') ? 0 : Number(values.d ?? Number.POSITIVE_INFINITY)
   let [out, err] = ['', '']
   for (const name of operands.length > 0 ? operands : ['.']) {
     const path = absolutePath(directory, name)
@@ -156,12 +159,13 @@ export function du(host: NodeHost, { argv, directory }: CommandHost): Finished {
         : `du: cannot access '${name}': No such file or directory\n`
       continue
     }
-    const found: Measured[] = []
-    const whole = measure(host.files(), top, (one) => void found.push(one))
-    if (found.length === 0) found.push({ path: top, size: whole })
+    const found: DiskUsage[] = []
+    const total = measure(host.files(), top, (usage) => void found.push(usage))
+    if (found.length === 0) found.push({ path: top, size: total })
     for (const { path: below, size } of found) {
       const rest = below.slice(top.length)
-      if (rest.split('/').length - 1 <= deepest) out += `${shown(size)}\t${name === '/' && rest ? rest : name + rest}\n`
+      if (rest.split('/').length - 1 <= maxDepth)
+        out += `${format(size)}\t${name === '/' && rest ? rest : name + rest}\n`
     }
   }
   return { out, err, ...(err && { code: 1 }) }

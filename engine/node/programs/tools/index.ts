@@ -2,7 +2,7 @@
  * The diagnostic and administration commands, by name. ../registry/image-files.ts decides which of them an image has.
  */
 
-import { atOnce, type Command, type CommandHost, type Finished } from '../../../shell/command.ts'
+import { type Command, type CommandHost, type CommandResult, simpleCommand } from '../../../shell/command.ts'
 import { openssl } from '../../../shell/commands/openssl/openssl.ts'
 import { part } from '../../../std/part.ts'
 import { host } from '../../host-part.ts'
@@ -11,11 +11,11 @@ import type { NodeHost } from '../node-host.ts'
 import { bridge } from './bridge.ts'
 import { dd } from './dd.ts'
 import { df, du } from './disks.ts'
-import { iptablesSaveIn, nft } from './firewall.ts'
+import { iptablesSaveCommand, nft } from './firewall.ts'
 import { ip } from './ip.ts'
 import { iptables } from './iptables.ts'
 import { ipset, ipvsadm } from './ipvs.ts'
-import { isBusybox, mayUse } from './kernel-view.ts'
+import { hasCapability, isBusybox } from './kernel-view.ts'
 import { arp, ifconfig, netstat, route, ss } from './net-tools.ts'
 import { apk, apt } from './packages.ts'
 import { ping, traceroute } from './ping.ts'
@@ -23,116 +23,119 @@ import { gpg, lsbRelease, lsmod, modprobe, su, swapon } from './preparation.ts'
 import { free, nproc, pgrep, pidof, pkill, ps, top, uptime } from './processes.ts'
 import { telnet } from './telnet.ts'
 
-type Make = (host: NodeHost) => Command
+type CommandFactory = (host: NodeHost) => Command
 
 const kubectl = part<typeof import('../../../images/kubectl.ts')>('kubectl')
 
-const asked =
-  (run: (host: NodeHost, argv: readonly string[]) => Finished): Make =>
+const withArgv =
+  (run: (host: NodeHost, argv: readonly string[]) => CommandResult): CommandFactory =>
   (host) =>
-    atOnce(({ argv }) => run(host, argv))
+    simpleCommand(({ argv }) => run(host, argv))
 
 const withFiles =
-  (run: (host: NodeHost, command: CommandHost) => Finished): Make =>
+  (run: (host: NodeHost, command: CommandHost) => CommandResult): CommandFactory =>
   (host) =>
-    atOnce((command) => run(host, command))
+    simpleCommand((command) => run(host, command))
 
 /**
  * Reading the kernel log requires CAP_SYSLOG, except in a gVisor sandbox, which has its own kernel. gVisor's joke boot
  * messages are left out.
  */
-function dmesg(program: NodeHost): Finished {
+function dmesg(program: NodeHost): CommandResult {
   const { turn, pod } = program.kernel()
   if (host().isInGvisor(turn, pod.pod)) return { out: '[   0.000000] Starting gVisor...\n' }
-  if (mayUse(program, 'SYSLOG')) return { err: 'dmesg: kubefold does not model the messages of the kernel\n', code: 1 }
-  const why = isBusybox(program) ? 'klogctl' : 'read kernel buffer failed'
-  return { err: `dmesg: ${why}: Operation not permitted\n`, code: 1 }
+  if (hasCapability(program, 'SYSLOG'))
+    return { err: 'dmesg: kubefold does not model the messages of the kernel\n', code: 1 }
+  const syscall = isBusybox(program) ? 'klogctl' : 'read kernel buffer failed'
+  return { err: `dmesg: ${syscall}: Operation not permitted\n`, code: 1 }
 }
 
 /** Commands that administer a machine. */
 const onHost =
-  (name: 'aptCache' | 'aptMark' | 'chroot' | 'crictl' | 'ctr' | 'journalctl' | 'systemctl'): Make =>
+  (name: 'aptCache' | 'aptMark' | 'chroot' | 'crictl' | 'ctr' | 'journalctl' | 'systemctl'): CommandFactory =>
   (program) =>
     host()[name](program) as Command
 
 /** apt on a machine has the Kubernetes repositories; in a container it has only the distribution's packages. */
-const packages: Make = (program) =>
+const packages: CommandFactory = (program) =>
   (program.kernel().pod.pod.metadata.uid === HOST ? host().apt(program) : apt(program)) as Command
 
 /** Editors need raw key input, but the terminal is line-buffered. */
-const editor = (_host: NodeHost, [name, file = 'FILE']: readonly string[]): Finished => ({
+const editor = (_host: NodeHost, [name, file = 'FILE']: readonly string[]): CommandResult => ({
   err: `${name}: kubefold does not model full-screen programs in containers.\nWrite a file with "cat > ${file}" and Ctrl-D at its end; change it with "sed -i".\n`,
   code: 1,
 })
 
 /** systemd starts these daemons; on the command line they support only `--version`. */
-const said = ([name, flag]: readonly string[], version: string): Finished =>
+const versionOnly = ([name, flag]: readonly string[], version: string): CommandResult =>
   flag === '--version'
     ? { out: `${version}\n` }
     : { err: `${name}: kubefold models only "${name} --version"; systemctl starts it\n`, code: 1 }
 
-const TOOLS: Readonly<Record<string, Make>> = {
-  apk: apk as Make,
+const TOOLS: Readonly<Record<string, CommandFactory>> = {
+  apk: apk as CommandFactory,
   apt: packages,
   'apt-cache': onHost('aptCache'),
   'apt-get': packages,
   'apt-mark': onHost('aptMark'),
-  arp: asked(arp),
-  bridge: asked(bridge),
+  arp: withArgv(arp),
+  bridge: withArgv(bridge),
   chroot: onHost('chroot'),
-  containerd: asked((_host, argv) =>
+  containerd: withArgv((_host, argv) =>
     argv.slice(1).join(' ') === 'config default'
-      ? { out: host().RUNTIME_SETTINGS }
-      : said(argv, 'containerd github.com/containerd/containerd/v2 v2.4.2'),
+      ? { out: host().CONTAINERD_DEFAULTS }
+      : versionOnly(argv, 'containerd github.com/containerd/containerd/v2 v2.4.2'),
   ),
   crictl: onHost('crictl'),
   ctr: onHost('ctr'),
   dd: withFiles(dd),
   df: withFiles(df),
-  dmesg: asked(dmesg),
+  dmesg: withArgv(dmesg),
   du: withFiles(du),
-  free: asked(free),
+  free: withArgv(free),
   gpg: withFiles((_host, command) => gpg(command)),
-  ifconfig: asked(ifconfig),
-  ip: asked(ip),
-  ipset: asked(ipset),
-  iptables: asked(iptables),
-  'iptables-save': asked(iptablesSaveIn),
-  ipvsadm: asked(ipvsadm),
+  ifconfig: withArgv(ifconfig),
+  ip: withArgv(ip),
+  ipset: withArgv(ipset),
+  iptables: withArgv(iptables),
+  'iptables-save': withArgv(iptablesSaveCommand),
+  ipvsadm: withArgv(ipvsadm),
   journalctl: onHost('journalctl'),
   kubeadm: (program) => host().kubeadm(program),
   kubectl: (program) => kubectl().kubectl(program),
-  kubelet: withFiles((_host, { argv, files }) => said(argv, `Kubernetes ${host().installedVersion(files, 'kubelet')}`)),
-  lsb_release: asked((_host, argv) => lsbRelease(argv)),
-  lsmod: asked(lsmod),
-  modprobe: asked((_host, argv) => modprobe(argv)),
-  netstat: asked(netstat),
-  nft: asked(nft),
-  nproc: asked(nproc),
-  pgrep: asked(pgrep),
-  pidof: asked(pidof),
+  kubelet: withFiles((_host, { argv, files }) =>
+    versionOnly(argv, `Kubernetes ${host().installedVersion(files, 'kubelet')}`),
+  ),
+  lsb_release: withArgv((_host, argv) => lsbRelease(argv)),
+  lsmod: withArgv(lsmod),
+  modprobe: withArgv((_host, argv) => modprobe(argv)),
+  netstat: withArgv(netstat),
+  nft: withArgv(nft),
+  nproc: withArgv(nproc),
+  pgrep: withArgv(pgrep),
+  pidof: withArgv(pidof),
   openssl: () => openssl,
-  ping: ping as Make,
-  pkill: asked(pkill),
-  ps: asked(ps),
-  route: asked(route),
-  ss: asked(ss),
-  su: asked(su),
-  swapoff: asked(() => ({})),
-  swapon: asked((_host, argv) => swapon(argv)),
+  ping: ping as CommandFactory,
+  pkill: withArgv(pkill),
+  ps: withArgv(ps),
+  route: withArgv(route),
+  ss: withArgv(ss),
+  su: withArgv(su),
+  swapoff: withArgv(() => ({})),
+  swapon: withArgv((_host, argv) => swapon(argv)),
   systemctl: onHost('systemctl'),
-  telnet: telnet as Make,
-  top: top as Make,
-  traceroute: traceroute as Make,
-  uptime: asked(uptime),
-  nano: asked(editor),
-  vi: asked(editor),
-  vim: asked(editor),
+  telnet: telnet as CommandFactory,
+  top: top as CommandFactory,
+  traceroute: traceroute as CommandFactory,
+  uptime: withArgv(uptime),
+  nano: withArgv(editor),
+  vi: withArgv(editor),
+  vim: withArgv(editor),
 }
 
 /** A command that the image contains but kubefold does not implement. */
-const unknown = (name: string): Command =>
-  atOnce(() => ({ err: `${name}: kubefold does not model this program\n`, code: 1 }))
+const unsupportedCommand = (name: string): Command =>
+  simpleCommand(() => ({ err: `${name}: kubefold does not model this program\n`, code: 1 }))
 
-export const toolNamed = (name: string, host: NodeHost): Command =>
-  Object.hasOwn(TOOLS, name) ? TOOLS[name]!(host) : unknown(name)
+export const createTool = (name: string, host: NodeHost): Command =>
+  Object.hasOwn(TOOLS, name) ? TOOLS[name]!(host) : unsupportedCommand(name)

@@ -6,46 +6,46 @@
  * text); all modifications.
  */
 
-import type { Finished } from '../../../shell/command.ts'
+import type { CommandResult } from '../../../shell/command.ts'
 import { iptablesSave } from '../../network/iptables-save.ts'
-import type { Proxying } from '../../proxy/choice.ts'
+import type { ProxyState } from '../../proxy/choice.ts'
 import { type IpSet, ipSets, type SetType, type VirtualServer, virtualServers } from '../../proxy/ipvs.ts'
 import type { NodeHost } from '../node-host.ts'
-import { isOnMachine, mayUse, ownAddresses, rulesOf } from './kernel-view.ts'
+import { hasCapability, hostAddresses, isHostNetwork, rulesOf } from './kernel-view.ts'
 
 const HEAD =
   'IP Virtual Server version 1.2.1 (size=4096)\nProt LocalAddress:Port Scheduler Flags\n  -> RemoteAddress:Port           Forward Weight ActiveConn InActConn\n'
 
 function serverLines({ address, port, protocol, persistent, endpoints }: VirtualServer, scheduler: string): string {
   const flags = persistent === undefined ? '' : ` persistent ${persistent}`
-  const behind = endpoints.map(
-    (one) => `  -> ${`${one.address}:${one.port}`.padEnd(28)} Masq    1      0          0         \n`,
+  const realServers = endpoints.map(
+    (endpoint) => `  -> ${`${endpoint.address}:${endpoint.port}`.padEnd(28)} Masq    1      0          0         \n`,
   )
-  return `${protocol.toUpperCase().padEnd(4)} ${address}:${port} ${scheduler}${flags}\n${behind.join('')}`
+  return `${protocol.toUpperCase().padEnd(4)} ${address}:${port} ${scheduler}${flags}\n${realServers.join('')}`
 }
 
 /** `-Ln`, `-l -n`, `--list --numeric` */
-const asksForList = (flags: readonly string[]): boolean => {
+const isNumericList = (flags: readonly string[]): boolean => {
   const letters = flags.join('').replaceAll('--list', 'L').replaceAll('--numeric', 'n').replaceAll('-', '')
   return /^[Ll]*n[Ll]*$/.test(letters) && /[Ll]/.test(letters)
 }
 
 /** Returns undefined unless kube-proxy is in IPVS mode and the Pod uses the host network. */
-function balancing(host: NodeHost): Proxying | undefined {
-  const proxy = isOnMachine(host) ? rulesOf(host).proxy : undefined
+function ipvsProxy(host: NodeHost): ProxyState | undefined {
+  const proxy = isHostNetwork(host) ? rulesOf(host).proxy : undefined
   return proxy?.mode === 'ipvs' ? proxy : undefined
 }
 
-export function ipvsadm(host: NodeHost, [, ...flags]: readonly string[]): Finished {
-  if (!mayUse(host, 'NET_ADMIN'))
+export function ipvsadm(host: NodeHost, [, ...flags]: readonly string[]): CommandResult {
+  if (!hasCapability(host, 'NET_ADMIN'))
     return {
       err: "Can't initialize ipvs: Permission denied (you must be root)\nAre you sure that IP Virtual Server is built in the kernel or as module?\n",
       code: 2,
     }
-  if (!asksForList(flags)) return { err: 'ipvsadm: kubefold models "ipvsadm -Ln"\n', code: 2 }
-  const proxy = balancing(host)
+  if (!isNumericList(flags)) return { err: 'ipvsadm: kubefold models "ipvsadm -Ln"\n', code: 2 }
+  const proxy = ipvsProxy(host)
   if (!proxy) return { out: HEAD }
-  const servers = virtualServers(proxy.view, proxy.node, ownAddresses(host))
+  const servers = virtualServers(proxy.view, proxy.node, hostAddresses(host))
   return { out: HEAD + servers.map((server) => serverLines(server, proxy.scheduler)).join('') }
 }
 
@@ -60,7 +60,7 @@ const REVISIONS: Readonly<Record<SetType, number>> = {
 /** Counts the iptables rules that match against a set. */
 const referencesTo = (rules: string, name: string): number => rules.split(`--match-set ${name} `).length - 1
 
-const setText = ({ name, type, entries }: IpSet, rules: string): string =>
+const formatSet = ({ name, type, entries }: IpSet, rules: string): string =>
   [
     `Name: ${name}`,
     `Type: ${type}`,
@@ -73,20 +73,20 @@ const setText = ({ name, type, entries }: IpSet, rules: string): string =>
     '',
   ].join('\n')
 
-export function ipset(host: NodeHost, [, verb, ...words]: readonly string[]): Finished {
-  if (!mayUse(host, 'NET_ADMIN'))
+export function ipset(host: NodeHost, [, verb, ...args]: readonly string[]): CommandResult {
+  if (!hasCapability(host, 'NET_ADMIN'))
     return { err: 'ipset v7.17: Kernel error received: Operation not permitted\n', code: 1 }
   if (verb !== 'list' && verb !== '-L') return { err: 'ipset: kubefold models "ipset list"\n', code: 2 }
-  const proxy = balancing(host)
-  const namesOnly = words.some((word) => word === '-n' || word === '-name')
-  const wanted = words.find((word) => !word.startsWith('-'))
-  const found = (proxy ? ipSets(proxy.view, proxy.node, ownAddresses(host)) : []).filter(
-    ({ name }) => wanted === undefined || name === wanted,
+  const proxy = ipvsProxy(host)
+  const namesOnly = args.some((arg) => arg === '-n' || arg === '-name')
+  const setName = args.find((arg) => !arg.startsWith('-'))
+  const found = (proxy ? ipSets(proxy.view, proxy.node, hostAddresses(host)) : []).filter(
+    ({ name }) => setName === undefined || name === setName,
   )
-  if (wanted !== undefined && found.length === 0)
+  if (setName !== undefined && found.length === 0)
     return { err: 'ipset v7.17: The set with the given name does not exist\n', code: 1 }
   if (namesOnly) return { out: found.map(({ name }) => `${name}\n`).join('') }
   const { tables } = rulesOf(host)
   const rules = iptablesSave(tables, 'nat') + iptablesSave(tables, 'filter')
-  return { out: found.map((set) => setText(set, rules)).join('\n') }
+  return { out: found.map((set) => formatSet(set, rules)).join('\n') }
 }

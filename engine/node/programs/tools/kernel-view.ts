@@ -4,9 +4,9 @@
  */
 
 import { BUSYBOX_PATH } from '../../../images/registry/image-files.ts'
-import type { Finished } from '../../../shell/command.ts'
-import { flannelSees, leasesOf } from '../../network/flannel.ts'
-import { balancingLink, ipRoute, type Link, machineLinks, podIpRoute, podLinks } from '../../network/ip-command.ts'
+import type { CommandResult } from '../../../shell/command.ts'
+import { leasesOf, withFlannelLeases } from '../../network/flannel.ts'
+import { ipRoute, ipvsLink, type Link, machineLinks, podIpRoute, podLinks } from '../../network/ip-command.ts'
 import type { MachineNetwork } from '../../network/machine-network.ts'
 import { boundAddresses } from '../../proxy/ipvs.ts'
 import type { KernelRules } from '../../turn.ts'
@@ -15,16 +15,16 @@ import type { NodeHost } from '../node-host.ts'
 export const isBusybox = ({ files }: NodeHost): boolean => files().lstat(BUSYBOX_PATH) !== undefined
 
 /** An image that has `ss` also has the full `ip` and `ping` instead of busybox's. */
-export const hasLargeTools = ({ files }: NodeHost): boolean => files().lstat('/bin/ss') !== undefined
+export const hasIproute2 = ({ files }: NodeHost): boolean => files().lstat('/bin/ss') !== undefined
 
 export const networkOf = (host: NodeHost): MachineNetwork => {
   const { machine, at } = host.kernel().turn
   const nodes = at.view.version?.('nodes')
-  return nodes ? flannelSees(machine.network, leasesOf(nodes as Parameters<typeof leasesOf>[0])) : machine.network
+  return nodes ? withFlannelLeases(machine.network, leasesOf(nodes as Parameters<typeof leasesOf>[0])) : machine.network
 }
 
 /** Whether the Pod is in the machine's network namespace. */
-export const isOnMachine = (host: NodeHost): boolean => host.kernel().pod.pod.spec.hostNetwork === true
+export const isHostNetwork = (host: NodeHost): boolean => host.kernel().pod.pod.spec.hostNetwork === true
 
 const uidOf = (host: NodeHost): string => host.kernel().pod.pod.metadata.uid
 
@@ -35,7 +35,7 @@ export const rulesOf = (host: NodeHost): KernelRules => {
 }
 
 /** The machine's IPv4 addresses, without the Service IPs that kube-proxy binds. */
-export const ownAddresses = (host: NodeHost): readonly string[] =>
+export const hostAddresses = (host: NodeHost): readonly string[] =>
   machineLinks(networkOf(host)).flatMap(({ name, addresses }) =>
     addresses.flatMap(([family, text]) => (family === 'inet' && name !== 'lo' ? [text.split('/')[0]!] : [])),
   )
@@ -49,20 +49,20 @@ function linksOnMachine(host: NodeHost): readonly Link[] {
   const links = machineLinks(network)
   if (!host.kernel().turn.machine.bare) return links
   const { mode, view } = rulesOf(host).proxy
-  return mode === 'ipvs' ? [...links, balancingLink(network, boundAddresses(view, ownAddresses(host)))] : links
+  return mode === 'ipvs' ? [...links, ipvsLink(network, boundAddresses(view, hostAddresses(host)))] : links
 }
 
 export const linksIn = (host: NodeHost): readonly Link[] =>
-  isOnMachine(host) ? linksOnMachine(host) : podLinks(networkOf(host), uidOf(host))
+  isHostNetwork(host) ? linksOnMachine(host) : podLinks(networkOf(host), uidOf(host))
 
 /** The routes in busybox's format. */
 export const routeLines = (host: NodeHost): readonly string[] => {
-  const text = isOnMachine(host) ? ipRoute(networkOf(host)) : podIpRoute(networkOf(host), uidOf(host))
+  const text = isHostNetwork(host) ? ipRoute(networkOf(host)) : podIpRoute(networkOf(host), uidOf(host))
   return (text ?? '').split('\n').filter((line) => line !== '')
 }
 
 /** Whether the container is privileged or has added the capability. */
-export function mayUse(host: NodeHost, capability: string): boolean {
+export function hasCapability(host: NodeHost, capability: string): boolean {
   const context = host.kernel().container.securityContext
   return (
     context?.privileged === true ||
@@ -71,13 +71,13 @@ export function mayUse(host: NodeHost, capability: string): boolean {
 }
 
 /** The error for a network modification: EPERM without NET_ADMIN, and "not modeled" with it. */
-export const unchangeable = (host: NodeHost, refusal: string, code: number): Finished =>
-  mayUse(host, 'NET_ADMIN')
-    ? { err: `${refusal.split(':')[0]}: kubefold does not model changing a network by hand\n`, code }
-    : { err: `${refusal}: Operation not permitted\n`, code }
+export const networkChangeError = (host: NodeHost, prefix: string, code: number): CommandResult =>
+  hasCapability(host, 'NET_ADMIN')
+    ? { err: `${prefix.split(':')[0]}: kubefold does not model changing a network by hand\n`, code }
+    : { err: `${prefix}: Operation not permitted\n`, code }
 
 /** busybox's usage error. */
-export const busyboxUsage = (name: string, usage: string, problem?: string): Finished => ({
+export const busyboxUsage = (name: string, usage: string, problem?: string): CommandResult => ({
   err: `${problem ? `${name}: ${problem}\n` : ''}BusyBox v1.36.1 multi-call binary.\n\nUsage: ${name} ${usage}\n`,
   code: 1,
 })

@@ -5,17 +5,17 @@
  * Left out: packet and byte counters, established connections, UDP and Unix sockets.
  */
 
-import type { Finished } from '../../../shell/command.ts'
-import { readArguments } from '../../../shell/commands/arguments.ts'
+import type { CommandResult } from '../../../shell/command.ts'
+import { parseArguments } from '../../../shell/commands/arguments.ts'
 import { macOf } from '../../../std/hardware.ts'
 import { formatIpv4, lastOf, parseCidr } from '../../../std/ipv4.ts'
-import { openOn } from '../../daemons.ts'
+import { daemonPortsOn } from '../../daemons.ts'
 import { recordsIn } from '../../kubelet/resting-pod.ts'
 import { gatewayOf } from '../../network/flannel.ts'
 import { isLoopback, type Link } from '../../network/ip-command.ts'
 import type { Process } from '../../runtime/process.ts'
 import type { NodeHost } from '../node-host.ts'
-import { busyboxUsage, isOnMachine, linksIn, networkOf, routeLines, unchangeable } from './kernel-view.ts'
+import { busyboxUsage, isHostNetwork, linksIn, networkChangeError, networkOf, routeLines } from './kernel-view.ts'
 import { processesIn } from './processes.ts'
 
 const netmask = (cidr: string): string => {
@@ -33,7 +33,7 @@ function inetText(link: Link): readonly string[] {
   })
 }
 
-function interfaceText(link: Link): string {
+function formatInterface(link: Link): string {
   const title = isLoopback(link)
     ? 'Link encap:Local Loopback  '
     : `Link encap:Ethernet  HWaddr ${link.hardware.toUpperCase()}  `
@@ -49,20 +49,20 @@ function interfaceText(link: Link): string {
   return `${link.name.padEnd(9)} ${title}\n${lines.map((line) => `          ${line}\n`).join('')}\n`
 }
 
-export function ifconfig(host: NodeHost, [, name, ...changes]: readonly string[]): Finished {
-  if (changes.length > 0) return unchangeable(host, 'ifconfig: SIOCSIFFLAGS', 1)
+export function ifconfig(host: NodeHost, [, name, ...changes]: readonly string[]): CommandResult {
+  if (changes.length > 0) return networkChangeError(host, 'ifconfig: SIOCSIFFLAGS', 1)
   const links = linksIn(host).filter((link) => name === undefined || name === '-a' || link.name === name)
   if (links.length === 0)
     return { err: `ifconfig: ${name}: error fetching interface information: Device not found\n`, code: 1 }
   return {
     out: links
       .toSorted((a, b) => (a.name < b.name ? -1 : 1))
-      .map(interfaceText)
+      .map(formatInterface)
       .join(''),
   }
 }
 
-interface Row {
+interface RouteEntry {
   readonly destination: string
   readonly gateway: string
   readonly mask: string
@@ -70,19 +70,24 @@ interface Row {
 }
 
 /** `10.244.0.0/16 via 10.244.1.1 dev eth0` */
-function rowOf(line: string): Row {
+function parseRoute(line: string): RouteEntry {
   const [to = '', ...rest] = line.split(' ')
-  const behind = (word: string) => (rest.includes(word) ? rest[rest.indexOf(word) + 1] : undefined)
+  const valueAfter = (word: string) => (rest.includes(word) ? rest[rest.indexOf(word) + 1] : undefined)
   const range = to === 'default' ? '0.0.0.0/0' : to
   const destination = range.split('/')[0]!
-  return { destination, gateway: behind('via') ?? '0.0.0.0', mask: netmask(range), device: behind('dev') ?? 'eth0' }
+  return {
+    destination,
+    gateway: valueAfter('via') ?? '0.0.0.0',
+    mask: netmask(range),
+    device: valueAfter('dev') ?? 'eth0',
+  }
 }
 
 /** Shared by `route` and `netstat -r`, which differ in the last columns. */
 function routingTable(host: NodeHost, isNumeric: boolean, columns: readonly [title: string, values: string]): string {
   const [title, values] = columns
   const lines = routeLines(host).map((line) => {
-    const { destination, gateway, mask, device } = rowOf(line)
+    const { destination, gateway, mask, device } = parseRoute(line)
     const to = !isNumeric && mask === '0.0.0.0' ? 'default' : destination
     const via = !isNumeric && gateway === '0.0.0.0' ? '*' : gateway
     const flags = gateway === '0.0.0.0' ? 'U' : 'UG'
@@ -91,8 +96,8 @@ function routingTable(host: NodeHost, isNumeric: boolean, columns: readonly [tit
   return `Kernel IP routing table\nDestination     Gateway         Genmask         Flags ${title} Iface\n${lines.join('')}`
 }
 
-export function route(host: NodeHost, argv: readonly string[]): Finished {
-  if (argv.some((word) => word === 'add' || word === 'del')) return unchangeable(host, 'route: SIOCADDRT', 1)
+export function route(host: NodeHost, argv: readonly string[]): CommandResult {
+  if (argv.some((word) => word === 'add' || word === 'del')) return networkChangeError(host, 'route: SIOCADDRT', 1)
   return {
     out: routingTable(
       host,
@@ -102,9 +107,9 @@ export function route(host: NodeHost, argv: readonly string[]): Finished {
   }
 }
 
-export function arp(host: NodeHost): Finished {
+export function arp(host: NodeHost): CommandResult {
   const network = networkOf(host)
-  if (isOnMachine(host) || network.podCidr === undefined) return {}
+  if (isHostNetwork(host) || network.podCidr === undefined) return {}
   return { out: `? (${gatewayOf(network.podCidr)}) at ${macOf(network.node, 'cni0')} [ether]  on eth0\n` }
 }
 
@@ -116,7 +121,7 @@ interface Listener {
 }
 
 /** Go servers open one dual-stack socket. */
-const IN_GO: ReadonlySet<string> = new Set([
+const GO_PROGRAMS: ReadonlySet<string> = new Set([
   'agnhost',
   'coredns',
   'echo-server',
@@ -128,44 +133,48 @@ const IN_GO: ReadonlySet<string> = new Set([
 
 const socketsOf = ({ ports, program }: Process, owner: string): readonly Listener[] =>
   ports.flatMap((port) =>
-    (IN_GO.has(program.split(' ', 1)[0]!) ? ['::'] : ['0.0.0.0', '::']).map((address) => ({ address, port, owner })),
+    (GO_PROGRAMS.has(program.split(' ', 1)[0]!) ? ['::'] : ['0.0.0.0', '::']).map((address) => ({
+      address,
+      port,
+      owner,
+    })),
   )
 
 /** The containers of a Pod share a network namespace; hostNetwork Pods share the machine's. */
 function listenersIn(host: NodeHost): readonly Listener[] {
   const { turn, pod } = host.kernel()
-  const pods = isOnMachine(host) ? recordsIn(turn.machine).filter((record) => record.pod.spec.hostNetwork) : [pod]
+  const pods = isHostNetwork(host) ? recordsIn(turn.machine).filter((record) => record.pod.spec.hostNetwork) : [pod]
   const visible = processesIn(host)
   const ownerOf = (running: Process): string => {
     const row = visible.find(({ id }) => id === running.id)
     return row ? `${row.pid}/${row.name}` : '-'
   }
-  const daemons = isOnMachine(host) ? openOn(turn.machine).map((one) => ({ ...one, owner: '-' })) : []
-  return [...pods.flatMap(({ processes }) => processes.flatMap((one) => socketsOf(one, ownerOf(one)))), ...daemons]
+  const daemons = isHostNetwork(host) ? daemonPortsOn(turn.machine).map((item) => ({ ...item, owner: '-' })) : []
+  return [...pods.flatMap(({ processes }) => processes.flatMap((item) => socketsOf(item, ownerOf(item)))), ...daemons]
 }
 
 /** The wildcard peer address of the same family. */
-const anybody = (address: string): string => (address === '::' ? address : '0.0.0.0')
+const wildcardAddress = (address: string): string => (address === '::' ? address : '0.0.0.0')
 
-const end = ({ address, port }: { readonly address: string; readonly port: number | '*' }): string =>
+const formatEndpoint = ({ address, port }: { readonly address: string; readonly port: number | '*' }): string =>
   `${address}:${port}`.padEnd(23)
 
-const MIDDLE: Readonly<Record<string, string>> = { l: 'only servers', a: 'servers and established' }
+const NETSTAT_TITLES: Readonly<Record<string, string>> = { l: 'only servers', a: 'servers and established' }
 
-export function netstat(host: NodeHost, argv: readonly string[]): Finished {
-  const read = readArguments(argv, { flags: 'raltuwxenWp' })
-  if (typeof read === 'string')
-    return busyboxUsage('netstat', '[-ral] [-tuwx] [-enWp]', read.split('\n')[0]!.replace('netstat: ', ''))
-  const { flags } = read
+export function netstat(host: NodeHost, argv: readonly string[]): CommandResult {
+  const parsed = parseArguments(argv, { flags: 'raltuwxenWp' })
+  if (typeof parsed === 'string')
+    return busyboxUsage('netstat', '[-ral] [-tuwx] [-enWp]', parsed.split('\n')[0]!.replace('netstat: ', ''))
+  const { flags } = parsed
   if (flags.has('r')) return { out: routingTable(host, flags.has('n'), ['  MSS Window  irtt', '    0 0          0']) }
   const which = flags.has('a') ? 'a' : flags.has('l') ? 'l' : ''
-  const title = `Active Internet connections (${MIDDLE[which] ?? 'w/o servers'})\n`
+  const title = `Active Internet connections (${NETSTAT_TITLES[which] ?? 'w/o servers'})\n`
   const owner = flags.has('p') ? 'PID/Program name    ' : ''
   const head = `Proto Recv-Q Send-Q Local Address           Foreign Address         State       ${owner}\n`
   const isTcp = flags.has('t') || !['u', 'w', 'x'].some((letter) => flags.has(letter))
   const rows = (which && isTcp ? listenersIn(host) : []).map(
-    (one) =>
-      `tcp        0      0 ${end(one)} ${end({ address: anybody(one.address), port: '*' })} LISTEN      ${flags.has('p') ? one.owner : ''}\n`,
+    (item) =>
+      `tcp        0      0 ${formatEndpoint(item)} ${formatEndpoint({ address: wildcardAddress(item.address), port: '*' })} LISTEN      ${flags.has('p') ? item.owner : ''}\n`,
   )
   return { out: title + head + rows.join('') }
 }
@@ -174,18 +183,18 @@ export function netstat(host: NodeHost, argv: readonly string[]): Finished {
 const socketText = (address: string, port: string, width: number): string =>
   `${address.padStart(width)}:${port.padEnd(5)}`
 
-export function ss(host: NodeHost, argv: readonly string[]): Finished {
-  const read = readArguments(argv, { flags: 'taulnpeimos46Hr' })
-  if (typeof read === 'string') return { err: `${read.split('\n')[0]}\n`, code: 255 }
-  const { flags } = read
+export function ss(host: NodeHost, argv: readonly string[]): CommandResult {
+  const parsed = parseArguments(argv, { flags: 'taulnpeimos46Hr' })
+  if (typeof parsed === 'string') return { err: `${parsed.split('\n')[0]}\n`, code: 255 }
+  const { flags } = parsed
   const showsType = !flags.has('t') || flags.has('u')
   const type = (text: string) => (showsType ? `${text.padEnd(5)} ` : '')
   const listeners = flags.has('l') || flags.has('a') ? listenersIn(host) : []
   const rows = (flags.has('t') || !flags.has('u') ? listeners : []).map(({ address, port, owner }) => {
-    const shown = (text: string) => (text === '::' ? '[::]' : text)
+    const bracketed = (text: string) => (text === '::' ? '[::]' : text)
     const [pid, name] = owner.split('/')
     const users = flags.has('p') && name ? `users:(("${name}",pid=${pid},fd=6))` : ''
-    return `${type('tcp')}LISTEN 0      511    ${socketText(shown(address), String(port), 13)} ${socketText(shown(anybody(address)), '*', 12)} ${users}\n`
+    return `${type('tcp')}LISTEN 0      511    ${socketText(bracketed(address), String(port), 13)} ${socketText(bracketed(wildcardAddress(address)), '*', 12)} ${users}\n`
   })
   return {
     out: `${type('Netid')}State  Recv-Q Send-Q Local Address:Port  Peer Address:Port  Process\n${rows.join('')}`,

@@ -18,22 +18,22 @@ import { type Millis, seconds } from '../../../std/time.ts'
 import type { NodeHost } from '../node-host.ts'
 
 /** One step of a command's output, with its delay after the previous step. */
-type Piece = readonly [after: Millis, say: () => CommandOutput]
+type OutputStep = readonly [after: Millis, say: () => CommandOutput]
 
-const inTurn =
-  (pieces: (command: CommandHost, host: NodeHost) => readonly Piece[]) =>
+const steppedCommand =
+  (outputSteps: (command: CommandHost, host: NodeHost) => readonly OutputStep[]) =>
   (host: NodeHost): Command<number> => ({
     run: (at = 0, input, command) => {
       if (input.type === 'signal') return [at, { exit: 130 }]
-      const all = pieces(command, host)
+      const all = outputSteps(command, host)
       const output = all[at]![1]()
       const next = all[at + 1]
       return next ? [at + 1, { ...output, wakeAt: command.now() + next[0] }] : [at, { exit: 0, ...output }]
     },
   })
 
-const says =
-  (output: CommandOutput): Piece[1] =>
+const emit =
+  (output: CommandOutput): OutputStep[1] =>
   () =>
     output
 
@@ -47,7 +47,7 @@ interface Package {
 
 type Packages = Readonly<Record<string, Package>>
 
-const packed = (version: string, bytes: number, kilobytes: number, ...programs: readonly string[]): Package => ({
+const definePackage = (version: string, bytes: number, kilobytes: number, ...programs: readonly string[]): Package => ({
   version,
   bytes,
   kilobytes,
@@ -55,7 +55,7 @@ const packed = (version: string, bytes: number, kilobytes: number, ...programs: 
 })
 
 /** Splits the requested packages into existing and missing ones. */
-const chosen = (packages: Packages, names: readonly string[]) => ({
+const selectPackages = (packages: Packages, names: readonly string[]) => ({
   found: names.flatMap((name) => (Object.hasOwn(packages, name) ? [[name, packages[name]!] as const] : [])),
   missing: names.filter((name) => !Object.hasOwn(packages, name)),
 })
@@ -68,10 +68,10 @@ function isOnline({ ask, files }: NodeHost, mirror: string): boolean {
 }
 
 /** Returns the error if /bin is not writable. */
-function obstacle({ files }: CommandHost): string | undefined {
-  const place = '/bin/.new'
-  const failed = files.write(place, '')
-  if (!failed) files.remove(place)
+function checkWritable({ files }: CommandHost): string | undefined {
+  const location = '/bin/.new'
+  const failed = files.write(location, '')
+  if (!failed) files.remove(location)
   return failed?.failure
 }
 
@@ -84,39 +84,52 @@ function unpack({ files }: CommandHost, { programs }: Package): void {
   }
 }
 
-const namesIn = (argv: readonly string[]): readonly string[] => argv.slice(2).filter((word) => !word.startsWith('-'))
+const namesIn = (argv: readonly string[]): readonly string[] => argv.slice(2).filter((arg) => !arg.startsWith('-'))
 
 const DEBIAN: Packages = {
-  'bind9-dnsutils': packed('1:9.18.49-1~deb12u3', 158_488, 501, 'dig', 'nslookup'),
-  'ca-certificates': packed('20230311+deb12u1', 155_448, 387),
-  curl: packed('7.88.1-10+deb12u15', 315_764, 489, 'curl'),
-  dnsutils: packed('1:9.18.49-1~deb12u3', 14_224, 26, 'dig', 'nslookup'),
-  iproute2: packed('6.1.0-3', 1_045_828, 3516, 'bridge', 'ip', 'ss'),
-  'iputils-ping': packed('3:20221126-1+deb12u1', 47_172, 121, 'ping'),
-  jq: packed('1.6-2.1+deb12u3', 64_432, 111, 'jq'),
-  less: packed('590-2.1~deb12u2', 132_044, 313, 'less'),
-  lsof: packed('4.95.0-1', 318_220, 481, 'lsof'),
-  nano: packed('7.2-1+deb12u1', 689_832, 2871, 'nano'),
-  'net-tools': packed('2.10-0.1+deb12u2', 243_404, 978, 'arp', 'ifconfig', 'netstat', 'route'),
-  'netcat-openbsd': packed('1.219-1', 41_520, 108, 'nc'),
-  procps: packed('2:4.0.2-3', 708_712, 2091, 'free', 'kill', 'pgrep', 'pidof', 'pkill', 'ps', 'top', 'uptime', 'watch'),
-  python3: packed('3.11.2-1+b1', 26_308, 82, 'python3'),
-  strace: packed('6.1-0.1', 1_240_176, 2509, 'strace'),
-  tcpdump: packed('4.99.3-1', 466_928, 1341, 'tcpdump'),
-  telnet: packed('0.17+2.4-2+deb12u3', 41_896, 54, 'telnet'),
-  traceroute: packed('1:2.1.2-1', 51_456, 155, 'traceroute'),
-  vim: packed('2:9.0.1378-2+deb12u2', 1_567_000, 3738, 'vi', 'vim'),
-  wget: packed('1.21.3-1+deb12u1', 937_340, 3521, 'wget'),
+  'bind9-dnsutils': definePackage('1:9.18.49-1~deb12u3', 158_488, 501, 'dig', 'nslookup'),
+  'ca-certificates': definePackage('20230311+deb12u1', 155_448, 387),
+  curl: definePackage('7.88.1-10+deb12u15', 315_764, 489, 'curl'),
+  dnsutils: definePackage('1:9.18.49-1~deb12u3', 14_224, 26, 'dig', 'nslookup'),
+  iproute2: definePackage('6.1.0-3', 1_045_828, 3516, 'bridge', 'ip', 'ss'),
+  'iputils-ping': definePackage('3:20221126-1+deb12u1', 47_172, 121, 'ping'),
+  jq: definePackage('1.6-2.1+deb12u3', 64_432, 111, 'jq'),
+  less: definePackage('590-2.1~deb12u2', 132_044, 313, 'less'),
+  lsof: definePackage('4.95.0-1', 318_220, 481, 'lsof'),
+  nano: definePackage('7.2-1+deb12u1', 689_832, 2871, 'nano'),
+  'net-tools': definePackage('2.10-0.1+deb12u2', 243_404, 978, 'arp', 'ifconfig', 'netstat', 'route'),
+  'netcat-openbsd': definePackage('1.219-1', 41_520, 108, 'nc'),
+  procps: definePackage(
+    '2:4.0.2-3',
+    708_712,
+    2091,
+    'free',
+    'kill',
+    'pgrep',
+    'pidof',
+    'pkill',
+    'ps',
+    'top',
+    'uptime',
+    'watch',
+  ),
+  python3: definePackage('3.11.2-1+b1', 26_308, 82, 'python3'),
+  strace: definePackage('6.1-0.1', 1_240_176, 2509, 'strace'),
+  tcpdump: definePackage('4.99.3-1', 466_928, 1341, 'tcpdump'),
+  telnet: definePackage('0.17+2.4-2+deb12u3', 41_896, 54, 'telnet'),
+  traceroute: definePackage('1:2.1.2-1', 51_456, 155, 'traceroute'),
+  vim: definePackage('2:9.0.1378-2+deb12u2', 1_567_000, 3738, 'vi', 'vim'),
+  wget: definePackage('1.21.3-1+deb12u1', 937_340, 3521, 'wget'),
 }
 
 /** Packages that can be installed but contain no files. */
-const EMPTY =
+const PLACEHOLDER_PACKAGES =
   'amqp-tools apache2 apache2-utils apt-transport-https apt-utils bash-completion build-essential bzip2 cmake cron default-jdk default-jre default-mysql-client dumb-init ffmpeg file fio g++ gcc gettext git gnupg gnupg2 gpg haproxy htop imagemagick iotop iperf iperf3 iptables libffi-dev libpq-dev libssl-dev libxml2-dev locales locales-all lsb-release make man-db mariadb-client maven mysql-client nginx nmap nodejs npm openjdk-17-jdk openjdk-17-jre openjdk-21-jdk openssh-client openssh-server openssl php php-cli php-fpm pkg-config postgresql-client python-is-python3 python3-dev python3-pip python3-venv redis-tools rsync ruby screen siege software-properties-common sqlite3 stress stress-ng sudo supervisor sysstat tini tmux tree tzdata unzip wrk xz-utils zip zlib1g-dev'
 
-const EMPTY_PACKAGE = packed('1.0-1', 250_000, 900)
+const EMPTY_PACKAGE = definePackage('1.0-1', 250_000, 900)
 
 const AVAILABLE: Packages = {
-  ...Object.fromEntries(EMPTY.split(' ').map((name) => [name, EMPTY_PACKAGE])),
+  ...Object.fromEntries(PLACEHOLDER_PACKAGES.split(' ').map((name) => [name, EMPTY_PACKAGE])),
   ...DEBIAN,
 }
 
@@ -128,7 +141,7 @@ interface Mirror {
   readonly suites: readonly Suite[]
 }
 
-const OF_DEBIAN: Mirror = {
+const DEBIAN_MIRROR: Mirror = {
   host: 'deb.debian.org',
   fetched: '9346 kB in 1s (7127 kB/s)',
   suites: [
@@ -138,7 +151,7 @@ const OF_DEBIAN: Mirror = {
   ],
 }
 
-const OF_UBUNTU: Mirror = {
+const UBUNTU_MIRROR: Mirror = {
   host: 'archive.ubuntu.com',
   fetched: '4.6 MB in 1s (3811 kB/s)',
   suites: [
@@ -150,194 +163,202 @@ const OF_UBUNTU: Mirror = {
 
 function mirrorFor({ files }: CommandHost): Mirror {
   const release = files.read('/etc/os-release')
-  return typeof release === 'string' && release.includes('\nID=ubuntu\n') ? OF_UBUNTU : OF_DEBIAN
+  return typeof release === 'string' && release.includes('\nID=ubuntu\n') ? UBUNTU_MIRROR : DEBIAN_MIRROR
 }
 
 /** The package index. Images ship without it, so `apt-get update` must run first. */
 const LISTS = '/var/lib/apt/lists/packages'
 
 /** apt prints "Done" only on a TTY. */
-const steps = ({ isAtTerminal }: NodeHost, ...names: readonly string[]): string =>
+const progressLines = ({ isAtTerminal }: NodeHost, ...names: readonly string[]): string =>
   names.map((name) => `${name}...${isAtTerminal ? ' Done' : ''}\n`).join('')
 
-function offline(host: NodeHost, { host: mirror, suites }: Mirror): readonly Piece[] {
-  const why = `Temporary failure resolving '${mirror}'`
-  const place = (folder: string, suite: string) => `http://${mirror}/${folder} ${suite} InRelease\n`
-  const ignored = suites.map(([folder, suite], i) => `Ign:${i + 1} ${place(folder, suite)}`).join('')
-  const failed = suites.map(([folder, suite], i) => `Err:${i + 1} ${place(folder, suite)}  ${why}\n`).join('')
+function aptUpdateOffline(host: NodeHost, { host: mirror, suites }: Mirror): readonly OutputStep[] {
+  const reason = `Temporary failure resolving '${mirror}'`
+  const location = (folder: string, suite: string) => `http://${mirror}/${folder} ${suite} InRelease\n`
+  const ignored = suites.map(([folder, suite], i) => `Ign:${i + 1} ${location(folder, suite)}`).join('')
+  const failed = suites.map(([folder, suite], i) => `Err:${i + 1} ${location(folder, suite)}  ${reason}\n`).join('')
   const warned = suites
-    .map(([folder, suite]) => `W: Failed to fetch http://${mirror}/${folder}/dists/${suite}/InRelease  ${why}\n`)
+    .map(([folder, suite]) => `W: Failed to fetch http://${mirror}/${folder}/dists/${suite}/InRelease  ${reason}\n`)
     .join('')
   const last = 'W: Some index files failed to download. They have been ignored, or old ones used instead.\n'
   return [
-    [0, says({ stdout: ignored })],
-    [seconds(1), says({ stdout: ignored })],
-    [seconds(2), says({ stdout: ignored })],
-    [seconds(4), says({ stdout: failed + steps(host, 'Reading package lists') })],
-    [0, says({ stderr: warned + last })],
+    [0, emit({ stdout: ignored })],
+    [seconds(1), emit({ stdout: ignored })],
+    [seconds(2), emit({ stdout: ignored })],
+    [seconds(4), emit({ stdout: failed + progressLines(host, 'Reading package lists') })],
+    [0, emit({ stderr: warned + last })],
   ]
 }
 
-function updated(command: CommandHost, host: NodeHost, mirror: Mirror): readonly Piece[] {
+function aptUpdate(command: CommandHost, host: NodeHost, mirror: Mirror): readonly OutputStep[] {
   const lines = mirror.suites.flatMap(
     ([folder, suite, size]) => `http://${mirror.host}/${folder} ${suite} InRelease [${size}]`,
   )
   const lists = mirror.suites.flatMap(
     ([folder, suite, , size]) => `http://${mirror.host}/${folder} ${suite}/main amd64 Packages [${size}]`,
   )
-  const keep = (): CommandOutput => {
+  const writeIndex = (): CommandOutput => {
     for (const path of ['/var/lib', '/var/lib/apt', '/var/lib/apt/lists']) command.files.makeDirectory(path)
     command.files.write(LISTS, '')
-    return { stdout: `Fetched ${mirror.fetched}\n${steps(host, 'Reading package lists')}` }
+    return { stdout: `Fetched ${mirror.fetched}\n${progressLines(host, 'Reading package lists')}` }
   }
   const fetched = [...lines, ...lists].map((line, at) => `Get:${at + 1} ${line}\n`).join('')
   return [
-    [0, says({ stdout: fetched })],
-    [seconds(1), keep],
+    [0, emit({ stdout: fetched })],
+    [seconds(1), writeIndex],
   ]
 }
 
 /** `52.5 kB`, as apt rounds. */
-function sizeText(bytes: number): string {
+function formatSize(bytes: number): string {
   const [amount, unit] = bytes >= 10_000_000 ? [bytes / 1e6, 'MB'] : [bytes / 1000, 'kB']
   return `${amount < 100 ? amount.toFixed(1) : Math.round(amount)} ${unit}`
 }
 
 const DATABASE = '(Reading database ... 7590 files and directories currently installed.)\n'
 
-function emptyNote(found: readonly (readonly [name: string, one: Package])[]): CommandOutput {
-  const names = found.filter(([, one]) => one === EMPTY_PACKAGE).map(([name]) => name)
+function placeholderNotice(found: readonly (readonly [name: string, one: Package])[]): CommandOutput {
+  const names = found.filter(([, pkg]) => pkg === EMPTY_PACKAGE).map(([name]) => name)
   return names.length === 0 ? {} : { stderr: `kubefold does not model what is in ${names.join(', ')}\n` }
 }
 
-function debianInstalled(command: CommandHost, host: NodeHost, names: readonly string[]): readonly Piece[] {
-  const read = steps(host, 'Reading package lists', 'Building dependency tree', 'Reading state information')
-  const { found, missing } = chosen(isFileFailure(command.files.read(LISTS)) ? {} : AVAILABLE, names)
+function aptInstall(command: CommandHost, host: NodeHost, names: readonly string[]): readonly OutputStep[] {
+  const read = progressLines(host, 'Reading package lists', 'Building dependency tree', 'Reading state information')
+  const { found, missing } = selectPackages(isFileFailure(command.files.read(LISTS)) ? {} : AVAILABLE, names)
   if (missing.length > 0) {
     const stderr = missing.map((name) => `E: Unable to locate package ${name}\n`).join('')
-    return [[0, says({ stdout: read, stderr, exit: 100 })]]
+    return [[0, emit({ stdout: read, stderr, exit: 100 })]]
   }
   const mirror = mirrorFor(command)
   const [folder, suite] = mirror.suites[0]!
-  const bytes = sizeText(found.reduce((sum, [, one]) => sum + one.bytes, 0))
-  const space = sizeText(found.reduce((sum, [, one]) => sum + one.kilobytes * 1024, 0))
-  const told = `The following NEW packages will be installed:
+  const bytes = formatSize(found.reduce((sum, [, pkg]) => sum + pkg.bytes, 0))
+  const space = formatSize(found.reduce((sum, [, pkg]) => sum + pkg.kilobytes * 1024, 0))
+  const summary = `The following NEW packages will be installed:
   ${found.map(([name]) => name).join(' ')}
 0 upgraded, ${found.length} newly installed, 0 to remove and 0 not upgraded.
 Need to get ${bytes} of archives.
 After this operation, ${space} of additional disk space will be used.
 `
   const fetched = found.map(([name, { version, bytes: size }], at) => {
-    const place = `http://${mirror.host}/${folder} ${suite}/main`
-    return `Get:${at + 1} ${place} amd64 ${name} amd64 ${version} [${sizeText(size)}]\n`
+    const location = `http://${mirror.host}/${folder} ${suite}/main`
+    return `Get:${at + 1} ${location} amd64 ${name} amd64 ${version} [${formatSize(size)}]\n`
   })
   const unpackAll = (): CommandOutput => {
-    for (const [, one] of found) unpack(command, one)
+    for (const [, pkg] of found) unpack(command, pkg)
     const unpacked = found.map(([name, { version }]) => {
       const file = `${name}_${version.replace(':', '%3a')}_amd64.deb`
       return `Selecting previously unselected package ${name}.\nPreparing to unpack .../${file} ...\nUnpacking ${name} (${version}) ...\n`
     })
     const ready = found.map(([name, { version }]) => `Setting up ${name} (${version}) ...\n`)
-    return { stdout: DATABASE + unpacked.join('') + ready.join(''), ...emptyNote(found) }
+    return { stdout: DATABASE + unpacked.join('') + ready.join(''), ...placeholderNotice(found) }
   }
   return [
-    [0, says({ stdout: read + told })],
-    [seconds(1), says({ stdout: `${fetched.join('')}Fetched ${bytes} in 1s (${bytes}/s)\n` })],
+    [0, emit({ stdout: read + summary })],
+    [seconds(1), emit({ stdout: `${fetched.join('')}Fetched ${bytes} in 1s (${bytes}/s)\n` })],
     [seconds(1), unpackAll],
   ]
 }
 
 const LOCK = '/var/lib/dpkg/lock-frontend'
 
-const locked = (why: string): string =>
-  why === 'Permission denied'
-    ? `E: Could not open lock file ${LOCK} - open (13: ${why})\nE: Unable to acquire the dpkg frontend lock (${LOCK}), are you root?\n`
-    : `E: Could not open lock file ${LOCK} - open (30: ${why})\nE: Unable to acquire the dpkg frontend lock (${LOCK}), is another process using it?\n`
+const lockError = (reason: string): string =>
+  reason === 'Permission denied'
+    ? `E: Could not open lock file ${LOCK} - open (13: ${reason})\nE: Unable to acquire the dpkg frontend lock (${LOCK}), are you root?\n`
+    : `E: Could not open lock file ${LOCK} - open (30: ${reason})\nE: Unable to acquire the dpkg frontend lock (${LOCK}), is another process using it?\n`
 
 /** `-qq` suppresses everything except errors. */
-const quietly = (pieces: readonly Piece[], { argv }: CommandHost): readonly Piece[] =>
-  argv.includes('-qq') ? pieces.map(([after, say]) => [after, () => ({ ...say(), stdout: '' })]) : pieces
+const applyQuiet = (outputSteps: readonly OutputStep[], { argv }: CommandHost): readonly OutputStep[] =>
+  argv.includes('-qq')
+    ? outputSteps.map(([after, produce]) => [after, () => ({ ...produce(), stdout: '' })])
+    : outputSteps
 
-export const apt = inTurn((command, host) => quietly(aptPieces(command, host), command))
+export const apt = steppedCommand((command, host) => applyQuiet(aptSteps(command, host), command))
 
-function aptPieces(command: CommandHost, host: NodeHost): readonly Piece[] {
-  const [verb, ...names] = command.argv.slice(1).filter((word) => !word.startsWith('-'))
+function aptSteps(command: CommandHost, host: NodeHost): readonly OutputStep[] {
+  const [verb, ...names] = command.argv.slice(1).filter((arg) => !arg.startsWith('-'))
   if (verb !== 'update' && (verb !== 'install' || names.length === 0))
-    return [[0, says({ stderr: `${command.argv[0]}: kubefold models only "update" and "install"\n`, exit: 100 })]]
-  const why = obstacle(command)
-  if (why) return [[0, says({ stderr: locked(why), exit: 100 })]]
-  if (verb === 'install') return debianInstalled(command, host, names)
+    return [[0, emit({ stderr: `${command.argv[0]}: kubefold models only "update" and "install"\n`, exit: 100 })]]
+  const reason = checkWritable(command)
+  if (reason) return [[0, emit({ stderr: lockError(reason), exit: 100 })]]
+  if (verb === 'install') return aptInstall(command, host, names)
   const mirror = mirrorFor(command)
-  return isOnline(host, mirror.host) ? updated(command, host, mirror) : offline(host, mirror)
+  return isOnline(host, mirror.host) ? aptUpdate(command, host, mirror) : aptUpdateOffline(host, mirror)
 }
 
 const ALPINE: Packages = {
-  bash: packed('5.2.37-r0', 0, 1300, 'bash'),
-  'bind-tools': packed('9.20.13-r0', 0, 9500, 'dig', 'nslookup'),
-  'busybox-extras': packed('1.37.0-r19', 0, 160, 'telnet'),
-  curl: packed('8.14.1-r2', 0, 5300, 'curl'),
-  iproute2: packed('6.15.0-r0', 0, 2100, 'bridge', 'ip', 'ss'),
-  iputils: packed('20240905-r0', 0, 300, 'ping'),
-  jq: packed('1.8.1-r0', 0, 1000, 'jq'),
-  'netcat-openbsd': packed('1.229.1-r0', 0, 70, 'nc'),
-  procps: packed('4.0.4-r3', 0, 900, 'free', 'ps', 'top', 'watch'),
+  bash: definePackage('5.2.37-r0', 0, 1300, 'bash'),
+  'bind-tools': definePackage('9.20.13-r0', 0, 9500, 'dig', 'nslookup'),
+  'busybox-extras': definePackage('1.37.0-r19', 0, 160, 'telnet'),
+  curl: definePackage('8.14.1-r2', 0, 5300, 'curl'),
+  iproute2: definePackage('6.15.0-r0', 0, 2100, 'bridge', 'ip', 'ss'),
+  iputils: definePackage('20240905-r0', 0, 300, 'ping'),
+  jq: definePackage('1.8.1-r0', 0, 1000, 'jq'),
+  'netcat-openbsd': definePackage('1.229.1-r0', 0, 70, 'nc'),
+  procps: definePackage('4.0.4-r3', 0, 900, 'free', 'ps', 'top', 'watch'),
 }
 
 const ALPINE_MIRROR = 'dl-cdn.alpinelinux.org'
 const INDEX = `https://${ALPINE_MIRROR}/alpine/v3.22`
 
-const NAMING_GIVES_UP: Millis = seconds(5)
+const DNS_TIMEOUT: Millis = seconds(5)
 
-const PARTS = ['main', 'community']
+const REPOSITORIES = ['main', 'community']
 
-const asking = (part: string): CommandOutput => ({ stdout: `fetch ${INDEX}/${part}/x86_64/APKINDEX.tar.gz\n` })
+const fetchIndexLine = (repository: string): CommandOutput => ({
+  stdout: `fetch ${INDEX}/${repository}/x86_64/APKINDEX.tar.gz\n`,
+})
 
-function unfetched(argv: readonly string[]): readonly Piece[] {
+function apkFetchFailed(argv: readonly string[]): readonly OutputStep[] {
   const doing = argv.includes('--no-cache') ? 'fetching' : 'updating and opening'
-  return PARTS.flatMap((part): readonly Piece[] => [
-    [0, says(asking(part))],
-    [NAMING_GIVES_UP, says({ stderr: `WARNING: ${doing} ${INDEX}/${part}: temporary error (try again later)\n` })],
+  return REPOSITORIES.flatMap((repository): readonly OutputStep[] => [
+    [0, emit(fetchIndexLine(repository))],
+    [DNS_TIMEOUT, emit({ stderr: `WARNING: ${doing} ${INDEX}/${repository}: temporary error (try again later)\n` })],
   ])
 }
 
 const noSuchPackage = (name: string): string => `  ${name} (no such package):\n    required by: world[${name}]\n`
 
-const COUNT_AT_FIRST = 16
-const MEBIBYTES_AT_FIRST = 8
+const BASE_PACKAGE_COUNT = 16
+const BASE_SIZE_MIB = 8
 
-function alpineInstalled(command: CommandHost, names: readonly string[], packages: Packages): readonly Piece[] {
-  const { found, missing } = chosen(packages, names)
+function apkAdd(command: CommandHost, names: readonly string[], packages: Packages): readonly OutputStep[] {
+  const { found, missing } = selectPackages(packages, names)
   if (missing.length > 0) {
     const problem = `ERROR: unable to select packages:\n${missing.map(noSuchPackage).join('')}`
-    return [[0, says({ stderr: problem, exit: missing.length })]]
+    return [[0, emit({ stderr: problem, exit: missing.length })]]
   }
-  const kilobytes = found.reduce((sum, [, one]) => sum + one.kilobytes, 0)
+  const kilobytes = found.reduce((sum, [, pkg]) => sum + pkg.kilobytes, 0)
   const install = (): CommandOutput => {
-    for (const [, one] of found) unpack(command, one)
-    const told = found.map(([name, { version }], at) => `(${at + 1}/${found.length}) Installing ${name} (${version})\n`)
-    const size = MEBIBYTES_AT_FIRST + Math.round(kilobytes / 1024)
+    for (const [, pkg] of found) unpack(command, pkg)
+    const summary = found.map(
+      ([name, { version }], at) => `(${at + 1}/${found.length}) Installing ${name} (${version})\n`,
+    )
+    const size = BASE_SIZE_MIB + Math.round(kilobytes / 1024)
     return {
-      stdout: `${told.join('')}Executing busybox-1.37.0-r19.trigger\nOK: ${size} MiB in ${COUNT_AT_FIRST + found.length} packages\n`,
+      stdout: `${summary.join('')}Executing busybox-1.37.0-r19.trigger\nOK: ${size} MiB in ${BASE_PACKAGE_COUNT + found.length} packages\n`,
     }
   }
   return [[seconds(1), install]]
 }
 
-const DATABASE_FAILS = (why: string): string =>
-  `ERROR: Unable to lock database: ${why}\nERROR: Failed to open apk database: ${why}\n`
+const apkLockError = (reason: string): string =>
+  `ERROR: Unable to lock database: ${reason}\nERROR: Failed to open apk database: ${reason}\n`
 
-export const apk = inTurn((command, host) => {
+export const apk = steppedCommand((command, host) => {
   const { argv } = command
   const names = namesIn(argv)
   if (argv[1] !== 'update' && (argv[1] !== 'add' || names.length === 0))
-    return [[0, says({ stderr: 'apk: kubefold models only "add" and "update"\n', exit: 1 })]]
-  const why = obstacle(command)
-  if (why) return [[0, says({ stderr: DATABASE_FAILS(why), exit: 99 })]]
+    return [[0, emit({ stderr: 'apk: kubefold models only "add" and "update"\n', exit: 1 })]]
+  const reason = checkWritable(command)
+  if (reason) return [[0, emit({ stderr: apkLockError(reason), exit: 99 })]]
   const online = isOnline(host, ALPINE_MIRROR)
-  const asked = online ? PARTS.map((part): Piece => [0, says(asking(part))]) : unfetched(argv)
-  if (argv[1] === 'add') return [...asked, ...alpineInstalled(command, names, online ? ALPINE : {})]
-  const told = online
+  const fetchSteps = online
+    ? REPOSITORIES.map((repository): OutputStep => [0, emit(fetchIndexLine(repository))])
+    : apkFetchFailed(argv)
+  if (argv[1] === 'add') return [...fetchSteps, ...apkAdd(command, names, online ? ALPINE : {})]
+  const summary = online
     ? `v3.22.1-200-g3b6aa9ab [${INDEX}/main]\nv3.22.1-201-gb1d9b1f2 [${INDEX}/community]\nOK: 26328 distinct packages available\n`
     : '2 unavailable, 0 stale; 16 distinct packages available\n'
-  return [...asked, [0, says({ stdout: told, exit: online ? 0 : 2 })]]
+  return [...fetchSteps, [0, emit({ stdout: summary, exit: online ? 0 : 2 })]]
 })

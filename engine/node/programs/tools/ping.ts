@@ -6,46 +6,46 @@
  * Left out: IPv6, the effect of packet size on latency, the ICMP errors shown by -v.
  */
 
-import { isProblem } from '../../../images/file-tree.ts'
+import { isFileError } from '../../../images/file-tree.ts'
 import type { FetchFailure } from '../../../images/program.ts'
 import type { Command, CommandHost, CommandOutput } from '../../../shell/command.ts'
-import { type Arguments, readArguments } from '../../../shell/commands/arguments.ts'
+import { type Arguments, parseArguments } from '../../../shell/commands/arguments.ts'
 import type { Draw } from '../../../std/draw.ts'
 import { type Millis, seconds } from '../../../std/time.ts'
 import type { Echo } from '../../network/echo.ts'
 import type { NodeHost } from '../node-host.ts'
-import { busyboxUsage, hasLargeTools } from './kernel-view.ts'
+import { busyboxUsage, hasIproute2 } from './kernel-view.ts'
 
 /** Looks up a name in the container's /etc/hosts. */
-function inHosts({ files }: NodeHost, name: string): string | undefined {
+function lookupHosts({ files }: NodeHost, name: string): string | undefined {
   const text = files().read('/etc/hosts')
-  const lines = isProblem(text) ? [] : text.split('\n').map((line) => line.trim().split(/\s+/))
+  const lines = isFileError(text) ? [] : text.split('\n').map((line) => line.trim().split(/\s+/))
   return lines.find(([address, ...names]) => !address?.includes(':') && names.includes(name))?.[0]
 }
 
 /** Sends a packet to a name or an address. */
-type Ask = (name: string, protocol: 'icmp' | 'udp') => Echo | FetchFailure
+type SendProbe = (name: string, protocol: 'icmp' | 'udp') => Echo | FetchFailure
 
-const askFrom =
-  (host: NodeHost): Ask =>
+const probeFrom =
+  (host: NodeHost): SendProbe =>
   (name, protocol) => {
     const { turn, pod } = host.kernel()
     const from = { machine: turn.machine.name, pod: pod.pod.metadata.uid }
-    return turn.at.outside?.().echo(from, inHosts(host, name) ?? name, protocol) ?? { error: 'unreachable' }
+    return turn.at.outside?.().echo(from, lookupHosts(host, name) ?? name, protocol) ?? { error: 'unreachable' }
   }
 
-const isFailure = (answer: Echo | FetchFailure): answer is FetchFailure => 'error' in answer
+const isFailure = (reply: Echo | FetchFailure): reply is FetchFailure => 'error' in reply
 
 /** The round-trip time in microseconds. It is longer between machines, and for the first packet because of ARP. */
 function roundTrip(draw: Draw, { isFar, address }: Echo, sequence: number, now: Millis): number {
-  const drawn = draw('round trip', address, sequence, now)
-  const usual = isFar ? 280 + drawn * 240 : 48 + drawn * 60
-  return Math.round(sequence === 0 ? usual * 1.8 : usual)
+  const random = draw('round trip', address, sequence, now)
+  const base = isFar ? 280 + random * 240 : 48 + random * 60
+  return Math.round(sequence === 0 ? base * 1.8 : base)
 }
 
 const millis = (micros: number): string => (micros / 1000).toFixed(3)
 
-interface Pinging {
+interface PingState {
   readonly address: string
   readonly begun: Millis
   readonly sent: number
@@ -56,50 +56,51 @@ interface Pinging {
   readonly isUnknown?: boolean
 }
 
-interface Words {
+interface PingFormat {
   readonly first: (name: string, address: string, size: number) => string
   readonly answer: (size: number, address: string, sequence: number, ttl: number, time: number) => string
-  readonly end: (name: string, pinging: Pinging, now: Millis) => string
+  readonly end: (name: string, pingState: PingState, now: Millis) => string
   readonly unknown: (name: string) => string
   readonly unknownCode: number
 }
 
-const loss = ({ sent, times }: Pinging): string =>
+const loss = ({ sent, times }: PingState): string =>
   `${sent === 0 ? 0 : Math.floor(((sent - times.length) * 100) / sent)}% packet loss`
 
 const mean = (times: readonly number[]): number => times.reduce((sum, time) => sum + time, 0) / times.length
 
-const spread = (times: readonly number[]): string =>
+const minAvgMax = (times: readonly number[]): string =>
   [Math.min(...times), Math.floor(mean(times)), Math.max(...times)].map(millis).join('/')
 
 const deviation = (times: readonly number[]): number =>
   Math.sqrt(Math.max(0, mean(times.map((time) => time * time)) - mean(times) ** 2))
 
-const BUSYBOX: Words = {
+const BUSYBOX: PingFormat = {
   first: (name, address, size) => `PING ${name} (${address}): ${size} data bytes\n`,
   answer: (size, address, sequence, ttl, time) =>
     `${size + 8} bytes from ${address}: seq=${sequence} ttl=${ttl} time=${millis(time)} ms\n`,
-  end: (name, pinging) => {
-    const { sent, times } = pinging
-    const told = `${sent} packets transmitted, ${times.length} packets received, ${loss(pinging)}\n`
-    const summary = times.length > 0 ? `round-trip min/avg/max = ${spread(times)} ms\n` : ''
-    return `\n--- ${name} ping statistics ---\n${told}${summary}`
+  end: (name, pingState) => {
+    const { sent, times } = pingState
+    const totals = `${sent} packets transmitted, ${times.length} packets received, ${loss(pingState)}\n`
+    const summary = times.length > 0 ? `round-trip min/avg/max = ${minAvgMax(times)} ms\n` : ''
+    return `\n--- ${name} ping statistics ---\n${totals}${summary}`
   },
   unknown: (name) => `ping: bad address '${name}'\n`,
   unknownCode: 1,
 }
 
-const IPUTILS: Words = {
+const IPUTILS: PingFormat = {
   first: (name, address, size) => `PING ${name} (${address}) ${size}(${size + 28}) bytes of data.\n`,
   answer: (size, address, sequence, ttl, time) => {
     const shown = time < 1000 ? millis(time) : (time / 1000).toFixed(2)
     return `${size + 8} bytes from ${address}: icmp_seq=${sequence + 1} ttl=${ttl} time=${shown} ms\n`
   },
-  end: (name, pinging, now) => {
-    const { sent, times, begun } = pinging
-    const told = `${sent} packets transmitted, ${times.length} received, ${loss(pinging)}, time ${now - begun}ms\n`
-    const summary = times.length > 0 ? `rtt min/avg/max/mdev = ${spread(times)}/${millis(deviation(times))} ms\n` : '\n'
-    return `\n--- ${name} ping statistics ---\n${told}${summary}`
+  end: (name, pingState, now) => {
+    const { sent, times, begun } = pingState
+    const totals = `${sent} packets transmitted, ${times.length} received, ${loss(pingState)}, time ${now - begun}ms\n`
+    const summary =
+      times.length > 0 ? `rtt min/avg/max/mdev = ${minAvgMax(times)}/${millis(deviation(times))} ms\n` : '\n'
+    return `\n--- ${name} ping statistics ---\n${totals}${summary}`
   },
   unknown: (name) => `ping: ${name}: Try again\n`,
   unknownCode: 2,
@@ -108,93 +109,97 @@ const IPUTILS: Words = {
 /** How long ping waits after the last packet if it has received no reply. */
 const LONGEST_WAIT: Millis = seconds(10)
 
-const numberOf = ({ values }: Arguments, letter: string, otherwise: number): number =>
-  values[letter] === undefined ? otherwise : Number(values[letter])
+const numberOf = ({ values }: Arguments, letter: string, fallback: number): number =>
+  values[letter] === undefined ? fallback : Number(values[letter])
 
 interface Ping {
-  readonly ask: Ask
-  readonly words: Words
+  readonly ask: SendProbe
+  readonly words: PingFormat
   readonly name: string
   readonly wanted: Arguments
 }
 
-type Turned = readonly [Pinging | null, CommandOutput]
+type PingStep = readonly [PingState | null, CommandOutput]
 
-const finish = ({ words, name }: Ping, pinging: Pinging, now: Millis, said = ''): Turned => [
+const finish = ({ words: format, name }: Ping, pingState: PingState, now: Millis, prefix = ''): PingStep => [
   null,
-  { stdout: said + words.end(name, pinging, now), exit: pinging.times.length === 0 ? 1 : 0 },
+  { stdout: prefix + format.end(name, pingState, now), exit: pingState.times.length === 0 ? 1 : 0 },
 ]
 
 /** Sends one packet. A reply always arrives before the next packet is due. */
-function send(ping: Ping, before: Pinging, { draw, now }: CommandHost, said = ''): Turned {
-  const { ask, words, wanted } = ping
-  const size = numberOf(wanted, 's', 56)
-  const answer = ask(before.address, 'icmp')
-  const isAnswered = !isFailure(answer) && answer.isAnswered
-  const time = isAnswered ? roundTrip(draw, answer, before.sent, now()) : 0
-  const line = isAnswered ? words.answer(size, before.address, before.sent, answer.ttl, time) : ''
-  const isLast = before.sent + 1 === numberOf(wanted, 'c', Number.POSITIVE_INFINITY)
+function send(ping: Ping, before: PingState, { draw, now }: CommandHost, prefix = ''): PingStep {
+  const { ask, words: format, wanted: args } = ping
+  const size = numberOf(args, 's', 56)
+  const reply = ask(before.address, 'icmp')
+  const isAnswered = !isFailure(reply) && reply.isAnswered
+  const time = isAnswered ? roundTrip(draw, reply, before.sent, now()) : 0
+  const line = isAnswered ? format.answer(size, before.address, before.sent, reply.ttl, time) : ''
+  const isLast = before.sent + 1 === numberOf(args, 'c', Number.POSITIVE_INFINITY)
   const times = isAnswered ? [...before.times, time] : before.times
-  const next: Pinging = { ...before, sent: before.sent + 1, times, isOver: isLast }
-  const out = said + (wanted.flags.has('q') ? '' : line)
+  const next: PingState = { ...before, sent: before.sent + 1, times, isOver: isLast }
+  const out = prefix + (args.flags.has('q') ? '' : line)
   if (isLast && isAnswered) return finish(ping, next, now(), out)
-  const patience = times.length > 0 ? seconds(1) : seconds(numberOf(wanted, 'W', LONGEST_WAIT / 1000))
-  const wakeAt = now() + (isLast ? patience : seconds(numberOf(wanted, 'i', 1)))
+  const replyTimeout = times.length > 0 ? seconds(1) : seconds(numberOf(args, 'W', LONGEST_WAIT / 1000))
+  const wakeAt = now() + (isLast ? replyTimeout : seconds(numberOf(args, 'i', 1)))
   return [next, { ...(out && { stdout: out }), wakeAt }]
 }
 
-const UNKNOWN: Pinging = { address: '', begun: 0, sent: 0, times: [], isOver: false, isUnknown: true }
+const UNKNOWN: PingState = { address: '', begun: 0, sent: 0, times: [], isOver: false, isUnknown: true }
 
-const notKnown = ({ words, name }: Ping): CommandOutput => ({ stderr: words.unknown(name), exit: words.unknownCode })
+const unknownHost = ({ words: format, name }: Ping): CommandOutput => ({
+  stderr: format.unknown(name),
+  exit: format.unknownCode,
+})
 
-function begin(ping: Ping, command: CommandHost): Turned {
-  const { ask, words, name, wanted } = ping
+function start(ping: Ping, command: CommandHost): PingStep {
+  const { ask, words: format, name, wanted: args } = ping
   const found = ask(name, 'icmp')
-  if (isFailure(found)) return found.after ? [UNKNOWN, { wakeAt: command.now() + found.after }] : [null, notKnown(ping)]
+  if (isFailure(found))
+    return found.after ? [UNKNOWN, { wakeAt: command.now() + found.after }] : [null, unknownHost(ping)]
   const { address } = found
-  const pinging: Pinging = { address, begun: command.now(), sent: 0, times: [], isOver: false }
-  return send(ping, pinging, command, words.first(name, address, numberOf(wanted, 's', 56)))
+  const pingState: PingState = { address, begun: command.now(), sent: 0, times: [], isOver: false }
+  return send(ping, pingState, command, format.first(name, address, numberOf(args, 's', 56)))
 }
 
-function goOn(ping: Ping, pinging: Pinging, command: CommandHost): Turned {
-  if (pinging.isUnknown) return [null, notKnown(ping)]
-  const deadline = pinging.begun + seconds(numberOf(ping.wanted, 'w', Number.POSITIVE_INFINITY))
-  return pinging.isOver || command.now() >= deadline
-    ? finish(ping, pinging, command.now())
-    : send(ping, pinging, command)
+function resume(ping: Ping, pingState: PingState, command: CommandHost): PingStep {
+  if (pingState.isUnknown) return [null, unknownHost(ping)]
+  const deadline = pingState.begun + seconds(numberOf(ping.wanted, 'w', Number.POSITIVE_INFINITY))
+  return pingState.isOver || command.now() >= deadline
+    ? finish(ping, pingState, command.now())
+    : send(ping, pingState, command)
 }
 
 /** Drops the leading newline, because the terminal has already printed one after `^C`. */
-function interrupted(ping: Ping, pinging: Pinging | null | undefined, now: Millis): Turned {
-  if (!pinging || pinging.isUnknown) return [null, { exit: 130 }]
-  const [, { stdout = '', exit }] = finish(ping, pinging, now)
+function interrupted(ping: Ping, pingState: PingState | null | undefined, now: Millis): PingStep {
+  if (!pingState || pingState.isUnknown) return [null, { exit: 130 }]
+  const [, { stdout = '', exit }] = finish(ping, pingState, now)
   return [null, { stdout: stdout.slice(1), exit: exit! }]
 }
 
 const PING_GRAMMAR = { flags: '46Aqnv', values: 'cstiIWwp' }
 
-const pinging = (ask: Ask, words: Words): Command<Pinging | null> => ({
+const pingState = (ask: SendProbe, format: PingFormat): Command<PingState | null> => ({
   run: (state, input, command) => {
-    const wanted = readArguments(command.argv, PING_GRAMMAR)
-    if (typeof wanted === 'string' || wanted.operands[0] === undefined) {
-      const problem = typeof wanted === 'string' ? wanted.split('\n')[0]!.replace('ping: ', '') : undefined
+    const args = parseArguments(command.argv, PING_GRAMMAR)
+    if (typeof args === 'string' || args.operands[0] === undefined) {
+      const problem = typeof args === 'string' ? args.split('\n')[0]!.replace('ping: ', '') : undefined
       const { err, code = 1 } = busyboxUsage('ping', '[OPTIONS] HOST', problem)
       return [null, { stderr: err!, exit: code }]
     }
-    const asked: Ping = { ask, words, name: wanted.operands[0], wanted }
-    if (input.type === 'signal') return interrupted(asked, state, command.now())
-    return state ? goOn(asked, state, command) : begin(asked, command)
+    const context: Ping = { ask, words: format, name: args.operands[0], wanted: args }
+    if (input.type === 'signal') return interrupted(context, state, command.now())
+    return state ? resume(context, state, command) : start(context, command)
   },
 })
 
-export const ping = (host: NodeHost): Command<Pinging | null> =>
-  pinging(askFrom(host), hasLargeTools(host) ? IPUTILS : BUSYBOX)
+export const ping = (host: NodeHost): Command<PingState | null> =>
+  pingState(probeFrom(host), hasIproute2(host) ? IPUTILS : BUSYBOX)
 
 /** ping on the user's workstation. */
-export const pingOutside = (ask: Ask): Command<Pinging | null> =>
-  pinging(ask, { ...IPUTILS, unknown: (name) => `ping: ${name}: Name or service not known\n` })
+export const workstationPing = (ask: SendProbe): Command<PingState | null> =>
+  pingState(ask, { ...IPUTILS, unknown: (name) => `ping: ${name}: Name or service not known\n` })
 
-interface Tracing {
+interface TraceState {
   /** The TTL of the probe that is timing out. */
   readonly ttl: number
 }
@@ -202,39 +207,39 @@ interface Tracing {
 const TRACEROUTE_GRAMMAR = { flags: '46FIlnrv', values: 'fmpqstwgiz' }
 
 /** Formats one hop with three probes. Returns undefined if the hop does not reply. */
-function distance(ttl: number, answer: Echo, isNumeric: boolean, command: CommandHost): string | undefined {
-  const who = answer.routers[ttl - 1] ?? (answer.isAnswered ? answer.address : undefined)
-  if (who === undefined) return undefined
+function formatHop(ttl: number, reply: Echo, isNumeric: boolean, command: CommandHost): string | undefined {
+  const responder = reply.routers[ttl - 1] ?? (reply.isAnswered ? reply.address : undefined)
+  if (responder === undefined) return undefined
   const times = [1, 2, 3].map((probe) => {
-    const isNear = ttl === 1 && answer.routers.length > 0
-    return `  ${millis(roundTrip(command.draw, { ...answer, isFar: !isNear && answer.isFar }, probe, command.now() + ttl))} ms`
+    const isNear = ttl === 1 && reply.routers.length > 0
+    return `  ${millis(roundTrip(command.draw, { ...reply, isFar: !isNear && reply.isFar }, probe, command.now() + ttl))} ms`
   })
-  return `${String(ttl).padStart(2)}  ${who}${isNumeric ? '' : ` (${who})`}${times.join('')}\n`
+  return `${String(ttl).padStart(2)}  ${responder}${isNumeric ? '' : ` (${responder})`}${times.join('')}\n`
 }
 
-export const traceroute = (host: NodeHost): Command<Tracing | null> => ({
+export const traceroute = (host: NodeHost): Command<TraceState | null> => ({
   run: (state, input, command) => {
     if (input.type === 'signal') return [null, { exit: 130 }]
-    const wanted = readArguments(command.argv, TRACEROUTE_GRAMMAR)
-    const name = typeof wanted === 'string' ? undefined : wanted.operands[0]
-    if (typeof wanted === 'string' || name === undefined) {
+    const args = parseArguments(command.argv, TRACEROUTE_GRAMMAR)
+    const name = typeof args === 'string' ? undefined : args.operands[0]
+    if (typeof args === 'string' || name === undefined) {
       const { err, code = 1 } = busyboxUsage(
         'traceroute',
         '[-46FIlnrv] [-f 1ST_TTL] [-m MAXTTL] [-q PROBES] HOST [BYTES]',
       )
       return [null, { stderr: err!, exit: code }]
     }
-    const answer = askFrom(host)(name, wanted.flags.has('I') ? 'icmp' : 'udp')
-    if (isFailure(answer)) return [null, { stderr: `traceroute: bad address '${name}'\n`, exit: 1 }]
-    const most = numberOf(wanted, 'm', 30)
-    const title = `traceroute to ${name} (${answer.address}), ${most} hops max, 46 byte packets\n`
+    const reply = probeFrom(host)(name, args.flags.has('I') ? 'icmp' : 'udp')
+    if (isFailure(reply)) return [null, { stderr: `traceroute: bad address '${name}'\n`, exit: 1 }]
+    const maxHops = numberOf(args, 'm', 30)
+    const title = `traceroute to ${name} (${reply.address}), ${maxHops} hops max, 46 byte packets\n`
     let out = state ? `${String(state.ttl).padStart(2)}  *  *  *\n` : title
-    for (let ttl = (state?.ttl ?? 0) + 1; ttl <= most; ttl++) {
-      const line = distance(ttl, answer, wanted.flags.has('n'), command)
+    for (let ttl = (state?.ttl ?? 0) + 1; ttl <= maxHops; ttl++) {
+      const line = formatHop(ttl, reply, args.flags.has('n'), command)
       if (line === undefined)
-        return [{ ttl }, { stdout: out, wakeAt: command.now() + 3 * seconds(numberOf(wanted, 'w', 5)) }]
+        return [{ ttl }, { stdout: out, wakeAt: command.now() + 3 * seconds(numberOf(args, 'w', 5)) }]
       out += line
-      if (ttl > answer.routers.length) break
+      if (ttl > reply.routers.length) break
     }
     return [null, { stdout: out, exit: 0 }]
   },

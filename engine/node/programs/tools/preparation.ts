@@ -6,7 +6,7 @@
  * Left out: all other uses of these commands.
  */
 
-import type { CommandHost, Finished } from '../../../shell/command.ts'
+import type { CommandHost, CommandResult } from '../../../shell/command.ts'
 import { KERNEL_VERSION } from '../../slice.ts'
 import type { NodeHost } from '../node-host.ts'
 
@@ -19,17 +19,17 @@ const MODULES: readonly (readonly [name: string, bytes: number, usedBy: string])
 ]
 
 /** Modules that modprobe accepts but lsmod does not list. */
-const OTHERS = ['ip_vs', 'ip_vs_rr', 'ip_vs_sh', 'ip_vs_wrr', 'nf_nat', 'rbd', 'xt_conntrack']
+const LOADABLE_MODULES = ['ip_vs', 'ip_vs_rr', 'ip_vs_sh', 'ip_vs_wrr', 'nf_nat', 'rbd', 'xt_conntrack']
 
-export const lsmod = (): Finished => {
+export const lsmod = (): CommandResult => {
   const rows = MODULES.map(([name, bytes, usedBy]) => `${name.padEnd(20)} ${String(bytes).padStart(7)}  ${usedBy}\n`)
   return { out: `Module                  Size  Used by\n${rows.join('')}` }
 }
 
-export function modprobe(argv: readonly string[]): Finished {
+export function modprobe(argv: readonly string[]): CommandResult {
   const unknown = argv
     .slice(1)
-    .find((word) => !word.startsWith('-') && !OTHERS.includes(word) && !MODULES.some(([name]) => name === word))
+    .find((arg) => !arg.startsWith('-') && !LOADABLE_MODULES.includes(arg) && !MODULES.some(([name]) => name === arg))
   if (unknown === undefined) return {}
   return {
     err: `modprobe: FATAL: Module ${unknown} not found in directory /lib/modules/${KERNEL_VERSION}\n`,
@@ -38,27 +38,27 @@ export function modprobe(argv: readonly string[]): Finished {
 }
 
 /** Machines have no swap, so the listing is empty. */
-export const swapon = ([, ...words]: readonly string[]): Finished =>
-  words.every((word) => /^(-[as]|--(all|show|summary))$/.test(word))
+export const swapon = ([, ...args]: readonly string[]): CommandResult =>
+  args.every((arg) => /^(-[as]|--(all|show|summary))$/.test(arg))
     ? {}
     : { err: 'swapon: kubefold does not model swap\n', code: 1 }
 
 /** `sudo su -` does nothing for root. */
-export const su = ({ user }: NodeHost, [, ...words]: readonly string[]): Finished =>
-  user.uid === 0 && words.every((word) => /^(-l?|--login|root)$/.test(word))
+export const su = ({ user }: NodeHost, [, ...args]: readonly string[]): CommandResult =>
+  user.uid === 0 && args.every((arg) => /^(-l?|--login|root)$/.test(arg))
     ? {}
     : { err: 'su: kubefold does not model becoming another user, or running a command as one\n', code: 1 }
 
 /** Guides use the release codename in repository URLs. */
-export const lsbRelease = ([, ...flags]: readonly string[]): Finished =>
+export const lsbRelease = ([, ...flags]: readonly string[]): CommandResult =>
   /^-(cs|sc)$|^-c -s$|^-s -c$/.test(flags.join(' '))
     ? { out: 'bookworm\n' }
     : { err: 'lsb_release: kubefold models only "lsb_release -cs"; see /etc/os-release\n', code: 2 }
 
 /** `gpg --dearmor -o FILE` writes a placeholder, because apt does not verify keys. */
-export function gpg({ argv, files }: CommandHost): Finished {
+export function gpg({ argv, files }: CommandHost): CommandResult {
   if (!argv.includes('--dearmor')) return { err: 'gpg: kubefold models only "gpg --dearmor"\n', code: 2 }
-  const at = argv.findIndex((word) => word === '-o' || word === '--output')
+  const at = argv.findIndex((arg) => arg === '-o' || arg === '--output')
   if (at < 0) return { out: 'kubefold\n' }
   const path = argv[at + 1] ?? ''
   const failed = files.write(path, 'kubefold\n')

@@ -9,10 +9,10 @@
 import { userName } from '../../../images/accounts.ts'
 import { baseName, type FileTree } from '../../../images/file-tree.ts'
 import type { SignalName } from '../../../images/program.ts'
-import type { Command, Finished } from '../../../shell/command.ts'
-import { readArguments } from '../../../shell/commands/arguments.ts'
-import { dateText } from '../../../shell/commands/time.ts'
-import { isRegular } from '../../../shell/pattern.ts'
+import type { Command, CommandResult } from '../../../shell/command.ts'
+import { parseArguments } from '../../../shell/commands/arguments.ts'
+import { strftime } from '../../../shell/commands/time.ts'
+import { isValidRegExp } from '../../../shell/pattern.ts'
 import { sortedValues } from '../../../std/sorted.ts'
 import { hours, type Millis, minutes, seconds } from '../../../std/time.ts'
 import { containerNamed } from '../../kubelet/container-kind.ts'
@@ -22,12 +22,12 @@ import { recordsIn } from '../../kubelet/resting-pod.ts'
 import type { Process } from '../../runtime/process.ts'
 import { containerById, processById } from '../../runtime/runtime.ts'
 import type { Machine } from '../../slice.ts'
-import { after } from '../../turn.ts'
+import { scheduleAfter } from '../../turn.ts'
 import type { NodeHost } from '../node-host.ts'
 import { busyboxUsage, isBusybox } from './kernel-view.ts'
 import { listProcesses } from './procps.ts'
 
-export interface Row {
+export interface ProcessRow {
   readonly pid: number
   /** The ID of the simulated process; absent for rows that are only displayed. */
   readonly id?: string
@@ -36,9 +36,9 @@ export interface Row {
   readonly command: string
 }
 
-type Seen = Omit<Row, 'pid'>
+type ProcessInfo = Omit<ProcessRow, 'pid'>
 
-const seen = (user: string, argv: readonly string[], id?: string): Seen => ({
+const processInfo = (user: string, argv: readonly string[], id?: string): ProcessInfo => ({
   user,
   name: baseName(argv[0] ?? ''),
   command: argv.join(' '),
@@ -46,52 +46,56 @@ const seen = (user: string, argv: readonly string[], id?: string): Seen => ({
 })
 
 /** nginx sets its process titles and runs one worker per CPU. */
-function nginx({ id }: Process, { capacity }: Machine): readonly Seen[] {
-  const worker: Seen = { user: 'nginx', name: 'nginx', command: 'nginx: worker process' }
+function nginxProcesses({ id }: Process, { capacity }: Machine): readonly ProcessInfo[] {
+  const worker: ProcessInfo = { user: 'nginx', name: 'nginx', command: 'nginx: worker process' }
   const master = { id, user: 'root', name: 'nginx', command: 'nginx: master process nginx -g daemon off;' }
-  return [master, ...Array.from({ length: processorsOf(capacity) }, () => worker)]
+  return [master, ...Array.from({ length: cpuCountOf(capacity) }, () => worker)]
 }
 
 /** Wrapper scripts and the child process that each one starts. */
-const STARTED: readonly (readonly [script: string, argv: readonly string[]])[] = [
+const WRAPPED_PROCESSES: readonly (readonly [script: string, argv: readonly string[]])[] = [
   ['start-zookeeper', ['java', 'org.apache.zookeeper.server.quorum.QuorumPeerMain', '/opt/zookeeper/conf/zoo.cfg']],
 ]
 
-function processesOf(record: PodRecord, machine: Machine, accept: (container: string) => boolean): readonly Seen[] {
+function processesOf(
+  record: PodRecord,
+  machine: Machine,
+  accept: (container: string) => boolean,
+): readonly ProcessInfo[] {
   return record.processes.flatMap((running) => {
     const container = containerById(record.runtime, running.container)
     if (container?.state !== 'running' || running.exiting !== undefined || !accept(container.name)) return []
-    if (running.program.startsWith('nginx')) return nginx(running, machine)
-    const own = seen(userName(container.uid), running.argv, running.id)
-    const child = STARTED.find(([script]) => own.command.includes(script))?.[1]
-    return child ? [own, seen(own.user, child, running.id)] : [own]
+    if (running.program.startsWith('nginx')) return nginxProcesses(running, machine)
+    const own = processInfo(userName(container.uid), running.argv, running.id)
+    const child = WRAPPED_PROCESSES.find(([script]) => own.command.includes(script))?.[1]
+    return child ? [own, processInfo(own.user, child, running.id)] : [own]
   })
 }
 
 /** The machine's daemons, visible with `hostPID`. */
 const DAEMONS = ['/sbin/init', '/usr/bin/containerd', '/usr/bin/kubelet --config=/var/lib/kubelet/config.yaml']
 
-const PAUSE: Seen = { user: '65535', name: 'pause', command: '/pause' }
+const PAUSE: ProcessInfo = { user: '65535', name: 'pause', command: '/pause' }
 
 /** The processes in the PID namespace: the container's, the Pod's or the machine's. */
-function visible(host: NodeHost): readonly Seen[] {
+function visibleProcesses(host: NodeHost): readonly ProcessInfo[] {
   const { turn, pod: record, container } = host.kernel()
   const { machine } = turn
-  const everything = (one: PodRecord) => [PAUSE, ...processesOf(one, machine, () => true)]
+  const podProcesses = (item: PodRecord) => [PAUSE, ...processesOf(item, machine, () => true)]
   const { hostPID, shareProcessNamespace } = record.pod.spec
   if (hostPID)
-    return [...DAEMONS.map((line) => seen('root', line.split(' '))), ...recordsIn(machine).flatMap(everything)]
-  if (shareProcessNamespace) return everything(record)
+    return [...DAEMONS.map((line) => processInfo('root', line.split(' '))), ...recordsIn(machine).flatMap(podProcesses)]
+  if (shareProcessNamespace) return podProcesses(record)
   const { targetContainerName = container.name } = container as { readonly targetContainerName?: string }
   const names = [targetContainerName, container.name]
   return processesOf(record, machine, (name) => names.includes(name))
 }
 
 /** The gap between PIDs, because the runtime uses several to start each process. */
-const BETWEEN = 6
+const PID_STEP = 6
 
-export const processesIn = (host: NodeHost): readonly Row[] =>
-  visible(host).map((one, i) => ({ ...one, pid: 1 + i * BETWEEN }))
+export const processesIn = (host: NodeHost): readonly ProcessRow[] =>
+  visibleProcesses(host).map((item, i) => ({ ...item, pid: 1 + i * PID_STEP }))
 
 /** The root file system of a visible process. A child process has its parent's. */
 export function filesOfProcess(host: NodeHost, pid: number): FileTree | undefined {
@@ -106,14 +110,14 @@ export function filesOfProcess(host: NodeHost, pid: number): FileTree | undefine
 const SHELLS: ReadonlySet<string> = new Set(['sh', 'ash', 'bash', 'dash', 'zsh', 'busybox'])
 
 /** The visible processes, plus the tool itself if a shell started it. */
-function withTool(host: NodeHost, argv: readonly string[]): readonly Row[] {
+function withTool(host: NodeHost, argv: readonly string[]): readonly ProcessRow[] {
   const rows = processesIn(host)
-  const isAlone = !SHELLS.has(baseName(host.argv[0] ?? ''))
+  const isDirect = !SHELLS.has(baseName(host.argv[0] ?? ''))
   const pid = (rows.at(-1)?.pid ?? 0) + 1
-  return isAlone ? rows : [...rows, { pid, ...seen(userName(host.user.uid), argv) }]
+  return isDirect ? rows : [...rows, { pid, ...processInfo(userName(host.user.uid), argv) }]
 }
 
-const COLUMNS: Readonly<Record<string, readonly [title: string, value: (row: Row) => string]>> = {
+const COLUMNS: Readonly<Record<string, readonly [title: string, value: (row: ProcessRow) => string]>> = {
   pid: ['PID  ', ({ pid }) => String(pid).padStart(5)],
   user: ['USER    ', ({ user }) => user.padEnd(8)],
   time: ['TIME ', () => ' 0:00'],
@@ -122,28 +126,28 @@ const COLUMNS: Readonly<Record<string, readonly [title: string, value: (row: Row
 }
 
 /** busybox `ps` accepts and ignores the procps options. */
-export function ps(host: NodeHost, argv: readonly string[]): Finished {
+export function ps(host: NodeHost, argv: readonly string[]): CommandResult {
   const at = argv.indexOf('-o')
   if (at < 0 && !isBusybox(host)) return listProcesses(host, withTool(host, argv), argv)
-  const asked = at < 0 ? ['pid', 'user', 'time', 'args'] : (argv[at + 1] ?? '').split(',')
-  const unknown = asked.find((name) => !COLUMNS[name])
+  const columnNames = at < 0 ? ['pid', 'user', 'time', 'args'] : (argv[at + 1] ?? '').split(',')
+  const unknown = columnNames.find((name) => !COLUMNS[name])
   if (unknown !== undefined)
     return {
       err: `ps: bad -o argument '${unknown}', supported arguments: ${Object.keys(COLUMNS).join(',')}\n`,
       code: 1,
     }
-  const columns = asked.map((name) => COLUMNS[name]!)
+  const columns = columnNames.map((name) => COLUMNS[name]!)
   const lines = withTool(host, argv).map((row) => columns.map(([, value]) => value(row)))
   return { out: [columns.map(([title]) => title), ...lines].map((texts) => `${texts.join(' ')}\n`).join('') }
 }
 
 /** Selects processes by name, or by full command line with `-f`. */
 const withMatching =
-  (act: (found: readonly Row[], host: NodeHost, argv: readonly string[]) => Finished) =>
-  (host: NodeHost, argv: readonly string[]): Finished => {
-    const flags = argv.filter((word) => word.startsWith('-')).join('')
-    const source = argv.slice(1).find((word) => !word.startsWith('-')) ?? ''
-    if (!isRegular(source)) return { err: `${argv[0]}: bad regex '${source}'\n`, code: 2 }
+  (act: (found: readonly ProcessRow[], host: NodeHost, argv: readonly string[]) => CommandResult) =>
+  (host: NodeHost, argv: readonly string[]): CommandResult => {
+    const flags = argv.filter((arg) => arg.startsWith('-')).join('')
+    const source = argv.slice(1).find((arg) => !arg.startsWith('-')) ?? ''
+    if (!isValidRegExp(source)) return { err: `${argv[0]}: bad regex '${source}'\n`, code: 2 }
     const pattern = new RegExp(flags.includes('x') ? `^(?:${source})$` : source)
     const found = processesIn(host).filter(({ name, command }) => pattern.test(flags.includes('f') ? command : name))
     return found.length > 0 ? act(found, host, argv) : { code: 1 }
@@ -151,16 +155,17 @@ const withMatching =
 
 /** `pkill java`, `pkill -9 java` */
 export const pkill = withMatching((found, host, argv) => {
-  const signal = argv.some((word) => /^-(?:9|KILL|SIGKILL)$/.test(word)) ? 'SIGKILL' : 'SIGTERM'
+  const signal = argv.some((arg) => /^-(?:9|KILL|SIGKILL)$/.test(arg)) ? 'SIGKILL' : 'SIGTERM'
   for (const { pid } of found) signalProcess(host, pid, signal)
   return {}
 })
 
 /** `-c` prints the count, `-l` the names and `-a` the command lines. */
-export function pgrep(host: NodeHost, argv: readonly string[]): Finished {
-  const has = (letter: string) => argv.some((word) => word.startsWith('-') && word.includes(letter))
-  const told = ({ pid, name, command }: Row) => `${pid}${has('a') ? ` ${command}` : has('l') ? ` ${name}` : ''}\n`
-  const found = withMatching((rows) => ({ out: has('c') ? `${rows.length}\n` : rows.map(told).join('') }))(host, argv)
+export function pgrep(host: NodeHost, argv: readonly string[]): CommandResult {
+  const has = (letter: string) => argv.some((arg) => arg.startsWith('-') && arg.includes(letter))
+  const format = ({ pid, name, command }: ProcessRow) =>
+    `${pid}${has('a') ? ` ${command}` : has('l') ? ` ${name}` : ''}\n`
+  const found = withMatching((rows) => ({ out: has('c') ? `${rows.length}\n` : rows.map(format).join('') }))(host, argv)
   return has('c') && found.code === 1 ? { out: '0\n', code: 1 } : found
 }
 
@@ -178,20 +183,20 @@ export function signalProcess(host: NodeHost, pid: number, signal: SignalName | 
     processes.some(({ id, container }) => id === found.id && container === id),
   )
   if (owner && (isOutside || signal !== 'SIGKILL'))
-    after(turn, 0, { type: 'process/killed', pod: owner.pod.metadata.uid, container: found.id!, signal })
+    scheduleAfter(turn, 0, { type: 'process/killed', pod: owner.pod.metadata.uid, container: found.id!, signal })
   return true
 }
 
-export function pidof(host: NodeHost, argv: readonly string[]): Finished {
-  const wanted = argv.slice(1).filter((word) => !word.startsWith('-'))
-  const found = processesIn(host).filter(({ name }) => wanted.includes(name))
+export function pidof(host: NodeHost, argv: readonly string[]): CommandResult {
+  const names = argv.slice(1).filter((arg) => !arg.startsWith('-'))
+  const found = processesIn(host).filter(({ name }) => names.includes(name))
   return found.length > 0 ? { out: `${found.map(({ pid }) => pid).join(' ')}\n` } : { code: 1 }
 }
 
-const processorsOf = ({ milliCpu }: Machine['capacity']): number => Math.max(1, Math.floor(milliCpu / 1000))
+const cpuCountOf = ({ milliCpu }: Machine['capacity']): number => Math.max(1, Math.floor(milliCpu / 1000))
 
-export const nproc = (host: NodeHost): Finished => ({
-  out: `${processorsOf(host.kernel().turn.machine.capacity)}\n`,
+export const nproc = (host: NodeHost): CommandResult => ({
+  out: `${cpuCountOf(host.kernel().turn.machine.capacity)}\n`,
 })
 
 interface Memory {
@@ -203,16 +208,16 @@ interface Memory {
 }
 
 const KIB = 1024
-const OF_THE_MACHINE = 612_000
-const OF_A_PROCESS = 4200
+const SYSTEM_MEMORY_KIB = 612_000
+const PROCESS_OVERHEAD_KIB = 4200
 
 /** Usage is the machine's daemons plus the containers. Pulled images count as page cache. */
 function memoryOf(machine: Machine): Memory {
   const { capacity, images } = machine
   const processes = recordsIn(machine).flatMap((record) => record.processes)
-  const inContainers = processes.reduce((sum, { memory }) => sum + memory / KIB + OF_A_PROCESS, 0)
+  const inContainers = processes.reduce((sum, { memory }) => sum + memory / KIB + PROCESS_OVERHEAD_KIB, 0)
   const total = Math.floor(capacity.memoryBytes / KIB)
-  const used = Math.min(total, Math.round(OF_THE_MACHINE + inContainers))
+  const used = Math.min(total, Math.round(SYSTEM_MEMORY_KIB + inContainers))
   const read = sortedValues(images).reduce((sum, { sizeBytes }) => sum + sizeBytes / KIB, 0)
   const cached = Math.min(total - used, Math.round(read * 2.5))
   return { total, used, cached, free: total - used - cached }
@@ -229,8 +234,8 @@ export function humanSize(kibibytes: number): string {
   return `${(kibibytes / KIB ** power).toFixed(1)}${'KMGT'[power]}`
 }
 
-export function free(host: NodeHost, argv: readonly string[]): Finished {
-  const read = readArguments(argv, { flags: 'bkmgh' })
+export function free(host: NodeHost, argv: readonly string[]): CommandResult {
+  const read = parseArguments(argv, { flags: 'bkmgh' })
   if (typeof read === 'string') return busyboxUsage('free', '[-bkmgh]')
   const { total, used, cached, free: unused } = memoryOf(host.kernel().turn.machine)
   const unit = [...read.flags].find((letter) => UNITS[letter]) ?? 'k'
@@ -242,30 +247,30 @@ export function free(host: NodeHost, argv: readonly string[]): Finished {
 }
 
 /** The 1, 5 and 15 minute load averages. Each `stress` process adds 1. */
-function loads(host: NodeHost): readonly string[] {
+function loadAverages(host: NodeHost): readonly string[] {
   const { machine } = host.kernel().turn
   const busy = recordsIn(machine).flatMap(({ processes }) => processes.filter(({ program }) => program === 'stress'))
   return [1, 5, 15].map((span) => {
-    const drawn = host.draw('load', machine.name, span, Math.floor(host.now() / minutes(span)))
-    return (busy.length + 0.05 + drawn * 0.25).toFixed(2)
+    const random = host.draw('load', machine.name, span, Math.floor(host.now() / minutes(span)))
+    return (busy.length + 0.05 + random * 0.25).toFixed(2)
   })
 }
 
-function runningFor(time: Millis): string {
+function formatUptime(time: Millis): string {
   const days = Math.floor(time / hours(24))
   const [left, rest] = [Math.floor(time / hours(1)) % 24, Math.floor(time / minutes(1)) % 60]
   const shown = left > 0 ? `${String(left).padStart(2)}:${String(rest).padStart(2, '0')}` : `${rest} min`
   return `${days > 0 ? `${days} day${days > 1 ? 's' : ''}, ` : ''}${shown}`
 }
 
-export function uptime(host: NodeHost): Finished {
+export function uptime(host: NodeHost): CommandResult {
   const { kubelet } = host.kernel().turn.machine
-  const clock = dateText(host.now(), '%H:%M:%S')
-  const since = runningFor(host.now() - kubelet.startedAt)
-  return { out: ` ${clock} up ${since},  0 users,  load average: ${loads(host).join(', ')}\n` }
+  const clock = strftime(host.now(), '%H:%M:%S')
+  const since = formatUptime(host.now() - kubelet.startedAt)
+  return { out: ` ${clock} up ${since},  0 users,  load average: ${loadAverages(host).join(', ')}\n` }
 }
 
-const SIZE_OF_BUSYBOX = 4400
+const BUSYBOX_VSZ = 4400
 
 function topText(host: NodeHost, argv: readonly string[]): string {
   const { used, cached, free: unused } = memoryOf(host.kernel().turn.machine)
@@ -273,30 +278,30 @@ function topText(host: NodeHost, argv: readonly string[]): string {
   const lines = rows.map(({ pid, user, command }, i) => {
     const [state, parent] = i === rows.length - 1 ? ['R', 1] : ['S', 0]
     const [number, above] = [String(pid).padStart(5), String(parent).padStart(6)]
-    return `${number}${above} ${user.padEnd(8)} ${state}  ${String(SIZE_OF_BUSYBOX).padStart(7)}  0.0   0  0.0 ${command}\n`
+    return `${number}${above} ${user.padEnd(8)} ${state}  ${String(BUSYBOX_VSZ).padStart(7)}  0.0   0  0.0 ${command}\n`
   })
   return [
     `Mem: ${used + cached}K used, ${unused}K free, ${SHARED}K shrd, ${Math.round(cached / 20)}K buff, ${cached}K cached\n`,
     'CPU:  1.2% usr  0.8% sys  0.0% nic 98.0% idle  0.0% io  0.0% irq  0.0% sirq\n',
-    `Load average: ${loads(host).join(' ')} 1/${180 + rows.length} ${rows.at(-1)!.pid}\n`,
+    `Load average: ${loadAverages(host).join(' ')} 1/${180 + rows.length} ${rows.at(-1)!.pid}\n`,
     '  PID  PPID USER     STAT   VSZ %VSZ CPU %CPU COMMAND\n',
     ...lines,
   ].join('')
 }
 
-const WIPE = '\u001b[H\u001b[J'
+const CLEAR_SCREEN = '\u001b[H\u001b[J'
 
 /** Refreshes until Ctrl-C or for `-n` iterations. */
 export const top = (host: NodeHost): Command<number> => ({
   run: (shown = 0, input, command) => {
     if (input.type === 'signal') return [shown, { exit: 130 }]
-    const read = readArguments(command.argv, { flags: 'bmH', values: 'nd' })
+    const read = parseArguments(command.argv, { flags: 'bmH', values: 'nd' })
     if (typeof read === 'string') {
       const { err } = busyboxUsage('top', '[-bmH] [-n COUNT] [-d SECONDS]')
       return [shown, { stderr: err!, exit: 1 }]
     }
     const { flags, values } = read
-    const stdout = `${flags.has('b') ? '' : WIPE}${topText(host, command.argv)}\n`
+    const stdout = `${flags.has('b') ? '' : CLEAR_SCREEN}${topText(host, command.argv)}\n`
     if (shown + 1 >= Number(values.n ?? Number.POSITIVE_INFINITY)) return [shown, { stdout, exit: 0 }]
     return [shown + 1, { stdout, wakeAt: command.now() + seconds(Number(values.d ?? 5)) }]
   },

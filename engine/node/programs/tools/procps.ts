@@ -6,71 +6,71 @@
  * Left out: options other than those that select a standard format, and `-o`. Memory sizes are fixed.
  */
 
-import type { Finished } from '../../../shell/command.ts'
-import { dateText } from '../../../shell/commands/time.ts'
+import type { CommandResult } from '../../../shell/command.ts'
+import { strftime } from '../../../shell/commands/time.ts'
 import type { NodeHost } from '../node-host.ts'
-import type { Row } from './processes.ts'
+import type { ProcessRow } from './processes.ts'
 
-interface Line extends Row {
+interface PsRow extends ProcessRow {
   readonly parent: number
   readonly terminal: string
   readonly state: string
   readonly started: string
 }
 
-interface List {
+interface PsFormat {
   readonly title: string
-  readonly line: (line: Line) => string
+  readonly line: (line: PsRow) => string
 }
 
-const USUAL: List = {
+const DEFAULT_FORMAT: PsFormat = {
   title: '    PID TTY          TIME CMD',
   line: ({ pid, terminal, name }) => `${String(pid).padStart(7)} ${terminal.padEnd(8)} 00:00:00 ${name}`,
 }
 
-const OF_BSD: List = {
+const BSD_FORMAT: PsFormat = {
   title: '    PID TTY      STAT   TIME COMMAND',
   line: ({ pid, terminal, state, command }) =>
     `${String(pid).padStart(7)} ${terminal.padEnd(8)} ${state.padEnd(4)}   0:00 ${command}`,
 }
 
-const WITH_USERS: List = {
+const USER_FORMAT: PsFormat = {
   title: 'USER         PID %CPU %MEM    VSZ   RSS TTY      STAT START   TIME COMMAND',
   line: ({ user, pid, terminal, state, started, command }) =>
     `${user.padEnd(8)} ${String(pid).padStart(7)}  0.0  0.0   4484  3520 ${terminal.padEnd(8)} ${state.padEnd(4)} ${started}   0:00 ${command}`,
 }
 
-const FULL: List = {
+const FULL_FORMAT: PsFormat = {
   title: 'UID          PID    PPID  C STIME TTY          TIME CMD',
   line: ({ user, pid, parent, started, terminal, command }) =>
     `${user.padEnd(8)} ${String(pid).padStart(7)} ${String(parent).padStart(7)}  0 ${started} ${terminal.padEnd(8)} 00:00:00 ${command}`,
 }
 
 /** Selects the format for options such as `aux` and `-ef`. */
-function listFor([, options = '']: readonly string[]): List {
-  if (options.startsWith('-')) return options.includes('f') ? FULL : USUAL
-  if (options === '') return USUAL
-  return options.includes('u') ? WITH_USERS : OF_BSD
+function formatFor([, options = '']: readonly string[]): PsFormat {
+  if (options.startsWith('-')) return options.includes('f') ? FULL_FORMAT : DEFAULT_FORMAT
+  if (options === '') return DEFAULT_FORMAT
+  return options.includes('u') ? USER_FORMAT : BSD_FORMAT
 }
 
 /** Without options, only processes on the same TTY are listed. */
-const isShown = (argv: readonly string[], { terminal }: Line): boolean =>
+const isShown = (argv: readonly string[], { terminal }: PsRow): boolean =>
   /[ax]|^-.*[eA]/.test(argv[1] ?? '') || terminal !== '?'
 
 /** The last row is `ps` itself, preceded by the shell that started it. */
-function lineOf(host: NodeHost, rows: readonly Row[], at: number): Line {
+function toPsRow(host: NodeHost, rows: readonly ProcessRow[], at: number): PsRow {
   const [isTool, isShell] = [at === rows.length - 1, host.isAtTerminal && at > 0 && at === rows.length - 2]
   return {
     ...rows[at]!,
-    started: dateText(host.kernel().running.startedAt, '%H:%M'),
+    started: strftime(host.kernel().running.startedAt, '%H:%M'),
     parent: at === 0 || isShell ? 0 : isTool && host.isAtTerminal ? rows[at - 1]!.pid : 1,
     terminal: host.isAtTerminal && (isTool || isShell) ? 'pts/0' : '?',
     state: isTool ? 'R+' : at === 0 || isShell ? 'Ss' : 'S',
   }
 }
 
-export function listProcesses(host: NodeHost, rows: readonly Row[], argv: readonly string[]): Finished {
-  const list = listFor(argv)
-  const lines = rows.map((_row, at) => lineOf(host, rows, at)).filter((line) => isShown(argv, line))
-  return { out: `${[list.title, ...lines.map(list.line)].join('\n')}\n` }
+export function listProcesses(host: NodeHost, rows: readonly ProcessRow[], argv: readonly string[]): CommandResult {
+  const format = formatFor(argv)
+  const lines = rows.map((_row, at) => toPsRow(host, rows, at)).filter((line) => isShown(argv, line))
+  return { out: `${[format.title, ...lines.map(format.line)].join('\n')}\n` }
 }

@@ -5,16 +5,16 @@
  * Upstream: POSIX.1-2024, awk
  * Left out: user-defined functions, getline, output to pipes, locales, `$++i`.
  */
-import { absolutePath, afterInput, type Command, type CommandHost, type Finished } from '../../command.ts'
-import { formatted } from '../../format.ts'
-import { type Arguments, linesOf, type NamedText, readArguments, readFiles, usage } from '../arguments.ts'
-import { regularSource } from '../grep.ts'
+import { absolutePath, bufferedCommand, type Command, type CommandHost, type CommandResult } from '../../command.ts'
+import { sprintf } from '../../format.ts'
+import { type Arguments, linesOf, type NamedText, parseArguments, readFiles, usageError } from '../arguments.ts'
+import { toRegExpSource } from '../grep.ts'
 import { streaming } from '../streaming.ts'
-import { type AwkProblem, type Expression, parseProgram, type Rule, type Statement } from './syntax.ts'
+import { type AwkError, type Expression, parseProgram, type Rule, type Statement } from './syntax.ts'
 
 type Value = string | number
 
-interface Machine {
+interface Interpreter {
   readonly variables: Map<string, Value>
   readonly arrays: Map<string, Map<string, Value>>
   fields: string[]
@@ -30,30 +30,30 @@ interface Machine {
 /** A non-local exit from a statement. */
 type Jump = { readonly to: 'next' | 'exit' | 'break' | 'continue'; readonly code: number } | undefined
 
-const problem = (awk: string): AwkProblem => ({ awk })
+const awkError = (awk: string): AwkError => ({ awk })
 
-const MOST_STEPS = 2_000_000
+const MAX_STEPS = 2_000_000
 
-const textOf = (value: Value): string =>
+const toText = (value: Value): string =>
   typeof value === 'string' ? value : Number.isInteger(value) ? String(value) : String(Number(value.toPrecision(6)))
 
-const numberOf = (value: Value): number => (typeof value === 'number' ? value : Number.parseFloat(value.trim()) || 0)
+const toNumber = (value: Value): number => (typeof value === 'number' ? value : Number.parseFloat(value.trim()) || 0)
 
 const LOOKS_NUMERIC = /^\s*[-+]?(\d+\.?\d*|\.\d+)([eE][-+]?\d+)?\s*$/
 
 const isNumeric = (value: Value): boolean => typeof value === 'number' || LOOKS_NUMERIC.test(value)
 
-const isTrue = (value: Value): boolean => (isNumeric(value) ? numberOf(value) !== 0 : value !== '')
+const isTruthy = (value: Value): boolean => (isNumeric(value) ? toNumber(value) !== 0 : value !== '')
 
-const get = (machine: Machine, name: string): Value => {
-  if (name === 'NF') return machine.fields.length
-  return machine.variables.get(name) ?? ''
+const get = (interpreter: Interpreter, name: string): Value => {
+  if (name === 'NF') return interpreter.fields.length
+  return interpreter.variables.get(name) ?? ''
 }
 
-function splitFields(machine: Machine, line: string): void {
-  const separator = textOf(get(machine, 'FS'))
-  machine.variables.set('$0', line)
-  machine.fields = fieldsOf(line, separator)
+function splitFields(interpreter: Interpreter, line: string): void {
+  const separator = toText(get(interpreter, 'FS'))
+  interpreter.variables.set('$0', line)
+  interpreter.fields = fieldsOf(line, separator)
 }
 
 function fieldsOf(line: string, separator: string): string[] {
@@ -64,32 +64,32 @@ function fieldsOf(line: string, separator: string): string[] {
       .split(/\s+/)
       .filter((field) => field !== '')
   if (separator.length === 1) return line.split(separator === '|' ? '|' : separator)
-  return line.split(new RegExp(regularSource(separator, true)))
+  return line.split(new RegExp(toRegExpSource(separator, true)))
 }
 
-function setField(machine: Machine, index: number, value: Value): void {
-  if (index === 0) return splitFields(machine, textOf(value))
-  while (machine.fields.length < index) machine.fields.push('')
-  machine.fields[index - 1] = textOf(value)
-  machine.variables.set('$0', machine.fields.join(textOf(get(machine, 'OFS'))))
+function setField(interpreter: Interpreter, index: number, value: Value): void {
+  if (index === 0) return splitFields(interpreter, toText(value))
+  while (interpreter.fields.length < index) interpreter.fields.push('')
+  interpreter.fields[index - 1] = toText(value)
+  interpreter.variables.set('$0', interpreter.fields.join(toText(get(interpreter, 'OFS'))))
 }
 
-const arrayOf = (machine: Machine, name: string): Map<string, Value> => {
-  const known = machine.arrays.get(name) ?? new Map<string, Value>()
-  machine.arrays.set(name, known)
-  return known
+const arrayOf = (interpreter: Interpreter, name: string): Map<string, Value> => {
+  const existing = interpreter.arrays.get(name) ?? new Map<string, Value>()
+  interpreter.arrays.set(name, existing)
+  return existing
 }
 
-const keyOf = (machine: Machine, index: readonly Expression[]): string =>
-  index.map((part) => textOf(evaluate(machine, part))).join('\x1c')
+const keyOf = (interpreter: Interpreter, index: readonly Expression[]): string =>
+  index.map((part) => toText(evaluate(interpreter, part))).join('\x1c')
 
-function assign(machine: Machine, target: Expression, value: Value): Value {
+function assign(interpreter: Interpreter, target: Expression, value: Value): Value {
   if (target.is === 'variable') {
-    machine.variables.set(target.name, value)
-    if (target.name === '$0') splitFields(machine, textOf(value))
-  } else if (target.is === 'field') setField(machine, numberOf(evaluate(machine, target.index)), value)
-  else if (target.is === 'element') arrayOf(machine, target.name).set(keyOf(machine, target.index), value)
-  else throw problem('syntax error at source line 1: invalid assignment target')
+    interpreter.variables.set(target.name, value)
+    if (target.name === '$0') splitFields(interpreter, toText(value))
+  } else if (target.is === 'field') setField(interpreter, toNumber(evaluate(interpreter, target.index)), value)
+  else if (target.is === 'element') arrayOf(interpreter, target.name).set(keyOf(interpreter, target.index), value)
+  else throw awkError('syntax error at source line 1: invalid assignment target')
   return value
 }
 
@@ -98,7 +98,7 @@ const ARITHMETIC: Readonly<Record<string, (left: number, right: number) => numbe
   '-': (left, right) => left - right,
   '*': (left, right) => left * right,
   '/': (left, right) => {
-    if (right === 0) throw problem('division by zero')
+    if (right === 0) throw awkError('division by zero')
     return left / right
   },
   '%': (left, right) => left % right,
@@ -115,150 +115,159 @@ const COMPARISONS: Readonly<Record<string, (order: number) => boolean>> = {
 }
 
 function compare(left: Value, right: Value): number {
-  if (isNumeric(left) && isNumeric(right)) return numberOf(left) - numberOf(right)
-  const [a, b] = [textOf(left), textOf(right)]
+  if (isNumeric(left) && isNumeric(right)) return toNumber(left) - toNumber(right)
+  const [a, b] = [toText(left), toText(right)]
   return a < b ? -1 : a > b ? 1 : 0
 }
 
-const patternOf = (machine: Machine, expression: Expression): RegExp =>
+const patternOf = (interpreter: Interpreter, expression: Expression): RegExp =>
   new RegExp(
-    regularSource(expression.is === 'match' ? expression.source : textOf(evaluate(machine, expression)), true),
+    toRegExpSource(expression.is === 'match' ? expression.source : toText(evaluate(interpreter, expression)), true),
     'g',
   )
 
-function binary(machine: Machine, { operator, left, right }: Extract<Expression, { is: 'binary' }>): Value {
-  if (operator === '&&') return Number(isTrue(evaluate(machine, left)) && isTrue(evaluate(machine, right)))
-  if (operator === '||') return Number(isTrue(evaluate(machine, left)) || isTrue(evaluate(machine, right)))
-  const value = evaluate(machine, left)
+function evaluateBinary(
+  interpreter: Interpreter,
+  { operator, left, right }: Extract<Expression, { is: 'binary' }>,
+): Value {
+  if (operator === '&&') return Number(isTruthy(evaluate(interpreter, left)) && isTruthy(evaluate(interpreter, right)))
+  if (operator === '||') return Number(isTruthy(evaluate(interpreter, left)) || isTruthy(evaluate(interpreter, right)))
+  const value = evaluate(interpreter, left)
   if (operator === '~' || operator === '!~')
-    return Number(textOf(value).search(patternOf(machine, right)) >= 0 === (operator === '~'))
-  const other = evaluate(machine, right)
-  if (operator === 'concatenation') return textOf(value) + textOf(other)
+    return Number(toText(value).search(patternOf(interpreter, right)) >= 0 === (operator === '~'))
+  const other = evaluate(interpreter, right)
+  if (operator === 'concatenation') return toText(value) + toText(other)
   const comparison = COMPARISONS[operator]
   return comparison
     ? Number(comparison(compare(value, other)))
-    : ARITHMETIC[operator]!(numberOf(value), numberOf(other))
+    : ARITHMETIC[operator]!(toNumber(value), toNumber(other))
 }
 
-function evaluate(machine: Machine, expression: Expression): Value {
-  if (++machine.steps > MOST_STEPS) throw problem('program stopped: step limit exceeded')
+function evaluate(interpreter: Interpreter, expression: Expression): Value {
+  if (++interpreter.steps > MAX_STEPS) throw awkError('program stopped: step limit exceeded')
   switch (expression.is) {
     case 'number':
     case 'text':
       return expression.value
     case 'match':
-      return Number(textOf(get(machine, '$0')).search(patternOf(machine, expression)) >= 0)
+      return Number(toText(get(interpreter, '$0')).search(patternOf(interpreter, expression)) >= 0)
     case 'variable':
-      return get(machine, expression.name)
+      return get(interpreter, expression.name)
     case 'field':
-      return fieldAt(machine, numberOf(evaluate(machine, expression.index)))
+      return fieldAt(interpreter, toNumber(evaluate(interpreter, expression.index)))
     case 'element':
-      return arrayOf(machine, expression.name).get(keyOf(machine, expression.index)) ?? ''
+      return arrayOf(interpreter, expression.name).get(keyOf(interpreter, expression.index)) ?? ''
     case 'in':
-      return Number(arrayOf(machine, expression.name).has(keyOf(machine, expression.index)))
+      return Number(arrayOf(interpreter, expression.name).has(keyOf(interpreter, expression.index)))
     case 'binary':
-      return binary(machine, expression)
+      return evaluateBinary(interpreter, expression)
     case 'choice':
-      return evaluate(machine, isTrue(evaluate(machine, expression.condition)) ? expression.yes : expression.no)
+      return evaluate(
+        interpreter,
+        isTruthy(evaluate(interpreter, expression.condition)) ? expression.yes : expression.no,
+      )
     case 'call':
-      return call(machine, expression.name, expression.args)
+      return call(interpreter, expression.name, expression.args)
     default:
-      return change(machine, expression)
+      return evaluateUnaryOrAssignment(interpreter, expression)
   }
 }
 
-const fieldAt = (machine: Machine, index: number): Value =>
-  index === 0 ? get(machine, '$0') : (machine.fields[index - 1] ?? '')
+const fieldAt = (interpreter: Interpreter, index: number): Value =>
+  index === 0 ? get(interpreter, '$0') : (interpreter.fields[index - 1] ?? '')
 
-function change(machine: Machine, expression: Extract<Expression, { is: 'assign' | 'step' | 'unary' }>): Value {
+function evaluateUnaryOrAssignment(
+  interpreter: Interpreter,
+  expression: Extract<Expression, { is: 'assign' | 'step' | 'unary' }>,
+): Value {
   if (expression.is === 'unary') {
-    const value = evaluate(machine, expression.of)
+    const value = evaluate(interpreter, expression.of)
     return expression.operator === '!'
-      ? Number(!isTrue(value))
+      ? Number(!isTruthy(value))
       : expression.operator === '-'
-        ? -numberOf(value)
-        : numberOf(value)
+        ? -toNumber(value)
+        : toNumber(value)
   }
   if (expression.is === 'step') {
-    const old = numberOf(evaluate(machine, expression.target))
-    assign(machine, expression.target, old + expression.by)
+    const old = toNumber(evaluate(interpreter, expression.target))
+    assign(interpreter, expression.target, old + expression.by)
     return expression.before ? old + expression.by : old
   }
   const { target, operator, value } = expression
-  const right = evaluate(machine, value)
-  if (operator === '') return assign(machine, target, right)
-  return assign(machine, target, ARITHMETIC[operator]!(numberOf(evaluate(machine, target)), numberOf(right)))
+  const right = evaluate(interpreter, value)
+  if (operator === '') return assign(interpreter, target, right)
+  return assign(interpreter, target, ARITHMETIC[operator]!(toNumber(evaluate(interpreter, target)), toNumber(right)))
 }
 
-type Call = (machine: Machine, args: readonly Expression[]) => Value
+type Call = (interpreter: Interpreter, args: readonly Expression[]) => Value
 
-const textArgument = (machine: Machine, args: readonly Expression[], at: number): string =>
-  args[at] ? textOf(evaluate(machine, args[at])) : textOf(get(machine, '$0'))
+const textArgument = (interpreter: Interpreter, args: readonly Expression[], at: number): string =>
+  args[at] ? toText(evaluate(interpreter, args[at])) : toText(get(interpreter, '$0'))
 
 const numeric =
   (compute: (value: number) => number): Call =>
-  (machine, args) =>
-    compute(numberOf(evaluate(machine, args[0]!)))
+  (interpreter, args) =>
+    compute(toNumber(evaluate(interpreter, args[0]!)))
 
 function substitute(all: boolean): Call {
-  return (machine, args) => {
+  return (interpreter, args) => {
     const [pattern, text, target = { is: 'field', index: { is: 'number', value: 0 } } as const] = args
-    const replacement = textOf(evaluate(machine, text!))
+    const replacement = toText(evaluate(interpreter, text!))
     let count = 0
-    const found = patternOf(machine, pattern!)
-    const changed = textOf(evaluate(machine, target)).replace(found, (whole) => {
+    const found = patternOf(interpreter, pattern!)
+    const changed = toText(evaluate(interpreter, target)).replace(found, (whole) => {
       if (!all && count > 0) return whole
       count++
       return replacement.replace(/\\?&/g, (mark) => (mark === '&' ? whole : '&'))
     })
-    if (count > 0) assign(machine, target, changed)
+    if (count > 0) assign(interpreter, target, changed)
     return count
   }
 }
 
-const split: Call = (machine, [text, name, separator]) => {
-  if (name?.is !== 'variable') throw problem('split needs the name of an array')
+const split: Call = (interpreter, [text, name, separator]) => {
+  if (name?.is !== 'variable') throw awkError('split needs the name of an array')
   const parts = fieldsOf(
-    textOf(evaluate(machine, text!)),
+    toText(evaluate(interpreter, text!)),
     separator
-      ? textOf(separator.is === 'match' ? separator.source : evaluate(machine, separator))
-      : textOf(get(machine, 'FS')),
+      ? toText(separator.is === 'match' ? separator.source : evaluate(interpreter, separator))
+      : toText(get(interpreter, 'FS')),
   )
-  machine.arrays.set(name.name, new Map(parts.map((part, at) => [String(at + 1), part])))
+  interpreter.arrays.set(name.name, new Map(parts.map((part, at) => [String(at + 1), part])))
   return parts.length
 }
 
-const length: Call = (machine, args) => {
+const length: Call = (interpreter, args) => {
   const [first] = args
-  if (first?.is === 'variable' && machine.arrays.has(first.name)) return machine.arrays.get(first.name)!.size
-  return textArgument(machine, args, 0).length
+  if (first?.is === 'variable' && interpreter.arrays.has(first.name)) return interpreter.arrays.get(first.name)!.size
+  return textArgument(interpreter, args, 0).length
 }
 
-const substring: Call = (machine, args) => {
-  const text = textArgument(machine, args, 0)
-  const start = Math.round(numberOf(evaluate(machine, args[1]!)))
-  const end = args[2] ? start + Math.round(numberOf(evaluate(machine, args[2]))) : Number.POSITIVE_INFINITY
+const substring: Call = (interpreter, args) => {
+  const text = textArgument(interpreter, args, 0)
+  const start = Math.round(toNumber(evaluate(interpreter, args[1]!)))
+  const end = args[2] ? start + Math.round(toNumber(evaluate(interpreter, args[2]))) : Number.POSITIVE_INFINITY
   return text.slice(Math.max(start, 1) - 1, Math.max(end - 1, 0))
 }
 
-const match: Call = (machine, args) => {
-  const found = patternOf(machine, args[1]!).exec(textArgument(machine, args, 0))
-  machine.variables.set('RSTART', found ? found.index + 1 : 0)
-  machine.variables.set('RLENGTH', found ? found[0].length : -1)
+const match: Call = (interpreter, args) => {
+  const found = patternOf(interpreter, args[1]!).exec(textArgument(interpreter, args, 0))
+  interpreter.variables.set('RSTART', found ? found.index + 1 : 0)
+  interpreter.variables.set('RLENGTH', found ? found[0].length : -1)
   return found ? found.index + 1 : 0
 }
 
-const CALLS: Readonly<Record<string, Call>> = {
+const BUILTINS: Readonly<Record<string, Call>> = {
   length,
   substr: substring,
-  index: (machine, args) => textArgument(machine, args, 0).indexOf(textArgument(machine, args, 1)) + 1,
+  index: (interpreter, args) => textArgument(interpreter, args, 0).indexOf(textArgument(interpreter, args, 1)) + 1,
   split,
   sub: substitute(false),
   gsub: substitute(true),
   match,
-  toupper: (machine, args) => textArgument(machine, args, 0).toUpperCase(),
-  tolower: (machine, args) => textArgument(machine, args, 0).toLowerCase(),
-  sprintf: (machine, args) => format(machine, args),
+  toupper: (interpreter, args) => textArgument(interpreter, args, 0).toUpperCase(),
+  tolower: (interpreter, args) => textArgument(interpreter, args, 0).toLowerCase(),
+  sprintf: (interpreter, args) => format(interpreter, args),
   int: numeric(Math.trunc),
   sqrt: numeric(Math.sqrt),
   exp: numeric(Math.exp),
@@ -267,42 +276,43 @@ const CALLS: Readonly<Record<string, Call>> = {
   cos: numeric(Math.cos),
 }
 
-function call(machine: Machine, name: string, args: readonly Expression[]): Value {
-  const known = CALLS[name]
-  if (!known) throw problem(`calling undefined function ${name}`)
-  return known(machine, args)
+function call(interpreter: Interpreter, name: string, args: readonly Expression[]): Value {
+  const existing = BUILTINS[name]
+  if (!existing) throw awkError(`calling undefined function ${name}`)
+  return existing(interpreter, args)
 }
 
-const format = (machine: Machine, args: readonly Expression[]): string => {
-  const [pattern = '', ...values] = args.map((arg) => textOf(evaluate(machine, arg)))
-  return formatted(pattern, values.length > 0 ? values : ['']).text
+const format = (interpreter: Interpreter, args: readonly Expression[]): string => {
+  const [pattern = '', ...values] = args.map((arg) => toText(evaluate(interpreter, arg)))
+  return sprintf(pattern, values.length > 0 ? values : ['']).text
 }
 
 type Print = Extract<Statement, { is: 'print' }>
 
-function printed(machine: Machine, { args, formatted: isFormatted }: Print): string {
-  if (isFormatted) return format(machine, args)
-  const values = args.length > 0 ? args.map((arg) => textOf(evaluate(machine, arg))) : [textOf(get(machine, '$0'))]
-  return values.join(textOf(get(machine, 'OFS'))) + textOf(get(machine, 'ORS'))
+function formatPrint(interpreter: Interpreter, { args, formatted: isFormatted }: Print): string {
+  if (isFormatted) return format(interpreter, args)
+  const values =
+    args.length > 0 ? args.map((arg) => toText(evaluate(interpreter, arg))) : [toText(get(interpreter, '$0'))]
+  return values.join(toText(get(interpreter, 'OFS'))) + toText(get(interpreter, 'ORS'))
 }
 
-function print(machine: Machine, statement: Print): undefined {
-  const text = printed(machine, statement)
-  if (statement.into) printInto(machine, textOf(evaluate(machine, statement.into)), text, statement.isAdded)
-  else machine.out += text
+function print(interpreter: Interpreter, statement: Print): undefined {
+  const text = formatPrint(interpreter, statement)
+  if (statement.into) printInto(interpreter, toText(evaluate(interpreter, statement.into)), text, statement.isAdded)
+  else interpreter.out += text
   return undefined
 }
 
 /** `>` truncates a file only on the first write. */
-function printInto({ files, host }: Machine, name: string, text: string, isAdded = false): void {
+function printInto({ files, host }: Interpreter, name: string, text: string, isAdded = false): void {
   const path = absolutePath(host.directory, name)
   const old = isAdded && !files.has(path) ? host.files.read(path) : ''
   files.set(path, (files.get(path) ?? (typeof old === 'string' ? old : '')) + text)
 }
 
-function loop(machine: Machine, goesOn: () => boolean, body: Statement, next: () => void): Jump {
-  while (goesOn()) {
-    const jump = run(machine, body)
+function loop(interpreter: Interpreter, shouldContinue: () => boolean, body: Statement, next: () => void): Jump {
+  while (shouldContinue()) {
+    const jump = run(interpreter, body)
     if (jump?.to === 'break') return undefined
     if (jump && jump.to !== 'continue') return jump
     next()
@@ -310,53 +320,53 @@ function loop(machine: Machine, goesOn: () => boolean, body: Statement, next: ()
   return undefined
 }
 
-function runLoop(machine: Machine, statement: Extract<Statement, { is: 'while' | 'for' | 'each' }>): Jump {
+function runLoop(interpreter: Interpreter, statement: Extract<Statement, { is: 'while' | 'for' | 'each' }>): Jump {
   if (statement.is === 'each') {
-    const keys = [...arrayOf(machine, statement.name).keys()]
-    const more = () => keys.length > 0 && machine.variables.set(statement.variable, keys.shift()!) !== undefined
-    return loop(machine, more, statement.body, () => {})
+    const keys = [...arrayOf(interpreter, statement.name).keys()]
+    const more = () => keys.length > 0 && interpreter.variables.set(statement.variable, keys.shift()!) !== undefined
+    return loop(interpreter, more, statement.body, () => {})
   }
   if (statement.is === 'while') {
     let first = statement.atLeastOnce
     const more = () => {
-      const goesOn = first || isTrue(evaluate(machine, statement.condition))
+      const shouldContinue = first || isTruthy(evaluate(interpreter, statement.condition))
       first = false
-      return goesOn
+      return shouldContinue
     }
-    return loop(machine, more, statement.body, () => {})
+    return loop(interpreter, more, statement.body, () => {})
   }
-  if (statement.first) run(machine, statement.first)
-  const more = () => !statement.condition || isTrue(evaluate(machine, statement.condition))
-  return loop(machine, more, statement.body, () => void (statement.next && run(machine, statement.next)))
+  if (statement.first) run(interpreter, statement.first)
+  const more = () => !statement.condition || isTruthy(evaluate(interpreter, statement.condition))
+  return loop(interpreter, more, statement.body, () => void (statement.next && run(interpreter, statement.next)))
 }
 
-function run(machine: Machine, statement: Statement): Jump {
+function run(interpreter: Interpreter, statement: Statement): Jump {
   switch (statement.is) {
     case 'expression':
-      evaluate(machine, statement.value)
+      evaluate(interpreter, statement.value)
       return undefined
     case 'print':
-      return print(machine, statement)
+      return print(interpreter, statement)
     case 'block':
-      return runAll(machine, statement.body)
+      return runAll(interpreter, statement.body)
     case 'if': {
-      const branch = isTrue(evaluate(machine, statement.condition)) ? statement.then : statement.otherwise
-      return branch && run(machine, branch)
+      const branch = isTruthy(evaluate(interpreter, statement.condition)) ? statement.then : statement.otherwise
+      return branch && run(interpreter, branch)
     }
     case 'delete':
-      if (statement.index) arrayOf(machine, statement.name).delete(keyOf(machine, statement.index))
-      else machine.arrays.set(statement.name, new Map())
+      if (statement.index) arrayOf(interpreter, statement.name).delete(keyOf(interpreter, statement.index))
+      else interpreter.arrays.set(statement.name, new Map())
       return undefined
     case 'jump':
-      return { to: statement.to, code: statement.value ? numberOf(evaluate(machine, statement.value)) : 0 }
+      return { to: statement.to, code: statement.value ? toNumber(evaluate(interpreter, statement.value)) : 0 }
     default:
-      return runLoop(machine, statement)
+      return runLoop(interpreter, statement)
   }
 }
 
-function runAll(machine: Machine, body: readonly Statement[]): Jump {
+function runAll(interpreter: Interpreter, body: readonly Statement[]): Jump {
   for (const statement of body) {
-    const jump = run(machine, statement)
+    const jump = run(interpreter, statement)
     if (jump) return jump
   }
   return undefined
@@ -364,34 +374,34 @@ function runAll(machine: Machine, body: readonly Statement[]): Jump {
 
 const PRINT: Statement = { is: 'print', args: [], formatted: false }
 
-function applies(machine: Machine, rule: Rule, index: number): boolean {
+function ruleMatches(interpreter: Interpreter, rule: Rule, index: number): boolean {
   if (!rule.pattern) return true
-  const begins = machine.open.has(index) || isTrue(evaluate(machine, rule.pattern))
+  const begins = interpreter.open.has(index) || isTruthy(evaluate(interpreter, rule.pattern))
   if (!rule.until || !begins) return begins
-  if (isTrue(evaluate(machine, rule.until))) machine.open.delete(index)
-  else machine.open.add(index)
+  if (isTruthy(evaluate(interpreter, rule.until))) interpreter.open.delete(index)
+  else interpreter.open.add(index)
   return true
 }
 
-function runRules(machine: Machine, rules: readonly Rule[], when: Rule['when']): Jump {
+function runRules(interpreter: Interpreter, rules: readonly Rule[], when: Rule['when']): Jump {
   for (const [index, rule] of rules.entries()) {
-    if (rule.when !== when || (when === 'line' && !applies(machine, rule, index))) continue
-    const jump = run(machine, rule.action ?? PRINT)
+    if (rule.when !== when || (when === 'line' && !ruleMatches(interpreter, rule, index))) continue
+    const jump = run(interpreter, rule.action ?? PRINT)
     if (jump?.to === 'next') return undefined
     if (jump) return jump
   }
   return undefined
 }
 
-function runLines(machine: Machine, rules: readonly Rule[], texts: readonly NamedText[]): Jump {
+function runLines(interpreter: Interpreter, rules: readonly Rule[], texts: readonly NamedText[]): Jump {
   let count = 0
   for (const { name, text } of texts)
     for (const [index, line] of linesOf(text).entries()) {
-      machine.variables.set('NR', ++count)
-      machine.variables.set('FNR', index + 1)
-      machine.variables.set('FILENAME', name === '-' ? '' : name)
-      splitFields(machine, line)
-      const jump = runRules(machine, rules, 'line')
+      interpreter.variables.set('NR', ++count)
+      interpreter.variables.set('FNR', index + 1)
+      interpreter.variables.set('FILENAME', name === '-' ? '' : name)
+      splitFields(interpreter, line)
+      const jump = runRules(interpreter, rules, 'line')
       if (jump) return jump
     }
   return undefined
@@ -399,7 +409,7 @@ function runLines(machine: Machine, rules: readonly Rule[], texts: readonly Name
 
 const UNESCAPED: Readonly<Record<string, string>> = { '\\t': '\t', '\\n': '\n' }
 
-function newMachine({ values }: Arguments, host: CommandHost): Machine {
+function createInterpreter({ values }: Arguments, host: CommandHost): Interpreter {
   const variables = new Map<string, Value>([
     ['FS', UNESCAPED[values.F ?? ''] ?? values.F ?? ' '],
     ['OFS', ' '],
@@ -424,25 +434,25 @@ function newMachine({ values }: Arguments, host: CommandHost): Machine {
   }
 }
 
-const argumentsOf = (host: CommandHost) => readArguments(host.argv, { values: 'Fv' })
+const argumentsOf = (host: CommandHost) => parseArguments(host.argv, { values: 'Fv' })
 
-function runProgram(input: string, host: CommandHost): Finished {
+function runProgram(input: string, host: CommandHost): CommandResult {
   const args = argumentsOf(host)
-  if (typeof args === 'string') return usage(args)
+  if (typeof args === 'string') return usageError(args)
   const [program, ...files] = args.operands
-  if (program === undefined) return usage("Usage: awk [-F SEPARATOR] [-v NAME=VALUE] 'PROGRAM' [FILE]...")
-  const machine = newMachine(args, host)
+  if (program === undefined) return usageError("Usage: awk [-F SEPARATOR] [-v NAME=VALUE] 'PROGRAM' [FILE]...")
+  const interpreter = createInterpreter(args, host)
   try {
     const rules = parseProgram(program)
     const { texts, err } = readFiles(host, files, input)
-    const jump = runRules(machine, rules, 'BEGIN') ?? runLines(machine, rules, texts)
-    const end = jump?.to === 'exit' && jump.code !== 0 ? undefined : runRules(machine, rules, 'END')
-    for (const [path, text] of machine.files) host.files.write(path, text)
-    return { out: machine.out, err, code: err ? 2 : ((end ?? jump)?.code ?? 0) }
+    const jump = runRules(interpreter, rules, 'BEGIN') ?? runLines(interpreter, rules, texts)
+    const end = jump?.to === 'exit' && jump.code !== 0 ? undefined : runRules(interpreter, rules, 'END')
+    for (const [path, text] of interpreter.files) host.files.write(path, text)
+    return { out: interpreter.out, err, code: err ? 2 : ((end ?? jump)?.code ?? 0) }
   } catch (thrown) {
-    const { awk } = thrown as Partial<AwkProblem>
+    const { awk } = thrown as Partial<AwkError>
     if (awk === undefined && !(thrown instanceof SyntaxError)) throw thrown
-    return { out: machine.out, err: `awk: ${awk ?? 'invalid regular expression'}\n`, code: 2 }
+    return { out: interpreter.out, err: `awk: ${awk ?? 'invalid regular expression'}\n`, code: 2 }
   }
 }
 
@@ -454,14 +464,14 @@ const needsInput = (host: CommandHost): boolean => {
 }
 
 /** Matches programs that may carry state between lines and therefore cannot be streamed line by line. */
-const REMEMBERS = /BEGIN|END|NR|\+\+|--|[^=!<>]=[^=]|\[|getline|exit|,\s*\//
+const STATEFUL_PROGRAM = /BEGIN|END|NR|\+\+|--|[^=!<>]=[^=]|\[|getline|exit|,\s*\//
 
 export const awk = streaming(
-  afterInput(needsInput, runProgram, "Run a program on each input line: awk '{print $1}'.") as Command,
+  bufferedCommand(needsInput, runProgram, "Run a program on each input line: awk '{print $1}'.") as Command,
   {
     isLineByLine: (host) => {
       const args = argumentsOf(host)
-      return typeof args !== 'string' && !REMEMBERS.test(args.operands[0] ?? '')
+      return typeof args !== 'string' && !STATEFUL_PROGRAM.test(args.operands[0] ?? '')
     },
   },
 )

@@ -48,11 +48,11 @@ export interface Rule {
   readonly action?: Statement
 }
 
-export interface AwkProblem {
+export interface AwkError {
   readonly awk: string
 }
 
-const problem = (awk: string): AwkProblem => ({ awk })
+const awkError = (awk: string): AwkError => ({ awk })
 
 interface Token {
   readonly is: 'number' | 'text' | 'match' | 'name' | 'call' | 'operator' | 'newline' | 'end'
@@ -115,47 +115,47 @@ const mayDivide = (last: Token | undefined): boolean =>
 function readQuoted(text: string, from: number, quote: string): readonly [string, number] {
   let value = ''
   for (let at = from + 1; at < text.length; at++) {
-    const letter = text.charAt(at)
-    if (letter === quote) return [value, at + 1]
-    if (letter === '\\' && quote === '"') value += ESCAPES[text.charAt(++at)] ?? `\\${text.charAt(at)}`
-    else if (letter === '\\' && text.charAt(at + 1) === '/') value += text.charAt(++at)
-    else value += letter
+    const char = text.charAt(at)
+    if (char === quote) return [value, at + 1]
+    if (char === '\\' && quote === '"') value += ESCAPES[text.charAt(++at)] ?? `\\${text.charAt(at)}`
+    else if (char === '\\' && text.charAt(at + 1) === '/') value += text.charAt(++at)
+    else value += char
   }
-  throw problem(`unterminated ${quote === '"' ? 'string' : 'regular expression'}`)
+  throw awkError(`unterminated ${quote === '"' ? 'string' : 'regular expression'}`)
 }
 
-const WORDS: readonly (readonly [Token['is'], RegExp])[] = [
+const TOKEN_PATTERNS: readonly (readonly [Token['is'], RegExp])[] = [
   ['number', /\d+\.?\d*(?:[eE][-+]?\d+)?|\.\d+/y],
   ['call', /[A-Za-z_]\w*(?=\()/y],
   ['name', /[A-Za-z_]\w*/y],
 ]
 
-function wordAt(text: string, at: number): Token | undefined {
-  for (const [is, pattern] of WORDS) {
+function tokenAt(text: string, at: number): Token | undefined {
+  for (const [is, pattern] of TOKEN_PATTERNS) {
     pattern.lastIndex = at
     const found = pattern.exec(text)?.[0]
     if (found !== undefined) return { is, text: found }
   }
-  const operator = OPERATORS.find((one) => text.startsWith(one, at))
+  const operator = OPERATORS.find((candidate) => text.startsWith(candidate, at))
   return operator === undefined ? undefined : { is: 'operator', text: operator }
 }
 
-function tokensOf(text: string): readonly Token[] {
+function tokenize(text: string): readonly Token[] {
   const tokens: Token[] = []
   for (let at = 0; at < text.length; ) {
-    const letter = text.charAt(at)
-    const quoted = letter === '"' || (letter === '/' && !mayDivide(tokens.at(-1)))
-    if (letter === '\n') tokens.push({ is: 'newline', text: '\n' })
-    if (/\s/.test(letter)) at++
+    const char = text.charAt(at)
+    const quoted = char === '"' || (char === '/' && !mayDivide(tokens.at(-1)))
+    if (char === '\n') tokens.push({ is: 'newline', text: '\n' })
+    if (/\s/.test(char)) at++
     else if (text.startsWith('\\\n', at)) at += 2
-    else if (letter === '#') at = text.indexOf('\n', at) < 0 ? text.length : text.indexOf('\n', at)
+    else if (char === '#') at = text.indexOf('\n', at) < 0 ? text.length : text.indexOf('\n', at)
     else if (quoted) {
-      const [value, end] = readQuoted(text, at, letter)
-      tokens.push({ is: letter === '"' ? 'text' : 'match', text: value })
+      const [value, end] = readQuoted(text, at, char)
+      tokens.push({ is: char === '"' ? 'text' : 'match', text: value })
       at = end
     } else {
-      const token = wordAt(text, at)
-      if (!token) throw problem(`syntax error at source line 1: unexpected ${letter}`)
+      const token = tokenAt(text, at)
+      if (!token) throw awkError(`syntax error at source line 1: unexpected ${char}`)
       tokens.push(token)
       at += token.text.length
     }
@@ -179,18 +179,18 @@ const peek = (cursor: Cursor): Token => cursor.tokens[cursor.at]!
 const isNext = (cursor: Cursor, text: string): boolean =>
   peek(cursor).is !== 'text' && peek(cursor).is !== 'match' && peek(cursor).text === text
 
-function take(cursor: Cursor, text: string): boolean {
+function accept(cursor: Cursor, text: string): boolean {
   if (!isNext(cursor, text)) return false
   cursor.at++
   return true
 }
 
 function expect(cursor: Cursor, text: string): void {
-  if (!take(cursor, text))
-    throw problem(`syntax error at source line 1: expected ${text} and found ${peek(cursor).text}`)
+  if (!accept(cursor, text))
+    throw awkError(`syntax error at source line 1: expected ${text} and found ${peek(cursor).text}`)
 }
 
-function skipEnds(cursor: Cursor): void {
+function skipTerminators(cursor: Cursor): void {
   while (peek(cursor).is === 'newline' || isNext(cursor, ';')) cursor.at++
 }
 
@@ -199,7 +199,7 @@ const skipNewlines = (cursor: Cursor): void => {
 }
 
 /** Binary operators, from the lowest to the highest precedence. */
-const LEVELS: readonly (readonly string[])[] = [
+const PRECEDENCE_LEVELS: readonly (readonly string[])[] = [
   ['||'],
   ['&&'],
   ['~', '!~'],
@@ -212,16 +212,16 @@ const LEVELS: readonly (readonly string[])[] = [
 const ASSIGNMENTS = ['=', '+=', '-=', '*=', '/=', '%=', '^=']
 
 export function parseExpression(cursor: Cursor): Expression {
-  const left = parseChoice(cursor)
+  const left = parseTernary(cursor)
   const operator = peek(cursor).text
   if (peek(cursor).is !== 'operator' || !ASSIGNMENTS.includes(operator)) return left
   cursor.at++
   return { is: 'assign', target: left, operator: operator.slice(0, -1), value: parseExpression(cursor) }
 }
 
-function parseChoice(cursor: Cursor): Expression {
+function parseTernary(cursor: Cursor): Expression {
   const condition = parseIn(cursor)
-  if (!take(cursor, '?')) return condition
+  if (!accept(cursor, '?')) return condition
   const yes = parseExpression(cursor)
   expect(cursor, ':')
   return { is: 'choice', condition, yes, no: parseExpression(cursor) }
@@ -229,7 +229,7 @@ function parseChoice(cursor: Cursor): Expression {
 
 function parseIn(cursor: Cursor): Expression {
   const left = parseBinary(cursor, 0)
-  if (!take(cursor, 'in')) return left
+  if (!accept(cursor, 'in')) return left
   return { is: 'in', index: [left], name: cursor.tokens[cursor.at++]!.text }
 }
 
@@ -243,7 +243,7 @@ function beginsOperand({ is, text }: Token): boolean {
 }
 
 function parseBinary(cursor: Cursor, level: number): Expression {
-  const operators = LEVELS[level]
+  const operators = PRECEDENCE_LEVELS[level]
   if (!operators) return parseUnary(cursor)
   let left = parseBinary(cursor, level + 1)
   for (;;) {
@@ -262,23 +262,23 @@ function parseBinary(cursor: Cursor, level: number): Expression {
 
 function parseUnary(cursor: Cursor): Expression {
   for (const operator of ['!', '-', '+'])
-    if (take(cursor, operator)) return { is: 'unary', operator, of: parseUnary(cursor) }
+    if (accept(cursor, operator)) return { is: 'unary', operator, of: parseUnary(cursor) }
   const base = parsePostfix(cursor)
-  return take(cursor, '^') ? { is: 'binary', operator: '^', left: base, right: parseUnary(cursor) } : base
+  return accept(cursor, '^') ? { is: 'binary', operator: '^', left: base, right: parseUnary(cursor) } : base
 }
 
 function parsePostfix(cursor: Cursor): Expression {
-  if (take(cursor, '++')) return { is: 'step', target: parseOperand(cursor), by: 1, before: true }
-  if (take(cursor, '--')) return { is: 'step', target: parseOperand(cursor), by: -1, before: true }
+  if (accept(cursor, '++')) return { is: 'step', target: parseOperand(cursor), by: 1, before: true }
+  if (accept(cursor, '--')) return { is: 'step', target: parseOperand(cursor), by: -1, before: true }
   const target = parseOperand(cursor)
-  if (take(cursor, '++')) return { is: 'step', target, by: 1, before: false }
-  return take(cursor, '--') ? { is: 'step', target, by: -1, before: false } : target
+  if (accept(cursor, '++')) return { is: 'step', target, by: 1, before: false }
+  return accept(cursor, '--') ? { is: 'step', target, by: -1, before: false } : target
 }
 
 function parseArguments(cursor: Cursor, end: string): readonly Expression[] {
   const args: Expression[] = []
   cursor.depth++
-  while (!take(cursor, end)) {
+  while (!accept(cursor, end)) {
     args.push(parseExpression(cursor))
     if (!isNext(cursor, end)) expect(cursor, ',')
   }
@@ -288,8 +288,8 @@ function parseArguments(cursor: Cursor, end: string): readonly Expression[] {
 
 function parseGrouped(cursor: Cursor): Expression {
   const inside = parseArguments(cursor, ')')
-  if (take(cursor, 'in')) return { is: 'in', index: inside, name: cursor.tokens[cursor.at++]!.text }
-  if (inside.length !== 1) throw problem('syntax error at source line 1: unexpected list in parentheses')
+  if (accept(cursor, 'in')) return { is: 'in', index: inside, name: cursor.tokens[cursor.at++]!.text }
+  if (inside.length !== 1) throw awkError('syntax error at source line 1: unexpected list in parentheses')
   return inside[0]!
 }
 
@@ -303,16 +303,17 @@ function parseOperand(cursor: Cursor): Expression {
     return { is: 'call', name: token.text, args: parseArguments(cursor, ')') }
   }
   if (token.is === 'name')
-    return take(cursor, '[')
+    return accept(cursor, '[')
       ? { is: 'element', name: token.text, index: parseArguments(cursor, ']') }
       : nameOrCall(token.text)
-  if (token.text === '$') return { is: 'field', index: take(cursor, '++') ? problemIn('$++') : parseOperand(cursor) }
+  if (token.text === '$')
+    return { is: 'field', index: accept(cursor, '++') ? unsupported('$++') : parseOperand(cursor) }
   if (token.text === '(') return parseGrouped(cursor)
-  throw problem(`syntax error at source line 1: unexpected ${token.text}`)
+  throw awkError(`syntax error at source line 1: unexpected ${token.text}`)
 }
 
-const problemIn = (what: string): never => {
-  throw problem(`${what} is not modelled`)
+const unsupported = (feature: string): never => {
+  throw awkError(`${feature} is not modelled`)
 }
 
 /** `length` may be called without parentheses. */
@@ -320,7 +321,7 @@ const nameOrCall = (name: string): Expression =>
   name === 'length' ? { is: 'call', name, args: [] } : { is: 'variable', name }
 
 /** The precedence level of a redirection target, which may be a concatenation: `> $1 ".txt"`. */
-const JOINED = LEVELS.findIndex(([first]) => first === 'concatenation')
+const CONCATENATION_LEVEL = PRECEDENCE_LEVELS.findIndex(([first]) => first === 'concatenation')
 
 function parsePrint(cursor: Cursor, formatted: boolean): Statement {
   const args: Expression[] = []
@@ -328,20 +329,20 @@ function parsePrint(cursor: Cursor, formatted: boolean): Statement {
     ['>', ';', '}'].some((end) => isNext(cursor, end)) || peek(cursor).is === 'newline' || peek(cursor).is === 'end'
   cursor.isPrinted = true
   while (!ends()) {
-    args.push(...parsePrinted(cursor))
-    if (isNext(cursor, '|')) problemIn('print into a command')
+    args.push(...parsePrintArguments(cursor))
+    if (isNext(cursor, '|')) unsupported('print into a command')
     if (!ends()) expect(cursor, ',')
   }
   cursor.isPrinted = false
-  if (!take(cursor, '>')) return { is: 'print', args, formatted }
-  const isAdded = take(cursor, '>')
-  return { is: 'print', args, formatted, into: parseBinary(cursor, JOINED), ...(isAdded && { isAdded }) }
+  if (!accept(cursor, '>')) return { is: 'print', args, formatted }
+  const isAdded = accept(cursor, '>')
+  return { is: 'print', args, formatted, into: parseBinary(cursor, CONCATENATION_LEVEL), ...(isAdded && { isAdded }) }
 }
 
 /** `print (a, b)` and `print a, b` are the same. */
-function parsePrinted(cursor: Cursor): readonly Expression[] {
+function parsePrintArguments(cursor: Cursor): readonly Expression[] {
   const start = cursor.at
-  if (take(cursor, '(')) {
+  if (accept(cursor, '(')) {
     const inside = parseArguments(cursor, ')')
     if (inside.length > 1) return inside
     cursor.at = start
@@ -351,8 +352,8 @@ function parsePrinted(cursor: Cursor): readonly Expression[] {
 
 function parseBlock(cursor: Cursor): Statement {
   const body: Statement[] = []
-  for (skipEnds(cursor); !take(cursor, '}'); skipEnds(cursor)) {
-    if (peek(cursor).is === 'end') throw problem('syntax error at source line 1: missing }')
+  for (skipTerminators(cursor); !accept(cursor, '}'); skipTerminators(cursor)) {
+    if (peek(cursor).is === 'end') throw awkError('syntax error at source line 1: missing }')
     body.push(parseStatement(cursor))
   }
   return { is: 'block', body }
@@ -362,8 +363,8 @@ function parseIf(cursor: Cursor): Statement {
   const condition = parseCondition(cursor)
   const then = parseStatement(cursor)
   const mark = cursor.at
-  skipEnds(cursor)
-  if (take(cursor, 'else')) return { is: 'if', condition, then, otherwise: parseStatement(cursor) }
+  skipTerminators(cursor)
+  if (accept(cursor, 'else')) return { is: 'if', condition, then, otherwise: parseStatement(cursor) }
   cursor.at = mark
   return { is: 'if', condition, then }
 }
@@ -399,14 +400,14 @@ function parseFor(cursor: Cursor): Statement {
 
 function parseDo(cursor: Cursor): Statement {
   const body = parseStatement(cursor)
-  skipEnds(cursor)
+  skipTerminators(cursor)
   expect(cursor, 'while')
   return { is: 'while', condition: parseCondition(cursor), body, atLeastOnce: true }
 }
 
 function parseDelete(cursor: Cursor): Statement {
   const name = cursor.tokens[cursor.at++]!.text
-  return take(cursor, '[') ? { is: 'delete', name, index: parseArguments(cursor, ']') } : { is: 'delete', name }
+  return accept(cursor, '[') ? { is: 'delete', name, index: parseArguments(cursor, ']') } : { is: 'delete', name }
 }
 
 function parseJump(cursor: Cursor, to: 'next' | 'exit' | 'break' | 'continue'): Statement {
@@ -444,18 +445,18 @@ function parseStatement(cursor: Cursor): Statement {
 }
 
 function parseRule(cursor: Cursor): Rule {
-  const when = take(cursor, 'BEGIN') ? 'BEGIN' : take(cursor, 'END') ? 'END' : 'line'
-  if (isNext(cursor, 'function')) problemIn('function')
+  const when = accept(cursor, 'BEGIN') ? 'BEGIN' : accept(cursor, 'END') ? 'END' : 'line'
+  if (isNext(cursor, 'function')) unsupported('function')
   const pattern = when === 'line' && !isNext(cursor, '{') ? parseExpression(cursor) : undefined
-  const until = pattern && take(cursor, ',') ? parseExpression(cursor) : undefined
-  const action = take(cursor, '{') ? parseBlock(cursor) : undefined
+  const until = pattern && accept(cursor, ',') ? parseExpression(cursor) : undefined
+  const action = accept(cursor, '{') ? parseBlock(cursor) : undefined
   return { when, ...(pattern && { pattern }), ...(until && { until }), ...(action && { action }) }
 }
 
 /** Parses a program. Throws an AwkError. */
 export function parseProgram(text: string): readonly Rule[] {
-  const cursor: Cursor = { tokens: tokensOf(text), at: 0, depth: 0, isPrinted: false }
+  const cursor: Cursor = { tokens: tokenize(text), at: 0, depth: 0, isPrinted: false }
   const rules: Rule[] = []
-  for (skipEnds(cursor); peek(cursor).is !== 'end'; skipEnds(cursor)) rules.push(parseRule(cursor))
+  for (skipTerminators(cursor); peek(cursor).is !== 'end'; skipTerminators(cursor)) rules.push(parseRule(cursor))
   return rules
 }

@@ -3,19 +3,29 @@
  * `=`), each value also carries its path.
  */
 import { applyFormat } from './formats.ts'
-import { plainFunction, preludeFunction } from './functions.ts'
-import { isList, isObject, isProblem, isTrue, type Json, type JsonObject, named, problem, textOf } from './json.ts'
-import { calculate } from './operators.ts'
+import { nativeFunction, preludeFunction } from './functions.ts'
+import {
+  describeValue,
+  isJqError,
+  isList,
+  isObject,
+  isTruthy,
+  type Json,
+  type JsonObject,
+  jqError,
+  textOf,
+} from './json.ts'
+import { applyOperator } from './operators.ts'
 import { deletePaths, elementOf, getPath, type Path, setPath, sliceOf } from './paths.ts'
 import type { Definition, Filter, Pattern } from './syntax.ts'
 
 /** A value and, in a path expression, its path. The path is `lost` for a computed value. */
-export interface Spot {
+export interface PathValue {
   readonly value: Json
   readonly path?: Path | 'lost'
 }
 
-export type Emit = (spot: Spot) => void
+export type Emit = (input: PathValue) => void
 
 /** State shared by the whole run. */
 export interface Session {
@@ -38,7 +48,7 @@ export interface Scope {
   readonly functions: Readonly<Record<string, Closure>>
 }
 
-const MOST_STEPS = 3_000_000
+const MAX_STEPS = 3_000_000
 
 interface Break {
   readonly broke: object
@@ -47,124 +57,145 @@ interface Break {
 const isBreak = (thrown: unknown): thrown is Break => typeof thrown === 'object' && thrown !== null && 'broke' in thrown
 
 /** Wraps a computed value, which has no path. */
-const made = (value: Json, { path }: Spot): Spot => (path === undefined ? { value } : { value, path: 'lost' })
+const computed = (value: Json, { path }: PathValue): PathValue =>
+  path === undefined ? { value } : { value, path: 'lost' }
 
-const plain = ({ value }: Spot): Spot => ({ value })
+const withoutPath = ({ value }: PathValue): PathValue => ({ value })
 
-function step({ value, path }: Spot, key: Json, next: (value: Json, key: Json) => Json): Spot {
+function descend({ value, path }: PathValue, key: Json, next: (value: Json, key: Json) => Json): PathValue {
   if (path === undefined) return { value: next(value, key) }
   if (path !== 'lost') return { value: next(value, key), path: [...path, key] }
-  const what = typeof key === 'string' ? JSON.stringify(key) : textOf(key)
-  throw problem(`Invalid path expression near attempt to access element ${what} of ${textOf(value)}`)
+  const keyText = typeof key === 'string' ? JSON.stringify(key) : textOf(key)
+  throw jqError(`Invalid path expression near attempt to access element ${keyText} of ${textOf(value)}`)
 }
 
-const values = (filter: Filter, scope: Scope, spot: Spot, emit: (value: Json) => void): void =>
-  evaluate(filter, scope, plain(spot), ({ value }) => emit(value))
+const forEachValue = (filter: Filter, scope: Scope, input: PathValue, emit: (value: Json) => void): void =>
+  evaluate(filter, scope, withoutPath(input), ({ value }) => emit(value))
 
-const allValues = (filter: Filter, scope: Scope, spot: Spot): readonly Json[] => {
+const allValues = (filter: Filter, scope: Scope, input: PathValue): readonly Json[] => {
   const all: Json[] = []
-  values(filter, scope, spot, (value) => void all.push(value))
+  forEachValue(filter, scope, input, (value) => void all.push(value))
   return all
 }
 
-type Rule<Is extends Filter['is']> = (filter: Extract<Filter, { is: Is }>, scope: Scope, spot: Spot, emit: Emit) => void
+type Rule<Is extends Filter['is']> = (
+  filter: Extract<Filter, { is: Is }>,
+  scope: Scope,
+  input: PathValue,
+  emit: Emit,
+) => void
 
 type Rules = { readonly [Is in Filter['is']]: Rule<Is> }
 
-function iterate({ of }: { readonly of: Filter }, scope: Scope, spot: Spot, emit: Emit): void {
-  evaluate(of, scope, spot, (found) => {
+function iterate({ of }: { readonly of: Filter }, scope: Scope, input: PathValue, emit: Emit): void {
+  evaluate(of, scope, input, (found) => {
     const { value } = found
-    if (isList(value)) value.forEach((item, at) => void emit(step(found, at, () => item)))
-    else if (isObject(value)) for (const key of Object.keys(value)) emit(step(found, key, () => value[key]!))
-    else throw problem(`Cannot iterate over ${named(value)}`)
+    if (isList(value)) value.forEach((item, at) => void emit(descend(found, at, () => item)))
+    else if (isObject(value)) for (const key of Object.keys(value)) emit(descend(found, key, () => value[key]!))
+    else throw jqError(`Cannot iterate over ${describeValue(value)}`)
   })
 }
 
-function everything(spot: Spot, emit: Emit): void {
-  emit(spot)
-  const { value } = spot
+function recurseAll(input: PathValue, emit: Emit): void {
+  emit(input)
+  const { value } = input
   if (isList(value))
     value.forEach(
       (item, at) =>
-        void everything(
-          step(spot, at, () => item),
+        void recurseAll(
+          descend(input, at, () => item),
           emit,
         ),
     )
   else if (isObject(value))
     for (const key of Object.keys(value))
-      everything(
-        step(spot, key, () => value[key]!),
+      recurseAll(
+        descend(input, key, () => value[key]!),
         emit,
       )
 }
 
 const ONLY_NULL: readonly Json[] = [null]
 
-function slice({ of, from, to }: Extract<Filter, { is: 'slice' }>, scope: Scope, spot: Spot, emit: Emit): void {
-  evaluate(of, scope, spot, (found) => {
-    for (const end of to ? allValues(to, scope, spot) : ONLY_NULL)
-      for (const start of from ? allValues(from, scope, spot) : ONLY_NULL)
-        emit(step(found, { start, end }, (value) => sliceOf(value, start, end)))
+function slice({ of, from, to }: Extract<Filter, { is: 'slice' }>, scope: Scope, input: PathValue, emit: Emit): void {
+  evaluate(of, scope, input, (found) => {
+    for (const end of to ? allValues(to, scope, input) : ONLY_NULL)
+      for (const start of from ? allValues(from, scope, input) : ONLY_NULL)
+        emit(descend(found, { start, end }, (value) => sliceOf(value, start, end)))
   })
 }
 
-function text({ parts, format }: Extract<Filter, { is: 'text' }>, scope: Scope, spot: Spot, emit: Emit): void {
-  const build = (at: number, sofar: string): void => {
+function text({ parts, format }: Extract<Filter, { is: 'text' }>, scope: Scope, input: PathValue, emit: Emit): void {
+  const build = (at: number, partial: string): void => {
     const part = parts[at]
-    if (part === undefined) emit(made(sofar, spot))
-    else if (typeof part === 'string') build(at + 1, sofar + part)
-    else values(part, scope, spot, (value) => build(at + 1, sofar + applyFormat(format, value)))
+    if (part === undefined) emit(computed(partial, input))
+    else if (typeof part === 'string') build(at + 1, partial + part)
+    else forEachValue(part, scope, input, (value) => build(at + 1, partial + applyFormat(format, value)))
   }
   build(0, '')
 }
 
-function object({ entries }: Extract<Filter, { is: 'object' }>, scope: Scope, spot: Spot, emit: Emit): void {
-  const build = (at: number, sofar: JsonObject): void => {
+function object({ entries }: Extract<Filter, { is: 'object' }>, scope: Scope, input: PathValue, emit: Emit): void {
+  const build = (at: number, partial: JsonObject): void => {
     const entry = entries[at]
-    if (!entry) emit(made(sofar, spot))
+    if (!entry) emit(computed(partial, input))
     else
-      values(entry.key, scope, spot, (key) => {
-        if (typeof key !== 'string') throw problem(`Object keys must be strings`)
-        values(entry.value, scope, spot, (value) => build(at + 1, { ...sofar, [key]: value }))
+      forEachValue(entry.key, scope, input, (key) => {
+        if (typeof key !== 'string') throw jqError(`Object keys must be strings`)
+        forEachValue(entry.value, scope, input, (value) => build(at + 1, { ...partial, [key]: value }))
       })
   }
   build(0, {})
 }
 
-function alternative({ left, right }: { left: Filter; right: Filter }, scope: Scope, spot: Spot, emit: Emit): void {
-  const found: Spot[] = []
+function alternative(
+  { left, right }: { left: Filter; right: Filter },
+  scope: Scope,
+  input: PathValue,
+  emit: Emit,
+): void {
+  const found: PathValue[] = []
   try {
-    evaluate(left, scope, spot, (one) => {
-      if (isTrue(one.value)) found.push(one)
+    evaluate(left, scope, input, (output) => {
+      if (isTruthy(output.value)) found.push(output)
     })
   } catch (thrown) {
-    if (!isProblem(thrown)) throw thrown
+    if (!isJqError(thrown)) throw thrown
   }
   if (found.length > 0) found.forEach(emit)
-  else evaluate(right, scope, spot, emit)
+  else evaluate(right, scope, input, emit)
 }
 
-const logic =
-  (decides: boolean) =>
-  ({ left, right }: { readonly left: Filter; readonly right: Filter }, scope: Scope, spot: Spot, emit: Emit): void =>
-    values(left, scope, spot, (value) => {
-      if (isTrue(value) === decides) emit(made(decides, spot))
-      else values(right, scope, spot, (other) => emit(made(isTrue(other), spot)))
+const logicalOperator =
+  (shortCircuitOn: boolean) =>
+  (
+    { left, right }: { readonly left: Filter; readonly right: Filter },
+    scope: Scope,
+    input: PathValue,
+    emit: Emit,
+  ): void =>
+    forEachValue(left, scope, input, (value) => {
+      if (isTruthy(value) === shortCircuitOn) emit(computed(shortCircuitOn, input))
+      else forEachValue(right, scope, input, (other) => emit(computed(isTruthy(other), input)))
     })
 
-function attempt({ body, handler }: Extract<Filter, { is: 'try' }>, scope: Scope, spot: Spot, emit: Emit): void {
-  let outside = false
+function evaluateTry(
+  { body, handler }: Extract<Filter, { is: 'try' }>,
+  scope: Scope,
+  input: PathValue,
+  emit: Emit,
+): void {
+  let isDownstream = false
   try {
-    evaluate(body, scope, spot, (one) => {
-      outside = true
-      emit(one)
-      outside = false
+    evaluate(body, scope, input, (output) => {
+      isDownstream = true
+      emit(output)
+      isDownstream = false
     })
   } catch (thrown) {
     // `try` must not catch errors from filters downstream of it.
-    if (outside || !isProblem(thrown)) throw thrown
-    if (handler) evaluate(handler, scope, made(thrown.jq, spot), emit)
+    if (isDownstream || !isJqError(thrown)) throw thrown
+    if (handler) evaluate(handler, scope, computed(thrown.jq, input), emit)
   }
 }
 
@@ -188,20 +219,20 @@ function bindParts(
     const part = parts[at]
     if (!part) emit(inner)
     else
-      values(part.key, inner, { value }, (key) =>
+      forEachValue(part.key, inner, { value }, (key) =>
         bind(part.value, elementOf(value, key), inner, (bound) => each(at + 1, bound)),
       )
   }
   each(0, scope)
 }
 
-function fold(filter: Extract<Filter, { is: 'reduce' | 'foreach' }>, scope: Scope, spot: Spot, emit: Emit): void {
+function fold(filter: Extract<Filter, { is: 'reduce' | 'foreach' }>, scope: Scope, input: PathValue, emit: Emit): void {
   const { source, pattern, start, update, extract } = filter
-  evaluate(start, scope, spot, (first) => {
-    let state: Spot | undefined = first
-    values(source, scope, spot, (value) =>
+  evaluate(start, scope, input, (first) => {
+    let state: PathValue | undefined = first
+    forEachValue(source, scope, input, (value) =>
       bind(pattern, value, scope, (inner) => {
-        const before: Spot = state ?? made(null, spot)
+        const before: PathValue = state ?? computed(null, input)
         state = undefined
         evaluate(update, inner, before, (next) => {
           state = next
@@ -209,7 +240,7 @@ function fold(filter: Extract<Filter, { is: 'reduce' | 'foreach' }>, scope: Scop
         })
       }),
     )
-    if (filter.is === 'reduce') emit(state ?? made(null, spot))
+    if (filter.is === 'reduce') emit(state ?? computed(null, input))
   })
 }
 
@@ -217,7 +248,7 @@ function fold(filter: Extract<Filter, { is: 'reduce' | 'foreach' }>, scope: Scop
 export function pathsOf(filter: Filter, scope: Scope, value: Json, emit: (path: Path, value: Json) => void): void {
   evaluate(filter, scope, { value, path: [] }, (found) => {
     if (found.path === 'lost' || found.path === undefined)
-      throw problem(`Invalid path expression with result ${textOf(found.value)}`)
+      throw jqError(`Invalid path expression with result ${textOf(found.value)}`)
     emit(found.path, found.value)
   })
 }
@@ -228,28 +259,28 @@ const allPaths = (filter: Filter, scope: Scope, value: Json): readonly Path[] =>
   return paths
 }
 
-function update(filter: Filter, scope: Scope, spot: Spot, change: (value: Json) => Json | undefined): Json {
-  let changed = spot.value
-  const gone: Path[] = []
-  for (const path of allPaths(filter, scope, spot.value)) {
+function update(filter: Filter, scope: Scope, input: PathValue, change: (value: Json) => Json | undefined): Json {
+  let changed = input.value
+  const deleted: Path[] = []
+  for (const path of allPaths(filter, scope, input.value)) {
     const next = change(getPath(changed, path))
-    if (next === undefined) gone.push(path)
+    if (next === undefined) deleted.push(path)
     else changed = setPath(changed, path, next)
   }
-  return gone.length > 0 ? deletePaths(changed, gone) : changed
+  return deleted.length > 0 ? deletePaths(changed, deleted) : changed
 }
 
-function assign(filter: Extract<Filter, { is: 'assign' }>, scope: Scope, spot: Spot, emit: Emit): void {
+function assign(filter: Extract<Filter, { is: 'assign' }>, scope: Scope, input: PathValue, emit: Emit): void {
   const { operator, left, right } = filter
   const first = (value: Json): Json | undefined => firstOf(right, scope, value)
-  if (operator === '|=') emit(made(update(left, scope, spot, first), spot))
+  if (operator === '|=') emit(computed(update(left, scope, input, first), input))
   else
-    values(right, scope, spot, (value) => {
+    forEachValue(right, scope, input, (value) => {
       const change = (old: Json): Json => {
         if (operator === '=') return value
-        return operator === '//=' ? (isTrue(old) ? old : value) : calculate(operator.slice(0, -1), old, value)
+        return operator === '//=' ? (isTruthy(old) ? old : value) : applyOperator(operator.slice(0, -1), old, value)
       }
-      emit(made(update(left, scope, spot, change), spot))
+      emit(computed(update(left, scope, input, change), input))
     })
 }
 
@@ -270,13 +301,18 @@ export function firstOf(filter: Filter, scope: Scope, value: Json): Json | undef
 
 const closureOf = ({ parameters, body }: Definition, scope: () => Scope): Closure => ({ parameters, body, scope })
 
-function define({ definition, rest }: Extract<Filter, { is: 'define' }>, scope: Scope, spot: Spot, emit: Emit): void {
+function define(
+  { definition, rest }: Extract<Filter, { is: 'define' }>,
+  scope: Scope,
+  input: PathValue,
+  emit: Emit,
+): void {
   const name = `${definition.name}/${definition.parameters.length}`
   const inner: Scope = {
     ...scope,
     functions: { ...scope.functions, [name]: closureOf(definition, () => inner) },
   }
-  evaluate(rest, inner, spot, emit)
+  evaluate(rest, inner, input, emit)
 }
 
 /** Binds a parameter as a filter. A `$name` parameter is also bound to each of the argument's outputs. */
@@ -285,57 +321,58 @@ function bindArgument(
   argument: Filter,
   inner: Scope,
   scope: Scope,
-  spot: Spot,
+  input: PathValue,
   emit: (scope: Scope) => void,
 ): void {
   const name = parameter.replace('$', '')
   const closure: Closure = { parameters: [], body: argument, scope: () => scope }
   const next: Scope = { ...inner, functions: { ...inner.functions, [`${name}/0`]: closure } }
   if (name === parameter) emit(next)
-  else values(argument, scope, spot, (value) => emit({ ...next, variables: { ...next.variables, [name]: value } }))
+  else
+    forEachValue(argument, scope, input, (value) => emit({ ...next, variables: { ...next.variables, [name]: value } }))
 }
 
-function callClosure(closure: Closure, args: readonly Filter[], scope: Scope, spot: Spot, emit: Emit): void {
-  const own = closure.scope()
+function callClosure(closure: Closure, args: readonly Filter[], scope: Scope, input: PathValue, emit: Emit): void {
+  const closureScope = closure.scope()
   const withArgument = (at: number, inner: Scope): void => {
     const parameter = closure.parameters[at]
-    if (parameter === undefined) evaluate(closure.body, inner, spot, emit)
-    else bindArgument(parameter, args[at]!, inner, scope, spot, (next) => withArgument(at + 1, next))
+    if (parameter === undefined) evaluate(closure.body, inner, input, emit)
+    else bindArgument(parameter, args[at]!, inner, scope, input, (next) => withArgument(at + 1, next))
   }
-  withArgument(0, own)
+  withArgument(0, closureScope)
 }
 
 /** Calls a native function once for each combination of its arguments' outputs. */
-function callPlain(
+function callNative(
   run: (input: Json, args: readonly Json[], session: Session) => Json,
   args: readonly Filter[],
   scope: Scope,
-  spot: Spot,
+  input: PathValue,
   emit: Emit,
 ): void {
-  const each = (at: number, given: readonly Json[]): void => {
-    if (at < 0) emit(made(run(spot.value, given, scope.session), spot))
-    else values(args[at]!, scope, spot, (value) => each(at - 1, [value, ...given]))
+  const each = (at: number, argValues: readonly Json[]): void => {
+    if (at < 0) emit(computed(run(input.value, argValues, scope.session), input))
+    else forEachValue(args[at]!, scope, input, (value) => each(at - 1, [value, ...argValues]))
   }
   each(args.length - 1, [])
 }
 
-type Special = (args: readonly Filter[], scope: Scope, spot: Spot, emit: Emit) => void
+type Special = (args: readonly Filter[], scope: Scope, input: PathValue, emit: Emit) => void
 
-const recurse: Special = ([filter], scope, spot, emit) => {
-  emit(spot)
-  evaluate(filter!, scope, spot, (next) => recurse([filter!], scope, next, emit))
+const recurse: Special = ([filter], scope, input, emit) => {
+  emit(input)
+  evaluate(filter!, scope, input, (next) => recurse([filter!], scope, next, emit))
 }
 
-const limit: Special = ([count, filter], scope, spot, emit) =>
-  values(count!, scope, spot, (most) => {
-    let left = most as number
+const limit: Special = ([count, filter], scope, input, emit) =>
+  forEachValue(count!, scope, input, (maxCount) => {
+    let left = maxCount as number
     const label = {}
     if (left <= 0) return
     try {
-      evaluate(filter!, scope, spot, (one) => {
+      evaluate(filter!, scope, input, (output) => {
         left--
-        emit(one)
+        emit(output)
         if (left <= 0) throw { broke: label }
       })
     } catch (thrown) {
@@ -345,7 +382,7 @@ const limit: Special = ([count, filter], scope, spot, emit) =>
 
 function nextInput(scope: Scope): Json {
   const next = scope.session.inputs()
-  if (next === undefined) throw problem('No more inputs')
+  if (next === undefined) throw jqError('No more inputs')
   return next
 }
 
@@ -354,107 +391,111 @@ const SPECIAL: Readonly<Record<string, Special>> = {
   'empty/0': () => undefined,
   'recurse/1': recurse,
   'limit/2': limit,
-  'path/1': ([filter], scope, spot, emit) => pathsOf(filter!, scope, spot.value, (path) => emit(made(path, spot))),
-  'getpath/1': ([path], scope, spot, emit) =>
-    values(path!, scope, spot, (keys) => {
-      const found = getPath(spot.value, keys as Path)
+  'path/1': ([filter], scope, input, emit) =>
+    pathsOf(filter!, scope, input.value, (path) => emit(computed(path, input))),
+  'getpath/1': ([path], scope, input, emit) =>
+    forEachValue(path!, scope, input, (keys) => {
+      const found = getPath(input.value, keys as Path)
       emit(
-        (keys as Path).reduce<Spot>((at, key, index) => {
+        (keys as Path).reduce<PathValue>((at, key, index) => {
           const value = index === (keys as Path).length - 1 ? found : at.value
-          return step(at, key, () => value)
-        }, spot),
+          return descend(at, key, () => value)
+        }, input),
       )
     }),
-  'del/1': ([filter], scope, spot, emit) =>
-    emit(made(deletePaths(spot.value, allPaths(filter!, scope, spot.value)), spot)),
-  'input/0': (_args, scope, spot, emit) => emit(made(nextInput(scope), spot)),
-  'inputs/0': (_args, scope, spot, emit) => {
-    for (let next = scope.session.inputs(); next !== undefined; next = scope.session.inputs()) emit(made(next, spot))
+  'del/1': ([filter], scope, input, emit) =>
+    emit(computed(deletePaths(input.value, allPaths(filter!, scope, input.value)), input)),
+  'input/0': (_args, scope, input, emit) => emit(computed(nextInput(scope), input)),
+  'inputs/0': (_args, scope, input, emit) => {
+    for (let next = scope.session.inputs(); next !== undefined; next = scope.session.inputs())
+      emit(computed(next, input))
   },
 }
 
 export const isSpecial = (name: string): boolean => Object.hasOwn(SPECIAL, name)
 
-function call(filter: Extract<Filter, { is: 'call' }>, scope: Scope, spot: Spot, emit: Emit): void {
+function call(filter: Extract<Filter, { is: 'call' }>, scope: Scope, input: PathValue, emit: Emit): void {
   const name = `${filter.name}/${filter.args.length}`
   const closure = scope.functions[name]
   const special = SPECIAL[name]
-  const run = plainFunction(name)
-  if (closure) callClosure(closure, filter.args, scope, spot, emit)
-  else if (special) special(filter.args, scope, spot, emit)
-  else if (run) callPlain(run, filter.args, scope, spot, emit)
+  const run = nativeFunction(name)
+  if (closure) callClosure(closure, filter.args, scope, input, emit)
+  else if (special) special(filter.args, scope, input, emit)
+  else if (run) callNative(run, filter.args, scope, input, emit)
   else
     callClosure(
       closureOf(preludeFunction(name)!, () => bareScope(scope)),
       filter.args,
       scope,
-      spot,
+      input,
       emit,
     )
 }
 
 const bareScope = ({ session }: Scope): Scope => ({ session, variables: {}, functions: {} })
 
-const label: Rule<'label'> = ({ name, body }, scope, spot, emit) => {
+const label: Rule<'label'> = ({ name, body }, scope, input, emit) => {
   const mark = {}
   const inner = { ...scope, variables: { ...scope.variables, [`*${name}`]: mark as Json } }
   try {
-    evaluate(body, inner, spot, emit)
+    evaluate(body, inner, input, emit)
   } catch (thrown) {
     if (!isBreak(thrown) || thrown.broke !== mark) throw thrown
   }
 }
 
 const RULES: Rules = {
-  identity: (_filter, _scope, spot, emit) => emit(spot),
-  everything: (_filter, _scope, spot, emit) => everything(spot, emit),
-  value: ({ value }, _scope, spot, emit) => emit(made(value, spot)),
+  identity: (_filter, _scope, input, emit) => emit(input),
+  everything: (_filter, _scope, input, emit) => recurseAll(input, emit),
+  value: ({ value }, _scope, input, emit) => emit(computed(value, input)),
   text,
-  format: ({ name }, _scope, spot, emit) => emit(made(applyFormat(name, spot.value), spot)),
-  index: ({ of, key }, scope, spot, emit) =>
-    evaluate(of, scope, spot, (found) => values(key, scope, spot, (at) => emit(step(found, at, elementOf)))),
+  format: ({ name }, _scope, input, emit) => emit(computed(applyFormat(name, input.value), input)),
+  index: ({ of, key }, scope, input, emit) =>
+    evaluate(of, scope, input, (found) => forEachValue(key, scope, input, (at) => emit(descend(found, at, elementOf)))),
   slice,
   iterate,
-  negative: ({ of }, scope, spot, emit) =>
-    values(of, scope, spot, (value) => {
-      if (typeof value !== 'number') throw problem(`${named(value)} cannot be negated`)
-      emit(made(-value, spot))
+  negative: ({ of }, scope, input, emit) =>
+    forEachValue(of, scope, input, (value) => {
+      if (typeof value !== 'number') throw jqError(`${describeValue(value)} cannot be negated`)
+      emit(computed(-value, input))
     }),
-  list: ({ of }, scope, spot, emit) => emit(made(of ? allValues(of, scope, spot) : [], spot)),
+  list: ({ of }, scope, input, emit) => emit(computed(of ? allValues(of, scope, input) : [], input)),
   object,
-  pipe: ({ left, right }, scope, spot, emit) =>
-    evaluate(left, scope, spot, (found) => evaluate(right, scope, found, emit)),
-  comma: ({ left, right }, scope, spot, emit) => {
-    evaluate(left, scope, spot, emit)
-    evaluate(right, scope, spot, emit)
+  pipe: ({ left, right }, scope, input, emit) =>
+    evaluate(left, scope, input, (found) => evaluate(right, scope, found, emit)),
+  comma: ({ left, right }, scope, input, emit) => {
+    evaluate(left, scope, input, emit)
+    evaluate(right, scope, input, emit)
   },
   alternative,
-  and: logic(false),
-  or: logic(true),
-  binary: ({ operator, left, right }, scope, spot, emit) =>
-    values(right, scope, spot, (other) =>
-      values(left, scope, spot, (value) => emit(made(calculate(operator, value, other), spot))),
+  and: logicalOperator(false),
+  or: logicalOperator(true),
+  binary: ({ operator, left, right }, scope, input, emit) =>
+    forEachValue(right, scope, input, (other) =>
+      forEachValue(left, scope, input, (value) => emit(computed(applyOperator(operator, value, other), input))),
     ),
   assign,
-  if: ({ condition, then, otherwise }, scope, spot, emit) =>
-    values(condition, scope, spot, (value) => evaluate(isTrue(value) ? then : otherwise, scope, spot, emit)),
-  try: attempt,
-  bind: ({ source, pattern, body }, scope, spot, emit) =>
-    values(source, scope, spot, (value) => bind(pattern, value, scope, (inner) => evaluate(body, inner, spot, emit))),
+  if: ({ condition, then, otherwise }, scope, input, emit) =>
+    forEachValue(condition, scope, input, (value) => evaluate(isTruthy(value) ? then : otherwise, scope, input, emit)),
+  try: evaluateTry,
+  bind: ({ source, pattern, body }, scope, input, emit) =>
+    forEachValue(source, scope, input, (value) =>
+      bind(pattern, value, scope, (inner) => evaluate(body, inner, input, emit)),
+    ),
   reduce: fold,
   foreach: fold,
   define,
   call,
-  variable: ({ name }, scope, spot, emit) =>
-    emit(made(name === 'ENV' ? scope.session.environment : scope.variables[name]!, spot)),
+  variable: ({ name }, scope, input, emit) =>
+    emit(computed(name === 'ENV' ? scope.session.environment : scope.variables[name]!, input)),
   label,
   break: ({ name }, scope) => {
     const broke = scope.variables[`*${name}`] as object | undefined
-    throw broke ? { broke } : problem(`$*label-${name} is not defined`)
+    throw broke ? { broke } : jqError(`$*label-${name} is not defined`)
   },
 }
 
-export function evaluate(filter: Filter, scope: Scope, spot: Spot, emit: Emit): void {
-  if (++scope.session.steps > MOST_STEPS) throw problem('program stopped: step limit exceeded')
-  ;(RULES[filter.is] as Rule<Filter['is']>)(filter, scope, spot, emit)
+export function evaluate(filter: Filter, scope: Scope, input: PathValue, emit: Emit): void {
+  if (++scope.session.steps > MAX_STEPS) throw jqError('program stopped: step limit exceeded')
+  ;(RULES[filter.is] as Rule<Filter['is']>)(filter, scope, input, emit)
 }

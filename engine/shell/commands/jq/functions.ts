@@ -3,33 +3,33 @@ import { byteLength } from '../../../std/byte-length.ts'
 import { parseUnix, unixTimestamp } from '../../../std/time.ts'
 import {
   compare,
+  describeValue,
   isList,
   isObject,
-  isTrue,
+  isTruthy,
   type Json,
   type JsonObject,
+  jqError,
   keysOf,
   kindOf,
-  named,
-  problem,
+  stringify,
   textOf,
-  write,
 } from './json.ts'
-import { calculate } from './operators.ts'
+import { applyOperator } from './operators.ts'
 import { elementOf, indexesOf, type Path, setPath } from './paths.ts'
 import { regularExpressionFunctions } from './regular-expressions.ts'
 import { type Definition, parseDefinitions } from './syntax.ts'
 
-export interface Surroundings {
+export interface FunctionContext {
   readonly environment: Readonly<Record<string, string>>
   readonly unixSeconds: () => number
 }
 
-export type PlainFunction = (input: Json, args: readonly Json[], surroundings: Surroundings) => Json
+export type NativeFunction = (input: Json, args: readonly Json[], context: FunctionContext) => Json
 
 function length(value: Json): Json {
   if (value === null) return 0
-  if (typeof value === 'boolean') throw problem(`${named(value)} has no length`)
+  if (typeof value === 'boolean') throw jqError(`${describeValue(value)} has no length`)
   if (typeof value === 'number') return Math.abs(value)
   if (typeof value === 'string') return [...value].length
   return isList(value) ? value.length : Object.keys(value as JsonObject).length
@@ -37,7 +37,7 @@ function length(value: Json): Json {
 
 function keys(value: Json, sorted: boolean): readonly Json[] {
   if (isList(value)) return value.map((_item, at) => at)
-  if (!isObject(value)) throw problem(`${named(value)} has no keys`)
+  if (!isObject(value)) throw jqError(`${describeValue(value)} has no keys`)
   return sorted ? keysOf(value) : Object.keys(value)
 }
 
@@ -45,7 +45,7 @@ function has(value: Json, key: Json): boolean {
   if (value === null && typeof key === 'string') return false
   if (isObject(value) && typeof key === 'string') return Object.hasOwn(value, key)
   if (isList(value) && typeof key === 'number') return key >= 0 && key < value.length
-  throw problem(`Cannot check whether ${kindOf(value)} has a ${kindOf(key)} key`)
+  throw jqError(`Cannot check whether ${kindOf(value)} has a ${kindOf(key)} key`)
 }
 
 function contains(whole: Json, part: Json): boolean {
@@ -54,21 +54,21 @@ function contains(whole: Json, part: Json): boolean {
   if (isList(whole) && isList(part)) return part.every((item) => whole.some((other) => sameKindContains(other, item)))
   if (typeof whole === 'string' && typeof part === 'string') return whole.includes(part)
   if (kindOf(whole) !== kindOf(part))
-    throw problem(`${named(whole)} and ${named(part)} cannot have their containment checked`)
+    throw jqError(`${describeValue(whole)} and ${describeValue(part)} cannot have their containment checked`)
   return compare(whole, part) === 0
 }
 
 const sameKindContains = (whole: Json, part: Json): boolean => kindOf(whole) === kindOf(part) && contains(whole, part)
 
-function listOf(value: Json, done: string): readonly Json[] {
-  if (!isList(value)) throw problem(`${named(value)} cannot be ${done}, as it is not an array`)
+function listOf(value: Json, operation: string): readonly Json[] {
+  if (!isList(value)) throw jqError(`${describeValue(value)} cannot be ${operation}, as it is not an array`)
   return value
 }
 
 /** The values that `.[]` iterates over. */
 function itemsOf(value: Json): readonly Json[] {
   if (isList(value)) return value
-  if (!isObject(value)) throw problem(`Cannot iterate over ${named(value)}`)
+  if (!isObject(value)) throw jqError(`Cannot iterate over ${describeValue(value)}`)
   return Object.values(value)
 }
 
@@ -77,8 +77,8 @@ interface Keyed {
   readonly key: Json
 }
 
-function keyed(input: Json, keysGiven: Json, done: string): readonly Keyed[] {
-  const items = listOf(input, done).map((item, at): Keyed => ({ item, key: (keysGiven as readonly Json[])[at]! }))
+function sortByKeys(input: Json, sortKeys: Json, operation: string): readonly Keyed[] {
+  const items = listOf(input, operation).map((item, at): Keyed => ({ item, key: (sortKeys as readonly Json[])[at]! }))
   return items.sort((a, b) => compare(a.key, b.key))
 }
 
@@ -93,9 +93,9 @@ function groups(sorted: readonly Keyed[]): readonly (readonly Json[])[] {
 }
 
 const extreme =
-  (sign: 1 | -1): PlainFunction =>
-  (input, [given]) => {
-    const items = listOf(input, 'iterated over').map((item, at) => ({ item, key: (given as readonly Json[])[at]! }))
+  (sign: 1 | -1): NativeFunction =>
+  (input, [itemKeys]) => {
+    const items = listOf(input, 'iterated over').map((item, at) => ({ item, key: (itemKeys as readonly Json[])[at]! }))
     if (items.length === 0) return null
     return items.reduce((best, next) => {
       const order = compare(next.key, best.key)
@@ -105,23 +105,23 @@ const extreme =
 
 function toNumber(value: Json): Json {
   if (typeof value === 'number') return value
-  if (typeof value !== 'string') throw problem(`${named(value)} cannot be parsed as a number`)
+  if (typeof value !== 'string') throw jqError(`${describeValue(value)} cannot be parsed as a number`)
   const number = Number(value)
   if (value.trim() !== '' && !Number.isNaN(number)) return number
-  throw problem(`Invalid numeric literal at EOF at line 1, column ${value.length} (while parsing '${value}')`)
+  throw jqError(`Invalid numeric literal at EOF at line 1, column ${value.length} (while parsing '${value}')`)
 }
 
 function fromJson(value: Json): Json {
-  if (typeof value !== 'string') throw problem(`${named(value)} only strings can be parsed`)
+  if (typeof value !== 'string') throw jqError(`${describeValue(value)} only strings can be parsed`)
   try {
     return JSON.parse(value) as Json
   } catch {
-    throw problem(`Invalid JSON text (while parsing '${value}')`)
+    throw jqError(`Invalid JSON text (while parsing '${value}')`)
   }
 }
 
-const bothTexts = (input: Json, other: Json, complaint: string): readonly [string, string] => {
-  if (typeof input !== 'string' || typeof other !== 'string') throw problem(complaint)
+const requireStrings = (input: Json, other: Json, message: string): readonly [string, string] => {
+  if (typeof input !== 'string' || typeof other !== 'string') throw jqError(message)
   return [input, other]
 }
 
@@ -131,7 +131,7 @@ const flat = (list: readonly Json[], depth: number): readonly Json[] =>
 function join(input: Json, separator: Json): Json {
   const piece = (item: Json): Json => (item === null ? '' : typeof item === 'object' ? item : textOf(item))
   const joined = itemsOf(input).reduce<Json>(
-    (text, item) => calculate('+', text === null ? '' : calculate('+', text, separator), piece(item)),
+    (text, item) => applyOperator('+', text === null ? '' : applyOperator('+', text, separator), piece(item)),
     null,
   )
   return joined ?? ''
@@ -139,8 +139,8 @@ function join(input: Json, separator: Json): Json {
 
 function indexes(input: Json, part: Json): Json {
   if (input === null) return null
-  if (typeof input === 'string' && typeof part !== 'string') throw problem(`Cannot index string with ${kindOf(part)}`)
-  if (isObject(input)) throw problem(`Cannot index object with ${kindOf(part)}`)
+  if (typeof input === 'string' && typeof part !== 'string') throw jqError(`Cannot index string with ${kindOf(part)}`)
+  if (isObject(input)) throw jqError(`Cannot index object with ${kindOf(part)}`)
   if (typeof input !== 'string')
     return isList(part) ? indexesOf(input as readonly Json[], part) : indexesOf(input as readonly Json[], [part])
   const found: number[] = []
@@ -152,43 +152,43 @@ function indexes(input: Json, part: Json): Json {
 const entries = (input: Json): Json => keys(input, false).map((key) => ({ key, value: elementOf(input, key) }))
 
 function fromUnixText(input: Json): Json {
-  if (typeof input !== 'string') throw problem('strptime/1 requires string inputs and arguments')
+  if (typeof input !== 'string') throw jqError('strptime/1 requires string inputs and arguments')
   const unix = parseUnix(input)
-  if (unix === undefined) throw problem(`date "${input}" does not match format "%Y-%m-%dT%H:%M:%SZ"`)
+  if (unix === undefined) throw jqError(`date "${input}" does not match format "%Y-%m-%dT%H:%M:%SZ"`)
   return unix / 1000
 }
 
 function toUnixText(input: Json): Json {
-  if (typeof input !== 'number') throw problem('strftime/1 requires parsed datetime inputs')
+  if (typeof input !== 'number') throw jqError('strftime/1 requires parsed datetime inputs')
   return unixTimestamp(Math.floor(input) * 1000)
 }
 
-const texts = (input: Json, run: (text: string) => Json): Json => {
-  if (typeof input !== 'string') throw problem('explode input must be a string')
+const withString = (input: Json, run: (text: string) => Json): Json => {
+  if (typeof input !== 'string') throw jqError('explode input must be a string')
   return run(input)
 }
 
 const numeric =
-  (run: (number: number) => number): PlainFunction =>
+  (run: (number: number) => number): NativeFunction =>
   (input) => {
-    if (typeof input !== 'number') throw problem(`${named(input)} number required`)
+    if (typeof input !== 'number') throw jqError(`${describeValue(input)} number required`)
     return run(input)
   }
 
-function imploded(input: Json): Json {
-  if (!isList(input)) throw problem('implode input must be an array')
-  const wrong = input.some((code) => typeof code !== 'number')
-  if (wrong) throw problem('Unicode codepoint must be numeric')
+function implode(input: Json): Json {
+  if (!isList(input)) throw jqError('implode input must be an array')
+  const hasNonNumber = input.some((code) => typeof code !== 'number')
+  if (hasNonNumber) throw jqError('Unicode codepoint must be numeric')
   return String.fromCodePoint(...(input as readonly number[]))
 }
 
-const lower = (text: string): string => text.replace(/[A-Z]/g, (letter) => letter.toLowerCase())
-const upper = (text: string): string => text.replace(/[a-z]/g, (letter) => letter.toUpperCase())
+const lower = (text: string): string => text.replace(/[A-Z]/g, (char) => char.toLowerCase())
+const upper = (text: string): string => text.replace(/[a-z]/g, (char) => char.toUpperCase())
 
-const VALUES: Readonly<Record<string, PlainFunction>> = {
+const VALUE_FUNCTIONS: Readonly<Record<string, NativeFunction>> = {
   'length/0': length,
   'utf8bytelength/0': (input) => {
-    if (typeof input !== 'string') throw problem(`${named(input)} only strings have UTF-8 byte length`)
+    if (typeof input !== 'string') throw jqError(`${describeValue(input)} only strings have UTF-8 byte length`)
     return byteLength(input)
   },
   'keys/0': (input) => keys(input, true),
@@ -197,17 +197,17 @@ const VALUES: Readonly<Record<string, PlainFunction>> = {
   'contains/1': (input, [part]) => contains(input, part!),
   'inside/1': (input, [whole]) => contains(whole!, input),
   'type/0': kindOf,
-  'not/0': (input) => !isTrue(input),
+  'not/0': (input) => !isTruthy(input),
   'to_entries/0': entries,
   'tostring/0': textOf,
   'tonumber/0': toNumber,
-  'tojson/0': (input) => write(input),
+  'tojson/0': (input) => stringify(input),
   'fromjson/0': fromJson,
   'error/0': (input) => {
-    throw problem(input)
+    throw jqError(input)
   },
   'error/1': (_input, [value]) => {
-    throw problem(value!)
+    throw jqError(value!)
   },
   'setpath/2': (input, [path, value]) => setPath(input, path as Path, value!),
   'env/0': (_input, _args, { environment }) => environment,
@@ -219,11 +219,11 @@ const VALUES: Readonly<Record<string, PlainFunction>> = {
   'todateiso8601/0': toUnixText,
 }
 
-const LISTS: Readonly<Record<string, PlainFunction>> = {
+const ARRAY_FUNCTIONS: Readonly<Record<string, NativeFunction>> = {
   'sort/0': (input) => [...listOf(input, 'sorted')].sort(compare),
-  '_sort_by/1': (input, [given]) => keyed(input, given!, 'sorted').map(({ item }) => item),
-  '_group_by/1': (input, [given]) => groups(keyed(input, given!, 'grouped')),
-  '_unique_by/1': (input, [given]) => groups(keyed(input, given!, 'grouped')).map(([first]) => first!),
+  '_sort_by/1': (input, [itemKeys]) => sortByKeys(input, itemKeys!, 'sorted').map(({ item }) => item),
+  '_group_by/1': (input, [itemKeys]) => groups(sortByKeys(input, itemKeys!, 'grouped')),
+  '_unique_by/1': (input, [itemKeys]) => groups(sortByKeys(input, itemKeys!, 'grouped')).map(([first]) => first!),
   '_min_by/1': extreme(-1),
   '_max_by/1': extreme(1),
   'reverse/0': (input) =>
@@ -245,17 +245,17 @@ const LISTS: Readonly<Record<string, PlainFunction>> = {
   },
 }
 
-const TEXTS: Readonly<Record<string, PlainFunction>> = {
+const STRING_FUNCTIONS: Readonly<Record<string, NativeFunction>> = {
   'split/1': (input, [separator]) => {
-    const [text, by] = bothTexts(input, separator!, 'split input and separator must be strings')
+    const [text, by] = requireStrings(input, separator!, 'split input and separator must be strings')
     return text === '' ? [] : text.split(by)
   },
   'startswith/1': (input, [start]) => {
-    const [text, other] = bothTexts(input, start!, 'startswith() requires string inputs')
+    const [text, other] = requireStrings(input, start!, 'startswith() requires string inputs')
     return text.startsWith(other)
   },
   'endswith/1': (input, [end]) => {
-    const [text, other] = bothTexts(input, end!, 'endswith() requires string inputs')
+    const [text, other] = requireStrings(input, end!, 'endswith() requires string inputs')
     return text.endsWith(other)
   },
   'ltrimstr/1': (input, [start]) =>
@@ -266,17 +266,17 @@ const TEXTS: Readonly<Record<string, PlainFunction>> = {
     typeof input === 'string' && typeof end === 'string' && end !== '' && input.endsWith(end)
       ? input.slice(0, -end.length)
       : input,
-  'ascii_downcase/0': (input) => texts(input, lower),
-  'ascii_upcase/0': (input) => texts(input, upper),
-  'trim/0': (input) => texts(input, (text) => text.trim()),
+  'ascii_downcase/0': (input) => withString(input, lower),
+  'ascii_upcase/0': (input) => withString(input, upper),
+  'trim/0': (input) => withString(input, (text) => text.trim()),
   'explode/0': (input) => {
-    if (typeof input !== 'string') throw problem('explode input must be a string')
-    return [...input].map((letter) => letter.codePointAt(0)!)
+    if (typeof input !== 'string') throw jqError('explode input must be a string')
+    return [...input].map((char) => char.codePointAt(0)!)
   },
-  'implode/0': imploded,
+  'implode/0': implode,
 }
 
-const NUMBERS: Readonly<Record<string, PlainFunction>> = {
+const MATH_FUNCTIONS: Readonly<Record<string, NativeFunction>> = {
   'floor/0': numeric(Math.floor),
   'ceil/0': numeric(Math.ceil),
   'round/0': numeric(Math.round),
@@ -290,16 +290,16 @@ const NUMBERS: Readonly<Record<string, PlainFunction>> = {
   'isnan/0': (input) => Number.isNaN(input),
 }
 
-const PLAIN: Readonly<Record<string, PlainFunction>> = {
-  ...VALUES,
-  ...LISTS,
-  ...TEXTS,
-  ...NUMBERS,
+const NATIVE_FUNCTIONS: Readonly<Record<string, NativeFunction>> = {
+  ...VALUE_FUNCTIONS,
+  ...ARRAY_FUNCTIONS,
+  ...STRING_FUNCTIONS,
+  ...MATH_FUNCTIONS,
   ...regularExpressionFunctions,
 }
 
-export const plainFunction = (name: string): PlainFunction | undefined =>
-  Object.hasOwn(PLAIN, name) ? PLAIN[name] : undefined
+export const nativeFunction = (name: string): NativeFunction | undefined =>
+  Object.hasOwn(NATIVE_FUNCTIONS, name) ? NATIVE_FUNCTIONS[name] : undefined
 
 const PRELUDE = `
 def map(f): [.[] | f];

@@ -7,7 +7,7 @@ export interface Input {
   readonly line: number
 }
 
-export interface InputProblem {
+export interface InputError {
   readonly complaint: string
 }
 
@@ -33,25 +33,25 @@ function endOf(text: string, from: number): number | undefined {
   if (first !== '{' && first !== '[') return from + (matchAt(SCALAR, text, from)?.length ?? 1)
   let depth = 0
   for (let at = from; at < text.length; at++) {
-    const letter = text.charAt(at)
-    if (letter === '"') {
+    const char = text.charAt(at)
+    if (char === '"') {
       const string = matchAt(STRING, text, at)
       if (string === undefined) return undefined
       at += string.length - 1
-    } else if (letter === '{' || letter === '[') depth++
-    else if ((letter === '}' || letter === ']') && --depth === 0) return at + 1
+    } else if (char === '{' || char === '[') depth++
+    else if ((char === '}' || char === ']') && --depth === 0) return at + 1
   }
   return undefined
 }
 
 /** Formats a position as jq does. */
-function place(text: string, at: number): string {
+function formatPosition(text: string, at: number): string {
   const before = text.slice(0, at).split('\n')
   return `line ${before.length}, column ${before.at(-1)!.length}`
 }
 
 /** Finds the position after the first invalid literal. */
-function wrongWord(text: string, from: number): number {
+function findInvalidLiteral(text: string, from: number): number {
   for (let at = from; at < text.length; ) {
     const string = text.charAt(at) === '"' ? matchAt(STRING, text, at) : undefined
     const word = string ?? matchAt(SCALAR, text, at)
@@ -62,11 +62,13 @@ function wrongWord(text: string, from: number): number {
   return text.length
 }
 
-function parseOne(text: string, from: number, to: number): { readonly value: Json } | InputProblem {
+function parseOne(text: string, from: number, to: number): { readonly value: Json } | InputError {
   try {
     return { value: JSON.parse(text.slice(from, to)) as Json }
   } catch {
-    return { complaint: `parse error: Invalid numeric literal at ${place(text, wrongWord(text, from))}` }
+    return {
+      complaint: `parse error: Invalid numeric literal at ${formatPosition(text, findInvalidLiteral(text, from))}`,
+    }
   }
 }
 
@@ -76,14 +78,17 @@ const linesUpTo = (text: string, end: number): number => {
 }
 
 /** Parses all values. The last entry may be a parse error. */
-export function readInputs(text: string): readonly (Input | InputProblem)[] {
-  const inputs: (Input | InputProblem)[] = []
+export function parseInputs(text: string): readonly (Input | InputError)[] {
+  const inputs: (Input | InputError)[] = []
   for (let at = 0; ; ) {
     at += matchAt(BLANK, text, at)!.length
     if (at >= text.length) return inputs
     const end = endOf(text, at)
     if (end === undefined)
-      return [...inputs, { complaint: `parse error: Unfinished JSON term at EOF at ${place(text, text.length)}` }]
+      return [
+        ...inputs,
+        { complaint: `parse error: Unfinished JSON term at EOF at ${formatPosition(text, text.length)}` },
+      ]
     const parsed = parseOne(text, at, end)
     if ('complaint' in parsed) return [...inputs, parsed]
     inputs.push({ ...parsed, line: linesUpTo(text, end) })

@@ -6,13 +6,13 @@
  * ISO 8601, colors, `--stream`, `--seq`. Integer-like object keys are ordered first.
  */
 import { EPOCH } from '../../../std/time.ts'
-import { afterInput, type Command, type CommandHost, type Finished } from '../../command.ts'
+import { bufferedCommand, type Command, type CommandHost, type CommandResult } from '../../command.ts'
 import { type NamedText, readFiles } from '../arguments.ts'
 import { evaluate, isSpecial, type Scope, type Session } from './evaluate.ts'
-import { plainFunction, preludeFunction } from './functions.ts'
-import { type Input, type InputProblem, readInputs } from './inputs.ts'
-import { isProblem, isTrue, type Json, type Writing, write } from './json.ts'
-import type { SyntaxProblem } from './lex.ts'
+import { nativeFunction, preludeFunction } from './functions.ts'
+import { type Input, type InputError, parseInputs } from './inputs.ts'
+import { type FormatOptions, isJqError, isTruthy, type Json, stringify } from './json.ts'
+import type { JqSyntaxError } from './lex.ts'
 import { type Filter, parseProgram } from './syntax.ts'
 import { undefinedNames } from './undefined-names.ts'
 
@@ -44,40 +44,40 @@ const SHORT = 'rcesnRSjaMCh'
 const HINT =
   'Use jq --help for help with command-line options,\nor see the jq manpage, or online docs  at https://stedolan.github.io/jq\n'
 
-const wrongUse = (words: string): Finished => ({ err: `jq: ${words}\n${HINT}`, code: 2 })
+const optionError = (message: string): CommandResult => ({ err: `jq: ${message}\n${HINT}`, code: 2 })
 
-type Takes = (host: CommandHost, text: string) => Json | Finished
+type VariableLoader = (host: CommandHost, text: string) => Json | CommandResult
 
-function jsonArgument(_host: CommandHost, text: string): Json | Finished {
+function jsonArgument(_host: CommandHost, text: string): Json | CommandResult {
   try {
     return JSON.parse(text) as Json
   } catch {
-    return wrongUse('invalid JSON text passed to --argjson')
+    return optionError('invalid JSON text passed to --argjson')
   }
 }
 
-function fileArgument(host: CommandHost, path: string): string | Finished {
+function fileArgument(host: CommandHost, path: string): string | CommandResult {
   const { texts, err } = readFiles(host, [path], '')
   return texts[0]?.text ?? { err, code: 2 }
 }
 
 /** Options that define a variable. */
-const VARIABLES: Readonly<Record<string, Takes>> = {
+const VARIABLE_OPTIONS: Readonly<Record<string, VariableLoader>> = {
   arg: (_host, text) => text,
   argjson: jsonArgument,
   rawfile: (host, path) => fileArgument(host, path) as Json,
   slurpfile: (host, path) => {
     const text = fileArgument(host, path)
     return typeof text === 'string'
-      ? readInputs(text).flatMap((input) => ('value' in input ? [input.value] : []))
+      ? parseInputs(text).flatMap((input) => ('value' in input ? [input.value] : []))
       : text
   },
 }
 
-const isFinished = (value: Json | Finished): value is Finished =>
+const isCommandResult = (value: Json | CommandResult): value is CommandResult =>
   typeof value === 'object' && value !== null && 'code' in value && 'err' in value
 
-interface Reading {
+interface OptionParser {
   readonly host: CommandHost
   readonly rest: string[]
   readonly flags: Set<string>
@@ -85,79 +85,80 @@ interface Reading {
   indent: string
 }
 
-function readVariable(reading: Reading, option: string): Finished | undefined {
-  const [name, text] = [reading.rest.shift(), reading.rest.shift()]
+function parseVariable(parser: OptionParser, option: string): CommandResult | undefined {
+  const [name, text] = [parser.rest.shift(), parser.rest.shift()]
   if (name === undefined || text === undefined)
-    return wrongUse(
+    return optionError(
       `--${option} takes two parameters (e.g. --${option} ${option === 'arg' ? 'varname value' : 'varname text'})`,
     )
-  const value = VARIABLES[option]!(reading.host, text)
-  if (isFinished(value)) return value
-  reading.variables[name] = value
+  const value = VARIABLE_OPTIONS[option]!(parser.host, text)
+  if (isCommandResult(value)) return value
+  parser.variables[name] = value
   return undefined
 }
 
-function readLongOption(reading: Reading, option: string): Finished | undefined {
-  if (Object.hasOwn(VARIABLES, option)) return readVariable(reading, option)
+function parseLongOption(parser: OptionParser, option: string): CommandResult | undefined {
+  if (Object.hasOwn(VARIABLE_OPTIONS, option)) return parseVariable(parser, option)
   if (option === 'indent') {
-    const count = Number(reading.rest.shift())
-    if (!(count >= 0 && count <= 7)) return wrongUse('--indent takes a number between -1 and 7')
-    reading.indent = ' '.repeat(count)
+    const count = Number(parser.rest.shift())
+    if (!(count >= 0 && count <= 7)) return optionError('--indent takes a number between -1 and 7')
+    parser.indent = ' '.repeat(count)
     return undefined
   }
   const letter = Object.hasOwn(LONG, option) ? LONG[option] : undefined
-  if (letter === undefined) return wrongUse(`Unknown option --${option}`)
-  if (letter === 't') reading.indent = '\t'
-  reading.flags.add(letter)
+  if (letter === undefined) return optionError(`Unknown option --${option}`)
+  if (letter === 't') parser.indent = '\t'
+  parser.flags.add(letter)
   return undefined
 }
 
-function readOption(reading: Reading, arg: string): Finished | undefined {
-  if (arg.startsWith('--')) return readLongOption(reading, arg.slice(2))
+function parseOption(parser: OptionParser, arg: string): CommandResult | undefined {
+  if (arg.startsWith('--')) return parseLongOption(parser, arg.slice(2))
   const unknown = [...arg.slice(1)].some((letter) => !SHORT.includes(letter))
-  if (unknown) return wrongUse(`Unknown option ${arg}`)
-  for (const letter of arg.slice(1)) reading.flags.add(letter)
+  if (unknown) return optionError(`Unknown option ${arg}`)
+  for (const letter of arg.slice(1)) parser.flags.add(letter)
   return undefined
 }
 
-function readOptions(host: CommandHost): Options | Finished {
+function parseOptions(host: CommandHost): Options | CommandResult {
   const rest = host.argv.slice(1)
-  const reading: Reading = { host, rest, flags: new Set(), variables: {}, indent: '  ' }
+  const parser: OptionParser = { host, rest, flags: new Set(), variables: {}, indent: '  ' }
   const operands: string[] = []
   for (let arg = rest.shift(); arg !== undefined; arg = rest.shift()) {
     if (arg === '--') operands.push(...rest.splice(0))
     else if (!arg.startsWith('-') || arg === '-') operands.push(arg)
     else {
-      const wrong = readOption(reading, arg)
-      if (wrong) return wrong
+      const error = parseOption(parser, arg)
+      if (error) return error
     }
   }
-  return { flags: reading.flags, indent: reading.indent, variables: reading.variables, operands }
+  return { flags: parser.flags, indent: parser.indent, variables: parser.variables, operands }
 }
 
 /** Formats a compile error as jq does: the source line, padded by the error's column. */
-function compileError(source: string, { syntax, at }: SyntaxProblem): string {
+function compileError(source: string, { syntax, at }: JqSyntaxError): string {
   const start = source.lastIndexOf('\n', at - 1) + 1
   const line = source.slice(start).split('\n')[0]!
   const number = source.slice(0, start).split('\n').length
   return `jq: error: ${syntax} at <top-level>, line ${number}:\n${line}${' '.repeat(at - start)}\n`
 }
 
-const compileErrors = (source: string, problems: readonly SyntaxProblem[]): Finished => ({
-  err: `${problems.map((one) => compileError(source, one)).join('')}jq: ${problems.length} compile error${problems.length > 1 ? 's' : ''}\n`,
+const compileErrors = (source: string, errors: readonly JqSyntaxError[]): CommandResult => ({
+  err: `${errors.map((item) => compileError(source, item)).join('')}jq: ${errors.length} compile error${errors.length > 1 ? 's' : ''}\n`,
   code: 3,
 })
 
 const isBuiltIn = (name: string): boolean =>
-  !name.startsWith('_') && (isSpecial(name) || plainFunction(name) !== undefined || preludeFunction(name) !== undefined)
+  !name.startsWith('_') &&
+  (isSpecial(name) || nativeFunction(name) !== undefined || preludeFunction(name) !== undefined)
 
-function compile(source: string, variables: readonly string[]): Filter | Finished {
+function compile(source: string, variables: readonly string[]): Filter | CommandResult {
   let filter: Filter
   try {
     filter = parseProgram(source)
   } catch (thrown) {
     if (typeof thrown !== 'object' || thrown === null || !('syntax' in thrown)) throw thrown
-    const { syntax, at } = thrown as SyntaxProblem
+    const { syntax, at } = thrown as JqSyntaxError
     return compileErrors(source, [{ syntax: `${syntax} (Unix shell quoting issues?)`, at }])
   }
   const unknown = undefinedNames(filter, isBuiltIn, variables)
@@ -178,33 +179,33 @@ interface Run {
   last: Json | undefined
 }
 
-function show(run: Run, value: Json): void {
+function printValue(run: Run, value: Json): void {
   const { flags, indent } = run.options
-  const writing: Writing = {
+  const format: FormatOptions = {
     ...(!flags.has('c') && indent !== '' && { indent }),
     sortKeys: flags.has('S'),
     ascii: flags.has('a'),
   }
   const raw = flags.has('r') || flags.has('j')
-  run.out += raw && typeof value === 'string' ? value : write(value, writing)
+  run.out += raw && typeof value === 'string' ? value : stringify(value, format)
   if (!flags.has('j')) run.out += '\n'
   run.last = value
 }
 
-function runOn(run: Run, value: Json, place: string): void {
+function runOn(run: Run, value: Json, location: string): void {
   try {
-    evaluate(run.filter, run.scope, { value }, (found) => show(run, found.value))
+    evaluate(run.filter, run.scope, { value }, (found) => printValue(run, found.value))
   } catch (thrown) {
-    if (isProblem(thrown)) {
-      const said = typeof thrown.jq === 'string' ? `: ${thrown.jq}` : ` (not a string): ${write(thrown.jq)}`
-      run.err += `jq: error (at ${place})${said}\n`
-    } else if (thrown instanceof RangeError) run.err += `jq: error (at ${place}): maximum recursion depth exceeded\n`
+    if (isJqError(thrown)) {
+      const detail = typeof thrown.jq === 'string' ? `: ${thrown.jq}` : ` (not a string): ${stringify(thrown.jq)}`
+      run.err += `jq: error (at ${location})${detail}\n`
+    } else if (thrown instanceof RangeError) run.err += `jq: error (at ${location}): maximum recursion depth exceeded\n`
     else throw thrown
     run.code = 5
   }
 }
 
-type Queue = readonly (Input | InputProblem)[]
+type Queue = readonly (Input | InputError)[]
 
 const rawInputs = (text: string): Queue =>
   text
@@ -215,14 +216,14 @@ const rawInputs = (text: string): Queue =>
 function queueOf({ flags }: Options, texts: readonly NamedText[]): Queue {
   const text = texts.map((file) => file.text).join('')
   if (flags.has('R')) return flags.has('s') ? [{ value: text, line: 0 }] : rawInputs(text)
-  const inputs = readInputs(text)
+  const inputs = parseInputs(text)
   if (!flags.has('s')) return inputs
-  const wrong = inputs.find((input) => 'complaint' in input)
+  const error = inputs.find((input) => 'complaint' in input)
   const all = inputs.flatMap((input) => ('value' in input ? [input.value] : []))
-  return wrong ? [wrong] : [{ value: all, line: text.split('\n').length - 1 }]
+  return error ? [error] : [{ value: all, line: text.split('\n').length - 1 }]
 }
 
-function runAll(run: Run, queue: (Input | InputProblem)[], from: string): void {
+function runAll(run: Run, queue: (Input | InputError)[], from: string): void {
   if (run.options.flags.has('n')) runOn(run, null, '<unknown>')
   else
     for (let next = queue.shift(); next; next = queue.shift()) {
@@ -235,7 +236,7 @@ function runAll(run: Run, queue: (Input | InputProblem)[], from: string): void {
     }
 }
 
-function sessionFor(host: CommandHost, queue: (Input | InputProblem)[]): Session {
+function sessionFor(host: CommandHost, queue: (Input | InputError)[]): Session {
   const inputs = (): Json | undefined => {
     const next = queue.shift()
     return next && 'value' in next ? next.value : undefined
@@ -245,7 +246,7 @@ function sessionFor(host: CommandHost, queue: (Input | InputProblem)[]): Session
 
 const exitCode = ({ options, code, last }: Run): number => {
   if (code !== 0 || !options.flags.has('e')) return code
-  return last === undefined ? 4 : isTrue(last) ? 0 : 1
+  return last === undefined ? 4 : isTruthy(last) ? 0 : 1
 }
 
 const HELP =
@@ -254,8 +255,8 @@ const HELP =
   '-S sort keys, -j no newlines, -e exit status from the last output, --arg NAME TEXT, --argjson NAME JSON,\n' +
   '--rawfile NAME FILE, --slurpfile NAME FILE, --tab, --indent N.\n'
 
-function runJq(input: string, host: CommandHost): Finished {
-  const options = readOptions(host)
+function runJq(input: string, host: CommandHost): CommandResult {
+  const options = parseOptions(host)
   if (!('operands' in options)) return options
   const [program, ...files] = options.operands
   if (options.flags.has('h')) return { out: HELP }
@@ -264,7 +265,7 @@ function runJq(input: string, host: CommandHost): Finished {
   const filter = compile(source, [...Object.keys(options.variables), '__prog_args'])
   if (!('is' in filter)) return filter
   const { texts, err } = readFiles(host, files, input)
-  const complaints = err.replace(/^jq: (.*): (.*)$/gm, 'jq: error: Could not open file $1: $2')
+  const fileErrors = err.replace(/^jq: (.*): (.*)$/gm, 'jq: error: Could not open file $1: $2')
   const queue = [...queueOf(options, texts)]
   const variables = { ...options.variables, __prog_args: options.variables }
   const scope: Scope = { session: sessionFor(host, queue), variables, functions: {} }
@@ -273,8 +274,8 @@ function runJq(input: string, host: CommandHost): Finished {
     options,
     scope,
     out: '',
-    err: complaints,
-    code: complaints === '' ? 0 : 2,
+    err: fileErrors,
+    code: fileErrors === '' ? 0 : 2,
     last: undefined,
   }
   runAll(run, queue, files.at(-1) ?? '<stdin>')
@@ -282,11 +283,11 @@ function runJq(input: string, host: CommandHost): Finished {
 }
 
 function needsInput(host: CommandHost): boolean {
-  const options = readOptions(host)
+  const options = parseOptions(host)
   if (!('operands' in options) || options.flags.has('h')) return false
   const [program = '', ...files] = options.operands
   if (files.length > 0 || (program === '' && host.isTerminal.input)) return false
   return !options.flags.has('n') || /\binputs?\b/.test(program)
 }
 
-export const jq = afterInput(needsInput, runJq, 'Filter and transform JSON: jq -r FILTER.') as Command
+export const jq = bufferedCommand(needsInput, runJq, 'Filter and transform JSON: jq -r FILTER.') as Command

@@ -7,13 +7,13 @@ export interface JsonObject {
 }
 
 /** A runtime error. `jq` is the value that `catch` receives. */
-export interface JqProblem {
+export interface JqError {
   readonly jq: Json
 }
 
-export const problem = (jq: Json): JqProblem => ({ jq })
+export const jqError = (jq: Json): JqError => ({ jq })
 
-export const isProblem = (thrown: unknown): thrown is JqProblem =>
+export const isJqError = (thrown: unknown): thrown is JqError =>
   typeof thrown === 'object' && thrown !== null && 'jq' in thrown
 
 export const isList = (value: Json): value is readonly Json[] => Array.isArray(value)
@@ -29,7 +29,7 @@ export function kindOf(value: Json): Kind {
   return typeof value as Kind
 }
 
-export const isTrue = (value: Json): boolean => value !== null && value !== false
+export const isTruthy = (value: Json): boolean => value !== null && value !== false
 
 const byCodeUnit = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0)
 
@@ -67,7 +67,7 @@ export function compare(a: Json, b: Json): number {
   return isObject(a) ? compareObjects(a, b as JsonObject) : 0
 }
 
-export interface Writing {
+export interface FormatOptions {
   /** Undefined for compact output. */
   readonly indent?: string
   readonly sortKeys?: boolean
@@ -76,49 +76,55 @@ export interface Writing {
 
 const escaped = (code: number): string => `\\u${code.toString(16).padStart(4, '0')}`
 
-function writeText(text: string, ascii = false): string {
+function stringifyString(text: string, ascii = false): string {
   const quoted = JSON.stringify(text).replaceAll('\u007f', '\\u007f')
-  return ascii ? quoted.replace(/[\u0080-\uffff]/g, (letter) => escaped(letter.charCodeAt(0))) : quoted
+  return ascii ? quoted.replace(/[\u0080-\uffff]/g, (char) => escaped(char.charCodeAt(0))) : quoted
 }
 
 const LARGEST = 1.7976931348623157e308
 
-function writeNumber(value: number): string {
+function stringifyNumber(value: number): string {
   if (Number.isNaN(value)) return 'null'
   const text = String(Object.is(value, -0) ? '-0' : Math.max(-LARGEST, Math.min(LARGEST, value)))
   return text.replace(/e([+-])(\d)$/, 'e$10$2')
 }
 
-function bracket(open: string, parts: readonly string[], close: string, writing: Writing, margin: string): string {
+function bracket(
+  open: string,
+  parts: readonly string[],
+  close: string,
+  options: FormatOptions,
+  margin: string,
+): string {
   if (parts.length === 0) return open + close
-  if (writing.indent === undefined) return open + parts.join(',') + close
-  const inner = margin + writing.indent
+  if (options.indent === undefined) return open + parts.join(',') + close
+  const inner = margin + options.indent
   return `${open}\n${parts.map((part) => inner + part).join(',\n')}\n${margin}${close}`
 }
 
-export function write(value: Json, writing: Writing = {}, margin = ''): string {
-  if (typeof value === 'string') return writeText(value, writing.ascii)
-  if (typeof value === 'number') return writeNumber(value)
+export function stringify(value: Json, options: FormatOptions = {}, margin = ''): string {
+  if (typeof value === 'string') return stringifyString(value, options.ascii)
+  if (typeof value === 'number') return stringifyNumber(value)
   if (value === null || typeof value === 'boolean') return String(value)
-  const inner = margin + (writing.indent ?? '')
+  const inner = margin + (options.indent ?? '')
   if (isList(value)) {
-    const items = value.map((item) => write(item, writing, inner))
-    return bracket('[', items, ']', writing, margin)
+    const items = value.map((item) => stringify(item, options, inner))
+    return bracket('[', items, ']', options, margin)
   }
-  const colon = writing.indent === undefined ? ':' : ': '
-  const keys = writing.sortKeys ? keysOf(value) : Object.keys(value)
-  const fields = keys.map((key) => writeText(key, writing.ascii) + colon + write(value[key]!, writing, inner))
-  return bracket('{', fields, '}', writing, margin)
+  const colon = options.indent === undefined ? ':' : ': '
+  const keys = options.sortKeys ? keysOf(value) : Object.keys(value)
+  const fields = keys.map((key) => stringifyString(key, options.ascii) + colon + stringify(value[key]!, options, inner))
+  return bracket('{', fields, '}', options, margin)
 }
 
 /** Like `tostring`: strings are unchanged and other values become JSON. */
-export const textOf = (value: Json): string => (typeof value === 'string' ? value : write(value))
+export const textOf = (value: Json): string => (typeof value === 'string' ? value : stringify(value))
 
-const LONGEST_IN_COMPLAINT = 14
+const MAX_ERROR_VALUE_LENGTH = 14
 
 /** Describes a value in an error message: `object ({"b":"a lon...)`. */
-export function named(value: Json): string {
-  const text = write(value)
-  const short = text.length > LONGEST_IN_COMPLAINT ? `${text.slice(0, LONGEST_IN_COMPLAINT - 3)}...` : text
+export function describeValue(value: Json): string {
+  const text = stringify(value)
+  const short = text.length > MAX_ERROR_VALUE_LENGTH ? `${text.slice(0, MAX_ERROR_VALUE_LENGTH - 3)}...` : text
   return `${kindOf(value)} (${short})`
 }

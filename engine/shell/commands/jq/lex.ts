@@ -11,12 +11,12 @@ export type Token =
 export type TextPart = string | readonly Token[]
 
 /** A syntax error, with its position and the message of jq's Bison parser. */
-export interface SyntaxProblem {
+export interface JqSyntaxError {
   readonly syntax: string
   readonly at: number
 }
 
-const syntaxProblem = (syntax: string, at: number): SyntaxProblem => ({ syntax, at })
+const syntaxError = (syntax: string, at: number): JqSyntaxError => ({ syntax, at })
 
 const KEYWORDS: ReadonlySet<string> = new Set(
   'def if then elif else end as reduce foreach try catch label import include and or __loc__'.split(' '),
@@ -41,7 +41,7 @@ const OPERATORS = [
   ...'.[](){}|,:;=<>+-*/%$?'.split(''),
 ]
 
-const WORDS: readonly (readonly ['number' | 'field' | 'name' | 'format' | 'variable', RegExp])[] = [
+const TOKEN_PATTERNS: readonly (readonly ['number' | 'field' | 'name' | 'format' | 'variable', RegExp])[] = [
   ['number', /(?:\d+\.?\d*|\.\d+)(?:[eE][+-]?\d+)?/y],
   ['field', /\.[a-zA-Z_]\w*/y],
   ['variable', /\$[a-zA-Z_]\w*(?:::\w+)*/y],
@@ -53,20 +53,20 @@ const ESCAPES: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r', b
 
 const CLOSERS: Readonly<Record<string, string>> = { '(': ')', '[': ']', '{': '}' }
 
-interface Read<Value> {
+interface Scanned<Value> {
   readonly value: Value
   readonly to: number
 }
 
-function readText(source: string, from: number): Read<readonly TextPart[]> {
+function readString(source: string, from: number): Scanned<readonly TextPart[]> {
   const parts: TextPart[] = []
   let text = ''
   for (let at = from + 1; at < source.length; at++) {
-    const letter = source.charAt(at)
-    if (letter === '"') return { value: [...parts, text], to: at + 1 }
-    if (letter !== '\\') text += letter
+    const char = source.charAt(at)
+    if (char === '"') return { value: [...parts, text], to: at + 1 }
+    if (char !== '\\') text += char
     else if (source.charAt(at + 1) === '(') {
-      const inner = readTokens(source, at + 2, true)
+      const inner = tokenize(source, at + 2, true)
       parts.push(text, inner.value)
       text = ''
       at = inner.to - 1
@@ -76,11 +76,11 @@ function readText(source: string, from: number): Read<readonly TextPart[]> {
     } else text += ESCAPES[source.charAt(++at)] ?? source.charAt(at)
   }
   const expected = 'QQSTRING_TEXT or QQSTRING_INTERP_START or QQSTRING_END'
-  throw syntaxProblem(`syntax error, unexpected $end, expecting ${expected}`, from + 1)
+  throw syntaxError(`syntax error, unexpected $end, expecting ${expected}`, from + 1)
 }
 
-function readWord(source: string, at: number): Read<Token> | undefined {
-  for (const [is, pattern] of WORDS) {
+function readWord(source: string, at: number): Scanned<Token> | undefined {
+  for (const [is, pattern] of TOKEN_PATTERNS) {
     pattern.lastIndex = at
     const text = pattern.exec(source)?.[0]
     if (text === undefined) continue
@@ -92,9 +92,9 @@ function readWord(source: string, at: number): Read<Token> | undefined {
   return undefined
 }
 
-function readToken(source: string, at: number, open: string[]): Read<Token> {
+function readToken(source: string, at: number, open: string[]): Scanned<Token> {
   if (source.charAt(at) === '"') {
-    const { value, to } = readText(source, at)
+    const { value, to } = readString(source, at)
     return { value: { is: 'text', parts: value, at }, to }
   }
   const word = readWord(source, at)
@@ -111,14 +111,14 @@ function readToken(source: string, at: number, open: string[]): Read<Token> {
 const BLANK = /(?:\s|#[^\n]*)*/y
 
 /** Tokenizes to the end of the source, or to the parenthesis that closes an interpolation. */
-export function readTokens(source: string, from = 0, inText = false): Read<readonly Token[]> {
+export function tokenize(source: string, from = 0, inInterpolation = false): Scanned<readonly Token[]> {
   const tokens: Token[] = []
   const open: string[] = []
   let last = 0
   for (let at = from; ; ) {
     BLANK.lastIndex = at
     at += BLANK.exec(source)![0].length
-    if (at >= source.length || (inText && open.length === 0 && source.charAt(at) === ')'))
+    if (at >= source.length || (inInterpolation && open.length === 0 && source.charAt(at) === ')'))
       return { value: [...tokens, { is: 'end', at: last }], to: at + 1 }
     const { value, to } = readToken(source, at, open)
     tokens.push(value)
@@ -140,10 +140,10 @@ const TERMINALS: Partial<Record<Token['is'], string>> = {
 
 /** The name of a token in Bison's error messages. */
 function terminalOf(token: Token): string {
-  const known = TERMINALS[token.is]
-  if (known !== undefined || !('text' in token)) return known ?? ''
+  const terminal = TERMINALS[token.is]
+  if (terminal !== undefined || !('text' in token)) return terminal ?? ''
   return token.is === 'operator' && token.text.length === 1 ? `'${token.text}'` : token.text
 }
 
-export const unexpected = (token: Token, expecting?: string): SyntaxProblem =>
-  syntaxProblem(`syntax error, unexpected ${terminalOf(token)}${expecting ? `, expecting ${expecting}` : ''}`, token.at)
+export const unexpected = (token: Token, expecting?: string): JqSyntaxError =>
+  syntaxError(`syntax error, unexpected ${terminalOf(token)}${expecting ? `, expecting ${expecting}` : ''}`, token.at)

@@ -1,13 +1,13 @@
 /** Gets, sets and deletes nested jq values by path. */
-import { compare, isList, isObject, type Json, type JsonObject, kindOf, problem } from './json.ts'
+import { compare, isList, isObject, type Json, type JsonObject, jqError, kindOf } from './json.ts'
 
 /** Keys, indexes, and `{start, end}` for slices. */
 export type Path = readonly Json[]
 
-const shownKey = (key: Json): string => (typeof key === 'string' ? `string ${JSON.stringify(key)}` : kindOf(key))
+const describeKey = (key: Json): string => (typeof key === 'string' ? `string ${JSON.stringify(key)}` : kindOf(key))
 
 /** Resolves an index; a negative one counts from the end. */
-const placeOf = (list: readonly Json[], index: number): number => {
+const resolveIndex = (list: readonly Json[], index: number): number => {
   const whole = Math.floor(index)
   return whole < 0 ? list.length + whole : whole
 }
@@ -15,12 +15,12 @@ const placeOf = (list: readonly Json[], index: number): number => {
 /** `value[key]`. */
 export function elementOf(value: Json, key: Json): Json {
   if (isObject(value) && typeof key === 'string') return Object.hasOwn(value, key) ? value[key]! : null
-  if (isList(value) && typeof key === 'number') return value[placeOf(value, key)] ?? null
+  if (isList(value) && typeof key === 'number') return value[resolveIndex(value, key)] ?? null
   if (isObject(key) && (isList(value) || typeof value === 'string' || value === null))
     return sliceOf(value, key.start ?? null, key.end ?? null)
   if (value === null && (typeof key === 'string' || typeof key === 'number' || key === null)) return null
   if (isList(value) && isList(key)) return indexesOf(value, key)
-  throw problem(`Cannot index ${kindOf(value)} with ${shownKey(key)}`)
+  throw jqError(`Cannot index ${kindOf(value)} with ${describeKey(key)}`)
 }
 
 /** The positions at which `part` occurs in `whole`. */
@@ -39,9 +39,9 @@ interface Range {
 }
 
 function rangeOf(length: number, start: Json, end: Json): Range {
-  const bound = (value: Json, otherwise: number, round: (number: number) => number): number => {
-    if (value === null) return otherwise
-    if (typeof value !== 'number') throw problem('Start and end indices of an array slice must be numbers')
+  const bound = (value: Json, fallback: number, round: (number: number) => number): number => {
+    if (value === null) return fallback
+    if (typeof value !== 'number') throw jqError('Start and end indices of an array slice must be numbers')
     const whole = round(value)
     return Math.min(Math.max(whole < 0 ? length + whole : whole, 0), length)
   }
@@ -51,18 +51,18 @@ function rangeOf(length: number, start: Json, end: Json): Range {
 
 export function sliceOf(value: Json, start: Json, end: Json): Json {
   if (value === null) return null
-  if (typeof value !== 'string' && !isList(value)) throw problem(`Cannot index ${kindOf(value)} with object`)
-  const letters: string | readonly Json[] = value
-  const { from, to } = rangeOf(letters.length, start, end)
-  return letters.slice(from, to)
+  if (typeof value !== 'string' && !isList(value)) throw jqError(`Cannot index ${kindOf(value)} with object`)
+  const sequence: string | readonly Json[] = value
+  const { from, to } = rangeOf(sequence.length, start, end)
+  return sequence.slice(from, to)
 }
 
 export const getPath = (value: Json, path: Path): Json =>
   path.reduce<Json>((found, key) => (found === null ? null : elementOf(found, key)), value)
 
 function withItem(list: readonly Json[], index: number, item: Json): Json {
-  const at = placeOf(list, index)
-  if (at < 0) throw problem('Out of bounds negative array index')
+  const at = resolveIndex(list, index)
+  if (at < 0) throw jqError('Out of bounds negative array index')
   const items = [...list]
   while (items.length < at) items.push(null)
   items[at] = item
@@ -70,7 +70,7 @@ function withItem(list: readonly Json[], index: number, item: Json): Json {
 }
 
 function withSlice(list: readonly Json[], { start = null, end = null }: JsonObject, items: Json): Json {
-  if (!isList(items)) throw problem('A slice of an array can only be assigned another array')
+  if (!isList(items)) throw jqError('A slice of an array can only be assigned another array')
   const { from, to } = rangeOf(list.length, start, end)
   return [...list.slice(0, from), ...items, ...list.slice(to)]
 }
@@ -79,7 +79,7 @@ function withElement(value: Json, key: Json, element: Json): Json {
   if (typeof key === 'string' && (value === null || isObject(value))) return { ...value, [key]: element }
   if (typeof key === 'number' && (value === null || isList(value))) return withItem(value ?? [], key, element)
   if (isObject(key) && (value === null || isList(value))) return withSlice(value ?? [], key, element)
-  throw problem(`Cannot index ${kindOf(value)} with ${shownKey(key)}`)
+  throw jqError(`Cannot index ${kindOf(value)} with ${describeKey(key)}`)
 }
 
 export function setPath(value: Json, path: Path, next: Json): Json {
@@ -94,14 +94,14 @@ function without(value: Json, key: Json): Json {
   if (isObject(value) && typeof key === 'string')
     return Object.fromEntries(Object.entries(value).filter(([name]) => name !== key))
   if (isList(value) && typeof key === 'number') {
-    const gone = placeOf(value, key)
-    return value.filter((_item, at) => at !== gone)
+    const removed = resolveIndex(value, key)
+    return value.filter((_item, at) => at !== removed)
   }
   if (isList(value) && isObject(key)) {
     const { from, to } = rangeOf(value.length, key.start ?? null, key.end ?? null)
     return value.filter((_item, at) => at < from || at >= to)
   }
-  throw problem(`Cannot delete field at ${isObject(value) ? 'object' : 'array'} index of ${kindOf(value)}`)
+  throw jqError(`Cannot delete field at ${isObject(value) ? 'object' : 'array'} index of ${kindOf(value)}`)
 }
 
 function deletePath(value: Json, [key, ...rest]: Path): Json {

@@ -4,39 +4,39 @@
  * Upstream: jq 1.6, with Oniguruma
  * Left out: the flags `x`, `l`, `n`, `p` and `s`; Oniguruma features that JavaScript lacks.
  */
-import { isList, type Json, named, problem } from './json.ts'
+import { describeValue, isList, type Json, jqError } from './json.ts'
 
-type PlainFunction = (input: Json, args: readonly Json[]) => Json
+type NativeFunction = (input: Json, args: readonly Json[]) => Json
 
-function expressionOf(pattern: Json, flags: Json): RegExp {
+function compileRegExp(pattern: Json, flags: Json): RegExp {
   const letters = flags === null ? '' : (flags as string)
-  const wrong = /[^gixslnp]/.exec(letters)
-  if (wrong) throw problem(`${letters} is not a valid modifier string`)
+  const invalidFlag = /[^gixslnp]/.exec(letters)
+  if (invalidFlag) throw jqError(`${letters} is not a valid modifier string`)
   const inline = /^\(\?i\)/.exec(pattern as string)
   const ignoresCase = letters.includes('i') || inline !== null
   try {
     return new RegExp((pattern as string).slice(inline?.[0].length ?? 0), `dgu${ignoresCase ? 'i' : ''}`)
   } catch {
-    throw problem(`Regex failure: ${String(pattern)} is invalid or not supported by kubefold`)
+    throw jqError(`Regex failure: ${String(pattern)} is invalid or not supported by kubefold`)
   }
 }
 
-interface Asked {
+interface MatchRequest {
   readonly text: string
   readonly expression: RegExp
   readonly all: boolean
 }
 
 /** The pattern and flags may also be passed as one array. */
-function asked(input: Json, [given = null, flagsGiven = null]: readonly Json[]): Asked {
-  const [pattern = null, flags = null] = isList(given) ? given : [given, flagsGiven]
-  if (typeof input !== 'string') throw problem(`${named(input)} cannot be matched, as it is not a string`)
-  if (typeof pattern !== 'string') throw problem(`${named(pattern)} cannot be matched, as it is not a string`)
-  if (flags !== null && typeof flags !== 'string') throw problem(`${named(flags)} is not a string`)
-  return { text: input, expression: expressionOf(pattern, flags), all: flags?.includes('g') ?? false }
+function parseMatchArgs(input: Json, [patternArg = null, flagsArg = null]: readonly Json[]): MatchRequest {
+  const [pattern = null, flags = null] = isList(patternArg) ? patternArg : [patternArg, flagsArg]
+  if (typeof input !== 'string') throw jqError(`${describeValue(input)} cannot be matched, as it is not a string`)
+  if (typeof pattern !== 'string') throw jqError(`${describeValue(pattern)} cannot be matched, as it is not a string`)
+  if (flags !== null && typeof flags !== 'string') throw jqError(`${describeValue(flags)} is not a string`)
+  return { text: input, expression: compileRegExp(pattern, flags), all: flags?.includes('g') ?? false }
 }
 
-function found({ text, expression, all }: Asked): readonly RegExpExecArray[] {
+function findMatches({ text, expression, all }: MatchRequest): readonly RegExpExecArray[] {
   const matches = [...text.matchAll(expression)]
   return all ? matches : matches.slice(0, 1)
 }
@@ -64,18 +64,18 @@ function matchOf(match: RegExpExecArray, names: ReadonlyMap<number, string>): Js
   return { offset: match.index, length: match[0].length, string: match[0], captures }
 }
 
-const test: PlainFunction = (input, args) => found(asked(input, args)).length > 0
+const test: NativeFunction = (input, args) => findMatches(parseMatchArgs(input, args)).length > 0
 
-export const regularExpressionFunctions: Readonly<Record<string, PlainFunction>> = {
+export const regularExpressionFunctions: Readonly<Record<string, NativeFunction>> = {
   'test/1': test,
   'test/2': test,
   '_match/2': (input, args) => {
-    const question = asked(input, args)
-    const names = groupNames(question.expression.source)
-    return found(question).map((match) => matchOf(match, names))
+    const request = parseMatchArgs(input, args)
+    const names = groupNames(request.expression.source)
+    return findMatches(request).map((match) => matchOf(match, names))
   },
   'split/2': (input, args) => {
-    const { text, expression } = asked(input, args)
+    const { text, expression } = parseMatchArgs(input, args)
     return text.split(new RegExp(expression.source, expression.flags.replace('d', '')))
   },
 }

@@ -1,6 +1,6 @@
 /** The AST and recursive-descent parser for jq. */
 import type { Json } from './json.ts'
-import { readTokens, type Token, unexpected } from './lex.ts'
+import { type Token, tokenize, unexpected } from './lex.ts'
 
 export type Filter =
   | { readonly is: 'identity' | 'everything' }
@@ -48,7 +48,7 @@ export interface Definition {
   readonly body: Filter
 }
 
-interface Reader {
+interface Parser {
   readonly tokens: readonly Token[]
   at: number
 }
@@ -57,65 +57,65 @@ const IDENTITY: Filter = { is: 'identity' }
 
 const textValue = (value: string): Filter => ({ is: 'value', value })
 
-const peek = (reader: Reader, ahead = 0): Token => reader.tokens[Math.min(reader.at + ahead, reader.tokens.length - 1)]!
+const peek = (parser: Parser, ahead = 0): Token => parser.tokens[Math.min(parser.at + ahead, parser.tokens.length - 1)]!
 
-const take = (reader: Reader): Token => {
-  const token = peek(reader)
-  reader.at++
+const advance = (parser: Parser): Token => {
+  const token = peek(parser)
+  parser.at++
   return token
 }
 
-const is = (token: Token, text: string): boolean =>
+const isToken = (token: Token, text: string): boolean =>
   (token.is === 'operator' || token.is === 'keyword') && token.text === text
 
-function took(reader: Reader, text: string): boolean {
-  if (!is(peek(reader), text)) return false
-  reader.at++
+function accept(parser: Parser, text: string): boolean {
+  if (!isToken(peek(parser), text)) return false
+  parser.at++
   return true
 }
 
-function expect(reader: Reader, text: string, expecting?: string): void {
-  if (!took(reader, text)) throw unexpected(peek(reader), expecting)
+function expect(parser: Parser, text: string, expecting?: string): void {
+  if (!accept(parser, text)) throw unexpected(peek(parser), expecting)
 }
 
-function readName(reader: Reader, kind: 'name' | 'variable', expecting?: string): string {
-  const token = take(reader)
+function parseName(parser: Parser, kind: 'name' | 'variable', expecting?: string): string {
+  const token = advance(parser)
   if (token.is !== kind) throw unexpected(token, expecting)
   return token.text
 }
 
 /** The lowest precedence level: `f | g`, `f as $x | g`, `def f: …; g`. */
-function readPipe(reader: Reader): Filter {
-  if (took(reader, 'def')) return { is: 'define', definition: readDefinition(reader), rest: readPipe(reader) }
-  if (took(reader, 'label')) {
-    const name = readName(reader, 'variable')
-    expect(reader, '|')
-    return { is: 'label', name, body: readPipe(reader) }
+function parsePipe(parser: Parser): Filter {
+  if (accept(parser, 'def')) return { is: 'define', definition: parseDefinition(parser), rest: parsePipe(parser) }
+  if (accept(parser, 'label')) {
+    const name = parseName(parser, 'variable')
+    expect(parser, '|')
+    return { is: 'label', name, body: parsePipe(parser) }
   }
-  const left = readComma(reader)
-  return took(reader, '|') ? { is: 'pipe', left, right: readPipe(reader) } : left
+  const left = parseComma(parser)
+  return accept(parser, '|') ? { is: 'pipe', left, right: parsePipe(parser) } : left
 }
 
-function readDefinition(reader: Reader): Definition {
-  const name = readName(reader, 'name')
+function parseDefinition(parser: Parser): Definition {
+  const name = parseName(parser, 'name')
   const parameters: string[] = []
-  if (took(reader, '('))
+  if (accept(parser, '('))
     do {
-      const token = take(reader)
+      const token = advance(parser)
       if (token.is === 'variable') parameters.push(`$${token.text}`)
       else if (token.is === 'name') parameters.push(token.text)
       else throw unexpected(token)
-    } while (took(reader, ';'))
-  if (parameters.length > 0) expect(reader, ')')
-  expect(reader, ':')
-  const body = readPipe(reader)
-  expect(reader, ';')
+    } while (accept(parser, ';'))
+  if (parameters.length > 0) expect(parser, ')')
+  expect(parser, ':')
+  const body = parsePipe(parser)
+  expect(parser, ';')
   return { name, parameters, body }
 }
 
-function readComma(reader: Reader): Filter {
-  let left = readOperators(reader, 0)
-  while (took(reader, ',')) left = { is: 'comma', left, right: readOperators(reader, 0) }
+function parseComma(parser: Parser): Filter {
+  let left = parseOperators(parser, 0)
+  while (accept(parser, ',')) left = { is: 'comma', left, right: parseOperators(parser, 0) }
   return left
 }
 
@@ -126,7 +126,7 @@ interface Level {
 }
 
 /** Binary operators, from the lowest to the highest precedence. */
-const LEVELS: readonly Level[] = [
+const PRECEDENCE_LEVELS: readonly Level[] = [
   { operators: ['//'], joins: 'right', make: (_, left, right) => ({ is: 'alternative', left, right }) },
   {
     operators: ['=', '|=', '+=', '-=', '*=', '/=', '%=', '//='],
@@ -150,126 +150,126 @@ const LEVELS: readonly Level[] = [
   ),
 ]
 
-function readOperators(reader: Reader, depth: number): Filter {
-  const level = LEVELS[depth]
-  if (!level) return readUnary(reader)
-  let left = readOperators(reader, depth + 1)
+function parseOperators(parser: Parser, depth: number): Filter {
+  const level = PRECEDENCE_LEVELS[depth]
+  if (!level) return parseUnary(parser)
+  let left = parseOperators(parser, depth + 1)
   for (let joined = false; ; joined = true) {
-    const operator = level.operators.find((text) => is(peek(reader), text))
+    const operator = level.operators.find((text) => isToken(peek(parser), text))
     if (operator === undefined) return left
-    if (joined && level.joins === 'never') throw unexpected(peek(reader))
-    reader.at++
-    const right = readOperators(reader, level.joins === 'right' ? depth : depth + 1)
+    if (joined && level.joins === 'never') throw unexpected(peek(parser))
+    parser.at++
+    const right = parseOperators(parser, level.joins === 'right' ? depth : depth + 1)
     left = level.make(operator, left, right)
   }
 }
 
-function readUnary(reader: Reader): Filter {
-  if (took(reader, '-')) return { is: 'negative', of: readUnary(reader) }
-  const term = readPostfix(reader)
-  if (!took(reader, 'as')) return term
-  const pattern = readPattern(reader)
-  expect(reader, '|')
-  return { is: 'bind', source: term, pattern, body: readPipe(reader) }
+function parseUnary(parser: Parser): Filter {
+  if (accept(parser, '-')) return { is: 'negative', of: parseUnary(parser) }
+  const term = parsePostfix(parser)
+  if (!accept(parser, 'as')) return term
+  const pattern = parsePattern(parser)
+  expect(parser, '|')
+  return { is: 'bind', source: term, pattern, body: parsePipe(parser) }
 }
 
-function readPattern(reader: Reader): Pattern {
-  const token = take(reader)
+function parsePattern(parser: Parser): Pattern {
+  const token = advance(parser)
   if (token.is === 'variable') return { is: 'variable', name: token.text }
-  if (is(token, '[')) {
+  if (isToken(token, '[')) {
     const items: Pattern[] = []
-    do items.push(readPattern(reader))
-    while (took(reader, ','))
-    expect(reader, ']')
+    do items.push(parsePattern(parser))
+    while (accept(parser, ','))
+    expect(parser, ']')
     return { is: 'list', items }
   }
-  if (!is(token, '{')) throw unexpected(token, "'$' or '[' or '{'")
+  if (!isToken(token, '{')) throw unexpected(token, "'$' or '[' or '{'")
   const fields: { key: Filter; value: Pattern }[] = []
-  do fields.push(readPatternField(reader))
-  while (took(reader, ','))
-  expect(reader, '}')
+  do fields.push(parsePatternField(parser))
+  while (accept(parser, ','))
+  expect(parser, '}')
   return { is: 'object', fields }
 }
 
-function readPatternField(reader: Reader): { key: Filter; value: Pattern } {
-  const token = peek(reader)
+function parsePatternField(parser: Parser): { key: Filter; value: Pattern } {
+  const token = peek(parser)
   if (token.is !== 'variable') {
-    const key = readKey(reader)
-    expect(reader, ':')
-    return { key, value: readPattern(reader) }
+    const key = parseKey(parser)
+    expect(parser, ':')
+    return { key, value: parsePattern(parser) }
   }
-  reader.at++
-  const value: Pattern = took(reader, ':') ? readPattern(reader) : { is: 'variable', name: token.text }
+  parser.at++
+  const value: Pattern = accept(parser, ':') ? parsePattern(parser) : { is: 'variable', name: token.text }
   return { key: textValue(token.text), value }
 }
 
-function readPostfix(reader: Reader): Filter {
-  let term = readTerm(reader)
+function parsePostfix(parser: Parser): Filter {
+  let term = parseTerm(parser)
   for (;;) {
-    const token = peek(reader)
+    const token = peek(parser)
     if (token.is === 'field') {
-      reader.at++
+      parser.at++
       term = { is: 'index', of: term, key: textValue(token.text) }
-    } else if (is(token, '.') && peek(reader, 1).is === 'text') {
-      reader.at++
-      term = { is: 'index', of: term, key: readTerm(reader) }
-    } else if (is(token, '[') || (is(token, '.') && is(peek(reader, 1), '['))) {
-      reader.at += is(token, '.') ? 2 : 1
-      term = readBrackets(reader, term)
-    } else if (is(token, '?')) {
-      reader.at++
+    } else if (isToken(token, '.') && peek(parser, 1).is === 'text') {
+      parser.at++
+      term = { is: 'index', of: term, key: parseTerm(parser) }
+    } else if (isToken(token, '[') || (isToken(token, '.') && isToken(peek(parser, 1), '['))) {
+      parser.at += isToken(token, '.') ? 2 : 1
+      term = parseBrackets(parser, term)
+    } else if (isToken(token, '?')) {
+      parser.at++
       term = { is: 'try', body: term }
     } else return term
   }
 }
 
 /** Parses the rest of an index, slice or iteration after `[`: `]`, `2]`, `1:]`, `:2]`. */
-function readBrackets(reader: Reader, of: Filter): Filter {
-  if (took(reader, ']')) return { is: 'iterate', of }
-  if (took(reader, ':')) {
-    const to = readPipe(reader)
-    expect(reader, ']')
+function parseBrackets(parser: Parser, of: Filter): Filter {
+  if (accept(parser, ']')) return { is: 'iterate', of }
+  if (accept(parser, ':')) {
+    const to = parsePipe(parser)
+    expect(parser, ']')
     return { is: 'slice', of, to }
   }
-  const key = readPipe(reader)
-  if (!took(reader, ':')) {
-    expect(reader, ']')
+  const key = parsePipe(parser)
+  if (!accept(parser, ':')) {
+    expect(parser, ']')
     return { is: 'index', of, key }
   }
-  if (took(reader, ']')) return { is: 'slice', of, from: key }
-  const to = readPipe(reader)
-  expect(reader, ']')
+  if (accept(parser, ']')) return { is: 'slice', of, from: key }
+  const to = parsePipe(parser)
+  expect(parser, ']')
   return { is: 'slice', of, from: key, to }
 }
 
-function readTerm(reader: Reader): Filter {
-  const token = take(reader)
+function parseTerm(parser: Parser): Filter {
+  const token = advance(parser)
   switch (token.is) {
     case 'number':
       return { is: 'value', value: token.value }
     case 'text':
       return textFilter(token.parts, 'text')
     case 'format':
-      return readFormat(reader, token.text)
+      return parseFormat(parser, token.text)
     case 'field':
       return { is: 'index', of: IDENTITY, key: textValue(token.text) }
     case 'variable':
       return { is: 'variable', name: token.text, at: token.at }
     case 'name':
-      return readCall(reader, token.text, token.at)
+      return parseCall(parser, token.text, token.at)
     case 'keyword':
-      return readKeyword(reader, token)
+      return parseKeyword(parser, token)
     case 'operator':
-      return readBracketed(reader, token)
+      return parseBracketed(parser, token)
     default:
-      throw unexpected(token, reader.at === 1 && token.is === 'wrong' ? '$end' : undefined)
+      throw unexpected(token, parser.at === 1 && token.is === 'wrong' ? '$end' : undefined)
   }
 }
 
-function readFormat(reader: Reader, name: string): Filter {
-  const next = peek(reader)
+function parseFormat(parser: Parser, name: string): Filter {
+  const next = peek(parser)
   if (next.is !== 'text') return { is: 'format', name }
-  reader.at++
+  parser.at++
   return textFilter(next.parts, name)
 }
 
@@ -281,132 +281,132 @@ const textFilter = (parts: Extract<Token, { is: 'text' }>['parts'], format: stri
 
 const CONSTANTS: Readonly<Record<string, Json>> = { null: null, true: true, false: false }
 
-function readCall(reader: Reader, name: string, at: number): Filter {
+function parseCall(parser: Parser, name: string, at: number): Filter {
   if (Object.hasOwn(CONSTANTS, name)) return { is: 'value', value: CONSTANTS[name]! }
-  if (name === 'break') return { is: 'break', name: readName(reader, 'variable') }
+  if (name === 'break') return { is: 'break', name: parseName(parser, 'variable') }
   const args: Filter[] = []
-  if (took(reader, '(')) {
-    do args.push(readPipe(reader))
-    while (took(reader, ';'))
-    expect(reader, ')', "';' or ')'")
+  if (accept(parser, '(')) {
+    do args.push(parsePipe(parser))
+    while (accept(parser, ';'))
+    expect(parser, ')', "';' or ')'")
   }
   return { is: 'call', name, args, at }
 }
 
-function readKeyword(reader: Reader, token: Extract<Token, { text: string }>): Filter {
-  if (token.text === 'if') return readIf(reader)
-  if (token.text === 'reduce' || token.text === 'foreach') return readFold(reader, token.text)
-  if (token.text !== 'try') throw unexpected(token, reader.at === 1 ? '$end' : undefined)
-  const body = readPostfix(reader)
-  return took(reader, 'catch') ? { is: 'try', body, handler: readPostfix(reader) } : { is: 'try', body }
+function parseKeyword(parser: Parser, token: Extract<Token, { text: string }>): Filter {
+  if (token.text === 'if') return parseIf(parser)
+  if (token.text === 'reduce' || token.text === 'foreach') return parseFold(parser, token.text)
+  if (token.text !== 'try') throw unexpected(token, parser.at === 1 ? '$end' : undefined)
+  const body = parsePostfix(parser)
+  return accept(parser, 'catch') ? { is: 'try', body, handler: parsePostfix(parser) } : { is: 'try', body }
 }
 
-function readIf(reader: Reader): Filter {
-  const condition = readPipe(reader)
-  expect(reader, 'then')
-  const then = readPipe(reader)
-  if (took(reader, 'elif')) return { is: 'if', condition, then, otherwise: readIf(reader) }
-  const otherwise = took(reader, 'else') ? readPipe(reader) : IDENTITY
-  expect(reader, 'end')
+function parseIf(parser: Parser): Filter {
+  const condition = parsePipe(parser)
+  expect(parser, 'then')
+  const then = parsePipe(parser)
+  if (accept(parser, 'elif')) return { is: 'if', condition, then, otherwise: parseIf(parser) }
+  const otherwise = accept(parser, 'else') ? parsePipe(parser) : IDENTITY
+  expect(parser, 'end')
   return { is: 'if', condition, then, otherwise }
 }
 
-function readFold(reader: Reader, word: 'reduce' | 'foreach'): Filter {
-  const source = readPostfix(reader)
-  expect(reader, 'as')
-  const pattern = readPattern(reader)
-  expect(reader, '(')
-  const start = readPipe(reader)
-  expect(reader, ';')
-  const update = readPipe(reader)
-  const extract = word === 'foreach' && took(reader, ';') ? readPipe(reader) : undefined
-  expect(reader, ')')
+function parseFold(parser: Parser, word: 'reduce' | 'foreach'): Filter {
+  const source = parsePostfix(parser)
+  expect(parser, 'as')
+  const pattern = parsePattern(parser)
+  expect(parser, '(')
+  const start = parsePipe(parser)
+  expect(parser, ';')
+  const update = parsePipe(parser)
+  const extract = word === 'foreach' && accept(parser, ';') ? parsePipe(parser) : undefined
+  expect(parser, ')')
   return { is: word, source, pattern, start, update, ...(extract && { extract }) }
 }
 
-function readBracketed(reader: Reader, token: Extract<Token, { text: string }>): Filter {
+function parseBracketed(parser: Parser, token: Extract<Token, { text: string }>): Filter {
   switch (token.text) {
     case '..':
       return { is: 'everything' }
     case '.': {
-      const next = peek(reader)
-      return next.is === 'text' ? { is: 'index', of: IDENTITY, key: readTerm(reader) } : IDENTITY
+      const next = peek(parser)
+      return next.is === 'text' ? { is: 'index', of: IDENTITY, key: parseTerm(parser) } : IDENTITY
     }
     case '(': {
-      const inner = readPipe(reader)
-      expect(reader, ')')
+      const inner = parsePipe(parser)
+      expect(parser, ')')
       return inner
     }
     case '[': {
-      if (took(reader, ']')) return { is: 'list' }
-      const of = readPipe(reader)
-      expect(reader, ']')
+      if (accept(parser, ']')) return { is: 'list' }
+      const of = parsePipe(parser)
+      expect(parser, ']')
       return { is: 'list', of }
     }
     case '{':
-      return readObject(reader)
+      return parseObject(parser)
     default:
-      throw unexpected(token, reader.at === 1 ? '$end' : undefined)
+      throw unexpected(token, parser.at === 1 ? '$end' : undefined)
   }
 }
 
-function readObject(reader: Reader): Filter {
+function parseObject(parser: Parser): Filter {
   const entries: Entry[] = []
-  if (!took(reader, '}')) {
-    do entries.push(readEntry(reader))
-    while (took(reader, ','))
-    expect(reader, '}', is(peek(reader), '}') ? undefined : "'}'")
+  if (!accept(parser, '}')) {
+    do entries.push(parseEntry(parser))
+    while (accept(parser, ','))
+    expect(parser, '}', isToken(peek(parser), '}') ? undefined : "'}'")
   }
   return { is: 'object', entries }
 }
 
 /** `a: 1`, `"a b": 1`, `(.key): 1`, `a`, `$a`, `@base64 "x": 1`. */
-function readEntry(reader: Reader): Entry {
-  const token = peek(reader)
+function parseEntry(parser: Parser): Entry {
+  const token = peek(parser)
   if (token.is === 'variable') {
-    reader.at++
+    parser.at++
     return { key: textValue(token.text), value: { is: 'variable', name: token.text, at: token.at } }
   }
-  const key = readKey(reader)
-  if (took(reader, ':')) return { key, value: readEntryValue(reader) }
-  if (is(token, '(')) throw unexpected(peek(reader))
+  const key = parseKey(parser)
+  if (accept(parser, ':')) return { key, value: parseEntryValue(parser) }
+  if (isToken(token, '(')) throw unexpected(peek(parser))
   return { key, value: { is: 'index', of: IDENTITY, key } }
 }
 
 /** An object value may contain `|`, but a comma ends it unless it is in parentheses. */
-function readEntryValue(reader: Reader): Filter {
-  const left = took(reader, '-') ? ({ is: 'negative', of: readPostfix(reader) } as const) : readOperators(reader, 0)
-  return took(reader, '|') ? { is: 'pipe', left, right: readEntryValue(reader) } : left
+function parseEntryValue(parser: Parser): Filter {
+  const left = accept(parser, '-') ? ({ is: 'negative', of: parsePostfix(parser) } as const) : parseOperators(parser, 0)
+  return accept(parser, '|') ? { is: 'pipe', left, right: parseEntryValue(parser) } : left
 }
 
-function readKey(reader: Reader): Filter {
-  const token = take(reader)
+function parseKey(parser: Parser): Filter {
+  const token = advance(parser)
   if (token.is === 'name' || token.is === 'keyword') return textValue(token.text)
   if (token.is === 'text') return textFilter(token.parts, 'text')
-  if (token.is === 'format') return readFormat(reader, token.text)
+  if (token.is === 'format') return parseFormat(parser, token.text)
   if (token.is === 'number') return { is: 'value', value: token.value }
-  if (!is(token, '(')) throw unexpected(token)
-  const key = readPipe(reader)
-  expect(reader, ')')
+  if (!isToken(token, '(')) throw unexpected(token)
+  const key = parsePipe(parser)
+  expect(parser, ')')
   return key
 }
 
 function parseTokens(tokens: readonly Token[]): Filter {
-  const reader: Reader = { tokens, at: 0 }
-  if (peek(reader).is === 'end') return IDENTITY
-  const filter = readPipe(reader)
-  const next = peek(reader)
+  const parser: Parser = { tokens, at: 0 }
+  if (peek(parser).is === 'end') return IDENTITY
+  const filter = parsePipe(parser)
+  const next = peek(parser)
   if (next.is !== 'end') throw unexpected(next, '$end')
   return filter
 }
 
 /** Throws a JqSyntaxError on invalid input. */
-export const parseProgram = (source: string): Filter => parseTokens(readTokens(source).value)
+export const parseProgram = (source: string): Filter => parseTokens(tokenize(source).value)
 
 /** Parses a sequence of definitions without a main filter. */
 export function parseDefinitions(source: string): readonly Definition[] {
-  const reader: Reader = { tokens: readTokens(source).value, at: 0 }
+  const parser: Parser = { tokens: tokenize(source).value, at: 0 }
   const definitions: Definition[] = []
-  while (took(reader, 'def')) definitions.push(readDefinition(reader))
+  while (accept(parser, 'def')) definitions.push(parseDefinition(parser))
   return definitions
 }

@@ -7,7 +7,7 @@ export interface UndefinedName {
   readonly at: number
 }
 
-interface Known {
+interface NameScope {
   readonly functions: ReadonlySet<string>
   readonly variables: ReadonlySet<string>
 }
@@ -19,16 +19,16 @@ const variablesOf = (pattern: Pattern): readonly string[] => {
     : pattern.fields.flatMap(({ value }) => variablesOf(value))
 }
 
-const withVariables = (known: Known, names: readonly string[]): Known => ({
-  ...known,
-  variables: new Set([...known.variables, ...names]),
+const withVariables = (scope: NameScope, names: readonly string[]): NameScope => ({
+  ...scope,
+  variables: new Set([...scope.variables, ...names]),
 })
 
-function inDefinition(definition: Definition, known: Known): Known {
+function definitionScope(definition: Definition, scope: NameScope): NameScope {
   const own = `${definition.name}/${definition.parameters.length}`
   const parameters = definition.parameters.map((name) => `${name.replace('$', '')}/0`)
   const names = definition.parameters.filter((name) => name.startsWith('$')).map((name) => name.slice(1))
-  return withVariables({ ...known, functions: new Set([...known.functions, own, ...parameters]) }, names)
+  return withVariables({ ...scope, functions: new Set([...scope.functions, own, ...parameters]) }, names)
 }
 
 const isFilter = (value: unknown): value is Filter => typeof value === 'object' && value !== null && 'is' in value
@@ -50,27 +50,28 @@ export function undefinedNames(
   isBuiltIn: (name: string) => boolean,
   variables: readonly string[],
 ): readonly UndefinedName[] {
-  const search = (inner: Filter, known: Known): readonly UndefinedName[] => {
-    const inside = (filters: readonly Filter[], more: Known) => filters.flatMap((one) => search(one, more))
+  const search = (inner: Filter, scope: NameScope): readonly UndefinedName[] => {
+    const inside = (filters: readonly Filter[], childScope: NameScope) =>
+      filters.flatMap((child) => search(child, childScope))
     if (inner.is === 'variable')
-      return known.variables.has(inner.name) ? [] : [{ name: `$${inner.name}`, at: inner.at }]
+      return scope.variables.has(inner.name) ? [] : [{ name: `$${inner.name}`, at: inner.at }]
     if (inner.is === 'define') {
-      const within = inDefinition(inner.definition, known)
+      const within = definitionScope(inner.definition, scope)
       const name = `${inner.definition.name}/${inner.definition.parameters.length}`
-      const rest = { ...known, functions: new Set([...known.functions, name]) }
+      const rest = { ...scope, functions: new Set([...scope.functions, name]) }
       return [...search(inner.definition.body, within), ...search(inner.rest, rest)]
     }
     if (inner.is === 'bind' || inner.is === 'reduce' || inner.is === 'foreach') {
       const { source, pattern, ...rest } = inner
       const bodies = innerFilters(rest as Filter)
-      return [...search(source, known), ...inside(bodies, withVariables(known, variablesOf(pattern)))]
+      return [...search(source, scope), ...inside(bodies, withVariables(scope, variablesOf(pattern)))]
     }
     const unknown =
       inner.is === 'call' &&
-      !known.functions.has(`${inner.name}/${inner.args.length}`) &&
+      !scope.functions.has(`${inner.name}/${inner.args.length}`) &&
       !isBuiltIn(`${inner.name}/${inner.args.length}`)
     const own = unknown ? [{ name: `${inner.name}/${inner.args.length}`, at: inner.at }] : []
-    return [...own, ...inside(innerFilters(inner), known)]
+    return [...own, ...inside(innerFilters(inner), scope)]
   }
   return search(filter, { functions: new Set(), variables: new Set(['ENV', ...variables]) })
 }

@@ -15,70 +15,71 @@ import {
 import { parseDuration } from '../../../std/duration.ts'
 import { parseJson } from '../../../std/json.ts'
 import { hours, type Millis } from '../../../std/time.ts'
-import { isList, isMap, type Tree, treeAt } from '../../../std/tree.ts'
+import { isList, isMap, type JsonValue, jsonAtPath } from '../../../std/tree.ts'
 import {
   absolutePath,
-  afterInput,
+  bufferedCommand,
   type Command,
   type CommandHost,
-  type Finished,
+  type CommandResult,
   isFileFailure,
 } from '../../command.ts'
-import { dateText } from '../time.ts'
-import { fail, keep } from './given.ts'
-import { bytesIn, newKey } from './keys.ts'
+import { strftime } from '../time.ts'
+import { fail, writeFile } from './given.ts'
+import { decodePem, newKey } from './keys.ts'
 
 /** The command's host and its stdin, which the operand `-` refers to. */
-interface Desk {
+interface CfsslContext {
   readonly host: CommandHost
   readonly input: string
 }
 
 /** `-ca=ca.pem`, `--ca ca.pem` */
-function valueOf({ argv }: CommandHost, option: string): string | undefined {
-  const at = argv.findIndex((word) => word.startsWith('-') && word.replace(/^--?/, '').split('=', 1)[0] === option)
+function flagValue({ argv }: CommandHost, option: string): string | undefined {
+  const at = argv.findIndex((arg) => arg.startsWith('-') && arg.replace(/^--?/, '').split('=', 1)[0] === option)
   return at < 0 ? undefined : (argv[at]!.split(/=(.*)/s)[1] ?? argv[at + 1])
 }
 
-const TAKING_VALUES = /^--?(ca|ca-key|config|profile|hostname)$/
+const VALUE_FLAGS = /^--?(ca|ca-key|config|profile|hostname)$/
 
 /** The last argument that is neither an option nor an option's value. */
 const operandOf = ({ argv }: CommandHost): string =>
-  argv.findLast((word, at) => at > 1 && !/^-./.test(word) && !TAKING_VALUES.test(argv[at - 1]!)) ?? '-'
+  argv.findLast((arg, at) => at > 1 && !/^-./.test(arg) && !VALUE_FLAGS.test(argv[at - 1]!)) ?? '-'
 
-function read({ host, input }: Desk, name: string): string {
+function readInput({ host, input }: CfsslContext, name: string): string {
   if (name === '-') return input
   const text = host.files.read(absolutePath(host.directory, name))
-  if (isFileFailure(text)) throw { cfssl: `open ${name}: ${text.failure.toLowerCase()}` } satisfies Wrong
+  if (isFileFailure(text)) throw { cfssl: `open ${name}: ${text.failure.toLowerCase()}` } satisfies CfsslError
   return text
 }
 
-interface Wrong {
+interface CfsslError {
   readonly cfssl: string
 }
 
-function readTree(desk: Desk, name: string): Tree {
-  const parsed = parseJson(read(desk, name))
-  if ('value' in parsed) return parsed.value as Tree
-  throw { cfssl: `failed to parse input: ${parsed.problem}` } satisfies Wrong
+function readJson(ctx: CfsslContext, name: string): JsonValue {
+  const parsed = parseJson(readInput(ctx, name))
+  if ('value' in parsed) return parsed.value as JsonValue
+  throw { cfssl: `failed to parse input: ${parsed.problem}` } satisfies CfsslError
 }
 
 const info = ({ now }: CommandHost, ...lines: readonly string[]): string =>
-  lines.map((line) => `${dateText(now(), '%Y/%m/%d %H:%M:%S')} [INFO] ${line}\n`).join('')
+  lines.map((line) => `${strftime(now(), '%Y/%m/%d %H:%M:%S')} [INFO] ${line}\n`).join('')
 
-const textAt = (tree: Tree, ...path: readonly (string | number)[]): string => String(treeAt(tree, ...path) ?? '')
+const textAt = (tree: JsonValue, ...path: readonly (string | number)[]): string =>
+  String(jsonAtPath(tree, ...path) ?? '')
 
 const ATTRIBUTES = ['C', 'ST', 'L', 'O', 'OU'] as const
 
-function subjectIn(wish: Tree): Subject {
-  const names = treeAt(wish, 'names')
-  const said = (isList(names) ? names : []).flatMap((name) =>
+function subjectIn(spec: JsonValue): Subject {
+  const names = jsonAtPath(spec, 'names')
+  const logText = (isList(names) ? names : []).flatMap((name) =>
     ATTRIBUTES.flatMap((attribute) => (textAt(name, attribute) ? [[attribute, textAt(name, attribute)] as const] : [])),
   )
-  return [...said, ['CN', textAt(wish, 'CN')]]
+  return [...logText, ['CN', textAt(spec, 'CN')]]
 }
 
-interface Asked {
+interface GeneratedCsr {
   readonly csr: string
   readonly key: string
   readonly said: string
@@ -88,52 +89,59 @@ interface Asked {
  * Generates a key and a CSR from a spec such as `{"CN": "web", "hosts": ["web.example"], "key": {"algo": "ecdsa",
  * "size": 256}}`.
  */
-function ask({ host }: Desk, wish: Tree): Asked {
-  const key = newKey(host, textAt(wish, 'CN'))
-  const hosts = treeAt(wish, 'hosts')
+function generateCsr({ host }: CfsslContext, spec: JsonValue): GeneratedCsr {
+  const key = newKey(host, textAt(spec, 'CN'))
+  const hosts = jsonAtPath(spec, 'hosts')
   const names = isList(hosts) ? hosts.map(String) : []
   const csr = certificateRequestText({
-    subject: subjectIn(wish),
+    subject: subjectIn(spec),
     names,
-    key: bytesIn(key),
+    key: decodePem(key),
   })
-  const [kind, size] = [textAt(wish, 'key', 'algo') || 'ecdsa', textAt(wish, 'key', 'size') || '256']
-  const said = info(host, 'generate received request', 'received CSR', `generating key: ${kind}-${size}`, 'encoded CSR')
-  return { csr, key, said }
+  const [kind, size] = [textAt(spec, 'key', 'algo') || 'ecdsa', textAt(spec, 'key', 'size') || '256']
+  const logText = info(
+    host,
+    'generate received request',
+    'received CSR',
+    `generating key: ${kind}-${size}`,
+    'encoded CSR',
+  )
+  return { csr, key, said: logText }
 }
 
-const A_YEAR: Millis = hours(8760)
+const ONE_YEAR: Millis = hours(8760)
 
 /** The certificate lifetime from the signing profile. */
-function lifetime(desk: Desk): Millis {
-  const name = valueOf(desk.host, 'config')
-  if (name === undefined) return A_YEAR
-  const signing = treeAt(readTree(desk, name), 'signing') ?? null
+function lifetime(ctx: CfsslContext): Millis {
+  const name = flagValue(ctx.host, 'config')
+  if (name === undefined) return ONE_YEAR
+  const signing = jsonAtPath(readJson(ctx, name), 'signing') ?? null
   const text =
-    textAt(signing, 'profiles', valueOf(desk.host, 'profile') ?? '', 'expiry') || textAt(signing, 'default', 'expiry')
+    textAt(signing, 'profiles', flagValue(ctx.host, 'profile') ?? '', 'expiry') || textAt(signing, 'default', 'expiry')
   const parsed = parseDuration(text)
-  return typeof parsed === 'number' ? parsed : A_YEAR
+  return typeof parsed === 'number' ? parsed : ONE_YEAR
 }
 
 const DAY: Millis = hours(24)
 
 /** Signs a CSR with the `-ca` certificate, or self-signs it. */
-function signed(desk: Desk, csr: string, isOwn: boolean): string {
-  const asked = readCertificateRequest(csr)
-  if (!asked) throw { cfssl: 'not a PEM-encoded CSR' } satisfies Wrong
-  const authority = valueOf(desk.host, 'ca')
-  if (!isOwn && authority === undefined) throw { cfssl: 'need a CA certificate (provide one with -ca)' } satisfies Wrong
-  const issuer = isOwn ? undefined : readCertificate(read(desk, authority!))?.commonName
-  const from = desk.host.now()
+function signCsr(ctx: CfsslContext, csr: string, isSelfSigned: boolean): string {
+  const request = readCertificateRequest(csr)
+  if (!request) throw { cfssl: 'not a PEM-encoded CSR' } satisfies CfsslError
+  const authority = flagValue(ctx.host, 'ca')
+  if (!isSelfSigned && authority === undefined)
+    throw { cfssl: 'need a CA certificate (provide one with -ca)' } satisfies CfsslError
+  const issuer = isSelfSigned ? undefined : readCertificate(readInput(ctx, authority!))?.commonName
+  const from = ctx.host.now()
   return certificateText({
-    ...asked,
+    ...request,
     from,
-    days: lifetime(desk) / DAY,
+    days: lifetime(ctx) / DAY,
     ...(issuer !== undefined && { issuer }),
   })
 }
 
-const answerOf = (fields: object, err: string): Finished => ({
+const jsonResult = (fields: object, err: string): CommandResult => ({
   out: `${JSON.stringify(fields)}\n`,
   err,
   errorsFirst: true,
@@ -141,60 +149,60 @@ const answerOf = (fields: object, err: string): Finished => ({
 
 const SIGNED = 'signed certificate with serial number 527311861394372219'
 
-function generate(desk: Desk): Finished {
-  const { host } = desk
-  const isOwn = valueOf(host, 'initca') !== undefined || host.argv[1] === 'selfsign'
-  const { csr, key, said } = ask(desk, readTree(desk, operandOf(host)))
-  const first = isOwn ? info(host, 'generating a new CA key and certificate from CSR') : ''
-  return answerOf({ cert: signed(desk, csr, isOwn), csr, key }, first + said + info(host, SIGNED))
+function generate(ctx: CfsslContext): CommandResult {
+  const { host } = ctx
+  const isSelfSigned = flagValue(host, 'initca') !== undefined || host.argv[1] === 'selfsign'
+  const { csr, key, said: logText } = generateCsr(ctx, readJson(ctx, operandOf(host)))
+  const first = isSelfSigned ? info(host, 'generating a new CA key and certificate from CSR') : ''
+  return jsonResult({ cert: signCsr(ctx, csr, isSelfSigned), csr, key }, first + logText + info(host, SIGNED))
 }
 
-const COMMANDS: Readonly<Record<string, (desk: Desk) => Finished>> = {
-  genkey: (desk) => {
-    const { csr, key, said } = ask(desk, readTree(desk, operandOf(desk.host)))
-    return answerOf({ csr, key }, said)
+const COMMANDS: Readonly<Record<string, (ctx: CfsslContext) => CommandResult>> = {
+  genkey: (ctx) => {
+    const { csr, key, said: logText } = generateCsr(ctx, readJson(ctx, operandOf(ctx.host)))
+    return jsonResult({ csr, key }, logText)
   },
   gencert: generate,
   selfsign: generate,
-  sign: (desk) => {
-    const csr = read(desk, operandOf(desk.host))
-    return answerOf({ cert: signed(desk, csr, false), csr }, info(desk.host, SIGNED))
+  sign: (ctx) => {
+    const csr = readInput(ctx, operandOf(ctx.host))
+    return jsonResult({ cert: signCsr(ctx, csr, false), csr }, info(ctx.host, SIGNED))
   },
   version: () => ({ out: 'Version: 1.6.5\nRuntime: go1.22.0\n' }),
 }
 
-function run(input: string, host: CommandHost): Finished {
+function run(input: string, host: CommandHost): CommandResult {
   const [, name = ''] = host.argv
   if (!Object.hasOwn(COMMANDS, name)) return fail(`cfssl: kubefold models only ${Object.keys(COMMANDS).join(', ')}`)
   try {
     return COMMANDS[name]!({ host, input })
   } catch (thrown) {
-    const { cfssl: why } = thrown as Partial<Wrong>
-    if (why === undefined) throw thrown
-    return fail(`${dateText(host.now(), '%Y/%m/%d %H:%M:%S')} [ERROR] ${why}`)
+    const { cfssl: message } = thrown as Partial<CfsslError>
+    if (message === undefined) throw thrown
+    return fail(`${strftime(host.now(), '%Y/%m/%d %H:%M:%S')} [ERROR] ${message}`)
   }
 }
 
-export const cfssl = afterInput(
+export const cfssl = bufferedCommand(
   (host) => Object.hasOwn(COMMANDS, host.argv[1] ?? '') && host.argv[1] !== 'version' && operandOf(host) === '-',
   run,
   'Generate CSRs and sign certificates: cfssl gencert … | cfssljson -bare NAME',
 ) as Command
 
-const ENDINGS: Readonly<Record<string, string>> = { cert: '.pem', csr: '.csr', key: '-key.pem' }
+const FILE_SUFFIXES: Readonly<Record<string, string>> = { cert: '.pem', csr: '.csr', key: '-key.pem' }
 
 /** `-bare NAME` */
-export const cfssljson = afterInput(
+export const cfssljson = bufferedCommand(
   () => true,
   (input, host) => {
     const parsed = parseJson(input)
     if ('problem' in parsed) return fail(`Failed to parse input: ${parsed.problem}`)
     const fields = isMap(parsed.value) ? parsed.value : {}
-    const name = valueOf(host, 'bare')?.replace(/^-.*/, '') ?? 'cert'
-    const kept = Object.entries(fields).flatMap(([field, text]) =>
-      ENDINGS[field] ? [keep(host, name + ENDINGS[field], String(text))] : [],
+    const name = flagValue(host, 'bare')?.replace(/^-.*/, '') ?? 'cert'
+    const results = Object.entries(fields).flatMap(([field, text]) =>
+      FILE_SUFFIXES[field] ? [writeFile(host, name + FILE_SUFFIXES[field], String(text))] : [],
     )
-    return kept.find(({ err }) => err) ?? {}
+    return results.find(({ err }) => err) ?? {}
   },
   'Write the JSON output of cfssl to PEM files.',
 ) as Command

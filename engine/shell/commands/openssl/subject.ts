@@ -3,10 +3,10 @@
  * subjectAltName=DNS:shop` or a `-config` file.
  */
 import type { Subject } from '../../../std/certificate.ts'
-import type { CommandHost, Finished } from '../../command.ts'
-import { fail, fileAt, isGiven, isWrong, valueOf } from './given.ts'
+import type { CommandHost, CommandResult } from '../../command.ts'
+import { fail, hasOption, isFailure, optionValue, readOptionFile } from './given.ts'
 
-export interface Asked {
+export interface RequestedIdentity {
   readonly subject: Subject
   readonly names: readonly string[]
 }
@@ -14,10 +14,10 @@ export interface Asked {
 type Section = Readonly<Record<string, string>>
 
 /** Parses an OpenSSL configuration file. Entries before the first section go into the section ''. */
-export function readConfiguration(text: string): Readonly<Record<string, Section>> {
+export function parseConfig(text: string): Readonly<Record<string, Section>> {
   const sections: Record<string, Record<string, string>> = { '': {} }
   let current = sections['']!
-  for (const line of text.split('\n').map((one) => one.replace(/#.*/, '').trim())) {
+  for (const line of text.split('\n').map((raw) => raw.replace(/#.*/, '').trim())) {
     const [, section] = /^\[\s*(.*?)\s*\]$/.exec(line) ?? []
     const [, name, value = ''] = /^([^=]+?)\s*=\s*(.*)$/.exec(line) ?? []
     if (section !== undefined) current = sections[section] ??= {}
@@ -32,7 +32,7 @@ export function alternativeNames(text: string, sections: Readonly<Record<string,
   return [...text.matchAll(/(?:DNS|IP|IP Address):([^,\s]+)/g)].map(([, name]) => name!)
 }
 
-const LONG: Readonly<Record<string, string>> = {
+const SHORT_NAMES: Readonly<Record<string, string>> = {
   commonName: 'CN',
   countryName: 'C',
   localityName: 'L',
@@ -44,15 +44,17 @@ const LONG: Readonly<Record<string, string>> = {
 /** Repeated attributes may have a numeric prefix: `0.O = dev`. */
 const attributeOf = (name: string): string => {
   const plain = name.replace(/^\d+\./, '')
-  return LONG[plain] ?? plain
+  return SHORT_NAMES[plain] ?? plain
 }
 
-const KNOWN = /^(C|ST|L|O|OU|CN)$/
+const SUPPORTED_ATTRIBUTES = /^(C|ST|L|O|OU|CN)$/
 
 const subjectOf = (pairs: readonly (readonly [string, string])[]): Subject =>
-  pairs.map(([name, value]) => [attributeOf(name.trim()), value.trim()] as const).filter(([name]) => KNOWN.test(name))
+  pairs
+    .map(([name, value]) => [attributeOf(name.trim()), value.trim()] as const)
+    .filter(([name]) => SUPPORTED_ATTRIBUTES.test(name))
 
-const inLine = (text: string): Subject =>
+const parseSubjOption = (text: string): Subject =>
   subjectOf(
     text
       .split('/')
@@ -63,19 +65,20 @@ const inLine = (text: string): Subject =>
 /** The `req` settings that name an extensions section. */
 const EXTENSIONS = ['req_extensions', 'x509_extensions']
 
-export function askedIn(host: CommandHost): Asked | Finished {
-  const text = isGiven(host, '-config') ? fileAt(host, '-config', 'configuration') : ''
-  if (isWrong(text)) return fail(`Can't open "${valueOf(host, '-config')}" for reading, No such file or directory`)
-  const sections = readConfiguration(text)
+export function parseIdentity(host: CommandHost): RequestedIdentity | CommandResult {
+  const text = hasOption(host, '-config') ? readOptionFile(host, '-config', 'configuration') : ''
+  if (isFailure(text))
+    return fail(`Can't open "${optionValue(host, '-config')}" for reading, No such file or directory`)
+  const sections = parseConfig(text)
   const { req = {} } = sections
-  const line = valueOf(host, '-subj')
+  const line = optionValue(host, '-subj')
   const subject =
-    line === undefined ? subjectOf(Object.entries(sections[req.distinguished_name ?? ''] ?? {})) : inLine(line)
+    line === undefined ? subjectOf(Object.entries(sections[req.distinguished_name ?? ''] ?? {})) : parseSubjOption(line)
   if (subject.length === 0)
     return fail('openssl: kubefold does not prompt for a subject: pass -subj /O=GROUP/CN=NAME or a -config file')
-  const wanted = EXTENSIONS.flatMap((name) => sections[req[name] ?? '']?.subjectAltName ?? [])
-  const added = (valueOf(host, '-addext') ?? '').replace(/^subjectAltName\s*=\s*/, '')
-  return { subject, names: alternativeNames(wanted[0] ?? added, sections) }
+  const configured = EXTENSIONS.flatMap((name) => sections[req[name] ?? '']?.subjectAltName ?? [])
+  const added = (optionValue(host, '-addext') ?? '').replace(/^subjectAltName\s*=\s*/, '')
+  return { subject, names: alternativeNames(configured[0] ?? added, sections) }
 }
 
-export const isAsked = (value: Asked | Finished): value is Asked => 'subject' in value
+export const isIdentity = (value: RequestedIdentity | CommandResult): value is RequestedIdentity => 'subject' in value

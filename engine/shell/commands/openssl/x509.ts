@@ -9,107 +9,111 @@ import {
 } from '../../../std/certificate.ts'
 import { sha256 } from '../../../std/digests.ts'
 import { instantOf, seconds } from '../../../std/time.ts'
-import type { CommandHost, Finished } from '../../command.ts'
-import { fail, fileAt, isGiven, isWrong, keep, put, valueOf } from './given.ts'
-import { bytesIn, fingerprint, isKey, keyAt, pairs } from './keys.ts'
-import { alternativeNames, readConfiguration } from './subject.ts'
-import { certificateAtLength, certificateDate, namesText, subjectText } from './text.ts'
+import type { CommandHost, CommandResult } from '../../command.ts'
+import { fail, hasOption, isFailure, optionValue, readOptionFile, writeFile, writeOutput } from './given.ts'
+import { colonHex, decodePem, fingerprint, isKey, readKey } from './keys.ts'
+import { alternativeNames, parseConfig } from './subject.ts'
+import { certificateDate, formatAltNames, formatCertificate, formatSubject } from './text.ts'
 
 const serialOf = (text: string): string => sha256(text).slice(0, 40).toUpperCase()
 
-const sha256Of = (text: string): string => `sha256 Fingerprint=${pairs(sha256(bytesIn(text)))}\n`
+const sha256Of = (text: string): string => `sha256 Fingerprint=${colonHex(sha256(decodePem(text)))}\n`
 
 /** The output of each display option. They are printed in command-line order. */
-const TOLD: Readonly<Record<string, (found: Certificate, text: string, host: CommandHost) => string>> = {
-  '-text': certificateAtLength,
-  '-subject': ({ subject }) => `subject=${subjectText(subject)}\n`,
-  '-issuer': ({ issuer }) => `issuer=CN = ${issuer}\n`,
-  '-dates': ({ from, until }) => `notBefore=${certificateDate(from)}\nnotAfter=${certificateDate(until)}\n`,
-  '-startdate': ({ from }) => `notBefore=${certificateDate(from)}\n`,
-  '-enddate': ({ until }) => `notAfter=${certificateDate(until)}\n`,
-  '-serial': (_found, text) => `serial=${serialOf(text)}\n`,
-  '-fingerprint': (_found, text, host) =>
-    isGiven(host, '-sha256') ? sha256Of(text) : `SHA1 Fingerprint=${fingerprint(text)}\n`,
-  '-pubkey': (_found, text) => pemText('PUBLIC KEY', publicKeyIn(text)),
-  '-ext': ({ names }) => `X509v3 Subject Alternative Name: \n    ${namesText(names)}\n`,
-}
+const DISPLAY_OPTIONS: Readonly<Record<string, (certificate: Certificate, text: string, host: CommandHost) => string>> =
+  {
+    '-text': formatCertificate,
+    '-subject': ({ subject }) => `subject=${formatSubject(subject)}\n`,
+    '-issuer': ({ issuer }) => `issuer=CN = ${issuer}\n`,
+    '-dates': ({ from, until }) => `notBefore=${certificateDate(from)}\nnotAfter=${certificateDate(until)}\n`,
+    '-startdate': ({ from }) => `notBefore=${certificateDate(from)}\n`,
+    '-enddate': ({ until }) => `notAfter=${certificateDate(until)}\n`,
+    '-serial': (_found, text) => `serial=${serialOf(text)}\n`,
+    '-fingerprint': (_found, text, host) =>
+      hasOption(host, '-sha256') ? sha256Of(text) : `SHA1 Fingerprint=${fingerprint(text)}\n`,
+    '-pubkey': (_found, text) => pemText('PUBLIC KEY', publicKeyIn(text)),
+    '-ext': ({ names }) => `X509v3 Subject Alternative Name: \n    ${formatAltNames(names)}\n`,
+  }
 
 /** `-checkend SECONDS`: whether the certificate is still valid after that time. */
-function checkEnd({ until }: Certificate, host: CommandHost): Finished {
-  const then = host.now() + seconds(Number(valueOf(host, '-checkend')))
+function checkEnd({ until }: Certificate, host: CommandHost): CommandResult {
+  const then = host.now() + seconds(Number(optionValue(host, '-checkend')))
   return (instantOf(until) ?? 0) > then
     ? { out: 'Certificate will not expire\n' }
     : { out: 'Certificate will expire\n', code: 1 }
 }
 
-function show(input: string, host: CommandHost): Finished {
-  const text = isGiven(host, '-in') ? fileAt(host, '-in', 'certificate') : input
-  if (isWrong(text)) return text
-  const found = readCertificate(text)
-  if (!found)
-    return fail(`Could not read certificate from ${valueOf(host, '-in') ?? '<stdin>'}\nUnable to load certificate`)
-  const { out: end = '', ...rest } = isGiven(host, '-checkend') ? checkEnd(found, host) : {}
-  const told = host.argv.map((word) => TOLD[word]?.(found, text, host) ?? '').join('')
-  return { ...rest, ...put(host, told + end + (isGiven(host, '-noout') ? '' : text)) }
+function show(input: string, host: CommandHost): CommandResult {
+  const text = hasOption(host, '-in') ? readOptionFile(host, '-in', 'certificate') : input
+  if (isFailure(text)) return text
+  const certificate = readCertificate(text)
+  if (!certificate)
+    return fail(`Could not read certificate from ${optionValue(host, '-in') ?? '<stdin>'}\nUnable to load certificate`)
+  const { out: end = '', ...rest } = hasOption(host, '-checkend') ? checkEnd(certificate, host) : {}
+  const details = host.argv.map((arg) => DISPLAY_OPTIONS[arg]?.(certificate, text, host) ?? '').join('')
+  return { ...rest, ...writeOutput(host, details + end + (hasOption(host, '-noout') ? '' : text)) }
 }
 
-const DAYS = 30
+const DEFAULT_DAYS = 30
 
 /** Subject alternative names come only from `-extfile`; those in the CSR are not copied. */
-function namesFor(host: CommandHost): readonly string[] | Finished {
-  if (!isGiven(host, '-extfile')) return []
-  const text = fileAt(host, '-extfile', 'extensions')
-  if (isWrong(text)) return text
-  const sections = readConfiguration(text)
-  return alternativeNames(sections[valueOf(host, '-extensions') ?? '']?.subjectAltName ?? '', sections)
+function namesFor(host: CommandHost): readonly string[] | CommandResult {
+  if (!hasOption(host, '-extfile')) return []
+  const text = readOptionFile(host, '-extfile', 'extensions')
+  if (isFailure(text)) return text
+  const sections = parseConfig(text)
+  return alternativeNames(sections[optionValue(host, '-extensions') ?? '']?.subjectAltName ?? '', sections)
 }
 
-const isList = (value: readonly string[] | Finished): value is readonly string[] => Array.isArray(value)
+const isList = (value: readonly string[] | CommandResult): value is readonly string[] => Array.isArray(value)
 
-function sign(input: string, host: CommandHost): Finished {
-  const text = isGiven(host, '-in') ? fileAt(host, '-in', 'certificate request') : input
-  if (isWrong(text)) return text
-  const asked = readCertificateRequest(text)
-  if (!asked) return fail('Unable to load certificate request')
-  const authority = isGiven(host, '-CA') ? fileAt(host, '-CA', 'CA certificate') : ''
-  if (isWrong(authority)) return authority
-  const key = keyAt(host, isGiven(host, '-CA') ? '-CAkey' : isGiven(host, '-signkey') ? '-signkey' : '-key')
+function sign(input: string, host: CommandHost): CommandResult {
+  const text = hasOption(host, '-in') ? readOptionFile(host, '-in', 'certificate request') : input
+  if (isFailure(text)) return text
+  const csr = readCertificateRequest(text)
+  if (!csr) return fail('Unable to load certificate request')
+  const authority = hasOption(host, '-CA') ? readOptionFile(host, '-CA', 'CA certificate') : ''
+  if (isFailure(authority)) return authority
+  const key = readKey(host, hasOption(host, '-CA') ? '-CAkey' : hasOption(host, '-signkey') ? '-signkey' : '-key')
   if (!isKey(key)) return key
   const names = namesFor(host)
   if (!isList(names)) return names
   const issuer = readCertificate(authority)?.commonName
-  const days = Number(valueOf(host, '-days') ?? DAYS)
-  const made = certificateText({
-    ...asked,
+  const days = Number(optionValue(host, '-days') ?? DEFAULT_DAYS)
+  const signed = certificateText({
+    ...csr,
     names,
     from: host.now(),
     days,
     ...(issuer !== undefined && { issuer }),
   })
-  if (isGiven(host, '-CAcreateserial'))
-    keep(host, valueOf(host, '-CA')!.replace(/\.\w+$/, '.srl'), `${serialOf(made)}\n`)
-  return { err: `Certificate request self-signature ok\nsubject=${subjectText(asked.subject)}\n`, ...put(host, made) }
+  if (hasOption(host, '-CAcreateserial'))
+    writeFile(host, optionValue(host, '-CA')!.replace(/\.\w+$/, '.srl'), `${serialOf(signed)}\n`)
+  return {
+    err: `Certificate request self-signature ok\nsubject=${formatSubject(csr.subject)}\n`,
+    ...writeOutput(host, signed),
+  }
 }
 
-export const isSigning = (host: CommandHost): boolean => isGiven(host, '-req')
+export const isSigning = (host: CommandHost): boolean => hasOption(host, '-req')
 
-export const x509 = (input: string, host: CommandHost): Finished =>
+export const x509 = (input: string, host: CommandHost): CommandResult =>
   isSigning(host) ? sign(input, host) : show(input, host)
 
 /** `verify -CAfile CA CERTIFICATE` */
-export function verify(host: CommandHost): Finished {
+export function verify(host: CommandHost): CommandResult {
   const name = host.argv.at(-1) ?? ''
-  const text = fileAt({ ...host, argv: ['-in', name] }, '-in', 'certificate')
-  const authority = isGiven(host, '-CAfile') ? fileAt(host, '-CAfile', 'CA certificate') : ''
-  if (isWrong(text)) return text
-  if (isWrong(authority)) return authority
-  const found = readCertificate(text)
-  if (!found) return fail(`Could not read certificate from ${name}`, 2)
+  const text = readOptionFile({ ...host, argv: ['-in', name] }, '-in', 'certificate')
+  const authority = hasOption(host, '-CAfile') ? readOptionFile(host, '-CAfile', 'CA certificate') : ''
+  if (isFailure(text)) return text
+  if (isFailure(authority)) return authority
+  const certificate = readCertificate(text)
+  if (!certificate) return fail(`Could not read certificate from ${name}`, 2)
   const trusted = readCertificate(authority)
-  if (trusted?.commonName === found.issuer) return { out: `${name}: OK\n` }
-  const isOwn = found.issuer === found.commonName && found.isAuthority
-  const why = isOwn
+  if (trusted?.commonName === certificate.issuer) return { out: `${name}: OK\n` }
+  const isSelfSigned = certificate.issuer === certificate.commonName && certificate.isAuthority
+  const reason = isSelfSigned
     ? 'error 18 at 0 depth lookup: self-signed certificate'
     : 'error 20 at 0 depth lookup: unable to get local issuer certificate'
-  return fail(`${subjectText(found.subject)}\n${why}\nerror ${name}: verification failed`, 2)
+  return fail(`${formatSubject(certificate.subject)}\n${reason}\nerror ${name}: verification failed`, 2)
 }

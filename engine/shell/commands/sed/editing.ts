@@ -3,10 +3,10 @@
  *
  * Upstream: sed/execute.c of GNU sed 4
  */
-import type { Address, Edit, Pattern } from './script.ts'
+import type { Address, Pattern, SedCommand } from './script.ts'
 
-export interface Editing {
-  readonly edits: readonly Edit[]
+export interface SedState {
+  readonly edits: readonly SedCommand[]
   readonly isQuiet: boolean
   readonly lines: readonly string[]
   /** The current line number, starting at 1. */
@@ -18,7 +18,7 @@ export interface Editing {
   /** Text queued by `a` and `r` for the end of the cycle. */
   after: string
   /** The active ranges, each with its end line or end address. */
-  readonly open: Map<Edit, number | Address>
+  readonly open: Map<SedCommand, number | Address>
   lastPattern: RegExp
   hasReplaced: boolean
   code: number
@@ -29,40 +29,41 @@ export interface Editing {
  * How a cycle ends: normally, with the pattern space deleted, by restarting (`D`), or by quitting with or without
  * printing.
  */
-type Fate = 'passes' | 'vanishes' | 'again' | 'last' | 'last, unseen'
+type CycleResult = 'passes' | 'vanishes' | 'again' | 'last' | 'last, unseen'
 
-const used = (editing: Editing, pattern: Pattern): RegExp => {
-  if (pattern !== 'last') editing.lastPattern = pattern
-  return editing.lastPattern
+const resolvePattern = (state: SedState, pattern: Pattern): RegExp => {
+  if (pattern !== 'last') state.lastPattern = pattern
+  return state.lastPattern
 }
 
-const isFound = (editing: Editing, pattern: Pattern): boolean => editing.line.search(used(editing, pattern)) >= 0
+const matchesPattern = (state: SedState, pattern: Pattern): boolean =>
+  state.line.search(resolvePattern(state, pattern)) >= 0
 
-function isAt(editing: Editing, address: Address): boolean {
-  const { number, lines } = editing
+function matchesAddress(state: SedState, address: Address): boolean {
+  const { number, lines } = state
   if ('line' in address) return number === address.line
   if ('last' in address) return number === lines.length
-  if ('pattern' in address) return isFound(editing, address.pattern)
+  if ('pattern' in address) return matchesPattern(state, address.pattern)
   const { first, step } = address
   return step === 0 ? number === first : number >= first && (number - first) % step === 0
 }
 
 /** A range that starts at `0` can end on the first line. */
-const isOpenAlready = ({ from }: Edit): boolean => from !== undefined && 'line' in from && from.line === 0
+const isOpenAlready = ({ from }: SedCommand): boolean => from !== undefined && 'line' in from && from.line === 0
 
-function selects(editing: Editing, edit: Edit): boolean {
-  const { from, to } = edit
-  const { number, open } = editing
+function selects(state: SedState, command: SedCommand): boolean {
+  const { from, to } = command
+  const { number, open } = state
   if (!from) return true
-  if (!to) return isAt(editing, from)
-  const end = open.get(edit) ?? (number === 1 && isOpenAlready(edit) ? (to as Address) : undefined)
+  if (!to) return matchesAddress(state, from)
+  const end = open.get(command) ?? (number === 1 && isOpenAlready(command) ? (to as Address) : undefined)
   if (end !== undefined) {
-    const isOver = typeof end === 'number' ? number >= end : isAt(editing, end)
-    if (isOver) open.delete(edit)
-    else open.set(edit, end)
-    return typeof end !== 'number' || number <= end || isAt(editing, from)
+    const isOver = typeof end === 'number' ? number >= end : matchesAddress(state, end)
+    if (isOver) open.delete(command)
+    else open.set(command, end)
+    return typeof end !== 'number' || number <= end || matchesAddress(state, from)
   }
-  if (!isAt(editing, from)) return false
+  if (!matchesAddress(state, from)) return false
   const last =
     'more' in to
       ? number + to.more
@@ -71,7 +72,7 @@ function selects(editing: Editing, edit: Edit): boolean {
         : 'line' in to
           ? to.line
           : to
-  if (typeof last !== 'number' || last > number) open.set(edit, last)
+  if (typeof last !== 'number' || last > number) open.set(command, last)
   return true
 }
 
@@ -79,34 +80,34 @@ const PIECE = /\\([\dLUEluntr])|\\([\s\S])|&|[^\\&]+/g
 
 const PLAIN: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r' }
 
-const cased = (text: string, how: string): string =>
-  how === 'U' ? text.toUpperCase() : how === 'L' ? text.toLowerCase() : text
+const convertCase = (text: string, mode: string): string =>
+  mode === 'U' ? text.toUpperCase() : mode === 'L' ? text.toLowerCase() : text
 
 /** Expands `\1`, `&` and the case conversions `\U`, `\L`, `\u` and `\l`. */
 function replacement(template: string, found: readonly (string | undefined)[]): string {
   let [result, all, next] = ['', 'E', '']
-  for (const [whole, special, letter] of template.matchAll(PIECE)) {
+  for (const [whole, special, char] of template.matchAll(PIECE)) {
     if (special && /[LUE]/.test(special)) all = special
     else if (special && /[lu]/.test(special)) next = special.toUpperCase()
     else {
       const group = whole === '&' ? 0 : special && /\d/.test(special) ? Number(special) : undefined
-      const plain = group === undefined ? (special ? PLAIN[special]! : (letter ?? whole)) : (found[group] ?? '')
-      const text = cased(plain, all)
-      result += next ? cased(text.slice(0, 1), next) + text.slice(1) : text
+      const plain = group === undefined ? (special ? PLAIN[special]! : (char ?? whole)) : (found[group] ?? '')
+      const text = convertCase(plain, all)
+      result += next ? convertCase(text.slice(0, 1), next) + text.slice(1) : text
       if (text) next = ''
     }
   }
   return result
 }
 
-function substitute(editing: Editing, { pattern, text, flags }: Edit): boolean {
+function substitute(state: SedState, { pattern, text, flags }: SedCommand): boolean {
   const nth = Number(/\d+/.exec(flags)?.[0] ?? 1)
   const isAll = flags.includes('g')
-  const known = used(editing, pattern!)
-  const everywhere = known.global ? known : new RegExp(known.source, `${known.flags}g`)
+  const regExp = resolvePattern(state, pattern!)
+  const globalRegExp = regExp.global ? regExp : new RegExp(regExp.source, `${regExp.flags}g`)
   let count = 0
   let hasReplaced = false
-  editing.line = editing.line.replace(everywhere, (...parts) => {
+  state.line = state.line.replace(globalRegExp, (...parts) => {
     count++
     if (isAll ? count < nth : count !== nth) return parts[0] as string
     hasReplaced = true
@@ -119,96 +120,96 @@ function substitute(editing: Editing, { pattern, text, flags }: Edit): boolean {
   return hasReplaced
 }
 
-function translate({ text }: Edit, line: string): string {
+function translate({ text }: SedCommand, line: string): string {
   const [from = '', to = ''] = text.split('\0')
-  return [...line].map((letter) => (from.includes(letter) ? to.charAt(from.indexOf(letter)) : letter)).join('')
+  return [...line].map((char) => (from.includes(char) ? to.charAt(from.indexOf(char)) : char)).join('')
 }
 
-const hasMore = ({ number, lines }: Editing): boolean => number < lines.length
+const hasMore = ({ number, lines }: SedState): boolean => number < lines.length
 
 /** Prints the pattern space and the append queue. */
-function print(editing: Editing, isPrinted = !editing.isQuiet): void {
-  if (isPrinted) editing.out += `${editing.line}\n`
-  editing.out += editing.after
-  editing.after = ''
+function print(state: SedState, isPrinted = !state.isQuiet): void {
+  if (isPrinted) state.out += `${state.line}\n`
+  state.out += state.after
+  state.after = ''
 }
 
-const nextLine = (editing: Editing): string => editing.lines[editing.number++]!
+const nextLine = (state: SedState): string => state.lines[state.number++]!
 
-const firstLine = ({ line }: Editing): string => line.split('\n', 1)[0]!
+const firstLine = ({ line }: SedState): string => line.split('\n', 1)[0]!
 
 /** A numeric result is the index of the command to jump to. */
-type Act = (editing: Editing, edit: Edit) => Fate | number | undefined
+type Handler = (state: SedState, command: SedCommand) => CycleResult | number | undefined
 
-const ACTS: Readonly<Record<string, Act>> = {
-  '=': (editing) => void (editing.out += `${editing.number}\n`),
-  a: (editing, { text }) => void (editing.after += text),
+const HANDLERS: Readonly<Record<string, Handler>> = {
+  '=': (state) => void (state.out += `${state.number}\n`),
+  a: (state, { text }) => void (state.after += text),
   b: (_editing, { leadsTo }) => leadsTo,
-  c: (editing, edit) => {
-    if (!editing.open.has(edit)) editing.out += edit.text
+  c: (state, command) => {
+    if (!state.open.has(command)) state.out += command.text
     return 'vanishes'
   },
   d: () => 'vanishes',
-  D: (editing) => {
-    if (!editing.line.includes('\n')) return 'vanishes'
-    editing.line = editing.line.slice(firstLine(editing).length + 1)
+  D: (state) => {
+    if (!state.line.includes('\n')) return 'vanishes'
+    state.line = state.line.slice(firstLine(state).length + 1)
     return 'again'
   },
-  g: (editing) => void (editing.line = editing.held),
-  G: (editing) => void (editing.line += `\n${editing.held}`),
-  h: (editing) => void (editing.held = editing.line),
-  H: (editing) => void (editing.held += `\n${editing.line}`),
-  i: (editing, { text }) => void (editing.out += text),
-  n: (editing) => {
-    if (!hasMore(editing)) return 'last'
-    print(editing)
-    editing.line = nextLine(editing)
+  g: (state) => void (state.line = state.held),
+  G: (state) => void (state.line += `\n${state.held}`),
+  h: (state) => void (state.held = state.line),
+  H: (state) => void (state.held += `\n${state.line}`),
+  i: (state, { text }) => void (state.out += text),
+  n: (state) => {
+    if (!hasMore(state)) return 'last'
+    print(state)
+    state.line = nextLine(state)
   },
-  N: (editing) => {
-    if (!hasMore(editing)) return 'last'
-    editing.line += `\n${nextLine(editing)}`
+  N: (state) => {
+    if (!hasMore(state)) return 'last'
+    state.line += `\n${nextLine(state)}`
   },
-  p: (editing) => void (editing.out += `${editing.line}\n`),
-  P: (editing) => void (editing.out += `${firstLine(editing)}\n`),
-  q: (editing, { text }) => {
-    editing.code = Number(text)
+  p: (state) => void (state.out += `${state.line}\n`),
+  P: (state) => void (state.out += `${firstLine(state)}\n`),
+  q: (state, { text }) => {
+    state.code = Number(text)
     return 'last'
   },
-  Q: (editing, { text }) => {
-    editing.code = Number(text)
+  Q: (state, { text }) => {
+    state.code = Number(text)
     return 'last, unseen'
   },
-  r: (editing, { text }) => void (editing.after += editing.readFile(text)),
-  s: (editing, edit) => {
-    if (!substitute(editing, edit)) return
-    editing.hasReplaced = true
-    if (edit.flags.includes('p')) editing.out += `${editing.line}\n`
+  r: (state, { text }) => void (state.after += state.readFile(text)),
+  s: (state, command) => {
+    if (!substitute(state, command)) return
+    state.hasReplaced = true
+    if (command.flags.includes('p')) state.out += `${state.line}\n`
   },
-  t: (editing, { leadsTo }) => {
-    if (!editing.hasReplaced) return
-    editing.hasReplaced = false
+  t: (state, { leadsTo }) => {
+    if (!state.hasReplaced) return
+    state.hasReplaced = false
     return leadsTo
   },
-  x: (editing) => {
-    const { line } = editing
-    editing.line = editing.held
-    editing.held = line
+  x: (state) => {
+    const { line } = state
+    state.line = state.held
+    state.held = line
   },
-  y: (editing, edit) => void (editing.line = translate(edit, editing.line)),
+  y: (state, command) => void (state.line = translate(command, state.line)),
 }
 
 /** The command limit per cycle, which stops infinite loops. */
-const PATIENCE = 1_000_000
+const MAX_STEPS = 1_000_000
 
-function pass(editing: Editing): Fate {
-  const { edits } = editing
-  for (let at = 0, left = PATIENCE; at < edits.length && left > 0; left--) {
-    const edit = edits[at++]!
-    if (selects(editing, edit) === edit.isNegated) {
-      if (edit.verb === '{') at = edit.leadsTo
+function runCycle(state: SedState): CycleResult {
+  const { edits } = state
+  for (let at = 0, left = MAX_STEPS; at < edits.length && left > 0; left--) {
+    const command = edits[at++]!
+    if (selects(state, command) === command.isNegated) {
+      if (command.verb === '{') at = command.leadsTo
       continue
     }
-    const next = ACTS[edit.verb]?.(editing, edit)
+    const next = HANDLERS[command.verb]?.(state, command)
     if (typeof next === 'number') at = next
     else if (next !== undefined) return next
   }
@@ -216,13 +217,13 @@ function pass(editing: Editing): Fate {
 }
 
 /** Runs the script on all lines and accumulates the output. */
-export function passAll(editing: Editing): void {
-  for (let fate: Fate = 'passes'; fate === 'again' || hasMore(editing); ) {
-    if (fate !== 'again') editing.line = nextLine(editing)
-    editing.hasReplaced = false
-    fate = pass(editing)
-    if (fate === 'last, unseen') return
-    print(editing, !editing.isQuiet && (fate === 'passes' || fate === 'last'))
-    if (fate === 'last') return
+export function executeScript(state: SedState): void {
+  for (let cycleResult: CycleResult = 'passes'; cycleResult === 'again' || hasMore(state); ) {
+    if (cycleResult !== 'again') state.line = nextLine(state)
+    state.hasReplaced = false
+    cycleResult = runCycle(state)
+    if (cycleResult === 'last, unseen') return
+    print(state, !state.isQuiet && (cycleResult === 'passes' || cycleResult === 'last'))
+    if (cycleResult === 'last') return
   }
 }

@@ -3,7 +3,7 @@
  *
  * Upstream: sed/compile.c of GNU sed 4
  */
-import { regularSource } from '../grep.ts'
+import { toRegExpSource } from '../grep.ts'
 
 /** `last` is the empty pattern `//`, which reuses the previous regular expression. */
 export type Pattern = RegExp | 'last'
@@ -17,7 +17,7 @@ export type Address =
 /** A range may also end with `+N` or `~N`. */
 export type End = Address | { readonly more: number } | { readonly multipleOf: number }
 
-export interface Edit {
+export interface SedCommand {
   readonly from?: Address
   readonly to?: End
   readonly isNegated: boolean
@@ -31,7 +31,7 @@ export interface Edit {
 }
 
 /** Thrown on a syntax error. */
-export interface BadScript {
+export interface ScriptError {
   readonly sed: string
   readonly code: number
 }
@@ -42,12 +42,15 @@ interface Cursor {
   readonly isExtended: boolean
 }
 
-const problem = ({ at }: Cursor, what: string): BadScript => ({ sed: `-e expression #1, char ${at}: ${what}`, code: 1 })
+const scriptError = ({ at }: Cursor, message: string): ScriptError => ({
+  sed: `-e expression #1, char ${at}: ${message}`,
+  code: 1,
+})
 
 const peek = ({ text, at }: Cursor): string => text.charAt(at)
 
 /** Consumes and returns the match of `pattern` at the cursor. */
-function take(cursor: Cursor, pattern: RegExp): string {
+function consume(cursor: Cursor, pattern: RegExp): string {
   const [found] = pattern.exec(cursor.text.slice(cursor.at)) ?? ['']
   cursor.at += found.length
   return found
@@ -59,52 +62,52 @@ const BLANKS = /^[ \t]*/
 const BRACKETS = /^\[\^?\]?[^\]\n]*\]/
 
 /** Reads up to an unescaped delimiter. In a pattern, bracket expressions are skipped. */
-function until(cursor: Cursor, delimiter: string, command: string, isPattern = false): string {
+function readUntil(cursor: Cursor, delimiter: string, command: string, isPattern = false): string {
   let text = ''
   for (; cursor.at < cursor.text.length; cursor.at++) {
-    if (isPattern) text += take(cursor, BRACKETS)
-    const letter = peek(cursor)
-    if (letter === delimiter) {
+    if (isPattern) text += consume(cursor, BRACKETS)
+    const char = peek(cursor)
+    if (char === delimiter) {
       cursor.at++
       return text
     }
-    const next = letter === '\\' ? cursor.text.charAt(++cursor.at) : ''
-    text += next === delimiter ? delimiter : letter + next
+    const next = char === '\\' ? cursor.text.charAt(++cursor.at) : ''
+    text += next === delimiter ? delimiter : char + next
   }
-  throw problem(cursor, command === '/' ? 'unterminated address regex' : `unterminated \`${command}' command`)
+  throw scriptError(cursor, command === '/' ? 'unterminated address regex' : `unterminated \`${command}' command`)
 }
 
 function patternOf(cursor: Cursor, source: string, flags = ''): Pattern {
   if (source === '') return 'last'
   try {
-    return new RegExp(regularSource(source, cursor.isExtended), flags)
+    return new RegExp(toRegExpSource(source, cursor.isExtended), flags)
   } catch {
-    throw problem(cursor, 'Invalid preceding regular expression')
+    throw scriptError(cursor, 'Invalid preceding regular expression')
   }
 }
 
-function readAddress(cursor: Cursor): Address | undefined {
-  const number = take(cursor, /^\d+(~\d+)?/)
+function parseAddress(cursor: Cursor): Address | undefined {
+  const number = consume(cursor, /^\d+(~\d+)?/)
   if (number) {
     const [first, step] = number.split('~').map(Number)
     return step === undefined ? { line: first! } : { first: first!, step }
   }
-  if (take(cursor, /^\$/)) return { last: true }
-  const opening = take(cursor, /^(\/|\\[^\n])/)
+  if (consume(cursor, /^\$/)) return { last: true }
+  const opening = consume(cursor, /^(\/|\\[^\n])/)
   if (!opening) return undefined
-  const source = until(cursor, opening.at(-1)!, '/', true)
-  return { pattern: patternOf(cursor, source, take(cursor, /^[IM]*/).toLowerCase()) }
+  const source = readUntil(cursor, opening.at(-1)!, '/', true)
+  return { pattern: patternOf(cursor, source, consume(cursor, /^[IM]*/).toLowerCase()) }
 }
 
-function readEnd(cursor: Cursor): End | undefined {
-  take(cursor, BLANKS)
-  if (!take(cursor, /^,/)) return undefined
-  take(cursor, BLANKS)
-  const relative = take(cursor, /^[+~]\d+/)
+function parseRangeEnd(cursor: Cursor): End | undefined {
+  consume(cursor, BLANKS)
+  if (!consume(cursor, /^,/)) return undefined
+  consume(cursor, BLANKS)
+  const relative = consume(cursor, /^[+~]\d+/)
   if (relative.startsWith('+')) return { more: Number(relative) }
   if (relative) return { multipleOf: Number(relative.slice(1)) }
-  const end = readAddress(cursor)
-  if (!end) throw problem(cursor, "unexpected `,'")
+  const end = parseAddress(cursor)
+  if (!end) throw scriptError(cursor, "unexpected `,'")
   return end
 }
 
@@ -113,99 +116,107 @@ const ESCAPED: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r' }
 /**
  * Reads the text of `i`, `a` or `c`, including continuation lines. A leading backslash preserves leading whitespace.
  */
-function addedText(cursor: Cursor): string | undefined {
-  take(cursor, BLANKS)
-  if (peek(cursor) === '') throw problem(cursor, "expected \\ after `a', `c' or `i'")
-  const isKept = take(cursor, /^\\([ \t]*\n)?/) !== ''
+function parseText(cursor: Cursor): string | undefined {
+  consume(cursor, BLANKS)
+  if (peek(cursor) === '') throw scriptError(cursor, "expected \\ after `a', `c' or `i'")
+  const isKept = consume(cursor, /^\\([ \t]*\n)?/) !== ''
   if (isKept && peek(cursor) === '') return undefined
-  const first = isKept ? take(cursor, /^\w/) : ''
-  const rest = take(cursor, /^(\\[\s\S]|[^\n\\])*\\?/)
-  return first + rest.replace(/\\([\s\S]?)/g, (_, letter: string) => ESCAPED[letter] ?? letter)
+  const first = isKept ? consume(cursor, /^\w/) : ''
+  const rest = consume(cursor, /^(\\[\s\S]|[^\n\\])*\\?/)
+  return first + rest.replace(/\\([\s\S]?)/g, (_, char: string) => ESCAPED[char] ?? char)
 }
 
 /** A command must be followed by a newline, `;`, `}` or a comment. */
-function finish(cursor: Cursor): void {
-  take(cursor, BLANKS)
-  if (take(cursor, /^[;\n]/) === '' && /[^}#]/.test(peek(cursor))) {
+function expectCommandEnd(cursor: Cursor): void {
+  consume(cursor, BLANKS)
+  if (consume(cursor, /^[;\n]/) === '' && /[^}#]/.test(peek(cursor))) {
     cursor.at++
-    throw problem(cursor, 'extra characters after command')
+    throw scriptError(cursor, 'extra characters after command')
   }
 }
 
-type Body = Pick<Edit, 'text'> & Partial<Pick<Edit, 'pattern' | 'flags'>>
+type Body = Pick<SedCommand, 'text'> & Partial<Pick<SedCommand, 'pattern' | 'flags'>>
 
-function substitution(cursor: Cursor): Body {
-  const delimiter = take(cursor, /^./s)
-  const source = until(cursor, delimiter, 's', true)
-  const text = until(cursor, delimiter, 's')
-  const flags = take(cursor, /^[gpiImM\d]*/)
+function parseSubstitution(cursor: Cursor): Body {
+  const delimiter = consume(cursor, /^./s)
+  const source = readUntil(cursor, delimiter, 's', true)
+  const text = readUntil(cursor, delimiter, 's')
+  const flags = consume(cursor, /^[gpiImM\d]*/)
   if (/^[^;\n}# \t]/.test(peek(cursor))) {
     cursor.at++
-    throw problem(cursor, "unknown option to `s'")
+    throw scriptError(cursor, "unknown option to `s'")
   }
-  finish(cursor)
-  const own = `g${/i/i.test(flags) ? 'i' : ''}${/m/i.test(flags) ? 'm' : ''}`
-  return { pattern: patternOf(cursor, source, own), text, flags }
+  expectCommandEnd(cursor)
+  const regExpFlags = `g${/i/i.test(flags) ? 'i' : ''}${/m/i.test(flags) ? 'm' : ''}`
+  return { pattern: patternOf(cursor, source, regExpFlags), text, flags }
 }
 
-function translation(cursor: Cursor): Body {
-  const delimiter = take(cursor, /^./s)
-  const [from, to] = [until(cursor, delimiter, 'y'), until(cursor, delimiter, 'y')]
-  finish(cursor)
-  if (from.length !== to.length) throw problem(cursor, "strings for `y' command are different lengths")
+function parseTransliteration(cursor: Cursor): Body {
+  const delimiter = consume(cursor, /^./s)
+  const [from, to] = [readUntil(cursor, delimiter, 'y'), readUntil(cursor, delimiter, 'y')]
+  expectCommandEnd(cursor)
+  if (from.length !== to.length) throw scriptError(cursor, "strings for `y' command are different lengths")
   return { text: `${from}\0${to}` }
 }
 
-function readBody(cursor: Cursor, verb: string): Body {
-  if (verb === 's') return substitution(cursor)
-  if (verb === 'y') return translation(cursor)
+function parseBody(cursor: Cursor, verb: string): Body {
+  if (verb === 's') return parseSubstitution(cursor)
+  if (verb === 'y') return parseTransliteration(cursor)
   if (verb !== '' && 'iac'.includes(verb)) {
-    const text = addedText(cursor)
+    const text = parseText(cursor)
     return { text: text === undefined ? '' : `${text}\n` }
   }
-  take(cursor, BLANKS)
+  consume(cursor, BLANKS)
   if (verb === '{' || verb === '#') return { text: '' }
-  const text = verb === 'r' ? take(cursor, /^[^\n]*/) : take(cursor, /[bt:]/.test(verb) ? /^[^;\n} ]*/ : /^\d*/)
-  finish(cursor)
+  const text = verb === 'r' ? consume(cursor, /^[^\n]*/) : consume(cursor, /[bt:]/.test(verb) ? /^[^;\n} ]*/ : /^\d*/)
+  expectCommandEnd(cursor)
   return { text: text.trimEnd() }
 }
 
 const VERBS = '{}=abcdDgGhHinNpPqQrstxy:'
 
-function readEdit(cursor: Cursor): Edit {
-  const from = readAddress(cursor)
-  const to = from && readEnd(cursor)
-  take(cursor, BLANKS)
-  const isNegated = take(cursor, /^!\s*/) !== ''
-  const verb = take(cursor, /^./s)
-  if (verb === '') throw problem(cursor, 'missing command')
-  if (!VERBS.includes(verb)) throw problem(cursor, `unknown command: \`${verb}'`)
-  return { ...(from && { from }), ...(to && { to }), isNegated, verb, flags: '', leadsTo: 0, ...readBody(cursor, verb) }
+function parseCommand(cursor: Cursor): SedCommand {
+  const from = parseAddress(cursor)
+  const to = from && parseRangeEnd(cursor)
+  consume(cursor, BLANKS)
+  const isNegated = consume(cursor, /^!\s*/) !== ''
+  const verb = consume(cursor, /^./s)
+  if (verb === '') throw scriptError(cursor, 'missing command')
+  if (!VERBS.includes(verb)) throw scriptError(cursor, `unknown command: \`${verb}'`)
+  return {
+    ...(from && { from }),
+    ...(to && { to }),
+    isNegated,
+    verb,
+    flags: '',
+    leadsTo: 0,
+    ...parseBody(cursor, verb),
+  }
 }
 
 /** Resolves a branch label. Without a label, the branch goes to the end of the script. */
-function target(edits: readonly Edit[], { text }: Edit): number {
-  if (text === '') return edits.length
-  const place = edits.findIndex((edit) => edit.verb === ':' && edit.text === text)
-  if (place < 0) throw { sed: `can't find label for jump to \`${text}'`, code: 4 } satisfies BadScript
-  return place
+function branchTarget(commands: readonly SedCommand[], { text }: SedCommand): number {
+  if (text === '') return commands.length
+  const index = commands.findIndex((command) => command.verb === ':' && command.text === text)
+  if (index < 0) throw { sed: `can't find label for jump to \`${text}'`, code: 4 } satisfies ScriptError
+  return index
 }
 
-export function readScript(text: string, isExtended: boolean): readonly Edit[] {
+export function compileScript(text: string, isExtended: boolean): readonly SedCommand[] {
   const cursor: Cursor = { text, at: 0, isExtended }
-  const edits: Edit[] = []
-  const blocks: Edit[] = []
-  while (take(cursor, /^([\s;]+|#[^\n]*)/) || cursor.at < text.length) {
+  const commands: SedCommand[] = []
+  const blocks: SedCommand[] = []
+  while (consume(cursor, /^([\s;]+|#[^\n]*)/) || cursor.at < text.length) {
     if (cursor.at >= text.length || /[\s;#]/.test(peek(cursor))) continue
-    const edit = readEdit(cursor)
-    edits.push(edit)
-    if (edit.verb === '{') blocks.push(edit)
-    if (edit.verb !== '}') continue
+    const command = parseCommand(cursor)
+    commands.push(command)
+    if (command.verb === '{') blocks.push(command)
+    if (command.verb !== '}') continue
     const block = blocks.pop()
-    if (!block) throw problem(cursor, "unexpected `}'")
-    block.leadsTo = edits.length
+    if (!block) throw scriptError(cursor, "unexpected `}'")
+    block.leadsTo = commands.length
   }
-  if (blocks.length > 0) throw problem({ ...cursor, at: 0 }, "unmatched `{'")
-  for (const edit of edits) if (/[bt]/.test(edit.verb)) edit.leadsTo = target(edits, edit)
-  return edits
+  if (blocks.length > 0) throw scriptError({ ...cursor, at: 0 }, "unmatched `{'")
+  for (const command of commands) if (/[bt]/.test(command.verb)) command.leadsTo = branchTarget(commands, command)
+  return commands
 }

@@ -6,16 +6,16 @@
  */
 import {
   absolutePath,
-  afterInput,
+  bufferedCommand,
   type Command,
   type CommandHost,
-  type Finished,
+  type CommandResult,
   isFileFailure,
 } from '../../command.ts'
-import { type Arguments, linesOf, type NamedText, readArguments, readFiles, usage } from '../arguments.ts'
+import { type Arguments, linesOf, type NamedText, parseArguments, readFiles, usageError } from '../arguments.ts'
 import { streaming } from '../streaming.ts'
-import { type Editing, passAll } from './editing.ts'
-import { type BadScript, type Edit, readScript } from './script.ts'
+import { executeScript, type SedState } from './editing.ts'
+import { compileScript, type ScriptError, type SedCommand } from './script.ts'
 
 const GRAMMAR = {
   flags: 'nErsi',
@@ -25,29 +25,29 @@ const GRAMMAR = {
 } as const
 
 /** `-i.bak` keeps a backup with that suffix. */
-const KEPT = /^(?:-[nErs]*i|--in-place=)(.+)$/
+const BACKUP_OPTION = /^(?:-[nErs]*i|--in-place=)(.+)$/
 
 /** The suffix of `-i` is optional and attached, so it is parsed separately. */
 function argumentsOf({ argv }: CommandHost): (Arguments & { readonly ending: string }) | string {
-  const [, ending = ''] = argv.map((word) => KEPT.exec(word)).find((found) => found) ?? []
-  const words = argv.map((word) => (KEPT.test(word) ? '-i' : word))
-  const args = readArguments(words, GRAMMAR)
+  const [, ending = ''] = argv.map((arg) => BACKUP_OPTION.exec(arg)).find((found) => found) ?? []
+  const words = argv.map((arg) => (BACKUP_OPTION.test(arg) ? '-i' : arg))
+  const args = parseArguments(words, GRAMMAR)
   return typeof args === 'string' ? args : { ...args, ending }
 }
 
 const filesOf = ({ operands, values }: Arguments): readonly string[] => operands.slice(values.e === undefined ? 1 : 0)
 
 /** Replaces the file with the edited text. */
-function putBack(
+function writeInPlace(
   { files, directory }: CommandHost,
   old: NamedText,
   text: string,
   ending: string,
-): Finished | undefined {
+): CommandResult | undefined {
   if (ending) files.write(absolutePath(directory, old.name + ending), old.text)
   const failed = files.write(absolutePath(directory, old.name), text)
-  const place = old.name.includes('/') ? old.name.replace(/\/[^/]*$/, '') : '.'
-  return failed && usage(`sed: couldn't open temporary file ${place}/sedXXXXXX: ${failed.failure}`, 4)
+  const dir = old.name.includes('/') ? old.name.replace(/\/[^/]*$/, '') : '.'
+  return failed && usageError(`sed: couldn't open temporary file ${dir}/sedXXXXXX: ${failed.failure}`, 4)
 }
 
 interface Edited {
@@ -56,8 +56,13 @@ interface Edited {
 }
 
 /** A missing final newline is preserved. */
-function edit(edits: readonly Edit[], text: string, args: Arguments, { files, directory }: CommandHost): Edited {
-  const editing: Editing = {
+function runScript(
+  edits: readonly SedCommand[],
+  text: string,
+  args: Arguments,
+  { files, directory }: CommandHost,
+): Edited {
+  const state: SedState = {
     edits,
     isQuiet: args.flags.has('n'),
     lines: linesOf(text),
@@ -75,9 +80,9 @@ function edit(edits: readonly Edit[], text: string, args: Arguments, { files, di
       return isFileFailure(found) ? '' : found
     },
   }
-  passAll(editing)
-  const isOpen = text !== '' && !text.endsWith('\n') && editing.out.endsWith(`${editing.line}\n`)
-  return { text: isOpen ? editing.out.slice(0, -1) : editing.out, code: editing.code }
+  executeScript(state)
+  const isOpen = text !== '' && !text.endsWith('\n') && state.out.endsWith(`${state.line}\n`)
+  return { text: isOpen ? state.out.slice(0, -1) : state.out, code: state.code }
 }
 
 function editFiles(
@@ -85,39 +90,39 @@ function editFiles(
   args: Exclude<ReturnType<typeof argumentsOf>, string>,
   input: string,
   host: CommandHost,
-): Finished {
+): CommandResult {
   const { flags, ending } = args
-  const edits = readScript(script, flags.has('E') || flags.has('r'))
-  const { texts, err: unread } = readFiles(host, filesOf(args), input)
-  const err = unread.replace(/^sed: /gm, "sed: can't read ")
-  const own = flags.has('i') || flags.has('s')
-  const parts = own ? texts : [{ name: '-', text: texts.map(({ text }) => text).join('') }]
-  const done = parts.map(({ text }) => edit(edits, text, args, host))
-  const code = done.find((one) => one.code)?.code ?? (err ? 2 : 0)
-  if (!flags.has('i')) return { out: done.map(({ text }) => text).join(''), err, code }
-  const failed = done.map(({ text }, at) => putBack(host, texts[at]!, text, ending)).find((problem) => problem)
+  const edits = compileScript(script, flags.has('E') || flags.has('r'))
+  const { texts, err: readErrors } = readFiles(host, filesOf(args), input)
+  const err = readErrors.replace(/^sed: /gm, "sed: can't read ")
+  const isPerFile = flags.has('i') || flags.has('s')
+  const parts = isPerFile ? texts : [{ name: '-', text: texts.map(({ text }) => text).join('') }]
+  const results = parts.map(({ text }) => runScript(edits, text, args, host))
+  const code = results.find((result) => result.code)?.code ?? (err ? 2 : 0)
+  if (!flags.has('i')) return { out: results.map(({ text }) => text).join(''), err, code }
+  const failed = results.map(({ text }, at) => writeInPlace(host, texts[at]!, text, ending)).find((problem) => problem)
   return failed ?? { err, code }
 }
 
-function run(input: string, host: CommandHost): Finished {
+function run(input: string, host: CommandHost): CommandResult {
   const args = argumentsOf(host)
-  if (typeof args === 'string') return usage(args, 1)
+  if (typeof args === 'string') return usageError(args, 1)
   const script = args.values.e ?? args.operands[0]
-  if (script === undefined) return usage('Usage: sed [-nE] [-i] SCRIPT [FILE]...', 1)
+  if (script === undefined) return usageError('Usage: sed [-nE] [-i] SCRIPT [FILE]...', 1)
   try {
     return editFiles(script, args, input, host)
   } catch (thrown) {
-    const { sed, code } = thrown as BadScript
+    const { sed, code } = thrown as ScriptError
     if (sed === undefined) throw thrown
-    return usage(`sed: ${sed}`, code)
+    return usageError(`sed: ${sed}`, code)
   }
 }
 
 /** Matches stateless scripts that can be streamed: no line numbers, ranges, branches or hold space. */
-const ALIKE = /^(\/[^/]*\/)?[ ]*([spd]|s(.).*\3[gIip]*)$/
+const STATELESS_SCRIPT = /^(\/[^/]*\/)?[ ]*([spd]|s(.).*\3[gIip]*)$/
 
 export const sed = streaming(
-  afterInput(
+  bufferedCommand(
     (host) => {
       const args = argumentsOf(host)
       return (
@@ -132,7 +137,7 @@ export const sed = streaming(
   {
     isLineByLine: (host) => {
       const args = argumentsOf(host)
-      return typeof args !== 'string' && ALIKE.test(args.values.e ?? args.operands[0] ?? '')
+      return typeof args !== 'string' && STATELESS_SCRIPT.test(args.values.e ?? args.operands[0] ?? '')
     },
   },
 )
