@@ -4,7 +4,7 @@
  */
 import { type Descriptions, setDescriptionProvider } from '../engine/api/descriptions.ts'
 import { installedDescriptions } from '../scripts/generate/descriptions.ts'
-import { registerColumnDescriptions } from './column-texts.ts'
+import { registerColumnDescriptions } from './column-descriptions.ts'
 
 let texts: Descriptions | undefined
 

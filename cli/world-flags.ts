@@ -1,5 +1,5 @@
 /** The flags that select the initial world of a command: a preset and a seed. */
-import { DEFAULT_PRESET, PRESETS, presetWorld } from '../engine/cluster/presets/named.ts'
+import { DEFAULT_PRESET, PRESETS, presetWorld } from '../engine/cluster/presets/presets.ts'
 import type { World } from '../engine/cluster/world.ts'
 import '../engine/parts/index.ts'
 import type { Millis } from '../engine/std/time.ts'

@@ -5,9 +5,9 @@
 import { existsSync, globSync, readdirSync, readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { beginExercise, gradingOf, typeLine } from '../engine/check/grading/begin.ts'
 import { type Exercise, readExercise } from '../engine/check/grading/exercise.ts'
 import { gradeWorld, verifyScene } from '../engine/check/grading/grade.ts'
+import { beginExercise, gradingOf, typeLine } from '../engine/check/grading/setup.ts'
 import type { World } from '../engine/cluster/world.ts'
 import '../engine/parts/index.ts'
 

@@ -9,7 +9,7 @@ import {
   type Shared,
   sharedFrom,
 } from '../../engine/cluster/history.ts'
-import { presetWorld } from '../../engine/cluster/presets/named.ts'
+import { presetWorld } from '../../engine/cluster/presets/presets.ts'
 import { type Millis, minutes } from '../../engine/std/time.ts'
 
 export const DEPLOYMENTS: readonly string[] = ['web']

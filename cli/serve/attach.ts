@@ -8,14 +8,14 @@ import type { WebSocket } from 'ws'
 import { isStatus } from '../../engine/api/status.ts'
 import type { Pod } from '../../engine/api/types.generated.ts'
 import type { KubeletRequest } from '../../engine/apiserver/subresources/kubelet.ts'
-import { logText, uidOf } from '../../engine/cluster/kubelet-answers.ts'
+import { logText, uidOf } from '../../engine/cluster/kubelet-logs.ts'
 import { act } from '../../engine/cluster/run.ts'
 import { getObject } from '../../engine/etcd/store.ts'
 import { typeIntoContainer } from '../../engine/node/session.ts'
 import type { LiveWorld } from '../live-world.ts'
 import { CHANNEL, endStream, sendOn, translateNewlines } from './channels.ts'
 import { isRunning } from './logs.ts'
-import { forwardStdin } from './typing.ts'
+import { forwardStdin } from './stdin.ts'
 
 const containerIn = (live: LiveWorld, { namespace, pod, container }: KubeletRequest) =>
   (getObject(live.now().server.store, 'pods', `${namespace}/${pod}`) as Pod | undefined)?.spec?.containers.find(

@@ -6,14 +6,14 @@
  */
 import type { WebSocket } from 'ws'
 import type { KubeletRequest } from '../../engine/apiserver/subresources/kubelet.ts'
-import { uidOf } from '../../engine/cluster/kubelet-answers.ts'
+import { uidOf } from '../../engine/cluster/kubelet-logs.ts'
 import { act } from '../../engine/cluster/run.ts'
 import { machineOf } from '../../engine/cluster/world.ts'
 import type { MachineFact } from '../../engine/node/fact.ts'
 import { closeSession, openSession, sessionState, typeIntoSession } from '../../engine/node/session.ts'
 import type { LiveWorld } from '../live-world.ts'
 import { CHANNEL, type Encoding, endStream, sendOn, translateNewlines } from './channels.ts'
-import { forwardStdin } from './typing.ts'
+import { forwardStdin } from './stdin.ts'
 
 /** The WebSocket close code for an internal error. */
 const CLOSE_INTERNAL_ERROR = 1011

@@ -2,7 +2,7 @@
 import { createServer as createHttps } from 'node:https'
 import { type AddressInfo, createServer as createPlain, type Socket } from 'node:net'
 import type { Certificates } from './certificates.ts'
-import { handleRequest, type ServerContext } from './gate.ts'
+import { handleRequest, type ServerContext } from './handler.ts'
 import { handleUpgrade } from './upgrade.ts'
 
 export interface Listener {

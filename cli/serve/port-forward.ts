@@ -9,15 +9,15 @@ import { createServer, type IncomingMessage, type ServerResponse } from 'node:ht
 import type { Duplex } from 'node:stream'
 import type { WebSocket } from 'ws'
 import type { KubeletRequest } from '../../engine/apiserver/subresources/kubelet.ts'
-import { callPodServer } from '../../engine/cluster/asking-servers.ts'
-import { uidOf } from '../../engine/cluster/kubelet-answers.ts'
+import { uidOf } from '../../engine/cluster/kubelet-logs.ts'
+import { callPodServer } from '../../engine/cluster/pod-connections.ts'
 import { machineOf } from '../../engine/cluster/world.ts'
 import { isFetchFailure } from '../../engine/images/program.ts'
 import { isServing } from '../../engine/node/served-request.ts'
 import type { HttpRequest } from '../../engine/std/http.ts'
 import type { LiveWorld } from '../live-world.ts'
+import { readBytes } from './node-http.ts'
 import { createSpdySession } from './spdy.ts'
-import { readBytes } from './wire.ts'
 
 interface Target {
   readonly machine: string

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { presetWorld } from '../../engine/cluster/presets/named.ts'
+import { presetWorld } from '../../engine/cluster/presets/presets.ts'
 import { act, run } from '../../engine/cluster/run.ts'
 import { playScript } from './play-script.ts'
 import { printedReader } from './printed.ts'

@@ -14,9 +14,9 @@ import { quantityText, readQuantity } from '../std/quantity.ts'
 import { readBase64 } from './decode-bytes.ts'
 import { readTime, type TimeFormat } from './decode-time.ts'
 import type { Draft } from './object.ts'
+import { type SerializedField, serializedFieldsOf } from './omitempty.ts'
 import type { Field, FieldType, Scalar, TypeName } from './schema.ts'
 import { typeOf } from './schema-table.ts'
-import { type SerializedField, serializedFieldsOf } from './written-fields.ts'
 
 /** How to treat unknown and duplicate fields. */
 export type FieldValidation = 'Strict' | 'Warn' | 'Ignore'

@@ -4,9 +4,9 @@
  *
  * Upstream: the protobuf storage encoding
  */
-import { defaultEach } from './filling.ts'
+import { defaultEach } from './defaulting.ts'
+import { isNotEmpty, serializedFieldsOf } from './omitempty.ts'
 import type { FieldType, TypeName } from './schema.ts'
-import { isNotEmpty, serializedFieldsOf } from './written-fields.ts'
 
 type Fields = Readonly<Record<string, unknown>>
 

@@ -3,7 +3,7 @@
  *
  * Upstream: staging/src/k8s.io/apimachinery/pkg/api/errors/errors.go (NewInvalid)
  */
-import type { FieldError } from './problem.ts'
+import type { FieldError } from './field-error.ts'
 import { failure, type Status } from './status.ts'
 
 const formatError = ({ field, message }: FieldError): string => `${field}: ${message}`

@@ -7,8 +7,8 @@
  */
 import type { Draw } from '../std/draw.ts'
 import type { Millis } from '../std/time.ts'
+import type { FieldError } from './field-error.ts'
 import type { Draft, Key, KubeObject, ResourceName } from './object.ts'
-import type { FieldError } from './problem.ts'
 import type { Status } from './status.ts'
 
 export interface UserInfo {

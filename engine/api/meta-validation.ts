@@ -8,12 +8,12 @@
 import { byteLength } from '../std/byte-length.ts'
 import { goQuote } from '../std/go-text.ts'
 import { equalJson } from './equal.ts'
+import type { FieldError } from './field-error.ts'
 import type { ObjectMeta, OwnerReference } from './object.ts'
-import type { FieldError } from './problem.ts'
 import type { Format } from './validate/check.ts'
+import { forbidden, invalid, required, tooLong } from './validate/field-errors.ts'
 import { asPrefix, dnsLabel, labelValue, qualifiedName } from './validate/formats.ts'
 import { withJsonTags } from './validate/internal-form.ts'
-import { forbidden, invalid, required, tooLong } from './validate/problems.ts'
 
 const NONE: readonly FieldError[] = []
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { matchesLabels, matchesSelector, type Selector, selectorText } from './selector.ts'
-import { isSelectorError, parseSelector } from './selector-text.ts'
+import { isSelectorError, parseSelector } from './selector-parser.ts'
 
 const parsed = (text: string): Selector => {
   const selector = parseSelector(text)

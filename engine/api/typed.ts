@@ -5,7 +5,7 @@
  * Upstream: the types of k8s.io/api and their json tags.
  */
 
-import { isList, isMap, type JsonObject, type JsonValue, sortedKeysOf } from '../std/tree.ts'
+import { isList, isMap, type JsonObject, type JsonValue, sortedKeysOf } from '../std/json-value.ts'
 import { decode } from './decode.ts'
 import type { Field, FieldType, TypeName } from './schema.ts'
 import { kindOfObject, typeOf } from './schema-table.ts'

@@ -2,14 +2,14 @@
 
 import { type KubeObject, keyFor } from '../api/object.ts'
 import { isStatus, type Status } from '../api/status.ts'
-import type { RequestContext } from './exchange.ts'
-import { PIPELINES, runPipeline } from './plans.ts'
-import { methodNotAllowed, noSuchResource } from './refusals.ts'
+import { tryFastPath } from './fast-path.ts'
+import { PIPELINES, runPipeline } from './pipelines.ts'
 import type { ObjectList, Request, Response } from './request.ts'
+import type { RequestContext } from './request-context.ts'
 import { type Resource, resourceIn, servedIn } from './resources.ts'
 import { type ApiServer, incrementNameCounter, type ServerContext, withStore } from './server.ts'
-import { tryFastPath } from './short-way.ts'
-import { handlerPipelineFor } from './subresources/doors.ts'
+import { methodNotAllowed, noSuchResource } from './status-errors.ts'
+import { handlerPipelineFor } from './subresources/registry.ts'
 
 const NO_WARNINGS: readonly string[] = []
 

@@ -5,7 +5,7 @@
  * Upstream: staging/src/k8s.io/apiserver/pkg/server/handler.go
  * Left out: enforcement of API Priority and Fairness.
  */
-import { ensureBootstrappedFor } from './bootstrap/look.ts'
+import { ensureBootstrappedFor } from './bootstrap/on-demand.ts'
 import { dispatch } from './dispatch.ts'
 import type { Request, Response } from './request.ts'
 import type { ApiServer, ServerContext } from './server.ts'

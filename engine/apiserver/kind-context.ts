@@ -2,7 +2,7 @@
 import type { KindContext } from '../api/kind.ts'
 import type { KubeObject } from '../api/object.ts'
 import { getObject, listObjects, objectsByIndex } from '../etcd/store.ts'
-import { isDryRun, type RequestContext } from './exchange.ts'
+import { isDryRun, type RequestContext } from './request-context.ts'
 import { storedName } from './resources.ts'
 import type { ServerContext } from './server.ts'
 

@@ -11,7 +11,7 @@ import {
   shapeOf as customShapeOf,
   discovered,
   ownedShapeOf,
-} from '../api/custom/custom.ts'
+} from '../api/custom/custom-resources.ts'
 import type { AnyStrategy } from '../api/kind.ts'
 import type { KubeObject, ResourceName } from '../api/object.ts'
 import type { ServedKind } from '../api/schema.ts'
@@ -19,7 +19,7 @@ import { allServed, resourceNameOf } from '../api/schema-table.ts'
 import type { CustomResourceDefinition } from '../api/types.generated.ts'
 import { getObject, listObjects, type Store } from '../etcd/store.ts'
 import { strategyFor } from '../kinds/index.ts'
-import { partialStrategyOf } from '../kinds/plain.ts'
+import { partialStrategyOf } from '../kinds/partial-strategies.ts'
 import { genericStrategy } from './generic-strategy.ts'
 
 export interface Resource {

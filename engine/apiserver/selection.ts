@@ -6,11 +6,11 @@
 import { type FieldSelector, matchesFields, parseFieldSelector } from '../api/field-selector.ts'
 import type { KubeObject, ResourceName } from '../api/object.ts'
 import { matchesLabels, type Selector } from '../api/selector.ts'
-import { isSelectorError, parseSelector } from '../api/selector-text.ts'
+import { isSelectorError, parseSelector } from '../api/selector-parser.ts'
 import { isStatus, type Status } from '../api/status.ts'
-import { badRequest } from './refusals.ts'
 import type { Options } from './request.ts'
 import type { Resource } from './resources.ts'
+import { badRequest } from './status-errors.ts'
 
 export interface Selection {
   readonly labels: Selector

@@ -8,10 +8,10 @@ import { emptyStore, type Store, timesRemoved } from '../etcd/store.ts'
 import type { At } from '../std/at.ts'
 import { emptySorted, getSorted, type Sorted, setSorted } from '../std/sorted.ts'
 import type { Millis } from '../std/time.ts'
+import type { AuditAndEncryptionState } from './audit-and-encryption.ts'
 import type { HttpRequest } from './http/message.ts'
 import type { User } from './request.ts'
 import { storedName } from './resources.ts'
-import type { AuditAndEncryptionState } from './told.ts'
 
 /** Tracks the bootstrap objects, which are created on first access. See bootstrap/. */
 export interface Bootstrap {

@@ -4,12 +4,12 @@
  *
  * Upstream: staging/src/k8s.io/apimachinery/pkg/runtime/serializer/versioning
  */
-import { expandManagedFields } from '../api/apply/only-writer.ts'
+import { expandManagedFields } from '../api/apply/compact-managed-fields.ts'
 import type { KubeObject } from '../api/object.ts'
 import type { ServedKind } from '../api/schema.ts'
 import type { Pod } from '../api/types.generated.ts'
-import { expandIpLists } from '../kinds/core/pod/own-names.ts'
-import type { RequestContext } from './exchange.ts'
+import { expandIpLists } from '../kinds/core/pod/derived-names.ts'
+import type { RequestContext } from './request-context.ts'
 import { apiVersionOf, type Resource, shapeOf } from './resources.ts'
 
 /** Returns the same reference if no conversion is needed. */

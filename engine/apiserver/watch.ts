@@ -6,18 +6,18 @@
  * Upstream: staging/src/k8s.io/apiserver/pkg/storage/cacher/cache_watcher.go, endpoints/handlers/watch.go
  */
 import { equalJson } from '../api/equal.ts'
+import type { FieldError } from '../api/field-error.ts'
 import type { KubeObject, ResourceName } from '../api/object.ts'
-import type { FieldError } from '../api/problem.ts'
 import type { Status } from '../api/status.ts'
 import { isStatus } from '../api/status.ts'
-import { forbidden, notSupported } from '../api/validate/problems.ts'
+import { forbidden, notSupported } from '../api/validate/field-errors.ts'
 import { changesSince, compactedTo, getObject, type LoggedChange, listObjects, type Store } from '../etcd/store.ts'
 import { type Millis, seconds } from '../std/time.ts'
-import { expandForClient } from './in-few-words.ts'
-import { gone, invalid, unknownError } from './refusals.ts'
+import { expandForClient } from './compact-form.ts'
 import type { Options, Request } from './request.ts'
 import { CRD_RESOURCE, definedResource, type Resource, resourceNamed, servedIn, storedName } from './resources.ts'
 import { isSelected, type Selection, selectionOf, selectorSyntaxError } from './selection.ts'
+import { gone, invalid, unknownError } from './status-errors.ts'
 import { withMetadata } from './with-metadata.ts'
 
 export interface Watch {

@@ -1,7 +1,7 @@
 /** What must hold of every cluster holds where the control plane itself may lose machines, links and majorities. */
 import { expect, test } from 'vitest'
 import { stackedCluster } from '../cluster/presets/kubeadm.ts'
-import { HOME_FILES } from '../cluster/presets/named.ts'
+import { HOME_FILES } from '../cluster/presets/presets.ts'
 import { act, settle } from '../cluster/run.ts'
 import '../parts/index.ts'
 import { minutes } from '../std/time.ts'

@@ -1,7 +1,7 @@
 /** A search that never lost a node has not searched: in thirty runs everything that is to be seen sometimes is seen, and nothing is broken. */
 import { expect, test } from 'vitest'
 import '../parts/index.ts'
-import { presetWorld } from '../cluster/presets/named.ts'
+import { presetWorld } from '../cluster/presets/presets.ts'
 import { act, run } from '../cluster/run.ts'
 import { minutes } from '../std/time.ts'
 import { actionsFor, healAllFaults, sceneOf } from './properties/arbitraries.ts'

@@ -8,12 +8,17 @@
 
 import type { NetworkPolicy, Pod } from '../api/types.generated.ts'
 import { getObject, listObjects } from '../etcd/store.ts'
-import { recordIn } from '../node/kubelet/resting-pod.ts'
-import { leaseFor } from '../node/network/flannel.ts'
+import { recordIn } from '../node/kubelet/compact-pod.ts'
+import type { Machine } from '../node/machine-state.ts'
+import { leaseFor } from '../node/network/cni/flannel.ts'
 import { podAt } from '../node/network/machine-network.ts'
-import type { NetworkTopology } from '../node/network/machines.ts'
-import { evaluatePolicies, type PodWithPolicies, type PolicyDecision, selectsPod } from '../node/network/policies.ts'
-import type { Machine } from '../node/slice.ts'
+import {
+  evaluatePolicies,
+  type PodWithPolicies,
+  type PolicyDecision,
+  selectsPod,
+} from '../node/network/network-policy.ts'
+import type { NetworkTopology } from '../node/network/topology.ts'
 import { parseIpv4 } from '../std/ipv4.ts'
 import { getSorted, sortedValues, visitSorted } from '../std/sorted.ts'
 import { storeOf, type World } from './world.ts'

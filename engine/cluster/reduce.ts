@@ -6,17 +6,17 @@
 import { part } from '../std/part.ts'
 import { hasSorted } from '../std/sorted.ts'
 import { addMachine } from './add-machine.ts'
-import { dispatchWatchEvents } from './announce.ts'
 import { onMachineFact, onRequestArrived, onSchedulerFact, onSharedInformerDelivery } from './components.ts'
 import { configureImages } from './configure-images.ts'
-import { onControllerFact } from './control.ts'
+import { onControllerFact } from './controller-runner.ts'
 import type { Fact } from './fact.ts'
 import { onFault } from './faults/faults.ts'
+import { dispatchWatchEvents } from './watch-dispatch.ts'
 import type { World } from './world.ts'
 
 const network = part<typeof import('./traffic.ts')>('network')
 const controlPlane = part<typeof import('./control-plane/index.ts')>('control-plane')
-const userInput = part<typeof import('./terminal/person.ts')>('person')
+const userInput = part<typeof import('./terminal/user-input.ts')>('person')
 
 function applyFact(world: World, fact: Fact): World {
   switch (fact.type) {

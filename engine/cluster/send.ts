@@ -2,9 +2,9 @@
 import { handle } from '../apiserver/handle.ts'
 import type { Request, Response, User } from '../apiserver/request.ts'
 import type { ApiRequest, EventSpec } from '../client/controller.ts'
-import { buildEventWrite } from '../client/events.ts'
-import { requestOf } from '../client/informed.ts'
-import type { EventSource } from '../kinds/core/event/brief.ts'
+import { buildEventWrite } from '../client/event-recorder.ts'
+import { requestOf } from '../client/informer.ts'
+import type { EventSource } from '../kinds/core/event/compact.ts'
 import { part } from '../std/part.ts'
 import { atOf, storeOf, type World } from './world.ts'
 

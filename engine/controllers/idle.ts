@@ -1,7 +1,7 @@
 /** Lets a controller skip the changes that cannot concern it, such as Pod updates in a cluster without Jobs. */
 import { controllerOf, isDeleting, type KubeObject, type OwnerReference, type ResourceName } from '../api/object.ts'
 import type { Pod } from '../api/types.generated.ts'
-import { DELETION, OWNERS } from '../client/aspects.ts'
+import { DELETION, OWNERS } from '../client/change-mask.ts'
 import type { Change, Controller, View } from '../client/controller.ts'
 
 /** The object's controller reference, unless the change modified its owners. */

@@ -1,5 +1,5 @@
 /** The log of recent writes, one entry per revision with no gaps. Old entries are compacted a block at a time. */
-import { type AppendList, appendListSize, EMPTY_APPEND_LIST, entryAt, withLast } from '../std/row.ts'
+import { type AppendList, appendListSize, EMPTY_APPEND_LIST, entryAt, withLast } from '../std/append-list.ts'
 
 export type ChangeLog<Change> = AppendList<Change>
 

@@ -10,8 +10,8 @@
 
 import { type Key, type KubeObject, keyOf, type ResourceName } from '../api/object.ts'
 import type { StoredObject } from '../api/resource-types.ts'
-import type { CompactEvent } from '../kinds/core/event/brief.ts'
-import { memoize } from '../std/remembered.ts'
+import type { CompactEvent } from '../kinds/core/event/compact.ts'
+import { memoize } from '../std/memoize.ts'
 import {
   deleteSorted,
   emptySorted,
@@ -30,8 +30,8 @@ import {
 } from '../std/sorted.ts'
 import { type Subtrees, subtreesBetween, visitDifferences } from '../std/sorted-differences.ts'
 import { type ChangeLog, EMPTY_LOG, latestChanges, logSize, withChange } from './change-log.ts'
-import { type CompactEventChange, EMPTY_EVENT_STORE, EVENTS, type EventStore, putCompactEvent } from './diary.ts'
-import { eventAt, expandEvent, involvedObjectOf, visitEvents, withEvent } from './read-diary.ts'
+import { type CompactEventChange, EMPTY_EVENT_STORE, EVENTS, type EventStore, putCompactEvent } from './event-store.ts'
+import { eventAt, expandEvent, involvedObjectOf, visitEvents, withEvent } from './event-store-reader.ts'
 
 export interface LoggedChange {
   readonly revision: number

@@ -15,11 +15,11 @@ import { suggestions } from '../kubectl/suggest.ts'
 import { fail, isFault, orFault } from '../lang/go-template/fault.ts'
 import { goQuote } from '../std/go-text.ts'
 import { CHART_COMMANDS } from './commands/charts.ts'
-import { INSPECT_COMMANDS } from './commands/look.ts'
+import { INSPECT_COMMANDS } from './commands/inspect.ts'
 import { RELEASE_COMMANDS } from './commands/releases.ts'
+import type { HelmCommand, HelmContext, HelmContinuation } from './context.ts'
 import { CONNECTION_NAMES, GLOBAL_FLAGS } from './flags.ts'
 import { helpText } from './help.ts'
-import type { HelmCommand, HelmContext, HelmContinuation } from './work.ts'
 
 const VERSION = 'v4.2.0'
 

@@ -5,7 +5,7 @@
  * Upstream: github.com/spf13/cobra
  */
 import type { Flag, Flags } from '../kubectl/flags.ts'
-import type { HelmCommand } from './work.ts'
+import type { HelmCommand } from './context.ts'
 
 const TYPES: Readonly<Record<Flag['kind'], string>> = {
   string: 'string',

@@ -9,13 +9,13 @@ import { absolutePath, joinPath } from '../kubectl/paths.ts'
 import { writeStdout } from '../kubectl/session.ts'
 import { fail, isFault, orFault } from '../lang/go-template/fault.ts'
 import { goQuote } from '../std/go-text.ts'
-import { isList, type JsonValue, jsonAtPath } from '../std/tree.ts'
+import { isList, type JsonValue, jsonAtPath } from '../std/json-value.ts'
 import { formatYaml, parseYaml } from '../std/yaml.ts'
+import { chartFiles, unpackChart } from './archive.ts'
 import { type Chart, type Files, loadChart, parseHelmignore } from './chart/chart.ts'
-import { compareVersions, parseConstraint, parseSemver, satisfies } from './chart/versions.ts'
-import { chartFiles, unpackChart } from './package.ts'
+import { compareVersions, parseConstraint, parseSemver, satisfies } from './chart/semver.ts'
+import type { HelmContext } from './context.ts'
 import { REPOSITORY_CHARTS, REPOSITORY_URL } from './repository/index.ts'
-import type { HelmContext } from './work.ts'
 
 export interface Repository {
   readonly name: string

@@ -4,7 +4,7 @@
  * Upstream: helm.sh/helm/v4/pkg/release/v1/util
  */
 import { fail } from '../lang/go-template/fault.ts'
-import { isMap, type JsonObject, jsonAtPath } from '../std/tree.ts'
+import { isMap, type JsonObject, jsonAtPath } from '../std/json-value.ts'
 import { parseYaml } from '../std/yaml.ts'
 import type { Files } from './chart/chart.ts'
 import { toInt } from './functions/numbers.ts'

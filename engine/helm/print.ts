@@ -7,13 +7,13 @@ import { writeStdout } from '../kubectl/session.ts'
 import { fail } from '../lang/go-template/fault.ts'
 import { goQuote } from '../std/go-text.ts'
 import { goJsonOf } from '../std/go-value.ts'
+import type { JsonValue } from '../std/json-value.ts'
 import { parseUnix } from '../std/time.ts'
-import type { JsonValue } from '../std/tree.ts'
 import { formatYaml } from '../std/yaml.ts'
+import type { HelmContext } from './context.ts'
 import { formatTime } from './functions/dates.ts'
 import { sourceText } from './manifests.ts'
-import type { Release } from './releases.ts'
-import type { HelmContext } from './work.ts'
+import type { Release } from './storage.ts'
 
 const FORMATS = ['table', 'json', 'yaml']
 

@@ -3,8 +3,9 @@
  *
  * Upstream: github.com/fluxcd/cli-utils/pkg/kstatus/status
  */
+
+import { isList, type JsonObject, jsonAtPath } from '../std/json-value.ts'
 import { instantOf } from '../std/time.ts'
-import { isList, type JsonObject, jsonAtPath } from '../std/tree.ts'
 
 export interface Readiness {
   readonly status: 'Current' | 'InProgress' | 'Failed' | 'Terminating' | 'NotFound'

@@ -4,22 +4,22 @@
  * Upstream: helm.sh/helm/v4/pkg/action/action.go, pkg/cli/values/options.go
  */
 import { discover, groupVersion, pathOf, resourceForKind } from '../kubectl/discovery.ts'
+import { isKubectlError } from '../kubectl/errors.ts'
 import { readFile } from '../kubectl/paths.ts'
-import { isKubectlError } from '../kubectl/refusal.ts'
 import { functions } from '../lang/go-template/call.ts'
 import { fail, isFault, orFault } from '../lang/go-template/fault.ts'
 import { isMap, METHODS, PRINTED, TYPE, type Value, type ValueMap } from '../lang/go-template/values.ts'
 import { type Chart, type Files, readValues } from './chart/chart.ts'
-import { coalesceValues, missingDependencies, processDependencies } from './chart/parts.ts'
+import { mergeMaps, type Table } from './chart/coalesce.ts'
+import { coalesceValues, missingDependencies, processDependencies } from './chart/dependencies.ts'
 import { type ReleaseOptions, type RenderEnvironment, render } from './chart/render.ts'
 import { validateAgainstSchema } from './chart/schema.ts'
-import { parseInto, parseLiteralInto, typedValue, type ValueParser } from './chart/set.ts'
-import { mergeMaps, type Table } from './chart/tables.ts'
-import { parseConstraint, parseSemver, satisfies } from './chart/versions.ts'
+import { parseConstraint, parseSemver, satisfies } from './chart/semver.ts'
+import { parseInto, parseLiteralInto, typedValue, type ValueParser } from './chart/strvals.ts'
+import { faultOf, type HelmContext, requestOrUndefined } from './context.ts'
 import { fromJson } from './functions/formats.ts'
 import { KNOWN_VERSIONS } from './known-versions.ts'
 import { type Hook, type Manifest, sortManifests, sourceText } from './manifests.ts'
-import { faultOf, type HelmContext, requestOrUndefined } from './work.ts'
 
 function readText(ctx: HelmContext, path: string): string {
   const text = path.trim() === '-' ? ctx.session.client.stdin : readFile(ctx.session.client, path)

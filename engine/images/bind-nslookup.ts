@@ -7,9 +7,9 @@
  */
 
 import type { CommandResult } from '../shell/command.ts'
-import { type DnsClient, resolverConfig, reverseName } from './asker.ts'
 import { absolute, type DnsResponse, type Query, type RecordType, type ResourceRecord } from './dns/message.ts'
 import { candidates, type ResolverConfig } from './dns/resolver.ts'
+import { type DnsClient, resolverConfig, reverseName } from './dns-client.ts'
 
 const stripTrailingDot = (name: string): string => name.replace(/(.)\.$/, '$1')
 

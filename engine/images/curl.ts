@@ -21,7 +21,7 @@ import {
   type Url,
 } from './http-clients.ts'
 import { type FetchFailure, isFetchFailure } from './program.ts'
-import { certificateLines, tlsVerifyError } from './trust.ts'
+import { certificateLines, tlsVerifyError } from './tls-verify.ts'
 
 /** Options that take a value, mapped to their short form or null. */
 const WITH_VALUE: Readonly<Record<string, string | null>> = {

@@ -6,9 +6,9 @@
  */
 
 import type { CommandHost, CommandResult } from '../shell/command.ts'
-import { type DnsClient, fileText, resolverConfig, reverseName } from './asker.ts'
 import { absolute, type DnsResponse, type Query, type RecordType, type ResourceRecord } from './dns/message.ts'
 import { candidates, lookUp, type ResolverConfig } from './dns/resolver.ts'
+import { type DnsClient, fileText, resolverConfig, reverseName } from './dns-client.ts'
 
 const TYPES: readonly string[] = ['A', 'AAAA', 'CNAME', 'NS', 'PTR', 'SOA', 'SRV', 'TXT', 'MX']
 

@@ -6,6 +6,7 @@
  * Left out: 421 Misdirected Request for a connection that is reused for another host.
  */
 import type { View } from '../client/controller.ts'
+import { handlePreflight, withCorsHeaders } from '../controllers/gateway/cors.ts'
 import { applyRequestFilters, applyResponseFilters, buildRedirect } from '../controllers/gateway/filters.ts'
 import { listenerFor, type MatchedRule, matchRule } from '../controllers/gateway/matching.ts'
 import {
@@ -19,15 +20,14 @@ import {
   type RouteRule,
 } from '../controllers/gateway/objects.ts'
 import { certificateOf, serviceOf } from '../controllers/gateway/references.ts'
-import { handlePreflight, withCorsHeaders } from '../controllers/gateway/sharing.ts'
 import { serversOf } from '../controllers/ingress/backends.ts'
 import { parseDuration } from '../std/duration.ts'
 import { withoutPort } from '../std/host.ts'
 import type { HttpRequest, HttpResponse } from '../std/http.ts'
 import { headerOf, pathOf } from '../std/http.ts'
 import type { Millis } from '../std/time.ts'
-import { errorResponse, proxyTo, reverseProxy } from './passing-on.ts'
 import type { ProgramHost } from './program.ts'
+import { errorResponse, proxyTo, reverseProxy } from './reverse-proxy.ts'
 
 const flagValues = ({ argv }: ProgramHost, flag: string): readonly string[] =>
   argv.flatMap((arg) => (arg.startsWith(`--${flag}=`) ? [arg.slice(flag.length + 3)] : []))

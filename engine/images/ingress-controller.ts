@@ -10,13 +10,13 @@ import type { Ingress } from '../api/types.generated.ts'
 import type { View } from '../client/controller.ts'
 import { serversOf } from '../controllers/ingress/backends.ts'
 import { certificateFor } from '../controllers/ingress/certificates.ts'
-import { INGRESSES, isManagedBy, OWN_CONTROLLER } from '../controllers/ingress/mine.ts'
+import { INGRESSES, isManagedBy, OWN_CONTROLLER } from '../controllers/ingress/ingress-class.ts'
 import { routeFor } from '../controllers/ingress/routes.ts'
 import { withoutPort } from '../std/host.ts'
 import type { HttpRequest, HttpResponse } from '../std/http.ts'
 import { headerOf, pathOf } from '../std/http.ts'
-import { errorResponse, proxyTo, reverseProxy } from './passing-on.ts'
 import type { ProgramHost } from './program.ts'
+import { errorResponse, proxyTo, reverseProxy } from './reverse-proxy.ts'
 
 function routeRequest(
   view: View,

@@ -6,9 +6,9 @@
  * error.
  */
 import type { HttpRequest, HttpResponse } from '../kubectl/client.ts'
-import { kubectlCommand, type Send, STARTUP_DELAY } from '../kubectl/in-shell.ts'
 import { encodeQuery } from '../kubectl/query.ts'
 import { bodyText } from '../kubectl/session.ts'
+import { kubectlCommand, type Send, STARTUP_DELAY } from '../kubectl/shell-command.ts'
 import type { Command, CommandInput } from '../shell/command.ts'
 import type { HttpRequest as ProgramRequest, HttpResponse as ProgramResponse } from '../std/http.ts'
 import { GO_DIAL_ERRORS, parseUrl } from './http-clients.ts'

@@ -7,8 +7,8 @@
  */
 import { milliOf } from '../api/quantity-units.ts'
 import { formatAccessLogLine } from './access-log.ts'
-import { cpuTimePerRequest } from './habits.ts'
 import type { ProgramHost } from './program.ts'
+import { cpuTimePerRequest } from './resource-usage.ts'
 import { htmlResponse, httpServer } from './web-server.ts'
 
 /** The fraction of a CPU available to one request. */

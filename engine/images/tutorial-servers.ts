@@ -7,12 +7,12 @@
  * Left out: their HTML pages, WebSockets, options other than the port.
  */
 
-import { linkLocal, macOf } from '../std/hardware.ts'
 import { type HttpRequest, headerOf, pathOf } from '../std/http.ts'
+import { linkLocal, macOf } from '../std/mac-address.ts'
 import { microTimestamp } from '../std/time.ts'
 import { formatAccessLogLine, formatLogTime } from './access-log.ts'
 import { resolveAddress } from './dig.ts'
-import { errorPage } from './nginx/sites.ts'
+import { errorPage } from './nginx/request-handler.ts'
 import { defaultSignalAction, getEnv, isFetchFailure, type Program, type ProgramHost } from './program.ts'
 import { httpServer, textResponse } from './web-server.ts'
 

@@ -5,7 +5,7 @@
 
 import type { AnyStrategy } from '../api/kind.ts'
 import type { ResourceName } from '../api/object.ts'
-import { withUniformShape } from '../std/alike.ts'
+import { withUniformShape } from '../std/uniform-shape.ts'
 import { mutatingAdmissionPolicyKind, validatingAdmissionPolicyKind } from './admissionregistration/policy/kind.ts'
 import {
   mutatingAdmissionPolicyBindingKind,

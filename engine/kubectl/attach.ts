@@ -4,10 +4,9 @@
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/{run,debug,attach}
  */
-import { isList, type JsonObject, type JsonValue, jsonAtPath } from '../std/tree.ts'
+import { isList, type JsonObject, type JsonValue, jsonAtPath } from '../std/json-value.ts'
 import { type CommandResult, continueWith, type Invocation, type Progress } from './command.ts'
-import { exitError, isKubectlError, type KubectlError, kubectlError, messageOf, serverError } from './refusal.ts'
-import { ACCEPT_TYPED, requestObject, type Session, send, statusOf, writeStderr, writeStdout } from './session.ts'
+import { exitError, isKubectlError, type KubectlError, kubectlError, messageOf, serverError } from './errors.ts'
 import {
   canUseTerminal,
   connectionTo,
@@ -15,7 +14,8 @@ import {
   readStdin,
   type StreamConnection,
   stayConnected,
-} from './stream.ts'
+} from './remote-command.ts'
+import { ACCEPT_TYPED, requestObject, type Session, send, statusOf, writeStderr, writeStdout } from './session.ts'
 
 export const ATTACH_NOTES = `All commands and output from this session will be recorded in container logs, including credentials and sensitive information passed through the command prompt.
 If you don't see a command prompt, try pressing enter.

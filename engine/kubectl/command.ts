@@ -5,8 +5,8 @@
 
 import type { Millis } from '../std/time.ts'
 import type { Completion } from './completion.ts'
+import type { KubectlError } from './errors.ts'
 import type { Flags, FlagValues } from './flags.ts'
-import type { KubectlError } from './refusal.ts'
 import type { Session } from './session.ts'
 
 /** Serializable state from which a long-running command resumes. */

@@ -4,16 +4,16 @@
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/util/completion/completion.go
  */
-import type { JsonObject } from '../std/tree.ts'
+import type { JsonObject } from '../std/json-value.ts'
 import type { Command, Invocation } from './command.ts'
 import { type Completion, FILTER_EXTENSIONS, NO_COMPLETION, NO_FILES, NO_SPACE } from './completion.ts'
-import { listAt } from './describe/text.ts'
+import { listAt } from './describe/format.ts'
 import { discover, preferredOnly, resourceFor, resourceName } from './discovery.ts'
+import { isKubectlError } from './errors.ts'
 import { loadConfig } from './kubeconfig.ts'
 import { podForObject } from './pods.ts'
-import { isKubectlError } from './refusal.ts'
+import { findObjects, itemsOf, listObjects, nameAt, namespaceOf } from './resource-builder.ts'
 import type { Session } from './session.ts'
-import { findObjects, itemsOf, listObjects, nameAt, namespaceOf } from './targets.ts'
 
 const matchPrefix = (list: readonly string[], prefix: string): Completion => ({
   words: list.filter((word) => word.startsWith(prefix)),

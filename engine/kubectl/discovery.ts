@@ -8,12 +8,12 @@
 
 import { goQuote } from '../std/go-text.ts'
 import { goJsonOf } from '../std/go-value.ts'
+import { isList, isMap, type JsonValue, jsonAtPath } from '../std/json-value.ts'
 import { klogLine, type LogLevel } from '../std/klog.ts'
-import { memoizeByString } from '../std/remembered.ts'
-import { isList, isMap, type JsonValue, jsonAtPath } from '../std/tree.ts'
+import { memoizeByString } from '../std/memoize.ts'
+import { isKubectlError, type KubectlError, kubectlError, serverError } from './errors.ts'
 import { connectionOf } from './kubeconfig.ts'
 import { baseDirectory } from './paths.ts'
-import { isKubectlError, type KubectlError, kubectlError, serverError } from './refusal.ts'
 import { KUBECTL_PID } from './request-log.ts'
 import { type Session, send, statusOf, timeoutQuery, warn, writeStderr } from './session.ts'
 

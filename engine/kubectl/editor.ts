@@ -7,16 +7,16 @@
  */
 import { goQuote } from '../std/go-text.ts'
 import { goJsonOf } from '../std/go-value.ts'
+import { isMap, type JsonObject, jsonEquals } from '../std/json-value.ts'
 import type { Millis } from '../std/time.ts'
-import { isMap, type JsonObject, jsonEquals } from '../std/tree.ts'
 import { formatYaml, parseYaml } from '../std/yaml.ts'
 import { type CommandResult, continueWith, type Invocation, type ProgramResult, type Progress } from './command.ts'
 import { fieldValidationOf } from './commands/create/generator.ts'
+import { combineErrors, isKubectlError, type KubectlError, kubectlError, messageOf } from './errors.ts'
 import { absolutePath, readFile } from './paths.ts'
 import { formatKyaml } from './printers/kyaml.ts'
-import { combineErrors, isKubectlError, type KubectlError, kubectlError, messageOf } from './refusal.ts'
+import { namespaceOf, planTargets, type Target } from './resource-builder.ts'
 import { type Session, writeStderr, writeStdout } from './session.ts'
-import { namespaceOf, planTargets, type Target } from './targets.ts'
 import { createValidator } from './validation.ts'
 
 /** The reason that an edit was rejected, shown above the object when the editor reopens. */

@@ -1,5 +1,5 @@
 /** Go type names and pointer addresses that appear in upstream's messages. */
-import type { JsonObject } from '../std/tree.ts'
+import type { JsonObject } from '../std/json-value.ts'
 import type { Client } from './client.ts'
 
 /** `*v1.Deployment` */

@@ -8,13 +8,13 @@
  */
 import { base64OfText, encodeBase64, textOfBase64 } from '../std/base64.ts'
 import { goQuote } from '../std/go-text.ts'
-import { memoizeByString } from '../std/remembered.ts'
-import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath } from '../std/tree.ts'
+import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath } from '../std/json-value.ts'
+import { memoizeByString } from '../std/memoize.ts'
 import { parseYaml } from '../std/yaml.ts'
 import type { Client, Credentials } from './client.ts'
+import { bareError, isKubectlError, type KubectlError, kubectlError, promptEofError } from './errors.ts'
 import type { FlagValues } from './flags.ts'
 import { absolutePath, baseDirectory, joinPath } from './paths.ts'
-import { bareError, isKubectlError, type KubectlError, kubectlError, promptEofError } from './refusal.ts'
 
 export type Entries = Readonly<Record<string, JsonObject>>
 

@@ -10,13 +10,6 @@ import { type Command, type CommandResult, type Invocation, isContinuation, type
 import { COMMANDS } from './commands/index.ts'
 import { completeLine } from './complete.ts'
 import { finishPluginCompletion } from './complete-plugin.ts'
-import { type FoundCommand, findCommand, firstPositionalIndex } from './find-command.ts'
-import { enabledFlags, type Flags, type FlagValues, type ParsedLine, parseFlags } from './flags.ts'
-import { GLOBAL_FLAGS, isProfile } from './global-flags.ts'
-import { helpText, rootHelpText } from './help.ts'
-import { validateOverrides } from './kubeconfig.ts'
-import type { Outcome, RunningCommand } from './outcome.ts'
-import { applyPreferences } from './preferences.ts'
 import {
   exitCodeOf,
   formatKubectlError,
@@ -24,7 +17,14 @@ import {
   type KubectlError,
   kubectlError,
   usageError,
-} from './refusal.ts'
+} from './errors.ts'
+import { type FoundCommand, findCommand, firstPositionalIndex } from './find-command.ts'
+import { enabledFlags, type Flags, type FlagValues, type ParsedLine, parseFlags } from './flags.ts'
+import { GLOBAL_FLAGS, isProfile } from './global-flags.ts'
+import { helpText, rootHelpText } from './help.ts'
+import { validateOverrides } from './kubeconfig.ts'
+import { applyPreferences } from './kuberc.ts'
+import type { Outcome, RunningCommand } from './outcome.ts'
 import { emptyOutput, type Session } from './session.ts'
 import { suggestions } from './suggest.ts'
 

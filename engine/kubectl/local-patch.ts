@@ -8,8 +8,8 @@ import { mergePatch } from '../api/merge-patch.ts'
 import { kindOfObject } from '../api/schema-table.ts'
 import { isPatchError, strategicMerge } from '../api/strategic-merge.ts'
 import { goQuote } from '../std/go-text.ts'
-import { isList, isMap, type JsonObject, type JsonValue, jsonEquals } from '../std/tree.ts'
-import { isKubectlError, type KubectlError, kubectlError } from './refusal.ts'
+import { isList, isMap, type JsonObject, type JsonValue, jsonEquals } from '../std/json-value.ts'
+import { isKubectlError, type KubectlError, kubectlError } from './errors.ts'
 
 interface PatchOperation {
   readonly op: string

@@ -8,13 +8,13 @@
 import { decode } from '../api/decode.ts'
 import { goQuote } from '../std/go-text.ts'
 import { goJsonOf } from '../std/go-value.ts'
-import { isList, isMap, type JsonObject } from '../std/tree.ts'
+import { isList, isMap, type JsonObject } from '../std/json-value.ts'
 import { binaryStringOf } from '../std/ustar.ts'
 import { parseYaml, splitYaml, type YamlPart } from '../std/yaml.ts'
 import type { Client, FileContent } from './client.ts'
+import { isKubectlError, type KubectlError, kubectlError } from './errors.ts'
 import { cleanPath, listFiles, readFile } from './paths.ts'
-import { isKubectlError, type KubectlError, kubectlError } from './refusal.ts'
-import { isHttpUrl, readUrl } from './web-page.ts'
+import { isHttpUrl, readUrl } from './url-source.ts'
 
 export interface Manifest {
   readonly object: JsonObject

@@ -6,9 +6,9 @@
  * Left out: documents in the disk cache. A cache file is only a marker; a process that does not have the document in
  * memory fetches it again.
  */
-import { isList, type JsonValue, jsonAtPath } from '../std/tree.ts'
+import { isList, type JsonValue, jsonAtPath } from '../std/json-value.ts'
+import { isKubectlError, type KubectlError, serverError } from './errors.ts'
 import { baseDirectory } from './paths.ts'
-import { isKubectlError, type KubectlError, serverError } from './refusal.ts'
 import { type Session, send, statusOf } from './session.ts'
 
 const TIMEOUT = { timeout: '32s' }

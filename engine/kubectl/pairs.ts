@@ -4,7 +4,7 @@
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/util/helpers.go
  */
 import { goQuote } from '../std/go-text.ts'
-import { isKubectlError, type KubectlError, kubectlError } from './refusal.ts'
+import { isKubectlError, type KubectlError, kubectlError } from './errors.ts'
 
 export interface SplitArguments {
   readonly resources: readonly string[]

@@ -5,11 +5,11 @@
  * Upstream: staging/src/k8s.io/kubectl/pkg/polymorphichelpers, pkg/cmd/util/podcmd
  */
 import { selectorOf, selectorOfLabels, selectorText } from '../api/selector.ts'
-import { isList, isMap, type JsonObject, jsonAtPath } from '../std/tree.ts'
+import { isList, isMap, type JsonObject, jsonAtPath } from '../std/json-value.ts'
 import type { Invocation } from './command.ts'
+import { isKubectlError, type KubectlError, kubectlError, usageError } from './errors.ts'
 import type { Flags } from './flags.ts'
 import { goTypeOf } from './go-types.ts'
-import { isKubectlError, type KubectlError, kubectlError, usageError } from './refusal.ts'
 import { ACCEPT_TYPED, requestObject, type Session, writeStderr } from './session.ts'
 
 export const POD_TIMEOUT_FLAG: Flags = {

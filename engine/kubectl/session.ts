@@ -5,13 +5,13 @@
 import { isFailure, type Status } from '../api/status.ts'
 import { formatDuration, parseDuration } from '../std/duration.ts'
 import { goQuote } from '../std/go-text.ts'
-import type { JsonObject, JsonValue } from '../std/tree.ts'
-import { jsonAtPath, toPlainJson } from '../std/tree.ts'
+import type { JsonObject, JsonValue } from '../std/json-value.ts'
+import { jsonAtPath, toPlainJson } from '../std/json-value.ts'
 import type { Client, HttpRequest, HttpResponse, RequestHeaders } from './client.ts'
+import { isKubectlError, type KubectlError, kubectlError, messageOf, serverError } from './errors.ts'
 import type { FlagValues } from './flags.ts'
 import { type Connection, connectionOf } from './kubeconfig.ts'
 import { encodeQuery } from './query.ts'
-import { isKubectlError, type KubectlError, kubectlError, messageOf, serverError } from './refusal.ts'
 import { formatRequestLog } from './request-log.ts'
 
 export interface Session {

@@ -6,10 +6,10 @@
 
 import { findResults, isJsonPathError, parseJsonPath, relaxedJsonPath } from '../lang/jsonpath/jsonpath.ts'
 import { goType } from '../std/go-value.ts'
+import { isList, isMap, type JsonValue } from '../std/json-value.ts'
 import { compareQuantities, parseQuantity } from '../std/quantity.ts'
-import { isList, isMap, type JsonValue } from '../std/tree.ts'
 import { klog } from './discovery.ts'
-import { exitError, type KubectlError, kubectlError } from './refusal.ts'
+import { exitError, type KubectlError, kubectlError } from './errors.ts'
 import type { Session } from './session.ts'
 
 const CHUNK = /(\d+|\D+)/g

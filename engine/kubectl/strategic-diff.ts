@@ -8,7 +8,7 @@
 import type { Field, TypeName } from '../api/schema.ts'
 import { typeOf } from '../api/schema-table.ts'
 import { goValue } from '../std/go-value.ts'
-import { isList, isMap, type JsonObject, type JsonValue, jsonEquals, sortedKeysOf } from '../std/tree.ts'
+import { isList, isMap, type JsonObject, type JsonValue, jsonEquals, sortedKeysOf } from '../std/json-value.ts'
 
 interface DiffOptions {
   readonly ignoreDeletions?: true

@@ -6,11 +6,11 @@
  * Left out: client-side schema validation for older servers.
  */
 import { goQuote } from '../std/go-text.ts'
-import { isList, isMap, jsonAtPath } from '../std/tree.ts'
+import { isList, isMap, jsonAtPath } from '../std/json-value.ts'
 import { discover, splitGroupVersion } from './discovery.ts'
+import { isKubectlError, type KubectlError, kubectlError, messageOf } from './errors.ts'
 import type { DocumentValidator } from './manifests.ts'
 import { describesKind, documentUrlOf, fetchOpenApiDocument, fetchOpenApiIndex, fetchOpenApiV2 } from './openapi.ts'
-import { isKubectlError, type KubectlError, kubectlError, messageOf } from './refusal.ts'
 import { type Session, send } from './session.ts'
 
 const validationError = (source: string, problem: string): KubectlError =>

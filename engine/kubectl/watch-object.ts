@@ -4,12 +4,12 @@
  *
  * Upstream: staging/src/k8s.io/client-go/tools/watch/until.go
  */
-import type { JsonObject } from '../std/tree.ts'
-import { jsonAtPath } from '../std/tree.ts'
+import type { JsonObject } from '../std/json-value.ts'
+import { jsonAtPath } from '../std/json-value.ts'
 import { pathOf } from './discovery.ts'
-import { isKubectlError, type KubectlError } from './refusal.ts'
+import { isKubectlError, type KubectlError } from './errors.ts'
+import type { Target } from './resource-builder.ts'
 import type { Session } from './session.ts'
-import type { Target } from './targets.ts'
 import { INITIAL_EVENTS_QUERY, pollWatch, type WatchEvent } from './watch.ts'
 
 export interface ObjectWatchCursor {

@@ -2,8 +2,8 @@
  * A polling watch client. No connection stays open; each poll returns the events after a resourceVersion, so the
  * watch's position is serializable.
  */
-import { isList, isMap, type JsonObject, jsonAtPath } from '../std/tree.ts'
-import { isKubectlError, type KubectlError } from './refusal.ts'
+import { isList, isMap, type JsonObject, jsonAtPath } from '../std/json-value.ts'
+import { isKubectlError, type KubectlError } from './errors.ts'
 import { requestObject, type Session } from './session.ts'
 
 export interface WatchCursor {

@@ -2,7 +2,7 @@
 import { keyFor } from '../api/object.ts'
 import type { Pod } from '../api/types.generated.ts'
 import { type Fault, injectionFacts, recoveryFacts, targetsOf, targetTypeOf } from '../check/spec/faults.ts'
-import { scheduleFact } from '../cluster/control.ts'
+import { scheduleFact } from '../cluster/controller-runner.ts'
 import type { Fact } from '../cluster/fact.ts'
 import { act } from '../cluster/run.ts'
 import { linkName, machineOf, type World } from '../cluster/world.ts'

@@ -1,7 +1,7 @@
 /** Sends HTTP requests to the API server as the cluster administrator. */
 import type { Status } from '../api/status.ts'
 import { stringifyJson } from '../check/manifests/apply.ts'
-import { answerHttpWithWebhooks } from '../cluster/front-door.ts'
+import { answerHttpWithWebhooks } from '../cluster/api-endpoint.ts'
 import type { World } from '../cluster/world.ts'
 import { fail } from './arguments.ts'
 

@@ -6,7 +6,7 @@
  */
 import type { Draft } from '../api/object.ts'
 import { matchesLabels, type Selector } from '../api/selector.ts'
-import { isSelectorError, parseSelector } from '../api/selector-text.ts'
+import { isSelectorError, parseSelector } from '../api/selector-parser.ts'
 import { failure } from '../api/status.ts'
 import type { Node, Pod } from '../api/types.generated.ts'
 import type { Millis } from '../std/time.ts'

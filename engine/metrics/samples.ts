@@ -9,9 +9,9 @@ import type { Node, Pod } from '../api/types.generated.ts'
 import { METRICS_PERIOD, metricsPeriodStart } from '../images/request-period.ts'
 import { containerNamed } from '../node/kubelet/container-kind.ts'
 import type { PodRecord } from '../node/kubelet/pod-record.ts'
-import type { ContainerRecord } from '../node/runtime/runtime.ts'
+import type { ContainerRecord } from '../node/runtime/cri.ts'
 import { type Millis, seconds, timestamp } from '../std/time.ts'
-import { containerUsage, formatKibibytes, formatNanoCores, type ResourceUsage, sumUsage } from './use.ts'
+import { containerUsage, formatKibibytes, formatNanoCores, type ResourceUsage, sumUsage } from './usage.ts'
 
 const MIN_WINDOW = seconds(10)
 

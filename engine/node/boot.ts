@@ -8,12 +8,12 @@
 import type { At } from '../std/at.ts'
 import { setSorted, sortedKeys } from '../std/sorted.ts'
 import type { Millis } from '../std/time.ts'
+import { recordIn } from './kubelet/compact-pod.ts'
 import { logsOnly } from './kubelet/container-process.ts'
 import { NONE, type PodRecord } from './kubelet/pod-record.ts'
-import { recordIn } from './kubelet/resting-pod.ts'
-import { detachAllPods } from './network/host-local.ts'
-import type { ContainerRecord, PodRuntime } from './runtime/runtime.ts'
-import { bootIdOf, type Machine } from './slice.ts'
+import { bootIdOf, type Machine } from './machine-state.ts'
+import { detachAllPods } from './network/cni/host-local.ts'
+import type { ContainerRecord, PodRuntime } from './runtime/cri.ts'
 
 export const crashMachine = (machine: Machine, at: At): Machine => ({
   ...machine,

@@ -3,7 +3,7 @@
  *
  * Upstream: staging/src/k8s.io/cluster-bootstrap, pkg/cluster/ports
  */
-import type { Machine } from './slice.ts'
+import type { Machine } from './machine-state.ts'
 
 export type Daemon = 'kubelet' | 'kube-proxy'
 

@@ -5,8 +5,8 @@
 
 import type { SignalName } from '../images/program.ts'
 import type { Millis } from '../std/time.ts'
-import type { ServiceName } from './host/service.ts'
-import type { ProbeKind, ProbeResult } from './kubelet/probe-worker.ts'
+import type { ServiceName } from './host/unit-state.ts'
+import type { ProbeKind, ProbeResult } from './kubelet/prober/worker.ts'
 
 export type MachineFact =
   /** The kubelet starts and registers its Node. */

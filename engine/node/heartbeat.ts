@@ -7,7 +7,7 @@
  */
 import type { Lease, Node } from '../api/types.generated.ts'
 import { type Millis, microTimestamp, minutes, seconds, timestamp } from '../std/time.ts'
-import type { Machine } from './slice.ts'
+import type { Machine } from './machine-state.ts'
 
 export const LEASE_RENEW_INTERVAL: Millis = seconds(10)
 export const LEASE_SECONDS = 40

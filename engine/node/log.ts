@@ -6,14 +6,14 @@
  */
 
 import type { ContainerStatus } from '../api/types.generated.ts'
-import { containerIdIn, statusOfContainer } from '../kinds/core/pod/own-names.ts'
+import { containerIdIn, statusOfContainer } from '../kinds/core/pod/derived-names.ts'
 import { setSorted } from '../std/sorted.ts'
 import { type Millis, microTimestamp } from '../std/time.ts'
+import { recordIn, toStoredPod } from './kubelet/compact-pod.ts'
 import type { PodRecord } from './kubelet/pod-record.ts'
-import { recordIn, toStoredPod } from './kubelet/resting-pod.ts'
+import type { Machine } from './machine-state.ts'
+import { containerById, processById, withProcess } from './runtime/cri.ts'
 import { appendOutput, NO_OUTPUT, type Output } from './runtime/process.ts'
-import { containerById, processById, withProcess } from './runtime/runtime.ts'
-import type { Machine } from './slice.ts'
 
 export interface LogOptions {
   readonly previous?: boolean

@@ -11,7 +11,7 @@ import { leaseRenewTime } from './heartbeat.ts'
 import type { PodRecord } from './kubelet/pod-record.ts'
 import { readContainerLog } from './log.ts'
 import { type Machine, machine, newMachine } from './machine.ts'
-import { withFlannelStarted } from './network/flannel.ts'
+import { withFlannelStarted } from './network/cni/flannel.ts'
 import '../parts/index.ts'
 
 const draw = drawForSeed(1)

@@ -9,23 +9,25 @@ import type { ClientContext, ClientFact, Component } from '../client/component.t
 import type { MachineFact } from './fact.ts'
 import { host } from './host-part.ts'
 import { signalContainer } from './kubelet/container-process.ts'
-import { onDiskMeasured } from './kubelet/disk-limits.ts'
-import { onSandboxStopped } from './kubelet/end-pod.ts'
 import { onHookFinished } from './kubelet/hook-result.ts'
 import { type PodRecord, withWorker } from './kubelet/pod-record.ts'
 import { onPodChange } from './kubelet/pod-watch.ts'
 import { onRelisted, onSyncDue, requestSync } from './kubelet/pod-worker.ts'
-import { onProbeDue, onProbeResult } from './kubelet/probes.ts'
+import { onProbeDue, onProbeResult } from './kubelet/prober/prober.ts'
 import { onProcessWoke } from './kubelet/process-finished.ts'
 import { onImagePulled, onPullFailed } from './kubelet/pull-result.ts'
-import { onVolumesRefreshed, refreshVolumes } from './kubelet/refresh-volumes.ts'
 import { onResizeRetried } from './kubelet/resize.ts'
 import { onContainerStarted } from './kubelet/start-containers.ts'
 import { ensureMirror, onMirrorResponse, onStaticPodForgotten } from './kubelet/static-pods.ts'
+import { onStatusResponse, retryStatusUpdate } from './kubelet/status/status-manager.ts'
 import { onGraceEnded } from './kubelet/stop-container.ts'
+import { onDiskMeasured } from './kubelet/storage-eviction.ts'
 import { onSandboxCreated, waitForVolumes } from './kubelet/sync-pod.ts'
-import { onStatusResponse, retryStatusUpdate } from './kubelet/tell-status.ts'
+import { onSandboxStopped } from './kubelet/terminate-pod.ts'
+import { onVolumesRefreshed, refreshVolumes } from './kubelet/volumes/refresh-volumes.ts'
+import type { Machine } from './machine-state.ts'
 import { newTurn } from './new-turn.ts'
+import { deleteRecord, type NodeContext, recordOf, storeRecord } from './node-context.ts'
 import {
   kubeletStarted,
   kubeletStopped,
@@ -33,14 +35,12 @@ import {
   onNodeChange,
   onNodeCreateResponse,
   updateNodeStatus,
-} from './node.ts'
-import { containerById } from './runtime/runtime.ts'
+} from './node-registration.ts'
+import { containerById } from './runtime/cri.ts'
 import { onContainerTyped, onSessionClosed, onSessionOpened, onSessionTyped } from './session.ts'
-import type { Machine } from './slice.ts'
-import { deleteRecord, type NodeContext, recordOf, storeRecord } from './turn.ts'
 
-export type { Machine } from './slice.ts'
-export { newMachine } from './slice.ts'
+export type { Machine } from './machine-state.ts'
+export { newMachine } from './machine-state.ts'
 
 type PodFact = Extract<MachineFact, { readonly pod: string }>
 

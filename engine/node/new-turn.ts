@@ -1,11 +1,11 @@
 /** Creates a turn, and connects it to the Pod worker's steps. */
 
 import { resumeAfterStopping } from './kubelet/after-stopping.ts'
-import { syncTerminatedPod, syncTerminatingPod } from './kubelet/end-pod.ts'
 import { type PodRecord, withWorker } from './kubelet/pod-record.ts'
 import { syncPod } from './kubelet/sync-pod.ts'
-import type { Machine } from './slice.ts'
-import type { AtMachine, NodeContext, PodWorker } from './turn.ts'
+import { syncTerminatedPod, syncTerminatingPod } from './kubelet/terminate-pod.ts'
+import type { Machine } from './machine-state.ts'
+import type { AtMachine, NodeContext, PodWorker } from './node-context.ts'
 
 function runWorker(turn: NodeContext, record: PodRecord): PodRecord {
   const started = withWorker(record, { dueAt: null, again: false })

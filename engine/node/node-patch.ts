@@ -2,7 +2,7 @@
 import type { Draft } from '../api/object.ts'
 import type { PrecomputedStatus } from '../apiserver/request.ts'
 import type { ApiRequest } from '../client/controller.ts'
-import type { NodeContext } from './turn.ts'
+import type { NodeContext } from './node-context.ts'
 
 export function patchNode(turn: NodeContext, subresource: string, body: Draft, foreseen?: PrecomputedStatus): void {
   const { name } = turn.machine

@@ -9,11 +9,11 @@
 import { cpuQuantity } from '../api/quantity-units.ts'
 import type { Node } from '../api/types.generated.ts'
 import { UNINITIALIZED } from '../kinds/core/node/node.ts'
-import { memoize } from '../std/remembered.ts'
+import { memoize } from '../std/memoize.ts'
 import type { Millis } from '../std/time.ts'
 import { timestamp } from '../std/time.ts'
+import type { Machine } from './machine-state.ts'
 import { type ImageOnDisk, imagesBySize } from './runtime/image-store.ts'
-import type { Machine } from './slice.ts'
 
 export type NodeStatus = NonNullable<Node['status']>
 type NodeCondition = NonNullable<NodeStatus['conditions']>[number]

@@ -5,14 +5,14 @@
  * Left out: terminal resizing.
  */
 import type { MachineFact } from './fact.ts'
+import { recordIn } from './kubelet/compact-pod.ts'
 import { containerNamed } from './kubelet/container-kind.ts'
 import { deliverInput, execute } from './kubelet/container-process.ts'
 import type { PodRecord } from './kubelet/pod-record.ts'
-import { recordIn } from './kubelet/resting-pod.ts'
+import type { Machine } from './machine-state.ts'
+import type { NodeContext } from './node-context.ts'
+import { containerById, NO_PROCESSES, processById, withoutProcess, withProcess } from './runtime/cri.ts'
 import { outputText, type Process } from './runtime/process.ts'
-import { containerById, NO_PROCESSES, processById, withoutProcess, withProcess } from './runtime/runtime.ts'
-import type { Machine } from './slice.ts'
-import type { NodeContext } from './turn.ts'
 
 export const openSession = (
   pod: string,

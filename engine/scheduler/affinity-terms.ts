@@ -7,7 +7,7 @@
 import type { KubeObject } from '../api/object.ts'
 import { type LabelSelector, type Labels, matchesSelector, selectorOf } from '../api/selector.ts'
 import type { View } from '../client/controller.ts'
-import type { PodAttributes } from './cache/footprint.ts'
+import type { PodAttributes } from './cache/cached-pod.ts'
 import type { PodAffinity, PodAffinityTerm, WeightedPodAffinityTerm } from './objects.ts'
 
 const NO_TERMS: readonly PodAffinityTerm[] = []

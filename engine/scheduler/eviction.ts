@@ -7,8 +7,8 @@
 import type { Key } from '../api/object.ts'
 import type { View } from '../client/controller.ts'
 import { deleteSorted, getSorted, setSorted, sortedEntries } from '../std/sorted.ts'
+import { clearNomination, deletePod, type Effects, evictionTag, recordPreempted, writeStatus } from './effects.ts'
 import type { Pod } from './objects.ts'
-import { clearNomination, deletePod, type Effects, evictionTag, recordPreempted, writeStatus } from './orders.ts'
 import type { Candidate, Victim } from './preemption.ts'
 import type { Scheduler } from './slice.ts'
 

@@ -3,12 +3,12 @@
 import type { Key } from '../api/object.ts'
 import type { View } from '../client/controller.ts'
 import { forgetPod } from './cache/snapshot.ts'
-import { priorityOf } from './incoming.ts'
+import { type Effects, recordFailed, writeStatus } from './effects.ts'
 import type { Pod } from './objects.ts'
-import { type Effects, recordFailed, writeStatus } from './orders.ts'
-import { type QueuedPod, withPod } from './queue.ts'
+import { priorityOf } from './pod-info.ts'
+import { moveAllToActiveOrBackoffQueue, requeue } from './requeue.ts'
+import { type QueuedPod, withPod } from './scheduling-queue.ts'
 import { backoffLimits, type Scheduler } from './slice.ts'
-import { moveAllToActiveOrBackoffQueue, requeue } from './waking.ts'
 
 export type Step = readonly [Scheduler, Effects]
 

@@ -7,13 +7,13 @@
  * and devices.
  */
 import type { View } from '../client/controller.ts'
-import type { ChangeLog, NodeState, NodeStates } from './cache/places.ts'
+import type { ChangeLog, NodeState, NodeStates } from './cache/node-list.ts'
+import type { PodCounter, PodMatcher } from './cache/pod-counts.ts'
 import type { Snapshot } from './cache/snapshot.ts'
-import type { PodCounter, PodMatcher } from './cache/tally.ts'
-import type { NodeOrPodEvent, StorageOrDeviceEvent } from './event.ts'
-import type { PodInfo } from './incoming.ts'
-import type { FilterFailure } from './refusal.ts'
+import type { NodeOrPodEvent, StorageOrDeviceEvent } from './cluster-event.ts'
+import type { PodInfo } from './pod-info.ts'
 import type { Services } from './services.ts'
+import type { FilterFailure } from './status.ts'
 
 /** Access to objects other than Nodes and Pods. */
 export interface Handle {

@@ -6,8 +6,9 @@
  * Left out: in-place resize status. The scheduler counts the requests in the spec, not the resources that the kubelet
  * has allocated.
  */
-import { parseResourceList, type ResourceValues, unitsOf } from './amounts.ts'
+
 import type { Container, Pod, PodSpec, Quantities } from './objects.ts'
+import { parseResourceList, type ResourceValues, unitsOf } from './resources.ts'
 
 type Sum = Record<string, number>
 

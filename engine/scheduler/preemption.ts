@@ -11,16 +11,16 @@ import { type LabelSelector, matchesLabels, selectorOf } from '../api/selector.t
 import type { Draw } from '../std/draw.ts'
 import { getSorted } from '../std/sorted.ts'
 import { instantOf, type Millis } from '../std/time.ts'
-import type { SchedulerContext } from './advice.ts'
-import type { Algorithm, CycleState, FitError } from './attempt.ts'
-import type { CachedPod } from './cache/footprint.ts'
-import { nodeStateAt } from './cache/places.ts'
+import type { CachedPod } from './cache/cached-pod.ts'
+import { nodeStateAt } from './cache/node-list.ts'
 import { addPod, removePod, type Snapshot } from './cache/snapshot.ts'
-import type { PodInfo } from './incoming.ts'
-import type { PluginStatus } from './judging.ts'
-import { filterSimulatedNode, nominatedPodsByNode, runFilterPluginsWithNominatedPods } from './nominations.ts'
+import type { PluginStatus } from './framework.ts'
+import type { SchedulerContext } from './hooks.ts'
+import { filterSimulatedNode, nominatedPodsByNode, runFilterPluginsWithNominatedPods } from './nominator.ts'
 import type { Pod } from './objects.ts'
 import type { Cluster } from './plugin.ts'
+import type { PodInfo } from './pod-info.ts'
+import type { Algorithm, CycleState, FitError } from './schedule-pod.ts'
 import {
   countReasons,
   type FilterFailure,
@@ -28,7 +28,7 @@ import {
   formatReasonCounts,
   isFilterFailure,
   unresolvable,
-} from './refusal.ts'
+} from './status.ts'
 
 const NOT_HELPFUL = unresolvable('Preemption is not helpful for scheduling')
 

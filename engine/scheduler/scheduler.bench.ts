@@ -6,8 +6,8 @@
 import type { Key, KubeObject } from '../api/object.ts'
 import type { Change, View } from '../client/controller.ts'
 import { drawForSeed } from '../std/draw.ts'
+import type { Effects } from './effects.ts'
 import type { Node, Pod } from './objects.ts'
-import type { Effects } from './orders.ts'
 import { newScheduler, type Scheduler, scheduler } from './scheduler.ts'
 
 declare const process: {

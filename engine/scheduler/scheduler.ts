@@ -9,24 +9,24 @@ import type { Key, ResourceName } from '../api/object.ts'
 import { isFailure } from '../api/status.ts'
 import type { ClientContext, ClientFact, Component } from '../client/component.ts'
 import type { View } from '../client/controller.ts'
-import { timeQuantumOf } from '../client/grain.ts'
+import { timeQuantumOf } from '../client/time-quantum.ts'
 import { getSorted } from '../std/sorted.ts'
 import type { Millis } from '../std/time.ts'
-import { scheduleOne } from './cycle.ts'
-import { handleEvictionResponse } from './eviction.ts'
-import type { Clock, SchedulerFact } from './fact.ts'
-import { handleBindingFailure } from './failure.ts'
-import { handleWatchEvent, isRelevantEvent, WATCHED_RESOURCES } from './news.ts'
-import type { Pod } from './objects.ts'
-import { type Effects, preemptorOf, recordScheduled, reservingPodOf } from './orders.ts'
-import { backoffCompletedPods, type QueuedPod, unschedulablePods } from './queue.ts'
 import {
   handleReservationFailure,
   handleReservationResponse as onReservationWritten,
   pollReservation,
-} from './reserving.ts'
+} from './binding-cycle.ts'
+import { type Effects, preemptorOf, recordScheduled, reservingPodOf } from './effects.ts'
+import { handleWatchEvent, isRelevantEvent, WATCHED_RESOURCES } from './event-handlers.ts'
+import { handleEvictionResponse } from './eviction.ts'
+import type { Clock, SchedulerFact } from './fact.ts'
+import { handleBindingFailure } from './failure.ts'
+import type { Pod } from './objects.ts'
+import { requeue } from './requeue.ts'
+import { scheduleOne } from './schedule-one.ts'
+import { backoffCompletedPods, type QueuedPod, unschedulablePods } from './scheduling-queue.ts'
 import { backoffLimits, type Scheduler } from './slice.ts'
-import { requeue } from './waking.ts'
 
 type Step = readonly [Scheduler, Effects]
 

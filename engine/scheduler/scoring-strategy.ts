@@ -4,9 +4,10 @@
  *
  * Upstream: pkg/scheduler/framework/plugins/noderesources/least_allocated.go
  */
-import { type Resources, resourceValue } from './amounts.ts'
-import type { NodeState } from './cache/places.ts'
-import { capacityFor, requestedOnNode } from './scored-amounts.ts'
+
+import type { NodeState } from './cache/node-list.ts'
+import { capacityFor, requestedOnNode } from './resource-allocation.ts'
+import { type Resources, resourceValue } from './resources.ts'
 
 export interface WeightedResource {
   readonly name: string

@@ -5,11 +5,11 @@
  * Upstream: pkg/scheduler/schedule_one.go
  */
 import { getSorted } from '../std/sorted.ts'
-import { selectHost } from './best.ts'
-import type { PodInfo } from './incoming.ts'
-import type { NodeEvaluator } from './judging.ts'
+import type { NodeEvaluator } from './framework.ts'
 import type { Cluster } from './plugin.ts'
+import type { PodInfo } from './pod-info.ts'
 import type { Profile } from './profile.ts'
+import { selectHost } from './select-host.ts'
 
 const MIN_FEASIBLE_NODES = 100
 

@@ -3,14 +3,14 @@
 import type { Key } from '../api/object.ts'
 import { emptySorted, type Sorted } from '../std/sorted.ts'
 import { seconds } from '../std/time.ts'
+import type { Reservation } from './binding-cycle.ts'
 import { emptySnapshot, type Snapshot } from './cache/snapshot.ts'
 import type { Configuration } from './configuration.ts'
+import type { Ranking } from './configured/batch.ts'
 import { backoffOf } from './configured/profiles.ts'
-import type { Ranking } from './configured/ranking.ts'
 import type { Clock } from './fact.ts'
-import type { Nominations } from './nominations.ts'
-import { type BackoffLimits, EMPTY_QUEUE, type Queue } from './queue.ts'
-import type { Reservation } from './reserving.ts'
+import type { Nominations } from './nominator.ts'
+import { type BackoffLimits, EMPTY_QUEUE, type Queue } from './scheduling-queue.ts'
 import type { Services } from './services.ts'
 
 /** A preemption in progress. `awaited` counts the pending deletions, after which `last` is evicted. */

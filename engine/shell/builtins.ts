@@ -7,6 +7,7 @@
 import { evaluate } from './arithmetic.ts'
 import { withList } from './arrays.ts'
 import { absolutePath, type FileFailure, isFileFailure } from './command.ts'
+import { testArguments } from './conditionals.ts'
 import { sprintf } from './format.ts'
 import type { Interpreter } from './interpreter/context.ts'
 import { endTask } from './interpreter/exit.ts'
@@ -17,7 +18,6 @@ import { type Invocation, parseInvocation } from './invocation.ts'
 import { parseScript } from './parse.ts'
 import { runText } from './run-text.ts'
 import type { ShellOptions, Task } from './state.ts'
-import { testArguments } from './test-words.ts'
 
 export type Builtin = (
   work: Interpreter,

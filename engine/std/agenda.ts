@@ -3,7 +3,7 @@
  * one millisecond. The order is total, so runs are deterministic. An item must not be scheduled before the last one
  * taken.
  */
-import { type AppendList, EMPTY_APPEND_LIST, entriesOf, withLast } from './row.ts'
+import { type AppendList, EMPTY_APPEND_LIST, entriesOf, withLast } from './append-list.ts'
 import {
   deleteSorted,
   emptySorted,

@@ -1,6 +1,6 @@
 /** Formats values as Go's fmt and encoding/json do, for kubectl's templates and JSONPath errors. */
 import { goJson, goQuote } from './go-text.ts'
-import { isList, isMap, type JsonValue, sortedKeysOf } from './tree.ts'
+import { isList, isMap, type JsonValue, sortedKeysOf } from './json-value.ts'
 
 const MAX_INTEGER = 2 ** 63
 

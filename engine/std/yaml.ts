@@ -4,7 +4,7 @@
  *
  * Upstream: sigs.k8s.io/yaml over go.yaml.in/yaml/v2
  */
-import type { JsonValue } from './tree.ts'
+import type { JsonValue } from './json-value.ts'
 import { type DuplicateKey, decodeDocument } from './yaml/decode.ts'
 import { parseJsonStream } from './yaml/json-stream.ts'
 import { type ParsedDocument, parseDocument } from './yaml/parser.ts'

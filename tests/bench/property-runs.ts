@@ -8,8 +8,8 @@
  */
 import { tuneV8 } from '../../cli/tune-v8.ts'
 import { PROPERTIES } from '../../engine/check/properties/cluster.ts'
+import { actMonitored, runMonitored, startMonitoring } from '../../engine/check/properties/monitor.ts'
 import { indexProperties } from '../../engine/check/properties/property.ts'
-import { actMonitored, runMonitored, startMonitoring } from '../../engine/check/properties/watch.ts'
 import type { Fact } from '../../engine/cluster/fact.ts'
 import { newCluster, nodes } from '../../engine/cluster/presets/cluster.ts'
 import { run, settle } from '../../engine/cluster/run.ts'

@@ -1,8 +1,8 @@
 /** What the benchmarks share: a cluster is asked for Deployments, and runs until all their Pods are ready. */
 import { type Key, type KubeObject, keyOf } from '../../engine/api/object.ts'
-import { dispatchWatchEvents } from '../../engine/cluster/announce.ts'
 import { step } from '../../engine/cluster/run.ts'
 import { send } from '../../engine/cluster/send.ts'
+import { dispatchWatchEvents } from '../../engine/cluster/watch-dispatch.ts'
 import { storeOf, type World } from '../../engine/cluster/world.ts'
 import { getObject, listObjects } from '../../engine/etcd/store.ts'
 import { nextDue } from '../../engine/std/agenda.ts'

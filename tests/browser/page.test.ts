@@ -2,7 +2,7 @@
 import { inflateRawSync } from 'node:zlib'
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
 import { openShared, readShared } from '../../engine/cluster/history.ts'
-import { presetWorld } from '../../engine/cluster/presets/named.ts'
+import { presetWorld } from '../../engine/cluster/presets/presets.ts'
 import { hashWorld } from '../../engine/cluster/save.ts'
 import { command, type Site, shows, startSite, terminalText, waitForPrompt } from './site.ts'
 import '../../engine/parts/index.ts'

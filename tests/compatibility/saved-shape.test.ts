@@ -4,7 +4,7 @@
  */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { presetWorld } from '../../engine/cluster/presets/named.ts'
+import { presetWorld } from '../../engine/cluster/presets/presets.ts'
 import { clusterFrom, saveWorld } from '../../engine/index.ts'
 
 const COMMANDS = [

@@ -1,9 +1,9 @@
 /** A world for conversations with the API server in which the control plane works: controllers and scheduler, but no nodes. */
 import type { User } from '../../engine/apiserver/request.ts'
 import type { ApiServer } from '../../engine/apiserver/server.ts'
-import { dispatchWatchEvents } from '../../engine/cluster/announce.ts'
 import { newCluster } from '../../engine/cluster/presets/cluster.ts'
 import { run } from '../../engine/cluster/run.ts'
+import { dispatchWatchEvents } from '../../engine/cluster/watch-dispatch.ts'
 import type { World } from '../../engine/cluster/world.ts'
 import { withoutHistory } from '../../engine/etcd/store.ts'
 import { drawForSeed } from '../../engine/std/draw.ts'

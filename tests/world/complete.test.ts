@@ -1,6 +1,6 @@
 /** Some of the cluster's parts write objects as they are stored, and nobody looks whether anything is missing in them. */
 import { expect, test } from 'vitest'
-import { complete } from '../../engine/api/complete.ts'
+import { complete } from '../../engine/api/normalize.ts'
 import { resourceNamed } from '../../engine/apiserver/resources.ts'
 import { reduce } from '../../engine/cluster/reduce.ts'
 import { storeOf } from '../../engine/cluster/world.ts'

@@ -1,9 +1,9 @@
 /** In a large cluster like things happen together. That must not let anybody do more, or less, than he may. */
 import { expect, test } from 'vitest'
 import { PROPERTIES } from '../../engine/check/properties/cluster.ts'
+import { pendingLiveness, runMonitored, startMonitoring } from '../../engine/check/properties/monitor.ts'
 import { eachStep, indexProperties } from '../../engine/check/properties/property.ts'
-import { pendingLiveness, runMonitored, startMonitoring } from '../../engine/check/properties/watch.ts'
-import { timeQuantumOf } from '../../engine/client/grain.ts'
+import { timeQuantumOf } from '../../engine/client/time-quantum.ts'
 import { newCluster, nodes } from '../../engine/cluster/presets/cluster.ts'
 import { run } from '../../engine/cluster/run.ts'
 import type { Pod } from '../../engine/kinds/core/pod/pod-state.ts'

@@ -3,7 +3,7 @@ import { type Finding, placeText } from '../../../engine/check/manifests/finding
 import type { ApplicationResult, ObjectResult, Report } from '../../../engine/check/report.ts'
 import { levelOf } from '../../../engine/check/results/findings.ts'
 import type { CheckResult, ExpectationResult } from '../../../engine/check/spec/result.ts'
-import { groupBy } from '../../../engine/std/grouped.ts'
+import { groupBy } from '../../../engine/std/group-by.ts'
 import { printable, printableLines } from './printable.ts'
 import {
   assumptionText,

@@ -5,7 +5,7 @@ import { exitCodeOf, outcomeAt } from '../../../engine/check/results/exit-code.t
 import { levelOf } from '../../../engine/check/results/findings.ts'
 import type { WorkloadOutcome } from '../../../engine/check/scenarios/result.ts'
 import { type CheckResult, type ExpectationResult, summarizeCheck } from '../../../engine/check/spec/result.ts'
-import { groupBy } from '../../../engine/std/grouped.ts'
+import { groupBy } from '../../../engine/std/group-by.ts'
 import { printable, withoutWorkflowCommand } from './printable.ts'
 import { lineReader, sourceReader } from './source-lines.ts'
 import { type Paint, painter, type Tone, wantsColor } from './style.ts'

@@ -8,7 +8,7 @@ import { readyAfterOf } from '../../../engine/check/results/json.ts'
 import type { ScenarioResult, WorkloadOutcome } from '../../../engine/check/scenarios/result.ts'
 import type { ExpectationResult } from '../../../engine/check/spec/result.ts'
 import { formatDuration } from '../../../engine/std/duration.ts'
-import { groupBy } from '../../../engine/std/grouped.ts'
+import { groupBy } from '../../../engine/std/group-by.ts'
 import type { Millis } from '../../../engine/std/time.ts'
 import { printableLines } from './printable.ts'
 

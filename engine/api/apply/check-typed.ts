@@ -4,7 +4,7 @@
  * Upstream: sigs.k8s.io/structured-merge-diff/typed/validate.go
  */
 import { goSyntax, goValue } from '../../std/go-value.ts'
-import type { JsonValue } from '../../std/tree.ts'
+import type { JsonValue } from '../../std/json-value.ts'
 import { elementText } from './field-set.ts'
 import {
   fieldOf,

@@ -4,7 +4,7 @@
  *
  * Upstream: sigs.k8s.io/structured-merge-diff/schema
  */
-import { type BoundedWeakCache, boundedWeakCache } from '../../std/remembered.ts'
+import { type BoundedWeakCache, boundedWeakCache } from '../../std/memoize.ts'
 import type { Field, FieldType, ObjectType, Scalar, TypeName } from '../schema.ts'
 import { hasType, typeOf } from '../schema-table.ts'
 import type { FieldSet } from './field-set.ts'

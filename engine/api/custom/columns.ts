@@ -6,8 +6,8 @@
 
 import { findResults, isJsonPathError, type JsonPath, parseJsonPath, printOne } from '../../lang/jsonpath/jsonpath.ts'
 import { humanDuration } from '../../std/human-duration.ts'
+import type { JsonValue } from '../../std/json-value.ts'
 import { type Millis, parseUnix } from '../../std/time.ts'
-import type { JsonValue } from '../../std/tree.ts'
 import type { AnyStrategy, Cell, Column } from '../kind.ts'
 import type { KubeObject } from '../object.ts'
 import type { CustomResourceColumnDefinition } from '../types.generated.ts'

@@ -6,7 +6,7 @@
  * pattern.
  */
 import { parseDuration } from '../../std/duration.ts'
-import { familyOfCidr, isIPv4, isIPv6 } from '../validate/families.ts'
+import { familyOfCidr, isIPv4, isIPv6 } from '../validate/ip-families.ts'
 
 const DAYS = [31, 29, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31]
 

@@ -3,12 +3,13 @@
  *
  * Upstream: staging/src/k8s.io/apiextensions-apiserver/pkg/apiserver/schema/{listtype,objectmeta}/validation.go
  */
+
+import type { FieldError } from '../field-error.ts'
 import { validateObjectMeta } from '../meta-validation.ts'
 import { pathSegment } from '../path-segment.ts'
-import type { FieldError } from '../problem.ts'
+import { duplicate, invalid, required } from '../validate/field-errors.ts'
 import { dns1035Label } from '../validate/formats.ts'
-import { duplicate, invalid, required } from '../validate/problems.ts'
-import { forEachChild, isJsonMap, isResource, type JsonMap, type Schema } from './inside.ts'
+import { forEachChild, isJsonMap, isResource, type JsonMap, type Schema } from './structural.ts'
 
 /** An item's identity: its value, or its list-map keys. */
 function nameOf(item: unknown, schema: Schema): unknown {

@@ -16,7 +16,7 @@ import {
   type Schema,
   withFields,
   withItems,
-} from './inside.ts'
+} from './structural.ts'
 
 /** Called with the path of each pruned field. */
 type OnPruned = (path: string) => void

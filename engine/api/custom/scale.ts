@@ -4,11 +4,11 @@
  * Upstream: staging/src/k8s.io/apiextensions-apiserver/pkg/registry/customresource/{etcd,validator}.go
  */
 import { goValue } from '../../std/go-value.ts'
-import { jsonAtPath, withJsonAtPath } from '../../std/tree.ts'
+import { jsonAtPath, withJsonAtPath } from '../../std/json-value.ts'
+import type { FieldError } from '../field-error.ts'
 import type { Draft, KubeObject } from '../object.ts'
-import type { FieldError } from '../problem.ts'
 import type { CustomResourceSubresourceScale } from '../types.generated.ts'
-import { invalid } from '../validate/problems.ts'
+import { invalid } from '../validate/field-errors.ts'
 
 export type ScalePaths = CustomResourceSubresourceScale
 

@@ -3,10 +3,10 @@
  *
  * Upstream: staging/src/k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/validation/validation.go
  */
-import type { FieldError } from '../problem.ts'
+import type { FieldError } from '../field-error.ts'
 import type { CustomResourceDefinitionVersion, JSONSchemaProps, SelectableField } from '../types.generated.ts'
 import { itemsOf, NO_ERRORS } from '../validate/check.ts'
-import { duplicate, invalid, required, tooMany } from '../validate/problems.ts'
+import { duplicate, invalid, required, tooMany } from '../validate/field-errors.ts'
 
 const MAX_SELECTABLE_FIELDS = 8
 const STEP = /^(?:\.([^.[]+)|\['((?:[^'\\]|\\.)+)'\])/

@@ -5,7 +5,7 @@
  */
 import { type KeyedShape, type MapShape, type Shape, type StructShape, structShape } from '../apply/shape.ts'
 import type { Scalar } from '../schema.ts'
-import { fieldSchema, isJsonMap, itemSchema, preservesUnknownFields, type Schema } from './inside.ts'
+import { fieldSchema, isJsonMap, itemSchema, preservesUnknownFields, type Schema } from './structural.ts'
 
 /** The deduced shape for untyped values: maps are granular, and everything else is atomic. */
 const UNTYPED: MapShape = {

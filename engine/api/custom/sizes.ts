@@ -4,9 +4,9 @@
  * Upstream: staging/src/k8s.io/apiserver/pkg/cel/{common/schemas,types,limits}.go
  */
 import { ITEMS, KEYS, type SizeBound } from '../../lang/cel/cost.ts'
-import { memoize } from '../../std/remembered.ts'
+import { memoize } from '../../std/memoize.ts'
 import { fieldsIn } from '../expressions/schema-type.ts'
-import { additionalPropertiesSchema, itemSchema, type Schema } from './inside.ts'
+import { additionalPropertiesSchema, itemSchema, type Schema } from './structural.ts'
 
 const REQUEST_BYTES = 3 * 1024 * 1024
 

@@ -6,24 +6,24 @@
  */
 
 import { equalJson } from '../equal.ts'
+import type { FieldError } from '../field-error.ts'
 import type { AnyStrategy } from '../kind.ts'
 import type { Draft, KubeObject } from '../object.ts'
-import type { FieldError } from '../problem.ts'
 import type { ServedKind } from '../schema.ts'
 import { failure, type Status } from '../status.ts'
 import type { CustomResourceDefinition } from '../types.generated.ts'
-import { invalid } from '../validate/problems.ts'
-import type { OldValue } from './before.ts'
+import { invalid } from '../validate/field-errors.ts'
+import { evaluateCelRules } from './cel-rules.ts'
+import { coerceToSchema, schemaOf } from './coerce.ts'
 import { customColumns, selectableFields } from './columns.ts'
 import { hasCondition } from './conditions.ts'
-import { type Convert, convertWithWebhook } from './elsewhere.ts'
-import { isJsonMap, type Schema } from './inside.ts'
+import { type Convert, convertWithWebhook } from './conversion-hook.ts'
+import type { OldValue } from './correlate.ts'
 import { validateEmbeddedResources, validateListSetsAndMaps } from './invariants.ts'
-import { validateAgainstSchema } from './match.ts'
 import { pruneUnknownFields } from './prune.ts'
-import { coerceToSchema, schemaOf } from './read.ts'
-import { evaluateCelRules } from './rules.ts'
 import { validateScalePaths } from './scale.ts'
+import { isJsonMap, type Schema } from './structural.ts'
+import { validateAgainstSchema } from './validate-schema.ts'
 
 type Custom = KubeObject & Draft
 

@@ -6,8 +6,8 @@
 import { isCompileFailure, type Program } from '../../lang/cel/cel.ts'
 import { BOOL, DYN, mapOf, objectType, STRING, type Type, typeOf, typeText } from '../../lang/cel/types.ts'
 import { errorValue, type Value } from '../../lang/cel/values.ts'
-import { memoizeByString } from '../../std/remembered.ts'
-import { type Compiled, compile } from './language.ts'
+import { memoizeByString } from '../../std/memoize.ts'
+import { type Compiled, compile } from './cel-environment.ts'
 
 const DEVICE: Type = objectType('kubernetes.DRADevice', {
   driver: STRING,

@@ -3,9 +3,9 @@
  */
 
 export { isErrorValue, valueOfJson } from '../../lang/cel/values.ts'
-export { validateCelRules } from '../custom/budget.ts'
-export { evaluateCelRules } from '../custom/rules.ts'
-export { quantityOfText, versionOfText } from './amounts.ts'
+export { validateCelRules } from '../custom/cel-cost.ts'
+export { evaluateCelRules } from '../custom/cel-rules.ts'
 export { typeWarnings } from './check-types.ts'
 export { deviceSelectorError, evaluateDeviceSelector } from './device.ts'
 export { compileMatchConditions, compilePolicy } from './policy.ts'
+export { quantityOfText, versionOfText } from './quantity-semver.ts'

@@ -5,7 +5,7 @@
  * Upstream: staging/src/k8s.io/apiserver/pkg/cel/openapi
  */
 import { DYN, listOf, mapOf, STRING, type Type, typeOf } from '../../lang/cel/types.ts'
-import { schemaOf } from '../custom/read.ts'
+import { schemaOf } from '../custom/coerce.ts'
 import type { FieldType, Scalar, ServedKind, TypeName } from '../schema.ts'
 import { typeOf as objectOf } from '../schema-table.ts'
 import { rootSchemaOf, schemaType } from './schema-type.ts'

@@ -6,16 +6,16 @@
  */
 import { isCompileFailure, type Program } from '../../lang/cel/cel.ts'
 import { BOOL, DYN, listOf, objectType, type Type, typeOf, typeText } from '../../lang/cel/types.ts'
-import type { FieldError } from '../problem.ts'
+import type { FieldError } from '../field-error.ts'
 import type {
   MatchCondition,
   MutatingAdmissionPolicySpec,
   ValidatingAdmissionPolicySpec,
   Variable,
 } from '../types.generated.ts'
-import { invalid } from '../validate/problems.ts'
+import { invalid } from '../validate/field-errors.ts'
 import { ADMISSION_VARIABLES } from './admission-scope.ts'
-import { type Compiled, compile } from './language.ts'
+import { type Compiled, compile } from './cel-environment.ts'
 
 export type PolicySpec = ValidatingAdmissionPolicySpec & MutatingAdmissionPolicySpec
 

@@ -4,11 +4,11 @@
  * Upstream: staging/src/k8s.io/apiserver/pkg/cel/{common/schemas,common/values,escaping}.go
  */
 
-import { valueFrom } from '../../lang/cel/standard.ts'
+import { valueFrom } from '../../lang/cel/stdlib.ts'
 import { DYN, listOf, mapOf, STRING, type Type, typeOf } from '../../lang/cel/types.ts'
 import { bytesOf, isErrorValue, type Value, valueOfJson } from '../../lang/cel/values.ts'
 import { utf8Bytes } from '../../std/base64.ts'
-import { memoize } from '../../std/remembered.ts'
+import { memoize } from '../../std/memoize.ts'
 import {
   additionalPropertiesSchema,
   isJsonMap,
@@ -16,7 +16,7 @@ import {
   itemSchema,
   preservesUnknownFields,
   type Schema,
-} from '../custom/inside.ts'
+} from '../custom/structural.ts'
 
 const RESERVED =
   /^(?:true|false|null|in|as|break|const|continue|else|for|function|if|import|let|loop|package|namespace|return|var|void|while)$/

@@ -6,8 +6,8 @@
 import ipaddr from 'ipaddr.js'
 import { goQuote } from '../../std/go-text.ts'
 import { type Check, type Format, like, NO_ERRORS } from './check.ts'
-import { familyOf, familyOfCidr, hasLeadingZeros, ip, ipText, isMapped } from './families.ts'
-import { invalid } from './problems.ts'
+import { invalid } from './field-errors.ts'
+import { familyOf, familyOfCidr, hasLeadingZeros, ip, ipText, isMapped } from './ip-families.ts'
 
 /** The CIDR with its host bits cleared. */
 const maskedCidr = (text: string): string => {

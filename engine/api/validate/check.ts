@@ -3,9 +3,9 @@
  * which upstream reports errors.
  */
 import { byteLength } from '../../std/byte-length.ts'
-import { boundedWeakCache } from '../../std/remembered.ts'
-import type { FieldError } from '../problem.ts'
-import { invalid, notSupported, required, tooLong, tooMany } from './problems.ts'
+import { boundedWeakCache } from '../../std/memoize.ts'
+import type { FieldError } from '../field-error.ts'
+import { invalid, notSupported, required, tooLong, tooMany } from './field-errors.ts'
 
 export type Check<T> = (value: T, path: string) => readonly FieldError[]
 

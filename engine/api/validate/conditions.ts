@@ -5,8 +5,8 @@
  */
 import type { Condition } from '../types.generated.ts'
 import { type Check, NO_ERRORS, notNegative, oneOf } from './check.ts'
+import { duplicate, invalid, required, tooLong } from './field-errors.ts'
 import { patternText } from './formats.ts'
-import { duplicate, invalid, required, tooLong } from './problems.ts'
 import { labelKey } from './selectors.ts'
 
 const REASON = '[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?'

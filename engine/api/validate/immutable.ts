@@ -3,12 +3,12 @@
  *
  * Upstream: staging/src/k8s.io/apimachinery/pkg/api/validation/objectmeta.go (ValidateImmutableField)
  */
-import { isMap } from '../../std/tree.ts'
+import { isMap } from '../../std/json-value.ts'
 import { equalJson } from '../equal.ts'
-import type { FieldError } from '../problem.ts'
+import type { FieldError } from '../field-error.ts'
 import { NO_ERRORS } from './check.ts'
+import { forbidden, invalid } from './field-errors.ts'
 import { withJsonTags } from './internal-form.ts'
-import { forbidden, invalid } from './problems.ts'
 
 /** Prints a selector in Go's field order. */
 const inOrder = (value: unknown): unknown =>

@@ -3,9 +3,10 @@
  *
  * Upstream: pkg/apis/core/types.go, printed by encoding/json
  */
+
+import { isNotEmpty } from '../omitempty.ts'
 import type { Field, FieldType, TypeName } from '../schema.ts'
 import { typeOf } from '../schema-table.ts'
-import { isNotEmpty } from '../written-fields.ts'
 
 /** Names that do not follow from capitalizing the first letter. */
 const GO_NAMES: Readonly<Record<string, string>> = {

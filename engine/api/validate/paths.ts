@@ -1,6 +1,6 @@
 /** Validation of paths inside a volume, which must not escape it. */
 import { all, type Check, must, NO_ERRORS } from './check.ts'
-import { invalid } from './problems.ts'
+import { invalid } from './field-errors.ts'
 
 export const noBacksteps: Check<string> = must((path) => !path.split('/').includes('..'), "must not contain '..'")
 

@@ -5,10 +5,10 @@
  */
 
 import { quantityOf, valueOfQuantity } from '../../std/quantity.ts'
-import { isNegativeAmount, isWholeAmount } from '../amounts.ts'
+import { isNegativeAmount, isWholeAmount } from '../quantity-strings.ts'
 import { all, type Check, first, like, must, NO_ERRORS } from './check.ts'
+import { invalid } from './field-errors.ts'
 import { qualifiedName } from './formats.ts'
-import { invalid } from './problems.ts'
 
 export const HUGE_PAGES = 'hugepages-'
 

@@ -3,13 +3,13 @@
  *
  * Upstream: staging/src/k8s.io/apimachinery/pkg/apis/meta/v1/validation/validation.go
  */
-import { withSortedKeys } from '../../std/tree.ts'
+import { withSortedKeys } from '../../std/json-value.ts'
+import type { FieldError } from '../field-error.ts'
 import { validateLabels } from '../meta-validation.ts'
-import type { FieldError } from '../problem.ts'
 import type { LabelSelector, LabelSelectorRequirement } from '../types.generated.ts'
 import { all, at, type Check, each, like, NO_ERRORS } from './check.ts'
+import { forbidden, invalid, required } from './field-errors.ts'
 import { labelValue, qualifiedName } from './formats.ts'
-import { forbidden, invalid, required } from './problems.ts'
 
 export const labels: Check<Readonly<Record<string, string>>> = validateLabels
 export const labelKey = like(qualifiedName)

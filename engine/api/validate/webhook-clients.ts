@@ -4,11 +4,11 @@
  * Upstream: staging/src/k8s.io/apiserver/pkg/util/webhook/validation.go
  */
 import { goQuote } from '../../std/go-text.ts'
-import type { FieldError } from '../problem.ts'
+import type { FieldError } from '../field-error.ts'
 import type { WebhookClientConfig } from '../types.generated.ts'
 import { type Check, like, NO_ERRORS } from './check.ts'
+import { invalid, required } from './field-errors.ts'
 import { dns1035Label, dnsSubdomain } from './formats.ts'
-import { invalid, required } from './problems.ts'
 
 const FORM = 'desired format: https://host[/path]'
 

@@ -1,6 +1,6 @@
 /** The admission plugin interface: the requests a plugin handles, and its mutating and validating stages. */
 import type { ResourceName } from '../../api/object.ts'
-import type { Stage } from '../exchange.ts'
+import type { Stage } from '../request-context.ts'
 
 /** The operation on the object, which may differ from the verb: a PUT or an apply can create. */
 export type AdmissionOperation = 'create' | 'update' | 'delete' | 'connect'

@@ -7,9 +7,9 @@
 import { equalJson } from '../../api/equal.ts'
 import type { CertificateSigningRequest } from '../../api/types.generated.ts'
 import { readRequest } from '../../kinds/certificates/request.ts'
-import type { RequestContext, Stage } from '../exchange.ts'
-import { isAllowed } from '../permission.ts'
-import { forbidden } from '../refusals.ts'
+import { isAllowed } from '../authorizer.ts'
+import type { RequestContext, Stage } from '../request-context.ts'
+import { forbidden } from '../status-errors.ts'
 
 type SignerVerb = 'approve' | 'sign'
 

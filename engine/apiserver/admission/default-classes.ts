@@ -3,10 +3,10 @@
  *
  * Upstream: plugin/pkg/admission/{storage/storageclass/setdefault,network/defaultingressclass}
  */
-import { withField } from '../../api/filling.ts'
+import { withField } from '../../api/defaulting.ts'
 import type { KubeObject, ResourceName } from '../../api/object.ts'
 import { listObjects } from '../../etcd/store.ts'
-import { objectOf, type RequestContext, type Stage } from '../exchange.ts'
+import { objectOf, type RequestContext, type Stage } from '../request-context.ts'
 
 interface ClassConfig {
   readonly classes: ResourceName

@@ -4,15 +4,16 @@
  *
  * Upstream: plugin/pkg/admission/limitranger
  */
-import { compareAmounts, isZeroAmount } from '../../api/amounts.ts'
+
 import type { KubeObject } from '../../api/object.ts'
-import { effectivePodResources, type ResourceAmounts } from '../../api/pod-amounts.ts'
+import { effectivePodResources, type ResourceAmounts } from '../../api/pod-resources.ts'
+import { compareAmounts, isZeroAmount } from '../../api/quantity-strings.ts'
 import type { Container, LimitRange, LimitRangeItem, PersistentVolumeClaim, Pod } from '../../api/types.generated.ts'
 import { listObjects } from '../../etcd/store.ts'
 import { defaultPodLevelResources } from '../../kinds/core/pod/defaults.ts'
 import { milliValueOfQuantity, quantityOf } from '../../std/quantity.ts'
-import type { RequestContext, Stage } from '../exchange.ts'
-import { forbidden } from '../refusals.ts'
+import type { RequestContext, Stage } from '../request-context.ts'
+import { forbidden } from '../status-errors.ts'
 
 const rangesFor = ({ store, request }: RequestContext): readonly LimitRange[] =>
   listObjects(store, 'limitranges', request.namespace)

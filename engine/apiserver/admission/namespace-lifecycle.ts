@@ -7,8 +7,8 @@
 import type { KubeObject } from '../../api/object.ts'
 import { failure, type Status } from '../../api/status.ts'
 import { getObject, type Store } from '../../etcd/store.ts'
-import type { RequestContext } from '../exchange.ts'
-import { forbidden, nameOrGenerateName, notFound } from '../refusals.ts'
+import type { RequestContext } from '../request-context.ts'
+import { forbidden, nameOrGenerateName, notFound } from '../status-errors.ts'
 import type { AdmissionPlugin } from './admission.ts'
 
 const IMMORTAL = ['default', 'kube-system', 'kube-public']

@@ -10,9 +10,9 @@ import type { KubeObject } from '../../api/object.ts'
 import type { Status } from '../../api/status.ts'
 import type { Node, Pod } from '../../api/types.generated.ts'
 import { getObject } from '../../etcd/store.ts'
-import type { RequestContext, Stage } from '../exchange.ts'
 import { isMirror, nodeOf, refersTo } from '../node-authorizer.ts'
-import { forbidden, notFound } from '../refusals.ts'
+import type { RequestContext, Stage } from '../request-context.ts'
+import { forbidden, notFound } from '../status-errors.ts'
 
 type Labels = Readonly<Record<string, string>>
 

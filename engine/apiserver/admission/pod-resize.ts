@@ -8,8 +8,8 @@
 import type { Container, Node, Pod, PodSpec } from '../../api/types.generated.ts'
 import { getObject } from '../../etcd/store.ts'
 import { milliValueOfQuantity, parseQuantity, valueOfQuantity } from '../../std/quantity.ts'
-import type { Stage } from '../exchange.ts'
-import { forbidden } from '../refusals.ts'
+import type { Stage } from '../request-context.ts'
+import { forbidden } from '../status-errors.ts'
 
 type Measure = typeof valueOfQuantity
 

@@ -6,8 +6,8 @@
 import type { Labels } from '../../api/selector.ts'
 import type { Pod } from '../../api/types.generated.ts'
 import { collectionOf, type Store } from '../../etcd/store.ts'
-import { clusterTopologyOf, REGION, ZONE } from '../../kinds/core/node/places.ts'
-import type { Stage } from '../exchange.ts'
+import { clusterTopologyOf, REGION, ZONE } from '../../kinds/core/node/topology.ts'
+import type { Stage } from '../request-context.ts'
 import type { AdmissionPlugin } from './admission.ts'
 
 /** Returns the same reference if the node has no topology labels. */

@@ -5,18 +5,19 @@
  * Upstream: staging/src/k8s.io/apiserver/pkg/admission/plugin/resourcequota
  * Left out: limitedResources.
  */
-import { addAmounts, compareAmounts, isPositiveAmount } from '../../api/amounts.ts'
+
 import { type KubeObject, keyOf } from '../../api/object.ts'
-import type { ResourceAmounts } from '../../api/pod-amounts.ts'
+import type { ResourceAmounts } from '../../api/pod-resources.ts'
+import { addAmounts, compareAmounts, isPositiveAmount } from '../../api/quantity-strings.ts'
 import type { Status } from '../../api/status.ts'
 import type { Container, Pod, ResourceQuota } from '../../api/types.generated.ts'
 import { listObjects, put } from '../../etcd/store.ts'
 import { countedBy, matchesQuotaScopes, podComputeUsage, usageOf } from '../../kinds/core/resourcequota/usage.ts'
 import { quantityOf, quantityText, subtractQuantities } from '../../std/quantity.ts'
 import type { Millis } from '../../std/time.ts'
-import { isDryRun, type RequestContext, type Stage } from '../exchange.ts'
 import { indexRules } from '../indexes.ts'
-import { forbidden } from '../refusals.ts'
+import { isDryRun, type RequestContext, type Stage } from '../request-context.ts'
+import { forbidden } from '../status-errors.ts'
 
 const formatResources = (amounts: ResourceAmounts): string =>
   Object.entries(amounts)

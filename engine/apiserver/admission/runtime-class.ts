@@ -7,8 +7,8 @@ import { equalJson } from '../../api/equal.ts'
 import type { KubeObject } from '../../api/object.ts'
 import type { Pod, PodSpec, RuntimeClass } from '../../api/types.generated.ts'
 import { getObject } from '../../etcd/store.ts'
-import type { Stage } from '../exchange.ts'
-import { forbidden, nameOrGenerateName } from '../refusals.ts'
+import type { Stage } from '../request-context.ts'
+import { forbidden, nameOrGenerateName } from '../status-errors.ts'
 
 const CLASSES = 'runtimeclasses.node.k8s.io'
 

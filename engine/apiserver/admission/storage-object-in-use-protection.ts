@@ -5,7 +5,7 @@
  * Upstream: plugin/pkg/admission/storage/storageobjectinuseprotection
  */
 import type { ResourceName } from '../../api/object.ts'
-import { objectOf, type Stage } from '../exchange.ts'
+import { objectOf, type Stage } from '../request-context.ts'
 import { withMetadata } from '../with-metadata.ts'
 import type { AdmissionPlugin } from './admission.ts'
 

@@ -6,7 +6,7 @@
  */
 import type { KubeObject } from '../../api/object.ts'
 import type { Node } from '../../api/types.generated.ts'
-import type { Stage } from '../exchange.ts'
+import type { Stage } from '../request-context.ts'
 import type { AdmissionPlugin } from './admission.ts'
 
 const NOT_READY = { key: 'node.kubernetes.io/not-ready', effect: 'NoSchedule' } as const

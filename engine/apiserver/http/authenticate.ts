@@ -6,10 +6,10 @@
  * Left out: OpenID Connect, authenticating proxies.
  */
 import type { Status } from '../../api/status.ts'
-import { userOfCertificate } from '../machine-credentials.ts'
-import { unauthorized } from '../refusals.ts'
+import { userOfCertificate } from '../authenticators.ts'
 import { ANONYMOUS, type User, withAuthenticatedGroup } from '../request.ts'
 import type { ApiServer, ServerContext } from '../server.ts'
+import { unauthorized } from '../status-errors.ts'
 import { userOfToken } from '../subresources/service-account-token.ts'
 import { type HttpRequest, header } from './message.ts'
 import type { Connection } from './serve-http.ts'

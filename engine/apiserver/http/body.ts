@@ -12,7 +12,7 @@ import { splitGroupVersion } from '../../api/schema-table.ts'
 import { failure, type Status } from '../../api/status.ts'
 import { exactNumber } from '../../std/json.ts'
 import { duplicateKeyErrors, parseYaml, splitYaml } from '../../std/yaml.ts'
-import { badRequest, unsupportedMediaType } from '../refusals.ts'
+import { badRequest, unsupportedMediaType } from '../status-errors.ts'
 import { readProtobuf, summaryOfBytes } from './protobuf.ts'
 
 export const JSON_TYPE = 'application/json'

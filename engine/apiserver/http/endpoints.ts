@@ -22,9 +22,9 @@ import { SERVER_HOST, SERVER_PORT } from '../address.ts'
 import { kindsIn } from '../resources.ts'
 import type { ServerContext } from '../server.ts'
 import { KEY_ID, signature } from '../service-account-claims.ts'
-import { notAcceptable, wantsAggregated } from './accept.ts'
-import { aggregatedGroups, aggregatedKinds } from './behind.ts'
+import { aggregatedGroups, aggregatedKinds } from './aggregator.ts'
 import { JSON_TYPE, YAML_TYPE } from './body.ts'
+import { notAcceptable, wantsAggregated } from './content-negotiation.ts'
 import type { Query } from './url.ts'
 
 type Kinds = readonly ServedKind[]

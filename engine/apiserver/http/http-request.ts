@@ -10,8 +10,8 @@ import { failure, type Status } from '../../api/status.ts'
 import { isExactNumber } from '../../std/exact-number.ts'
 import { parseJson, withPlainNumbers } from '../../std/json.ts'
 import { duplicateKeyErrors } from '../../std/yaml.ts'
-import { badRequest, unsupportedMediaType } from '../refusals.ts'
 import type { Options, PatchType, Request, User, Verb } from '../request.ts'
+import { badRequest, unsupportedMediaType } from '../status-errors.ts'
 import {
   JSON_TYPE,
   MAX_BODY_BYTES,
@@ -23,11 +23,11 @@ import {
   tooLarge,
   YAML_TYPE,
 } from './body.ts'
+import { duplicateFieldPaths } from './duplicate-fields.ts'
 import { type HttpRequest, header } from './message.ts'
 import { deleteOptions, isTrue, type ReadOptions, readOptions, writeOptions } from './options.ts'
 import { readProtobuf } from './protobuf.ts'
-import { parseProxyRequest } from './proxied.ts'
-import { duplicateFieldPaths } from './repeated-fields.ts'
+import { parseProxyRequest } from './proxy-request.ts'
 import type { Route } from './route.ts'
 import { firstValue, type Query, type Url } from './url.ts'
 

@@ -6,13 +6,13 @@
  */
 import { isStatus, type Status } from '../../api/status.ts'
 import { goQuote } from '../../std/go-text.ts'
-import { groupsOf, SERVICE_ACCOUNT } from '../groups-of-name.ts'
-import { isAllowed } from '../permission.ts'
+import { isAllowed } from '../authorizer.ts'
+import { groupsOf, SERVICE_ACCOUNT } from '../implicit-groups.ts'
 import { type Attributes, grantsFor } from '../rbac.ts'
-import { badRequest } from '../refusals.ts'
 import type { User } from '../request.ts'
 import type { ApiServer } from '../server.ts'
-import { authorizationError } from '../stages/judge.ts'
+import { authorizationError } from '../stages/authorization-filter.ts'
+import { badRequest } from '../status-errors.ts'
 import type { HttpRequest } from './message.ts'
 import { urlUnescape } from './url.ts'
 

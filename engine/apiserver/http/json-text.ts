@@ -6,7 +6,7 @@
 import type { Draft } from '../../api/object.ts'
 import { inServerFieldOrder } from '../../api/typed.ts'
 import { goJson } from '../../std/go-text.ts'
-import type { JsonObject } from '../../std/tree.ts'
+import type { JsonObject } from '../../std/json-value.ts'
 import { firstValue, parseUrl } from './url.ts'
 
 const PRETTY_USER_AGENTS = /^(curl|Wget|Mozilla\/5\.0)/

@@ -2,7 +2,7 @@
 import type { Draft } from '../../api/object.ts'
 import type { IncludeObject } from '../../api/table.ts'
 import type { Watch } from '../watch.ts'
-import type { ResponseFormat } from './accept.ts'
+import type { ResponseFormat } from './content-negotiation.ts'
 
 export interface HttpRequest {
   readonly method: string

@@ -4,13 +4,13 @@
  * Upstream: staging/src/k8s.io/apimachinery/pkg/apis/meta/{v1/conversion.go,v1/validation}
  */
 
+import type { FieldError } from '../../api/field-error.ts'
 import { validateFieldManager } from '../../api/meta-validation.ts'
 import type { Draft } from '../../api/object.ts'
-import type { FieldError } from '../../api/problem.ts'
 import type { Status } from '../../api/status.ts'
-import { forbidden, invalid as invalidField, notSupported, required } from '../../api/validate/problems.ts'
-import { badRequest, invalid } from '../refusals.ts'
+import { forbidden, invalid as invalidField, notSupported, required } from '../../api/validate/field-errors.ts'
 import type { Options, PatchType, Verb } from '../request.ts'
+import { badRequest, invalid } from '../status-errors.ts'
 import { firstValue, type Query } from './url.ts'
 
 export type ReadOptions = { readonly options: Options } | { readonly refused: Status }

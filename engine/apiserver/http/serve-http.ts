@@ -6,33 +6,32 @@
  * Left out: OPTIONS and CONNECT, compression. Stream upgrades for exec and port-forward are not handled at this layer.
  */
 
-import { versionWarnings } from '../../api/custom/custom.ts'
+import { versionWarnings } from '../../api/custom/custom-resources.ts'
 import type { Draft } from '../../api/object.ts'
 import { failure, isStatus, type Status } from '../../api/status.ts'
 import type { IncludeObject } from '../../api/table.ts'
 import type { APIService } from '../../api/types.generated.ts'
 import { randomUid } from '../../std/draw.ts'
 import { formatYaml } from '../../std/yaml.ts'
-import { withConversionWebhook } from '../admission/policies/conversion.ts'
-import { ensureRbacBootstrapped } from '../bootstrap/look.ts'
+import { withConversionWebhook } from '../admission/policies/conversion-webhook.ts'
+import { applyAuditAndEncryption } from '../audit-and-encryption.ts'
+import { isAllowed } from '../authorizer.ts'
+import { ensureRbacBootstrapped } from '../bootstrap/on-demand.ts'
 import { handle } from '../handle.ts'
-import { isAllowed } from '../permission.ts'
 import type { Attributes } from '../rbac.ts'
-import { badRequest, methodNotAllowed, noSuchResource, notFound } from '../refusals.ts'
 import type { Request, Response, User } from '../request.ts'
 import type { AggregatedResponse, ApiServer, ServerContext } from '../server.ts'
-import { authorizationError } from '../stages/judge.ts'
-import { applyAuditAndEncryption } from '../told.ts'
-import { JSON_FORMAT, negotiate, notAcceptable, type ResponseFormat, WATCH_MEDIA_TYPES } from './accept.ts'
+import { authorizationError } from '../stages/authorization-filter.ts'
+import { badRequest, methodNotAllowed, noSuchResource, notFound } from '../status-errors.ts'
+import { remoteApiServiceFor } from './aggregator.ts'
 import { authenticate } from './authenticate.ts'
-import { remoteApiServiceFor } from './behind.ts'
 import { JSON_TYPE, PROTOBUF_TYPE, YAML_TYPE } from './body.ts'
+import { JSON_FORMAT, negotiate, notAcceptable, type ResponseFormat, WATCH_MEDIA_TYPES } from './content-negotiation.ts'
 import { type PlainResponse, pageNotFound, serveNonResource } from './endpoints.ts'
 import { requestFrom } from './http-request.ts'
 import { applyImpersonation } from './impersonate.ts'
 import { type HttpRequest, type HttpResponse, header } from './message.ts'
 import { writeProtobuf } from './protobuf.ts'
-import { transformResponse, validateTransform } from './represent.ts'
 import {
   isBuiltInGroup,
   isTruncated,
@@ -43,6 +42,7 @@ import {
   routeOf,
   verbOf,
 } from './route.ts'
+import { transformResponse, validateTransform } from './transform-response.ts'
 import { firstValue, parseUrl, type Query, type Url } from './url.ts'
 
 /** Resolves a static bearer token to a user. */

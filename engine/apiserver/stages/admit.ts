@@ -5,11 +5,11 @@
  */
 
 import { isStatus, type Status } from '../../api/status.ts'
-import { memoize } from '../../std/remembered.ts'
+import { memoize } from '../../std/memoize.ts'
 import { restrictNode } from '../admission/node-restriction.ts'
 import { ADMISSION_PLUGINS, type AdmissionOperation, type AdmissionPlugin } from '../admission/plugins.ts'
-import { runMutatingAdmission } from '../admission/policies/policies.ts'
-import type { RequestContext, Stage } from '../exchange.ts'
+import { runMutatingAdmission } from '../admission/policies/dynamic-admission.ts'
+import type { RequestContext, Stage } from '../request-context.ts'
 import type { Resource } from '../resources.ts'
 import type { ApiServer, ServerContext } from '../server.ts'
 

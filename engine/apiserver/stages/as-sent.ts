@@ -4,13 +4,14 @@
  *
  * Upstream: encoding/json/encode.go
  */
+
+import type { FieldError } from '../../api/field-error.ts'
 import type { Draft, KubeObject } from '../../api/object.ts'
-import type { FieldError } from '../../api/problem.ts'
+import { isNotEmpty } from '../../api/omitempty.ts'
 import type { FieldType, TypeName } from '../../api/schema.ts'
 import { typeOf } from '../../api/schema-table.ts'
-import { isNotEmpty } from '../../api/written-fields.ts'
 import { parseJson } from '../../std/json.ts'
-import { objectOf, type RequestContext } from '../exchange.ts'
+import { objectOf, type RequestContext } from '../request-context.ts'
 
 /** These types omit empty values even in errors. */
 const isPlainlyWritten = (type: TypeName): boolean => type.startsWith('meta.v1.') && type !== 'meta.v1.ObjectMeta'

@@ -7,9 +7,9 @@
 
 import type { Store } from '../../etcd/store.ts'
 import { getNamed } from '../../std/sorted.ts'
-import type { Stage } from '../exchange.ts'
 import type { Request } from '../request.ts'
-import { runAuthorizer } from './judge.ts'
+import type { Stage } from '../request-context.ts'
+import { runAuthorizer } from './authorization-filter.ts'
 
 export const skipsAuthorization = ({ trusted, user }: Request, { collections }: Store): boolean =>
   trusted === true &&

@@ -6,10 +6,10 @@
  */
 
 import type { Status } from '../../api/status.ts'
-import { invalid as invalidField } from '../../api/validate/problems.ts'
-import { objectOf, type RequestContext, type Stage } from '../exchange.ts'
-import { uidPreconditionError } from '../other-uid.ts'
-import { conflict, invalid, MODIFIED, unknownError } from '../refusals.ts'
+import { invalid as invalidField } from '../../api/validate/field-errors.ts'
+import { objectOf, type RequestContext, type Stage } from '../request-context.ts'
+import { conflict, invalid, MODIFIED, unknownError } from '../status-errors.ts'
+import { uidPreconditionError } from '../uid-precondition.ts'
 import { withMetadata } from '../with-metadata.ts'
 
 const VERSION = /^\d+$/

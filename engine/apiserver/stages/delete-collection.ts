@@ -5,8 +5,8 @@
  */
 import { type KubeObject, keyOf } from '../../api/object.ts'
 import { isStatus } from '../../api/status.ts'
-import type { RequestContext, Stage } from '../exchange.ts'
 import type { ObjectList } from '../request.ts'
+import type { RequestContext, Stage } from '../request-context.ts'
 import type { ApiServer, ServerContext } from '../server.ts'
 import { admit } from './admit.ts'
 import { deleteObject } from './delete.ts'

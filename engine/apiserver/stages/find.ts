@@ -4,10 +4,10 @@ import { pathSegment } from '../../api/path-segment.ts'
 import { isStatus, type Status } from '../../api/status.ts'
 import { getObject } from '../../etcd/store.ts'
 import { goQuote } from '../../std/go-text.ts'
-import type { RequestContext, Stage } from '../exchange.ts'
-import { asSeenByRequester } from '../in-few-words.ts'
-import { badRequest, notFound } from '../refusals.ts'
+import { asSeenByRequester } from '../compact-form.ts'
+import type { RequestContext, Stage } from '../request-context.ts'
 import { storedName } from '../resources.ts'
+import { badRequest, notFound } from '../status-errors.ts'
 
 /** Rejects names that are not valid path segments. */
 function validateName({ request }: RequestContext): Status | undefined {

@@ -4,18 +4,19 @@
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/storage/{etcd3/store.go,cacher}, apis/meta/internalversion/validation
  */
+
+import type { FieldError } from '../../api/field-error.ts'
 import { type KubeObject, keyFor } from '../../api/object.ts'
-import type { FieldError } from '../../api/problem.ts'
 import { isStatus, type Status } from '../../api/status.ts'
-import { forbidden, notSupported } from '../../api/validate/problems.ts'
+import { forbidden, notSupported } from '../../api/validate/field-errors.ts'
 import { pageOfObjects, type Store, storeAt } from '../../etcd/store.ts'
+import { expandForClient } from '../compact-form.ts'
 import { continueToken, readContinueToken } from '../continue-token.ts'
-import type { RequestContext, Stage } from '../exchange.ts'
-import { expandForClient } from '../in-few-words.ts'
-import { badRequest, gone, invalid, tooLargeResourceVersion, unknownError } from '../refusals.ts'
 import type { ObjectList, Options } from '../request.ts'
+import type { RequestContext, Stage } from '../request-context.ts'
 import { apiVersionOf, storedName } from '../resources.ts'
 import { isSelected, type Selection, selectionOf, selectorSyntaxError, selectsAll } from '../selection.ts'
+import { badRequest, gone, invalid, tooLargeResourceVersion, unknownError } from '../status-errors.ts'
 import { asServed } from '../versions.ts'
 
 const TOO_OLD = 'The resourceVersion for the provided list is too old.'

@@ -3,12 +3,13 @@
  *
  * Upstream: staging/src/k8s.io/apimachinery/pkg/apis/meta/v1/validation/validation.go
  */
+
+import type { FieldError } from '../../api/field-error.ts'
 import { validateFieldManager } from '../../api/meta-validation.ts'
-import type { FieldError } from '../../api/problem.ts'
-import { forbidden, required } from '../../api/validate/problems.ts'
-import type { RequestContext, Stage } from '../exchange.ts'
-import { invalid } from '../refusals.ts'
+import { forbidden, required } from '../../api/validate/field-errors.ts'
 import type { Verb } from '../request.ts'
+import type { RequestContext, Stage } from '../request-context.ts'
+import { invalid } from '../status-errors.ts'
 
 const OPTIONS: Readonly<Partial<Record<Verb, string>>> = {
   create: 'CreateOptions',

@@ -10,9 +10,9 @@ import { mergePatch } from '../../api/merge-patch.ts'
 import type { Draft } from '../../api/object.ts'
 import { failure, type Status } from '../../api/status.ts'
 import { isPatchError, strategicMerge } from '../../api/strategic-merge.ts'
-import type { RequestContext, Stage } from '../exchange.ts'
-import { conflict, MODIFIED, notFound, rejected } from '../refusals.ts'
 import type { PatchType } from '../request.ts'
+import type { RequestContext, Stage } from '../request-context.ts'
+import { conflict, MODIFIED, notFound, rejected } from '../status-errors.ts'
 
 type Patched = { readonly draft: Draft } | Status
 

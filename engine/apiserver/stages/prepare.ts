@@ -10,12 +10,12 @@ import { isStatus } from '../../api/status.ts'
 import { nextVersion } from '../../etcd/store.ts'
 import { randomUid } from '../../std/draw.ts'
 import { timestamp } from '../../std/time.ts'
-import { isDryRun, objectOf, type RequestContext, type Stage } from '../exchange.ts'
-import { expandStored } from '../in-few-words.ts'
+import { expandStored } from '../compact-form.ts'
 import { kindContext } from '../kind-context.ts'
+import { isDryRun, objectOf, type RequestContext, type Stage } from '../request-context.ts'
 import { type ApiServer, identityOf, type ServerContext } from '../server.ts'
 import { withMetadata } from '../with-metadata.ts'
-import { nameFor } from './place.ts'
+import { nameFor } from './object-name.ts'
 
 type Metadata = KubeObject['metadata'] & { readonly selfLink?: string }
 

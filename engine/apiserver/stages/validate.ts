@@ -4,19 +4,19 @@
  * Upstream: staging/src/k8s.io/apiserver/pkg/registry/rest/{create,update}.go (BeforeCreate, BeforeUpdate)
  */
 
+import type { FieldError } from '../../api/field-error.ts'
 import type { MetadataRules } from '../../api/meta-validation.ts'
 import { validateObjectMeta } from '../../api/meta-validation.ts'
 import { pathSegment } from '../../api/path-segment.ts'
-import type { FieldError } from '../../api/problem.ts'
 import { isStatus } from '../../api/status.ts'
 import { dnsSubdomain } from '../../api/validate/formats.ts'
-import { refuseEscalation } from '../escalation.ts'
-import { objectOf, type RequestContext, type Stage, withWarnings } from '../exchange.ts'
 import { kindContext } from '../kind-context.ts'
-import { invalid } from '../refusals.ts'
+import { refuseEscalation } from '../rbac-escalation.ts'
+import { objectOf, type RequestContext, type Stage, withWarnings } from '../request-context.ts'
 import type { Resource } from '../resources.ts'
+import { invalid } from '../status-errors.ts'
 import { validateAsSent } from './as-sent.ts'
-import { validateMetadataOnUpdate } from './metadata-looks.ts'
+import { validateMetadataOnUpdate } from './validate-metadata-update.ts'
 
 function metadataRules(resource: Resource): MetadataRules {
   const { metadataLast, nameFormat, plainFinalizers } = resource.strategy

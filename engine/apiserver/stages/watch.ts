@@ -1,6 +1,6 @@
 /** Opens a watch. The caller polls it for events; see ../watch.ts. */
 import { isStatus } from '../../api/status.ts'
-import type { Stage } from '../exchange.ts'
+import type { Stage } from '../request-context.ts'
 import { openWatch } from '../watch.ts'
 
 const OPENED = { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Success' } as const

@@ -4,24 +4,25 @@
  *
  * Upstream: pkg/registry/authorization, pkg/apis/authorization/validation
  */
+
+import type { FieldError } from '../../api/field-error.ts'
 import type { Draft, KubeObject, ResourceName } from '../../api/object.ts'
-import type { FieldError } from '../../api/problem.ts'
 import type { ResourceAttributes } from '../../api/types.generated.ts'
+import { invalid as invalidField } from '../../api/validate/field-errors.ts'
 import { withJsonTags } from '../../api/validate/internal-form.ts'
-import { invalid as invalidField } from '../../api/validate/problems.ts'
-import type { RequestContext, Stage } from '../exchange.ts'
+import { denialReasonFor } from '../authorizer.ts'
 import { missingRoles } from '../missing-roles.ts'
 import { nodeOf } from '../node-authorizer.ts'
-import { denialReasonFor } from '../permission.ts'
 import { type Attributes, grantFor, grantsFor, MASTERS, type PolicyRule } from '../rbac.ts'
-import { badRequest, invalid } from '../refusals.ts'
 import type { User } from '../request.ts'
+import type { RequestContext, Stage } from '../request-context.ts'
 import { authorize } from '../stages/authorize.ts'
-import { withoutSystemFields } from '../stages/place.ts'
-import { rejectMalformed } from '../stages/understand.ts'
-import { selectorEvaluationError, validateReviewSelectors } from './asked-selectors.ts'
-import type { SubresourceHandler } from './door.ts'
+import { withoutSystemFields } from '../stages/object-name.ts'
+import { rejectMalformed } from '../stages/reject-malformed.ts'
+import { badRequest, invalid } from '../status-errors.ts'
+import type { SubresourceHandler } from './handler.ts'
 import { bodyOf, decodeBodyAs, expectedKind, trackBodyFields } from './read-body.ts'
+import { selectorEvaluationError, validateReviewSelectors } from './review-selectors.ts'
 
 const GROUP = 'authorization.k8s.io'
 

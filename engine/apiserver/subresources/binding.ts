@@ -3,26 +3,27 @@
  *
  * Upstream: pkg/registry/core/pod/storage/storage.go (BindingREST)
  */
+
+import type { FieldError } from '../../api/field-error.ts'
 import type { KubeObject } from '../../api/object.ts'
-import type { FieldError } from '../../api/problem.ts'
 import { failure, type Status } from '../../api/status.ts'
 import type { Pod } from '../../api/types.generated.ts'
-import { notSupported, required } from '../../api/validate/problems.ts'
+import { notSupported, required } from '../../api/validate/field-errors.ts'
 import { put } from '../../etcd/store.ts'
 import { timestamp } from '../../std/time.ts'
-import { type Binding, BOUND, bindingConflictOf, bindPod } from '../bound-pod.ts'
-import { isDryRun, type RequestContext, type Stage } from '../exchange.ts'
-import { asStored } from '../in-few-words.ts'
+import { type Binding, BOUND, bindingConflictOf, bindPod } from '../bind-pod.ts'
+import { asStored } from '../compact-form.ts'
 import { indexRules } from '../indexes.ts'
-import { uidPreconditionError } from '../other-uid.ts'
-import { badRequest, conflict } from '../refusals.ts'
+import { isDryRun, type RequestContext, type Stage } from '../request-context.ts'
 import { admit } from '../stages/admit.ts'
 import { authorize } from '../stages/authorize.ts'
 import { lookUp, mustExist } from '../stages/find.ts'
-import { rejectMalformed } from '../stages/understand.ts'
+import { rejectMalformed } from '../stages/reject-malformed.ts'
+import { badRequest, conflict } from '../status-errors.ts'
+import { uidPreconditionError } from '../uid-precondition.ts'
 import { withExpandedManagedFields } from '../versions.ts'
-import type { SubresourceHandler } from './door.ts'
-import { checkNamespaceActive } from './guard-door.ts'
+import { checkNamespaceActive } from './check-namespace.ts'
+import type { SubresourceHandler } from './handler.ts'
 import { bodyOf, decodeBodyAs, expectedKind, trackBodyFields } from './read-body.ts'
 
 export const checkTarget: Stage = (ctx) => {

@@ -4,12 +4,12 @@
  * Upstream: pkg/registry/core/componentstatus
  */
 import type { Draft } from '../../api/object.ts'
-import type { RequestContext, Stage } from '../exchange.ts'
-import { methodNotAllowed, notFound } from '../refusals.ts'
+import type { RequestContext, Stage } from '../request-context.ts'
 import type { ServerContext } from '../server.ts'
 import { authorize } from '../stages/authorize.ts'
-import { rejectMalformed } from '../stages/understand.ts'
-import type { SubresourceHandler } from './door.ts'
+import { rejectMalformed } from '../stages/reject-malformed.ts'
+import { methodNotAllowed, notFound } from '../status-errors.ts'
+import type { SubresourceHandler } from './handler.ts'
 
 const COMPONENTS = [
   { name: 'scheduler', program: 'kube-scheduler', port: 10259 },

@@ -4,21 +4,22 @@
  * Upstream: pkg/registry/core/pod/rest
  * Left out: byte streams. The kubelet returns plain data that describes the stream.
  */
+
+import type { FieldError } from '../../api/field-error.ts'
 import type { Draft } from '../../api/object.ts'
-import type { FieldError } from '../../api/problem.ts'
 import { failure, isStatus, type Status } from '../../api/status.ts'
 import type { Node, Pod } from '../../api/types.generated.ts'
-import { forbidden as forbiddenField, invalid as invalidField } from '../../api/validate/problems.ts'
+import { forbidden as forbiddenField, invalid as invalidField } from '../../api/validate/field-errors.ts'
 import { getObject } from '../../etcd/store.ts'
-import type { RequestContext, Stage } from '../exchange.ts'
-import { badRequest, invalid, notFound } from '../refusals.ts'
 import type { Verb } from '../request.ts'
+import type { RequestContext, Stage } from '../request-context.ts'
 import type { ApiServer, ServerContext } from '../server.ts'
 import { admit } from '../stages/admit.ts'
 import { authorize } from '../stages/authorize.ts'
 import { find } from '../stages/find.ts'
-import { rejectMalformed } from '../stages/understand.ts'
-import type { SubresourceHandler } from './door.ts'
+import { rejectMalformed } from '../stages/reject-malformed.ts'
+import { badRequest, invalid, notFound } from '../status-errors.ts'
+import type { SubresourceHandler } from './handler.ts'
 
 type LogOptions = Readonly<Partial<Record<'tailLines' | 'sinceSeconds' | 'limitBytes', number>>> & {
   readonly sinceTime?: string

@@ -10,12 +10,12 @@ import { failure, isStatus, type Status } from '../../api/status.ts'
 import type { EndpointSubset, Endpoints, Node, Pod, Service } from '../../api/types.generated.ts'
 import { getObject, type Store } from '../../etcd/store.ts'
 import type { Millis } from '../../std/time.ts'
-import type { RequestContext, Stage } from '../exchange.ts'
-import { badRequest, notFound } from '../refusals.ts'
+import type { RequestContext, Stage } from '../request-context.ts'
 import type { ServerContext } from '../server.ts'
 import { authorize } from '../stages/authorize.ts'
 import { find } from '../stages/find.ts'
-import type { SubresourceHandler } from './door.ts'
+import { badRequest, notFound } from '../status-errors.ts'
+import type { SubresourceHandler } from './handler.ts'
 
 export interface ProxiedRequest {
   /** `http`, `https`, or nothing. */

@@ -3,13 +3,13 @@
 import { managedAfterUpdate } from '../../api/apply/managed-fields.ts'
 import { ownedShape } from '../../api/apply/shape.ts'
 import type { ExpectedKind } from '../../api/decode-body.ts'
-import { zeroValueOf } from '../../api/empty-value.ts'
 import type { Draft } from '../../api/object.ts'
 import { joinGroupVersion } from '../../api/schema-table.ts'
+import { zeroValueOf } from '../../api/zero-value.ts'
 import { timestamp } from '../../std/time.ts'
-import type { RequestContext, Stage } from '../exchange.ts'
-import { managerOf } from '../stages/own.ts'
-import { decodeExternalBody } from './read-sent.ts'
+import type { RequestContext, Stage } from '../request-context.ts'
+import { managerOf } from '../stages/field-manager.ts'
+import { decodeExternalBody } from './decode-external-body.ts'
 
 export const decodeBodyAs =
   (expected: ExpectedKind): Stage =>

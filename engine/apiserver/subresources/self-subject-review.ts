@@ -5,11 +5,11 @@
  */
 import type { Draft } from '../../api/object.ts'
 import { timestamp } from '../../std/time.ts'
-import type { Stage } from '../exchange.ts'
 import type { User } from '../request.ts'
+import type { Stage } from '../request-context.ts'
 import { authorize } from '../stages/authorize.ts'
-import { rejectMalformed } from '../stages/understand.ts'
-import type { SubresourceHandler } from './door.ts'
+import { rejectMalformed } from '../stages/reject-malformed.ts'
+import type { SubresourceHandler } from './handler.ts'
 import { decodeBodyAs, expectedKind } from './read-body.ts'
 
 export const userInfo = ({ name, uid, groups, extra }: User): Draft => ({

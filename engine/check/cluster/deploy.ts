@@ -1,6 +1,6 @@
 /** Starts a cluster for a set of manifests, applies them, and runs it until they are ready. */
 import { applyAction, type History, type Shared, sharedFrom } from '../../cluster/history.ts'
-import { PRESETS } from '../../cluster/presets/named.ts'
+import { PRESETS } from '../../cluster/presets/presets.ts'
 import type { World } from '../../cluster/world.ts'
 import type { ImageSettings } from '../../images/registry/image-settings.ts'
 import { type Millis, minutes } from '../../std/time.ts'

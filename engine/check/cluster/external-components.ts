@@ -3,9 +3,9 @@
  * They are validated as written, and simulated without that dependency.
  */
 import type { Service } from '../../api/types.generated.ts'
-import { unsafeSysctlOf } from '../../node/kubelet/seldom-admission.ts'
+import { unsafeSysctlOf } from '../../node/kubelet/admission-predicates.ts'
 import { unmodelledSourceOf } from '../../node/kubelet/volume-source.ts'
-import { isList, isMap, type JsonObject, jsonAtPath, withJsonAtPath, withoutKey } from '../../std/tree.ts'
+import { isList, isMap, type JsonObject, jsonAtPath, withJsonAtPath, withoutKey } from '../../std/json-value.ts'
 import { type FieldPath, findingAt, titleOf } from '../manifests/identity.ts'
 import type { Entry, Workload } from '../manifests/inventory.ts'
 import type { Manifest } from '../manifests/manifest.ts'

@@ -1,6 +1,6 @@
 /** Chooses nodes on which a set of manifests fits, for when the user has not described any. */
 import type { NodeSelectorRequirement, PersistentVolume } from '../../api/types.generated.ts'
-import { groupBy } from '../../std/grouped.ts'
+import { groupBy } from '../../std/group-by.ts'
 import type { NodePool } from '../config/config.ts'
 import type { Inventory } from '../manifests/inventory.ts'
 import { isDefaultLabel, labelChoices } from './node-labels.ts'

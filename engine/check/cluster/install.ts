@@ -1,6 +1,6 @@
 /** Applies an application with everything that was planned for it: existing objects, placeholders and substitutes. */
 import type { History } from '../../cluster/history.ts'
-import { groupBy } from '../../std/grouped.ts'
+import { groupBy } from '../../std/group-by.ts'
 import { type Applied, applyManifests } from '../manifests/apply.ts'
 import type { Assumption } from '../manifests/assumption.ts'
 import type { Finding } from '../manifests/finding.ts'

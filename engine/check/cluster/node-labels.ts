@@ -1,7 +1,7 @@
 /** Finds node labels that satisfy a set of node selector requirements. */
 import type { NodeSelectorRequirement } from '../../api/types.generated.ts'
-import { matchesRequirement } from '../../node/kubelet/seldom-admission.ts'
-import { groupBy } from '../../std/grouped.ts'
+import { matchesRequirement } from '../../node/kubelet/admission-predicates.ts'
+import { groupBy } from '../../std/group-by.ts'
 
 /** The values that each constrained label may have. Undefined stands for a label that is absent. */
 export type LabelChoices = ReadonlyMap<string, readonly (string | undefined)[]>

@@ -3,7 +3,7 @@
 import { byteQuantity, cpuQuantity } from '../../api/quantity-units.ts'
 import type { Node } from '../../api/types.generated.ts'
 import { nodes as numberedMachines } from '../../cluster/presets/cluster.ts'
-import type { MachineSpecification } from '../../node/slice.ts'
+import type { MachineSpecification } from '../../node/machine-state.ts'
 import type { Assumption } from '../manifests/assumption.ts'
 import type { Place } from '../manifests/finding.ts'
 import { type Entry, inventoryOf } from '../manifests/inventory.ts'

@@ -1,5 +1,5 @@
 /** Collects what the stages of planning a cluster find, assume and replace. */
-import type { JsonObject } from '../../std/tree.ts'
+import type { JsonObject } from '../../std/json-value.ts'
 import type { Substitute } from '../manifests/apply.ts'
 import type { Assumption, AssumptionTopic } from '../manifests/assumption.ts'
 import type { Finding } from '../manifests/finding.ts'

@@ -1,13 +1,13 @@
 /** Starts an empty cluster. Every step is a recorded fact, so that a link can replay it. */
 import { advanceHistory, applyAction, beginHistory, type History } from '../../cluster/history.ts'
 import { addOnLocation } from '../../cluster/presets/add-ons.ts'
-import { presetWorld } from '../../cluster/presets/named.ts'
+import { presetWorld } from '../../cluster/presets/presets.ts'
 import { settle } from '../../cluster/run.ts'
 import { HOME, isAtPrompt } from '../../cluster/terminal/terminal.ts'
 import { terminalOf } from '../../cluster/world.ts'
-import type { MachineSpecification } from '../../node/slice.ts'
+import type { MachineSpecification } from '../../node/machine-state.ts'
 import { absolutePath } from '../../shell/command.ts'
-import { memoizeByString } from '../../std/remembered.ts'
+import { memoizeByString } from '../../std/memoize.ts'
 import { minutes, seconds } from '../../std/time.ts'
 
 export const NO_NODES = 'no-nodes'

@@ -2,7 +2,7 @@
 import type { PersistentVolume, StorageClass } from '../../api/types.generated.ts'
 import { STAND_IN } from '../../controllers/csi/disk-driver.ts'
 import { DISK_DRIVER } from '../../controllers/csi/disks.ts'
-import { isMap, type JsonObject, jsonAtPath, withJsonAtPath, withoutKey } from '../../std/tree.ts'
+import { isMap, type JsonObject, jsonAtPath, withJsonAtPath, withoutKey } from '../../std/json-value.ts'
 import { findingAt, titleOf } from '../manifests/identity.ts'
 import { type Inventory, inventoryOf } from '../manifests/inventory.ts'
 import { type Claim, claimsOf } from '../manifests/references.ts'

@@ -1,5 +1,5 @@
 /** What `kubefold init` finds out about a repository, without simulating it. */
-import { groupBy } from '../../std/grouped.ts'
+import { groupBy } from '../../std/group-by.ts'
 import { checkApplications } from '../applications.ts'
 import { DEFAULT_POOL, inferNodePools } from '../cluster/infer-nodes.ts'
 import { classifyImage } from '../images/classify.ts'

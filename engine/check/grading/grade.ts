@@ -6,8 +6,8 @@
  */
 import type { KubeObject } from '../../api/object.ts'
 import type { Pod } from '../../api/types.generated.ts'
-import { groupsOf } from '../../apiserver/groups-of-name.ts'
-import { isAllowed } from '../../apiserver/permission.ts'
+import { isAllowed } from '../../apiserver/authorizer.ts'
+import { groupsOf } from '../../apiserver/implicit-groups.ts'
 import { storeOf, type World } from '../../cluster/world.ts'
 import {
   changesSince,
@@ -17,14 +17,14 @@ import {
   listObjects,
   objectsByIndex,
 } from '../../etcd/store.ts'
+import { jsonAtPath } from '../../std/json-value.ts'
 import { part } from '../../std/part.ts'
-import { jsonAtPath } from '../../std/tree.ts'
-import { checkAvailability } from './day.ts'
+import { checkAvailability } from './background-activity.ts'
+import { MEMBERS, membersOf } from './etcd-members.ts'
 import type { Check, Exercise, Subject, Task, Where } from './exercise.ts'
-import { MEMBERS, membersOf } from './members.ts'
+import { checkExternalRequest } from './external-request.ts'
 import { checkReachability } from './reach.ts'
 import { checkVersionSkew } from './skew.ts'
-import { checkExternalRequest } from './visit.ts'
 import { checkAdmission, checkCommandOutput, checkEventually, checkThroughout } from './what-if.ts'
 
 const checks = part<typeof import('../spec/command.ts')>('checks')

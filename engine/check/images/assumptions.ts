@@ -4,7 +4,7 @@ import { type ImageReference, parseImage } from '../../images/registry/image-ref
 import type { ImageSettings } from '../../images/registry/image-settings.ts'
 import { resolveImage } from '../../images/registry/resolve-image.ts'
 import { modelLimitOf } from '../../images/stand-in/model-limits.ts'
-import { isList, isMap, jsonAtPath } from '../../std/tree.ts'
+import { isList, isMap, jsonAtPath } from '../../std/json-value.ts'
 import type { Assumption } from '../manifests/assumption.ts'
 import type { Manifest } from '../manifests/manifest.ts'
 import { classifyImage } from './classify.ts'

@@ -1,7 +1,7 @@
 /** Collects what a failing container left behind, for judging whether its failure is real. */
 import type { Container, ContainerStatus, Pod } from '../../api/types.generated.ts'
 import type { World } from '../../cluster/world.ts'
-import { recordIn } from '../../node/kubelet/resting-pod.ts'
+import { recordIn } from '../../node/kubelet/compact-pod.ts'
 import { probedPortsOf } from '../../node/programs/stand-in/ports.ts'
 import { imageOf } from '../../node/runtime/image-store.ts'
 import { outputText } from '../../node/runtime/process.ts'

@@ -1,7 +1,7 @@
 /** Lints about staying available through drains, rollouts, node failures and autoscaling. */
 import type { PodDisruptionBudget, PodSpec } from '../../api/types.generated.ts'
+import { jsonAtPath } from '../../std/json-value.ts'
 import { sortedKeys } from '../../std/sorted.ts'
-import { jsonAtPath } from '../../std/tree.ts'
 import { blockedPodCount, budgetSetting } from './budgets.ts'
 import { balancingServicesOf, selectsNothing, type Workload } from './indexed-scene.ts'
 import type { Context, Lints, Result } from './lint.ts'

@@ -1,7 +1,7 @@
 /** Works out from the manifests how many evictions a PodDisruptionBudget allows when all its Pods are healthy. */
 import type { Pod, PodDisruptionBudget } from '../../api/types.generated.ts'
 import { scaledIntOrString } from '../../std/int-or-string.ts'
-import { jsonAtPath } from '../../std/tree.ts'
+import { jsonAtPath } from '../../std/json-value.ts'
 import type { IndexedScene, Workload } from './indexed-scene.ts'
 import { isWorkload } from './subjects.ts'
 

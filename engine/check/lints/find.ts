@@ -1,5 +1,5 @@
 /** Runs the enabled lints on every subject, and turns their results into findings. */
-import { groupBy } from '../../std/grouped.ts'
+import { groupBy } from '../../std/group-by.ts'
 import type { Finding } from '../manifests/finding.ts'
 import { titleOf } from '../manifests/identity.ts'
 import { annotationFindings, isIgnored } from './ignore.ts'

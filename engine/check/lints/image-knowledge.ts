@@ -1,7 +1,7 @@
 /** What is known about a container's image. Lints conclude nothing from the guessed behaviour of a stand-in. */
 import type { Container, Pod } from '../../api/types.generated.ts'
 import type { ImageSettings } from '../../images/registry/image-settings.ts'
-import { standInOf } from '../../node/programs/catalogue.ts'
+import { standInOf } from '../../node/programs/program-registry.ts'
 import { classifyImage } from '../images/classify.ts'
 import type { Problem } from './lint.ts'
 import type { Scene } from './scene.ts'

@@ -3,7 +3,7 @@ import type { Ingress, IngressBackend, Secret, Service } from '../../api/types.g
 import type { World } from '../../cluster/world.ts'
 import { textOfBase64 } from '../../std/base64.ts'
 import { matchesHostname, readCertificate } from '../../std/certificate.ts'
-import { memoize } from '../../std/remembered.ts'
+import { memoize } from '../../std/memoize.ts'
 import { isInNeighbour, knowsAllPods } from './indexed-scene.ts'
 import { addTo } from './label-index.ts'
 import type { Context, Problem, Result } from './lint.ts'

@@ -1,6 +1,6 @@
 /** Lints about probes, termination, Jobs and CronJobs. */
 import type { Container, Pod } from '../../api/types.generated.ts'
-import { type JsonValue, jsonEquals } from '../../std/tree.ts'
+import { type JsonValue, jsonEquals } from '../../std/json-value.ts'
 import { cronJobFailure } from './cronjobs.ts'
 import { balancingServicesOf } from './indexed-scene.ts'
 import type { Context, Lints, Result } from './lint.ts'

@@ -19,7 +19,7 @@ import type {
   ValidatingWebhook,
 } from '../../api/types.generated.ts'
 import type { BindingObject, RoleObject } from '../../apiserver/rbac.ts'
-import type { JsonObject } from '../../std/tree.ts'
+import type { JsonObject } from '../../std/json-value.ts'
 import type { IndexedScene, Workload } from './indexed-scene.ts'
 
 /** The kinds of subject that a lint can inspect. `Role` and `RoleBinding` include their cluster-scoped variants. */

@@ -1,6 +1,6 @@
 /** Lints about resource requests and limits. They see containers after LimitRange defaults have been applied. */
 import type { Container } from '../../api/types.generated.ts'
-import { qualityOfService } from '../../kinds/core/pod/quality-of-service.ts'
+import { qualityOfService } from '../../kinds/core/pod/qos.ts'
 import type { Context, Lints, Result } from './lint.ts'
 
 /** Pod-level resources cover all containers. */

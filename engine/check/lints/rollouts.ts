@@ -2,7 +2,7 @@
 import type { Deployment, PersistentVolumeClaim, Pod } from '../../api/types.generated.ts'
 import type { World } from '../../cluster/world.ts'
 import { scaledIntOrString } from '../../std/int-or-string.ts'
-import { memoize } from '../../std/remembered.ts'
+import { memoize } from '../../std/memoize.ts'
 import { minutes } from '../../std/time.ts'
 import type { IndexedScene } from './indexed-scene.ts'
 import type { Problem } from './lint.ts'

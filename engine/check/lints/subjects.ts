@@ -2,7 +2,7 @@
 import type { KubeObject } from '../../api/object.ts'
 import { kindOfObject, resourceNameOf } from '../../api/schema-table.ts'
 import type { Container, Pod } from '../../api/types.generated.ts'
-import { jsonAtPath } from '../../std/tree.ts'
+import { jsonAtPath } from '../../std/json-value.ts'
 import type { Applied } from '../manifests/apply.ts'
 import { podFromTemplate, podsOwnedBy, templatePathOf } from './pods.ts'
 import { type Scene, storedObject } from './scene.ts'

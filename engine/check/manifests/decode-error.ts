@@ -5,7 +5,7 @@
 import { decode, isDecodable } from '../../api/decode.ts'
 import type { FieldType, ServedKind } from '../../api/schema.ts'
 import { typeOf } from '../../api/schema-table.ts'
-import { isList, isMap, type JsonObject, type JsonValue, toPlainJson } from '../../std/tree.ts'
+import { isList, isMap, type JsonObject, type JsonValue, toPlainJson } from '../../std/json-value.ts'
 
 export interface UndecodableField {
   /** For `Manifest.placeOf`. */

@@ -1,7 +1,7 @@
 /** The kind, name and namespace of a manifest, which may not have been validated yet. */
 import type { ServedKind } from '../../api/schema.ts'
 import { kindOfObject, splitGroupVersion } from '../../api/schema-table.ts'
-import { jsonAtPath } from '../../std/tree.ts'
+import { jsonAtPath } from '../../std/json-value.ts'
 import type { Finding, Severity } from './finding.ts'
 import type { Manifest } from './manifest.ts'
 

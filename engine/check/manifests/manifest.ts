@@ -2,7 +2,7 @@
  * Reads the objects in a YAML or JSON file as kubectl does, and finds the line of any of their fields. Syntax trees are not kept: a
  * document is parsed again the first time that the place of one of its fields is needed.
  */
-import { isList, isMap, type JsonObject, type JsonValue } from '../../std/tree.ts'
+import { isList, isMap, type JsonObject, type JsonValue } from '../../std/json-value.ts'
 import { type DuplicateKey, decodeDocument } from '../../std/yaml/decode.ts'
 import { locate } from '../../std/yaml/locate.ts'
 import type { YamlNode } from '../../std/yaml/node.ts'

@@ -1,7 +1,7 @@
 /** What to report about a manifest whose kind the cluster does not serve: a mistake, or a custom resource without its CRD. */
 import type { ServedKind } from '../../api/schema.ts'
 import { allServed, joinGroupVersion } from '../../api/schema-table.ts'
-import { jsonAtPath } from '../../std/tree.ts'
+import { jsonAtPath } from '../../std/json-value.ts'
 import type { Finding } from './finding.ts'
 import { findingAt, groupOf, kindOf, nameOf } from './identity.ts'
 import type { Manifest } from './manifest.ts'

@@ -3,8 +3,8 @@
  * faults and user changes often overlap.
  */
 import fc from 'fast-check'
-import { SHARED_INFORMERS } from '../../cluster/announce.ts'
 import type { Fact } from '../../cluster/fact.ts'
+import { SHARED_INFORMERS } from '../../cluster/watch-dispatch.ts'
 import type { World } from '../../cluster/world.ts'
 import { sortedKeys } from '../../std/sorted.ts'
 

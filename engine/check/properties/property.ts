@@ -8,8 +8,8 @@ import type { KubeObject, ResourceName } from '../../api/object.ts'
 import type { Fact } from '../../cluster/fact.ts'
 import type { World } from '../../cluster/world.ts'
 import type { LoggedChange } from '../../etcd/store.ts'
-import { withUniformShape } from '../../std/alike.ts'
 import type { Millis } from '../../std/time.ts'
+import { withUniformShape } from '../../std/uniform-shape.ts'
 
 export interface Violation {
   /** `Pod default/web-1` */

@@ -8,9 +8,9 @@ import fc from 'fast-check'
 import type { Fact } from '../../cluster/fact.ts'
 import type { World } from '../../cluster/world.ts'
 import { type Millis, minutes } from '../../std/time.ts'
+import { actMonitored, type MonitoredRun, pendingLiveness, runMonitored, startMonitoring } from './monitor.ts'
 import type { Property, PropertyIndex, PropertyViolation } from './property.ts'
 import { indexProperties } from './property.ts'
-import { actMonitored, type MonitoredRun, pendingLiveness, runMonitored, startMonitoring } from './watch.ts'
 
 /** An action and its delay after the previous one. */
 export interface PlannedAction {

@@ -2,7 +2,7 @@
 import type { Pod, StatefulSet } from '../../api/types.generated.ts'
 import { storeOf, type World } from '../../cluster/world.ts'
 import { isOrdinalInRange, ordinalOf } from '../../controllers/statefulset/identity.ts'
-import { isAvailablePod } from '../../controllers/statefulset/situation.ts'
+import { isAvailablePod } from '../../controllers/statefulset/sync-state.ts'
 import { listObjects, objectsByIndex } from '../../etcd/store.ts'
 import { minutes } from '../../std/time.ts'
 import { eventually, type Property, type Violation } from './property.ts'

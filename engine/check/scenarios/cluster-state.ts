@@ -3,9 +3,9 @@ import { type KubeObject, keyFor } from '../../api/object.ts'
 import type { Event, Node, PersistentVolume, PersistentVolumeClaim, Pod } from '../../api/types.generated.ts'
 import { storeOf, type World } from '../../cluster/world.ts'
 import { getObject, listObjects } from '../../etcd/store.ts'
-import { ZONE } from '../../kinds/core/node/places.ts'
-import { matchesRequiredNodeAffinity, selectsNode } from '../../scheduler/node-selecting.ts'
-import { tolerates } from '../../scheduler/tolerating.ts'
+import { ZONE } from '../../kinds/core/node/topology.ts'
+import { matchesRequiredNodeAffinity, selectsNode } from '../../scheduler/node-selector.ts'
+import { tolerates } from '../../scheduler/tolerations.ts'
 import type { Workload } from './workload.ts'
 
 export const nodesOf = (world: World): readonly Node[] => listObjects(storeOf(world), 'nodes') as readonly Node[]

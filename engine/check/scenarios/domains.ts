@@ -1,5 +1,5 @@
 /** Chooses the nodes and zones that a scenario drains or fails. */
-import { groupBy } from '../../std/grouped.ts'
+import { groupBy } from '../../std/group-by.ts'
 import { nodesOf, zoneOf } from './cluster-state.ts'
 import type { Domain } from './placement-causes.ts'
 import type { Baseline } from './trial.ts'

@@ -2,7 +2,7 @@
 import type { ServedKind } from '../../api/schema.ts'
 import type { Status } from '../../api/status.ts'
 import type { Pod } from '../../api/types.generated.ts'
-import { answerHttp } from '../../cluster/front-door.ts'
+import { answerHttp } from '../../cluster/api-endpoint.ts'
 import type { World } from '../../cluster/world.ts'
 import { timestamp } from '../../std/time.ts'
 import type { Applied } from '../manifests/apply.ts'

@@ -1,5 +1,5 @@
 /** Runs the built-in scenarios against a deployed application, and reports each root cause once. */
-import { groupBy } from '../../std/grouped.ts'
+import { groupBy } from '../../std/group-by.ts'
 import type { Deployed } from '../cluster/deploy.ts'
 import type { Assumption } from '../manifests/assumption.ts'
 import type { Finding } from '../manifests/finding.ts'

@@ -5,7 +5,7 @@ import type { HorizontalPodAutoscaler, Pod, PodSpec } from '../../api/types.gene
 import { storeOf, type World } from '../../cluster/world.ts'
 import { getObject, listObjects } from '../../etcd/store.ts'
 import { isPodReady, isPodTerminal } from '../../kinds/core/pod/pod-state.ts'
-import { groupBy } from '../../std/grouped.ts'
+import { groupBy } from '../../std/group-by.ts'
 import type { Applied } from '../manifests/apply.ts'
 
 const RESOURCES = [

@@ -2,7 +2,7 @@
  * Images that Skaffold or Tilt builds from the repository. Manifests refer to them by a bare name such as `frontend`, which the
  * tool replaces when it deploys, so that name is no error.
  */
-import { isList, jsonAtPath } from '../../std/tree.ts'
+import { isList, jsonAtPath } from '../../std/json-value.ts'
 import { type Manifest, readManifests } from '../manifests/manifest.ts'
 import { type FileTree, isFile, isFolder } from './file-tree.ts'
 import { join, parentOf } from './paths.ts'

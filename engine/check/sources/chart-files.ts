@@ -1,7 +1,8 @@
 /** Reads the files of a chart, with its vendored and `file://` dependencies, and remembers where each came from. */
+
+import { unpackChart } from '../../helm/archive.ts'
 import { type Dependency, parseHelmignore } from '../../helm/chart/chart.ts'
-import { unpackChart } from '../../helm/package.ts'
-import { isList, isMap, jsonAtPath } from '../../std/tree.ts'
+import { isList, isMap, jsonAtPath } from '../../std/json-value.ts'
 import { parseYaml, YAML_LIMIT } from '../../std/yaml.ts'
 import { type FileTree, isFolder, sortedNames } from './file-tree.ts'
 import { join } from './paths.ts'

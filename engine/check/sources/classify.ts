@@ -1,7 +1,7 @@
 /** Tells Kubernetes manifests from the other YAML and JSON in a repository. */
 
 import { allServed } from '../../api/schema-table.ts'
-import { isMap, type JsonObject, jsonAtPath } from '../../std/tree.ts'
+import { isMap, type JsonObject, jsonAtPath } from '../../std/json-value.ts'
 import type { Finding } from '../manifests/finding.ts'
 import { type Manifest, type ReadFile, readManifests } from '../manifests/manifest.ts'
 import type { Skipped } from './application.ts'

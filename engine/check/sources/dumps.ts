@@ -1,6 +1,6 @@
 /** Turns the output of `kubectl get -o yaml` back into manifests: removes what the API server and the controllers added. */
 import { kindOfObject } from '../../api/schema-table.ts'
-import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath, withJsonAtPath } from '../../std/tree.ts'
+import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath, withJsonAtPath } from '../../std/json-value.ts'
 import { namespaceOf } from './links.ts'
 
 /** Whether the object was read from a cluster. `kubectl create --dry-run` writes a null creationTimestamp, which does not count. */

@@ -1,5 +1,5 @@
 /** The settings with which Flux applies a folder, taken from the Flux Kustomization in the input whose `spec.path` names it. */
-import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath } from '../../std/tree.ts'
+import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath } from '../../std/json-value.ts'
 import type { Application } from './application.ts'
 import { clean } from './paths.ts'
 import type { Preparation } from './prepare.ts'

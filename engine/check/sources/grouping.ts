@@ -2,8 +2,8 @@
  * Groups files of plain manifests into applications. The files of a folder belong together, unless they define the same object
  * differently: then they are alternatives. Folders are joined if one needs what another provides.
  */
-import { groupBy } from '../../std/grouped.ts'
-import { type JsonObject, jsonEquals } from '../../std/tree.ts'
+import { groupBy } from '../../std/group-by.ts'
+import { type JsonObject, jsonEquals } from '../../std/json-value.ts'
 import type { Assumption } from '../manifests/assumption.ts'
 import type { Manifest } from '../manifests/manifest.ts'
 import type { SourceFile } from './classify.ts'

@@ -1,6 +1,6 @@
 /** Maps the paths and errors that Helm reports to the files of a chart. */
 import type { Chart, Dependency } from '../../helm/chart/chart.ts'
-import { jsonAtPath } from '../../std/tree.ts'
+import { jsonAtPath } from '../../std/json-value.ts'
 import type { Finding, Place } from '../manifests/finding.ts'
 import { notChecked } from './application.ts'
 import { type ChartFile, type ChartFiles, chartField } from './chart-files.ts'

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
+import { packChart } from '../../helm/archive.ts'
 import { loadChart } from '../../helm/chart/chart.ts'
-import { packChart } from '../../helm/package.ts'
 import { bytesIn } from '../../std/ustar.ts'
 import { placeText } from '../manifests/finding.ts'
 import { fieldPath } from '../manifests/manifest.ts'

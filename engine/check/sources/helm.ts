@@ -2,9 +2,9 @@
 
 import { allServed } from '../../api/schema-table.ts'
 import { type Chart, loadChart as chartOf, crdFilesOf, type Dependency, readValues } from '../../helm/chart/chart.ts'
-import { missingDependencies, processDependencies } from '../../helm/chart/parts.ts'
-import { parseInto, typedValue } from '../../helm/chart/set.ts'
-import { mergeMaps, type Table } from '../../helm/chart/tables.ts'
+import { mergeMaps, type Table } from '../../helm/chart/coalesce.ts'
+import { missingDependencies, processDependencies } from '../../helm/chart/dependencies.ts'
+import { parseInto, typedValue } from '../../helm/chart/strvals.ts'
 import { capabilitiesWith, renderRelease } from '../../helm/render-release.ts'
 import { isFault, orFault } from '../../lang/go-template/fault.ts'
 import type { ValueMap } from '../../lang/go-template/values.ts'

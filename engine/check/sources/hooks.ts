@@ -1,5 +1,5 @@
 /** Helm and Argo CD hooks. The checker simulates a first installation, so it applies only the hooks that run then. */
-import { type JsonObject, jsonAtPath, withJsonAtPath } from '../../std/tree.ts'
+import { type JsonObject, jsonAtPath, withJsonAtPath } from '../../std/json-value.ts'
 
 const INSTALL_EVENT = /^(pre-install|post-install|crd-install|presync|sync|postsync)$/
 

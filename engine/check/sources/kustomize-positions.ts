@@ -1,6 +1,6 @@
 /** Maps a field of a built resource to the file that set it: the resource's own file, a patch, or a line of a kustomization. */
 import type { Resource, Revision } from '../../kubectl/kustomize/resource.ts'
-import { isList, isMap, type JsonValue, jsonAtPath } from '../../std/tree.ts'
+import { isList, isMap, type JsonValue, jsonAtPath } from '../../std/json-value.ts'
 import type { Place } from '../manifests/finding.ts'
 import { type Manifest, readManifests } from '../manifests/manifest.ts'
 import { type FileTree, isFile } from './file-tree.ts'

@@ -1,5 +1,5 @@
 /** What a kustomization refers to, found without building it: bases, components, resource files, patches and remote content. */
-import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath } from '../../std/tree.ts'
+import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath } from '../../std/json-value.ts'
 import { parseYaml } from '../../std/yaml.ts'
 import { type FileTree, isFolder } from './file-tree.ts'
 import { join } from './paths.ts'

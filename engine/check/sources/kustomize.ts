@@ -1,6 +1,7 @@
 /** Builds a kustomization, and turns a failed build into a finding at the line that caused it. */
+
+import { isKubectlError, messageOf } from '../../kubectl/errors.ts'
 import { buildResources } from '../../kubectl/kustomize/build.ts'
-import { isKubectlError, messageOf } from '../../kubectl/refusal.ts'
 import { emptyOutput, type Session } from '../../kubectl/session.ts'
 import type { Assumption } from '../manifests/assumption.ts'
 import type { Finding, Place } from '../manifests/finding.ts'

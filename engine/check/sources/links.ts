@@ -1,5 +1,5 @@
 /** What an object provides to other objects and what it needs from them. Discovery joins folders along these links. */
-import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath } from '../../std/tree.ts'
+import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath } from '../../std/json-value.ts'
 
 const textAt = (value: unknown, ...path: readonly string[]): string => {
   const found = jsonAtPath(value, ...path)

@@ -1,5 +1,5 @@
 /** Finds the best-matching line for a field in text that cannot be parsed as the object itself: a template or a patch. */
-import { isList, isMap, type JsonValue, jsonAtPath } from '../../std/tree.ts'
+import { isList, isMap, type JsonValue, jsonAtPath } from '../../std/json-value.ts'
 import type { Place } from '../manifests/finding.ts'
 import type { Manifest } from '../manifests/manifest.ts'
 

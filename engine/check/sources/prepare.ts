@@ -1,6 +1,6 @@
 /** Does to loaded manifests what happens between a repository and a cluster: decryption, substitution, hooks and the namespace. */
 import { kindOfObject } from '../../api/schema-table.ts'
-import { isMap, type JsonObject, jsonAtPath } from '../../std/tree.ts'
+import { isMap, type JsonObject, jsonAtPath } from '../../std/json-value.ts'
 import type { Assumption } from '../manifests/assumption.ts'
 import type { Manifest } from '../manifests/manifest.ts'
 import type { Loaded, Skipped } from './application.ts'

@@ -2,7 +2,7 @@
  * In many repositories one application defines the ConfigMaps that others use. A missing ConfigMap is an error, so such a ConfigMap is
  * copied into the applications that need it, unless it belongs to an alternative version of them.
  */
-import { groupBy } from '../../std/grouped.ts'
+import { groupBy } from '../../std/group-by.ts'
 import type { Assumption } from '../manifests/assumption.ts'
 import type { Application } from './application.ts'
 import { identityOf, needsOf } from './links.ts'

@@ -1,6 +1,6 @@
 /** Objects encrypted with SOPS. The checker has no key, so it keeps the keys of the object and replaces the values. */
 import { base64OfText } from '../../std/base64.ts'
-import { isMap, type JsonObject, type JsonValue, withoutKey } from '../../std/tree.ts'
+import { isMap, type JsonObject, type JsonValue, withoutKey } from '../../std/json-value.ts'
 import { mapStrings } from './strings.ts'
 
 export const isEncrypted = (object: JsonObject): boolean => isMap(object.sops)

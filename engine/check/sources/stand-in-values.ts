@@ -2,7 +2,7 @@
 import type { FieldType } from '../../api/schema.ts'
 import { base64OfText } from '../../std/base64.ts'
 import { draw } from '../../std/draw.ts'
-import { type JsonObject, type JsonValue, jsonAtPath } from '../../std/tree.ts'
+import { type JsonObject, type JsonValue, jsonAtPath } from '../../std/json-value.ts'
 
 export interface Slot {
   readonly object: JsonObject

@@ -1,5 +1,5 @@
 /** Rewrites the strings in an object, and shares every part that does not change. */
-import { isList, isMap, type JsonValue } from '../../std/tree.ts'
+import { isList, isMap, type JsonValue } from '../../std/json-value.ts'
 
 export type Rewrite = (text: string, path: readonly string[]) => JsonValue
 

@@ -4,7 +4,7 @@
  */
 import type { FieldType } from '../../api/schema.ts'
 import { kindOfObject, typeOf } from '../../api/schema-table.ts'
-import { type JsonObject, type JsonValue, jsonAtPath } from '../../std/tree.ts'
+import { type JsonObject, type JsonValue, jsonAtPath } from '../../std/json-value.ts'
 import { type Slot, standInValue } from './stand-in-values.ts'
 import { hasString, mapStrings } from './strings.ts'
 

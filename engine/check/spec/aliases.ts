@@ -1,5 +1,5 @@
 /** Earlier names of fields and fault kinds. They are still accepted, and replaced before a Check is validated. */
-import { isList, isMap, type JsonObject, type JsonValue } from '../../std/tree.ts'
+import { isList, isMap, type JsonObject, type JsonValue } from '../../std/json-value.ts'
 import { type JsonSchema, jsonSchemaOf } from '../schema/json-schema.ts'
 import type { FaultKind } from './faults.ts'
 import { checkSchema } from './schema.ts'

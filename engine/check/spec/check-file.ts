@@ -1,9 +1,9 @@
 /** Reads `kind: Check`: validates it, fills in the defaults and compiles its conditions. */
-import { DEFAULT_PRESET } from '../../cluster/presets/named.ts'
+import { DEFAULT_PRESET } from '../../cluster/presets/presets.ts'
 import { parseScript } from '../../shell/parse.ts'
 import { parseDuration } from '../../std/duration.ts'
+import type { JsonObject } from '../../std/json-value.ts'
 import type { Millis } from '../../std/time.ts'
-import type { JsonObject } from '../../std/tree.ts'
 import type { Choice } from '../lints/lints.ts'
 import { didYouMean, type FieldProblem, validate } from '../schema/problems.ts'
 import { pathAsWritten, withStandardNames } from './aliases.ts'

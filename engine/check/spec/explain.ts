@@ -1,7 +1,7 @@
 /** Explains why a condition has the wrong value: finds the subexpression that decides it, and describes that. */
 import type { KubeObject } from '../../api/object.ts'
-import type { Call, Comprehension, Node } from '../../lang/cel/parse.ts'
-import { type Activation, evaluate } from '../../lang/cel/run.ts'
+import { type Activation, evaluate } from '../../lang/cel/interpreter.ts'
+import type { Call, Comprehension, Node } from '../../lang/cel/parser.ts'
 import { isErrorValue, isList, isMap, jsonOfValue, type Value } from '../../lang/cel/values.ts'
 import type { Verdict } from '../manifests/readiness.ts'
 import { explainTraffic } from './explain-traffic.ts'

@@ -1,10 +1,10 @@
 /** The variables and functions that conditions have in addition to those of Kubernetes' CEL. */
-import { FUNCTIONS } from '../../api/expressions/language.ts'
+import { FUNCTIONS } from '../../api/expressions/cel-environment.ts'
 import { type KubeObject, keyOf } from '../../api/object.ts'
 import type { ServedKind } from '../../api/schema.ts'
 import { allServed, resourceNameOf, servedKind } from '../../api/schema-table.ts'
 import { matchesLabels } from '../../api/selector.ts'
-import { isSelectorError, parseSelector } from '../../api/selector-text.ts'
+import { isSelectorError, parseSelector } from '../../api/selector-parser.ts'
 import type { Pod } from '../../api/types.generated.ts'
 import type { World } from '../../cluster/world.ts'
 import { type Functions, type FunctionTable, functionsOf } from '../../lang/cel/functions.ts'

@@ -2,8 +2,8 @@
 
 import { keyOf } from '../../api/object.ts'
 import { resourceNameOf } from '../../api/schema-table.ts'
-import { HOME_FILES } from '../../cluster/presets/named.ts'
-import { memoize } from '../../std/remembered.ts'
+import { HOME_FILES } from '../../cluster/presets/presets.ts'
+import { memoize } from '../../std/memoize.ts'
 import type { Millis } from '../../std/time.ts'
 import { type Deployed, deploy, type Environment } from '../cluster/deploy.ts'
 import { DEFAULT_CONFIG } from '../config/config.ts'

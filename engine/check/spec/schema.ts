@@ -1,7 +1,7 @@
 /** The schema of `kind: Check`. The JSON Schema and the tables of docs/check-file.md are generated from it. */
 import { z } from 'zod'
 import { ADD_ONS } from '../../cluster/presets/add-ons.ts'
-import { DEFAULT_PRESET, PRESETS } from '../../cluster/presets/named.ts'
+import { DEFAULT_PRESET, PRESETS } from '../../cluster/presets/presets.ts'
 import { lintChoice } from '../config/schema.ts'
 import { duration as anyDuration } from '../schema/scalars.ts'
 import { FAULT_KINDS } from './faults.ts'

@@ -1,5 +1,5 @@
 /** Helpers for the syntax trees of CEL expressions. */
-import type { Node } from '../../lang/cel/parse.ts'
+import type { Node } from '../../lang/cel/parser.ts'
 import { jsonOfValue } from '../../lang/cel/values.ts'
 
 export function childrenOf(node: Node): readonly Node[] {

@@ -1,7 +1,7 @@
 /** Resolves the `target` of a fault step in the current state of the cluster. */
 import { keyOf } from '../../api/object.ts'
 import { matchesLabels } from '../../api/selector.ts'
-import { isSelectorError, parseSelector } from '../../api/selector-text.ts'
+import { isSelectorError, parseSelector } from '../../api/selector-parser.ts'
 import type { World } from '../../cluster/world.ts'
 import { getObject } from '../../etcd/store.ts'
 import { hasSorted } from '../../std/sorted.ts'

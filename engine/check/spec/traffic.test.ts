@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import type { Fact } from '../../cluster/fact.ts'
 import { act, step } from '../../cluster/run.ts'
 import '../../parts/index.ts'
-import { presetWorld } from '../../cluster/presets/named.ts'
+import { presetWorld } from '../../cluster/presets/presets.ts'
 import { createProbe } from './traffic.ts'
 
 const command = (line: string): Fact => ({ type: 'line/entered', terminal: 'main', line })

@@ -8,8 +8,8 @@ import { isAddress, machinesOf, placeOfPod, resolveHost } from '../../cluster/ne
 import { sharedInformerOf, type World } from '../../cluster/world.ts'
 import { collectionOf, getObject, listObjects, type Store } from '../../etcd/store.ts'
 import { podAt, podLink } from '../../node/network/machine-network.ts'
-import type { NetworkTopology } from '../../node/network/machines.ts'
 import type { NetworkLocation } from '../../node/network/packet.ts'
+import type { NetworkTopology } from '../../node/network/topology.ts'
 import { type Connection, connect } from '../../node/network/trace.ts'
 import { getSorted, hasSorted, sortedKeys, sortedValues } from '../../std/sorted.ts'
 

@@ -4,13 +4,13 @@
  * Upstream: go.etcd.io/etcd, server/etcdserver/metrics.go, server/storage/metrics.go
  * Left out: counters, latency histograms, and disk and peer metrics.
  */
-import type { MetricFamily } from '../../metrics/exposition/text.ts'
-import { gauge } from '../../metrics/exposition/text.ts'
+import type { MetricFamily } from '../../metrics/exposition/prometheus.ts'
+import { gauge } from '../../metrics/exposition/prometheus.ts'
 import { getSorted } from '../../std/sorted.ts'
 import type { World } from '../world.ts'
-import { status } from './etcd-care.ts'
-import { memberId } from './identity.ts'
-import { controlPlaneOf } from './reach.ts'
+import { controlPlaneOf } from './connectivity.ts'
+import { status } from './etcd-maintenance.ts'
+import { memberId } from './etcd-member-id.ts'
 
 export function etcdMetrics(world: World, machine: string): readonly MetricFamily[] {
   const member = getSorted(controlPlaneOf(world).etcd, machine)

@@ -12,12 +12,12 @@ import { sha1 } from '../../std/digests.ts'
 import type { HttpRequest, HttpResponse } from '../../std/http.ts'
 import { getSorted } from '../../std/sorted.ts'
 import { storeOf, type World } from '../world.ts'
-import { alarms, compact, defragment, hash, snapshot, status } from './etcd-care.ts'
-import { deleteRange, put, range } from './etcd-keys.ts'
+import { controlPlaneOf, raftNetworkOf } from './connectivity.ts'
+import { type Body, type EtcdContext, type EtcdHandler, type EtcdResponse, TIMED_OUT } from './etcd-handler.ts'
+import { deleteRange, put, range } from './etcd-kv.ts'
+import { alarms, compact, defragment, hash, snapshot, status } from './etcd-maintenance.ts'
+import { decimal, memberId } from './etcd-member-id.ts'
 import { addMember, listMembers, moveLeader, promoteMember, removeMember } from './etcd-members.ts'
-import { decimal, memberId } from './identity.ts'
-import { type Body, type EtcdContext, type EtcdHandler, type EtcdResponse, TIMED_OUT } from './question.ts'
-import { controlPlaneOf, raftNetworkOf } from './reach.ts'
 
 const clusterId = ({ seed }: World): string => decimal(sha1(`etcd-cluster ${seed}`).slice(0, 16))
 

@@ -2,10 +2,10 @@
 
 export { bareMachines } from '../presets/bare-machines.ts'
 export { stackedCluster } from '../presets/kubeadm.ts'
+export { interceptHttpRequest, interceptUserRequest, unavailableResponse } from './apiserver-availability.ts'
 export { onConfiguredScheduler, onSchedulerStarted } from './configured-scheduler.ts'
+export { healthFor, healthOf } from './connectivity.ts'
 export { onControlPlaneEvent, syncControlPlane } from './control-plane.ts'
 export { etcdMetrics } from './etcd-metrics.ts'
 export { handleEtcdRequest } from './etcd-server.ts'
-export { interceptHttpRequest, interceptUserRequest, unavailableResponse } from './gate.ts'
-export { mayRun, withRenewTime } from './leases.ts'
-export { healthFor, healthOf } from './reach.ts'
+export { mayRun, withRenewTime } from './leader-election.ts'

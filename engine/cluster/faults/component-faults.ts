@@ -3,17 +3,17 @@
  *
  * Upstream: no counterpart; these are the failures that its components are designed to tolerate.
  */
-import { restartedControllerState, staleCacheAt } from '../../client/informed.ts'
-import { withoutCloudFaults } from '../../controllers/cloud/cloud.ts'
+import { restartedControllerState, staleCacheAt } from '../../client/informer.ts'
+import { withoutCloudFaults } from '../../controllers/cloud/provider.ts'
 import { emptyStore } from '../../etcd/store.ts'
 import { newScheduler } from '../../scheduler/scheduler.ts'
 import { part } from '../../std/part.ts'
 import { deleteSorted, getSorted, hasSorted, setSorted, sortedKeys } from '../../std/sorted.ts'
-import { sendWatchEvents } from '../announce.ts'
+import { applyCloudOperation } from '../cloud-provider.ts'
 import { onMachineFact } from '../components.ts'
-import { scheduleFact } from '../control.ts'
+import { scheduleFact } from '../controller-runner.ts'
 import type { FaultFact } from '../fact.ts'
-import { applyCloudOperation } from '../provider.ts'
+import { sendWatchEvents } from '../watch-dispatch.ts'
 import {
   machineOf,
   NO_FAULTS,

@@ -6,9 +6,9 @@
  */
 import { deleteSorted } from '../../std/sorted.ts'
 import { minutes } from '../../std/time.ts'
-import { scheduleFact } from '../control.ts'
-import { NO_CONTROL_PLANE } from '../control-plane/finished.ts'
-import { LEADER_CLIENTS } from '../control-plane/leases.ts'
+import { NO_CONTROL_PLANE } from '../control-plane/initial-state.ts'
+import { LEADER_CLIENTS } from '../control-plane/leader-election.ts'
+import { scheduleFact } from '../controller-runner.ts'
 import { killComponent } from '../faults/component-faults.ts'
 import { run } from '../run.ts'
 import { HOME } from '../terminal/terminal.ts'

@@ -1,6 +1,7 @@
 /** Registers kubectl and helm as commands of the user's terminal. */
-import { type LastStart, type Program, type Send, toShellCommand } from '../../kubectl/in-shell.ts'
+
 import { kubectl, resumeKubectl } from '../../kubectl/kubectl.ts'
+import { type LastStart, type Program, type Send, toShellCommand } from '../../kubectl/shell-command.ts'
 import type { Command } from '../../shell/command.ts'
 import { part } from '../../std/part.ts'
 

@@ -1,9 +1,9 @@
 /** The `cloud` command: a CLI for the simulated cloud provider, in place of aws, az or gcloud. */
 import { type Command, type CommandResult, simpleCommand } from '../../shell/command.ts'
 import { getSorted, sortedEntries, sortedValues } from '../../std/sorted.ts'
-import { alignRows } from '../../std/table.ts'
+import { alignRows } from '../../std/tabwriter.ts'
+import { applyCloudOperation } from '../cloud-provider.ts'
 import type { CloudOperation } from '../fact.ts'
-import { applyCloudOperation } from '../provider.ts'
 import type { World } from '../world.ts'
 
 const USAGE = `Manage this cluster's simulated cloud provider. With a real provider, you would use its console or a

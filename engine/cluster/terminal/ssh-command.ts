@@ -5,11 +5,11 @@
  * Left out: accounts other than root, tunnels, agents and configuration.
  */
 
+import { HOST } from '../../node/machine-state.ts'
 import { sessionState, typeIntoSession } from '../../node/session.ts'
-import { HOST } from '../../node/slice.ts'
 import type { Command, CommandHost, CommandOutput } from '../../shell/command.ts'
 import { END_OF_INPUT, INTERRUPT } from '../../std/control-keys.ts'
-import { copySuffix } from '../../std/rest-of.ts'
+import { copySuffix } from '../../std/copy-suffix.ts'
 import { getSorted, hasSorted, sortedValues } from '../../std/sorted.ts'
 import { type Millis, seconds } from '../../std/time.ts'
 import { onMachineFact } from '../components.ts'

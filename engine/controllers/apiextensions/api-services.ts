@@ -6,7 +6,7 @@
 import type { KubeObject } from '../../api/object.ts'
 import type { CustomResourceDefinition } from '../../api/types.generated.ts'
 import type { Command, View } from '../../client/controller.ts'
-import { create, remove } from '../ask.ts'
+import { create, remove } from '../requests.ts'
 
 const RESOURCE = 'apiservices.apiregistration.k8s.io'
 

@@ -15,7 +15,7 @@ import type {
 } from '../../api/types.generated.ts'
 import type { Change, Command, Controller, View } from '../../client/controller.ts'
 import { type Millis, seconds, timestamp } from '../../std/time.ts'
-import { requestCommand, updateStatus } from '../ask.ts'
+import { requestCommand, updateStatus } from '../requests.ts'
 import { syncApiServices } from './api-services.ts'
 
 const RESOURCE = 'customresourcedefinitions.apiextensions.k8s.io'

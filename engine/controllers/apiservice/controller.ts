@@ -9,7 +9,7 @@ import type { Key } from '../../api/object.ts'
 import type { APIService, EndpointSlice, Service } from '../../api/types.generated.ts'
 import type { Change, Command, Controller, View } from '../../client/controller.ts'
 import { timestamp } from '../../std/time.ts'
-import { updateStatus } from '../ask.ts'
+import { updateStatus } from '../requests.ts'
 
 const APIS = 'apiservices.apiregistration.k8s.io'
 const SLICES = 'endpointslices.discovery.k8s.io'

@@ -14,7 +14,7 @@ import {
   timeLeft,
   usableToken,
 } from '../../kinds/core/secret/bootstrap-token.ts'
-import { remove, update } from '../ask.ts'
+import { remove, update } from '../requests.ts'
 
 const CLUSTER_INFO = 'kube-public/cluster-info'
 

@@ -12,8 +12,8 @@ import { CERTIFICATE } from '../../kinds/core/serviceaccount/certificate.ts'
 import { base64OfText, utf8Bytes } from '../../std/base64.ts'
 import { certificateText } from '../../std/certificate.ts'
 import { type Millis, timestamp } from '../../std/time.ts'
-import { requestCommand, updateStatus } from '../ask.ts'
-import { autoApprove } from './approval.ts'
+import { requestCommand, updateStatus } from '../requests.ts'
+import { autoApprove } from './approver.ts'
 
 const REQUESTS = 'certificatesigningrequests.certificates.k8s.io'
 

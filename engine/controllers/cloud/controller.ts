@@ -5,12 +5,12 @@
  */
 import type { Key, ResourceName } from '../../api/object.ts'
 import type { Change, Command, Controller, EventSpec, View } from '../../client/controller.ts'
-import type { EventSource } from '../../kinds/core/event/brief.ts'
-import { serviceController } from './balancers.ts'
-import type { CloudController } from './job.ts'
-import { cloudNodeLifecycleController } from './lost-nodes.ts'
-import { cloudNodeController } from './new-nodes.ts'
-import { routeController } from './routes.ts'
+import type { EventSource } from '../../kinds/core/event/compact.ts'
+import type { CloudController } from './cloud-controller.ts'
+import { cloudNodeController } from './node-controller.ts'
+import { cloudNodeLifecycleController } from './node-lifecycle-controller.ts'
+import { routeController } from './route-controller.ts'
+import { serviceController } from './service-controller.ts'
 
 /** The flags of the cloud-controller-manager. */
 export const IN_CLOUD = { inCloud: true, readsAggregatedApis: true } as const

@@ -8,7 +8,7 @@ import type { Key } from '../../api/object.ts'
 import type { ClusterRole } from '../../api/types.generated.ts'
 import type { Command, Controller, View } from '../../client/controller.ts'
 import { AGGREGATOR, aggregatedRulesOf, aggregationApplyConfig } from '../../kinds/rbac/role/aggregation.ts'
-import { requestCommand } from '../ask.ts'
+import { requestCommand } from '../requests.ts'
 
 const ROLES = 'clusterroles.rbac.authorization.k8s.io'
 

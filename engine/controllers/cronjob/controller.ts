@@ -8,9 +8,9 @@ import { controllerOf, controllerReference, isDeleting, type Key, keyFor } from 
 import type { CronJob, CronJobStatus, Job, ObjectReference } from '../../api/types.generated.ts'
 import type { Change, Command, Controller, View } from '../../client/controller.ts'
 import { EPOCH, instantOf, type Millis, seconds, timestamp, unixTimestamp } from '../../std/time.ts'
-import { create, eventNote, record, remove, updateStatus } from '../ask.ts'
 import { isFinishedJob, isTrue, JOBS } from '../job/job.ts'
-import { ownedBy } from '../replicaset/claim.ts'
+import { ownedBy } from '../replicaset/controller-ref.ts'
+import { create, eventNote, record, remove, updateStatus } from '../requests.ts'
 import { nextTime } from './next-time.ts'
 
 const CRON_JOBS = 'cronjobs.batch'

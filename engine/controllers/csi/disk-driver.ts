@@ -16,14 +16,14 @@ import type {
   Volume,
   VolumeAttachment,
 } from '../../api/types.generated.ts'
-import { EXISTENCE, PHASE, READINESS, SPEC } from '../../client/aspects.ts'
+import { EXISTENCE, PHASE, READINESS, SPEC } from '../../client/change-mask.ts'
 import type { Change, Command, Controller, View } from '../../client/controller.ts'
 import { isNodeReady } from '../../kinds/core/node/node.ts'
-import { ZONE } from '../../kinds/core/node/places.ts'
+import { ZONE } from '../../kinds/core/node/topology.ts'
 import { claimNameOf } from '../../kinds/core/persistentvolumeclaim/claim-name.ts'
 import { isPodReady, isPodTerminal, type Pod } from '../../kinds/core/pod/pod-state.ts'
 import { type Millis, seconds, timestamp } from '../../std/time.ts'
-import { create, patchStatus, record, remove, update, updateStatus } from '../ask.ts'
+import { create, patchStatus, record, remove, update, updateStatus } from '../requests.ts'
 import { withoutFinalizer, writeAndRequeue } from '../steps.ts'
 import { needsExpansion } from '../volume/expand.ts'
 import { copyDisk, DISK_DRIVER, uniqueVolumeName } from './disks.ts'
@@ -42,7 +42,7 @@ import {
   volumeFor,
   volumeNameFor,
 } from './provisioning.ts'
-import { contentSourceOf } from './snapshots/restoring.ts'
+import { contentSourceOf } from './snapshots/data-source.ts'
 
 export const NAME = DISK_DRIVER
 const DRIVERS = 'csidrivers.storage.k8s.io'

@@ -6,7 +6,7 @@
 import type { PersistentVolume } from '../../api/types.generated.ts'
 import type { Command } from '../../client/controller.ts'
 import { sha256 } from '../../std/digests.ts'
-import { requestCommand } from '../ask.ts'
+import { requestCommand } from '../requests.ts'
 
 type CsiVolumeSource = NonNullable<NonNullable<PersistentVolume['spec']>['csi']>
 

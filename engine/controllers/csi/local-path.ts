@@ -9,12 +9,12 @@ import { type Draft, keyFor } from '../../api/object.ts'
 import type { ConfigMap, PersistentVolume, PersistentVolumeClaim, StorageClass } from '../../api/types.generated.ts'
 import type { Command, Controller, View } from '../../client/controller.ts'
 import type { Pod } from '../../kinds/core/pod/pod-state.ts'
+import { isMap, type JsonObject } from '../../std/json-value.ts'
 import { quantityOf, valueOfQuantity } from '../../std/quantity.ts'
 import { instantOf, seconds } from '../../std/time.ts'
-import { isMap, type JsonObject } from '../../std/tree.ts'
 import { parseYaml } from '../../std/yaml.ts'
-import { create, record, remove } from '../ask.ts'
-import { claimAndVolumeReconciler, keyOfVolume } from '../volume/persistentvolume/steps.ts'
+import { create, record, remove } from '../requests.ts'
+import { claimAndVolumeReconciler, keyOfVolume } from '../volume/persistentvolume/controller-base.ts'
 import {
   CLAIMS,
   classToProvision,

@@ -10,7 +10,7 @@ import type { PersistentVolume, PersistentVolumeClaim, StorageClass } from '../.
 import type { Command, View } from '../../client/controller.ts'
 import { isPodReady, type Pod } from '../../kinds/core/pod/pod-state.ts'
 import { seconds } from '../../std/time.ts'
-import { record } from '../ask.ts'
+import { record } from '../requests.ts'
 
 export const CLAIMS = 'persistentvolumeclaims'
 export const VOLUMES = 'persistentvolumes'

@@ -13,11 +13,11 @@ import type {
   PodSpec,
   Toleration,
 } from '../../api/types.generated.ts'
-import { nodeInfoOf } from '../../scheduler/cache/node-facts.ts'
-import { matchesRequiredNodeAffinity } from '../../scheduler/node-selecting.ts'
+import { nodeInfoOf } from '../../scheduler/cache/node-info.ts'
+import { matchesRequiredNodeAffinity } from '../../scheduler/node-selector.ts'
 import type { Pod as Incoming, Taint } from '../../scheduler/objects.ts'
-import { hasUntolerated } from '../../scheduler/tolerating.ts'
-import { memoize } from '../../std/remembered.ts'
+import { hasUntolerated } from '../../scheduler/tolerations.ts'
+import { memoize } from '../../std/memoize.ts'
 import { HASH_LABEL } from './history.ts'
 
 const GENERATION_LABEL = 'pod-template-generation'

@@ -9,10 +9,10 @@ import { equalJson } from '../../api/equal.ts'
 import { keyFor } from '../../api/object.ts'
 import type { ControllerRevision, DaemonSet, Pod } from '../../api/types.generated.ts'
 import type { Command, View } from '../../client/controller.ts'
-import { create, remove, update, updateStatus } from '../ask.ts'
 import { templateHash } from '../deployment/hash.ts'
 import { newControllerRevision, REVISIONS, revisionPatchOf } from '../history/revision.ts'
-import { claimObjects } from '../replicaset/claim.ts'
+import { claimObjects } from '../replicaset/controller-ref.ts'
+import { create, remove, update, updateStatus } from '../requests.ts'
 
 export const HASH_LABEL = 'controller-revision-hash'
 

@@ -7,10 +7,10 @@ import type { DaemonSet, DaemonSetStatus, Pod } from '../../api/types.generated.
 import type { Command } from '../../client/controller.ts'
 import { availableIn, isPodReady } from '../../kinds/core/pod/pod-state.ts'
 import type { Millis } from '../../std/time.ts'
-import { updateStatus } from '../ask.ts'
+import { updateStatus } from '../requests.ts'
 import type { SyncState } from './controller.ts'
 import { isUpdated } from './daemon-pod.ts'
-import { byAge, isAvailable } from './node-places.ts'
+import { byAge, isAvailable } from './node-pods.ts'
 
 /** Only the oldest Pod on each node is counted. */
 const oldest = (pods: readonly Pod[]): Pod | undefined => [...pods].sort(byAge)[0]

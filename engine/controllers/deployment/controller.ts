@@ -6,11 +6,11 @@
  * Left out: the `deprecated.deployment.rollback.to` annotation of the old extensions API.
  */
 import { controllerOf, isDeleting, type Key, type KubeObject, keyFor } from '../../api/object.ts'
-import { EXISTENCE } from '../../client/aspects.ts'
+import { EXISTENCE } from '../../client/change-mask.ts'
 import type { Change, Command, Controller, View } from '../../client/controller.ts'
-import { create, eventNote, record, update } from '../ask.ts'
-import { claimObjects, isAppsKind, selectingOwners } from '../replicaset/claim.ts'
+import { claimObjects, isAppsKind, selectingOwners } from '../replicaset/controller-ref.ts'
 import type { ReplicaSet } from '../replicaset/replicaset.ts'
+import { create, eventNote, record, update } from '../requests.ts'
 import { findCondition, newCondition, withCondition } from './conditions.ts'
 import {
   DEPLOYMENTS,
@@ -23,7 +23,6 @@ import {
   usesRecreate,
 } from './deployment.ts'
 import { findNewReplicaSet, newReplicaSet, nextRevision, syncNewReplicaSet } from './revision.ts'
-import { type DeploymentSync, syncDeploymentStatus, withCommands, writeStatus } from './roll.ts'
 import {
   cleanupDeployment,
   newReplicaSetReplicas,
@@ -33,6 +32,7 @@ import {
 } from './rollout.ts'
 import { isScalingEvent, scaleDeployment } from './scaling.ts'
 import { TIMED_OUT } from './status.ts'
+import { type DeploymentSync, syncDeploymentStatus, withCommands, writeStatus } from './sync.ts'
 
 function withRevision(deployment: Deployment, revision: string): Deployment {
   if (deployment.metadata.annotations?.[REVISION] === revision) return deployment

@@ -6,9 +6,9 @@
  */
 import { isDeleting } from '../../api/object.ts'
 import { isPodTerminal, type Pod } from '../../kinds/core/pod/pod-state.ts'
-import { type RequestOptions, remove } from '../ask.ts'
-import { ownedBy } from '../replicaset/claim.ts'
+import { ownedBy } from '../replicaset/controller-ref.ts'
 import type { ReplicaSet } from '../replicaset/replicaset.ts'
+import { type RequestOptions, remove } from '../requests.ts'
 import {
   availableReplicasOf,
   type Deployment,
@@ -23,6 +23,7 @@ import {
   sumOf,
   usesRecreate,
 } from './deployment.ts'
+import { isComplete } from './status.ts'
 import {
   activeOldReplicaSets,
   allReplicaSets,
@@ -30,8 +31,7 @@ import {
   scaleIfNeeded,
   syncRolloutStatus,
   withCommands,
-} from './roll.ts'
-import { isComplete } from './status.ts'
+} from './sync.ts'
 
 /** The number of replicas that the new ReplicaSet may have now. */
 export function newReplicaSetReplicas(deployment: Deployment, size: number, total: number): number {

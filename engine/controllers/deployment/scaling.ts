@@ -15,8 +15,8 @@ import {
   oldestFirst,
   usesRecreate,
 } from './deployment.ts'
-import { scaleProportionally } from './proportions.ts'
-import { activeOldReplicaSets, allReplicaSets, type DeploymentSync, scaleIfNeeded } from './roll.ts'
+import { scaleProportionally } from './proportional-scaling.ts'
+import { activeOldReplicaSets, allReplicaSets, type DeploymentSync, scaleIfNeeded } from './sync.ts'
 
 /** The only active ReplicaSet, or the latest if none is active. */
 function findActiveOrLatest(sync: DeploymentSync): ReplicaSet | undefined {

@@ -6,10 +6,9 @@
  */
 import { equalJson } from '../../api/equal.ts'
 import { isDeleting, type Key, type KubeObject } from '../../api/object.ts'
-import { EXISTENCE } from '../../client/aspects.ts'
+import { EXISTENCE } from '../../client/change-mask.ts'
 import type { Command, Controller, View } from '../../client/controller.ts'
-import { memoize } from '../../std/remembered.ts'
-import { create, eventNote, remove, updateComplete } from '../ask.ts'
+import { memoize } from '../../std/memoize.ts'
 import { AFFECTS_ENDPOINT, canWait, keysOfPod } from '../endpointslice/controller.ts'
 import { HEADLESS, isHeadless, type Service } from '../endpointslice/endpointslice.ts'
 import { podsOf } from '../endpointslice/selection.ts'
@@ -19,6 +18,7 @@ import {
   type Trigger,
   withTriggerTimeAnnotation,
 } from '../endpointslice/trigger-time.ts'
+import { create, eventNote, remove, updateComplete } from '../requests.ts'
 import { type EndpointsState, endpointsStateOf, type Subset, subsetsIn, truncated } from './subsets.ts'
 
 export interface Endpoints extends KubeObject {

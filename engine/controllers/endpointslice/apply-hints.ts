@@ -1,9 +1,9 @@
 /** Writes topology hints into the endpoints of EndpointSlices. */
 
 import { equalJson } from '../../api/equal.ts'
-import { memoize } from '../../std/remembered.ts'
+import { memoize } from '../../std/memoize.ts'
 import type { Endpoint, EndpointSlice, Hints } from './endpointslice.ts'
-import type { SliceChanges, SliceDraft } from './slices.ts'
+import type { SliceChanges, SliceDraft } from './reconciler.ts'
 
 export interface HintResult {
   readonly division: SliceChanges

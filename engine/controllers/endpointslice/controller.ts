@@ -14,10 +14,11 @@ import {
   READINESS,
   READY_CONDITION_PRESENCE,
   SPEC,
-} from '../../client/aspects.ts'
+} from '../../client/change-mask.ts'
 import type { Change, Command, Controller, View } from '../../client/controller.ts'
 import { conditionOf, type Pod } from '../../kinds/core/pod/pod-state.ts'
-import { create, record, remove, updateComplete } from '../ask.ts'
+import { create, record, remove, updateComplete } from '../requests.ts'
+import { desiredEndpointsOf } from './desired-endpoints.ts'
 import { podEndpointsChanged, shouldPodBeInEndpoints } from './endpoint.ts'
 import {
   ENDPOINT_SLICES,
@@ -28,8 +29,6 @@ import {
   type Service,
 } from './endpointslice.ts'
 import { reconcileHints } from './hints.ts'
-import { changesSince, saveSync, syncCacheOf } from './last-look.ts'
-import { podsOf, servicesOfPod } from './selection.ts'
 import {
   type DirtyPods,
   reconcileByAddressType,
@@ -37,9 +36,10 @@ import {
   type Shuffle,
   type SliceChanges,
   type SliceDraft,
-} from './slices.ts'
+} from './reconciler.ts'
+import { podsOf, servicesOfPod } from './selection.ts'
+import { changesSince, saveSync, syncCacheOf } from './sync-cache.ts'
 import { computeTriggerTime, type PodChange, type SeenTimes, withTriggerTimeAnnotation } from './trigger-time.ts'
-import { desiredEndpointsOf } from './wanted.ts'
 
 /** Per-Service state kept between syncs. */
 interface Memory {

@@ -9,7 +9,7 @@
 import type { View } from '../../client/controller.ts'
 import { applyHints, type HintEvent, type HintFunction, type HintResult, isReady, noHints } from './apply-hints.ts'
 import type { Service } from './endpointslice.ts'
-import type { SliceChanges } from './slices.ts'
+import type { SliceChanges } from './reconciler.ts'
 import { addProportionalHints } from './zone-hints.ts'
 
 const LOCAL_DISTRIBUTIONS: ReadonlySet<string> = new Set(['PreferClose', 'PreferSameZone', 'PreferSameNode'])

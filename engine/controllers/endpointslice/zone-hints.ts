@@ -5,7 +5,7 @@
  */
 import type { KubeObject } from '../../api/object.ts'
 import type { View } from '../../client/controller.ts'
-import { ZONE } from '../../kinds/core/node/places.ts'
+import { ZONE } from '../../kinds/core/node/topology.ts'
 import {
   applyHints,
   type HintEvent,
@@ -16,7 +16,7 @@ import {
   withHints,
 } from './apply-hints.ts'
 import type { Endpoint, EndpointSlice } from './endpointslice.ts'
-import type { SliceChanges, SliceDraft } from './slices.ts'
+import type { SliceChanges, SliceDraft } from './reconciler.ts'
 
 function disabled(changes: SliceChanges, reason: string, addressType: string): HintResult {
   const message = `${reason}, addressType: ${addressType}`

@@ -8,7 +8,7 @@ import type { Key } from '../../api/object.ts'
 import type { FlowSchema, PriorityLevelConfiguration } from '../../api/types.generated.ts'
 import type { Change, Command, Controller, View } from '../../client/controller.ts'
 import { timestamp } from '../../std/time.ts'
-import { requestCommand } from '../ask.ts'
+import { requestCommand } from '../requests.ts'
 
 const SCHEMAS = 'flowschemas.flowcontrol.apiserver.k8s.io'
 const LEVELS = 'prioritylevelconfigurations.flowcontrol.apiserver.k8s.io'

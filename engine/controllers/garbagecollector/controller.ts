@@ -15,11 +15,11 @@ import {
   type ResourceName,
 } from '../../api/object.ts'
 import { allServed, resourceNameOf } from '../../api/schema-table.ts'
-import { DELETION, EXISTENCE, OWNERS } from '../../client/aspects.ts'
+import { DELETION, EXISTENCE, OWNERS } from '../../client/change-mask.ts'
 import { type Change, type Command, type Controller, CUSTOM, type View } from '../../client/controller.ts'
-import { patch, release, requestCommand } from '../ask.ts'
+import { patch, release, requestCommand } from '../requests.ts'
+import { reportInvalidNamespaceOwners } from './cross-namespace-owner.ts'
 import { customKinds, kindOfOwner } from './custom-kinds.ts'
-import { reportInvalidNamespaceOwners } from './misplaced-owner.ts'
 
 const ORPHAN = 'orphan'
 const FOREGROUND = 'foregroundDeletion'

@@ -1,11 +1,11 @@
 /** Discovers custom resource kinds from the CustomResourceDefinitions, for controllers that handle every kind. */
-import { discovered } from '../../api/custom/custom.ts'
+import { discovered } from '../../api/custom/custom-resources.ts'
 import type { OwnerReference } from '../../api/object.ts'
 import type { ServedKind } from '../../api/schema.ts'
 import { joinGroupVersion, kindOfObject } from '../../api/schema-table.ts'
 import type { CustomResourceDefinition } from '../../api/types.generated.ts'
 import type { View } from '../../client/controller.ts'
-import { memoize } from '../../std/remembered.ts'
+import { memoize } from '../../std/memoize.ts'
 
 const NONE: readonly ServedKind[] = []
 

@@ -10,9 +10,9 @@ import type { Pod } from '../../api/types.generated.ts'
 import { type Change, type Command, type Controller, CUSTOM, type View } from '../../client/controller.ts'
 import { isPodReady } from '../../kinds/core/pod/pod-state.ts'
 import { seconds } from '../../std/time.ts'
-import { requestCommand } from '../ask.ts'
+import { requestCommand } from '../requests.ts'
 import { conditionsOf, trueUnless } from './conditions.ts'
-import { addressesOf, ensureDataPlane } from './door.ts'
+import { addressesOf, ensureDataPlane } from './data-plane.ts'
 import {
   CLASSES,
   CONTROLLER,
@@ -24,7 +24,7 @@ import {
   isConditionError,
   ROUTES,
 } from './objects.ts'
-import { gatewayStatus, isManagedGateway, routeStatus, servedListeners } from './statuses.ts'
+import { gatewayStatus, isManagedGateway, routeStatus, servedListeners } from './status.ts'
 
 /** As the manifest in engine/cluster/presets/manifests/gateway-api.yaml calls its Pods. */
 const NAME = 'gateway-controller'

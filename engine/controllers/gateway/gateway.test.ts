@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { HttpRequest } from '../../std/http.ts'
 import { applyRequestFilters, buildRedirect } from './filters.ts'
-import { hostnameSpecificity, intersectHostnames, matchesHostname } from './hosts.ts'
+import { hostnameSpecificity, intersectHostnames, matchesHostname } from './hostnames.ts'
 import type { PathChange, RouteMatch } from './objects.ts'
 
 const request = (path: string): HttpRequest => ({

@@ -5,7 +5,7 @@
 import { matchesSelector } from '../../api/selector.ts'
 import type { Namespace } from '../../api/types.generated.ts'
 import type { View } from '../../client/controller.ts'
-import { intersectHostnames } from './hosts.ts'
+import { intersectHostnames } from './hostnames.ts'
 import {
   type ConditionError,
   type Gateway,

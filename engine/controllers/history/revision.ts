@@ -6,7 +6,7 @@
  */
 import { controllerReference } from '../../api/object.ts'
 import type { DaemonSet, PodTemplateSpec, StatefulSet } from '../../api/types.generated.ts'
-import { memoize } from '../../std/remembered.ts'
+import { memoize } from '../../std/memoize.ts'
 
 export const REVISIONS = 'controllerrevisions.apps'
 

@@ -9,12 +9,12 @@
 import type { Key } from '../../api/object.ts'
 import type { Ingress, IngressLoadBalancerIngress, Pod, Service } from '../../api/types.generated.ts'
 import type { Change, Command, Controller, EventSpec, View } from '../../client/controller.ts'
-import type { EventSource } from '../../kinds/core/event/brief.ts'
+import type { EventSource } from '../../kinds/core/event/compact.ts'
 import { isPodReady } from '../../kinds/core/pod/pod-state.ts'
 import { seconds } from '../../std/time.ts'
-import { updateStatus } from '../ask.ts'
+import { updateStatus } from '../requests.ts'
 import { certificateInSecret } from './certificates.ts'
-import { INGRESSES, isManagedBy, NGINX_CONTROLLER, OWN_CONTROLLER } from './mine.ts'
+import { INGRESSES, isManagedBy, NGINX_CONTROLLER, OWN_CONTROLLER } from './ingress-class.ts'
 
 /** The settings of one installable Ingress controller. */
 interface Implementation {

@@ -10,10 +10,10 @@ import { controllerOf, isDeleting, type Key, keyFor, nameOf, namespaceOf } from 
 import type { Job, JobStatus, Pod } from '../../api/types.generated.ts'
 import type { Change, Command, Controller, View } from '../../client/controller.ts'
 import { type Millis, seconds, timestamp } from '../../std/time.ts'
-import { record } from '../ask.ts'
-import { claimObjects } from '../replicaset/claim.ts'
+import { claimObjects } from '../replicaset/controller-ref.ts'
+import { record } from '../requests.ts'
 import type { BackoffRecord } from './backoff.ts'
-import { trackJobStatusAndRemoveFinalizers } from './counting.ts'
+import { completionCondition, deadlineIn, finishedConditionOf } from './finished-condition.ts'
 import {
   conditionFor,
   conditionIn,
@@ -24,9 +24,9 @@ import {
   TRACKING_FINALIZER,
   withCondition,
 } from './job.ts'
-import { deleteActivePods, type ManageResult, manageJob, removeTrackingFinalizer } from './pods.ts'
-import { type JobSyncState, jobSyncStateOf } from './tally.ts'
-import { completionCondition, deadlineIn, finishedConditionOf } from './verdict.ts'
+import { deleteActivePods, type ManageResult, manageJob, removeTrackingFinalizer } from './manage-job.ts'
+import { type JobSyncState, jobSyncStateOf } from './sync-state.ts'
+import { trackJobStatusAndRemoveFinalizers } from './tracking.ts'
 
 /** Pod events are batched into one sync per second. */
 const SYNC_BATCH_PERIOD: Millis = seconds(1)

@@ -10,8 +10,8 @@ import { allServed, resourceNameOf } from '../../api/schema-table.ts'
 import type { Command, Controller, View } from '../../client/controller.ts'
 import { isPodTerminal, type Pod } from '../../kinds/core/pod/pod-state.ts'
 import { type Millis, seconds, timestamp } from '../../std/time.ts'
-import { requestCommand, updateStatus } from '../ask.ts'
 import { customKinds } from '../garbagecollector/custom-kinds.ts'
+import { requestCommand, updateStatus } from '../requests.ts'
 
 interface Condition {
   readonly type: string

@@ -8,9 +8,9 @@
  */
 import { isDeleting, type Key } from '../../api/object.ts'
 import type { Command, Controller, View } from '../../client/controller.ts'
-import { resourceAggregate } from '../../client/following.ts'
+import { resourceAggregate } from '../../client/incremental-aggregate.ts'
 import type { Node } from '../../kinds/core/node/node.ts'
-import { patch } from '../ask.ts'
+import { patch } from '../requests.ts'
 
 const [FIRST, LAST, BEHIND_SERVICES] = [244, 255, 112]
 

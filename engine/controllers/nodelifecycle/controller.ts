@@ -12,7 +12,7 @@
 
 import { type Key, type KubeObject, keyFor } from '../../api/object.ts'
 import type { Change, Command, Controller, View } from '../../client/controller.ts'
-import { resourceAggregate } from '../../client/following.ts'
+import { resourceAggregate } from '../../client/incremental-aggregate.ts'
 import {
   isNodeReady,
   LEASE_NAMESPACE,
@@ -23,9 +23,9 @@ import {
   zoneOf,
 } from '../../kinds/core/node/node.ts'
 import { instantOf, type Millis, seconds } from '../../std/time.ts'
-import { patch, record } from '../ask.ts'
-import { markNodeUnreachable } from './silence.ts'
+import { patch, record } from '../requests.ts'
 import { addNoExecuteTaint, needsNoExecuteTaint, removeNoExecuteTaint, syncNoScheduleTaints } from './taints.ts'
+import { markNodeUnreachable } from './unreachable.ts'
 
 /** `--node-monitor-grace-period`. */
 const NODE_MONITOR_GRACE_PERIOD: Millis = seconds(50)

@@ -14,9 +14,9 @@ import {
   taintsOf,
   UNREACHABLE,
 } from '../../kinds/core/node/node.ts'
-import { memoize } from '../../std/remembered.ts'
+import { memoize } from '../../std/memoize.ts'
 import { type Millis, timestamp } from '../../std/time.ts'
-import { patch } from '../ask.ts'
+import { patch } from '../requests.ts'
 
 /** The NoSchedule taint for each condition and status. */
 const CONDITION_TAINTS: readonly (readonly [type: string, status: string, key: string])[] = [

@@ -9,7 +9,7 @@ import type { HorizontalPodAutoscaler, MetricStatus } from '../../api/types.gene
 import type { Change, Command, Controller, View } from '../../client/controller.ts'
 import { milliValueOfQuantity, quantityOf } from '../../std/quantity.ts'
 import { type Millis, seconds, timestamp } from '../../std/time.ts'
-import { eventNote, requestCommand } from '../ask.ts'
+import { eventNote, requestCommand } from '../requests.ts'
 import {
   applyScalingLimits,
   type NormalizedReplicas,
@@ -17,7 +17,10 @@ import {
   stabilizeRecommendation,
   updateHistory,
 } from './behavior.ts'
-import { type SelectedPods, type SyncFailure, selectPods } from './chosen.ts'
+import { computeReplicasForMetric, isFailed, type MetricResult } from './metric.ts'
+import { isErrorMessage } from './metrics-client.ts'
+import { type SelectedPods, type SyncFailure, selectPods } from './pod-selector.ts'
+import type { Tolerances } from './replica-calculator.ts'
 import {
   AUTOSCALERS,
   type ConditionType,
@@ -27,10 +30,7 @@ import {
   withReplicaCounts,
   withStatusUpdate,
   withWarning,
-} from './look.ts'
-import { isErrorMessage } from './measured.ts'
-import { computeReplicasForMetric, isFailed, type MetricResult } from './metric.ts'
-import type { Tolerances } from './replicas.ts'
+} from './sync.ts'
 import { type ScaleTarget, targetOf } from './target.ts'
 
 const DEFAULT_TOLERANCE = 0.1

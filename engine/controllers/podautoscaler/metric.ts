@@ -18,7 +18,7 @@ import {
   podSamples,
   resourceSamples,
   type Samples,
-} from './measured.ts'
+} from './metrics-client.ts'
 import {
   getMetricReplicas,
   getPerPodMetricReplicas,
@@ -26,7 +26,7 @@ import {
   getUsageRatioReplicas,
   type Proposal,
   type ReplicaInputs,
-} from './replicas.ts'
+} from './replica-calculator.ts'
 import { findKind } from './target.ts'
 
 /** The inputs that all metrics share. */

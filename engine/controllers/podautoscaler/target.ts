@@ -8,11 +8,11 @@ import { type Scale, scaleOf } from '../../api/scale.ts'
 import type { ServedKind } from '../../api/schema.ts'
 import { allServed, resourceNameOf, splitGroupVersion } from '../../api/schema-table.ts'
 import { matchesLabels, type Selector } from '../../api/selector.ts'
-import { isSelectorError, parseSelector } from '../../api/selector-text.ts'
+import { isSelectorError, parseSelector } from '../../api/selector-parser.ts'
 import type { HorizontalPodAutoscaler, Pod } from '../../api/types.generated.ts'
 import type { View } from '../../client/controller.ts'
 import { customKinds } from '../garbagecollector/custom-kinds.ts'
-import type { ErrorMessage } from './measured.ts'
+import type { ErrorMessage } from './metrics-client.ts'
 
 export interface ScaleTarget {
   readonly resource: ResourceName

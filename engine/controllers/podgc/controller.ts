@@ -8,12 +8,12 @@
  */
 
 import { isDeleting, type Key, keyOf } from '../../api/object.ts'
-import { DELETION, EXISTENCE, SPEC } from '../../client/aspects.ts'
+import { DELETION, EXISTENCE, SPEC } from '../../client/change-mask.ts'
 import type { Change, Command, Controller, View } from '../../client/controller.ts'
 import { isNodeReady, type Node, OUT_OF_SERVICE, taintsOf } from '../../kinds/core/node/node.ts'
 import type { Pod } from '../../kinds/core/pod/pod-state.ts'
 import { type Millis, seconds } from '../../std/time.ts'
-import { markFailedAndDeletePod } from './abandoned.ts'
+import { markFailedAndDeletePod } from './force-delete.ts'
 
 /** A missing node may be re-registering, so its Pods are kept for this long. */
 const QUARANTINE: Millis = seconds(40)

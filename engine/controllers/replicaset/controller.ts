@@ -14,15 +14,15 @@ import {
   type OwnerReference,
 } from '../../api/object.ts'
 import { matchesSelector } from '../../api/selector.ts'
-import { DELETION, EXISTENCE, LABELS, OWNERS, PHASE, READINESS } from '../../client/aspects.ts'
+import { DELETION, EXISTENCE, LABELS, OWNERS, PHASE, READINESS } from '../../client/change-mask.ts'
 import type { Change, Command, Controller, View } from '../../client/controller.ts'
 import { isPodActive, type Pod } from '../../kinds/core/pod/pod-state.ts'
-import { create, eventNote, remove, updateStatus } from '../ask.ts'
-import { claimObjects, isAppsKind, ownedBy, selectingOwners } from './claim.ts'
-import { affectsReplicaCounts, hasOrphans, type ReplicaCounts, replicaCountsOf } from './crew.ts'
+import { create, eventNote, remove, updateStatus } from '../requests.ts'
+import { claimObjects, isAppsKind, ownedBy, selectingOwners } from './controller-ref.ts'
+import { affectsReplicaCounts, hasOrphans, type ReplicaCounts, replicaCountsOf } from './pod-counts.ts'
 import type { ReplicaSet } from './replicaset.ts'
+import { getPodsToDelete } from './scale-down.ts'
 import { type Availability, availabilityOf, calculateStatus, type Failure } from './status.ts'
-import { getPodsToDelete } from './victims.ts'
 
 const REPLICA_SETS = 'replicasets.apps'
 

@@ -6,7 +6,7 @@
 
 import { availableIn, type Pod } from '../../kinds/core/pod/pod-state.ts'
 import { type Millis, timestamp } from '../../std/time.ts'
-import type { ReplicaCounts } from './crew.ts'
+import type { ReplicaCounts } from './pod-counts.ts'
 import type { ReplicaSet, ReplicaSetCondition, ReplicaSetStatus } from './replicaset.ts'
 
 const REPLICA_FAILURE = 'ReplicaFailure'

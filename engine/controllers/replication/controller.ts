@@ -8,7 +8,7 @@ import { type Key, type KubeObject, keyOf, type OwnerReference } from '../../api
 import { type Labels, matchesSelector } from '../../api/selector.ts'
 import type { Command, Controller, View } from '../../client/controller.ts'
 import { AFFECTS_REPLICA_COUNTS, keysOfPod, syncReplicaSet } from '../replicaset/controller.ts'
-import { replicaCountsOf } from '../replicaset/crew.ts'
+import { replicaCountsOf } from '../replicaset/pod-counts.ts'
 import type { ReplicaSet, ReplicaSetStatus } from '../replicaset/replicaset.ts'
 
 const REPLICATION_CONTROLLERS = 'replicationcontrollers'

@@ -10,7 +10,7 @@ import type { Pod, ResourceClaim, ResourceClaimTemplate } from '../../api/types.
 import type { Command, Controller, View } from '../../client/controller.ts'
 import { isPodTerminal } from '../../kinds/core/pod/pod-state.ts'
 import { isProtected, PROTECTION } from '../../kinds/resource/protection.ts'
-import { create, record, remove, requestCommand, update, updateStatus } from '../ask.ts'
+import { create, record, remove, requestCommand, update, updateStatus } from '../requests.ts'
 import { withoutFinalizer, writeAndRequeue } from '../steps.ts'
 
 const CLAIMS = 'resourceclaims.resource.k8s.io'

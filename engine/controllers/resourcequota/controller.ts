@@ -6,16 +6,16 @@
  * Left out: the five-minute full resync, except for a quota whose `status.hard` was changed externally.
  */
 
-import { addAmounts, compareAmounts } from '../../api/amounts.ts'
 import { type Key, type KubeObject, keyOf, namespaceOf, type ResourceName } from '../../api/object.ts'
-import type { ResourceAmounts } from '../../api/pod-amounts.ts'
+import type { ResourceAmounts } from '../../api/pod-resources.ts'
+import { addAmounts, compareAmounts } from '../../api/quantity-strings.ts'
 import type { Pod, ResourceQuota } from '../../api/types.generated.ts'
 import type { Change, Command, Controller, View } from '../../client/controller.ts'
 import { isPodTerminal } from '../../kinds/core/pod/pod-state.ts'
 import { countedBy, matchesQuotaScopes, usageOf } from '../../kinds/core/resourcequota/usage.ts'
 import { type Millis, minutes } from '../../std/time.ts'
-import { updateStatus } from '../ask.ts'
-import { QUOTA_RESOURCES, REPLENISHMENT_PREDICATES } from './counted.ts'
+import { updateStatus } from '../requests.ts'
+import { QUOTA_RESOURCES, REPLENISHMENT_PREDICATES } from './tracked-resources.ts'
 
 type Used = Record<string, string>
 

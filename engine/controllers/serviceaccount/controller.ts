@@ -8,7 +8,7 @@
 import type { Key, KubeObject } from '../../api/object.ts'
 import type { Change, Command, Controller, View } from '../../client/controller.ts'
 import { CERTIFICATE } from '../../kinds/core/serviceaccount/certificate.ts'
-import { create, update } from '../ask.ts'
+import { create, update } from '../requests.ts'
 
 const isActive = (namespace: KubeObject | undefined): boolean =>
   namespace !== undefined && namespace.metadata.deletionTimestamp === undefined

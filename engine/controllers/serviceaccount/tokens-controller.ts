@@ -11,7 +11,7 @@ import { legacyToken } from '../../apiserver/service-account-claims.ts'
 import type { Change, Command, Controller, View } from '../../client/controller.ts'
 import { CERTIFICATE } from '../../kinds/core/serviceaccount/certificate.ts'
 import { base64OfText } from '../../std/base64.ts'
-import { remove, update } from '../ask.ts'
+import { remove, update } from '../requests.ts'
 
 const ACCOUNT = 'kubernetes.io/service-account.name'
 const ACCOUNT_UID = 'kubernetes.io/service-account.uid'

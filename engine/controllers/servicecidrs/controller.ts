@@ -7,11 +7,11 @@
  */
 import { isDeleting, type Key } from '../../api/object.ts'
 import type { IPAddress, ServiceCIDR } from '../../api/types.generated.ts'
-import { isIPv4 } from '../../api/validate/families.ts'
+import { isIPv4 } from '../../api/validate/ip-families.ts'
 import type { Change, Command, Controller, View } from '../../client/controller.ts'
 import { contains, parseCidr, parseIpv4 } from '../../std/ipv4.ts'
 import { instantOf, seconds, timestamp } from '../../std/time.ts'
-import { patch, requestCommand } from '../ask.ts'
+import { patch, requestCommand } from '../requests.ts'
 
 const SERVICE_CIDRS = 'servicecidrs.networking.k8s.io'
 const ADDRESSES = 'ipaddresses.networking.k8s.io'

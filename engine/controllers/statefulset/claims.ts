@@ -7,7 +7,7 @@
 import { controllerReference, type KubeObject, keyFor, type OwnerReference } from '../../api/object.ts'
 import type { PersistentVolumeClaim, Pod, StatefulSet } from '../../api/types.generated.ts'
 import type { Command, View } from '../../client/controller.ts'
-import { create, eventNote, update } from '../ask.ts'
+import { create, eventNote, update } from '../requests.ts'
 import { isOrdinalInRange, ordinalOf } from './identity.ts'
 
 const CLAIMS = 'persistentvolumeclaims'

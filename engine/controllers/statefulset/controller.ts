@@ -10,14 +10,14 @@ import { controllerOf, isDeleting, type Key, keyFor } from '../../api/object.ts'
 import type { Pod, StatefulSet } from '../../api/types.generated.ts'
 import type { Change, Command, Controller, View } from '../../client/controller.ts'
 import { isPodTerminal } from '../../kinds/core/pod/pod-state.ts'
-import { create, eventNote, remove, slowStartBatch, update } from '../ask.ts'
-import { claimObjects, selectingOwners } from '../replicaset/claim.ts'
+import { claimObjects, selectingOwners } from '../replicaset/controller-ref.ts'
+import { create, eventNote, remove, slowStartBatch, update } from '../requests.ts'
 import { createMissingClaims, updateClaimOwners } from './claims.ts'
 import { isOrdinalInRange, ordinalOf, podName, startOrdinal } from './identity.ts'
 import { newStatefulSetPod, withIdentityLabels } from './pod.ts'
 import { getStatefulSetRevisions, historyOf, revisionOf, templateIn, truncateHistory } from './revisions.ts'
-import { isAvailable, STATEFUL_SETS, type SyncState } from './situation.ts'
 import { updateStatefulSetStatus } from './status.ts'
+import { isAvailable, STATEFUL_SETS, type SyncState } from './sync-state.ts'
 
 const podEvents = ({ set }: SyncState, what: 'Create' | 'Update' | 'Delete', pod: string) => {
   const prefix = `${what} Pod ${pod} in StatefulSet ${set.metadata.name}`

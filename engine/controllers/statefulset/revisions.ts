@@ -11,10 +11,10 @@ import type { ControllerRevision, Pod, PodTemplateSpec, StatefulSet } from '../.
 import type { Command, View } from '../../client/controller.ts'
 import { utf8Bytes } from '../../std/base64.ts'
 import { goJson } from '../../std/go-text.ts'
-import { create, remove, update } from '../ask.ts'
 import { safeEncodeString } from '../deployment/hash.ts'
 import { newControllerRevision, REVISIONS, revisionPatchOf } from '../history/revision.ts'
-import { claimObjects } from '../replicaset/claim.ts'
+import { claimObjects } from '../replicaset/controller-ref.ts'
+import { create, remove, update } from '../requests.ts'
 
 /** The Pod label that names its revision. */
 export const REVISION_LABEL = 'controller-revision-hash'

@@ -10,10 +10,10 @@ import type { Pod, StatefulSet, StatefulSetStatus } from '../../api/types.genera
 import type { Command } from '../../client/controller.ts'
 import { availableIn, isPodTerminal } from '../../kinds/core/pod/pod-state.ts'
 import type { Millis } from '../../std/time.ts'
-import { updateStatus } from '../ask.ts'
+import { updateStatus } from '../requests.ts'
 import { isOrdinalInRange, ordinalOf } from './identity.ts'
 import { revisionOf } from './revisions.ts'
-import { isAvailable, isRunningAndReady, STATEFUL_SETS, type SyncState } from './situation.ts'
+import { isAvailable, isRunningAndReady, STATEFUL_SETS, type SyncState } from './sync-state.ts'
 
 const count = (pods: readonly Pod[], predicate: (pod: Pod) => boolean): number => pods.filter(predicate).length
 

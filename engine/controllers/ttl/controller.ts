@@ -6,10 +6,10 @@
  * Left out: upstream's hysteresis when the cluster shrinks.
  */
 import type { Key } from '../../api/object.ts'
-import { ANNOTATIONS, EXISTENCE } from '../../client/aspects.ts'
+import { ANNOTATIONS, EXISTENCE } from '../../client/change-mask.ts'
 import type { Command, Controller, View } from '../../client/controller.ts'
 import type { Node } from '../../kinds/core/node/node.ts'
-import { patch } from '../ask.ts'
+import { patch } from '../requests.ts'
 
 const TTL_ANNOTATION = 'node.alpha.kubernetes.io/ttl'
 

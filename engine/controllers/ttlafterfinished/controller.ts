@@ -7,8 +7,8 @@ import { isDeleting, type Key } from '../../api/object.ts'
 import type { Job } from '../../api/types.generated.ts'
 import type { Command, Controller, View } from '../../client/controller.ts'
 import { instantOf, seconds } from '../../std/time.ts'
-import { remove } from '../ask.ts'
 import { conditionIn, isFinishedJob, isTrue, JOBS } from '../job/job.ts'
+import { remove } from '../requests.ts'
 
 function reconcile(view: View, key: Key): readonly Command[] {
   const job = view.get<Job>(JOBS, key)

@@ -4,13 +4,13 @@
  * Upstream: pkg/controller/validatingadmissionpolicystatus/controller.go
  */
 
-import { discovered } from '../../api/custom/custom.ts'
+import { discovered } from '../../api/custom/custom-resources.ts'
 import { typeWarnings } from '../../api/expressions/check-types.ts'
 import type { Key } from '../../api/object.ts'
 import { allServed } from '../../api/schema-table.ts'
 import type { CustomResourceDefinition, ValidatingAdmissionPolicy } from '../../api/types.generated.ts'
 import type { Command, Controller, View } from '../../client/controller.ts'
-import { requestCommand } from '../ask.ts'
+import { requestCommand } from '../requests.ts'
 
 const POLICIES = 'validatingadmissionpolicies.admissionregistration.k8s.io'
 const DEFINITIONS = 'customresourcedefinitions.apiextensions.k8s.io'

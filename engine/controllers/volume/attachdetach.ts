@@ -7,14 +7,14 @@
  */
 import { isDeleting, type Key, type KubeObject, keyFor, keyOf } from '../../api/object.ts'
 import type { CSIDriver, Node, PersistentVolume, Pod, VolumeAttachment } from '../../api/types.generated.ts'
-import { EXISTENCE, PHASE, SPEC } from '../../client/aspects.ts'
+import { EXISTENCE, PHASE, SPEC } from '../../client/change-mask.ts'
 import type { Command, Controller, View } from '../../client/controller.ts'
 import { isNodeReady, OUT_OF_SERVICE } from '../../kinds/core/node/node.ts'
 import { claimNameOf } from '../../kinds/core/persistentvolumeclaim/claim-name.ts'
 import { isPodTerminal } from '../../kinds/core/pod/pod-state.ts'
 import { instantOf, type Millis, minutes, seconds } from '../../std/time.ts'
-import { create, patchStatus, record, remove } from '../ask.ts'
 import { attachmentName, uniqueVolumeName } from '../csi/disks.ts'
+import { create, patchStatus, record, remove } from '../requests.ts'
 
 const VOLUMES = 'persistentvolumes'
 const CLAIMS = 'persistentvolumeclaims'

@@ -5,10 +5,10 @@
  */
 import { controllerReference, isDeleting, type Key, type KubeObject, keyFor, keyOf } from '../../api/object.ts'
 import type { Pod, Volume } from '../../api/types.generated.ts'
-import { EXISTENCE } from '../../client/aspects.ts'
+import { EXISTENCE } from '../../client/change-mask.ts'
 import type { Command, Controller, View } from '../../client/controller.ts'
 import { claimNameOf } from '../../kinds/core/persistentvolumeclaim/claim-name.ts'
-import { create, record } from '../ask.ts'
+import { create, record } from '../requests.ts'
 
 const CLAIMS = 'persistentvolumeclaims'
 

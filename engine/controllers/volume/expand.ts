@@ -8,7 +8,7 @@ import type { Key, KubeObject } from '../../api/object.ts'
 import type { PersistentVolumeClaim } from '../../api/types.generated.ts'
 import type { Command, Controller, View } from '../../client/controller.ts'
 import { compareQuantities, quantityOf } from '../../std/quantity.ts'
-import { record } from '../ask.ts'
+import { record } from '../requests.ts'
 
 export function needsExpansion({ spec, status }: PersistentVolumeClaim): boolean {
   const { storage: actual } = status?.capacity ?? {}

@@ -7,10 +7,10 @@
 import type { Key, KubeObject, ResourceName } from '../../api/object.ts'
 import { isDeleting, keyFor, keyOf } from '../../api/object.ts'
 import type { PersistentVolume, PersistentVolumeClaim, Pod } from '../../api/types.generated.ts'
-import { EXISTENCE } from '../../client/aspects.ts'
+import { EXISTENCE } from '../../client/change-mask.ts'
 import type { Change, Command, Controller, View } from '../../client/controller.ts'
 import { claimNameOf } from '../../kinds/core/persistentvolumeclaim/claim-name.ts'
-import { update } from '../ask.ts'
+import { update } from '../requests.ts'
 import { withoutFinalizer } from '../steps.ts'
 
 const CLAIMS = 'persistentvolumeclaims'

@@ -8,12 +8,12 @@ import { fail } from '../../lang/go-template/fault.ts'
 import { isMap, typed, type Value, type ValueMap } from '../../lang/go-template/values.ts'
 import { goQuote } from '../../std/go-text.ts'
 import { goFloat } from '../../std/go-value.ts'
-import { isList, isMap as isTreeMap, type JsonObject, type JsonValue } from '../../std/tree.ts'
+import { isList, isMap as isTreeMap, type JsonObject, type JsonValue } from '../../std/json-value.ts'
 import { parseYaml, splitYaml } from '../../std/yaml.ts'
 import { fromJson } from '../functions/formats.ts'
+import { mergeMaps } from './coalesce.ts'
 import { globPattern } from './glob.ts'
-import { mergeMaps } from './tables.ts'
-import { parseSemver } from './versions.ts'
+import { parseSemver } from './semver.ts'
 
 /** File contents by path, relative to the chart's directory. */
 export type Files = Readonly<Record<string, string>>

@@ -6,7 +6,7 @@ import { isFault, orFault } from '../../lang/go-template/fault.ts'
 import { KNOWN_VERSIONS } from '../known-versions.ts'
 import { capabilitiesWith } from '../render-release.ts'
 import { loadChart } from './chart.ts'
-import { coalesceValues } from './parts.ts'
+import { coalesceValues } from './dependencies.ts'
 import { render } from './render.ts'
 
 const VALUES = `"n": 3

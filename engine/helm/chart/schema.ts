@@ -10,8 +10,8 @@ import { fail, isFault, recovering } from '../../lang/go-template/fault.ts'
 import { isList, isMap, toJson, type Value, type ValueMap } from '../../lang/go-template/values.ts'
 import { goJsonOf } from '../../std/go-value.ts'
 import { parseJson } from '../../std/json.ts'
-import { type JsonValue, jsonEquals } from '../../std/tree.ts'
-import { matchesPattern } from '../functions/patterns.ts'
+import { type JsonValue, jsonEquals } from '../../std/json-value.ts'
+import { matchesPattern } from '../functions/regex.ts'
 import type { Chart } from './chart.ts'
 
 interface Schema {

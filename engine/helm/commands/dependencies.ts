@@ -9,10 +9,12 @@ import { fail } from '../../lang/go-template/fault.ts'
 import { sha256 } from '../../std/digests.ts'
 import { goQuote } from '../../std/go-text.ts'
 import { goJsonOf } from '../../std/go-value.ts'
-import { isList, type JsonValue, jsonAtPath } from '../../std/tree.ts'
+import { isList, type JsonValue, jsonAtPath } from '../../std/json-value.ts'
 import { formatYaml, parseYaml } from '../../std/yaml.ts'
+import { packageName, packChart } from '../archive.ts'
 import type { Chart, Dependency } from '../chart/chart.ts'
-import { parseConstraint, parseSemver, satisfies } from '../chart/versions.ts'
+import { parseConstraint, parseSemver, satisfies } from '../chart/semver.ts'
+import { currentTimestamp, type HelmCommand, type HelmContext } from '../context.ts'
 import {
   fetchIndex,
   findChartVersion,
@@ -22,9 +24,7 @@ import {
   refreshRepositories,
   repositoriesOf,
 } from '../locate.ts'
-import { packageName, packChart } from '../package.ts'
 import { tableText } from '../table.ts'
-import { currentTimestamp, type HelmCommand, type HelmContext } from '../work.ts'
 
 const chartPathOf = ({ args }: HelmContext): string => (args[0] ?? '.').replace(/(.)\/+$/, '$1')
 

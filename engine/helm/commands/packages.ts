@@ -7,13 +7,13 @@
 import { absolutePath, joinPath } from '../../kubectl/paths.ts'
 import { writeStdout } from '../../kubectl/session.ts'
 import { fail } from '../../lang/go-template/fault.ts'
+import { packageName, packChart } from '../archive.ts'
 import type { Chart } from '../chart/chart.ts'
-import { missingDependencies } from '../chart/parts.ts'
-import { parseSemver } from '../chart/versions.ts'
+import { missingDependencies } from '../chart/dependencies.ts'
+import { parseSemver } from '../chart/semver.ts'
+import type { HelmCommand, HelmContext } from '../context.ts'
 import { CHART_FLAGS, UNSIGNED } from '../flags.ts'
 import { folderOf, loadChartDirectory, locateChart, writeChart } from '../locate.ts'
-import { packageName, packChart } from '../package.ts'
-import type { HelmCommand, HelmContext } from '../work.ts'
 import { updateDependencies } from './dependencies.ts'
 
 /** Writes the archive and returns the path to print. */

@@ -9,17 +9,33 @@ import { writeStdout } from '../../kubectl/session.ts'
 import { fail, isFault, orFault } from '../../lang/go-template/fault.ts'
 import type { ValueMap } from '../../lang/go-template/values.ts'
 import { goQuote } from '../../std/go-text.ts'
-import { jsonAtPath } from '../../std/tree.ts'
+import { jsonAtPath } from '../../std/json-value.ts'
+import { type ActionState, advanceAction, type FailureHandler, releaseResources, startAction } from '../action.ts'
 import { type Chart, crdFilesOf, isLibrary } from '../chart/chart.ts'
-import { coalesceValues } from '../chart/parts.ts'
-import { coalesceTables, deepCopy, type Table } from '../chart/tables.ts'
-import { type ActionState, advanceAction, type FailureHandler, releaseResources, startAction } from '../errand.ts'
+import { coalesceTables, deepCopy, type Table } from '../chart/coalesce.ts'
+import { coalesceValues } from '../chart/dependencies.ts'
+import {
+  currentTimestamp,
+  type HelmCommand,
+  type HelmContext,
+  type HelmContinuation,
+  log,
+  namespaceOf,
+  requestOrUndefined,
+} from '../context.ts'
 import { CHANGE_FLAGS, CHART_FLAGS, OUTPUT_FLAG, RENDER_FLAGS, VALUE_FLAGS, WAIT_FLAGS } from '../flags.ts'
 import { fromJson } from '../functions/formats.ts'
+import { applyResource, buildResources, checkOwnership, getLive, isSameResource } from '../kube-client.ts'
 import { locateChart } from '../locate.ts'
 import { manifestText, parseManifest } from '../manifests.ts'
-import { applyResource, buildResources, checkOwnership, getLive, isSameResource } from '../objects.ts'
 import { printAs, releaseData, releaseText } from '../print.ts'
+import {
+  checkDependencies,
+  mergeUserValues,
+  renderEnvironmentOf,
+  renderRelease,
+  withErrorPrefix,
+} from '../render-release.ts'
 import {
   createRelease,
   deleteRelease,
@@ -31,23 +47,7 @@ import {
   toStoredValues,
   updateRelease,
   withStatus,
-} from '../releases.ts'
-import {
-  checkDependencies,
-  mergeUserValues,
-  renderEnvironmentOf,
-  renderRelease,
-  withErrorPrefix,
-} from '../render-release.ts'
-import {
-  currentTimestamp,
-  type HelmCommand,
-  type HelmContext,
-  type HelmContinuation,
-  log,
-  namespaceOf,
-  requestOrUndefined,
-} from '../work.ts'
+} from '../storage.ts'
 
 type DryRun = 'none' | 'client' | 'server'
 

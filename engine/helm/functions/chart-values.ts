@@ -8,7 +8,7 @@ import { fail } from '../../lang/go-template/fault.ts'
 import { isMap, METHODS, TYPE, toJson, type ValueMap } from '../../lang/go-template/values.ts'
 import { goQuote } from '../../std/go-text.ts'
 import { formatYaml } from '../../std/yaml.ts'
-import { valueAt } from '../chart/tables.ts'
+import { valueAt } from '../chart/coalesce.ts'
 
 export const CHART_VALUES = 'common.Values'
 

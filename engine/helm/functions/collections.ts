@@ -19,10 +19,10 @@ import {
   type Value,
   type ValueMap,
 } from '../../lang/go-template/values.ts'
-import { sortedKeysOf } from '../../std/tree.ts'
+import { sortedKeysOf } from '../../std/json-value.ts'
 import { asChartValues, CHART_VALUES } from './chart-values.ts'
 import { toInt } from './numbers.ts'
-import { textOf, textsOf } from './texts.ts'
+import { textOf, textsOf } from './strings.ts'
 
 type Map = Record<string, Value>
 

@@ -23,7 +23,7 @@ import { sha1, sha256, sha512 } from '../../std/digests.ts'
 import { goQuote } from '../../std/go-text.ts'
 import { goJsonOf } from '../../std/go-value.ts'
 import { parseJson } from '../../std/json.ts'
-import type { JsonValue } from '../../std/tree.ts'
+import type { JsonValue } from '../../std/json-value.ts'
 import { formatYaml, parseYaml } from '../../std/yaml.ts'
 import {
   compareVersions,
@@ -32,7 +32,7 @@ import {
   parseSemver,
   satisfies,
   type Version,
-} from '../chart/versions.ts'
+} from '../chart/semver.ts'
 import { mustToToml, toToml } from './toml.ts'
 
 /** Converts JSON to a template value. As in Go, every number becomes a float64. */

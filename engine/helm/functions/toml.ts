@@ -5,7 +5,7 @@
  */
 import { fail, isFault, orFault } from '../../lang/go-template/fault.ts'
 import { isList, isMap, printed, type Value, type ValueMap } from '../../lang/go-template/values.ts'
-import { sortedKeysOf } from '../../std/tree.ts'
+import { sortedKeysOf } from '../../std/json-value.ts'
 
 const keyText = (key: string): string => (/^[\w-]+$/.test(key) ? key : JSON.stringify(key))
 

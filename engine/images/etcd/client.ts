@@ -7,7 +7,7 @@
 import { type Millis, microTimestamp, seconds } from '../../std/time.ts'
 import { GO_DIAL_ERRORS } from '../http-clients.ts'
 import { isFetchFailure, type ProgramHost } from '../program.ts'
-import { type CommandLine, settingOf } from './line.ts'
+import { type CommandLine, settingOf } from './command-line.ts'
 
 export type Body = Readonly<Record<string, unknown>>
 

@@ -9,7 +9,7 @@ import { base64OfText, textOfBase64 } from '../../std/base64.ts'
 import { type Millis, microTimestamp } from '../../std/time.ts'
 import type { Program, ProgramHost } from '../program.ts'
 import { type Body, type Call, callEndpoint, endpointsOf, type Failure, isFailure } from './client.ts'
-import { type CommandLine, parseCommandLine } from './line.ts'
+import { type CommandLine, parseCommandLine } from './command-line.ts'
 import { formatSimple, formatSize, formatTable } from './print.ts'
 
 export interface CliResult {

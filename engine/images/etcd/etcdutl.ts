@@ -6,8 +6,8 @@
  */
 import { isFileError } from '../file-tree.ts'
 import type { ProgramHost } from '../program.ts'
+import { type CommandLine, parseCommandLine } from './command-line.ts'
 import { type CliResult, cliProgram, versionOf } from './etcdctl.ts'
-import { type CommandLine, parseCommandLine } from './line.ts'
 import { formatSimple, formatSize, formatTable } from './print.ts'
 
 interface Snapshot {

@@ -3,8 +3,9 @@
  *
  * Left out: options other than `-h` and `-p`.
  */
-import { replProgram } from '../conversation.ts'
+
 import type { ProgramHost, ProgramOutput } from '../program.ts'
+import { replProgram } from '../repl.ts'
 import { PORT } from './server.ts'
 
 const WITH_VALUE = ['-h', '-p', '-a', '-n', '--user', '--pass']

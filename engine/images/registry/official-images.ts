@@ -5,8 +5,7 @@
  * Upstream: github.com/docker-library/official-images
  * Left out: differences between versions, except for nginx.
  */
-import { type ImageDefinition, imageOf, nginxImage, serverImage } from './everyday-images.ts'
-import type { RegistryImage } from './image-content.ts'
+
 import {
   ALPINE,
   ALPINE_TOOLS,
@@ -16,7 +15,9 @@ import {
   UBUNTU,
   withExecutables,
   wrappedServerImage,
-} from './image-kits.ts'
+} from './base-images.ts'
+import { type ImageDefinition, imageOf, nginxImage, serverImage } from './core-images.ts'
+import type { RegistryImage } from './image-content.ts'
 import type { ImageReference } from './image-reference.ts'
 import { ANY_VERSION, type ResolvedTag, resolveTag, versionTags } from './image-tags.ts'
 import { OFFICIAL_VERSIONS } from './official-versions.ts'

@@ -7,9 +7,6 @@
 
 import { getSorted, setSorted } from '../../std/sorted.ts'
 import { ancestors, directory, type Files, noFiles, withTextFile } from '../file-tree.ts'
-import { createImageLookup, type ImageDefinition, nginxImage, serverImage } from './everyday-images.ts'
-import type { RegistryImage } from './image-content.ts'
-import { imageFiles } from './image-files.ts'
 import {
   ALPINE,
   ALPINE_TOOLS,
@@ -19,11 +16,14 @@ import {
   UBUNTU,
   withExecutables,
   wrappedServerImage,
-} from './image-kits.ts'
+} from './base-images.ts'
+import { createImageLookup, type ImageDefinition, nginxImage, serverImage } from './core-images.ts'
+import type { RegistryImage } from './image-content.ts'
+import { imageFiles } from './image-files.ts'
 import type { ImageReference } from './image-reference.ts'
 import { officialImages } from './official-images.ts'
-import { thirdPartyImages } from './other-images.ts'
 import { ALL_SERIES, componentVersionsOf, RELEASES } from './releases.ts'
+import { thirdPartyImages } from './third-party-images.ts'
 
 const guestbook = (tags: readonly string[]): ImageDefinition =>
   wrappedServerImage('guestbook-frontend', '/usr/local/bin/apache2-foreground', tags, 165, { tools: ['curl'] })

@@ -5,16 +5,17 @@
  * Upstream: the OCI distribution API
  * Left out: layers shared between images, rate limits, platforms other than linux/amd64.
  */
+
+import { memoize } from '../../std/memoize.ts'
 import { part } from '../../std/part.ts'
-import { memoize } from '../../std/remembered.ts'
 import type { Millis } from '../../std/time.ts'
-import { coreImages } from './everyday-images.ts'
+import { coreImages } from './core-images.ts'
 import type { RegistryImage } from './image-content.ts'
 import type { ImageReference } from './image-reference.ts'
 import type { ImageSettings } from './image-settings.ts'
 import type { ImageUse } from './resolve-image.ts'
 
-const seldom = part<typeof import('./seldom.ts')>('programs')
+const seldom = part<typeof import('./extended-images.ts')>('programs')
 
 /** Pulls run at 60 MB/s, plus a fixed time for the registry round trips. */
 const BYTES_PER_MILLI = 60_000

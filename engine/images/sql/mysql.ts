@@ -4,8 +4,9 @@
  * Upstream: MySQL 8.4
  * Left out: options other than host, port, user, password, database and `--execute`; statement timing.
  */
-import { replProgram } from '../conversation.ts'
+
 import { getEnv, type ProgramHost, type ProgramOutput } from '../program.ts'
+import { replProgram } from '../repl.ts'
 import {
   type ClientSession,
   type Connection,
@@ -13,7 +14,7 @@ import {
   type QueryResponse,
   runStatements,
   sendQuery,
-} from './asking.ts'
+} from './client.ts'
 import type { SqlError } from './database.ts'
 
 const SHORT_OPTIONS = { u: 'user', h: 'host', P: 'port', D: 'database', e: 'execute' }

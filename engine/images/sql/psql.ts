@@ -4,8 +4,9 @@
  * Upstream: PostgreSQL 17
  * Left out: options other than host, port, user, database and `--command`; meta-commands other than \q, \c, \l and \dt.
  */
-import { replProgram } from '../conversation.ts'
+
 import { getEnv, type ProgramHost, type ProgramOutput } from '../program.ts'
+import { replProgram } from '../repl.ts'
 import {
   type ClientSession,
   type Connection,
@@ -13,7 +14,7 @@ import {
   type QueryResponse,
   runStatements,
   sendQuery,
-} from './asking.ts'
+} from './client.ts'
 import type { Result, SqlError } from './database.ts'
 
 const SHORT_OPTIONS = { U: 'username', h: 'host', p: 'port', d: 'dbname', c: 'command' }

@@ -3,8 +3,9 @@
  *
  * Upstream: pkg/apis/admissionregistration/v1/defaults.go
  */
+
+import { type Defaulter, defaultEach, defaulter } from '../../api/defaulting.ts'
 import { equalJson } from '../../api/equal.ts'
-import { type Defaulter, defaultEach, defaulter } from '../../api/filling.ts'
 import type { KubeObject } from '../../api/object.ts'
 import type { MatchResources } from '../../api/types.generated.ts'
 

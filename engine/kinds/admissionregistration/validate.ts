@@ -4,8 +4,8 @@
  * Upstream: pkg/apis/admissionregistration/validation/validation.go
  */
 import { compileMatchConditions, compilePolicy } from '../../api/expressions/policy.ts'
+import type { FieldError } from '../../api/field-error.ts'
 import { pathSegment } from '../../api/path-segment.ts'
-import type { FieldError } from '../../api/problem.ts'
 import type {
   AuditAnnotation,
   ExpressionWarning,
@@ -45,9 +45,9 @@ import {
   requiredField,
 } from '../../api/validate/check.ts'
 import { conditions as observedConditions } from '../../api/validate/conditions.ts'
+import { duplicate, forbidden, invalid, required } from '../../api/validate/field-errors.ts'
 import { dns1035Label, dnsSubdomain, qualifiedName } from '../../api/validate/formats.ts'
 import { internalForm } from '../../api/validate/internal-form.ts'
-import { duplicate, forbidden, invalid, required } from '../../api/validate/problems.ts'
 import { labelSelector } from '../../api/validate/selectors.ts'
 import { reviewVersions, webhookClient } from '../../api/validate/webhook-clients.ts'
 import { isJsonPathError, parseJsonPath } from '../../lang/jsonpath/jsonpath.ts'

@@ -3,12 +3,13 @@
  *
  * Upstream: staging/src/k8s.io/kube-aggregator/pkg/apis/apiregistration/validation
  */
+
+import type { FieldError } from '../../api/field-error.ts'
 import { pathSegment } from '../../api/path-segment.ts'
-import type { FieldError } from '../../api/problem.ts'
 import type { APIService, APIServiceSpec, ServiceReference } from '../../api/types.generated.ts'
 import { all, type Check, itemsOf, like, must, NO_ERRORS, oneOf, requiredField } from '../../api/validate/check.ts'
+import { invalid, required } from '../../api/validate/field-errors.ts'
 import { dns1035Label, dnsSubdomain } from '../../api/validate/formats.ts'
-import { invalid, required } from '../../api/validate/problems.ts'
 
 const positiveUpTo = (max: number) =>
   must<number>((value) => value > 0 && value <= max, `must be positive and less than ${max}`)

@@ -1,6 +1,6 @@
 /** Validation of the replica counts in a workload's status. */
 import { type Check, NO_ERRORS } from '../../api/validate/check.ts'
-import { invalid } from '../../api/validate/problems.ts'
+import { invalid } from '../../api/validate/field-errors.ts'
 
 /** Requires `field` to be at most `limitField`. */
 export const notAbove =

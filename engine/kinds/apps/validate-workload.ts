@@ -4,12 +4,12 @@
  *
  * Upstream: pkg/apis/apps/validation/validation.go (ValidatePodTemplateSpecForReplicaSet)
  */
-import type { FieldError } from '../../api/problem.ts'
+import type { FieldError } from '../../api/field-error.ts'
 import { matchesSelector } from '../../api/selector.ts'
 import type { LabelSelector, PodTemplateSpec } from '../../api/types.generated.ts'
 import { type Check, NO_ERRORS } from '../../api/validate/check.ts'
+import { forbidden, invalid, notSupported, required } from '../../api/validate/field-errors.ts'
 import { withJsonTags } from '../../api/validate/internal-form.ts'
-import { forbidden, invalid, notSupported, required } from '../../api/validate/problems.ts'
 import { labelSelector, selectorMismatchError } from '../../api/validate/selectors.ts'
 import { podTemplate } from '../core/pod/validate.ts'
 

@@ -4,11 +4,11 @@
  * Upstream: pkg/apis/certificates/validation/validation.go
  * Left out: validating `spec.request` beyond its PEM header.
  */
-import type { FieldError } from '../../api/problem.ts'
+import type { FieldError } from '../../api/field-error.ts'
 import type { CertificateSigningRequest, CertificateSigningRequestSpec } from '../../api/types.generated.ts'
 import { all, at, type Check, each, itemsOf, must, NO_ERRORS, oneOf } from '../../api/validate/check.ts'
+import { duplicate, forbidden, invalid, required } from '../../api/validate/field-errors.ts'
 import { dnsSubdomain } from '../../api/validate/formats.ts'
-import { duplicate, forbidden, invalid, required } from '../../api/validate/problems.ts'
 import { textOfBase64 } from '../../std/base64.ts'
 
 const USAGES = [

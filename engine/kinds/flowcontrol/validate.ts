@@ -4,7 +4,7 @@
  * Upstream: pkg/apis/flowcontrol/validation/validation.go
  */
 import { equalJson } from '../../api/equal.ts'
-import type { FieldError } from '../../api/problem.ts'
+import type { FieldError } from '../../api/field-error.ts'
 import type {
   FlowcontrolV1Subject,
   FlowSchema,
@@ -30,9 +30,9 @@ import {
   NO_ERRORS,
   requiredField,
 } from '../../api/validate/check.ts'
+import { duplicate, forbidden, invalid, notSupported, required } from '../../api/validate/field-errors.ts'
 import { dnsLabel, dnsSubdomain } from '../../api/validate/formats.ts'
 import { internalForm } from '../../api/validate/internal-form.ts'
-import { duplicate, forbidden, invalid, notSupported, required } from '../../api/validate/problems.ts'
 import { MANDATORY_LEVELS, MANDATORY_SCHEMAS } from './mandatory.ts'
 
 const VERBS = ['create', 'delete', 'deletecollection', 'get', 'list', 'patch', 'proxy', 'update', 'watch']

@@ -3,16 +3,17 @@
  *
  * Upstream: pkg/apis/networking/validation/validation.go
  */
+
+import type { FieldError } from '../../api/field-error.ts'
 import { pathSegment } from '../../api/path-segment.ts'
-import type { FieldError } from '../../api/problem.ts'
 import type { IPAddress, ParentReference, ServiceCIDR } from '../../api/types.generated.ts'
 import { canonicalCidr } from '../../api/validate/addresses.ts'
 import { all, each, ifNotEmpty, itemsOf, like, NO_ERRORS, requiredField } from '../../api/validate/check.ts'
-import { familyOfCidr, isDualStack } from '../../api/validate/families.ts'
+import { invalid, required } from '../../api/validate/field-errors.ts'
 import { dnsSubdomain } from '../../api/validate/formats.ts'
 import { validateImmutableField } from '../../api/validate/immutable.ts'
 import { internalForm } from '../../api/validate/internal-form.ts'
-import { invalid, required } from '../../api/validate/problems.ts'
+import { familyOfCidr, isDualStack } from '../../api/validate/ip-families.ts'
 
 const parent = all<ParentReference>(
   ifNotEmpty('group', like(dnsSubdomain)),

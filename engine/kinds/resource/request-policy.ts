@@ -4,17 +4,18 @@
  *
  * Upstream: pkg/apis/resource/validation/validation.go (validateRequestPolicy)
  */
+
+import type { FieldError } from '../../api/field-error.ts'
 import {
   addAmounts,
   compareAmounts,
   isMultipleOfAmount,
   type QuantityString,
   subtractAmounts,
-} from '../../api/amounts.ts'
-import type { FieldError } from '../../api/problem.ts'
+} from '../../api/quantity-strings.ts'
 import type { CapacityRequestPolicy, CapacityRequestPolicyRange } from '../../api/types.generated.ts'
 import { NO_ERRORS } from '../../api/validate/check.ts'
-import { duplicate, invalid, required } from '../../api/validate/problems.ts'
+import { duplicate, invalid, required } from '../../api/validate/field-errors.ts'
 import { quantityOf, quantityText, valueOfQuantity } from '../../std/quantity.ts'
 
 const canonical = (amount: QuantityString | null | undefined): QuantityString =>

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { DeviceClaim, ResourceClaim, ResourceSlice, ResourceSliceSpec } from '../../api/types.generated.ts'
-import { validateSlice, validateSliceUpdate } from './slice.ts'
+import { validateSlice, validateSliceUpdate } from './resource-slice.ts'
 import { validateClaim, validateClaimUpdate } from './validate.ts'
 import '../../parts/index.ts'
 

@@ -5,17 +5,17 @@
  * Upstream: pkg/apis/resource/validation/validation.go
  */
 
+import type { FieldError } from '../../api/field-error.ts'
 import type { KindContext } from '../../api/kind.ts'
-import type { FieldError } from '../../api/problem.ts'
 import type { DeviceClaim, DeviceClass, ResourceClaim, ResourceClaimTemplate } from '../../api/types.generated.ts'
 import { at, type Check, each, itemsOf, must, NO_ERRORS } from '../../api/validate/check.ts'
+import { forbidden } from '../../api/validate/field-errors.ts'
 import { qualifiedName } from '../../api/validate/formats.ts'
 import { validateImmutableField } from '../../api/validate/immutable.ts'
 import { internalForm } from '../../api/validate/internal-form.ts'
-import { forbidden } from '../../api/validate/problems.ts'
 import { templateMetadata } from '../core/persistentvolumeclaim/validate-spec.ts'
-import { validateClaimStatus } from './claim-status.ts'
-import { configuration, deviceClaim, selector } from './requests.ts'
+import { validateClaimStatus } from './validate-claim-status.ts'
+import { configuration, deviceClaim, selector } from './validate-requests.ts'
 
 const EMPTY = {}
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { FieldError } from '../../api/problem.ts'
+import type { FieldError } from '../../api/field-error.ts'
 import type { CSINode, VolumeAttachment } from '../../api/types.generated.ts'
 import { validateAttachmentUpdate, validateCapacity, validateDriver, validateNodeDriversUpdate } from './validate.ts'
 import '../../parts/index.ts'

@@ -4,9 +4,9 @@
  * Upstream: pkg/apis/storage/validation/validation.go
  */
 
-import { isNegativeAmount } from '../../api/amounts.ts'
 import { equalJson } from '../../api/equal.ts'
-import type { FieldError } from '../../api/problem.ts'
+import type { FieldError } from '../../api/field-error.ts'
+import { isNegativeAmount } from '../../api/quantity-strings.ts'
 import type {
   CSIDriver,
   CSIDriverSpec,
@@ -36,10 +36,10 @@ import {
   oneOf,
   requiredField,
 } from '../../api/validate/check.ts'
+import { duplicate, forbidden, invalid, required } from '../../api/validate/field-errors.ts'
 import { dnsSubdomain, qualifiedName } from '../../api/validate/formats.ts'
 import { validateImmutableField } from '../../api/validate/immutable.ts'
 import { internalForm, withJsonTags } from '../../api/validate/internal-form.ts'
-import { duplicate, forbidden, invalid, required } from '../../api/validate/problems.ts'
 import { labelSelector } from '../../api/validate/selectors.ts'
 import { byteLength } from '../../std/byte-length.ts'
 import { inlineVolume } from '../core/persistentvolume/validate.ts'

@@ -1,10 +1,10 @@
 /** `kubectl annotate`: sets and removes annotations. */
 
-import type { JsonObject } from '../../std/tree.ts'
+import type { JsonObject } from '../../std/json-value.ts'
+import { isKubectlError, type KubectlError, kubectlError } from '../errors.ts'
 import { CHANGE_CAUSE } from '../flag-groups.ts'
 import { type Changes, parsePairs } from '../pairs.ts'
-import { isKubectlError, type KubectlError, kubectlError } from '../refusal.ts'
-import { buildMetadataCommand } from './marks.ts'
+import { buildMetadataCommand } from './metadata-command.ts'
 
 function parse(pairs: readonly string[]): Changes | KubectlError {
   const changes = parsePairs(pairs, 'annotation', true)

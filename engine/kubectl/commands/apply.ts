@@ -6,7 +6,6 @@
  */
 import { kindOfObject } from '../../api/schema-table.ts'
 import { goJsonOf } from '../../std/go-value.ts'
-import type { Millis } from '../../std/time.ts'
 import {
   isList,
   isMap,
@@ -15,13 +14,11 @@ import {
   jsonAtPath,
   withJsonAtPath,
   withoutKey,
-} from '../../std/tree.ts'
+} from '../../std/json-value.ts'
+import type { Millis } from '../../std/time.ts'
 import type { FileContent } from '../client.ts'
 import { type Command, type CommandResult, continueWith, type Invocation } from '../command.ts'
 import { pathOf } from '../discovery.ts'
-import { ALL_FLAG, mutationFlags, SELECTOR_FLAG, SUBRESOURCE_FLAG } from '../flag-groups.ts'
-import { applyPatch } from '../local-patch.ts'
-import { type DryRun, dryRunOf, dryRunSuffix, type Printer, printerFor } from '../printers/output.ts'
 import {
   combineErrors,
   isKubectlError,
@@ -31,10 +28,20 @@ import {
   messageOf,
   usageError,
   withContext,
-} from '../refusal.ts'
+} from '../errors.ts'
+import { ALL_FLAG, mutationFlags, SELECTOR_FLAG, SUBRESOURCE_FLAG } from '../flag-groups.ts'
+import { applyPatch } from '../local-patch.ts'
+import { type DryRun, dryRunOf, dryRunSuffix, type Printer, printerFor } from '../printers/output.ts'
+import {
+  FILENAME_FLAGS,
+  filenameOptionsOf,
+  getTarget,
+  planTargets,
+  type Target,
+  targetPath,
+} from '../resource-builder.ts'
 import { requestObject, warn } from '../session.ts'
 import { createThreeWayJsonMergePatch, createThreeWayMergePatch } from '../strategic-diff.ts'
-import { FILENAME_FLAGS, filenameOptionsOf, getTarget, planTargets, type Target, targetPath } from '../targets.ts'
 import { createValidator } from '../validation.ts'
 import {
   type ApplySet,
@@ -45,7 +52,7 @@ import {
   validateApplySetFlags,
   withPartOfLabel,
 } from './apply/apply-set.ts'
-import { deleteOptionsOf } from './apply/deletion.ts'
+import { deleteOptionsOf } from './apply/delete-options.ts'
 import { editLastApplied, setLastApplied, viewLastApplied } from './apply/last-applied.ts'
 import { migrateToServerSideApply } from './apply/migration.ts'
 import { kindsToPrune, prune, type Visited } from './apply/prune.ts'

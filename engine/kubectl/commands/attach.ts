@@ -5,17 +5,17 @@
  */
 
 import { isTerminalPhase } from '../../kinds/core/pod/pod-state.ts'
-import { isList, type JsonObject, jsonAtPath } from '../../std/tree.ts'
+import { isList, type JsonObject, jsonAtPath } from '../../std/json-value.ts'
 import { ATTACH_NOTES, reattachMessage } from '../attach.ts'
-import { withPodWait } from '../awaiting-pods.ts'
 import type { CommandResult, Invocation } from '../command.ts'
 import { completePod } from '../complete-values.ts'
-import { listAt, textAt } from '../describe/text.ts'
+import { listAt, textAt } from '../describe/format.ts'
+import { isKubectlError, kubectlError, withContext } from '../errors.ts'
 import { chooseContainer, POD_TIMEOUT_FLAG, podForObject, validatePodTimeout } from '../pods.ts'
-import { isKubectlError, kubectlError, withContext } from '../refusal.ts'
+import { canUseTerminal, connectionTo, continueStream, startStream } from '../remote-command.ts'
+import { findObjects, namespaceOf } from '../resource-builder.ts'
 import { writeStderr } from '../session.ts'
-import { canUseTerminal, connectionTo, continueStream, startStream } from '../stream.ts'
-import { findObjects, namespaceOf } from '../targets.ts'
+import { withPodWait } from '../wait-for-pod.ts'
 
 function hasTerminal(pod: JsonObject, name: string): boolean {
   const containers = jsonAtPath(pod, 'spec', 'containers')

@@ -4,17 +4,17 @@
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/auth
  */
 import { goValue } from '../../std/go-value.ts'
-import { alignRows } from '../../std/table.ts'
-import { type JsonObject, sortedKeysOf } from '../../std/tree.ts'
+import { type JsonObject, sortedKeysOf } from '../../std/json-value.ts'
+import { alignRows } from '../../std/tabwriter.ts'
 import type { Command, CommandResult, Invocation } from '../command.ts'
-import { listAt, mapAt, textAt } from '../describe/text.ts'
+import { listAt, mapAt, textAt } from '../describe/format.ts'
 import { resourceFor } from '../discovery.ts'
+import { exitError, isKubectlError, type KubectlError, kubectlError } from '../errors.ts'
 import { ALL_NAMESPACES_FLAG } from '../flag-groups.ts'
 import { connectionOf } from '../kubeconfig.ts'
 import { PRINT_FLAGS, printerFor } from '../printers/output.ts'
-import { exitError, isKubectlError, type KubectlError, kubectlError } from '../refusal.ts'
+import { namespaceOf } from '../resource-builder.ts'
 import { ACCEPT_TYPED, requestObject, type Session, warn, writeStderr, writeStdout } from '../session.ts'
-import { namespaceOf } from '../targets.ts'
 import { reconcileCommand } from './reconcile.ts'
 
 const review = (session: Session, group: string, plural: string, body: JsonObject): JsonObject | KubectlError =>

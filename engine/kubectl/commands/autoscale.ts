@@ -4,17 +4,17 @@
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/autoscale
  */
 
+import type { JsonObject, JsonValue } from '../../std/json-value.ts'
 import { readQuantity } from '../../std/quantity.ts'
-import type { JsonObject, JsonValue } from '../../std/tree.ts'
 import type { Command, CommandResult, Invocation } from '../command.ts'
 import { someTypesThenNames } from '../complete-values.ts'
 import { groupVersion } from '../discovery.ts'
+import { combineErrors, isKubectlError, type KubectlError, kubectlError } from '../errors.ts'
 import { RECORD_FLAG } from '../flag-groups.ts'
 import { DRY_RUN_FLAG, type DryRun, dryRunOf, dryRunSuffix, PRINT_FLAGS, printerFor } from '../printers/output.ts'
 import { canonicalQuantity } from '../quantities.ts'
-import { combineErrors, isKubectlError, type KubectlError, kubectlError } from '../refusal.ts'
+import { FILENAME_FLAGS, filenameOptionsOf, findObjects, namespaceOf, type Target } from '../resource-builder.ts'
 import { ACCEPT_TYPED, requestObject } from '../session.ts'
-import { FILENAME_FLAGS, filenameOptionsOf, findObjects, namespaceOf, type Target } from '../targets.ts'
 import { fieldManagerFlag, managerOf, SAVE_CONFIG_FLAG, withLastApplied } from './create/generator.ts'
 
 type MetricTarget = { readonly percent: number } | { readonly quantity: string }

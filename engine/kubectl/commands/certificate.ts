@@ -3,14 +3,15 @@
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/certificates
  */
+
+import { isList, type JsonObject, jsonAtPath, withJsonAtPath } from '../../std/json-value.ts'
 import { unixTimestamp } from '../../std/time.ts'
-import { isList, type JsonObject, jsonAtPath, withJsonAtPath } from '../../std/tree.ts'
 import type { Command, CommandResult, Invocation } from '../command.ts'
 import { groupKind } from '../discovery.ts'
+import { combineErrors, isKubectlError, type KubectlError, kubectlError } from '../errors.ts'
 import { PRINT_FLAGS, printerFor } from '../printers/output.ts'
-import { combineErrors, isKubectlError, type KubectlError, kubectlError } from '../refusal.ts'
+import { FILENAME_FLAGS, filenameOptionsOf, findObjects, type Target, targetPath } from '../resource-builder.ts'
 import { ACCEPT_TYPED, requestObject, writeStdout } from '../session.ts'
-import { FILENAME_FLAGS, filenameOptionsOf, findObjects, type Target, targetPath } from '../targets.ts'
 
 const KIND = 'CertificateSigningRequest.certificates.k8s.io'
 

@@ -5,17 +5,17 @@
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/clusterinfo
  */
 import { inServerFieldOrder } from '../../api/typed.ts'
-import type { JsonObject } from '../../std/tree.ts'
+import type { JsonObject } from '../../std/json-value.ts'
 import type { HttpResponse } from '../client.ts'
 import type { Command, CommandResult, Invocation } from '../command.ts'
 import { getTyped } from '../describe/describer.ts'
-import { listAt, textAt } from '../describe/text.ts'
+import { listAt, textAt } from '../describe/format.ts'
+import { isKubectlError, type KubectlError, messageOf, serverError } from '../errors.ts'
 import { ALL_NAMESPACES_FLAG } from '../flag-groups.ts'
 import { connectionOf } from '../kubeconfig.ts'
 import { PRINT_FLAGS, printerFor } from '../printers/output.ts'
-import { isKubectlError, type KubectlError, messageOf, serverError } from '../refusal.ts'
+import { findObjects, namespaceOf } from '../resource-builder.ts'
 import { emptyOutput, send, statusOf, writeStdout } from '../session.ts'
-import { findObjects, namespaceOf } from '../targets.ts'
 
 /** The Service's load balancer URLs if it has any, otherwise its API server proxy URL. */
 function serviceUrl(service: JsonObject, server: string): string {

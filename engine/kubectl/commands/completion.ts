@@ -6,7 +6,7 @@
  */
 import { goQuote } from '../../std/go-text.ts'
 import type { Command, CommandResult, Invocation } from '../command.ts'
-import { usageError } from '../refusal.ts'
+import { usageError } from '../errors.ts'
 import { writeStdout } from '../session.ts'
 
 const SCRIPTS: Readonly<Record<string, string>> = {

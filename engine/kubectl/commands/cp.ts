@@ -8,18 +8,18 @@
 import { isTerminalPhase } from '../../kinds/core/pod/pod-state.ts'
 import { textOfUtf8 } from '../../std/base64.ts'
 import { END_OF_INPUT } from '../../std/control-keys.ts'
-import type { JsonObject } from '../../std/tree.ts'
+import type { JsonObject } from '../../std/json-value.ts'
 import { ARCHIVE_END, bytesIn, DIRECTORY, fileMember, folderMember, type Member, membersOf } from '../../std/ustar.ts'
 import type { Command, CommandResult, Invocation } from '../command.ts'
 import { objectNames } from '../complete-values.ts'
 import { type Completion, NO_SPACE } from '../completion.ts'
-import { textAt } from '../describe/text.ts'
+import { textAt } from '../describe/format.ts'
+import { isKubectlError, type KubectlError, kubectlError } from '../errors.ts'
 import { absolutePath, baseName, cleanPath, joinPath, listFiles, readFile } from '../paths.ts'
 import { chooseContainer } from '../pods.ts'
-import { isKubectlError, type KubectlError, kubectlError } from '../refusal.ts'
+import { connectionTo, pollStream, type StreamResult } from '../remote-command.ts'
+import { namespaceOf } from '../resource-builder.ts'
 import { ACCEPT_TYPED, emptyOutput, requestObject, type Session, writeStderr, writeStdout } from '../session.ts'
-import { connectionTo, pollStream, type StreamResult } from '../stream.ts'
-import { namespaceOf } from '../targets.ts'
 
 /** `pod:/path`, `namespace/pod:/path`, or a local path. */
 interface FileSpec {

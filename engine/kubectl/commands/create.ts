@@ -1,14 +1,14 @@
 /** `kubectl create`: creates objects from manifests. Its subcommands generate objects from flags. */
 import type { Command, CommandResult, Invocation } from '../command.ts'
 import { pathOf } from '../discovery.ts'
+import { combineErrors, isKubectlError, type KubectlError, kubectlError, usageError, withContext } from '../errors.ts'
 import { DRY_RUN_FLAG, dryRunOf, dryRunSuffix, PRINT_FLAGS, printerFor } from '../printers/output.ts'
-import { combineErrors, isKubectlError, type KubectlError, kubectlError, usageError, withContext } from '../refusal.ts'
+import { FILENAME_FLAGS, planTargets, type Target } from '../resource-builder.ts'
 import { requestObject } from '../session.ts'
-import { FILENAME_FLAGS, planTargets, type Target } from '../targets.ts'
 import { createValidator } from '../validation.ts'
 import { createConfigMap } from './create/config-map.ts'
 import { createDeployment } from './create/deployment.ts'
-import { createAfterEdit, runEditOnCreate } from './create/edit-first.ts'
+import { createAfterEdit, runEditOnCreate } from './create/edit-on-create.ts'
 import {
   fieldManagerFlag,
   fieldValidationOf,
@@ -24,7 +24,12 @@ import { createClusterRole, createRole } from './create/role.ts'
 import { createClusterRoleBinding, createRoleBinding } from './create/role-binding.ts'
 import { createSecret } from './create/secret.ts'
 import { createService } from './create/service.ts'
-import { createPodDisruptionBudget, createPriorityClass, createQuota, createServiceAccount } from './create/small.ts'
+import {
+  createPodDisruptionBudget,
+  createPriorityClass,
+  createQuota,
+  createServiceAccount,
+} from './create/simple-generators.ts'
 import { createToken } from './create/token.ts'
 import { rawWithFile } from './raw.ts'
 

@@ -6,15 +6,15 @@
  */
 import { randomSuffix } from '../../std/draw.ts'
 import { goQuote } from '../../std/go-text.ts'
-import { type JsonObject, jsonAtPath, withoutKey } from '../../std/tree.ts'
+import { type JsonObject, jsonAtPath, withoutKey } from '../../std/json-value.ts'
 import { type Attachment, beginAttachment, followAttachment } from '../attach.ts'
 import type { Command, CommandResult, Invocation } from '../command.ts'
 import { typeThenNames } from '../complete-values.ts'
-import { mapAt } from '../describe/text.ts'
+import { mapAt } from '../describe/format.ts'
 import { groupVersion } from '../discovery.ts'
-import { isKubectlError, type KubectlError, kubectlError } from '../refusal.ts'
+import { isKubectlError, type KubectlError, kubectlError } from '../errors.ts'
+import { findObjects, namespaceOf, type Target } from '../resource-builder.ts'
 import { requestObject, writeStderr, writeStdout } from '../session.ts'
-import { findObjects, namespaceOf, type Target } from '../targets.ts'
 import {
   applyContainerProfile,
   applyCustomProfile,

@@ -3,14 +3,13 @@
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/delete
  */
-import { type JsonObject, jsonAtPath } from '../../std/tree.ts'
+import { type JsonObject, jsonAtPath } from '../../std/json-value.ts'
 import { type Command, type CommandResult, continueWith, type Invocation } from '../command.ts'
 import { typeThenNames } from '../complete-values.ts'
+import { combineErrors, isKubectlError, isNotFound, type KubectlError, kubectlError, withContext } from '../errors.ts'
 import { ALL_FLAG, ALL_NAMESPACES_FLAG, FIELD_SELECTOR_FLAG, SELECTOR_FLAG } from '../flag-groups.ts'
 import { DRY_RUN_FLAG, type DryRun, dryRunOf, dryRunSuffix } from '../printers/output.ts'
-import { combineErrors, isKubectlError, isNotFound, type KubectlError, kubectlError, withContext } from '../refusal.ts'
-import { requestObject, type Session, warn, writeStderr, writeStdout } from '../session.ts'
-import { readStdin } from '../stream.ts'
+import { readStdin } from '../remote-command.ts'
 import {
   FILENAME_FLAGS,
   filenameOptionsOf,
@@ -19,9 +18,10 @@ import {
   type TargetPlan,
   targetPath,
   visitObjects,
-} from '../targets.ts'
+} from '../resource-builder.ts'
+import { requestObject, type Session, warn, writeStderr, writeStdout } from '../session.ts'
 import { type ObjectWatchCursor, objectCursorFor, pollObjectWatch } from '../watch-object.ts'
-import { PROPAGATION } from './apply/deletion.ts'
+import { PROPAGATION } from './apply/delete-options.ts'
 import { validateCascade } from './apply.ts'
 import { deleteRaw } from './raw.ts'
 

@@ -3,16 +3,15 @@
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/describe
  */
-import type { JsonObject } from '../../std/tree.ts'
+import type { JsonObject } from '../../std/json-value.ts'
 import type { Command, CommandResult, Invocation } from '../command.ts'
 import { typeThenNames } from '../complete-values.ts'
 import { DESCRIBERS } from '../describe/describers.ts'
+import { alignColumns } from '../describe/format.ts'
 import { describeGeneric } from '../describe/generic.ts'
-import { alignColumns } from '../describe/text.ts'
 import { resourceFor, resourceName } from '../discovery.ts'
+import { aggregateErrors, isKubectlError, isNotFound, type KubectlError, kubectlError, messageOf } from '../errors.ts'
 import { ALL_NAMESPACES_FLAG, CHUNK_FLAG, SELECTOR_FLAG } from '../flag-groups.ts'
-import { aggregateErrors, isKubectlError, isNotFound, type KubectlError, kubectlError, messageOf } from '../refusal.ts'
-import { ACCEPT_TYPED, requestObject, type Session, writeStderr, writeStdout } from '../session.ts'
 import {
   FILENAME_FLAGS,
   type FoundObjects,
@@ -24,7 +23,8 @@ import {
   type Target,
   targetOf,
   targetPath,
-} from '../targets.ts'
+} from '../resource-builder.ts'
+import { ACCEPT_TYPED, requestObject, type Session, writeStderr, writeStdout } from '../session.ts'
 
 const chunkSizeOf = ({ flags }: Invocation): string | undefined =>
   flags.number('chunk-size') === 0 ? undefined : String(flags.number('chunk-size'))

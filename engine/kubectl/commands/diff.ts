@@ -5,14 +5,12 @@
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/diff
  */
 import { goQuote } from '../../std/go-text.ts'
+import { isMap, type JsonObject, jsonAtPath, withJsonAtPath, withoutKey } from '../../std/json-value.ts'
 import { unixTimestamp } from '../../std/time.ts'
-import { isMap, type JsonObject, jsonAtPath, withJsonAtPath, withoutKey } from '../../std/tree.ts'
 import { fileDiff } from '../../std/unified-diff.ts'
 import { formatYaml } from '../../std/yaml.ts'
 import type { Command, CommandResult, Invocation, ProgramResult, Progress } from '../command.ts'
 import { klog, pathOf } from '../discovery.ts'
-import { SELECTOR_FLAG } from '../flag-groups.ts'
-import { fetchOpenApiIndex } from '../openapi.ts'
 import {
   combineErrors,
   exitError,
@@ -22,9 +20,18 @@ import {
   kubectlError,
   messageOf,
   usageError,
-} from '../refusal.ts'
+} from '../errors.ts'
+import { SELECTOR_FLAG } from '../flag-groups.ts'
+import { fetchOpenApiIndex } from '../openapi.ts'
+import {
+  FILENAME_FLAGS,
+  filenameOptionsOf,
+  getTarget,
+  planTargets,
+  type Target,
+  targetPath,
+} from '../resource-builder.ts'
 import { requestObject, type Session, writeStdout } from '../session.ts'
-import { FILENAME_FLAGS, filenameOptionsOf, getTarget, planTargets, type Target, targetPath } from '../targets.ts'
 import { visitPrunable } from './apply/prune.ts'
 import { applyPatchFor, validateFilenameFlags, withoutLastApplied } from './apply.ts'
 import { fieldManagerFlag } from './create/generator.ts'

@@ -3,13 +3,11 @@
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/drain, pkg/drain/drain.go
  */
-import { isSelectorError, parseSelector } from '../../api/selector-text.ts'
+import { isSelectorError, parseSelector } from '../../api/selector-parser.ts'
 import { formatDuration } from '../../std/duration.ts'
+import { type JsonObject, jsonAtPath } from '../../std/json-value.ts'
 import type { Millis } from '../../std/time.ts'
-import { type JsonObject, jsonAtPath } from '../../std/tree.ts'
 import { type Command, type CommandResult, continueWith, type Invocation } from '../command.ts'
-import { CHUNK_FLAG, SELECTOR_FLAG } from '../flag-groups.ts'
-import { DRY_RUN_FLAG, type DryRun, dryRunOf, dryRunSuffix } from '../printers/output.ts'
 import {
   bareError,
   combineErrors,
@@ -18,11 +16,13 @@ import {
   type KubectlError,
   kubectlError,
   messageOf,
-} from '../refusal.ts'
+} from '../errors.ts'
+import { CHUNK_FLAG, SELECTOR_FLAG } from '../flag-groups.ts'
+import { DRY_RUN_FLAG, type DryRun, dryRunOf, dryRunSuffix } from '../printers/output.ts'
+import type { Target } from '../resource-builder.ts'
 import { ACCEPT_TYPED, requestObject, warn, writeStderr, writeStdout } from '../session.ts'
-import type { Target } from '../targets.ts'
-import { nodeNames, resolveNodes, setUnschedulable } from './nodes.ts'
-import { getPodsForDeletion, podName } from './pods-leaving.ts'
+import { nodeNames, resolveNodes, setUnschedulable } from './cordon.ts'
+import { getPodsForDeletion, podName } from './drain-filters.ts'
 
 /** A Pod that is being evicted and still exists. */
 interface PendingEviction {

@@ -5,7 +5,7 @@
  */
 import { kindOfObject } from '../../api/schema-table.ts'
 import { goJsonOf, goSyntax } from '../../std/go-value.ts'
-import { isMap, type JsonObject, jsonAtPath, jsonEquals, withoutKey } from '../../std/tree.ts'
+import { isMap, type JsonObject, jsonAtPath, jsonEquals, withoutKey } from '../../std/json-value.ts'
 import type { Command, CommandResult, Invocation, ProgramResult, Progress } from '../command.ts'
 import { typeThenNames } from '../complete-values.ts'
 import {
@@ -16,8 +16,6 @@ import {
   openEditor,
   restoreManagedFields,
 } from '../editor.ts'
-import { SUBRESOURCE_FLAG } from '../flag-groups.ts'
-import { PRINT_FLAGS, printerFor, unknownFormat } from '../printers/output.ts'
 import {
   combineErrors,
   exitError,
@@ -26,9 +24,9 @@ import {
   type KubectlError,
   kubectlError,
   messageOf,
-} from '../refusal.ts'
-import { requestObject, writeStderr, writeStdout } from '../session.ts'
-import { createJsonMergePatch, createTwoWayMergePatch } from '../strategic-diff.ts'
+} from '../errors.ts'
+import { SUBRESOURCE_FLAG } from '../flag-groups.ts'
+import { PRINT_FLAGS, printerFor, unknownFormat } from '../printers/output.ts'
 import {
   FILENAME_FLAGS,
   filenameOptionsOf,
@@ -39,7 +37,9 @@ import {
   type Target,
   targetOf,
   targetPath,
-} from '../targets.ts'
+} from '../resource-builder.ts'
+import { requestObject, writeStderr, writeStdout } from '../session.ts'
+import { createJsonMergePatch, createTwoWayMergePatch } from '../strategic-diff.ts'
 import { withAppliedConfiguration } from './apply.ts'
 import { fieldManagerFlag, fieldValidationOf, managerOf, SAVE_CONFIG_FLAG, VALIDATE_FLAG } from './create/generator.ts'
 

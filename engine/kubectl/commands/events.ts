@@ -5,17 +5,17 @@
  */
 
 import { typedObject } from '../../api/typed.ts'
-import { alignRows } from '../../std/table.ts'
-import type { JsonObject } from '../../std/tree.ts'
+import type { JsonObject } from '../../std/json-value.ts'
+import { alignRows } from '../../std/tabwriter.ts'
 import { type Command, type CommandResult, continueWith, type Invocation } from '../command.ts'
 import { getTyped, itemsIn } from '../describe/describer.ts'
-import { intervalText, textAt } from '../describe/text.ts'
+import { intervalText, textAt } from '../describe/format.ts'
 import { groupVersion, resourceFor } from '../discovery.ts'
+import { bareError, isKubectlError, type KubectlError, kubectlError } from '../errors.ts'
 import { ALL_NAMESPACES_FLAG, CHUNK_FLAG } from '../flag-groups.ts'
 import { PRINT_FLAGS, printerFor } from '../printers/output.ts'
-import { bareError, isKubectlError, type KubectlError, kubectlError } from '../refusal.ts'
+import { DEFAULT_CHUNK_SIZE, namespaceOf } from '../resource-builder.ts'
 import { ACCEPT_TYPED, writeStderr, writeStdout } from '../session.ts'
-import { DEFAULT_CHUNK_SIZE, namespaceOf } from '../targets.ts'
 import { pollWatch, type WatchCursor } from '../watch.ts'
 
 /** `--for deploy/web` as a field selector. */

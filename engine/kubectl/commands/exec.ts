@@ -5,15 +5,15 @@
  */
 
 import { isTerminalPhase } from '../../kinds/core/pod/pod-state.ts'
-import { type JsonObject, jsonAtPath } from '../../std/tree.ts'
-import { withPodWait } from '../awaiting-pods.ts'
+import { type JsonObject, jsonAtPath } from '../../std/json-value.ts'
 import type { CommandResult, Invocation } from '../command.ts'
 import { completePod } from '../complete-values.ts'
-import { textAt } from '../describe/text.ts'
+import { textAt } from '../describe/format.ts'
+import { bareError, isKubectlError, type KubectlError, kubectlError, usageError } from '../errors.ts'
 import { chooseContainer, POD_TIMEOUT_FLAG, podForObject, validatePodTimeout } from '../pods.ts'
-import { bareError, isKubectlError, type KubectlError, kubectlError, usageError } from '../refusal.ts'
-import { canUseTerminal, connectionTo, continueStream, startStream } from '../stream.ts'
-import { findObjects, namespaceOf } from '../targets.ts'
+import { canUseTerminal, connectionTo, continueStream, startStream } from '../remote-command.ts'
+import { findObjects, namespaceOf } from '../resource-builder.ts'
+import { withPodWait } from '../wait-for-pod.ts'
 
 const resultForExitCode = (code: number): CommandResult =>
   code === 0 ? undefined : bareError(`command terminated with exit code ${code}`, code)

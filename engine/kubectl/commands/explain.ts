@@ -3,7 +3,7 @@
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/explain, pkg/explain
  */
-import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath, jsonEquals } from '../../std/tree.ts'
+import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath, jsonEquals } from '../../std/json-value.ts'
 import type { Command, CommandResult, Invocation } from '../command.ts'
 import {
   discover,
@@ -15,11 +15,11 @@ import {
   resourceName,
   splitGroupVersion,
 } from '../discovery.ts'
-import { renderOpenApiV2 } from '../explain/older.ts'
+import { bareError, isKubectlError, type KubectlError, kubectlError } from '../errors.ts'
+import { renderOpenApiV2 } from '../explain/openapi-v2.ts'
+import { headingText, schemaText } from '../explain/plaintext.ts'
 import { fieldNamed, type Schema } from '../explain/schema.ts'
-import { headingText, schemaText } from '../explain/text.ts'
 import { documentUrlOf, fetchOpenApiDocument, fetchOpenApiIndex, fetchOpenApiV2 } from '../openapi.ts'
-import { bareError, isKubectlError, type KubectlError, kubectlError } from '../refusal.ts'
 import { type Session, writeStdout } from '../session.ts'
 
 /** A resource and a field path within it. */

@@ -5,14 +5,14 @@
  */
 
 import { typedObject } from '../../api/typed.ts'
-import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath } from '../../std/tree.ts'
+import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath } from '../../std/json-value.ts'
 import type { Command, CommandResult, Invocation } from '../command.ts'
 import { someTypesThenNames } from '../complete-values.ts'
+import { combineErrors, isKubectlError, type KubectlError, kubectlError } from '../errors.ts'
 import { mutationFlags } from '../flag-groups.ts'
 import { type DryRun, dryRunOf, dryRunSuffix, type Printer, printerFor } from '../printers/output.ts'
-import { combineErrors, isKubectlError, type KubectlError, kubectlError } from '../refusal.ts'
+import { FILENAME_FLAGS, filenameOptionsOf, findTypedObjects, namespaceOf, type Target } from '../resource-builder.ts'
 import { requestObject } from '../session.ts'
-import { FILENAME_FLAGS, filenameOptionsOf, findTypedObjects, namespaceOf, type Target } from '../targets.ts'
 import { managerOf, parseIntOrString, SAVE_CONFIG_FLAG, withLastApplied } from './create/generator.ts'
 import { applyOverrides, parseLabelList } from './run.ts'
 

@@ -5,11 +5,20 @@
  */
 import { parseDuration } from '../../std/duration.ts'
 import { goQuote } from '../../std/go-text.ts'
-import { alignRows } from '../../std/table.ts'
-import { isList, type JsonObject, jsonAtPath } from '../../std/tree.ts'
+import { isList, type JsonObject, jsonAtPath } from '../../std/json-value.ts'
+import { alignRows } from '../../std/tabwriter.ts'
 import { type Command, type CommandResult, continueWith, type Invocation } from '../command.ts'
 import { typeThenNames } from '../complete-values.ts'
 import { pathOf, type Resource } from '../discovery.ts'
+import {
+  aggregateErrors,
+  combineErrors,
+  isKubectlError,
+  isNotFound,
+  type KubectlError,
+  kubectlError,
+  usageError,
+} from '../errors.ts'
 import {
   ALL_NAMESPACES_FLAG,
   CHUNK_FLAG,
@@ -37,17 +46,6 @@ import {
   tableRows,
 } from '../printers/server-table.ts'
 import {
-  aggregateErrors,
-  combineErrors,
-  isKubectlError,
-  isNotFound,
-  type KubectlError,
-  kubectlError,
-  usageError,
-} from '../refusal.ts'
-import { ACCEPT_TABLE, type RestRequest, writeStderr, writeStdout } from '../session.ts'
-import { sortByField } from '../sort-by.ts'
-import {
   FILENAME_FLAGS,
   filenameOptionsOf,
   getTarget,
@@ -57,7 +55,9 @@ import {
   planTargets,
   type Target,
   type TargetPlan,
-} from '../targets.ts'
+} from '../resource-builder.ts'
+import { ACCEPT_TABLE, type RestRequest, writeStderr, writeStdout } from '../session.ts'
+import { sortByField } from '../sort-by.ts'
 import { pollWatch, type WatchCursor } from '../watch.ts'
 import { followRaw, getRaw, type RawWatch } from './raw.ts'
 

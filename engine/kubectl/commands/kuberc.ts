@@ -4,19 +4,13 @@
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/kuberc
  */
 import { goJsonOf } from '../../std/go-value.ts'
-import type { JsonObject } from '../../std/tree.ts'
+import type { JsonObject } from '../../std/json-value.ts'
 import { formatYaml } from '../../std/yaml.ts'
 import type { Command, CommandResult, Invocation } from '../command.ts'
+import { type KubectlError, kubectlError } from '../errors.ts'
 import type { Flags } from '../flags.ts'
-import {
-  type Alias,
-  defaultKubercPath,
-  type Preferences,
-  type PreferredDefaults,
-  readPreferences,
-} from '../preferences.ts'
+import { type Alias, defaultKubercPath, type Preferences, type PreferredDefaults, readPreferences } from '../kuberc.ts'
 import { PRINT_FLAGS } from '../printers/output.ts'
-import { type KubectlError, kubectlError } from '../refusal.ts'
 import { writeStdout } from '../session.ts'
 
 const FILE: Flags = { kuberc: { kind: 'string', help: 'The file with the preferences.' } }

@@ -3,14 +3,14 @@
  *
  * Left out: containerized KRM functions. Their flags are accepted and ignored.
  */
-import { type JsonObject, jsonAtPath } from '../../std/tree.ts'
+import { type JsonObject, jsonAtPath } from '../../std/json-value.ts'
 import { formatYaml } from '../../std/yaml.ts'
 import type { Command, CommandResult, Invocation } from '../command.ts'
+import { isKubectlError, kubectlError } from '../errors.ts'
 import type { FlagValues } from '../flags.ts'
 import { buildObjects } from '../kustomize/build.ts'
-import type { ChartOptions } from '../kustomize/charts.ts'
+import type { ChartOptions } from '../kustomize/helm-charts.ts'
 import { absolutePath, baseDirectory, joinPath } from '../paths.ts'
-import { isKubectlError, kubectlError } from '../refusal.ts'
 import { type Session, writeStdout } from '../session.ts'
 
 const RESTRICTORS = ['LoadRestrictionsRootOnly', 'LoadRestrictionsNone']

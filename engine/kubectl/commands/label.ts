@@ -1,8 +1,8 @@
 /** `kubectl label`: sets and removes labels. */
-import type { JsonObject } from '../../std/tree.ts'
+import type { JsonObject } from '../../std/json-value.ts'
+import { combineErrors, kubectlError } from '../errors.ts'
 import { type Changes, parseLabels } from '../pairs.ts'
-import { combineErrors, kubectlError } from '../refusal.ts'
-import { buildMetadataCommand } from './marks.ts'
+import { buildMetadataCommand } from './metadata-command.ts'
 
 function operationFor(labels: JsonObject, { set, remove }: Changes): string | undefined {
   const isSet = Object.keys(set).some((key) => labels[key] !== set[key])

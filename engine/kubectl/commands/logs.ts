@@ -5,12 +5,12 @@
  */
 
 import { readTime } from '../../api/decode-time.ts'
+import { copySuffix } from '../../std/copy-suffix.ts'
 import { goQuote } from '../../std/go-text.ts'
-import { copySuffix } from '../../std/rest-of.ts'
-import { type JsonObject, jsonAtPath } from '../../std/tree.ts'
-import { withPodWait } from '../awaiting-pods.ts'
+import { type JsonObject, jsonAtPath } from '../../std/json-value.ts'
 import { type CommandResult, continueWith, type Invocation } from '../command.ts'
 import { podThenContainer } from '../complete-values.ts'
+import { isKubectlError, isNotFound, type KubectlError, kubectlError, serverError, usageError } from '../errors.ts'
 import { SELECTOR_FLAG } from '../flag-groups.ts'
 import { goTypeOf } from '../go-types.ts'
 import {
@@ -24,9 +24,9 @@ import {
   listPodsOrWait,
   podSelectorText,
 } from '../pods.ts'
-import { isKubectlError, isNotFound, type KubectlError, kubectlError, serverError, usageError } from '../refusal.ts'
+import { findObjects, namespaceOf } from '../resource-builder.ts'
 import { send, statusOf, writeStderr, writeStdout } from '../session.ts'
-import { findObjects, namespaceOf } from '../targets.ts'
+import { withPodWait } from '../wait-for-pod.ts'
 
 const USAGE_MESSAGE =
   "expected 'logs [-f] [-p] (POD | TYPE/NAME) [-c CONTAINER]'.\nPOD or TYPE/NAME is a required argument for the logs command"

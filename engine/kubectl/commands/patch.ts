@@ -1,16 +1,23 @@
 /** `kubectl patch`: updates an object with a strategic merge patch, a JSON merge patch or a JSON patch. */
 import { goQuote } from '../../std/go-text.ts'
-import { type JsonObject, type JsonValue, jsonEquals } from '../../std/tree.ts'
+import { type JsonObject, type JsonValue, jsonEquals } from '../../std/json-value.ts'
 import { parseYaml } from '../../std/yaml.ts'
 import type { Command, CommandResult, Invocation } from '../command.ts'
 import { typeThenNames } from '../complete-values.ts'
+import { combineErrors, isKubectlError, type KubectlError, kubectlError, messageOf } from '../errors.ts'
 import { LOCAL_FLAG, mutationFlags, RECORD_FLAG, SUBRESOURCE_FLAG } from '../flag-groups.ts'
 import { applyPatch, type PatchKind } from '../local-patch.ts'
 import { readFile } from '../paths.ts'
 import { type DryRun, dryRunOf, printerFor } from '../printers/output.ts'
-import { combineErrors, isKubectlError, type KubectlError, kubectlError, messageOf } from '../refusal.ts'
+import {
+  FILENAME_FLAGS,
+  filenameOptionsOf,
+  getTarget,
+  planTargets,
+  type Target,
+  targetPath,
+} from '../resource-builder.ts'
 import { requestObject } from '../session.ts'
-import { FILENAME_FLAGS, filenameOptionsOf, getTarget, planTargets, type Target, targetPath } from '../targets.ts'
 import { managerOf } from './create/generator.ts'
 
 const CONTENT_TYPE: Readonly<Record<PatchKind, string>> = {

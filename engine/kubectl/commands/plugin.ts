@@ -5,8 +5,8 @@
  */
 import { goQuote } from '../../std/go-text.ts'
 import type { Command, CommandResult, Invocation } from '../command.ts'
+import { kubectlError } from '../errors.ts'
 import { baseName } from '../paths.ts'
-import { kubectlError } from '../refusal.ts'
 import { writeStderr, writeStdout } from '../session.ts'
 import { BUILT_IN_COMMAND_NAMES } from './names.ts'
 

@@ -6,15 +6,15 @@
  * Left out: the "Handling connection" lines; --address has no effect.
  */
 import { goQuote } from '../../std/go-text.ts'
-import { isList, type JsonObject, type JsonValue, jsonAtPath } from '../../std/tree.ts'
-import { withPodWait } from '../awaiting-pods.ts'
+import { isList, type JsonObject, type JsonValue, jsonAtPath } from '../../std/json-value.ts'
 import type { CommandResult, Invocation } from '../command.ts'
 import { podThenPort } from '../complete-values.ts'
+import { isKubectlError, type KubectlError, kubectlError, serverError, usageError } from '../errors.ts'
 import { ephemeralPort, keepListening } from '../local-port.ts'
 import { POD_TIMEOUT_FLAG, podForObject, validatePodTimeout } from '../pods.ts'
-import { isKubectlError, type KubectlError, kubectlError, serverError, usageError } from '../refusal.ts'
+import { findObjects, namespaceOf } from '../resource-builder.ts'
 import { ACCEPT_TYPED, requestObject, type Session, send, statusOf, writeStdout } from '../session.ts'
-import { findObjects, namespaceOf } from '../targets.ts'
+import { withPodWait } from '../wait-for-pod.ts'
 
 /** A local port and the Pod port that it is forwarded to. */
 export interface PortForward {

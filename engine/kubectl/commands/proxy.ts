@@ -9,9 +9,9 @@ import { goPattern } from '../../lang/regexp/go-pattern.ts'
 import type { Credentials } from '../client.ts'
 import type { Command, CommandResult, Invocation } from '../command.ts'
 import { klog } from '../discovery.ts'
+import { exitError, isKubectlError, type KubectlError, kubectlError } from '../errors.ts'
 import { connectionOf } from '../kubeconfig.ts'
 import { ephemeralPort, keepListening } from '../local-port.ts'
-import { exitError, isKubectlError, type KubectlError, kubectlError } from '../refusal.ts'
 import { writeStdout } from '../session.ts'
 
 /** A local port that proxies to the API server, with its accept and reject patterns. */

@@ -7,13 +7,13 @@
  * Left out: the panic in v1.36.3 when the server rejects one of several objects. The error is printed instead.
  */
 import { goValue } from '../../std/go-value.ts'
-import { type JsonObject, type JsonValue, jsonEquals, withoutKey } from '../../std/tree.ts'
+import { type JsonObject, type JsonValue, jsonEquals, withoutKey } from '../../std/json-value.ts'
 import type { Command, CommandResult, Invocation } from '../command.ts'
-import { listAt, mapAt, textAt } from '../describe/text.ts'
+import { listAt, mapAt, textAt } from '../describe/format.ts'
+import { combineErrors, isKubectlError, isNotFound, type KubectlError, kubectlError, withContext } from '../errors.ts'
 import { DRY_RUN_FLAG, dryRunOf, PRINT_FLAGS, printerFor } from '../printers/output.ts'
-import { combineErrors, isKubectlError, isNotFound, type KubectlError, kubectlError, withContext } from '../refusal.ts'
+import { FILENAME_FLAGS, filenameOptionsOf, nameAt, planTargets } from '../resource-builder.ts'
 import { ACCEPT_TYPED, type RestRequest, requestObject, type Session, writeStderr } from '../session.ts'
-import { FILENAME_FLAGS, filenameOptionsOf, nameAt, planTargets } from '../targets.ts'
 import { validateFilenameFlags } from './apply.ts'
 
 type Rule = Readonly<Record<(typeof RULE_FIELDS)[number], readonly string[]>>

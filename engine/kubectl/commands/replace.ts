@@ -4,17 +4,24 @@
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/replace
  */
 
+import { type JsonObject, withJsonAtPath } from '../../std/json-value.ts'
 import type { Millis } from '../../std/time.ts'
-import { type JsonObject, withJsonAtPath } from '../../std/tree.ts'
 import type { FileContent } from '../client.ts'
 import { type Command, type CommandResult, continueWith, type Invocation } from '../command.ts'
-import { textAt } from '../describe/text.ts'
+import { textAt } from '../describe/format.ts'
 import { pathOf } from '../discovery.ts'
+import { combineErrors, isKubectlError, isNotFound, type KubectlError, kubectlError, withContext } from '../errors.ts'
 import { RECORD_FLAG, SUBRESOURCE_FLAG } from '../flag-groups.ts'
 import { DRY_RUN_FLAG, type DryRun, dryRunOf, dryRunSuffix, PRINT_FLAGS, printerFor } from '../printers/output.ts'
-import { combineErrors, isKubectlError, isNotFound, type KubectlError, kubectlError, withContext } from '../refusal.ts'
+import {
+  FILENAME_FLAGS,
+  filenameOptionsOf,
+  getTarget,
+  planTargets,
+  type Target,
+  targetPath,
+} from '../resource-builder.ts'
 import { requestObject, writeStdout } from '../session.ts'
-import { FILENAME_FLAGS, filenameOptionsOf, getTarget, planTargets, type Target, targetPath } from '../targets.ts'
 import { createValidator } from '../validation.ts'
 import { validateCascade, validateFilenameFlags } from './apply.ts'
 import {

@@ -1,7 +1,7 @@
 /** `kubectl rollout`: the parent of the subcommands that manage workload rollouts. */
 import type { Command } from '../command.ts'
-import { rolloutPause, rolloutRestart, rolloutResume } from './rollout/change.ts'
 import { rolloutHistory } from './rollout/history.ts'
+import { rolloutPause, rolloutRestart, rolloutResume } from './rollout/pause-resume-restart.ts'
 import { rolloutStatus } from './rollout/status.ts'
 import { rolloutUndo } from './rollout/undo.ts'
 

@@ -4,14 +4,14 @@
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/scale, pkg/scale
  */
 
-import { type JsonObject, jsonAtPath, withJsonAtPath } from '../../std/tree.ts'
+import { type JsonObject, jsonAtPath, withJsonAtPath } from '../../std/json-value.ts'
 import { type Command, type CommandResult, continueWith, type Invocation } from '../command.ts'
 import { someTypesThenNames } from '../complete-values.ts'
+import { combineErrors, isKubectlError, type KubectlError, kubectlError } from '../errors.ts'
 import { ALL_FLAG, RECORD_FLAG, SELECTOR_FLAG } from '../flag-groups.ts'
 import { DRY_RUN_FLAG, type DryRun, dryRunOf, dryRunSuffix, PRINT_FLAGS, printerFor } from '../printers/output.ts'
-import { combineErrors, isKubectlError, type KubectlError, kubectlError } from '../refusal.ts'
+import { FILENAME_FLAGS, filenameOptionsOf, findObjects, type Target, targetPath } from '../resource-builder.ts'
 import { requestObject, type Session } from '../session.ts'
-import { FILENAME_FLAGS, filenameOptionsOf, findObjects, type Target, targetPath } from '../targets.ts'
 
 /** Scales only if the --current-replicas and --resource-version preconditions hold. */
 function scaleWithPreconditions(

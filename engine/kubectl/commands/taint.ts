@@ -3,16 +3,16 @@
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/taint
  */
-import { isList, type JsonObject, type JsonValue, jsonAtPath, withJsonAtPath } from '../../std/tree.ts'
+import { isList, type JsonObject, type JsonValue, jsonAtPath, withJsonAtPath } from '../../std/json-value.ts'
 import type { Command, CommandResult, Invocation } from '../command.ts'
 import { someTypesThenNames } from '../complete-values.ts'
 import { resourceFor } from '../discovery.ts'
+import { combineErrors, isKubectlError, type KubectlError, kubectlError, usageError } from '../errors.ts'
 import { mutationFlags, SELECTOR_FLAG } from '../flag-groups.ts'
 import { validateLabelValue } from '../pairs.ts'
 import { type DryRun, dryRunOf, printerFor } from '../printers/output.ts'
-import { combineErrors, isKubectlError, type KubectlError, kubectlError, usageError } from '../refusal.ts'
+import { findObjects, type Target, targetPath } from '../resource-builder.ts'
 import { requestObject } from '../session.ts'
-import { findObjects, type Target, targetPath } from '../targets.ts'
 import { fieldValidationOf, managerOf, VALIDATE_FLAG } from './create/generator.ts'
 
 interface Taint {

@@ -7,8 +7,9 @@
  */
 
 import { parseFieldSelector } from '../../api/field-selector.ts'
-import { isSelectorError, parseSelector } from '../../api/selector-text.ts'
+import { isSelectorError, parseSelector } from '../../api/selector-parser.ts'
 import { formatDuration } from '../../std/duration.ts'
+import type { JsonObject } from '../../std/json-value.ts'
 import {
   addQuantities,
   compareQuantities,
@@ -17,17 +18,16 @@ import {
   quantityOf,
   valueOfQuantity,
 } from '../../std/quantity.ts'
-import { alignText, LIST_STYLE } from '../../std/table.ts'
+import { alignText, LIST_STYLE } from '../../std/tabwriter.ts'
 import { instantOf, minutes } from '../../std/time.ts'
-import type { JsonObject } from '../../std/tree.ts'
 import type { Command, CommandResult, Invocation } from '../command.ts'
 import { objectNames } from '../complete-values.ts'
-import { listAt, mapAt, textAt } from '../describe/text.ts'
+import { listAt, mapAt, textAt } from '../describe/format.ts'
+import { isKubectlError, type KubectlError, kubectlError, usageError } from '../errors.ts'
 import { ALL_NAMESPACES_FLAG, FIELD_SELECTOR_FLAG, SELECTOR_FLAG } from '../flag-groups.ts'
 import type { Flags, FlagValues } from '../flags.ts'
-import { isKubectlError, type KubectlError, kubectlError, usageError } from '../refusal.ts'
+import { namespaceOf } from '../resource-builder.ts'
 import { requestObject, writeStderr, writeStdout } from '../session.ts'
-import { namespaceOf } from '../targets.ts'
 
 const DISCOVERY =
   'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList,application/json;g=apidiscovery.k8s.io;v=v2beta1;as=APIGroupDiscoveryList,application/json'

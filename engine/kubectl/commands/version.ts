@@ -1,9 +1,9 @@
 /** `kubectl version`: prints the client and server versions. */
 import { goJsonOf } from '../../std/go-value.ts'
-import { isMap, type JsonObject } from '../../std/tree.ts'
+import { isMap, type JsonObject } from '../../std/json-value.ts'
 import { formatYaml } from '../../std/yaml.ts'
 import type { Command, CommandResult, Invocation } from '../command.ts'
-import { isKubectlError, kubectlError } from '../refusal.ts'
+import { isKubectlError, kubectlError } from '../errors.ts'
 import { requestObject, writeStdout } from '../session.ts'
 
 const CLIENT_VERSION: JsonObject = {

@@ -13,16 +13,15 @@ import {
 } from '../../lang/jsonpath/jsonpath.ts'
 import { goQuote } from '../../std/go-text.ts'
 import { goValue } from '../../std/go-value.ts'
+import { isList, isMap, type JsonObject, jsonAtPath } from '../../std/json-value.ts'
 import type { Millis } from '../../std/time.ts'
-import { isList, isMap, type JsonObject, jsonAtPath } from '../../std/tree.ts'
 import { type Command, type CommandResult, continueWith, type Invocation, type Progress } from '../command.ts'
-import { listAt, textAt } from '../describe/text.ts'
+import { listAt, textAt } from '../describe/format.ts'
 import { discover } from '../discovery.ts'
+import { combineErrors, isKubectlError, isNotFound, type KubectlError, kubectlError } from '../errors.ts'
 import { ALL_FLAG, ALL_NAMESPACES_FLAG, FIELD_SELECTOR_FLAG, LOCAL_FLAG, SELECTOR_FLAG } from '../flag-groups.ts'
 import type { Flags } from '../flags.ts'
 import { PRINT_FLAGS, printerFor } from '../printers/output.ts'
-import { combineErrors, isKubectlError, isNotFound, type KubectlError, kubectlError } from '../refusal.ts'
-import { requestObject } from '../session.ts'
 import {
   FILENAME_FLAGS,
   findObjects,
@@ -35,7 +34,8 @@ import {
   type TargetOptions,
   targetOf,
   targetPath,
-} from '../targets.ts'
+} from '../resource-builder.ts'
+import { requestObject } from '../session.ts'
 import { type ObjectWatchCursor, objectCursorFor, pollObjectWatch } from '../watch-object.ts'
 
 type Condition =

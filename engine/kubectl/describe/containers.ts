@@ -4,9 +4,9 @@
  * Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go
  */
 import { goQuote } from '../../std/go-text.ts'
+import { isMap, type JsonObject, type JsonValue, jsonAtPath } from '../../std/json-value.ts'
 import { milliValueOfQuantity, parseQuantity, quantityText, valueOfQuantity } from '../../std/quantity.ts'
-import { isMap, type JsonObject, type JsonValue, jsonAtPath } from '../../std/tree.ts'
-import { formatRfc1123, line, listAt, mapAt, orNone, printBool, textAt } from './text.ts'
+import { formatRfc1123, line, listAt, mapAt, orNone, printBool, textAt } from './format.ts'
 
 /** Resolves a downward API field path for an environment variable. Pod templates have no resolver. */
 export type EnvVarResolver = (path: string) => string

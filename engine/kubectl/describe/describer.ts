@@ -3,9 +3,9 @@
  * Events.
  */
 import { MIRROR } from '../../kinds/core/pod/pod-state.ts'
+import { isList, type JsonObject, jsonAtPath } from '../../std/json-value.ts'
 import type { Millis } from '../../std/time.ts'
-import { isList, type JsonObject, jsonAtPath } from '../../std/tree.ts'
-import { isKubectlError, type KubectlError } from '../refusal.ts'
+import { isKubectlError, type KubectlError } from '../errors.ts'
 import { ACCEPT_TYPED, type RestRequest, requestObject, type Session } from '../session.ts'
 
 export interface DescribeRequest {

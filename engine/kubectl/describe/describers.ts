@@ -1,7 +1,7 @@
 /** The registry of kind-specific describers. Other kinds use the generic describer. */
 
 import type { Describer } from './describer.ts'
-import { describeCertificateSigningRequest } from './kinds/certificates.ts'
+import { describeCertificateSigningRequest } from './kinds/certificatesigningrequest.ts'
 import { describeConfigMap } from './kinds/configmap.ts'
 import { describeCronJob } from './kinds/cronjob.ts'
 import { describeDaemonSet } from './kinds/daemonset.ts'

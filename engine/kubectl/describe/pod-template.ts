@@ -3,9 +3,18 @@
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go
  */
-import { type JsonObject, jsonAtPath } from '../../std/tree.ts'
+import { type JsonObject, jsonAtPath } from '../../std/json-value.ts'
 import { containersText } from './containers.ts'
-import { annotationsText, labelLines, labelSelectorText, line, listAt, mapAt, textAt, tolerationLines } from './text.ts'
+import {
+  annotationsText,
+  labelLines,
+  labelSelectorText,
+  line,
+  listAt,
+  mapAt,
+  textAt,
+  tolerationLines,
+} from './format.ts'
 import { volumesText } from './volumes.ts'
 
 const byKeys = (a: JsonObject, b: JsonObject): number => {

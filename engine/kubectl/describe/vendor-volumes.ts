@@ -4,7 +4,7 @@
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go
  */
-import { isMap, type JsonObject, type JsonValue } from '../../std/tree.ts'
+import { isMap, type JsonObject, type JsonValue } from '../../std/json-value.ts'
 
 type Fields = readonly (readonly [title: string, value: string])[]
 

@@ -4,9 +4,9 @@
  * Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go
  */
 
+import { isMap, type JsonObject } from '../../std/json-value.ts'
 import { parseQuantity } from '../../std/quantity.ts'
-import { isMap, type JsonObject } from '../../std/tree.ts'
-import { annotationsText, field, labelLines, line, listAt, mapAt, textAt } from './text.ts'
+import { annotationsText, field, labelLines, line, listAt, mapAt, textAt } from './format.ts'
 import { vendorSource } from './vendor-volumes.ts'
 
 type Source = (source: JsonObject) => readonly (readonly [title: string, value: string])[]

@@ -1,5 +1,5 @@
 /** Navigates OpenAPI v3 schemas for `kubectl explain`: fields, type names, descriptions and enum values. */
-import { isList, isMap, type JsonObject, jsonAtPath, sortedKeysOf } from '../../std/tree.ts'
+import { isList, isMap, type JsonObject, jsonAtPath, sortedKeysOf } from '../../std/json-value.ts'
 
 /** A schema node (`at`) and the document that contains it. */
 export interface Schema {

@@ -6,21 +6,22 @@
  * Left out: git repositories outside GitHub, which produce an error.
  */
 import { goQuote } from '../../std/go-text.ts'
-import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath } from '../../std/tree.ts'
+import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath } from '../../std/json-value.ts'
 import { formatYaml, parseYaml } from '../../std/yaml.ts'
 import { klog } from '../discovery.ts'
+import { isKubectlError, type KubectlError, kubectlError, reduceUntilError, withContext } from '../errors.ts'
 import { absolutePath, joinPath, listFiles, readFile } from '../paths.ts'
-import { isKubectlError, type KubectlError, kubectlError, reduceUntilError, withContext } from '../refusal.ts'
 import { STATUS_TEXTS } from '../request-log.ts'
 import type { Session } from '../session.ts'
-import { httpGet, isHttpUrl } from '../web-page.ts'
-import type { ChartOptions } from './charts.ts'
-import { loadConfigFromCrds } from './definitions.ts'
-import { isWithin, type Loader, loadFile, MALFORMED, missingPathError, parseResources } from './files.ts'
+import { httpGet, isHttpUrl } from '../url-source.ts'
+import { isLocalConfig, withBuildMetadata } from './build-metadata.ts'
+import { loadConfigFromCrds } from './crds.ts'
 import { absorb, appendNameHash } from './generators.ts'
+import type { ChartOptions } from './helm-charts.ts'
 import { readKustomization } from './kustomization.ts'
+import { isWithin, type Loader, loadFile, MALFORMED, missingPathError, parseResources } from './loader.ts'
 import { type MergeSchema, schemaFromOpenApi } from './merge-schema.ts'
-import { isLocalConfig, withBuildMetadata } from './notes.ts'
+import { fixNameReferences } from './name-references.ts'
 import { type KindOrder, LEGACY_ORDER, sortResources } from './order.ts'
 import {
   builtinGenerators,
@@ -30,7 +31,6 @@ import {
   type Plugin,
   pluginFromFile,
 } from './plugins.ts'
-import { fixNameReferences } from './references.ts'
 import { cloneRepository, isRepository } from './remote.ts'
 import { formatResId, formatResourceId, type Resource, withRevision } from './resource.ts'
 import {
@@ -39,9 +39,9 @@ import {
   mergeTransformerConfig,
   type TransformerConfig,
   withConfigurations,
-} from './settings.ts'
+} from './transformer-config.ts'
 import { validateUnmodified } from './validators.ts'
-import { expandVars } from './variables.ts'
+import { expandVars } from './vars.ts'
 
 /** The resources, vars and transformer configuration that a base passes to its overlay. */
 interface Accumulator {

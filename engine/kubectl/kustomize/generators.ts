@@ -6,14 +6,14 @@
  */
 import { goQuote } from '../../std/go-text.ts'
 import { goJsonOf } from '../../std/go-value.ts'
-import { isList, isMap, type JsonObject, jsonAtPath, withJsonAtPath } from '../../std/tree.ts'
-import { base64Of, contentHash, type Entry, literalEntry } from '../commands/create/files.ts'
+import { isList, isMap, type JsonObject, jsonAtPath, withJsonAtPath } from '../../std/json-value.ts'
+import { base64Of, contentHash, type Entry, literalEntry } from '../commands/create/data-sources.ts'
+import { isKubectlError, type KubectlError, kubectlError, withContext } from '../errors.ts'
 import { addressOf } from '../go-types.ts'
 import { baseName } from '../paths.ts'
-import { isKubectlError, type KubectlError, kubectlError, withContext } from '../refusal.ts'
-import { type Loader, loadFile } from './files.ts'
+import { type Loader, loadFile } from './loader.ts'
 import { identityOf, kindOf, newResource, type Resource, withName, withObject } from './resource.ts'
-import { hadIdentity } from './selection.ts'
+import { hadIdentity } from './selector.ts'
 
 const textsIn = (value: unknown): readonly string[] => (isList(value) ? value.map(String) : [])
 

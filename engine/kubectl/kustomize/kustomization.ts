@@ -3,12 +3,12 @@
  *
  * Upstream: sigs.k8s.io/kustomize/api/types/kustomization.go
  */
-import { isMap, type JsonObject } from '../../std/tree.ts'
+import { isMap, type JsonObject } from '../../std/json-value.ts'
 import { parseYaml } from '../../std/yaml.ts'
+import { type KubectlError, kubectlError } from '../errors.ts'
 import { absolutePath, joinPath, readFile } from '../paths.ts'
-import { type KubectlError, kubectlError } from '../refusal.ts'
 import { type Session, writeStderr } from '../session.ts'
-import { FIELD_NAMES, validateStruct } from './shape.ts'
+import { FIELD_NAMES, validateStruct } from './schema.ts'
 
 const FILES = ['kustomization.yaml', 'kustomization.yml', 'Kustomization']
 

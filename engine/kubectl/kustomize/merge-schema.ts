@@ -6,7 +6,7 @@
  */
 import type { Field, FieldType, TypeName } from '../../api/schema.ts'
 import { kindOfObject, typeOf } from '../../api/schema-table.ts'
-import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath } from '../../std/tree.ts'
+import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath } from '../../std/json-value.ts'
 import { groupVersionIn } from './resource.ts'
 
 export interface MergedField {

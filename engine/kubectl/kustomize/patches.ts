@@ -12,9 +12,9 @@ import {
   jsonEquals,
   withJsonAtPath,
   withoutKey,
-} from '../../std/tree.ts'
+} from '../../std/json-value.ts'
+import { isKubectlError, type KubectlError, kubectlError } from '../errors.ts'
 import { applyPatch } from '../local-patch.ts'
-import { isKubectlError, type KubectlError, kubectlError } from '../refusal.ts'
 import { builtInSchema, type Fields, type MergedField, type MergeSchema } from './merge-schema.ts'
 import {
   formatResId,
@@ -25,7 +25,7 @@ import {
   storePreviousId,
   withObject,
 } from './resource.ts'
-import { hadIdentity, isSelected, validateSelector } from './selection.ts'
+import { hadIdentity, isSelected, validateSelector } from './selector.ts'
 
 const DIRECTIVE = '$patch'
 

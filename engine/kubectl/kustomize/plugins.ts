@@ -5,16 +5,16 @@
  * Upstream: sigs.k8s.io/kustomize/api/internal/target/kusttarget_configplugin.go, api/internal/plugins/loader
  * Left out: containerized KRM functions and exec plugins (`--enable-alpha-plugins`).
  */
-import { isList, isMap, type JsonObject, type JsonValue } from '../../std/tree.ts'
+import { isList, isMap, type JsonObject, type JsonValue } from '../../std/json-value.ts'
 import { formatYaml } from '../../std/yaml.ts'
-import { isKubectlError, type KubectlError, kubectlError, withContext } from '../refusal.ts'
-import { inflateChart, validateChartConfig } from './charts.ts'
-import { parseFieldSpecs } from './fields.ts'
-import type { Loader } from './files.ts'
+import { isKubectlError, type KubectlError, kubectlError, withContext } from '../errors.ts'
+import { parseFieldSpecs } from './field-spec.ts'
 import { GENERATORS, type Generator, optionsOf } from './generators.ts'
+import { inflateChart, validateChartConfig } from './helm-charts.ts'
+import type { Loader } from './loader.ts'
 import { formatResourceId, identityOf, kindOf, type Resource } from './resource.ts'
-import { mergeFieldSpecs, type TransformerConfig } from './settings.ts'
-import { validatePluginConfig } from './shape.ts'
+import { validatePluginConfig } from './schema.ts'
+import { mergeFieldSpecs, type TransformerConfig } from './transformer-config.ts'
 import { TRANSFORMERS, type Transform } from './transformers.ts'
 
 /** A plugin's kind and configuration, and its origin for build annotations. */

@@ -6,9 +6,9 @@
  * Left out: other hosts, SSH, submodules and the `timeout` parameter.
  */
 import type { Client } from '../client.ts'
-import { type KubectlError, kubectlError } from '../refusal.ts'
+import { type KubectlError, kubectlError } from '../errors.ts'
 import type { Session } from '../session.ts'
-import { httpGet } from '../web-page.ts'
+import { httpGet } from '../url-source.ts'
 
 const REPOSITORY =
   /^(?:git::)?(?:https:\/\/)?(?:www\.)?github\.com\/([^/?]+\/[^/?]+?)(?:\.git)?(?:\/{1,2}([^?]*?))?\/?(?:\?(.*))?$/

@@ -5,13 +5,13 @@
  * Upstream: sigs.k8s.io/kustomize/api/filters/replacement, kyaml/yaml/match.go
  */
 import { goJsonOf } from '../../std/go-value.ts'
-import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath } from '../../std/tree.ts'
+import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath } from '../../std/json-value.ts'
 import { formatYaml, parseYaml } from '../../std/yaml.ts'
-import { isKubectlError, type KubectlError, kubectlError, reduceUntilError } from '../refusal.ts'
-import { matchesGvk } from './fields.ts'
-import { type Loader, loadFile } from './files.ts'
+import { isKubectlError, type KubectlError, kubectlError, reduceUntilError } from '../errors.ts'
+import { matchesGvk } from './field-spec.ts'
+import { type Loader, loadFile } from './loader.ts'
 import { formatResId, identitiesOf, type Resource, withObject } from './resource.ts'
-import { isSelected, validateSelector } from './selection.ts'
+import { isSelected, validateSelector } from './selector.ts'
 
 /**
  * Splits a path into names, indexes, `*` and `[key=value]` list selectors. A dot in a name is escaped or in brackets.

@@ -1,6 +1,6 @@
 /** A resource during a kustomize build, with its previous names. References and patches can use any of them. */
 import { goJsonOf } from '../../std/go-value.ts'
-import { type JsonObject, type JsonValue, jsonAtPath, withJsonAtPath } from '../../std/tree.ts'
+import { type JsonObject, type JsonValue, jsonAtPath, withJsonAtPath } from '../../std/json-value.ts'
 
 export interface Identity {
   readonly name: string

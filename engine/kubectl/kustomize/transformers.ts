@@ -6,16 +6,23 @@
  */
 import { goPattern } from '../../lang/regexp/go-pattern.ts'
 import { goQuote } from '../../std/go-text.ts'
-import { groupBy } from '../../std/grouped.ts'
-import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath } from '../../std/tree.ts'
+import { groupBy } from '../../std/group-by.ts'
+import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath } from '../../std/json-value.ts'
 import { parseYaml } from '../../std/yaml.ts'
+import { isKubectlError, type KubectlError, kubectlError, reduceUntilError } from '../errors.ts'
 import { baseName } from '../paths.ts'
-import { isKubectlError, type KubectlError, kubectlError, reduceUntilError } from '../refusal.ts'
-import { type FieldSpec, matchesGvk, parseFieldSpecs, splitFieldPath, updateFieldSpecs, updatePath } from './fields.ts'
-import { type Loader, loadFile } from './files.ts'
+import {
+  type FieldSpec,
+  matchesGvk,
+  parseFieldSpecs,
+  splitFieldPath,
+  updateFieldSpecs,
+  updatePath,
+} from './field-spec.ts'
 import { appendNameHash } from './generators.ts'
-import { json6902Transformer, patchTransformer, strategicMergeTransformer } from './patch-files.ts'
-import { isNamespaced } from './references.ts'
+import { type Loader, loadFile } from './loader.ts'
+import { isNamespaced } from './name-references.ts'
+import { json6902Transformer, patchTransformer, strategicMergeTransformer } from './patch-transformers.ts'
 import { replacementTransformer } from './replacements.ts'
 import {
   formatResourceId,
@@ -27,7 +34,7 @@ import {
   storePreviousId,
   withObject,
 } from './resource.ts'
-import { isSelected, validateSelector } from './selection.ts'
+import { isSelected, validateSelector } from './selector.ts'
 
 export type Transform = (all: readonly Resource[]) => readonly Resource[] | KubectlError
 

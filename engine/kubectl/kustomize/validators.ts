@@ -3,10 +3,10 @@
  *
  * Upstream: sigs.k8s.io/kustomize/api/internal/target/kusttarget.go (runValidators)
  */
-import { isMap, type JsonObject, jsonAtPath, jsonEquals, withoutKey } from '../../std/tree.ts'
+import { isMap, type JsonObject, jsonAtPath, jsonEquals, withoutKey } from '../../std/json-value.ts'
+import { type KubectlError, kubectlError } from '../errors.ts'
 import { addressOf } from '../go-types.ts'
-import { type KubectlError, kubectlError } from '../refusal.ts'
-import type { Loader } from './files.ts'
+import type { Loader } from './loader.ts'
 import { formatWithInternalAnnotations, type Resource } from './resource.ts'
 
 /** Go's `%#v` dump of a resource. */

@@ -13,8 +13,8 @@ import {
   relaxedJsonPath,
 } from '../../lang/jsonpath/jsonpath.ts'
 import { goValue } from '../../std/go-value.ts'
-import type { JsonObject } from '../../std/tree.ts'
-import { isKubectlError, type KubectlError, kubectlError } from '../refusal.ts'
+import type { JsonObject } from '../../std/json-value.ts'
+import { isKubectlError, type KubectlError, kubectlError } from '../errors.ts'
 
 export interface CustomColumn {
   readonly header: string

@@ -5,7 +5,7 @@
  * Upstream: sigs.k8s.io/yaml/kyaml
  */
 import { goNumber } from '../../std/go-value.ts'
-import { isList, isMap, type JsonObject, type JsonValue, sortedKeysOf } from '../../std/tree.ts'
+import { isList, isMap, type JsonObject, type JsonValue, sortedKeysOf } from '../../std/json-value.ts'
 
 const ESCAPE: Readonly<Record<string, string>> = {
   '"': '\\"',

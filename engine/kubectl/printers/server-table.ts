@@ -6,10 +6,10 @@
  */
 import { goValue } from '../../std/go-value.ts'
 import { humanDuration } from '../../std/human-duration.ts'
-import { alignRows, alignWithWidths } from '../../std/table.ts'
+import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath } from '../../std/json-value.ts'
+import { alignRows, alignWithWidths } from '../../std/tabwriter.ts'
 import { type Millis, parseUnix } from '../../std/time.ts'
-import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath } from '../../std/tree.ts'
-import { labelText } from '../describe/text.ts'
+import { labelText } from '../describe/format.ts'
 
 export interface TableOptions {
   readonly wide: boolean

@@ -5,19 +5,19 @@
  *
  * Upstream: github.com/google/cel-go/cel, common/{error,source}.go
  */
-import { check, type Scope } from './check.ts'
+import { check, type Scope } from './checker.ts'
 import { estimateMaxCost, type SizeBound } from './cost.ts'
 import { functionsOf } from './functions.ts'
+import { evaluate } from './interpreter.ts'
+import type { SourceError } from './lexer.ts'
 import { LISTS } from './lists.ts'
-import { type Node, parse } from './parse.ts'
-import { evaluate } from './run.ts'
-import { STANDARD } from './standard.ts'
-import { STRINGS } from './texts.ts'
-import type { SourceError } from './tokens.ts'
+import { type Node, parse } from './parser.ts'
+import { STANDARD } from './stdlib.ts'
+import { STRINGS } from './strings.ts'
 import type { Type } from './types.ts'
 import type { Value } from './values.ts'
 
-export type { Scope } from './check.ts'
+export type { Scope } from './checker.ts'
 export type { SizeBound } from './cost.ts'
 
 export const LANGUAGE = [...STANDARD, STRINGS, LISTS]

@@ -4,7 +4,7 @@
  */
 import { expect, test } from 'vitest'
 import { sizeEstimateOf } from '../../api/custom/sizes.ts'
-import { compile } from '../../api/expressions/language.ts'
+import { compile } from '../../api/expressions/cel-environment.ts'
 import { schemaType } from '../../api/expressions/schema-type.ts'
 import { isCompileFailure } from './cel.ts'
 

@@ -7,9 +7,9 @@
  * Left out: an upstream bug that sometimes confuses the fields of a list item (`os.all(o, o.tags.all(t, t !=
  * o.name))`).
  */
-import { qualifiedNameOf } from './check.ts'
+import { qualifiedNameOf } from './checker.ts'
 import type { Functions } from './functions.ts'
-import type { Call, Comprehension, Entry, NamedField, Node } from './parse.ts'
+import type { Call, Comprehension, Entry, NamedField, Node } from './parser.ts'
 import { DYN, isAny, type Type } from './types.ts'
 import { isTaggedValue, type Value } from './values.ts'
 

@@ -6,7 +6,7 @@
  */
 import { byteLength } from '../../std/byte-length.ts'
 import { goQuote } from '../../std/go-text.ts'
-import { sortedKeysOf } from '../../std/tree.ts'
+import { sortedKeysOf } from '../../std/json-value.ts'
 import {
   type Functions,
   fromResult,
@@ -31,7 +31,7 @@ import {
   pipelineText,
   type TemplateInvocation,
   textOf,
-} from './parse.ts'
+} from './parser.ts'
 import {
   goTypeOf,
   hasStringValues,

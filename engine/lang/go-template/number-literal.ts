@@ -3,7 +3,7 @@
  *
  * Upstream: text/template/parse/node.go (newNumber), text/template/exec.go (idealConstant)
  */
-import { unquoted } from './parse.ts'
+import { unquoted } from './parser.ts'
 import { int, type Value } from './values.ts'
 
 const HEX_FLOAT = /^0x([\da-f]*)\.?([\da-f]*)p([-+]?\d+)$/i

@@ -5,7 +5,7 @@
  */
 import { textOfUtf8 } from '../../std/base64.ts'
 import { strictBase64 } from '../../std/bytes.ts'
-import type { JsonValue } from '../../std/tree.ts'
+import type { JsonValue } from '../../std/json-value.ts'
 import { BUILT_IN } from './built-in.ts'
 import { functions } from './call.ts'
 import { addTemplate, execute, type Printed, type TemplateSet } from './execute.ts'

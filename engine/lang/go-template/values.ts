@@ -8,7 +8,7 @@
 import { utf8Bytes } from '../../std/base64.ts'
 import { goQuote } from '../../std/go-text.ts'
 import { goFloat } from '../../std/go-value.ts'
-import { type JsonValue, sortedKeysOf } from '../../std/tree.ts'
+import { type JsonValue, sortedKeysOf } from '../../std/json-value.ts'
 import type { GoFunction } from './call.ts'
 
 /** Go's int, boxed to distinguish it from a float64. */

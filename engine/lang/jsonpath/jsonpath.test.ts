@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { JsonValue } from '../../std/tree.ts'
+import type { JsonValue } from '../../std/json-value.ts'
 import { isJsonPathError, parseJsonPath, printJsonPath } from './jsonpath.ts'
 
 const DATA: JsonValue = {

@@ -5,7 +5,7 @@
  * Upstream: staging/src/k8s.io/client-go/util/jsonpath (parser.go, jsonpath.go)
  */
 import { goJsonOf, goType, goValue, isGoInteger } from '../../std/go-value.ts'
-import { isList, isMap, type JsonValue, sortedKeysOf } from '../../std/tree.ts'
+import { isList, isMap, type JsonValue, sortedKeysOf } from '../../std/json-value.ts'
 
 /** One of the three numbers of `[from:to:step]`. */
 interface Bound {

@@ -4,7 +4,7 @@
  * Upstream: regexp/syntax
  * Left out: most Go syntax that JavaScript does not have.
  */
-import { memoizeByString } from '../../std/remembered.ts'
+import { memoizeByString } from '../../std/memoize.ts'
 
 export interface PatternError {
   readonly problem: string

@@ -10,7 +10,7 @@ import type { KubeObject } from '../../api/object.ts'
 import type { ServedKind } from '../../api/schema.ts'
 import type { APIService, PriorityLevelConfiguration, Service, ServiceCIDR } from '../../api/types.generated.ts'
 import { contains, parseCidr, parseIpv4 } from '../../std/ipv4.ts'
-import { byLabel, gauge, type MetricFamily } from './text.ts'
+import { byLabel, gauge, type MetricFamily } from './prometheus.ts'
 
 export type ObjectLister = (resource: string) => readonly KubeObject[]
 

@@ -7,11 +7,11 @@
  */
 
 import { amountOf, milliOf } from '../../api/quantity-units.ts'
-import { qualityOfService } from '../../kinds/core/pod/quality-of-service.ts'
+import { qualityOfService } from '../../kinds/core/pod/qos.ts'
 import { EPOCH, type Millis } from '../../std/time.ts'
-import type { ContainerStats, MachineStats, PodStats, Usage } from './measured.ts'
+import type { ContainerStats, MachineStats, PodStats, Usage } from './kubelet-stats.ts'
+import { counter, gauge, type Labels, type MetricFamily, type Sample } from './prometheus.ts'
 import { coreSeconds, unixSeconds } from './resource.ts'
-import { counter, gauge, type Labels, type MetricFamily, type Sample } from './text.ts'
 
 /** A cgroup with its usage and limits. A limit of 0 means unlimited. */
 interface Cgroup extends Usage {

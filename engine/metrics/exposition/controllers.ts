@@ -6,9 +6,9 @@
  */
 import type { KubeObject } from '../../api/object.ts'
 import type { EndpointSlice, Node } from '../../api/types.generated.ts'
-import { zoneName } from '../../scheduler/cache/zones.ts'
+import { zoneName } from '../../scheduler/cache/node-tree.ts'
 import type { ObjectLister } from './api-server.ts'
-import { byLabel, counter, gauge, type MetricFamily } from './text.ts'
+import { byLabel, counter, gauge, type MetricFamily } from './prometheus.ts'
 
 /** The total adds and the current depth of a controller's workqueue. */
 export interface WorkqueueStats {

@@ -7,7 +7,7 @@
 
 import { BANNER } from '../../images/coredns.ts'
 import { parseCorefile } from '../../node/dns/corefile.ts'
-import { gauge, type MetricFamily } from './text.ts'
+import { gauge, type MetricFamily } from './prometheus.ts'
 
 /** Plugins that configure the server and do not handle queries. */
 const NON_HANDLER_PLUGINS: ReadonlySet<string> = new Set([

@@ -4,7 +4,7 @@
  * Upstream: staging/src/k8s.io/component-base/featuregate; recorded from a v1.36.3 API server
  * Left out: changing feature gates by flag or configuration.
  */
-import { gauge, type MetricFamily } from './text.ts'
+import { gauge, type MetricFamily } from './prometheus.ts'
 
 interface Features {
   /** Empty for GA features. */

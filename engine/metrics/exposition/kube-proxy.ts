@@ -7,7 +7,7 @@
  */
 import type { Chains, Match, Tables } from '../../node/network/rule.ts'
 import type { ProxyMode } from '../../node/proxy/mode.ts'
-import { gauge, type MetricFamily, type Sample } from './text.ts'
+import { gauge, type MetricFamily, type Sample } from './prometheus.ts'
 
 const rulesIn = (chains: Chains): number =>
   Object.entries(chains).reduce((sum, [name, rules]) => sum + (name.startsWith('KUBE-') ? rules.length : 0), 0)

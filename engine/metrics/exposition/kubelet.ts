@@ -4,10 +4,10 @@
  * Upstream: pkg/kubelet/metrics
  * Left out: counters and latencies; probe metrics; volume inodes.
  */
-import { recordsIn } from '../../node/kubelet/resting-pod.ts'
-import type { MachineStats, VolumeStats } from './measured.ts'
-import { componentMetrics } from './program.ts'
-import { byLabel, gauge, type MetricFamily, type Sample } from './text.ts'
+import { recordsIn } from '../../node/kubelet/compact-pod.ts'
+import { componentMetrics } from './component.ts'
+import type { MachineStats, VolumeStats } from './kubelet-stats.ts'
+import { byLabel, gauge, type MetricFamily, type Sample } from './prometheus.ts'
 
 function volumeMetrics({ pods }: MachineStats): readonly MetricFamily[] {
   const each = (value: (volume: VolumeStats) => number): readonly Sample[] =>

@@ -4,8 +4,8 @@
  * Upstream: pkg/kubelet/metrics/collectors/resource_metrics.go
  */
 import { EPOCH, type Millis } from '../../std/time.ts'
-import type { ContainerStats, MachineStats, PodStats, Usage } from './measured.ts'
-import { counter, gauge, type Labels, type MetricFamily, type Sample } from './text.ts'
+import type { ContainerStats, MachineStats, PodStats, Usage } from './kubelet-stats.ts'
+import { counter, gauge, type Labels, type MetricFamily, type Sample } from './prometheus.ts'
 
 export const unixSeconds = (at: Millis): number => (EPOCH + at) / 1000
 

@@ -4,14 +4,14 @@
  * Upstream: pkg/scheduler/metrics
  * Left out: counters (attempts, events) and latencies.
  */
-import { effectivePodResources } from '../../api/pod-amounts.ts'
+import { effectivePodResources } from '../../api/pod-resources.ts'
 import { amountOf } from '../../api/quantity-units.ts'
 import type { Pod } from '../../api/types.generated.ts'
 import { isTerminalPhase } from '../../kinds/core/pod/pod-state.ts'
-import { unschedulablePods } from '../../scheduler/queue.ts'
+import { unschedulablePods } from '../../scheduler/scheduling-queue.ts'
 import type { Scheduler } from '../../scheduler/slice.ts'
 import { sortedValues } from '../../std/sorted.ts'
-import { byLabel, gauge, type MetricFamily, type Sample } from './text.ts'
+import { byLabel, gauge, type MetricFamily, type Sample } from './prometheus.ts'
 
 const PENDING =
   "[STABLE] Number of pending pods, by the queue type. 'active' means number of pods in activeQ; 'backoff' means number of pods in backoffQ; 'unschedulable' means number of pods in unschedulablePods that the scheduler attempted to schedule and failed; 'gated' is the number of unschedulable pods that the scheduler never attempted to schedule because they are gated."

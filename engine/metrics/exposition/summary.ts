@@ -7,7 +7,7 @@
 import { amountOf } from '../../api/quantity-units.ts'
 import { allocatableMemory } from '../../node/node-status.ts'
 import { type Millis, timestamp } from '../../std/time.ts'
-import type { ContainerStats, Disk, MachineStats, PodStats, Usage, VolumeStats } from './measured.ts'
+import type { ContainerStats, Disk, MachineStats, PodStats, Usage, VolumeStats } from './kubelet-stats.ts'
 
 const NANOSECONDS = 1_000_000
 

@@ -1,6 +1,6 @@
 /** The objects that CoreDNS watches, indexed by name and by IP address. */
 
-import { groupBy } from '../../std/grouped.ts'
+import { groupBy } from '../../std/group-by.ts'
 import { type EndpointSlice, SERVICE_NAME_LABEL, type Service } from '../proxy/objects.ts'
 import { isProxied } from '../proxy/service-port.ts'
 

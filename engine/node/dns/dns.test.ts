@@ -2,9 +2,9 @@ import { describe, expect, it } from 'vitest'
 import { dnsResponse, formatRecord, type Query } from '../../images/dns/message.ts'
 import { lookUp, nslookup, parseResolvConf } from '../../images/dns/resolver.ts'
 import { smallService, smallSlice } from '../network/small-cluster.ts'
+import { type DnsServer, resolve } from './coredns.ts'
 import { parseCorefile, unknownPlugins } from './corefile.ts'
 import type { DnsView } from './dns-view.ts'
-import { type DnsServer, resolve } from './server.ts'
 
 const COREFILE = `.:53 {
     errors

@@ -10,8 +10,8 @@ import { GO_DIAL_ERRORS } from '../../images/http-clients.ts'
 import { type FetchFailure, isFetchFailure } from '../../images/program.ts'
 import { textOfBase64 } from '../../std/base64.ts'
 import type { HttpRequest, HttpResponse } from '../../std/http.ts'
-import { memoizeByString } from '../../std/remembered.ts'
-import { isMap, type JsonValue, jsonAtPath } from '../../std/tree.ts'
+import { isMap, type JsonValue, jsonAtPath } from '../../std/json-value.ts'
+import { memoizeByString } from '../../std/memoize.ts'
 import { parseYaml } from '../../std/yaml.ts'
 
 export type Fetch = (host: string, port: number, request: HttpRequest) => HttpResponse | FetchFailure

@@ -7,10 +7,10 @@
 
 import { normalizePath } from '../../images/file-tree.ts'
 import type { Command } from '../../shell/command.ts'
+import { HOST } from '../machine-state.ts'
 import type { NodeHost } from '../programs/node-host.ts'
-import { HOST } from '../slice.ts'
+import { type Attachment, type AttachmentStep, beginAttachment, continueAttachment } from './attachment.ts'
 import { onLogin } from './shell.ts'
-import { type Attachment, type AttachmentStep, beginAttachment, continueAttachment } from './talk.ts'
 
 const isHostRoot = (host: NodeHost, path: string): boolean =>
   host.files().mounts.some(({ at, source }) => at === path && source.trimEnd() === 'host')

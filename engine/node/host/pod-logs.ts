@@ -6,11 +6,11 @@
 
 import { directory, type Files, link, type Mount, noFiles, withTextFile } from '../../images/file-tree.ts'
 import { setSorted } from '../../std/sorted.ts'
+import { recordsIn } from '../kubelet/compact-pod.ts'
 import type { PodRecord } from '../kubelet/pod-record.ts'
-import { recordsIn } from '../kubelet/resting-pod.ts'
 import { formatCriLog } from '../log.ts'
-import type { ContainerRecord } from '../runtime/runtime.ts'
-import type { NodeContext } from '../turn.ts'
+import type { NodeContext } from '../node-context.ts'
+import type { ContainerRecord } from '../runtime/cri.ts'
 
 const POD_LOGS_DIR = '/var/log/pods'
 

@@ -10,11 +10,11 @@ import type { Command, CommandOutput } from '../../shell/command.ts'
 import { humanDuration } from '../../std/human-duration.ts'
 import { type Millis, timestamp } from '../../std/time.ts'
 import type { MachineFact } from '../fact.ts'
+import { scheduleAfter } from '../node-context.ts'
 import type { NodeHost } from '../programs/node-host.ts'
-import { scheduleAfter } from '../turn.ts'
 import { CONTAINERD_UNIT, fileOn, KUBELET_DROP_IN, KUBELET_UNIT } from './files.ts'
-import { formatJournalLine, journalOf, lastPid, TITLES } from './journal.ts'
-import { isUp, RESTART_DELAY, type Service, type ServiceName, servicesOf } from './service.ts'
+import { formatJournalLine, journalOf, lastPid, TITLES } from './journalctl.ts'
+import { isUp, RESTART_DELAY, type Service, type ServiceName, servicesOf } from './unit-state.ts'
 
 type QueryOutput = CommandOutput & { readonly exit: number }
 

@@ -5,13 +5,13 @@
  */
 import { readCertificate } from '../../std/certificate.ts'
 import { humanDuration } from '../../std/human-duration.ts'
+import { jsonAtPath } from '../../std/json-value.ts'
 import { MONTHS } from '../../std/months.ts'
-import { alignRows } from '../../std/table.ts'
+import { alignRows } from '../../std/tabwriter.ts'
 import { instantOf } from '../../std/time.ts'
-import { jsonAtPath } from '../../std/tree.ts'
 import { parseYaml } from '../../std/yaml.ts'
 import { parseConnection } from '../host/api-client.ts'
-import { certSpecsFor, generateCertAndKey, kubeconfigFor, PKI } from './certificates.ts'
+import { certSpecsFor, generateCertAndKey, kubeconfigFor, PKI } from './pki.ts'
 import {
   callAsAdmin,
   type KubeadmContext,

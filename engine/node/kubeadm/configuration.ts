@@ -1,11 +1,11 @@
 /** Reads the ClusterConfiguration from the kubeadm-config ConfigMap, and detects control plane nodes. */
 import type { ConfigMap } from '../../api/types.generated.ts'
-import { jsonAtPath } from '../../std/tree.ts'
+import { jsonAtPath } from '../../std/json-value.ts'
 import { parseYaml } from '../../std/yaml.ts'
 import type { RestResponse } from '../host/api-client.ts'
 import { KUBECONFIG } from '../host/files.ts'
 import type { ClusterOptions } from './objects.ts'
-import { KUBE_SYSTEM_PATH } from './upgrade/running.ts'
+import { KUBE_SYSTEM_PATH } from './upgrade/versions.ts'
 import {
   ADMIN_KUBECONFIG,
   callAs,

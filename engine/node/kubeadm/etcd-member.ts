@@ -7,10 +7,10 @@
 import type { Pod } from '../../api/types.generated.ts'
 import { isFetchFailure } from '../../images/program.ts'
 import { minutes, seconds } from '../../std/time.ts'
-import { PKI } from './certificates.ts'
-import { localNodeOf } from './control-plane-machine.ts'
+import { localNodeOf } from './control-plane.ts'
 import type { ControlPlaneNode } from './manifests.ts'
-import { componentPods } from './upgrade/running.ts'
+import { PKI } from './pki.ts'
+import { componentPods } from './upgrade/versions.ts'
 import { type KubeadmContext, type Step, type StepResult, textAt } from './workflow.ts'
 
 interface EtcdMember {

@@ -7,7 +7,6 @@
  */
 import { hours, minutes, seconds } from '../../std/time.ts'
 import { coredns, kubeProxy } from './add-ons.ts'
-import { certSpecsFor, KUBECONFIGS, PKI, serviceAccountKeys } from './certificates.ts'
 import {
   caCertOf,
   generateCertificate,
@@ -18,7 +17,8 @@ import {
   markControlPlane,
   waitControlPlaneSteps,
   writeKubeconfig,
-} from './control-plane-machine.ts'
+} from './control-plane.ts'
+import { initOptionsOf, serverOf, validateIgnoredChecks, validateInitOptions } from './init-options.ts'
 import { kubeletStartSteps, waitKubeletSteps } from './kubelet.ts'
 import { manifestsFor } from './manifests.ts'
 import {
@@ -28,11 +28,11 @@ import {
   KUBELET_CONFIG_OBJECTS,
   kubeadmConfigObjects,
 } from './objects.ts'
+import { certSpecsFor, KUBECONFIGS, PKI, serviceAccountKeys } from './pki.ts'
 import { INIT_CHECKS, preflightStep } from './preflight.ts'
 import { prePullSteps } from './pull.ts'
 import { createToken, joinCommand, newTokenAt } from './tokens.ts'
 import { uploadCertsStep, validateCertificateKey } from './upload-certs.ts'
-import { initOptionsOf, serverOf, validateIgnoredChecks, validateInitOptions } from './wishes.ts'
 import {
   applyStep,
   callAs,

@@ -5,7 +5,6 @@
  * Upstream: cmd/kubeadm/app/cmd/phases/join
  */
 import type { RestRequest, RestResponse } from '../host/api-client.ts'
-import { type CertSpec, certSpecsFor, PKI } from './certificates.ts'
 import { parseClusterOptions } from './configuration.ts'
 import {
   generateCertificate,
@@ -14,14 +13,15 @@ import {
   markControlPlane,
   waitControlPlaneSteps,
   writeKubeconfig,
-} from './control-plane-machine.ts'
+} from './control-plane.ts'
 import { addLearner, checkEtcd, etcdJoinError, promoteLearner } from './etcd-member.ts'
+import { apiServerUrl } from './init-options.ts'
 import { type ControlPlaneNode, manifestsFor } from './manifests.ts'
 import type { ClusterOptions } from './objects.ts'
+import { type CertSpec, certSpecsFor, PKI } from './pki.ts'
 import { CONTROL_PLANE_JOIN_CHECKS, preflightStep } from './preflight.ts'
 import { prePullSteps } from './pull.ts'
 import { CERTS_SECRET_PATH, DOWNLOADING, readDownloadedCerts } from './upload-certs.ts'
-import { apiServerUrl } from './wishes.ts'
 import { type KubeadmContext, kubeadmVersionOf, printStep, type Step, textAt, writeFiles } from './workflow.ts'
 
 export const isControlPlaneJoin = ({ flags }: KubeadmContext): boolean => flags.on('control-plane')

@@ -9,14 +9,14 @@
 import type { ConfigMap, Node } from '../../api/types.generated.ts'
 import { JWS_KEY_PREFIX, signDetached } from '../../kinds/core/secret/bootstrap-token.ts'
 import { textOfBase64 } from '../../std/base64.ts'
+import { jsonAtPath } from '../../std/json-value.ts'
 import { klogLine } from '../../std/klog.ts'
 import { EPOCH, minutes, seconds } from '../../std/time.ts'
-import { jsonAtPath } from '../../std/tree.ts'
 import { parseYaml } from '../../std/yaml.ts'
 import type { Connection } from '../host/api-client.ts'
 import { BOOTSTRAP_KUBECONFIG, CA_CERT_PATH, KUBECONFIG } from '../host/files.ts'
-import { kubeconfigText } from './certificates.ts'
-import { localApiServerUrl } from './control-plane-machine.ts'
+import { localApiServerUrl } from './control-plane.ts'
+import { validateIgnoredChecks } from './init-options.ts'
 import {
   CONTROL_PLANE_JOIN_STEPS,
   CONTROL_PLANE_JOINED,
@@ -25,10 +25,10 @@ import {
   isControlPlaneJoin,
 } from './join-control-plane.ts'
 import { kubeletStartSteps, waitKubeletSteps } from './kubelet.ts'
+import { kubeconfigText } from './pki.ts'
 import { joinChecks, preflightStep } from './preflight.ts'
 import { caCertHash } from './tokens.ts'
 import { validateCertificateKey } from './upload-certs.ts'
-import { validateIgnoredChecks } from './wishes.ts'
 import {
   callAs,
   type KubeadmContext,

@@ -6,8 +6,8 @@
 import { formatDuration } from '../../std/duration.ts'
 import { minutes, seconds } from '../../std/time.ts'
 import { KUBELET_SETTINGS } from '../host/files.ts'
-import { isUp, servicesOf } from '../host/service.ts'
-import { scheduleAfter } from '../turn.ts'
+import { isUp, servicesOf } from '../host/unit-state.ts'
+import { scheduleAfter } from '../node-context.ts'
 import { nodeContextOf, printStep, type Step, writeFiles } from './workflow.ts'
 
 const FLAGS = '[kubelet-start] Writing kubelet environment file with flags to file "/var/lib/kubelet/kubeadm-flags.env"'

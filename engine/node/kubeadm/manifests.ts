@@ -5,7 +5,7 @@
  */
 
 import { componentVersionsOf, LATEST } from '../../images/registry/releases.ts'
-import type { JsonValue } from '../../std/tree.ts'
+import type { JsonValue } from '../../std/json-value.ts'
 import { formatYaml } from '../../std/yaml.ts'
 
 const PKI = '/etc/kubernetes/pki'

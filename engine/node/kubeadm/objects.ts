@@ -9,7 +9,7 @@ import { LATEST } from '../../images/registry/releases.ts'
 import { base64OfText } from '../../std/base64.ts'
 import { formatYaml } from '../../std/yaml.ts'
 import { kubeletConfiguration } from '../host/kubelet-configuration.ts'
-import type { Endpoint } from './certificates.ts'
+import type { Endpoint } from './pki.ts'
 
 export interface KubeadmObject {
   readonly object: Draft

@@ -7,9 +7,9 @@
 
 import { minorOf } from '../../images/registry/releases.ts'
 import { installedVersion } from '../host/packages.ts'
-import { servicesOf } from '../host/service.ts'
-import { recordsIn } from '../kubelet/resting-pod.ts'
-import type { NodeContext } from '../turn.ts'
+import { servicesOf } from '../host/unit-state.ts'
+import { recordsIn } from '../kubelet/compact-pod.ts'
+import type { NodeContext } from '../node-context.ts'
 import { criError } from './images.ts'
 import { type KubeadmContext, kubeadmVersionOf, nodeContextOf, type Step, type StepResult, textAt } from './workflow.ts'
 

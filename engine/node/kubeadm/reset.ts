@@ -6,8 +6,8 @@
 import { isFileFailure, type ShellFiles } from '../../shell/command.ts'
 import { klogLine } from '../../std/klog.ts'
 import { EPOCH, seconds } from '../../std/time.ts'
-import { recordsIn } from '../kubelet/resting-pod.ts'
-import { scheduleAfter } from '../turn.ts'
+import { recordsIn } from '../kubelet/compact-pod.ts'
+import { scheduleAfter } from '../node-context.ts'
 import { removeEtcdMember } from './etcd-member.ts'
 import { nodeContextOf, printStep, type Step } from './workflow.ts'
 

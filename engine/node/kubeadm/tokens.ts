@@ -10,7 +10,7 @@ import { publicKeyIn } from '../../std/certificate.ts'
 import { sha256 } from '../../std/digests.ts'
 import type { Draw } from '../../std/draw.ts'
 import { humanDuration } from '../../std/human-duration.ts'
-import { alignRows } from '../../std/table.ts'
+import { alignRows } from '../../std/tabwriter.ts'
 import { instantOf, type Millis, timestamp } from '../../std/time.ts'
 import { BOOTSTRAP_GROUP } from './objects.ts'
 import {

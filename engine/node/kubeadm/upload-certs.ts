@@ -10,8 +10,8 @@ import { decodeBase64, encodeBase64, textOfUtf8, utf8Bytes } from '../../std/bas
 import { hmacSha256 } from '../../std/digests.ts'
 import { hours } from '../../std/time.ts'
 import type { RestResponse } from '../host/api-client.ts'
-import { PKI } from './certificates.ts'
 import { BOOTSTRAP_GROUP, readAccess } from './objects.ts'
+import { PKI } from './pki.ts'
 import { createToken, newTokenAt } from './tokens.ts'
 import {
   applyObjects,

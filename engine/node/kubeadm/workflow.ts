@@ -11,8 +11,8 @@ import { type Command, type CommandOutput, isFileFailure, type ShellFiles } from
 import type { Millis } from '../../std/time.ts'
 import { type Connection, callApi, parseConnection, type RestRequest, type RestResponse } from '../host/api-client.ts'
 import { installedVersion } from '../host/packages.ts'
+import type { NodeContext } from '../node-context.ts'
 import type { NodeHost } from '../programs/node-host.ts'
-import type { NodeContext } from '../turn.ts'
 
 /** Values that earlier steps pass to later ones. */
 export type WorkflowData = Readonly<Record<string, string>>

@@ -7,18 +7,18 @@
  */
 
 import type { Pod } from '../../api/types.generated.ts'
+import type { NodeContext } from '../node-context.ts'
 import { allocatableEphemeral, allocatableMemory } from '../node-status.ts'
-import type { NodeContext } from '../turn.ts'
-import { hostPortsOf } from './container-ports.ts'
-import { podRequests } from './pod-amounts.ts'
-import type { Failure } from './pod-record.ts'
 import {
   hostPortFailure,
   matchesNodeSelectorTerms,
   outOfResource,
   podOsFailure,
   sysctlFailure,
-} from './seldom-admission.ts'
+} from './admission-predicates.ts'
+import { hostPortsOf } from './container-ports.ts'
+import type { Failure } from './pod-record.ts'
+import { podRequests } from './pod-resources.ts'
 
 export function admissionFailure(ctx: NodeContext, pod: Pod): Failure | undefined {
   return (

@@ -1,11 +1,11 @@
 /** Resumes the pod worker's pending step once all the containers that it is stopping have exited. */
 
-import type { NodeContext } from '../turn.ts'
-import { stopSandbox } from './end-pod.ts'
+import type { NodeContext } from '../node-context.ts'
 import type { PodRecord } from './pod-record.ts'
 import { restartAll } from './restart-all.ts'
 import { failCurrentStart, startNext } from './start-containers.ts'
 import { signalWaiting } from './stop-container.ts'
+import { stopSandbox } from './terminate-pod.ts'
 
 const isStopping = (record: PodRecord): boolean => {
   for (const _id in record.stopping) return true

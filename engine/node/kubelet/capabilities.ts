@@ -4,7 +4,7 @@
  * Upstream: containerd's default capabilities, pkg/security
  */
 import type { Container, Pod } from '../../api/types.generated.ts'
-import type { ContainerRecord } from '../runtime/runtime.ts'
+import type { ContainerRecord } from '../runtime/cri.ts'
 
 /** In bit order. */
 const NAMES =

@@ -6,16 +6,16 @@
  */
 
 import type { Container } from '../../api/types.generated.ts'
-import { standInOf } from '../programs/catalogue.ts'
+import type { NodeContext } from '../node-context.ts'
+import { standInOf } from '../programs/program-registry.ts'
+import { readySandbox } from '../runtime/cri.ts'
 import type { ImageOnDisk } from '../runtime/image-store.ts'
-import { readySandbox } from '../runtime/runtime.ts'
-import type { NodeContext } from '../turn.ts'
 import { containerEnvironment, expand, hasReferences, variablesOf } from './environment.ts'
 import { isMissing } from './missing-reference.ts'
 import type { Failure, PodRecord } from './pod-record.ts'
 import { missingProfileFailure } from './seccomp.ts'
 import { linkedServices } from './service-environment.ts'
-import { fieldContextFor } from './volume-content.ts'
+import { fieldContextFor } from './volumes/volume-content.ts'
 
 const configError = (message: string): Failure => ({ reason: 'CreateContainerConfigError', message })
 

@@ -7,9 +7,9 @@
  */
 
 import type { Container, Pod } from '../../api/types.generated.ts'
-import { memoizeByString } from '../../std/remembered.ts'
-import type { ContainerKind, ContainerRecord, PodRuntime } from '../runtime/runtime.ts'
-import { latestContainer } from '../runtime/runtime.ts'
+import { memoizeByString } from '../../std/memoize.ts'
+import type { ContainerKind, ContainerRecord, PodRuntime } from '../runtime/cri.ts'
+import { latestContainer } from '../runtime/cri.ts'
 import { matchingRestartRule } from './restart-rules.ts'
 
 const NO_CONTAINERS: readonly Container[] = []

@@ -1,7 +1,7 @@
 /** Resolves named container ports and lists a Pod's host ports. */
 import type { Container, Pod } from '../../api/types.generated.ts'
-import { memoize } from '../../std/remembered.ts'
-import type { PortMapping } from '../network/host-local.ts'
+import { memoize } from '../../std/memoize.ts'
+import type { PortMapping } from '../network/cni/host-local.ts'
 import { containersOf, initContainersOf } from './container-kind.ts'
 
 /** Resolves a port number or name. Returns undefined for an unknown name. */

@@ -14,16 +14,15 @@ import type { FetchFailure } from '../../images/program.ts'
 import { type ProgramInput, type ProgramOutput, SIGNAL_NUMBERS, type SignalName } from '../../images/program.ts'
 import type { ImageContent } from '../../images/registry/image-content.ts'
 import { isControlCommand } from '../../images/web-server.ts'
-import { firstContainerId, statusOfContainer } from '../../kinds/core/pod/own-names.ts'
+import { firstContainerId, statusOfContainer } from '../../kinds/core/pod/derived-names.ts'
 import { hexId } from '../../std/hex-id.ts'
 import type { HttpRequest } from '../../std/http.ts'
+import { boundedWeakCache } from '../../std/memoize.ts'
 import { isMissingPart } from '../../std/part.ts'
-import { boundedWeakCache } from '../../std/remembered.ts'
 import type { Millis } from '../../std/time.ts'
-import { getProgram, standInOf } from '../programs/catalogue.ts'
+import { at, type NodeContext, record as recordEvent } from '../node-context.ts'
 import type { NodeHost, NodeProgram } from '../programs/node-host.ts'
-import type { ImageOnDisk } from '../runtime/image-store.ts'
-import { appendOutput, type InitialEnvironment, isStandIn, type Process, withTime } from '../runtime/process.ts'
+import { getProgram, standInOf } from '../programs/program-registry.ts'
 import {
   type ContainerRecord,
   containerById,
@@ -32,8 +31,9 @@ import {
   processById,
   withContainer,
   withProcess,
-} from '../runtime/runtime.ts'
-import { at, type NodeContext, record as recordEvent } from '../turn.ts'
+} from '../runtime/cri.ts'
+import type { ImageOnDisk } from '../runtime/image-store.ts'
+import { appendOutput, type InitialEnvironment, isStandIn, type Process, withTime } from '../runtime/process.ts'
 import { hasSubPaths } from './container-files.ts'
 import { containerNamed, fieldPathOf, kindOf, RESTARTING_ALL } from './container-kind.ts'
 import { userOf } from './container-user.ts'

@@ -6,7 +6,7 @@
  */
 import type { FileKeySelector, Pod } from '../../api/types.generated.ts'
 import { fileTree, isFileError, type Mount, noFiles } from '../../images/file-tree.ts'
-import { type NodeContext, recordOf } from '../turn.ts'
+import { type NodeContext, recordOf } from '../node-context.ts'
 import type { MissingReference } from './missing-reference.ts'
 
 const UNREADABLE: MissingReference = { problem: "couldn't parse env file" }

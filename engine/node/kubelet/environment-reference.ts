@@ -5,11 +5,11 @@
  */
 import type { Container, EnvVar, Pod } from '../../api/types.generated.ts'
 import { textOfBase64 } from '../../std/base64.ts'
-import type { NodeContext } from '../turn.ts'
+import type { NodeContext } from '../node-context.ts'
 import { containerNamed } from './container-kind.ts'
+import { type FieldContext, fieldValue, resourceValue } from './downward-api.ts'
 import type { DataHolder, ResolvedValue } from './environment.ts'
 import { resolveFileKeyRef } from './environment-file.ts'
-import { type FieldContext, fieldValue, resourceValue } from './field-reference.ts'
 import { missing } from './missing-reference.ts'
 
 function fromConfigMap(ctx: NodeContext, pod: Pod, variable: EnvVar): ResolvedValue {

@@ -7,13 +7,13 @@
 
 import type { KubeObject } from '../../api/object.ts'
 import type { Container, EnvFromSource, Pod } from '../../api/types.generated.ts'
+import type { NodeContext } from '../node-context.ts'
 import type { Environment, InitialEnvironment } from '../runtime/process.ts'
-import type { NodeContext } from '../turn.ts'
+import type { FieldContext } from './downward-api.ts'
 import { resolveValueFrom } from './environment-reference.ts'
-import type { FieldContext } from './field-reference.ts'
-import { decodeData } from './held-data.ts'
 import { isMissing, type MissingReference, missing } from './missing-reference.ts'
 import { linkedServices, serviceVariables } from './service-environment.ts'
+import { decodeData } from './volumes/decode-data.ts'
 
 export interface DataHolder extends KubeObject {
   readonly data?: Readonly<Record<string, string>>

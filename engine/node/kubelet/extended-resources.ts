@@ -5,8 +5,8 @@
  */
 import type { KubeObject } from '../../api/object.ts'
 import type { Node } from '../../api/types.generated.ts'
+import type { NodeContext } from '../node-context.ts'
 import { patchNode } from '../node-patch.ts'
-import type { NodeContext } from '../turn.ts'
 
 export function syncExtendedResources(ctx: NodeContext, node: KubeObject): void {
   const { capacity = {}, allocatable = {} } = (node as Node).status ?? {}

@@ -1,7 +1,7 @@
 /** Continues starting or stopping a container when its lifecycle hook has finished. */
 import type { HookName } from '../fact.ts'
-import type { ContainerRecord } from '../runtime/runtime.ts'
-import type { NodeContext } from '../turn.ts'
+import type { NodeContext } from '../node-context.ts'
+import type { ContainerRecord } from '../runtime/cri.ts'
 import type { PodRecord } from './pod-record.ts'
 import { onPostStartFinished, postStartFailed } from './start-containers.ts'
 import { onPreStopFinished, recordPreStopFailure } from './stop-container.ts'

@@ -4,9 +4,9 @@
  */
 import type { FetchFailure } from '../../images/program.ts'
 import type { HttpRequest, HttpResponse } from '../../std/http.ts'
+import type { NodeContext } from '../node-context.ts'
+import { containerById, readySandbox } from '../runtime/cri.ts'
 import { isStandIn, type Process } from '../runtime/process.ts'
-import { containerById, readySandbox } from '../runtime/runtime.ts'
-import type { NodeContext } from '../turn.ts'
 import type { PodRecord } from './pod-record.ts'
 
 /** The process of a pod that serves a port. A modelled server takes precedence over a stand-in. */

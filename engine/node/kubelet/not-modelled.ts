@@ -5,7 +5,7 @@
  * Upstream: none; a real kubelet implements these fields.
  */
 import type { Container, Pod, PodSecurityContext, PodSpec, SecurityContext } from '../../api/types.generated.ts'
-import { type NodeContext, record as recordEvent } from '../turn.ts'
+import { type NodeContext, record as recordEvent } from '../node-context.ts'
 import { containersOf, fieldPathOf, initContainersOf } from './container-kind.ts'
 
 type FieldVisitor = (field: string, isUsed: unknown) => void

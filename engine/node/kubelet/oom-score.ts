@@ -8,9 +8,9 @@
 
 import { amountOf } from '../../api/quantity-units.ts'
 import type { Container, Pod } from '../../api/types.generated.ts'
-import { qualityOfService } from '../../kinds/core/pod/quality-of-service.ts'
+import { qualityOfService } from '../../kinds/core/pod/qos.ts'
 import { containersOf, initContainersOf, isSidecar } from './container-kind.ts'
-import { podRequests } from './pod-amounts.ts'
+import { podRequests } from './pod-resources.ts'
 
 export const SANDBOX_OOM_SCORE = -998
 

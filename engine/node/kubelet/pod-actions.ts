@@ -6,9 +6,9 @@
  */
 
 import type { Container } from '../../api/types.generated.ts'
-import { memoize } from '../../std/remembered.ts'
-import type { ContainerRecord } from '../runtime/runtime.ts'
-import { latestContainer, readySandbox, statusContainerId } from '../runtime/runtime.ts'
+import { memoize } from '../../std/memoize.ts'
+import type { ContainerRecord } from '../runtime/cri.ts'
+import { latestContainer, readySandbox, statusContainerId } from '../runtime/cri.ts'
 import {
   containersOf,
   ephemeralContainersOf,
@@ -19,7 +19,7 @@ import {
   succeeded,
 } from './container-kind.ts'
 import type { PodRecord } from './pod-record.ts'
-import { failedProbeOf, isStarted } from './probe-worker.ts'
+import { failedProbeOf, isStarted } from './prober/worker.ts'
 import { needsRestart } from './resize.ts'
 
 export interface ContainerToKill {

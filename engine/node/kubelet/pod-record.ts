@@ -7,10 +7,10 @@
 import type { Pod, PodStatus, ResourceRequirements } from '../../api/types.generated.ts'
 import type { Files } from '../../images/file-tree.ts'
 import type { Millis } from '../../std/time.ts'
+import { NO_PROCESSES, NO_RUNTIME, type PodRuntime, type Processes } from '../runtime/cri.ts'
 import type { Layers } from '../runtime/process.ts'
-import { NO_PROCESSES, NO_RUNTIME, type PodRuntime, type Processes } from '../runtime/runtime.ts'
 import type { BackOff } from './back-off.ts'
-import type { ProbeWorkers } from './probe-worker.ts'
+import type { ProbeWorkers } from './prober/worker.ts'
 
 /** The reason and message of a container's waiting state. */
 export interface Failure {

@@ -8,8 +8,8 @@
  */
 
 import { type Millis, seconds } from '../../std/time.ts'
-import { isSameRuntimeState } from '../runtime/runtime.ts'
-import { at, lastRelist, type NodeContext, nextRelist } from '../turn.ts'
+import { at, lastRelist, type NodeContext, nextRelist } from '../node-context.ts'
+import { isSameRuntimeState } from '../runtime/cri.ts'
 import { type PodRecord, withWorker } from './pod-record.ts'
 
 function scheduleSync(ctx: NodeContext, record: PodRecord, when: Millis): PodRecord {

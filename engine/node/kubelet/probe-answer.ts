@@ -1,10 +1,10 @@
 /** Probe results, and the helpers that the HTTP, TCP, gRPC and exec probes share. */
 import type { Probe } from '../../api/types.generated.ts'
 import type { Millis } from '../../std/time.ts'
-import { readySandbox } from '../runtime/runtime.ts'
-import { at, type NodeContext } from '../turn.ts'
+import { at, type NodeContext } from '../node-context.ts'
+import { readySandbox } from '../runtime/cri.ts'
 import type { PodRecord } from './pod-record.ts'
-import type { ProbeKind, ProbeResult } from './probe-worker.ts'
+import type { ProbeKind, ProbeResult } from './prober/worker.ts'
 
 export const timeoutOf = (probe: Probe): Millis => (probe.timeoutSeconds ?? 1) * 1000
 

@@ -1,8 +1,8 @@
-/** Creates the probe workers of a Pod and schedules their runs. probes.ts runs the probes. */
+/** Creates the probe workers of a Pod and schedules their runs. prober.ts runs the probes. */
 import type { Container, ContainerStatus, Probe } from '../../api/types.generated.ts'
-import { statusOfContainer } from '../../kinds/core/pod/own-names.ts'
+import { statusOfContainer } from '../../kinds/core/pod/derived-names.ts'
 import type { Millis } from '../../std/time.ts'
-import { at, type NodeContext } from '../turn.ts'
+import { at, type NodeContext } from '../node-context.ts'
 import { containersOf, isSidecar } from './container-kind.ts'
 import { NONE, type PodRecord } from './pod-record.ts'
 import {
@@ -14,7 +14,7 @@ import {
   type ProbeWorker,
   probeKey,
   probeOf,
-} from './probe-worker.ts'
+} from './prober/worker.ts'
 
 interface ContainerProbe {
   readonly container: Container

@@ -1,15 +1,15 @@
 /** Handles the exit of a process other than the main one, by passing the result to its probe or hook. */
 
 import type { Millis } from '../../std/time.ts'
+import type { NodeContext } from '../node-context.ts'
+import { containerById, processById, withoutProcess } from '../runtime/cri.ts'
 import type { Process } from '../runtime/process.ts'
 import { outputText } from '../runtime/process.ts'
-import { containerById, processById, withoutProcess } from '../runtime/runtime.ts'
-import type { NodeContext } from '../turn.ts'
 import { containerExited, deliverInput } from './container-process.ts'
 import { onHookFinished } from './hook-result.ts'
 import type { PodRecord } from './pod-record.ts'
 import { requestSync } from './pod-worker.ts'
-import { onProbeProcessEnded } from './probes.ts'
+import { onProbeProcessEnded } from './prober/prober.ts'
 
 export function onExecFinished(ctx: NodeContext, record: PodRecord, instance: Process): PodRecord {
   const { purpose } = instance

@@ -9,7 +9,7 @@ import type { Pod } from '../../api/types.generated.ts'
 import type { ImageReference } from '../../images/registry/image-reference.ts'
 import type { Credentials } from '../../images/registry/registry.ts'
 import { textOfBase64 } from '../../std/base64.ts'
-import { type NodeContext, record as recordEvent } from '../turn.ts'
+import { type NodeContext, record as recordEvent } from '../node-context.ts'
 
 interface PullSecret extends KubeObject {
   readonly data?: Readonly<Record<string, string>>

@@ -2,13 +2,13 @@
 
 import { type ImageReference, parseImage } from '../../images/registry/image-reference.ts'
 import { formatDuration } from '../../std/duration.ts'
-import { scheduleNodeStatusUpdate } from '../node.ts'
+import type { ImagePull } from '../machine-state.ts'
+import { type NodeContext, recordOf, storeRecord } from '../node-context.ts'
+import { scheduleNodeStatusUpdate } from '../node-registration.ts'
 import { type ImageOnDisk, imageOnDisk, withImage } from '../runtime/image-store.ts'
-import type { ImagePull } from '../slice.ts'
-import { type NodeContext, recordOf, storeRecord } from '../turn.ts'
 import { nextBackOff } from './back-off.ts'
+import { fetchFor, recorderFor, startNextPull } from './image-manager.ts'
 import { type PodRecord, withEntry } from './pod-record.ts'
-import { fetchFor, recorderFor, startNextPull } from './pull-image.ts'
 import { imageArrived, imageFailed } from './start-containers.ts'
 
 function dequeuePull(turn: NodeContext, image: string): ImagePull | undefined {

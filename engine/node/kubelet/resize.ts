@@ -10,11 +10,11 @@
  */
 import { equalJson } from '../../api/equal.ts'
 import type { Container, Pod } from '../../api/types.generated.ts'
-import { type NodeContext, record as recordEvent } from '../turn.ts'
+import { type NodeContext, record as recordEvent } from '../node-context.ts'
 import { accountRequests, resourceFitFailure } from './admission.ts'
+import { isResizing, resourcesOf } from './allocation.ts'
 import { containersOf, initContainersOf } from './container-kind.ts'
 import { type Failure, type PodRecord, withEntry } from './pod-record.ts'
-import { isResizing, resourcesOf } from './size.ts'
 
 const copyResources = (containers: readonly Container[], source: readonly Container[]): readonly Container[] =>
   containers.map((container) => {

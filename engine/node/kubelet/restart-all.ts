@@ -7,17 +7,17 @@
 
 import type { Container, ContainerStatus, Pod, PodCondition } from '../../api/types.generated.ts'
 import { timestamp } from '../../std/time.ts'
-import { latestContainer } from '../runtime/runtime.ts'
-import type { NodeContext } from '../turn.ts'
+import type { NodeContext } from '../node-context.ts'
+import { latestContainer } from '../runtime/cri.ts'
 import { containersOf, initContainersOf, RESTARTING_ALL } from './container-kind.ts'
-import { withoutContainers } from './disk-limits.ts'
-import { phaseOf } from './phase.ts'
-import { type ConditionDraft, conditionOf, mergedCondition } from './pod-conditions.ts'
 import { type PodRecord, withWorker } from './pod-record.ts'
-import type { GeneratedStatus } from './pod-status.ts'
 import { completeWork, relistNow } from './pod-worker.ts'
 import { matchingRestartRule, type RestartRule, rulesOf } from './restart-rules.ts'
+import { phaseOf } from './status/phase.ts'
+import { type ConditionDraft, conditionOf, mergedCondition } from './status/pod-conditions.ts'
+import type { GeneratedStatus } from './status/pod-status.ts'
 import { stopContainers } from './stop-container.ts'
+import { withoutContainers } from './storage-eviction.ts'
 
 const TYPE = 'AllContainersRestarting'
 

@@ -5,7 +5,7 @@
  * Left out: enforcing the profile. A NotModelled Event reports this.
  */
 import { fileOn } from '../host/files.ts'
-import type { NodeContext } from '../turn.ts'
+import type { NodeContext } from '../node-context.ts'
 import type { Failure } from './pod-record.ts'
 
 const SECCOMP_ROOT = '/var/lib/kubelet/seccomp'

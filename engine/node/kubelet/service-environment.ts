@@ -5,8 +5,8 @@
  * Upstream: pkg/kubelet/envvars/envvars.go
  */
 import type { Pod, Service, ServicePort } from '../../api/types.generated.ts'
-import { memoize } from '../../std/remembered.ts'
-import type { NodeContext } from '../turn.ts'
+import { memoize } from '../../std/memoize.ts'
+import type { NodeContext } from '../node-context.ts'
 
 const prefixOf = (name: string): string => name.toUpperCase().replaceAll('-', '_')
 

@@ -8,7 +8,7 @@ import '../../parts/index.ts'
 import { textFile } from '../../images/file-tree.ts'
 import { deleteSorted, setSorted } from '../../std/sorted.ts'
 import { minutes, seconds } from '../../std/time.ts'
-import { recordsIn } from './resting-pod.ts'
+import { recordsIn } from './compact-pod.ts'
 
 const PATH = '/etc/kubernetes/manifests/web.yaml'
 

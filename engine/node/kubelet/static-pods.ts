@@ -9,12 +9,12 @@ import type { Node, Pod } from '../../api/types.generated.ts'
 import type { ClientFact } from '../../client/component.ts'
 import { MIRROR, uidOnMachine } from '../../kinds/core/pod/pod-state.ts'
 import { seconds } from '../../std/time.ts'
-import { type NodeContext, recordOf, scheduleAfter, storeRecord } from '../turn.ts'
-import { manifestsOf } from './manifest.ts'
-import { handlePodAddition, handlePodRemoval } from './pod-changes.ts'
+import { type NodeContext, recordOf, scheduleAfter, storeRecord } from '../node-context.ts'
+import { recordsIn } from './compact-pod.ts'
+import { handlePodAddition, handlePodRemoval } from './pod-handlers.ts'
 import { newRecord, type PodRecord } from './pod-record.ts'
 import { errorDelay } from './pod-worker.ts'
-import { recordsIn } from './resting-pod.ts'
+import { manifestsOf } from './static-pod-manifest.ts'
 
 const nameOf = ({ metadata }: Pod): string => keyFor(metadata.namespace, metadata.name)
 

@@ -7,11 +7,11 @@
 
 import type { Container, Pod } from '../../api/types.generated.ts'
 import { type Millis, seconds } from '../../std/time.ts'
-import type { ContainerRecord } from '../runtime/runtime.ts'
-import { at, type NodeContext, record as recordEvent } from '../turn.ts'
+import { at, type NodeContext, record as recordEvent } from '../node-context.ts'
+import type { ContainerRecord } from '../runtime/cri.ts'
 import { containerNamed, fieldPathOf, initContainersOf, isSidecar } from './container-kind.ts'
 import { containerExited, signalContainer } from './container-process.ts'
-import { abandonHook, runHook } from './hooks.ts'
+import { abandonHook, runHook } from './lifecycle-hooks.ts'
 import type { ContainerToKill } from './pod-actions.ts'
 import { type PodRecord, type Stopping, withEntry } from './pod-record.ts'
 

@@ -4,9 +4,9 @@
  * Upstream: pkg/kubelet/kuberuntime/kuberuntime_container.go (getTerminationMessage)
  */
 import { isFileError } from '../../images/file-tree.ts'
+import type { NodeContext } from '../node-context.ts'
+import { type ContainerRecord, processById } from '../runtime/cri.ts'
 import { outputText } from '../runtime/process.ts'
-import { type ContainerRecord, processById } from '../runtime/runtime.ts'
-import type { NodeContext } from '../turn.ts'
 import { containerNamed } from './container-kind.ts'
 import type { PodRecord } from './pod-record.ts'
 import { contextOf, treeOf } from './process-context.ts'

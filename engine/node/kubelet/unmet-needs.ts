@@ -1,5 +1,5 @@
 /** A stand-in with `needs` is not ready while it cannot reach one of them, with or without a readiness probe. */
-import { latestContainer, processById } from '../runtime/runtime.ts'
+import { latestContainer, processById } from '../runtime/cri.ts'
 import type { PodRecord } from './pod-record.ts'
 
 /** The dependency that the container cannot reach, with the cause; '' if there is none. */

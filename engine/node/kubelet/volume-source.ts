@@ -2,9 +2,9 @@
 
 import type { Pod, Volume } from '../../api/types.generated.ts'
 import { claimNameOf } from '../../kinds/core/persistentvolumeclaim/claim-name.ts'
-import type { NodeContext } from '../turn.ts'
-import { resolveClaim } from './claimed-volume.ts'
+import type { NodeContext } from '../node-context.ts'
 import type { MissingReference } from './missing-reference.ts'
+import { resolveClaim } from './volumes/csi-and-pvc.ts'
 
 /** Resolves a claim to the volume behind it, or returns the message for the FailedMount Event. */
 export function resolveVolume(ctx: NodeContext, pod: Pod, volume: Volume): Volume | MissingReference {

@@ -3,11 +3,12 @@
  *
  * Left out: ICMP errors for unassigned addresses.
  */
-import type { NetworkTopology } from './machines.ts'
+
+import { sourceFor } from './forwarding.ts'
 import type { Hop, NetworkLocation } from './packet.ts'
 import type { Protocol } from './rule.ts'
+import type { NetworkTopology } from './topology.ts'
 import { type TraceQuery, trace } from './trace.ts'
-import { sourceFor } from './walk.ts'
 
 export interface Echo {
   readonly address: string

@@ -6,10 +6,10 @@
  * Left out: multiple networks or interfaces per machine, IPv6, traffic shaping.
  */
 
-import { vethName } from '../../std/hardware.ts'
+import { vethName } from '../../std/mac-address.ts'
 import { emptySorted, getSorted, type Sorted, visitSorted } from '../../std/sorted.ts'
-import type { FlannelLease } from './flannel.ts'
-import type { HostPort } from './host-ports.ts'
+import type { FlannelLease } from './cni/flannel.ts'
+import type { HostPort } from './cni/portmap.ts'
 
 /** A veth pair, with eth0 in the Pod and the other end on the bridge. */
 export interface PodLink {

@@ -6,7 +6,7 @@
  */
 
 import { contains, parseCidr, parseIpv4 } from '../../std/ipv4.ts'
-import { type FlannelLease, gatewayOf, leaseFor, vtepAddress } from './flannel.ts'
+import { type FlannelLease, gatewayOf, leaseFor, vtepAddress } from './cni/flannel.ts'
 import type { MachineNetwork } from './machine-network.ts'
 
 export interface Route {

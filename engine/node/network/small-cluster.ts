@@ -10,11 +10,11 @@ import {
   withFlannelLeases,
   withFlannelStarted,
   withNode,
-} from './flannel.ts'
-import { cniAdd } from './host-local.ts'
+} from './cni/flannel.ts'
+import { cniAdd } from './cni/host-local.ts'
 import { type MachineNetwork, machineNetwork } from './machine-network.ts'
-import type { NetworkTopology } from './machines.ts'
 import type { NetworkLocation } from './packet.ts'
+import type { NetworkTopology } from './topology.ts'
 
 const UPLINK = { cidr: '172.18.0.0/16', gateway: '172.18.0.1' }
 

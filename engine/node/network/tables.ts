@@ -1,8 +1,8 @@
 /** Merges the iptables rules of kube-proxy, the kubelet, Flannel and portmap into one machine's tables. */
 
 import { parseCidr } from '../../std/ipv4.ts'
-import { flannelRules } from './flannel.ts'
-import { type HostPort, hostPortRules } from './host-ports.ts'
+import { flannelRules } from './cni/flannel.ts'
+import { type HostPort, hostPortRules } from './cni/portmap.ts'
 import type { MachineNetwork } from './machine-network.ts'
 import { type Chains, comment, type Rule, type Tables } from './rule.ts'
 

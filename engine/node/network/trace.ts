@@ -6,12 +6,12 @@
  */
 
 import type { ConntrackEntry } from './conntrack.ts'
-import { type Arrival, newTraceState, type Stopped, type TraceState } from './flight.ts'
+import { fromMachine, fromOutside, fromPod, sourceFor } from './forwarding.ts'
 import { podLink } from './machine-network.ts'
-import type { NetworkTopology } from './machines.ts'
 import type { Hop, NetworkLocation, Outcome, Packet, TraceVerdict } from './packet.ts'
+import { type Arrival, newTraceState, type Stopped, type TraceState } from './packet-state.ts'
 import type { Protocol } from './rule.ts'
-import { fromMachine, fromOutside, fromPod, sourceFor } from './walk.ts'
+import type { NetworkTopology } from './topology.ts'
 
 export interface TraceQuery {
   readonly from: NetworkLocation

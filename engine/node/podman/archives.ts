@@ -11,7 +11,7 @@ import { textOfUtf8 } from '../../std/base64.ts'
 import { sortedEntries, sortedFrom } from '../../std/sorted.ts'
 import { ARCHIVE_END, bytesIn, fileMember, membersOf } from '../../std/ustar.ts'
 import { configurationOf } from './inspect.ts'
-import { idOf, type LocalImage } from './own-image.ts'
+import { idOf, type LocalImage } from './local-image.ts'
 import { blobsOf } from './registries.ts'
 
 /** In the order in which podman lists them. */

@@ -23,7 +23,7 @@ import type { ShellFiles } from '../../shell/command.ts'
 import type { At } from '../../std/at.ts'
 import { getSorted, setSorted } from '../../std/sorted.ts'
 import { type Millis, timestamp } from '../../std/time.ts'
-import { type CopySpec, copyFiles, filesBelow, withoutIgnored } from './copying.ts'
+import { type CopySpec, copyFiles, filesBelow, withoutIgnored } from './copy.ts'
 import {
   expandVariables,
   type Instruction,
@@ -32,7 +32,6 @@ import {
   type Stage,
   splitWords,
 } from './dockerfile.ts'
-import { runInContainer } from './inside.ts'
 import {
   filesOf,
   findLocalImage,
@@ -43,8 +42,9 @@ import {
   shortId,
   textOfFiles,
   withTag,
-} from './own-image.ts'
+} from './local-image.ts'
 import { pullToLocal, type RegistryContents } from './registries.ts'
+import { runInContainer } from './run-container.ts'
 
 /** A piece of output, and its delay after the previous one. */
 export interface OutputChunk {

@@ -10,10 +10,10 @@ import { addTemplate, execute, type TemplateSet } from '../../lang/go-template/e
 import { isFault, orFault } from '../../lang/go-template/fault.ts'
 import { fromJson, toJson, type Value } from '../../lang/go-template/values.ts'
 import { goJsonOf } from '../../std/go-value.ts'
+import type { JsonValue } from '../../std/json-value.ts'
 import { timestamp } from '../../std/time.ts'
-import type { JsonValue } from '../../std/tree.ts'
 import { splitWords } from './dockerfile.ts'
-import { type LocalImage, sizeOf } from './own-image.ts'
+import { type LocalImage, sizeOf } from './local-image.ts'
 import { blobsOf, manifestDigestOf } from './registries.ts'
 
 const PATH = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin'

@@ -1,8 +1,8 @@
 /** `podman images` and `podman history`. */
-import { ageText, sizeText } from '../../std/rough.ts'
-import { alignRows } from '../../std/table.ts'
+import { ageText, sizeText } from '../../std/docker-units.ts'
+import { alignRows } from '../../std/tabwriter.ts'
 import type { Millis } from '../../std/time.ts'
-import { type LocalImage, shortId, sizeOf } from './own-image.ts'
+import { type LocalImage, shortId, sizeOf } from './local-image.ts'
 
 const STYLE = { minimum: 12, padding: 2 }
 

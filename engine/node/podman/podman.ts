@@ -5,18 +5,18 @@
  * Left out: detached containers, volumes, networks, Compose, confirmation prompts.
  */
 
-import { ignoredOptionsWarning } from '../../images/passed-over.ts'
+import { ignoredOptionsWarning } from '../../images/ignored-options.ts'
 import { type RegistryImage, resolveCommandLine } from '../../images/registry/image-content.ts'
 import { isInvalidReference, parseImage } from '../../images/registry/image-reference.ts'
 import { type Command, type CommandHost, type CommandOutput, isFileFailure } from '../../shell/command.ts'
 import type { Millis } from '../../std/time.ts'
 import { archiveOf, FORMATS, parseImageArchive } from './archives.ts'
 import { build, type OutputChunk } from './build.ts'
-import { runInContainer } from './inside.ts'
 import { formatInspect, renderTemplate } from './inspect.ts'
 import { historyTable, imageFields, imageTable, shownImages } from './lists.ts'
-import { findLocalImage, idOf, type LocalImage, qualifyLocalName, shortId, withTag } from './own-image.ts'
+import { findLocalImage, idOf, type LocalImage, qualifyLocalName, shortId, withTag } from './local-image.ts'
 import { copyProgress, notFound, pullToLocal, push } from './registries.ts'
+import { runInContainer } from './run-container.ts'
 
 /** The local images, and those pushed to registries. */
 export interface ImageStore {

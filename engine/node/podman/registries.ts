@@ -9,7 +9,7 @@ import { type ImageReference, isInvalidReference, parseImage } from '../../image
 import { fetchImage, pullTime } from '../../images/registry/registry.ts'
 import type { Millis } from '../../std/time.ts'
 import type { OutputChunk } from './build.ts'
-import { fromRegistryImage, idOf, type LocalImage, shortId, sizeOf, withTag } from './own-image.ts'
+import { fromRegistryImage, idOf, type LocalImage, shortId, sizeOf, withTag } from './local-image.ts'
 
 const ACCOUNT = 'learner'
 

@@ -5,7 +5,6 @@
  * Network, process and disk diagnostics are in tools/.
  */
 
-import { tar } from '../../images/archive.ts'
 import { bindNslookup } from '../../images/bind-nslookup.ts'
 import { curl } from '../../images/curl.ts'
 import { dig, getent } from '../../images/dig.ts'
@@ -13,12 +12,13 @@ import { etcdctl } from '../../images/etcd/etcdctl.ts'
 import { etcdutl } from '../../images/etcd/etcdutl.ts'
 import { wget } from '../../images/http-clients.ts'
 import { hostname, type IdentityCommand, id, uname, whoami } from '../../images/identity.ts'
-import { listFiles } from '../../images/list-files.ts'
+import { warnAboutIgnoredOptions } from '../../images/ignored-options.ts'
+import { listFiles } from '../../images/ls.ts'
 import { memoryLimitOf } from '../../images/memory-limit.ts'
-import { busyboxNslookup, hasLegacyNslookup, legacyBusyboxNslookup, netcat } from '../../images/name-lookup.ts'
-import { warnAboutIgnoredOptions } from '../../images/passed-over.ts'
+import { busyboxNslookup, hasLegacyNslookup, legacyBusyboxNslookup, netcat } from '../../images/nslookup-nc.ts'
 import type { ProgramInput } from '../../images/program.ts'
 import { BUSYBOX_PATH } from '../../images/registry/image-files.ts'
+import { tar } from '../../images/tar-command.ts'
 import {
   type Command,
   type CommandHost,
@@ -31,7 +31,7 @@ import {
 import { COMMANDS } from '../../shell/commands/index.ts'
 import { END_OF_INPUT } from '../../std/control-keys.ts'
 import { host } from '../host-part.ts'
-import { KERNEL_VERSION } from '../slice.ts'
+import { KERNEL_VERSION } from '../machine-state.ts'
 import type { NodeHost, NodeProgram } from './node-host.ts'
 import { mountOptions, visibleMounts } from './shell-files.ts'
 import { createTool } from './tools/index.ts'

@@ -8,15 +8,15 @@
  * flags. kube-proxy's rules exist even without its Pod.
  */
 
+import { validateConfigFile } from '../../images/apiserver-config.ts'
 import { healthCheckResponse, isHealthCheck } from '../../images/grpc-health.ts'
 import { isFetchFailure, type ProgramOutput } from '../../images/program.ts'
-import { parseSchedulerConfig } from '../../images/scheduler-file.ts'
-import { validateConfigFile } from '../../images/server-files.ts'
+import { parseSchedulerConfig } from '../../images/scheduler-config.ts'
 import { httpServer, isProbe, textResponse } from '../../images/web-server.ts'
 import { type HttpRequest, type HttpResponse, pathOf } from '../../std/http.ts'
 import { klogLine } from '../../std/klog.ts'
 import { EPOCH, type Millis, microTimestamp, seconds } from '../../std/time.ts'
-import { parseProxyConfig } from '../proxy/choice.ts'
+import { parseProxyConfig } from '../proxy/config.ts'
 import type { NodeHost, NodeProgram } from './node-host.ts'
 
 /** The value of a flag, `--kubeconfig=/etc/…` */

@@ -9,7 +9,7 @@ import type { Node } from '../../api/types.generated.ts'
 import { defaultSignalAction, type ProgramOutput } from '../../images/program.ts'
 import { klogLine } from '../../std/klog.ts'
 import { EPOCH } from '../../std/time.ts'
-import { startFlannel } from '../node.ts'
+import { startFlannel } from '../node-registration.ts'
 import type { NodeHost, NodeProgram } from './node-host.ts'
 
 function joinOverlay(host: NodeHost): ProgramOutput {

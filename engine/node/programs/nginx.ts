@@ -11,7 +11,7 @@ import { pathOf } from '../../std/http.ts'
 import { part } from '../../std/part.ts'
 import type { NodeHost, NodeProgram } from './node-host.ts'
 
-const seldom = part<typeof import('./seldom.ts')>('programs')
+const seldom = part<typeof import('./programs.ts')>('programs')
 
 const DOCUMENT_ROOT = '/usr/share/nginx/html'
 

@@ -3,8 +3,8 @@
 import type { Container } from '../../api/types.generated.ts'
 import type { Program, ProgramHost } from '../../images/program.ts'
 import type { PodRecord } from '../kubelet/pod-record.ts'
-import type { ContainerRecord } from '../runtime/runtime.ts'
-import type { NodeContext } from '../turn.ts'
+import type { NodeContext } from '../node-context.ts'
+import type { ContainerRecord } from '../runtime/cri.ts'
 
 /** Kernel-level state of the container, its Pod and the machine, for tools such as `ip`, `ps`, `df` and `ping`. */
 export interface Kernel {

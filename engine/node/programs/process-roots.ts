@@ -6,7 +6,7 @@
  */
 
 import type { FileTree } from '../../images/file-tree.ts'
-import { withDefaultNginxFiles } from './nginx/usual-files.ts'
+import { withDefaultNginxFiles } from './nginx/default-files.ts'
 import type { NodeHost } from './node-host.ts'
 import { filesOfProcess } from './tools/processes.ts'
 

@@ -5,14 +5,14 @@
 
 import { userName } from '../../images/accounts.ts'
 import type { Mount } from '../../images/file-tree.ts'
-import { toShellFiles } from '../../images/tree-files.ts'
+import { toShellFiles } from '../../images/shell-files-adapter.ts'
 import type { ShellFiles } from '../../shell/command.ts'
 import { readDevice } from '../../shell/devices.ts'
 import { formatProcStatus } from '../kubelet/capabilities.ts'
 import { oomScoreOf } from '../kubelet/oom-score.ts'
-import { HOST } from '../slice.ts'
+import { HOST } from '../machine-state.ts'
 import type { NodeHost } from './node-host.ts'
-import { tmpfsCapacity } from './room.ts'
+import { tmpfsCapacity } from './tmpfs-capacity.ts'
 import { processesIn } from './tools/processes.ts'
 
 const INIT_OUTPUT_PATHS: ReadonlySet<string> = new Set(['/proc/1/fd/1', '/proc/1/fd/2'])

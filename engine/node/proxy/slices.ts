@@ -1,5 +1,5 @@
 /** Finds a Service's EndpointSlices by their service-name label. */
-import { groupBy } from '../../std/grouped.ts'
+import { groupBy } from '../../std/group-by.ts'
 import { type EndpointSlice, SERVICE_NAME_LABEL, type Service } from './objects.ts'
 
 const NONE: readonly EndpointSlice[] = []

@@ -1,7 +1,7 @@
 /** The ID of a Pod sandbox, derived from the Pod's UID and the attempt. */
 import type { Pod } from '../../api/types.generated.ts'
 import { hexId } from '../../std/hex-id.ts'
-import type { NodeContext } from '../turn.ts'
+import type { NodeContext } from '../node-context.ts'
 
 export const sandboxId = ({ at }: NodeContext, pod: Pod, attempt: number): string =>
   hexId(at.draw, 'sandbox', pod.metadata.uid, attempt)

@@ -4,7 +4,7 @@
  */
 import { type Sorted, visitSorted } from '../../std/sorted.ts'
 import { visitDifferences } from '../../std/sorted-differences.ts'
-import type { NodeInfo } from './node-facts.ts'
+import type { NodeInfo } from './node-info.ts'
 
 export const NO_DOMAIN = -1
 

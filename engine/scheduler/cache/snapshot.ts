@@ -16,8 +16,8 @@ import {
   sortedEntries,
 } from '../../std/sorted.ts'
 import { visitDifferences } from '../../std/sorted-differences.ts'
-import { addResources, type Resources, ZERO_RESOURCES } from '../amounts.ts'
 import type { Pod } from '../objects.ts'
+import { addResources, type Resources, ZERO_RESOURCES } from '../resources.ts'
 import {
   type CachedPod,
   cachedPodOf,
@@ -25,10 +25,10 @@ import {
   hasPodAffinity,
   type PodAttributes,
   sameCachedPod,
-} from './footprint.ts'
-import { type HostPort, NO_PORTS, type PodUsage } from './load.ts'
-import type { NodeInfo } from './node-facts.ts'
-import { withNode, withoutNode, type Zones, zoneName } from './zones.ts'
+} from './cached-pod.ts'
+import type { NodeInfo } from './node-info.ts'
+import { withNode, withoutNode, type Zones, zoneName } from './node-tree.ts'
+import { type HostPort, NO_PORTS, type PodUsage } from './pod-usage.ts'
 
 /** The Pods on a node and their total resource usage. */
 export interface Usage {

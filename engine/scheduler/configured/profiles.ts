@@ -19,7 +19,7 @@ import {
   type Profiles,
   type WeightedPlugin,
 } from '../profile.ts'
-import type { BackoffLimits } from '../queue.ts'
+import type { BackoffLimits } from '../scheduling-queue.ts'
 
 const isDisabled = ({ disabled = [] }: PluginSet, name: string): boolean =>
   disabled.some((choice) => choice.name === '*' || choice.name === name)

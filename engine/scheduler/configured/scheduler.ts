@@ -8,21 +8,21 @@
 
 import type { ClientContext, ClientFact } from '../../client/component.ts'
 import { getSorted } from '../../std/sorted.ts'
-import type { Failed, SchedulerContext, SchedulerHooks } from '../advice.ts'
-import type { CycleState } from '../attempt.ts'
 import type { Configuration, Extender, ProfileConfiguration } from '../configuration.ts'
+import { type Effects, recordScheduled } from '../effects.ts'
 import type { SchedulerFact } from '../fact.ts'
 import { handleBindingFailure } from '../failure.ts'
-import type { PodInfo } from '../incoming.ts'
+import type { Failed, SchedulerContext, SchedulerHooks } from '../hooks.ts'
 import type { Pod } from '../objects.ts'
-import { type Effects, recordScheduled } from '../orders.ts'
+import type { PodInfo } from '../pod-info.ts'
 import type { Candidate } from '../preemption.ts'
 import { noVictims, podsOn } from '../preemption.ts'
 import { DEFAULT_SCHEDULER } from '../profile.ts'
+import type { CycleState } from '../schedule-pod.ts'
 import { scheduler, withTimers } from '../scheduler.ts'
 import type { Scheduler } from '../slice.ts'
-import { type Call, callBind, callPreempt, hasFailed, isInterested, type MetaVictims } from './asking-extenders.ts'
-import { type ExtendedResult, type ExtenderContext, schedulePodWithExtenders } from './consulting.ts'
+import { type Call, callBind, callPreempt, hasFailed, isInterested, type MetaVictims } from './extender.ts'
+import { type ExtendedResult, type ExtenderContext, schedulePodWithExtenders } from './schedule-pod.ts'
 
 type Step = readonly [Scheduler, Effects]
 

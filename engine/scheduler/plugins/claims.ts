@@ -3,7 +3,7 @@ import { type KubeObject, keyFor } from '../../api/object.ts'
 import type { PersistentVolume, PersistentVolumeClaim, Pod, StorageClass, Volume } from '../../api/types.generated.ts'
 import type { View } from '../../client/controller.ts'
 import { claimNameOf } from '../../kinds/core/persistentvolumeclaim/claim-name.ts'
-import type { ClusterEvent } from '../event.ts'
+import type { ClusterEvent } from '../cluster-event.ts'
 import type { Pod as KnownPod } from '../objects.ts'
 
 export const VOLUMES = 'persistentvolumes'

@@ -3,13 +3,14 @@
  *
  * Upstream: staging/src/k8s.io/dynamic-resource-allocation/cel
  */
-import { quantityOfText, versionOfText } from '../../api/expressions/amounts.ts'
+
 import { evaluateDeviceSelector } from '../../api/expressions/device.ts'
+import { quantityOfText, versionOfText } from '../../api/expressions/quantity-semver.ts'
 import type { DeviceAttribute, DeviceSelector } from '../../api/types.generated.ts'
 import type { Value } from '../../lang/cel/values.ts'
 import { isErrorValue } from '../../lang/cel/values.ts'
-import type { FilterFailure } from '../refusal.ts'
-import type { PoolDevice } from './device-stock.ts'
+import type { FilterFailure } from '../status.ts'
+import type { PoolDevice } from './device-pools.ts'
 
 function attributeValue({ int, bool, string, version }: DeviceAttribute): Value {
   if (version !== undefined) return versionOfText(version)

@@ -8,29 +8,29 @@ import { type KubeObject, keyFor } from '../../api/object.ts'
 import type { Pod as ApiPod, DeviceClass, ResourceClaim } from '../../api/types.generated.ts'
 import type { View } from '../../client/controller.ts'
 import type { Millis } from '../../std/time.ts'
-import type { CycleState, FitError } from '../attempt.ts'
-import { podUsageOf } from '../cache/load.ts'
-import type { NodeInfo } from '../cache/node-facts.ts'
-import { nodeStateAt } from '../cache/places.ts'
-import type { StorageOrDeviceEvent } from '../event.ts'
-import { selectsNode } from '../node-selecting.ts'
+import type { NodeInfo } from '../cache/node-info.ts'
+import { nodeStateAt } from '../cache/node-list.ts'
+import { podUsageOf } from '../cache/pod-usage.ts'
+import type { StorageOrDeviceEvent } from '../cluster-event.ts'
+import { selectsNode } from '../node-selector.ts'
 import type { NodeSelector, Pod } from '../objects.ts'
 import { type AnyPlugin, defaultNormalizeScore, type Plugin } from '../plugin.ts'
 import type { Profile } from '../profile.ts'
-import { type FilterFailure, unresolvable } from '../refusal.ts'
+import type { CycleState, FitError } from '../schedule-pod.ts'
+import { type FilterFailure, unresolvable } from '../status.ts'
+import { bindingErrorOf } from './binding-conditions.ts'
 import { isNodeAddOrLabelChange } from './claims.ts'
-import { type Allocation, allocate } from './device-allocation.ts'
-import { bindingErrorOf } from './device-readiness.ts'
-import { type DeviceInventory, inventoryOf } from './device-stock.ts'
+import { type Allocation, allocate } from './device-allocator.ts'
+import { type DeviceInventory, inventoryOf } from './device-pools.ts'
 import { dynamicResources, hasResourceClaims } from './dynamic-resources.ts'
-import type { ResourceRequests } from './node-resources-fit.ts'
 import {
   buildExtendedClaim,
   type DraBackedResources,
   draBackedResources,
   findExtendedClaim,
   isProvidedByDra,
-} from './served-resources.ts'
+} from './extended-resources.ts'
+import type { ResourceRequests } from './node-resources-fit.ts'
 
 export const DEVICE_CLAIMS = 'resourceclaims.resource.k8s.io'
 

@@ -5,7 +5,7 @@
  * Upstream: pkg/scheduler/framework/plugins/imagelocality
  */
 import { getSorted } from '../../std/sorted.ts'
-import { memoizeByEquivalence } from '../alike.ts'
+import { memoizeByEquivalence } from '../equivalence.ts'
 import type { Container } from '../objects.ts'
 import { type Cluster, MAX_NODE_SCORE, type Plugin } from '../plugin.ts'
 

@@ -7,14 +7,14 @@
 
 import type { Pod } from '../objects.ts'
 import type { Cluster, Plugin } from '../plugin.ts'
-import type { AffinityFilterState, AffinityScoreState } from './nearby-pods.ts'
+import type { AffinityFilterState, AffinityScoreState } from './inter-pod-affinity-terms.ts'
 import {
   affinityFilterStateOf,
   affinityQueueingHint,
   affinityScoreStateOf,
   filterByAffinity,
   scoreAll,
-} from './nearby-pods.ts'
+} from './inter-pod-affinity-terms.ts'
 
 export interface InterPodAffinityArgs {
   readonly hardPodAffinityWeight?: number

@@ -4,12 +4,12 @@
  * Upstream: pkg/scheduler/framework/plugins/nodeaffinity
  */
 
-import type { NodeInfo } from '../cache/node-facts.ts'
-import type { NodeOrPodEvent } from '../event.ts'
-import { matchesNodeTerm, matchesRequiredNodeAffinity, namedNodes, selectsNode } from '../node-selecting.ts'
+import type { NodeInfo } from '../cache/node-info.ts'
+import type { NodeOrPodEvent } from '../cluster-event.ts'
+import { matchesNodeTerm, matchesRequiredNodeAffinity, namedNodes, selectsNode } from '../node-selector.ts'
 import type { NodeAffinity, Pod, PreferredSchedulingTerm } from '../objects.ts'
 import { defaultNormalizeScore, type Plugin } from '../plugin.ts'
-import { unresolvable } from '../refusal.ts'
+import { unresolvable } from '../status.ts'
 
 export interface NodeAffinityArgs {
   readonly addedAffinity?: NodeAffinity

@@ -6,11 +6,11 @@
  * Left out: all features but the one below. The others are disabled by the default feature gates.
  */
 
-import type { NodeInfo } from '../cache/node-facts.ts'
-import type { NodeOrPodEvent } from '../event.ts'
+import type { NodeInfo } from '../cache/node-info.ts'
+import type { NodeOrPodEvent } from '../cluster-event.ts'
 import type { Container, Pod } from '../objects.ts'
 import type { Plugin } from '../plugin.ts'
-import { unresolvable } from '../refusal.ts'
+import { unresolvable } from '../status.ts'
 
 const NOT_DECLARED = unresolvable("node(s) didn't match Pod's required features")
 

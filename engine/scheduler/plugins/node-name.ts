@@ -4,7 +4,7 @@
  * Upstream: pkg/scheduler/framework/plugins/nodename
  */
 import type { Plugin } from '../plugin.ts'
-import { unresolvable } from '../refusal.ts'
+import { unresolvable } from '../status.ts'
 
 const ANOTHER_NODE = unresolvable("node(s) didn't match the requested node name")
 

@@ -4,11 +4,11 @@
  * Upstream: pkg/scheduler/framework/plugins/nodeports
  */
 
-import { type HostPort, podUsageOf } from '../cache/load.ts'
-import type { NodeOrPodEvent } from '../event.ts'
+import { type HostPort, podUsageOf } from '../cache/pod-usage.ts'
+import type { NodeOrPodEvent } from '../cluster-event.ts'
 import type { Pod } from '../objects.ts'
 import type { Plugin } from '../plugin.ts'
-import { unschedulable } from '../refusal.ts'
+import { unschedulable } from '../status.ts'
 
 const PORT_IN_USE = unschedulable("node(s) didn't have free ports for the requested pod ports")
 

@@ -4,9 +4,10 @@
  *
  * Upstream: pkg/scheduler/framework/plugins/noderesources/balanced_allocation.go
  */
-import { resourceValue } from '../amounts.ts'
+
 import type { Plugin } from '../plugin.ts'
-import { capacityFor, requestedOnNode } from '../scored-amounts.ts'
+import { capacityFor, requestedOnNode } from '../resource-allocation.ts'
+import { resourceValue } from '../resources.ts'
 import { CPU_AND_MEMORY, type WeightedResource } from '../scoring-strategy.ts'
 
 export interface NodeResourcesBalancedAllocationArgs {

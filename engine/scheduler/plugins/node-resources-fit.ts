@@ -5,19 +5,19 @@
  * Upstream: pkg/scheduler/framework/plugins/noderesources/fit.go
  */
 
-import { memoize } from '../../std/remembered.ts'
-import { type Resources, resourceValue } from '../amounts.ts'
-import { podUsageOf } from '../cache/load.ts'
-import type { NodeInfo } from '../cache/node-facts.ts'
-import type { NodeState } from '../cache/places.ts'
+import { memoize } from '../../std/memoize.ts'
+import type { NodeInfo } from '../cache/node-info.ts'
+import type { NodeState } from '../cache/node-list.ts'
+import { podUsageOf } from '../cache/pod-usage.ts'
+import type { NodeEvent, NodeOrPodEvent, PodEvent } from '../cluster-event.ts'
 import type { ScoringStrategy } from '../configured/scoring-strategies.ts'
 import { scorerOf } from '../configured/scoring-strategies.ts'
-import type { NodeEvent, NodeOrPodEvent, PodEvent } from '../event.ts'
 import type { Pod } from '../objects.ts'
 import type { Plugin } from '../plugin.ts'
-import type { FilterFailure } from '../refusal.ts'
-import { isIgnoredResource } from '../scored-amounts.ts'
+import { isIgnoredResource } from '../resource-allocation.ts'
+import { type Resources, resourceValue } from '../resources.ts'
 import { weightedMean } from '../scoring-strategy.ts'
+import type { FilterFailure } from '../status.ts'
 
 export interface NodeResourcesFitArgs {
   readonly ignoredResources?: readonly string[]

@@ -6,8 +6,8 @@
  */
 import type { Pod, Taint } from '../objects.ts'
 import type { Plugin } from '../plugin.ts'
-import { unresolvable } from '../refusal.ts'
-import { isTolerated } from '../tolerating.ts'
+import { unresolvable } from '../status.ts'
+import { isTolerated } from '../tolerations.ts'
 
 const CORDONED = unresolvable('node(s) were unschedulable')
 

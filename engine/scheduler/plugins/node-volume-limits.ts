@@ -7,9 +7,9 @@
 import type { KubeObject } from '../../api/object.ts'
 import type { CSINode, VolumeAttachment } from '../../api/types.generated.ts'
 import type { View } from '../../client/controller.ts'
-import type { ClusterEvent } from '../event.ts'
+import type { ClusterEvent } from '../cluster-event.ts'
 import type { Pod } from '../objects.ts'
-import { unschedulable } from '../refusal.ts'
+import { unschedulable } from '../status.ts'
 import { claimsOf, classOf, isEventForPodClaim, volumeOf, volumesOf } from './claims.ts'
 import type { VolumePlugin } from './volume-rules.ts'
 

@@ -5,10 +5,10 @@
  * Upstream: pkg/scheduler/framework/plugins/podtopologyspread
  */
 
-import { boundedWeakCache } from '../../std/remembered.ts'
+import { boundedWeakCache } from '../../std/memoize.ts'
 import { type Domains, domainsOf, NO_DOMAIN } from '../cache/domains.ts'
-import type { PodCounts } from '../cache/tally.ts'
-import type { NodeOrPodEvent } from '../event.ts'
+import type { PodCounts } from '../cache/pod-counts.ts'
+import type { NodeOrPodEvent } from '../cluster-event.ts'
 import type { Pod, TopologySpreadConstraint } from '../objects.ts'
 import { type ByCount, type Cluster, type Handle, MAX_NODE_SCORE, type Plugin, type Scores } from '../plugin.ts'
 import {
@@ -20,9 +20,9 @@ import {
   ownConstraints,
   SYSTEM_DEFAULTS,
   workloadBasis,
-} from '../spreading.ts'
-import type { SpreadFilterState } from './hard-spreading.ts'
-import { checkSkew, spreadFilterStateOf, spreadQueueingHint } from './hard-spreading.ts'
+} from '../spread-constraints.ts'
+import type { SpreadFilterState } from './topology-spread-filter.ts'
+import { checkSkew, spreadFilterStateOf, spreadQueueingHint } from './topology-spread-filter.ts'
 
 export interface PodTopologySpreadArgs {
   readonly defaultingType?: 'System' | 'List'

@@ -4,11 +4,11 @@
  *
  * Upstream: pkg/scheduler/framework/plugins/tainttoleration
  */
-import type { NodeOrPodEvent } from '../event.ts'
+import type { NodeOrPodEvent } from '../cluster-event.ts'
 import type { Pod } from '../objects.ts'
 import { defaultNormalizeScore, type Plugin } from '../plugin.ts'
-import { unresolvable } from '../refusal.ts'
-import { hasUntolerated, isTolerated } from '../tolerating.ts'
+import { unresolvable } from '../status.ts'
+import { hasUntolerated, isTolerated } from '../tolerations.ts'
 
 const UNTOLERATED = unresolvable('node(s) had untolerated taint(s)')
 

@@ -17,11 +17,11 @@ import type {
 import type { View } from '../../client/controller.ts'
 import { bySize, findAvailableVolumes, findPreBoundVolume } from '../../kinds/core/persistentvolume/match.ts'
 import { compareQuantities, quantityOf, valueOfQuantity } from '../../std/quantity.ts'
-import type { NodeInfo } from '../cache/node-facts.ts'
-import type { ClusterEvent } from '../event.ts'
-import { selectsNode } from '../node-selecting.ts'
+import type { NodeInfo } from '../cache/node-info.ts'
+import type { ClusterEvent } from '../cluster-event.ts'
+import { selectsNode } from '../node-selector.ts'
 import type { NodeSelector } from '../objects.ts'
-import { type FilterFailure, unresolvable } from '../refusal.ts'
+import { type FilterFailure, unresolvable } from '../status.ts'
 import {
   claimsOf,
   classOf,

@@ -7,11 +7,11 @@
 
 import type { Volume } from '../../api/types.generated.ts'
 import { sortedValues } from '../../std/sorted.ts'
-import type { NodeState } from '../cache/places.ts'
-import type { ClusterEvent } from '../event.ts'
+import type { NodeState } from '../cache/node-list.ts'
+import type { ClusterEvent } from '../cluster-event.ts'
 import type { Pod } from '../objects.ts'
 import type { Cluster } from '../plugin.ts'
-import { unresolvable, unschedulable } from '../refusal.ts'
+import { unresolvable, unschedulable } from '../status.ts'
 import { claimsOf, isEventForPodClaim, volumesOf } from './claims.ts'
 import type { VolumePlugin } from './volume-rules.ts'
 

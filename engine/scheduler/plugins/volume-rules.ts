@@ -1,11 +1,11 @@
 /** The registry of volume plugins, by name. */
 
-import type { NodeState } from '../cache/places.ts'
-import type { ClusterEvent } from '../event.ts'
-import type { PodInfo } from '../incoming.ts'
+import type { NodeState } from '../cache/node-list.ts'
+import type { ClusterEvent } from '../cluster-event.ts'
 import type { Pod } from '../objects.ts'
 import type { Cluster } from '../plugin.ts'
-import type { FilterFailure } from '../refusal.ts'
+import type { PodInfo } from '../pod-info.ts'
+import type { FilterFailure } from '../status.ts'
 import { nodeVolumeLimits } from './node-volume-limits.ts'
 import { volumeBinding } from './volume-binding.ts'
 import { volumeRestrictions } from './volume-restrictions.ts'

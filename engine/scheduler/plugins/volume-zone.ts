@@ -5,7 +5,7 @@
  * Upstream: pkg/scheduler/framework/plugins/volumezone
  */
 import type { PersistentVolume } from '../../api/types.generated.ts'
-import { unresolvable } from '../refusal.ts'
+import { unresolvable } from '../status.ts'
 import { claimsOf, isEventForPodClaim, isNodeAddOrLabelChange, volumeOf } from './claims.ts'
 import type { VolumePlugin } from './volume-rules.ts'
 

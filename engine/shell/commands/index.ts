@@ -1,8 +1,9 @@
 /** The commands available in every shell, both in containers and in the user's terminal. */
 import type { Command } from '../command.ts'
 import { awk } from './awk/awk.ts'
+import { CHECKSUM_COMMANDS } from './checksums.ts'
 import { chown } from './chown.ts'
-import { cmp, diff } from './compare.ts'
+import { cmp, diff } from './diff.ts'
 import { base64, gunzip, gzip } from './encode.ts'
 import { expr } from './expr.ts'
 import { basename, chmod, cp, dirname, ls, mkdir, mv, rm, rmdir, tee, touch } from './files.ts'
@@ -13,7 +14,6 @@ import { jq } from './jq/jq.ts'
 import { ln, mktemp, readlink, realpath, stat } from './paths.ts'
 import { sed } from './sed/sed.ts'
 import { sudo } from './sudo.ts'
-import { CHECKSUM_COMMANDS } from './sums.ts'
 import { cat, column, cut, head, less, nl, paste, rev, sort, tac, tail, tr, uniq, wc } from './text.ts'
 import { date, env, printenv, seq, sleep, timeCommand, timeout, watch, xargs, yes } from './time.ts'
 

@@ -5,7 +5,7 @@
  * Left out: locale-aware sorting; forms of `head -c` and `tail -c` other than a plain count.
  */
 import { byteLength } from '../../std/byte-length.ts'
-import { copySuffix } from '../../std/rest-of.ts'
+import { copySuffix } from '../../std/copy-suffix.ts'
 import { absolutePath, type Command, type CommandHost, type CommandResult, isFileFailure } from '../command.ts'
 import { joinLines, linesOf, type NamedText, type OptionSpec, parseArguments } from './arguments.ts'
 import { type Filter, filter } from './filter.ts'

@@ -1,10 +1,10 @@
 /** Expands a simple or compound command and starts it. */
 import { evaluate } from '../arithmetic.ts'
 import { withElement, withList } from '../arrays.ts'
+import { evaluateConditional, wordsTested } from '../conditionals.ts'
 import { type Expansion, expandPattern, expandText, expandWords, substitutionsIn } from '../expand.ts'
 import { MAIN_TASK, type Task } from '../state.ts'
 import type { Assignment, Node, Word } from '../syntax.ts'
-import { evaluateConditional, wordsTested } from '../test-words.ts'
 import type { Interpreter } from './context.ts'
 import { endTask } from './exit.ts'
 import { startCommand } from './lookup.ts'

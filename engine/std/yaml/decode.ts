@@ -4,7 +4,7 @@
  * Upstream: go.yaml.in/yaml/v2 (decode.go), sigs.k8s.io/yaml (YAMLToJSON)
  */
 import { goFloat } from '../go-value.ts'
-import { isList, isMap, type JsonValue } from '../tree.ts'
+import { isList, isMap, type JsonValue } from '../json-value.ts'
 import { followAlias, isMergeKey, MAX_DEPTH, TOO_DEEP, type YamlNode } from './node.ts'
 import { fail } from './problem.ts'
 import { keyName, resolveScalar } from './resolve.ts'

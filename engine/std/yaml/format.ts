@@ -6,7 +6,7 @@
  * Left out: keys longer than 128 characters are written like shorter ones.
  */
 import { goFloat, isGoInteger } from '../go-value.ts'
-import { isList, isMap, type JsonObject, type JsonValue } from '../tree.ts'
+import { isList, isMap, type JsonObject, type JsonValue } from '../json-value.ts'
 import { inferScalar } from './resolve.ts'
 
 const LINE_WIDTH = 80

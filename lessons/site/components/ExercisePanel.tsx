@@ -3,7 +3,7 @@
  * first unmet task explains what is missing.
  */
 import { useEffect, useRef, useState } from 'preact/hooks'
-import { formatCheckMessage } from '../../../engine/check/grading/sentences.ts'
+import { formatCheckMessage } from '../../../engine/check/grading/messages.ts'
 import { queryWorker, sendCommand, startOver, suggestCommand } from '../page/connection.ts'
 import { type ExerciseProgress, progressIn, saveProgress } from '../page/progress.ts'
 import { type Language, STRINGS, type Strings } from '../page/strings.ts'

@@ -1,5 +1,5 @@
 /** Creates a stage's initial world, from a preset or from an exercise. */
-import { presetWorld } from '../../../engine/cluster/presets/named.ts'
+import { presetWorld } from '../../../engine/cluster/presets/presets.ts'
 import type { World } from '../../../engine/cluster/world.ts'
 import { part } from '../../../engine/std/part.ts'
 

@@ -1,8 +1,9 @@
 /** Loads, starts and grades exercises. The caller supplies the files, so this runs both in the worker and in tests. */
-import { beginExercise, gradingOf } from '../../../engine/check/grading/begin.ts'
+
 import { type Exercise, readExercise } from '../../../engine/check/grading/exercise.ts'
 import { type GradeResult as GradedWorld, gradeWorld } from '../../../engine/check/grading/grade.ts'
-import { HOME_FILES } from '../../../engine/cluster/presets/named.ts'
+import { beginExercise, gradingOf } from '../../../engine/check/grading/setup.ts'
+import { HOME_FILES } from '../../../engine/cluster/presets/presets.ts'
 import type { World } from '../../../engine/cluster/world.ts'
 
 export interface LoadedExercise {

@@ -12,11 +12,11 @@ import type {
   ReplicaSet,
   Service,
 } from '../../../engine/api/types.generated.ts'
-import { SHARED_INFORMERS } from '../../../engine/cluster/announce.ts'
+import { SHARED_INFORMERS } from '../../../engine/cluster/watch-dispatch.ts'
 import type { World } from '../../../engine/cluster/world.ts'
 import { getObject, listObjects, objectsByIndex, type Store } from '../../../engine/etcd/store.ts'
-import { podStatusText } from '../../../engine/kinds/core/pod/row.ts'
-import { memoize } from '../../../engine/std/remembered.ts'
+import { podStatusText } from '../../../engine/kinds/core/pod/table.ts'
+import { memoize } from '../../../engine/std/memoize.ts'
 import { hasSorted, sortedKeys } from '../../../engine/std/sorted.ts'
 import { instantOf } from '../../../engine/std/time.ts'
 import { latestEventSummary } from './lately.ts'

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { openShared, sharedFrom } from '../../../engine/cluster/history.ts'
-import { presetWorld } from '../../../engine/cluster/presets/named.ts'
+import { presetWorld } from '../../../engine/cluster/presets/presets.ts'
 import { hashWorld } from '../../../engine/cluster/save.ts'
 import { getObject } from '../../../engine/etcd/store.ts'
 import { complete } from './complete.ts'

@@ -2,7 +2,7 @@
  * Whether a version that we wrote is the one that was recorded. Everything must be equal but what the recorder left out and times,
  * which may differ by the slack of a busy machine; of times before the recording began only that they were is known.
  */
-import { complete } from '../../../engine/api/complete.ts'
+import { complete } from '../../../engine/api/normalize.ts'
 import type { KubeObject } from '../../../engine/api/object.ts'
 import { kindOfObject } from '../../../engine/api/schema-table.ts'
 import { textOfBase64 } from '../../../engine/std/base64.ts'

@@ -5,7 +5,7 @@
 
 import { isDeleting, type KubeObject } from '../../../engine/api/object.ts'
 import type { EventSpec } from '../../../engine/client/controller.ts'
-import { buildEventWrite } from '../../../engine/client/events.ts'
+import { buildEventWrite } from '../../../engine/client/event-recorder.ts'
 import { emptyStore, listObjects, storeEvent } from '../../../engine/etcd/store.ts'
 import type { Millis } from '../../../engine/std/time.ts'
 import type { Noted } from './mind.ts'

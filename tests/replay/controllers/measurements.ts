@@ -4,7 +4,7 @@
  */
 import type { KubeObject } from '../../../engine/api/object.ts'
 import { matchesLabels } from '../../../engine/api/selector.ts'
-import { isSelectorError, parseSelector } from '../../../engine/api/selector-text.ts'
+import { isSelectorError, parseSelector } from '../../../engine/api/selector-parser.ts'
 import type { AggregatedApiGetter, Controller, View } from '../../../engine/client/controller.ts'
 import { type Millis, seconds, timestamp } from '../../../engine/std/time.ts'
 

@@ -1,5 +1,5 @@
 /** A line of bash, run to its end in our shell with our kubectl; the world lends requests and time. */
-import { kubectlCommand, type Send } from '../../../engine/kubectl/in-shell.ts'
+import { kubectlCommand, type Send } from '../../../engine/kubectl/shell-command.ts'
 import type { Command, ShellFiles } from '../../../engine/shell/command.ts'
 import { COMMANDS } from '../../../engine/shell/commands/index.ts'
 import type { ShellHost } from '../../../engine/shell/interpreter/context.ts'

@@ -1,10 +1,10 @@
 /** The control plane of the recorded sessions: our world without machines, three fake nodes, and who may speak to it. */
-import { JSON_FORMAT } from '../../../engine/apiserver/http/accept.ts'
+import { JSON_FORMAT } from '../../../engine/apiserver/http/content-negotiation.ts'
 import type { HttpResponse as Served } from '../../../engine/apiserver/http/message.ts'
-import { transformWatchEvents } from '../../../engine/apiserver/http/represent-event.ts'
+import { transformWatchEvents } from '../../../engine/apiserver/http/transform-watch.ts'
 import type { User } from '../../../engine/apiserver/request.ts'
 import { nextEvents } from '../../../engine/apiserver/watch.ts'
-import { answerHttp } from '../../../engine/cluster/front-door.ts'
+import { answerHttp } from '../../../engine/cluster/api-endpoint.ts'
 import { newCluster } from '../../../engine/cluster/presets/cluster.ts'
 import { step } from '../../../engine/cluster/run.ts'
 import { storeOf, type World } from '../../../engine/cluster/world.ts'

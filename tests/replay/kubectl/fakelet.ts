@@ -3,8 +3,8 @@
  * the recordings' repository, oracle/fakelet.py). Left out: readiness gates, values by order.
  */
 import type { KubeObject } from '../../../engine/api/object.ts'
+import { jsonAtPath } from '../../../engine/std/json-value.ts'
 import { unixTimestamp } from '../../../engine/std/time.ts'
-import { jsonAtPath } from '../../../engine/std/tree.ts'
 
 type Plain = Record<string, unknown>
 

@@ -38,7 +38,7 @@ export function recordedNames(steps: readonly Printed[]): RecordedNames {
   )
 }
 
-/** Answers the draws for letters of names; `place.ts` of the API server says for what it draws. */
+/** Answers the draws for letters of names; `object-name.ts` of the API server says for what it draws. */
 export const dieOf =
   (names: RecordedNames, seed: number): Draw =>
   (...purpose) => {

@@ -5,12 +5,12 @@ import {
   withFlannelLeases,
   withFlannelStarted,
   withNode,
-} from '../../../engine/node/network/flannel.ts'
-import { cniAdd } from '../../../engine/node/network/host-local.ts'
+} from '../../../engine/node/network/cni/flannel.ts'
+import { cniAdd } from '../../../engine/node/network/cni/host-local.ts'
 import { type MachineNetwork, machineNetwork } from '../../../engine/node/network/machine-network.ts'
-import type { NetworkTopology } from '../../../engine/node/network/machines.ts'
 import type { NetworkLocation } from '../../../engine/node/network/packet.ts'
 import type { Protocol } from '../../../engine/node/network/rule.ts'
+import type { NetworkTopology } from '../../../engine/node/network/topology.ts'
 import { type ProxyMode, proxyTables } from '../../../engine/node/proxy/mode.ts'
 import {
   type EndpointSlice,

@@ -17,8 +17,8 @@ import {
   nslookupExitCode,
   parseResolvConf,
 } from '../../../engine/images/dns/resolver.ts'
+import { type DnsServer, resolve } from '../../../engine/node/dns/coredns.ts'
 import type { DnsView } from '../../../engine/node/dns/dns-view.ts'
-import { type DnsServer, resolve } from '../../../engine/node/dns/server.ts'
 import type { EndpointSlice, Service } from '../../../engine/node/proxy/objects.ts'
 import type { ReplayedItem } from '../replay.ts'
 import { type Addresses, type Fixtures, type RecordedPod, serviceObject, sliceObject, systemSlices } from './cluster.ts'

@@ -1,9 +1,9 @@
 /** services-iptables and services-nftables: the rules on every node and who answers whom, in each stage of each situation. */
 import { iptablesSave } from '../../../engine/node/network/iptables-save.ts'
-import type { NetworkTopology } from '../../../engine/node/network/machines.ts'
 import type { NetworkLocation } from '../../../engine/node/network/packet.ts'
 import type { TableName } from '../../../engine/node/network/rule.ts'
 import { machineTables } from '../../../engine/node/network/tables.ts'
+import type { NetworkTopology } from '../../../engine/node/network/topology.ts'
 import { type Connection, connect } from '../../../engine/node/network/trace.ts'
 import { healthCheckResponse } from '../../../engine/node/proxy/health-check.ts'
 import { iptablesRules } from '../../../engine/node/proxy/iptables.ts'

@@ -1,7 +1,7 @@
 /** snapshot: what the commands on the nodes and in the pods show, of all that the cluster put there. */
 import { parseResolvConf } from '../../../engine/images/dns/resolver.ts'
-import { FLANNEL_CONDITION, flannelAnnotations, subnetEnv } from '../../../engine/node/network/flannel.ts'
-import { cniAdd, cniDel } from '../../../engine/node/network/host-local.ts'
+import { FLANNEL_CONDITION, flannelAnnotations, subnetEnv } from '../../../engine/node/network/cni/flannel.ts'
+import { cniAdd, cniDel } from '../../../engine/node/network/cni/host-local.ts'
 import {
   bridgeFdb,
   bridgeLink,
@@ -14,7 +14,7 @@ import {
   podIpRoute,
   sysctlText,
   vxlanText,
-} from '../../../engine/node/network/ip-command.ts'
+} from '../../../engine/node/network/iproute2.ts'
 import { iptablesSave } from '../../../engine/node/network/iptables-save.ts'
 import type { MachineNetwork } from '../../../engine/node/network/machine-network.ts'
 import type { TableName } from '../../../engine/node/network/rule.ts'

@@ -1,8 +1,8 @@
 /** walks: every packet of a conversation, at every interface it passed, against the way the engine says it takes. */
 import type { ConntrackEntry } from '../../../engine/node/network/conntrack.ts'
-import type { NetworkTopology } from '../../../engine/node/network/machines.ts'
 import type { ArpHop, Hop, InterfaceHop, NetworkLocation, Packet } from '../../../engine/node/network/packet.ts'
 import type { Protocol } from '../../../engine/node/network/rule.ts'
+import type { NetworkTopology } from '../../../engine/node/network/topology.ts'
 import { type Trace, type TraceQuery, trace } from '../../../engine/node/network/trace.ts'
 import type { ReplayedItem } from '../replay.ts'
 import { type Addresses, COREDNS, type Fixtures, fixturesView, machinesOf, OUTSIDE_ADDRESS, podUid } from './cluster.ts'

@@ -3,11 +3,11 @@
  * recorder's images. Every version of a pod and of an Event is kept as it is written.
  */
 import type { KubeObject } from '../../../engine/api/object.ts'
-import { expandStored } from '../../../engine/apiserver/in-few-words.ts'
+import { expandStored } from '../../../engine/apiserver/compact-form.ts'
 import type { KubeletRequest } from '../../../engine/apiserver/subresources/kubelet.ts'
+import { answerHttp } from '../../../engine/cluster/api-endpoint.ts'
 import type { Fact } from '../../../engine/cluster/fact.ts'
-import { answerHttp } from '../../../engine/cluster/front-door.ts'
-import { logOptions, logText } from '../../../engine/cluster/kubelet-answers.ts'
+import { logOptions, logText } from '../../../engine/cluster/kubelet-logs.ts'
 import { newCluster, nodes } from '../../../engine/cluster/presets/cluster.ts'
 import { reduce } from '../../../engine/cluster/reduce.ts'
 import { settle } from '../../../engine/cluster/run.ts'

@@ -1,7 +1,7 @@
 /** The API server that is asked about objects: nobody but the one who asks changes anything there. */
 import type { KubeObject } from '../../../engine/api/object.ts'
 import { kindOfObject, resourceNameOf } from '../../../engine/api/schema-table.ts'
-import { BOOTSTRAP_RESOURCES, ensureBootstrapped } from '../../../engine/apiserver/bootstrap/look.ts'
+import { BOOTSTRAP_RESOURCES, ensureBootstrapped } from '../../../engine/apiserver/bootstrap/on-demand.ts'
 import { handle } from '../../../engine/apiserver/handle.ts'
 import type { HttpRequest, HttpResponse } from '../../../engine/apiserver/http/message.ts'
 import { type Connection, serveHttp } from '../../../engine/apiserver/http/serve-http.ts'

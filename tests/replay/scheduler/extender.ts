@@ -4,7 +4,7 @@
  */
 import type { Key } from '../../../engine/api/object.ts'
 import type { Status } from '../../../engine/api/status.ts'
-import type { ExtenderRequest, ExtenderResponse } from '../../../engine/scheduler/configured/asking-extenders.ts'
+import type { ExtenderRequest, ExtenderResponse } from '../../../engine/scheduler/configured/extender.ts'
 import type { Json } from './cases.ts'
 
 type Bind = (key: Key, node: string) => Status | undefined

@@ -17,7 +17,7 @@ import {
   quoted,
   sorted,
   type Violation,
-} from './wording.ts'
+} from './violations.ts'
 
 export type Check = (pod: PodLike) => Violation | undefined
 

@@ -9,10 +9,10 @@ import type { Labels } from '../../../api/selector.ts'
 import type { Namespace, Pod } from '../../../api/types.generated.ts'
 import { getObject, listObjects } from '../../../etcd/store.ts'
 import { withAppArmor } from '../../../kinds/core/pod/app-armor.ts'
-import { type RequestContext, type Stage, withWarnings } from '../../exchange.ts'
-import { forbidden } from '../../refusals.ts'
+import { type RequestContext, type Stage, withWarnings } from '../../request-context.ts'
+import { forbidden } from '../../status-errors.ts'
 import { type Policy, violationsOf } from './standards.ts'
-import type { PodLike, Violation } from './wording.ts'
+import type { PodLike, Violation } from './violations.ts'
 
 const LABEL = 'pod-security.kubernetes.io/'
 

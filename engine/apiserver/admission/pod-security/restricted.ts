@@ -4,7 +4,7 @@
  * Upstream: staging/src/k8s.io/pod-security-admission/policy
  */
 import { type Check, describeForbiddenCapabilities, unconfined } from './baseline.ts'
-import { containersWhere, findOffenders, formatOffenders, named, plural, quoted, sorted } from './wording.ts'
+import { containersWhere, findOffenders, formatOffenders, named, plural, quoted, sorted } from './violations.ts'
 
 /** Skips a Linux-only check for Windows Pods. */
 export const onLinux =

@@ -29,7 +29,7 @@ import {
   restrictedVolumes,
   seccomp,
 } from './restricted.ts'
-import type { PodLike, Violation } from './wording.ts'
+import type { PodLike, Violation } from './violations.ts'
 
 export interface Policy {
   readonly level: string

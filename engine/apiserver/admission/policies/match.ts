@@ -7,7 +7,7 @@ import type { ServedKind } from '../../../api/schema.ts'
 import { type LabelSelector, type Labels, matchesSelector } from '../../../api/selector.ts'
 import type { MatchResources, RuleWithOperations } from '../../../api/types.generated.ts'
 import { getObject } from '../../../etcd/store.ts'
-import { type AdmissionAttributes, requestNameOf } from './told.ts'
+import { type AdmissionAttributes, requestNameOf } from './attributes.ts'
 
 type Rule = RuleWithOperations & { readonly resourceNames?: readonly string[] }
 

@@ -10,9 +10,11 @@ import type { Operation } from '../../../api/json-patch.ts'
 import type { Draft } from '../../../api/object.ts'
 import { failure, isStatus, type Status } from '../../../api/status.ts'
 import { isErrorValue, isList, isMap, isTaggedValue, jsonOfValue, type Value } from '../../../lang/cel/values.ts'
-import type { RequestContext } from '../../exchange.ts'
+import type { RequestContext } from '../../request-context.ts'
 import { wholeShapeOf } from '../../resources.ts'
-import { evaluateExpression, evaluateMatchConditions } from './asked.ts'
+import { applyAdmissionPatch, withMutatedObject } from './apply-mutation.ts'
+import { type AdmissionAttributes, admissionAttributesOf, displayNameOf } from './attributes.ts'
+import { evaluateExpression, evaluateMatchConditions } from './cel-activation.ts'
 import {
   type BoundPolicy,
   compiledPolicyOf,
@@ -20,9 +22,7 @@ import {
   invocationsFor,
   isMisconfigured,
   type PolicyInvocation,
-} from './bound.ts'
-import { applyAdmissionPatch, withMutatedObject } from './changes.ts'
-import { type AdmissionAttributes, admissionAttributesOf, displayNameOf } from './told.ts'
+} from './policy-bindings.ts'
 
 function deniedStatus(attrs: AdmissionAttributes, { policy, binding }: BoundPolicy, detail: string): Status {
   const { group, plural } = attrs.exchange.resource

@@ -13,7 +13,7 @@ import type { ParamKind, ParamRef } from '../../../api/types.generated.ts'
 import { getObject, listObjects } from '../../../etcd/store.ts'
 import { type Value, valueOfJson } from '../../../lang/cel/values.ts'
 import { kindsIn, storedName } from '../../resources.ts'
-import type { AdmissionAttributes } from './told.ts'
+import type { AdmissionAttributes } from './attributes.ts'
 
 export interface ParamsError {
   readonly problem: string

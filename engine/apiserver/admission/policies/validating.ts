@@ -8,9 +8,10 @@ import type { Expression } from '../../../api/expressions/policy.ts'
 import { failure, type Reason, type Status } from '../../../api/status.ts'
 import type { Validation } from '../../../api/types.generated.ts'
 import { isErrorValue } from '../../../lang/cel/values.ts'
-import { type RequestContext, withWarnings } from '../../exchange.ts'
-import { forbidden } from '../../refusals.ts'
-import { type Activation, evaluateExpression, evaluateMatchConditions } from './asked.ts'
+import { type RequestContext, withWarnings } from '../../request-context.ts'
+import { forbidden } from '../../status-errors.ts'
+import { type AdmissionAttributes, displayNameOf } from './attributes.ts'
+import { type Activation, evaluateExpression, evaluateMatchConditions } from './cel-activation.ts'
 import {
   type BoundPolicy,
   boundPolicies,
@@ -19,8 +20,7 @@ import {
   invocationsFor,
   isMisconfigured,
   type PolicyInvocation,
-} from './bound.ts'
-import { type AdmissionAttributes, displayNameOf } from './told.ts'
+} from './policy-bindings.ts'
 
 interface PolicyViolation extends BoundPolicy {
   readonly message: string

@@ -15,17 +15,17 @@ import type { MutatingWebhook, Service, ValidatingWebhook, WebhookClientConfig }
 import { getObject, listObjects, type Store } from '../../../etcd/store.ts'
 import { textOfBase64 } from '../../../std/base64.ts'
 import { randomUid } from '../../../std/draw.ts'
-import { memoize } from '../../../std/remembered.ts'
+import { memoize } from '../../../std/memoize.ts'
 import { seconds } from '../../../std/time.ts'
-import { type RequestContext, withWarnings } from '../../exchange.ts'
-import { forbidden, internalError } from '../../refusals.ts'
+import { type RequestContext, withWarnings } from '../../request-context.ts'
 import type { ServerContext } from '../../server.ts'
+import { forbidden, internalError } from '../../status-errors.ts'
 import type { ProxyResponse } from '../../subresources/proxy.ts'
 import { pickServiceEndpoint } from '../../subresources/proxy.ts'
-import { activationFor, evaluateMatchConditions } from './asked.ts'
-import { applyAdmissionPatch, withMutatedObject } from './changes.ts'
+import { applyAdmissionPatch, withMutatedObject } from './apply-mutation.ts'
+import { type AdmissionAttributes, admissionAttributesOf, buildAdmissionRequest, displayNameOf } from './attributes.ts'
+import { activationFor, evaluateMatchConditions } from './cel-activation.ts'
 import { matchedVersion } from './match.ts'
-import { type AdmissionAttributes, admissionAttributesOf, buildAdmissionRequest, displayNameOf } from './told.ts'
 
 export type Webhook = ValidatingWebhook & Partial<MutatingWebhook>
 

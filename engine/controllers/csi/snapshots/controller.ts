@@ -12,7 +12,7 @@ import { byteQuantity } from '../../../api/quantity-units.ts'
 import type { PersistentVolume, PersistentVolumeClaim } from '../../../api/types.generated.ts'
 import { type Change, type Command, type Controller, CUSTOM, type View } from '../../../client/controller.ts'
 import { timestamp, unixTimestamp } from '../../../std/time.ts'
-import { create, patch, record, remove, update, updateStatus } from '../../ask.ts'
+import { create, patch, record, remove, update, updateStatus } from '../../requests.ts'
 import { withoutFinalizer, writeAndRequeue } from '../../steps.ts'
 import { CLAIMS, isRunning, REQUEUE_LATER, VOLUMES } from '../provisioning.ts'
 import {
@@ -25,7 +25,7 @@ import {
   type SnapshotClass,
   type SnapshotContent,
 } from './objects.ts'
-import { BEING_DELETED, CONTENT_FINALIZER, syncDriverSnapshot } from './taking.ts'
+import { BEING_DELETED, CONTENT_FINALIZER, syncDriverSnapshot } from './sidecar.ts'
 
 const NAME = 'snapshot-controller'
 

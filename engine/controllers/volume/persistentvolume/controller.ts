@@ -19,10 +19,17 @@ import {
   withMissingAnnotations,
 } from '../../../kinds/core/persistentvolume/match.ts'
 import { isPodTerminal } from '../../../kinds/core/pod/pod-state.ts'
-import { record, update, updateStatus } from '../../ask.ts'
+import { record, update, updateStatus } from '../../requests.ts'
 import { writeAndRequeue } from '../../steps.ts'
+import {
+  CLAIMS,
+  claimAndVolumeReconciler,
+  keyOfVolume,
+  untilResync,
+  updateVolumePhase,
+  VOLUMES,
+} from './controller-base.ts'
 import { reclaimVolume, unbindVolume } from './reclaim.ts'
-import { CLAIMS, claimAndVolumeReconciler, keyOfVolume, untilResync, updateVolumePhase, VOLUMES } from './steps.ts'
 
 const CLASSES = 'storageclasses.storage.k8s.io'
 

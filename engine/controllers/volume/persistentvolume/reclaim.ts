@@ -11,9 +11,9 @@ import { BOUND_BY_CONTROLLER, withoutAnnotation } from '../../../kinds/core/pers
 import { isPodTerminal } from '../../../kinds/core/pod/pod-state.ts'
 import { quantityOf, valueOfQuantity } from '../../../std/quantity.ts'
 import { type Millis, seconds } from '../../../std/time.ts'
-import { create, record, remove, update } from '../../ask.ts'
+import { create, record, remove, update } from '../../requests.ts'
 import { writeAndRequeue } from '../../steps.ts'
-import { failVolume, untilResync, updateVolumePhase, VOLUMES } from './steps.ts'
+import { failVolume, untilResync, updateVolumePhase, VOLUMES } from './controller-base.ts'
 
 /** Clears the binding. A volume that a user pre-bound keeps its `claimRef`, without the uid. */
 export function unbindVolume(volume: PersistentVolume): PersistentVolume {

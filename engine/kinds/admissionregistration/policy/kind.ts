@@ -3,7 +3,7 @@
  *
  * Upstream: pkg/registry/admissionregistration/{validating,mutating}admissionpolicy
  */
-import { defaulter } from '../../../api/filling.ts'
+import { defaulter } from '../../../api/defaulting.ts'
 import { defineKind } from '../../../api/kind.ts'
 import type {
   MutatingAdmissionPolicy,
@@ -12,8 +12,8 @@ import type {
   ValidatingAdmissionPolicySpec,
 } from '../../../api/types.generated.ts'
 import { AGE, age, integer, NAME, text, UNSET } from '../../columns.ts'
-import { preserveSpecOrStatus, specChanged, withoutStatus } from '../../doors.ts'
-import { resetObjectMetaForStatus } from '../../status-alone.ts'
+import { resetObjectMetaForStatus } from '../../reset-metadata.ts'
+import { preserveSpecOrStatus, specChanged, withoutStatus } from '../../status-strategy.ts'
 import { matchResources } from '../match.ts'
 import { validateMutatingPolicy, validateValidatingPolicy, validateValidatingPolicyUpdate } from '../validate.ts'
 

@@ -3,7 +3,7 @@
  *
  * Upstream: pkg/registry/admissionregistration/{validating,mutating}admissionpolicybinding
  */
-import { defaulter } from '../../../api/filling.ts'
+import { defaulter } from '../../../api/defaulting.ts'
 import { goSelector } from '../../../api/go-selector.ts'
 import { type Column, defineKind } from '../../../api/kind.ts'
 import type {
@@ -14,7 +14,7 @@ import type {
   ValidatingAdmissionPolicyBindingSpec,
 } from '../../../api/types.generated.ts'
 import { AGE, age, NAME, text, UNSET } from '../../columns.ts'
-import { specChanged } from '../../doors.ts'
+import { specChanged } from '../../status-strategy.ts'
 import { matchResources } from '../match.ts'
 import { validateMutatingBinding, validateValidatingBinding } from '../validate.ts'
 

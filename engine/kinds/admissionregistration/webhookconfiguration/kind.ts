@@ -3,7 +3,7 @@
  *
  * Upstream: pkg/registry/admissionregistration/{validating,mutating}webhookconfiguration
  */
-import { defaultEach, defaulter } from '../../../api/filling.ts'
+import { defaultEach, defaulter } from '../../../api/defaulting.ts'
 import { defineKind } from '../../../api/kind.ts'
 import type {
   MutatingWebhook,

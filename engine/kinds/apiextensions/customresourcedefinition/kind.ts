@@ -4,7 +4,7 @@
  * Upstream:
  * staging/src/k8s.io/apiextensions-apiserver/pkg/{registry/customresourcedefinition,apis/apiextensions/v1/defaults.go}
  */
-import { defaulter, withField } from '../../../api/filling.ts'
+import { defaulter, withField } from '../../../api/defaulting.ts'
 import { defineKind } from '../../../api/kind.ts'
 import type {
   ApiextensionsV1ServiceReference,
@@ -16,7 +16,7 @@ import type {
   WebhookConversion,
 } from '../../../api/types.generated.ts'
 import { type Millis, timestamp } from '../../../std/time.ts'
-import { preserveSpecOrStatus, specChanged } from '../../doors.ts'
+import { preserveSpecOrStatus, specChanged } from '../../status-strategy.ts'
 import { validateDefinition, validateDefinitionUpdate } from './validate.ts'
 import { definitionWarnings } from './warnings.ts'
 

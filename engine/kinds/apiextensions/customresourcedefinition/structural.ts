@@ -4,10 +4,10 @@
  *
  * Upstream: staging/src/k8s.io/apiextensions-apiserver/pkg/apiserver/schema/{validation,complete,convert}.go
  */
-import type { FieldError } from '../../../api/problem.ts'
+import type { FieldError } from '../../../api/field-error.ts'
 import type { JSONSchemaProps } from '../../../api/types.generated.ts'
 import { itemsOf, NO_ERRORS } from '../../../api/validate/check.ts'
-import { forbidden, invalid, required } from '../../../api/validate/problems.ts'
+import { forbidden, invalid, required } from '../../../api/validate/field-errors.ts'
 import { compileRe2 } from '../../../lang/regexp/re2.ts'
 
 export const isSchema = (value: unknown): value is JSONSchemaProps =>

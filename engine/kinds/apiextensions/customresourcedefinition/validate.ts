@@ -9,7 +9,7 @@
 import { hasCondition } from '../../../api/custom/conditions.ts'
 import { validateSelectableFields } from '../../../api/custom/selectable.ts'
 import { equalJson } from '../../../api/equal.ts'
-import type { FieldError } from '../../../api/problem.ts'
+import type { FieldError } from '../../../api/field-error.ts'
 import type {
   CustomResourceColumnDefinition,
   CustomResourceConversion,
@@ -34,12 +34,12 @@ import {
   oneOf,
   requiredField,
 } from '../../../api/validate/check.ts'
+import { forbidden, invalid, required } from '../../../api/validate/field-errors.ts'
 import { dns1035Label, dnsSubdomain } from '../../../api/validate/formats.ts'
-import { forbidden, invalid, required } from '../../../api/validate/problems.ts'
 import { reviewVersions, webhookClient } from '../../../api/validate/webhook-clients.ts'
-import { findDisallowedAtRoot, ONLY_AT_ROOT, toInternalSchema, toInternalVersion } from './inside.ts'
-import { validateSchema } from './schema.ts'
+import { findDisallowedAtRoot, ONLY_AT_ROOT, toInternalSchema, toInternalVersion } from './internal-types.ts'
 import { subschemasOf } from './structural.ts'
+import { validateSchema } from './validate-schema.ts'
 
 const label = like(dns1035Label)
 

@@ -4,7 +4,7 @@
  * Upstream: staging/src/k8s.io/apiextensions-apiserver/pkg/registry/customresourcedefinition/strategy.go
  */
 import { isKnownFormat } from '../../../api/custom/formats.ts'
-import { isJsonMap, itemSchema, type Schema } from '../../../api/custom/inside.ts'
+import { isJsonMap, itemSchema, type Schema } from '../../../api/custom/structural.ts'
 import type { CustomResourceDefinition } from '../../../api/types.generated.ts'
 
 /** A schema and all its descendants. */

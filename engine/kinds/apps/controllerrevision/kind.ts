@@ -4,14 +4,14 @@
  * Upstream: pkg/registry/apps/controllerrevision, pkg/apis/apps/validation/validation.go
  */
 
+import type { FieldError } from '../../../api/field-error.ts'
 import { defineKind } from '../../../api/kind.ts'
 import { isMap } from '../../../api/merge-patch.ts'
 import { controllerOf } from '../../../api/object.ts'
-import type { FieldError } from '../../../api/problem.ts'
 import type { ControllerRevision } from '../../../api/types.generated.ts'
 import { NO_ERRORS, notNegative } from '../../../api/validate/check.ts'
+import { required } from '../../../api/validate/field-errors.ts'
 import { validateImmutableField } from '../../../api/validate/immutable.ts'
-import { required } from '../../../api/validate/problems.ts'
 import { AGE, age, NAME, NONE, text } from '../../columns.ts'
 
 function validateData(data: unknown): readonly FieldError[] {

@@ -3,8 +3,9 @@
  *
  * Upstream: pkg/registry/apps/daemonset, pkg/apis/apps/v1/defaults.go
  */
+
+import { composeDefaulters, type Defaulter, defaulter } from '../../../api/defaulting.ts'
 import { equalJson } from '../../../api/equal.ts'
-import { composeDefaulters, type Defaulter, defaulter } from '../../../api/filling.ts'
 import { defineKind } from '../../../api/kind.ts'
 import type { DaemonSet, DaemonSetSpec, DaemonSetUpdateStrategy } from '../../../api/types.generated.ts'
 import {
@@ -21,7 +22,7 @@ import {
 } from '../../columns.ts'
 import { defaultPodTemplate } from '../../core/pod/defaults.ts'
 import { workloadWithoutDisabled } from '../../core/pod/disabled-fields.ts'
-import { preserveSpecOrStatus, specChanged, withoutStatus } from '../../doors.ts'
+import { preserveSpecOrStatus, specChanged, withoutStatus } from '../../status-strategy.ts'
 import { templateWarnings } from '../template-warnings.ts'
 import { validateDaemonSet, validateDaemonSetUpdate } from './validate.ts'
 

@@ -3,7 +3,7 @@
  *
  * Upstream: pkg/apis/apps/validation/validation.go (ValidateDaemonSet)
  */
-import type { FieldError } from '../../../api/problem.ts'
+import type { FieldError } from '../../../api/field-error.ts'
 import type {
   DaemonSet,
   DaemonSetSpec,
@@ -12,11 +12,11 @@ import type {
   RollingUpdateDaemonSet,
 } from '../../../api/types.generated.ts'
 import { all, at, type Check, NO_ERRORS, notNegative } from '../../../api/validate/check.ts'
+import { invalid, notSupported, required } from '../../../api/validate/field-errors.ts'
 import { validateImmutableField } from '../../../api/validate/immutable.ts'
+import { type IntOrPercent, nonNegativeIntOrPercent, upToHundredPercent } from '../../../api/validate/int-or-percent.ts'
 import { internalForm } from '../../../api/validate/internal-form.ts'
-import { invalid, notSupported, required } from '../../../api/validate/problems.ts'
 import { labelSelector } from '../../../api/validate/selectors.ts'
-import { type IntOrPercent, nonNegativeIntOrPercent, upToHundredPercent } from '../../../api/validate/shares.ts'
 import { emptySelector, templateOf } from '../validate-workload.ts'
 
 /** An unparsable value counts as zero. */

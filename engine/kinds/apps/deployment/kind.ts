@@ -5,14 +5,14 @@
  * Upstream: pkg/registry/apps/deployment, pkg/apis/apps/{v1/defaults.go,validation}
  */
 
+import { type Defaulter, defaulter, once, withField } from '../../../api/defaulting.ts'
 import { equalJson } from '../../../api/equal.ts'
-import { type Defaulter, defaulter, once, withField } from '../../../api/filling.ts'
 import { defineKind } from '../../../api/kind.ts'
 import type { Deployment, DeploymentSpec, DeploymentStrategy } from '../../../api/types.generated.ts'
 import { AGE, age, CONTAINER_COLUMNS, containerCells, NAME, selectorText, text, wide } from '../../columns.ts'
 import { defaultPodTemplate } from '../../core/pod/defaults.ts'
 import { workloadWithoutDisabled } from '../../core/pod/disabled-fields.ts'
-import { preserveSpecOrStatus, specChanged, withoutStatus } from '../../doors.ts'
+import { preserveSpecOrStatus, specChanged, withoutStatus } from '../../status-strategy.ts'
 import { workloadWarnings } from '../template-warnings.ts'
 import { validateDeployment, validateDeploymentUpdate } from './validate.ts'
 

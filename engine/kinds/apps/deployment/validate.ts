@@ -3,7 +3,7 @@
  *
  * Upstream: pkg/apis/apps/validation/validation.go (ValidateDeployment)
  */
-import type { FieldError } from '../../../api/problem.ts'
+import type { FieldError } from '../../../api/field-error.ts'
 import type {
   Deployment,
   DeploymentSpec,
@@ -12,10 +12,14 @@ import type {
   RollingUpdateDeployment,
 } from '../../../api/types.generated.ts'
 import { all, at, type Check, join, NO_ERRORS, notNegative } from '../../../api/validate/check.ts'
+import { forbidden, invalid, notSupported } from '../../../api/validate/field-errors.ts'
 import { validateImmutableField } from '../../../api/validate/immutable.ts'
+import {
+  isZeroIntOrPercent,
+  nonNegativeIntOrPercent,
+  upToHundredPercent,
+} from '../../../api/validate/int-or-percent.ts'
 import { internalForm } from '../../../api/validate/internal-form.ts'
-import { forbidden, invalid, notSupported } from '../../../api/validate/problems.ts'
-import { isZeroIntOrPercent, nonNegativeIntOrPercent, upToHundredPercent } from '../../../api/validate/shares.ts'
 import { workloadSelector, workloadTemplate } from '../validate-workload.ts'
 
 /** A rolling update could not progress with both `maxSurge` and `maxUnavailable` at 0. */

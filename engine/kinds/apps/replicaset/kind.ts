@@ -5,13 +5,13 @@
  * Upstream: pkg/registry/apps/replicaset, pkg/apis/apps/{v1/defaults.go,validation}
  */
 
-import { defaulter, once } from '../../../api/filling.ts'
+import { defaulter, once } from '../../../api/defaulting.ts'
 import { defineKind } from '../../../api/kind.ts'
 import type { ReplicaSet, ReplicaSetSpec } from '../../../api/types.generated.ts'
 import { AGE, age, CONTAINER_COLUMNS, containerCells, integer, NAME, selectorText, wide } from '../../columns.ts'
 import { defaultPodTemplate } from '../../core/pod/defaults.ts'
 import { workloadWithoutDisabled } from '../../core/pod/disabled-fields.ts'
-import { preserveSpecOrStatus, specChanged, withoutStatus } from '../../doors.ts'
+import { preserveSpecOrStatus, specChanged, withoutStatus } from '../../status-strategy.ts'
 import { workloadWarnings } from '../template-warnings.ts'
 import { validateReplicaSet, validateReplicaSetUpdate } from './validate.ts'
 

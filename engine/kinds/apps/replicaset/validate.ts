@@ -3,11 +3,11 @@
  *
  * Upstream: pkg/apis/apps/validation/validation.go (ValidateReplicaSet)
  */
-import type { FieldError } from '../../../api/problem.ts'
+import type { FieldError } from '../../../api/field-error.ts'
 import type { ReplicaSet, ReplicaSetSpec, ReplicaSetStatus } from '../../../api/types.generated.ts'
 import { all, at, type Check, join, NO_ERRORS, notNegative } from '../../../api/validate/check.ts'
+import { invalid } from '../../../api/validate/field-errors.ts'
 import { validateImmutableField } from '../../../api/validate/immutable.ts'
-import { invalid } from '../../../api/validate/problems.ts'
 import { workloadSelector, workloadTemplate } from '../validate-workload.ts'
 
 const spec = all<ReplicaSetSpec>(

@@ -4,7 +4,7 @@
  *
  * Upstream: pkg/registry/apps/statefulset, pkg/apis/apps/v1/defaults.go
  */
-import { composeDefaulters, type Defaulter, defaultEach, defaulter, once, withField } from '../../../api/filling.ts'
+import { composeDefaulters, type Defaulter, defaultEach, defaulter, once, withField } from '../../../api/defaulting.ts'
 import { defineKind } from '../../../api/kind.ts'
 import type {
   PersistentVolumeClaim,
@@ -18,7 +18,7 @@ import { defaultClaimSpec } from '../../core/persistentvolumeclaim/defaults.ts'
 import { defaultPodTemplate } from '../../core/pod/defaults.ts'
 import { workloadWithoutDisabled } from '../../core/pod/disabled-fields.ts'
 import { claimWarnings } from '../../core/pod/warnings.ts'
-import { preserveSpecOrStatus, specChanged, withoutStatus } from '../../doors.ts'
+import { preserveSpecOrStatus, specChanged, withoutStatus } from '../../status-strategy.ts'
 import { generationChanged, templateWarnings } from '../template-warnings.ts'
 import { validateStatefulSet, validateStatefulSetUpdate } from './validate.ts'
 

@@ -5,7 +5,7 @@
  * Upstream: pkg/apis/apps/validation/validation.go (ValidateStatefulSet)
  */
 import { equalJson } from '../../../api/equal.ts'
-import type { FieldError } from '../../../api/problem.ts'
+import type { FieldError } from '../../../api/field-error.ts'
 import type {
   PodTemplateSpec,
   StatefulSet,
@@ -24,9 +24,9 @@ import {
   notNegative,
   oneOf,
 } from '../../../api/validate/check.ts'
+import { forbidden, invalid, required } from '../../../api/validate/field-errors.ts'
 import { dnsLabel } from '../../../api/validate/formats.ts'
 import { internalForm } from '../../../api/validate/internal-form.ts'
-import { forbidden, invalid, required } from '../../../api/validate/problems.ts'
 import { labels } from '../../../api/validate/selectors.ts'
 import { claimSpec } from '../../core/persistentvolumeclaim/validate-spec.ts'
 import { notAbove } from '../validate-status.ts'

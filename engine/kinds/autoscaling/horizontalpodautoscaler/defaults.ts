@@ -3,7 +3,7 @@
  *
  * Upstream: pkg/apis/autoscaling/v2/defaults.go
  */
-import { defaulter } from '../../../api/filling.ts'
+import { defaulter } from '../../../api/defaulting.ts'
 import type {
   HorizontalPodAutoscaler,
   HorizontalPodAutoscalerBehavior,

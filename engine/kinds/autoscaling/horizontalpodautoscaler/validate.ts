@@ -3,9 +3,10 @@
  *
  * Upstream: pkg/apis/autoscaling/validation/validation.go
  */
-import { isNegativeAmount, isPositiveAmount } from '../../../api/amounts.ts'
+
+import type { FieldError } from '../../../api/field-error.ts'
 import { pathSegment } from '../../../api/path-segment.ts'
-import type { FieldError } from '../../../api/problem.ts'
+import { isNegativeAmount, isPositiveAmount } from '../../../api/quantity-strings.ts'
 import type {
   ContainerResourceMetricSource,
   CrossVersionObjectReference,
@@ -35,8 +36,8 @@ import {
   oneOf,
   requiredField,
 } from '../../../api/validate/check.ts'
+import { forbidden, invalid, notSupported, required } from '../../../api/validate/field-errors.ts'
 import { dnsLabel } from '../../../api/validate/formats.ts'
-import { forbidden, invalid, notSupported, required } from '../../../api/validate/problems.ts'
 import { containerResourceName } from '../../../api/validate/resource-names.ts'
 
 /** Every scale target except a ReplicationController needs an API group. */

@@ -3,7 +3,7 @@
  *
  * Upstream: pkg/registry/batch/cronjob/strategy.go, pkg/apis/batch/v1/defaults.go
  */
-import { composeDefaulters, defaulter } from '../../../api/filling.ts'
+import { composeDefaulters, defaulter } from '../../../api/defaulting.ts'
 import { defineKind } from '../../../api/kind.ts'
 import type { CronJob, CronJobSpec, JobTemplateSpec } from '../../../api/types.generated.ts'
 import { generationChanged, namingWarnings } from '../../apps/template-warnings.ts'
@@ -23,7 +23,7 @@ import {
 } from '../../columns.ts'
 import { workloadWithoutDisabled } from '../../core/pod/disabled-fields.ts'
 import { podTemplateWarnings } from '../../core/pod/warnings.ts'
-import { preserveSpecOrStatus, specChanged, withoutStatus } from '../../doors.ts'
+import { preserveSpecOrStatus, specChanged, withoutStatus } from '../../status-strategy.ts'
 import { defaultJobTemplate } from '../job/defaults.ts'
 import { validateCronJob, validateCronJobUpdate } from './validate.ts'
 

@@ -6,7 +6,7 @@
  */
 import { parseDuration } from '../../../std/duration.ts'
 import { goQuote } from '../../../std/go-text.ts'
-import { memoizeByString } from '../../../std/remembered.ts'
+import { memoizeByString } from '../../../std/memoize.ts'
 import { type Millis, seconds } from '../../../std/time.ts'
 
 export interface Field {

@@ -3,11 +3,11 @@
  *
  * Upstream: pkg/apis/batch/validation/validation.go (ValidateCronJobCreate)
  */
-import type { FieldError } from '../../../api/problem.ts'
+import type { FieldError } from '../../../api/field-error.ts'
 import type { CronJob, CronJobSpec, JobSpec, JobTemplateSpec } from '../../../api/types.generated.ts'
 import { all, at, type Check, NO_ERRORS, notNegative, oneOf, requiredField } from '../../../api/validate/check.ts'
+import { invalid, notSupported } from '../../../api/validate/field-errors.ts'
 import { withJsonTags } from '../../../api/validate/internal-form.ts'
-import { invalid, notSupported } from '../../../api/validate/problems.ts'
 import { loadTimeZone } from '../../../std/time-zone.ts'
 import { jobSpec } from '../job/validate.ts'
 import { scheduleError } from './schedule.ts'

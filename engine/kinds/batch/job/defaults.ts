@@ -3,7 +3,7 @@
  *
  * Upstream: pkg/apis/batch/v1/defaults.go
  */
-import { composeDefaulters, type Defaulter, defaultEach, defaulter, withField } from '../../../api/filling.ts'
+import { composeDefaulters, type Defaulter, defaultEach, defaulter, withField } from '../../../api/defaulting.ts'
 import type { Job, JobSpec, PodFailurePolicyRule } from '../../../api/types.generated.ts'
 import { defaultPodTemplate } from '../../core/pod/defaults.ts'
 

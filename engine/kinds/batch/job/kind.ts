@@ -3,14 +3,14 @@
  *
  * Upstream: pkg/registry/batch/job/strategy.go
  */
-import { composeDefaulters } from '../../../api/filling.ts'
+import { composeDefaulters } from '../../../api/defaulting.ts'
 import { defineKind } from '../../../api/kind.ts'
 import type { Job } from '../../../api/types.generated.ts'
 import { workloadWarnings } from '../../apps/template-warnings.ts'
 import { workloadWithoutDisabled } from '../../core/pod/disabled-fields.ts'
-import { preserveSpecOrStatus, specChanged, withoutStatus } from '../../doors.ts'
+import { preserveSpecOrStatus, specChanged, withoutStatus } from '../../status-strategy.ts'
 import { defaultJob, withTemplateLabels } from './defaults.ts'
-import { jobColumns, jobRow } from './row.ts'
+import { jobColumns, jobRow } from './table.ts'
 import { validateJob, validateJobUpdate } from './validate.ts'
 
 const UID = 'batch.kubernetes.io/controller-uid'

@@ -13,7 +13,6 @@ import type {
   SuccessPolicyRule,
 } from '../../../api/types.generated.ts'
 import { atMostItems, type Check, each, itemsOf, like, NO_ERRORS, notNegative } from '../../../api/validate/check.ts'
-import { qualifiedName } from '../../../api/validate/formats.ts'
 import {
   duplicate,
   invalid,
@@ -21,7 +20,8 @@ import {
   notSupported,
   required,
   tooLong,
-} from '../../../api/validate/problems.ts'
+} from '../../../api/validate/field-errors.ts'
+import { qualifiedName } from '../../../api/validate/formats.ts'
 import { goQuote } from '../../../std/go-text.ts'
 
 const MAX_RULES = 20

@@ -5,11 +5,11 @@
  * Upstream: pkg/apis/batch/validation/validation.go (ValidateJobStatusUpdate), pkg/registry/batch/job/strategy.go
  */
 import { equalJson } from '../../../api/equal.ts'
-import type { FieldError } from '../../../api/problem.ts'
+import type { FieldError } from '../../../api/field-error.ts'
 import type { Job, JobStatus } from '../../../api/types.generated.ts'
 import { all, at, type Check, itemsOf, NO_ERRORS, notNegative } from '../../../api/validate/check.ts'
+import { duplicate, invalid, invalidWithoutValue, required } from '../../../api/validate/field-errors.ts'
 import { internalForm } from '../../../api/validate/internal-form.ts'
-import { duplicate, invalid, invalidWithoutValue, required } from '../../../api/validate/problems.ts'
 import { firstCommon, readIndexes } from './indexes.ts'
 import { countIndexes } from './validate-policies.ts'
 

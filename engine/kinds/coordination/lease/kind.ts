@@ -4,7 +4,7 @@
  * Upstream: pkg/registry/coordination/lease, pkg/apis/coordination/validation
  */
 
-import { withField } from '../../../api/filling.ts'
+import { withField } from '../../../api/defaulting.ts'
 import { defineKind } from '../../../api/kind.ts'
 import type { Lease } from '../../../api/types.generated.ts'
 import { AGE, age, NAME, text } from '../../columns.ts'

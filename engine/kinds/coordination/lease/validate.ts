@@ -3,7 +3,7 @@
  *
  * Upstream: pkg/apis/coordination/validation/validation.go
  */
-import type { FieldError } from '../../../api/problem.ts'
+import type { FieldError } from '../../../api/field-error.ts'
 import type { Lease, LeaseSpec } from '../../../api/types.generated.ts'
 import { all, at, must, notNegative } from '../../../api/validate/check.ts'
 

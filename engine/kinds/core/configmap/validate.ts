@@ -1,10 +1,10 @@
 /** Validation of ConfigMaps. */
-import type { FieldError } from '../../../api/problem.ts'
+import type { FieldError } from '../../../api/field-error.ts'
 import type { ConfigMap } from '../../../api/types.generated.ts'
 import { all, at, type Check, eachEntry, join, NO_ERRORS } from '../../../api/validate/check.ts'
+import { invalid, tooLong } from '../../../api/validate/field-errors.ts'
 import { configMapKey } from '../../../api/validate/formats.ts'
 import { validateImmutableData } from '../../../api/validate/immutable.ts'
-import { invalid, tooLong } from '../../../api/validate/problems.ts'
 import { base64Length } from '../../../std/base64.ts'
 import { byteLength } from '../../../std/byte-length.ts'
 

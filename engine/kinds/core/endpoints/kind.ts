@@ -4,7 +4,7 @@
  * Upstream: pkg/registry/core/endpoint, pkg/apis/core/v1/defaults.go
  */
 
-import { defaultEach, defaulter } from '../../../api/filling.ts'
+import { defaultEach, defaulter } from '../../../api/defaulting.ts'
 import { defineKind } from '../../../api/kind.ts'
 import type { EndpointSubset, Endpoints } from '../../../api/types.generated.ts'
 import { AGE, age, firstThree, NAME, NONE, text } from '../../columns.ts'

@@ -3,7 +3,7 @@
  *
  * Upstream: pkg/apis/core/validation/validation.go (ValidateEndpoints)
  */
-import type { FieldError } from '../../../api/problem.ts'
+import type { FieldError } from '../../../api/field-error.ts'
 import type { EndpointAddress, EndpointPort, EndpointSubset, Endpoints } from '../../../api/types.generated.ts'
 import { nonSpecialIP } from '../../../api/validate/addresses.ts'
 import {
@@ -17,10 +17,10 @@ import {
   oneOf,
   requiredField,
 } from '../../../api/validate/check.ts'
-import { familyOf, ip } from '../../../api/validate/families.ts'
+import { invalid, required } from '../../../api/validate/field-errors.ts'
 import { dnsLabel, dnsSubdomain, qualifiedName } from '../../../api/validate/formats.ts'
+import { familyOf, ip } from '../../../api/validate/ip-families.ts'
 import { PROTOCOLS, portNumber } from '../../../api/validate/ports.ts'
-import { invalid, required } from '../../../api/validate/problems.ts'
 
 /** As upstream, checks both the syntax and that the IP is not a special address. */
 const endpointIp: Check<string> = (text, path) => [

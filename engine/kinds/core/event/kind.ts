@@ -8,7 +8,7 @@
 import { defineKind } from '../../../api/kind.ts'
 import { pathSegment } from '../../../api/path-segment.ts'
 import type { Event } from '../../../api/types.generated.ts'
-import { eventColumns, eventRow } from './row.ts'
+import { eventColumns, eventRow } from './table.ts'
 import { validateEvent, validateEventUpdate } from './validate.ts'
 
 export const eventKind = defineKind<Event>({

@@ -4,11 +4,11 @@
  *
  * Upstream: pkg/apis/core/validation/events.go
  */
-import type { FieldError } from '../../../api/problem.ts'
+import type { FieldError } from '../../../api/field-error.ts'
 import type { Event } from '../../../api/types.generated.ts'
 import { all, type Check, NO_ERRORS } from '../../../api/validate/check.ts'
+import { invalid, required } from '../../../api/validate/field-errors.ts'
 import { dnsSubdomain, qualifiedName } from '../../../api/validate/formats.ts'
-import { invalid, required } from '../../../api/validate/problems.ts'
 import { byteLength } from '../../../std/byte-length.ts'
 
 const MISMATCH = 'does not match event.namespace'

@@ -3,9 +3,10 @@
  *
  * Upstream: pkg/registry/core/limitrange, pkg/apis/core/v1/defaults.go
  */
-import { roundedAmounts } from '../../../api/amounts.ts'
-import { composeDefaulters, type Defaulter, defaultEach, defaulter } from '../../../api/filling.ts'
+
+import { composeDefaulters, type Defaulter, defaultEach, defaulter } from '../../../api/defaulting.ts'
 import { defineKind } from '../../../api/kind.ts'
+import { roundedAmounts } from '../../../api/quantity-strings.ts'
 import type { LimitRange, LimitRangeItem } from '../../../api/types.generated.ts'
 import { randomUid } from '../../../std/draw.ts'
 import { validateLimitRange } from './validate.ts'

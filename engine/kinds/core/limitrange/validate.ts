@@ -3,12 +3,13 @@
  *
  * Upstream: pkg/apis/core/validation/validation.go (ValidateLimitRange)
  */
-import { compareAmounts } from '../../../api/amounts.ts'
-import type { FieldError } from '../../../api/problem.ts'
+
+import type { FieldError } from '../../../api/field-error.ts'
+import { compareAmounts } from '../../../api/quantity-strings.ts'
 import type { LimitRange, LimitRangeItem } from '../../../api/types.generated.ts'
 import { type Check, first, like, must, NO_ERRORS } from '../../../api/validate/check.ts'
+import { duplicate, forbidden, invalid, required } from '../../../api/validate/field-errors.ts'
 import { qualifiedName } from '../../../api/validate/formats.ts'
-import { duplicate, forbidden, invalid, required } from '../../../api/validate/problems.ts'
 import { containerResourceName, mayOvercommit, resourceName } from '../../../api/validate/resource-names.ts'
 import { milliValueOfQuantity, quantityOf } from '../../../std/quantity.ts'
 

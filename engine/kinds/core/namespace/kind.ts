@@ -5,7 +5,7 @@
  * Upstream: pkg/registry/core/namespace, pkg/apis/core/{v1/defaults.go,validation}
  */
 
-import { defaulter, withField } from '../../../api/filling.ts'
+import { defaulter, withField } from '../../../api/defaulting.ts'
 import { defineKind } from '../../../api/kind.ts'
 import type { Namespace } from '../../../api/types.generated.ts'
 import { dnsLabel } from '../../../api/validate/formats.ts'

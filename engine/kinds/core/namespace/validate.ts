@@ -3,11 +3,11 @@
  *
  * Upstream: pkg/apis/core/validation/validation.go (ValidateNamespace)
  */
-import type { FieldError } from '../../../api/problem.ts'
+import type { FieldError } from '../../../api/field-error.ts'
 import type { Namespace } from '../../../api/types.generated.ts'
 import { NO_ERRORS } from '../../../api/validate/check.ts'
+import { invalid } from '../../../api/validate/field-errors.ts'
 import { qualifiedName } from '../../../api/validate/formats.ts'
-import { invalid } from '../../../api/validate/problems.ts'
 
 const STANDARD = ['kubernetes', 'orphan', 'foregroundDeletion']
 

@@ -5,13 +5,13 @@
  * Upstream: pkg/registry/core/node, pkg/apis/core/{v1/defaults.go,validation}
  */
 
-import { roundedAmounts } from '../../../api/amounts.ts'
-import { defaulter, withField } from '../../../api/filling.ts'
+import { defaulter, withField } from '../../../api/defaulting.ts'
 import { defineKind } from '../../../api/kind.ts'
+import { roundedAmounts } from '../../../api/quantity-strings.ts'
 import type { Node } from '../../../api/types.generated.ts'
 import { AGE, NAME, text, wide } from '../../columns.ts'
-import { preserveSpecOrStatus } from '../../doors.ts'
-import { nodeRow } from './row.ts'
+import { preserveSpecOrStatus } from '../../status-strategy.ts'
+import { nodeRow } from './table.ts'
 import { validateNode, validateNodeUpdate } from './validate.ts'
 import { nodeWarnings } from './warnings.ts'
 

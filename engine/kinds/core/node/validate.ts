@@ -3,13 +3,13 @@
  *
  * Upstream: pkg/apis/core/validation/validation.go (ValidateNode, ValidateNodeUpdate)
  */
-import type { FieldError } from '../../../api/problem.ts'
+import type { FieldError } from '../../../api/field-error.ts'
 import type { Node, NodeConfigSource, Taint } from '../../../api/types.generated.ts'
 import { cidrCheck } from '../../../api/validate/addresses.ts'
 import { type Check, each, must, NO_ERRORS } from '../../../api/validate/check.ts'
-import { familyOfCidr, isDualStack } from '../../../api/validate/families.ts'
+import { duplicate, forbidden, internalFieldError, invalid } from '../../../api/validate/field-errors.ts'
 import { internalForm } from '../../../api/validate/internal-form.ts'
-import { duplicate, forbidden, internalFieldError, invalid } from '../../../api/validate/problems.ts'
+import { familyOfCidr, isDualStack } from '../../../api/validate/ip-families.ts'
 import { resourceQuantity } from '../../../api/validate/resource-names.ts'
 import { goQuote } from '../../../std/go-text.ts'
 import { taint } from '../pod/validate-affinity.ts'

@@ -4,7 +4,7 @@
  * Upstream: pkg/api/node/util.go (GetWarningsForNode)
  */
 import type { Node } from '../../../api/types.generated.ts'
-import { warningsForCidr } from '../../../api/validate/spelling.ts'
+import { warningsForCidr } from '../../../api/validate/ip-warnings.ts'
 
 export const nodeWarnings = ({ spec }: Node): readonly string[] => [
   ...(spec?.externalID ? ['spec.externalID: this field is deprecated, and is unused by Kubernetes'] : []),

@@ -3,13 +3,14 @@
  *
  * Upstream: pkg/registry/core/persistentvolume, pkg/apis/core/v1/defaults.go
  */
-import { roundedAmounts } from '../../../api/amounts.ts'
-import { defaulter, type NestedDefaulters } from '../../../api/filling.ts'
+
+import { defaulter, type NestedDefaulters } from '../../../api/defaulting.ts'
 import { defineKind } from '../../../api/kind.ts'
+import { roundedAmounts } from '../../../api/quantity-strings.ts'
 import type { PersistentVolume, PersistentVolumeSpec } from '../../../api/types.generated.ts'
 import { type Millis, timestamp } from '../../../std/time.ts'
 import { AGE, age, NAME, text, UNSET, wide } from '../../columns.ts'
-import { preserveSpecOrStatus, withoutStatus } from '../../doors.ts'
+import { preserveSpecOrStatus, withoutStatus } from '../../status-strategy.ts'
 import { VOLUME_SOURCE_DEFAULTS } from '../pod/defaults.ts'
 import { deprecatedSourceWarnings } from '../pod/volume-warnings.ts'
 import { accessModesText } from './access-modes.ts'

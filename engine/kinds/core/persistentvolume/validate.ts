@@ -3,9 +3,10 @@
  *
  * Upstream: pkg/apis/core/validation/validation.go (ValidatePersistentVolumeSpec)
  */
-import { isPositiveAmount } from '../../../api/amounts.ts'
+
 import { equalJson } from '../../../api/equal.ts'
-import type { FieldError } from '../../../api/problem.ts'
+import type { FieldError } from '../../../api/field-error.ts'
+import { isPositiveAmount } from '../../../api/quantity-strings.ts'
 import type {
   AzureFilePersistentVolumeSource,
   CinderPersistentVolumeSource,
@@ -33,11 +34,11 @@ import {
   oneOf,
   requiredField,
 } from '../../../api/validate/check.ts'
+import { forbidden, invalid, notSupported, required } from '../../../api/validate/field-errors.ts'
 import { dnsLabel, dnsSubdomain } from '../../../api/validate/formats.ts'
 import { validateImmutableField } from '../../../api/validate/immutable.ts'
 import { internalForm } from '../../../api/validate/internal-form.ts'
 import { noBacksteps } from '../../../api/validate/paths.ts'
-import { forbidden, invalid, notSupported, required } from '../../../api/validate/problems.ts'
 import { basicAmount } from '../../../api/validate/resource-names.ts'
 import { goJson } from '../../../std/go-text.ts'
 import { unifiedDiff } from '../../../std/unified-diff.ts'

@@ -3,8 +3,9 @@
  *
  * Upstream: pkg/registry/core/persistentvolumeclaim (NormalizeDataSources), pkg/apis/core/v1/defaults.go
  */
-import { roundedAmounts } from '../../../api/amounts.ts'
-import { type Defaulter, defaulter, withField } from '../../../api/filling.ts'
+
+import { type Defaulter, defaulter, withField } from '../../../api/defaulting.ts'
+import { roundedAmounts } from '../../../api/quantity-strings.ts'
 import type { PersistentVolumeClaimSpec, TypedLocalObjectReference } from '../../../api/types.generated.ts'
 
 export const defaultClaimSpec = defaulter<PersistentVolumeClaimSpec>(

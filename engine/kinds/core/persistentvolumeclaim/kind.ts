@@ -3,11 +3,11 @@
  *
  * Upstream: pkg/registry/core/persistentvolumeclaim
  */
-import { composeDefaulters, type Defaulter, defaulter } from '../../../api/filling.ts'
+import { composeDefaulters, type Defaulter, defaulter } from '../../../api/defaulting.ts'
 import { defineKind } from '../../../api/kind.ts'
 import type { PersistentVolumeClaim } from '../../../api/types.generated.ts'
 import { AGE, age, NAME, text, UNSET, wide } from '../../columns.ts'
-import { preserveSpecOrStatus, withoutStatus } from '../../doors.ts'
+import { preserveSpecOrStatus, withoutStatus } from '../../status-strategy.ts'
 import { accessModesText } from '../persistentvolume/access-modes.ts'
 import { claimWarnings } from '../pod/warnings.ts'
 import { defaultClaimSpec, normalizeDataSources } from './defaults.ts'

@@ -4,9 +4,9 @@
  * Upstream: pkg/apis/core/validation/validation.go (ValidatePersistentVolumeClaimSpec)
  */
 
-import { isPositiveAmount } from '../../../api/amounts.ts'
 import { equalJson } from '../../../api/equal.ts'
 import { validateAnnotations } from '../../../api/meta-validation.ts'
+import { isPositiveAmount } from '../../../api/quantity-strings.ts'
 import type {
   PersistentVolumeClaimSpec,
   PersistentVolumeClaimTemplate,
@@ -14,8 +14,8 @@ import type {
   TypedObjectReference,
 } from '../../../api/types.generated.ts'
 import { all, at, type Check, ifNotEmpty, like, NO_ERRORS, oneOf, requiredField } from '../../../api/validate/check.ts'
+import { forbidden, invalid, notSupported, required } from '../../../api/validate/field-errors.ts'
 import { dnsLabel, dnsSubdomain } from '../../../api/validate/formats.ts'
-import { forbidden, invalid, notSupported, required } from '../../../api/validate/problems.ts'
 import { labelSelector, labels } from '../../../api/validate/selectors.ts'
 
 export const ACCESS_MODES = ['ReadOnlyMany', 'ReadWriteMany', 'ReadWriteOnce', 'ReadWriteOncePod']

@@ -4,19 +4,20 @@
  *
  * Upstream: pkg/apis/core/validation/validation.go (ValidatePersistentVolumeClaimUpdate)
  */
-import { compareAmounts } from '../../../api/amounts.ts'
+
 import { equalJson } from '../../../api/equal.ts'
-import type { FieldError } from '../../../api/problem.ts'
+import type { FieldError } from '../../../api/field-error.ts'
+import { compareAmounts } from '../../../api/quantity-strings.ts'
 import type {
   PersistentVolumeClaim,
   PersistentVolumeClaimSpec,
   PersistentVolumeClaimStatus,
 } from '../../../api/types.generated.ts'
 import { all, at, type Check, eachEntry, first, like, NO_ERRORS } from '../../../api/validate/check.ts'
+import { forbidden, notSupported } from '../../../api/validate/field-errors.ts'
 import { qualifiedName } from '../../../api/validate/formats.ts'
 import { validateImmutableField } from '../../../api/validate/immutable.ts'
 import { internalForm } from '../../../api/validate/internal-form.ts'
-import { forbidden, notSupported } from '../../../api/validate/problems.ts'
 import { basicAmount, isNative } from '../../../api/validate/resource-names.ts'
 import { goJson } from '../../../std/go-text.ts'
 import { unifiedDiff } from '../../../std/unified-diff.ts'

@@ -3,8 +3,9 @@
  *
  * Upstream: pkg/registry/core/pod/strategy.go (applyAppArmorVersionSkew)
  */
+
+import { defaultEach, defaulter } from '../../../api/defaulting.ts'
 import { equalJson } from '../../../api/equal.ts'
-import { defaultEach, defaulter } from '../../../api/filling.ts'
 import type { AppArmorProfile, Container, Pod, PodSpec } from '../../../api/types.generated.ts'
 
 export const APP_ARMOR = 'container.apparmor.security.beta.kubernetes.io/'

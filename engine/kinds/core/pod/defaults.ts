@@ -5,7 +5,6 @@
  * Upstream: pkg/apis/core/v1/defaults.go
  */
 
-import { roundedAmounts } from '../../../api/amounts.ts'
 import {
   composeDefaulters,
   type Defaulter,
@@ -14,7 +13,8 @@ import {
   type NestedDefaulters,
   once,
   withField,
-} from '../../../api/filling.ts'
+} from '../../../api/defaulting.ts'
+import { roundedAmounts } from '../../../api/quantity-strings.ts'
 import type {
   Container,
   DownwardAPIVolumeFile,
@@ -37,7 +37,7 @@ import type {
 } from '../../../api/types.generated.ts'
 import { defaultClaimSpec } from '../persistentvolumeclaim/defaults.ts'
 import { pullPolicyOf } from './image-name.ts'
-import { withPodLevelDefaults } from './resources-of-all.ts'
+import { withPodLevelDefaults } from './pod-level-resources.ts'
 
 const FILE_MODE = 0o644
 

@@ -3,7 +3,7 @@
  *
  * Upstream: pkg/api/pod/util.go (DropDisabledPodFields)
  */
-import { composeDefaulters, type Defaulter, defaultEach, defaulter, once, withField } from '../../../api/filling.ts'
+import { composeDefaulters, type Defaulter, defaultEach, defaulter, once, withField } from '../../../api/defaulting.ts'
 import type {
   Container,
   ContainerStatus,

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { Pod, PodSpec } from '../../../api/types.generated.ts'
 import { podKind } from './kind.ts'
-import { preparePodUpdate } from './prepare.ts'
+import { preparePodUpdate } from './strategy.ts'
 import '../../../parts/index.ts'
 
 const UNIX = Date.UTC(2026, 0, 5, 9)

@@ -4,7 +4,7 @@
  * Upstream: pkg/registry/core/pod/strategy.go
  */
 
-import { type Defaulter, defaultEach, defaulter, withField } from '../../../api/filling.ts'
+import { type Defaulter, defaultEach, defaulter, withField } from '../../../api/defaulting.ts'
 import type {
   Affinity,
   LabelSelector,

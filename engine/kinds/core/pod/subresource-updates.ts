@@ -4,7 +4,7 @@
  * Upstream: pkg/registry/core/pod/strategy.go
  */
 
-import { withField } from '../../../api/filling.ts'
+import { withField } from '../../../api/defaulting.ts'
 import type { Container, Pod } from '../../../api/types.generated.ts'
 
 type Containers = readonly Container[] | undefined

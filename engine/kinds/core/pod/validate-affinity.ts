@@ -4,7 +4,7 @@
  * Upstream: pkg/apis/core/validation/validation.go (validateAffinity, ValidateTolerations,
  * validateTopologySpreadConstraints)
  */
-import type { FieldError } from '../../../api/problem.ts'
+import type { FieldError } from '../../../api/field-error.ts'
 import type {
   Affinity,
   LabelSelector,
@@ -22,8 +22,8 @@ import type {
   WeightedPodAffinityTerm,
 } from '../../../api/types.generated.ts'
 import { all, at, type Check, each, like, must, NO_ERRORS, oneOf } from '../../../api/validate/check.ts'
+import { duplicate, forbidden, invalid, notSupported, required } from '../../../api/validate/field-errors.ts'
 import { dnsLabel, dnsSubdomain, labelValue } from '../../../api/validate/formats.ts'
-import { duplicate, forbidden, invalid, notSupported, required } from '../../../api/validate/problems.ts'
 import { labelKey, labelSelector, labelText } from '../../../api/validate/selectors.ts'
 
 const VALUES_FOR: Readonly<Record<string, (count: number, path: string) => readonly FieldError[]>> = (() => {

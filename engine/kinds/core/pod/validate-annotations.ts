@@ -6,15 +6,15 @@
  * validateSeccompAnnotationsAndFields)
  * Left out: the obsolete tolerations annotation.
  */
-import type { FieldError } from '../../../api/problem.ts'
+import type { FieldError } from '../../../api/field-error.ts'
 import type { PodSpec, SeccompProfile } from '../../../api/types.generated.ts'
 import { NO_ERRORS } from '../../../api/validate/check.ts'
+import { forbidden, invalid } from '../../../api/validate/field-errors.ts'
 import { localPath } from '../../../api/validate/paths.ts'
-import { forbidden, invalid } from '../../../api/validate/problems.ts'
 import { goQuote } from '../../../std/go-text.ts'
 import { APP_ARMOR } from './app-armor.ts'
-import { type Visit, visitContainers } from './every-container.ts'
 import { MIRROR } from './pod-state.ts'
+import { type Visit, visitContainers } from './visit-containers.ts'
 
 type Annotations = Readonly<Record<string, string>>
 

@@ -4,7 +4,7 @@
  * Upstream: pkg/apis/core/validation/validation.go (validateContainerCommon, validateContainers,
  * validateInitContainers)
  */
-import type { FieldError } from '../../../api/problem.ts'
+import type { FieldError } from '../../../api/field-error.ts'
 import type {
   Container,
   ContainerPort,
@@ -24,8 +24,6 @@ import {
   oneOf,
   requiredField,
 } from '../../../api/validate/check.ts'
-import { dnsLabel, portName } from '../../../api/validate/formats.ts'
-import { PROTOCOLS, portNumber } from '../../../api/validate/ports.ts'
 import {
   duplicate,
   forbidden,
@@ -34,11 +32,13 @@ import {
   notSupported,
   required,
   tooLongList,
-} from '../../../api/validate/problems.ts'
+} from '../../../api/validate/field-errors.ts'
+import { dnsLabel, portName } from '../../../api/validate/formats.ts'
+import { PROTOCOLS, portNumber } from '../../../api/validate/ports.ts'
 import type { SpecContext } from './spec-context.ts'
 import { environment, environmentFrom } from './validate-env.ts'
-import { hooksAndProbes, noHooksNorProbes } from './validate-handlers.ts'
 import { volumeDevices, volumeMounts } from './validate-mounts.ts'
+import { hooksAndProbes, noHooksNorProbes } from './validate-probes.ts'
 import { containerResources } from './validate-resources.ts'
 import { securityContext } from './validate-security.ts'
 import { PULL_POLICIES } from './validate-volume-sources.ts'

@@ -23,6 +23,7 @@ import {
   NO_ERRORS,
   requiredField,
 } from '../../../api/validate/check.ts'
+import { invalid, notFound, notSupported, required } from '../../../api/validate/field-errors.ts'
 import {
   asPrefix,
   configMapKey,
@@ -32,8 +33,7 @@ import {
   qualifiedName,
 } from '../../../api/validate/formats.ts'
 import { noBacksteps } from '../../../api/validate/paths.ts'
-import { invalid, notFound, notSupported, required } from '../../../api/validate/problems.ts'
-import { visitContainers } from './every-container.ts'
+import { visitContainers } from './visit-containers.ts'
 
 /** The downward API fields allowed in environment variables. */
 const ENV_FIELD_PATHS = [

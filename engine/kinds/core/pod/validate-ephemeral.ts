@@ -4,11 +4,11 @@
  * Upstream: pkg/apis/core/validation/validation.go (ValidatePodEphemeralContainersUpdate)
  */
 import { equalJson } from '../../../api/equal.ts'
-import type { FieldError } from '../../../api/problem.ts'
+import type { FieldError } from '../../../api/field-error.ts'
 import type { EphemeralContainer, Pod } from '../../../api/types.generated.ts'
 import { NO_ERRORS } from '../../../api/validate/check.ts'
+import { forbidden } from '../../../api/validate/field-errors.ts'
 import { internalForm } from '../../../api/validate/internal-form.ts'
-import { forbidden } from '../../../api/validate/problems.ts'
 import { goJson, goQuote } from '../../../std/go-text.ts'
 import { unifiedDiff } from '../../../std/unified-diff.ts'
 import { MIRROR } from './pod-state.ts'

@@ -3,11 +3,11 @@
  *
  * Upstream: pkg/apis/core/validation/validation.go (ValidateVolumeMounts, ValidateVolumeDevices)
  */
-import type { FieldError } from '../../../api/problem.ts'
+import type { FieldError } from '../../../api/field-error.ts'
 import type { Container, VolumeDevice, VolumeMount } from '../../../api/types.generated.ts'
 import { type Check, ifNotEmpty, NO_ERRORS } from '../../../api/validate/check.ts'
+import { forbidden, invalid, notFound, notSupported, required } from '../../../api/validate/field-errors.ts'
 import { localPath } from '../../../api/validate/paths.ts'
-import { forbidden, invalid, notFound, notSupported, required } from '../../../api/validate/problems.ts'
 import type { SpecContext } from './spec-context.ts'
 
 const PROPAGATIONS = ['Bidirectional', 'HostToContainer', 'None']

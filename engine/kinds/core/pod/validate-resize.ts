@@ -3,14 +3,15 @@
  *
  * Upstream: pkg/apis/core/validation/validation.go (ValidatePodResize)
  */
+
+import { withField } from '../../../api/defaulting.ts'
 import { equalJson } from '../../../api/equal.ts'
-import { withField } from '../../../api/filling.ts'
-import type { FieldError } from '../../../api/problem.ts'
+import type { FieldError } from '../../../api/field-error.ts'
 import type { Container, Pod, PodSpec, ResourceRequirements } from '../../../api/types.generated.ts'
 import { NO_ERRORS } from '../../../api/validate/check.ts'
-import { forbidden, invalid } from '../../../api/validate/problems.ts'
+import { forbidden, invalid } from '../../../api/validate/field-errors.ts'
 import { MIRROR } from './pod-state.ts'
-import { qualityOfService } from './quality-of-service.ts'
+import { qualityOfService } from './qos.ts'
 import { validatePodMetadataAndSpec } from './validate.ts'
 
 const NO_SPEC: PodSpec = { containers: [] }

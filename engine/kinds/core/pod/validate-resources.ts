@@ -4,12 +4,12 @@
  * Upstream: pkg/apis/core/validation/validation.go (validateResourceRequirements)
  */
 
-import { addAmounts, compareAmounts, isMultipleOfAmount } from '../../../api/amounts.ts'
-import type { FieldError } from '../../../api/problem.ts'
+import type { FieldError } from '../../../api/field-error.ts'
+import { addAmounts, compareAmounts, isMultipleOfAmount } from '../../../api/quantity-strings.ts'
 import type { Container, CoreV1ResourceClaim, PodSpec, ResourceRequirements } from '../../../api/types.generated.ts'
 import { type Check, join, like, NO_ERRORS } from '../../../api/validate/check.ts'
+import { duplicate, forbidden, invalid, notFound, notSupported, required } from '../../../api/validate/field-errors.ts'
 import { dnsLabel } from '../../../api/validate/formats.ts'
-import { duplicate, forbidden, invalid, notFound, notSupported, required } from '../../../api/validate/problems.ts'
 import {
   containerResourceName,
   HUGE_PAGES,

@@ -13,9 +13,9 @@ import type {
   Sysctl,
 } from '../../../api/types.generated.ts'
 import { all, at, type Check, each, join, must, NO_ERRORS, oneOf } from '../../../api/validate/check.ts'
+import { duplicate, invalid, notSupported, required, tooLong } from '../../../api/validate/field-errors.ts'
 import { internalForm } from '../../../api/validate/internal-form.ts'
 import { localPath } from '../../../api/validate/paths.ts'
-import { duplicate, invalid, notSupported, required, tooLong } from '../../../api/validate/problems.ts'
 import { byteLength } from '../../../std/byte-length.ts'
 import { windowsOptions } from './validate-windows.ts'
 

@@ -4,7 +4,7 @@
  * Upstream: pkg/apis/core/validation/validation.go (ValidatePodSpec)
  */
 
-import type { FieldError } from '../../../api/problem.ts'
+import type { FieldError } from '../../../api/field-error.ts'
 import type {
   HostAlias,
   PodDNSConfig,
@@ -28,13 +28,12 @@ import {
   oneOf,
   requiredField,
 } from '../../../api/validate/check.ts'
-import { ip } from '../../../api/validate/families.ts'
+import { duplicate, forbidden, invalid, required, tooLong } from '../../../api/validate/field-errors.ts'
 import { dnsLabel, dnsSubdomain, dnsSubdomainWithUnderscore } from '../../../api/validate/formats.ts'
 import { internalForm } from '../../../api/validate/internal-form.ts'
-import { duplicate, forbidden, invalid, required, tooLong } from '../../../api/validate/problems.ts'
+import { ip } from '../../../api/validate/ip-families.ts'
 import { labelKey, labels } from '../../../api/validate/selectors.ts'
 import { byteLength } from '../../../std/byte-length.ts'
-import { type Visit, visitContainers } from './every-container.ts'
 import type { SpecContext } from './spec-context.ts'
 import { affinity, spreadConstraints, tolerations } from './validate-affinity.ts'
 import {
@@ -48,6 +47,7 @@ import { overhead, podResources } from './validate-resources.ts'
 import { podSecurityContext } from './validate-security.ts'
 import { checkVolumes } from './validate-volumes.ts'
 import { hostProcesses, operatingSystem } from './validate-windows.ts'
+import { type Visit, visitContainers } from './visit-containers.ts'
 
 const MAX_NAMESERVERS = 3
 const MAX_SEARCH_PATHS = 32

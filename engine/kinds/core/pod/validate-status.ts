@@ -3,13 +3,13 @@
  *
  * Upstream: pkg/apis/core/validation/validation.go (ValidatePodStatusUpdate)
  */
-import type { FieldError } from '../../../api/problem.ts'
+import type { FieldError } from '../../../api/field-error.ts'
 import type { Container, ContainerStatus, Pod, PodSpec, PodStatus } from '../../../api/types.generated.ts'
 import { between, type Check, each, like, NO_ERRORS, notNegative, oneOf } from '../../../api/validate/check.ts'
-import { familyOf, ip, isDualStack } from '../../../api/validate/families.ts'
+import { duplicate, forbidden, invalid, required } from '../../../api/validate/field-errors.ts'
 import { dnsLabel, dnsSubdomain } from '../../../api/validate/formats.ts'
 import { validateImmutableField } from '../../../api/validate/immutable.ts'
-import { duplicate, forbidden, invalid, required } from '../../../api/validate/problems.ts'
+import { familyOf, ip, isDualStack } from '../../../api/validate/ip-families.ts'
 import { labelKey } from '../../../api/validate/selectors.ts'
 
 const SYSTEM_CONDITIONS = ['PodScheduled', 'Ready', 'Initialized']

@@ -4,9 +4,10 @@
  *
  * Upstream: pkg/apis/core/validation/validation.go (ValidatePodUpdate)
  */
+
+import { withField } from '../../../api/defaulting.ts'
 import { equalJson } from '../../../api/equal.ts'
-import { withField } from '../../../api/filling.ts'
-import type { FieldError } from '../../../api/problem.ts'
+import type { FieldError } from '../../../api/field-error.ts'
 import type {
   Affinity,
   Container,
@@ -18,8 +19,8 @@ import type {
   Toleration,
 } from '../../../api/types.generated.ts'
 import { between, NO_ERRORS } from '../../../api/validate/check.ts'
+import { forbidden, invalid, required } from '../../../api/validate/field-errors.ts'
 import { internalForm } from '../../../api/validate/internal-form.ts'
-import { forbidden, invalid, required } from '../../../api/validate/problems.ts'
 import { goJson } from '../../../std/go-text.ts'
 import { unifiedDiff } from '../../../std/unified-diff.ts'
 import { APP_ARMOR } from './app-armor.ts'

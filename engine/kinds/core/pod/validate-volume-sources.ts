@@ -4,7 +4,7 @@
  * Upstream: pkg/apis/core/validation/validation.go (validate…VolumeSource)
  */
 
-import { isNegativeAmount } from '../../../api/amounts.ts'
+import { isNegativeAmount } from '../../../api/quantity-strings.ts'
 import type {
   AWSElasticBlockStoreVolumeSource,
   AzureDiskVolumeSource,
@@ -52,9 +52,9 @@ import {
   oneOf,
   requiredField,
 } from '../../../api/validate/check.ts'
+import { forbidden, invalid, notSupported, required, tooLong } from '../../../api/validate/field-errors.ts'
 import { dnsLabel, dnsSubdomain } from '../../../api/validate/formats.ts'
 import { localPath, localUnreservedPath, noBacksteps } from '../../../api/validate/paths.ts'
-import { forbidden, invalid, notSupported, required, tooLong } from '../../../api/validate/problems.ts'
 import { byteLength } from '../../../std/byte-length.ts'
 import { claimTemplate } from '../persistentvolumeclaim/validate-spec.ts'
 import { fieldInFile, resourceInFile } from './validate-env.ts'

@@ -3,7 +3,7 @@
  *
  * Upstream: pkg/apis/core/validation/validation.go (ValidateVolumes)
  */
-import type { FieldError } from '../../../api/problem.ts'
+import type { FieldError } from '../../../api/field-error.ts'
 import type {
   ConfigMapProjection,
   DownwardAPIProjection,
@@ -16,9 +16,9 @@ import type {
   VolumeProjection,
 } from '../../../api/types.generated.ts'
 import { all, at, type Check, join, like, must, NO_ERRORS } from '../../../api/validate/check.ts'
+import { duplicate, forbidden, invalid, required } from '../../../api/validate/field-errors.ts'
 import { dnsLabel, dnsSubdomain } from '../../../api/validate/formats.ts'
 import { localUnreservedPath } from '../../../api/validate/paths.ts'
-import { duplicate, forbidden, invalid, required } from '../../../api/validate/problems.ts'
 import { byteLength } from '../../../std/byte-length.ts'
 import * as sources from './validate-volume-sources.ts'
 

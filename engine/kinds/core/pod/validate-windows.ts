@@ -3,13 +3,13 @@
  *
  * Upstream: pkg/apis/core/validation/validation.go (validateWindows…, validateLinux)
  */
-import type { FieldError } from '../../../api/problem.ts'
+import type { FieldError } from '../../../api/field-error.ts'
 import type { PodSpec, WindowsSecurityContextOptions } from '../../../api/types.generated.ts'
 import { all, at, type Check, first, like, must, NO_ERRORS } from '../../../api/validate/check.ts'
+import { forbidden, invalid, notSupported, required } from '../../../api/validate/field-errors.ts'
 import { dnsSubdomain } from '../../../api/validate/formats.ts'
-import { forbidden, invalid, notSupported, required } from '../../../api/validate/problems.ts'
 import { byteLength } from '../../../std/byte-length.ts'
-import { visitContainers } from './every-container.ts'
+import { visitContainers } from './visit-containers.ts'
 
 const KIBIBYTES = 64
 

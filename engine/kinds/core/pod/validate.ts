@@ -3,11 +3,12 @@
  *
  * Upstream: pkg/apis/core/validation/validation.go (ValidatePodCreate, ValidatePodTemplateSpec)
  */
+
+import type { FieldError } from '../../../api/field-error.ts'
 import { validateAnnotations } from '../../../api/meta-validation.ts'
-import type { FieldError } from '../../../api/problem.ts'
 import type { Pod, PodSpec, PodTemplateSpec } from '../../../api/types.generated.ts'
 import { type Check, join, memoizeCheck, NO_ERRORS } from '../../../api/validate/check.ts'
-import { forbidden } from '../../../api/validate/problems.ts'
+import { forbidden } from '../../../api/validate/field-errors.ts'
 import { labels } from '../../../api/validate/selectors.ts'
 import { annotationsMatchFields, podAnnotations } from './validate-annotations.ts'
 import { trimmedImage } from './validate-container.ts'

@@ -3,10 +3,11 @@
  *
  * Upstream: pkg/registry/core/podtemplate
  */
+
+import { defaulter } from '../../../api/defaulting.ts'
 import { equalJson } from '../../../api/equal.ts'
-import { defaulter } from '../../../api/filling.ts'
+import type { FieldError } from '../../../api/field-error.ts'
 import { defineKind } from '../../../api/kind.ts'
-import type { FieldError } from '../../../api/problem.ts'
 import type { PodTemplate } from '../../../api/types.generated.ts'
 import { containerCells, labelsText, NAME, text } from '../../columns.ts'
 import { defaultPodTemplate } from '../pod/defaults.ts'

@@ -3,13 +3,13 @@
  *
  * Upstream: pkg/registry/core/replicationcontroller, pkg/apis/core/v1/defaults.go
  */
-import { composeDefaulters, defaulter, withField } from '../../../api/filling.ts'
+import { composeDefaulters, defaulter, withField } from '../../../api/defaulting.ts'
 import { defineKind } from '../../../api/kind.ts'
 import type { ReplicationController, ReplicationControllerSpec } from '../../../api/types.generated.ts'
 import { longName } from '../../../api/validate/formats.ts'
 import { workloadWarnings } from '../../apps/template-warnings.ts'
 import { AGE, age, CONTAINER_COLUMNS, containerCells, integer, labelsText, NAME, wide } from '../../columns.ts'
-import { preserveSpecOrStatus, specChanged, withoutStatus } from '../../doors.ts'
+import { preserveSpecOrStatus, specChanged, withoutStatus } from '../../status-strategy.ts'
 import { defaultPodTemplate } from '../pod/defaults.ts'
 import { workloadWithoutDisabled } from '../pod/disabled-fields.ts'
 import { validateReplicationController, validateReplicationControllerUpdate } from './validate.ts'

@@ -3,14 +3,14 @@
  *
  * Upstream: pkg/apis/core/validation/validation.go (ValidateReplicationController)
  */
-import type { FieldError } from '../../../api/problem.ts'
+import type { FieldError } from '../../../api/field-error.ts'
 import type {
   ReplicationController,
   ReplicationControllerSpec,
   ReplicationControllerStatus,
 } from '../../../api/types.generated.ts'
 import { all, at, type Check, NO_ERRORS, notNegative } from '../../../api/validate/check.ts'
-import { required } from '../../../api/validate/problems.ts'
+import { required } from '../../../api/validate/field-errors.ts'
 import { selectorMismatchError } from '../../../api/validate/selectors.ts'
 import { notAbove } from '../../apps/validate-status.ts'
 import { alwaysRunning } from '../../apps/validate-workload.ts'

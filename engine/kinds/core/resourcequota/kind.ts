@@ -3,12 +3,13 @@
  *
  * Upstream: pkg/registry/core/resourcequota
  */
-import { compareAmounts, roundedAmounts } from '../../../api/amounts.ts'
-import { defaulter } from '../../../api/filling.ts'
+
+import { defaulter } from '../../../api/defaulting.ts'
 import { defineKind } from '../../../api/kind.ts'
+import { compareAmounts, roundedAmounts } from '../../../api/quantity-strings.ts'
 import type { ResourceQuota } from '../../../api/types.generated.ts'
 import { AGE, age, NAME, text } from '../../columns.ts'
-import { preserveSpecOrStatus, withoutStatus } from '../../doors.ts'
+import { preserveSpecOrStatus, withoutStatus } from '../../status-strategy.ts'
 import { validateQuota, validateQuotaUpdate } from './validate.ts'
 
 const isLimit = (name: string): boolean => name.startsWith('limits.')

@@ -8,7 +8,7 @@
  */
 
 import type { KubeObject, ResourceName } from '../../../api/object.ts'
-import { effectivePodResources, type ResourceAmounts } from '../../../api/pod-amounts.ts'
+import { effectivePodResources, type ResourceAmounts } from '../../../api/pod-resources.ts'
 import type { PersistentVolumeClaim, Pod, ResourceQuota, Service } from '../../../api/types.generated.ts'
 import type { Millis } from '../../../std/time.ts'
 import { instantOf } from '../../../std/time.ts'

@@ -3,11 +3,11 @@
  *
  * Upstream: pkg/apis/core/validation/validation.go (ValidateResourceQuota), pkg/apis/core/helper/helpers.go
  */
-import type { FieldError } from '../../../api/problem.ts'
+import type { FieldError } from '../../../api/field-error.ts'
 import type { ResourceQuota, ResourceQuotaSpec } from '../../../api/types.generated.ts'
 import { NO_ERRORS } from '../../../api/validate/check.ts'
+import { invalid, required } from '../../../api/validate/field-errors.ts'
 import { internalForm } from '../../../api/validate/internal-form.ts'
-import { invalid, required } from '../../../api/validate/problems.ts'
 import { isHugePages, resourceName, resourceQuantity } from '../../../api/validate/resource-names.ts'
 
 type ResourceList = Readonly<Record<string, string>>

@@ -7,7 +7,7 @@
  * this).
  */
 
-import { composeDefaulters, defaulter, withField } from '../../../api/filling.ts'
+import { composeDefaulters, defaulter, withField } from '../../../api/defaulting.ts'
 import { defineKind } from '../../../api/kind.ts'
 import type { Secret } from '../../../api/types.generated.ts'
 import { base64OfText, textOfBase64 } from '../../../std/base64.ts'

@@ -1,11 +1,11 @@
 /** Validation of Secrets, including the keys that each type requires. */
 
-import type { FieldError } from '../../../api/problem.ts'
+import type { FieldError } from '../../../api/field-error.ts'
 import type { Secret } from '../../../api/types.generated.ts'
 import { all, at, type Check, join, NO_ERRORS } from '../../../api/validate/check.ts'
+import { invalid, required, tooLong } from '../../../api/validate/field-errors.ts'
 import { validateImmutableData, validateImmutableField } from '../../../api/validate/immutable.ts'
 import { jsonObjectErrorOf } from '../../../api/validate/json-text.ts'
-import { invalid, required, tooLong } from '../../../api/validate/problems.ts'
 import { base64Length, textOfBase64 } from '../../../std/base64.ts'
 import { dataKeys, MAX_DATA_BYTES, sizeOf } from '../configmap/validate.ts'
 

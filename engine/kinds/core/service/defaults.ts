@@ -3,7 +3,7 @@
  *
  * Upstream: pkg/apis/core/v1/defaults.go (SetDefaults_Service)
  */
-import { composeDefaulters, type Defaulter, defaultEach, defaulter, withField } from '../../../api/filling.ts'
+import { composeDefaulters, type Defaulter, defaultEach, defaulter, withField } from '../../../api/defaulting.ts'
 import type {
   LoadBalancerIngress,
   LoadBalancerStatus,

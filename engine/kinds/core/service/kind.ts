@@ -5,16 +5,16 @@
  * Upstream: pkg/registry/core/service, pkg/apis/core/{v1/defaults.go,validation}
  */
 
-import { withField } from '../../../api/filling.ts'
+import { withField } from '../../../api/defaulting.ts'
 import { defineKind } from '../../../api/kind.ts'
 import type { Service } from '../../../api/types.generated.ts'
 import { dnsLabel } from '../../../api/validate/formats.ts'
 import { AGE, NAME, text, wide } from '../../columns.ts'
-import { ipAddressObjectsOf } from './allocate.ts'
-import { prepareServiceUpdate } from './change.ts'
 import { defaultService } from './defaults.ts'
-import { beginServiceCreate } from './prepare.ts'
-import { serviceRow } from './row.ts'
+import { ipAddressObjectsOf } from './ip-allocator.ts'
+import { beginServiceCreate } from './strategy.ts'
+import { serviceRow } from './table.ts'
+import { prepareServiceUpdate } from './update-strategy.ts'
 import { validateService, validateServiceUpdate } from './validate.ts'
 import { serviceWarnings } from './warnings.ts'
 

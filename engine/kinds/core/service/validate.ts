@@ -3,15 +3,15 @@
  *
  * Upstream: pkg/apis/core/validation/validation.go (ValidateService, ValidateServiceUpdate)
  */
-import type { FieldError } from '../../../api/problem.ts'
+import type { FieldError } from '../../../api/field-error.ts'
 import type { LoadBalancerIngress, Service, ServicePort, ServiceSpec } from '../../../api/types.generated.ts'
 import { cidrCheck, nonSpecialIP } from '../../../api/validate/addresses.ts'
 import { all, at, type Check, each, like, must, NO_ERRORS, oneOf, requiredField } from '../../../api/validate/check.ts'
-import { familyOf, ip } from '../../../api/validate/families.ts'
+import { duplicate, forbidden, invalid, required } from '../../../api/validate/field-errors.ts'
 import { dnsLabel, dnsSubdomain, qualifiedName } from '../../../api/validate/formats.ts'
 import { internalForm } from '../../../api/validate/internal-form.ts'
+import { familyOf, ip } from '../../../api/validate/ip-families.ts'
 import { PROTOCOLS, portNumber, portNumberOrName } from '../../../api/validate/ports.ts'
-import { duplicate, forbidden, invalid, required } from '../../../api/validate/problems.ts'
 import { labels } from '../../../api/validate/selectors.ts'
 import {
   isExternal,
@@ -22,8 +22,8 @@ import {
   needsHealthCheckPort,
   specOf,
 } from './types.ts'
-import { validateClusterIps } from './validate-addresses.ts'
-import { checkPortChange, classChange, familyChanges } from './validate-changes.ts'
+import { validateClusterIps } from './validate-cluster-ips.ts'
+import { checkPortChange, classChange, familyChanges } from './validate-update.ts'
 
 const somePorts: Check<ServiceSpec> = (spec) =>
   spec.ports?.length || isHeadless(spec) || isExternalName(spec) ? NO_ERRORS : [required('spec.ports')]

@@ -4,7 +4,7 @@
  * Upstream: pkg/registry/core/serviceaccount
  */
 
-import { defaultEach, defaulter } from '../../../api/filling.ts'
+import { defaultEach, defaulter } from '../../../api/defaulting.ts'
 import { defineKind } from '../../../api/kind.ts'
 import type { ServiceAccount } from '../../../api/types.generated.ts'
 import { AGE, age, NAME } from '../../columns.ts'

@@ -5,8 +5,8 @@
  * Upstream: pkg/registry/discovery/endpointslice, pkg/apis/discovery/{v1/defaults.go,validation}
  */
 
+import { defaultEach, defaulter, withField } from '../../../api/defaulting.ts'
 import { equalJson } from '../../../api/equal.ts'
-import { defaultEach, defaulter, withField } from '../../../api/filling.ts'
 import { defineKind } from '../../../api/kind.ts'
 import type { EndpointSlice } from '../../../api/types.generated.ts'
 import { AGE, age, firstThree, NAME, text, UNSET } from '../../columns.ts'

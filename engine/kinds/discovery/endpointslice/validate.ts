@@ -4,7 +4,7 @@
  * Upstream: pkg/apis/discovery/validation/validation.go
  */
 import { equalJson } from '../../../api/equal.ts'
-import type { FieldError } from '../../../api/problem.ts'
+import type { FieldError } from '../../../api/field-error.ts'
 import type { DiscoveryV1EndpointPort, Endpoint, EndpointSlice } from '../../../api/types.generated.ts'
 import { canonicalIP, nonSpecialIP } from '../../../api/validate/addresses.ts'
 import {
@@ -19,11 +19,11 @@ import {
   oneOf,
   requiredField,
 } from '../../../api/validate/check.ts'
-import { type Family, familyOf, ipText } from '../../../api/validate/families.ts'
+import { duplicate, invalid, required, tooMany } from '../../../api/validate/field-errors.ts'
 import { dnsLabel, dnsSubdomain, qualifiedName } from '../../../api/validate/formats.ts'
 import { validateImmutableField } from '../../../api/validate/immutable.ts'
+import { type Family, familyOf, ipText } from '../../../api/validate/ip-families.ts'
 import { PROTOCOLS } from '../../../api/validate/ports.ts'
-import { duplicate, invalid, required, tooMany } from '../../../api/validate/problems.ts'
 import { labels, labelText } from '../../../api/validate/selectors.ts'
 
 const MAX_ADDRESSES = 100

@@ -5,7 +5,7 @@
  */
 import { defineKind } from '../../../api/kind.ts'
 import type { EventsV1Event } from '../../../api/types.generated.ts'
-import { eventColumns, eventRow } from '../../core/event/row.ts'
+import { eventColumns, eventRow } from '../../core/event/table.ts'
 import { toCoreEvent, toEventsV1 } from './convert.ts'
 import { validateEventsV1, validateEventsV1Update, validateLegacy } from './validate.ts'
 

@@ -4,12 +4,12 @@
  * Upstream: pkg/apis/core/validation/events.go
  */
 import { equalJson } from '../../../api/equal.ts'
-import type { FieldError } from '../../../api/problem.ts'
+import type { FieldError } from '../../../api/field-error.ts'
 import type { Event, EventsV1Event } from '../../../api/types.generated.ts'
 import { NO_ERRORS } from '../../../api/validate/check.ts'
+import { invalid, required } from '../../../api/validate/field-errors.ts'
 import { validateImmutableField } from '../../../api/validate/immutable.ts'
 import { internalForm } from '../../../api/validate/internal-form.ts'
-import { invalid, required } from '../../../api/validate/problems.ts'
 import { eventValidator } from '../../core/event/validate.ts'
 import { toCoreEvent } from './convert.ts'
 

@@ -6,7 +6,7 @@
 import { defineKind } from '../../../api/kind.ts'
 import type { Ingress, IngressRule, IngressStatus } from '../../../api/types.generated.ts'
 import { AGE, age, NAME, NONE, text } from '../../columns.ts'
-import { preserveSpecOrStatus, specChanged, withoutStatus } from '../../doors.ts'
+import { preserveSpecOrStatus, specChanged, withoutStatus } from '../../status-strategy.ts'
 import { validateIngress, validateIngressUpdate } from './validate.ts'
 
 const MAX_HOSTS = 3

@@ -3,7 +3,7 @@
  *
  * Upstream: pkg/apis/networking/validation/validation.go (ValidateIngressCreate)
  */
-import type { FieldError } from '../../../api/problem.ts'
+import type { FieldError } from '../../../api/field-error.ts'
 import type {
   HTTPIngressPath,
   Ingress,
@@ -25,10 +25,10 @@ import {
   NO_ERRORS,
   requiredField,
 } from '../../../api/validate/check.ts'
-import { familyOf, ip } from '../../../api/validate/families.ts'
+import { invalid, notSupported, required } from '../../../api/validate/field-errors.ts'
 import { dnsLabel, dnsSubdomain, portName, wildcardSubdomain } from '../../../api/validate/formats.ts'
+import { familyOf, ip } from '../../../api/validate/ip-families.ts'
 import { portNumber } from '../../../api/validate/ports.ts'
-import { invalid, notSupported, required } from '../../../api/validate/problems.ts'
 import { typedReference } from '../ingressclass/validate.ts'
 
 const hostName: Check<string> = (host, path) => like(host.includes('*') ? wildcardSubdomain : dnsSubdomain)(host, path)

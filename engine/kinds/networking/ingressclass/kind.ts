@@ -3,11 +3,11 @@
  *
  * Upstream: pkg/registry/networking/ingressclass, pkg/apis/networking/v1/defaults.go
  */
-import { defaulter } from '../../../api/filling.ts'
+import { defaulter } from '../../../api/defaulting.ts'
 import { defineKind } from '../../../api/kind.ts'
 import type { IngressClass, IngressClassSpec } from '../../../api/types.generated.ts'
 import { AGE, age, NAME, NONE, text } from '../../columns.ts'
-import { specChanged } from '../../doors.ts'
+import { specChanged } from '../../status-strategy.ts'
 import { validateIngressClass, validateIngressClassUpdate } from './validate.ts'
 
 const kindOf = ({ apiGroup, kind, name }: NonNullable<IngressClassSpec['parameters']>): string =>

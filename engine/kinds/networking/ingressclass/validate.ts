@@ -3,13 +3,14 @@
  *
  * Upstream: pkg/apis/networking/validation/validation.go (ValidateIngressClass)
  */
+
+import type { FieldError } from '../../../api/field-error.ts'
 import { pathSegment } from '../../../api/path-segment.ts'
-import type { FieldError } from '../../../api/problem.ts'
 import type { IngressClass, IngressClassParametersReference } from '../../../api/types.generated.ts'
 import { all, at, type Check, like, NO_ERRORS, requiredField } from '../../../api/validate/check.ts'
+import { forbidden, invalid, notSupported, required, tooLong } from '../../../api/validate/field-errors.ts'
 import { dnsLabel, dnsSubdomain } from '../../../api/validate/formats.ts'
 import { validateImmutableField } from '../../../api/validate/immutable.ts'
-import { forbidden, invalid, notSupported, required, tooLong } from '../../../api/validate/problems.ts'
 
 const MAX_CONTROLLER_LENGTH = 250
 const PATH = "[A-Za-z0-9/\\-._~%!$&'()*+,;=:]+"

@@ -3,11 +3,11 @@
  *
  * Upstream: pkg/registry/networking/networkpolicy, pkg/apis/networking/v1/defaults.go
  */
-import { defaultEach, defaulter } from '../../../api/filling.ts'
+import { defaultEach, defaulter } from '../../../api/defaulting.ts'
 import { defineKind } from '../../../api/kind.ts'
 import type { NetworkPolicy, NetworkPolicyPort, NetworkPolicySpec } from '../../../api/types.generated.ts'
 import { AGE, age, NAME, selectorText, text } from '../../columns.ts'
-import { specChanged } from '../../doors.ts'
+import { specChanged } from '../../status-strategy.ts'
 import { validateNetworkPolicy } from './validate.ts'
 
 const ports = defaultEach<NetworkPolicyPort>(defaulter({ protocol: 'TCP' }))

@@ -4,7 +4,7 @@
  * Upstream: pkg/apis/networking/validation/validation.go (ValidateNetworkPolicySpec)
  */
 import ipaddr from 'ipaddr.js'
-import type { FieldError } from '../../../api/problem.ts'
+import type { FieldError } from '../../../api/field-error.ts'
 import type {
   IPBlock,
   NetworkPolicy,
@@ -14,9 +14,9 @@ import type {
 } from '../../../api/types.generated.ts'
 import { cidrCheck } from '../../../api/validate/addresses.ts'
 import { all, at, type Check, each, itemsOf, like, NO_ERRORS } from '../../../api/validate/check.ts'
+import { forbidden, invalid, notSupported, required } from '../../../api/validate/field-errors.ts'
 import { portName } from '../../../api/validate/formats.ts'
 import { portNumber } from '../../../api/validate/ports.ts'
-import { forbidden, invalid, notSupported, required } from '../../../api/validate/problems.ts'
 import { labelSelector } from '../../../api/validate/selectors.ts'
 
 const PROTOCOLS = ['TCP', 'UDP', 'SCTP']

@@ -4,13 +4,13 @@
  * Upstream: pkg/apis/node/validation/validation.go
  */
 import { equalJson } from '../../../api/equal.ts'
-import type { FieldError } from '../../../api/problem.ts'
+import type { FieldError } from '../../../api/field-error.ts'
 import type { RuntimeClass, Scheduling, Toleration } from '../../../api/types.generated.ts'
 import { all, at, type Check, like, NO_ERRORS, requiredField } from '../../../api/validate/check.ts'
+import { duplicate } from '../../../api/validate/field-errors.ts'
 import { dnsLabel } from '../../../api/validate/formats.ts'
 import { validateImmutableField } from '../../../api/validate/immutable.ts'
 import { internalForm } from '../../../api/validate/internal-form.ts'
-import { duplicate } from '../../../api/validate/problems.ts'
 import { labels } from '../../../api/validate/selectors.ts'
 import { tolerations } from '../../core/pod/validate-affinity.ts'
 import { overhead } from '../../core/pod/validate-resources.ts'

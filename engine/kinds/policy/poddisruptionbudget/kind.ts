@@ -6,7 +6,7 @@
 import { defineKind } from '../../../api/kind.ts'
 import type { PodDisruptionBudget } from '../../../api/types.generated.ts'
 import { AGE, age, integer, NAME, text } from '../../columns.ts'
-import { preserveSpecOrStatus, specChanged, withoutStatus } from '../../doors.ts'
+import { preserveSpecOrStatus, specChanged, withoutStatus } from '../../status-strategy.ts'
 import { validateBudget, validateBudgetUpdate } from './validate.ts'
 
 const intOrPercentText = (value: number | string | undefined): string => (value === undefined ? 'N/A' : String(value))

@@ -3,7 +3,7 @@
  *
  * Upstream: pkg/apis/policy/validation/validation.go
  */
-import type { FieldError } from '../../../api/problem.ts'
+import type { FieldError } from '../../../api/field-error.ts'
 import type {
   PodDisruptionBudget,
   PodDisruptionBudgetSpec,
@@ -11,10 +11,10 @@ import type {
 } from '../../../api/types.generated.ts'
 import { all, at, type Check, NO_ERRORS, notNegative, oneOf } from '../../../api/validate/check.ts'
 import { conditions } from '../../../api/validate/conditions.ts'
+import { invalid } from '../../../api/validate/field-errors.ts'
+import { nonNegativeIntOrPercent, upToHundredPercent } from '../../../api/validate/int-or-percent.ts'
 import { internalForm } from '../../../api/validate/internal-form.ts'
-import { invalid } from '../../../api/validate/problems.ts'
 import { labelSelector } from '../../../api/validate/selectors.ts'
-import { nonNegativeIntOrPercent, upToHundredPercent } from '../../../api/validate/shares.ts'
 
 const intOrPercent = all(nonNegativeIntOrPercent, upToHundredPercent)
 

@@ -3,10 +3,10 @@
  *
  * Upstream: pkg/apis/rbac/validation/validation.go
  */
-import type { FieldError } from '../../../api/problem.ts'
+import type { FieldError } from '../../../api/field-error.ts'
 import type { AggregationRule, ClusterRole, PolicyRule, Role } from '../../../api/types.generated.ts'
 import { at, type Check, each, itemsOf, NO_ERRORS } from '../../../api/validate/check.ts'
-import { invalid, required } from '../../../api/validate/problems.ts'
+import { invalid, required } from '../../../api/validate/field-errors.ts'
 import { labelSelector } from '../../../api/validate/selectors.ts'
 
 const MIXED = 'rules cannot apply to both regular resources and non-resource URLs'

@@ -4,7 +4,7 @@
  * Upstream: pkg/registry/rbac/{rolebinding,clusterrolebinding}, pkg/apis/rbac/v1/defaults.go
  */
 
-import { type Defaulter, defaultEach, defaulter } from '../../../api/filling.ts'
+import { type Defaulter, defaultEach, defaulter } from '../../../api/defaulting.ts'
 import { type Column, defineKind, type KindStrategy } from '../../../api/kind.ts'
 import { pathSegment } from '../../../api/path-segment.ts'
 import type { ClusterRoleBinding, RoleBinding, Subject } from '../../../api/types.generated.ts'

@@ -4,13 +4,13 @@
  * Upstream: pkg/apis/rbac/validation/validation.go
  */
 import { equalJson } from '../../../api/equal.ts'
+import type { FieldError } from '../../../api/field-error.ts'
 import { pathSegment } from '../../../api/path-segment.ts'
-import type { FieldError } from '../../../api/problem.ts'
 import type { ClusterRoleBinding, RoleBinding, RoleRef, Subject } from '../../../api/types.generated.ts'
 import { type Check, each, like, NO_ERRORS, oneOf, requiredField } from '../../../api/validate/check.ts'
+import { invalid, notSupported, required } from '../../../api/validate/field-errors.ts'
 import { dnsSubdomain } from '../../../api/validate/formats.ts'
 import { internalForm } from '../../../api/validate/internal-form.ts'
-import { invalid, notSupported, required } from '../../../api/validate/problems.ts'
 
 type Binding = RoleBinding | ClusterRoleBinding
 

@@ -4,7 +4,7 @@
  * Upstream: pkg/registry/scheduling/priorityclass, pkg/apis/scheduling/v1/defaults.go
  */
 
-import { defaulter } from '../../../api/filling.ts'
+import { defaulter } from '../../../api/defaulting.ts'
 import { defineKind } from '../../../api/kind.ts'
 import type { PriorityClass } from '../../../api/types.generated.ts'
 import { AGE, age, booleanColumn, integer, NAME, text } from '../../columns.ts'

@@ -3,11 +3,11 @@
  *
  * Upstream: pkg/apis/scheduling/validation/validation.go
  */
-import type { FieldError } from '../../../api/problem.ts'
+import type { FieldError } from '../../../api/field-error.ts'
 import type { PriorityClass } from '../../../api/types.generated.ts'
 import { type Check, NO_ERRORS } from '../../../api/validate/check.ts'
+import { forbidden, notSupported, required } from '../../../api/validate/field-errors.ts'
 import { validateImmutableField } from '../../../api/validate/immutable.ts'
-import { forbidden, notSupported, required } from '../../../api/validate/problems.ts'
 
 const MAX_USER_PRIORITY = 1_000_000_000
 

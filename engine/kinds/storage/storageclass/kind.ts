@@ -3,11 +3,11 @@
  *
  * Upstream: pkg/registry/storage/storageclass, pkg/apis/storage/v1/defaults.go
  */
-import { defaulter } from '../../../api/filling.ts'
+import { defaulter } from '../../../api/defaulting.ts'
 import { defineKind } from '../../../api/kind.ts'
 import type { StorageClass } from '../../../api/types.generated.ts'
 import { AGE, age, NAME, text } from '../../columns.ts'
-import { labelDeprecationOf } from '../../core/node/old-labels.ts'
+import { labelDeprecationOf } from '../../core/node/deprecated-labels.ts'
 import { validateStorageClass, validateStorageClassUpdate } from './validate.ts'
 
 const DEFAULT = ['storageclass.kubernetes.io/is-default-class', 'storageclass.beta.kubernetes.io/is-default-class']

@@ -4,7 +4,7 @@
  * Upstream: pkg/apis/storage/validation/validation.go
  */
 import { equalJson } from '../../../api/equal.ts'
-import type { FieldError } from '../../../api/problem.ts'
+import type { FieldError } from '../../../api/field-error.ts'
 import type {
   StorageClass,
   TopologySelectorLabelRequirement,
@@ -20,9 +20,9 @@ import {
   oneOf,
   requiredField,
 } from '../../../api/validate/check.ts'
+import { duplicate, invalid, required, tooLong } from '../../../api/validate/field-errors.ts'
 import { qualifiedName } from '../../../api/validate/formats.ts'
 import { validateImmutableField } from '../../../api/validate/immutable.ts'
-import { duplicate, invalid, required, tooLong } from '../../../api/validate/problems.ts'
 import { labelKey } from '../../../api/validate/selectors.ts'
 
 export const provisioner: Check<string> = (name, path) =>

@@ -3,17 +3,24 @@
  * last-applied-configuration annotation.
  */
 import { goJsonOf } from '../../../std/go-value.ts'
-import { type JsonObject, jsonAtPath, withJsonAtPath } from '../../../std/tree.ts'
+import { type JsonObject, jsonAtPath, withJsonAtPath } from '../../../std/json-value.ts'
 import { formatYaml } from '../../../std/yaml.ts'
 import type { Command, CommandResult, Invocation } from '../../command.ts'
 import { typeThenNames } from '../../complete-values.ts'
 import { afterEditor, formatTargetRef, openEditor } from '../../editor.ts'
+import { combineErrors, isKubectlError, type KubectlError, kubectlError } from '../../errors.ts'
 import { ALL_FLAG, SELECTOR_FLAG } from '../../flag-groups.ts'
 import { DRY_RUN_FLAG, dryRunOf, dryRunSuffix, PRINT_FLAGS, printerFor } from '../../printers/output.ts'
-import { combineErrors, isKubectlError, type KubectlError, kubectlError } from '../../refusal.ts'
+import {
+  FILENAME_FLAGS,
+  filenameOptionsOf,
+  findObjects,
+  getTarget,
+  type Target,
+  targetPath,
+} from '../../resource-builder.ts'
 import { requestObject, writeStdout } from '../../session.ts'
 import { createJsonMergePatch } from '../../strategic-diff.ts'
-import { FILENAME_FLAGS, filenameOptionsOf, findObjects, getTarget, type Target, targetPath } from '../../targets.ts'
 import { fieldManagerFlag, fieldValidationOf, LAST_APPLIED, managerOf } from '../create/generator.ts'
 
 const annotationOf = (object: JsonObject): string | undefined => {

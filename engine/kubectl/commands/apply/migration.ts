@@ -4,10 +4,10 @@
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/apply/apply.go, staging/src/k8s.io/client-go/util/csaupgrade
  */
-import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath } from '../../../std/tree.ts'
-import { isKubectlError, type KubectlError, messageOf } from '../../refusal.ts'
+import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath } from '../../../std/json-value.ts'
+import { isKubectlError, type KubectlError, messageOf } from '../../errors.ts'
+import { type Target, targetPath } from '../../resource-builder.ts'
 import { requestObject, type Session, warn } from '../../session.ts'
-import { type Target, targetPath } from '../../targets.ts'
 import { LAST_APPLIED } from '../create/generator.ts'
 
 const SERVER_SIDE = 'kubectl'

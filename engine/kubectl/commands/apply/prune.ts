@@ -4,15 +4,15 @@
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/apply/prune.go
  */
-import { type JsonObject, jsonAtPath } from '../../../std/tree.ts'
+import { type JsonObject, jsonAtPath } from '../../../std/json-value.ts'
 import type { Invocation } from '../../command.ts'
 import { klog, type Resource, resourceForKind } from '../../discovery.ts'
+import { isKubectlError, type KubectlError, kubectlError, messageOf } from '../../errors.ts'
 import { type DryRun, dryRunSuffix, printerFor } from '../../printers/output.ts'
-import { isKubectlError, type KubectlError, kubectlError, messageOf } from '../../refusal.ts'
+import { itemsOf, listObjects, type Target, targetOf, targetPath } from '../../resource-builder.ts'
 import { requestObject } from '../../session.ts'
-import { itemsOf, listObjects, type Target, targetOf, targetPath } from '../../targets.ts'
 import { LAST_APPLIED } from '../create/generator.ts'
-import { deleteOptionsOf } from './deletion.ts'
+import { deleteOptionsOf } from './delete-options.ts'
 
 /** The objects and namespaces that an apply visited. Visited objects are not pruned. */
 export interface Visited {

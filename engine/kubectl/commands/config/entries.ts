@@ -4,14 +4,14 @@
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/config
  */
 import { goQuote } from '../../../std/go-text.ts'
-import { isList, isMap, type JsonObject, type JsonValue, withoutKey } from '../../../std/tree.ts'
+import { isList, isMap, type JsonObject, type JsonValue, withoutKey } from '../../../std/json-value.ts'
 import type { Command, CommandResult, Invocation } from '../../command.ts'
+import { isKubectlError, type KubectlError, kubectlError } from '../../errors.ts'
 import { helpText } from '../../help.ts'
 import { fileAsBase64, type Kubeconfig } from '../../kubeconfig.ts'
 import { absolutePath, readFile } from '../../paths.ts'
-import { isKubectlError, type KubectlError, kubectlError } from '../../refusal.ts'
 import { writeStderr, writeStdout } from '../../session.ts'
-import { type ConfigSection, configOf, defaultFile, setCurrentContext, writeEntry } from './change.ts'
+import { type ConfigSection, configOf, defaultFile, setCurrentContext, writeEntry } from './modify-config.ts'
 
 /** Prints the command's help and returns an error, as upstream does for invalid arguments. */
 export function helpError({ path, session }: Invocation, command: Command, message: string): KubectlError {

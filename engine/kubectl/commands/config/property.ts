@@ -6,15 +6,22 @@
 import { base64OfText } from '../../../std/base64.ts'
 import { strictBase64 } from '../../../std/bytes.ts'
 import { goQuote } from '../../../std/go-text.ts'
-import type { JsonValue } from '../../../std/tree.ts'
-import { sortedKeysOf, withoutKey } from '../../../std/tree.ts'
+import type { JsonValue } from '../../../std/json-value.ts'
+import { sortedKeysOf, withoutKey } from '../../../std/json-value.ts'
 import type { Command, CommandResult, Invocation } from '../../command.ts'
+import { isKubectlError, type KubectlError, kubectlError } from '../../errors.ts'
 import { addressOf } from '../../go-types.ts'
 import { fieldsOf } from '../../kubeconfig.ts'
-import { isKubectlError, type KubectlError, kubectlError } from '../../refusal.ts'
 import { writeStdout } from '../../session.ts'
-import { type ConfigSection, configOf, defaultFile, modifyConfigFile, setCurrentContext, writeEntry } from './change.ts'
 import { helpError } from './entries.ts'
+import {
+  type ConfigSection,
+  configOf,
+  defaultFile,
+  modifyConfigFile,
+  setCurrentContext,
+  writeEntry,
+} from './modify-config.ts'
 
 const SECTIONS = { clusters: 'cluster', users: 'user', contexts: 'context' } as const
 const BOOLEAN_FIELDS = ['insecure-skip-tls-verify', 'disable-compression']

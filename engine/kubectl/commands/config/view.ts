@@ -3,15 +3,16 @@
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/config
  */
-import { alignRows } from '../../../std/table.ts'
-import type { JsonObject, JsonValue } from '../../../std/tree.ts'
+
+import type { JsonObject, JsonValue } from '../../../std/json-value.ts'
+import { alignRows } from '../../../std/tabwriter.ts'
 import type { Command, CommandResult, Invocation } from '../../command.ts'
+import { combineErrors, isKubectlError, type KubectlError, kubectlError, usageError } from '../../errors.ts'
 import { type Entries, fileAsBase64, type Kubeconfig, serializeConfig } from '../../kubeconfig.ts'
 import { absolutePath, baseDirectory, joinPath } from '../../paths.ts'
 import { PRINT_FLAGS, printerFor } from '../../printers/output.ts'
-import { combineErrors, isKubectlError, type KubectlError, kubectlError, usageError } from '../../refusal.ts'
 import { writeStdout } from '../../session.ts'
-import { configOf } from './change.ts'
+import { configOf } from './modify-config.ts'
 
 const pickEntry = (entries: Entries, name: string): Entries => (name in entries ? { [name]: entries[name]! } : {})
 

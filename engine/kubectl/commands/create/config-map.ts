@@ -1,10 +1,10 @@
 /** `kubectl create configmap`: generates a ConfigMap from files, env files and literals. */
 import { goQuote } from '../../../std/go-text.ts'
 import { goJsonOf } from '../../../std/go-value.ts'
-import type { JsonObject } from '../../../std/tree.ts'
+import type { JsonObject } from '../../../std/json-value.ts'
 import type { Invocation } from '../../command.ts'
-import { isKubectlError, type KubectlError, kubectlError } from '../../refusal.ts'
-import { base64Of, contentHash, DATA_FLAGS, type Entry, entriesFrom, validateConfigKey } from './files.ts'
+import { isKubectlError, type KubectlError, kubectlError } from '../../errors.ts'
+import { base64Of, contentHash, DATA_FLAGS, type Entry, entriesFrom, validateConfigKey } from './data-sources.ts'
 import { generatorCommand } from './generator.ts'
 
 function validateKeys(entries: readonly Entry[], name: string): KubectlError | undefined {

@@ -1,9 +1,9 @@
 /** `kubectl create deployment`: generates a Deployment with one container per image. */
 
 import { randomSuffix } from '../../../std/draw.ts'
-import type { JsonObject } from '../../../std/tree.ts'
+import type { JsonObject } from '../../../std/json-value.ts'
 import type { Invocation } from '../../command.ts'
-import { type KubectlError, kubectlError, usageError } from '../../refusal.ts'
+import { type KubectlError, kubectlError, usageError } from '../../errors.ts'
 import { generatorCommand } from './generator.ts'
 
 /** Derives a container name from an image reference by dropping the registry, path, tag and digest. */

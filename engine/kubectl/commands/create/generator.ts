@@ -7,12 +7,12 @@
 
 import { typedObject } from '../../../api/typed.ts'
 import { goJsonOf } from '../../../std/go-value.ts'
-import { isMap, type JsonObject } from '../../../std/tree.ts'
+import { isMap, type JsonObject } from '../../../std/json-value.ts'
 import type { Command, CommandResult, Invocation } from '../../command.ts'
+import { isKubectlError, type KubectlError, kubectlError, messageOf, usageError } from '../../errors.ts'
 import type { Flags, FlagValues } from '../../flags.ts'
 import { connectionOf } from '../../kubeconfig.ts'
 import { DRY_RUN_FLAG, type DryRun, dryRunOf, dryRunSuffix, PRINT_FLAGS, printerFor } from '../../printers/output.ts'
-import { isKubectlError, type KubectlError, kubectlError, messageOf, usageError } from '../../refusal.ts'
 import { ACCEPT_TYPED, requestObject, type Session } from '../../session.ts'
 
 export const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration'

@@ -1,7 +1,7 @@
 /** `kubectl create ingress`: rules of the form host/path=service:port[,tls[=secret]]. */
-import type { JsonObject, JsonValue } from '../../../std/tree.ts'
+import type { JsonObject, JsonValue } from '../../../std/json-value.ts'
 import type { Invocation } from '../../command.ts'
-import { type KubectlError, kubectlError } from '../../refusal.ts'
+import { type KubectlError, kubectlError } from '../../errors.ts'
 import { generatorCommand } from './generator.ts'
 
 const RULE = /^(([\w*.-]*)(\/[^=,]*))=([\w.-]+:[\w-]+)(,.*)?$/

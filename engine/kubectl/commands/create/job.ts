@@ -1,8 +1,8 @@
 /** `kubectl create job` and `kubectl create cronjob`. */
-import { isMap, type JsonObject, jsonAtPath } from '../../../std/tree.ts'
+import { isMap, type JsonObject, jsonAtPath } from '../../../std/json-value.ts'
 import type { Invocation } from '../../command.ts'
-import { isKubectlError, type KubectlError, kubectlError } from '../../refusal.ts'
-import { findObjects } from '../../targets.ts'
+import { isKubectlError, type KubectlError, kubectlError } from '../../errors.ts'
+import { findObjects } from '../../resource-builder.ts'
 import { commandAfterName } from './deployment.ts'
 import { generatorCommand, nameOf } from './generator.ts'
 

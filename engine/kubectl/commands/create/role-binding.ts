@@ -1,8 +1,8 @@
 /** `kubectl create rolebinding` and `kubectl create clusterrolebinding`. */
-import type { JsonObject, JsonValue } from '../../../std/tree.ts'
+import type { JsonObject, JsonValue } from '../../../std/json-value.ts'
 import type { Invocation } from '../../command.ts'
+import { isKubectlError, type KubectlError, kubectlError } from '../../errors.ts'
 import type { Flags } from '../../flags.ts'
-import { isKubectlError, type KubectlError, kubectlError } from '../../refusal.ts'
 import { generatorCommand } from './generator.ts'
 
 const GROUP = 'rbac.authorization.k8s.io'

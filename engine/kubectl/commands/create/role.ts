@@ -1,9 +1,9 @@
 /** `kubectl create role` and `kubectl create clusterrole`. */
-import type { JsonObject, JsonValue } from '../../../std/tree.ts'
+import type { JsonObject, JsonValue } from '../../../std/json-value.ts'
 import type { Invocation } from '../../command.ts'
 import { resourceFor } from '../../discovery.ts'
+import { bareError, isKubectlError, type KubectlError, kubectlError } from '../../errors.ts'
 import type { Flags } from '../../flags.ts'
-import { bareError, isKubectlError, type KubectlError, kubectlError } from '../../refusal.ts'
 import { type Session, writeStderr } from '../../session.ts'
 import { generatorCommand } from './generator.ts'
 

@@ -1,8 +1,8 @@
 /** `kubectl create service`, with one subcommand per Service type. */
-import type { JsonObject, JsonValue } from '../../../std/tree.ts'
+import type { JsonObject, JsonValue } from '../../../std/json-value.ts'
 import type { Command, Invocation } from '../../command.ts'
+import { isKubectlError, type KubectlError, kubectlError } from '../../errors.ts'
 import type { Flags } from '../../flags.ts'
-import { isKubectlError, type KubectlError, kubectlError } from '../../refusal.ts'
 import { type Generator, generatorCommand, parseUint } from './generator.ts'
 
 const TCP_FLAG: Flags = { tcp: { kind: 'stringSlice', help: 'A pair port:targetPort; may be given several times.' } }

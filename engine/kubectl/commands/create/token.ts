@@ -1,11 +1,11 @@
 /** `kubectl create token`: requests a ServiceAccount token through the TokenRequest API. */
-import { type JsonObject, jsonAtPath } from '../../../std/tree.ts'
+import { type JsonObject, jsonAtPath } from '../../../std/json-value.ts'
 import type { Command, CommandResult, Invocation } from '../../command.ts'
 import { objectNames } from '../../complete-values.ts'
+import { isKubectlError, kubectlError, messageOf } from '../../errors.ts'
 import { PRINT_FLAGS, printerFor } from '../../printers/output.ts'
-import { isKubectlError, kubectlError, messageOf } from '../../refusal.ts'
+import { namespaceOf } from '../../resource-builder.ts'
 import { ACCEPT_TYPED, requestObject, writeStdout } from '../../session.ts'
-import { namespaceOf } from '../../targets.ts'
 import { nameOf } from './generator.ts'
 
 const BOUND_KINDS: Readonly<Record<string, string>> = { Node: 'v1', Pod: 'v1', Secret: 'v1' }

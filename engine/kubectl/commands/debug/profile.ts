@@ -6,13 +6,13 @@
  */
 import { decode } from '../../../api/decode.ts'
 import { isPatchError, strategicMerge } from '../../../api/strategic-merge.ts'
-import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath, withoutKey } from '../../../std/tree.ts'
+import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath, withoutKey } from '../../../std/json-value.ts'
 import { parseYaml } from '../../../std/yaml.ts'
-import { mapAt } from '../../describe/text.ts'
+import { mapAt } from '../../describe/format.ts'
+import { type KubectlError, kubectlError } from '../../errors.ts'
 import type { FlagValues } from '../../flags.ts'
 import { jsonKind } from '../../manifests.ts'
 import { readFile } from '../../paths.ts'
-import { type KubectlError, kubectlError } from '../../refusal.ts'
 import type { Session } from '../../session.ts'
 
 /** The debug style: an ephemeral container (`joins`), a Pod copy or a node Pod. */

@@ -4,15 +4,15 @@
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/rollout/rollout_history.go
  */
 
-import { alignText, DESCRIPTION_STYLE } from '../../../std/table.ts'
+import { alignText, DESCRIPTION_STYLE } from '../../../std/tabwriter.ts'
 import type { Command, CommandResult, Invocation } from '../../command.ts'
 import { someTypesThenNames } from '../../complete-values.ts'
 import { podTemplateText } from '../../describe/pod-template.ts'
+import { combineErrors, isKubectlError, type KubectlError, kubectlError } from '../../errors.ts'
 import { PRINT_FLAGS, printerFor } from '../../printers/output.ts'
-import { combineErrors, isKubectlError, type KubectlError, kubectlError } from '../../refusal.ts'
-import type { Target } from '../../targets.ts'
+import type { Target } from '../../resource-builder.ts'
 import { historyOf, type Revision } from './revisions.ts'
-import { findRollouts, missingResource, ROLLOUT_FLAGS } from './subjects.ts'
+import { findRollouts, missingResource, ROLLOUT_FLAGS } from './targets.ts'
 
 const unknownRevision = (): KubectlError => kubectlError('unable to find the specified revision')
 

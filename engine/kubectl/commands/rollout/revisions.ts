@@ -5,16 +5,16 @@
  * Upstream: staging/src/k8s.io/kubectl/pkg/polymorphichelpers/history.go
  */
 
-import { isMap, type JsonObject, jsonAtPath, withJsonAtPath, withoutKey } from '../../../std/tree.ts'
+import { isMap, type JsonObject, jsonAtPath, withJsonAtPath, withoutKey } from '../../../std/json-value.ts'
 import { getTyped, itemsIn } from '../../describe/describer.ts'
+import { labelSelectorText, listAt, mapAt, textAt } from '../../describe/format.ts'
 import { replicaSetsOf } from '../../describe/kinds/deployment.ts'
-import { labelSelectorText, listAt, mapAt, textAt } from '../../describe/text.ts'
 import { groupKind, type Resource } from '../../discovery.ts'
+import { isKubectlError, type KubectlError, kubectlError } from '../../errors.ts'
 import { CHANGE_CAUSE } from '../../flag-groups.ts'
-import { isKubectlError, type KubectlError, kubectlError } from '../../refusal.ts'
+import { type Target, targetPath } from '../../resource-builder.ts'
 import type { Session } from '../../session.ts'
-import { type Target, targetPath } from '../../targets.ts'
-import { withKindOf } from './subjects.ts'
+import { withKindOf } from './targets.ts'
 
 export interface Revision {
   readonly number: number

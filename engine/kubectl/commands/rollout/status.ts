@@ -5,16 +5,16 @@
  */
 
 import { goQuote } from '../../../std/go-text.ts'
+import { isMap, type JsonObject, jsonAtPath } from '../../../std/json-value.ts'
 import type { Millis } from '../../../std/time.ts'
-import { isMap, type JsonObject, jsonAtPath } from '../../../std/tree.ts'
 import { type Command, type CommandResult, continueWith, type Invocation } from '../../command.ts'
 import { someTypesThenNames } from '../../complete-values.ts'
-import { listAt } from '../../describe/text.ts'
+import { listAt } from '../../describe/format.ts'
 import { groupKind } from '../../discovery.ts'
-import { combineErrors, isKubectlError, type KubectlError, kubectlError } from '../../refusal.ts'
+import { combineErrors, isKubectlError, type KubectlError, kubectlError } from '../../errors.ts'
 import { writeStdout } from '../../session.ts'
 import { type ObjectWatchCursor, objectCursorFor, pollObjectWatch } from '../../watch-object.ts'
-import { findRollouts, missingResource, printNoResources, ROLLOUT_FLAGS } from './subjects.ts'
+import { findRollouts, missingResource, printNoResources, ROLLOUT_FLAGS } from './targets.ts'
 
 interface RolloutStatus {
   readonly text: string

@@ -4,18 +4,18 @@
  * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/rollout/rollout_undo.go, pkg/polymorphichelpers/rollback.go
  */
 
-import { type JsonObject, jsonEquals, withoutKey } from '../../../std/tree.ts'
+import { type JsonObject, jsonEquals, withoutKey } from '../../../std/json-value.ts'
 import type { Command, CommandResult, Invocation } from '../../command.ts'
 import { someTypesThenNames } from '../../complete-values.ts'
+import { mapAt, textAt } from '../../describe/format.ts'
 import { podTemplateText } from '../../describe/pod-template.ts'
-import { mapAt, textAt } from '../../describe/text.ts'
+import { combineErrors, isKubectlError, type KubectlError, kubectlError, messageOf } from '../../errors.ts'
 import { DRY_RUN_FLAG, type DryRun, dryRunOf, dryRunSuffix, PRINT_FLAGS, printerFor } from '../../printers/output.ts'
-import { combineErrors, isKubectlError, type KubectlError, kubectlError, messageOf } from '../../refusal.ts'
+import { type Target, targetPath } from '../../resource-builder.ts'
 import { ACCEPT_TYPED, requestObject, writeStderr } from '../../session.ts'
-import { type Target, targetPath } from '../../targets.ts'
 import { LAST_APPLIED } from '../create/generator.ts'
 import { type History, historyOf, REVISION, type Revision } from './revisions.ts'
-import { findRollouts, missingResource, ROLLOUT_FLAGS } from './subjects.ts'
+import { findRollouts, missingResource, ROLLOUT_FLAGS } from './targets.ts'
 
 const ANNOTATIONS_TO_SKIP = [
   LAST_APPLIED,

@@ -2,14 +2,14 @@
 
 import { decodeBase64, textOfUtf8 } from '../../../std/base64.ts'
 import { goQuote } from '../../../std/go-text.ts'
-import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath, sortedKeysOf } from '../../../std/tree.ts'
+import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath, sortedKeysOf } from '../../../std/json-value.ts'
 import type { Command, CommandResult, Invocation } from '../../command.ts'
+import { combineErrors, isKubectlError, type KubectlError, kubectlError } from '../../errors.ts'
 import { ALL_FLAG, LOCAL_FLAG, mutationFlags, SELECTOR_FLAG } from '../../flag-groups.ts'
 import { type DryRun, dryRunOf, printerFor } from '../../printers/output.ts'
-import { combineErrors, isKubectlError, type KubectlError, kubectlError } from '../../refusal.ts'
+import { FILENAME_FLAGS, findObjects, namespaceOf, type Target } from '../../resource-builder.ts'
 import { ACCEPT_TYPED, requestObject, type Session, warn, writeStdout } from '../../session.ts'
-import { FILENAME_FLAGS, findObjects, namespaceOf, type Target } from '../../targets.ts'
-import { validateEnvName } from '../create/files.ts'
+import { validateEnvName } from '../create/data-sources.ts'
 import {
   containersOf,
   findTyped,
@@ -18,7 +18,7 @@ import {
   podSpecPath,
   withContainers,
   withPodSpec,
-} from './change.ts'
+} from './patch-objects.ts'
 
 const isEnvArgument = (arg: string): boolean => arg.includes('=') || arg.endsWith('-')
 

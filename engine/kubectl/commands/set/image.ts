@@ -1,14 +1,14 @@
 /** `kubectl set image`: updates the container images of a Pod or Pod template. */
 
-import type { JsonObject } from '../../../std/tree.ts'
+import type { JsonObject } from '../../../std/json-value.ts'
 import type { Command, CommandResult, Invocation } from '../../command.ts'
 import { someTypesThenNames } from '../../complete-values.ts'
+import { combineErrors, isKubectlError, type KubectlError, kubectlError } from '../../errors.ts'
 import { ALL_FLAG, LOCAL_FLAG, mutationFlags, RECORD_FLAG, SELECTOR_FLAG } from '../../flag-groups.ts'
 import { parsePairs, splitPairs } from '../../pairs.ts'
 import { dryRunOf } from '../../printers/output.ts'
-import { combineErrors, isKubectlError, type KubectlError, kubectlError } from '../../refusal.ts'
-import { FILENAME_FLAGS } from '../../targets.ts'
-import { containersOf, findTyped, LOCAL_ARGUMENTS, patchObjects, withPodSpec } from './change.ts'
+import { FILENAME_FLAGS } from '../../resource-builder.ts'
+import { containersOf, findTyped, LOCAL_ARGUMENTS, patchObjects, withPodSpec } from './patch-objects.ts'
 
 const hasContainer = (spec: JsonObject, name: string): boolean =>
   (['containers', 'initContainers'] as const).some((list) =>

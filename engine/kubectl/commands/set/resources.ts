@@ -1,12 +1,12 @@
 /** `kubectl set resources`: requests and limits of containers. */
-import { isMap, type JsonObject } from '../../../std/tree.ts'
+import { isMap, type JsonObject } from '../../../std/json-value.ts'
 import type { Command, CommandResult, Invocation } from '../../command.ts'
+import { combineErrors, isKubectlError, type KubectlError, kubectlError } from '../../errors.ts'
 import { ALL_FLAG, LOCAL_FLAG, mutationFlags, RECORD_FLAG, SELECTOR_FLAG } from '../../flag-groups.ts'
 import { dryRunOf, printerFor } from '../../printers/output.ts'
-import { combineErrors, isKubectlError, type KubectlError, kubectlError } from '../../refusal.ts'
-import { FILENAME_FLAGS } from '../../targets.ts'
-import { parseResources } from '../create/small.ts'
-import { findTyped, LOCAL_ARGUMENTS, patchObjects, withContainers, withPodSpec } from './change.ts'
+import { FILENAME_FLAGS } from '../../resource-builder.ts'
+import { parseResources } from '../create/simple-generators.ts'
+import { findTyped, LOCAL_ARGUMENTS, patchObjects, withContainers, withPodSpec } from './patch-objects.ts'
 
 function withResources(container: JsonObject, limits: JsonObject, requests: JsonObject): JsonObject {
   const before = isMap(container.resources) ? container.resources : {}

@@ -1,12 +1,12 @@
 /** `kubectl set selector`: sets the label selector of a Service. */
-import { type JsonObject, withJsonAtPath } from '../../../std/tree.ts'
+import { type JsonObject, withJsonAtPath } from '../../../std/json-value.ts'
 import type { Command, CommandResult, Invocation } from '../../command.ts'
+import { combineErrors, isKubectlError, type KubectlError, kubectlError } from '../../errors.ts'
 import { ALL_FLAG, LOCAL_FLAG, mutationFlags, RECORD_FLAG } from '../../flag-groups.ts'
 import { dryRunOf, printerFor } from '../../printers/output.ts'
-import { combineErrors, isKubectlError, type KubectlError, kubectlError } from '../../refusal.ts'
-import { FILENAME_FLAGS } from '../../targets.ts'
-import { parseToLabelSelector } from '../create/small.ts'
-import { findTyped, patchObjects } from './change.ts'
+import { FILENAME_FLAGS } from '../../resource-builder.ts'
+import { parseToLabelSelector } from '../create/simple-generators.ts'
+import { findTyped, patchObjects } from './patch-objects.ts'
 
 interface Expression {
   readonly key: string

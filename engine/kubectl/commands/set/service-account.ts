@@ -1,10 +1,10 @@
 /** `kubectl set serviceaccount`: sets the ServiceAccount of a Pod template. */
 import type { Command, CommandResult, Invocation } from '../../command.ts'
+import { combineErrors, isKubectlError, kubectlError } from '../../errors.ts'
 import { ALL_FLAG, LOCAL_FLAG, mutationFlags, RECORD_FLAG } from '../../flag-groups.ts'
 import { dryRunOf, printerFor } from '../../printers/output.ts'
-import { combineErrors, isKubectlError, kubectlError } from '../../refusal.ts'
-import { FILENAME_FLAGS } from '../../targets.ts'
-import { findTyped, patchObjects, withPodSpec } from './change.ts'
+import { FILENAME_FLAGS } from '../../resource-builder.ts'
+import { findTyped, patchObjects, withPodSpec } from './patch-objects.ts'
 
 function run(invocation: Invocation): CommandResult {
   const { args, flags, session } = invocation

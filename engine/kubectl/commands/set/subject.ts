@@ -1,12 +1,12 @@
 /** `kubectl set subject`: adds users, groups and service accounts to a binding. */
-import { isList, type JsonObject, type JsonValue, jsonEquals } from '../../../std/tree.ts'
+import { isList, type JsonObject, type JsonValue, jsonEquals } from '../../../std/json-value.ts'
 import type { Command, CommandResult, Invocation } from '../../command.ts'
+import { combineErrors, isKubectlError, type KubectlError, kubectlError } from '../../errors.ts'
 import { ALL_FLAG, LOCAL_FLAG, mutationFlags, SELECTOR_FLAG } from '../../flag-groups.ts'
 import { dryRunOf, printerFor } from '../../printers/output.ts'
-import { combineErrors, isKubectlError, type KubectlError, kubectlError } from '../../refusal.ts'
-import { FILENAME_FLAGS, namespaceOf, type Target } from '../../targets.ts'
+import { FILENAME_FLAGS, namespaceOf, type Target } from '../../resource-builder.ts'
 import { groupSubject, userSubject } from '../create/role-binding.ts'
-import { findTyped, LOCAL_ARGUMENTS, patchObjects } from './change.ts'
+import { findTyped, LOCAL_ARGUMENTS, patchObjects } from './patch-objects.ts'
 
 const uniqueSorted = (list: readonly string[]): readonly string[] => [...new Set(list)].sort()
 

@@ -6,7 +6,7 @@
 
 import { base64Length } from '../../../std/base64.ts'
 import { type Describer, searchEvents } from '../describer.ts'
-import { eventLines, headText, mapAt, textAt } from '../text.ts'
+import { eventLines, headText, mapAt, textAt } from '../format.ts'
 
 export const describeConfigMap: Describer = (request) => {
   const { object, nowUnix } = request

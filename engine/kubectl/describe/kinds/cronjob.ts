@@ -4,9 +4,8 @@
  * Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go
  */
 
-import { type JsonObject, jsonAtPath } from '../../../std/tree.ts'
+import { type JsonObject, jsonAtPath } from '../../../std/json-value.ts'
 import { type Describer, searchEvents } from '../describer.ts'
-import { podTemplateText } from '../pod-template.ts'
 import {
   eventLines,
   field,
@@ -19,7 +18,8 @@ import {
   orUnset,
   printBool,
   textAt,
-} from '../text.ts'
+} from '../format.ts'
+import { podTemplateText } from '../pod-template.ts'
 
 const seconds = (text: string): string => (text ? `${text}s` : '<unset>')
 

@@ -4,10 +4,19 @@
  * Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go
  */
 
-import { jsonAtPath } from '../../../std/tree.ts'
+import { jsonAtPath } from '../../../std/json-value.ts'
 import { type Describer, searchEvents } from '../describer.ts'
+import {
+  annotationsText,
+  eventLines,
+  field,
+  labelLines,
+  labelSelectorText,
+  labelText,
+  mapAt,
+  textAt,
+} from '../format.ts'
 import { podTemplateText } from '../pod-template.ts'
-import { annotationsText, eventLines, field, labelLines, labelSelectorText, labelText, mapAt, textAt } from '../text.ts'
 import { podsStatusText } from './replicaset.ts'
 
 /** Upstream prints these lines without column alignment. */

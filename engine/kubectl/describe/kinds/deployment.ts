@@ -4,9 +4,8 @@
  * Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go, pkg/util/deployment
  */
 
-import { type JsonObject, jsonAtPath, jsonEquals, withoutKey } from '../../../std/tree.ts'
+import { type JsonObject, jsonAtPath, jsonEquals, withoutKey } from '../../../std/json-value.ts'
 import { type DescribeRequest, type Describer, getTyped, itemsIn, searchEvents } from '../describer.ts'
-import { podTemplateText } from '../pod-template.ts'
 import {
   annotationsText,
   eventLines,
@@ -18,7 +17,8 @@ import {
   mapAt,
   textAt,
   workloadConditionLines,
-} from '../text.ts'
+} from '../format.ts'
+import { podTemplateText } from '../pod-template.ts'
 
 const HASH = 'pod-template-hash'
 

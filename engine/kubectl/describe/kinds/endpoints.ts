@@ -4,9 +4,9 @@
  * Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go
  */
 
-import type { JsonObject } from '../../../std/tree.ts'
+import type { JsonObject } from '../../../std/json-value.ts'
 import { type Describer, searchEvents } from '../describer.ts'
-import { eventLines, headText, line, listAt, orNone, orUnset, textAt } from '../text.ts'
+import { eventLines, headText, line, listAt, orNone, orUnset, textAt } from '../format.ts'
 
 const addressesText = (subset: JsonObject, name: string): string =>
   orNone(

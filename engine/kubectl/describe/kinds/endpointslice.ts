@@ -4,9 +4,9 @@
  * Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go
  */
 
-import type { JsonObject } from '../../../std/tree.ts'
+import type { JsonObject } from '../../../std/json-value.ts'
 import { type Describer, searchEvents } from '../describer.ts'
-import { eventLines, field, headText, line, listAt, orNone, orUnset, textAt } from '../text.ts'
+import { eventLines, field, headText, line, listAt, orNone, orUnset, textAt } from '../format.ts'
 
 function portsText(slice: JsonObject): string {
   const ports = listAt(slice, 'ports')

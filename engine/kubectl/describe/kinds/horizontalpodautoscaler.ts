@@ -4,9 +4,9 @@
  * Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go
  */
 
-import { isMap, type JsonObject } from '../../../std/tree.ts'
+import { isMap, type JsonObject } from '../../../std/json-value.ts'
 import { type Describer, searchEvents } from '../describer.ts'
-import { eventLines, field, formatRfc1123, headText, line, listAt, mapAt, orUnset, textAt } from '../text.ts'
+import { eventLines, field, formatRfc1123, headText, line, listAt, mapAt, orUnset, textAt } from '../format.ts'
 
 type TitleFormatter = (metric: JsonObject, target: string) => string
 

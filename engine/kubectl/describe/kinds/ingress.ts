@@ -4,11 +4,11 @@
  * Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go
  */
 
-import { isMap, type JsonObject, jsonAtPath } from '../../../std/tree.ts'
-import { isKubectlError } from '../../refusal.ts'
+import { isMap, type JsonObject, jsonAtPath } from '../../../std/json-value.ts'
+import { isKubectlError } from '../../errors.ts'
 import type { Session } from '../../session.ts'
 import { type Describer, getTyped, itemsIn, searchEvents } from '../describer.ts'
-import { annotationsText, eventLines, field, labelLines, line, listAt, mapAt, orNone, textAt } from '../text.ts'
+import { annotationsText, eventLines, field, labelLines, line, listAt, mapAt, orNone, textAt } from '../format.ts'
 import { endpointsText } from './service.ts'
 
 function resourceText(resource: JsonObject): string {

@@ -4,9 +4,9 @@
  * Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go
  */
 
-import { isMap, jsonAtPath } from '../../../std/tree.ts'
+import { isMap, jsonAtPath } from '../../../std/json-value.ts'
 import { type Describer, searchEvents } from '../describer.ts'
-import { clusterHeadText, eventLines, field, line, textAt } from '../text.ts'
+import { clusterHeadText, eventLines, field, line, textAt } from '../format.ts'
 
 export const describeIngressClass: Describer = (request) => {
   const { object, nowUnix } = request

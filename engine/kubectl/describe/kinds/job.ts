@@ -5,11 +5,20 @@
  */
 
 import { humanDuration } from '../../../std/human-duration.ts'
+import type { JsonObject } from '../../../std/json-value.ts'
 import { parseUnix } from '../../../std/time.ts'
-import type { JsonObject } from '../../../std/tree.ts'
 import { type Describer, searchEvents } from '../describer.ts'
+import {
+  controlledBy,
+  eventLines,
+  field,
+  formatRfc1123,
+  headText,
+  labelSelectorText,
+  mapAt,
+  textAt,
+} from '../format.ts'
 import { podTemplateText } from '../pod-template.ts'
-import { controlledBy, eventLines, field, formatRfc1123, headText, labelSelectorText, mapAt, textAt } from '../text.ts'
 
 const optionalField = (title: string, text: string): string => (text ? field(title, text) : '')
 

@@ -4,9 +4,9 @@
  * Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go
  */
 
-import type { JsonObject } from '../../../std/tree.ts'
+import type { JsonObject } from '../../../std/json-value.ts'
 import type { Describer } from '../describer.ts'
-import { field, listAt, mapAt, textAt } from '../text.ts'
+import { field, listAt, mapAt, textAt } from '../format.ts'
 
 const LIMIT_FIELDS = ['min', 'max', 'defaultRequest', 'default', 'maxLimitRequestRatio']
 

@@ -4,9 +4,9 @@
  * Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go
  */
 
-import type { JsonObject } from '../../../std/tree.ts'
+import type { JsonObject } from '../../../std/json-value.ts'
 import { type Describer, getTyped, itemsIn } from '../describer.ts'
-import { field, headText, line, textAt, timedConditionLines } from '../text.ts'
+import { field, headText, line, textAt, timedConditionLines } from '../format.ts'
 import { limitsTable } from './limitrange.ts'
 import { scopesText, usageLines } from './resourcequota.ts'
 

@@ -4,7 +4,7 @@
  * Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go
  */
 import { type Describer, searchEvents } from '../describer.ts'
-import { clusterHeadText, eventLines, field, line, listAt, textAt, timedConditionLines } from '../text.ts'
+import { clusterHeadText, eventLines, field, line, listAt, textAt, timedConditionLines } from '../format.ts'
 
 export const describeIPAddress: Describer = (request) => {
   const { object, nowUnix } = request

@@ -4,9 +4,9 @@
  * Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go
  */
 
-import { isMap, type JsonObject, jsonAtPath } from '../../../std/tree.ts'
+import { isMap, type JsonObject, jsonAtPath } from '../../../std/json-value.ts'
 import type { Describer } from '../describer.ts'
-import { annotationsText, field, labelLines, labelSelectorText, line, listAt, mapAt, textAt } from '../text.ts'
+import { annotationsText, field, labelLines, labelSelectorText, line, listAt, mapAt, textAt } from '../format.ts'
 
 /** Ingress and egress rules are formatted alike and differ only in these terms. */
 const DIRECTIONS = {

@@ -4,7 +4,8 @@
  * Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go
  */
 
-import { nodeRoles } from '../../../kinds/core/node/row.ts'
+import { nodeRoles } from '../../../kinds/core/node/table.ts'
+import { type JsonObject, sortedKeysOf, withJsonAtPath } from '../../../std/json-value.ts'
 import {
   milliValueOfQuantity,
   type Quantity,
@@ -13,10 +14,8 @@ import {
   valueOfQuantity,
 } from '../../../std/quantity.ts'
 import type { Millis } from '../../../std/time.ts'
-import { type JsonObject, sortedKeysOf, withJsonAtPath } from '../../../std/tree.ts'
-import { isKubectlError, messageOf } from '../../refusal.ts'
+import { isKubectlError, messageOf } from '../../errors.ts'
 import { type DescribeRequest, type Describer, getTyped, itemsIn, searchEvents } from '../describer.ts'
-import { addResourceList, podResources, type QuantityMap, type ResourceField } from '../pod-amounts.ts'
 import {
   annotationsText,
   eventLines,
@@ -28,7 +27,8 @@ import {
   mapAt,
   sinceText,
   textAt,
-} from '../text.ts'
+} from '../format.ts'
+import { addResourceList, podResources, type QuantityMap, type ResourceField } from '../pod-resources.ts'
 
 const taintText = (taint: JsonObject): string =>
   `${textAt(taint, 'key')}${taint.value ? `=${textAt(taint, 'value')}` : ''}:${textAt(taint, 'effect')}`

@@ -5,7 +5,7 @@
  */
 
 import { accessModesText } from '../../../kinds/core/persistentvolume/access-modes.ts'
-import { isMap, type JsonObject, jsonAtPath } from '../../../std/tree.ts'
+import { isMap, type JsonObject, jsonAtPath } from '../../../std/json-value.ts'
 import { type Describer, searchEvents } from '../describer.ts'
 import {
   annotationsText,
@@ -19,7 +19,7 @@ import {
   phaseText,
   termText,
   textAt,
-} from '../text.ts'
+} from '../format.ts'
 import { sourceLines } from '../volumes.ts'
 
 function expressionText(expression: JsonObject): string {

@@ -5,7 +5,7 @@
  */
 
 import { accessModesText } from '../../../kinds/core/persistentvolume/access-modes.ts'
-import { type JsonObject, jsonAtPath } from '../../../std/tree.ts'
+import { type JsonObject, jsonAtPath } from '../../../std/json-value.ts'
 import { type DescribeRequest, type Describer, getTyped, itemsIn, searchEvents } from '../describer.ts'
 import {
   annotationsText,
@@ -19,7 +19,7 @@ import {
   mapAt,
   phaseText,
   textAt,
-} from '../text.ts'
+} from '../format.ts'
 import { dataSourceText } from '../volumes.ts'
 
 function podsUsingClaim({ session, object, chunk }: DescribeRequest): readonly string[] {

@@ -4,12 +4,11 @@
  * Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go
  */
 
-import { qualityOfService } from '../../../kinds/core/pod/quality-of-service.ts'
+import { qualityOfService } from '../../../kinds/core/pod/qos.ts'
+import { isMap, type JsonObject, jsonAtPath } from '../../../std/json-value.ts'
 import type { Millis } from '../../../std/time.ts'
-import { isMap, type JsonObject, jsonAtPath } from '../../../std/tree.ts'
 import { containersText, type EnvVarResolver, resourceLines } from '../containers.ts'
 import { type Describer, searchEvents } from '../describer.ts'
-import { topologySpreadLines } from '../pod-template.ts'
 import {
   annotationsText,
   controlledBy,
@@ -23,7 +22,8 @@ import {
   sinceText,
   textAt,
   tolerationLines,
-} from '../text.ts'
+} from '../format.ts'
+import { topologySpreadLines } from '../pod-template.ts'
 import { volumesText } from '../volumes.ts'
 
 const optional = (title: string, value: string): string => (value ? field(title, value) : '')

@@ -4,9 +4,9 @@
  * Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go
  */
 
-import { jsonAtPath } from '../../../std/tree.ts'
+import { jsonAtPath } from '../../../std/json-value.ts'
 import { type Describer, searchEvents } from '../describer.ts'
-import { eventLines, field, labelSelectorText, line, textAt } from '../text.ts'
+import { eventLines, field, labelSelectorText, line, textAt } from '../format.ts'
 
 const STATUS: readonly (readonly [title: string, name: string])[] = [
   ['Allowed disruptions', 'disruptionsAllowed'],

@@ -4,10 +4,9 @@
  * Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go
  */
 
-import type { JsonObject } from '../../../std/tree.ts'
-import { isKubectlError } from '../../refusal.ts'
+import type { JsonObject } from '../../../std/json-value.ts'
+import { isKubectlError } from '../../errors.ts'
 import { type DescribeRequest, type Describer, getTyped, itemsIn, searchEvents } from '../describer.ts'
-import { podTemplateText } from '../pod-template.ts'
 import {
   controlledBy,
   eventLines,
@@ -18,7 +17,8 @@ import {
   mapAt,
   textAt,
   workloadConditionLines,
-} from '../text.ts'
+} from '../format.ts'
+import { podTemplateText } from '../pod-template.ts'
 
 const isOwnedBy = (pod: JsonObject, uid: string): boolean =>
   listAt(pod, 'metadata', 'ownerReferences').some((owner) => owner.controller === true && owner.uid === uid)

@@ -4,8 +4,8 @@
  * Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go
  */
 import { type Describer, searchEvents } from '../describer.ts'
+import { eventLines, field, headText, labelText, listAt, mapAt, textAt, workloadConditionLines } from '../format.ts'
 import { podTemplateText } from '../pod-template.ts'
-import { eventLines, field, headText, labelText, listAt, mapAt, textAt, workloadConditionLines } from '../text.ts'
 import { podsStatusText } from './replicaset.ts'
 
 export const describeReplicationController: Describer = (request) => {

@@ -4,9 +4,9 @@
  * Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go
  */
 
-import { type JsonObject, sortedKeysOf } from '../../../std/tree.ts'
+import { type JsonObject, sortedKeysOf } from '../../../std/json-value.ts'
 import type { Describer } from '../describer.ts'
-import { field, line, listAt, mapAt, textAt } from '../text.ts'
+import { field, line, listAt, mapAt, textAt } from '../format.ts'
 
 const SCOPES: Readonly<Record<string, string>> = {
   Terminating:

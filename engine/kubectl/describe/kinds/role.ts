@@ -4,9 +4,9 @@
  * Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go, staging/src/k8s.io/kubectl/pkg/util/rbac/rbac.go
  */
 
-import type { JsonObject } from '../../../std/tree.ts'
+import type { JsonObject } from '../../../std/json-value.ts'
 import type { Describer } from '../describer.ts'
-import { clusterHeadText, line, listAt } from '../text.ts'
+import { clusterHeadText, line, listAt } from '../format.ts'
 
 interface Row {
   readonly resource: string

@@ -4,7 +4,7 @@
  * Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go
  */
 import type { Describer } from '../describer.ts'
-import { clusterHeadText, line, listAt, textAt } from '../text.ts'
+import { clusterHeadText, line, listAt, textAt } from '../format.ts'
 
 export const describeRoleBinding: Describer = ({ object }) =>
   [

@@ -6,7 +6,7 @@
 
 import { base64Length, textOfBase64 } from '../../../std/base64.ts'
 import type { Describer } from '../describer.ts'
-import { field, headText, mapAt, textAt } from '../text.ts'
+import { field, headText, mapAt, textAt } from '../format.ts'
 
 const TOKEN_TYPE = 'kubernetes.io/service-account-token'
 

@@ -4,9 +4,9 @@
  * Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go
  */
 
-import { isList, type JsonObject } from '../../../std/tree.ts'
+import { isList, type JsonObject } from '../../../std/json-value.ts'
 import { type Describer, getTyped, itemsIn, searchEvents } from '../describer.ts'
-import { eventLines, field, headText, labelText, listAt, mapAt, orNone, textAt } from '../text.ts'
+import { eventLines, field, headText, labelText, listAt, mapAt, orNone, textAt } from '../format.ts'
 
 const MAX_ENDPOINTS = 3
 

@@ -4,7 +4,7 @@
  * Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go
  */
 import { type Describer, searchEvents } from '../describer.ts'
-import { eventLines, headText, listAt } from '../text.ts'
+import { eventLines, headText, listAt } from '../format.ts'
 
 function namesText(title: string, names: readonly string[]): string {
   if (names.length === 0) return `${title}\t<none>\n`

@@ -4,9 +4,8 @@
  * Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go
  */
 
-import { type JsonObject, jsonAtPath } from '../../../std/tree.ts'
+import { type JsonObject, jsonAtPath } from '../../../std/json-value.ts'
 import { type Describer, searchEvents } from '../describer.ts'
-import { podTemplateText } from '../pod-template.ts'
 import {
   annotationsText,
   eventLines,
@@ -18,7 +17,8 @@ import {
   listAt,
   mapAt,
   textAt,
-} from '../text.ts'
+} from '../format.ts'
+import { podTemplateText } from '../pod-template.ts'
 import { podsStatusText } from './replicaset.ts'
 
 function strategyText(object: JsonObject): string {

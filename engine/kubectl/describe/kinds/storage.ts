@@ -4,9 +4,9 @@
  * Upstream: staging/src/k8s.io/kubectl/pkg/describe/describe.go
  */
 
-import { type JsonObject, jsonAtPath } from '../../../std/tree.ts'
+import { type JsonObject, jsonAtPath } from '../../../std/json-value.ts'
 import { type Describer, searchEvents } from '../describer.ts'
-import { clusterHeadText, eventLines, field, formatRfc1123, labelText, line, listAt, textAt } from '../text.ts'
+import { clusterHeadText, eventLines, field, formatRfc1123, labelText, line, listAt, textAt } from '../format.ts'
 
 function driverText(driver: JsonObject): string {
   const count = textAt(driver, 'allocatable', 'count')

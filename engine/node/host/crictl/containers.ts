@@ -6,18 +6,18 @@
  */
 
 import { executeTemplate, parseTemplate } from '../../../lang/go-template/template.ts'
+import { sizeText } from '../../../std/docker-units.ts'
 import { parseDuration } from '../../../std/duration.ts'
 import { goQuote } from '../../../std/go-text.ts'
-import { sizeText } from '../../../std/rough.ts'
+import { type JsonValue, withSortedKeys } from '../../../std/json-value.ts'
 import { instantOf, type Millis, timestamp } from '../../../std/time.ts'
-import { type JsonValue, withSortedKeys } from '../../../std/tree.ts'
 import { formatYaml } from '../../../std/yaml.ts'
 import { logOfContainer } from '../../log.ts'
-import { type NodeContext, scheduleAfter, storeRecord } from '../../turn.ts'
+import { type NodeContext, scheduleAfter, storeRecord } from '../../node-context.ts'
+import { containerSpec } from '../oci-spec.ts'
 import { logPath } from '../pod-logs.ts'
-import { containerSpec } from '../runtime-spec.ts'
-import { runtimeTypeOf } from '../runtimes.ts'
-import { valueOf } from './line.ts'
+import { runtimeTypeOf } from '../runtime-handlers.ts'
+import { valueOf } from './flags.ts'
 import { type ContainerEntry, containersOn } from './lists.ts'
 import {
   type CrictlOutput,
@@ -28,7 +28,7 @@ import {
   printTable,
   printText,
   type Subcommand,
-} from './question.ts'
+} from './subcommand.ts'
 
 /** Finds a container by ID prefix, or returns the error message. */
 export function findContainer(ctx: NodeContext, id: string | undefined): ContainerEntry | string {

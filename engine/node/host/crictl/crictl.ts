@@ -9,17 +9,17 @@
 
 import type { Command, CommandHost } from '../../../shell/command.ts'
 import { END_OF_INPUT } from '../../../std/control-keys.ts'
+import { recordOf, storeRecord } from '../../node-context.ts'
 import type { NodeHost } from '../../programs/node-host.ts'
 import { onSessionOpened, onSessionTyped } from '../../session.ts'
-import { recordOf, storeRecord } from '../../turn.ts'
-import { CRI_SOCKET, CRI_SOCKETS, runtimeConnectionError } from '../kubelet-problem.ts'
-import { isUp, servicesOf } from '../service.ts'
-import { type Attachment, type AttachmentStep, beginAttachment, continueAttachment } from '../talk.ts'
+import { type Attachment, type AttachmentStep, beginAttachment, continueAttachment } from '../attachment.ts'
+import { CRI_SOCKET, CRI_SOCKETS, runtimeConnectionError } from '../kubelet-startup.ts'
+import { isUp, servicesOf } from '../unit-state.ts'
 import { findContainer, inspect, logs, rm, stats, stop } from './containers.ts'
+import { parseCommandLine, valueOf } from './flags.ts'
 import { images, pull } from './images.ts'
-import { parseCommandLine, valueOf } from './line.ts'
 import { pods, ps } from './lists.ts'
-import { fail, type Invocation, printText, type Subcommand } from './question.ts'
+import { fail, type Invocation, printText, type Subcommand } from './subcommand.ts'
 
 const version: Subcommand = {
   flags: '',

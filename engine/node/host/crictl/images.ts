@@ -6,11 +6,11 @@
 
 import { isInvalidReference, parseImage } from '../../../images/registry/image-reference.ts'
 import { fetchImage, pullTime } from '../../../images/registry/registry.ts'
-import { sizeText } from '../../../std/rough.ts'
+import { sizeText } from '../../../std/docker-units.ts'
 import { sortedValues } from '../../../std/sorted.ts'
-import { scheduleNodeStatusUpdate } from '../../node.ts'
+import { scheduleNodeStatusUpdate } from '../../node-registration.ts'
 import { type ImageOnDisk, imageOnDisk, withImage } from '../../runtime/image-store.ts'
-import type { Flags } from './line.ts'
+import type { Flags } from './flags.ts'
 import {
   type CrictlOutput,
   fail,
@@ -21,7 +21,7 @@ import {
   printTable,
   printText,
   type Subcommand,
-} from './question.ts'
+} from './subcommand.ts'
 
 /** Matches an image name against a repository with an optional tag. */
 function matchesFilter(name: string, filter: string | undefined): boolean {

@@ -4,16 +4,16 @@
  * Upstream: cmd/crictl/{container,sandbox}.go of kubernetes-sigs/cri-tools 1.36
  */
 import { goPattern } from '../../../lang/regexp/go-pattern.ts'
+import { ageText } from '../../../std/docker-units.ts'
 import { goQuote } from '../../../std/go-text.ts'
-import { ageText } from '../../../std/rough.ts'
 import type { Millis } from '../../../std/time.ts'
+import { recordsIn } from '../../kubelet/compact-pod.ts'
 import type { PodRecord } from '../../kubelet/pod-record.ts'
-import { recordsIn } from '../../kubelet/resting-pod.ts'
-import type { ContainerRecord } from '../../runtime/runtime.ts'
+import type { NodeContext } from '../../node-context.ts'
+import type { ContainerRecord } from '../../runtime/cri.ts'
 import { sandboxId } from '../../runtime/sandbox-id.ts'
-import type { NodeContext } from '../../turn.ts'
-import { runtimeLabels } from '../runtime-spec.ts'
-import { type Flags, valueOf } from './line.ts'
+import { runtimeLabels } from '../oci-spec.ts'
+import { type Flags, valueOf } from './flags.ts'
 import {
   type CrictlOutput,
   fail,
@@ -23,7 +23,7 @@ import {
   printLines,
   printTable,
   type Subcommand,
-} from './question.ts'
+} from './subcommand.ts'
 
 /** The fields of a container or sandbox that flags can filter on. */
 interface Entry {

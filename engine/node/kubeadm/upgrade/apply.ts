@@ -13,9 +13,9 @@ import { prePullSteps } from '../pull.ts'
 import { applyStep, type KubeadmContext, kubeadmVersionOf, printStep, type Step } from '../workflow.ts'
 import { healthCheckSteps } from './health.ts'
 import { enforceVersionPolicies } from './policy.ts'
-import { kubeletsOf, serverVersionOf } from './running.ts'
+import { configureKubelet, reportKubeletConfig, upgradeAddOns } from './post-upgrade.ts'
 import { STATIC_POD_UPGRADE_STEPS } from './static-pods.ts'
-import { configureKubelet, reportKubeletConfig, upgradeAddOns } from './this-node.ts'
+import { kubeletsOf, serverVersionOf } from './versions.ts'
 
 const VERSION = /^v?\d+\.\d+\.\d+$/
 

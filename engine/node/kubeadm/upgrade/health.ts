@@ -10,7 +10,7 @@ import { componentVersionsOf } from '../../../images/registry/releases.ts'
 import { EPOCH, seconds } from '../../../std/time.ts'
 import { type Check, runChecks } from '../preflight.ts'
 import { callAsAdmin, type KubeadmContext, kubeadmVersionOf, type Step, type StepResult } from '../workflow.ts'
-import { listObjects } from './running.ts'
+import { listObjects } from './versions.ts'
 
 const NAME = 'upgrade-health-check'
 const JOBS = '/apis/batch/v1/namespaces/kube-system/jobs'

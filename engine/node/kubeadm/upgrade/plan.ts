@@ -13,12 +13,12 @@ import {
   seriesOf,
 } from '../../../images/registry/releases.ts'
 import { klogLine } from '../../../std/klog.ts'
-import { alignRows } from '../../../std/table.ts'
+import { alignRows } from '../../../std/tabwriter.ts'
 import { EPOCH } from '../../../std/time.ts'
 import { readConfigStep, requireAdminClient } from '../configuration.ts'
 import { type KubeadmContext, kubeadmVersionOf, printStep, type Step } from '../workflow.ts'
 import { healthCheckSteps } from './health.ts'
-import { type ComponentVersion, corednsVersion, kubeletsOf, versionsOf } from './running.ts'
+import { type ComponentVersion, corednsVersion, kubeletsOf, versionsOf } from './versions.ts'
 
 type Row = readonly string[]
 

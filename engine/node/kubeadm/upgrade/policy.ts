@@ -5,7 +5,7 @@
  * Left out: pre-release versions.
  */
 import { compareVersions, minorOf } from '../../../images/registry/releases.ts'
-import type { ComponentVersion } from './running.ts'
+import type { ComponentVersion } from './versions.ts'
 
 interface Versions {
   /** The target version. */

@@ -7,10 +7,10 @@
  */
 import type { Pod } from '../../../api/types.generated.ts'
 import { minutes, seconds, timestamp } from '../../../std/time.ts'
-import { CONFIG_HASH } from '../../kubelet/manifest.ts'
+import { CONFIG_HASH } from '../../kubelet/static-pod-manifest.ts'
 import { renewNamed } from '../certs.ts'
 import { parseClusterOptions } from '../configuration.ts'
-import { localNodeOf } from '../control-plane-machine.ts'
+import { localNodeOf } from '../control-plane.ts'
 import { manifestsFor } from '../manifests.ts'
 import {
   callAsAdmin,
@@ -23,7 +23,7 @@ import {
   type WorkflowData,
   writeFiles,
 } from '../workflow.ts'
-import { componentPods, KUBE_SYSTEM_PATH } from './running.ts'
+import { componentPods, KUBE_SYSTEM_PATH } from './versions.ts'
 
 /** The components in upgrade order, with the certificates renewed for each. */
 const CERTIFICATES: Readonly<Record<string, readonly string[]>> = {

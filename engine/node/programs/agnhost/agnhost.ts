@@ -9,7 +9,7 @@ import { conversionWebhook } from './conversion-webhook.ts'
 import { issuerDiscovery } from './issuer-discovery.ts'
 import { mountTest } from './mount-test.ts'
 import { netExec } from './net-exec.ts'
-import { connect, dnsServerList, dnsSuffix, entrypointTester, etcHosts, logsGenerator } from './printing.ts'
+import { connect, dnsServerList, dnsSuffix, entrypointTester, etcHosts, logsGenerator } from './one-shot-commands.ts'
 import {
   fakeGitServer,
   grpcHealthChecking,
@@ -19,7 +19,7 @@ import {
   porter,
   serveHostname,
   testWebserver,
-} from './serving.ts'
+} from './servers.ts'
 import { admissionWebhook } from './webhook.ts'
 
 const pause: NodeProgram = {

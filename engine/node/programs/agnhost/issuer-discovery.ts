@@ -6,7 +6,7 @@
  * Left out: issuers outside the cluster. Claims are printed as JSON instead of in Go's format.
  */
 import { AUDIENCE, type Claims, claimsOf, KEY_ID } from '../../../apiserver/service-account-claims.ts'
-import { fileText } from '../../../images/asker.ts'
+import { fileText } from '../../../images/dns-client.ts'
 import { parseUrl } from '../../../images/http-clients.ts'
 import { isFetchFailure, type Program, type ProgramHost } from '../../../images/program.ts'
 import { EPOCH, slashedTime } from '../../../std/time.ts'

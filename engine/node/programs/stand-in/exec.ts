@@ -2,7 +2,7 @@
 
 import { getEnv } from '../../../images/program.ts'
 import type { Millis } from '../../../std/time.ts'
-import { processById } from '../../runtime/runtime.ts'
+import { processById } from '../../runtime/cri.ts'
 import type { NodeHost, NodeProgram } from '../node-host.ts'
 import { hasStarted } from './server.ts'
 

@@ -6,7 +6,7 @@
  */
 
 import type { CommandResult } from '../../../shell/command.ts'
-import { bridgeFdb, bridgeLink } from '../../network/ip-command.ts'
+import { bridgeFdb, bridgeLink } from '../../network/iproute2.ts'
 import type { NodeHost } from '../node-host.ts'
 import { isHostNetwork, networkOf } from './kernel-view.ts'
 

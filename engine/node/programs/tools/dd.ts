@@ -8,7 +8,7 @@
 import { type FileTree, isFileError } from '../../../images/file-tree.ts'
 import { absolutePath, type CommandHost, type CommandResult } from '../../../shell/command.ts'
 import type { NodeHost } from '../node-host.ts'
-import { availableBytes, sizeOf } from '../room.ts'
+import { availableBytes, sizeOf } from '../tmpfs-capacity.ts'
 import { isBusybox } from './kernel-view.ts'
 
 const UNITS: Readonly<Record<string, number>> = {

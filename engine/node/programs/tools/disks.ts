@@ -10,10 +10,10 @@ import { type FileTree, isFileError, type Mount } from '../../../images/file-tre
 import { absolutePath, type CommandHost, type CommandResult } from '../../../shell/command.ts'
 import { parseArguments } from '../../../shell/commands/arguments.ts'
 import { sortedValues } from '../../../std/sorted.ts'
-import type { Machine } from '../../slice.ts'
+import type { Machine } from '../../machine-state.ts'
 import type { NodeHost } from '../node-host.ts'
-import { tmpfsCapacity } from '../room.ts'
 import { visibleMounts } from '../shell-files.ts'
+import { tmpfsCapacity } from '../tmpfs-capacity.ts'
 import { busyboxUsage, isBusybox } from './kernel-view.ts'
 import { humanSize } from './processes.ts'
 

@@ -7,9 +7,10 @@
  */
 
 import type { CommandResult } from '../../../shell/command.ts'
-import { macOf } from '../../../std/hardware.ts'
+import { macOf } from '../../../std/mac-address.ts'
 import { setSorted, sortedValues } from '../../../std/sorted.ts'
-import { gatewayOf } from '../../network/flannel.ts'
+import { gatewayOf } from '../../network/cni/flannel.ts'
+import { sourceFor } from '../../network/forwarding.ts'
 import {
   addressLines,
   busyboxLinkLines,
@@ -19,9 +20,8 @@ import {
   nameText,
   stateOf,
   textOf,
-} from '../../network/ip-command.ts'
+} from '../../network/iproute2.ts'
 import { vethOf } from '../../network/machine-network.ts'
-import { sourceFor } from '../../network/walk.ts'
 import type { NodeHost } from '../node-host.ts'
 import { filterByDevice } from './bridge.ts'
 import {

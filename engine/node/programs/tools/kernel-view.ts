@@ -5,11 +5,11 @@
 
 import { BUSYBOX_PATH } from '../../../images/registry/image-files.ts'
 import type { CommandResult } from '../../../shell/command.ts'
-import { leasesOf, withFlannelLeases } from '../../network/flannel.ts'
-import { ipRoute, ipvsLink, type Link, machineLinks, podIpRoute, podLinks } from '../../network/ip-command.ts'
+import { leasesOf, withFlannelLeases } from '../../network/cni/flannel.ts'
+import { ipRoute, ipvsLink, type Link, machineLinks, podIpRoute, podLinks } from '../../network/iproute2.ts'
 import type { MachineNetwork } from '../../network/machine-network.ts'
+import type { KernelRules } from '../../node-context.ts'
 import { boundAddresses } from '../../proxy/ipvs.ts'
-import type { KernelRules } from '../../turn.ts'
 import type { NodeHost } from '../node-host.ts'
 
 export const isBusybox = ({ files }: NodeHost): boolean => files().lstat(BUSYBOX_PATH) !== undefined

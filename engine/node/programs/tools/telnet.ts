@@ -6,7 +6,7 @@
  */
 
 import { failureDelay, LIBC_ERRORS } from '../../../images/http-clients.ts'
-import { CONNECT_REQUEST, formatRawResponse, REQUEST_LINE } from '../../../images/name-lookup.ts'
+import { CONNECT_REQUEST, formatRawResponse, REQUEST_LINE } from '../../../images/nslookup-nc.ts'
 import { isFetchFailure } from '../../../images/program.ts'
 import type { Command } from '../../../shell/command.ts'
 import type { NodeHost } from '../node-host.ts'

@@ -14,8 +14,8 @@ import {
 } from '../../../std/certificate.ts'
 import { parseDuration } from '../../../std/duration.ts'
 import { parseJson } from '../../../std/json.ts'
+import { isList, isMap, type JsonValue, jsonAtPath } from '../../../std/json-value.ts'
 import { hours, type Millis } from '../../../std/time.ts'
-import { isList, isMap, type JsonValue, jsonAtPath } from '../../../std/tree.ts'
 import {
   absolutePath,
   bufferedCommand,
@@ -25,8 +25,8 @@ import {
   isFileFailure,
 } from '../../command.ts'
 import { strftime } from '../time.ts'
-import { fail, writeFile } from './given.ts'
 import { decodePem, newKey } from './keys.ts'
+import { fail, writeFile } from './options.ts'
 
 /** The command's host and its stdin, which the operand `-` refers to. */
 interface CfsslContext {

@@ -4,7 +4,7 @@ import { pemText } from '../../../std/certificate.ts'
 import { md5, sha1, sha256, sha512 } from '../../../std/digests.ts'
 import type { CommandHost, CommandResult } from '../../command.ts'
 import { bytesOf } from '../hexdump.ts'
-import { fail, hasOption, isFailure, optionValue, readOptionFile, writeOutput } from './given.ts'
+import { fail, hasOption, isFailure, optionValue, readOptionFile, writeOutput } from './options.ts'
 
 const KEY_BYTES = 32
 

@@ -5,8 +5,8 @@
  * Left out: ciphers, TLS connections and other subcommands; the modulus, serial number and signature in `-text` output.
  */
 import { bufferedCommand, type Command, type CommandHost, type CommandResult } from '../../command.ts'
-import { fail, hasOption } from './given.ts'
 import { convertKey, digest, generateKey, random } from './keys.ts'
+import { fail, hasOption } from './options.ts'
 import { isCreating, request } from './request.ts'
 import { verify, x509 } from './x509.ts'
 

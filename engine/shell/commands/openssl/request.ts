@@ -1,8 +1,8 @@
 /** `openssl req`: creates a CSR, creates a self-signed certificate with `-x509`, or prints a CSR. */
 import { certificateRequestText, certificateText, readCertificateRequest } from '../../../std/certificate.ts'
 import type { CommandHost, CommandResult } from '../../command.ts'
-import { fail, hasOption, isFailure, optionValue, readOptionFile, writeFile, writeOutput } from './given.ts'
 import { decodePem, isKey, newKey, readKey } from './keys.ts'
+import { fail, hasOption, isFailure, optionValue, readOptionFile, writeFile, writeOutput } from './options.ts'
 import { isIdentity, parseIdentity } from './subject.ts'
 import { formatCertificateRequest, formatSubject } from './text.ts'
 

@@ -4,7 +4,7 @@
  */
 import type { Subject } from '../../../std/certificate.ts'
 import type { CommandHost, CommandResult } from '../../command.ts'
-import { fail, hasOption, isFailure, optionValue, readOptionFile } from './given.ts'
+import { fail, hasOption, isFailure, optionValue, readOptionFile } from './options.ts'
 
 export interface RequestedIdentity {
   readonly subject: Subject

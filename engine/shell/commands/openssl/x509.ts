@@ -10,8 +10,8 @@ import {
 import { sha256 } from '../../../std/digests.ts'
 import { instantOf, seconds } from '../../../std/time.ts'
 import type { CommandHost, CommandResult } from '../../command.ts'
-import { fail, hasOption, isFailure, optionValue, readOptionFile, writeFile, writeOutput } from './given.ts'
 import { colonHex, decodePem, fingerprint, isKey, readKey } from './keys.ts'
+import { fail, hasOption, isFailure, optionValue, readOptionFile, writeFile, writeOutput } from './options.ts'
 import { alternativeNames, parseConfig } from './subject.ts'
 import { certificateDate, formatAltNames, formatCertificate, formatSubject } from './text.ts'
 

@@ -14,7 +14,7 @@ import {
 } from '../../command.ts'
 import { type Arguments, linesOf, type NamedText, parseArguments, readFiles, usageError } from '../arguments.ts'
 import { streaming } from '../streaming.ts'
-import { executeScript, type SedState } from './editing.ts'
+import { executeScript, type SedState } from './execute.ts'
 import { compileScript, type ScriptError, type SedCommand } from './script.ts'
 
 const GRAMMAR = {

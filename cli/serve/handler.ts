@@ -1,0 +1,118 @@
+/**
+ * The HTTP request handler, which passes requests to the simulated API server one at a time. Bad input gets a Status
+ * error, and neither that nor a client disconnect affects the simulation.
+ */
+import type { IncomingMessage, ServerResponse } from 'node:http'
+import type { TLSSocket } from 'node:tls'
+import { failure, isStatus, type Status } from '../../engine/api/status.ts'
+import { tooLarge } from '../../engine/apiserver/http/body.ts'
+import type { HttpRequest, HttpResponse } from '../../engine/apiserver/http/message.ts'
+import type { User } from '../../engine/apiserver/request.ts'
+import type { KubeletRequest } from '../../engine/apiserver/subresources/kubelet.ts'
+import { answerHttp, type HttpFact } from '../../engine/cluster/api-endpoint.ts'
+import { isEgressCall, performEgressCall } from '../../engine/cluster/apiserver-egress.ts'
+import { kubeletDialError, logOptions, logText } from '../../engine/cluster/kubelet-logs.ts'
+import type { World } from '../../engine/cluster/world.ts'
+import type { LiveWorld } from '../live-world.ts'
+import { userOfCertificate } from './certificates.ts'
+import { sendLog } from './logs.ts'
+import { httpRequestFrom, readBytes, sendResponse, statusResponse } from './node-http.ts'
+import { streamWatch } from './watch.ts'
+
+export interface ServerContext {
+  readonly live: LiveWorld
+  readonly tokens: ReadonlyMap<string, User>
+}
+
+/** Authenticates by client certificate or static token. The API server handles the tokens that it issued itself. */
+export function authenticate({ socket, headers }: IncomingMessage, tokens: ServerContext['tokens']): User | undefined {
+  const tls = socket as TLSSocket
+  const certified = tls.authorized ? userOfCertificate(tls.getPeerCertificate()) : undefined
+  const token = /^bearer +(\S+)$/i.exec(headers.authorization ?? '')?.[1]
+  return certified ?? (token === undefined ? undefined : tokens.get(token))
+}
+
+/** The API server's response, and the request that it would proxy to a kubelet. */
+export interface DispatchResult {
+  readonly response: HttpResponse
+  readonly question?: KubeletRequest
+  /** The world at the time of the request. The live world may advance while the response is sent. */
+  readonly seen?: World
+}
+
+/** The kubelet's side of a request: the log text, or whether a stream can be opened. */
+function callKubelet(world: World, question: KubeletRequest): string | Status {
+  if (question.door === 'log') return logText(world, question, logOptions(question, world))
+  return kubeletDialError(world, question) ?? ''
+}
+
+export function dispatchRequest({ live }: ServerContext, request: HttpRequest, user: User | undefined): DispatchResult {
+  const fact: HttpFact = { type: 'http/arrived', request, ...(user && { user }) }
+  return live.change((world) => {
+    let proxied: { question: KubeletRequest; seen: World } | undefined
+    const callContext = { world }
+    const call = (service: string, question: unknown): unknown => {
+      if (isEgressCall(service)) return performEgressCall(callContext, service, question)
+      const answer = callKubelet(world, question as KubeletRequest)
+      if (isStatus(answer)) return answer
+      proxied = { question: question as KubeletRequest, seen: world }
+      return {}
+    }
+    const [after, response] = answerHttp(world, fact, call)
+    return [
+      callContext.world === world ? after : { ...callContext.world, server: after.server },
+      { response, ...proxied },
+    ]
+  })
+}
+
+export const internalError = (error: unknown): Status =>
+  failure(500, 'InternalError', `Internal error occurred: ${error instanceof Error ? error.message : String(error)}`)
+
+function respond(
+  ctx: ServerContext,
+  incoming: IncomingMessage,
+  outgoing: ServerResponse,
+  result: DispatchResult,
+): void {
+  const { response, question, seen } = result
+  if (response.watch) streamWatch(outgoing, response, ctx.live)
+  else if (response.code === 200 && question?.door === 'log') sendLog(outgoing, question, seen!, ctx.live)
+  else if (response.code === 200 && question) sendResponse(incoming, outgoing, statusResponse(notUpgraded()))
+  else sendResponse(incoming, outgoing, response)
+}
+
+const notUpgraded = (): Status => failure(400, 'BadRequest', 'Upgrade request required')
+
+const LINGER = 30_000
+
+/** Drains an oversized body for a while, because a client that is cut off while sending never reads the error. */
+function rejectOversizedBody(incoming: IncomingMessage, outgoing: ServerResponse): void {
+  incoming.resume()
+  const timer = setTimeout(() => incoming.destroy(), LINGER).unref()
+  incoming.on('close', () => clearTimeout(timer))
+  sendResponse(incoming, outgoing, statusResponse(tooLarge()))
+}
+
+export async function handleRequest(
+  ctx: ServerContext,
+  incoming: IncomingMessage,
+  outgoing: ServerResponse,
+): Promise<void> {
+  outgoing.on('error', () => {})
+  try {
+    const body = await readBytes(incoming)
+    if (!body) return rejectOversizedBody(incoming, outgoing)
+    const user = authenticate(incoming, ctx.tokens)
+    respond(ctx, incoming, outgoing, dispatchRequest(ctx, httpRequestFrom(incoming, body), user))
+  } catch (error) {
+    if (outgoing.destroyed || outgoing.headersSent) return void outgoing.destroy()
+    reportBug(incoming, error)
+    sendResponse(incoming, outgoing, statusResponse(internalError(error)))
+  }
+}
+
+export const reportBug = ({ method, url }: IncomingMessage, error: unknown): void =>
+  void process.stderr.write(
+    `kubefold serve: internal error: ${method} ${url}: ${(error as Error).stack ?? String(error)}\n`,
+  )

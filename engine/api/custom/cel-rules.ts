@@ -1,0 +1,197 @@
+/**
+ * Compiles and evaluates x-kubernetes-validations CEL rules. Transition rules, which use oldSelf, run only if there is
+ * an old value or optionalOldSelf is set.
+ *
+ * Upstream: staging/src/k8s.io/apiextensions-apiserver/pkg/apiserver/schema/cel
+ * Left out: the runtime cost budget.
+ */
+import { isCompileFailure, type Program } from '../../lang/cel/cel.ts'
+import { BOOL, optionalOf, STRING, type Type, typeText } from '../../lang/cel/types.ts'
+import { errorValue, isErrorValue, optionalValue, type Value } from '../../lang/cel/values.ts'
+import { memoize } from '../../std/memoize.ts'
+import { equalJson } from '../equal.ts'
+import { type Compiled, compile } from '../expressions/cel-environment.ts'
+import { rootSchemaOf, schemaType, schemaValue } from '../expressions/schema-type.ts'
+import type { FieldError, FieldErrorType } from '../field-error.ts'
+import type { ValidationRule } from '../types.generated.ts'
+import { formatErrorValue, invalid } from '../validate/field-errors.ts'
+import { type OldValue, oldFieldOf, oldItemOf } from './correlate.ts'
+import { sizeEstimateOf } from './sizes.ts'
+import { forEachChild, type Schema } from './structural.ts'
+
+/** Compiled expressions, cached per schema. */
+const programCacheOf = memoize((_schema: Schema) => new Map<string, Compiled>())
+
+function programOf(schema: Schema, { optionalOldSelf }: ValidationRule, text: string): Compiled {
+  const read = programCacheOf(schema)
+  const key = `${optionalOldSelf === true} ${text}`
+  const cached = read.get(key)
+  if (cached) return cached
+  const self: Type = schemaType(schema, 'selfType1')
+  const compiled = compile(text, { variables: { self, oldSelf: optionalOldSelf ? optionalOf(self) : self } })
+  read.set(key, compiled)
+  return compiled
+}
+
+/** The rule as upstream prints it in errors. */
+const shownRule = (rule: ValidationRule) => ({
+  Rule: rule.rule,
+  Message: rule.message ?? '',
+  MessageExpression: rule.messageExpression ?? '',
+  Reason: rule.reason ?? null,
+  FieldPath: rule.fieldPath ?? '',
+  OptionalOldSelf: rule.optionalOldSelf ?? null,
+})
+
+function compileErrorOf(compiled: Compiled, expected: Type, message: string): string | undefined {
+  if (isCompileFailure(compiled)) return `compilation failed: ${compiled.problem}`
+  return typeText(compiled.type) === typeText(expected) ? undefined : message
+}
+
+export interface CompiledExpression {
+  readonly at: string
+  readonly is: 'rule' | 'messageExpression'
+  /** The worst-case cost of one evaluation. */
+  readonly cost: number
+  readonly problems: readonly FieldError[]
+}
+
+/** The schema node that rules are attached to. */
+export interface RuleLocation {
+  readonly schema: Schema
+  readonly path: string
+  readonly isWhole?: boolean
+  /** The path of the enclosing uncorrelatable list, if any. */
+  readonly lost?: string | undefined
+}
+
+const EXPECTED_TYPES: Readonly<Record<CompiledExpression['is'], readonly [Type, string]>> = {
+  rule: [BOOL, 'cel expression must evaluate to a bool'],
+  messageExpression: [STRING, 'messageExpression must evaluate to a string'],
+}
+
+function compileExpression(
+  rule: ValidationRule,
+  is: CompiledExpression['is'],
+  about: Schema,
+  path: string,
+): CompiledExpression {
+  const at = `${path}.${is}`
+  const compiled = programOf(about, rule, rule[is]!)
+  const why = compileErrorOf(compiled, ...EXPECTED_TYPES[is])
+  if (!why) return { at, is, cost: (compiled as Program).cost(sizeEstimateOf(about)), problems: [] }
+  const messageResult = is === 'rule' ? why : why.replace(/^compilation/, 'messageExpression compilation')
+  return { at, is, cost: 0, problems: [invalid(at, shownRule(rule), messageResult)] }
+}
+
+/** Validates the use of oldSelf and optionalOldSelf. */
+function validateOldSelfUse(rule: ValidationRule, path: string, { lost }: RuleLocation): readonly FieldError[] {
+  const { optionalOldSelf } = rule
+  const message = `oldSelf cannot be used on the uncorrelatable portion of the schema within ${lost}`
+  if (isTransitionRule(rule)) return lost ? [invalid(`${path}.rule`, rule.rule, message)] : []
+  if (optionalOldSelf === undefined) return []
+  return [invalid(`${path}.optionalOldSelf`, optionalOldSelf, 'may not be set if oldSelf is not used in rule')]
+}
+
+/** Compiles the rules of one schema node. */
+export function compileRules(location: RuleLocation): readonly CompiledExpression[] {
+  const { schema, path, isWhole } = location
+  const about = isWhole ? rootSchemaOf(schema) : schema
+  return (schema['x-kubernetes-validations'] ?? []).flatMap((rule, index) => {
+    const at = `${path}.x-kubernetes-validations[${index}]`
+    if (!rule.rule.trim()) return []
+    const read = compileExpression(rule, 'rule', about, at)
+    const oldSelfErrors = validateOldSelfUse(rule, at, location)
+    const hasMessageExpression = rule.messageExpression?.trim() && read.problems.length === 0
+    if (!hasMessageExpression) return [{ ...read, problems: [...read.problems, ...oldSelfErrors] }]
+    const messageResult = compileExpression(rule, 'messageExpression', about, at)
+    return [read, { ...messageResult, problems: [...messageResult.problems, ...oldSelfErrors] }]
+  })
+}
+
+interface RuleInput {
+  readonly value: unknown
+  readonly schema: Schema
+  readonly place: string
+  readonly before: OldValue
+}
+
+const isTransitionRule = ({ rule }: ValidationRule): boolean => /\boldSelf\b/.test(rule)
+
+type Values = Readonly<Record<string, Value>>
+
+function valuesFor({ optionalOldSelf }: ValidationRule, { value, schema, before }: RuleInput): Values {
+  const old = before && schemaValue(before.value, schema)
+  return { self: schemaValue(value, schema), oldSelf: optionalOldSelf ? optionalValue(old) : (old ?? null) }
+}
+
+function evaluate(rule: ValidationRule, text: string, { schema }: RuleInput, values: Values): Value {
+  const compiled = programOf(schema, rule, text)
+  return isCompileFailure(compiled) ? errorValue(compiled.problem) : (compiled as Program).ask(values)
+}
+
+function detailOf(rule: ValidationRule, input: RuleInput, values: Values): string {
+  const messageResult = rule.messageExpression ? evaluate(rule, rule.messageExpression, input, values) : undefined
+  if (typeof messageResult === 'string' && messageResult.trim() !== '') return messageResult
+  return rule.message || `failed rule: ${rule.rule.trim()}`
+}
+
+const REASON_PREFIXES: Readonly<Record<string, string>> = {
+  FieldValueForbidden: 'Forbidden: ',
+  FieldValueRequired: 'Required value: ',
+}
+
+const isCompound = (value: unknown): boolean => typeof value === 'object'
+
+function messageFor(reason: string, value: unknown, detail: string): string {
+  if (REASON_PREFIXES[reason]) return REASON_PREFIXES[reason] + detail
+  if (reason === 'FieldValueDuplicate')
+    return `Duplicate value${isCompound(value) ? '' : `: ${formatErrorValue(value)}`}`
+  return `Invalid value: ${isCompound(value) ? '' : `${formatErrorValue(value)}: `}${detail}`
+}
+
+function evaluateRule(rule: ValidationRule, input: RuleInput): FieldError | undefined {
+  const values = valuesFor(rule, input)
+  const result = evaluate(rule, rule.rule, input, values)
+  if (result === true) return undefined
+  const { reason = 'FieldValueInvalid', fieldPath = '' } = rule
+  const field = (input.place + fieldPath).replace(/^\./, '') || '<nil>'
+  if (isErrorValue(result)) {
+    const detail = `${result.mistake} evaluating rule: ${rule.message || rule.rule.trim()}`
+    return invalid(input.place.replace(/^\./, '') || '<nil>', input.schema.type, detail)
+  }
+  const message = messageFor(reason, input.value, detailOf(rule, input, values))
+  return { type: reason as FieldErrorType, field, message }
+}
+
+/** Ratcheting: a non-transition rule is skipped if the value is unchanged. */
+const shouldEvaluate = (rule: ValidationRule, { value, before }: RuleInput): boolean =>
+  isTransitionRule(rule)
+    ? before !== undefined || rule.optionalOldSelf === true
+    : !before || !equalJson(before.value, value)
+
+function evaluateRecursively(input: RuleInput, errors: FieldError[]): void {
+  const { value, schema, place, before } = input
+  if (value === null || value === undefined) return
+  const about = place === '' ? { ...input, schema: rootSchemaOf(schema) } : input
+  for (const rule of schema['x-kubernetes-validations'] ?? []) {
+    const error = shouldEvaluate(rule, input) ? evaluateRule(rule, about) : undefined
+    if (error) errors.push(error)
+  }
+  forEachChild(value, schema, place, (inner, cached, childPath, name) =>
+    evaluateRecursively(
+      { value: inner, schema: cached, place: childPath, before: oldChildOf(before, schema, inner, name) },
+      errors,
+    ),
+  )
+}
+
+const oldChildOf = (before: OldValue, schema: Schema, inner: unknown, name: string | number): OldValue =>
+  typeof name === 'number' ? oldItemOf(before, inner, schema) : oldFieldOf(before, name, schema)
+
+/** Evaluates all rules in a schema against a value. */
+export function evaluateCelRules(value: unknown, schema: Schema, before: OldValue): readonly FieldError[] {
+  const errors: FieldError[] = []
+  evaluateRecursively({ value, schema, place: '', before }, errors)
+  return errors
+}

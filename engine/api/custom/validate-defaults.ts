@@ -1,0 +1,41 @@
+/**
+ * Validates the default values in a CRD schema against that schema.
+ *
+ * Upstream: staging/src/k8s.io/apiextensions-apiserver/pkg/apiserver/schema/defaulting/validation.go
+ */
+import { equalJson } from '../equal.ts'
+import type { FieldError } from '../field-error.ts'
+import { invalid, required } from '../validate/field-errors.ts'
+import { pruneUnknownFields } from './prune.ts'
+import { isJsonMap, type Schema } from './structural.ts'
+import { fieldOf, validateAgainstSchema } from './validate-schema.ts'
+
+const ROOT_FIELD = fieldOf('')
+
+function validateOwnDefault(schema: Schema, path: string, isRoot: boolean): readonly FieldError[] {
+  const value = schema.default
+  if (value === undefined || value === null) return []
+  const at = `${path}.default`
+  const isResource = isJsonMap(value) && (isRoot || schema['x-kubernetes-embedded-resource'])
+  const missing = isResource ? ['apiVersion', 'kind'].filter((name) => !value[name]) : []
+  const missingErrors = missing.map((name) => required(`${at}.${name}`))
+  if (isJsonMap(value) && !equalJson(pruneUnknownFields(value, schema), value))
+    return [invalid(at, value, 'must not have unknown fields'), ...missingErrors]
+  if (missingErrors.length > 0) return missingErrors
+  return validateAgainstSchema(value, schema).map((error) => ({
+    ...error,
+    field: ['', ROOT_FIELD].includes(error.field) ? at : `${at}.${error.field}`,
+  }))
+}
+
+const isSchema = (value: unknown): value is Schema => typeof value === 'object' && value !== null
+
+export function validateDefaults(schema: Schema, path: string, isRoot = false): readonly FieldError[] {
+  const { properties = {}, additionalProperties, items } = schema
+  return [
+    ...validateOwnDefault(schema, path, isRoot),
+    ...(isSchema(items) ? validateDefaults(items, `${path}.items`) : []),
+    ...Object.entries(properties ?? {}).flatMap(([name, one]) => validateDefaults(one, `${path}.properties[${name}]`)),
+    ...(isSchema(additionalProperties) ? validateDefaults(additionalProperties, `${path}.additionalProperties`) : []),
+  ]
+}

@@ -1,0 +1,139 @@
+/**
+ * Normalises objects from built-in components to their serialised form: always-present fields get their zero values and
+ * empty omitempty fields are dropped. Subtrees that are reference-equal to the previous version are skipped.
+ *
+ * Upstream: encoding/json/encode.go (omitempty), the json tags of staging/src/k8s.io/api
+ */
+
+import { serializedFieldsOf } from './omitempty.ts'
+import type { FieldType, TypeName } from './schema.ts'
+
+type Fields = Readonly<Record<string, unknown>>
+type Complete = (value: unknown, before: unknown) => unknown
+
+const isObject = (value: unknown): value is Fields => typeof value === 'object' && value !== null
+
+/** How far to look ahead in the old list for an item that moved after removals. */
+const LOOKAHEAD = 4
+
+/** The item's index in the old list, or `start` if it is not found. */
+function indexInPrevious(previous: readonly unknown[], item: unknown, start: number): number {
+  for (let at = start; at < start + LOOKAHEAD; at++) if (previous[at] === item) return at
+  return start
+}
+
+/** Items that only moved are already normalised. */
+function completeList(complete: Complete): Complete {
+  return (value, before) => {
+    if (!Array.isArray(value)) return value
+    const previous: readonly unknown[] = Array.isArray(before) ? before : []
+    let items: unknown[] | undefined
+    let at = 0
+    for (let i = 0; i < value.length; i++) {
+      at = indexInPrevious(previous, value[i], at)
+      if (value[i] === previous[at] && value[i] !== undefined) {
+        at++
+        continue
+      }
+      const item = complete(value[i], previous[at])
+      if (item !== value[i]) (items ??= value.slice())[i] = item
+    }
+    return items ?? value
+  }
+}
+
+function completeMap(complete: Complete): Complete {
+  return (value, before) => {
+    if (!isObject(value)) return value
+    const previous: Fields = isObject(before) ? before : {}
+    let changed: Record<string, unknown> | undefined
+    for (const name in value) {
+      const item = value[name] === previous[name] ? value[name] : complete(value[name], previous[name])
+      if (item !== value[name]) (changed ??= { ...value })[name] = item
+    }
+    return changed ?? value
+  }
+}
+
+/** Undefined for types that need no normalisation. */
+function completerOf(is: FieldType): Complete | undefined {
+  if ('type' in is) return completeStruct(is.type)
+  if ('scalar' in is) return undefined
+  const inner = completerOf('list' in is ? is.list : is.map)
+  if (!inner) return undefined
+  return 'list' in is ? completeList(inner) : completeMap(inner)
+}
+
+interface Member {
+  readonly complete: Complete | undefined
+  readonly isWritten: (value: unknown) => boolean
+  readonly absent: unknown
+}
+
+interface Struct {
+  readonly members: ReadonlyMap<string, Member>
+  readonly always: readonly (readonly [string, unknown])[]
+}
+
+const structs = new Map<TypeName, Struct>()
+
+/** Types are recursive, so members are resolved on first use. */
+function structOf(type: TypeName): Struct {
+  const previous = structs.get(type)
+  if (previous) return previous
+  const members = new Map<string, Member>()
+  const fields = serializedFieldsOf(type)
+  const always = fields.flatMap(({ name, absent }) => (absent === undefined ? [] : [[name, absent] as const]))
+  const struct = { members, always }
+  structs.set(type, struct)
+  for (const { name, is, isWritten, absent } of fields)
+    members.set(name, { complete: completerOf(is), isWritten, absent })
+  return struct
+}
+
+function completeMember(member: Member, value: unknown, before: unknown): unknown {
+  if (value === null || value === undefined || !member.isWritten(value)) return member.absent
+  return member.complete ? member.complete(value, before) : value
+}
+
+function completeStruct(type: TypeName): Complete {
+  let struct: Struct | undefined
+  return (value, before) => {
+    if (!isObject(value)) return value
+    struct ??= structOf(type)
+    const previous: Fields = isObject(before) ? before : {}
+    let changed: Record<string, unknown> | undefined
+    for (const name in value) {
+      const inner = value[name]
+      const member = struct.members.get(name)
+      if (!member || (inner === previous[name] && inner !== undefined)) continue
+      const complete = completeMember(member, inner, previous[name])
+      if (complete === inner) continue
+      changed ??= { ...value }
+      if (complete === undefined) delete changed[name]
+      else changed[name] = complete
+    }
+    for (const [name, absent] of struct.always)
+      if ((changed ?? value)[name] === undefined) (changed ??= { ...value })[name] = absent
+    return changed ?? value
+  }
+}
+
+const completers = new Map<TypeName, Complete>()
+
+/** Specs known to be normalised. Thousands of Pods share their template's spec. */
+const knownSpecs = new WeakSet<object>()
+
+const specOf = (object: object): object | undefined => (object as { readonly spec?: object }).spec
+
+/** Returns the same reference if nothing changes. `before` must already be normalised. */
+export function complete<T extends object>(object: T, before: T | undefined, type: TypeName): T {
+  const completer = completers.get(type) ?? completeStruct(type)
+  completers.set(type, completer)
+  if (before) return completer(object, before) as T
+  const spec = specOf(object)
+  const completed = completer(object, spec && knownSpecs.has(spec) ? { spec } : undefined) as T
+  const after = specOf(completed)
+  if (after && after === spec) knownSpecs.add(after)
+  return completed
+}

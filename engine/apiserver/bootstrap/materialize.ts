@@ -1,0 +1,48 @@
+/**
+ * Creates bootstrap objects on first access. The startup requests are replayed at their original time and reserved
+ * revisions, so the result is the same as if they had run at startup.
+ */
+import type { ResourceName } from '../../api/object.ts'
+import { isFailure } from '../../api/status.ts'
+import { dispatch } from '../dispatch.ts'
+import { CLUSTER_ROLE_BINDINGS, CLUSTER_ROLES, ROLE_BINDINGS, ROLES } from '../rbac.ts'
+import type { User } from '../request.ts'
+import type { ApiServer, ServerContext } from '../server.ts'
+import { type StartupRequest, startupRequests } from './startup-requests.ts'
+
+const API_SERVER: User = { name: 'system:apiserver', groups: ['system:masters'] }
+
+/** Roles and bindings are created together. */
+const POLICY: readonly ResourceName[] = [CLUSTER_ROLES, CLUSTER_ROLE_BINDINGS, ROLES, ROLE_BINDINGS]
+
+const relatedResources = (resource: ResourceName): readonly ResourceName[] =>
+  POLICY.includes(resource) ? POLICY : [resource]
+
+const TRUSTED = { trusted: true } as const
+
+/** Trusted requests store compact Events, which cannot hold these. */
+const isEvent = ({ resource }: StartupRequest): boolean => resource === 'events'
+
+/** Handles a request at its reserved revision. */
+function replayRequest(server: ApiServer, startup: StartupRequest, revision: number, at: ServerContext): ApiServer {
+  const before = { ...server, store: { ...server.store, revision: revision - 1 } }
+  const [after, { body }] = dispatch(before, { ...startup, user: API_SERVER, ...(isEvent(startup) ? {} : TRUSTED) }, at)
+  if (isFailure(body)) throw new Error(`the control plane could not start: ${body.message}`)
+  return after
+}
+
+/** Creates a resource's bootstrap objects, bypassing dynamic admission, which did not exist at startup. */
+export function withBootstrapObjects(server: ApiServer, resource: ResourceName, { draw }: ServerContext): ApiServer {
+  const { isGuarded, ...unguarded } = server
+  const { store, bootstrap } = server
+  const kinds = relatedResources(resource)
+  const at = { now: bootstrap!.at, draw }
+  let next: ApiServer = {
+    ...unguarded,
+    bootstrap: { ...bootstrap!, written: [...bootstrap!.written, ...kinds].sort() },
+  }
+  for (const [index, startup] of startupRequests(at).entries())
+    if (kinds.includes(startup.resource)) next = replayRequest(next, startup, index + 1, at)
+  const { revision, history } = store
+  return { ...next, ...(isGuarded && { isGuarded }), store: { ...next.store, revision, history } }
+}

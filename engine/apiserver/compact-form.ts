@@ -1,0 +1,47 @@
+/**
+ * Converts between an object's compact stored form and the full form that clients see. The compact form omits derivable
+ * data: managedFields and per-Pod generated names.
+ */
+
+import { equalJson } from '../api/equal.ts'
+import type { KubeObject } from '../api/object.ts'
+import type { ServedKind } from '../api/schema.ts'
+import type { Pod } from '../api/types.generated.ts'
+import { getObject } from '../etcd/store.ts'
+import { compactDerivedNames, expandDerivedNames } from '../kinds/core/pod/derived-names.ts'
+import type { RequestContext } from './request-context.ts'
+import type { Resource } from './resources.ts'
+import { storedName } from './resources.ts'
+import { asServed, inStoredForm, isPod, withExpandedManagedFields } from './versions.ts'
+
+export const expandStored = <T extends KubeObject>(object: T): T =>
+  isPod(object) ? (expandDerivedNames(object as KubeObject as Pod) as KubeObject as T) : object
+
+/** A stored object as a client sees it. */
+export const expandForClient = <T extends KubeObject>(resource: Resource, served: ServedKind, object: T): T =>
+  withExpandedManagedFields(served, expandStored(asServed(resource, served, object)))
+
+/** Reuses unchanged top-level fields by reference, so that they are not treated as changes. */
+function shareUnchangedFields(before: KubeObject | undefined, object: KubeObject): KubeObject {
+  if (!before) return object
+  const shared: Record<string, unknown> = { ...object }
+  for (const name in shared) {
+    const previous = before[name as keyof KubeObject]
+    if (equalJson(shared[name], previous)) shared[name] = previous
+  }
+  return shared as unknown as KubeObject
+}
+
+/** Compacts a client's object for storage. */
+export const compactForStorage = (object: KubeObject, before: KubeObject | undefined): KubeObject =>
+  isPod(object) ? shareUnchangedFields(before, compactDerivedNames(object as Pod) as KubeObject) : object
+
+/** A stored object as the requester sees it. */
+export const asSeenByRequester = <T extends KubeObject>({ request, resource, served }: RequestContext, object: T): T =>
+  (request.trusted ? asServed : expandForClient)(resource, served, object)
+
+/** Only objects from external clients need compacting. */
+export function asStored({ resource, request, store, key }: RequestContext, object: KubeObject): KubeObject {
+  const stored = inStoredForm(resource, object)
+  return request.trusted ? stored : compactForStorage(stored, getObject(store, storedName(resource.name), key!))
+}

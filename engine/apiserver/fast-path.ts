@@ -1,0 +1,152 @@
+/**
+ * Fast path for frequent writes by built-in components. If the writer's copy is still current, decoding, defaulting and
+ * admission are skipped. Other requests take the full pipeline, which gives the same result.
+ *
+ * Upstream: none
+ */
+
+import {
+  compactAfterCreatorUpdate,
+  compactAfterStatusChange,
+  expandManagedFields,
+  type StatusFields,
+  statusShape,
+  type WithStatus,
+} from '../api/apply/compact-managed-fields.ts'
+import { type Entries, type Manager, managedAfterUpdate } from '../api/apply/managed-fields.ts'
+import type { Shape } from '../api/apply/shape.ts'
+import { equalJson } from '../api/equal.ts'
+import type { AnyStrategy } from '../api/kind.ts'
+import { type KubeObject, keyFor, type ObjectMeta, type ResourceName } from '../api/object.ts'
+import { getObject, nextVersion, put } from '../etcd/store.ts'
+import { timestamp } from '../std/time.ts'
+import { bindFastPath } from './bind-pod.ts'
+import { indexRules } from './indexes.ts'
+import type { PrecomputedStatus, Request, Response } from './request.ts'
+import { type Resource, shapeOf } from './resources.ts'
+import { type ApiServer, type ServerContext, withStore } from './server.ts'
+import { skipsAuthorization } from './stages/authorize.ts'
+import { managerOfWrite, STORED_VERBATIM } from './stages/field-manager.ts'
+import { isNoOpUpdate } from './stages/persist.ts'
+import { isEventWriteRequest, recordEvent } from './subresources/compact-events.ts'
+import { withAllFields } from './versions.ts'
+
+/** A stored object that has managedFields. */
+type Stored = WithStatus & { readonly metadata: { readonly managedFields: Entries }; readonly spec?: unknown }
+
+interface WriteContext {
+  readonly who: Manager
+  readonly time: string
+  readonly shape: Shape
+  readonly resourceVersion: string
+  readonly strategy: AnyStrategy
+}
+
+/** The general case, where other managers also own fields. */
+function managedFieldsWithOthers(old: Stored, now: Stored, { who: manager, time, shape }: WriteContext): Entries {
+  const versions = { old: withAllFields(old), now: withAllFields(now), shape }
+  const entries = expandManagedFields(old.metadata.managedFields, versions.old, shape)
+  return managedAfterUpdate(entries, versions, manager, time, undefined)
+}
+
+/** The managedFields after a status-only change. */
+function managedFieldsAfterStatus(old: Stored, status: StatusFields, write: WriteContext): Entries {
+  const { who: manager, time, shape } = write
+  const versions = { old: old.status!, now: status, shape: statusShape(shape) }
+  return (
+    compactAfterStatusChange(old.metadata.managedFields, versions, manager, time) ??
+    managedFieldsWithOthers(old, { ...old, status }, write)
+  )
+}
+
+/** Uses a kubelet's precomputed patch result if the stored status is unchanged. */
+function applyPrecomputedStatus(
+  old: Stored,
+  { uid, of, status }: PrecomputedStatus,
+  write: WriteContext,
+): KubeObject | undefined {
+  if (uid !== old.metadata.uid || !equalJson(of, old.status)) return undefined
+  const { apiVersion, kind, spec } = old
+  const managedFields = managedFieldsAfterStatus(old, status as StatusFields, write)
+  const metadata = { ...old.metadata, managedFields, resourceVersion: write.resourceVersion }
+  // Listing the fields in one literal keeps them in-object in V8.
+  return { apiVersion, kind, metadata, spec, status } as Stored
+}
+
+/** A controller's status update of the current object. */
+function applyStatusUpdate(old: Stored, now: Stored, write: WriteContext): KubeObject | undefined {
+  if (now.metadata !== old.metadata || now.spec !== old.spec || !now.status || equalJson(now.status, old.status))
+    return undefined
+  const managedFields = managedFieldsAfterStatus(old, now.status, write)
+  return { ...now, metadata: { ...old.metadata, managedFields, resourceVersion: write.resourceVersion } }
+}
+
+/** Whether the uid and resourceVersion match or are unset, and the object is not terminating. */
+const meetsPreconditions = ({ uid, resourceVersion }: Partial<ObjectMeta>, old: ObjectMeta): boolean =>
+  (!uid || uid === old.uid) &&
+  (!resourceVersion || resourceVersion === old.resourceVersion) &&
+  old.deletionTimestamp === undefined
+
+/** A controller's update of an object whose only manager it is. */
+function applySoleManagerUpdate(old: Stored, now: Stored, write: WriteContext): KubeObject | undefined {
+  const { who: manager, time, shape, resourceVersion, strategy } = write
+  const managedFields = compactAfterCreatorUpdate(old.metadata.managedFields, { old, now, shape }, manager, time)
+  if (!managedFields || !meetsPreconditions(now.metadata, old.metadata)) return undefined
+  const { uid, creationTimestamp, generation = 0 } = old.metadata
+  const bumpsGeneration = strategy.bumpsGeneration?.(now as never, old as never)
+  const metadata = { ...now.metadata, managedFields, resourceVersion, uid, creationTimestamp }
+  if (bumpsGeneration !== undefined) metadata.generation = bumpsGeneration ? generation + 1 : generation
+  const next = { ...now, metadata }
+  return isNoOpUpdate(next, old) ? undefined : next
+}
+
+/** Resources whose status is stored without changes by the server. */
+const PLAIN_STATUS_RESOURCES: readonly ResourceName[] = ['pods', 'deployments.apps', 'replicasets.apps']
+
+/** The updated object, or undefined if the full pipeline is needed. */
+function updatedObjectOf(old: Stored, { foreseen, resource, subresource, body }: Request, write: WriteContext) {
+  if (foreseen) return applyPrecomputedStatus(old, foreseen, write)
+  const now = body as unknown as Stored
+  if (subresource === 'status')
+    return PLAIN_STATUS_RESOURCES.includes(resource) ? applyStatusUpdate(old, now, write) : undefined
+  return STORED_VERBATIM.includes(resource) ? applySoleManagerUpdate(old, now, write) : undefined
+}
+
+function updateFastPath(
+  server: ApiServer,
+  request: Request,
+  resource: Resource,
+  { now }: ServerContext,
+): FastPathResult {
+  const { store } = server
+  const key = keyFor(request.namespace, request.name!)
+  const old = getObject(store, resource.name, key) as Stored | undefined
+  if (!old?.metadata.managedFields) return undefined
+  const next = updatedObjectOf(old, request, {
+    who: managerOfWrite(request, resource.stored),
+    time: timestamp(now),
+    shape: shapeOf(resource.stored),
+    resourceVersion: nextVersion(store),
+    strategy: resource.strategy,
+  })
+  if (!next) return undefined
+  const [after, body] = put(store, indexRules, resource.name, key, next)
+  return [withStore(server, after), { code: 200, body }]
+}
+
+/** Undefined if the full pipeline is needed. */
+type FastPathResult = readonly [ApiServer, Response] | undefined
+
+export function tryFastPath(
+  server: ApiServer,
+  request: Request,
+  resource: Resource,
+  at: ServerContext,
+): FastPathResult {
+  const isBinding = request.subresource === 'binding'
+  const isEventWrite = isEventWriteRequest(request)
+  const isEligible = isBinding || isEventWrite || request.foreseen || request.isComplete
+  if (!isEligible || !skipsAuthorization(request, server.store)) return undefined
+  if (isEventWrite) return recordEvent(server, request)
+  return isBinding ? bindFastPath(server, request, resource, at) : updateFastPath(server, request, resource, at)
+}

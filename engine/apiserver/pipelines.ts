@@ -1,0 +1,131 @@
+/**
+ * The handler pipeline of each verb, as a list of stages. A stage that returns a Status ends the request.
+ *
+ * Upstream: staging/src/k8s.io/apiserver/pkg/endpoints/installer.go
+ */
+
+import { isStatus } from '../api/status.ts'
+import type { Verb } from './request.ts'
+import type { RequestContext, Stage } from './request-context.ts'
+import type { ApiServer, ServerContext } from './server.ts'
+import { admit, admitValidating } from './stages/admit.ts'
+import { apply } from './stages/apply.ts'
+import { authorize } from './stages/authorize.ts'
+import { checkUid, checkVersion } from './stages/check-version.ts'
+import { cachePerBody } from './stages/create-cache.ts'
+import { decode as decodeStrictly } from './stages/decode.ts'
+import { decodeTrusted } from './stages/decode-trusted.ts'
+import { applyDefaults } from './stages/defaulting.ts'
+import { checkPreconditions, deleteObject } from './stages/delete.ts'
+import { deleteCollection } from './stages/delete-collection.ts'
+import { dropDisabledFields } from './stages/drop-disabled-fields.ts'
+import { updateManagedFields } from './stages/field-manager.ts'
+import { checkCreateOnUpdate, find, lookUp } from './stages/find.ts'
+import { warnOnJobOrphans as addOrphanWarning } from './stages/job-orphan-warning.ts'
+import { checkListOptions, checkRequestedVersion, list } from './stages/list.ts'
+import { checkName, ensureNamespace, wipeSystemFields } from './stages/object-name.ts'
+import { checkOptions as checkAllOptions } from './stages/options.ts'
+import { patch } from './stages/patch.ts'
+import { insert, replace } from './stages/persist.ts'
+import { assignIdentity, prepareCreate, prepareUpdate } from './stages/prepare.ts'
+import { rejectMalformed } from './stages/reject-malformed.ts'
+import { respondCreated, respondDeleted, respondWithObject } from './stages/respond.ts'
+import { validateUpdate as validateChanged, validateCreate as validateNew } from './stages/validate.ts'
+import { watch } from './stages/watch.ts'
+
+export type Pipeline = readonly Stage[]
+
+const pass: Stage = (ctx) => ctx
+
+/** Runs a stage for external clients only. Trusted requests run `otherwise`. */
+const unlessTrusted =
+  (stage: Stage, otherwise: Stage = pass): Stage =>
+  (ctx, server, at) =>
+    (ctx.request.trusted ? otherwise : stage)(ctx, server, at)
+
+const checkOptions = unlessTrusted(checkAllOptions)
+const decode = unlessTrusted(decodeStrictly, decodeTrusted)
+const forgetDisabled = unlessTrusted(dropDisabledFields)
+const warnOnJobOrphans = unlessTrusted(addOrphanWarning)
+const validateCreate = unlessTrusted(validateNew)
+const validateUpdate = unlessTrusted(validateChanged)
+
+/** Assigns the name and uid, validates and stores. */
+const CREATE_STAGES: Pipeline = [assignIdentity, validateCreate, admitValidating, insert, respondCreated]
+
+/** Decodes, defaults and mutates the request body. */
+const PREPARE_STAGES: Pipeline = [
+  decode,
+  ensureNamespace,
+  wipeSystemFields,
+  applyDefaults,
+  updateManagedFields,
+  admit,
+  forgetDisabled,
+  prepareCreate,
+]
+
+const draft = cachePerBody((ctx, server, at) => runPipeline(PREPARE_STAGES, ctx, server, at))
+
+const CREATE_ON_UPDATE_STAGES: Pipeline = [updateManagedFields, admit, forgetDisabled, prepareCreate, ...CREATE_STAGES]
+
+export const UPDATE_STAGES: Pipeline = [
+  updateManagedFields,
+  admit,
+  checkVersion,
+  forgetDisabled,
+  prepareUpdate,
+  validateUpdate,
+  admitValidating,
+  replace,
+  respondWithObject,
+]
+
+/** Updates the object, or creates it if it does not exist. */
+const createOrUpdate: Stage = (ctx, server, at) =>
+  runPipeline(ctx.old ? UPDATE_STAGES : CREATE_ON_UPDATE_STAGES, ctx, server, at)
+
+const patchOrApply: Stage = (ctx, server, at) => (ctx.request.patchType === 'apply' ? apply : patch)(ctx, server, at)
+
+const PATCH_STAGES: Pipeline = [patchOrApply, decode, ensureNamespace, checkName, applyDefaults, createOrUpdate]
+
+export const PIPELINES: Readonly<Record<Verb, Pipeline>> = {
+  get: [authorize, rejectMalformed, unlessTrusted(checkRequestedVersion), find, respondWithObject],
+  list: [authorize, rejectMalformed, checkListOptions, list],
+  watch: [authorize, rejectMalformed, watch],
+  create: [authorize, rejectMalformed, checkOptions, draft, ...CREATE_STAGES],
+  update: [
+    authorize,
+    rejectMalformed,
+    checkOptions,
+    decode,
+    ensureNamespace,
+    checkName,
+    lookUp,
+    checkCreateOnUpdate,
+    checkUid,
+    applyDefaults,
+    createOrUpdate,
+  ],
+  patch: [authorize, rejectMalformed, checkOptions, lookUp, ...PATCH_STAGES],
+  delete: [authorize, rejectMalformed, warnOnJobOrphans, find, checkPreconditions, admit, deleteObject, respondDeleted],
+  deletecollection: [authorize, rejectMalformed, warnOnJobOrphans, checkListOptions, list, deleteCollection],
+}
+
+/** Runs a pipeline. A rejected request keeps the warnings collected so far. */
+export function runPipeline(
+  stages: Pipeline,
+  ctx: RequestContext,
+  server: ApiServer,
+  at: ServerContext,
+): RequestContext {
+  let current = ctx
+  for (const stage of stages) {
+    const next = stage(current, server, at)
+    if (next === current) continue
+    if (isStatus(next)) return { ...current, refused: next }
+    current = next
+    if (current.refused) return current
+  }
+  return current
+}

@@ -1,0 +1,51 @@
+/**
+ * Caches decoding, defaulting and mutating admission for a body that is sent repeatedly, as a ReplicaSet does for its
+ * Pods. An entry is valid for the same client and second, while the collections it read are unchanged.
+ *
+ * Upstream: none
+ */
+
+import type { Draft, KubeObject } from '../../api/object.ts'
+import type { ServedKind } from '../../api/schema.ts'
+import { isStatus } from '../../api/status.ts'
+import { isReadSetCurrent, type ReadSet, trackReads } from '../../etcd/store.ts'
+import { boundedWeakCache } from '../../std/memoize.ts'
+import { timestamp } from '../../std/time.ts'
+import type { Request } from '../request.ts'
+import type { Stage } from '../request-context.ts'
+
+interface CacheEntry {
+  readonly served: ServedKind
+  readonly request: Request
+  readonly time: string
+  readonly seen: ReadSet
+  readonly object: KubeObject | undefined
+}
+
+const cache = boundedWeakCache<object, CacheEntry>()
+
+type WithMetadata = Draft & { readonly metadata?: { readonly generateName?: string } }
+
+const isCacheable = ({ trusted, body }: Request): boolean =>
+  trusted === true && (body as WithMetadata | undefined)?.metadata?.generateName !== undefined
+
+const isSameClient = (one: Request, other: Request): boolean =>
+  one.user === other.user &&
+  one.userAgent === other.userAgent &&
+  one.namespace === other.namespace &&
+  one.options === other.options
+
+export const cachePerBody =
+  (stage: Stage): Stage =>
+  (ctx, server, at) => {
+    const { request, served, store } = ctx
+    if (server.isGuarded || !isCacheable(request)) return stage(ctx, server, at)
+    const time = timestamp(at.now)
+    const last = cache.get(request.body!)
+    const isSame = last?.time === time && last.served === served && isSameClient(last.request, request)
+    if (isSame && isReadSetCurrent(store, last.seen)) return { ...ctx, object: last.object }
+    const [result, seen] = trackReads(() => stage(ctx, server, at))
+    if (!isStatus(result) && !result.refused)
+      cache.set(request.body!, { served, request, time, seen, object: result.object })
+    return result
+  }

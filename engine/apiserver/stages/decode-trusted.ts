@@ -1,0 +1,17 @@
+/** Turns the body of a trusted request into an object without type checking. */
+import { complete } from '../../api/normalize.ts'
+import type { Draft, KubeObject } from '../../api/object.ts'
+import type { Stage } from '../request-context.ts'
+import { apiVersionOf } from '../resources.ts'
+import { storedObject } from './find.ts'
+
+/** Fills in the kind and zero values. A PUT is decoded before lookup, so the stored object is fetched here. */
+export const decodeTrusted: Stage = (ctx) => {
+  const { request, served } = ctx
+  const body = (ctx.body ?? request.body ?? {}) as Draft
+  if (request.isComplete) return { ...ctx, object: body as unknown as KubeObject }
+  const { kind, type } = served
+  const object = body.kind === undefined ? { apiVersion: apiVersionOf(served), kind, ...body } : body
+  const before = ctx.old ?? storedObject(ctx)
+  return { ...ctx, object: complete(object as unknown as KubeObject, before, type) }
+}

@@ -1,4 +1,0 @@
-/** Reports a parse error from the HTTP layer, after the request has been authorized. */
-import type { Stage } from '../exchange.ts'
-
-export const rejectMalformed: Stage = (ctx) => ctx.request.unreadable ?? ctx

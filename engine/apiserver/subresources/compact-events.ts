@@ -1,0 +1,64 @@
+/**
+ * Handles compact Event writes from built-in components. They are authorized and admitted as usual, but no Event object
+ * is built until it is read.
+ *
+ * Upstream: pkg/registry/core/event/storage
+ */
+
+import type { KubeObject } from '../../api/object.ts'
+import type { Status } from '../../api/status.ts'
+import { EVENTS } from '../../etcd/event-store.ts'
+import { expandEvent, involvedObjectOf } from '../../etcd/event-store-reader.ts'
+import { collectionOf, type Store, storeEvent } from '../../etcd/store.ts'
+import type { CompactEvent } from '../../kinds/core/event/compact.ts'
+import { isNamespaceActive } from '../admission/namespace-lifecycle.ts'
+import type { Request, Response } from '../request.ts'
+import type { Stage } from '../request-context.ts'
+import { type ApiServer, withStore } from '../server.ts'
+import { admit, admitValidating } from '../stages/admit.ts'
+import { authorize } from '../stages/authorize.ts'
+import type { SubresourceHandler } from './handler.ts'
+
+interface CompactEventBody {
+  readonly about: KubeObject
+  readonly brief: CompactEvent
+  readonly before: CompactEvent | undefined
+}
+
+const bodyOf = ({ body }: Request): CompactEventBody => body as unknown as CompactEventBody
+
+const hasQuotas = (store: Store): boolean => collectionOf(store, 'resourcequotas').objects.size > 0
+
+/** Only quota admission needs the full Event. */
+const chargeEventQuota: Stage = (ctx, server, at) => {
+  if (!hasQuotas(ctx.store)) return ctx
+  const { brief, about } = bodyOf(ctx.request)
+  return admitValidating({ ...ctx, object: expandEvent(brief, involvedObjectOf(about)) }, server, at)
+}
+
+const DONE: Status = { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Success', code: 201 }
+
+const RESPONSE: Response = { code: 201, body: DONE }
+
+const persistEvent: Stage = (ctx) => {
+  const { about, before, brief } = bodyOf(ctx.request)
+  return { ...ctx, store: storeEvent(ctx.store, about, before, brief), response: RESPONSE }
+}
+
+/** Fast path. Returns undefined if admission might reject the Event. */
+export function recordEvent(server: ApiServer, request: Request): readonly [ApiServer, Response] | undefined {
+  const { store } = server
+  const { about, before, brief } = bodyOf(request)
+  if (!before && (hasQuotas(store) || !isNamespaceActive(store, request.namespace!))) return undefined
+  return [withStore(server, storeEvent(store, about, before, brief)), RESPONSE]
+}
+
+export const compactEventHandler: SubresourceHandler = {
+  resources: ['events'],
+  isOwn: true,
+  plans: { create: [authorize, admit, chargeEventQuota, persistEvent], patch: [authorize, persistEvent] },
+}
+
+/** Whether the request writes an Event, as opposed to reading or deleting one. */
+export const isEventWriteRequest = ({ resource, verb }: Request): boolean =>
+  resource === EVENTS && compactEventHandler.plans[verb] !== undefined

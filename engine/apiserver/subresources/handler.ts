@@ -1,0 +1,14 @@
+/** The handler of a subresource or virtual resource: a pipeline for each verb. */
+import type { ResourceName } from '../../api/object.ts'
+import type { Pipeline } from '../pipelines.ts'
+import type { Verb } from '../request.ts'
+
+export interface SubresourceHandler {
+  /** Applies to all resources when absent. */
+  readonly resources?: readonly ResourceName[]
+  /** Absent for a virtual resource. */
+  readonly subresource?: string
+  /** Handles only trusted requests. */
+  readonly isOwn?: true
+  readonly plans: Readonly<Partial<Record<Verb, Pipeline>>>
+}

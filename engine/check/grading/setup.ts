@@ -1,0 +1,83 @@
+/** Sets up an exercise: its cluster, its scene, and the revision from which the user's actions count. */
+
+import { ADD_ONS, addOnLocation } from '../../cluster/presets/add-ons.ts'
+import { bareCloudCluster } from '../../cluster/presets/cloud.ts'
+import { type ClusterOptions, newCluster, nodes } from '../../cluster/presets/cluster.ts'
+import { act, run, runUntil, settle } from '../../cluster/run.ts'
+import { answerPath } from '../../cluster/terminal/teaching-commands.ts'
+import { isAtPrompt } from '../../cluster/terminal/terminal.ts'
+import { storeOf, terminalOf, type World } from '../../cluster/world.ts'
+import { part } from '../../std/part.ts'
+import { getSorted } from '../../std/sorted.ts'
+import { hours, minutes } from '../../std/time.ts'
+import { scheduleIncidents, startTraffic } from './background-activity.ts'
+import type { Exercise } from './exercise.ts'
+import type { Grading } from './grade.ts'
+import { runInSeparateTerminal } from './what-if.ts'
+
+const controlPlane = part<typeof import('../../cluster/control-plane/index.ts')>('control-plane')
+
+const TERMINAL = 'main'
+
+/** Types a line and waits for it to end. */
+export function typeLine(world: World, line: string): World {
+  const entered = act(world, { type: 'line/entered', terminal: TERMINAL, line })
+  return runUntil(entered, (then) => isAtPrompt(terminalOf(then, TERMINAL), then.now), entered.now + hours(1))
+}
+
+/** A cluster with ready machines and no workloads. */
+function emptyWorld(exercise: Exercise, shape: Omit<ClusterOptions, 'machines'>): World {
+  const { cloud, controlPlanes, bare, version, nodes: workers } = exercise
+  if (bare) return controlPlane().bareMachines({ ...shape, workers, ...(controlPlanes && { controlPlanes }) })
+  if (controlPlanes > 0)
+    return controlPlane().stackedCluster({ ...shape, controlPlanes, workers, ...(version && { version }) })
+  const make = cloud ? bareCloudCluster : newCluster
+  return settle(make({ ...shape, machines: nodes(workers) }), minutes(5))
+}
+
+/**
+ * Builds the initial world. The cluster settles after each manifest. `files` maps the scene's manifest paths to their
+ * contents.
+ */
+export function beginExercise(
+  exercise: Exercise,
+  files: Readonly<Record<string, string>>,
+  seed = exercise.seed,
+): World {
+  const world = emptyWorld(exercise, { seed, files: { ...ADD_ONS, ...files } })
+  const manifests = [...exercise.addOns.map(addOnLocation), ...exercise.scene]
+  const ready = manifests.reduce((next, path) => {
+    const applied = typeLine(next, `kubectl apply -f ${path}`)
+    return settle(applied, applied.now + minutes(10))
+  }, world)
+  const prepared = runNodeCommands(ready, exercise)
+  const typed = exercise.typed === '' ? prepared : runInSeparateTerminal(prepared, exercise.typed, hours(1))
+  const opened = exercise.visitors ? startTraffic(typed, exercise.visitors) : typed
+  return scheduleIncidents(opened, exercise.troubles)
+}
+
+/** Runs the `onNodes` commands outside the user's terminal, then waits two minutes for their effects. */
+function runNodeCommands(world: World, { onNodes }: Exercise): World {
+  const commands = Object.entries(onNodes)
+  if (commands.length === 0) return world
+  const prepared = commands.reduce(
+    (next, [machine, command]) => act(next, { type: 'login/opened', machine, session: 'before', command }),
+    world,
+  )
+  return run(prepared, prepared.now + minutes(2))
+}
+
+/** Combines the answers from the terminal with those given elsewhere. */
+export function gradingOf(
+  exercise: Exercise,
+  initial: World,
+  world: World,
+  answers: Readonly<Record<string, string>> = {},
+): Grading {
+  const { files } = terminalOf(world, TERMINAL)
+  const typed = exercise.tasks.flatMap(({ id }) => {
+    const text = getSorted(files, answerPath(id))?.text
+    return text === undefined ? [] : [[id, text] as const]
+  })
+  return { since: storeOf(initial).revision, answers: { ...Object.fromEntries(typed), ...answers } }
+}

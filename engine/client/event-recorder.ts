@@ -1,0 +1,140 @@
+/**
+ * The event recorder. It creates an Event on the first occurrence and increments it on repeats. The scheduler uses
+ * events.k8s.io `series`; other components use `count`.
+ *
+ * Upstream: staging/src/k8s.io/client-go/tools/record/{event,events_cache}.go, tools/events/event_recorder.go
+ * Left out: the recorder's cache. Earlier Events are read from the API server, so an Event is incremented as long as it
+ * exists and has not been edited.
+ */
+import type { KubeObject } from '../api/object.ts'
+import { eventRecordsFor } from '../etcd/event-store.ts'
+import type { Store } from '../etcd/store.ts'
+import type { CompactEvent, EventSource, EventTemplate } from '../kinds/core/event/compact.ts'
+import { compactEventAt, offsetsOfSource, type PackedEvents } from '../kinds/core/event/packed-events.ts'
+import type { Millis } from '../std/time.ts'
+import type { EventSpec } from './controller.ts'
+import {
+  aggregateEvent,
+  type EventHistory,
+  type EventMessage,
+  findDuplicateOffset,
+  isFirstOfReason,
+  isSimilar,
+  isSpam,
+} from './event-correlator.ts'
+
+export interface RecordContext {
+  readonly now: Millis
+  readonly seed: number
+}
+
+/** A pending write to the event store. */
+export interface EventWrite {
+  readonly about: KubeObject
+  readonly brief: CompactEvent
+  /** The earlier Event that this one repeats. */
+  readonly before: CompactEvent | undefined
+}
+
+const MAX_TEMPLATES = 10_000
+const templateCache = new Map<string, EventTemplate>()
+
+const matchesTemplate = (
+  template: EventTemplate,
+  { about, type, reason, action = '', fieldPath = '' }: EventSpec,
+  seed: number,
+): boolean =>
+  template.reason === reason &&
+  template.fieldPath === fieldPath &&
+  template.seed === seed &&
+  template.type === type &&
+  template.action === action &&
+  template.kind === about.kind &&
+  template.apiVersion === about.apiVersion &&
+  template.isNamespaced === (about.metadata.namespace !== undefined)
+
+/** Interns Event templates, so that all Pods share one object per message. */
+function internTemplate(event: EventSpec, seed: number): EventTemplate {
+  const { about, type, reason, message, action = '', fieldPath = '' } = event
+  const cached = templateCache.get(message)
+  if (cached && matchesTemplate(cached, event, seed)) return cached
+  const { apiVersion, kind } = about
+  const isNamespaced = about.metadata.namespace !== undefined
+  const template = { type, reason, message, action, apiVersion, kind, isNamespaced, fieldPath, seed }
+  if (templateCache.size >= MAX_TEMPLATES) templateCache.clear()
+  templateCache.set(message, template)
+  return template
+}
+
+/** A repeated Event carries the latest message. */
+const incrementEvent = (
+  compact: CompactEvent,
+  { words: template, filling }: EventMessage,
+  now: Millis,
+): CompactEvent => ({
+  ...compact,
+  words: template,
+  filling,
+  count: compact.count + 1,
+  last: now,
+})
+
+/** A series keeps its first message and continues while the object's resourceVersion is unchanged. */
+function buildSeriesWrite(
+  { sayings: records, places: offsets }: EventHistory,
+  first: EventWrite,
+  now: Millis,
+): EventWrite {
+  const { words: template, version } = first.brief
+  const before = offsets
+    .map((offset) => compactEventAt(records, offset))
+    .find((history) => history.version === version && isSimilar(history.words, template))
+  return before ? { about: first.about, brief: incrementEvent(before, before, now), before } : first
+}
+
+/** Correlates an Event with earlier ones. Returns undefined if the spam filter drops it. */
+function correlateEvent(
+  records: PackedEvents,
+  first: EventWrite,
+  { type }: EventSpec,
+  { now }: RecordContext,
+): EventWrite | undefined {
+  const { about, brief: compact } = first
+  const { source } = compact
+  const history = { sayings: records, places: offsetsOfSource(source, records) }
+  if (source.series) return buildSeriesWrite(history, first, now)
+  if (isSpam(history, type, now)) return undefined
+  const aggregated = aggregateEvent(compact, history, now)
+  const offset = findDuplicateOffset(aggregated, history)
+  if (offset === undefined) return { about, brief: { ...compact, words: aggregated.words }, before: undefined }
+  const before = compactEventAt(records, offset)
+  return { about, brief: incrementEvent(before, aggregated, now), before }
+}
+
+/** Builds the write for a new or repeated Event. Returns undefined if the spam filter drops it. */
+export function buildEventWrite(
+  { diary, revision }: Store,
+  event: EventSpec,
+  source: EventSource,
+  ctx: RecordContext,
+): EventWrite | undefined {
+  const { about, filling = null } = event
+  const { now, seed } = ctx
+  const records = eventRecordsFor(diary, about)
+  const version = Number(about.metadata.resourceVersion ?? 0)
+  const nextRevision = revision + 1
+  const template = internTemplate(event, seed)
+  const compact = {
+    source,
+    words: template,
+    filling,
+    version,
+    at: now,
+    revision: nextRevision,
+    count: 1,
+    last: now,
+    made: nextRevision,
+  }
+  const first: EventWrite = { about, brief: compact, before: undefined }
+  return isFirstOfReason(records, event.reason) ? first : correlateEvent(records, first, event, ctx)
+}

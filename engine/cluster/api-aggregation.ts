@@ -1,0 +1,121 @@
+/**
+ * The API aggregation layer: the API server proxies requests for an APIService to the Service that it names.
+ *
+ * Upstream: staging/src/k8s.io/kube-aggregator
+ * Left out: custom extension API servers, beyond what a plain web server in a Pod can serve.
+ */
+import type { KubeObject } from '../api/object.ts'
+import { isStatus, type Status } from '../api/status.ts'
+import type { APIService, Node, Pod, Service } from '../api/types.generated.ts'
+import type { HttpRequest } from '../apiserver/http/message.ts'
+import { parseUrl } from '../apiserver/http/url.ts'
+import type { User } from '../apiserver/request.ts'
+import type { AggregatedRequest, AggregatedResponse, ComponentRequest } from '../apiserver/server.ts'
+import { type ProxyCall, type ProxyResponse, pickServiceEndpoint } from '../apiserver/subresources/proxy.ts'
+import { getObject, listObjects } from '../etcd/store.ts'
+import type { MetricsServerState } from '../images/metrics-server.ts'
+import { uidOnMachine } from '../kinds/core/pod/pod-state.ts'
+import { handleMetricsRequest, type MetricsSource } from '../metrics/api.ts'
+import { recordIn, recordsIn } from '../node/kubelet/compact-pod.ts'
+import { listenerOn } from '../node/kubelet/local-request.ts'
+import type { Machine } from '../node/machine-state.ts'
+import { part } from '../std/part.ts'
+import { getSorted, hasSorted } from '../std/sorted.ts'
+import { proxyToPod } from './apiserver-egress.ts'
+import { atOf, storeOf, type World } from './world.ts'
+
+const HTTPS_PORT = 443
+
+const UNAVAILABLE: AggregatedResponse = { code: 503, body: 'service unavailable\n' }
+
+const serviceKeyOf = ({ spec }: APIService): string => `${spec!.service!.namespace}/${spec!.service!.name}`
+
+const serviceOf = (world: World, api: APIService): Service | undefined =>
+  getObject(storeOf(world), 'services', serviceKeyOf(api)) as Service | undefined
+
+function reachableMachine(world: World, node: string): Machine | undefined {
+  const machine = getSorted(world.machines, node)
+  return machine?.kubelet.running && !hasSorted(world.faults.down, node) ? machine : undefined
+}
+
+/** The data available to a metrics-server whose first scrape was at `firstAt`. */
+function metricsSourceOf(world: World, firstAt: number): MetricsSource {
+  const store = storeOf(world)
+  return {
+    now: world.now,
+    firstAt,
+    nodes: () => listObjects(store, 'nodes') as readonly KubeObject[] as readonly Node[],
+    pods: (namespace) => listObjects(store, 'pods', namespace) as readonly KubeObject[] as readonly Pod[],
+    podsOn: (node) => {
+      const machine = reachableMachine(world, node)
+      return machine && recordsIn(machine).map((record) => ({ record, milliCpu: machine.capacity.milliCpu }))
+    },
+    placed: (pod) => {
+      const machine = reachableMachine(world, pod.spec.nodeName ?? '')
+      const record = machine && recordIn(machine, uidOnMachine(pod))
+      return record && { record, milliCpu: machine.capacity.milliCpu }
+    },
+  }
+}
+
+/** The time of the first scrape by the metrics-server on this port; undefined if another program listens there. */
+function metricsSince(world: World, pod: Pod, port: number): number | undefined {
+  const machine = getSorted(world.machines, pod.spec.nodeName ?? '')
+  const record = machine && recordIn(machine, pod.metadata.uid)
+  const server = record && listenerOn(record, port)
+  return server?.program === 'metrics-server' ? (server.state as MetricsServerState).firstAt : undefined
+}
+
+function parseJsonOrText(text: string): unknown {
+  try {
+    return JSON.parse(text)
+  } catch {
+    return text
+  }
+}
+
+const headerPairs = (headers: HttpRequest['headers']) =>
+  Object.entries(headers).flatMap(([name, value]) => [value].flat().map((text) => [name, text] as const))
+
+/** The front-proxy headers that pass the authenticated user to the extension API server. */
+const remoteUserHeaders = ({ name, groups }: User) => [
+  ['X-Remote-User', name] as const,
+  ...groups.map((group) => ['X-Remote-Group', group] as const),
+]
+
+const network = part<typeof import('./traffic.ts')>('network')
+
+/** Handles a request that the API server delegates to an extension API server or to a component's HTTP endpoint. */
+export const handleDelegatedRequest = (
+  world: World,
+  query: AggregatedRequest | ComponentRequest,
+): AggregatedResponse =>
+  'program' in query ? network().serveForApiServer(world, query) : proxyToApiService(world, query)
+
+/**
+ * Proxies a request to the APIService's backend. Changes to the backend's state are kept only if the caller provides
+ * `call`.
+ */
+function proxyToApiService(world: World, { api, user, http, call }: AggregatedRequest): AggregatedResponse {
+  const service = serviceOf(world, api)
+  const port = api.spec!.service!.port ?? HTTPS_PORT
+  const target = service && pickServiceEndpoint(storeOf(world), service, String(port), atOf(world))
+  if (!target || isStatus(target)) return UNAVAILABLE
+  const namespace = service.metadata.namespace ?? ''
+  const pod = getObject(storeOf(world), 'pods', `${namespace}/${target.pod}`) as Pod | undefined
+  const firstAt = pod && metricsSince(world, pod, target.port)
+  const { method, path, body } = http
+  if (firstAt !== undefined) {
+    const url = parseUrl(path)
+    return handleMetricsRequest(
+      metricsSourceOf(world, firstAt),
+      url?.path ?? path,
+      url?.query.get('labelSelector')?.[0] ?? '',
+    )
+  }
+  const headers = [...headerPairs(http.headers), ...remoteUserHeaders(user)]
+  const request = { scheme: 'https', port: String(port), path, asked: path, method, headers, body: String(body) }
+  const query: ProxyCall = { namespace, ...target, request }
+  const answer = (call?.('proxy', query) as ProxyResponse | Status | undefined) ?? proxyToPod(world, query)[1]
+  return isStatus(answer) ? UNAVAILABLE : { code: answer.code, body: parseJsonOrText(answer.body) as string }
+}

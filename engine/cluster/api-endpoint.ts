@@ -1,0 +1,128 @@
+/**
+ * The API server's HTTP entry point for external clients such as a real kubectl or a test. Each request is a fact, so
+ * it can be saved, shared and replayed.
+ */
+import { jsonText } from '../apiserver/http/json-text.ts'
+import { type HttpRequest, type HttpResponse, header } from '../apiserver/http/message.ts'
+import { serveHttp, type Tokens } from '../apiserver/http/serve-http.ts'
+import { pollWatch } from '../apiserver/http/transform-watch.ts'
+import type { User } from '../apiserver/request.ts'
+import type { ServerContext } from '../apiserver/server.ts'
+import { readCloud } from '../controllers/cloud/provider.ts'
+import { CLOUD_API } from '../controllers/cloud/provider-client.ts'
+import type { HttpRequest as ProgramRequest, HttpResponse as ProgramResponse } from '../std/http.ts'
+import { isEgressCall, performEgressCall } from './apiserver-egress.ts'
+import { serverHooksOf } from './heartbeats.ts'
+import { dispatchWatchEvents } from './watch-dispatch.ts'
+import { atOf, type World } from './world.ts'
+
+export { callCloudProvider } from './cloud-provider.ts'
+
+export interface HttpFact {
+  readonly type: 'http/arrived'
+  readonly request: HttpRequest
+  /** The user that a static token on the connection identifies. */
+  readonly user?: User
+  readonly certificate?: string
+}
+
+/** No static tokens. The API server still accepts the tokens that it issued. */
+const NO_TOKENS: Tokens = () => undefined
+
+type Served = readonly [World, HttpResponse]
+
+type IncomingRequest = Omit<HttpFact, 'type'> & { readonly tokens?: Tokens }
+
+const withServer = (world: World, server: World['server']): World =>
+  server === world.server ? world : { ...world, server }
+
+function serve(
+  world: World,
+  { request, tokens = NO_TOKENS, ...credentials }: IncomingRequest,
+  call?: ServerContext['call'],
+): Served {
+  const at: ServerContext = { ...atOf(world), ...serverHooksOf(world), ...(call && { call }) }
+  const [server, response] = serveHttp(world.server, request, { tokens, ...credentials }, at)
+  return [withServer(world, server), response]
+}
+
+type Headers = HttpResponse['headers']
+
+const headerPairs = (headers: Headers): readonly (readonly [name: string, value: string])[] =>
+  Object.entries(headers).flatMap(([name, value]) => [value].flat().map((text) => [name, String(text)] as const))
+
+/** The response to plain HTTP on a TLS port. */
+export const NOT_SECURE = { code: 400, body: 'Client sent an HTTP request to an HTTPS server.\n' }
+const NO_WATCH = { code: 501, body: 'kubefold does not model watches from inside a container: poll instead\n' }
+
+/**
+ * Serves a GET from the API server or the cloud provider, for controllers that depend on data outside the store.
+ * Returns undefined if there is no cloud provider.
+ */
+export const readerFor =
+  (world: World, user: User) =>
+  (path: string): { readonly code: number; readonly body: unknown } | undefined =>
+    path.startsWith(CLOUD_API)
+      ? world.cloud && readCloud(world.cloud, path.slice(CLOUD_API.length))
+      : serve(world, { request: { method: 'GET', path, headers: {}, body: '' }, user })[1]
+
+/** Like `serve`, but the API server can also call webhooks and proxy to Pods, which can change their state. */
+function serveWithCallouts(world: World, incoming: IncomingRequest): Served {
+  const ctx = { world }
+  const call: ServerContext['call'] = (service, query) =>
+    isEgressCall(service) ? performEgressCall(ctx, service, query) : undefined
+  const [after, response] = serve(world, incoming, call)
+  return [ctx.world.server === world.server ? withServer(ctx.world, after.server) : ctx.world, response]
+}
+
+/**
+ * Serves a request from a program in a Pod or from curl. Its writes are dispatched to watchers with the current fact.
+ */
+export function serveProgramRequest(
+  world: World,
+  incoming: ProgramRequest,
+  tokens = NO_TOKENS,
+): readonly [World, ProgramResponse] {
+  if (!incoming.isSecure) return [world, NOT_SECURE]
+  const headers = Object.fromEntries(incoming.headers.map(([name, value]) => [name.toLowerCase(), value]))
+  const request: HttpRequest = { method: incoming.method, path: incoming.path, headers, body: incoming.body }
+  const { certificate } = incoming
+  const credentials = { request, tokens, ...(certificate && { certificate }) }
+  const [after, { code, headers: responseHeaders, body = '', watch }] = serveWithCallouts(world, credentials)
+  if (watch && !incoming.looksAgain) return [world, NO_WATCH]
+  if (watch)
+    return [
+      after,
+      {
+        code,
+        headers: headerPairs(responseHeaders),
+        body: JSON.stringify({ events: pollWatch(watch, after.server.store, after.now) }),
+      },
+    ]
+  return [
+    after,
+    {
+      code,
+      headers: headerPairs(responseHeaders),
+      body: typeof body === 'string' ? body : jsonText(request.path, header(request, 'user-agent'), body),
+    },
+  ]
+}
+
+export const onHttpFact = (world: World, fact: HttpFact): World => serve(world, fact)[0]
+
+/** Reduces the fact and also returns the response. The world is unchanged if nothing was written. */
+export function answerHttp(world: World, fact: HttpFact, call?: ServerContext['call']): Served {
+  const [after, response] = serve(world, fact, call)
+  return after === world
+    ? [world, response]
+    : [dispatchWatchEvents(world, { ...after, happened: world.happened + 1 }), response]
+}
+
+/** Like `answerHttp`, and the API server also calls the webhooks and aggregated APIs that run in the cluster. */
+export function answerHttpWithWebhooks(world: World, fact: HttpFact): Served {
+  const [after, response] = serveWithCallouts(world, fact)
+  return after === world
+    ? [world, response]
+    : [dispatchWatchEvents(world, { ...after, happened: world.happened + 1 }), response]
+}

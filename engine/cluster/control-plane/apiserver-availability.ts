@@ -1,0 +1,132 @@
+/**
+ * Decides whether a request to an API server on a machine can be served: the server must be listening and etcd must
+ * respond. Otherwise a read times out after a minute and a write after 34 seconds.
+ *
+ * Upstream: staging/src/k8s.io/apiserver/pkg/server/filters/timeout.go, pkg/endpoints/handlers/finisher
+ */
+
+import { serverVersion } from '../../api/discovery.ts'
+import { failure, type Status } from '../../api/status.ts'
+import { SERVER_HOST, SERVER_PORT } from '../../apiserver/address.ts'
+import type { HttpRequest } from '../../apiserver/http/message.ts'
+import { ANONYMOUS, type Request, type Response } from '../../apiserver/request.ts'
+import { propose } from '../../etcd/raft/group.ts'
+import { LATEST } from '../../images/registry/releases.ts'
+import type { HttpRequest as Asked, HttpResponse } from '../../std/http.ts'
+import { getSorted, hasSorted, sortedKeys, sortedValues } from '../../std/sorted.ts'
+import { type Millis, minutes, seconds } from '../../std/time.ts'
+import type { World } from '../world.ts'
+import { controlPlaneOf, endpointMachineOf, type Health, healthFor, healthOf, raftNetworkOf } from './connectivity.ts'
+import { applyRaftEffects, withControlPlane } from './control-plane.ts'
+import { alarmIn, NO_SPACE } from './etcd-quota.ts'
+import type { TimedOutWrite } from './timed-out-write.ts'
+
+const ADDRESS = `dial tcp ${SERVER_HOST}:${SERVER_PORT}: connect:`
+const REFUSED = `${ADDRESS} connection refused`
+const NO_ROUTE = `${ADDRESS} no route to host`
+
+const READ_TIMED_OUT =
+  'the server was unable to return a response in the time allotted, but may still be processing the request'
+const WRITE_TIMED_OUT = 'Timeout: request did not complete within requested timeout - context deadline exceeded'
+
+const timedOut = (isRead: boolean): Status => failure(504, 'Timeout', isRead ? READ_TIMED_OUT : WRITE_TIMED_OUT)
+
+interface DelayedResponse {
+  readonly code: number
+  readonly body: string | object
+  readonly after: Millis
+}
+
+/** 30 seconds for the request, plus time to report the failure. */
+const WRITE_TIMEOUT: Millis = seconds(34)
+
+const READS: ReadonlySet<string> = new Set(['get', 'list', 'watch'])
+
+function statusOf(health: Health, isRead: boolean): Status | undefined {
+  if (health === 'well') return undefined
+  return health === 'refused' ? failure(503, 'ServiceUnavailable', REFUSED) : timedOut(isRead)
+}
+
+const NO_SPACE_STATUS = failure(500, '', NO_SPACE)
+
+/** Only deletes succeed when etcd is full. Deleting a Pod starts with an update, so it fails too. */
+const needsSpace = (isRemoval: boolean, target: string): boolean => !isRemoval || target.includes('pods')
+
+/** The error response if the API server cannot serve the request; otherwise undefined. */
+export function unavailableResponse(world: World, request: Request): Response | undefined {
+  const isRead = READS.has(request.verb)
+  if (!isRead && alarmIn(world) !== undefined && needsSpace(request.verb === 'delete', request.resource))
+    return { code: NO_SPACE_STATUS.code!, body: NO_SPACE_STATUS }
+  const body = statusOf(healthFor(world, request), isRead)
+  return body && { code: body.code!, body }
+}
+
+/** Each API server reports its own version. Behind a load balancer, the first one responds. */
+function versionOn(world: World, machine = sortedKeys(controlPlaneOf(world).etcd)[0] ?? ''): object | undefined {
+  const pods = getSorted(world.machines, machine)?.manifests ?? []
+  const image = pods.find(({ metadata }) => metadata.labels?.component === 'kube-apiserver')?.spec.containers[0]?.image
+  const [, gitVersion, minor] = /:(v1\.(\d+)\.\d+)$/.exec(image ?? '') ?? []
+  return gitVersion === undefined || gitVersion === LATEST ? undefined : { ...serverVersion(), minor, gitVersion }
+}
+
+const VERSION = /^\/version(\?|$)/
+
+/** Intercepts a plain HTTP request to one API server, or to any if `machine` is undefined. */
+export function interceptHttpRequest(
+  world: World,
+  machine: string | undefined,
+  { method, path }: Asked,
+): HttpResponse | undefined {
+  const health = machine === undefined ? healthFor(world, { user: ANONYMOUS }) : healthOf(world, machine)
+  const status = statusOf(health, method === 'GET')
+  if (status) return { code: status.code!, body: JSON.stringify(status) }
+  const version = VERSION.test(path) ? versionOn(world, machine) : undefined
+  return version && { code: 200, body: JSON.stringify(version) }
+}
+
+/** Discovery paths, which are served without etcd. */
+const DISCOVERY_PATH = /^\/(api(\/v1)?|apis(\/[^/]+){0,2}|version|openapi\/.*)$/
+
+/**
+ * A write without a quorum. A leader that has not stepped down yet appends it to its log, so it may still be committed
+ * later.
+ */
+function writeWithoutQuorum(ctx: { world: World }, user: Request['user'], request: HttpRequest): DelayedResponse {
+  const { etcd } = controlPlaneOf(ctx.world)
+  const network = raftNetworkOf(ctx.world)
+  const leader = sortedValues(etcd).find(({ name, role }) => role === 'leader' && network.hears(name, name))
+  if (leader) {
+    const data: TimedOutWrite = { request, user }
+    const [members, effects] = propose(etcd, leader, { data }, network)
+    ctx.world = applyRaftEffects(withControlPlane(ctx.world, { etcd: members }), effects)
+  }
+  return { code: 504, body: timedOut(false), after: WRITE_TIMEOUT }
+}
+
+/**
+ * Intercepts a user's request and returns the response with its delay; undefined if the API server handles it normally.
+ */
+export function interceptUserRequest(
+  ctx: { world: World },
+  user: Request['user'],
+  request: HttpRequest,
+): DelayedResponse | undefined {
+  const { world } = ctx
+  const health = healthFor(world, { user })
+  const version = health === 'well' && VERSION.test(request.path) ? versionOn(world) : undefined
+  if (version) return { code: 200, body: version, after: 0 }
+  if (health === 'well' && alarmIn(world) !== undefined && request.method !== 'GET')
+    return needsSpace(request.method === 'DELETE', request.path)
+      ? { code: 500, body: NO_SPACE_STATUS, after: 0 }
+      : undefined
+  if (health === 'well' || (health === 'silent' && DISCOVERY_PATH.test(request.path.split('?', 1)[0]!)))
+    return undefined
+  if (health === 'silent')
+    return request.method === 'GET'
+      ? { code: 504, body: '', after: minutes(1) }
+      : writeWithoutQuorum(ctx, user, request)
+  const front = endpointMachineOf(world)
+  if (front === undefined && controlPlaneOf(world).etcd.size > 0) return { code: 0, body: 'EOF', after: 0 }
+  const isPoweredOff = front !== undefined && hasSorted(world.faults.down, front)
+  return isPoweredOff ? { code: 0, body: NO_ROUTE, after: seconds(3) } : { code: 0, body: REFUSED, after: 0 }
+}

@@ -1,0 +1,123 @@
+/**
+ * The kube-apiserver flags for encryption at rest and audit logging.
+ *
+ * Upstream: cmd/kube-apiserver/app/options
+ * Left out: API servers with different flags (the last one started applies), and read failures after an encryption key
+ * is removed.
+ */
+import type { Pod } from '../../api/types.generated.ts'
+import type { AuditPolicyRule } from '../../apiserver/audit-and-encryption.ts'
+import { type Encryption, parseAuditPolicy, parseEncryptionConfig } from '../../images/apiserver-config.ts'
+import { withTextFile } from '../../images/file-tree.ts'
+import { fileOn } from '../../node/host/files.ts'
+import { withOutput } from '../../node/log.ts'
+import type { Machine } from '../../node/machine-state.ts'
+import { getSorted, sortedKeys } from '../../std/sorted.ts'
+import type { Millis } from '../../std/time.ts'
+import { storeOf, type World, withMachine } from '../world.ts'
+import { controlPlaneOf, instanceIdOf } from './connectivity.ts'
+import type { Component } from './state.ts'
+
+const SERVER = 'kube-apiserver'
+
+/** The static Pod of a component. */
+export const podOf = ({ manifests = [] }: Machine, component: Component): Pod | undefined =>
+  manifests.find(({ metadata }) => metadata.labels?.component === component)
+
+const serverOn = (machine: Machine): Pod | undefined => podOf(machine, SERVER)
+
+const flagIn = (pod: Pod | undefined, name: string): string | undefined =>
+  pod?.spec.containers[0]?.command?.find((arg) => arg.startsWith(`--${name}=`))?.slice(name.length + 3)
+
+const flagOf = (machine: Machine, name: string): string | undefined => flagIn(serverOn(machine), name)
+
+/** Reads the file that a component's flag refers to. */
+export function readFlagFile(machine: Machine, flag: string, component: Component = SERVER): string | undefined {
+  const pod = podOf(machine, component)
+  const path = flagIn(pod, flag)
+  return path === undefined ? undefined : fileOn(machine, hostPathOf(pod!, path) ?? path)?.text
+}
+
+function encryptionOn(machine: Machine): readonly Encryption[] {
+  const text = readFlagFile(machine, 'encryption-provider-config')
+  const read = text === undefined ? undefined : parseEncryptionConfig(text)
+  return read && 'found' in read ? read.found : []
+}
+
+/**
+ * A new encryption configuration applies to later writes. Existing objects keep their encoding until they are
+ * rewritten.
+ */
+function withEncryption(world: World, machine: Machine): World {
+  const { encryption = [], ...plane } = controlPlaneOf(world)
+  const now = encryptionOn(machine)
+  const last = encryption.at(-1)?.how ?? []
+  if (JSON.stringify(now) === JSON.stringify(last)) return world
+  const period = { since: storeOf(world).revision, how: now }
+  return { ...world, controlPlane: { ...plane, encryption: [...encryption, period] } }
+}
+
+function rulesOn(machine: Machine): readonly AuditPolicyRule[] {
+  const text = flagOf(machine, 'audit-log-path') === undefined ? undefined : readFlagFile(machine, 'audit-policy-file')
+  const read = text === undefined ? undefined : parseAuditPolicy(text)
+  return read && 'found' in read ? read.found : []
+}
+
+/** Applies the flags of an API server that has just started. */
+export function onApiServerStarted(before: World, name: string): World {
+  const machine = getSorted(before.machines, name)!
+  const world = withEncryption(before, machine)
+  const { told: _, ...server } = world.server
+  const rules = rulesOn(machine)
+  const sealedSince = controlPlaneOf(world).encryption?.at(-1)?.since ?? 0
+  if (rules.length === 0 && sealedSince === 0) return world.server.told ? { ...world, server } : world
+  return { ...world, server: { ...server, told: { rules, said: [], sealedSince } } }
+}
+
+/** Maps a path in the container to the host, through its hostPath mounts. */
+function hostPathOf({ spec }: Pod, path: string): string | undefined {
+  const mount = spec.containers[0]?.volumeMounts?.find(({ mountPath }) => `${path}/`.startsWith(`${mountPath}/`))
+  const base = spec.volumes?.find(({ name }) => name === mount?.name)?.hostPath?.path
+  return base === undefined ? undefined : base + path.slice(mount!.mountPath.length)
+}
+
+function appendAuditLog(machine: Machine, pod: Pod, text: string, now: Millis): Machine {
+  const path = flagOf(machine, 'audit-log-path') ?? ''
+  if (path === '-') return withOutput(machine, pod.metadata.uid, SERVER, text, now)
+  const hostPath = hostPathOf(pod, path)
+  if (hostPath === undefined) return machine
+  return { ...machine, files: withTextFile(machine.files, [hostPath, (fileOn(machine, hostPath)?.text ?? '') + text]) }
+}
+
+/** Flushes audit events to `--audit-log-path`; `-` means stdout. */
+export function flushAuditLog(world: World): World {
+  const { told } = world.server
+  if (!told?.said.length) return world
+  const next = { ...world, server: { ...world.server, told: { ...told, said: [] } } }
+  const name = sortedKeys(controlPlaneOf(world).running).find((candidate) => instanceIdOf(world, candidate, SERVER))
+  const machine = name === undefined ? undefined : getSorted(world.machines, name)
+  const pod = machine && serverOn(machine)
+  return pod ? withMachine(next, name!, appendAuditLog(machine, pod, told.said.join(''), world.now)) : next
+}
+
+const CHAR_RANGE = 0x60
+
+/** Whether a resource such as `deployments.apps` matches one of the patterns. */
+const matchesResource = (resource: string, patterns: readonly string[]): boolean => {
+  const group = resource.includes('.') ? resource.slice(resource.indexOf('.')) : '.'
+  return patterns.some((pattern) => pattern === resource || pattern === `*${group}` || pattern === '*.*')
+}
+
+/** A deterministic stand-in for ciphertext. This is not real encryption. */
+const scramble = (text: string): string =>
+  Array.from(text, (char, at) => String.fromCharCode(((char.charCodeAt(0) * 31 + at * 17) % CHAR_RANGE) + 0x80)).join(
+    '',
+  )
+
+/** The stored value, under the encryption configuration in effect when it was written. */
+export function encryptForStorage(world: World, resource: string, version: number, text: string): string {
+  const { encryption = [] } = controlPlaneOf(world)
+  const period = encryption.findLast(({ since }) => since < version)
+  const prefix = period?.how.find(({ resources }) => matchesResource(resource, resources))?.prefix
+  return prefix ? prefix + scramble(text) : text
+}

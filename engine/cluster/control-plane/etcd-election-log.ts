@@ -1,0 +1,185 @@
+/**
+ * The log lines that an etcd member writes about Raft elections: vote requests, votes, role changes and conflicting
+ * entries.
+ *
+ * Upstream: go.etcd.io/raft v3.6.0, raft.go, node.go and log.go
+ * Left out: all other etcd log output.
+ */
+import type { LoggedTransition } from '../../etcd/raft/group.ts'
+import { lastPosition, type Position, termAt } from '../../etcd/raft/log.ts'
+import type { Member, Message } from '../../etcd/raft/member.ts'
+import { sortedValues } from '../../std/sorted.ts'
+import { microTimestamp } from '../../std/time.ts'
+import type { World } from '../world.ts'
+import { memberHex } from './etcd-member-id.ts'
+
+/** The upstream source location and the message. */
+type Line = readonly [place: string, text: string, level?: 'warn']
+
+type Name = (member: string | null) => string
+
+interface Transition extends LoggedTransition {
+  readonly name: Name
+  readonly now: number
+}
+
+const nameOf =
+  (world: World): Name =>
+  (member) =>
+    member === null ? '0' : memberHex(world, member)
+
+const voteMessageType = ({ isPre }: { readonly isPre: boolean }): string => (isPre ? 'MsgPreVote' : 'MsgVote')
+
+const positionText = ({ term, index }: Position): string => `logterm: ${term}, index: ${index}`
+
+const TICK = 100
+const TICKS = 10
+
+function voteRequestLines(
+  { before, after, orders, name, now }: Transition,
+  from: string,
+  voteRequest: Vote<'vote/asked'>,
+): readonly Line[] {
+  const voted = before.term === after.term ? before.votedFor : null
+  const me = `${name(before.name)} [${positionText(lastPosition(before.log))}, vote: ${name(voted)}]`
+  const them = `${voteMessageType(voteRequest)} from ${name(from)} [${positionText(voteRequest.last)}] at term ${after.term}`
+  const response = orders.flatMap((effect) =>
+    effect.do === 'send' && effect.message.type === 'vote/answered' ? [effect.message] : [],
+  )[0]
+  if (response?.granted) return [['raft.go:1233', `${me} cast ${them.replace(' from ', ' for ')}`]]
+  if (response) return [['raft.go:1251', `${me} rejected ${them}`]]
+  const left = TICKS - Math.floor((now - (before.silentSince ?? now)) / TICK)
+  return [['raft.go:1101', `${me} ignored ${them}: lease is not expired (remaining ticks: ${left})`]]
+}
+
+type Vote<Type extends Message['type']> = Extract<Message, { readonly type: Type }>
+
+function voteResponseLines(
+  { before, name }: Transition,
+  from: string,
+  response: Vote<'vote/answered'>,
+): readonly Line[] {
+  if (before.role !== (response.isPre ? 'pre-candidate' : 'candidate')) return []
+  const votes = [...sortedValues(before.votes), response.granted]
+  return pollLines(name(before.name), name(from), before.term, response, votes)
+}
+
+function pollLines(
+  me: string,
+  from: string,
+  term: number,
+  response: { readonly isPre: boolean; readonly granted: boolean },
+  votes: readonly boolean[],
+): readonly Line[] {
+  const kind = `${voteMessageType(response)}Resp`
+  const granted = votes.filter((vote) => vote).length
+  return [
+    response.granted
+      ? ['raft.go:1077', `${me} received ${kind} from ${from} at term ${term}`]
+      : ['raft.go:1079', `${me} received ${kind} rejection from ${from} at term ${term}`],
+    ['raft.go:1693', `${me} has received ${granted} ${kind} votes and ${votes.length - granted} vote rejections`],
+  ]
+}
+
+/** A candidate requests votes from its peers and votes for itself. */
+function campaignLines({ after, orders, name }: Transition): readonly Line[] {
+  const me = name(after.name)
+  const voteRequest = orders.flatMap((effect) =>
+    effect.do === 'send' && effect.message.type === 'vote/asked' ? [{ to: effect.to, message: effect.message }] : [],
+  )
+  const isPre = after.role === 'pre-candidate'
+  return [
+    isPre
+      ? ['raft.go:930', `${me} became pre-candidate at term ${after.term}`]
+      : ['raft.go:912', `${me} became candidate at term ${after.term}`],
+    ...voteRequest.map(({ to, message }): Line => {
+      const mine = `${me} [${positionText(message.last)}]`
+      return ['raft.go:1064', `${mine} sent ${voteMessageType(message)} request to ${name(to)} at term ${after.term}`]
+    }),
+    ...pollLines(me, me, after.term, { isPre, granted: true }, [true]),
+  ]
+}
+
+/** Logs the first entry that conflicts with the leader's log. */
+function conflictLines({ fact, before }: Transition): readonly Line[] {
+  if (fact.type !== 'message/arrived' || fact.message.type !== 'entries/sent') return []
+  const { after, entries } = fact.message
+  return entries
+    .map(({ term }, at) => ({ index: after.index + 1 + at, term }))
+    .filter(({ index, term }) => (termAt(before.log, index) ?? term) !== term)
+    .slice(0, 1)
+    .map(({ index, term }) => {
+      const terms = `[existing term: ${termAt(before.log, index)}, conflicting term: ${term}]`
+      return ['log.go:158', `found conflict at index ${index} ${terms}`]
+    })
+}
+
+const isCandidate = ({ role }: Member): boolean => role === 'pre-candidate' || role === 'candidate'
+
+function roleChangeLines(transition: Transition): readonly Line[] {
+  const { before, after, name } = transition
+  const me = name(after.name)
+  if (before.role === after.role && before.term === after.term) return []
+  if (after.role === 'leader') return [['raft.go:970', `${me} became leader at term ${after.term}`]]
+  if (!isCandidate(after)) return [['raft.go:897', `${me} became follower at term ${after.term}`]]
+  const starts: readonly Line[] = isCandidate(before)
+    ? []
+    : [['raft.go:988', `${me} is starting a new election at term ${before.term}`]]
+  return [...starts, ...campaignLines(transition)]
+}
+
+/** The lines that precede a role change and give its cause. */
+function causeLines(transition: Transition): readonly Line[] {
+  const { fact, before, after, name } = transition
+  const me = name(before.name)
+  if (fact.type === 'patience/ended' && before.role === 'leader')
+    return [['raft.go:1275', `${me} stepped down to follower since quorum is not active`, 'warn']]
+  if (fact.type !== 'message/arrived') return []
+  const { from, message } = fact
+  if (message.type === 'vote/answered') return voteResponseLines(transition, from, message)
+  if (message.type === 'campaign/asked')
+    return [
+      [
+        'raft.go:1754',
+        `${me} [term ${before.term}] received MsgTimeoutNow from ${name(from)} and starts an election to get leadership.`,
+      ],
+    ]
+  if (after.term === before.term) return []
+  const kind = message.type === 'vote/asked' ? voteMessageType(message) : 'MsgApp'
+  const received = `received a ${kind} message with higher term from ${name(from)} [term: ${message.term}]`
+  return [['raft.go:1116', `${me} [term: ${before.term}] ${received}`]]
+}
+
+function leaderChangeLines({ before, after, name }: Transition): readonly Line[] {
+  if (before.leader === after.leader) return []
+  const [me, old, now] = [name(after.name), name(before.leader), name(after.leader)]
+  if (after.leader === null) return [['node.go:376', `raft.node: ${me} lost leader ${old} at term ${after.term}`]]
+  return before.leader === null
+    ? [['node.go:370', `raft.node: ${me} elected leader ${now} at term ${after.term}`]]
+    : [['node.go:372', `raft.node: ${me} changed leader from ${old} to ${now} at term ${after.term}`]]
+}
+
+function voteDecisionLines(transition: Transition): readonly Line[] {
+  const { fact } = transition
+  return fact.type === 'message/arrived' && fact.message.type === 'vote/asked'
+    ? voteRequestLines(transition, fact.from, fact.message)
+    : []
+}
+
+/** Formats the lines as they appear in the container log. */
+export function electionLines(world: World, report: LoggedTransition): string {
+  const transition: Transition = { ...report, name: nameOf(world), now: world.now }
+  const at = microTimestamp(world.now)
+  return [
+    ...causeLines(transition),
+    ...roleChangeLines(transition),
+    ...voteDecisionLines(transition),
+    ...conflictLines(transition),
+    ...leaderChangeLines(transition),
+  ]
+    .map(
+      ([caller, text, level = 'info']) =>
+        `{"level":"${level}","ts":"${at}","logger":"raft","caller":"v3@v3.6.0/${caller}","msg":"${text}"}\n`,
+    )
+    .join('')
+}

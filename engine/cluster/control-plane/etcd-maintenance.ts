@@ -1,0 +1,109 @@
+/**
+ * etcd's Maintenance API: status, hash, snapshot, compaction, defragmentation and alarms.
+ *
+ * Upstream: go.etcd.io/etcd, server/etcdserver/api/v3rpc/maintenance.go
+ * Left out: downgrades.
+ */
+import { leaderFor } from '../../etcd/raft/group.ts'
+import { sha1 } from '../../std/digests.ts'
+import { emptySorted, setSorted } from '../../std/sorted.ts'
+import { storeOf } from '../world.ts'
+import { controlPlaneOf, raftNetworkOf } from './connectivity.ts'
+import { withControlPlane } from './control-plane.ts'
+import type { EtcdContext, EtcdHandler } from './etcd-handler.ts'
+import { FUTURE_REVISION, userKeyValues } from './etcd-kv.ts'
+import { memberId } from './etcd-member-id.ts'
+import {
+  alarmIn,
+  applyCompaction,
+  applyDefragmentation,
+  bytesInUse,
+  bytesOfFile,
+  compactedAt,
+  disarmAlarm,
+  quotaOf,
+} from './etcd-quota.ts'
+import { type Entry, entriesOf, materializedServer } from './etcd-registry.ts'
+import type { Snapshot } from './state.ts'
+
+/**
+ * Lists all stored entries. Lazily created bootstrap objects are kept in the world, so later calls do not recreate
+ * them.
+ */
+function allEntries(ctx: EtcdContext): readonly Entry[] {
+  ctx.world = { ...ctx.world, server: materializedServer(ctx.world) }
+  return entriesOf(ctx.world)
+}
+
+export const status: EtcdHandler = (ctx, member) => {
+  allEntries(ctx)
+  const { world } = ctx
+  const alarm = alarmIn(world)
+  const leader = leaderFor(controlPlaneOf(world).etcd, member.name, raftNetworkOf(world))
+  return {
+    version: '3.6.8',
+    storageVersion: '3.6.0',
+    dbSize: String(bytesOfFile(world, member.name)),
+    dbSizeInUse: String(bytesInUse(world, member.name)),
+    dbSizeQuota: String(quotaOf(world, member.name)),
+    leader: leader ? memberId(world, leader.name) : '0',
+    raftIndex: String(member.committed),
+    raftAppliedIndex: String(member.committed),
+    raftTerm: String(member.term),
+    ...(member.membership.learners.includes(member.name) && { isLearner: true }),
+    errors: [
+      ...(leader ? [] : ['etcdserver: no leader']),
+      ...(alarm === undefined ? [] : [`memberID:${memberId(world, alarm)} alarm:NOSPACE `]),
+    ],
+  }
+}
+
+const hashOf = (entries: readonly Entry[]): number =>
+  Number.parseInt(
+    sha1(entries.map(({ key, object }) => `${key} ${object.metadata.resourceVersion}`).join()).slice(0, 8),
+    16,
+  )
+
+export const hash: EtcdHandler = ({ world }) => ({
+  hash: hashOf(entriesOf(world)),
+  hash_revision: String(storeOf(world).revision),
+})
+
+/** The snapshot file holds only an ID; the contents are kept in the control plane's state. */
+export const snapshot: EtcdHandler = (ctx, member) => {
+  const entries = allEntries(ctx)
+  const { world } = ctx
+  const sum = hashOf(entries)
+  const { snapshots = emptySorted<Snapshot>(), keys } = controlPlaneOf(world)
+  ctx.world = withControlPlane(world, {
+    snapshots: setSorted(snapshots, String(sum), { store: storeOf(world), ...(keys && { keys }) }),
+  })
+  return {
+    hash: sum,
+    revision: storeOf(world).revision,
+    totalKey: entries.length + userKeyValues(world, member.name).length,
+    totalSize: bytesInUse(world, member.name),
+    version: '3.6.0',
+  }
+}
+
+export const compact: EtcdHandler = (ctx, _member, { revision }) => {
+  const upTo = Number(revision)
+  if (upTo > storeOf(ctx.world).revision) return FUTURE_REVISION
+  if (upTo <= compactedAt(ctx.world)) return { error: 'etcdserver: mvcc: required revision has been compacted' }
+  allEntries(ctx)
+  ctx.world = applyCompaction(ctx.world, upTo)
+  return {}
+}
+
+export const defragment: EtcdHandler = (ctx, { name }) => {
+  ctx.world = applyDefragmentation(ctx.world, name)
+  return {}
+}
+
+/** Lists the alarms. After DEACTIVATE, lists those that were cleared. */
+export const alarms: EtcdHandler = (ctx, _member, { action }) => {
+  const raisedBy = alarmIn(ctx.world)
+  if (action === 'DEACTIVATE') ctx.world = disarmAlarm(ctx.world)
+  return raisedBy === undefined ? {} : { alarms: [{ memberID: memberId(ctx.world, raisedBy), alarm: 'NOSPACE' }] }
+}

@@ -1,0 +1,80 @@
+/**
+ * The initial state of a control plane on machines: either created when the first etcd starts, or preset as if kubeadm
+ * had already run.
+ */
+
+import { SERVER_HOST } from '../../apiserver/address.ts'
+import type { Members } from '../../etcd/raft/group.ts'
+import { newMember } from '../../etcd/raft/member.ts'
+import { withTextFile } from '../../images/file-tree.ts'
+import type { Machine } from '../../node/machine-state.ts'
+import { emptySorted, hasSorted, sortedFrom } from '../../std/sorted.ts'
+import { bootstrap, firstServer } from '../presets/cluster.ts'
+import { machineOf, storeOf, type World, withMachine } from '../world.ts'
+import { controlPlaneOf } from './connectivity.ts'
+import type { ControlPlane, Leadership } from './state.ts'
+
+/** Raft entries that create no revision, such as membership and version changes. */
+const OTHER_ENTRIES = 12
+
+function membersOf(machines: readonly string[], revision: number): Members {
+  const membership = { voters: machines, learners: [] }
+  const snapshot = { index: revision + OTHER_ENTRIES, term: machines.length + 1 }
+  const onDisk = {
+    committed: snapshot.index,
+    term: snapshot.term,
+    log: { snapshot, entries: emptySorted<never, number>() },
+  }
+  return sortedFrom(machines.map((name) => [name, { ...newMember(name, membership), ...onDisk }] as const))
+}
+
+/** The state before any control plane component runs. */
+export const NO_CONTROL_PLANE: ControlPlane = {
+  etcd: emptySorted(),
+  running: emptySorted(),
+  leaders: { 'kube-controller-manager': { freeSince: 0 }, 'kube-scheduler': { freeSince: 0 } },
+  logged: 0,
+  endpoints: [],
+  endpointsDue: -1,
+}
+
+/** The write-ahead log. Its presence shows etcd that it has existing data. */
+const WAL_FILE = '/var/lib/etcd/member/wal/0000000000000000-0000000000000000.wal'
+
+export const hasData = ({ files }: Machine): boolean => hasSorted(files, WAL_FILE)
+
+/** etcd writes its data directory as soon as it starts. */
+export function withData(world: World, name: string): World {
+  const machine = machineOf(world, name)
+  return hasData(machine)
+    ? world
+    : withMachine(world, name, { ...machine, files: withTextFile(machine.files, [WAL_FILE, '']) })
+}
+
+/** Starts from an empty store, in which the API server creates its bootstrap objects. */
+export function initCluster(world: World, name: string): World {
+  const { controlPlane: _none, ...plain } = world
+  const written = withData(plain, name)
+  const server = firstServer(world.now)
+  // Advances the revision so that clients of an earlier cluster see its objects as deleted.
+  const revision = storeOf(world).revision + Number(controlPlaneOf(world).etcd.size > 0)
+  const store = { ...server.store, revision }
+  return newControlPlane(bootstrap({ ...written, server: { ...server, store } }, false), [name])
+}
+
+/** Hands control to the machines, once the preset has done kubeadm's work for them. */
+export function newControlPlane(world: World, machines: readonly string[]): World {
+  const { revision } = storeOf(world)
+  const free: Leadership = { freeSince: world.now }
+  return {
+    ...world,
+    controlPlane: {
+      etcd: membersOf(machines, revision),
+      running: sortedFrom(machines.map((name) => [name, {}] as const)),
+      leaders: { 'kube-controller-manager': free, 'kube-scheduler': free },
+      logged: revision,
+      endpoints: [SERVER_HOST],
+      endpointsDue: -1,
+    },
+  }
+}

@@ -1,0 +1,143 @@
+/**
+ * Leader election for kube-controller-manager and kube-scheduler. The leader renews its Lease every 2 seconds. After 15
+ * seconds without a renewal, another instance acquires it and its controllers start with a full list.
+ *
+ * Upstream: staging/src/k8s.io/client-go/tools/leaderelection
+ * Left out: coordinated leader election. Upstream, a leader that cannot renew exits and is restarted; here it waits.
+ */
+import type { KubeObject } from '../../api/object.ts'
+import type { Lease } from '../../api/types.generated.ts'
+import { controllers } from '../../controllers/index.ts'
+import { pick, randomUid } from '../../std/draw.ts'
+import { sortedKeys } from '../../std/sorted.ts'
+import { type Millis, microTimestamp, seconds } from '../../std/time.ts'
+import { scheduleFact } from '../controller-runner.ts'
+import { killComponent, startComponent } from '../faults/component-faults.ts'
+import { type ClientIdentity, recordEvent, send, sendAs } from '../send.ts'
+import { atOf, type World } from '../world.ts'
+import { canWrite, controlPlaneOf, instanceIdOf } from './connectivity.ts'
+import type { ElectedComponent, Holder, Leadership } from './state.ts'
+
+const ELECTED: readonly ElectedComponent[] = ['kube-controller-manager', 'kube-scheduler']
+
+const LEASE_DURATION: Millis = seconds(15)
+const RETRY_PERIOD: Millis = seconds(2)
+
+const LEASES = 'leases.coordination.k8s.io'
+const NAMESPACE = 'kube-system'
+
+/** The clients that stop while a Lease has no holder. */
+export const LEADER_CLIENTS: Readonly<Record<ElectedComponent, readonly string[]>> = {
+  'kube-controller-manager': controllers.filter(({ runsInApiServer }) => !runsInApiServer).map(({ name }) => name),
+  'kube-scheduler': ['kube-scheduler'],
+}
+
+/** Whether the component that hosts this client is running and is the leader. */
+export function mayRun(world: World, client: string): boolean {
+  const lease = ELECTED.find((name) => LEADER_CLIENTS[name].includes(client))
+  return lease === undefined || isRunning(world, lease, controlPlaneOf(world).leaders[lease].holder)
+}
+
+const isRunning = (world: World, lease: ElectedComponent, holder: Holder | undefined): holder is Holder =>
+  holder !== undefined && instanceIdOf(world, holder.machine, lease) === holder.life
+
+const withLeadership = (world: World, lease: ElectedComponent, leadership: Leadership): World => {
+  const plane = controlPlaneOf(world)
+  return { ...world, controlPlane: { ...plane, leaders: { ...plane.leaders, [lease]: leadership } } }
+}
+
+/** Checks that each Lease is still being renewed. When a leader exits, its clients stop at once. */
+export function checkLeaseRenewals(before: World, world: World): World {
+  let next = world
+  for (const lease of ELECTED) {
+    const { holder, freeSince } = controlPlaneOf(next).leaders[lease]
+    const runs = isRunning(next, lease, holder)
+    if (!runs && isRunning(before, lease, holder)) next = LEADER_CLIENTS[lease].reduce(killComponent, next)
+    const isRenewed = runs && canWrite(next, holder.machine)
+    if (isRenewed === (freeSince === null)) continue
+    next = withLeadership(next, lease, { ...(holder && { holder }), freeSince: isRenewed ? null : next.now })
+    if (!isRenewed) next = scheduleExpiry(next, lease, holder ? LEASE_DURATION : 0, next.now)
+  }
+  return next
+}
+
+/** Schedules the takeover, with jitter because candidates retry every 2 seconds. */
+const scheduleExpiry = (world: World, lease: ElectedComponent, after: Millis, since: Millis): World =>
+  scheduleFact(world, after + Math.floor(atOf(world).draw('lease', lease, world.now) * RETRY_PERIOD), {
+    type: 'control-plane/happened',
+    event: { type: 'lease/expired', lease, since },
+  })
+
+export function onLeaseExpired(world: World, lease: ElectedComponent, since: Millis): World {
+  if (controlPlaneOf(world).leaders[lease].freeSince !== since) return world
+  const candidates = sortedKeys(controlPlaneOf(world).etcd).filter(
+    (machine) => instanceIdOf(world, machine, lease) && canWrite(world, machine),
+  )
+  if (candidates.length === 0) return world
+  const drawn = controlPlaneOf(world).leaders[lease].holder ? atOf(world).draw('leader', lease, world.now) : 0
+  return acquireLease(world, lease, pick(candidates, drawn))
+}
+
+/** Retries expired Leases that no candidate could acquire when they expired. */
+export function tryAcquireExpiredLeases(world: World): World {
+  let next = world
+  for (const lease of ELECTED) {
+    const { freeSince, holder } = controlPlaneOf(next).leaders[lease]
+    if (freeSince !== null && next.now - freeSince > (holder ? LEASE_DURATION + RETRY_PERIOD : 0))
+      next = onLeaseExpired(next, lease, freeSince)
+  }
+  return next
+}
+
+const clientIdentityOf = (lease: ElectedComponent): ClientIdentity => ({
+  user: { name: `system:${lease}`, groups: ['system:authenticated'] },
+  userAgent: lease,
+  source: { component: lease === 'kube-scheduler' ? 'default-scheduler' : lease, program: lease },
+})
+
+/** Gets the stored Lease, which was created at bootstrap. */
+function getLease(world: World, lease: ElectedComponent): readonly [World, Lease] {
+  const { user, userAgent } = clientIdentityOf(lease)
+  const request = { verb: 'get', resource: LEASES, namespace: NAMESPACE, name: lease, user, userAgent } as const
+  const [next, { body }] = send(world, request)
+  return [next, body as Lease]
+}
+
+function acquireLease(world: World, lease: ElectedComponent, machine: string): World {
+  const isFirst = !controlPlaneOf(world).leaders[lease].holder
+  const holder: Holder = { machine, life: instanceIdOf(world, machine, lease)!, since: world.now }
+  const [acquired, stored] = getLease(withLeadership(world, lease, { holder, freeSince: null }), lease)
+  const [identity, now] = [identityOf(acquired, holder, isFirst ? stored.spec : {}), microTimestamp(world.now)]
+  const leaseTransitions = (stored.spec?.leaseTransitions ?? 0) + 1
+  const transition = isFirst ? {} : { acquireTime: now, renewTime: now, leaseTransitions }
+  const [written, { body }] = sendAs(acquired, clientIdentityOf(lease), {
+    verb: 'update',
+    resource: LEASES,
+    namespace: NAMESPACE,
+    name: lease,
+    body: { ...stored, spec: { ...stored.spec, holderIdentity: identity, ...transition } },
+  })
+  const recorded = isFirst ? written : recordLeaderEvent(written, lease, body as KubeObject, identity)
+  return LEADER_CLIENTS[lease].reduce((next, client) => startComponent(killComponent(next, client), client), recorded)
+}
+
+/** Each process instance has a unique identity. The first leader keeps the identity of the bootstrap Lease. */
+const identityOf = (world: World, { machine, life }: Holder, { holderIdentity }: Lease['spec'] = {}) =>
+  holderIdentity?.replace(/^[^_]*/, machine) ?? `${machine}_${randomUid(atOf(world).draw, 'identity', life)}`
+
+const recordLeaderEvent = (world: World, lease: ElectedComponent, about: KubeObject, identity: string): World =>
+  recordEvent(world, clientIdentityOf(lease), {
+    about,
+    type: 'Normal',
+    reason: 'LeaderElection',
+    message: `${identity} became leader`,
+  })
+
+/** The Lease with the `renewTime` that its holder would have written by now. */
+export function withRenewTime(world: World, object: Lease): Lease {
+  const { holder, freeSince } = controlPlaneOf(world).leaders[object.metadata.name as ElectedComponent] ?? {}
+  if (!holder) return object
+  const until = freeSince ?? world.now
+  const at = until - ((until - holder.since) % RETRY_PERIOD)
+  return { ...object, spec: { ...object.spec, renewTime: microTimestamp(at) } }
+}

@@ -1,0 +1,96 @@
+/**
+ * The state of a control plane that runs on the cluster's own machines, as kubeadm sets it up: the running components,
+ * the etcd members and the elected leaders.
+ */
+import type { Members } from '../../etcd/raft/group.ts'
+import type { RaftFact } from '../../etcd/raft/member.ts'
+import type { Store } from '../../etcd/store.ts'
+import type { Encryption } from '../../images/apiserver-config.ts'
+import type { Sorted } from '../../std/sorted.ts'
+import type { Millis } from '../../std/time.ts'
+
+/** Components that use leader election. Only the holder of the Lease with this name is active. */
+export type ElectedComponent = 'kube-controller-manager' | 'kube-scheduler'
+
+export type Component = 'etcd' | 'kube-apiserver' | ElectedComponent
+
+/** The components running on a machine, each with an instance ID that changes on every restart. */
+export type Running = Partial<Readonly<Record<Component, string>>>
+
+export interface Holder {
+  readonly machine: string
+  readonly life: string
+  readonly since: Millis
+}
+
+export interface Leadership {
+  /** Undefined until the first election. */
+  readonly holder?: Holder
+  /** When renewals stopped; null while the Lease is being renewed. */
+  readonly freeSince: Millis | null
+}
+
+export interface UserKey {
+  readonly value: string
+  /** The create and modification revisions. */
+  readonly created: number
+  readonly modified: number
+  /** The number of writes to the key. */
+  readonly version: number
+}
+
+export type UserKeys = Sorted<UserKey>
+
+export interface Snapshot {
+  readonly store: Store
+  readonly keys?: Sorted<UserKeys>
+}
+
+/** etcd's storage usage beyond its live data. */
+export interface StorageUsage {
+  /** The compaction revision. */
+  readonly compacted: number
+  /** Bytes of user values overwritten or deleted since the last compaction. */
+  readonly garbage: number
+  /** The high-water mark of each member's database file. */
+  readonly files: Sorted<number>
+  /** The member that raised the NOSPACE alarm. */
+  readonly alarm?: string
+}
+
+export interface ControlPlane {
+  /** Keyed by machine name. */
+  readonly etcd: Members
+  readonly running: Sorted<Running>
+  readonly leaders: Readonly<Record<ElectedComponent, Leadership>>
+  /** The latest revision in the Raft log. */
+  readonly logged: number
+  /** The keys that users wrote directly, per member. */
+  readonly keys?: Sorted<UserKeys>
+  /** Snapshot contents, by hash. */
+  readonly snapshots?: Sorted<Snapshot>
+  readonly space?: StorageUsage
+  /** The history of encryption configurations, each with the revision after which it applies. */
+  readonly encryption?: readonly { readonly since: number; readonly how: readonly Encryption[] }[]
+  /** The data directory and snapshot hash of the last restore. */
+  readonly restored?: string
+  /** The API server addresses in the endpoints of the `kubernetes` Service. */
+  readonly endpoints: readonly string[]
+  /** When the endpoints are next updated; in the past if no update is pending. */
+  readonly endpointsDue: Millis
+}
+
+export type ControlPlaneEvent =
+  /** The preset is complete and the machines take over. */
+  | { readonly type: 'kubeadm/finished'; readonly machines: readonly string[] }
+  | { readonly type: 'etcd/happened'; readonly member: string; readonly fact: RaftFact }
+  /** A member wrote to its container log. */
+  | { readonly type: 'etcd/said'; readonly member: string; readonly text: string }
+  /** A Lease that has not been renewed since `since` can be acquired. */
+  | { readonly type: 'lease/expired'; readonly lease: ElectedComponent; readonly since: Millis }
+  | { readonly type: 'endpoints/due' }
+
+export interface ControlPlaneFact {
+  readonly type: 'control-plane/happened'
+  readonly event: ControlPlaneEvent
+}

@@ -1,0 +1,29 @@
+/**
+ * A write that timed out for the client but remains in the log of an isolated etcd leader. If that log is committed
+ * later, the write takes effect then.
+ *
+ * Upstream: go.etcd.io/etcd, where an entry is independent of the client waiting for it
+ * Left out: writes by built-in components, which retry anyway. The object's timestamps are those of the commit, not of
+ * the request.
+ */
+import type { HttpRequest } from '../../apiserver/http/message.ts'
+import type { User } from '../../apiserver/request.ts'
+import type { Entry } from '../../etcd/raft/log.ts'
+import { getSorted } from '../../std/sorted.ts'
+import { scheduleFact } from '../controller-runner.ts'
+import type { World } from '../world.ts'
+import { controlPlaneOf } from './connectivity.ts'
+
+export interface TimedOutWrite {
+  readonly request: HttpRequest
+  readonly user: User
+}
+
+const isTimedOutWrite = (data: unknown): data is TimedOutWrite =>
+  typeof data === 'object' && data !== null && 'request' in data
+
+/** Every member applies the entry, but the write runs only once, on the leader. */
+export function applyTimedOutWrite(world: World, member: string, { data }: Entry): World {
+  if (!isTimedOutWrite(data) || getSorted(controlPlaneOf(world).etcd, member)!.role !== 'leader') return world
+  return scheduleFact(world, 0, { type: 'http/arrived', ...data })
+}

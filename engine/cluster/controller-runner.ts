@@ -1,0 +1,265 @@
+/**
+ * Runs controllers: delivers watch events, lets workers take keys from the workqueue and compute plans, and sends each
+ * plan's requests in order. Other facts, including a crash, can occur between any two steps.
+ */
+import type { Key, KubeObject } from '../api/object.ts'
+import { isFailure, type Status } from '../api/status.ts'
+import { indexRules } from '../apiserver/indexes.ts'
+import type { Response, User } from '../apiserver/request.ts'
+import type { Command, Controller } from '../client/controller.ts'
+import {
+  addWork,
+  beginWork,
+  buildStatusRetry,
+  type ControllerState,
+  controllerUser,
+  deliverWatchEvents,
+  failWork,
+  finishWork,
+  idleWorkers,
+  nextStep,
+  type Plan,
+  recordOwnWrites,
+  type Step,
+  substitute,
+  untoleratedErrorOf,
+  watchEventsFor,
+  withEventArgument,
+} from '../client/informer.ts'
+import { delayForTokens, maxBatchSize, refillBucket, takeTokens } from '../client/rate-limit.ts'
+import { timeQuantumOf } from '../client/time-quantum.ts'
+import { controllers } from '../controllers/index.ts'
+import { schedule } from '../std/agenda.ts'
+import { part } from '../std/part.ts'
+import { getSorted, hasSorted, setSorted } from '../std/sorted.ts'
+import { visitDifferences } from '../std/sorted-differences.ts'
+import type { Millis } from '../std/time.ts'
+import type { ControllerFact, Fact } from './fact.ts'
+import { countWriteTowardCrash, isCrashing, loseRequest } from './faults/lost-requests.ts'
+import { requestLatency } from './latency.ts'
+import { type ClientIdentity, recordEvent, sendAs } from './send.ts'
+import { sendWatchEvents } from './watch-dispatch.ts'
+import { atOf, controllerStateOf, storeOf, type World, withController } from './world.ts'
+
+const network = part<typeof import('./traffic.ts')>('network')
+
+const BY_NAME: ReadonlyMap<string, Controller> = new Map(controllers.map((controller) => [controller.name, controller]))
+
+const definitionOf = (name: string): Controller => {
+  const controller = BY_NAME.get(name)
+  if (!controller) throw new Error(`unknown controller: ${name}`)
+  return controller
+}
+
+const API_SERVER: User = { name: 'system:apiserver', groups: ['system:masters'] }
+
+const identities = new Map<string, ClientIdentity>()
+
+/** A controller's client identity, cached on first use. */
+function clientIdentityOf(client: string): ClientIdentity {
+  const next = identities.get(client)
+  if (next) return next
+  const { name, identity = name, runsInApiServer, inCloud, eventSource = identity } = definitionOf(client)
+  const program = runsInApiServer ? 'kube-apiserver' : inCloud ? name : 'kube-controller-manager'
+  const user = runsInApiServer ? API_SERVER : controllerUser(identity)
+  const clientIdentity: ClientIdentity = { user, userAgent: program, source: { component: eventSource, program } }
+  identities.set(client, clientIdentity)
+  return clientIdentity
+}
+
+/** A command can run under another ServiceAccount, because one controller may model several upstream ones. */
+function identityForCommand(client: string, { as }: { readonly as?: string }): ClientIdentity {
+  const base = clientIdentityOf(client)
+  return as === undefined ? base : { ...base, user: controllerUser(as) }
+}
+
+export const scheduleFact = (world: World, delay: Millis, fact: Fact): World => ({
+  ...world,
+  agenda: schedule(world.agenda, world.now + delay, fact),
+})
+
+/** Stores the controller's state and schedules its idle workers, after the facts already due at this instant. */
+function wakeWorkers(world: World, client: string, controllerState: ControllerState): World {
+  const idle = idleWorkers(controllerState, definitionOf(client))
+  if (idle <= 0) return withController(world, client, controllerState)
+  let { agenda } = world
+  for (let worker = 0; worker < idle; worker++) agenda = schedule(agenda, world.now, { type: 'key/taken', client })
+  const woken = { ...controllerState, wakening: controllerState.wakening + idle }
+  return { ...world, agenda, controllers: setSorted(world.controllers, client, woken) }
+}
+
+function onDelivered(world: World, client: string): World {
+  const controllerState = controllerStateOf(world, client)
+  if (hasSorted(world.faults.stalled, client))
+    return withController(world, client, { ...controllerState, delivering: false })
+  const { endpointBatch } = world.controllerSettings
+  const delivered = deliverWatchEvents(
+    controllerState,
+    definitionOf(client),
+    endpointBatch > 0,
+    storeOf(world),
+    atOf(world),
+  )
+  return wakeWorkers(scheduleBatchedKeys(world, client, controllerState, delivered), client, delivered)
+}
+
+/** Schedules each newly batched key for the end of the endpoint batch period. */
+function scheduleBatchedKeys(world: World, client: string, before: ControllerState, after: ControllerState): World {
+  let next = world
+  const { endpointBatch } = world.controllerSettings
+  visitDifferences(before.gathering, after.gathering, (key) => {
+    next = scheduleFact(next, endpointBatch, { type: 'key/due', client, key })
+  })
+  return next
+}
+
+function onKeyTaken(world: World, client: string): World {
+  const controllerState = controllerStateOf(world, client)
+  const definition = definitionOf(client)
+  const plain = atOf(world)
+  const at = definition.readsAggregatedApis
+    ? { ...plain, getAggregated: network().readerFor(world, clientIdentityOf(client).user) }
+    : plain
+  const started = beginWork(controllerState, definition, storeOf(world), indexRules, at)
+  if (started) return advancePlan(world, client, started.client, started.key, { commands: started.plan, next: 0 })
+  return withController(world, client, { ...controllerState, wakening: controllerState.wakening - 1 })
+}
+
+function hasRequests({ commands, next }: Plan): boolean {
+  for (let index = next; index < commands.length; index++) if (commands[index]!.do === 'ask') return true
+  return false
+}
+
+/** Sends the plan's next requests. Their rate limiter tokens are reserved now, so later requests wait behind them. */
+function sendNextRequests(world: World, client: string, controllerState: ControllerState, key: Key, plan: Plan): World {
+  const { rate } = world.controllerSettings
+  const bucket = refillBucket(controllerState.bucket, rate, world.now)
+  const asks = nextStep(plan, maxBatchSize(bucket, rate, timeQuantumOf(world.machines.size)))[0].asks.length
+  const due = world.now + delayForTokens(bucket, rate, asks) + requestLatency(atOf(world), client)
+  const agenda = schedule(world.agenda, due, { type: 'request/arrived', client, key, asks })
+  const reserved = {
+    ...controllerState,
+    bucket: takeTokens(bucket, asks),
+    plans: setSorted(controllerState.plans, key, plan),
+  }
+  return { ...world, agenda, controllers: setSorted(world.controllers, client, reserved) }
+}
+
+/** Sends the plan's next request, or finishes the plan if no requests remain. */
+function advancePlan(world: World, client: string, controllerState: ControllerState, key: Key, plan: Plan): World {
+  if (hasRequests(plan)) return sendNextRequests(world, client, controllerState, key, plan)
+  const remaining = plan.commands.slice(plan.next)
+  if (remaining.length === 0) return wakeWorkers(world, client, finishWork(controllerState, key))
+  const start = withController(world, client, controllerState)
+  const done = remaining.reduce((state, command) => runLocalCommand(state, client, key, command), start)
+  if (remaining.some((command) => command.do === 'retry')) return requeueWithBackoff(done, client, key)
+  return wakeWorkers(done, client, finishWork(controllerStateOf(done, client), key))
+}
+
+function runLocalCommand(world: World, client: string, key: Key, command: Command): World {
+  if (command.do === 'record') return recordEvent(world, identityForCommand(client, command), command)
+  return command.do === 'lookAgain' ? requeueAfter(world, client, key, command.after) : world
+}
+
+const requeueAfter = (world: World, client: string, key: Key, after: Millis): World =>
+  after > 0
+    ? scheduleFact(world, after, { type: 'key/due', client, key })
+    : withController(world, client, addWork(controllerStateOf(world, client), key))
+
+const onKeyDue = (world: World, client: string, key: Key): World =>
+  wakeWorkers(world, client, addWork(controllerStateOf(world, client), key))
+
+type RequestCommand = Step['asks'][number]
+type RequestArrived = Extract<ControllerFact, { type: 'request/arrived' }>
+
+/** While watch events are in flight, a controller still sees the results of its own writes. */
+function observeOwnWrites(before: World, after: World, client: string): World {
+  const controllerState = controllerStateOf(after, client)
+  if (!controllerState.behind || after.server === before.server) return after
+  return withController(
+    after,
+    client,
+    recordOwnWrites(controllerState, watchEventsFor(storeOf(before), storeOf(after))),
+  )
+}
+
+function executeRequest(world: World, client: string, command: RequestCommand): readonly [World, Status | undefined] {
+  if (isCrashing(world, client)) return [world, LOST]
+  const clientIdentity = identityForCommand(client, command)
+  const lost = loseRequest(world, client)
+  if (lost && !lost.answer) return [lost.world, LOST]
+  const start = lost?.world ?? world
+  const [responded, response]: readonly [World, Response] = command.beyond
+    ? network().callCloudProvider(start, command.ask)
+    : sendAs(start, clientIdentity, command.ask)
+  const counted = countWriteTowardCrash(responded, client)
+  if (lost) return [sendWatchEvents(counted, client, storeOf(start)), LOST]
+  const error = untoleratedErrorOf(command, response.body)
+  if (isFailure(response.body)) {
+    const event = error && command.onRefusal && withEventArgument(command.onRefusal, error.message ?? '')
+    return [event ? recordEvent(counted, clientIdentity, event) : counted, error]
+  }
+  const next = observeOwnWrites(start, counted, client)
+  const event = command.onSuccess && withEventArgument(command.onSuccess, nameIn(response))
+  return [event ? recordEvent(next, clientIdentity, event) : next, undefined]
+}
+
+/** The name of the returned object, which the server may have generated. */
+const nameIn = ({ body }: Response): string => ('metadata' in body && (body as KubeObject).metadata.name) || ''
+
+/** The error that a client sees when no response arrives. */
+const LOST: Status = {
+  kind: 'Status',
+  apiVersion: 'v1',
+  metadata: {},
+  status: 'Failure',
+  reason: 'Timeout',
+  message: 'the connection was lost',
+  code: 504,
+}
+
+/** The plan that remains after an error; undefined if the key must be requeued. */
+function planAfterError(world: World, command: RequestCommand, { message = '' }: Status, rest: Plan): Plan | undefined {
+  if (command.insists)
+    return { commands: [...buildStatusRetry(command, storeOf(world)), ...rest.commands.slice(rest.next)], next: 0 }
+  return command.otherwise && { commands: substitute(command.otherwise, message), next: 0 }
+}
+
+function onRequestsArrived(world: World, { client, key, asks }: RequestArrived): World {
+  const plan = getSorted(controllerStateOf(world, client).plans, key)
+  if (!plan) return world
+  const [step, rest] = nextStep(plan, asks)
+  let state = step.records.reduce(
+    (reached, event) => recordEvent(reached, identityForCommand(client, event), event),
+    world,
+  )
+  if (step.lookAgain !== undefined) state = requeueAfter(state, client, key, step.lookAgain)
+  let next: Plan | undefined = rest
+  for (const command of step.asks) {
+    const [reached, error] = executeRequest(state, client, command)
+    state = reached
+    if (error && next === rest) next = planAfterError(state, command, error, rest)
+  }
+  return next
+    ? advancePlan(state, client, controllerStateOf(state, client), key, next)
+    : requeueWithBackoff(state, client, key)
+}
+
+function requeueWithBackoff(world: World, client: string, key: Key): World {
+  const [failed, delay] = failWork(controllerStateOf(world, client), key)
+  return wakeWorkers(scheduleFact(world, delay, { type: 'key/due', client, key }), client, failed)
+}
+
+export function onControllerFact(world: World, fact: ControllerFact): World {
+  if (hasSorted(world.faults.down, fact.client)) return world
+  switch (fact.type) {
+    case 'changes/delivered':
+      return onDelivered(world, fact.client)
+    case 'key/taken':
+      return onKeyTaken(world, fact.client)
+    case 'key/due':
+      return onKeyDue(world, fact.client, fact.key)
+    case 'request/arrived':
+      return onRequestsArrived(world, fact)
+  }
+}

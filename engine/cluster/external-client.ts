@@ -1,0 +1,110 @@
+/**
+ * Access to the cluster from the user's computer, which reaches only node IPs and load balancers. Service names and
+ * ClusterIPs do not work from here; use a NodePort, port-forward or an Ingress.
+ *
+ * Left out: GNU wget's messages where they differ from BusyBox's.
+ */
+
+import { bindNslookup } from '../images/bind-nslookup.ts'
+import { curl } from '../images/curl.ts'
+import type { DnsResponse } from '../images/dns/message.ts'
+import { wget } from '../images/http-clients.ts'
+import { warnAboutIgnoredOptions } from '../images/ignored-options.ts'
+import { netcat } from '../images/nslookup-nc.ts'
+import type { FetchFailure } from '../images/program.ts'
+import { KNOWN_AUTHORITY } from '../images/tls-verify.ts'
+import { type Echo, echo } from '../node/network/echo.ts'
+import { OUTSIDE } from '../node/network/packet.ts'
+import { connect } from '../node/network/trace.ts'
+import { workstationPing } from '../node/programs/tools/ping.ts'
+import { type Command, simpleCommand } from '../shell/command.ts'
+import type { HttpRequest, HttpResponse } from '../std/http.ts'
+import { getSorted } from '../std/sorted.ts'
+import { buildUrl, fetchUrl, isPublicHost, type Page } from './internet.ts'
+import { arrivedAt, failureOf, isAddress, isApiServer, machinesOf, reachedServer } from './network.ts'
+import { callApiServer, callPodServer } from './pod-connections.ts'
+import { bundledContentAt } from './presets/bundled-urls.ts'
+import { sendToLocalPort } from './terminal/port-forward.ts'
+import type { World } from './world.ts'
+
+const ADDRESS = '172.18.0.1'
+
+interface ClientContext {
+  world: World
+  /** The number of connections that this command line has opened; each can reach a different Pod. */
+  dialled?: number
+}
+
+/** URLs bundled with the engine need no internet access. */
+function webPage(ctx: ClientContext, address: string): Page {
+  const published = bundledContentAt(address)
+  return published === undefined ? fetchUrl(ctx, address) : { code: 200, body: published }
+}
+
+/** Sends an HTTP request from the user's computer. */
+export function fetchFrom(
+  ctx: ClientContext,
+  host: string,
+  port: number,
+  request: HttpRequest,
+): HttpResponse | FetchFailure {
+  if (host === 'localhost' || host.startsWith('127.')) {
+    const [after, response] = sendToLocalPort(ctx.world, port, request)
+    ctx.world = after
+    return response
+  }
+  const address = resolveNodeName(ctx.world, host)
+  if (address !== host) return fetchFrom(ctx, address, port, request)
+  if (!isAddress(host) && !isPublicHost(host)) return { error: 'no-such-host' }
+  if (!isAddress(host)) return { ...webPage(ctx, buildUrl(host, port, request)), certificate: KNOWN_AUTHORITY }
+  if (isApiServer(host, port)) return callApiServer(ctx, request)
+  const { world } = ctx
+  const dialled = ctx.dialled ?? 0
+  ctx.dialled = dialled + 1
+  const attempt = dialled === 0 ? world.happened : `${world.happened} ${dialled}`
+  const connection = connect(machinesOf(world), OUTSIDE, host, port, 'tcp', { fromAddress: ADDRESS, attempt })
+  const to = reachedServer(world, connection)
+  if (!to) return failureOf(connection, host)
+  const [after, response] = callPodServer(world, to, arrivedAt(to, request))
+  ctx.world = after
+  return response
+}
+
+/** The user's computer resolves node names. */
+const resolveNodeName = ({ machines }: World, name: string): string =>
+  getSorted(machines, name)?.identity.address ?? name
+
+const sendPing = (world: World, name: string): Echo | FetchFailure =>
+  isAddress(resolveNodeName(world, name))
+    ? echo(machinesOf(world), OUTSIDE, resolveNodeName(world, name), 'icmp', {
+        fromAddress: ADDRESS,
+        attempt: world.happened,
+      })
+    : { error: 'no-such-host' }
+
+const NXDOMAIN: DnsResponse = { rcode: 'NXDOMAIN', flags: [], answer: [], authority: [], additional: [] }
+
+/** The external resolver does not know cluster names, and the cluster DNS is unreachable. */
+const resolver = {
+  files: () => ({ read: () => `nameserver ${ADDRESS}\n` }),
+  ask: (nameserver: string) => (nameserver === ADDRESS ? NXDOMAIN : undefined),
+}
+
+export function externalCommands(ctx: ClientContext): Readonly<Record<string, Command>> {
+  const host = {
+    fetch: (name: string, port: number, request: HttpRequest) => fetchFrom(ctx, name, port, request),
+  }
+  return {
+    curl: { ...curl(host), about: 'Send an HTTP request: curl http://NODE-ADDRESS:NODE-PORT' },
+    wget: {
+      ...warnAboutIgnoredOptions('wget', wget(host)),
+      about: 'Download a URL: wget -qO- http://NODE-ADDRESS:NODE-PORT',
+    },
+    nslookup: simpleCommand(({ argv }) => bindNslookup(resolver, argv), 'Resolve a name from outside the cluster.'),
+    ping: {
+      ...(workstationPing((name) => sendPing(ctx.world, name)) as Command),
+      about: 'Check that a node is reachable: ping NODE-ADDRESS',
+    },
+    nc: { ...netcat(host), about: 'Check that a port is open: nc -zv NODE-ADDRESS PORT' },
+  }
+}

@@ -1,0 +1,71 @@
+/**
+ * Serves the container log requests that the API server forwards to a kubelet, with upstream's errors for an
+ * unreachable kubelet.
+ *
+ * Left out: `kubectl logs` of output that the kubelet has rotated away.
+ */
+
+import type { Status } from '../api/status.ts'
+import { badRequest } from '../apiserver/status-errors.ts'
+import { type KubeletRequest, kubeletUnreachableError } from '../apiserver/subresources/kubelet.ts'
+import { getObject } from '../etcd/store.ts'
+import { uidOnMachine } from '../kinds/core/pod/pod-state.ts'
+import { recordIn } from '../node/kubelet/compact-pod.ts'
+import { type LogOptions, readContainerLog } from '../node/log.ts'
+import { latestContainer } from '../node/runtime/cri.ts'
+import { getSorted, hasSorted } from '../std/sorted.ts'
+import { instantOf } from '../std/time.ts'
+import type { World } from './world.ts'
+
+/** The error for an unreachable kubelet; undefined if it is reachable. */
+export function kubeletDialError(world: World, query: KubeletRequest): Status | undefined {
+  const { node } = query
+  const machine = getSorted(world.machines, node)
+  const isDown = !machine || hasSorted(world.faults.down, node)
+  if (!isDown && machine.kubelet.running) return undefined
+  const cause = isDown ? 'no route to host' : 'connection refused'
+  return kubeletUnreachableError(query, machine?.identity.address ?? node, cause)
+}
+
+export function uidOf(world: World, { namespace, pod }: KubeletRequest): string {
+  const found = getObject(world.server.store, 'pods', `${namespace}/${pod}`)
+  return found ? uidOnMachine(found) : ''
+}
+
+const numberIn = (parameters: KubeletRequest['parameters'], name: string): number | undefined => {
+  const text = parameters[name]
+  return typeof text === 'string' && /^\d+$/.test(text) ? Number(text) : undefined
+}
+
+export const isOn = (value: unknown): boolean => value !== undefined && value !== 'false' && value !== '0'
+
+export const isFollowing = ({ parameters }: KubeletRequest): boolean => isOn(parameters.follow)
+
+export function logOptions({ parameters }: KubeletRequest, world: World): LogOptions {
+  const [tailLines, limitBytes] = [numberIn(parameters, 'tailLines'), numberIn(parameters, 'limitBytes')]
+  const sinceSeconds = numberIn(parameters, 'sinceSeconds')
+  const sinceTime =
+    sinceSeconds === undefined ? instantOf(String(parameters.sinceTime ?? '')) : world.now - sinceSeconds * 1000
+  return {
+    previous: isOn(parameters.previous),
+    timestamps: isOn(parameters.timestamps),
+    ...(tailLines !== undefined && { tailLines }),
+    ...(limitBytes !== undefined && { limitBytes }),
+    ...(sinceTime !== undefined && { sinceTime }),
+  }
+}
+
+/** Whether the log is complete because its container is not running. */
+export function isLogAtEnd(world: World, query: KubeletRequest): boolean {
+  const record = recordIn(getSorted(world.machines, query.node)!, uidOf(world, query))
+  const latest = record && latestContainer(record.runtime, query.container)
+  return latest?.state !== 'running' || isOn(query.parameters.previous)
+}
+
+export function logText(world: World, query: KubeletRequest, options: LogOptions): string | Status {
+  const dialError = kubeletDialError(world, query)
+  if (dialError) return dialError
+  const machine = getSorted(world.machines, query.node)!
+  const result = readContainerLog(machine, uidOf(world, query), query.container, options)
+  return 'problem' in result ? badRequest(result.problem) : result.text
+}

@@ -1,0 +1,40 @@
+/**
+ * Routes external packets sent to a load balancer's IP address. The load balancer forwards a packet unchanged to a
+ * healthy node, where kube-proxy's rules take over.
+ *
+ * Upstream: pkg/proxy/healthcheck
+ */
+import type { EndpointSlice, Service } from '../api/types.generated.ts'
+import type { LoadBalancer } from '../controllers/cloud/provider.ts'
+import { getObject, objectsByIndex } from '../etcd/store.ts'
+import type { Packet } from '../node/network/packet.ts'
+import { hasSorted, sortedValues } from '../std/sorted.ts'
+import { atOf, sharedInformerOf, type World } from './world.ts'
+
+/** The nodes with a ready endpoint of the Service, according to kube-proxy's cache. */
+function nodesWithReadyEndpoints(world: World, service: string): ReadonlySet<string | undefined> {
+  const { seen } = sharedInformerOf(world, 'kube-proxies')
+  const slices = objectsByIndex(seen, 'endpointslices.discovery.k8s.io', 'service', service) as readonly unknown[]
+  const endpoints = (slices as readonly EndpointSlice[]).flatMap((slice) => slice.endpoints ?? [])
+  return new Set(endpoints.filter(({ conditions }) => conditions?.ready !== false).map(({ nodeName }) => nodeName))
+}
+
+/** The nodes that pass the health check. With `externalTrafficPolicy: Local`, a node needs a ready local endpoint. */
+function healthyHosts(world: World, { service, hosts }: LoadBalancer): readonly string[] {
+  const running = hosts.filter((name) => hasSorted(world.machines, name) && !hasSorted(world.faults.down, name))
+  const found = getObject(sharedInformerOf(world, 'kube-proxies').seen, 'services', service) as Service | undefined
+  if (found?.spec?.externalTrafficPolicy !== 'Local') return running
+  const serving = nodesWithReadyEndpoints(world, service)
+  return running.filter((name) => serving.has(name))
+}
+
+/** The node that receives the packet; undefined if no load balancer has the address or no node is healthy. */
+export function pickBackendNode(world: World, packet: Packet): string | undefined {
+  const { destination, destinationPort, source, sourcePort } = packet
+  const balancer = sortedValues(world.cloud!.balancers).find(
+    ({ address, readyAt }) => address === destination && readyAt <= world.now,
+  )
+  if (!balancer?.ports.some(({ port }) => port === destinationPort)) return undefined
+  const hosts = healthyHosts(world, balancer)
+  return hosts[Math.floor(atOf(world).draw('balancer', destination, source, sourcePort) * hosts.length)]
+}

@@ -1,0 +1,114 @@
+/**
+ * Delivers requests from processes in Pods, and from external clients, to servers anywhere in the cluster.
+ *
+ * Upstream: no counterpart; the network does this.
+ */
+
+import { viewOf } from '../client/view.ts'
+import { type Files, noFiles } from '../images/file-tree.ts'
+import type { FetchFailure } from '../images/program.ts'
+import { isDaemon } from '../node/daemons.ts'
+import type { ClusterAccess, Dial } from '../node/node-context.ts'
+import { serveInContext, serveRequest } from '../node/served-request.ts'
+import type { HttpRequest, HttpResponse } from '../std/http.ts'
+import { part } from '../std/part.ts'
+import { getSorted, sortedValues } from '../std/sorted.ts'
+import { applyEffects, type ClusterContext, machineEnvironment } from './components.ts'
+import { arrivedAt, destinationOf, echoFrom, placeOfPod, queryNameserver, rulesOf } from './network.ts'
+import { fetchBundled } from './presets/bundled-urls.ts'
+import { atOf, machineOf, storeOf, type World, withMachine } from './world.ts'
+
+const controlPlane = part<typeof import('./control-plane/index.ts')>('control-plane')
+const network = part<typeof import('./traffic.ts')>('network')
+
+interface Server {
+  readonly machine: string
+  readonly pod: string
+  readonly port: number
+}
+
+/** Connects a process to a server: traces the packet's route, then calls the server program synchronously. */
+function dialFrom(ctx: ClusterContext): Dial {
+  return (from, host, port, request, caller) => {
+    const to = destinationOf(ctx.world, from, host, port, {
+      protocol: request.isDatagram ? 'udp' : 'tcp',
+      attempt: `${ctx.world.happened} ${ctx.dialled++}`,
+    })
+    if ('error' in to) return to.error === 'no-such-host' && !to.after ? fetchBundled(host, port, request) : to
+    if ('isApiServer' in to) return { ...callApiServer(ctx, request), address: to.address }
+    ctx.turns ??= new Map()
+    ctx.turns.set(from.machine, caller)
+    const nodeCtx = ctx.turns.get(to.machine)
+    const arrived = arrivedAt(to, request)
+    const builtIn = serveComponentEndpoint(ctx.world, to, arrived)
+    const response = builtIn ?? (nodeCtx ? serveInContext(nodeCtx, to.pod, to.port, arrived) : serve(ctx, to, arrived))
+    return { ...response, address: to.address }
+  }
+}
+
+/**
+ * Serves component endpoints such as /metrics, which are computed from the world; undefined if the Pod's own program
+ * handles the request.
+ */
+const serveComponentEndpoint = (world: World, to: Server, request: HttpRequest): HttpResponse | undefined =>
+  isDaemon(to.pod) || request.path.startsWith('/metrics') ? network().serveEndpoint(world, to, request) : undefined
+
+/** Sends a plain HTTP request to the API server, as a program in a Pod or a client without kubectl does. */
+export function callApiServer(ctx: { world: World }, request: HttpRequest, machine?: string): HttpResponse {
+  const other = ctx.world.controlPlane && controlPlane().interceptHttpRequest(ctx.world, machine, request)
+  if (other) return other
+  const [world, response] = network().serveProgramRequest(ctx.world, request)
+  ctx.world = world
+  return response
+}
+
+function serve(ctx: ClusterContext, to: Server, request: HttpRequest): HttpResponse | FetchFailure {
+  const at = machineEnvironment(ctx)
+  const {
+    machine: served,
+    orders: effects,
+    answer: response,
+  } = serveRequest(machineOf(ctx.world, to.machine), to.pod, to.port, request, at)
+  ctx.turns?.delete(to.machine)
+  ctx.world = applyEffects(withMachine(ctx.world, to.machine, served), to.machine, effects)
+  return response
+}
+
+/** Delivers an external request to a server in a Pod. */
+export function callPodServer(
+  world: World,
+  to: Server,
+  request: HttpRequest,
+): readonly [World, HttpResponse | FetchFailure] {
+  const ctx: ClusterContext = { world, turns: undefined, dialled: 0 }
+  const response = serveComponentEndpoint(world, to, request) ?? serve(ctx, to, request)
+  return [ctx.world, response]
+}
+
+/** The file system that holds the most recent version of `path`, among the disks and the other machines. */
+export function filesElsewhere({ machines, disks = noFiles }: World, machine: string, path: string): Files {
+  let [latest, found] = [getSorted(disks, path)?.modified ?? -1, disks]
+  for (const candidate of sortedValues(machines)) {
+    const { modified } = getSorted(candidate.files, path) ?? { modified: -1 }
+    if (candidate.name !== machine && modified > latest) [latest, found] = [modified, candidate.files]
+  }
+  return found
+}
+
+export const networkOf = (ctx: ClusterContext): ClusterAccess => ({
+  dial: dialFrom(ctx),
+  connect: (from, host, port) => {
+    const attempt = `${ctx.world.happened} ${ctx.dialled++}`
+    const to = destinationOf(ctx.world, from, host, port, { protocol: 'tcp', attempt })
+    return 'error' in to ? to : undefined
+  },
+  resolve: (from, nameserver, query) => queryNameserver(ctx.world, placeOfPod(ctx.world, from), nameserver, query),
+  echo: (from, host, protocol) => echoFrom(ctx.world, from, host, protocol),
+  rules: (machine) => rulesOf(ctx.world, machine),
+  look: () => viewOf(storeOf(ctx.world), atOf(ctx.world)),
+  component: (machine, component, request) =>
+    component === 'etcd'
+      ? controlPlane().handleEtcdRequest(ctx, machine, request)
+      : callApiServer(ctx, request, machine),
+  filesElsewhere: (machine, path) => filesElsewhere(ctx.world, machine, path),
+})

@@ -1,0 +1,62 @@
+/**
+ * The named cluster presets that links, the CLI and lessons refer to. The same name and seed always give the same
+ * world.
+ */
+
+import { part } from '../../std/part.ts'
+import { type Millis, minutes } from '../../std/time.ts'
+import { settle } from '../run.ts'
+import type { World } from '../world.ts'
+import { ADD_ONS } from './add-ons.ts'
+import { cloudCluster } from './cloud.ts'
+import { newCluster, nodes } from './cluster.ts'
+import { GUESTBOOK, HELLO, WEB } from './home-files.ts'
+
+const controlPlane = part<typeof import('../control-plane/index.ts')>('control-plane')
+
+export interface Preset {
+  readonly nodes: number
+  /** The number of control plane machines. If unset, the control plane runs outside the nodes. */
+  readonly controlPlanes?: number
+  /** Paths are relative to the home directory. */
+  readonly files: Readonly<Record<string, string>>
+  /** Machines without a cluster, for practicing kubeadm. */
+  readonly bare?: true
+  /** Cloud instances with a cloud-controller-manager. */
+  readonly inCloud?: true
+}
+
+/** The default contents of the home directory. */
+export const HOME_FILES: Readonly<Record<string, string>> = {
+  ...ADD_ONS,
+  'guestbook.yaml': GUESTBOOK,
+  'hello.yaml': HELLO,
+  'web.yaml': WEB,
+}
+
+export const PRESETS: Readonly<Record<string, Preset>> = {
+  'no-nodes': { nodes: 0, files: HOME_FILES },
+  'one-node': { nodes: 1, files: HOME_FILES },
+  'two-nodes': { nodes: 2, files: HOME_FILES },
+  'three-nodes': { nodes: 3, files: HOME_FILES },
+  'six-nodes': { nodes: 6, files: HOME_FILES },
+  cloud: { nodes: 3, files: HOME_FILES, inCloud: true },
+  'control-plane': { nodes: 2, controlPlanes: 1, files: HOME_FILES },
+  'three-control-planes': { nodes: 2, controlPlanes: 3, files: HOME_FILES },
+  'bare-machines': { nodes: 2, files: HOME_FILES, bare: true },
+  'six-bare-machines': { nodes: 3, controlPlanes: 3, files: HOME_FILES, bare: true },
+}
+
+/** The default for the CLI and the website. */
+export const DEFAULT_PRESET = 'three-nodes'
+
+/** The initial world of a preset; undefined for an unknown name. */
+export function presetWorld(name: string, seed: number, now: Millis = 0): World | undefined {
+  const preset = Object.hasOwn(PRESETS, name) ? PRESETS[name] : undefined
+  if (!preset) return undefined
+  const { nodes: workers, controlPlanes, files, inCloud, bare } = preset
+  if (bare) return controlPlane().bareMachines({ seed, workers, files, now, ...(controlPlanes && { controlPlanes }) })
+  if (controlPlanes) return controlPlane().stackedCluster({ seed, controlPlanes, workers, files, now })
+  const options = { seed, machines: nodes(workers), files, now }
+  return inCloud ? cloudCluster(options) : settle(newCluster(options), now + minutes(5))
+}

@@ -1,0 +1,114 @@
+/**
+ * The server side of `kubectl exec` and `kubectl attach`. The first request opens a session; later ones send input and
+ * fetch new output. The stream token holds the session ID and the output offsets.
+ */
+
+import { failure, type Status } from '../../api/status.ts'
+import { badRequest } from '../../apiserver/status-errors.ts'
+import type { KubeletRequest } from '../../apiserver/subresources/kubelet.ts'
+import type { MachineFact } from '../../node/fact.ts'
+import { CRI_SOCKET, unavailableError } from '../../node/host/kubelet-startup.ts'
+import {
+  closeSession,
+  containerState,
+  NOT_STARTED,
+  openSession,
+  runningContainer,
+  type SessionState,
+  sessionState,
+  typeIntoContainer,
+  typeIntoSession,
+} from '../../node/session.ts'
+import { END_OF_INPUT } from '../../std/control-keys.ts'
+import { copySuffix } from '../../std/copy-suffix.ts'
+import { hexId } from '../../std/hex-id.ts'
+import { onMachineFact } from '../components.ts'
+import { isOn, uidOf } from '../kubelet-logs.ts'
+import { atOf, machineOf, type World } from '../world.ts'
+
+/** The response to kubectl: new output, and either the exit code or the next stream token. */
+export interface Streamed {
+  readonly stdout?: string
+  readonly stderr?: string
+  readonly code?: number
+  readonly stream?: string
+}
+
+interface Stream {
+  readonly session: string
+  readonly stdout: number
+  readonly stderr: number
+}
+
+const streamOf = (text: string): Stream => {
+  const [session = '', stdout = '0', stderr = '0'] = text.split(' ')
+  return { session, stdout: Number(stdout), stderr: Number(stderr) }
+}
+
+interface StreamRequest {
+  readonly stdin?: string
+  readonly stream?: string
+}
+
+type StreamResult = readonly [World, Streamed | Status]
+
+type Dispatch = (world: World, fact: MachineFact) => World
+
+/** Builds the response from the output since the stream's offsets. */
+function readNewOutput(stream: Stream, { stdout, stderr, code }: SessionState): Streamed {
+  const output = { stdout: copySuffix(stdout, stream.stdout), stderr: copySuffix(stderr, stream.stderr) }
+  return code === undefined
+    ? { ...output, stream: `${stream.session} ${stdout.length} ${stderr.length}` }
+    : { ...output, code }
+}
+
+/** Attaches to a container's main process. */
+export function attachToContainer(world: World, target: KubeletRequest, request: StreamRequest): StreamResult {
+  const { node, container, namespace } = target
+  const pod = uidOf(world, target)
+  const id = request.stream?.split(' ')[0] ?? runningContainer(machineOf(world, node), pod, container)
+  if (id === undefined) return [world, badRequest(`container ${container} not found in pod ${target.pod}_${namespace}`)]
+  const before = containerState(machineOf(world, node), pod, id)
+  const stream =
+    request.stream === undefined
+      ? { session: id, stdout: before.stdout.length, stderr: before.stderr.length }
+      : streamOf(request.stream)
+  const after = request.stdin ? onMachineFact(world, node, typeIntoContainer(pod, container, request.stdin)) : world
+  return [after, readNewOutput(stream, containerState(machineOf(after, node), pod, id))]
+}
+
+function openExecSession(world: World, target: KubeletRequest, session: string, dispatch: Dispatch): World {
+  const { container, parameters } = target
+  const pod = uidOf(world, target)
+  const argv = String(parameters.command ?? '').split('\0')
+  const opened = dispatch(world, openSession(pod, container, session, argv, isOn(parameters.tty)))
+  return isOn(parameters.stdin) ? opened : dispatch(opened, typeIntoSession(pod, session, END_OF_INPUT))
+}
+
+/** Turns a runtime failure to start the command into an API error. */
+function startError(world: World, { stderr = '' }: Streamed): Status | undefined {
+  if (!stderr.startsWith('OCI runtime exec failed')) return undefined
+  const id = hexId(atOf(world).draw, 'exec', world.now)
+  const cause = `failed to exec in container: failed to start exec "${id}": ${stderr.trimEnd()}`
+  const twice = 'Internal error occurred: Internal error occurred'
+  return failure(500, 'InternalError', `${twice}: error executing command in container: ${cause}`)
+}
+
+export function execInContainer(world: World, target: KubeletRequest, request: StreamRequest): StreamResult {
+  const { node, container } = target
+  const pod = uidOf(world, target)
+  if (!machineOf(world, node).runtimeUp) return [world, badRequest(unavailableError(CRI_SOCKET))]
+  if (request.stream === undefined && !runningContainer(machineOf(world, node), pod, container))
+    return [world, badRequest(`container not found ("${container}")`)]
+  const dispatch: Dispatch = (state, fact) => onMachineFact(state, node, fact)
+  const stream =
+    request.stream === undefined
+      ? { session: `exec-${world.happened}`, stdout: 0, stderr: 0 }
+      : streamOf(request.stream)
+  const opened = request.stream === undefined ? openExecSession(world, target, stream.session, dispatch) : world
+  const typed = request.stdin ? dispatch(opened, typeIntoSession(pod, stream.session, request.stdin)) : opened
+  const response = readNewOutput(stream, sessionState(machineOf(typed, node), pod, stream.session))
+  if (response.code === undefined) return [typed, response]
+  const after = dispatch(typed, closeSession(pod, stream.session))
+  return [after, response.code === NOT_STARTED ? (startError(world, response) ?? response) : response]
+}

@@ -1,0 +1,79 @@
+/**
+ * The local ports that a running `kubectl port-forward` or `kubectl proxy` opens on the user's computer.
+ *
+ * Upstream: staging/src/k8s.io/kubectl/pkg/proxy/proxy_server.go
+ */
+import type { Pod } from '../../api/types.generated.ts'
+import { getObject } from '../../etcd/store.ts'
+import type { FetchFailure } from '../../images/program.ts'
+import type { PortForward } from '../../kubectl/commands/port-forward.ts'
+import type { ApiProxy } from '../../kubectl/commands/proxy.ts'
+import type { Frame } from '../../shell/state.ts'
+import { withoutPort } from '../../std/host.ts'
+import type { HttpRequest, HttpResponse } from '../../std/http.ts'
+import { headerOf } from '../../std/http.ts'
+import { part } from '../../std/part.ts'
+import { sortedEntries } from '../../std/sorted.ts'
+import { TOKENS } from '../identities.ts'
+import { callPodServer } from '../pod-connections.ts'
+import type { World } from '../world.ts'
+
+const network = part<typeof import('../traffic.ts')>('network')
+
+interface OpenPorts {
+  readonly forwards?: readonly PortForward[]
+  readonly apiPort?: ApiProxy
+}
+
+const openedBy = (frame: Frame): OpenPorts =>
+  (frame.is === 'program' &&
+    (frame.state as { readonly running?: { readonly progress: OpenPorts } })?.running?.progress) ||
+  {}
+
+/** The ports opened by running commands in all terminals. */
+function openedIn(world: World): readonly OpenPorts[] {
+  const shells = sortedEntries(world.terminals).map(([, { shell }]) => shell)
+  const running = shells.flatMap(({ tasks }) => Object.values(tasks)).filter(({ code }) => code === null)
+  return running.flatMap(({ frames }) => frames.map(openedBy))
+}
+
+type Result = readonly [World, HttpResponse | FetchFailure]
+
+const matches = (patterns: readonly string[], text: string): boolean =>
+  patterns.some((pattern) => new RegExp(pattern).test(text))
+
+function passesFilters({ hosts, paths, notPaths, notMethods }: ApiProxy, request: HttpRequest): boolean {
+  const { method, path } = request
+  const isAccepted = matches(hosts, withoutPort(headerOf(request, 'host', 'localhost'))) && matches(paths, path)
+  return isAccepted && !matches(notPaths, path) && !matches(notMethods, method)
+}
+
+/** Forwards a request to the API server with the credentials of `kubectl proxy`. */
+function sendViaProxy(world: World, port: ApiProxy, request: HttpRequest): Result {
+  if (!passesFilters(port, request)) return [world, { code: 403, body: 'Forbidden\n' }]
+  if (!request.path.startsWith(port.prefix)) return [world, { code: 404, body: '404 page not found\n' }]
+  const { token } = port.credentials
+  const headers = request.headers.filter(([name]) => name.toLowerCase() !== 'authorization')
+  const forwarded = {
+    ...request,
+    isSecure: true,
+    path: `/${request.path.slice(port.prefix.length)}`,
+    headers: token === undefined ? headers : [...headers, ['Authorization', `Bearer ${token}`] as const],
+  }
+  return network().serveProgramRequest(world, forwarded, TOKENS)
+}
+
+function sendViaPortForward(world: World, { namespace, pod: name, port }: PortForward, request: HttpRequest): Result {
+  const pod = getObject(world.server.store, 'pods', `${namespace}/${name}`) as Pod | undefined
+  if (!pod?.spec?.nodeName) return [world, { error: 'refused' }]
+  return callPodServer(world, { machine: pod.spec.nodeName, pod: pod.metadata.uid, port }, request)
+}
+
+/** Sends a request to a local port. */
+export function sendToLocalPort(world: World, port: number, request: HttpRequest): Result {
+  const opened = openedIn(world)
+  const apiPort = opened.find((one) => one.apiPort?.local === port)?.apiPort
+  if (apiPort) return sendViaProxy(world, apiPort, request)
+  const forward = opened.flatMap(({ forwards = [] }) => forwards).find(({ local }) => local === port)
+  return forward ? sendViaPortForward(world, forward, request) : [world, { error: 'refused' }]
+}

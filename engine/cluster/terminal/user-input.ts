@@ -1,0 +1,264 @@
+/**
+ * Handles user input at a terminal: entered lines, interrupts and saved files. The shell runs until all its tasks
+ * block. kubectl's requests reach the API server synchronously, with the user's credentials.
+ */
+
+import { SERVER_HOST, SERVER_PORT } from '../../apiserver/address.ts'
+import { JSON_FORMAT } from '../../apiserver/http/content-negotiation.ts'
+import type { HttpResponse as Served } from '../../apiserver/http/message.ts'
+import { serveHttp } from '../../apiserver/http/serve-http.ts'
+import { pollWatch } from '../../apiserver/http/transform-watch.ts'
+import type { KubeletRequest } from '../../apiserver/subresources/kubelet.ts'
+import type { FileTree } from '../../images/file-tree.ts'
+import { explanationSuffix, GO_DIAL_ERRORS, parseUrl } from '../../images/http-clients.ts'
+import { isFetchFailure } from '../../images/program.ts'
+import { toShellFiles } from '../../images/shell-files-adapter.ts'
+import { tar } from '../../images/tar-command.ts'
+import type { HttpRequest, HttpResponse } from '../../kubectl/client.ts'
+import { encodeQuery } from '../../kubectl/query.ts'
+import { bodyText } from '../../kubectl/session.ts'
+import type { LastStart, Send } from '../../kubectl/shell-command.ts'
+import type { Command } from '../../shell/command.ts'
+import { EDITORS } from '../../shell/commands/editors.ts'
+import { COMMANDS } from '../../shell/commands/index.ts'
+import { readDevice } from '../../shell/devices.ts'
+import type { ShellHost, ShellInput, ShellOutput } from '../../shell/interpreter/context.ts'
+import { parseScript } from '../../shell/parse.ts'
+import { resume, TIME_FOR_STEPS } from '../../shell/run.ts'
+import { isIdle, takeTypeAhead, withScript } from '../../shell/state.ts'
+import { part } from '../../std/part.ts'
+import { isEgressCall, performEgressCall } from '../apiserver-egress.ts'
+import { scheduleFact } from '../controller-runner.ts'
+import { externalCommands, fetchFrom } from '../external-client.ts'
+import type { UserFact } from '../fact.ts'
+import { serverHooksOf } from '../heartbeats.ts'
+import { ADMINISTRATOR, TOKENS } from '../identities.ts'
+import { withPage } from '../internet.ts'
+import { isLogAtEnd, kubeletDialError, logOptions, logText } from '../kubelet-logs.ts'
+import { atOf, terminalOf, type World, withTerminal } from '../world.ts'
+import { helmCommand, kubectlCommand } from './api-clients.ts'
+import { attachToContainer, execInContainer } from './exec-attach.ts'
+import { podmanCommand } from './podman-command.ts'
+import { sshCommand } from './ssh-command.ts'
+import { teachingCommands } from './teaching-commands.ts'
+import { borrowFiles, type PrintedText, promptOf, type Terminal, withPrinted } from './terminal.ts'
+import { hintForMissingCommand, workstationCommands } from './workstation.ts'
+
+const controlPlane = part<typeof import('../control-plane/index.ts')>('control-plane')
+
+/** Holds the current world while the shell runs commands. */
+interface TerminalContext extends LastStart {
+  world: World
+}
+
+function toClientResponse(ctx: TerminalContext, served: Served): HttpResponse {
+  const headers = Object.fromEntries(
+    Object.entries(served.headers).map(([name, value]) => [
+      name.toLowerCase(),
+      typeof value === 'string' ? value : value.join(', '),
+    ]),
+  )
+  const warnings = [served.headers.Warning ?? []]
+    .flat()
+    .map((text) => /^299 - "(.*)"$/s.exec(text)?.[1]?.replaceAll('\\"', '"') ?? text)
+  const head = { code: served.code, headers, ...(warnings.length > 0 && { warnings }) }
+  if (!served.watch) return { ...head, body: served.body }
+  return { ...head, body: { events: pollWatch(served.watch, ctx.world.server.store, ctx.world.now) } }
+}
+
+/** Whether a streaming response has ended. */
+interface Stream {
+  hasEnded: boolean
+}
+
+/**
+ * Handles the API server's calls to a kubelet (logs, exec, attach, port-forward), which can change the machine's state.
+ */
+const kubeletCalls =
+  (ctx: TerminalContext, { query = {}, body }: HttpRequest, stream: Stream) =>
+  (service: string, payload: unknown): unknown => {
+    if (isEgressCall(service)) return performEgressCall(ctx, service, payload)
+    const kubeletRequest: KubeletRequest = { ...(payload as KubeletRequest), parameters: query }
+    const dialError = kubeletDialError(ctx.world, kubeletRequest)
+    if (dialError) return dialError
+    stream.hasEnded = kubeletRequest.door === 'log' && isLogAtEnd(ctx.world, kubeletRequest)
+    if (kubeletRequest.door === 'log') return logText(ctx.world, kubeletRequest, logOptions(kubeletRequest, ctx.world))
+    if (kubeletRequest.door === 'portforward') return {}
+    const handler = kubeletRequest.door === 'attach' ? attachToContainer : execInContainer
+    const [world, streamed] = handler(ctx.world, kubeletRequest, (body ?? {}) as Parameters<typeof execInContainer>[2])
+    ctx.world = world
+    return streamed
+  }
+
+/** Drops protobuf from the Accept header, because an in-process client needs no binary encoding. */
+const withoutProtobuf = (accept = JSON_FORMAT.mediaType): string =>
+  accept.replaceAll(/application\/vnd\.kubernetes\.protobuf[^,]*,?/g, '') || JSON_FORMAT.mediaType
+
+/** Sends a request that is not for this cluster's API server, such as a manifest download. */
+function sendExternal(ctx: TerminalContext, { method, server, path }: HttpRequest): HttpResponse {
+  const { host, port, isSecure } = parseUrl(server)!
+  const request = { method, path, headers: [], body: '', remote: '127.0.0.1:50000', local: `${host}:${port}`, isSecure }
+  const response = fetchFrom(ctx, host, port, request)
+  if (!isFetchFailure(response)) return { code: response.code, body: response.body }
+  const address = host === 'localhost' ? '127.0.0.1' : host
+  const target = response.error === 'no-such-host' ? `: lookup ${host}` : ` ${address}:${port}`
+  const reason = `dial tcp${target}: ${GO_DIAL_ERRORS[response.error]}${explanationSuffix(response.why)}`
+  return { code: 0, body: reason, ...(response.after && { after: response.after }) }
+}
+
+/** Sends a request to the API server and keeps its changes in `ctx`. */
+function sendTo(ctx: TerminalContext, request: HttpRequest): HttpResponse {
+  if (!request.server.startsWith(`https://${SERVER_HOST}:${SERVER_PORT}`)) return sendExternal(ctx, request)
+  const { token, clientCertificate } = request.credentials
+  const http = {
+    method: request.method,
+    path: request.path + encodeQuery(request.query ?? {}),
+    headers: {
+      ...request.headers,
+      accept: withoutProtobuf(request.headers?.accept),
+      ...(token !== undefined && { authorization: `Bearer ${token}` }),
+    },
+    body: bodyText(request.body),
+  }
+  const intercepted = ctx.world.controlPlane && controlPlane().interceptUserRequest(ctx, ADMINISTRATOR, http)
+  if (intercepted) return intercepted
+  const before = ctx.world.server
+  const stream: Stream = { hasEnded: false }
+  const at = { ...atOf(ctx.world), ...serverHooksOf(ctx.world), call: kubeletCalls(ctx, request, stream) }
+  const authentication = { tokens: TOKENS, ...(clientCertificate && { certificate: clientCertificate }) }
+  const [server, served] = serveHttp(before, http, authentication, at)
+  if (ctx.world.server === before) ctx.world = { ...ctx.world, server }
+  const response = toClientResponse(ctx, served)
+  return stream.hasEnded ? { ...response, headers: { ...response.headers, 'x-stream-ended': 'true' } } : response
+}
+
+/** The owner and group of files in the home directory. */
+const OWNER = 'learner learner'
+
+function hostFor(ctx: TerminalContext, terminal: Terminal, tree: FileTree): ShellHost {
+  const send: Send = (request) => sendTo(ctx, request)
+  const person = terminal.inPause ? undefined : ctx
+  const kubectl = kubectlCommand(send, person)
+  const known: Readonly<Record<string, Command>> = {
+    ...COMMANDS,
+    ...EDITORS,
+    ...externalCommands(ctx),
+    ...teachingCommands(ctx),
+    docker: podmanCommand(ctx),
+    podman: podmanCommand(ctx),
+    ssh: sshCommand(ctx) as Command,
+    tar: { ...tar({ files: () => tree }), about: 'Create or extract an archive.' },
+    helm: helmCommand(send, person),
+    kubectl,
+    k: kubectl,
+  }
+  const commands = { ...known, ...workstationCommands(terminal, known) }
+  const { draw } = atOf(ctx.world)
+  const files = toShellFiles(tree, () => OWNER)
+  const now = () => ctx.world.now
+  return {
+    files: { ...files, read: (path) => readDevice(path, draw, now) ?? files.read(path) },
+    now,
+    draw,
+    command: (name) => (Object.hasOwn(commands, name) ? commands[name] : undefined),
+    commandNames: () => Object.keys(commands).sort(),
+    hintFor: hintForMissingCommand,
+    interactive: true,
+    columns: terminal.columns,
+    rows: terminal.rows,
+  }
+}
+
+/** Resumes the shell, prints its output and schedules its next wake-up. */
+function resumeShell(world: World, name: string, terminal: Terminal, input: ShellInput): World {
+  const ctx: TerminalContext = { world, lastStart: terminal.lastStart }
+  const { tree, taken } = borrowFiles(terminal, () => ctx.world.now)
+  const [shell, output] = resume(terminal.shell, input, hostFor(ctx, terminal, tree))
+  const printed = output.printed.map((text): PrintedText => ({ at: world.now, ...text }))
+  const next = withPrinted({ ...terminal, shell, files: taken(), lastStart: ctx.lastStart }, printed)
+  return runTypeAhead(wakeLater(ctx.world, name, next, output), name)
+}
+
+/** Type-ahead that no program has read becomes the next command line. */
+function runTypeAhead(world: World, name: string): World {
+  const terminal = terminalOf(world, name)
+  const ahead = takeTypeAhead(terminal.shell)
+  return ahead ? onLine(withTerminal(world, name, { ...terminal, shell: ahead.rest }), name, ahead.line) : world
+}
+
+function wakeLater(world: World, name: string, terminal: Terminal, output: ShellOutput): World {
+  const wakeAt = output.isBusy ? world.now + TIME_FOR_STEPS : (output.wakeAt ?? 0)
+  const known = wakeAt === 0 || wakeAt === terminal.wakeAt
+  const updated = withTerminal(world, name, { ...terminal, wakeAt })
+  return known
+    ? updated
+    : scheduleFact(updated, Math.max(0, wakeAt - world.now), { type: 'program/woke', terminal: name })
+}
+
+const typed = (world: World, text: string): PrintedText => ({ at: world.now, stream: 'typed', text })
+
+function onLine(world: World, name: string, line: string): World {
+  const terminal = terminalOf(world, name)
+  if (!isIdle(terminal.shell)) {
+    const echoed = withPrinted(terminal, [typed(world, `${line}\n`)])
+    return resumeShell(world, name, echoed, { type: 'typed', text: `${line}\n` })
+  }
+  const echoed = withPrinted(terminal, [typed(world, `${promptOf(terminal)}${line}\n`)])
+  const text = terminal.pending + line
+  const parsed = parseScript(text)
+  if ('incomplete' in parsed) return withTerminal(world, name, { ...echoed, pending: `${text}\n` })
+  if ('error' in parsed) {
+    const errorOutput: PrintedText = { at: world.now, stream: 'stderr', text: `bash: ${parsed.error}\n` }
+    return withTerminal(world, name, { ...withPrinted(echoed, [errorOutput]), pending: '' })
+  }
+  return resumeShell(
+    world,
+    name,
+    { ...echoed, pending: '', shell: withScript(echoed.shell, parsed.script) },
+    { type: 'go' },
+  )
+}
+
+function withPause(world: World, { terminal: name, inPause }: { terminal: string; inPause?: true }): World {
+  const terminal = terminalOf(world, name)
+  return terminal.inPause === inPause ? world : withTerminal(world, name, { ...terminal, inPause })
+}
+
+function onPress(world: World, name: string, press: 'interrupt' | 'endOfInput'): World {
+  const terminal = terminalOf(world, name)
+  if (press === 'endOfInput')
+    return isIdle(terminal.shell) ? world : resumeShell(world, name, terminal, { type: 'endOfInput' })
+  const shown = isIdle(terminal.shell) ? `${promptOf(terminal)}^C\n` : '^C\n'
+  const echoed = { ...withPrinted(terminal, [typed(world, shown)]), pending: '', wakeAt: 0 }
+  return isIdle(terminal.shell)
+    ? withTerminal(world, name, echoed)
+    : resumeShell(world, name, echoed, { type: 'interrupt' })
+}
+
+function onSaved(world: World, name: string, path: string, text: string): World {
+  const terminal = terminalOf(world, name)
+  const { tree, taken } = borrowFiles(terminal, () => world.now)
+  tree.write(path, text)
+  return withTerminal(world, name, { ...terminal, files: taken() })
+}
+
+function onWoke(world: World, name: string): World {
+  const terminal = terminalOf(world, name)
+  if (terminal.wakeAt === 0 || world.now < terminal.wakeAt) return world
+  return resumeShell(world, name, { ...terminal, wakeAt: 0 }, { type: 'go' })
+}
+
+export function onUserFact(world: World, fact: UserFact): World {
+  switch (fact.type) {
+    case 'line/entered':
+      return onLine(withPause(world, fact), fact.terminal, fact.line)
+    case 'key/pressed':
+      return onPress(world, fact.terminal, fact.press)
+    case 'file/saved':
+      return onSaved(world, fact.terminal, fact.path, fact.text)
+    case 'page/fetched':
+      return withPage(world, fact.address, fact.page)
+    case 'program/woke':
+      return onWoke(world, fact.terminal)
+  }
+}

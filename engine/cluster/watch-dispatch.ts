@@ -1,0 +1,161 @@
+/**
+ * Dispatches watch events to clients. Watches are known in advance, so a write wakes only the clients that it affects.
+ * Events for a client with a pending delivery are batched into that delivery.
+ */
+import type { ResourceName } from '../api/object.ts'
+import { changeMaskOf } from '../client/change-mask.ts'
+import { type Controller, type View, watchKeyOf } from '../client/controller.ts'
+import {
+  type ControllerState,
+  needsDelivery as concerns,
+  matchesPredicate,
+  recordOwnWrites,
+  staleCacheAt,
+  watchEventsFor,
+} from '../client/informer.ts'
+import { viewOf } from '../client/view.ts'
+import { controllers } from '../controllers/index.ts'
+import type { LoggedChange, Store } from '../etcd/store.ts'
+import { isRelevantToKubelets } from '../node/kubelet/pod-watch.ts'
+import { isSchedulerEvent, SCHEDULER_WATCHES } from '../scheduler/scheduler.ts'
+import { schedule } from '../std/agenda.ts'
+import { memoizeByString } from '../std/memoize.ts'
+import { getNamed, hasSorted, isLeaf, setSorted } from '../std/sorted.ts'
+import type { Millis } from '../std/time.ts'
+import { deliveryLatency } from './latency.ts'
+import { atOf, storeOf, type World, withController } from './world.ts'
+
+/** The resources that each shared informer watches. */
+const SHARED_INFORMER_WATCHES: Readonly<Record<string, readonly ResourceName[]>> = {
+  'kube-scheduler': SCHEDULER_WATCHES,
+  kubelets: ['pods', 'nodes', 'configmaps', 'secrets', 'persistentvolumeclaims', 'persistentvolumes'],
+  'kube-proxies': ['services', 'endpointslices.discovery.k8s.io', 'nodes'],
+  coredns: ['services', 'endpointslices.discovery.k8s.io', 'namespaces', 'configmaps'],
+}
+
+export const SHARED_INFORMERS: readonly string[] = Object.keys(SHARED_INFORMER_WATCHES)
+
+interface Watchers {
+  /** The resource name under which controllers watch it. */
+  readonly resource: ResourceName
+  readonly cohorts: readonly string[]
+  /**
+   * The store's collections at the last lookup; undefined for a store with many kinds, where no controller is skipped.
+   */
+  kinds: readonly ResourceName[] | undefined
+  /** The controllers whose predicates match, cached by change mask. */
+  readonly minding: Map<number, readonly Controller[]>
+}
+
+const watchersOf = memoizeByString(
+  (resource): Watchers => ({
+    resource: watchKeyOf(resource),
+    cohorts: SHARED_INFORMERS.filter((cohort) => SHARED_INFORMER_WATCHES[cohort]!.includes(resource)),
+    kinds: undefined,
+    minding: new Map(),
+  }),
+)
+
+function matchingControllers(watchers: Watchers, changeMask: number, { collections }: Store): readonly Controller[] {
+  const { resource, minding } = watchers
+  const kinds = isLeaf(collections) ? collections.keys : undefined
+  if (watchers.kinds !== kinds) minding.clear()
+  watchers.kinds = kinds
+  const cached = minding.get(changeMask)
+  if (cached) return cached
+  const found = controllers.filter(
+    (controller) =>
+      matchesPredicate(controller, resource, changeMask) &&
+      !(kinds && controller.isIdleForKinds?.(kinds, resource, changeMask)),
+  )
+  minding.set(changeMask, found)
+  return found
+}
+
+/**
+ * Whether the change needs a delivery now. Most Pod changes are status updates that the kubelets and the scheduler
+ * ignore; they receive those with the next relevant event.
+ */
+const needsDelivery = (cohort: string, change: LoggedChange): boolean =>
+  change.resource !== 'pods' || (cohort === 'kubelets' ? isRelevantToKubelets(change) : isSchedulerEvent(change))
+
+const isReachable = ({ faults }: World, client: string): boolean =>
+  !hasSorted(faults.down, client) && !hasSorted(faults.stalled, client)
+
+const scheduleDelivery = (world: World, client: string, restsUntil: Millis = 0): World['agenda'] =>
+  schedule(world.agenda, Math.max(world.now + deliveryLatency(atOf(world), client), restsUntil), {
+    type: 'changes/delivered',
+    client,
+  })
+
+function sendToController(world: World, client: string, state: ControllerState, cached: Store): World {
+  if (state.delivering || !isReachable(world, client)) return world
+  const waiting = { ...state, behind: state.behind ?? staleCacheAt(cached), delivering: true }
+  return {
+    ...world,
+    controllers: setSorted(world.controllers, client, waiting),
+    agenda: scheduleDelivery(world, client),
+  }
+}
+
+function sendToSharedInformer(world: World, client: string): World {
+  const cohort = getNamed(world.cohorts, client)
+  if (!cohort || cohort.delivering || !isReachable(world, client)) return world
+  const cohorts = setSorted(world.cohorts, client, { ...cohort, delivering: true })
+  return { ...world, cohorts, agenda: scheduleDelivery(world, client, cohort.restsUntil) }
+}
+
+/**
+ * Schedules delivery of the watch events since `known`. Does nothing if a delivery is pending or the client is
+ * unreachable.
+ */
+export function sendWatchEvents(world: World, client: string, cached = storeOf(world)): World {
+  const state = getNamed(world.controllers, client)
+  return state ? sendToController(world, client, state, cached) : sendToSharedInformer(world, client)
+}
+
+/** Applies a controller's own writes to its cache, if the cache was current until those writes. */
+function withOwnWrites(
+  world: World,
+  after: World,
+  writer: string | undefined,
+  changes: readonly LoggedChange[],
+): World {
+  const state = writer === undefined ? undefined : getNamed(world.controllers, writer)
+  if (!state?.behind || getNamed(after.controllers, writer!)?.behind) return world
+  return withController(world, writer!, recordOwnWrites(state, changes))
+}
+
+function dispatchChange(
+  world: World,
+  change: LoggedChange,
+  cached: Store,
+  writer: string | undefined,
+  view: View,
+): World {
+  const watchers = watchersOf(change.resource)
+  let next = world
+  for (const controller of matchingControllers(watchers, changeMaskOf(change), storeOf(world))) {
+    if (controller.skipsWhileIdle?.(change, view)) continue
+    const state = getNamed(next.controllers, controller.name)
+    if (
+      state?.delivering === false &&
+      concerns(state, controller, watchers.resource, change, controller.name === writer, view)
+    )
+      next = sendToController(next, controller.name, state, cached)
+  }
+  for (const cohort of watchers.cohorts) if (needsDelivery(cohort, change)) next = sendToSharedInformer(next, cohort)
+  return next
+}
+
+/** Dispatches watch events for all writes between two worlds. The writer has already seen its own writes. */
+export function dispatchWatchEvents(before: World, after: World, writer?: string): World {
+  const cached = storeOf(before)
+  const store = storeOf(after)
+  if (store.revision === cached.revision || store.collections === cached.collections) return after
+  const changes = watchEventsFor(cached, store)
+  const view = viewOf(store, atOf(after))
+  let world = after
+  for (const change of changes) world = dispatchChange(world, change, cached, writer, view)
+  return withOwnWrites(world, after, writer, changes)
+}

@@ -1,0 +1,225 @@
+/**
+ * Creates and deletes a Job's Pods, within `parallelism` and the remaining `completions`.
+ *
+ * Upstream: pkg/controller/job/job_controller.go (manageJob)
+ */
+import { controllerReference } from '../../api/object.ts'
+import type { Container, Job, Pod, PodTemplateSpec } from '../../api/types.generated.ts'
+import type { Command } from '../../client/controller.ts'
+import { allIndexes, freeIndexes, INDEX, withIndexes } from '../../kinds/batch/job/indexes.ts'
+import type { Pod as PodState } from '../../kinds/core/pod/pod-state.ts'
+import type { Millis } from '../../std/time.ts'
+import { getPodsToDelete } from '../replicaset/scale-down.ts'
+import { create, eventNote, patch, remove, slowStartBatch } from '../requests.ts'
+import { podFinishedTime, remainingBackoff } from './backoff.ts'
+import { isIndexed, isSuspended, replacesOnlyFailed, TRACKING_FINALIZER } from './job.ts'
+import {
+  failuresOf,
+  indexFailureAnnotations,
+  indexIn,
+  isReady,
+  isTerminating,
+  type JobSyncState,
+} from './sync-state.ts'
+
+/** The Pod commands, and the Job's counts after they are applied. */
+export interface ManageResult {
+  readonly commands: readonly Command[]
+  readonly active: number
+  readonly ready: number
+  readonly terminating: number
+  /** The remaining backoff before Pods may be created. */
+  readonly wait?: Millis
+}
+
+const REMOVALS = 0
+
+const RELEASE = { metadata: { [`$deleteFromPrimitiveList/finalizers`]: [TRACKING_FINALIZER] } }
+
+export const removeTrackingFinalizer = (pod: Pod, batch: number): Command =>
+  patch('pods', pod, 'strategic', RELEASE, { batch, tolerate: ['NotFound'] })
+
+const deletion = (job: Job, pod: Pod): Command =>
+  remove('pods', pod, undefined, {
+    batch: REMOVALS,
+    onSuccess: eventNote(job, 'Normal', 'SuccessfulDelete', `Deleted pod: ${pod.metadata.name}`),
+    onRefusal: eventNote(job, 'Warning', 'FailedDelete', 'Error deleting: %s'),
+  })
+
+function without(state: JobSyncState, pods: readonly Pod[], commands: readonly Command[]): ManageResult {
+  return {
+    commands,
+    active: state.active.length - pods.length,
+    ready: state.ready - pods.filter(isReady).length,
+    terminating: state.terminating + pods.length,
+  }
+}
+
+/** Deletes excess Pods, removing their finalizers first so that they are not counted. */
+const deleteJobPods = (state: JobSyncState, pods: readonly Pod[]): ManageResult =>
+  without(
+    state,
+    pods,
+    pods.flatMap((pod) => [removeTrackingFinalizer(pod, REMOVALS), deletion(state.job, pod)]),
+  )
+
+/** Deletes all active Pods of a finishing Job. */
+export const deleteActivePods = (state: JobSyncState): ManageResult =>
+  without(
+    state,
+    state.active,
+    state.active.map((pod) => deletion(state.job, pod)),
+  )
+
+const podsToDelete = ({ view }: JobSyncState, pods: readonly Pod[], count: number): readonly Pod[] =>
+  getPodsToDelete(pods as readonly PodState[], [], count, view.now, view.draw) as readonly Pod[]
+
+/** Pods without a valid index, and duplicates of an index. */
+function duplicatedIndexPods(state: JobSyncState): readonly Pod[] {
+  const { job, active } = state
+  if (!isIndexed(job)) return []
+  const byIndex = new Map<number | undefined, Pod[]>()
+  for (const pod of active) {
+    const index = indexIn(job, pod)
+    byIndex.set(index, [...(byIndex.get(index) ?? []), pod])
+  }
+  return [...byIndex].flatMap(([index, pods]) =>
+    index === undefined ? pods : pods.length > 1 ? podsToDelete(state, pods, pods.length - 1) : [],
+  )
+}
+
+function activePodsForRemoval(state: JobSyncState, desired: number): readonly Pod[] {
+  const first = duplicatedIndexPods(state)
+  const rest = state.active.filter((pod) => !first.includes(pod))
+  const more = state.active.length - desired - first.length
+  return more > 0 ? [...first, ...podsToDelete(state, rest, more)] : first
+}
+
+const INDEX_ENV = 'JOB_COMPLETION_INDEX'
+
+/** Injects JOB_COMPLETION_INDEX into a container of an Indexed Job. */
+function withCompletionIndexEnv(container: Container): Container {
+  if (container.env?.some(({ name }) => name === INDEX_ENV)) return container
+  const valueFrom = { fieldRef: { fieldPath: `metadata.labels['${INDEX}']` } }
+  return { ...container, env: [...(container.env ?? []), { name: INDEX_ENV, valueFrom }] }
+}
+
+function indexedTemplate({ metadata, spec }: PodTemplateSpec, job: Job, index: number): PodTemplateSpec {
+  const mark = { [INDEX]: String(index) }
+  return {
+    metadata: {
+      ...metadata,
+      labels: { ...metadata?.labels, ...mark },
+      annotations: { ...metadata?.annotations, ...mark },
+    },
+    spec: {
+      ...spec!,
+      hostname: `${job.metadata.name}-${index}`,
+      containers: spec!.containers.map(withCompletionIndexEnv),
+      ...(spec!.initContainers && { initContainers: spec!.initContainers.map(withCompletionIndexEnv) }),
+    },
+  }
+}
+
+function buildPod({ job, kept }: JobSyncState, index: number | undefined): Record<string, unknown> {
+  const { template, backoffLimitPerIndex } = job.spec
+  const { metadata, spec } = index === undefined ? template : indexedTemplate(template, job, index)
+  const { name: _templates, ...unnamed } = metadata ?? {}
+  const notes =
+    index !== undefined && backoffLimitPerIndex !== undefined
+      ? { annotations: { ...metadata?.annotations, ...indexFailureAnnotations(job, kept.get(index)) } }
+      : {}
+  return {
+    apiVersion: 'v1',
+    kind: 'Pod',
+    metadata: {
+      ...unnamed,
+      ...notes,
+      generateName: index === undefined ? `${job.metadata.name}-` : `${job.metadata.name}-${index}-`,
+      namespace: job.metadata.namespace,
+      ownerReferences: [controllerReference(job)],
+      finalizers: [...(metadata?.finalizers ?? []), TRACKING_FINALIZER],
+    },
+    spec,
+  }
+}
+
+/** Creates Pods in slow-start batches. */
+function creations(
+  state: JobSyncState,
+  indexes: readonly (number | undefined)[],
+  otherwise: readonly Command[],
+): readonly Command[] {
+  const { job } = state
+  return indexes.map((index, position) =>
+    create('pods', job.metadata.namespace, buildPod(state, index), {
+      batch: 1 + slowStartBatch(position),
+      onSuccess: eventNote(job, 'Normal', 'SuccessfulCreate', 'Created pod: %s'),
+      onRefusal: eventNote(job, 'Warning', 'FailedCreate', 'Error creating: %s'),
+      otherwise,
+    }),
+  )
+}
+
+/** The first pending indexes. */
+function nextIndexes(
+  { job, pods, active, succeededIndexes, failedIndexes }: JobSyncState,
+  count: number,
+): readonly number[] {
+  const busy = replacesOnlyFailed(job) ? [...active, ...pods.filter(isTerminating)] : active
+  const taken = withIndexes(
+    [],
+    busy.flatMap((pod) => indexIn(job, pod) ?? []),
+  )
+  return freeIndexes(allIndexes(succeededIndexes, failedIndexes ?? [], taken), count, job.spec.completions ?? 0)
+}
+
+/** The remaining per-index backoff. */
+function indexBackoff({ kept, view }: JobSyncState, index: number): Millis {
+  const pod = kept.get(index)
+  return pod ? remainingBackoff({ count: failuresOf(pod) + 1, last: podFinishedTime(pod) }, view.now) : 0
+}
+
+const unchangedResult = ({ active, ready, terminating }: JobSyncState): ManageResult => ({
+  commands: [],
+  active: active.length,
+  ready,
+  terminating,
+})
+
+function createPods(state: JobSyncState, count: number, onFailure: CreateFailureHandler): ManageResult {
+  const { job, setbacks, view } = state
+  const unchanged = unchangedResult(state)
+  const hasPerIndexBackoff = job.spec.backoffLimitPerIndex !== undefined
+  const wait = hasPerIndexBackoff ? 0 : remainingBackoff(setbacks, view.now)
+  if (wait > 0) return { ...unchanged, active: 0, wait }
+  const desired = isIndexed(job) ? nextIndexes(state, count) : Array<undefined>(count).fill(undefined)
+  const now = desired.filter((index) => index === undefined || !hasPerIndexBackoff || indexBackoff(state, index) === 0)
+  if (now.length === 0 && desired.length > 0)
+    return { ...unchanged, active: 0, wait: Math.min(...desired.map((index) => indexBackoff(state, index!))) }
+  return {
+    ...unchanged,
+    commands: creations(state, now, onFailure(unchanged)),
+    active: state.active.length + now.length,
+  }
+}
+
+/** The desired number of active Pods. */
+function desiredActivePods({ job, succeeded, active }: JobSyncState): number {
+  const { completions, parallelism = 1 } = job.spec
+  if (completions === undefined) return succeeded > 0 ? active.length : parallelism
+  return Math.max(0, Math.min(completions - succeeded, parallelism))
+}
+
+/** Builds the commands to run if Pod creation fails. */
+export type CreateFailureHandler = (unchanged: ManageResult) => readonly Command[]
+
+export function manageJob(state: JobSyncState, onFailure: CreateFailureHandler): ManageResult {
+  if (isSuspended(state.job)) return deleteJobPods(state, state.active)
+  const desired = desiredActivePods(state)
+  const tooMany = activePodsForRemoval(state, desired)
+  if (tooMany.length > 0) return deleteJobPods(state, tooMany)
+  const awaitedTerminating = replacesOnlyFailed(state.job) ? state.terminating : 0
+  const missing = desired - awaitedTerminating - state.active.length
+  return missing > 0 ? createPods(state, missing, onFailure) : unchangedResult(state)
+}

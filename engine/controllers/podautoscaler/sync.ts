@@ -1,0 +1,85 @@
+/**
+ * The state of one HorizontalPodAutoscaler sync: the new status and the commands so far.
+ *
+ * Upstream: pkg/controller/podautoscaler/horizontal.go (setCondition, setStatus, updateStatusIfNeeded)
+ */
+import { equalJson } from '../../api/equal.ts'
+import type {
+  HorizontalPodAutoscaler,
+  HorizontalPodAutoscalerCondition,
+  HorizontalPodAutoscalerStatus,
+  MetricStatus,
+} from '../../api/types.generated.ts'
+import type { Command, View } from '../../client/controller.ts'
+import { timestamp } from '../../std/time.ts'
+import { record, updateStatus } from '../requests.ts'
+import type { ScalingHistory } from './behavior.ts'
+
+export const AUTOSCALERS = 'horizontalpodautoscalers.autoscaling'
+
+export interface HpaSync {
+  readonly view: View
+  readonly scaler: HorizontalPodAutoscaler
+  readonly status: HorizontalPodAutoscalerStatus
+  readonly commands: readonly Command[]
+  readonly past?: ScalingHistory
+}
+
+export type ConditionType = 'AbleToScale' | 'ScalingActive' | 'ScalingLimited'
+
+/** `lastTransitionTime` changes only with the status. */
+export function withCondition(
+  sync: HpaSync,
+  type: ConditionType,
+  isTrue: boolean,
+  reason: string,
+  message: string,
+): HpaSync {
+  const conditions = sync.status.conditions ?? []
+  const before = conditions.find((one) => one.type === type)
+  const status = isTrue ? 'True' : 'False'
+  const lastTransitionTime = before?.status === status ? before.lastTransitionTime! : timestamp(sync.view.now)
+  const condition: HorizontalPodAutoscalerCondition = { type, status, lastTransitionTime, reason, message }
+  const after = before ? conditions.map((one) => (one === before ? condition : one)) : [...conditions, condition]
+  return { ...sync, status: { ...sync.status, conditions: after } }
+}
+
+export const withWarning = (sync: HpaSync, reason: string, message: string): HpaSync => ({
+  ...sync,
+  commands: [...sync.commands, record(sync.scaler, 'Warning', reason, message)],
+})
+
+/** Treats absent and null `currentMetrics` as equal. */
+const withMetrics = (status: HorizontalPodAutoscalerStatus | undefined) => ({
+  ...status,
+  currentMetrics: status?.currentMetrics ?? null,
+})
+
+export function updateStatusIfNeeded({ scaler, status }: HpaSync): readonly Command[] {
+  if (equalJson(withMetrics(status), withMetrics(scaler.status))) return []
+  const tolerate = ['Conflict', 'NotFound'] as const
+  return [updateStatus(AUTOSCALERS, { ...scaler, status } as HorizontalPodAutoscaler, { tolerate })]
+}
+
+/** Builds the status with its fields in stored order. */
+export function withReplicaCounts(
+  sync: HpaSync,
+  current: number,
+  desired: number,
+  metrics: readonly MetricStatus[] | null,
+): HpaSync {
+  const { lastScaleTime, conditions } = sync.status
+  const status = {
+    ...(lastScaleTime && { lastScaleTime }),
+    ...(current > 0 && { currentReplicas: current }),
+    desiredReplicas: desired,
+    currentMetrics: metrics,
+    ...(conditions && { conditions }),
+  } as HorizontalPodAutoscalerStatus
+  return { ...sync, status }
+}
+
+export const withStatusUpdate = (sync: HpaSync): HpaSync => ({
+  ...sync,
+  commands: [...sync.commands, ...updateStatusIfNeeded(sync)],
+})

@@ -1,0 +1,96 @@
+/**
+ * Claims objects for a controller: adopts orphans that match its selector, and releases owned objects that no longer
+ * match.
+ *
+ * Upstream: pkg/controller/controller_ref_manager.go
+ */
+import {
+  controllerOf,
+  isDeleting,
+  type Key,
+  type KubeObject,
+  keyOf,
+  type OwnerReference,
+  type ResourceName,
+} from '../../api/object.ts'
+import { type LabelSelector, type Labels, matchesSelector } from '../../api/selector.ts'
+import type { Command, View } from '../../client/controller.ts'
+import { adopt, release } from '../requests.ts'
+
+export interface Claimed<T extends KubeObject> {
+  readonly mine: readonly T[]
+  /** The adoption and release requests. */
+  readonly commands: readonly Command[]
+}
+
+const HASH_LABEL = 'pod-template-hash'
+
+/** The selector label that is likely to match the fewest objects. */
+function narrowestLabel(labels: Labels | undefined): readonly [string, string] | undefined {
+  if (!labels) return undefined
+  const hash = labels[HASH_LABEL]
+  return hash === undefined ? Object.entries(labels)[0] : [HASH_LABEL, hash]
+}
+
+/** A superset of the selector's matches, from the label index where possible. */
+export function listByLabel<T extends KubeObject>(
+  view: View,
+  resource: ResourceName,
+  namespace: string,
+  selector: LabelSelector,
+): readonly T[] {
+  const label = narrowestLabel(selector.matchLabels)
+  if (!label) return view.list<T>(resource, namespace)
+  return view.by<T>(resource, 'label', `${namespace}/${label[0]}=${label[1]}`)
+}
+
+export const ownedBy = <T extends KubeObject>(view: View, resource: ResourceName, uid: string): readonly T[] =>
+  view.by<T>(resource, 'owner', uid).filter((object) => controllerOf(object)?.uid === uid)
+
+type WithSelector = KubeObject & { readonly spec: { readonly selector: LabelSelector } }
+
+/** The keys of the controllers whose selector matches an orphan. */
+export const selectingOwners =
+  (resource: ResourceName) =>
+  (view: View, orphan: KubeObject): readonly Key[] =>
+    view
+      .list<WithSelector>(resource, orphan.metadata.namespace)
+      .filter(({ spec }) => matchesSelector(spec.selector, orphan.metadata.labels))
+      .map(keyOf)
+
+const NO_COMMANDS: readonly Command[] = []
+
+/** Whether the owner is of this kind in the `apps` group. */
+export const isAppsKind =
+  (kind: string) =>
+  (owner: OwnerReference | undefined): owner is OwnerReference =>
+    owner?.kind === kind && (owner.apiVersion === 'apps/v1' || owner.apiVersion.startsWith('apps/'))
+
+/** Adoptions and releases run in one parallel batch. */
+const CLAIM_BATCH = -1
+
+/** `filter` limits the objects considered. `finalizers` are added on adoption and removed on release. */
+export function claimObjects<T extends KubeObject>(
+  view: View,
+  resource: ResourceName,
+  owner: KubeObject,
+  selector: LabelSelector,
+  filter: (object: T) => boolean,
+  finalizers?: readonly string[],
+): Claimed<T> {
+  const { uid, namespace = '' } = owner.metadata
+  const matches = (object: T) => matchesSelector(selector, object.metadata.labels)
+  const owned = ownedBy<T>(view, resource, uid).filter(filter)
+  if (isDeleting(owner)) return { mine: owned.filter(matches), commands: NO_COMMANDS }
+  const orphans = view
+    .by<T>(resource, 'orphan', namespace)
+    .filter((object) => !isDeleting(object) && filter(object) && matches(object))
+  if (orphans.length === 0 && owned.every(matches)) return { mine: owned, commands: NO_COMMANDS }
+  const commands = [
+    ...owned
+      .filter((object) => !matches(object))
+      .map((object) => release(resource, object, uid, CLAIM_BATCH, finalizers)),
+    ...orphans.map((object) => adopt(resource, object, owner, CLAIM_BATCH, finalizers)),
+  ]
+  return { mine: [...owned.filter(matches), ...orphans], commands }
+}

@@ -1,0 +1,101 @@
+/** Incrementally maintained counts of a ReplicaSet's Pods, so that most syncs need not list them. */
+import { controllerOf } from '../../api/object.ts'
+import { matchesSelector } from '../../api/selector.ts'
+import type { View } from '../../client/controller.ts'
+import { incrementalAggregate } from '../../client/incremental-aggregate.ts'
+import { conditionOf, isPodActive, isPodReady, isPodTerminating, type Pod } from '../../kinds/core/pod/pod-state.ts'
+import type { ReplicaSet } from './replicaset.ts'
+
+type PodLabels = Pod['metadata']['labels']
+
+export interface ReplicaCounts {
+  readonly replicaSet: ReplicaSet
+  /** Active Pods that match the selector. The next two counts are subsets of these. */
+  active: number
+  fullyLabeled: number
+  ready: number
+  terminating: number
+  /** Active Pods that no longer match the selector. */
+  lost: number
+  /** The most recently evaluated labels, with the results. Pods from one template share their labels. */
+  labels: PodLabels
+  isSelected: boolean
+  isFullyLabeled: boolean
+}
+
+function hasAllLabels(found: PodLabels, { spec }: ReplicaSet): boolean {
+  const labels = spec.template.metadata?.labels
+  for (const name in labels) if (found?.[name] !== labels[name]) return false
+  return true
+}
+
+function evaluateLabels(totals: ReplicaCounts, labels: PodLabels): void {
+  totals.labels = labels
+  totals.isSelected = matchesSelector(totals.replicaSet.spec.selector, labels)
+  totals.isFullyLabeled = hasAllLabels(labels, totals.replicaSet)
+}
+
+/** Adds a Pod to the counts, or removes it if `by` is -1. */
+function count(totals: ReplicaCounts, pod: Pod, by: number): void {
+  if (pod.metadata.labels !== totals.labels) evaluateLabels(totals, pod.metadata.labels)
+  if (isPodActive(pod)) {
+    if (!totals.isSelected) {
+      totals.lost += by
+      return
+    }
+    totals.active += by
+    if (totals.isFullyLabeled) totals.fullyLabeled += by
+    if (isPodReady(pod)) totals.ready += by
+  } else if (totals.isSelected && isPodTerminating(pod)) totals.terminating += by
+}
+
+const readyAt = (pod: Pod): string | null | undefined =>
+  isPodReady(pod) ? conditionOf(pod, 'Ready')!.lastTransitionTime : undefined
+
+/** Whether the Pod update can change the counts of any ReplicaSet. */
+export const affectsReplicaCounts = (before: Pod, after: Pod): boolean =>
+  before.metadata.labels !== after.metadata.labels ||
+  before.metadata.ownerReferences !== after.metadata.ownerReferences ||
+  isPodActive(before) !== isPodActive(after) ||
+  isPodTerminating(before) !== isPodTerminating(after) ||
+  isPodReady(before) !== isPodReady(after) ||
+  readyAt(before) !== readyAt(after)
+
+function begin(_: View, replicaSet: ReplicaSet, pods: readonly Pod[]): ReplicaCounts {
+  const counts = { active: 0, fullyLabeled: 0, ready: 0, terminating: 0, lost: 0 }
+  const totals: ReplicaCounts = { replicaSet, ...counts, labels: undefined, isSelected: false, isFullyLabeled: false }
+  evaluateLabels(totals, undefined)
+  for (const pod of pods) count(totals, pod, 1)
+  return totals
+}
+
+function change(_: View, totals: ReplicaCounts, before: Pod | undefined, after: Pod | undefined): void {
+  if (before) count(totals, before, -1)
+  if (after) count(totals, after, 1)
+}
+
+export const replicaCountsOf = incrementalAggregate<ReplicaSet, Pod, ReplicaCounts>({
+  resource: 'pods',
+  found: ({ metadata }) => ['owner', metadata.uid],
+  isAbout: ({ metadata }, pod) => controllerOf(pod)?.uid === metadata.uid,
+  begin,
+  change,
+})
+
+/** Pods that the ReplicaSet would adopt. */
+const orphansOf = incrementalAggregate<ReplicaSet, Pod, { count: number }>({
+  resource: 'pods',
+  found: ({ metadata }) => ['orphan', metadata.namespace ?? ''],
+  isAbout: ({ spec }, pod) => isPodActive(pod) && matchesSelector(spec.selector, pod.metadata.labels),
+  begin: (_, __, pods) => ({ count: pods.length }),
+  change: (_, orphans, before, after) => {
+    orphans.count += Number(after !== undefined) - Number(before !== undefined)
+  },
+})
+
+/** Fast path: most namespaces have no orphan Pods. */
+const hasNoOrphan = (view: View, { metadata }: ReplicaSet): boolean =>
+  view.parts?.('pods', 'orphan', metadata.namespace ?? '').length === 0
+
+export const hasOrphans = (view: View, replicaSet: ReplicaSet): boolean =>
+  !hasNoOrphan(view, replicaSet) && orphansOf(view, replicaSet).count > 0

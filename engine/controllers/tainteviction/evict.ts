@@ -1,0 +1,96 @@
+/**
+ * Schedules, performs or cancels the eviction of a Pod on a node with NoExecute taints.
+ *
+ * Upstream: pkg/controller/tainteviction/taint_eviction.go
+ */
+import { type Key, keyOf } from '../../api/object.ts'
+import type { Command, View } from '../../client/controller.ts'
+import type { Node, Taint } from '../../kinds/core/node/node.ts'
+import { conditionOf, type Pod } from '../../kinds/core/pod/pod-state.ts'
+import { tolerates } from '../../scheduler/tolerations.ts'
+import { type Millis, seconds, timestamp } from '../../std/time.ts'
+import { patchStatus, record, remove } from '../requests.ts'
+
+const NO_TAINTS: readonly Taint[] = []
+
+export const noExecuteTaints = (node: Node | undefined): readonly Taint[] =>
+  node?.spec?.taints?.filter(({ effect }) => effect === 'NoExecute') ?? NO_TAINTS
+
+/** Zero if a taint is not tolerated. Undefined if all are tolerated indefinitely. */
+function minTolerationTime(pod: Pod, taints: readonly Taint[]): Millis | undefined {
+  let shortest: Millis | undefined
+  for (const taint of taints) {
+    const toleration = pod.spec.tolerations?.find((one) => tolerates(one, taint))
+    if (!toleration) return 0
+    if (toleration.tolerationSeconds === undefined) continue
+    shortest = Math.min(Math.max(0, seconds(toleration.tolerationSeconds)), shortest ?? Number.POSITIVE_INFINITY)
+  }
+  return shortest
+}
+
+/** A scheduled or completed eviction. */
+interface TimedEviction {
+  readonly uid: string
+  readonly since: Millis
+  readonly due: Millis
+  readonly done?: true
+}
+
+const event = (pod: Pod, what: string): Command =>
+  record(pod, 'Normal', 'TaintManagerEviction', `${what} deletion of Pod ${keyOf(pod)}`)
+
+const cancelEviction = (pod: Pod, eviction: TimedEviction | undefined): readonly Command[] =>
+  eviction && !eviction.done ? [{ do: 'remember', value: undefined }, event(pod, 'Cancelling')] : []
+
+/** Adds the DisruptionTarget condition. */
+function addDisruptionCondition(pod: Pod, now: Millis): readonly Command[] {
+  if (conditionOf(pod, 'DisruptionTarget')?.status === 'True') return []
+  const { uid, generation } = pod.metadata
+  const condition = {
+    type: 'DisruptionTarget',
+    status: 'True',
+    reason: 'DeletionByTaintManager',
+    message: 'Taint manager: deleting due to NoExecute taint',
+    lastProbeTime: null,
+    lastTransitionTime: timestamp(now),
+    ...(generation !== undefined && { observedGeneration: generation }),
+  }
+  const types = [...(pod.status?.conditions ?? []).map(({ type }) => ({ type })), { type: 'DisruptionTarget' }]
+  const order = types.length > 1 ? { '$setElementOrder/conditions': types } : {}
+  return [patchStatus('pods', pod, 'strategic', { metadata: { uid }, status: { ...order, conditions: [condition] } })]
+}
+
+function evict(pod: Pod, eviction: TimedEviction, now: Millis): readonly Command[] {
+  const marking = record(pod, 'Normal', 'TaintManagerEviction', `Marking for deletion Pod ${keyOf(pod)}`)
+  return [
+    { do: 'remember', value: { ...eviction, done: true } },
+    marking,
+    ...addDisruptionCondition(pod, now),
+    remove('pods', pod),
+  ]
+}
+
+function scheduleEviction(
+  pod: Pod,
+  wait: Millis,
+  eviction: TimedEviction | undefined,
+  now: Millis,
+): readonly Command[] {
+  const since = eviction?.since ?? now
+  const next: TimedEviction = { uid: pod.metadata.uid, since, due: since + wait }
+  if (wait === 0) return [...cancelEviction(pod, eviction), ...evict(pod, next, now)]
+  if (next.due <= now) return evict(pod, next, now)
+  const saveState: readonly Command[] = eviction?.due === next.due ? [] : [{ do: 'remember', value: next }]
+  return [...saveState, { do: 'lookAgain', after: next.due - now }]
+}
+
+export function processPodOnNode(view: View, key: Key, memory: unknown): readonly Command[] {
+  const pod = view.get<Pod>('pods', key)
+  const saved = memory as TimedEviction | undefined
+  if (!pod) return saved ? [{ do: 'remember', value: undefined }] : []
+  const eviction = saved?.uid === pod.metadata.uid ? saved : undefined
+  if (eviction?.done) return []
+  const taints = noExecuteTaints(view.get<Node>('nodes', pod.spec.nodeName ?? ''))
+  const wait = taints.length > 0 ? minTolerationTime(pod, taints) : undefined
+  return wait === undefined ? cancelEviction(pod, eviction) : scheduleEviction(pod, wait, eviction, view.now)
+}

@@ -1,0 +1,111 @@
+/**
+ * Reads full Event objects from the compact event store, in key order. The key index is updated incrementally between
+ * reads.
+ */
+import type { Key, KubeObject } from '../api/object.ts'
+import type { CompactEvent } from '../kinds/core/event/compact.ts'
+import { eventKeyOf, expandEvent, type InvolvedObject, involvedObjectOf } from '../kinds/core/event/expand.ts'
+import {
+  compactEventAt,
+  HEADER_SLOTS,
+  offsetOfRevision,
+  type PackedEvents,
+  SLOTS_PER_EVENT,
+} from '../kinds/core/event/packed-events.ts'
+import { deleteSorted, emptySorted, getSorted, type Sorted, setSorted, visitSorted } from '../std/sorted.ts'
+import { visitDifferences } from '../std/sorted-differences.ts'
+import { EMPTY_EVENT_STORE, type EventBuckets, type EventStore } from './event-store.ts'
+
+export { expandEvent, involvedObjectOf }
+
+interface CompactEntry {
+  /** The location in the store: creation second and bucket id. */
+  readonly second: number
+  readonly id: string
+  readonly subject: InvolvedObject
+  readonly brief: CompactEvent
+}
+
+/** A compact Event, or a full Event written by a user. */
+type IndexEntry = CompactEntry | KubeObject
+
+const isCompact = (entry: IndexEntry): entry is CompactEntry => 'brief' in entry
+
+const eventOf = (entry: IndexEntry): KubeObject => (isCompact(entry) ? expandEvent(entry.brief, entry.subject) : entry)
+
+const NO_BUCKETS: EventBuckets = emptySorted()
+const EMPTY_BUCKET: PackedEvents = []
+
+function containsRecord(others: PackedEvents, records: PackedEvents, at: number): boolean {
+  const same = offsetOfRevision(others, records[at + 5] as number)
+  for (let field = 0; field < SLOTS_PER_EVENT; field++) if (others[same + field] !== records[at + field]) return false
+  return true
+}
+
+/** The records that are in `page` but not identically in `other`. */
+function recordsOnlyIn(
+  page: PackedEvents = EMPTY_BUCKET,
+  other: PackedEvents = EMPTY_BUCKET,
+  second: number,
+  id: string,
+): readonly CompactEntry[] {
+  const [namespace, name] = page as readonly string[]
+  const subject = { uid: id.includes('/') ? '' : id, namespace: namespace!, name: name! }
+  const compact: CompactEntry[] = []
+  for (let at = HEADER_SLOTS; at < page.length; at += SLOTS_PER_EVENT)
+    if (!containsRecord(other, page, at)) compact.push({ second, id, subject, brief: compactEventAt(page, at) })
+  return compact
+}
+
+let last = { diary: EMPTY_EVENT_STORE, lines: emptySorted<IndexEntry>() }
+
+function keyIndexOf(eventStore: EventStore): Sorted<IndexEntry> {
+  let { lines: entries } = last
+  const added: (readonly [Key, IndexEntry])[] = []
+  const drop = (key: Key) => {
+    entries = deleteSorted(entries, key)
+  }
+  visitDifferences(last.diary.pages, eventStore.pages, (second, old = NO_BUCKETS, now = NO_BUCKETS) =>
+    visitDifferences(old, now, (id, before, after) => {
+      for (const { brief, subject } of recordsOnlyIn(before, after, second, id)) drop(eventKeyOf(brief, subject))
+      for (const compact of recordsOnlyIn(after, before, second, id))
+        added.push([eventKeyOf(compact.brief, compact.subject), compact])
+    }),
+  )
+  visitDifferences(last.diary.written, eventStore.written, (key, _, event) =>
+    event ? added.push([key, event]) : drop(key),
+  )
+  for (const [key, entry] of added) entries = setSorted(entries, key, entry)
+  last = { diary: eventStore, lines: entries }
+  return entries
+}
+
+export function eventAt(eventStore: EventStore, key: Key): KubeObject | undefined {
+  const entry = getSorted(keyIndexOf(eventStore), key)
+  return entry && eventOf(entry)
+}
+
+/** Visits Events with `from <= key < to` in order, until `visit` returns false. */
+export const visitEvents = (
+  eventStore: EventStore,
+  visit: (event: KubeObject, key: Key) => boolean,
+  from?: Key,
+  to?: Key,
+): boolean => visitSorted(keyIndexOf(eventStore), (entry, key) => visit(eventOf(entry), key), from, to)
+
+/** Replaces or deletes the Event under a key. */
+export function withEvent(eventStore: EventStore, key: Key, event: KubeObject | undefined): EventStore {
+  const entry = getSorted(keyIndexOf(eventStore), key)
+  return {
+    pages: entry && isCompact(entry) ? removeRecord(eventStore.pages, entry) : eventStore.pages,
+    written: event ? setSorted(eventStore.written, key, event) : deleteSorted(eventStore.written, key),
+  }
+}
+
+function removeRecord(pages: EventStore['pages'], { second, id, brief }: CompactEntry): EventStore['pages'] {
+  const ofSecond = getSorted(pages, second)!
+  const page = getSorted(ofSecond, id)!
+  const rest = page.toSpliced(offsetOfRevision(page, brief.revision), SLOTS_PER_EVENT)
+  const others = rest.length > HEADER_SLOTS ? setSorted(ofSecond, id, rest) : deleteSorted(ofSecond, id)
+  return others.size > 0 ? setSorted(pages, second, others) : deleteSorted(pages, second)
+}

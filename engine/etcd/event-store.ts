@@ -1,0 +1,63 @@
+/**
+ * Compact storage for Events, with one bucket per involved object. Each Pod produces about five Events and few are
+ * read, so full Event objects are built only on read.
+ *
+ * Upstream: none, though large clusters keep Events in a separate etcd (--etcd-servers-overrides)
+ */
+import type { KubeObject, ResourceName } from '../api/object.ts'
+import type { CompactEvent } from '../kinds/core/event/compact.ts'
+import { type PackedEvents, withPackedEvent } from '../kinds/core/event/packed-events.ts'
+import { memoizeByString } from '../std/memoize.ts'
+import { emptySorted, getSorted, type Sorted, setSorted } from '../std/sorted.ts'
+import { instantOf } from '../std/time.ts'
+
+export const EVENTS: ResourceName = 'events'
+
+/** Buckets by uid, or by key for an object that has no uid yet. */
+export type EventBuckets = Sorted<PackedEvents>
+
+export interface EventStore {
+  /** Grouped by the object's creation second. Most Events concern new objects, so writes cluster at the end. */
+  readonly pages: Sorted<EventBuckets, number>
+  /** Events that users created or edited, by key. */
+  readonly written: Sorted<KubeObject>
+}
+
+export const EMPTY_EVENT_STORE: EventStore = { pages: emptySorted(), written: emptySorted() }
+
+/** A change log entry for a compact Event. */
+export interface CompactEventChange {
+  readonly revision: number
+  readonly about: KubeObject
+  /** Absent on the first occurrence. */
+  readonly before?: CompactEvent
+  readonly after: CompactEvent
+}
+
+const NO_BUCKETS: EventBuckets = emptySorted()
+
+/** Seconds keep the keys small integers. An object that has not been created maps to 0. */
+const secondOf = memoizeByString((time) => Math.floor((instantOf(time) ?? 0) / 1000))
+
+const idOf = ({ metadata: { uid, namespace = 'default', name } }: KubeObject): string => uid || `${namespace}/${name}`
+
+const bucketsOfSecond = ({ pages }: EventStore, { metadata }: KubeObject): EventBuckets =>
+  getSorted(pages, secondOf(metadata.creationTimestamp ?? '')) ?? NO_BUCKETS
+
+export function eventRecordsFor(eventStore: EventStore, about: KubeObject): PackedEvents {
+  const { namespace = 'default', name } = about.metadata
+  return getSorted(bucketsOfSecond(eventStore, about), idOf(about)) ?? [namespace, name]
+}
+
+/** Adds a compact Event, or replaces the one that it repeats. */
+export function putCompactEvent(
+  eventStore: EventStore,
+  about: KubeObject,
+  before: CompactEvent | undefined,
+  event: CompactEvent,
+): EventStore {
+  const records = withPackedEvent(eventRecordsFor(eventStore, about), event, before?.revision)
+  const ofSecond = setSorted(bucketsOfSecond(eventStore, about), idOf(about), records)
+  const second = secondOf(about.metadata.creationTimestamp ?? '')
+  return { pages: setSorted(eventStore.pages, second, ofSecond), written: eventStore.written }
+}

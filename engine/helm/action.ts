@@ -1,0 +1,302 @@
+/**
+ * Runs a Helm action (install, upgrade, rollback, uninstall or test) as a list of steps: run hooks, apply objects, wait
+ * for readiness. Its state is serializable, so a terminal can be saved and resumed in the middle of `--wait`.
+ *
+ * Upstream: helm.sh/helm/v4/pkg/action (install.go, upgrade.go, rollback.go, uninstall.go, hooks.go),
+ * pkg/kube/statuswait.go
+ * Left out: hook logs, `--cleanup-on-fail`.
+ */
+import type { Progress } from '../kubectl/command.ts'
+import { writeStdout } from '../kubectl/session.ts'
+import { fail, isFault, orFault } from '../lang/go-template/fault.ts'
+import { jsonAtPath } from '../std/json-value.ts'
+import type { Millis } from '../std/time.ts'
+import { currentTimestamp, type HelmContext, type HelmContinuation, log } from './context.ts'
+import {
+  applyResource,
+  buildResources,
+  deleteResource,
+  getLive,
+  hasKeepPolicy,
+  type Propagation,
+  type ResourceInfo,
+  updateResources,
+  withOwnershipMetadata,
+} from './kube-client.ts'
+import { type Hook, parseManifest } from './manifests.ts'
+import { completionStatusOf, type Readiness, readinessOf } from './readiness.ts'
+import { deleteRelease, getRelease, historyOrNone, type Release, updateRelease, withStatus } from './storage.ts'
+
+export type ActionType = 'install' | 'upgrade' | 'rollback' | 'uninstall' | 'test'
+
+export interface ActionState {
+  readonly deed: ActionType
+  readonly name: string
+  readonly namespace: string
+  readonly revision: number
+  /** The revision whose objects are currently in the cluster, or 0 if there is none. */
+  readonly before: number
+  readonly step: number
+  /** The start time of the current step. */
+  readonly since: Millis
+  /** The number of finished hooks in this step. `isMade` is set once the next hook's objects are created. */
+  readonly hooks: number
+  readonly isMade: boolean
+  /** The earlier failure that this action rolls back. It is reported at the end. */
+  readonly because?: string
+  /** The prefix of errors, such as `UPGRADE FAILED: `. */
+  readonly failure: string
+  readonly says?: string
+}
+
+type Step = (ctx: HelmContext, action: ActionState) => ActionState | 'done'
+
+const nowOf = ({ session }: HelmContext): Millis => session.client.now
+
+export const startAction = (
+  ctx: HelmContext,
+  action: Pick<ActionState, 'deed' | 'name' | 'namespace' | 'revision' | 'before' | 'failure'> & Partial<ActionState>,
+): ActionState => ({ step: 0, since: nowOf(ctx), hooks: 0, isMade: false, ...action })
+
+const releaseFor = (ctx: HelmContext, { namespace, name, revision }: ActionState): Release =>
+  getRelease(ctx, namespace, name, revision)
+
+export const releaseResources = (ctx: HelmContext, release: Release): readonly ResourceInfo[] =>
+  buildResources(ctx, parseManifest(release.manifest), release.namespace).map((item) =>
+    withOwnershipMetadata(item, release),
+  )
+
+interface ResourceStatus extends Readiness {
+  readonly item: ResourceInfo
+}
+
+const hasTimedOut = (ctx: HelmContext, { since }: ActionState): boolean =>
+  nowOf(ctx) - since >= ctx.flags.number('timeout')
+
+const formatNotReady = ({ item: { resource, namespace, name }, status, message }: ResourceStatus): string =>
+  `resource ${resource.kind}/${namespace}/${name} not ready. status: ${status}, message: ${message}`
+
+/** Whether all objects are ready. Throws a fault if one has failed and none is in progress, or on timeout. */
+function checkReady(ctx: HelmContext, action: ActionState, statuses: readonly ResourceStatus[]): boolean {
+  const timedOut = hasTimedOut(ctx, action)
+  if (!timedOut && statuses.some(({ status }) => status !== 'Current' && status !== 'Failed')) return false
+  const errors = statuses.filter(({ status }) => status !== 'Current').map(formatNotReady)
+  if (timedOut && errors.length > 0) errors.push('context deadline exceeded')
+  return errors.length === 0 || fail(errors.join('\n'))
+}
+
+const waitsForObjects = ({ flags }: HelmContext): boolean =>
+  flags.text('wait') !== 'hookOnly' ||
+  (flags.names.includes('rollback-on-failure') && flags.on('rollback-on-failure')) ||
+  flags.names.includes('atomic')
+
+const waitUntilReady: Step = (ctx, action) => {
+  if (!waitsForObjects(ctx)) return 'done'
+  const withJobs = ctx.flags.names.includes('wait-for-jobs')
+  const statuses = releaseResources(ctx, releaseFor(ctx, action))
+    .filter(({ object }) => jsonAtPath(object, 'spec', 'paused') !== true)
+    .map((item) => {
+      const live = getLive(ctx, item)
+      const readiness =
+        withJobs && item.resource.kind === 'Job' ? completionStatusOf(live) : readinessOf(live, nowOf(ctx))
+      return { item, ...readiness }
+    })
+  return checkReady(ctx, action, statuses) ? 'done' : action
+}
+
+const byWeight = (a: Hook, b: Hook): number => (a.weight ?? 0) - (b.weight ?? 0) || (a.name < b.name ? -1 : 1)
+
+const hooksFor = ({ hooks = [] }: Release, event: string): readonly Hook[] =>
+  hooks.filter(({ events }) => events.includes(event)).toSorted(byWeight)
+
+const BEFORE_HOOK_CREATION = 'before-hook-creation'
+
+const hasDeletePolicy = ({ delete_policies = [BEFORE_HOOK_CREATION], kind }: Hook, policy: string): boolean =>
+  kind !== 'CustomResourceDefinition' && delete_policies.includes(policy)
+
+function withRun(release: Release, hook: Hook, run: Hook['last_run']): Release {
+  const hooks = (release.hooks ?? []).map((item) =>
+    item.path === hook.path && item.name === hook.name ? { ...item, last_run: { ...item.last_run, ...run } } : item,
+  )
+  return { ...release, hooks }
+}
+
+const hookResources = (ctx: HelmContext, release: Release, hook: Hook): readonly ResourceInfo[] =>
+  buildResources(ctx, parseManifest(hook.manifest), release.namespace)
+
+const deleteHook = (ctx: HelmContext, release: Release, hook: Hook): void => {
+  for (const item of hookResources(ctx, release, hook)) deleteResource(ctx, item)
+}
+
+/** Creates the hook's objects, after deleting those of its previous run. */
+function startHook(ctx: HelmContext, action: ActionState, release: Release, hook: Hook): ActionState {
+  const items = hookResources(ctx, release, hook)
+  const old = hasDeletePolicy(hook, BEFORE_HOOK_CREATION) ? items.filter((item) => getLive(ctx, item)) : []
+  if (old.length > 0) {
+    for (const item of old) deleteResource(ctx, item)
+    return action
+  }
+  updateRelease(ctx, withRun(release, hook, { started_at: currentTimestamp(ctx), phase: 'Running' }))
+  for (const item of items) applyResource(ctx, item)
+  return { ...action, isMade: true, since: nowOf(ctx) }
+}
+
+function endHook(
+  ctx: HelmContext,
+  action: ActionState,
+  release: Release,
+  hook: Hook,
+  phase: 'Succeeded' | 'Failed',
+): ActionState {
+  const updated = withRun(release, hook, { completed_at: currentTimestamp(ctx), phase })
+  updateRelease(ctx, updated)
+  if (hasDeletePolicy(hook, phase === 'Succeeded' ? 'hook-succeeded' : 'hook-failed')) deleteHook(ctx, release, hook)
+  return { ...action, isMade: false, hooks: action.hooks + 1, since: nowOf(ctx) }
+}
+
+const hookStep =
+  (event: string, failure = ''): Step =>
+  (ctx, action) => {
+    if (ctx.flags.names.includes('no-hooks')) return 'done'
+    const release = releaseFor(ctx, action)
+    const hook = hooksFor(release, event)[action.hooks]
+    if (!hook) return 'done'
+    if (!action.isMade) return startHook(ctx, action, release, hook)
+    const statuses = hookResources(ctx, release, hook).map((item) => ({
+      item,
+      ...completionStatusOf(getLive(ctx, item)),
+    }))
+    const settled = orFault(() => checkReady(ctx, action, statuses))
+    if (!isFault(settled)) return settled ? endHook(ctx, action, release, hook, 'Succeeded') : action
+    endHook(ctx, action, release, hook, 'Failed')
+    return fail(failure + settled.fault, settled)
+  }
+
+const applyResources: Step = (ctx, action) => {
+  const before =
+    action.before > 0 ? releaseResources(ctx, getRelease(ctx, action.namespace, action.name, action.before)) : []
+  const desired = releaseResources(ctx, releaseFor(ctx, action))
+  if (action.deed !== 'install') updateResources(ctx, before, desired)
+  else for (const item of desired) applyResource(ctx, item)
+  return 'done'
+}
+
+const SUCCESS_DESCRIPTIONS: Readonly<Partial<Record<ActionType, string>>> = {
+  install: 'Install complete',
+  upgrade: 'Upgrade complete',
+}
+
+/** An upgrade supersedes the revision that it started from, even a failed one. */
+const isReplaced = ({ deed, before }: ActionState, { version }: Release): boolean =>
+  deed === 'upgrade' && version === before
+
+/** Marks the new revision as deployed and the previous ones as superseded. */
+const markDeployed: Step = (ctx, action) => {
+  for (const old of historyOrNone(ctx, action.namespace, action.name))
+    if (old.version !== action.revision && (old.info.status === 'deployed' || isReplaced(action, old)))
+      updateRelease(ctx, withStatus(old, 'superseded'))
+  const release = releaseFor(ctx, action)
+  const description = ctx.flags.names.includes('description') ? ctx.flags.text('description') : undefined
+  updateRelease(ctx, withStatus(release, 'deployed', description ?? SUCCESS_DESCRIPTIONS[action.deed]))
+  return 'done'
+}
+
+const CASCADES: Readonly<Record<string, Propagation>> = { foreground: 'Foreground', orphan: 'Orphan' }
+
+/** Objects are deleted in the reverse of the install order. */
+const inUninstallOrder = (items: readonly ResourceInfo[]): readonly ResourceInfo[] => items.toReversed()
+
+const deleteResources: Step = (ctx, action) => {
+  const release = releaseFor(ctx, action)
+  const items = inUninstallOrder(releaseResources(ctx, release))
+  const cascade = ctx.flags.names.includes('cascade') ? CASCADES[ctx.flags.text('cascade')] : undefined
+  for (const item of items.filter(({ object }) => !hasKeepPolicy(object))) deleteResource(ctx, item, cascade)
+  const kept = items.filter(({ object }) => hasKeepPolicy(object))
+  if (kept.length === 0) return 'done'
+  const names = kept.map(({ resource, name }) => `[${resource.kind}] ${name}\n`).join('')
+  writeStdout(ctx.session, `These resources were kept due to the resource policy:\n${names}\n`)
+  return 'done'
+}
+
+const waitUntilDeleted: Step = (ctx, action) => {
+  if (ctx.flags.text('wait') === 'hookOnly') return 'done'
+  const deleted = releaseResources(ctx, releaseFor(ctx, action)).filter(({ object }) => !hasKeepPolicy(object))
+  const live = deleted.filter((item) => getLive(ctx, item))
+  if (live.length === 0) return 'done'
+  return hasTimedOut(ctx, action) ? fail('context deadline exceeded') : action
+}
+
+const purge: Step = (ctx, action) => {
+  const history = historyOrNone(ctx, action.namespace, action.name)
+  if (!ctx.flags.names.includes('keep-history')) for (const release of history) deleteRelease(ctx, release)
+  else
+    for (const release of history) {
+      const isLast = release.version === action.revision
+      if (isLast) updateRelease(ctx, withStatus(release, 'uninstalled', 'Uninstallation complete'))
+      else if (release.info.status === 'deployed') updateRelease(ctx, withStatus(release, 'superseded'))
+    }
+  return 'done'
+}
+
+const STEPS: Readonly<Record<ActionType, readonly Step[]>> = {
+  install: [
+    hookStep('pre-install', 'failed pre-install: '),
+    applyResources,
+    waitUntilReady,
+    hookStep('post-install', 'failed post-install: '),
+    markDeployed,
+  ],
+  upgrade: [
+    hookStep('pre-upgrade', 'pre-upgrade hooks failed: '),
+    applyResources,
+    waitUntilReady,
+    hookStep('post-upgrade', 'post-upgrade hooks failed: '),
+    markDeployed,
+  ],
+  rollback: [hookStep('pre-rollback'), applyResources, waitUntilReady, hookStep('post-rollback'), markDeployed],
+  uninstall: [hookStep('pre-delete'), deleteResources, waitUntilDeleted, hookStep('post-delete'), purge],
+  test: [hookStep('test')],
+}
+
+const POLL_INTERVAL: Millis = 500
+
+const FAILURE_PREFIXES: Readonly<Partial<Record<ActionType, (name: string) => string>>> = {
+  install: (name) => `Release "${name}" failed: `,
+  upgrade: (name) => `Upgrade "${name}" failed: `,
+  rollback: (name) => `Rollback "${name}" failed: `,
+}
+
+/** Marks the release as failed, and rolls it back if --rollback-on-failure is set. */
+function handleFailure(ctx: HelmContext, action: ActionState, fault: string, undo: FailureHandler): ActionState {
+  const describe = FAILURE_PREFIXES[action.deed]
+  if (describe) updateRelease(ctx, withStatus(releaseFor(ctx, action), 'failed', describe(action.name) + fault))
+  if (action.deed === 'upgrade') log(ctx, 'WARN', 'upgrade failed', { name: action.name, error: fault })
+  const rollback = action.because === undefined && rollsBackOnFailure(ctx) ? undo(ctx, action, fault) : undefined
+  return rollback ?? fail(action.failure + (action.because ?? fault))
+}
+
+const rollsBackOnFailure = ({ flags }: HelmContext): boolean =>
+  flags.names.includes('rollback-on-failure') || flags.names.includes('atomic')
+
+/** Starts the action that reverts a failed one. */
+export type FailureHandler = (ctx: HelmContext, action: ActionState, fault: string) => ActionState | undefined
+
+/** Runs steps until one has to wait. Returns undefined when the action is complete. */
+export function advanceAction(
+  ctx: HelmContext,
+  initial: ActionState,
+  undo: FailureHandler,
+): HelmContinuation | undefined {
+  let action = initial
+  for (;;) {
+    const step = STEPS[action.deed][action.step]
+    if (!step) return action.because === undefined ? undefined : fail(action.failure + action.because)
+    const next = orFault(() => step(ctx, action))
+    if (isFault(next)) action = handleFailure(ctx, action, next.fault, undo)
+    else if (next === 'done') action = { ...action, step: action.step + 1, hooks: 0, isMade: false, since: nowOf(ctx) }
+    else if (next.hooks > action.hooks) action = next
+    else return { waits: next, lookAgainAfter: POLL_INTERVAL }
+  }
+}
+
+export const isActionState = (progress: Progress): progress is Progress & ActionState => 'deed' in progress

@@ -1,0 +1,78 @@
+/**
+ * Reads and writes chart archives such as `shop-0.1.0.tgz`.
+ *
+ * Upstream: helm.sh/helm/v4/pkg/chart/v2/util/save.go, pkg/chart/loader/archive
+ */
+import type { FileContent } from '../kubectl/client.ts'
+import { fail } from '../lang/go-template/fault.ts'
+import { textOfUtf8, utf8Bytes } from '../std/base64.ts'
+import { gunzip, gzip, isGzip } from '../std/gzip.ts'
+import type { JsonValue } from '../std/json-value.ts'
+import { ARCHIVE_END, binaryStringOf, bytesIn, fileMember, membersOf } from '../std/ustar.ts'
+import { formatYaml } from '../std/yaml.ts'
+import type { Chart, Files, Metadata } from './chart/chart.ts'
+
+/** An archive's top-level directory name and the files in it. */
+export interface ChartArchive {
+  readonly name: string
+  readonly files: Files
+}
+
+/** `packChart` writes one character per byte; an archive that was read as UTF-8 text has escaped bytes instead. */
+const archiveBytes = (text: string): readonly number[] => (text[1] === '\udc8b' ? utf8Bytes(text) : bytesIn(text))
+
+export function unpackChart(path: string, content: FileContent): ChartArchive {
+  const bytes = typeof content === 'string' ? archiveBytes(content) : content
+  if (!isGzip(bytes)) {
+    const isYaml = /\.ya?ml$/.test(path)
+    return fail(
+      isYaml
+        ? `file '${path}' seems to be a YAML file, but expected a gzipped archive`
+        : `file '${path}' does not appear to be a gzipped archive; got 'application/octet-stream'`,
+    )
+  }
+  const archive = gunzip(bytes)
+  const members = archive ? membersOf(binaryStringOf(archive)).filter(({ kind }) => kind === '0' || kind === '\0') : []
+  if (members.length === 0) return fail('no files in chart archive')
+  const files = members.flatMap(({ name, bytes }) =>
+    Object.entries(chartFiles(name.slice(name.indexOf('/') + 1), bytesIn(bytes))),
+  )
+  return { name: members[0]!.name.split('/', 1)[0]!, files: Object.fromEntries(files) }
+}
+
+const SUBCHART_ARCHIVE = /^((?:charts\/[^/]+\/)*charts\/)[^/._][^/]*\.tgz$/
+
+/** One file of a chart as text, or the files inside it if it is a packaged subchart at any depth. */
+export function chartFiles(path: string, content: FileContent): Files {
+  const folder = SUBCHART_ARCHIVE.exec(path)?.[1]
+  if (folder === undefined) return { [path]: typeof content === 'string' ? content : textOfUtf8(content) }
+  const { name, files } = unpackChart(path, content)
+  return Object.fromEntries(Object.entries(files).map(([inner, text]) => [`${folder}${name}/${inner}`, text]))
+}
+
+/** The files at the start of an archive. Templates, other files and subcharts follow. */
+const LEADING_FILES = ['Chart.yaml', 'Chart.lock', 'values.yaml', 'values.schema.json']
+
+const rank = (path: string): number => {
+  const at = LEADING_FILES.indexOf(path)
+  if (at >= 0) return at
+  return path.startsWith('templates/')
+    ? LEADING_FILES.length
+    : path.startsWith('charts/')
+      ? LEADING_FILES.length + 2
+      : LEADING_FILES.length + 1
+}
+
+/**
+ * Returns the archive as one character per byte. Chart.yaml is rewritten from `metadata`, whose versions flags can
+ * override.
+ */
+export function packChart({ raw, metadata }: Pick<Chart, 'raw' | 'metadata'>): string {
+  const files = { ...raw, 'Chart.yaml': formatYaml(metadata as unknown as JsonValue) }
+  const members = Object.entries(files)
+    .toSorted(([one], [other]) => rank(one) - rank(other))
+    .map(([path, text]) => fileMember(`${metadata.name}/${path}`, 0o644, text))
+  return binaryStringOf(gzip(bytesIn(members.join('') + ARCHIVE_END)))
+}
+
+export const packageName = ({ name, version }: Metadata): string => `${name}-${version}.tgz`

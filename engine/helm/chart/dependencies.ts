@@ -1,0 +1,119 @@
+/**
+ * Processes chart dependencies: which subcharts are enabled, their aliases, and the values that each one receives.
+ *
+ * Upstream: helm.sh/helm/v4/pkg/chart/v2/util/dependencies.go, pkg/chart/common/util/coalesce.go
+ */
+import type { Value, ValueMap } from '../../lang/go-template/values.ts'
+import { isMap } from '../../lang/go-template/values.ts'
+import type { Chart, Dependency } from './chart.ts'
+import {
+  type CoalesceOptions,
+  coalesceDefaults,
+  coalesceTables,
+  deepCopy,
+  isTable,
+  mergeMaps,
+  type Table,
+  valueAt,
+} from './coalesce.ts'
+import { parseConstraint, parseSemver, satisfies } from './semver.ts'
+
+const COALESCING: CoalesceOptions = { keepsNulls: false }
+const MERGING: CoalesceOptions = { keepsNulls: true }
+
+/** Copies `global` values into a subchart. The parent's values take precedence. */
+function coalesceGlobals(to: Table, from: Table): void {
+  const [own, inherited] = [to.global ?? {}, from.global ?? {}]
+  if (!isTable(own) || !isTable(inherited)) return
+  to.global = mergeMaps(own, deepCopy(inherited))
+}
+
+function coalesce(chart: Chart, over: Table, options: CoalesceOptions): Table {
+  const names = chart.parts.map((subchart) => subchart.metadata.name)
+  coalesceDefaults(over, chart.values, names, options)
+  for (const subchart of chart.parts) {
+    const { name } = subchart.metadata
+    const inner = over[name] ?? {}
+    if (!isTable(inner)) continue
+    coalesceGlobals(inner, over)
+    over[name] = coalesce(subchart, inner, options)
+  }
+  return over
+}
+
+/** Coalesces the user's values with the defaults of a chart and its subcharts. */
+export const coalesceValues = (chart: Chart, overrides: ValueMap): ValueMap =>
+  coalesce(chart, deepCopy(overrides) as Table, COALESCING)
+
+const isCompatibleRange = (spec: string | undefined, version: string): boolean => {
+  const constraint = parseConstraint(spec || '*')
+  const found = parseSemver(version)
+  return constraint !== undefined && found !== undefined && satisfies(constraint, found)
+}
+
+const matchesDependency = ({ metadata }: Chart, { name, version }: Dependency): boolean =>
+  metadata.name === name && isCompatibleRange(version, metadata.version)
+
+const withAlias = (subchart: Chart, { alias }: Dependency): Chart =>
+  alias ? { ...subchart, metadata: { ...subchart.metadata, name: alias } } : subchart
+
+/** The first condition path that holds a boolean decides. Otherwise the tags do. */
+function isEnabled({ condition = '', tags = [] }: Dependency, values: ValueMap, path: string): boolean {
+  for (const conditionPath of condition.trim().split(',').filter(Boolean)) {
+    const value = valueAt(values, path + conditionPath)
+    if (typeof value === 'boolean') return value
+  }
+  const tagValues = tags.map((tag) => valueAt(values, `tags.${tag}`))
+  return tagValues.includes(true) || !tagValues.includes(false)
+}
+
+/** Removes disabled subcharts, and applies aliases and `import-values`. */
+export function processDependencies(chart: Chart, overrides: ValueMap, path = ''): Chart {
+  const { dependencies } = chart.metadata
+  if (!dependencies) return chart
+  const undeclared = chart.parts.filter(
+    (subchart) => !dependencies.some((dependency) => matchesDependency(subchart, dependency)),
+  )
+  const declared = dependencies.flatMap((dependency) => {
+    const subchart = chart.parts.find((item) => matchesDependency(item, dependency))
+    return subchart ? [{ part: withAlias(subchart, dependency), dependency }] : []
+  })
+  const all = { ...chart, parts: [...undeclared, ...declared.map(({ part: subchart }) => subchart)] }
+  const values = coalesceValues(all, overrides)
+  // Helm disables by name, so a condition also applies to a subchart whose version does not match.
+  const disabled = dependencies.filter((item) => !isEnabled(item, values, path)).map(({ alias, name }) => alias || name)
+  const parts = all.parts
+    .filter((subchart) => !disabled.includes(subchart.metadata.name))
+    .map((subchart) => processDependencies(subchart, values, `${path}${subchart.metadata.name}.`))
+  const enabled = dependencies
+    .map((item) => ({ ...item, name: item.alias || item.name, enabled: true }))
+    .filter(({ name }) => !disabled.includes(name))
+  return { ...processImportValues({ ...all, parts }), enabledDependencies: enabled }
+}
+
+const nested = (path: string, value: Value): Value =>
+  path === '.' ? value : path.split('.').reduceRight<Value>((inner, key) => ({ [key]: inner }), value)
+
+/** `import-values`: copies a subchart's values into its parent's. */
+function processImportValues(chart: Chart): Chart {
+  const dependencies = (chart.metadata.dependencies ?? []).filter((dependency) => dependency['import-values'])
+  if (dependencies.length === 0) return chart
+  const values = coalesce(chart, {}, MERGING)
+  const imported: Table = {}
+  for (const dependency of dependencies)
+    for (const spec of dependency['import-values']!) {
+      const [child, parent] =
+        typeof spec === 'string'
+          ? [`exports.${spec}`, '.']
+          : [String((spec as ValueMap | null)?.child), String((spec as ValueMap | null)?.parent)]
+      const found = valueAt(values, `${dependency.alias || dependency.name}.${child}`)
+      if (isMap(found)) coalesceTables(imported, nested(parent, deepCopy(found)) as Table, MERGING)
+    }
+  return { ...chart, values: coalesceTables(values, imported, MERGING) }
+}
+
+/** The dependencies that Chart.yaml declares and `charts/` lacks. */
+export const missingDependencies = ({ metadata, parts }: Chart): readonly string[] =>
+  (metadata.dependencies ?? [])
+    .map(({ name }) => name)
+    .filter((name) => !parts.some((subchart) => subchart.metadata.name === name))

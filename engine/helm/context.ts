@@ -1,0 +1,75 @@
+/**
+ * The context of one helm invocation: its arguments, flags and session. Errors are thrown as a `Fault` and printed in
+ * one place, after `Error:`.
+ */
+import type { Progress } from '../kubectl/command.ts'
+import { isKubectlError, isNotFound, type KubectlError, messageOf } from '../kubectl/errors.ts'
+import type { Flags, FlagValues } from '../kubectl/flags.ts'
+import { connectionOf } from '../kubectl/kubeconfig.ts'
+import { type RestRequest, requestObject, type Session, writeStderr } from '../kubectl/session.ts'
+import { type Fault, fail } from '../lang/go-template/fault.ts'
+import { goQuote } from '../std/go-text.ts'
+import type { JsonObject } from '../std/json-value.ts'
+import type { Millis } from '../std/time.ts'
+import { formatTime } from './functions/dates.ts'
+
+export interface HelmContext {
+  readonly session: Session
+  readonly args: readonly string[]
+  readonly flags: FlagValues
+}
+
+/** The result of a command that is still running: its saved state and the delay until it is resumed. */
+export interface HelmContinuation {
+  readonly waits: Progress
+  readonly lookAgainAfter: Millis
+}
+
+/** A command finishes immediately or returns a continuation. */
+type Run = ((ctx: HelmContext) => void) | ((ctx: HelmContext) => HelmContinuation | undefined)
+
+export interface HelmCommand {
+  readonly name: string
+  readonly aliases?: readonly string[]
+  /** The argument synopsis that follows the name in the usage line. */
+  readonly usage: string
+  readonly short: string
+  readonly flags: Flags
+  /** The minimum and maximum number of arguments. */
+  readonly takes: readonly [least: number, most: number]
+  readonly commands?: readonly HelmCommand[]
+  readonly run?: Run
+  readonly follow?: (ctx: HelmContext, progress: Progress) => HelmContinuation | undefined
+}
+
+/** Logs in the text format of Go's log/slog. */
+export function log(
+  { session }: HelmContext,
+  level: 'WARN' | 'ERROR',
+  message: string,
+  attributes: Readonly<Record<string, string>> = {},
+): void {
+  const quoteIfNeeded = (text: string): string => (/[\s"=]/.test(text) || text === '' ? goQuote(text) : text)
+  const pairs = Object.entries(attributes).map(([key, value]) => ` ${key}=${quoteIfNeeded(value)}`)
+  writeStderr(session, `level=${level} msg=${quoteIfNeeded(message)}${pairs.join('')}\n`)
+}
+
+export const faultOf = (error: KubectlError): Fault => ({
+  fault: error.by === 'network' ? `kubernetes cluster unreachable: ${error.message}` : messageOf(error),
+})
+
+/** Sends a request and returns the object. Returns undefined on NotFound and throws a fault on other errors. */
+export function requestOrUndefined(ctx: HelmContext, request: RestRequest): JsonObject | undefined {
+  const response = requestObject(ctx.session, request)
+  if (!isKubectlError(response)) return response
+  return isNotFound(response) ? undefined : fail(faultOf(response).fault)
+}
+
+export function namespaceOf({ session, flags }: HelmContext): string {
+  const connection = connectionOf(session.client, session.flags)
+  return isKubectlError(connection) ? fail(messageOf(connection)) : flags.text('namespace') || connection.namespace
+}
+
+/** The current time in the format that releases store, without trailing zeros. */
+export const currentTimestamp = ({ session }: HelmContext): string =>
+  formatTime('2006-01-02T15:04:05.999Z', session.client.nowUnix)

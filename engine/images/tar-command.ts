@@ -1,0 +1,221 @@
+/**
+ * The `tar` command, which `kubectl cp` uses to copy files into and out of a container. Archives are binary strings
+ * with one character per byte.
+ *
+ * Upstream: busybox 1.36, GNU tar 1.34, POSIX ustar
+ * Left out: compression other than gzip, member owners and timestamps, device files.
+ */
+import { absolutePath, bufferedCommand, type Command, type CommandHost, type CommandResult } from '../shell/command.ts'
+import { joinLines, parseArguments } from '../shell/commands/arguments.ts'
+import { bytesOf } from '../shell/commands/hexdump.ts'
+import { matchesPattern } from '../shell/pattern.ts'
+import { textOfUtf8 } from '../std/base64.ts'
+import { gunzip, gzip, isGzip } from '../std/gzip.ts'
+import {
+  ARCHIVE_END,
+  binaryStringOf,
+  bytesIn,
+  DIRECTORY,
+  fileMember,
+  folderMember,
+  type Member,
+  membersOf,
+} from '../std/ustar.ts'
+import { type FileError, type FileTree, isFileError, parentOf } from './file-tree.ts'
+import type { ProgramHost } from './program.ts'
+import { BUSYBOX_PATH } from './registry/image-files.ts'
+import { ERRNO_MESSAGES } from './shell-files-adapter.ts'
+
+interface TarOptions {
+  readonly does: 'create' | 'extract' | 'list'
+  readonly file: string
+  readonly directory: string
+  readonly isTelling: boolean
+  readonly isZipped: boolean
+  /** `-O`: extract to stdout. */
+  readonly isPrinted: boolean
+  readonly names: readonly string[]
+  readonly excluded: readonly string[]
+  /** `--strip-components` */
+  readonly stripped: number
+}
+
+const OPERATIONS = [
+  ['c', 'create'],
+  ['x', 'extract'],
+  ['t', 'list'],
+] as const
+
+/**
+ * `!` and `/` are placeholders for options that have no short form. Options about timestamps and owners are accepted
+ * and ignored.
+ */
+const GRAMMAR = {
+  flags: 'cxtvzOmpo',
+  values: 'fC!/',
+  lines: '!',
+  long: {
+    create: 'c',
+    extract: 'x',
+    list: 't',
+    file: 'f',
+    directory: 'C',
+    verbose: 'v',
+    gzip: 'z',
+    'to-stdout': 'O',
+    exclude: '!',
+    'strip-components': '/',
+    'no-same-owner': 'o',
+    'no-same-permissions': 'o',
+  },
+}
+
+const USAGE = 'tar: kubefold supports only -c, -x and -t, with -f, -C, -v, -z, -O, --exclude and --strip-components\n'
+
+/**
+ * Rewrites the traditional syntax (`tar xfz FILE`), where option values follow in the order of the letters, to short
+ * options.
+ */
+function expandTraditionalOptions([name = '', first = '', ...rest]: readonly string[]): readonly string[] {
+  if (first.startsWith('-')) return [name, first, ...rest]
+  const options = [...first].flatMap((letter) => [`-${letter}`, ...rest.splice(0, 'fC'.includes(letter) ? 1 : 0)])
+  return [name, ...options, ...rest]
+}
+
+/** Returns undefined for unsupported arguments. */
+function parseTarOptions({ argv, directory }: CommandHost): TarOptions | undefined {
+  const read = parseArguments(expandTraditionalOptions(argv), GRAMMAR)
+  if (typeof read === 'string') return undefined
+  const { flags, values, operands } = read
+  const does = OPERATIONS.find(([letter]) => flags.has(letter))?.[1]
+  return (
+    does && {
+      does,
+      file: values.f ?? '-',
+      directory: absolutePath(directory, values.C ?? '.'),
+      isTelling: flags.has('v'),
+      isZipped: flags.has('z'),
+      isPrinted: flags.has('O'),
+      names: operands,
+      excluded: values['!']?.split('\n') ?? [],
+      stripped: Number(values['/'] ?? 0),
+    }
+  )
+}
+
+/** A pattern may match any component of the member's path. */
+const isExcluded = ({ excluded }: TarOptions, name: string): boolean =>
+  excluded.some((pattern) => matchesPattern(`/${name}/`, `*/${pattern}/*`))
+
+const isAtOrBelow = (name: string, requested: string): boolean => `${name}/`.startsWith(requested.replace(/\/*$/, '/'))
+
+const REGULAR_FILE_TYPES = ['0', '\0', '7']
+
+function makeParents(files: FileTree, path: string): void {
+  if (path === '' || files.stat(path)) return
+  makeParents(files, parentOf(path))
+  files.makeDirectory(path)
+}
+
+const cannotOpen = (name: string, { problem }: FileError): string =>
+  `tar: can't open '${name}': ${ERRNO_MESSAGES[problem]}\n`
+
+/** Extracts one member. Returns an error message, or an empty string on success. */
+function extract(files: FileTree, { directory, stripped }: TarOptions, { name, mode, kind, bytes }: Member): string {
+  const parts = name.split('/').filter(Boolean).slice(stripped)
+  if (parts.length === 0) return ''
+  const path = absolutePath(directory, parts.join('/'))
+  if (kind === DIRECTORY) makeParents(files, path)
+  if (!REGULAR_FILE_TYPES.includes(kind)) return ''
+  makeParents(files, parentOf(path))
+  const found = files.write(path, textOfUtf8(bytesIn(bytes)), mode & 0o777)
+  return found ? cannotOpen(name, found) : ''
+}
+
+/** Archives a file, or a directory recursively. */
+function archivePath(files: FileTree, tarOptions: TarOptions, path: string, name: string): string {
+  if (isExcluded(tarOptions, name)) return ''
+  const node = files.stat(path)
+  if (node?.kind !== 'directory') return fileMember(name, node?.mode ?? 0o644, node?.text ?? '')
+  const entries = files.list(path)
+  const rest = isFileError(entries)
+    ? []
+    : entries.map((entry) => archivePath(files, tarOptions, `${path}/${entry}`, `${name}/${entry}`))
+  return folderMember(name, node.mode) + rest.join('')
+}
+
+const stripLeadingSlash = (name: string): string => name.replace(/^\/+/, '') || '.'
+
+function create(files: FileTree, tarOptions: TarOptions): CommandResult {
+  const { directory, names } = tarOptions
+  const found = names.map((name) => ({ name, path: absolutePath(directory, name) }))
+  const missing = found.filter(({ path }) => !files.stat(path))
+  const existing = found.filter((entry) => !missing.includes(entry))
+  const notice = files.lstat(BUSYBOX_PATH) ? "removing leading '/'" : "Removing leading `/'"
+  const removed = names.some((name) => name.startsWith('/')) ? `tar: ${notice} from member names\n` : ''
+  const missingErrors = missing.map(({ name }) => `tar: ${name}: No such file or directory\n`).join('')
+  const out =
+    existing.map(({ name, path }) => archivePath(files, tarOptions, path, stripLeadingSlash(name))).join('') +
+    ARCHIVE_END
+  return { out, err: removed + missingErrors, ...(missingErrors && { code: 1 }) }
+}
+
+/** Detects gzip by its magic number, as tar does on extraction. */
+function decompress(archive: string): string {
+  const bytes = bytesOf(archive)
+  return binaryStringOf(isGzip(bytes) ? (gunzip(bytes) ?? []) : bytes)
+}
+
+type FileHost = Pick<ProgramHost, 'files'>
+
+const formatListing = (members: readonly Member[]): string => joinLines(members.map(({ name }) => name))
+
+function pack(files: FileTree, tarOptions: TarOptions, directory: string): CommandResult {
+  const { out: archive = '', err = '', ...ended } = create(files, tarOptions)
+  const out = tarOptions.isZipped ? binaryStringOf(gzip(bytesIn(archive))) : archive
+  const listed = tarOptions.isTelling ? formatListing(membersOf(archive)) : ''
+  if (tarOptions.file === '-') return { ...ended, out, err: err + listed }
+  const writeError = files.write(absolutePath(directory, tarOptions.file), out)
+  return writeError ? { err: cannotOpen(tarOptions.file, writeError), code: 1 } : { ...ended, out: listed, err }
+}
+
+function unpack(files: FileTree, tarOptions: TarOptions, members: readonly Member[]): CommandResult {
+  if (tarOptions.does === 'list') return { out: formatListing(members) }
+  if (tarOptions.isPrinted) return { out: members.map(({ bytes }) => textOfUtf8(bytesIn(bytes))).join('') }
+  const err = members.map((entry) => extract(files, tarOptions, entry)).join('')
+  return { ...(tarOptions.isTelling && { out: formatListing(members) }), err, ...(err && { code: 1 }) }
+}
+
+/** Unpacks the named members, or all members if none are named. */
+function unpackNamed(files: FileTree, tarOptions: TarOptions, archive: string): CommandResult {
+  const { names } = tarOptions
+  const all = membersOf(decompress(archive))
+  const isNamed = ({ name }: Member) => names.length === 0 || names.some((requested) => isAtOrBelow(name, requested))
+  const done = unpack(
+    files,
+    tarOptions,
+    all.filter((entry) => isNamed(entry) && !isExcluded(tarOptions, entry.name)),
+  )
+  const absent = names.filter((requested) => !all.some(({ name }) => isAtOrBelow(name, requested)))
+  const err = (done.err ?? '') + joinLines(absent.map((name) => `tar: ${name}: not found in archive`))
+  return absent.length > 0 ? { ...done, err, code: 1 } : done
+}
+
+function run(files: FileTree, command: CommandHost, input: string): CommandResult {
+  const tarOptions = parseTarOptions(command)
+  if (!tarOptions) return { err: USAGE, code: 1 }
+  if (tarOptions.does === 'create') return pack(files, tarOptions, command.directory)
+  const archive = tarOptions.file === '-' ? input : files.read(absolutePath(command.directory, tarOptions.file))
+  return isFileError(archive)
+    ? { err: cannotOpen(tarOptions.file, archive), code: 1 }
+    : unpackNamed(files, tarOptions, archive)
+}
+
+const readsInput = (tarOptions: TarOptions | undefined): boolean =>
+  tarOptions?.file === '-' && tarOptions.does !== 'create'
+
+export const tar = (host: FileHost): Command =>
+  bufferedCommand(
+    (command) => readsInput(parseTarOptions(command)),
+    (input, command) => run(host.files(), command, input),
+  ) as Command

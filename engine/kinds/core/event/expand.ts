@@ -1,0 +1,99 @@
+/**
+ * Expands a compact Event (see compact.ts) into the full API object.
+ *
+ * Upstream: staging/src/k8s.io/client-go/tools/record/event.go, tools/events/event_recorder.go
+ */
+import { managedAfterUpdate } from '../../../api/apply/managed-fields.ts'
+import { ownedShape } from '../../../api/apply/shape.ts'
+import { type Draft, type Key, type KubeObject, nameOf } from '../../../api/object.ts'
+import { zeroValueOf } from '../../../api/zero-value.ts'
+import { drawForSeed, randomUid } from '../../../std/draw.ts'
+import { microTimestamp, nanosecondName, timestamp } from '../../../std/time.ts'
+import type { CompactEvent } from './compact.ts'
+
+/** The involved object. */
+export interface InvolvedObject {
+  readonly uid: string
+  /** The Event's namespace; `default` for cluster-scoped objects. */
+  readonly namespace: string
+  readonly name: string
+}
+
+export const involvedObjectOf = ({
+  metadata: { uid = '', namespace = 'default', name },
+}: KubeObject): InvolvedObject => ({
+  uid,
+  namespace,
+  name,
+})
+
+export const eventKeyOf = ({ at, made }: CompactEvent, { namespace, name }: InvolvedObject): Key =>
+  `${namespace}/${name}.${nanosecondName(at, (made - 1) % 1_000_000)}`
+
+/** Fills in a message template: `%k` is the object's key and `%s` the argument. */
+export const formatEventMessage = (
+  message: string,
+  filling: string | null | undefined,
+  { namespace, name }: InvolvedObject,
+): string =>
+  filling == null ? message : message.replace('%k', () => `${namespace}/${name}`).replace('%s', () => filling)
+
+const reference = ({ words, version }: CompactEvent, { uid, namespace, name }: InvolvedObject): Draft => ({
+  kind: words.kind,
+  ...(words.isNamespaced && { namespace }),
+  name,
+  ...(uid !== '' && { uid }),
+  apiVersion: words.apiVersion,
+  ...(version > 0 && { resourceVersion: String(version) }),
+  ...(words.fieldPath !== '' && { fieldPath: words.fieldPath }),
+})
+
+const seriesFields = ({ source, words, at, count, last }: CompactEvent): Draft => ({
+  source: {},
+  firstTimestamp: null,
+  lastTimestamp: null,
+  eventTime: microTimestamp(at),
+  action: words.action || 'Scheduling',
+  reportingComponent: source.component,
+  reportingInstance: `${source.component}-control-plane`,
+  ...(count > 1 && { series: { count, lastObservedTime: microTimestamp(last) } }),
+})
+
+const legacyFields = ({ source: { component, host }, at, count, last }: CompactEvent): Draft => ({
+  source: { component, ...(host !== undefined && { host }) },
+  firstTimestamp: timestamp(at),
+  lastTimestamp: timestamp(last),
+  count,
+  eventTime: null,
+  reportingComponent: component,
+  reportingInstance: host ?? '',
+})
+
+const EVENT = 'core.v1.Event'
+
+function managedFieldsOf(fields: Draft, { source, last }: CompactEvent) {
+  const manager = { manager: source.program ?? source.component, operation: 'Update', apiVersion: 'v1' } as const
+  const versions = { old: zeroValueOf(EVENT), now: fields, shape: ownedShape(EVENT) }
+  return managedAfterUpdate(undefined, versions, manager, timestamp(last), undefined)
+}
+
+export function expandEvent(compact: CompactEvent, involved: InvolvedObject): KubeObject {
+  const { words, at, revision } = compact
+  const key = eventKeyOf(compact, involved)
+  const fields: Draft = {
+    involvedObject: reference(compact, involved),
+    reason: words.reason,
+    message: formatEventMessage(compact.words.message, compact.filling, involved),
+    type: words.type,
+    ...(compact.source.series ? seriesFields(compact) : legacyFields(compact)),
+  }
+  const metadata = {
+    name: nameOf(key),
+    namespace: involved.namespace,
+    managedFields: managedFieldsOf(fields, compact),
+    uid: randomUid(drawForSeed(words.seed), 'events', key, 0, 0),
+    resourceVersion: String(revision),
+    creationTimestamp: timestamp(at),
+  }
+  return { apiVersion: 'v1', kind: 'Event', metadata, ...fields }
+}

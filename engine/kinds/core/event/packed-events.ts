@@ -1,0 +1,68 @@
+/**
+ * All Events of one object, packed into a flat array in creation order. A large cluster has more Events than any other
+ * object, so this saves memory.
+ *
+ * Upstream: no counterpart
+ */
+import type { Millis } from '../../../std/time.ts'
+import type { CompactEvent, EventSource, EventTemplate } from './compact.ts'
+
+/**
+ * The namespace and the object's name, then six slots per Event: source, template, argument, resourceVersion, time and
+ * revision. For a repeated Event, the time slot holds the whole compact Event.
+ */
+export type PackedEvents = readonly (EventSource | EventTemplate | string | number | CompactEvent | null)[]
+
+export const SLOTS_PER_EVENT = 6
+export const HEADER_SLOTS = 2
+
+export const templateAt = (packed: PackedEvents, at: number): EventTemplate => packed[at + 1] as EventTemplate
+export const timeAt = (packed: PackedEvents, at: number): Millis | CompactEvent =>
+  packed[at + 4] as Millis | CompactEvent
+
+/** The offsets of a source's Events. For a source that uses series, all Events count. */
+export function offsetsOfSource({ component, host, series }: EventSource, packed: PackedEvents): readonly number[] {
+  const offsets: number[] = []
+  for (let at = HEADER_SLOTS; at < packed.length; at += SLOTS_PER_EVENT) {
+    const source = packed[at] as EventSource
+    if (series || (source.component === component && source.host === host)) offsets.push(at)
+  }
+  return offsets
+}
+
+export function compactEventAt(packed: PackedEvents, offset: number): CompactEvent {
+  const at = timeAt(packed, offset)
+  if (typeof at !== 'number') return at
+  const [source, words, filling, version, , revision] = packed.slice(offset) as [
+    EventSource,
+    EventTemplate,
+    string | null,
+    number,
+    Millis,
+    number,
+  ]
+  return { source, words, filling, version, at, revision, count: 1, last: at, made: revision }
+}
+
+/** The offset of the Event written at this revision; the array's length if there is none. */
+export function offsetOfRevision(packed: PackedEvents, revision: number): number {
+  let at = HEADER_SLOTS
+  while (at < packed.length && packed[at + 5] !== revision) at += SLOTS_PER_EVENT
+  return at
+}
+
+/** Replaces the Event written at revision `before`, or appends a new one. */
+export function withPackedEvent(packed: PackedEvents, event: CompactEvent, before = event.revision): PackedEvents {
+  const { source, words, filling, version, at, revision, count } = event
+  const time = count === 1 ? at : event
+  return packed.toSpliced(
+    offsetOfRevision(packed, before),
+    SLOTS_PER_EVENT,
+    source,
+    words,
+    filling,
+    version,
+    time,
+    revision,
+  )
+}

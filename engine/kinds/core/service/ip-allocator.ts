@@ -1,0 +1,144 @@
+/**
+ * The ClusterIP allocator. An IP is in use if an IPAddress object of that name exists, so finding a free one takes a
+ * few lookups and no list.
+ *
+ * Upstream: pkg/registry/core/service/ipallocator
+ * Left out: ServiceCIDRs that are being deleted, and more than one CIDR per family.
+ */
+import ipaddr from 'ipaddr.js'
+import type { FieldError } from '../../../api/field-error.ts'
+import type { KindContext } from '../../../api/kind.ts'
+import type { KubeObject } from '../../../api/object.ts'
+import type { IPFamily, Service, ServiceCIDR, ServiceSpec } from '../../../api/types.generated.ts'
+import { invalid } from '../../../api/validate/field-errors.ts'
+import { familyOf, familyOfCidr } from '../../../api/validate/ip-families.ts'
+import { contains, nth, parseCidr, parseIpv4 } from '../../../std/ipv4.ts'
+import type { ClusterFamilies } from './ip-families.ts'
+import { isHeadless, needsClusterIP } from './types.ts'
+
+const ADDRESSES = 'ipaddresses.networking.k8s.io'
+const SERVICE_CIDRS = 'servicecidrs.networking.k8s.io'
+
+/** The Service CIDR if no ServiceCIDR object exists. */
+const DEFAULT_SERVICE_CIDRS = ['10.96.0.0/16']
+
+const rangesOf = (context: KindContext): readonly string[] =>
+  context.get<ServiceCIDR>(SERVICE_CIDRS, 'kubernetes')?.spec?.cidrs ?? DEFAULT_SERVICE_CIDRS
+
+export const clusterFamilies = (context: KindContext): ClusterFamilies =>
+  rangesOf(context).map((range) => familyOfCidr(range) as IPFamily)
+
+const rangeOf = (context: KindContext, family: IPFamily): string =>
+  rangesOf(context).find((range) => familyOfCidr(range) === family)!
+
+export type Allocated<T> = { readonly value: T } | { readonly problems: readonly FieldError[] }
+
+const isIPv6Range = (range: string): boolean => range.includes(':')
+
+/** The address at an offset in a CIDR. */
+function addressAt(range: string, offset: number): string {
+  if (!isIPv6Range(range)) return nth(parseCidr(range), offset)
+  const bytes = ipaddr.parseCIDR(range)[0].toByteArray()
+  let rest = offset
+  for (let i = bytes.length - 1; i >= 0 && rest > 0; i--) {
+    rest += bytes[i]!
+    bytes[i] = rest & 255
+    rest = Math.floor(rest / 256)
+  }
+  return ipaddr.fromByteArray(bytes).toString()
+}
+
+const LARGEST_RANGE_BITS = 20
+
+const sizeOf = (range: string): number =>
+  2 ** Math.min((isIPv6Range(range) ? 128 : 32) - Number(range.split('/')[1]), LARGEST_RANGE_BITS)
+
+/** The size of the lower band, which is reserved for static allocation. */
+const reservedOf = (size: number): number => (size < 16 ? 0 : Math.min(Math.max(16, Math.floor(size / 16)), 256))
+
+function freeAddress(range: string, context: KindContext, owner: string): string | undefined {
+  const size = sizeOf(range)
+  const reserved = reservedOf(size)
+  const upper = size - reserved - 1
+  const start = Math.floor(context.draw('service-address', owner) * upper)
+  for (let i = 0; i < size - 2; i++) {
+    const offset = i < upper ? reserved + ((start + i) % upper) : 1 + (i - upper)
+    const address = addressAt(range, offset)
+    if (offset > 0 && !context.get(ADDRESSES, address)) return address
+  }
+  return undefined
+}
+
+function notIn(address: string, range: string): boolean {
+  if (familyOf(address) !== familyOfCidr(range)) return true
+  return isIPv6Range(range)
+    ? !ipaddr.IPv6.parse(address).match(ipaddr.IPv6.parseCIDR(range))
+    : !contains(parseCidr(range), parseIpv4(address)!)
+}
+
+/** The network and broadcast addresses cannot be allocated. */
+const isNetworkOrBroadcast = (address: string, range: string): boolean =>
+  address === addressAt(range, 0) || (!isIPv6Range(range) && address === addressAt(range, sizeOf(range) - 1))
+
+function checkRequestedIp(
+  address: string,
+  range: string,
+  context: KindContext,
+  owned: readonly string[],
+): string | undefined {
+  if (context.dryRun && notIn(address, range))
+    return `the provided IP (${address}) is not in the valid range. The range of valid IPs is ${range}`
+  if (!context.dryRun && (notIn(address, range) || isNetworkOrBroadcast(address, range)))
+    return 'the provided network does not match the current range'
+  const isFree = context.dryRun || owned.includes(address) || !context.get(ADDRESSES, address)
+  return isFree ? undefined : 'provided IP is already allocated'
+}
+
+export const ownerOf = ({ metadata }: KubeObject): string => `${metadata.namespace}/${metadata.name}`
+
+/** Allocates one IP per family. Requested and already owned IPs are kept. */
+export function allocateClusterIps(
+  service: Service,
+  spec: ServiceSpec,
+  owned: readonly string[],
+  context: KindContext,
+): Allocated<ServiceSpec> {
+  if (!needsClusterIP(spec)) return { value: spec }
+  if (isHeadless(spec)) return { value: spec }
+  const { clusterIPs = [], ipFamilies = [] } = spec
+  const owner = ownerOf(service)
+  const addresses: string[] = []
+  for (const [index, family] of ipFamilies.entries()) {
+    const requested = clusterIPs[index]
+    const range = rangeOf(context, family)
+    const error = requested && checkRequestedIp(requested, range, context, owned)
+    if (error)
+      return { problems: [invalid('spec.clusterIPs', clusterIPs, `failed to allocate IP ${requested}: ${error}`)] }
+    const address =
+      requested || (context.dryRun ? addressAt(range, 0) : freeAddress(range, context, `${owner} ${family}`))
+    if (!address)
+      return { problems: [invalid('spec.clusterIPs', clusterIPs, `failed to allocate a serviceIP: range is full`)] }
+    addresses.push(address)
+  }
+  return { value: { ...spec, clusterIP: addresses[0]!, clusterIPs: addresses } }
+}
+
+/** The IPAddress objects for a Service's ClusterIPs, which are stored together with it. */
+export function ipAddressObjectsOf(service: Service): readonly KubeObject[] {
+  const { clusterIPs = [], ipFamilies = [] } = service.spec ?? {}
+  const { namespace, name } = service.metadata
+  return clusterIPs
+    .filter((address) => address !== 'None')
+    .map((address, index) => ({
+      apiVersion: 'networking.k8s.io/v1',
+      kind: 'IPAddress',
+      metadata: {
+        name: address,
+        labels: {
+          'ipaddress.kubernetes.io/ip-family': ipFamilies[index] ?? 'IPv4',
+          'ipaddress.kubernetes.io/managed-by': 'ipallocator.k8s.io',
+        },
+      },
+      spec: { parentRef: { resource: 'services', namespace, name } },
+    })) as unknown as readonly KubeObject[]
+}

@@ -1,0 +1,53 @@
+/**
+ * The create strategy for Services, which allocates ClusterIPs and node ports. Updates are in update-strategy.ts.
+ *
+ * Upstream: pkg/registry/core/service/{strategy.go,storage/storage.go,storage/alloc.go}
+ */
+
+import type { FieldError } from '../../../api/field-error.ts'
+import { invalidStatus } from '../../../api/invalid.ts'
+import type { KindContext } from '../../../api/kind.ts'
+import type { Status } from '../../../api/status.ts'
+import type { Service, ServiceSpec } from '../../../api/types.generated.ts'
+import { type Allocated, allocateClusterIps, clusterFamilies } from './ip-allocator.ts'
+import { initIpFamilies } from './ip-families.ts'
+import { allocateNodePorts } from './port-allocator.ts'
+import { isExternalName, isLoadBalancer, specOf } from './types.ts'
+
+/** Copies `clusterIP` to `clusterIPs`. */
+const withClusterIps = (spec: ServiceSpec): ServiceSpec =>
+  spec.clusterIP && !spec.clusterIPs?.length ? { ...spec, clusterIPs: [spec.clusterIP] } : spec
+
+/** Whether the type can have node ports, even if none are allocated automatically. */
+export const canHaveNodePorts = (spec: ServiceSpec): boolean => spec.type === 'NodePort' || isLoadBalancer(spec)
+
+/** Sets the IP families and allocates ClusterIPs and node ports. */
+export function allocateServiceResources(
+  service: Service,
+  spec: ServiceSpec,
+  old: ServiceSpec | undefined,
+  context: KindContext,
+): Allocated<ServiceSpec> {
+  const withFamilies = initIpFamilies(spec, old, clusterFamilies(context))
+  if ('problems' in withFamilies) return withFamilies
+  const needsAddresses =
+    !old ||
+    isExternalName(old) ||
+    (withFamilies.spec.clusterIPs ?? []).length < (withFamilies.spec.ipFamilies ?? []).length
+  const addressed = needsAddresses
+    ? allocateClusterIps(service, withFamilies.spec, old?.clusterIPs ?? [], context)
+    : { value: withFamilies.spec }
+  if ('problems' in addressed || !canHaveNodePorts(addressed.value)) return addressed
+  return allocateNodePorts(service, addressed.value, old, context)
+}
+
+export const invalidService = (service: Service, errors: readonly FieldError[]): Status =>
+  invalidStatus('Service', service.metadata.name ?? '', errors)
+
+const INITIAL_STATUS = { loadBalancer: {} }
+
+export function beginServiceCreate(service: Service, context: KindContext): Service | Status {
+  const result = allocateServiceResources(service, withClusterIps(specOf(service)), undefined, context)
+  if ('problems' in result) return invalidService(service, result.problems)
+  return { ...service, spec: result.value, status: INITIAL_STATUS }
+}

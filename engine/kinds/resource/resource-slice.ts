@@ -1,0 +1,253 @@
+/**
+ * Validation and preparation of ResourceSlices, in which a DRA driver publishes its devices.
+ *
+ * Upstream: pkg/apis/resource/validation/validation.go (validateResourceSliceSpec)
+ */
+import type { FieldError } from '../../api/field-error.ts'
+import type {
+  CounterSet,
+  Device,
+  DeviceAttribute,
+  DeviceCapacity,
+  DeviceCounterConsumption,
+  DeviceTaint,
+  NodeSelector,
+  ResourcePool,
+  ResourceSlice,
+  ResourceSliceSpec,
+} from '../../api/types.generated.ts'
+import { type Check, each, eachEntry, itemsOf, like, must, NO_ERRORS, oneOf } from '../../api/validate/check.ts'
+import { forbidden, invalid, required, tooLong } from '../../api/validate/field-errors.ts'
+import { dnsLabel, dnsSubdomain, labelValue, qualifiedName } from '../../api/validate/formats.ts'
+import { validateImmutableField } from '../../api/validate/immutable.ts'
+import { internalForm } from '../../api/validate/internal-form.ts'
+import { nodeSelector } from '../core/pod/validate-affinity.ts'
+import { requestPolicy } from './request-policy.ts'
+import { attributeName, bindingConditions, distinct, driverName, EFFECTS, positive } from './validate-requests.ts'
+
+const MAX_POOL_NAME_LENGTH = 253
+
+const notNegative: Check<number> = must((value) => value >= 0, 'must be greater than or equal to zero')
+
+export const poolName: Check<string> = (name, path) =>
+  name === ''
+    ? [required(path)]
+    : [
+        ...(name.length > MAX_POOL_NAME_LENGTH ? [tooLong(path, MAX_POOL_NAME_LENGTH)] : NO_ERRORS),
+        ...name.split('/').flatMap((part) => like(dnsSubdomain)(part, path)),
+      ]
+
+const pool: Check<Partial<ResourcePool>> = ({ name = '', resourceSliceCount = 0, generation = 0 }, path) => [
+  ...poolName(name, `${path}.name`),
+  ...positive(resourceSliceCount, `${path}.resourceSliceCount`),
+  ...notNegative(generation, `${path}.generation`),
+]
+
+const trueOrUnset: Check<boolean> = must((value) => value, 'must be either unset or set to true')
+
+const oneNode: Check<NodeSelector> = (selector, path) => {
+  const { nodeSelectorTerms: terms } = selector
+  const { NodeSelectorTerms: shown } = internalForm('NodeSelector', selector) as { NodeSelectorTerms: unknown }
+  return [
+    ...nodeSelector(selector, path),
+    ...(terms?.length === 1
+      ? NO_ERRORS
+      : [
+          invalid(
+            `${path}.nodeSelectorTerms`,
+            terms?.length === 0 ? terms : shown,
+            'must have exactly one node selector term',
+          ),
+        ]),
+  ]
+}
+
+type NodeSelection = Pick<ResourceSliceSpec, 'nodeName' | 'nodeSelector' | 'allNodes' | 'perDeviceNodeSelection'>
+
+/** Returns the node selection fields that are set, and their errors. */
+function validateNodeSelection(
+  selection: NodeSelection,
+  path: string,
+  emptyName: string,
+): readonly [readonly string[], readonly FieldError[]] {
+  const { nodeName, nodeSelector: selector, allNodes, perDeviceNodeSelection: each } = selection
+  const setFields = [
+    ...(nodeName ? ['`nodeName`'] : NO_ERRORS),
+    ...(selector ? ['`nodeSelector`'] : NO_ERRORS),
+    ...(allNodes ? ['`allNodes`'] : NO_ERRORS),
+    ...(each ? ['`perDeviceNodeSelection`'] : NO_ERRORS),
+  ] as readonly string[]
+  return [
+    setFields,
+    [
+      ...(nodeName === '' ? [invalid(`${path}.nodeName`, '', emptyName)] : NO_ERRORS),
+      ...(nodeName ? like(dnsSubdomain)(nodeName, `${path}.nodeName`) : NO_ERRORS),
+      ...(selector ? oneNode(selector, `${path}.nodeSelector`) : NO_ERRORS),
+      ...(allNodes === undefined ? NO_ERRORS : trueOrUnset(allNodes, `${path}.allNodes`)),
+      ...(each === undefined ? NO_ERRORS : trueOrUnset(each, `${path}.perDeviceNodeSelection`)),
+    ],
+  ]
+}
+
+function exactlyOne(setFields: readonly string[], path: string, detail: string, more = ''): readonly FieldError[] {
+  if (setFields.length === 0) return [required(path, detail)]
+  return setFields.length === 1 ? NO_ERRORS : [invalid(path, `{${setFields.join(', ')}}`, `${detail}${more}`)]
+}
+
+const MAX_VALUE_LENGTH = 64
+const NUMBER = '(0|[1-9]\\d*)'
+const WORD = '(0|[1-9]\\d*|\\d*[a-zA-Z-][0-9a-zA-Z-]*)'
+const SEMVER = new RegExp(
+  `^${NUMBER}\\.${NUMBER}\\.${NUMBER}(-${WORD}(\\.${WORD})*)?(\\+[0-9a-zA-Z-]+(\\.[0-9a-zA-Z-]+)*)?$`,
+)
+
+const valueLength: Check<string> = (text, path) =>
+  text.length > MAX_VALUE_LENGTH ? [tooLong(path, MAX_VALUE_LENGTH)] : NO_ERRORS
+
+const version: Check<string> = (text, path) => [
+  ...(SEMVER.test(text) ? NO_ERRORS : [invalid(path, text, 'must be a string compatible with semver.org spec 2.0.0')]),
+  ...valueLength(text, path),
+]
+
+/** The internal form of an attribute. List values are behind a disabled feature gate. */
+const internalAttribute = ({ int, bool, string, version }: DeviceAttribute): object => ({
+  IntValue: int ?? null,
+  BoolValue: bool ?? null,
+  StringValue: string ?? null,
+  VersionValue: version ?? null,
+  IntValues: null,
+  BoolValues: null,
+  StringValues: null,
+  VersionValues: null,
+})
+
+const attribute = (value: DeviceAttribute | null, path: string, key: string): readonly FieldError[] => {
+  const internal = internalAttribute(value ?? {})
+  const count = Object.values(internal).filter((item) => item !== null).length
+  return [
+    ...attributeName(key, path),
+    ...(value?.string ? valueLength(value.string, `${path}.string`) : NO_ERRORS),
+    ...(typeof value?.version === 'string' ? version(value.version, `${path}.version`) : NO_ERRORS),
+    ...(count === 1 ? NO_ERRORS : [invalid(path, count === 0 ? '' : internal, 'exactly one value must be specified')]),
+  ]
+}
+
+const capacity =
+  (isShared: boolean) =>
+  (value: DeviceCapacity | null, path: string, key: string): readonly FieldError[] => [
+    ...attributeName(key, path),
+    ...(value?.requestPolicy
+      ? isShared
+        ? requestPolicy(value.requestPolicy, value.value, `${path}.requestPolicy`)
+        : [forbidden(`${path}.requestPolicy`, 'allowMultipleAllocations must be true')]
+      : NO_ERRORS),
+  ]
+
+const taint: Check<DeviceTaint | null> = (item, path) => {
+  const { key = '', value = '', effect = '' } = item ?? {}
+  return [
+    ...like(qualifiedName)(key, `${path}.key`),
+    ...(value === '' ? NO_ERRORS : like(labelValue)(value, `${path}.value`)),
+    ...(effect === '' ? [required(`${path}.effect`)] : oneOf(...EFFECTS)(effect, `${path}.effect`)),
+  ]
+}
+
+const named: Check<string> = (name, path) => (name === '' ? [required(path)] : like(dnsLabel)(name, path))
+
+const isEmpty = (map: object | undefined): boolean => Object.keys(map ?? {}).length === 0
+
+const consumption: Check<DeviceCounterConsumption | null> = (item, path) => [
+  ...named(item?.counterSet ?? '', `${path}.counterSet`),
+  ...(isEmpty(item?.counters) ? [required(`${path}.counters`)] : NO_ERRORS),
+]
+
+const counterSet: Check<CounterSet | null> = (item, path) => [
+  ...named(item?.name ?? '', `${path}.name`),
+  ...(isEmpty(item?.counters) ? [required(`${path}.counters`)] : NO_ERRORS),
+]
+
+const IN_SLICE = 'in the ResourceSlice spec'
+const ONLY_EACH = `\`nodeName\`, \`nodeSelector\` and \`allNodes\` can only be set if \`perDeviceNodeSelection\` is set to true ${IN_SLICE}`
+const ONE_EACH = `exactly one of \`nodeName\`, \`nodeSelector\`, or \`allNodes\` is required when \`perDeviceNodeSelection\` is set to true ${IN_SLICE}`
+
+function validateDeviceNodeSelection(device: Device, path: string, isPerDevice: boolean): readonly FieldError[] {
+  if (isPerDevice) {
+    const [setFields, errors] = validateNodeSelection(device, path, 'must not be empty')
+    return [...errors, ...exactlyOne(setFields, path, ONE_EACH)]
+  }
+  const { nodeName, nodeSelector: selector, allNodes } = device
+  return nodeName === undefined && selector === undefined && allNodes === undefined
+    ? NO_ERRORS
+    : [invalid(path, null, ONLY_EACH)]
+}
+
+const device =
+  (isPerDevice: boolean): Check<Device> =>
+  (item, path) => [
+    ...like(dnsLabel)(item.name ?? '', `${path}.name`),
+    ...eachEntry(attribute)(item.attributes ?? {}, `${path}.attributes`),
+    ...eachEntry(capacity(item.allowMultipleAllocations === true))(item.capacity ?? {}, `${path}.capacity`),
+    ...each(taint)(itemsOf(item.taints), `${path}.taints`),
+    ...distinct<DeviceCounterConsumption | null>((set) => set?.counterSet ?? '', consumption)(
+      itemsOf(item.consumesCounters),
+      `${path}.consumesCounters`,
+    ),
+    ...validateDeviceNodeSelection(item, path, isPerDevice),
+    ...bindingConditions(item, path),
+  ]
+
+const ONE_NODE_SELECTION = 'exactly one of `nodeName`, `nodeSelector`, `allNodes`, `perDeviceNodeSelection` is required'
+
+function validateSpec(spec: ResourceSliceSpec, old?: ResourceSliceSpec): readonly FieldError[] {
+  const [setFields, selectionErrors] = validateNodeSelection(
+    spec,
+    'spec',
+    'must be either unset or set to a non-empty string',
+  )
+  const { devices, sharedCounters: shared } = spec
+  return [
+    ...driverName(spec.driver ?? '', 'spec.driver'),
+    ...pool(spec.pool ?? {}, 'spec.pool'),
+    ...(old
+      ? [
+          ...validateImmutableField('spec.pool.name', spec.pool?.name ?? '', old.pool?.name ?? ''),
+          ...validateImmutableField('spec.driver', spec.driver ?? '', old.driver ?? ''),
+          ...validateImmutableField('spec.nodeName', spec.nodeName, old.nodeName),
+        ]
+      : NO_ERRORS),
+    ...selectionErrors,
+    ...exactlyOne(setFields, 'spec', ONE_NODE_SELECTION, ', but multiple fields are set'),
+    ...(itemsOf(devices).length > 0 && itemsOf(shared).length > 0
+      ? [invalid('spec', '', 'only one of `sharedCounters` or `devices` is allowed')]
+      : NO_ERRORS),
+    ...distinct<Device>(({ name = '' }) => name, device(spec.perDeviceNodeSelection === true))(
+      itemsOf(devices),
+      'spec.devices',
+    ),
+    ...distinct<CounterSet | null>((set) => set?.name ?? '', counterSet)(itemsOf(shared), 'spec.sharedCounters'),
+  ]
+}
+
+export const validateSlice = ({ spec }: ResourceSlice): readonly FieldError[] => validateSpec(spec)
+
+export const validateSliceUpdate = ({ spec }: ResourceSlice, old: ResourceSlice): readonly FieldError[] =>
+  validateSpec(spec, old.spec)
+
+/** Drops list attributes and node allocatable mappings, whose feature gates are off, and timestamps new taints. */
+const prepareDevice = (now: string) => (item: Device) => {
+  const { nodeAllocatableResourceMappings: _mappings, attributes, taints, ...rest } = item
+  const scalars = ([key, value]: readonly [string, DeviceAttribute]) => {
+    const { ints: _ints, bools: _bools, strings: _strings, versions: _versions, ...scalar } = value ?? {}
+    return [key, scalar] as const
+  }
+  return {
+    ...rest,
+    ...(attributes && { attributes: Object.fromEntries(Object.entries(attributes).map(scalars)) }),
+    ...(taints && { taints: taints.map((taint) => ({ timeAdded: now, ...taint })) }),
+  }
+}
+
+export function prepareResourceSlice(slice: ResourceSlice, now: string): ResourceSlice {
+  const { devices } = slice.spec
+  return devices ? { ...slice, spec: { ...slice.spec, devices: devices.map(prepareDevice(now)) } } : slice
+}

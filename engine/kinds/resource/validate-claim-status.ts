@@ -1,0 +1,150 @@
+/**
+ * Validation of a ResourceClaim's status: allocation, consumers and device statuses.
+ *
+ * Upstream: pkg/apis/resource/validation/validation.go (validateResourceClaimStatusUpdate)
+ */
+import { equalJson } from '../../api/equal.ts'
+import type { FieldError } from '../../api/field-error.ts'
+import type {
+  AllocatedDeviceStatus,
+  AllocationResult,
+  DeviceAllocationConfiguration,
+  DeviceRequestAllocationResult,
+  NetworkDeviceData,
+  ResourceClaim,
+  ResourceClaimConsumerReference,
+} from '../../api/types.generated.ts'
+import { interfaceAddress } from '../../api/validate/addresses.ts'
+import {
+  all,
+  at,
+  atMostBytes,
+  atMostItems,
+  type Check,
+  each,
+  itemsOf,
+  like,
+  NO_ERRORS,
+  oneOf,
+  requiredField,
+} from '../../api/validate/check.ts'
+import { conditions } from '../../api/validate/conditions.ts'
+import { forbidden, invalid } from '../../api/validate/field-errors.ts'
+import { dnsLabel } from '../../api/validate/formats.ts'
+import { internalForm } from '../../api/validate/internal-form.ts'
+import { nodeSelector } from '../core/pod/validate-affinity.ts'
+import { poolName } from './resource-slice.ts'
+import { bindingConditions, configuration, distinct, driverName, namesIn, requestOf } from './validate-requests.ts'
+
+/** Uses the messages of upstream's UUID library. */
+const uuid: Check<string> = (text, path) => {
+  const detail = text.length === 36 ? 'invalid UUID format' : `invalid UUID length: ${text.length}`
+  return /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i.test(text)
+    ? NO_ERRORS
+    : [invalid(path, text, `error validating uid: ${detail}`)]
+}
+
+/** The fields that identify a device. */
+const deviceId = all<Pick<AllocatedDeviceStatus, 'driver' | 'pool' | 'device' | 'shareID'>>(
+  ({ driver }, path) => driverName(driver, `${path}.driver`),
+  ({ pool }, path) => poolName(pool, `${path}.pool`),
+  requiredField('device', like(dnsLabel)),
+  at('shareID', uuid),
+)
+
+type RequestNameCheck = Check<string>
+
+const result = (requestName: RequestNameCheck): Check<DeviceRequestAllocationResult> =>
+  all<DeviceRequestAllocationResult>(
+    ({ request = '' }, path) => requestName(request, `${path}.request`),
+    deviceId,
+    bindingConditions,
+  )
+
+const allocationConfig = (requestName: RequestNameCheck): Check<DeviceAllocationConfiguration> =>
+  all<DeviceAllocationConfiguration>(
+    requiredField('source', oneOf('FromClaim', 'FromClass')),
+    at(
+      'requests',
+      distinct((name) => name, requestName),
+    ),
+    configuration,
+  )
+
+const allocationResult = (requestName: RequestNameCheck): Check<AllocationResult> =>
+  all<AllocationResult>(
+    at('devices', all(at('results', each(result(requestName))), at('config', each(allocationConfig(requestName))))),
+    at('nodeSelector', nodeSelector),
+  )
+
+/** An allocation is validated when it is set, and is immutable afterward. */
+function validateAllocation(
+  { spec, status }: ResourceClaim,
+  before: AllocationResult | undefined,
+): readonly FieldError[] {
+  const { allocation } = status ?? {}
+  const path = 'status.allocation'
+  if (!allocation) return NO_ERRORS
+  if (!before) return allocationResult(requestOf(namesIn(itemsOf(spec.devices?.requests))))(allocation, path)
+  if (equalJson(allocation, before)) return NO_ERRORS
+  return [invalid(path, internalForm('AllocationResult', allocation, 'resource.v1'), 'field is immutable')]
+}
+
+const consumer = all<ResourceClaimConsumerReference>(
+  requiredField('resource'),
+  requiredField('name'),
+  requiredField('uid'),
+)
+
+const UNALLOCATED = 'may not be specified when `allocated` is not set'
+const BEING_DELETED = 'new entries may not be added while `deallocationRequested` or `deletionTimestamp` are set'
+
+function validateReservedFor(
+  { metadata, status }: ResourceClaim,
+  { status: before }: ResourceClaim,
+): readonly FieldError[] {
+  const path = 'status.reservedFor'
+  const list = itemsOf(status?.reservedFor)
+  const isNew = (reference: ResourceClaimConsumerReference) =>
+    !itemsOf(before?.reservedFor).some((other) => equalJson(other, reference))
+  return [
+    ...distinct<ResourceClaimConsumerReference>(({ uid }) => uid, consumer)(list, path),
+    ...(list.length > 0 && !status?.allocation ? [forbidden(path, UNALLOCATED)] : NO_ERRORS),
+    ...(status?.allocation && metadata.deletionTimestamp && list.some(isNew)
+      ? [forbidden(path, BEING_DELETED)]
+      : NO_ERRORS),
+  ]
+}
+
+const network = all<NetworkDeviceData>(
+  at('interfaceName', atMostBytes(256)),
+  at('hardwareAddress', atMostBytes(128)),
+  at(
+    'ips',
+    distinct((address) => address, interfaceAddress),
+  ),
+)
+
+const MAX_CONDITIONS = 8
+
+const device = (results: readonly DeviceRequestAllocationResult[]): Check<AllocatedDeviceStatus> =>
+  all<AllocatedDeviceStatus>(
+    deviceId,
+    ({ driver, pool, device, shareID }, path) => {
+      const isThis = (other: DeviceRequestAllocationResult) =>
+        other.driver === driver && other.pool === pool && other.device === device && other.shareID === shareID
+      const shown = { Driver: driver, Pool: pool, Device: device, ShareID: shareID ?? '' }
+      return results.some(isThis) ? NO_ERRORS : [invalid(path, shown, 'must be an allocated device in the claim')]
+    },
+    at('conditions', all(atMostItems(MAX_CONDITIONS), conditions)),
+    at('networkData', network),
+  )
+
+export const validateClaimStatus = (claim: ResourceClaim, old: ResourceClaim): readonly FieldError[] => [
+  ...validateAllocation(claim, old.status?.allocation),
+  ...validateReservedFor(claim, old),
+  ...each(device(itemsOf(claim.status?.allocation?.devices?.results)))(
+    itemsOf(claim.status?.devices),
+    'status.devices',
+  ),
+]

@@ -1,0 +1,219 @@
+/**
+ * Validation of Dynamic Resource Allocation (DRA) device requests, shared by ResourceClaims, their templates and
+ * DeviceClasses.
+ *
+ * Upstream: pkg/apis/resource/validation/validation.go
+ */
+import { deviceSelectorError } from '../../api/expressions/device.ts'
+import type {
+  Device,
+  DeviceClaim,
+  DeviceClaimConfiguration,
+  DeviceClassConfiguration,
+  DeviceConstraint,
+  DeviceRequest,
+  DeviceSelector,
+  DeviceSubRequest,
+  DeviceToleration,
+  ExactDeviceRequest,
+  OpaqueDeviceConfiguration,
+} from '../../api/types.generated.ts'
+import { all, at, type Check, each, itemsOf, join, like, must, NO_ERRORS, oneOf } from '../../api/validate/check.ts'
+import { duplicate, invalid, required, tooLong } from '../../api/validate/field-errors.ts'
+import { dnsLabel, dnsSubdomain, labelValue, patternText, qualifiedName } from '../../api/validate/formats.ts'
+
+export const positive: Check<number> = must((value) => value > 0, 'must be greater than zero')
+
+/** Validates each item and rejects duplicates. */
+export const distinct =
+  <T>(name: (item: T) => unknown, check: Check<T>): Check<readonly T[]> =>
+  (list, path) => [
+    ...each(check)(list, path),
+    ...list.flatMap((item, index) =>
+      list.slice(0, index).some((other) => name(other) === name(item))
+        ? [duplicate(`${path}[${index}]`, name(item))]
+        : NO_ERRORS,
+    ),
+  ]
+
+const MAX_DRIVER_NAME_LENGTH = 63
+
+export const driverName: Check<string> = (name, path) =>
+  name === ''
+    ? [required(path)]
+    : [
+        ...(name.length > MAX_DRIVER_NAME_LENGTH ? [tooLong(path, MAX_DRIVER_NAME_LENGTH)] : NO_ERRORS),
+        ...dnsSubdomain(name.toLowerCase()).map((detail) => invalid(path, name, detail)),
+      ]
+
+const conditions = distinct<string | null>(
+  (name) => name,
+  (name, path) => like(qualifiedName)(name ?? '', path),
+)
+
+/** `bindingConditions` and `bindingFailureConditions` must be set together. */
+export const bindingConditions: Check<Pick<Device, 'bindingConditions' | 'bindingFailureConditions'>> = (
+  item,
+  path,
+) => {
+  const { bindingConditions: waits, bindingFailureConditions: failures } = item
+  const isAlone = itemsOf(waits).length > 0 && itemsOf(failures).length === 0
+  const isOnlyFailing = itemsOf(waits).length === 0 && itemsOf(failures).length > 0
+  const failing = `${path}.bindingFailureConditions`
+  const waiting = `${path}.bindingConditions`
+  return [
+    ...conditions(itemsOf(waits), waiting),
+    ...conditions(itemsOf(failures), failing),
+    ...(isAlone
+      ? [invalid(failing, failures, 'bindingFailureConditions are required to use bindingConditions')]
+      : NO_ERRORS),
+    ...(isOnlyFailing
+      ? [invalid(waiting, waits, 'bindingConditions are required to use bindingFailureConditions')]
+      : NO_ERRORS),
+  ]
+}
+
+const MAX_IDENTIFIER_LENGTH = 32
+const C_IDENTIFIER = '[A-Za-z_][A-Za-z0-9_]*'
+const identifierText = patternText(
+  "a valid C identifier must start with alphabetic character or '_', followed by a string of alphanumeric characters or '_'",
+  C_IDENTIFIER,
+  ['my_name', 'MY_NAME', 'MyName'],
+)
+const isIdentifier = new RegExp(`^${C_IDENTIFIER}$`)
+
+const identifier: Check<string> = (name, path) => [
+  ...(name.length > MAX_IDENTIFIER_LENGTH ? [tooLong(path, MAX_IDENTIFIER_LENGTH)] : NO_ERRORS),
+  ...(isIdentifier.test(name) ? NO_ERRORS : [invalid(path, name, identifierText)]),
+]
+
+/** An attribute name is `name` or `driver.example.com/name`. */
+export const attributeName: Check<string> = (name, path) => {
+  if (name === '') return [required(path, 'name required')]
+  const [first = '', second] = name.split('/')
+  if (second === undefined) return identifier(first, path)
+  return [
+    ...(first === '' ? [required(path, 'the domain must not be empty')] : driverName(first, path)),
+    ...(second === '' ? [required(path, 'the name must not be empty')] : identifier(second, path)),
+  ]
+}
+
+const fullAttributeName: Check<string> = (name, path) => [
+  ...(name === '' ? identifier(name, path) : attributeName(name, path)),
+  ...(name.includes('/')
+    ? NO_ERRORS
+    : [invalid(path, name, 'a fully qualified name must be a domain and a name separated by a slash')]),
+]
+
+export const selector: Check<DeviceSelector | null> = (item, path) => {
+  if (!item?.cel) return [required(`${path}.cel`)]
+  const { expression = '' } = item.cel
+  const error = deviceSelectorError(expression)
+  return error === undefined ? NO_ERRORS : [invalid(`${path}.cel.expression`, expression, error)]
+}
+
+const opaque: Check<OpaqueDeviceConfiguration> = ({ driver = '', parameters }, path) => {
+  const at = `${path}.parameters`
+  if (parameters === undefined || parameters === null) return [...driverName(driver, `${path}.driver`), required(at)]
+  const isObject = typeof parameters === 'object' && !Array.isArray(parameters)
+  return [
+    ...driverName(driver, `${path}.driver`),
+    ...(isObject ? NO_ERRORS : [invalid(at, '<value omitted>', 'must be a valid JSON object')]),
+  ]
+}
+
+export const configuration: Check<DeviceClassConfiguration | null> = (item, path) =>
+  item?.opaque ? opaque(item.opaque, `${path}.opaque`) : [required(`${path}.opaque`)]
+
+export const EFFECTS = ['NoExecute', 'NoSchedule', 'None']
+
+const toleration: Check<DeviceToleration> = ({ key, operator = '', value = '', effect }, path) => [
+  ...(key ? like(qualifiedName)(key, `${path}.key`) : NO_ERRORS),
+  ...oneOf('Equal', 'Exists')(operator, `${path}.operator`),
+  ...(operator === 'Equal' ? like(labelValue)(value, `${path}.value`) : NO_ERRORS),
+  ...(operator === 'Exists' && value !== ''
+    ? [invalid(`${path}.value`, value, 'must be empty for operator `Exists`')]
+    : NO_ERRORS),
+  ...(effect ? oneOf(...EFFECTS)(effect, `${path}.effect`) : NO_ERRORS),
+]
+
+const className: Check<string> = (name, path) => (name === '' ? [required(path)] : like(dnsSubdomain)(name, path))
+
+const amount: Check<Pick<ExactDeviceRequest, 'allocationMode' | 'count'>> = ({ allocationMode, count = 0 }, path) => {
+  if (allocationMode === 'ExactCount') return positive(count, `${path}.count`)
+  if (allocationMode !== 'All') return oneOf('All', 'ExactCount')(allocationMode ?? '', `${path}.allocationMode`)
+  return count === 0
+    ? NO_ERRORS
+    : [invalid(`${path}.count`, count, "must not be specified when allocationMode is 'All'")]
+}
+
+const requestDetails: Check<ExactDeviceRequest | DeviceSubRequest> = all<ExactDeviceRequest | DeviceSubRequest>(
+  ({ deviceClassName = '' }, path) => className(deviceClassName, `${path}.deviceClassName`),
+  at('selectors', each(selector)),
+  amount,
+  at('tolerations', each(toleration)),
+)
+
+const label = like(dnsLabel)
+
+const subrequest: Check<DeviceSubRequest> = (item, path) => [
+  ...label(item.name ?? '', `${path}.name`),
+  ...requestDetails(item, path),
+]
+
+const ONE_REQUEST_TYPE = 'exactly one of `exactly` or `firstAvailable` is required'
+
+const request: Check<DeviceRequest> = ({ name = '', exactly, firstAvailable }, path) => {
+  const subrequests = itemsOf(firstAvailable)
+  const named = label(name, `${path}.name`)
+  if (exactly && subrequests.length > 0)
+    return [...named, invalid(path, null, `${ONE_REQUEST_TYPE}, but multiple fields are set`)]
+  return [
+    ...named,
+    ...distinct<DeviceSubRequest>((item) => item.name ?? '', subrequest)(subrequests, `${path}.firstAvailable`),
+    ...(exactly ? requestDetails(exactly, `${path}.exactly`) : NO_ERRORS),
+    ...(exactly || subrequests.length > 0 ? NO_ERRORS : [required(path, ONE_REQUEST_TYPE)]),
+  ]
+}
+
+/** Validates a reference to `request` or `request/subrequest`. */
+export const requestOf = (names: ReadonlySet<string>): Check<string> => {
+  const known = must<string>(
+    (name) => names.has(name),
+    "must be the name of a request in the claim or the name of a request and a subrequest separated by '/'",
+  )
+  return (name, path) => [...name.split('/').flatMap((part) => label(part, path)), ...known(name, path)]
+}
+
+export const namesIn = (requests: readonly DeviceRequest[]): ReadonlySet<string> =>
+  new Set(
+    requests.flatMap(({ name, firstAvailable }) => [
+      name,
+      ...itemsOf(firstAvailable).map((subrequest) => `${name}/${subrequest.name}`),
+    ]),
+  )
+
+const ONE_ATTRIBUTE = 'exactly one of "matchAttribute" or "distinctAttribute" is required, but multiple fields are set'
+
+const identity = (name: string): string => name
+
+export const deviceClaim: Check<DeviceClaim> = (claim, path) => {
+  const requests = itemsOf(claim.requests)
+  const requestNames = distinct(identity, requestOf(namesIn(requests)))
+  const constraint: Check<DeviceConstraint> = (item, at) => {
+    const { matchAttribute: match, distinctAttribute: differ } = item
+    return [
+      ...requestNames(itemsOf(item.requests), `${at}.requests`),
+      ...(match === undefined ? NO_ERRORS : fullAttributeName(match, `${at}.matchAttribute`)),
+      ...(differ === undefined ? NO_ERRORS : fullAttributeName(differ, `${at}.distinctAttribute`)),
+      ...(match === undefined && differ === undefined ? [required(at, ONE_ATTRIBUTE)] : NO_ERRORS),
+    ]
+  }
+  const config: Check<DeviceClaimConfiguration> = (item, at) =>
+    join(requestNames(itemsOf(item.requests), `${at}.requests`), configuration(item, at))
+  return [
+    ...distinct<DeviceRequest>(({ name = '' }) => name, request)(requests, `${path}.requests`),
+    ...each(constraint)(itemsOf(claim.constraints), `${path}.constraints`),
+    ...each(config)(itemsOf(claim.config), `${path}.config`),
+  ]
+}

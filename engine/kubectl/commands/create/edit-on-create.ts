@@ -1,0 +1,57 @@
+/**
+ * `kubectl create --edit`: opens each object in the editor and creates the saved version.
+ *
+ * Upstream: staging/src/k8s.io/kubectl/pkg/cmd/create/create.go (RunEditOnCreate)
+ */
+import type { CommandResult, Invocation, ProgramResult, Progress } from '../../command.ts'
+import { pathOf } from '../../discovery.ts'
+import { afterEditor, formatTargetRef, openEditor } from '../../editor.ts'
+import { combineErrors, isKubectlError, type KubectlError } from '../../errors.ts'
+import { printerFor } from '../../printers/output.ts'
+import { filenameOptionsOf, planTargets, type Target } from '../../resource-builder.ts'
+import { requestObject } from '../../session.ts'
+import { withAppliedConfiguration } from '../apply.ts'
+import { fieldValidationOf, managerOf } from './generator.ts'
+
+export function runEditOnCreate(invocation: Invocation): CommandResult {
+  const { flags, session } = invocation
+  const plan = planTargets(session, {
+    args: [],
+    ...filenameOptionsOf(flags),
+    labelSelector: flags.text('selector'),
+  })
+  if (isKubectlError(plan)) return plan
+  const error = plan.is === 'targets' ? combineErrors(plan.refusals) : undefined
+  return error ?? editNext(invocation, plan.is === 'targets' ? plan.targets : [])
+}
+
+function editNext(invocation: Invocation, [first, ...left]: readonly Target[]): CommandResult {
+  return first && openEditor(invocation, [first.object], formatTargetRef(first), { left })
+}
+
+function createEdited(invocation: Invocation, targets: readonly Target[]): KubectlError | undefined {
+  const { flags, session } = invocation
+  const printer = printerFor(session, flags, { operation: 'created' })
+  if (isKubectlError(printer)) return printer
+  const fieldValidation = fieldValidationOf(flags)
+  if (isKubectlError(fieldValidation)) return fieldValidation
+  for (const { resource, namespace, object } of targets) {
+    const created = requestObject(session, {
+      method: 'POST',
+      path: pathOf(resource, namespace || undefined),
+      query: { ...managerOf(flags), fieldValidation },
+      contentType: 'application/json',
+      body: flags.on('save-config') ? withAppliedConfiguration(object) : object,
+    })
+    const error = isKubectlError(created) ? created : printer.print(created)
+    if (error) return error
+  }
+  return undefined
+}
+
+export function createAfterEdit(invocation: Invocation, progress: Progress, ended?: ProgramResult): CommandResult {
+  const { left } = progress as { readonly left: readonly Target[] }
+  return (
+    afterEditor(invocation, progress, ended, (saved) => createEdited(invocation, saved)) ?? editNext(invocation, left)
+  )
+}

@@ -1,0 +1,85 @@
+/**
+ * Loads the files that a kustomization refers to and parses their resources. By default, only files in or below the
+ * kustomization root can be loaded.
+ *
+ * Upstream: sigs.k8s.io/kustomize/api/internal/loader/fileloader.go, api/resource/factory.go
+ */
+import { goValue } from '../../std/go-value.ts'
+import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath } from '../../std/json-value.ts'
+import { parseYaml, splitYaml } from '../../std/yaml.ts'
+import type { Client, FileContent } from '../client.ts'
+import { isKubectlError, type KubectlError, kubectlError } from '../errors.ts'
+import { absolutePath, joinPath, listFiles, readFile } from '../paths.ts'
+import type { ChartOptions } from './helm-charts.ts'
+import type { MergeSchema } from './merge-schema.ts'
+import { newResource, type Resource } from './resource.ts'
+
+export interface Loader {
+  readonly client: Client
+  readonly directory: string
+  /** Whether files outside the root can be loaded (LoadRestrictionsNone). */
+  readonly isFree: boolean
+  /** Set if Helm charts are enabled. */
+  readonly charts?: ChartOptions | undefined
+  /** The merge schema from the `openapi` field. */
+  readonly schema?: MergeSchema | undefined
+}
+
+/** The error for a missing path, which names its first missing component. */
+export function missingPathError(client: Client, path: string): string {
+  const parts = absolutePath(client, path).split('/').slice(1)
+  const prefixes = parts.map((_, index) => `/${parts.slice(0, index + 1).join('/')}`)
+  const missing =
+    prefixes.find((prefix) => !listFiles(client, prefix) && readFile(client, prefix) === undefined) ?? prefixes.at(-1)
+  return `evalsymlink failure on '${path}' : lstat ${missing}: no such file or directory`
+}
+
+export const isWithin = (path: string, directory: string): boolean =>
+  path.startsWith(`${directory === '/' ? '' : directory}/`)
+
+export function loadFile({ client, directory, isFree }: Loader, path: string): FileContent | KubectlError {
+  const file = absolutePath(client, joinPath(directory, path))
+  if (listFiles(client, file)) return kubectlError(`'${file}' must resolve to a file`)
+  const content = readFile(client, file)
+  if (content === undefined) return kubectlError(missingPathError(client, file))
+  return isFree || isWithin(file, directory)
+    ? content
+    : kubectlError(`security; file '${file}' is not in or below '${directory}'`)
+}
+
+/** An object's type and metadata as Go prints them. */
+function headText({ apiVersion = '', kind = '', metadata }: JsonObject): string {
+  const { name = '', namespace = '', labels = {}, annotations = {} } = isMap(metadata) ? metadata : {}
+  return `{{${String(apiVersion)} ${String(kind)}} {{${String(name)} ${String(namespace)}} ${goValue(labels)} ${goValue(annotations)}}}`
+}
+
+export const MALFORMED = 'MalformedYAMLError'
+
+/** Returns a document's resources, expanding List kinds. */
+function expandDocument(value: JsonValue): readonly Resource[] | KubectlError {
+  if (!isMap(value) || !(value.metadata ?? value.kind ?? value.apiVersion))
+    return kubectlError('missing Resource metadata')
+  if (!value.kind) return kubectlError(`missing kind in object ${headText(value)}`)
+  if (typeof value.kind === 'string' && value.kind.endsWith('List') && isList(value.items)) {
+    const items = value.items.map(expandDocument)
+    return items.find(isKubectlError) ?? (items as readonly (readonly Resource[])[]).flat()
+  }
+  return jsonAtPath(value, 'metadata', 'name')
+    ? [newResource(value)]
+    : kubectlError(`missing metadata.name in object ${headText(value)}`)
+}
+
+export function parseResources(text: string, file: string): readonly Resource[] | KubectlError {
+  const all: Resource[] = []
+  for (const part of splitYaml(text)) {
+    // Unlike kubectl, kustomize adds no final newline, which changes a block scalar at the end of the file.
+    const isUnterminated = !text.endsWith('\n') && text.endsWith(part.text.slice(0, -1))
+    const parsed = parseYaml(isUnterminated ? part.text.slice(0, -1) : part.text, { keepsWords: true })
+    if (!parsed.ok) return kubectlError(`${MALFORMED}: yaml: ${parsed.problem.says} in File: ${file}`)
+    if (parsed.empty || parsed.value === null) continue
+    const found = expandDocument(parsed.value)
+    if (isKubectlError(found)) return found
+    all.push(...found)
+  }
+  return all
+}

@@ -1,0 +1,277 @@
+/**
+ * The CEL type checker: resolves fields and overloads, and reports all errors with upstream's messages.
+ *
+ * Upstream: github.com/google/cel-go/checker/{checker,errors}.go
+ */
+import type { Functions, Overload } from './functions.ts'
+import type { SourceError } from './lexer.ts'
+import type { Call, Comprehension, Node } from './parser.ts'
+import { withPattern } from './patterns.ts'
+import {
+  BOOL,
+  DYN,
+  ERROR_TYPE,
+  INT,
+  isAny,
+  isAssignable,
+  listOf,
+  mapOf,
+  optionalOf,
+  sameType,
+  substitute,
+  type Type,
+  type TypeBindings,
+  typeOf,
+  typeText,
+} from './types.ts'
+import { kindOf } from './values.ts'
+
+/** The declarations available to an expression. */
+export interface Scope {
+  readonly variables: Readonly<Record<string, Type>>
+  readonly functions: Functions
+  /** The object types that it can construct. */
+  readonly objects?: (name: string) => Type | undefined
+}
+
+interface CheckContext extends Scope {
+  readonly mistakes: SourceError[]
+  /** Findings of the AST validators, reported only if there are no type errors. */
+  readonly validatorErrors: SourceError[]
+  readonly types: Map<Node, Type>
+}
+
+function reportError({ mistakes: errors }: CheckContext, at: number, text: string): Type {
+  errors.push({ at, text })
+  return ERROR_TYPE
+}
+
+const undeclared = (ctx: CheckContext, at: number, name: string): Type =>
+  reportError(ctx, at, `undeclared reference to '${name}' (in container '')`)
+
+const isOptional = ({ name }: Type): boolean => name === 'optional_type'
+
+const TYPE_NAMES =
+  /^(?:int|uint|double|string|bytes|bool|list|map|null_type|type|dyn|google\.protobuf\.(?:Timestamp|Duration))$/
+
+const TYPES_OF_NAMES: Readonly<Record<string, string>> = { null_type: 'null', list: 'list(dyn)', map: 'map(dyn, dyn)' }
+
+function nameType(ctx: CheckContext, name: string, at: number): Type {
+  if (Object.hasOwn(ctx.variables, name)) return ctx.variables[name]!
+  if (TYPE_NAMES.test(name)) return { name: 'type', of: [typeOf(TYPES_OF_NAMES[name] ?? name)] }
+  const objectType = ctx.objects?.(name)
+  return objectType ? { name: 'type', of: [objectType] } : undeclared(ctx, at, name)
+}
+
+/** A field of an optional value is optional too. */
+function fieldType(ctx: CheckContext, of: Type, name: string, at: number): Type {
+  if (isOptional(of)) return optionalOf(fieldType(ctx, of.of![0]!, name, at))
+  if (isAny(of)) return of
+  if (of.name === 'map') return of.of![1]!
+  if (!of.field) return reportError(ctx, at, `type '${typeText(of)}' does not support field selection`)
+  return of.field(name) ?? reportError(ctx, at, `undefined field '${name}'`)
+}
+
+const argsText = (takes: readonly Type[], isMember: boolean): string => {
+  const texts = takes.map(typeText)
+  return isMember ? `${texts[0]}.(${texts.slice(1).join(', ')})` : `(${texts.join(', ')})`
+}
+
+function resultOf(overload: Overload, argTypes: readonly Type[]): Type | undefined {
+  const bindings: TypeBindings = new Map()
+  const isValid =
+    overload.takes.length === argTypes.length &&
+    overload.takes.every((type, i) => isAssignable(argTypes[i]!, type, bindings))
+  return isValid ? substitute(overload.gives, bindings) : undefined
+}
+
+/** If several overloads match with different result types, the result is `dyn`. */
+function callType(ctx: CheckContext, { name, at }: Call, argTypes: readonly Type[], isMember: boolean): Type {
+  const overloads = ctx.functions.get(name)
+  if (!overloads) return undeclared(ctx, at, name.replace(/^.*\./, ''))
+  const results = overloads
+    .filter((one) => one.isMember === isMember)
+    .flatMap((overload) => resultOf(overload, argTypes) ?? [])
+  const [first] = results
+  if (!first) {
+    const text = `found no matching overload for '${name}' applied to '${argsText(argTypes, isMember)}'`
+    return reportError(ctx, at, text)
+  }
+  return results.every((one) => sameType(one, first)) ? first : DYN
+}
+
+function checkLogical(ctx: CheckContext, { args }: Call): Type {
+  for (const node of args) expectType(ctx, node, BOOL, checkNode(ctx, node))
+  return BOOL
+}
+
+function expectType(ctx: CheckContext, { at }: Node, expected: Type, found: Type): void {
+  if (!isAssignable(found, expected, new Map()))
+    reportError(ctx, at, `expected type '${typeText(expected)}' but found '${typeText(found)}'`)
+}
+
+/** `sets.contains(…)` is a namespaced function, not a member call. */
+export const qualifiedNameOf = ({ name, target }: Call, functions: Functions): string | undefined =>
+  target?.is === 'name' && functions.has(`${target.name}.${name}`) ? `${target.name}.${name}` : undefined
+
+const LITERALS: Readonly<Record<string, RegExp>> = {
+  timestamp: /^\d{4}-\d\d-\d\d[Tt]\d\d:\d\d:\d\d/,
+  duration: /^[-+]?(?:0|(?:\d*\.?\d+(?:ns|us|µs|ms|s|m|h))+)$/,
+}
+
+const isPattern = (source: string): boolean => withPattern(source, () => true) === true
+
+/** Validates literal timestamps, durations and regular expressions at compile time. */
+function validateLiteral({ validatorErrors }: CheckContext, { name, args }: Call): void {
+  const last = args.at(-1)
+  if (last?.is !== 'literal' || typeof last.value !== 'string') return
+  const isValid = name === 'matches' ? isPattern(last.value) : (LITERALS[name]?.test(last.value) ?? true)
+  if (!isValid) validatorErrors.push({ at: last.at, text: `invalid ${name} argument` })
+}
+
+function checkCall(ctx: CheckContext, call: Call): Type {
+  if (call.name === '_&&_' || call.name === '_||_') return checkLogical(ctx, call)
+  const qualified = qualifiedNameOf(call, ctx.functions)
+  const target = qualified || !call.target ? [] : [checkNode(ctx, call.target)]
+  const within = call.name === 'format' ? { ...ctx, validatorErrors: [] } : ctx
+  const argTypes = [...target, ...call.args.map((node) => checkNode(within, node))]
+  validateLiteral(ctx, call)
+  return callType(ctx, qualified ? { ...call, name: qualified } : call, argTypes, target.length > 0)
+}
+
+const isEmpty = (node: Node): boolean =>
+  (node.is === 'list' && node.items.length === 0) || (node.is === 'map' && node.entries.length === 0)
+
+/** The common type of the elements; `dyn` if they differ. */
+function commonType(ctx: CheckContext, nodes: readonly Node[], types: readonly Type[]): Type {
+  const nonEmpty = types.filter((_type, index) => !isEmpty(nodes[index]!))
+  const first = nonEmpty[0] ?? types[0] ?? DYN
+  const other = types.findIndex((type, index) => !isEmpty(nodes[index]!) && !sameType(type, first))
+  if (other < 0) return first
+  const text = `expected type '${typeText(first)}' but found '${typeText(types[other]!)}'`
+  ctx.validatorErrors.push({ at: nodes[other]!.at, text })
+  return DYN
+}
+
+const inner = (type: Type): Type => (isOptional(type) ? type.of![0]! : type)
+
+function checkList(ctx: CheckContext, { items, optional }: Extract<Node, { is: 'list' }>): Type {
+  const types = items.map((node, index) =>
+    optional.includes(index) ? inner(checkNode(ctx, node)) : checkNode(ctx, node),
+  )
+  return listOf(commonType(ctx, items, types))
+}
+
+function checkMap(ctx: CheckContext, { entries }: Extract<Node, { is: 'map' }>): Type {
+  const keys = entries.map(({ key }) => checkNode(ctx, key))
+  const values = entries.map(({ value, isOptional: isOptionalEntry }) =>
+    isOptionalEntry ? inner(checkNode(ctx, value)) : checkNode(ctx, value),
+  )
+  return mapOf(
+    commonType(
+      ctx,
+      entries.map(({ key }) => key),
+      keys,
+    ),
+    commonType(
+      ctx,
+      entries.map(({ value }) => value),
+      values,
+    ),
+  )
+}
+
+function checkObject(ctx: CheckContext, { type, fields, at }: Extract<Node, { is: 'object' }>): Type {
+  const objectType = ctx.objects?.(type)
+  if (!objectType) return undeclared(ctx, at, type)
+  for (const { name, value, isOptional: isOptionalEntry, at: colon } of fields) {
+    const found = isOptionalEntry ? inner(checkNode(ctx, value)) : checkNode(ctx, value)
+    const expected = fieldType(ctx, objectType, name, colon)
+    if (!isAssignable(found, expected, new Map())) {
+      const text = `expected type of field '${name}' is '${typeText(expected)}' but provided type is '${typeText(found)}'`
+      reportError(ctx, colon, text)
+    }
+  }
+  return objectType
+}
+
+const ITERATION_TYPES: Readonly<Record<string, (range: Type) => readonly Type[]>> = {
+  list: ({ of }) => [INT, of![0]!],
+  map: ({ of }) => of!,
+  dyn: () => [DYN, DYN],
+  '!error!': () => [DYN, DYN],
+}
+
+/** The comprehension's variables: one binds the list item or map key, two bind index or key and value. */
+function namesOf(ctx: CheckContext, { range, names, name }: Comprehension, type: Type): Readonly<Record<string, Type>> {
+  if (name.startsWith('opt')) return { [names[0]!]: inner(type) }
+  const text = `expression of type '${typeText(type)}' cannot be range of a comprehension (must be list, map, or dynamic)`
+  const [key, value] = ITERATION_TYPES[type.name]?.(type) ?? [reportError(ctx, range.at, text), ERROR_TYPE]
+  if (names.length === 2) return { [names[0]!]: key!, [names[1]!]: value! }
+  return { [names[0]!]: type.name === 'list' ? value! : key! }
+}
+
+const RESULTS: Readonly<Record<string, (range: Type, last: Type) => Type>> = {
+  filter: (range) => (range.name === 'map' ? listOf(range.of![0]!) : range),
+  sortBy: (range) => range,
+  map: (_range, last) => listOf(last),
+  transformList: (_range, last) => listOf(last),
+  transformMap: (range, last) => mapOf(range.name === 'map' ? range.of![0]! : INT, last),
+  transformMapEntry: (_range, last) => last,
+  optMap: (_range, last) => optionalOf(last),
+  optFlatMap: (_range, last) => last,
+}
+
+function checkComprehension(ctx: CheckContext, walk: Comprehension): Type {
+  const range = checkNode(ctx, walk.range)
+  const inside = { ...ctx, variables: { ...ctx.variables, ...namesOf(ctx, walk, range) } }
+  const types = walk.steps.map((step) => checkNode(inside, step))
+  const result = RESULTS[walk.name]
+  const hasPredicate = !result || walk.name === 'filter' || walk.steps.length === 2
+  if (hasPredicate) expectType(ctx, walk.steps[0]!, BOOL, types[0]!)
+  return result?.(range, types.at(-1)!) ?? BOOL
+}
+
+function checkNode(ctx: CheckContext, node: Node): Type {
+  const type = typeOfNode(ctx, node)
+  ctx.types.set(node, type)
+  return type
+}
+
+function typeOfNode(ctx: CheckContext, node: Node): Type {
+  switch (node.is) {
+    case 'literal':
+      return typeOf(kindOf(node.value))
+    case 'name':
+      return nameType(ctx, node.name, node.at)
+    case 'field': {
+      const found = fieldType(ctx, checkNode(ctx, node.of), node.name, node.at)
+      return node.isOptional && !isOptional(found) ? optionalOf(found) : found
+    }
+    case 'has':
+      fieldType(ctx, checkNode(ctx, node.of), node.name, node.at)
+      return BOOL
+    case 'call':
+      return checkCall(ctx, node)
+    case 'list':
+      return checkList(ctx, node)
+    case 'map':
+      return checkMap(ctx, node)
+    case 'object':
+      return checkObject(ctx, node)
+    case 'walk':
+      return checkComprehension(ctx, node)
+  }
+}
+
+export interface Checked {
+  /** The type of every subexpression. */
+  readonly types: ReadonlyMap<Node, Type>
+  readonly mistakes: readonly SourceError[]
+}
+
+export function check(node: Node, scope: Scope): Checked {
+  const [errors, validatorErrors, types]: [SourceError[], SourceError[], Map<Node, Type>] = [[], [], new Map()]
+  checkNode({ ...scope, mistakes: errors, validatorErrors, types }, node)
+  return { types, mistakes: errors.length > 0 ? errors : validatorErrors }
+}

@@ -1,0 +1,383 @@
+/**
+ * The CEL parser. Its error messages, and its recovery from one extraneous token, match upstream's ANTLR parser.
+ *
+ * Upstream: github.com/google/cel-go/parser/{parser,macro}.go
+ * Left out: syntax errors after the first one that needs more than single-token recovery.
+ */
+import { bytesValue, type SourceError, stringValue, type Token, tokenize } from './lexer.ts'
+import { bytesOf, uintOf, type Value } from './values.ts'
+
+interface Positioned {
+  /** The source offset at which errors are reported. */
+  readonly at: number
+}
+
+export interface Entry {
+  readonly key: Node
+  readonly value: Node
+  readonly isOptional: boolean
+}
+
+export interface NamedField extends Positioned {
+  readonly name: string
+  readonly value: Node
+  readonly isOptional: boolean
+}
+
+export interface Call extends Positioned {
+  readonly is: 'call'
+  readonly name: string
+  readonly target: Node | undefined
+  readonly args: readonly Node[]
+}
+
+/** A comprehension: `list.all(x, x > 1)`. */
+export interface Comprehension extends Positioned {
+  readonly is: 'walk'
+  readonly name: string
+  readonly range: Node
+  readonly names: readonly string[]
+  readonly steps: readonly Node[]
+}
+
+export type Node =
+  | (Positioned & { readonly is: 'literal'; readonly value: Value })
+  | (Positioned & { readonly is: 'name'; readonly name: string })
+  | (Positioned & { readonly is: 'field'; readonly of: Node; readonly name: string; readonly isOptional: boolean })
+  | (Positioned & { readonly is: 'has'; readonly of: Node; readonly name: string })
+  | (Positioned & { readonly is: 'list'; readonly items: readonly Node[]; readonly optional: readonly number[] })
+  | (Positioned & { readonly is: 'map'; readonly entries: readonly Entry[] })
+  | (Positioned & { readonly is: 'object'; readonly type: string; readonly fields: readonly NamedField[] })
+  | Call
+  | Comprehension
+
+interface Parser {
+  readonly text: string
+  readonly tokens: readonly Token[]
+  readonly mistakes: SourceError[]
+  next: number
+}
+
+/** Aborts parsing. Never escapes this file. */
+const ABORT = { lost: true }
+
+const peek = ({ tokens, next }: Parser, ahead = 0): Token => tokens[Math.min(next + ahead, tokens.length - 1)]!
+
+const isPunctuation = (token: Token, ...marks: readonly string[]): boolean =>
+  (token.is === 'mark' || token.text === 'in') && marks.includes(token.text)
+
+function take(parser: Parser): Token {
+  const token = peek(parser)
+  parser.next++
+  return token
+}
+
+const accept = (parser: Parser, ...marks: readonly string[]): Token | undefined =>
+  isPunctuation(peek(parser), ...marks) ? take(parser) : undefined
+
+const reportError = (parser: Parser, text: string, at = peek(parser).at): void =>
+  void parser.mistakes.push({ at, text })
+
+function abort(parser: Parser, text: string, at?: number): never {
+  reportError(parser, `Syntax error: ${text}`, at)
+  throw ABORT
+}
+
+const formatExpected = (marks: readonly string[]): string => (marks.length === 1 ? marks[0]! : `{${marks.join(', ')}}`)
+
+/** Consumes one of `marks`. Recovers by skipping one extraneous token or by inserting a missing one. */
+function expectToken(parser: Parser, ...marks: readonly string[]): Token {
+  const found = accept(parser, ...marks)
+  if (found) return found
+  const { text, is, at } = peek(parser)
+  const expected = formatExpected(marks.map((mark) => `'${mark}'`))
+  if (isPunctuation(peek(parser, 1), ...marks)) {
+    reportError(parser, `Syntax error: extraneous input '${text}' expecting ${expected}`)
+    parser.next++
+    return take(parser)
+  }
+  const canRecover = marks[0] === ':' ? startsExpression(peek(parser)) : is === 'end'
+  if (marks.length > 1 || !canRecover) abort(parser, `mismatched input '${text}' expecting ${expected}`)
+  reportError(parser, `Syntax error: missing ${expected} at '${text}'`)
+  return { is: 'mark', text: marks[0]!, at }
+}
+
+const EXPRESSION_STARTS = `{'[', '{', '(', '.', '-', '!', 'true', 'false', 'null', NUM_FLOAT, NUM_INT, NUM_UINT, STRING, BYTES, IDENTIFIER}`
+
+const startsExpression = (token: Token): boolean =>
+  token.is === 'mark' ? ['[', '{', '(', '.', '-', '!'].includes(token.text) : token.is !== 'end' && token.text !== 'in'
+
+function expectExpressionStart(parser: Parser): void {
+  const token = peek(parser)
+  if (startsExpression(token)) return
+  if (token.is === 'end' || !startsExpression(peek(parser, 1)))
+    abort(parser, `mismatched input '${token.text}' expecting ${EXPRESSION_STARTS}`)
+  reportError(parser, `Syntax error: extraneous input '${token.text}' expecting ${EXPRESSION_STARTS}`)
+  parser.next++
+}
+
+const call = (name: string, at: number, args: readonly Node[], target?: Node): Call => ({
+  is: 'call',
+  name,
+  target,
+  args,
+  at,
+})
+
+const PRECEDENCE: readonly (readonly string[])[] = [
+  ['||'],
+  ['&&'],
+  ['<', '<=', '>=', '>', '==', '!=', 'in'],
+  ['+', '-'],
+  ['*', '/', '%'],
+]
+
+const operatorName = (mark: string): string => (mark === 'in' ? '@in' : `_${mark}_`)
+
+function parseBinary(parser: Parser, level = 0): Node {
+  const marks = PRECEDENCE[level]
+  if (!marks) return parseUnary(parser)
+  let left = parseBinary(parser, level + 1)
+  for (let mark = accept(parser, ...marks); mark; mark = accept(parser, ...marks))
+    left = call(operatorName(mark.text), mark.at, [left, parseBinary(parser, level + 1)])
+  return left
+}
+
+function parseExpression(parser: Parser): Node {
+  const condition = parseBinary(parser)
+  const mark = accept(parser, '?')
+  if (!mark) return condition
+  const first = parseBinary(parser)
+  expectToken(parser, ':')
+  return call('_?_:_', mark.at, [condition, first, parseExpression(parser)])
+}
+
+function parseUnary(parser: Parser): Node {
+  expectExpressionStart(parser)
+  const mark = accept(parser, '!', '-')
+  if (!mark) return parseMember(parser)
+  const { is } = peek(parser)
+  if (mark.text === '-' && (is === 'int' || is === 'double'))
+    return parsePostfix(parser, parseNumber(parser, { ...take(parser), at: mark.at }, '-'))
+  let count = 1
+  while (accept(parser, mark.text)) count++
+  const operand = parseUnary(parser)
+  return count % 2 === 0 ? operand : call(`${mark.text}_`, mark.at, [operand])
+}
+
+function parseMember(parser: Parser): Node {
+  return parsePostfix(parser, parsePrimary(parser))
+}
+
+function parsePostfix(parser: Parser, operand: Node): Node {
+  let node = operand
+  for (let mark = accept(parser, '.', '['); mark; mark = accept(parser, '.', '['))
+    node = mark.text === '.' ? parseSelectOrCall(parser, node, mark) : parseIndex(parser, node, mark)
+  return node
+}
+
+function parseIndex(parser: Parser, of: Node, { at }: Token): Node {
+  const isOptional = accept(parser, '?') !== undefined
+  const index = parseExpression(parser)
+  expectToken(parser, ']')
+  return call(isOptional ? '_[?_]' : '_[_]', at, [of, index])
+}
+
+function parseSelectOrCall(parser: Parser, of: Node, dot: Token): Node {
+  const isOptional = accept(parser, '?') !== undefined
+  const name = take(parser)
+  if (name.is !== 'name') {
+    const end = name.is === 'end' ? parser.text.length : name.at + name.text.length
+    abort(parser, `no viable alternative at input '${parser.text.slice(dot.at, end)}'`, name.at)
+  }
+  const open = isOptional ? undefined : accept(parser, '(')
+  if (!open) return { is: 'field', of, name: name.text, isOptional, at: dot.at }
+  return expandMacro(parser, call(name.text, open.at, args(parser), of))
+}
+
+function args(parser: Parser): readonly Node[] {
+  if (accept(parser, ')')) return []
+  const found = [parseExpression(parser)]
+  while (accept(parser, ',')) found.push(parseExpression(parser))
+  expectToken(parser, ')')
+  return found
+}
+
+/** The forms of each macro, as [variables, expressions]. */
+const MACROS: Readonly<Record<string, readonly (readonly [number, number])[]>> = {
+  all: [
+    [1, 1],
+    [2, 1],
+  ],
+  exists: [
+    [1, 1],
+    [2, 1],
+  ],
+  exists_one: [
+    [1, 1],
+    [2, 1],
+  ],
+  existsOne: [[2, 1]],
+  filter: [[1, 1]],
+  map: [
+    [1, 1],
+    [1, 2],
+  ],
+  transformList: [
+    [2, 1],
+    [2, 2],
+  ],
+  transformMap: [
+    [2, 1],
+    [2, 2],
+  ],
+  transformMapEntry: [
+    [2, 1],
+    [2, 2],
+  ],
+  sortBy: [[1, 1]],
+  optMap: [[1, 1]],
+  optFlatMap: [[1, 1]],
+}
+
+function simpleName(parser: Parser, node: Node): string {
+  if (node.is === 'name') return node.name
+  reportError(parser, 'argument must be a simple name', node.at)
+  return ''
+}
+
+/** Expands a macro call; other calls are returned unchanged. */
+function expandMacro(parser: Parser, callNode: Call): Node {
+  const { name, target, args: callArgs, at } = callNode
+  if (!target) return name === 'has' && callArgs.length === 1 ? expandHas(parser, callArgs[0]!, at) : callNode
+  const form = (Object.hasOwn(MACROS, name) ? MACROS[name]! : []).find(
+    ([names, steps]) => names + steps === callArgs.length,
+  )
+  if (!form) return callNode
+  const names = callArgs.slice(0, form[0]).map((node) => simpleName(parser, node))
+  return { is: 'walk', name, range: target, names, steps: callArgs.slice(form[0]), at }
+}
+
+function expandHas(parser: Parser, node: Node, at: number): Node {
+  if (node.is === 'field') return { is: 'has', of: node.of, name: node.name, at }
+  reportError(parser, 'invalid argument to has() macro', node.at)
+  return node
+}
+
+const RESERVED =
+  /^(?:as|break|const|continue|else|for|function|if|import|let|loop|package|namespace|return|var|void|while)$/
+
+const KEYWORDS: Readonly<Record<string, Value>> = { true: true, false: false, null: null }
+
+const INT_LIMIT = 2n ** 63n
+
+function parseNumber(parser: Parser, { is, text, at }: Token, sign = ''): Node {
+  if (is === 'double') return { is: 'literal', value: Number(sign + text), at }
+  const amount = BigInt(text.replace(/u$/i, '')) * (sign ? -1n : 1n)
+  const fits = is === 'uint' ? amount < INT_LIMIT * 2n : amount < INT_LIMIT && amount >= -INT_LIMIT
+  if (!fits) reportError(parser, `invalid ${is} literal`, at)
+  return { is: 'literal', value: is === 'uint' ? uintOf(amount) : amount, at }
+}
+
+function parsePrimary(parser: Parser): Node {
+  const token = take(parser)
+  const { is, text, at } = token
+  if (is === 'mark') return parseBracketed(parser, token)
+  if (is === 'name')
+    return Object.hasOwn(KEYWORDS, text)
+      ? { is: 'literal', value: KEYWORDS[text]!, at }
+      : parseIdentifier(parser, token)
+  if (is === 'string') return { is: 'literal', value: stringValue(text), at }
+  if (is === 'bytes') return { is: 'literal', value: bytesOf(bytesValue(text.slice(1))), at }
+  return parseNumber(parser, token)
+}
+
+function parseBracketed(parser: Parser, { text, at }: Token): Node {
+  if (text === '[') return parseList(parser, at)
+  if (text === '{') return parseMap(parser, at)
+  if (text === '.') return parseIdentifier(parser, take(parser))
+  const inside = parseExpression(parser)
+  expectToken(parser, ')')
+  return inside
+}
+
+/** The number of tokens in a qualified type name before a brace (`Object.spec{`); -1 if there is none. */
+function typeLength(parser: Parser): number {
+  let length = 0
+  while (isPunctuation(peek(parser, length), '.') && peek(parser, length + 1).is === 'name') length += 2
+  return isPunctuation(peek(parser, length), '{') ? length : -1
+}
+
+function parseIdentifier(parser: Parser, { text, at }: Token): Node {
+  if (RESERVED.test(text)) reportError(parser, `reserved identifier: ${text}`, at)
+  const length = typeLength(parser)
+  if (length >= 0) return parseObject(parser, text, length)
+  const open = accept(parser, '(')
+  return open ? expandMacro(parser, call(text, open.at, args(parser))) : { is: 'name', name: text, at }
+}
+
+function parseObject(parser: Parser, first: string, length: number): Node {
+  const type =
+    first +
+    parser.tokens
+      .slice(parser.next, parser.next + length)
+      .map(({ text }) => text)
+      .join('')
+  parser.next += length
+  const { at } = take(parser)
+  const fields: NamedField[] = []
+  while (!accept(parser, '}')) {
+    const isOptional = accept(parser, '?') !== undefined
+    const name = take(parser)
+    if (name.is !== 'name')
+      abort(parser, `mismatched input '${name.text}' expecting {'}', ',', '?', IDENTIFIER}`, name.at)
+    const colon = expectToken(parser, ':')
+    fields.push({ name: name.text, value: parseExpression(parser), isOptional, at: colon.at })
+    if (!isPunctuation(peek(parser), '}')) expectToken(parser, '}', ',')
+  }
+  return { is: 'object', type, fields, at }
+}
+
+function parseList(parser: Parser, at: number): Node {
+  const items: Node[] = []
+  const optional: number[] = []
+  while (!accept(parser, ']')) {
+    if (accept(parser, '?')) optional.push(items.length)
+    items.push(parseExpression(parser))
+    if (!isPunctuation(peek(parser), ']')) expectToken(parser, ']', ',')
+  }
+  return { is: 'list', items, optional, at }
+}
+
+function parseMap(parser: Parser, at: number): Node {
+  const entries: Entry[] = []
+  while (!accept(parser, '}')) {
+    const isOptional = accept(parser, '?') !== undefined
+    const key = parseExpression(parser)
+    expectToken(parser, ':')
+    entries.push({ key, value: parseExpression(parser), isOptional })
+    if (!isPunctuation(peek(parser), '}')) expectToken(parser, '}', ',')
+  }
+  return { is: 'map', entries, at }
+}
+
+function parseRoot(parser: Parser): Node {
+  const node = parseExpression(parser)
+  const { is, text } = peek(parser)
+  const how = peek(parser, 1).is === 'end' ? 'extraneous' : 'mismatched'
+  if (is !== 'end') abort(parser, `${how} input '${text}' expecting <EOF>`)
+  return node
+}
+
+/** Returns the syntax tree, or the errors. */
+export function parse(text: string): Node | readonly SourceError[] {
+  const { tokens, mistakes: errors } = tokenize(text)
+  const parser: Parser = { text, tokens, mistakes: [...errors], next: 0 }
+  try {
+    const node = parseRoot(parser)
+    return parser.mistakes.length > 0 ? parser.mistakes : node
+  } catch (thrown) {
+    if (thrown !== ABORT) throw thrown
+    return parser.mistakes
+  }
+}

@@ -1,0 +1,46 @@
+/** Attaches a command to a session in another process: forwards stdin and relays the output until the session exits. */
+import type { CommandInput, CommandOutput } from '../../shell/command.ts'
+import { END_OF_INPUT, INTERRUPT } from '../../std/control-keys.ts'
+import type { Millis } from '../../std/time.ts'
+import { type NodeContext, recordOf, storeRecord } from '../node-context.ts'
+import { onSessionClosed, onSessionTyped, sessionState } from '../session.ts'
+
+export interface Attachment {
+  readonly pod: string
+  readonly session: string
+  /** The number of characters already relayed from each stream. */
+  readonly told: { readonly stdout: number; readonly stderr: number }
+  /** Whether a TTY is attached, so that Ctrl-C is forwarded. */
+  readonly terminal: boolean
+}
+
+export const beginAttachment = (ctx: NodeContext, pod: string, session: string, terminal: boolean): AttachmentStep =>
+  pollOutput(ctx, { pod, session, told: { stdout: 0, stderr: 0 }, terminal })
+
+const POLL_INTERVAL: Millis = 100
+
+export type AttachmentStep = readonly [Attachment | null, CommandOutput]
+
+/** Relays new output, and the exit code if the session has ended. */
+function pollOutput(ctx: NodeContext, attachment: Attachment): AttachmentStep {
+  const { pod, session, told } = attachment
+  const { stdout, stderr, code } = sessionState(ctx.machine, pod, session)
+  const output = { stdout: stdout.slice(told.stdout), stderr: stderr.slice(told.stderr) }
+  const next = { ...attachment, told: { stdout: stdout.length, stderr: stderr.length } }
+  if (code === undefined) return [next, { ...output, reads: true, wakeAt: ctx.at.now + POLL_INTERVAL }]
+  storeRecord(ctx, onSessionClosed(recordOf(ctx, pod)!, session))
+  return [null, { ...output, exit: code }]
+}
+
+const inputText = (input: CommandInput): string => {
+  if (input.type === 'signal') return INTERRUPT
+  return input.type === 'input' ? input.text + (input.end ? END_OF_INPUT : '') : ''
+}
+
+/** Forwards input to the session, then polls its output. */
+export function continueAttachment(ctx: NodeContext, attachment: Attachment, input: CommandInput): AttachmentStep {
+  if (input.type === 'signal' && !attachment.terminal) return [null, { exit: 130 }]
+  const text = inputText(input)
+  if (text) storeRecord(ctx, onSessionTyped(ctx, recordOf(ctx, attachment.pod)!, attachment.session, text))
+  return pollOutput(ctx, attachment)
+}

@@ -1,0 +1,37 @@
+/**
+ * CNI state on the host filesystem: Flannel's subnet.env and the IP allocations of the host-local IPAM plugin.
+ *
+ * Upstream: flannel-io/flannel, containernetworking/plugins/plugins/ipam/host-local
+ */
+
+import { type Files, type Mount, noFiles, withTextFile } from '../../images/file-tree.ts'
+import { sortedValues } from '../../std/sorted.ts'
+import { recordIn } from '../kubelet/compact-pod.ts'
+import { subnetEnv } from '../network/cni/flannel.ts'
+import { HOST_LOCAL_DIR } from '../network/iproute2.ts'
+import type { NodeContext } from '../node-context.ts'
+import { sandboxId } from '../runtime/sandbox-id.ts'
+
+/** A mount that is hidden from mount listings. */
+const mount = (at: string, files: Files): Mount => ({ at, files, readOnly: true, fileSystem: '', source: '' })
+
+const filesOf = (texts: Readonly<Record<string, string>>): Files => Object.entries(texts).reduce(withTextFile, noFiles)
+
+/** One file per allocated IP address, containing the sandbox ID. */
+function allocationFiles(ctx: NodeContext): Files {
+  const { machine } = ctx
+  const { pods, lastReserved = '' } = machine.network
+  const allocations = sortedValues(pods).map(({ address, uid }) => {
+    const record = recordIn(machine, uid)
+    const [sandbox = { attempt: 0 }] = record?.runtime.sandboxes ?? []
+    return [`/${address}`, `${record ? sandboxId(ctx, record.pod, sandbox.attempt) : ''}\r\neth0`]
+  })
+  return filesOf({ ...Object.fromEntries(allocations), '/last_reserved_ip.0': lastReserved, '/lock': '' })
+}
+
+export const networkMounts = (ctx: NodeContext): readonly Mount[] => [
+  ...(ctx.machine.network.overlay
+    ? [mount('/run/flannel', filesOf({ '/subnet.env': subnetEnv(ctx.machine.network) }))]
+    : []),
+  ...(ctx.machine.network.bridged ? [mount(HOST_LOCAL_DIR, allocationFiles(ctx))] : []),
+]

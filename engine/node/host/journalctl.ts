@@ -1,0 +1,366 @@
+/**
+ * `journalctl`. No journal is stored: entries are derived on demand from the service history and the current state of
+ * the Pods.
+ *
+ * Upstream: systemd 252, the kubelet's messages at default verbosity
+ * Left out: most startup lines, lines about deleted Pods, the versions of earlier starts, units other than kubelet and
+ * containerd.
+ */
+
+import { LATEST } from '../../images/registry/releases.ts'
+import type { Command, CommandHost, CommandOutput } from '../../shell/command.ts'
+import { goQuote } from '../../std/go-text.ts'
+import { MONTHS } from '../../std/months.ts'
+import { EPOCH, type Millis, minutes, parseUnix, seconds, timestamp } from '../../std/time.ts'
+import { recordsIn } from '../kubelet/compact-pod.ts'
+import type { Failure, PodRecord } from '../kubelet/pod-record.ts'
+import { manifestsOf } from '../kubelet/static-pod-manifest.ts'
+import type { Machine } from '../machine-state.ts'
+import type { NodeContext } from '../node-context.ts'
+import type { NodeHost } from '../programs/node-host.ts'
+import { fileOn } from './files.ts'
+import { RESTART_DELAY, type ServiceEvent, type ServiceName, servicesOf } from './unit-state.ts'
+
+export interface JournalLine {
+  readonly at: Millis
+  /** `kubelet[812]`, `systemd[1]` */
+  readonly from: string
+  readonly text: string
+}
+
+export const TITLES: Readonly<Record<ServiceName, string>> = {
+  kubelet: 'kubelet.service - kubelet: The Kubernetes Node Agent',
+  containerd: 'containerd.service - containerd container runtime',
+}
+
+/** Derives a PID from the start time of a service. */
+export const pidAt = (service: ServiceName, at: Millis): number =>
+  (service === 'kubelet' ? 812 : 640) + (Math.floor(at / 1000) % 30_000)
+
+/** The PID of the current or most recent process. */
+export function lastPid(machine: Machine, name: ServiceName): number {
+  const starts = servicesOf(machine).history.filter(({ service, became }) => service === name && became !== 'stopped')
+  return pidAt(name, starts.at(-1)?.at ?? 0)
+}
+
+/** `Jan 05 09:00:03` */
+const formatTimestamp = (at: Millis): string => {
+  const text = timestamp(at)
+  return `${MONTHS[Number(text.slice(5, 7)) - 1]} ${text.slice(8, 10)} ${text.slice(11, 19)}`
+}
+
+/** `I0105 09:00:03.250000` */
+function klogHead(level: string, at: Millis): string {
+  const text = timestamp(at)
+  const micros = String((at % 1000) * 1000).padStart(6, '0')
+  return `${level}${text.slice(5, 7)}${text.slice(8, 10)} ${text.slice(11, 19)}.${micros}`
+}
+
+type KlogEntry = readonly [after: Millis, level: string, where: string, text: string]
+
+const kubeletLine = (at: Millis, pid: number, [after, level, where, text]: KlogEntry): JournalLine => ({
+  at: at + after,
+  from: `kubelet[${pid}]`,
+  text: `${klogHead(level, at + after)} ${String(pid).padStart(7)} ${where}] ${text}`,
+})
+
+const bySystemd = (at: Millis, text: string): JournalLine => ({ at, from: 'systemd[1]', text })
+
+const versionLine = ({ kubelet }: Machine): KlogEntry => [
+  310,
+  'I',
+  'server.go:545',
+  `"Kubelet version" kubeletVersion="${kubelet.version ?? LATEST}"`,
+]
+
+const startupEntries = (machine: Machine): readonly KlogEntry[] => [
+  versionLine(machine),
+  [312, 'I', 'server.go:547', '"Golang settings" GOGC="" GOMAXPROCS="" GOTRACEBACK=""'],
+  [620, 'I', 'kubelet.go:485', '"Attempting to sync node with API server"'],
+  [620, 'I', 'kubelet.go:386', '"Adding static pod path" path="/etc/kubernetes/manifests"'],
+  [621, 'I', 'kubelet.go:397', '"Adding apiserver pod source"'],
+  [
+    640,
+    'I',
+    'kuberuntime_manager.go:308',
+    '"Container runtime initialized" containerRuntime="containerd" version="v2.4.2" apiVersion="v1"',
+  ],
+  [690, 'I', 'server.go:1285', '"Started kubelet"'],
+  [710, 'I', 'server.go:193', '"Starting to listen" address="0.0.0.0" port=10250'],
+  [1010, 'I', 'kubelet_node_status.go:75', `"Attempting to register node" node=${goQuote(machine.name)}`],
+]
+
+const registrationEntries = ({ name }: Machine): readonly KlogEntry[] => [
+  [1100, 'I', 'kubelet_node_status.go:78', `"Successfully registered node" node=${goQuote(name)}`],
+  [1620, 'I', 'apiserver.go:51', '"Watching apiserver"'],
+]
+
+const registrationFailure = (name: string, cause: string): readonly KlogEntry[] => {
+  const address = /dial tcp (\S+):/.exec(cause)?.[1] ?? ''
+  const problem = `Post "https://${address}/api/v1/nodes": ${cause}`
+  return [
+    [
+      1100,
+      'E',
+      'kubelet_node_status.go:107',
+      `"Unable to register node with API server" err=${goQuote(problem)} node=${goQuote(name)}`,
+    ],
+  ]
+}
+
+/** The entries for a successful start. */
+function startLines(machine: Machine, { at, service }: ServiceEvent): readonly JournalLine[] {
+  const pid = pidAt(service, at)
+  const startedLine = bySystemd(at, `Started ${TITLES[service]}.`)
+  if (service === 'containerd') {
+    const entry = `time="${timestamp(at)}" level=info msg="containerd successfully booted in 0.041s"`
+    return [{ at, from: `containerd[${pid}]`, text: entry }, startedLine]
+  }
+  const { deaf } = servicesOf(machine).kubelet
+  const all = [
+    ...startupEntries(machine),
+    ...(deaf ? registrationFailure(machine.name, deaf) : registrationEntries(machine)),
+  ]
+  return [startedLine, ...all.map((entry) => kubeletLine(at, pid, entry))]
+}
+
+const stopLines = ({ at, service }: ServiceEvent): readonly JournalLine[] => [
+  bySystemd(at, `Stopping ${TITLES[service]}...`),
+  bySystemd(at, `${service}.service: Deactivated successfully.`),
+  bySystemd(at, `Stopped ${TITLES[service]}.`),
+]
+
+const exitLines = (service: ServiceName, at: Millis): readonly JournalLine[] => [
+  bySystemd(at, `${service}.service: Main process exited, code=exited, status=1/FAILURE`),
+  bySystemd(at, `${service}.service: Failed with result 'exit-code'.`),
+]
+
+function failedStartLines(machine: Machine, service: ServiceName, at: Millis, cause: string): readonly JournalLine[] {
+  const pid = pidAt(service, at)
+  const began = bySystemd(at, `Started ${TITLES[service]}.`)
+  if (service === 'containerd')
+    return [began, { at, from: `containerd[${pid}]`, text: `containerd: ${cause}` }, ...exitLines(service, at)]
+  const late: readonly KlogEntry[] = cause.startsWith('failed to run') ? [versionLine(machine)] : []
+  const entry: KlogEntry = [330, 'E', 'run.go:72', `"command failed" err=${goQuote(cause)}`]
+  return [began, ...[...late, entry].map((one) => kubeletLine(at, pid, one)), ...exitLines(service, at + 340)]
+}
+
+/** The entries for a restart loop, limited to the last 100 restarts. */
+function restartLoopLines(
+  machine: Machine,
+  { at, service, why: cause = '' }: ServiceEvent,
+  until: Millis,
+): readonly JournalLine[] {
+  const count = Math.floor((until - at) / RESTART_DELAY)
+  const first = Math.max(0, count - 100)
+  return Array.from({ length: count - first + 1 }, (_, i) => first + i).flatMap((restart) => {
+    const begins = at + restart * RESTART_DELAY
+    const scheduled = `${service}.service: Scheduled restart job, restart counter is at ${restart}.`
+    return [
+      ...(restart > 0 ? [bySystemd(begins, scheduled)] : []),
+      ...failedStartLines(machine, service, begins, cause),
+    ]
+  })
+}
+
+const keyOf = ({ pod }: PodRecord): string => `${pod.metadata.namespace}/${pod.metadata.name}`
+
+const aboutPod = (record: PodRecord): string =>
+  `pod=${goQuote(keyOf(record))} podUID=${goQuote(record.pod.metadata.uid)}`
+
+function formatSyncError(record: PodRecord, [container, { reason, message }]: readonly [string, Failure]): string {
+  const cause = `failed to "StartContainer" for ${goQuote(container)} with ${reason}: ${goQuote(message)}`
+  return `"Error syncing pod, skipping" err=${goQuote(cause)} ${aboutPod(record)}`
+}
+
+/** The kubelet's most recent entries about a Pod. */
+function podLines(machine: Machine, record: PodRecord): readonly JournalLine[] {
+  const pid = pidAt('kubelet', machine.kubelet.startedAt)
+  const begun = Math.max(0, ...record.runtime.containers.map(({ startedAt }) => startedAt))
+  const seen = record.worker.syncedAt ?? begun
+  const running = record.runtime.containers.filter(({ state }) => state === 'running').length > 0
+  const name = keyOf(record)
+  const ready: KlogEntry = [
+    0,
+    'I',
+    'pod_startup_latency_tracker.go:148',
+    `"Observed pod startup duration" pod=${goQuote(name)}`,
+  ]
+  const failures = Object.entries(record.failures).map(
+    (entry): KlogEntry => [0, 'E', 'pod_workers.go:1338', formatSyncError(record, entry)],
+  )
+  return [
+    ...(running && begun >= machine.kubelet.startedAt ? [kubeletLine(begun, pid, ready)] : []),
+    ...failures.map((entry) => kubeletLine(seen, pid, entry)),
+  ]
+}
+
+/** The kubelet logs an invalid static Pod manifest on every read. Only the latest entries are shown. */
+function manifestLines(ctx: NodeContext): readonly JournalLine[] {
+  const { machine, at } = ctx
+  const { startedAt } = machine.kubelet
+  const period = seconds(20)
+  const read = startedAt + Math.floor((at.now - startedAt) / period) * period
+  const pid = pidAt('kubelet', startedAt)
+  return manifestsOf(ctx).flatMap(({ path, problem }) => {
+    if (problem === undefined) return []
+    const written = fileOn(machine, path)!.modified
+    const unread = `can't process config file ${goQuote(path)}: ${problem}`
+    const watched = `"Unable to process watch event" err=${goQuote(unread)}`
+    const text = `"Could not process manifest file" err=${goQuote(problem)} path=${goQuote(path)}`
+    return [
+      ...(written > startedAt ? [kubeletLine(written, pid, [0, 'E', 'file.go:107', watched])] : []),
+      ...(written <= read ? [kubeletLine(read, pid, [0, 'E', 'file.go:186', text])] : []),
+    ]
+  })
+}
+
+function nodeLines({ kubelet, name }: Machine): readonly JournalLine[] {
+  if (!kubelet.trouble) return []
+  const { since, message } = kubelet.trouble
+  const condition = JSON.stringify({ type: 'Ready', status: 'False', reason: 'KubeletNotReady', message })
+  const text = `"Node became not ready" node=${goQuote(name)} condition=${condition}`
+  return [kubeletLine(since, pidAt('kubelet', kubelet.startedAt), [0, 'I', 'setters.go:547', text])]
+}
+
+function runningKubeletLines(ctx: NodeContext): readonly JournalLine[] {
+  const { machine } = ctx
+  if (!machine.kubelet.running) return []
+  return [
+    ...recordsIn(machine).flatMap((record) => podLines(machine, record)),
+    ...manifestLines(ctx),
+    ...nodeLines(machine),
+  ]
+}
+
+/** All entries of the given services, oldest first. */
+export function journalOf(ctx: NodeContext, units: readonly ServiceName[]): readonly JournalLine[] {
+  const { history } = servicesOf(ctx.machine)
+  const lines = units.flatMap((name) => {
+    const events = history.filter(({ service }) => service === name)
+    return events.flatMap((event, i) => {
+      if (event.became === 'failing') return restartLoopLines(ctx.machine, event, events[i + 1]?.at ?? ctx.at.now)
+      return event.became === 'stopped' ? stopLines(event) : startLines(ctx.machine, event)
+    })
+  })
+  const pods = units.includes('kubelet') ? runningKubeletLines(ctx) : []
+  return [...lines, ...pods].filter(({ at }) => at <= ctx.at.now).sort((one, other) => one.at - other.at)
+}
+
+export const formatJournalLine = (machine: Machine, { at, from, text }: JournalLine): string =>
+  `${formatTimestamp(at)} ${machine.name} ${from}: ${text}\n`
+
+interface JournalOptions {
+  readonly units: readonly ServiceName[]
+  readonly most: number
+  readonly since: Millis
+  readonly follows: boolean
+  readonly newestFirst: boolean
+  readonly isBare: boolean
+}
+
+const UNITS: Readonly<Record<string, Millis>> = {
+  s: seconds(1),
+  sec: seconds(1),
+  second: seconds(1),
+  m: minutes(1),
+  min: minutes(1),
+  minute: minutes(1),
+  h: minutes(60),
+  hour: minutes(60),
+  d: minutes(1440),
+  day: minutes(1440),
+}
+
+/** `5 min ago`, `-1h`, `today`, `2026-01-05 09:00:00` */
+function parseTime(text: string, now: Millis): Millis | undefined {
+  const [, count, unit = ''] = /^-?(\d+) ?([a-z]+?)s?(?: ago)?$/.exec(text) ?? []
+  if (count !== undefined && UNITS[unit]) return now - Number(count) * UNITS[unit]
+  if (text === 'today') return parseTime(timestamp(now).slice(0, 10), now)
+  if (text === 'now') return now
+  const unix = parseUnix(`${text.length === 10 ? `${text} 00:00:00` : text}Z`.replace(' ', 'T'))
+  return unix === undefined ? undefined : unix - EPOCH
+}
+
+const FLAGS: Readonly<Record<string, string>> = {
+  '--unit': 'u',
+  '--lines': 'n',
+  '--since': 'S',
+  '--follow': 'f',
+  '--reverse': 'r',
+  '--output': 'o',
+  '--no-pager': '',
+  '--pager-end': 'e',
+  '--catalog': 'x',
+  '--quiet': 'q',
+  '--boot': 'b',
+}
+
+const WITH_VALUE = 'unSo'
+
+/** Parses flags into a map from short name to values. */
+function parseFlags(argv: readonly string[]): ReadonlyMap<string, readonly string[]> | string {
+  const found = new Map<string, readonly string[]>()
+  for (let at = 1; at < argv.length; at++) {
+    const arg = argv[at]!
+    const [long, value] = arg.startsWith('--') ? [arg.split('=', 1)[0]!, arg.split('=')[1]] : [undefined, undefined]
+    const letters = long === undefined ? arg.slice(1) : FLAGS[long]
+    if (letters === undefined) return `journalctl: unrecognized option '${arg}'\n`
+    for (let i = 0; i < letters.length; i++) {
+      const letter = letters[i]!
+      if (!Object.values(FLAGS).includes(letter)) return `journalctl: invalid option -- '${letter}'\n`
+      const takes = WITH_VALUE.includes(letter)
+      const rest = letters.slice(i + 1)
+      const flagValue = takes ? (value ?? (rest || argv[++at] || '')) : ''
+      found.set(letter, [...(found.get(letter) ?? []), flagValue])
+      if (takes) break
+    }
+  }
+  return found
+}
+
+const isService = (name: string): name is ServiceName => name === 'kubelet' || name === 'containerd'
+
+function parseOptions(argv: readonly string[], now: Millis): JournalOptions | string {
+  const flags = parseFlags(argv)
+  if (typeof flags === 'string') return flags
+  const units = (flags.get('u') ?? ['containerd', 'kubelet']).map((unit) => unit.replace(/\.service$/, ''))
+  const since = flags.get('S')?.[0]
+  const instant = since === undefined ? 0 : parseTime(since, now)
+  if (instant === undefined) return `Failed to parse timestamp: ${since}\n`
+  const follows = flags.has('f')
+  return {
+    units: units.filter(isService),
+    most: Number(flags.get('n')?.[0] || (follows || flags.has('n') ? 10 : Number.POSITIVE_INFINITY)),
+    since: instant,
+    follows,
+    newestFirst: flags.has('r'),
+    isBare: flags.get('o')?.[0] === 'cat',
+  }
+}
+
+function formatJournal({ turn: ctx }: ReturnType<NodeHost['kernel']>, options: JournalOptions): string {
+  const lines = journalOf(ctx, options.units).filter(({ at }) => at >= options.since)
+  const shown = options.most === Number.POSITIVE_INFINITY ? lines : options.most === 0 ? [] : lines.slice(-options.most)
+  const ordered = options.newestFirst ? shown.toReversed() : shown
+  return ordered.map((line) => (options.isBare ? `${line.text}\n` : formatJournalLine(ctx.machine, line))).join('')
+}
+
+/** The polling interval of --follow. */
+const FOLLOW_INTERVAL = seconds(1)
+
+/** In the state, `told` is the time up to which entries were printed. */
+export const journalctl = (host: NodeHost): Command<{ readonly told: Millis }> => ({
+  run: (state, input, command: CommandHost): readonly [{ readonly told: Millis }, CommandOutput] => {
+    const now = command.now()
+    if (input.type === 'signal') return [{ told: now }, { exit: 130 }]
+    const options = parseOptions(command.argv, now)
+    if (typeof options === 'string') return [{ told: now }, { stderr: options, exit: 1 }]
+    const text = formatJournal(
+      host.kernel(),
+      state ? { ...options, since: state.told + 1, most: Number.POSITIVE_INFINITY } : options,
+    )
+    if (options.follows) return [{ told: now }, { stdout: text, wakeAt: now + FOLLOW_INTERVAL }]
+    return [{ told: now }, { stdout: text || '-- No entries --\n', exit: 0 }]
+  },
+})

@@ -1,0 +1,119 @@
+/**
+ * Kubelet startup errors: unreadable configuration, a missing file, or an unreachable CRI socket. A kubelet that cannot
+ * reach the API server keeps running, unregistered.
+ *
+ * Upstream: cmd/kubelet/app/server.go, pkg/kubelet/kubeletconfig/configfiles
+ * Left out: type checks of rarely edited fields, range checks, the flags in /var/lib/kubelet.
+ */
+import { SERVER_HOST, SERVER_PORT } from '../../apiserver/address.ts'
+import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath } from '../../std/json-value.ts'
+import { parseYaml } from '../../std/yaml.ts'
+import type { Machine } from '../machine-state.ts'
+import { BOOTSTRAP_KUBECONFIG, fileOn, KUBECONFIG, KUBELET_CONFIG } from './files.ts'
+
+const textOf = (machine: Machine, path: string): string | undefined => {
+  const node = fileOn(machine, path)
+  return node?.kind === 'file' ? node.text : undefined
+}
+
+const MISSING = 'no such file or directory'
+
+const loadError = (cause: string): string =>
+  `failed to load kubelet config file, path: ${KUBELET_CONFIG}, error: failed to load Kubelet config file ${KUBELET_CONFIG}, error ${cause}`
+
+const TYPES: Readonly<Record<string, string>> = {
+  cgroupDriver: 'string',
+  clusterDNS: '[]string',
+  clusterDomain: 'string',
+  containerRuntimeEndpoint: 'string',
+  failSwapOn: 'bool',
+  healthzPort: 'int32',
+  maxPods: 'int32',
+  resolvConf: 'string',
+  rotateCertificates: 'bool',
+  staticPodPath: 'string',
+  syncFrequency: 'string',
+}
+
+function jsonTypeOf(value: JsonValue): string {
+  if (isList(value)) return 'array'
+  return isMap(value) ? 'object' : typeof value === 'boolean' ? 'bool' : typeof value
+}
+
+const JSON_TYPES: Readonly<Record<string, string>> = {
+  string: 'string',
+  bool: 'bool',
+  int32: 'number',
+  '[]string': 'array',
+}
+
+function typeError(config: JsonObject): string | undefined {
+  const name = Object.keys(config).find((field) => {
+    const type = TYPES[field]
+    return type !== undefined && config[field] !== null && JSON_TYPES[type] !== jsonTypeOf(config[field]!)
+  })
+  if (name === undefined) return undefined
+  return `json: cannot unmarshal ${jsonTypeOf(config[name]!)} into Go struct field KubeletConfiguration.${name} of type ${TYPES[name]}`
+}
+
+function decodeError(text: string): string | undefined {
+  const parsed = parseYaml(text)
+  if (!parsed.ok) return `yaml: ${parsed.problem.says}`
+  const config = isMap(parsed.value) ? parsed.value : {}
+  const { apiVersion = '', kind = '' } = config
+  if (kind === 'KubeletConfiguration' && apiVersion === 'kubelet.config.k8s.io/v1beta1') return typeError(config)
+  return `no kind "${String(kind)}" is registered for version "${String(apiVersion)}" in scheme "pkg/runtime/scheme.go:111"`
+}
+
+function configError(text: string | undefined): string | undefined {
+  if (text === undefined)
+    return loadError(
+      `failed to read kubelet config file "${KUBELET_CONFIG}", error: open ${KUBELET_CONFIG}: ${MISSING}`,
+    )
+  if (text === '') return loadError(`kubelet config file "${KUBELET_CONFIG}" was empty`)
+  const cause = decodeError(text)
+  return cause && loadError(`failed to decode: ${cause}`)
+}
+
+export const CRI_SOCKET = 'unix:///run/containerd/containerd.sock'
+
+export const CRI_SOCKETS: ReadonlySet<string> = new Set([CRI_SOCKET, 'unix:///var/run/containerd/containerd.sock'])
+
+export const unavailableError = (endpoint: string): string =>
+  `rpc error: code = Unavailable desc = connection error: desc = "transport: Error while dialing: dial unix ${endpoint.replace('unix://', '')}: connect: ${MISSING}"`
+
+export const runtimeConnectionError = (endpoint: string): string =>
+  `validate service connection: validate CRI v1 runtime API for endpoint "${endpoint}": ${unavailableError(endpoint)}`
+
+function runError(machine: Machine, config: JsonObject, hasRuntime: boolean): string | undefined {
+  if (textOf(machine, KUBECONFIG) === undefined && textOf(machine, BOOTSTRAP_KUBECONFIG) === undefined)
+    return `unable to load bootstrap kubeconfig: stat ${BOOTSTRAP_KUBECONFIG}: ${MISSING}`
+  const authority = jsonAtPath(config, 'authentication', 'x509', 'clientCAFile')
+  if (typeof authority === 'string' && !fileOn(machine, authority)) return `open ${authority}: ${MISSING}`
+  const endpoint = String(config.containerRuntimeEndpoint || CRI_SOCKET)
+  return hasRuntime && CRI_SOCKETS.has(endpoint) ? undefined : runtimeConnectionError(endpoint)
+}
+
+/** Returns the error that makes the kubelet exit, or undefined if it starts. */
+export function kubeletStartupError(machine: Machine, hasRuntime: boolean): string | undefined {
+  const text = textOf(machine, KUBELET_CONFIG)
+  const unread = configError(text)
+  if (unread) return unread
+  const parsed = parseYaml(text!)
+  const cause = runError(machine, parsed.ok && isMap(parsed.value) ? parsed.value : {}, hasRuntime)
+  return cause && `failed to run Kubelet: ${cause}`
+}
+
+const SERVER = `${SERVER_HOST}:${SERVER_PORT}`
+
+/** A control plane node may use its local API server. */
+const ownServer = (machine: Machine): string | undefined =>
+  fileOn(machine, '/etc/kubernetes/manifests/kube-apiserver.yaml') && `${machine.identity.address}:${SERVER_PORT}`
+
+/** Returns the dial error if the kubelet's kubeconfig has the wrong API server address. */
+export function apiServerDialError(machine: Machine): string | undefined {
+  const address = /^\s*server: *"?(?:https?:\/\/)?([^\s"/]+)/m.exec(textOf(machine, KUBECONFIG) ?? '')?.[1]
+  if (address === SERVER || (address !== undefined && address === ownServer(machine))) return undefined
+  const isHostReachable = address?.startsWith(`${SERVER_HOST}:`)
+  return `dial tcp ${address ?? ''}: connect: ${isHostReachable ? 'connection refused' : 'no route to host'}`
+}

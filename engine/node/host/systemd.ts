@@ -1,0 +1,257 @@
+/**
+ * Starts and stops the kubelet and containerd, and reacts to configuration changes. Without its kubelet a Node stops
+ * reporting; without a runtime or CNI configuration the kubelet reports NotReady. Containers keep running in either
+ * case.
+ *
+ * Upstream: systemd, pkg/kubelet/{runtime.go,kubelet_node_status.go}
+ * Left out: a kubelet that cannot reach the API server does not manage its Pods here.
+ */
+
+import { sortedKeys } from '../../std/sorted.ts'
+import { seconds } from '../../std/time.ts'
+import type { MachineFact } from '../fact.ts'
+import type { PodRecord } from '../kubelet/pod-record.ts'
+import { completeWork } from '../kubelet/pod-worker.ts'
+import { readManifests } from '../kubelet/static-pods.ts'
+import { STATIC_POD_PATH } from '../kubelet/volumes/host-path.ts'
+import type { Kubelet, Machine } from '../machine-state.ts'
+import { type NodeContext, record as recordEvent, scheduleAfter } from '../node-context.ts'
+import { kubeletStarted, kubeletStopped, resumePods, updateNodeStatus } from '../node-registration.ts'
+import { NETWORK_NOT_READY } from '../node-status.ts'
+import { CNI_CONF_DIR, fileOn, filesBelow, KUBECONFIG } from './files.ts'
+import { apiServerDialError, kubeletStartupError } from './kubelet-startup.ts'
+import { DPKG_STATUS, parsePackages } from './packages.ts'
+import { configuredRuntimes } from './runtime-handlers.ts'
+import { onLogin } from './shell.ts'
+import { bootstrap } from './tls-bootstrap.ts'
+import {
+  isUp,
+  RESTART_DELAY,
+  type Service,
+  type ServiceEvent,
+  type ServiceName,
+  servicesOf,
+  withService,
+} from './unit-state.ts'
+
+type ServiceRequest = Extract<MachineFact, { readonly type: 'service/asked' }>
+type HostFact = Extract<
+  MachineFact,
+  { readonly type: 'files/changed' | 'login/opened' | 'service/asked' | 'node/judged' }
+>
+
+const serviceOf = ({ machine }: NodeContext, name: ServiceName): Service => servicesOf(machine)[name]
+
+function updateUnit(
+  ctx: NodeContext,
+  name: ServiceName,
+  change: Partial<Service>,
+  became?: ServiceEvent['became'],
+): void {
+  const { problem: _problem, deaf: _deaf, asked: _asked, ...old } = serviceOf(ctx, name)
+  const since = became ? ctx.at.now : old.since
+  ctx.machine = {
+    ...ctx.machine,
+    services: withService(servicesOf(ctx.machine), name, { ...old, since, ...change }, became),
+  }
+}
+
+const updateKubelet = (ctx: NodeContext, change: Partial<Kubelet>): void => {
+  ctx.machine = { ...ctx.machine, kubelet: { ...ctx.machine.kubelet, ...change } }
+}
+
+/** Runs the kubelet's startup checks, updates its unit, and returns whether it can proceed. */
+export function prepareKubeletStart(ctx: NodeContext): boolean {
+  startEnabledUnits(ctx)
+  const kubelet = serviceOf(ctx, 'kubelet')
+  if (!kubelet.wanted) return false
+  const problem = kubeletStartupError(ctx.machine, isUp(serviceOf(ctx, 'containerd')))
+  if (problem) {
+    if (problem !== kubelet.problem) updateUnit(ctx, 'kubelet', { problem }, 'failing')
+    return false
+  }
+  if (!fileOn(ctx.machine, KUBECONFIG)) {
+    requestClientCertificate(ctx, kubelet)
+    return false
+  }
+  const deaf = apiServerDialError(ctx.machine)
+  updateUnit(ctx, 'kubelet', deaf ? { deaf } : {}, kubelet.asked === undefined ? 'started' : undefined)
+  ctx.machine = { ...ctx.machine, runtimeUp: true }
+  updateKubelet(ctx, {
+    version: parsePackages(fileOn(ctx.machine, DPKG_STATUS)?.text ?? '').kubelet.version,
+    trouble: hasNetworkConfig(ctx.machine) ? null : { since: ctx.at.now, message: NETWORK_NOT_READY },
+  })
+  return deaf === undefined
+}
+
+/** TLS bootstrapping: requests a client certificate and polls for it every second. */
+function requestClientCertificate(ctx: NodeContext, { asked }: Service): void {
+  const name = bootstrap(ctx, asked)
+  if (asked === undefined) updateUnit(ctx, 'kubelet', { asked: name }, 'started')
+  else if (name !== asked) updateUnit(ctx, 'kubelet', { asked: name })
+  scheduleAfter(ctx, seconds(1), { type: 'kubelet/started' })
+}
+
+/** Starts the enabled services after a reboot. */
+function startEnabledUnits(ctx: NodeContext): void {
+  const { bootId } = ctx.machine.identity
+  const services = servicesOf(ctx.machine)
+  if (services.bootId === bootId) return
+  ctx.machine = { ...ctx.machine, services: { ...services, bootId } }
+  for (const name of ['containerd', 'kubelet'] as const) {
+    const { enabled } = services[name]
+    const read = name === 'containerd' && { runtimes: configuredRuntimes(ctx.machine) }
+    updateUnit(ctx, name, { wanted: enabled, ...read }, enabled ? 'started' : 'stopped')
+  }
+}
+
+function stopKubelet(ctx: NodeContext): void {
+  if (!serviceOf(ctx, 'kubelet').wanted) return
+  if (ctx.machine.kubelet.running) kubeletStopped(ctx)
+  updateUnit(ctx, 'kubelet', { wanted: false }, 'stopped')
+}
+
+function startKubelet(ctx: NodeContext): void {
+  const { wanted, problem } = serviceOf(ctx, 'kubelet')
+  if (wanted && !problem) return
+  updateUnit(ctx, 'kubelet', { wanted: true, ...(problem && { problem }) })
+  kubeletStarted(ctx)
+}
+
+/** Schedules systemd's next restart of a failing kubelet, because the cause may have been fixed. */
+function retryKubelet(ctx: NodeContext): void {
+  const { problem, since } = serviceOf(ctx, 'kubelet')
+  if (problem === undefined) return
+  const wait = RESTART_DELAY - ((ctx.at.now - since) % RESTART_DELAY)
+  scheduleAfter(ctx, wait, { type: 'service/asked', service: 'kubelet', verb: 'retry' })
+}
+
+function containerdConfigError(machine: Machine): string | undefined {
+  const text = fileOn(machine, '/etc/containerd/config.toml')?.text ?? ''
+  const row = text.split('\n').findIndex((line) => /^\s*\[[^\]]*$/.test(line))
+  if (row < 0) return undefined
+  const column = text.split('\n')[row]!.trimEnd().length
+  return `failed to unmarshal TOML at row ${row + 1} column ${column}: toml: expected ']' to close table name`
+}
+
+function stopContainerd(ctx: NodeContext): void {
+  if (!serviceOf(ctx, 'containerd').wanted) return
+  updateUnit(ctx, 'containerd', { wanted: false }, 'stopped')
+  ctx.machine = { ...ctx.machine, runtimeUp: false }
+  scheduleReadinessUpdate(ctx, RUNTIME_DOWN_THRESHOLD)
+}
+
+function startContainerd(ctx: NodeContext): void {
+  if (isUp(serviceOf(ctx, 'containerd'))) return
+  const problem = containerdConfigError(ctx.machine)
+  const runtimes = configuredRuntimes(ctx.machine)
+  updateUnit(
+    ctx,
+    'containerd',
+    { wanted: true, runtimes, ...(problem && { problem }) },
+    problem ? 'failing' : 'started',
+  )
+  if (problem) return
+  retryKubelet(ctx)
+  scheduleAfter(ctx, untilRuntimeCheck(ctx), { type: 'service/asked', service: 'containerd', verb: 'found' })
+}
+
+/** Reconnects the kubelet to the runtime and resumes its Pods. */
+function reconnectRuntime(ctx: NodeContext): void {
+  if (ctx.machine.runtimeUp || !isUp(serviceOf(ctx, 'containerd'))) return
+  ctx.machine = { ...ctx.machine, runtimeUp: true }
+  if (!ctx.machine.kubelet.running) return
+  resumePods(ctx)
+  scheduleReadinessUpdate(ctx)
+}
+
+/**
+ * The kubelet checks the runtime every 5s, updates the Node status every 10s, and considers the runtime down after 30s.
+ */
+const RUNTIME_CHECK_INTERVAL = seconds(5)
+const STATUS_UPDATE_INTERVAL = seconds(10)
+const RUNTIME_DOWN_THRESHOLD = seconds(30)
+
+const untilNext = ({ machine, at }: NodeContext, period: number, from = at.now): number =>
+  period - ((from - machine.kubelet.startedAt) % period)
+
+const untilRuntimeCheck = (ctx: NodeContext): number => untilNext(ctx, RUNTIME_CHECK_INTERVAL)
+
+/**
+ * Schedules the Node status update that follows the next runtime check. `timeout` counts from the last successful
+ * check.
+ */
+function scheduleReadinessUpdate(ctx: NodeContext, timeout = 0): void {
+  const { now } = ctx.at
+  const noticed = now + untilRuntimeCheck(ctx) + (timeout && timeout - RUNTIME_CHECK_INTERVAL)
+  scheduleAfter(ctx, noticed - now + untilNext(ctx, STATUS_UPDATE_INTERVAL, noticed), { type: 'node/judged' })
+}
+
+const hasNetworkConfig = (machine: Machine): boolean =>
+  sortedKeys(filesBelow(machine, CNI_CONF_DIR)).some((name) => /\.(conf|conflist|json)$/.test(name))
+
+function notReadyMessage({ machine }: NodeContext): string | undefined {
+  if (!machine.runtimeUp) return 'container runtime is down'
+  return hasNetworkConfig(machine) ? undefined : NETWORK_NOT_READY
+}
+
+/** Updates the Node's Ready condition if it changed. */
+function updateReadiness(ctx: NodeContext): void {
+  const { running, trouble } = ctx.machine.kubelet
+  const message = notReadyMessage(ctx)
+  if (!running || message === trouble?.message) return
+  updateKubelet(ctx, message ? { trouble: { since: ctx.at.now, message } } : { trouble: null, readyAt: ctx.at.now })
+  updateNodeStatus(ctx)
+}
+
+/** Delays a Pod that does not use the host network until the CNI is ready. */
+export function waitForNetwork(ctx: NodeContext, pod: PodRecord, message: string): PodRecord {
+  recordEvent(ctx, pod.pod, 'Warning', 'NetworkNotReady', `network is not ready: ${message}`)
+  return completeWork(ctx, pod, seconds(2))
+}
+
+const UNIT_ACTIONS: Readonly<Record<ServiceName, Partial<Record<ServiceRequest['verb'], (ctx: NodeContext) => void>>>> =
+  {
+    kubelet: {
+      start: startKubelet,
+      stop: stopKubelet,
+      retry: (ctx) => serviceOf(ctx, 'kubelet').problem && kubeletStarted(ctx),
+    },
+    containerd: { start: startContainerd, stop: stopContainerd, found: reconnectRuntime },
+  }
+
+function onServiceRequest(ctx: NodeContext, { service, verb }: ServiceRequest): void {
+  if (verb === 'enable' || verb === 'disable') {
+    const { problem, deaf } = serviceOf(ctx, service)
+    updateUnit(ctx, service, { enabled: verb === 'enable', ...(problem && { problem }), ...(deaf && { deaf }) })
+  } else if (verb === 'restart') {
+    UNIT_ACTIONS[service].stop!(ctx)
+    UNIT_ACTIONS[service].start!(ctx)
+  } else UNIT_ACTIONS[service][verb]?.(ctx)
+}
+
+/** Handles changed host files. Static Pod manifests apply at once; kubelet settings apply at the next start. */
+function onFilesChanged(ctx: NodeContext): void {
+  const hasManifests = ctx.machine.manifests !== undefined || filesBelow(ctx.machine, STATIC_POD_PATH).size > 1
+  if (hasManifests && !ctx.machine.manifests) ctx.machine = { ...ctx.machine, manifests: [] }
+  if (hasManifests && ctx.machine.kubelet.running) readManifests(ctx)
+  ctx.machine = { ...ctx.machine, services: servicesOf(ctx.machine) }
+  retryKubelet(ctx)
+  if ((ctx.machine.kubelet.trouble?.message ?? undefined) !== notReadyMessage(ctx)) scheduleReadinessUpdate(ctx)
+}
+
+export function onHostFact(ctx: NodeContext, fact: HostFact): void {
+  switch (fact.type) {
+    case 'files/changed':
+      onFilesChanged(ctx)
+      break
+    case 'login/opened':
+      onLogin(ctx, fact)
+      break
+    case 'service/asked':
+      onServiceRequest(ctx, fact)
+      break
+    case 'node/judged':
+      updateReadiness(ctx)
+  }
+}

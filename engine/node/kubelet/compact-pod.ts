@@ -1,0 +1,192 @@
+/**
+ * Compact state for Pods that are running and idle, as most are. It holds only the stored Pod, a few timestamps and
+ * interned container templates. The full PodRecord is rebuilt on demand.
+ */
+
+import { equalJson } from '../../api/equal.ts'
+import type { Pod } from '../../api/types.generated.ts'
+import { containerIdIn, statusOfContainer } from '../../kinds/core/pod/derived-names.ts'
+import { boundedWeakCache } from '../../std/memoize.ts'
+import { getSorted, type Sorted, sortedValues } from '../../std/sorted.ts'
+import type { Millis } from '../../std/time.ts'
+import { type ContainerRecord, isSameRuntimeState, type PodRuntime, type Processes } from '../runtime/cri.ts'
+import { type Process, withTime } from '../runtime/process.ts'
+import { IDLE_WORKER, isEmpty, NONE, newRecord, type PodRecord, type PodWorker } from './pod-record.ts'
+import type { ProbeWorkers } from './prober/worker.ts'
+
+/** A container and its only process, without IDs and timestamps. All of its output was printed at startup. */
+interface ContainerTemplate {
+  readonly container: ContainerRecord
+  readonly first: Process
+}
+
+interface CompactContainer {
+  readonly createdAt: Millis
+  readonly startedAt: Millis
+  readonly like: ContainerTemplate
+}
+
+/** A compact Pod. The inherited fields describe its newest container. */
+export interface CompactPodState extends CompactContainer {
+  readonly pod: Pod
+  readonly sandboxAt: Millis
+  /** Null in the common case: one container, no probes, and no sync since it started. */
+  readonly more: CompactExtras | null
+}
+
+interface CompactExtras {
+  readonly syncedAt: Millis
+  readonly probes: ProbeWorkers
+  /** Newest first. */
+  readonly others: readonly CompactContainer[]
+}
+
+export type StoredPod = PodRecord | CompactPodState
+
+type Pods = { readonly pods: Sorted<StoredPod>; readonly host?: PodRecord }
+
+const isIdle = ({ phase, step, again, dueAt, graceSeconds, eviction }: PodWorker): boolean =>
+  phase === 'syncing' && !step && !again && dueAt === null && graceSeconds === null && !eviction
+
+const hasExtraState = ({ had, layers, volumes, backOff, pullBackOff, failures, stopping }: PodRecord): boolean =>
+  !(isEmpty(had) && isEmpty(layers) && isEmpty(volumes) && isEmpty(stopping)) ||
+  !(isEmpty(backOff) && isEmpty(pullBackOff) && isEmpty(failures))
+
+/** Whether the kubelet has no pending work for the Pod. */
+const isSettled = (record: PodRecord): boolean =>
+  !record.telling &&
+  record.status === record.told &&
+  record.status === record.pod.status &&
+  isIdle(record.worker) &&
+  record.relistAt === null &&
+  record.mounted &&
+  !record.wanted &&
+  !record.removed &&
+  !hasExtraState(record)
+
+const ownAddress = ({ spec, status }: Pod): string => (spec.hostNetwork ? '' : (status?.podIP ?? ''))
+
+/** Whether the Pod has its first sandbox, and each container runs one process that has been silent since it started. */
+function isQuiet({ pod, runtime, seen, processes }: PodRecord): boolean {
+  const { sandboxes, containers } = runtime
+  const sandbox = sandboxes[0]
+  if (!sandbox?.ready || sandboxes.length > 1 || sandbox.attempt > 0 || sandbox.ip !== ownAddress(pod)) return false
+  if (containers.length !== processes.length || !isSameRuntimeState(runtime, seen)) return false
+  return containers.every((container, at) => isQuietIn(container, processes[processes.length - 1 - at]!))
+}
+
+const isQuietIn = (
+  { id, state, startedAt }: ContainerRecord,
+  { container, purpose, wakeAt, output }: Process,
+): boolean =>
+  state === 'running' &&
+  container === id &&
+  purpose.is === 'main' &&
+  wakeAt === undefined &&
+  output.pieces.every((piece) => piece.at === startedAt)
+
+const templateOf = (container: ContainerRecord, first: Process): ContainerTemplate => ({
+  container: { ...container, id: '', createdAt: 0, startedAt: 0 },
+  first: { ...first, id: '', container: '', output: withTime(first.output, 0) },
+})
+
+/** Keyed by initial environment, which Pods of a namespace share, and then by image. */
+const templates = boundedWeakCache<object, Map<string, ContainerTemplate>>()
+
+/** Interns a container template. */
+function internTemplate(container: ContainerRecord, first: Process): ContainerTemplate {
+  const environmentKey = first.inheritance ?? first.argv
+  const byImage = templates.get(environmentKey) ?? new Map<string, ContainerTemplate>()
+  const last = byImage.get(container.image)
+  if (last && matchesTemplate(last, container, first)) return last
+  const built = templateOf(container, first)
+  templates.set(environmentKey, byImage.set(container.image, built))
+  return built
+}
+
+type Pieces = Process['output']['pieces']
+
+const isSameOutput = (one: Pieces, other: Pieces): boolean =>
+  one.length === other.length &&
+  one.every(({ text, stream }, at) => text === other[at]!.text && stream === other[at]!.stream)
+
+/** The fields that differ between instances of a template. */
+const INSTANCE_FIELDS: ReadonlySet<string> = new Set(['id', 'container', 'createdAt', 'startedAt', 'output'])
+
+function sameFields<T extends object>(one: T, other: T): boolean {
+  let left = 0
+  for (const name in one) {
+    left++
+    if (one[name] !== other[name] && !INSTANCE_FIELDS.has(name) && !equalJson(one[name], other[name])) return false
+  }
+  for (const _ in other) left--
+  return left === 0
+}
+
+const matchesTemplate = (last: ContainerTemplate, container: ContainerRecord, first: Process): boolean =>
+  sameFields(last.container, container) &&
+  sameFields(last.first, first) &&
+  isSameOutput(last.first.output.pieces, first.output.pieces)
+
+const compactContainer = (container: ContainerRecord, first: Process): CompactContainer => ({
+  createdAt: container.createdAt,
+  startedAt: container.startedAt,
+  like: internTemplate(container, first),
+})
+
+const olderOf = (containers: readonly ContainerRecord[], processes: Processes): readonly CompactContainer[] =>
+  containers.slice(1).map((container, at) => compactContainer(container, processes[containers.length - 2 - at]!))
+
+function compact({ pod, worker, runtime, processes, probes }: PodRecord): CompactPodState {
+  const { sandboxes, containers } = runtime
+  const latest = containers.length - 1
+  const { createdAt, startedAt } = containers[0]!
+  const like = internTemplate(containers[0]!, processes[latest]!)
+  const syncedAt = worker.syncedAt!
+  const isPlain = latest === 0 && syncedAt === startedAt && isEmpty(probes)
+  const more = isPlain ? null : { syncedAt, probes, others: olderOf(containers, processes) }
+  return { pod, sandboxAt: sandboxes[0]!.createdAt, createdAt, startedAt, like, more }
+}
+
+/** Returns the form in which a record is stored: compact if possible. */
+export const toStoredPod = (record: PodRecord): StoredPod =>
+  isSettled(record) && record.worker.syncedAt !== null && isQuiet(record) ? compact(record) : record
+
+const idOf = (pod: Pod, name: string): string =>
+  containerIdIn(pod, name, statusOfContainer(pod.status!, name)!.containerID!)
+
+const containersOf = (compact: CompactPodState): readonly CompactContainer[] => [
+  compact,
+  ...(compact.more?.others ?? []),
+]
+
+/** The Pod's containers, without expanding it. IDs and timestamps may be missing. */
+export const containersIn = (stored: StoredPod): readonly ContainerRecord[] =>
+  'worker' in stored ? stored.runtime.containers : containersOf(stored).map(({ like }) => like.container)
+
+function expandPod(compact: CompactPodState): PodRecord {
+  const { pod, sandboxAt, more } = compact
+  const built: ContainerRecord[] = []
+  const processes: Process[] = []
+  for (const { createdAt, startedAt, like } of containersOf(compact)) {
+    const id = idOf(pod, like.container.name)
+    built.push({ ...like.container, id, createdAt, startedAt })
+    processes.unshift({ ...like.first, id, container: id, output: withTime(like.first.output, startedAt) })
+  }
+  const sandboxes = [{ attempt: 0, ready: true, createdAt: sandboxAt, ip: ownAddress(pod) }]
+  const runtime: PodRuntime = { sandboxes, containers: built }
+  const worker = { ...IDLE_WORKER, syncedAt: more ? more.syncedAt : compact.startedAt }
+  const probes = more ? more.probes : NONE
+  return { ...newRecord(pod), worker, runtime, seen: runtime, processes, mounted: true, probes }
+}
+
+export const recordFrom = (stored: StoredPod): PodRecord => ('worker' in stored ? stored : expandPod(stored))
+
+/** Looks up a Pod's record by UID, expanding it if necessary. */
+export function recordIn({ pods, host }: Pods, uid: string): PodRecord | undefined {
+  const stored = getSorted(pods, uid)
+  if (stored) return recordFrom(stored)
+  return host?.pod.metadata.uid === uid ? host : undefined
+}
+
+export const recordsIn = ({ pods }: Pods): readonly PodRecord[] => sortedValues(pods).map(recordFrom)

@@ -1,0 +1,95 @@
+/**
+ * Exec, TCP and gRPC probes, and probe results that arrive asynchronously.
+ *
+ * Upstream: pkg/probe/{exec,tcp}, pkg/kubelet/prober/prober.go
+ * Left out: the `service` field of gRPC probes.
+ */
+import type { Container, Probe } from '../../../api/types.generated.ts'
+import { HEALTH_CHECK, servingStatusOf } from '../../../images/grpc-health.ts'
+import { isFetchFailure } from '../../../images/program.ts'
+import { formatDuration } from '../../../std/duration.ts'
+import { hexId } from '../../../std/hex-id.ts'
+import type { NodeContext } from '../../node-context.ts'
+import type { ContainerRecord } from '../../runtime/cri.ts'
+import { portNumber } from '../container-ports.ts'
+import { askPod, execute } from '../container-process.ts'
+import { listenerOn } from '../local-request.ts'
+import type { PodRecord } from '../pod-record.ts'
+import {
+  addressOf,
+  failureResult,
+  invalidPortResult,
+  type ProbeAttempt,
+  SUCCESS,
+  scheduleProbeResult,
+  timeoutOf,
+  USER_AGENT,
+  unknownResult,
+} from '../probe-answer.ts'
+import type { ProbeKind } from './worker.ts'
+
+export const probeProcess = (container: string, kind: ProbeKind): string => `${container} ${kind} probe`
+
+export function runExecProbe(
+  ctx: NodeContext,
+  record: PodRecord,
+  running: ContainerRecord,
+  kind: ProbeKind,
+  probe: Probe,
+): ProbeAttempt {
+  const command = probe.exec?.command ?? []
+  const { now } = ctx.at
+  const deadline = now + timeoutOf(probe)
+  const purpose = { is: 'probe', probe: kind, deadline } as const
+  const execution = execute(ctx, record, running, probeProcess(running.id, kind), purpose, command)
+  if ('problem' in execution) {
+    const id = hexId(ctx.at.draw, 'exec', running.id, now)
+    const output = `rpc error: code = Unknown desc = failed to exec in container: failed to start exec "${id}": OCI runtime exec failed: exec failed: unable to start container process: ${execution.problem}`
+    return { record, answer: unknownResult(output), steady: false }
+  }
+  const timeoutMessage = `command timed out: "${command.join(' ')}" timed out after ${formatDuration(timeoutOf(probe))}`
+  scheduleProbeResult(ctx, record, running.name, kind, deadline, failureResult(timeoutMessage))
+  return { record: execution, answer: undefined, steady: false }
+}
+
+export function runSocketProbe(
+  ctx: NodeContext,
+  record: PodRecord,
+  container: Container,
+  kind: ProbeKind,
+  probe: Probe,
+): ProbeAttempt {
+  if (probe.grpc) return runGrpcProbe(ctx, record, container.name, kind, probe)
+  const portRef = probe.tcpSocket?.port ?? 0
+  const port = portNumber(container, portRef)
+  if (port === undefined) return { record, answer: invalidPortResult(portRef), steady: false }
+  if (listenerOn(record, port)) return { record, answer: SUCCESS, steady: true }
+  const ip = probe.tcpSocket?.host || addressOf(ctx, record)
+  return { record, answer: failureResult(`dial tcp ${ip}:${port}: connect: connection refused`), steady: true }
+}
+
+/** A server that does not speak gRPC fails the probe by timing out. */
+function runGrpcProbe(ctx: NodeContext, record: PodRecord, name: string, kind: ProbeKind, probe: Probe): ProbeAttempt {
+  const { port } = probe.grpc!
+  const address = `${addressOf(ctx, record)}:${port}`
+  const {
+    record: updated,
+    answer,
+    steady,
+  } = askPod(ctx, record, port, {
+    method: 'POST',
+    path: HEALTH_CHECK,
+    headers: [USER_AGENT, ['Content-Type', 'application/grpc']],
+    body: '',
+    remote: `${ctx.machine.identity.address}:40000`,
+    local: address,
+  })
+  const health = isFetchFailure(answer) ? undefined : servingStatusOf(answer)
+  if (health === 'SERVING') return { record: updated, answer: SUCCESS, steady }
+  if (health)
+    return { record: updated, answer: failureResult(`service unhealthy (responded with "${health}")`), steady }
+  const timeout = timeoutOf(probe)
+  const timeoutMessage = `timeout: failed to connect service "${address}" within ${formatDuration(timeout)}: context deadline exceeded`
+  scheduleProbeResult(ctx, record, name, kind, ctx.at.now + timeout, failureResult(timeoutMessage))
+  return { record: updated, answer: undefined, steady: false }
+}

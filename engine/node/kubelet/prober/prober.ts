@@ -1,0 +1,275 @@
+/**
+ * The prober: schedules liveness, readiness and startup probes, runs HTTP probes and applies the results. A successful
+ * probe whose result cannot change is suspended until something happens in its Pod, so an idle machine costs nothing.
+ *
+ * Upstream: pkg/kubelet/prober
+ * Left out: TLS for HTTPS probes, redirects to other hosts.
+ */
+
+import type { Container, ContainerStatus, Probe } from '../../../api/types.generated.ts'
+import { isFetchFailure } from '../../../images/program.ts'
+import { containerIdIn, statusOfContainer } from '../../../kinds/core/pod/derived-names.ts'
+import { instantOf, type Millis, timestamp } from '../../../std/time.ts'
+import { type NodeContext, record as recordEvent } from '../../node-context.ts'
+import { type ContainerRecord, containerById, withoutProcess } from '../../runtime/cri.ts'
+import type { Process } from '../../runtime/process.ts'
+import { containerNamed, fieldPathOf } from '../container-kind.ts'
+import { portNumber } from '../container-ports.ts'
+import { askPod } from '../container-process.ts'
+import type { PodRecord } from '../pod-record.ts'
+import { requestSync } from '../pod-worker.ts'
+import {
+  addressOf,
+  failureResult,
+  invalidPortResult,
+  type ProbeAttempt,
+  SUCCESS,
+  scheduleProbeResult,
+  timeoutOf,
+  USER_AGENT,
+} from '../probe-answer.ts'
+import { schedule, withWorker } from '../probe-schedule.ts'
+import type { Phase } from '../status/phase.ts'
+import { containersReadyCondition, podReadyCondition, withCondition } from '../status/pod-conditions.ts'
+import { setPodStatus } from '../status/status-manager.ts'
+import { unmetNeedOf } from '../unmet-needs.ts'
+import { probeProcess, runExecProbe, runSocketProbe } from './exec-tcp-grpc.ts'
+import { isReady, nextTick, type ProbeKind, type ProbeResult, probeKey, probeOf, recordResult } from './worker.ts'
+
+export function onProbeDue(
+  ctx: NodeContext,
+  record: PodRecord,
+  name: string,
+  kind: ProbeKind,
+  when: Millis,
+): PodRecord {
+  const key = probeKey(kind, name)
+  const worker = record.probes[key]
+  const container = containerNamed(record.pod, name)
+  const probe = container && probeOf(container, kind)
+  if (!worker || !probe || worker.dueAt !== when) return record
+  const idle = withWorker(record, key, { ...worker, dueAt: null })
+  const decision = shouldProbe(ctx, idle, kind, name, probe)
+  if (decision === 'stop') return idle
+  const nextAt = nextTick(worker, probe, ctx.at.now)
+  if (decision === 'later') return schedule(ctx, idle, kind, name, nextAt)
+  return runProbe(ctx, idle, container, kind, probe)
+}
+
+function shouldProbe(
+  ctx: NodeContext,
+  record: PodRecord,
+  kind: ProbeKind,
+  name: string,
+  probe: Probe,
+): 'ask' | 'later' | 'stop' {
+  const status = statusOfContainer(record.status, name)
+  const startedAt = status?.state?.running?.startedAt
+  if (!status || startedAt === undefined || startedAt === null || record.removed) return 'stop'
+  const { phase } = record.worker
+  if (
+    phase === 'terminated' ||
+    phase === 'ended' ||
+    (kind !== 'readiness' && (phase === 'terminating' || isDeleting(record)))
+  )
+    return 'stop'
+  const age = Math.floor((ctx.at.now - (instantOf(startedAt as string) ?? 0)) / 1000)
+  if (age < (probe.initialDelaySeconds ?? 0)) return 'later'
+  return (kind === 'startup') === (status.started ?? false) ? 'stop' : 'ask'
+}
+
+const isDeleting = ({ pod }: PodRecord): boolean => pod.metadata.deletionTimestamp !== undefined
+
+function runProbe(ctx: NodeContext, record: PodRecord, container: Container, kind: ProbeKind, probe: Probe): PodRecord {
+  const running = runningContainer(record, container.name)
+  if (!running) return record
+  const unmetNeed = kind === 'readiness' && unmetNeedOf(record, container.name)
+  if (unmetNeed) return handleProbeResult(ctx, record, container, kind, failureResult(unmetNeed), false)
+  const attempt = probe.exec
+    ? runExecProbe(ctx, record, running, kind, probe)
+    : probe.httpGet
+      ? runHttpProbe(ctx, record, container, kind, probe)
+      : runSocketProbe(ctx, record, container, kind, probe)
+  if (!attempt.answer) return markInFlight(ctx, attempt.record, container.name, kind)
+  return handleProbeResult(ctx, attempt.record, container, kind, attempt.answer, attempt.steady)
+}
+
+const runningContainer = (record: PodRecord, name: string): ContainerRecord | undefined =>
+  record.runtime.containers.find((container) => container.name === name && container.state === 'running')
+
+function markInFlight(ctx: NodeContext, record: PodRecord, name: string, kind: ProbeKind): PodRecord {
+  const key = probeKey(kind, name)
+  return withWorker(record, key, { ...record.probes[key]!, askedAt: ctx.at.now })
+}
+
+function headersOf(probe: Probe): readonly (readonly [string, string])[] {
+  const own = (probe.httpGet?.httpHeaders ?? []).map(({ name, value }) => [name, value] as const)
+  const has = (header: string) => own.some(([name]) => name.toLowerCase() === header)
+  return [
+    ...own,
+    ...(has('user-agent') ? [] : [USER_AGENT]),
+    ...(has('accept') ? [] : [['Accept', '*/*'] as const]),
+    ['Connection', 'close'],
+  ]
+}
+
+function runHttpProbe(
+  ctx: NodeContext,
+  record: PodRecord,
+  container: Container,
+  kind: ProbeKind,
+  probe: Probe,
+): ProbeAttempt {
+  const { path = '/', port: portRef, scheme = 'HTTP', host } = probe.httpGet!
+  const port = portNumber(container, portRef)
+  if (port === undefined) return { record, answer: invalidPortResult(portRef), steady: false }
+  const ip = host || addressOf(ctx, record)
+  const request = {
+    method: 'GET',
+    path,
+    headers: headersOf(probe),
+    body: '',
+    remote: `${ctx.machine.identity.address}:${40_000 + (ctx.at.now % 20_000)}`,
+    local: `${ip}:${port}`,
+  }
+  const { record: attempt, answer, steady } = askPod(ctx, record, port, request)
+  const url = `${scheme.toLowerCase()}://${ip}:${port}${path}`
+  if (isFetchFailure(answer))
+    return {
+      record: attempt,
+      answer: failureResult(`Get "${url}": dial tcp ${ip}:${port}: connect: connection refused`),
+      steady,
+    }
+  const statusResult = resultForStatusCode(answer.code)
+  const delay = answer.after ?? 0
+  if (delay === 0) return { record: attempt, answer: statusResult, steady }
+  const isTimedOut = delay > timeoutOf(probe)
+  const reported = isTimedOut
+    ? failureResult(`Get "${url}": context deadline exceeded (Client.Timeout exceeded while awaiting headers)`)
+    : statusResult
+  scheduleProbeResult(ctx, record, container.name, kind, ctx.at.now + Math.min(delay, timeoutOf(probe)), reported)
+  return { record: attempt, answer: undefined, steady: false }
+}
+
+const resultForStatusCode = (code: number): ProbeResult =>
+  code >= 200 && code < 400 ? SUCCESS : failureResult(`HTTP probe failed with statuscode: ${code}`)
+
+const TITLE: Readonly<Record<ProbeKind, string>> = { liveness: 'Liveness', readiness: 'Readiness', startup: 'Startup' }
+
+function recordUnhealthy(
+  ctx: NodeContext,
+  record: PodRecord,
+  name: string,
+  kind: ProbeKind,
+  { result, output }: ProbeResult,
+): void {
+  const what = result === 'unknown' ? 'errored and resulted in unknown state' : 'failed'
+  recordEvent(
+    ctx,
+    record.pod,
+    'Warning',
+    'Unhealthy',
+    `${TITLE[kind]} probe ${what}: ${output}`,
+    fieldPathOf(record.pod, name),
+  )
+}
+
+/** Applies a probe result: records the Event, schedules the next probe, and updates readiness or triggers a restart. */
+export function handleProbeResult(
+  ctx: NodeContext,
+  record: PodRecord,
+  container: Container,
+  kind: ProbeKind,
+  answer: ProbeResult,
+  steady: boolean,
+): PodRecord {
+  const { name } = container
+  const key = probeKey(kind, name)
+  const before = record.probes[key]!
+  const probe = probeOf(container, kind)!
+  if (answer.result !== 'success') recordUnhealthy(ctx, record, name, kind, answer)
+  const worker =
+    answer.result === 'unknown'
+      ? { ...before, askedAt: null }
+      : recordResult(before, probe, kind, answer.result === 'success')
+  const canSuspend = steady && answer.result === 'success' && worker.result === 'success'
+  const updated = withWorker(record, key, worker)
+  const scheduled =
+    canSuspend || worker.onHold ? updated : schedule(ctx, updated, kind, name, nextTick(worker, probe, ctx.at.now))
+  return worker.result === before.result ? scheduled : resultChanged(ctx, scheduled, container, kind)
+}
+
+function resultChanged(ctx: NodeContext, record: PodRecord, container: Container, kind: ProbeKind): PodRecord {
+  const reported = kind === 'liveness' ? record : setPodStatus(ctx, record, withResult(ctx, record, container, kind))
+  const needsSync = record.worker.phase === 'syncing'
+  return needsSync ? requestSync(ctx, reported) : reported
+}
+
+/** Updates only one container's `ready` or `started` and the readiness conditions, ahead of the next sync. */
+function withResult(ctx: NodeContext, record: PodRecord, container: Container, kind: ProbeKind): PodRecord['status'] {
+  const change = (status: ContainerStatus): ContainerStatus => {
+    if (status.name !== container.name) return status
+    if (kind === 'startup')
+      return { ...status, started: record.probes[probeKey(kind, container.name)]!.result === 'success' }
+    const ready = (status.started ?? false) && isReady(record.probes, container, status.containerID)
+    return ready === status.ready ? status : { ...status, ready }
+  }
+  const { status } = record
+  const regular = status.containerStatuses?.map(change) ?? []
+  const inits = status.initContainerStatuses?.map(change)
+  const changed = { ...status, containerStatuses: regular, ...(inits && { initContainerStatuses: inits }) }
+  if (kind === 'startup') return changed
+  const now = timestamp(ctx.at.now)
+  const { generation } = record.pod.metadata
+  const observed = Math.min(status.observedGeneration ?? 1, generation ?? 1)
+  const containers = containersReadyCondition(record.pod, inits ?? [], regular, status.phase as Phase)
+  let conditions = withCondition(
+    status.conditions ?? [],
+    podReadyCondition(record.pod, status.conditions ?? [], containers),
+    observed,
+    now,
+  )
+  conditions = withCondition(conditions, containers, observed, now)
+  return { ...changed, conditions }
+}
+
+/** Handles an exec probe that exited before its timeout. */
+export function onProbeProcessEnded(
+  ctx: NodeContext,
+  record: PodRecord,
+  running: ContainerRecord,
+  instance: Process,
+  code: number,
+  output: string,
+): PodRecord {
+  if (instance.purpose.is !== 'probe') return record
+  const kind = instance.purpose.probe
+  const worker = record.probes[probeKey(kind, running.name)]
+  const container = containerNamed(record.pod, running.name)
+  if (!container || !worker || worker.askedAt === null) return record
+  return handleProbeResult(
+    ctx,
+    record,
+    container,
+    kind,
+    code === 0 ? SUCCESS : failureResult(output),
+    !instance.askedTime,
+  )
+}
+
+export function onProbeResult(
+  ctx: NodeContext,
+  record: PodRecord,
+  name: string,
+  kind: ProbeKind,
+  askedAt: Millis,
+  answer: ProbeResult,
+): PodRecord {
+  const worker = record.probes[probeKey(kind, name)]
+  const container = containerNamed(record.pod, name)
+  if (!container || worker?.askedAt !== askedAt) return record
+  const id = containerIdIn(record.pod, name, worker.containerId)
+  const running = containerById(record.runtime, id)
+  const given = running ? { ...record, processes: withoutProcess(record.processes, probeProcess(id, kind)) } : record
+  return handleProbeResult(ctx, given, container, kind, answer, false)
+}

@@ -1,0 +1,239 @@
+/**
+ * Generates the Pod conditions that the kubelet owns: PodReadyToStartContainers, Initialized, ContainersReady and
+ * Ready, including readiness gates. Other conditions are preserved.
+ *
+ * Upstream: pkg/kubelet/status/generate.go
+ */
+
+import type { Container, ContainerStatus, Pod, PodCondition } from '../../../api/types.generated.ts'
+import { memoize, memoizeByString } from '../../../std/memoize.ts'
+import { replaced } from '../../../std/sorted.ts'
+import { containersOf, initContainersOf, isSidecar } from '../container-kind.ts'
+import type { Phase } from './phase.ts'
+import { unreadyGateMessages } from './readiness-gates.ts'
+
+export type ReadinessGates = NonNullable<Pod['spec']['readinessGates']>
+
+export interface ConditionDraft {
+  readonly type: string
+  readonly status: 'True' | 'False' | 'Unknown'
+  readonly reason?: string
+  readonly message?: string
+  /** Sets lastProbeTime. */
+  readonly probed?: true
+}
+
+/** Drafts are interned, so that they can serve as cache keys. */
+const trueCondition = memoizeByString((type): ConditionDraft => ({ type, status: 'True' }))
+
+const falseCondition = (type: string, reason?: string, message?: string): ConditionDraft => ({
+  type,
+  status: 'False',
+  ...(reason !== undefined && { reason }),
+  ...(message !== undefined && { message }),
+})
+
+const NO_SANDBOX = falseCondition('PodReadyToStartContainers')
+const INITIALIZED_AND_DONE: ConditionDraft = { type: 'Initialized', status: 'True', reason: 'PodCompleted' }
+const DONE = falseCondition('ContainersReady', 'PodCompleted')
+const FAILED = falseCondition('ContainersReady', 'PodFailed')
+
+const CONTAINERS_READY = trueCondition('ContainersReady')
+
+const UNREADY = ['ContainersReady', 'ContainersNotReady'] as const
+
+/** Memoized by the space-separated names of the unready containers. */
+const unready = memoizeByString((names) =>
+  falseCondition(...UNREADY, formatMessage('unready', { unknown: [], lacking: [names] })),
+)
+
+const named = (statuses: readonly ContainerStatus[], name: string): ContainerStatus | undefined =>
+  statuses.find((status) => status.name === name)
+
+/** Containers without a status, and containers that do not meet the condition. */
+interface Missing {
+  readonly unknown: readonly string[]
+  readonly lacking: readonly string[]
+}
+
+const NOTHING_MISSING: Missing = { unknown: [], lacking: [] }
+
+const isMissing = ({ unknown, lacking }: Missing): boolean => unknown.length + lacking.length > 0
+
+function formatMessage(adjective: string, { unknown, lacking }: Missing): string {
+  const parts: string[] = []
+  if (unknown.length > 0) parts.push(`containers with unknown status: [${unknown.join(' ')}]`)
+  if (lacking.length > 0) parts.push(`containers with ${adjective} status: [${lacking.join(' ')}]`)
+  return parts.join(', ')
+}
+
+function missingOf(
+  containers: readonly Container[],
+  statuses: readonly ContainerStatus[],
+  isGood: (status: ContainerStatus, container: Container) => boolean,
+): Missing {
+  let missing: { readonly unknown: string[]; readonly lacking: string[] } | undefined
+  for (const container of containers) {
+    const status = named(statuses, container.name)
+    if (status && isGood(status, container)) continue
+    missing ??= { unknown: [], lacking: [] }
+    missing[status ? 'lacking' : 'unknown'].push(container.name)
+  }
+  return missing ?? NOTHING_MISSING
+}
+
+const hasBecomeReady = ({ ready }: ContainerStatus): boolean => ready
+
+function missingReady(
+  pod: Pod,
+  initStatuses: readonly ContainerStatus[],
+  statuses: readonly ContainerStatus[],
+): Missing {
+  const inits = initContainersOf(pod)
+  if (inits.length === 0) return missingOf(containersOf(pod), statuses, hasBecomeReady)
+  const containers = [...inits.filter(isSidecar), ...containersOf(pod)]
+  return missingOf(containers, [...initStatuses, ...statuses], hasBecomeReady)
+}
+
+export function containersReadyCondition(
+  pod: Pod,
+  initStatuses: readonly ContainerStatus[],
+  statuses: readonly ContainerStatus[],
+  phase: Phase,
+): ConditionDraft {
+  const missing = missingReady(pod, initStatuses, statuses)
+  if (phase === 'Succeeded' && missing.unknown.length === 0) return DONE
+  if (phase === 'Failed') return FAILED
+  if (missing.unknown.length > 0) return falseCondition(...UNREADY, formatMessage('unready', missing))
+  const { lacking } = missing
+  if (lacking.length === 0) return CONTAINERS_READY
+  return unready(lacking.length === 1 ? lacking[0]! : lacking.join(' '))
+}
+
+/** Derives Ready from ContainersReady, with the same reason. */
+const readyFromContainers = memoize((containers: ConditionDraft): ConditionDraft => ({ ...containers, type: 'Ready' }))
+
+export function podReadyCondition(
+  pod: Pod,
+  conditions: readonly PodCondition[],
+  containers: ConditionDraft,
+): ConditionDraft {
+  const gates = pod.spec.readinessGates
+  if (!gates || containers.status !== 'True') return readyFromContainers(containers)
+  const messages = unreadyGateMessages(gates, conditions)
+  return messages.length === 0
+    ? trueCondition('Ready')
+    : falseCondition('Ready', 'ReadinessGatesNotReady', messages.join(', '))
+}
+
+export function initializedCondition(
+  pod: Pod,
+  initStatuses: readonly ContainerStatus[],
+  statuses: readonly ContainerStatus[],
+  phase: Phase,
+  old: readonly PodCondition[],
+): ConditionDraft {
+  const inits = initContainersOf(pod)
+  if (phase === 'Succeeded') return INITIALIZED_AND_DONE
+  if (inits.length === 0) return trueCondition('Initialized')
+  const missing = missingOf(inits, initStatuses, ({ started, ready }, init) => (isSidecar(init) ? started! : ready))
+  // A Pod stays initialized, even while all its containers restart.
+  const isDone =
+    !isMissing(missing) ||
+    statuses.some(({ state }) => state?.running ?? state?.terminated) ||
+    conditionOf(old, 'Initialized')?.status === 'True'
+  return isDone
+    ? trueCondition('Initialized')
+    : falseCondition('Initialized', 'ContainersNotInitialized', formatMessage('incomplete', missing))
+}
+
+export const readyToStartCondition = (hasSandbox: boolean): ConditionDraft =>
+  hasSandbox ? trueCondition('PodReadyToStartContainers') : NO_SANDBOX
+
+/** Conditions that are present only while true. */
+const TRANSIENT_CONDITIONS: ReadonlySet<string> = new Set(['PodResizePending', 'PodResizeInProgress'])
+
+/** Merges drafts into the old conditions, setting transition times and keeping other owners' conditions. */
+export function mergeConditions(
+  old: readonly PodCondition[],
+  drafts: readonly ConditionDraft[],
+  generation: number | undefined,
+  now: string,
+): readonly PodCondition[] {
+  const owned = drafts.map((draft) => mergedCondition(conditionOf(old, draft.type), draft, generation, now))
+  const others = old.filter(({ type }) => !conditionOf(owned, type) && !TRANSIENT_CONDITIONS.has(type))
+  const merged = others.length === 0 ? owned : owned.concat(others)
+  return isSameList(merged, old) ? old : internList(merged)
+}
+
+/** Interns condition lists by their first element, because many Pods have identical ones. */
+const lastLists = new WeakMap<PodCondition, readonly PodCondition[]>()
+
+function internList(built: readonly PodCondition[]): readonly PodCondition[] {
+  const last = lastLists.get(built[0]!)
+  if (last && isSameList(last, built)) return last
+  lastLists.set(built[0]!, built)
+  return built
+}
+
+export const conditionOf = (conditions: readonly PodCondition[], conditionType: string): PodCondition | undefined =>
+  conditions.find(({ type }) => type === conditionType)
+
+function isSameList<T>(one: readonly T[], other: readonly T[]): boolean {
+  if (one.length !== other.length) return false
+  for (let i = 0; i < one.length; i++) if (one[i] !== other[i]) return false
+  return true
+}
+
+export function mergedCondition(
+  old: PodCondition | undefined,
+  draft: ConditionDraft,
+  generation: number | undefined,
+  now: string,
+): PodCondition {
+  const same =
+    old &&
+    old.status === draft.status &&
+    old.reason === draft.reason &&
+    old.message === draft.message &&
+    old.observedGeneration === generation
+  if (same) return old
+  return conditionSince(draft, generation, now, old && old.status === draft.status ? old.lastTransitionTime : now)
+}
+
+/** Interns the last condition built from each draft, so that Pods that transition in the same second share it. */
+const lastBuilt = new WeakMap<ConditionDraft, PodCondition>()
+
+function conditionSince(
+  draft: ConditionDraft,
+  generation: number | undefined,
+  now: string,
+  since: PodCondition['lastTransitionTime'],
+): PodCondition {
+  const last = lastBuilt.get(draft)
+  if (last && last.lastTransitionTime === since && last.observedGeneration === generation && !draft.probed) return last
+  const built = {
+    type: draft.type,
+    ...(generation !== undefined && { observedGeneration: generation }),
+    status: draft.status,
+    lastProbeTime: draft.probed ? now : null,
+    lastTransitionTime: since,
+    ...(draft.reason !== undefined && { reason: draft.reason }),
+    ...(draft.message !== undefined && { message: draft.message }),
+  } as PodCondition
+  lastBuilt.set(draft, built)
+  return built
+}
+
+/** Replaces one condition in place, or prepends it. */
+export function withCondition(
+  old: readonly PodCondition[],
+  draft: ConditionDraft,
+  generation: number | undefined,
+  now: string,
+): readonly PodCondition[] {
+  const before = conditionOf(old, draft.type)
+  const built = mergedCondition(before, draft, generation, now)
+  if (!before) return internList([built, ...old])
+  return built === before ? old : internList(replaced(old, old.indexOf(before), built))
+}

@@ -1,0 +1,277 @@
+/**
+ * Generates the PodStatus. Unchanged parts keep their object identity.
+ *
+ * Upstream: pkg/kubelet/kubelet_pods.go (generateAPIPodStatus), pkg/kubelet/status/status_manager.go
+ * Left out: reading status.resources from cgroups (the requested values are reported); dual-stack addresses.
+ */
+
+import { equalJson } from '../../../api/equal.ts'
+import type { Container, ContainerStatus, PodCondition, PodStatus } from '../../../api/types.generated.ts'
+import { isTerminalPhase } from '../../../kinds/core/pod/pod-state.ts'
+import { boundedWeakCache } from '../../../std/memoize.ts'
+import { timestamp } from '../../../std/time.ts'
+import type { NodeContext } from '../../node-context.ts'
+import { readySandbox } from '../../runtime/cri.ts'
+import { isResizing, resizeConditions } from '../allocation.ts'
+import { hasRestartRules, initContainersOf } from '../container-kind.ts'
+import type { PodRecord } from '../pod-record.ts'
+import { podResourceStatus } from '../pod-resources.ts'
+import { actualPod } from '../resize.ts'
+import { withRestartAllCondition } from '../restart-all.ts'
+import { ephemeralStatuses, initStatuses, regularStatuses } from './container-status.ts'
+import { type Phase, phaseOf } from './phase.ts'
+import {
+  conditionOf,
+  containersReadyCondition,
+  initializedCondition,
+  mergeConditions,
+  podReadyCondition,
+  readyToStartCondition,
+} from './pod-conditions.ts'
+
+type Conditions = readonly PodCondition[]
+
+const NO_CONDITIONS: Conditions = []
+
+export interface GeneratedStatus {
+  readonly status: PodStatus
+  /** The computed phase. `status.phase` lags it until the containers have stopped. */
+  readonly phase: Phase
+}
+
+type Statuses = readonly ContainerStatus[]
+
+/** Reuses the old list and its elements where they are equal. */
+function reuseStatuses(old: Statuses | undefined, next: Statuses): Statuses {
+  if (old === next || old?.length !== next.length) return next
+  if (next.length === 1) return sameStatus(old[0]!, next[0]!) ? old : next
+  let isSame = true
+  const kept = next.map((status, i) => {
+    const before = old[i]!
+    if (sameStatus(before, status)) return before
+    isSame = false
+    return status
+  })
+  return isSame ? old : kept
+}
+
+/** The latest statuses of a template's containers, while waiting and while running. */
+interface InternedStatuses {
+  waiting: Statuses | undefined
+  running: Statuses | undefined
+}
+
+const internedStatuses = boundedWeakCache<readonly Container[], InternedStatuses>()
+
+/** Interns statuses, so that Pods of a template that started in the same second share them. */
+function sharedStatuses(containers: readonly Container[], next: Statuses): Statuses {
+  let reported = internedStatuses.get(containers)
+  if (!reported) {
+    reported = { waiting: undefined, running: undefined }
+    internedStatuses.set(containers, reported)
+  }
+  return next[0]?.state?.running
+    ? (reported.running = reuseStatuses(reported.running, next))
+    : (reported.waiting = reuseStatuses(reported.waiting, next))
+}
+
+function sameStatus(one: ContainerStatus, other: ContainerStatus): boolean {
+  if (one === other) return true
+  return (
+    one.name === other.name &&
+    one.ready === other.ready &&
+    one.started === other.started &&
+    one.restartCount === other.restartCount &&
+    one.containerID === other.containerID &&
+    one.image === other.image &&
+    one.imageID === other.imageID &&
+    equalJson(one.allocatedResources, other.allocatedResources) &&
+    equalJson(one.resources, other.resources) &&
+    equalJson(one.volumeMounts, other.volumeMounts) &&
+    equalJson(one.user, other.user) &&
+    sameState(one.state, other.state) &&
+    sameState(one.lastState, other.lastState)
+  )
+}
+
+type State = ContainerStatus['state']
+
+function sameState(one: State, other: State): boolean {
+  if (one === other) return true
+  if (!one || !other) return false
+  return (
+    one.running?.startedAt === other.running?.startedAt &&
+    one.waiting?.reason === other.waiting?.reason &&
+    one.waiting?.message === other.waiting?.message &&
+    sameTerminated(one.terminated, other.terminated)
+  )
+}
+
+type Terminated = NonNullable<State>['terminated']
+
+const sameTerminated = (one: Terminated, other: Terminated): boolean =>
+  one?.containerID === other?.containerID &&
+  one?.exitCode === other?.exitCode &&
+  one?.finishedAt === other?.finishedAt &&
+  one?.reason === other?.reason
+
+/** A terminal phase is reported only after all containers have stopped. */
+function reportedPhase(record: PodRecord, phase: Phase, ended: boolean): Phase {
+  if (!isTerminalPhase(phase) || ended || isTerminalPhase(record.status.phase)) return phase
+  return (record.status.phase as Phase | undefined) ?? 'Pending'
+}
+
+type StatusDraft = { -readonly [Key in keyof PodStatus]: PodStatus[Key] }
+
+/** The Pod IP stays in the status after the sandbox is gone. */
+function addAddress(status: StatusDraft, record: PodRecord, hostAddress: string): void {
+  const old = record.status.podIP
+  const sandbox = readySandbox(record.seen)
+  const ip = sandbox ? sandbox.ip || hostAddress : old
+  if (ip === undefined || ip === old) return
+  status.podIP = ip
+}
+
+/** `ended` means that all containers have stopped permanently. */
+export function generatePodStatus(ctx: NodeContext, record: PodRecord, ended: boolean): GeneratedStatus {
+  const { pod, status: old } = record
+  const now = timestamp(ctx.at.now)
+  const inits = reuseStatuses(old.initContainerStatuses, initStatuses(record))
+  const regular = sharedStatuses(pod.spec.containers, reuseStatuses(old.containerStatuses, regularStatuses(record)))
+  const { eviction } = record.worker
+  const phase: Phase = eviction?.fails
+    ? 'Failed'
+    : phaseOf(pod, inits, regular, ended || record.worker.phase !== 'syncing')
+  const { address } = ctx.machine.identity
+  const { allocatedResources, resources } = resourceStatus(record)
+  const status: StatusDraft = {
+    ...old,
+    observedGeneration: pod.metadata.generation ?? 1,
+    phase: reportedPhase(record, phase, ended),
+    conditions: conditionsOf(record, inits, regular, phase, now),
+    hostIP: address,
+    startTime: old.startTime ?? now,
+    containerStatuses: regular,
+    resources: resources!,
+  }
+  // Static Pods have no generation.
+  if (record.mirror !== undefined) delete status.observedGeneration
+  if (allocatedResources) status.allocatedResources = allocatedResources
+  if (initContainersOf(pod).length > 0) status.initContainerStatuses = inits
+  if (pod.spec.ephemeralContainers)
+    status.ephemeralContainerStatuses = reuseStatuses(old.ephemeralContainerStatuses, ephemeralStatuses(record))
+  if (eviction && ended && phase === 'Failed') {
+    status.reason = eviction.reason
+    status.message = eviction.message
+  }
+  addAddress(status, record, address)
+  const generated = { status, phase }
+  return hasRestartRules(pod) ? withRestartAllCondition(ctx, record, generated) : generated
+}
+
+/**
+ * The Pod's allocated and actual resources. The memory request keeps its initial value, because cgroups do not record
+ * it.
+ */
+function resourceStatus(record: PodRecord): Pick<PodStatus, 'resources' | 'allocatedResources'> {
+  const allocated = podResourceStatus(record.pod)
+  const { resources } = isResizing(record) ? podResourceStatus(actualPod(record)) : allocated
+  const reported = record.status.phase === 'Running' ? record.status.resources?.requests?.memory : undefined
+  if (reported === undefined || reported === resources?.requests?.memory)
+    return resources === allocated.resources ? allocated : { ...allocated, resources: resources! }
+  return { ...allocated, resources: { ...resources, requests: { ...resources?.requests, memory: reported } } }
+}
+
+/** The inputs and result of computing conditions, for a Pod without init containers or readiness gates. */
+interface ConditionsCacheEntry {
+  readonly before: Conditions
+  readonly phase: Phase
+  readonly hasSandbox: boolean
+  readonly generation: number | undefined
+  readonly now: string
+  readonly conditions: Conditions
+}
+
+/** Keyed by container statuses, so that identical Pods share their conditions. */
+const lastConditions = boundedWeakCache<Statuses, ConditionsCacheEntry>()
+
+function conditionsOf(record: PodRecord, inits: Statuses, statuses: Statuses, phase: Phase, now: string): Conditions {
+  const { pod, seen, wanted } = record
+  const { generation } = pod.metadata
+  const current = currentConditions(record)
+  const hasSandbox = readySandbox(seen) !== undefined
+  const last = lastConditions.get(statuses)
+  const isSame =
+    last?.before === current &&
+    last.hasSandbox === hasSandbox &&
+    last.phase === phase &&
+    last.generation === generation &&
+    last.now === now
+  const isPlain = !pod.spec.initContainers && !pod.spec.readinessGates && !wanted && !isResizing(record)
+  if (isSame && isPlain) return last.conditions
+  const containers = containersReadyCondition(pod, inits, statuses, phase)
+  const drafts = [
+    readyToStartCondition(hasSandbox),
+    initializedCondition(pod, inits, statuses, phase, current),
+    podReadyCondition(pod, current, containers),
+    containers,
+    SCHEDULED,
+    ...resizeConditions(record),
+  ]
+  const conditions = mergeConditions(current, drafts, generation, now)
+  if (isPlain) lastConditions.set(statuses, { before: current, phase, hasSandbox, generation, now, conditions })
+  return conditions
+}
+
+const SCHEDULED = { type: 'PodScheduled', status: 'True' } as const
+
+const KUBELET_CONDITIONS: ReadonlySet<string> = new Set([
+  'PodReadyToStartContainers',
+  'Initialized',
+  'Ready',
+  'ContainersReady',
+  'PodResizePending',
+  'PodResizeInProgress',
+  'AllContainersRestarting',
+])
+
+/** Combines the kubelet's own conditions with the latest conditions of other owners. */
+function currentConditions({ pod, status }: PodRecord): readonly PodCondition[] {
+  const reported = status.conditions ?? NO_CONDITIONS
+  const delivered = pod.status?.conditions ?? NO_CONDITIONS
+  if (reported === delivered) return reported
+  const own = reported.filter(({ type }) => KUBELET_CONDITIONS.has(type))
+  const others = delivered.filter(({ type }) => !KUBELET_CONDITIONS.has(type))
+  return [...own, ...others.map((condition) => reported.find((old) => sameCondition(old, condition)) ?? condition)]
+}
+
+const sameCondition = (one: PodCondition, other: PodCondition): boolean =>
+  one.type === other.type && one.status === other.status && one.reason === other.reason
+
+/** The status fields that the kubelet owns. */
+export const OWNED_STATUS_FIELDS = [
+  'observedGeneration',
+  'phase',
+  'reason',
+  'message',
+  'hostIP',
+  'podIP',
+  'startTime',
+  'initContainerStatuses',
+  'containerStatuses',
+  'ephemeralContainerStatuses',
+  'allocatedResources',
+  'resources',
+] as const
+
+/** Compares conditions, ignoring order. */
+const sameConditions = (old: readonly PodCondition[], next: readonly PodCondition[]): boolean =>
+  old === next ||
+  (old.length === next.length && next.every((condition) => equalJson(condition, conditionOf(old, condition.type))))
+
+/** Whether any field that the kubelet owns has changed. */
+export const hasStatusChanged = (old: PodStatus, next: PodStatus): boolean =>
+  old !== next &&
+  (old.phase !== next.phase ||
+    !sameConditions(old.conditions ?? NO_CONDITIONS, next.conditions ?? NO_CONDITIONS) ||
+    OWNED_STATUS_FIELDS.some((key) => !equalJson(old[key], next[key])))

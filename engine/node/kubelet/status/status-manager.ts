@@ -1,0 +1,96 @@
+/**
+ * The status manager, which reports Pod status to the API server. One request per Pod is in flight at a time, and
+ * changes in the meantime are coalesced. A terminated Pod that is being deleted is removed once its final status is
+ * reported.
+ *
+ * Upstream: pkg/kubelet/status/status_manager.go
+ */
+
+import type { Pod, PodStatus } from '../../../api/types.generated.ts'
+import type { ClientFact } from '../../../client/component.ts'
+import type { ApiRequest } from '../../../client/controller.ts'
+import { seconds } from '../../../std/time.ts'
+import { type NodeContext, scheduleAfter } from '../../node-context.ts'
+import { isFinished, type PodRecord } from '../pod-record.ts'
+import { isRelevantUpdate } from '../relevant-change.ts'
+import { hasStatusChanged } from './pod-status.ts'
+import { statusPatch } from './status-patch.ts'
+
+export const setPodStatus = (ctx: NodeContext, record: PodRecord, status: PodStatus): PodRecord =>
+  status === record.status ? record : syncPodStatus(ctx, record, status)
+
+const withStatus = (record: PodRecord, status: PodStatus): PodRecord =>
+  status === record.status ? record : { ...record, status }
+
+/** Sends the status if it changed and no request is in flight. */
+function syncPodStatus(ctx: NodeContext, record: PodRecord, status = record.status): PodRecord {
+  const { told, mirror } = record
+  if (record.telling || record.removed || mirror === null) return withStatus(record, status)
+  if (!hasStatusChanged(told, status)) return deleteIfTerminated(ctx, withStatus(record, status))
+  const { namespace = '', name, uid } = record.pod.metadata
+  const ask: ApiRequest = {
+    verb: 'patch',
+    patchType: 'strategic',
+    resource: 'pods',
+    subresource: 'status',
+    namespace,
+    name,
+    foreseen: { uid: mirror ?? uid, of: told, status },
+  }
+  ctx.orders.push({ do: 'ask', ask, tag: uid })
+  return { ...record, status, told: status, telling: true }
+}
+
+/**
+ * Adds the patch body to a request. The kubelet normally sends only the precomputed result; the patch is needed when
+ * the stored Pod has changed since.
+ */
+export function withStatusPatch({ foreseen, ...ask }: ApiRequest): ApiRequest {
+  if (ask.body) return ask
+  const { uid, of, status } = foreseen!
+  return { ...ask, body: statusPatch(uid, of, status) }
+}
+
+/** Deletes the API object with a zero grace period, once the Pod is cleaned up. */
+export function deleteIfTerminated(ctx: NodeContext, record: PodRecord): PodRecord {
+  const { namespace, name, uid, deletionTimestamp } = record.pod.metadata
+  if (!isFinished(record) || record.telling || record.removed || deletionTimestamp === undefined) return record
+  const options = { gracePeriodSeconds: 0, preconditions: { uid } }
+  ctx.orders.push({
+    do: 'ask',
+    ask: { verb: 'delete', resource: 'pods', namespace: namespace!, name, options },
+    tag: uid,
+  })
+  return { ...record, telling: true }
+}
+
+/** Whether the kubelet and the API server agree on the Pod, with nothing pending. */
+const isSettled = ({ pod, status, told, wanted, worker }: PodRecord, stored: Pod): boolean =>
+  worker.phase === 'syncing' && wanted === null && status === told && !isRelevantUpdate(pod, stored)
+
+/**
+ * Adopts the Pod from the response, so that the kubelet shares objects with the store instead of keeping equal copies.
+ */
+function withStored(record: PodRecord, stored: Pod | undefined): PodRecord {
+  if (!stored?.status || !isSettled(record, stored)) return { ...record, telling: false }
+  const { status } = stored
+  return { ...record, telling: false, pod: stored, status, told: status }
+}
+
+type ResponseFact = Extract<ClientFact, { type: 'response/arrived' }>
+
+/** Handles the response. A failed update is retried after ten seconds, the period of upstream's status manager. */
+export function onStatusResponse(
+  ctx: NodeContext,
+  record: PodRecord,
+  { status: error, object }: ResponseFact,
+): PodRecord {
+  if (!error) return syncPodStatus(ctx, withStored(record, object as Pod | undefined))
+  const idle = { ...record, telling: false }
+  if (error.reason === 'NotFound') return idle
+  scheduleAfter(ctx, seconds(10), { type: 'status/retried', pod: record.pod.metadata.uid })
+  return { ...idle, told: record.pod.status ?? {}, telling: true }
+}
+
+export const retryStatusUpdate = (ctx: NodeContext, record: PodRecord): PodRecord =>
+  syncPodStatus(ctx, { ...record, telling: false })

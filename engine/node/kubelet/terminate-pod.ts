@@ -1,0 +1,118 @@
+/**
+ * Pod termination: stops the containers and the sandbox, reports the final status, cleans up the node, and completes a
+ * pending deletion.
+ *
+ * Upstream: pkg/kubelet/kubelet.go (SyncTerminatingPod, SyncTerminatedPod)
+ */
+
+import type { PodStatus } from '../../api/types.generated.ts'
+import { isTerminalPhase } from '../../kinds/core/pod/pod-state.ts'
+import type { Millis } from '../../std/time.ts'
+import { cniDel } from '../network/cni/host-local.ts'
+import { type NodeContext, randomLatency, scheduleAfter } from '../node-context.ts'
+import { readySandbox } from '../runtime/cri.ts'
+import { enforceActiveDeadline } from './active-deadline.ts'
+import { accountRequests } from './admission.ts'
+import { retryDeferredResizes } from './allocation.ts'
+import { initContainersOf } from './container-kind.ts'
+import { NONE, type PodRecord, withWorker } from './pod-record.ts'
+import { completeWork, relistNow } from './pod-worker.ts'
+import { generatePodStatus } from './status/pod-status.ts'
+import { deleteIfTerminated, setPodStatus } from './status/status-manager.ts'
+import { stopContainers } from './stop-container.ts'
+import { withoutContainers } from './storage-eviction.ts'
+
+const SANDBOX_STOP_TIME: Millis = 100
+
+export function syncTerminatingPod(ctx: NodeContext, record: PodRecord): PodRecord {
+  const checked = enforceActiveDeadline(ctx, record)
+  return killPod(ctx, setPodStatus(ctx, checked, generatePodStatus(ctx, checked, false).status), 'end')
+}
+
+export function killPod(ctx: NodeContext, record: PodRecord, during: 'sync' | 'end'): PodRecord {
+  const waiting = withWorker(record, { step: { is: 'ending', during } })
+  const running = record.runtime.containers.filter(({ state }) => state === 'running')
+  const kills = running.map((container) => ({ container, message: `Stopping container ${container.name}` }))
+  return kills.length === 0 ? ctx.podWorker.goOnAfterStopping(ctx, waiting) : stopContainers(ctx, waiting, kills)
+}
+
+export function stopSandbox(ctx: NodeContext, record: PodRecord): PodRecord {
+  const { uid } = record.pod.metadata
+  const delay = readySandbox(record.runtime) ? randomLatency(ctx, SANDBOX_STOP_TIME, 'stop', uid) : 0
+  scheduleAfter(ctx, delay, { type: 'sandbox/stopped', pod: uid })
+  return record
+}
+
+function withoutSandbox(ctx: NodeContext, record: PodRecord): PodRecord {
+  const network = cniDel(ctx.machine.network, record.pod.metadata.uid)
+  if (network !== ctx.machine.network) ctx.machine = { ...ctx.machine, network }
+  const sandboxes = record.runtime.sandboxes.map((sandbox) => (sandbox.ready ? { ...sandbox, ready: false } : sandbox))
+  return { ...record, runtime: { ...record.runtime, sandboxes } }
+}
+
+export function onSandboxStopped(ctx: NodeContext, record: PodRecord): PodRecord {
+  const { step } = record.worker
+  if (step?.is !== 'ending') return record
+  const stopped = withoutSandbox(ctx, record)
+  if (step.during === 'sync') return relistNow(ctx, completeWork(ctx, stopped))
+  const checked = enforceActiveDeadline(ctx, { ...stopped, seen: stopped.runtime, relistAt: null })
+  const reported = setPodStatus(ctx, checked, generatePodStatus(ctx, checked, true).status)
+  // Release the resources now, because the scheduler reuses them as soon as it sees the terminal phase.
+  accountRequests(ctx, record.pod, -1)
+  retryDeferredResizes(ctx)
+  return completeWork(ctx, withWorker(reported, { phase: 'terminated', again: true }))
+}
+
+/** Cleans up after all containers have stopped. */
+export function syncTerminatedPod(ctx: NodeContext, record: PodRecord): PodRecord {
+  const checked = enforceActiveDeadline(ctx, record)
+  const last = setPodStatus(ctx, checked, withFinalPhase(checked, generatePodStatus(ctx, checked, true).status))
+  const { eviction } = record.worker
+  const left = eviction && !eviction.fails ? withoutContainers(last) : last
+  const cleared = withWorker({ ...left, volumes: NONE, probes: NONE }, { phase: 'ended', step: null })
+  return record.removed ? scheduleForget(ctx, cleared) : deleteIfTerminated(ctx, cleared)
+}
+
+/** Schedules removal of the record of a Pod whose API object is already gone. */
+const scheduleForget = (ctx: NodeContext, record: PodRecord): PodRecord => {
+  scheduleAfter(ctx, 0, { type: 'pod/forgotten', pod: record.pod.metadata.uid })
+  return record
+}
+
+/** A Pod that is terminated before reaching a terminal phase is Failed. */
+function withFinalPhase(record: PodRecord, status: PodStatus): PodStatus {
+  if (isTerminalPhase(status.phase)) return status
+  const containerStatuses = wasInitialized(record)
+    ? status.containerStatuses?.map(markStatusUnknown)
+    : status.containerStatuses
+  return { ...status, phase: 'Failed', ...(containerStatuses && { containerStatuses }) }
+}
+
+type ContainerStatuses = NonNullable<PodStatus['containerStatuses']>
+
+const markStatusUnknown = (status: ContainerStatuses[number]): ContainerStatuses[number] =>
+  status.state?.terminated
+    ? status
+    : {
+        ...status,
+        state: {
+          terminated: {
+            exitCode: 137,
+            reason: 'ContainerStatusUnknown',
+            message: 'The container could not be located when the pod was terminated',
+            startedAt: null,
+            finishedAt: null,
+          } as never,
+        },
+      }
+
+/** Whether the Pod's stored status shows that its init containers completed. */
+function wasInitialized({ pod }: PodRecord): boolean {
+  const inits = initContainersOf(pod)
+  if (inits.length === 0) return true
+  const hasStarted = (pod.status?.containerStatuses ?? []).some(
+    (status) => status.state?.running || status.state?.terminated,
+  )
+  const last = pod.status?.initContainerStatuses?.find(({ name }) => name === inits.at(-1)!.name)
+  return hasStarted || last?.state?.terminated?.exitCode === 0
+}

@@ -1,0 +1,12 @@
+/** Decodes the base64 data of Secrets and the binaryData of ConfigMaps. */
+import { textOfBase64 } from '../../../std/base64.ts'
+import type { DataHolder } from '../environment.ts'
+
+type Texts = Readonly<Record<string, string>>
+
+export const decodeData = (data: Texts = {}): Texts =>
+  Object.fromEntries(Object.entries(data).map(([key, value]) => [key, textOfBase64(value)]))
+
+/** The volume files of a ConfigMap or Secret. */
+export const dataFilesOf = ({ kind, data, binaryData }: DataHolder): Texts =>
+  kind === 'Secret' ? decodeData(data) : { ...data, ...decodeData(binaryData) }

@@ -1,0 +1,59 @@
+/**
+ * Propagates ConfigMap and Secret changes to volumes, after the kubelet's sync period and cache delay. Environment
+ * variables and subPath mounts are never updated.
+ *
+ * Upstream: pkg/kubelet/volumemanager, pkg/kubelet/util/manager
+ */
+
+import { nameOf, namespaceOf } from '../../../api/object.ts'
+import type { Volume } from '../../../api/types.generated.ts'
+import type { Change } from '../../../client/controller.ts'
+import { visitSorted } from '../../../std/sorted.ts'
+import { type Millis, seconds } from '../../../std/time.ts'
+import { type NodeContext, scheduleAfter } from '../../node-context.ts'
+import { recordIn, type StoredPod } from '../compact-pod.ts'
+import type { PodRecord } from '../pod-record.ts'
+import { resumeProbes } from '../probe-schedule.ts'
+import { subPathSnapshots } from './sub-path-snapshots.ts'
+import { isRendered, renderVolume } from './volume-manager.ts'
+
+const MIN_DELAY: Millis = seconds(60)
+const JITTER: Millis = seconds(30)
+
+function referencesObject(volume: Volume, resource: string, name: string): boolean {
+  const { configMap, secret, projected } = volume
+  if (resource === 'configmaps' && configMap?.name === name) return true
+  if (resource === 'secrets' && secret?.secretName === name) return true
+  return (projected?.sources ?? []).some(
+    (source) => (resource === 'configmaps' ? source.configMap?.name : source.secret?.name) === name,
+  )
+}
+
+const usesAny = ({ pod }: StoredPod, resource: string, namespace: string | undefined, name: string): boolean =>
+  pod.metadata.namespace === namespace &&
+  (pod.spec.volumes ?? []).some((volume) => referencesObject(volume, resource, name))
+
+/** Schedules a refresh for each Pod that mounts the changed object. */
+export function refreshVolumes(ctx: NodeContext, { resource, key }: Change): void {
+  const namespace = namespaceOf(key)
+  const name = nameOf(key)
+  visitSorted(ctx.machine.pods, (stored, uid) => {
+    if (usesAny(stored, resource, namespace, name) && recordIn(ctx.machine, uid)?.mounted) {
+      const delay = MIN_DELAY + Math.floor(ctx.at.draw('volumes', uid, ctx.at.now) * JITTER)
+      scheduleAfter(ctx, delay, { type: 'volumes/refreshed', pod: uid })
+    }
+    return true
+  })
+}
+
+const isRefreshable = (volume: Volume): boolean => isRendered(volume) && !volume.name.startsWith('kube-api-access-')
+
+export function onVolumesRefreshed(ctx: NodeContext, record: PodRecord): PodRecord {
+  const refreshable = (record.pod.spec.volumes ?? []).filter(isRefreshable)
+  const volumes = { ...record.volumes, ...subPathSnapshots(record, new Set(refreshable.map(({ name }) => name))) }
+  for (const volume of refreshable) {
+    const files = renderVolume(ctx, record, volume)
+    if (files) volumes[volume.name] = files
+  }
+  return resumeProbes(ctx, { ...record, volumes })
+}

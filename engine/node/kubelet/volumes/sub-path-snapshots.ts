@@ -1,0 +1,31 @@
+/**
+ * A subPath mount keeps the file that existed when its container started, so it does not see ConfigMap or Secret
+ * updates until a restart.
+ */
+import type { VolumeMount } from '../../../api/types.generated.ts'
+import type { Files } from '../../../images/file-tree.ts'
+import { containerNamed } from '../container-kind.ts'
+import type { PodRecord } from '../pod-record.ts'
+
+type Volumes = PodRecord['volumes']
+
+export const hasSubPath = ({ subPath, subPathExpr }: Omit<VolumeMount, 'name'>): boolean =>
+  Boolean(subPath) || Boolean(subPathExpr)
+
+/** The key of a container's snapshot of a volume. Volume names cannot contain spaces. */
+export const snapshotKey = (volume: string, containerId: string): string => `${volume} ${containerId}`
+
+/** Snapshots the volumes that are about to be refreshed, for running containers that mount them by subPath. */
+export function subPathSnapshots({ pod, runtime, volumes }: PodRecord, refreshed: ReadonlySet<string>): Volumes {
+  const snapshots: Record<string, Files> = {}
+  for (const { id, name, state } of runtime.containers) {
+    if (state !== 'running') continue
+    const { volumeMounts = [] } = containerNamed(pod, name) ?? {}
+    for (const mount of volumeMounts) {
+      const key = snapshotKey(mount.name, id)
+      const files = volumes[key] ?? volumes[mount.name]
+      if (hasSubPath(mount) && refreshed.has(mount.name) && files) snapshots[key] = files
+    }
+  }
+  return snapshots
+}

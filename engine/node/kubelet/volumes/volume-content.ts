@@ -1,0 +1,179 @@
+/**
+ * Generates the files of ConfigMap, Secret, downward API and projected volumes, including ServiceAccount tokens.
+ *
+ * Upstream: pkg/volume/{configmap,secret,projected,downwardapi}, pkg/kubelet/token
+ * Left out: podCertificate and clusterTrustBundle projections.
+ */
+
+import type { KeyToPath, Pod, Volume, VolumeProjection } from '../../../api/types.generated.ts'
+import { signToken, tokenClaims } from '../../../apiserver/service-account-claims.ts'
+import { instantOf, seconds } from '../../../std/time.ts'
+import type { NodeContext } from '../../node-context.ts'
+import { allocatableEphemeral, allocatableMemory } from '../../node-status.ts'
+import { containerNamed } from '../container-kind.ts'
+import { type FieldContext, fieldValue, resourceValue } from '../downward-api.ts'
+import type { DataHolder } from '../environment.ts'
+import { isMissing, type MissingReference } from '../missing-reference.ts'
+import { dataFilesOf } from './decode-data.ts'
+
+export const fieldContextFor = (ctx: NodeContext, pod: Pod, podIp: string): FieldContext => ({
+  pod,
+  podIp,
+  hostIp: ctx.machine.identity.address,
+  allocatable: {
+    ...ctx.machine.capacity,
+    memoryBytes: allocatableMemory(ctx.machine),
+    ephemeralBytes: allocatableEphemeral(ctx.machine),
+  },
+})
+
+/** Path within the volume → text and mode. */
+export type Content = ReadonlyMap<string, { readonly text: string; readonly mode: number }>
+
+type ContentResult = Content | MissingReference
+
+const NO_CONTENT: Content = new Map()
+
+const DEFAULT_MODE = 0o644
+
+type Projected = NonNullable<Volume['projected']>
+type TokenProjection = NonNullable<VolumeProjection['serviceAccountToken']>
+
+function itemsOf(
+  data: Readonly<Record<string, string>>,
+  items: readonly KeyToPath[] | undefined,
+  mode: number,
+): Content | string {
+  if (!items) return new Map(Object.entries(data).map(([key, text]) => [key, { text, mode }]))
+  const content = new Map<string, { text: string; mode: number }>()
+  for (const item of items) {
+    const text = data[item.key]
+    if (text === undefined) return item.key
+    content.set(item.path, { text, mode: item.mode ?? mode })
+  }
+  return content
+}
+
+interface ObjectSource {
+  readonly kind: 'configmap' | 'secret'
+  readonly name: string
+  readonly optional: boolean
+  readonly items: readonly KeyToPath[] | undefined
+}
+
+/** The ConfigMap or Secret behind a volume or projection. Secret volumes use `secretName`; the others use `name`. */
+function objectSourceOf({ configMap, secret }: Volume | VolumeProjection): ObjectSource | undefined {
+  const source = configMap ?? secret
+  if (!source) return undefined
+  const name = ('secretName' in source ? source.secretName : 'name' in source ? source.name : undefined) ?? ''
+  return { kind: configMap ? 'configmap' : 'secret', name, optional: source.optional ?? false, items: source.items }
+}
+
+const filesOf = (object: DataHolder): Readonly<Record<string, string>> =>
+  object.kind === 'Secret' || object.binaryData ? dataFilesOf(object) : (object.data ?? {})
+
+const MISSING_KEY = {
+  configmap: 'configmap references non-existent config key',
+  secret: 'references non-existent secret key',
+} as const
+
+function objectContent(
+  ctx: NodeContext,
+  pod: Pod,
+  { kind, name, optional, items }: ObjectSource,
+  mode: number,
+): ContentResult {
+  const object = ctx.at.view.get<DataHolder>(`${kind}s`, `${pod.metadata.namespace}/${name}`)
+  if (!object) return optional ? NO_CONTENT : { problem: `${kind} "${name}" not found` }
+  const content = itemsOf(filesOf(object), items, mode)
+  if (typeof content !== 'string') return content
+  return optional ? NO_CONTENT : { problem: `${MISSING_KEY[kind]}: ${content}` }
+}
+
+type DownwardItems = NonNullable<NonNullable<Volume['downwardAPI']>['items']>
+
+function downwardApiContent(items: DownwardItems | undefined, context: FieldContext, mode: number): Content {
+  const content = new Map<string, { text: string; mode: number }>()
+  for (const { path, fieldRef, resourceFieldRef, mode: own } of items ?? []) {
+    const container = resourceFieldRef && containerNamed(context.pod, resourceFieldRef.containerName ?? '')
+    const text = fieldRef
+      ? fieldValue(fieldRef.fieldPath, context)
+      : container
+        ? resourceValue(resourceFieldRef!, container, context)
+        : ''
+    content.set(path, { text, mode: own ?? mode })
+  }
+  return content
+}
+
+/** The kubelet renews a token at 80% of its lifetime. */
+const RENEWAL_FRACTION = 0.8
+
+function tokenOf(
+  ctx: NodeContext,
+  { pod }: FieldContext,
+  { audience, expirationSeconds = 3600 }: TokenProjection,
+): string {
+  const { namespace = '', name, uid, creationTimestamp } = pod.metadata
+  const account = pod.spec.serviceAccountName ?? 'default'
+  const accountUid = ctx.at.view.get('serviceaccounts', `${namespace}/${account}`)?.metadata.uid ?? ''
+  const nodeUid = ctx.at.view.get('nodes', ctx.machine.name)?.metadata.uid ?? ''
+  const began = instantOf(creationTimestamp) ?? 0
+  const period = seconds(expirationSeconds * RENEWAL_FRACTION)
+  const issued = began + Math.floor(Math.max(0, ctx.at.now - began) / period) * period
+  const tokenRequest = {
+    audiences: audience ? [audience] : [],
+    expirationSeconds,
+    bound: { node: { name: ctx.machine.name, uid: nodeUid }, pod: { name, uid } },
+  }
+  const at = { draw: ctx.at.draw, now: issued }
+  return signToken(tokenClaims({ namespace, name: account, uid: accountUid }, tokenRequest, at), ctx.at.draw)
+}
+
+const CERTIFICATE = '-----BEGIN CERTIFICATE-----\nkubefold\n-----END CERTIFICATE-----\n'
+
+/** A Pod may start before the root CA publisher has created kube-root-ca.crt in its namespace. */
+const isPendingRootCa = (ctx: NodeContext, pod: Pod, { kind, name }: ObjectSource): boolean =>
+  kind === 'configmap' &&
+  name === 'kube-root-ca.crt' &&
+  !ctx.at.view.get('configmaps', `${pod.metadata.namespace}/${name}`)
+
+function projectionContent(
+  ctx: NodeContext,
+  context: FieldContext,
+  source: VolumeProjection,
+  mode: number,
+): ContentResult {
+  const { downwardAPI, serviceAccountToken } = source
+  const from = objectSourceOf(source)
+  if (from && isPendingRootCa(ctx, context.pod, from)) return new Map([['ca.crt', { text: CERTIFICATE, mode }]])
+  if (from) return objectContent(ctx, context.pod, from, mode)
+  if (serviceAccountToken)
+    return new Map([[serviceAccountToken.path, { text: tokenOf(ctx, context, serviceAccountToken), mode }]])
+  return downwardApiContent(downwardAPI?.items, context, mode)
+}
+
+function projectedContent(
+  ctx: NodeContext,
+  context: FieldContext,
+  { sources, defaultMode = DEFAULT_MODE }: Projected,
+): ContentResult {
+  const content = new Map<string, { text: string; mode: number }>()
+  for (const source of sources ?? []) {
+    const part = projectionContent(ctx, context, source, defaultMode)
+    if (isMissing(part)) return part
+    for (const [path, file] of part) content.set(path, file)
+  }
+  return content
+}
+
+/** The contents of a generated volume, or the missing reference. */
+export function contentOf(ctx: NodeContext, context: FieldContext, volume: Volume): ContentResult {
+  const { configMap, secret, downwardAPI, projected: parts } = volume
+  const mode = (configMap ?? secret ?? downwardAPI)?.defaultMode ?? DEFAULT_MODE
+  const source = objectSourceOf(volume)
+  if (source) return objectContent(ctx, context.pod, source, mode)
+  return downwardAPI
+    ? downwardApiContent(downwardAPI.items, context, mode)
+    : projectedContent(ctx, context, parts ?? {})
+}

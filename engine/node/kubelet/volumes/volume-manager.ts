@@ -1,0 +1,127 @@
+/**
+ * The volume manager: sets up a Pod's emptyDir, ConfigMap, Secret, downward API, projected and hostPath volumes before
+ * its sandbox. A missing source blocks the Pod.
+ *
+ * Upstream: pkg/volume/{emptydir,util}, pkg/kubelet/volumemanager
+ * Left out: inline CSI and other in-tree driver volumes.
+ */
+
+import type { Pod, Volume } from '../../../api/types.generated.ts'
+import { ancestors, directory, type Files, link, noFiles, parentOf, textFile } from '../../../images/file-tree.ts'
+import { setSorted } from '../../../std/sorted.ts'
+import { timestamp } from '../../../std/time.ts'
+import type { NodeContext } from '../../node-context.ts'
+import { readySandbox } from '../../runtime/cri.ts'
+import { isMissing, type MissingReference } from '../missing-reference.ts'
+import type { PodRecord } from '../pod-record.ts'
+import { resolveVolume, unmodelledSourceOf } from '../volume-source.ts'
+import { checkHostPathType, makeHostPath } from './host-path.ts'
+import { type Content, contentOf, fieldContextFor } from './volume-content.ts'
+
+export interface MountFailure {
+  readonly volume: string
+  /** The message of the FailedMount Event. */
+  readonly message: string
+}
+
+/** Volume types whose source may be missing. */
+const FALLIBLE_SOURCES: readonly (keyof Volume)[] = ['configMap', 'secret', 'hostPath', 'projected']
+
+/** The projected volume with the token, CA certificate and namespace. It can always be mounted. */
+export const isServiceAccountVolume = ({ name }: Volume): boolean => name.startsWith('kube-api-access-')
+
+const isTokenVolume = (volume: Volume): boolean => volume.projected !== undefined && isServiceAccountVolume(volume)
+
+/** Returns the error of the first volume that cannot be mounted. */
+export function findMountFailure(ctx: NodeContext, pod: Pod): MountFailure | undefined {
+  for (const named of pod.spec.volumes ?? []) {
+    if (isTokenVolume(named)) continue
+    const volume = resolveVolume(ctx, pod, named)
+    if (isMissing(volume)) return { volume: named.name, message: volume.problem }
+    const problem = setUpError(ctx, pod, volume)
+    if (problem)
+      return { volume: named.name, message: `MountVolume.SetUp failed for volume "${volume.name}" : ${problem}` }
+  }
+  return undefined
+}
+
+function setUpError(ctx: NodeContext, pod: Pod, volume: Volume): string | undefined {
+  const unknown = unmodelledSourceOf(volume)
+  if (unknown) return `kubefold does not model ${unknown} volumes on machines`
+  if (isServiceAccountVolume(volume) || !FALLIBLE_SOURCES.some((kind) => volume[kind] !== undefined)) return undefined
+  return (volume.hostPath ? checkHostPathType(ctx, volume.hostPath) : contentError(ctx, pod, volume))?.problem
+}
+
+function contentError(ctx: NodeContext, pod: Pod, volume: Volume): MissingReference | undefined {
+  const content = contentOf(ctx, fieldContextFor(ctx, pod, ''), volume)
+  return isMissing(content) ? content : undefined
+}
+
+/** `..2026_01_05_09_00_03.1234567890` */
+function timestampedDirName(ctx: NodeContext, uid: string): string {
+  const { now, draw } = ctx.at
+  const time = timestamp(now).slice(0, -1).replace(/[-:T]/g, '_')
+  return `..${time}.${1_000_000_000 + Math.floor(draw('volume', uid, now) * 3_000_000_000)}`
+}
+
+/** Writes files as upstream's AtomicWriter does: into a timestamped directory behind the `..data` symlink. */
+function projectedFiles(ctx: NodeContext, content: Content, { metadata, spec }: Pod, mode: number): Files {
+  const hidden = `/${timestampedDirName(ctx, metadata.uid)}`
+  const gid = spec.securityContext?.fsGroup ?? 0
+  const { now } = ctx.at
+  let files: Files = setSorted(noFiles, '', directory(mode, now))
+  files = setSorted(files, hidden, directory(0o755, now))
+  files = setSorted(files, '/..data', link(hidden.slice(1), now))
+  for (const [path, { text, mode }] of content) {
+    for (const part of ancestors(parentOf(`/${path}`)))
+      files = setSorted(files, `${hidden}${part}`, directory(0o755, now))
+    files = setSorted(files, `${hidden}/${path}`, { ...textFile(text, mode, now), gid })
+    const top = path.split('/', 1)[0]!
+    files = setSorted(files, `/${top}`, link(`..data/${top}`, now))
+  }
+  return files
+}
+
+export const isRendered = ({ configMap, secret, downwardAPI, projected }: Volume): boolean =>
+  (configMap ?? secret ?? downwardAPI ?? projected) !== undefined
+
+/** Whether the volume is backed by tmpfs. */
+export const inMemory = ({ secret, projected, emptyDir }: Volume): boolean =>
+  secret !== undefined || projected !== undefined || emptyDir?.medium === 'Memory'
+
+/** Generates the current files of a volume. Returns undefined if a source is missing. */
+export function renderVolume(ctx: NodeContext, { pod, runtime }: PodRecord, volume: Volume): Files | undefined {
+  const podIp = readySandbox(runtime)?.ip ?? ''
+  const content = contentOf(ctx, fieldContextFor(ctx, pod, podIp), volume)
+  return isMissing(content) ? undefined : projectedFiles(ctx, content, pod, inMemory(volume) ? 0o1777 : 0o777)
+}
+
+const EMPTY_DIRECTORY: Files = setSorted(noFiles, '', directory(0o777))
+
+/** With fsGroup, the directory belongs to that group and has the setgid bit. */
+function emptyDirectory({ spec }: Pod): Files {
+  const gid = spec.securityContext?.fsGroup
+  return gid === undefined ? EMPTY_DIRECTORY : setSorted(noFiles, '', { ...directory(0o2777), gid })
+}
+
+/** Sets up the Pod's volumes. The ServiceAccount token volume is generated on demand instead. */
+export function mountVolumes(ctx: NodeContext, record: PodRecord): PodRecord {
+  const volumes: Record<string, Files> = {}
+  let hasVolumes = false
+  for (const named of record.pod.spec.volumes ?? []) {
+    if (isTokenVolume(named)) continue
+    const volume = resolveVolume(ctx, record.pod, named)
+    if (isMissing(volume)) continue
+    if (volume.hostPath) makeHostPath(ctx, volume.hostPath)
+    if (volume.emptyDir) {
+      volumes[volume.name] = emptyDirectory(record.pod)
+      hasVolumes = true
+    }
+    if (isRendered(volume) && !isServiceAccountVolume(volume)) {
+      const files = renderVolume(ctx, record, volume)
+      if (files) volumes[volume.name] = files
+      hasVolumes = true
+    }
+  }
+  return hasVolumes ? { ...record, volumes, mounted: true } : { ...record, mounted: true }
+}

@@ -1,0 +1,198 @@
+/**
+ * The state of one machine, as plain data. A Machine is the host; a Node is the API object that its kubelet maintains.
+ *
+ * Upstream: pkg/kubelet, containerd
+ * Left out: swap, allocation of huge pages, devices, CPU and memory manager policies other than `none`, Windows,
+ * node-pressure eviction, image garbage collection.
+ */
+import type { Pod } from '../api/types.generated.ts'
+import { type Files, noFiles, withTextFile } from '../images/file-tree.ts'
+import type { RegistryImage } from '../images/registry/image-content.ts'
+import type { ImageSettings } from '../images/registry/image-settings.ts'
+import type { Draw } from '../std/draw.ts'
+import { emptySorted, type Sorted } from '../std/sorted.ts'
+import type { Millis } from '../std/time.ts'
+import type { Services } from './host/unit-state.ts'
+import type { StoredPod } from './kubelet/compact-pod.ts'
+import type { PodRecord } from './kubelet/pod-record.ts'
+import { type MachineNetwork, machineNetwork, NODE_NETWORK } from './network/machine-network.ts'
+import type { ImageOnDisk } from './runtime/image-store.ts'
+
+export interface MachineIdentity {
+  readonly machineId: string
+  readonly bootId: string
+  readonly address: string
+  readonly osImage: string
+  readonly kernelVersion: string
+  /** The host's DNS server and search domain. */
+  readonly nameserver: string
+  readonly searchDomain: string
+}
+
+export interface Capacity {
+  readonly milliCpu: number
+  readonly memoryBytes: number
+  readonly ephemeralBytes: number
+  readonly pods: number
+  /** Extended resources and huge pages, as quantities. */
+  readonly extended?: Readonly<Record<string, string>>
+}
+
+/** A queued image pull. Pulls are serialized. */
+export interface ImagePull {
+  readonly image: string
+  readonly pod: string
+  readonly container: string
+  readonly askedAt: Millis
+  /** Null while waiting in the queue. */
+  readonly startedAt: Millis | null
+}
+
+/** The pseudo Pod UID of `Machine.host`. */
+export const HOST = 'host'
+
+export interface Machine {
+  readonly name: string
+  readonly identity: MachineIdentity
+  readonly capacity: Capacity
+  readonly labels: Readonly<Record<string, string>>
+  readonly taints: readonly { readonly key: string; readonly value?: string; readonly effect: string }[]
+  readonly kubelet: Kubelet
+  /** Whether the kubelet can reach the container runtime. */
+  readonly runtimeUp: boolean
+  /** By digest. */
+  readonly images: Sorted<ImageOnDisk>
+  readonly pulls: readonly ImagePull[]
+  /** Images available to this machine in addition to the public ones. */
+  readonly mirror: readonly RegistryImage[]
+  /** Set by the fact `images/configured`, and the same on all machines. A machine that is added later copies it. */
+  readonly imageSettings?: ImageSettings
+  /** By uid; see `recordIn`. */
+  readonly pods: Sorted<StoredPod>
+  /** The total requests of the admitted Pods. */
+  readonly held: RequestedResources
+  /** The UIDs of Pods with a deferred resize. */
+  readonly waitingForRoom: readonly string[]
+  /** The host filesystem. */
+  readonly files: Files
+  /** Login sessions on the host, modeled as a privileged pseudo Pod. */
+  readonly host?: PodRecord
+  /** The systemd state. Absent until a service or host configuration is changed. */
+  readonly services?: Services
+  /** The machine started without a cluster: the kubelet is installed but not configured. */
+  readonly bare?: true
+  /** The static Pods. Absent if the machine never had a manifest. */
+  readonly manifests?: readonly Pod[]
+  readonly network: MachineNetwork
+  /**
+   * It stands in for a node of the user's cluster, whose set-up is unknown. It provides what Pods ask of a host (paths,
+   * volume plugins, runtime handlers, seccomp profiles, sysctls) and enforces NetworkPolicies without an agent.
+   */
+  readonly isStandIn?: true
+}
+
+/** Requested resources, as integers. */
+export interface RequestedResources {
+  readonly milliCpu: number
+  readonly memoryBytes: number
+  readonly ephemeralBytes: number
+  readonly pods: number
+}
+
+export interface Kubelet {
+  readonly running: boolean
+  readonly startedAt: Millis
+  /** When it stopped, which is when Lease renewal ended. */
+  readonly stoppedAt: Millis | null
+  readonly registered: boolean
+  /** When it became Ready. */
+  readonly readyAt: Millis | null
+  /** Why and since when a configured node is NotReady. */
+  readonly trouble?: { readonly since: Millis; readonly message: string } | null
+  /** Whether a Node status update is scheduled. */
+  readonly statusDue: boolean
+  /** The version that was installed when it started. Defaults to the latest. */
+  readonly version?: string
+  /** Uid of the Node, once known. */
+  readonly nodeUid: string | null
+}
+
+export interface MachineSpecification {
+  readonly name: string
+  readonly address: string
+  readonly milliCpu?: number
+  readonly memoryBytes?: number
+  readonly ephemeralBytes?: number
+  readonly pods?: number
+  readonly labels?: Readonly<Record<string, string>>
+  readonly taints?: Machine['taints']
+  readonly mirror?: readonly RegistryImage[]
+  /** Initial file contents by path, such as `/etc/kubernetes/manifests/web.yaml`. */
+  readonly files?: Readonly<Record<string, string>>
+  readonly bare?: true
+  readonly extendedResources?: Capacity['extended']
+  readonly isStandIn?: true
+}
+
+const GIB = 1024 ** 3
+
+/** Uses join, because repeated concatenation would retain every piece in a V8 rope. */
+const hex = (draw: Draw, digits: number, ...purpose: readonly (string | number)[]): string =>
+  Array.from({ length: digits }, (_, i) => Math.floor(draw('hex', i, ...purpose) * 16).toString(16)).join('')
+
+const uuid = (text: string): string =>
+  [text.slice(0, 8), text.slice(8, 12), text.slice(12, 16), text.slice(16, 20), text.slice(20, 32)].join('-')
+
+/** Derives a new boot ID from the previous one. */
+export const bootIdOf = (draw: Draw, name: string, ...last: readonly string[]): string =>
+  uuid(hex(draw, 32, 'boot', name, ...last))
+
+/** All machines run the same kernel. */
+export const KERNEL_VERSION = '6.12.48+deb12-amd64'
+
+/** Creates a powered-on machine. The caller must schedule `kubelet/started`. */
+export const newMachine = (specification: MachineSpecification, draw: Draw): Machine => ({
+  name: specification.name,
+  identity: {
+    machineId: hex(draw, 32, 'machine', specification.name),
+    bootId: bootIdOf(draw, specification.name),
+    address: specification.address,
+    osImage: 'Debian GNU/Linux 12 (bookworm)',
+    kernelVersion: KERNEL_VERSION,
+    nameserver: NODE_NETWORK.gateway,
+    searchDomain: 'example.internal',
+  },
+  capacity: {
+    milliCpu: specification.milliCpu ?? 2000,
+    memoryBytes: specification.memoryBytes ?? 8 * GIB,
+    ephemeralBytes: specification.ephemeralBytes ?? 40 * GIB,
+    pods: specification.pods ?? 110,
+    ...(specification.extendedResources && { extended: specification.extendedResources }),
+  },
+  labels: specification.labels ?? {},
+  taints: specification.taints ?? [],
+  kubelet: {
+    running: false,
+    startedAt: 0,
+    stoppedAt: null,
+    registered: false,
+    readyAt: null,
+    statusDue: false,
+    nodeUid: null,
+  },
+  runtimeUp: true,
+  images: emptySorted(),
+  pulls: [],
+  mirror: specification.mirror ?? [],
+  pods: emptySorted(),
+  held: { milliCpu: 0, memoryBytes: 0, ephemeralBytes: 0, pods: 0 },
+  waitingForRoom: [],
+  files: Object.entries(specification.files ?? {}).reduce(withTextFile, noFiles),
+  ...(specification.files && { manifests: [] }),
+  ...(specification.bare && { bare: true }),
+  network: machineNetwork(specification.name, specification.address, NODE_NETWORK),
+  ...(specification.isStandIn && { isStandIn: true }),
+})
+
+/** The offset of a kubelet's PLEG relist within each second. */
+export const relistPhase = (name: string, draw: Draw): Millis => Math.floor(draw('relist', name) * 1000)

@@ -1,0 +1,37 @@
+/**
+ * The view of the cluster that a packet trace needs: networks, rules, listeners and partitions. It is a set of
+ * callbacks, so a trace looks up only what the packet encounters.
+ */
+import type { Draw } from '../../std/draw.ts'
+import type { MachineNetwork } from './machine-network.ts'
+import type { PolicyDecision } from './network-policy.ts'
+import type { NetworkLocation, Packet } from './packet.ts'
+import type { Protocol, Tables } from './rule.ts'
+
+export interface NetworkTopology {
+  /** Undefined if the machine does not exist or is off. */
+  readonly network: (node: string) => MachineNetwork | undefined
+  /** The rules that kube-proxy has programmed on a machine. */
+  readonly proxyTables: (node: string) => Tables
+  /** The machine that has this address. */
+  readonly nodeOf: (address: string) => string | undefined
+  /** Whether a host outside the cluster has this address on the node network. */
+  readonly isNeighbour?: (address: string) => boolean
+  /** Whether a process is listening. For a Pod, the address is always its own. */
+  readonly listens: (place: NetworkLocation, protocol: Protocol, address: string, port: number) => boolean
+  /** Whether two machines are partitioned. `outside` counts as a machine. */
+  readonly isCut?: (from: string, to: string) => boolean
+  /** Session affinity: whether the machine sent this source to this endpoint within the given time. */
+  readonly remembers?: (node: string, endpointChain: string, source: string, seconds: number) => boolean
+  /** The NetworkPolicy decision for a connection's first packet, or undefined if no policy applies. */
+  readonly judge?: (node: string, hook: 'INPUT' | 'POSTROUTING', packet: Packet) => PolicyDecision | undefined
+  /** Whether the ARP cache of a machine's cni0, or of a Pod, has this address. Defaults to true. */
+  readonly hasArpEntry?: (requester: string, address: string) => boolean
+  /** The machine to which an external packet is routed if no machine has its address, as for a load balancer IP. */
+  readonly outsideRoute?: (packet: Packet) => string | undefined
+  /** Keyed randomness. */
+  readonly draw: Draw
+}
+
+/** The key of a Pod in `knowsNeighbour`. */
+export const podNeighbour = (node: string, uid: string): string => `${node}/${uid}`

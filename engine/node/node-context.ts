@@ -1,0 +1,147 @@
+/**
+ * The mutable context for handling one fact on a machine: its state, the time, and the effects so far. It lives for one
+ * call of the reducer and is never stored.
+ */
+import type { KubeObject } from '../api/object.ts'
+import type { ClientContext, Effect } from '../client/component.ts'
+import type { View } from '../client/controller.ts'
+import { timeQuantumOf } from '../client/time-quantum.ts'
+import type { DnsResponse, Query } from '../images/dns/message.ts'
+import type { Files } from '../images/file-tree.ts'
+import type { FetchFailure } from '../images/program.ts'
+import type { HttpRequest, HttpResponse } from '../std/http.ts'
+import { deleteSorted, setSorted } from '../std/sorted.ts'
+import type { Millis } from '../std/time.ts'
+import type { MachineFact } from './fact.ts'
+import { recordIn, toStoredPod } from './kubelet/compact-pod.ts'
+import type { PodRecord } from './kubelet/pod-record.ts'
+import { HOST, type Machine, relistPhase } from './machine-state.ts'
+import type { Echo } from './network/echo.ts'
+import type { Protocol, Tables } from './network/rule.ts'
+import type { ProxyState } from './proxy/config.ts'
+
+/** Sends a request from a process to another host. The cluster provides the implementation. */
+export type Dial = (
+  from: { readonly machine: string; readonly pod: string },
+  host: string,
+  port: number,
+  request: HttpRequest,
+  /** The caller's context, so that a request can loop back to the same machine. */
+  caller: NodeContext,
+) => HttpResponse | FetchFailure
+
+/** Sends a DNS query from a Pod. Returns undefined if no server responds. */
+export type Resolve = (
+  from: { readonly machine: string; readonly pod: string },
+  nameserver: string,
+  query: Query,
+) => DnsResponse | undefined
+
+/** Sends a `ping` or `traceroute` probe. */
+export type SendEcho = (
+  from: { readonly machine: string; readonly pod: string },
+  host: string,
+  protocol: Protocol,
+) => Echo | FetchFailure
+
+/** The netfilter state of a machine. */
+export interface KernelRules {
+  /** The iptables tables. */
+  readonly tables: Tables
+  readonly proxy: ProxyState
+  /** The IPs of local Pods that a NetworkPolicy selects. Undefined if policies are not enforced. */
+  readonly policed: readonly string[] | undefined
+}
+
+export interface ClusterAccess {
+  readonly dial: Dial
+  /** Opens a TCP connection and sends nothing. Undefined if it succeeds. */
+  readonly connect: (from: Parameters<Dial>[0], host: string, port: number) => FetchFailure | undefined
+  readonly resolve: Resolve
+  readonly echo: SendEcho
+  /** The cluster state, for programs that watch the API server. */
+  readonly look: () => View
+  readonly rules: (machine: string) => KernelRules
+  /** Sends a request to a control plane component on a machine. */
+  readonly component: (machine: string, component: 'etcd' | 'kube-apiserver', request: HttpRequest) => HttpResponse
+  /** The files of the other machine that most recently had this path. */
+  readonly filesElsewhere: (machine: string, path: string) => Files
+}
+
+export interface AtMachine extends ClientContext {
+  /** The network outside the machine. Lazy, because most facts do not need it. */
+  readonly outside?: () => ClusterAccess
+}
+
+/**
+ * The entry points of a Pod's worker. The worker is a loop: it starts and stops containers, and their results resume it.
+ * The lower steps resume it through the turn, so that they do not import the steps that call them.
+ */
+export interface PodWorker {
+  /** Runs the step that belongs to the worker's phase. */
+  readonly run: (ctx: NodeContext, record: PodRecord) => PodRecord
+  /** Continues the current step once no container is stopping. */
+  readonly goOnAfterStopping: (ctx: NodeContext, record: PodRecord) => PodRecord
+}
+
+export interface NodeContext {
+  machine: Machine
+  readonly at: AtMachine
+  readonly orders: Effect<MachineFact>[]
+  readonly podWorker: PodWorker
+}
+
+export const recordOf = (ctx: NodeContext, uid: string): PodRecord | undefined => recordIn(ctx.machine, uid)
+
+export function storeRecord(ctx: NodeContext, record: PodRecord): void {
+  if (record.pod.metadata.uid === HOST) {
+    ctx.machine = { ...ctx.machine, host: record }
+    return
+  }
+  const pods = setSorted(ctx.machine.pods, record.pod.metadata.uid, toStoredPod(record))
+  if (pods !== ctx.machine.pods) ctx.machine = { ...ctx.machine, pods }
+}
+
+export function deleteRecord(ctx: NodeContext, uid: string): void {
+  ctx.machine = { ...ctx.machine, pods: deleteSorted(ctx.machine.pods, uid) }
+}
+
+export const scheduleAfter = (ctx: NodeContext, delay: Millis, fact: MachineFact): void =>
+  void ctx.orders.push({ do: 'after', delay, fact })
+
+export const at = (ctx: NodeContext, due: Millis, fact: MachineFact): void =>
+  scheduleAfter(ctx, Math.max(0, due - ctx.at.now), fact)
+
+/** Records an Event. `argument` replaces `%s` in the message. */
+export const record = (
+  ctx: NodeContext,
+  about: KubeObject,
+  type: 'Normal' | 'Warning',
+  reason: string,
+  message: string,
+  fieldPath = '',
+  argument?: string,
+): void =>
+  void ctx.orders.push(
+    argument === undefined
+      ? { do: 'record', about, type, reason, message, fieldPath }
+      : { do: 'record', about, type, reason, message, fieldPath, filling: argument },
+  )
+
+const RELIST_PERIOD: Millis = 1000
+
+/** The time of the next PLEG relist. */
+export function nextRelist(ctx: NodeContext): Millis {
+  const phase = relistPhase(ctx.machine.name, ctx.at.draw)
+  return Math.floor((ctx.at.now - phase) / RELIST_PERIOD + 1) * RELIST_PERIOD + phase
+}
+
+/** The time of the last PLEG relist. */
+export const lastRelist = (ctx: NodeContext): Millis => nextRelist(ctx) - RELIST_PERIOD
+
+/** A duration within 25% of `middle`, rounded up so that it ends on the cluster's time quantum. */
+export function randomLatency({ at }: NodeContext, middle: Millis, ...purpose: readonly (string | number)[]): Millis {
+  const end = at.now + Math.round(middle * (0.75 + 0.5 * at.draw('latency', ...purpose)))
+  const quantum = timeQuantumOf(at.view.version?.('nodes').size ?? 0)
+  return Math.ceil(end / quantum) * quantum - at.now
+}

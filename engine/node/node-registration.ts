@@ -1,0 +1,288 @@
+/**
+ * Kubelet startup and Node registration. The kubelet creates its Node and Lease, starts the Pod network once it has a
+ * Pod CIDR, and reports Ready. After that it updates the status only on changes.
+ *
+ * Upstream: pkg/kubelet/kubelet_node_status.go, flannel-io/flannel
+ */
+
+import type { Draft, KubeObject } from '../api/object.ts'
+import type { Node, Pod, PodStatus } from '../api/types.generated.ts'
+import type { PrecomputedStatus } from '../apiserver/request.ts'
+import type { ClientFact } from '../client/component.ts'
+import type { ApiRequest, Change } from '../client/controller.ts'
+import { isPodTerminal } from '../kinds/core/pod/pod-state.ts'
+import { visitSorted } from '../std/sorted.ts'
+import { type Millis, microTimestamp, seconds, timestamp } from '../std/time.ts'
+import { LEASE_SECONDS, leaseRenewTime } from './heartbeat.ts'
+import { host } from './host-part.ts'
+import { syncExtendedResources } from './kubelet/extended-resources.ts'
+import { handlePodAddition } from './kubelet/pod-handlers.ts'
+import { IDLE_WORKER, isFinished, NONE, type PodRecord } from './kubelet/pod-record.ts'
+import { requestSync } from './kubelet/pod-worker.ts'
+import { resumeProbeWorkers } from './kubelet/prober/worker.ts'
+import { withStoredReadiness } from './kubelet/reconcile-readiness.ts'
+import { withUpdatedPod } from './kubelet/resize.ts'
+import { readManifests, withStaticPods } from './kubelet/static-pods.ts'
+import type { Kubelet } from './machine-state.ts'
+import { FLANNEL_CONDITION, flannelAnnotations, withFlannelStarted } from './network/cni/flannel.ts'
+import {
+  deleteRecord,
+  type NodeContext,
+  record as recordEvent,
+  recordOf,
+  scheduleAfter,
+  storeRecord,
+} from './node-context.ts'
+import { patchNode } from './node-patch.ts'
+import { isNetworkReady, mutableStatus, type NodeStatus, nodeConditions, nodeStatus } from './node-status.ts'
+
+const updateKubelet = (ctx: NodeContext, change: Partial<Kubelet>): void => {
+  ctx.machine = { ...ctx.machine, kubelet: { ...ctx.machine.kubelet, ...change } }
+}
+
+/** As upstream, Node Events use the Node's name as its UID. */
+const nodeReference = ({ machine }: NodeContext): KubeObject => ({
+  apiVersion: 'v1',
+  kind: 'Node',
+  metadata: { name: machine.name, uid: machine.name, resourceVersion: '', creationTimestamp: '' },
+})
+
+const recordNodeEvent = (ctx: NodeContext, reason: string, message: string): void =>
+  recordEvent(ctx, nodeReference(ctx), 'Normal', reason, message)
+
+const NO_PRESSURE_REASONS = ['NodeHasSufficientMemory', 'NodeHasNoDiskPressure', 'NodeHasSufficientPID'] as const
+
+export function kubeletStarted(ctx: NodeContext): void {
+  const { services, bare, kubelet } = ctx.machine
+  if (kubelet.running) return register(ctx)
+  if ((services || bare) && !host().prepareKubeletStart(ctx)) return
+  const { now } = ctx.at
+  updateKubelet(ctx, {
+    running: true,
+    startedAt: now,
+    stoppedAt: null,
+    readyAt: isNetworkReady(ctx.machine) ? now : null,
+  })
+  recordNodeEvent(ctx, 'Starting', 'Starting kubelet.')
+  for (const reason of NO_PRESSURE_REASONS)
+    recordNodeEvent(ctx, reason, `Node ${ctx.machine.name} status is now: ${reason}`)
+  recordNodeEvent(ctx, 'NodeAllocatableEnforced', 'Updated Node Allocatable limit across pods')
+  register(ctx)
+  resumePods(ctx)
+}
+
+function register(ctx: NodeContext): void {
+  const { name } = ctx.machine
+  ctx.orders.push({
+    do: 'ask',
+    ask: { verb: 'create', resource: 'nodes', name, body: nodeBody(ctx) },
+    tag: NODE_CREATED,
+  })
+}
+
+export function kubeletStopped(ctx: NodeContext): void {
+  ctx.orders.push({ do: 'ask', ask: leasePatch(ctx.machine.name, leaseRenewTime(ctx.machine, ctx.at.now)) })
+  updateKubelet(ctx, { running: false, stoppedAt: ctx.at.now })
+}
+
+const defaultLabels = (name: string): Readonly<Record<string, string>> => ({
+  'beta.kubernetes.io/arch': 'amd64',
+  'beta.kubernetes.io/os': 'linux',
+  'kubernetes.io/arch': 'amd64',
+  'kubernetes.io/hostname': name,
+  'kubernetes.io/os': 'linux',
+})
+
+const NOT_READY = { key: 'node.kubernetes.io/not-ready', effect: 'NoSchedule' }
+
+function nodeBody(ctx: NodeContext): Draft {
+  const { machine, at } = ctx
+  const ready = machine.kubelet.readyAt !== null
+  const taints = ready ? machine.taints : [NOT_READY, ...machine.taints]
+  return {
+    apiVersion: 'v1',
+    kind: 'Node',
+    metadata: {
+      name: machine.name,
+      labels: { ...defaultLabels(machine.name), ...machine.labels },
+      annotations: { 'volumes.kubernetes.io/controller-managed-attach-detach': 'true' },
+    },
+    spec: taints.length > 0 ? { taints } : {},
+    status: nodeStatus(machine, at.now),
+  }
+}
+
+/** Resumes after a kubelet restart: resets the pod workers, and terminates Pods that were deleted in the meantime. */
+export function resumePods(ctx: NodeContext): void {
+  // Pulls end with the kubelet that asked for them. Otherwise both the old and the new one would create a container.
+  if (ctx.machine.pulls.length > 0) ctx.machine = { ...ctx.machine, pulls: [] }
+  const bound = ctx.at.view.by<Pod>('pods', 'node', ctx.machine.name)
+  const pods = ctx.machine.manifests ? withStaticPods(ctx, bound) : bound
+  const desired = new Map(pods.map((pod) => [pod.metadata.uid, pod]))
+  const uids: string[] = []
+  visitSorted(ctx.machine.pods, (_record, uid) => void uids.push(uid))
+  for (const uid of uids) resumePod(ctx, withoutUnstarted(recordOf(ctx, uid)!), desired.get(uid))
+  for (const [uid, pod] of desired) if (!recordOf(ctx, uid)) storeRecord(ctx, handlePodAddition(ctx, pod))
+  if (ctx.machine.manifests) readManifests(ctx)
+}
+
+/** Containers that were created but not started are created again. */
+function withoutUnstarted(record: PodRecord): PodRecord {
+  const containers = record.runtime.containers.filter(({ state }) => state !== 'created')
+  const isUnchanged = containers.length === record.runtime.containers.length
+  return isUnchanged ? record : { ...record, runtime: { ...record.runtime, containers } }
+}
+
+function resumePod(ctx: NodeContext, record: PodRecord, pod: Pod | undefined): void {
+  if (isFinished(record)) {
+    if (!pod) deleteRecord(ctx, record.pod.metadata.uid)
+    return
+  }
+  const ending = !pod || pod.metadata.deletionTimestamp !== undefined || isPodTerminal(pod)
+  // A terminated Pod has already released its resources.
+  const hasStopped = record.worker.phase === 'terminated'
+  const fresh: PodRecord = {
+    ...(pod ? withUpdatedPod(ctx, record, pod) : record),
+    status: withoutAddress(record.status),
+    worker: { ...IDLE_WORKER, phase: hasStopped ? 'terminated' : ending ? 'terminating' : 'syncing' },
+    seen: record.runtime,
+    relistAt: null,
+    telling: false,
+    removed: !pod,
+    probes: resumeProbeWorkers(record.probes, ctx.at.now),
+    stopping: NONE,
+    failures: NONE,
+  }
+  storeRecord(ctx, requestSync(ctx, pod ? withStoredReadiness(fresh, pod) : fresh))
+}
+
+/** After a restart, the Pod IP is known only if the sandbox still exists. */
+function withoutAddress({ podIP: _, ...status }: PodStatus): PodStatus {
+  return status
+}
+
+const LEASE_NAMESPACE = 'kube-node-lease'
+
+/**
+ * Sets or clears the Lease's renewTime. A Lease that is being renewed is stored without it, to avoid a write every ten
+ * seconds; it is set when renewal stops.
+ */
+export const leasePatch = (name: string, renewedAt: Millis | undefined): ApiRequest => ({
+  verb: 'patch',
+  patchType: 'merge',
+  resource: 'leases.coordination.k8s.io',
+  namespace: LEASE_NAMESPACE,
+  name,
+  body: { spec: { renewTime: renewedAt === undefined ? null : microTimestamp(renewedAt) } },
+})
+
+function createLease(ctx: NodeContext, node: KubeObject): void {
+  const { name } = ctx.machine
+  const owner = { apiVersion: 'v1', kind: 'Node', name, uid: node.metadata.uid }
+  const body = {
+    apiVersion: 'coordination.k8s.io/v1',
+    kind: 'Lease',
+    metadata: { name, namespace: LEASE_NAMESPACE, ownerReferences: [owner] },
+    spec: { holderIdentity: name, leaseDurationSeconds: LEASE_SECONDS },
+  }
+  ctx.orders.push({
+    do: 'ask',
+    ask: { verb: 'create', resource: 'leases.coordination.k8s.io', namespace: LEASE_NAMESPACE, name, body },
+  })
+}
+
+/** The tag of the request that creates the Node. */
+export const NODE_CREATED = 'node create'
+
+export function onNodeCreateResponse(
+  ctx: NodeContext,
+  { object, status }: Extract<ClientFact, { type: 'response/arrived' }>,
+): void {
+  if (status && status.reason !== 'AlreadyExists') {
+    scheduleAfter(ctx, seconds(7), { type: 'kubelet/started' })
+    return
+  }
+  updateKubelet(ctx, { registered: true })
+  if (object) createLease(ctx, object)
+  else {
+    ctx.orders.push({ do: 'ask', ask: leasePatch(ctx.machine.name, undefined) })
+    recordReboot(ctx)
+    updateNodeStatus(ctx)
+  }
+}
+
+/** Records a Rebooted Event if the Node has a different boot ID. */
+function recordReboot(ctx: NodeContext): void {
+  const { name, identity } = ctx.machine
+  const stored = ctx.at.view.get<Node>('nodes', name)?.status?.nodeInfo?.bootID
+  if (!stored || stored === identity.bootId) return
+  const message = `Node ${name} has been rebooted, boot id: ${identity.bootId}`
+  recordEvent(ctx, nodeReference(ctx), 'Warning', 'Rebooted', message)
+}
+
+/** Handles a Node update. Once the Pod CIDR is assigned, Flannel starts and the Node becomes Ready. */
+export function onNodeChange(ctx: NodeContext, { after: node }: Change): void {
+  if (!node) return
+  syncNodeUid(ctx, node)
+  const { spec, status } = node as Node
+  if (Object.keys(status?.capacity ?? {}).length > Object.keys(status?.allocatable ?? {}).length)
+    syncExtendedResources(ctx, node)
+  const podCidr = spec?.podCIDR
+  const { network, kubelet, bare } = ctx.machine
+  if (podCidr === undefined || network.podCidr === podCidr || !kubelet.running || bare) return
+  startFlannel(ctx, podCidr)
+  updateKubelet(ctx, { readyAt: ctx.at.now })
+  updateNodeStatus(ctx)
+}
+
+export function startFlannel(ctx: NodeContext, podCidr: string): void {
+  ctx.machine = { ...ctx.machine, network: withFlannelStarted(ctx.machine.network, podCidr) }
+  patchNode(ctx, '', { metadata: { annotations: flannelAnnotations(ctx.machine.network) } })
+  const when = timestamp(ctx.at.now)
+  const conditions = [{ ...FLANNEL_CONDITION, lastHeartbeatTime: when, lastTransitionTime: when }]
+  patchNode(ctx, 'status', { status: { conditions } })
+}
+
+function syncNodeUid(ctx: NodeContext, { metadata }: KubeObject): void {
+  if (ctx.machine.kubelet.nodeUid === metadata.uid) return
+  updateKubelet(ctx, { nodeUid: metadata.uid })
+  if (ctx.machine.manifests) readManifests(ctx)
+}
+
+/** Precomputes the result of a status patch, valid if the Node is unchanged. */
+function precomputeStatusPatch({ metadata, status = {} }: Node, patch: NodeStatus): PrecomputedStatus {
+  const [old, now] = [status.conditions ?? [], patch.conditions ?? []]
+  const merged = old.map((stored) => now.find(({ type }) => type === stored.type) ?? stored)
+  const conditions = [...merged, ...now.filter((condition) => !merged.includes(condition))]
+  return { uid: metadata.uid, of: status, status: { ...status, ...patch, conditions } }
+}
+
+/** Patches the Node's conditions, node info and images. */
+export function updateNodeStatus(ctx: NodeContext): void {
+  const node = ctx.at.view.get<Node>('nodes', ctx.machine.name)
+  const stored = node?.status?.conditions ?? []
+  // An unchanged condition keeps its transition time, even across kubelet restarts.
+  const conditions = nodeConditions(ctx.machine, ctx.at.now).map((condition) => {
+    const before = stored.find(({ type, status }) => type === condition.type && status === condition.status)
+    return before ? { ...condition, lastTransitionTime: before.lastTransitionTime! } : condition
+  })
+  updateKubelet(ctx, { statusDue: false })
+  const status = { ...mutableStatus(ctx.machine), conditions }
+  patchNode(ctx, 'status', { status }, node && precomputeStatusPatch(node, status))
+  const ready = conditions.at(-1)!.status
+  if ((stored.find(({ type }) => type === 'Ready')?.status ?? ready) === ready) return
+  const reason = ready === 'True' ? 'NodeReady' : 'NodeNotReady'
+  recordNodeEvent(ctx, reason, `Node ${ctx.machine.name} status is now: ${reason}`)
+}
+
+/** The kubelet's nodeStatusUpdateFrequency. */
+const STATUS_PERIOD: Millis = seconds(10)
+
+/** Schedules a Node status update at the next period. */
+export function scheduleNodeStatusUpdate(ctx: NodeContext): void {
+  const { kubelet } = ctx.machine
+  if (kubelet.statusDue || !kubelet.registered) return
+  updateKubelet(ctx, { statusDue: true })
+  const next = STATUS_PERIOD - ((ctx.at.now - kubelet.startedAt) % STATUS_PERIOD)
+  scheduleAfter(ctx, next, { type: 'node/statusDue' })
+}

@@ -1,0 +1,153 @@
+/**
+ * nginx beyond the default static server: startup with a mounted configuration, reloads, command-line options (`-t`,
+ * `-s`, `-v`) and startup failures on unwritable paths.
+ */
+
+import { formatAccessLogLine } from '../../../images/access-log.ts'
+import { resolveAddress } from '../../../images/dig.ts'
+import type { Errno } from '../../../images/file-tree.ts'
+import {
+  type Directive,
+  fail,
+  isConfigError,
+  MAIN_FILE,
+  readConfiguration,
+} from '../../../images/nginx/configuration.ts'
+import { handleRequest, portsIn } from '../../../images/nginx/request-handler.ts'
+import type { ProgramOutput } from '../../../images/program.ts'
+import { isControlCommand, isProbe } from '../../../images/web-server.ts'
+import type { HttpRequest } from '../../../std/http.ts'
+import { slashedTime } from '../../../std/time.ts'
+import type { NodeHost, NodeProgram } from '../node-host.ts'
+import { signalProcess } from '../tools/processes.ts'
+
+const errorLogLine = (host: NodeHost, text: string, level = 'emerg'): string =>
+  `${slashedTime(host.now())} [${level}] 1#1: ${text}\n`
+
+const emergLog = (host: NodeHost, text: string): string => `${errorLogLine(host, text)}nginx: [emerg] ${text}\n`
+
+/** Collects the directives that name an upstream host. */
+const upstreamDirectives = (directive: Directive): readonly Directive[] => {
+  const { name, args, inside } = directive
+  const namesUpstream = name === 'proxy_pass' || (name === 'server' && args.length > 0)
+  return [...(namesUpstream ? [directive] : []), ...inside.flatMap(upstreamDirectives)]
+}
+
+/** nginx resolves upstream hosts at startup and fails if one does not resolve. */
+function resolveUpstreams(http: readonly Directive[], host: NodeHost): void {
+  const groups = http.filter(({ name }) => name === 'upstream').map(({ args }) => args[0])
+  for (const { args, at } of http.flatMap(upstreamDirectives)) {
+    const name = args[0]!.replace(/^https?:\/\//, '').replace(/[:/].*$/, '')
+    const isKnown = name.includes('$') || groups.includes(name) || /^(?:[\d.]+|localhost)$/.test(name)
+    if (!isKnown && !resolveAddress(host, name)) fail(`host not found in upstream "${name}"`, at)
+  }
+}
+
+/** Returns the validated configuration or an error message. */
+function loadConfig(host: NodeHost): readonly Directive[] | string {
+  try {
+    const http = readConfiguration(host.files())
+    resolveUpstreams(http, host)
+    return http
+  } catch (thrown) {
+    if (!isConfigError(thrown)) throw thrown
+    return thrown.emergency
+  }
+}
+
+function start(host: NodeHost, name: string): readonly [string, ProgramOutput] {
+  const http = loadConfig(host)
+  if (typeof http === 'string') return ['', { stderr: emergLog(host, http), exit: 1 }]
+  const listens = portsIn(http)
+  const taken = listens.find(host.isListening)
+  if (taken !== undefined)
+    return ['', { stderr: emergLog(host, `bind() to 0.0.0.0:${taken} failed (98: Address already in use)`), exit: 1 }]
+  return [JSON.stringify(http), { listens, stdout: `${name}: start worker processes\n` }]
+}
+
+/** Configuration changes take effect only on reload (SIGHUP). */
+function reload(state: string, host: NodeHost): readonly [string, ProgramOutput] {
+  const http = loadConfig(host)
+  if (typeof http === 'string') return [state, { stderr: errorLogLine(host, http) }]
+  return [JSON.stringify(http), { listens: portsIn(http), stderr: errorLogLine(host, 'reconfiguring', 'notice') }]
+}
+
+function serve(state: string, request: HttpRequest, host: NodeHost, name: string): readonly [string, ProgramOutput] {
+  const answer = handleRequest(JSON.parse(state), request, host)
+  const headers = (answer.headers ?? []).filter(([header]) => header !== 'Server')
+  const response = { ...answer, headers: [['Server', name], ...headers] as const }
+  return [state, { response, ...(!isProbe(request) && { stdout: formatAccessLogLine(request, response, host) }) }]
+}
+
+/** The program's state is the parsed configuration as JSON. */
+export const configuredNginx =
+  (name: string): NodeProgram<string>['run'] =>
+  (state = '', input, host) => {
+    if (input.type === 'start') return start(host, name)
+    if (input.type === 'http') return serve(state, input.request, host, name)
+    if (input.type !== 'signal') return [state, {}]
+    return input.signal === 'SIGHUP' ? reload(state, host) : [state, { exit: 0 }]
+  }
+
+const TEST_SUCCEEDED = `nginx: the configuration file ${MAIN_FILE} syntax is ok\nnginx: configuration file ${MAIN_FILE} test is successful\n`
+
+const USAGE = `Usage: nginx [-?hvVt] [-s signal]
+
+Options:
+  -?,-h         : this help
+  -v, -V        : show version and exit
+  -t            : test configuration and exit
+  -s signal     : send signal to a master process: stop, quit, reload
+`
+
+function testConfig(host: NodeHost): ProgramOutput {
+  const http = loadConfig(host)
+  if (typeof http !== 'string') return { stderr: TEST_SUCCEEDED, exit: 0 }
+  return { stderr: `nginx: [emerg] ${http}\nnginx: configuration file ${MAIN_FILE} test failed\n`, exit: 1 }
+}
+
+const SIGNALS = { reload: 'SIGHUP', stop: 'SIGTERM', quit: 'SIGQUIT' } as const
+
+function sendSignal(host: NodeHost, value: string): ProgramOutput {
+  const signal = SIGNALS[value as keyof typeof SIGNALS]
+  if (!signal) return { stderr: `nginx: invalid option: "-s ${value}"\n`, exit: 1 }
+  signalProcess(host, 1, signal)
+  return { stderr: errorLogLine(host, 'signal process started', 'notice'), exit: 0 }
+}
+
+function runOption(host: NodeHost, name: string): ProgramOutput {
+  const [option = '', value = ''] = host.argv.slice(host.argv.findIndex((arg) => arg.startsWith('-')))
+  if (option === '-s') return sendSignal(host, value)
+  if (option === '-t' || option === '-T') return testConfig(host)
+  const version = `nginx version: ${name}\n`
+  if (option === '-v' || option === '-V') return { stderr: version, exit: 0 }
+  if (option === '-h' || option === '-?') return { stderr: version + USAGE, exit: 0 }
+  return { stderr: `nginx: invalid option: "${option.slice(1)}"\n`, exit: 1 }
+}
+
+const CACHE = '/var/cache/nginx'
+
+const FAILURES: Partial<Readonly<Record<Errno, string>>> = {
+  EROFS: '30: Read-only file system',
+  EACCES: '13: Permission denied',
+}
+
+const syscallError = (host: NodeHost, call: string, problem: Errno): string =>
+  emergLog(host, `${call} failed (${FAILURES[problem]})`)
+
+/** nginx must be able to write temporary files under /var/cache and its PID file under /run. */
+function checkWritablePaths(host: NodeHost): string | undefined {
+  const files = host.files()
+  const failed = ['/var/cache', CACHE, `${CACHE}/client_temp`]
+    .map((path) => files.makeDirectory(path)?.problem)
+    .find((problem) => problem && FAILURES[problem])
+  if (failed && !files.stat(`${CACHE}/client_temp`)) return syscallError(host, `mkdir() "${CACHE}/client_temp"`, failed)
+  const [first, ...others] = ['/run/nginx.pid', '/var/run/nginx.pid'].map((path) => files.write(path, '1\n')?.problem)
+  return first && others.every(Boolean) ? syscallError(host, 'open() "/run/nginx.pid"', first) : undefined
+}
+
+export function nginxEarlyExit(host: NodeHost, name: string): ProgramOutput | undefined {
+  if (isControlCommand(host.argv)) return runOption(host, name)
+  const error = checkWritablePaths(host)
+  return error === undefined ? undefined : { stderr: error, exit: 1 }
+}

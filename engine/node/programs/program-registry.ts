@@ -1,0 +1,32 @@
+/** The registry of simulated programs, keyed by the name that image definitions use. */
+
+import type { Container, Pod } from '../../api/types.generated.ts'
+import { coredns } from '../../images/coredns.ts'
+import { pause } from '../../images/pause.ts'
+import type { ImageSettings, StandIn } from '../../images/registry/image-settings.ts'
+import { part } from '../../std/part.ts'
+import { nginx } from './nginx.ts'
+import type { NodeProgram } from './node-host.ts'
+
+/** Caches each program after its first use. */
+const programCache: Record<string, NodeProgram | undefined> = { coredns, pause } as Record<string, NodeProgram>
+
+const seldom = part<typeof import('./programs.ts')>('programs')
+
+/** A name may carry a parameter: a version in `nginx 1.27.5`, a port in `stand-in 8080`. */
+function createProgram(name: string): NodeProgram {
+  const [program, rest = ''] = name.split(' ')
+  if (program === 'nginx') return nginx(rest) as NodeProgram
+  const found = program === 'stand-in' ? (seldom().standIn(Number(rest)) as NodeProgram) : seldom().PROGRAMS[name]
+  if (!found) throw new Error(`unknown program ${name}`)
+  return found
+}
+
+export const getProgram = (name: string): NodeProgram => (programCache[name] ??= createProgram(name))
+
+/**
+ * Returns undefined if the container runs the built-in model of its image, which is always the case on a machine
+ * without image settings.
+ */
+export const standInOf = (settings: ImageSettings | undefined, pod: Pod, container: Container): StandIn | undefined =>
+  settings && seldom().standInFor(settings, pod, container)

@@ -1,0 +1,113 @@
+/** All simulated programs except pause, CoreDNS and nginx, keyed by the name that image definitions use. */
+
+import { busyboxHttpd } from '../../images/busybox-httpd.ts'
+import { echoBasic } from '../../images/echo-basic.ts'
+import { etcdctl } from '../../images/etcd/etcdctl.ts'
+import { etcdutl } from '../../images/etcd/etcdutl.ts'
+import { gateway } from '../../images/gateway.ts'
+import { guestbookFrontend } from '../../images/guestbook-frontend.ts'
+import { ingressController } from '../../images/ingress-controller.ts'
+import { ingressNginx } from '../../images/ingress-nginx.ts'
+import { metricsServer } from '../../images/metrics-server.ts'
+import { perl } from '../../images/perl.ts'
+import { phpApache } from '../../images/php-apache.ts'
+import { redisCli } from '../../images/redis/client.ts'
+import { redis, redisFollower } from '../../images/redis/server.ts'
+import {
+  agent,
+  crash,
+  httpd,
+  httpEcho,
+  kubeNetworkPolicies,
+  listener,
+  nonewprivs,
+  serveHostname,
+  stress,
+} from '../../images/small-programs.ts'
+import { MYSQL, POSTGRES } from '../../images/sql/products.ts'
+import { databaseServer } from '../../images/sql/server.ts'
+import { ncat, xbstream, xtrabackup } from '../../images/sql/xtrabackup.ts'
+import { switchableServer } from '../../images/switchable-server.ts'
+import {
+  bootcamp,
+  echoServer,
+  helloApp,
+  helloBackend,
+  helloFrontend,
+  newEchoServer,
+  nginxHello,
+  oldEchoServer,
+  whoami,
+} from '../../images/tutorial-servers.ts'
+import { wordpress } from '../../images/wordpress.ts'
+import { ZOOKEEPER } from '../../images/zookeeper.ts'
+import { agnhost } from './agnhost/agnhost.ts'
+import { CLIENTS } from './clients.ts'
+import { CONTROL_PLANE } from './control-plane.ts'
+import { flanneld } from './flanneld.ts'
+import type { NodeProgram } from './node-host.ts'
+import { shell } from './shell.ts'
+import { standInHook, standInProbe } from './stand-in/exec.ts'
+import { standInServer } from './stand-in/server.ts'
+
+export { formatAccessLogLine } from '../../images/access-log.ts'
+export { errorPage as nginxError } from '../../images/nginx/request-handler.ts'
+export { standInFor } from '../../images/stand-in/choice.ts'
+export { configuredNginx, nginxEarlyExit } from './nginx/process.ts'
+export { standIn } from './stand-in.ts'
+
+export const PROGRAMS: Readonly<Record<string, NodeProgram>> = {
+  ...CLIENTS,
+  ...CONTROL_PLANE,
+  ...ZOOKEEPER,
+  etcdctl,
+  etcdutl,
+  agent,
+  agnhost,
+  crash,
+  'busybox-httpd': busyboxHttpd,
+  'echo-basic': echoBasic,
+  flanneld,
+  gateway,
+  goproxy: listener(8080, 'started'),
+  'guestbook-frontend': guestbookFrontend,
+  'bootcamp 1': bootcamp(1),
+  'bootcamp 2': bootcamp(2),
+  'echo-server': echoServer,
+  'echoserver 1.4': oldEchoServer,
+  'echoserver 1.10': newEchoServer,
+  'hello-backend': helloBackend,
+  'hello-frontend': helloFrontend,
+  'hello-app 1.0.0': helloApp('1.0.0'),
+  'hello-app 2.0.0': helloApp('2.0.0'),
+  'nginx-hello': nginxHello,
+  whoami,
+  httpd,
+  'http-echo': httpEcho,
+  'ingress-controller': ingressController,
+  'ingress-nginx': ingressNginx,
+  wordpress,
+  'kube-network-policies': kubeNetworkPolicies,
+  memcached: listener(11211, 'memcached: listening on 11211'),
+  'metrics-server': metricsServer,
+  mongo: listener(27017, '{"msg":"Waiting for connections","attr":{"port":27017}}'),
+  mysql: databaseServer(MYSQL),
+  ncat,
+  nonewprivs,
+  xbstream,
+  xtrabackup,
+  perl,
+  'php-apache': phpApache,
+  postgres: databaseServer(POSTGRES),
+  rabbitmq: listener(5672, ' Server startup complete; 4 plugins started.'),
+  redis,
+  'redis-cli': redisCli,
+  'redis-follower': redisFollower,
+  'serve-hostname': serveHostname,
+  shell,
+  'stand-in-hook': standInHook,
+  'stand-in-main': standInServer,
+  'stand-in-probe': standInProbe,
+  stress,
+  'switchable-server': switchableServer,
+} as Readonly<Record<string, NodeProgram>>

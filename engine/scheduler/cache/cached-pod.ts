@@ -1,0 +1,66 @@
+/**
+ * The scheduler cache's view of a Pod: its resource usage, labels, affinity and priority. Pods from one template share
+ * one record, so a node stores only a key and a pointer per Pod. Topology spread and affinity count groups of identical
+ * Pods instead of individual Pods.
+ */
+import type { Labels } from '../../api/selector.ts'
+import { memoizeByEquivalence } from '../equivalence.ts'
+import type { Affinity, Pod } from '../objects.ts'
+import { type PodUsage, podUsageOf } from './pod-usage.ts'
+
+/** The fields of a Pod that other Pods' constraints match against. */
+export interface PodAttributes {
+  readonly namespace: string
+  readonly labels: Labels
+  /** The Pod is terminating, so topology spread ignores it. */
+  readonly leaving: boolean
+  readonly podAffinity?: Affinity['podAffinity']
+  readonly podAntiAffinity?: Affinity['podAntiAffinity']
+}
+
+/** Equal for Pods with equal attributes. */
+export type GroupKey = string
+
+export interface CachedPod {
+  readonly load: PodUsage
+  readonly crowd: GroupKey
+  readonly looks: PodAttributes
+  readonly priority: number
+}
+
+const NO_LABELS: Labels = {}
+
+function formatLabels(labels: Labels): string {
+  let text = ''
+  for (const name in labels) text += `${name}=${labels[name]},`
+  return text
+}
+
+function groupKeyOf({ namespace, labels, leaving, podAffinity, podAntiAffinity }: PodAttributes): GroupKey {
+  const terms = podAffinity || podAntiAffinity ? JSON.stringify([podAffinity ?? null, podAntiAffinity ?? null]) : ''
+  return `${namespace};${formatLabels(labels)};${leaving ? 'leaving' : ''};${terms}`
+}
+
+function attributesOf({ metadata, spec }: Pod): PodAttributes {
+  const { podAffinity, podAntiAffinity } = spec.affinity ?? {}
+  return {
+    namespace: metadata.namespace ?? '',
+    labels: metadata.labels ?? NO_LABELS,
+    leaving: metadata.deletionTimestamp !== undefined,
+    ...(podAffinity && { podAffinity }),
+    ...(podAntiAffinity && { podAntiAffinity }),
+  }
+}
+
+export const cachedPodOf = memoizeByEquivalence((pod): CachedPod => {
+  const attributes = attributesOf(pod)
+  return { load: podUsageOf(pod), crowd: groupKeyOf(attributes), looks: attributes, priority: pod.spec.priority ?? 0 }
+})
+
+export const hasPodAffinity = ({ looks: attributes }: CachedPod): boolean =>
+  attributes.podAffinity !== undefined || attributes.podAntiAffinity !== undefined
+
+const sameJson = (a: unknown, b: unknown): boolean => a === b || JSON.stringify(a) === JSON.stringify(b)
+
+export const sameCachedPod = (a: CachedPod, b: CachedPod): boolean =>
+  a === b || (a.crowd === b.crowd && sameJson(a.load, b.load))

@@ -1,0 +1,55 @@
+/**
+ * The fields of a Node that affect scheduling. A heartbeat changes none of them, so the record stays reference-equal,
+ * caches stay valid and no Pod is requeued.
+ *
+ * Upstream: pkg/scheduler/framework/types.go (NodeInfo)
+ */
+import { equalJson } from '../../api/equal.ts'
+import type { Node, Taint } from '../objects.ts'
+import { parseResourceList, type Resources, resourcesOf } from '../resources.ts'
+
+export interface NodeInfo {
+  readonly name: string
+  readonly labels: Readonly<Record<string, string>>
+  readonly taints: readonly Taint[]
+  readonly unschedulable: boolean
+  readonly allocatable: Resources
+  readonly allowedPods: number
+  /** Image size in bytes, by image name. */
+  readonly images: Readonly<Record<string, number>>
+  readonly features: readonly string[]
+}
+
+function imagesOf(node: Node): Readonly<Record<string, number>> {
+  const images: Record<string, number> = {}
+  for (const { names, sizeBytes } of node.status?.images ?? [])
+    for (const name of names ?? []) images[name] = sizeBytes ?? 0
+  return images
+}
+
+function buildNodeInfo(node: Node): NodeInfo {
+  const allocatable = parseResourceList(node.status?.allocatable)
+  return {
+    name: node.metadata.name,
+    labels: node.metadata.labels ?? {},
+    taints: node.spec?.taints ?? [],
+    unschedulable: node.spec?.unschedulable ?? false,
+    allocatable: resourcesOf(allocatable),
+    allowedPods: allocatable['pods'] ?? 0,
+    images: imagesOf(node),
+    features: node.status?.declaredFeatures ?? [],
+  }
+}
+
+/** Builds the record, reusing the unchanged fields of the previous one. */
+export function nodeInfoOf(node: Node, before?: NodeInfo): NodeInfo {
+  const current: Record<string, unknown> = { ...buildNodeInfo(node) }
+  if (!before) return current as unknown as NodeInfo
+  let changed = false
+  for (const field of Object.keys(current)) {
+    const old = before[field as keyof NodeInfo]
+    if (equalJson(old, current[field])) current[field] = old
+    else changed = true
+  }
+  return changed ? (current as unknown as NodeInfo) : before
+}

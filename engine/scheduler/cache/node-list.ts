@@ -1,0 +1,66 @@
+/**
+ * The nodes of a snapshot as a flat array, for fast iteration. An entry stays reference-equal until the node or its
+ * Pods change, so per-node results can be cached until the change log lists the slot.
+ */
+import type { Sorted } from '../../std/sorted.ts'
+import { getSorted } from '../../std/sorted.ts'
+import { visitDifferences } from '../../std/sorted-differences.ts'
+import type { NodeInfo } from './node-info.ts'
+import { type Snapshot, type Usage, visitUsage } from './snapshot.ts'
+
+export interface NodeState {
+  readonly slot: number
+  readonly facts: NodeInfo
+  readonly usage: Usage
+}
+
+/** Indexed by slot. Free slots are undefined. */
+export type NodeStates = readonly (NodeState | undefined)[]
+
+/**
+ * An append-only log of changed slots. Each consumer keeps its own offset, and must recompute everything when the array
+ * is replaced.
+ */
+export type ChangeLog = readonly number[]
+
+export function nodeStateAt({ facts, usage }: Snapshot, slot: number): NodeState | undefined {
+  const info = getSorted(facts, slot)
+  return info && { slot, facts: info, usage: getSorted(usage, slot)! }
+}
+
+interface NodeListCache {
+  facts: Sorted<NodeInfo, number>
+  usage: Sorted<Usage, number>
+  readonly places: (NodeState | undefined)[]
+  changes: number[]
+}
+
+/** The most recent list, updated incrementally because successive snapshots differ in few nodes. */
+let last: NodeListCache | undefined
+
+const MAX_CHANGES = 100_000
+
+function updateCache(cache: NodeListCache, snapshot: Snapshot): void {
+  if (cache.changes.length > MAX_CHANGES) cache.changes = []
+  const { places, changes } = cache
+  visitDifferences(cache.facts, snapshot.facts, (slot) => {
+    places[slot] = nodeStateAt(snapshot, slot)
+    changes.push(slot)
+  })
+  visitUsage(cache.usage, snapshot.usage, (slot, usage) => {
+    const facts = places[slot]?.facts
+    places[slot] = facts && usage && { slot, facts, usage }
+    changes.push(slot)
+  })
+  cache.facts = snapshot.facts
+  cache.usage = snapshot.usage
+}
+
+const EMPTY: Sorted<never, number> = { height: 0, size: 0, keys: [], values: [] }
+
+/** The result is valid until the next call with a different snapshot. */
+export function nodeStatesOf(snapshot: Snapshot): { readonly places: NodeStates; readonly changes: ChangeLog } {
+  last ??= { facts: EMPTY, usage: EMPTY, places: [], changes: [] }
+  if (last.facts !== snapshot.facts || last.usage !== snapshot.usage) updateCache(last, snapshot)
+  return last
+}

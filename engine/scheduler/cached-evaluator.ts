@@ -1,0 +1,225 @@
+/**
+ * A node evaluator that caches plugin results. A result is reused for Pods with the same signature until the node or
+ * its Pods change. The cache is not simulation state: clearing it changes no result, and a property test compares it
+ * with the reference implementation.
+ */
+
+import type { NodeInfo } from './cache/node-info.ts'
+import type { ChangeLog, NodeState } from './cache/node-list.ts'
+import { pick, UNKNOWN } from './fast-path.ts'
+import {
+  type ActiveScorer,
+  type Filter,
+  type NodeEvaluator,
+  type PluginStatus,
+  runFilterPlugins,
+  runPreFilterPlugins,
+  runPreScorePlugins,
+  totalsFor,
+  uncachedEvaluator,
+} from './framework.ts'
+import type { AnyPlugin, Cluster } from './plugin.ts'
+import type { PodInfo } from './pod-info.ts'
+import type { Profile, WeightedPlugin } from './profile.ts'
+
+/** The cached results for one Pod signature, indexed by slot. */
+interface ResultCache {
+  /** The slot capacity. */
+  readonly size: number
+  /** The change log. `read` is the offset consumed so far. */
+  changes: ChangeLog
+  read: number
+  /** The per-node filters with their PreFilter state, or the status if PreFilter rejected the Pod. */
+  readonly filters: readonly Filter[] | PluginStatus
+  /** The filters that must rerun when only the node's Pods changed. */
+  readonly ofPods: readonly Filter[]
+  /** The Node record of each node that passed. Node-scoped results are valid while it is unchanged. */
+  readonly suitable: (NodeInfo | undefined)[]
+  /** Scorers without NormalizeScore. */
+  readonly simple: readonly ActiveScorer[]
+  /** Scorers with NormalizeScore. */
+  readonly relative: readonly NormalizedScorer[]
+  /** The statuses of rejected nodes. */
+  readonly verdicts: Map<number, PluginStatus>
+  /** The weighted sum of the simple scorers, or REJECTED or UNKNOWN. */
+  readonly fixed: Int32Array
+  /** Incremented whenever a raw score appears that no other node has. */
+  novelties: number
+}
+
+interface NormalizedScorer extends ActiveScorer {
+  readonly points: Int32Array
+  /** The number of nodes with each raw score. A scorer with one distinct score cannot affect the result. */
+  readonly nodesWith: Map<number, number>
+}
+
+const REJECTED = -1
+
+const MAX_SIGNATURES = 200
+const GROWTH_FACTOR = 1.25
+
+const isClusterScoped = ({ looksAt }: AnyPlugin): boolean => looksAt === 'cluster'
+
+/** A profile's plugins, partitioned into per-node and cluster-scoped. */
+interface PartitionedPlugins {
+  readonly ofPlace: Pick<Profile, 'filters' | 'scorers'>
+  readonly ofCluster: Pick<Profile, 'filters' | 'scorers'>
+  readonly memories: Map<string, ResultCache>
+}
+
+const partitions = new WeakMap<Profile, PartitionedPlugins>()
+
+function partitionPlugins({ filters, scorers }: Profile): PartitionedPlugins {
+  const part = (has: (plugin: AnyPlugin) => boolean) => ({
+    filters: filters.filter(has),
+    scorers: scorers.filter(({ plugin }: WeightedPlugin) => has(plugin)),
+  })
+  return { ofPlace: part((plugin) => !isClusterScoped(plugin)), ofCluster: part(isClusterScoped), memories: new Map() }
+}
+
+function partitionOf(profile: Profile): PartitionedPlugins {
+  const cached = partitions.get(profile)
+  if (cached) return cached
+  const fresh = partitionPlugins(profile)
+  partitions.set(profile, fresh)
+  return fresh
+}
+
+function newResultCache({ ofPlace }: PartitionedPlugins, podInfo: PodInfo, cluster: Cluster): ResultCache {
+  const { changes, snapshot } = cluster
+  const size = Math.ceil(snapshot.nextSlot * GROWTH_FACTOR)
+  const active = runPreScorePlugins(ofPlace.scorers, podInfo, cluster)
+  const relative = active.filter(({ plugin }) => plugin.spread)
+  const filters = runPreFilterPlugins(ofPlace, podInfo, cluster)
+  return {
+    size,
+    changes,
+    read: changes.length,
+    filters,
+    ofPods: 'refusal' in filters ? [] : filters.filter(({ plugin }) => plugin.looksAt === 'place'),
+    suitable: [],
+    simple: active.filter(({ plugin }) => !plugin.spread),
+    relative: relative.map((scorer) => ({
+      ...scorer,
+      points: new Int32Array(size).fill(UNKNOWN),
+      nodesWith: new Map(),
+    })),
+    verdicts: new Map(),
+    fixed: new Int32Array(size).fill(UNKNOWN),
+    novelties: 0,
+  }
+}
+
+/** Invalidates the slots that changed since the last read. */
+function invalidateChanged(cache: ResultCache, changes: ChangeLog): void {
+  const { fixed, size } = cache
+  if (cache.changes !== changes || changes.length - cache.read > size) fixed.fill(UNKNOWN)
+  else for (let i = cache.read; i < changes.length; i++) fixed[changes[i]!] = UNKNOWN
+  cache.changes = changes
+  cache.read = changes.length
+}
+
+function cacheFor(plugins: PartitionedPlugins, podInfo: PodInfo, cluster: Cluster): ResultCache {
+  const { memories } = plugins
+  const cached = memories.get(podInfo.signature)
+  if (cached && cached.size >= cluster.snapshot.nextSlot) {
+    invalidateChanged(cached, cluster.changes)
+    return cached
+  }
+  if (memories.size >= MAX_SIGNATURES) memories.delete(memories.keys().next().value!)
+  const fresh = newResultCache(plugins, podInfo, cluster)
+  memories.set(podInfo.signature, fresh)
+  return fresh
+}
+
+/** Runs the per-node plugins and caches their results. */
+function evaluateNode(cache: ResultCache, podInfo: PodInfo, nodeState: NodeState): PluginStatus | undefined {
+  const { slot, facts } = nodeState
+  const { suitable, relative, simple } = cache
+  const isSuitable = suitable[slot] === facts
+  const verdict = runFilterPlugins(isSuitable ? cache.ofPods : (cache.filters as readonly Filter[]), podInfo, nodeState)
+  if (verdict) cache.verdicts.set(slot, verdict)
+  cache.fixed[slot] = verdict ? REJECTED : sumSimpleScores(simple, podInfo, nodeState)
+  if (isSuitable && !verdict) return undefined
+  suitable[slot] = verdict ? undefined : facts
+  for (const scorer of relative)
+    recordScore(cache, scorer, slot, verdict ? UNKNOWN : scorer.plugin.score!(podInfo, nodeState, scorer.rated))
+  return verdict
+}
+
+function sumSimpleScores(simple: readonly ActiveScorer[], podInfo: PodInfo, nodeState: NodeState): number {
+  let sum = 0
+  for (const { plugin, weight, rated } of simple) sum += weight * plugin.score!(podInfo, nodeState, rated)
+  return sum
+}
+
+function recordScore(cache: ResultCache, { points, nodesWith }: NormalizedScorer, slot: number, now: number): void {
+  const before = points[slot]!
+  if (before === now) return
+  points[slot] = now
+  if (now !== UNKNOWN) {
+    const equals = nodesWith.get(now) ?? 0
+    if (equals === 0) cache.novelties++
+    nodesWith.set(now, equals + 1)
+  }
+  const remaining = (nodesWith.get(before) ?? 0) - 1
+  if (remaining > 0) nodesWith.set(before, remaining)
+  else nodesWith.delete(before)
+}
+
+const isDecisive = ({ nodesWith }: NormalizedScorer): boolean => nodesWith.size > 1
+
+const NO_SCORES: readonly number[] = [0]
+
+/** Maps each raw score that occurs to its normalized, weighted value. */
+function normalizedScores({ plugin, weight, rated, nodesWith }: NormalizedScorer, cluster: Cluster): readonly number[] {
+  const worth: number[] = []
+  const occurring = [...nodesWith.keys()]
+  const points = Float64Array.from(occurring)
+  plugin.spread!(points, points.length, rated, cluster)
+  for (const [i, score] of occurring.entries()) worth[score] = weight * points[i]!
+  return worth
+}
+
+/**
+ * The fast path supports per-node scores, at most one count-based scorer, and at most one normalized scorer, which must
+ * be absolute.
+ */
+function fastPathFor(
+  cache: ResultCache,
+  podInfo: PodInfo,
+  [scorer, ...others]: readonly ActiveScorer[],
+  cluster: Cluster,
+): NodeEvaluator['pick'] {
+  const { fixed, relative, novelties } = cache
+  const byCount = scorer?.plugin.byCount?.(scorer.rated)
+  const [one, ...more] = relative.filter(isDecisive)
+  if (others.length + more.length > 0 || (scorer && !byCount) || (one && !one.plugin.isAbsolute)) return undefined
+  const worth = one ? normalizedScores(one, cluster) : NO_SCORES
+  const field = { points: fixed, said: one?.points, worth, byCount, weight: scorer?.weight ?? 0 }
+  return (now, start, enough) => {
+    invalidateChanged(cache, now.changes)
+    const picked = pick(field, (slot) => evaluateNode(cache, podInfo, now.places[slot]!), now, start, enough)
+    return cache.novelties === novelties ? picked : undefined
+  }
+}
+
+/** Falls back to the uncached evaluator if a cluster-scoped filter applies. */
+export function cachedEvaluator(profile: Profile, podInfo: PodInfo, cluster: Cluster): NodeEvaluator | PluginStatus {
+  const { ofCluster } = partitionOf(profile)
+  const filters = runPreFilterPlugins(ofCluster, podInfo, cluster)
+  const cache = cacheFor(partitionOf(profile), podInfo, cluster)
+  if ('refusal' in cache.filters || 'refusal' in filters || filters.length > 0)
+    return uncachedEvaluator(profile, podInfo, cluster)
+  const { fixed, verdicts } = cache
+  const verdict = (slot: number): PluginStatus | undefined => {
+    const cached = fixed[slot]!
+    if (cached >= 0) return undefined
+    return cached === REJECTED ? verdicts.get(slot) : evaluateNode(cache, podInfo, cluster.places[slot]!)
+  }
+  return {
+    pick: fastPathFor(cache, podInfo, runPreScorePlugins(ofCluster.scorers, podInfo, cluster), cluster),
+    verdict,
+    totals: totalsFor(profile, podInfo, cluster),
+  }
+}

@@ -1,0 +1,29 @@
+/**
+ * The PostFilter entry point of DefaultPreemption. It returns early if every node's status is unresolvable, and
+ * otherwise runs preemption.ts.
+ *
+ * Upstream: pkg/scheduler/framework/preemption/preemption.go
+ */
+
+import type { SchedulerContext } from './hooks.ts'
+import type { PodInfo } from './pod-info.ts'
+import type { PodDisruptionBudget, PreemptionResult } from './preemption.ts'
+import { formatPreemptionFailure, preempt } from './preemption.ts'
+import { type CycleState, cachedAlgorithm, type FitError } from './schedule-pod.ts'
+
+const cannotHelp = ({ spec, status }: PodInfo['pod'], { verdicts }: FitError): boolean =>
+  spec.preemptionPolicy !== 'Never' &&
+  !status?.nominatedNodeName &&
+  [...verdicts.values()].every(({ refusal: failure }) => failure.unresolvable)
+
+export function tryPreemption(
+  state: CycleState,
+  podInfo: PodInfo,
+  fitError: FitError,
+  at: SchedulerContext,
+): PreemptionResult {
+  if (cannotHelp(podInfo.pod, fitError))
+    return { says: formatPreemptionFailure(state.snapshot.facts.size), eligible: true }
+  const budgets = state.view.list<PodDisruptionBudget>('poddisruptionbudgets.policy')
+  return preempt(state, podInfo, fitError, cachedAlgorithm, budgets, at)
+}

@@ -1,0 +1,99 @@
+/**
+ * Selects a node in a single pass. It applies to most Pods: those whose score depends only on cached per-node results
+ * and on the number of matching Pods on each node. A property test compares it with the reference implementation.
+ */
+
+import type { ByCount, Cluster } from './plugin.ts'
+import { tieBreakRanks } from './select-host.ts'
+
+export interface Picked {
+  readonly slot: number
+  /** The number of nodes evaluated. */
+  readonly evaluated: number
+}
+
+export interface ScoreTable {
+  /** Each node's score by slot, excluding the count-based score. Negative if the node is infeasible. */
+  readonly points: Int32Array
+  /** One more plugin's raw score for each node. `worth` maps a raw score to its final value. */
+  readonly said: Int32Array | undefined
+  readonly worth: readonly number[]
+  readonly byCount: ByCount | undefined
+  readonly weight: number
+}
+
+/** Computes a node's score on a cache miss. */
+type Evaluate = (slot: number) => unknown
+
+export const UNKNOWN = -2
+
+/** A shared array of zeros. */
+let zeros = new Int32Array(0)
+
+/**
+ * The best node for each matching-Pod count. Nodes with equal counts get the same count-based score, so only the best
+ * of them can win. `goodness` encodes the remaining score and the tie-break rank in one number.
+ */
+interface BestByCount {
+  readonly goodness: number[]
+  readonly slots: number[]
+  /** The numbers of feasible and of evaluated nodes. */
+  readonly found: number
+  readonly evaluated: number
+}
+
+const NO_NODE = Number.NEGATIVE_INFINITY
+
+/** Stops at the first feasible node beyond the limit, like `findFeasible`. */
+function scanNodes(
+  table: ScoreTable,
+  evaluate: Evaluate,
+  { order, tallies }: Cluster,
+  start: number,
+  limit: number,
+): BestByCount {
+  const { points, said: rawScores = zeros, worth, byCount } = table
+  const counts = byCount ? tallies(byCount.counted).bySlot : zeros
+  const { length } = order
+  const ranks = tieBreakRanks(length)
+  const sortKeys = [NO_NODE]
+  const slots = [0]
+  let found = 0
+  let evaluated = 0
+  for (let at = start % length; evaluated < length; evaluated++, at = at + 1 < length ? at + 1 : 0) {
+    const slot = order[at]!
+    if (points[slot] === UNKNOWN) evaluate(slot)
+    if (points[slot]! < 0) continue
+    if (found === limit) break
+    const count = counts[slot]!
+    const sortKey = (points[slot]! + worth[rawScores[slot]!]!) * ranks.length - ranks[found++]!
+    if (count < sortKeys.length && sortKey <= sortKeys[count]!) continue
+    for (; sortKeys.length <= count; slots.push(0)) sortKeys.push(NO_NODE)
+    sortKeys[count] = sortKey
+    slots[count] = slot
+  }
+  return { goodness: sortKeys, slots, found, evaluated }
+}
+
+/** Undefined if no node is feasible. */
+export function pick(
+  table: ScoreTable,
+  evaluate: Evaluate,
+  cluster: Cluster,
+  start: number,
+  limit: number,
+): Picked | undefined {
+  const { byCount, weight, points } = table
+  if (zeros.length < points.length) zeros = new Int32Array(points.length)
+  const { goodness: sortKeys, slots, found, evaluated } = scanNodes(table, evaluate, cluster, start, limit)
+  if (found === 0) return undefined
+  const perPoint = tieBreakRanks(cluster.order.length).length
+  const fewest = sortKeys.findIndex((top) => top > NO_NODE)
+  const pointsOf = byCount?.points(found, fewest, sortKeys.length - 1)
+  let best = fewest
+  for (let count = fewest; count < sortKeys.length; count++) {
+    sortKeys[count]! += pointsOf ? weight * perPoint * pointsOf(count) : 0
+    if (sortKeys[count]! > sortKeys[best]!) best = count
+  }
+  return { slot: slots[best]!, evaluated }
+}

@@ -1,0 +1,24 @@
+/** Hooks through which a configured scheduler adds extenders and opportunistic batching to the scheduling cycle. */
+import type { ClientContext } from '../client/component.ts'
+import type { PodInfo } from './pod-info.ts'
+import type { Candidate } from './preemption.ts'
+import type { CycleState, ScheduleOutcome } from './schedule-pod.ts'
+
+export interface Failed {
+  readonly error: string
+}
+
+export interface SchedulerHooks {
+  /** Replaces the default `schedulePod`. */
+  readonly attempt: (situation: CycleState, incoming: PodInfo) => ScheduleOutcome
+  /** Lets extenders filter the preemption candidates. */
+  readonly spare: (
+    situation: CycleState,
+    incoming: PodInfo,
+    candidates: readonly Candidate[],
+  ) => readonly Candidate[] | Failed
+}
+
+export interface SchedulerContext extends ClientContext {
+  readonly advice?: SchedulerHooks
+}

@@ -1,0 +1,155 @@
+/**
+ * One scheduling cycle: pops a Pod from the queue and binds it, starts preemption for it, or requeues it with the
+ * failure in its status.
+ *
+ * Upstream: pkg/scheduler/schedule_one.go
+ */
+
+import type { View } from '../client/controller.ts'
+import { deleteSorted, setSorted } from '../std/sorted.ts'
+import { deallocateClaims, reserve, withAssumedObjects } from './binding-cycle.ts'
+import { cachedPodOf } from './cache/cached-pod.ts'
+import { assumePod } from './cache/snapshot.ts'
+import { tryPreemption } from './default-preemption.ts'
+import { bind, type Effects, recordFailed } from './effects.ts'
+import { prepareCandidate } from './eviction.ts'
+import { handleSchedulingFailure, type Step } from './failure.ts'
+import type { SchedulerContext } from './hooks.ts'
+import type { Pod } from './objects.ts'
+import { hasResourceClaims, NOTHING_TO_DEALLOCATE } from './plugins/dynamic-resources.ts'
+import { hasVolumes } from './plugins/volumes.ts'
+import { type PodInfo, podInfoOf } from './pod-info.ts'
+import type { Candidate } from './preemption.ts'
+import { DEFAULT_PREEMPTION, DYNAMIC_RESOURCES, type Profile } from './profile.ts'
+import { profileOf } from './requeue.ts'
+import { type CycleState, type FitError, type ScheduleResult, schedulePod } from './schedule-pod.ts'
+import { popPod, type QueuedPod } from './scheduling-queue.ts'
+import type { Scheduler } from './slice.ts'
+import { countReasons, formatNoNodesAvailable, formatReasonCounts } from './status.ts'
+
+/** Assumes the Pod and binds it, after reserving its volumes and devices if it has any. */
+function assumeAndBind(slice: Scheduler, podInfo: PodInfo, { node, slot, start }: ScheduleResult, view: View): Step {
+  const { key, pod } = podInfo
+  const nominations = slice.nominations.size > 0 ? deleteSorted(slice.nominations, key) : slice.nominations
+  const snapshot = assumePod(slice.snapshot, key, node, cachedPodOf(pod), slot)
+  const placed = { ...slice, start, nominations, snapshot }
+  const needsReserve = slice.classes || hasResourceClaims(pod) || hasVolumes(pod)
+  const reserved = needsReserve ? reserve(placed, podInfo, node, view) : undefined
+  return reserved ?? [placed, [bind(pod, key, node)]]
+}
+
+/** `0/3 nodes are available: 1 Insufficient cpu, 2 node(s) were unschedulable.` */
+export function formatFitError(nodes: number, { beforehand, verdicts, absent }: FitError): string {
+  if (beforehand) return formatNoNodesAvailable(nodes, beforehand.refusal.reasons.join(', '))
+  const counts = new Map<string, number>()
+  for (const { refusal } of verdicts.values()) countReasons(counts, refusal, 1)
+  if (absent) countReasons(counts, absent.refusal, nodes - verdicts.size)
+  return formatNoNodesAvailable(nodes, formatReasonCounts(counts))
+}
+
+/** The result of PostFilter: a preemption candidate, or a message explaining why there is none. */
+interface PostFilterResult {
+  readonly candidate?: Candidate
+  readonly says: string
+  /** Clear the Pod's nominated node. */
+  readonly forgets?: boolean
+  readonly orders?: Effects | undefined
+}
+
+function runPostFilterPlugins(
+  state: CycleState,
+  podInfo: PodInfo,
+  fitError: FitError,
+  at: SchedulerContext,
+): PostFilterResult {
+  const { postFilters } = state.profile
+  const { beforehand } = fitError
+  // If an earlier PreFilter plugin rejected the Pod, the PostFilter plugins find no cycle state. DynamicResources runs
+  // last, so the state exists if it rejected the Pod.
+  if (beforehand && beforehand.plugin !== DYNAMIC_RESOURCES) return { says: postFilters.length > 0 ? 'not found' : '' }
+  const { says: message, orders: effects }: PostFilterResult =
+    state.profile.claims && !beforehand
+      ? deallocateClaims(state, podInfo.pod, fitError)
+      : { says: NOTHING_TO_DEALLOCATE }
+  const messages = postFilters.includes(DYNAMIC_RESOURCES) ? [message] : []
+  if (!postFilters.includes(DEFAULT_PREEMPTION)) return { says: messages.join(), orders: effects }
+  const preemption = tryPreemption(state, podInfo, fitError, at)
+  if ('candidate' in preemption) return { candidate: preemption.candidate, says: '', orders: effects }
+  const all = [...(preemption.failed ? [] : messages), `preemption: ${preemption.says}`]
+  return { says: all.join(', '), forgets: preemption.eligible, orders: effects }
+}
+
+function setNomination(slice: Scheduler, { key, priority }: PodInfo, node: string): Scheduler {
+  const nominations = node
+    ? setSorted(slice.nominations, key, { node, priority })
+    : deleteSorted(slice.nominations, key)
+  return { ...slice, nominations }
+}
+
+function handleFitError(
+  slice: Scheduler,
+  queued: QueuedPod,
+  state: CycleState,
+  podInfo: PodInfo,
+  fitError: FitError,
+  at: SchedulerContext,
+): Step {
+  const { view } = at
+  if (fitError.error !== undefined)
+    return handleSchedulingFailure(
+      slice,
+      queued,
+      podInfo.pod,
+      { reason: 'SchedulerError', message: fitError.error, refusedBy: [] },
+      view,
+    )
+  const { candidate, says: message, forgets, orders: effects = [] } = runPostFilterPlugins(state, podInfo, fitError, at)
+  const text = formatFitError(state.snapshot.facts.size, fitError)
+  const failure = {
+    reason: 'Unschedulable',
+    message: message ? `${text} ${message}` : text,
+    refusedBy: fitError.refusedBy,
+  }
+  const searched = { ...slice, start: fitError.start }
+  const [evicting, evictions] = candidate
+    ? prepareCandidate(searched, podInfo.pod, podInfo.key, candidate, view)
+    : [searched, []]
+  const nominated = candidate?.node ?? (forgets ? '' : undefined)
+  const withNomination = nominated === undefined ? evicting : setNomination(evicting, podInfo, nominated)
+  const [waiting, reports] = handleSchedulingFailure(withNomination, queued, podInfo.pod, failure, view, nominated)
+  return [waiting, [...effects, ...evictions, ...reports]]
+}
+
+const NO_NODES = { reason: 'Unschedulable', message: 'no nodes available to schedule pods', refusedBy: [] }
+
+export const cycleStateOf = (slice: Scheduler, profile: Profile, view: View): CycleState => ({
+  profile,
+  view: slice.reservations.size > 0 ? withAssumedObjects(view, slice.reservations) : view,
+  snapshot: slice.snapshot,
+  services: slice.services,
+  nominations: slice.nominations,
+  start: slice.start,
+})
+
+function schedulingCycle(slice: Scheduler, queued: QueuedPod, pod: Pod, at: SchedulerContext): Step {
+  const { view } = at
+  const profile = profileOf(slice, pod)!
+  if (slice.snapshot.facts.size === 0) return handleSchedulingFailure(slice, queued, pod, NO_NODES, view)
+  const state = cycleStateOf(slice, profile, view)
+  const podInfo = podInfoOf(pod, queued.key)
+  const outcome = at.advice ? at.advice.attempt(state, podInfo) : schedulePod(state, podInfo)
+  return outcome.fits
+    ? assumeAndBind(slice, podInfo, outcome, state.view)
+    : handleFitError(slice, queued, state, podInfo, outcome, at)
+}
+
+export function scheduleOne(slice: Scheduler, at: SchedulerContext): Step {
+  const taken = popPod(slice.queue)
+  if (!taken) return [slice, []]
+  const { queue, queued } = taken
+  const pod = at.view.get<Pod>('pods', queued.key)
+  const popped = { ...slice, queue }
+  if (!pod || pod.metadata.uid !== queued.uid || pod.spec.nodeName) return [popped, []]
+  if (pod.metadata.deletionTimestamp) return [popped, [recordFailed(pod, `skip schedule deleting pod: ${queued.key}`)]]
+  return schedulingCycle(popped, queued, pod, at)
+}

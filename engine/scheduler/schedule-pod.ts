@@ -1,0 +1,178 @@
+/**
+ * Runs filtering and scoring for one Pod, and returns either the selected node or the reason each node was rejected. It
+ * has no side effects.
+ *
+ * Upstream: pkg/scheduler/schedule_one.go (schedulePod)
+ */
+
+import { getSorted } from '../std/sorted.ts'
+import { nodeStatesOf } from './cache/node-list.ts'
+import { searchOrder } from './cache/node-tree.ts'
+import { cachedPodCounter } from './cache/pod-counts.ts'
+import type { Snapshot } from './cache/snapshot.ts'
+import { cachedEvaluator } from './cached-evaluator.ts'
+import type { NodeEvaluator, PluginStatus } from './framework.ts'
+import { type Nominations, type Simulator, simulator, withNominatedPods } from './nominator.ts'
+import type { Cluster, Handle } from './plugin.ts'
+import type { PodInfo } from './pod-info.ts'
+import type { Profile } from './profile.ts'
+import { chooseBest, findFeasible, namedSlots, numFeasibleNodesToFind, type SearchResult } from './search.ts'
+import { cacheSelector, getCachedSelector } from './selector-cache.ts'
+
+/** The inputs of a scheduling cycle other than the Pod. */
+export interface CycleState extends Handle {
+  readonly profile: Profile
+  readonly snapshot: Snapshot
+  readonly nominations: Nominations
+  /** Index in the node order at which the search starts (upstream's nextStartNodeIndex). */
+  readonly start: number
+}
+
+/** The cached or the uncached reference implementation. Both give the same result. */
+export interface Algorithm {
+  readonly suppose: Simulator
+  readonly cluster: (state: CycleState) => Cluster
+  /** Returns a status if a PreFilter plugin rejects the Pod. */
+  readonly judge: (profile: Profile, podInfo: PodInfo, cluster: Cluster) => NodeEvaluator | PluginStatus
+  /** The cached node selector of an equivalent Pod, if it is still valid. */
+  readonly precedent?: (state: CycleState, podInfo: PodInfo) => NodeEvaluator['pick']
+}
+
+export const clusterOf =
+  (tallies: typeof cachedPodCounter) =>
+  ({ snapshot, services, view }: CycleState): Cluster => {
+    const { places, changes } = nodeStatesOf(snapshot)
+    const order = searchOrder(snapshot.zones)
+    return { snapshot, services, view, places, changes, order, tallies: tallies(snapshot) }
+  }
+
+export const cachedAlgorithm: Algorithm = {
+  suppose: simulator(cachedPodCounter),
+  cluster: clusterOf(cachedPodCounter),
+  judge: cachedEvaluator,
+  precedent: getCachedSelector,
+}
+
+export interface ScheduleResult {
+  readonly fits: true
+  readonly node: string
+  readonly slot: number
+  readonly start: number
+  /** The feasible nodes. The fast path does not record them. */
+  readonly found?: SearchResult
+}
+
+export interface FitError {
+  readonly fits: false
+  readonly start: number
+  /** Filter results by node slot. */
+  readonly verdicts: ReadonlyMap<number, PluginStatus>
+  /** The status of nodes that were not evaluated. */
+  readonly absent?: PluginStatus
+  /** Set if a PreFilter plugin rejected the Pod. */
+  readonly beforehand?: PluginStatus
+  /** A plugin error, which fails the cycle regardless of other nodes. */
+  readonly error?: string
+  readonly refusedBy: readonly string[]
+}
+
+export type ScheduleOutcome = ScheduleResult | FitError
+
+const NO_VERDICTS: ReadonlyMap<number, PluginStatus> = new Map()
+
+export const preFilterError = (start: number, verdict: PluginStatus): FitError => ({
+  fits: false,
+  start,
+  verdicts: NO_VERDICTS,
+  absent: verdict,
+  beforehand: verdict,
+  refusedBy: [verdict.plugin],
+})
+
+/** The status of nodes that a plugin's PreFilterResult excluded. */
+export function excludedNodesStatus({ filters }: Profile, podInfo: PodInfo): PluginStatus | undefined {
+  const restricting = filters.filter(({ only }) => only?.(podInfo) !== undefined).map(({ name }) => name)
+  const [plugin] = restricting
+  if (plugin === undefined) return undefined
+  const reason = `node(s) didn't satisfy plugin(s) [${restricting.sort().join(' ')}]`
+  return { plugin, refusal: { reasons: [reason], unresolvable: true } }
+}
+
+export function buildFitError(
+  candidates: Int32Array,
+  verdict: NodeEvaluator['verdict'],
+  others: PluginStatus | undefined,
+  start: number,
+): FitError {
+  const verdicts = new Map<number, PluginStatus>()
+  for (const slot of candidates) verdicts.set(slot, verdict(slot)!)
+  const plugins = new Set([...verdicts.values(), ...(others ? [others] : [])].map(({ plugin }) => plugin))
+  return { fits: false, start, verdicts, ...(others && { absent: others }), refusedBy: [...plugins].sort() }
+}
+
+/** A Pod with a nominated node is evaluated against that node first. */
+function evaluateNominatedNode(
+  cluster: Cluster,
+  podInfo: PodInfo,
+  verdict: NodeEvaluator['verdict'],
+): SearchResult | undefined {
+  const nominated = podInfo.pod.status?.nominatedNodeName
+  const slot = nominated ? getSorted(cluster.snapshot.slots, nominated) : undefined
+  if (slot === undefined || verdict(slot)) return undefined
+  return { feasible: [slot], evaluated: 1 }
+}
+
+export const feasibleNodeTarget = ({ profile }: CycleState, candidates: Int32Array): number =>
+  profile.scorers.length > 0 ? numFeasibleNodesToFind(profile.percentageOfNodesToScore, candidates.length) : 1
+
+/** Fast path, valid only while no Pod is nominated. */
+function pickNode(state: CycleState, pick: NodeEvaluator['pick'], cluster: Cluster): ScheduleResult | undefined {
+  const { start } = state
+  const { order, places } = cluster
+  const picked = pick?.(cluster, start, feasibleNodeTarget(state, order))
+  if (!picked) return undefined
+  const { slot, evaluated } = picked
+  return { fits: true, node: places[slot]!.facts.name, slot, start: (start + evaluated) % order.length }
+}
+
+export function schedulePod(
+  state: CycleState,
+  podInfo: PodInfo,
+  algorithm: Algorithm = cachedAlgorithm,
+): ScheduleOutcome {
+  const { profile, start } = state
+  const cluster = algorithm.cluster(state)
+  const { nominations } = state
+  const hasNominations = nominations.size > 0
+  const cachedResult = hasNominations ? undefined : pickNode(state, algorithm.precedent?.(state, podInfo), cluster)
+  if (cachedResult) return cachedResult
+  const evaluator = algorithm.judge(profile, podInfo, cluster)
+  if ('refusal' in evaluator) return preFilterError(start, evaluator)
+  const verdict = hasNominations
+    ? withNominatedPods(nominations, evaluator, profile, podInfo, cluster, algorithm)
+    : evaluator.verdict
+  const chosen = (found: SearchResult, next: number): ScheduleResult => {
+    const slot = chooseBest(profile, evaluator, found.feasible)
+    return { fits: true, node: cluster.places[slot]!.facts.name, slot, found, start: next }
+  }
+  const onNominatedNode = evaluateNominatedNode(cluster, podInfo, verdict)
+  if (onNominatedNode) return chosen(onNominatedNode, start)
+  const named = namedSlots(cluster, profile, podInfo)
+  const picked = !named && verdict === evaluator.verdict ? pickNode(state, evaluator.pick, cluster) : undefined
+  if (picked) {
+    if (!hasNominations) cacheSelector(state, podInfo, evaluator.pick!)
+    return picked
+  }
+  const candidates = named ?? cluster.order
+  let error: string | undefined
+  const filterAndRecordError: NodeEvaluator['verdict'] = (slot) => {
+    const status = verdict(slot)
+    error ??= status?.refusal.error
+    return status
+  }
+  const found = findFeasible(candidates, start, feasibleNodeTarget(state, candidates), filterAndRecordError)
+  const next = (start + found.evaluated) % cluster.order.length
+  if (error) return { fits: false, start: next, verdicts: NO_VERDICTS, refusedBy: [], error }
+  if (found.feasible.length > 0) return chosen(found, next)
+  return buildFitError(candidates, verdict, excludedNodesStatus(profile, podInfo), next)
+}

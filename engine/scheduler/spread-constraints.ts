@@ -1,0 +1,224 @@
+/**
+ * Builds a Pod's topology spread constraints, explicit or default: the Pods that each one counts, and the nodes that it
+ * considers.
+ *
+ * Upstream: pkg/scheduler/framework/plugins/podtopologyspread/common.go, plugins/helper/spread.go
+ */
+
+import { type Key, type KubeObject, keyFor, type OwnerReference } from '../api/object.ts'
+import {
+  type LabelSelector,
+  type Labels,
+  matchesLabels,
+  type Selector,
+  selectorOf,
+  selectorOfLabels,
+  selectorText,
+} from '../api/selector.ts'
+import type { View } from '../client/controller.ts'
+import { boundedWeakCache, memoizeWithDependency } from '../std/memoize.ts'
+import type { NodeInfo } from './cache/node-info.ts'
+import { EVERY_NODE, type NodeMatcher, type PodMatcher } from './cache/pod-counts.ts'
+import { equivalenceClassOf } from './equivalence.ts'
+import { matchesRequiredNodeAffinity, nodeAffinityKey } from './node-selector.ts'
+import type { Pod, TopologySpreadConstraint } from './objects.ts'
+import type { Handle } from './plugin.ts'
+import { type Services, serviceSelector } from './services.ts'
+import { hasUntolerated } from './tolerations.ts'
+
+export const HOSTNAME = 'kubernetes.io/hostname'
+
+export interface Constraint {
+  readonly maxSkew: number
+  readonly minDomains: number
+  readonly label: string
+  readonly counted: PodMatcher
+  readonly countsItself: boolean
+  readonly choice: NodeMatcher
+}
+
+export type Mode = 'DoNotSchedule' | 'ScheduleAnyway'
+
+/** The system default constraints. */
+export const SYSTEM_DEFAULTS: readonly TopologySpreadConstraint[] = [
+  { maxSkew: 3, topologyKey: HOSTNAME, whenUnsatisfiable: 'ScheduleAnyway' },
+  { maxSkew: 5, topologyKey: 'topology.kubernetes.io/zone', whenUnsatisfiable: 'ScheduleAnyway' },
+]
+
+const NO_LABELS: Labels = {}
+
+const labelsOf = ({ metadata }: Pod): Labels => metadata.labels ?? NO_LABELS
+
+const NO_PODS: PodMatcher = { text: 'spread;nobody', fits: () => false }
+
+/** An empty selector matches no Pods, as upstream. */
+function podMatcherFor(namespace: string, selector: Selector | undefined): PodMatcher {
+  if (selector === undefined || selector.length === 0) return NO_PODS
+  const exact = selector.findLast(({ operator }) => operator === '=')
+  return {
+    text: `spread;${namespace};${selectorText(selector)}`,
+    fits: (attributes) =>
+      !attributes.leaving && attributes.namespace === namespace && matchesLabels(selector, attributes.labels),
+    ...(exact && { label: `${exact.key}=${exact.values[0]}` }),
+  }
+}
+
+function nodeMatcherFor(pod: Pod, rule: TopologySpreadConstraint, needed: readonly string[]): NodeMatcher {
+  const honorsAffinity = rule.nodeAffinityPolicy !== 'Ignore' && nodeAffinityKey(pod) !== ''
+  const honorsTaints = rule.nodeTaintsPolicy === 'Honor'
+  const affinityKey = honorsAffinity ? nodeAffinityKey(pod) : ''
+  const taints = honorsTaints ? JSON.stringify(pod.spec.tolerations ?? []) : ''
+  if (!honorsAffinity && !honorsTaints && needed.length === 0) return EVERY_NODE
+  return {
+    text: `${needed.join()};${affinityKey};${taints}`,
+    has: (node) =>
+      needed.every((label) => node.labels[label] !== undefined) &&
+      (!honorsAffinity || matchesRequiredNodeAffinity(pod, node)) &&
+      !(honorsTaints && hasUntolerated(node.taints, pod.spec.tolerations)),
+  }
+}
+
+function constraintOf(
+  pod: Pod,
+  rule: TopologySpreadConstraint,
+  selector: Selector | undefined,
+  needed: readonly string[],
+): Constraint {
+  return {
+    maxSkew: rule.maxSkew,
+    minDomains: rule.minDomains ?? 1,
+    label: rule.topologyKey,
+    counted: podMatcherFor(pod.metadata.namespace ?? '', selector),
+    countsItself: selector !== undefined && matchesLabels(selector, labelsOf(pod)),
+    choice: nodeMatcherFor(pod, rule, needed),
+  }
+}
+
+/** The constraint's selector, narrowed by `matchLabelKeys`. */
+function ownSelector(pod: Pod, { labelSelector, matchLabelKeys }: TopologySpreadConstraint): Selector | undefined {
+  const selector = selectorOf(labelSelector)
+  const labels = labelsOf(pod)
+  const keys = (matchLabelKeys ?? []).filter((key) => labels[key] !== undefined)
+  if (!selector || keys.length === 0) return selector
+  return [...selector, ...selectorOfLabels(Object.fromEntries(keys.map((key) => [key, labels[key]!])))]
+}
+
+type Workload = KubeObject & { readonly spec?: { readonly selector?: LabelSelector | Labels } }
+
+/** The owner kinds whose selector is used for default spreading. */
+const WORKLOADS: Readonly<Record<string, string>> = {
+  'v1/ReplicationController': 'replicationcontrollers',
+  'apps/v1/ReplicaSet': 'replicasets.apps',
+  'apps/v1/StatefulSet': 'statefulsets.apps',
+}
+
+type OwnerSelector = LabelSelector | Labels | undefined
+
+const isOwnedByReplicationController = (pod: Pod): boolean => ownerOf(pod)?.resource === 'replicationcontrollers'
+
+function workloadSelector(pod: Pod, ownerSelector: OwnerSelector): Selector {
+  if (!ownerSelector) return []
+  return isOwnedByReplicationController(pod)
+    ? selectorOfLabels(ownerSelector as Labels)
+    : (selectorOf(ownerSelector) ?? [])
+}
+
+interface Owner {
+  readonly resource: string
+  readonly key: Key
+}
+
+/** All Pods of a workload share one `ownerReferences` array. */
+const ownerAmong = memoizeWithDependency(
+  (owners: readonly OwnerReference[], namespace: string | undefined): Owner | undefined => {
+    const owner = owners.find(({ controller }) => controller)
+    const resource = owner && WORKLOADS[`${owner.apiVersion}/${owner.kind}`]
+    return resource ? { resource, key: keyFor(namespace, owner.name) } : undefined
+  },
+)
+
+const ownerOf = ({ metadata: { ownerReferences, namespace } }: Pod): Owner | undefined =>
+  ownerReferences && ownerAmong(ownerReferences, namespace)
+
+const ownerSelectorOf = (owner: Owner | undefined, view: View): OwnerSelector =>
+  owner && view.get<Workload>(owner.resource, owner.key)?.spec?.selector
+
+/** The owner's selector, used as a cache key. */
+export function workloadBasis(pod: Pod, view: View): unknown {
+  const owner = ownerOf(pod)
+  return owner && (ownerSelectorOf(owner, view) ?? null)
+}
+
+const labelsNeeded = (rules: readonly TopologySpreadConstraint[]): readonly string[] =>
+  rules.map(({ topologyKey }) => topologyKey)
+
+/** The Pod's explicit constraints of one mode. Undefined if it has none of either mode. */
+export function ownConstraints(pod: Pod, mode: Mode): readonly Constraint[] | undefined {
+  const all = pod.spec.topologySpreadConstraints ?? []
+  if (all.length === 0) return undefined
+  const rules = all.filter(({ whenUnsatisfiable }) => whenUnsatisfiable === mode)
+  return rules.map((rule) => constraintOf(pod, rule, ownSelector(pod, rule), labelsNeeded(rules)))
+}
+
+const NO_CONSTRAINTS: readonly Constraint[] = []
+
+/** Cached default constraints for a Pod template, with their inputs. */
+interface CacheEntry {
+  readonly family: object
+  readonly rules: readonly TopologySpreadConstraint[]
+  readonly services: Services
+  readonly owner: Owner | undefined
+  /** The version number of the owner's collection at the last check. */
+  look: number
+  readonly written: OwnerSelector
+  readonly constraints: readonly Constraint[]
+}
+
+const cache = boundedWeakCache<object, CacheEntry>()
+
+let lastVersion: { readonly version: object | undefined; readonly ordinal: number } = { version: undefined, ordinal: 0 }
+
+/** Maps a collection version to a number, because retaining the version would keep all of its objects alive. */
+function versionNumber(version: object | undefined): number {
+  if (lastVersion.version !== version) lastVersion = { version, ordinal: lastVersion.ordinal + 1 }
+  return lastVersion.ordinal
+}
+
+/** Whether the owner's selector is unchanged. The lookup is skipped if its whole collection is unchanged. */
+function isStillValid(entry: CacheEntry, view: View): boolean {
+  const { owner, look: checkedVersion, written: ownerSelector } = entry
+  const version = owner && view.version?.(owner.resource)
+  entry.look = versionNumber(version)
+  if (version && entry.look === checkedVersion) return true
+  return ownerSelectorOf(owner, view) === ownerSelector
+}
+
+/** Applies the profile's default constraints. Returns none if no Service or owner selects the Pod. */
+export function defaultConstraints(
+  pod: Pod,
+  rules: readonly TopologySpreadConstraint[],
+  everyLabelNeeded: boolean,
+  { services, view }: Handle,
+): readonly Constraint[] {
+  if (rules.length === 0) return NO_CONSTRAINTS
+  const labels = labelsOf(pod)
+  const template = pod.metadata.ownerReferences ?? labels
+  const last = cache.get(template)
+  const family = equivalenceClassOf(pod)
+  const isSame = last?.rules === rules && last.services === services && last.family === family
+  if (isSame && isStillValid(last, view)) return last.constraints
+  const owner = ownerOf(pod)
+  const ownerSelector = ownerSelectorOf(owner, view)
+  const selector = [
+    ...serviceSelector(services, pod.metadata.namespace ?? '', labels),
+    ...workloadSelector(pod, ownerSelector),
+  ]
+  const needed = everyLabelNeeded ? labelsNeeded(rules) : []
+  const constraints =
+    selector.length > 0 ? rules.map((rule) => constraintOf(pod, rule, selector, needed)) : NO_CONSTRAINTS
+  cache.set(template, { family, rules, services, owner, look: 0, written: ownerSelector, constraints })
+  return constraints
+}
+
+export const hasLabels = (node: NodeInfo, constraints: readonly Constraint[]): boolean =>
+  constraints.every(({ label }) => node.labels[label] !== undefined)
