@@ -1,4 +1,7 @@
-/** Every lesson in both languages: its terminal sessions are real, and the two tell the same. */
+/**
+ * Checks that each lesson's transcripts match the simulator's output, and that the English and Chinese versions run the
+ * same commands.
+ */
 import { globSync, readFileSync } from 'node:fs'
 import { dirname, resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -6,12 +9,12 @@ import { describe, expect, it } from 'vitest'
 import { parse } from 'yaml'
 import { memoizeByString } from '../engine/std/memoize.ts'
 import { exercisesFrom, exerciseWorld } from './site/worker/exercise.ts'
-import { countOfBlocks, deedsIn, printedBy, withPrinted } from './transcript.ts'
+import { countBlocks, parseSteps, replaceOutputs, runSteps } from './transcript.ts'
 import '../engine/parts/index.ts'
 
 const LESSONS = fileURLToPath(new URL('.', import.meta.url))
 
-/** An exam has no cluster of its own beside the text. */
+/** Exam pages have no `stage`, and so no cluster to replay against. */
 const files = globSync(['[0-9]*/*/*.mdx', 'exams/*/*.mdx'], { cwd: LESSONS })
   .filter((file) => /^stage:/m.test(readFileSync(resolve(LESSONS, file), 'utf8')))
   .sort()
@@ -36,24 +39,27 @@ const read = (file: string): string => readFileSync(resolve(LESSONS, file), 'utf
 
 const frontMatter = (text: string): FrontMatter => parse(/^---\n([\s\S]*?)\n---/.exec(text)![1]!)
 
-/** The same is typed in both languages, so it is played once. */
-const played = memoizeByString((asked: string): readonly string[] => {
-  const [id, deeds] = JSON.parse(asked) as readonly [string, ReturnType<typeof deedsIn>]
-  return printedBy(deeds, exerciseWorld(EXERCISES, id, EXERCISES.get(id)!.exercise.seed)!)
+/** Memoized, because both languages run the same commands. */
+const replay = memoizeByString((cacheKey: string): readonly string[] => {
+  const [id, steps] = JSON.parse(cacheKey) as readonly [string, ReturnType<typeof parseSteps>]
+  return runSteps(steps, exerciseWorld(EXERCISES, id, EXERCISES.get(id)!.exercise.seed)!)
 })
 
 const commandsIn = (text: string): readonly string[] => text.match(/^\$ .*$/gm) ?? []
 
 describe('a lesson', () => {
-  it('exists, more than once', () => expect(files.length).toBeGreaterThanOrEqual(4))
+  it('is found by the glob', () => expect(files.length).toBeGreaterThanOrEqual(4))
 
-  it.each(files)('%s shows what its cluster prints (rewrite with --update, and read the difference)', async (file) => {
-    const text = read(file)
-    const { exercise: id } = frontMatter(text).stage
-    expect(countOfBlocks(text)).toBeGreaterThan(3)
-    const printed = played(JSON.stringify([id, deedsIn(text)]))
-    await expect(withPrinted(text, printed)).toMatchFileSnapshot(resolve(LESSONS, file))
-  })
+  it.each(files)(
+    '%s matches the output of its cluster (regenerate with --update and review the diff)',
+    async (file) => {
+      const text = read(file)
+      const { exercise: id } = frontMatter(text).stage
+      expect(countBlocks(text)).toBeGreaterThan(3)
+      const printed = replay(JSON.stringify([id, parseSteps(text)]))
+      await expect(replaceOutputs(text, printed)).toMatchFileSnapshot(resolve(LESSONS, file))
+    },
+  )
 
   it.each([...new Set(files.map(dirname))])('%s is the same in both languages', (lesson) => {
     const [english, chinese] = [read(`${lesson}/en.mdx`), read(`${lesson}/zh-cn.mdx`)]

@@ -1,6 +1,6 @@
 /**
- * The terminal sessions in lessons are real: each `console` block is replayed in the lesson's own cluster, one after another, and what it
- * prints is what stands there. `$ command` is typed, `> more` goes on with it, `+30s` lets time pass, `# remarks` are kept as they are.
+ * Replays the `console` blocks of a lesson, in order, in the lesson's cluster. `$ command` is run, `> more` continues
+ * it, `+30s` advances simulated time, and `# comments` are kept unchanged.
  */
 import { act, run, runUntil } from '../engine/cluster/run.ts'
 import { isAtPrompt } from '../engine/cluster/terminal/terminal.ts'
@@ -13,11 +13,11 @@ const TERMINAL = 'main'
 const BLOCK = /^```console\n([\s\S]*?)^```$/gm
 
 interface Step {
-  /** The lines as they are written, without output. */
+  /** The source lines of the step, without output. */
   readonly lines: readonly string[]
 }
 
-/** Lines that do something; what stands between them is output. */
+/** Any other line is command output. */
 const isStep = (line: string): boolean => /^([$#]|\+\d)/.test(line)
 
 function stepsOf(block: string): readonly Step[] {
@@ -30,27 +30,27 @@ function stepsOf(block: string): readonly Step[] {
   return steps
 }
 
-/** Everything printed since, without the echo of what was typed. */
-function printedSince(before: World, after: World): string {
+/** The terminal output between two states, without echoed input. */
+function outputBetween(before: World, after: World): string {
   const from = (lastKey(terminalOf(before, TERMINAL).printed) ?? 0) + 1
-  const pieces = sortedValues(terminalOf(after, TERMINAL).printed, from)
-  return pieces
+  const chunks = sortedValues(terminalOf(after, TERMINAL).printed, from)
+  return chunks
     .filter(({ stream }) => stream !== 'typed')
     .map(({ text }) => text)
     .join('')
 }
 
-const isQuiet = (world: World): boolean => isAtPrompt(terminalOf(world, TERMINAL), world.now)
+const isIdle = (world: World): boolean => isAtPrompt(terminalOf(world, TERMINAL), world.now)
 
 function type(world: World, lines: readonly string[]): World {
   const typed = lines.reduce(
     (now, line) => act(now, { type: 'line/entered', terminal: TERMINAL, line: line.slice(2) }),
     world,
   )
-  return runUntil(typed, isQuiet, typed.now + hours(1))
+  return runUntil(typed, isIdle, typed.now + hours(1))
 }
 
-function follow(world: World, { lines }: Step): World {
+function runStep(world: World, { lines }: Step): World {
   const [first = ''] = lines
   if (first.startsWith('$ ')) return type(world, lines)
   const pause = first.startsWith('+') ? parseDuration(first.slice(1)) : 0
@@ -61,32 +61,31 @@ function follow(world: World, { lines }: Step): World {
 const blocksOf = (text: string): readonly (readonly Step[])[] =>
   [...text.matchAll(BLOCK)].map(([, block = '']) => stepsOf(block))
 
-const isRemark = ({ lines }: Step): boolean => lines[0]!.startsWith('#')
+const isComment = ({ lines }: Step): boolean => lines[0]!.startsWith('#')
 
-/** Everything that is done in a text, one after another. */
-export const deedsIn = (text: string): readonly Step[] =>
+/** The commands and pauses of a lesson, in order. */
+export const parseSteps = (text: string): readonly Step[] =>
   blocksOf(text)
     .flat()
-    .filter((step) => !isRemark(step))
+    .filter((step) => !isComment(step))
 
-/** What each of these deeds prints today. */
-export function printedBy(deeds: readonly Step[], beginning: World): readonly string[] {
-  let world = beginning
-  return deeds.map((step) => {
+/** Runs the steps and returns the output of each. */
+export function runSteps(steps: readonly Step[], initialWorld: World): readonly string[] {
+  let world = initialWorld
+  return steps.map((step) => {
     const before = world
-    world = follow(world, step)
-    return printedSince(before, world)
+    world = runStep(world, step)
+    return outputBetween(before, world)
   })
 }
 
-/** The text with what its deeds printed. */
-export function withPrinted(text: string, printed: readonly string[]): string {
-  const left = [...printed]
+/** Replaces the output in each `console` block with `printed`. */
+export function replaceOutputs(text: string, printed: readonly string[]): string {
+  const remaining = [...printed]
   return text.replace(BLOCK, (_whole, block: string) => {
-    const lines = stepsOf(block).map((step) => `${step.lines.join('\n')}\n${isRemark(step) ? '' : left.shift()}`)
+    const lines = stepsOf(block).map((step) => `${step.lines.join('\n')}\n${isComment(step) ? '' : remaining.shift()}`)
     return `\`\`\`console\n${lines.join('')}\`\`\``
   })
 }
 
-/** How many sessions a text has. */
-export const countOfBlocks = (text: string): number => blocksOf(text).length
+export const countBlocks = (text: string): number => blocksOf(text).length

@@ -1,7 +1,7 @@
 /**
- * `npm run bench`: measures the engine against its yardsticks on this machine, in this run. Every figure is CPU time of a child process; the
- * sides are taken in turn, round after round, and the best round of each side counts, because other work on the machine can
- * only make a round worse.
+ * `npm run bench`: benchmarks the engine against baselines measured on the same machine in the same run. Times are the
+ * CPU time of a child process. Candidates alternate over several rounds and the best round of each counts, because
+ * background load can only slow a round down.
  */
 import { spawn } from 'node:child_process'
 import { existsSync } from 'node:fs'
@@ -20,9 +20,9 @@ const PEER = join(YARDSTICKS, 'peer-webernetes.mjs')
 
 const HELP = `usage: npm run bench -- [--only G1,G5] [--json] [--nodes N] [--pods N] [--rounds N]
 
-Measures the engine and prints how it stands to its goals:
-  G1    a large cluster brought up until all Pods are ready: CPU against the least work it can be (floor.mjs objects)
-  G3    how the CPU grows from a fifteenth of that cluster to the whole of it: the exponent
+Benchmarks the engine and compares the results with its goals:
+  G1    CPU time until all Pods of a large cluster are ready, relative to the lower bound (floor.mjs objects)
+  G3    scaling exponent of CPU time, from 1/15 of that cluster to its full size
   G5    400 Pods on 3 nodes: CPU of the peer @ngrok/webernetes against ours, both bundled, both started cold
   G7    heap for each running Pod of the large cluster, everything included
   G9    property runs a second: 3 nodes, 10 Pods, 200 facts, every invariant
@@ -35,21 +35,21 @@ Measures the engine and prints how it stands to its goals:
 
   --only LIST   only these, separated by commas
   --json        one JSON object on standard output: {"G1": ratio, ...}
-  --nodes N     nodes of the large cluster; 5000 when not given
-  --pods N      Pods of the large cluster; 150000 when not given
-  --rounds N    rounds of each measurement, of which the best counts; 3 when not given. One of the large cluster takes minutes
+  --nodes N     nodes of the large cluster; default 5000
+  --pods N      Pods of the large cluster; default 150000
+  --rounds N    rounds per measurement; the best counts (default 3). A round on the large cluster takes minutes
 
 G1 needs floor.mjs and G5 needs peer-webernetes.mjs; they are looked for in the folder that the environment variable
 YARDSTICKS names, or in ../shared/bench.
 `
 
-type Figures = Readonly<Record<string, number>>
+type Metrics = Readonly<Record<string, number>>
 
-/** A side of a comparison: how it is started, and which of the figures it prints is the one to be kept small. */
-interface Side {
+/** One candidate in a comparison: its Node.js arguments and the metric to minimize. */
+interface Candidate {
   readonly name: string
   readonly args: readonly string[]
-  readonly cost: (figures: Figures) => number
+  readonly cost: (metrics: Metrics) => number
 }
 
 interface Sizes {
@@ -63,7 +63,7 @@ interface Result {
   readonly details: string
 }
 
-/** Undefined result: it could not be measured, and `details` says why. */
+/** `value` is undefined if the measurement was not possible; `details` gives the reason. */
 export type Measured = Result | { readonly value: undefined; readonly details: string }
 
 type OnProgress = (text: string) => void
@@ -78,17 +78,17 @@ export interface Goal {
   readonly measure: (sizes: Sizes, onProgress: OnProgress) => Promise<Measured>
 }
 
-/** The last line that a child prints is one JSON object of figures. */
-function figuresOf(name: string, out: string): Figures {
+/** A benchmark prints its metrics as a JSON object on its last line. */
+function parseMetrics(name: string, out: string): Metrics {
   const last = out
     .trim()
     .split('\n')
     .findLast((line) => line.startsWith('{'))
-  if (!last) throw new Error(`${name} printed no figures`)
-  return JSON.parse(last) as Figures
+  if (!last) throw new Error(`${name} printed no metrics`)
+  return JSON.parse(last) as Metrics
 }
 
-function runChild({ name, args }: Side): Promise<Figures> {
+function runChild({ name, args }: Candidate): Promise<Metrics> {
   return new Promise((resolve, reject) => {
     const child = spawn(process.execPath, args, { cwd: ROOT, stdio: ['ignore', 'pipe', 'pipe'] })
     let [out, err] = ['', '']
@@ -96,28 +96,32 @@ function runChild({ name, args }: Side): Promise<Figures> {
     child.stderr.on('data', (chunk: Buffer) => (err += chunk.toString()))
     child.on('error', reject)
     child.on('close', (code) => {
-      if (code === 0) resolve(figuresOf(name, out))
+      if (code === 0) resolve(parseMetrics(name, out))
       else
         reject(
           new Error(
-            `${name} ended with ${code}: ${err.trim().split('\n').slice(-5).join(' | ') || out.trim().slice(-300)}`,
+            `${name} exited with code ${code}: ${err.trim().split('\n').slice(-5).join(' | ') || out.trim().slice(-300)}`,
           ),
         )
     })
   })
 }
 
-/** The best figures of each side, the sides taken in turn. */
-async function inTurn(sides: readonly Side[], rounds: number, onProgress: OnProgress): Promise<readonly Figures[]> {
-  const best: (Figures | undefined)[] = sides.map(() => undefined)
+/** Runs the candidates alternately and returns the best metrics of each. */
+async function runInterleaved(
+  candidates: readonly Candidate[],
+  rounds: number,
+  onProgress: OnProgress,
+): Promise<readonly Metrics[]> {
+  const best: (Metrics | undefined)[] = candidates.map(() => undefined)
   for (let round = 1; round <= rounds; round++)
-    for (const [index, side] of sides.entries()) {
-      onProgress(`${side.name}, round ${round} of ${rounds}`)
-      const figures = await runChild(side)
-      const known = best[index]
-      if (!known || side.cost(figures) < side.cost(known)) best[index] = figures
+    for (const [index, candidate] of candidates.entries()) {
+      onProgress(`${candidate.name}, round ${round} of ${rounds}`)
+      const metrics = await runChild(candidate)
+      const cached = best[index]
+      if (!cached || candidate.cost(metrics) < candidate.cost(cached)) best[index] = metrics
     }
-  return best.map((figures) => figures!)
+  return best.map((metrics) => metrics!)
 }
 
 const bench = (name: string): string => join(ROOT, 'tests/bench', `${name}.ts`)
@@ -125,7 +129,7 @@ const bench = (name: string): string => join(ROOT, 'tests/bench', `${name}.ts`)
 const REQUIRE =
   "import { createRequire as requireFrom } from 'node:module'; const require = requireFrom(import.meta.url);"
 
-/** Bundles a benchmark, because the command, the library and the page also run bundled. */
+/** Bundles a benchmark, because the CLI, the library and the site also run bundled. */
 function bundled(entry: string): string {
   const outfile = join(ROOT, 'dist/bench', `${basename(entry).replace(/\.\w+$/, '')}.mjs`)
   buildSync({
@@ -141,10 +145,10 @@ function bundled(entry: string): string {
   return outfile
 }
 
-const figure =
+const metric =
   (name: string) =>
-  (figures: Figures): number =>
-    figures[name]!
+  (metrics: Metrics): number =>
+    metrics[name]!
 
 /**
  * Heap settings for both sides. The initial heap fits a large cluster, so growth alone triggers no garbage collection, and the young
@@ -157,71 +161,75 @@ const LARGE_HEAP = [
   '--max-semi-space-size=256',
 ]
 
-const bringUp = (nodes: number, pods: number): Side => ({
+const bringUp = (nodes: number, pods: number): Candidate => ({
   name: `kubefold: ${pods} Pods on ${nodes} nodes`,
   args: [...LARGE_HEAP, bundled(bench('bring-up')), String(nodes), String(pods)],
-  cost: figure('cpuMs'),
+  cost: metric('cpuMs'),
 })
 
-const floor = (nodes: number, pods: number): Side => ({
+const floor = (nodes: number, pods: number): Candidate => ({
   name: `floor: ${pods} Pods on ${nodes} nodes`,
   args: [...LARGE_HEAP, FLOOR, 'objects', String(nodes), String(pods), 'json'],
-  cost: figure('cpuMs'),
+  cost: metric('cpuMs'),
 })
 
-const known = new Map<string, Figures>()
+const cached = new Map<string, Metrics>()
 
-/** Bringing up the same cluster serves several goals: what was measured is not measured again. */
-async function bestOf(sides: readonly Side[], { rounds }: Sizes, onProgress: OnProgress): Promise<readonly Figures[]> {
-  const missing = sides.filter(({ name }) => !known.has(name))
-  const best = await inTurn(missing, rounds, onProgress)
-  for (const [index, { name }] of missing.entries()) known.set(name, best[index]!)
-  return sides.map(({ name }) => known.get(name)!)
+/** Caches results by name, because several goals share the same bring-up benchmark. */
+async function bestOf(
+  candidates: readonly Candidate[],
+  { rounds }: Sizes,
+  onProgress: OnProgress,
+): Promise<readonly Metrics[]> {
+  const missing = candidates.filter(({ name }) => !cached.has(name))
+  const best = await runInterleaved(missing, rounds, onProgress)
+  for (const [index, { name }] of missing.entries()) cached.set(name, best[index]!)
+  return candidates.map(({ name }) => cached.get(name)!)
 }
 
-const inSeconds = (millis: number): string => `${(millis / 1000).toFixed(1)} s`
+const formatSeconds = (millis: number): string => `${(millis / 1000).toFixed(1)} s`
 
-const absent = (file: string): Measured => ({
+const missingBaseline = (file: string): Measured => ({
   value: undefined,
   details: `not measured: ${file} is absent (set YARDSTICKS to the folder that holds it)`,
 })
 
-async function againstFloor(sizes: Sizes, onProgress: OnProgress): Promise<Measured> {
-  if (!existsSync(FLOOR)) return absent(FLOOR)
+async function compareWithFloor(sizes: Sizes, onProgress: OnProgress): Promise<Measured> {
+  if (!existsSync(FLOOR)) return missingBaseline(FLOOR)
   const { nodes, pods } = sizes
-  const [least, ours] = await bestOf([floor(nodes, pods), bringUp(nodes, pods)], sizes, onProgress)
+  const [baseline, ours] = await bestOf([floor(nodes, pods), bringUp(nodes, pods)], sizes, onProgress)
   const perPod = Math.round((ours!.cpuMs! * 1000) / pods)
-  const details = `${inSeconds(ours!.cpuMs!)} against ${inSeconds(least!.cpuMs!)}; ${perPod} us and ${(ours!.writes! / pods).toFixed(1)} writes a Pod`
-  return { value: ours!.cpuMs! / least!.cpuMs!, details }
+  const details = `${formatSeconds(ours!.cpuMs!)} against ${formatSeconds(baseline!.cpuMs!)}; ${perPod} us and ${(ours!.writes! / pods).toFixed(1)} writes a Pod`
+  return { value: ours!.cpuMs! / baseline!.cpuMs!, details }
 }
 
-const SMALLER = 15
+const SCALE_FACTOR = 15
 
 async function exponent(sizes: Sizes, onProgress: OnProgress): Promise<Measured> {
   const { nodes, pods } = sizes
-  const [fewNodes, fewPods] = [Math.ceil(nodes / SMALLER), Math.ceil(pods / SMALLER)]
-  const [few, many] = await bestOf([bringUp(fewNodes, fewPods), bringUp(nodes, pods)], sizes, onProgress)
-  const details = `${inSeconds(few!.cpuMs!)} for ${fewPods} Pods, ${inSeconds(many!.cpuMs!)} for ${pods}`
-  return { value: Math.log(many!.cpuMs! / few!.cpuMs!) / Math.log(pods / fewPods), details }
+  const [fewNodes, fewPods] = [Math.ceil(nodes / SCALE_FACTOR), Math.ceil(pods / SCALE_FACTOR)]
+  const [small, large] = await bestOf([bringUp(fewNodes, fewPods), bringUp(nodes, pods)], sizes, onProgress)
+  const details = `${formatSeconds(small!.cpuMs!)} for ${fewPods} Pods, ${formatSeconds(large!.cpuMs!)} for ${pods}`
+  return { value: Math.log(large!.cpuMs! / small!.cpuMs!) / Math.log(pods / fewPods), details }
 }
 
 const PEER_NODES = 3
 const PEER_PODS = 400
 
 /** The peer reports the duration of its `deploy` phase in seconds. */
-async function againstPeer({ rounds }: Sizes, onProgress: OnProgress): Promise<Measured> {
-  if (!existsSync(PEER)) return absent(PEER)
+async function compareWithPeer({ rounds }: Sizes, onProgress: OnProgress): Promise<Measured> {
+  if (!existsSync(PEER)) return missingBaseline(PEER)
   const [ours, peer] = [bundled(bench('small-cluster')), bundled(PEER)]
-  const sides: readonly Side[] = [
-    { name: 'kubefold: 400 Pods', args: [ours, String(PEER_NODES), String(PEER_PODS)], cost: figure('cpuMs') },
+  const candidates: readonly Candidate[] = [
+    { name: 'kubefold: 400 Pods', args: [ours, String(PEER_NODES), String(PEER_PODS)], cost: metric('cpuMs') },
     {
       name: 'peer: 400 Pods',
       args: [peer, String(PEER_PODS), String(PEER_NODES), '600', 'deploy'],
-      cost: figure('cpu_s'),
+      cost: metric('cpu_s'),
     },
   ]
-  const [own, others] = await inTurn(sides, rounds, onProgress)
-  const details = `${inSeconds(own!.cpuMs!)} against the peer's ${inSeconds(others!.cpu_s! * 1000)}`
+  const [own, others] = await runInterleaved(candidates, rounds, onProgress)
+  const details = `${formatSeconds(own!.cpuMs!)} against the peer's ${formatSeconds(others!.cpu_s! * 1000)}`
   return { value: (others!.cpu_s! * 1000) / own!.cpuMs!, details }
 }
 
@@ -233,12 +241,12 @@ async function heap(sizes: Sizes, onProgress: OnProgress): Promise<Measured> {
 }
 
 async function propertyRuns({ rounds }: Sizes, onProgress: OnProgress): Promise<Measured> {
-  const side: Side = {
+  const candidate: Candidate = {
     name: 'property runs',
     args: [bundled(bench('property-runs'))],
-    cost: (told) => -told.runsPerSecond!,
+    cost: (metrics) => -metrics.runsPerSecond!,
   }
-  const [best] = await inTurn([side], rounds, onProgress)
+  const [best] = await runInterleaved([candidate], rounds, onProgress)
   return { value: best!.runsPerSecond!, details: `${best!.factsPerRun} facts a run` }
 }
 
@@ -248,7 +256,7 @@ async function engineSize(_sizes: Sizes, onProgress: OnProgress): Promise<Measur
   const { bytes, gzipBytes, ...parts } = await runChild({
     name: 'size',
     args: [bench('size')],
-    cost: figure('gzipBytes'),
+    cost: metric('gzipBytes'),
   })
   const added = Object.entries(parts).map(([name, size]) => `${name} ${Math.round(size / 1000)} kB`)
   const details = `${Math.round(bytes! / 1000)} kB before compression; loaded when needed: ${added.join(', ')}`
@@ -263,17 +271,17 @@ const GOALS: readonly Goal[] = [
     must: 15,
     stretch: 6,
     better: 'lower',
-    measure: againstFloor,
+    measure: compareWithFloor,
   },
   { name: 'G3', title: 'exponent of growth', unit: '', must: 1.1, stretch: 1.03, better: 'lower', measure: exponent },
   {
     name: 'G5',
-    title: 'the peer against us',
+    title: 'speedup over the peer',
     unit: 'x',
     must: 50,
     stretch: 200,
     better: 'higher',
-    measure: againstPeer,
+    measure: compareWithPeer,
   },
   { name: 'G7', title: 'heap per Pod', unit: ' KiB', must: 2.5, stretch: 1.2, better: 'lower', measure: heap },
   {
@@ -300,23 +308,23 @@ const GOALS: readonly Goal[] = [
 const meets = ({ better }: Goal, value: number, bound: number): boolean =>
   better === 'lower' ? value <= bound : value >= bound
 
-function verdictOf(goal: Goal, value: number): string {
+function statusOf(goal: Goal, value: number): string {
   if (meets(goal, value, goal.stretch)) return 'stretch met'
   return meets(goal, value, goal.must) ? 'met' : 'NOT MET'
 }
 
 const rounded = (value: number): number => Number(value.toPrecision(value < 10 ? 3 : 4))
 
-function rowOf(goal: Goal, { value, details }: Measured): readonly string[] {
+function formatRow(goal: Goal, { value, details }: Measured): readonly string[] {
   const sign = goal.better === 'lower' ? '<=' : '>='
   const bounds = [`${sign} ${goal.must}${goal.unit}`, `${sign} ${goal.stretch}${goal.unit}`]
   if (value === undefined) return [goal.name, goal.title, '-', ...bounds, 'unknown', details]
-  return [goal.name, goal.title, `${rounded(value)}${goal.unit}`, ...bounds, verdictOf(goal, value), details]
+  return [goal.name, goal.title, `${rounded(value)}${goal.unit}`, ...bounds, statusOf(goal, value), details]
 }
 
 const HEADINGS = ['goal', 'what', 'measured', 'must', 'stretch', '', 'details']
 
-function tableOf(rows: readonly (readonly string[])[]): string {
+function formatTable(rows: readonly (readonly string[])[]): string {
   const all = [HEADINGS, ...rows]
   const widths = HEADINGS.map((_, column) => Math.max(...all.map((row) => row[column]!.length)))
   return all
@@ -329,43 +337,44 @@ function tableOf(rows: readonly (readonly string[])[]): string {
     .join('\n')
 }
 
-const loadNow = (): string =>
-  `load of the machine: ${loadavg()
+const formatLoadAverage = (): string =>
+  `load average: ${loadavg()
     .map((load) => load.toFixed(1))
     .join(' ')}`
 
 async function measureAll(goals: readonly Goal[], sizes: Sizes, json: boolean): Promise<void> {
   const progress = startProgress()
   const onProgress: OnProgress = (text) => progress.update(() => text)
-  const loadBefore = loadNow()
+  const loadBefore = formatLoadAverage()
   const rows: (readonly string[])[] = []
   const values: Record<string, number | null> = {}
   for (const goal of goals) {
     const measured = await goal.measure(sizes, (text) => onProgress(`${goal.name}: ${text}`))
     if (measured.value === undefined) process.stderr.write(`${goal.name}: ${measured.details}\n`)
     values[goal.name] = measured.value === undefined ? null : rounded(measured.value)
-    rows.push(rowOf(goal, measured))
+    rows.push(formatRow(goal, measured))
   }
   progress.end()
   if (json) console.log(JSON.stringify(values))
   else
     console.log(
-      `${tableOf(rows)}\n\n${loadBefore} before, ${loadNow()} after; CPU time of children, best of ${sizes.rounds}`,
+      `${formatTable(rows)}\n\n${loadBefore} before, ${formatLoadAverage()} after; CPU time of children, best of ${sizes.rounds}`,
     )
 }
 
-function goalsNamed(only: string | undefined): readonly Goal[] {
+function selectGoals(only: string | undefined): readonly Goal[] {
   if (only === undefined) return GOALS
   return only.split(',').map((name) => {
-    const goal = GOALS.find((one) => one.name.toLowerCase() === name.trim().toLowerCase())
-    if (!goal) throw new Error(`--only ${name}: there are ${GOALS.map((one) => one.name).join(', ')}`)
+    const goal = GOALS.find((entry) => entry.name.toLowerCase() === name.trim().toLowerCase())
+    if (!goal)
+      throw new Error(`--only ${name}: unknown goal; valid goals are ${GOALS.map((entry) => entry.name).join(', ')}`)
     return goal
   })
 }
 
-function countOf(name: string, text: string | undefined, otherwise: number): number {
-  const count = Number(text ?? otherwise)
-  if (!Number.isInteger(count) || count < 1) throw new Error(`--${name} ${text}: a whole number above zero is needed`)
+function parseCount(name: string, text: string | undefined, defaultValue: number): number {
+  const count = Number(text ?? defaultValue)
+  if (!Number.isInteger(count) || count < 1) throw new Error(`--${name} ${text}: must be a positive integer`)
   return count
 }
 
@@ -381,12 +390,12 @@ try {
     },
   })
   const sizes = {
-    nodes: countOf('nodes', values.nodes, 5000),
-    pods: countOf('pods', values.pods, 150_000),
-    rounds: countOf('rounds', values.rounds, 3),
+    nodes: parseCount('nodes', values.nodes, 5000),
+    pods: parseCount('pods', values.pods, 150_000),
+    rounds: parseCount('rounds', values.rounds, 3),
   }
   if (values.help) console.log(HELP)
-  else await measureAll(goalsNamed(values.only), sizes, values.json ?? false)
+  else await measureAll(selectGoals(values.only), sizes, values.json ?? false)
 } catch (error) {
   console.error((error as Error).message)
   process.exitCode = 1

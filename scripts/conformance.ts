@@ -1,7 +1,7 @@
 /**
- * `npm run conformance`: runs the official end-to-end suite of Kubernetes against `kubefold serve`. The suite is not part of this
- * project; where it is built is said by --suite or by the environment variable CONFORMANCE. Most of its specs wait most of the time, so
- * several processes run side by side, each with specs of its own.
+ * `npm run conformance`: runs the upstream Kubernetes conformance tests against `kubefold serve`. The e2e.test binary
+ * is not included; set its path with --suite or the CONFORMANCE environment variable. Specs spend most of their time
+ * waiting, so they are sharded across parallel processes.
  */
 import { execFileSync, spawn } from 'node:child_process'
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statSync } from 'node:fs'
@@ -17,45 +17,45 @@ const MISSING = `The official conformance suite is not installed, so nothing was
 
 It is Kubernetes' own e2e.test of v1.36, which needs Go to build:
   go test -c -o e2e.test k8s.io/kubernetes/test/e2e
-Then say where it is: npm run conformance -- --suite PATH, or CONFORMANCE=PATH.`
+Then pass its path: npm run conformance -- --suite PATH, or CONFORMANCE=PATH.`
 
-/** The suite itself, or the folder it is in. */
-function suiteAt(path: string | undefined): string | undefined {
+/** Accepts the path of the binary or of its directory. */
+function findSuite(path: string | undefined): string | undefined {
   if (!path || !existsSync(path)) return undefined
   const binary = statSync(path).isDirectory() ? join(path, BINARY) : path
   return existsSync(binary) ? binary : undefined
 }
 
-const STARTED_WITHIN_SECONDS = 120
+const STARTUP_TIMEOUT_SECONDS = 120
 
-interface Served {
+interface RunningServer {
   readonly kubeconfig: string
   readonly stop: () => void
 }
 
 const isWritten = (path: string): boolean => existsSync(path) && readFileSync(path, 'utf8').endsWith('\n')
 
-async function startServer(folder: string, args: ParsedArgs): Promise<Served> {
+async function startServer(folder: string, args: ParsedArgs): Promise<RunningServer> {
   const kubeconfig = join(folder, 'kubeconfig')
   const main = join(import.meta.dirname, '..', 'cli', 'main.ts')
   const cluster = ['--preset', args.text('preset')!, '--speed', args.text('speed')!]
-  const words = ['serve', '--port', '0', '--write-kubeconfig', kubeconfig, ...cluster]
-  const server = spawn(process.execPath, [main, ...words], { stdio: ['ignore', 'ignore', 'inherit'] })
+  const argv = ['serve', '--port', '0', '--write-kubeconfig', kubeconfig, ...cluster]
+  const server = spawn(process.execPath, [main, ...argv], { stdio: ['ignore', 'ignore', 'inherit'] })
   for (let waited = 0; !isWritten(kubeconfig); waited++) {
-    if (server.exitCode !== null || waited > STARTED_WITHIN_SECONDS * 10)
+    if (server.exitCode !== null || waited > STARTUP_TIMEOUT_SECONDS * 10)
       throw new Error('kubefold serve did not start')
     await sleep(100)
   }
   return { kubeconfig, stop: () => void server.kill() }
 }
 
-const MOST_LISTED = 64 * 1024 * 1024
+const MAX_LIST_BYTES = 64 * 1024 * 1024
 
 /** Titles of all conformance specs, as the suite itself lists them. */
-function titlesIn(suite: string): readonly string[] {
+function listSpecs(suite: string): readonly string[] {
   const text = execFileSync(suite, ['--list-conformance-tests'], {
     encoding: 'utf8',
-    maxBuffer: MOST_LISTED,
+    maxBuffer: MAX_LIST_BYTES,
     stdio: ['ignore', 'pipe', 'ignore'],
   })
   return (parse(text) as readonly { readonly codename: string }[]).map(({ codename }) => codename)
@@ -70,17 +70,17 @@ function patternOf(args: ParsedArgs, flag: string): RegExp | undefined {
   }
 }
 
-function wantedTitles(suite: string, args: ParsedArgs): readonly string[] {
+function selectSpecs(suite: string, args: ParsedArgs): readonly string[] {
   const [focus, skip] = [patternOf(args, 'focus'), patternOf(args, 'skip')]
-  const wanted = titlesIn(suite).filter((title) => (!focus || focus.test(title)) && !skip?.test(title))
-  if (wanted.length === 0) throw new UsageError('no conformance spec has such a title')
-  return wanted
+  const selected = listSpecs(suite).filter((title) => (!focus || focus.test(title)) && !skip?.test(title))
+  if (selected.length === 0) throw new UsageError('no conformance spec matches --focus and --skip')
+  return selected
 }
 
-/** Specs that must have the cluster for themselves. */
-const isAlone = (title: string): boolean => /\[(?:Serial|Disruptive)\]/.test(title)
+/** Specs that need exclusive use of the cluster. */
+const isSerial = (title: string): boolean => /\[(?:Serial|Disruptive)\]/.test(title)
 
-const share = (titles: readonly string[], count: number): readonly (readonly string[])[] =>
+const shard = (titles: readonly string[], count: number): readonly (readonly string[])[] =>
   Array.from({ length: count }, (_, part) => titles.filter((_title, at) => at % count === part)).filter(
     (part) => part.length > 0,
   )
@@ -93,8 +93,8 @@ export interface Result {
 
 const ESCAPES = new RegExp(`${String.fromCharCode(27)}\\[[0-9;]*m`, 'g')
 
-/** Ginkgo's last words: how many passed, and which did not. */
-export function resultIn(output: string): Result | undefined {
+/** Parses Ginkgo's final summary. */
+export function parseSummary(output: string): Result | undefined {
   const text = output.replace(ESCAPES, '')
   const found = /(\d+) Passed \| (\d+) Failed/.exec(text)
   if (!found) return undefined
@@ -102,9 +102,9 @@ export function resultIn(output: string): Result | undefined {
   return { passed: Number(found[1]), failed: Number(found[2]), failures: failures.map(([, title]) => title!) }
 }
 
-const LAST_WORDS = 200_000
+const OUTPUT_TAIL_LENGTH = 200_000
 
-const quoted = (title: string): string => title.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&')
+const escapeRegExp = (title: string): string => title.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&')
 
 interface Run {
   readonly suite: string
@@ -115,27 +115,27 @@ interface Run {
 
 function runSpecs({ suite, kubeconfig, folder, kubectl }: Run, titles: readonly string[]): Promise<Result> {
   mkdirSync(folder, { recursive: true })
-  const words = [
+  const argv = [
     ...['--kubeconfig', kubeconfig, '--provider', 'skeleton', '--report-dir', folder, '--disable-log-dump'],
     ...['--kubectl-path', kubectl, '-ginkgo.no-color', '-ginkgo.timeout', '8h'],
-    ...['-ginkgo.focus', titles.map(quoted).join('|')],
+    ...['-ginkgo.focus', titles.map(escapeRegExp).join('|')],
   ]
-  const child = spawn(suite, words, { stdio: ['ignore', 'pipe', 'ignore'] })
+  const child = spawn(suite, argv, { stdio: ['ignore', 'pipe', 'ignore'] })
   let output = ''
-  child.stdout.on('data', (piece: Buffer) => {
-    output = (output + piece.toString()).slice(-LAST_WORDS)
+  child.stdout.on('data', (chunk: Buffer) => {
+    output = (output + chunk.toString()).slice(-OUTPUT_TAIL_LENGTH)
   })
   return new Promise((resolve, reject) => {
     child.on('error', reject)
     child.on('close', () => {
-      const result = resultIn(output)
+      const result = parseSummary(output)
       if (result) resolve(result)
-      else reject(new Error(`the suite ended without saying how many specs passed:\n${output.slice(-2000)}`))
+      else reject(new Error(`the suite exited without a summary:\n${output.slice(-2000)}`))
     })
   })
 }
 
-const together = (results: readonly Result[]): Result => ({
+const mergeResults = (results: readonly Result[]): Result => ({
   passed: results.reduce((sum, { passed }) => sum + passed, 0),
   failed: results.reduce((sum, { failed }) => sum + failed, 0),
   failures: results.flatMap(({ failures }) => failures).sort(),
@@ -143,23 +143,23 @@ const together = (results: readonly Result[]): Result => ({
 
 async function runAll(run: Run, titles: readonly string[], parallel: number): Promise<Result> {
   const results: Result[] = []
-  const say = () => {
-    const { passed, failed } = together(results)
+  const printProgress = () => {
+    const { passed, failed } = mergeResults(results)
     process.stderr.write(`${passed + failed} of ${titles.length} specs have ended, ${failed} of them failed\n`)
   }
-  const note = (result: Result) => {
+  const recordResult = (result: Result) => {
     results.push(result)
-    say()
+    printProgress()
   }
-  const parts = share(
-    titles.filter((title) => !isAlone(title)),
+  const shards = shard(
+    titles.filter((title) => !isSerial(title)),
     parallel,
   )
   const folderOf = (name: string | number) => ({ ...run, folder: join(run.folder, String(name)) })
-  await Promise.all(parts.map((part, index) => runSpecs(folderOf(index), part).then(note)))
-  const alone = titles.filter(isAlone)
-  if (alone.length > 0) note(await runSpecs(folderOf('alone'), alone))
-  return together(results)
+  await Promise.all(shards.map((part, index) => runSpecs(folderOf(index), part).then(recordResult)))
+  const serial = titles.filter(isSerial)
+  if (serial.length > 0) recordResult(await runSpecs(folderOf('alone'), serial))
+  return mergeResults(results)
 }
 
 function report(result: Result, args: ParsedArgs): void {
@@ -168,19 +168,19 @@ function report(result: Result, args: ParsedArgs): void {
   console.log(`${result.passed} passed, ${result.failed} failed`)
 }
 
-const MOST_PARALLEL = 64
+const MAX_PARALLEL = 64
 
 async function run(args: ParsedArgs): Promise<number> {
-  const suite = suiteAt(args.text('suite') ?? process.env.CONFORMANCE)
+  const suite = findSuite(args.text('suite') ?? process.env.CONFORMANCE)
   if (!suite) {
     console.error(MISSING)
     return EXIT.usage
   }
-  const parallel = args.number('parallel', { min: 1, max: MOST_PARALLEL })
-  const titles = wantedTitles(suite, args)
+  const parallel = args.number('parallel', { min: 1, max: MAX_PARALLEL })
+  const titles = selectSpecs(suite, args)
   const folder = mkdtempSync(join(tmpdir(), 'kubefold-conformance-'))
   const server = await startServer(folder, args)
-  process.stderr.write(`${titles.length} specs, up to ${parallel} side by side; some take ten minutes\n`)
+  process.stderr.write(`${titles.length} specs, up to ${parallel} in parallel; some take ten minutes\n`)
   try {
     const { kubeconfig } = server
     const result = await runAll({ suite, kubeconfig, folder, kubectl: args.text('kubectl')! }, titles, parallel)
@@ -199,14 +199,14 @@ const conformance: Subcommand = {
   flags: {
     suite: {
       value: 'PATH',
-      help: 'The built e2e.test, or the folder it is in; the environment variable CONFORMANCE else.',
+      help: 'Path of e2e.test or its directory. Defaults to the CONFORMANCE environment variable.',
     },
-    focus: { value: 'REGEXP', help: 'Only specs with such titles: "sig-network".' },
+    focus: { value: 'REGEXP', help: 'Run only specs whose titles match, for example "sig-network".' },
     skip: { value: 'REGEXP', help: 'Titles of specs to leave out.' },
-    parallel: { value: 'N', default: '8', help: 'How many processes run specs side by side.' },
+    parallel: { value: 'N', default: '8', help: 'Number of parallel test processes.' },
     kubectl: { value: 'PATH', default: 'kubectl', help: 'The kubectl that some specs call.' },
     preset: { value: 'NAME', default: 'six-nodes', help: 'The cluster to serve.' },
-    speed: { value: 'X', default: '3', help: 'How many seconds pass in the cluster for each on the wall.' },
+    speed: { value: 'X', default: '3', help: 'Simulated seconds per wall-clock second.' },
     json: { help: 'Print {"passed": N, "failed": N, "failures": […]}.' },
   },
   run,

@@ -25,7 +25,7 @@ const SYSTEMS: Readonly<Record<string, string>> = {
   aix: 'aix',
   openharmony: 'openharmony',
 }
-const PROCESSORS = ['arm64', 'x64', 'ia32', 'arm', 'riscv64', 'ppc64', 's390x', 'loong64', 'mips64el', 'wasm32']
+const ARCHITECTURES = ['arm64', 'x64', 'ia32', 'arm', 'riscv64', 'ppc64', 's390x', 'loong64', 'mips64el', 'wasm32']
 
 /** The paths at which Node looks for a package, from the dependent's folder upwards. */
 function* candidates(from: string, name: string): Generator<string> {
@@ -37,18 +37,18 @@ function* candidates(from: string, name: string): Generator<string> {
 }
 
 function entryFor(name: string, version: string): LockedPackage | undefined {
-  const words = name.split(/[/@-]/)
-  const system = words.map((word) => SYSTEMS[word]).find(Boolean)
-  const processor = PROCESSORS.find((word) => words.includes(word))
-  if (!/^\d/.test(version) || (!system && !processor)) return undefined
-  return { version, ...(processor && { cpu: [processor] }), optional: true, ...(system && { os: [system] }) }
+  const segments = name.split(/[/@-]/)
+  const system = segments.map((segment) => SYSTEMS[segment]).find(Boolean)
+  const architecture = ARCHITECTURES.find((segment) => segments.includes(segment))
+  if (!/^\d/.test(version) || (!system && !architecture)) return undefined
+  return { version, ...(architecture && { cpu: [architecture] }), optional: true, ...(system && { os: [system] }) }
 }
 
-function missing(packages: Readonly<Record<string, LockedPackage>>): [string, LockedPackage][] {
+function findMissingPackages(packages: Readonly<Record<string, LockedPackage>>): [string, LockedPackage][] {
   const found: [string, LockedPackage][] = []
   for (const [path, { optionalDependencies = {} }] of Object.entries(packages))
     for (const [name, version] of path === '' ? [] : Object.entries(optionalDependencies)) {
-      if ([...candidates(path, name)].some((place) => packages[place])) continue
+      if ([...candidates(path, name)].some((candidate) => packages[candidate])) continue
       const entry = entryFor(name, version)
       if (entry) found.push([`node_modules/${name}`, entry])
       else console.error(`cannot add ${name} ${version}: its name does not identify a platform`)
@@ -58,8 +58,8 @@ function missing(packages: Readonly<Record<string, LockedPackage>>): [string, Lo
 
 const file = process.argv[2] ?? 'package-lock.json'
 const lock = JSON.parse(readFileSync(file, 'utf8')) as { packages: Record<string, LockedPackage> }
-const added = missing(lock.packages)
+const added = findMissingPackages(lock.packages)
 const packages = Object.entries({ ...lock.packages, ...Object.fromEntries(added) })
-lock.packages = Object.fromEntries(packages.sort(([one], [other]) => (one < other ? -1 : 1)))
+lock.packages = Object.fromEntries(packages.sort(([a], [b]) => (a < b ? -1 : 1)))
 if (added.length > 0) writeFileSync(file, `${JSON.stringify(lock, null, 2)}\n`)
 console.log(`fix-lock: ${added.length} packages added`)

@@ -1,11 +1,11 @@
 /**
- * The house's transcript format: what was typed, what was printed, how much time passed, what to notice. Lessons, tests and bug reports
- * are written in it, and any of them can be played again.
+ * Parses and replays kubefold's transcript format: commands, their output, pauses and comments. Lessons, tests and bug
+ * reports use it.
  *
- *     # A Pod runs.
- *     $ kubectl run web --image=nginx
- *     pod/web created
- *     +10s
+ * # A Pod runs.
+ * $ kubectl run web --image=nginx
+ * pod/web created
+ * +10s
  */
 import { foregroundPrompt, TYPED_INSIDE } from '../engine/cluster/terminal/terminal.ts'
 import { terminalOf } from '../engine/cluster/world.ts'
@@ -21,11 +21,11 @@ const WAIT = /^\+(\d+)([sm])$/
 
 const isStep = (line: string): boolean => line.startsWith('$ ') || line.startsWith('# ') || WAIT.test(line)
 
-/** What is done in a transcript; what was printed is left out, except for the empty lines before a step. */
+/** Parses the steps of a transcript. Output is dropped, except for blank lines before a step. */
 export function readTranscript(text: string): readonly Step[] {
   const steps: Step[] = []
   const lines = text.split('\n')
-  /** Where the last command ended: what is printed may begin with `> ` as well. */
+  /** The last input line. It is tracked because output can also begin with `> `. */
   let typedAt = -1
   for (const [at, line] of lines.entries()) {
     const last = steps.at(-1)
@@ -55,31 +55,31 @@ const typedText = (lines: readonly string[], prompt: string): string =>
 
 const TERMINAL = 'main'
 
-function play(cluster: Cluster, step: Step): string {
+function runStep(cluster: Cluster, step: Step): string {
   if (step.is === 'note') return `${step.text}\n`
   if (step.is === 'wait') {
     cluster.advance(millisOf(step.text))
     return `${step.text}\n`
   }
-  const asked = foregroundPrompt(terminalOf(cluster.world(), TERMINAL))
+  const currentPrompt = foregroundPrompt(terminalOf(cluster.world(), TERMINAL))
   const before = lastKey(terminalOf(cluster.world(), TERMINAL).printed) ?? 0
   for (const line of step.lines) cluster.run(line)
   const printed = sortedEntries(terminalOf(cluster.world(), TERMINAL).printed, before + 1)
     .map(([, { stream, text }]) => (stream === 'typed' ? '' : text))
     .join('')
-  // A shell that asks for the next line has its prompt shown with that.
+  // A nested shell's next prompt is printed with the next command instead.
   const next = foregroundPrompt(terminalOf(cluster.world(), TERMINAL)) ?? ''
-  // So are the prompts between lines that belong together.
-  const between = asked === undefined ? 0 : '> '.length * (step.lines.length - 1)
+  // Its continuation prompts are removed too.
+  const between = currentPrompt === undefined ? 0 : '> '.length * (step.lines.length - 1)
   const trimmed = printed
     .slice(between, printed.length - next.length)
     .replace(/[ \t]+$/gm, '')
     .trimEnd()
-  return typedText(step.lines, asked ?? '$ ') + (trimmed === '' ? '' : `${trimmed}\n`)
+  return typedText(step.lines, currentPrompt ?? '$ ') + (trimmed === '' ? '' : `${trimmed}\n`)
 }
 
-/** The same transcript, as this cluster would have it. */
+/** Replays a transcript and returns it with this cluster's output. */
 export const replayTranscript = (cluster: Cluster, text: string): string =>
   readTranscript(text)
-    .map((step) => play(cluster, step))
+    .map((step) => runStep(cluster, step))
     .join('')

@@ -1,4 +1,7 @@
-/** Every transcript is played again, and prints what it printed. `npm test -- --update` rewrites them: read the difference. */
+/**
+ * Replays every transcript and checks that the output is unchanged. Regenerate them with `npm test -- --update` and
+ * review the diff.
+ */
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
@@ -8,7 +11,7 @@ import { replayTranscript } from './transcript.ts'
 
 const FOLDER = join(import.meta.dirname, 'transcripts')
 
-/** Those that need another cluster than three nodes beside a control plane. */
+/** Overrides for transcripts that need something other than the default three-node cluster. */
 const CLUSTERS: Readonly<Record<string, ClusterOptions>> = {
   'control-plane.txt': { nodes: 2, controlPlanes: 1 },
   'control-plane-secrets.txt': { nodes: 1, controlPlanes: 1 },
@@ -39,7 +42,7 @@ for (const name of names)
   test(`transcript ${name}`, async () => {
     const path = join(FOLDER, name)
     const cloud = name.startsWith('cloud-')
-    const shape = { nodes: 3, files: ADD_ONS, ...(cloud && { cloud }), ...CLUSTERS[name] }
-    const played = replayTranscript(cluster(shape), readFileSync(path, 'utf8'))
-    await expect(played).toMatchFileSnapshot(path)
+    const options = { nodes: 3, files: ADD_ONS, ...(cloud && { cloud }), ...CLUSTERS[name] }
+    const actual = replayTranscript(cluster(options), readFileSync(path, 'utf8'))
+    await expect(actual).toMatchFileSnapshot(path)
   })

@@ -35,11 +35,11 @@ import { watch } from './stages/watch.ts'
 
 export type Pipeline = readonly Stage[]
 
-const pass: Stage = (ctx) => ctx
+const runUntilIdle: Stage = (ctx) => ctx
 
 /** Runs a stage for external clients only. Trusted requests run `otherwise`. */
 const unlessTrusted =
-  (stage: Stage, otherwise: Stage = pass): Stage =>
+  (stage: Stage, otherwise: Stage = runUntilIdle): Stage =>
   (ctx, server, at) =>
     (ctx.request.trusted ? otherwise : stage)(ctx, server, at)
 

@@ -16,7 +16,7 @@ const OWNERS = ['ReplicaSet', 'Job', 'StatefulSet', 'DaemonSet', 'ReplicationCon
   { apiVersion: kind === 'ReplicationController' ? 'v1' : 'apps/v1', kind, name: 'owner', uid: kind, controller: true },
 ])
 
-const ready = (status: string, time: string) => ({ type: 'Ready', status, lastTransitionTime: time })
+const rollOut = (status: string, time: string) => ({ type: 'Ready', status, lastTransitionTime: time })
 
 /** Each version of a field is one shared object, as in the store. */
 const FIELDS = {
@@ -27,7 +27,13 @@ const FIELDS = {
   spec: [{ containers: [] }, { containers: [], nodeName: 'node' }, { containers: [], nodeName: 'lost' }],
   phase: ['Pending', 'Running', 'Running', 'Succeeded'],
   podIPs: [undefined, [{ ip: '10.0.0.1' }], [{ ip: '10.0.0.2' }]],
-  conditions: [undefined, [ready('False', '1')], [ready('True', '2')], [ready('True', '3')], [ready('False', '4')]],
+  conditions: [
+    undefined,
+    [rollOut('False', '1')],
+    [rollOut('True', '2')],
+    [rollOut('True', '3')],
+    [rollOut('False', '4')],
+  ],
 } as const
 
 type Versions = Readonly<Record<keyof typeof FIELDS, number>>

@@ -1,4 +1,4 @@
-/** Fields, formats and required fields as the JavaScript client declares them, one class a file. */
+/** Reads field types, formats and required fields from the model classes of @kubernetes/client-node. */
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { clientClasses } from './names.ts'
@@ -22,7 +22,7 @@ function attributesOf(text: string): readonly Attribute[] {
   return JSON.parse(text.slice(text.indexOf('[', start), text.indexOf('];', start) + 1)) as Attribute[]
 }
 
-/** A field that the declaration shows without a question mark. */
+/** A field is required if its TypeScript declaration has no `?`. */
 const isRequired = (declaration: string, name: string): boolean => declaration.includes(`\n    '${name}':`)
 
 /** The fields of a type by JSON name, or undefined when the client has no such class. */

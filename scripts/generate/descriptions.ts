@@ -1,4 +1,4 @@
-/** What types and fields are for, in Kubernetes' own words: type → field → text; the type's own text is at ''. */
+/** Extracts the upstream API descriptions as type → field → text. The description of the type itself has the key ''. */
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -19,7 +19,7 @@ function textsOf(directories: ModelDirectories, type: string): Texts | undefined
   return Object.fromEntries([['', model.description], ...fields].filter(([, text]) => text))
 }
 
-/** The package says what `kind` and `apiVersion` are only where they have no fixed value, as here. */
+/** The package describes `kind` and `apiVersion` only on types where they have no fixed value, such as this one. */
 const HAS_TYPE_META = 'meta.v1.Status'
 
 function withTypeMeta(texts: Texts, type: string, { kind, apiVersion }: Texts): Texts {
@@ -27,7 +27,7 @@ function withTypeMeta(texts: Texts, type: string, { kind, apiVersion }: Texts): 
   return { ...texts, ...(fields.kind && fields.apiVersion && kind && apiVersion && { kind, apiVersion, ...texts }) }
 }
 
-/** `io.k8s.apimachinery.pkg.util.intstr.IntOrString` lies in `util/intstr/IntOrString.d.ts`. */
+/** `io.k8s.apimachinery.pkg.util.intstr.IntOrString` is declared in `util/intstr/IntOrString.d.ts`. */
 const scalarText = ({ machinery }: ModelDirectories, name: string): string =>
   firstComment(readFileSync(join(machinery, `${name.split('.').slice(4).join('/')}.d.ts`), 'utf8'))
 
@@ -42,11 +42,11 @@ function descriptions(directories: ModelDirectories): Descriptions {
   return found
 }
 
-const installed = (name: string): string => fileURLToPath(new URL(`../../node_modules/${name}`, import.meta.url))
+const packageDirectory = (name: string): string => fileURLToPath(new URL(`../../node_modules/${name}`, import.meta.url))
 
-/** As the packages say that are installed beside the project. */
+/** Reads the descriptions from the packages in node_modules. */
 export function installedDescriptions(): Descriptions {
   const groups = groupDirectories(servedKinds().map(({ group }) => group))
-  if (!existsSync(installed(MODELS.name))) throw new Error(`${MODELS.name} is not installed: run npm ci`)
-  return descriptions({ models: installed(MODELS.name), machinery: installed(MACHINERY.name), groups })
+  if (!existsSync(packageDirectory(MODELS.name))) throw new Error(`${MODELS.name} is not installed: run npm ci`)
+  return descriptions({ models: packageDirectory(MODELS.name), machinery: packageDirectory(MACHINERY.name), groups })
 }

@@ -7,12 +7,12 @@ import '../../engine/parts/index.ts'
 import { writeFileSync } from 'node:fs'
 import { parseArgs } from 'node:util'
 import { installedDescriptions } from './descriptions.ts'
-import { goFacts } from './go-facts.ts'
+import { readGoTypes } from './go-facts.ts'
 import { mergeMetadata } from './merge-metadata.ts'
 import { groupDirectories } from './names.ts'
-import { CLIENT_NODE, MACHINERY, MODELS, OPENAPI, unpacked } from './packages.ts'
+import { CLIENT_NODE, fetchPackage, MACHINERY, MODELS, OPENAPI } from './packages.ts'
 import { servedKinds } from './served.ts'
-import { structure } from './structure.ts'
+import { buildSchema } from './structure.ts'
 import { splitSchema } from './write-schema.ts'
 import { typesText } from './write-types.ts'
 
@@ -21,16 +21,16 @@ const API = new URL('../../engine/api/', import.meta.url)
 function writeStructure(): void {
   const kinds = servedKinds()
   const groups = groupDirectories(kinds.map(({ group }) => group))
-  const schema = structure({
-    client: unpacked(CLIENT_NODE),
-    models: { models: unpacked(MODELS), machinery: unpacked(MACHINERY), groups },
-    merge: mergeMetadata(unpacked(OPENAPI)),
-    go: goFacts(),
+  const schema = buildSchema({
+    client: fetchPackage(CLIENT_NODE),
+    models: { models: fetchPackage(MODELS), machinery: fetchPackage(MACHINERY), groups },
+    merge: mergeMetadata(fetchPackage(OPENAPI)),
+    go: readGoTypes(),
     kinds,
   })
-  const [first, seldom] = splitSchema(schema)
-  writeFileSync(new URL('schema.generated.json', API), `${JSON.stringify(first, null, 1)}\n`)
-  writeFileSync(new URL('schema-seldom.generated.json', API), `${JSON.stringify(seldom, null, 1)}\n`)
+  const [core, additional] = splitSchema(schema)
+  writeFileSync(new URL('schema.generated.json', API), `${JSON.stringify(core, null, 1)}\n`)
+  writeFileSync(new URL('schema-seldom.generated.json', API), `${JSON.stringify(additional, null, 1)}\n`)
   writeFileSync(new URL('types.generated.ts', API), typesText(schema))
   process.stderr.write(`${Object.keys(schema.types).length} types, ${schema.kinds.length} kinds\n`)
 }

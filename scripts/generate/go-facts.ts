@@ -1,6 +1,6 @@
 /**
- * What the published Go types say and no npm package does (see go-facts/main.go, which wrote go-facts.json): the order of
- * the fields, the Go type of each, whether an empty value is written, and the protobuf number.
+ * Reads metadata of the upstream Go types that no npm package provides: field order, Go types, `omitempty` and protobuf
+ * field numbers. go-facts/main.go generates the input, go-facts.json.
  */
 import { readFileSync } from 'node:fs'
 
@@ -9,26 +9,26 @@ export interface GoField {
   readonly pointer: boolean
   /** As reflection prints it: `[]v1.Container`, `v1.RestartPolicy`, `map[string]string`. */
   readonly go: string
-  /** What is at the bottom of it: `struct`, `string`, `int32`, … */
+  /** The underlying kind of the element type: `struct`, `string`, `int32`, … */
   readonly kind: string
-  /** The struct's name when it is one. */
+  /** The struct name, if `kind` is `struct`. */
   readonly struct?: string
   readonly number: number
   readonly omitEmpty: boolean
   readonly omitZero: boolean
   readonly patch?: string
   readonly patchKey?: string
-  /** The embedded structs it is in: `ProbeHandler`. */
+  /** The embedded struct that declares the field, such as `ProbeHandler`. */
   readonly embedded?: string
 }
 
 function parseField(line: string): GoField {
-  const words = line.split(' ')
-  const [name, go, kind] = words as [string, string, string]
-  const struct = kind === 'struct' ? words[3] : undefined
-  const rest = words.slice(struct ? 4 : 3)
+  const tokens = line.split(' ')
+  const [name, go, kind] = tokens as [string, string, string]
+  const struct = kind === 'struct' ? tokens[3] : undefined
+  const rest = tokens.slice(struct ? 4 : 3)
   const option = (key: string): string | undefined =>
-    rest.find((word) => word.startsWith(`${key}=`))?.slice(key.length + 1)
+    rest.find((token) => token.startsWith(`${key}=`))?.slice(key.length + 1)
   const patch = option('patch')
   const patchKey = option('key')
   const embedded = option('in')
@@ -47,7 +47,7 @@ function parseField(line: string): GoField {
   }
 }
 
-export function goFacts(): ReadonlyMap<string, readonly GoField[]> {
+export function readGoTypes(): ReadonlyMap<string, readonly GoField[]> {
   const text = readFileSync(new URL('go-facts.json', import.meta.url), 'utf8')
   const types = JSON.parse(text) as Record<string, string[]>
   return new Map(Object.entries(types).map(([name, fields]) => [name, fields.map(parseField)]))

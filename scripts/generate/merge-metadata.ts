@@ -1,6 +1,6 @@
 /**
- * How lists and maps merge. The published OpenAPI document is v1.27's; what came later, and
- * defaults, which it does not carry, stand in additions.json.
+ * Merge strategies of lists and maps, read from the v1.27 OpenAPI document. additions.json supplies later fields and
+ * the defaults, which that document lacks.
  */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -13,7 +13,7 @@ export interface Merge {
   readonly patch?: string
   readonly patchKey?: string
   readonly default?: string | number
-  /** A list that is empty is something else than one that nobody named. */
+  /** Set if an empty list differs from an unset one. */
   readonly presence?: 'pointer'
 }
 

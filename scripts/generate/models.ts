@@ -1,10 +1,10 @@
 /**
- * Enumerations and descriptions as the models' package declares them: one interface a file, each field with its comment.
- * The descriptions are Kubernetes' own prose, so they are read when the site is built and never committed.
+ * Reads enum values and descriptions from the kubernetes-models package. The descriptions are upstream's text, so they
+ * are read at build time and never committed.
  */
 import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { partsOf } from './names.ts'
+import { parseTypeName } from './names.ts'
 
 export interface ModelField {
   readonly description: string
@@ -24,13 +24,13 @@ export interface ModelDirectories {
 }
 
 function fileOf({ models, machinery, groups }: ModelDirectories, type: string): string {
-  const { group, version, name } = partsOf(type)
+  const { group, version, name } = parseTypeName(type)
   if (group === 'meta') return join(machinery, 'apis/meta', version, `${name}.d.ts`)
   const directory = group === 'core' ? '' : (groups.get(group) ?? group)
   return join(models, directory, version, `${name}.d.ts`)
 }
 
-/** The words of a comment, without what makes it one. */
+/** Strips the comment markers. */
 const proseOf = (comment: string): string =>
   comment
     .split('\n')
@@ -40,12 +40,15 @@ const proseOf = (comment: string): string =>
     .replace(/@deprecated\s*$/, '')
     .trim()
 
-/** What a file's first type is for; empty when it does not say. */
+/** The first doc comment of a file, or an empty string. */
 export const firstComment = (text: string): string => proseOf(/^\/\*\*([\s\S]*?)\*\//m.exec(text)?.[1] ?? '')
 
 const FIELD = /(?:\/\*\*((?:(?!\*\/)[\s\S])*?)\*\/\s*)?\n?^ {4}"([^"]+)"\??: ([\s\S]*?);$/gm
 
-/** The values of an enumeration, of a list or of a map of them; a type with one value (kind, apiVersion) is a constant. */
+/**
+ * The values of an enum, or of a list or map of enums. A type with a single value (kind, apiVersion) is a constant, not
+ * an enum.
+ */
 function valuesOf(type: string): readonly string[] {
   const values = /(?:^|<|\]: )((?:"[^"]*"(?: \| )?){2,})/.exec(type)?.[1] ?? ''
   return [...values.matchAll(/"([^"]*)"/g)].map((match) => match[1]!)

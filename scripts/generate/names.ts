@@ -1,8 +1,8 @@
 /**
- * One type has four names: ours and OpenAPI's (`core.v1.PodSpec`), the class of the JavaScript client (`V1PodSpec`) and
- * the file of the models' package (`v1/PodSpec.d.ts`). This is how one finds the others.
+ * Converts between the names of an API type: kubefold's and OpenAPI's (`core.v1.PodSpec`), the JavaScript client's
+ * class (`V1PodSpec`) and the file in kubernetes-models (`v1/PodSpec.d.ts`).
  */
-const capital = (word: string): string => word.charAt(0).toUpperCase() + word.slice(1)
+const capitalize = (word: string): string => word.charAt(0).toUpperCase() + word.slice(1)
 
 export interface TypeParts {
   readonly group: string
@@ -10,7 +10,7 @@ export interface TypeParts {
   readonly name: string
 }
 
-export function partsOf(type: string): TypeParts {
+export function parseTypeName(type: string): TypeParts {
   const [group, version, name] = type.split('.')
   return { group: group!, version: version!, name: name! }
 }
@@ -21,14 +21,15 @@ const OPENAPI_PREFIX: Readonly<Record<string, string>> = {
   apiregistration: 'io.k8s.kube-aggregator.pkg.apis',
 }
 
-export const openapiName = (type: string): string => `${OPENAPI_PREFIX[partsOf(type).group] ?? 'io.k8s.api'}.${type}`
+export const openapiName = (type: string): string =>
+  `${OPENAPI_PREFIX[parseTypeName(type).group] ?? 'io.k8s.api'}.${type}`
 
-/** The more exact name first: only what is ambiguous carries its group. */
+/** Candidate class names, most specific first. The client adds the group only to ambiguous names. */
 export function clientClasses(type: string): readonly string[] {
-  const { group, version, name } = partsOf(type)
-  return [`${capital(group)}${capital(version)}${name}`, `${capital(version)}${name}`]
+  const { group, version, name } = parseTypeName(type)
+  return [`${capitalize(group)}${capitalize(version)}${name}`, `${capitalize(version)}${name}`]
 }
 
-/** Groups of the API by the first word, which is what type names carry. */
+/** Indexes API groups by their first DNS label, which is the form used in type names. */
 export const groupDirectories = (groups: readonly string[]): ReadonlyMap<string, string> =>
   new Map(groups.map((group) => [group.split('.')[0]!, group]))

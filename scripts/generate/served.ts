@@ -1,4 +1,4 @@
-/** The kinds that v1.36 serves by default, in the order of discovery: facts, written down in served-kinds.json. */
+/** The kinds that v1.36 serves by default, in discovery order, read from served-kinds.json. */
 import type { ServedKind, Subresource } from '../../engine/api/schema.ts'
 import served from './served-kinds.json' with { type: 'json' }
 

@@ -1,10 +1,10 @@
-/** The schema, put together from all sources, before it is written down. */
+/** Builds the in-memory API schema from all sources. */
 import type { Field, FieldType, ObjectType, Scalar, Schema, ServedKind } from '../../engine/api/schema.ts'
 import { type ClientField, clientFields } from './client-models.ts'
 import type { GoField } from './go-facts.ts'
 import type { Merge, MergeMetadata } from './merge-metadata.ts'
 import { type ModelDirectories, modelType } from './models.ts'
-import { partsOf } from './names.ts'
+import { parseTypeName } from './names.ts'
 
 export interface Sources {
   readonly client: string
@@ -14,7 +14,7 @@ export interface Sources {
   readonly kinds: readonly ServedKind[]
 }
 
-/** Go's word for each scalar when the field's type has no name of its own. */
+/** Maps Go's reflection kinds to scalar types. */
 const SCALAR_OF_KIND: Readonly<Record<string, Scalar>> = {
   string: 'string',
   bool: 'boolean',
@@ -45,7 +45,7 @@ const PLAIN_GO: Readonly<Record<Scalar, string>> = {
   any: 'interface {}',
 }
 
-/** Collections whose Go type has a name, and what they are. */
+/** Named Go collection types and their underlying types. */
 const NAMED_COLLECTIONS: Readonly<Record<string, string>> = {
   'v1.ResourceList': 'map[string]resource.Quantity',
   'v1.ExtraValue': '[]string',
@@ -54,12 +54,13 @@ const NAMED_COLLECTIONS: Readonly<Record<string, string>> = {
   'v1.ValidationRules': '[]v1.ValidationRule',
 }
 
-const labelled = <T extends FieldType>(is: T, go: string, plain: string): T => (go === plain ? is : { ...is, go })
+const withGoType = <T extends FieldType>(schemaType: T, go: string, plain: string): T =>
+  go === plain ? schemaType : { ...schemaType, go }
 
 function leafType(go: string, { kind, struct }: GoField, values: readonly string[]): FieldType {
   if (kind !== 'struct') {
     const scalar = SCALAR_OF_KIND[kind]!
-    return labelled({ scalar, ...(values.length > 0 && { enum: values }) }, go, PLAIN_GO[scalar])
+    return withGoType({ scalar, ...(values.length > 0 && { enum: values }) }, go, PLAIN_GO[scalar])
   }
   const short = struct!.split('.').slice(-2).join('.')
   const scalar = SCALAR_OF_STRUCT[short]
@@ -72,13 +73,16 @@ function leafType(go: string, { kind, struct }: GoField, values: readonly string
 function fieldType(go: string, field: GoField, values: readonly string[]): FieldType {
   const shape = NAMED_COLLECTIONS[go] ?? go
   if (shape === '[]uint8') return { scalar: 'bytes' }
-  if (shape.startsWith('[]')) return labelled({ list: fieldType(shape.slice(2), field, values) }, go, shape)
+  if (shape.startsWith('[]')) return withGoType({ list: fieldType(shape.slice(2), field, values) }, go, shape)
   const map = /^map\[(.*?)\](.*)$/.exec(shape)
   if (!map) return leafType(shape, field, values)
-  return labelled({ map: fieldType(map[2]!, field, values) }, go, `map[string]${map[2]}`)
+  return withGoType({ map: fieldType(map[2]!, field, values) }, go, `map[string]${map[2]}`)
 }
 
-/** Server-side apply sees what merges by key as a map by that key, unless it is said to be atomic, which we leave out. */
+/**
+ * Server-side apply treats a list with a patch merge key as a map list, unless it is declared atomic. Atomic is the
+ * default and is omitted.
+ */
 function listShape({ listType, listKeys, patch, patchKey }: Merge): Pick<Field, 'listType' | 'listKeys'> {
   if (listKeys) return { listType: 'map', listKeys }
   if (listType) return listType === 'atomic' ? {} : { listType }
@@ -94,16 +98,16 @@ function presenceOf({ kind, go, pointer, omitEmpty, omitZero }: GoField): Field[
 }
 
 function fieldOf(field: GoField, merge: Merge, required: boolean, values: readonly string[]): Field {
-  const is = fieldType(field.go, field, values)
+  const schemaType = fieldType(field.go, field, values)
   const presence = merge.presence ?? presenceOf(field)
   const patch = field.patch as Field['patch']
   return {
-    is,
+    is: schemaType,
     ...(required && { required }),
     ...(presence && { presence }),
     number: field.number,
     ...(field.embedded && { embedded: field.embedded }),
-    ...('list' in is &&
+    ...('list' in schemaType &&
       listShape({ ...merge, ...(patch && { patch }), ...(field.patchKey && { patchKey: field.patchKey }) })),
     ...(merge.atomic && { atomic: true }),
     ...(patch && { patch }),
@@ -112,35 +116,35 @@ function fieldOf(field: GoField, merge: Merge, required: boolean, values: readon
   }
 }
 
-/** Both sources must know the same fields: a difference means that they are of different versions. */
+/** Throws if the Go types and the client have different fields, which means that their versions differ. */
 function compareFields(type: string, go: readonly GoField[], client: ReadonlyMap<string, ClientField>): void {
   const names = new Set(go.map(({ name }) => name))
   const differing = [...names, ...client.keys()].filter((name) => !(names.has(name) && client.has(name)))
   if (differing.length > 0) throw new Error(`${type}: the sources disagree about ${differing.join(', ')}`)
 }
 
-function objectType(type: string, facts: readonly GoField[], { client, models, merge }: Sources): ObjectType {
+function objectType(type: string, goFields: readonly GoField[], { client, models, merge }: Sources): ObjectType {
   const fields = clientFields(client, type)
   const model = modelType(models, type)
-  if (fields) compareFields(type, facts, fields)
+  if (fields) compareFields(type, goFields, fields)
   return {
-    goName: partsOf(type).name,
+    goName: parseTypeName(type).name,
     ...(merge.isAtomic(type) && { atomic: true as const }),
     fields: Object.fromEntries(
-      facts.map((fact) => [
-        fact.name,
+      goFields.map((goField) => [
+        goField.name,
         fieldOf(
-          fact,
-          merge.field(type, fact.name),
-          fields?.get(fact.name)?.required ?? false,
-          model?.fields.get(fact.name)?.values ?? [],
+          goField,
+          merge.field(type, goField.name),
+          fields?.get(goField.name)?.required ?? false,
+          model?.fields.get(goField.name)?.values ?? [],
         ),
       ]),
     ),
   }
 }
 
-export const structure = (sources: Sources): Schema => ({
-  types: Object.fromEntries([...sources.go].map(([type, facts]) => [type, objectType(type, facts, sources)])),
+export const buildSchema = (sources: Sources): Schema => ({
+  types: Object.fromEntries([...sources.go].map(([type, goFields]) => [type, objectType(type, goFields, sources)])),
   kinds: sources.kinds,
 })

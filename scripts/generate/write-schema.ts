@@ -1,9 +1,9 @@
-/** The schema as text: the other direction of engine/api/schema-text.ts, whose header explains the form. */
+/** Serializes the schema to the compact text format. The engine's schema parser documents the format. */
 
 import type { Field, FieldType, ObjectType, Schema, ServedKind } from '../../engine/api/schema.ts'
 import type { GeneratedSchema, GeneratedTypes } from '../../engine/api/schema-table.ts'
 import { type GroupVersionContext, SCALARS, typeFromLine } from '../../engine/api/schema-text.ts'
-import { partsOf } from './names.ts'
+import { parseTypeName } from './names.ts'
 
 const CODES = Object.fromEntries(Object.entries(SCALARS).map(([code, scalar]) => [scalar, code]))
 
@@ -15,19 +15,19 @@ function codeOf(type: string, { groupVersion }: GroupVersionContext): string {
   return type.startsWith(`${groupVersion}.`) ? type.slice(groupVersion.length + 1) : type
 }
 
-function typeWord(
-  is: FieldType,
+function encodeType(
+  fieldType: FieldType,
   home: GroupVersionContext,
   names: readonly string[] = [],
 ): readonly [code: string, names: readonly string[]] {
-  if ('type' in is) return [codeOf(is.type, home), names]
-  const named = [...names, is.go === undefined ? '' : shortGo(is.go, home)]
-  if ('scalar' in is) return [CODES[is.scalar]!, named]
-  const [code, inner] = typeWord('list' in is ? is.list : is.map, home, named)
-  return [('list' in is ? '[' : '{') + code, inner]
+  if ('type' in fieldType) return [codeOf(fieldType.type, home), names]
+  const named = [...names, fieldType.go === undefined ? '' : shortGo(fieldType.go, home)]
+  if ('scalar' in fieldType) return [CODES[fieldType.scalar]!, named]
+  const [code, inner] = encodeType('list' in fieldType ? fieldType.list : fieldType.map, home, named)
+  return [('list' in fieldType ? '[' : '{') + code, inner]
 }
 
-function marksOf({ required, presence }: Field): string {
+function encodePresence({ required, presence }: Field): string {
   if (presence === 'always') return required ? '!' : '+'
   if (presence === 'null') return required ? '!?' : '?'
   return (required ? '^' : '') + (presence ? '*' : '')
@@ -40,50 +40,51 @@ const patchMark = ({ patch, patchKey }: Field): string =>
   (patch?.includes('merge') ? `~${patchKey ?? ''}` : '') +
   (patch === 'replace' ? '%%' : patch?.includes('retainKeys') ? '%' : '')
 
-function fieldWord(name: string, field: Field, before: number, home: GroupVersionContext): string {
-  const [code, names] = typeWord(field.is, home)
+function encodeField(name: string, field: Field, previousNumber: number, home: GroupVersionContext): string {
+  const [code, names] = encodeType(field.is, home)
   const go = names
-    .map((word) => `=${word}`)
+    .map((token) => `=${token}`)
     .join('')
     .replace(/=+$/, '')
-  const number = field.number === before + 1 ? '' : `#${field.number}`
+  const number = field.number === previousNumber + 1 ? '' : `#${field.number}`
   const value = field.default === undefined ? '' : `|${field.default}`
-  return `${name}${marksOf(field)}${code === 's' ? '' : `:${code}`}${go}${listMark(field)}${patchMark(field)}${field.atomic ? '&' : ''}${number}${value}`
+  return `${name}${encodePresence(field)}${code === 's' ? '' : `:${code}`}${go}${listMark(field)}${patchMark(field)}${field.atomic ? '&' : ''}${number}${value}`
 }
 
 export function typeLine({ goName, atomic, fields }: ObjectType, home: GroupVersionContext): string {
-  const words = [goName + (atomic ? '&' : '')]
-  let before = 0
+  const tokens = [goName + (atomic ? '&' : '')]
+  let previousNumber = 0
   let embedded = ''
   for (const [name, field] of Object.entries(fields)) {
-    if ((field.embedded ?? '') !== embedded) words.push(`>${(embedded = field.embedded ?? '')}`)
-    words.push(fieldWord(name, field, before, home))
-    before = field.number
+    if ((field.embedded ?? '') !== embedded) tokens.push(`>${(embedded = field.embedded ?? '')}`)
+    tokens.push(encodeField(name, field, previousNumber, home))
+    previousNumber = field.number
   }
-  return words.join(' ')
+  return tokens.join(' ')
 }
 
-function enumsIn(is: FieldType, found: Map<string, readonly string[]>): void {
-  if ('list' in is) enumsIn(is.list, found)
-  else if ('map' in is) enumsIn(is.map, found)
-  else if ('scalar' in is && is.enum) {
-    const known = found.get(is.go ?? '')
-    if (!is.go || (known && known.join() !== is.enum.join())) throw new Error(`two enumerations named ${is.go}`)
-    found.set(is.go, is.enum)
+function collectEnums(fieldType: FieldType, found: Map<string, readonly string[]>): void {
+  if ('list' in fieldType) collectEnums(fieldType.list, found)
+  else if ('map' in fieldType) collectEnums(fieldType.map, found)
+  else if ('scalar' in fieldType && fieldType.enum) {
+    const existing = found.get(fieldType.go ?? '')
+    if (!fieldType.go || (existing && existing.join() !== fieldType.enum.join()))
+      throw new Error(`two enumerations named ${fieldType.go}`)
+    found.set(fieldType.go, fieldType.enum)
   }
 }
 
 function homeOf(groupVersion: string, types: readonly ObjectType[]): GroupVersionContext {
   const found = new Map<string, readonly string[]>()
-  for (const { fields } of types) for (const { is } of Object.values(fields)) enumsIn(is, found)
+  for (const { fields } of types) for (const { is: fieldType } of Object.values(fields)) collectEnums(fieldType, found)
   return { groupVersion, version: groupVersion.split('.')[1]!, enums: Object.fromEntries([...found].sort()) }
 }
 
-/** What is written must read back as the same. */
+/** Serializes a type and verifies that it round-trips. */
 function checkedLine(type: ObjectType, home: GroupVersionContext): string {
   const line = typeLine(type, home)
-  const [wanted, got] = [type, typeFromLine(line, home)].map((value) => JSON.stringify(sorted(value)))
-  if (wanted !== got) throw new Error(`does not read back: ${line}\n${wanted}\n${got}`)
+  const [expected, actual] = [type, typeFromLine(line, home)].map((value) => JSON.stringify(sorted(value)))
+  if (expected !== actual) throw new Error(`does not round-trip: ${line}\n${expected}\n${actual}`)
   return line
 }
 
@@ -134,7 +135,9 @@ function generatedTypes(types: Schema['types']): GeneratedTypes {
   const tables: Record<string, string> = {}
   const enums: Record<string, string> = {}
   for (const groupVersion of new Set(Object.keys(types).map((name) => name.slice(0, name.lastIndexOf('.'))))) {
-    const members = Object.entries(types).filter(([name]) => name.startsWith(`${groupVersion}.`) && partsOf(name).name)
+    const members = Object.entries(types).filter(
+      ([name]) => name.startsWith(`${groupVersion}.`) && parseTypeName(name).name,
+    )
     const home = homeOf(
       groupVersion,
       members.map(([, type]) => type),
@@ -153,33 +156,39 @@ function servedKinds(kinds: Schema['kinds']): GeneratedSchema['kinds'] {
   return served
 }
 
-/** What every cluster has. Types that none of them leads to are read when somebody first asks for one. */
+/** The kinds that every cluster uses. Types that are not reachable from them go into the second schema file. */
 const COMMON_KINDS = `
   apps.v1.Deployment apps.v1.ReplicaSet coordination.v1.Lease core.v1.Binding core.v1.ConfigMap core.v1.Endpoints core.v1.Event
   core.v1.Namespace core.v1.Node core.v1.Pod core.v1.Secret core.v1.Service core.v1.ServiceAccount discovery.v1.EndpointSlice
   meta.v1.DeleteOptions meta.v1.Status rbac.v1.ClusterRole rbac.v1.ClusterRoleBinding scheduling.v1.PriorityClass
 `
 
-const typeIn = (is: FieldType): string | undefined =>
-  'type' in is ? is.type : 'list' in is ? typeIn(is.list) : 'map' in is ? typeIn(is.map) : undefined
+const typeIn = (fieldType: FieldType): string | undefined =>
+  'type' in fieldType
+    ? fieldType.type
+    : 'list' in fieldType
+      ? typeIn(fieldType.list)
+      : 'map' in fieldType
+        ? typeIn(fieldType.map)
+        : undefined
 
-/** The types of these names and all that their fields are made of. */
+/** The named types and all types reachable through their fields. */
 function reachable(types: Schema['types'], names: readonly string[]): ReadonlySet<string> {
   const found = new Set(names)
   for (const name of found)
-    for (const { is } of Object.values(types[name]!.fields)) {
-      const type = typeIn(is)
+    for (const { is: fieldType } of Object.values(types[name]!.fields)) {
+      const type = typeIn(fieldType)
       if (type) found.add(type)
     }
   return found
 }
 
-const some = (types: Schema['types'], isMeant: (name: string) => boolean): Schema['types'] =>
-  Object.fromEntries(Object.entries(types).filter(([name]) => isMeant(name)))
+const filterTypes = (types: Schema['types'], predicate: (name: string) => boolean): Schema['types'] =>
+  Object.fromEntries(Object.entries(types).filter(([name]) => predicate(name)))
 
 const METADATA_ONLY = 'meta.v1.PartialObjectMetadata'
 
-/** What all kinds have in common, which no path of the API names: custom resources begin with it. */
+/** Adds PartialObjectMetadata, which no API path serves. Custom resource schemas are based on it. */
 function withMetadataOnly(types: Schema['types']): Schema['types'] {
   const { apiVersion, kind, metadata } = types['core.v1.ConfigMap']!.fields
   const type = {
@@ -189,14 +198,14 @@ function withMetadataOnly(types: Schema['types']): Schema['types'] {
   return { ...types, [METADATA_ONLY]: type }
 }
 
-/** The schema in two: what is there from the start, and the types that come when they are needed. */
+/** Splits the schema into the common types and the remaining types. */
 export function splitSchema(schema: Schema): readonly [GeneratedSchema, GeneratedTypes] {
   const types = withMetadataOnly(schema.types)
   const { kinds } = schema
   const common = reachable(types, [METADATA_ONLY, ...COMMON_KINDS.trim().split(/\s+/)])
   const isCommon = (name: string) => common.has(name)
   return [
-    { ...generatedTypes(some(types, isCommon)), kinds: servedKinds(kinds) },
-    generatedTypes(some(types, (name) => !isCommon(name))),
+    { ...generatedTypes(filterTypes(types, isCommon)), kinds: servedKinds(kinds) },
+    generatedTypes(filterTypes(types, (name) => !isCommon(name))),
   ]
 }

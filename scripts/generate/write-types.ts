@@ -1,6 +1,6 @@
-/** The schema as TypeScript: one readonly interface a type, and `Kinds`, which says what each resource holds. */
+/** Generates TypeScript from the schema: one interface per type, and `Kinds`, which maps each resource to its type. */
 import type { Field, FieldType, ObjectType, Schema, ServedKind, TypeName } from '../../engine/api/schema.ts'
-import { partsOf } from './names.ts'
+import { parseTypeName } from './names.ts'
 
 /** Types that engine/api/object.ts declares itself. */
 const BASE = new Set(['ObjectMeta', 'OwnerReference', 'ManagedFieldsEntry'])
@@ -19,9 +19,12 @@ const SCALAR_TEXT = {
   any: 'unknown',
 } as const
 
-const capital = (word: string): string => word.charAt(0).toUpperCase() + word.slice(1)
+const capitalize = (word: string): string => word.charAt(0).toUpperCase() + word.slice(1)
 
-/** Kinds come first, in the order of discovery, then their groups' other types: the first to ask has the bare name. */
+/**
+ * Assigns unique interface names. Kinds come first, in discovery order, then the other types of their groups. On a
+ * collision, the first type keeps the unqualified name.
+ */
 function namesOf({ types, kinds }: Schema): ReadonlyMap<TypeName, string> {
   const groupVersions = [...new Set(kinds.map(({ type }) => type.slice(0, type.lastIndexOf('.'))))]
   const others = groupVersions.flatMap((prefix) => Object.keys(types).filter((type) => type.startsWith(`${prefix}.`)))
@@ -29,8 +32,8 @@ function namesOf({ types, kinds }: Schema): ReadonlyMap<TypeName, string> {
   const names = new Map<TypeName, string>()
   const taken = new Set<string>()
   for (const type of order.filter((name) => types[name])) {
-    const { group, version, name } = partsOf(type)
-    const choices = [name, capital(group) + capital(version) + name]
+    const { group, version, name } = parseTypeName(type)
+    const choices = [name, capitalize(group) + capitalize(version) + name]
     const choice = choices.find((text) => !taken.has(text))!
     taken.add(choice)
     names.set(type, choice)
@@ -40,7 +43,7 @@ function namesOf({ types, kinds }: Schema): ReadonlyMap<TypeName, string> {
 
 interface Writer {
   readonly names: ReadonlyMap<TypeName, string>
-  /** Name of the alias → its text, filled as fields ask for them. */
+  /** Enum alias name → union type, filled while fields are written. */
   readonly enums: Map<string, string>
 }
 
@@ -57,19 +60,20 @@ function enumName(go: string, values: readonly string[], { names, enums }: Write
   throw new Error(`no name left for ${go}`)
 }
 
-function typeText(is: FieldType, writer: Writer): string {
-  if ('list' in is) return `readonly ${grouped(typeText(is.list, writer))}[]`
-  if ('map' in is) return `Readonly<Record<string, ${typeText(is.map, writer)}>>`
-  if ('type' in is) return is.type === 'meta.v1.ObjectMeta' ? 'Partial<ObjectMeta>' : writer.names.get(is.type)!
-  return is.enum ? enumName(is.go!, is.enum, writer) : SCALAR_TEXT[is.scalar]
+function typeText(fieldType: FieldType, writer: Writer): string {
+  if ('list' in fieldType) return `readonly ${parenthesize(typeText(fieldType.list, writer))}[]`
+  if ('map' in fieldType) return `Readonly<Record<string, ${typeText(fieldType.map, writer)}>>`
+  if ('type' in fieldType)
+    return fieldType.type === 'meta.v1.ObjectMeta' ? 'Partial<ObjectMeta>' : writer.names.get(fieldType.type)!
+  return fieldType.enum ? enumName(fieldType.go!, fieldType.enum, writer) : SCALAR_TEXT[fieldType.scalar]
 }
 
-const grouped = (text: string): string => (/[ ]/.test(text) ? `(${text})` : text)
+const parenthesize = (text: string): string => (/[ ]/.test(text) ? `(${text})` : text)
 
 const key = (name: string): string => (/^\w+$/.test(name) ? name : `'${name}'`)
 
-const fieldText = (name: string, field: Field, writer: Writer, certain = false): string =>
-  `  readonly ${key(name)}${field.required || certain ? '' : '?'}: ${typeText(field.is, writer)}`
+const fieldText = (name: string, field: Field, writer: Writer, forceRequired = false): string =>
+  `  readonly ${key(name)}${field.required || forceRequired ? '' : '?'}: ${typeText(field.is, writer)}`
 
 function interfaceText(type: TypeName, { fields }: ObjectType, writer: Writer): string {
   const lines = Object.entries(fields).map(([name, field]) => fieldText(name, field, writer))
@@ -81,7 +85,7 @@ function kindText(type: TypeName, { fields }: ObjectType, apiVersion: string, wr
   const lines = Object.entries(fields)
     .filter(([name]) => !['kind', 'apiVersion', 'metadata'].includes(name))
     .map(([name, field]) => fieldText(name, field, writer, name === 'spec' && field.presence === 'always'))
-  const head = [`  readonly apiVersion: '${apiVersion}'`, `  readonly kind: '${partsOf(type).name}'`]
+  const head = [`  readonly apiVersion: '${apiVersion}'`, `  readonly kind: '${parseTypeName(type).name}'`]
   return `export interface ${writer.names.get(type)} extends KubeObject {\n${[...head, ...lines].join('\n')}\n}`
 }
 
@@ -118,7 +122,7 @@ export function typesText(schema: Schema): string {
   const writer: Writer = { names: namesOf(schema), enums: new Map() }
   const apiVersions = apiVersionsOf(schema)
   const interfaces = [...writer.names.keys()]
-    .filter((type) => !BASE.has(partsOf(type).name) || !type.startsWith('meta.'))
+    .filter((type) => !BASE.has(parseTypeName(type).name) || !type.startsWith('meta.'))
     .map((type) => {
       const apiVersion = apiVersions.get(type)
       const object = schema.types[type]!

@@ -1,16 +1,16 @@
 /**
- * Brings up so many Pods on so many nodes, from nothing to all of them Ready: Deployments of three sizes with a Service each,
- * namespaces of 3,000 Pods, everything that a real cluster does on the way (ReplicaSets, scheduling, kubelets, EndpointSlices, Events).
- * Prints one line of JSON with the CPU time and the heap.
+ * Benchmarks the time from an empty cluster until all Pods are Ready. Each namespace has 3,000 Pods, in Deployments of
+ * three sizes with one Service each. ReplicaSets, scheduling, kubelets, EndpointSlices and Events are all simulated.
+ * Prints the CPU time and heap usage as one line of JSON.
  *
- *     node --expose-gc tests/bench/bring-up.ts NODES PODS
+ * node --expose-gc tests/bench/bring-up.ts NODES PODS
  */
 import { tuneV8 } from '../../cli/tune-v8.ts'
 import { newCluster, nodes } from '../../engine/cluster/presets/cluster.ts'
 import { run } from '../../engine/cluster/run.ts'
 import type { World } from '../../engine/cluster/world.ts'
 import { seconds } from '../../engine/std/time.ts'
-import { cpuMillis, create, deployment, service, tell, untilReady } from './scene.ts'
+import { cpuMillis, create, deployment, printMetrics, service, untilReady } from './scene.ts'
 
 /** A third in one large Deployment, a third in Deployments of 120, a third in Deployments of 10. */
 function sizesFor(pods: number): number[] {
@@ -28,7 +28,7 @@ function withNamespaces(world: World, count: number): World {
   return run(next, next.now + seconds(5))
 }
 
-/** So many Pods divided among namespaces, as evenly as it goes. */
+/** Distributes the Pods evenly across the namespaces. */
 function withWorkloads(world: World, namespaces: number, pods: number): World {
   let next = world
   for (let at = 0; at < namespaces; at++) {
@@ -46,10 +46,13 @@ function heapBytes(): number {
   return process.memoryUsage().heapUsed
 }
 
-/** What upstream's own test of 5,000 nodes gives kube-controller-manager (kops, tests/e2e/scenarios/scalability/run-test.sh). */
+/**
+ * The kube-controller-manager settings of upstream's 5,000-node test (kops,
+ * tests/e2e/scenarios/scalability/run-test.sh).
+ */
 const LARGE_CLUSTER = { rate: { perSecond: 500, burst: 500 }, endpointBatch: 500 }
 
-/** The cluster with all its Pods ready, and what that cost. What it was before is nobody's any more: it would count as heap of the Pods. */
+/** Returns only the final state, so that earlier states can be garbage collected before the heap is measured. */
 function bringUp(nodeCount: number, podCount: number) {
   const namespaces = Math.max(1, Math.ceil(podCount / 3000))
   const machines = nodes(nodeCount, { milliCpu: 32_000, memoryBytes: 64 * 1024 ** 3 })
@@ -66,4 +69,4 @@ const before = heapBytes()
 const { world, facts, cpuMs } = bringUp(nodeCount, podCount)
 const heapPerPod = Math.round((heapBytes() - before) / podCount)
 const { revision } = world.server.store
-tell({ nodes: nodeCount, pods: podCount, cpuMs, facts, writes: revision, heapPerPod, simulatedMs: world.now })
+printMetrics({ nodes: nodeCount, pods: podCount, cpuMs, facts, writes: revision, heapPerPod, simulatedMs: world.now })

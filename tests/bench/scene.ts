@@ -1,4 +1,4 @@
-/** What the benchmarks share: a cluster is asked for Deployments, and runs until all their Pods are ready. */
+/** Shared benchmark fixtures: create Deployments and run the cluster until their Pods are ready. */
 import { type Key, type KubeObject, keyOf } from '../../engine/api/object.ts'
 import { step } from '../../engine/cluster/run.ts'
 import { send } from '../../engine/cluster/send.ts'
@@ -40,7 +40,7 @@ export const service = (name: string) => ({
   spec: { selector: { app: name }, ports: [{ port: 80 }] },
 })
 
-/** Asks for an object as its administrator does, over the same door as everyone. */
+/** Creates an object through the API server as the cluster administrator. */
 export function create(world: World, resource: string, namespace: string | undefined, body: object): World {
   const [next, response] = send(world, {
     verb: 'create',
@@ -66,15 +66,20 @@ const deploymentsOf = (world: World): readonly Replicated[] =>
 const replicasReady = (deployments: readonly Replicated[]): number =>
   deployments.reduce((sum, { status }) => sum + (status?.readyReplicas ?? 0), 0)
 
-const LONGEST = minutes(240)
+const TIMEOUT = minutes(240)
 
-/** Runs until so many Pods are ready. Once a second of the cluster's time it looks at one Deployment of which it does not know yet. */
-export function untilReady(begun: World, pods: number): { readonly world: World; readonly facts: number } {
-  const waiting = deploymentsOf(begun).map((deployment) => [keyOf(deployment), deployment.spec.replicas] as const)
-  const isReady = ([key, wanted]: readonly [Key, number]) =>
-    (getObject(storeOf(world), 'deployments.apps', key) as Replicated).status?.readyReplicas === wanted
-  let [world, facts] = [begun, 0]
-  const end = world.now + LONGEST
+/**
+ * Runs until `pods` Pods are ready. Once per simulated second it polls the pending Deployments, stopping at the first
+ * that is not ready.
+ */
+export function untilReady(initialWorld: World, pods: number): { readonly world: World; readonly facts: number } {
+  const waiting = deploymentsOf(initialWorld).map(
+    (deployment) => [keyOf(deployment), deployment.spec.replicas] as const,
+  )
+  const isReady = ([key, desired]: readonly [Key, number]) =>
+    (getObject(storeOf(world), 'deployments.apps', key) as Replicated).status?.readyReplicas === desired
+  let [world, facts] = [initialWorld, 0]
+  const end = world.now + TIMEOUT
   for (let check = world.now + seconds(1); waiting.length > 0; check += seconds(1)) {
     for (let due = nextDue(world.agenda); due !== undefined && due <= check; due = nextDue(world.agenda)) {
       world = step(world)
@@ -93,4 +98,4 @@ export const cpuMillis = (): number => {
   return Math.round((user + system) / 1000)
 }
 
-export const tell = (figures: Readonly<Record<string, number>>): void => console.log(JSON.stringify(figures))
+export const printMetrics = (metrics: Readonly<Record<string, number>>): void => console.log(JSON.stringify(metrics))

@@ -11,8 +11,8 @@ import { build } from 'esbuild'
 import { initialWorldOf } from '../../lessons/site/worker/beginnings.ts'
 import { frameOf, initialSentState } from '../../lessons/site/worker/frames.ts'
 import { advanceUntilIdle, beginSession, enter } from '../../lessons/site/worker/session.ts'
-import { withParts } from '../world/with-parts.ts'
-import { tell } from './scene.ts'
+import { withLazyModules } from '../world/with-parts.ts'
+import { printMetrics } from './scene.ts'
 
 const ROOT = join(import.meta.dirname, '../..')
 const PRESET = 'three-nodes'
@@ -45,11 +45,11 @@ async function sizeWith(parts: readonly string[]) {
 }
 
 const needed: string[] = []
-await withParts(answerFirstCommand, needed)
+await withLazyModules(answerFirstCommand, needed)
 const first = await sizeWith(needed)
 
 const added: Record<string, number> = {}
 for (const name of readdirSync(join(ROOT, 'engine/parts')).map((file) => basename(file, '.ts')))
   if (!needed.includes(name))
     added[name === 'index' ? 'all parts' : name] = (await sizeWith([...needed, name])).gzipBytes - first.gzipBytes
-tell({ ...first, ...added })
+printMetrics({ ...first, ...added })

@@ -1,4 +1,7 @@
-/** It needs no browser, but what was built, as the tests beside it do. */
+/**
+ * Tests the built library. It needs no browser, but it depends on the build output, like the other tests in this
+ * folder.
+ */
 import { expect, test } from 'vitest'
 import * as source from '../../engine/index.ts'
 
@@ -13,12 +16,12 @@ function afterRollout({ run, settle, world }: source.Cluster): source.World {
 const podsIn = (library: typeof source, start: source.Cluster) =>
   library.clusterFrom(afterRollout(start)).list('pods', 'default')
 
-test('the cluster that the library brings along goes on as one that was brought up just now', () => {
+test('the prebuilt default cluster behaves like a newly bootstrapped one', () => {
   expect(podsIn(built, built.cluster())).toHaveLength(3)
   expect(built.hashWorld(afterRollout(built.cluster()))).toBe(source.hashWorld(afterRollout(source.cluster())))
 })
 
-test('any other cluster is brought up as it was asked for', () => {
+test('other clusters are bootstrapped with the given options', () => {
   expect(built.cluster({ nodes: 1 }).list('nodes')).toHaveLength(1)
   expect(built.cluster({ seed: 7 }).world().seed).toBe(7)
 })

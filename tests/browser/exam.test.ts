@@ -1,10 +1,10 @@
-/** An exam from its door to its result: questions are left and come back, a reload loses nothing, and the points are those that were earned. */
+/** Tests an exam from start to result: switching between questions, persistence across a reload, and scoring. */
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Page } from 'playwright-core'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { shuffleQuestions } from '../../lessons/site/page/exam.ts'
-import { command, type Site, seriousViolations, startSite, waitForPrompt } from './site.ts'
+import { runCommand, type Site, seriousViolations, startSite, waitForPrompt } from './site.ts'
 
 let site: Site
 
@@ -18,22 +18,22 @@ const QUESTIONS = readdirSync(join(import.meta.dirname, '../../exercises/13-cka'
   id: `cka/${name}`,
 }))
 
-/** The button that leads to a question in the first run. */
-const numberOf = (page: Page, name: string) =>
+/** The navigation button of a question in the first attempt. */
+const questionButton = (page: Page, name: string) =>
   page.locator('.question-list button').nth(shuffleQuestions(QUESTIONS, 1).findIndex(({ id }) => id === `cka/${name}`))
 
-test('an exam is taken, left alone, gone on with, and marked', async () => {
-  const { page, complaints } = await site.open('/exams/cka/')
+test('an exam can be started, resumed after a reload, and graded', async () => {
+  const { page, complaints: browserErrors } = await site.open('/exams/cka/')
   await page.getByRole('button', { name: 'Start the exam' }).click()
-  await numberOf(page, 'observatory').click()
+  await questionButton(page, 'observatory').click()
   await page.getByRole('heading', { name: 'The observatory' }).waitFor()
   await waitForPrompt(page)
-  await command(page, 'kubectl logs observatory -n hill -c notes | grep comet > comets.txt')
+  await runCommand(page, 'kubectl logs observatory -n hill -c notes | grep comet > comets.txt')
   await page.getByRole('button', { name: 'Flag' }).click()
   expect(await seriousViolations(page)).toEqual([])
   expect(await page.locator('.exam-room .nearest, .exam-room .met').count()).toBe(0)
 
-  await numberOf(page, 'scrolls').click()
+  await questionButton(page, 'scrolls').click()
   await page.getByRole('heading', { name: 'Room for scrolls' }).waitFor()
   await waitForPrompt(page)
   await page.reload()
@@ -41,7 +41,7 @@ test('an exam is taken, left alone, gone on with, and marked', async () => {
   expect(await page.getByRole('timer').textContent()).toMatch(/^1:5\d:\d\d$/)
   await page.locator('.question-list .flagged').click()
   await waitForPrompt(page)
-  await command(page, 'kubectl logs observatory -n hill -c dome --previous > dome.txt; wc -l comets.txt')
+  await runCommand(page, 'kubectl logs observatory -n hill -c dome --previous > dome.txt; wc -l comets.txt')
 
   await page.getByRole('button', { name: 'End', exact: true }).click()
   await page.getByRole('button', { name: 'End it and see the result' }).click()
@@ -54,5 +54,5 @@ test('an exam is taken, left alone, gone on with, and marked', async () => {
   await page.getByRole('button', { name: 'Back to the result' }).click()
   await page.getByRole('button', { name: 'Take the exam anew' }).click()
   await page.getByText('1 of 17').waitFor()
-  expect(complaints).toEqual([])
+  expect(browserErrors).toEqual([])
 })

@@ -1,10 +1,10 @@
-/** The page in a real browser: a cluster that runs, a terminal, time that can be turned back, a link that replays. */
+/** Browser tests for the playground: the running cluster, the terminal, the editor, time travel and share links. */
 import { inflateRawSync } from 'node:zlib'
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
 import { openShared, readShared } from '../../engine/cluster/history.ts'
 import { presetWorld } from '../../engine/cluster/presets/presets.ts'
 import { hashWorld } from '../../engine/cluster/save.ts'
-import { command, type Site, shows, startSite, terminalText, waitForPrompt } from './site.ts'
+import { runCommand, type Site, startSite, terminalText, waitForOutput, waitForPrompt } from './site.ts'
 import '../../engine/parts/index.ts'
 
 let site: Site
@@ -17,23 +17,23 @@ afterEach(() => site.closePages())
 
 afterAll(() => site.close())
 
-/** What the engine in the page says about its world. */
-const hashIn = (page: import('playwright-core').Page): Promise<string> =>
+/** The hash of the simulation state in the page. */
+const getWorldHash = (page: import('playwright-core').Page): Promise<string> =>
   page.evaluate(() => (globalThis as unknown as { kubefoldHash: () => Promise<string> }).kubefoldHash())
 
-/** What was typed may still be at work when time has been stopped: of a world that has come to rest. */
-async function hashAtRest(page: import('playwright-core').Page): Promise<string> {
+/** Waits until the hash is stable, because a command may still be running after the clock is paused. */
+async function waitForStableHash(page: import('playwright-core').Page): Promise<string> {
   let last = ''
-  const isStill = async () => {
+  const isStable = async () => {
     const before = last
-    last = await hashIn(page)
+    last = await getWorldHash(page)
     return last === before
   }
-  await expect.poll(isStill, { interval: 300 }).toBe(true)
+  await expect.poll(isStable, { interval: 300 }).toBe(true)
   return last
 }
 
-test('the first page opens without errors, asks nobody else, and leads to a lesson', async () => {
+test('the home page loads without errors or third-party requests, and links to a lesson', async () => {
   const { page, complaints } = await site.open('/')
   await page.getByRole('link', { name: 'Start with the first lesson' }).click()
   await waitForPrompt(page)
@@ -41,46 +41,46 @@ test('the first page opens without errors, asks nobody else, and leads to a less
   expect(complaints).toEqual([])
 })
 
-test('a Deployment that is typed becomes running Pods, on the map and in the terminal', async () => {
+test('creating a Deployment shows running Pods on the map and in the terminal', async () => {
   const { page, complaints } = await site.open('/playground/')
   await waitForPrompt(page)
-  await command(page, 'kubectl create deployment web --image=nginx --replicas=3')
+  await runCommand(page, 'kubectl create deployment web --image=nginx --replicas=3')
   await page.locator('.map .pod.ready').nth(2).waitFor()
-  await command(page, 'kubectl get pods')
+  await runCommand(page, 'kubectl get pods')
   const text = await terminalText(page)
   expect(text.match(/web-\S+\s+1\/1\s+Running/g)).toHaveLength(3)
   expect(complaints).toEqual([])
 })
 
-test('tab completes verbs, kinds and live names; ctrl-r finds what was typed; ctrl-c ends a watch', async () => {
+test('tab completes verbs, kinds and live names; ctrl-r searches the history; ctrl-c ends a watch', async () => {
   const { page } = await site.open('/playground/')
   await waitForPrompt(page)
-  await command(page, 'kubectl run solo --image=nginx')
+  await runCommand(page, 'kubectl run solo --image=nginx')
   await page.locator('.map .pod.ready').waitFor()
   await page.keyboard.type('kubectl desc')
   await page.keyboard.press('Tab')
-  await shows(page, /kubectl describe $/m)
+  await waitForOutput(page, /kubectl describe $/m)
   await page.keyboard.type('pod so')
   await page.keyboard.press('Tab')
-  await shows(page, /kubectl describe pod solo/)
+  await waitForOutput(page, /kubectl describe pod solo/)
   await page.keyboard.press('Control+u')
   await page.keyboard.press('Control+r')
   await page.keyboard.type('run')
-  await shows(page, /reverse-i-search\)`run': kubectl run solo/)
+  await waitForOutput(page, /reverse-i-search\)`run': kubectl run solo/)
   await page.keyboard.press('Control+g')
   await page.keyboard.press('Control+u')
   await page.keyboard.type('kubectl get pods -w')
   await page.keyboard.press('Enter')
-  await shows(page, /solo\s+1\/1\s+Running/)
+  await waitForOutput(page, /solo\s+1\/1\s+Running/)
   await page.keyboard.press('Control+c')
-  await shows(page, /\^C/)
+  await waitForOutput(page, /\^C/)
   await waitForPrompt(page)
 })
 
-test('the past can be looked at, and one can go on from it', async () => {
+test('the timeline shows an earlier state and can resume from it', async () => {
   const { page } = await site.open('/playground/')
   await waitForPrompt(page)
-  await command(page, 'kubectl run solo --image=nginx')
+  await runCommand(page, 'kubectl run solo --image=nginx')
   await page.locator('.map .pod.ready').waitFor()
   const slider = page.locator('.scrubber')
   await slider.focus()
@@ -92,15 +92,15 @@ test('the past can be looked at, and one can go on from it', async () => {
   await slider.focus()
   await page.keyboard.press('Home')
   await page.getByRole('button', { name: 'Go on from here' }).click()
-  await command(page, 'kubectl get pods')
-  await shows(page, /No resources found in default namespace/)
+  await runCommand(page, 'kubectl get pods')
+  await waitForOutput(page, /No resources found in default namespace/)
   expect(await terminalText(page)).not.toContain('kubectl run solo')
 })
 
-test('undo takes back the last command, and redo brings it again', async () => {
+test('undo reverts the last command, and redo reapplies it', async () => {
   const { page } = await site.open('/playground/')
   await waitForPrompt(page)
-  await command(page, 'kubectl run solo --image=nginx')
+  await runCommand(page, 'kubectl run solo --image=nginx')
   await page.locator('.map .pod').waitFor()
   await page.getByRole('button', { name: 'Undo' }).click()
   await expect.poll(() => page.locator('.map .pod').count()).toBe(0)
@@ -108,65 +108,65 @@ test('undo takes back the last command, and redo brings it again', async () => {
   await expect.poll(() => page.locator('.map .pod').count()).toBe(1)
 })
 
-test('a step lets one fact happen and says which', async () => {
+test('Step processes one fact and shows its type', async () => {
   const { page } = await site.open('/playground/')
   await waitForPrompt(page)
   await page.getByRole('button', { name: 'Pause', exact: true }).click()
-  await command(page, 'kubectl run solo --image=nginx')
+  await runCommand(page, 'kubectl run solo --image=nginx')
   await page.getByRole('button', { name: 'Step', exact: true }).click()
   await page.locator('.stepped code').waitFor()
   expect(await page.locator('.stepped code').textContent()).toMatch(/^\w+\/\w+/)
 })
 
-/** The world that a link stands for, built by the same engine without a browser. */
-function worldOfLink(link: string): string {
+/** Replays a share link in Node.js and returns the hash of the resulting state. */
+function hashOfLink(link: string): string {
   const packed = Buffer.from(link.slice(link.indexOf('#s=') + 3), 'base64url')
   const shared = readShared(inflateRawSync(packed).toString())
   if (typeof shared === 'string') throw new Error(shared)
   return hashWorld(openShared(shared, presetWorld(shared.preset, shared.seed)!).world)
 }
 
-test('a link replays to the very same world, in another tab and without a browser', async () => {
+test('a link replays to an identical state, in another tab and without a browser', async () => {
   const { page } = await site.open('/playground/')
   await waitForPrompt(page)
-  await command(page, 'kubectl apply -f web.yaml')
+  await runCommand(page, 'kubectl apply -f web.yaml')
   await page.locator('.map .pod.ready').nth(2).waitFor()
-  await command(page, 'kubectl scale deployment web --replicas=2')
+  await runCommand(page, 'kubectl scale deployment web --replicas=2')
   await page.getByRole('button', { name: 'Pause', exact: true }).click()
-  const hash = await hashAtRest(page)
+  const hash = await waitForStableHash(page)
   await page.getByRole('button', { name: 'Share' }).click()
   await page.waitForURL(/#s=/)
   const link = page.url()
-  expect(await hashIn(page)).toBe(hash)
-  expect(worldOfLink(link)).toBe(hash)
+  expect(await getWorldHash(page)).toBe(hash)
+  expect(hashOfLink(link)).toBe(hash)
 
   const second = await site.open(link.slice(site.address.length))
-  await shows(second.page, /deployment.apps\/web scaled/)
+  await waitForOutput(second.page, /deployment.apps\/web scaled/)
   await expect.poll(() => terminalText(second.page)).toContain('service/web created')
   expect(second.complaints).toEqual([])
 })
 
-test('a link that was cut, or is from another version, says so, and the page goes on', async () => {
+test('a truncated link shows a notice, and the page still works', async () => {
   const { page } = await site.open('/playground/#s=q1YqS8wpTVWyUkrOzysuAQ')
   await page.locator('.notice').waitFor()
   expect(await page.locator('.notice').textContent()).toMatch(/cut short/)
   await waitForPrompt(page)
-  await command(page, 'kubectl get nodes')
-  await shows(page, /node-3\s+Ready/)
+  await runCommand(page, 'kubectl get nodes')
+  await waitForOutput(page, /node-3\s+Ready/)
 })
 
-test('a reload loses nothing', async () => {
+test('the session persists across a reload', async () => {
   const { page } = await site.open('/playground/')
   await waitForPrompt(page)
-  await command(page, 'kubectl run solo --image=nginx')
+  await runCommand(page, 'kubectl run solo --image=nginx')
   await page.locator('.map .pod.ready').waitFor()
   await page.reload()
-  await shows(page, /pod\/solo created/)
+  await waitForOutput(page, /pod\/solo created/)
   await page.getByRole('button', { name: 'Start over' }).first().click()
   await expect.poll(() => page.locator('.map .pod').count()).toBe(0)
 })
 
-test('the editor works on the files of the shell and underlines what the API server would refuse', async () => {
+test('the editor shares files with the shell and underlines validation errors', async () => {
   const { page } = await site.open('/playground/')
   await waitForPrompt(page)
   await page.getByRole('button', { name: 'Files', exact: true }).click()
@@ -179,8 +179,8 @@ test('the editor works on the files of the shell and underlines what the API ser
   await page.locator('.problems').waitFor()
   expect(await page.locator('.problems').textContent()).toContain('unknown field')
   await page.getByRole('button', { name: 'Save', exact: true }).click()
-  await command(page, 'grep imageless hello.yaml')
-  await shows(page, /^ {2}imageless: true/m)
+  await runCommand(page, 'grep imageless hello.yaml')
+  await waitForOutput(page, /^ {2}imageless: true/m)
 })
 
 test('vi opens the editor on the file and waits for it', async () => {
@@ -192,10 +192,10 @@ test('vi opens the editor on the file and waits for it', async () => {
   await page.locator('.cm-content').click()
   await page.keyboard.type('remember the milk')
   await page.getByRole('button', { name: 'Save and close' }).click()
-  await shows(page, /^remember the milk/m)
+  await waitForOutput(page, /^remember the milk/m)
 })
 
-test('the terminal is no trap: Escape, then Tab, leaves it', async () => {
+test('the terminal does not trap focus: Escape, then Tab, leaves it', async () => {
   const { page } = await site.open('/playground/')
   await waitForPrompt(page)
   const isInTerminal = () =>
@@ -208,7 +208,7 @@ test('the terminal is no trap: Escape, then Tab, leaves it', async () => {
   expect(await isInTerminal()).toBe(false)
 })
 
-test('a manifest of the documentation is applied by its address', async () => {
+test('kubectl applies a documentation manifest from its URL', async () => {
   const { page, complaints } = await site.open('/playground/')
   const pod =
     'apiVersion: v1\nkind: Pod\nmetadata: {name: from-afar}\nspec: {containers: [{name: web, image: nginx}]}\n'
@@ -219,24 +219,24 @@ test('a manifest of the documentation is applied by its address', async () => {
       route.fulfill({ body: pod, headers }),
     )
   await waitForPrompt(page)
-  await command(page, 'kubectl apply -f https://k8s.io/examples/pods/simple-pod.yaml')
-  await shows(page, /pod\/from-afar created/)
+  await runCommand(page, 'kubectl apply -f https://k8s.io/examples/pods/simple-pod.yaml')
+  await waitForOutput(page, /pod\/from-afar created/)
   expect(complaints).toEqual([expect.stringContaining('request to https://raw.githubusercontent.com/')])
 })
 
-test('a paste of several lines stands at the prompt until Enter, and then all of it runs', async () => {
+test('a multi-line paste runs only after Enter', async () => {
   const { page } = await site.open('/playground/')
   await waitForPrompt(page)
   await page.locator('.xterm-helper-textarea').focus()
   await page.evaluate(() => navigator.clipboard.writeText('echo one\nsleep 1\necho two'))
   await page.keyboard.press('Control+Shift+v')
-  await shows(page, /echo two/)
+  await waitForOutput(page, /echo two/)
   expect(await terminalText(page)).not.toMatch(/^two/m)
   await page.keyboard.press('Enter')
-  await shows(page, /^two/m)
+  await waitForOutput(page, /^two/m)
 })
 
-test('a paste of many megabytes is turned away with a reason, and the terminal goes on', async () => {
+test('an oversized paste is rejected with a notice, and the terminal still works', async () => {
   const { page } = await site.open('/playground/')
   await waitForPrompt(page)
   await page.locator('.xterm-helper-textarea').focus()
@@ -244,14 +244,14 @@ test('a paste of many megabytes is turned away with a reason, and the terminal g
   await page.keyboard.press('Control+Shift+v')
   await page.locator('.notice').waitFor()
   expect(await page.locator('.notice').textContent()).toMatch(/5000 kB/)
-  await command(page, 'echo still here')
-  await shows(page, /^still here/m)
+  await runCommand(page, 'echo still here')
+  await waitForOutput(page, /^still here/m)
 })
 
-test('a Pod on the map is opened and left again by keyboard', async () => {
+test('the Pod inspector opens and closes by keyboard', async () => {
   const { page } = await site.open('/playground/')
   await waitForPrompt(page)
-  await command(page, 'kubectl run solo --image=nginx')
+  await runCommand(page, 'kubectl run solo --image=nginx')
   await page.locator('.map .pod.ready').focus()
   await page.keyboard.press('Enter')
   await page.locator('.inspector').waitFor()

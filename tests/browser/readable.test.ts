@@ -1,7 +1,10 @@
-/** Pages and two lessons in both languages, wide and narrow, light and dark: everybody can read them, and they are photographed. */
+/**
+ * Checks accessibility and layout, and takes screenshots, for the main pages and two lessons: in both languages, at
+ * desktop and mobile widths, in light and dark themes.
+ */
 import { join } from 'node:path'
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
-import { command, SHOTS, type Site, seriousViolations, startSite, waitForPrompt } from './site.ts'
+import { runCommand, SCREENSHOT_DIR, type Site, seriousViolations, startSite, waitForPrompt } from './site.ts'
 
 let site: Site
 
@@ -20,52 +23,54 @@ const LESSONS = [
 
 type Theme = 'light' | 'dark'
 
-/** Each lesson in each language and in each theme, but not every language in every theme: a cluster runs in each of them. */
+/**
+ * Covers each lesson in each language and each theme, but not every combination, because each case starts a cluster.
+ */
 const CASES = LESSONS.flatMap((lesson, index) =>
-  ['', 'zh-cn/'].map((locale, other) => {
-    const theme: Theme = (index + other) % 2 === 0 ? 'light' : 'dark'
+  ['', 'zh-cn/'].map((locale, localeIndex) => {
+    const theme: Theme = (index + localeIndex) % 2 === 0 ? 'light' : 'dark'
     return { ...lesson, locale, theme, name: locale + lesson.path }
   }),
 )
 
-const shotName = (path: string, locale: string, theme: string, width: number, what: string): string =>
-  join(SHOTS, `${path.replaceAll('/', '-')}${locale === '' ? 'en' : 'zh-cn'}-${theme}-${width}${what}.png`)
+const screenshotPath = (path: string, locale: string, theme: string, width: number, suffix: string): string =>
+  join(SCREENSHOT_DIR, `${path.replaceAll('/', '-')}${locale === '' ? 'en' : 'zh-cn'}-${theme}-${width}${suffix}.png`)
 
 test.each(CASES)('$name in $theme at 1280 pixels', async ({ path, locale, theme, run, pods }) => {
   const { page, complaints } = await site.open(`/${locale}${path}`, { theme })
   await waitForPrompt(page)
-  await command(page, run)
+  await runCommand(page, run)
   await page
     .locator('.map .pod.ready')
     .nth(pods - 1)
     .waitFor()
-  await command(page, 'kubectl get pods -o wide')
+  await runCommand(page, 'kubectl get pods -o wide')
   await page.locator('.exercise').scrollIntoViewIfNeeded()
   await page.waitForTimeout(1000)
-  await page.screenshot({ path: shotName(path, locale, theme, 1280, '-exercise') })
+  await page.screenshot({ path: screenshotPath(path, locale, theme, 1280, '-exercise') })
   await page.evaluate(() => scrollTo(0, 0))
-  await page.screenshot({ path: shotName(path, locale, theme, 1280, '') })
+  await page.screenshot({ path: screenshotPath(path, locale, theme, 1280, '') })
   expect(await seriousViolations(page)).toEqual([])
   expect(complaints).toEqual([])
 })
 
 test.each(CASES)('$name in $theme at 390 pixels', async ({ path, locale, theme, run }) => {
   const { page, complaints } = await site.open(`/${locale}${path}`, { theme, width: 390, height: 844 })
-  const scrolls = () => page.evaluate(() => document.documentElement.scrollWidth > innerWidth)
+  const overflowsHorizontally = () => page.evaluate(() => document.documentElement.scrollWidth > innerWidth)
   const panes = page.locator('.pane-bar button')
-  await page.screenshot({ path: shotName(path, locale, theme, 390, '') })
-  expect(await scrolls()).toBe(false)
+  await page.screenshot({ path: screenshotPath(path, locale, theme, 390, '') })
+  expect(await overflowsHorizontally()).toBe(false)
   await panes.nth(2).click()
   await waitForPrompt(page)
   await page.locator('.touch-line input').fill(run)
   await page.locator('.touch-line button[type=submit]').click()
   await waitForPrompt(page)
-  await page.screenshot({ path: shotName(path, locale, theme, 390, '-terminal') })
-  expect(await scrolls()).toBe(false)
+  await page.screenshot({ path: screenshotPath(path, locale, theme, 390, '-terminal') })
+  expect(await overflowsHorizontally()).toBe(false)
   await panes.nth(1).click()
   await page.locator('.map .pod.ready').first().waitFor()
-  await page.screenshot({ path: shotName(path, locale, theme, 390, '-map') })
-  expect(await scrolls()).toBe(false)
+  await page.screenshot({ path: screenshotPath(path, locale, theme, 390, '-map') })
+  expect(await overflowsHorizontally()).toBe(false)
   expect(await seriousViolations(page)).toEqual([])
   expect(complaints).toEqual([])
 })
@@ -73,14 +78,14 @@ test.each(CASES)('$name in $theme at 390 pixels', async ({ path, locale, theme, 
 const PAGES = ['', 'playground/', 'checks/', 'exams/cka/', 'left-out/', 'no-such-page/']
 
 test.each(PAGES.flatMap((path) => [`/${path}`, `/zh-cn/${path}`]))(
-  '%s can be read by everybody, at any width',
+  '%s is accessible at desktop and mobile widths',
   async (path) => {
     for (const width of [1280, 390]) {
       const { page } = await site.open(path, { width, theme: 'light' })
       await page.waitForTimeout(600)
       expect(await page.evaluate(() => document.documentElement.scrollWidth > innerWidth)).toBe(false)
       expect(await seriousViolations(page)).toEqual([])
-      await page.screenshot({ path: join(SHOTS, `page${path.replaceAll('/', '-')}${width}.png`) })
+      await page.screenshot({ path: join(SCREENSHOT_DIR, `page${path.replaceAll('/', '-')}${width}.png`) })
       await page.context().close()
     }
   },

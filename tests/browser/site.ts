@@ -1,4 +1,4 @@
-/** The built site in a real browser: how the tests in this folder open it, type into it and read from it. */
+/** Test harness that serves the built site, opens it in Chromium, and drives its terminal. */
 import { existsSync, mkdirSync, readFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { fileURLToPath } from 'node:url'
@@ -6,7 +6,7 @@ import { type Browser, type BrowserContext, chromium, type Page } from 'playwrig
 import { type Serving, serveSite } from '../../cli/course/site-server.ts'
 
 const SITE = fileURLToPath(new URL('../../dist/site', import.meta.url))
-export const SHOTS = fileURLToPath(new URL('shots', import.meta.url))
+export const SCREENSHOT_DIR = fileURLToPath(new URL('shots', import.meta.url))
 
 const BROWSERS = [
   process.env.CHROMIUM ?? '',
@@ -26,14 +26,14 @@ const ARGS = [
   '--disable-sync',
 ]
 
-export interface Opened {
+export interface OpenedPage {
   readonly page: Page
-  /** Errors on the console, and requests that left this computer. */
+  /** Console errors, uncaught exceptions and requests to other origins. */
   readonly complaints: string[]
   readonly context: BrowserContext
 }
 
-export interface PageShape {
+export interface PageOptions {
   readonly width?: number
   readonly height?: number
   readonly theme?: 'light' | 'dark'
@@ -41,51 +41,51 @@ export interface PageShape {
 
 export interface Site {
   readonly address: string
-  readonly open: (path: string, shape?: PageShape) => Promise<Opened>
-  /** Between tests: pages that nobody looks at would go on running their clusters. */
+  readonly open: (path: string, options?: PageOptions) => Promise<OpenedPage>
+  /** Call between tests, because open pages keep running their clusters. */
   readonly closePages: () => Promise<void>
   readonly close: () => Promise<void>
 }
 
-function listen(page: Page, address: string): string[] {
-  const complaints: string[] = []
-  page.on('console', (message) => message.type() === 'error' && complaints.push(message.text()))
-  page.on('pageerror', (error) => complaints.push(error.message))
+function collectErrors(page: Page, address: string): string[] {
+  const errors: string[] = []
+  page.on('console', (message) => message.type() === 'error' && errors.push(message.text()))
+  page.on('pageerror', (error) => errors.push(error.message))
   page.on('request', (request) => {
     if (!/^(blob|data):/.test(request.url()) && !request.url().startsWith(address))
-      complaints.push(`request to ${request.url()}`)
+      errors.push(`request to ${request.url()}`)
   })
-  return complaints
+  return errors
 }
 
-/** So long a page may take for anything: a busy machine is slow, and only what never comes is a failure. */
-const PATIENCE_MS = 60_000
+/** Generous, so that a slow machine does not fail the tests. */
+const TIMEOUT_MS = 60_000
 
-async function open(browser: Browser, serving: Serving, path: string, shape: PageShape): Promise<Opened> {
-  const { width = 1280, height = 800, theme = 'dark' } = shape
+async function open(browser: Browser, serving: Serving, path: string, options: PageOptions): Promise<OpenedPage> {
+  const { width = 1280, height = 800, theme = 'dark' } = options
   const context = await browser.newContext({
     viewport: { width, height },
     colorScheme: theme,
     hasTouch: width < 500,
     permissions: ['clipboard-read', 'clipboard-write'],
   })
-  context.setDefaultTimeout(PATIENCE_MS)
+  context.setDefaultTimeout(TIMEOUT_MS)
   const page = await context.newPage()
-  const complaints = listen(page, serving.address)
+  const errors = collectErrors(page, serving.address)
   await page.goto(new URL(path.replace(/^\//, ''), serving.address).href)
-  return { page, complaints, context }
+  return { page, complaints: errors, context }
 }
 
 export async function startSite(): Promise<Site> {
   if (!existsSync(SITE)) throw new Error('dist/site is missing: run npm run build')
   const executablePath = BROWSERS.find((path) => path !== '' && existsSync(path))
-  if (!executablePath) throw new Error('no Chromium found: install it, or name it in the environment variable CHROMIUM')
-  mkdirSync(SHOTS, { recursive: true })
+  if (!executablePath) throw new Error('no Chromium found: install it, or set CHROMIUM to its path')
+  mkdirSync(SCREENSHOT_DIR, { recursive: true })
   const serving = await serveSite(SITE, 4500)
   const browser = await chromium.launch({ executablePath, headless: true, args: ARGS })
   return {
     address: serving.address,
-    open: (path, shape = {}) => open(browser, serving, path, shape),
+    open: (path, options = {}) => open(browser, serving, path, options),
     closePages: async () => {
       for (const context of browser.contexts()) await context.close()
     },
@@ -96,7 +96,7 @@ export async function startSite(): Promise<Site> {
   }
 }
 
-/** Everything the terminal shows, from its first line. */
+/** The full terminal text, including scrollback. */
 export const terminalText = (page: Page): Promise<string> =>
   page.evaluate(() => (globalThis as { kubefoldTerminal?: { text: () => string } }).kubefoldTerminal?.text() ?? '')
 
@@ -107,8 +107,8 @@ export async function waitForPrompt(page: Page): Promise<void> {
   })
 }
 
-/** Types a command at the prompt and waits until the prompt is back. */
-export async function command(page: Page, line: string): Promise<void> {
+/** Runs a command and waits for the next prompt. */
+export async function runCommand(page: Page, line: string): Promise<void> {
   await page.locator('.xterm-helper-textarea').focus()
   await page.keyboard.type(line)
   await page.keyboard.press('Enter')
@@ -116,13 +116,13 @@ export async function command(page: Page, line: string): Promise<void> {
   await waitForPrompt(page)
 }
 
-/** The terminal's text once it contains what is looked for. */
-export async function shows(page: Page, text: RegExp): Promise<string> {
-  const began = Date.now()
+/** Waits until the terminal text matches, and returns it. */
+export async function waitForOutput(page: Page, text: RegExp): Promise<string> {
+  const startedAt = Date.now()
   for (;;) {
-    const shown = await terminalText(page)
-    if (text.test(shown)) return shown
-    if (Date.now() - began > PATIENCE_MS) throw new Error(`the terminal never showed ${text}:\n${shown.trim()}`)
+    const output = await terminalText(page)
+    if (text.test(output)) return output
+    if (Date.now() - startedAt > TIMEOUT_MS) throw new Error(`the terminal never showed ${text}:\n${output.trim()}`)
     await page.waitForTimeout(100)
   }
 }
@@ -135,7 +135,7 @@ interface Violation {
   readonly nodes: readonly { readonly html: string }[]
 }
 
-/** What keeps somebody from reading or using the page as it is now. */
+/** Runs axe-core and returns the serious and critical accessibility violations. */
 export async function seriousViolations(page: Page): Promise<readonly string[]> {
   await page.evaluate(AXE)
   const { violations } = await page.evaluate(() =>

@@ -1,7 +1,7 @@
 /** The button beside each lesson command, driven by real pointer events so that an element covering it fails the test. */
 import { join } from 'node:path'
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest'
-import { SHOTS, type Site, shows, startSite, terminalText, waitForPrompt } from './site.ts'
+import { SCREENSHOT_DIR, type Site, startSite, terminalText, waitForOutput, waitForPrompt } from './site.ts'
 
 let site: Site
 
@@ -25,7 +25,7 @@ test.each([
   const box = (await button.boundingBox())!
   const [x, y] = [box.x + box.width / 2, box.y + box.height / 2]
   await (pointer === 'mouse' ? page.mouse.click(x, y) : page.touchscreen.tap(x, y))
-  await shows(page, /\$ kubectl run/)
-  await page.screenshot({ path: join(SHOTS, `type-button-${pointer}.png`) })
+  await waitForOutput(page, /\$ kubectl run/)
+  await page.screenshot({ path: join(SCREENSHOT_DIR, `type-button-${pointer}.png`) })
   expect(complaints).toEqual([])
 })

@@ -1,4 +1,4 @@
-/** The documents of a manifest, as far as their kind and name are concerned. */
+/** Parses a multi-document manifest, typed only as far as kind and name. */
 import { parseAllDocuments } from 'yaml'
 
 export interface Manifest {
@@ -6,7 +6,7 @@ export interface Manifest {
   readonly metadata?: { readonly name?: string; readonly namespace?: string }
 }
 
-/** Those that parse; kubectl says what is wrong with the others. */
+/** Skips documents with syntax errors, which kubectl reports when the file is applied. */
 export const parseYamlDocuments = (text: string): readonly Manifest[] =>
   parseAllDocuments(text).flatMap((document) =>
     document.errors.length > 0 ? [] : ((document.toJS() as Manifest | null) ?? []),

@@ -1,6 +1,6 @@
 /**
- * The examples of Kubernetes' own documentation: every Deployment, Service, ConfigMap and Pod among them is applied to a fresh cluster through
- * the terminal. What is not ready then is explained in `expectations.json` in the cluster's own words, and what is explained must not be ready.
+ * Applies each example from the Kubernetes documentation that contains a Deployment, Service, ConfigMap or Pod to a
+ * fresh cluster. The objects that do not become ready, and the reasons, must match `expectations.json` exactly.
  */
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
@@ -24,7 +24,7 @@ const RESOURCES: Readonly<Record<string, string>> = {
 interface Example {
   readonly path: string
   readonly text: string
-  /** The objects of ours in it: `Deployment default/web`. */
+  /** The objects whose readiness is checked. */
   readonly objects: readonly { readonly kind: string; readonly key: string }[]
 }
 
@@ -44,42 +44,42 @@ const allExamples = (): readonly Example[] =>
     .map(readExample)
     .filter(({ objects }) => objects.length > 0)
 
-/** Without what differs from run to run. */
-const lasting = (text: string): string =>
+/** Removes the parts of a message that vary between runs. */
+const normalizeMessage = (text: string): string =>
   text
     .replace(/Pod \S+(?: and \d+ more)?: /g, '')
     .replace(/back-off \S+ /g, 'back-off ')
     .replace(/pod=\S+/g, 'the Pod')
     .replace(/\([0-9a-f-]{36}\)/g, '')
 
-/** Why objects of an example are not ready; nothing when they are. */
-function unready(base: Cluster, { path, text, objects }: Example): readonly string[] {
+/** Applies an example and returns the reasons why its objects are not ready. */
+function notReadyReasons(base: Cluster, { path, text, objects }: Example): readonly string[] {
   const { act, advance, run, settle, world } = base.fork()
   const file = `example.${path.split('.').at(-1)}`
   act({ type: 'file/saved', terminal: 'main', path: `/home/learner/${file}`, text })
   const applied = run(`kubectl apply -f ${file}`)
   settle(minutes(3))
-  // Some probes begin late, and until then nothing happens.
+  // Some probes have an initial delay, during which the cluster is idle.
   advance(seconds(10))
-  const refused = applied.code === 0 ? [] : applied.err.trim().split('\n')
-  const verdicts = objects.flatMap(({ kind, key }) => {
-    const verdict = judge(world(), RESOURCES[kind]!, key)
-    if (verdict.is === 'ready') return []
-    const because = verdict.is === 'not ready' ? verdict.why().because : []
-    if (refused.length > 0 && verdict.says.includes('deleted')) return []
-    return [`${kind} ${key}: ${[verdict.says, ...because.slice(0, 1)].map(lasting).join(': ')}`]
+  const applyErrors = applied.code === 0 ? [] : applied.err.trim().split('\n')
+  const failures = objects.flatMap(({ kind, key }) => {
+    const health = judge(world(), RESOURCES[kind]!, key)
+    if (health.is === 'ready') return []
+    const causes = health.is === 'not ready' ? health.why().because : []
+    if (applyErrors.length > 0 && health.says.includes('deleted')) return []
+    return [`${kind} ${key}: ${[health.says, ...causes.slice(0, 1)].map(normalizeMessage).join(': ')}`]
   })
-  return [...refused, ...verdicts]
+  return [...applyErrors, ...failures]
 }
 
 describe.skipIf(!existsSync(EXAMPLES))('the examples of the documentation (CORPORA or ../shared/corpora)', () => {
-  test('each is ready, or explained', { timeout: 600_000 }, () => {
+  test('each example becomes ready or fails for the expected reason', { timeout: 600_000 }, () => {
     const base = cluster({ nodes: 3, seed: 1 })
     const examples = allExamples()
     expect(examples.length).toBeGreaterThan(100)
     const found = Object.fromEntries(
       examples.flatMap((example) => {
-        const reasons = unready(base, example)
+        const reasons = notReadyReasons(base, example)
         return reasons.length > 0 ? [[example.path, reasons] as const] : []
       }),
     )
@@ -87,7 +87,7 @@ describe.skipIf(!existsSync(EXAMPLES))('the examples of the documentation (CORPO
     expect(found).toEqual(JSON.parse(readFileSync(EXPECTATIONS, 'utf8')))
   })
 
-  test('the guestbook becomes ready and answers through its frontend', () => {
+  test('the guestbook becomes ready and serves traffic through its frontend', () => {
     const guestbook = cluster({ nodes: 3, seed: 1 })
     const parts = allExamples().filter(({ path }) => path.startsWith('application/guestbook/'))
     expect(parts).toHaveLength(6)
@@ -102,8 +102,8 @@ describe.skipIf(!existsSync(EXAMPLES))('the examples of the documentation (CORPO
         expect(judge(guestbook.world(), RESOURCES[kind]!, key), `${kind} ${key}`).toEqual({ is: 'ready' })
     guestbook.run('kubectl run visitor --image=busybox:1.36 --command -- sleep 3600')
     guestbook.settle()
-    const answer = guestbook.run('kubectl exec visitor -- wget -qO- http://frontend')
-    expect(answer.err).toBe('')
-    expect(answer.out).toContain('Guestbook')
+    const response = guestbook.run('kubectl exec visitor -- wget -qO- http://frontend')
+    expect(response.err).toBe('')
+    expect(response.out).toContain('Guestbook')
   })
 })

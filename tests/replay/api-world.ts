@@ -1,4 +1,4 @@
-/** The world in which a conversation with the API server takes place: a cluster that has been up for a while. */
+/** The cluster interface against which recorded API sessions are replayed. */
 import { handle } from '../../engine/apiserver/handle.ts'
 import type { Request, User } from '../../engine/apiserver/request.ts'
 import type { ApiServer } from '../../engine/apiserver/server.ts'
@@ -9,27 +9,27 @@ export interface ApiWorld {
   readonly now: number
   readonly draw: Draw
   readonly tokens: (token: string) => User | undefined
-  /** The world after a request has changed the server. */
+  /** Returns the cluster with the API server state that a request produced. */
   readonly changed: (server: ApiServer) => ApiWorld
-  /** Lets the rest of the cluster work until an instant. */
+  /** Runs the rest of the cluster until the given time. */
   readonly advance: (until: number) => ApiWorld
 }
 
-/** What a conversation finds there. */
-export interface Surroundings {
+/** The namespaces that must exist before a session starts, and their labels. */
+export interface SessionSetup {
   readonly namespaces: readonly string[]
   readonly labels: Readonly<Record<string, string>>
 }
 
 const RECORDER: User = { name: 'kubernetes-admin', uid: 'u0', groups: ['system:masters', 'system:authenticated'] }
 
-function namespaceRequest(name: string, labels: Surroundings['labels']): Request {
+function namespaceRequest(name: string, labels: SessionSetup['labels']): Request {
   const body = { metadata: { name, ...(Object.keys(labels).length > 0 && { labels }) } }
   return { verb: 'create', resource: 'namespaces', body, user: RECORDER, userAgent: 'recorder' }
 }
 
-/** The world with the namespaces in which the conversation takes place. */
-export function prepared(world: ApiWorld, { namespaces, labels }: Surroundings): ApiWorld {
+/** Creates the namespaces that a session needs. */
+export function createNamespaces(world: ApiWorld, { namespaces, labels }: SessionSetup): ApiWorld {
   let next = world
   for (const name of namespaces) {
     const at = { now: next.now, draw: next.draw }

@@ -2,10 +2,10 @@ import { expect, test } from 'vitest'
 import { replayApi } from './api.ts'
 import '../../engine/parts/index.ts'
 
-const ours = new URL('testdata/api', import.meta.url).pathname
+const testdata = new URL('testdata/api', import.meta.url).pathname
 
-test('conversations of our own are answered as a real server answered them', () => {
-  const items = [...replayApi(ours)]
+test('the API server matches the sessions recorded from a real one', () => {
+  const items = [...replayApi(testdata)]
   expect(items.filter(({ agrees }) => !agrees)).toEqual([])
   expect(items.length).toBeGreaterThanOrEqual(6)
 })

@@ -1,6 +1,6 @@
 /**
- * Replays conversations with a real API server against ours, in process, through the HTTP door. A conversation agrees when every
- * exchange of it does: status, headers, the whole body, and the events of its watches.
+ * Replays sessions recorded from a real kube-apiserver against the simulated HTTP handler, in process. A session passes
+ * if every response matches: status code, headers, body and watch events.
  */
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -13,12 +13,12 @@ import { type Connection, serveHttp } from '../../engine/apiserver/http/serve-ht
 import { transformWatchEvents } from '../../engine/apiserver/http/transform-watch.ts'
 import type { User } from '../../engine/apiserver/request.ts'
 import { nextEvents, type Watch } from '../../engine/apiserver/watch.ts'
-import type { ApiWorld, Surroundings } from './api-world.ts'
+import type { ApiWorld, SessionSetup } from './api-world.ts'
 import { clusterWorld } from './cluster-world.ts'
 import { matchPaths, matchValue, valueAtPath } from './match.ts'
 import type { Replay } from './replay.ts'
-import { type Bindings, newBindings, substituted } from './symbols.ts'
-import { askWebhook, type Received } from './webhook.ts'
+import { type Bindings, newBindings, substitute } from './symbols.ts'
+import { callWebhook, type Received } from './webhook.ts'
 
 interface RecordedRequest {
   readonly method: string
@@ -65,7 +65,7 @@ interface Step {
   readonly received?: unknown
 }
 
-interface Conversation {
+interface RecordedSession {
   readonly id: string
   readonly namespaces?: readonly string[]
   readonly labels?: Readonly<Record<string, string>>
@@ -81,47 +81,50 @@ const USERS: Readonly<Record<string, User>> = {
   bob: { name: 'bob', uid: 'u2', groups: [''] },
 }
 
-const NOBODY: Connection = { tokens: () => undefined }
+const ANONYMOUS: Connection = { tokens: () => undefined }
 
 interface OpenWatch {
   readonly watch: Watch
   readonly form: ResponseFormat
   readonly include: IncludeObject | undefined
-  /** What came since the conversation last looked. */
+  /** Watch events received since the session last read them. */
   readonly told: readonly unknown[]
 }
 
-/** A conversation under way. */
-interface Play {
+/** The state of a session being replayed. */
+interface ReplayState {
   world: ApiWorld
   now: number
-  /** Tokens with which lists went on, the latest first. */
+  /** Continue tokens from list responses, newest first. */
   continueTokens: readonly string[]
-  /** The last response that carried an object: unnamed values of requests to come were taken from it. */
+  /** The last response that contained an object. Unbound placeholders in later requests take their values from it. */
   lastObject: unknown
-  /** Which of the versions that came an unnamed one is taken for: that of the last object, or another, the latest first. */
+  /**
+   * The resourceVersion to try for an unbound placeholder: 0 is that of the last object, then the others, newest first.
+   */
   readonly guess: number
-  /** Whether there would have been another one to take. */
+  /** Whether another candidate resourceVersion remains to be tried. */
   isUnsure: boolean
-  /** Versions of the objects that came. */
+  /** The resourceVersions of the objects received. */
   readonly versions: Set<number>
   readonly bindings: Bindings
   readonly watches: Map<string, OpenWatch>
-  /** Objects that came, the latest first. */
+  /** The objects received, newest first. */
   seen: readonly Named[]
-  /** Tokens that were given out. */
+  /** The ServiceAccount tokens issued. */
   readonly tokens: string[]
-  /** What the webhook was asked since the conversation last looked. */
+  /** Webhook requests received since the session last read them. */
   readonly received: Received[]
 }
 
-const given = <T>(key: string, value: T | undefined): Record<string, T> => (value === undefined ? {} : { [key]: value })
+const optionalField = <T>(key: string, value: T | undefined): Record<string, T> =>
+  value === undefined ? {} : { [key]: value }
 
-function doorFor(as: RecordedRequest['as'], play: Play): readonly [Connection, Record<string, string>] {
-  if (as === 'anonymous') return [NOBODY, {}]
-  if (as === undefined || typeof as === 'string') return [{ ...NOBODY, user: USERS[as ?? 'admin']! }, {}]
-  if (as.token !== undefined) return [NOBODY, { authorization: `Bearer ${substituted(as.token, play.bindings)}` }]
-  return [{ ...NOBODY, user: ADMIN }, {}]
+function credentialsFor(as: RecordedRequest['as'], state: ReplayState): readonly [Connection, Record<string, string>] {
+  if (as === 'anonymous') return [ANONYMOUS, {}]
+  if (as === undefined || typeof as === 'string') return [{ ...ANONYMOUS, user: USERS[as ?? 'admin']! }, {}]
+  if (as.token !== undefined) return [ANONYMOUS, { authorization: `Bearer ${substitute(as.token, state.bindings)}` }]
+  return [{ ...ANONYMOUS, user: ADMIN }, {}]
 }
 
 function impersonation(as: RecordedRequest['as']): Record<string, string | readonly string[]> {
@@ -129,13 +132,13 @@ function impersonation(as: RecordedRequest['as']): Record<string, string | reado
   const extra = Object.entries(as.extra ?? {}).map(([key, values]) => [`impersonate-extra-${key}`, values] as const)
   return {
     'impersonate-user': as.user,
-    ...given('impersonate-group', as.groups),
-    ...given('impersonate-uid', as.uid),
+    ...optionalField('impersonate-group', as.groups),
+    ...optionalField('impersonate-uid', as.uid),
     ...Object.fromEntries(extra),
   }
 }
 
-/** JSON as the recorder wrote it, with blanks: some refusals quote the body. */
+/** Formats JSON with spaces, as the recorder did, because some error messages quote the request body. */
 function spacedJson(value: unknown): string {
   if (Array.isArray(value)) return `[${value.map(spacedJson).join(', ')}]`
   if (typeof value !== 'object' || value === null) return JSON.stringify(value)
@@ -143,58 +146,60 @@ function spacedJson(value: unknown): string {
   return `{${entries.join(', ')}}`
 }
 
-const pem = (what: string): string =>
-  Buffer.from(`-----BEGIN ${what}-----\nMIIB\n-----END ${what}-----\n`).toString('base64')
+const pem = (label: string): string =>
+  Buffer.from(`-----BEGIN ${label}-----\nMIIB\n-----END ${label}-----\n`).toString('base64')
 
-/** Certificates were not written down: any will do. */
+/** Certificates were redacted in the recording, so any certificate can be substituted. */
 const withCertificates = (json: string): string =>
   json.replace(/"(\w+)": ?"<cert>"/g, (_all, field) => {
-    const what = field === 'request' ? 'CERTIFICATE REQUEST' : 'CERTIFICATE'
-    return `${JSON.stringify(field)}: ${JSON.stringify(pem(what))}`
+    const label = field === 'request' ? 'CERTIFICATE REQUEST' : 'CERTIFICATE'
+    return `${JSON.stringify(field)}: ${JSON.stringify(pem(label))}`
   })
 
-function bodyText(request: RecordedRequest, play: Play): string {
-  const { bindings } = play
-  if (request.body !== undefined) return substituted(withCertificates(spacedJson(request.body)), bindings)
+function bodyText(request: RecordedRequest, state: ReplayState): string {
+  const { bindings } = state
+  if (request.body !== undefined) return substitute(withCertificates(spacedJson(request.body)), bindings)
   if (request.base64 !== undefined)
     return Buffer.from(request.base64, 'base64').toString(request.type?.includes('protobuf') ? 'latin1' : 'utf8')
-  if (request.size) return sized(request.size)
-  return substituted(request.raw ?? request.yaml ?? '', bindings)
+  if (request.size) return paddedBody(request.size)
+  return substitute(request.raw ?? request.yaml ?? '', bindings)
 }
 
-function sized({ before = '', fill = 'a', bytes, after = '' }: NonNullable<RecordedRequest['size']>): string {
-  const room = bytes - before.length - after.length
-  return before + fill.repeat(Math.ceil(room / fill.length)).slice(0, room) + after
+function paddedBody({ before = '', fill = 'a', bytes, after = '' }: NonNullable<RecordedRequest['size']>): string {
+  const fillLength = bytes - before.length - after.length
+  return before + fill.repeat(Math.ceil(fillLength / fill.length)).slice(0, fillLength) + after
 }
 
-const lowered = (headers: RecordedRequest['headers'] = {}): Record<string, string | readonly string[]> =>
+const lowercaseHeaders = (headers: RecordedRequest['headers'] = {}): Record<string, string | readonly string[]> =>
   Object.fromEntries(Object.entries(headers).map(([name, value]) => [name.toLowerCase(), value]))
 
-const SAVED: Readonly<Record<string, string>> = {
+const PLACEHOLDER_PATHS: Readonly<Record<string, string>> = {
   uid: 'metadata.uid',
   rv: 'metadata.resourceVersion',
   ip: 'spec.clusterIP',
 }
 
 /**
- * The recorder saved values out of responses that are recorded in part only. A symbol that a request is the first to name
- * stands for that value of the last object that came; a version may be that of an earlier one, if the rest then fits.
+ * The recorder reused values from responses that were only partly recorded. A placeholder that first appears in a
+ * request is bound to that field of the last object received. A resourceVersion may come from an earlier object if the
+ * rest of the session then matches.
  */
-function bindSaved(request: RecordedRequest, play: Play): void {
-  const { bindings, lastObject } = play
+function bindFromLastObject(request: RecordedRequest, state: ReplayState): void {
+  const { bindings, lastObject } = state
   for (const [symbol, kind] of JSON.stringify(request).matchAll(/\$(uid|rv|ip)\d+/g)) {
     if (bindings.values.has(symbol)) continue
     const value =
-      (kind === 'rv' && (versionByOrder(symbol, play) ?? guessed(play))) || valueAtPath(lastObject, SAVED[kind!]!)
+      (kind === 'rv' && (versionByOrder(symbol, state) ?? guessResourceVersion(state))) ||
+      valueAtPath(lastObject, PLACEHOLDER_PATHS[kind!]!)
     if (typeof value === 'string') bindings.values.set(symbol, value)
   }
 }
 
-function guessed(play: Play): string | undefined {
-  const last = Number(valueAtPath(play.lastObject, SAVED.rv!))
-  const others = [...play.versions].filter((version) => version !== last).sort((a, b) => b - a)
-  play.isUnsure ||= others.length > play.guess
-  return play.guess === 0 ? undefined : others[play.guess - 1]?.toString()
+function guessResourceVersion(state: ReplayState): string | undefined {
+  const last = Number(valueAtPath(state.lastObject, PLACEHOLDER_PATHS.rv!))
+  const others = [...state.versions].filter((version) => version !== last).sort((a, b) => b - a)
+  state.isUnsure ||= others.length > state.guess
+  return state.guess === 0 ? undefined : others[state.guess - 1]?.toString()
 }
 
 interface Named {
@@ -202,52 +207,59 @@ interface Named {
   readonly metadata?: { readonly name?: string; readonly uid?: string }
 }
 
-/** What a reference names is known by its name, and a generated name by its beginning. */
-function bindByName(request: RecordedRequest, { bindings, seen }: Play): void {
+/** Binds UID placeholders by the name in the object reference, and generated suffixes by the name prefix. */
+function bindByName(request: RecordedRequest, { bindings, seen }: ReplayState): void {
   const text = `${JSON.stringify(request.body ?? '')} ${request.path}`
   for (const [, name, symbol] of text.matchAll(/"name":"([^"]+)","uid":"(\$uid\d+)"/g)) {
-    const uid = seen.find((one) => one.metadata?.name === name)?.metadata?.uid
+    const uid = seen.find((object) => object.metadata?.name === name)?.metadata?.uid
     if (uid && !bindings.values.has(symbol!)) bindings.values.set(symbol!, uid)
   }
   for (const [, start, symbol] of text.matchAll(/\/([a-z0-9.-]+-)(\$rand\d+)/g)) {
-    const name = seen.find((one) => one.metadata?.name?.startsWith(start!))?.metadata?.name
+    const name = seen.find((object) => object.metadata?.name?.startsWith(start!))?.metadata?.name
     if (name && !bindings.values.has(symbol!)) bindings.values.set(symbol!, name.slice(start!.length))
   }
 }
 
 const numberOf = (symbol: string): number => Number(symbol.slice('$rv'.length))
 
-/** Symbols of versions are numbered in their order: one between two known ones is known when as many versions lie between. */
-function versionByOrder(symbol: string, { bindings, versions }: Play): string | undefined {
-  const known = [...bindings.values].filter(([other]) => other.startsWith('$rv'))
+/**
+ * resourceVersion placeholders are numbered in order. One between two bound placeholders can be inferred if the same
+ * number of versions was seen between them.
+ */
+function versionByOrder(symbol: string, { bindings, versions }: ReplayState): string | undefined {
+  const bound = [...bindings.values].filter(([other]) => other.startsWith('$rv'))
   const at = numberOf(symbol)
-  const below = Math.max(0, ...known.map(([other]) => numberOf(other)).filter((number) => number < at))
-  const above = Math.min(...known.map(([other]) => numberOf(other)).filter((number) => number > at))
+  const below = Math.max(0, ...bound.map(([other]) => numberOf(other)).filter((number) => number < at))
+  const above = Math.min(...bound.map(([other]) => numberOf(other)).filter((number) => number > at))
   if (above === Number.POSITIVE_INFINITY) return undefined
-  const least = Number(bindings.values.get(`$rv${below}`) ?? 0)
-  const most = Number(bindings.values.get(`$rv${above}`))
-  const between = [...versions].filter((version) => version > least && version < most).sort((a, b) => a - b)
+  const lower = Number(bindings.values.get(`$rv${below}`) ?? 0)
+  const upper = Number(bindings.values.get(`$rv${above}`))
+  const between = [...versions].filter((version) => version > lower && version < upper).sort((a, b) => a - b)
   return between.length === above - below - 1 ? String(between[at - below - 1]) : undefined
 }
 
-function httpRequest(request: RecordedRequest, play: Play, door: Record<string, string>): HttpRequest {
-  bindByName(request, play)
-  bindSaved(request, play)
-  const text = bodyText(request, play)
-  const path = substituted(request.path, play.bindings)
+function httpRequest(
+  request: RecordedRequest,
+  state: ReplayState,
+  authentication: Record<string, string>,
+): HttpRequest {
+  bindByName(request, state)
+  bindFromLastObject(request, state)
+  const text = bodyText(request, state)
+  const path = substitute(request.path, state.bindings)
   const type = request.type ?? (request.body === undefined ? undefined : 'application/json')
   const headers = {
     'user-agent': 'recorder',
-    ...given('accept', request.accept),
-    ...given('content-type', type),
+    ...optionalField('accept', request.accept),
+    ...optionalField('content-type', type),
     ...impersonation(request.as),
-    ...door,
-    ...lowered(request.headers),
+    ...authentication,
+    ...lowercaseHeaders(request.headers),
   }
   return { method: request.method, path, headers, body: text }
 }
 
-const USUAL: Readonly<Record<string, unknown>> = {
+const DEFAULT_HEADERS: Readonly<Record<string, unknown>> = {
   'Content-Type': 'application/json',
   'Cache-Control': 'no-cache, private',
 }
@@ -260,11 +272,11 @@ function matchHeaders(expected: RecordedResponse, actual: HttpResponse, bindings
     unknown
   >
   const bodiless = expected.status === 204
-  const wanted: Record<string, unknown> = { ...(bodiless ? {} : USUAL), ...recorded }
+  const required: Record<string, unknown> = { ...(bodiless ? {} : DEFAULT_HEADERS), ...recorded }
   for (const name of SERVER_HEADERS)
     if (name in actual.headers === absent.includes(name))
       return `header ${name}: expected ${absent.includes(name) ? 'none' : 'one'}`
-  for (const [name, value] of Object.entries(wanted)) {
+  for (const [name, value] of Object.entries(required)) {
     const found = actual.headers[name]
     if (value === null) {
       if (found !== undefined) return `header ${name}: expected none, got ${found}`
@@ -274,10 +286,10 @@ function matchHeaders(expected: RecordedResponse, actual: HttpResponse, bindings
     const difference = matchValue(value, comparable, bindings, `header ${name}`)
     if (difference) return difference
   }
-  const more = Object.keys(actual.headers).find(
-    (name) => !(name in wanted) && !SERVER_HEADERS.includes(name) && !(bodiless && name in USUAL),
+  const unexpected = Object.keys(actual.headers).find(
+    (name) => !(name in required) && !SERVER_HEADERS.includes(name) && !(bodiless && name in DEFAULT_HEADERS),
   )
-  return more === undefined ? undefined : `header ${more}: expected none, got ${actual.headers[more]}`
+  return unexpected === undefined ? undefined : `header ${unexpected}: expected none, got ${actual.headers[unexpected]}`
 }
 
 function matchResponse(expected: RecordedResponse, actual: HttpResponse, bindings: Bindings): string | undefined {
@@ -290,113 +302,118 @@ function matchResponse(expected: RecordedResponse, actual: HttpResponse, binding
   return expected.body === undefined ? undefined : matchValue(expected.body, actual.body, bindings)
 }
 
-/** Outside of the world there is nobody but the webhook. */
+/** The webhook is the only external endpoint. */
 const call =
-  ({ received }: Play) =>
-  (service: string, question: unknown): unknown =>
-    service === 'webhook' && (question as WebhookCall).url.startsWith('https://webhook.example/')
-      ? askWebhook(question as WebhookCall, received)
+  ({ received }: ReplayState) =>
+  (service: string, payload: unknown): unknown =>
+    service === 'webhook' && (payload as WebhookCall).url.startsWith('https://webhook.example/')
+      ? callWebhook(payload as WebhookCall, received)
       : undefined
 
-const at = (play: Play) => ({ now: play.now, draw: play.world.draw, call: call(play) })
+const at = (state: ReplayState) => ({ now: state.now, draw: state.world.draw, call: call(state) })
 
-function send(play: Play, request: RecordedRequest): HttpResponse {
-  const [door, headers] = doorFor(request.as, play)
-  const http = httpRequest(request, play, headers)
-  const [server, response] = serveHttp(play.world.server, http, { ...door, tokens: play.world.tokens }, at(play))
-  play.world = play.world.changed(server)
-  passTime(play, LATENCY)
+function send(state: ReplayState, request: RecordedRequest): HttpResponse {
+  const [authentication, headers] = credentialsFor(request.as, state)
+  const http = httpRequest(request, state, headers)
+  const [server, response] = serveHttp(
+    state.world.server,
+    http,
+    { ...authentication, tokens: state.world.tokens },
+    at(state),
+  )
+  state.world = state.world.changed(server)
+  advanceTime(state, LATENCY)
   const token = valueAtPath(response.body, 'metadata.continue')
-  if (typeof token === 'string') play.continueTokens = [token, ...play.continueTokens]
+  if (typeof token === 'string') state.continueTokens = [token, ...state.continueTokens]
   const items = (valueAtPath(response.body, 'items') ?? [response.body]) as readonly Named[]
-  if (Array.isArray(items)) play.seen = [...items.filter((item) => item?.metadata?.name), ...play.seen]
+  if (Array.isArray(items)) state.seen = [...items.filter((item) => item?.metadata?.name), ...state.seen]
   const issued = valueAtPath(response.body, 'status.token')
-  if (typeof issued === 'string') play.tokens.push(issued)
+  if (typeof issued === 'string') state.tokens.push(issued)
   if (valueAtPath(response.body, 'metadata.uid') !== undefined) {
-    play.lastObject = response.body
-    play.versions.add(Number(valueAtPath(response.body, 'metadata.resourceVersion')))
+    state.lastObject = response.body
+    state.versions.add(Number(valueAtPath(response.body, 'metadata.resourceVersion')))
   }
   return response
 }
 
-/** Whatever a watch has to tell now, in the form it was asked for. */
-function listening(play: Play, open: OpenWatch): OpenWatch {
-  const [watch, events] = nextEvents(open.watch, play.world.server.store, play.now)
-  const told = transformWatchEvents(events, open.watch, open.form, play.now, open.include)
-  return { ...open, watch, told: [...open.told, ...told] }
+/** Collects the pending events of a watch in the negotiated representation. */
+function pollWatch(state: ReplayState, open: OpenWatch): OpenWatch {
+  const [watch, events] = nextEvents(open.watch, state.world.server.store, state.now)
+  const delivered = transformWatchEvents(events, open.watch, open.form, state.now, open.include)
+  return { ...open, watch, told: [...open.told, ...delivered] }
 }
 
-function listen(play: Play): void {
-  for (const [name, open] of play.watches) play.watches.set(name, listening(play, open))
+function pollWatches(state: ReplayState): void {
+  for (const [name, open] of state.watches) state.watches.set(name, pollWatch(state, open))
 }
 
 const watchOf = ({ watch }: HttpResponse): OpenWatch => ({ ...watch!, told: [] })
 
-function exchange(play: Play, { request, response, watch: name }: Step): string | undefined {
-  const actual = send(play, request!)
-  if (!actual.watch) return matchResponse(response!, actual, play.bindings)
+function replayRequest(state: ReplayState, { request, response, watch: name }: Step): string | undefined {
+  const actual = send(state, request!)
+  if (!actual.watch) return matchResponse(response!, actual, state.bindings)
   if (name !== undefined) {
-    play.watches.set(name, watchOf(actual))
-    return matchResponse(response!, actual, play.bindings)
+    state.watches.set(name, watchOf(actual))
+    return matchResponse(response!, actual, state.bindings)
   }
-  const { told } = listening(play, watchOf(actual))
-  const body = (told.length === 1 ? told[0] : told) as HttpResponse['body']
-  return matchResponse(response!, { ...actual, body }, play.bindings)
+  const { told: delivered } = pollWatch(state, watchOf(actual))
+  const body = (delivered.length === 1 ? delivered[0] : delivered) as HttpResponse['body']
+  return matchResponse(response!, { ...actual, body }, state.bindings)
 }
 
 const TOKEN = '<jwt>'
 const CONTINUE = '<continue>'
 
-const copyOf = (play: Play): Play => ({
-  ...play,
-  versions: new Set(play.versions),
-  bindings: { values: new Map(play.bindings.values), atLeast: [...play.bindings.atLeast] },
-  watches: new Map(play.watches),
-  tokens: [...play.tokens],
-  received: [...play.received],
+const copyOf = (state: ReplayState): ReplayState => ({
+  ...state,
+  versions: new Set(state.versions),
+  bindings: { values: new Map(state.bindings.values), atLeast: [...state.bindings.atLeast] },
+  watches: new Map(state.watches),
+  tokens: [...state.tokens],
+  received: [...state.received],
 })
 
-/** Tokens were not recorded. It was one of those given out, and shows by the answer which. */
-function exchangeWithToken(play: Play, step: Step): string | undefined {
+/** Tokens were redacted, so each issued token is tried until the response matches. */
+function replayRequestWithToken(state: ReplayState, step: Step): string | undefined {
   const request = JSON.stringify(step.request)
-  const [placeholder, tokens] = request.includes(TOKEN) ? [TOKEN, play.tokens] : [CONTINUE, play.continueTokens]
-  if (!request.includes(placeholder)) return exchange(play, step)
+  const [placeholder, tokens] = request.includes(TOKEN) ? [TOKEN, state.tokens] : [CONTINUE, state.continueTokens]
+  if (!request.includes(placeholder)) return replayRequest(state, step)
   let difference: string | undefined
   for (const token of tokens) {
-    const tried = copyOf(play)
-    const found = exchange(tried, { ...step, request: JSON.parse(request.replaceAll(placeholder, token)) })
-    if (found === undefined) return void Object.assign(play, tried)
+    const attempt = copyOf(state)
+    const found = replayRequest(attempt, { ...step, request: JSON.parse(request.replaceAll(placeholder, token)) })
+    if (found === undefined) return void Object.assign(state, attempt)
     difference ??= found
   }
-  return difference ?? 'no token was given out'
+  return difference ?? 'no token was issued'
 }
 
-const LONGEST_WATCH = 10_000
+const WATCH_TIMEOUT = 10_000
 
-/** The recorder listened until the server hung up. */
-function untilEnded(play: Play, name: string): void {
-  for (const end = play.now + LONGEST_WATCH; play.now < end && !play.watches.get(name)!.watch.ended; ) {
-    passTime(play, 500)
-    listen(play)
+/** The recorder read the watch until the server closed it. */
+function untilEnded(state: ReplayState, name: string): void {
+  for (const end = state.now + WATCH_TIMEOUT; state.now < end && !state.watches.get(name)!.watch.ended; ) {
+    advanceTime(state, 500)
+    pollWatches(state)
   }
 }
 
-function events(play: Play, step: Step): string | undefined {
+function events(state: ReplayState, step: Step): string | undefined {
   const name = step.events!
-  if (!play.watches.has(name)) return `no watch ${name}`
-  if (step.ended) untilEnded(play, name)
-  const open = play.watches.get(name)!
-  play.watches.set(name, { ...open, told: [] })
-  return matchEvents(open, step, play.bindings)
+  if (!state.watches.has(name)) return `no watch ${name}`
+  if (step.ended) untilEnded(state, name)
+  const open = state.watches.get(name)!
+  state.watches.set(name, { ...open, told: [] })
+  return matchEvents(open, step, state.bindings)
 }
 
-function matchEvents({ told, watch }: OpenWatch, step: Step, bindings: Bindings): string | undefined {
+function matchEvents({ told: delivered, watch }: OpenWatch, step: Step, bindings: Bindings): string | undefined {
   const got = step.got ?? []
-  if (told.length !== got.length)
-    return `events: expected ${got.length}, got ${told.length}: ${JSON.stringify(told).slice(0, 300)}`
+  if (delivered.length !== got.length)
+    return `events: expected ${got.length}, got ${delivered.length}: ${JSON.stringify(delivered).slice(0, 300)}`
   if ((step.ended ?? false) !== watch.ended) return `ended: expected ${step.ended ?? false}, got ${watch.ended}`
   for (const [i, expected] of got.entries()) {
-    const event = told[i] as { readonly type: string; readonly object: unknown }
+    const event = delivered[i] as { readonly type: string; readonly object: unknown }
     if (event.type !== expected.type) return `event ${i}: expected ${expected.type}, got ${event.type}`
     const difference = step.only
       ? matchPaths(expected.object, event.object, bindings)
@@ -406,8 +423,8 @@ function matchEvents({ told, watch }: OpenWatch, step: Step, bindings: Bindings)
   return undefined
 }
 
-function isReached(wanted: Readonly<Record<string, unknown>>, actual: HttpResponse): boolean {
-  return Object.entries(wanted).every(([path, value]) => {
+function isReached(required: Readonly<Record<string, unknown>>, actual: HttpResponse): boolean {
+  return Object.entries(required).every(([path, value]) => {
     if (path === 'status-code') return actual.code === value
     const found = valueAtPath(actual.body, path)
     if (value === '*') return found !== undefined && found !== null
@@ -415,54 +432,55 @@ function isReached(wanted: Readonly<Record<string, unknown>>, actual: HttpRespon
   })
 }
 
-/** How long an exchange took the recorder. */
+/** The round-trip time of a recorded request. */
 const LATENCY = 12
 
-/** As long as the recorder waited. */
-const LONGEST_WAIT = 60_000
-const LOOK_EVERY = 250
+/** The recorder's timeout. */
+const WAIT_TIMEOUT = 60_000
+const POLL_INTERVAL = 250
 
-function wait(play: Play, { wait: wanted, response }: Step): string | undefined {
-  const deadline = play.now + LONGEST_WAIT
+function wait(state: ReplayState, { wait: required, response }: Step): string | undefined {
+  const deadline = state.now + WAIT_TIMEOUT
   for (;;) {
-    const actual = send(play, { method: 'GET', path: wanted!.path })
-    if (isReached(wanted!.for, actual)) return matchResponse(response!, actual, play.bindings)
-    if (play.now > deadline)
-      return `waited in vain for ${JSON.stringify(wanted!.for)}, got ${JSON.stringify(actual.body)?.slice(0, 200)}`
-    passTime(play, LOOK_EVERY)
+    const actual = send(state, { method: 'GET', path: required!.path })
+    if (isReached(required!.for, actual)) return matchResponse(response!, actual, state.bindings)
+    if (state.now > deadline)
+      return `timed out waiting for ${JSON.stringify(required!.for)}, got ${JSON.stringify(actual.body)?.slice(0, 200)}`
+    advanceTime(state, POLL_INTERVAL)
   }
 }
 
-function passTime(play: Play, duration: number): void {
-  play.now += duration
-  play.world = play.world.advance(play.now)
+function advanceTime(state: ReplayState, duration: number): void {
+  state.now += duration
+  state.world = state.world.advance(state.now)
 }
 
-function sleep(play: Play, { sleep: seconds }: Step): undefined {
-  passTime(play, Math.round(seconds! * 1000))
+function sleep(state: ReplayState, { sleep: seconds }: Step): undefined {
+  advanceTime(state, Math.round(seconds! * 1000))
 }
 
-function perform(play: Play, step: Step): string | undefined {
-  if (step.wait) return wait(play, step)
-  if (step.request) return exchangeWithToken(play, step)
-  if (step.events !== undefined) return events(play, step)
-  if (step.sleep !== undefined) return sleep(play, step)
-  if (step.received !== undefined) return matchValue(step.received, play.received.splice(0), play.bindings, 'received')
-  if (step.close !== undefined) return void play.watches.delete(step.close)
+function runStep(state: ReplayState, step: Step): string | undefined {
+  if (step.wait) return wait(state, step)
+  if (step.request) return replayRequestWithToken(state, step)
+  if (step.events !== undefined) return events(state, step)
+  if (step.sleep !== undefined) return sleep(state, step)
+  if (step.received !== undefined)
+    return matchValue(step.received, state.received.splice(0), state.bindings, 'received')
+  if (step.close !== undefined) return void state.watches.delete(step.close)
   return `unknown step ${Object.keys(step).join()}`
 }
 
-export type MakeWorld = (surroundings: Surroundings) => ApiWorld
+export type MakeWorld = (setup: SessionSetup) => ApiWorld
 
-function playThrough(
+function replaySteps(
   steps: readonly Step[],
-  conversation: Conversation,
+  session: RecordedSession,
   makeWorld: MakeWorld,
   guess = 0,
 ): string | undefined {
-  const { namespaces = conversation.id.startsWith('fresh-') ? [] : ['sandbox'], labels = {} } = conversation
+  const { namespaces = session.id.startsWith('fresh-') ? [] : ['sandbox'], labels = {} } = session
   const world = makeWorld({ namespaces, labels })
-  const play: Play = {
+  const state: ReplayState = {
     world,
     now: world.now,
     continueTokens: [],
@@ -477,44 +495,44 @@ function playThrough(
     seen: [],
   }
   for (const [i, step] of steps.entries()) {
-    const difference = perform(play, step)
-    listen(play)
+    const difference = runStep(state, step)
+    pollWatches(state)
     const about = step.request ? `${step.request.method} ${step.request.path}` : Object.keys(step)[0]
     if (!difference) continue
-    const fitsOtherwise = play.isUnsure && playThrough(steps, conversation, makeWorld, guess + 1) === undefined
-    return fitsOtherwise ? undefined : `step ${i} (${about}): ${difference}`
+    const matchesWithNextGuess = state.isUnsure && replaySteps(steps, session, makeWorld, guess + 1) === undefined
+    return matchesWithNextGuess ? undefined : `step ${i} (${about}): ${difference}`
   }
   return undefined
 }
 
-/** Where plays of one conversation differed, agreeing with one of them is enough. */
-function difference(conversation: Conversation, makeWorld: MakeWorld): string | undefined {
-  const plays = conversation.runs ?? [conversation.steps ?? []]
-  const differences = plays.map((steps) => playThrough(steps, conversation, makeWorld))
+/** If a session was recorded in several variants, matching any one is enough. */
+function difference(session: RecordedSession, makeWorld: MakeWorld): string | undefined {
+  const variants = session.runs ?? [session.steps ?? []]
+  const differences = variants.map((steps) => replaySteps(steps, session, makeWorld))
   return differences.includes(undefined) ? undefined : differences[0]
 }
 
-const PROSE = ['openapi']
+const SKIPPED_AREAS = ['openapi']
 
-/** Replays conversations in worlds of one's own making: a whole cluster where controllers are to answer. */
+/** Replays sessions against clusters built by `makeWorld`. */
 export const replayApiIn = (makeWorld: MakeWorld): Replay =>
-  function* (directory, isWanted = () => true) {
+  function* (directory, isSelected = () => true) {
     bringDescriptions()
     const areas = readdirSync(directory, { withFileTypes: true }).filter(
-      ({ name }) => !name.includes('.') && !PROSE.includes(name) && isWanted(name),
+      ({ name }) => !name.includes('.') && !SKIPPED_AREAS.includes(name) && isSelected(name),
     )
     for (const { name: area } of areas)
       for (const file of readdirSync(join(directory, area))
         .filter((name) => name.endsWith('.json'))
         .sort()) {
-        const conversation = JSON.parse(readFileSync(join(directory, area, file), 'utf8')) as Conversation
-        const found = attempted(() => difference(conversation, makeWorld))
-        yield { id: conversation.id, area, agrees: found === undefined, ...given('difference', found) }
+        const session = JSON.parse(readFileSync(join(directory, area, file), 'utf8')) as RecordedSession
+        const found = catchAsDifference(() => difference(session, makeWorld))
+        yield { id: session.id, area, agrees: found === undefined, ...optionalField('difference', found) }
       }
   }
 
-/** What throws does not agree. */
-function attempted(compare: () => string | undefined): string | undefined {
+/** Reports an exception as a difference. */
+function catchAsDifference(compare: () => string | undefined): string | undefined {
   try {
     return compare()
   } catch (error) {
@@ -522,5 +540,5 @@ function attempted(compare: () => string | undefined): string | undefined {
   }
 }
 
-/** A control plane without nodes, as the recorder had it. */
+/** Uses a control plane without nodes, as the recorder did. */
 export const replayApi: Replay = replayApiIn(clusterWorld)

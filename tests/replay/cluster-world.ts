@@ -1,4 +1,4 @@
-/** A world for conversations with the API server in which the control plane works: controllers and scheduler, but no nodes. */
+/** The cluster for replaying API sessions: a control plane with controllers and a scheduler, but no nodes. */
 import type { User } from '../../engine/apiserver/request.ts'
 import type { ApiServer } from '../../engine/apiserver/server.ts'
 import { newCluster } from '../../engine/cluster/presets/cluster.ts'
@@ -7,8 +7,8 @@ import { dispatchWatchEvents } from '../../engine/cluster/watch-dispatch.ts'
 import type { World } from '../../engine/cluster/world.ts'
 import { withoutHistory } from '../../engine/etcd/store.ts'
 import { drawForSeed } from '../../engine/std/draw.ts'
-import type { ApiWorld, Surroundings } from './api-world.ts'
-import { prepared } from './api-world.ts'
+import type { ApiWorld, SessionSetup } from './api-world.ts'
+import { createNamespaces } from './api-world.ts'
 
 const TOKENS: Readonly<Record<string, User>> = {
   'admin-token': { name: 'kubernetes-admin', uid: 'u0', groups: ['system:masters'] },
@@ -17,35 +17,35 @@ const TOKENS: Readonly<Record<string, User>> = {
 }
 
 const SEED = 1
-const WARM = 30_000
+const WARMUP_MILLIS = 30_000
 
-function worldAs(world: World): ApiWorld {
+function toApiWorld(world: World): ApiWorld {
   return {
     server: world.server,
     now: world.now,
     draw: drawForSeed(SEED),
     tokens: (token) => TOKENS[token],
-    changed: (server: ApiServer) => worldAs(dispatchWatchEvents(world, { ...world, server })),
-    advance: (until: number) => worldAs(run(world, Math.max(until, world.now))),
+    changed: (server: ApiServer) => toApiWorld(dispatchWatchEvents(world, { ...world, server })),
+    advance: (until: number) => toApiWorld(run(world, Math.max(until, world.now))),
   }
 }
 
-/** Everything so far is long ago: its versions are forgotten. */
-function forgetting(world: World): World {
+/** Compacts the store, so that earlier resourceVersions have expired. */
+function compactHistory(world: World): World {
   const { store } = world.server
   return { ...world, server: { ...world.server, store: withoutHistory(store) } }
 }
 
 let warm: World | undefined
 
-/** The same for every conversation, as worlds are values. */
+/** Shared by all sessions, which is safe because a World is immutable. */
 const warmCluster = (): World =>
-  (warm ??= forgetting(run(newCluster({ seed: SEED, machines: [], addons: false }), WARM)))
+  (warm ??= compactHistory(run(newCluster({ seed: SEED, machines: [], addons: false }), WARMUP_MILLIS)))
 
-/** A namespace is ready when its account and certificates are there. */
+/** Time for controllers to create the default ServiceAccount and root CA ConfigMap of a namespace. */
 const READY_AFTER = 2000
 
-export function clusterWorld(surroundings: Surroundings): ApiWorld {
-  const world = prepared(worldAs(warmCluster()), surroundings)
+export function clusterWorld(setup: SessionSetup): ApiWorld {
+  const world = createNamespaces(toApiWorld(warmCluster()), setup)
   return world.advance(world.now + READY_AFTER)
 }

@@ -2,10 +2,10 @@ import { expect, test } from 'vitest'
 import { replayControllers } from './controllers.ts'
 import '../../engine/parts/index.ts'
 
-const ours = new URL('testdata/controllers', import.meta.url).pathname
+const testdata = new URL('testdata/controllers', import.meta.url).pathname
 
-test('controllers write what real ones wrote, in the same order', () => {
-  const items = [...replayControllers(ours)]
+test('controllers make the same writes as the recorded ones, in the same order', () => {
+  const items = [...replayControllers(testdata)]
   expect(items.filter(({ agrees }) => !agrees)).toEqual([])
   expect(new Set(items.map(({ area }) => area))).toEqual(
     new Set([

@@ -1,7 +1,7 @@
 /**
- * Replays what real controllers did. What users, kubelets and the scheduler wrote is given; every write of a controller that is ours must be
- * what ours writes too, version by version, with the same Events, and where the cluster was quiet ours must have nothing left to do.
- * The recording decides only what is chance in a real cluster: when news came, who was first, how a tie fell.
+ * Replays recordings of real controllers. Writes by users, kubelets and the scheduler are inputs. The simulated
+ * controllers must reproduce every recorded controller write and Event, and must be idle wherever the real cluster was.
+ * The recording resolves only nondeterminism: watch latency, races and ties.
  */
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
@@ -12,20 +12,20 @@ import { readRecording } from './controllers/recording.ts'
 import { scenarioDifference } from './controllers/scenario.ts'
 import { schedulingDifference } from './controllers/scheduling.ts'
 import { identityOf } from './controllers/speaker.ts'
-import { isCompared, missingSubjects } from './controllers/subjects.ts'
+import { isCompared, missingControllers } from './controllers/subjects.ts'
 import type { Replay, ReplayedItem } from './replay.ts'
 
-const KNOWN: ReadonlySet<string> = new Set([...controllers.map(identityOf), 'kube-scheduler'])
+const SIMULATED_COMPONENTS: ReadonlySet<string> = new Set([...controllers.map(identityOf), 'kube-scheduler'])
 
-/** The family that is about the scheduler. */
+/** The scenario family that tests the scheduler. */
 const SCHEDULING = 'sched'
 
-/** The first reason why a scenario does not agree. One in which nothing of ours can be compared agrees with nothing. */
+/** Returns the first difference. A scenario with nothing to compare fails. */
 function differenceOf(path: string, area: string): string | undefined {
   const recording = readRecording(path)
-  const missing = missingSubjects(area, recording.lines, KNOWN)
+  const missing = missingControllers(area, recording.lines, SIMULATED_COMPONENTS)
   if (missing.length > 0) return `not modelled: ${missing.join(', ')}`
-  if (!isCompared(area, recording.lines, KNOWN)) return 'holds no write of a controller'
+  if (!isCompared(area, recording.lines, SIMULATED_COMPONENTS)) return 'contains no controller writes'
   return (
     (area === SCHEDULING ? schedulingDifference(recording) : undefined) ??
     scenarioDifference(recording, controllers, handle)
@@ -38,7 +38,7 @@ function replayScenario(path: string, id: string): ReplayedItem {
   return difference === undefined ? { id, area, agrees: true } : { id, area, agrees: false, difference }
 }
 
-/** Scenarios are files of their own; other files of the folder tell of other things. */
+/** Each scenario is one file. The directory also contains other recordings. */
 const IS_SCENARIO = /^(?!feature-gates)[a-z0-9-]+\.json$/
 
 const DECISIONS = 'hpa-decisions.jsonl'

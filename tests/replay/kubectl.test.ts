@@ -2,10 +2,10 @@ import { expect, test } from 'vitest'
 import { replayKubectl } from './kubectl.ts'
 import '../../engine/parts/index.ts'
 
-const ours = new URL('testdata/kubectl', import.meta.url).pathname
+const testdata = new URL('testdata/kubectl', import.meta.url).pathname
 
-test('kubectl prints what a real one printed, without a server and through whole sessions', () => {
-  const items = [...replayKubectl(ours)]
+test('kubectl output matches the recordings, offline and in full sessions', () => {
+  const items = [...replayKubectl(testdata)]
   expect(items.filter(({ agrees }) => !agrees)).toEqual([])
   expect(items.length).toBeGreaterThanOrEqual(150)
 })

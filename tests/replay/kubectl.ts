@@ -1,6 +1,6 @@
 /**
- * Replays what was typed at a real kubectl: lines without a server, and whole sessions against a control plane. What is printed and how
- * each line ends must agree, in a session also the requests that were sent.
+ * Replays recorded kubectl commands: offline commands, and full sessions against a control plane. Output and exit codes
+ * must match; in sessions, so must the API requests.
  */
 import { bringDescriptions } from '../../cli/descriptions.ts'
 import { replayOffline } from './kubectl/offline.ts'

@@ -1,6 +1,6 @@
 /**
- * `npm run replay -- DIR… [--json] [--only PART] [--failures N]`: replays recordings of a real cluster and says how much of them agrees.
- * DIR is a folder laid out like the recordings, or one part of it.
+ * `npm run replay -- DIR… [--json] [--only PART] [--failures N]`: replays recordings of a real cluster and reports how
+ * many match. DIR is a recordings directory, or the subdirectory of one part.
  */
 import { existsSync } from 'node:fs'
 import { basename, join, resolve } from 'node:path'
@@ -8,7 +8,7 @@ import { parseArgs } from 'node:util'
 import '../../engine/parts/index.ts'
 import type { Replay, ReplayedItem } from './replay.ts'
 
-/** Loaded one at a time: a part's replayer is large, and most runs want one. */
+/** Imported on demand, because each replayer is large and most runs need only one. */
 const PARTS: Readonly<Record<string, () => Promise<Replay>>> = {
   api: async () => (await import('./api.ts')).replayApi,
   objects: async () => (await import('./objects.ts')).replayObjects,
@@ -29,13 +29,13 @@ DIR is a folder that holds ${Object.keys(PARTS).join(', ')} or some of them, or 
   --json              print one JSON object {"part area": {"agree": n, "total": n}, …}
   --help              this text`
 
-interface Share {
+interface AreaResult {
   agree: number
   total: number
   readonly differences: string[]
 }
 
-/** The parts found in a folder, with the folder of each. */
+/** The parts found in a directory, each with its path. */
 function partsIn(directory: string): [string, string][] {
   const path = resolve(directory)
   if (basename(path) in PARTS) return [[basename(path), path]]
@@ -44,33 +44,33 @@ function partsIn(directory: string): [string, string][] {
     .filter(([, folder]) => existsSync(folder))
 }
 
-function count(shares: Map<string, Share>, part: string, item: ReplayedItem): void {
+function recordItem(results: Map<string, AreaResult>, part: string, item: ReplayedItem): void {
   const name = `${part} ${item.area}`
-  const share = shares.get(name) ?? { agree: 0, total: 0, differences: [] }
-  shares.set(name, share)
-  share.total++
-  if (item.agrees) share.agree++
-  else share.differences.push(`${item.id}: ${item.difference ?? 'differs'}`)
+  const result = results.get(name) ?? { agree: 0, total: 0, differences: [] }
+  results.set(name, result)
+  result.total++
+  if (item.agrees) result.agree++
+  else result.differences.push(`${item.id}: ${item.difference ?? 'differs'}`)
 }
 
-const wanted = (only: readonly string[], part: string, area?: string): boolean =>
+const isSelected = (only: readonly string[], part: string, area?: string): boolean =>
   only.length === 0 ||
   only.some((name) => name === part || (area ? name === `${part}/${area}` : name.startsWith(`${part}/`)))
 
-async function replayAll(directories: readonly string[], only: readonly string[]): Promise<Map<string, Share>> {
-  const shares = new Map<string, Share>()
+async function replayAll(directories: readonly string[], only: readonly string[]): Promise<Map<string, AreaResult>> {
+  const results = new Map<string, AreaResult>()
   for (const [part, folder] of directories.flatMap(partsIn)) {
-    if (!wanted(only, part)) continue
+    if (!isSelected(only, part)) continue
     process.stderr.write(`replaying ${part}…\n`)
     const replay = await PARTS[part]!()
-    const isWanted = (area: string) => wanted(only, part, area)
-    for (const item of replay(folder, isWanted)) if (isWanted(item.area)) count(shares, part, item)
+    const isAreaSelected = (area: string) => isSelected(only, part, area)
+    for (const item of replay(folder, isAreaSelected)) if (isAreaSelected(item.area)) recordItem(results, part, item)
   }
-  return shares
+  return results
 }
 
-function report(shares: Map<string, Share>, failures: number): void {
-  for (const [name, { agree, total, differences }] of shares) {
+function report(results: Map<string, AreaResult>, failures: number): void {
+  for (const [name, { agree, total, differences }] of results) {
     console.log(`${name} ${agree}/${total}`)
     for (const difference of differences.slice(0, failures)) console.log(`    ${difference}`)
   }
@@ -90,18 +90,18 @@ if (values.help || positionals.length === 0) {
   console.log(USAGE)
   process.exit(values.help ? 0 : 2)
 }
-const shares = await replayAll(positionals, values.only)
-const agree = [...shares.values()].reduce((sum, share) => sum + share.agree, 0)
-const total = [...shares.values()].reduce((sum, share) => sum + share.total, 0)
+const results = await replayAll(positionals, values.only)
+const agree = [...results.values()].reduce((sum, result) => sum + result.agree, 0)
+const total = [...results.values()].reduce((sum, result) => sum + result.total, 0)
 if (values.json)
   console.log(
     JSON.stringify(
-      Object.fromEntries([...shares].map(([name, share]) => [name, { agree: share.agree, total: share.total }])),
+      Object.fromEntries([...results].map(([name, result]) => [name, { agree: result.agree, total: result.total }])),
     ),
   )
 else {
-  report(shares, Number(values.failures))
-  if (total === 0) console.error('Nothing was replayed: none of these folders holds a recording that is known here.')
+  report(results, Number(values.failures))
+  if (total === 0) console.error('Nothing was replayed: no recognized recordings were found in these folders.')
   console.log(`${agree} passed, ${total - agree} failed`)
 }
 process.exit(total === 0 ? 2 : 0)

@@ -2,10 +2,10 @@ import { expect, test } from 'vitest'
 import { replayNetwork } from './network.ts'
 import '../../engine/parts/index.ts'
 
-const ours = new URL('testdata/network', import.meta.url).pathname
+const testdata = new URL('testdata/network', import.meta.url).pathname
 
-test('rules, packets and names go the way they went on real nodes', () => {
-  const items = [...replayNetwork(ours)]
+test('kube-proxy rules, packet traces and DNS match the recordings of real nodes', () => {
+  const items = [...replayNetwork(testdata)]
   expect(items.filter(({ agrees }) => !agrees)).toEqual([])
   expect(new Set(items.map(({ area }) => area)).size).toBeGreaterThanOrEqual(5)
 })

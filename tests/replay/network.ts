@@ -1,4 +1,4 @@
-/** The network part of the recordings: kube-proxy's rules and the traffic they make, packet walks, nodes, and DNS. */
+/** Replays the network recordings: kube-proxy rules and Service traffic, packet traces, node network state and DNS. */
 import { replayDns } from './network/dns.ts'
 import { replayServices, replayVariants } from './network/services.ts'
 import { replaySnapshot } from './network/snapshot.ts'

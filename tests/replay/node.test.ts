@@ -2,10 +2,10 @@ import { expect, test } from 'vitest'
 import { replayNode } from './node.ts'
 import '../../engine/parts/index.ts'
 
-const ours = new URL('testdata/node', import.meta.url).pathname
+const testdata = new URL('testdata/node', import.meta.url).pathname
 
-test('pods live and end as a real kubelet let them', () => {
-  const items = [...replayNode(ours)]
+test('Pod lifecycles match the recordings of a real kubelet', () => {
+  const items = [...replayNode(testdata)]
   expect(items.filter(({ agrees }) => !agrees)).toEqual([])
   expect(items.length).toBeGreaterThanOrEqual(10)
 })

@@ -1,85 +1,92 @@
 /**
- * Replays the lives of pods as real kubelets ran them: every version of a pod's status in order, the Events with their
- * texts, what the containers logged.
+ * Replays Pod lifecycles recorded from real kubelets, comparing the sequence of Pod statuses, the Events and the
+ * container logs.
  */
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { eventsDiffer, holdsChance, livesDiffer, normalOutput, normalText, Symbols } from './node/compare.ts'
-import { play } from './node/play.ts'
-import { type Run, type Scenario, wholeVersions } from './node/recording.ts'
+import {
+  eventsDiffer,
+  hasJitteredDelays,
+  lifecycleDifference,
+  normalizeOutput,
+  normalizeText,
+  Symbols,
+} from './node/compare.ts'
+import { runScenario } from './node/play.ts'
+import { expandVersions, type Run, type Scenario } from './node/recording.ts'
 import type { Replay, ReplayedItem } from './replay.ts'
 
-/** The order of `env` is that of a hash table in upstream, and changes from run to run. */
-const unordered = (scenario: Scenario, container: string): boolean =>
+/** Upstream builds the environment from a map, so the output order of `env` varies between runs. */
+const hasUnorderedLogs = (scenario: Scenario, container: string): boolean =>
   JSON.stringify(scenario.scenario).includes(`"name":"${container}","image":"busybox:1.36","command":["env"]`)
 
-const lines = (text: string): string => text.split('\n').sort().join('\n')
+const sortLines = (text: string): string => text.split('\n').sort().join('\n')
 
-/** Options of resolv.conf are a hash table too. */
+/** The options in resolv.conf also come from a map. */
 const optionsSorted = (text: string): string =>
   text.replace(/^options (.*)$/gm, (_line, options: string) => `options ${options.split(' ').sort().join(' ')}`)
 
 function logsDiffer(
   scenario: Scenario,
   run: Run,
-  ours: Readonly<Record<string, string>>,
+  actual: Readonly<Record<string, string>>,
   symbols: Symbols,
 ): string | undefined {
-  const theirs = run.logs ?? {}
-  for (const key of new Set([...Object.keys(theirs), ...Object.keys(ours)])) {
-    const plain = (text: string) =>
-      normalOutput(optionsSorted(unordered(scenario, key.split(' ')[1]!) ? lines(text) : text))
-    const a = plain(ours[key] ?? '')
-    const b = plain(theirs[key] ?? '')
+  const expected = run.logs ?? {}
+  for (const key of new Set([...Object.keys(expected), ...Object.keys(actual)])) {
+    const normalize = (text: string) =>
+      normalizeOutput(optionsSorted(hasUnorderedLogs(scenario, key.split(' ')[1]!) ? sortLines(text) : text))
+    const a = normalize(actual[key] ?? '')
+    const b = normalize(expected[key] ?? '')
     if (!symbols.agree(a, b) || a.replace(/<\w+-\d+>/g, '') !== b.replace(/<\w+-\d+>/g, ''))
       return `log ${key}: ${JSON.stringify(a)} should be ${JSON.stringify(b)}`
   }
   return undefined
 }
 
-/** Where a kubelet drew how long to wait, a few draws of ours are tried. */
+/** Scenarios with jittered delays are tried with several seeds. */
 const SEEDS = [7, 8, 9, 10]
 
 function runDiffers(scenario: Scenario, run: Run): string | undefined {
-  const isDrawn = Object.values(run.pods).some((versions) => holdsChance(wholeVersions(versions)))
+  const isJittered = Object.values(run.pods).some((versions) => hasJitteredDelays(expandVersions(versions)))
   let first: string | undefined
-  for (const seed of isDrawn ? SEEDS : SEEDS.slice(0, 1)) {
-    const difference = drawDiffers(scenario, run, seed)
+  for (const seed of isJittered ? SEEDS : SEEDS.slice(0, 1)) {
+    const difference = differenceWithSeed(scenario, run, seed)
     if (difference === undefined) return undefined
     first ??= difference
   }
   return first
 }
 
-function drawDiffers(scenario: Scenario, run: Run, seed: number): string | undefined {
-  const played = play(scenario, run, seed)
-  if (played.undriven) return `not driven: ${played.undriven}`
+function differenceWithSeed(scenario: Scenario, run: Run, seed: number): string | undefined {
+  const result = runScenario(scenario, run, seed)
+  if (result.undriven) return `unsupported step: ${result.undriven}`
   const symbols = new Symbols()
   for (const [name, versions] of Object.entries(run.pods)) {
-    const difference = livesDiffer(played.pods.get(name) ?? [], wholeVersions(versions), symbols)
+    const difference = lifecycleDifference(result.pods.get(name) ?? [], expandVersions(versions), symbols)
     if (difference) return `${name} ${difference}`
   }
   const events = eventsDiffer(
-    played.events,
+    result.events,
     run.events,
     scenario.runs.map((other) => other.events),
   )
-  return events ?? played.stepDifference ?? logsDiffer(scenario, run, played.logs, new Symbols())
+  return events ?? result.stepDifference ?? logsDiffer(scenario, run, result.logs, new Symbols())
 }
 
-/** Agrees as a whole with one of the recorded runs, each of which began from its own state. */
-function replayed(scenario: Scenario): ReplayedItem {
+/** A scenario passes if it fully matches any one of its recorded runs, each replayed from its own initial state. */
+function replayScenario(scenario: Scenario): ReplayedItem {
   const differences: string[] = []
   for (const run of scenario.runs) {
     const difference = runDiffers(scenario, run)
     if (difference === undefined) return { id: scenario.id, area: 'lifecycle', agrees: true }
     differences.push(difference)
   }
-  return { id: scenario.id, area: 'lifecycle', agrees: false, difference: normalText(differences.join(' | ')) }
+  return { id: scenario.id, area: 'lifecycle', agrees: false, difference: normalizeText(differences.join(' | ')) }
 }
 
 export const replayNode: Replay = function* (directory) {
   const folder = join(directory, 'lifecycle')
   for (const name of readdirSync(folder).sort())
-    if (name.endsWith('.json')) yield replayed(JSON.parse(readFileSync(join(folder, name), 'utf8')) as Scenario)
+    if (name.endsWith('.json')) yield replayScenario(JSON.parse(readFileSync(join(folder, name), 'utf8')) as Scenario)
 }

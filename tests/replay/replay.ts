@@ -1,21 +1,24 @@
-/** A recording replayed: each item agrees as a whole or not at all. One module per part of the recordings. */
+/**
+ * The result of replaying one recorded item, which passes or fails as a whole. Each part of the recordings has its own
+ * replayer module.
+ */
 export interface ReplayedItem {
   readonly id: string
-  /** What the share is printed for: a folder or family of the part. */
+  /** The group under which results are reported: a folder or family within the part. */
   readonly area: string
   readonly agrees: boolean
-  /** The first difference, in one line, for the one who mends it. */
+  /** A one-line description of the first difference. */
   readonly difference?: string
 }
 
 /**
- * `directory` is the part's folder, laid out like the recordings' (`…/scheduler`). Large parts leave out the areas that nobody asked for;
- * others may replay them all the same.
+ * Replays one part from its directory, such as `…/scheduler`. `isWanted` is a hint: large parts skip unselected areas,
+ * and others may ignore it.
  */
 export type Replay = (directory: string, isWanted?: (area: string) => boolean) => Iterable<ReplayedItem>
 
-/** What fails does not agree, and the others go on. */
-export function attempt(compare: () => string | undefined): string | undefined {
+/** Reports an exception as a difference, so that the remaining items still run. */
+export function catchAsDifference(compare: () => string | undefined): string | undefined {
   try {
     return compare() ?? undefined
   } catch (error) {

@@ -2,10 +2,10 @@ import { expect, test } from 'vitest'
 import { replayScheduler } from './scheduler.ts'
 import '../../engine/parts/index.ts'
 
-const ours = new URL('testdata/scheduler', import.meta.url).pathname
+const testdata = new URL('testdata/scheduler', import.meta.url).pathname
 
-test('Pods go where a real scheduler put them, with the same scores and refusals', () => {
-  const items = [...replayScheduler(ours)]
+test('the scheduler matches the recorded placements, scores and filter failures', () => {
+  const items = [...replayScheduler(testdata)]
   expect(items.filter(({ agrees }) => !agrees)).toEqual([])
   expect(new Set(items.map(({ area }) => area))).toEqual(
     new Set([

@@ -1,6 +1,4 @@
-/**
- * The recordings of the real scheduler: what it decided about each Pod, score by score and word by word.
- */
+/** Replays recordings of the real kube-scheduler, comparing the decision, scores and messages for each Pod. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Controller } from '../../engine/client/controller.ts'
@@ -16,19 +14,19 @@ const linesOf = (path: string): readonly unknown[] =>
     .filter((line) => line !== '')
     .map((line) => JSON.parse(line))
 
-const KNOWN = new URL('./scheduler/testdata/configs.json', import.meta.url)
+const BUNDLED_CONFIGS = new URL('./scheduler/testdata/configs.json', import.meta.url)
 
-/** Recordings name configurations that may lie beside them; those of the recorder are known. */
+/** Loads a named scheduler configuration from the recordings directory, falling back to the bundled ones. */
 function configurationOf(directory: string, name: string): Configuration {
   const path = join(directory, 'configs', `${name}.json`)
-  const known = existsSync(path) ? undefined : JSON.parse(readFileSync(KNOWN, 'utf8'))
-  if (known && !(name in known)) throw new Error(`no configuration ${name}`)
-  return known ? known[name] : JSON.parse(readFileSync(path, 'utf8'))
+  const bundled = existsSync(path) ? undefined : JSON.parse(readFileSync(BUNDLED_CONFIGS, 'utf8'))
+  if (bundled && !(name in bundled)) throw new Error(`no configuration ${name}`)
+  return bundled ? bundled[name] : JSON.parse(readFileSync(path, 'utf8'))
 }
 
-function safely(id: string, area: string, replayed: () => ReplayedItem): ReplayedItem {
+function catchAsFailure(id: string, area: string, replay: () => ReplayedItem): ReplayedItem {
   try {
-    return replayed()
+    return replay()
   } catch (error) {
     return {
       id,
@@ -39,7 +37,7 @@ function safely(id: string, area: string, replayed: () => ReplayedItem): Replaye
   }
 }
 
-/** What happens over time, and who was at work beside the scheduler and those who provide for Pods. */
+/** The timed scenario families, with the additional controllers that ran in each. */
 const SCENARIOS: Readonly<Record<string, readonly Controller[]>> = {
   queue: [],
   'queue-slow': [],
@@ -50,14 +48,14 @@ export const replayScheduler: Replay = function* (directory) {
   for (const file of readdirSync(directory).sort()) {
     if (!file.startsWith('cases-')) continue
     for (const recorded of linesOf(join(directory, file)) as readonly RecordedCase[])
-      yield safely(recorded.id, recorded.family, () =>
+      yield catchAsFailure(recorded.id, recorded.family, () =>
         replayCase(recorded, configurationOf(directory, recorded.config)),
       )
   }
   for (const [area, controllers] of Object.entries(SCENARIOS)) {
     if (!existsSync(join(directory, `${area}.jsonl`))) continue
     for (const recorded of linesOf(join(directory, `${area}.jsonl`)) as readonly RecordedScenario[])
-      yield safely(recorded.id, area, () =>
+      yield catchAsFailure(recorded.id, area, () =>
         replayScenario(recorded, configurationOf(directory, recorded.config), area, controllers),
       )
   }

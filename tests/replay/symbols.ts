@@ -1,6 +1,7 @@
 /**
- * Recordings hold symbols where a value is decided by chance or time: `$uid1`, `$rv3`, `$t`. A symbol stands for one value through a
- * whole conversation, versions keep their order, and a uid is never that of another symbol.
+ * The values bound to a recording's placeholders, such as `$uid1`, `$rv3` and `$t`, which stand for random or
+ * time-dependent values. A numbered placeholder has one value per session, resourceVersions keep their order, and UIDs
+ * are distinct.
  */
 export interface Bindings {
   readonly values: Map<string, string>
@@ -12,8 +13,10 @@ export const newBindings = (): Bindings => ({ values: new Map(), atLeast: [] })
 
 const TIME = '\\d{4}-\\d\\d-\\d\\dT\\d\\d:\\d\\d:\\d\\d'
 
-/** What each kind of symbol may stand for. Symbols with a number are remembered; the others stand for any value of their form. */
-const FORMS: Readonly<Record<string, string>> = {
+/**
+ * The format of each numbered placeholder. Unnumbered placeholders are not bound and match any value of their format.
+ */
+const FORMATS: Readonly<Record<string, string>> = {
   uid: '[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}',
   rv: '\\d+',
   rand: '[bcdfghjklmnpqrstvwxz2456789]{5}',
@@ -26,7 +29,7 @@ const UNNUMBERED: Readonly<Record<string, string>> = {
   $t: `${TIME}Z`,
   $now: '\\d+',
   $oldest: '\\d+',
-  /** The number that the language of rules gives a schema without a name. */
+  /** The type name that CEL generates for an anonymous schema. */
   selfType$n: 'selfType\\d+',
   $age: '(?:<unknown>|<invalid>|(?:\\d+[smhdy])+)',
   '<continue>': '[A-Za-z0-9_=-]+',
@@ -49,79 +52,82 @@ const UNNUMBERED: Readonly<Record<string, string>> = {
 
 const SYMBOL = /\$(?:uid|rv|rand|ip|port)\d+\+?|\$tu|\$t(?![a-z])|selfType\$n|\$now|\$oldest|\$age|<[a-zA-Z]+>/g
 
-const quoted = (text: string): string => text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&')
+const escapeRegExp = (text: string): string => text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&')
 
-/** An Event's name ends in the nanosecond in which it was recorded. */
+/** An Event name ends in its creation time in hexadecimal nanoseconds. */
 const NANOSECOND = /\b18[0-9a-f]{14}\b/g
 
-/** A refusal may quote a whole object with a version that the recorder saw nowhere else, and so could not name. */
+/**
+ * An error message can quote an object with a resourceVersion that the recorder saw nowhere else and so did not
+ * replace.
+ */
 const UNNAMED_VERSION = /(resourceVersion\\\\":\\\\")\d+/g
 
-/** As a pattern: all of it as it stands, but for the nanosecond and such versions. */
-const escaped = (text: string): string =>
-  quoted(text).replace(NANOSECOND, '18[0-9a-f]{14}').replace(UNNAMED_VERSION, '$1\\d+')
+/** Escapes a text as a regular expression, with wildcards for Event name timestamps and quoted resourceVersions. */
+const toPattern = (text: string): string =>
+  escapeRegExp(text).replace(NANOSECOND, '18[0-9a-f]{14}').replace(UNNAMED_VERSION, '$1\\d+')
 
-interface Wanted {
+interface PlaceholderPattern {
   readonly symbol: string
   readonly pattern: string
 }
 
-function patternFor(symbol: string, { values }: Bindings): Wanted | undefined {
+function patternFor(symbol: string, { values }: Bindings): PlaceholderPattern | undefined {
   const plain = UNNUMBERED[symbol]
   if (plain) return { symbol, pattern: plain }
   const numbered = /^\$([a-z]+)(\d+)(\+?)$/.exec(symbol)
   if (!numbered) return undefined
-  const known = values.get(symbol)
-  return { symbol, pattern: known === undefined ? FORMS[numbered[1]!]! : escaped(known) }
+  const resolved = values.get(symbol)
+  return { symbol, pattern: resolved === undefined ? FORMATS[numbered[1]!]! : toPattern(resolved) }
 }
 
 const versionNumber = (symbol: string): number => Number(symbol.slice(3).replace('+', ''))
 
-/** Versions of objects rise with their number. */
-function versionsRise({ values, atLeast }: Bindings): boolean {
-  const known = [...values].filter(([symbol]) => symbol.startsWith('$rv'))
-  const versions = known
+/** resourceVersions must increase with their placeholder numbers. */
+function versionsIncrease({ values, atLeast }: Bindings): boolean {
+  const resolved = [...values].filter(([symbol]) => symbol.startsWith('$rv'))
+  const versions = resolved
     .map(([symbol, value]) => ({ number: versionNumber(symbol), version: Number(value) }))
     .sort((a, b) => a.number - b.number)
   if (versions.some(({ version }, i) => i > 0 && version <= versions[i - 1]!.version)) return false
   return atLeast.every(({ after, version }) =>
-    versions.every((one) => (one.number <= after ? one.version <= version : version < one.version)),
+    versions.every((entry) => (entry.number <= after ? entry.version <= version : version < entry.version)),
   )
 }
 
 const isNew = ({ values }: Bindings, symbol: string, value: string): boolean =>
-  !symbol.startsWith('$uid') || ![...values].some(([other, known]) => other.startsWith('$uid') && known === value)
+  !symbol.startsWith('$uid') || ![...values].some(([other, resolved]) => other.startsWith('$uid') && resolved === value)
 
 function bind(bindings: Bindings, symbol: string, value: string): boolean {
   if (symbol.endsWith('+')) {
     bindings.atLeast.push({ after: versionNumber(symbol), version: Number(value) })
-    return versionsRise(bindings)
+    return versionsIncrease(bindings)
   }
   if (UNNUMBERED[symbol] || bindings.values.has(symbol)) return true
   if (!isNew(bindings, symbol, value)) return false
   bindings.values.set(symbol, value)
-  return !symbol.startsWith('$rv') || versionsRise(bindings)
+  return !symbol.startsWith('$rv') || versionsIncrease(bindings)
 }
 
-/** Whether a text is what the recorded one stands for. Binds symbols that are met for the first time. */
+/** Matches a text against a recorded one, binding placeholders on first use. */
 export function matchText(expected: string, actual: string, bindings: Bindings): boolean {
   if (expected === actual && !/[$<]/.test(expected)) return true
   const isNamedByTime = expected.search(NANOSECOND) >= 0
-  const wanted: string[] = []
+  const placeholders: string[] = []
   let pattern = ''
   let end = 0
   for (const found of expected.matchAll(SYMBOL)) {
-    const known = patternFor(found[0], bindings)
-    if (!known) continue
-    pattern += `${escaped(expected.slice(end, found.index))}(${known.pattern})`
-    wanted.push(known.symbol)
+    const resolved = patternFor(found[0], bindings)
+    if (!resolved) continue
+    pattern += `${toPattern(expected.slice(end, found.index))}(${resolved.pattern})`
+    placeholders.push(resolved.symbol)
     end = found.index + found[0].length
   }
-  if (wanted.length === 0 && !isNamedByTime) return expected === actual
-  const match = new RegExp(`^${pattern}${escaped(expected.slice(end))}$`, 's').exec(actual)
-  return match !== null && wanted.every((symbol, i) => bind(bindings, symbol, match[i + 1]!))
+  if (placeholders.length === 0 && !isNamedByTime) return expected === actual
+  const match = new RegExp(`^${pattern}${toPattern(expected.slice(end))}$`, 's').exec(actual)
+  return match !== null && placeholders.every((symbol, i) => bind(bindings, symbol, match[i + 1]!))
 }
 
-/** A recorded request with the replayer's own values. */
-export const substituted = (text: string, { values }: Bindings): string =>
+/** Replaces the placeholders in a recorded request with their bound values. */
+export const substitute = (text: string, { values }: Bindings): string =>
   text.replace(SYMBOL, (symbol) => values.get(symbol.replace('+', '')) ?? symbol)

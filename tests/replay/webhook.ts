@@ -1,6 +1,6 @@
 /**
- * The webhook that the recorder ran beside the real cluster, with the same behaviours, chosen by the path. What it was asked is kept
- * until the conversation looks at it.
+ * A fake of the admission and conversion webhook that the recorder ran. The URL path selects its behavior, and requests
+ * are logged until the session reads them.
  */
 import type { WebhookCall } from '../../engine/apiserver/admission/policies/webhooks.ts'
 
@@ -20,8 +20,8 @@ type Response = Readonly<Record<string, unknown>>
 
 const base64 = (text: string): string => Buffer.from(text).toString('base64')
 
-/** What it says instead of simply allowing. */
-const SAYS: Readonly<Record<string, (argument: string) => Response>> = {
+/** Overrides of the default "allowed" response, by path. */
+const RESPONSES: Readonly<Record<string, (argument: string) => Response>> = {
   deny: () => ({ allowed: false }),
   'deny-with-status': () => ({
     allowed: false,
@@ -51,23 +51,23 @@ interface Conversion {
   readonly objects: readonly Convertible[]
 }
 
-/** What is a size in one version is an amount in the other. */
-function inVersion(object: Convertible, apiVersion: string, isRenamed: boolean): unknown {
+/** Converts between `size` in v1 and `amount.value` in v2. */
+function convertObject(object: Convertible, apiVersion: string, isRenamed: boolean): unknown {
   const { size, amount, ...spec } = object.spec ?? {}
   const value = amount?.value ?? size
-  const told = value === undefined ? {} : apiVersion.endsWith('/v2') ? { amount: { value } } : { size: value }
+  const sizeField = value === undefined ? {} : apiVersion.endsWith('/v2') ? { amount: { value } } : { size: value }
   const metadata = isRenamed ? { ...object.metadata, name: 'renamed' } : object.metadata
-  return { ...object, apiVersion, metadata, spec: { ...spec, ...told } }
+  return { ...object, apiVersion, metadata, spec: { ...spec, ...sizeField } }
 }
 
-function converted(name: string, { uid, desiredAPIVersion, objects }: Conversion): Response {
+function handleConversion(name: string, { uid, desiredAPIVersion, objects }: Conversion): Response {
   if (name === 'convert-fail')
     return { uid, result: { status: 'Failure', message: 'cannot convert this' }, convertedObjects: [] }
-  const all = objects.map((object) => inVersion(object, desiredAPIVersion, name === 'convert-rename'))
+  const all = objects.map((object) => convertObject(object, desiredAPIVersion, name === 'convert-rename'))
   return { uid, result: { status: 'Success' }, convertedObjects: name === 'convert-short' ? [] : all }
 }
 
-const broken = (name: string, argument: string, { kind, apiVersion }: Review) =>
+const malformedResponse = (name: string, argument: string, { kind, apiVersion }: Review) =>
   ({
     status: { code: Number(argument), body: 'broken on purpose' },
     'not-json': { code: 200, body: 'hello' },
@@ -75,16 +75,16 @@ const broken = (name: string, argument: string, { kind, apiVersion }: Review) =>
     'no-response': { code: 200, body: JSON.stringify({ kind, apiVersion }) },
   })[name]
 
-export function askWebhook({ url, timeoutSeconds, body }: WebhookCall, received: Received[]): unknown {
+export function callWebhook({ url, timeoutSeconds, body }: WebhookCall, received: Received[]): unknown {
   const { pathname, searchParams } = new URL(url)
   const [, name = '', argument = ''] = /^\/([^/]*)\/?(.*)$/.exec(pathname)!
   const review = JSON.parse(body) as Review
   received.push({ path: pathname, query: Object.fromEntries(searchParams), review })
   if (name === 'slow' && Number(argument) >= timeoutSeconds) return { problem: 'context deadline exceeded' }
   const response = name.startsWith('convert')
-    ? converted(name, review.request as Conversion)
-    : { uid: review.request.uid, allowed: true, ...SAYS[name]?.(argument) }
+    ? handleConversion(name, review.request as Conversion)
+    : { uid: review.request.uid, allowed: true, ...RESPONSES[name]?.(argument) }
   const apiVersion = name === 'old-version' ? 'admission.k8s.io/v1beta1' : review.apiVersion
-  const answer = { code: 200, body: JSON.stringify({ kind: review.kind, apiVersion, response }) }
-  return { headers: {}, ...(broken(name, argument, review) ?? answer) }
+  const httpResponse = { code: 200, body: JSON.stringify({ kind: review.kind, apiVersion, response }) }
+  return { headers: {}, ...(malformedResponse(name, argument, review) ?? httpResponse) }
 }

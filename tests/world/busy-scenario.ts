@@ -1,7 +1,7 @@
 /**
- * A scenario in which much happens at once: a rollout, a node that loses its power and comes back, a watch that runs at a
- * terminal, a shell inside a container, an image that cannot be pulled, a killed controller, a stalled watch, a cut link. What holds at each of its instants
- * holds at most instants.
+ * A stress scenario for determinism tests, with many concurrent activities: a rollout, a node crash and reboot, a
+ * kubectl watch, a shell in a container, an image pull failure, a controller crash, a stalled watch and a network
+ * partition.
  */
 import type { Fact } from '../../engine/cluster/fact.ts'
 import { advanceHistory, applyAction, type History } from '../../engine/cluster/history.ts'
@@ -14,7 +14,7 @@ import { setSorted } from '../../engine/std/sorted.ts'
 import { type Millis, minutes, seconds } from '../../engine/std/time.ts'
 import '../../engine/parts/index.ts'
 
-/** What is done, and how long after the beginning. */
+/** A user action or fault, and its offset from the start. */
 export type PlannedFact = readonly [at: Millis, fact: Fact]
 
 const line = (terminal: string, text: string): Fact => ({ type: 'line/entered', terminal, line: text })
@@ -27,7 +27,7 @@ data:
   greeting: hello
 `
 
-export const BUSY: readonly PlannedFact[] = [
+export const BUSY_SCENARIO: readonly PlannedFact[] = [
   [0, line('main', 'kubectl create deployment web --image=nginx:1.27 --replicas=4')],
   [seconds(1), line('watching', 'kubectl get pods -w')],
   [seconds(2), line('main', 'kubectl expose deployment web --port=80')],
@@ -53,19 +53,23 @@ export const BUSY: readonly PlannedFact[] = [
   [seconds(150), { type: 'calm/restored' }],
 ]
 
-export const BUSY_ENDS: Millis = seconds(240)
+export const BUSY_DURATION: Millis = seconds(240)
 
-/** Three ready nodes, and three terminals at which nothing has been typed. */
-export function busyBeginning(seed: number): World {
+/** Three Ready nodes and three unused terminals. */
+export function busyInitialWorld(seed: number): World {
   const world = settle(newCluster({ seed, machines: nodes(3) }), minutes(5))
   const terminals = ['watching', 'inside'].reduce((all, name) => setSorted(all, name, newTerminal()), world.terminals)
   return { ...world, terminals }
 }
 
-/** The scenario on a history until so long after its beginning, at most `batch` facts at a time. */
-export function playBusy(history: History, batch = Number.POSITIVE_INFINITY, ends: Millis = BUSY_ENDS): History {
-  const began = history.world.now
-  const pass = (state: History, until: Millis): History => {
+/** Runs the scenario on a history until `ends` after its start, processing at most `batch` facts at a time. */
+export function runBusyScenario(
+  history: History,
+  batch = Number.POSITIVE_INFINITY,
+  ends: Millis = BUSY_DURATION,
+): History {
+  const startTime = history.world.now
+  const advanceTo = (state: History, until: Millis): History => {
     let next = advanceHistory(state, until, batch)
     for (let before = state; next.world.happened > before.world.happened; ) {
       before = next
@@ -73,12 +77,15 @@ export function playBusy(history: History, batch = Number.POSITIVE_INFINITY, end
     }
     return next
   }
-  const deeds = BUSY.filter(([at]) => at <= ends)
-  const played = deeds.reduce((state, [at, fact]) => applyAction(pass(state, began + at), fact), history)
-  return pass(played, began + ends)
+  const actions = BUSY_SCENARIO.filter(([at]) => at <= ends)
+  const afterActions = actions.reduce(
+    (state, [at, fact]) => applyAction(advanceTo(state, startTime + at), fact),
+    history,
+  )
+  return advanceTo(afterActions, startTime + ends)
 }
 
-/** Where the scenario is: its world, and how many of its deeds are done. */
+/** A point in the scenario: the state and the number of planned facts applied. */
 export interface Position {
   readonly world: World
   readonly done: number
@@ -86,21 +93,22 @@ export interface Position {
 
 type Reduce = (world: World, fact: Fact) => World
 
-/** The next thing that happens in the scenario, be it a deed or a fact that is due; undefined at its end. */
-export function nextPosition({ world, done }: Position, began: Millis, reduce: Reduce): Position | undefined {
-  const until = began + (BUSY[done]?.[0] ?? BUSY_ENDS)
+/** Applies the next planned or due fact. Returns undefined at the end of the scenario. */
+export function nextPosition({ world, done }: Position, startTime: Millis, reduce: Reduce): Position | undefined {
+  const until = startTime + (BUSY_SCENARIO[done]?.[0] ?? BUSY_DURATION)
   const next = takeNext(world.agenda)
   if (next && next.due <= until) {
     const { item: fact, due, rest: agenda } = next
     return { world: reduce({ ...world, now: Math.max(world.now, due), agenda }, fact), done }
   }
-  const deed = BUSY[done]
-  return deed && { world: reduce({ ...world, now: until }, deed[1]), done: done + 1 }
+  const action = BUSY_SCENARIO[done]
+  return action && { world: reduce({ ...world, now: until }, action[1]), done: done + 1 }
 }
 
-/** Every position from here to the end, this one first. */
-export function positionsFrom(start: Position, began: Millis, reduce: Reduce): readonly Position[] {
+/** All positions from `start`, inclusive, to the end. */
+export function positionsFrom(start: Position, startTime: Millis, reduce: Reduce): readonly Position[] {
   const positions: Position[] = []
-  for (let here: Position | undefined = start; here; here = nextPosition(here, began, reduce)) positions.push(here)
+  for (let position: Position | undefined = start; position; position = nextPosition(position, startTime, reduce))
+    positions.push(position)
   return positions
 }

@@ -1,4 +1,7 @@
-/** Some of the cluster's parts write objects as they are stored, and nobody looks whether anything is missing in them. */
+/**
+ * Built-in components write some objects through a fast path that does not fill in missing fields. This test checks
+ * that none are missing.
+ */
 import { expect, test } from 'vitest'
 import { complete } from '../../engine/api/normalize.ts'
 import { resourceNamed } from '../../engine/apiserver/resources.ts'
@@ -6,11 +9,11 @@ import { reduce } from '../../engine/cluster/reduce.ts'
 import { storeOf } from '../../engine/cluster/world.ts'
 import { listObjects } from '../../engine/etcd/store.ts'
 import { sortedKeys } from '../../engine/std/sorted.ts'
-import { busyBeginning, positionsFrom } from './busy-scenario.ts'
+import { busyInitialWorld, positionsFrom } from './busy-scenario.ts'
 
-test('what is stored is complete', () => {
-  const beginning = busyBeginning(7)
-  const store = storeOf(positionsFrom({ world: beginning, done: 0 }, beginning.now, reduce).at(-1)!.world)
+test('stored objects have all fields that are always serialized', () => {
+  const initialWorld = busyInitialWorld(7)
+  const store = storeOf(positionsFrom({ world: initialWorld, done: 0 }, initialWorld.now, reduce).at(-1)!.world)
   const counts: Record<string, number> = {}
   for (const name of sortedKeys(store.collections)) {
     const resource = resourceNamed(name)!

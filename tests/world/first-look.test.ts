@@ -1,6 +1,6 @@
 /**
- * What a control plane makes at its start is worked out when somebody looks. It makes no difference when that is: from then on every
- * request of the cluster's own parts is judged by its roles, and all of them are granted.
+ * The control plane's bootstrap objects are created lazily, on first read. The time of that read must not affect the
+ * result: afterwards RBAC authorizes every request of the built-in components, and must allow them all.
  */
 import { expect, test } from 'vitest'
 import { handle } from '../../engine/apiserver/handle.ts'
@@ -11,7 +11,7 @@ import { newTerminal } from '../../engine/cluster/terminal/terminal.ts'
 import { atOf, type World } from '../../engine/cluster/world.ts'
 import { listObjects } from '../../engine/etcd/store.ts'
 import { setSorted, sortedKeys } from '../../engine/std/sorted.ts'
-import { busyBeginning, playBusy } from './busy-scenario.ts'
+import { busyInitialWorld, runBusyScenario } from './busy-scenario.ts'
 
 const ADMINISTRATOR: User = { name: 'kubernetes-admin', groups: ['system:masters'] }
 
@@ -27,17 +27,17 @@ const KINDS = [
   'servicecidrs.networking.k8s.io',
 ]
 
-function lookAt(world: World, resource: string): World {
+function listResource(world: World, resource: string): World {
   const [server] = handle(world.server, { verb: 'list', resource, user: ADMINISTRATOR }, atOf(world))
   return { ...world, server }
 }
 
-const look = (world: World): World => KINDS.reduce(lookAt, world)
+const readBootstrapObjects = (world: World): World => KINDS.reduce(listResource, world)
 
-const everything = ({ server }: World): readonly (readonly [string, unknown])[] =>
+const allObjects = ({ server }: World): readonly (readonly [string, unknown])[] =>
   sortedKeys(server.store.collections).map((resource) => [resource, listObjects(server.store, resource)])
 
-/** Something to do for controllers that the scenario leaves idle. */
+/** Workloads for the controllers that the busy scenario leaves idle. */
 const MANY_KINDS = `apiVersion: apps/v1
 kind: StatefulSet
 metadata: {name: db}
@@ -98,17 +98,20 @@ spec: {ports: [{port: 80}]}
 const LINE =
   'kubectl apply -f many.yaml; kubectl create pdb db --selector=app=db --min-available=1; kubectl create quota few --hard=pods=50; kubectl create namespace lab; kubectl run it --image=nginx:1.27 -n lab; sleep 20; kubectl delete namespace lab; kubectl delete statefulset db; kubectl delete pvc --all'
 
-function play(world: World): World {
+function runScenario(world: World): World {
   const terminals = setSorted(world.terminals, 'many', newTerminal({ 'many.yaml': MANY_KINDS }))
-  const begun = act({ ...world, terminals }, { type: 'line/entered', terminal: 'many', line: LINE })
-  return playBusy(beginHistory('busy', world.seed, begun)).world
+  const started = act({ ...world, terminals }, { type: 'line/entered', terminal: 'many', line: LINE })
+  return runBusyScenario(beginHistory('busy', world.seed, started)).world
 }
 
-test('whoever looks first, and whoever looks last, sees the same cluster', () => {
-  const beginning = busyBeginning(3)
-  const [early, late] = [play(look(beginning)), look(play(beginning))]
+test('the cluster is the same whether bootstrap objects are read early or late', () => {
+  const initialWorld = busyInitialWorld(3)
+  const [early, late] = [
+    runScenario(readBootstrapObjects(initialWorld)),
+    readBootstrapObjects(runScenario(initialWorld)),
+  ]
   expect(listObjects(early.server.store, 'clusterroles.rbac.authorization.k8s.io')).toHaveLength(69)
   expect(listObjects(early.server.store, 'daemonsets.apps')).toHaveLength(1)
   expect(early.happened).toBe(late.happened)
-  expect(everything(early)).toEqual(everything(late))
+  expect(allObjects(early)).toEqual(allObjects(late))
 })

@@ -1,4 +1,4 @@
-/** A small scenario that never changes, so that its end can be compared between one JavaScript engine and another. */
+/** A small fixed scenario whose final state is compared across JavaScript engines. */
 import { newCluster, nodes } from '../../engine/cluster/presets/cluster.ts'
 import { act, run, settle } from '../../engine/cluster/run.ts'
 import type { World } from '../../engine/cluster/world.ts'
@@ -12,12 +12,15 @@ const LINES = [
 ]
 
 export function fixedScenario(): { readonly world: World; readonly facts: number } {
-  const beginning = settle(newCluster({ seed: 36, machines: nodes(3) }), minutes(5))
-  const typed = LINES.reduce(
+  const initialWorld = settle(newCluster({ seed: 36, machines: nodes(3) }), minutes(5))
+  const afterCommands = LINES.reduce(
     (world, line) => run(act(world, { type: 'line/entered', terminal: 'main', line }), world.now + seconds(20)),
-    beginning,
+    initialWorld,
   )
-  const dark = run(act(typed, { type: 'machine/crashed', machine: 'node-2' }), typed.now + minutes(1))
-  const world = run(act(dark, { type: 'machine/booted', machine: 'node-2' }), dark.now + minutes(2))
+  const afterCrash = run(
+    act(afterCommands, { type: 'machine/crashed', machine: 'node-2' }),
+    afterCommands.now + minutes(1),
+  )
+  const world = run(act(afterCrash, { type: 'machine/booted', machine: 'node-2' }), afterCrash.now + minutes(2))
   return { world, facts: world.happened }
 }

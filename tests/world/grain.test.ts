@@ -1,4 +1,7 @@
-/** In a large cluster like things happen together. That must not let anybody do more, or less, than he may. */
+/**
+ * Large clusters quantize time so that similar work is batched. Batching must preserve all invariants and client rate
+ * limits.
+ */
 import { expect, test } from 'vitest'
 import { PROPERTIES } from '../../engine/check/properties/cluster.ts'
 import { pendingLiveness, runMonitored, startMonitoring } from '../../engine/check/properties/monitor.ts'
@@ -14,54 +17,54 @@ import { create, deployment, service } from '../bench/scene.ts'
 const NODES = 500
 const PODS = 1500
 const RATE = { perSecond: 500, burst: 100 }
-const LATENCIES_DIFFER: Millis = 2
+const LATENCY_TOLERANCE: Millis = 2
 
-/** A rollout under the eyes of every property, and when each Pod was made and bound. */
+/** Runs a rollout with all invariants checked, recording when each Pod is created and bound. */
 function rollOut() {
-  const made: Millis[] = []
+  const created: Millis[] = []
   const bound: Millis[] = []
-  const noting = eachStep('what becomes of Pods is noted', {
-    because: 'the tests look at it',
+  const recorder = eachStep('records Pod creation and binding times', {
+    because: 'the tests assert on them',
     of: 'pods',
     broken: ({ before, after }, { now }) => {
-      if (!before) made.push(now)
+      if (!before) created.push(now)
       else if (!(before as Pod).spec.nodeName && (after as Pod).spec.nodeName) bound.push(now)
       return undefined
     },
   })
-  const list = indexProperties([...PROPERTIES, noting])
+  const list = indexProperties([...PROPERTIES, recorder])
   const empty = run(
     newCluster({ machines: nodes(NODES), controllerSettings: { rate: RATE, endpointBatch: 500 } }),
     seconds(60),
   )
-  const asked = create(
+  const withDeployment = create(
     create(empty, 'services', 'default', service('web')),
     'deployments.apps',
     'default',
     deployment('web', PODS),
   )
-  const { world, broken } = runMonitored(list, startMonitoring(asked), asked.now + seconds(60))
-  return { made, bound, wrong: [...broken, ...pendingLiveness(list, world)] }
+  const { world, broken } = runMonitored(list, startMonitoring(withDeployment), withDeployment.now + seconds(60))
+  return { made: created, bound, wrong: [...broken, ...pendingLiveness(list, world)] }
 }
 
-const { made, bound, wrong } = rollOut()
+const { made: created, bound, wrong: violations } = rollOut()
 
-test('time has no grain below a hundred nodes, and none coarser than 100 ms', () => {
+test('the time quantum is 1 ms below 100 nodes, and at most 100 ms', () => {
   expect([0, 3, 99, 100, NODES, 2500, 100_000].map(timeQuantumOf)).toEqual([1, 1, 1, 2, 10, 50, 100])
 })
 
 test('every property holds', () => {
-  expect(wrong).toEqual([])
-  expect([made.length, bound.length]).toEqual([PODS, PODS])
+  expect(violations).toEqual([])
+  expect([created.length, bound.length]).toEqual([PODS, PODS])
 })
 
-test('Pods are made and bound in groups', () => {
-  expect(new Set(made).size).toBeLessThan(PODS / 4)
+test('Pods are created and bound in batches', () => {
+  expect(new Set(created).size).toBeLessThan(PODS / 4)
   expect(new Set(bound).size).toBeLessThan(PODS / 4)
 })
 
-test('a controller sends no more than its limit allows, and hardly less', () => {
-  const allowedUntil = (at: Millis) => RATE.burst + ((at - made[0]! + LATENCIES_DIFFER) * RATE.perSecond) / 1000
-  expect(made.filter((at, before) => before + 1 > allowedUntil(at))).toEqual([])
-  expect(PODS).toBeGreaterThan(0.95 * allowedUntil(made.at(-1)!))
+test('a controller stays within its rate limit and nearly saturates it', () => {
+  const allowedUntil = (at: Millis) => RATE.burst + ((at - created[0]! + LATENCY_TOLERANCE) * RATE.perSecond) / 1000
+  expect(created.filter((at, before) => before + 1 > allowedUntil(at))).toEqual([])
+  expect(PODS).toBeGreaterThan(0.95 * allowedUntil(created.at(-1)!))
 })

@@ -1,15 +1,15 @@
-/** A world does not know which parts of the engine were there from the start, and which were loaded when it first needed them. */
+/** The simulation result must not depend on when a lazy module is loaded. */
 import { expect, test, vi } from 'vitest'
 import { hashWorld } from '../../engine/cluster/save.ts'
 import '../../engine/parts/index.ts'
 import { fixedScenario } from './fixed-scenario.ts'
-import { withParts } from './with-parts.ts'
+import { withLazyModules } from './with-parts.ts'
 
-test('parts that are loaded in the middle of a scenario change nothing in it', async () => {
+test('loading modules during a scenario does not change its result', async () => {
   vi.resetModules()
-  const anew = await import('./fixed-scenario.ts')
+  const freshModule = await import('./fixed-scenario.ts')
   const loaded: string[] = []
-  const { world } = await withParts(anew.fixedScenario, loaded)
+  const { world } = await withLazyModules(freshModule.fixedScenario, loaded)
   expect(loaded).toContain('person')
   expect(hashWorld(world)).toBe(hashWorld(fixedScenario().world))
 })

@@ -1,4 +1,4 @@
-/** The past of a world: to look at, to branch off from, and to hand to somebody else. */
+/** Tests simulation history: time travel, branching and share links. */
 import { expect, test } from 'vitest'
 import {
   advanceHistory,
@@ -12,45 +12,45 @@ import {
 } from '../../engine/cluster/history.ts'
 import { hashWorld } from '../../engine/cluster/save.ts'
 import { draw } from '../../engine/std/draw.ts'
-import { BUSY_ENDS, busyBeginning, playBusy } from './busy-scenario.ts'
+import { BUSY_DURATION, busyInitialWorld, runBusyScenario } from './busy-scenario.ts'
 
-const beginning = busyBeginning(3)
-const history = playBusy(beginHistory('busy', 3, beginning))
+const initialWorld = busyInitialWorld(3)
+const history = runBusyScenario(beginHistory('busy', 3, initialWorld))
 
-/** The scenario's world when it is run only so far. */
-const onlyUntil = (after: number): string =>
-  hashWorld(playBusy(beginHistory('busy', 3, beginning), Number.POSITIVE_INFINITY, after).world)
+/** The state hash after running the scenario for `after` milliseconds. */
+const hashAfter = (after: number): string =>
+  hashWorld(runBusyScenario(beginHistory('busy', 3, initialWorld), Number.POSITIVE_INFINITY, after).world)
 
 test('a link replays to the same world', () => {
   const shared = readShared(JSON.stringify(sharedFrom(history)))
   if (typeof shared === 'string') throw new Error(shared)
-  const opened = openShared(shared, busyBeginning(shared.seed))
+  const opened = openShared(shared, busyInitialWorld(shared.seed))
   expect(hashWorld(opened.world)).toBe(hashWorld(history.world))
   expect(opened.deeds).toEqual(history.deeds)
 })
 
-test('a past world, and a branch from it, are what the world was when it had run only so far', () => {
+test('a past state and a branch from it equal a run that stopped at that time', () => {
   for (let i = 0; i < 5; i++) {
-    const after = Math.floor(draw(3, 'past', i) * BUSY_ENDS)
-    const expected = onlyUntil(after)
-    expect(hashWorld(worldAt(history, beginning.now + after)), `after ${after}ms`).toBe(expected)
-    const branch = branchAt(history, beginning.now + after)
+    const after = Math.floor(draw(3, 'past', i) * BUSY_DURATION)
+    const expected = hashAfter(after)
+    expect(hashWorld(worldAt(history, initialWorld.now + after)), `after ${after}ms`).toBe(expected)
+    const branch = branchAt(history, initialWorld.now + after)
     expect(hashWorld(branch.world), `branch after ${after}ms`).toBe(expected)
-    expect(branch.deeds.every(({ at }) => at <= beginning.now + after)).toBe(true)
+    expect(branch.deeds.every(({ at }) => at <= initialWorld.now + after)).toBe(true)
   }
 })
 
-test('a branch that goes on undisturbed can be shared as well', () => {
-  const branch = advanceHistory(branchAt(history, beginning.now + 28_500), beginning.now + 90_000)
-  expect(hashWorld(openShared(sharedFrom(branch), beginning).world)).toBe(hashWorld(branch.world))
+test('a branch can be shared after it has run further', () => {
+  const branch = advanceHistory(branchAt(history, initialWorld.now + 28_500), initialWorld.now + 90_000)
+  expect(hashWorld(openShared(sharedFrom(branch), initialWorld).world)).toBe(hashWorld(branch.world))
 })
 
-test('one goes back to the beginning and no further', () => {
-  expect(startTimeOf(history)).toBe(beginning.now)
-  expect(hashWorld(worldAt(history, beginning.now))).toBe(onlyUntil(0))
+test('history reaches back exactly to the initial state', () => {
+  expect(startTimeOf(history)).toBe(initialWorld.now)
+  expect(hashWorld(worldAt(history, initialWorld.now))).toBe(hashAfter(0))
 })
 
-test('a link that is cut, edited or of another version is refused, and it is said why', () => {
+test('a truncated, edited or incompatible link is rejected with a reason', () => {
   const text = JSON.stringify(sharedFrom(history))
   for (let i = 0; i < 50; i++)
     expect(readShared(text.slice(0, Math.floor(draw(1, 'cut', i) * text.length)))).toBe('cut')

@@ -1,7 +1,7 @@
 /** Loads lazy parts on demand, for tests and benchmarks that start without them. */
 
-/** As a page does: what needs a part that is missing is done again, once the part is there. */
-export async function withParts<T>(work: () => T, loaded: string[]): Promise<T> {
+/** Retries `work` after importing each missing module, as the site does. */
+export async function withLazyModules<T>(work: () => T, loaded: string[]): Promise<T> {
   const { isMissingPart } = await import('../../engine/std/part.ts')
   for (;;)
     try {

@@ -34,7 +34,7 @@ import { dnsLabel } from '../../api/validate/formats.ts'
 import { internalForm } from '../../api/validate/internal-form.ts'
 import { nodeSelector } from '../core/pod/validate-affinity.ts'
 import { poolName } from './resource-slice.ts'
-import { bindingConditions, configuration, distinct, driverName, namesIn, requestOf } from './validate-requests.ts'
+import { bindingConditions, configMap, distinct, driverName, namesIn, requestOf } from './validate-requests.ts'
 
 /** Uses the messages of upstream's UUID library. */
 const uuid: Check<string> = (text, path) => {
@@ -68,7 +68,7 @@ const allocationConfig = (requestName: RequestNameCheck): Check<DeviceAllocation
       'requests',
       distinct((name) => name, requestName),
     ),
-    configuration,
+    configMap,
   )
 
 const allocationResult = (requestName: RequestNameCheck): Check<AllocationResult> =>

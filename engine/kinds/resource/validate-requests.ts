@@ -122,7 +122,7 @@ const opaque: Check<OpaqueDeviceConfiguration> = ({ driver = '', parameters }, p
   ]
 }
 
-export const configuration: Check<DeviceClassConfiguration | null> = (item, path) =>
+export const configMap: Check<DeviceClassConfiguration | null> = (item, path) =>
   item?.opaque ? opaque(item.opaque, `${path}.opaque`) : [required(`${path}.opaque`)]
 
 export const EFFECTS = ['NoExecute', 'NoSchedule', 'None']
@@ -210,7 +210,7 @@ export const deviceClaim: Check<DeviceClaim> = (claim, path) => {
     ]
   }
   const config: Check<DeviceClaimConfiguration> = (item, at) =>
-    join(requestNames(itemsOf(item.requests), `${at}.requests`), configuration(item, at))
+    join(requestNames(itemsOf(item.requests), `${at}.requests`), configMap(item, at))
   return [
     ...distinct<DeviceRequest>(({ name = '' }) => name, request)(requests, `${path}.requests`),
     ...each(constraint)(itemsOf(claim.constraints), `${path}.constraints`),

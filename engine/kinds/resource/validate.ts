@@ -15,7 +15,7 @@ import { validateImmutableField } from '../../api/validate/immutable.ts'
 import { internalForm } from '../../api/validate/internal-form.ts'
 import { templateMetadata } from '../core/persistentvolumeclaim/validate-spec.ts'
 import { validateClaimStatus } from './validate-claim-status.ts'
-import { configuration, deviceClaim, selector } from './validate-requests.ts'
+import { configMap, deviceClaim, selector } from './validate-requests.ts'
 
 const EMPTY = {}
 
@@ -93,7 +93,7 @@ const extendedName: Check<string> = must(
 
 export const validateClass = ({ spec }: DeviceClass): readonly FieldError[] => [
   ...at<typeof spec, 'selectors'>('selectors', each(selector))(spec, 'spec'),
-  ...at<typeof spec, 'config'>('config', each(configuration))(spec, 'spec'),
+  ...at<typeof spec, 'config'>('config', each(configMap))(spec, 'spec'),
   ...(spec.extendedResourceName === undefined
     ? NO_ERRORS
     : extendedName(spec.extendedResourceName, 'spec.extendedResourceName')),

@@ -93,9 +93,9 @@ function compare(first: Value, second: Value): number {
 }
 
 function compareLists(a: readonly number[], b: readonly number[]): number {
-  const at = a.findIndex((byte, index) => byte !== b[index])
-  if (at < 0) return a.length === b.length ? 0 : -1
-  return at >= b.length || a[at]! > b[at]! ? 1 : -1
+  const resolvePath = a.findIndex((byte, index) => byte !== b[index])
+  if (resolvePath < 0) return a.length === b.length ? 0 : -1
+  return resolvePath >= b.length || a[resolvePath]! > b[resolvePath]! ? 1 : -1
 }
 
 const NUMBERS = ['int', 'uint', 'double']
@@ -117,7 +117,7 @@ const COMPARISONS: FunctionTable = Object.fromEntries(
   ),
 )
 
-const at = (list: readonly Value[], index: bigint): Value | undefined => list[Number(index)]
+const resolvePath = (list: readonly Value[], index: bigint): Value | undefined => list[Number(index)]
 
 const keyText = (key: Value): string => (typeof key === 'object' ? String((key as TaggedValue).is) : String(key))
 
@@ -129,14 +129,15 @@ const GENERAL: FunctionTable = {
   '@in(A, list(A)): bool': (value: Value, list: readonly Value[]) => list.some((item) => valueEquals(item, value)),
   '@in(A, map(A, B)): bool': (key: Value, map: ReadonlyMap<Value, Value>) => map.has(key),
   '_[_](list(A), int): A': (list: readonly Value[], index: bigint) =>
-    at(list, index) ?? errorValue(`index out of bounds: ${index}`),
+    resolvePath(list, index) ?? errorValue(`index out of bounds: ${index}`),
   '_[_](optional_type(list(A)), int): optional_type(A)': ({ is }: TaggedValue, index: bigint) =>
-    optionalValue(is === undefined ? undefined : at(is as readonly Value[], index)),
+    optionalValue(is === undefined ? undefined : resolvePath(is as readonly Value[], index)),
   '_[_](optional_type(map(A, B)), A): optional_type(B)': ({ is }: TaggedValue, key: Value) =>
     optionalValue((is as ReadonlyMap<Value, Value> | undefined)?.get(key)),
   '_[_](map(A, B), A): B': (map: ReadonlyMap<Value, Value>, key: Value) =>
     map.get(key) ?? errorValue(`no such key: ${keyText(key)}`),
-  '_[?_](list(A), int): optional_type(A)': (list: readonly Value[], index: bigint) => optionalValue(at(list, index)),
+  '_[?_](list(A), int): optional_type(A)': (list: readonly Value[], index: bigint) =>
+    optionalValue(resolvePath(list, index)),
   '_[?_](map(A, B), A): optional_type(B)': (map: ReadonlyMap<Value, Value>, key: Value) => optionalValue(map.get(key)),
   'type(A): type(A)': typeNamed,
   'dyn(A): dyn': (value: Value) => value,

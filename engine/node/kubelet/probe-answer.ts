@@ -1,7 +1,7 @@
 /** Probe results, and the helpers that the HTTP, TCP, gRPC and exec probes share. */
 import type { Probe } from '../../api/types.generated.ts'
 import type { Millis } from '../../std/time.ts'
-import { at, type NodeContext } from '../node-context.ts'
+import { type NodeContext, resolvePath } from '../node-context.ts'
 import { readySandbox } from '../runtime/cri.ts'
 import type { PodRecord } from './pod-record.ts'
 import type { ProbeKind, ProbeResult } from './prober/worker.ts'
@@ -31,7 +31,14 @@ export function scheduleProbeResult(
   answer: ProbeResult,
 ): void {
   const { uid } = record.pod.metadata
-  at(turn, when, { type: 'probe/answered', pod: uid, container: name, probe: kind, askedAt: turn.at.now, answer })
+  resolvePath(turn, when, {
+    type: 'probe/answered',
+    pod: uid,
+    container: name,
+    probe: kind,
+    askedAt: turn.at.now,
+    answer,
+  })
 }
 
 export const USER_AGENT = ['User-Agent', 'kube-probe/1.36'] as const

@@ -2,7 +2,7 @@
 import type { Container, ContainerStatus, Probe } from '../../api/types.generated.ts'
 import { statusOfContainer } from '../../kinds/core/pod/derived-names.ts'
 import type { Millis } from '../../std/time.ts'
-import { at, type NodeContext } from '../node-context.ts'
+import { type NodeContext, resolvePath } from '../node-context.ts'
 import { containersOf, isSidecar } from './container-kind.ts'
 import { NONE, type PodRecord } from './pod-record.ts'
 import {
@@ -60,7 +60,7 @@ export function schedule(turn: NodeContext, record: PodRecord, kind: ProbeKind, 
   const key = probeKey(kind, name)
   const worker = record.probes[key]!
   if (worker.dueAt === when) return record
-  at(turn, when, { type: 'probe/due', pod: record.pod.metadata.uid, container: name, probe: kind, at: when })
+  resolvePath(turn, when, { type: 'probe/due', pod: record.pod.metadata.uid, container: name, probe: kind, at: when })
   return withWorker(record, key, { ...worker, dueAt: when })
 }
 

@@ -1,6 +1,6 @@
 /**
- * Whether a version that we wrote is the one that was recorded. Everything must be equal but what the recorder left out and times,
- * which may differ by the slack of a busy machine; of times before the recording began only that they were is known.
+ * Compares a simulated object with a recorded one. All recorded fields must be equal, except that timestamps have a
+ * tolerance and any two timestamps from before the recording match.
  */
 import { complete } from '../../../engine/api/normalize.ts'
 import type { KubeObject } from '../../../engine/api/object.ts'
@@ -8,47 +8,47 @@ import { kindOfObject } from '../../../engine/api/schema-table.ts'
 import { textOfBase64 } from '../../../engine/std/base64.ts'
 import { EPOCH, parseUnix } from '../../../engine/std/time.ts'
 
-/** Reactions that take milliseconds on an idle machine took up to a second on the recorder's. */
-const SLACK = 2000
+/** Controllers that normally react in milliseconds took up to a second on the loaded recording machine. */
+const TIME_TOLERANCE = 2000
 
 const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null && !Array.isArray(value)
 
-/** The recorder kept tokens to itself. */
+/** The recorder redacted tokens. */
 const isToken = (text: string): boolean => /^[\w-]+\.[\w-]+\.[\w-]+$/.test(textOfBase64(text))
 
 function sameText(a: string, b: string): boolean {
   if (a === b || (b === '<jwt>' && isToken(a))) return true
   const [first, second] = [parseUnix(a), parseUnix(b)]
   if (first === undefined || second === undefined) return false
-  return Math.abs(first - second) <= SLACK || (first < EPOCH && second < EPOCH)
+  return Math.abs(first - second) <= TIME_TOLERANCE || (first < EPOCH && second < EPOCH)
 }
 
-export function difference(ours: unknown, recorded: unknown, path: string): string | undefined {
-  if (ours === recorded) return undefined
-  // A recorded diff is a merge patch, in which a field that became null cannot be told from one that went.
-  if (ours === null && recorded === undefined) return undefined
-  if (typeof ours === 'string' && typeof recorded === 'string' && sameText(ours, recorded)) return undefined
-  if (Array.isArray(ours) && Array.isArray(recorded)) return listDifference(ours, recorded, path)
-  if (isRecord(ours) && isRecord(recorded)) return mapDifference(ours, recorded, path)
-  return `${path}: ${JSON.stringify(ours)} instead of ${JSON.stringify(recorded)}`
+export function difference(actual: unknown, recorded: unknown, path: string): string | undefined {
+  if (actual === recorded) return undefined
+  // A recorded diff is a merge patch, which cannot distinguish a null field from a removed one.
+  if (actual === null && recorded === undefined) return undefined
+  if (typeof actual === 'string' && typeof recorded === 'string' && sameText(actual, recorded)) return undefined
+  if (Array.isArray(actual) && Array.isArray(recorded)) return listDifference(actual, recorded, path)
+  if (isRecord(actual) && isRecord(recorded)) return mapDifference(actual, recorded, path)
+  return `${path}: ${JSON.stringify(actual)} instead of ${JSON.stringify(recorded)}`
 }
 
-function listDifference(ours: readonly unknown[], recorded: readonly unknown[], path: string): string | undefined {
-  for (let i = 0; i < Math.max(ours.length, recorded.length); i++) {
-    const found = difference(ours[i], recorded[i], `${path}[${i}]`)
+function listDifference(actual: readonly unknown[], recorded: readonly unknown[], path: string): string | undefined {
+  for (let i = 0; i < Math.max(actual.length, recorded.length); i++) {
+    const found = difference(actual[i], recorded[i], `${path}[${i}]`)
     if (found) return found
   }
   return undefined
 }
 
 function mapDifference(
-  ours: Readonly<Record<string, unknown>>,
+  actual: Readonly<Record<string, unknown>>,
   recorded: Readonly<Record<string, unknown>>,
   path: string,
 ): string | undefined {
-  for (const name of new Set([...Object.keys(ours), ...Object.keys(recorded)])) {
-    const found = difference(ours[name], recorded[name], path ? `${path}.${name}` : name)
+  for (const name of new Set([...Object.keys(actual), ...Object.keys(recorded)])) {
+    const found = difference(actual[name], recorded[name], path ? `${path}.${name}` : name)
     if (found) return found
   }
   return undefined
@@ -60,15 +60,15 @@ const isNamed = (value: unknown): value is { readonly name: string } =>
   isRecord(value) && typeof value.name === 'string'
 
 const withoutToken = (list: unknown): readonly unknown[] | undefined => {
-  const left = Array.isArray(list) ? list.filter((item) => !isNamed(item) || !item.name.startsWith(TOKEN)) : []
-  return left.length > 0 ? left : undefined
+  const remaining = Array.isArray(list) ? list.filter((item) => !isNamed(item) || !item.name.startsWith(TOKEN)) : []
+  return remaining.length > 0 ? remaining : undefined
 }
 
-/** The map without a list's entries for the volume of the ServiceAccount's token. */
+/** Removes the ServiceAccount token volume or its mount from a list field. */
 function withoutTokenIn(map: Readonly<Record<string, unknown>>, field: string): Readonly<Record<string, unknown>> {
   const { [field]: list, ...others } = map
-  const left = withoutToken(list)
-  return left ? { ...others, [field]: left } : others
+  const remaining = withoutToken(list)
+  return remaining ? { ...others, [field]: remaining } : others
 }
 
 function withoutMounts(container: unknown): unknown {
@@ -88,14 +88,14 @@ function podWithoutToken(pod: Readonly<Record<string, unknown>>): unknown {
   }
 }
 
-/** Versions are those of the cluster that was recorded, also where a CronJob refers to its Jobs. */
+/** Removes the resourceVersions from a CronJob's Job references, because they are specific to the recorded cluster. */
 function withoutJobVersions(cronJob: Readonly<Record<string, unknown>>): unknown {
   const { active = [], ...status } = (cronJob.status ?? {}) as { readonly active?: readonly object[] }
   const references = active.map((reference) => ({ ...reference, resourceVersion: undefined }))
   return { ...cronJob, status: { ...status, active: references } }
 }
 
-/** The same of the claim that a volume refers to. */
+/** Removes the resourceVersion from a PersistentVolume's claimRef, for the same reason. */
 function withoutClaimVersion(volume: Readonly<Record<string, unknown>>): unknown {
   const { claimRef, ...spec } = (volume.spec ?? {}) as { readonly claimRef?: object }
   return claimRef ? { ...volume, spec: { ...spec, claimRef: { ...claimRef, resourceVersion: undefined } } } : volume
@@ -107,18 +107,18 @@ const UNRECORDED: Readonly<Record<string, (object: Readonly<Record<string, unkno
   PersistentVolume: withoutClaimVersion,
 }
 
-/** What the recorder leaves out: of every object its owners of fields and its version, of Pods the token's volume. */
+/** Removes the fields that the recorder omits: managedFields, resourceVersion and the token volume of Pods. */
 function withoutUnrecorded(object: KubeObject): unknown {
   const { managedFields: _, resourceVersion: __, ...metadata } = object.metadata
   const recorded = { ...object, metadata }
   return UNRECORDED[object.kind]?.(recorded) ?? recorded
 }
 
-/** What is always written, however empty, was left out of recorded Nodes. */
-function completed(object: KubeObject): KubeObject {
+/** Adds the fields that are serialized even when empty, which recorded Nodes lack. */
+function withZeroValues(object: KubeObject): KubeObject {
   const served = kindOfObject(object.apiVersion, object.kind)
   return served ? complete(object, undefined, served.type) : object
 }
 
-export const versionDifference = (ours: KubeObject, recorded: KubeObject): string | undefined =>
-  difference(withoutUnrecorded(completed(ours)), withoutUnrecorded(completed(recorded)), '')
+export const versionDifference = (actual: KubeObject, recorded: KubeObject): string | undefined =>
+  difference(withoutUnrecorded(withZeroValues(actual)), withoutUnrecorded(withZeroValues(recorded)), '')

@@ -1,6 +1,7 @@
 /**
- * Replays what real autoscalers decided: the same Pods, the same measurements, the same autoscaler, and all that it wrote in its first five
- * seconds must be what ours writes, in the same order. Nobody acts on its target, so the Pods stay as they are.
+ * Replays recorded HorizontalPodAutoscaler decisions. Given the same Pods, metrics and spec, the simulated controller
+ * must make the same writes in its first five seconds, in the same order. No controller manages the scale target, so
+ * the Pods do not change.
  */
 import { readFileSync } from 'node:fs'
 import { type KubeObject, keyOf } from '../../../engine/api/object.ts'
@@ -17,10 +18,10 @@ import { changesSince, emptyStore, put } from '../../../engine/etcd/store.ts'
 import { hours, type Millis, seconds, timestamp } from '../../../engine/std/time.ts'
 import type { ReplayedItem } from '../replay.ts'
 import { difference } from './compare.ts'
-import { type Table, withMeasurements } from './measurements.ts'
+import { type MetricsTable, withFakeMetrics } from './measurements.ts'
 
-/** Pods that are alike. */
-interface Group {
+/** A group of identical Pods. */
+interface PodGroup {
   readonly n: number
   readonly use: string | null
   readonly cpu: string | null
@@ -34,7 +35,7 @@ interface Group {
   readonly side?: { readonly cpu: string; readonly use: string }
 }
 
-interface Written {
+interface RecordedWrite {
   readonly t: number
   readonly scaled?: number
   readonly status?: unknown
@@ -43,21 +44,21 @@ interface Written {
 interface Decision {
   readonly id: string
   readonly current: number
-  readonly pods: readonly Group[]
-  readonly table: Table
+  readonly pods: readonly PodGroup[]
+  readonly table: MetricsTable
   readonly hpa: HorizontalPodAutoscaler['spec']
-  readonly then: readonly Written[]
+  readonly then: readonly RecordedWrite[]
   readonly events: readonly Pick<EventSpec, 'type' | 'reason' | 'message'>[]
 }
 
 const NAMESPACE = 'demo'
 const BEGIN: Millis = hours(1)
-const LOOKED_FOR: Millis = seconds(5)
+const RECORDING_DURATION: Millis = seconds(5)
 const PERIOD: Millis = seconds(1)
-/** Under load a look took up to this much longer. */
-const LATE: Millis = 500
+/** Under load, a recorded sync was delayed by up to this much. */
+const MAX_SYNC_DELAY: Millis = 500
 
-const named = (name: string, namespace?: string) => ({
+const metadataFor = (name: string, namespace?: string) => ({
   name,
   uid: `uid-${name}`,
   resourceVersion: '1',
@@ -68,7 +69,7 @@ const named = (name: string, namespace?: string) => ({
 const WIDGETS = {
   apiVersion: 'apiextensions.k8s.io/v1',
   kind: 'CustomResourceDefinition',
-  metadata: named('widgets.example.com'),
+  metadata: metadataFor('widgets.example.com'),
   spec: {
     group: 'example.com',
     scope: 'Namespaced',
@@ -100,12 +101,12 @@ const WIDGETS = {
 const widget = (replicas: number) => ({
   apiVersion: 'example.com/v1',
   kind: 'Widget',
-  metadata: { ...named('w', NAMESPACE), generation: 1 },
+  metadata: { ...metadataFor('w', NAMESPACE), generation: 1 },
   spec: { replicas },
   status: { replicas, selector: 'app=p' },
 })
 
-const USUAL_AGE = 1200
+const DEFAULT_AGE = 1200
 
 const containerOf = (name: string, cpu: string | null) => ({
   name,
@@ -113,15 +114,15 @@ const containerOf = (name: string, cpu: string | null) => ({
   resources: cpu === null ? {} : { requests: { cpu, memory: '100Mi' } },
 })
 
-function podOf(group: Group, number: number) {
-  const { cpu, side, started = USUAL_AGE, ready = true, phase = 'Running', deleting } = group
+function podOf(group: PodGroup, number: number) {
+  const { cpu, side, started = DEFAULT_AGE, ready = true, phase = 'Running', deleting } = group
   const ago = (count: number): string => timestamp(BEGIN - seconds(count))
-  const since = ago(group.ready_for ?? (started || USUAL_AGE) - 1)
+  const since = ago(group.ready_for ?? (started || DEFAULT_AGE) - 1)
   return {
     apiVersion: 'v1',
     kind: 'Pod',
     metadata: {
-      ...named(`p-${number}`, NAMESPACE),
+      ...metadataFor(`p-${number}`, NAMESPACE),
       labels: { app: 'p' },
       ...(deleting && { deletionTimestamp: timestamp(BEGIN), finalizers: ['example.com/hold'] }),
     },
@@ -134,18 +135,18 @@ function podOf(group: Group, number: number) {
   }
 }
 
-const used = ({ use, memory_use = '50Mi', side }: Group) => ({
+const usageOf = ({ use, memory_use = '50Mi', side }: PodGroup) => ({
   c: { cpu: use!, memory: memory_use },
   ...(side && { side: { cpu: side.use, memory: '1Mi' } }),
 })
 
-/** Each Pod with the group that it is of. */
+/** Expands the groups into numbered Pods. */
 const podsOf = ({ pods }: Decision) =>
   pods.flatMap((group) => Array.from({ length: group.n }, () => group)).map((group, number) => ({ group, number }))
 
-const tableOf = (decision: Decision): Table => ({
+const tableOf = (decision: Decision): MetricsTable => ({
   pods: Object.fromEntries(
-    podsOf(decision).flatMap(({ group, number }) => (group.use === null ? [] : [[`p-${number}`, used(group)]])),
+    podsOf(decision).flatMap(({ group, number }) => (group.use === null ? [] : [[`p-${number}`, usageOf(group)]])),
   ),
   ...decision.table,
 })
@@ -154,7 +155,7 @@ function serverFor(decision: Decision): ApiServer {
   const scaler = {
     apiVersion: 'autoscaling/v2',
     kind: 'HorizontalPodAutoscaler',
-    metadata: named('h', NAMESPACE),
+    metadata: metadataFor('h', NAMESPACE),
     spec: decision.hpa,
     status: { desiredReplicas: 0, currentMetrics: null },
   }
@@ -172,16 +173,16 @@ function serverFor(decision: Decision): ApiServer {
   return { ...newApiServer(), store }
 }
 
-interface Course {
+interface ReplayState {
   server: ApiServer
   memory: unknown
-  readonly written: Omit<Written, 't'>[]
+  readonly written: Omit<RecordedWrite, 't'>[]
   readonly said: EventSpec[]
 }
 
 type Scaled = KubeObject & { readonly spec: { readonly replicas: number }; readonly status?: unknown }
 
-const writtenIn = (server: ApiServer, since: number): readonly Omit<Written, 't'>[] =>
+const writesSince = (server: ApiServer, since: number): readonly Omit<RecordedWrite, 't'>[] =>
   (changesSince(server.store, since) ?? []).map(({ resource, after }) => {
     const { spec, status } = after as Scaled
     return resource.startsWith('widgets') ? { scaled: spec.replicas } : { status }
@@ -189,28 +190,28 @@ const writtenIn = (server: ApiServer, since: number): readonly Omit<Written, 't'
 
 const USER = { ...controllerUser('horizontal-pod-autoscaler'), groups: ['system:masters'] }
 
-function carryOut(course: Course, command: Command, now: Millis): void {
-  if (command.do === 'remember') course.memory = command.value
-  if (command.do === 'record') course.said.push(command)
+function executeCommand(replay: ReplayState, command: Command, now: Millis): void {
+  if (command.do === 'remember') replay.memory = command.value
+  if (command.do === 'record') replay.said.push(command)
   if (command.do !== 'ask') return
-  const before = course.server.store.revision
+  const before = replay.server.store.revision
   const request = requestOf(command.ask, USER, 'kube-controller-manager')
-  const [server, { body }] = handle(course.server, request, { now, draw: () => 0.5 })
+  const [server, { body }] = handle(replay.server, request, { now, draw: () => 0.5 })
   if (isFailure(body)) throw new Error(`${command.ask.verb} ${command.ask.resource}: ${body.message}`)
-  course.server = server
-  course.written.push(...writtenIn(server, before))
-  if (command.onSuccess) course.said.push(command.onSuccess)
+  replay.server = server
+  replay.written.push(...writesSince(server, before))
+  if (command.onSuccess) replay.said.push(command.onSuccess)
 }
 
-/** Looks when the real one did: its writes tell, and where there were none it looked all the same. */
-function nextLook(last: Millis | undefined, next: Written | undefined): Millis {
-  const told = next && seconds(next.t)
-  if (last === undefined) return told ?? PERIOD
+/** The time of the next sync: that of the next recorded write, or one period later if the real sync wrote nothing. */
+function nextSyncTime(last: Millis | undefined, next: RecordedWrite | undefined): Millis {
+  const recordedAt = next && seconds(next.t)
+  if (last === undefined) return recordedAt ?? PERIOD
   const due = last + PERIOD
-  return told !== undefined && told < due + PERIOD ? Math.max(told, due) : due
+  return recordedAt !== undefined && recordedAt < due + PERIOD ? Math.max(recordedAt, due) : due
 }
 
-const withoutTime = ({ t: _, ...written }: Written): Omit<Written, 't'> => written
+const withoutTime = ({ t: _, ...written }: RecordedWrite): Omit<RecordedWrite, 't'> => written
 
 const TIME = /"T([+-]\d+)"/g
 
@@ -221,36 +222,42 @@ const withTimes = <T>(value: T): T =>
     ),
   ) as T
 
-/** Looks for as long as the recorder watched, and on if not everything has been written by then. */
-function played(decision: Decision): Course {
+/** Syncs for the duration of the recording, and longer if recorded writes are still outstanding. */
+function replayDecision(decision: Decision): ReplayState {
   const { then: recorded } = decision
-  const controller = withMeasurements(autoscalerWithSyncPeriod(PERIOD), () => tableOf(decision))
-  const course: Course = { server: serverFor(decision), memory: { due: 0 }, written: [], said: [] }
+  const controller = withFakeMetrics(autoscalerWithSyncPeriod(PERIOD), () => tableOf(decision))
+  const replay: ReplayState = { server: serverFor(decision), memory: { due: 0 }, written: [], said: [] }
   const isOver = (at: Millis): boolean =>
-    at > 2 * LOOKED_FOR || (at + LATE > LOOKED_FOR && course.written.length >= recorded.length)
-  for (let at = nextLook(undefined, recorded[0]); !isOver(at); at = nextLook(at, recorded[course.written.length])) {
+    at > 2 * RECORDING_DURATION ||
+    (at + MAX_SYNC_DELAY > RECORDING_DURATION && replay.written.length >= recorded.length)
+  for (
+    let at = nextSyncTime(undefined, recorded[0]);
+    !isOver(at);
+    at = nextSyncTime(at, recorded[replay.written.length])
+  ) {
     const now = BEGIN + at
-    const view = viewOf(course.server.store, { now, draw: () => 0.5 })
-    for (const command of controller.reconcile(view, `${NAMESPACE}/h`, course.memory)) carryOut(course, command, now)
+    const view = viewOf(replay.server.store, { now, draw: () => 0.5 })
+    for (const command of controller.reconcile(view, `${NAMESPACE}/h`, replay.memory))
+      executeCommand(replay, command, now)
   }
-  return course
+  return replay
 }
 
 function differenceIn(decision: Decision): string | undefined {
   const recorded = withTimes(decision.then)
-  const { written, said } = played(decision)
-  // What came at the very end may not have been written down any more.
-  const isCut = seconds(recorded.at(-1)?.t ?? 0) + PERIOD + LATE > LOOKED_FOR
-  const count = isCut ? recorded.length : Math.max(recorded.length, written.length)
+  const { written, said: emitted } = replayDecision(decision)
+  // Writes at the very end may be missing from the recording.
+  const isTruncated = seconds(recorded.at(-1)?.t ?? 0) + PERIOD + MAX_SYNC_DELAY > RECORDING_DURATION
+  const count = isTruncated ? recorded.length : Math.max(recorded.length, written.length)
   for (let index = 0; index < count; index++) {
-    const theirs = recorded[index]
-    const found = difference(written[index], theirs && withoutTime(theirs), `write ${index + 1}`)
+    const expected = recorded[index]
+    const found = difference(written[index], expected && withoutTime(expected), `write ${index + 1}`)
     if (found) return found
   }
-  const isSaid = ({ type, reason, message }: Decision['events'][number]): boolean =>
-    said.some((note) => note.type === type && note.reason === reason && note.message === message)
-  const unsaid = decision.events.find((event) => !isSaid(event))
-  return unsaid && `did not say ${unsaid.reason}: ${unsaid.message}`
+  const wasEmitted = ({ type, reason, message }: Decision['events'][number]): boolean =>
+    emitted.some((candidate) => candidate.type === type && candidate.reason === reason && candidate.message === message)
+  const missing = decision.events.find((event) => !wasEmitted(event))
+  return missing && `did not emit Event ${missing.reason}: ${missing.message}`
 }
 
 export function* replayDecisions(path: string): Generator<ReplayedItem> {

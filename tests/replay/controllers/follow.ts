@@ -1,8 +1,7 @@
 /**
- * Follows one controller through a recording. When news reached it and which key a worker took next is chance in a real cluster, so it is
- * chosen here as the recording has it; but everything that it wrote must be what our controller writes in some such course of
- * events, each version whole, in the recorded order, and nothing besides: wherever the cluster had become quiet, our
- * controller must have nothing left to do. A recorded Conflict is a fault that strikes.
+ * Searches for an execution of one controller that matches a recording. Watch latency and work queue order are
+ * nondeterministic, so the search backtracks over them. The execution must make exactly the recorded writes, in order,
+ * and must be idle wherever the real cluster was. Recorded Conflict errors are injected as faults.
  */
 import { type Key, type KubeObject, keyFor, type ResourceName } from '../../../engine/api/object.ts'
 import { isFailure, type Status } from '../../../engine/api/status.ts'
@@ -17,163 +16,172 @@ import type { At } from '../../../engine/std/at.ts'
 import type { Draw } from '../../../engine/std/draw.ts'
 import type { Millis } from '../../../engine/std/time.ts'
 import { versionDifference } from './compare.ts'
-import { type Die, drawsOf } from './die.ts'
-import { tells } from './events.ts'
+import { drawsOf, type RecordedRandomness } from './die.ts'
+import { matchesEvent } from './events.ts'
 import {
-  behindOnPods,
-  EMPTY_MIND,
-  hear,
-  look,
-  type Mind,
-  type Noted,
-  settleHead,
-  wake,
-  withNote,
-  withOwn,
+  deliverWatchEvents,
+  type EmittedEvent,
+  enqueueDue,
+  INITIAL_STATE,
+  type ReplayedControllerState,
+  runLocalCommands,
+  stalePodStates,
+  syncKey,
+  withEmittedEvent,
+  withOwnWrites,
   withPlan,
 } from './mind.ts'
-import type { EventLine, Line, RefusalLine, WriteLine } from './recording.ts'
+import type { EventLine, FailureLine, Line, WriteLine } from './recording.ts'
 
 export type Handle = (server: ApiServer, request: Request, at: At) => readonly [ApiServer, Response]
 
-export interface Tape {
+export interface Timeline {
   readonly handle: Handle
   readonly lines: readonly Line[]
-  /** The store as it was after each revision. */
+  /** The store after each revision. */
   readonly stores: readonly Store[]
   /** The revision before each line, and after the last. */
   readonly revisions: readonly number[]
-  /** When each revision was written; nothing for those before the recording. */
+  /** The time of each revision; undefined for revisions before the recording. */
   readonly times: readonly (Millis | undefined)[]
-  readonly die: Die
+  readonly die: RecordedRandomness
   readonly endsQuiet: boolean
 }
 
-/** How many looks are tried before a recording counts as one that cannot be followed. */
-const PATIENCE = 50_000
+/** The number of syncs after which the search gives up. */
+const MAX_SYNCS = 50_000
 
-type AskCommand = Extract<Command, { do: 'ask' }>
+type RequestCommand = Extract<Command, { do: 'ask' }>
 
-/** Who owns which field was not recorded. Of what a controller applied it is known from its own last answer. */
-type Owned = Map<string, KubeObject['metadata']['managedFields']>
+/** managedFields were not recorded, so they are taken from the response to the controller's last server-side apply. */
+type ManagedFieldsByObject = Map<string, KubeObject['metadata']['managedFields']>
 
-interface Following {
-  readonly owned: Owned
-  readonly tape: Tape
+interface Search {
+  readonly owned: ManagedFieldsByObject
+  readonly tape: Timeline
   readonly controller: Controller
   readonly mine: readonly number[]
   readonly explains: boolean
   looks: number
-  /** How far the best attempt came, and what stopped it. */
+  /** The furthest line that any attempt reached. `reason` is why it stopped. */
   furthest: number
   reason: string
 }
 
-export interface Followed {
-  readonly notes: readonly Noted[]
+export interface SearchResult {
+  readonly notes: readonly EmittedEvent[]
   readonly difference: string | undefined
 }
 
-interface Answer {
+interface RequestResult {
   readonly changes: readonly LoggedChange[]
   readonly refused: Status | undefined
 }
 
-const idOfAsk = ({ ask: { resource, namespace, name } }: AskCommand): readonly [ResourceName, Key] => [
+const targetOfRequest = ({ ask: { resource, namespace, name } }: RequestCommand): readonly [ResourceName, Key] => [
   resource,
   keyFor(namespace, name ?? ''),
 ]
 
-/** What is applied takes away what its manager applied before and says no more. */
-function withOwners(store: Store, command: AskCommand, owned: Owned): Store {
-  const [resource, key] = idOfAsk(command)
+/** Restores managedFields, so that server-side apply removes the fields that the manager no longer sets. */
+function withManagedFields(store: Store, command: RequestCommand, owned: ManagedFieldsByObject): Store {
+  const [resource, key] = targetOfRequest(command)
   const managedFields = owned.get(`${resource} ${key}`)
   const object = getObject(store, resource, key)
   if (command.ask.patchType !== 'apply' || !managedFields || !object) return store
-  const known = { ...object, metadata: { ...object.metadata, managedFields } }
-  const [{ collections }] = put(store, indexRules, resource, key, known)
+  const existing = { ...object, metadata: { ...object.metadata, managedFields } }
+  const [{ collections }] = put(store, indexRules, resource, key, existing)
   return { ...store, collections }
 }
 
-function serve(following: Following, revision: number, now: Millis, command: AskCommand, draw: Draw): Answer {
-  const { tape, controller } = following
-  const store = withOwners(tape.stores[revision]!, command, following.owned)
+function serve(search: Search, revision: number, now: Millis, command: RequestCommand, draw: Draw): RequestResult {
+  const { tape: timeline, controller } = search
+  const store = withManagedFields(timeline.stores[revision]!, command, search.owned)
   const user = { ...controllerUser(controller.name), groups: ['system:masters'] }
   const request = requestOf(command.ask, user, 'kube-controller-manager')
-  const [server, response] = tape.handle({ ...newApiServer(), store }, request, { now, draw })
-  const refused = isFailure(response.body) ? response.body : undefined
-  // What the server does of itself beside what it was asked (an address that is given back) stands in the recording under no name.
+  const [server, response] = timeline.handle({ ...newApiServer(), store }, request, { now, draw })
+  const failure = isFailure(response.body) ? response.body : undefined
+  // Ignores the API server's side effects, such as releasing an IP address, which the recording does not attribute to
+  // the caller.
   const changes = (changesSince(server.store, revision) ?? []).filter(
     ({ resource }) => resource === command.ask.resource,
   )
-  return { changes, refused }
+  return { changes, refused: failure }
 }
 
-const tolerates = (command: AskCommand, status: Status): boolean =>
+const tolerates = (command: RequestCommand, status: Status): boolean =>
   command.tolerate?.includes(status.reason ?? '') ?? false
 
-/** The plan after an ask of its first step was refused. */
-function afterRefusal(
-  mind: Mind,
+/** Continues a plan after one of its requests failed. */
+function handleFailure(
+  controllerState: ReplayedControllerState,
   key: Key,
-  command: AskCommand,
+  command: RequestCommand,
   rest: readonly Command[],
   status: Status,
   now: Millis,
   store: Store,
-): Mind {
-  if (tolerates(command, status)) return proceed(mind, key, rest, now)
-  const noted = command.onRefusal ? withNote(mind, key, substitute(command.onRefusal, status.message ?? ''), now) : mind
+): ReplayedControllerState {
+  if (tolerates(command, status)) return proceed(controllerState, key, rest, now)
+  const withEvent = command.onRefusal
+    ? withEmittedEvent(controllerState, key, substitute(command.onRefusal, status.message ?? ''), now)
+    : controllerState
   const batch = rest.filter(
-    (one): one is AskCommand => one.do === 'ask' && one.batch !== undefined && one.batch === command.batch,
+    (candidate): candidate is RequestCommand =>
+      candidate.do === 'ask' && candidate.batch !== undefined && candidate.batch === command.batch,
   )
-  if (command.insists) return proceed(noted, key, [...buildStatusRetry(command, store), ...rest], now)
-  const instead: readonly Command[] = command.otherwise
+  if (command.insists) return proceed(withEvent, key, [...buildStatusRetry(command, store), ...rest], now)
+  const fallback: readonly Command[] = command.otherwise
     ? substitute(command.otherwise, status.message ?? '')
     : [{ do: 'retry' }]
-  // The rest of a batch goes on, whatever becomes of it.
-  const others = batch.map((one): AskCommand => ({ ...one, otherwise: instead }))
-  return proceed(noted, key, [...others, ...instead], now)
+  // The rest of the batch is still sent, whatever its outcome.
+  const others = batch.map((candidate): RequestCommand => ({ ...candidate, otherwise: fallback }))
+  return proceed(withEvent, key, [...others, ...fallback], now)
 }
 
-function proceed(mind: Mind, key: Key, plan: readonly Command[], now: Millis): Mind {
-  const [state, rest] = settleHead(mind, key, plan, now)
+function proceed(
+  controllerState: ReplayedControllerState,
+  key: Key,
+  plan: readonly Command[],
+  now: Millis,
+): ReplayedControllerState {
+  const [state, rest] = runLocalCommands(controllerState, key, plan, now)
   return withPlan(state, key, rest)
 }
 
-/** The asks that may go out next: the first, and those of its batch. */
-function nextAsks(plan: readonly Command[]): readonly AskCommand[] {
+/** The requests that can be sent next: the first one and the rest of its batch. */
+function nextRequests(plan: readonly Command[]): readonly RequestCommand[] {
   const first = plan[0]
   if (first?.do !== 'ask') return []
-  const asks: AskCommand[] = [first]
+  const requests: RequestCommand[] = [first]
   for (let i = 1; first.batch !== undefined && i < plan.length; i++) {
     const command = plan[i]!
     if (command.do !== 'ask' || command.batch !== first.batch) break
-    asks.push(command)
+    requests.push(command)
   }
-  return asks
+  return requests
 }
 
-/** One of what may be several like it. */
+/** Removes only the first occurrence. */
 const without = (plan: readonly Command[], command: Command): readonly Command[] =>
   plan.toSpliced(plan.indexOf(command), 1)
 
-const callOf = ({ ask }: AskCommand): string =>
+const callOf = ({ ask }: RequestCommand): string =>
   `${ask.verb} ${ask.resource.split('.')[0]}${ask.subresource ? `/${ask.subresource}` : ''} ${ask.name ?? ''}`.trim()
 
-/** Whether a call as it was recorded is that of an ask; a name that the server gave is not in the ask. */
-function isCall(recorded: string, command: AskCommand): boolean {
-  const ours = callOf(command)
+/** Whether a recorded call matches a request. A create request may lack the name, which the server generates. */
+function isCall(recorded: string, command: RequestCommand): boolean {
+  const actual = callOf(command)
   return (
-    recorded === ours ||
-    (command.ask.verb === 'create' && recorded.startsWith(`${ours} `)) ||
-    (command.ask.verb === 'create' && recorded.startsWith(ours))
+    recorded === actual ||
+    (command.ask.verb === 'create' && recorded.startsWith(`${actual} `)) ||
+    (command.ask.verb === 'create' && recorded.startsWith(actual))
   )
 }
 
-/** Lines that the same call wrote, from `index` on: a forced delete writes two, the deletion of a collection many. */
-function linesOfCall(following: Following, index: number, count: number): readonly WriteLine[] | undefined {
-  const { lines } = following.tape
+/** The lines from `index` on that one call wrote. A forced delete writes two, and deletecollection many. */
+function linesOfCall(search: Search, index: number, count: number): readonly WriteLine[] | undefined {
+  const { lines } = search.tape
   const first = lines[index] as WriteLine
   const found: WriteLine[] = []
   for (let i = index; i < lines.length && found.length < count; i++) {
@@ -194,75 +202,90 @@ function changeDifference(change: LoggedChange, line: WriteLine): string | undef
   return versionDifference(change.after, line.after)
 }
 
-function complain(following: Following, index: number, reason: string): undefined {
-  const known = index === following.furthest && !following.reason.endsWith(' comes first')
-  if (index >= following.furthest && !known) {
-    const line = following.tape.lines[index]
-    following.furthest = index
-    following.reason = `at ${line ? (line.at / 1000).toFixed(3) : 'the end'}, ${line?.is === 'write' ? `${line.call}: ` : ''}${reason}`
+function recordMismatch(search: Search, index: number, reason: string): undefined {
+  const existing = index === search.furthest && !search.reason.endsWith(' comes first')
+  if (index >= search.furthest && !existing) {
+    const line = search.tape.lines[index]
+    search.furthest = index
+    search.reason = `at ${line ? (line.at / 1000).toFixed(3) : 'the end'}, ${line?.is === 'write' ? `${line.call}: ` : ''}${reason}`
   }
   return undefined
 }
 
 interface Matched {
-  readonly mind: Mind
+  readonly mind: ReplayedControllerState
   /** How many lines the call wrote. */
   readonly lines: number
 }
 
-/** Goes on with a plan if one of its next asks writes what was recorded at `index`. */
-function matchPlan(following: Following, mind: Mind, key: Key, index: number): Matched | undefined {
-  const { tape } = following
-  const line = tape.lines[index] as WriteLine
-  const plan = mind.plans.get(key) ?? []
-  const revision = tape.revisions[index]!
-  for (const command of nextAsks(plan)) {
+/** Advances a plan if one of its next requests produces the write recorded at `index`. */
+function matchPlan(
+  search: Search,
+  controllerState: ReplayedControllerState,
+  key: Key,
+  index: number,
+): Matched | undefined {
+  const { tape: timeline } = search
+  const line = timeline.lines[index] as WriteLine
+  const plan = controllerState.plans.get(key) ?? []
+  const revision = timeline.revisions[index]!
+  for (const command of nextRequests(plan)) {
     if (!isCall(line.call, command)) {
-      complain(following, index, `${callOf(command)} comes first`)
+      recordMismatch(search, index, `${callOf(command)} comes first`)
       continue
     }
-    const { changes, refused } = serve(following, revision, line.at, command, drawsOf(line.last))
+    const { changes, refused: failure } = serve(search, revision, line.at, command, drawsOf(line.last))
     const rest = without(plan, command)
-    if (refused) {
-      complain(following, index, `${callOf(command)} was refused: ${refused.message}`)
+    if (failure) {
+      recordMismatch(search, index, `${callOf(command)} failed: ${failure.message}`)
       continue
     }
     if (changes.length === 0) continue
-    const recorded = linesOfCall(following, index, changes.length)
+    const recorded = linesOfCall(search, index, changes.length)
     if (!recorded) {
-      complain(following, index, `${callOf(command)} wrote ${changes.length} versions`)
+      recordMismatch(search, index, `${callOf(command)} wrote ${changes.length} versions`)
       continue
     }
     const difference = changes.map((change, i) => changeDifference(change, recorded[i]!)).find(Boolean)
     if (difference) {
-      complain(following, index, difference)
+      recordMismatch(search, index, difference)
       continue
     }
-    const own = changesSince(tape.stores[revision + 1]!, revision) ?? []
+    const own = changesSince(timeline.stores[revision + 1]!, revision) ?? []
     if (command.ask.patchType === 'apply')
-      following.owned.set(idOfAsk(command).join(' '), changes.at(-1)!.after?.metadata.managedFields)
+      search.owned.set(targetOfRequest(command).join(' '), changes.at(-1)!.after?.metadata.managedFields)
     const name = line.last.metadata.name
-    const noted = command.onSuccess ? withNote(mind, key, substitute(command.onSuccess, name), line.at) : mind
-    return { mind: proceed(withOwn(noted, own), key, rest, line.at), lines: changes.length }
+    const withEvent = command.onSuccess
+      ? withEmittedEvent(controllerState, key, substitute(command.onSuccess, name), line.at)
+      : controllerState
+    return { mind: proceed(withOwnWrites(withEvent, own), key, rest, line.at), lines: changes.length }
   }
   return undefined
 }
 
-/** Gets rid of asks at the head of plans that change nothing or are refused now: they leave no trace in a recording. */
-function silently(following: Following, mind: Mind, key: Key, index: number, now: Millis): Mind {
-  const { tape } = following
-  let state = mind
+/** Skips the leading requests of a plan that are no-ops or fail, because they leave no trace in a recording. */
+function skipNoOpRequests(
+  search: Search,
+  controllerState: ReplayedControllerState,
+  key: Key,
+  index: number,
+  now: Millis,
+): ReplayedControllerState {
+  const { tape: timeline } = search
+  let state = controllerState
   for (let i = 0; i < 100; i++) {
     const plan = state.plans.get(key)
     const command = plan?.[0]
     if (command?.do !== 'ask') return state
-    const store = tape.stores[tape.revisions[index]!]!
-    const { changes, refused } = serve(following, store.revision, now, command, () => 0.5)
-    if (changes.length > 0 || (refused && tape.lines[index]?.is === 'refusal')) return state
+    const store = timeline.stores[timeline.revisions[index]!]!
+    const { changes, refused: failure } = serve(search, store.revision, now, command, () => 0.5)
+    if (changes.length > 0 || (failure && timeline.lines[index]?.is === 'refusal')) return state
     const rest = plan!.slice(1)
-    // What was said of a refusal is said where it was recorded.
-    const { onRefusal: _, ...unsaid } = command
-    state = refused ? afterRefusal(state, key, unsaid, rest, refused, now, store) : proceed(state, key, rest, now)
+    // An Event about a failed request is emitted only where that failure was recorded.
+    const { onRefusal: _, ...withoutEvent } = command
+    state = failure
+      ? handleFailure(state, key, withoutEvent, rest, failure, now, store)
+      : proceed(state, key, rest, now)
   }
   return state
 }
@@ -271,142 +294,194 @@ const deletesPods = (plan: readonly Command[] | undefined): boolean =>
   plan?.some((command) => command.do === 'ask' && command.ask.verb === 'delete' && command.ask.resource === 'pods') ??
   false
 
-/** What comes of a look: one plan, or, where chance decides which Pods go, several. */
-function* outcomes(following: Following, mind: Mind, key: Key, index: number, now: Millis): Generator<Mind> {
-  const { tape, controller } = following
-  const lookWith = (draw: Draw, from = mind): Mind => {
-    following.looks++
-    return silently(following, look(from, controller, tape.stores, key, now, draw), key, index, now)
+/** The possible results of a sync: one plan, or several if the choice of Pods to delete is random. */
+function* syncOutcomes(
+  search: Search,
+  controllerState: ReplayedControllerState,
+  key: Key,
+  index: number,
+  now: Millis,
+): Generator<ReplayedControllerState> {
+  const { tape: timeline, controller } = search
+  const syncWith = (draw: Draw, from = controllerState): ReplayedControllerState => {
+    search.looks++
+    return skipNoOpRequests(search, syncKey(from, controller, timeline.stores, key, now, draw), key, index, now)
   }
-  const looked = lookWith(tape.die.from(index))
-  yield looked
-  if (!deletesPods(looked.plans.get(key))) return
-  for (const draw of tape.die.others(index)) yield lookWith(draw)
-  for (const behind of behindOnPods(mind, tape.stores, revisionAt(tape, now - PROMPT)))
-    yield { ...lookWith(tape.die.recorded, behind), own: mind.own }
+  const synced = syncWith(timeline.die.from(index))
+  yield synced
+  if (!deletesPods(synced.plans.get(key))) return
+  for (const draw of timeline.die.others(index)) yield syncWith(draw)
+  for (const stale of stalePodStates(controllerState, timeline.stores, revisionAt(timeline, now - THROTTLE_DELAY)))
+    yield { ...syncWith(timeline.die.recorded, stale), own: controllerState.own }
 }
 
-/** The last revision that was written by then. */
-function revisionAt({ stores, times }: Tape, at: Millis): number {
+/** The last revision written at or before `at`. */
+function revisionAt({ stores, times }: Timeline, at: Millis): number {
   let revision = stores.length - 1
   while (revision > 0 && (times[revision] ?? 0) > at) revision--
   return revision
 }
 
-/** How many different courses are kept of looks that wrote nothing. */
-const COURSES = 6
+/** The maximum number of alternative states kept for syncs that wrote nothing. */
+const MAX_BRANCHES = 6
 
-const looksFor = (mind: Mind): readonly Key[] =>
-  [...new Set([...mind.dirty.keys(), ...mind.failed.keys()])].filter((key) => !mind.plans.has(key))
+const pendingKeys = (controllerState: ReplayedControllerState): readonly Key[] =>
+  [...new Set([...controllerState.dirty.keys(), ...controllerState.failed.keys()])].filter(
+    (key) => !controllerState.plans.has(key),
+  )
 
-const sameState = (a: Mind, b: Mind, key: Key): boolean =>
+const sameState = (a: ReplayedControllerState, b: ReplayedControllerState, key: Key): boolean =>
   a.due.get(key) === b.due.get(key) && JSON.stringify(a.memory.get(key)) === JSON.stringify(b.memory.get(key))
 
-/** The same mind after every look that could be made as soon as the news came and that wrote nothing. */
-function eager(following: Following, mind: Mind, index: number, at: Millis): Mind {
-  let state = mind
-  for (const key of looksFor(mind)) {
-    const looked = outcomes(following, state, key, index, at).next().value as Mind
-    if (!looked.plans.has(key) && !sameState(looked, state, key)) state = looked
+/** Runs every pending sync that writes nothing, as if it ran as soon as the watch event arrived. */
+function syncEagerly(
+  search: Search,
+  controllerState: ReplayedControllerState,
+  index: number,
+  at: Millis,
+): ReplayedControllerState {
+  let state = controllerState
+  for (const key of pendingKeys(controllerState)) {
+    const synced = syncOutcomes(search, state, key, index, at).next().value as ReplayedControllerState
+    if (!synced.plans.has(key) && !sameState(synced, state, key)) state = synced
   }
   return state
 }
 
-/** With and without those looks; of many courses the laziest and the latest are kept. */
-function courses(following: Following, before: readonly Mind[], index: number, at: Millis): readonly Mind[] {
-  const after = before.flatMap((mind) => {
-    const looked = eager(following, mind, index, at)
-    return looked === mind ? [mind] : [mind, looked]
+/** Branches each state into one with and one without the eager syncs, keeping the first and the latest branches. */
+function branchOnEagerSyncs(
+  search: Search,
+  before: readonly ReplayedControllerState[],
+  index: number,
+  at: Millis,
+): readonly ReplayedControllerState[] {
+  const after = before.flatMap((controllerState) => {
+    const synced = syncEagerly(search, controllerState, index, at)
+    return synced === controllerState ? [controllerState] : [controllerState, synced]
   })
-  return fewOf(after)
+  return limitBranches(after)
 }
 
-/** Clocks of the recorder and of what was recorded differ by so much. */
-const CLOCK_SLACK: Millis = 500
+/** The clock skew between the recorder and the recorded cluster. */
+const CLOCK_SKEW: Millis = 500
 
-/** What is due by now, and each thing that is due a little later at its own time. */
-const wakings = (mind: Mind, now: Millis): readonly (readonly [Mind, Millis])[] => {
-  const soon = [...new Set([...mind.due.values()])].filter((at) => at > now && at <= now + CLOCK_SLACK)
-  return [now, ...soon].map((at) => [wake(mind, at), at] as const)
+/** The states after firing the requeue timers due now, and each timer due within the clock skew. */
+const timerStates = (
+  controllerState: ReplayedControllerState,
+  now: Millis,
+): readonly (readonly [ReplayedControllerState, Millis])[] => {
+  const soon = [...new Set([...controllerState.due.values()])].filter((at) => at > now && at <= now + CLOCK_SKEW)
+  return [now, ...soon].map((at) => [enqueueDue(controllerState, at), at] as const)
 }
 
-/** A client may ask twenty times a second: what it asks for now it may have decided when the news came, so long ago. */
-const PROMPT: Millis = 100
+/**
+ * Clients are limited to 20 QPS, so a request delayed by more than this may have been planned when the watch event
+ * arrived.
+ */
+const THROTTLE_DELAY: Millis = 100
 
-const times = (mind: Mind, heard: Millis, now: Millis): readonly (readonly [Mind, Millis])[] =>
-  now - heard > PROMPT ? [...wakings(mind, now), [wake(mind, heard), heard]] : wakings(mind, now)
+const times = (
+  controllerState: ReplayedControllerState,
+  delivered: Millis,
+  now: Millis,
+): readonly (readonly [ReplayedControllerState, Millis])[] =>
+  now - delivered > THROTTLE_DELAY
+    ? [...timerStates(controllerState, now), [enqueueDue(controllerState, delivered), delivered]]
+    : timerStates(controllerState, now)
 
-/** What comes due first, if it does by then. */
-const dueBy = ({ due }: Mind, until: Millis): Millis | undefined => {
+/** The earliest requeue time, if it is not after `until`. */
+const dueBy = ({ due }: ReplayedControllerState, until: Millis): Millis | undefined => {
   const first = Math.min(...due.values())
   return first <= until ? first : undefined
 }
 
 /**
- * Who looks from time to time does so also while nothing happens, and remembers what it saw: the mind after none of the looks that came due and
- * wrote nothing, after the first, and so on.
+ * A polling controller also syncs while the cluster is idle, and keeps state between syncs. Returns the state after
+ * zero, one, two, … periodic syncs that wrote nothing.
  */
-function polled(following: Following, mind: Mind, index: number, until: Millis): readonly Mind[] {
-  const minds = [mind]
-  for (let due = dueBy(mind, until); due !== undefined; due = dueBy(minds.at(-1)!, until)) {
-    let state = wake(minds.at(-1)!, due)
-    for (const key of looksFor(state)) state = outcomes(following, state, key, index, due).next().value as Mind
+function pollingStates(
+  search: Search,
+  controllerState: ReplayedControllerState,
+  index: number,
+  until: Millis,
+): readonly ReplayedControllerState[] {
+  const states = [controllerState]
+  for (let due = dueBy(controllerState, until); due !== undefined; due = dueBy(states.at(-1)!, until)) {
+    let state = enqueueDue(states.at(-1)!, due)
+    for (const key of pendingKeys(state))
+      state = syncOutcomes(search, state, key, index, due).next().value as ReplayedControllerState
     if (state.plans.size > 0) break
-    minds.push(state)
+    states.push(state)
   }
-  return minds
+  return states
 }
 
-const fewOf = (minds: readonly Mind[]): readonly Mind[] =>
-  minds.length <= COURSES ? minds : [...minds.slice(0, 1), ...minds.slice(1 - COURSES)]
+const limitBranches = (states: readonly ReplayedControllerState[]): readonly ReplayedControllerState[] =>
+  states.length <= MAX_BRANCHES ? states : [...states.slice(0, 1), ...states.slice(1 - MAX_BRANCHES)]
 
-/** The same minds when so much time has passed. */
-const passed = (following: Following, minds: readonly Mind[], index: number, until: Millis): readonly Mind[] =>
-  following.controller.readsAggregatedApis
-    ? fewOf(minds.flatMap((mind) => polled(following, mind, index, until)))
-    : minds
+/** Advances the states to `until`. */
+const advanceStates = (
+  search: Search,
+  states: readonly ReplayedControllerState[],
+  index: number,
+  until: Millis,
+): readonly ReplayedControllerState[] =>
+  search.controller.readsAggregatedApis
+    ? limitBranches(states.flatMap((controllerState) => pollingStates(search, controllerState, index, until)))
+    : states
 
-/** Every course of events in which the controller looks at a key and is about to ask for something. */
-function* looks(following: Following, mind: Mind, index: number, now: Millis): Generator<readonly [Mind, Key]> {
-  const { tape, controller } = following
-  const latest = tape.revisions[index]!
-  const plans = new Map<string, readonly [Mind, Key]>()
-  let minds: readonly Mind[] = [mind]
-  for (let revision = mind.seen; revision <= latest; revision++) {
-    const at = Math.min(tape.times[revision] ?? 0, now)
-    const waited = passed(following, minds, index, at)
-    const heard = waited.map((one) => hear(one, controller, tape.stores, revision, at, tape.die.recorded))
-    minds = courses(following, heard, index, at)
-    const late = passed(following, minds, index, now)
-    for (const [course, time] of [...late].reverse().flatMap((one) => times(one, at, now)))
-      for (const key of looksFor(course))
-        for (const looked of outcomes(following, course, key, index, time)) {
-          const plan = looked.plans.get(key)
-          const id = JSON.stringify([key, plan, looked.memory.get(key)])
-          if (plan && !plans.has(id)) plans.set(id, [looked, key])
+/** Yields every execution in which the controller has synced a key and is about to send a request. */
+function* candidateSyncs(
+  search: Search,
+  controllerState: ReplayedControllerState,
+  index: number,
+  now: Millis,
+): Generator<readonly [ReplayedControllerState, Key]> {
+  const { tape: timeline, controller } = search
+  const latest = timeline.revisions[index]!
+  const plans = new Map<string, readonly [ReplayedControllerState, Key]>()
+  let states: readonly ReplayedControllerState[] = [controllerState]
+  for (let revision = controllerState.seen; revision <= latest; revision++) {
+    const at = Math.min(timeline.times[revision] ?? 0, now)
+    const waited = advanceStates(search, states, index, at)
+    const delivered = waited.map((candidate) =>
+      deliverWatchEvents(candidate, controller, timeline.stores, revision, at, timeline.die.recorded),
+    )
+    states = branchOnEagerSyncs(search, delivered, index, at)
+    const late = advanceStates(search, states, index, now)
+    for (const [branch, time] of [...late].reverse().flatMap((candidate) => times(candidate, at, now)))
+      for (const key of pendingKeys(branch))
+        for (const synced of syncOutcomes(search, branch, key, index, time)) {
+          const plan = synced.plans.get(key)
+          const id = JSON.stringify([key, plan, synced.memory.get(key)])
+          if (plan && !plans.has(id)) plans.set(id, [synced, key])
         }
   }
   yield* [...plans.values()].reverse()
 }
 
-/** Every way in which the controller can have made the recorded write. */
-function* ways(following: Following, mind: Mind, index: number): Generator<Matched> {
-  const now = following.tape.lines[index]!.at
-  for (const key of mind.plans.keys()) {
-    const state = silently(following, mind, key, index, now)
-    const matched = matchPlan(following, state, key, index)
+/** Yields every execution that produces the recorded write. */
+function* matchWrite(search: Search, controllerState: ReplayedControllerState, index: number): Generator<Matched> {
+  const now = search.tape.lines[index]!.at
+  for (const key of controllerState.plans.keys()) {
+    const state = skipNoOpRequests(search, controllerState, key, index, now)
+    const matched = matchPlan(search, state, key, index)
     if (matched) yield matched
-    mind = state
+    controllerState = state
   }
-  for (const [looked, key] of looks(following, mind, index, now)) {
-    const matched = matchPlan(following, looked, key, index)
+  for (const [synced, key] of candidateSyncs(search, controllerState, index, now)) {
+    const matched = matchPlan(search, synced, key, index)
     if (matched) yield matched
   }
-  if (index > following.furthest) complain(following, index, 'is not what it would do')
+  if (index > search.furthest) recordMismatch(search, index, 'the simulated controller does not make this write')
 }
 
-function* refusals(following: Following, mind: Mind, index: number): Generator<Mind> {
-  const line = following.tape.lines[index] as RefusalLine
+function* matchFailure(
+  search: Search,
+  controllerState: ReplayedControllerState,
+  index: number,
+): Generator<ReplayedControllerState> {
+  const line = search.tape.lines[index] as FailureLine
   const status = {
     kind: 'Status',
     status: 'Failure',
@@ -414,195 +489,250 @@ function* refusals(following: Following, mind: Mind, index: number): Generator<M
     message: line.message,
     code: line.code,
   } as Status
-  const store = following.tape.stores[following.tape.revisions[index]!]!
-  const strike = (state: Mind, key: Key): Mind | undefined => {
+  const store = search.tape.stores[search.tape.revisions[index]!]!
+  const injectFailure = (state: ReplayedControllerState, key: Key): ReplayedControllerState | undefined => {
     const plan = state.plans.get(key) ?? []
-    const command = nextAsks(plan).find((one) => isCall(line.call, one))
-    return command && afterRefusal(state, key, command, without(plan, command), status, line.at, store)
+    const command = nextRequests(plan).find((candidate) => isCall(line.call, candidate))
+    return command && handleFailure(state, key, command, without(plan, command), status, line.at, store)
   }
-  for (const key of mind.plans.keys()) {
-    const struck = strike(mind, key)
-    if (struck) yield struck
+  for (const key of controllerState.plans.keys()) {
+    const failed = injectFailure(controllerState, key)
+    if (failed) yield failed
   }
-  for (const [looked, key] of looks(following, mind, index, line.at)) {
-    const struck = strike(looked, key)
-    if (struck) yield struck
+  for (const [synced, key] of candidateSyncs(search, controllerState, index, line.at)) {
+    const failed = injectFailure(synced, key)
+    if (failed) yield failed
   }
-  if (!following.explains) yield mind
+  if (!search.explains) yield controllerState
 }
 
-/** An Event that nothing has led to yet tells that the controller looked at something, even if it wrote nothing. */
-function witnessed(following: Following, mind: Mind, index: number): Mind | undefined {
-  const { tape, controller } = following
-  const line = tape.lines[index] as EventLine
-  if (mind.notes.some((noted) => tells(line, noted))) return undefined
-  let state = mind
-  for (let revision = mind.seen; revision <= tape.revisions[index]!; revision++) {
-    const at = Math.min(tape.times[revision] ?? 0, line.at)
-    state = wake(hear(state, controller, tape.stores, revision, at, tape.die.recorded), at)
-    for (const key of looksFor(state)) {
-      const looked = outcomes(following, state, key, index, at).next().value as Mind
-      if (looked.plans.has(key)) continue
-      if (looked.notes.some((noted) => tells(line, noted))) return looked
+/** A recorded Event that has not been emitted yet implies a sync, even one that wrote nothing. */
+function inferSyncFromEvent(
+  search: Search,
+  controllerState: ReplayedControllerState,
+  index: number,
+): ReplayedControllerState | undefined {
+  const { tape: timeline, controller } = search
+  const line = timeline.lines[index] as EventLine
+  if (controllerState.notes.some((withEvent) => matchesEvent(line, withEvent))) return undefined
+  let state = controllerState
+  for (let revision = controllerState.seen; revision <= timeline.revisions[index]!; revision++) {
+    const at = Math.min(timeline.times[revision] ?? 0, line.at)
+    state = enqueueDue(deliverWatchEvents(state, controller, timeline.stores, revision, at, timeline.die.recorded), at)
+    for (const key of pendingKeys(state)) {
+      const synced = syncOutcomes(search, state, key, index, at).next().value as ReplayedControllerState
+      if (synced.plans.has(key)) continue
+      if (synced.notes.some((withEvent) => matchesEvent(line, withEvent))) return synced
     }
-    state = eager(following, state, index, at)
+    state = syncEagerly(search, state, index, at)
   }
   return undefined
 }
 
-/** The same mind if it looked at a key as soon as the news of it had come, and there was nothing to write. */
-function lookedThen(following: Following, mind: Mind, key: Key, index: number, since: number): Mind {
-  const { tape } = following
-  const own = mind.own.filter(({ revision }) => revision <= since)
-  const at = tape.times[since] ?? 0
-  const looked = outcomes(following, { ...mind, seen: since, own }, key, index, at).next().value as Mind
-  return looked.plans.has(key) ? mind : { ...looked, seen: mind.seen, own: mind.own }
+/** The state if `key` was synced as soon as its watch event arrived, provided that the sync wrote nothing. */
+function syncAtRevision(
+  search: Search,
+  controllerState: ReplayedControllerState,
+  key: Key,
+  index: number,
+  since: number,
+): ReplayedControllerState {
+  const { tape: timeline } = search
+  const own = controllerState.own.filter(({ revision }) => revision <= since)
+  const at = timeline.times[since] ?? 0
+  const synced = syncOutcomes(search, { ...controllerState, seen: since, own }, key, index, at).next()
+    .value as ReplayedControllerState
+  return synced.plans.has(key) ? controllerState : { ...synced, seen: controllerState.seen, own: controllerState.own }
 }
 
-/** What led to no write may have been looked at at once, even if it was of no use to say so until now. */
-function attentive(following: Following, mind: Mind, index: number, now: Millis): Mind {
-  const { tape, controller } = following
-  let state = mind
-  for (let revision = mind.seen; revision <= tape.revisions[index]!; revision++) {
-    const at = Math.min(tape.times[revision] ?? now, now)
-    state = hear(state, controller, tape.stores, revision, at, tape.die.recorded)
+/** Delivers watch events one at a time, running after each the syncs that write nothing. */
+function deliverEagerly(
+  search: Search,
+  controllerState: ReplayedControllerState,
+  index: number,
+  now: Millis,
+): ReplayedControllerState {
+  const { tape: timeline, controller } = search
+  let state = controllerState
+  for (let revision = controllerState.seen; revision <= timeline.revisions[index]!; revision++) {
+    const at = Math.min(timeline.times[revision] ?? now, now)
+    state = deliverWatchEvents(state, controller, timeline.stores, revision, at, timeline.die.recorded)
     for (const [key, since] of state.dirty)
-      if (!state.plans.has(key)) state = lookedThen(following, state, key, index, since)
+      if (!state.plans.has(key)) state = syncAtRevision(search, state, key, index, since)
   }
   return state
 }
 
-/** All news is heard at once, and looked at now. */
-const lazy: typeof attentive = ({ tape, controller }, mind, index, now) =>
-  hear(mind, controller, tape.stores, tape.revisions[index]!, now, tape.die.recorded)
+/** Delivers all watch events at once. */
+const deliverLazily: typeof deliverEagerly = ({ tape: timeline, controller }, controllerState, index, now) =>
+  deliverWatchEvents(
+    controllerState,
+    controller,
+    timeline.stores,
+    timeline.revisions[index]!,
+    now,
+    timeline.die.recorded,
+  )
 
-const isAlike = (a: Mind | undefined, b: Mind | undefined): boolean =>
+const isEquivalent = (a: ReplayedControllerState | undefined, b: ReplayedControllerState | undefined): boolean =>
   JSON.stringify([...(a?.memory ?? []), ...(a?.due ?? [])]) ===
   JSON.stringify([...(b?.memory ?? []), ...(b?.due ?? [])])
 
-/** How a controller may have come to rest: with one look, or with one at each piece of news, which matters to those that remember when it was. */
-function* restings(following: Following, mind: Mind, index: number, now: Millis): Generator<Mind> {
-  const late = quieten(following, mind, index, now)
-  if (late) yield late
-  const prompt = quieten(following, mind, index, now, attentive)
-  if (prompt && !(late && isAlike(late, prompt))) yield prompt
-}
-
-/** What is to be looked at for news that had come when it was last refused waits until its back-off ends. */
-const withoutBackoffs = ({ times }: Tape, mind: Mind): Mind => {
-  const waits = ([key, since]: readonly [Key, number]) => (times[since] ?? 0) < (mind.failed.get(key) ?? 0) - PROMPT
-  return { ...mind, dirty: new Map([...mind.dirty].filter((entry) => !waits(entry))) }
-}
-
-/** Everything that is left to do is done; undefined when that would have changed something. */
-function quieten(
-  following: Following,
-  mind: Mind,
+/**
+ * The ways in which a controller may have become idle: one final sync, or one sync per watch event. They differ for
+ * controllers that remember timestamps.
+ */
+function* idleStates(
+  search: Search,
+  controllerState: ReplayedControllerState,
   index: number,
   now: Millis,
-  hearing: typeof attentive = lazy,
-): Mind | undefined {
-  const { tape, controller } = following
-  const revision = tape.revisions[index]!
-  const heard = hearing(following, mind, index, now)
-  // Who looks from time to time may be about to look.
-  const until = controller.readsAggregatedApis ? now - CLOCK_SLACK : now
-  let state = withoutBackoffs(tape, wake(passed(following, [heard], index, until).at(-1)!, until))
+): Generator<ReplayedControllerState> {
+  const late = drainQueue(search, controllerState, index, now)
+  if (late) yield late
+  const prompt = drainQueue(search, controllerState, index, now, deliverEagerly)
+  if (prompt && !(late && isEquivalent(late, prompt))) yield prompt
+}
+
+/** Skips keys in backoff whose watch events arrived before their last failure. */
+const withoutBackoffs = ({ times }: Timeline, controllerState: ReplayedControllerState): ReplayedControllerState => {
+  const waits = ([key, since]: readonly [Key, number]) =>
+    (times[since] ?? 0) < (controllerState.failed.get(key) ?? 0) - THROTTLE_DELAY
+  return { ...controllerState, dirty: new Map([...controllerState.dirty].filter((entry) => !waits(entry))) }
+}
+
+/** Drains the work queue. Returns undefined if that would cause a write. */
+function drainQueue(
+  search: Search,
+  controllerState: ReplayedControllerState,
+  index: number,
+  now: Millis,
+  deliver: typeof deliverEagerly = deliverLazily,
+): ReplayedControllerState | undefined {
+  const { tape: timeline, controller } = search
+  const revision = timeline.revisions[index]!
+  const delivered = deliver(search, controllerState, index, now)
+  // A polling controller may be just about to sync.
+  const until = controller.readsAggregatedApis ? now - CLOCK_SKEW : now
+  let state = withoutBackoffs(timeline, enqueueDue(advanceStates(search, [delivered], index, until).at(-1)!, until))
   for (let round = 0; round < 4; round++) {
     const keys = [...state.plans.keys(), ...state.dirty.keys()]
     if (keys.length === 0) return state
     for (const key of new Set(keys)) {
-      if (!state.plans.has(key)) state = look(state, controller, tape.stores, key, now, tape.die.recorded)
-      state = silently(following, state, key, index, now)
+      if (!state.plans.has(key)) state = syncKey(state, controller, timeline.stores, key, now, timeline.die.recorded)
+      state = skipNoOpRequests(search, state, key, index, now)
       const left = state.plans.get(key)?.[0]
       if (left?.do === 'ask') {
-        const { changes } = serve(following, revision, now, left, () => 0.5)
+        const { changes } = serve(search, revision, now, left, () => 0.5)
         const [change] = changes
         const what = change?.after && change.before ? versionDifference(change.after, change.before) : ''
-        return complain(following, index, `would also ${callOf(left)} ${what}`)
+        return recordMismatch(search, index, `would also ${callOf(left)} ${what}`)
       }
     }
   }
   return state
 }
 
-/** What a controller would still say, where it was not waited for what it does. */
-function lastLooks(following: Following, mind: Mind, at: Millis): Mind {
-  const { tape, controller } = following
-  let state = wake(hear(mind, controller, tape.stores, tape.revisions.at(-1)!, at, tape.die.recorded), at)
-  for (const key of looksFor(state)) state = look(state, controller, tape.stores, key, at, tape.die.recorded)
+/** Syncs the pending keys to collect their Events, for recordings that end before the cluster is idle. */
+function runFinalSyncs(search: Search, controllerState: ReplayedControllerState, at: Millis): ReplayedControllerState {
+  const { tape: timeline, controller } = search
+  let state = enqueueDue(
+    deliverWatchEvents(
+      controllerState,
+      controller,
+      timeline.stores,
+      timeline.revisions.at(-1)!,
+      at,
+      timeline.die.recorded,
+    ),
+    at,
+  )
+  for (const key of pendingKeys(state))
+    state = syncKey(state, controller, timeline.stores, key, at, timeline.die.recorded)
   return state
 }
 
-function follow(following: Following, mind: Mind, position: number): Mind | undefined {
-  const { tape, mine } = following
-  if (following.looks > PATIENCE) return complain(following, mine[position] ?? 0, 'there are too many possible courses')
-  const index = mine[position]
+function matchFrom(
+  search: Search,
+  controllerState: ReplayedControllerState,
+  position: number,
+): ReplayedControllerState | undefined {
+  const { tape: timeline, mine: lineIndexes } = search
+  if (search.looks > MAX_SYNCS)
+    return recordMismatch(search, lineIndexes[position] ?? 0, 'too many possible executions')
+  const index = lineIndexes[position]
   if (index === undefined) {
-    const end = tape.lines.length
-    const at = (tape.lines.at(-1)?.at ?? 0) + 1000
-    return tape.endsQuiet
-      ? (restings(following, mind, end, at).next().value as Mind | undefined)
-      : lastLooks(following, mind, at)
+    const end = timeline.lines.length
+    const at = (timeline.lines.at(-1)?.at ?? 0) + 1000
+    return timeline.endsQuiet
+      ? (idleStates(search, controllerState, end, at).next().value as ReplayedControllerState | undefined)
+      : runFinalSyncs(search, controllerState, at)
   }
-  const line = tape.lines[index]!
+  const line = timeline.lines[index]!
   if (line.is === 'step') {
-    for (const quiet of line.quiet ? restings(following, mind, index, line.at) : [mind]) {
-      const reached = follow(following, quiet, position + 1)
+    for (const quiet of line.quiet ? idleStates(search, controllerState, index, line.at) : [controllerState]) {
+      const reached = matchFrom(search, quiet, position + 1)
       if (reached) return reached
     }
     return undefined
   }
   if (line.is === 'event') {
-    const witness = witnessed(following, mind, index)
-    return (witness && follow(following, witness, position + 1)) ?? follow(following, mind, position + 1)
+    const witness = inferSyncFromEvent(search, controllerState, index)
+    return (witness && matchFrom(search, witness, position + 1)) ?? matchFrom(search, controllerState, position + 1)
   }
   if (line.is === 'refusal') {
-    for (const way of refusals(following, mind, index)) {
-      const reached = follow(following, way, position + 1)
+    for (const match of matchFailure(search, controllerState, index)) {
+      const reached = matchFrom(search, match, position + 1)
       if (reached) return reached
     }
     return undefined
   }
-  for (const way of ways(following, mind, index)) {
-    const reached = follow(following, way.mind, position + way.lines)
+  for (const match of matchWrite(search, controllerState, index)) {
+    const reached = matchFrom(search, match.mind, position + match.lines)
     if (reached) return reached
   }
   return undefined
 }
 
-/** It had known for long what was there when the recording began. */
-const LOOKED_BEFORE: Millis = -10_000
+/** The initial objects were synced long before the recording began. */
+const INITIAL_SYNC_TIME: Millis = -10_000
 
-/** What a course must account for besides what was written. */
-export interface Account {
-  /** It goes by what Events say that the controller saw, also where it wrote nothing then. */
+/** What an execution must reproduce in addition to the writes. */
+export interface MatchOptions {
+  /** Infer syncs that wrote nothing from the recorded Events. */
   readonly byEvents?: boolean
-  /** Each request that was refused is one that ours made, too. */
+  /** Every recorded failed request must also be sent by the simulated controller. */
   readonly explains?: boolean
 }
 
-export function followController(
-  tape: Tape,
+export function replayController(
+  timeline: Timeline,
   controller: Controller,
-  { byEvents = false, explains = false }: Account,
-): Followed {
-  const mine = tape.lines.flatMap((line, index) =>
+  { byEvents = false, explains = false }: MatchOptions,
+): SearchResult {
+  const lineIndexes = timeline.lines.flatMap((line, index) =>
     line.is === 'step' || ((byEvents || line.is !== 'event') && line.who === controller.name) ? [index] : [],
   )
-  const following: Following = {
+  const search: Search = {
     owned: new Map(),
-    tape,
+    tape: timeline,
     controller,
-    mine,
+    mine: lineIndexes,
     explains,
     looks: 0,
     furthest: -1,
     reason: '',
   }
-  const start = tape.revisions[0]!
-  const mind = hear(EMPTY_MIND, controller, tape.stores, start, 0, tape.die.recorded)
-  const settled = quieten(following, mind, 0, LOOKED_BEFORE)
-  const reached = settled && follow(following, settled, 0)
-  return { notes: reached?.notes ?? [], difference: reached ? undefined : `${controller.name} ${following.reason}` }
+  const start = timeline.revisions[0]!
+  const controllerState = deliverWatchEvents(
+    INITIAL_STATE,
+    controller,
+    timeline.stores,
+    start,
+    0,
+    timeline.die.recorded,
+  )
+  const settled = drainQueue(search, controllerState, 0, INITIAL_SYNC_TIME)
+  const reached = settled && matchFrom(search, settled, 0)
+  return { notes: reached?.notes ?? [], difference: reached ? undefined : `${controller.name} ${search.reason}` }
 }

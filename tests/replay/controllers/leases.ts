@@ -1,6 +1,6 @@
 /**
- * Renewals of leases were not recorded: each kubelet renews its own every ten seconds until it is killed. While it does, its Lease says
- * no time; when it is killed, the Lease says when it last was renewed, which is taken from when the cluster noticed.
+ * Reconstructs node heartbeats, which were not recorded. While a kubelet runs, its Lease has no renewTime. When the
+ * kubelet is killed, renewTime is inferred from when the node controller noticed.
  */
 import { type KubeObject, keyFor } from '../../../engine/api/object.ts'
 import { EPOCH, type Millis, seconds, unixTimestamp } from '../../../engine/std/time.ts'
@@ -9,25 +9,25 @@ import type { Line, Preset, WriteLine } from './recording.ts'
 
 const LEASES = 'leases.coordination.k8s.io'
 
-/** A node is given up when it was silent for so long; its kubelet spoke at most so long before it was killed. */
-const GRACE = seconds(50)
-const RENEWAL = seconds(10)
+/** The node monitor grace period, and the interval at which a kubelet renews its Lease. */
+const GRACE_PERIOD = seconds(50)
+const RENEW_INTERVAL = seconds(10)
 
 type Lease = KubeObject & { readonly spec?: Readonly<Record<string, unknown>> }
 
-function saying(lease: Lease, renewTime: string | undefined): Lease {
+function withRenewTime(lease: Lease, renewTime: string | undefined): Lease {
   const { renewTime: _, ...spec } = lease.spec ?? {}
   return { ...lease, spec: renewTime === undefined ? spec : { ...spec, renewTime } }
 }
 
-const isGivenUp = (line: Line, node: string): boolean =>
+const marksNodeUnknown = (line: Line, node: string): boolean =>
   line.is === 'write' && line.call === `update nodes/status ${node}` && line.who === 'node-controller'
 
-/** When the kubelet spoke last, if it was killed at `killed` and given up later. */
+/** The time of the last heartbeat of a kubelet that was killed at `killed`. */
 function lastRenewal(lines: readonly Line[], from: number, node: string, killed: Millis): Millis {
-  const noticed = lines.slice(from).find((line) => isGivenUp(line, node))
-  const latest = noticed === undefined ? killed : Math.min(killed, noticed.at - GRACE)
-  return Math.max(latest, killed - RENEWAL)
+  const noticed = lines.slice(from).find((line) => marksNodeUnknown(line, node))
+  const latest = noticed === undefined ? killed : Math.min(killed, noticed.at - GRACE_PERIOD)
+  return Math.max(latest, killed - RENEW_INTERVAL)
 }
 
 interface Command {
@@ -55,14 +55,14 @@ export function withLeases(lines: readonly Line[], preset: Preset): readonly Lin
     if (resource === LEASES) leases.set(object.metadata.name, object)
   return lines.flatMap((line, index): readonly Line[] => {
     if (line.is === 'write' && line.resource === LEASES) {
-      const lease = saying(line.last, undefined)
+      const lease = withRenewTime(line.last, undefined)
       leases.set(lease.metadata.name, lease)
       return [{ ...line, after: line.after && lease, last: lease }]
     }
     const { op, node = '' } = (line.is === 'step' ? ((line.does.fakelet as Command | undefined) ?? {}) : {}) as Command
     const lease = leases.get(node)
     if (!lease || (op !== 'kill' && op !== 'revive')) return [line]
-    const heard = op === 'kill' ? unixTimestamp(EPOCH + lastRenewal(lines, index, node, line.at)) : undefined
-    return [line, write(saying(lease, heard), line.at)]
+    const renewedAt = op === 'kill' ? unixTimestamp(EPOCH + lastRenewal(lines, index, node, line.at)) : undefined
+    return [line, write(withRenewTime(lease, renewedAt), line.at)]
   })
 }

@@ -1,6 +1,6 @@
 /**
- * What the recorder's metrics API said: it answered from tables that the scripts changed. No sample where no name fits, and of several
- * that fit the longest counts.
+ * A fake of the recorder's metrics APIs, which served values from tables that the scenario scripts updated. Pod names
+ * are matched by longest prefix, and a Pod without a match has no sample.
  */
 import type { KubeObject } from '../../../engine/api/object.ts'
 import { matchesLabels } from '../../../engine/api/selector.ts'
@@ -10,7 +10,7 @@ import { type Millis, seconds, timestamp } from '../../../engine/std/time.ts'
 
 type Amounts = Readonly<Record<string, string>>
 
-export interface Table {
+export interface MetricsTable {
   readonly pods?: Readonly<Record<string, Readonly<Record<string, Amounts>>>>
   readonly podMetrics?: Readonly<Record<string, Amounts>>
   readonly objects?: Readonly<Record<string, Amounts>>
@@ -20,20 +20,20 @@ export interface Table {
   readonly age?: number
 }
 
-type Answered = ReturnType<AggregatedApiGetter>
+type MetricsResponse = ReturnType<AggregatedApiGetter>
 
-const USUAL_AGE = 5
+const DEFAULT_AGE = 5
 
-const failed = (code: number, message: string): Answered => ({
+const errorResponse = (code: number, message: string): MetricsResponse => ({
   code,
   body: { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Failure', code, message },
 })
 
-const listed = (items: readonly unknown[]): Answered => ({ code: 200, body: { items } })
+const listResponse = (items: readonly unknown[]): MetricsResponse => ({ code: 200, body: { items } })
 
-function nearest<T>(table: Readonly<Record<string, T>> | undefined, name: string): T | undefined {
-  const fits = Object.keys(table ?? {}).filter((start) => name.startsWith(start))
-  return table?.[fits.sort((a, b) => b.length - a.length)[0] ?? '']
+function longestPrefixMatch<T>(table: Readonly<Record<string, T>> | undefined, name: string): T | undefined {
+  const matches = Object.keys(table ?? {}).filter((start) => name.startsWith(start))
+  return table?.[matches.sort((a, b) => b.length - a.length)[0] ?? '']
 }
 
 function podsIn(view: View, namespace: string, selector: string): readonly KubeObject[] {
@@ -44,61 +44,61 @@ function podsIn(view: View, namespace: string, selector: string): readonly KubeO
 
 const KINDS: Readonly<Record<string, string>> = { metrics: 'resource', custom: 'custom', external: 'external' }
 
-function ofPods(pods: readonly KubeObject[], { pods: table }: Table, at: string): Answered {
+function resourceMetrics(pods: readonly KubeObject[], { pods: table }: MetricsTable, at: string): MetricsResponse {
   const items = pods.flatMap(({ metadata }) => {
-    const use = nearest(table, metadata.name)
+    const use = longestPrefixMatch(table, metadata.name)
     const containers = Object.entries(use ?? {}).map(([name, usage]) => ({ name, usage }))
     return use ? [{ metadata: { name: metadata.name }, timestamp: at, window: '30s', containers }] : []
   })
-  return listed(items)
+  return listResponse(items)
 }
 
-function ofExternal({ external }: Table, metric: string, selector: string): Answered {
-  const wanted = selector === '' ? [] : selector.split(',').map((pair) => pair.split('='))
+function externalMetrics({ external }: MetricsTable, metric: string, selector: string): MetricsResponse {
+  const requirements = selector === '' ? [] : selector.split(',').map((pair) => pair.split('='))
   const series = external?.[metric] ?? []
-  return listed(series.filter(({ labels }) => wanted.every(([name, value]) => labels?.[name!] === value)))
+  return listResponse(series.filter(({ labels }) => requirements.every(([name, value]) => labels?.[name!] === value)))
 }
 
-/** Answers as that API did, at one moment. */
-const answering =
-  (view: View, table: Table): AggregatedApiGetter =>
+/** Serves the metrics APIs at one point in time. */
+const serveMetrics =
+  (view: View, table: MetricsTable): AggregatedApiGetter =>
   (path) => {
     const url = new URL(path, 'http://metrics')
     const [, group = '', , , namespace = '', resource = '', name = '', metric = ''] = url.pathname.slice(1).split('/')
-    if (table.fail?.includes(KINDS[group.split('.')[0]!]!)) return failed(500, 'no metrics for you')
+    if (table.fail?.includes(KINDS[group.split('.')[0]!]!)) return errorResponse(500, 'no metrics for you')
     const selector = url.searchParams.get('labelSelector') ?? ''
-    const at = timestamp(view.now - seconds(table.age ?? USUAL_AGE))
-    if (group === 'metrics.k8s.io') return ofPods(podsIn(view, namespace, selector), table, at)
-    if (group === 'external.metrics.k8s.io') return ofExternal(table, resource, selector)
+    const at = timestamp(view.now - seconds(table.age ?? DEFAULT_AGE))
+    if (group === 'metrics.k8s.io') return resourceMetrics(podsIn(view, namespace, selector), table, at)
+    if (group === 'external.metrics.k8s.io') return externalMetrics(table, resource, selector)
     const described = (of: string, value: string | undefined) =>
       value === undefined ? [] : [{ describedObject: { name: of }, timestamp: at, value }]
     if (name === '*')
-      return listed(
+      return listResponse(
         podsIn(view, namespace, selector).flatMap(({ metadata }) =>
-          described(metadata.name, nearest(table.podMetrics?.[metric], metadata.name)),
+          described(metadata.name, longestPrefixMatch(table.podMetrics?.[metric], metadata.name)),
         ),
       )
     const value = table.objects?.[`${resource.split('.')[0]}/${name}`]?.[metric]
     return value === undefined
-      ? failed(404, 'the server could not find the metric for the given object')
-      : listed(described(name, value))
+      ? errorResponse(404, 'the server could not find the metric for the given object')
+      : listResponse(described(name, value))
   }
 
 const isCustomApi = (resource: string, key: string): boolean =>
   resource === 'apiservices.apiregistration.k8s.io' && key === 'v1beta2.custom.metrics.k8s.io'
 
-/** The controller in a cluster that has such an API. */
-export const withMeasurements = (controller: Controller, tableAt: (now: Millis) => Table): Controller => ({
+/** Wraps a controller so that it reads from the fake metrics APIs. */
+export const withFakeMetrics = (controller: Controller, tableAt: (now: Millis) => MetricsTable): Controller => ({
   ...controller,
   reconcile: (view, key, memory) => {
     const get = view.get
-    const seeing: View = {
+    const viewWithMetrics: View = {
       ...view,
-      getAggregated: answering(view, tableAt(view.now)),
+      getAggregated: serveMetrics(view, tableAt(view.now)),
       get(resource, of) {
         return isCustomApi(resource, of) ? { metadata: { name: of } } : get.call(this, resource, of)
       },
     } as View
-    return controller.reconcile(seeing, key, memory)
+    return controller.reconcile(viewWithMetrics, key, memory)
   },
 })

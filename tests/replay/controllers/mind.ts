@@ -1,7 +1,6 @@
 /**
- * What a controller has seen, has to look at, and is in the middle of, while a recording is followed. The same as its client keeps in a
- * world, but any key may be looked at next and news may have come as far as one likes: which of these happened is
- * what the recording decides.
+ * The state of a controller during replay: its informer position, work queue and pending commands. Unlike in the
+ * simulator, any key may be synced next and watch events may lag by any amount; the recording determines both.
  */
 
 import type { Key } from '../../../engine/api/object.ts'
@@ -12,30 +11,30 @@ import { changesSince, type LoggedChange, type Store } from '../../../engine/etc
 import type { Draw } from '../../../engine/std/draw.ts'
 import type { Millis } from '../../../engine/std/time.ts'
 
-export interface Mind {
-  /** News has come up to this revision. */
+export interface ReplayedControllerState {
+  /** The revision up to which watch events have been delivered. */
   readonly seen: number
-  /** Own writes since then. */
+  /** The controller's own writes after that revision. */
   readonly own: readonly LoggedChange[]
-  /** What is to be looked at, and since which revision. */
+  /** The work queue: each key, with the revision at which it was enqueued. */
   readonly dirty: ReadonlyMap<Key, number>
   readonly plans: ReadonlyMap<Key, readonly Command[]>
   readonly memory: ReadonlyMap<Key, unknown>
   readonly due: ReadonlyMap<Key, Millis>
-  /** Refused, and to be tried again some time; and when that was. */
+  /** Keys that await a retry, with the time of the failure. */
   readonly failed: ReadonlyMap<Key, Millis>
-  readonly notes: readonly Noted[]
+  readonly notes: readonly EmittedEvent[]
 }
 
-/** What was to be recorded, and when. */
-export interface Noted {
+/** An emitted Event and its time. */
+export interface EmittedEvent {
   readonly note: EventSpec
-  /** The key that was being looked at. */
+  /** The key that was being synced. */
   readonly key: Key
   readonly at: Millis
 }
 
-export const EMPTY_MIND: Mind = {
+export const INITIAL_STATE: ReplayedControllerState = {
   seen: 0,
   own: [],
   dirty: new Map(),
@@ -53,115 +52,137 @@ const withEntry = <K, V>(map: ReadonlyMap<K, V>, key: K, value: V | undefined): 
   return copy
 }
 
-export const withPlan = (mind: Mind, key: Key, plan: readonly Command[]): Mind => ({
-  ...mind,
-  plans: withEntry(mind.plans, key, plan.length > 0 ? plan : undefined),
+export const withPlan = (
+  current: ReplayedControllerState,
+  key: Key,
+  plan: readonly Command[],
+): ReplayedControllerState => ({
+  ...current,
+  plans: withEntry(current.plans, key, plan.length > 0 ? plan : undefined),
 })
 
-export const withDirty = (mind: Mind, keys: readonly Key[]): Mind =>
+export const withDirty = (current: ReplayedControllerState, keys: readonly Key[]): ReplayedControllerState =>
   keys.length === 0
-    ? mind
-    : { ...mind, dirty: new Map([...mind.dirty, ...keys.map((key) => [key, mind.seen] as const)]) }
+    ? current
+    : { ...current, dirty: new Map([...current.dirty, ...keys.map((key) => [key, current.seen] as const)]) }
 
-export const withNote = (mind: Mind, key: Key, note: EventSpec, at: Millis): Mind => ({
-  ...mind,
-  notes: [...mind.notes, { note, key, at }],
+export const withEmittedEvent = (
+  current: ReplayedControllerState,
+  key: Key,
+  note: EventSpec,
+  at: Millis,
+): ReplayedControllerState => ({
+  ...current,
+  notes: [...current.notes, { note, key, at }],
 })
 
-export const withOwn = (mind: Mind, changes: readonly LoggedChange[]): Mind => ({
-  ...mind,
-  own: [...mind.own, ...changes],
+export const withOwnWrites = (
+  current: ReplayedControllerState,
+  changes: readonly LoggedChange[],
+): ReplayedControllerState => ({
+  ...current,
+  own: [...current.own, ...changes],
 })
 
-/** News of each resource comes by itself: the same mind when what was last heard of Pods, one change after another, was still on its way. */
-export function* behindOnPods(mind: Mind, stores: readonly Store[], since: number): Generator<Mind> {
-  let own = mind.own
-  for (let revision = mind.seen; revision > since; revision--) {
+/**
+ * Each resource has its own watch. Yields the states in which the last one, two, … Pod changes have not been delivered
+ * yet.
+ */
+export function* stalePodStates(
+  current: ReplayedControllerState,
+  stores: readonly Store[],
+  since: number,
+): Generator<ReplayedControllerState> {
+  let own = current.own
+  for (let revision = current.seen; revision > since; revision--) {
     const [change] = changesSince(stores[revision]!, revision - 1) ?? []
     if (change?.resource !== 'pods') continue
     const { before: _, after: __, ...undone } = change
     own = [...own, { ...undone, ...(change.before && { after: change.before }) }]
-    yield { ...mind, own }
+    yield { ...current, own }
   }
 }
 
-/** What the controller sees: the store at its revision, and its own writes. */
-export const seenStore = (mind: Mind, stores: readonly Store[]): Store =>
-  mind.own.reduce((store, change) => withOwnWrite(store, indexRules, change), stores[mind.seen]!)
+/** The informer cache: the store at the delivered revision, plus the controller's own writes. */
+export const cachedStore = (current: ReplayedControllerState, stores: readonly Store[]): Store =>
+  current.own.reduce((store, change) => withOwnWrite(store, indexRules, change), stores[current.seen]!)
 
-export const viewAt = (mind: Mind, stores: readonly Store[], now: Millis, draw: Draw): View =>
-  viewOf(seenStore(mind, stores), { now, draw }, stores[mind.seen])
+export const viewAt = (current: ReplayedControllerState, stores: readonly Store[], now: Millis, draw: Draw): View =>
+  viewOf(cachedStore(current, stores), { now, draw }, stores[current.seen])
 
-/** News up to `revision` reaches the controller. */
-export function hear(
-  mind: Mind,
+/** Delivers the watch events up to `revision` and enqueues the affected keys. */
+export function deliverWatchEvents(
+  current: ReplayedControllerState,
   controller: Controller,
   stores: readonly Store[],
   revision: number,
   now: Millis,
   draw: Draw,
-): Mind {
-  if (revision <= mind.seen) return mind
-  const own = mind.own.filter((change) => change.revision > revision)
-  const heard: Mind = { ...mind, seen: revision, own }
-  const view = viewAt(heard, stores, now, draw)
+): ReplayedControllerState {
+  if (revision <= current.seen) return current
+  const own = current.own.filter((change) => change.revision > revision)
+  const updated: ReplayedControllerState = { ...current, seen: revision, own }
+  const view = viewAt(updated, stores, now, draw)
   const keys: Key[] = []
-  for (const change of changesSince(stores[revision]!, mind.seen) ?? [])
+  for (const change of changesSince(stores[revision]!, current.seen) ?? [])
     keys.push(...(controller.watches[change.resource]?.(change, view) ?? []))
-  return withDirty(heard, keys)
+  return withDirty(updated, keys)
 }
 
-/** Keys that were to be looked at again by now. */
-export function wake(mind: Mind, now: Millis): Mind {
-  const keys = [...mind.due].filter(([, at]) => at <= now).map(([key]) => key)
-  if (keys.length === 0) return mind
-  return withDirty({ ...mind, due: new Map([...mind.due].filter(([, at]) => at > now)) }, keys)
+/** Enqueues the keys whose requeue time has passed. */
+export function enqueueDue(current: ReplayedControllerState, now: Millis): ReplayedControllerState {
+  const keys = [...current.due].filter(([, at]) => at <= now).map(([key]) => key)
+  if (keys.length === 0) return current
+  return withDirty({ ...current, due: new Map([...current.due].filter(([, at]) => at > now)) }, keys)
 }
 
-/** Of several times that are still to come the first counts. */
-function later(mind: Mind, key: Key, now: Millis, after: Millis): Mind {
-  const known = mind.due.get(key)
+/** Schedules a requeue. The earliest pending time wins. */
+function requeueAfter(current: ReplayedControllerState, key: Key, now: Millis, after: Millis): ReplayedControllerState {
+  const scheduled = current.due.get(key)
   const at = now + after
-  return { ...mind, due: withEntry(mind.due, key, known === undefined || known <= now ? at : Math.min(known, at)) }
+  return {
+    ...current,
+    due: withEntry(current.due, key, scheduled === undefined || scheduled <= now ? at : Math.min(scheduled, at)),
+  }
 }
 
-/** What of a plan's beginning needs no request. */
-export function settleHead(
-  mind: Mind,
+/** Executes the commands of a plan up to its first API request. */
+export function runLocalCommands(
+  current: ReplayedControllerState,
   key: Key,
   plan: readonly Command[],
   now: Millis,
-): readonly [Mind, readonly Command[]] {
-  let state = mind
+): readonly [ReplayedControllerState, readonly Command[]] {
+  let state = current
   let index = 0
   for (; index < plan.length && plan[index]!.do !== 'ask'; index++) {
     const command = plan[index]!
-    if (command.do === 'record') state = withNote(state, key, command, now)
+    if (command.do === 'record') state = withEmittedEvent(state, key, command, now)
     else if (command.do === 'retry') state = { ...state, failed: withEntry(state.failed, key, now) }
     else if (command.do === 'lookAgain')
-      state = command.after > 0 ? later(state, key, now, command.after) : withDirty(state, [key])
+      state = command.after > 0 ? requeueAfter(state, key, now, command.after) : withDirty(state, [key])
     else if (command.do === 'remember') state = { ...state, memory: withEntry(state.memory, key, command.value) }
   }
   return [state, plan.slice(index)]
 }
 
-/** A worker looks at a key. */
-export function look(
-  mind: Mind,
+/** Reconciles one key. */
+export function syncKey(
+  current: ReplayedControllerState,
   controller: Controller,
   stores: readonly Store[],
   key: Key,
   now: Millis,
   draw: Draw,
-): Mind {
-  const view = viewAt(mind, stores, now, draw)
-  const plan = controller.reconcile(view, key, mind.memory.get(key))
-  const dirty = new Map(mind.dirty)
+): ReplayedControllerState {
+  const view = viewAt(current, stores, now, draw)
+  const plan = controller.reconcile(view, key, current.memory.get(key))
+  const dirty = new Map(current.dirty)
   dirty.delete(key)
-  let state: Mind = { ...mind, dirty, failed: withEntry(mind.failed, key, undefined) }
+  let state: ReplayedControllerState = { ...current, dirty, failed: withEntry(current.failed, key, undefined) }
   for (const command of plan)
     if (command.do === 'remember') state = { ...state, memory: withEntry(state.memory, key, command.value) }
-  const [settled, rest] = settleHead(
+  const [settled, rest] = runLocalCommands(
     state,
     key,
     plan.filter((command) => command.do !== 'remember'),

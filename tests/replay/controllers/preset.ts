@@ -1,12 +1,13 @@
 /**
- * What is there before a scenario begins: its namespaces with what each gets, and its nodes, registered and ready.
+ * The objects that exist before a scenario starts: namespaces with their default objects, and Ready nodes with their
+ * Leases.
  */
 import type { KubeObject, ResourceName } from '../../../engine/api/object.ts'
 import { CERTIFICATE } from '../../../engine/kinds/core/serviceaccount/certificate.ts'
 import { EPOCH, unixTimestamp } from '../../../engine/std/time.ts'
 import type { NodeSpec, Preset } from './recording.ts'
 
-const BEFORE = unixTimestamp(EPOCH - 60_000)
+const CREATION_TIME = unixTimestamp(EPOCH - 60_000)
 
 type Entry = readonly [ResourceName, KubeObject]
 
@@ -15,7 +16,7 @@ const metadata = (name: string, namespace?: string) => ({
   ...(namespace !== undefined && { namespace }),
   uid: `preset-${namespace ?? ''}-${name}`,
   resourceVersion: '0',
-  creationTimestamp: BEFORE,
+  creationTimestamp: CREATION_TIME,
 })
 
 const namespaceEntries = (name: string): readonly Entry[] => [
@@ -59,8 +60,8 @@ const conditions = CONDITIONS.map(([type, status, reason, message]) => ({
   status,
   reason,
   message,
-  lastHeartbeatTime: BEFORE,
-  lastTransitionTime: BEFORE,
+  lastHeartbeatTime: CREATION_TIME,
+  lastTransitionTime: CREATION_TIME,
 }))
 
 function nodeEntry({ name, labels, taints, capacity, annotations }: NodeSpec, number: number): Entry {
@@ -96,10 +97,10 @@ const leaseEntry = ({ name }: NodeSpec): Entry => [
   } as KubeObject,
 ]
 
-const ALWAYS = ['default', 'kube-system', 'kube-public', 'kube-node-lease']
+const BUILT_IN_NAMESPACES = ['default', 'kube-system', 'kube-public', 'kube-node-lease']
 
 export const presetObjects = ({ namespaces, nodes }: Preset): readonly Entry[] => [
-  ...[...new Set([...ALWAYS, ...namespaces])].flatMap(namespaceEntries),
+  ...[...new Set([...BUILT_IN_NAMESPACES, ...namespaces])].flatMap(namespaceEntries),
   ...nodes.map(nodeEntry),
   ...nodes.map(leaseEntry),
 ]

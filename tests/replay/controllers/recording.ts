@@ -1,6 +1,6 @@
 /**
- * One scenario of the recordings of real controllers, read: the symbols are put back to the real names, uids and addresses,
- * times become instants of a world, and each line says which object it wrote and what that object then was.
+ * Parses a recorded controller scenario. Restores names, UIDs and addresses from their placeholders, converts
+ * timestamps to simulated time, and reconstructs the full object for each write.
  */
 import { readFileSync } from 'node:fs'
 import { mergePatch } from '../../../engine/api/merge-patch.ts'
@@ -16,9 +16,9 @@ import { EPOCH, type Millis, unixTimestamp } from '../../../engine/std/time.ts'
 import { withLeases } from './leases.ts'
 import { presetObjects } from './preset.ts'
 import { withTokens } from './tokens.ts'
-import { withTrueWriters } from './writers.ts'
+import { fixWriteAttribution } from './writers.ts'
 
-/** What the recorder kept to itself. */
+/** Substitutes a certificate for those that the recorder redacted. */
 const withCertificate = (text: string): string =>
   text
     .replaceAll(/"certificate": ?"<cert>"/g, `"certificate":${JSON.stringify(base64OfText(CERTIFICATE))}`)
@@ -28,14 +28,14 @@ const RANGE = /"10\.244\.\d+\.0\/24"/g
 
 const DEFINITIONS = /^\w+ (?:customresourcedefinitions|apiservices)\b/
 
-/** The API server's own controllers speak as it does, and are told apart by what they write. */
+/** Controllers inside the API server share its identity, so they are identified by the resources that they write. */
 const withServerControllers = (lines: readonly RawLine[]): readonly RawLine[] =>
   lines.map((line) =>
     line.who === 'apiserver' && DEFINITIONS.test(line.call ?? '') ? { ...line, who: 'definition-controller' } : line,
   )
 
-/** The cluster was not a new one: its nodes' address ranges are symbols, given anew in the order in which they come. */
-function withFirstRanges(lines: readonly RawLine[], text: string, taken: number): string {
+/** The recorded cluster had already allocated Pod CIDRs, so they are renumbered in order of appearance. */
+function renumberPodCidrs(lines: readonly RawLine[], text: string, taken: number): string {
   const found = new Map<string, string>()
   for (const { diff } of lines)
     for (const [range] of JSON.stringify(diff ?? {}).matchAll(RANGE))
@@ -43,7 +43,7 @@ function withFirstRanges(lines: readonly RawLine[], text: string, taken: number)
   return text.replace(RANGE, (range) => found.get(range) ?? range)
 }
 
-/** A template that holds a time or a name which stands for another has another hash than the one that was recorded. */
+/** A template with a normalized timestamp or name hashes differently than it did in the recording. */
 const NORMALISED = /"\d{4}-\d\d-\d\dT[^"]*"|"demo/
 
 interface Template {
@@ -56,16 +56,18 @@ interface Hashed {
   readonly here: () => string
 }
 
-/** An attachment is called after its volume, its driver and its node. */
+/** The name of a VolumeAttachment is a hash of its volume, driver and node. */
 function hashedAttachment({ name, diff }: RawLine, lines: readonly RawLine[]): Hashed {
   const { attacher, nodeName, source } = diff!.spec as VolumeAttachment['spec']
-  const made = lines.find((line) => line.ev === 'ADDED' && line.name === source.persistentVolumeName)
-  const { csi } = made!.diff!.spec as NonNullable<PersistentVolume['spec']>
-  const here = () => attachmentName(csi!.volumeHandle, attacher, nodeName)
-  return { recorded: name, data: { attacher, nodeName }, here }
+  const created = lines.find((line) => line.ev === 'ADDED' && line.name === source.persistentVolumeName)
+  const { csi } = created!.diff!.spec as NonNullable<PersistentVolume['spec']>
+  const localValue = () => attachmentName(csi!.volumeHandle, attacher, nodeName)
+  return { recorded: name, data: { attacher, nodeName }, here: localValue }
 }
 
-/** What went as a hash into a name: the template of a ReplicaSet, or of a revision, or what is attached where. */
+/**
+ * The input of a hashed name: the template of a ReplicaSet or ControllerRevision, or the target of a VolumeAttachment.
+ */
 function hashedIn(line: RawLine, lines: readonly RawLine[]): Hashed | undefined {
   const { ev, kind, who, diff } = line
   if (ev !== 'ADDED') return undefined
@@ -85,7 +87,7 @@ function hashedIn(line: RawLine, lines: readonly RawLine[]): Hashed | undefined 
     : { recorded: labels['controller.kubernetes.io/hash'], data, here: () => revisionHash(data, 0) }
 }
 
-/** Such hashes are symbols: each is replaced by the hash of the template as it stands here. */
+/** Replaces each such hash with the hash of the normalized input. */
 function withHashes(text: string, lines: readonly RawLine[]): string {
   let result = text
   for (const line of lines) {
@@ -118,7 +120,7 @@ export interface RawLine {
 }
 
 interface RawRun {
-  /** Which second of its minute the run began in. */
+  /** The second within the minute at which the run began. */
   readonly started?: { readonly second: number }
   readonly symbols: Readonly<Record<string, Readonly<Record<string, string>>>>
   readonly log?: readonly RawLine[]
@@ -144,7 +146,7 @@ interface RawScenario {
   readonly runs: readonly RawRun[]
 }
 
-/** A write that committed. */
+/** A committed write. */
 export interface WriteLine {
   readonly is: 'write'
   readonly at: Millis
@@ -153,14 +155,14 @@ export interface WriteLine {
   readonly resource: ResourceName
   readonly key: Key
   readonly after: KubeObject | undefined
-  /** What the object was just before it was removed. */
+  /** The object after the write or, for a deletion, its final state. */
   readonly last: KubeObject
 }
 
 export interface EventLine {
   readonly is: 'event'
   readonly namespace: string
-  /** The Event itself: later lines of the same count it up. */
+  /** The name of the Event. Later lines with the same name increment its count. */
   readonly name: string
   readonly at: Millis
   readonly who: string
@@ -172,7 +174,7 @@ export interface EventLine {
   readonly count: number
 }
 
-export interface RefusalLine {
+export interface FailureLine {
   readonly is: 'refusal'
   readonly at: Millis
   readonly who: string
@@ -182,7 +184,7 @@ export interface RefusalLine {
   readonly message: string
 }
 
-/** Somebody does something after it has been quiet for a while, or not. */
+/** A step of the scenario script. `quiet` is true if the cluster was idle before it. */
 export interface StepLine {
   readonly is: 'step'
   readonly at: Millis
@@ -190,23 +192,26 @@ export interface StepLine {
   readonly does: Readonly<Record<string, unknown>>
 }
 
-export type Line = WriteLine | EventLine | RefusalLine | StepLine
+export type Line = WriteLine | EventLine | FailureLine | StepLine
 
 export interface Recording {
   readonly id: string
   readonly preset: Preset
   readonly lines: readonly Line[]
-  /** Whether the script ends by waiting until nothing happens. */
+  /** Whether the script ends by waiting until the cluster is idle. */
   readonly endsQuiet: boolean
 }
 
-const escaped = (text: string): string => text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&')
+const escapeRegExp = (text: string): string => text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&')
 
-/** Puts the real values back. A symbol ends where no digit follows, so `~1` is not found in `~10`; some stand in others. */
-function unsymbolized(text: string, symbols: RawRun['symbols']): string {
+/**
+ * Replaces placeholders with their values. A match must not be followed by a digit, so `~1` does not match in `~10`.
+ * Two passes are needed because placeholders can be nested.
+ */
+function resolvePlaceholders(text: string, symbols: RawRun['symbols']): string {
   const real = new Map(Object.values(symbols ?? {}).flatMap((table) => Object.entries(table)))
   if (real.size === 0) return text
-  const names = [...real.keys()].sort((a, b) => b.length - a.length).map(escaped)
+  const names = [...real.keys()].sort((a, b) => b.length - a.length).map(escapeRegExp)
   const pattern = new RegExp(`(?:${names.join('|')})(?!\\d)`, 'g')
   const once = text.replace(pattern, (symbol) => real.get(symbol)!)
   return once.replace(pattern, (symbol) => real.get(symbol)!)
@@ -214,25 +219,25 @@ function unsymbolized(text: string, symbols: RawRun['symbols']): string {
 
 const MINUTE = /-<m([+-]\d+)>$/
 
-/** Jobs of a CronJob are called after the minute for which they were made: here it is one of the world's. */
+/** A CronJob names its Jobs after their scheduled minute, so the suffixes are converted to simulated time. */
 function withMinutes(text: string, symbols: RawRun['symbols']): string {
   let result = text
   for (const [symbol, name] of Object.entries(symbols?.names ?? {})) {
     const [, minute] = MINUTE.exec(symbol) ?? []
     if (minute === undefined) continue
-    const here = Math.floor(EPOCH / 60_000) + Number(minute)
-    result = result.replaceAll(name.slice(name.lastIndexOf('-')), `-${here}`)
+    const localValue = Math.floor(EPOCH / 60_000) + Number(minute)
+    result = result.replaceAll(name.slice(name.lastIndexOf('-')), `-${localValue}`)
   }
   return result
 }
 
-/** In which second of the world's first minute a run begins: the first, unless something in it goes by the minute. */
+/** The simulated second at which a run starts: 0, unless the scenario has a CronJob. */
 const firstSecond = ({ started, log }: RawRun): number =>
   log?.some(({ kind }) => kind === 'CronJob') ? (started?.second ?? 0) : 0
 
 const TIME = /"T([+-]\d+)(?:\.(\d+))?"/g
 
-/** `T+3` is the third second after the one in which the run began, which was in the world's first minute. */
+/** Converts relative timestamps. `T+3` is three seconds after the second in which the run began. */
 const withTimes = (text: string, first: number): string =>
   text.replace(TIME, (_, second: string, fraction?: string) => {
     const whole = unixTimestamp(EPOCH + (first + Number(second)) * 1000)
@@ -242,16 +247,16 @@ const withTimes = (text: string, first: number): string =>
 const SECONDS = /"T\+(\d+)"/g
 
 /**
- * How far into its second the run began. What was written carries no second that was yet to come, and if it was written
- * at once, none that was over; the middle of what that leaves is taken.
+ * Estimates the sub-second offset at which the run began. A write cannot contain a future timestamp, and a prompt write
+ * cannot contain a stale one. Returns the midpoint of those bounds.
  */
 function startOf(lines: readonly RawLine[]): Millis {
   let earliest = 0
   let latest = 999
   for (const { t, ev, who, diff } of lines) {
     const text = JSON.stringify(diff ?? {})
-    const told = [...text.matchAll(SECONDS)].map(([, second]) => Number(second) * 1000)
-    const ahead = told.map((second) => second - Math.round(t * 1000)).filter((millis) => millis < 1000)
+    const parsed = [...text.matchAll(SECONDS)].map(([, second]) => Number(second) * 1000)
+    const ahead = parsed.map((second) => second - Math.round(t * 1000)).filter((millis) => millis < 1000)
     if (ahead.length === 0) continue
     earliest = Math.max(earliest, ...ahead)
     const isTimely = ev === 'ADDED' || (who?.startsWith('kubelet/') && text.includes('"running":{"startedAt"'))
@@ -260,33 +265,34 @@ function startOf(lines: readonly RawLine[]): Millis {
   return latest > earliest ? Math.round((earliest + latest) / 2) : earliest
 }
 
-interface Place {
+interface ResourceInfo {
   readonly resource: ResourceName
   readonly plural: string
   readonly namespaced: boolean
 }
 
-const RESOURCES: ReadonlyMap<string, Place> = new Map(
+const RESOURCES: ReadonlyMap<string, ResourceInfo> = new Map(
   allServed().map((served) => [
     served.kind,
     { resource: resourceNameOf(served), plural: resourceNameOf(served).split('.')[0]!, namespaced: served.namespaced },
   ]),
 )
 
-/** Kinds of one name in two groups: the older one is what is recorded. */
-const OWN: Readonly<Record<string, ResourceName>> = { Event: 'events' }
+/** For a kind that exists in two API groups, recordings use the older one. */
+const PREFERRED_RESOURCES: Readonly<Record<string, ResourceName>> = { Event: 'events' }
 
-function placeOf(line: RawLine): readonly [ResourceName, Key] {
-  const known = RESOURCES.get(line.kind!)
-  const resource = OWN[line.kind!] ?? known?.resource ?? (line.call?.split(' ')[1] ?? line.kind!).split('/')[0]!
-  const namespaced = known?.namespaced ?? line.ns !== undefined
+function resourceAndKeyOf(line: RawLine): readonly [ResourceName, Key] {
+  const info = RESOURCES.get(line.kind!)
+  const resource =
+    PREFERRED_RESOURCES[line.kind!] ?? info?.resource ?? (line.call?.split(' ')[1] ?? line.kind!).split('/')[0]!
+  const namespaced = info?.namespaced ?? line.ns !== undefined
   return [resource, keyFor(namespaced ? (line.ns ?? 'demo') : undefined, line.name!)]
 }
 
 type Versions = Map<string, KubeObject>
 
 function writeOf(line: RawLine, at: Millis, versions: Versions): WriteLine {
-  const [resource, key] = placeOf(line)
+  const [resource, key] = resourceAndKeyOf(line)
   const id = `${resource} ${key}`
   const before = versions.get(id)
   const last = (line.ev === 'ADDED' ? line.diff : before && mergePatch(before, line.diff ?? {})) as KubeObject
@@ -297,8 +303,8 @@ function writeOf(line: RawLine, at: Millis, versions: Versions): WriteLine {
 }
 
 function eventOf({ is, who, name, ns }: RawLine, at: Millis): EventLine {
-  const told = is as { on: string; type: string; reason: string; message: string; source: string; count?: number }
-  const { on, type, reason, message, source } = told
+  const parsed = is as { on: string; type: string; reason: string; message: string; source: string; count?: number }
+  const { on, type, reason, message, source } = parsed
   return {
     is: 'event',
     name: name ?? '',
@@ -310,7 +316,7 @@ function eventOf({ is, who, name, ns }: RawLine, at: Millis): EventLine {
     reason,
     message,
     source,
-    count: told.count ?? 1,
+    count: parsed.count ?? 1,
   }
 }
 
@@ -319,13 +325,13 @@ interface Created {
   readonly metadata: { readonly name: string; readonly namespace?: string }
 }
 
-/** The recorder did not watch every kind: what the script made of the others is in the script. */
+/** The recorder did not watch every kind, so objects of the other kinds are taken from the script. */
 function withUnwatched(lines: readonly RawLine[]): readonly RawLine[] {
-  const made = lines.flatMap(({ do: step }) => [(step?.create ?? []) as Created | readonly Created[]].flat())
+  const created = lines.flatMap(({ do: step }) => [(step?.create ?? []) as Created | readonly Created[]].flat())
   return lines.map((line): RawLine => {
     const [verb, plural, name] = line.call?.split(' ') ?? []
     if (line.who !== 'user' || verb !== 'create' || line.ev || line.code !== undefined) return line
-    const found = made.find(({ kind, metadata }) => metadata.name === name && RESOURCES.get(kind)?.plural === plural)
+    const found = created.find(({ kind, metadata }) => metadata.name === name && RESOURCES.get(kind)?.plural === plural)
     return found ? { ...line, ev: 'ADDED', kind: found.kind, name: name!, diff: withIdentity(found) } : line
   })
 }
@@ -342,30 +348,33 @@ function lineOf(line: RawLine, at: Millis, versions: Versions): Line | undefined
   return code === undefined ? undefined : { is: 'refusal', at, who, call, code, reason, message }
 }
 
-/** So long must nothing happen before it counts as quiet. */
-const QUIET: Millis = 1000
+/** The gap after which the cluster counts as idle. */
+const IDLE_GAP: Millis = 1000
 
-/** A script that ends with a pause of so many seconds leaves enough time for everything that is not waiting for a time itself. */
+/** A final pause of this many seconds is enough for all work that is not waiting on a timer. */
 const LONG_PAUSE = 2
 
-/** The script ends by waiting until nothing happens any more, or long enough. */
+/** Whether the script ends with a wait that leaves the cluster idle. */
 function endsQuiet(script: RawScenario['script']): boolean {
   const last = script.at(-1) ?? {}
   return 'settle' in last || 'down' in last || Number(last.wait ?? 0) >= LONG_PAUSE
 }
 
-const isCounted = ({ who, call = '' }: RawLine): boolean =>
+const isQuotaUpdate = ({ who, call = '' }: RawLine): boolean =>
   who === 'apiserver' && call.startsWith('update resourcequotas/status')
 
-/** A real server counts an object against its quota just before it writes it; ours does both with one request, the object first. */
-function withCountsAfter(lines: readonly RawLine[]): readonly RawLine[] {
-  const counts: RawLine[] = []
+/**
+ * A real API server updates ResourceQuota usage just before it creates the object. The simulator writes the object
+ * first, so the lines are reordered.
+ */
+function reorderQuotaUpdates(lines: readonly RawLine[]): readonly RawLine[] {
+  const quotaUpdates: RawLine[] = []
   const ordered = lines.flatMap((line) => {
-    if (isCounted(line)) counts.push(line)
-    else return line.ev === 'ADDED' && line.kind !== 'Event' ? [line, ...counts.splice(0, 1)] : [line]
+    if (isQuotaUpdate(line)) quotaUpdates.push(line)
+    else return line.ev === 'ADDED' && line.kind !== 'Event' ? [line, ...quotaUpdates.splice(0, 1)] : [line]
     return []
   })
-  return [...ordered, ...counts]
+  return [...ordered, ...quotaUpdates]
 }
 
 export function readRecording(path: string): Recording {
@@ -374,17 +383,19 @@ export function readRecording(path: string): Recording {
   const run = raw.runs[0]!
   const first = firstSecond(run)
   const start = startOf(run.log!) + first * 1000
-  const ranged = withFirstRanges(run.log!, JSON.stringify(run.log), raw.preset.nodes.length)
-  const named = withMinutes(unsymbolized(ranged, run.symbols), run.symbols)
+  const ranged = renumberPodCidrs(run.log!, JSON.stringify(run.log), raw.preset.nodes.length)
+  const named = withMinutes(resolvePlaceholders(ranged, run.symbols), run.symbols)
   const real = withTimes(withCertificate(named), first)
-  const told = withCountsAfter(withServerControllers(withTrueWriters(JSON.parse(withHashes(real, JSON.parse(real))))))
-  const log = withTokens(withUnwatched(told), start)
+  const parsed = reorderQuotaUpdates(
+    withServerControllers(fixWriteAttribution(JSON.parse(withHashes(real, JSON.parse(real))))),
+  )
+  const log = withTokens(withUnwatched(parsed), start)
   const versions: Versions = new Map(
     presetObjects(raw.preset).map(([resource, object]) => [`${resource} ${keyOf(object)}`, object]),
   )
   const lines = log.flatMap((line, i): readonly Line[] => {
     const at = Math.round(line.t * 1000) + start
-    const quiet = (line.t - (log[i - 1]?.t ?? line.t)) * 1000 >= QUIET
+    const quiet = (line.t - (log[i - 1]?.t ?? line.t)) * 1000 >= IDLE_GAP
     if (line.do) return [{ is: 'step', at, quiet, does: line.do }]
     const read = lineOf(line, at, versions)
     return read ? [read] : []

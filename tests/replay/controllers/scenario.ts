@@ -1,6 +1,4 @@
-/**
- * A whole scenario: the cluster as it was before, the tape of everything that was written, and each controller followed along it.
- */
+/** Replays one scenario: builds the timeline of store revisions, then checks each controller against it. */
 
 import { type KubeObject, keyOf } from '../../../engine/api/object.ts'
 import { indexRules } from '../../../engine/apiserver/indexes.ts'
@@ -8,15 +6,15 @@ import type { Controller } from '../../../engine/client/controller.ts'
 import { autoscalerWithSyncPeriod } from '../../../engine/controllers/podautoscaler/controller.ts'
 import { emptyStore, put, remove, type Store } from '../../../engine/etcd/store.ts'
 import { seconds } from '../../../engine/std/time.ts'
-import { dieOf } from './die.ts'
+import { randomnessOf } from './die.ts'
 import { eventDifference } from './events.ts'
-import { type Account, followController, type Handle, type Tape } from './follow.ts'
-import { withMeasurements } from './measurements.ts'
+import { type Handle, type MatchOptions, replayController, type Timeline } from './follow.ts'
+import { withFakeMetrics } from './measurements.ts'
 import { presetObjects } from './preset.ts'
 import type { EventLine, Recording } from './recording.ts'
-import { type Speaker, speakersOf } from './speaker.ts'
+import { type ControllerGroup, groupByIdentity } from './speaker.ts'
 
-/** As much of an Event as controllers read that retell what others say. */
+/** A minimal Event object, for controllers that re-emit the Events of other objects. */
 function eventObject({ name, namespace, on, type, reason, message }: EventLine): KubeObject {
   const [kind, of] = on.split('/')
   const metadata = { name, namespace, uid: name, resourceVersion: '', creationTimestamp: '' }
@@ -27,7 +25,7 @@ function eventObject({ name, namespace, on, type, reason, message }: EventLine):
 const withEvent = (store: Store, event: EventLine): Store =>
   put(store, indexRules, 'events', `${event.namespace}/${event.name}`, eventObject(event))[0]
 
-function tapeOf(recording: Recording, handle: Handle): Tape {
+function buildTimeline(recording: Recording, handle: Handle): Timeline {
   const stores: Store[] = [emptyStore()]
   const push = (store: Store) => {
     stores[store.revision] = store
@@ -41,7 +39,7 @@ function tapeOf(recording: Recording, handle: Handle): Tape {
   for (const line of recording.lines) {
     revisions.push(store.revision)
     times[store.revision + 1] = line.at
-    // Events about what lives in no namespace may be read by whoever retells them.
+    // Events about cluster-scoped objects are stored, because a controller may re-emit them.
     if (line.is === 'event' && line.namespace === 'default') store = push(withEvent(store, line))
     if (line.is !== 'write') continue
     store = push(
@@ -52,44 +50,48 @@ function tapeOf(recording: Recording, handle: Handle): Tape {
   }
   revisions.push(store.revision)
   const { lines, endsQuiet } = recording
-  return { handle, lines, stores, revisions, times, die: dieOf(lines), endsQuiet }
+  return { handle, lines, stores, revisions, times, die: randomnessOf(lines), endsQuiet }
 }
 
-const ACCOUNTS: readonly Account[] = [{}, { byEvents: true }, { explains: true }]
+const MATCH_STRATEGIES: readonly MatchOptions[] = [{}, { byEvents: true }, { explains: true }]
 
-/** Of several courses that led to what was written, one must also have led to what was said. */
-function speakerDifference(recording: Recording, tape: Tape, speaker: Speaker): string | undefined {
+/** At least one execution that matches the writes must also match the Events. */
+function controllerDifference(
+  recording: Recording,
+  timeline: Timeline,
+  controller: ControllerGroup,
+): string | undefined {
   let events: string | undefined
-  for (const account of ACCOUNTS) {
-    const { notes, difference } = followController(tape, speaker, account)
+  for (const options of MATCH_STRATEGIES) {
+    const { notes: emitted, difference } = replayController(timeline, controller, options)
     if (difference && events === undefined) return difference
     if (difference) continue
-    const found = eventDifference(recording, speaker, notes)
+    const found = eventDifference(recording, controller, emitted)
     if (!found) return undefined
-    events ??= `${speaker.name} ${found}`
+    events ??= `${controller.name} ${found}`
   }
   return events
 }
 
-/** The autoscaler looked every second, and what was measured is in the script. */
+/** The recorded HPA controller had a sync period of one second, and its metrics are in the script. */
 function autoscalerIn({ lines }: Recording): Controller {
   const steps = lines.flatMap((line) => (line.is === 'step' && line.does.metrics ? [line] : []))
-  return withMeasurements(autoscalerWithSyncPeriod(seconds(1)), (now) =>
+  return withFakeMetrics(autoscalerWithSyncPeriod(seconds(1)), (now) =>
     Object.assign({}, ...steps.filter(({ at }) => at < now).map(({ does }) => does.metrics)),
   )
 }
 
-/** The first difference, or undefined when everything agrees. */
+/** Returns the first difference, or undefined if the scenario matches. */
 export function scenarioDifference(
   recording: Recording,
   controllers: readonly Controller[],
   handle: Handle,
 ): string | undefined {
-  const tape = tapeOf(recording, handle)
+  const timeline = buildTimeline(recording, handle)
   const autoscaler = autoscalerIn(recording)
-  const present = controllers.map((one) => (one.name === autoscaler.name ? autoscaler : one))
-  for (const speaker of speakersOf(present)) {
-    const difference = speakerDifference(recording, tape, speaker)
+  const present = controllers.map((entry) => (entry.name === autoscaler.name ? autoscaler : entry))
+  for (const controller of groupByIdentity(present)) {
+    const difference = controllerDifference(recording, timeline, controller)
     if (difference) return difference
   }
   return undefined

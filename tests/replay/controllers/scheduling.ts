@@ -1,7 +1,7 @@
 /**
- * What the scheduler did in a scenario of the controllers. Everybody else's writes are given; each version of a Pod that the real scheduler
- * wrote must be one that ours writes too, in the same order between the same steps of the script, with the same Events. Of nodes that are
- * tied the recorded one is taken.
+ * Checks the scheduler against a controller scenario. All other writes are inputs. The simulated scheduler must produce
+ * the same Pod updates and Events, in the same order, between the same script steps. Ties between nodes are resolved as
+ * recorded.
  */
 
 import type { Key } from '../../../engine/api/object.ts'
@@ -14,7 +14,7 @@ const SCHEDULER = 'kube-scheduler'
 
 interface Row {
   readonly pod: string
-  /** How many steps of the script had begun. */
+  /** The number of script steps started so far. */
   readonly step: number
   readonly says: string
 }
@@ -26,12 +26,12 @@ interface Condition {
   readonly message?: string
 }
 
-const TOLD = ['PodScheduled', 'DisruptionTarget']
+const SCHEDULER_CONDITIONS = ['PodScheduled', 'DisruptionTarget']
 
-/** All that a scheduler may change about a Pod. */
-function inShort({ metadata, spec, status }: Manifest): string {
+/** Summarizes the Pod fields that a scheduler can change. */
+function summarizePod({ metadata, spec, status }: Manifest): string {
   const conditions = ((status?.conditions ?? []) as readonly Condition[])
-    .filter(({ type }) => TOLD.includes(type))
+    .filter(({ type }) => SCHEDULER_CONDITIONS.includes(type))
     .map(({ type, status: is, reason, message }) => ({ type, is, reason, message }))
   const isDeleting = metadata.deletionTimestamp !== undefined
   return JSON.stringify({ node: spec.nodeName, nominated: status?.nominatedNodeName, isDeleting, conditions })
@@ -48,12 +48,14 @@ function recordedRows(lines: readonly Line[]): readonly Row[] {
     if (!isOfScheduler(line)) return []
     if (line.is === 'event')
       return [{ pod: line.on.split('/')[1]!, step, says: event(line.type, line.reason, line.message) }]
-    return line.is === 'write' ? [{ pod: line.last.metadata.name, step, says: inShort(line.last as Manifest) }] : []
+    return line.is === 'write'
+      ? [{ pod: line.last.metadata.name, step, says: summarizePod(line.last as Manifest) }]
+      : []
   })
 }
 
-/** Where each Pod was put, or was to be put. */
-function placesOf(
+/** The node to which each Pod was bound or nominated. */
+function placementsOf(
   lines: readonly Line[],
 ): (key: Key) => { node: string | undefined; nominatedNodeName: string | undefined } {
   const pods = lines.filter((line): line is WriteLine => isOfScheduler(line) && line.is === 'write')
@@ -65,55 +67,55 @@ function placesOf(
   }
 }
 
-/** The versions and Events that our scheduler writes while the others write what they wrote. */
-function ownRows({ lines, preset }: Recording): readonly Row[] {
+/** Replays the other writes and collects the simulated scheduler's Pod updates and Events. */
+function simulatedRows({ lines, preset }: Recording): readonly Row[] {
   const cluster: Cluster = newCluster({})
-  const given = new Set<string>()
+  const inputVersions = new Set<string>()
   const rows: Row[] = []
   let step = 0
-  let heard = 0
-  observe(cluster, placesOf(lines))
+  let eventCount = 0
+  observe(cluster, placementsOf(lines))
   const inner = cluster.watch!
-  cluster.watch = (fact, ...more) => {
-    inner(fact, ...more)
+  cluster.watch = (fact, ...rest) => {
+    inner(fact, ...rest)
     if (fact.type !== 'changes/delivered') return
     for (const { resource, after } of fact.changes)
-      if (resource === 'pods' && after && !given.has(after.metadata.resourceVersion))
-        rows.push({ pod: after.metadata.name, step, says: inShort(after as Manifest) })
+      if (resource === 'pods' && after && !inputVersions.has(after.metadata.resourceVersion))
+        rows.push({ pod: after.metadata.name, step, says: summarizePod(after as Manifest) })
   }
-  const listen = () => {
-    for (const { about, type, reason, message } of cluster.events.slice(heard))
+  const collectEvents = () => {
+    for (const { about, type, reason, message } of cluster.events.slice(eventCount))
       rows.push({ pod: about.split('/')[1]!, step, says: event(type, reason, message) })
-    heard = cluster.events.length
+    eventCount = cluster.events.length
   }
   const put = (resource: string, object: Manifest) =>
-    given.add(write(cluster, resource, object).metadata.resourceVersion)
+    inputVersions.add(write(cluster, resource, object).metadata.resourceVersion)
   for (const [resource, object] of presetObjects(preset)) put(resource, object as Manifest)
   for (const line of lines) {
     runUntil(cluster, Math.max(cluster.now, line.at))
-    listen()
+    collectEvents()
     if (line.is === 'step') step++
     if (line.is !== 'write' || line.who === SCHEDULER) continue
     if (line.after) put(line.resource, line.after as Manifest)
     else dropObject(cluster, line.resource, line.key)
   }
   runUntil(cluster, cluster.now + 1000)
-  listen()
+  collectEvents()
   return rows
 }
 
 const rowsOf = (rows: readonly Row[], pod: string, isEvent: boolean): readonly string[] =>
   rows.filter((row) => row.pod === pod && row.says.startsWith('{') !== isEvent).map((row) => `${row.step} ${row.says}`)
 
-/** The first difference, or undefined when the scheduler did the same. */
+/** Returns the first difference, or undefined if the scheduler matches. */
 export function schedulingDifference(recording: Recording): string | undefined {
-  const [ours, recorded] = [ownRows(recording), recordedRows(recording.lines)]
-  for (const pod of new Set([...recorded, ...ours].map((row) => row.pod)))
+  const [actual, recorded] = [simulatedRows(recording), recordedRows(recording.lines)]
+  for (const pod of new Set([...recorded, ...actual].map((row) => row.pod)))
     for (const isEvent of [false, true]) {
-      const [found, wanted] = [ours, recorded].map((rows) => rowsOf(rows, pod, isEvent)) as [string[], string[]]
-      const at = Array.from({ length: Math.max(found.length, wanted.length) }, (_, i) => i)
-      const wrong = at.find((i) => found[i] !== wanted[i])
-      if (wrong !== undefined) return `${SCHEDULER} ${pod}: ${found[wrong]} instead of ${wanted[wrong]}`
+      const [found, expected] = [actual, recorded].map((rows) => rowsOf(rows, pod, isEvent)) as [string[], string[]]
+      const at = Array.from({ length: Math.max(found.length, expected.length) }, (_, i) => i)
+      const mismatch = at.find((i) => found[i] !== expected[i])
+      if (mismatch !== undefined) return `${SCHEDULER} ${pod}: ${found[mismatch]} instead of ${expected[mismatch]}`
     }
   return undefined
 }

@@ -1,18 +1,18 @@
 /**
- * Who is told apart in a recording: identities. Several controllers may speak under one, and are followed as if they were one
- * controller with all their keys.
+ * Groups controllers by client identity, which is all that a recording distinguishes. Controllers that share an
+ * identity are replayed as one controller with the union of their keys.
  */
 
 import type { Key } from '../../../engine/api/object.ts'
 import type { Change, Controller, View } from '../../../engine/client/controller.ts'
 import '../../../engine/parts/index.ts'
 
-export interface Speaker extends Controller {
-  /** `source.component` of the Events that come from looking at a key. */
+export interface ControllerGroup extends Controller {
+  /** The `source.component` of the Events emitted while syncing a key. */
   readonly sourceFor: (key: Key) => string
 }
 
-/** As recordings call it. */
+/** The identity as it appears in recordings. */
 export function identityOf(controller: Controller): string {
   const { identity, name } = controller
   return (identity ?? name).replace(/^system:/, '')
@@ -20,31 +20,33 @@ export function identityOf(controller: Controller): string {
 
 const sourceOf = (controller: Controller): string => controller.eventSource ?? identityOf(controller)
 
-const alone = (controller: Controller): Speaker => ({
+const singleGroup = (controller: Controller): ControllerGroup => ({
   ...controller,
   name: identityOf(controller),
   sourceFor: () => sourceOf(controller),
 })
 
-/** A key with the number of the controller whose it is: `1 demo-b`. */
+/** Splits a key prefixed with the index of its controller, such as `1 demo-b`. */
 const split = (key: Key): readonly [number, Key] => {
   const space = key.indexOf(' ')
   return [Number(key.slice(0, space)), key.slice(space + 1)]
 }
 
-function watching(controllers: readonly Controller[], resource: string) {
+function mergedWatchHandler(controllers: readonly Controller[], resource: string) {
   return (change: Change, view: View): readonly Key[] =>
     controllers.flatMap(({ watches }, number) =>
       (watches[resource]?.(change, view) ?? []).map((key) => `${number} ${key}`),
     )
 }
 
-function together(controllers: readonly Controller[]): Speaker {
+function mergeControllers(controllers: readonly Controller[]): ControllerGroup {
   const resources = new Set(controllers.flatMap(({ watches }) => Object.keys(watches)))
   return {
     name: identityOf(controllers[0]!),
     workers: 1,
-    watches: Object.fromEntries([...resources].map((resource) => [resource, watching(controllers, resource)])),
+    watches: Object.fromEntries(
+      [...resources].map((resource) => [resource, mergedWatchHandler(controllers, resource)]),
+    ),
     reconcile: (view, key, memory) => {
       const [number, own] = split(key)
       return controllers[number]!.reconcile(view, own, memory)
@@ -53,9 +55,11 @@ function together(controllers: readonly Controller[]): Speaker {
   }
 }
 
-export function speakersOf(controllers: readonly Controller[]): readonly Speaker[] {
+export function groupByIdentity(controllers: readonly Controller[]): readonly ControllerGroup[] {
   const byIdentity = new Map<string, Controller[]>()
   for (const controller of controllers)
     byIdentity.set(identityOf(controller), [...(byIdentity.get(identityOf(controller)) ?? []), controller])
-  return [...byIdentity.values()].map((group) => (group.length === 1 ? alone(group[0]!) : together(group)))
+  return [...byIdentity.values()].map((group) =>
+    group.length === 1 ? singleGroup(group[0]!) : mergeControllers(group),
+  )
 }

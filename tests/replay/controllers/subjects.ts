@@ -1,10 +1,10 @@
 /**
- * What a family of recordings is about. The writes of its own controllers must be ours; what other controllers wrote besides, which we
- * do not have, is given like what users wrote. A family that is not named here is about everyone who wrote in it.
+ * The controllers under test in each scenario family. They must be simulated; writes by other controllers that are not
+ * simulated are treated as inputs. For a family that is not listed, every controller that wrote is under test.
  */
 import type { Line } from './recording.ts'
 
-const SUBJECTS: Readonly<Record<string, readonly string[]>> = {
+const CONTROLLERS_UNDER_TEST: Readonly<Record<string, readonly string[]>> = {
   deploy: ['deployment-controller', 'replicaset-controller'],
   rs: ['replicaset-controller'],
   ds: ['daemon-set-controller'],
@@ -26,8 +26,8 @@ const SUBJECTS: Readonly<Record<string, readonly string[]>> = {
   node: ['node-controller', 'pod-garbage-collector', 'ttl-controller'],
 }
 
-/** People, machines, and what the control plane does by itself. Everybody else who writes is a controller. */
-const OTHERS: ReadonlySet<string> = new Set([
+/** Writers that are not counted as controllers. */
+const NON_CONTROLLERS: ReadonlySet<string> = new Set([
   'user',
   'kubectl',
   'apiserver',
@@ -35,15 +35,23 @@ const OTHERS: ReadonlySet<string> = new Set([
   'kube-controller-manager',
 ])
 
-const isController = (who: string): boolean => who !== '' && !OTHERS.has(who) && !who.startsWith('kubelet/')
+const isController = (writer: string): boolean =>
+  writer !== '' && !NON_CONTROLLERS.has(writer) && !writer.startsWith('kubelet/')
 
-/** The controllers that a recording is about and that we do not have. */
-export function missingSubjects(area: string, lines: readonly Line[], known: ReadonlySet<string>): readonly string[] {
+/** The controllers under test that the simulator does not implement. */
+export function missingControllers(
+  area: string,
+  lines: readonly Line[],
+  simulated: ReadonlySet<string>,
+): readonly string[] {
   const writers = new Set(lines.flatMap((line) => (line.is === 'step' ? [] : [line.who])))
-  const subjects = SUBJECTS[area]
-  return [...writers].filter((who) => !known.has(who) && (subjects?.includes(who) ?? isController(who)))
+  const subjects = CONTROLLERS_UNDER_TEST[area]
+  return [...writers].filter((writer) => !simulated.has(writer) && (subjects?.includes(writer) ?? isController(writer)))
 }
 
-/** Whether anything is compared: a write of ours, or, in a family that is ours, that nothing more is written. */
-export const isCompared = (area: string, lines: readonly Line[], known: ReadonlySet<string>): boolean =>
-  area in SUBJECTS || lines.some((line) => line.is === 'write' && known.has(line.who))
+/**
+ * Whether the scenario checks anything: a write by a simulated controller or, in a listed family, the absence of
+ * writes.
+ */
+export const isCompared = (area: string, lines: readonly Line[], simulated: ReadonlySet<string>): boolean =>
+  area in CONTROLLERS_UNDER_TEST || lines.some((line) => line.is === 'write' && simulated.has(line.who))

@@ -1,6 +1,6 @@
 /**
- * What a recording holds of tokens only in hidden form: when they end and where they count, which is written in letters that no symbol was
- * found in, and what was signed with them, which the recorder kept to itself.
+ * Reconstructs token data that a recording cannot supply: base64-encoded expirations and namespaces, which were not
+ * normalized, and JWS signatures, which were redacted.
  */
 
 import { signDetached } from '../../../engine/kinds/core/secret/bootstrap-token.ts'
@@ -18,36 +18,38 @@ const withData = (line: RawLine, data: Data): RawLine => ({
   diff: { ...line.diff, data: { ...dataOf(line), ...data } },
 })
 
-/** A token ends so long after the step of the script that made it. */
-function withEnd(line: RawLine, lines: readonly RawLine[], start: Millis): RawLine {
+/** Computes the expiration of a bootstrap token from the script step that created it. */
+function withExpiration(line: RawLine, lines: readonly RawLine[], start: Millis): RawLine {
   const id = textOfBase64(dataOf(line)['token-id'] ?? '')
-  const made = lines.find(({ do: step }) => step?.bootstrap === id)
-  if (!made) return line
-  const end = EPOCH + start + Math.round(made.t * 1000) + Number(made.do!.seconds) * 1000
+  const creation = lines.find(({ do: step }) => step?.bootstrap === id)
+  if (!creation) return line
+  const end = EPOCH + start + Math.round(creation.t * 1000) + Number(creation.do!.seconds) * 1000
   return withData(line, { expiration: base64OfText(unixTimestamp(end)) })
 }
 
 const SIGNATURE = 'jws-kubeconfig-'
 
 function withSignatures(line: RawLine, lines: readonly RawLine[]): RawLine {
-  const info = lines.find((one) => one.name === line.name && dataOf(one).kubeconfig)
-  const hidden = Object.entries(dataOf(line)).filter(([name, text]) => name.startsWith(SIGNATURE) && text === '<jwt>')
-  const found = hidden.map(([name]) => {
+  const info = lines.find((candidate) => candidate.name === line.name && dataOf(candidate).kubeconfig)
+  const redacted = Object.entries(dataOf(line)).filter(([name, text]) => name.startsWith(SIGNATURE) && text === '<jwt>')
+  const found = redacted.map(([name]) => {
     const id = name.slice(SIGNATURE.length)
-    const token = lines.find((one) => one.name === `bootstrap-token-${id}` && dataOf(one)['token-secret'])
+    const token = lines.find(
+      (candidate) => candidate.name === `bootstrap-token-${id}` && dataOf(candidate)['token-secret'],
+    )
     const key = textOfBase64((token && dataOf(token)['token-secret']) ?? '')
     return [name, signDetached((info && dataOf(info).kubeconfig) ?? '', { id, secret: key })]
   })
   return found.length > 0 ? withData(line, Object.fromEntries(found)) : line
 }
 
-/** The token of an account names its namespace, which had another name then. */
-const withPlace = (line: RawLine): RawLine =>
+/** A ServiceAccount token Secret contains its namespace, which had a different name when it was recorded. */
+const withNamespace = (line: RawLine): RawLine =>
   withData(line, { namespace: base64OfText(line.ns ?? 'demo'), 'ca.crt': base64OfText(CERTIFICATE) })
 
 export const withTokens = (lines: readonly RawLine[], start: Millis): readonly RawLine[] =>
   lines.map((line) => {
-    if (line.kind === 'Secret' && line.ev === 'ADDED') return withEnd(line, lines, start)
-    if (line.kind === 'Secret' && dataOf(line)['ca.crt']) return withPlace(line)
+    if (line.kind === 'Secret' && line.ev === 'ADDED') return withExpiration(line, lines, start)
+    if (line.kind === 'Secret' && dataOf(line)['ca.crt']) return withNamespace(line)
     return line.kind === 'ConfigMap' && line.ev ? withSignatures(line, lines) : line
   })

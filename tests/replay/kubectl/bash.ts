@@ -1,4 +1,7 @@
-/** A line of bash, run to its end in our shell with our kubectl; the world lends requests and time. */
+/**
+ * Runs a bash command line to completion in the simulated shell. The caller provides the files, the API transport and
+ * the clock.
+ */
 import { kubectlCommand, type Send } from '../../../engine/kubectl/shell-command.ts'
 import type { Command, ShellFiles } from '../../../engine/shell/command.ts'
 import { COMMANDS } from '../../../engine/shell/commands/index.ts'
@@ -7,23 +10,23 @@ import { parseScript } from '../../../engine/shell/parse.ts'
 import { resume } from '../../../engine/shell/run.ts'
 import { newShell, type Shell, withScript } from '../../../engine/shell/state.ts'
 import { drawForSeed } from '../../../engine/std/draw.ts'
-import { HOME, WORK } from './inputs.ts'
+import { HOME, WORK_DIR } from './inputs.ts'
 
-export interface Surroundings {
+export interface ShellEnvironment {
   readonly files: ShellFiles
   readonly send: Send
   readonly now: () => number
   readonly advance: (until: number) => void
 }
 
-export interface Printed {
+export interface CommandResult {
   readonly out: string
   readonly err: string
-  /** null: it still ran when it was interrupted. */
+  /** null if the command was still running at the timeout. */
   readonly code: number | null
 }
 
-const hostFor = ({ files, now, send }: Surroundings): ShellHost => {
+const hostFor = ({ files, now, send }: ShellEnvironment): ShellHost => {
   const kubectl = kubectlCommand(send) as Command
   const commands: Readonly<Record<string, Command>> = { ...COMMANDS, kubectl }
   return {
@@ -38,13 +41,18 @@ const hostFor = ({ files, now, send }: Surroundings): ShellHost => {
   }
 }
 
-/** As long as the recorder waited for a command. */
-const PATIENCE = 30_000
+/** The recorder's command timeout. */
+const COMMAND_TIMEOUT = 30_000
 
-export function runLine(line: string, stdin: string, surroundings: Surroundings, patience = PATIENCE): Printed {
+export function runLine(
+  line: string,
+  stdin: string,
+  context: ShellEnvironment,
+  timeout = COMMAND_TIMEOUT,
+): CommandResult {
   const parsed = parseScript(line)
   if (!('script' in parsed))
-    return { out: '', err: `our shell cannot read this line: ${JSON.stringify(parsed)}`, code: 2 }
+    return { out: '', err: `the simulated shell cannot parse this line: ${JSON.stringify(parsed)}`, code: 2 }
   const environment = {
     HOME,
     PATH: '/bin:/usr/bin',
@@ -52,23 +60,23 @@ export function runLine(line: string, stdin: string, surroundings: Surroundings,
     TZ: 'UTC',
     TERM: 'dumb',
     TMPDIR: '/tmp',
-    PWD: WORK,
+    PWD: WORK_DIR,
   }
-  const host = hostFor(surroundings)
+  const host = hostFor(context)
   let shell: Shell = {
-    ...withScript(newShell({ name: 'bash', environment, directory: WORK }), parsed.script),
+    ...withScript(newShell({ name: 'bash', environment, directory: WORK_DIR }), parsed.script),
     typed: stdin,
     typedEnd: true,
   }
-  const until = surroundings.now() + patience
+  const until = context.now() + timeout
   let [out, err] = ['', '']
-  for (let turns = 0; turns < 5000; turns++) {
+  for (let iteration = 0; iteration < 5000; iteration++) {
     const [next, output] = resume(shell, { type: 'go' }, host)
     for (const { stream, text } of output.printed) stream === 'stdout' ? (out += text) : (err += text)
     if (output.done !== undefined) return { out, err, code: output.done }
     shell = next
     if (output.wakeAt === undefined || output.wakeAt > until) break
-    surroundings.advance(output.wakeAt)
+    context.advance(output.wakeAt)
   }
   return { out, err, code: null }
 }

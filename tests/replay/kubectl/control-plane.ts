@@ -1,4 +1,6 @@
-/** The control plane of the recorded sessions: our world without machines, three fake nodes, and who may speak to it. */
+/**
+ * The control plane for recorded kubectl sessions: a cluster without machines, three fake nodes, and the test users.
+ */
 import { JSON_FORMAT } from '../../../engine/apiserver/http/content-negotiation.ts'
 import type { HttpResponse as Served } from '../../../engine/apiserver/http/message.ts'
 import { transformWatchEvents } from '../../../engine/apiserver/http/transform-watch.ts'
@@ -15,8 +17,8 @@ import { bodyText } from '../../../engine/kubectl/session.ts'
 import { nextDue } from '../../../engine/std/agenda.ts'
 import { type Draw, overrideDraw } from '../../../engine/std/draw.ts'
 import { EPOCH } from '../../../engine/std/time.ts'
-import { type Ask, Fakelet, type FakePod } from './fakelet.ts'
-import { dieOf, type RecordedNames } from './names.ts'
+import { Fakelet, type FakeletRequest, type FakePod } from './fakelet.ts'
+import { drawsForNames, type RecordedNames } from './names.ts'
 
 const user = (name: string, uid: string, ...groups: string[]): User => ({
   name,
@@ -42,20 +44,20 @@ ${['kubernetes-admin', 'alice', 'bob'].map((name) => `- context:\n    cluster: k
 users:
 ${['kubernetes-admin', 'alice', 'bob'].map((name) => `- name: ${name}\n  user:\n    token: ${name}\n`).join('')}`
 
-interface Due {
+interface Timer {
   readonly at: number
   readonly what: () => void
 }
 
 export class ControlPlane {
   world: World = newCluster({ machines: [], addons: false })
-  #dues: Due[] = []
+  #dues: Timer[] = []
   #revision = 0
   readonly #fakelet: Fakelet
   readonly #die: Draw
 
   constructor(names: RecordedNames) {
-    this.#die = dieOf(names, this.world.seed)
+    this.#die = drawsForNames(names, this.world.seed)
     this.#fakelet = new Fakelet({
       nowUnix: () => EPOCH + this.world.now,
       later: (delay, what) => void this.#dues.push({ at: this.world.now + delay, what }),
@@ -67,7 +69,7 @@ export class ControlPlane {
     this.advance(this.world.now + 30_000)
   }
 
-  #ask({ method, path, contentType, body, agent }: Ask): unknown {
+  #ask({ method, path, contentType, body, agent }: FakeletRequest): unknown {
     const headers = { 'content-type': contentType, accept: 'application/json', 'user-agent': agent }
     return this.#serve({ method, path, headers, body: JSON.stringify(body) }, USERS['kubernetes-admin']!).body
   }
@@ -82,13 +84,13 @@ export class ControlPlane {
     return response
   }
 
-  /** Lets the cluster and its nodes work until an instant. */
+  /** Runs the cluster and the fake nodes until the given time. */
   advance(until: number): void {
     overrideDraw(this.world.seed, this.#die)
     for (;;) {
       this.#look()
       const world = nextDue(this.world.agenda) ?? Number.POSITIVE_INFINITY
-      const node = this.#dues.reduce((least, { at }) => Math.min(least, at), Number.POSITIVE_INFINITY)
+      const node = this.#dues.reduce((earliest, { at }) => Math.min(earliest, at), Number.POSITIVE_INFINITY)
       if (Math.min(world, node) > until) break
       if (world <= node) this.world = step(this.world)
       else this.#act(node)
@@ -110,7 +112,7 @@ export class ControlPlane {
     this.#fakelet.look(listObjects(storeOf(this.world), 'pods') as readonly FakePod[])
   }
 
-  /** Until nothing has changed in a namespace for 1.4 seconds; half a minute at most. */
+  /** Runs until no workload object has changed for 1.4 seconds, or for at most 30 seconds. */
   settle(): void {
     let quietSince = this.world.now
     const end = this.world.now + 30_000
@@ -131,7 +133,7 @@ export class ControlPlane {
       .join()
   }
 
-  /** What kubectl sends, answered at once. */
+  /** Handles a kubectl request synchronously. */
   readonly send = (request: HttpRequest): HttpResponse => {
     const { credentials, query = {}, headers = {} } = request
     const base = USERS[credentials.token ?? '']
@@ -158,10 +160,10 @@ export class ControlPlane {
     const warnings = [served.headers.Warning ?? []]
       .flat()
       .map((text) => JSON.parse(text.slice(text.indexOf('"'))) as string)
-    const said = { code: served.code, headers, warnings }
-    if (!served.watch) return { ...said, body: served.body }
+    const head = { code: served.code, headers, warnings }
+    if (!served.watch) return { ...head, body: served.body }
     const { watch, form, include } = served.watch
     const [, events] = nextEvents(watch, this.world.server.store, this.world.now)
-    return { ...said, body: { events: transformWatchEvents(events, watch, form, this.world.now, include) } }
+    return { ...head, body: { events: transformWatchEvents(events, watch, form, this.world.now, include) } }
   }
 }

@@ -1,12 +1,14 @@
 /**
- * The nodes of the recorded sessions: nothing runs on them, but their Pods get the statuses that the recorder's fake kubelet gave (in
- * the recordings' repository, oracle/fakelet.py). Left out: readiness gates, values by order.
+ * A fake kubelet for recorded kubectl sessions. It runs no containers, but reports the same Pod statuses as the
+ * recorder's fake kubelet (oracle/fakelet.py in the recordings repository).
+ *
+ * Left out: readiness gates, annotation values that depend on Pod order.
  */
 import type { KubeObject } from '../../../engine/api/object.ts'
 import { jsonAtPath } from '../../../engine/std/json-value.ts'
 import { unixTimestamp } from '../../../engine/std/time.ts'
 
-type Plain = Record<string, unknown>
+type JsonFields = Record<string, unknown>
 
 interface ContainerSpec {
   readonly name: string
@@ -24,7 +26,7 @@ export interface FakePod extends KubeObject {
   }
 }
 
-export interface Ask {
+export interface FakeletRequest {
   readonly method: 'POST' | 'PATCH' | 'DELETE'
   readonly path: string
   readonly contentType: string
@@ -32,18 +34,18 @@ export interface Ask {
   readonly agent: string
 }
 
-/** What it needs of the world. */
-export interface Around {
+/** The clock and API client that the fake kubelet uses. */
+export interface FakeletContext {
   readonly nowUnix: () => number
   readonly later: (delay: number, what: () => void) => void
-  /** The answer's body. */
-  readonly ask: (ask: Ask) => unknown
+  /** Sends a request and returns the response body. */
+  readonly ask: (ask: FakeletRequest) => unknown
   readonly pod: (key: string) => FakePod | undefined
 }
 
 const STRATEGIC = 'application/strategic-merge-patch+json'
 
-const FACTS = [
+const NODE_CONDITIONS = [
   ['MemoryPressure', 'False', 'KubeletHasSufficientMemory', 'kubelet has sufficient memory available'],
   ['DiskPressure', 'False', 'KubeletHasNoDiskPressure', 'kubelet has no disk pressure'],
   ['PIDPressure', 'False', 'KubeletHasSufficientPID', 'kubelet has sufficient PID available'],
@@ -55,15 +57,15 @@ const CAPACITY = { cpu: '8', memory: '16Gi', pods: '110', 'ephemeral-storage': '
 const LEASES = '/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases'
 
 export class Fakelet {
-  readonly #around: Around
-  readonly #known = new Map<string, FakeRun>()
+  readonly #around: FakeletContext
+  readonly #known = new Map<string, FakePodWorker>()
   readonly #addresses = new Map<string, number>()
 
-  constructor(around: Around) {
-    this.#around = around
+  constructor(context: FakeletContext) {
+    this.#around = context
   }
 
-  /** Node number 11 has the address 172.18.0.11. */
+  /** Registers a Node with the IP address 172.18.0.`number`. */
   register(name: string, number: number): void {
     const now = unixTimestamp(this.#around.nowUnix())
     const platform = { 'kubernetes.io/arch': 'amd64', 'kubernetes.io/os': 'linux' }
@@ -84,7 +86,7 @@ export class Fakelet {
       body,
       agent,
     })
-    const conditions = FACTS.map(([type, status, reason, message]) => ({
+    const conditions = NODE_CONDITIONS.map(([type, status, reason, message]) => ({
       type,
       status,
       reason,
@@ -119,7 +121,7 @@ export class Fakelet {
     this.#lease(name, { apiVersion: 'v1', kind: 'Node', name, uid: jsonAtPath(node, 'metadata', 'uid') })
   }
 
-  /** The first has the Node as its owner. */
+  /** Creates the node's Lease if `owner` is given and otherwise renews it, then schedules the next renewal. */
   #lease(name: string, owner?: object): void {
     const renewTime = unixTimestamp(this.#around.nowUnix()).replace('Z', '.000000Z')
     const agent = `fakelet/${name}`
@@ -144,7 +146,7 @@ export class Fakelet {
     this.#around.later(10_000, () => this.#lease(name))
   }
 
-  /** Looks at all Pods: new ones begin, those to be deleted end. */
+  /** Starts newly bound Pods and stops those marked for deletion. */
   look(pods: readonly FakePod[]): void {
     for (const pod of pods) {
       const node = pod.spec.nodeName
@@ -152,7 +154,7 @@ export class Fakelet {
       const uid = String(pod.metadata.uid)
       const run = this.#known.get(uid)
       if (!run) {
-        const fresh = new FakeRun(this.#around, pod, Number(node.slice(5)) + 10, () => this.#address(node))
+        const fresh = new FakePodWorker(this.#around, pod, Number(node.slice(5)) + 10, () => this.#address(node))
         this.#known.set(uid, fresh)
         fresh.admit()
       }
@@ -167,22 +169,21 @@ export class Fakelet {
   }
 }
 
-type State = { waiting: Plain } | { running: Plain } | { terminated: Plain }
+type State = { waiting: JsonFields } | { running: JsonFields } | { terminated: JsonFields }
 
 interface FakeContainer {
   readonly name: string
   readonly image: string
-  /** An init container that goes on beside the others. */
   readonly isSidecar: boolean
   state: State
-  lastState: State | Plain
+  lastState: State | JsonFields
   restarts: number
   ready: boolean
   started: boolean
-  ids: Plain
+  ids: JsonFields
 }
 
-const LOST = {
+const UNKNOWN_TERMINATION = {
   exitCode: 137,
   reason: 'ContainerStatusUnknown',
   startedAt: null,
@@ -190,8 +191,8 @@ const LOST = {
   message: 'The container could not be located when the pod was terminated',
 }
 
-class FakeRun {
-  readonly #around: Around
+class FakePodWorker {
+  readonly #around: FakeletContext
   readonly #pod: FakePod
   readonly #number: number
   readonly #address: () => string
@@ -203,12 +204,12 @@ class FakeRun {
   #ip: string | undefined
   #stopping = false
 
-  constructor(around: Around, pod: FakePod, number: number, address: () => string) {
-    this.#around = around
+  constructor(context: FakeletContext, pod: FakePod, number: number, address: () => string) {
+    this.#around = context
     this.#pod = pod
     this.#number = number
     this.#address = address
-    this.#start = unixTimestamp(around.nowUnix())
+    this.#start = unixTimestamp(context.nowUnix())
     const blank = ({ name, image, restartPolicy }: ContainerSpec): FakeContainer => {
       const reason = pod.spec.initContainers?.length ? 'PodInitializing' : 'ContainerCreating'
       const isSidecar = restartPolicy === 'Always'
@@ -219,7 +220,7 @@ class FakeRun {
     this.#mains = pod.spec.containers.map(blank)
   }
 
-  /** What an annotation says, perhaps only for one index of a Job or StatefulSet. */
+  /** Reads a `fakelet/` annotation, which can be overridden per Job or StatefulSet index. */
   #note(name: string): string | undefined {
     const { annotations = {}, labels = {} } = this.#pod.metadata
     const index = labels['batch.kubernetes.io/job-completion-index'] ?? labels['apps.kubernetes.io/pod-index'] ?? ''
@@ -236,57 +237,66 @@ class FakeRun {
     )
   }
 
-  #pullFails(turn: number): void {
+  #pullFails(attempt: number): void {
     if (this.#stopping) return
-    for (const one of this.#mains) {
-      const first = { reason: 'ErrImagePull', message: `failed to pull and unpack image "${one.image}": not found` }
-      one.state = {
-        waiting: turn === 0 ? first : { reason: 'ImagePullBackOff', message: `Back-off pulling image "${one.image}"` },
+    for (const container of this.#mains) {
+      const first = {
+        reason: 'ErrImagePull',
+        message: `failed to pull and unpack image "${container.image}": not found`,
+      }
+      container.state = {
+        waiting:
+          attempt === 0
+            ? first
+            : { reason: 'ImagePullBackOff', message: `Back-off pulling image "${container.image}"` },
       }
     }
     this.#ip ??= this.#address()
     this.#post()
-    if (turn === 0) this.#around.later(1000, () => this.#pullFails(1))
+    if (attempt === 0) this.#around.later(1000, () => this.#pullFails(1))
   }
 
-  #runs(one: FakeContainer, ready: boolean): void {
-    one.state = { running: { startedAt: unixTimestamp(this.#around.nowUnix()) } }
-    one.started = true
-    one.ready = ready
-    one.ids = { imageID: `sha256:${one.image}`, containerID: `containerd://${one.name}-${one.restarts}` }
+  #runs(container: FakeContainer, ready: boolean): void {
+    container.state = { running: { startedAt: unixTimestamp(this.#around.nowUnix()) } }
+    container.started = true
+    container.ready = ready
+    container.ids = {
+      imageID: `sha256:${container.image}`,
+      containerID: `containerd://${container.name}-${container.restarts}`,
+    }
   }
 
-  #ends(one: FakeContainer, exitCode: number): void {
+  #ends(container: FakeContainer, exitCode: number): void {
     const now = unixTimestamp(this.#around.nowUnix())
-    const startedAt = 'running' in one.state ? one.state.running.startedAt : now
-    one.state = {
+    const startedAt = 'running' in container.state ? container.state.running.startedAt : now
+    container.state = {
       terminated: {
         exitCode,
         reason: exitCode === 0 ? 'Completed' : 'Error',
         startedAt,
         finishedAt: now,
-        containerID: one.ids.containerID ?? '',
+        containerID: container.ids.containerID ?? '',
       },
     }
-    one.ready = false
-    one.started = false
+    container.ready = false
+    container.started = false
   }
 
   #init(index: number): void {
     if (this.#stopping) return
     this.#ip ??= this.#address()
-    const one = this.#inits[index]
-    if (!one) {
+    const container = this.#inits[index]
+    if (!container) {
       this.#begin()
       return
     }
-    this.#runs(one, one.isSidecar)
-    one.started = one.isSidecar
+    this.#runs(container, container.isSidecar)
+    container.started = container.isSidecar
     this.#post()
     this.#around.later(Number(this.#note('init-after') ?? 0.3) * 1000, () => {
       if (this.#stopping) return
-      if (!one.isSidecar) this.#ends(one, 0)
-      one.ready = true
+      if (!container.isSidecar) this.#ends(container, 0)
+      container.ready = true
       this.#init(index + 1)
     })
   }
@@ -306,33 +316,33 @@ class FakeRun {
 
   #run(containers: readonly FakeContainer[]): void {
     const readyAfter = this.#readyAfter
-    for (const one of containers) this.#runs(one, readyAfter === 0)
+    for (const container of containers) this.#runs(container, readyAfter === 0)
     this.#post()
     if (readyAfter > 0 && Number.isFinite(readyAfter)) this.#around.later(readyAfter, () => this.#becomeReady())
-    for (const one of containers) this.#planExit(one)
+    for (const container of containers) this.#planExit(container)
   }
 
-  #planExit(one: FakeContainer): void {
+  #planExit(container: FakeContainer): void {
     const crashes = this.#note('crash') === 'true'
     const only = this.#note('exit-container')
     const after = this.#note('exit-after') ?? (crashes ? '0.3' : undefined)
-    if (after === undefined || (only && only !== one.name)) return
-    if (one.restarts >= Number(this.#note('exit-times') ?? 1000)) return
+    if (after === undefined || (only && only !== container.name)) return
+    if (container.restarts >= Number(this.#note('exit-times') ?? 1000)) return
     const codes = (this.#note('exit-code') ?? (crashes ? '1' : '0')).split(',')
-    const code = Number(codes[Math.min(one.restarts, codes.length - 1)])
-    this.#around.later(Number(after) * 1000, () => this.#exit(one, code))
+    const code = Number(codes[Math.min(container.restarts, codes.length - 1)])
+    this.#around.later(Number(after) * 1000, () => this.#exit(container, code))
   }
 
-  /** The first restart comes soon; those after it wait longer and longer. */
-  #exit(one: FakeContainer, code: number): void {
-    if (this.#stopping || !('running' in one.state)) return
-    this.#ends(one, code)
+  /** The first restart takes one second; later ones back off exponentially. */
+  #exit(container: FakeContainer, code: number): void {
+    if (this.#stopping || !('running' in container.state)) return
+    this.#ends(container, code)
     const { restartPolicy = 'Always' } = this.#pod.spec
     if (restartPolicy === 'Always' || (restartPolicy === 'OnFailure' && code !== 0)) {
       this.#post()
-      const wait = one.restarts === 0 ? 1 : Number(this.#note('backoff') ?? 10) * 2 ** (one.restarts - 1)
-      if (one.restarts > 0) this.#around.later(1000, () => this.#backOff(one, wait))
-      this.#around.later(wait * 1000, () => this.#restart(one))
+      const wait = container.restarts === 0 ? 1 : Number(this.#note('backoff') ?? 10) * 2 ** (container.restarts - 1)
+      if (container.restarts > 0) this.#around.later(1000, () => this.#backOff(container, wait))
+      this.#around.later(wait * 1000, () => this.#restart(container))
       return
     }
     if (this.#mains.every(({ state }) => 'terminated' in state)) this.#over()
@@ -340,29 +350,30 @@ class FakeRun {
   }
 
   #over(): void {
-    const isGood = this.#mains.every(({ state }) => 'terminated' in state && state.terminated.exitCode === 0)
-    this.#phase = isGood ? 'Succeeded' : 'Failed'
-    for (const one of this.#inits) if (one.isSidecar && 'running' in one.state) this.#ends(one, 137)
+    const succeeded = this.#mains.every(({ state }) => 'terminated' in state && state.terminated.exitCode === 0)
+    this.#phase = succeeded ? 'Succeeded' : 'Failed'
+    for (const container of this.#inits)
+      if (container.isSidecar && 'running' in container.state) this.#ends(container, 137)
   }
 
-  #backOff(one: FakeContainer, wait: number): void {
-    if (this.#stopping || !('terminated' in one.state)) return
+  #backOff(container: FakeContainer, wait: number): void {
+    if (this.#stopping || !('terminated' in container.state)) return
     const { name, namespace, uid } = this.#pod.metadata
-    one.lastState = one.state
-    const message = `back-off ${Math.floor(wait)}s restarting failed container=${one.name} pod=${name}_${String(namespace)}(${uid})`
-    one.state = { waiting: { reason: 'CrashLoopBackOff', message } }
+    container.lastState = container.state
+    const message = `back-off ${Math.floor(wait)}s restarting failed container=${container.name} pod=${name}_${String(namespace)}(${uid})`
+    container.state = { waiting: { reason: 'CrashLoopBackOff', message } }
     this.#post()
   }
 
-  #restart(one: FakeContainer): void {
+  #restart(container: FakeContainer): void {
     if (this.#stopping) return
-    if ('terminated' in one.state) one.lastState = one.state
-    one.restarts++
-    this.#run([one])
+    if ('terminated' in container.state) container.lastState = container.state
+    container.restarts++
+    this.#run([container])
   }
 
   #becomeReady(): void {
-    for (const one of this.#mains) if ('running' in one.state) one.ready = true
+    for (const container of this.#mains) if ('running' in container.state) container.ready = true
     this.#post()
   }
 
@@ -370,8 +381,8 @@ class FakeRun {
     if (this.#stopping || this.#note('stuck') === 'true') return
     this.#stopping = true
     const grace = Number(pod.metadata.deletionGracePeriodSeconds ?? 30)
-    const over = this.#phase === 'Succeeded' || this.#phase === 'Failed'
-    this.#around.later(over ? 0 : Math.min(Number(this.#note('stop-after') ?? 0.2), grace) * 1000, () =>
+    const isFinished = this.#phase === 'Succeeded' || this.#phase === 'Failed'
+    this.#around.later(isFinished ? 0 : Math.min(Number(this.#note('stop-after') ?? 0.2), grace) * 1000, () =>
       this.#stopped(),
     )
   }
@@ -379,13 +390,13 @@ class FakeRun {
   #stopped(): void {
     const code = Number(this.#note('stop-code') ?? ((this.#pod.spec.restartPolicy ?? 'Always') === 'Always' ? 0 : 137))
     if (this.#phase !== 'Succeeded' && this.#phase !== 'Failed') {
-      const never = this.#mains.every(({ state }) => 'waiting' in state)
-      for (const one of [...this.#inits, ...this.#mains]) {
-        if ('running' in one.state) this.#ends(one, code)
-        else if ('waiting' in one.state) one.state = { terminated: LOST }
+      const neverStarted = this.#mains.every(({ state }) => 'waiting' in state)
+      for (const container of [...this.#inits, ...this.#mains]) {
+        if ('running' in container.state) this.#ends(container, code)
+        else if ('waiting' in container.state) container.state = { terminated: UNKNOWN_TERMINATION }
       }
-      const isGood = this.#mains.every(({ state }) => 'terminated' in state && state.terminated.exitCode === 0)
-      this.#phase = !never && isGood ? 'Succeeded' : 'Failed'
+      const succeeded = this.#mains.every(({ state }) => 'terminated' in state && state.terminated.exitCode === 0)
+      this.#phase = !neverStarted && succeeded ? 'Succeeded' : 'Failed'
       this.#post()
     }
     const preconditions = { uid: this.#pod.metadata.uid }
@@ -407,7 +418,7 @@ class FakeRun {
     return `fakelet/${this.#pod.spec.nodeName}`
   }
 
-  #condition(type: string, ok: boolean, reason: string | null = null, message: string | null = null): Plain {
+  #condition(type: string, ok: boolean, reason: string | null = null, message: string | null = null): JsonFields {
     const status = ok ? 'True' : 'False'
     const old = this.#since.get(type)
     const since = old?.[0] === status ? old[1] : unixTimestamp(this.#around.nowUnix())
@@ -428,7 +439,7 @@ class FakeRun {
     const unready = this.#mains.filter(({ ready }) => !ready).map(({ name }) => name)
     const waiting = this.#inits.filter(({ ready }) => !ready).map(({ name }) => name)
     const done = { Succeeded: 'PodCompleted', Failed: 'PodFailed' }[this.#phase]
-    const why: readonly [string | null, string | null] = done
+    const reasonAndMessage: readonly [string | null, string | null] = done
       ? [done, null]
       : unready.length > 0
         ? ['ContainersNotReady', `containers with unready status: [${unready.join(' ')}]`]
@@ -443,12 +454,12 @@ class FakeRun {
         done === 'PodCompleted' ? done : initialized ? null : 'ContainersNotInitialized',
         initialized ? null : `containers with incomplete status: [${waiting.join(' ')}]`,
       ),
-      this.#condition('Ready', ready, ...why),
-      this.#condition('ContainersReady', ready, ...why),
+      this.#condition('Ready', ready, ...reasonAndMessage),
+      this.#condition('ContainersReady', ready, ...reasonAndMessage),
       this.#condition('PodScheduled', true),
     ]
     const host = `172.18.0.${this.#number}`
-    const statusOf = ({ name, image, state, lastState, restarts, ready, started, ids }: FakeContainer): Plain => ({
+    const statusOf = ({ name, image, state, lastState, restarts, ready, started, ids }: FakeContainer): JsonFields => ({
       name,
       image,
       restartCount: restarts,

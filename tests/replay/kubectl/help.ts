@@ -1,11 +1,14 @@
-/** Help is prose and ours is our own; what it is about must agree: the usage line, the sub-commands, the flags with type, default and shorthand. */
-interface Facts {
+/**
+ * The parts of kubectl's help that must match the recording: the usage line, the subcommands, and the flags with their
+ * defaults and shorthands. The descriptions are kubefold's own and are not compared.
+ */
+interface HelpSummary {
   readonly usage: string
   readonly commands: readonly string[]
   readonly flags: readonly string[]
 }
 
-function factsOf(text: string): Facts {
+function parseHelp(text: string): HelpSummary {
   const lines = text.split('\n')
   const usageAt = lines.indexOf('Usage:')
   const commands: string[] = []
@@ -22,15 +25,15 @@ function factsOf(text: string): Facts {
   }
 }
 
-const missing = (wanted: readonly string[], found: readonly string[]): string | undefined => {
-  const lost = wanted.find((word) => !found.includes(word))
-  if (lost !== undefined) return `lacks ${lost}`
-  const added = found.find((word) => !wanted.includes(word))
+const setDifference = (expected: readonly string[], actual: readonly string[]): string | undefined => {
+  const absent = expected.find((entry) => !actual.includes(entry))
+  if (absent !== undefined) return `lacks ${absent}`
+  const added = actual.find((entry) => !expected.includes(entry))
   return added === undefined ? undefined : `has ${added}`
 }
 
-export function helpDifference(wanted: string, found: string): string | undefined {
-  const [a, b] = [factsOf(wanted), factsOf(found)]
+export function helpDifference(expected: string, actual: string): string | undefined {
+  const [a, b] = [parseHelp(expected), parseHelp(actual)]
   if (a.usage !== b.usage) return `usage ${JSON.stringify(b.usage)} instead of ${JSON.stringify(a.usage)}`
-  return missing(a.commands, b.commands) ?? missing(a.flags, b.flags)
+  return setDifference(a.commands, b.commands) ?? setDifference(a.flags, b.flags)
 }

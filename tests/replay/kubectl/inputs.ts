@@ -1,15 +1,15 @@
-/** The files that recorded commands found in their working directory, and a memory that holds them for a shell. */
+/** The input files of recorded commands, and an in-memory file system that serves them to the shell. */
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { ShellFiles } from '../../../engine/shell/command.ts'
 
-/** Texts; files that are not UTF-8 as bytes. */
+/** File contents by path: text, or bytes if the file is not valid UTF-8. */
 export type Inputs = ReadonlyMap<string, string | readonly number[]>
 
-export const WORK = '/work'
+export const WORK_DIR = '/work'
 export const HOME = '/home'
 
-/** Something in the form of a certificate or a key, as long as a real one. */
+/** A placeholder PEM block as long as a real certificate or key. */
 function pem(kind: string, length: number): string {
   const lines = `MII${'A'.repeat(length - 3)}`.match(/.{1,64}/g)!
   return [`-----BEGIN ${kind}-----`, ...lines, `-----END ${kind}-----`, ''].join('\n')
@@ -18,8 +18,11 @@ function pem(kind: string, length: number): string {
 const CERTIFICATE = pem('CERTIFICATE', 1048)
 const KEY = pem('PRIVATE KEY', 1624)
 
-/** Made when recording, because no key belongs into a repository. Of the request only the public half is here. */
-const MADE: Readonly<Record<string, string>> = {
+/**
+ * Stand-ins for files that the recorder generated, because private keys are not committed. The CSR is real but contains
+ * only a public key.
+ */
+const GENERATED_FILES: Readonly<Record<string, string>> = {
   'tls.crt': CERTIFICATE,
   'ca.crt': CERTIFICATE,
   'tls.key': KEY,
@@ -59,8 +62,8 @@ export function readInputs(directory: string): Inputs {
       else inputs.set(target, contentOf(readFileSync(source)))
     }
   }
-  walk(directory, WORK)
-  for (const [name, text] of Object.entries(MADE)) inputs.set(`${WORK}/${name}`, text)
+  walk(directory, WORK_DIR)
+  for (const [name, text] of Object.entries(GENERATED_FILES)) inputs.set(`${WORK_DIR}/${name}`, text)
   return inputs
 }
 
@@ -71,8 +74,8 @@ const PEM_IN_BASE64 = /LS0tLS1CRUdJTi[A-Za-z0-9+/]+={0,2}/g
 const kindInBase64 = (text: string): string =>
   /-----BEGIN ([A-Z ]+)/.exec(Buffer.from(text, 'base64').toString())![1]!.toLowerCase().trim()
 
-/** Paths and secrets as the recording calls them. */
-export const redacted = (text: string): string =>
+/** Replaces paths and secrets with the recording's placeholders. */
+export const redact = (text: string): string =>
   text
     .replaceAll(/eyJ[\w-]{10,}\.[\w-]{10,}\.[\w-]+/g, '<jwt>')
     .replaceAll(/\/tmp(?=\/(?:LIVE|MERGED|kubectl|kustomize))/g, '$TMPDIR')
@@ -82,9 +85,9 @@ export const redacted = (text: string): string =>
     .replaceAll(/\/work(?=[/\s"':,]|$)/gm, '$PWD')
     .replaceAll(/\/home(?=[/\s"':,]|$)/gm, '$HOME')
 
-/** A shell's files in memory. Bytes are given out as they are: only kubectl reads such files. */
+/** An in-memory file system. Binary files are returned as bytes, which only kubectl reads. */
 export function memoryFiles(files: Map<string, string | readonly number[]>): ShellFiles {
-  const directories = new Set<string>(['/', WORK, HOME, '/tmp', '/dev', '/usr', '/usr/bin'])
+  const directories = new Set<string>(['/', WORK_DIR, HOME, '/tmp', '/dev', '/usr', '/usr/bin'])
   const isDirectory = (path: string): boolean =>
     directories.has(path) || [...files.keys()].some((name) => name.startsWith(`${path}/`))
   const missing = { failure: 'No such file or directory' }
@@ -98,10 +101,10 @@ export function memoryFiles(files: Map<string, string | readonly number[]>): She
       return undefined
     },
     list: (path) => {
-      const begin = path === '/' ? '/' : `${path}/`
+      const prefix = path === '/' ? '/' : `${path}/`
       const names = [...files.keys(), ...directories]
-        .filter((name) => name.startsWith(begin) && name !== begin)
-        .map((name) => name.slice(begin.length).split('/')[0]!)
+        .filter((name) => name.startsWith(prefix) && name !== prefix)
+        .map((name) => name.slice(prefix.length).split('/')[0]!)
       return isDirectory(path) ? [...new Set(names)].sort() : missing
     },
     stat: (path) => {

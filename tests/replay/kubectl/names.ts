@@ -1,48 +1,53 @@
 /**
- * Generated names as they were recorded. Lists are ordered by name, and so are the Events of Pods: with other letters the same rows come
- * in another order. What was made first is known from the Events that tell of it, or else from what was seen first.
+ * Reproduces the generated names of a recording. Lists and Pod Events are sorted by name, so other suffixes would
+ * reorder the output. Creation order is taken from "Created pod" Events, or else from first appearance.
  */
 import { type Draw, draw } from '../../../engine/std/draw.ts'
 
-const LETTERS = 'bcdfghjklmnpqrstvwxz2456789'
-const GENERATED = new RegExp(`\\b([a-z0-9][a-z0-9.-]*-)([${LETTERS}]{5})(?![a-z0-9-])`, 'g')
+const SUFFIX_ALPHABET = 'bcdfghjklmnpqrstvwxz2456789'
+const GENERATED = new RegExp(`\\b([a-z0-9][a-z0-9.-]*-)([${SUFFIX_ALPHABET}]{5})(?![a-z0-9-])`, 'g')
 const CREATED = /Created pod: (\S+)/g
 
-/** The endings that were made for each beginning, the first one first. */
+/** The generated suffixes for each name prefix, in creation order. */
 export type RecordedNames = ReadonlyMap<string, readonly string[]>
 
-interface Printed {
+interface StepOutput {
   readonly stdout?: string
   readonly stderr?: string
 }
 
-/** Those whose making is told of change places among themselves, until they stand in the order in which they were made. */
-function inOrderMade(names: readonly string[], made: readonly string[]): readonly string[] {
-  const told = made.filter((name) => names.includes(name))
+/** Reorders the names that have a creation Event into creation order. Other names keep their positions. */
+function inCreationOrder(names: readonly string[], created: readonly string[]): readonly string[] {
+  const withEvent = created.filter((name) => names.includes(name))
   return names.map((name) =>
-    told.includes(name) ? told[names.filter((one) => told.includes(one)).indexOf(name)]! : name,
+    withEvent.includes(name) ? withEvent[names.filter((other) => withEvent.includes(other)).indexOf(name)]! : name,
   )
 }
 
-export function recordedNames(steps: readonly Printed[]): RecordedNames {
+export function recordedNames(steps: readonly StepOutput[]): RecordedNames {
   const text = steps.map(({ stdout = '', stderr = '' }) => `${stderr}\n${stdout}`).join('\n')
-  const made = [...new Set([...text.matchAll(CREATED)].map(([, name]) => name!))]
+  const created = [...new Set([...text.matchAll(CREATED)].map(([, name]) => name!))]
   const all = [...new Set([...text.matchAll(GENERATED)].map(([name]) => name))]
-  const beginnings = new Set(all.map((name) => name.slice(0, -5)))
-  const beginningWith = (beginning: string): readonly string[] => all.filter((name) => name.slice(0, -5) === beginning)
+  const prefixes = new Set(all.map((name) => name.slice(0, -5)))
+  const namesWithPrefix = (prefix: string): readonly string[] => all.filter((name) => name.slice(0, -5) === prefix)
   return new Map(
-    [...beginnings].map((beginning) => [
-      beginning,
-      inOrderMade(beginningWith(beginning), made).map((name) => name.slice(-5)),
+    [...prefixes].map((prefix) => [
+      prefix,
+      inCreationOrder(namesWithPrefix(prefix), created).map((name) => name.slice(-5)),
     ]),
   )
 }
 
-/** Answers the draws for letters of names; `object-name.ts` of the API server says for what it draws. */
-export const dieOf =
+/**
+ * Returns a random source that yields the recorded suffixes. It depends on the draw keys that the API server uses for
+ * `generateName`.
+ */
+export const drawsForNames =
   (names: RecordedNames, seed: number): Draw =>
   (...purpose) => {
-    const [what, place, , , , beginning, ordinal] = purpose
-    const ending = what === 'suffix' ? names.get(String(beginning))?.[Number(ordinal)] : undefined
-    return ending ? (LETTERS.indexOf(ending.charAt(Number(place))) + 0.5) / LETTERS.length : draw(seed, ...purpose)
+    const [kind, position, , , , prefix, ordinal] = purpose
+    const suffix = kind === 'suffix' ? names.get(String(prefix))?.[Number(ordinal)] : undefined
+    return suffix
+      ? (SUFFIX_ALPHABET.indexOf(suffix.charAt(Number(position))) + 0.5) / SUFFIX_ALPHABET.length
+      : draw(seed, ...purpose)
   }

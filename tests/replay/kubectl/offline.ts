@@ -1,10 +1,10 @@
-/** Command lines without any server: what was printed and how it ended, to the letter. */
+/** Replays kubectl commands that need no server. Output and exit codes must match exactly, except for help text. */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { attempt, type ReplayedItem } from '../replay.ts'
-import { type Printed, runLine } from './bash.ts'
+import { catchAsDifference, type ReplayedItem } from '../replay.ts'
+import { type CommandResult, runLine } from './bash.ts'
 import { helpDifference } from './help.ts'
-import { type Inputs, memoryFiles, readInputs, redacted } from './inputs.ts'
+import { type Inputs, memoryFiles, readInputs, redact } from './inputs.ts'
 import { firstDifference } from './texts.ts'
 
 interface Item {
@@ -16,21 +16,21 @@ interface Item {
   readonly exit: number | null
 }
 
-/** Nobody listens on the recording machine, and nobody knows other machines. */
-function refused(server: string): string {
+/** The dial error seen on the recording machine, where no port was open and no host name resolved. */
+function dialError(server: string): string {
   const [host = '', port = '80'] = server.replace(/^https?:\/\/|\/.*/g, '').split(':')
-  const isHere = host === 'localhost' || host.startsWith('127.')
-  return isHere
+  const isLoopback = host === 'localhost' || host.startsWith('127.')
+  return isLoopback
     ? `dial tcp ${host.replace('localhost', '127.0.0.1')}:${port}: connect: connection refused`
     : `dial tcp: lookup ${host}: no such host`
 }
 
-function play(item: Item, inputs: Inputs): Printed {
+function runItem(item: Item, inputs: Inputs): CommandResult {
   const files = memoryFiles(new Map(inputs))
   let now = 0
   return runLine(item.cmd, '', {
     files,
-    send: (request) => ({ code: 0, body: refused(request.server) }),
+    send: (request) => ({ code: 0, body: dialError(request.server) }),
     now: () => now,
     advance: (until) => {
       now = until
@@ -38,14 +38,14 @@ function play(item: Item, inputs: Inputs): Printed {
   })
 }
 
-function difference(item: Item, { out, err, code }: Printed): string | undefined {
+function difference(item: Item, { out, err, code }: CommandResult): string | undefined {
   if (item.group === 'help')
     return (
-      helpDifference(item.stdout, redacted(out)) ?? (code === item.exit ? undefined : `exit ${code}, not ${item.exit}`)
+      helpDifference(item.stdout, redact(out)) ?? (code === item.exit ? undefined : `exit ${code}, not ${item.exit}`)
     )
   return (
-    firstDifference('stderr', item.stderr, redacted(err)) ??
-    firstDifference('stdout', item.stdout, redacted(out)) ??
+    firstDifference('stderr', item.stderr, redact(err)) ??
+    firstDifference('stdout', item.stdout, redact(out)) ??
     (code === item.exit ? undefined : `exit ${code}, not ${item.exit}`)
   )
 }
@@ -56,7 +56,7 @@ export function* replayOffline(directory: string): Generator<ReplayedItem> {
   for (const line of lines) {
     if (line === '') continue
     const item = JSON.parse(line) as Item
-    const found = attempt(() => difference(item, play(item, inputs)))
+    const found = catchAsDifference(() => difference(item, runItem(item, inputs)))
     yield {
       id: item.id,
       area: `offline-${item.group}`,

@@ -1,4 +1,6 @@
-/** The requests of a step, in order: method and path. What is drawn or counted in a path has only its form compared. */
+/**
+ * Compares the requests of a step by method and path, in order. Random and sequential values in a path are normalized.
+ */
 import type { HttpRequest } from '../../../engine/kubectl/client.ts'
 import { encodeQuery } from '../../../engine/kubectl/query.ts'
 
@@ -11,14 +13,14 @@ const UID = /[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}/g
 const RANDOM =
   /-(?:[bcdfghjklmnpqrstvwxz2456789]{8,10}-)?[bcdfghjklmnpqrstvwxz2456789]{5}(?=[/?&]|%2C|$)|-[bcdfghjklmnpqrstvwxz2456789]{8,10}(?=[/?&]|%2C|$)/g
 
-/** The terms of a field selector come in any order: a map of Go's. */
+/** Field selector terms come from a Go map, so their order varies. */
 const sortedTerms = (path: string): string =>
   path.replace(
     /fieldSelector=([^&]+)/,
     (_all, terms: string) => `fieldSelector=${terms.split('%2C').sort().join('%2C')}`,
   )
 
-const plain = (path: string): string =>
+const normalizePath = (path: string): string =>
   sortedTerms(
     path
       .replace(UID, '<uid>')
@@ -29,9 +31,12 @@ const plain = (path: string): string =>
       .replace(/continue=[^&]+/, 'continue=<token>'),
   )
 
-export const recordedLine = ({ method, path }: RecordedRequest): string => `${method} ${plain(path)}`
+export const recordedLine = ({ method, path }: RecordedRequest): string => `${method} ${normalizePath(path)}`
 
-/** On the wire a stream begins as a GET that names each word of the command; here it is a POST with all of them in one. */
+/**
+ * Real kubectl opens a stream with a GET that has one `command` parameter per argument. The simulator sends a POST with
+ * the arguments joined.
+ */
 const STREAM = /\/pods\/[^/]+\/(?:exec|attach|portforward)$/
 
 export const sentLine = ({ method, path, query = {} }: HttpRequest): string =>
@@ -39,13 +44,16 @@ export const sentLine = ({ method, path, query = {} }: HttpRequest): string =>
     ? recordedLine({ method: 'GET', path: path + encodeQuery(query).replaceAll('%00', '&command=') })
     : recordedLine({ method, path: path + encodeQuery(query) })
 
-/** A watch is one request however often it is looked at; streams of a kubelet are not HTTP here. */
-function once(lines: readonly string[]): readonly string[] {
+/** Collapses consecutive polls of one watch into a single request. */
+function collapseWatches(lines: readonly string[]): readonly string[] {
   const isWatch = (line: string): boolean => line.includes('watch=true')
-  const place = (line: string): string => line.replace(/\?.*/, '')
+  const withoutQuery = (line: string): string => line.replace(/\?.*/, '')
   return lines.filter(
     (line, index) =>
-      !isWatch(line) || index === 0 || !isWatch(lines[index - 1]!) || place(lines[index - 1]!) !== place(line),
+      !isWatch(line) ||
+      index === 0 ||
+      !isWatch(lines[index - 1]!) ||
+      withoutQuery(lines[index - 1]!) !== withoutQuery(line),
   )
 }
 
@@ -53,9 +61,9 @@ export function requestDifference(
   recorded: readonly RecordedRequest[],
   sent: readonly HttpRequest[],
 ): string | undefined {
-  const [wanted, found] = [once(recorded.map(recordedLine)), once(sent.map(sentLine))]
-  for (let index = 0; index < Math.max(wanted.length, found.length); index++)
-    if (wanted[index] !== found[index])
-      return `request ${index + 1}: ${found[index] ?? '(none)'} instead of ${wanted[index] ?? '(none)'}`
+  const [expected, actual] = [collapseWatches(recorded.map(recordedLine)), collapseWatches(sent.map(sentLine))]
+  for (let index = 0; index < Math.max(expected.length, actual.length); index++)
+    if (expected[index] !== actual[index])
+      return `request ${index + 1}: ${actual[index] ?? '(none)'} instead of ${expected[index] ?? '(none)'}`
   return undefined
 }

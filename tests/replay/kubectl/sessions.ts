@@ -1,14 +1,14 @@
 /**
- * Whole sessions: each typed line is an item, and agrees when its output and its end do, and for one that only reads its requests. The world is ours from beginning to
- * end, so a line that changes something else also spoils those that look at it.
+ * Replays full kubectl sessions. Each command is one item, which passes if its output and exit code match and, for a
+ * read-only command, its requests too. A session shares one cluster, so a wrong write can also fail later commands.
  */
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { HttpRequest } from '../../../engine/kubectl/client.ts'
-import { attempt, type ReplayedItem } from '../replay.ts'
-import { type Printed, runLine } from './bash.ts'
+import { catchAsDifference, type ReplayedItem } from '../replay.ts'
+import { type CommandResult, runLine } from './bash.ts'
 import { ControlPlane, KUBECONFIG } from './control-plane.ts'
-import { HOME, type Inputs, memoryFiles, readInputs, redacted, WORK } from './inputs.ts'
+import { HOME, type Inputs, memoryFiles, readInputs, redact, WORK_DIR } from './inputs.ts'
 import { recordedNames } from './names.ts'
 import { type RecordedRequest, requestDifference } from './requests.ts'
 import { firstMarkedDifference, type Tokens } from './texts.ts'
@@ -23,7 +23,7 @@ interface Step {
   readonly stdout?: string
   readonly stderr?: string
   readonly exit?: number | null
-  /** It ran on, and was ended after so long. */
+  /** The seconds after which the recorder interrupted a long-running command. */
   readonly interrupted_after_s?: number
   readonly norm?: { readonly stdout?: string; readonly stderr?: string }
   readonly requests?: readonly RecordedRequest[]
@@ -35,11 +35,11 @@ interface Session {
   readonly steps: readonly Step[]
 }
 
-/** What a line took on the recorded machine beside its requests, as ages in the recordings tell: kubectl begins, and the next is typed. */
+/** The overhead before and after each recorded command, estimated from the object ages in the recordings. */
 const START_MILLISECONDS = 300
 const END_MILLISECONDS = 100
 
-class Play {
+class SessionRunner {
   readonly plane: ControlPlane
   readonly tokens: Tokens = new Map()
   readonly #files: ReturnType<typeof memoryFiles>
@@ -50,7 +50,10 @@ class Play {
     const config = namespace
       ? KUBECONFIG.replaceAll('    cluster: kubernetes\n', `    cluster: kubernetes\n    namespace: ${namespace}\n`)
       : KUBECONFIG
-    const own = [[`${HOME}/.kube/config`, config] as const, [`${HOME}/ca.crt`, inputs.get(`${WORK}/ca.crt`)!] as const]
+    const own = [
+      [`${HOME}/.kube/config`, config] as const,
+      [`${HOME}/ca.crt`, inputs.get(`${WORK_DIR}/ca.crt`)!] as const,
+    ]
     this.#files = memoryFiles(new Map([...inputs, ...own]))
     if (!namespace) return
     const line = `kubectl create namespace ${namespace}`
@@ -59,7 +62,7 @@ class Play {
     this.#files.remove(`${HOME}/.kube/cache/discovery/172.18.0.2_6443/aggregated.json`)
   }
 
-  run(line: string, stdin: string, patience?: number): Printed {
+  run(line: string, stdin: string, timeout?: number): CommandResult {
     this.sent = []
     const { plane } = this
     plane.advance(plane.world.now + START_MILLISECONDS)
@@ -76,13 +79,13 @@ class Play {
           return plane.send(request)
         },
       },
-      patience,
+      timeout,
     )
     plane.advance(plane.world.now + END_MILLISECONDS)
     return printed
   }
 
-  /** Starts a line that runs on, and leaves it there. */
+  /** Starts a background command without waiting for it. */
   begin(line: string): undefined {
     this.run(line, '', 0)
   }
@@ -91,39 +94,39 @@ class Play {
     if (wait === 'quiet') this.plane.settle()
     else if (typeof wait === 'number') this.plane.advance(this.plane.world.now + wait * 1000)
     else
-      for (let turns = 0; turns < 60 && this.run(cmd!, '').code !== 0; turns++)
+      for (let attempts = 0; attempts < 60 && this.run(cmd!, '').code !== 0; attempts++)
         this.plane.advance(this.plane.world.now + 300)
   }
 }
 
-/** Only those that read must ask in the same way; what others change shows in what follows. */
-const isRead = ({ requests = [] }: Step): boolean => requests.every(({ method }) => method === 'GET')
+/** Requests are compared only for read-only commands. Later output verifies the effect of writes. */
+const isReadOnly = ({ requests = [] }: Step): boolean => requests.every(({ method }) => method === 'GET')
 
-function difference(step: Step, { out, err, code }: Printed, play: Play): string | undefined {
+function difference(step: Step, { out, err, code }: CommandResult, runner: SessionRunner): string | undefined {
   const { norm = {}, stdout = '', stderr = '', exit = 0 } = step
   return (
-    firstMarkedDifference('stderr', norm.stderr ?? stderr, redacted(err), play.tokens) ??
-    firstMarkedDifference('stdout', norm.stdout ?? stdout, redacted(out), play.tokens) ??
+    firstMarkedDifference('stderr', norm.stderr ?? stderr, redact(err), runner.tokens) ??
+    firstMarkedDifference('stdout', norm.stdout ?? stdout, redact(out), runner.tokens) ??
     (code === exit ? undefined : `exit ${code}, not ${exit}`) ??
-    (isRead(step) ? requestDifference(step.requests ?? [], play.sent) : undefined)
+    (isReadOnly(step) ? requestDifference(step.requests ?? [], runner.sent) : undefined)
   )
 }
 
 function* replaySession(session: Session, inputs: Inputs): Generator<ReplayedItem> {
-  const play = new Play(inputs, session)
+  const runner = new SessionRunner(inputs, session)
   for (const step of session.steps) {
-    if (step.wait !== undefined) play.wait(step)
+    if (step.wait !== undefined) runner.wait(step)
     if (step.wait !== undefined || step.cmd === undefined) continue
     const id = `${session.id} ${step.n}: ${step.cmd}`
     if (step.background !== undefined) {
-      attempt(() => play.begin(step.cmd!))
+      catchAsDifference(() => runner.begin(step.cmd!))
       continue
     }
-    const found = attempt(() =>
+    const found = catchAsDifference(() =>
       difference(
         step,
-        play.run(step.cmd!, step.stdin ?? '', step.interrupted_after_s && step.interrupted_after_s * 1000),
-        play,
+        runner.run(step.cmd!, step.stdin ?? '', step.interrupted_after_s && step.interrupted_after_s * 1000),
+        runner,
       ),
     )
     yield { id, area: 'sessions', agrees: found === undefined, ...(found !== undefined && { difference: found }) }

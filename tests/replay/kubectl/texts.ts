@@ -1,23 +1,23 @@
 /**
- * Comparing what was printed. Where the recording marks something as chance (`~` for a digit of an age, a time or a version;
- * `{s1.}`, `{uid2...}` for what is drawn) only its form must agree, and one mark stands for one value through a session. Columns
- * may then move, so cells are compared instead of bytes.
+ * Compares command output. Placeholders in a recording (`~` for a digit of an age, time or version; `{s1.}` and
+ * `{uid2...}` for random values) match by format, and each named placeholder is bound to one value per session. Column
+ * widths can then differ, so cells are compared instead of bytes.
  */
 
-/** What a process gets from its system, and nobody marked: another number in every run. */
-const CHANCE: readonly (readonly [RegExp, string])[] = [
+/** Values that differ in every run and have no placeholder in the recordings. */
+const VOLATILE_VALUES: readonly (readonly [RegExp, string])[] = [
   [/\b0x[0-9a-f]{9,12}\b/g, '<address in memory>'],
   [/(?<=\/kustomize-helm-)\d+/g, '<number>'],
   [/(?<=^Starting to serve on 127\.0\.0\.1:)\d{5}$/gm, '<free port>'],
 ]
 
-const withoutChance = (text: string): string =>
-  CHANCE.reduce((left, [pattern, name]) => left.replace(pattern, name), text)
+const maskVolatileValues = (text: string): string =>
+  VOLATILE_VALUES.reduce((masked, [pattern, name]) => masked.replace(pattern, name), text)
 
-export function firstDifference(stream: string, wantedText: string, foundText: string): string | undefined {
-  const [wanted, found] = [withoutChance(wantedText), withoutChance(foundText)]
-  if (wanted === found) return undefined
-  const [a, b] = [wanted.split('\n'), found.split('\n')]
+export function firstDifference(stream: string, expectedText: string, actualText: string): string | undefined {
+  const [expected, actual] = [maskVolatileValues(expectedText), maskVolatileValues(actualText)]
+  if (expected === actual) return undefined
+  const [a, b] = [expected.split('\n'), actual.split('\n')]
   const at = a.findIndex((line, index) => line !== b[index])
   const index = at < 0 ? a.length : at
   return `${stream} line ${index + 1}: ${JSON.stringify(b[index] ?? '(ends)')} instead of ${JSON.stringify(a[index] ?? '(ends)')}`
@@ -25,7 +25,7 @@ export function firstDifference(stream: string, wantedText: string, foundText: s
 
 export type Tokens = Map<string, string>
 
-const FORMS: Readonly<Record<string, string>> = {
+const PLACEHOLDER_FORMATS: Readonly<Record<string, string>> = {
   s: '[a-z0-9]{4,10}(?:-[a-z0-9]{5})?',
   uid: '[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}',
   ip: '10\\.\\d+\\.\\d+\\.\\d+',
@@ -33,31 +33,31 @@ const FORMS: Readonly<Record<string, string>> = {
   ev: '[0-9a-f]{10,20}',
 }
 
-const escaped = (text: string): string => text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&')
+const escapeRegExp = (text: string): string => text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&')
 
-const MARK =
+const PLACEHOLDER =
   /\{(s|uid|ip|np|ev)(\d+)\.*\}|(?:~+[smhdy])+|~+|Ddd, ~~ Mmm|node-[123]\b|\b172\.18\.0\.1[123]\b|\b10\.244\.\d+\.\d+\b/g
 
-/** A pattern for one cell, and which marks its groups stand for. */
+/** Builds the pattern for one cell, and lists the placeholders of its capture groups. */
 function patternOf(cell: string, tokens: Tokens): { readonly pattern: RegExp; readonly marks: readonly string[] } {
   const marks: string[] = []
   let [source, end] = ['', 0]
-  for (const match of cell.matchAll(MARK)) {
+  for (const match of cell.matchAll(PLACEHOLDER)) {
     const [text, kind, number] = match
-    source += escaped(cell.slice(end, match.index))
+    source += escapeRegExp(cell.slice(end, match.index))
     end = match.index + text.length
     if (kind !== undefined) {
-      const mark = `${kind}${number}`
-      const known = tokens.get(mark)
-      source += known === undefined ? `(${FORMS[kind]})` : `(${escaped(known)})`
-      marks.push(mark)
+      const placeholder = `${kind}${number}`
+      const bound = tokens.get(placeholder)
+      source += bound === undefined ? `(${PLACEHOLDER_FORMATS[kind]})` : `(${escapeRegExp(bound)})`
+      marks.push(placeholder)
     } else if (text.startsWith('Ddd')) source += '[A-Z][a-z]{2}, \\d\\d [A-Z][a-z]{2}'
     else if (text.startsWith('node-')) source += 'node-[123]'
     else if (text.startsWith('172.')) source += '172\\.18\\.0\\.1[123]'
     else if (text.startsWith('10.244.')) source += '10\\.244\\.\\d+\\.\\d+'
     else source += /[smhdy]$/.test(text) ? '(?:(?:\\d+[smhdy])+|<invalid>|<unknown>)' : '\\d+'
   }
-  return { pattern: new RegExp(`^${source}${escaped(cell.slice(end))}$`), marks }
+  return { pattern: new RegExp(`^${source}${escapeRegExp(cell.slice(end))}$`), marks }
 }
 
 const cellsOf = (line: string): readonly string[] => {
@@ -65,36 +65,37 @@ const cellsOf = (line: string): readonly string[] => {
   return [`${indent}`, ...line.trim().split(/\s{2,}|\t/)]
 }
 
-const isExact = (text: string): boolean => text.search(MARK) < 0
+const isExact = (text: string): boolean => text.search(PLACEHOLDER) < 0
 
-function lineAgrees(wanted: string, found: string, tokens: Tokens): boolean {
-  if (wanted === found) return true
-  const [a, b] = [cellsOf(wanted), cellsOf(found)]
+function lineMatches(expected: string, actual: string, tokens: Tokens): boolean {
+  if (expected === actual) return true
+  const [a, b] = [cellsOf(expected), cellsOf(actual)]
   if (a.length !== b.length) return false
   return a.every((cell, index) => {
     const { pattern, marks } = patternOf(cell, tokens)
     const match = pattern.exec(b[index]!)
-    for (const [at, mark] of marks.entries()) if (match?.[at + 1] !== undefined) tokens.set(mark, match[at + 1]!)
+    for (const [at, placeholder] of marks.entries())
+      if (match?.[at + 1] !== undefined) tokens.set(placeholder, match[at + 1]!)
     return match !== null
   })
 }
 
-/** Versions that the recording did not mark. */
-const unversioned = (text: string): string => text.replace(/(Resource Version: +)\d+/g, '$1(some)')
+/** Masks resource versions that have no placeholder in the recording. */
+const maskResourceVersions = (text: string): string => text.replace(/(Resource Version: +)\d+/g, '$1(some)')
 
-/** As `firstDifference`, with marks. */
+/** Like `firstDifference`, but with placeholders. */
 export function firstMarkedDifference(
   stream: string,
-  wantedText: string,
-  foundText: string,
+  expectedText: string,
+  actualText: string,
   tokens: Tokens,
 ): string | undefined {
-  const [wanted, found] = [unversioned(wantedText), unversioned(foundText)]
-  if (isExact(wanted)) return firstDifference(stream, wanted, found)
-  const [a, b] = [wanted.split('\n'), found.split('\n')]
+  const [expected, actual] = [maskResourceVersions(expectedText), maskResourceVersions(actualText)]
+  if (isExact(expected)) return firstDifference(stream, expected, actual)
+  const [a, b] = [expected.split('\n'), actual.split('\n')]
   for (let index = 0; index < Math.max(a.length, b.length); index++) {
     const [line, other] = [a[index], b[index]]
-    if (line === undefined || other === undefined || !lineAgrees(line, other, tokens))
+    if (line === undefined || other === undefined || !lineMatches(line, other, tokens))
       return `${stream} line ${index + 1}: ${JSON.stringify(other ?? '(ends)')} instead of ${JSON.stringify(line ?? '(ends)')}`
   }
   return undefined

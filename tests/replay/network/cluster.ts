@@ -1,4 +1,7 @@
-/** The recorded nodes and pods as the engine's own data: three machines, the pods plugged in at their recorded addresses. */
+/**
+ * Builds the simulator's network state for the recorded cluster: three machines, with Pods at their recorded IP
+ * addresses.
+ */
 import {
   type FlannelLeases,
   flannelAnnotations,
@@ -58,7 +61,7 @@ export interface Fixtures {
   }[]
 }
 
-/** The machine that runs the API server, the pod of CoreDNS, and the world outside with its one web server. */
+/** The addresses of the API server, the CoreDNS Pod and the external web server. */
 const API_SERVER = '172.18.0.2'
 export const COREDNS = { name: 'coredns', ip: '10.244.0.2', node: 'node-1' }
 export const OUTSIDE_ADDRESS = '172.18.0.1'
@@ -141,17 +144,17 @@ export const proxyNodes = (fixtures: Fixtures): Readonly<Record<string, ProxyNod
 
 export const podUid = (name: string): string => `uid-of-${name}`
 
-function plugged(network: MachineNetwork, name: string, ip: string): MachineNetwork {
+function addPodAt(network: MachineNetwork, name: string, ip: string): MachineNetwork {
   const [next, address] = cniAdd(
     { ...network, lastReserved: formatIpv4(parseIpv4(ip)! - 1) },
     { uid: podUid(name), name },
   )
-  if (address !== ip) throw new Error(`${name} was to get ${ip} and got ${address}`)
+  if (address !== ip) throw new Error(`${name} expected IP address ${ip}, got ${address}`)
   return next
 }
 
-/** The networks of all nodes with flanneld settled and these pods plugged in. */
-export function networks(fixtures: Fixtures, pods: Addresses): Readonly<Record<string, MachineNetwork>> {
+/** The network of each node after flanneld has converged and the Pods have been added. */
+export function buildNetworks(fixtures: Fixtures, pods: Addresses): Readonly<Record<string, MachineNetwork>> {
   let leases: FlannelLeases = emptySorted()
   const bare = Object.keys(fixtures.nodes).map((node) =>
     withFlannelStarted(
@@ -171,7 +174,7 @@ export function networks(fixtures: Fixtures, pods: Addresses): Readonly<Record<s
     bare.map((network) => {
       let full = withFlannelLeases(network, leases)
       for (const [name, { ip, node }] of Object.entries(all))
-        if (node === network.node && ip?.startsWith('10.244.')) full = plugged(full, name, ip)
+        if (node === network.node && ip?.startsWith('10.244.')) full = addPodAt(full, name, ip)
       return [network.node, full]
     }),
   )
@@ -182,7 +185,7 @@ interface Listener {
   readonly port: number
 }
 
-/** The web server of the recordings listens where its environment says; the busybox pods do not listen. */
+/** The recorded web server takes its ports from environment variables. The busybox Pods do not listen. */
 function listenersOf(pod: RecordedPod): readonly Listener[] {
   return pod.spec.containers.flatMap(({ image, env = [] }) => {
     if (!image.startsWith('nginx')) return []
@@ -195,32 +198,39 @@ function listenersOf(pod: RecordedPod): readonly Listener[] {
   })
 }
 
-export interface Situation {
+export interface NetworkSetup {
   readonly fixtures: Fixtures
   readonly addresses: Addresses
   readonly pods: readonly RecordedPod[]
   readonly view: ProxyView
-  /** Ports on which kube-proxy itself answers health checks. */
+  /** The ports on which kube-proxy serves health checks. */
   readonly healthPorts?: readonly number[]
   readonly extra?: Partial<NetworkTopology>
 }
 
-export function machinesOf({ fixtures, addresses, pods, view, healthPorts = [], extra }: Situation): NetworkTopology {
-  const byNode = networks(fixtures, addresses)
+export function machinesOf({
+  fixtures,
+  addresses,
+  pods,
+  view,
+  healthPorts = [],
+  extra,
+}: NetworkSetup): NetworkTopology {
+  const byNode = buildNetworks(fixtures, addresses)
   const nodes = proxyNodes(fixtures)
-  const named = new Map(pods.map((pod) => [pod.metadata.name, pod]))
+  const podsByName = new Map(pods.map((pod) => [pod.metadata.name, pod]))
   const isOpen = (pod: RecordedPod, protocol: Protocol, port: number) =>
     listenersOf(pod).some((open) => open.protocol === protocol && open.port === port)
-  const listens = (place: NetworkLocation, protocol: Protocol, _address: string, port: number): boolean => {
-    if (place.of === 'outside') return protocol === 'tcp' && port === OUTSIDE_PORT
-    if (place.of === 'machine')
+  const listens = (location: NetworkLocation, protocol: Protocol, _address: string, port: number): boolean => {
+    if (location.of === 'outside') return protocol === 'tcp' && port === OUTSIDE_PORT
+    if (location.of === 'machine')
       return (
         healthPorts.includes(port) ||
         pods.some(
-          (pod) => pod.spec.hostNetwork === true && pod.spec.nodeName === place.node && isOpen(pod, protocol, port),
+          (pod) => pod.spec.hostNetwork === true && pod.spec.nodeName === location.node && isOpen(pod, protocol, port),
         )
       )
-    const pod = named.get(place.uid.slice(podUid('').length))
+    const pod = podsByName.get(location.uid.slice(podUid('').length))
     return pod !== undefined && isOpen(pod, protocol, port)
   }
   return {
@@ -237,7 +247,7 @@ export function machinesOf({ fixtures, addresses, pods, view, healthPorts = [], 
 const selects = (selector: Readonly<Record<string, string>>, labels: Readonly<Record<string, string>> = {}) =>
   Object.entries(selector).every(([key, value]) => labels[key] === value)
 
-/** The slices of a Service of which only the object was written down: from its selector and the pods. */
+/** Derives EndpointSlices from the selector, for a Service that was recorded without them. */
 export function selectedSlices(
   name: string,
   spec: Service['spec'] & { readonly selector?: Readonly<Record<string, string>> },
@@ -246,13 +256,13 @@ export function selectedSlices(
 ): readonly EndpointSlice[] {
   const { selector } = spec
   if (!selector) return []
-  const chosen = pods.filter((pod) => selects(selector, pod.metadata.labels) && addresses[pod.metadata.name]?.ip)
+  const selected = pods.filter((pod) => selects(selector, pod.metadata.labels) && addresses[pod.metadata.name]?.ip)
   const ports = (spec.ports ?? []).map(({ name: portName = '', protocol = 'TCP', port, targetPort }) => ({
     name: portName,
     protocol,
     port: Number(targetPort ?? port),
   }))
-  const endpoints = chosen.map((pod) => ({
+  const endpoints = selected.map((pod) => ({
     addresses: [addresses[pod.metadata.name]!.ip!],
     conditions: { ready: true, serving: true, terminating: false },
     nodeName: pod.spec.nodeName,
@@ -260,7 +270,7 @@ export function selectedSlices(
   return [sliceObject(name, 'default', 0, { addressType: 'IPv4', ports, endpoints })]
 }
 
-/** What kube-proxy saw before any Service of the situation: the fixtures' Services and their endpoints. */
+/** kube-proxy's view before a scenario adds Services: the fixture Services and their endpoints. */
 export function fixturesView(fixtures: Fixtures, addresses: Addresses = fixtures.addresses): ProxyView {
   const others = fixtures.services.filter(({ metadata }) => metadata.namespace === 'default')
   const slices = others.flatMap(({ metadata, spec }) => selectedSlices(metadata.name, spec, fixtures.pods, addresses))

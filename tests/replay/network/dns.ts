@@ -1,4 +1,6 @@
-/** dns-answers and dns-search: CoreDNS's answers, and what a resolver in a pod asks it. */
+/**
+ * Replays the dns-answers and dns-search recordings: CoreDNS responses, and the queries that a Pod's resolver sends.
+ */
 
 import {
   absolute,
@@ -24,7 +26,7 @@ import type { ReplayedItem } from '../replay.ts'
 import { type Addresses, type Fixtures, type RecordedPod, serviceObject, sliceObject, systemSlices } from './cluster.ts'
 import { filesIn, readJson, readShared } from './files.ts'
 
-interface Recorded {
+interface RecordedQuery {
   readonly label: string
   readonly query: string
   readonly rcode: string
@@ -57,12 +59,12 @@ interface Answers {
     >
   >
   readonly corefile: string
-  readonly answers: readonly Recorded[]
+  readonly answers: readonly RecordedQuery[]
 }
 
 // --- the cluster behind the questions ---
 
-/** The recorder gave the pod w1 the label `dns: yes` for these questions. */
+/** The recorder labelled Pod w1 with `dns: yes` for these queries. */
 const labelsOf = ({ metadata }: RecordedPod): Readonly<Record<string, string>> => ({
   ...metadata.labels,
   ...(metadata.name === 'w1' ? { dns: 'yes' } : {}),
@@ -81,8 +83,8 @@ function sliceFor(
 ): readonly EndpointSlice[] {
   const { selector, ports } = recorded
   if (!selector) return []
-  const chosen = pods.filter((pod) => Object.entries(selector).every(([key, value]) => labelsOf(pod)[key] === value))
-  const endpoints = chosen.map((pod) => ({
+  const selected = pods.filter((pod) => Object.entries(selector).every(([key, value]) => labelsOf(pod)[key] === value))
+  const endpoints = selected.map((pod) => ({
     addresses: [addresses[pod.metadata.name]!.ip!],
     conditions: { ready: publish || isReady(pod) },
     nodeName: pod.spec.nodeName,
@@ -127,18 +129,18 @@ function viewOf(fixtures: Fixtures, { objects, services, pods }: Answers): DnsVi
   }
 }
 
-/** The name server of the recorder's network knows three names; its root knows no others. */
-const KNOWN = /^((www\.)?example\.com|host\.example\.internal)\.$/
+/** The recorder's upstream name server resolves three names and returns NXDOMAIN for all others. */
+const UPSTREAM_NAMES = /^((www\.)?example\.com|host\.example\.internal)\.$/
 
 const soa = (name: string, ttl: number, data: string): ResourceRecord => ({ name, ttl, type: 'SOA', data })
 
 function upstream({ name, type }: Query): DnsResponse {
-  const asked = absolute(name)
-  const isKnown = KNOWN.test(asked)
-  if (isKnown && type === 'A') return dnsResponse([{ name: asked, ttl: 300, type, data: '203.0.113.10' }])
+  const queried = absolute(name)
+  const isKnown = UPSTREAM_NAMES.test(queried)
+  if (isKnown && type === 'A') return dnsResponse([{ name: queried, ttl: 300, type, data: '203.0.113.10' }])
   if (isKnown && type === 'AAAA')
     return dnsResponse([], [], 'NOERROR', [
-      soa(asked, 300, 'ns.example.com. admin.example.com. 1 7200 3600 1209600 300'),
+      soa(queried, 300, 'ns.example.com. admin.example.com. 1 7200 3600 1209600 300'),
     ])
   return dnsResponse([], [], 'NXDOMAIN', [
     soa('.', 900, 'a.root-servers.example. nstld.example. 1 1800 900 604800 900'),
@@ -153,22 +155,22 @@ const serverOf = (fixtures: Fixtures, recorded: Answers): DnsServer => ({
 
 // --- answers ---
 
-/** Addresses and ports of equal standing come in random order; the serial is the time of the last change. */
-const normalised = (lines: readonly string[] = []): string =>
+/** Sorts records, which are returned in random order, and masks the SOA serial, which is a timestamp. */
+const normalizeRecords = (lines: readonly string[] = []): string =>
   lines
     .map((line) => line.replace(/( SOA \S+ \S+) \d+ /, '$1 <serial> '))
     .sort()
     .join('\n')
 
-function answerDifference(server: DnsServer, recorded: Recorded): string | undefined {
+function answerDifference(server: DnsServer, recorded: RecordedQuery): string | undefined {
   const [name, type] = recorded.query.split(' ')
-  const ours = resolve(server, { name: name!, type: type as RecordType })
-  if (ours.rcode !== recorded.rcode) return `rcode: ours ${ours.rcode}, recorded ${recorded.rcode}`
-  if (ours.flags.join() !== recorded.flags.join()) return `flags: ours ${ours.flags}, recorded ${recorded.flags}`
+  const actual = resolve(server, { name: name!, type: type as RecordType })
+  if (actual.rcode !== recorded.rcode) return `rcode: ours ${actual.rcode}, recorded ${recorded.rcode}`
+  if (actual.flags.join() !== recorded.flags.join()) return `flags: ours ${actual.flags}, recorded ${recorded.flags}`
   for (const section of ['answer', 'authority', 'additional'] as const) {
-    const text = normalised(ours[section].map(formatRecord))
-    if (text !== normalised(recorded[section]))
-      return `${section}: ours ${text} | recorded ${normalised(recorded[section])}`
+    const text = normalizeRecords(actual[section].map(formatRecord))
+    if (text !== normalizeRecords(recorded[section]))
+      return `${section}: ours ${text} | recorded ${normalizeRecords(recorded[section])}`
   }
   return undefined
 }
@@ -188,9 +190,12 @@ interface Search {
   readonly lookups: readonly RecordedLookup[]
 }
 
-const askedText = ({ query, answer }: DnsExchange): string => `${query.type} ${query.name} udp: ${answer.rcode}`
+const formatQuery = ({ query, answer }: DnsExchange): string => `${query.type} ${query.name} udp: ${answer.rcode}`
 
-/** The two types of a name go out side by side and are logged in either order; names one after the other. */
+/**
+ * The A and AAAA queries for a name are sent in parallel and logged in either order. Different names are queried
+ * sequentially.
+ */
 function pairs(lines: readonly string[]): readonly string[] {
   const found: string[] = []
   for (let i = 0; i < lines.length; i += 2)
@@ -205,16 +210,16 @@ function pairs(lines: readonly string[]): readonly string[] {
 
 const EXIT_NOTE = 'command terminated with exit code 1\n'
 
-/** nslookup sends all its questions at once: they are logged and answered in any order, and printed in that one. */
+/** nslookup sends all queries at once, so they are logged, answered and printed in any order. */
 function nslookupDifference(
   nameserver: string,
   recorded: RecordedLookup,
-  asked: readonly DnsExchange[],
+  queried: readonly DnsExchange[],
 ): string | undefined {
-  const ours = asked.map(askedText)
-  if (ours.toSorted().join('\n') !== recorded.asked.toSorted().join('\n'))
-    return `asked: ours ${ours.join('; ')} | recorded ${recorded.asked.join('; ')}`
-  const code = nslookupExitCode(asked)
+  const actual = queried.map(formatQuery)
+  if (actual.toSorted().join('\n') !== recorded.asked.toSorted().join('\n'))
+    return `queries: ours ${actual.join('; ')} | recorded ${recorded.asked.join('; ')}`
+  const code = nslookupExitCode(queried)
   if (code !== recorded.rc) return `exit code: ours ${code}, recorded ${recorded.rc}`
   const printed = (order: readonly DnsExchange[]) => formatNslookup(nameserver, order) + (code === 0 ? '' : EXIT_NOTE)
   const paragraphs = (text: string) =>
@@ -223,18 +228,20 @@ function nslookupDifference(
       .map((part) => part.trim())
       .sort()
       .join('\n\n')
-  return paragraphs(printed(asked)) === paragraphs(recorded.output) && printed(asked).length === recorded.output.length
+  return paragraphs(printed(queried)) === paragraphs(recorded.output) &&
+    printed(queried).length === recorded.output.length
     ? undefined
-    : `output: ours ${JSON.stringify(printed(asked))} | recorded ${JSON.stringify(recorded.output)}`
+    : `output: ours ${JSON.stringify(printed(queried))} | recorded ${JSON.stringify(recorded.output)}`
 }
 
 function wgetDifference(
   recorded: RecordedLookup,
-  asked: readonly DnsExchange[],
+  queried: readonly DnsExchange[],
   addresses: readonly string[],
 ): string | undefined {
-  const [ours, theirs] = [pairs(asked.map(askedText)), pairs(recorded.asked)]
-  if (ours.join('\n') !== theirs.join('\n')) return `asked: ours ${ours.join('; ')} | recorded ${theirs.join('; ')}`
+  const [actual, expected] = [pairs(queried.map(formatQuery)), pairs(recorded.asked)]
+  if (actual.join('\n') !== expected.join('\n'))
+    return `queries: ours ${actual.join('; ')} | recorded ${expected.join('; ')}`
   const isBad = recorded.output.includes(`wget: bad address '${recorded.name}'`)
   return isBad === (addresses.length === 0)
     ? undefined
@@ -243,21 +250,21 @@ function wgetDifference(
 
 function lookupDifference(server: DnsServer, conf: string, recorded: RecordedLookup): string | undefined {
   const config = parseResolvConf(conf)
-  const ask = (query: Query) => resolve(server, query)
+  const sendQuery = (query: Query) => resolve(server, query)
   if (recorded.tool === 'nslookup')
-    return nslookupDifference(config.nameservers[0]!, recorded, nslookup(recorded.name, config, ask).asked)
-  const { asked, addresses } = lookUp(recorded.name, config, ask)
-  return wgetDifference(recorded, asked, addresses)
+    return nslookupDifference(config.nameservers[0]!, recorded, nslookup(recorded.name, config, sendQuery).asked)
+  const { asked: queried, addresses } = lookUp(recorded.name, config, sendQuery)
+  return wgetDifference(recorded, queried, addresses)
 }
 
 export function* replayDns(directory: string): Iterable<ReplayedItem> {
   const files = filesIn(directory, 'dns')
   const recorded: Answers = readShared(directory, 'dns', 'answers.json')
   const server = serverOf(readShared(directory, 'services-iptables', 'fixtures.json'), recorded)
-  for (const one of files.includes('answers.json') ? recorded.answers : []) {
-    const difference = answerDifference(server, one)
+  for (const entry of files.includes('answers.json') ? recorded.answers : []) {
+    const difference = answerDifference(server, entry)
     yield {
-      id: one.label,
+      id: entry.label,
       area: 'dns-answers',
       agrees: difference === undefined,
       ...(difference ? { difference } : {}),
@@ -265,9 +272,9 @@ export function* replayDns(directory: string): Iterable<ReplayedItem> {
   }
   if (!files.includes('search.json')) return
   const search: Search = readJson(directory, 'dns', 'search.json')
-  for (const one of search.lookups) {
-    const difference = lookupDifference(server, search['resolv.conf'], one)
-    const id = `${one.tool} ${one.name}`
+  for (const entry of search.lookups) {
+    const difference = lookupDifference(server, search['resolv.conf'], entry)
+    const id = `${entry.tool} ${entry.name}`
     yield { id, area: 'dns-search', agrees: difference === undefined, ...(difference ? { difference } : {}) }
   }
 }

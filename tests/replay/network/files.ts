@@ -1,4 +1,4 @@
-/** Where the recordings lie: an item's folder, and what several items share and may lie with the main recordings only. */
+/** Locates network recordings. Shared fixtures may exist only in the main recordings directory. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 
@@ -9,10 +9,10 @@ const MAIN = join(
 
 export const readJson = (...path: readonly string[]) => JSON.parse(readFileSync(join(...path), 'utf8'))
 
-/** A file that describes the cluster behind the items: from the items' own folder, or from the main recordings. */
+/** Reads a shared fixture from `directory`, falling back to the main recordings. */
 export const readShared = (directory: string, ...path: readonly string[]) =>
   readJson(existsSync(join(directory, ...path)) ? directory : MAIN, ...path)
 
-/** The files of a part, none if it is not there. */
+/** Lists the files of a subdirectory, or none if it does not exist. */
 export const filesIn = (directory: string, part: string): readonly string[] =>
   existsSync(join(directory, part)) ? readdirSync(join(directory, part)).sort() : []

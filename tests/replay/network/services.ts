@@ -1,4 +1,7 @@
-/** services-iptables and services-nftables: the rules on every node and who answers whom, in each stage of each situation. */
+/**
+ * Replays the services-iptables and services-nftables recordings: kube-proxy's rules on each node, and which endpoint
+ * serves each client, at every stage of a scenario.
+ */
 import { iptablesSave } from '../../../engine/node/network/iptables-save.ts'
 import type { NetworkLocation } from '../../../engine/node/network/packet.ts'
 import type { TableName } from '../../../engine/node/network/rule.ts'
@@ -15,10 +18,10 @@ import { drawForSeed } from '../../../engine/std/draw.ts'
 import type { ReplayedItem } from '../replay.ts'
 import {
   type Addresses,
+  buildNetworks,
   type Fixtures,
   fixturesView,
   machinesOf,
-  networks,
   OUTSIDE_ADDRESS,
   podUid,
   proxyNodes,
@@ -57,7 +60,10 @@ const TABLES: readonly TableName[] = ['nat', 'filter']
 
 // --- rules ---
 
-/** In these chains kube-proxy writes Services in the order of a Go map, which is random; within one port it is fixed. */
+/**
+ * In these chains kube-proxy writes Services in Go map order, which is random. The rules for one Service port have a
+ * fixed order.
+ */
 const RANDOM_ORDER =
   /^-A (KUBE-SERVICES|KUBE-NODEPORTS|KUBE-EXTERNAL-SERVICES|KUBE-PROXY-FIREWALL) .*--comment "([^ "]+\/[^ "]+)/
 
@@ -66,8 +72,8 @@ const orderKey = (line: string): string | undefined => {
   return match ? `${match[1]} ${match[2]}` : undefined
 }
 
-/** Neighbouring lines of those chains, sorted by their Service's port and otherwise left in their order. */
-export function normalised(text: string): readonly string[] {
+/** Stably sorts consecutive rules of those chains by Service port. */
+export function normalizeIptables(text: string): readonly string[] {
   const lines = text.trim().split('\n')
   const result: string[] = []
   let run: string[] = []
@@ -93,7 +99,7 @@ export function normalised(text: string): readonly string[] {
 
 const ELEMENT = /^(elements = \{ )?((?:[\d./]+|tcp|udp|sctp)(?: \.| :|,|$| \})|elements = )/
 
-/** Elements of sets are printed in the order of a hash, several to a line: one to a line here. */
+/** nft prints set elements in hash order, several per line. This splits them into one per line. */
 function nftTokens(line: string): readonly string[] {
   const text = line.trim()
   if (!ELEMENT.test(text)) return [text]
@@ -105,11 +111,10 @@ function nftTokens(line: string): readonly string[] {
 }
 
 /**
- * Sets and chains by name (upstream makes them in the order of a map), each with its elements sorted and its rules as
- * they are. A chain that is no longer needed is emptied at once and taken away at the next sync, whenever that is:
- * an empty chain counts as none.
+ * Sorts sets and chains by name, because upstream creates them in map order, and sorts set elements. Empty chains are
+ * dropped, because kube-proxy flushes an unused chain immediately but deletes it in a later sync.
  */
-export function nftNormalised(text: string): readonly string[] {
+export function normalizeNftables(text: string): readonly string[] {
   const blocks = text.trim().split(/\n(?=\t(?:set|map|chain) )/)
   return blocks
     .map((block) => block.split('\n').filter((line) => line.trim() !== '' && line !== '\t}' && line !== '}'))
@@ -123,27 +128,29 @@ export function nftNormalised(text: string): readonly string[] {
     .flatMap((block) => block.split('\n'))
 }
 
-export function firstDifference(ours: readonly string[], recorded: readonly string[]): string | undefined {
-  for (let i = 0; i < Math.max(ours.length, recorded.length); i++)
-    if (ours[i] !== recorded[i]) return `ours: ${ours[i] ?? '(nothing)'} | recorded: ${recorded[i] ?? '(nothing)'}`
+export function firstDifference(actual: readonly string[], recorded: readonly string[]): string | undefined {
+  for (let i = 0; i < Math.max(actual.length, recorded.length); i++)
+    if (actual[i] !== recorded[i]) return `ours: ${actual[i] ?? '(nothing)'} | recorded: ${recorded[i] ?? '(nothing)'}`
   return undefined
 }
 
-/** The texts of a node's rules, by the names they have in the recordings, as lines in an order that does not depend on chance. */
+/** A node's rules as normalized lines, keyed by the table names used in the recordings. */
 function rulesOf(fixtures: Fixtures, view: ProxyView, addresses: Addresses, node: string): Lines {
   const proxyNode = proxyNodes(fixtures)[node]!
   if (fixtures.mode === 'nftables')
-    return { 'nft-kube-proxy': nftNormalised(nftList(nftablesRules(view, proxyNode).table)) }
-  const tables = machineTables(networks(fixtures, addresses)[node]!, iptablesRules(view, proxyNode))
-  return Object.fromEntries(TABLES.map((table) => [`iptables-${table}`, normalised(iptablesSave(tables, table))]))
+    return { 'nft-kube-proxy': normalizeNftables(nftList(nftablesRules(view, proxyNode).table)) }
+  const tables = machineTables(buildNetworks(fixtures, addresses)[node]!, iptablesRules(view, proxyNode))
+  return Object.fromEntries(
+    TABLES.map((table) => [`iptables-${table}`, normalizeIptables(iptablesSave(tables, table))]),
+  )
 }
 
-const normaliserOf = ({ mode }: Fixtures) => (mode === 'nftables' ? nftNormalised : normalised)
+const normaliserOf = ({ mode }: Fixtures) => (mode === 'nftables' ? normalizeNftables : normalizeIptables)
 
 function* ruleDifferences(fixtures: Fixtures, view: ProxyView, stage: Stage): Iterable<string> {
   for (const node of Object.keys(proxyNodes(fixtures))) {
-    const ours = rulesOf(fixtures, view, stage.pods ?? fixtures.addresses, node)
-    for (const [name, lines] of Object.entries(ours)) {
+    const actual = rulesOf(fixtures, view, stage.pods ?? fixtures.addresses, node)
+    for (const [name, lines] of Object.entries(actual)) {
       const recorded = stage.rules?.[node]?.[name]
       if (recorded === undefined) yield `${stage.stage}, ${node}: no ${name} recorded`
       else {
@@ -156,7 +163,7 @@ function* ruleDifferences(fixtures: Fixtures, view: ProxyView, stage: Stage): It
 
 // --- the objects of a stage ---
 
-/** The address of a Service that was not written down with its object is read off its rule. */
+/** Reads the cluster IP from the rules, for a Service that was recorded without one. */
 function clusterIpIn(stage: Stage, name: string): string | undefined {
   const rules = Object.values(stage.rules ?? {})[0]
   const text = rules?.['iptables-nat'] ?? rules?.['nft-kube-proxy'] ?? ''
@@ -189,45 +196,46 @@ function viewOf(fixtures: Fixtures, item: Item, stage: Stage, pods: readonly Rec
 
 const KEY = /^(\S+) -> (?:clusterIP |nodePort )?([\d.]+):(\d+)/
 
-/** What the client prints: wget in the pods, killed after two seconds, curl on the nodes and outside. */
-function printed(connection: Connection, source: string, address: string, port: number): readonly string[] {
+/** The client's possible outputs. Pods use wget, killed after two seconds; nodes and external clients use curl. */
+function clientOutputs(connection: Connection, source: string, address: string, port: number): readonly string[] {
   const isPod = source.startsWith('pod:')
   const timedOut = isPod ? ['Terminated', 'no answer in 2 s'] : ['curl: (28) Connection timed out after <n> ms']
-  const failed = (words: string) =>
+  const failed = (reason: string) =>
     isPod
-      ? `wget: can't connect to remote host (${address}): ${words}`
+      ? `wget: can't connect to remote host (${address}): ${reason}`
       : `curl: (7) Failed to connect to ${address} port ${port} after <n> ms: Couldn't connect to server`
   const { error, errorAfterMillis, answeredBy, arrivedAt, sourceSeen } = connection
   if (error === undefined) {
     if (answeredBy!.of === 'outside') return ['answered outside']
-    const who = answeredBy!.of === 'pod' ? answeredBy!.uid.slice(podUid('').length) : answeredBy!.node
-    return [`answered by ${who} at ${arrivedAt!.address}:${arrivedAt!.port}, saw ${sourceSeen}`]
+    const responder = answeredBy!.of === 'pod' ? answeredBy!.uid.slice(podUid('').length) : answeredBy!.node
+    return [`answered by ${responder} at ${arrivedAt!.address}:${arrivedAt!.port}, saw ${sourceSeen}`]
   }
-  // Neighbours are asked for three seconds, counted from the first packet of anybody: a client that came later may see the end.
+  // ARP resolution fails three seconds after the first packet from any client, so a later client may see the error
+  // before its own timeout.
   if (errorAfterMillis > 2000) return errorAfterMillis < 10_000 ? [...timedOut, failed(error)] : timedOut
   return [failed(error)]
 }
 
-function placeOf(source: string, fixtures: Addresses): NetworkLocation {
+function locationOf(source: string, fixtures: Addresses): NetworkLocation {
   if (source === 'outside') return { of: 'outside' }
   if (!source.startsWith('pod:')) return { of: 'machine', node: source }
   const name = source.slice('pod:'.length)
   return { of: 'pod', node: fixtures[name]!.node, uid: podUid(name) }
 }
 
-/** Every way the draws among endpoints can fall. */
-function everyConnection(ask: (draw: NetworkTopology['draw']) => Connection): readonly Connection[] {
+/** Enumerates the connections for every possible random endpoint choice. */
+function everyConnection(connectWith: (draw: NetworkTopology['draw']) => Connection): readonly Connection[] {
   const found: Connection[] = []
   const pending: (readonly boolean[])[] = [[]]
   while (pending.length > 0) {
     const taken = pending.pop()!
-    const fallen: boolean[] = []
+    const choices: boolean[] = []
     const rest = drawForSeed(1)
-    const connection = ask((...purpose) => {
+    const connection = connectWith((...purpose) => {
       if (purpose[0] !== 'endpoint') return rest(...purpose)
-      const takes = taken[fallen.length] ?? true
-      if (fallen.length >= taken.length) pending.push([...fallen, false])
-      fallen.push(takes)
+      const takes = taken[choices.length] ?? true
+      if (choices.length >= taken.length) pending.push([...choices, false])
+      choices.push(takes)
       return takes ? 0 : 0.9999999999
     })
     found.push(connection)
@@ -237,10 +245,10 @@ function everyConnection(ask: (draw: NetworkTopology['draw']) => Connection): re
 
 const FAILURE = /^(wget: can't connect|curl: \(|Terminated|no answer in|answered by)/
 
-/** An answer from outside the cluster is whatever the web server there says. */
+/** The body of an external response is not compared. */
 const outcomeOf = (text: string): string => (FAILURE.test(text) ? text : 'answered outside')
 
-interface Asked {
+interface TrafficProbe {
   readonly key: string
   readonly recorded: Readonly<Record<string, number>>
   readonly machines: NetworkTopology
@@ -248,60 +256,62 @@ interface Asked {
 }
 
 function possibleTexts(
-  { key, machines, addresses }: Asked,
+  { key, machines, addresses }: TrafficProbe,
   remembers?: NetworkTopology['remembers'],
 ): readonly (readonly [Connection, readonly string[]])[] {
   const [, source, address, port] = KEY.exec(key)!
-  const from = placeOf(source!, addresses)
+  const from = locationOf(source!, addresses)
   const options = from.of === 'outside' ? { fromAddress: OUTSIDE_ADDRESS } : {}
   return everyConnection((draw) =>
     connect({ ...machines, draw, ...(remembers ? { remembers } : {}) }, from, address!, Number(port), 'tcp', options),
-  ).map((connection) => [connection, printed(connection, source!, address!, Number(port))])
+  ).map((connection) => [connection, clientOutputs(connection, source!, address!, Number(port))])
 }
 
-/** Affinity: from the second connection on, what was remembered of the first one holds. */
-function withMemory(asked: Asked, first: Connection): readonly string[] {
+/** With session affinity, later connections go to the endpoint of the first. */
+function outputsWithAffinity(probed: TrafficProbe, first: Connection): readonly string[] {
   const remembers: NetworkTopology['remembers'] = (node, chain, source) =>
     first.remembered.some(
       (memory) => memory.node === node && memory.endpointChain === chain && memory.source === source,
     )
-  return possibleTexts(asked, remembers).flatMap(([, texts]) => texts)
+  return possibleTexts(probed, remembers).flatMap(([, texts]) => texts)
 }
 
-function trafficDifference(asked: Asked): string | undefined {
-  const recorded = Object.keys(asked.recorded).map(outcomeOf)
-  const possible = possibleTexts(asked)
+function trafficDifference(probed: TrafficProbe): string | undefined {
+  const recorded = Object.keys(probed.recorded).map(outcomeOf)
+  const possible = possibleTexts(probed)
   const sticky = possible.some(([first]) => first.remembered.length > 0)
   const sets = sticky
-    ? possible.map(([first, texts]) => [...texts, ...withMemory(asked, first)])
+    ? possible.map(([first, texts]) => [...texts, ...outputsWithAffinity(probed, first)])
     : [possible.flatMap(([, texts]) => texts)]
-  const fits = sets.some((set) => recorded.every((text) => set.includes(text)))
-  return fits
+  const matches = sets.some((set) => recorded.every((text) => set.includes(text)))
+  return matches
     ? undefined
-    : `${asked.key}: recorded ${JSON.stringify(recorded)}, possible ${JSON.stringify([...new Set(sets.flat())])}`
+    : `${probed.key}: recorded ${JSON.stringify(recorded)}, possible ${JSON.stringify([...new Set(sets.flat())])}`
 }
 
-const answerer = (text: string): string | undefined => /^answered by (\S+)/.exec(text)?.[1]
+const responderOf = (text: string): string | undefined => /^answered by (\S+)/.exec(text)?.[1]
 
-/** Over the whole stage everybody who can answer did, unless clients stick to the one they drew. */
-function missingAnswerers(asked: readonly Asked[]): string | undefined {
-  const tries = asked.reduce((count, { recorded }) => count + Object.values(recorded).reduce((a, b) => a + b, 0), 0)
+/** With enough requests in a stage, every reachable endpoint must have responded, unless session affinity applies. */
+function missingResponders(probed: readonly TrafficProbe[]): string | undefined {
+  const tries = probed.reduce((count, { recorded }) => count + Object.values(recorded).reduce((a, b) => a + b, 0), 0)
   if (tries < 20) return undefined
-  const possible = asked.flatMap((one) => possibleTexts(one))
+  const possible = probed.flatMap((probe) => possibleTexts(probe))
   if (possible.some(([connection]) => connection.remembered.length > 0)) return undefined
-  const able = new Set(possible.flatMap(([, texts]) => texts.map(answerer)).filter((who) => who !== undefined))
-  const seen = new Set(asked.flatMap(({ recorded }) => Object.keys(recorded).map(answerer)))
-  const missing = [...able].filter((who) => !seen.has(who))
+  const reachable = new Set(
+    possible.flatMap(([, texts]) => texts.map(responderOf)).filter((responder) => responder !== undefined),
+  )
+  const seen = new Set(probed.flatMap(({ recorded }) => Object.keys(recorded).map(responderOf)))
+  const missing = [...reachable].filter((responder) => !seen.has(responder))
   return missing.length > 0 ? `never answered in the recording: ${missing.join(', ')}` : undefined
 }
 
-/** The traffic of a stage with that stage's objects: what there is to compare, and what differs on the way. */
-function* askedOf(
+/** Yields the traffic probes of a stage, and as strings any differences found while collecting them. */
+function* probesOf(
   fixtures: Fixtures,
   view: ProxyView,
   stage: Stage,
   pods: readonly RecordedPod[],
-): Iterable<Asked | string> {
+): Iterable<TrafficProbe | string> {
   const addresses = stage.pods!
   const healthPort = stage.service?.healthCheckNodePort
   const machines = machinesOf({ fixtures, addresses, pods, view, ...(healthPort ? { healthPorts: [healthPort] } : {}) })
@@ -311,22 +321,24 @@ function* askedOf(
       const reached = connect(machines, { of: 'outside' }, node.address, healthPort!, 'tcp', {
         fromAddress: OUTSIDE_ADDRESS,
       })
-      const ours = reached.error ?? healthCheckResponse(view, 'default/svc', node)
-      if (ours !== recorded)
-        yield `${stage.stage}, ${key}: ours ${JSON.stringify(ours)}, recorded ${JSON.stringify(recorded)}`
+      const actual = reached.error ?? healthCheckResponse(view, 'default/svc', node)
+      if (actual !== recorded)
+        yield `${stage.stage}, ${key}: ours ${JSON.stringify(actual)}, recorded ${JSON.stringify(recorded)}`
     } else if (typeof recorded === 'string') {
       // UDP: the recorder's client has no netcat for it and prints nothing, whatever the network does.
-      if (recorded !== '') yield `${stage.stage}, ${key}: a UDP answer that is not understood: ${recorded}`
+      if (recorded !== '') yield `${stage.stage}, ${key}: unexpected UDP response: ${recorded}`
     } else yield { key, recorded, machines, addresses }
   }
 }
 
-/** Asking takes half a minute: when the stage itself came to its end meanwhile, the later questions belong to the next one. */
-function lateDifference(asked: readonly Asked[], next: NetworkTopology): string | undefined {
-  const now = asked.map(trafficDifference)
+/**
+ * Probing takes about 30 seconds. If the stage ended meanwhile, the later probes are matched against the next stage.
+ */
+function lateDifference(probed: readonly TrafficProbe[], next: NetworkTopology): string | undefined {
+  const now = probed.map(trafficDifference)
   const from = now.findIndex((difference) => difference !== undefined)
   if (from < 0) return undefined
-  const later = asked.slice(from).map((one) => trafficDifference({ ...one, machines: next }))
+  const later = probed.slice(from).map((probe) => trafficDifference({ ...probe, machines: next }))
   return later.some((difference) => difference !== undefined) ? now[from] : undefined
 }
 
@@ -337,21 +349,23 @@ function* trafficDifferences(
   pods: readonly RecordedPod[],
   next: NetworkTopology | undefined,
 ): Iterable<string> {
-  const asked: Asked[] = []
-  for (const one of askedOf(fixtures, view, stage, pods)) {
-    if (typeof one === 'string') yield one
-    else asked.push(one)
+  const probed: TrafficProbe[] = []
+  for (const probe of probesOf(fixtures, view, stage, pods)) {
+    if (typeof probe === 'string') yield probe
+    else probed.push(probe)
   }
-  const difference = next ? lateDifference(asked, next) : asked.map(trafficDifference).find((one) => one !== undefined)
+  const difference = next
+    ? lateDifference(probed, next)
+    : probed.map(trafficDifference).find((probe) => probe !== undefined)
   if (difference) yield `${stage.stage}, ${difference}`
-  const missing = missingAnswerers(asked)
+  const missing = missingResponders(probed)
   if (missing) yield `${stage.stage}, ${missing}`
 }
 
 // --- stages ---
 
-/** What really changed: lines that were only moved are on both sides. */
-function changed(fixtures: Fixtures, lines: readonly string[]): readonly string[] {
+/** The net change of a diff. Lines that only moved cancel out. */
+function netChanges(fixtures: Fixtures, lines: readonly string[]): readonly string[] {
   const count = new Map<string, number>()
   const parts = (line: string) => (fixtures.mode === 'nftables' ? nftTokens(line) : [line])
   for (const line of lines)
@@ -362,16 +376,16 @@ function changed(fixtures: Fixtures, lines: readonly string[]): readonly string[
     .sort()
 }
 
-/** Of a stage that only says what changed. */
+/** Compares a stage that was recorded only as a diff. */
 function* diffDifferences(fixtures: Fixtures, before: ProxyView, after: ProxyView, stage: Stage): Iterable<string> {
   const left = Object.values(stage['differs from before'] ?? {}).flatMap((tables) => Object.values(tables))
-  if (left.some((lines) => changed(fixtures, lines).length > 0)) yield `${stage.stage}: something was left behind`
+  if (left.some((lines) => netChanges(fixtures, lines).length > 0)) yield `${stage.stage}: stale rules remain`
   for (const node of Object.keys(proxyNodes(fixtures))) {
     const [was, is] = [before, after].map((view) => rulesOf(fixtures, view, fixtures.addresses, node))
     for (const name of Object.keys(was!)) {
       const both = [...was![name]!.map((line) => `-${line}`), ...is![name]!.map((line) => `+${line}`)]
-      const ours = changed(fixtures, both)
-      const difference = firstDifference(ours, changed(fixtures, stage.diff[node]?.[name] ?? []))
+      const actual = netChanges(fixtures, both)
+      const difference = firstDifference(actual, netChanges(fixtures, stage.diff[node]?.[name] ?? []))
       if (difference) yield `${stage.stage}, ${node} ${name}: ${difference}`
     }
   }
@@ -411,7 +425,10 @@ export function* replayServices(directory: string): Iterable<ReplayedItem> {
   for (const mode of ['iptables', 'nftables'] as const) yield* replayMode(directory, mode)
 }
 
-/** variants: the same in iptables mode with `masqueradeAll`, recorded with the nftables fixtures' Services and host-gw. */
+/**
+ * Replays the variants: iptables mode with `masqueradeAll` and the host-gw backend, using the Services of the nftables
+ * fixtures.
+ */
 export function* replayVariants(directory: string): Iterable<ReplayedItem> {
   const fixtures: Fixtures = {
     ...readShared(directory, 'services-nftables', 'fixtures.json'),

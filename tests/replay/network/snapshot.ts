@@ -1,4 +1,7 @@
-/** snapshot: what the commands on the nodes and in the pods show, of all that the cluster put there. */
+/**
+ * Replays the snapshot recordings: the output of network commands (ip, bridge, iptables-save, nft) on nodes and in
+ * Pods.
+ */
 import { parseResolvConf } from '../../../engine/images/dns/resolver.ts'
 import { FLANNEL_CONDITION, flannelAnnotations, subnetEnv } from '../../../engine/node/network/cni/flannel.ts'
 import { cniAdd, cniDel } from '../../../engine/node/network/cni/host-local.ts'
@@ -23,9 +26,9 @@ import { iptablesShown } from '../../../engine/node/proxy/mode.ts'
 import { nftList } from '../../../engine/node/proxy/nft-table.ts'
 import { nftablesRules } from '../../../engine/node/proxy/nftables.ts'
 import type { ReplayedItem } from '../replay.ts'
-import { type Addresses, COREDNS, type Fixtures, fixturesView, networks, podUid, proxyNodes } from './cluster.ts'
+import { type Addresses, buildNetworks, COREDNS, type Fixtures, fixturesView, podUid, proxyNodes } from './cluster.ts'
 import { filesIn, readJson, readShared } from './files.ts'
-import { firstDifference, nftNormalised, normalised } from './services.ts'
+import { firstDifference, normalizeIptables, normalizeNftables } from './services.ts'
 
 type NodeView = Readonly<Record<string, string>> & {
   readonly annotations: Readonly<Record<string, string>>
@@ -44,33 +47,41 @@ interface Item {
 
 const lastOctet = (address: string): number => Number(address.split('.')[3])
 
-/** Somebody came and went: host-local gave an address that is free again. */
-function passedBy(network: MachineNetwork): MachineNetwork {
+/** Adds and removes a temporary Pod, which advances the host-local IPAM allocator. */
+function skipAddress(network: MachineNetwork): MachineNetwork {
   const [next] = cniAdd(network, { uid: 'gone', name: 'gone' })
   return cniDel(next, 'gone')
 }
 
-const MOST_GONE = 300
+const MAX_SKIPPED_ADDRESSES = 300
 
-/** Pods are plugged in one after the other, others came and went: host-local has to arrive at the recorded addresses by itself. */
-function replugged(empty: MachineNetwork, pods: Addresses, lastReserved: string): MachineNetwork {
+/**
+ * Adds the Pods in address order, with temporary Pods in the gaps, so that host-local allocates the recorded addresses
+ * itself.
+ */
+function addRecordedPods(empty: MachineNetwork, pods: Addresses, lastReserved: string): MachineNetwork {
   const own = Object.entries({ ...pods, [COREDNS.name]: COREDNS }).filter(
     ([, { ip, node }]) => node === empty.node && ip?.startsWith('10.244.'),
   )
   let network = empty
   for (const [name, { ip }] of own.sort(([, a], [, b]) => lastOctet(a.ip!) - lastOctet(b.ip!))) {
     const identity = { uid: podUid(name), name, namespace: 'default' }
-    for (let i = 0; i < MOST_GONE && cniAdd(network, identity)[1] !== ip; i++) network = passedBy(network)
+    for (let i = 0; i < MAX_SKIPPED_ADDRESSES && cniAdd(network, identity)[1] !== ip; i++)
+      network = skipAddress(network)
     network = cniAdd(network, identity)[0]
   }
-  for (let i = 0; network.lastReserved !== lastReserved && i < MOST_GONE; i++) network = passedBy(network)
+  for (let i = 0; network.lastReserved !== lastReserved && i < MAX_SKIPPED_ADDRESSES; i++)
+    network = skipAddress(network)
   return network
 }
 
 // --- normalising: hardware addresses, names of links, what the recorder's own wiring shows ---
 
-/** Each kind of name becomes a symbol by its first appearance, in both texts alike. */
-function symbolised(text: string, symbols: Map<string, string>): string {
+/**
+ * Replaces MAC addresses, veth names, network namespaces and link-local addresses with placeholders numbered by first
+ * appearance.
+ */
+function withPlaceholders(text: string, symbols: Map<string, string>): string {
   return text.replace(
     /\b(?:[0-9a-f]{2}:){5}[0-9a-f]{2}\b|\bveth[0-9a-f]{8}\b|\bcni-[\w-]+|\bfe80::[0-9a-f:]+/g,
     (found) => {
@@ -82,20 +93,20 @@ function symbolised(text: string, symbols: Map<string, string>): string {
           : found.startsWith('fe80')
             ? 'fe80'
             : 'mac'
-      const known =
+      const placeholder =
         symbols.get(found) ??
         `${kind}-${[...symbols.values()].filter((symbol) => symbol.startsWith(`${kind}-`)).length + 1}`
-      symbols.set(found, known)
-      return known
+      symbols.set(found, placeholder)
+      return placeholder
     },
   )
 }
 
 /**
- * The recorder's machines are network namespaces themselves, and it cut lifetimes away. Of pods that started at once
- * nobody knows whose link was made first, so the number of a pod's other end is left out.
+ * Removes artifacts of the recorder, whose machines are network namespaces and whose output omits lifetimes. Also
+ * removes veth peer indexes, because Pods that start together get them in any order.
  */
-const plain = (text: string): string =>
+const stripArtifacts = (text: string): string =>
   text
     .replace(/eth0@if\d+(?=:.*mtu 1500)/g, 'eth0')
     .replace(/eth0@if\d+(?=:.*M-DOWN)/g, 'eth0')
@@ -103,13 +114,13 @@ const plain = (text: string): string =>
     .replace(/valid_lft.*/g, '')
 
 const lines = (text: string): readonly string[] =>
-  plain(text)
+  stripArtifacts(text)
     .trimEnd()
     .split('\n')
     .map((line) => line.trimEnd())
 
-/** Entries that flanneld and the plugins write; what the kernel learned depends on the traffic of the last minutes. */
-const written = (text: string): readonly string[] =>
+/** Keeps the permanent entries that flanneld and the CNI plugins write. Learned entries depend on recent traffic. */
+const permanentEntries = (text: string): readonly string[] =>
   lines(text).filter((line) => line.endsWith('permanent') || line.endsWith('PERMANENT'))
 
 interface Symbols {
@@ -118,17 +129,17 @@ interface Symbols {
 }
 
 function compare(
-  what: string,
-  ours: readonly string[],
+  label: string,
+  actual: readonly string[],
   recorded: readonly string[],
   symbols: Symbols,
   sort = false,
 ): string | undefined {
   const order = (list: readonly string[]) => (sort ? list.toSorted() : list)
-  const left = order(ours.map((line) => symbolised(plain(line), symbols.ours).trimEnd()))
-  const right = order(recorded.map((line) => symbolised(plain(line), symbols.theirs).trimEnd()))
+  const left = order(actual.map((line) => withPlaceholders(stripArtifacts(line), symbols.ours).trimEnd()))
+  const right = order(recorded.map((line) => withPlaceholders(stripArtifacts(line), symbols.theirs).trimEnd()))
   const difference = firstDifference(left, right)
-  return difference && `${what}: ${difference}`
+  return difference && `${label}: ${difference}`
 }
 
 const TABLES: readonly TableName[] = ['nat', 'filter', 'mangle']
@@ -146,21 +157,27 @@ function* nodeDifferences(
   yield compare('ip addr', lines(ipAddr(network)), text('ip addr'), symbols)
   yield compare('ip route', lines(ipRoute(network)), text('ip route'), symbols)
   yield compare('bridge link', lines(bridgeLink(network)), text('bridge link'), symbols)
-  yield compare('ip neigh', written(ipNeigh(network)), written(recorded['ip neigh']!), symbols)
-  yield compare('bridge fdb', written(bridgeFdb(network)), written(recorded['bridge fdb']!), symbols, true)
+  yield compare('ip neigh', permanentEntries(ipNeigh(network)), permanentEntries(recorded['ip neigh']!), symbols)
+  yield compare(
+    'bridge fdb',
+    permanentEntries(bridgeFdb(network)),
+    permanentEntries(recorded['bridge fdb']!),
+    symbols,
+    true,
+  )
   const isVxlan = network.backend === 'vxlan'
   yield recorded['ip -d link']!.includes(vxlanText(network)) === isVxlan
     ? undefined
     : `ip -d link: ours ${vxlanText(network)}`
   for (const table of TABLES) {
     const difference = firstDifference(
-      normalised(iptablesSave(machineTables(network, rules), table)),
-      normalised(recorded[`iptables-${table}`]!),
+      normalizeIptables(iptablesSave(machineTables(network, rules), table)),
+      normalizeIptables(recorded[`iptables-${table}`]!),
     )
     yield difference && `iptables-${table}: ${difference}`
   }
-  const nft = mode === 'nftables' ? nftNormalised(nftList(nftablesRules(view, proxyNode).table)) : []
-  const difference = firstDifference(nft, mode === 'nftables' ? nftNormalised(recorded['nft kube-proxy']!) : [])
+  const nft = mode === 'nftables' ? normalizeNftables(nftList(nftablesRules(view, proxyNode).table)) : []
+  const difference = firstDifference(nft, mode === 'nftables' ? normalizeNftables(recorded['nft kube-proxy']!) : [])
   yield difference && `nft kube-proxy: ${difference}`
   yield compare('subnet.env', lines(subnetEnv(network)), text('subnet.env'), symbols)
   yield compare('cni config', lines(cniConfig(network)), text('cni config'), symbols)
@@ -204,14 +221,14 @@ function* podDifferences(
 }
 
 function* differences(fixtures: Fixtures, item: Item): Iterable<string | undefined> {
-  const empty = networks(fixtures, {})
+  const empty = buildNetworks(fixtures, {})
   const symbols: Symbols = { ours: new Map(), theirs: new Map() }
   const all = new Map<string, MachineNetwork>()
   for (const [node, recorded] of Object.entries(item.nodes)) {
     const bare = cniDel({ ...empty[node]!, nextIndex: 5 }, podUid(COREDNS.name))
     const { lastReserved: _, ...fresh } = bare
     const last = /last_reserved_ip\.0: ([\d.]+)/.exec(recorded['host-local']!)?.[1] ?? ''
-    const network = replugged(fresh, item.pods, last)
+    const network = addRecordedPods(fresh, item.pods, last)
     all.set(node, network)
     for (const difference of nodeDifferences(fixtures, network, recorded, symbols))
       yield difference && `${node} ${difference}`
@@ -220,7 +237,7 @@ function* differences(fixtures: Fixtures, item: Item): Iterable<string | undefin
     yield* podDifferences(name, all.get(item.pods[name]!.node)!, recorded, symbols)
 }
 
-/** Snapshots of the usual cluster, and of clusters whose Flannel has another backend. */
+/** Snapshots of the default cluster and of clusters with other Flannel backends. */
 function snapshotsIn(directory: string): readonly (readonly [area: string, file: string])[] {
   const others = filesIn(directory, 'backends').filter((file) => file.startsWith('nodes-'))
   return [

@@ -1,4 +1,7 @@
-/** walks: every packet of a conversation, at every interface it passed, against the way the engine says it takes. */
+/**
+ * Replays the walks recordings: compares each captured packet of a flow, at every interface it crossed, with the
+ * simulator's packet trace.
+ */
 import type { ConntrackEntry } from '../../../engine/node/network/conntrack.ts'
 import type { ArpHop, Hop, InterfaceHop, NetworkLocation, Packet } from '../../../engine/node/network/packet.ts'
 import type { Protocol } from '../../../engine/node/network/rule.ts'
@@ -35,7 +38,7 @@ interface Item {
   readonly runs: readonly Run[]
 }
 
-/** What was asked in each walk: the recorder's command, which the recording does not repeat. */
+/** The command that the recorder ran for each capture, which the recording does not include. */
 interface Command {
   readonly from: string
   readonly to: string
@@ -70,25 +73,27 @@ const COMMANDS: Readonly<Record<string, Command>> = {
 
 // --- the engine's side ---
 
-/** Neighbours that a bridge learned from other traffic just before the conversation began. */
+/** The neighbors that a bridge learned from other traffic just before the flow began. */
 function learnedBefore(run: Run, isOwn: (hop: RecordedHop) => boolean): ReadonlySet<string> {
-  const began = run.hops.find((hop) => hop.arp === undefined && isOwn(hop))?.us ?? 0
-  const answers = run.hops.filter(({ us, arp, eth }) => us < began && arp?.includes(' is at ') && eth.endsWith('/cni0'))
-  return new Set(answers.map(({ eth, arp }) => `${eth.split('> ')[1]!.split('/')[0]} ${arp!.split(' ')[0]}`))
+  const startedAt = run.hops.find((hop) => hop.arp === undefined && isOwn(hop))?.us ?? 0
+  const arpReplies = run.hops.filter(
+    ({ us, arp, eth }) => us < startedAt && arp?.includes(' is at ') && eth.endsWith('/cni0'),
+  )
+  return new Set(arpReplies.map(({ eth, arp }) => `${eth.split('> ')[1]!.split('/')[0]} ${arp!.split(' ')[0]}`))
 }
 
 /**
- * Before each walk the recorder makes the bridges forget their neighbours; what pods still know shows in whether they
- * ask.
+ * The recorder flushes the bridges' neighbor tables before each capture. A Pod's ARP cache is inferred from whether it
+ * sends an ARP request.
  */
 const coldFor = (run: Run, learned: ReadonlySet<string>): NetworkTopology['hasArpEntry'] => {
-  const asking = new Set(
+  const arpSenders = new Set(
     run.hops.filter(({ arp, eth }) => arp && eth.endsWith('> broadcast')).map(({ eth }) => eth.split('/')[0]!),
   )
-  return (asker, address) => {
-    const [, uid] = asker.split('/')
-    if (uid === undefined) return learned.has(`${asker} ${address}`)
-    return !asking.has(uid.slice(podUid('').length))
+  return (sender, address) => {
+    const [, uid] = sender.split('/')
+    if (uid === undefined) return learned.has(`${sender} ${address}`)
+    return !arpSenders.has(uid.slice(podUid('').length))
   }
 }
 
@@ -106,7 +111,7 @@ function machinesFor(fixtures: Fixtures, run: Run, extra: Partial<NetworkTopolog
   return { ...machines, listens: dns }
 }
 
-function placeOf(name: string, run: Run): NetworkLocation {
+function locationOf(name: string, run: Run): NetworkLocation {
   if (name === 'outside') return { of: 'outside' }
   const pod = run.pods[name]
   return pod ? { of: 'pod', node: pod.node, uid: podUid(name) } : { of: 'machine', node: name }
@@ -119,8 +124,8 @@ function addressOf(to: string, fixtures: Fixtures, run: Run): string {
   return to
 }
 
-const questionOf = ({ from, to, port, protocol = 'tcp' }: Command, fixtures: Fixtures, run: Run): TraceQuery => ({
-  from: placeOf(from, run),
+const traceRequestOf = ({ from, to, port, protocol = 'tcp' }: Command, fixtures: Fixtures, run: Run): TraceQuery => ({
+  from: locationOf(from, run),
   fromAddress: OUTSIDE_ADDRESS,
   protocol,
   address: addressOf(to, fixtures, run),
@@ -133,14 +138,14 @@ type Tapped = (at: string) => boolean
 
 const isSeen = (hop: Hop): hop is InterfaceHop | ArpHop => hop.hop === 'interface' || hop.hop === 'arp'
 
-function placeText(hop: InterfaceHop | ArpHop): string {
+function formatLocation(hop: InterfaceHop | ArpHop): string {
   if (hop.node === undefined) return 'outside'
   if (hop.pod === undefined) return `${hop.node} ${hop.interface}`
   return hop.interface === 'eth0' ? `${hop.node} pod ${hop.pod} eth0` : `${hop.node} veth of ${hop.pod}`
 }
 
-/** One line of a packet's way, ephemeral ports and what differs from packet to packet of a conversation left out. */
-interface Expected {
+/** One expected hop. `text` omits ephemeral ports and the fields that vary between packets of a flow. */
+interface ExpectedHop {
   readonly at: string
   readonly text: string
   readonly ports: readonly number[]
@@ -149,7 +154,7 @@ interface Expected {
   readonly isArp: boolean
 }
 
-/** The recorder knows the names of the interfaces it listens at, and of the nodes'. */
+/** The recorder can name only node interfaces and those it captures on. */
 const frameText = (hop: InterfaceHop | ArpHop, named: (name: string) => string): string =>
   `${named(hop.frame.source)} > ${named(hop.frame.destination)}`
 
@@ -158,8 +163,8 @@ const packetText = ({ source, destination, ttl, protocol }: Packet): string =>
 
 const portsOf = ({ sourcePort, destinationPort }: Packet): number[] => [sourcePort, destinationPort]
 
-function expectedHop(hop: InterfaceHop | ArpHop, named: (name: string) => string): Expected {
-  const at = placeText(hop)
+function expectedHop(hop: InterfaceHop | ArpHop, named: (name: string) => string): ExpectedHop {
+  const at = formatLocation(hop)
   const frame = frameText(hop, named)
   if (hop.hop === 'arp')
     return {
@@ -200,7 +205,7 @@ function layersOf(hop: Omit<RecordedHop, 'us' | 'at'>): { text: string; ports: n
   return { text, ports: match ? [Number(match[1]), Number(match[2])] : [0, 0], note: hop.icmp ?? match?.[3] ?? '' }
 }
 
-interface Line extends Expected {
+interface Line extends ExpectedHop {
   readonly us: number
 }
 
@@ -228,15 +233,15 @@ function lineOf(hop: RecordedHop): Line {
 
 // --- following every recorded packet ---
 
-/** Ports drawn at random, by what they are in the engine's trace: each stands for one in the recording. */
+/** A one-to-one mapping between the ephemeral ports of the trace and of the recording. */
 interface Ports {
   readonly ours: Map<number, number>
   readonly theirs: Map<number, number>
 }
 
-function portsAgree(
+function portsMatch(
   ports: Ports,
-  ours: readonly number[],
+  actual: readonly number[],
   theirs: readonly number[],
   fixed: ReadonlySet<number>,
 ): boolean {
@@ -244,8 +249,8 @@ function portsAgree(
     if (fixed.has(port) || fixed.has(other)) return port === other
     return (ports.ours.get(port) ?? other) === other && (ports.theirs.get(other) ?? port) === port
   }
-  if (ours.length !== theirs.length || !ours.every((port, i) => agree(port, theirs[i]!))) return false
-  ours.forEach((port, i) => {
+  if (actual.length !== theirs.length || !actual.every((port, i) => agree(port, theirs[i]!))) return false
+  actual.forEach((port, i) => {
     if (fixed.has(port)) return
     ports.ours.set(port, theirs[i]!)
     ports.theirs.set(theirs[i]!, port)
@@ -254,26 +259,29 @@ function portsAgree(
 }
 
 interface InFlight {
-  remaining: Expected[]
+  remaining: ExpectedHop[]
   readonly length: number
   readonly note: string
   readonly isFirst: boolean
   lastUs: number
 }
 
-interface Way {
-  readonly first: readonly Expected[]
-  readonly later: readonly Expected[]
+interface FlowDirection {
+  readonly first: readonly ExpectedHop[]
+  readonly later: readonly ExpectedHop[]
   started: number
 }
 
-/** Interfaces are copied in different places of the stack, so two hops of one node this close may be swapped. */
+/**
+ * Interfaces are captured at different points in the stack, so two hops on one node that are this close may be
+ * reordered.
+ */
 const SWAP_MICROS = 30
 
 const nodeOf = (at: string): string => at.split(' ')[0]!
 
-function fits(
-  expected: Expected,
+function hopMatches(
+  expected: ExpectedHop,
   line: Line,
   packet: { readonly length: number; readonly note: string },
   ports: Ports,
@@ -282,68 +290,80 @@ function fits(
   if (expected.at !== line.at || expected.text !== line.text) return false
   if (line.isArp) return true
   return (
-    line.length === packet.length && line.note === packet.note && portsAgree(ports, expected.ports, line.ports, fixed)
+    line.length === packet.length && line.note === packet.note && portsMatch(ports, expected.ports, line.ports, fixed)
   )
 }
 
-/** The place of a recorded hop among a packet's remaining ones: the next, or one that was overtaken on the same node. */
-function placeAmong(packet: InFlight, line: Line, ports: Ports, fixed: ReadonlySet<number>): number {
+/**
+ * The index of a recorded hop among a packet's remaining hops: the next one, or a reordered one on the same node.
+ * Returns -1 if there is none.
+ */
+function findHopIndex(packet: InFlight, line: Line, ports: Ports, fixed: ReadonlySet<number>): number {
   for (let i = 0; i < packet.remaining.length; i++) {
     const expected = packet.remaining[i]!
     if (i > 0 && nodeOf(packet.remaining[i - 1]!.at) !== nodeOf(expected.at)) return -1
     if (i > 0 && line.us - packet.lastUs > SWAP_MICROS && !expected.isArp) return -1
-    if (fits(expected, line, packet, ports, fixed)) return i
+    if (hopMatches(expected, line, packet, ports, fixed)) return i
   }
   return -1
 }
 
-function start(ways: readonly Way[], line: Line, ports: Ports, fixed: ReadonlySet<number>): InFlight | undefined {
-  for (const way of ways) {
-    const isFirst = way.started === 0
-    const path = isFirst ? way.first : way.later
+function start(
+  directions: readonly FlowDirection[],
+  line: Line,
+  ports: Ports,
+  fixed: ReadonlySet<number>,
+): InFlight | undefined {
+  for (const direction of directions) {
+    const isFirst = direction.started === 0
+    const path = isFirst ? direction.first : direction.later
     const known = path.find(({ isArp }) => !isArp)
     if (!known) continue
-    // What a datagram is as long as, and what comes after the first packet of a connection, is the program's affair.
+    // The length of a datagram, and all packets after the first of a connection, depend on the application.
     const packet = isFirst && known.note !== '' ? known : line
     const { length, note } = packet
     const flight: InFlight = { remaining: [...path], length, note, isFirst, lastUs: line.us }
-    const place = placeAmong(flight, line, ports, fixed)
+    const place = findHopIndex(flight, line, ports, fixed)
     if (place !== 0) continue
     flight.remaining.splice(place, 1)
-    way.started++
+    direction.started++
     return flight
   }
   return undefined
 }
 
-function follow(lines: readonly Line[], ways: readonly Way[], fixed: ReadonlySet<number>): string | undefined {
-  const flying: InFlight[] = []
+function matchPackets(
+  lines: readonly Line[],
+  directions: readonly FlowDirection[],
+  fixed: ReadonlySet<number>,
+): string | undefined {
+  const inFlight: InFlight[] = []
   let ports: Ports = { ours: new Map(), theirs: new Map() }
   for (const line of lines) {
-    // A program may ask by datagrams from several ports; a connection has one.
+    // A program may send datagrams from several source ports, whereas a connection has one.
     if (/ udp | vxlan .* udp /.test(line.text.replace(/ udp (.*) vxlan/, ' $1 vxlan')))
       ports = { ours: new Map(), theirs: new Map() }
-    const known = flying.find((packet) => {
-      const place = placeAmong(packet, line, ports, fixed)
+    const known = inFlight.find((packet) => {
+      const place = findHopIndex(packet, line, ports, fixed)
       if (place < 0) return false
       packet.remaining.splice(place, 1)
       packet.lastUs = line.us
       return true
     })
     if (known) continue
-    const begun = start(ways, line, ports, fixed)
-    if (begun) flying.push(begun)
+    const startedPacket = start(directions, line, ports, fixed)
+    if (startedPacket) inFlight.push(startedPacket)
     else if (!line.isArp)
-      return `not expected: ${line.at} ${line.text} ${line.ports.join('>')} [${line.note}] ${line.length} (${line.us} µs); next would be ${flying.flatMap(({ remaining }) => remaining.slice(0, 1).map((e) => `${e.at} ${e.text} ${e.ports.join('>')} [${e.note}]`)).join(' or ')}`
+      return `not expected: ${line.at} ${line.text} ${line.ports.join('>')} [${line.note}] ${line.length} (${line.us} µs); next would be ${inFlight.flatMap(({ remaining }) => remaining.slice(0, 1).map((e) => `${e.at} ${e.text} ${e.ports.join('>')} [${e.note}]`)).join(' or ')}`
     else if (!isProbe(line, lines)) return `not expected: ${line.at} ${line.text} (${line.us} µs)`
   }
-  const open = flying.find(({ remaining }) => remaining.length > 0)
+  const open = inFlight.find(({ remaining }) => remaining.length > 0)
   if (open) return `never seen: ${open.remaining[0]!.at} ${open.remaining[0]!.text}`
-  const unused = ways.find(({ started, first }) => started === 0 && first.length > 0)
-  return unused ? `no packet went: ${unused.first[0]!.at} ${unused.first[0]!.text}` : undefined
+  const unused = directions.find(({ started, first }) => started === 0 && first.length > 0)
+  return unused ? `no packet was captured for: ${unused.first[0]!.at} ${unused.first[0]!.text}` : undefined
 }
 
-/** Five seconds after its first use a neighbour is asked again, directly; and an unanswered question is repeated each second. */
+/** The kernel re-probes a neighbor five seconds after first use, and repeats an unanswered ARP request every second. */
 function isProbe(line: Line, lines: readonly Line[]): boolean {
   const first = lines.find(({ isArp }) => !isArp)?.us ?? 0
   return line.us - first > 900_000
@@ -351,8 +371,8 @@ function isProbe(line: Line, lines: readonly Line[]): boolean {
 
 // --- one walk ---
 
-/** Others talk meanwhile: CoreDNS with the API server, and neighbours that have nothing to do with this conversation. */
-function isOfConversation(hop: RecordedHop, addresses: ReadonlySet<string>): boolean {
+/** Filters out unrelated traffic, such as CoreDNS to the API server and ARP between other hosts. */
+function belongsToFlow(hop: RecordedHop, addresses: ReadonlySet<string>): boolean {
   const named = `${hop.ip ?? ''} ${hop.vxlan?.inner.ip ?? ''} ${hop.arp ?? ''}`.match(/\d+\.\d+\.\d+\.\d+/g) ?? []
   return named.every((address) => addresses.has(address))
 }
@@ -361,12 +381,12 @@ function addressesOf(hops: readonly Hop[], run: Run): ReadonlySet<string> {
   const packets = hops.flatMap((hop) =>
     hop.hop === 'interface' ? [hop.packet, ...(hop.vxlan ? [hop.vxlan.packet] : [])] : [],
   )
-  const asked = hops.flatMap((hop) => (hop.hop === 'arp' ? (hop.says.match(/\d+\.\d+\.\d+\.\d+/g) ?? []) : []))
+  const arpAddresses = hops.flatMap((hop) => (hop.hop === 'arp' ? (hop.says.match(/\d+\.\d+\.\d+\.\d+/g) ?? []) : []))
   const pods = Object.values(run.pods).map(({ ip }) => ip!)
   const gateways = pods.map((ip) => ip.replace(/\d+$/, '1'))
   return new Set([
     ...packets.flatMap(({ source, destination }) => [source, destination]),
-    ...asked,
+    ...arpAddresses,
     ...pods,
     ...gateways,
   ])
@@ -383,7 +403,10 @@ function conntrackTexts(list: readonly ConntrackEntry[] = []): readonly string[]
 
 const TUPLE = /src=\S+ dst=\S+(?: sport=\d+ dport=\d+)?/g
 
-/** Entries of this conversation, ephemeral ports as `*`; the datagrams between the machines are UDP to one port. */
+/**
+ * The conntrack entries of this flow, with ephemeral ports replaced by `*`. VXLAN traffic between machines is UDP to a
+ * fixed port.
+ */
 function normalisedConntrack(
   lines: readonly string[],
   addresses: ReadonlySet<string>,
@@ -403,13 +426,15 @@ function resultDifference(traced: Trace, run: Run): string | undefined {
   if (answered) {
     if (verdict.outcome !== 'answered' || !reached) return `recorded an answer, ours: ${verdict.words}`
     const { destination, destinationPort, source } = reached.packet
-    const ours = `${destination}:${destinationPort} ${source}`
-    return ours === `${answered[2]} ${answered[3]}`
+    const actual = `${destination}:${destinationPort} ${source}`
+    return actual === `${answered[2]} ${answered[3]}`
       ? undefined
-      : `reached: ours ${ours}, recorded ${answered[2]} ${answered[3]}`
+      : `reached: ours ${actual}, recorded ${answered[2]} ${answered[3]}`
   }
   if (run.result.includes('Connection refused'))
-    return ['closed', 'rejected'].includes(verdict.outcome) ? undefined : `recorded a refusal, ours: ${verdict.words}`
+    return ['closed', 'rejected'].includes(verdict.outcome)
+      ? undefined
+      : `recorded connection refused, ours: ${verdict.words}`
   if (run.result.includes('0% packet loss') && !run.result.includes('100% packet loss'))
     return verdict.outcome === 'answered' ? undefined : `recorded an answer, ours: ${verdict.words}`
   if (run.result.includes('100% packet loss') || run.result.includes('timed out'))
@@ -419,12 +444,12 @@ function resultDifference(traced: Trace, run: Run): string | undefined {
 
 function walkDifference(fixtures: Fixtures, item: Item, run: Run): string | undefined {
   const command = COMMANDS[item.id]
-  if (!command) return 'what was asked is not known'
-  const question = questionOf(command, fixtures, run)
-  const warm = trace(machinesFor(fixtures, run, {}), question)
+  if (!command) return 'no command is defined for this capture'
+  const traceRequest = traceRequestOf(command, fixtures, run)
+  const warm = trace(machinesFor(fixtures, run, {}), traceRequest)
   const addresses = addressesOf(warm.hops, run)
-  const learned = learnedBefore(run, (hop) => isOfConversation(hop, addresses))
-  const cold = trace(machinesFor(fixtures, run, { hasArpEntry: coldFor(run, learned)! }), question)
+  const learned = learnedBefore(run, (hop) => belongsToFlow(hop, addresses))
+  const cold = trace(machinesFor(fixtures, run, { hasArpEntry: coldFor(run, learned)! }), traceRequest)
   const taps = new Set([
     ...Object.entries(run.pods).flatMap(([name, { node }]) => [`${node} pod ${name} eth0`, `${node} veth of ${name}`]),
     ...[...new Set(run.hops.map(({ at }) => at))],
@@ -438,7 +463,7 @@ function walkDifference(fixtures: Fixtures, item: Item, run: Run): string | unde
       .filter(isSeen)
       .map((hop) => expectedHop(hop, named))
       .filter(({ at }) => tapped(at))
-  const ways: Way[] = [
+  const directions: FlowDirection[] = [
     { first: seen(cold.hops.slice(0, cold.turn)), later: seen(warm.hops.slice(0, warm.turn)), started: 0 },
     { first: seen(cold.hops.slice(cold.turn)), later: seen(warm.hops.slice(warm.turn)), started: 0 },
   ]
@@ -448,20 +473,20 @@ function walkDifference(fixtures: Fixtures, item: Item, run: Run): string | unde
       (known) =>
         arp.startsWith(`request who has ${known.split(' ')[1]} `) || arp.startsWith(`${known.split(' ')[1]} is at`),
     )
-  const lines = run.hops.filter((hop) => isOfConversation(hop, addresses) && !isOld(hop)).map(lineOf)
-  if (ways.every(({ first }) => first.length === 0)) return 'nothing to compare'
-  const difference = resultDifference(cold, run) ?? follow(lines, ways, fixed)
+  const lines = run.hops.filter((hop) => belongsToFlow(hop, addresses) && !isOld(hop)).map(lineOf)
+  if (directions.every(({ first }) => first.length === 0)) return 'nothing to compare'
+  const difference = resultDifference(cold, run) ?? matchPackets(lines, directions, fixed)
   if (difference) return difference
   for (const node of Object.keys(run.conntrack)) {
-    const ours = normalisedConntrack(conntrackTexts(cold.conntrack[node]), addresses, fixed)
+    const actual = normalisedConntrack(conntrackTexts(cold.conntrack[node]), addresses, fixed)
     const recorded = normalisedConntrack(run.conntrack[node]!, addresses, fixed)
-    if (ours.join('\n') !== recorded.join('\n'))
-      return `conntrack of ${node}: ours ${ours.join('; ')} | recorded ${recorded.join('; ')}`
+    if (actual.join('\n') !== recorded.join('\n'))
+      return `conntrack of ${node}: ours ${actual.join('; ')} | recorded ${recorded.join('; ')}`
   }
   return undefined
 }
 
-/** The walks of the usual cluster, and the pings with another backend of Flannel. */
+/** The captures of the default cluster, and the pings with other Flannel backends. */
 function walksIn(directory: string): readonly (readonly [area: string, file: string])[] {
   const pings = filesIn(directory, 'backends').filter((file) => file.startsWith('ping-'))
   return [

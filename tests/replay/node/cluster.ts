@@ -1,6 +1,6 @@
 /**
- * The cluster in which the lives of pods are played: three machines, the API server, its controllers and the scheduler, with the
- * recorder's images. Every version of a pod and of an Event is kept as it is written.
+ * The cluster for replaying Pod lifecycles: three machines, the control plane and the recorder's images. It records
+ * every version of each Pod and Event.
  */
 import type { KubeObject } from '../../../engine/api/object.ts'
 import { expandStored } from '../../../engine/apiserver/compact-form.ts'
@@ -38,11 +38,11 @@ const ADMIN = { name: 'kubernetes-admin', groups: ['system:masters', 'system:aut
 
 const warm = new Map<number, World>()
 
-/** The same for every scenario, as worlds are values. */
+/** Cached per seed and shared by all scenarios, which is safe because a World is immutable. */
 function warmWorld(seed: number): World {
-  const known = warm.get(seed)
-  if (known) return known
-  const made = settle(
+  const cached = warm.get(seed)
+  if (cached) return cached
+  const created = settle(
     newCluster({
       seed,
       addons: false,
@@ -50,11 +50,13 @@ function warmWorld(seed: number): World {
     }),
     minutes(5),
   )
-  warm.set(seed, made)
-  return made
+  warm.set(seed, created)
+  return created
 }
 
-/** Who wrote, in the recorder's words, as far as it matters: kubelets' versions may have been merged. */
+/**
+ * The field manager in the recorder's format. It only needs to identify kubelet writes, which may have been coalesced.
+ */
 function writerOf(fact: Fact): readonly string[] {
   if (fact.type !== 'ask/arrived') return ['unknown Update']
   if (fact.from !== 'kube-scheduler')
@@ -67,7 +69,7 @@ export class RecordedCluster {
   readonly versions: WrittenVersion[] = []
   readonly events: WrittenVersion[] = []
   readonly #namespace: string
-  /** Which machine the recorded scheduler picked for a pod: that is not what is compared. */
+  /** The node that the recorded scheduler chose for a Pod. Placement is forced, because it is not under test. */
   readonly #nodeFor: (pod: string) => string | undefined
 
   constructor(seed: number, namespace: string, nodeFor: (pod: string) => string | undefined) {
@@ -118,7 +120,7 @@ export class RecordedCluster {
     return node ? { ...fact, ask: { ...fact.ask, body: { ...body, target: { ...body.target, name: node } } } } : fact
   }
 
-  /** Lets everything happen up to an instant, or until something holds. */
+  /** Runs until the given time, or until `done` returns true. */
   run(instant: number, done: () => boolean = () => false): boolean {
     const until = Math.round(instant)
     while (!done()) {
@@ -138,9 +140,9 @@ export class RecordedCluster {
     const before = this.world
     const headers = { accept: 'application/json', 'content-type': contentType }
     const request = { method, path, headers, body: body === undefined ? '' : JSON.stringify(body) }
-    const log = (_service: string, asked: unknown) => {
-      const question = asked as KubeletRequest
-      return logText(before, question, logOptions(question, before))
+    const log = (_service: string, payload: unknown) => {
+      const logRequest = payload as KubeletRequest
+      return logText(before, logRequest, logOptions(logRequest, before))
     }
     const [world, response] = answerHttp(before, { type: 'http/arrived', request, user: ADMIN }, log)
     this.world = world
@@ -148,14 +150,18 @@ export class RecordedCluster {
     return response
   }
 
-  /** Types a line and waits for it to end, at most so long. */
+  /** Runs a command in the terminal and waits for it to finish, up to `timeout`. */
   type(line: string, timeout: number): Answer {
     const from = (lastKey(terminalOf(this.world, TERMINAL).printed) ?? 0) + 1
     this.act({ type: 'line/entered', terminal: TERMINAL, line })
     const ended = this.run(this.now + timeout, () => isAtPrompt(terminalOf(this.world, TERMINAL), this.now))
     const terminal = terminalOf(this.world, TERMINAL)
     const printed = sortedEntries(terminal.printed, from).map(([, text]) => text)
-    const said = (stream: string) => printed.map((text) => (text.stream === stream ? text.text : '')).join('')
-    return { out: said('stdout'), err: said('stderr'), code: ended ? terminal.shell.tasks[0]!.scope.lastCode : 124 }
+    const outputOf = (stream: string) => printed.map((text) => (text.stream === stream ? text.text : '')).join('')
+    return {
+      out: outputOf('stdout'),
+      err: outputOf('stderr'),
+      code: ended ? terminal.shell.tasks[0]!.scope.lastCode : 124,
+    }
   }
 }

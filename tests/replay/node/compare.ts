@@ -1,54 +1,53 @@
 /**
- * Whether a pod's life agrees with a recorded one: the same versions in the same order with the same fields, the same
- * Events, the same logs. What the recorder named by symbols (ids, addresses) has to stand for one thing throughout. As the
- * recordings' README says, status versions that follow each other within about a second may be one or two; times may
- * differ by what a busy machine takes, and by the chance that a kubelet draws for its waits.
+ * Compares a simulated Pod lifecycle with a recorded one: status versions in order, Events and logs. Placeholders for
+ * IDs and addresses must map one-to-one. Status updates about a second apart may be coalesced, and times may differ by
+ * machine load and the kubelet's jitter.
  */
 import type { FlatVersion, RecordedEvent } from './recording.ts'
 
-/** How long a kubelet status may have lived for it to have been merged with the next. */
+/** Kubelet status updates within this many seconds may have been coalesced. */
 const MERGED_WITHIN = 1.3
 
-/** A busy machine's delay between two things that follow each other. */
+/** The timing tolerance in seconds for a loaded machine. */
 const SLACK = 2.5
 
-/** Waits that upstream draws by chance are up to half as long again. */
-const DRAWN =
+/** States whose delays upstream jitters by up to 50%. */
+const JITTERED_STATES =
   /CrashLoopBackOff|ImagePull|CreateContainerConfigError|RunContainerError|InvalidImageName|ErrImageNeverPull/
 
 const CGROUP_V1_UNLIMITED = '9007199254740988Ki'
 
-/** Images of the recorder that have the same content, of which containerd names any. */
+/** These recorder images have the same content, so containerd may report either name. */
 const SAME_IMAGE = /docker\.io\/library\/(busybox|alpine)(:[\w.]+|@sha256:<digest>)/g
 
 export type Fields = Readonly<Record<string, unknown>>
 
-/** Other pods came and went on the recorder's machine, and each time it looked again whether there was room. */
-const LOOKED_AT = 'status.conditions[PodResizePending].lastProbeTime'
+/** Ignored, because unrelated Pods on the recorder's node caused the kubelet to re-evaluate pending resizes. */
+const RESIZE_PROBE_TIME = 'status.conditions[PodResizePending].lastProbeTime'
 
-/** What is the recorder's environment and not Kubernetes: see "To normalise" there. */
-export function normalFields(fields: Fields): Fields {
+/** Removes artifacts of the recorder's environment. See "To normalise" in the recordings' README. */
+export function normalizeFields(fields: Fields): Fields {
   const result: Record<string, unknown> = {}
   const readFromCgroup = fields['status.resources.limits.memory'] === CGROUP_V1_UNLIMITED
   for (const [path, value] of Object.entries(fields)) {
     if (readFromCgroup && path.startsWith('status.resources')) continue
-    if (path.startsWith('spec.') || path === 'metadata.uid' || path === LOOKED_AT) continue
-    result[path] = typeof value === 'string' ? normalText(value) : value
+    if (path.startsWith('spec.') || path === 'metadata.uid' || path === RESIZE_PROBE_TIME) continue
+    result[path] = typeof value === 'string' ? normalizeText(value) : value
   }
   return { ...result, ...(readFromCgroup && { [CGROUP]: true }) }
 }
 
-/** Marks a version whose `status.resources` was read from a control group of version 1, and says nothing. */
+/** Marks a version whose `status.resources` was read from cgroup v1 and is not meaningful. */
 const CGROUP = 'control group version 1'
 
-const withResources = (fields: Fields, like: Fields | undefined): Fields => {
+const withResources = (fields: Fields, previous: Fields | undefined): Fields => {
   if (!(CGROUP in fields)) return fields
   const { [CGROUP]: _mark, ...rest } = fields
-  const resources = Object.entries(like ?? {}).filter(([path]) => path.startsWith('status.resources'))
+  const resources = Object.entries(previous ?? {}).filter(([path]) => path.startsWith('status.resources'))
   return { ...rest, ...Object.fromEntries(resources) }
 }
 
-export const normalText = (text: string): string =>
+export const normalizeText = (text: string): string =>
   text
     .replace(SAME_IMAGE, 'docker.io/library/busybox or alpine$2')
     .replace(/docker\.io\/library\/busybox or alpine:[\w.]+/g, 'docker.io/library/busybox or alpine')
@@ -62,41 +61,41 @@ export const normalText = (text: string): string =>
 const SYMBOL = /<(id|uid|podIP)-\d+>/g
 const TIME = /^<t([+-]\d+)s>$/
 
-/** One symbol of theirs stands for one of ours, and back. */
+/** A one-to-one mapping between recorded and simulated placeholders. */
 export class Symbols {
   readonly #ours = new Map<string, string>()
   readonly #theirs = new Map<string, string>()
 
-  agree(ours: string, theirs: string): boolean {
-    if (ours.replace(SYMBOL, '<$1>') !== theirs.replace(SYMBOL, '<$1>')) return false
-    const left = ours.match(SYMBOL) ?? []
-    const right = theirs.match(SYMBOL) ?? []
+  agree(actual: string, expected: string): boolean {
+    if (actual.replace(SYMBOL, '<$1>') !== expected.replace(SYMBOL, '<$1>')) return false
+    const left = actual.match(SYMBOL) ?? []
+    const right = expected.match(SYMBOL) ?? []
     return left.every((symbol, i) => this.#pair(symbol, right[i]!))
   }
 
-  #pair(ours: string, theirs: string): boolean {
-    const known = this.#ours.get(ours)
-    if (known !== undefined) return known === theirs
-    if (this.#theirs.has(theirs)) return false
-    this.#ours.set(ours, theirs)
-    this.#theirs.set(theirs, ours)
+  #pair(actual: string, expected: string): boolean {
+    const cached = this.#ours.get(actual)
+    if (cached !== undefined) return cached === expected
+    if (this.#theirs.has(expected)) return false
+    this.#ours.set(actual, expected)
+    this.#theirs.set(expected, actual)
     return true
   }
 
   copy(): Symbols {
     const copy = new Symbols()
-    for (const [ours, theirs] of this.#ours) copy.#pair(ours, theirs)
+    for (const [actual, expected] of this.#ours) copy.#pair(actual, expected)
     return copy
   }
 }
 
-/** Between no drift and the drift by now, give or take. */
+/** Whether `difference` is between zero and `drift`, within `slack`. */
 const within = (difference: number, drift: number, slack: number): boolean =>
   difference >= Math.min(0, drift) - slack && difference <= Math.max(0, drift) + slack
 
-const timesAgree = (ours: string, theirs: string, drift: number): boolean => {
-  const a = TIME.exec(ours)
-  const b = TIME.exec(theirs)
+const timesMatch = (actual: string, expected: string, drift: number): boolean => {
+  const a = TIME.exec(actual)
+  const b = TIME.exec(expected)
   if (!a || !b) return false
   const difference = Number(a[1]) - Number(b[1])
   return (
@@ -105,55 +104,58 @@ const timesAgree = (ours: string, theirs: string, drift: number): boolean => {
   )
 }
 
-/** The first field in which two versions differ, or undefined. `drift`: how much later ours is by now. */
-export function fieldDifference(ours: Fields, theirs: Fields, symbols: Symbols, drift: number): string | undefined {
-  for (const path of new Set([...Object.keys(theirs), ...Object.keys(ours)])) {
-    const a = ours[path]
-    const b = theirs[path]
+/**
+ * Returns the first differing field, or undefined. `drift` is how far the simulation lags the recording at this point.
+ */
+export function fieldDifference(actual: Fields, expected: Fields, symbols: Symbols, drift: number): string | undefined {
+  for (const path of new Set([...Object.keys(expected), ...Object.keys(actual)])) {
+    const a = actual[path]
+    const b = expected[path]
     if (JSON.stringify(a) === JSON.stringify(b)) {
       if (typeof a === 'string' && !symbols.agree(a, b as string)) return `${path}: another ${a}`
       continue
     }
     if (typeof a === 'string' && typeof b === 'string') {
-      if (TIME.test(b) ? timesAgree(a, b, drift) : symbols.agree(a, b)) continue
+      if (TIME.test(b) ? timesMatch(a, b, drift) : symbols.agree(a, b)) continue
     }
     return `${path}: ${JSON.stringify(a)} should be ${JSON.stringify(b)}`
   }
   return undefined
 }
 
-/** Whether a life holds waits whose length a kubelet draws. */
-export const holdsChance = (versions: readonly FlatVersion[]): boolean => versions.some(({ fields }) => isDrawn(fields))
+/** Whether a lifecycle includes jittered delays. */
+export const hasJitteredDelays = (versions: readonly FlatVersion[]): boolean =>
+  versions.some(({ fields }) => hasJitter(fields))
 
-const isDrawn = (fields: Fields): boolean =>
-  Object.values(fields).some((value) => typeof value === 'string' && DRAWN.test(value))
+const hasJitter = (fields: Fields): boolean =>
+  Object.values(fields).some((value) => typeof value === 'string' && JITTERED_STATES.test(value))
 
-/** When it is said that a container is held back is a matter of chance; when it starts again is counted from before. */
-const isHeldBack = (fields: Fields): boolean => Object.values(fields).includes('CrashLoopBackOff')
+/** The time at which CrashLoopBackOff is reported is random, so the next restart is timed from the previous version. */
+const isInBackoff = (fields: Fields): boolean => Object.values(fields).includes('CrashLoopBackOff')
 
-/** Versions that say nothing new once the recorder's environment is left out are none. */
+/** Drops versions that equal their predecessor after normalization. */
 function distinct(versions: readonly FlatVersion[]): readonly FlatVersion[] {
-  const kept: FlatVersion[] = []
+  const result: FlatVersion[] = []
   for (const version of versions) {
-    const before = kept.at(-1)
-    const fields = withResources(normalFields(version.fields), before?.fields)
+    const before = result.at(-1)
+    const fields = withResources(normalizeFields(version.fields), before?.fields)
     if (
       before &&
       version.type !== 'DELETED' &&
       JSON.stringify(sorted(before.fields)) === JSON.stringify(sorted(fields))
     )
       continue
-    kept.push({ ...version, fields })
+    result.push({ ...version, fields })
   }
-  return kept
+  return result
 }
 
 const sorted = (fields: Fields): [string, unknown][] => Object.entries(fields).sort(([a], [b]) => (a < b ? -1 : 1))
 
 const isKubelet = ({ by, type }: FlatVersion): boolean =>
-  type === 'MODIFIED' && (by.length === 0 || by.some((who) => who.startsWith('kubelet')))
+  type === 'MODIFIED' && (by.length === 0 || by.some((manager) => manager.startsWith('kubelet')))
 
-/** A version that the next one may have swallowed. */
+/** Whether a version may have been coalesced with the next. */
 const mayMerge = (versions: readonly FlatVersion[], i: number): boolean =>
   i + 1 < versions.length &&
   isKubelet(versions[i]!) &&
@@ -165,58 +167,55 @@ interface Aligned {
   readonly reached: number
 }
 
-const gapAgrees = (ours: number, theirs: number, drawn: boolean): boolean =>
-  Math.abs(ours - theirs) <= SLACK + 0.05 * theirs ||
-  (drawn && ours <= theirs * 1.5 + SLACK && theirs <= ours * 1.5 + SLACK)
+const gapMatches = (actual: number, expected: number, jittered: boolean): boolean =>
+  Math.abs(actual - expected) <= SLACK + 0.05 * expected ||
+  (jittered && actual <= expected * 1.5 + SLACK && expected <= actual * 1.5 + SLACK)
 
-/**
- * Walks both lives side by side; where they differ, one that may have been merged is passed over. From where it has
- * failed once it is not tried again.
- */
+/** Aligns the two sequences, skipping versions that may have been coalesced. Failed positions are memoized. */
 function align(
-  ours: readonly FlatVersion[],
-  theirs: readonly FlatVersion[],
+  actual: readonly FlatVersion[],
+  expected: readonly FlatVersion[],
   i: number,
   j: number,
   last: readonly [number, number] | undefined,
   symbols: Symbols,
-  hopeless: Map<string, Aligned>,
+  failedAlignments: Map<string, Aligned>,
 ): Aligned {
-  const known = hopeless.get(`${i} ${j}`)
-  if (known) return known
-  const found = alignFrom(ours, theirs, i, j, last, symbols, hopeless)
-  if (found.difference !== undefined) hopeless.set(`${i} ${j}`, found)
+  const cached = failedAlignments.get(`${i} ${j}`)
+  if (cached) return cached
+  const found = alignFrom(actual, expected, i, j, last, symbols, failedAlignments)
+  if (found.difference !== undefined) failedAlignments.set(`${i} ${j}`, found)
   return found
 }
 
 function alignFrom(
-  ours: readonly FlatVersion[],
-  theirs: readonly FlatVersion[],
+  actual: readonly FlatVersion[],
+  expected: readonly FlatVersion[],
   i: number,
   j: number,
   last: readonly [number, number] | undefined,
   symbols: Symbols,
-  hopeless: Map<string, Aligned>,
+  failedAlignments: Map<string, Aligned>,
 ): Aligned {
-  const a = ours[i]
-  const b = theirs[j]
+  const a = actual[i]
+  const b = expected[j]
   if (!a && !b) return { reached: j }
   let difference = a
     ? 'one version more than recorded'
     : `a version is missing: ${JSON.stringify(b!.fields).slice(0, 80)}`
   let best: Aligned = { difference, reached: j }
   if (a && b) {
-    const trial = symbols.copy()
-    const drawn = isDrawn(b.fields) || (j > 0 && isDrawn(theirs[j - 1]!.fields))
-    const gap = !last || gapAgrees(a.t - last[0], b.t - last[1], drawn)
+    const candidateSymbols = symbols.copy()
+    const jittered = hasJitter(b.fields) || (j > 0 && hasJitter(expected[j - 1]!.fields))
+    const gap = !last || gapMatches(a.t - last[0], b.t - last[1], jittered)
     const found =
       a.type !== b.type
         ? `${a.type} should be ${b.type}`
-        : (fieldDifference(a.fields, b.fields, trial, a.t - b.t) ??
+        : (fieldDifference(a.fields, b.fields, candidateSymbols, a.t - b.t) ??
           (gap ? undefined : `comes ${(a.t - last![0]).toFixed(1)} s later, recorded ${(b.t - last![1]).toFixed(1)} s`))
     if (found === undefined) {
-      const since = last && isHeldBack(b.fields) ? last : ([a.t, b.t] as const)
-      const rest = align(ours, theirs, i + 1, j + 1, since, trial, hopeless)
+      const since = last && isInBackoff(b.fields) ? last : ([a.t, b.t] as const)
+      const rest = align(actual, expected, i + 1, j + 1, since, candidateSymbols, failedAlignments)
       if (rest.difference === undefined) return rest
       best = rest
     } else {
@@ -225,25 +224,25 @@ function alignFrom(
     }
   }
   const better = (other: Aligned) => (other.difference === undefined || other.reached > best.reached ? other : best)
-  if (a && mayMerge(ours, i)) best = better(align(ours, theirs, i + 1, j, last, symbols.copy(), hopeless))
-  if (best.difference !== undefined && b && mayMerge(theirs, j))
-    best = better(align(ours, theirs, i, j + 1, last, symbols.copy(), hopeless))
+  if (a && mayMerge(actual, i)) best = better(align(actual, expected, i + 1, j, last, symbols.copy(), failedAlignments))
+  if (best.difference !== undefined && b && mayMerge(expected, j))
+    best = better(align(actual, expected, i, j + 1, last, symbols.copy(), failedAlignments))
   return best
 }
 
-export function livesDiffer(
-  ours: readonly FlatVersion[],
-  theirs: readonly FlatVersion[],
+export function lifecycleDifference(
+  actual: readonly FlatVersion[],
+  expected: readonly FlatVersion[],
   symbols: Symbols,
 ): string | undefined {
-  return align(distinct(ours), distinct(theirs), 0, 0, undefined, symbols, new Map()).difference
+  return align(distinct(actual), distinct(expected), 0, 0, undefined, symbols, new Map()).difference
 }
 
 const eventText = ({ type, reason, message, about }: RecordedEvent): string =>
-  `${about} ${type} ${reason} ${normalText(message)}`
+  `${about} ${type} ${reason} ${normalizeText(message)}`
 
-/** The texts about each container in the order in which they first appeared, with how often they were said in the end. */
-export function eventsByAbout(events: readonly RecordedEvent[]): ReadonlyMap<string, ReadonlyMap<string, number>> {
+/** The kubelet's Event messages per object, in order of first appearance, with their final counts. */
+export function eventsByObject(events: readonly RecordedEvent[]): ReadonlyMap<string, ReadonlyMap<string, number>> {
   const result = new Map<string, Map<string, number>>()
   for (const event of events) {
     if (event.from !== 'kubelet') continue
@@ -255,8 +254,8 @@ export function eventsByAbout(events: readonly RecordedEvent[]): ReadonlyMap<str
   return result
 }
 
-/** How often a text was said, over all recorded runs. */
-function span(
+/** The minimum and maximum count of an Event over all recorded runs. */
+function countRange(
   runs: readonly ReadonlyMap<string, ReadonlyMap<string, number>>[],
   about: string,
   text: string,
@@ -266,30 +265,30 @@ function span(
 }
 
 export function eventsDiffer(
-  ours: readonly RecordedEvent[],
-  theirs: readonly RecordedEvent[],
+  actual: readonly RecordedEvent[],
+  expected: readonly RecordedEvent[],
   allRuns: readonly (readonly RecordedEvent[])[],
 ): string | undefined {
-  const a = eventsByAbout(ours)
-  const b = eventsByAbout(theirs)
-  const runs = allRuns.map(eventsByAbout)
+  const a = eventsByObject(actual)
+  const b = eventsByObject(expected)
+  const runs = allRuns.map(eventsByObject)
   for (const about of new Set([...b.keys(), ...a.keys()])) {
     const left = [...(a.get(about) ?? [])]
     const right = [...(b.get(about) ?? [])]
     for (const [i, [text]] of right.entries())
       if (left[i]?.[0] !== text) return `event ${i}: ${left[i]?.[0] ?? 'none'} should be ${text}`
-    if (left.length > right.length) return `event too many: ${left[right.length]![0]}`
+    if (left.length > right.length) return `unexpected event: ${left[right.length]![0]}`
     for (const [text, count] of left) {
-      const [least, most] = span(runs, about, text)
-      const slack = 1 + Math.floor(0.1 * most)
-      if (count < least - slack || count > most + slack)
-        return `${text}: said ${count} times, recorded ${least} to ${most}`
+      const [min, max] = countRange(runs, about, text)
+      const slack = 1 + Math.floor(0.1 * max)
+      if (count < min - slack || count > max + slack)
+        return `${text}: emitted ${count} times, recorded ${min} to ${max}`
     }
   }
   return undefined
 }
 
-/** The first of a kind is 1, another one 2, and so on. */
+/** Returns a function that numbers distinct values in order of appearance. */
 function numbered(kind: string): (value: string) => string {
   const seen: string[] = []
   return (value) => {
@@ -299,10 +298,10 @@ function numbered(kind: string): (value: string) => string {
 }
 
 /**
- * Dates, stamps and sizes of directories in listings are those of the recorder's disks, which were all in memory; who asks has any port. A
- * column is as wide as its longest address, and a link as long as the stamp that it leads to, which ends in a number drawn by chance.
+ * Masks output that depends on the recorder's environment: dates, directory sizes, file system types, ephemeral ports,
+ * cluster IPs, column widths, and the timestamped symlink targets of projected volumes.
  */
-export const normalOutput = (text: string): string =>
+export const normalizeOutput = (text: string): string =>
   text
     .replace(/\b[A-Z][a-z]{2} [ \d]\d \d\d:\d\d\b/g, '<date>')
     .replace(/\.\.\d{4}(_\d\d){5}\.\d+/g, '..<stamp>')

@@ -1,36 +1,36 @@
-/** Plays a recorded scenario on machines of ours: the same steps, the same inputs, at the same pace. */
+/** Runs a recorded kubelet scenario on simulated machines, with the same steps, inputs and timing. */
 import type { KubeObject } from '../../../engine/api/object.ts'
 import { isInvalidReference, parseImage } from '../../../engine/images/registry/image-reference.ts'
 import { EPOCH, instantOf, parseUnix } from '../../../engine/std/time.ts'
 import { RecordedCluster, type WrittenVersion } from './cluster.ts'
-import { normalOutput } from './compare.ts'
+import { normalizeOutput } from './compare.ts'
 import { RECORDER_IMAGES } from './recorder-images.ts'
 import {
+  type ExecutedStep,
   type FlatVersion,
-  flat,
-  type RanStep,
+  flatten,
   type RecordedEvent,
   type Run,
   type Scenario,
   type Step,
 } from './recording.ts'
 
-export interface Played {
+export interface ScenarioResult {
   readonly pods: ReadonlyMap<string, readonly FlatVersion[]>
   readonly events: readonly RecordedEvent[]
   readonly logs: Readonly<Record<string, string>>
-  /** A step that this replayer cannot carry out. */
+  /** The first step that this replayer does not support. */
   readonly undriven?: string
-  /** A condition the recorder waited for and we did not see, or the other way round; an answer that differs. */
+  /** The first step whose wait condition or response differed from the recording. */
   readonly stepDifference?: string
 }
 
-/** The recorder wrote `<path>` for what begins with /tmp. */
+/** The recorder replaced paths under /tmp with `<path>`. */
 const PATH = '/tmp/kubefold-path'
 
-const real = <T>(value: T): T => JSON.parse(JSON.stringify(value).replaceAll('<path>', PATH)) as T
+const resolvePaths = <T>(value: T): T => JSON.parse(JSON.stringify(value).replaceAll('<path>', PATH)) as T
 
-type Plain = Readonly<Record<string, unknown>>
+type JsonFields = Readonly<Record<string, unknown>>
 
 interface PodStatusLike {
   readonly phase?: string
@@ -45,10 +45,10 @@ interface ContainerLike {
   readonly state?: Readonly<Record<string, { readonly reason?: string }>>
 }
 
-const WORD = /^([\w-]+)(>=|=|$)(.*)$/
+const CONDITION_TERM = /^([\w-]+)(>=|=|$)(.*)$/
 
-function wordHolds(word: string, status: PodStatusLike): boolean {
-  const [, key, , value = ''] = WORD.exec(word)!
+function termHolds(word: string, status: PodStatusLike): boolean {
+  const [, key, , value = ''] = CONDITION_TERM.exec(word)!
   const containers = [...(status.containerStatuses ?? []), ...(status.initContainerStatuses ?? [])]
   const inState = (state: string) =>
     containers.some((c) => c.state?.[state] !== undefined && (!value || c.name === value))
@@ -95,24 +95,24 @@ const PATHS: Readonly<Record<string, string>> = {
   PersistentVolume: '/api/v1/persistentvolumes',
 }
 
-/** Files that only the recorder's machines have; ours have control groups of version 2. */
+/** These files exist only on the recorder's machines. Simulated machines use cgroup v2. */
 const CGROUP_V1 = '/sys/fs/cgroup/cpu/'
 
-/** Where the recorder's machines, which have no journal, keep what their kubelets say. */
+/** The kubelet log file on the recorder's machines, which have no journal. */
 const KUBELET_LOG = '/var/log/kf/kubelet.log'
 const WRITE_LOG = `mkdir -p /var/log/kf; journalctl -u kubelet -o cat > ${KUBELET_LOG}`
 
-const quoted = (word: string): string => `'${word.replaceAll("'", "'\\''")}'`
+const shellQuote = (word: string): string => `'${word.replaceAll("'", "'\\''")}'`
 
-/** How long kubectl takes to begin; what it takes beyond that is what it waits for. */
-const BEGINNING = 600
+/** kubectl's startup time. The rest of a recorded duration was spent waiting. */
+const KUBECTL_STARTUP_MILLIS = 600
 
-/** How long the recorder waited for the answer to a creation: the next object comes no sooner. */
-const ANSWERING = 10
+/** The recorded latency of a create request, which delays the next step. */
+const CREATE_LATENCY_MILLIS = 10
 
-class Player {
+class ScenarioRunner {
   readonly cluster: RecordedCluster
-  /** When the scenario began. */
+  /** The start time of the scenario. */
   readonly start: number
   readonly #namespace: string
   readonly #run: Run
@@ -127,7 +127,7 @@ class Player {
     this.#prepareImages(scenario)
   }
 
-  /** Which images were there already is part of where the recording began. */
+  /** Preloads the images that were already on the nodes when the recording began. */
   #prepareImages(scenario: Scenario): void {
     const pulled = new Set(
       this.#run.events
@@ -151,7 +151,7 @@ class Player {
     }
   }
 
-  /** A pull that took milliseconds found everything but the manifest. */
+  /** A pull that took only milliseconds had all layers cached. */
   #pulledQuickly(image: string): boolean {
     return this.#run.events.some(
       ({ message }) => message.startsWith(`Successfully pulled image "${image}" in `) && /in \d{1,2}ms /.test(message),
@@ -165,7 +165,7 @@ class Player {
       return
     }
     const { code } = this.cluster.http('POST', path.replace('{ns}', this.#namespace), body)
-    this.cluster.run(this.cluster.now + ANSWERING)
+    this.cluster.run(this.cluster.now + CREATE_LATENCY_MILLIS)
     if (recorded !== undefined && code !== recorded)
       this.stepDifference ??= `create ${body.kind} answered ${code}, recorded ${recorded}`
   }
@@ -177,32 +177,32 @@ class Player {
     if (words[0] === 'gone') return last?.type === 'DELETED'
     if (!last || last.type === 'DELETED') return false
     const { status } = last.object as { readonly status?: PodStatusLike }
-    return words.every((word) => wordHolds(word, status ?? {}))
+    return words.every((word) => termHolds(word, status ?? {}))
   }
 
   #eventHolds(word: string): boolean {
-    const [reason, least = '1'] = word.split('>=')
+    const [reason, minCount = '1'] = word.split('>=')
     const latest = new Map<string, number>()
     for (const { object } of this.cluster.events) {
       const event = object as unknown as EventLike
       if (event.reason === reason) latest.set(event.metadata.name, event.count ?? 1)
     }
-    return [...latest.values()].reduce((sum, count) => sum + count, 0) >= Number(least)
+    return [...latest.values()].reduce((sum, count) => sum + count, 0) >= Number(minCount)
   }
 
-  step(step: RanStep): void {
+  step(step: ExecutedStep): void {
     const { cluster } = this
     const timeout = (step.timeout ?? 90) * 1000
-    if (step.create) this.#create(real(step.create), step.status)
+    if (step.create) this.#create(resolvePaths(step.create), step.status)
     else if (step.sleep !== undefined) cluster.run(cluster.now + step.sleep * 1000)
     else if (step.until) this.#wait(step, timeout)
-    else if (step.kubectl) this.#kubectl(real(step), timeout)
+    else if (step.kubectl) this.#kubectl(resolvePaths(step), timeout)
     else if (step.patch) this.#patch(step.patch, step.status)
-    else if (step.node) this.#node(real(step))
+    else if (step.node) this.#node(resolvePaths(step))
     else this.undriven ??= JSON.stringify(step).slice(0, 60)
   }
 
-  #wait(step: RanStep, timeout: number): void {
+  #wait(step: ExecutedStep, timeout: number): void {
     const { cluster } = this
     const met = cluster.run(cluster.now + timeout, () => this.holds(step.until!))
     cluster.run(cluster.now + 25)
@@ -219,35 +219,35 @@ class Player {
       this.stepDifference ??= `patch answered ${code}, recorded ${recorded}`
   }
 
-  /** Somebody is on the machine. */
-  #node(step: RanStep): void {
+  /** Runs a command on a node over SSH. */
+  #node(step: ExecutedStep): void {
     const { cluster } = this
     cluster.run(cluster.now + 500 * (step.took ?? 0))
     const [where, line] = step.node!
     const node = where.startsWith('@') ? specOf(cluster.pod(where.slice(1))!).nodeName! : where
-    if (line.includes(KUBELET_LOG)) cluster.type(`ssh ${node} ${quoted(WRITE_LOG)}`, 10_000)
-    const said = this.text(cluster.type(`ssh ${node} ${quoted(line)}`, 60_000).out)
-    if (said.includes('kubefold does not model')) this.undriven ??= `node ${line.slice(0, 60)}`
-    else if (normalOutput(said) !== normalOutput(step.stdout ?? ''))
-      this.stepDifference ??= `the machine said ${JSON.stringify(said)}, recorded ${JSON.stringify(step.stdout)}`
+    if (line.includes(KUBELET_LOG)) cluster.type(`ssh ${node} ${shellQuote(WRITE_LOG)}`, 10_000)
+    const output = this.text(cluster.type(`ssh ${node} ${shellQuote(line)}`, 60_000).out)
+    if (output.includes('kubefold does not model')) this.undriven ??= `node ${line.slice(0, 60)}`
+    else if (normalizeOutput(output) !== normalizeOutput(step.stdout ?? ''))
+      this.stepDifference ??= `node command printed ${JSON.stringify(output)}, recorded ${JSON.stringify(step.stdout)}`
   }
 
-  #kubectl(step: RanStep, timeout: number): void {
+  #kubectl(step: ExecutedStep, timeout: number): void {
     const { cluster } = this
     const took = 1000 * (step.took ?? 0)
-    const began = cluster.now
-    cluster.run(began + Math.min(0.85 * took, BEGINNING))
-    const words = wordsOf(step.kubectl!).map(quoted)
-    const answer = cluster.type(`kubectl --namespace=${this.#namespace} ${words.join(' ')}`, timeout)
-    cluster.run(Math.max(cluster.now, began + took))
+    const startedAt = cluster.now
+    cluster.run(startedAt + Math.min(0.85 * took, KUBECTL_STARTUP_MILLIS))
+    const words = splitArguments(step.kubectl!).map(shellQuote)
+    const result = cluster.type(`kubectl --namespace=${this.#namespace} ${words.join(' ')}`, timeout)
+    cluster.run(Math.max(cluster.now, startedAt + took))
     if (step.kubectl!.includes(CGROUP_V1)) return
-    const said = real({ stdout: step.stdout ?? '', stderr: step.stderr ?? '' })
-    const ours = this.text(answer.out)
-    if (normalOutput(ours) !== normalOutput(said.stdout) || this.text(answer.err) !== said.stderr)
-      this.stepDifference ??= `kubectl printed ${JSON.stringify(ours + answer.err)}, recorded ${JSON.stringify(said.stdout + said.stderr)}`
+    const output = resolvePaths({ stdout: step.stdout ?? '', stderr: step.stderr ?? '' })
+    const actual = this.text(result.out)
+    if (normalizeOutput(actual) !== normalizeOutput(output.stdout) || this.text(result.err) !== output.stderr)
+      this.stepDifference ??= `kubectl printed ${JSON.stringify(actual + result.err)}, recorded ${JSON.stringify(output.stdout + output.stderr)}`
   }
 
-  readonly #names = new Names()
+  readonly #names = new Placeholders()
 
   text(text: string): string {
     return this.#names.text(text, this.start).replaceAll('<path>', PATH)
@@ -308,8 +308,8 @@ function eventOf({ at, object }: WrittenVersion, text: (text: string) => string)
   }
 }
 
-/** Splits a command line as a shell does, without anything else a shell does. */
-function wordsOf(line: string): string[] {
+/** Splits a command line into arguments, handling quotes but no expansions. */
+function splitArguments(line: string): string[] {
   const words: string[] = []
   for (const match of line.matchAll(/(?:[^\s"']+|"(?:[^"\\]|\\.)*"|'[^']*')+/g))
     words.push(
@@ -321,14 +321,17 @@ function wordsOf(line: string): string[] {
   return words
 }
 
-/** Ours in the recorder's words: symbols for ids and addresses, seconds since the start for times. */
-class Names {
+/**
+ * Converts simulated values to the recorder's placeholders: symbols for IDs and addresses, and seconds since the start
+ * for timestamps.
+ */
+class Placeholders {
   readonly #known = new Map<string, string>()
   readonly #counts = new Map<string, number>()
 
   #name(kind: string, value: string): string {
-    const known = this.#known.get(`${kind} ${value}`)
-    if (known) return known
+    const existing = this.#known.get(`${kind} ${value}`)
+    if (existing) return existing
     const count = (this.#counts.get(kind) ?? 0) + 1
     this.#counts.set(kind, count)
     const name = `<${kind}-${count}>`
@@ -360,35 +363,40 @@ class Names {
   }
 }
 
-function slim(object: KubeObject): Plain {
+function stripUnrecordedFields(object: KubeObject): JsonFields {
   const { managedFields: _fields, resourceVersion: _revision, ...metadata } = object.metadata
   const { apiVersion: _version, kind: _kind, ...rest } = object
   return { ...rest, metadata }
 }
 
-export function play(scenario: Scenario, run: Run, seed: number): Played {
-  const player = new Player(scenario, run, seed)
+export function runScenario(scenario: Scenario, run: Run, seed: number): ScenarioResult {
+  const runner = new ScenarioRunner(scenario, run, seed)
   for (const step of run.steps) {
-    player.step(step)
-    if (player.undriven) break
+    runner.step(step)
+    if (runner.undriven) break
   }
-  const { cluster, start } = player
+  const { cluster, start } = runner
   cluster.run(cluster.now + 500)
-  const names = new Names()
+  const names = new Placeholders()
   const pods = new Map<string, FlatVersion[]>()
   for (const { at, type, by, object } of cluster.versions) {
     const { name } = object.metadata
-    const version = { t: (at - start) / 1000, type, by, fields: flat(names.value(slim(object), start)) }
+    const version = {
+      t: (at - start) / 1000,
+      type,
+      by,
+      fields: flatten(names.value(stripUnrecordedFields(object), start)),
+    }
     pods.set(name, [...(pods.get(name) ?? []), version])
   }
-  const text = (said: string) => names.text(said, start)
+  const text = (output: string) => names.text(output, start)
   const events = cluster.events.filter(({ type }) => type !== 'DELETED').map((event) => eventOf(event, text))
-  const logs = Object.fromEntries(Object.entries(player.logs()).map(([key, said]) => [key, text(said)]))
+  const logs = Object.fromEntries(Object.entries(runner.logs()).map(([key, output]) => [key, text(output)]))
   return {
     pods,
     events,
     logs,
-    ...(player.undriven !== undefined && { undriven: player.undriven }),
-    ...(player.stepDifference !== undefined && { stepDifference: player.stepDifference }),
+    ...(runner.undriven !== undefined && { undriven: runner.undriven }),
+    ...(runner.stepDifference !== undefined && { stepDifference: runner.stepDifference }),
   }
 }

@@ -1,4 +1,7 @@
-/** The images of the recorder, under well-known names: scenario inputs. What they run is in the catalogue of programs. */
+/**
+ * The test images that the recorder published under well-known names. The simulator's program catalog implements their
+ * executables.
+ */
 import { digestOf, type RegistryImage } from '../../../engine/images/registry/image-content.ts'
 
 type Content = Omit<RegistryImage, 'repository' | 'tags' | 'digest' | 'sizeBytes'>
@@ -7,11 +10,16 @@ const SERVER = [{ path: '/app', program: 'switchable-server' }] as const
 const WEB: Content = { command: ['/app', 'web'], executables: SERVER, shell: true }
 const SHELL: Content = { command: ['sh'], shell: true }
 
-const image = (repository: string, tag: string, content: Content, like = `${repository}:${tag}`): RegistryImage => ({
+const image = (
+  repository: string,
+  tag: string,
+  content: Content,
+  digestSource = `${repository}:${tag}`,
+): RegistryImage => ({
   ...content,
   repository: `docker.io/${repository}`,
   tags: [tag],
-  digest: digestOf(like),
+  digest: digestOf(digestSource),
   sizeBytes: 6_704_374,
   pullMillis: content.pullMillis ?? 300,
 })

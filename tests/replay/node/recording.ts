@@ -1,4 +1,4 @@
-/** The shape of a recorded scenario of a real kubelet, as far as it is compared. */
+/** One step of a recorded kubelet scenario. The types in this file cover only the fields that are compared. */
 export interface Step {
   readonly create?: {
     readonly kind: string
@@ -14,7 +14,7 @@ export interface Step {
   readonly shell?: string
 }
 
-export interface RanStep extends Step {
+export interface ExecutedStep extends Step {
   readonly t: number
   readonly took?: number
   readonly rc?: number | string
@@ -43,7 +43,7 @@ export interface RecordedEvent {
 }
 
 export interface Run {
-  readonly steps: readonly RanStep[]
+  readonly steps: readonly ExecutedStep[]
   readonly pods: Readonly<Record<string, readonly Version[]>>
   readonly events: readonly RecordedEvent[]
   readonly logs?: Readonly<Record<string, string>>
@@ -55,18 +55,22 @@ export interface Scenario {
   readonly runs: readonly Run[]
 }
 
-type Plain = Readonly<Record<string, unknown>>
+type JsonFields = Readonly<Record<string, unknown>>
 
-const isPlain = (value: unknown): value is Plain => typeof value === 'object' && value !== null && !Array.isArray(value)
+const isObject = (value: unknown): value is JsonFields =>
+  typeof value === 'object' && value !== null && !Array.isArray(value)
 
-/** Flat paths as the recorder writes them: list elements by name, type, ip, mountPath or key, else by index. */
-export function flat(value: unknown, path = '', into: Record<string, unknown> = {}): Record<string, unknown> {
-  if (isPlain(value) && Object.keys(value).length > 0)
-    for (const [key, inner] of Object.entries(value)) flat(inner, path ? `${path}.${key}` : key, into)
+/**
+ * Flattens an object to the recorder's paths. List elements are keyed by name, type, ip, mountPath or key, or else by
+ * index.
+ */
+export function flatten(value: unknown, path = '', into: Record<string, unknown> = {}): Record<string, unknown> {
+  if (isObject(value) && Object.keys(value).length > 0)
+    for (const [key, inner] of Object.entries(value)) flatten(inner, path ? `${path}.${key}` : key, into)
   else if (Array.isArray(value) && value.length > 0)
     value.forEach((inner, i) => {
-      const named = isPlain(inner) ? ['name', 'type', 'ip', 'mountPath', 'key'].find((key) => key in inner) : undefined
-      flat(inner, `${path}[${named ? (inner as Plain)[named] : i}]`, into)
+      const named = isObject(inner) ? ['name', 'type', 'ip', 'mountPath', 'key'].find((key) => key in inner) : undefined
+      flatten(inner, `${path}[${named ? (inner as JsonFields)[named] : i}]`, into)
     })
   else into[path] = value
   return into
@@ -79,11 +83,11 @@ export type FlatVersion = {
   readonly fields: Readonly<Record<string, unknown>>
 }
 
-/** Each version as the whole of its fields. */
-export function wholeVersions(versions: readonly Version[]): readonly FlatVersion[] {
+/** Applies the recorded changes to reconstruct all fields of each version. */
+export function expandVersions(versions: readonly Version[]): readonly FlatVersion[] {
   let fields: Record<string, unknown> = {}
   return versions.map(({ t, type, by = [], object, change }) => {
-    if (object) fields = flat(object)
+    if (object) fields = flatten(object)
     else {
       fields = { ...fields }
       for (const [path, value] of Object.entries(change ?? {})) {
@@ -96,16 +100,24 @@ export function wholeVersions(versions: readonly Version[]): readonly FlatVersio
   })
 }
 
-/** A null is what went away, but a condition that stays, or an end that is new, may have no times, and says so with a null. */
-const staysNull = (path: string, change: Plain): boolean =>
+/**
+ * A null normally means that a field was removed, but the timestamps of a remaining condition or a new termination can
+ * really be null.
+ */
+const staysNull = (path: string, change: JsonFields): boolean =>
   (/\.last(Probe|Transition)Time$/.test(path) && change[path.replace(/last\w+Time$/, 'type')] !== null) ||
   (/\.terminated\.(start|finish)edAt$/.test(path) && typeof change[path.replace(/\w+$/, 'exitCode')] === 'number')
 
-/** `lastState: {}` gives way to `lastState.terminated…`; the recorder says so with a null for the shorter path. */
-function dropEmptied(fields: Record<string, unknown>, change: Plain): void {
+/** Removes an empty parent such as `lastState: {}` once a child such as `lastState.terminated` is set. */
+function dropEmptied(fields: Record<string, unknown>, change: JsonFields): void {
   for (const path of Object.keys(change)) {
     const parent = path.slice(0, Math.max(path.lastIndexOf('.'), 0))
-    if (parent && change[path] !== null && isPlain(fields[parent]) && Object.keys(fields[parent] as Plain).length === 0)
+    if (
+      parent &&
+      change[path] !== null &&
+      isObject(fields[parent]) &&
+      Object.keys(fields[parent] as JsonFields).length === 0
+    )
       delete fields[parent]
   }
 }

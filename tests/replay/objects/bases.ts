@@ -1,14 +1,14 @@
 /**
- * The objects that recorded changes start from. What some became when they were created was kept aside: those are created here, and
- * what a server names itself is called as the recorded changes call it.
+ * The base objects that recorded patches apply to. If a base's stored form was not recorded, it is created here, and
+ * server-generated values are replaced with those that the patches use.
  */
 import { kindOfObject } from '../../../engine/api/schema-table.ts'
 import type { ApiServer } from '../../../engine/apiserver/server.ts'
 import { textOf, withoutServerMetadata } from './compare.ts'
-import { type Base, expanded, type Fields, type PatchedItem, written } from './recording.ts'
-import { ask, bodyOf, http, JSON_TYPE } from './server.ts'
+import { type Base, expandLongStrings, type Fields, type PatchedItem, serializeRequest } from './recording.ts'
+import { bodyOf, http, JSON_TYPE, sendRequest } from './server.ts'
 
-/** `apps/v1/Deployment/minimal` is of the kind `apps/v1/Deployment`. */
+/** Extracts the API version and kind from an ID such as `apps/v1/Deployment/minimal`. */
 export const kindOfId = (id: string): readonly [apiVersion: string, kind: string] => {
   const parts = id.split('/')
   const kindAt = /^v\d/.test(parts[0]!) ? 1 : 2
@@ -24,26 +24,29 @@ export function collectionOf(id: string, request: Fields): string {
   return served.namespaced ? `${root}/namespaces/${namespace}/${served.plural}` : `${root}/${served.plural}`
 }
 
-const OWN_NAMES = [
+const GENERATED_VALUES = [
   /kube-api-access-[a-z0-9]{5}/,
   /(?<=controller-uid\W+)[0-9a-f-]{36}/,
   /(?<=clusterIP\W+)10\.96[\d.]+/,
 ]
 
-function namedAsIn(changes: readonly PatchedItem[], object: Fields): Fields {
-  const said = JSON.stringify(changes)
-  const text = OWN_NAMES.reduce((named, pattern) => {
-    const [ours, theirs] = [pattern.exec(named), pattern.exec(said)]
-    return ours && theirs ? named.replaceAll(ours[0], theirs[0]) : named
+function withRecordedValues(changes: readonly PatchedItem[], object: Fields): Fields {
+  const changesText = JSON.stringify(changes)
+  const text = GENERATED_VALUES.reduce((named, pattern) => {
+    const [actual, recorded] = [pattern.exec(named), pattern.exec(changesText)]
+    return actual && recorded ? named.replaceAll(actual[0], recorded[0]) : named
   }, JSON.stringify(object))
   return JSON.parse(text) as Fields
 }
 
-function created(server: ApiServer, { id, path, request }: Base, items: readonly PatchedItem[]): Fields {
+function createBase(server: ApiServer, { id, path, request }: Base, items: readonly PatchedItem[]): Fields {
   const collection = path ?? collectionOf(id, request)
-  const [, response] = ask(server, http('POST', collection, written(expanded(request)), JSON_TYPE))
+  const [, response] = sendRequest(
+    server,
+    http('POST', collection, serializeRequest(expandLongStrings(request)), JSON_TYPE),
+  )
   if (response.code !== 201) throw new Error(`${id} was not created: ${textOf(bodyOf(response))}`)
-  return namedAsIn(
+  return withRecordedValues(
     items.filter(({ base }) => base === id),
     withoutServerMetadata(bodyOf(response)),
   )
@@ -51,12 +54,12 @@ function created(server: ApiServer, { id, path, request }: Base, items: readonly
 
 export type StoredBase = Base & { readonly stored: Fields }
 
-/** Gives a base with what it became, created once. */
+/** Returns a memoized function that adds the stored form to a base. */
 export function storedBases(server: ApiServer, items: readonly PatchedItem[]): (base: Base) => StoredBase {
-  const known = new Map<string, Fields>()
+  const cache = new Map<string, Fields>()
   return (base) => {
-    const stored = base.stored ?? known.get(base.id) ?? created(server, base, items)
-    known.set(base.id, stored)
+    const stored = base.stored ?? cache.get(base.id) ?? createBase(server, base, items)
+    cache.set(base.id, stored)
     return { ...base, stored }
   }
 }

@@ -1,45 +1,47 @@
-/** Whether an answer agrees with the recorded one. What no two runs share is named in `normalise`, and nothing else is forgiven. */
+/** Compares an API response with the recorded one, after normalizing the values that differ between runs. */
 import type { HttpResponse } from '../../../engine/apiserver/http/message.ts'
 import type { ReplayedItem } from '../replay.ts'
-import { expanded, type Fields, type Item, type Json } from './recording.ts'
+import { expandLongStrings, type Fields, type Item, type Json } from './recording.ts'
 
 export const TIME = /\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d+)?Z/g
 export const TOKEN_VOLUME = /kube-api-access-[a-z0-9]{5}/g
 export const UID = /[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}/g
 export const SUFFIX = '[bcdfghjklmnpqrstvwxz2456789]{5}'
 
-/** Names that the server completed, also inside messages. */
+/** Masks the suffix that the server adds for `generateName`, including inside messages. */
 export function withoutSuffix(text: string, request: Fields): string {
   const prefix = (request.metadata as Fields | undefined)?.generateName
   const named = (request.metadata as Fields | undefined)?.name
   if (typeof prefix !== 'string' || prefix === '' || named) return text
   const quoted = JSON.stringify(prefix).slice(1, -1)
-  const kept = quoted.slice(0, 58).replace(/[.*+?^${}()|[\]\\]/g, '\\$&')
-  return text.replace(new RegExp(`${kept}${SUFFIX}`, 'g'), () => `${quoted}<suffix>`)
+  const retained = quoted.slice(0, 58).replace(/[.*+?^${}()|[\]\\]/g, '\\$&')
+  return text.replace(new RegExp(`${retained}${SUFFIX}`, 'g'), () => `${quoted}<suffix>`)
 }
 
 export const ALLOCATED = ['clusterIP', 'clusterIPs', 'nodePort', 'healthCheckNodePort']
 
-/** Addresses and ports that the request did not name. */
-export function withoutAllocated(value: Json, asked: string, name = ''): Json {
-  if (Array.isArray(value)) return value.map((item) => withoutAllocated(item, asked, name))
+/** Masks cluster IPs and node ports that the request did not specify. */
+export function withoutAllocated(value: Json, requestText: string, name = ''): Json {
+  if (Array.isArray(value)) return value.map((item) => withoutAllocated(item, requestText, name))
   if (typeof value === 'object' && value !== null) {
-    return Object.fromEntries(Object.entries(value).map(([key, inner]) => [key, withoutAllocated(inner, asked, key)]))
+    return Object.fromEntries(
+      Object.entries(value).map(([key, inner]) => [key, withoutAllocated(inner, requestText, key)]),
+    )
   }
-  return ALLOCATED.includes(name) && !asked.includes(JSON.stringify(value)) ? '<allocated>' : value
+  return ALLOCATED.includes(name) && !requestText.includes(JSON.stringify(value)) ? '<allocated>' : value
 }
 
 export const SERVER_METADATA = ['uid', 'creationTimestamp', 'resourceVersion', 'managedFields']
 
 export function withoutServerMetadata(object: Fields): Fields {
   if (typeof object.metadata !== 'object' || object.kind === 'Status') return object
-  const kept = Object.entries(object.metadata as Fields).filter(([name]) => !SERVER_METADATA.includes(name))
-  return { ...object, metadata: Object.fromEntries(kept) }
+  const retained = Object.entries(object.metadata as Fields).filter(([name]) => !SERVER_METADATA.includes(name))
+  return { ...object, metadata: Object.fromEntries(retained) }
 }
 
 export const QUOTED_OBJECT = /"\{(?:[^"\\]|\\.)*"/g
 
-/** An object that a message quotes has the server's own metadata too. */
+/** Removes server-set metadata from objects quoted in a message. */
 export function withoutQuotedMetadata(message: string): string {
   return message.replace(QUOTED_OBJECT, (quoted) => {
     try {
@@ -63,7 +65,7 @@ interface Rules {
   readonly nonResourceRules: readonly Json[]
 }
 
-/** Which of somebody's bindings is looked at first is chance. */
+/** Sorts the rules, because upstream visits a user's role bindings in arbitrary order. */
 function withSortedRules(object: Fields): Fields {
   if (object.kind !== 'SelfSubjectRulesReview') return object
   const sorted = (list: readonly Json[]): readonly Json[] => list.toSorted((a, b) => (textOf(a) < textOf(b) ? -1 : 1))
@@ -74,17 +76,17 @@ function withSortedRules(object: Fields): Fields {
   }
 }
 
-/** What no two runs share, replaced by its name; `request` is what was asked, and says what is not the server's doing. */
-export function normalise(object: Fields, request: Fields): Fields {
-  const asked = JSON.stringify(request)
+/** Replaces server-generated values with placeholders. Values that appear in `request` are kept. */
+export function normalizeResponse(object: Fields, request: Fields): Fields {
+  const requestText = JSON.stringify(request)
   const stripped =
     object.kind === 'Status' ? (withPlainMessages(object) as Fields) : withSortedRules(withoutServerMetadata(object))
-  const isAllocated = (address: string): boolean => object.kind === 'Status' && !asked.includes(address)
-  const text = JSON.stringify(object.kind === 'Service' ? withoutAllocated(stripped, asked) : stripped)
-    .replace(UID, (uid) => (asked.includes(uid) ? uid : '<uid>'))
+  const isAllocated = (address: string): boolean => object.kind === 'Status' && !requestText.includes(address)
+  const text = JSON.stringify(object.kind === 'Service' ? withoutAllocated(stripped, requestText) : stripped)
+    .replace(UID, (uid) => (requestText.includes(uid) ? uid : '<uid>'))
     .replace(TOKEN_VOLUME, 'kube-api-access-<suffix>')
     .replace(ADDRESS, (address) => (isAllocated(address) ? '<allocated>' : address))
-    .replace(TIME, (time) => (asked.includes(time) ? time : '<time>'))
+    .replace(TIME, (time) => (requestText.includes(time) ? time : '<time>'))
   return JSON.parse(withoutSuffix(text, request)) as Fields
 }
 
@@ -97,17 +99,16 @@ export function canonical(value: Json): Json {
 
 export const textOf = (value: Json): string => JSON.stringify(canonical(value))
 
-/** Where two values first part, in one line. */
-/** How much the two begin with alike. */
-export function sharedStart(one: string, other: string): number {
+/** The length of the common prefix of two strings. */
+export function commonPrefixLength(a: string, b: string): number {
   let at = 0
-  while (at < one.length && one[at] === other[at]) at += 1
+  while (at < a.length && a[at] === b[at]) at += 1
   return at
 }
 
-/** Long texts are shown from shortly before the place where they part. */
-export const excerpt = (text: string, same: number): string =>
-  `${same > 120 ? '…' : ''}${text.slice(same > 120 ? same - 40 : 0).slice(0, 300)}`
+/** Truncates a long text to start shortly before the first difference. */
+export const excerpt = (text: string, prefixLength: number): string =>
+  `${prefixLength > 120 ? '…' : ''}${text.slice(prefixLength > 120 ? prefixLength - 40 : 0).slice(0, 300)}`
 
 export function difference(expected: Json, actual: Json, path = ''): string | undefined {
   if (textOf(expected) === textOf(actual)) return undefined
@@ -123,9 +124,9 @@ export function difference(expected: Json, actual: Json, path = ''): string | un
       if (inner) return inner
     }
   }
-  const shown = (value: Json) => (value === undefined ? 'nothing' : JSON.stringify(value))
-  const same = sharedStart(shown(expected), shown(actual))
-  return `${path || '.'}: expected ${excerpt(shown(expected), same)}, got ${excerpt(shown(actual), same)}`
+  const format = (value: Json) => (value === undefined ? 'nothing' : JSON.stringify(value))
+  const prefixLength = commonPrefixLength(format(expected), format(actual))
+  return `${path || '.'}: expected ${excerpt(format(expected), prefixLength)}, got ${excerpt(format(actual), prefixLength)}`
 }
 
 export interface Cause {
@@ -137,11 +138,11 @@ export interface Cause {
 export const causesOf = (status: Fields): readonly Cause[] =>
   ((status.details as Fields | undefined)?.causes ?? []) as readonly Cause[]
 
-/** The map that a cause came from: labels share their field, other maps have it before the key. */
+/** The map field that a cause refers to. Label errors share one field path; other maps append the key. */
 export const mapOf = ({ field = '' }: Cause): string =>
   /\[[^\]]*[^\]\d][^\]]*\]$/.test(field) ? field.slice(0, field.lastIndexOf('[')) : field
 
-/** Causes out of one map stand next to each other in a random order: they are put in one. */
+/** Sorts consecutive causes from the same map, which upstream reports in random order. */
 export function withOrderedMaps(status: Fields): Fields {
   const causes = causesOf(status)
   if (causes.length < 2) return status
@@ -155,22 +156,24 @@ export function withOrderedMaps(status: Fields): Fields {
   return { ...status, message: '<of the causes>', details: { ...(status.details as Fields), causes: ordered } }
 }
 
-/** A refusal agrees with one of the bodies that were seen. */
-export function refusalDifference(item: Item, actual: Fields, request: Fields): string | undefined {
-  const got = withOrderedMaps(normalise(actual, request))
-  const seen = [item.body!, ...(item.also ?? [])].map((body) => withOrderedMaps(normalise(expanded(body), request)))
-  return seen.some((body) => textOf(body) === textOf(got)) ? undefined : difference(seen[0], got)
+/** An error response must match one of the recorded variants. */
+export function errorDifference(item: Item, actual: Fields, request: Fields): string | undefined {
+  const got = withOrderedMaps(normalizeResponse(actual, request))
+  const variants = [item.body!, ...(item.also ?? [])].map((body) =>
+    withOrderedMaps(normalizeResponse(expandLongStrings(body), request)),
+  )
+  return variants.some((body) => textOf(body) === textOf(got)) ? undefined : difference(variants[0], got)
 }
 
-export const replayed = (id: string, area: string, found: string | undefined): ReplayedItem =>
+export const toReplayedItem = (id: string, area: string, found: string | undefined): ReplayedItem =>
   found === undefined ? { id, area, agrees: true } : { id, area, agrees: false, difference: found }
 
-/** An item that makes us throw does not agree. */
-export function guarded(id: string, area: string, compare: () => string | undefined): ReplayedItem {
+/** Reports an exception as a failed item. */
+export function compareItem(id: string, area: string, compare: () => string | undefined): ReplayedItem {
   try {
-    return replayed(id, area, compare())
+    return toReplayedItem(id, area, compare())
   } catch (error) {
-    return replayed(id, area, `threw ${String((error as Error).message)}`)
+    return toReplayedItem(id, area, `threw ${String((error as Error).message)}`)
   }
 }
 

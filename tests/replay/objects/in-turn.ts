@@ -1,14 +1,14 @@
 /**
- * Requests that follow each other, where each finds what those before it left: the life of an object of each kind, and Services that
- * change their type. Nothing but the requests changes an object there.
+ * Replays stateful request sequences: the lifecycle of one object of each kind, and Service type changes. Only the API
+ * server's own controllers run between requests.
  */
 import { join } from 'node:path'
 import type { KubeObject } from '../../../engine/api/object.ts'
 import type { ApiServer } from '../../../engine/apiserver/server.ts'
 import type { ReplayedItem } from '../replay.ts'
-import { canonical, difference, guarded, normalise, refusalDifference, statusDifference } from './compare.ts'
-import { expanded, type Fields, readLines, written } from './recording.ts'
-import { ask, bodyOf, http, JSON_TYPE, MERGE_TYPE, settled, warningsOf } from './server.ts'
+import { canonical, compareItem, difference, errorDifference, normalizeResponse, statusDifference } from './compare.ts'
+import { expandLongStrings, type Fields, readLines, serializeRequest } from './recording.ts'
+import { bodyOf, http, JSON_TYPE, MERGE_TYPE, runServerControllers, sendRequest, warningsOf } from './server.ts'
 
 interface Step {
   readonly what?: string
@@ -19,11 +19,11 @@ interface Step {
   readonly status: number
   readonly answer: Fields
   readonly warnings?: readonly string[]
-  /** Whether the object has another version than in the answer before. */
+  /** Whether the resourceVersion differs from that of the previous response. */
   readonly resourceVersionChanged?: boolean
 }
 
-interface Talk {
+interface RequestSequence {
   readonly id: string
   readonly path?: string
   readonly steps: readonly Step[]
@@ -36,61 +36,61 @@ interface Metadata {
 
 const metadataOf = (object: Fields | null | undefined): Metadata => (object?.metadata ?? {}) as Metadata
 
-/** What the server gave out: a uid, addresses, ports, names; by what it was in the recording. */
-type Given = ReadonlyMap<string, string>
+/** Maps recorded server-assigned values (UID, addresses, ports, names) to the simulated ones. */
+type AssignedValues = ReadonlyMap<string, string>
 
 interface Identity {
-  readonly given: Given
-  /** Versions that the object has had. */
+  readonly given: AssignedValues
+  /** The object's first resourceVersion. `last` is its latest. */
   readonly first?: string
   readonly last?: string
 }
 
-const GIVEN = /"(?:clusterIP|nodePort|healthCheckNodePort)":("[\d.]+"|\d+)|"name":("kube-api-access-\w+")/g
+const ASSIGNED_VALUE = /"(?:clusterIP|nodePort|healthCheckNodePort)":("[\d.]+"|\d+)|"name":("kube-api-access-\w+")/g
 
-const givenIn = (object: Fields): readonly string[] =>
-  [...JSON.stringify(canonical(object)).matchAll(GIVEN)].map(([, first, second]) => first ?? second!)
+const assignedValuesIn = (object: Fields): readonly string[] =>
+  [...JSON.stringify(canonical(object)).matchAll(ASSIGNED_VALUE)].map(([, first, second]) => first ?? second!)
 
-/** Both answers say the same in the same places. */
-function withGiven(given: Given, recorded: Fields, own: Fields): Given {
-  const theirs = givenIn(recorded)
-  const ours = givenIn(own)
-  return theirs.length === ours.length
-    ? new Map([...given, ...theirs.map((one, i) => [one, ours[i]!] as const)])
-    : given
+/** Pairs the server-assigned values of both responses by position. */
+function pairAssignedValues(assigned: AssignedValues, recorded: Fields, own: Fields): AssignedValues {
+  const recordedValues = assignedValuesIn(recorded)
+  const simulatedValues = assignedValuesIn(own)
+  return recordedValues.length === simulatedValues.length
+    ? new Map([...assigned, ...recordedValues.map((value, i) => [value, simulatedValues[i]!] as const)])
+    : assigned
 }
 
-const exchanged = (text: string, pairs: Iterable<readonly [string, string]>): string =>
-  [...pairs].reduce((kept, [from, to]) => kept.replaceAll(from, to), text)
+const replacePairs = (text: string, pairs: Iterable<readonly [string, string]>): string =>
+  [...pairs].reduce((result, [from, to]) => result.replaceAll(from, to), text)
 
-/** The recorder sent back what it had been given. */
-const withIdentity = (text: string, { given, first, last }: Identity): string =>
-  exchanged(text.replace('<current>', last ?? '').replace('<stale>', first ?? ''), given)
+/** Substitutes simulated values into a request, because the recorder sent back the values it had received. */
+const withIdentity = (text: string, { given: assigned, first, last }: Identity): string =>
+  replacePairs(text.replace('<current>', last ?? '').replace('<stale>', first ?? ''), assigned)
 
-/** Refusals name the object's uid, and a Job's labels do. */
-const asRecorded = <T>(value: T, { given }: Identity): T =>
+/** Converts simulated values back to recorded ones. The UID appears in error messages and in Job labels. */
+const asRecorded = <T>(value: T, { given: assigned }: Identity): T =>
   JSON.parse(
-    exchanged(
+    replacePairs(
       JSON.stringify(value),
-      [...given].map(([theirs, ours]) => [ours, theirs] as const),
+      [...assigned].map(([recordedValues, simulatedValues]) => [simulatedValues, recordedValues] as const),
     ),
   ) as T
 
-const recordedUidOf = ({ steps }: Talk): string | undefined =>
+const recordedUidOf = ({ steps }: RequestSequence): string | undefined =>
   steps.map(({ what, body }) => (what === 'PUT other uid' ? undefined : metadataOf(body).uid)).find(Boolean)
 
-/** What a Service's name and type were sent to, when the step does not say it. */
-const pathOf = (talk: Talk, { path, method }: Step): string =>
-  path ?? (method === 'POST' ? talk.path! : `${talk.path}/s`)
+/** The request path. Service steps omit it and default to the Service named `s`. */
+const pathOf = (sequence: RequestSequence, { path, method }: Step): string =>
+  path ?? (method === 'POST' ? sequence.path! : `${sequence.path}/s`)
 
-function stepDifference(step: Step, body: Fields, warnings: readonly string[], asked: Fields): string | undefined {
+function stepDifference(step: Step, body: Fields, warnings: readonly string[], requested: Fields): string | undefined {
   if (JSON.stringify(warnings) !== JSON.stringify(step.warnings ?? [])) return difference(step.warnings ?? [], warnings)
-  if (step.status >= 400) return refusalDifference({ id: '', status: step.status, body: step.answer }, body, asked)
-  return difference(normalise(expanded(step.answer), asked), normalise(body, asked))
+  if (step.status >= 400) return errorDifference({ id: '', status: step.status, body: step.answer }, body, requested)
+  return difference(normalizeResponse(expandLongStrings(step.answer), requested), normalizeResponse(body, requested))
 }
 
-/** What the recorder wrote itself; what it put was mostly what it had been given. */
-const askedIn = ({ steps }: Talk): Fields => ({
+/** The bodies that the recorder authored. PUT bodies are excluded, because they mostly echo responses. */
+const authoredBodies = ({ steps }: RequestSequence): Fields => ({
   all: steps.filter(({ method }) => method === 'POST' || method === 'PATCH').map(({ body }) => body),
 })
 
@@ -99,35 +99,35 @@ function versionDifference({ resourceVersionChanged }: Step, version: string | u
   return `version ${last} ${resourceVersionChanged ? 'stayed' : 'changed'}`
 }
 
-function talkDifference(server: ApiServer, talk: Talk): string | undefined {
-  const asked = askedIn(talk)
-  let now = server
-  const recordedUid = recordedUidOf(talk)
+function sequenceDifference(server: ApiServer, sequence: RequestSequence): string | undefined {
+  const requested = authoredBodies(sequence)
+  let current = server
+  const recordedUid = recordedUidOf(sequence)
   let identity: Identity = { given: new Map() }
-  for (const [index, step] of talk.steps.entries()) {
+  for (const [index, step] of sequence.steps.entries()) {
     const type = step.content ?? (step.method === 'POST' ? JSON_TYPE : MERGE_TYPE)
-    const text = step.body ? withIdentity(written(step.body), identity) : ''
-    const [next, response] = ask(now, http(step.method, pathOf(talk, step), text, type))
+    const text = step.body ? withIdentity(serializeRequest(step.body), identity) : ''
+    const [next, response] = sendRequest(current, http(step.method, pathOf(sequence, step), text, type))
     const body = bodyOf(response)
     const { uid, resourceVersion } = response.code < 300 && body.kind !== 'Status' ? metadataOf(body) : {}
     const found =
       statusDifference(step.status, response) ??
-      stepDifference(step, asRecorded(body, identity), warningsOf(response), asked) ??
+      stepDifference(step, asRecorded(body, identity), warningsOf(response), requested) ??
       versionDifference(step, resourceVersion, identity)
     if (found) return `step ${index} (${step.method} ${JSON.stringify(step.body)?.slice(0, 80)}): ${found}`
-    // Some kinds are made by the PUT of what is not there: the recorder deleted these before it began.
+    // Some kinds allow create-on-update. The recorder deleted the objects that this first PUT created.
     if (index === 0 && step.method === 'PUT') continue
     if (resourceVersion) {
-      const given = withGiven(identity.given, step.answer, body)
-      const known = recordedUid && uid ? new Map([...given, [recordedUid, uid]]) : given
-      identity = { given: known, first: identity.first ?? resourceVersion, last: resourceVersion }
+      const assigned = pairAssignedValues(identity.given, step.answer, body)
+      const withUid = recordedUid && uid ? new Map([...assigned, [recordedUid, uid]]) : assigned
+      identity = { given: withUid, first: identity.first ?? resourceVersion, last: resourceVersion }
     }
-    now = resourceVersion ? settled(next, body as unknown as KubeObject) : next
+    current = resourceVersion ? runServerControllers(next, body as unknown as KubeObject) : next
   }
   return undefined
 }
 
-export function* replayInTurn(directory: string, server: ApiServer, area: string): Iterable<ReplayedItem> {
-  for (const talk of readLines<Talk>(join(directory, `${area}.jsonl`)))
-    yield guarded(talk.id, area, () => talkDifference(server, talk))
+export function* replaySequences(directory: string, server: ApiServer, area: string): Iterable<ReplayedItem> {
+  for (const sequence of readLines<RequestSequence>(join(directory, `${area}.jsonl`)))
+    yield compareItem(sequence.id, area, () => sequenceDifference(server, sequence))
 }

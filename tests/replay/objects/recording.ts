@@ -1,4 +1,4 @@
-/** Recordings of what the API server makes of objects, as they were written down, and requests as the recorder wrote them. */
+/** Types and readers for the object recordings, and request serialization in the recorder's format. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Operation } from '../../../engine/api/json-patch.ts'
@@ -47,11 +47,17 @@ export interface TableItem {
   readonly rows?: readonly { readonly cells: readonly Json[] }[]
 }
 
-/** A number as it was written: `1.0` is another mistake than `1`, and some are larger than a number here can be. */
-export const asWritten = (_name: string, value: Json, { source }: { readonly source?: string } = {}): Json =>
-  typeof value === 'number' && source !== undefined && String(value) !== source ? raw.rawJSON(source) : value
+/**
+ * A JSON reviver that preserves number literals: `1.0` causes a different error than `1`, and some values exceed
+ * JavaScript's precision.
+ */
+export const preserveNumberLiteral = (
+  _name: string,
+  value: Json,
+  { source }: { readonly source?: string } = {},
+): Json => (typeof value === 'number' && source !== undefined && String(value) !== source ? raw.rawJSON(source) : value)
 
-/** In the language, but not yet in its types. */
+/** JSON.rawJSON exists at run time but is missing from TypeScript's library types. */
 export const raw = JSON as unknown as {
   rawJSON(text: string): Json
   isRawJSON(value: Json): value is { rawJSON: string }
@@ -59,15 +65,15 @@ export const raw = JSON as unknown as {
 
 export const UNUSUAL_NUMBER = /\d{16}|\d\.\d*0\b|\d[eE]/
 
-export const parsed = (line: string): Json =>
-  UNUSUAL_NUMBER.test(line) ? JSON.parse(line, asWritten as never) : JSON.parse(line)
+export const parseLine = (line: string): Json =>
+  UNUSUAL_NUMBER.test(line) ? JSON.parse(line, preserveNumberLiteral as never) : JSON.parse(line)
 
-/** Folders hold some of the files, or all. */
+/** Reads a JSONL file. A missing file is empty, because a directory may contain only some recordings. */
 export const readLines = <T>(file: string): readonly T[] =>
   (existsSync(file) ? readFileSync(file, 'utf8') : '')
     .split('\n')
     .filter((line) => line !== '')
-    .map((line) => parsed(line) as T)
+    .map((line) => parseLine(line) as T)
 
 export const filesIn = (folder: string): readonly string[] =>
   existsSync(folder)
@@ -76,24 +82,26 @@ export const filesIn = (folder: string): readonly string[] =>
         .map((name) => join(folder, name))
     : []
 
-/** Runs of more than a thousand `x` were written down as their length. */
-export const LONG = /\$length:(\d+)/g
+/** Runs of more than 1,000 `x` characters are recorded as their length. */
+export const LENGTH_PLACEHOLDER = /\$length:(\d+)/g
 
-export function expanded<T>(value: T): T {
+export function expandLongStrings<T>(value: T): T {
   const text = JSON.stringify(value)
   return text.includes('$length:')
-    ? (JSON.parse(text.replace(LONG, (_all, count) => 'x'.repeat(Number(count)))) as T)
+    ? (JSON.parse(text.replace(LENGTH_PLACEHOLDER, (_all, count) => 'x'.repeat(Number(count)))) as T)
     : value
 }
 
-/** JSON as the recorder wrote it; errors quote the first bytes. */
-export function written(value: Json): string {
+/** Serializes JSON exactly as the recorder did, because error messages quote the first bytes. */
+export function serializeRequest(value: Json): string {
   if (raw.isRawJSON(value)) return value.rawJSON
-  if (Array.isArray(value)) return `[${value.map(written).join(', ')}]`
-  if (typeof value !== 'object' || value === null) return ascii(JSON.stringify(value))
-  const members = Object.entries(value).map(([key, inner]) => `${ascii(JSON.stringify(key))}: ${written(inner)}`)
+  if (Array.isArray(value)) return `[${value.map(serializeRequest).join(', ')}]`
+  if (typeof value !== 'object' || value === null) return escapeNonAscii(JSON.stringify(value))
+  const members = Object.entries(value).map(
+    ([key, inner]) => `${escapeNonAscii(JSON.stringify(key))}: ${serializeRequest(inner)}`,
+  )
   return `{${members.join(', ')}}`
 }
 
-export const ascii = (text: string): string =>
-  text.replace(/[^\x00-\x7f]/g, (letter) => `\\u${letter.charCodeAt(0).toString(16).padStart(4, '0')}`)
+export const escapeNonAscii = (text: string): string =>
+  text.replace(/[^\x00-\x7f]/g, (char) => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`)

@@ -1,4 +1,4 @@
-/** The API server that is asked about objects: nobody but the one who asks changes anything there. */
+/** A standalone API server for replaying the object recordings, with no other clients. */
 import type { KubeObject } from '../../../engine/api/object.ts'
 import { kindOfObject, resourceNameOf } from '../../../engine/api/schema-table.ts'
 import { BOOTSTRAP_RESOURCES, ensureBootstrapped } from '../../../engine/apiserver/bootstrap/on-demand.ts'
@@ -23,7 +23,7 @@ export const ADMIN: Connection = {
 
 export const NOW = 3_600_000
 
-/** The classes that every cluster has. */
+/** The built-in PriorityClasses. */
 export const PRIORITIES = [
   ['system-node-critical', 2_000_001_000],
   ['system-cluster-critical', 2_000_000_000],
@@ -38,14 +38,14 @@ export const PRIORITIES = [
     }) as unknown as KubeObject,
 )
 
-/** A namespace, and the account that its Pods have. */
+/** A Namespace and its default ServiceAccount. */
 export const namespaceWithAccount = (name: string, labels: Readonly<Record<string, string>> = {}) =>
   [
     { apiVersion: 'v1', kind: 'Namespace', metadata: { name, labels }, status: { phase: 'Active' } },
     { apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name: 'default', namespace: name } },
   ] as unknown as readonly KubeObject[]
 
-/** Where the recordings were made. */
+/** The namespaces that the recordings use. */
 const NAMESPACES = [
   'kube-system',
   'kube-public',
@@ -63,26 +63,26 @@ export type WithSelector = KubeObject & {
   readonly spec?: { readonly selector?: { readonly matchLabels?: Readonly<Record<string, string>> } }
 }
 
-/** Bases were written down without their uids, but a Job selects by its own. */
+/** Base objects were recorded without UIDs, but a Job's selector contains its own. */
 export const uidOf = (object: WithSelector): string =>
   object.spec?.selector?.matchLabels?.['batch.kubernetes.io/controller-uid'] ?? '00000000-0000-4000-8000-000000000000'
 
-/** Puts an object where it would be, as if it had been created long ago. */
+/** Writes an object directly to the store, bypassing admission and validation. */
 export function withObject(server: ApiServer, object: KubeObject): ApiServer {
   const served = kindOfObject(object.apiVersion, object.kind)
   if (!served) throw new Error(`${object.apiVersion} ${object.kind} is not served`)
   const metadata = Object.assign({ uid: uidOf(object), creationTimestamp: '2026-01-05T09:00:00Z' }, object.metadata)
-  const kept = resourceNamed(resourceNameOf(served))!
-  const resource = storedName(kept.name)
-  const { toStored = (given: KubeObject) => given } = kept.strategy
+  const registered = resourceNamed(resourceNameOf(served))!
+  const resource = storedName(registered.name)
+  const { toStored = (input: KubeObject) => input } = registered.strategy
   const [store] = put(server.store, indexRules, resource, keyOf(object), toStored({ ...object, metadata }))
   return { ...server, store }
 }
 
 export const draw = drawForSeed(7)
 
-/** The server after a request, and its answer. */
-export const ask = (server: ApiServer, request: HttpRequest, now = NOW): readonly [ApiServer, HttpResponse] =>
+/** Sends a request as the administrator. Returns the new server state and the response. */
+export const sendRequest = (server: ApiServer, request: HttpRequest, now = NOW): readonly [ApiServer, HttpResponse] =>
   serveHttp(server, request, ADMIN, { now, draw })
 
 export const JSON_TYPE = 'application/json'
@@ -96,7 +96,7 @@ export const http = (method: string, path: string, body: string, type: string): 
   body,
 })
 
-/** Errors that are plain text carry no JSON. */
+/** Wraps a plain-text error body as `{ text }`. */
 export const bodyOf = ({ body }: HttpResponse): Fields => (typeof body === 'object' ? (body as Fields) : { text: body })
 
 export const warningsOf = ({ headers }: HttpResponse): readonly string[] => {
@@ -104,14 +104,14 @@ export const warningsOf = ({ headers }: HttpResponse): readonly string[] => {
   return value === undefined ? [] : typeof value === 'string' ? [value] : value
 }
 
-/** A server whose control plane has started, so that whoever looks finds what it made then. */
+/** A started API server, with its bootstrap objects created. */
 export function readyServer(): ApiServer {
   const started = newApiServer(emptyStore(), { at: 0, written: [] })
   const prepared = [...PRIORITIES, ...NAMESPACES].reduce(withObject, started)
   return BOOTSTRAP_RESOURCES.reduce((server, kind) => ensureBootstrapped(server, kind, { now: NOW, draw }), prepared)
 }
 
-/** Controllers that are a part of the server, and cannot be stopped. */
+/** Controllers that run inside the API server and so were active during recording. */
 const OWN_CONTROLLERS = [definitionController, flowSchemaController]
 
 const viewOf = ({ store }: ApiServer): View =>
@@ -123,22 +123,23 @@ const viewOf = ({ store }: ApiServer): View =>
     by: () => [],
   }) as View
 
-const MOST_LOOKS = 2
+const MAX_SYNCS = 2
 
-/** Emptying a definition took longer than the recorder did to ask again. */
-const isBeingEmptied = (object: KubeObject): boolean => JSON.stringify(object).includes('InstanceDeletionInProgress')
+/** Deleting a CRD's instances took longer than the recorder's next request. */
+const isDeletingInstances = (object: KubeObject): boolean =>
+  JSON.stringify(object).includes('InstanceDeletionInProgress')
 
-/** The server after its own controllers have looked at an object that was written. */
-export function settled(server: ApiServer, object: KubeObject): ApiServer {
+/** Runs the API server's own controllers on an object that was just written. */
+export function runServerControllers(server: ApiServer, object: KubeObject): ApiServer {
   const { apiVersion, kind, metadata } = object
-  if (isBeingEmptied(object)) return server
+  if (isDeletingInstances(object)) return server
   const served = kindOfObject(apiVersion, kind)
   const controller = OWN_CONTROLLERS.find(({ watches }) => served && resourceNameOf(served) in watches)
   let now = server
-  let remembered: unknown
-  for (let look = 0; controller && look < MOST_LOOKS; look++)
-    for (const command of controller.reconcile(viewOf(now), metadata.name, remembered)) {
-      if (command.do === 'remember') remembered = command.value
+  let memory: unknown
+  for (let sync = 0; controller && sync < MAX_SYNCS; sync++)
+    for (const command of controller.reconcile(viewOf(now), metadata.name, memory)) {
+      if (command.do === 'remember') memory = command.value
       if (command.do === 'ask')
         [now] = handle(now, { ...command.ask, user: ADMIN.user!, trusted: true } as Request, { now: NOW, draw })
     }

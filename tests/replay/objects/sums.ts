@@ -1,4 +1,7 @@
-/** Arithmetic that shows through the API server: classes of Pods, what a LimitRange makes of them, and what a quota counts. */
+/**
+ * Replays resource calculations in the API server: Pod QoS classes, LimitRange defaulting and validation, and
+ * ResourceQuota usage.
+ */
 import { join } from 'node:path'
 import type { KubeObject } from '../../../engine/api/object.ts'
 import { kindOfObject } from '../../../engine/api/schema-table.ts'
@@ -8,9 +11,9 @@ import type { ApiServer } from '../../../engine/apiserver/server.ts'
 import type { ApiWorld } from '../api-world.ts'
 import { clusterWorld } from '../cluster-world.ts'
 import type { ReplayedItem } from '../replay.ts'
-import { difference, guarded, statusDifference } from './compare.ts'
-import { type Fields, readLines, written } from './recording.ts'
-import { ADMIN, ask, bodyOf, http, JSON_TYPE, warningsOf } from './server.ts'
+import { compareItem, difference, statusDifference } from './compare.ts'
+import { type Fields, readLines, serializeRequest } from './recording.ts'
+import { ADMIN, bodyOf, http, JSON_TYPE, sendRequest, warningsOf } from './server.ts'
 
 interface Container {
   readonly name: string
@@ -27,7 +30,7 @@ interface StoredPod {
   readonly status: { readonly qosClass?: string }
 }
 
-interface Answer {
+interface RecordedResponse {
   readonly request: KubeObject
   readonly status: number
   readonly body?: Fields
@@ -46,27 +49,27 @@ const containersOf = ({ spec }: StoredPod): readonly Container[] => [
 const REASONS = /\[(.*)\]$/
 const NEXT = /, (?=minimum |maximum |\S+ max limit )/
 
-/** What a LimitRange has against an object comes out of maps, in any order. */
-const withOrderedReasons = (refusal: Fields): Fields => ({
-  ...refusal,
-  message: String(refusal.message).replace(REASONS, (_all, reasons: string) => reasons.split(NEXT).sort().join()),
+/** Sorts LimitRange violations, which upstream reports in map order. */
+const withOrderedReasons = (errorBody: Fields): Fields => ({
+  ...errorBody,
+  message: String(errorBody.message).replace(REASONS, (_all, reasons: string) => reasons.split(NEXT).sort().join()),
 })
 
-/** Compares what was written down of a Pod, or the refusal. */
-function answerDifference(
+/** Compares the recorded fields of a Pod, or the error response. */
+function responseDifference(
   server: ApiServer,
-  { request, status, body, warnings = [], ...recorded }: Answer,
-  seen: (pod: StoredPod) => Fields,
+  { request, status, body, warnings = [], ...recorded }: RecordedResponse,
+  selectFields: (pod: StoredPod) => Fields,
 ): string | undefined {
   const path = `${collectionOf(request, 'default')}?dryRun=All`
-  const [, response] = ask(server, http('POST', path, written(request), JSON_TYPE))
+  const [, response] = sendRequest(server, http('POST', path, serializeRequest(request), JSON_TYPE))
   const wrongStatus = statusDifference(status, response)
   if (wrongStatus) return wrongStatus
   if (body) return difference(withOrderedReasons(body), withOrderedReasons(bodyOf(response)))
   if (request.kind !== 'Pod') return undefined
   return (
     difference(warnings, warningsOf(response), '.warnings') ??
-    difference(recorded, seen(bodyOf(response) as unknown as StoredPod))
+    difference(recorded, selectFields(bodyOf(response) as unknown as StoredPod))
   )
 }
 
@@ -77,8 +80,8 @@ const qosOf = (pod: StoredPod): Fields => ({
 })
 
 export function* replayQos(directory: string, server: ApiServer): Iterable<ReplayedItem> {
-  for (const { id, ...answer } of readLines<Answer & { readonly id: string }>(join(directory, 'qos.jsonl')))
-    yield guarded(id, 'qos', () => answerDifference(server, answer, qosOf))
+  for (const { id, ...entry } of readLines<RecordedResponse & { readonly id: string }>(join(directory, 'qos.jsonl')))
+    yield compareItem(id, 'qos', () => responseDifference(server, entry, qosOf))
 }
 
 const limitedOf = (pod: StoredPod): Fields => ({
@@ -92,15 +95,18 @@ interface LimitItem {
   readonly id: string
   readonly request: KubeObject
   readonly limitRange: { readonly spec: Fields }
-  readonly answers: Readonly<Record<string, Answer>>
+  readonly answers: Readonly<Record<string, RecordedResponse>>
 }
 
 function limitDifference(server: ApiServer, { request, limitRange, answers }: LimitItem): string | undefined {
-  const [limited, response] = ask(server, http('POST', collectionOf(request, 'default'), written(request), JSON_TYPE))
+  const [limited, response] = sendRequest(
+    server,
+    http('POST', collectionOf(request, 'default'), serializeRequest(request), JSON_TYPE),
+  )
   const stored = difference(limitRange.spec, bodyOf(response).spec, '.spec')
   if (stored) return stored
-  for (const [name, answer] of Object.entries(answers)) {
-    const found = answerDifference(limited, answer, limitedOf)
+  for (const [name, entry] of Object.entries(answers)) {
+    const found = responseDifference(limited, entry, limitedOf)
     if (found) return `${name}: ${found}`
   }
   return undefined
@@ -108,7 +114,7 @@ function limitDifference(server: ApiServer, { request, limitRange, answers }: Li
 
 export function* replayLimits(directory: string, server: ApiServer): Iterable<ReplayedItem> {
   for (const item of readLines<LimitItem>(join(directory, 'limit-ranges.jsonl')))
-    yield guarded(item.id, 'limit-ranges', () => limitDifference(server, item))
+    yield compareItem(item.id, 'limit-ranges', () => limitDifference(server, item))
 }
 
 interface QuotaStep {
@@ -127,7 +133,7 @@ interface QuotaItem {
   readonly 'used a few seconds later': Fields
 }
 
-const SPACE = 'quota'
+const NAMESPACE = 'quota'
 
 function send(world: ApiWorld, method: string, path: string, body = ''): readonly [ApiWorld, HttpResponse] {
   const at = { now: world.now, draw: world.draw }
@@ -136,33 +142,34 @@ function send(world: ApiWorld, method: string, path: string, body = ''): readonl
 }
 
 const create = (world: ApiWorld, object: KubeObject) =>
-  send(world, 'POST', collectionOf(object, SPACE), written(object))
+  send(world, 'POST', collectionOf(object, NAMESPACE), serializeRequest(object))
 
 const statusIn = (world: ApiWorld): Fields =>
-  bodyOf(send(world, 'GET', `/api/v1/namespaces/${SPACE}/resourcequotas/q`)[1]).status as Fields
+  bodyOf(send(world, 'GET', `/api/v1/namespaces/${NAMESPACE}/resourcequotas/q`)[1]).status as Fields
 
-const HIGH = '{"apiVersion":"scheduling.k8s.io/v1","kind":"PriorityClass","metadata":{"name":"quota-high"},"value":5}'
+const HIGH_PRIORITY_CLASS =
+  '{"apiVersion":"scheduling.k8s.io/v1","kind":"PriorityClass","metadata":{"name":"quota-high"},"value":5}'
 
-/** The cluster had counted what is there before anything was asked. */
-function countedWorld(quota: KubeObject): ApiWorld {
-  const empty = clusterWorld({ namespaces: [SPACE], labels: {} })
-  const [classed] = send(empty, 'POST', '/apis/scheduling.k8s.io/v1/priorityclasses', HIGH)
-  const [world] = create(classed, quota)
+/** A cluster in which the quota controller has already computed the initial usage. */
+function clusterWithQuota(quota: KubeObject): ApiWorld {
+  const empty = clusterWorld({ namespaces: [NAMESPACE], labels: {} })
+  const [withPriorityClass] = send(empty, 'POST', '/apis/scheduling.k8s.io/v1/priorityclasses', HIGH_PRIORITY_CLASS)
+  const [world] = create(withPriorityClass, quota)
   return world.advance(world.now + 1000)
 }
 
 function quotaStepDifference({ status, message, reason, used }: QuotaStep, world: ApiWorld, response: HttpResponse) {
-  const refusal = bodyOf(response)
-  const said = response.code >= 400 ? { message: refusal.message, reason: refusal.reason } : {}
+  const errorBody = bodyOf(response)
+  const actualError = response.code >= 400 ? { message: errorBody.message, reason: errorBody.reason } : {}
   return (
     statusDifference(status, response) ??
-    difference(message === undefined ? {} : { message, reason }, said) ??
+    difference(message === undefined ? {} : { message, reason }, actualError) ??
     difference(used, statusIn(world).used, '.used')
   )
 }
 
 function quotaDifference(item: QuotaItem): string | undefined {
-  let world = countedWorld(item.quota)
+  let world = clusterWithQuota(item.quota)
   const atFirst = difference(item['stored status at first'], statusIn(world), '.status')
   if (atFirst) return `at first: ${atFirst}`
   for (const step of item.steps) {
@@ -176,5 +183,5 @@ function quotaDifference(item: QuotaItem): string | undefined {
 
 export function* replayQuotas(directory: string): Iterable<ReplayedItem> {
   for (const item of readLines<QuotaItem>(join(directory, 'quotas.jsonl')))
-    yield guarded(item.id, 'quotas', () => quotaDifference(item))
+    yield compareItem(item.id, 'quotas', () => quotaDifference(item))
 }

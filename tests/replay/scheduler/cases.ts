@@ -1,7 +1,7 @@
 /**
- * Cases: objects, then Pods one at a time, with what became of each. Everything that was recorded of a decision is
- * compared; what a race decided on the real cluster (tied nodes with sixteen workers) is compared as the set of best
- * nodes, and the recorded node is taken, so that later Pods see the same cluster.
+ * Replays scheduling cases: preset objects, then one Pod at a time. Every recorded detail of a decision is compared.
+ * Where 16 parallel workers raced between tied nodes, the set of best nodes is compared and the recorded node is used,
+ * so that later Pods see the same cluster.
  */
 import { isDeepStrictEqual } from 'node:util'
 import type { Key } from '../../../engine/api/object.ts'
@@ -32,13 +32,13 @@ import {
   deleteObject,
   type Fact,
   type Manifest,
-  named,
   namespaceOfManifest,
   newCluster,
+  parseObjectRef,
   patch,
+  previewFact,
   runUntil,
   viewOf,
-  wouldBe,
 } from './cluster.ts'
 
 // biome-ignore lint/suspicious/noExplicitAny: recordings are read as they stand
@@ -68,76 +68,80 @@ export interface RecordedCase {
   readonly extenderCalls?: Json
 }
 
-/** Families in which the scheduler had one worker and was started for the case: nothing was left to a race. */
-const EXACT = new Set(['serial', 'many-nodes'])
+/** Families recorded with one worker and a fresh scheduler, which makes them deterministic. */
+const DETERMINISTIC_FAMILIES = new Set(['serial', 'many-nodes'])
 
 function scoresOf(
   slice: Scheduler,
   cluster: Cluster,
-  incoming: PodInfo,
+  podInfo: PodInfo,
   outcome: ScheduleOutcome & { fits: true },
 ): Json {
   const { feasible } = outcome.found!
-  const profile = profileOf(slice, incoming.pod)!
-  const { seen, opinions = [] } = outcome as Partial<ExtendedResult>
+  const profile = profileOf(slice, podInfo.pod)!
+  const { seen, opinions: extenderScores = [] } = outcome as Partial<ExtendedResult>
   const world = seen ?? uncachedAlgorithm.cluster(cycleStateOf(slice, profile, viewOf(cluster)))
   const names = feasible.map((slot) => world.places[slot]!.facts.name)
   const sorted = [...names].sort()
   if (feasible.length === 1) return { feasible: sorted, best: sorted }
-  const said = runScorePlugins(profile, incoming, world, feasible)
-  if (said.length === 0) return {}
-  const totals = [...sumScores(said, feasible.length)]
-  for (const { node, points } of opinions) totals[names.indexOf(node)]! += points
+  const pluginScores = runScorePlugins(profile, podInfo, world, feasible)
+  if (pluginScores.length === 0) return {}
+  const totals = [...sumScores(pluginScores, feasible.length)]
+  for (const { node, points } of extenderScores) totals[names.indexOf(node)]! += points
   const highest = Math.max(...totals)
   const index = (name: string) => names.indexOf(name)
-  const weighted = Object.fromEntries(sorted.map((name) => [name, said.map((one) => one.weighted[index(name)]!)]))
+  const weighted = Object.fromEntries(
+    sorted.map((name) => [name, pluginScores.map((entry) => entry.weighted[index(name)]!)]),
+  )
   return {
     feasible: sorted,
     best: sorted.filter((name) => totals[index(name)] === highest),
     scores: {
-      plugins: said.map(({ plugin }) => plugin.name),
+      plugins: pluginScores.map(({ plugin }) => plugin.name),
       weighted,
       total: Object.fromEntries(sorted.map((name) => [name, totals[index(name)]!])),
     },
-    resources: resourcesOf(slice, world, incoming, sorted),
-    ...(opinions.length > 0 && { extenders: opinions.map(({ points: _, ...opinion }) => opinion) }),
+    resources: resourcesOf(slice, world, podInfo, sorted),
+    ...(extenderScores.length > 0 && {
+      extenders: extenderScores.map(({ points: _, ...extenderScore }) => extenderScore),
+    }),
   }
 }
 
-const argumentsOf = (slice: Scheduler, incoming: PodInfo, plugin: string): Json => {
+const argumentsOf = (slice: Scheduler, podInfo: PodInfo, plugin: string): Json => {
   const { profiles = [{}] } = slice.configuration ?? {}
-  const name = incoming.pod.spec.schedulerName
-  const profile = profiles.find((one) => (one.schedulerName ?? 'default-scheduler') === name)
-  return profile?.pluginConfig?.find((one) => one.name === plugin)?.args ?? {}
+  const name = podInfo.pod.spec.schedulerName
+  const profile = profiles.find((entry) => (entry.schedulerName ?? 'default-scheduler') === name)
+  return profile?.pluginConfig?.find((entry) => entry.name === plugin)?.args ?? {}
 }
 
 const DEFAULTS = [{ name: 'cpu' }, { name: 'memory' }]
 
-/** What the two plugins that score by resources worked with. */
+/** The inputs and scores of the NodeResourcesFit and NodeResourcesBalancedAllocation plugins. */
 function resourcesOf(
   slice: Scheduler,
   world: ReturnType<typeof uncachedAlgorithm.cluster>,
-  incoming: PodInfo,
+  podInfo: PodInfo,
   names: readonly string[],
 ): Json {
-  const profile = profileOf(slice, incoming.pod)!
+  const profile = profileOf(slice, podInfo.pod)!
   const inputs: Json = {}
   for (const { plugin } of profile.scorers) {
     if (plugin.name !== 'NodeResourcesFit' && plugin.name !== 'NodeResourcesBalancedAllocation') continue
-    if (plugin.rate && plugin.rate(incoming, world) === undefined) continue
+    if (plugin.rate && plugin.rate(podInfo, world) === undefined) continue
     const fit = plugin.name === 'NodeResourcesFit'
-    const args = argumentsOf(slice, incoming, plugin.name)
+    const args = argumentsOf(slice, podInfo, plugin.name)
     const resources = (fit ? args.scoringStrategy?.resources : args.resources) ?? DEFAULTS
     inputs[plugin.name] = Object.fromEntries(
       names.map((name) => {
         const at = world.places[getSorted(slice.snapshot.slots, name)!]!
-        const load = fit ? incoming.scored : incoming.load.requests
+        const load = fit ? podInfo.scored : podInfo.load.requests
         const counted = fit ? at.usage.counted : at.usage.requests
-        const capacity = resources.map((one: Json) => capacityFor(load, one.name, at))
-        const requested = resources.map((one: Json, index: number) =>
-          capacity[index] === 0 ? 0 : requestedOnNode(one.name, at, counted) + resourceValue(load, one.name),
+        const capacity = resources.map((entry: Json) => capacityFor(load, entry.name, at))
+        const requested = resources.map((entry: Json, index: number) =>
+          capacity[index] === 0 ? 0 : requestedOnNode(entry.name, at, counted) + resourceValue(load, entry.name),
         )
-        return [name, [capacity, requested, plugin.score!(incoming, at, true)]]
+        return [name, [capacity, requested, plugin.score!(podInfo, at, true)]]
       }),
     )
   }
@@ -147,11 +151,11 @@ function resourcesOf(
 interface Attempted {
   readonly key: Key
   told: Json
-  /** Nothing is scored and the first node found is taken, which with sixteen workers may be any of these. */
+  /** Without score plugins the first feasible node wins, which with 16 workers can be any of these. */
   readonly anyOf?: readonly string[]
 }
 
-function beginning(cluster: Cluster): Attempted | undefined {
+function predictAttempt(cluster: Cluster): Attempted | undefined {
   const { slice } = cluster
   const taken = popPod(slice.queue)
   const pod = taken && (collection(cluster, 'pods').get(taken.queued.key) as Pod | undefined)
@@ -159,11 +163,11 @@ function beginning(cluster: Cluster): Attempted | undefined {
   const key = taken.queued.key
   if (slice.snapshot.facts.size === 0)
     return { key, told: { outcome: 'unschedulable', message: 'no nodes available to schedule pods' } }
-  const incoming = podInfoOf(pod)
-  const situation = cycleStateOf(slice, profileOf(slice, pod)!, viewOf(cluster))
+  const podInfo = podInfoOf(pod)
+  const cycleState = cycleStateOf(slice, profileOf(slice, pod)!, viewOf(cluster))
   const outcome = slice.configuration
-    ? schedulePodWithExtenders(situation, incoming, extenderContextFor(slice, pod, callIn(cluster)), uncachedAlgorithm)
-    : schedulePod(situation, incoming, uncachedAlgorithm)
+    ? schedulePodWithExtenders(cycleState, podInfo, extenderContextFor(slice, pod, callIn(cluster)), uncachedAlgorithm)
+    : schedulePod(cycleState, podInfo, uncachedAlgorithm)
   if (!outcome.fits && outcome.error !== undefined) return { key, told: { outcome: 'error', message: outcome.error } }
   if (!outcome.fits) {
     return {
@@ -177,26 +181,26 @@ function beginning(cluster: Cluster): Attempted | undefined {
   }
   const { evaluated, feasible } = outcome.found!
   const { hinted } = outcome as Partial<ExtendedResult>
-  const anyOf = profileOf(slice, pod)!.scorers.length === 0 ? fittingNodes(cluster, incoming) : undefined
-  const told = {
+  const anyOf = profileOf(slice, pod)!.scorers.length === 0 ? feasibleNodes(cluster, podInfo) : undefined
+  const summary = {
     outcome: 'bound',
     node: outcome.node,
     evaluated,
     feasibleCount: feasible.length,
     ...(hinted && { batch: { hinted, chosen: outcome.node } }),
-    ...scoresOf(slice, cluster, incoming, outcome),
+    ...scoresOf(slice, cluster, podInfo, outcome),
   }
-  return { key, told, ...(anyOf && { anyOf }) }
+  return { key, told: summary, ...(anyOf && { anyOf }) }
 }
 
-function fittingNodes(cluster: Cluster, incoming: PodInfo): readonly string[] {
+function feasibleNodes(cluster: Cluster, podInfo: PodInfo): readonly string[] {
   const { slice } = cluster
-  const profile = profileOf(slice, incoming.pod)!
-  const situation = cycleStateOf(slice, profile, viewOf(cluster))
-  const world = uncachedAlgorithm.cluster(situation)
-  const judge = uncachedEvaluator(profile, incoming, world)
-  if ('refusal' in judge) return []
-  return [...world.order].flatMap((slot) => (judge.verdict(slot) ? [] : [world.places[slot]!.facts.name]))
+  const profile = profileOf(slice, podInfo.pod)!
+  const cycleState = cycleStateOf(slice, profile, viewOf(cluster))
+  const world = uncachedAlgorithm.cluster(cycleState)
+  const filterRunner = uncachedEvaluator(profile, podInfo, world)
+  if ('refusal' in filterRunner) return []
+  return [...world.order].flatMap((slot) => (filterRunner.verdict(slot) ? [] : [world.places[slot]!.facts.name]))
 }
 
 const QUEUES: Readonly<Record<QueuedPod['line'], string>> = {
@@ -206,102 +210,104 @@ const QUEUES: Readonly<Record<QueuedPod['line'], string>> = {
   unschedulable: 'Unschedulable',
 }
 
-interface Story {
+interface PodHistory {
   readonly attempts: Json[]
   readonly moves: Json[]
 }
 
-/** Writes down attempts and moves, and puts Pods where they were put in the recording. */
+/** Records scheduling attempts and queue moves, and steers Pods to their recorded nodes. */
 export class Observer {
-  readonly stories = new Map<Key, Story>()
+  readonly stories = new Map<Key, PodHistory>()
   private trying: Attempted | undefined
   readonly cluster: Cluster
   readonly wanted: (key: Key, attempt: number) => Json
 
-  constructor(cluster: Cluster, wanted: (key: Key, attempt: number) => Json) {
+  constructor(cluster: Cluster, recordedValue: (key: Key, attempt: number) => Json) {
     this.cluster = cluster
-    this.wanted = wanted
+    this.wanted = recordedValue
   }
 
-  storyOf(key: Key): Story {
-    const known = this.stories.get(key)
-    if (known) return known
+  storyOf(key: Key): PodHistory {
+    const existing = this.stories.get(key)
+    if (existing) return existing
     const fresh = { attempts: [], moves: [] }
     this.stories.set(key, fresh)
     return fresh
   }
 
-  /** What the nodes got when they were compared last. */
+  /** The total score of each node in the last scoring pass. */
   private totals: Json = {}
 
-  /** Equal nodes stand in the ranking in the order in which they were found, which was a race. */
+  /** Reorders tied nodes in the cached ranking to match the recording, where a race decided their order. */
   private rankAsRecorded(): void {
     const { slice } = this.cluster
     const key = popPod(slice.queue)?.queued.key
-    const wanted = key && this.wanted(key, this.storyOf(key).attempts.length)?.batch?.hinted
+    const recordedValue = key && this.wanted(key, this.storyOf(key).attempts.length)?.batch?.hinted
     const { ranking } = slice
     const [first] = ranking?.nodes ?? []
-    if (!ranking?.nodes.includes(wanted) || this.totals[wanted] !== this.totals[first!]) return
-    const nodes = [wanted, ...ranking.nodes.filter((node) => node !== wanted)]
+    if (!ranking?.nodes.includes(recordedValue) || this.totals[recordedValue] !== this.totals[first!]) return
+    const nodes = [recordedValue, ...ranking.nodes.filter((node) => node !== recordedValue)]
     this.cluster.slice = { ...slice, ranking: { ...ranking, nodes } }
   }
 
   begin(fact: Fact): void {
     this.rankAsRecorded()
-    this.trying = beginning(this.cluster)
+    this.trying = predictAttempt(this.cluster)
     this.totals = this.trying?.told.scores?.total ?? this.totals
     this.cluster.luck = this.trying ? this.luckFor(fact, this.trying.key) : 0
   }
 
-  /**
-   * Between nodes that cost the same to clear, chance decides: the recorded node must be one that some draw chooses.
-   */
+  /** Preemption breaks ties between nodes at random. Finds a draw that nominates the recorded node. */
   private luckFor(fact: Fact, key: Key): number {
     const nominated = this.wanted(key, this.storyOf(key).attempts.length)?.nominatedNodeName
     if (!nominated) return 0
-    const lucks = Array.from({ length: 64 }, (_, i) => i / 64)
-    return lucks.find((luck) => getSorted(wouldBe(this.cluster, fact, luck).nominations, key)?.node === nominated) ?? 0
+    const randomValues = Array.from({ length: 64 }, (_, i) => i / 64)
+    return (
+      randomValues.find(
+        (randomValue) => getSorted(previewFact(this.cluster, fact, randomValue).nominations, key)?.node === nominated,
+      ) ?? 0
+    )
   }
 
-  /** What is still to be told of attempts whose Pods have a node and are not bound yet. */
+  /** The pending results of attempts whose Pods are assumed but not yet bound. */
   private readonly waiting = new Map<Key, { told: Json; rest: Json }>()
 
-  /** A Pod that needs something before it is bound is told of in two parts. */
-  private halve(key: Key, told: Json, orders: readonly Json[]): Json {
-    const isBound = orders.some((order) => order.do === 'ask' && order.ask.subresource === 'binding')
-    const isExpected = orders.some((order) => order.do === 'ask' && order.ask.body?.status?.nominatedNodeName)
-    if (told.outcome === 'bound' && isBound && isExpected) return { expected: told.node, ...told }
-    if (told.outcome !== 'bound' || isBound) return told
-    const begun = { expected: told.node }
-    this.waiting.set(key, { told: begun, rest: told })
-    return begun
+  /** Splits the result of an attempt in two if the Pod must wait before binding. */
+  private halve(key: Key, summary: Json, effects: readonly Json[]): Json {
+    const isBound = effects.some((effect) => effect.do === 'ask' && effect.ask.subresource === 'binding')
+    const isExpected = effects.some((effect) => effect.do === 'ask' && effect.ask.body?.status?.nominatedNodeName)
+    if (summary.outcome === 'bound' && isBound && isExpected) return { expected: summary.node, ...summary }
+    if (summary.outcome !== 'bound' || isBound) return summary
+    const partial = { expected: summary.node }
+    this.waiting.set(key, { told: partial, rest: summary })
+    return partial
   }
 
-  /** A Pod that had its node already is bound. */
-  noteBindings(orders: readonly Json[]): void {
-    for (const order of orders) {
-      if (order.do !== 'ask' || order.ask.subresource !== 'binding') continue
-      const key = `${order.ask.namespace}/${order.ask.name}`
-      const known = this.waiting.get(key)
-      if (known) Object.assign(known.told, known.rest)
+  /** Completes the pending result when an assumed Pod is bound. */
+  noteBindings(effects: readonly Json[]): void {
+    for (const effect of effects) {
+      if (effect.do !== 'ask' || effect.ask.subresource !== 'binding') continue
+      const key = `${effect.ask.namespace}/${effect.ask.name}`
+      const existing = this.waiting.get(key)
+      if (existing) Object.assign(existing.told, existing.rest)
       this.waiting.delete(key)
     }
   }
 
-  /** Tied nodes: the recorded one is taken. */
-  mend(slice: Scheduler, orders: readonly Json[]): readonly [Scheduler, readonly Json[]] {
+  /** Resolves a tie in favor of the recorded node. */
+  mend(slice: Scheduler, effects: readonly Json[]): readonly [Scheduler, readonly Json[]] {
     const key = this.trying?.key
-    if (key === undefined) return [slice, orders]
+    if (key === undefined) return [slice, effects]
     const { node: bound, expected } = this.wanted(key, this.storyOf(key).attempts.length) ?? {}
     const node = expected ?? bound
     const assumed = getSorted(slice.snapshot.assumed, key)
-    if (!node || !assumed || assumed.node === node || !getNodeInfo(slice.snapshot, node)) return [slice, orders]
+    if (!node || !assumed || assumed.node === node || !getNodeInfo(slice.snapshot, node)) return [slice, effects]
     if (this.trying?.anyOf?.includes(node))
       this.trying.told = { ...this.trying.told, node, feasible: [node], best: [node] }
-    const moved = orders.map((order) =>
-      order.do === 'ask' && order.ask.subresource === 'binding'
-        ? { ...order, ask: { ...order.ask, body: { ...order.ask.body, target: { kind: 'Node', name: node } } } }
-        : order,
+    const moved = effects.map((effect) =>
+      effect.do === 'ask' && effect.ask.subresource === 'binding'
+        ? { ...effect, ask: { ...effect.ask, body: { ...effect.ask.body, target: { kind: 'Node', name: node } } } }
+        : effect,
     )
     const pod = collection(this.cluster, 'pods').get(key) as Pod
     const { ranking } = slice
@@ -317,32 +323,32 @@ export class Observer {
     return reserve(free, podInfoOf(pod), node, viewOf(this.cluster)) ?? [placed, moved]
   }
 
-  finish(orders: readonly Json[], after: Scheduler): void {
-    const trying = this.trying
+  finish(effects: readonly Json[], after: Scheduler): void {
+    const currentAttempt = this.trying
     this.trying = undefined
-    if (!trying) return
-    const failed = orders.find((order) => order.do === 'record' && order.reason === 'FailedScheduling')
-    const told = { ...trying.told }
+    if (!currentAttempt) return
+    const failed = effects.find((effect) => effect.do === 'record' && effect.reason === 'FailedScheduling')
+    const summary = { ...currentAttempt.told }
     if (failed) {
-      const opening = trying.told.message
-      told.message = failed.message
-      const queued = getSorted(after.queue.pods, trying.key)
-      told.queue = queued && QUEUES[queued.line]
-      const condition = orders.find(
-        (order) =>
-          order.do === 'ask' &&
-          order.ask.subresource === 'status' &&
-          order.ask.body.status.conditions?.[0].type === 'PodScheduled',
+      const opening = currentAttempt.told.message
+      summary.message = failed.message
+      const queued = getSorted(after.queue.pods, currentAttempt.key)
+      summary.queue = queued && QUEUES[queued.line]
+      const condition = effects.find(
+        (effect) =>
+          effect.do === 'ask' &&
+          effect.ask.subresource === 'status' &&
+          effect.ask.body.status.conditions?.[0].type === 'PodScheduled',
       )
-      const pod = collection(this.cluster, 'pods').get(trying.key)
-      told.reason =
+      const pod = collection(this.cluster, 'pods').get(currentAttempt.key)
+      summary.reason =
         condition?.ask.body.status.conditions[0].reason ??
         pod?.status?.conditions?.find((c: Json) => c.type === 'PodScheduled')?.reason
-      if (told.outcome !== 'error') told.postFilter = failed.message.slice(opening.length + 1)
-      const nominated = getSorted(after.nominations, trying.key)?.node
-      if (nominated && told.postFilter === '') told.nominatedNodeName = nominated
+      if (summary.outcome !== 'error') summary.postFilter = failed.message.slice(opening.length + 1)
+      const nominated = getSorted(after.nominations, currentAttempt.key)?.node
+      if (nominated && summary.postFilter === '') summary.nominatedNodeName = nominated
     }
-    this.storyOf(trying.key).attempts.push(this.halve(trying.key, told, orders))
+    this.storyOf(currentAttempt.key).attempts.push(this.halve(currentAttempt.key, summary, effects))
   }
 
   noteMoves(before: Scheduler, after: Scheduler): void {
@@ -350,19 +356,20 @@ export class Observer {
     for (const now of sortedValues(after.queue.pods)) {
       const old = getSorted(before.queue.pods, now.key)
       if (old === now || (old && old.priority !== now.priority)) continue
-      const wouldRest = isBackingOff(now, backoffLimits(after), this.cluster.now)
-      const gated = now.held !== undefined && !wouldRest
+      const inBackoff = isBackingOff(now, backoffLimits(after), this.cluster.now)
+      const gated = now.held !== undefined && !inBackoff
       this.storyOf(now.key).moves.push({ event: now.event, queue: QUEUES[now.line], ...(gated && { gated }) })
     }
   }
 }
 
-export function observe(cluster: Cluster, wanted: Observer['wanted']): Observer {
-  const observer = new Observer(cluster, wanted)
-  cluster.mend = (fact, slice, orders) => (fact.type === 'cycle/due' ? observer.mend(slice, orders) : [slice, orders])
-  cluster.watch = (fact, before, after, orders) => {
-    if (fact.type === 'cycle/due') observer.finish(orders, after)
-    else observer.noteBindings(orders)
+export function observe(cluster: Cluster, recordedValue: Observer['wanted']): Observer {
+  const observer = new Observer(cluster, recordedValue)
+  cluster.mend = (fact, slice, effects) =>
+    fact.type === 'cycle/due' ? observer.mend(slice, effects) : [slice, effects]
+  cluster.watch = (fact, before, after, effects) => {
+    if (fact.type === 'cycle/due') observer.finish(effects, after)
+    else observer.noteBindings(effects)
     observer.noteMoves(before, after)
   }
   cluster.before = (fact) => {
@@ -371,15 +378,18 @@ export function observe(cluster: Cluster, wanted: Observer['wanted']): Observer 
   return observer
 }
 
-/** About as long the recorder watched after each step, after one in which nobody had to wait, and when nothing happened. */
+/**
+ * How long the recorder observed a normal step. The next two constants are for an immediate binding and for a slow or
+ * idle step.
+ */
 const STEP = 750
 const QUICK_STEP = 50
-const STEP_IN_VAIN = 2700
+const SLOW_STEP = 2700
 
-/** So long it waited for an attempt. */
-const LONGEST_STEP = 8000
+/** The recorder's timeout for an attempt. */
+const STEP_TIMEOUT = 8000
 
-/** Nothing came of it, or what did took a while. */
+/** Whether the step caused no attempt, or one that had to wait before binding. */
 const takesLong = ({ decisions = {} }: RecordedStep): boolean => {
   const all = Object.values(decisions)
   const isSlow = ({ attempts }: Json) => attempts.some(({ expected }: Json) => expected !== undefined)
@@ -391,42 +401,43 @@ const isQuick = ({ decisions = {}, pods }: RecordedStep): boolean => {
   return !pods && all.every(({ attempts }) => attempts.length === 1 && attempts[0].outcome === 'bound')
 }
 
-/** `isOver`: as many attempts were made as the recorder saw. */
+/** `isOver` returns true once the recorded number of attempts has been made. */
 function takeStep(cluster: Cluster, step: RecordedStep, isOver: () => boolean): string | undefined {
   if (step.create) {
-    const refusal = create(cluster, step.create)
-    const said = refusal ? `422 ${JSON.stringify(refusal)}`.slice(0, 700) : undefined
-    if (said !== step.refused) return `refused: ${said} instead of ${step.refused}`
-  } else if (step.delete) deleteObject(cluster, named(step.delete), step.delete.startsWith('Pod '))
-  else if (step.patch) patch(cluster, named(step.patch), step.type ?? 'merge', step.body)
+    const failure = create(cluster, step.create)
+    const pluginScores = failure ? `422 ${JSON.stringify(failure)}`.slice(0, 700) : undefined
+    if (pluginScores !== step.refused) return `refused: ${pluginScores} instead of ${step.refused}`
+  } else if (step.delete) deleteObject(cluster, parseObjectRef(step.delete), step.delete.startsWith('Pod '))
+  else if (step.patch) patch(cluster, parseObjectRef(step.patch), step.type ?? 'merge', step.body)
   else if (step.finalize) {
-    const leaving = [...collection(cluster, 'pods')]
+    const terminating = [...collection(cluster, 'pods')]
       .filter(([, pod]) => pod.metadata.deletionTimestamp)
       .map(([key]) => key)
-    if (!isDeepStrictEqual(leaving.sort(), step.finalize)) return `leaving: ${leaving} instead of ${step.finalize}`
-    for (const key of leaving) deleteObject(cluster, { resource: 'pods', key }, true)
+    if (!isDeepStrictEqual(terminating.sort(), step.finalize))
+      return `leaving: ${terminating} instead of ${step.finalize}`
+    for (const key of terminating) deleteObject(cluster, { resource: 'pods', key }, true)
   }
-  const latest = cluster.now + LONGEST_STEP
-  runUntil(cluster, cluster.now + (takesLong(step) ? STEP_IN_VAIN : isQuick(step) ? QUICK_STEP : STEP))
+  const latest = cluster.now + STEP_TIMEOUT
+  runUntil(cluster, cluster.now + (takesLong(step) ? SLOW_STEP : isQuick(step) ? QUICK_STEP : STEP))
   while (!isOver() && cluster.now < latest) runUntil(cluster, cluster.now + STEP)
   return undefined
 }
 
-const told = (condition: Json): Json =>
+const summary = (condition: Json): Json =>
   Object.fromEntries(
     ['type', 'status', 'reason', 'message']
       .filter((field) => condition[field] !== undefined)
       .map((field) => [field, condition[field]]),
   )
 
-/** All Pods in short, as the recorder tells them. */
-function podsInShort(cluster: Cluster, spaces: ReadonlySet<string>): Json {
+/** Summarizes all Pods in the recorder's format. */
+function summarizePods(cluster: Cluster, namespaces: ReadonlySet<string>): Json {
   const rows: Json = {}
   for (const [key, pod] of collection(cluster, 'pods')) {
-    if (!spaces.has(pod.metadata.namespace!)) continue
+    if (!namespaces.has(pod.metadata.namespace!)) continue
     const conditions = (pod.status?.conditions ?? [])
       .filter((c: Json) => c.type === 'DisruptionTarget' || c.type === 'PodScheduled')
-      .map(told)
+      .map(summary)
     const row: Json = {}
     if (pod.spec.nodeName) row.node = pod.spec.nodeName
     if (pod.status?.nominatedNodeName) row.nominatedNodeName = pod.status.nominatedNodeName
@@ -450,11 +461,8 @@ const preempted = (cluster: Cluster): Json =>
       message: message.replace(/[0-9a-f]{8}-[0-9a-f-]{27}/, '<uid>'),
     }))
 
-/**
- * All victims of one preemption but the last are deleted by sixteen workers at once: their order is a race, and is not
- * compared.
- */
-function withoutRaces(events: Json): Json {
+/** Sorts all but the last victim of each preemption, because upstream deletes them in parallel. */
+function sortVictims(events: Json): Json {
   const rows: Json[] = []
   let group: Json[] = []
   for (const [index, event] of events.entries()) {
@@ -468,30 +476,30 @@ function withoutRaces(events: Json): Json {
 }
 
 /**
- * An Event becomes one of a series if the same was said of the same version of the Pod, in whatever words. How long the series is by now is
- * written down only every few minutes.
+ * Events with the same type, reason and action for the same Pod version form a series, whatever their messages. The
+ * series count is flushed only every few minutes, so it stays at 2.
  */
 export function eventsOf(cluster: Cluster, pod: Manifest): Json {
   const rows = new Map<string, Json>()
   for (const { uid, resourceVersion, type, reason, message, action, reportingComponent } of cluster.events) {
     if (uid !== pod.metadata.uid) continue
     const key = [resourceVersion, type, reason, action].join()
-    const known = rows.get(key)
-    if (known) known.seriesCount = 2
+    const existing = rows.get(key)
+    if (existing) existing.seriesCount = 2
     else rows.set(key, { type, reason, message, action, reportingComponent })
   }
   return [...rows.values()]
 }
 
-/** A failure after which the Pod goes straight into back-off is logged twice. */
+/** Upstream logs a failure twice if the Pod goes directly to the backoff queue. */
 const asLogged = (move: Json): readonly Json[] =>
   move.event === 'ScheduleAttemptFailure' && move.queue === 'Backoff' ? [move, move] : [move]
 
-function decisionOf(cluster: Cluster, key: Key, story: Story, since: { attempts: number; moves: number }): Json {
+function decisionOf(cluster: Cluster, key: Key, history: PodHistory, since: { attempts: number; moves: number }): Json {
   const pod = collection(cluster, 'pods').get(key)
   const condition: Json = pod?.status?.conditions?.find(({ type }) => type === 'PodScheduled')
   return {
-    attempts: story.attempts.slice(since.attempts),
+    attempts: history.attempts.slice(since.attempts),
     ...(pod?.spec.nodeName && { node: pod.spec.nodeName }),
     ...(pod?.status?.nominatedNodeName && { nominatedNodeName: pod.status.nominatedNodeName }),
     ...(condition && {
@@ -502,19 +510,19 @@ function decisionOf(cluster: Cluster, key: Key, story: Story, since: { attempts:
       ),
     }),
     ...(pod && { events: eventsOf(cluster, pod) }),
-    moves: story.moves.slice(since.moves).flatMap(asLogged),
+    moves: history.moves.slice(since.moves).flatMap(asLogged),
   }
 }
 
-const TOLD_ANNOTATION = /^pv\.kubernetes\.io\/|selected-node$/
+const RECORDED_ANNOTATION = /^pv\.kubernetes\.io\/|selected-node$/
 
-/** Not when something was given, nor what uids are. */
+/** Masks allocation timestamps and UIDs. */
 const normalStatus = (status: Json): Json =>
   JSON.parse(JSON.stringify({ ...status }), (name, value) =>
     name === 'allocationTimestamp' ? '<time>' : name === 'uid' || name === 'shareID' ? '<uid>' : value,
   )
 
-/** What the Pod of a step brought along, as far as the recorder wrote it down: its devices, or else its volumes. */
+/** The recorded state of a Pod's dependencies: its ResourceClaims, or else the PVCs and PVs. */
 function storedIn(cluster: Cluster, pod: Manifest | undefined): Json {
   const resources = pod?.spec.resourceClaims
     ? ['resourceclaims.resource.k8s.io']
@@ -523,68 +531,69 @@ function storedIn(cluster: Cluster, pod: Manifest | undefined): Json {
     [...collection(cluster, resource).values()].sort((a, b) => (a.metadata.name < b.metadata.name ? -1 : 1)),
   )
   return rows.map(({ kind, metadata, spec, status }) => {
-    const told = Object.entries(metadata.annotations ?? {}).filter(([name]) => TOLD_ANNOTATION.test(name))
+    const summary = Object.entries(metadata.annotations ?? {}).filter(([name]) => RECORDED_ANNOTATION.test(name))
     const { namespace, name } = spec.claimRef ?? {}
     return {
       kind,
       name: metadata.name,
       status: normalStatus(status),
-      ...(told.length > 0 && { annotations: Object.fromEntries(told) }),
+      ...(summary.length > 0 && { annotations: Object.fromEntries(summary) }),
       ...(spec.volumeName && { volumeName: spec.volumeName }),
       ...(spec.claimRef && { claimRef: { namespace, name } }),
     }
   })
 }
 
-export function firstDifference(found: Json, wanted: Json, at: string): string | undefined {
-  if (isDeepStrictEqual(found, wanted)) return undefined
+export function firstDifference(found: Json, recordedValue: Json, at: string): string | undefined {
+  if (isDeepStrictEqual(found, recordedValue)) return undefined
   const isObject = (value: Json) => typeof value === 'object' && value !== null
-  if (!isObject(found) || !isObject(wanted))
-    return `${at}: ${JSON.stringify(found)} instead of ${JSON.stringify(wanted)}`
-  for (const field of new Set([...Object.keys(wanted), ...Object.keys(found)])) {
-    const difference = firstDifference(found[field], wanted[field], `${at}.${field}`)
+  if (!isObject(found) || !isObject(recordedValue))
+    return `${at}: ${JSON.stringify(found)} instead of ${JSON.stringify(recordedValue)}`
+  for (const field of new Set([...Object.keys(recordedValue), ...Object.keys(found)])) {
+    const difference = firstDifference(found[field], recordedValue[field], `${at}.${field}`)
     if (difference) return difference
   }
   return `${at}: order of fields`
 }
 
-/** Extenders are asked at the same time: whose answer comes first is a race. */
+/** Sorts extender scores, because extenders are called in parallel. */
 function withExtendersInOrder(attempt: Json): Json {
   const { extenders, ...rest } = attempt ?? {}
-  const place = ({ extender, node }: Json) => `${extender} ${node}`
-  const sorted = extenders?.toSorted((a: Json, b: Json) => (place(a) < place(b) ? -1 : 1))
+  const sortKey = ({ extender, node }: Json) => `${extender} ${node}`
+  const sorted = extenders?.toSorted((a: Json, b: Json) => (sortKey(a) < sortKey(b) ? -1 : 1))
   return sorted ? { ...rest, extenders: sorted } : attempt
 }
 
-/** The node of an attempt is compared as itself where nothing was left to a race, else as one of the best. */
-function compareAttempt(ours: Json, theirs: Json, exact: boolean, at: string): string | undefined {
-  const [found, wanted] = [ours, theirs].map(withExtendersInOrder)
-  if (wanted.outcome !== 'bound' || exact || !wanted.best) return firstDifference(found, wanted, at)
-  if (!wanted.best.includes(found?.node)) return `${at}.node: ${found?.node} is none of ${wanted.best}`
-  return firstDifference({ ...found, node: wanted.node }, wanted, at)
+/** The chosen node must match exactly in deterministic cases, and otherwise be one of the best. */
+function compareAttempt(actual: Json, expected: Json, exact: boolean, at: string): string | undefined {
+  const [found, recordedValue] = [actual, expected].map(withExtendersInOrder)
+  if (recordedValue.outcome !== 'bound' || exact || !recordedValue.best)
+    return firstDifference(found, recordedValue, at)
+  if (!recordedValue.best.includes(found?.node)) return `${at}.node: ${found?.node} is none of ${recordedValue.best}`
+  return firstDifference({ ...found, node: recordedValue.node }, recordedValue, at)
 }
 
 /**
- * A Pod that an extender has refused is tried again at once, because its own condition has changed. The recorder, who looked when the first
- * attempt was over, may have missed some of that.
+ * A Pod rejected by an extender is retried immediately, because its own condition changed. The recorder sampled after
+ * the first attempt, so the result is truncated to what it saw.
  */
-function asFarAsSeen(found: Json, wanted: Json): Json {
-  if (!wanted.attempts.at(-1)?.unschedulablePlugins?.includes('Extender')) return found
-  const seen = (field: string) => found[field].slice(0, wanted[field].length)
+function truncateToRecorded(found: Json, recordedValue: Json): Json {
+  if (!recordedValue.attempts.at(-1)?.unschedulablePlugins?.includes('Extender')) return found
+  const seen = (field: string) => found[field].slice(0, recordedValue[field].length)
   return { ...found, attempts: seen('attempts'), moves: seen('moves'), events: seen('events') }
 }
 
-function compareDecision(all: Json, wanted: Json, exact: boolean, at: string): string | undefined {
-  const found = asFarAsSeen(all, wanted)
-  const count = Math.max(found.attempts.length, wanted.attempts.length)
+function compareDecision(all: Json, recordedValue: Json, exact: boolean, at: string): string | undefined {
+  const found = truncateToRecorded(all, recordedValue)
+  const count = Math.max(found.attempts.length, recordedValue.attempts.length)
   for (let i = 0; i < count; i++) {
-    const difference = compareAttempt(found.attempts[i], wanted.attempts[i] ?? {}, exact, `${at}.attempts[${i}]`)
+    const difference = compareAttempt(found.attempts[i], recordedValue.attempts[i] ?? {}, exact, `${at}.attempts[${i}]`)
     if (difference) return difference
   }
-  return firstDifference({ ...found, attempts: [] }, { ...wanted, attempts: [] }, at)
+  return firstDifference({ ...found, attempts: [] }, { ...recordedValue, attempts: [] }, at)
 }
 
-function spacesOf({ preset, steps }: RecordedCase): ReadonlySet<string> {
+function namespacesOf({ preset, steps }: RecordedCase): ReadonlySet<string> {
   const objects = [...preset, ...steps.flatMap((step) => step.create ?? [])]
   return new Set(objects.flatMap((object) => namespaceOfManifest(object) ?? []))
 }
@@ -593,26 +602,25 @@ function compareStep(
   cluster: Cluster,
   observer: Observer,
   step: RecordedStep,
-  spaces: ReadonlySet<string>,
+  namespaces: ReadonlySet<string>,
   marks: ReadonlyMap<Key, { attempts: number; moves: number }>,
   exact: boolean,
   at: string,
 ): string | undefined {
-  for (const [key, wanted] of Object.entries(step.decisions ?? {})) {
+  for (const [key, recordedValue] of Object.entries(step.decisions ?? {})) {
     const found = decisionOf(cluster, key, observer.storyOf(key), marks.get(key) ?? { attempts: 0, moves: 0 })
-    const difference = compareDecision(found, wanted, exact, `${at} ${key}`)
+    const difference = compareDecision(found, recordedValue, exact, `${at} ${key}`)
     if (difference) return difference
   }
   return (
     (step.stored && firstDifference(storedIn(cluster, step.create), step.stored.map(normalStatus), `${at} stored`)) ??
-    (step.pods && firstDifference(podsInShort(cluster, spaces), step.pods, `${at} pods`)) ??
-    (step.preempted &&
-      firstDifference(withoutRaces(preempted(cluster)), withoutRaces(step.preempted), `${at} preempted`))
+    (step.pods && firstDifference(summarizePods(cluster, namespaces), step.pods, `${at} pods`)) ??
+    (step.preempted && firstDifference(sortVictims(preempted(cluster)), sortVictims(step.preempted), `${at} preempted`))
   )
 }
 
-/** Several extenders are asked at the same time, but of one Pod after the other. */
-const inOrder = (calls: readonly Json[]): Json =>
+/** Sorts the calls, because extenders are called in parallel. */
+const sortCalls = (calls: readonly Json[]): Json =>
   calls.map((call) => JSON.stringify(Object.entries(call).sort())).sort()
 
 function replaySteps(
@@ -621,12 +629,12 @@ function replaySteps(
   configuration: Configuration,
 ): string | undefined {
   const cluster = newCluster(configuration)
-  const exact = EXACT.has(recorded.family)
-  let wanted: RecordedStep | undefined
+  const exact = DETERMINISTIC_FAMILIES.has(recorded.family)
+  let recordedValue: RecordedStep | undefined
   const marks = new Map<Key, { attempts: number; moves: number }>()
   const observer = observe(cluster, (key, index) => {
     const from = marks.get(key)?.attempts ?? 0
-    return wanted?.decisions?.[key]?.attempts[index - from]
+    return recordedValue?.decisions?.[key]?.attempts[index - from]
   })
   for (const object of recorded.preset) {
     create(cluster, object)
@@ -634,25 +642,25 @@ function replaySteps(
   }
   runUntil(cluster, cluster.now + STEP)
   for (const [index, step] of steps.entries()) {
-    wanted = step
+    recordedValue = step
     marks.clear()
-    for (const [key, story] of observer.stories)
-      marks.set(key, { attempts: story.attempts.length, moves: story.moves.length })
+    for (const [key, history] of observer.stories)
+      marks.set(key, { attempts: history.attempts.length, moves: history.moves.length })
     if (step.create?.kind === 'Pod') marks.delete(`${namespaceOfManifest(step.create)}/${step.create.metadata.name}`)
     const isOver = () =>
       Object.entries(step.decisions ?? {}).every(
         ([key, { attempts }]) =>
           observer.storyOf(key).attempts.length - (marks.get(key)?.attempts ?? 0) >= attempts.length,
       )
-    const refusal = takeStep(cluster, step, isOver)
+    const failure = takeStep(cluster, step, isOver)
     const difference =
-      refusal ?? compareStep(cluster, observer, step, spacesOf(recorded), marks, exact, `step ${index}`)
+      failure ?? compareStep(cluster, observer, step, namespacesOf(recorded), marks, exact, `step ${index}`)
     if (difference) return difference
   }
-  return recorded.extenderCalls && firstDifference(inOrder(cluster.calls), inOrder(recorded.extenderCalls), 'calls')
+  return recorded.extenderCalls && firstDifference(sortCalls(cluster.calls), sortCalls(recorded.extenderCalls), 'calls')
 }
 
-/** Where the real scheduler's own runs differ a race decides, and any of the runs will do. */
+/** If the real scheduler's runs differed because of a race, matching any one is enough. */
 export function replayCase(recorded: RecordedCase, configuration: Configuration): ReplayedItem {
   const runs = [recorded.steps, ...(recorded.otherRuns ?? [])]
   const id = recorded.id

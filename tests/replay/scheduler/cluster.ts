@@ -1,6 +1,6 @@
 /**
- * A cluster that is just large enough for a scheduler: objects, the part of the API server that Pods pass through,
- * watches that tell at once, and an agenda. The scheduler in it is the real one.
+ * A minimal fake cluster around the simulator's scheduler: an object store, the API server logic that Pods need,
+ * instant watches and a timer queue.
  */
 
 import type { FieldError } from '../../../engine/api/field-error.ts'
@@ -36,7 +36,7 @@ import { type Agenda, emptyAgenda, nextDue, schedule, takeNext } from '../../../
 import { drawForSeed } from '../../../engine/std/draw.ts'
 import { type Millis, timestamp } from '../../../engine/std/time.ts'
 import type { Json } from './cases.ts'
-import { askExtender } from './extender.ts'
+import { callExtender } from './extender.ts'
 
 interface PodStatus {
   readonly phase?: string
@@ -45,7 +45,7 @@ interface PodStatus {
   readonly disruptionsAllowed?: number
 }
 
-/** What is read here of any kind; the rest of an object passes through. */
+/** The fields that this harness reads, across all kinds. Other fields pass through unchanged. */
 export type Manifest = KubeObject & {
   readonly spec: Partial<PodSpec> & {
     readonly priorityClassName?: string
@@ -59,17 +59,17 @@ export type Manifest = KubeObject & {
     readonly claimRef?: { readonly namespace: string; readonly name: string }
   }
   readonly status?: PodStatus | undefined
-  /** Of a PriorityClass. */
+  /** PriorityClass fields. */
   readonly value?: number
   readonly globalDefault?: boolean
   readonly preemptionPolicy?: string
-  /** Of a RuntimeClass. */
+  /** RuntimeClass fields. */
   readonly scheduling?: Pick<PodSpec, 'tolerations' | 'nodeSelector'>
   readonly overhead?: { readonly podFixed: Quantities }
 }
 
-/** Something that a controller has to look at. */
-export interface Concern {
+/** A key for a controller to reconcile. */
+export interface SyncRequest {
   readonly type: 'concern'
   readonly controller: Controller
   readonly key: Key
@@ -84,39 +84,39 @@ export interface RecordedEvent {
   readonly type: string
   readonly reason: string
   readonly message: string
-  /** None from those who still speak the older form of Events. */
+  /** null for components that emit core/v1 Events. */
   readonly action: string | null
   readonly reportingComponent: string
 }
 
 export interface Cluster {
-  /** Who works in it beside the scheduler. */
+  /** The controllers that run alongside the scheduler. */
   readonly controllers: readonly Controller[]
-  /** What each of them keeps in mind, by key. */
+  /** Each controller's state, by key. */
   readonly memories: Map<Controller, Map<Key, unknown>>
   now: Millis
   slice: Scheduler
-  agenda: Agenda<Fact | Concern>
+  agenda: Agenda<Fact | SyncRequest>
   readonly objects: Map<ResourceName, Map<Key, Manifest>>
   readonly events: RecordedEvent[]
-  /** What extenders were asked. */
+  /** The recorded extender calls. */
   readonly calls: Json[]
   revision: number
   uids: number
-  /** What is drawn where chance decides between equals. */
+  /** The random value used to break ties. */
   luck: number
-  /** Is told before a fact happens. */
+  /** Hook called before a fact is handled. */
   before: ((fact: Fact) => void) | undefined
-  /** Is told what a fact has led to. */
+  /** Hook called with the result of handling a fact. */
   watch:
-    | ((fact: Fact, before: Scheduler, after: Scheduler, orders: readonly Effect<SchedulerFact>[]) => void)
+    | ((fact: Fact, before: Scheduler, after: Scheduler, effects: readonly Effect<SchedulerFact>[]) => void)
     | undefined
-  /** May change what a fact has led to. */
+  /** Hook that can rewrite the result of handling a fact. */
   mend:
     | ((
         fact: Fact,
         slice: Scheduler,
-        orders: readonly Effect<SchedulerFact>[],
+        effects: readonly Effect<SchedulerFact>[],
       ) => readonly [Scheduler, readonly Effect<SchedulerFact>[]])
     | undefined
 }
@@ -169,14 +169,14 @@ export const namespaceOfManifest = ({ kind, metadata }: Manifest): string | unde
   CLUSTER_WIDE.has(kind) ? undefined : (metadata.namespace ?? 'default')
 
 export const collection = (cluster: Cluster, resource: ResourceName): Map<Key, Manifest> => {
-  const known = cluster.objects.get(resource)
-  if (known) return known
+  const existing = cluster.objects.get(resource)
+  if (existing) return existing
   const fresh = new Map<Key, Manifest>()
   cluster.objects.set(resource, fresh)
   return fresh
 }
 
-const later = (cluster: Cluster, delay: Millis, fact: Fact | Concern): void => {
+const scheduleAfter = (cluster: Cluster, delay: Millis, fact: Fact | SyncRequest): void => {
   cluster.agenda = schedule(cluster.agenda, cluster.now + delay, fact)
 }
 
@@ -199,24 +199,24 @@ export const viewOf = (cluster: Cluster): View => {
   }
 }
 
-/** How long a controller takes to hear of something and to write what it wants. */
-const REACTING: Millis = 5
+/** The delay between a change and a controller's reaction. */
+const REACTION_DELAY: Millis = 5
 
-/** The recorder had them look at everything each second. */
+/** The recorded controllers had a resync period of one second. */
 const RESYNC: Millis = 1000
 
-/** Of the controllers those work that provide what Pods bring along. */
+/** The controllers that provide volumes and resource claims for Pods. */
 const CONTROLLERS: readonly Controller[] = [volumeBinder, ephemeralVolumeController, resourceClaimController]
 
-function tell(cluster: Cluster, change: Change): void {
-  later(cluster, 0, { type: 'changes/delivered', changes: [change] })
+function dispatchChange(cluster: Cluster, change: Change): void {
+  scheduleAfter(cluster, 0, { type: 'changes/delivered', changes: [change] })
   const isNewOrGone = !change.before || !change.after
   for (const controller of cluster.controllers.filter(
     ({ predicates }) => isNewOrGone || predicates?.[change.resource] !== EXISTENCE,
   ))
     for (const key of controller.watches[change.resource]?.(change, viewOf(cluster)) ?? [])
-      later(cluster, REACTING, { type: 'concern', controller, key })
-  if (change.resource === 'pods') renewBudgets(cluster)
+      scheduleAfter(cluster, REACTION_DELAY, { type: 'concern', controller, key })
+  if (change.resource === 'pods') updateBudgets(cluster)
 }
 
 export function write(cluster: Cluster, resource: ResourceName, object: Manifest): Manifest {
@@ -224,7 +224,7 @@ export function write(cluster: Cluster, resource: ResourceName, object: Manifest
   const before = collection(cluster, resource).get(key)
   const stored = { ...object, metadata: { ...object.metadata, resourceVersion: String(++cluster.revision) } }
   collection(cluster, resource).set(key, stored)
-  tell(cluster, { resource, key, before, after: stored })
+  dispatchChange(cluster, { resource, key, before, after: stored })
   return stored
 }
 
@@ -233,11 +233,11 @@ export function dropObject(cluster: Cluster, resource: ResourceName, key: Key): 
   if (!before) return
   collection(cluster, resource).delete(key)
   cluster.revision++
-  tell(cluster, { resource, key, before, after: undefined })
+  dispatchChange(cluster, { resource, key, before, after: undefined })
 }
 
-/** The disruption controller's part. */
-function renewBudgets(cluster: Cluster): void {
+/** Updates PodDisruptionBudget status in place of the disruption controller. */
+function updateBudgets(cluster: Cluster): void {
   for (const [key, budget] of collection(cluster, 'poddisruptionbudgets.policy')) {
     const pods = [...collection(cluster, 'pods').values()].filter(
       (pod) =>
@@ -271,13 +271,13 @@ const SYSTEM_PRIORITIES: Readonly<Record<string, number>> = {
 }
 
 /** Admission: Priority, RuntimeClass, DefaultTolerationSeconds. */
-function admitted(cluster: Cluster, pod: Manifest): Manifest {
+function admitPod(cluster: Cluster, pod: Manifest): Manifest {
   const classes = [...collection(cluster, 'priorityclasses.scheduling.k8s.io').values()]
-  const named = pod.spec.priorityClassName as string | undefined
-  const chosen = named
-    ? classes.find(({ metadata }) => metadata.name === named)
-    : classes.find((one) => one.globalDefault)
-  const value = chosen?.value ?? SYSTEM_PRIORITIES[named ?? ''] ?? 0
+  const parseObjectRef = pod.spec.priorityClassName as string | undefined
+  const chosen = parseObjectRef
+    ? classes.find(({ metadata }) => metadata.name === parseObjectRef)
+    : classes.find((priorityClass) => priorityClass.globalDefault)
+  const value = chosen?.value ?? SYSTEM_PRIORITIES[parseObjectRef ?? ''] ?? 0
   const runtime = collection(cluster, 'runtimeclasses.node.k8s.io').get(pod.spec.runtimeClassName ?? '')
   const tolerations: (Toleration & { readonly tolerationSeconds?: number })[] = [
     ...(pod.spec.tolerations ?? []),
@@ -298,10 +298,10 @@ function admitted(cluster: Cluster, pod: Manifest): Manifest {
   return { ...pod, spec }
 }
 
-const invalid = (name: string, problems: readonly FieldError[]): Status => {
-  const texts = problems.map(({ field, message }) => `${field}: ${message}`)
+const invalid = (name: string, errors: readonly FieldError[]): Status => {
+  const texts = errors.map(({ field, message }) => `${field}: ${message}`)
   const text = texts.length === 1 ? texts[0]! : `[${texts.join(', ')}]`
-  const causes = problems.map(({ type, field, message }) => ({ reason: type, message, field }))
+  const causes = errors.map(({ type, field, message }) => ({ reason: type, message, field }))
   return failure(422, 'Invalid', `Pod "${name}" is invalid: ${text}`, { name, kind: 'Pod', causes })
 }
 
@@ -328,13 +328,16 @@ function kindContext(cluster: Cluster): KindContext {
   return { now, draw, get, list, dryRun: false, user: { name: 'recorder' } }
 }
 
-/** The status that the API server gives to what is new. */
-const withBeginning = (object: Manifest): Manifest =>
+/** Sets the initial status of a PersistentVolume or PersistentVolumeClaim. */
+const withInitialStatus = (object: Manifest): Manifest =>
   object.status === undefined && (object.kind === 'PersistentVolumeClaim' || object.kind === 'PersistentVolume')
     ? { ...object, status: { phase: 'Pending' } }
     : object
 
-/** Admission puts it on; the recorder had that plugin off where nobody would take it off again. */
+/**
+ * Applies TaintNodesByCondition admission. The recorder disabled it when no node lifecycle controller ran to remove the
+ * taint.
+ */
 function withTaint({ controllers }: Cluster, object: Manifest): Manifest {
   if (object.kind !== 'Node' || !controllers.includes(nodeLifecycleController)) return object
   return (taintNodesByCondition.mutate!({ object } as never, undefined as never, undefined as never) as RequestContext)
@@ -344,10 +347,10 @@ function withTaint({ controllers }: Cluster, object: Manifest): Manifest {
 function createPod(cluster: Cluster, object: Manifest): Status | undefined {
   const posted = withIdentity(cluster, object)
   const { status, ...rest } = posted
-  const filled = admitted(cluster, podKind.defaults!(rest as never) as never)
-  const prepared = podKind.prepareCreate!(filled as never, kindContext(cluster)) as unknown as Manifest
-  const problems = validatePod(prepared as never)
-  if (problems.length > 0) return invalid(object.metadata.name, problems)
+  const defaulted = admitPod(cluster, podKind.defaults!(rest as never) as never)
+  const prepared = podKind.prepareCreate!(defaulted as never, kindContext(cluster)) as unknown as Manifest
+  const errors = validatePod(prepared as never)
+  if (errors.length > 0) return invalid(object.metadata.name, errors)
   const scheduled = prepared.spec.nodeName
     ? withCondition(prepared, { type: 'PodScheduled', status: 'True' })
     : prepared
@@ -355,21 +358,21 @@ function createPod(cluster: Cluster, object: Manifest): Status | undefined {
   return undefined
 }
 
-/** What POST does, and the status that the recorder patches in after it. */
+/** Creates an object, including the status that the recorder patched in afterwards. */
 export function create(cluster: Cluster, object: Manifest): Status | undefined {
   if (object.kind === 'Pod') return createPod(cluster, object)
-  write(cluster, resourceOf(object.kind), withTaint(cluster, withBeginning(withIdentity(cluster, object))))
-  renewBudgets(cluster)
+  write(cluster, resourceOf(object.kind), withTaint(cluster, withInitialStatus(withIdentity(cluster, object))))
+  updateBudgets(cluster)
   return undefined
 }
 
-export interface Named {
+export interface ObjectRef {
   readonly resource: ResourceName
   readonly key: Key
 }
 
-/** `Pod default/a`, `Node n1` */
-export function named(text: string): Named {
+/** Parses a reference such as `Pod default/a` or `Node n1`. */
+export function parseObjectRef(text: string): ObjectRef {
   const [kind = '', key = ''] = text.split(' ')
   return { resource: resourceOf(kind), key }
 }
@@ -381,7 +384,7 @@ const PATCHES: Readonly<Record<string, (old: Manifest, body: Json) => Manifest>>
     strategicMerge(old as never, body, `core.v1.${old.kind}` as TypeName) as unknown as Manifest,
 }
 
-export function patch(cluster: Cluster, { resource, key }: Named, type: string, body: Json): void {
+export function patch(cluster: Cluster, { resource, key }: ObjectRef, type: string, body: Json): void {
   const old = collection(cluster, resource).get(key)!
   const patched = PATCHES[type]!(old, body)
   const changesSpec = resource === 'pods' && JSON.stringify(patched.spec) !== JSON.stringify(old.spec)
@@ -393,8 +396,8 @@ export function patch(cluster: Cluster, { resource, key }: Named, type: string, 
   )
 }
 
-/** A Pod on a node goes in its own time, unless it is forced. */
-export function deleteObject(cluster: Cluster, { resource, key }: Named, force = false): boolean {
+/** A running Pod is deleted gracefully unless `force` is set. */
+export function deleteObject(cluster: Cluster, { resource, key }: ObjectRef, force = false): boolean {
   const object = collection(cluster, resource).get(key)
   if (!object) return false
   const grace = resource === 'pods' ? (object.spec.terminationGracePeriodSeconds ?? 30) : 0
@@ -417,8 +420,8 @@ export function deleteObject(cluster: Cluster, { resource, key }: Named, force =
 
 function withCondition(object: Manifest, condition: PodCondition): Manifest {
   const others = (object.status?.conditions ?? []) as PodCondition[]
-  const known = others.some(({ type }) => type === condition.type)
-  const conditions = known ? others.map((c) => (c.type === condition.type ? condition : c)) : [...others, condition]
+  const existing = others.some(({ type }) => type === condition.type)
+  const conditions = existing ? others.map((c) => (c.type === condition.type ? condition : c)) : [...others, condition]
   return { ...object, status: { ...object.status, conditions } }
 }
 
@@ -442,7 +445,7 @@ function patchPodStatus(cluster: Cluster, key: Key, status: PodStatus): Status |
   return undefined
 }
 
-/** Refused if it was made of an older version. */
+/** Fails with a Conflict if the resourceVersion is stale. */
 function updateObject(
   cluster: Cluster,
   resource: ResourceName,
@@ -456,35 +459,35 @@ function updateObject(
   return undefined
 }
 
-/** Refused if it names another version. */
-function patchObject(cluster: Cluster, place: Named, body: Manifest): Status | undefined {
-  const stored = collection(cluster, place.resource).get(place.key)
-  if (!stored) return failure(404, 'NotFound', `${place.resource} "${place.key}" not found`)
+/** Fails with a Conflict if the patch specifies a different resourceVersion. */
+function patchObject(cluster: Cluster, ref: ObjectRef, body: Manifest): Status | undefined {
+  const stored = collection(cluster, ref.resource).get(ref.key)
+  if (!stored) return failure(404, 'NotFound', `${ref.resource} "${ref.key}" not found`)
   const { resourceVersion = stored.metadata.resourceVersion } = body.metadata ?? {}
   if (stored.metadata.resourceVersion !== resourceVersion) return failure(409, 'Conflict', 'modified')
-  patch(cluster, place, 'strategic', body)
+  patch(cluster, ref, 'strategic', body)
   return undefined
 }
 
 const withNamespace = (object: Manifest, namespace: string | undefined): Manifest =>
   ({ ...object, metadata: { ...object.metadata, ...(namespace && { namespace }) } }) as Manifest
 
-/** What is made without a name gets one. */
+/** Generates a name from `generateName` if the object has none. */
 const withName = (cluster: Cluster, object: Manifest): Manifest => {
   const { name = `${object.metadata.generateName}${cluster.uids}` } = object.metadata as Partial<Manifest['metadata']>
   return { ...object, metadata: { ...object.metadata, name } }
 }
 
-/** A plan ends with the first refusal; the key is looked at again when something changes, and after a while. */
-function attend(cluster: Cluster, concern: Concern): void {
-  const { controller, key } = concern
+/** Reconciles one key. The first failed request ends the sync and requeues the key. */
+function reconcileKey(cluster: Cluster, syncRequest: SyncRequest): void {
+  const { controller, key } = syncRequest
   const memory = cluster.memories.get(controller) ?? new Map<Key, unknown>()
   cluster.memories.set(controller, memory)
   for (const command of controller.reconcile(viewOf(cluster), key, memory.get(key))) {
     if (command.do === 'remember') memory.set(key, command.value)
-    if (command.do === 'lookAgain') later(cluster, Math.min(command.after, RESYNC), concern)
+    if (command.do === 'lookAgain') scheduleAfter(cluster, Math.min(command.after, RESYNC), syncRequest)
     if (command.do === 'record') record(cluster, { ...command, from: controller.eventSource! })
-    if (command.do === 'ask' && carryOut(cluster, command.ask)) return later(cluster, 1000, concern)
+    if (command.do === 'ask' && executeRequest(cluster, command.ask)) return scheduleAfter(cluster, 1000, syncRequest)
   }
 }
 
@@ -492,31 +495,31 @@ interface Binding {
   readonly target: { readonly name: string }
 }
 
-function carryOut(
+function executeRequest(
   cluster: Cluster,
   { verb, resource, subresource, namespace, name = '', body }: ApiRequest,
 ): Status | undefined {
   const key = keyFor(namespace, name)
-  const what = `${verb} ${resource}/${subresource ?? ''}`
+  const operation = `${verb} ${resource}/${subresource ?? ''}`
   if (verb === 'update') return updateObject(cluster, resource, body as Manifest, subresource)
-  if (what === 'create persistentvolumeclaims/' || what === 'create resourceclaims.resource.k8s.io/')
+  if (operation === 'create persistentvolumeclaims/' || operation === 'create resourceclaims.resource.k8s.io/')
     return create(cluster, withName(cluster, withNamespace(body as Manifest, namespace)))
-  if (what === 'patch nodes/') return patchObject(cluster, { resource, key }, body as Manifest)
-  if (what === 'create pods/binding') return bindPod(cluster, key, (body as unknown as Binding).target.name)
-  if (what === 'patch pods/status') return patchPodStatus(cluster, key, (body as Manifest).status ?? {})
-  if (what === 'delete pods/')
+  if (operation === 'patch nodes/') return patchObject(cluster, { resource, key }, body as Manifest)
+  if (operation === 'create pods/binding') return bindPod(cluster, key, (body as unknown as Binding).target.name)
+  if (operation === 'patch pods/status') return patchPodStatus(cluster, key, (body as Manifest).status ?? {})
+  if (operation === 'delete pods/')
     return deleteObject(cluster, { resource, key }) ? undefined : failure(404, 'NotFound', '')
-  throw new Error(`the scheduler asked to ${what}`)
+  throw new Error(`unsupported request: ${operation}`)
 }
 
 function record(
   cluster: Cluster,
-  { about, type, reason, message: words, filling, action = '', from }: EventSpec & { readonly from?: string },
+  { about, type, reason, message: template, filling, action = '', from }: EventSpec & { readonly from?: string },
 ): void {
   const reportingComponent = from ?? (about as Pod).spec.schedulerName ?? 'default-scheduler'
   const key = keyOf(about)
   const { uid, resourceVersion } = about.metadata
-  const message = formatEventMessage(words, filling, involvedObjectOf(about))
+  const message = formatEventMessage(template, filling, involvedObjectOf(about))
   cluster.events.push({
     about: key,
     uid,
@@ -529,59 +532,60 @@ function record(
   })
 }
 
-/** What an answer holds: the object as it is now, or why it is not what was wished. */
-function answerTo(cluster: Cluster, ask: ApiRequest): { readonly status: Status } | { readonly object?: Manifest } {
-  const status = carryOut(cluster, ask)
+/** Executes a request and returns the resulting object or the error Status. */
+function respondTo(cluster: Cluster, ask: ApiRequest): { readonly status: Status } | { readonly object?: Manifest } {
+  const status = executeRequest(cluster, ask)
   if (status) return { status }
   const all = collection(cluster, ask.resource)
   const object = ask.name === undefined ? [...all.values()].at(-1) : all.get(keyFor(ask.namespace, ask.name))
   return object ? { object } : {}
 }
 
-function obey(cluster: Cluster, order: Effect<SchedulerFact>): void {
-  if (order.do === 'record') record(cluster, order)
-  else if (order.do === 'after') later(cluster, order.delay, order.fact)
+function applyEffect(cluster: Cluster, effect: Effect<SchedulerFact>): void {
+  if (effect.do === 'record') record(cluster, effect)
+  else if (effect.do === 'after') scheduleAfter(cluster, effect.delay, effect.fact)
   else {
-    const answer = answerTo(cluster, order.ask)
-    if (order.tag !== undefined) later(cluster, 0, { type: 'response/arrived', tag: order.tag, ...answer })
+    const response = respondTo(cluster, effect.ask)
+    if (effect.tag !== undefined) scheduleAfter(cluster, 0, { type: 'response/arrived', tag: effect.tag, ...response })
   }
 }
 
-const atOf = (cluster: Cluster, luck: number): ClientContext => ({
+const atOf = (cluster: Cluster, randomValue: number): ClientContext => ({
   now: cluster.now,
-  draw: (...purpose) => (purpose.includes('which') ? luck : 0),
+  draw: (...purpose) => (purpose.includes('which') ? randomValue : 0),
   view: viewOf(cluster),
 })
 
-/** Whoever only wants to know what would happen asks without being written down. */
+/** Calls the fake extender. Omit `calls` for a dry run that is not recorded. */
 export const callIn =
   (cluster: Cluster, calls: Json[] = []): Call =>
-  (question) =>
-    askExtender(question, calls, (key, node) => bindPod(cluster, key, node))
+  (request) =>
+    callExtender(request, calls, (key, node) => bindPod(cluster, key, node))
 
-function step(cluster: Cluster, fact: Fact, luck: number, calls?: Json[]) {
-  const at = atOf(cluster, luck)
+function step(cluster: Cluster, fact: Fact, randomValue: number, calls?: Json[]) {
+  const at = atOf(cluster, randomValue)
   return cluster.slice.configuration
     ? configuredScheduler(cluster.slice, fact, at, callIn(cluster, calls))
     : scheduler(cluster.slice, fact, at)
 }
 
-/** The scheduler after a fact, if draws were like that. */
-export const wouldBe = (cluster: Cluster, fact: Fact, luck: number): Scheduler => step(cluster, fact, luck)[0]
+/** The scheduler's state after a fact, for a given random value. The result is not applied. */
+export const previewFact = (cluster: Cluster, fact: Fact, randomValue: number): Scheduler =>
+  step(cluster, fact, randomValue)[0]
 
-function happen(cluster: Cluster, fact: Fact): void {
+function handleFact(cluster: Cluster, fact: Fact): void {
   cluster.before?.(fact)
   const before = cluster.slice
-  let [slice, orders] = step(cluster, fact, cluster.luck, cluster.calls)
-  if (cluster.mend) [slice, orders] = cluster.mend(fact, slice, orders)
+  let [slice, effects] = step(cluster, fact, cluster.luck, cluster.calls)
+  if (cluster.mend) [slice, effects] = cluster.mend(fact, slice, effects)
   cluster.slice = slice
-  cluster.watch?.(fact, before, slice, orders)
+  cluster.watch?.(fact, before, slice, effects)
   if (slice.configuration)
-    [cluster.slice, orders] = applyExtenderBindings([slice, orders], atOf(cluster, 0), callIn(cluster, cluster.calls))
-  for (const order of orders) obey(cluster, order)
+    [cluster.slice, effects] = applyExtenderBindings([slice, effects], atOf(cluster, 0), callIn(cluster, cluster.calls))
+  for (const effect of effects) applyEffect(cluster, effect)
 }
 
-/** Lets everything happen that is due up to then. */
+/** Processes everything that is due up to `until`. */
 export function runUntil(cluster: Cluster, until: Millis): void {
   for (;;) {
     const due = nextDue(cluster.agenda)
@@ -589,8 +593,8 @@ export function runUntil(cluster: Cluster, until: Millis): void {
     const { item: fact, rest } = takeNext(cluster.agenda)!
     cluster.agenda = rest
     cluster.now = due
-    if (fact.type === 'concern') attend(cluster, fact)
-    else happen(cluster, fact)
+    if (fact.type === 'concern') reconcileKey(cluster, fact)
+    else handleFact(cluster, fact)
   }
   cluster.now = until
 }

@@ -1,6 +1,6 @@
 /**
- * The extender that the recorder ran beside the real scheduler: what it answers stands in the Pod's annotations. All that it was asked is
- * kept, as the recorder kept it. At any other address nobody listens.
+ * A fake of the scheduler extender that the recorder ran. The Pod's annotations determine its responses, and it logs
+ * calls in the recorder's format. Connections to any other port are refused.
  */
 import type { Key } from '../../../engine/api/object.ts'
 import type { Status } from '../../../engine/api/status.ts'
@@ -9,37 +9,37 @@ import type { Json } from './cases.ts'
 
 type Bind = (key: Key, node: string) => Status | undefined
 
-const notes = (body: Json, name: string): readonly string[] =>
-  (body.Pod.metadata.annotations?.[`ext/${name}`] ?? '').split(',').filter((one: string) => one !== '')
+const annotationValues = (body: Json, name: string): readonly string[] =>
+  (body.Pod.metadata.annotations?.[`ext/${name}`] ?? '').split(',').filter((entry: string) => entry !== '')
 
 const namesIn = ({ NodeNames, Nodes }: Json): readonly string[] =>
   NodeNames ?? Nodes.items.map(({ metadata }: Json) => metadata.name)
 
-interface Answered {
+interface ExtenderResult {
   readonly answer: Json
   readonly row: Json
 }
 
-function filter(body: Json): Answered {
+function filter(body: Json): ExtenderResult {
   const names = namesIn(body)
-  const saying = (name: string, reason: string) =>
-    Object.fromEntries(notes(body, name).flatMap((node) => (names.includes(node) ? [[node, reason]] : [])))
-  const [failed, never] = [saying('fail', 'not today'), saying('never', 'never here')]
-  const good = names.filter((name) => !(name in failed) && !(name in never))
-  const left = body.NodeNames
+  const failuresFrom = (name: string, reason: string) =>
+    Object.fromEntries(annotationValues(body, name).flatMap((node) => (names.includes(node) ? [[node, reason]] : [])))
+  const [failed, unresolvable] = [failuresFrom('fail', 'not today'), failuresFrom('never', 'never here')]
+  const good = names.filter((name) => !(name in failed) && !(name in unresolvable))
+  const remaining = body.NodeNames
     ? { NodeNames: good }
     : { Nodes: { items: body.Nodes.items.filter(({ metadata }: Json) => good.includes(metadata.name)) } }
   const error = body.Pod.metadata.annotations?.['ext/error'] ?? ''
   return {
-    answer: { FailedNodes: failed, FailedAndUnresolvableNodes: never, Error: error, ...left },
+    answer: { FailedNodes: failed, FailedAndUnresolvableNodes: unresolvable, Error: error, ...remaining },
     row: { nodes: [...names].sort(), good: [...good].sort() },
   }
 }
 
-function prioritize(body: Json): Answered {
+function prioritize(body: Json): ExtenderResult {
   const names = namesIn(body)
-  const wanted = Object.fromEntries(notes(body, 'scores').map((one) => one.split('=')))
-  const scoreOf = (name: string) => Number(wanted[name] ?? 0)
+  const scores = Object.fromEntries(annotationValues(body, 'scores').map((entry) => entry.split('=')))
+  const scoreOf = (name: string) => Number(scores[name] ?? 0)
   const sorted = [...names].sort()
   return {
     answer: names.map((name) => ({ Host: name, Score: scoreOf(name) })),
@@ -47,38 +47,38 @@ function prioritize(body: Json): Answered {
   }
 }
 
-function preempt(body: Json): Answered {
-  const asked = { ...body.NodeNameToMetaVictims, ...body.NodeNameToVictims }
-  const kept = notes(body, 'keep')
-  const left = Object.keys(asked).filter((node) => kept.length === 0 || kept.includes(node))
-  const victims = left.map((node) => {
-    const { Pods, NumPDBViolations } = asked[node]
+function preempt(body: Json): ExtenderResult {
+  const candidates = { ...body.NodeNameToMetaVictims, ...body.NodeNameToVictims }
+  const keep = annotationValues(body, 'keep')
+  const remaining = Object.keys(candidates).filter((node) => keep.length === 0 || keep.includes(node))
+  const victims = remaining.map((node) => {
+    const { Pods, NumPDBViolations } = candidates[node]
     return [node, { Pods: Pods.map((pod: Json) => ({ UID: pod.UID ?? pod.metadata.uid })), NumPDBViolations }]
   })
   return {
     answer: { NodeNameToMetaVictims: Object.fromEntries(victims) },
-    row: { nodes: Object.keys(asked).sort(), kept: left.sort() },
+    row: { nodes: Object.keys(candidates).sort(), kept: remaining.sort() },
   }
 }
 
-const VERBS: Readonly<Record<string, (body: Json) => Answered>> = { filter, prioritize, preempt }
+const VERBS: Readonly<Record<string, (body: Json) => ExtenderResult>> = { filter, prioritize, preempt }
 
-function answer(path: string, body: Json, calls: Json[], bind: Bind): Json {
+function handleCall(path: string, body: Json, calls: Json[], bind: Bind): Json {
   const verb = path.slice(path.lastIndexOf('/') + 1)
   if (verb === 'bind') {
     const { PodUID: _, ...row } = body
     calls.push({ path, ...row })
-    const refused = bind(`${body.PodNamespace}/${body.PodName}`, body.Node)
-    return refused ? { Error: JSON.stringify(refused).slice(0, 200) } : {}
+    const bindError = bind(`${body.PodNamespace}/${body.PodName}`, body.Node)
+    return bindError ? { Error: JSON.stringify(bindError).slice(0, 200) } : {}
   }
-  const answered = VERBS[verb]!(body)
+  const result = VERBS[verb]!(body)
   const keys = Object.keys(body).filter((field) => body[field] !== null)
-  calls.push({ path, keys: keys.sort(), pod: body.Pod.metadata.name, ...answered.row })
-  return answered.answer
+  calls.push({ path, keys: keys.sort(), pod: body.Pod.metadata.name, ...result.row })
+  return result.answer
 }
 
-export function askExtender({ url, body }: ExtenderRequest, calls: Json[], bind: Bind): ExtenderResponse {
+export function callExtender({ url, body }: ExtenderRequest, calls: Json[], bind: Bind): ExtenderResponse {
   const { hostname, port, pathname } = new URL(url)
   if (port !== '23009') return { problem: `dial tcp ${hostname}:${port}: connect: connection refused` }
-  return { code: 200, body: JSON.stringify(answer(pathname, JSON.parse(body), calls, bind)) }
+  return { code: 200, body: JSON.stringify(handleCall(pathname, JSON.parse(body), calls, bind)) }
 }

@@ -1,7 +1,7 @@
 /**
- * Scenarios over time: when a Pod is tried, what moves it between the queues, what it is told. Of the real scheduler's
- * log those lines are compared that say so, Pod by Pod and in order, each within the tolerance of its time after the
- * act before it. At which part of a second the recording began is not known, and clocks of one second decide by it, so
+ * Replays timed scheduling queue scenarios: when a Pod is attempted, which events move it between queues, and the
+ * failure messages. The relevant lines of the real scheduler's log are compared per Pod, in order, each within a
+ * tolerance of its delay after the preceding action. The phase of the scheduler's one-second timers is unknown, so
  * several are tried.
  */
 import { isDeepStrictEqual } from 'node:util'
@@ -17,14 +17,14 @@ import {
   create,
   deleteObject,
   type Manifest,
-  named,
   newCluster,
+  parseObjectRef,
   patch,
   runUntil,
 } from './cluster.ts'
 import { compareNodes, type NodeRow, watchNodes } from './nodes.ts'
 
-interface Act {
+interface Action {
   readonly at: number
   readonly create?: Manifest
   readonly delete?: string
@@ -43,12 +43,12 @@ export interface RecordedScenario {
   readonly id: string
   readonly config: string
   readonly preset: readonly Manifest[]
-  readonly acts: readonly Act[]
+  readonly acts: readonly Action[]
   readonly seconds: number
   readonly runs: readonly Run[]
 }
 
-/** A line of the log, when it came after the latest act. */
+/** A log line, with its delay after the latest action. */
 interface Row {
   readonly pod: Key
   readonly act: number
@@ -58,9 +58,9 @@ interface Row {
 
 const NO_NODES = 'Unable to schedule pod; no nodes are registered to the cluster; waiting'
 
-/** What the lines that are compared say. */
-const READ: Readonly<Record<string, (line: Json) => Json | undefined>> = {
-  // A failure is logged once more where a Pod goes straight into back-off.
+/** Extracts the compared fields, by log message. */
+const LOG_PARSERS: Readonly<Record<string, (line: Json) => Json | undefined>> = {
+  // Upstream logs a failure a second time if the Pod goes directly to the backoff queue.
   'Pod moved to an internal scheduling queue': ({ event, queue, schedulingCycle }) =>
     event === 'ScheduleAttemptFailure' && schedulingCycle === undefined ? undefined : { event, queue },
   'Pod moved to an internal scheduling queue, because the pod is gated': ({ event, queue }) => ({
@@ -81,22 +81,22 @@ const READ: Readonly<Record<string, (line: Json) => Json | undefined>> = {
 
 function rowsOf(timeline: readonly Json[]): readonly Row[] {
   const rows: Row[] = []
-  let [act, began] = [-1, 0]
+  let [act, actionTime] = [-1, 0]
   for (const line of timeline) {
-    if (line.act !== undefined) [act, began] = [line.act, line.ms]
-    const says = line.msg && READ[line.msg]?.(line)
-    if (says) rows.push({ pod: line.pod, act, after: line.ms - began, says })
+    if (line.act !== undefined) [act, actionTime] = [line.act, line.ms]
+    const fields = line.msg && LOG_PARSERS[line.msg]?.(line)
+    if (fields) rows.push({ pod: line.pod, act, after: line.ms - actionTime, says: fields })
   }
   return rows
 }
 
-function perform(cluster: Cluster, act: Act): void {
+function perform(cluster: Cluster, act: Action): void {
   if (act.create) create(cluster, act.create)
-  else if (act.delete) deleteObject(cluster, named(act.delete), act.delete.startsWith('Pod '))
-  else if (act.patch) patch(cluster, named(act.patch), act.type ?? 'merge', act.body)
+  else if (act.delete) deleteObject(cluster, parseObjectRef(act.delete), act.delete.startsWith('Pod '))
+  else if (act.patch) patch(cluster, parseObjectRef(act.patch), act.type ?? 'merge', act.body)
 }
 
-/** Turns what the observer sees into rows as it happens. */
+/** Converts the observer's records into rows as they happen. */
 function watchRows(cluster: Cluster, observer: Observer, clock: () => { act: number; began: Millis }): readonly Row[] {
   const rows: Row[] = []
   const seen = new Map<Key, { attempts: number; moves: number }>()
@@ -105,19 +105,20 @@ function watchRows(cluster: Cluster, observer: Observer, clock: () => { act: num
   cluster.watch = (fact, before, after, orders) => {
     inner(fact, before, after, orders)
     for (const [pod, { attempts, moves }] of observer.stories) {
-      const known = seen.get(pod) ?? { attempts: 0, moves: 0 }
-      const add = (says: Json) => rows.push({ pod, act: clock().act, after: cluster.now - clock().began, says })
-      for (const told of attempts.slice(known.attempts)) {
+      const counts = seen.get(pod) ?? { attempts: 0, moves: 0 }
+      const add = (fields: Json) =>
+        rows.push({ pod, act: clock().act, after: cluster.now - clock().began, says: fields })
+      for (const attempt of attempts.slice(counts.attempts)) {
         add({ tried: true })
-        if (told.outcome === 'unschedulable') add({ message: told.message })
-        else if (told.outcome === 'error') add({ error: told.message })
-        else waiting.push({ pod, told })
+        if (attempt.outcome === 'unschedulable') add({ message: attempt.message })
+        else if (attempt.outcome === 'error') add({ error: attempt.message })
+        else waiting.push({ pod, told: attempt })
       }
-      const isDone = (one: (typeof waiting)[number]) => one.pod === pod && one.told.outcome === 'bound'
-      for (const { told } of waiting.filter(isDone))
-        add({ node: told.node, evaluatedNodes: told.evaluated, feasibleNodes: told.feasibleCount })
-      waiting = waiting.filter((one) => !isDone(one))
-      for (const move of moves.slice(known.moves)) add(move)
+      const isDone = (entry: (typeof waiting)[number]) => entry.pod === pod && entry.told.outcome === 'bound'
+      for (const { told: attempt } of waiting.filter(isDone))
+        add({ node: attempt.node, evaluatedNodes: attempt.evaluated, feasibleNodes: attempt.feasibleCount })
+      waiting = waiting.filter((entry) => !isDone(entry))
+      for (const move of moves.slice(counts.moves)) add(move)
       seen.set(pod, { attempts: attempts.length, moves: moves.length })
     }
   }
@@ -143,17 +144,17 @@ function replay(
   runUntil(cluster, cluster.now + 60_000)
   const begin = cluster.now
   let act = -1
-  let began = begin
-  const rows = watchRows(cluster, observer, () => ({ act, began }))
+  let actionTime = begin
+  const rows = watchRows(cluster, observer, () => ({ act, began: actionTime }))
   const nodes = watchNodes(cluster)
-  scenario.acts.forEach((one, index) => {
+  scenario.acts.forEach((entry, index) => {
     const at = acts[index]
     if (at === undefined) return
     runUntil(cluster, begin + at - 1)
     cluster.now = begin + at
     act = index
-    began = begin + at
-    perform(cluster, one)
+    actionTime = begin + at
+    perform(cluster, entry)
   })
   runUntil(cluster, begin + scenario.seconds * 1000)
   const pods = [...collection(cluster, 'pods')]
@@ -173,41 +174,44 @@ function replay(
 }
 
 const TOLERANCE: Millis = 50
-/** A clock of one second, whose phase is tried in tenths. */
+/** The tolerance for one-second timers, whose phase is tried in steps of 100 ms. */
 const CLOCK_TOLERANCE: Millis = 150
 
-const rowText = ({ act, after, says }: Row): string => `${JSON.stringify(says)} ${after} ms after act ${act}`
+const rowText = ({ act, after, says: fields }: Row): string => `${JSON.stringify(fields)} ${after} ms after act ${act}`
 
-function compareRows(found: readonly Row[], wanted: readonly Row[]): string | undefined {
-  for (const pod of new Set([...wanted, ...found].map((row) => row.pod))) {
-    const [ours, theirs] = [found, wanted].map((rows) => rows.filter((row) => row.pod === pod)) as [Row[], Row[]]
-    for (let i = 0; i < Math.max(ours.length, theirs.length); i++) {
-      const [one, other] = [ours[i], theirs[i]]
-      const same = one && other && isDeepStrictEqual(one.says, other.says) && one.act === other.act
-      const late = one && other && other.after - one.after
-      if (same && late! <= CLOCK_TOLERANCE && late! >= -TOLERANCE) continue
-      return `${pod} row ${i}: ${one ? rowText(one) : 'nothing'} instead of ${other ? rowText(other) : 'nothing'}`
+function compareRows(found: readonly Row[], expected: readonly Row[]): string | undefined {
+  for (const pod of new Set([...expected, ...found].map((row) => row.pod))) {
+    const [actualRows, expectedRows] = [found, expected].map((rows) => rows.filter((row) => row.pod === pod)) as [
+      Row[],
+      Row[],
+    ]
+    for (let i = 0; i < Math.max(actualRows.length, expectedRows.length); i++) {
+      const [entry, other] = [actualRows[i], expectedRows[i]]
+      const same = entry && other && isDeepStrictEqual(entry.says, other.says) && entry.act === other.act
+      const delay = entry && other && other.after - entry.after
+      if (same && delay! <= CLOCK_TOLERANCE && delay! >= -TOLERANCE) continue
+      return `${pod} row ${i}: ${entry ? rowText(entry) : 'nothing'} instead of ${other ? rowText(other) : 'nothing'}`
     }
   }
   return undefined
 }
 
 const orderOfAttempts = (rows: readonly Row[]): readonly Key[] =>
-  rows.filter(({ says }) => says.tried).map(({ pod }) => pod)
+  rows.filter(({ says: fields }) => fields.tried).map(({ pod }) => pod)
 
 function compareRun(found: Replayed, run: Run): string | undefined {
-  const wanted = rowsOf(run.timeline)
+  const expected = rowsOf(run.timeline)
   return (
-    compareRows(found.rows, wanted) ??
+    compareRows(found.rows, expected) ??
     compareNodes(found.nodes, run.timeline) ??
-    firstDifference(orderOfAttempts(found.rows), orderOfAttempts(wanted), 'order') ??
+    firstDifference(orderOfAttempts(found.rows), orderOfAttempts(expected), 'order') ??
     firstDifference(found.end, run.end, 'end') ??
     firstDifference(found.events, run.events, 'events')
   )
 }
 
 const TENTHS: readonly Millis[] = Array.from({ length: 10 }, (_, i) => i * 100)
-/** The clock that looks after forgotten Pods ticks every thirty seconds. */
+/** Pods left in the unschedulable queue are flushed every 30 seconds. */
 const HALF_MINUTE: readonly Millis[] = Array.from({ length: 30 }, (_, i) => i * 1000)
 
 export function replayScenario(
