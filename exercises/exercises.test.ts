@@ -56,7 +56,7 @@ function prove(folder: string): void {
     return known
   }
 
-  test(`${exercise.id}: the scene is as told, and nothing is met at the start`, () => {
+  test(`${exercise.id}: the scene is as described, and no task is met at the start`, () => {
     const world = usual()
     expect(verifyScene(exercise, world)).toBeUndefined()
     expect(graded(exercise, world, world).tasks.filter(({ state }) => state === 'met')).toEqual([])

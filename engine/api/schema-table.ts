@@ -10,7 +10,7 @@ import { memoize } from '../std/memoize.ts'
 import type { ResourceName } from './object.ts'
 import generated from './schema.generated.json' with { type: 'json' }
 import type { Field, FieldType, ObjectType, ServedKind, Subresource, TypeName } from './schema.ts'
-import otherGroups from './schema-seldom.generated.json' with { type: 'json' }
+import otherGroups from './schema-other-groups.generated.json' with { type: 'json' }
 import { type GroupVersionContext, typeFromLine, typeNameOf } from './schema-text.ts'
 
 /** Types and enumerations by group and version: `core.v1`. */

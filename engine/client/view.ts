@@ -25,14 +25,14 @@ export interface ViewContext extends At {
 
 interface StoreView extends View {
   readonly store: Store
-  readonly told: Store
+  readonly observedStore: Store
 }
 
 const storeOf = (view: View): Store => (view as StoreView).store
 
 /** A view is created for every fact, so views share their methods and read state from `this`. */
 function heard(this: View): View {
-  return viewOf((this as StoreView).told, this)
+  return viewOf((this as StoreView).observedStore, this)
 }
 
 function get<T extends KubeObject>(this: View, resource: ResourceName, key: Key): T | undefined {
@@ -56,7 +56,19 @@ function by<T extends KubeObject>(this: View, resource: ResourceName, index: str
 }
 
 export function viewOf(store: Store, { now, draw, getAggregated }: ViewContext, observed = store): View {
-  const view: StoreView = { now, draw, getAggregated, store, told: observed, heard, get, version, parts, list, by }
+  const view: StoreView = {
+    now,
+    draw,
+    getAggregated,
+    store,
+    observedStore: observed,
+    heard,
+    get,
+    version,
+    parts,
+    list,
+    by,
+  }
   return view
 }
 

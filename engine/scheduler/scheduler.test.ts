@@ -199,28 +199,28 @@ const podOptions = fc.record<PodOptions>({
 })
 
 type Action =
-  | { readonly does: 'node'; readonly which: number; readonly wish: NodeOptions | undefined }
-  | { readonly does: 'pod'; readonly which: number; readonly wish: PodOptions | undefined }
+  | { readonly does: 'node'; readonly which: number; readonly options: NodeOptions | undefined }
+  | { readonly does: 'pod'; readonly which: number; readonly options: PodOptions | undefined }
 
 const action: fc.Arbitrary<Action> = fc.oneof(
   fc.record({
     does: fc.constant('node' as const),
     which: fc.nat(5),
-    wish: fc.option(nodeOptions, { nil: undefined, freq: 4 }),
+    options: fc.option(nodeOptions, { nil: undefined, freq: 4 }),
   }),
   fc.record({
     does: fc.constant('pod' as const),
     which: fc.nat(15),
-    wish: fc.option(podOptions, { nil: undefined, freq: 6 }),
+    options: fc.option(podOptions, { nil: undefined, freq: 6 }),
   }),
 )
 
 function perform(world: World, actions: readonly Action[]): void {
-  for (const { does, which, wish } of actions) {
-    if (does === 'node') world.write('nodes', `n${which}`, wish && nodeOf(`n${which}`, wish))
-    else if (!wish) world.write('pods', `default/p${which}`, undefined)
+  for (const { does, which, options } of actions) {
+    if (does === 'node') world.write('nodes', `n${which}`, options && nodeOf(`n${which}`, options))
+    else if (!options) world.write('pods', `default/p${which}`, undefined)
     else if (!world.objects.has(`pods default/p${which}`))
-      world.write('pods', `default/p${which}`, podOf(`p${which}`, wish))
+      world.write('pods', `default/p${which}`, podOf(`p${which}`, options))
     world.runUntil(world.now + 400)
   }
 }
@@ -231,12 +231,12 @@ const ANTI_AFFINE_POD: PodOptions = { ...PLAIN_POD, cpu: 0, rule: 'away' }
 
 /** p0 preempts p2 and is nominated to its node, while p1 is still pending. */
 const NOMINATION_SCENARIO: readonly Action[] = [
-  { does: 'pod', which: 0, wish: { ...ANTI_AFFINE_POD, priority: 10 } },
-  { does: 'pod', which: 1, wish: ANTI_AFFINE_POD },
-  { does: 'node', which: 0, wish: PLAIN_NODE },
-  { does: 'pod', which: 2, wish: { ...ANTI_AFFINE_POD, rule: 'none' } },
-  { does: 'node', which: 1, wish: PLAIN_NODE },
-  { does: 'pod', which: 3, wish: undefined },
+  { does: 'pod', which: 0, options: { ...ANTI_AFFINE_POD, priority: 10 } },
+  { does: 'pod', which: 1, options: ANTI_AFFINE_POD },
+  { does: 'node', which: 0, options: PLAIN_NODE },
+  { does: 'pod', which: 2, options: { ...ANTI_AFFINE_POD, rule: 'none' } },
+  { does: 'node', which: 1, options: PLAIN_NODE },
+  { does: 'pod', which: 3, options: undefined },
 ]
 
 test('cached plugin results never change a scheduling decision', () => {

@@ -1,5 +1,5 @@
 /**
- * `npm run generate` writes engine/api/schema.generated.json, schema-seldom.generated.json and types.generated.ts from published packages;
+ * `npm run generate` writes engine/api/schema.generated.json, schema-other-groups.generated.json and types.generated.ts from published packages;
  * `npm run generate -- --descriptions OUT.json` writes the field descriptions of the installed kubernetes-models
  * package, which are not committed.
  */
@@ -30,7 +30,7 @@ function writeStructure(): void {
   })
   const [core, additional] = splitSchema(schema)
   writeFileSync(new URL('schema.generated.json', API), `${JSON.stringify(core, null, 1)}\n`)
-  writeFileSync(new URL('schema-seldom.generated.json', API), `${JSON.stringify(additional, null, 1)}\n`)
+  writeFileSync(new URL('schema-other-groups.generated.json', API), `${JSON.stringify(additional, null, 1)}\n`)
   writeFileSync(new URL('types.generated.ts', API), typesText(schema))
   process.stderr.write(`${Object.keys(schema.types).length} types, ${schema.kinds.length} kinds\n`)
 }

@@ -88,7 +88,7 @@ interface OpenWatch {
   readonly form: ResponseFormat
   readonly include: IncludeObject | undefined
   /** Watch events received since the session last read them. */
-  readonly told: readonly unknown[]
+  readonly receivedEvents: readonly unknown[]
 }
 
 /** The state of a session being replayed. */
@@ -340,14 +340,14 @@ function send(state: ReplayState, request: RecordedRequest): HttpResponse {
 function pollWatch(state: ReplayState, open: OpenWatch): OpenWatch {
   const [watch, events] = nextEvents(open.watch, state.world.server.store, state.now)
   const delivered = transformWatchEvents(events, open.watch, open.form, state.now, open.include)
-  return { ...open, watch, told: [...open.told, ...delivered] }
+  return { ...open, watch, receivedEvents: [...open.receivedEvents, ...delivered] }
 }
 
 function pollWatches(state: ReplayState): void {
   for (const [name, open] of state.watches) state.watches.set(name, pollWatch(state, open))
 }
 
-const watchOf = ({ watch }: HttpResponse): OpenWatch => ({ ...watch!, told: [] })
+const watchOf = ({ watch }: HttpResponse): OpenWatch => ({ ...watch!, receivedEvents: [] })
 
 function replayRequest(state: ReplayState, { request, response, watch: name }: Step): string | undefined {
   const actual = send(state, request!)
@@ -356,7 +356,7 @@ function replayRequest(state: ReplayState, { request, response, watch: name }: S
     state.watches.set(name, watchOf(actual))
     return matchResponse(response!, actual, state.bindings)
   }
-  const { told: delivered } = pollWatch(state, watchOf(actual))
+  const { receivedEvents: delivered } = pollWatch(state, watchOf(actual))
   const body = (delivered.length === 1 ? delivered[0] : delivered) as HttpResponse['body']
   return matchResponse(response!, { ...actual, body }, state.bindings)
 }
@@ -403,11 +403,15 @@ function events(state: ReplayState, step: Step): string | undefined {
   if (!state.watches.has(name)) return `no watch ${name}`
   if (step.ended) untilEnded(state, name)
   const open = state.watches.get(name)!
-  state.watches.set(name, { ...open, told: [] })
+  state.watches.set(name, { ...open, receivedEvents: [] })
   return matchEvents(open, step, state.bindings)
 }
 
-function matchEvents({ told: delivered, watch }: OpenWatch, step: Step, bindings: Bindings): string | undefined {
+function matchEvents(
+  { receivedEvents: delivered, watch }: OpenWatch,
+  step: Step,
+  bindings: Bindings,
+): string | undefined {
   const got = step.got ?? []
   if (delivered.length !== got.length)
     return `events: expected ${got.length}, got ${delivered.length}: ${JSON.stringify(delivered).slice(0, 300)}`

@@ -74,7 +74,7 @@ export interface CrdInfo {
    * The kinds shown in discovery: none until the CRD is established, and without create, update and patch while it
    * terminates.
    */
-  readonly told: readonly ServedKind[]
+  readonly discoverableKinds: readonly ServedKind[]
   readonly strategies: ReadonlyMap<ServedKind, AnyStrategy>
 }
 
@@ -90,7 +90,7 @@ export const crdInfoOf = memoize((definition: CustomResourceDefinition): CrdInfo
   const discoverable = isTerminating ? kinds.map((kind) => ({ ...kind, verbs: TERMINATING_VERBS })) : kinds
   return {
     kinds,
-    told: isEstablished ? discoverable : [],
+    discoverableKinds: isEstablished ? discoverable : [],
     strategies: new Map(kinds.map((kind) => [kind, customStrategy(definition, kind)])),
   }
 })
@@ -124,7 +124,7 @@ const byGroupAndPriority = (a: ServedKind, b: ServedKind): number =>
 
 /** Kinds for discovery, by group and version priority. */
 export const discovered = (definitions: readonly CustomResourceDefinition[]): readonly ServedKind[] =>
-  definitions.flatMap((definition) => crdInfoOf(definition).told).sort(byGroupAndPriority)
+  definitions.flatMap((definition) => crdInfoOf(definition).discoverableKinds).sort(byGroupAndPriority)
 
 export const shapeOf = memoize((kind: CustomKind): Shape => customShape(schemaOf(kind)))
 

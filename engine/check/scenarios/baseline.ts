@@ -27,7 +27,7 @@ export interface Excluded {
 }
 
 /** A Deployment's default progressDeadlineSeconds. */
-const PATIENCE = minutes(10)
+const STALL_TIMEOUT = minutes(10)
 
 /** Two sync periods of the HorizontalPodAutoscaler. */
 const AUTOSCALER_DELAY = seconds(30)
@@ -70,11 +70,11 @@ function isWithinAutoscalerRange(world: World, workload: Workload): boolean {
 }
 
 /** Ready is not yet steady: an autoscaler may still raise the replicas to its minimum, and a Pod without probes may still be starting. */
-function warmUp(deployed: Deployed, ready: readonly Workload[], patience: Millis): World {
+function warmUp(deployed: Deployed, ready: readonly Workload[], stallTimeout: Millis): World {
   const scaled = runUntil(deployed.world, AUTOSCALER_DELAY, (world) =>
     ready.every((workload) => isWithinAutoscalerRange(world, workload)),
   )
-  const complete = runUntil(scaled, patience, (world) => readyAmong(world, ready).length === ready.length)
+  const complete = runUntil(scaled, stallTimeout, (world) => readyAmong(world, ready).length === ready.length)
   const startup = longestStartup(deployed)
   const started = startup === 0 ? complete : run(complete, complete.now + startup + seconds(5))
   const routes = ready.flatMap((workload) => routesOf(started, workload))
@@ -96,9 +96,9 @@ function lateCause(baseline: Baseline, track: Track, isReady: boolean): Cause | 
 export function establishBaseline(deployed: Deployed): { baseline: Baseline; excluded: readonly Excluded[] } {
   const workloads = workloadsOf(deployed.applied)
   const wasReady = new Set(workloads.filter(({ applied }) => deployed.verdicts.get(applied) === 'ready'))
-  const patience = PATIENCE + longestDelay(deployed, workloads)
-  const world = warmUp(deployed, [...wasReady], patience)
-  const empty: Baseline = { deployed, world, subjects: [], patience, hasInferredNodes: deployed.hasInferredNodes }
+  const stallTimeout = STALL_TIMEOUT + longestDelay(deployed, workloads)
+  const world = warmUp(deployed, [...wasReady], stallTimeout)
+  const empty: Baseline = { deployed, world, subjects: [], stallTimeout, hasInferredNodes: deployed.hasInferredNodes }
 
   const isReady = new Set(readyAmong(world, workloads))
   const [subjects, excluded]: [Subject[], Excluded[]] = [[], []]

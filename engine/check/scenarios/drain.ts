@@ -36,14 +36,14 @@ const remaining = ({ initialPods, pods }: Track, node: string): readonly Pod[] =
   )
 
 /** Evicts until the judged Pods are gone or stuck. Returns the API server's last refusal for each Pod, by uid. */
-function evictAll({ patience }: Baseline, monitor: Monitor, node: string): ReadonlyMap<string, string> {
+function evictAll({ stallTimeout }: Baseline, monitor: Monitor, node: string): ReadonlyMap<string, string> {
   const targets = new Set(
     allPods(monitor.world).flatMap((pod) => (nodeOf(pod) === node && isEvictable(pod) ? pod.metadata.uid : [])),
   )
   const refusals = new Map<string, string>()
   const unfinished = (): readonly Track[] => monitor.tracks.filter((track) => remaining(track, node).length > 0)
-  const deadline = monitor.world.now + patience * (targets.size + 1)
-  const isProgressing = ({ progressAt }: Track): boolean => monitor.world.now - progressAt < patience
+  const deadline = monitor.world.now + stallTimeout * (targets.size + 1)
+  const isProgressing = ({ progressAt }: Track): boolean => monitor.world.now - progressAt < stallTimeout
   while (unfinished().some(isProgressing) && monitor.world.now < deadline) {
     let { world } = monitor
     for (const pod of allPods(world).filter((one) => targets.has(one.metadata.uid) && !isDeleting(one))) {
@@ -82,7 +82,7 @@ function drainNode(baseline: Baseline, domain: Domain): readonly Observation[] {
   // Replacements that can run elsewhere are scheduled before the node returns.
   runMonitored(monitor, monitor.world.now + RETRY)
   intervene(monitor, setUnschedulable(monitor.world, node, false))
-  runToCompletion(monitor, baseline.patience, (track) => isRecovered(monitor, track))
+  runToCompletion(monitor, baseline.stallTimeout, (track) => isRecovered(monitor, track))
   return monitor.tracks.map((track) => {
     const verdict = judgeAvailability(trial, track, { whyNoReplica: () => redundancyCause(baseline, track, domain) })
     const problems = blocked.get(track) ?? recoveryProblems(trial, track)

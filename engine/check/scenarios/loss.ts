@@ -62,7 +62,9 @@ function simulate(baseline: Baseline, domain: Domain): Monitor {
   )
   const isSettled = (track: Track): boolean =>
     waitsForNode(track, domain) ? liveReplicas(monitor.world, track).length > 0 : isRecovered(monitor, track)
-  runMonitored(monitor, monitor.startedAt + TIME_TO_REPLACE + baseline.patience, () => monitor.tracks.every(isSettled))
+  runMonitored(monitor, monitor.startedAt + TIME_TO_REPLACE + baseline.stallTimeout, () =>
+    monitor.tracks.every(isSettled),
+  )
   return monitor
 }
 

@@ -217,16 +217,16 @@ export function isRecovered({ world, proxyQueue }: Monitor, track: Track): boole
   return isComplete && !isTerminating && !openOutage(track) && proxyQueue.length === 1
 }
 
-/** A controller that replaces Pods for ever makes progress in the sense below, and is stopped after this many times the patience. */
-const MAX_PATIENCE_FACTOR = 50
+/** A controller that replaces Pods for ever makes progress in the sense below, and is stopped after this many times the stall timeout. */
+const MAX_TIMEOUT_FACTOR = 50
 
-/** Runs until every track is done, or those that are not have neither gained nor lost a Pod for `patience`. */
-export function runToCompletion(monitor: Monitor, patience: Millis, isDone: (track: Track) => boolean): void {
+/** Runs until every track is done, or those that are not have neither gained nor lost a Pod for `stallTimeout`. */
+export function runToCompletion(monitor: Monitor, stallTimeout: Millis, isDone: (track: Track) => boolean): void {
   const begin = monitor.world.now
-  const end = begin + MAX_PATIENCE_FACTOR * patience
+  const end = begin + MAX_TIMEOUT_FACTOR * stallTimeout
   for (;;) {
     const unfinished = monitor.tracks.filter((track) => !isDone(track))
-    const limit = Math.min(end, Math.max(begin, ...unfinished.map(({ progressAt }) => progressAt)) + patience)
+    const limit = Math.min(end, Math.max(begin, ...unfinished.map(({ progressAt }) => progressAt)) + stallTimeout)
     if (unfinished.length === 0 || monitor.world.now >= limit) return
     advance(monitor, limit)
   }

@@ -72,7 +72,7 @@ function restartAll(
     subjects.reduce((world, { workload }) => restart(world, workload).world, begin),
   )
   const isDone = (track: Track): boolean => isReplaced(track) && isRecovered(monitor, track)
-  runToCompletion(monitor, baseline.patience, isDone)
+  runToCompletion(monitor, baseline.stallTimeout, isDone)
   return monitor.tracks.map((track) => judge({ baseline, monitor, trigger }, track, isDone(track)))
 }
 

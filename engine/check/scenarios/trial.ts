@@ -13,7 +13,7 @@ export interface Baseline {
   readonly world: World
   readonly subjects: readonly Subject[]
   /** How long an operation may make no progress before it counts as stuck. */
-  readonly patience: Millis
+  readonly stallTimeout: Millis
   /** Whether kubefold chose the nodes because the user did not describe them. */
   readonly hasInferredNodes: boolean
 }

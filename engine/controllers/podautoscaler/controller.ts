@@ -129,7 +129,7 @@ function computeReplicasForMetrics(
   const [first] = failures
   if (first && (!best || best.replicas < specReplicas)) {
     const message = `the HPA was unable to compute the replica count: ${first.problem}`
-    const problem = `invalid metrics (${failures.length} invalid out of ${results.length}), first error is: ${first.told}`
+    const problem = `invalid metrics (${failures.length} invalid out of ${results.length}), first error is: ${first.summary}`
     return { look: withCondition(sync, 'ScalingActive', false, first.reason, message), problem, metrics }
   }
   const { replicas, title } = best!

@@ -44,11 +44,11 @@ export interface MetricResult {
   readonly status: MetricStatus
 }
 
-/** `problem` goes in the condition and the Event. `told` goes in the aggregate error. */
+/** `problem` goes in the condition and the Event. `summary` goes in the aggregate error. */
 export interface MetricFailure {
   readonly reason: string
   readonly problem: ErrorMessage
-  readonly told: string
+  readonly summary: string
 }
 
 export const isFailed = (result: MetricResult | MetricFailure): result is MetricFailure => 'problem' in result
@@ -95,11 +95,15 @@ function computeResourceMetric(query: MetricQuery, resource: Resource): MetricRe
   if (isErrorMessage(found)) {
     const problem = `failed to get ${name} ${isUtilization ? 'utilization' : 'usage'}: ${found}`
     return container === undefined
-      ? { reason: 'FailedGetResourceMetric', problem, told: `failed to get ${name} resource metric value: ${problem}` }
+      ? {
+          reason: 'FailedGetResourceMetric',
+          problem,
+          summary: `failed to get ${name} resource metric value: ${problem}`,
+        }
       : {
           reason: 'FailedGetContainerResourceMetric',
           problem,
-          told: `failed to get ${container} container metric value: ${problem}`,
+          summary: `failed to get ${container} container metric value: ${problem}`,
         }
   }
   const part = container === undefined || !isUtilization ? 'resource' : 'container resource'
@@ -120,7 +124,7 @@ function computePodsMetric(
   const samples = podSamples(view, namespace, selectorText(selector), metric)
   const found = isErrorMessage(samples) ? samples : getMetricReplicas(inputs, samples, milliOf(target.averageValue))
   if (isErrorMessage(found))
-    return { reason: 'FailedGetPodsMetric', problem: found, told: `failed to get pods metric value: ${found}` }
+    return { reason: 'FailedGetPodsMetric', problem: found, summary: `failed to get pods metric value: ${found}` }
   const status: MetricStatus = { type: 'Pods', pods: { metric, current: averageOf(found) } }
   return { replicas: found.replicas, title: `pods metric ${metric.name}`, status }
 }
@@ -164,7 +168,7 @@ function computeObjectMetric(query: MetricQuery, source: ObjectSource): MetricRe
     return {
       reason: 'FailedGetObjectMetric',
       problem: found,
-      told: `failed to get object metric value: ${problem}`,
+      summary: `failed to get object metric value: ${problem}`,
     }
   }
   const status: MetricStatus = {
@@ -188,7 +192,7 @@ function computeExternalMetric(
   if (isErrorMessage(found)) {
     const which = target.averageValue === undefined ? `external metric ${name}` : `${name} external metric`
     const summary = `failed to get ${name} external metric value: failed to get ${which}: ${found}`
-    return { reason: 'FailedGetExternalMetric', problem: found, told: summary }
+    return { reason: 'FailedGetExternalMetric', problem: found, summary }
   }
   const status: MetricStatus = { type: 'External', external: { metric, current: valueOf(found, target) } }
   return { replicas: found.replicas, title: `external metric ${goText(metric)}`, status }

@@ -15,7 +15,7 @@ import type { ImageReference } from './image-reference.ts'
 import type { ImageSettings } from './image-settings.ts'
 import type { ImageUse } from './resolve-image.ts'
 
-const seldom = part<typeof import('./extended-images.ts')>('programs')
+const extended = part<typeof import('./extended-images.ts')>('programs')
 
 /** Pulls run at 60 MB/s, plus a fixed time for the registry round trips. */
 const BYTES_PER_MILLI = 60_000
@@ -49,7 +49,7 @@ const findImage = (images: readonly RegistryImage[] | undefined, reference: Imag
 const lookupPublic = memoize((reference: ImageReference): Lookup => {
   const core = findImage(coreImages(reference.repository), reference)
   if (core.image) return core
-  const { isRepository, image } = findImage(seldom().publicImages(reference), reference)
+  const { isRepository, image } = findImage(extended().publicImages(reference), reference)
   return { isRepository: core.isRepository || isRepository, image }
 })
 
@@ -70,8 +70,8 @@ export function fetchImage(
 ): PullResult {
   const { isRepository, image } = lookupImage(reference, mirror)
   if (image && isAuthorized(image, credentials)) return { image }
-  if (image) return seldom().unauthorized(reference, credentials)
-  return isRepository ? seldom().notFound(reference) : seldom().unknownRepository(reference, nameserver)
+  if (image) return extended().unauthorized(reference, credentials)
+  return isRepository ? extended().notFound(reference) : extended().unknownRepository(reference, nameserver)
 }
 
 /** Applies the image settings to a pull. Returns undefined if the registries decide. */
@@ -81,8 +81,8 @@ export function fetchConfigured(
   use: ImageUse | undefined,
 ): PullResult | undefined {
   if (!imageSettings) return undefined
-  const resolved = seldom().resolveImage(reference, imageSettings, use)
-  if (resolved.is === 'unavailable') return resolved.cause === 'rule' ? seldom().notFound(reference) : undefined
+  const resolved = extended().resolveImage(reference, imageSettings, use)
+  if (resolved.is === 'unavailable') return resolved.cause === 'rule' ? extended().notFound(reference) : undefined
   const isMirrored = mirror.some(({ repository }) => repository === reference.repository)
   return isMirrored && resolved.is !== 'described' ? undefined : { image: resolved.image }
 }

@@ -70,7 +70,7 @@ export interface BuildResult {
 }
 
 interface BuildContext {
-  readonly wish: BuildOptions
+  readonly buildOptions: BuildOptions
   readonly files: ShellFiles
   readonly fetching: RegistryContents
   readonly draw: At['draw']
@@ -191,7 +191,7 @@ function sourceFiles(
   ctx: BuildContext,
   from: string | undefined,
 ): { readonly files: Files; readonly image?: LocalImage } {
-  if (from === undefined) return { files: withoutIgnored(filesBelow(ctx.files, ctx.wish.context)) }
+  if (from === undefined) return { files: withoutIgnored(filesBelow(ctx.files, ctx.buildOptions.context)) }
   const image = ctx.built.get(from) ?? findLocalImage(ctx.images, from) ?? pullBase(ctx, from)
   if (!image) throw buildError(`COPY --from=${from}: no stage or image found with that name`)
   return { files: filesOf(image), image }
@@ -239,7 +239,7 @@ const copy: InstructionHandler = (ctx, image, { keyword, rest, flags }, { variab
   }
   const { done, from, made } = copiedFrom(before, files, copySpec, other)
   if (typeof done === 'string') {
-    const place = flags.from === undefined ? ctx.wish.context : '/'
+    const place = flags.from === undefined ? ctx.buildOptions.context : '/'
     throw buildError(
       `checking on sources under "${place}": copier: stat: "/${done.replace(/^\//, '')}": no such file or directory`,
     )
@@ -277,7 +277,7 @@ const argument: InstructionHandler = (ctx, image, { rest }, { variables, given }
   const [name = '', ...value] = rest.split('=')
   variables.set(
     name,
-    ctx.wish.values.get(name) ?? expandVariables(value.join('='), variables).replace(/^"(.*)"$/, '$1'),
+    ctx.buildOptions.values.get(name) ?? expandVariables(value.join('='), variables).replace(/^"(.*)"$/, '$1'),
   )
   given.push(name)
   return { ...metadataStep(`ARG ${name}`, () => image.content), depends: variables.get(name)! }
@@ -364,7 +364,7 @@ function runInstruction(
   const { depends, by, make } = handler(ctx, image, step, scope)
   const deed = cacheKeyOf(step, depends)
   const existing = ctx.images.find((one) => one.parent === image.id && one.deed === deed)
-  if (existing && !ctx.wish.ignoresCache) {
+  if (existing && !ctx.buildOptions.ignoresCache) {
     emit(ctx, `--> Using cache ${existing.id}\n`)
     return existing
   }
@@ -418,7 +418,7 @@ function requiredStages(stages: readonly Stage[], last: Stage): ReadonlySet<Stag
 }
 
 function buildAll(ctx: BuildContext, stages: readonly Stage[]): void {
-  const { target, names } = ctx.wish
+  const { target, names } = ctx.buildOptions
   const last = target === undefined ? stages.at(-1)! : stages.find(({ name }) => name === target)
   if (!last) throw buildError(`the target "${target}" was not found in the provided Dockerfile`)
   const used = requiredStages(stages, last)
@@ -438,13 +438,13 @@ function buildAll(ctx: BuildContext, stages: readonly Stage[]): void {
 
 export function build(
   images: readonly LocalImage[],
-  wish: BuildOptions,
+  buildOptions: BuildOptions,
   files: ShellFiles,
   fetching: RegistryContents,
   { now, draw }: At,
 ): BuildResult {
-  const ctx: BuildContext = { wish, files, fetching, draw, now, images, said: [], built: new Map() }
-  const stages = parseDockerfile(wish.dockerfile, wish.values)
+  const ctx: BuildContext = { buildOptions, files, fetching, draw, now, images, said: [], built: new Map() }
+  const stages = parseDockerfile(buildOptions.dockerfile, buildOptions.values)
   try {
     if (typeof stages === 'string') throw buildError(stages)
     buildAll(ctx, stages)

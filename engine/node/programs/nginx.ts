@@ -11,7 +11,7 @@ import { pathOf } from '../../std/http.ts'
 import { part } from '../../std/part.ts'
 import type { NodeHost, NodeProgram } from './node-host.ts'
 
-const seldom = part<typeof import('./programs.ts')>('programs')
+const extended = part<typeof import('./programs.ts')>('programs')
 
 const DOCUMENT_ROOT = '/usr/share/nginx/html'
 
@@ -24,7 +24,7 @@ function pageFor(request: HttpRequest, host: NodeHost): HttpResponse {
   const path = pathOf(request)
   const file = path.endsWith('/') ? `${path}index.html` : path
   const text = host.files().read(`${DOCUMENT_ROOT}${file}`)
-  return typeof text === 'string' ? htmlResponse(text) : seldom().nginxError(404)
+  return typeof text === 'string' ? htmlResponse(text) : extended().nginxError(404)
 }
 
 const bannerOf = (name: string): string =>
@@ -38,8 +38,8 @@ export function nginx(version: string): NodeProgram<string> {
     ports: [80],
     banner: bannerOf(name),
     answer: (request, host) => answer(request, host, name),
-    log: (...access) => seldom().formatAccessLogLine(...access),
-    instead: (host) => seldom().nginxEarlyExit(host, name),
+    log: (...access) => extended().formatAccessLogLine(...access),
+    instead: (host) => extended().nginxEarlyExit(host, name),
   })
   const isConfigured = (host: NodeHost) => host.files().mounts.some(({ at }) => at.startsWith(CONFIG_DIR))
   return {
@@ -47,7 +47,7 @@ export function nginx(version: string): NodeProgram<string> {
     configDir: CONFIG_DIR,
     run: (state, input, host) =>
       isConfigured(host) && !isControlCommand(host.argv)
-        ? seldom().configuredNginx(name)(state, input, host)
+        ? extended().configuredNginx(name)(state, input, host)
         : defaultServer.run(state, input, host),
   }
 }

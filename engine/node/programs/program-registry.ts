@@ -11,13 +11,13 @@ import type { NodeProgram } from './node-host.ts'
 /** Caches each program after its first use. */
 const programCache: Record<string, NodeProgram | undefined> = { coredns, pause } as Record<string, NodeProgram>
 
-const seldom = part<typeof import('./programs.ts')>('programs')
+const extended = part<typeof import('./programs.ts')>('programs')
 
 /** A name may carry a parameter: a version in `nginx 1.27.5`, a port in `stand-in 8080`. */
 function createProgram(name: string): NodeProgram {
   const [program, rest = ''] = name.split(' ')
   if (program === 'nginx') return nginx(rest) as NodeProgram
-  const found = program === 'stand-in' ? (seldom().standIn(Number(rest)) as NodeProgram) : seldom().PROGRAMS[name]
+  const found = program === 'stand-in' ? (extended().standIn(Number(rest)) as NodeProgram) : extended().PROGRAMS[name]
   if (!found) throw new Error(`unknown program ${name}`)
   return found
 }
@@ -29,4 +29,4 @@ export const getProgram = (name: string): NodeProgram => (programCache[name] ??=
  * without image settings.
  */
 export const standInOf = (settings: ImageSettings | undefined, pod: Pod, container: Container): StandIn | undefined =>
-  settings && seldom().standInFor(settings, pod, container)
+  settings && extended().standInFor(settings, pod, container)

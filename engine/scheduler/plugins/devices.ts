@@ -169,7 +169,7 @@ const devices: Plugin<Prepared, Prepared> = {
 }
 
 interface FitState {
-  readonly wishes: ResourceRequests
+  readonly resourceRequests: ResourceRequests
   readonly served: DraBackedResources
 }
 
@@ -178,14 +178,14 @@ const withDraResources = (fit: Plugin<ResourceRequests>): Plugin<FitState> => ({
   ...fit,
   looksAt: 'cluster',
   prepare: (podInfo, cluster) => ({
-    wishes: fit.prepare!(podInfo, cluster) as ResourceRequests,
+    resourceRequests: fit.prepare!(podInfo, cluster) as ResourceRequests,
     served: draBackedResources(podInfo.pod, cluster.view),
   }),
-  filter: (podInfo, nodeState, { wishes, served }) =>
+  filter: (podInfo, nodeState, { resourceRequests, served }) =>
     fit.filter!(
       podInfo,
       nodeState,
-      wishes.filter(({ resource }) => !isProvidedByDra(served, resource, nodeState.facts)),
+      resourceRequests.filter(({ resource }) => !isProvidedByDra(served, resource, nodeState.facts)),
     ),
   storageOrDeviceHint: ({ of, change }) => of === 'DeviceClass' && change !== 'Delete',
 })

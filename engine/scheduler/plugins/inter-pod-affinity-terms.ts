@@ -122,7 +122,7 @@ export function filterByAffinity(slot: number, state: AffinityFilterState): Filt
 }
 
 export interface AffinityScoreState {
-  readonly wishes: readonly TermCounts[]
+  readonly scoredTerms: readonly TermCounts[]
 }
 
 function countPreferredTerms(cluster: Cluster, pod: Pod): readonly TermCounts[] {
@@ -163,13 +163,13 @@ export function affinityScoreStateOf(
   if (args.ignorePreferredTermsOfExistingPods && !hasPreferredTerms(pod)) return undefined
   const existingPodTerms = weightedTermsOf(args.hardPodAffinityWeight ?? 1)
   const all = [...countPreferredTerms(cluster, pod), ...countExistingPodTerms(cluster, pod, existingPodTerms)]
-  const wishes = all.filter(({ totals }) => totals.sum > 0)
-  return wishes.length > 0 ? { wishes } : undefined
+  const scoredTerms = all.filter(({ totals }) => totals.sum > 0)
+  return scoredTerms.length > 0 ? { scoredTerms } : undefined
 }
 
-export function scoreAll(scores: Scores, feasible: readonly number[], { wishes }: AffinityScoreState): void {
+export function scoreAll(scores: Scores, feasible: readonly number[], { scoredTerms }: AffinityScoreState): void {
   scores.fill(0, 0, feasible.length)
-  for (const { totals, domainOf, weight } of wishes)
+  for (const { totals, domainOf, weight } of scoredTerms)
     for (let i = 0; i < feasible.length; i++) {
       const domain = domainOf[feasible[i]!]!
       if (domain !== NO_DOMAIN) scores[i]! += weight * totals.byDomain[domain]!

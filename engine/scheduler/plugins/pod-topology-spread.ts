@@ -92,12 +92,12 @@ function softConstraintOf(
   ignored: ReadonlySet<number>,
 ): SoftConstraint {
   const { label, choice, counted, maxSkew } = constraint
-  const tally = tallies(counted)
+  const selectorCounts = tallies(counted)
   const ownDomain = label === HOSTNAME
   const domainCount = ownDomain ? feasible.length - ignored.size : countDomains(domains, feasible, ignored)
   return {
     allowance: maxSkew - 1,
-    counts: ownDomain ? tally.bySlot : tally.totals(label, choice).byDomain,
+    counts: ownDomain ? selectorCounts.bySlot : selectorCounts.totals(label, choice).byDomain,
     byDomain: !ownDomain,
     domainOf: domains.bySlot,
     weight: Math.log(domainCount + 2),

@@ -109,7 +109,7 @@ function instantOfChange({ after, before }: LoggedChange): number {
 
 const readChange = memoize((change: LoggedChange) => ({
   instant: instantOfChange(change),
-  told: entryForChange(change),
+  activity: entryForChange(change),
 }))
 
 const MAX_CHANGES_SCANNED = 2000
@@ -122,7 +122,7 @@ export function activityOf(world: World, from: number): readonly ActivityEntry[]
   const entries: ActivityEntry[] = []
   let at = 0
   for (const change of changesSince(store, since) ?? []) {
-    const { instant, told: described } = readChange(change)
+    const { instant, activity: described } = readChange(change)
     at = Math.max(at, instant)
     if (described) entries.push({ ...described, at })
   }

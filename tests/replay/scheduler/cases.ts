@@ -150,7 +150,7 @@ function resourcesOf(
 
 interface Attempted {
   readonly key: Key
-  told: Json
+  decision: Json
   /** Without score plugins the first feasible node wins, which with 16 workers can be any of these. */
   readonly anyOf?: readonly string[]
 }
@@ -162,17 +162,18 @@ function predictAttempt(cluster: Cluster): Attempted | undefined {
   if (!taken || !pod) return undefined
   const key = taken.queued.key
   if (slice.snapshot.facts.size === 0)
-    return { key, told: { outcome: 'unschedulable', message: 'no nodes available to schedule pods' } }
+    return { key, decision: { outcome: 'unschedulable', message: 'no nodes available to schedule pods' } }
   const podInfo = podInfoOf(pod)
   const cycleState = cycleStateOf(slice, profileOf(slice, pod)!, viewOf(cluster))
   const outcome = slice.configuration
     ? schedulePodWithExtenders(cycleState, podInfo, extenderContextFor(slice, pod, callIn(cluster)), uncachedAlgorithm)
     : schedulePod(cycleState, podInfo, uncachedAlgorithm)
-  if (!outcome.fits && outcome.error !== undefined) return { key, told: { outcome: 'error', message: outcome.error } }
+  if (!outcome.fits && outcome.error !== undefined)
+    return { key, decision: { outcome: 'error', message: outcome.error } }
   if (!outcome.fits) {
     return {
       key,
-      told: {
+      decision: {
         outcome: 'unschedulable',
         unschedulablePlugins: outcome.refusedBy,
         message: formatFitError(slice.snapshot.facts.size, outcome),
@@ -190,7 +191,7 @@ function predictAttempt(cluster: Cluster): Attempted | undefined {
     ...(hinted && { batch: { hinted, chosen: outcome.node } }),
     ...scoresOf(slice, cluster, podInfo, outcome),
   }
-  return { key, told: summary, ...(anyOf && { anyOf }) }
+  return { key, decision: summary, ...(anyOf && { anyOf }) }
 }
 
 function feasibleNodes(cluster: Cluster, podInfo: PodInfo): readonly string[] {
@@ -253,7 +254,7 @@ export class Observer {
   begin(fact: Fact): void {
     this.rankAsRecorded()
     this.trying = predictAttempt(this.cluster)
-    this.totals = this.trying?.told.scores?.total ?? this.totals
+    this.totals = this.trying?.decision.scores?.total ?? this.totals
     this.cluster.luck = this.trying ? this.luckFor(fact, this.trying.key) : 0
   }
 
@@ -270,7 +271,7 @@ export class Observer {
   }
 
   /** The pending results of attempts whose Pods are assumed but not yet bound. */
-  private readonly waiting = new Map<Key, { told: Json; rest: Json }>()
+  private readonly waiting = new Map<Key, { decision: Json; rest: Json }>()
 
   /** Splits the result of an attempt in two if the Pod must wait before binding. */
   private halve(key: Key, summary: Json, effects: readonly Json[]): Json {
@@ -279,7 +280,7 @@ export class Observer {
     if (summary.outcome === 'bound' && isBound && isExpected) return { expected: summary.node, ...summary }
     if (summary.outcome !== 'bound' || isBound) return summary
     const partial = { expected: summary.node }
-    this.waiting.set(key, { told: partial, rest: summary })
+    this.waiting.set(key, { decision: partial, rest: summary })
     return partial
   }
 
@@ -289,7 +290,7 @@ export class Observer {
       if (effect.do !== 'ask' || effect.ask.subresource !== 'binding') continue
       const key = `${effect.ask.namespace}/${effect.ask.name}`
       const existing = this.waiting.get(key)
-      if (existing) Object.assign(existing.told, existing.rest)
+      if (existing) Object.assign(existing.decision, existing.rest)
       this.waiting.delete(key)
     }
   }
@@ -303,7 +304,7 @@ export class Observer {
     const assumed = getSorted(slice.snapshot.assumed, key)
     if (!node || !assumed || assumed.node === node || !getNodeInfo(slice.snapshot, node)) return [slice, effects]
     if (this.trying?.anyOf?.includes(node))
-      this.trying.told = { ...this.trying.told, node, feasible: [node], best: [node] }
+      this.trying.decision = { ...this.trying.decision, node, feasible: [node], best: [node] }
     const moved = effects.map((effect) =>
       effect.do === 'ask' && effect.ask.subresource === 'binding'
         ? { ...effect, ask: { ...effect.ask, body: { ...effect.ask.body, target: { kind: 'Node', name: node } } } }
@@ -319,7 +320,7 @@ export class Observer {
     }
     if (!getSorted(slice.reservations, key)) return [placed, moved]
     const free = { ...placed, reservations: deleteSorted(slice.reservations, key) }
-    this.trying!.told = { ...this.trying!.told, node }
+    this.trying!.decision = { ...this.trying!.decision, node }
     return reserve(free, podInfoOf(pod), node, viewOf(this.cluster)) ?? [placed, moved]
   }
 
@@ -328,9 +329,9 @@ export class Observer {
     this.trying = undefined
     if (!currentAttempt) return
     const failed = effects.find((effect) => effect.do === 'record' && effect.reason === 'FailedScheduling')
-    const summary = { ...currentAttempt.told }
+    const summary = { ...currentAttempt.decision }
     if (failed) {
-      const opening = currentAttempt.told.message
+      const opening = currentAttempt.decision.message
       summary.message = failed.message
       const queued = getSorted(after.queue.pods, currentAttempt.key)
       summary.queue = queued && QUEUES[queued.line]

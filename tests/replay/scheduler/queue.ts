@@ -101,7 +101,7 @@ function watchRows(cluster: Cluster, observer: Observer, clock: () => { act: num
   const rows: Row[] = []
   const seen = new Map<Key, { attempts: number; moves: number }>()
   const inner = cluster.watch!
-  let waiting: { pod: Key; told: Json }[] = []
+  let waiting: { pod: Key; decision: Json }[] = []
   cluster.watch = (fact, before, after, orders) => {
     inner(fact, before, after, orders)
     for (const [pod, { attempts, moves }] of observer.stories) {
@@ -112,10 +112,10 @@ function watchRows(cluster: Cluster, observer: Observer, clock: () => { act: num
         add({ tried: true })
         if (attempt.outcome === 'unschedulable') add({ message: attempt.message })
         else if (attempt.outcome === 'error') add({ error: attempt.message })
-        else waiting.push({ pod, told: attempt })
+        else waiting.push({ pod, decision: attempt })
       }
-      const isDone = (entry: (typeof waiting)[number]) => entry.pod === pod && entry.told.outcome === 'bound'
-      for (const { told: attempt } of waiting.filter(isDone))
+      const isDone = (entry: (typeof waiting)[number]) => entry.pod === pod && entry.decision.outcome === 'bound'
+      for (const { decision: attempt } of waiting.filter(isDone))
         add({ node: attempt.node, evaluatedNodes: attempt.evaluated, feasibleNodes: attempt.feasibleCount })
       waiting = waiting.filter((entry) => !isDone(entry))
       for (const move of moves.slice(counts.moves)) add(move)

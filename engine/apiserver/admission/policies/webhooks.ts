@@ -176,13 +176,13 @@ function verifyAdmissionResponse(
 
 interface WebhookInvocation {
   readonly webhook: Webhook
-  readonly told: AdmissionAttributes
+  readonly attributes: AdmissionAttributes
   readonly version: ServedKind
   readonly mayPatch: boolean
 }
 
 function sendReview(
-  { webhook, told: attrs, version, mayPatch }: WebhookInvocation,
+  { webhook, attributes: attrs, version, mayPatch }: WebhookInvocation,
   at: ServerContext,
 ): AdmissionResponse | CallError {
   const { store, key, resource, request } = attrs.exchange
@@ -255,7 +255,7 @@ export function runWebhook(
   const attrs = admissionAttributesOf(ctx)
   const version = versionFor(webhook, attrs)
   if (!version || isStatus(version)) return version ?? ctx
-  const admissionResponse = sendReview({ webhook, told: attrs, version, mayPatch }, at)
+  const admissionResponse = sendReview({ webhook, attributes: attrs, version, mayPatch }, at)
   const after = isFault(admissionResponse) ? admissionResponse : applyResponse(ctx, webhook, attrs, admissionResponse)
   if (!isFault(after)) return after
   if (webhook.failurePolicy === 'Ignore') return ctx

@@ -49,8 +49,8 @@ export const nodeKind = defineKind<Node>({
   withoutDisabled: withoutConfig,
   validate: validateNode,
   // Upstream runs both the create and the update validation, and reports the errors of both.
-  validateUpdate: (node, old, door) => [
-    ...(door === 'status' ? [] : validateNode(node)),
+  validateUpdate: (node, old, subresource) => [
+    ...(subresource === 'status' ? [] : validateNode(node)),
     ...validateNodeUpdate(node, old),
   ],
   warnings: nodeWarnings,

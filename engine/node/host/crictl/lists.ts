@@ -84,7 +84,7 @@ function validatePattern(flags: Flags, name: string): string | undefined {
 interface States {
   readonly names: readonly string[]
   /** The valid states as worded in the error message. */
-  readonly told: string
+  readonly description: string
 }
 
 function validateFilters(flags: Flags, states: States): string | undefined {
@@ -93,7 +93,7 @@ function validateFilters(flags: Flags, states: States): string | undefined {
   const last = valueOf(flags, 'last') ?? '0'
   if (!/^-?\d+$/.test(last)) return `invalid value ${goQuote(last)} for flag -last: parse error`
   const state = valueOf(flags, 'state')?.toLowerCase()
-  if (state && !states.names.includes(state)) return `--state should be ${states.told}`
+  if (state && !states.names.includes(state)) return `--state should be ${states.description}`
   return validatePattern(flags, 'name') ?? validatePattern(flags, 'namespace')
 }
 
@@ -135,7 +135,10 @@ function listContainers(invocation: Invocation): CrictlOutput {
     (entry) => hasState(state, entry) && entry.sandbox.startsWith(valueOf(flags, 'pod') ?? ''),
   )
   return list(invocation, found, {
-    states: { names: ['created', 'running', 'exited', 'unknown'], told: 'one of created, running, exited or unknown' },
+    states: {
+      names: ['created', 'running', 'exited', 'unknown'],
+      description: 'one of created, running, exited or unknown',
+    },
     headings: ['CONTAINER', 'IMAGE', 'CREATED', 'STATE', 'NAME', 'ATTEMPT', 'POD ID', 'POD', 'NAMESPACE'],
     row: (entry) => [
       formatId(flags, entry.id),
@@ -155,7 +158,7 @@ function listSandboxes(invocation: Invocation): CrictlOutput {
   const { turn: ctx, flags } = invocation
   const all = recordsIn(ctx.machine).flatMap((record) => sandboxesOf(ctx, record))
   return list(invocation, all.filter((entry) => hasState(valueOf(flags, 'state'), entry)).sort(byAge), {
-    states: { names: ['ready', 'notready'], told: 'ready or notready' },
+    states: { names: ['ready', 'notready'], description: 'ready or notready' },
     headings: ['POD ID', 'CREATED', 'STATE', 'NAME', 'NAMESPACE', 'ATTEMPT', 'RUNTIME'],
     row: ({ id, createdAt, state, name, namespace, attempt }) => [
       formatId(flags, id),
