@@ -1,4 +1,4 @@
-/** What must hold of every cluster holds where the control plane itself may lose machines, links and majorities. */
+/** The cluster invariants also hold when the control plane loses nodes, network links or quorum. */
 import { expect, test } from 'vitest'
 import { stackedCluster } from '../cluster/presets/kubeadm.ts'
 import { HOME_FILES } from '../cluster/presets/presets.ts'

@@ -1,5 +1,5 @@
-/** Checks that people write, tried at a terminal or by an exercise. */
+/** Check files, run from a terminal or by an exercise. */
 import * as checks from '../check/spec/command.ts'
-import { bringPart } from '../std/part.ts'
+import { registerPart } from '../std/part.ts'
 
-bringPart('checks', checks)
+registerPart('checks', checks)

@@ -1,6 +1,6 @@
-/** A control plane that runs on machines of its cluster: etcd with raft, several API servers, Leases that move. */
+/** A control plane hosted on the nodes of its cluster: etcd with Raft, several API servers and leader election. */
 import * as controlPlane from '../cluster/control-plane/index.ts'
-import { bringPart } from '../std/part.ts'
+import { registerPart } from '../std/part.ts'
 import './network.ts'
 
-bringPart('control-plane', controlPlane)
+registerPart('control-plane', controlPlane)

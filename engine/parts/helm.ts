@@ -1,5 +1,5 @@
-/** helm, with its templates and the charts that are there. Needed when somebody runs it. */
+/** The helm command, its template engine and the bundled charts. Loaded when helm is first run. */
 import * as helm from '../helm/helm.ts'
-import { bringPart } from '../std/part.ts'
+import { registerPart } from '../std/part.ts'
 
-bringPart('helm', helm)
+registerPart('helm', helm)

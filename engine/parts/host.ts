@@ -1,5 +1,5 @@
-/** A machine as its administrator meets it: shells on it, its services, what its runtime says. Needed when somebody logs in. */
+/** Host-level access to a node: shells, system services and the container runtime. Loaded at the first login. */
 import * as host from '../node/host/host.ts'
-import { bringPart } from '../std/part.ts'
+import { registerPart } from '../std/part.ts'
 
-bringPart('host', host)
+registerPart('host', host)

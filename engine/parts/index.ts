@@ -1,4 +1,4 @@
-/** All parts at once, for doors that have the whole engine at hand: commands, tests, the library. */
+/** Loads every part. Used by the CLI, the library and the tests. */
 import './person.ts'
 import './programs.ts'
 import './network.ts'

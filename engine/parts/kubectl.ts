@@ -1,5 +1,5 @@
-/** kubectl in a container. Needed when a script there runs it. */
+/** kubectl inside a container. Loaded when a script in a container first runs it. */
 import * as kubectl from '../images/kubectl.ts'
-import { bringPart } from '../std/part.ts'
+import { registerPart } from '../std/part.ts'
 
-bringPart('kubectl', kubectl)
+registerPart('kubectl', kubectl)

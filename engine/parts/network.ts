@@ -1,5 +1,5 @@
-/** Packets and names: routes, kube-proxy's rules, CoreDNS. Needed when the first program speaks to another. */
+/** Routing, kube-proxy rules and CoreDNS. Loaded at the first connection between programs. */
 import * as network from '../cluster/traffic.ts'
-import { bringPart } from '../std/part.ts'
+import { registerPart } from '../std/part.ts'
 
-bringPart('network', network)
+registerPart('network', network)

@@ -1,5 +1,5 @@
-/** Terminals: the shell with its commands, kubectl, and the API server's HTTP door that it speaks to. Needed when somebody types. */
+/** Terminals: the shell, kubectl and the HTTP interface of the API server. Loaded at the first keystroke. */
 import * as person from '../cluster/terminal/user-input.ts'
-import { bringPart } from '../std/part.ts'
+import { registerPart } from '../std/part.ts'
 
-bringPart('person', person)
+registerPart('person', person)

@@ -1,6 +1,6 @@
-/** What containers run beside a plain web server: a shell, databases, test images. Needed when the first of them starts. */
+/** Container programs other than a plain web server: shells, databases and test images. Loaded when the first one starts. */
 import * as images from '../images/registry/extended-images.ts'
 import * as programs from '../node/programs/programs.ts'
-import { bringPart } from '../std/part.ts'
+import { registerPart } from '../std/part.ts'
 
-bringPart('programs', { ...images, ...programs })
+registerPart('programs', { ...images, ...programs })

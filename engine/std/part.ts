@@ -1,12 +1,13 @@
 /**
- * A part of the engine that is not there from the start, because a small cluster does without it: kubectl, jq, rare images. The engine
- * waits for nothing, so it cannot load code. Where a part is needed and missing, it throws; the door (a page, a command) loads the
- * part and lets the same fact happen to the same world again. A world never knows which parts were loaded when, and comes out the same.
+ * Lazily loaded parts of the engine, which keep the browser's first download small.
+ *
+ * The reducer is synchronous and cannot load code. It throws when it needs a part that is not loaded. The caller then loads the part
+ * and applies the same fact to the same world again, so the result does not depend on when parts are loaded.
  */
 
 const loaded = new Map<string, unknown>()
 
-/** What is thrown when a part is needed that nobody has brought: `part` is its file in engine/parts. */
+/** Thrown when a required part is not loaded. `part` is the name of its file in engine/parts. */
 export interface MissingPart extends Error {
   readonly part: string
 }
@@ -15,15 +16,15 @@ export const isMissingPart = (thrown: unknown): thrown is MissingPart =>
   thrown instanceof Error && 'part' in thrown && typeof thrown.part === 'string'
 
 export function missing(name: string): never {
-  const says = `part "${name}" is not loaded: import engine/parts/index.ts`
-  throw Object.assign(new Error(says), { part: name })
+  const message = `part "${name}" is not loaded: import engine/parts/index.ts`
+  throw Object.assign(new Error(message), { part: name })
 }
 
-/** The part of this name. What is given back asks for it, so it is made once and called where the part is used. */
+/** Returns an accessor for a part. The accessor throws `MissingPart` if the part is not loaded when it is called. */
 export const part =
   <Code>(name: string): (() => Code) =>
   () =>
     (loaded.get(name) ?? missing(name)) as Code
 
-/** Called by the files in engine/parts, and nowhere else. */
-export const bringPart = (name: string, code: object): void => void loaded.set(name, code)
+/** Only the files in engine/parts call this. */
+export const registerPart = (name: string, code: object): void => void loaded.set(name, code)

@@ -1,5 +1,5 @@
 /**
- * What the volumes of a Pod ask of a node. Most Pods have none that do.
+ * Scheduling constraints that come from the volumes of a Pod. Most Pods have none.
  */
 
 import type { Volume } from '../../api/types.generated.ts'

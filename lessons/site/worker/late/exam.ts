@@ -1,5 +1,5 @@
 /** Registers the exam questions. */
-import { bringPart } from '../../../../engine/std/part.ts'
+import { registerPart } from '../../../../engine/std/part.ts'
 import * as exam from '../exam.ts'
 
-bringPart('exam', exam)
+registerPart('exam', exam)
