@@ -44,7 +44,7 @@ test('an exam can be started, resumed after a reload, and graded', async () => {
   await runCommand(page, 'kubectl logs observatory -n hill -c dome --previous > dome.txt; wc -l comets.txt')
 
   await page.getByRole('button', { name: 'End', exact: true }).click()
-  await page.getByRole('button', { name: 'End it and see the result' }).click()
+  await page.getByRole('button', { name: 'End the exam and see the result' }).click()
   await page.getByRole('heading', { name: 'Not passed: 5 of 100 points' }).waitFor()
   await page.getByText('The observatory').click()
   expect(await page.locator('.question-result[open] .task.met').count()).toBe(2)
@@ -52,7 +52,7 @@ test('an exam can be started, resumed after a reload, and graded', async () => {
   await page.locator('.question-result[open]').getByRole('button', { name: 'Practise this question' }).click()
   await waitForPrompt(page)
   await page.getByRole('button', { name: 'Back to the result' }).click()
-  await page.getByRole('button', { name: 'Take the exam anew' }).click()
+  await page.getByRole('button', { name: 'Retake the exam' }).click()
   await page.getByText('1 of 17').waitFor()
   expect(browserErrors).toEqual([])
 })

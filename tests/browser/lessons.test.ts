@@ -40,7 +40,7 @@ test('an answer is graded immediately, and the lesson list marks the lesson as s
   await runCommand(page, 'kubectl set selector service shop app=shop')
   await runCommand(page, `kubectl patch service cart -p '{"spec":{"ports":[{"port":80,"targetPort":80}]}}'`)
   await runCommand(page, 'kubectl expose deployment cart --name=till --port=8080 --target-port=80')
-  await page.getByText('Solved. Every task is met.').waitFor()
+  await page.getByText('Solved. All tasks are complete.').waitFor()
   await page.goto(site.address)
   await page.locator('.lesson-card .solved').waitFor()
 })

@@ -91,7 +91,7 @@ test('the timeline shows an earlier state and can resume from it', async () => {
   await page.locator('.map .pod.ready').waitFor()
   await slider.focus()
   await page.keyboard.press('Home')
-  await page.getByRole('button', { name: 'Go on from here' }).click()
+  await page.getByRole('button', { name: 'Continue from here' }).click()
   await runCommand(page, 'kubectl get pods')
   await waitForOutput(page, /No resources found in default namespace/)
   expect(await terminalText(page)).not.toContain('kubectl run solo')
@@ -149,7 +149,7 @@ test('a link replays to an identical state, in another tab and without a browser
 test('a truncated link shows a notice, and the page still works', async () => {
   const { page } = await site.open('/playground/#s=q1YqS8wpTVWyUkrOzysuAQ')
   await page.locator('.notice').waitFor()
-  expect(await page.locator('.notice').textContent()).toMatch(/cut short/)
+  expect(await page.locator('.notice').textContent()).toMatch(/truncated/)
   await waitForPrompt(page)
   await runCommand(page, 'kubectl get nodes')
   await waitForOutput(page, /node-3\s+Ready/)
