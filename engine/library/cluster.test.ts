@@ -1,6 +1,6 @@
-import { describe, expect, expectTypeOf, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { allServed, resourceNameOf } from '../api/schema-table.ts'
-import { type Cluster, check, cluster, clusterFrom, type KubernetesObject, type ObjectOf } from '../index.ts'
+import { type Cluster, check, cluster, clusterFrom } from '../index.ts'
 
 const web = (image = 'nginx:1.27', replicas = 2) => ({
   apiVersion: 'apps/v1',
@@ -104,15 +104,6 @@ describe('reading', () => {
       'Created',
       'Started',
     ])
-  })
-
-  test('results are typed by resource', () => {
-    expectTypeOf(base.get('deployments.apps', 'web')!.status.readyReplicas).toEqualTypeOf<number | undefined>()
-    expectTypeOf(base.list('po')).toEqualTypeOf<ObjectOf<'Pod'>[]>()
-    expectTypeOf(base.get<{ spec: 1 }>('pods', 'a')).toEqualTypeOf<{ spec: 1 } | undefined>()
-    expectTypeOf(base.list('widgets')).toEqualTypeOf<KubernetesObject[]>()
-    // biome-ignore lint/suspicious/noExplicitAny: callers write this.
-    expectTypeOf(base.get<any>('pods', 'a')).toBeAny()
   })
 })
 

@@ -39,6 +39,17 @@ test('a Deployment becomes ready', () => expect([name, ready]).toEqual(['web', '
 test('kubectl explain has its texts', () => expect(explanation).toContain('NodeName indicates in which node'))
 `
 
+const LIBRARY_TYPES = `import { expectTypeOf } from 'vitest'
+import { cluster, type KubernetesObject, type ObjectOf } from 'kubefold'
+
+const { get, list } = cluster()
+expectTypeOf(get('deployments.apps', 'web')!.status.readyReplicas).toEqualTypeOf<number | undefined>()
+expectTypeOf(list('po')).toEqualTypeOf<ObjectOf<'Pod'>[]>()
+expectTypeOf(get<{ spec: 1 }>('pods', 'a')).toEqualTypeOf<{ spec: 1 } | undefined>()
+expectTypeOf(list('widgets')).toEqualTypeOf<KubernetesObject[]>()
+expectTypeOf(get<any>('pods', 'a')).toBeAny()
+`
+
 let filesAfterInstall: Map<string, number>
 
 beforeAll(() => {
@@ -166,6 +177,11 @@ describe('the library', () => {
     const options = { moduleResolution, module, lib: ['es2022'], skipLibCheck: false, listFiles: true }
     const files = typeCheck(['library/use.ts'], options).trim().split('\n')
     expect(files.filter((path) => /node_modules\/(?!kubefold\/|typescript\/)/.test(path))).toEqual([])
+  })
+
+  test('types its results by resource', () => {
+    write('typed/results.ts', LIBRARY_TYPES)
+    expect(typeCheck(['typed'], { skipLibCheck: true })).toBe('')
   })
 
   test('works in a vitest test that compiles with --strict', () => {
