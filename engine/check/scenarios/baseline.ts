@@ -57,7 +57,8 @@ function readyAmong(world: World, workloads: readonly Workload[]): readonly Work
   })
 }
 
-function runUntil(begin: World, limit: Millis, isDone: (world: World) => boolean): World {
+/** Tests the condition once per simulated second. `runUntil` in cluster/run.ts would test it after every fact. */
+function pollUntil(begin: World, limit: Millis, isDone: (world: World) => boolean): World {
   let world = begin
   while (world.now < begin.now + limit && !isDone(world)) world = run(world, world.now + seconds(1))
   return world
@@ -71,14 +72,14 @@ function isWithinAutoscalerRange(world: World, workload: Workload): boolean {
 
 /** Ready is not yet steady: an autoscaler may still raise the replicas to its minimum, and a Pod without probes may still be starting. */
 function warmUp(deployed: Deployed, ready: readonly Workload[], stallTimeout: Millis): World {
-  const scaled = runUntil(deployed.world, AUTOSCALER_DELAY, (world) =>
+  const scaled = pollUntil(deployed.world, AUTOSCALER_DELAY, (world) =>
     ready.every((workload) => isWithinAutoscalerRange(world, workload)),
   )
-  const complete = runUntil(scaled, stallTimeout, (world) => readyAmong(world, ready).length === ready.length)
+  const complete = pollUntil(scaled, stallTimeout, (world) => readyAmong(world, ready).length === ready.length)
   const startup = longestStartup(deployed)
   const started = startup === 0 ? complete : run(complete, complete.now + startup + seconds(5))
   const routes = ready.flatMap((workload) => routesOf(started, workload))
-  return runUntil(started, minutes(1) + MAX_THROTTLING * startup, (world) =>
+  return pollUntil(started, minutes(1) + MAX_THROTTLING * startup, (world) =>
     routes.every((route) => isWorking(world, route)),
   )
 }
