@@ -139,7 +139,7 @@ test('a log is read, and followed until the container ends', async () => {
   await untilRunning('talker')
   expect((await send(`${PODS}/talker/log`)).body.toString()).toBe('one\n')
   expect((await send(`${PODS}/talker/log?follow=true`)).body.toString()).toBe('one\ntwo\n')
-  expect((await send(`${PODS}/nobody/log`)).json()).toMatchObject({ code: 404 })
+  expect((await send(`${PODS}/missing/log`)).json()).toMatchObject({ code: 404 })
   expect(await logBySocket('talker')).toBe('one\ntwo\n')
 })
 
@@ -195,7 +195,7 @@ test('a command is run in a container, is given input, and its exit code comes b
     status: 'Failure',
     details: { causes: [{ reason: 'ExitCode', message: '3' }] },
   })
-  await expect(exec('nobody', ['true'])).rejects.toThrow('404')
+  await expect(exec('missing', ['true'])).rejects.toThrow('404')
 })
 
 test('attach forwards stdin to the main process', async () => {

@@ -54,7 +54,7 @@ function observationTime({ spec }: Pod): Millis {
 
 const restartsOf = (pod: Pod): number => statusesOf(pod).reduce((sum, { restartCount }) => sum + restartCount, 0)
 
-/** A container that exits with code 0 by itself, such as `sleep 60`, is restarted without having failed. */
+/** A container that exits with code 0 on its own, such as `sleep 60`, is restarted without having failed. */
 const hasFailed = (world: World, pod: Pod): boolean =>
   statusesOf(pod).some(({ lastState }) => lastState?.terminated?.exitCode) ||
   explain(world, [pod]).because.some((text) => text.includes('Liveness probe'))

@@ -51,7 +51,7 @@ function largestOf(pools: readonly NodePool[]): NodePool {
   }
 }
 
-/** Pools on which each of the applications fits by itself. */
+/** Pools on which each of the applications fits when deployed alone. */
 function sharedPools(applications: readonly (readonly Manifest[])[]): readonly NodePool[] {
   const inventories = applications.map((manifests) => inventoryOf(manifests))
   const pools = inventories.filter(({ workloads }) => workloads.length > 0).flatMap((one) => inferNodePools(one))

@@ -56,7 +56,7 @@ const STATE_KIND =
 const isProvisioned = (volume: JsonObject): boolean =>
   annotationOf(volume, 'pv.kubernetes.io/provisioned-by') !== undefined
 
-/** Whether a cluster creates this dumped object by itself. */
+/** Whether a cluster creates this dumped object automatically. */
 export function isCreatedByCluster(object: JsonObject, find: Lookup): boolean {
   const [kind, namespace, name] = [String(object.kind), namespaceOf(object), nameOf(object)]
   if (!kindOfObject(String(object.apiVersion), kind)) return /^(Pod|Node)Metrics$/.test(kind)

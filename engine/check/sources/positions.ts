@@ -128,7 +128,7 @@ export function placeInText(file: string, text: string, object: JsonValue, steps
   return placeOfLine(file, lines, (word ? block.find((index) => lines[index]!.includes(word)) : undefined) ?? best)
 }
 
-/** Searches for each text in turn, from the line of the previous match on. Texts that are not found are passed over. */
+/** Searches for each text in order, starting at the line of the previous match. Texts that are not found are skipped. */
 export function placeOfTexts(file: string, text: string, wanted: readonly string[]): Place {
   const lines = text.split(/\r?\n/)
   const search = (from: number, part: string): number =>

@@ -1,6 +1,6 @@
 /**
- * Endpoints that somebody wrote by hand for a Service without a selector, as slices: whoever routes traffic reads only those. What the
- * slices are like is in reconciler.ts.
+ * Mirrors the manually managed Endpoints of a Service without a selector to EndpointSlices, which are what proxies read.
+ * reconciler.ts computes the slices.
  *
  * Upstream: pkg/controller/endpointslicemirroring
  */

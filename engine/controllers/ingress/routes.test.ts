@@ -57,17 +57,17 @@ describe('a host', () => {
   const hosts = [
     ingress(
       'hosts',
-      ['shop.example /a Exact shop', '*.shop.example / Prefix any-shop', '* / Prefix everybody'],
-      'nobody',
+      ['shop.example /a Exact shop', '*.shop.example / Prefix any-shop', '* / Prefix any-host'],
+      'default-backend',
     ),
   ]
 
   it.each([
     ['shop.example', '/a', 'shop'],
-    ['shop.example', '/b', 'nobody'],
+    ['shop.example', '/b', 'default-backend'],
     ['eu.shop.example', '/b', 'any-shop'],
-    ['a.eu.shop.example', '/', 'everybody'],
-    ['172.18.0.3', '/', 'everybody'],
+    ['a.eu.shop.example', '/', 'any-host'],
+    ['172.18.0.3', '/', 'any-host'],
   ])('%s%s leads to %s', (host, path, service) => expect(backendFor(hosts, host, path)).toBe(service))
 
   it('without a matching rule or a default backend has no route', () => {

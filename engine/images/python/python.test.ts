@@ -30,7 +30,7 @@ test('a program resumes after a sleep without repeating output', () => {
 
 test('runtime errors use the messages of CPython', () => {
   expect(run('import os\nos.environ["NONE"]')).toEqual(['', { exit: 1, error: "KeyError: 'NONE'" }])
-  expect(run('print(nobody)')).toEqual(['', { exit: 1, error: "NameError: name 'nobody' is not defined" }])
+  expect(run('print(missing)')).toEqual(['', { exit: 1, error: "NameError: name 'missing' is not defined" }])
   expect(run('print("%s %s" % "a")')).toEqual([
     '',
     { exit: 1, error: 'TypeError: not enough arguments for format string' },

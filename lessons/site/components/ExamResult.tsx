@@ -102,9 +102,9 @@ export function ExamResult({ exam, run, change, begin, say }: ExamProps) {
       ))}
       <p>
         <button type="button" class="main" onClick={begin}>
-          {say('anew')}
+          {say('retake')}
         </button>{' '}
-        <span class="quiet">{say('anewHelp')}</span>
+        <span class="quiet">{say('retakeHelp')}</span>
       </p>
     </div>
   )

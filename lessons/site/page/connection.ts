@@ -132,7 +132,7 @@ function onFrame(frame: Frame): void {
     savedSession = frame.shared
     store('sessionStorage', sessionName(stage.name), frame.shared.deeds.length > 0 ? frame.shared : undefined)
   }
-  if (frame.printed) print(frame.printed.pieces, frame.printed.anew)
+  if (frame.printed) print(frame.printed.pieces, frame.printed.replacesOutput)
   setState({
     frame,
     opening: false,

@@ -58,7 +58,7 @@ function printedSince({ printed }: Terminal, sent: SentState): Frame['printed'] 
   const isContinuation = sent.number === 0 || isSameOutput(getSorted(printed, sent.number), sent.printed)
   if (isContinuation && last === sent.number) return undefined
   const entries = sortedEntries(printed, isContinuation ? sent.number + 1 : undefined)
-  return { anew: !isContinuation, pieces: entries.map(([, { stream, text }]) => ({ stream, text })) }
+  return { replacesOutput: !isContinuation, pieces: entries.map(([, { stream, text }]) => ({ stream, text })) }
 }
 
 function promptFor(terminal: Terminal): string {

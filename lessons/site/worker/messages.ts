@@ -91,7 +91,7 @@ export interface Frame {
   readonly redoable: boolean
   /** Absent if unchanged since the last frame. */
   readonly scene?: Scene
-  readonly printed?: { readonly anew: boolean; readonly pieces: readonly OutputChunk[] }
+  readonly printed?: { readonly replacesOutput: boolean; readonly pieces: readonly OutputChunk[] }
   /** The fact that the last single step processed. */
   readonly stepped?: string
   /** The session for the page to save. Absent if there are no new actions. */

@@ -107,7 +107,7 @@ describe('a frame', () => {
     const typed = enter(begin(), ['echo one'])
     const [, sent] = frameOf(typed, initialSentState(0))
     const [frame] = frameOf(enter(undo(typed), ['echo two']), sent)
-    expect(frame.printed?.anew).toBe(true)
+    expect(frame.printed?.replacesOutput).toBe(true)
     expect(frame.printed?.pieces.map(({ text }) => text).join('')).toBe('~$ echo two\ntwo\n')
   })
 })
