@@ -4,7 +4,7 @@
  *
  * Upstream: pkg/apis/<group>/v1/defaults.go, zz_generated.defaults.go
  */
-import { boundedWeakCache } from '../std/memoize.ts'
+import { boundedWeakCache } from '../std/cache.ts'
 
 export type Defaulter<T> = (value: T) => T
 

@@ -4,7 +4,7 @@
  *
  * Upstream: staging/src/k8s.io/apimachinery/pkg/apis/meta/v1/types.go
  */
-import { memoizeWithDependency } from '../std/memoize.ts'
+import { memoizeWithDependency } from '../std/cache.ts'
 
 /** A group-qualified resource name: `pods`, `deployments.apps`. */
 export type ResourceName = string

@@ -5,7 +5,7 @@
  * Upstream: staging/src/k8s.io/apimachinery/pkg/api/resource
  * Left out: values beyond the exact range of a double.
  */
-import { memoizeByString } from '../std/memoize.ts'
+import { memoizeByString } from '../std/cache.ts'
 
 const SUFFIX: Readonly<Record<string, number>> = {
   n: 1e-9,

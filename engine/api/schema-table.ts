@@ -6,7 +6,7 @@
  * Left out: alpha and beta APIs, which v1.36 disables by default.
  */
 
-import { memoize } from '../std/memoize.ts'
+import { memoize } from '../std/cache.ts'
 import type { ResourceName } from './object.ts'
 import generated from './schema.generated.json' with { type: 'json' }
 import type { Field, FieldType, ObjectType, ServedKind, Subresource, TypeName } from './schema.ts'

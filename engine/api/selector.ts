@@ -3,7 +3,7 @@
  *
  * Upstream: staging/src/k8s.io/apimachinery/pkg/labels/selector.go, apis/meta/v1/helpers.go
  */
-import { memoize } from '../std/memoize.ts'
+import { memoize } from '../std/cache.ts'
 
 export type Operator = 'in' | 'notin' | '=' | '==' | '!=' | 'gt' | 'lt' | 'exists' | '!'
 

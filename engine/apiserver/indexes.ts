@@ -3,7 +3,7 @@ import { controllerOf, type KubeObject, type OwnerReference, type ResourceName }
 import type { PodSpec } from '../api/types.generated.ts'
 import type { IndexRule, IndexRules } from '../etcd/store.ts'
 import { claimNameOf } from '../kinds/core/persistentvolumeclaim/claim-name.ts'
-import { memoize, memoizeWithDependency } from '../std/memoize.ts'
+import { memoize, memoizeWithDependency } from '../std/cache.ts'
 
 const NO_VALUES: readonly string[] = []
 

@@ -5,7 +5,7 @@
  */
 import type { KubeObject, ResourceName } from '../api/object.ts'
 import { type Collection, collectionOf, getObject, listObjects, type Store } from '../etcd/store.ts'
-import { memoize } from '../std/memoize.ts'
+import { memoize } from '../std/cache.ts'
 import type { User } from './request.ts'
 
 export interface Attributes {

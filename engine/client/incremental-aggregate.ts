@@ -4,7 +4,7 @@
  */
 
 import type { KubeObject, ResourceName } from '../api/object.ts'
-import { boundedWeakCache } from '../std/memoize.ts'
+import { boundedWeakCache } from '../std/cache.ts'
 import { emptySorted } from '../std/sorted.ts'
 import { type Subtrees, visitDifferences, visitSubtreeDifferences } from '../std/sorted-differences.ts'
 import type { IndexName, View } from './controller.ts'

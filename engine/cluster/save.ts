@@ -2,7 +2,7 @@
  * Saves a world as JSON and loads it again. Versions of the store share most of their structure, so every object that occurs more
  * than once is written once and referred to by number. The envelope names the format, and older formats are migrated on loading.
  */
-import { memoize } from '../std/memoize.ts'
+import { memoize } from '../std/cache.ts'
 import type { World } from './world.ts'
 
 const FORMAT = 'kubefold world 2'

@@ -7,7 +7,7 @@
 import type { KubeObject, ResourceName } from '../api/object.ts'
 import type { CompactEvent } from '../kinds/core/event/compact.ts'
 import { type PackedEvents, withPackedEvent } from '../kinds/core/event/packed-events.ts'
-import { memoizeByString } from '../std/memoize.ts'
+import { memoizeByString } from '../std/cache.ts'
 import { emptySorted, getSorted, type Sorted, setSorted } from '../std/sorted.ts'
 import { instantOf } from '../std/time.ts'
 

@@ -11,7 +11,7 @@
 import { type Key, type KubeObject, keyOf, type ResourceName } from '../api/object.ts'
 import type { StoredObject } from '../api/resource-types.ts'
 import type { CompactEvent } from '../kinds/core/event/compact.ts'
-import { memoize } from '../std/memoize.ts'
+import { memoize } from '../std/cache.ts'
 import {
   deleteSorted,
   emptySorted,

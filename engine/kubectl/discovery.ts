@@ -6,11 +6,11 @@
  * Left out: the cache's TTL. The cache is refreshed when a lookup misses.
  */
 
+import { memoizeByString } from '../std/cache.ts'
 import { goQuote } from '../std/go-text.ts'
 import { goJsonOf } from '../std/go-value.ts'
 import { isList, isMap, type JsonValue, jsonAtPath } from '../std/json-value.ts'
 import { klogLine, type LogLevel } from '../std/klog.ts'
-import { memoizeByString } from '../std/memoize.ts'
 import { isKubectlError, type KubectlError, kubectlError, serverError } from './errors.ts'
 import { connectionOf } from './kubeconfig.ts'
 import { baseDirectory } from './paths.ts'

@@ -7,9 +7,9 @@
  * name.
  */
 import { base64OfText, encodeBase64, textOfBase64 } from '../std/base64.ts'
+import { memoizeByString } from '../std/cache.ts'
 import { goQuote } from '../std/go-text.ts'
 import { isList, isMap, type JsonObject, type JsonValue, jsonAtPath } from '../std/json-value.ts'
-import { memoizeByString } from '../std/memoize.ts'
 import { parseYaml } from '../std/yaml.ts'
 import type { Client, Credentials } from './client.ts'
 import { bareError, isKubectlError, type KubectlError, kubectlError, promptEofError } from './errors.ts'

@@ -9,7 +9,7 @@
 import { cpuQuantity } from '../api/quantity-units.ts'
 import type { Node } from '../api/types.generated.ts'
 import { UNINITIALIZED } from '../kinds/core/node/node.ts'
-import { memoize } from '../std/memoize.ts'
+import { memoize } from '../std/cache.ts'
 import type { Millis } from '../std/time.ts'
 import { timestamp } from '../std/time.ts'
 import type { Machine } from './machine-state.ts'

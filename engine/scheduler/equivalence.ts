@@ -2,7 +2,7 @@
  * Pod equivalence classes. Pods from one template share their spec objects, so a value computed for one Pod can be
  * reused for the next if every field that affects scheduling is reference-equal.
  */
-import { boundedWeakCache } from '../std/memoize.ts'
+import { boundedWeakCache } from '../std/cache.ts'
 import type { Container, Pod, PodSpec } from './objects.ts'
 
 function sameContainers(a: readonly Container[] | undefined, b: readonly Container[] | undefined): boolean {

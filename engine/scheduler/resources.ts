@@ -5,7 +5,7 @@
  * Upstream: pkg/scheduler/framework/types.go (Resource), staging/src/k8s.io/apimachinery/pkg/api/resource
  */
 
-import { memoizeByString } from '../std/memoize.ts'
+import { memoizeByString } from '../std/cache.ts'
 import { milliValueOfQuantity, quantityOf, valueOfQuantity } from '../std/quantity.ts'
 import type { Quantities } from './objects.ts'
 

@@ -2,7 +2,7 @@
  * Reuses the fast-path node selector across Pods of one template, skipping PreFilter and PreScore while their inputs
  * are unchanged. A property test checks that the results are identical.
  */
-import { boundedWeakCache } from '../std/memoize.ts'
+import { boundedWeakCache } from '../std/cache.ts'
 import type { NodeEvaluator } from './framework.ts'
 import type { Pod } from './objects.ts'
 import type { AnyPlugin } from './plugin.ts'

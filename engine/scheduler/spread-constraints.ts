@@ -16,7 +16,7 @@ import {
   selectorText,
 } from '../api/selector.ts'
 import type { View } from '../client/controller.ts'
-import { boundedWeakCache, memoizeWithDependency } from '../std/memoize.ts'
+import { boundedWeakCache, memoizeWithDependency } from '../std/cache.ts'
 import type { NodeInfo } from './cache/node-info.ts'
 import { EVERY_NODE, type NodeMatcher, type PodMatcher } from './cache/pod-counts.ts'
 import { equivalenceClassOf } from './equivalence.ts'

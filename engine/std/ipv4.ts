@@ -4,7 +4,7 @@
  * Upstream: Go's net package, as Kubernetes' components use it.
  * Left out: IPv6; clusters are single-stack.
  */
-import { memoizeByString } from './memoize.ts'
+import { memoizeByString } from './cache.ts'
 
 export type Ipv4 = number
 

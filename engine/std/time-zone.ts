@@ -4,7 +4,7 @@
  *
  * Upstream: Go's time package (LoadLocation, Date)
  */
-import { memoizeByString } from './memoize.ts'
+import { memoizeByString } from './cache.ts'
 import { hours, type Millis, seconds } from './time.ts'
 
 /** Returns how far the zone's clocks are ahead of UTC at a Unix time. */

@@ -2,7 +2,7 @@
  * Virtual time, in whole milliseconds since `EPOCH`, and its conversion to the API's timestamp formats. The engine
  * never reads a real clock.
  */
-import { memoizeByString } from './memoize.ts'
+import { memoizeByString } from './cache.ts'
 
 export type Millis = number
 

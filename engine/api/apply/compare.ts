@@ -4,7 +4,7 @@
  *
  * Upstream: sigs.k8s.io/structured-merge-diff/typed/compare.go
  */
-import { memoizeByString } from '../../std/memoize.ts'
+import { memoizeByString } from '../../std/cache.ts'
 import { equalJson } from '../equal.ts'
 import type { FieldsV1 } from '../object.ts'
 import { emptyStep, type FieldSet, LEAF, type Step, setOf, withEntry, withSelf } from './field-set.ts'

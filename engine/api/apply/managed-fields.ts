@@ -4,7 +4,7 @@
  *
  * Upstream: staging/src/k8s.io/apimachinery/pkg/util/managedfields
  */
-import { boundedWeakCache, memoize } from '../../std/memoize.ts'
+import { boundedWeakCache, memoize } from '../../std/cache.ts'
 import type { FieldsV1, ManagedFieldsEntry } from '../object.ts'
 import { changedSet, removedSet } from './compare.ts'
 import { difference, type FieldSet, union, withoutSubtrees } from './field-set.ts'

@@ -4,7 +4,7 @@
  *
  * Upstream: sigs.k8s.io/structured-merge-diff/schema
  */
-import { type BoundedWeakCache, boundedWeakCache } from '../../std/memoize.ts'
+import { boundedWeakCache, type Cache } from '../../std/cache.ts'
 import type { Field, FieldType, ObjectType, Scalar, TypeName } from '../schema.ts'
 import { hasType, typeOf } from '../schema-table.ts'
 import type { FieldSet } from './field-set.ts'
@@ -36,7 +36,7 @@ export interface StructShape {
   /** The shape of additional properties. Only custom resources have them. */
   readonly others?: Shape
   /** A comparison cache, for types whose values many objects share. */
-  readonly memory?: BoundedWeakCache<object, Compared>
+  readonly memory?: Cache<object, Compared>
 }
 
 export interface MapShape {

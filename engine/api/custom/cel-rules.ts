@@ -8,7 +8,7 @@
 import { isCompileFailure, type Program } from '../../lang/cel/cel.ts'
 import { BOOL, optionalOf, STRING, type Type, typeText } from '../../lang/cel/types.ts'
 import { errorValue, isErrorValue, optionalValue, type Value } from '../../lang/cel/values.ts'
-import { memoize } from '../../std/memoize.ts'
+import { memoize } from '../../std/cache.ts'
 import { equalJson } from '../equal.ts'
 import { type Compiled, compile } from '../expressions/cel-environment.ts'
 import { rootSchemaOf, schemaType, schemaValue } from '../expressions/schema-type.ts'

@@ -4,7 +4,7 @@
  *
  * Upstream: staging/src/k8s.io/apiextensions-apiserver/pkg/apiserver/customresource_handler.go
  */
-import { memoize } from '../../std/memoize.ts'
+import { memoize } from '../../std/cache.ts'
 import { ownedParts, type Shape } from '../apply/shape.ts'
 import type { AnyStrategy } from '../kind.ts'
 import type { KubeObject } from '../object.ts'

@@ -4,7 +4,7 @@
  * Upstream: staging/src/k8s.io/apiserver/pkg/cel/{common/schemas,types,limits}.go
  */
 import { ITEMS, KEYS, type SizeBound } from '../../lang/cel/cost.ts'
-import { memoize } from '../../std/memoize.ts'
+import { memoize } from '../../std/cache.ts'
 import { fieldsIn } from '../expressions/schema-type.ts'
 import { additionalPropertiesSchema, itemSchema, type Schema } from './structural.ts'
 

@@ -6,7 +6,7 @@
 import { isCompileFailure, type Program } from '../../lang/cel/cel.ts'
 import { BOOL, DYN, mapOf, objectType, STRING, type Type, typeOf, typeText } from '../../lang/cel/types.ts'
 import { errorValue, type Value } from '../../lang/cel/values.ts'
-import { memoizeByString } from '../../std/memoize.ts'
+import { memoizeByString } from '../../std/cache.ts'
 import { type Compiled, compile } from './cel-environment.ts'
 
 const DEVICE: Type = objectType('kubernetes.DRADevice', {

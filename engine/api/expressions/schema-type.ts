@@ -8,7 +8,7 @@ import { valueFrom } from '../../lang/cel/stdlib.ts'
 import { DYN, listOf, mapOf, STRING, type Type, typeOf } from '../../lang/cel/types.ts'
 import { bytesOf, isErrorValue, type Value, valueOfJson } from '../../lang/cel/values.ts'
 import { utf8Bytes } from '../../std/base64.ts'
-import { memoize } from '../../std/memoize.ts'
+import { memoize } from '../../std/cache.ts'
 import {
   additionalPropertiesSchema,
   isJsonMap,

@@ -3,7 +3,7 @@
  * which upstream reports errors.
  */
 import { byteLength } from '../../std/byte-length.ts'
-import { boundedWeakCache } from '../../std/memoize.ts'
+import { boundedWeakCache } from '../../std/cache.ts'
 import type { FieldError } from '../field-error.ts'
 import { invalid, notSupported, required, tooLong, tooMany } from './field-errors.ts'
 

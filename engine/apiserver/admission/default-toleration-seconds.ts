@@ -5,7 +5,7 @@
  * Upstream: plugin/pkg/admission/defaulttolerationseconds
  */
 import type { Pod, PodSpec, Toleration } from '../../api/types.generated.ts'
-import { memoize } from '../../std/memoize.ts'
+import { memoize } from '../../std/cache.ts'
 import type { Stage } from '../request-context.ts'
 import type { AdmissionPlugin } from './admission.ts'
 import { withSpec } from './with-spec.ts'

@@ -8,7 +8,7 @@
 import type { KubeObject, ResourceName } from '../../api/object.ts'
 import type { Pod } from '../../api/types.generated.ts'
 import { type Collection, collectionOf } from '../../etcd/store.ts'
-import { memoize } from '../../std/memoize.ts'
+import { memoize } from '../../std/cache.ts'
 import { sortedValues } from '../../std/sorted.ts'
 import type { Stage } from '../request-context.ts'
 import type { AdmissionPlugin } from './admission.ts'

@@ -7,7 +7,7 @@
 import type { KubeObject } from '../../api/object.ts'
 import type { Pod, PodSpec } from '../../api/types.generated.ts'
 import { type Collection, collectionOf, getObject, listObjects, type Store } from '../../etcd/store.ts'
-import { memoize, memoizeWithDependency } from '../../std/memoize.ts'
+import { memoize, memoizeWithDependency } from '../../std/cache.ts'
 import { sortedValues } from '../../std/sorted.ts'
 import type { RequestContext, Stage } from '../request-context.ts'
 import { forbidden, nameOrGenerateName } from '../status-errors.ts'

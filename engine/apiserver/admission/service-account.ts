@@ -10,7 +10,7 @@ import type { Container, Pod, PodSpec, ServiceAccount, Volume } from '../../api/
 import { getObject } from '../../etcd/store.ts'
 import { UNNAMED_VOLUME } from '../../kinds/core/pod/derived-names.ts'
 import { MIRROR } from '../../kinds/core/pod/pod-state.ts'
-import { memoizeWithDependency } from '../../std/memoize.ts'
+import { memoizeWithDependency } from '../../std/cache.ts'
 import type { RequestContext, Stage } from '../request-context.ts'
 import { forbidden, nameOrGenerateName } from '../status-errors.ts'
 import type { AdmissionPlugin } from './admission.ts'

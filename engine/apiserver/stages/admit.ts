@@ -5,7 +5,7 @@
  */
 
 import { isStatus, type Status } from '../../api/status.ts'
-import { memoize } from '../../std/memoize.ts'
+import { memoize } from '../../std/cache.ts'
 import { restrictNode } from '../admission/node-restriction.ts'
 import { ADMISSION_PLUGINS, type AdmissionOperation, type AdmissionPlugin } from '../admission/plugins.ts'
 import { runMutatingAdmission } from '../admission/policies/dynamic-admission.ts'

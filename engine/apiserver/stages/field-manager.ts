@@ -18,7 +18,7 @@ import { type Entries, type Manager, managedAfterUpdate } from '../../api/apply/
 import type { KubeObject, ManagedFieldsEntry, ResourceName } from '../../api/object.ts'
 import type { ServedKind } from '../../api/schema.ts'
 import { zeroValueOf } from '../../api/zero-value.ts'
-import { memoize, memoizeByString } from '../../std/memoize.ts'
+import { memoize, memoizeByString } from '../../std/cache.ts'
 import { type Millis, timestamp } from '../../std/time.ts'
 import { updateOtherVersionManagers } from '../managed-fields-versions.ts'
 import type { Request } from '../request.ts'

@@ -1,7 +1,7 @@
 /** The CRDs that kubefold ships, for custom resources whose CRD is not in the input. */
 import { GATEWAY_API, VOLUME_SNAPSHOTS } from '../../cluster/presets/add-ons.ts'
+import { memoizeByString } from '../../std/cache.ts'
 import { type JsonObject, jsonAtPath } from '../../std/json-value.ts'
-import { memoizeByString } from '../../std/memoize.ts'
 import { groupOf, kindOf, nameOf } from '../manifests/identity.ts'
 import { readManifests } from '../manifests/manifest.ts'
 import { addPlaceholder, assume, type Planning } from './planning.ts'

@@ -7,7 +7,7 @@ import { HOME, isAtPrompt } from '../../cluster/terminal/terminal.ts'
 import { terminalOf } from '../../cluster/world.ts'
 import type { MachineSpecification } from '../../node/machine-state.ts'
 import { absolutePath } from '../../shell/command.ts'
-import { memoizeByString } from '../../std/memoize.ts'
+import { memoizeByString } from '../../std/cache.ts'
 import { minutes, seconds } from '../../std/time.ts'
 
 export const NO_NODES = 'no-nodes'

@@ -1,7 +1,7 @@
 /** Simulates one run of the CronJobs whose outcome the manifests determine. Missing references are errors elsewhere. */
 import type { CronJob, Job, Pod } from '../../api/types.generated.ts'
 import type { World } from '../../cluster/world.ts'
-import { memoize } from '../../std/memoize.ts'
+import { memoize } from '../../std/cache.ts'
 import { seconds } from '../../std/time.ts'
 import { statusesOf } from '../manifests/pod-problems.ts'
 import { pullProblem } from './image-knowledge.ts'

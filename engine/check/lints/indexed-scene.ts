@@ -11,7 +11,7 @@ import type {
   Service,
   StatefulSet,
 } from '../../api/types.generated.ts'
-import { memoize } from '../../std/memoize.ts'
+import { memoize } from '../../std/cache.ts'
 import { possibleCreator } from '../cluster/operators.ts'
 import { namespaceOf, titleOf } from '../manifests/identity.ts'
 import { inventoryOf } from '../manifests/inventory.ts'

@@ -4,9 +4,9 @@ import { kindOfObject, resourceNameOf } from '../../api/schema-table.ts'
 import type { Container, LimitRange, Pod, ServiceAccount } from '../../api/types.generated.ts'
 import { withDefaults } from '../../apiserver/admission/limit-ranger.ts'
 import type { World } from '../../cluster/world.ts'
+import { memoize } from '../../std/cache.ts'
 import { groupBy } from '../../std/group-by.ts'
 import { jsonAtPath } from '../../std/json-value.ts'
-import { memoize } from '../../std/memoize.ts'
 import { storedObject, storedObjects } from './scene.ts'
 
 /** Owner references in manifests can form a cycle. */

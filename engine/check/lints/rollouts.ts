@@ -1,8 +1,8 @@
 /** Simulates a rolling update of the Deployments whose new Pods might not be able to start beside the old ones. */
 import type { Deployment, PersistentVolumeClaim, Pod } from '../../api/types.generated.ts'
 import type { World } from '../../cluster/world.ts'
+import { memoize } from '../../std/cache.ts'
 import { scaledIntOrString } from '../../std/int-or-string.ts'
-import { memoize } from '../../std/memoize.ts'
 import { minutes } from '../../std/time.ts'
 import type { IndexedScene } from './indexed-scene.ts'
 import type { Problem } from './lint.ts'

@@ -4,8 +4,8 @@ import type { ContainerState, ContainerStatus, Event, Pod } from '../../api/type
 import type { World } from '../../cluster/world.ts'
 import { listObjects } from '../../etcd/store.ts'
 import { readContainerLog } from '../../node/log.ts'
+import { memoize } from '../../std/cache.ts'
 import { groupBy } from '../../std/group-by.ts'
-import { memoize } from '../../std/memoize.ts'
 import { getSorted } from '../../std/sorted.ts'
 
 export interface Why {

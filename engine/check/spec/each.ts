@@ -1,5 +1,5 @@
 /** `--each`: runs Checks with other manifests in place of their own, to see which of them pass. */
-import { memoizeByString } from '../../std/memoize.ts'
+import { memoizeByString } from '../../std/cache.ts'
 import type { Environment } from '../cluster/deploy.ts'
 import { readManifests } from '../manifests/manifest.ts'
 import { isCheck } from './check-file.ts'

@@ -3,7 +3,7 @@
 import { keyOf } from '../../api/object.ts'
 import { resourceNameOf } from '../../api/schema-table.ts'
 import { HOME_FILES } from '../../cluster/presets/presets.ts'
-import { memoize } from '../../std/memoize.ts'
+import { memoize } from '../../std/cache.ts'
 import type { Millis } from '../../std/time.ts'
 import { type Deployed, deploy, type Environment } from '../cluster/deploy.ts'
 import { DEFAULT_CONFIG } from '../config/config.ts'

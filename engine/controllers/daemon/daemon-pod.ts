@@ -17,7 +17,7 @@ import { nodeInfoOf } from '../../scheduler/cache/node-info.ts'
 import { matchesRequiredNodeAffinity } from '../../scheduler/node-selector.ts'
 import type { Pod as Incoming, Taint } from '../../scheduler/objects.ts'
 import { hasUntolerated } from '../../scheduler/tolerations.ts'
-import { memoize } from '../../std/memoize.ts'
+import { memoize } from '../../std/cache.ts'
 import { HASH_LABEL } from './history.ts'
 
 const GENERATION_LABEL = 'pod-template-generation'

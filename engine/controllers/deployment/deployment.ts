@@ -5,7 +5,7 @@
  */
 import type { KubeObject } from '../../api/object.ts'
 import type { LabelSelector } from '../../api/selector.ts'
-import { memoize, memoizeByString } from '../../std/memoize.ts'
+import { memoize, memoizeByString } from '../../std/cache.ts'
 import { instantOf } from '../../std/time.ts'
 import type { PodTemplate, ReplicaSet } from '../replicaset/replicaset.ts'
 

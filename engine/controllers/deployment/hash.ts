@@ -6,7 +6,7 @@
  * Left out: quantities of more than about 15 digits, which Go represents differently. Their hash differs from
  * upstream's.
  */
-import { boundedWeakCache, memoizeByString } from '../../std/memoize.ts'
+import { boundedWeakCache, memoizeByString } from '../../std/cache.ts'
 import { fieldsOf, type GoField } from './go-structs.ts'
 
 type Json = { readonly [field: string]: unknown }

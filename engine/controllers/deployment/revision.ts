@@ -7,7 +7,7 @@
 
 import { equalJson } from '../../api/equal.ts'
 import { controllerReference } from '../../api/object.ts'
-import { boundedWeakCache } from '../../std/memoize.ts'
+import { boundedWeakCache } from '../../std/cache.ts'
 import type { PodTemplate, ReplicaSet } from '../replicaset/replicaset.ts'
 import {
   annotatedNumber,

@@ -8,7 +8,7 @@
 import type { View } from '../../client/controller.ts'
 import { incrementalAggregate } from '../../client/incremental-aggregate.ts'
 import { isPodReady, type Pod } from '../../kinds/core/pod/pod-state.ts'
-import { memoize } from '../../std/memoize.ts'
+import { memoize } from '../../std/cache.ts'
 import type { Sorted } from '../../std/sorted.ts'
 import {
   addressesOf,

@@ -1,7 +1,7 @@
 /** Writes topology hints into the endpoints of EndpointSlices. */
 
 import { equalJson } from '../../api/equal.ts'
-import { memoize } from '../../std/memoize.ts'
+import { memoize } from '../../std/cache.ts'
 import type { Endpoint, EndpointSlice, Hints } from './endpointslice.ts'
 import type { SliceChanges, SliceDraft } from './reconciler.ts'
 

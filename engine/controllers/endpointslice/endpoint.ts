@@ -5,7 +5,7 @@
  */
 
 import { isPodReady, isPodTerminal, type Pod, type PodContainer } from '../../kinds/core/pod/pod-state.ts'
-import { boundedWeakCache } from '../../std/memoize.ts'
+import { boundedWeakCache } from '../../std/cache.ts'
 import type { Endpoint, EndpointPort, Service, ServicePort } from './endpointslice.ts'
 import { portsInOrder } from './port-order.ts'
 

@@ -8,7 +8,7 @@
 
 import { equalJson } from '../../api/equal.ts'
 import { controllerOf, controllerReference } from '../../api/object.ts'
-import { memoize } from '../../std/memoize.ts'
+import { memoize } from '../../std/cache.ts'
 import {
   type Endpoint,
   type EndpointPort,

@@ -5,7 +5,7 @@
 import { type Key, type KubeObject, keyOf } from '../../api/object.ts'
 import type { IndexName, View } from '../../client/controller.ts'
 import type { Pod } from '../../kinds/core/pod/pod-state.ts'
-import { boundedWeakCache } from '../../std/memoize.ts'
+import { boundedWeakCache } from '../../std/cache.ts'
 import type { Service } from './endpointslice.ts'
 
 type Labels = Readonly<Record<string, string>>

@@ -5,7 +5,7 @@ import type { ServedKind } from '../../api/schema.ts'
 import { joinGroupVersion, kindOfObject } from '../../api/schema-table.ts'
 import type { CustomResourceDefinition } from '../../api/types.generated.ts'
 import type { View } from '../../client/controller.ts'
-import { memoize } from '../../std/memoize.ts'
+import { memoize } from '../../std/cache.ts'
 
 const NONE: readonly ServedKind[] = []
 

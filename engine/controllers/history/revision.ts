@@ -6,7 +6,7 @@
  */
 import { controllerReference } from '../../api/object.ts'
 import type { DaemonSet, PodTemplateSpec, StatefulSet } from '../../api/types.generated.ts'
-import { memoize } from '../../std/memoize.ts'
+import { memoize } from '../../std/cache.ts'
 
 export const REVISIONS = 'controllerrevisions.apps'
 

@@ -14,7 +14,7 @@ import {
   taintsOf,
   UNREACHABLE,
 } from '../../kinds/core/node/node.ts'
-import { memoize } from '../../std/memoize.ts'
+import { memoize } from '../../std/cache.ts'
 import { type Millis, timestamp } from '../../std/time.ts'
 import { patch } from '../requests.ts'
 

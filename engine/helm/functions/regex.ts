@@ -7,7 +7,7 @@ import { RE2JS } from 're2js'
 import { functions } from '../../lang/go-template/call.ts'
 import { type Fault, fail, isFault } from '../../lang/go-template/fault.ts'
 import { nilIfEmpty, type Value } from '../../lang/go-template/values.ts'
-import { memoizeByString } from '../../std/memoize.ts'
+import { memoizeByString } from '../../std/cache.ts'
 
 const compile = memoizeByString((source): RE2JS | Fault => {
   try {

@@ -1,5 +1,5 @@
 /** Finds the `ImageRule` that applies to an image reference. */
-import { memoizeByString } from '../../std/memoize.ts'
+import { memoizeByString } from '../../std/cache.ts'
 import type { ImageReference } from './image-reference.ts'
 import type { ImageRule, ImageSettings } from './image-settings.ts'
 

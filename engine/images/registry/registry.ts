@@ -6,7 +6,7 @@
  * Left out: layers shared between images, rate limits, platforms other than linux/amd64.
  */
 
-import { memoize } from '../../std/memoize.ts'
+import { memoize } from '../../std/cache.ts'
 import { part } from '../../std/part.ts'
 import type { Millis } from '../../std/time.ts'
 import { coreImages } from './core-images.ts'

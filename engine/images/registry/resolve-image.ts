@@ -1,5 +1,5 @@
 /** Decides what an image reference stands for under `ImageSettings`: a model, a stand-in, or nothing that can be pulled. */
-import { memoize } from '../../std/memoize.ts'
+import { memoize } from '../../std/cache.ts'
 import { coreImages, type ImageDefinition, imageOf } from './core-images.ts'
 import type { RegistryImage } from './image-content.ts'
 import type { ImageReference } from './image-reference.ts'

@@ -3,7 +3,7 @@
  *
  * Upstream: github.com/google/cel-go/common/types/types.go, checker/{types,format}.go
  */
-import { memoizeByString } from '../../std/memoize.ts'
+import { memoizeByString } from '../../std/cache.ts'
 
 export interface Type {
   readonly name: string

@@ -4,7 +4,7 @@
  * Upstream: regexp/syntax
  * Left out: most Go syntax that JavaScript does not have.
  */
-import { memoizeByString } from '../../std/memoize.ts'
+import { memoizeByString } from '../../std/cache.ts'
 
 export interface PatternError {
   readonly problem: string

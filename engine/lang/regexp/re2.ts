@@ -5,7 +5,7 @@
  * Left out: long names of Unicode categories (`\p{Letter}` for `\p{L}`).
  */
 import { RE2JS, RE2JSSyntaxException } from 're2js'
-import { memoizeByString } from '../../std/memoize.ts'
+import { memoizeByString } from '../../std/cache.ts'
 
 export interface Re2 {
   /** Whether the pattern matches anywhere in the text. */

@@ -9,9 +9,9 @@ import type { Draft } from '../../api/object.ts'
 import { GO_DIAL_ERRORS } from '../../images/http-clients.ts'
 import { type FetchFailure, isFetchFailure } from '../../images/program.ts'
 import { textOfBase64 } from '../../std/base64.ts'
+import { memoizeByString } from '../../std/cache.ts'
 import type { HttpRequest, HttpResponse } from '../../std/http.ts'
 import { isMap, type JsonValue, jsonAtPath } from '../../std/json-value.ts'
-import { memoizeByString } from '../../std/memoize.ts'
 import { parseYaml } from '../../std/yaml.ts'
 
 export type Fetch = (host: string, port: number, request: HttpRequest) => HttpResponse | FetchFailure

@@ -6,7 +6,7 @@
 import { equalJson } from '../../api/equal.ts'
 import type { Pod } from '../../api/types.generated.ts'
 import { containerIdIn, statusOfContainer } from '../../kinds/core/pod/derived-names.ts'
-import { boundedWeakCache } from '../../std/memoize.ts'
+import { boundedWeakCache } from '../../std/cache.ts'
 import { getSorted, type Sorted, sortedValues } from '../../std/sorted.ts'
 import type { Millis } from '../../std/time.ts'
 import { type ContainerRecord, isSameRuntimeState, type PodRuntime, type Processes } from '../runtime/cri.ts'

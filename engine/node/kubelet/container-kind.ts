@@ -7,7 +7,7 @@
  */
 
 import type { Container, Pod } from '../../api/types.generated.ts'
-import { memoizeByString } from '../../std/memoize.ts'
+import { memoizeByString } from '../../std/cache.ts'
 import type { ContainerKind, ContainerRecord, PodRuntime } from '../runtime/cri.ts'
 import { latestContainer } from '../runtime/cri.ts'
 import { matchingRestartRule } from './restart-rules.ts'

@@ -1,6 +1,6 @@
 /** Resolves named container ports and lists a Pod's host ports. */
 import type { Container, Pod } from '../../api/types.generated.ts'
-import { memoize } from '../../std/memoize.ts'
+import { memoize } from '../../std/cache.ts'
 import type { PortMapping } from '../network/cni/host-local.ts'
 import { containersOf, initContainersOf } from './container-kind.ts'
 

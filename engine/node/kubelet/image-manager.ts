@@ -8,7 +8,7 @@
 import type { Container, Pod } from '../../api/types.generated.ts'
 import { type ImageReference, isInvalidReference, parseImage } from '../../images/registry/image-reference.ts'
 import { fetchConfigured, fetchImage, type PullResult, pullTime } from '../../images/registry/registry.ts'
-import { memoizeByString } from '../../std/memoize.ts'
+import { memoizeByString } from '../../std/cache.ts'
 import { replaced } from '../../std/sorted.ts'
 import type { Millis } from '../../std/time.ts'
 import type { ImagePull } from '../machine-state.ts'

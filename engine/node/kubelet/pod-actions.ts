@@ -6,7 +6,7 @@
  */
 
 import type { Container } from '../../api/types.generated.ts'
-import { memoize } from '../../std/memoize.ts'
+import { memoize } from '../../std/cache.ts'
 import type { ContainerRecord } from '../runtime/cri.ts'
 import { latestContainer, readySandbox, statusContainerId } from '../runtime/cri.ts'
 import {

@@ -7,7 +7,7 @@
 
 import { amountOf, quantityOf } from '../../api/quantity-units.ts'
 import type { Container, Pod, PodStatus } from '../../api/types.generated.ts'
-import { boundedWeakCache } from '../../std/memoize.ts'
+import { boundedWeakCache } from '../../std/cache.ts'
 import { containersOf, initContainersOf, isSidecar } from './container-kind.ts'
 
 export type ResourceList = Readonly<Record<string, string>>

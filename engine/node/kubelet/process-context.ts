@@ -5,7 +5,7 @@
 import type { Container } from '../../api/types.generated.ts'
 import type { FileTree } from '../../images/file-tree.ts'
 import { type ImageContent, resolveCommandLine } from '../../images/registry/image-content.ts'
-import { memoize } from '../../std/memoize.ts'
+import { memoize } from '../../std/cache.ts'
 import type { NodeContext } from '../node-context.ts'
 import { getProgram } from '../programs/program-registry.ts'
 import { type ContainerRecord, processById, readySandbox } from '../runtime/cri.ts'

@@ -5,7 +5,7 @@
  * Upstream: pkg/kubelet/envvars/envvars.go
  */
 import type { Pod, Service, ServicePort } from '../../api/types.generated.ts'
-import { memoize } from '../../std/memoize.ts'
+import { memoize } from '../../std/cache.ts'
 import type { NodeContext } from '../node-context.ts'
 
 const prefixOf = (name: string): string => name.toUpperCase().replaceAll('-', '_')

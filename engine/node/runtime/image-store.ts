@@ -2,7 +2,7 @@
 
 import type { RegistryImage } from '../../images/registry/image-content.ts'
 import type { ImageReference } from '../../images/registry/image-reference.ts'
-import { memoizeByString, memoizeWithDependency } from '../../std/memoize.ts'
+import { memoizeByString, memoizeWithDependency } from '../../std/cache.ts'
 import { getSorted, type Sorted, setSorted, sortedValues, visitSorted } from '../../std/sorted.ts'
 
 export interface ImageOnDisk {

@@ -5,7 +5,7 @@
  * Upstream: pkg/scheduler/framework/plugins/noderesources/fit.go
  */
 
-import { memoize } from '../../std/memoize.ts'
+import { memoize } from '../../std/cache.ts'
 import type { NodeInfo } from '../cache/node-info.ts'
 import type { NodeState } from '../cache/node-list.ts'
 import { podUsageOf } from '../cache/pod-usage.ts'

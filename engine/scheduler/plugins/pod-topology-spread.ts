@@ -5,7 +5,7 @@
  * Upstream: pkg/scheduler/framework/plugins/podtopologyspread
  */
 
-import { boundedWeakCache } from '../../std/memoize.ts'
+import { boundedWeakCache } from '../../std/cache.ts'
 import { type Domains, domainsOf, NO_DOMAIN } from '../cache/domains.ts'
 import type { PodCounts } from '../cache/pod-counts.ts'
 import type { NodeOrPodEvent } from '../cluster-event.ts'

@@ -4,7 +4,7 @@ import type { KubeObject, ManagedFieldsEntry } from '../../../engine/api/object.
 import type { Deployment, Event, Node, Pod, ReplicaSet } from '../../../engine/api/types.generated.ts'
 import type { World } from '../../../engine/cluster/world.ts'
 import { changesSince, compactedTo, type LoggedChange } from '../../../engine/etcd/store.ts'
-import { memoize } from '../../../engine/std/memoize.ts'
+import { memoize } from '../../../engine/std/cache.ts'
 import { instantOf } from '../../../engine/std/time.ts'
 import { type ActivityEntry, podView } from './scene.ts'
 

@@ -4,9 +4,10 @@
  * Upstream: github.com/robfig/cron/v3 (ParseStandard)
  * Left out: a `TZ=` or `CRON_TZ=` prefix is skipped, because validation rejects it.
  */
+
+import { memoizeByString } from '../../../std/cache.ts'
 import { parseDuration } from '../../../std/duration.ts'
 import { goQuote } from '../../../std/go-text.ts'
-import { memoizeByString } from '../../../std/memoize.ts'
 import { type Millis, seconds } from '../../../std/time.ts'
 
 export interface Field {

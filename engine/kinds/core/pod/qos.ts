@@ -7,7 +7,7 @@
 
 import { compareAmounts, isZeroAmount } from '../../../api/quantity-strings.ts'
 import type { Pod, PodSpec, ResourceRequirements } from '../../../api/types.generated.ts'
-import { memoize } from '../../../std/memoize.ts'
+import { memoize } from '../../../std/cache.ts'
 
 export type QualityOfService = 'Guaranteed' | 'Burstable' | 'BestEffort'
 

@@ -7,7 +7,7 @@
  */
 
 import type { Container, ContainerState, ContainerStatus } from '../../../api/types.generated.ts'
-import { boundedWeakCache, memoize } from '../../../std/memoize.ts'
+import { boundedWeakCache, memoize } from '../../../std/cache.ts'
 import { timestamp } from '../../../std/time.ts'
 import { type ContainerRecord, latestContainer, statusContainerId } from '../../runtime/cri.ts'
 import {

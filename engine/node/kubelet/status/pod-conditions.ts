@@ -6,7 +6,7 @@
  */
 
 import type { Container, ContainerStatus, Pod, PodCondition } from '../../../api/types.generated.ts'
-import { memoize, memoizeByString } from '../../../std/memoize.ts'
+import { memoize, memoizeByString } from '../../../std/cache.ts'
 import { replaced } from '../../../std/sorted.ts'
 import { containersOf, initContainersOf, isSidecar } from '../container-kind.ts'
 import type { Phase } from './phase.ts'

@@ -8,7 +8,7 @@
 import { equalJson } from '../../../api/equal.ts'
 import type { Container, ContainerStatus, PodCondition, PodStatus } from '../../../api/types.generated.ts'
 import { isTerminalPhase } from '../../../kinds/core/pod/pod-state.ts'
-import { boundedWeakCache } from '../../../std/memoize.ts'
+import { boundedWeakCache } from '../../../std/cache.ts'
 import { timestamp } from '../../../std/time.ts'
 import type { NodeContext } from '../../node-context.ts'
 import { readySandbox } from '../../runtime/cri.ts'

@@ -2,7 +2,7 @@
 import type { Container, Pod, Service } from '../../../api/types.generated.ts'
 import type { View } from '../../../client/controller.ts'
 import { standInFor } from '../../../images/stand-in/choice.ts'
-import { boundedWeakCache } from '../../../std/memoize.ts'
+import { boundedWeakCache } from '../../../std/cache.ts'
 import { portNumber } from '../../kubelet/container-ports.ts'
 import { imageOf } from '../../runtime/image-store.ts'
 import type { Kernel } from '../node-host.ts'

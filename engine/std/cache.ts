@@ -1,0 +1,156 @@
+/**
+ * Every cache of the engine, and the switch that turns off all optimisations.
+ *
+ * A cache holds only what a pure function would compute again, so it never changes a result. Objects are immutable, so
+ * results can be cached by reference. With optimisations off, every lookup here is a miss, and the code that writes compact
+ * forms or takes fast paths uses its reference path instead.
+ */
+
+let isEnabled = true
+
+/** Whether caches, compact forms and fast paths may be used. */
+export const optimizationsEnabled = (): boolean => isEnabled
+
+/** Runs `body` without caches, compact forms and fast paths. The results are the same, only slower. */
+export function withoutOptimizations<Result>(body: () => Result): Result {
+  const previous = isEnabled
+  isEnabled = false
+  try {
+    return body()
+  } finally {
+    isEnabled = previous
+  }
+}
+
+export interface Cache<Key, Value> {
+  readonly get: (key: Key) => Value | undefined
+  readonly set: (key: Key, value: Value) => void
+}
+
+/** Keeps an entry for as long as its key is reachable. */
+export function weakCache<Key extends object, Value>(): Cache<Key, Value> {
+  const entries = new WeakMap<Key, Value>()
+  return {
+    get: (key) => (isEnabled ? entries.get(key) : undefined),
+    set: (key, value) => void (isEnabled && entries.set(key, value)),
+  }
+}
+
+const MAX_ENTRIES = 10_000
+
+/** A cache for keys that are compared by value. It is cleared when it is full. */
+export function boundedCache<Key, Value>(maxEntries: number = MAX_ENTRIES): Cache<Key, Value> {
+  const entries = new Map<Key, Value>()
+  return {
+    get: (key) => (isEnabled ? entries.get(key) : undefined),
+    set: (key, value) => {
+      if (!isEnabled) return
+      if (entries.size >= maxEntries) entries.clear()
+      entries.set(key, value)
+    },
+  }
+}
+
+/** A cache with one entry. The caller checks whether the entry fits its input. */
+export interface CacheSlot<Value> {
+  readonly get: () => Value | undefined
+  /** Stores the value and returns it. */
+  readonly set: (value: Value) => Value
+}
+
+export function cacheSlot<Value>(): CacheSlot<Value> {
+  let entry: Value | undefined
+  return {
+    get: () => (isEnabled ? entry : undefined),
+    set: (value) => {
+      if (isEnabled) entry = value
+      return value
+    },
+  }
+}
+
+/** A constant that is computed when it is first read. It has no input, so it stays cached with optimisations off. */
+export function lazy<Value extends object>(compute: () => Value): () => Value {
+  let value: Value | undefined
+  return () => {
+    value ??= compute()
+    return value
+  }
+}
+
+const GENERATION_SIZE = 250
+
+/** A WeakMap with two generations. An entry is evicted if it is not read while a few hundred others are added. */
+export function boundedWeakCache<Key extends object, Value>(): Cache<Key, Value> {
+  let latest = new WeakMap<Key, Value>()
+  let earlier = latest
+  let remaining = GENERATION_SIZE
+  // Fast path for repeated lookups of one key.
+  let lastKey: Key | undefined
+  let lastValue: Value | undefined
+  const set = (key: Key, value: Value) => {
+    if (!isEnabled) return
+    if (remaining-- === 0) [earlier, latest, remaining] = [latest, new WeakMap(), GENERATION_SIZE]
+    latest.set(key, value)
+    lastKey = key
+    lastValue = value
+  }
+  const lookUp = (key: Key) => {
+    const cached = latest.get(key)
+    if (cached !== undefined || earlier === latest) return cached
+    const old = earlier.get(key)
+    if (old !== undefined) set(key, old)
+    return old
+  }
+  const get = (key: Key) => {
+    if (!isEnabled) return undefined
+    if (key !== lastKey) lastValue = lookUp(key)
+    lastKey = key
+    return lastValue
+  }
+  return { get, set }
+}
+
+/** Marks a cached `undefined`. */
+const NONE = Symbol('none')
+
+export function memoize<Argument extends object, Answer>(
+  compute: (argument: Argument) => Answer,
+): (argument: Argument) => Answer {
+  const cache = boundedWeakCache<Argument, Answer | typeof NONE>()
+  return (argument) => {
+    const cached = cache.get(argument)
+    if (cached !== undefined) return cached === NONE ? (undefined as Answer) : (cached as Answer)
+    const result = compute(argument)
+    cache.set(argument, result === undefined ? NONE : result)
+    return result
+  }
+}
+
+/** Like `memoize`, with a second argument that rarely changes. Caches only the result for its latest value. */
+export function memoizeWithDependency<Argument extends object, Basis, Answer>(
+  compute: (argument: Argument, basis: Basis) => Answer,
+): (argument: Argument, basis: Basis) => Answer {
+  const cache = boundedWeakCache<Argument, { readonly basis: Basis; readonly answer: Answer }>()
+  return (argument, basis) => {
+    const cached = cache.get(argument)
+    if (cached && cached.basis === basis) return cached.answer
+    const result = compute(argument, basis)
+    cache.set(argument, { basis, answer: result })
+    return result
+  }
+}
+
+/** Memoizes by string, for small domains such as quantities and CIDRs. */
+export function memoizeByString<Answer extends object | string | number>(
+  compute: (text: string) => Answer,
+): (text: string) => Answer {
+  const cache = boundedCache<string, Answer>()
+  return (text) => {
+    const cached = cache.get(text)
+    if (cached !== undefined) return cached
+    const result = compute(text)
+    cache.set(text, result)
+    return result
+  }
+}
