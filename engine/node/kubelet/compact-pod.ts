@@ -6,7 +6,7 @@
 import { equalJson } from '../../api/equal.ts'
 import type { Pod } from '../../api/types.generated.ts'
 import { containerIdIn, statusOfContainer } from '../../kinds/core/pod/derived-names.ts'
-import { boundedWeakCache } from '../../std/cache.ts'
+import { boundedWeakCache, optimizationsEnabled } from '../../std/cache.ts'
 import { getSorted, type Sorted, sortedValues } from '../../std/sorted.ts'
 import type { Millis } from '../../std/time.ts'
 import { type ContainerRecord, isSameRuntimeState, type PodRuntime, type Processes } from '../runtime/cri.ts'
@@ -150,7 +150,9 @@ function compact({ pod, worker, runtime, processes, probes }: PodRecord): Compac
 
 /** Returns the form in which a record is stored: compact if possible. */
 export const toStoredPod = (record: PodRecord): StoredPod =>
-  isSettled(record) && record.worker.syncedAt !== null && isQuiet(record) ? compact(record) : record
+  optimizationsEnabled() && isSettled(record) && record.worker.syncedAt !== null && isQuiet(record)
+    ? compact(record)
+    : record
 
 const idOf = (pod: Pod, name: string): string =>
   containerIdIn(pod, name, statusOfContainer(pod.status!, name)!.containerID!)
