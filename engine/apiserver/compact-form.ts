@@ -9,6 +9,7 @@ import type { ServedKind } from '../api/schema.ts'
 import type { Pod } from '../api/types.generated.ts'
 import { getObject } from '../etcd/store.ts'
 import { compactDerivedNames, expandDerivedNames } from '../kinds/core/pod/derived-names.ts'
+import { optimizationsEnabled } from '../std/cache.ts'
 import type { RequestContext } from './request-context.ts'
 import type { Resource } from './resources.ts'
 import { storedName } from './resources.ts'
@@ -34,7 +35,9 @@ function shareUnchangedFields(before: KubeObject | undefined, object: KubeObject
 
 /** Compacts a client's object for storage. */
 export const compactForStorage = (object: KubeObject, before: KubeObject | undefined): KubeObject =>
-  isPod(object) ? shareUnchangedFields(before, compactDerivedNames(object as Pod) as KubeObject) : object
+  isPod(object) && optimizationsEnabled()
+    ? shareUnchangedFields(before, compactDerivedNames(object as Pod) as KubeObject)
+    : object
 
 /** A stored object as the requester sees it. */
 export const asSeenByRequester = <T extends KubeObject>({ request, resource, served }: RequestContext, object: T): T =>

@@ -2,6 +2,7 @@
 
 import { type KubeObject, keyFor } from '../api/object.ts'
 import { isStatus, type Status } from '../api/status.ts'
+import { optimizationsEnabled } from '../std/cache.ts'
 import { tryFastPath } from './fast-path.ts'
 import { PIPELINES, runPipeline } from './pipelines.ts'
 import type { ObjectList, Request, Response } from './request.ts'
@@ -73,7 +74,8 @@ function commitWrite(server: ApiServer, exchange: RequestContext): ApiServer {
 export function dispatch(server: ApiServer, request: Request, at: ServerContext): readonly [ApiServer, Response] {
   const resource = resourceIn(server.store, request.resource, request.version)
   if (!resource) return [server, errorResponse(noSuchResource())]
-  const answer = request.trusted && !server.isGuarded && tryFastPath(server, request, resource, at)
+  const answer =
+    request.trusted && !server.isGuarded && optimizationsEnabled() && tryFastPath(server, request, resource, at)
   if (answer) return answer
   const exchange = newRequestContext(server, request, resource)
   if (isStatus(exchange)) return [server, errorResponse(exchange)]

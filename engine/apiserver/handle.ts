@@ -11,4 +11,4 @@ import type { Request, Response } from './request.ts'
 import type { ApiServer, ServerContext } from './server.ts'
 
 export const handle = (server: ApiServer, request: Request, at: ServerContext): readonly [ApiServer, Response] =>
-  dispatch(request.trusted ? server : ensureBootstrappedFor(server, request, at), request, at)
+  dispatch(ensureBootstrappedFor(server, request, at), request, at)

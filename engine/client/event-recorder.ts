@@ -6,11 +6,13 @@
  * Left out: the recorder's cache. Earlier Events are read from the API server, so an Event is incremented as long as it
  * exists and has not been edited.
  */
+
 import type { KubeObject } from '../api/object.ts'
 import { eventRecordsFor } from '../etcd/event-store.ts'
 import type { Store } from '../etcd/store.ts'
 import type { CompactEvent, EventSource, EventTemplate } from '../kinds/core/event/compact.ts'
 import { compactEventAt, offsetsOfSource, type PackedEvents } from '../kinds/core/event/packed-events.ts'
+import { boundedCache, optimizationsEnabled } from '../std/cache.ts'
 import type { Millis } from '../std/time.ts'
 import type { EventSpec } from './controller.ts'
 import {
@@ -36,8 +38,7 @@ export interface EventWrite {
   readonly before: CompactEvent | undefined
 }
 
-const MAX_TEMPLATES = 10_000
-const templateCache = new Map<string, EventTemplate>()
+const templateCache = boundedCache<string, EventTemplate>()
 
 const matchesTemplate = (
   template: EventTemplate,
@@ -61,7 +62,6 @@ function internTemplate(event: EventSpec, seed: number): EventTemplate {
   const { apiVersion, kind } = about
   const isNamespaced = about.metadata.namespace !== undefined
   const template = { type, reason, message, action, apiVersion, kind, isNamespaced, fieldPath, seed }
-  if (templateCache.size >= MAX_TEMPLATES) templateCache.clear()
   templateCache.set(message, template)
   return template
 }
@@ -136,5 +136,7 @@ export function buildEventWrite(
     made: nextRevision,
   }
   const first: EventWrite = { about, brief: compact, before: undefined }
-  return isFirstOfReason(records, event.reason) ? first : correlateEvent(records, first, event, ctx)
+  return optimizationsEnabled() && isFirstOfReason(records, event.reason)
+    ? first
+    : correlateEvent(records, first, event, ctx)
 }

@@ -1,6 +1,8 @@
 /** Decides which bootstrap objects a request needs, so that they are created on first access. */
 
 import type { ResourceName } from '../../api/object.ts'
+import { getObject } from '../../etcd/store.ts'
+import { optimizationsEnabled } from '../../std/cache.ts'
 import { CLUSTER_ROLES, MASTERS } from '../rbac.ts'
 import type { Request, User } from '../request.ts'
 import { storedName } from '../resources.ts'
@@ -35,7 +37,23 @@ export const ensureRbacBootstrapped = (server: ApiServer, user: User, at: Server
 
 const isAuthorizationResource = (resource: ResourceName): boolean => resource.endsWith('.authorization.k8s.io')
 
-export function ensureBootstrappedFor(server: ApiServer, { resource, user }: Request, at: ServerContext): ApiServer {
+/** The namespaces that bootstrap objects are created in. */
+const BOOTSTRAP_NAMESPACES = ['kube-system', 'kube-public']
+
+/** The reference path: creates all bootstrap objects as soon as their namespaces exist. */
+const ensureAllBootstrapped = (server: ApiServer, at: ServerContext): ApiServer =>
+  BOOTSTRAP_NAMESPACES.every((name) => getObject(server.store, 'namespaces', name))
+    ? BOOTSTRAP_RESOURCES.reduce((current, resource) => ensureBootstrapped(current, resource, at), server)
+    : server
+
+/** Creates the bootstrap objects that a request may read. Built-in components do not depend on them. */
+export function ensureBootstrappedFor(
+  initial: ApiServer,
+  { resource, user, trusted }: Request,
+  at: ServerContext,
+): ApiServer {
+  const server = optimizationsEnabled() ? initial : ensureAllBootstrapped(initial, at)
+  if (trusted) return server
   const bootstrapped = ensureBootstrapped(
     server,
     isAuthorizationResource(resource) ? CLUSTER_ROLES : storedName(resource),

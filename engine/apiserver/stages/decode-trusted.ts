@@ -1,6 +1,8 @@
 /** Turns the body of a trusted request into an object without type checking. */
+
 import { complete } from '../../api/normalize.ts'
 import type { Draft, KubeObject } from '../../api/object.ts'
+import { optimizationsEnabled } from '../../std/cache.ts'
 import type { Stage } from '../request-context.ts'
 import { apiVersionOf } from '../resources.ts'
 import { storedObject } from './find.ts'
@@ -9,7 +11,7 @@ import { storedObject } from './find.ts'
 export const decodeTrusted: Stage = (ctx) => {
   const { request, served } = ctx
   const body = (ctx.body ?? request.body ?? {}) as Draft
-  if (request.isComplete) return { ...ctx, object: body as unknown as KubeObject }
+  if (request.isComplete && optimizationsEnabled()) return { ...ctx, object: body as unknown as KubeObject }
   const { kind, type } = served
   const object = body.kind === undefined ? { apiVersion: apiVersionOf(served), kind, ...body } : body
   const before = ctx.old ?? storedObject(ctx)

@@ -18,7 +18,7 @@ import { type Entries, type Manager, managedAfterUpdate } from '../../api/apply/
 import type { KubeObject, ManagedFieldsEntry, ResourceName } from '../../api/object.ts'
 import type { ServedKind } from '../../api/schema.ts'
 import { zeroValueOf } from '../../api/zero-value.ts'
-import { memoize, memoizeByString } from '../../std/cache.ts'
+import { memoize, memoizeByString, optimizationsEnabled } from '../../std/cache.ts'
 import { type Millis, timestamp } from '../../std/time.ts'
 import { updateOtherVersionManagers } from '../managed-fields-versions.ts'
 import type { Request } from '../request.ts'
@@ -94,7 +94,7 @@ export const STORED_VERBATIM: readonly ResourceName[] = ['endpoints', 'endpoints
 /** Fast path for a sole writer, which needs no diff. Undefined if it does not apply. */
 function entriesOfOnlyWriter(ctx: RequestContext, entries: Entries, now: Millis): Entries | undefined {
   const { request, resource, served, old, object } = ctx
-  if (!request.trusted || !object || (old && entries.length === 0)) return undefined
+  if (!optimizationsEnabled() || !request.trusted || !object || (old && entries.length === 0)) return undefined
   const manager = managerOfWrite(request, served)
   const time = timestamp(now)
   const versions = old && { old, now: object, shape: shapeOf(served) }
