@@ -11,7 +11,7 @@
 import { type Key, type KubeObject, keyOf, type ResourceName } from '../api/object.ts'
 import type { StoredObject } from '../api/resource-types.ts'
 import type { CompactEvent } from '../kinds/core/event/compact.ts'
-import { memoize } from '../std/cache.ts'
+import { cacheSlot, memoize } from '../std/cache.ts'
 import {
   deleteSorted,
   emptySorted,
@@ -86,32 +86,8 @@ export const emptyStore = (): Store => ({
   removals: emptySorted(),
 })
 
-export type ReadSet = ReadonlyMap<ResourceName, Collection>
-
-let activeReadSet: Map<ResourceName, Collection> | undefined
-
-export function collectionOf(store: Store, resource: ResourceName): Collection {
-  const collection = getNamed(store.collections, resource) ?? EMPTY_COLLECTION
-  activeReadSet?.set(resource, collection)
-  return collection
-}
-
-/** Runs `fn` and returns the collections it read, for cache invalidation. */
-export function trackReads<T>(fn: () => T): readonly [T, ReadSet] {
-  const reads = new Map<ResourceName, Collection>()
-  activeReadSet = reads
-  try {
-    return [fn(), reads]
-  } finally {
-    activeReadSet = undefined
-  }
-}
-
-/** Whether all the collections that were read are unchanged. */
-export function isReadSetCurrent(store: Store, reads: ReadSet): boolean {
-  for (const [resource, collection] of reads) if (collectionOf(store, resource) !== collection) return false
-  return true
-}
+export const collectionOf = (store: Store, resource: ResourceName): Collection =>
+  getNamed(store.collections, resource) ?? EMPTY_COLLECTION
 
 export const getObject = <R extends ResourceName>(store: Store, resource: R, key: Key): StoredObject<R> | undefined =>
   (resource === EVENTS ? eventAt(store.diary, key) : getSorted(collectionOf(store, resource).objects, key)) as
@@ -209,10 +185,11 @@ type KeySetUpdate = (keys: KeySet, key: Key) => KeySet
 
 /** The owner and label indexes usually hold the same Pods, so they share one key set. */
 function shareResult(change: KeySetUpdate): KeySetUpdate {
-  let last = { keys: NO_KEYS, key: '', after: NO_KEYS }
+  const latest = cacheSlot<{ readonly keys: KeySet; readonly key: Key; readonly result: KeySet }>()
   return (keys, key) => {
-    if (last.keys !== keys || last.key !== key) last = { keys, key, after: change(keys, key) }
-    return last.after
+    const cached = latest.get()
+    if (cached?.keys === keys && cached.key === key) return cached.result
+    return latest.set({ keys, key, result: change(keys, key) }).result
   }
 }
 

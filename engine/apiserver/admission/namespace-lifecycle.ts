@@ -56,5 +56,6 @@ export const admitNamespaceLifecycle = (ctx: RequestContext): RequestContext | S
 export const namespaceLifecycle: AdmissionPlugin = {
   name: 'NamespaceLifecycle',
   operations: ['create', 'update', 'delete'],
+  reads: () => ['namespaces'],
   mutate: admitNamespaceLifecycle,
 }

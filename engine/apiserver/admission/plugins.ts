@@ -42,6 +42,7 @@ const limitRanger: AdmissionPlugin = {
   name: 'LimitRanger',
   operations: ['create'],
   resources: ['pods'],
+  reads: () => ['limitranges'],
   mutate: ifAnyExist('limitranges', limits.applyLimitRangeDefaults),
   validate: checkLimits,
 }
@@ -73,6 +74,7 @@ const runtimeClass: AdmissionPlugin = {
   name: 'RuntimeClass',
   operations: ['create'],
   resources: ['pods'],
+  reads: () => ['runtimeclasses.node.k8s.io'],
   mutate(ctx, server, at) {
     const { runtimeClassName, overhead } = (ctx.object as Pod).spec ?? {}
     return runtimeClassName || overhead ? applyRuntimeClass(ctx, server, at) : ctx
@@ -84,6 +86,7 @@ const defaultClass = (name: string, classes: ResourceName, resource: ResourceNam
   name,
   operations: ['create'],
   resources: [resource],
+  reads: () => [classes],
   mutate: (ctx, server, at) =>
     collectionOf(ctx.store, classes).objects.size === 0 ? ctx : setDefaultClass(ctx, server, at),
 })

@@ -27,5 +27,6 @@ export const podTopologyLabels: AdmissionPlugin = {
   name: 'PodTopologyLabels',
   operations: ['create'],
   resources: ['pods'],
+  reads: (pod) => ((pod as Pod).spec?.nodeName ? ['nodes'] : []),
   mutate,
 }

@@ -128,6 +128,7 @@ export const podPriority: AdmissionPlugin = {
   name: 'Priority',
   operations: ['create'],
   resources: ['pods'],
+  reads: () => [CLASSES],
   mutate: admitPod,
 }
 

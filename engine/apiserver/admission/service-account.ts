@@ -109,5 +109,6 @@ export const serviceAccount: AdmissionPlugin = {
   name: 'ServiceAccount',
   operations: ['create'],
   resources: ['pods'],
+  reads: () => ['serviceaccounts'],
   mutate,
 }

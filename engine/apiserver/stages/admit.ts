@@ -4,12 +4,13 @@
  * Upstream: staging/src/k8s.io/apiserver/pkg/admission, pkg/kubeapiserver/options/plugins.go
  */
 
+import type { ResourceName } from '../../api/object.ts'
 import { isStatus, type Status } from '../../api/status.ts'
 import { memoize } from '../../std/cache.ts'
 import { restrictNode } from '../admission/node-restriction.ts'
 import { ADMISSION_PLUGINS, type AdmissionOperation, type AdmissionPlugin } from '../admission/plugins.ts'
 import { runMutatingAdmission } from '../admission/policies/dynamic-admission.ts'
-import type { RequestContext, Stage } from '../request-context.ts'
+import { objectOf, type RequestContext, type Stage } from '../request-context.ts'
 import type { Resource } from '../resources.ts'
 import type { ApiServer, ServerContext } from '../server.ts'
 
@@ -32,7 +33,7 @@ const stagesForResource = memoize(({ name }: Resource) => {
         operations.includes(operation) &&
         (!resources || resources.includes(name)),
     )
-    return { mutate: stagesOf('mutate', matching), validate: stagesOf('validate', matching) }
+    return { plugins: matching, mutate: stagesOf('mutate', matching), validate: stagesOf('validate', matching) }
   }
   return {
     create: forOperation('create'),
@@ -41,6 +42,10 @@ const stagesForResource = memoize(({ name }: Resource) => {
     connect: forOperation('connect'),
   }
 })
+
+/** The resources that the built-in mutating plugins read when the request's object is created. */
+export const mutatingAdmissionInputs = (ctx: RequestContext): readonly ResourceName[] =>
+  stagesForResource(ctx.resource).create.plugins.flatMap(({ reads }) => reads?.(objectOf(ctx)) ?? [])
 
 const SUBRESOURCE_PLUGINS = ADMISSION_PLUGINS.filter(({ subresources }) => subresources)
 

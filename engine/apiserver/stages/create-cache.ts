@@ -1,24 +1,28 @@
 /**
  * Caches decoding, defaulting and mutating admission for a body that is sent repeatedly, as a ReplicaSet does for its
- * Pods. An entry is valid for the same client and second, while the collections it read are unchanged.
+ * Pods. An entry is valid for the same client and second, while the collections that the admission plugins
+ * declare in `reads` are unchanged.
  *
  * Upstream: none
  */
 
-import type { Draft, KubeObject } from '../../api/object.ts'
+import type { Draft, KubeObject, ResourceName } from '../../api/object.ts'
 import type { ServedKind } from '../../api/schema.ts'
 import { isStatus } from '../../api/status.ts'
-import { isReadSetCurrent, type ReadSet, trackReads } from '../../etcd/store.ts'
+import { type Collection, collectionOf, type Store } from '../../etcd/store.ts'
 import { boundedWeakCache } from '../../std/cache.ts'
 import { timestamp } from '../../std/time.ts'
 import type { Request } from '../request.ts'
 import type { Stage } from '../request-context.ts'
+import { mutatingAdmissionInputs } from './admit.ts'
 
 interface CacheEntry {
   readonly served: ServedKind
   readonly request: Request
   readonly time: string
-  readonly seen: ReadSet
+  readonly inputs: readonly ResourceName[]
+  /** The collections of `inputs` when the entry was computed. */
+  readonly collections: readonly Collection[]
   readonly object: KubeObject | undefined
 }
 
@@ -35,6 +39,9 @@ const isSameClient = (one: Request, other: Request): boolean =>
   one.namespace === other.namespace &&
   one.options === other.options
 
+const isCurrent = ({ inputs, collections }: CacheEntry, store: Store): boolean =>
+  inputs.every((resource, index) => collectionOf(store, resource) === collections[index])
+
 export const cachePerBody =
   (stage: Stage): Stage =>
   (ctx, server, at) => {
@@ -43,9 +50,11 @@ export const cachePerBody =
     const time = timestamp(at.now)
     const last = cache.get(request.body!)
     const isSame = last?.time === time && last.served === served && isSameClient(last.request, request)
-    if (isSame && isReadSetCurrent(store, last.seen)) return { ...ctx, object: last.object }
-    const [result, seen] = trackReads(() => stage(ctx, server, at))
-    if (!isStatus(result) && !result.refused)
-      cache.set(request.body!, { served, request, time, seen, object: result.object })
+    if (isSame && isCurrent(last, store)) return { ...ctx, object: last.object }
+    const result = stage(ctx, server, at)
+    if (isStatus(result) || result.refused) return result
+    const inputs = mutatingAdmissionInputs(result)
+    const collections = inputs.map((resource) => collectionOf(store, resource))
+    cache.set(request.body!, { served, request, time, inputs, collections, object: result.object })
     return result
   }
