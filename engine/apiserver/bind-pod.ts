@@ -7,7 +7,7 @@ import { type KubeObject, keyFor } from '../api/object.ts'
 import type { Status } from '../api/status.ts'
 import type { Pod, PodCondition, PodStatus } from '../api/types.generated.ts'
 import { getObject, nextVersion, put, type Store } from '../etcd/store.ts'
-import { memoizeWithDependency } from '../std/cache.ts'
+import { cacheSlot, memoizeWithDependency } from '../std/cache.ts'
 import { timestamp } from '../std/time.ts'
 import { withTopologyLabels } from './admission/pod-topology-labels.ts'
 import { indexRules } from './indexes.ts'
@@ -49,10 +49,13 @@ interface InternedTime {
   readonly now: string
 }
 
-let last: InternedTime = { now: '' }
+const latestTime = cacheSlot<InternedTime>()
 
 /** Interns the timestamp, for use as a memoization key. */
-const internTime = (now: string): InternedTime => (last.now === now ? last : (last = { now }))
+function internTime(now: string): InternedTime {
+  const cached = latestTime.get()
+  return cached?.now === now ? cached : latestTime.set({ now })
+}
 
 /** Pods with the same status that are bound in the same second share the result. */
 const boundStatus = memoizeWithDependency((before: PodStatus, { now }: InternedTime): PodStatus => {

@@ -77,8 +77,6 @@ const withPart = (object: Parts, name: 'spec' | 'status', value: unknown): Parts
   return value === undefined ? rest : { ...rest, [name]: value }
 }
 
-const strategyCache = new Map<ResourceName, AnyStrategy>()
-
 const withoutStatus = (object: KubeObject & Draft): Parts =>
   withPart(object, 'status', 'status' in object ? {} : undefined)
 
@@ -90,7 +88,7 @@ const chainHooks =
   (object, context) =>
     second ? second(first(object, context) as typeof object, context) : first(object, context)
 
-function buildStrategy(served: ServedKind, overrides: Partial<AnyStrategy> = {}): AnyStrategy {
+export function genericStrategy(served: ServedKind, overrides: Partial<AnyStrategy> = {}): AnyStrategy {
   const resource = resourceNameOf(served)
   const { noGeneration, ...options } = STRATEGY_OPTIONS[resource] ?? {}
   const hasStatus = served.subresources?.some(({ name }) => name === 'status')
@@ -110,11 +108,4 @@ function buildStrategy(served: ServedKind, overrides: Partial<AnyStrategy> = {})
       bumpsGeneration: (object: Parts, old: Parts) => !equalJson(desiredStateOf(object), desiredStateOf(old)),
     }),
   } as AnyStrategy
-}
-
-export function genericStrategy(served: ServedKind, overrides?: Partial<AnyStrategy>): AnyStrategy {
-  const name = resourceNameOf(served)
-  const strategy = strategyCache.get(name) ?? buildStrategy(served, overrides)
-  strategyCache.set(name, strategy)
-  return strategy
 }

@@ -5,7 +5,7 @@
  */
 import type { KubeObject, ResourceName } from '../api/object.ts'
 import { type Collection, collectionOf, getObject, listObjects, type Store } from '../etcd/store.ts'
-import { memoize } from '../std/cache.ts'
+import { boundedCache, type Cache, cacheSlot, memoize } from '../std/cache.ts'
 import type { User } from './request.ts'
 
 export interface Attributes {
@@ -125,20 +125,20 @@ export const grantFor = (store: Store, attributes: Attributes): Grant | undefine
  */
 interface DecisionCache {
   readonly policy: readonly Collection[]
-  readonly decisions: Map<string, boolean>
+  readonly decisions: Cache<string, boolean>
 }
 
 const POLICY = [ROLES, ROLE_BINDINGS, CLUSTER_ROLES, CLUSTER_ROLE_BINDINGS]
 const MAX_DECISIONS = 50_000
 
-let decisionCache: DecisionCache = { policy: [], decisions: new Map() }
+const decisionCache = cacheSlot<DecisionCache>()
 
-function decisionsUnder(store: Store): Map<string, boolean> {
-  const { policy, decisions } = decisionCache
-  if (decisions.size < MAX_DECISIONS && POLICY.every((resource, i) => policy[i] === collectionOf(store, resource)))
-    return decisions
-  decisionCache = { policy: POLICY.map((resource) => collectionOf(store, resource)), decisions: new Map() }
-  return decisionCache.decisions
+function decisionsUnder(store: Store): Cache<string, boolean> {
+  const cached = decisionCache.get()
+  if (cached && POLICY.every((resource, i) => cached.policy[i] === collectionOf(store, resource)))
+    return cached.decisions
+  const policy = POLICY.map((resource) => collectionOf(store, resource))
+  return decisionCache.set({ policy, decisions: boundedCache(MAX_DECISIONS) }).decisions
 }
 
 const identityOf = memoize((user: User): string => `${user.name}|${user.groups.join()}`)
@@ -158,7 +158,7 @@ export function isGranted(store: Store, attributes: Attributes): boolean {
   return attributes.name !== '' && hasGrant(store, attributes)
 }
 
-function cacheDecision(decisions: Map<string, boolean>, key: string, decision: boolean): boolean {
+function cacheDecision(decisions: Cache<string, boolean>, key: string, decision: boolean): boolean {
   decisions.set(key, decision)
   return decision
 }

@@ -20,6 +20,7 @@ import type { CustomResourceDefinition } from '../api/types.generated.ts'
 import { getObject, listObjects, type Store } from '../etcd/store.ts'
 import { strategyFor } from '../kinds/index.ts'
 import { partialStrategyOf } from '../kinds/partial-strategies.ts'
+import { lazy } from '../std/cache.ts'
 import { genericStrategy } from './generic-strategy.ts'
 
 export interface Resource {
@@ -66,31 +67,23 @@ function resourceOf(versions: readonly ServedKind[]): Resource {
   }
 }
 
-let versions: ReadonlyMap<ResourceName, readonly ServedKind[]> | undefined
-
 function versionsByName(): ReadonlyMap<ResourceName, readonly ServedKind[]> {
   const found = new Map<ResourceName, ServedKind[]>()
   for (const served of allServed()) {
     const name = resourceNameOf(served)
-    const cached = found.get(name)
-    if (cached) cached.push(served)
+    const versions = found.get(name)
+    if (versions) versions.push(served)
     else found.set(name, [served])
   }
   return found
 }
 
-const cached = new Map<ResourceName, Resource>()
+/** Each resource is built when it is first requested. */
+const builtInResources = lazy(
+  () => new Map([...versionsByName()].map(([name, versions]) => [name, lazy(() => resourceOf(versions))])),
+)
 
-export function resourceNamed(name: ResourceName): Resource | undefined {
-  const found = cached.get(name)
-  if (found) return found
-  versions ??= versionsByName()
-  const served = versions.get(name)
-  if (!served) return undefined
-  const resource = resourceOf(served)
-  cached.set(name, resource)
-  return resource
-}
+export const resourceNamed = (name: ResourceName): Resource | undefined => builtInResources().get(name)?.()
 
 export const servedIn = (resource: Resource, version: string | undefined): ServedKind | undefined =>
   version === undefined ? resource.versions[0] : resource.versions.find((served) => served.version === version)

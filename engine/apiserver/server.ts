@@ -2,10 +2,12 @@
  * The API server's state, as plain data: the store and a counter per generateName prefix. The counters make names and
  * uids independent of unrelated objects.
  */
+
 import { type Draft, type KubeObject, keyFor, type ResourceName } from '../api/object.ts'
 import type { APIService } from '../api/types.generated.ts'
 import { emptyStore, type Store, timesRemoved } from '../etcd/store.ts'
 import type { At } from '../std/at.ts'
+import { cacheSlot } from '../std/cache.ts'
 import { emptySorted, getSorted, type Sorted, setSorted } from '../std/sorted.ts'
 import type { Millis } from '../std/time.ts'
 import type { AuditAndEncryptionState } from './audit-and-encryption.ts'
@@ -74,15 +76,25 @@ export const newApiServer = (store: Store = emptyStore(), bootstrap?: Bootstrap)
   bootstrap,
 })
 
-let last = { resource: '', namespace: '', prefix: '', text: ' /', named: emptySorted<number>(), count: 0 }
+interface NameCounter {
+  readonly resource: string
+  readonly namespace: string
+  readonly prefix: string
+  /** The counter's key in `named`. */
+  readonly key: string
+  readonly named: Sorted<number>
+  readonly count: number
+}
+
+const latestCounter = cacheSlot<NameCounter>()
 
 /** Caches the last lookup, because a ReplicaSet creates its Pods consecutively. */
-function nameCounterOf({ named }: ApiServer, resource: string, namespace = '', prefix: string): typeof last {
-  const isSame = last.prefix === prefix && last.resource === resource && last.namespace === namespace
-  if (isSame && last.named === named) return last
-  const text = isSame ? last.text : `${resource} ${namespace}/${prefix}`
-  last = { resource, namespace, prefix, text, named, count: getSorted(named, text) ?? 0 }
-  return last
+function nameCounterOf({ named }: ApiServer, resource: string, namespace = '', prefix: string): NameCounter {
+  const cached = latestCounter.get()
+  const isSame = cached?.prefix === prefix && cached.resource === resource && cached.namespace === namespace
+  if (isSame && cached.named === named) return cached
+  const key = isSame ? cached.key : `${resource} ${namespace}/${prefix}`
+  return latestCounter.set({ resource, namespace, prefix, key, named, count: getSorted(named, key) ?? 0 })
 }
 
 export const generatedNameCount = (...of: Parameters<typeof nameCounterOf>): number => nameCounterOf(...of).count
@@ -91,8 +103,8 @@ export function incrementNameCounter(...of: Parameters<typeof nameCounterOf>): A
   const [server] = of
   const before = nameCounterOf(...of)
   const count = before.count + 1
-  const named = setSorted(server.named, before.text, count)
-  last = { ...before, named, count }
+  const named = setSorted(server.named, before.key, count)
+  latestCounter.set({ ...before, named, count })
   return { ...server, named }
 }
 

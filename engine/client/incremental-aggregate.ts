@@ -4,8 +4,8 @@
  */
 
 import type { KubeObject, ResourceName } from '../api/object.ts'
-import { boundedWeakCache } from '../std/cache.ts'
-import { emptySorted } from '../std/sorted.ts'
+import { boundedWeakCache, cacheSlot } from '../std/cache.ts'
+import { emptySorted, type Sorted } from '../std/sorted.ts'
 import { type Subtrees, visitDifferences, visitSubtreeDifferences } from '../std/sorted-differences.ts'
 import type { IndexName, View } from './controller.ts'
 
@@ -69,8 +69,7 @@ export function resourceAggregate<T extends KubeObject, Tally>(
   begin: () => Tally,
   change: (aggregate: Tally, before: T | undefined, after: T | undefined) => void,
 ): (view: View) => Tally {
-  let cached = emptySorted<KubeObject>()
-  const aggregate = begin()
+  const cache = cacheSlot<{ objects: Sorted<KubeObject>; readonly aggregate: Tally }>()
   return (view) => {
     const objects = view.version?.(resource)
     if (!objects) {
@@ -78,8 +77,9 @@ export function resourceAggregate<T extends KubeObject, Tally>(
       for (const object of view.list<T>(resource)) change(fromScratch, undefined, object)
       return fromScratch
     }
-    visitDifferences(cached, objects, (_, before, after) => change(aggregate, before as T, after as T))
-    cached = objects
-    return aggregate
+    const cached = cache.get() ?? cache.set({ objects: emptySorted(), aggregate: begin() })
+    visitDifferences(cached.objects, objects, (_, before, after) => change(cached.aggregate, before as T, after as T))
+    cached.objects = objects
+    return cached.aggregate
   }
 }

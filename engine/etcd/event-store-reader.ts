@@ -2,6 +2,7 @@
  * Reads full Event objects from the compact event store, in key order. The key index is updated incrementally between
  * reads.
  */
+
 import type { Key, KubeObject } from '../api/object.ts'
 import type { CompactEvent } from '../kinds/core/event/compact.ts'
 import { eventKeyOf, expandEvent, type InvolvedObject, involvedObjectOf } from '../kinds/core/event/expand.ts'
@@ -12,6 +13,7 @@ import {
   type PackedEvents,
   SLOTS_PER_EVENT,
 } from '../kinds/core/event/packed-events.ts'
+import { cacheSlot } from '../std/cache.ts'
 import { deleteSorted, emptySorted, getSorted, type Sorted, setSorted, visitSorted } from '../std/sorted.ts'
 import { visitDifferences } from '../std/sorted-differences.ts'
 import { EMPTY_EVENT_STORE, type EventBuckets, type EventStore } from './event-store.ts'
@@ -57,27 +59,35 @@ function recordsOnlyIn(
   return compact
 }
 
-let last = { diary: EMPTY_EVENT_STORE, lines: emptySorted<IndexEntry>() }
+interface KeyIndex {
+  readonly eventStore: EventStore
+  readonly entries: Sorted<IndexEntry>
+}
 
+const EMPTY_KEY_INDEX: KeyIndex = { eventStore: EMPTY_EVENT_STORE, entries: emptySorted() }
+
+const latestKeyIndex = cacheSlot<KeyIndex>()
+
+/** Updates the index of the most recently read store with the differences between the two. */
 function keyIndexOf(eventStore: EventStore): Sorted<IndexEntry> {
-  let { lines: entries } = last
+  const previous = latestKeyIndex.get() ?? EMPTY_KEY_INDEX
+  let { entries } = previous
   const added: (readonly [Key, IndexEntry])[] = []
   const drop = (key: Key) => {
     entries = deleteSorted(entries, key)
   }
-  visitDifferences(last.diary.pages, eventStore.pages, (second, old = NO_BUCKETS, now = NO_BUCKETS) =>
+  visitDifferences(previous.eventStore.pages, eventStore.pages, (second, old = NO_BUCKETS, now = NO_BUCKETS) =>
     visitDifferences(old, now, (id, before, after) => {
       for (const { brief, subject } of recordsOnlyIn(before, after, second, id)) drop(eventKeyOf(brief, subject))
       for (const compact of recordsOnlyIn(after, before, second, id))
         added.push([eventKeyOf(compact.brief, compact.subject), compact])
     }),
   )
-  visitDifferences(last.diary.written, eventStore.written, (key, _, event) =>
+  visitDifferences(previous.eventStore.written, eventStore.written, (key, _, event) =>
     event ? added.push([key, event]) : drop(key),
   )
   for (const [key, entry] of added) entries = setSorted(entries, key, entry)
-  last = { diary: eventStore, lines: entries }
-  return entries
+  return latestKeyIndex.set({ eventStore, entries }).entries
 }
 
 export function eventAt(eventStore: EventStore, key: Key): KubeObject | undefined {

@@ -4,9 +4,11 @@
  *
  * Upstream: the generated.pb.go beside each API's types
  */
+
 import type { Draft } from '../../api/object.ts'
 import type { Field, FieldType, TypeName } from '../../api/schema.ts'
 import { allServed, joinGroupVersion } from '../../api/schema-table.ts'
+import { weakCache } from '../../std/cache.ts'
 import { type MessagePlan, messagePlan } from './protobuf-plan.ts'
 import { type DecodeResult, SCALAR_CODECS, type ScalarCodec } from './protobuf-scalars.ts'
 import { readMessage, type WireField, type WireValue, writeField } from './protobuf-wire.ts'
@@ -14,7 +16,7 @@ import { readMessage, type WireField, type WireValue, writeField } from './proto
 /** The codec for a single value. Repeated fields and maps are handled by the caller. */
 type Codec = ScalarCodec
 
-const codecCache = new WeakMap<FieldType, Codec>()
+const codecCache = weakCache<FieldType, Codec>()
 
 function codecOf(is: FieldType): Codec {
   const cached = codecCache.get(is)

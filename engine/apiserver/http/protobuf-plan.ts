@@ -2,8 +2,10 @@
  * Maps protobuf field numbers to schema fields. An embedded Go struct is inlined in JSON but is a nested message in
  * protobuf.
  */
+
 import type { Field, ObjectType, TypeName } from '../../api/schema.ts'
 import { typeOf } from '../../api/schema-table.ts'
+import { memoizeByString } from '../../std/cache.ts'
 
 export type MessagePart =
   | { readonly number: number; readonly name: string; readonly field: Field }
@@ -61,14 +63,8 @@ function fieldsInMessage({ fields }: ObjectType): readonly (readonly [name: stri
   return Object.entries(fields).filter(([name, { number }]) => number > 0 && !isHead(name))
 }
 
-const planCache = new Map<TypeName, MessagePlan>()
-
-export function messagePlan(name: TypeName): MessagePlan {
-  const found = planCache.get(name)
-  if (found) return found
+export const messagePlan = memoizeByString((name: TypeName): MessagePlan => {
   const type = typeOf(name)
   const fields = fieldsInMessage(type).map(([field, rest]) => [rest.embedded?.split('.') ?? [], field, rest] as const)
-  const plan = planOf(type.goName, fields)
-  planCache.set(name, plan)
-  return plan
-}
+  return planOf(type.goName, fields)
+})
