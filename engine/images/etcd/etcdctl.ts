@@ -239,6 +239,9 @@ const health: Subcommand = (line, host) => {
 interface KeyValue {
   readonly key: string
   readonly value?: string
+  readonly create_revision?: number
+  readonly mod_revision?: number
+  readonly version?: number
 }
 
 /** The end of the key range for a prefix, like clientv3.GetPrefixRangeEnd. */
@@ -277,18 +280,14 @@ const get: Subcommand = (line, host, args) => {
   return { out: kvs.map((pair) => formatKeyValue(pair, switches.has('print-value-only'))).join('') }
 }
 
-const FIELDS: Readonly<Record<string, string>> = {
-  create_revision: 'CreateRevision',
-  mod_revision: 'ModRevision',
-  version: 'Version',
-}
-
 function formatFields(response: Body, kvs: readonly KeyValue[]): string {
   const { cluster_id: cluster, member_id: member, revision, raft_term: term } = response.header as Body
   const head = Object.entries({ ClusterID: cluster, MemberID: member, Revision: revision, RaftTerm: term })
   const pairs = kvs.flatMap((pair) => [
     ['Key', JSON.stringify(textOfBase64(pair.key))],
-    ...Object.entries(FIELDS).map(([name, title]) => [title, (pair as unknown as Body)[name]]),
+    ['CreateRevision', pair.create_revision],
+    ['ModRevision', pair.mod_revision],
+    ['Version', pair.version],
     ['Value', JSON.stringify(textOfBase64(pair.value ?? ''))],
     ['Lease', 0],
   ])

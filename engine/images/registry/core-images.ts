@@ -2,6 +2,7 @@
  * The images that nearly every cluster runs (pause, CoreDNS, nginx), and builders for image definitions. All other
  * images are in public-images.ts.
  */
+import { lazy } from '../../std/cache.ts'
 import { digestOf, type ImageContent, type RegistryImage } from './image-content.ts'
 
 const MB = 1_000_000
@@ -90,12 +91,13 @@ type Table = Readonly<Record<string, readonly ImageDefinition[]>>
 
 /** Returns a lookup by repository that builds the images on first use. */
 export function createImageLookup(table: Table): (repository: string) => readonly RegistryImage[] | undefined {
-  const cache = new Map<string, readonly RegistryImage[]>()
-  return (repository) => {
-    const definitions = Object.hasOwn(table, repository) ? table[repository] : undefined
-    if (definitions && !cache.has(repository)) cache.set(repository, imagesOf(repository, definitions))
-    return cache.get(repository)
-  }
+  const images = new Map(
+    Object.entries(table).map(([repository, definitions]) => [
+      repository,
+      lazy(() => imagesOf(repository, definitions)),
+    ]),
+  )
+  return (repository) => images.get(repository)?.()
 }
 
 export const coreImages = createImageLookup({

@@ -2,6 +2,7 @@
  * Builds the root file system of an image: standard directories, accounts, shell utilities and the image's own files.
  * All containers of an image start from the same persistent map.
  */
+import { lazy, weakCache } from '../../std/cache.ts'
 import { getSorted, setSorted } from '../../std/sorted.ts'
 import { directory, type Files, link, noFiles, parentOf, textFile } from '../file-tree.ts'
 import type { ImageContent } from './image-content.ts'
@@ -69,14 +70,16 @@ function buildRootFs(content: ImageContent | undefined): Files {
   return files
 }
 
-const cache = new Map<ImageContent | undefined, Files>()
+const defaultRootFs = lazy(() => buildRootFs(undefined))
+
+const rootFsByImage = weakCache<ImageContent, Files>()
 
 export function imageFiles(content: ImageContent | undefined): Files {
-  let files = cache.get(content)
-  if (!files) {
-    files = content?.tree ?? buildRootFs(content)
-    cache.set(content, files)
-  }
+  if (!content) return defaultRootFs()
+  const cached = content.tree ?? rootFsByImage.get(content)
+  if (cached) return cached
+  const files = buildRootFs(content)
+  rootFsByImage.set(content, files)
   return files
 }
 

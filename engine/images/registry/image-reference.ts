@@ -4,6 +4,7 @@
  *
  * Upstream: github.com/distribution/reference, pkg/util/parsers
  */
+import { memoizeByString } from '../../std/cache.ts'
 export interface ImageReference {
   /** `docker.io/library/nginx` */
   readonly repository: string
@@ -41,16 +42,7 @@ function splitRegistry(name: string): readonly [registry: string, path: string] 
 }
 
 /** Results are cached, because many Pods share few images. */
-const MAX_CACHE_SIZE = 10_000
-const cache = new Map<string, ImageReference | InvalidReference>()
-
-export function parseImage(image: string): ImageReference | InvalidReference {
-  const cached = cache.get(image)
-  if (cached) return cached
-  const parsed = parseUncached(image)
-  if (cache.size < MAX_CACHE_SIZE) cache.set(image, parsed)
-  return parsed
-}
+export const parseImage = memoizeByString(parseUncached)
 
 function parseUncached(image: string): ImageReference | InvalidReference {
   const [registry, remainder] = splitRegistry(image)

@@ -21,6 +21,11 @@ const VARIANT =
 
 type Series = readonly [name: string, last?: string]
 
+function parseSeries(text: string): Series {
+  const [name = '', last] = text.split(':')
+  return last === undefined ? [name] : [name, last]
+}
+
 const newestOf = ([name, last]: Series): string => (last === undefined ? name : `${name}.${last}`)
 
 /**
@@ -28,7 +33,7 @@ const newestOf = ([name, last]: Series): string => (last === undefined ? name : 
  */
 function resolveVersion(versions: string, requested: string | undefined): string | undefined {
   if (versions === ANY_VERSION) return requested ?? '1'
-  const series = versions.split(' ').map((text) => text.split(':') as unknown as Series)
+  const series = versions.split(' ').map(parseSeries)
   const isMatch = ([name, last]: Series) =>
     requested === undefined || requested === name || (last !== undefined && name.startsWith(`${requested}.`))
   const match = series.findLast(isMatch)

@@ -14,6 +14,7 @@ import {
   type Query,
   type ResourceRecord,
 } from '../../images/dns/message.ts'
+import { memoizeByString } from '../../std/cache.ts'
 import type { Draw } from '../../std/draw.ts'
 import { type Directive, optionOf, parseCorefile, pluginOf, type ServerBlock } from './corefile.ts'
 import type { DnsView } from './dns-view.ts'
@@ -126,10 +127,5 @@ export function resolve(server: DnsServer, query: Query): DnsResponse {
   return loadBalance(server, block, query, own ?? applyCacheTtl(block, forward(server, block, query)))
 }
 
-let lastCorefile: readonly [text: string, blocks: readonly ServerBlock[]] | undefined
-
-/** Every server reads the same Corefile, so the last one parsed is kept. */
-function parseCorefileCached(text: string): readonly ServerBlock[] {
-  if (lastCorefile?.[0] !== text) lastCorefile = [text, parseCorefile(text)]
-  return lastCorefile[1]
-}
+/** Memoized, because every server reads the same Corefile. */
+const parseCorefileCached = memoizeByString(parseCorefile)

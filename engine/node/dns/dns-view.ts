@@ -1,5 +1,6 @@
 /** The objects that CoreDNS watches, indexed by name and by IP address. */
 
+import { weakCache } from '../../std/cache.ts'
 import { groupBy } from '../../std/group-by.ts'
 import { type EndpointSlice, SERVICE_NAME_LABEL, type Service } from '../proxy/objects.ts'
 import { isProxied } from '../proxy/service-port.ts'
@@ -52,7 +53,7 @@ function endpointsOf(slice: EndpointSlice): readonly DnsEndpoint[] {
     )
 }
 
-const indexes = new WeakMap<DnsView, Index>()
+const indexes = weakCache<DnsView, Index>()
 
 function computeIndex({ services, endpointSlices, namespaces }: DnsView): Index {
   const endpoints = endpointSlices.flatMap(endpointsOf)

@@ -98,7 +98,7 @@ const discover: Step = (ctx) => {
       ctx,
       `failed to request the cluster-info ConfigMap: Get "${server}${path}?timeout=10s": ${message}`,
     )
-  const { data = {} } = body as unknown as ConfigMap
+  const { data = {} }: Partial<ConfigMap> = body
   const [id = '', secret = ''] = tokenOf(ctx).split('.')
   const [text, signature] = [data.kubeconfig ?? '', data[`${JWS_KEY_PREFIX}${id}`]]
   if (!signature)
@@ -134,18 +134,18 @@ const readConfiguration: Step = (ctx) => {
   const out = `${READING.join('\n')}\n`
   if (code !== 200)
     return { out, fails: `error execution phase preflight: unable to fetch the kubeadm-config ConfigMap: ${message}` }
-  const configuration = (body as unknown as ConfigMap).data?.ClusterConfiguration ?? ''
+  const configuration = (body as Partial<ConfigMap>).data?.ClusterConfiguration ?? ''
   return { out, err: klogLine('W', EPOCH + ctx.now, 'utils.go:69', PROXY_ADVICE, 640), keeps: { configuration } }
 }
 
-const isReady = ({ status }: Node): boolean =>
+const isReady = ({ status }: Partial<Node>): boolean =>
   (status?.conditions ?? []).some((condition) => condition.type === 'Ready' && condition.status === 'True')
 
 /** Rejects the join if a Ready Node already has this name. */
 const checkNodeName: Step = (ctx) => {
   const name = machineName(ctx)
   const { code, body } = callAs(ctx, connectionOf(ctx), ['GET', `/api/v1/nodes/${name}`])
-  if (code !== 200 || !isReady(body as unknown as Node)) return {}
+  if (code !== 200 || !isReady(body)) return {}
   return {
     fails: `error execution phase kubelet-start: a Node with name "${name}" and status "Ready" already exists in the cluster. You must delete the existing Node or change the name of this new joining Node`,
   }

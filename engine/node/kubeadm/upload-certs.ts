@@ -96,8 +96,8 @@ function createOwnerToken(ctx: KubeadmContext): object | string {
   const { fails } = createToken(ctx, { token, description, lasts: hours(2), usages: [], groups: [] })
   if (fails) return fails
   const name = `bootstrap-token-${token.slice(0, 6)}`
-  const { metadata } = callAsAdmin(ctx, ['GET', CERTS_SECRET_PATH.replace(NAME, name)]).body as unknown as Secret
-  return { apiVersion: 'v1', kind: 'Secret', name, uid: metadata.uid, controller: true, blockOwnerDeletion: true }
+  const { metadata }: Partial<Secret> = callAsAdmin(ctx, ['GET', CERTS_SECRET_PATH.replace(NAME, name)]).body
+  return { apiVersion: 'v1', kind: 'Secret', name, uid: metadata?.uid, controller: true, blockOwnerDeletion: true }
 }
 
 function upload(ctx: KubeadmContext, key: string): string | undefined {
@@ -126,7 +126,7 @@ export const uploadCertsStep: Step = (ctx): StepResult => {
 
 const GONE = `Secret "${NAME}" was not found in the "kube-system" Namespace. This Secret might have expired. Please, run \`kubeadm init phase upload-certs --upload-certs\` on a control plane to generate a new one`
 
-const decryptFiles = ({ data = {} }: Secret, key: string): WorkflowData | undefined => {
+const decryptFiles = ({ data = {} }: Partial<Secret>, key: string): WorkflowData | undefined => {
   const found = SHARED.map((path) => [`${PKI}/${path}`, decrypt(data[secretKeyOf(path)] ?? '', key)] as const)
   return found.every(([, text]) => text !== undefined) ? (Object.fromEntries(found) as WorkflowData) : undefined
 }
@@ -137,6 +137,6 @@ export const DOWNLOADING = `[download-certs] Downloading the certificates in ${P
 export function readDownloadedCerts({ code, body, message }: RestResponse, key: string): WorkflowData | string {
   if (code === 404) return `error downloading the secret: ${GONE}`
   if (code !== 200) return `error downloading the secret: ${message}`
-  const found = decryptFiles(body as unknown as Secret, key)
+  const found = decryptFiles(body, key)
   return found ?? 'error decoding secret data with provided key: cipher: message authentication failed'
 }

@@ -6,7 +6,7 @@
  */
 
 import type { Container } from '../../api/types.generated.ts'
-import { memoize } from '../../std/cache.ts'
+import { memoize, optimizationsEnabled } from '../../std/cache.ts'
 import type { ContainerRecord } from '../runtime/cri.ts'
 import { latestContainer, readySandbox, statusContainerId } from '../runtime/cri.ts'
 import {
@@ -128,7 +128,7 @@ function isInDesiredState(record: PodRecord): boolean {
 }
 
 export function computePodActions(record: PodRecord): PodActions {
-  if (isInDesiredState(record)) return NO_ACTIONS
+  if (optimizationsEnabled() && isInDesiredState(record)) return NO_ACTIONS
   const actions = containerActions(record)
   if (!record.pod.spec.ephemeralContainers || actions.sandbox === 'create' || actions.killPod) return actions
   return { ...actions, start: [...newEphemeralContainers(record), ...actions.start] }
@@ -143,7 +143,7 @@ const namesOf = memoize((containers: readonly Container[]): readonly string[] =>
 /** The containers to start in a newly created sandbox. */
 export function containersToStart(record: PodRecord): readonly string[] {
   const { pod, seen, runtime } = record
-  if (isNew(record) && !pod.spec.ephemeralContainers) return namesOf(containersOf(pod))
+  if (optimizationsEnabled() && isNew(record) && !pod.spec.ephemeralContainers) return namesOf(containersOf(pod))
   return computePodActions({ ...record, seen: { ...seen, sandboxes: runtime.sandboxes } }).start
 }
 

@@ -5,7 +5,7 @@
 import type { Container } from '../../api/types.generated.ts'
 import type { FileTree } from '../../images/file-tree.ts'
 import { type ImageContent, resolveCommandLine } from '../../images/registry/image-content.ts'
-import { memoize } from '../../std/cache.ts'
+import { memoize, weakCache } from '../../std/cache.ts'
 import type { NodeContext } from '../node-context.ts'
 import { getProgram } from '../programs/program-registry.ts'
 import { type ContainerRecord, processById, readySandbox } from '../runtime/cri.ts'
@@ -101,7 +101,7 @@ const environmentIn = (context: ContainerContext, isAtTerminal: boolean | undefi
 /** Avoids computing the environment for commands that reference no variable. */
 const mentionsVariable = (text: string): boolean => text.includes('$')
 
-const argumentsByImage = new WeakMap<ImageContent, readonly string[]>()
+const argumentsByImage = weakCache<ImageContent, readonly string[]>()
 
 /** The image's default command line, shared by all its containers. */
 function imageArguments(content: ImageContent): readonly string[] {

@@ -13,6 +13,7 @@ import { containersOf, initContainersOf, RESTARTING_ALL } from './container-kind
 import { type PodRecord, withWorker } from './pod-record.ts'
 import { completeWork, relistNow } from './pod-worker.ts'
 import { matchingRestartRule, type RestartRule, rulesOf } from './restart-rules.ts'
+import { killedState } from './status/killed-state.ts'
 import { phaseOf } from './status/phase.ts'
 import { type ConditionDraft, conditionOf, mergedCondition } from './status/pod-conditions.ts'
 import type { GeneratedStatus } from './status/pod-status.ts'
@@ -50,7 +51,7 @@ const REMOVAL_REASON = {
   message: 'The container is removed because RestartAllContainers in place',
 }
 
-const REMOVED = { terminated: { exitCode: 137, ...REMOVAL_REASON, startedAt: null, finishedAt: null } } as never
+const REMOVED = killedState(REMOVAL_REASON)
 
 /** The status of a removed container. One that had already terminated keeps its last status fields. */
 function removedStatus(status: ContainerStatus, old: ContainerStatus | undefined): ContainerStatus {

@@ -5,7 +5,7 @@
  * Upstream: pkg/kubelet/envvars/envvars.go
  */
 import type { Pod, Service, ServicePort } from '../../api/types.generated.ts'
-import { memoize } from '../../std/cache.ts'
+import { boundedCache, memoize } from '../../std/cache.ts'
 import type { NodeContext } from '../node-context.ts'
 
 const prefixOf = (name: string): string => name.toUpperCase().replaceAll('-', '_')
@@ -45,7 +45,7 @@ interface CacheEntry {
   readonly services: readonly Service[]
 }
 
-const cache = new Map<string, CacheEntry>()
+const cache = boundedCache<string, CacheEntry>()
 
 const isSame = (one: readonly Service[], other: readonly Service[]): boolean =>
   one.length === other.length && one.every((service, at) => service === other[at])

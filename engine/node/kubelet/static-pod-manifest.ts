@@ -38,7 +38,7 @@ interface ManifestResult {
 
 function applyDefaults(ctx: NodeContext, path: string, draft: Draft): Pod {
   const { name: node } = ctx.machine
-  const { metadata, spec } = draft as unknown as Pod
+  const { metadata, spec } = draft as Partial<Pod>
   const uid = metadata?.uid || sha256(`${JSON.stringify(draft)} host:${node} file:${path}`).slice(0, ID_LENGTH)
   const annotations = {
     ...metadata?.annotations,

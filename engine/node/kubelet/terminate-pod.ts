@@ -17,6 +17,7 @@ import { retryDeferredResizes } from './allocation.ts'
 import { initContainersOf } from './container-kind.ts'
 import { NONE, type PodRecord, withWorker } from './pod-record.ts'
 import { completeWork, relistNow } from './pod-worker.ts'
+import { killedState } from './status/killed-state.ts'
 import { generatePodStatus } from './status/pod-status.ts'
 import { deleteIfTerminated, setPodStatus } from './status/status-manager.ts'
 import { stopContainers } from './stop-container.ts'
@@ -95,15 +96,10 @@ const markStatusUnknown = (status: ContainerStatuses[number]): ContainerStatuses
     ? status
     : {
         ...status,
-        state: {
-          terminated: {
-            exitCode: 137,
-            reason: 'ContainerStatusUnknown',
-            message: 'The container could not be located when the pod was terminated',
-            startedAt: null,
-            finishedAt: null,
-          } as never,
-        },
+        state: killedState({
+          reason: 'ContainerStatusUnknown',
+          message: 'The container could not be located when the pod was terminated',
+        }),
       }
 
 /** Whether the Pod's stored status shows that its init containers completed. */

@@ -6,6 +6,7 @@
  * Left out: the raw table; counters.
  */
 
+import { optimizationsEnabled, weakCache } from '../../std/cache.ts'
 import { contains, type Ipv4 } from '../../std/ipv4.ts'
 import { printRule } from './iptables-save.ts'
 import type { Chains, ConnectionState, Match, Protocol, Range, Rule, Target } from './rule.ts'
@@ -100,7 +101,7 @@ interface ChainIndex {
 
 const LONG_CHAIN = 24
 
-const chainIndexes = new WeakMap<readonly Rule[], ChainIndex>()
+const chainIndexes = weakCache<readonly Rule[], ChainIndex>()
 
 /** Indexes a long chain by destination address, since thousands of Services share KUBE-SERVICES. */
 function indexChain(rules: readonly Rule[]): ChainIndex {
@@ -120,7 +121,7 @@ function indexChain(rules: readonly Rule[]): ChainIndex {
 }
 
 function candidates(rules: readonly Rule[], destination: Ipv4): Iterable<number> {
-  if (rules.length < LONG_CHAIN) return rules.keys()
+  if (rules.length < LONG_CHAIN || !optimizationsEnabled()) return rules.keys()
   const { byDestination, always } = indexChain(rules)
   return [...(byDestination.get(destination) ?? []), ...always].sort((a, b) => a - b)
 }

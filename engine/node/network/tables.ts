@@ -1,5 +1,6 @@
 /** Merges the iptables rules of kube-proxy, the kubelet, Flannel and portmap into one machine's tables. */
 
+import { weakCache } from '../../std/cache.ts'
 import { parseCidr } from '../../std/ipv4.ts'
 import { flannelRules } from './cni/flannel.ts'
 import { type HostPort, hostPortRules } from './cni/portmap.ts'
@@ -35,7 +36,7 @@ function mergeChains(parts: readonly Chains[]): Chains {
   return chains
 }
 
-const byProxy = new WeakMap<Tables, Map<string, Tables>>()
+const byProxy = weakCache<Tables, Map<string, Tables>>()
 
 const mergeTables = (parts: readonly Tables[]): Tables => ({
   mangle: mergeChains(parts.map(({ mangle }) => mangle)),
@@ -56,7 +57,7 @@ export function machineTables(network: MachineNetwork, proxy: Tables): Tables {
   return network.hostPorts.length === 0 ? tables : withHostPorts(tables, network.hostPorts)
 }
 
-const byPorts = new WeakMap<readonly HostPort[], { readonly rest: Tables; readonly tables: Tables }>()
+const byPorts = weakCache<readonly HostPort[], { readonly rest: Tables; readonly tables: Tables }>()
 
 function withHostPorts(rest: Tables, ports: readonly HostPort[]): Tables {
   const cached = byPorts.get(ports)

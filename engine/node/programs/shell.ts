@@ -184,10 +184,20 @@ function trackReads(host: ShellHost, onRead: () => void): ShellHost {
       onRead()
       return fn(...args)
     }
-  const files = Object.fromEntries(Object.entries(host.files).map(([name, fn]) => [name, tracked(fn as () => void)]))
+  const { read, write, list, stat, makeDirectory, remove, link, chmod, chown } = host.files
   return {
     ...host,
-    files: files as unknown as ShellHost['files'],
+    files: {
+      read: tracked(read),
+      write: tracked(write),
+      list: tracked(list),
+      stat: tracked(stat),
+      makeDirectory: tracked(makeDirectory),
+      remove: tracked(remove),
+      ...(link && { link: tracked(link) }),
+      ...(chmod && { chmod: tracked(chmod) }),
+      ...(chown && { chown: tracked(chown) }),
+    },
     now: tracked(host.now),
     draw: tracked(host.draw),
     command: tracked(host.command),

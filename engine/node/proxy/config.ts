@@ -1,4 +1,5 @@
 /** The mode and IPVS scheduler that a machine's kube-proxy read from its configuration at startup. */
+import { weakCache } from '../../std/cache.ts'
 import { visitSorted } from '../../std/sorted.ts'
 import { recordIn } from '../kubelet/compact-pod.ts'
 import { listenerOn } from '../kubelet/local-request.ts'
@@ -31,7 +32,7 @@ export const parseProxyConfig = (configuration: string): { readonly mode: string
 const METRICS_PORT = 10_249
 
 /** Cached by the machine's Pod map, which rarely changes between lookups. */
-const stateOn = new WeakMap<object, string>()
+const stateOn = weakCache<object, string>()
 
 function readState(machine: Machine): string {
   let found = ''

@@ -5,6 +5,7 @@
  * Upstream: pkg/proxy/iptables
  * Left out: partial syncs (rules are computed on demand); upstream's random order of Services in KUBE-SERVICES.
  */
+import { weakCache } from '../../std/cache.ts'
 import { type Chains, comment, jump, MASQUERADE_MARK, type Match, type Rule, type Tables } from '../network/rule.ts'
 import { endpointsOf, usableEndpoints } from './endpoints.ts'
 import { type EndpointSlice, type ProxyNode, type ProxyView, type Service, sameNode } from './objects.ts'
@@ -93,7 +94,7 @@ interface CacheEntry {
   readonly rules: readonly ServiceRules[]
 }
 
-const byService = new WeakMap<Service, Map<string, CacheEntry>>()
+const byService = weakCache<Service, Map<string, CacheEntry>>()
 
 const isSameList = (a: readonly unknown[], b: readonly unknown[]): boolean =>
   a.length === b.length && a.every((item, index) => item === b[index])
@@ -150,7 +151,7 @@ function computeTables({ services, endpointSlices }: ProxyView, node: ProxyNode)
   return { mangle: MANGLE, nat, filter }
 }
 
-const byView = new WeakMap<ProxyView, Map<string, readonly [ProxyNode, Tables]>>()
+const byView = weakCache<ProxyView, Map<string, readonly [ProxyNode, Tables]>>()
 
 /** The rules that kube-proxy has programmed on a node. Computed lazily and memoized on the view. */
 export function iptablesRules(view: ProxyView, node: ProxyNode): Tables {

@@ -5,6 +5,7 @@
  * Left out: tracing these rules (a trace uses iptables mode's, which select the same endpoints); closing NodePorts on
  * 127.0.0.1; blocking load balancer IPs for nodes; rejecting pings to a Service IP, which are lost instead.
  */
+import { weakCache } from '../../std/cache.ts'
 import { parseCidr } from '../../std/ipv4.ts'
 import { type Chains, jump, type Rule, type Tables } from '../network/rule.ts'
 import { iptablesRules } from './iptables.ts'
@@ -23,7 +24,7 @@ const rejectRule = (address: string): Rule => ({
   text: REFUSED,
 })
 
-const computed = new WeakMap<Tables, Tables>()
+const computed = weakCache<Tables, Tables>()
 
 /**
  * The tables used for tracing. Service IPs are bound to the node, so an unknown port is rejected rather than dropped.

@@ -6,6 +6,7 @@
  * Left out: other nodePortAddresses; partial syncs (an unused chain disappears at once, whereas upstream flushes it and
  * deletes it in the next sync).
  */
+import { weakCache } from '../../std/cache.ts'
 import { parseCidr } from '../../std/ipv4.ts'
 import { jump, MASQUERADE_MARK, type Match, type Rule, type Tables } from '../network/rule.ts'
 import { endpointsOf, usableEndpoints } from './endpoints.ts'
@@ -231,7 +232,7 @@ export interface NftRules {
   readonly tables: Tables
 }
 
-const byView = new WeakMap<ProxyView, Map<string, readonly [ProxyNode, NftRules]>>()
+const byView = weakCache<ProxyView, Map<string, readonly [ProxyNode, NftRules]>>()
 
 /** The rules that kube-proxy has programmed on a node, in forms for printing and for tracing. */
 export function nftablesRules(view: ProxyView, node: ProxyNode): NftRules {

@@ -2,11 +2,13 @@
  * Builds kube-proxy's view from the store as of its last watch event. It is memoized on the Services and
  * EndpointSlices, which keeps the derived rules cached too.
  */
+
 import { collectionOf, type Store } from '../../etcd/store.ts'
+import { type Cache, weakCache } from '../../std/cache.ts'
 import { sortedValues } from '../../std/sorted.ts'
 import type { EndpointSlice, ProxyView, Service } from './objects.ts'
 
-const views = new WeakMap<object, WeakMap<object, ProxyView>>()
+const views = weakCache<object, Cache<object, ProxyView>>()
 
 export function proxyViewOf(store: Store): ProxyView {
   const services = collectionOf(store, 'services').objects
@@ -17,7 +19,8 @@ export function proxyViewOf(store: Store): ProxyView {
     services: sortedValues(services) as Service[],
     endpointSlices: sortedValues(slices) as EndpointSlice[],
   }
-  const perSlices = views.get(services) ?? new WeakMap<object, ProxyView>()
-  views.set(services, perSlices.set(slices, view))
+  const perSlices = views.get(services) ?? weakCache<object, ProxyView>()
+  perSlices.set(slices, view)
+  views.set(services, perSlices)
   return view
 }

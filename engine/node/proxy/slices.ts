@@ -1,10 +1,11 @@
 /** Finds a Service's EndpointSlices by their service-name label. */
+import { weakCache } from '../../std/cache.ts'
 import { groupBy } from '../../std/group-by.ts'
 import { type EndpointSlice, SERVICE_NAME_LABEL, type Service } from './objects.ts'
 
 const NONE: readonly EndpointSlice[] = []
 
-const byList = new WeakMap<readonly EndpointSlice[], ReadonlyMap<string, readonly EndpointSlice[]>>()
+const byList = weakCache<readonly EndpointSlice[], ReadonlyMap<string, readonly EndpointSlice[]>>()
 
 function byService(slices: readonly EndpointSlice[]): ReadonlyMap<string, readonly EndpointSlice[]> {
   const cached = byList.get(slices)

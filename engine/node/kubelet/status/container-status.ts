@@ -7,7 +7,7 @@
  */
 
 import type { Container, ContainerState, ContainerStatus } from '../../../api/types.generated.ts'
-import { boundedWeakCache, memoize } from '../../../std/cache.ts'
+import { boundedWeakCache, cacheSlot, memoize, optimizationsEnabled } from '../../../std/cache.ts'
 import { timestamp } from '../../../std/time.ts'
 import { type ContainerRecord, latestContainer, statusContainerId } from '../../runtime/cri.ts'
 import {
@@ -46,11 +46,11 @@ const terminatedState = (container: ContainerRecord): ContainerState => ({
 })
 
 /** Containers that started in the same second share one state object. */
-let lastRunning = { running: { startedAt: '' } } satisfies ContainerState
+const lastRunning = cacheSlot<ContainerState>()
 
 function runningState(startedAt: string): ContainerState {
-  if (lastRunning.running.startedAt !== startedAt) lastRunning = { running: { startedAt } }
-  return lastRunning
+  const last = lastRunning.get()
+  return last?.running?.startedAt === startedAt ? last : lastRunning.set({ running: { startedAt } })
 }
 
 function stateOf(container: ContainerRecord, before: ContainerState): ContainerState {
@@ -155,7 +155,8 @@ function statusOf(
   const waiting = initContainersOf(pod).length > 0 ? INITIALIZING : CREATING
   const latest = latestContainer(seen, container.name)
   const had = record.had[container.name]
-  if (latest && !isInit && !had && !latest.standIn?.rule?.needs && isUnprobedFirstRun(container, latest, old))
+  const isPlain = latest && !isInit && !had && !latest.standIn?.rule?.needs
+  if (isPlain && optimizationsEnabled() && isUnprobedFirstRun(container, latest, old))
     return firstRunStatus(container, latest)
   const previous = seen.containers.find((other) => other.name === container.name && other !== latest)
   const status = latest

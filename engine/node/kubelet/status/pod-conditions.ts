@@ -6,7 +6,7 @@
  */
 
 import type { Container, ContainerStatus, Pod, PodCondition } from '../../../api/types.generated.ts'
-import { memoize, memoizeByString } from '../../../std/cache.ts'
+import { memoize, memoizeByString, weakCache } from '../../../std/cache.ts'
 import { replaced } from '../../../std/sorted.ts'
 import { containersOf, initContainersOf, isSidecar } from '../container-kind.ts'
 import type { Phase } from './phase.ts'
@@ -167,7 +167,7 @@ export function mergeConditions(
 }
 
 /** Interns condition lists by their first element, because many Pods have identical ones. */
-const lastLists = new WeakMap<PodCondition, readonly PodCondition[]>()
+const lastLists = weakCache<PodCondition, readonly PodCondition[]>()
 
 function internList(built: readonly PodCondition[]): readonly PodCondition[] {
   const last = lastLists.get(built[0]!)
@@ -202,7 +202,7 @@ export function mergedCondition(
 }
 
 /** Interns the last condition built from each draft, so that Pods that transition in the same second share it. */
-const lastBuilt = new WeakMap<ConditionDraft, PodCondition>()
+const lastBuilt = weakCache<ConditionDraft, PodCondition>()
 
 function conditionSince(
   draft: ConditionDraft,

@@ -14,7 +14,6 @@ const NO_CONDITIONS: readonly PodCondition[] = []
 function withRemovedFields(before: PodCondition | undefined, condition: PodCondition): Draft {
   const losesReason = before?.reason !== undefined && condition.reason === undefined
   const losesMessage = before?.message !== undefined && condition.message === undefined
-  if (!losesReason && !losesMessage) return condition as unknown as Draft
   return { ...condition, ...(losesReason && { reason: null }), ...(losesMessage && { message: null }) }
 }
 

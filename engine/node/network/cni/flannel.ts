@@ -5,7 +5,9 @@
  * Upstream: flannel-io/flannel, pkg/subnet/kube and pkg/backend/vxlan
  * Left out: the udp and WireGuard backends; IPv6; lease renewal (a lease lasts as long as its Node).
  */
+
 import type { KubeObject } from '../../../api/object.ts'
+import { weakCache } from '../../../std/cache.ts'
 import { networkOf, nth, parseCidr, parseIpv4 } from '../../../std/ipv4.ts'
 import { macOf } from '../../../std/mac-address.ts'
 import { deleteSorted, emptySorted, getSorted, type Sorted, setSorted, visitSorted } from '../../../std/sorted.ts'
@@ -83,7 +85,7 @@ export function withNode(
   return now ? setSorted(rest, keyOf(now), now) : rest
 }
 
-const leasesByNodes = new WeakMap<Sorted<KubeObject>, FlannelLeases>()
+const leasesByNodes = weakCache<Sorted<KubeObject>, FlannelLeases>()
 
 /** The leases of all Nodes in a store, memoized on the collection. */
 export function leasesOf(nodes: Sorted<KubeObject>): FlannelLeases {
