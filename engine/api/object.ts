@@ -58,8 +58,8 @@ export interface ObjectMeta {
   readonly managedFields?: readonly ManagedFieldsEntry[]
 }
 
-/** A stored object of any kind, with complete metadata. */
-export interface KubeObject {
+/** A stored object of any kind, with complete metadata. Unlike an interface, a type alias is assignable to `Draft`. */
+export type KubeObject = {
   readonly apiVersion: string
   readonly kind: string
   readonly metadata: ObjectMeta

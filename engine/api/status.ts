@@ -39,7 +39,7 @@ export type Reason =
   | 'ServiceUnavailable'
   | ''
 
-export interface Status {
+export type Status = {
   readonly kind: 'Status'
   readonly apiVersion: 'v1'
   readonly metadata: { readonly continue?: string }

@@ -134,8 +134,8 @@ const nameOf = ({ name, body }: Request, { body: responseBody }: Response): stri
   ((body as Draft | undefined)?.metadata as { readonly name?: string } | undefined)?.name ??
   nameIn(responseBody)
 
-const nameIn = (responseBody: Response['body']): string | undefined =>
-  'metadata' in responseBody && 'name' in responseBody.metadata ? String(responseBody.metadata.name) : undefined
+const nameIn = ({ metadata }: Response['body']): string | undefined =>
+  metadata && 'name' in metadata ? String(metadata.name) : undefined
 
 function statusOf({ code, body }: Response): Draft {
   if (body.kind !== 'Status') return { metadata: {}, code }

@@ -30,7 +30,7 @@ function shareUnchangedFields(before: KubeObject | undefined, object: KubeObject
     const previous = before[name as keyof KubeObject]
     if (equalJson(shared[name], previous)) shared[name] = previous
   }
-  return shared as unknown as KubeObject
+  return shared as KubeObject
 }
 
 /** Compacts a client's object for storage. */

@@ -93,7 +93,7 @@ function applySoleManagerUpdate(old: Stored, now: Stored, write: WriteContext): 
   const managedFields = compactAfterCreatorUpdate(old.metadata.managedFields, { old, now, shape }, manager, time)
   if (!managedFields || !meetsPreconditions(now.metadata, old.metadata)) return undefined
   const { uid, creationTimestamp, generation = 0 } = old.metadata
-  const bumpsGeneration = strategy.bumpsGeneration?.(now as never, old as never)
+  const bumpsGeneration = strategy.bumpsGeneration?.(now, old)
   const metadata = { ...now.metadata, managedFields, resourceVersion, uid, creationTimestamp }
   if (bumpsGeneration !== undefined) metadata.generation = bumpsGeneration ? generation + 1 : generation
   const next = { ...now, metadata }
@@ -106,7 +106,7 @@ const PLAIN_STATUS_RESOURCES: readonly ResourceName[] = ['pods', 'deployments.ap
 /** The updated object, or undefined if the full pipeline is needed. */
 function updatedObjectOf(old: Stored, { foreseen, resource, subresource, body }: Request, write: WriteContext) {
   if (foreseen) return applyPrecomputedStatus(old, foreseen, write)
-  const now = body as unknown as Stored
+  const now = body as Stored
   if (subresource === 'status')
     return PLAIN_STATUS_RESOURCES.includes(resource) ? applyStatusUpdate(old, now, write) : undefined
   return STORED_VERBATIM.includes(resource) ? applySoleManagerUpdate(old, now, write) : undefined

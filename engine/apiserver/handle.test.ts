@@ -189,8 +189,7 @@ test('a Service keeps its nodePort when a port is inserted before it', () => {
       body: body(ports),
       options: { fieldManager: 'a' },
     })
-  const portsOf = (response: Response) =>
-    (objectOf(response) as never as Service).spec.ports.map((port) => port.nodePort)
+  const portsOf = (response: Response) => (objectOf(response) as Service).spec.ports.map((port) => port.nodePort)
   const [kept] = portsOf(apply([81]))
   const both = portsOf(apply([80, 81]))
   expect(both[1]).toBe(kept)

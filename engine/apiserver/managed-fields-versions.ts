@@ -21,7 +21,7 @@ const versionOf = ({ versions }: Resource, { apiVersion }: ManagedFieldsEntry): 
 
 function inVersion(resource: Resource, served: ServedKind, object: KubeObject): KubeObject {
   const { toStored } = resource.strategy
-  return asServed(resource, served, toStored ? toStored(object as never) : object)
+  return asServed(resource, served, toStored ? toStored(object) : object)
 }
 
 function afterWrite(

@@ -100,9 +100,16 @@ export interface ObjectList {
   readonly items: readonly KubeObject[]
 }
 
+/** A response that is computed for the request and never stored, such as a review. It has no uid or resourceVersion. */
+export type VirtualObject = {
+  readonly apiVersion: string
+  readonly kind: string
+  readonly metadata?: object | undefined
+}
+
 export interface Response {
   readonly code: number
-  readonly body: KubeObject | ObjectList | Status
+  readonly body: KubeObject | ObjectList | Status | VirtualObject
   /** Headers of a proxied response. */
   readonly headers?: Readonly<Record<string, string>>
   /** Texts for the `Warning` header. */

@@ -24,7 +24,7 @@ const OBJECT_FIELDS: Readonly<Record<string, (object: KubeObject) => string>> = 
   'metadata.namespace': ({ metadata }) => metadata.namespace ?? '',
 }
 
-const readerOf = (resource: Resource, field: string): ((object: never) => string) | undefined =>
+const readerOf = (resource: Resource, field: string): ((object: KubeObject) => string) | undefined =>
   OBJECT_FIELDS[field] ?? resource.strategy.fields?.[field]
 
 /** The error for an unsupported field differs between kinds. */
@@ -77,5 +77,4 @@ export function selectionOf(options: Options | undefined, resource: Resource): S
 export const selectsAll = ({ labels, fields }: Selection): boolean => labels.length === 0 && fields.length === 0
 
 export const isSelected = ({ labels, fields }: Selection, resource: Resource, object: KubeObject): boolean =>
-  matchesLabels(labels, object.metadata.labels) &&
-  matchesFields(fields, (field) => readerOf(resource, field)!(object as never))
+  matchesLabels(labels, object.metadata.labels) && matchesFields(fields, (field) => readerOf(resource, field)!(object))

@@ -15,7 +15,7 @@ import { apiVersionOf, type Resource, shapeOf } from './resources.ts'
 /** Returns the same reference if no conversion is needed. */
 export function asServed<T extends KubeObject>({ strategy }: Resource, served: ServedKind, object: T): T {
   const { fromStored } = strategy
-  return fromStored ? (fromStored(object as never, apiVersionOf(served)) as T) : object
+  return fromStored ? (fromStored(object, apiVersionOf(served)) as T) : object
 }
 
 export const isPod = ({ kind, apiVersion }: KubeObject): boolean => kind === 'Pod' && apiVersion === 'v1'
@@ -35,7 +35,7 @@ export function withExpandedManagedFields<T extends KubeObject>(served: ServedKi
 }
 
 export const inStoredForm = ({ strategy }: Resource, object: KubeObject): KubeObject =>
-  strategy.toStored ? strategy.toStored(object as never) : object
+  strategy.toStored ? strategy.toStored(object) : object
 
 /** The dry run result: the object after a round trip through the storage version. */
 export const asIfStored = ({ resource, served }: RequestContext, object: KubeObject): KubeObject =>

@@ -7,7 +7,7 @@
  */
 import { equalJson } from '../api/equal.ts'
 import type { FieldError } from '../api/field-error.ts'
-import type { KubeObject, ResourceName } from '../api/object.ts'
+import type { KubeObject, ObjectMeta, ResourceName } from '../api/object.ts'
 import type { Status } from '../api/status.ts'
 import { isStatus } from '../api/status.ts'
 import { forbidden, notSupported } from '../api/validate/field-errors.ts'
@@ -160,17 +160,13 @@ function eventOf(filter: WatchFilter, change: LoggedChange): WatchEvent | undefi
   return seen ? { type: 'DELETED', object: withRevision(before!, change.revision) } : undefined
 }
 
-const bookmark = (filter: WatchFilter, revision: number, ends: boolean): WatchEvent => ({
-  type: 'BOOKMARK',
-  object: {
-    apiVersion: '',
-    kind: filter.resource.kind,
-    metadata: {
-      resourceVersion: String(revision),
-      ...(ends && { annotations: { 'k8s.io/initial-events-end': 'true' } }),
-    } as unknown as KubeObject['metadata'],
-  },
-})
+function bookmark(filter: WatchFilter, revision: number, ends: boolean): WatchEvent {
+  const metadata: Partial<ObjectMeta> = {
+    resourceVersion: String(revision),
+    ...(ends && { annotations: { 'k8s.io/initial-events-end': 'true' } }),
+  }
+  return { type: 'BOOKMARK', object: { apiVersion: '', kind: filter.resource.kind, metadata: metadata as ObjectMeta } }
+}
 
 function initialEvents(filter: WatchFilter, store: Store): readonly WatchEvent[] {
   const { watch } = filter

@@ -188,7 +188,7 @@ function openapi([, , ...rest]: readonly string[], kinds: Kinds): PlainResponse 
 function serveZPage(accept: string | undefined): PlainResponse {
   if (accept?.includes('text/plain')) return textResponse(200, 'not modelled\n')
   const status = notAcceptable([JSON_TYPE, YAML_TYPE, 'text/plain'])
-  return { code: 406, body: status as unknown as Draft }
+  return { code: 406, body: status }
 }
 
 const MOVED: PlainResponse = {

@@ -44,5 +44,5 @@ export function parseProxyRequest(http: HttpRequest, { name = '', served }: Rout
     headers: forwardedHeaders(http),
     body,
   }
-  return { name: bare, body: request as unknown as Record<string, unknown> }
+  return { name: bare, body: request }
 }

@@ -12,6 +12,7 @@ import { failure, isStatus, type Status } from '../../api/status.ts'
 import type { IncludeObject } from '../../api/table.ts'
 import type { APIService } from '../../api/types.generated.ts'
 import { randomUid } from '../../std/draw.ts'
+import type { JsonValue } from '../../std/json-value.ts'
 import { formatYaml } from '../../std/yaml.ts'
 import { withConversionWebhook } from '../admission/policies/conversion-webhook.ts'
 import { applyAuditAndEncryption } from '../audit-and-encryption.ts'
@@ -76,7 +77,7 @@ const warningHeader = (warnings: readonly string[]): Readonly<Record<string, rea
 
 /** Serialises YAML or protobuf. Returns undefined to fall back to JSON. */
 function textIn(mediaType: string, body: Draft): string | undefined {
-  if (mediaType === YAML_TYPE) return formatYaml(body as never)
+  if (mediaType === YAML_TYPE) return formatYaml(body as JsonValue)
   return mediaType === PROTOBUF_TYPE ? writeProtobuf(body) : undefined
 }
 
@@ -96,7 +97,7 @@ function encodeResponse(
 }
 
 const errorResponse = (status: Status, format: ResponseFormat = JSON_FORMAT): HttpResponse =>
-  encodeResponse(status.code ?? 500, status as unknown as Draft, format)
+  encodeResponse(status.code ?? 500, status, format)
 
 /** Deprecation warnings by version and kind. */
 const DEPRECATED: Readonly<Record<string, string>> = {

@@ -101,7 +101,7 @@ export function validateTransform(
 
 /** A Status is never transformed. */
 export function transformResponse(body: ResponseBody, format: ResponseFormat, tableContext: TableContext): Draft {
-  if (isStatus(body)) return body as unknown as Draft
+  if (isStatus(body)) return body
   if (format.transform === 'Table') return asTable(body, format, tableContext)
   return format.transform ? asPartialMetadata(body, format) : asPlainObject(body, tableContext.resource)
 }

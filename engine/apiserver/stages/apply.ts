@@ -156,5 +156,5 @@ export const apply: Stage = (ctx, _server, at) => {
   if (uid && !ctx.old) return uidMismatch(ctx, text(uid))
   const crossVersion = ctx.old && updateOtherVersionManagers({ ...ctx, object: value }, result.entries)
   const owners = crossVersion ?? result.entries
-  return { ...withWarnings(ctx, strictErrors), body: value as unknown as Draft, owners }
+  return { ...withWarnings(ctx, strictErrors), body: value, owners }
 }

@@ -48,15 +48,15 @@ const isSameError = (one: FieldError, other: FieldError | undefined): boolean =>
   one.field === other?.field && one.type === other.type
 
 /** Validates the object and reports values as the client sent them. */
-export function validateAsSent<T extends KubeObject>(
+export function validateAsSent(
   ctx: RequestContext,
-  validate: (object: T) => readonly FieldError[],
+  validate: (object: KubeObject) => readonly FieldError[],
 ): readonly FieldError[] {
   const object = objectOf(ctx)
-  const errors = validate(object as T)
+  const errors = validate(object)
   if (errors.length === 0 || ctx.served.custom) return errors
-  const restored = withEmptyFields(ctx.served.type, object as unknown as Draft, (bodyOf(ctx) ?? {}) as Draft)
-  const revalidated = validate(restored as unknown as T)
+  const restored = withEmptyFields(ctx.served.type, object, (bodyOf(ctx) ?? {}) as Draft)
+  const revalidated = validate(restored as KubeObject)
   const isEquivalent =
     revalidated.length === errors.length && errors.every((error, i) => isSameError(error, revalidated[i]))
   return isEquivalent ? revalidated : errors

@@ -8,8 +8,11 @@ import '../../parts/index.ts'
 
 const ADMIN = { name: 'admin', groups: ['system:masters'] }
 
+/** Overrides the client's defaults. `namespace: undefined` addresses a cluster-scoped resource. */
+type TestRequest = Partial<Omit<Request, 'namespace'>> & Pick<Request, 'verb'> & { namespace?: string | undefined }
+
 /** A client whose requests all happen in the same second. */
-function client(): (request: Partial<Request> & Pick<Request, 'verb'>) => Response {
+function client(): (request: TestRequest) => Response {
   let server = newApiServer()
   return (request) => {
     const whole = { resource: 'pods', namespace: 'ns', user: ADMIN, userAgent: 'test/1', trusted: true, ...request }
@@ -23,7 +26,7 @@ const BODY = { metadata: { generateName: 'web-' }, spec: { containers: [{ name: 
 
 function setUp(): ReturnType<typeof client> {
   const send = client()
-  send({ verb: 'create', resource: 'namespaces', namespace: undefined, body: { metadata: { name: 'ns' } } } as never)
+  send({ verb: 'create', resource: 'namespaces', namespace: undefined, body: { metadata: { name: 'ns' } } })
   send({ verb: 'create', resource: 'serviceaccounts', body: { metadata: { name: 'default' } } })
   return send
 }
@@ -41,10 +44,10 @@ test('a change in the store invalidates the cached result', () => {
   const send = setUp()
   send({ verb: 'create', body: BODY })
   const urgent = { metadata: { name: 'urgent' }, value: 7, globalDefault: true }
-  send({ verb: 'create', resource: 'priorityclasses.scheduling.k8s.io', namespace: undefined, body: urgent } as never)
+  send({ verb: 'create', resource: 'priorityclasses.scheduling.k8s.io', namespace: undefined, body: urgent })
   expect(send({ verb: 'create', body: BODY }).body).toMatchObject({
     spec: { priority: 7, priorityClassName: 'urgent' },
   })
-  send({ verb: 'delete', resource: 'namespaces', namespace: undefined, name: 'ns' } as never)
+  send({ verb: 'delete', resource: 'namespaces', namespace: undefined, name: 'ns' })
   expect(send({ verb: 'create', body: BODY }).code).toBe(403)
 })

@@ -11,9 +11,9 @@ import { storedObject } from './find.ts'
 export const decodeTrusted: Stage = (ctx) => {
   const { request, served } = ctx
   const body = (ctx.body ?? request.body ?? {}) as Draft
-  if (request.isComplete && optimizationsEnabled()) return { ...ctx, object: body as unknown as KubeObject }
+  if (request.isComplete && optimizationsEnabled()) return { ...ctx, object: body as KubeObject }
   const { kind, type } = served
   const object = body.kind === undefined ? { apiVersion: apiVersionOf(served), kind, ...body } : body
   const before = ctx.old ?? storedObject(ctx)
-  return { ...ctx, object: complete(object as unknown as KubeObject, before, type) }
+  return { ...ctx, object: complete(object as KubeObject, before, type) }
 }

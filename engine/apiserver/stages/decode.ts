@@ -30,7 +30,7 @@ function applyFieldValidation(
 ): RequestContext | Status {
   const validation = validationOf(ctx)
   if (validation === 'Strict' && mistakes.length > 0) return badRequest(strictMessage(ctx, mistakes))
-  const decoded = { ...ctx, object: object as unknown as KubeObject }
+  const decoded = { ...ctx, object: object as KubeObject }
   return validation === 'Ignore' ? decoded : withWarnings(decoded, mistakes)
 }
 
@@ -81,11 +81,7 @@ function applyConversionError({ metadata }: KubeObject, kind: string, error: str
 
 function patchError({ request, served }: RequestContext, body: Draft, error: string): Status {
   if (request.patchType === 'apply' && !error.startsWith('strict'))
-    return applyConversionError(
-      body as unknown as KubeObject,
-      formatGvk(apiVersionOf(served), served.kind),
-      conversionText(error),
-    )
+    return applyConversionError(body as KubeObject, formatGvk(apiVersionOf(served), served.kind), conversionText(error))
   const [value, text] =
     request.patchType === 'strategic'
       ? [goValue(request.body), conversionText(error)]
@@ -116,7 +112,7 @@ function decodePatchResult(ctx: RequestContext, draft: Draft): RequestContext | 
   const warnings = validation === 'Ignore' ? [] : [...(patchType === 'apply' ? [] : mistakes), ...unknown]
   if (validation === 'Strict' && warnings.length > 0)
     return patchError(ctx, body, `strict decoding error: ${warnings.join(', ')}`)
-  return withWarnings({ ...ctx, object: object as unknown as KubeObject }, warnings)
+  return withWarnings({ ...ctx, object: object as KubeObject }, warnings)
 }
 
 /** Only custom resources get this far with the wrong kind. */

@@ -19,6 +19,6 @@ export const applyDefaults: Stage = (ctx) => {
   if (!defaults) return ctx
   const object = objectOf(ctx)
   markSpecDefaulted(ctx)
-  const defaulted = defaults(object as never)
+  const defaulted = defaults(object)
   return defaulted === object ? ctx : { ...ctx, object: defaulted }
 }

@@ -117,10 +117,10 @@ function beforeDelete({ resource, request }: RequestContext, object: KubeObject,
   const requested = specified === undefined ? undefined : positive(specified)
   if (resource.name === 'namespaces') return namespaceDeletion(object, now)
   if (ending && !object.metadata.deletionTimestamp)
-    return { marked: ending(object as never, now), grace: Number.MAX_SAFE_INTEGER }
+    return { marked: ending(object, now), grace: Number.MAX_SAFE_INTEGER }
   if (!gracePeriodSeconds) return 'now'
   if (object.metadata.deletionTimestamp) return pendingDeletion(object, requested, now)
-  const grace = gracePeriodSeconds(object as never, requested)
+  const grace = gracePeriodSeconds(object, requested)
   return grace === undefined ? 'now' : { marked: markForDeletion(object, grace, now), grace }
 }
 

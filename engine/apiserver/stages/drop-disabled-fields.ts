@@ -11,6 +11,6 @@ export const dropDisabledFields: Stage = (ctx) => {
   const object = objectOf(ctx)
   const { custom, type } = ctx.served
   const normalized = custom ? object : withoutEmptyLists(type, object)
-  const result = withoutDisabled?.(normalized as never) ?? normalized
+  const result = withoutDisabled?.(normalized) ?? normalized
   return result === object ? ctx : { ...ctx, object: result }
 }

@@ -34,6 +34,6 @@ export const patch: Stage = (ctx) => {
   if (!old) return notFound(resource, request.name ?? '')
   if (request.foreseen) return conflict(resource, request.name!, MODIFIED)
   const patchType = request.patchType as Exclude<PatchType, 'apply'>
-  const patched = PATCHES[patchType](old as unknown as Draft, ctx)
+  const patched = PATCHES[patchType](old, ctx)
   return 'draft' in patched ? { ...ctx, body: patched.draft } : patched
 }

@@ -93,8 +93,7 @@ function withOldIdentity(ctx: RequestContext, old: KubeObject): KubeObject {
 /** Status updates never increment the generation. */
 function withGeneration({ resource, request }: RequestContext, object: KubeObject, old: KubeObject): KubeObject {
   const { bumpsGeneration } = resource.strategy
-  if (object === old || request.subresource === 'status' || !bumpsGeneration?.(object as never, old as never))
-    return object
+  if (object === old || request.subresource === 'status' || !bumpsGeneration?.(object, old)) return object
   return { ...object, metadata: { ...object.metadata, generation: (old.metadata.generation ?? 0) + 1 } }
 }
 
@@ -103,7 +102,7 @@ export const prepareUpdate: Stage = (ctx, _server, at) => {
   const { strategy } = ctx.resource
   const object = withOldIdentity(ctx, old)
   const prepared = strategy.prepareUpdate
-    ? strategy.prepareUpdate(object as never, old as never, ctx.request.subresource ?? '', kindContext(ctx, at))
+    ? strategy.prepareUpdate(object, old, ctx.request.subresource ?? '', kindContext(ctx, at))
     : object
   return isStatus(prepared) ? prepared : { ...ctx, object: withGeneration(ctx, prepared, old) }
 }

@@ -35,7 +35,7 @@ const rejectIfInvalid = (ctx: RequestContext, errors: readonly FieldError[]): Re
 /** Subresource writes produce no warnings. */
 function addStrategyWarnings(ctx: RequestContext): RequestContext {
   if (ctx.request.subresource) return ctx
-  const warnings = ctx.resource.strategy.warnings?.(ctx.object as never, ctx.old as never)
+  const warnings = ctx.resource.strategy.warnings?.(objectOf(ctx), ctx.old)
   return warnings ? withWarnings(ctx, warnings) : ctx
 }
 
@@ -56,9 +56,9 @@ export const validateCreate = afterEscalationCheck((ctx, _server, at) => {
   const { resource } = ctx
   const rules = resource.strategy
   const object = objectOf(ctx)
-  const kindErrors = validateAsSent(ctx, (sent) => rules.validate?.(sent as never) ?? NONE)
+  const kindErrors = validateAsSent(ctx, (sent) => rules.validate?.(sent) ?? NONE)
   if (rules.metadataLast && kindErrors.length > 0) return rejectIfInvalid(ctx, kindErrors)
-  const before = rules.validateFirst?.(object as never, kindContext(ctx, at)) ?? NONE
+  const before = rules.validateFirst?.(object, kindContext(ctx, at)) ?? NONE
   return finishValidation(ctx, [
     ...before,
     ...validateObjectMeta(object.metadata, metadataRules(resource)),
@@ -72,12 +72,9 @@ export const validateUpdate = afterEscalationCheck((ctx, _server, at) => {
   const object = objectOf(ctx)
   const old = ctx.old!
   const subresource = request.subresource ?? ''
-  const kindErrors = validateAsSent(
-    ctx,
-    (sent) => validateKindUpdate?.(sent as never, old as never, subresource) ?? NONE,
-  )
+  const kindErrors = validateAsSent(ctx, (sent) => validateKindUpdate?.(sent, old, subresource) ?? NONE)
   if (metadataLast && kindErrors.length > 0) return rejectIfInvalid(ctx, kindErrors)
-  const before = validateFirst?.(object as never, kindContext(ctx, at), subresource) ?? NONE
+  const before = validateFirst?.(object, kindContext(ctx, at), subresource) ?? NONE
   return finishValidation(ctx, [
     ...before,
     ...validateMetadataOnUpdate(ctx, object, old, metadataRules(resource), kindErrors),

@@ -81,7 +81,7 @@ function respondWithDecision(ctx: RequestContext, kind: string, attributes: Attr
   const evaluationError = selectorEvaluationError(spec.resourceAttributes)
   const status = { allowed, ...(reason && { reason }), ...(evaluationError && { evaluationError }) }
   const body = { kind, apiVersion: `${GROUP}/v1`, metadata, spec, status }
-  return { ...ctx, response: { code: 201, body: body as never } }
+  return { ...ctx, response: { code: 201, body } }
 }
 
 /** Uses the field names of upstream's internal type. */
@@ -211,7 +211,7 @@ const reviewRules: Stage = (ctx) => {
     ...(nodeOf(ctx.request.user) && INCOMPLETE_RULES),
   }
   const body = { kind: 'SelfSubjectRulesReview', apiVersion: `${GROUP}/v1`, metadata: {}, spec: {}, status }
-  return { ...ctx, response: { code: 201, body: body as never } }
+  return { ...ctx, response: { code: 201, body } }
 }
 
 const noErrors = (): readonly FieldError[] => []

@@ -19,13 +19,13 @@ import { admit, admitValidating } from '../stages/admit.ts'
 import { authorize } from '../stages/authorize.ts'
 import type { SubresourceHandler } from './handler.ts'
 
-interface CompactEventBody {
+type CompactEventBody = {
   readonly about: KubeObject
   readonly brief: CompactEvent
   readonly before: CompactEvent | undefined
 }
 
-const bodyOf = ({ body }: Request): CompactEventBody => body as unknown as CompactEventBody
+const bodyOf = ({ body }: Request): CompactEventBody => body as CompactEventBody
 
 const hasQuotas = (store: Store): boolean => collectionOf(store, 'resourcequotas').objects.size > 0
 

@@ -3,7 +3,9 @@
  *
  * Upstream: pkg/registry/core/componentstatus
  */
+
 import type { Draft } from '../../api/object.ts'
+import type { VirtualObject } from '../request.ts'
 import type { RequestContext, Stage } from '../request-context.ts'
 import type { ServerContext } from '../server.ts'
 import { authorize } from '../stages/authorize.ts'
@@ -20,7 +22,7 @@ const COMPONENTS = [
 const connectionErrorOf = (port: number): string =>
   `Get "https://127.0.0.1:${port}/healthz": dial tcp 127.0.0.1:${port}: connect: connection refused`
 
-const currentStatuses = ({ runs = () => true }: ServerContext): readonly Draft[] =>
+const currentStatuses = ({ runs = () => true }: ServerContext): readonly (VirtualObject & Draft)[] =>
   COMPONENTS.map(({ name, program, port }) => {
     const condition = runs(program)
       ? { type: 'Healthy', status: 'True', message: 'ok' }
@@ -28,9 +30,9 @@ const currentStatuses = ({ runs = () => true }: ServerContext): readonly Draft[]
     return { apiVersion: 'v1', kind: 'ComponentStatus', metadata: { name }, conditions: [condition] }
   })
 
-const respond = (ctx: RequestContext, body: unknown): RequestContext => ({
+const respond = (ctx: RequestContext, body: VirtualObject & Draft): RequestContext => ({
   ...ctx,
-  response: { code: 200, body: body as never },
+  response: { code: 200, body },
 })
 
 const list: Stage = (ctx, _server, at) =>

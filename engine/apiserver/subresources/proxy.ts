@@ -5,7 +5,7 @@
  * Left out: node ports other than the kubelet's; TLS to the backend.
  */
 
-import { type Draft, type KubeObject, keyOf } from '../../api/object.ts'
+import { type KubeObject, keyOf } from '../../api/object.ts'
 import { failure, isStatus, type Status } from '../../api/status.ts'
 import type { EndpointSubset, Endpoints, Node, Pod, Service } from '../../api/types.generated.ts'
 import { getObject, type Store } from '../../etcd/store.ts'
@@ -17,7 +17,7 @@ import { find } from '../stages/find.ts'
 import { badRequest, notFound } from '../status-errors.ts'
 import type { SubresourceHandler } from './handler.ts'
 
-export interface ProxiedRequest {
+export type ProxiedRequest = {
   /** `http`, `https`, or nothing. */
   readonly scheme: string
   readonly port: string
@@ -110,7 +110,7 @@ function rewriteLinks(result: ProxyResponse, { asked }: ProxiedRequest): ProxyRe
 }
 
 const proxyToBackend: Stage = (ctx, _server, at) => {
-  const request = ctx.request.body as Draft as unknown as ProxiedRequest
+  const request = ctx.request.body as ProxiedRequest
   const isService = ctx.resource.name === 'services'
   const target = isService
     ? pickServiceEndpoint(ctx.store, ctx.old as Service, request.port, at)
@@ -134,7 +134,7 @@ const KUBELET_PORT = '10250'
 const proxyToKubelet: Stage = (ctx, _server, at) => {
   const { metadata, status } = ctx.old as Node
   if (status?.addresses?.some(({ address }) => LOOPBACK.test(address))) return NOT_ALLOWED
-  const request = ctx.request.body as Draft as unknown as ProxiedRequest
+  const request = ctx.request.body as ProxiedRequest
   if (request.port !== '' && request.port !== KUBELET_PORT)
     return failure(501, '', `kubefold does not model proxying to node port ${request.port}, only to the kubelet`)
   if (needsSlashRedirect(request)) return { ...ctx, response: slashRedirect(request) as never }

@@ -110,9 +110,9 @@ const applyScale: Stage = (ctx, server, at) => {
   const { apiVersion, kind } = ctx.old!
   const bare = { apiVersion, kind, metadata: config.metadata } as KubeObject
   const body = withPath(bare, pathsOf(ctx.served).specReplicasPath, config.spec?.replicas ?? 0)
-  const applied = apply({ ...ctx, request: { ...ctx.request, body: body as unknown as Draft } }, server, at)
+  const applied = apply({ ...ctx, request: { ...ctx.request, body: body } }, server, at)
   if (isStatus(applied)) return inScaleTerms(applied, apiVersion)
-  return { ...applied, object: applied.body as unknown as KubeObject, request: ctx.request }
+  return { ...applied, object: applied.body as KubeObject, request: ctx.request }
 }
 
 const inScaleTerms = (status: Status, apiVersion: string): Status =>

@@ -26,7 +26,7 @@ const review: Stage = (ctx, _server, at) => {
     metadata: { creationTimestamp: timestamp(at.now) },
     status: { userInfo: userInfo(ctx.request.user) },
   }
-  return { ...ctx, response: { code: 201, body: body as never } }
+  return { ...ctx, response: { code: 201, body } }
 }
 
 export const selfSubjectReview: SubresourceHandler = {

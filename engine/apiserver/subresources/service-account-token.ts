@@ -40,6 +40,8 @@ interface BoundObject {
 }
 
 interface TokenRequest {
+  readonly apiVersion: string
+  readonly kind: string
   readonly metadata?: { readonly name?: string }
   readonly spec?: {
     readonly audiences?: readonly string[]
@@ -219,7 +221,8 @@ const issue: Stage = (ctx, _server, at) => {
   const request = bodyOf<TokenRequest>(ctx)
   const token = signToken(claimsFor(ctx, request, at), at.draw)
   const expirationTimestamp = timestamp(at.now + seconds(request.spec!.expirationSeconds!))
-  return { ...ctx, response: { code: 201, body: { ...request, status: { token, expirationTimestamp } } as never } }
+  const body = { ...request, status: { token, expirationTimestamp } }
+  return { ...ctx, response: { code: 201, body } }
 }
 
 const AS_REQUEST = expectedKind('authentication.k8s.io', 'v1', 'TokenRequest')
@@ -268,7 +271,7 @@ const reviewToken: Stage = (ctx, _server, at) => {
       ? { user: {}, error: result }
       : { authenticated: true, user: userInfo(result.user), audiences: result.audiences }
   const body = { kind: 'TokenReview', apiVersion: 'authentication.k8s.io/v1', metadata, spec, status }
-  return { ...ctx, response: { code: 201, body: body as never } }
+  return { ...ctx, response: { code: 201, body } }
 }
 
 export const tokenReview: SubresourceHandler = {

@@ -26,7 +26,7 @@ export function withMutatedObject(
   const { managedFields } = exchange.object!.metadata
   const decoded = { ...read, metadata: { ...(read.metadata as object), managedFields } } as KubeObject
   const { trusted: _, ...untrusted } = request
-  return { ...exchange, request: untrusted, object: resource.strategy.defaults?.(decoded as never) ?? decoded }
+  return { ...exchange, request: untrusted, object: resource.strategy.defaults?.(decoded) ?? decoded }
 }
 
 const OPERATIONS = ['add', 'copy', 'move', 'remove', 'replace', 'test']

@@ -159,8 +159,8 @@ export function inVersion(attrs: AdmissionAttributes, matched: ServedKind): Vers
   const apiVersion = apiVersionOf(matched)
   const converted = (input: Draft | undefined): Draft | undefined => {
     if (!input || input.kind !== matched.kind || input.apiVersion === apiVersion) return input
-    const stored = strategy.toStored ? strategy.toStored(input as never) : input
-    return (strategy.fromStored?.(stored as never, apiVersion) ?? { ...stored, apiVersion }) as Draft
+    const stored = strategy.toStored ? strategy.toStored(input as KubeObject) : input
+    return (strategy.fromStored?.(stored as KubeObject, apiVersion) ?? { ...stored, apiVersion }) as Draft
   }
   return { object: converted(object), old: converted(old) }
 }

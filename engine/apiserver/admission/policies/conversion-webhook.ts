@@ -72,7 +72,7 @@ function restoreMetadata(before: KubeObject, after: KubeObject): KubeObject {
 function webhookConverter({ spec }: CustomResourceDefinition, store: Store, at: ServerContext): Convert {
   const { clientConfig = {} } = spec.conversion?.webhook ?? {}
   return (object, desiredAPIVersion) => {
-    const before = object as unknown as KubeObject
+    const before = object as KubeObject
     const uid = randomUid(at.draw, 'conversion', before.metadata.uid ?? '', desiredAPIVersion, store.revision, at.now)
     const request = { uid, desiredAPIVersion, objects: [object] }
     const review = { kind: 'ConversionReview', apiVersion: REVIEW, request }
@@ -86,7 +86,7 @@ function webhookConverter({ spec }: CustomResourceDefinition, store: Store, at: 
     const after = response!.convertedObjects![0]!
     const invalid = validateConvertedObject(before, after, desiredAPIVersion)
     if (invalid) throw notConverted(object, invalid)
-    return restoreMetadata(before, after) as unknown as JsonMap
+    return restoreMetadata(before, after)
   }
 }
 
