@@ -90,7 +90,7 @@ function onInterrupt(session: Session): void {
 const completions =
   ({ live }: Session) =>
   (line: string): [string[], string] => {
-    const { from, words, open } = complete(live.now(), line)
+    const { from, candidates: words, open } = complete(live.now(), line)
     return [words.map((word) => (words.length === 1 && !open ? `${word} ` : word)), line.slice(from)]
   }
 

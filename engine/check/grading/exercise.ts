@@ -24,7 +24,7 @@ export type Mode =
 
 /** Selects the objects of a check. */
 export interface Subject {
-  /** `pods`, `deployments.apps`; or `members.etcd`, see members.ts */
+  /** `pods`, `deployments.apps`; or `members.etcd`, see etcd-members.ts */
   readonly resource: string
   readonly namespace?: string
   readonly name?: string

@@ -5,7 +5,7 @@ import { chipsOf, type Layout, layoutOf } from '../page/map-layout.ts'
 import { wiresOf } from '../page/map-wires.ts'
 import { relatedPods, selectedServices } from '../page/related.ts'
 import type { Strings } from '../page/strings.ts'
-import { useScene, useUiState } from '../page/use-shown.ts'
+import { useScene, useUiState } from '../page/use-ui-state.ts'
 import type { ActivityEntry, Scene } from '../worker/scene.ts'
 import { Frame, type MapElementProps } from './Frame.tsx'
 import { ControlPlane, IngressBox, ServiceBox, Workload } from './MapCards.tsx'
@@ -26,25 +26,25 @@ function useSize() {
 }
 
 /** The writes of the last 1.5 seconds of simulated time. */
-const recentActivity = ({ happenings }: Scene, now: number): readonly ActivityEntry[] =>
+const recentActivity = ({ activity: happenings }: Scene, now: number): readonly ActivityEntry[] =>
   happenings.filter(({ at }) => at > now - 1500)
 
-export function ClusterMap({ words }: { readonly words: Strings }) {
+export function ClusterMap({ strings }: { readonly strings: Strings }) {
   const [element, { width, height }] = useSize()
   const scene = useScene()
-  const selected = useUiState((shown) => shown.selected)
-  const second = useUiState((shown) => Math.floor((shown.frame?.now ?? 0) / 500) * 500)
+  const selected = useUiState((state) => state.selected)
+  const second = useUiState((state) => Math.floor((state.frame?.now ?? 0) / 500) * 500)
   const layout = useMemo(() => scene && layoutOf(scene, width, height), [scene, width, height])
   return (
     <div class="map-pane">
       <div class="map" ref={element}>
         {layout && scene ? (
-          <MapSvg layout={layout} scene={scene} now={second} words={words} selected={selected} />
+          <MapSvg layout={layout} scene={scene} now={second} strings={strings} selected={selected} />
         ) : (
-          <p class="opening">{words.opening}</p>
+          <p class="opening">{strings.opening}</p>
         )}
       </div>
-      <LatestActivity happening={scene?.happenings.at(-1)} words={words} />
+      <LatestActivity happening={scene?.activity.at(-1)} strings={strings} />
     </div>
   )
 }
@@ -52,54 +52,54 @@ export function ClusterMap({ words }: { readonly words: Strings }) {
 /** Shows the latest write and its author. Clicking it opens the activity log. */
 function LatestActivity({
   happening,
-  words,
+  strings,
 }: {
   readonly happening: ActivityEntry | undefined
-  readonly words: Strings
+  readonly strings: Strings
 }) {
   if (!happening) return null
   return (
-    <button type="button" class="last-happening" title={words.log} onClick={() => showPane('log')}>
-      <span>{happening.who}</span> {happening.what}
+    <button type="button" class="last-activity" title={strings.log} onClick={() => showPane('log')}>
+      <span>{happening.actor}</span> {happening.change}
     </button>
   )
 }
 
 type PictureProps = MapElementProps & { readonly layout: Layout; readonly scene: Scene; readonly now: number }
 
-function EmptyState({ layout, scene, words }: PictureProps) {
+function EmptyState({ layout, scene, strings }: PictureProps) {
   const isIdle = layout.workloads.length + layout.ingresses.length + layout.services.length + scene.pods.length === 0
   const middle = layout.width / 2
   return (
     <g>
       {layout.nodes.length === 0 && (
         <text x={middle} y={layout.height / 2} class="empty" text-anchor="middle">
-          {words.noNodes}
+          {strings.noNodes}
         </text>
       )}
       {isIdle && (
         <text x={middle} y={layout.control.y + layout.control.height + 27} class="empty" text-anchor="middle">
-          {words.noWorkloads}
+          {strings.noWorkloads}
         </text>
       )}
     </g>
   )
 }
 
-function UnscheduledTray({ layout: { tray }, words }: PictureProps) {
+function UnscheduledTray({ layout: { tray }, strings }: PictureProps) {
   if (!tray) return null
   return (
     <g>
       <Frame box={tray} radius={9} className="tray" />
       <text x={tray.x + 14} y={tray.y + 17} class="caption">
-        {words.unscheduled}
+        {strings.unscheduled}
       </text>
     </g>
   )
 }
 
 export function MapSvg(props: PictureProps) {
-  const { layout, scene, now, words, selected } = props
+  const { layout, scene, now, strings, selected } = props
   const recent = recentActivity(scene, now)
   const fresh = new Set(recent.map(({ resource, key }) => `${resource} ${key}`))
   const related = relatedPods(scene, selected)
@@ -107,39 +107,44 @@ export function MapSvg(props: PictureProps) {
   const highlightedServices = selectedServices(scene, selected)
   return (
     // biome-ignore lint/a11y/useSemanticElements: an SVG group of selectable elements
-    <svg viewBox={`0 0 ${layout.width} ${layout.height}`} role="group" aria-label={words.map}>
+    <svg viewBox={`0 0 ${layout.width} ${layout.height}`} role="group" aria-label={strings.map}>
       <ControlPlane
-        words={words}
-        parts={scene.parts}
+        strings={strings}
+        components={scene.components}
         box={layout.control}
-        awake={new Set(recent.map(({ who }) => who))}
+        active={new Set(recent.map(({ actor: who }) => who))}
       />
       {layout.nodes.map((box) => (
-        <NodeFrame key={box.node.name} box={box} words={words} selected={selected} />
+        <NodeFrame key={box.node.name} box={box} strings={strings} selected={selected} />
       ))}
       <EmptyState {...props} />
-      <Wires wires={wires} chosen={highlightedServices} />
+      <Wires wires={wires} selected={highlightedServices} />
       <UnscheduledTray {...props} />
       {layout.workloads.map((card) => (
-        <Workload key={card.deployment?.key ?? card.rows[0]!.set.key} card={card} words={words} selected={selected} />
+        <Workload
+          key={card.deployment?.key ?? card.rows[0]!.set.key}
+          card={card}
+          strings={strings}
+          selected={selected}
+        />
       ))}
       {layout.ingresses.map((card) => (
-        <IngressBox key={card.ingress.key} card={card} words={words} selected={selected} />
+        <IngressBox key={card.ingress.key} card={card} strings={strings} selected={selected} />
       ))}
       {layout.services.map((card, at) => (
-        <ServiceBox key={card.service.key} card={card} lane={at % 3} words={words} selected={selected} />
+        <ServiceBox key={card.service.key} card={card} lane={at % 3} strings={strings} selected={selected} />
       ))}
       {chipsOf(layout).map((chip) => (
         <Chip
           key={chip.pod.key}
           chip={chip}
-          words={words}
+          strings={strings}
           selected={selected}
           related={related.has(chip.pod.key)}
           fresh={fresh.has(`pods ${chip.pod.key}`)}
         />
       ))}
-      <Plugs wires={wires} chosen={highlightedServices} />
+      <Plugs wires={wires} selected={highlightedServices} />
     </svg>
   )
 }

@@ -16,7 +16,7 @@ interface ResultProps {
   readonly found: Graded | undefined
   readonly language: Language
   readonly practise: () => void
-  readonly say: Translate
+  readonly strings: Translate
 }
 
 /** Explains a failed task. A task that depends on another refers to it by number. */
@@ -29,17 +29,17 @@ function reasonFor(id: string, { found, question: { prose }, language }: ResultP
 }
 
 function QuestionResult(props: ResultProps) {
-  const { question, found, language, practise, say } = props
+  const { question, found, language, practise, strings } = props
   const { prose, points } = question
   return (
     <details class="question-result">
       <summary>
         <span>{prose.title}</span>
         <b class={found?.done ? 'met' : ''}>
-          {say('part', { got: formatPoints(pointsFor(question, found)), of: points })}
+          {strings('part', { got: formatPoints(pointsFor(question, found)), of: points })}
         </b>
       </summary>
-      {!found && <p class="quiet">{say('untouched')}</p>}
+      {!found && <p class="quiet">{strings('untouched')}</p>}
       <ol class="tasks">
         {prose.tasks.map((task) => (
           <Task
@@ -47,22 +47,22 @@ function QuestionResult(props: ResultProps) {
             task={{ ...task, answered: false }}
             state={found?.tasks.find(({ id }) => id === task.id)}
             says={reasonFor(task.id, props)}
-            words={STRINGS[language]}
+            strings={STRINGS[language]}
           />
         ))}
       </ol>
       <details>
-        <summary>{say('solution')}</summary>
+        <summary>{strings('solution')}</summary>
         <pre>{prose.solution.join('\n')}</pre>
       </details>
       <button type="button" onClick={practise}>
-        {say('practise')}
+        {strings('practise')}
       </button>
     </details>
   )
 }
 
-export function ExamResult({ exam, run, change, begin, say }: ExamProps) {
+export function ExamResult({ exam, run, change, begin, strings }: ExamProps) {
   const scores = scoresByDomain(exam.questions, run)
   const points = totalOf(scores)
   const hasPassed = points >= exam.pass
@@ -71,21 +71,21 @@ export function ExamResult({ exam, run, change, begin, say }: ExamProps) {
   return (
     <div class="exam-result exercise not-content">
       <h2 ref={heading} tabIndex={-1} class={hasPassed ? 'met' : ''}>
-        {say(hasPassed ? 'passed' : 'failed', { points })}
+        {strings(hasPassed ? 'passed' : 'failed', { points })}
       </h2>
-      <p class="quiet">{say('needed', { pass: exam.pass })}</p>
+      <p class="quiet">{strings('needed', { pass: exam.pass })}</p>
       <table>
         <thead>
           <tr>
-            <th scope="col">{say('domain')}</th>
-            <th scope="col">{say('points')}</th>
+            <th scope="col">{strings('domain')}</th>
+            <th scope="col">{strings('points')}</th>
           </tr>
         </thead>
         <tbody>
           {scores.map(({ domain, got, of }) => (
             <tr key={domain}>
-              <td>{say(domain as ExamStringKey)}</td>
-              <td>{say('part', { got: formatPoints(got), of })}</td>
+              <td>{strings(domain as ExamStringKey)}</td>
+              <td>{strings('part', { got: formatPoints(got), of })}</td>
             </tr>
           ))}
         </tbody>
@@ -97,14 +97,14 @@ export function ExamResult({ exam, run, change, begin, say }: ExamProps) {
           found={run.found[question.id]}
           language={exam.language}
           practise={() => change((now) => ({ ...now, practised: question.id }))}
-          say={say}
+          strings={strings}
         />
       ))}
       <p>
         <button type="button" class="main" onClick={begin}>
-          {say('retake')}
+          {strings('retake')}
         </button>{' '}
-        <span class="quiet">{say('retakeHelp')}</span>
+        <span class="quiet">{strings('retakeHelp')}</span>
       </p>
     </div>
   )

@@ -8,8 +8,8 @@ import { type ExamRun, loadRun, newRun, saveRun, stageName } from '../page/exam.
 import { examTranslator, type Translate } from '../page/exam-strings.ts'
 import { progressIn } from '../page/progress.ts'
 import type { Language } from '../page/strings.ts'
+import { ExamAttempt } from './ExamAttempt.tsx'
 import { ExamResult } from './ExamResult.tsx'
-import { ExamSitting } from './ExamSitting.tsx'
 import { ExercisePanel } from './ExercisePanel.tsx'
 import type { Question } from './exercise-texts.ts'
 import { Stage } from './Stage.tsx'
@@ -29,7 +29,7 @@ export interface ExamProps {
   readonly run: ExamRun
   readonly change: (next: (run: ExamRun) => ExamRun) => void
   readonly begin: () => void
-  readonly say: Translate
+  readonly strings: Translate
 }
 
 function useRun({ id, questions, minutes }: Exam) {
@@ -44,16 +44,16 @@ function useRun({ id, questions, minutes }: Exam) {
   return { run, change, begin: () => change((before) => newRun(questions, (before?.seed ?? 0) + 1, minutes)) }
 }
 
-function ExamIntro({ exam, begin, say }: Omit<ExamProps, 'run' | 'change'>) {
+function ExamIntro({ exam, begin, strings }: Omit<ExamProps, 'run' | 'change'>) {
   const [points, setPoints] = useState(0)
   useLayoutEffect(() => setPoints(progressIn(exam.id).points ?? 0), [])
   return (
-    <div class="exam-door not-content">
-      <p>{say('awaits', { questions: exam.questions.length, minutes: exam.minutes, pass: exam.pass })}</p>
+    <div class="exam-intro not-content">
+      <p>{strings('awaits', { questions: exam.questions.length, minutes: exam.minutes, pass: exam.pass })}</p>
       <button type="button" class="main" onClick={begin}>
-        {say('start')}
+        {strings('start')}
       </button>
-      {points > 0 && <p class="quiet">{say('reached', { points })}</p>}
+      {points > 0 && <p class="quiet">{strings('reached', { points })}</p>}
     </div>
   )
 }
@@ -63,16 +63,16 @@ export const QuestionStage = ({
   run,
   exam,
 }: { readonly question: Question } & Pick<ExamProps, 'run' | 'exam'>) => (
-  <Stage key={id} name={stageName(id, run.over)} language={exam.language} beginning={{ preset, seed: run.seed }} exam />
+  <Stage key={id} name={stageName(id, run.over)} language={exam.language} origin={{ preset, seed: run.seed }} exam />
 )
 
-function Practice({ exam, run, change, say }: ExamProps) {
+function Practice({ exam, run, change, strings }: ExamProps) {
   const question = exam.questions.find(({ id }) => id === run.practised)!
   return (
     <div class="exam-room lesson-page not-content">
       <header class="exam-bar">
         <button type="button" onClick={() => change(({ practised: _, ...rest }) => rest)}>
-          ← {say('back')}
+          ← {strings('back')}
         </button>
       </header>
       <div class="prose">
@@ -85,14 +85,14 @@ function Practice({ exam, run, change, say }: ExamProps) {
 
 export function ExamRoom({ exam, children }: { readonly exam: Exam; readonly children?: ComponentChildren }) {
   const { run, change, begin } = useRun(exam)
-  const say = examTranslator(exam.language)
+  const strings = examTranslator(exam.language)
   if (!run)
     return (
       <>
         {children}
-        <ExamIntro exam={exam} begin={begin} say={say} />
+        <ExamIntro exam={exam} begin={begin} strings={strings} />
       </>
     )
-  const Screen = run.practised !== undefined ? Practice : run.over ? ExamResult : ExamSitting
-  return <Screen exam={exam} run={run} change={change} begin={begin} say={say} />
+  const Screen = run.practised !== undefined ? Practice : run.over ? ExamResult : ExamAttempt
+  return <Screen exam={exam} run={run} change={change} begin={begin} strings={strings} />
 }

@@ -7,7 +7,7 @@ import { formatCheckMessage } from '../../../engine/check/grading/messages.ts'
 import { queryWorker, sendCommand, startOver, suggestCommand } from '../page/connection.ts'
 import { type ExerciseProgress, progressIn, saveProgress } from '../page/progress.ts'
 import { type Language, STRINGS, type Strings } from '../page/strings.ts'
-import { useUiState } from '../page/use-shown.ts'
+import { useUiState } from '../page/use-ui-state.ts'
 import type { Graded } from '../worker/exercise.ts'
 import type { ExerciseProse } from './exercise-texts.ts'
 import { ICONS } from './icons.tsx'
@@ -40,9 +40,9 @@ const TRAFFIC_GRADING_INTERVAL = 10_000
 
 /** Grades the exercise again after every write or answer. */
 function useGrade(exercise: string): Graded | undefined {
-  const revision = useUiState((shown) => (shown.frame?.looking ? -1 : (shown.scene?.revision ?? -1)))
-  const busy = useUiState((shown) => shown.frame?.busy)
-  const actionCount = useUiState((shown) => shown.deeds)
+  const revision = useUiState((state) => (state.frame?.isViewingPast ? -1 : (state.scene?.revision ?? -1)))
+  const busy = useUiState((state) => state.frame?.busy)
+  const actionCount = useUiState((state) => state.actionCount)
   const [graded, setGraded] = useState<Graded | undefined>(undefined)
   const time = useUiState(({ frame }) => Math.floor((frame?.now ?? 0) / TRAFFIC_GRADING_INTERVAL))
   const tick = dependsOnTraffic(graded) ? time : 0
@@ -55,7 +55,7 @@ function useGrade(exercise: string): Graded | undefined {
       () => {
         isScheduled.current = false
         const startedAt = performance.now()
-        void queryWorker({ asks: 'grade', exercise }).then((found) => {
+        void queryWorker({ type: 'grade', exercise }).then((found) => {
           lastDuration.current = performance.now() - startedAt
           setGraded(found)
         })
@@ -87,26 +87,26 @@ function useProgress(
 }
 
 /** Disabled until the cluster has loaded, because submitting earlier would reload the page. */
-function AnswerForm({ task, words }: { readonly task: string; readonly words: Strings }) {
+function AnswerForm({ task, strings }: { readonly task: string; readonly strings: Strings }) {
   const [text, setText] = useState('')
   const isOpen = useUiState(({ frame }) => frame !== undefined)
   const submit = (event: Event) => {
     event.preventDefault()
-    if (text.trim() !== '') sendCommand({ order: 'enter', lines: [`answer ${task} ${text.trim()}`] })
+    if (text.trim() !== '') sendCommand({ type: 'enter', lines: [`answer ${task} ${text.trim()}`] })
   }
   return (
     <form class="answer" onSubmit={submit}>
       <input
         value={text}
         onInput={({ currentTarget }) => setText(currentTarget.value)}
-        aria-label={words.answer}
-        placeholder={words.answer}
+        aria-label={strings.answer}
+        placeholder={strings.answer}
         disabled={!isOpen}
         autocomplete="off"
         spellcheck={false}
       />
       <button type="submit" disabled={!isOpen}>
-        {words.submit}
+        {strings.submit}
       </button>
     </form>
   )
@@ -118,20 +118,20 @@ interface TaskProps {
   readonly says: string | undefined
   readonly opened?: number
   readonly openHint?: () => void
-  readonly words: Strings
+  readonly strings: Strings
 }
 
-export function Task({ task, state, says, opened = 0, openHint, words }: TaskProps) {
+export function Task({ task, state, says, opened = 0, openHint, strings }: TaskProps) {
   const isMet = state?.state === 'met'
   return (
     <li class={`task ${state?.state ?? 'pending'}`}>
-      <span class="task-sign" role="img" aria-label={isMet ? words.met : words.pending}>
+      <span class="task-sign" role="img" aria-label={isMet ? strings.met : strings.pending}>
         {isMet ? ICONS.check : null}
       </span>
       <div>
         <p>{task.text}</p>
         {says !== undefined && <p class="nearest">{says}</p>}
-        {!isMet && task.answered && <AnswerForm task={task.id} words={words} />}
+        {!isMet && task.answered && <AnswerForm task={task.id} strings={strings} />}
         {task.hints.slice(0, opened).map((hint) => (
           <p key={hint} class="hint">
             {hint}
@@ -139,7 +139,7 @@ export function Task({ task, state, says, opened = 0, openHint, words }: TaskPro
         ))}
         {!isMet && opened < task.hints.length && (
           <button type="button" class="quiet-button" onClick={openHint}>
-            {opened === 0 ? words.hint : words.moreHint}
+            {opened === 0 ? strings.hint : strings.moreHint}
           </button>
         )}
       </div>
@@ -147,15 +147,15 @@ export function Task({ task, state, says, opened = 0, openHint, words }: TaskPro
   )
 }
 
-function Solution({ lines, words }: { readonly lines: readonly string[]; readonly words: Strings }) {
+function Solution({ lines, strings }: { readonly lines: readonly string[]; readonly strings: Strings }) {
   if (lines.length === 0) return null
   return (
     <details class="solution">
-      <summary>{words.solution}</summary>
+      <summary>{strings.solution}</summary>
       <ol>
         {lines.map((line) => (
           <li key={line}>
-            <button type="button" onClick={() => suggestCommand(line)} title={words.run}>
+            <button type="button" onClick={() => suggestCommand(line)} title={strings.run}>
               <code>{line}</code>
             </button>
           </li>
@@ -177,21 +177,21 @@ function firstUnmetTask(
 }
 
 export function ExercisePanel({ exercise, language, prose }: ExercisePanelProps) {
-  const words = STRINGS[language]
+  const strings = STRINGS[language]
   const graded = useGrade(exercise)
   const [progress, noteHint] = useProgress(exercise, graded)
-  const touched = useUiState((shown) => shown.frame?.undoable ?? false) || dependsOnTraffic(graded)
-  if (!prose) return <p class="quiet">{words.notLoaded}</p>
+  const touched = useUiState((state) => state.frame?.undoable ?? false) || dependsOnTraffic(graded)
+  if (!prose) return <p class="quiet">{strings.notLoaded}</p>
   const miss = touched ? firstUnmetTask(graded, prose, language) : undefined
   const stateOf = (id: string) => graded?.tasks.find((task) => task.id === id)
   const hintsOf = (id: string) => progress.hints.filter((hint) => hint.startsWith(`${id}/`)).length
   return (
-    <section class="exercise not-content" aria-label={words.exercise}>
+    <section class="exercise not-content" aria-label={strings.exercise}>
       <header>
         <h3>{prose.title}</h3>
-        <ProgressMenu words={words} />
+        <ProgressMenu strings={strings} />
       </header>
-      {graded && !graded.loaded && <p class="quiet">{words.notLoaded}</p>}
+      {graded && !graded.loaded && <p class="quiet">{strings.notLoaded}</p>}
       <ol class="tasks">
         {prose.tasks.map((task) => (
           <Task
@@ -201,17 +201,17 @@ export function ExercisePanel({ exercise, language, prose }: ExercisePanelProps)
             says={miss?.[0] === task.id ? miss[1] : undefined}
             opened={hintsOf(task.id)}
             openHint={() => noteHint(`${task.id}/${hintsOf(task.id)}`)}
-            words={words}
+            strings={strings}
           />
         ))}
       </ol>
       <p class="verdict" role="status" aria-live="polite">
-        {graded?.done ? words.solved : progress.done ? words.solvedBefore : ''}
+        {graded?.done ? strings.solved : progress.done ? strings.solvedBefore : ''}
       </p>
       <footer>
-        <Solution lines={prose.solution} words={words} />
+        <Solution lines={prose.solution} strings={strings} />
         <button type="button" class="quiet-button" onClick={() => startOver()} disabled={!touched}>
-          {words.startOver}
+          {strings.startOver}
         </button>
       </footer>
     </section>

@@ -4,7 +4,7 @@ import type { Strings } from '../page/strings.ts'
 
 /** The props that all map elements share. */
 export interface MapElementProps {
-  readonly words: Strings
+  readonly strings: Strings
   readonly selected: Selection | undefined
 }
 

@@ -2,7 +2,7 @@
 import { useEffect, useRef, useState } from 'preact/hooks'
 import { queryWorker, type Selection, select, sendCommand, suggestCommand } from '../page/connection.ts'
 import type { Strings } from '../page/strings.ts'
-import { useUiState } from '../page/use-shown.ts'
+import { useUiState } from '../page/use-ui-state.ts'
 import type { InspectionFormat } from '../worker/messages.ts'
 import type {
   DeploymentView,
@@ -15,7 +15,7 @@ import type {
 } from '../worker/scene.ts'
 import { ICONS } from './icons.tsx'
 import { POD_STATE_LABELS } from './MapNodes.tsx'
-import { Sign } from './Sign.tsx'
+import { StatusIcon } from './StatusIcon.tsx'
 
 const KINDS: Readonly<Record<string, string>> = {
   pods: 'Pod',
@@ -49,14 +49,14 @@ const COMMANDS: Readonly<Record<string, readonly string[]>> = {
 function SuggestedCommands({
   resource,
   key_,
-  words,
+  strings,
 }: {
   readonly resource: string
   readonly key_: string
-  readonly words: Strings
+  readonly strings: Strings
 }) {
   return (
-    <ul class="proposals" aria-label={words.typeIt}>
+    <ul class="proposals" aria-label={strings.typeIt}>
       {(COMMANDS[resource] ?? []).map((pattern) => {
         const command = pattern.replace('$', nameIn(key_)) + flagsFor(key_)
         return (
@@ -71,44 +71,44 @@ function SuggestedCommands({
   )
 }
 
-function PodSummary({ pod, words }: { readonly pod: PodView; readonly words: Strings }) {
+function PodSummary({ pod, strings }: { readonly pod: PodView; readonly strings: Strings }) {
   return (
     <dl>
-      <dt>{words.status}</dt>
+      <dt>{strings.status}</dt>
       <dd>
         <svg width="14" height="14" viewBox="-7 -7 14 14" aria-hidden="true">
-          <Sign look={pod.look} x={0} y={0} size={6} />
+          <StatusIcon health={pod.health} x={0} y={0} size={6} />
         </svg>{' '}
-        {pod.says} · {words[POD_STATE_LABELS[pod.look]]}
-        {pod.lately !== '' && <div class="quiet">{pod.lately}</div>}
+        {pod.status} · {strings[POD_STATE_LABELS[pod.health]]}
+        {pod.recentChange !== '' && <div class="quiet">{pod.recentChange}</div>}
       </dd>
-      <dt>{words.node}</dt>
-      <dd>{pod.node || words.none}</dd>
-      <dt>{words.address}</dt>
-      <dd>{pod.ip || words.none}</dd>
-      <dt>{words.owner}</dt>
-      <dd>{pod.owner || words.none}</dd>
-      <dt>{words.containers}</dt>
+      <dt>{strings.node}</dt>
+      <dd>{pod.node || strings.none}</dd>
+      <dt>{strings.address}</dt>
+      <dd>{pod.ip || strings.none}</dd>
+      <dt>{strings.owner}</dt>
+      <dd>{pod.owner || strings.none}</dd>
+      <dt>{strings.containers}</dt>
       <dd>
-        {pod.containers.map(({ name, image, says, restarts }) => (
+        {pod.containers.map(({ name, image, status: says, restarts }) => (
           <div key={name}>
             <code>{name}</code> {image} · {says}
             {restarts > 0 && ` · ↻${restarts}`}
           </div>
         ))}
-        {pod.containers.length === 0 && words.none}
+        {pod.containers.length === 0 && strings.none}
       </dd>
     </dl>
   )
 }
 
-function NodeSummary({ node, words }: { readonly node: NodeView; readonly words: Strings }) {
+function NodeSummary({ node, strings }: { readonly node: NodeView; readonly strings: Strings }) {
   const command = `${node.powered ? 'poweroff' : 'poweron'} ${node.name}`
   return (
     <dl>
-      <dt>{words.status}</dt>
-      <dd>{node.ready ? words.lookReady : words.notReady}</dd>
-      <dt>{words.address}</dt>
+      <dt>{strings.status}</dt>
+      <dd>{node.ready ? strings.podReady : strings.notReady}</dd>
+      <dt>{strings.address}</dt>
       <dd>{node.address}</dd>
       {node.taints.length > 0 && <dt>Taints</dt>}
       {node.taints.length > 0 && <dd>{node.taints.join(', ')}</dd>}
@@ -117,9 +117,9 @@ function NodeSummary({ node, words }: { readonly node: NodeView; readonly words:
           type="button"
           class={node.powered ? 'danger' : ''}
           title={command}
-          onClick={() => sendCommand({ order: 'enter', lines: [command] })}
+          onClick={() => sendCommand({ type: 'enter', lines: [command] })}
         >
-          {node.powered ? words.killNode : words.bootNode}
+          {node.powered ? strings.killNode : strings.bootNode}
         </button>
       </dd>
     </dl>
@@ -128,80 +128,83 @@ function NodeSummary({ node, words }: { readonly node: NodeView; readonly words:
 
 type Fields = readonly (readonly [name: string, value: string | number])[]
 
-const deploymentFields = ({ ready, wanted, updated, available }: DeploymentView, words: Strings): Fields => [
-  [words.ready, `${ready}/${wanted}`],
-  [words.updated, updated],
-  [words.available, available],
+const deploymentFields = ({ ready, desired: wanted, updated, available }: DeploymentView, strings: Strings): Fields => [
+  [strings.ready, `${ready}/${wanted}`],
+  [strings.updated, updated],
+  [strings.available, available],
 ]
 
-const replicaSetFields = ({ ready, wanted, owner, image, revision }: ReplicaSetView, words: Strings): Fields => [
-  [words.ready, `${ready}/${wanted}`],
-  [words.owner, owner || words.none],
-  [words.image, image],
-  [words.revision, revision || words.none],
+const replicaSetFields = (
+  { ready, desired: wanted, owner, image, revision }: ReplicaSetView,
+  strings: Strings,
+): Fields => [
+  [strings.ready, `${ready}/${wanted}`],
+  [strings.owner, owner || strings.none],
+  [strings.image, image],
+  [strings.revision, revision || strings.none],
 ]
 
-const serviceFields = ({ type, address, ports, endpoints }: ServiceView, words: Strings): Fields => [
-  [words.type, type],
-  [words.address, address],
-  [words.ports, ports],
+const serviceFields = ({ type, address, ports, endpoints }: ServiceView, strings: Strings): Fields => [
+  [strings.type, type],
+  [strings.address, address],
+  [strings.ports, ports],
   [
-    words.endpoints,
-    endpoints.map(({ pod, ready }) => nameIn(pod) + (ready ? '' : ` (${words.notReady})`)).join(', ') || words.none,
+    strings.endpoints,
+    endpoints.map(({ pod, ready }) => nameIn(pod) + (ready ? '' : ` (${strings.notReady})`)).join(', ') || strings.none,
   ],
 ]
 
-const ingressFields = ({ hosts, services }: IngressView, words: Strings): Fields => [
-  [words.hosts, hosts.join(', ') || words.none],
-  [words.services, services.map(nameIn).join(', ') || words.none],
+const ingressFields = ({ hosts, services }: IngressView, strings: Strings): Fields => [
+  [strings.hosts, hosts.join(', ') || strings.none],
+  [strings.services, services.map(nameIn).join(', ') || strings.none],
 ]
 
 /** Empty if the object does not exist at the displayed time. */
-function fieldsOf(scene: Scene, { resource, key }: Selection, words: Strings): Fields {
+function fieldsOf(scene: Scene, { resource, key }: Selection, strings: Strings): Fields {
   const isSelected = (item: { readonly key: string }) => item.key === key
   const deployment = resource === 'deployments.apps' && scene.deployments.find(isSelected)
-  if (deployment) return deploymentFields(deployment, words)
+  if (deployment) return deploymentFields(deployment, strings)
   const set = resource === 'replicasets.apps' && scene.replicaSets.find(isSelected)
-  if (set) return replicaSetFields(set, words)
+  if (set) return replicaSetFields(set, strings)
   const ingress = resource === 'ingresses.networking.k8s.io' && scene.ingresses.find(isSelected)
-  if (ingress) return ingressFields(ingress, words)
+  if (ingress) return ingressFields(ingress, strings)
   const service = resource === 'services' && scene.services.find(isSelected)
-  return service ? serviceFields(service, words) : []
+  return service ? serviceFields(service, strings) : []
 }
 
-function Summary({ chosen, words }: { readonly chosen: Selection; readonly words: Strings }) {
-  const scene = useUiState((shown) => shown.scene)
+function Summary({ selected, strings }: { readonly selected: Selection; readonly strings: Strings }) {
+  const scene = useUiState((state) => state.scene)
   if (!scene) return null
-  const pod = chosen.resource === 'pods' && scene.pods.find(({ key }) => key === chosen.key)
-  if (pod) return <PodSummary pod={pod} words={words} />
-  const node = chosen.resource === 'nodes' && scene.nodes.find(({ name }) => name === chosen.key)
-  if (node) return <NodeSummary node={node} words={words} />
-  const fields = fieldsOf(scene, chosen, words)
-  if (fields.length === 0) return <p class="quiet">{words.gone}</p>
+  const pod = selected.resource === 'pods' && scene.pods.find(({ key }) => key === selected.key)
+  if (pod) return <PodSummary pod={pod} strings={strings} />
+  const node = selected.resource === 'nodes' && scene.nodes.find(({ name }) => name === selected.key)
+  if (node) return <NodeSummary node={node} strings={strings} />
+  const fields = fieldsOf(scene, selected, strings)
+  if (fields.length === 0) return <p class="quiet">{strings.gone}</p>
   return (
     <dl>{fields.map(([name, value]) => [<dt key={name}>{name}</dt>, <dd key={`${name}=`}>{String(value)}</dd>])}</dl>
   )
 }
 
 function Text({
-  chosen,
+  selected,
   as,
-  words,
+  strings,
 }: {
-  readonly chosen: Selection
+  readonly selected: Selection
   readonly as: InspectionFormat
-  readonly words: Strings
+  readonly strings: Strings
 }) {
-  const revision = useUiState((shown) => shown.scene?.revision)
+  const revision = useUiState((state) => state.scene?.revision)
   const [text, setText] = useState<string | undefined>(undefined)
   useEffect(() => {
     let current = true
-    void queryWorker({ asks: 'inspection', ...chosen, as }).then((answer) => current && setText(answer))
+    void queryWorker({ type: 'inspection', ...selected, as }).then((answer) => current && setText(answer))
     return () => {
       current = false
     }
-  }, [chosen.resource, chosen.key, as, revision])
-  if (text === '') return <p class="quiet">{words.gone}</p>
+  }, [selected.resource, selected.key, as, revision])
+  if (text === '') return <p class="quiet">{strings.gone}</p>
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a text that scrolls must be reachable by keyboard
     <pre tabIndex={0}>{text ?? ''}</pre>
@@ -209,57 +212,59 @@ function Text({
 }
 
 /** Moves focus from the map to the inspector when it opens, and back when it closes. */
-function useFocusWhileOpen(chosen: Selection | undefined) {
+function useFocusWhileOpen(selected: Selection | undefined) {
   const element = useRef<HTMLElement>(null)
   useEffect(() => {
     const from = document.activeElement
-    if (!chosen || !from?.closest('.upper-body')) return undefined
+    if (!selected || !from?.closest('.upper-body')) return undefined
     element.current?.focus({ preventScroll: true })
     return () => {
       if (document.activeElement === document.body && from instanceof SVGElement) from.focus({ preventScroll: true })
     }
-  }, [chosen])
+  }, [selected])
   return element
 }
 
 type Tab = 'summary' | InspectionFormat
 const TABS: readonly Tab[] = ['summary', 'describe', 'yaml']
 
-export function Inspector({ words }: { readonly words: Strings }) {
-  const chosen = useUiState((shown) => shown.selected)
+export function Inspector({ strings }: { readonly strings: Strings }) {
+  const selected = useUiState((state) => state.selected)
   const [activeTab, setActiveTab] = useState<Tab>('summary')
-  const element = useFocusWhileOpen(chosen)
-  if (!chosen) return null
+  const element = useFocusWhileOpen(selected)
+  if (!selected) return null
   return (
     <aside
       class="inspector"
-      aria-label={`${KINDS[chosen.resource]} ${nameIn(chosen.key)}`}
+      aria-label={`${KINDS[selected.resource]} ${nameIn(selected.key)}`}
       ref={element}
       tabIndex={-1}
       onKeyDown={({ key }) => key === 'Escape' && select(undefined)}
     >
       <header>
         <div class="inspector-name">
-          <span class="kind">{KINDS[chosen.resource]}</span> <strong>{nameIn(chosen.key)}</strong>
+          <span class="kind">{KINDS[selected.resource]}</span> <strong>{nameIn(selected.key)}</strong>
         </div>
-        <button type="button" class="bar-button" aria-label={words.close} onClick={() => select(undefined)}>
+        <button type="button" class="bar-button" aria-label={strings.close} onClick={() => select(undefined)}>
           {ICONS.close}
         </button>
       </header>
       <div class="sides">
         {TABS.map((item) => (
           <button key={item} type="button" aria-pressed={activeTab === item} onClick={() => setActiveTab(item)}>
-            {words[item]}
+            {strings[item]}
           </button>
         ))}
       </div>
       <div class="inspector-body">
         {activeTab === 'summary' ? (
-          <Summary chosen={chosen} words={words} />
+          <Summary selected={selected} strings={strings} />
         ) : (
-          <Text chosen={chosen} as={activeTab} words={words} />
+          <Text selected={selected} as={activeTab} strings={strings} />
         )}
-        {activeTab === 'summary' && <SuggestedCommands resource={chosen.resource} key_={chosen.key} words={words} />}
+        {activeTab === 'summary' && (
+          <SuggestedCommands resource={selected.resource} key_={selected.key} strings={strings} />
+        )}
       </div>
     </aside>
   )

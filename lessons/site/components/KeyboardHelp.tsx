@@ -3,7 +3,7 @@ import { useEffect, useRef } from 'preact/hooks'
 import type { Language, Strings } from '../page/strings.ts'
 import { ICONS } from './icons.tsx'
 import { POD_STATE_LABELS } from './MapNodes.tsx'
-import { Sign } from './Sign.tsx'
+import { StatusIcon } from './StatusIcon.tsx'
 
 type Shortcuts = readonly (readonly [keys: string, en: string, zh: string])[]
 
@@ -27,37 +27,37 @@ const SHORTCUTS: Shortcuts = [
 
 const POD_STATES = ['waiting', 'starting', 'unready', 'ready', 'failing', 'leaving', 'done'] as const
 
-const Legend = ({ words }: { readonly words: Strings }) => (
-  <ul class="legend" aria-label={words.legend}>
+const Legend = ({ strings }: { readonly strings: Strings }) => (
+  <ul class="legend" aria-label={strings.legend}>
     {POD_STATES.map((look) => (
       <li key={look}>
         <svg width="16" height="16" viewBox="-8 -8 16 16" aria-hidden="true">
-          <Sign look={look} x={0} y={0} size={6} />
+          <StatusIcon health={look} x={0} y={0} size={6} />
         </svg>
-        {words[POD_STATE_LABELS[look]]}
+        {strings[POD_STATE_LABELS[look]]}
       </li>
     ))}
   </ul>
 )
 
 interface HelpProps {
-  readonly words: Strings
+  readonly strings: Strings
   readonly language: Language
   readonly open: boolean
   readonly close: () => void
 }
 
-export function KeyboardHelp({ words, language, open, close }: HelpProps) {
+export function KeyboardHelp({ strings, language, open, close }: HelpProps) {
   const dialog = useRef<HTMLDialogElement>(null)
   useEffect(() => {
     if (open) dialog.current?.showModal()
     else dialog.current?.close()
   }, [open])
   return (
-    <dialog ref={dialog} class="help" onClose={close} aria-label={words.keysHelp}>
+    <dialog ref={dialog} class="help" onClose={close} aria-label={strings.keysHelp}>
       <header>
-        <strong>{words.keysHelp}</strong>
-        <button type="button" class="bar-button" aria-label={words.close} onClick={close}>
+        <strong>{strings.keysHelp}</strong>
+        <button type="button" class="bar-button" aria-label={strings.close} onClick={close}>
           {ICONS.close}
         </button>
       </header>
@@ -69,7 +69,7 @@ export function KeyboardHelp({ words, language, open, close }: HelpProps) {
           <dd key={`${keys}=`}>{language === 'en' ? en : zh}</dd>,
         ])}
       </dl>
-      <Legend words={words} />
+      <Legend strings={strings} />
     </dialog>
   )
 }

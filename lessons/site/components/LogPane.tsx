@@ -1,7 +1,7 @@
 /** The activity log: recent writes and their authors, newest first. */
 import { select } from '../page/connection.ts'
 import type { Strings } from '../page/strings.ts'
-import { useScene, useUiState } from '../page/use-shown.ts'
+import { useScene, useUiState } from '../page/use-ui-state.ts'
 import { clockText } from './TimeBar.tsx'
 
 const SELECTABLE_RESOURCES = new Set([
@@ -13,14 +13,14 @@ const SELECTABLE_RESOURCES = new Set([
   'replicasets.apps',
 ])
 
-export function LogPane({ words }: { readonly words: Strings }) {
-  const entries = useScene()?.happenings
-  const startTime = useUiState((shown) => shown.frame?.begins ?? 0)
-  if (!entries || entries.length === 0) return <p class="opening">{words.nothingHappened}</p>
+export function LogPane({ strings }: { readonly strings: Strings }) {
+  const entries = useScene()?.activity
+  const startTime = useUiState((state) => state.frame?.start ?? 0)
+  if (!entries || entries.length === 0) return <p class="opening">{strings.noActivity}</p>
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a list that scrolls must be reachable by keyboard
-    <ol class="log" tabIndex={0} aria-label={words.log}>
-      {entries.toReversed().map(({ revision, at, who, what, resource, key }) => (
+    <ol class="log" tabIndex={0} aria-label={strings.log}>
+      {entries.toReversed().map(({ revision, at, actor: who, change: what, resource, key }) => (
         <li key={revision}>
           <time>{clockText(Math.max(0, at - startTime)).slice(0, -2)}</time>
           <span class="who">{who}</span>

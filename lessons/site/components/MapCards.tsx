@@ -11,28 +11,28 @@ import type { Strings } from '../page/strings.ts'
 import type { ComponentView } from '../worker/scene.ts'
 import { Clickable } from './Clickable.tsx'
 import { Frame, type MapElementProps } from './Frame.tsx'
-import { Sign } from './Sign.tsx'
+import { StatusIcon } from './StatusIcon.tsx'
 
 interface ControlPlaneProps {
-  readonly words: Strings
-  readonly parts: readonly ComponentView[]
+  readonly strings: Strings
+  readonly components: readonly ComponentView[]
   readonly box: Box
-  readonly awake: ReadonlySet<string>
+  readonly active: ReadonlySet<string>
 }
 
-function componentPills(words: Strings, parts: readonly ComponentView[], awake: ReadonlySet<string>) {
+function componentPills(strings: Strings, parts: readonly ComponentView[], awake: ReadonlySet<string>) {
   const state = (name: string) => parts.find((component) => component.name === name)?.state ?? 'up'
   const broken = parts.some((component) => component.name !== 'kube-scheduler' && component.state !== 'up')
   return [
-    { name: words.apiserver, state: 'up', lit: awake.size > 0 },
-    { name: words.etcd, state: 'up', lit: awake.size > 0 },
-    { name: words.scheduler, state: state('kube-scheduler'), lit: awake.has('kube-scheduler') },
-    { name: words.controllers, state: broken ? 'down' : 'up', lit: awake.has('kube-controller-manager') },
+    { name: strings.apiserver, state: 'up', lit: awake.size > 0 },
+    { name: strings.etcd, state: 'up', lit: awake.size > 0 },
+    { name: strings.scheduler, state: state('kube-scheduler'), lit: awake.has('kube-scheduler') },
+    { name: strings.controllers, state: broken ? 'down' : 'up', lit: awake.has('kube-controller-manager') },
   ]
 }
 
 /** The four control plane components. A dot lights up when one has just made a write. */
-export function ControlPlane({ words, parts, box, awake }: ControlPlaneProps) {
+export function ControlPlane({ strings, components: parts, box, active: awake }: ControlPlaneProps) {
   const label = box.width > 620 ? 116 : 0
   const width = (box.width - label - 8 * 5) / 4
   return (
@@ -40,10 +40,10 @@ export function ControlPlane({ words, parts, box, awake }: ControlPlaneProps) {
       <Frame box={box} className="control" />
       {label > 0 && (
         <text x={box.x + 12} y={box.y + 26} class="caption">
-          {words.controlPlane}
+          {strings.controlPlane}
         </text>
       )}
-      {componentPills(words, parts, awake).map((pill, at) => {
+      {componentPills(strings, parts, awake).map((pill, at) => {
         const x = box.x + label + 8 + at * (width + 8)
         return (
           <g key={pill.name} class={`part ${pill.state}${pill.lit ? ' lit' : ''}`}>
@@ -64,7 +64,7 @@ const nameWidthIn = ({ width }: Box): number => Math.floor((width - 62) / 7.3)
 
 type RowProps = MapElementProps & { readonly card: WorkloadCard; readonly row: WorkloadCard['rows'][number] }
 
-function ReplicaSetRow({ card, row: { set, y, beads, more }, words, selected }: RowProps) {
+function ReplicaSetRow({ card, row: { set, y, dots: beads, more }, strings, selected }: RowProps) {
   const right = card.x + card.width - 12
   return (
     <Clickable
@@ -72,18 +72,18 @@ function ReplicaSetRow({ card, row: { set, y, beads, more }, words, selected }: 
       key_={set.key}
       selected={selected}
       className="set"
-      label={`ReplicaSet ${set.name}, ${set.ready}/${set.wanted} ${words.ready}, ${set.image}`}
+      label={`ReplicaSet ${set.name}, ${set.ready}/${set.desired} ${strings.ready}, ${set.image}`}
     >
       <rect x={card.x + 4} y={y} width={card.width - 8} height={36} rx={5} class="hit" />
       <path d={`M${card.x + 8} ${y - 2}v12h5`} class="branch" />
-      <text x={card.x + 16} y={y + 13} class={`name small${set.wanted === 0 ? ' faint' : ''}`}>
+      <text x={card.x + 16} y={y + 13} class={`name small${set.desired === 0 ? ' faint' : ''}`}>
         {truncateMiddle(set.name, nameWidthIn(card) + 1)}
       </text>
       <text x={right} y={y + 13} class="count small" text-anchor="end">
-        {`${set.ready}/${set.wanted}`}
+        {`${set.ready}/${set.desired}`}
       </text>
       {beads.map((bead, at) => (
-        <Sign key={bead.pod?.key ?? `missing-${at}`} look={bead.pod?.look} x={bead.x} y={bead.y} size={5} />
+        <StatusIcon key={bead.pod?.key ?? `missing-${at}`} health={bead.pod?.health} x={bead.x} y={bead.y} size={5} />
       ))}
       {more > 0 && <text x={right} y={y + 30} class="count small" text-anchor="end">{`+${more}`}</text>}
     </Clickable>
@@ -101,7 +101,7 @@ export function Workload({ card, ...shared }: MapElementProps & { readonly card:
           key_={deployment.key}
           selected={shared.selected}
           className="title"
-          label={`Deployment ${deployment.name}, ${deployment.ready}/${deployment.wanted} ${shared.words.ready}`}
+          label={`Deployment ${deployment.name}, ${deployment.ready}/${deployment.desired} ${shared.strings.ready}`}
         >
           <rect x={card.x + 4} y={card.y + 4} width={card.width - 8} height={36} rx={5} class="hit" />
           <text x={card.x + 12} y={card.y + 16} class="kind">
@@ -111,7 +111,7 @@ export function Workload({ card, ...shared }: MapElementProps & { readonly card:
             {truncateMiddle(deployment.name, nameWidthIn(card))}
           </text>
           <text x={card.x + card.width - 12} y={card.y + 32} class="count" text-anchor="end">
-            {`${deployment.ready}/${deployment.wanted}`}
+            {`${deployment.ready}/${deployment.desired}`}
           </text>
         </Clickable>
       ) : (
@@ -143,7 +143,7 @@ const CardLabels = ({ box, says }: { readonly box: Box; readonly says: readonly 
   </>
 )
 
-export function IngressBox({ card, words, selected }: MapElementProps & { readonly card: IngressCard }) {
+export function IngressBox({ card, strings, selected }: MapElementProps & { readonly card: IngressCard }) {
   const { key, name, hosts, services } = card.ingress
   const [host = '*'] = hosts
   const more = hosts.length > 1 ? ` +${hosts.length - 1}` : ''
@@ -153,7 +153,7 @@ export function IngressBox({ card, words, selected }: MapElementProps & { readon
       key_={key}
       selected={selected}
       className="ingress"
-      label={`Ingress ${name}, ${hosts.join(', ') || '*'}, ${services.length} ${words.services}`}
+      label={`Ingress ${name}, ${hosts.join(', ') || '*'}, ${services.length} ${strings.services}`}
     >
       <Frame box={card} radius={7} className="card" />
       <CardLabels
@@ -171,7 +171,7 @@ export function IngressBox({ card, words, selected }: MapElementProps & { readon
 export function ServiceBox({
   card,
   lane,
-  words,
+  strings,
   selected,
 }: MapElementProps & { readonly card: ServiceCard; readonly lane: number }) {
   const { service } = card
@@ -182,7 +182,7 @@ export function ServiceBox({
       key_={service.key}
       selected={selected}
       className={`service lane-${lane}`}
-      label={`Service ${service.name}, ${service.address}:${service.ports}, ${ready} ${words.endpoints}`}
+      label={`Service ${service.name}, ${service.address}:${service.ports}, ${ready} ${strings.endpoints}`}
     >
       <Frame box={card} radius={card.height / 2} className="card" />
       <CardLabels

@@ -6,16 +6,16 @@ import type { StringKey, Strings } from '../page/strings.ts'
 import type { PodDisplayState, PodView } from '../worker/scene.ts'
 import { Clickable } from './Clickable.tsx'
 import { Frame, type MapElementProps } from './Frame.tsx'
-import { Sign } from './Sign.tsx'
+import { StatusIcon } from './StatusIcon.tsx'
 
 export const POD_STATE_LABELS: Readonly<Record<PodDisplayState, StringKey>> = {
-  ready: 'lookReady',
-  unready: 'lookUnready',
-  starting: 'lookStarting',
-  waiting: 'lookWaiting',
-  failing: 'lookFailing',
-  done: 'lookDone',
-  leaving: 'lookLeaving',
+  ready: 'podReady',
+  unready: 'podUnready',
+  starting: 'podStarting',
+  waiting: 'podWaiting',
+  failing: 'podFailing',
+  done: 'podDone',
+  leaving: 'podLeaving',
 }
 
 /** The character widths of a chip's name and of its caption. */
@@ -25,7 +25,8 @@ const SMALL_CHAR_WIDTH = 6.05
 const STARTING_STATES: ReadonlySet<PodDisplayState> = new Set(['waiting', 'starting', 'unready'])
 
 /** While a Pod is starting, its latest Event is more informative than its status. */
-const caption = ({ look, says, lately }: PodView): string => (STARTING_STATES.has(look) && lately) || says
+const caption = ({ health: look, status: says, recentChange: lately }: PodView): string =>
+  (STARTING_STATES.has(look) && lately) || says
 
 type ChipProps = MapElementProps & {
   readonly chip: PodChip
@@ -41,7 +42,7 @@ function ChipText({ chip }: { readonly chip: PodChip }) {
   const textWidth = width - 32
   return (
     <g>
-      <Sign look={pod.look} x={x + 15} y={y + chip.height / 2} size={6} />
+      <StatusIcon health={pod.health} x={x + 15} y={y + chip.height / 2} size={6} />
       <text x={x + 27} y={y + 14.5} class="name small">
         {truncateMiddle(pod.name, Math.floor((textWidth - (restarted ? 24 : 0)) / CHAR_WIDTH))}
       </text>
@@ -57,21 +58,21 @@ function ChipText({ chip }: { readonly chip: PodChip }) {
   )
 }
 
-export function Chip({ chip, words, selected, related, fresh }: ChipProps) {
+export function Chip({ chip, strings, selected, related, fresh }: ChipProps) {
   const { pod, small } = chip
-  const restarts = pod.restarts > 0 ? `, ${words.restarts} ${pod.restarts}` : ''
-  const lately = pod.lately === '' ? '' : `. ${pod.lately}`
+  const restarts = pod.restarts > 0 ? `, ${strings.restarts} ${pod.restarts}` : ''
+  const lately = pod.recentChange === '' ? '' : `. ${pod.recentChange}`
   return (
     <Clickable
       resource="pods"
       key_={pod.key}
       selected={selected}
-      className={`pod ${pod.look}${related ? ' related' : ''}${fresh ? ' fresh' : ''}`}
-      label={`Pod ${pod.key}: ${pod.says}, ${pod.ready} ${words.ready}${restarts}${lately}`}
+      className={`pod ${pod.health}${related ? ' related' : ''}${fresh ? ' fresh' : ''}`}
+      label={`Pod ${pod.key}: ${pod.status}, ${pod.ready} ${strings.ready}${restarts}${lately}`}
     >
       <Frame box={chip} radius={5} className="chip" />
       {small ? (
-        <Sign look={pod.look} x={chip.x + chip.width / 2} y={chip.y + chip.height / 2} size={6} />
+        <StatusIcon health={pod.health} x={chip.x + chip.width / 2} y={chip.y + chip.height / 2} size={6} />
       ) : (
         <ChipText chip={chip} />
       )}
@@ -79,15 +80,15 @@ export function Chip({ chip, words, selected, related, fresh }: ChipProps) {
   )
 }
 
-function nodeState({ node }: NodeBox, words: Strings): string {
-  if (!node.powered) return words.powerOff
-  if (!node.ready) return words.notReady
-  return node.cordoned ? words.cordoned : ''
+function nodeState({ node }: NodeBox, strings: Strings): string {
+  if (!node.powered) return strings.powerOff
+  if (!node.ready) return strings.notReady
+  return node.cordoned ? strings.cordoned : ''
 }
 
-export function NodeFrame({ box, words, selected }: MapElementProps & { readonly box: NodeBox }) {
+export function NodeFrame({ box, strings, selected }: MapElementProps & { readonly box: NodeBox }) {
   const { node } = box
-  const state = nodeState(box, words)
+  const state = nodeState(box, strings)
   const hasRoom = node.name.length * CHAR_WIDTH + node.address.length * SMALL_CHAR_WIDTH < box.width - 40
   const kind = node.powered && node.ready ? (node.cordoned ? 'cordoned' : 'up') : 'down'
   return (
@@ -96,7 +97,7 @@ export function NodeFrame({ box, words, selected }: MapElementProps & { readonly
       key_={node.name}
       selected={selected}
       className={`node ${kind}`}
-      label={`${words.node} ${node.name}${state ? `, ${state}` : ''}, ${box.pods.length} ${words.pods}`}
+      label={`${strings.node} ${node.name}${state ? `, ${state}` : ''}, ${box.pods.length} ${strings.pods}`}
     >
       <Frame box={box} radius={9} className="frame" />
       <text x={box.x + GUTTER} y={box.y + 20} class="name strong">
@@ -107,20 +108,20 @@ export function NodeFrame({ box, words, selected }: MapElementProps & { readonly
       </text>
       {box.pods.length === 0 && (
         <text x={box.x + box.width / 2} y={box.y + 62} class="empty" text-anchor="middle">
-          {words.emptyNode}
+          {strings.emptyNode}
         </text>
       )}
     </Clickable>
   )
 }
 
-const wireClass = ({ lane, ready, service }: Wire, chosen: ReadonlySet<string>): string =>
-  `wire lane-${lane}${ready ? '' : ' broken'}${chosen.has(service) ? ' chosen' : ''}`
+const wireClass = ({ lane, ready, service }: Wire, selected: ReadonlySet<string>): string =>
+  `wire lane-${lane}${ready ? '' : ' broken'}${selected.has(service) ? ' selected' : ''}`
 
 interface WiresProps {
   readonly wires: readonly Wire[]
   /** The keys of the highlighted Services. */
-  readonly chosen: ReadonlySet<string>
+  readonly selected: ReadonlySet<string>
 }
 
 /** Hidden from screen readers, because the Service's label has the same information. */
@@ -130,15 +131,15 @@ const Decorative = ({ children }: { readonly children: ComponentChildren }) => (
 )
 
 /** Dashed lines lead to Pods that are not ready. */
-export const Wires = ({ wires, chosen }: WiresProps) => (
+export const Wires = ({ wires, selected }: WiresProps) => (
   <Decorative>
     {wires.map((wire) => (
-      <path key={`${wire.service} ${wire.path}`} d={wire.path} class={wireClass(wire, chosen)} />
+      <path key={`${wire.service} ${wire.path}`} d={wire.path} class={wireClass(wire, selected)} />
     ))}
   </Decorative>
 )
 
-export const Plugs = ({ wires, chosen }: WiresProps) => (
+export const Plugs = ({ wires, selected }: WiresProps) => (
   <Decorative>
     {wires.map((wire) => (
       <circle
@@ -146,7 +147,7 @@ export const Plugs = ({ wires, chosen }: WiresProps) => (
         cx={wire.x}
         cy={wire.y}
         r={2.5}
-        class={`plug ${wireClass(wire, chosen)}`}
+        class={`plug ${wireClass(wire, selected)}`}
       />
     ))}
   </Decorative>

@@ -11,24 +11,24 @@ function download(): void {
   setTimeout(() => URL.revokeObjectURL(link.href), 1000)
 }
 
-export function ProgressMenu({ words }: { readonly words: Strings }) {
+export function ProgressMenu({ strings }: { readonly strings: Strings }) {
   const file = useRef<HTMLInputElement>(null)
   const [message, setMessage] = useState('')
   const importFile = async () => {
     const selectedFile = file.current?.files?.[0]
     if (!selectedFile) return
     if (importProgress(await selectedFile.text())) location.reload()
-    else setMessage(words.notOurs)
+    else setMessage(strings.invalidProgressFile)
   }
   return (
     <details class="progress-menu">
-      <summary>{words.progress}</summary>
+      <summary>{strings.progress}</summary>
       <div>
         <button type="button" onClick={download}>
-          {words.exportProgress}
+          {strings.exportProgress}
         </button>
         <button type="button" onClick={() => file.current?.click()}>
-          {words.importProgress}
+          {strings.importProgress}
         </button>
         <button
           type="button"
@@ -37,7 +37,7 @@ export function ProgressMenu({ words }: { readonly words: Strings }) {
             location.reload()
           }}
         >
-          {words.eraseProgress}
+          {strings.eraseProgress}
         </button>
         <input ref={file} type="file" accept="application/json" hidden onChange={() => void importFile()} />
         <p role="status">{message}</p>

@@ -18,16 +18,16 @@ import {
 } from '../page/connection.ts'
 import { sessionInUrl } from '../page/link.ts'
 import { type Language, STRINGS, type StringKey, type Strings } from '../page/strings.ts'
-import { useUiState } from '../page/use-shown.ts'
+import { useUiState } from '../page/use-ui-state.ts'
 import type { LoadError, StageOrigin } from '../worker/messages.ts'
 import { ClusterMap } from './ClusterMap.tsx'
+import { ClusterTables } from './ClusterTables.tsx'
+import { EtcdPane } from './EtcdPane.tsx'
 import { FilesPane } from './FilesPane.tsx'
 import { Inspector } from './Inspector.tsx'
+import { InvariantsPane } from './InvariantsPane.tsx'
 import { KeyboardHelp } from './KeyboardHelp.tsx'
-import { LawsPane } from './LawsPane.tsx'
 import { LogPane } from './LogPane.tsx'
-import { MembersPane } from './MembersPane.tsx'
-import { TableTwin } from './TableTwin.tsx'
 import { TerminalPane } from './TerminalPane.tsx'
 import { TimeBar } from './TimeBar.tsx'
 
@@ -35,30 +35,30 @@ interface StageProps {
   /** The key under which the session is saved. */
   readonly name: string
   readonly language: Language
-  readonly beginning: StageOrigin
+  readonly origin: StageOrigin
   /** Playground mode, in which the user can switch presets. */
   readonly free?: boolean
   /** Exam mode hides the invariants and disables share links. */
   readonly exam?: boolean
 }
 
-const UPPER_PANES: readonly Pane[] = ['map', 'members', 'table', 'files', 'log', 'laws']
+const UPPER_PANES: readonly Pane[] = ['map', 'members', 'table', 'files', 'log', 'invariants']
 const NARROW_PANES: readonly Pane[] = ['lesson', 'map', 'terminal', 'files', 'log']
 
-function UpperPane({ pane, words }: { readonly pane: Pane; readonly words: Strings }) {
+function UpperPane({ pane, strings }: { readonly pane: Pane; readonly strings: Strings }) {
   switch (pane) {
     case 'table':
-      return <TableTwin words={words} />
+      return <ClusterTables strings={strings} />
     case 'files':
-      return <FilesPane words={words} />
+      return <FilesPane strings={strings} />
     case 'log':
-      return <LogPane words={words} />
+      return <LogPane strings={strings} />
     case 'members':
-      return <MembersPane words={words} />
-    case 'laws':
-      return <LawsPane words={words} />
+      return <EtcdPane strings={strings} />
+    case 'invariants':
+      return <InvariantsPane strings={strings} />
     default:
-      return <ClusterMap words={words} />
+      return <ClusterMap strings={strings} />
   }
 }
 
@@ -70,37 +70,38 @@ const LOAD_ERROR_MESSAGES: Readonly<Record<LoadError, StringKey>> = {
   'no-texts': 'noTexts',
 }
 
-function Notices({ words }: { readonly words: Strings }) {
-  const notice = useUiState((shown) => shown.notice)
-  const loadError = useUiState((shown) => shown.refused)
-  const restored = useUiState((shown) => shown.restored)
-  const crashed = useUiState((shown) => shown.crashed)
+function Notices({ strings }: { readonly strings: Strings }) {
+  const notice = useUiState((state) => state.notice)
+  const loadError = useUiState((state) => state.loadError)
+  const restored = useUiState((state) => state.restored)
+  const crashed = useUiState((state) => state.crashed)
   if (crashed !== undefined)
     return (
       <div class="notice crashed" role="alert">
         <p>
-          <strong>{words.crashed}</strong> {words.crashedHelp} <code>{crashed}</code>
+          <strong>{strings.crashed}</strong> {strings.crashedHelp} <code>{crashed}</code>
         </p>
         <button type="button" onClick={reopenWithoutLast}>
-          {words.goOn}
+          {strings.goOn}
         </button>
         <button type="button" onClick={() => startOver()}>
-          {words.startOver}
+          {strings.startOver}
         </button>
       </div>
     )
-  const message = notice ?? (loadError ? words[LOAD_ERROR_MESSAGES[loadError]] : restored ? words.restored : undefined)
+  const message =
+    notice ?? (loadError ? strings[LOAD_ERROR_MESSAGES[loadError]] : restored ? strings.restored : undefined)
   if (message === undefined) return null
   return (
     <div class="notice" role="status">
       <p>{message}</p>
       {restored && (
         <button type="button" onClick={() => startOver()}>
-          {words.startOver}
+          {strings.startOver}
         </button>
       )}
       <button type="button" onClick={dismissNotice}>
-        {words.dismiss}
+        {strings.dismiss}
       </button>
     </div>
   )
@@ -108,7 +109,7 @@ function Notices({ words }: { readonly words: Strings }) {
 
 /** Shows the files pane when a terminal command opens an editor. */
 function useShowEditor(): void {
-  const editing = useUiState((shown) => shown.frame?.editing)
+  const editing = useUiState((state) => state.frame?.editing)
   useEffect(() => {
     if (editing !== undefined) showPane('files')
   }, [editing])
@@ -116,7 +117,7 @@ function useShowEditor(): void {
 
 /** Exposes the active pane to the page's CSS, for the narrow layout. */
 function usePaneAttribute(): void {
-  const pane = useUiState((shown) => shown.pane)
+  const pane = useUiState((state) => state.pane)
   useEffect(() => {
     document.documentElement.dataset.pane = pane
   }, [pane])
@@ -133,8 +134,8 @@ const ALT_KEYS: Readonly<Record<string, () => void>> = {
   Digit2: focusPane('map', '.stage .clickable'),
   Digit3: focusPane('terminal', '.xterm-helper-textarea'),
   Digit4: focusPane('files', '.file-list button'),
-  KeyP: () => sendCommand({ order: 'pace', speed: getState().frame?.speed === 0 ? 1 : 0 }),
-  KeyS: () => sendCommand({ order: 'step' }),
+  KeyP: () => sendCommand({ type: 'setSpeed', speed: getState().frame?.speed === 0 ? 1 : 0 }),
+  KeyS: () => sendCommand({ type: 'step' }),
 }
 
 const isTyping = (target: EventTarget | null): boolean =>
@@ -153,9 +154,9 @@ function useShortcuts(help: () => void): void {
   }, [])
 }
 
-async function openForPage({ name, beginning, exam }: StageProps): Promise<void> {
-  Object.assign(globalThis, { kubefoldHash: () => queryWorker({ asks: 'hash' }) })
-  openStage({ name, beginning }, exam ? undefined : await sessionInUrl(location.href))
+async function openForPage({ name, origin, exam }: StageProps): Promise<void> {
+  Object.assign(globalThis, { kubefoldHash: () => queryWorker({ type: 'hash' }) })
+  openStage({ name, origin }, exam ? undefined : await sessionInUrl(location.href))
   if (exam) dismissNotice()
 }
 
@@ -168,11 +169,11 @@ const PRESETS = [
   ['three-control-planes', 'threeControlPlanes'],
 ] as const
 
-function PresetSelect({ words, preset }: { readonly words: Strings; readonly preset: string }) {
+function PresetSelect({ strings, preset }: { readonly strings: Strings; readonly preset: string }) {
   const [selected, setSelected] = useState(preset)
   return (
     <label class="preset">
-      <span>{words.preset}</span>
+      <span>{strings.preset}</span>
       <select
         value={selected}
         onChange={({ currentTarget: { value } }) => {
@@ -182,7 +183,7 @@ function PresetSelect({ words, preset }: { readonly words: Strings; readonly pre
       >
         {PRESETS.map(([name, labelKey]) => (
           <option key={name} value={name}>
-            {words[labelKey]}
+            {strings[labelKey]}
           </option>
         ))}
       </select>
@@ -191,12 +192,12 @@ function PresetSelect({ words, preset }: { readonly words: Strings; readonly pre
 }
 
 export function Stage(props: StageProps) {
-  const words = STRINGS[props.language]
+  const strings = STRINGS[props.language]
   const [isHelpOpen, setHelpOpen] = useState(false)
-  const upper = useUiState((shown) => shown.upper)
-  const pane = useUiState((shown) => shown.pane)
-  const system = useUiState((shown) => shown.system)
-  const hasMembers = useUiState((shown) => shown.scene?.members !== undefined)
+  const upper = useUiState((state) => state.upper)
+  const pane = useUiState((state) => state.pane)
+  const system = useUiState((state) => state.system)
+  const hasMembers = useUiState((state) => state.scene?.members !== undefined)
   useEffect(() => {
     void openForPage(props)
     return closeStage
@@ -210,10 +211,10 @@ export function Stage(props: StageProps) {
   const narrow = props.free ? NARROW_PANES.slice(1) : NARROW_PANES
   return (
     <div class="stage not-content">
-      <Notices words={words} />
-      <section class="upper" aria-label={words[upper as 'map']}>
+      <Notices strings={strings} />
+      <section class="upper" aria-label={strings[upper as 'map']}>
         <div class="tabs">
-          {UPPER_PANES.filter((tab) => (tab !== 'members' || hasMembers) && (tab !== 'laws' || !props.exam)).map(
+          {UPPER_PANES.filter((tab) => (tab !== 'members' || hasMembers) && (tab !== 'invariants' || !props.exam)).map(
             (tab) => (
               <button
                 key={tab}
@@ -222,7 +223,7 @@ export function Stage(props: StageProps) {
                 aria-pressed={tab === upper}
                 onClick={() => showPane(tab)}
               >
-                {words[tab]}
+                {strings[tab]}
               </button>
             ),
           )}
@@ -232,18 +233,18 @@ export function Stage(props: StageProps) {
               checked={system}
               onChange={({ currentTarget }) => showSystem(currentTarget.checked)}
             />
-            {words.system}
+            {strings.system}
           </label>
-          {props.free && <PresetSelect words={words} preset={props.beginning.preset} />}
+          {props.free && <PresetSelect strings={strings} preset={props.origin.preset} />}
         </div>
         <div class="upper-body">
-          <UpperPane pane={upper} words={words} />
-          {upper !== 'files' && <Inspector words={words} />}
+          <UpperPane pane={upper} strings={strings} />
+          {upper !== 'files' && <Inspector strings={strings} />}
         </div>
       </section>
-      <TerminalPane words={words} free={props.free ?? false} />
-      <TimeBar words={words} help={() => setHelpOpen(true)} exam={props.exam ?? false} />
-      <nav class="pane-bar" aria-label={words.lesson}>
+      <TerminalPane strings={strings} free={props.free ?? false} />
+      <TimeBar strings={strings} help={() => setHelpOpen(true)} exam={props.exam ?? false} />
+      <nav class="pane-bar" aria-label={strings.lesson}>
         {narrow.map((tab) => (
           <button
             key={tab}
@@ -251,11 +252,11 @@ export function Stage(props: StageProps) {
             aria-pressed={tab === pane || (tab === 'map' && !NARROW_PANES.includes(pane))}
             onClick={() => showPane(tab)}
           >
-            {words[tab === 'log' ? 'logShort' : tab === 'lesson' && props.exam ? 'question' : tab]}
+            {strings[tab === 'log' ? 'logShort' : tab === 'lesson' && props.exam ? 'question' : tab]}
           </button>
         ))}
       </nav>
-      <KeyboardHelp words={words} language={props.language} open={isHelpOpen} close={() => setHelpOpen(false)} />
+      <KeyboardHelp strings={strings} language={props.language} open={isHelpOpen} close={() => setHelpOpen(false)} />
     </div>
   )
 }

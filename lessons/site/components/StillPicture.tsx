@@ -5,8 +5,8 @@ import { cluster } from '../../../engine/index.ts'
 import { seconds } from '../../../engine/std/time.ts'
 import { layoutOf } from '../page/map-layout.ts'
 import type { Strings } from '../page/strings.ts'
-import { withoutSystem } from '../page/use-shown.ts'
-import { activityOf } from '../worker/happenings.ts'
+import { withoutSystem } from '../page/use-ui-state.ts'
+import { activityOf } from '../worker/activity.ts'
 import { sceneOf } from '../worker/scene.ts'
 import { MapSvg } from './ClusterMap.tsx'
 
@@ -25,7 +25,7 @@ const SIZES = [
   { width: 356, height: 400, className: 'for-narrow' },
 ] as const
 
-export function StillPicture({ words }: { readonly words: Strings }) {
+export function StillPicture({ strings }: { readonly strings: Strings }) {
   const scene = simulateRollout()
   return (
     <div class="map still" inert>
@@ -35,7 +35,7 @@ export function StillPicture({ words }: { readonly words: Strings }) {
             layout={layoutOf(scene, width, height)}
             scene={scene}
             now={scene.now}
-            words={words}
+            strings={strings}
             selected={undefined}
           />
         </div>

@@ -15,7 +15,7 @@ import {
 import type { Strings } from '../page/strings.ts'
 import type { TerminalScreen } from '../page/terminal-screen.ts'
 import { watchTheme } from '../page/theme.ts'
-import { useUiState } from '../page/use-shown.ts'
+import { useUiState } from '../page/use-ui-state.ts'
 import type { Scene } from '../worker/scene.ts'
 
 function selectionFor(scene: Scene | undefined, word: string): { resource: string; key: string } | undefined {
@@ -35,25 +35,25 @@ function selectionFor(scene: Scene | undefined, word: string): { resource: strin
 }
 
 /** Input is rejected with a notice while the user is viewing the past. */
-function enter(lines: readonly string[], words: Strings): boolean {
+function enter(lines: readonly string[], strings: Strings): boolean {
   const { frame } = getState()
   if (!frame) return false
-  if (frame.looking) notify(words.past)
-  else sendCommand({ order: 'enter', lines })
-  return !frame.looking
+  if (frame.isViewingPast) notify(strings.past)
+  else sendCommand({ type: 'enter', lines })
+  return !frame.isViewingPast
 }
 
-async function open(element: HTMLElement, words: Strings): Promise<TerminalScreen> {
+async function open(element: HTMLElement, strings: Strings): Promise<TerminalScreen> {
   const { openTerminal } = await import('../page/terminal-screen.ts')
   return openTerminal(element, {
-    label: words.terminalLabel,
-    typedBefore: commandHistory(),
-    enter: (lines) => enter(lines, words),
-    press: (press) => sendCommand({ order: 'press', press }),
-    refuse: (characters) => notify(words.tooLong.replace('{size}', String(Math.round(characters / 1000)))),
-    complete: (line) => queryWorker({ asks: 'completion', line }),
-    knows: (word) => selectionFor(getState().scene, word) !== undefined,
-    choose: (word) => select(selectionFor(getState().scene, word)),
+    label: strings.terminalLabel,
+    history: commandHistory(),
+    enter: (lines) => enter(lines, strings),
+    press: (press) => sendCommand({ type: 'press', press }),
+    refuse: (characters) => notify(strings.tooLong.replace('{size}', String(Math.round(characters / 1000)))),
+    complete: (line) => queryWorker({ type: 'completion', line }),
+    isObjectName: (word) => selectionFor(getState().scene, word) !== undefined,
+    select: (word) => select(selectionFor(getState().scene, word)),
   })
 }
 
@@ -84,12 +84,18 @@ const TOUCH_KEYS: readonly (readonly [label: string, data: string])[] = [
 
 const TOUCH_SYMBOLS = ['|', '-', '/', '"', '>'] as const
 
-function TouchLine({ words, screen }: { readonly words: Strings; readonly screen: () => TerminalScreen | undefined }) {
+function TouchLine({
+  strings,
+  screen,
+}: {
+  readonly strings: Strings
+  readonly screen: () => TerminalScreen | undefined
+}) {
   const [text, setText] = useState('')
   useEffect(() => onCommandSuggested(setText), [])
   const submit = (event: Event) => {
     event.preventDefault()
-    if (enter([text], words)) setText('')
+    if (enter([text], strings)) setText('')
   }
   return (
     <form class="touch-line" onSubmit={submit}>
@@ -112,7 +118,7 @@ function TouchLine({ words, screen }: { readonly words: Strings; readonly screen
       <input
         value={text}
         onInput={({ currentTarget }) => setText(currentTarget.value)}
-        aria-label={words.commandLine}
+        aria-label={strings.commandLine}
         placeholder="kubectl get pods"
         autocapitalize="off"
         autocomplete="off"
@@ -120,7 +126,7 @@ function TouchLine({ words, screen }: { readonly words: Strings; readonly screen
         spellcheck={false}
         enterkeyhint="go"
       />
-      <button type="submit" aria-label={words.run}>
+      <button type="submit" aria-label={strings.run}>
         ⏎
       </button>
     </form>
@@ -128,10 +134,10 @@ function TouchLine({ words, screen }: { readonly words: Strings; readonly screen
 }
 
 async function completeTouch(text: string, setText: (text: string) => void): Promise<void> {
-  const { from, words, open: isPartial } = await queryWorker({ asks: 'completion', line: text })
+  const { from, candidates: strings, open: isPartial } = await queryWorker({ type: 'completion', line: text })
   const { commonPrefix: commonBeginning } = await import('../page/line-editor.ts')
-  if (words.length > 0)
-    setText(text.slice(0, from) + commonBeginning(words) + (words.length === 1 && !isPartial ? ' ' : ''))
+  if (strings.length > 0)
+    setText(text.slice(0, from) + commonBeginning(strings) + (strings.length === 1 && !isPartial ? ' ' : ''))
 }
 
 const STARTER_COMMANDS = [
@@ -141,12 +147,12 @@ const STARTER_COMMANDS = [
 ] as const
 
 /** Suggested first commands, shown until the user has done something. */
-function Starters({ words }: { readonly words: Strings }) {
+function Starters({ strings }: { readonly strings: Strings }) {
   const isUntouched = useUiState(({ frame }) => frame !== undefined && !frame.undoable && !frame.redoable)
   if (!isUntouched) return null
   return (
     <p class="starters">
-      {words.tryThis}
+      {strings.tryThis}
       {STARTER_COMMANDS.map((command) => (
         <button key={command} type="button" onClick={() => suggestCommand(command)}>
           <code>{command}</code>
@@ -157,18 +163,18 @@ function Starters({ words }: { readonly words: Strings }) {
 }
 
 interface TerminalPaneProps {
-  readonly words: Strings
+  readonly strings: Strings
   /** Playground mode, without a lesson. */
   readonly free: boolean
 }
 
-export function TerminalPane({ words, free }: TerminalPaneProps) {
+export function TerminalPane({ strings, free }: TerminalPaneProps) {
   const element = useRef<HTMLDivElement>(null)
   const screen = useRef<TerminalScreen | undefined>(undefined)
   useEffect(() => {
     let stop = () => {}
     let isUnmounted = false
-    void open(element.current!, words).then((opened) => {
+    void open(element.current!, strings).then((opened) => {
       if (isUnmounted) return opened.dispose()
       screen.current = opened
       stop = connect(opened)
@@ -181,10 +187,10 @@ export function TerminalPane({ words, free }: TerminalPaneProps) {
     }
   }, [])
   return (
-    <section class="terminal-pane" aria-label={words.terminal}>
-      {free && <Starters words={words} />}
+    <section class="terminal-pane" aria-label={strings.terminal}>
+      {free && <Starters strings={strings} />}
       <div class="screen" ref={element} />
-      <TouchLine words={words} screen={() => screen.current} />
+      <TouchLine strings={strings} screen={() => screen.current} />
     </section>
   )
 }

@@ -3,7 +3,7 @@ import { useEffect, useRef, useState } from 'preact/hooks'
 import { getState, notify, queryWorker, sendCommand, startOver } from '../page/connection.ts'
 import { linkFor } from '../page/link.ts'
 import type { Strings } from '../page/strings.ts'
-import { useUiState } from '../page/use-shown.ts'
+import { useUiState } from '../page/use-ui-state.ts'
 import type { Frame } from '../worker/messages.ts'
 import { ICONS } from './icons.tsx'
 
@@ -23,15 +23,23 @@ export function clockText(millis: number): string {
 
 interface ButtonProps {
   readonly icon?: keyof typeof ICONS
-  readonly says: string
+  readonly label: string
   readonly hint?: string
-  readonly act: () => void
+  readonly onClick: () => void
   readonly pressed?: boolean
   readonly disabled?: boolean
-  readonly worded?: boolean
+  readonly showsLabel?: boolean
 }
 
-export function BarButton({ icon, says, hint, act, pressed, disabled, worded }: ButtonProps) {
+export function BarButton({
+  icon,
+  label: says,
+  hint,
+  onClick: act,
+  pressed,
+  disabled,
+  showsLabel: worded,
+}: ButtonProps) {
   return (
     <button
       type="button"
@@ -48,14 +56,14 @@ export function BarButton({ icon, says, hint, act, pressed, disabled, worded }: 
   )
 }
 
-async function share(words: Strings): Promise<void> {
-  const link = await linkFor(await queryWorker({ asks: 'link' }), location.href)
+async function share(strings: Strings): Promise<void> {
+  const link = await linkFor(await queryWorker({ type: 'link' }), location.href)
   history.replaceState(undefined, '', link)
   const copied = await navigator.clipboard?.writeText(link).then(
     () => true,
     () => false,
   )
-  notify(copied ? words.copied : words.linkHere)
+  notify(copied ? strings.copied : strings.linkHere)
 }
 
 /** Sends at most one seek per animation frame. */
@@ -64,40 +72,40 @@ function useScrubbing(): (at: number) => void {
   return (at) => {
     if (pendingTime.current === undefined)
       requestAnimationFrame(() => {
-        sendCommand({ order: 'look', at: pendingTime.current })
+        sendCommand({ type: 'seek', at: pendingTime.current })
         pendingTime.current = undefined
       })
     pendingTime.current = at
   }
 }
 
-function Scrubber({ frame, words }: { readonly frame: Frame; readonly words: Strings }) {
+function Scrubber({ frame, strings }: { readonly frame: Frame; readonly strings: Strings }) {
   const seek = useScrubbing()
   return (
     <input
       type="range"
       class="scrubber"
-      aria-label={words.timeLabel}
-      aria-valuetext={clockText(frame.now - frame.begins)}
-      min={frame.begins}
-      max={Math.max(frame.ends, frame.begins + 1)}
+      aria-label={strings.timeLabel}
+      aria-valuetext={clockText(frame.now - frame.start)}
+      min={frame.start}
+      max={Math.max(frame.end, frame.start + 1)}
       step={100}
       value={frame.now}
       onInput={({ currentTarget }) => seek(Number(currentTarget.value))}
-      style={{ '--done': `${(100 * (frame.now - frame.begins)) / Math.max(1, frame.ends - frame.begins)}%` }}
+      style={{ '--done': `${(100 * (frame.now - frame.start)) / Math.max(1, frame.end - frame.start)}%` }}
     />
   )
 }
 
-function PastBanner({ words }: { readonly words: Strings }) {
+function PastBanner({ strings }: { readonly strings: Strings }) {
   return (
     <div class="past" role="status">
-      <span>{words.past}</span>
-      <button type="button" onClick={() => sendCommand({ order: 'branch' })}>
-        {words.branch}
+      <span>{strings.past}</span>
+      <button type="button" onClick={() => sendCommand({ type: 'branch' })}>
+        {strings.branch}
       </button>
-      <button type="button" onClick={() => sendCommand({ order: 'look', at: undefined })}>
-        {words.toPresent}
+      <button type="button" onClick={() => sendCommand({ type: 'seek', at: undefined })}>
+        {strings.toPresent}
       </button>
     </div>
   )
@@ -109,17 +117,17 @@ function usePlayback(speed: number): readonly [playing: boolean, toggle: () => v
   useEffect(() => {
     if (speed > 0) setLast(speed)
   }, [speed])
-  return [speed > 0, () => sendCommand({ order: 'pace', speed: speed > 0 ? 0 : last })]
+  return [speed > 0, () => sendCommand({ type: 'setSpeed', speed: speed > 0 ? 0 : last })]
 }
 
 const EMPTY_FRAME: Frame = {
   now: 0,
-  begins: 0,
-  ends: 0,
-  looking: false,
+  start: 0,
+  end: 0,
+  isViewingPast: false,
   speed: 1,
   settling: false,
-  happened: 0,
+  factCount: 0,
   prompt: '',
   busy: false,
   editing: undefined,
@@ -128,35 +136,35 @@ const EMPTY_FRAME: Frame = {
 }
 
 interface ControlsProps {
-  readonly words: Strings
+  readonly strings: Strings
   readonly frame: Frame
   readonly isReady: boolean
   readonly exam: boolean
 }
 
 /** Play, pause, step, speed and run until idle. */
-function PlaybackControls({ words, frame, isReady }: ControlsProps) {
+function PlaybackControls({ strings, frame, isReady }: ControlsProps) {
   const [isPlaying, toggle] = usePlayback(frame.speed)
   const step = () => {
-    if (getState().frame?.speed !== 0) sendCommand({ order: 'pace', speed: 0 })
-    sendCommand({ order: 'step' })
+    if (getState().frame?.speed !== 0) sendCommand({ type: 'setSpeed', speed: 0 })
+    sendCommand({ type: 'step' })
   }
   return (
     <>
       <BarButton
         icon={isPlaying ? 'pause' : 'play'}
-        says={isPlaying ? words.pause : words.play}
-        act={toggle}
+        label={isPlaying ? strings.pause : strings.play}
+        onClick={toggle}
         disabled={!isReady}
       />
-      <BarButton icon="step" says={words.step} hint={words.stepHint} act={step} disabled={!isReady} />
-      <fieldset class="speeds" aria-label={words.speed}>
+      <BarButton icon="step" label={strings.step} hint={strings.stepHint} onClick={step} disabled={!isReady} />
+      <fieldset class="speeds" aria-label={strings.speed}>
         {SPEEDS.map((speed) => (
           <button
             key={speed}
             type="button"
             aria-pressed={frame.speed === speed}
-            onClick={() => sendCommand({ order: 'pace', speed })}
+            onClick={() => sendCommand({ type: 'setSpeed', speed })}
             disabled={!isReady}
           >
             {`×${speed}`}
@@ -165,9 +173,9 @@ function PlaybackControls({ words, frame, isReady }: ControlsProps) {
       </fieldset>
       <BarButton
         icon="quiet"
-        says={words.quiet}
-        hint={words.quietHint}
-        act={() => sendCommand({ order: 'settle' })}
+        label={strings.quiet}
+        hint={strings.quietHint}
+        onClick={() => sendCommand({ type: 'settle' })}
         pressed={frame.settling}
         disabled={!isReady}
       />
@@ -176,54 +184,59 @@ function PlaybackControls({ words, frame, isReady }: ControlsProps) {
 }
 
 /** Undo, redo, share and reset. */
-function HistoryControls({ words, frame, isReady, exam }: ControlsProps) {
+function HistoryControls({ strings, frame, isReady, exam }: ControlsProps) {
   return (
     <>
       <BarButton
         icon="undo"
-        says={words.undo}
-        hint={words.undoHint}
-        act={() => sendCommand({ order: 'undo' })}
+        label={strings.undo}
+        hint={strings.undoHint}
+        onClick={() => sendCommand({ type: 'undo' })}
         disabled={!frame.undoable}
       />
-      <BarButton icon="redo" says={words.redo} act={() => sendCommand({ order: 'redo' })} disabled={!frame.redoable} />
+      <BarButton
+        icon="redo"
+        label={strings.redo}
+        onClick={() => sendCommand({ type: 'redo' })}
+        disabled={!frame.redoable}
+      />
       {!exam && (
         <BarButton
           icon="share"
-          says={words.share}
-          hint={words.shareHint}
-          act={() => void share(words)}
+          label={strings.share}
+          hint={strings.shareHint}
+          onClick={() => void share(strings)}
           disabled={!isReady}
         />
       )}
-      <BarButton icon="reset" says={words.startOver} act={() => startOver()} />
+      <BarButton icon="reset" label={strings.startOver} onClick={() => startOver()} />
     </>
   )
 }
 
 interface TimeBarProps {
-  readonly words: Strings
+  readonly strings: Strings
   readonly help: () => void
   readonly exam: boolean
 }
 
-export function TimeBar({ words, help, exam }: TimeBarProps) {
-  const shown = useUiState((shown) => shown.frame)
+export function TimeBar({ strings, help, exam }: TimeBarProps) {
+  const shown = useUiState((state) => state.frame)
   const frame = shown ?? EMPTY_FRAME
-  const controlsProps = { words, frame, exam, isReady: shown !== undefined }
+  const controlsProps = { strings, frame, exam, isReady: shown !== undefined }
   const [stepped, setStepped] = useState('')
   useEffect(() => setStepped((previous) => frame.stepped ?? (frame.speed > 0 ? '' : previous)), [frame])
   return (
-    <div class="time-bar" role="toolbar" aria-label={words.timeLabel}>
-      {frame.looking && <PastBanner words={words} />}
+    <div class="time-bar" role="toolbar" aria-label={strings.timeLabel}>
+      {frame.isViewingPast && <PastBanner strings={strings} />}
       <div class="time-row">
         <PlaybackControls {...controlsProps} />
-        <Scrubber frame={frame} words={words} />
-        <output class="clock" aria-label={words.timeLabel} aria-live="off">
-          {clockText(frame.now - frame.begins)}
+        <Scrubber frame={frame} strings={strings} />
+        <output class="clock" aria-label={strings.timeLabel} aria-live="off">
+          {clockText(frame.now - frame.start)}
         </output>
         <HistoryControls {...controlsProps} />
-        <BarButton icon="keys" says={words.keysHelp} hint={`${words.keysHelp} (?)`} act={help} />
+        <BarButton icon="keys" label={strings.keysHelp} hint={`${strings.keysHelp} (?)`} onClick={help} />
       </div>
       {stepped !== '' && (
         <p class="stepped" role="status">

@@ -7,7 +7,7 @@ export interface LessonEntry {
   readonly id: string
   readonly exercise: string | undefined
   readonly title: string
-  readonly about: string
+  readonly description: string
   readonly minutes: number
 }
 
@@ -66,7 +66,7 @@ export async function lessonsIn(language: Language): Promise<readonly LessonEntr
       id: plainId(id),
       exercise: stage?.exercise ?? exam?.id,
       title,
-      about: description,
+      description,
       minutes,
     }))
 }

@@ -2,8 +2,8 @@
 import { parse } from 'yaml'
 import type { ExamQuestion } from '../../../engine/check/grading/exercise.ts'
 import type { Language } from '../page/strings.ts'
-import { presetOfExercise } from '../worker/beginnings.ts'
 import { exercisesFrom } from '../worker/exercise.ts'
+import { presetOfExercise } from '../worker/initial-world.ts'
 import type { StageOrigin } from '../worker/messages.ts'
 
 const FILES = import.meta.glob<string>('../../../exercises/*/*/*.{yaml,sh,mdx}', {
@@ -84,7 +84,7 @@ export const questionsOf = (exam: string, language: Language): readonly Question
   )
 
 /** The preset and seed that a page's cluster starts from. */
-export function beginningFor({
+export function originFor({
   preset,
   exercise,
 }: {

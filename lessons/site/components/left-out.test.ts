@@ -13,5 +13,5 @@ it('groups files by engine module', () => {
     '../engine/b/x.ts': '/** A.\n * Left out: c.\n */',
     '../engine/a/y.ts': '/** B.\n * Left out: d. */',
   })
-  expect(modules.map(({ room }) => room)).toEqual(['engine/a', 'engine/b'])
+  expect(modules.map(({ module }) => module)).toEqual(['engine/a', 'engine/b'])
 })

@@ -2,11 +2,11 @@
 
 export interface LeftOutFile {
   readonly path: string
-  readonly says: string
+  readonly text: string
 }
 
 export interface ModuleOmissions {
-  readonly room: string
+  readonly module: string
   readonly files: readonly LeftOutFile[]
 }
 
@@ -31,8 +31,8 @@ export function leftOut(texts: Readonly<Record<string, string>>): readonly Modul
     const says = leftOutIn(texts[path]!)
     if (says === undefined) continue
     const relativePath = path.slice(path.indexOf('engine/'))
-    const room = relativePath.split('/').slice(0, 2).join('/')
-    modules.set(room, [...(modules.get(room) ?? []), { path: relativePath, says }])
+    const module = relativePath.split('/').slice(0, 2).join('/')
+    modules.set(module, [...(modules.get(module) ?? []), { path: relativePath, text: says }])
   }
-  return [...modules].map(([room, files]) => ({ room, files }))
+  return [...modules].map(([module, files]) => ({ module, files }))
 }

@@ -29,11 +29,11 @@ export interface UiState {
   /** The error message, if the engine crashed. */
   readonly crashed: string | undefined
   /** The number of user actions so far. */
-  readonly deeds: number
+  readonly actionCount: number
   /** A message to show to the user. */
   readonly notice: string | undefined
   /** Why a share link or the saved session could not be loaded. */
-  readonly refused: LoadError | undefined
+  readonly loadError: LoadError | undefined
   /** The session was restored from storage. */
   readonly restored: boolean
   readonly opening: boolean
@@ -46,7 +46,7 @@ export interface UiState {
 
 export interface Stage {
   readonly name: string
-  readonly beginning: StageOrigin
+  readonly origin: StageOrigin
 }
 
 type Listener = () => void
@@ -57,9 +57,9 @@ export const INITIAL_STATE: UiState = {
   scene: undefined,
   selected: undefined,
   crashed: undefined,
-  deeds: 0,
+  actionCount: 0,
   notice: undefined,
-  refused: undefined,
+  loadError: undefined,
   restored: false,
   opening: true,
   pane: 'lesson',
@@ -67,7 +67,7 @@ export const INITIAL_STATE: UiState = {
   system: false,
 }
 
-let quoteForTrace: UiState = INITIAL_STATE
+let state: UiState = INITIAL_STATE
 let worker: Worker | undefined
 let stage: Stage | undefined
 let nextId = 1
@@ -80,10 +80,10 @@ const pendingRequests = new Map<
   { readonly settle: (answer: never) => void; readonly fail: (errorMessage: string) => void }
 >()
 
-export const getState = (): UiState => quoteForTrace
+export const getState = (): UiState => state
 
 function setState(change: Partial<UiState>): void {
-  quoteForTrace = { ...quoteForTrace, ...change }
+  state = { ...state, ...change }
   for (const listener of listeners) listener()
 }
 
@@ -118,12 +118,11 @@ export function suggestCommand(command: string): void {
 }
 
 /** A narrow screen shows one pane at a time. */
-export type Pane = 'lesson' | 'terminal' | 'map' | 'table' | 'files' | 'log' | 'laws' | 'members'
+export type Pane = 'lesson' | 'terminal' | 'map' | 'table' | 'files' | 'log' | 'invariants' | 'members'
 
-export const showPane = (pane: Pane): void =>
-  setState({ pane, upper: UPPER_PANES.has(pane) ? pane : quoteForTrace.upper })
+export const showPane = (pane: Pane): void => setState({ pane, upper: UPPER_PANES.has(pane) ? pane : state.upper })
 
-const UPPER_PANES: ReadonlySet<Pane> = new Set(['map', 'table', 'files', 'log', 'laws', 'members'])
+const UPPER_PANES: ReadonlySet<Pane> = new Set(['map', 'table', 'files', 'log', 'invariants', 'members'])
 
 export const sessionName = (name: string): string => `session.${name}`
 
@@ -137,7 +136,7 @@ function onFrame(frame: Frame): void {
     frame,
     opening: false,
     ...(frame.scene && { scene: frame.scene }),
-    ...(frame.shared && { deeds: frame.shared.deeds.length }),
+    ...(frame.shared && { actionCount: frame.shared.deeds.length }),
   })
 }
 
@@ -152,12 +151,12 @@ function settleRequest(
 }
 
 function handleWorkerMessage(message: WorkerMessage): void {
-  if (message.news === 'frame') onFrame(message.frame)
-  else if (message.news === 'answer')
-    settleRequest(message.id, ({ settle: resolve }) => resolve(message.answer as never))
-  else if (message.news === 'refused') setState({ refused: message.why, restored: false, opening: false })
-  else if (message.id !== undefined) settleRequest(message.id, ({ fail: reject }) => reject(message.says))
-  else setState({ crashed: message.says, opening: false })
+  if (message.type === 'frame') onFrame(message.frame)
+  else if (message.type === 'answer')
+    settleRequest(message.id, ({ settle: resolve }) => resolve(message.result as never))
+  else if (message.type === 'refused') setState({ loadError: message.reason, restored: false, opening: false })
+  else if (message.id !== undefined) settleRequest(message.id, ({ fail: reject }) => reject(message.message))
+  else setState({ crashed: message.message, opening: false })
 }
 
 function startWorker(): Worker {
@@ -173,14 +172,14 @@ export function sendCommand(command: WorkerCommand): void {
   worker?.postMessage(command)
 }
 
-export function queryWorker<K extends Query['asks']>(question: Extract<Query, { asks: K }>): Promise<QueryResults[K]> {
+export function queryWorker<K extends Query['type']>(question: Extract<Query, { type: K }>): Promise<QueryResults[K]> {
   const id = nextId++
   return new Promise((resolve, reject) => {
     pendingRequests.set(id, {
       settle: resolve as (answer: never) => void,
       fail: (errorMessage) => reject(new Error(errorMessage)),
     })
-    sendCommand({ order: 'ask', id, question })
+    sendCommand({ type: 'query', id, query: question })
   })
 }
 
@@ -197,9 +196,9 @@ export function openStage(opened: Stage, linked: string | undefined): void {
   stage = opened
   const before = loadText('sessionStorage', sessionName(opened.name))
   const text = linked ?? before
-  const { beginning } = opened
-  setState({ ...INITIAL_STATE, pane: quoteForTrace.pane, restored: linked === undefined && before !== undefined })
-  restart(text === undefined ? { order: 'begin', beginning } : { order: 'open', text, beginning })
+  const { origin } = opened
+  setState({ ...INITIAL_STATE, pane: state.pane, restored: linked === undefined && before !== undefined })
+  restart(text === undefined ? { type: 'start', origin } : { type: 'open', text, origin })
 }
 
 /** Saves the session and terminates the worker. */
@@ -207,16 +206,16 @@ export function closeStage(): void {
   saveTime()
   worker?.terminate()
   worker = stage = savedSession = undefined
-  setState({ ...INITIAL_STATE, pane: quoteForTrace.pane })
+  setState({ ...INITIAL_STATE, pane: state.pane })
 }
 
 /** Discards the session and restarts the cluster. */
-export function startOver(beginning = stage?.beginning): void {
-  if (!stage || !beginning) return
-  stage = { ...stage, beginning }
+export function startOver(origin = stage?.origin): void {
+  if (!stage || !origin) return
+  stage = { ...stage, origin }
   store('sessionStorage', sessionName(stage.name), undefined)
-  setState({ ...INITIAL_STATE, pane: quoteForTrace.pane })
-  restart({ order: 'begin', beginning })
+  setState({ ...INITIAL_STATE, pane: state.pane })
+  restart({ type: 'start', origin })
 }
 
 /** After a crash, replays all actions except the last. */
@@ -227,15 +226,15 @@ export function reopenWithoutLast(): void {
     return
   }
   const text = JSON.stringify({ ...savedSession, deeds: actions, until: actions.at(-1)!.at })
-  setState({ ...INITIAL_STATE, pane: quoteForTrace.pane })
-  restart({ order: 'open', text, beginning: stage.beginning })
+  setState({ ...INITIAL_STATE, pane: state.pane })
+  restart({ type: 'open', text, origin: stage.origin })
 }
 
 export const showSystem = (system: boolean): void => setState({ system })
 
 export const select = (selected: Selection | undefined): void => setState({ selected })
 
-export const dismissNotice = (): void => setState({ notice: undefined, refused: undefined, restored: false })
+export const dismissNotice = (): void => setState({ notice: undefined, loadError: undefined, restored: false })
 
 export const notify = (notice: string): void => setState({ notice })
 
@@ -247,12 +246,12 @@ export const commandHistory = (): readonly string[] =>
 
 /** Saves the simulated time when the tab is hidden, because browsers give no reliable event on close. */
 function saveTime(): void {
-  if (!stage || !savedSession || savedSession.deeds.length === 0 || !quoteForTrace.frame) return
-  store('sessionStorage', sessionName(stage.name), { ...savedSession, until: quoteForTrace.frame.ends })
+  if (!stage || !savedSession || savedSession.deeds.length === 0 || !state.frame) return
+  store('sessionStorage', sessionName(stage.name), { ...savedSession, until: state.frame.end })
 }
 
 if (typeof document !== 'undefined')
   document.addEventListener('visibilitychange', () => {
-    sendCommand({ order: 'rest', resting: document.hidden })
+    sendCommand({ type: 'suspend', isSuspended: document.hidden })
     if (document.hidden) saveTime()
   })

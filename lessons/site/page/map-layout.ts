@@ -29,7 +29,7 @@ export interface ReplicaDot {
 export interface SetRow {
   readonly set: ReplicaSetView
   readonly y: number
-  readonly beads: readonly ReplicaDot[]
+  readonly dots: readonly ReplicaDot[]
   readonly more: number
 }
 
@@ -97,7 +97,7 @@ const BUS = 24
 /** The two newest ReplicaSets and any that have or need Pods, up to three. */
 function shownSets(sets: readonly ReplicaSetView[]): readonly ReplicaSetView[] {
   const newestFirst = sets.toSorted((a, b) => Number(b.revision) - Number(a.revision))
-  return newestFirst.filter((set, index) => set.wanted > 0 || set.present > 0 || index < 2).slice(0, 3)
+  return newestFirst.filter((set, index) => set.desired > 0 || set.current > 0 || index < 2).slice(0, 3)
 }
 
 function replicaDots(
@@ -108,14 +108,14 @@ function replicaDots(
   width: number,
 ): Omit<SetRow, 'set' | 'y'> {
   const fit = Math.floor(width / DOT_SIZE)
-  const count = Math.max(set.wanted, pods.length)
+  const count = Math.max(set.desired, pods.length)
   const shown = Math.min(count, count > fit ? fit - 2 : fit)
   const beads = Array.from({ length: shown }, (_none, at) => ({
     x: x + at * DOT_SIZE + DOT_SIZE / 2,
     y,
     pod: pods[at],
   }))
-  return { beads, more: count - shown }
+  return { dots: beads, more: count - shown }
 }
 
 interface Cursor {
@@ -243,7 +243,7 @@ function nodeBoxes(scene: Scene, top: number, total: number, minHeight: number):
 }
 
 function trayFor(scene: Scene, y: number, total: number): Layout['tray'] {
-  const pods = scene.pods.filter(({ node, look }) => node === '' && look !== 'done')
+  const pods = scene.pods.filter(({ node, health: look }) => node === '' && look !== 'done')
   if (pods.length === 0) return undefined
   const { chips, bottom } = layOutChips(
     pods,

@@ -26,9 +26,9 @@ export interface TerminalHost {
   /** Called when input is too long for the prompt. */
   readonly refuse: (length: number) => void
   /** Whether a word names an object on the map. */
-  readonly knows: (word: string) => boolean
-  readonly choose: (word: string) => void
-  readonly typedBefore: readonly string[]
+  readonly isObjectName: (word: string) => boolean
+  readonly select: (word: string) => void
+  readonly history: readonly string[]
   readonly label: string
 }
 
@@ -49,7 +49,7 @@ export interface PromptLine {
 export const newPromptLine = (terminal: Terminal, host: TerminalHost): PromptLine => ({
   terminal,
   host,
-  line: newLine(host.typedBefore),
+  line: newLine(host.history),
   prompt: '',
   openText: '',
   rowsAbove: 0,
@@ -121,7 +121,7 @@ export function formatColumns(words: readonly string[], columns: number): string
 
 async function completeWord(at: PromptLine, again: boolean): Promise<void> {
   const before = at.line.text.slice(0, at.line.cursor)
-  const { from, words, open } = await at.host.complete(before)
+  const { from, candidates: words, open } = await at.host.complete(before)
   if (at.line.text.slice(0, at.line.cursor) !== before || words.length === 0) return
   const common = commonPrefix(words)
   const isOnly = words.length === 1

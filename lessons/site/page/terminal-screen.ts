@@ -110,13 +110,13 @@ function linkNames(terminal: Terminal, host: TerminalHost): void {
     return {
       text: match[0],
       range: { start: { x: start, y: row }, end: { x: start + match[0].length - 1, y: row } },
-      activate: (_event, word) => host.choose(word),
+      activate: (_event, word) => host.select(word),
     }
   }
   terminal.registerLinkProvider({
     provideLinks: (row, callback) => {
       const text = terminal.buffer.active.getLine(row - 1)?.translateToString(true) ?? ''
-      const found = [...text.matchAll(WORD)].filter(([word]) => host.knows(word))
+      const found = [...text.matchAll(WORD)].filter(([word]) => host.isObjectName(word))
       callback(found.map((match) => linkAt(row, match)))
     },
   })

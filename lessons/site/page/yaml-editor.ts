@@ -44,7 +44,7 @@ const EDITOR_THEME = EditorView.theme({
   '.cm-activeLine': { backgroundColor: 'var(--shade)' },
   '.cm-content': { caretColor: 'var(--accent)' },
   '.cm-cursor': { borderLeftColor: 'var(--accent)' },
-  '&.cm-focused .cm-selectionBackground, .cm-selectionBackground': { backgroundColor: 'var(--chosen) !important' },
+  '&.cm-focused .cm-selectionBackground, .cm-selectionBackground': { backgroundColor: 'var(--selected) !important' },
   '.cm-tooltip': { backgroundColor: 'var(--panel)', color: 'var(--ink)', border: '1px solid var(--line)' },
 })
 
@@ -54,7 +54,7 @@ const styleFor = (dark: boolean) => [
 ]
 
 function diagnosticsOf(state: EditorState, problems: readonly FileProblem[]): Diagnostic[] {
-  return problems.map(({ line, says }) => {
+  return problems.map(({ line, message: says }) => {
     const { from, to, text } = state.doc.line(Math.min(Math.max(1, line), state.doc.lines))
     const indent = text.length - text.trimStart().length
     return { from: Math.min(from + indent, to), to, severity: 'error', message: says }

@@ -103,8 +103,8 @@ function candidatesFor(world: World, words: readonly string[]): Candidates {
 /** Returns the completions for the end of the line. */
 export function complete(world: World, line: string): Completions {
   const { words, from } = wordsAt(line)
-  if (!isIdle(terminalOf(world, TERMINAL).shell)) return { from, words: [], open: false }
+  if (!isIdle(terminalOf(world, TERMINAL).shell)) return { from, candidates: [], open: false }
   const candidates = candidatesFor(world, words)
   const matches = [...new Set(candidates.words)].filter((word) => word.startsWith(words.at(-1)!))
-  return { from, words: matches, open: candidates.open }
+  return { from, candidates: matches, open: candidates.open }
 }

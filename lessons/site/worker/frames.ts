@@ -11,7 +11,7 @@ import { absolutePath } from '../../../engine/shell/command.ts'
 import { EDITORS, editedPath } from '../../../engine/shell/commands/editors.ts'
 import { isIdle, type Shell } from '../../../engine/shell/state.ts'
 import { getSorted, lastKey, sortedEntries } from '../../../engine/std/sorted.ts'
-import { activityOf } from './happenings.ts'
+import { activityOf } from './activity.ts'
 import type { Frame } from './messages.ts'
 import { sceneOf } from './scene.ts'
 import { type Session, TERMINAL } from './session.ts'
@@ -23,7 +23,7 @@ export interface SentState {
   readonly controlPlane: World['controlPlane']
   readonly printed: PrintedText | undefined
   readonly number: number
-  readonly deeds: number
+  readonly actionCount: number
   /** The initial store revision. Earlier writes come from the preset, and are not shown as activity. */
   readonly from: number
 }
@@ -34,7 +34,7 @@ export const initialSentState = (from: number): SentState => ({
   controlPlane: undefined,
   printed: undefined,
   number: 0,
-  deeds: -1,
+  actionCount: -1,
   from,
 })
 
@@ -65,15 +65,18 @@ function promptFor(terminal: Terminal): string {
   return isIdle(terminal.shell) ? promptOf(terminal) : ''
 }
 
-function baseFrame({ history, seen, looking, speed, settling, undone }: Session, terminal: Terminal): Frame {
+function baseFrame(
+  { history, viewedWorld: seen, viewedTime: looking, speed, settling, undone }: Session,
+  terminal: Terminal,
+): Frame {
   return {
     now: seen.now,
-    begins: startTimeOf(history),
-    ends: history.world.now,
-    looking: looking !== undefined,
+    start: startTimeOf(history),
+    end: history.world.now,
+    isViewingPast: looking !== undefined,
     speed,
     settling: settling !== undefined,
-    happened: seen.happened,
+    factCount: seen.happened,
     prompt: promptFor(terminal),
     busy: !isIdle(terminal.shell),
     editing: looking === undefined ? editedFile(terminal.shell) : undefined,
@@ -84,7 +87,7 @@ function baseFrame({ history, seen, looking, speed, settling, undone }: Session,
 
 /** If `includeScene` is false, a scene update waits for a later frame. */
 export function frameOf(session: Session, sent: SentState, includeScene = true): readonly [Frame, SentState] {
-  const { seen, history, stepped } = session
+  const { viewedWorld: seen, history, stepped } = session
   const { store } = seen.server
   const terminal = terminalOf(seen, TERMINAL)
   const printed = printedSince(terminal, sent)
@@ -96,10 +99,10 @@ export function frameOf(session: Session, sent: SentState, includeScene = true):
     ...(changed && { scene: sceneOf(seen, activityOf(seen, sent.from)) }),
     ...(printed && { printed }),
     ...(stepped !== undefined && { stepped }),
-    ...(history.deeds.length !== sent.deeds && { shared: sharedFrom(history) }),
+    ...(history.deeds.length !== sent.actionCount && { shared: sharedFrom(history) }),
   }
   const number = lastKey(terminal.printed) ?? 0
   const sceneInputs = changed ? { store, faults, controlPlane } : {}
   const printedLast = getSorted(terminal.printed, number)
-  return [frame, { ...sent, ...sceneInputs, printed: printedLast, number, deeds: history.deeds.length }]
+  return [frame, { ...sent, ...sceneInputs, printed: printedLast, number, actionCount: history.deeds.length }]
 }

@@ -5,7 +5,7 @@
 import type { Fact } from '../../../engine/cluster/fact.ts'
 import type { Shared, Unreadable } from '../../../engine/cluster/history.ts'
 import type { Graded } from './exercise.ts'
-import type { Invariant } from './laws.ts'
+import type { Invariant } from './invariants.ts'
 import type { FileProblem } from './problems.ts'
 import type { Scene } from './scene.ts'
 
@@ -19,20 +19,20 @@ export type InspectionFormat = 'yaml' | 'describe'
 
 /** A query, which gets exactly one response with the same `id`. */
 export type Query =
-  | { readonly asks: 'completion'; readonly line: string }
-  | { readonly asks: 'inspection'; readonly resource: string; readonly key: string; readonly as: InspectionFormat }
-  | { readonly asks: 'link' }
-  | { readonly asks: 'hash' }
-  | { readonly asks: 'files' }
-  | { readonly asks: 'file'; readonly path: string }
-  | { readonly asks: 'problems'; readonly text: string }
-  | { readonly asks: 'laws' }
-  | { readonly asks: 'grade'; readonly exercise: string }
+  | { readonly type: 'completion'; readonly line: string }
+  | { readonly type: 'inspection'; readonly resource: string; readonly key: string; readonly as: InspectionFormat }
+  | { readonly type: 'link' }
+  | { readonly type: 'hash' }
+  | { readonly type: 'files' }
+  | { readonly type: 'file'; readonly path: string }
+  | { readonly type: 'problems'; readonly text: string }
+  | { readonly type: 'invariants' }
+  | { readonly type: 'grade'; readonly exercise: string }
 
 export interface Completions {
   /** The offset of the word being completed. */
   readonly from: number
-  readonly words: readonly string[]
+  readonly candidates: readonly string[]
   /** The word is incomplete, such as `pod/` or a directory, so no space is appended. */
   readonly open: boolean
 }
@@ -45,27 +45,27 @@ export interface QueryResults {
   readonly files: readonly string[]
   readonly file: string | undefined
   readonly problems: readonly FileProblem[]
-  readonly laws: readonly Invariant[]
+  readonly invariants: readonly Invariant[]
   readonly grade: Graded
 }
 
 export type WorkerCommand =
-  | { readonly order: 'begin'; readonly beginning: StageOrigin }
+  | { readonly type: 'start'; readonly origin: StageOrigin }
   /** Opens a session from a share link or storage. Falls back to `beginning` if it is unreadable. */
-  | { readonly order: 'open'; readonly text: string; readonly beginning: StageOrigin }
-  | { readonly order: 'enter'; readonly lines: readonly string[] }
-  | { readonly order: 'press'; readonly press: 'interrupt' | 'endOfInput' }
-  | { readonly order: 'save'; readonly path: string; readonly text: string }
-  | { readonly order: 'happen'; readonly fact: Fact }
-  | { readonly order: 'pace'; readonly speed: number }
-  | { readonly order: 'step' }
-  | { readonly order: 'settle' }
-  | { readonly order: 'look'; readonly at: number | undefined }
-  | { readonly order: 'branch' }
-  | { readonly order: 'undo' }
-  | { readonly order: 'redo' }
-  | { readonly order: 'rest'; readonly resting: boolean }
-  | { readonly order: 'ask'; readonly id: number; readonly question: Query }
+  | { readonly type: 'open'; readonly text: string; readonly origin: StageOrigin }
+  | { readonly type: 'enter'; readonly lines: readonly string[] }
+  | { readonly type: 'press'; readonly press: 'interrupt' | 'endOfInput' }
+  | { readonly type: 'save'; readonly path: string; readonly text: string }
+  | { readonly type: 'inject'; readonly fact: Fact }
+  | { readonly type: 'setSpeed'; readonly speed: number }
+  | { readonly type: 'step' }
+  | { readonly type: 'settle' }
+  | { readonly type: 'seek'; readonly at: number | undefined }
+  | { readonly type: 'branch' }
+  | { readonly type: 'undo' }
+  | { readonly type: 'redo' }
+  | { readonly type: 'suspend'; readonly isSuspended: boolean }
+  | { readonly type: 'query'; readonly id: number; readonly query: Query }
 
 export interface OutputChunk {
   readonly stream: 'stdout' | 'stderr' | 'typed'
@@ -75,13 +75,13 @@ export interface OutputChunk {
 export interface Frame {
   readonly now: number
   /** The earliest time in the history. `ends` is the present. */
-  readonly begins: number
-  readonly ends: number
-  readonly looking: boolean
+  readonly start: number
+  readonly end: number
+  readonly isViewingPast: boolean
   readonly speed: number
   readonly settling: boolean
   /** The number of facts processed so far. */
-  readonly happened: number
+  readonly factCount: number
   readonly prompt: string
   /** A command is running in the terminal. */
   readonly busy: boolean
@@ -102,7 +102,7 @@ export interface Frame {
 export type LoadError = Unreadable | 'no-such-cluster' | 'no-texts'
 
 export type WorkerMessage =
-  | { readonly news: 'frame'; readonly frame: Frame }
-  | { readonly news: 'answer'; readonly id: number; readonly answer: QueryResults[keyof QueryResults] }
-  | { readonly news: 'refused'; readonly why: LoadError }
-  | { readonly news: 'crashed'; readonly says: string; readonly id?: number }
+  | { readonly type: 'frame'; readonly frame: Frame }
+  | { readonly type: 'answer'; readonly id: number; readonly result: QueryResults[keyof QueryResults] }
+  | { readonly type: 'refused'; readonly reason: LoadError }
+  | { readonly type: 'crashed'; readonly message: string; readonly id?: number }

@@ -5,10 +5,10 @@
 import { isMissingPart } from '../../../engine/std/part.ts'
 
 const ENGINE_MODULES = import.meta.glob(['../../../engine/parts/*.ts', '!**/index.ts'])
-const WORKER_MODULES = import.meta.glob('./late/*.ts')
+const WORKER_MODULES = import.meta.glob('./lazy/*.ts')
 
 export const loadPart = (name: string): Promise<unknown> =>
-  (ENGINE_MODULES[`../../../engine/parts/${name}.ts`] ?? WORKER_MODULES[`./late/${name}.ts`])!()
+  (ENGINE_MODULES[`../../../engine/parts/${name}.ts`] ?? WORKER_MODULES[`./lazy/${name}.ts`])!()
 
 type Load = (part: string) => Promise<unknown>
 

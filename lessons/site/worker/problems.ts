@@ -11,7 +11,7 @@ const checks = partOfEngine<typeof import('../../../engine/check/spec/command.ts
 export interface FileProblem {
   /** 1-based. */
   readonly line: number
-  readonly says: string
+  readonly message: string
 }
 
 /** `spec.containers[0].image` → `spec`, `containers`, 0, `image` */
@@ -60,13 +60,13 @@ function checkProblems(yamlDocument: YamlPart, check: JsonObject): readonly File
   const { errors, warnings } = checks().readCheckFile(check)
   return [...errors, ...warnings].map(({ path, message, fix = '' }) => {
     const location = path.map((step) => (/^\d+$/.test(step) ? `[${step}]` : step)).join('.')
-    return { line: lineOf(yamlDocument, location), says: `${message}. ${fix}`.trim() }
+    return { line: lineOf(yamlDocument, location), message: `${message}. ${fix}`.trim() }
   })
 }
 
 function kindProblems(yamlDocument: YamlPart, value: unknown): readonly FileProblem[] {
   const { apiVersion, kind } = (value ?? {}) as { apiVersion?: unknown; kind?: unknown }
-  const at = (path: string, says: string) => [{ line: lineOf(yamlDocument, path), says }]
+  const at = (path: string, message: string) => [{ line: lineOf(yamlDocument, path), message: message }]
   if (typeof apiVersion !== 'string') return at('apiVersion', 'apiVersion not set')
   if (typeof kind !== 'string') return at('kind', 'kind not set')
   if (kind === 'Check' && apiVersion.startsWith('kubefold/')) return checkProblems(yamlDocument, value as JsonObject)
@@ -80,7 +80,7 @@ function kindProblems(yamlDocument: YamlPart, value: unknown): readonly FileProb
 function documentProblems(yamlDocument: YamlPart): readonly FileProblem[] {
   const parsed = parseYaml(yamlDocument.text)
   if (!parsed.ok)
-    return [{ line: yamlDocument.firstLine - 1 + Math.max(1, parsed.problem.line), says: parsed.problem.message }]
+    return [{ line: yamlDocument.firstLine - 1 + Math.max(1, parsed.problem.line), message: parsed.problem.message }]
   return parsed.empty ? [] : kindProblems(yamlDocument, parsed.value)
 }
 

@@ -19,8 +19,8 @@ import { podStatusText } from '../../../engine/kinds/core/pod/table.ts'
 import { memoize } from '../../../engine/std/cache.ts'
 import { hasSorted, sortedKeys } from '../../../engine/std/sorted.ts'
 import { instantOf } from '../../../engine/std/time.ts'
-import { latestEventSummary } from './lately.ts'
-import { type MemberView, membersOf } from './members.ts'
+import { type MemberView, membersOf } from './etcd-members.ts'
+import { latestEventSummary } from './recent-changes.ts'
 
 /** A Pod's display state. Each has its own shape and colour. */
 export type PodDisplayState = 'waiting' | 'starting' | 'ready' | 'unready' | 'failing' | 'done' | 'leaving'
@@ -28,8 +28,8 @@ export type PodDisplayState = 'waiting' | 'starting' | 'ready' | 'unready' | 'fa
 export interface ContainerView {
   readonly name: string
   readonly image: string
-  readonly look: PodDisplayState
-  readonly says: string
+  readonly health: PodDisplayState
+  readonly status: string
   readonly restarts: number
 }
 
@@ -39,11 +39,11 @@ export interface PodView {
   readonly name: string
   readonly node: string
   readonly ip: string
-  readonly look: PodDisplayState
+  readonly health: PodDisplayState
   /** The STATUS column of `kubectl get pods`. */
-  readonly says: string
+  readonly status: string
   /** A summary of its latest Event, for a Pod that is starting or failing. */
-  readonly lately: string
+  readonly recentChange: string
   readonly ready: string
   readonly restarts: number
   readonly owner: string
@@ -66,15 +66,15 @@ export interface ReplicaSetView {
   readonly owner: string
   readonly revision: string
   readonly image: string
-  readonly wanted: number
-  readonly present: number
+  readonly desired: number
+  readonly current: number
   readonly ready: number
 }
 
 export interface DeploymentView {
   readonly key: string
   readonly name: string
-  readonly wanted: number
+  readonly desired: number
   readonly ready: number
   readonly updated: number
   readonly available: number
@@ -109,22 +109,22 @@ export interface ComponentView {
 export interface ActivityEntry {
   readonly revision: number
   readonly at: number
-  readonly who: string
-  readonly what: string
+  readonly actor: string
+  readonly change: string
   readonly resource: string
   readonly key: string
 }
 
 export interface Scene {
   readonly revision: number
-  readonly parts: readonly ComponentView[]
+  readonly components: readonly ComponentView[]
   readonly nodes: readonly NodeView[]
   readonly pods: readonly PodView[]
   readonly replicaSets: readonly ReplicaSetView[]
   readonly deployments: readonly DeploymentView[]
   readonly services: readonly ServiceView[]
   readonly ingresses: readonly IngressView[]
-  readonly happenings: readonly ActivityEntry[]
+  readonly activity: readonly ActivityEntry[]
   /** Present only if the control plane runs on simulated machines. */
   readonly members?: readonly MemberView[]
 }
@@ -149,7 +149,7 @@ function containerDisplayState({ ready, state, started }: ContainerStatus): read
 
 function containerView(status: ContainerStatus): ContainerView {
   const [look, statusText] = containerDisplayState(status)
-  return { name: status.name, image: status.image, look, says: statusText, restarts: status.restartCount }
+  return { name: status.name, image: status.image, health: look, status: statusText, restarts: status.restartCount }
 }
 
 function podDisplayState(pod: Pod, statusText: string): PodDisplayState {
@@ -173,9 +173,9 @@ function makePodView(pod: Pod): PodView {
     name: pod.metadata.name,
     node: pod.spec?.nodeName ?? '',
     ip: pod.status?.podIP ?? '',
-    look: podDisplayState(pod, statusText),
-    says: statusText,
-    lately: '',
+    health: podDisplayState(pod, statusText),
+    status: statusText,
+    recentChange: '',
     ready: `${main.filter(({ ready }) => ready).length}/${pod.spec?.containers?.length ?? 0}`,
     restarts: statuses.reduce((sum, { restartCount }) => sum + restartCount, 0),
     owner: ownerName(pod, 'ReplicaSet'),
@@ -191,8 +191,8 @@ function makeReplicaSetView(set: ReplicaSet): ReplicaSetView {
     owner: ownerName(set, 'Deployment'),
     revision: set.metadata.annotations?.['deployment.kubernetes.io/revision'] ?? '',
     image: set.spec?.template?.spec?.containers?.[0]?.image ?? '',
-    wanted: set.spec?.replicas ?? 0,
-    present: set.status?.replicas ?? 0,
+    desired: set.spec?.replicas ?? 0,
+    current: set.status?.replicas ?? 0,
     ready: set.status?.readyReplicas ?? 0,
   }
 }
@@ -200,7 +200,7 @@ function makeReplicaSetView(set: ReplicaSet): ReplicaSetView {
 const makeDeploymentView = (deployment: Deployment): DeploymentView => ({
   key: keyOf(deployment),
   name: deployment.metadata.name,
-  wanted: deployment.spec?.replicas ?? 0,
+  desired: deployment.spec?.replicas ?? 0,
   ready: deployment.status?.readyReplicas ?? 0,
   updated: deployment.status?.updatedReplicas ?? 0,
   available: deployment.status?.availableReplicas ?? 0,
@@ -213,7 +213,7 @@ const SETTLED: ReadonlySet<PodDisplayState> = new Set(['ready', 'done', 'leaving
 
 function podAt(store: Store, pod: Pod): PodView {
   const view = podView(pod)
-  return SETTLED.has(view.look) ? view : { ...view, lately: latestEventSummary(store, pod) }
+  return SETTLED.has(view.health) ? view : { ...view, recentChange: latestEventSummary(store, pod) }
 }
 
 const replicaSetView = memoize(makeReplicaSetView)
@@ -297,7 +297,7 @@ export function sceneOf(world: World, happenings: readonly ActivityEntry[]): Sce
   return {
     ...(members && { members }),
     revision: store.revision,
-    parts: componentsOf(world),
+    components: componentsOf(world),
     nodes: (listObjects(store, 'nodes') as readonly Node[]).map((node) => nodeView(node, world)),
     pods: (listObjects(store, 'pods') as readonly Pod[]).map((pod) => podAt(store, pod)),
     replicaSets: (listObjects(store, 'replicasets.apps') as readonly ReplicaSet[]).map(replicaSetView),
@@ -306,7 +306,7 @@ export function sceneOf(world: World, happenings: readonly ActivityEntry[]): Sce
       .filter((service) => !isKubernetesService(service))
       .map((service) => serviceView(service, store)),
     ingresses: (listObjects(store, 'ingresses.networking.k8s.io') as readonly Ingress[]).map(ingressView),
-    happenings,
+    activity: happenings,
   }
 }
 

@@ -75,7 +75,7 @@ describe('a session', () => {
   it('views the past without changing it, and branches from there', () => {
     const later = advance(enter(begin(), ['kubectl run one --image=nginx']), INITIAL_WORLD.now + 5000, never)
     const looking = seek(later, INITIAL_WORLD.now)
-    expect(hashWorld(looking.seen)).not.toBe(hashOf(later))
+    expect(hashWorld(looking.viewedWorld)).not.toBe(hashOf(later))
     expect(hashOf(looking)).toBe(hashOf(later))
     expect(branch(looking).history.world.now).toBe(INITIAL_WORLD.now)
   })
@@ -115,11 +115,11 @@ describe('a frame', () => {
 describe('completion', () => {
   it('knows commands, verbs, live names and files', () => {
     const { history } = advance(enter(begin(), ['kubectl run solo --image=nginx']), INITIAL_WORLD.now + 2000, never)
-    expect(complete(history.world, 'kubec').words).toEqual(['kubectl'])
-    expect(complete(history.world, 'kubectl descr').words).toEqual(['describe'])
-    expect(complete(history.world, 'kubectl get pod s').words).toEqual(['solo'])
-    expect(complete(history.world, 'kubectl apply -f gue').words).toEqual(['guestbook.yaml'])
-    expect(complete(history.world, 'cat web.yaml | gre').words).toEqual(['grep'])
+    expect(complete(history.world, 'kubec').candidates).toEqual(['kubectl'])
+    expect(complete(history.world, 'kubectl descr').candidates).toEqual(['describe'])
+    expect(complete(history.world, 'kubectl get pod s').candidates).toEqual(['solo'])
+    expect(complete(history.world, 'kubectl apply -f gue').candidates).toEqual(['guestbook.yaml'])
+    expect(complete(history.world, 'cat web.yaml | gre').candidates).toEqual(['grep'])
   })
 })
 

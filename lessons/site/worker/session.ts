@@ -32,8 +32,8 @@ export interface Session {
   /** Simulated milliseconds per real millisecond. Zero means paused. */
   readonly speed: number
   /** The past instant being viewed, if any. */
-  readonly looking: Millis | undefined
-  readonly seen: World
+  readonly viewedTime: Millis | undefined
+  readonly viewedWorld: World
   readonly settling: IdleWait | undefined
   /** Input lines queued until the terminal is ready. */
   readonly waiting: readonly string[]
@@ -45,8 +45,8 @@ export function newSession(history: History): Session {
   return {
     history,
     speed: 1,
-    looking: undefined,
-    seen: history.world,
+    viewedTime: undefined,
+    viewedWorld: history.world,
     settling: undefined,
     waiting: [],
     undone: [],
@@ -61,7 +61,7 @@ export const beginSession = (preset: string, seed: number, world: World): Sessio
 const withHistory = (session: Session, history: History): Session => ({
   ...session,
   history,
-  seen: session.looking === undefined ? history.world : session.seen,
+  viewedWorld: session.viewedTime === undefined ? history.world : session.viewedWorld,
 })
 
 const IDLE_PERIOD: Millis = seconds(10)
@@ -151,7 +151,7 @@ export function advanceUntilIdle(session: Session, shouldYield: () => boolean): 
 export const runUntilIdle = (session: Session): Session => {
   const { world } = session.history
   const settling = { revision: world.server.store.revision, since: world.now, limit: world.now + MAX_IDLE_WAIT }
-  return { ...session, settling, looking: undefined, seen: world }
+  return { ...session, settling, viewedTime: undefined, viewedWorld: world }
 }
 
 /** Processes the next fact, whenever it is due, and records its description. */
@@ -169,15 +169,16 @@ export const setSpeed = (session: Session, speed: number): Session => ({ ...sess
 /** Views a past instant, or the present if `at` is undefined or not in the past. */
 export function seek(session: Session, at: Millis | undefined): Session {
   const { history } = session
-  if (at === undefined || at >= history.world.now) return { ...session, looking: undefined, seen: history.world }
-  return { ...session, looking: at, seen: worldAt(history, at), settling: undefined }
+  if (at === undefined || at >= history.world.now)
+    return { ...session, viewedTime: undefined, viewedWorld: history.world }
+  return { ...session, viewedTime: at, viewedWorld: worldAt(history, at), settling: undefined }
 }
 
 const switchHistory = (session: Session, history: History): Session => ({
   ...session,
   history,
-  looking: undefined,
-  seen: history.world,
+  viewedTime: undefined,
+  viewedWorld: history.world,
   settling: undefined,
   waiting: [],
   stepped: undefined,
@@ -185,7 +186,7 @@ const switchHistory = (session: Session, history: History): Session => ({
 
 /** Continues from the instant being viewed. `redo` restores the abandoned future. */
 export function branch(session: Session): Session {
-  const { history, looking, undone } = session
+  const { history, viewedTime: looking, undone } = session
   return looking === undefined
     ? session
     : { ...switchHistory(session, branchAt(history, looking)), undone: [...undone, history] }

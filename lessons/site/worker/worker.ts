@@ -5,9 +5,9 @@
 import { openShared, readShared, sharedFrom } from '../../../engine/cluster/history.ts'
 import { hashWorld } from '../../../engine/cluster/save.ts'
 import type { World } from '../../../engine/cluster/world.ts'
-import { asked, initialWorldOf } from './beginnings.ts'
 import { frameOf, initialSentState, type SentState } from './frames.ts'
 import { fileIn, filesIn, pathOf } from './home.ts'
+import { initialWorldOf, queries } from './initial-world.ts'
 import { fetchPage, urlOfMissingPage } from './internet.ts'
 import { DESCRIPTIONS, fetchDescriptions } from './late-texts.ts'
 import type { Query, QueryResults, StageOrigin, WorkerCommand, WorkerMessage } from './messages.ts'
@@ -57,7 +57,7 @@ function sendFrame(includeScene = true): void {
   lastFrame = performance.now()
   if (frame.scene) lastScene = lastFrame
   session = { ...session, stepped: undefined }
-  post({ news: 'frame', frame })
+  post({ type: 'frame', frame })
 }
 
 function startSession(next: Session, beginning: World): void {
@@ -71,7 +71,7 @@ function startSession(next: Session, beginning: World): void {
 function begin({ preset, seed }: StageOrigin): void {
   const world = initialWorldOf(preset, seed)
   if (world) startSession(beginSession(preset, seed, world), world)
-  else post({ news: 'refused', why: 'no-such-cluster' })
+  else post({ type: 'refused', reason: 'no-such-cluster' })
 }
 
 /** Opens a shared or saved session. If that fails, starts from the fallback and reports why. */
@@ -83,43 +83,43 @@ function open(text: string, fallback: StageOrigin): void {
     return
   }
   begin(fallback)
-  post({ news: 'refused', why: typeof shared === 'string' ? shared : 'no-such-cluster' })
+  post({ type: 'refused', reason: typeof shared === 'string' ? shared : 'no-such-cluster' })
 }
 
 type Transition = {
-  [K in WorkerCommand['order']]?: (session: Session, command: Extract<WorkerCommand, { order: K }>) => Session
+  [K in WorkerCommand['type']]?: (session: Session, command: Extract<WorkerCommand, { type: K }>) => Session
 }
 
 const TRANSITIONS: Transition = {
   enter: (now, { lines }) => enter(now, lines),
   press: (now, command) => press(now, command.press),
   save: (now, { path, text }) => applyAction(now, { type: 'file/saved', terminal: TERMINAL, path: pathOf(path), text }),
-  happen: (now, { fact }) => applyAction(now, fact),
-  pace: (now, { speed }) => setSpeed(now, speed),
+  inject: (now, { fact }) => applyAction(now, fact),
+  setSpeed: (now, { speed }) => setSpeed(now, speed),
   step: stepOnce,
   settle: runUntilIdle,
-  look: (now, { at }) => seek(now, at),
+  seek: (now, { at }) => seek(now, at),
   branch,
   undo,
   redo,
 }
 
-const QUERY_HANDLERS: { [K in Query['asks']]: (now: Session, query: Extract<Query, { asks: K }>) => QueryResults[K] } =
+const QUERY_HANDLERS: { [K in Query['type']]: (now: Session, query: Extract<Query, { type: K }>) => QueryResults[K] } =
   {
-    completion: (now, { line }) => asked().complete(now.history.world, line),
-    inspection: ({ seen }, { resource, key, as }) => asked().inspect(seen, resource, key, as),
+    completion: (now, { line }) => queries().complete(now.history.world, line),
+    inspection: ({ viewedWorld: seen }, { resource, key, as }) => queries().inspect(seen, resource, key, as),
     link: ({ history }) => sharedFrom(history),
     hash: ({ history }) => hashWorld(history.world),
-    files: ({ seen }) => filesIn(seen),
-    file: ({ seen }, { path }) => fileIn(seen, path),
-    problems: (_now, { text }) => asked().problemsOf(text),
-    laws: ({ seen }) => asked().evaluateInvariants(seen),
-    grade: ({ history }, { exercise }) => asked().gradeExercise(exercise, initialWorld!, history.world),
+    files: ({ viewedWorld: seen }) => filesIn(seen),
+    file: ({ viewedWorld: seen }, { path }) => fileIn(seen, path),
+    problems: (_now, { text }) => queries().problemsOf(text),
+    invariants: ({ viewedWorld: seen }) => queries().evaluateInvariants(seen),
+    grade: ({ history }, { exercise }) => queries().gradeExercise(exercise, initialWorld!, history.world),
   }
 
 function handleQuery(now: Session, id: number, query: Query): void {
-  const handler = QUERY_HANDLERS[query.asks] as (now: Session, query: Query) => QueryResults[keyof QueryResults]
-  post({ news: 'answer', id, answer: handler(now, query) })
+  const handler = QUERY_HANDLERS[query.type] as (now: Session, query: Query) => QueryResults[keyof QueryResults]
+  post({ type: 'answer', id, result: handler(now, query) })
 }
 
 function setSuspended(pausing: boolean): void {
@@ -128,7 +128,7 @@ function setSuspended(pausing: boolean): void {
 }
 
 function applyTransition(command: WorkerCommand): void {
-  const transition = TRANSITIONS[command.order] as ((now: Session, command: WorkerCommand) => Session) | undefined
+  const transition = TRANSITIONS[command.type] as ((now: Session, command: WorkerCommand) => Session) | undefined
   if (!session || !transition) return
   session = transition(session, command)
   // Guarded separately, so that the action is not repeated if rendering needs a module that is not loaded.
@@ -136,11 +136,11 @@ function applyTransition(command: WorkerCommand): void {
 }
 
 function handleCommand(command: WorkerCommand): void {
-  if (command.order === 'begin') begin(command.beginning)
-  else if (command.order === 'open') open(command.text, command.beginning)
-  else if (command.order === 'rest') setSuspended(command.resting)
-  else if (command.order !== 'ask') applyTransition(command)
-  else if (session) handleQuery(session, command.id, command.question)
+  if (command.type === 'start') begin(command.origin)
+  else if (command.type === 'open') open(command.text, command.origin)
+  else if (command.type === 'suspend') setSuspended(command.isSuspended)
+  else if (command.type !== 'query') applyTransition(command)
+  else if (session) handleQuery(session, command.id, command.query)
 }
 
 /** The response is recorded in the history, so that a share link replays without network access. */
@@ -154,15 +154,15 @@ async function load(part: string): Promise<void> {
   const url = urlOfMissingPage(part)
   if (url !== undefined) await recordFetchedPage(url)
   else if (part !== DESCRIPTIONS) await loadPart(part)
-  else if (!(await fetchDescriptions())) post({ news: 'refused', why: 'no-texts' })
+  else if (!(await fetchDescriptions())) post({ type: 'refused', reason: 'no-texts' })
 }
 
 /** Reports errors to the page, which keeps the user's actions and offers recovery. */
 function guarded(work: () => void, id?: number): void {
   withParts(work, load, (error) => {
     post({
-      news: 'crashed',
-      says: error instanceof Error ? error.message : String(error),
+      type: 'crashed',
+      message: error instanceof Error ? error.message : String(error),
       ...(id !== undefined && { id }),
     })
     if (id === undefined) session = undefined
@@ -170,7 +170,7 @@ function guarded(work: () => void, id?: number): void {
 }
 
 addEventListener('message', ({ data }: MessageEvent<WorkerCommand>) => {
-  guarded(() => handleCommand(data), data.order === 'ask' ? data.id : undefined)
+  guarded(() => handleCommand(data), data.type === 'query' ? data.id : undefined)
 })
 
 /** Advances the world to match real time, for at most one slice. */
@@ -178,7 +178,7 @@ function catchUp(now: Session, realNow: number): Session {
   const end = performance.now() + SLICE_MILLIS
   const shouldYield = () => performance.now() >= end
   if (now.settling) return advanceUntilIdle(now, shouldYield)
-  if (now.speed === 0 || now.looking !== undefined) return now
+  if (now.speed === 0 || now.viewedTime !== undefined) return now
   const lag = Math.min(realNow - lastCatchUp, MAX_CATCH_UP_MILLIS)
   const target = Math.floor(now.history.world.now + lag * now.speed)
   return advance(now, target, shouldYield)
@@ -200,4 +200,4 @@ function runSlice(): void {
 guarded(runSlice)
 
 // Preloads the modules that the first command needs, without delaying the first frame.
-for (const part of ['person', 'asked']) loadPart(part).catch(() => undefined)
+for (const part of ['person', 'queries']) loadPart(part).catch(() => undefined)

@@ -43,7 +43,7 @@ async function gradeOpenQuestion({ open, found }: ExamRun, isReloaded: boolean):
   if (isReloaded) await whenClusterLoaded()
   const { frame, crashed } = getState()
   if (!frame || crashed !== undefined) return found[open]
-  return frame.undoable ? queryWorker({ asks: 'grade', exercise: open }).catch(() => found[open]) : undefined
+  return frame.undoable ? queryWorker({ type: 'grade', exercise: open }).catch(() => found[open]) : undefined
 }
 
 function saveResult({ id, pass, questions }: Exam, run: ExamRun): void {
@@ -94,7 +94,7 @@ function useClock(run: ExamRun, isLeaving: boolean, end: () => void): number {
 const ANNOUNCED_MINUTES: readonly number[] = [60, 30, 10, 5, 1]
 
 /** Screen readers announce the time only at certain minutes. */
-function Clock({ left: remaining, say }: { readonly left: number; readonly say: Translate }) {
+function Clock({ left: remaining, strings }: { readonly left: number; readonly strings: Translate }) {
   const minutes = Math.ceil(remaining / 60_000)
   return (
     <>
@@ -102,12 +102,12 @@ function Clock({ left: remaining, say }: { readonly left: number; readonly say: 
         class={`exam-clock${minutes <= 10 ? ' late' : ''}`}
         role="timer"
         aria-live="off"
-        aria-label={say('timeLeft')}
+        aria-label={strings('timeLeft')}
       >
         {formatTime(remaining)}
       </span>
       <span class="visually-hidden" role="status">
-        {ANNOUNCED_MINUTES.includes(minutes) ? say('minutesLeft', { minutes }) : ''}
+        {ANNOUNCED_MINUTES.includes(minutes) ? strings('minutesLeft', { minutes }) : ''}
       </span>
     </>
   )
@@ -119,24 +119,24 @@ interface EndProps {
   readonly left: number
   readonly end: () => void
   readonly disabled: boolean
-  readonly say: Translate
+  readonly strings: Translate
 }
 
-function EndExamButton({ run, questions, left: remaining, end, disabled, say }: EndProps) {
+function EndExamButton({ run, questions, left: remaining, end, disabled, strings }: EndProps) {
   const dialog = useRef<HTMLDialogElement>(null)
   const facts = { time: formatTime(remaining), unseen: questions - run.seen.length, flagged: run.flagged.length }
   return (
     <>
       <button type="button" disabled={disabled} onClick={() => dialog.current?.showModal()}>
-        {say('end')}
+        {strings('end')}
       </button>
-      <dialog ref={dialog} class="help exam-end" aria-label={say('endAsked')}>
-        <strong>{say('endAsked')}</strong>
-        <p>{say('endHelp', facts)}</p>
+      <dialog ref={dialog} class="help exam-end" aria-label={strings('endAsked')}>
+        <strong>{strings('endAsked')}</strong>
+        <p>{strings('endHelp', facts)}</p>
         <form method="dialog">
-          <button type="submit">{say('stay')}</button>
+          <button type="submit">{strings('stay')}</button>
           <button type="submit" class="main" onClick={end}>
-            {say('endNow')}
+            {strings('endNow')}
           </button>
         </form>
       </dialog>
@@ -149,19 +149,19 @@ interface ListProps {
   readonly run: ExamRun
   readonly go: (id: string) => void
   readonly disabled: boolean
-  readonly say: Translate
+  readonly strings: Translate
 }
 
-function QuestionList({ questions, run, go, disabled, say }: ListProps) {
+function QuestionList({ questions, run, go, disabled, strings }: ListProps) {
   const stateOf = (id: string) => ({ isSeen: run.seen.includes(id), isFlagged: run.flagged.includes(id) })
   return (
-    <nav class="question-list" aria-label={say('questions')}>
+    <nav class="question-list" aria-label={strings('questions')}>
       {questions.map(({ id }, at) => {
         const { isSeen, isFlagged } = stateOf(id)
-        const words = [
-          say('place', { place: at + 1, questions: questions.length }),
-          ...(isSeen ? [say('isSeen')] : []),
-          ...(isFlagged ? [say('isFlagged')] : []),
+        const labels = [
+          strings('place', { place: at + 1, questions: questions.length }),
+          ...(isSeen ? [strings('isSeen')] : []),
+          ...(isFlagged ? [strings('isFlagged')] : []),
         ]
         return (
           <button
@@ -169,8 +169,8 @@ function QuestionList({ questions, run, go, disabled, say }: ListProps) {
             type="button"
             class={`${isSeen ? 'seen' : ''}${isFlagged ? ' flagged' : ''}`}
             aria-current={id === run.open ? 'step' : undefined}
-            aria-label={words.join(', ')}
-            title={words.join(', ')}
+            aria-label={labels.join(', ')}
+            title={labels.join(', ')}
             onClick={() => go(id)}
             disabled={disabled}
           >
@@ -187,19 +187,19 @@ function QuestionText({
   question,
   place,
   exam,
-  say,
+  strings,
 }: {
   question: Question
   place: number
   exam: Exam
-  say: Translate
+  strings: Translate
 }) {
   const title = useRef<HTMLHeadingElement>(null)
   useEffect(() => title.current?.focus(), [question.id])
   const { prose, points } = question
   return (
     <>
-      <p class="lesson-line">{say('worth', { place, questions: exam.questions.length, points })}</p>
+      <p class="lesson-line">{strings('worth', { place, questions: exam.questions.length, points })}</p>
       <h2 ref={title} tabIndex={-1}>
         {prose.title}
       </h2>
@@ -210,7 +210,7 @@ function QuestionText({
             task={task}
             state={undefined}
             says={undefined}
-            words={STRINGS[exam.language]}
+            strings={STRINGS[exam.language]}
           />
         ))}
       </ol>
@@ -218,12 +218,12 @@ function QuestionText({
   )
 }
 
-const Paused = ({ change, say }: Pick<ExamProps, 'change' | 'say'>) => (
+const Paused = ({ change, strings }: Pick<ExamProps, 'change' | 'strings'>) => (
   <div class="exam-pause">
-    <h2>{say('paused')}</h2>
-    <p>{say('pausedHelp')}</p>
+    <h2>{strings('paused')}</h2>
+    <p>{strings('pausedHelp')}</p>
     <button type="button" class="main" onClick={() => change(resume)}>
-      {say('goOn')}
+      {strings('goOn')}
     </button>
   </div>
 )
@@ -235,7 +235,7 @@ interface OpenProps extends ExamProps {
 }
 
 /** The current question and its cluster. */
-function OpenQuestion({ exam, run, change, say, questions, go, isLeaving }: OpenProps) {
+function OpenQuestion({ exam, run, change, strings, questions, go, isLeaving }: OpenProps) {
   const at = questions.findIndex(({ id }) => id === run.open)
   const step = (by: number) => {
     const other = questions[at + by]
@@ -244,17 +244,17 @@ function OpenQuestion({ exam, run, change, say, questions, go, isLeaving }: Open
   return (
     <>
       <div class="prose">
-        <QuestionList questions={questions} run={run} go={go} disabled={isLeaving} say={say} />
-        <QuestionText question={questions[at]!} place={at + 1} exam={exam} say={say} />
+        <QuestionList questions={questions} run={run} go={go} disabled={isLeaving} strings={strings} />
+        <QuestionText question={questions[at]!} place={at + 1} exam={exam} strings={strings} />
         <footer class="question-steps">
           <button type="button" {...step(-1)}>
-            ← {say('previous')}
+            ← {strings('previous')}
           </button>
           <button type="button" aria-pressed={run.flagged.includes(run.open)} onClick={() => change(toggleFlag)}>
-            ⚑ {say('flag')}
+            ⚑ {strings('flag')}
           </button>
           <button type="button" {...step(1)}>
-            {say('next')} →
+            {strings('next')} →
           </button>
         </footer>
       </div>
@@ -263,8 +263,8 @@ function OpenQuestion({ exam, run, change, say, questions, go, isLeaving }: Open
   )
 }
 
-export function ExamSitting(props: ExamProps) {
-  const { exam, run, say } = props
+export function ExamAttempt(props: ExamProps) {
+  const { exam, run, strings } = props
   const { isLeaving, leave } = useLeaveQuestion(props)
   const stop = (now: ExamRun) => pause(now, remainingTime(now))
   const end = () => void leave((now) => ({ ...stop(now), over: true }))
@@ -278,10 +278,10 @@ export function ExamSitting(props: ExamProps) {
   return (
     <div class={`exam-room not-content${isPaused(run) ? '' : ' lesson-page'}`} aria-busy={isLeaving}>
       <header class="exam-bar">
-        <Clock left={remaining} say={say} />
+        <Clock left={remaining} strings={strings} />
         {!isPaused(run) && (
           <button type="button" disabled={isLeaving} onClick={() => void leave(stop)}>
-            {say('pause')}
+            {strings('pause')}
           </button>
         )}
         <EndExamButton
@@ -290,7 +290,7 @@ export function ExamSitting(props: ExamProps) {
           left={remaining}
           end={end}
           disabled={isLeaving}
-          say={say}
+          strings={strings}
         />
       </header>
       {isPaused(run) ? <Paused {...props} /> : <OpenQuestion {...props} {...{ questions, go, isLeaving }} />}

@@ -8,7 +8,7 @@ import { type Exercises, exercisesFrom, exerciseWorld, type Graded, grade } from
 
 export { complete } from './complete.ts'
 export { inspect } from './inspect.ts'
-export { evaluateInvariants } from './laws.ts'
+export { evaluateInvariants } from './invariants.ts'
 export { problemsOf } from './problems.ts'
 
 /** The exercises of lessons, excluding exams. */

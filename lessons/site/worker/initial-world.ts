@@ -3,7 +3,7 @@ import { presetWorld } from '../../../engine/cluster/presets/presets.ts'
 import type { World } from '../../../engine/cluster/world.ts'
 import { part } from '../../../engine/std/part.ts'
 
-export const asked = part<typeof import('./asked.ts')>('asked')
+export const queries = part<typeof import('./queries.ts')>('queries')
 
 const EXERCISE_PREFIX = 'exercise:'
 
@@ -12,5 +12,5 @@ export const presetOfExercise = (id: string): string => EXERCISE_PREFIX + id
 /** Undefined if the preset does not exist. */
 export const initialWorldOf = (preset: string, seed: number): World | undefined =>
   preset.startsWith(EXERCISE_PREFIX)
-    ? asked().createExerciseWorld(preset.slice(EXERCISE_PREFIX.length), seed)
+    ? queries().createExerciseWorld(preset.slice(EXERCISE_PREFIX.length), seed)
     : presetWorld(preset, seed)

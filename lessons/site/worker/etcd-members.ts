@@ -18,7 +18,7 @@ export interface MemberView {
   readonly name: string
   readonly role: MemberRole
   readonly term: number
-  readonly hears: readonly string[]
+  readonly reachable: readonly string[]
   readonly entries: readonly EntryView[]
 }
 
@@ -47,7 +47,7 @@ export function membersOf(world: World): readonly MemberView[] | undefined {
     name: member.name,
     role: roleOf(world, member),
     term: member.term,
-    hears: members.map(({ name }) => name).filter((name) => canReach(member.name, name)),
+    reachable: members.map(({ name }) => name).filter((name) => canReach(member.name, name)),
     entries: indexes.map((index) => ({
       index,
       term: getSorted(member.log.entries, index)?.term,

@@ -26,7 +26,7 @@ export const withoutSystem = (scene: Scene): Scene => ({
   replicaSets: scene.replicaSets.filter((set) => !isSystem(set)),
   services: scene.services.filter((service) => !isSystem(service)),
   ingresses: scene.ingresses.filter((ingress) => !isSystem(ingress)),
-  happenings: scene.happenings.filter((entry) => !isSystem(entry)),
+  activity: scene.activity.filter((entry) => !isSystem(entry)),
 })
 
 /** The scene, without system objects unless they are enabled. */

@@ -1,9 +1,9 @@
 /** The icon for a Pod's state. Each state has its own shape, so that it does not rely on colour alone. */
 import type { PodDisplayState } from '../worker/scene.ts'
 
-interface SignProps {
+interface StatusIconProps {
   /** Undefined for a desired Pod that does not exist yet. */
-  readonly look: PodDisplayState | undefined
+  readonly health: PodDisplayState | undefined
   readonly x: number
   readonly y: number
   /** Half of the icon's width. */
@@ -13,8 +13,8 @@ interface SignProps {
 const triangle = (r: number): string => `M0 ${-r}L${r * 1.1} ${r * 0.9}H${-r * 1.1}z`
 const cross = (r: number): string => `M${-r} ${-r}L${r} ${r}M${r} ${-r}L${-r} ${r}`
 
-function shape(look: PodDisplayState | undefined, r: number) {
-  switch (look) {
+function shape(health: PodDisplayState | undefined, r: number) {
+  switch (health) {
     case 'ready':
       return <circle r={r} class="fill" />
     case 'unready':
@@ -40,8 +40,8 @@ function shape(look: PodDisplayState | undefined, r: number) {
   }
 }
 
-export const Sign = ({ look, x, y, size }: SignProps) => (
-  <g transform={`translate(${x} ${y})`} class={`sign ${look ?? 'missing'}`}>
-    {shape(look, size)}
+export const StatusIcon({ health, x, y, size }: StatusIconProps) => (
+  <g transform={`translate(${x} ${y})`} class={`sign ${health ?? 'missing'}`}>
+    {shape(health, size)}
   </g>
 )

@@ -10,10 +10,10 @@ import type { World } from '../../../engine/cluster/world.ts'
 import { listObjects } from '../../../engine/etcd/store.ts'
 
 export interface Invariant {
-  readonly sentence: string
+  readonly description: string
   readonly because: string
   readonly kind: 'always' | 'eventually'
-  readonly broken: readonly Violation[]
+  readonly violations: readonly Violation[]
 }
 
 const objectName = (kind: string, namespace: string | undefined, name: string): string =>
@@ -35,7 +35,14 @@ export function evaluateInvariants(world: World): readonly Invariant[] {
     const broken = violationsOf(property, world)
     const kind = 'always' in property ? ('always' as const) : ('eventually' as const)
     return broken
-      ? [{ sentence: descriptionOfProperty(property), because: property.because, kind, broken: broken.slice(0, 5) }]
+      ? [
+          {
+            description: descriptionOfProperty(property),
+            because: property.because,
+            kind,
+            violations: broken.slice(0, 5),
+          },
+        ]
       : []
   })
 }

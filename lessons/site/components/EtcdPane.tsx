@@ -3,8 +3,8 @@
  * uncommitted entries have a different border.
  */
 import type { StringKey, Strings } from '../page/strings.ts'
-import { useScene } from '../page/use-shown.ts'
-import type { EntryView, MemberRole, MemberView } from '../worker/members.ts'
+import { useScene } from '../page/use-ui-state.ts'
+import type { EntryView, MemberRole, MemberView } from '../worker/etcd-members.ts'
 
 const WIDTH = 300
 const HEIGHT = 170
@@ -22,7 +22,7 @@ function Ring({ members }: { readonly members: readonly MemberView[] }) {
     <svg class="member-ring" viewBox={`0 0 ${WIDTH} ${HEIGHT}`} aria-hidden="true">
       {positioned.flatMap((one, at) =>
         positioned.slice(at + 1).map((other) => {
-          const isConnected = one.member.hears.includes(other.member.name)
+          const isConnected = one.member.reachable.includes(other.member.name)
           const name = `${one.member.name} ${other.member.name}`
           return (
             <line key={name} x1={one.x} y1={one.y} x2={other.x} y2={other.y} class={isConnected ? 'whole' : 'cut'} />
@@ -42,10 +42,10 @@ function Ring({ members }: { readonly members: readonly MemberView[] }) {
 }
 
 const ROLES: Readonly<Record<MemberRole, StringKey>> = {
-  leads: 'memberLeads',
-  follows: 'memberFollows',
-  asks: 'memberAsks',
-  learns: 'memberLearns',
+  leads: 'leader',
+  follows: 'follower',
+  asks: 'candidate',
+  learns: 'learner',
   off: 'memberOff',
 }
 
@@ -53,35 +53,35 @@ const ROLES: Readonly<Record<MemberRole, StringKey>> = {
 const entryClass = ({ term, committed }: EntryView): string =>
   term === undefined ? 'none' : `term-${term % 6}${committed ? ' agreed' : ''}`
 
-function Row({ member, words }: { readonly member: MemberView; readonly words: Strings }) {
+function Row({ member, strings }: { readonly member: MemberView; readonly strings: Strings }) {
   return (
     <tr class={member.role}>
       <th scope="row">{member.name}</th>
-      <td>{words[ROLES[member.role]]}</td>
+      <td>{strings[ROLES[member.role]]}</td>
       <td>{member.term}</td>
       {member.entries.map((entry) => (
         <td key={entry.index} class={`entry ${entryClass(entry)}`}>
           {entry.term}
-          {entry.term !== undefined && !entry.committed && <span class="visually-hidden">, {words.notAgreed}</span>}
+          {entry.term !== undefined && !entry.committed && <span class="visually-hidden">, {strings.uncommitted}</span>}
         </td>
       ))}
     </tr>
   )
 }
 
-export function MembersPane({ words }: { readonly words: Strings }) {
+export function EtcdPane({ strings }: { readonly strings: Strings }) {
   const members = useScene()?.members
-  if (!members) return <p class="opening">{words.opening}</p>
+  if (!members) return <p class="opening">{strings.opening}</p>
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must be reachable by keyboard
-    <section class="members" aria-label={words.members} tabIndex={0}>
+    <section class="members" aria-label={strings.members} tabIndex={0}>
       <Ring members={members} />
       <table>
         <thead>
           <tr>
-            <th scope="col">{words.name}</th>
-            <th scope="col">{words.status}</th>
-            <th scope="col">{words.term}</th>
+            <th scope="col">{strings.name}</th>
+            <th scope="col">{strings.status}</th>
+            <th scope="col">{strings.term}</th>
             {members[0]!.entries.map(({ index }) => (
               <th key={index} scope="col" class="index">
                 {index}
@@ -91,11 +91,11 @@ export function MembersPane({ words }: { readonly words: Strings }) {
         </thead>
         <tbody>
           {members.map((member) => (
-            <Row key={member.name} member={member} words={words} />
+            <Row key={member.name} member={member} strings={strings} />
           ))}
         </tbody>
       </table>
-      <p>{words.membersLegend}</p>
+      <p>{strings.membersLegend}</p>
     </section>
   )
 }

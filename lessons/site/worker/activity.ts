@@ -32,7 +32,7 @@ function describePodChange(before: Pod, after: Pod): string | undefined {
   if (!before.metadata.deletionTimestamp && after.metadata.deletionTimestamp) return 'is asked to stop'
   if (!before.spec?.nodeName && after.spec?.nodeName) return `is bound to ${after.spec.nodeName}`
   const [was, is] = [podView(before), podView(after)]
-  if (was.says !== is.says) return `${was.says} → ${is.says}`
+  if (was.status !== is.status) return `${was.status} → ${is.status}`
   return was.ready === is.ready ? undefined : `${is.ready} ready`
 }
 
@@ -84,7 +84,7 @@ function entryForEvent({ revision, before, after }: LoggedChange): UntimedEntry 
   if (!after || about.kind !== 'Pod' || REDUNDANT_REASONS.has(reason) || (before && REPEATED.test(reason)))
     return undefined
   const key = `${about.namespace}/${about.name}`
-  return { revision, who, what: `Pod ${shortKey(key)}: ${message}`, resource: 'pods', key }
+  return { revision, actor: who, change: `Pod ${shortKey(key)}: ${message}`, resource: 'pods', key }
 }
 
 const shortKey = (key: string): string => (key.startsWith('default/') ? key.slice('default/'.length) : key)
@@ -97,7 +97,7 @@ function entryForChange(change: LoggedChange): UntimedEntry | undefined {
   if (described === undefined) return undefined
   const { kind } = (after ?? before) as KubeObject
   const who = isBinding(change) ? 'kube-scheduler' : writerOf(change)
-  return { revision, who, what: `${kind} ${shortKey(key)} ${described}`, resource, key }
+  return { revision, actor: who, change: `${kind} ${shortKey(key)} ${described}`, resource, key }
 }
 
 /** Changes have no timestamp, so this uses the object's latest one, accurate to a second. */

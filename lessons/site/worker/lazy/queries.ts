@@ -1,5 +1,5 @@
 /** Registers the worker's on-demand features. */
 import { registerPart } from '../../../../engine/std/part.ts'
-import * as asked from '../asked.ts'
+import * as queries from '../queries.ts'
 
-registerPart('asked', asked)
+registerPart('queries', queries)

@@ -1,0 +1,147 @@
+/** The cluster map as tables, for screen readers and small screens. */
+
+import { type Selection, select } from '../page/connection.ts'
+import type { Strings } from '../page/strings.ts'
+import { useScene } from '../page/use-ui-state.ts'
+import type { NodeView, Scene, ServiceView } from '../worker/scene.ts'
+import { POD_STATE_LABELS } from './MapNodes.tsx'
+
+interface Row {
+  readonly selected: Selection
+  readonly cells: readonly (string | number)[]
+}
+
+interface TableData {
+  readonly title: string
+  readonly columns: readonly string[]
+  readonly rows: readonly Row[]
+}
+
+const shortKey = (key: string): string => (key.startsWith('default/') ? key.slice(8) : key)
+
+const formatList = (names: readonly string[], strings: Strings): string => names.join(', ') || strings.none
+
+const nodeState = ({ powered, ready, cordoned }: NodeView, strings: Strings): string => {
+  if (!powered) return strings.powerOff
+  if (!ready) return strings.notReady
+  return cordoned ? strings.cordoned : strings.podReady
+}
+
+/** One row per object, with its name in the first cell. */
+function sheet<T extends { readonly key: string }>(
+  title: string,
+  resource: string,
+  columns: readonly string[],
+  objects: readonly T[],
+  cellsOf: (object: T) => Row['cells'],
+): TableData {
+  const rows = objects.map((object) => {
+    const { key } = object
+    return { selected: { resource, key }, cells: [shortKey(key), ...cellsOf(object)] }
+  })
+  return { title, columns, rows }
+}
+
+const workloadTables = ({ deployments, replicaSets, pods }: Scene, strings: Strings): readonly TableData[] => [
+  sheet(
+    strings.deployments,
+    'deployments.apps',
+    [strings.name, strings.ready],
+    deployments,
+    ({ ready, desired: wanted }) => [`${ready}/${wanted}`],
+  ),
+  sheet(
+    strings.replicaSets,
+    'replicasets.apps',
+    [strings.name, strings.ready, strings.owner],
+    replicaSets,
+    ({ ready, desired: wanted, owner }) => [`${ready}/${wanted}`, owner || strings.none],
+  ),
+  sheet(
+    strings.pods,
+    'pods',
+    [strings.name, strings.ready, strings.status, strings.restarts, strings.node, strings.address],
+    pods,
+    ({ ready, status: says, health: look, restarts, node, ip }) => [
+      ready,
+      `${says} (${strings[POD_STATE_LABELS[look]]})`,
+      restarts,
+      node || strings.none,
+      ip || strings.none,
+    ],
+  ),
+]
+
+const readyPods = ({ endpoints }: ServiceView): readonly string[] =>
+  endpoints.filter(({ ready }) => ready).map(({ pod }) => shortKey(pod))
+
+const networkTables = ({ ingresses, services }: Scene, strings: Strings): readonly TableData[] => [
+  sheet(
+    strings.ingresses,
+    'ingresses.networking.k8s.io',
+    [strings.name, strings.hosts, strings.services],
+    ingresses,
+    (ingress) => [formatList(ingress.hosts, strings), formatList(ingress.services.map(shortKey), strings)],
+  ),
+  sheet(
+    strings.services,
+    'services',
+    [strings.name, strings.type, strings.address, strings.ports, strings.endpoints],
+    services,
+    (service) => [service.type, service.address, service.ports, formatList(readyPods(service), strings)],
+  ),
+]
+
+function tablesOf(scene: Scene, strings: Strings): readonly TableData[] {
+  const nodes = scene.nodes.map((node) => ({ ...node, key: node.name }))
+  const nodeTable = sheet(strings.nodes, 'nodes', [strings.name, strings.status, strings.address], nodes, (node) => [
+    nodeState(node, strings),
+    node.address,
+  ])
+  return [nodeTable, ...workloadTables(scene, strings), ...networkTables(scene, strings)]
+}
+
+function SheetTable({ table: sheet }: { readonly table: TableData }) {
+  return (
+    <table>
+      <caption>{sheet.title}</caption>
+      <thead>
+        <tr>
+          {sheet.columns.map((column) => (
+            <th key={column} scope="col">
+              {column}
+            </th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>
+        {sheet.rows.map(({ selected, cells: [name, ...cells] }) => (
+          <tr key={selected.key}>
+            <th scope="row">
+              <button type="button" class="plain" onClick={() => select(selected)}>
+                {name}
+              </button>
+            </th>
+            {cells.map((cell, at) => (
+              <td key={sheet.columns[at + 1]}>{cell}</td>
+            ))}
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  )
+}
+
+export function ClusterTables({ strings }: { readonly strings: Strings }) {
+  const scene = useScene()
+  if (!scene) return <p class="opening">{strings.opening}</p>
+  const tables = tablesOf(scene, strings).filter(({ rows }) => rows.length > 0)
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: a region that scrolls must be reachable by keyboard
+    <section class="tables" aria-label={strings.table} tabIndex={0}>
+      {tables.map((sheet) => (
+        <SheetTable key={sheet.title} table={sheet} />
+      ))}
+    </section>
+  )
+}
