@@ -4,9 +4,11 @@
  *
  * For a longer search: OPTIMIZATIONS_SEED=7 OPTIMIZATIONS_RUNS=50 vitest run tests/world/optimizations.test.ts
  */
+
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { nextEvents, type Watch } from '../../engine/apiserver/watch.ts'
+import { materializedServer } from '../../engine/cluster/control-plane/etcd-registry.ts'
 import { presetWorld } from '../../engine/cluster/presets/presets.ts'
 import { act, runUntil } from '../../engine/cluster/run.ts'
 import { newTerminal } from '../../engine/cluster/terminal/terminal.ts'
@@ -41,11 +43,13 @@ function watchEventsSince(world: World, revision: number): readonly object[] {
   )
 }
 
-/** What watches on all resources receive when they start. */
-const initialObjects = (world: World): readonly object[] =>
-  [...sortedKeys(storeOf(world).collections), 'events'].flatMap(
-    (resource) => nextEvents({ ...watchFrom(resource, 0), tellsExisting: true }, storeOf(world), world.now)[1],
+/** What watches on all resources receive when they start. Starting them creates the lazy bootstrap objects. */
+function initialObjects(world: World): readonly object[] {
+  const { store } = materializedServer(world)
+  return [...sortedKeys(store.collections), 'events'].flatMap(
+    (resource) => nextEvents({ ...watchFrom(resource, 0), tellsExisting: true }, store, world.now)[1],
   )
+}
 
 function perform(world: World, action: Action): World {
   if (typeof action !== 'string') return act(world, action)
