@@ -7,7 +7,7 @@ import { tryFastPath } from './fast-path.ts'
 import { PIPELINES, runPipeline } from './pipelines.ts'
 import type { ObjectList, Request, Response } from './request.ts'
 import type { RequestContext } from './request-context.ts'
-import { type Resource, resourceIn, servedIn } from './resources.ts'
+import { type Resource, resourceIn, servedIn, withConversion } from './resources.ts'
 import { type ApiServer, incrementNameCounter, type ServerContext, withStore } from './server.ts'
 import { methodNotAllowed, noSuchResource } from './status-errors.ts'
 import { handlerPipelineFor } from './subresources/registry.ts'
@@ -72,8 +72,9 @@ function commitWrite(server: ApiServer, exchange: RequestContext): ApiServer {
 
 /** Serves a request without first creating the bootstrap objects that it may read. */
 export function dispatch(server: ApiServer, request: Request, at: ServerContext): readonly [ApiServer, Response] {
-  const resource = resourceIn(server.store, request.resource, request.version)
-  if (!resource) return [server, errorResponse(noSuchResource())]
+  const found = resourceIn(server.store, request.resource, request.version)
+  if (!found) return [server, errorResponse(noSuchResource())]
+  const resource = at.conversion ? withConversion(found, at.conversion) : found
   const answer =
     request.trusted && !server.isGuarded && optimizationsEnabled() && tryFastPath(server, request, resource, at)
   if (answer) return answer

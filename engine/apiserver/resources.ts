@@ -12,6 +12,7 @@ import {
   discovered,
   ownedShapeOf,
 } from '../api/custom/custom-resources.ts'
+import { type Convert, conversionHooks } from '../api/custom/strategy.ts'
 import type { AnyStrategy } from '../api/kind.ts'
 import type { KubeObject, ResourceName } from '../api/object.ts'
 import type { ServedKind } from '../api/schema.ts'
@@ -100,6 +101,17 @@ export function resourceIn(store: Store, name: ResourceName, version?: string): 
   if (builtIn) return builtIn
   const definition = getObject(store, CRD_RESOURCE, name)
   return definition && definedResource(definition, version)
+}
+
+export interface WebhookConversion {
+  readonly definition: CustomResourceDefinition
+  readonly convert: Convert
+}
+
+/** The resource with a strategy that converts through the webhook, if the webhook belongs to it. */
+export function withConversion(resource: Resource, { definition, convert }: WebhookConversion): Resource {
+  if (resource.name !== definition.metadata.name) return resource
+  return { ...resource, strategy: { ...resource.strategy, ...conversionHooks(definition, resource.stored, convert) } }
 }
 
 /** All served kinds and versions, as listed by discovery. */

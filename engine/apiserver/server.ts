@@ -13,7 +13,7 @@ import type { Millis } from '../std/time.ts'
 import type { AuditAndEncryptionState } from './audit-and-encryption.ts'
 import type { HttpRequest } from './http/message.ts'
 import type { User } from './request.ts'
-import { storedName } from './resources.ts'
+import { storedName, type WebhookConversion } from './resources.ts'
 
 /** Tracks the bootstrap objects, which are created on first access. See bootstrap/. */
 export interface Bootstrap {
@@ -66,6 +66,8 @@ export interface ServerContext extends At {
   readonly behind?: (request: AggregatedRequest | ComponentRequest) => AggregatedResponse
   /** Whether a control plane component is running. */
   readonly runs?: (program: string) => boolean
+  /** The conversion webhook of the custom resource that the request addresses. */
+  readonly conversion?: WebhookConversion
   /** Adds fields that are computed on read. Not applied to trusted requests. */
   readonly present?: (resource: ResourceName, object: KubeObject) => KubeObject
 }

@@ -17,15 +17,20 @@ import { evaluateCelRules } from './cel-rules.ts'
 import { coerceToSchema, schemaOf } from './coerce.ts'
 import { customColumns, selectableFields } from './columns.ts'
 import { hasCondition } from './conditions.ts'
-import { type Convert, convertWithWebhook } from './conversion-hook.ts'
 import type { OldValue } from './correlate.ts'
 import { validateEmbeddedResources, validateListSetsAndMaps } from './invariants.ts'
 import { pruneUnknownFields } from './prune.ts'
 import { validateScalePaths } from './scale.ts'
-import { isJsonMap, type Schema } from './structural.ts'
+import { isJsonMap, type JsonMap, type Schema } from './structural.ts'
 import { validateAgainstSchema } from './validate-schema.ts'
 
 type Custom = KubeObject & Draft
+
+/** Converts a custom resource to another version. */
+export type Convert = (object: JsonMap, apiVersion: string) => JsonMap
+
+/** The conversion strategy `None`. */
+const renameVersion: Convert = (object, apiVersion) => ({ ...object, apiVersion })
 
 const withStatus = (object: Custom, status: unknown): Custom => {
   const { status: _, ...rest } = object
@@ -33,23 +38,21 @@ const withStatus = (object: Custom, status: unknown): Custom => {
 }
 
 /** Conversion prunes fields that the target version does not declare. */
-function conversionHooks(
+export function conversionHooks(
   { spec }: CustomResourceDefinition,
   served: ServedKind,
+  inVersion: Convert = renameVersion,
 ): Pick<AnyStrategy, 'toStored' | 'fromStored'> {
   const schemas = new Map(spec.versions.map((version) => [`${spec.group}/${version.name}`, schemaOf(version)]))
-  const inVersion: Convert = served.custom!.asksWebhook
-    ? convertWithWebhook
-    : (object, apiVersion) => ({ ...object, apiVersion })
-  const converted: Convert = (object, apiVersion) =>
-    object.apiVersion === apiVersion
+  const converted = (object: JsonMap, apiVersion: string) =>
+    (object.apiVersion === apiVersion
       ? object
-      : pruneUnknownFields(inVersion(object, apiVersion), schemas.get(apiVersion) ?? {})
+      : pruneUnknownFields(inVersion(object, apiVersion), schemas.get(apiVersion) ?? {})) as JsonMap & KubeObject
   const stored = `${spec.group}/${served.custom!.stored}`
   return {
-    toStored: (object) => converted(object, stored) as unknown as KubeObject,
+    toStored: (object) => converted(object, stored),
     fromStored: (object, apiVersion) =>
-      converted(coerceToSchema(object, schemas.get(object.apiVersion) ?? {}), apiVersion) as unknown as KubeObject,
+      converted(coerceToSchema(object, schemas.get(object.apiVersion) ?? {}), apiVersion),
   }
 }
 

@@ -155,9 +155,10 @@ function serveRoute(
   const include = firstValue(url.query, 'includeObject') ?? ''
   if (format.transform === 'Table' && !INCLUDES.includes(include))
     return [server, errorResponse(badInclude(include), format)]
-  const handleRequest = () => applyAuditAndEncryption(server, handle(server, request, at), request, at)
+  const handleRequest = (context: ServerContext) =>
+    applyAuditAndEncryption(server, handle(server, request, context), request, at)
   const isConverted = route.resource.stored.custom?.asksWebhook === true
-  const [next, response] = isConverted ? withConversionWebhook(server, request, at, handleRequest) : handleRequest()
+  const [next, response] = isConverted ? withConversionWebhook(server, request, at, handleRequest) : handleRequest(at)
   return [next, toHttpResponse(response, route, url, format, at)]
 }
 

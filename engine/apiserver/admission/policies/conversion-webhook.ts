@@ -5,7 +5,7 @@
  * Upstream: staging/src/k8s.io/apiextensions-apiserver/pkg/apiserver/conversion
  * Left out: conversion for watches and built-in controllers; v1beta1 ConversionReview.
  */
-import { type Convert, withConverter } from '../../../api/custom/conversion-hook.ts'
+import type { Convert } from '../../../api/custom/strategy.ts'
 import type { JsonMap } from '../../../api/custom/structural.ts'
 import type { KubeObject } from '../../../api/object.ts'
 import { failure } from '../../../api/status.ts'
@@ -110,17 +110,18 @@ function conversionFailure({ verb }: Request, message: string): Response {
   return { code: 429, body: failure(429, 'TooManyRequests', 'storage is (re)initializing', retry) }
 }
 
-/** Handles a request with the resource's conversion webhook installed. */
+/** Handles a request with the resource's conversion webhook in its context. */
 export function withConversionWebhook(
   server: ApiServer,
   request: Request,
   at: ServerContext,
-  handle: () => Handled,
+  handle: (at: ServerContext) => Handled,
 ): Handled {
   const definition = getObject(server.store, CRD_RESOURCE, request.resource) as CustomResourceDefinition | undefined
-  if (!definition) return handle()
+  if (!definition) return handle(at)
   try {
-    return withConverter(cacheConversions(webhookConverter(definition, server.store, at)), handle)
+    const convert = cacheConversions(webhookConverter(definition, server.store, at))
+    return handle({ ...at, conversion: { definition, convert } })
   } catch (thrown) {
     const { notConverted: message } = thrown as Partial<ConversionError>
     if (message === undefined) throw thrown
