@@ -8,6 +8,7 @@
  */
 
 import { encodeBase64 } from '../std/base64.ts'
+import { lazyTable } from '../std/cache.ts'
 import { isExactNumber } from '../std/exact-number.ts'
 import { type Duplicates, withPlainNumbers } from '../std/json.ts'
 import { quantityText, readQuantity } from '../std/quantity.ts'
@@ -372,21 +373,15 @@ function fieldReader(written: SerializedField, { embedded }: Field): FieldReader
   return { ...written, embedded, read: readerOf(written.is) }
 }
 
-const structReaders = new Map<TypeName, StructReader>()
-
-function structReader(type: TypeName): StructReader {
-  const cached = structReaders.get(type)
-  if (cached) return cached
+const structReader = lazyTable((type: TypeName): StructReader => {
   const { goName, fields } = typeOf(type)
   const readers = serializedFieldsOf(type).map((written) => fieldReader(written, fields[written.name]!))
-  const reader: StructReader = {
+  return {
     goName,
     fields: new Map(readers.map((field) => [field.name, field])),
     always: readers.filter(({ absent }) => absent !== undefined),
   }
-  structReaders.set(type, reader)
-  return reader
-}
+})
 
 const freshState = (duplicates: Duplicates | undefined, strictErrors: Set<string> | undefined): DecodeState => ({
   fields: [],

@@ -4,7 +4,7 @@
  *
  * Upstream: pkg/apis/<group>/v1/defaults.go, zz_generated.defaults.go
  */
-import { boundedWeakCache } from '../std/cache.ts'
+import { boundedWeakCache, weakCache } from '../std/cache.ts'
 
 export type Defaulter<T> = (value: T) => T
 
@@ -81,16 +81,17 @@ export const defaultEach =
     return defaulted ?? list
   }
 
-const stored = new WeakSet<object>()
+/** Values that defaulting would return unchanged. */
+const alreadyDefaulted = weakCache<object, true>()
 
 /** Marks a value that came from the store, and so is already defaulted. */
-export const markDefaulted = (part: object): void => void stored.add(part)
+export const markDefaulted = (part: object): void => alreadyDefaulted.set(part, true)
 
 /** Memoizes a defaulter, including for its own results. */
 export function once<T extends object>(fill: Defaulter<T>): Defaulter<T> {
   const cache = boundedWeakCache<T, T>()
   return (value) => {
-    if (stored.has(value)) return value
+    if (alreadyDefaulted.get(value)) return value
     const before = cache.get(value)
     if (before) return before
     const defaulted = fill(value)

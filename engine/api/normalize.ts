@@ -5,6 +5,7 @@
  * Upstream: encoding/json/encode.go (omitempty), the json tags of staging/src/k8s.io/api
  */
 
+import { lazy, lazyTable, optimizationsEnabled, weakCache } from '../std/cache.ts'
 import { serializedFieldsOf } from './omitempty.ts'
 import type { FieldType, TypeName } from './schema.ts'
 
@@ -75,32 +76,27 @@ interface Struct {
   readonly always: readonly (readonly [string, unknown])[]
 }
 
-const structs = new Map<TypeName, Struct>()
-
-/** Types are recursive, so members are resolved on first use. */
-function structOf(type: TypeName): Struct {
-  const previous = structs.get(type)
-  if (previous) return previous
-  const members = new Map<string, Member>()
+const structOf = lazyTable((type: TypeName): Struct => {
   const fields = serializedFieldsOf(type)
-  const always = fields.flatMap(({ name, absent }) => (absent === undefined ? [] : [[name, absent] as const]))
-  const struct = { members, always }
-  structs.set(type, struct)
-  for (const { name, is, isWritten, absent } of fields)
-    members.set(name, { complete: completerOf(is), isWritten, absent })
-  return struct
-}
+  return {
+    members: new Map(
+      fields.map(({ name, is, isWritten, absent }) => [name, { complete: completerOf(is), isWritten, absent }]),
+    ),
+    always: fields.flatMap(({ name, absent }) => (absent === undefined ? [] : [[name, absent] as const])),
+  }
+})
 
 function completeMember(member: Member, value: unknown, before: unknown): unknown {
   if (value === null || value === undefined || !member.isWritten(value)) return member.absent
   return member.complete ? member.complete(value, before) : value
 }
 
+/** Types are recursive, so members are resolved on first use. */
 function completeStruct(type: TypeName): Complete {
-  let struct: Struct | undefined
+  const resolve = lazy(() => structOf(type))
   return (value, before) => {
     if (!isObject(value)) return value
-    struct ??= structOf(type)
+    const struct = resolve()
     const previous: Fields = isObject(before) ? before : {}
     let changed: Record<string, unknown> | undefined
     for (const name in value) {
@@ -119,21 +115,21 @@ function completeStruct(type: TypeName): Complete {
   }
 }
 
-const completers = new Map<TypeName, Complete>()
+const completerFor = lazyTable(completeStruct)
 
 /** Specs known to be normalised. Thousands of Pods share their template's spec. */
-const knownSpecs = new WeakSet<object>()
+const knownSpecs = weakCache<object, true>()
 
 const specOf = (object: object): object | undefined => (object as { readonly spec?: object }).spec
 
 /** Returns the same reference if nothing changes. `before` must already be normalised. */
 export function complete<T extends object>(object: T, before: T | undefined, type: TypeName): T {
-  const completer = completers.get(type) ?? completeStruct(type)
-  completers.set(type, completer)
+  const completer = completerFor(type)
+  if (!optimizationsEnabled()) return completer(object, undefined) as T
   if (before) return completer(object, before) as T
   const spec = specOf(object)
-  const completed = completer(object, spec && knownSpecs.has(spec) ? { spec } : undefined) as T
+  const completed = completer(object, spec && knownSpecs.get(spec) ? { spec } : undefined) as T
   const after = specOf(completed)
-  if (after && after === spec) knownSpecs.add(after)
+  if (after && after === spec) knownSpecs.set(after, true)
   return completed
 }

@@ -3,6 +3,7 @@
  *
  * Upstream: encoding/json/encode.go (omitempty), the json tags of staging/src/k8s.io/api
  */
+import { lazyTable } from '../std/cache.ts'
 import type { Field, FieldType, Scalar, TypeName } from './schema.ts'
 import { typeOf } from './schema-table.ts'
 
@@ -57,13 +58,6 @@ function serializedField(name: string, { is, presence }: Field): SerializedField
   }
 }
 
-const cache = new Map<TypeName, readonly SerializedField[]>()
-
-export function serializedFieldsOf(type: TypeName): readonly SerializedField[] {
-  let fields = cache.get(type)
-  if (!fields) {
-    fields = Object.entries(typeOf(type).fields).map(([name, field]) => serializedField(name, field))
-    cache.set(type, fields)
-  }
-  return fields
-}
+export const serializedFieldsOf: (type: TypeName) => readonly SerializedField[] = lazyTable((type: TypeName) =>
+  Object.entries(typeOf(type).fields).map(([name, field]) => serializedField(name, field)),
+)

@@ -6,7 +6,7 @@
  * Left out: alpha and beta APIs, which v1.36 disables by default.
  */
 
-import { memoize } from '../std/cache.ts'
+import { lazy, lazyTable, memoize } from '../std/cache.ts'
 import type { ResourceName } from './object.ts'
 import generated from './schema.generated.json' with { type: 'json' }
 import type { Field, FieldType, ObjectType, ServedKind, Subresource, TypeName } from './schema.ts'
@@ -36,11 +36,11 @@ const groupVersionOf = (name: TypeName): string => name.slice(0, name.lastIndexO
 /** A lookup in one of the two tables. It returns null for an unknown type. */
 function typesFrom(table: GeneratedTypes): (name: TypeName) => ObjectType | null {
   /** Unparsed lines by type name. */
-  const linesOf = memoizeByKey((groupVersion: string): ReadonlyMap<string, string> => {
+  const linesOf = lazyTable((groupVersion: string): ReadonlyMap<string, string> => {
     const lines = table.types[groupVersion]?.split('\n') ?? []
     return new Map(lines.map((line) => [`${groupVersion}.${/^\w+/.exec(line)![0]}`, line]))
   })
-  const contextOf = memoizeByKey((groupVersion: string): GroupVersionContext => {
+  const contextOf = lazyTable((groupVersion: string): GroupVersionContext => {
     const lines = table.enums[groupVersion]?.split('\n') ?? []
     const enums = Object.fromEntries(lines.map((line) => line.split('|')).map(([name, ...values]) => [name, values]))
     return { groupVersion, version: groupVersion.slice(groupVersion.indexOf('.') + 1), enums }
@@ -52,22 +52,10 @@ function typesFrom(table: GeneratedTypes): (name: TypeName) => ObjectType | null
   }
 }
 
-/** Memoizes a function of a string. */
-function memoizeByKey<T>(compute: (key: string) => T): (key: string) => T {
-  const cache = new Map<string, T>()
-  return (key) => {
-    const found = cache.get(key)
-    if (found !== undefined) return found
-    const computed = compute(key)
-    cache.set(key, computed)
-    return computed
-  }
-}
-
-const commonType = memoizeByKey(typesFrom(SCHEMA))
+const commonType = lazyTable(typesFrom(SCHEMA))
 const extraType = typesFrom(OTHER_GROUPS)
 
-const findType = memoizeByKey((name: TypeName): ObjectType | null => commonType(name) ?? extraType(name))
+const findType = lazyTable((name: TypeName): ObjectType | null => commonType(name) ?? extraType(name))
 
 /** Whether a type is in the main table, which includes everything that a Pod contains. */
 export const isCommonType = (name: TypeName): boolean => commonType(name) !== null
@@ -129,13 +117,10 @@ function kindFrom([line, ...subresources]: readonly string[], groupVersion: stri
   }
 }
 
-let served: readonly ServedKind[] | undefined
-
 /** Every kind in every version that is served, groups in the order of discovery, the preferred version first. */
-export const allServed = (): readonly ServedKind[] =>
-  (served ??= Object.entries(SCHEMA.kinds).flatMap(([groupVersion, kinds]) =>
-    kinds.map((lines) => kindFrom(lines, groupVersion)),
-  ))
+export const allServed = lazy((): readonly ServedKind[] =>
+  Object.entries(SCHEMA.kinds).flatMap(([groupVersion, kinds]) => kinds.map((lines) => kindFrom(lines, groupVersion))),
+)
 
 export const resourceNameOf = memoize(
   ({ plural, group }: ServedKind): ResourceName => (group ? `${plural}.${group}` : plural),
@@ -143,13 +128,11 @@ export const resourceNameOf = memoize(
 
 /** The first entry wins, which is the preferred version. */
 function indexBy(keyOf: (kind: ServedKind) => string): () => ReadonlyMap<string, ServedKind> {
-  let index: Map<string, ServedKind> | undefined
-  return () => {
-    if (index) return index
-    index = new Map()
+  return lazy(() => {
+    const index = new Map<string, ServedKind>()
     for (const kind of allServed()) if (!index.has(keyOf(kind))) index.set(keyOf(kind), kind)
     return index
-  }
+  })
 }
 
 const byResource = indexBy(resourceNameOf)

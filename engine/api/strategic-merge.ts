@@ -4,6 +4,7 @@
  *
  * Upstream: staging/src/k8s.io/apimachinery/pkg/util/strategicpatch
  */
+import { lazyTable, optimizationsEnabled } from '../std/cache.ts'
 import { goValue } from '../std/go-value.ts'
 import { equalJson } from './equal.ts'
 import { isMap } from './merge-patch.ts'
@@ -58,14 +59,11 @@ const ruleOf = (field: Field): PatchMeta => ({
   key: field.patchKey,
 })
 
-const rules = new Map<Field, PatchMeta>()
+const ruleOfField = lazyTable(ruleOf)
 
 function ruleFor(type: TypeName | undefined, name: string): PatchMeta {
   const field: Field | undefined = type && hasType(type) ? typeOf(type).fields[name] : undefined
-  if (!field) return DEFAULT_PATCH_META
-  let rule = rules.get(field)
-  if (!rule) rules.set(field, (rule = ruleOf(field)))
-  return rule
+  return field ? ruleOfField(field) : DEFAULT_PATCH_META
 }
 
 const isDirective = (key: string): boolean => key === PATCH || key === RETAIN_KEYS || key.startsWith(ORDER_PREFIX)
@@ -123,7 +121,7 @@ function mergeFields(original: JsonMap, patch: JsonMap, type: TypeName | undefin
 }
 
 function mergeMaps(original: JsonMap, patch: JsonMap, type: TypeName | undefined, sink: ErrorSink): JsonMap {
-  if (!hasDirectives(patch)) return mergeFields(original, patch, type, sink)
+  if (optimizationsEnabled() && !hasDirectives(patch)) return mergeFields(original, patch, type, sink)
   const directive = patch[PATCH]
   if (directive === 'replace') return without(patch, PATCH)
   if (directive === 'delete') return {}

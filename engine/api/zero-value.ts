@@ -1,6 +1,7 @@
 /**
  * The serialised Go zero value of a type. A new object is diffed against it to find the fields that its creator set.
  */
+import { lazyTable } from '../std/cache.ts'
 import type { Field, FieldType, TypeName } from './schema.ts'
 import { typeOf } from './schema-table.ts'
 
@@ -21,16 +22,10 @@ function emptyOf(is: FieldType): unknown {
 
 type Value = Readonly<Record<string, unknown>>
 
-const cache = new Map<TypeName, Value>()
-
 const isWritten = ([, field]: readonly [string, Field]): boolean => field.presence === 'always'
 
 /** Contains only always-present fields. Memoized per type. */
-export function zeroValueOf(name: TypeName): Value {
-  let value = cache.get(name)
-  if (!value) {
-    const written = Object.entries(typeOf(name).fields).filter(isWritten)
-    cache.set(name, (value = Object.fromEntries(written.map(([field, { is }]) => [field, emptyOf(is)]))))
-  }
-  return value
-}
+export const zeroValueOf: (name: TypeName) => Value = lazyTable((name: TypeName) => {
+  const written = Object.entries(typeOf(name).fields).filter(isWritten)
+  return Object.fromEntries(written.map(([field, { is }]) => [field, emptyOf(is)]))
+})

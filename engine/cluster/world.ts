@@ -13,7 +13,7 @@ import type { LocalImage } from '../node/podman/local-image.ts'
 import type { Scheduler } from '../scheduler/scheduler.ts'
 import type { Agenda } from '../std/agenda.ts'
 import type { At } from '../std/at.ts'
-import { drawForSeed } from '../std/draw.ts'
+import { type Draw, drawForSeed } from '../std/draw.ts'
 import { emptySorted, getNamed, getSorted, type Sorted, setSorted } from '../std/sorted.ts'
 import type { Millis } from '../std/time.ts'
 import type { ControlPlane } from './control-plane/state.ts'
@@ -54,6 +54,8 @@ export interface Faults {
 
 export interface World {
   readonly seed: number
+  /** Replaces the draws of the seed, to replay the names in a recording. It is not saved. */
+  readonly recordedDraw?: Draw
   readonly now: Millis
   /** The number of facts reduced so far. */
   readonly happened: number
@@ -90,7 +92,7 @@ export const NO_FAULTS: Faults = {
 export const linkName = ([one, other]: readonly [string, string]): string =>
   one < other ? `${one} ${other}` : `${other} ${one}`
 
-export const atOf = (world: World): At => ({ now: world.now, draw: drawForSeed(world.seed) })
+export const atOf = (world: World): At => ({ now: world.now, draw: world.recordedDraw ?? drawForSeed(world.seed) })
 
 export const storeOf = (world: World): Store => world.server.store
 

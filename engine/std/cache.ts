@@ -78,6 +78,36 @@ export function lazy<Value extends object>(compute: () => Value): () => Value {
   }
 }
 
+/**
+ * A constant table, such as one derived from the API schema, whose entries are computed when they are first read. Like
+ * `lazy`, it stays cached with optimisations off. `link` runs once an entry is stored, so entries can form cycles.
+ */
+export function lazyTable<Key, Value extends object | null>(
+  compute: (key: Key) => Value,
+  link?: (value: Value, key: Key) => void,
+): (key: Key) => Value {
+  const entries = new Map<Key, Value>()
+  return (key) => {
+    const stored = entries.get(key)
+    if (stored !== undefined) return stored
+    const value = compute(key)
+    entries.set(key, value)
+    link?.(value, key)
+    return value
+  }
+}
+
+const DIRECT_MAPPED_SIZE = 16
+
+/**
+ * A few entries, chosen by a hash, for hot paths that must not allocate. The caller checks whether the entry fits its
+ * input, and overwrites it if not.
+ */
+export function directMappedCache<Entry>(blank: () => Entry): (hash: number) => Entry {
+  const entries = Array.from({ length: DIRECT_MAPPED_SIZE }, blank)
+  return (hash) => (isEnabled ? entries[hash & (DIRECT_MAPPED_SIZE - 1)]! : blank())
+}
+
 const GENERATION_SIZE = 250
 
 /** A WeakMap with two generations. An entry is evicted if it is not read while a few hundred others are added. */

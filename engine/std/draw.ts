@@ -2,6 +2,8 @@
  * Keyed randomness: a draw is a pure function of the seed and a purpose. Adding a draw changes no other draw, which
  * keeps transcripts stable. The same purpose gives the same value, so include everything that distinguishes it.
  */
+import { cacheSlot } from './cache.ts'
+
 export type Purpose = string | number
 
 /** A draw with the seed already bound. 0 <= result < 1. */
@@ -42,17 +44,12 @@ const bindSeed =
   (...purpose) =>
     hashPurpose(seed, purpose) / 0x100000000
 
-let last = { seed: 0, draw: bindSeed(0) }
+const lastBound = cacheSlot<{ readonly seed: number; readonly draw: Draw }>()
 
 /** Binds a seed. The result is cached, because every fact needs it. */
 export function drawForSeed(seed: number): Draw {
-  if (last.seed !== seed) last = { seed, draw: bindSeed(seed) }
-  return last.draw
-}
-
-/** Overrides the draws of a seed until another seed is used. For replaying recorded randomness. */
-export const overrideDraw = (seed: number, draw: Draw): void => {
-  last = { seed, draw }
+  const last = lastBound.get()
+  return (last?.seed === seed ? last : lastBound.set({ seed, draw: bindSeed(seed) })).draw
 }
 
 export const pick = <T>(list: readonly T[], drawn: number): T => list[Math.floor(drawn * list.length)]!

@@ -5,6 +5,8 @@
  *
  * Upstream: staging/src/k8s.io/apimachinery/pkg/api/resource/quantity.go
  */
+import { memoizeByString } from './cache.ts'
+
 export type QuantityFormat = 'DecimalSI' | 'BinarySI' | 'DecimalExponent'
 
 /** `amount` × 10^`exponent`; a bigint only where a number would not be exact. */
@@ -115,18 +117,8 @@ function parse(text: string): Quantity | string {
   return parseInt64(parts, text) ?? parseBig(parts)
 }
 
-const cache = new Map<string, Quantity | string>()
-const CACHE_LIMIT = 10_000
-
 /** Returns the quantity or an error message. Cached, because the same few strings recur. */
-export function readQuantity(text: string): Quantity | string {
-  const cached = cache.get(text)
-  if (cached !== undefined) return cached
-  if (cache.size >= CACHE_LIMIT) cache.clear()
-  const quantity = parse(text)
-  cache.set(text, quantity)
-  return quantity
-}
+export const readQuantity: (text: string) => Quantity | string = memoizeByString(parse)
 
 export const parseQuantity = (text: string): Quantity | undefined => {
   const quantity = readQuantity(text)

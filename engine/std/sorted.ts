@@ -5,6 +5,8 @@
  *
  * Left out: merging underfull nodes after deletes; only empty nodes are dropped.
  */
+import { boundedCache, directMappedCache } from './cache.ts'
+
 export interface Leaf<K extends string | number, V> {
   readonly height: 0
   readonly size: number
@@ -85,26 +87,13 @@ interface SearchPath {
  * Recent search paths, hashed by map size. A lookup is usually followed by a write of the same key, which reuses the
  * path.
  */
-const recentPaths = Array.from(
-  { length: 16 },
-  (): SearchPath => ({ map: undefined, key: '', slots: new Uint8Array(MAX_HEIGHT) }),
-)
+const recentPath = directMappedCache((): SearchPath => ({ map: undefined, key: '', slots: new Uint8Array(MAX_HEIGHT) }))
 
-const cachedPathFor = ({ size }: Sorted<unknown, string | number>): SearchPath => recentPaths[size & 15]!
-
-/** The second result of `leafFor`: the key's slot or insertion point in the leaf. */
-let slot = 0
-
-/** The leaf that covers `key`. */
-function leafFor<V, K extends string | number>(map: Sorted<V, K>, key: K): Leaf<K, V> {
-  if (isLeaf(map)) {
-    slot = lowerBound(map.keys, key)
-    return map
-  }
-  const path = cachedPathFor(map)
+/** The leaf that covers `key`. Afterwards `path` leads to the key's slot, or to its insertion point. */
+function descend<V, K extends string | number>(map: Sorted<V, K>, key: K, path: SearchPath): Leaf<K, V> {
   const { slots } = path
   const isCached = path.map === map && path.key === key
-  let node: Sorted<V, K> = map
+  let node = map
   while (!isLeaf(node)) {
     if (!isCached) slots[node.height] = childIndex(node.keys, key)
     node = node.values[slots[node.height]!]!
@@ -114,17 +103,28 @@ function leafFor<V, K extends string | number>(map: Sorted<V, K>, key: K): Leaf<
     path.map = map
     path.key = key
   }
-  slot = slots[0]!
   return node
 }
 
+/** The leaf that covers `key`. */
+function leafFor<V, K extends string | number>(map: Sorted<V, K>, key: K): Leaf<K, V> {
+  let node = map
+  while (!isLeaf(node)) node = node.values[childIndex(node.keys, key)]!
+  return node
+}
+
+const valueAt = <V, K extends string | number>({ keys, values }: Leaf<K, V>, slot: number, key: K): V | undefined =>
+  slot < keys.length && keys[slot] === key ? values[slot] : undefined
+
 export function getSorted<V, K extends string | number>(map: Sorted<V, K>, key: K): V | undefined {
-  const { keys, values } = leafFor(map, key)
-  return slot < keys.length && keys[slot] === key ? values[slot] : undefined
+  if (isLeaf(map)) return valueAt(map, lowerBound(map.keys, key), key)
+  const path = recentPath(map.size)
+  const node = descend(map, key, path)
+  return valueAt(node, path.slots[0]!, key)
 }
 
 /** For each name, the key array that was last searched and the slot in it; -1 if absent. */
-const lastSlots = new Map<string, { keys: readonly string[]; slot: number }>()
+const lastSlots = boundedCache<string, { readonly keys: readonly string[]; readonly slot: number }>()
 
 function findSlot(keys: readonly string[], name: string) {
   const position = { keys, slot: keys.indexOf(name) }
@@ -142,7 +142,8 @@ export function getNamed<V>(map: Sorted<V>, name: string): V | undefined {
 
 /** Returns the map's own copy of a key, to intern equal strings. */
 export function keyInSorted<V, K extends string | number>(map: Sorted<V, K>, key: K): K {
-  const stored = leafFor(map, key).keys[slot]
+  const path = isLeaf(map) ? undefined : recentPath(map.size)
+  const stored = path ? descend(map, key, path).keys[path.slots[0]!] : map.keys[lowerBound(map.keys, key)]
   return stored === key ? stored : key
 }
 
@@ -259,11 +260,11 @@ function withLeaf<V, K extends string | number>(
 
 /** Sets `key` to `value`. Returns the same map if nothing changes. */
 export function setSorted<V, K extends string | number>(map: Sorted<V, K>, key: K, value: V): Sorted<V, K> {
-  const before = leafFor(map, key)
-  const after = leafWith(before, slot, key, value)
-  if (before === map) return after
+  if (isLeaf(map)) return leafWith(map, lowerBound(map.keys, key), key, value)
+  const path = recentPath(map.size)
+  const before = descend(map, key, path)
+  const after = leafWith(before, path.slots[0]!, key, value)
   if (after === before) return map
-  const path = cachedPathFor(map)
   const next = withLeaf(map, path, key, after)
   if (next.size === map.size) path.map = next
   return next
@@ -271,11 +272,13 @@ export function setSorted<V, K extends string | number>(map: Sorted<V, K>, key: 
 
 /** Deletes `key`. Returns the same map if it is absent. */
 export function deleteSorted<V, K extends string | number>(map: Sorted<V, K>, key: K): Sorted<V, K> {
-  const before = leafFor(map, key)
+  const path = recentPath(map.size)
+  const before = descend(map, key, path)
+  const slot = isLeaf(map) ? lowerBound(map.keys, key) : path.slots[0]!
   if (before.keys[slot] !== key) return map
   if (map.size === 1) return emptySorted()
   const rest = leafAfter(before, (list) => removed(list, slot))
-  let node = withLeaf(map, cachedPathFor(map), key, rest)
+  let node = withLeaf(map, path, key, rest)
   while (!isLeaf(node) && node.values.length === 1) node = node.values[0]!
   return node.size === 0 ? emptySorted() : node
 }
@@ -335,7 +338,7 @@ export function sortedPicked<V, K extends string | number>(map: Sorted<V, K>, ke
     if (node.keys[next] !== key) next = lowerBound(node.keys, key)
     if (node.keys[next] !== key) {
       node = leafFor(map, key)
-      next = slot
+      next = lowerBound(node.keys, key)
     }
     if (node.keys[next] === key) picked.push(node.values[next++]!)
   }

@@ -2,7 +2,7 @@
  * Virtual time, in whole milliseconds since `EPOCH`, and its conversion to the API's timestamp formats. The engine
  * never reads a real clock.
  */
-import { memoizeByString } from './cache.ts'
+import { directMappedCache, memoizeByString } from './cache.ts'
 
 export type Millis = number
 
@@ -43,7 +43,7 @@ function clockOf(unix: Millis): string {
 }
 
 /** A cache of recent timestamps, by second. */
-const cache = Array.from({ length: 16 }, () => ({ second: Number.NaN, text: '' }))
+const recentTimestamp = directMappedCache(() => ({ second: Number.NaN, text: '' }))
 
 /**
  * Formats a Unix time as metav1.Time: `2026-01-05T09:00:00Z`. `join` yields a flat string, which compares faster than a
@@ -51,7 +51,7 @@ const cache = Array.from({ length: 16 }, () => ({ second: Number.NaN, text: '' }
  */
 export function unixTimestamp(unix: Millis): string {
   const second = Math.floor(unix / 1000)
-  const cached = cache[second & 15]!
+  const cached = recentTimestamp(second)
   if (second !== cached.second) {
     cached.text = [dateOf(unix), 'T', clockOf(unix), 'Z'].join('')
     cached.second = second

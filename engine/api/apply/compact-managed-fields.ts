@@ -5,6 +5,7 @@
  *
  * Upstream: none
  */
+import { optimizationsEnabled, weakCache } from '../../std/cache.ts'
 import type { KubeObject, ManagedFieldsEntry } from '../object.ts'
 import { changedSet, hasChanged } from './compare.ts'
 import { type FieldSet, union } from './field-set.ts'
@@ -41,8 +42,9 @@ function ownerOfStatus(entries: Entries): ManagedFieldsEntry | undefined {
  * Whether a field returns to its baseline value. The writer would still own it, which a compact entry cannot express.
  * Conditions never do, because they carry timestamps.
  */
-function revertsToBaseline(since: Fields, old: Fields, now: Fields): boolean {
-  for (const name in since) if (now[name] === since[name] && old[name] !== since[name]) return true
+function revertsToBaseline(since: Fields, old: object, now: object): boolean {
+  for (const name in since)
+    if ((now as Fields)[name] === since[name] && (old as Fields)[name] !== since[name]) return true
   return false
 }
 
@@ -55,7 +57,7 @@ interface Latest {
   readonly after: Entries
 }
 
-const latest = new WeakMap<Entries, Latest>()
+const latest = weakCache<Entries, Latest>()
 
 /** Cached, so that objects with the same entries and the same write share the result. */
 function withStatusOwner(entries: Entries, manager: Manager, since: Fields, time: string): Entries {
@@ -74,6 +76,7 @@ export function compactAfterStatusChange(
   manager: Manager,
   time: string,
 ): Entries | undefined {
+  if (!optimizationsEnabled()) return undefined
   const owner = ownerOfStatus(entries)
   const since = owner ? owner.since : old
   if (!since || (owner && !isSameManager(owner, manager)) || revertsToBaseline(since, old, now)) return undefined
@@ -118,8 +121,8 @@ export function compactAfterCreatorUpdate(
   time: string,
 ): Entries | undefined {
   const since = hasOneOwner(entries) && entries.length === 1 && entries[0]!.since
-  if (!since || !isSameManager(entries[0]!, manager)) return undefined
-  if (revertsToBaseline(since, old as unknown as Fields, now as unknown as Fields)) return undefined
+  if (!since || !optimizationsEnabled() || !isSameManager(entries[0]!, manager)) return undefined
+  if (revertsToBaseline(since, old, now)) return undefined
   return hasChanged(old, now, shape) ? compactCreatorEntries(since, manager, time) : entries
 }
 

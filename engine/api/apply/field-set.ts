@@ -6,6 +6,7 @@
  *
  * Upstream: sigs.k8s.io/structured-merge-diff/fieldpath
  */
+import { cacheSlot, optimizationsEnabled } from '../../std/cache.ts'
 import type { FieldsV1 } from '../object.ts'
 
 export type FieldSet = FieldsV1 | undefined
@@ -54,18 +55,19 @@ export interface Step {
   readonly before: Step | undefined
   readonly element: string
   readonly below: FieldsV1
-  readonly isShared: boolean
+  /** Undefined if the step is not interned. */
+  readonly pool: Pool | undefined
   leaves: Map<string, Step> | undefined
   branches: Map<string, Map<FieldsV1, Step>> | undefined
   set: FieldSet
   isKnown: boolean
 }
 
-const newStep = (before: Step | undefined, element: string, below: FieldsV1, isShared: boolean): Step => ({
+const newStep = (before: Step | undefined, element: string, below: FieldsV1, pool: Pool | undefined): Step => ({
   before,
   element,
   below,
-  isShared,
+  pool,
   leaves: undefined,
   branches: undefined,
   set: undefined,
@@ -75,17 +77,19 @@ const newStep = (before: Step | undefined, element: string, below: FieldsV1, isS
 /** The trie is reset at this size, which does not affect results. */
 const MAX_INTERNED_SETS = 100_000
 
-let interned = new WeakSet<FieldsV1>([LEAF])
-let start = newStep(undefined, '', LEAF, true)
-let internedCount = 0
+/** The sets that one trie has interned. */
+interface Pool {
+  readonly sets: WeakSet<FieldsV1>
+  size: number
+}
+
+const trieRoot = cacheSlot<Step>()
 
 export function emptyStep(): Step {
-  if (internedCount > MAX_INTERNED_SETS) {
-    interned = new WeakSet<FieldsV1>([LEAF])
-    start = newStep(undefined, '', LEAF, true)
-    internedCount = 0
-  }
-  return start
+  const root = trieRoot.get()
+  if (root?.pool && root.pool.size <= MAX_INTERNED_SETS) return root
+  const pool = optimizationsEnabled() ? { sets: new WeakSet([LEAF]), size: 0 } : undefined
+  return trieRoot.set(newStep(undefined, '', LEAF, pool))
 }
 
 /** List items keyed by a value that is unique to one object. */
@@ -94,7 +98,7 @@ const isUnique = (element: string): boolean => !element.startsWith('f') && /^(v:
 function leafStep(step: Step, element: string): Step {
   const leaves = (step.leaves ??= new Map())
   let next = leaves.get(element)
-  if (!next) leaves.set(element, (next = newStep(step, element, LEAF, true)))
+  if (!next) leaves.set(element, (next = newStep(step, element, LEAF, step.pool)))
   return next
 }
 
@@ -103,14 +107,14 @@ function branchStep(step: Step, element: string, below: FieldsV1): Step {
   let byChild = branches.get(element)
   if (!byChild) branches.set(element, (byChild = new Map()))
   let next = byChild.get(below)
-  if (!next) byChild.set(below, (next = newStep(step, element, below, true)))
+  if (!next) byChild.set(below, (next = newStep(step, element, below, step.pool)))
   return next
 }
 
 export function withEntry(step: Step, element: string, below: FieldsV1): Step {
-  if (!step.isShared || isUnique(element)) return newStep(step, element, below, false)
+  if (!step.pool || isUnique(element)) return newStep(step, element, below, undefined)
   if (below === LEAF) return leafStep(step, element)
-  return interned.has(below) ? branchStep(step, element, below) : newStep(step, element, below, false)
+  return step.pool.sets.has(below) ? branchStep(step, element, below) : newStep(step, element, below, undefined)
 }
 
 export const withSelf = (step: Step): Step => withEntry(step, SELF, LEAF)
@@ -125,9 +129,9 @@ export function setOf(step: Step): FieldSet {
   if (step.isKnown) return step.set
   step.set = buildSet(step)
   step.isKnown = true
-  if (step.isShared && step.set) {
-    interned.add(step.set)
-    internedCount++
+  if (step.pool && step.set) {
+    step.pool.sets.add(step.set)
+    step.pool.size++
   }
   return step.set
 }

@@ -4,7 +4,7 @@
  *
  * Upstream: sigs.k8s.io/structured-merge-diff/schema
  */
-import { boundedWeakCache, type Cache } from '../../std/cache.ts'
+import { boundedWeakCache, type Cache, lazyTable, memoizeByString } from '../../std/cache.ts'
 import type { Field, FieldType, ObjectType, Scalar, TypeName } from '../schema.ts'
 import { hasType, typeOf } from '../schema-table.ts'
 import type { FieldSet } from './field-set.ts'
@@ -78,21 +78,22 @@ const atomicShape = (of: 'list' | 'map', inside?: () => Shape): LeafShape => ({
 /** Specs and their containers come from templates, of which there are few. */
 const isShared = ({ goName }: ObjectType): boolean => goName.endsWith('Spec') || goName === 'Container'
 
-const structs = new Map<TypeName, Shape>()
-
-/** The struct is cached before its fields are filled in, because types are recursive. */
-export function structShape(name: TypeName): Shape {
-  const cached = structs.get(name)
-  if (cached) return cached
+function declareStruct(name: TypeName): Shape {
   const type = hasType(name) ? typeOf(name) : undefined
   if (!type || type.atomic) return atomicShape('map', type && (() => granularShape(name)))
-  const fields = new Map<string, Shape>()
-  const shape: StructShape = { is: 'struct', fields, ...(isShared(type) && { memory: boundedWeakCache() }) }
-  structs.set(name, shape)
+  return { is: 'struct', fields: new Map(), ...(isShared(type) && { memory: boundedWeakCache() }) }
+}
+
+function linkFields(shape: Shape, name: TypeName): void {
+  if (shape.is !== 'struct') return
+  const type = typeOf(name)
+  const fields = shape.fields as Map<string, Shape>
   for (const [field, definition] of Object.entries(type.fields)) fields.set(field, fieldShape(definition))
   if (type.goName === 'PersistentVolumeSpec') fields.set('claimRef', granularShape('core.v1.ObjectReference'))
-  return shape
 }
+
+/** A struct is stored before its fields are filled in, because types are recursive. */
+export const structShape: (name: TypeName) => Shape = lazyTable(declareStruct, linkFields)
 
 /** The granular shape of an atomic struct. PersistentVolume's claimRef uses it, unlike other references. */
 const granularShape = (name: TypeName): StructShape => ({
@@ -159,14 +160,8 @@ const without = (shape: Shape, names: readonly string[]): Shape => {
   return { ...shape, fields }
 }
 
-const owned = new Map<TypeName, Shape>()
-
 /** A kind's shape without unmanaged fields. */
-export function ownedShape(name: TypeName): Shape {
-  let shape = owned.get(name)
-  if (!shape) owned.set(name, (shape = ownedParts(structShape(name))))
-  return shape
-}
+export const ownedShape = lazyTable((name: TypeName): Shape => ownedParts(structShape(name)))
 
 export function ownedParts(whole: Shape): Shape {
   const shape = without(whole, ['apiVersion', 'kind'])
@@ -176,27 +171,14 @@ export function ownedParts(whole: Shape): Shape {
   return { ...shape, fields: new Map([...shape.fields, ['metadata', without(metadata, SERVER_METADATA)]]) }
 }
 
-const internedElements = new Map<string, Map<string, string>>()
-
-const MAX_INTERNED_ELEMENTS = 10_000
-
-/** Interns the most common path element form, `k:{"name":"web"}`. */
-function nameElement(key: string, value: string): string {
-  let cached = internedElements.get(key)
-  if (!cached) internedElements.set(key, (cached = new Map()))
-  let text = cached.get(value)
-  if (text === undefined) {
-    text = `k:{"${key}":${JSON.stringify(value)}}`
-    if (cached.size < MAX_INTERNED_ELEMENTS) cached.set(value, text)
-  }
-  return text
-}
+/** Interns the most common path element form, `k:{"name":"web"}`, by key and then by value. */
+const nameElementFor = memoizeByString((key) => memoizeByString((value) => `k:{"${key}":${JSON.stringify(value)}}`))
 
 /** The path element of a list item. Undefined if it has no keys. */
 export function itemElement({ keys, defaults }: KeyedShape, item: Json): string | undefined {
   const map = item as JsonMap
   const first = map?.[keys[0]!]
-  if (keys.length === 1 && typeof first === 'string') return nameElement(keys[0]!, first)
+  if (keys.length === 1 && typeof first === 'string') return nameElementFor(keys[0]!)(first)
   const named: Record<string, Json> = {}
   for (const key of keys) {
     const value = map?.[key] ?? defaults[key]

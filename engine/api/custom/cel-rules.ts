@@ -8,7 +8,7 @@
 import { isCompileFailure, type Program } from '../../lang/cel/cel.ts'
 import { BOOL, optionalOf, STRING, type Type, typeText } from '../../lang/cel/types.ts'
 import { errorValue, isErrorValue, optionalValue, type Value } from '../../lang/cel/values.ts'
-import { memoize } from '../../std/cache.ts'
+import { boundedCache, memoize } from '../../std/cache.ts'
 import { equalJson } from '../equal.ts'
 import { type Compiled, compile } from '../expressions/cel-environment.ts'
 import { rootSchemaOf, schemaType, schemaValue } from '../expressions/schema-type.ts'
@@ -20,7 +20,7 @@ import { sizeEstimateOf } from './sizes.ts'
 import { forEachChild, type Schema } from './structural.ts'
 
 /** Compiled expressions, cached per schema. */
-const programCacheOf = memoize((_schema: Schema) => new Map<string, Compiled>())
+const programCacheOf = memoize((_schema: Schema) => boundedCache<string, Compiled>())
 
 function programOf(schema: Schema, { optionalOldSelf }: ValidationRule, text: string): Compiled {
   const read = programCacheOf(schema)

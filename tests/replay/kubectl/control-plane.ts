@@ -15,7 +15,6 @@ import type { HttpRequest, HttpResponse } from '../../../engine/kubectl/client.t
 import { encodeQuery } from '../../../engine/kubectl/query.ts'
 import { bodyText } from '../../../engine/kubectl/session.ts'
 import { nextDue } from '../../../engine/std/agenda.ts'
-import { type Draw, overrideDraw } from '../../../engine/std/draw.ts'
 import { EPOCH } from '../../../engine/std/time.ts'
 import { Fakelet, type FakeletRequest, type FakePod } from './fakelet.ts'
 import { drawsForNames, type RecordedNames } from './names.ts'
@@ -54,10 +53,9 @@ export class ControlPlane {
   #dues: Timer[] = []
   #revision = 0
   readonly #fakelet: Fakelet
-  readonly #die: Draw
 
   constructor(names: RecordedNames) {
-    this.#die = drawsForNames(names, this.world.seed)
+    this.world = { ...this.world, recordedDraw: drawsForNames(names, this.world.seed) }
     this.#fakelet = new Fakelet({
       nowUnix: () => EPOCH + this.world.now,
       later: (delay, what) => void this.#dues.push({ at: this.world.now + delay, what }),
@@ -78,7 +76,6 @@ export class ControlPlane {
     request: { method: string; path: string; headers: Record<string, string>; body: string },
     user: User | undefined,
   ): Served {
-    overrideDraw(this.world.seed, this.#die)
     const [world, response] = answerHttp(this.world, { type: 'http/arrived', request, ...(user && { user }) })
     this.world = world
     return response
@@ -86,7 +83,6 @@ export class ControlPlane {
 
   /** Runs the cluster and the fake nodes until the given time. */
   advance(until: number): void {
-    overrideDraw(this.world.seed, this.#die)
     for (;;) {
       this.#look()
       const world = nextDue(this.world.agenda) ?? Number.POSITIVE_INFINITY

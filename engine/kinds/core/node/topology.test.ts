@@ -29,3 +29,9 @@ test('returns the same object until a node is added, removed or changes zone', (
   expect(moved).not.toBe(before)
   expect(clusterTopologyOf(deleteSorted(nodes, 'two'))).not.toBe(moved)
 })
+
+test('a result does not change when the topology of another world is computed', () => {
+  const first = clusterTopologyOf(nodes)
+  clusterTopologyOf(deleteSorted(nodes, 'one'))
+  expect(first.ofNodes.get('one')).toEqual({ zone: 'west-1a', region: 'west-1' })
+})

@@ -4,7 +4,9 @@
  *
  * Upstream: no counterpart; it looks up the Node.
  */
+
 import type { KubeObject } from '../../../api/object.ts'
+import { cacheSlot } from '../../../std/cache.ts'
 import { emptySorted, type Sorted } from '../../../std/sorted.ts'
 import { visitDifferences } from '../../../std/sorted-differences.ts'
 
@@ -31,24 +33,32 @@ export interface ClusterTopology {
   readonly ofNodes: ReadonlyMap<string, NodeTopology>
 }
 
-const ofNodes = new Map<string, NodeTopology>()
-let current: ClusterTopology = { ofNodes }
-let lastNodes = emptySorted<KubeObject>()
-
-function updateNode(name: string, _: unknown, node: KubeObject | undefined): void {
-  const topology = node && topologyOfNode(node)
-  if (topology && isSame(topology, ofNodes.get(name))) return
-  if (topology) ofNodes.set(name, topology)
-  else ofNodes.delete(name)
-  current = { ofNodes }
+interface Indexed {
+  readonly nodes: Sorted<KubeObject>
+  readonly topology: ClusterTopology
 }
 
-/**
- * Returns the same reference until a node is added, removed or changes its topology. The result is valid until the next
- * call.
- */
+const NO_NODES: Indexed = { nodes: emptySorted(), topology: { ofNodes: new Map() } }
+
+const lastIndexed = cacheSlot<Indexed>()
+
+/** Copies the index on the first change, so that earlier results stay valid. */
+function updatedTopology({ nodes: before, topology }: Indexed, nodes: Sorted<KubeObject>): ClusterTopology {
+  let changed: Map<string, NodeTopology> | undefined
+  visitDifferences(before, nodes, (name, _, node) => {
+    const location = node && topologyOfNode(node)
+    if (location && isSame(location, topology.ofNodes.get(name))) return
+    changed ??= new Map(topology.ofNodes)
+    if (location) changed.set(name, location)
+    else changed.delete(name)
+  })
+  return changed ? { ofNodes: changed } : topology
+}
+
+/** With caching on, returns the same reference until a node is added, removed or changes its topology. */
 export function clusterTopologyOf(nodes: Sorted<KubeObject>): ClusterTopology {
-  visitDifferences(lastNodes, nodes, updateNode)
-  lastNodes = nodes
-  return current
+  const last = lastIndexed.get() ?? NO_NODES
+  return last.nodes === nodes
+    ? last.topology
+    : lastIndexed.set({ nodes, topology: updatedTopology(last, nodes) }).topology
 }

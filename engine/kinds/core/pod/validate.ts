@@ -10,6 +10,7 @@ import type { Pod, PodSpec, PodTemplateSpec } from '../../../api/types.generated
 import { type Check, join, memoizeCheck, NO_ERRORS } from '../../../api/validate/check.ts'
 import { forbidden } from '../../../api/validate/field-errors.ts'
 import { labels } from '../../../api/validate/selectors.ts'
+import { memoizeByString } from '../../../std/cache.ts'
 import { annotationsMatchFields, podAnnotations } from './validate-annotations.ts'
 import { trimmedImage } from './validate-container.ts'
 import { validatePodSpec } from './validate-spec.ts'
@@ -94,11 +95,8 @@ function validateTemplate({ metadata, spec = NO_SPEC }: PodTemplateSpec, path: s
 }
 
 /** One memoized validator per field path, because errors contain the path. */
-const validatorsByPath = new Map<string, (template: PodTemplateSpec) => readonly FieldError[]>()
+const validatorAt = memoizeByString((path) => memoizeCheck((value: PodTemplateSpec) => validateTemplate(value, path)))
 
 export function podTemplate(template: PodTemplateSpec, path: string): readonly FieldError[] {
-  let check = validatorsByPath.get(path)
-  if (!check)
-    validatorsByPath.set(path, (check = memoizeCheck((value: PodTemplateSpec) => validateTemplate(value, path))))
-  return check(template)
+  return validatorAt(path)(template)
 }
