@@ -75,3 +75,10 @@ test('no file imports a value from a file that depends on it', () => {
   expect([...graph.values()].flatMap(({ values }) => values).length).toBeGreaterThan(3000)
   expect(cycles).toEqual([])
 })
+
+test('the part "network" does not depend on a file that loads it', () => {
+  const reached = new Set(['engine/cluster/traffic.ts'])
+  for (const path of reached) for (const target of graph.get(path)?.values ?? []) reached.add(target)
+  expect(reached).toContain('engine/cluster/pod-connections.ts')
+  expect([...reached].filter((path) => readFileSync(join(ROOT, path), 'utf8').includes(">('network')"))).toEqual([])
+})

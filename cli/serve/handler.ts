@@ -9,7 +9,7 @@ import { tooLarge } from '../../engine/apiserver/http/body.ts'
 import type { HttpRequest, HttpResponse } from '../../engine/apiserver/http/message.ts'
 import type { User } from '../../engine/apiserver/request.ts'
 import type { KubeletRequest } from '../../engine/apiserver/subresources/kubelet.ts'
-import { answerHttp, type HttpFact } from '../../engine/cluster/api-endpoint.ts'
+import { answerHttp, type HttpFact, ROUTES } from '../../engine/cluster/api-endpoint.ts'
 import { isEgressCall, performEgressCall } from '../../engine/cluster/apiserver-egress.ts'
 import { kubeletDialError, logOptions, logText } from '../../engine/cluster/kubelet-logs.ts'
 import type { World } from '../../engine/cluster/world.ts'
@@ -52,7 +52,7 @@ export function dispatchRequest({ live }: ServerContext, request: HttpRequest, u
     let proxied: { question: KubeletRequest; seen: World } | undefined
     const callContext = { world }
     const call = (service: string, question: unknown): unknown => {
-      if (isEgressCall(service)) return performEgressCall(callContext, service, question)
+      if (isEgressCall(service)) return performEgressCall(ROUTES, callContext, service, question)
       const answer = callKubelet(world, question as KubeletRequest)
       if (isStatus(answer)) return answer
       proxied = { question: question as KubeletRequest, seen: world }

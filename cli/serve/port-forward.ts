@@ -5,10 +5,12 @@
  * Upstream: staging/src/k8s.io/apimachinery/pkg/util/portforward, pkg/kubelet/portforward
  * Left out: non-HTTP servers, which accept connections but send nothing.
  */
+
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http'
 import type { Duplex } from 'node:stream'
 import type { WebSocket } from 'ws'
 import type { KubeletRequest } from '../../engine/apiserver/subresources/kubelet.ts'
+import { ROUTES } from '../../engine/cluster/api-endpoint.ts'
 import { uidOf } from '../../engine/cluster/kubelet-logs.ts'
 import { callPodServer } from '../../engine/cluster/pod-connections.ts'
 import { machineOf } from '../../engine/cluster/world.ts'
@@ -40,7 +42,7 @@ async function forwardRequest(
   const { method = 'GET', url: path = '/', rawHeaders } = incoming
   const [remote, local] = ['127.0.0.1:50000', `127.0.0.1:${to.port}`]
   const request: HttpRequest = { method, path, headers: pairsOf(rawHeaders), body: body.toString(), remote, local }
-  const response = live.change((world) => callPodServer(world, to, request))
+  const response = live.change((world) => callPodServer(ROUTES, world, to, request))
   if (isFetchFailure(response)) return void outgoing.destroy()
   const text = Buffer.from(response.body)
   outgoing.writeHead(response.code, [...(response.headers ?? []), ['Content-Length', String(text.length)]].flat())

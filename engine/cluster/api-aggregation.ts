@@ -4,6 +4,7 @@
  * Upstream: staging/src/k8s.io/kube-aggregator
  * Left out: custom extension API servers, beyond what a plain web server in a Pod can serve.
  */
+
 import type { KubeObject } from '../api/object.ts'
 import { isStatus, type Status } from '../api/status.ts'
 import type { APIService, Node, Pod, Service } from '../api/types.generated.ts'
@@ -19,9 +20,9 @@ import { handleMetricsRequest, type MetricsSource } from '../metrics/api.ts'
 import { recordIn, recordsIn } from '../node/kubelet/compact-pod.ts'
 import { listenerOn } from '../node/kubelet/local-request.ts'
 import type { Machine } from '../node/machine-state.ts'
-import { part } from '../std/part.ts'
 import { getSorted, hasSorted } from '../std/sorted.ts'
 import { proxyToPod } from './apiserver-egress.ts'
+import type { Routes } from './routes.ts'
 import { atOf, storeOf, type World } from './world.ts'
 
 const HTTPS_PORT = 443
@@ -83,20 +84,23 @@ const remoteUserHeaders = ({ name, groups }: User) => [
   ...groups.map((group) => ['X-Remote-Group', group] as const),
 ]
 
-const network = part<typeof import('./traffic.ts')>('network')
-
 /** Handles a request that the API server delegates to an extension API server or to a component's HTTP endpoint. */
 export const handleDelegatedRequest = (
+  routes: Routes,
   world: World,
   query: AggregatedRequest | ComponentRequest,
 ): AggregatedResponse =>
-  'program' in query ? network().serveForApiServer(world, query) : proxyToApiService(world, query)
+  'program' in query ? routes.serveForApiServer(world, query) : proxyToApiService(routes, world, query)
 
 /**
  * Proxies a request to the APIService's backend. Changes to the backend's state are kept only if the caller provides
  * `call`.
  */
-function proxyToApiService(world: World, { api, user, http, call }: AggregatedRequest): AggregatedResponse {
+function proxyToApiService(
+  routes: Routes,
+  world: World,
+  { api, user, http, call }: AggregatedRequest,
+): AggregatedResponse {
   const service = serviceOf(world, api)
   const port = api.spec!.service!.port ?? HTTPS_PORT
   const target = service && pickServiceEndpoint(storeOf(world), service, String(port), atOf(world))
@@ -116,6 +120,6 @@ function proxyToApiService(world: World, { api, user, http, call }: AggregatedRe
   const headers = [...headerPairs(http.headers), ...remoteUserHeaders(user)]
   const request = { scheme: 'https', port: String(port), path, asked: path, method, headers, body: String(body) }
   const query: ProxyCall = { namespace, ...target, request }
-  const answer = (call?.('proxy', query) as ProxyResponse | Status | undefined) ?? proxyToPod(world, query)[1]
+  const answer = (call?.('proxy', query) as ProxyResponse | Status | undefined) ?? proxyToPod(routes, world, query)[1]
   return isStatus(answer) ? UNAVAILABLE : { code: answer.code, body: parseJsonOrText(answer.body) as string }
 }

@@ -2,6 +2,7 @@
  * The API server's HTTP entry point for external clients such as a real kubectl or a test. Each request is a fact, so
  * it can be saved, shared and replayed.
  */
+
 import { jsonText } from '../apiserver/http/json-text.ts'
 import { type HttpRequest, type HttpResponse, header } from '../apiserver/http/message.ts'
 import { serveHttp, type Tokens } from '../apiserver/http/serve-http.ts'
@@ -12,11 +13,15 @@ import { readCloud } from '../controllers/cloud/provider.ts'
 import { CLOUD_API } from '../controllers/cloud/provider-client.ts'
 import type { HttpRequest as ProgramRequest, HttpResponse as ProgramResponse } from '../std/http.ts'
 import { isEgressCall, performEgressCall } from './apiserver-egress.ts'
+import { NOT_SECURE } from './component-endpoints/handler.ts'
+import { serveEndpoint, serveForApiServer } from './component-endpoints/index.ts'
+import { sendGuarded } from './guarded-request.ts'
 import { serverHooksOf } from './heartbeats.ts'
+import { networkOf } from './pod-connections.ts'
+import type { Routes } from './routes.ts'
+import { isGuarded, sendUnguarded } from './unguarded-request.ts'
 import { dispatchWatchEvents } from './watch-dispatch.ts'
 import { atOf, type World } from './world.ts'
-
-export { callCloudProvider } from './cloud-provider.ts'
 
 export interface HttpFact {
   readonly type: 'http/arrived'
@@ -41,7 +46,7 @@ function serve(
   { request, tokens = NO_TOKENS, ...credentials }: IncomingRequest,
   call?: ServerContext['call'],
 ): Served {
-  const at: ServerContext = { ...atOf(world), ...serverHooksOf(world), ...(call && { call }) }
+  const at: ServerContext = { ...atOf(world), ...serverHooksOf(ROUTES, world), ...(call && { call }) }
   const [server, response] = serveHttp(world.server, request, { tokens, ...credentials }, at)
   return [withServer(world, server), response]
 }
@@ -51,8 +56,6 @@ type Headers = HttpResponse['headers']
 const headerPairs = (headers: Headers): readonly (readonly [name: string, value: string])[] =>
   Object.entries(headers).flatMap(([name, value]) => [value].flat().map((text) => [name, String(text)] as const))
 
-/** The response to plain HTTP on a TLS port. */
-export const NOT_SECURE = { code: 400, body: 'Client sent an HTTP request to an HTTPS server.\n' }
 const NO_WATCH = { code: 501, body: 'kubefold does not model watches from inside a container: poll instead\n' }
 
 /**
@@ -70,7 +73,7 @@ export const readerFor =
 function serveWithCallouts(world: World, incoming: IncomingRequest): Served {
   const ctx = { world }
   const call: ServerContext['call'] = (service, query) =>
-    isEgressCall(service) ? performEgressCall(ctx, service, query) : undefined
+    isEgressCall(service) ? performEgressCall(ROUTES, ctx, service, query) : undefined
   const [after, response] = serve(world, incoming, call)
   return [ctx.world.server === world.server ? withServer(ctx.world, after.server) : ctx.world, response]
 }
@@ -107,6 +110,14 @@ export function serveProgramRequest(
       body: typeof body === 'string' ? body : jsonText(request.path, header(request, 'user-agent'), body),
     },
   ]
+}
+
+export const ROUTES: Routes = {
+  send: (world, request) => (isGuarded(world) ? sendGuarded(ROUTES, world, request) : sendUnguarded(world, request)),
+  serveProgramRequest,
+  serveEndpoint,
+  serveForApiServer,
+  networkOf,
 }
 
 export const onHttpFact = (world: World, fact: HttpFact): World => serve(world, fact)[0]

@@ -1,4 +1,5 @@
 /** Outbound requests from the API server: proxying to Pods, and calling webhooks by URL. */
+
 import { failure, type Status } from '../api/status.ts'
 import type { WebhookCall } from '../apiserver/admission/policies/webhooks.ts'
 import type { ProxiedRequest, ProxyCall, ProxyResponse } from '../apiserver/subresources/proxy.ts'
@@ -10,6 +11,7 @@ import type { HttpRequest, HttpResponse } from '../std/http.ts'
 import { hasSorted, sortedKeys } from '../std/sorted.ts'
 import { arrivedAt, failureOf, isAddress, machinesOf, reachedServer } from './network.ts'
 import { callPodServer } from './pod-connections.ts'
+import type { Routes } from './routes.ts'
 import type { World } from './world.ts'
 
 type OnNode = {
@@ -39,13 +41,14 @@ const toProxyResponse = ({ code, headers = [], body, after }: HttpResponse): Pro
   body,
 })
 
-export function proxyToPod(world: World, query: ProxyCall): readonly [World, ProxyResponse | Status] {
+export function proxyToPod(routes: Routes, world: World, query: ProxyCall): readonly [World, ProxyResponse | Status] {
   const { namespace, pod, port, request } = query
   const found = getObject(world.server.store, 'pods', `${namespace}/${pod}`) as OnNode | undefined
   const machine = found?.spec?.nodeName ?? ''
   const address = `${found?.status?.podIP ?? ''}:${port}`
   if (!found || hasSorted(world.faults.down, machine)) return [world, dialError(address, 'unreachable')]
   const [after, response] = callPodServer(
+    routes,
     world,
     { machine, pod: found.metadata.uid, port },
     requestFor(request, address),
@@ -61,7 +64,11 @@ const URL = /^https:\/\/([^:/]+)(?::(\d+))?(.*)$/
  * Calls a webhook by IP address, through a node's network. Returns undefined for host names, which do not resolve
  * there.
  */
-function callWebhook(world: World, { url, body }: WebhookCall): readonly [World, WebhookResponse | undefined] {
+function callWebhook(
+  routes: Routes,
+  world: World,
+  { url, body }: WebhookCall,
+): readonly [World, WebhookResponse | undefined] {
   const [, host = '', port = '443', path = ''] = URL.exec(url) ?? []
   const node = sortedKeys(world.machines).find((name) => !hasSorted(world.faults.down, name))
   if (!isAddress(host) || node === undefined) return [world, undefined]
@@ -76,14 +83,21 @@ function callWebhook(world: World, { url, body }: WebhookCall): readonly [World,
     ...requestFor({ scheme: 'https', port, path, asked: path, method: 'POST', headers, body }, to.local),
     isSecure: true,
   }
-  const [after, response] = callPodServer(world, to, arrivedAt(to, request))
+  const [after, response] = callPodServer(routes, world, to, arrivedAt(to, request))
   return [after, isFetchFailure(response) ? { problem: errorMessageOf(response.error) } : toProxyResponse(response)]
 }
 
 /** Performs a proxy or webhook call, which can change the state of the called Pod. */
-export function performEgressCall(ctx: { world: World }, service: 'proxy' | 'webhook', query: unknown): unknown {
+export function performEgressCall(
+  routes: Routes,
+  ctx: { world: World },
+  service: 'proxy' | 'webhook',
+  query: unknown,
+): unknown {
   const [world, response] =
-    service === 'proxy' ? proxyToPod(ctx.world, query as ProxyCall) : callWebhook(ctx.world, query as WebhookCall)
+    service === 'proxy'
+      ? proxyToPod(routes, ctx.world, query as ProxyCall)
+      : callWebhook(routes, ctx.world, query as WebhookCall)
   ctx.world = world
   return response
 }

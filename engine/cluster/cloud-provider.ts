@@ -3,25 +3,14 @@
  * instances. Stopping an instance powers off its machine.
  */
 
-import { failure, type Status } from '../api/status.ts'
-import type { Response } from '../apiserver/request.ts'
-import type { ApiRequest } from '../client/controller.ts'
 import { cloudNodeLifecycleController } from '../controllers/cloud/node-lifecycle-controller.ts'
-import {
-  type Cloud,
-  type CloudInstance,
-  newInstance,
-  withoutApiFaults,
-  writeCloud,
-} from '../controllers/cloud/provider.ts'
-import { DISKS } from '../controllers/csi/disks.ts'
+import { type Cloud, type CloudInstance, newInstance, withoutApiFaults } from '../controllers/cloud/provider.ts'
 import { UNINITIALIZED } from '../kinds/core/node/node.ts'
 import type { MachineSpecification } from '../node/machine-state.ts'
 import { newMachine } from '../node/machine-state.ts'
 import { deleteSorted, firstSorted, getSorted, setSorted } from '../std/sorted.ts'
 import { seconds } from '../std/time.ts'
 import { scheduleFact } from './controller-runner.ts'
-import { applyDiskOperation } from './detached-disks.ts'
 import type { CloudOperation } from './fact.ts'
 import { boot, crash, withFaults } from './faults/machine-faults.ts'
 import { nodes } from './presets/cluster.ts'
@@ -32,20 +21,6 @@ export const withUninitializedTaint = (machine: MachineSpecification): MachineSp
   ...machine,
   taints: [...(machine.taints ?? []), { key: UNINITIALIZED, value: 'true', effect: 'NoSchedule' }],
 })
-
-const SUCCESS: Status = { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Success' }
-
-export function callCloudProvider(world: World, request: ApiRequest): readonly [World, Response] {
-  const { cloud } = world
-  if (request.resource === DISKS)
-    return [applyDiskOperation(world, request.verb === 'delete', request.body as never), { code: 200, body: SUCCESS }]
-  if (cloud?.failure === undefined)
-    return [
-      { ...world, cloud: writeCloud(cloud!, request, world.now) },
-      { code: 200, body: SUCCESS },
-    ]
-  return [world, { code: 503, body: failure(503, 'ServiceUnavailable', cloud.failure) }]
-}
 
 const PROVISIONING_TIME = seconds(20)
 

@@ -1,10 +1,8 @@
-/**
- * Connects the scheduler and the machines to the world: delivers facts to them and turns their effects into scheduled
- * facts.
- */
+/** Delivers facts, watch events and API responses to the scheduler and the machines, and executes their requests. */
+
 import { isStatus } from '../api/status.ts'
 import type { Response } from '../apiserver/request.ts'
-import type { ClientFact, Effect } from '../client/component.ts'
+import type { ClientFact } from '../client/component.ts'
 import type { ApiRequest, Change } from '../client/controller.ts'
 import { watchEventsFor } from '../client/informer.ts'
 import { viewOf } from '../client/view.ts'
@@ -13,73 +11,23 @@ import type { MachineFact } from '../node/fact.ts'
 import { isRelevantToKubelets } from '../node/kubelet/pod-watch.ts'
 import { withStatusPatch } from '../node/kubelet/status/status-manager.ts'
 import { machine } from '../node/machine.ts'
-import type { AtMachine, NodeContext } from '../node/node-context.ts'
 import type { SchedulerFact } from '../scheduler/fact.ts'
 import { isSchedulerEvent, scheduler } from '../scheduler/scheduler.ts'
-import { schedule } from '../std/agenda.ts'
 import { part } from '../std/part.ts'
 import { getSorted, hasSorted } from '../std/sorted.ts'
-import type { Fact, RequestFact } from './fact.ts'
+import { applyEffects, clientIdentityOf, machineEnvironment } from './effects.ts'
+import type { RequestFact } from './fact.ts'
 import { countWriteTowardCrash, isCrashing, loseRequest } from './faults/lost-requests.ts'
-import { PROXY_MIN_SYNC_PERIOD, requestLatency } from './latency.ts'
-import { type ClientIdentity, recordEvent, sendAs } from './send.ts'
+import { PROXY_MIN_SYNC_PERIOD } from './latency.ts'
+import { LAZY_ROUTES } from './lazy-routes.ts'
+import { newClusterContext } from './routes.ts'
+import { sendAs } from './send.ts'
 import { atOf, machineOf, sharedInformerOf, storeOf, type World, withMachine, withSharedInformer } from './world.ts'
 
 const controlPlane = part<typeof import('./control-plane/index.ts')>('control-plane')
-const network = part<typeof import('./traffic.ts')>('network')
-
-export const SCHEDULER: ClientIdentity = {
-  user: { name: 'system:kube-scheduler', groups: ['system:authenticated'] },
-  userAgent: 'kube-scheduler',
-  source: { component: 'default-scheduler', series: true, program: 'kube-scheduler' },
-}
-
-const NODE_GROUPS = ['system:nodes', 'system:authenticated']
-
-/** The client identity of each kubelet, cached by node name. */
-const kubelets = new Map<string, ClientIdentity>()
-
-export function kubeletIdentity(name: string): ClientIdentity {
-  const cached = kubelets.get(name)
-  if (cached) return cached
-  const identity: ClientIdentity = {
-    user: { name: `system:node:${name}`, groups: NODE_GROUPS },
-    userAgent: 'kubelet',
-    source: { component: 'kubelet', host: name },
-  }
-  kubelets.set(name, identity)
-  return identity
-}
-
-const clientIdentityOf = (from: string): ClientIdentity =>
-  from === 'kube-scheduler' ? SCHEDULER : kubeletIdentity(from)
-
-type ComponentFact = SchedulerFact | MachineFact
-
-/** Adds the recipient to a fact. */
-const withRecipient = (fact: ComponentFact, to: string) =>
-  (to === 'kube-scheduler' ? { ...fact, client: to } : { ...fact, machine: to }) as Fact
 
 /** Skips the lookup in the common case that nothing is down. */
 const isDown = ({ faults: { down } }: World, name: string): boolean => down.size > 0 && hasSorted(down, name)
-
-function requestFact(from: string, { ask: request, tag }: Extract<Effect<never>, { do: 'ask' }>): RequestFact {
-  return tag === undefined
-    ? { type: 'ask/arrived', from, ask: request }
-    : { type: 'ask/arrived', from, ask: request, tag }
-}
-
-/** Applies a component's effects: records Events at once and schedules the rest as facts. */
-export function applyEffects(world: World, from: string, effects: readonly Effect<ComponentFact>[]): World {
-  const { now } = world
-  let { agenda } = world
-  let next = world
-  for (const effect of effects)
-    if (effect.do === 'record') next = recordEvent(next, clientIdentityOf(from), effect)
-    else if (effect.do === 'after') agenda = schedule(agenda, now + effect.delay, withRecipient(effect.fact, from))
-    else agenda = schedule(agenda, now + requestLatency(atOf(world), from), requestFact(from, effect))
-  return agenda === world.agenda ? next : { ...next, agenda }
-}
 
 export function onSchedulerFact(world: World, fact: SchedulerFact | ClientFact): World {
   if (isDown(world, 'kube-scheduler')) return world
@@ -87,33 +35,14 @@ export function onSchedulerFact(world: World, fact: SchedulerFact | ClientFact):
   const at = atOf(world)
   const view = viewOf(sharedInformerOf(world, 'kube-scheduler').seen, at)
   const result = scheduler(world.scheduler, fact, { now: at.now, draw: at.draw, view })
-  return applyEffects({ ...world, scheduler: result[0] }, 'kube-scheduler', result[1])
-}
-
-/**
- * Holds the current world while a machine handles a fact. Its programs can call programs on other machines and change
- * their state.
- */
-export interface ClusterContext {
-  world: World
-  /** The machines that are handling a fact. Requests that come back to one of them join its context. */
-  turns: Map<string, NodeContext> | undefined
-  /** The number of connections opened so far; each can be routed to a different endpoint. */
-  dialled: number
-}
-
-/** The clock, cache and network that a machine has access to. */
-export function machineEnvironment(ctx: ClusterContext): AtMachine {
-  const at = atOf(ctx.world)
-  const view = viewOf(sharedInformerOf(ctx.world, 'kubelets').seen, at)
-  return { now: at.now, draw: at.draw, view, outside: () => network().networkOf(ctx) }
+  return applyEffects(LAZY_ROUTES, { ...world, scheduler: result[0] }, 'kube-scheduler', result[1])
 }
 
 export function onMachineFact(world: World, name: string, fact: MachineFact | ClientFact): World {
   if (isDown(world, name)) return world
-  const ctx: ClusterContext = { world, turns: undefined, dialled: 0 }
+  const ctx = newClusterContext(LAZY_ROUTES, world)
   const result = machine(machineOf(world, name), fact, machineEnvironment(ctx))
-  return applyEffects(withMachine(ctx.world, name, result[0]), name, result[1])
+  return applyEffects(LAZY_ROUTES, withMachine(ctx.world, name, result[0]), name, result[1])
 }
 
 export function onRequestArrived(world: World, fact: RequestFact): World {

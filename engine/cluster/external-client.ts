@@ -21,6 +21,7 @@ import { type Command, simpleCommand } from '../shell/command.ts'
 import type { HttpRequest, HttpResponse } from '../std/http.ts'
 import { getSorted } from '../std/sorted.ts'
 import { buildUrl, fetchUrl, isPublicHost, type Page } from './internet.ts'
+import { LAZY_ROUTES } from './lazy-routes.ts'
 import { arrivedAt, failureOf, isAddress, isApiServer, machinesOf, reachedServer } from './network.ts'
 import { callApiServer, callPodServer } from './pod-connections.ts'
 import { bundledContentAt } from './presets/bundled-urls.ts'
@@ -57,7 +58,7 @@ export function fetchFrom(
   if (address !== host) return fetchFrom(ctx, address, port, request)
   if (!isAddress(host) && !isPublicHost(host)) return { error: 'no-such-host' }
   if (!isAddress(host)) return { ...webPage(ctx, buildUrl(host, port, request)), certificate: KNOWN_AUTHORITY }
-  if (isApiServer(host, port)) return callApiServer(ctx, request)
+  if (isApiServer(host, port)) return callApiServer(LAZY_ROUTES, ctx, request)
   const { world } = ctx
   const dialled = ctx.dialled ?? 0
   ctx.dialled = dialled + 1
@@ -65,7 +66,7 @@ export function fetchFrom(
   const connection = connect(machinesOf(world), OUTSIDE, host, port, 'tcp', { fromAddress: ADDRESS, attempt })
   const to = reachedServer(world, connection)
   if (!to) return failureOf(connection, host)
-  const [after, response] = callPodServer(world, to, arrivedAt(to, request))
+  const [after, response] = callPodServer(LAZY_ROUTES, world, to, arrivedAt(to, request))
   ctx.world = after
   return response
 }

@@ -8,16 +8,17 @@ import { handle } from '../apiserver/handle.ts'
 import type { Request, Response } from '../apiserver/request.ts'
 import { part } from '../std/part.ts'
 import { isEgressCall, performEgressCall } from './apiserver-egress.ts'
+import type { Routes } from './routes.ts'
 import { atOf, type World } from './world.ts'
 
 const controlPlane = part<typeof import('./control-plane/index.ts')>('control-plane')
 
-export function sendGuarded(world: World, request: Request): readonly [World, Response] {
+export function sendGuarded(routes: Routes, world: World, request: Request): readonly [World, Response] {
   const failure = world.controlPlane && controlPlane().unavailableResponse(world, request)
   if (failure) return [world, failure]
   const ctx = { world }
   const call = (service: string, query: unknown): unknown =>
-    isEgressCall(service) ? performEgressCall(ctx, service, query) : undefined
+    isEgressCall(service) ? performEgressCall(routes, ctx, service, query) : undefined
   const at = { ...atOf(world), call }
   const [server, response] = applyAuditAndEncryption(world.server, handle(world.server, request, at), request, at)
   return [server === ctx.world.server ? ctx.world : { ...ctx.world, server }, response]

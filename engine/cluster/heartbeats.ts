@@ -12,6 +12,7 @@ import { leaseAsOf, nodeAsOf } from '../node/heartbeat.ts'
 import { part } from '../std/part.ts'
 import { getSorted, hasSorted, sortedValues } from '../std/sorted.ts'
 import { handleDelegatedRequest } from './api-aggregation.ts'
+import type { Routes } from './routes.ts'
 import type { World } from './world.ts'
 
 const controlPlane = part<typeof import('./control-plane/index.ts')>('control-plane')
@@ -19,10 +20,10 @@ const controlPlane = part<typeof import('./control-plane/index.ts')>('control-pl
 const NODE_LEASES = 'kube-node-lease'
 
 /** The hooks through which the API server accesses the rest of the world. */
-export const serverHooksOf = (world: World): Pick<ServerContext, 'present' | 'behind' | 'runs'> => ({
+export const serverHooksOf = (routes: Routes, world: World): Pick<ServerContext, 'present' | 'behind' | 'runs'> => ({
   present: withCurrentHeartbeats(world),
   runs: (program) => isRunning(world, program),
-  behind: (query) => handleDelegatedRequest(world, query),
+  behind: (query) => handleDelegatedRequest(routes, world, query),
 })
 
 /** With a control plane on machines, one running instance is sufficient. */

@@ -13,19 +13,13 @@ import { serveInContext, serveRequest } from '../node/served-request.ts'
 import type { HttpRequest, HttpResponse } from '../std/http.ts'
 import { part } from '../std/part.ts'
 import { getSorted, sortedValues } from '../std/sorted.ts'
-import { applyEffects, type ClusterContext, machineEnvironment } from './components.ts'
+import { applyEffects, machineEnvironment } from './effects.ts'
 import { arrivedAt, destinationOf, echoFrom, placeOfPod, queryNameserver, rulesOf } from './network.ts'
 import { fetchBundled } from './presets/bundled-urls.ts'
+import { type ClusterContext, newClusterContext, type Routes, type Server } from './routes.ts'
 import { atOf, machineOf, storeOf, type World, withMachine } from './world.ts'
 
 const controlPlane = part<typeof import('./control-plane/index.ts')>('control-plane')
-const network = part<typeof import('./traffic.ts')>('network')
-
-interface Server {
-  readonly machine: string
-  readonly pod: string
-  readonly port: number
-}
 
 /** Connects a process to a server: traces the packet's route, then calls the server program synchronously. */
 function dialFrom(ctx: ClusterContext): Dial {
@@ -35,12 +29,12 @@ function dialFrom(ctx: ClusterContext): Dial {
       attempt: `${ctx.world.happened} ${ctx.dialled++}`,
     })
     if ('error' in to) return to.error === 'no-such-host' && !to.after ? fetchBundled(host, port, request) : to
-    if ('isApiServer' in to) return { ...callApiServer(ctx, request), address: to.address }
+    if ('isApiServer' in to) return { ...callApiServer(ctx.routes, ctx, request), address: to.address }
     ctx.turns ??= new Map()
     ctx.turns.set(from.machine, caller)
     const nodeCtx = ctx.turns.get(to.machine)
     const arrived = arrivedAt(to, request)
-    const builtIn = serveComponentEndpoint(ctx.world, to, arrived)
+    const builtIn = serveComponentEndpoint(ctx, to, arrived)
     const response = builtIn ?? (nodeCtx ? serveInContext(nodeCtx, to.pod, to.port, arrived) : serve(ctx, to, arrived))
     return { ...response, address: to.address }
   }
@@ -50,14 +44,23 @@ function dialFrom(ctx: ClusterContext): Dial {
  * Serves component endpoints such as /metrics, which are computed from the world; undefined if the Pod's own program
  * handles the request.
  */
-const serveComponentEndpoint = (world: World, to: Server, request: HttpRequest): HttpResponse | undefined =>
-  isDaemon(to.pod) || request.path.startsWith('/metrics') ? network().serveEndpoint(world, to, request) : undefined
+const serveComponentEndpoint = (
+  { routes, world }: ClusterContext,
+  to: Server,
+  request: HttpRequest,
+): HttpResponse | undefined =>
+  isDaemon(to.pod) || request.path.startsWith('/metrics') ? routes.serveEndpoint(world, to, request) : undefined
 
 /** Sends a plain HTTP request to the API server, as a program in a Pod or a client without kubectl does. */
-export function callApiServer(ctx: { world: World }, request: HttpRequest, machine?: string): HttpResponse {
+export function callApiServer(
+  routes: Routes,
+  ctx: { world: World },
+  request: HttpRequest,
+  machine?: string,
+): HttpResponse {
   const other = ctx.world.controlPlane && controlPlane().interceptHttpRequest(ctx.world, machine, request)
   if (other) return other
-  const [world, response] = network().serveProgramRequest(ctx.world, request)
+  const [world, response] = routes.serveProgramRequest(ctx.world, request)
   ctx.world = world
   return response
 }
@@ -70,18 +73,19 @@ function serve(ctx: ClusterContext, to: Server, request: HttpRequest): HttpRespo
     answer: response,
   } = serveRequest(machineOf(ctx.world, to.machine), to.pod, to.port, request, at)
   ctx.turns?.delete(to.machine)
-  ctx.world = applyEffects(withMachine(ctx.world, to.machine, served), to.machine, effects)
+  ctx.world = applyEffects(ctx.routes, withMachine(ctx.world, to.machine, served), to.machine, effects)
   return response
 }
 
 /** Delivers an external request to a server in a Pod. */
 export function callPodServer(
+  routes: Routes,
   world: World,
   to: Server,
   request: HttpRequest,
 ): readonly [World, HttpResponse | FetchFailure] {
-  const ctx: ClusterContext = { world, turns: undefined, dialled: 0 }
-  const response = serveComponentEndpoint(world, to, request) ?? serve(ctx, to, request)
+  const ctx = newClusterContext(routes, world)
+  const response = serveComponentEndpoint(ctx, to, request) ?? serve(ctx, to, request)
   return [ctx.world, response]
 }
 
@@ -109,6 +113,6 @@ export const networkOf = (ctx: ClusterContext): ClusterAccess => ({
   component: (machine, component, request) =>
     component === 'etcd'
       ? controlPlane().handleEtcdRequest(ctx, machine, request)
-      : callApiServer(ctx, request, machine),
+      : callApiServer(ctx.routes, ctx, request, machine),
   filesElsewhere: (machine, path) => filesElsewhere(ctx.world, machine, path),
 })

@@ -12,9 +12,8 @@ import { authenticate } from '../../apiserver/http/authenticate.ts'
 import type { Attributes } from '../../apiserver/rbac.ts'
 import { ANONYMOUS, type User } from '../../apiserver/request.ts'
 import type { HttpRequest, HttpResponse } from '../../std/http.ts'
-import { NOT_SECURE } from '../api-endpoint.ts'
 import { atOf, type World } from '../world.ts'
-import { type EndpointRequest, json, type Program, text } from './handler.ts'
+import { type EndpointRequest, json, NOT_SECURE, type Program, text } from './handler.ts'
 
 const SECURE_PORTS: readonly number[] = [10_250, 10_257, 10_259]
 

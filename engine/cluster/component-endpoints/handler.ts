@@ -44,3 +44,6 @@ export const listerOf =
   (world: World) =>
   (resource: ResourceName): readonly KubeObject[] =>
     listObjects(ensureBootstrapped(world.server, resource, atOf(world)).store, resource)
+
+/** The response to plain HTTP on a TLS port. */
+export const NOT_SECURE = { code: 400, body: 'Client sent an HTTP request to an HTTPS server.\n' }

@@ -2,11 +2,13 @@
  * The health, metrics and debug endpoints of cluster components. Responses are computed from the world on request; no
  * component keeps counters.
  */
+
 import type { AggregatedResponse, ComponentRequest } from '../../apiserver/server.ts'
 import { recordIn } from '../../node/kubelet/compact-pod.ts'
 import { listenerOn } from '../../node/kubelet/local-request.ts'
 import type { HttpRequest, HttpResponse } from '../../std/http.ts'
 import { getSorted, hasSorted } from '../../std/sorted.ts'
+import type { Server } from '../routes.ts'
 import { machineOf, type World } from '../world.ts'
 import { serveApiServerEndpoint } from './apiserver.ts'
 import { checkAccess } from './auth.ts'
@@ -30,12 +32,6 @@ const HANDLERS: Readonly<Record<Program, EndpointHandler>> = {
 }
 
 const isProgram = (name: string): name is Program => Object.hasOwn(HANDLERS, name)
-
-interface Server {
-  readonly machine: string
-  readonly pod: string
-  readonly port: number
-}
 
 /** The program that listens on the port, on the host or in a Pod. */
 function programAt(world: World, { machine, pod, port }: Server): string {

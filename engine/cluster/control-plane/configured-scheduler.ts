@@ -25,7 +25,8 @@ import { toPlainJson } from '../../std/json-value.ts'
 import { klogLine } from '../../std/klog.ts'
 import { getSorted, sortedKeys } from '../../std/sorted.ts'
 import { EPOCH } from '../../std/time.ts'
-import { applyEffects, SCHEDULER } from '../components.ts'
+import { applyEffects, SCHEDULER } from '../effects.ts'
+import { LAZY_ROUTES } from '../lazy-routes.ts'
 import { arrivedAt, destinationOf } from '../network.ts'
 import { callApiServer, callPodServer } from '../pod-connections.ts'
 import { recordEvent } from '../send.ts'
@@ -72,8 +73,8 @@ function callExtender(ctx: { world: World }, { url, timeout, body }: ExtenderReq
   }
   const headers = [['Content-Type', 'application/json'] as const]
   const request: HttpRequest = { method: 'POST', path, headers, body, remote: '', local: `${host}:${port}`, isSecure }
-  if ('isApiServer' in to) return callApiServer(ctx, request)
-  const [after, response] = callPodServer(world, to, arrivedAt(to, request))
+  if ('isApiServer' in to) return callApiServer(LAZY_ROUTES, ctx, request)
+  const [after, response] = callPodServer(LAZY_ROUTES, world, to, arrivedAt(to, request))
   ctx.world = after
   if (isFetchFailure(response)) return { problem: `dial tcp ${to.address}:${port}: ${GO_DIAL_ERRORS[response.error]}` }
   return (response.after ?? 0) > timeout ? { problem: CLIENT_TIMEOUT } : response
@@ -93,6 +94,7 @@ export function onConfiguredScheduler(world: World, fact: SchedulerFact | Client
   const [slice, effects] = applyExtenderBindings(configuredScheduler(world.scheduler, fact, at, call), at, call)
   const recorded = effects.reduce(recordFrom, { ...ctx.world, scheduler: slice })
   return applyEffects(
+    LAZY_ROUTES,
     recorded,
     LEASE,
     effects.filter((effect) => effect.do !== 'record'),

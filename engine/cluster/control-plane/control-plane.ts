@@ -25,8 +25,10 @@ import { newTurn } from '../../node/new-turn.ts'
 import { storeRecord } from '../../node/node-context.ts'
 import { getSorted, hasSorted, setSorted, sortedKeys, sortedValues } from '../../std/sorted.ts'
 import type { Millis } from '../../std/time.ts'
-import { machineEnvironment, applyEffects as obeyMachine } from '../components.ts'
 import { scheduleFact } from '../controller-runner.ts'
+import { applyEffects, machineEnvironment } from '../effects.ts'
+import { LAZY_ROUTES } from '../lazy-routes.ts'
+import { newClusterContext } from '../routes.ts'
 import { atOf, storeOf, type World, withMachine } from '../world.ts'
 import { flushAuditLog, onApiServerStarted } from './apiserver-options.ts'
 import { controlPlaneOf, healthOf, raftNetworkOf } from './connectivity.ts'
@@ -157,9 +159,9 @@ function wakeProber(world: World, name: string): World {
   const pod = machine.manifests?.find(({ metadata }) => metadata.labels?.component === 'kube-apiserver')
   const record = pod && recordIn(machine, pod.metadata.uid)
   if (!record) return world
-  const ctx = newTurn(machine, machineEnvironment({ world, turns: undefined, dialled: 0 }))
+  const ctx = newTurn(machine, machineEnvironment(newClusterContext(LAZY_ROUTES, world)))
   storeRecord(ctx, resumeProbes(ctx, record))
-  return obeyMachine(withMachine(world, name, ctx.machine), name, ctx.orders)
+  return applyEffects(LAZY_ROUTES, withMachine(world, name, ctx.machine), name, ctx.orders)
 }
 
 const wakeProbers = (before: World, after: World): World =>

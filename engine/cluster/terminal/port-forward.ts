@@ -3,6 +3,7 @@
  *
  * Upstream: staging/src/k8s.io/kubectl/pkg/proxy/proxy_server.go
  */
+
 import type { Pod } from '../../api/types.generated.ts'
 import { getObject } from '../../etcd/store.ts'
 import type { FetchFailure } from '../../images/program.ts'
@@ -15,6 +16,7 @@ import { headerOf } from '../../std/http.ts'
 import { part } from '../../std/part.ts'
 import { sortedEntries } from '../../std/sorted.ts'
 import { TOKENS } from '../identities.ts'
+import { LAZY_ROUTES } from '../lazy-routes.ts'
 import { callPodServer } from '../pod-connections.ts'
 import type { World } from '../world.ts'
 
@@ -66,7 +68,7 @@ function sendViaProxy(world: World, port: ApiProxy, request: HttpRequest): Resul
 function sendViaPortForward(world: World, { namespace, pod: name, port }: PortForward, request: HttpRequest): Result {
   const pod = getObject(world.server.store, 'pods', `${namespace}/${name}`) as Pod | undefined
   if (!pod?.spec?.nodeName) return [world, { error: 'refused' }]
-  return callPodServer(world, { machine: pod.spec.nodeName, pod: pod.metadata.uid, port }, request)
+  return callPodServer(LAZY_ROUTES, world, { machine: pod.spec.nodeName, pod: pod.metadata.uid, port }, request)
 }
 
 /** Sends a request to a local port. */

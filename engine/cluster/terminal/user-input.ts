@@ -35,6 +35,7 @@ import { serverHooksOf } from '../heartbeats.ts'
 import { ADMINISTRATOR, TOKENS } from '../identities.ts'
 import { withPage } from '../internet.ts'
 import { isLogAtEnd, kubeletDialError, logOptions, logText } from '../kubelet-logs.ts'
+import { LAZY_ROUTES } from '../lazy-routes.ts'
 import { atOf, terminalOf, type World, withTerminal } from '../world.ts'
 import { helmCommand, kubectlCommand } from './api-clients.ts'
 import { attachToContainer, execInContainer } from './exec-attach.ts'
@@ -77,7 +78,7 @@ interface Stream {
 const kubeletCalls =
   (ctx: TerminalContext, { query = {}, body }: HttpRequest, stream: Stream) =>
   (service: string, payload: unknown): unknown => {
-    if (isEgressCall(service)) return performEgressCall(ctx, service, payload)
+    if (isEgressCall(service)) return performEgressCall(LAZY_ROUTES, ctx, service, payload)
     const kubeletRequest: KubeletRequest = { ...(payload as KubeletRequest), parameters: query }
     const dialError = kubeletDialError(ctx.world, kubeletRequest)
     if (dialError) return dialError
@@ -124,7 +125,7 @@ function sendTo(ctx: TerminalContext, request: HttpRequest): HttpResponse {
   if (intercepted) return intercepted
   const before = ctx.world.server
   const stream: Stream = { hasEnded: false }
-  const at = { ...atOf(ctx.world), ...serverHooksOf(ctx.world), call: kubeletCalls(ctx, request, stream) }
+  const at = { ...atOf(ctx.world), ...serverHooksOf(LAZY_ROUTES, ctx.world), call: kubeletCalls(ctx, request, stream) }
   const authentication = { tokens: TOKENS, ...(clientCertificate && { certificate: clientCertificate }) }
   const [server, served] = serveHttp(before, http, authentication, at)
   if (ctx.world.server === before) ctx.world = { ...ctx.world, server }

@@ -1,0 +1,22 @@
+/** Applies the requests that controllers send to the cloud provider's API. */
+import { failure, type Status } from '../api/status.ts'
+import type { Response } from '../apiserver/request.ts'
+import type { ApiRequest } from '../client/controller.ts'
+import { writeCloud } from '../controllers/cloud/provider.ts'
+import { DISKS } from '../controllers/csi/disks.ts'
+import { applyDiskOperation } from './detached-disks.ts'
+import type { World } from './world.ts'
+
+const SUCCESS: Status = { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Success' }
+
+export function callCloudProvider(world: World, request: ApiRequest): readonly [World, Response] {
+  const { cloud } = world
+  if (request.resource === DISKS)
+    return [applyDiskOperation(world, request.verb === 'delete', request.body as never), { code: 200, body: SUCCESS }]
+  if (cloud?.failure === undefined)
+    return [
+      { ...world, cloud: writeCloud(cloud!, request, world.now) },
+      { code: 200, body: SUCCESS },
+    ]
+  return [world, { code: 503, body: failure(503, 'ServiceUnavailable', cloud.failure) }]
+}

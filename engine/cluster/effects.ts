@@ -1,0 +1,100 @@
+/** The identities and environment of the scheduler and the kubelets, and how their effects are applied to the world. */
+import type { User } from '../apiserver/request.ts'
+import type { Effect } from '../client/component.ts'
+import type { ApiRequest, EventSpec } from '../client/controller.ts'
+import { buildEventWrite } from '../client/event-recorder.ts'
+import { requestOf } from '../client/informer.ts'
+import { viewOf } from '../client/view.ts'
+import type { EventSource } from '../kinds/core/event/compact.ts'
+import type { MachineFact } from '../node/fact.ts'
+import type { AtMachine } from '../node/node-context.ts'
+import type { SchedulerFact } from '../scheduler/fact.ts'
+import { schedule } from '../std/agenda.ts'
+import type { Fact, RequestFact } from './fact.ts'
+import { requestLatency } from './latency.ts'
+import type { ClusterContext, Routes } from './routes.ts'
+import { atOf, sharedInformerOf, storeOf, type World } from './world.ts'
+
+/** A client's identity. The user agent becomes the field manager. */
+export interface ClientIdentity {
+  readonly user: User
+  readonly userAgent: string
+  readonly source: EventSource
+}
+
+export const SCHEDULER: ClientIdentity = {
+  user: { name: 'system:kube-scheduler', groups: ['system:authenticated'] },
+  userAgent: 'kube-scheduler',
+  source: { component: 'default-scheduler', series: true, program: 'kube-scheduler' },
+}
+
+const NODE_GROUPS = ['system:nodes', 'system:authenticated']
+
+/** The client identity of each kubelet, cached by node name. */
+const kubelets = new Map<string, ClientIdentity>()
+
+export function kubeletIdentity(name: string): ClientIdentity {
+  const cached = kubelets.get(name)
+  if (cached) return cached
+  const identity: ClientIdentity = {
+    user: { name: `system:node:${name}`, groups: NODE_GROUPS },
+    userAgent: 'kubelet',
+    source: { component: 'kubelet', host: name },
+  }
+  kubelets.set(name, identity)
+  return identity
+}
+
+export const clientIdentityOf = (from: string): ClientIdentity =>
+  from === 'kube-scheduler' ? SCHEDULER : kubeletIdentity(from)
+
+/** Records an Event, unless the spam filter drops it. */
+export function recordEventVia(
+  send: Routes['send'],
+  world: World,
+  { user, userAgent, source }: ClientIdentity,
+  event: EventSpec,
+): World {
+  const recording = buildEventWrite(storeOf(world), event, event.source ?? source, world)
+  if (!recording) return world
+  const { namespace = 'default', name } = event.about.metadata
+  const verb = recording.before ? 'patch' : 'create'
+  const request: ApiRequest = { verb, resource: 'events', namespace, name, body: recording as never }
+  return send(world, requestOf(request, user, userAgent))[0]
+}
+
+type ComponentFact = SchedulerFact | MachineFact
+
+/** Adds the recipient to a fact. */
+const withRecipient = (fact: ComponentFact, to: string) =>
+  (to === 'kube-scheduler' ? { ...fact, client: to } : { ...fact, machine: to }) as Fact
+
+function requestFact(from: string, { ask: request, tag }: Extract<Effect<never>, { do: 'ask' }>): RequestFact {
+  return tag === undefined
+    ? { type: 'ask/arrived', from, ask: request }
+    : { type: 'ask/arrived', from, ask: request, tag }
+}
+
+/** Applies a component's effects: records Events at once and schedules the rest as facts. */
+export function applyEffects(
+  routes: Routes,
+  world: World,
+  from: string,
+  effects: readonly Effect<ComponentFact>[],
+): World {
+  const { now } = world
+  let { agenda } = world
+  let next = world
+  for (const effect of effects)
+    if (effect.do === 'record') next = recordEventVia(routes.send, next, clientIdentityOf(from), effect)
+    else if (effect.do === 'after') agenda = schedule(agenda, now + effect.delay, withRecipient(effect.fact, from))
+    else agenda = schedule(agenda, now + requestLatency(atOf(world), from), requestFact(from, effect))
+  return agenda === world.agenda ? next : { ...next, agenda }
+}
+
+/** The clock, cache and network that a machine has access to. */
+export function machineEnvironment(ctx: ClusterContext): AtMachine {
+  const at = atOf(ctx.world)
+  const view = viewOf(sharedInformerOf(ctx.world, 'kubelets').seen, at)
+  return { now: at.now, draw: at.draw, view, outside: () => ctx.routes.networkOf(ctx) }
+}
