@@ -1,6 +1,12 @@
 /** Internet access for `kubefold shell`. The engine is synchronous, so URLs are fetched in a blocking child process. */
+
 import { spawnSync } from 'node:child_process'
-import { type Page, setInternetFetcher } from '../engine/cluster/internet.ts'
+import type { Fact } from '../engine/cluster/fact.ts'
+import { type Page, urlOfMissingPage, withPage } from '../engine/cluster/internet.ts'
+import { act, run } from '../engine/cluster/run.ts'
+import type { World } from '../engine/cluster/world.ts'
+import { isMissingPart } from '../engine/std/part.ts'
+import type { Millis } from '../engine/std/time.ts'
 
 const TIMEOUT_MILLIS = 20_000
 const MAX_BYTES = 20_000_000
@@ -25,4 +31,19 @@ export function fetchSync(address: string): Page {
   return ERRORS.find(([pattern]) => pattern.test(stderr))?.[1] ?? { error: 'timeout' }
 }
 
-export const registerInternet = (): void => setInternetFetcher(fetchSync)
+/** Applies `step`. Each time it needs a response, fetches the URL and starts again from a world that has the response. */
+export function withFetchedPages(world: World, step: (world: World) => World, fetchPage = fetchSync): World {
+  for (let start = world; ; )
+    try {
+      return step(start)
+    } catch (thrown) {
+      const url = isMissingPart(thrown) ? urlOfMissingPage(thrown.part) : undefined
+      if (url === undefined) throw thrown
+      start = withPage(start, url, fetchPage(url))
+    }
+}
+
+export const actOnline = (world: World, fact: Fact): World => withFetchedPages(world, (start) => act(start, fact))
+
+export const runOnline = (world: World, until: Millis, maxFacts?: number): World =>
+  withFetchedPages(world, (start) => run(start, until, maxFacts))

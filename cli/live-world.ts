@@ -2,9 +2,11 @@
  * Runs a world in real time: its clock follows the wall clock, multiplied by a speed. Reads and changes first bring the world up to
  * date, and listeners are notified after each change.
  */
-import { nextFact, run } from '../engine/cluster/run.ts'
+
+import { nextFact } from '../engine/cluster/run.ts'
 import type { World } from '../engine/cluster/world.ts'
 import { nextDue, takeNext } from '../engine/std/agenda.ts'
+import { runOnline } from './internet.ts'
 
 export interface LiveWorld {
   readonly now: () => World
@@ -50,7 +52,7 @@ const isBehind = ({ world }: Runner, target: number): boolean =>
 function catchUp(runner: Runner): World {
   const target = worldTime(runner)
   try {
-    runner.world = run(runner.world, target, BATCH_SIZE)
+    runner.world = runOnline(runner.world, target, BATCH_SIZE)
   } catch (error) {
     runner.world = skipFact(runner.world, error)
   }

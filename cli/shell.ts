@@ -2,11 +2,11 @@
  * `kubefold shell`: the terminal of the course on the command line. Interactively, the cluster runs in real time. A script runs as fast
  * as possible, and its transcript is printed.
  */
+import { withInternet } from '../engine/cluster/internet.ts'
 import { readStandardInput } from './check/files.ts'
 import { counted } from './check/report/wording.ts'
 import type { ParsedArgs, Subcommand } from './command.ts'
 import { bringDescriptions } from './descriptions.ts'
-import { registerInternet } from './internet.ts'
 import { liveWorld } from './live-world.ts'
 import { runInteractive } from './shell/interactive.ts'
 import { playScript } from './shell/play-script.ts'
@@ -18,7 +18,7 @@ const scriptText = (path = '-'): string =>
   path === '-' ? decodeInput(readStandardInput()!, 'the script on standard input') : readTextFile(path, 'the script')
 
 async function openTerminal(args: ParsedArgs, speed: number): Promise<number> {
-  const world = createWorld(args)
+  const world = withInternet(createWorld(args))
   process.stdout.write(
     `Simulated cluster with ${counted(world.machines.size, 'node')} (preset ${presetOf(args)}). Try \`kubectl get nodes\`, \`ls\` or \`help\`. Press Ctrl-D to exit.\n`,
   )
@@ -32,12 +32,11 @@ async function openTerminal(args: ParsedArgs, speed: number): Promise<number> {
 
 async function run(args: ParsedArgs): Promise<number> {
   bringDescriptions()
-  registerInternet()
   const speed = args.number('speed', { min: 0.01, max: 1000, isInteger: false })
   const [path] = args.positionals
   if (path === undefined && process.stdin.isTTY) return openTerminal(args, speed)
   const steps = readScript(scriptText(path))
-  return playScript(createWorld(args), steps, (text) => void process.stdout.write(text)).code
+  return playScript(withInternet(createWorld(args)), steps, (text) => void process.stdout.write(text)).code
 }
 
 export const shell: Subcommand = {

@@ -3,12 +3,13 @@
  *
  * Left out: the window size; programs that read single keys.
  */
+
 import { createInterface, type Interface } from 'node:readline'
 import type { Fact } from '../../engine/cluster/fact.ts'
-import { act } from '../../engine/cluster/run.ts'
 import { promptOf } from '../../engine/cluster/terminal/terminal.ts'
 import { terminalOf, type World } from '../../engine/cluster/world.ts'
 import { complete } from '../../lessons/site/worker/complete.ts'
+import { actOnline } from '../internet.ts'
 import type { LiveWorld } from '../live-world.ts'
 import { askedIn, isQuiet, lastCode, printedReader, type Reader, TERMINAL } from './printed.ts'
 
@@ -26,7 +27,8 @@ interface Session {
   shown: number
 }
 
-const dispatch = ({ live }: Session, fact: Fact): void => live.change((world: World) => [act(world, fact), undefined])
+const dispatch = ({ live }: Session, fact: Fact): void =>
+  live.change((world: World) => [actOnline(world, fact), undefined])
 
 const press = (session: Session, which: 'interrupt' | 'endOfInput'): void =>
   dispatch(session, { type: 'key/pressed', terminal: TERMINAL, press: which })

@@ -1,10 +1,10 @@
 /** Runs a script in the terminal of a world as fast as possible, and prints the transcript. */
 
-import { act, run } from '../../engine/cluster/run.ts'
 import { promptOf, waitsForLine } from '../../engine/cluster/terminal/terminal.ts'
 import { terminalOf, type World } from '../../engine/cluster/world.ts'
 import { nextDue } from '../../engine/std/agenda.ts'
 import { hours, type Millis } from '../../engine/std/time.ts'
+import { actOnline, runOnline } from '../internet.ts'
 import { startProgress } from '../progress.ts'
 import { askedIn, isPending, isQuiet, lastCode, printedReader, TERMINAL } from './printed.ts'
 import { endsByKey, type ScriptStep } from './script.ts'
@@ -39,17 +39,17 @@ export function playScript(begin: World, steps: readonly ScriptStep[], write: (t
   /** Advances the simulation to `until`, or until `isOver` returns true. */
   const pass = (until: Millis, isOver: () => boolean) => {
     while (!isOver() && (nextDue(world.agenda) ?? Number.POSITIVE_INFINITY) <= until) {
-      world = run(world, until, isOver === NEVER ? BATCH_SIZE : 1)
+      world = runOnline(world, until, isOver === NEVER ? BATCH_SIZE : 1)
       show()
       progress.update(() => `${Math.round(world.now / 1000)} s simulated…`)
     }
-    if (!isOver()) world = run(world, until)
+    if (!isOver()) world = runOnline(world, until)
     show()
   }
 
   const type = (line: string, isWaitedFor: boolean) => {
     printStep(`${askedIn(world) ?? (isContinued(world) ? '> ' : '$ ')}${line}`)
-    world = act(world, { type: 'line/entered', terminal: TERMINAL, line })
+    world = actOnline(world, { type: 'line/entered', terminal: TERMINAL, line })
     show()
     if (!isWaitedFor || isPending(world) || isQuiet(world)) return
     const isReady = () => isQuiet(world) || waitsForLine(terminalOf(world, TERMINAL), world.now)
@@ -58,7 +58,7 @@ export function playScript(begin: World, steps: readonly ScriptStep[], write: (t
     process.stderr.write(
       `kubefold shell: \`${line}\` was interrupted after one simulated hour. Add a line with ^C where it should stop\n`,
     )
-    world = act(world, { type: 'key/pressed', terminal: TERMINAL, press: 'interrupt' })
+    world = actOnline(world, { type: 'key/pressed', terminal: TERMINAL, press: 'interrupt' })
   }
 
   for (const [index, step] of steps.entries()) {
@@ -68,7 +68,7 @@ export function playScript(begin: World, steps: readonly ScriptStep[], write: (t
     }
     printStep(step.text)
     if (step.do === 'wait') pass(world.now + step.time, NEVER)
-    if (step.do === 'press') world = act(world, { type: 'key/pressed', terminal: TERMINAL, press: step.press })
+    if (step.do === 'press') world = actOnline(world, { type: 'key/pressed', terminal: TERMINAL, press: step.press })
     show()
   }
   progress.end()

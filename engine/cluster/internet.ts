@@ -1,36 +1,50 @@
 /**
- * Internet access from the terminal, mainly for manifest URLs. The host application provides the fetcher.
- * An asynchronous fetcher throws while it waits. The response then becomes a fact and the command runs again, so a
- * replay needs no network.
+ * Internet access from the terminal, mainly for manifest URLs. The reducer never fetches. In a world that is online, it
+ * throws when it needs a response that the world lacks. The host application fetches the URL, adds the response to the
+ * world and applies the fact again, so a replay needs no network.
  *
  * Left out: methods other than GET, and binary content. Pods can reach only the URLs bundled with the engine.
  */
+
 import type { FetchFailure } from '../images/program.ts'
 import type { HttpRequest, HttpResponse } from '../std/http.ts'
+import { missing } from '../std/part.ts'
 import type { World } from './world.ts'
 
 export type Page = HttpResponse | FetchFailure
 
 const OFFLINE: Page = { error: 'no-such-host', why: 'the simulation has no internet' }
 
-const provider: { way: (address: string) => Page } = { way: () => OFFLINE }
+const PAGE_PREFIX = 'page '
 
-export function setInternetFetcher(fetcher: (address: string) => Page): void {
-  provider.way = fetcher
+/** Declares that the host application fetches the URLs that commands request. */
+export const withInternet = (world: World): World => ({ ...world, isOnline: true })
+
+export const withoutInternet = ({ isOnline: _, ...world }: World): World => world
+
+/** Returns the URL if the missing dependency is a web page. */
+export const urlOfMissingPage = (part: string): string | undefined =>
+  part.startsWith(PAGE_PREFIX) ? part.slice(PAGE_PREFIX.length) : undefined
+
+const pagesAt = ({ pages }: World, address: string): readonly Page[] => [pages?.[address] ?? []].flat()
+
+function withPages(world: World, address: string, queue: readonly Page[]): World {
+  const { [address]: _, ...others } = world.pages ?? {}
+  const [first] = queue
+  return { ...world, pages: first ? { ...others, [address]: queue.length > 1 ? queue : first } : others }
 }
 
 /** A fetched response is used once, because the next fetch may differ. */
 export function fetchUrl(ctx: { world: World }, address: string): Page {
-  const { [address]: page, ...others } = ctx.world.pages ?? {}
-  if (!page) return provider.way(address)
-  ctx.world = { ...ctx.world, pages: others }
+  const [page, ...later] = pagesAt(ctx.world, address)
+  if (!page) return ctx.world.isOnline ? missing(PAGE_PREFIX + address) : OFFLINE
+  ctx.world = withPages(ctx.world, address, later)
   return page
 }
 
-export const withPage = (world: World, address: string, page: Page): World => ({
-  ...world,
-  pages: { ...world.pages, [address]: page },
-})
+/** Queues a response. A command line that requests a URL twice needs two. */
+export const withPage = (world: World, address: string, page: Page): World =>
+  withPages(world, address, [...pagesAt(world, address), page])
 
 /** Whether a host is public. Cluster domains and reserved example domains are never fetched. */
 export const isPublicHost = (host: string): boolean =>

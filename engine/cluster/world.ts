@@ -78,7 +78,9 @@ export interface World {
   /** The contents of disks that are not on any machine. */
   readonly disks?: Files
   /** Responses fetched from the internet and not yet consumed, by URL. */
-  readonly pages?: Readonly<Record<string, Page>>
+  readonly pages?: Readonly<Record<string, Page | readonly Page[]>>
+  /** Set if the host application fetches URLs for the terminal. */
+  readonly isOnline?: true
 }
 
 export const NO_FAULTS: Faults = {

@@ -1,14 +1,5 @@
 /** Fetches a real URL when a command references one. Nothing is fetched otherwise. */
-import { type Page, setInternetFetcher } from '../../../engine/cluster/internet.ts'
-import { missing } from '../../../engine/std/part.ts'
-
-const PAGE_PREFIX = 'page '
-
-setInternetFetcher((url) => missing(PAGE_PREFIX + url))
-
-/** Returns the URL if the missing dependency is a web page. */
-export const urlOfMissingPage = (part: string): string | undefined =>
-  part.startsWith(PAGE_PREFIX) ? part.slice(PAGE_PREFIX.length) : undefined
+import type { Page } from '../../../engine/cluster/internet.ts'
 
 /** Rewrites URLs that do not allow cross-origin requests to equivalent ones that do. */
 const CORS_MIRRORS: readonly (readonly [usual: RegExp, open: string])[] = [

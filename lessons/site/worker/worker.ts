@@ -2,13 +2,15 @@
  * The engine's web worker. It advances the simulation in slices of a few milliseconds, so that commands from the page
  * are handled promptly, and sends frames to the page.
  */
+
 import { openShared, readShared, sharedFrom } from '../../../engine/cluster/history.ts'
+import { urlOfMissingPage, withInternet, withoutInternet } from '../../../engine/cluster/internet.ts'
 import { hashWorld } from '../../../engine/cluster/save.ts'
 import type { World } from '../../../engine/cluster/world.ts'
 import { frameOf, initialSentState, type SentState } from './frames.ts'
 import { fileIn, filesIn, pathOf } from './home.ts'
 import { initialWorldOf, queries } from './initial-world.ts'
-import { fetchPage, urlOfMissingPage } from './internet.ts'
+import { fetchPage } from './internet.ts'
 import { DESCRIPTIONS, fetchDescriptions } from './late-texts.ts'
 import type { Query, QueryResults, StageOrigin, WorkerCommand, WorkerMessage } from './messages.ts'
 import { loadPart, withParts } from './parts.ts'
@@ -70,7 +72,7 @@ function startSession(next: Session, beginning: World): void {
 
 function begin({ preset, seed }: StageOrigin): void {
   const world = initialWorldOf(preset, seed)
-  if (world) startSession(beginSession(preset, seed, world), world)
+  if (world) startSession(beginSession(preset, seed, withInternet(world)), world)
   else post({ type: 'refused', reason: 'no-such-cluster' })
 }
 
@@ -79,7 +81,7 @@ function open(text: string, fallback: StageOrigin): void {
   const shared = readShared(text)
   const world = typeof shared === 'string' ? undefined : initialWorldOf(shared.preset, shared.seed)
   if (typeof shared !== 'string' && world) {
-    startSession(newSession(openShared(shared, world)), world)
+    startSession(newSession(openShared(shared, withInternet(world))), world)
     return
   }
   begin(fallback)
@@ -109,7 +111,7 @@ const QUERY_HANDLERS: { [K in Query['type']]: (now: Session, query: Extract<Quer
     completion: (now, { line }) => queries().complete(now.history.world, line),
     inspection: ({ viewedWorld: seen }, { resource, key, as }) => queries().inspect(seen, resource, key, as),
     link: ({ history }) => sharedFrom(history),
-    hash: ({ history }) => hashWorld(history.world),
+    hash: ({ history }) => hashWorld(withoutInternet(history.world)),
     files: ({ viewedWorld: seen }) => filesIn(seen),
     file: ({ viewedWorld: seen }, { path }) => fileIn(seen, path),
     problems: (_now, { text }) => queries().problemsOf(text),
