@@ -62,9 +62,9 @@ const workloadTables = ({ deployments, replicaSets, pods }: Scene, strings: Stri
     'pods',
     [strings.name, strings.ready, strings.status, strings.restarts, strings.node, strings.address],
     pods,
-    ({ ready, status: says, health: look, restarts, node, ip }) => [
+    ({ ready, status, health, restarts, node, ip }) => [
       ready,
-      `${says} (${strings[POD_STATE_LABELS[look]]})`,
+      `${status} (${strings[POD_STATE_LABELS[health]]})`,
       restarts,
       node || strings.none,
       ip || strings.none,

@@ -90,9 +90,9 @@ function PodSummary({ pod, strings }: { readonly pod: PodView; readonly strings:
       <dd>{pod.owner || strings.none}</dd>
       <dt>{strings.containers}</dt>
       <dd>
-        {pod.containers.map(({ name, image, status: says, restarts }) => (
+        {pod.containers.map(({ name, image, status, restarts }) => (
           <div key={name}>
-            <code>{name}</code> {image} · {says}
+            <code>{name}</code> {image} · {status}
             {restarts > 0 && ` · ↻${restarts}`}
           </div>
         ))}

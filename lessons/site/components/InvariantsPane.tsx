@@ -27,9 +27,9 @@ export function InvariantsPane({ strings }: { readonly strings: Strings }) {
             <em>
               {strings.because} {because}
             </em>
-            {broken.map(({ object, says }) => (
+            {broken.map(({ object, says: message }) => (
               <div key={object} class="breach">
-                {object}: {says}
+                {object}: {message}
               </div>
             ))}
           </div>

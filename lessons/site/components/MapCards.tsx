@@ -127,7 +127,7 @@ export function Workload({ card, ...shared }: MapElementProps & { readonly card:
 }
 
 /** Three centred lines: the kind, the name and the target. */
-const CardLabels = ({ box, says }: { readonly box: Box; readonly says: readonly [string, string, string] }) => (
+const CardLabels = ({ box, labels }: { readonly box: Box; readonly labels: readonly [string, string, string] }) => (
   <>
     {(['kind', 'name strong', 'count small'] as const).map((textClass, at) => (
       <text
@@ -137,7 +137,7 @@ const CardLabels = ({ box, says }: { readonly box: Box; readonly says: readonly 
         class={textClass}
         text-anchor="middle"
       >
-        {says[at]}
+        {labels[at]}
       </text>
     ))}
   </>
@@ -158,7 +158,7 @@ export function IngressBox({ card, strings, selected }: MapElementProps & { read
       <Frame box={card} radius={7} className="card" />
       <CardLabels
         box={card}
-        says={[
+        labels={[
           'Ingress',
           truncateMiddle(name, 15),
           `${truncateEnd(host, 14 - more.length)}${more} → ${services.length}`,
@@ -187,7 +187,7 @@ export function ServiceBox({
       <Frame box={card} radius={card.height / 2} className="card" />
       <CardLabels
         box={card}
-        says={['Service', truncateMiddle(service.name, 15), `:${truncateMiddle(service.ports, 10)} → ${ready}`]}
+        labels={['Service', truncateMiddle(service.name, 15), `:${truncateMiddle(service.ports, 10)} → ${ready}`]}
       />
     </Clickable>
   )

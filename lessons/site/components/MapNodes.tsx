@@ -25,8 +25,8 @@ const SMALL_CHAR_WIDTH = 6.05
 const STARTING_STATES: ReadonlySet<PodDisplayState> = new Set(['waiting', 'starting', 'unready'])
 
 /** While a Pod is starting, its latest Event is more informative than its status. */
-const caption = ({ health: look, status: says, recentChange: lately }: PodView): string =>
-  (STARTING_STATES.has(look) && lately) || says
+const caption = ({ health, status, recentChange }: PodView): string =>
+  (STARTING_STATES.has(health) && recentChange) || status
 
 type ChipProps = MapElementProps & {
   readonly chip: PodChip
@@ -46,7 +46,7 @@ function ChipText({ chip }: { readonly chip: PodChip }) {
       <text x={x + 27} y={y + 14.5} class="name small">
         {truncateMiddle(pod.name, Math.floor((textWidth - (restarted ? 24 : 0)) / CHAR_WIDTH))}
       </text>
-      <text x={x + 27} y={y + 27} class="says">
+      <text x={x + 27} y={y + 27} class="status">
         {truncateEnd(caption(pod), Math.floor(textWidth / SMALL_CHAR_WIDTH))}
       </text>
       {restarted && (
@@ -61,14 +61,14 @@ function ChipText({ chip }: { readonly chip: PodChip }) {
 export function Chip({ chip, strings, selected, related, fresh }: ChipProps) {
   const { pod, small } = chip
   const restarts = pod.restarts > 0 ? `, ${strings.restarts} ${pod.restarts}` : ''
-  const lately = pod.recentChange === '' ? '' : `. ${pod.recentChange}`
+  const recentChange = pod.recentChange === '' ? '' : `. ${pod.recentChange}`
   return (
     <Clickable
       resource="pods"
       key_={pod.key}
       selected={selected}
       className={`pod ${pod.health}${related ? ' related' : ''}${fresh ? ' fresh' : ''}`}
-      label={`Pod ${pod.key}: ${pod.status}, ${pod.ready} ${strings.ready}${restarts}${lately}`}
+      label={`Pod ${pod.key}: ${pod.status}, ${pod.ready} ${strings.ready}${restarts}${recentChange}`}
     >
       <Frame box={chip} radius={5} className="chip" />
       {small ? (

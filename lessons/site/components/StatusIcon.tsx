@@ -40,7 +40,7 @@ function shape(health: PodDisplayState | undefined, r: number) {
   }
 }
 
-export const StatusIcon({ health, x, y, size }: StatusIconProps) => (
+export const StatusIcon = ({ health, x, y, size }: StatusIconProps) => (
   <g transform={`translate(${x} ${y})`} class={`sign ${health ?? 'missing'}`}>
     {shape(health, size)}
   </g>

@@ -31,27 +31,19 @@ interface ButtonProps {
   readonly showsLabel?: boolean
 }
 
-export function BarButton({
-  icon,
-  label: says,
-  hint,
-  onClick: act,
-  pressed,
-  disabled,
-  showsLabel: worded,
-}: ButtonProps) {
+export function BarButton({ icon, label, hint, onClick: act, pressed, disabled, showsLabel }: ButtonProps) {
   return (
     <button
       type="button"
-      class={`bar-button${worded ? ' worded' : ''}`}
+      class={`bar-button${showsLabel ? ' worded' : ''}`}
       onClick={act}
-      title={hint ?? says}
-      aria-label={says}
+      title={hint ?? label}
+      aria-label={label}
       aria-pressed={pressed}
       disabled={disabled}
     >
       {icon && ICONS[icon]}
-      {worded && <span>{says}</span>}
+      {showsLabel && <span>{label}</span>}
     </button>
   )
 }

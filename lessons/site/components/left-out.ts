@@ -28,11 +28,11 @@ export function leftOutIn(text: string): string | undefined {
 export function leftOut(texts: Readonly<Record<string, string>>): readonly ModuleOmissions[] {
   const modules = new Map<string, LeftOutFile[]>()
   for (const path of Object.keys(texts).sort()) {
-    const says = leftOutIn(texts[path]!)
-    if (says === undefined) continue
+    const text = leftOutIn(texts[path]!)
+    if (text === undefined) continue
     const relativePath = path.slice(path.indexOf('engine/'))
     const module = relativePath.split('/').slice(0, 2).join('/')
-    modules.set(module, [...(modules.get(module) ?? []), { path: relativePath, text: says }])
+    modules.set(module, [...(modules.get(module) ?? []), { path: relativePath, text }])
   }
   return [...modules].map(([module, files]) => ({ module, files }))
 }

@@ -54,10 +54,10 @@ const styleFor = (dark: boolean) => [
 ]
 
 function diagnosticsOf(state: EditorState, problems: readonly FileProblem[]): Diagnostic[] {
-  return problems.map(({ line, message: says }) => {
+  return problems.map(({ line, message }) => {
     const { from, to, text } = state.doc.line(Math.min(Math.max(1, line), state.doc.lines))
     const indent = text.length - text.trimStart().length
-    return { from: Math.min(from + indent, to), to, severity: 'error', message: says }
+    return { from: Math.min(from + indent, to), to, severity: 'error', message }
   })
 }
 

@@ -71,7 +71,7 @@ function problemsIn(text: string): readonly FileProblem[] {
       message: `${message}. ${fix}`.trim(),
     }))
   })
-  return [...findings.map(({ place, message }) => ({ line: place.line, message: message })), ...checkProblems]
+  return [...findings.map(({ place, message }) => ({ line: place.line, message })), ...checkProblems]
 }
 
 /** The page has no other files. */
@@ -88,7 +88,7 @@ function runAll(text: string, onRun: (done: number, runs: number) => void): read
   if (findings.length > 0) return [toShownResult(`${FILE} was not checked`, { findings })]
   if (checks.length === 0 && manifests.length > 0) {
     const result = checkManifests(manifests, SEED)
-    return [toShownResult(result.message, result)]
+    return [toShownResult(result.says, result)]
   }
   return checks.map((manifest) => {
     const inputsOf = (check: CheckFile) => ({

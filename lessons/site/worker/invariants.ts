@@ -23,9 +23,9 @@ function violationsOf(property: Property, world: World): readonly Violation[] | 
   if ('eventually' in property) return property.broken(world)
   if (!('always' in property)) return undefined
   return listObjects(world.server.store, property.of).flatMap((object) => {
-    const says = property.broken(object, world)
+    const message = property.broken(object, world)
     const { namespace, name } = object.metadata
-    return says === undefined ? [] : [{ object: objectName(object.kind, namespace, name), says }]
+    return message === undefined ? [] : [{ object: objectName(object.kind, namespace, name), says: message }]
   })
 }
 

@@ -126,8 +126,8 @@ describe('completion', () => {
 describe('problems of a manifest', () => {
   it('are reported on the offending line, with the message of the API server', () => {
     const text = 'apiVersion: v1\nkind: Pod\nmetadata:\n  name: a\nspec:\n  containers:\n  - name: a\n    imge: nginx\n'
-    expect(problemsOf(text)).toEqual([{ line: 8, says: 'unknown field "spec.containers[0].imge"' }])
-    expect(problemsOf('a: b\n')).toEqual([{ line: 1, says: 'apiVersion not set' }])
+    expect(problemsOf(text)).toEqual([{ line: 8, message: 'unknown field "spec.containers[0].imge"' }])
+    expect(problemsOf('a: b\n')).toEqual([{ line: 1, message: 'apiVersion not set' }])
     expect(problemsOf(`${text.replace('imge', 'image')}---\nkind: [\n`)[0]?.line).toBeGreaterThanOrEqual(10)
   })
 })
