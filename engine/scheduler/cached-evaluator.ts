@@ -4,6 +4,7 @@
  * with the reference implementation.
  */
 
+import { memoize } from '../std/cache.ts'
 import type { NodeInfo } from './cache/node-info.ts'
 import type { ChangeLog, NodeState } from './cache/node-list.ts'
 import { pick, UNKNOWN } from './fast-path.ts'
@@ -67,8 +68,6 @@ interface PartitionedPlugins {
   readonly memories: Map<string, ResultCache>
 }
 
-const partitions = new WeakMap<Profile, PartitionedPlugins>()
-
 function partitionPlugins({ filters, scorers }: Profile): PartitionedPlugins {
   const part = (has: (plugin: AnyPlugin) => boolean) => ({
     filters: filters.filter(has),
@@ -77,13 +76,7 @@ function partitionPlugins({ filters, scorers }: Profile): PartitionedPlugins {
   return { ofPlace: part((plugin) => !isClusterScoped(plugin)), ofCluster: part(isClusterScoped), memories: new Map() }
 }
 
-function partitionOf(profile: Profile): PartitionedPlugins {
-  const cached = partitions.get(profile)
-  if (cached) return cached
-  const fresh = partitionPlugins(profile)
-  partitions.set(profile, fresh)
-  return fresh
-}
+const partitionOf = memoize(partitionPlugins)
 
 function newResultCache({ ofPlace }: PartitionedPlugins, podInfo: PodInfo, cluster: Cluster): ResultCache {
   const { changes, snapshot } = cluster
@@ -206,9 +199,10 @@ function fastPathFor(
 
 /** Falls back to the uncached evaluator if a cluster-scoped filter applies. */
 export function cachedEvaluator(profile: Profile, podInfo: PodInfo, cluster: Cluster): NodeEvaluator | PluginStatus {
-  const { ofCluster } = partitionOf(profile)
+  const plugins = partitionOf(profile)
+  const { ofCluster } = plugins
   const filters = runPreFilterPlugins(ofCluster, podInfo, cluster)
-  const cache = cacheFor(partitionOf(profile), podInfo, cluster)
+  const cache = cacheFor(plugins, podInfo, cluster)
   if ('refusal' in cache.filters || 'refusal' in filters || filters.length > 0)
     return uncachedEvaluator(profile, podInfo, cluster)
   const { fixed, verdicts } = cache

@@ -5,11 +5,12 @@
  * Upstream: pkg/scheduler/framework/preemption/preemption.go
  */
 
+import { defaultAlgorithm } from './algorithm.ts'
 import type { SchedulerContext } from './hooks.ts'
 import type { PodInfo } from './pod-info.ts'
 import type { PodDisruptionBudget, PreemptionResult } from './preemption.ts'
 import { formatPreemptionFailure, preempt } from './preemption.ts'
-import { type CycleState, cachedAlgorithm, type FitError } from './schedule-pod.ts'
+import type { CycleState, FitError } from './schedule-pod.ts'
 
 const cannotHelp = ({ spec, status }: PodInfo['pod'], { verdicts }: FitError): boolean =>
   spec.preemptionPolicy !== 'Never' &&
@@ -25,5 +26,5 @@ export function tryPreemption(
   if (cannotHelp(podInfo.pod, fitError))
     return { says: formatPreemptionFailure(state.snapshot.facts.size), eligible: true }
   const budgets = state.view.list<PodDisruptionBudget>('poddisruptionbudgets.policy')
-  return preempt(state, podInfo, fitError, cachedAlgorithm, budgets, at)
+  return preempt(state, podInfo, fitError, defaultAlgorithm(), budgets, at)
 }

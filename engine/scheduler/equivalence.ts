@@ -2,7 +2,7 @@
  * Pod equivalence classes. Pods from one template share their spec objects, so a value computed for one Pod can be
  * reused for the next if every field that affects scheduling is reference-equal.
  */
-import { boundedWeakCache } from '../std/cache.ts'
+import { boundedWeakCache, cacheSlot, memoize } from '../std/cache.ts'
 import type { Container, Pod, PodSpec } from './objects.ts'
 
 function sameContainers(a: readonly Container[] | undefined, b: readonly Container[] | undefined): boolean {
@@ -35,40 +35,28 @@ const isEquivalent = (a: Pod, b: Pod): boolean =>
   a.metadata.deletionTimestamp === b.metadata.deletionTimestamp &&
   haveSameRequirements(a.spec, b.spec)
 
-/** Cached results for equivalent Pods. `pod` is the first member, which shares its spec with the other pending Pods. */
-interface EquivalenceClass {
-  readonly pod: Pod
-  readonly answers: unknown[]
-}
+/** The first Pod of each class, by the labels object that its members share. */
+const representatives = boundedWeakCache<object, Pod>()
 
-const classes = boundedWeakCache<object, EquivalenceClass>()
-
-function findClass(pod: Pod): EquivalenceClass {
+function findRepresentative(pod: Pod): Pod {
   const key = pod.metadata.labels ?? pod.spec.containers
-  const cached = classes.get(key)
-  if (cached && isEquivalent(cached.pod, pod)) return cached
-  const fresh: EquivalenceClass = { pod, answers: [] }
-  classes.set(key, fresh)
-  return fresh
+  const cached = representatives.get(key)
+  if (cached && isEquivalent(cached, pod)) return cached
+  representatives.set(key, pod)
+  return pod
 }
 
-/** One-entry cache: a scheduling cycle looks up the same Pod many times. */
-let last: { readonly pod: Pod; readonly family: EquivalenceClass } | undefined
+/** A scheduling cycle looks up the same Pod many times. */
+const latestLookup = cacheSlot<{ readonly pod: Pod; readonly representative: Pod }>()
 
-/** Returns the same object for equivalent Pods, until a different Pod with the same labels replaces the entry. */
-export function equivalenceClassOf(pod: Pod): EquivalenceClass {
-  if (last?.pod !== pod) last = { pod, family: findClass(pod) }
-  return last.family
+/** Returns a Pod that is equivalent to this one: usually the same for all Pods of a template, at worst the Pod itself. */
+export function representativeOf(pod: Pod): Pod {
+  const last = latestLookup.get()
+  return (last?.pod === pod ? last : latestLookup.set({ pod, representative: findRepresentative(pod) })).representative
 }
-
-let nextMemoIndex = 0
 
 /** Memoizes `compute` per equivalence class. The result must not depend on the Pod's name, node or status. */
-export function memoizeByEquivalence<Answer>(compute: (pod: Pod) => Answer): (pod: Pod) => Answer {
-  const memoIndex = nextMemoIndex++
-  return (pod) => {
-    const { answers } = equivalenceClassOf(pod)
-    answers[memoIndex] ??= compute(pod)
-    return answers[memoIndex] as Answer
-  }
+export function memoizeByEquivalence<Result>(compute: (pod: Pod) => Result): (pod: Pod) => Result {
+  const memoized = memoize(compute)
+  return (pod) => memoized(representativeOf(pod))
 }

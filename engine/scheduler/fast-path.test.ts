@@ -1,6 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { View } from '../client/controller.ts'
+import { withoutOptimizations } from '../std/cache.ts'
 import { drawForSeed } from '../std/draw.ts'
 import { setSorted } from '../std/sorted.ts'
 import { cachedPodOf } from './cache/cached-pod.ts'
@@ -12,7 +13,6 @@ import { profileOf } from './requeue.ts'
 import { cycleStateOf } from './schedule-one.ts'
 import { type CycleState, type ScheduleResult, schedulePod } from './schedule-pod.ts'
 import { newScheduler } from './scheduler.ts'
-import { uncachedAlgorithm } from './uncached.ts'
 
 const view: View = { now: 0, draw: drawForSeed(1), get: () => undefined, list: () => [], by: () => [] }
 
@@ -67,10 +67,11 @@ function play(initial: CycleState, apps: readonly number[]): number {
   for (const [index, app] of apps.entries()) {
     const pod = makePod(index, app)
     const podInfo = podInfoOf(pod)
-    const reference = schedulePod(state, podInfo, uncachedAlgorithm)
+    const reference = withoutOptimizations(() => schedulePod(state, podInfoOf(pod)))
     const picked = schedulePod(state, podInfo)
     expect({ ...picked, found: undefined }).toEqual({ ...reference, found: undefined })
     if (!reference.fits) continue
+    expect(reference.found).toBeDefined()
     if (!(picked as ScheduleResult).found) fastPathHits++
     const assumed = assumePod(state.snapshot, podInfo.key, reference.node, cachedPodOf(pod))
     const snapshot = index % 7 === 3 ? removePod(assumed, podInfo.key, reference.node) : assumed

@@ -3,6 +3,7 @@
  * and on the number of matching Pods on each node. A property test compares it with the reference implementation.
  */
 
+import { cacheSlot } from '../std/cache.ts'
 import type { ByCount, Cluster } from './plugin.ts'
 import { tieBreakRanks } from './select-host.ts'
 
@@ -27,8 +28,13 @@ type Evaluate = (slot: number) => unknown
 
 export const UNKNOWN = -2
 
-/** A shared array of zeros. */
-let zeros = new Int32Array(0)
+const cachedZeros = cacheSlot<Int32Array>()
+
+/** Returns at least `length` zeros. The array is shared and must not be written. */
+function zeros(length: number): Int32Array {
+  const cached = cachedZeros.get()
+  return cached && cached.length >= length ? cached : cachedZeros.set(new Int32Array(length))
+}
 
 /**
  * The best node for each matching-Pod count. Nodes with equal counts get the same count-based score, so only the best
@@ -52,8 +58,8 @@ function scanNodes(
   start: number,
   limit: number,
 ): BestByCount {
-  const { points, said: rawScores = zeros, worth, byCount } = table
-  const counts = byCount ? tallies(byCount.counted).bySlot : zeros
+  const { points, said: rawScores = zeros(points.length), worth, byCount } = table
+  const counts = byCount ? tallies(byCount.counted).bySlot : zeros(points.length)
   const { length } = order
   const ranks = tieBreakRanks(length)
   const sortKeys = [NO_NODE]
@@ -83,8 +89,7 @@ export function pick(
   start: number,
   limit: number,
 ): Picked | undefined {
-  const { byCount, weight, points } = table
-  if (zeros.length < points.length) zeros = new Int32Array(points.length)
+  const { byCount, weight } = table
   const { goodness: sortKeys, slots, found, evaluated } = scanNodes(table, evaluate, cluster, start, limit)
   if (found === 0) return undefined
   const perPoint = tieBreakRanks(cluster.order.length).length

@@ -11,6 +11,7 @@ import { type LabelSelector, matchesLabels, selectorOf } from '../api/selector.t
 import type { Draw } from '../std/draw.ts'
 import { getSorted } from '../std/sorted.ts'
 import { instantOf, type Millis } from '../std/time.ts'
+import type { Algorithm } from './algorithm.ts'
 import type { CachedPod } from './cache/cached-pod.ts'
 import { nodeStateAt } from './cache/node-list.ts'
 import { addPod, removePod, type Snapshot } from './cache/snapshot.ts'
@@ -20,7 +21,7 @@ import { filterSimulatedNode, nominatedPodsByNode, runFilterPluginsWithNominated
 import type { Pod } from './objects.ts'
 import type { Cluster } from './plugin.ts'
 import type { PodInfo } from './pod-info.ts'
-import type { Algorithm, CycleState, FitError } from './schedule-pod.ts'
+import type { CycleState, FitError } from './schedule-pod.ts'
 import {
   countReasons,
   type FilterFailure,

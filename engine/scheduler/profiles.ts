@@ -1,20 +1,16 @@
 /** The profiles of a scheduler: those of its KubeSchedulerConfiguration, or the default one. */
 
+import { lazy } from '../std/cache.ts'
 import type { Configuration } from './configuration.ts'
 import { profilesOf as configuredProfilesOf } from './configured/profiles.ts'
 import { buildProfile, DEFAULT_PLUGINS, DEFAULT_SCHEDULER, POST_FILTERS, type Profiles } from './profile.ts'
 
-function defaultProfiles(): Profiles {
+const defaultProfiles = lazy((): Profiles => {
   const plugins = DEFAULT_PLUGINS.flatMap(({ make, weight = 1 }) => (make ? { plugin: make({}), weight } : []))
   const lineup = { everywhere: plugins, filtering: plugins, scoring: plugins, postFilters: POST_FILTERS }
   return new Map([[DEFAULT_SCHEDULER, buildProfile(DEFAULT_SCHEDULER, 0, lineup)]])
-}
-
-let byDefault: Profiles | undefined
+})
 
 /** The profiles by `spec.schedulerName`. */
-export function profilesOf(configuration: Configuration | undefined): Profiles {
-  if (configuration) return configuredProfilesOf(configuration)
-  byDefault ??= defaultProfiles()
-  return byDefault
-}
+export const profilesOf = (configuration: Configuration | undefined): Profiles =>
+  configuration ? configuredProfilesOf(configuration) : defaultProfiles()

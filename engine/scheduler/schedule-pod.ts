@@ -6,18 +6,15 @@
  */
 
 import { getSorted } from '../std/sorted.ts'
-import { nodeStatesOf } from './cache/node-list.ts'
-import { searchOrder } from './cache/node-tree.ts'
-import { cachedPodCounter } from './cache/pod-counts.ts'
+import { type Algorithm, defaultAlgorithm } from './algorithm.ts'
 import type { Snapshot } from './cache/snapshot.ts'
-import { cachedEvaluator } from './cached-evaluator.ts'
 import type { NodeEvaluator, PluginStatus } from './framework.ts'
-import { type Nominations, type Simulator, simulator, withNominatedPods } from './nominator.ts'
+import { type Nominations, withNominatedPods } from './nominator.ts'
 import type { Cluster, Handle } from './plugin.ts'
 import type { PodInfo } from './pod-info.ts'
 import type { Profile } from './profile.ts'
 import { chooseBest, findFeasible, namedSlots, numFeasibleNodesToFind, type SearchResult } from './search.ts'
-import { cacheSelector, getCachedSelector } from './selector-cache.ts'
+import { cacheSelector } from './selector-cache.ts'
 
 /** The inputs of a scheduling cycle other than the Pod. */
 export interface CycleState extends Handle {
@@ -26,31 +23,6 @@ export interface CycleState extends Handle {
   readonly nominations: Nominations
   /** Index in the node order at which the search starts (upstream's nextStartNodeIndex). */
   readonly start: number
-}
-
-/** The cached or the uncached reference implementation. Both give the same result. */
-export interface Algorithm {
-  readonly suppose: Simulator
-  readonly cluster: (state: CycleState) => Cluster
-  /** Returns a status if a PreFilter plugin rejects the Pod. */
-  readonly judge: (profile: Profile, podInfo: PodInfo, cluster: Cluster) => NodeEvaluator | PluginStatus
-  /** The cached node selector of an equivalent Pod, if it is still valid. */
-  readonly precedent?: (state: CycleState, podInfo: PodInfo) => NodeEvaluator['pick']
-}
-
-export const clusterOf =
-  (tallies: typeof cachedPodCounter) =>
-  ({ snapshot, services, view }: CycleState): Cluster => {
-    const { places, changes } = nodeStatesOf(snapshot)
-    const order = searchOrder(snapshot.zones)
-    return { snapshot, services, view, places, changes, order, tallies: tallies(snapshot) }
-  }
-
-export const cachedAlgorithm: Algorithm = {
-  suppose: simulator(cachedPodCounter),
-  cluster: clusterOf(cachedPodCounter),
-  judge: cachedEvaluator,
-  precedent: getCachedSelector,
 }
 
 export interface ScheduleResult {
@@ -138,7 +110,7 @@ function pickNode(state: CycleState, pick: NodeEvaluator['pick'], cluster: Clust
 export function schedulePod(
   state: CycleState,
   podInfo: PodInfo,
-  algorithm: Algorithm = cachedAlgorithm,
+  algorithm: Algorithm = defaultAlgorithm(),
 ): ScheduleOutcome {
   const { profile, start } = state
   const cluster = algorithm.cluster(state)

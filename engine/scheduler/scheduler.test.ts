@@ -6,6 +6,7 @@ import type { Change, View } from '../client/controller.ts'
 import { type Agenda, emptyAgenda, schedule, takeNext } from '../std/agenda.ts'
 import { drawForSeed } from '../std/draw.ts'
 import type { Millis } from '../std/time.ts'
+import { uncachedAlgorithm } from './algorithm.ts'
 import type { Effects } from './effects.ts'
 import type { SchedulerFact } from './fact.ts'
 import type { Node, Pod } from './objects.ts'
@@ -15,7 +16,6 @@ import { cycleStateOf } from './schedule-one.ts'
 import { schedulePod } from './schedule-pod.ts'
 import { newScheduler, type Scheduler, scheduler } from './scheduler.ts'
 import { popPod } from './scheduling-queue.ts'
-import { uncachedAlgorithm } from './uncached.ts'
 
 type Fact = SchedulerFact | ClientFact
 
@@ -37,8 +37,9 @@ class World {
     return {
       now: this.now,
       draw: drawForSeed(1),
-      get: (resource, key) => this.objects.get(`${resource} ${key}`) as never,
-      list: (resource) => inside(resource) as never,
+      get: <T extends KubeObject>(resource: string, key: Key) =>
+        this.objects.get(`${resource} ${key}`) as T | undefined,
+      list: <T extends KubeObject>(resource: string) => inside(resource) as T[],
       by: () => [],
     }
   }

@@ -6,7 +6,9 @@
  * Upstream: pkg/scheduler/backend/queue
  * Left out: in-flight events (a scheduling cycle takes no simulated time), and Pod groups.
  */
+
 import type { Key } from '../api/object.ts'
+import { cacheSlot } from '../std/cache.ts'
 import {
   deleteSorted,
   emptySorted,
@@ -79,12 +81,16 @@ const digits = (value: number, width: number): string => String(value).padStart(
 const TEN_DIGITS = 1_000_000_000
 
 /** Caches the key prefix, which Pods with the same priority and timestamp share. */
-let last = { priority: Number.NaN, since: 0, text: '' }
+const latestPrefix = cacheSlot<{ readonly priority: number; readonly since: Millis; readonly text: string }>()
+
+function sortKeyPrefix(priority: number, since: Millis): string {
+  const last = latestPrefix.get()
+  if (last?.priority === priority && last.since === since) return last.text
+  return latestPrefix.set({ priority, since, text: digits(HIGHEST_PRIORITY - priority, 10) + digits(since, 14) }).text
+}
 
 function prioritySortKey({ priority, since, ordinal }: QueuedPod): string {
-  if (last.priority !== priority || last.since !== since)
-    last = { priority, since, text: digits(HIGHEST_PRIORITY - priority, 10) + digits(since, 14) }
-  return last.text + (TEN_DIGITS + ordinal)
+  return sortKeyPrefix(priority, since) + (TEN_DIGITS + ordinal)
 }
 
 const sortKeyIn: Readonly<Record<Subqueue, (pod: QueuedPod, limits: BackoffLimits) => string>> = {

@@ -5,9 +5,10 @@
  *
  * Upstream: pkg/scheduler/schedule_one.go (prioritizeNodes, selectHost)
  */
+import { cacheSlot } from '../std/cache.ts'
 
 /** The pre-order rank of each heap position. The relative order of two positions does not depend on the heap size. */
-let cachedRanks = preorderRanks(1023)
+const cachedRanks = cacheSlot<Int32Array>()
 
 function preorderRanks(size: number): Int32Array {
   const order = new Int32Array(size)
@@ -24,8 +25,8 @@ function preorderRanks(size: number): Int32Array {
 
 /** Returns the ranks of at least `count` positions. The lowest rank wins a tie. */
 export function tieBreakRanks(count: number): Int32Array {
-  if (cachedRanks.length < count) cachedRanks = preorderRanks(2 * count + 1)
-  return cachedRanks
+  const ranks = cachedRanks.get()
+  return ranks && ranks.length >= count ? ranks : cachedRanks.set(preorderRanks(2 * count + 1))
 }
 
 /** Returns the index of the winning score. */

@@ -3,16 +3,16 @@
  *
  * Upstream: pkg/scheduler/framework/plugins/helper/spread.go
  */
+
 import { namespaceOf } from '../api/object.ts'
 import { type Labels, type Selector, selectorOfLabels } from '../api/selector.ts'
+import { memoize } from '../std/cache.ts'
 import { type Sorted, sortedEntries } from '../std/sorted.ts'
 
 /** The selector of each Service that has one, by its key. */
 export type Services = Sorted<Labels>
 
-const byNamespace = new WeakMap<Services, ReadonlyMap<string, readonly Labels[]>>()
-
-function group(services: Services): ReadonlyMap<string, readonly Labels[]> {
+const groupByNamespace = memoize((services: Services): ReadonlyMap<string, readonly Labels[]> => {
   const groups = new Map<string, Labels[]>()
   for (const [key, labels] of sortedEntries(services)) {
     const namespace = namespaceOf(key) ?? ''
@@ -21,16 +21,7 @@ function group(services: Services): ReadonlyMap<string, readonly Labels[]> {
     else groups.set(namespace, [labels])
   }
   return groups
-}
-
-function servicesIn(services: Services, namespace: string): readonly Labels[] {
-  let groups = byNamespace.get(services)
-  if (!groups) {
-    groups = group(services)
-    byNamespace.set(services, groups)
-  }
-  return groups.get(namespace) ?? []
-}
+})
 
 const hasAll = (selector: Labels, labels: Labels): boolean => {
   for (const name in selector) if (labels[name] !== selector[name]) return false
@@ -40,7 +31,7 @@ const hasAll = (selector: Labels, labels: Labels): boolean => {
 /** Merges the selectors of all Services that select these labels. */
 export function serviceSelector(services: Services, namespace: string, labels: Labels): Selector {
   let merged: Labels = {}
-  for (const selector of servicesIn(services, namespace))
+  for (const selector of groupByNamespace(services).get(namespace) ?? [])
     if (hasAll(selector, labels)) merged = { ...merged, ...selector }
   return selectorOfLabels(merged)
 }

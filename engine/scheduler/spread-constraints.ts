@@ -16,10 +16,10 @@ import {
   selectorText,
 } from '../api/selector.ts'
 import type { View } from '../client/controller.ts'
-import { boundedWeakCache, memoizeWithDependency } from '../std/cache.ts'
+import { boundedWeakCache, cacheSlot, memoizeWithDependency } from '../std/cache.ts'
 import type { NodeInfo } from './cache/node-info.ts'
 import { EVERY_NODE, type NodeMatcher, type PodMatcher } from './cache/pod-counts.ts'
-import { equivalenceClassOf } from './equivalence.ts'
+import { representativeOf } from './equivalence.ts'
 import { matchesRequiredNodeAffinity, nodeAffinityKey } from './node-selector.ts'
 import type { Pod, TopologySpreadConstraint } from './objects.ts'
 import type { Handle } from './plugin.ts'
@@ -49,7 +49,7 @@ const NO_LABELS: Labels = {}
 
 const labelsOf = ({ metadata }: Pod): Labels => metadata.labels ?? NO_LABELS
 
-const NO_PODS: PodMatcher = { text: 'spread;nobody', fits: () => false }
+const NO_PODS: PodMatcher = { text: 'spread;none', fits: () => false }
 
 /** An empty selector matches no Pods, as upstream. */
 function podMatcherFor(namespace: string, selector: Selector | undefined): PodMatcher {
@@ -164,32 +164,32 @@ const NO_CONSTRAINTS: readonly Constraint[] = []
 
 /** Cached default constraints for a Pod template, with their inputs. */
 interface CacheEntry {
-  readonly family: object
+  readonly representative: Pod
   readonly rules: readonly TopologySpreadConstraint[]
   readonly services: Services
   readonly owner: Owner | undefined
-  /** The version number of the owner's collection at the last check. */
-  look: number
-  readonly written: OwnerSelector
+  /** The token of the owner's collection at the last check. */
+  checkedVersion: symbol | undefined
+  readonly ownerSelector: OwnerSelector
   readonly constraints: readonly Constraint[]
 }
 
 const cache = boundedWeakCache<object, CacheEntry>()
 
-let lastVersion: { readonly version: object | undefined; readonly ordinal: number } = { version: undefined, ordinal: 0 }
+const latestVersion = cacheSlot<{ readonly version: object; readonly token: symbol }>()
 
-/** Maps a collection version to a number, because retaining the version would keep all of its objects alive. */
-function versionNumber(version: object | undefined): number {
-  if (lastVersion.version !== version) lastVersion = { version, ordinal: lastVersion.ordinal + 1 }
-  return lastVersion.ordinal
+/** Equal tokens imply equal collection versions. Retaining the version itself would keep all of its objects alive. */
+function tokenOf(version: object): symbol {
+  const last = latestVersion.get()
+  return (last?.version === version ? last : latestVersion.set({ version, token: Symbol() })).token
 }
 
 /** Whether the owner's selector is unchanged. The lookup is skipped if its whole collection is unchanged. */
 function isStillValid(entry: CacheEntry, view: View): boolean {
-  const { owner, look: checkedVersion, written: ownerSelector } = entry
+  const { owner, checkedVersion, ownerSelector } = entry
   const version = owner && view.version?.(owner.resource)
-  entry.look = versionNumber(version)
-  if (version && entry.look === checkedVersion) return true
+  entry.checkedVersion = version && tokenOf(version)
+  if (version && entry.checkedVersion === checkedVersion) return true
   return ownerSelectorOf(owner, view) === ownerSelector
 }
 
@@ -204,8 +204,8 @@ export function defaultConstraints(
   const labels = labelsOf(pod)
   const template = pod.metadata.ownerReferences ?? labels
   const last = cache.get(template)
-  const family = equivalenceClassOf(pod)
-  const isSame = last?.rules === rules && last.services === services && last.family === family
+  const representative = representativeOf(pod)
+  const isSame = last?.rules === rules && last.services === services && last.representative === representative
   if (isSame && isStillValid(last, view)) return last.constraints
   const owner = ownerOf(pod)
   const ownerSelector = ownerSelectorOf(owner, view)
@@ -216,7 +216,7 @@ export function defaultConstraints(
   const needed = everyLabelNeeded ? labelsNeeded(rules) : []
   const constraints =
     selector.length > 0 ? rules.map((rule) => constraintOf(pod, rule, selector, needed)) : NO_CONSTRAINTS
-  cache.set(template, { family, rules, services, owner, look: 0, written: ownerSelector, constraints })
+  cache.set(template, { representative, rules, services, owner, checkedVersion: undefined, ownerSelector, constraints })
   return constraints
 }
 

@@ -2,6 +2,7 @@
  * Topology domains: a node label partitions nodes into zones, racks or hosts. Domains are numbered so that plugins can
  * count in typed arrays.
  */
+import { cacheSlot } from '../../std/cache.ts'
 import { type Sorted, visitSorted } from '../../std/sorted.ts'
 import { visitDifferences } from '../../std/sorted-differences.ts'
 import type { NodeInfo } from './node-info.ts'
@@ -42,7 +43,7 @@ function partitionNodes(nodes: NodeInfos, label: string): Domains {
 }
 
 /** Cached domains by topology key, for the most recent set of nodes. */
-let last: { readonly facts: NodeInfos; readonly byLabel: Map<string, Domains> } | undefined
+const latest = cacheSlot<{ readonly nodes: NodeInfos; readonly byLabel: Map<string, Domains> }>()
 
 /** Node updates often change images or taints but rarely labels, so the cache usually survives them. */
 function haveSameLabels(before: NodeInfos, after: NodeInfos): boolean {
@@ -53,12 +54,17 @@ function haveSameLabels(before: NodeInfos, after: NodeInfos): boolean {
   return same
 }
 
+function cachedDomainsOf(nodes: NodeInfos): Map<string, Domains> {
+  const last = latest.get()
+  if (last?.nodes === nodes) return last.byLabel
+  return latest.set({ nodes, byLabel: last && haveSameLabels(last.nodes, nodes) ? last.byLabel : new Map() }).byLabel
+}
+
 export function domainsOf(nodes: NodeInfos, label: string): Domains {
-  if (last?.facts !== nodes)
-    last = { facts: nodes, byLabel: last && haveSameLabels(last.facts, nodes) ? last.byLabel : new Map() }
-  const cached = last.byLabel.get(label)
+  const byLabel = cachedDomainsOf(nodes)
+  const cached = byLabel.get(label)
   if (cached) return cached
   const domains = partitionNodes(nodes, label)
-  last.byLabel.set(label, domains)
+  byLabel.set(label, domains)
   return domains
 }

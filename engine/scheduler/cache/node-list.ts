@@ -2,8 +2,8 @@
  * The nodes of a snapshot as a flat array, for fast iteration. An entry stays reference-equal until the node or its
  * Pods change, so per-node results can be cached until the change log lists the slot.
  */
-import type { Sorted } from '../../std/sorted.ts'
-import { getSorted } from '../../std/sorted.ts'
+import { cacheSlot } from '../../std/cache.ts'
+import { emptySorted, getSorted, type Sorted } from '../../std/sorted.ts'
 import { visitDifferences } from '../../std/sorted-differences.ts'
 import type { NodeInfo } from './node-info.ts'
 import { type Snapshot, type Usage, visitUsage } from './snapshot.ts'
@@ -28,6 +28,16 @@ export function nodeStateAt({ facts, usage }: Snapshot, slot: number): NodeState
   return info && { slot, facts: info, usage: getSorted(usage, slot)! }
 }
 
+export interface NodeList {
+  readonly places: NodeStates
+  readonly changes: ChangeLog
+}
+
+export const uncachedNodeList = (snapshot: Snapshot): NodeList => ({
+  places: Array.from({ length: snapshot.nextSlot }, (_, slot) => nodeStateAt(snapshot, slot)),
+  changes: [],
+})
+
 interface NodeListCache {
   facts: Sorted<NodeInfo, number>
   usage: Sorted<Usage, number>
@@ -36,7 +46,7 @@ interface NodeListCache {
 }
 
 /** The most recent list, updated incrementally because successive snapshots differ in few nodes. */
-let last: NodeListCache | undefined
+const latestList = cacheSlot<NodeListCache>()
 
 const MAX_CHANGES = 100_000
 
@@ -56,11 +66,10 @@ function updateCache(cache: NodeListCache, snapshot: Snapshot): void {
   cache.usage = snapshot.usage
 }
 
-const EMPTY: Sorted<never, number> = { height: 0, size: 0, keys: [], values: [] }
-
 /** The result is valid until the next call with a different snapshot. */
-export function nodeStatesOf(snapshot: Snapshot): { readonly places: NodeStates; readonly changes: ChangeLog } {
-  last ??= { facts: EMPTY, usage: EMPTY, places: [], changes: [] }
-  if (last.facts !== snapshot.facts || last.usage !== snapshot.usage) updateCache(last, snapshot)
-  return last
+export function cachedNodeList(snapshot: Snapshot): NodeList {
+  const list =
+    latestList.get() ?? latestList.set({ facts: emptySorted(), usage: emptySorted(), places: [], changes: [] })
+  if (list.facts !== snapshot.facts || list.usage !== snapshot.usage) updateCache(list, snapshot)
+  return list
 }

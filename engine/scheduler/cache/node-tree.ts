@@ -4,6 +4,7 @@
  *
  * Upstream: pkg/scheduler/backend/cache/node_tree.go
  */
+import { memoize } from '../../std/cache.ts'
 import type { NodeInfo } from './node-info.ts'
 
 export interface Zone {
@@ -28,8 +29,8 @@ export function zoneName(labels: Labels): string {
 }
 
 export function withNode(zones: Zones, name: string, slot: number): Zones {
-  const cached = zones.some((zone) => zone.name === name)
-  if (!cached) return [...zones, { name, slots: [slot] }]
+  const exists = zones.some((zone) => zone.name === name)
+  if (!exists) return [...zones, { name, slots: [slot] }]
   return zones.map((zone) => (zone.name === name ? { name, slots: [...zone.slots, slot] } : zone))
 }
 
@@ -46,13 +47,5 @@ function roundRobin(zones: Zones): Int32Array {
   return Int32Array.from(order)
 }
 
-const cached = new WeakMap<Zones, Int32Array>()
-
 /** The slots of all nodes, in search order. */
-export function searchOrder(zones: Zones): Int32Array {
-  const existing = cached.get(zones)
-  if (existing) return existing
-  const order = roundRobin(zones)
-  cached.set(zones, order)
-  return order
-}
+export const searchOrder = memoize(roundRobin)

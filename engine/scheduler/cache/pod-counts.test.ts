@@ -48,3 +48,16 @@ test('all counters of one snapshot stay valid when the cache overflows', () => {
   const tallies = matchers.map(cachedPodCounter(snapshot))
   expect(tallies.map(byNode)).toEqual(matchers.map(uncachedPodCounter(snapshot)).map(byNode))
 })
+
+test('counts are correct when queries alternate between diverged snapshots', () => {
+  const base = APPS.slice(0, 3).reduce(withPod, empty)
+  const [left, right] = [withPod(base, 'app-0', 1), withPod(base, 'app-0', 2)]
+  const counts = [left, right, base, left, empty].map((snapshot) => byNode(cachedPodCounter(snapshot)(podsOf('app-0'))))
+  expect(counts).toEqual([
+    [1, 1, 0],
+    [1, 0, 1],
+    [1, 0, 0],
+    [1, 1, 0],
+    [0, 0, 0],
+  ])
+})

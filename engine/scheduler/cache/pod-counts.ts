@@ -2,6 +2,7 @@
  * Counts matching Pods per node and per topology domain. The reference implementation scans all Pods; the cached one
  * updates its counts incrementally. A property test compares the two.
  */
+import { cacheSlot } from '../../std/cache.ts'
 import { emptySorted, type Sorted, visitSorted } from '../../std/sorted.ts'
 import type { CachedPod, GroupKey, PodAttributes } from './cached-pod.ts'
 import { domainsOf, NO_DOMAIN } from './domains.ts'
@@ -105,11 +106,11 @@ interface CachedTotals extends MutableTotals {
 
 /** A counter that is updated incrementally. */
 interface CachedCounter {
-  readonly description: PodMatcher
+  readonly matcher: PodMatcher
   bySlot: Int32Array
   readonly totals: Map<string, CachedTotals>
   /** The index generation in which it was last used. */
-  askedIn: number
+  lastUsed: number
 }
 
 /** Pods with identical attributes, and the counters that match them. */
@@ -118,36 +119,52 @@ interface PodGroup {
   readonly looks: PodAttributes
   /** The node slot of each Pod. */
   readonly slots: number[]
-  readonly tallies: Set<CachedCounter>
+  readonly counters: Set<CachedCounter>
 }
-
-/** All Pods of the most recent snapshot. Successive snapshots differ in few Pods. */
-const podIndex = { round: 0, usage: emptySorted<Usage, number>(), crowds: new Map<GroupKey, PodGroup>() }
-
-const counters = new Map<string, CachedCounter>()
 
 /** The Pod groups that have a label, and the counters that require it. */
 interface LabelBucket {
-  readonly crowds: Set<PodGroup>
-  readonly tallies: Set<CachedCounter>
+  readonly groups: Set<PodGroup>
+  readonly counters: Set<CachedCounter>
 }
 
-const buckets = new Map<string, LabelBucket>()
+/**
+ * All Pods of one snapshot. No world refers to the index. It is moved to the snapshot of each query by applying the
+ * difference, which is small for successive snapshots.
+ */
+interface PodIndex {
+  usage: Sorted<Usage, number>
+  /** Incremented whenever `usage` changes. */
+  generation: number
+  readonly groups: Map<GroupKey, PodGroup>
+  readonly counters: Map<string, CachedCounter>
+  readonly buckets: Map<string, LabelBucket>
+}
+
+const latestIndex = cacheSlot<PodIndex>()
+
+const emptyIndex = (): PodIndex => ({
+  usage: emptySorted(),
+  generation: 0,
+  groups: new Map(),
+  counters: new Map(),
+  buckets: new Map(),
+})
 
 /** The bucket of all groups, and of the counters that require no label. */
 const ANY_LABEL = ''
 
-function bucketOf(label: string): LabelBucket {
-  const existing = buckets.get(label)
+function bucketOf(index: PodIndex, label: string): LabelBucket {
+  const existing = index.buckets.get(label)
   if (existing) return existing
-  const fresh: LabelBucket = { crowds: new Set(), tallies: new Set() }
-  buckets.set(label, fresh)
+  const fresh: LabelBucket = { groups: new Set(), counters: new Set() }
+  index.buckets.set(label, fresh)
   return fresh
 }
 
-function forgetIfEmpty(label: string): void {
-  const { crowds, tallies } = bucketOf(label)
-  if (crowds.size + tallies.size === 0) buckets.delete(label)
+function forgetIfEmpty(index: PodIndex, label: string): void {
+  const { groups, counters } = bucketOf(index, label)
+  if (groups.size + counters.size === 0) index.buckets.delete(label)
 }
 
 const bucketKeysOf = ({ labels }: PodAttributes): readonly string[] => [
@@ -155,24 +172,24 @@ const bucketKeysOf = ({ labels }: PodAttributes): readonly string[] => [
   ...Object.keys(labels).map((name) => `${name}=${labels[name]}`),
 ]
 
-function groupOf({ crowd: key, looks }: CachedPod): PodGroup {
-  const existing = podIndex.crowds.get(key)
+function groupOf(index: PodIndex, { crowd: key, looks }: CachedPod): PodGroup {
+  const existing = index.groups.get(key)
   if (existing) return existing
-  const fresh: PodGroup = { key, looks, slots: [], tallies: new Set() }
+  const fresh: PodGroup = { key, looks, slots: [], counters: new Set() }
   for (const label of bucketKeysOf(looks)) {
-    const { crowds, tallies } = bucketOf(label)
-    crowds.add(fresh)
-    for (const counter of tallies) if (counter.description.fits(looks, key)) fresh.tallies.add(counter)
+    const { groups, counters } = bucketOf(index, label)
+    groups.add(fresh)
+    for (const counter of counters) if (counter.matcher.fits(looks, key)) fresh.counters.add(counter)
   }
-  podIndex.crowds.set(key, fresh)
+  index.groups.set(key, fresh)
   return fresh
 }
 
-function removeGroup(group: PodGroup): void {
-  podIndex.crowds.delete(group.key)
+function removeGroup(index: PodIndex, group: PodGroup): void {
+  index.groups.delete(group.key)
   for (const label of bucketKeysOf(group.looks)) {
-    bucketOf(label).crowds.delete(group)
-    forgetIfEmpty(label)
+    bucketOf(index, label).groups.delete(group)
+    forgetIfEmpty(index, label)
   }
 }
 
@@ -190,13 +207,13 @@ function count(counter: CachedCounter, slot: number, pods: number): void {
   for (const totals of counter.totals.values()) add(totals, slot, pods)
 }
 
-function move(footprint: CachedPod, slot: number, sign: 1 | -1): void {
-  const crowd = groupOf(footprint)
-  const { slots, tallies } = crowd
-  for (const counter of tallies) count(counter, slot, sign)
+function move(index: PodIndex, cachedPod: CachedPod, slot: number, sign: 1 | -1): void {
+  const group = groupOf(index, cachedPod)
+  const { slots, counters } = group
+  for (const counter of counters) count(counter, slot, sign)
   if (sign > 0) slots.push(slot)
   else slots.splice(slots.lastIndexOf(slot), 1)
-  if (slots.length === 0) removeGroup(crowd)
+  if (slots.length === 0) removeGroup(index, group)
 }
 
 const MAX_TOTALS = 16
@@ -226,43 +243,46 @@ const NO_COUNTS: Counts = new Int32Array(0)
  * Evicts the oldest counter and returns its buffer for reuse, unless it is still in use. Allocating many typed arrays
  * triggers full garbage collections.
  */
-function evictOldest(): Counts {
-  const [text, oldest] = counters.entries().next().value!
-  const { label = ANY_LABEL } = oldest.description
-  const { crowds, tallies } = bucketOf(label)
-  for (const crowd of crowds) crowd.tallies.delete(oldest)
-  tallies.delete(oldest)
-  counters.delete(text)
-  forgetIfEmpty(label)
-  return oldest.askedIn < podIndex.round ? oldest.bySlot.fill(0) : NO_COUNTS
+function evictOldest(index: PodIndex): Counts {
+  const [text, oldest] = index.counters.entries().next().value!
+  const { label = ANY_LABEL } = oldest.matcher
+  const { groups, counters } = bucketOf(index, label)
+  for (const group of groups) group.counters.delete(oldest)
+  counters.delete(oldest)
+  index.counters.delete(text)
+  forgetIfEmpty(index, label)
+  return oldest.lastUsed < index.generation ? oldest.bySlot.fill(0) : NO_COUNTS
 }
 
-function createCounter(matcher: PodMatcher): CachedCounter {
-  const bySlot = counters.size < MAX_COUNTERS ? NO_COUNTS : evictOldest()
-  const fresh: CachedCounter = { description: matcher, bySlot, totals: new Map(), askedIn: podIndex.round }
-  const bucket = bucketOf(matcher.label ?? ANY_LABEL)
-  for (const { key, looks, slots, tallies } of bucket.crowds) {
+function createCounter(index: PodIndex, matcher: PodMatcher): CachedCounter {
+  const bySlot = index.counters.size < MAX_COUNTERS ? NO_COUNTS : evictOldest(index)
+  const fresh: CachedCounter = { matcher, bySlot, totals: new Map(), lastUsed: index.generation }
+  const bucket = bucketOf(index, matcher.label ?? ANY_LABEL)
+  for (const { key, looks, slots, counters } of bucket.groups) {
     if (!matcher.fits(looks, key)) continue
-    tallies.add(fresh)
+    counters.add(fresh)
     for (const slot of slots) count(fresh, slot, 1)
   }
-  bucket.tallies.add(fresh)
-  counters.set(matcher.text, fresh)
+  bucket.counters.add(fresh)
+  index.counters.set(matcher.text, fresh)
   return fresh
 }
 
-function updateIndex(usage: Snapshot['usage']): void {
-  visitMoves(podIndex.usage, usage, move)
-  podIndex.usage = usage
-  podIndex.round++
+function indexAt(usage: Snapshot['usage']): PodIndex {
+  const index = latestIndex.get() ?? latestIndex.set(emptyIndex())
+  if (index.usage === usage) return index
+  visitMoves(index.usage, usage, (cachedPod, slot, sign) => move(index, cachedPod, slot, sign))
+  index.usage = usage
+  index.generation++
+  return index
 }
 
 export const cachedPodCounter =
   ({ usage, facts, nextSlot }: Snapshot): PodCounter =>
   (matcher) => {
-    if (podIndex.usage !== usage) updateIndex(usage)
-    const counter = counters.get(matcher.text) ?? createCounter(matcher)
-    counter.askedIn = podIndex.round
+    const index = indexAt(usage)
+    const counter = index.counters.get(matcher.text) ?? createCounter(index, matcher)
+    counter.lastUsed = index.generation
     if (counter.bySlot.length < nextSlot) counter.bySlot = grown(counter.bySlot, nextSlot)
     return { bySlot: counter.bySlot, totals: (label, nodeMatcher) => cachedTotals(counter, facts, label, nodeMatcher) }
   }

@@ -5,7 +5,9 @@
  * Upstream: pkg/scheduler/backend/cache
  * Left out: expiry of assumed Pods. A Pod stays assumed until the API server responds.
  */
+
 import type { Key } from '../../api/object.ts'
+import { cacheSlot } from '../../std/cache.ts'
 import {
   deleteSorted,
   emptySorted,
@@ -110,7 +112,7 @@ interface UsageChange {
   readonly sign: 1 | -1
 }
 
-let last: UsageChange | undefined
+const latestChange = cacheSlot<UsageChange>()
 
 function withUsage(
   from: Snapshot['usage'],
@@ -120,7 +122,7 @@ function withUsage(
   sign: 1 | -1,
 ): Snapshot['usage'] {
   const to = setSorted(from, slot, usage)
-  last = { from, to, slot, usage, footprint: cachedPod, sign }
+  latestChange.set({ from, to, slot, usage, footprint: cachedPod, sign })
   return to
 }
 
@@ -131,6 +133,7 @@ export function visitUsage(
   visit: (slot: number, usage: Usage | undefined) => void,
 ): void {
   if (from === to) return
+  const last = latestChange.get()
   if (last?.from === from && last.to === to) visit(last.slot, last.usage)
   else visitDifferences(from, to, (slot, _, usage) => visit(slot, usage))
 }
@@ -149,6 +152,7 @@ export type VisitMove = (cachedPod: CachedPod, slot: number, sign: 1 | -1) => vo
 
 /** Visits each Pod added (+1) or removed (-1) between two snapshots. */
 export function visitMoves(from: Snapshot['usage'], to: Snapshot['usage'], visit: VisitMove): void {
+  const last = latestChange.get()
   if (last?.from === from && last.to === to) visit(last.footprint, last.slot, last.sign)
   else
     visitDifferences(from, to, (slot, before, after) =>

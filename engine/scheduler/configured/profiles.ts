@@ -5,6 +5,7 @@
  * Upstream: pkg/scheduler/apis/config/v1/default_plugins.go, pkg/scheduler/framework/runtime/framework.go,
  * pkg/scheduler/scheduler.go
  */
+import { memoize } from '../../std/cache.ts'
 import { seconds } from '../../std/time.ts'
 import type { Configuration, PluginEntry, PluginSet, ProfileConfiguration } from '../configuration.ts'
 import type { AnyPlugin } from '../plugin.ts'
@@ -82,18 +83,12 @@ function makeProfile(configuration: Configuration, profile: ProfileConfiguration
   )
 }
 
-const cache = new WeakMap<Configuration, Profiles>()
-
 const ALL_DEFAULTS: readonly ProfileConfiguration[] = [{}]
 
-export function profilesOf(configuration: Configuration): Profiles {
-  const cached = cache.get(configuration)
-  if (cached) return cached
+export const profilesOf = memoize((configuration: Configuration): Profiles => {
   const profiles = (configuration.profiles ?? ALL_DEFAULTS).map((profile) => makeProfile(configuration, profile))
-  const fresh = new Map(profiles.map((profile) => [profile.schedulerName, profile]))
-  cache.set(configuration, fresh)
-  return fresh
-}
+  return new Map(profiles.map((profile) => [profile.schedulerName, profile]))
+})
 
 export const backoffOf = (
   { podInitialBackoffSeconds, podMaxBackoffSeconds }: Configuration,

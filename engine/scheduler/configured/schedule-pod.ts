@@ -9,6 +9,7 @@
 
 import type { KubeObject } from '../../api/object.ts'
 import { getSorted } from '../../std/sorted.ts'
+import { type Algorithm, defaultAlgorithm } from '../algorithm.ts'
 import type { NodeState } from '../cache/node-list.ts'
 import { EMPTY_USAGE } from '../cache/snapshot.ts'
 import type { Extender, ProfileConfiguration } from '../configuration.ts'
@@ -19,10 +20,8 @@ import type { Cluster, Scores } from '../plugin.ts'
 import type { PodInfo } from '../pod-info.ts'
 import { EXTENDER } from '../profile.ts'
 import {
-  type Algorithm,
   buildFitError,
   type CycleState,
-  cachedAlgorithm,
   excludedNodesStatus,
   feasibleNodeTarget,
   preFilterError,
@@ -227,7 +226,7 @@ export function schedulePodWithExtenders(
   state: CycleState,
   podInfo: PodInfo,
   ctx: ExtenderContext,
-  algorithm: Algorithm = cachedAlgorithm,
+  algorithm: Algorithm = defaultAlgorithm(),
 ): ScheduleOutcome | ExtendedResult {
   const { profile, nominations } = state
   const cluster = algorithm.cluster(state)

@@ -4,9 +4,11 @@
  *
  * Upstream: pkg/scheduler/framework/plugins/dynamicresources
  */
+
 import { type KubeObject, keyFor } from '../../api/object.ts'
-import type { Pod as ApiPod, DeviceClass, ResourceClaim } from '../../api/types.generated.ts'
+import type { DeviceClass, ResourceClaim } from '../../api/types.generated.ts'
 import type { View } from '../../client/controller.ts'
+import { memoize } from '../../std/cache.ts'
 import type { Millis } from '../../std/time.ts'
 import type { NodeInfo } from '../cache/node-info.ts'
 import { nodeStateAt } from '../cache/node-list.ts'
@@ -37,14 +39,14 @@ export const DEVICE_CLAIMS = 'resourceclaims.resource.k8s.io'
 /**
  * Names of claims generated from templates come from the Pod's status, and are undefined until the claim is created.
  */
-const claimNames = ({ spec, status }: ApiPod): readonly (string | undefined)[] =>
+const claimNames = ({ spec, status }: Pod): readonly (string | undefined)[] =>
   (spec.resourceClaims ?? []).map(
     ({ name, resourceClaimName }) =>
       resourceClaimName ?? status?.resourceClaimStatuses?.find((entry) => entry.name === name)?.resourceClaimName,
   )
 
 export const deviceClaimsOf = (pod: KubeObject, view: View): readonly (ResourceClaim | undefined)[] =>
-  claimNames(pod as ApiPod).map((name) =>
+  claimNames(pod as Pod).map((name) =>
     name === undefined ? undefined : view.get<ResourceClaim>(DEVICE_CLAIMS, keyFor(pod.metadata.namespace, name)),
   )
 
@@ -133,7 +135,7 @@ function scoreNode(prepared: Prepared, node: NodeInfo): number {
 }
 
 const isPodClaim = ({ after }: StorageOrDeviceEvent, pod: Pod): boolean =>
-  claimNames(pod as unknown as ApiPod).includes(after?.metadata.name)
+  claimNames(pod).includes(after?.metadata.name)
 
 function isSchedulableAfterClaimChange(event: StorageOrDeviceEvent, pod: Pod): boolean {
   const [before, after] = [event.before, event.after] as [ResourceClaim | undefined, ResourceClaim | undefined]
@@ -190,18 +192,12 @@ const withDraResources = (fit: Plugin<ResourceRequests>): Plugin<FitState> => ({
   storageOrDeviceHint: ({ of, change }) => of === 'DeviceClass' && change !== 'Delete',
 })
 
-const cache = new WeakMap<Profile, Profile>()
-
-/** Returns the profile for Pods that have ResourceClaims or request extended resources. */
-export function withDevices(profile: Profile, pod: Pod): Profile {
-  if (!hasResourceClaims(pod) && Object.keys(podUsageOf(pod).requests.others).length === 0) return profile
-  const entry = cache.get(profile)
-  if (entry) return entry
+const substituteDevicePlugins = memoize((profile: Profile): Profile => {
   const substitute = (plugin: AnyPlugin): AnyPlugin =>
     plugin === dynamicResources ? devices : plugin.name === 'NodeResourcesFit' ? withDraResources(plugin) : plugin
   const all = profile.all.map(substitute)
   const isEnabled = all.includes(devices)
-  const fresh: Profile = {
+  return {
     ...profile,
     claims: true,
     all,
@@ -209,8 +205,12 @@ export function withDevices(profile: Profile, pod: Pod): Profile {
     filters: isEnabled ? [...profile.filters.map(substitute), devices] : profile.filters,
     scorers: profile.scorers.map(({ plugin, weight }) => ({ plugin: substitute(plugin), weight })),
   }
-  cache.set(profile, fresh)
-  return fresh
+})
+
+/** Returns the profile for Pods that have ResourceClaims or request extended resources. */
+export function withDevices(profile: Profile, pod: Pod): Profile {
+  const mayNeedDevices = hasResourceClaims(pod) || Object.keys(podUsageOf(pod).requests.others).length > 0
+  return mayNeedDevices ? substituteDevicePlugins(profile) : profile
 }
 
 const isReservedOnlyFor = ({ status }: ResourceClaim, { metadata }: KubeObject): boolean =>

@@ -5,6 +5,7 @@
  */
 import { isDeepStrictEqual } from 'node:util'
 import type { Key } from '../../../engine/api/object.ts'
+import { uncachedAlgorithm } from '../../../engine/scheduler/algorithm.ts'
 import { reserve } from '../../../engine/scheduler/binding-cycle.ts'
 import { cachedPodOf } from '../../../engine/scheduler/cache/cached-pod.ts'
 import { assumePod, forgetPod, getNodeInfo } from '../../../engine/scheduler/cache/snapshot.ts'
@@ -21,7 +22,6 @@ import { cycleStateOf, formatFitError } from '../../../engine/scheduler/schedule
 import { type ScheduleOutcome, schedulePod } from '../../../engine/scheduler/schedule-pod.ts'
 import { isBackingOff, popPod, type QueuedPod } from '../../../engine/scheduler/scheduling-queue.ts'
 import { backoffLimits, type Scheduler } from '../../../engine/scheduler/slice.ts'
-import { uncachedAlgorithm } from '../../../engine/scheduler/uncached.ts'
 import { deleteSorted, getSorted, sortedValues } from '../../../engine/std/sorted.ts'
 import type { ReplayedItem } from '../replay.ts'
 import {

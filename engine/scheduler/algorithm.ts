@@ -1,0 +1,47 @@
+/** The two implementations of filtering and scoring: the cached one, and the reference that it is tested against. */
+
+import { optimizationsEnabled } from '../std/cache.ts'
+import { cachedNodeList, type NodeList, uncachedNodeList } from './cache/node-list.ts'
+import { searchOrder } from './cache/node-tree.ts'
+import { cachedPodCounter, type PodCounter, uncachedPodCounter } from './cache/pod-counts.ts'
+import type { Snapshot } from './cache/snapshot.ts'
+import { cachedEvaluator } from './cached-evaluator.ts'
+import { type NodeEvaluator, type PluginStatus, uncachedEvaluator } from './framework.ts'
+import { type Simulator, simulator } from './nominator.ts'
+import type { Cluster } from './plugin.ts'
+import type { PodInfo } from './pod-info.ts'
+import type { Profile } from './profile.ts'
+import type { CycleState } from './schedule-pod.ts'
+import { getCachedSelector } from './selector-cache.ts'
+
+export interface Algorithm {
+  readonly suppose: Simulator
+  readonly cluster: (state: CycleState) => Cluster
+  /** Returns a status if a PreFilter plugin rejects the Pod. */
+  readonly judge: (profile: Profile, podInfo: PodInfo, cluster: Cluster) => NodeEvaluator | PluginStatus
+  /** The cached node selector of an equivalent Pod, if it is still valid. */
+  readonly precedent?: (state: CycleState, podInfo: PodInfo) => NodeEvaluator['pick']
+}
+
+const clusterOf =
+  (nodeListOf: (snapshot: Snapshot) => NodeList, podCounterOf: (snapshot: Snapshot) => PodCounter) =>
+  ({ snapshot, services, view }: CycleState): Cluster => {
+    const { places, changes } = nodeListOf(snapshot)
+    const order = searchOrder(snapshot.zones)
+    return { snapshot, services, view, places, changes, order, tallies: podCounterOf(snapshot) }
+  }
+
+const cachedAlgorithm: Algorithm = {
+  suppose: simulator(cachedPodCounter),
+  cluster: clusterOf(cachedNodeList, cachedPodCounter),
+  judge: cachedEvaluator,
+  precedent: getCachedSelector,
+}
+
+export const uncachedAlgorithm: Algorithm = {
+  suppose: simulator(uncachedPodCounter),
+  cluster: clusterOf(uncachedNodeList, uncachedPodCounter),
+  judge: uncachedEvaluator,
+}
+
+export const defaultAlgorithm = (): Algorithm => (optimizationsEnabled() ? cachedAlgorithm : uncachedAlgorithm)
