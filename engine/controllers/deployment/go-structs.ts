@@ -13,6 +13,8 @@ export interface GoField {
   /** Empty for an embedded struct, whose fields are inlined in JSON. */
   readonly json: string
   readonly type: string
+  /** The fields of an embedded struct, which has no schema type of its own. */
+  readonly embedded?: readonly GoField[]
 }
 
 /** Initialisms that Go capitalizes at the start of a name. */
@@ -66,9 +68,7 @@ function fieldFrom(struct: string, json: string, { is, presence }: Field): GoFie
   return { name: goName(struct, json), json, type: (isPointer ? '*' : '') + typeName(is) }
 }
 
-const structs = new Map<string, readonly GoField[]>()
-
-/** Also registers embedded structs, whose fields the schema lists inline. */
+/** Regroups the fields of embedded structs, which the schema lists inline. */
 function readStruct(struct: string, fields: Readonly<Record<string, Field>>): readonly GoField[] {
   const own: GoField[] = []
   const embedded = new Map<string, GoField[]>()
@@ -76,23 +76,17 @@ function readStruct(struct: string, fields: Readonly<Record<string, Field>>): re
     const { embedded: name } = field
     if (name !== undefined && !embedded.has(name)) {
       embedded.set(name, [])
-      own.push({ name, json: '', type: `v1.${name}` })
+      own.push({ name, json: '', type: `v1.${name}`, embedded: embedded.get(name)! })
     }
     const target = name === undefined ? own : embedded.get(name)!
     target.push(fieldFrom(name ?? struct, json, field))
   }
-  for (const [name, inner] of embedded) structs.set(`v1.${name}`, inner)
   return own
 }
 
 /** The fields of a type such as `v1.PodSpec`. Undefined if it is not a struct. */
 export function fieldsOf(type: string): readonly GoField[] | undefined {
-  const cached = structs.get(type)
-  if (cached) return cached
   const struct = type.slice(type.indexOf('.') + 1)
   const name = [`core.v1.${struct}`, `meta.v1.${struct}`].find(isCommonType)
-  if (name === undefined) return undefined
-  const fields = readStruct(struct, typeOf(name).fields)
-  structs.set(type, fields)
-  return fields
+  return name === undefined ? undefined : readStruct(struct, typeOf(name).fields)
 }

@@ -52,28 +52,31 @@ const printList = (value: readonly unknown[] | undefined, element: string): stri
 /** A field, and the position of its value in the dump of an empty struct. */
 interface FieldSpan {
   readonly json: string
-  readonly type: string
+  readonly printValue: Print
   readonly start: number
   readonly end: number
 }
 
 /** Most fields are unset, so the set ones are spliced into a precomputed dump of the empty struct. */
-function printerOfStruct(fields: readonly GoField[]): (value: Json) => string {
+function printerOfStruct(fields: readonly GoField[]): Print {
   let empty = '{'
-  const spans = fields.map(({ name, json, type }, i): FieldSpan => {
+  const spans = fields.map(({ name, json, type, embedded }, i): FieldSpan => {
     empty += `${i > 0 ? ' ' : ''}${name}:(${type})`
     const start = empty.length
     const isPointer = type.startsWith('*')
-    empty += isPointer ? '<nil>' : print(type, undefined)
-    return { json, type: isPointer ? type.slice(1) : type, start, end: empty.length }
+    const valueType = isPointer ? type.slice(1) : type
+    const printValue: Print = embedded ? printerOfStruct(embedded) : (value) => print(valueType, value)
+    empty += isPointer ? '<nil>' : printValue(undefined)
+    return { json, printValue, start, end: empty.length }
   })
   empty += '}'
-  return (struct) => {
+  return (input) => {
+    const struct = (input as Json | undefined) ?? {}
     let [text, done] = ['', 0]
-    for (const { json, type, start, end } of spans) {
+    for (const { json, printValue, start, end } of spans) {
       const value = json ? struct[json] : struct
       if (value === undefined || value === null) continue
-      text += empty.slice(done, start) + print(type, value)
+      text += empty.slice(done, start) + printValue(value)
       done = end
     }
     return text + empty.slice(done)
@@ -94,8 +97,7 @@ const printerOf = memoizeByString((type): Print => {
   if (type.startsWith('[]')) return (value) => printList(value as readonly unknown[] | undefined, type.slice(2))
   if (type.startsWith('map[')) return (value) => printMap(value as Json | undefined, type.slice(type.indexOf(']') + 1))
   const fields = SPECIAL[type] ? undefined : fieldsOf(type)
-  const printStruct = fields && printerOfStruct(fields)
-  if (printStruct) return (value) => printStruct((value as Json | undefined) ?? {})
+  if (fields) return printerOfStruct(fields)
   return SPECIAL[type] ?? ((value) => String(value ?? ZEROS[type] ?? ''))
 })
 

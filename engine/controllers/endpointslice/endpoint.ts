@@ -5,7 +5,7 @@
  */
 
 import { isPodReady, isPodTerminal, type Pod, type PodContainer } from '../../kinds/core/pod/pod-state.ts'
-import { boundedWeakCache } from '../../std/cache.ts'
+import { boundedCache, boundedWeakCache } from '../../std/cache.ts'
 import type { Endpoint, EndpointPort, Service, ServicePort } from './endpointslice.ts'
 import { portsInOrder } from './port-order.ts'
 
@@ -64,9 +64,10 @@ export type Writable<T> = { -readonly [Field in keyof T]: T[Field] }
 
 type Reference = NonNullable<Endpoint['targetRef']>
 
-/** Recently built references, by uid. */
-const references = new Map<string, Reference>()
 const MAX_REFERENCES = 4_000
+
+/** Recently built references, by uid. */
+const references = boundedCache<string, Reference>(MAX_REFERENCES)
 
 /** Shares one reference object between a Service's EndpointSlices and Endpoints. */
 export function referenceTo({ namespace, name, uid }: Pod['metadata']): Reference {
@@ -74,7 +75,6 @@ export function referenceTo({ namespace, name, uid }: Pod['metadata']): Referenc
   if (cached?.name === name && cached.namespace === namespace) return cached
   const reference: Reference =
     namespace === undefined ? { kind: 'Pod', name, uid } : { kind: 'Pod', namespace, name, uid }
-  if (references.size >= MAX_REFERENCES) references.clear()
   references.set(uid, reference)
   return reference
 }

@@ -3,6 +3,7 @@
  *
  * Upstream: staging/src/k8s.io/endpointslice/util/controller_utils.go (portsInOrder)
  */
+import { boundedCache } from '../../std/cache.ts'
 import type { EndpointPort } from './endpointslice.ts'
 
 const OFFSET = 0x6c62272e07bb014262b821756295c58dn
@@ -22,7 +23,7 @@ const goDump = ({ name, protocol, port, appProtocol }: EndpointPort): string =>
   `(v1.EndpointPort){Name:${pointer('string', name)} Protocol:${pointer('v1.Protocol', protocol)} ` +
   `Port:${pointer('int32', port)} AppProtocol:${pointer('string', appProtocol)}}`
 
-const cache = new Map<string, bigint>()
+const cache = boundedCache<string, bigint>()
 
 /** The memoized hash of a Go dump, used as a sort key. */
 export function sortHashOf(text: string): bigint {

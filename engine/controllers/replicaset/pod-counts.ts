@@ -1,9 +1,11 @@
 /** Incrementally maintained counts of a ReplicaSet's Pods, so that most syncs need not list them. */
+
 import { controllerOf } from '../../api/object.ts'
 import { matchesSelector } from '../../api/selector.ts'
 import type { View } from '../../client/controller.ts'
 import { incrementalAggregate } from '../../client/incremental-aggregate.ts'
 import { conditionOf, isPodActive, isPodReady, isPodTerminating, type Pod } from '../../kinds/core/pod/pod-state.ts'
+import { optimizationsEnabled } from '../../std/cache.ts'
 import type { ReplicaSet } from './replicaset.ts'
 
 type PodLabels = Pod['metadata']['labels']
@@ -95,7 +97,7 @@ const orphansOf = incrementalAggregate<ReplicaSet, Pod, { count: number }>({
 
 /** Fast path: most namespaces have no orphan Pods. */
 const hasNoOrphan = (view: View, { metadata }: ReplicaSet): boolean =>
-  view.parts?.('pods', 'orphan', metadata.namespace ?? '').length === 0
+  optimizationsEnabled() && view.parts?.('pods', 'orphan', metadata.namespace ?? '').length === 0
 
 export const hasOrphans = (view: View, replicaSet: ReplicaSet): boolean =>
   !hasNoOrphan(view, replicaSet) && orphansOf(view, replicaSet).count > 0
