@@ -61,7 +61,7 @@ const PATH = /^\/apis\/metrics\.k8s\.io\/v1beta1(?:\/namespaces\/([^/]+))?(?:\/(
 
 const errorResponse = (code: number, reason: 'NotFound' | 'BadRequest', message: string): MetricsResponse => ({
   code,
-  body: failure(code, reason, message) as unknown as Draft,
+  body: { ...failure(code, reason, message) },
 })
 
 export function handleMetricsRequest(source: MetricsSource, path: string, labelSelector: string): MetricsResponse {

@@ -52,7 +52,10 @@ function hasLabels(node: NodeInfo, selector: Readonly<Record<string, string>>): 
   return true
 }
 
-export function matchesRequiredNodeAffinity({ spec }: Pod, node: NodeInfo): boolean {
+export function matchesRequiredNodeAffinity(
+  { spec }: { readonly spec: Pick<Pod['spec'], 'nodeSelector' | 'affinity'> },
+  node: NodeInfo,
+): boolean {
   if (spec.nodeSelector && !hasLabels(node, spec.nodeSelector)) return false
   const required = spec.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution
   return required === undefined || selectsNode(required, node)

@@ -4,8 +4,10 @@
  *
  * Upstream: staging/src/k8s.io/api/core/v1/types.go
  */
+
 import type { KubeObject } from '../api/object.ts'
 import type { LabelSelector } from '../api/selector.ts'
+import type { Volume } from '../api/types.generated.ts'
 
 export type Quantities = Readonly<Record<string, string | number>>
 
@@ -109,6 +111,11 @@ export interface PodCondition {
   readonly observedGeneration?: number
 }
 
+export interface PodResourceClaim {
+  readonly name: string
+  readonly resourceClaimName?: string
+}
+
 export interface PodSpec {
   readonly schedulerName?: string
   readonly nodeName?: string
@@ -123,8 +130,8 @@ export interface PodSpec {
   readonly affinity?: Affinity
   readonly tolerations?: readonly Toleration[]
   readonly topologySpreadConstraints?: readonly TopologySpreadConstraint[]
-  readonly resourceClaims?: readonly { readonly name: string }[]
-  readonly volumes?: readonly Readonly<Record<string, unknown>>[]
+  readonly resourceClaims?: readonly PodResourceClaim[]
+  readonly volumes?: readonly Volume[]
 }
 
 export interface Pod extends KubeObject {
@@ -134,7 +141,7 @@ export interface Pod extends KubeObject {
     readonly startTime?: string
     readonly nominatedNodeName?: string
     readonly conditions?: readonly PodCondition[]
-    readonly resourceClaimStatuses?: readonly unknown[]
+    readonly resourceClaimStatuses?: readonly PodResourceClaim[]
   }
 }
 

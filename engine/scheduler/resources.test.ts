@@ -15,8 +15,12 @@ test('quantities are read exactly and rounded up', () => {
   ])
 })
 
-const podOf = (spec: object): Pod =>
-  ({ apiVersion: 'v1', kind: 'Pod', metadata: { name: 'p' }, spec: { containers: [], ...spec } }) as unknown as Pod
+const podOf = (spec: object): Pod => ({
+  apiVersion: 'v1',
+  kind: 'Pod',
+  metadata: { name: 'p', uid: '1', resourceVersion: '1', creationTimestamp: '' },
+  spec: { containers: [], ...spec },
+})
 
 const container = (cpu: string, more: object = {}) => ({ name: 'c', resources: { requests: { cpu } }, ...more })
 

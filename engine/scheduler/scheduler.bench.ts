@@ -94,8 +94,8 @@ const objects = new Map<string, Map<Key, KubeObject>>(
 const view: View = {
   now: 0,
   draw: drawForSeed(1),
-  get: (resource, key) => objects.get(resource)?.get(key) as never,
-  list: (resource) => [...(objects.get(resource)?.values() ?? [])] as never,
+  get: <T extends KubeObject>(resource: string, key: Key) => objects.get(resource)?.get(key) as T | undefined,
+  list: <T extends KubeObject>(resource: string) => [...(objects.get(resource)?.values() ?? [])] as T[],
   by: () => [],
 }
 

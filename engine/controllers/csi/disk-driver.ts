@@ -31,6 +31,7 @@ import {
   CLAIMS,
   classToProvision,
   isRunning,
+  type NewVolume,
   provisioningFailed,
   REQUEUE_LATER,
   REQUEUE_SOON,
@@ -102,7 +103,7 @@ function zoneFor(view: View, { metadata }: PersistentVolumeClaim): string | unde
 
 const handleFor = ({ metadata }: PersistentVolumeClaim): string => `disk-${metadata.uid.slice(0, 8)}`
 
-function diskFor(view: View, claim: PersistentVolumeClaim, storageClass: StorageClass): PersistentVolume {
+function diskFor(view: View, claim: PersistentVolumeClaim, storageClass: StorageClass): NewVolume {
   const zone = isStandIn(view) ? undefined : zoneFor(view, claim)
   const zoneRequirement = { key: ZONE, operator: 'In' as const, values: [zone ?? ''] }
   const nodeAffinity = { required: { nodeSelectorTerms: [{ matchExpressions: [zoneRequirement] }] } }
@@ -233,14 +234,9 @@ function syncAttachment(view: View, name: Key, memory: unknown): readonly Comman
     return finalizers.includes(ATTACHER_FINALIZER) ? runOperation(view, memory, 'detached', [], [gone]) : []
   }
   if (attachment.status?.attached) return []
+  const attached: VolumeAttachment = { ...attachment, status: { attached: true } }
   if (finalizers.includes(ATTACHER_FINALIZER))
-    return runOperation(
-      view,
-      memory,
-      'attached',
-      [],
-      [updateStatus(ATTACHMENTS, { ...attachment, status: { attached: true } } as never)],
-    )
+    return runOperation(view, memory, 'attached', [], [updateStatus(ATTACHMENTS, attached)])
   const current = { ...annotations, 'csi.alpha.kubernetes.io/node-id': attachment.spec.nodeName }
   const metadata = { ...attachment.metadata, finalizers: [...finalizers, ATTACHER_FINALIZER], annotations: current }
   return writeAndRequeue(update(ATTACHMENTS, { ...attachment, metadata }))

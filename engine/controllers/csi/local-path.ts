@@ -19,6 +19,7 @@ import {
   CLAIMS,
   classToProvision,
   isRunning,
+  type NewVolume,
   PROVISIONED_BY,
   provisioningFailed,
   REQUEUE_LATER,
@@ -137,11 +138,7 @@ function validateClaim({ spec }: PersistentVolumeClaim, node: string | undefined
   return node === undefined ? 'configuration error, no node was specified' : undefined
 }
 
-function volumeAt(
-  claim: PersistentVolumeClaim,
-  storageClass: StorageClass,
-  { node, path }: VolumeLocation,
-): PersistentVolume {
+function volumeAt(claim: PersistentVolumeClaim, storageClass: StorageClass, { node, path }: VolumeLocation): NewVolume {
   const onNode = { key: 'kubernetes.io/hostname', operator: 'In' as const, values: [node] }
   return volumeFor(
     claim,

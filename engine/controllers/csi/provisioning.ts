@@ -68,14 +68,20 @@ export const provisioningFailed = (claim: PersistentVolumeClaim, reason: string)
 
 type VolumeSpec = NonNullable<PersistentVolume['spec']>
 
+/** A PersistentVolume before the API server has filled in its metadata. */
+export type NewVolume = Omit<PersistentVolume, 'metadata'> & {
+  readonly metadata: Partial<PersistentVolume['metadata']>
+}
+
 /** Builds a volume that is pre-bound to the claim. */
 export function volumeFor(
   claim: PersistentVolumeClaim,
   { metadata, provisioner, reclaimPolicy = 'Delete', mountOptions }: StorageClass,
   annotations: Readonly<Record<string, string>>,
   spec: VolumeSpec,
-): PersistentVolume {
-  const { name, namespace, uid, resourceVersion } = claim.metadata
+): NewVolume {
+  const { name, namespace = '', uid, resourceVersion } = claim.metadata
+  const { accessModes, volumeMode } = claim.spec ?? {}
   const claimRef = { kind: 'PersistentVolumeClaim', namespace, name, uid, apiVersion: 'v1', resourceVersion }
   return {
     apiVersion: 'v1',
@@ -83,13 +89,13 @@ export function volumeFor(
     metadata: { name: volumeNameFor(claim), annotations: { ...annotations, [PROVISIONED_BY]: provisioner } },
     spec: {
       capacity: { storage: claim.spec?.resources?.requests?.storage ?? '0' },
-      accessModes: claim.spec?.accessModes,
+      ...(accessModes && { accessModes }),
       claimRef,
       persistentVolumeReclaimPolicy: reclaimPolicy,
       storageClassName: metadata.name,
-      volumeMode: claim.spec?.volumeMode,
+      ...(volumeMode && { volumeMode }),
       ...(mountOptions && { mountOptions }),
       ...spec,
     },
-  } as unknown as PersistentVolume
+  }
 }

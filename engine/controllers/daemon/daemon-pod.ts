@@ -15,7 +15,7 @@ import type {
 } from '../../api/types.generated.ts'
 import { nodeInfoOf } from '../../scheduler/cache/node-info.ts'
 import { matchesRequiredNodeAffinity } from '../../scheduler/node-selector.ts'
-import type { Pod as Incoming, Taint } from '../../scheduler/objects.ts'
+import type { Taint } from '../../scheduler/objects.ts'
 import { hasUntolerated } from '../../scheduler/tolerations.ts'
 import { memoize } from '../../std/cache.ts'
 import { HASH_LABEL } from './history.ts'
@@ -121,12 +121,9 @@ const isEvicting = ({ effect }: Taint): boolean => effect === 'NoExecute'
 export function nodeShouldRunDaemonPod({ spec }: DaemonSet, node: Node): NodeEligibility {
   const pod = spec.template.spec!
   const facts = nodeInfoOf(node)
-  if (
-    (pod.nodeName && pod.nodeName !== node.metadata.name) ||
-    !matchesRequiredNodeAffinity({ spec: pod } as unknown as Incoming, facts)
-  )
+  if ((pod.nodeName && pod.nodeName !== node.metadata.name) || !matchesRequiredNodeAffinity({ spec: pod }, facts))
     return INELIGIBLE
-  const tolerations = tolerationsOf(pod) as Incoming['spec']['tolerations'] & object
+  const tolerations = tolerationsOf(pod)
   if (!hasUntolerated(facts.taints, tolerations)) return { start: true, stay: true }
   return { start: false, stay: !hasUntolerated(facts.taints.filter(isEvicting), tolerations) }
 }

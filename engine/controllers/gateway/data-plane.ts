@@ -5,7 +5,7 @@
  * Upstream: sigs.k8s.io/gateway-api, geps/gep-1762
  * Left out: the accompanying Service and ServiceAccount, and cloud load balancer addresses.
  */
-import { controllerReference, type Draft } from '../../api/object.ts'
+import { controllerReference } from '../../api/object.ts'
 import type { Deployment, Pod } from '../../api/types.generated.ts'
 import type { Command, View } from '../../client/controller.ts'
 import { isPodReady } from '../../kinds/core/pod/pod-state.ts'
@@ -29,7 +29,7 @@ function containerOf({ metadata }: Gateway, listeners: readonly Listener[]) {
 }
 
 /** Uses the Recreate strategy, because two Pods cannot bind the same host port. */
-function deploymentOf(gateway: Gateway, listeners: readonly Listener[]): Draft {
+function deploymentOf(gateway: Gateway, listeners: readonly Listener[]) {
   const { metadata, spec } = gateway
   const { labels = {}, annotations = {} } = spec.infrastructure ?? {}
   const own = { [NAME_LABEL]: metadata.name }
@@ -49,11 +49,12 @@ function deploymentOf(gateway: Gateway, listeners: readonly Listener[]): Draft {
 
 /** Creates or updates the Deployment to serve these listeners. */
 export function ensureDataPlane(view: View, gateway: Gateway, listeners: readonly Listener[]): readonly Command[] {
-  const desired = deploymentOf(gateway, listeners) as unknown as Deployment
+  const desired = deploymentOf(gateway, listeners)
   const { name, namespace } = desired.metadata
   const found = view.get<Deployment>(DEPLOYMENTS, `${namespace}/${name}`)
-  if (!found) return [create(DEPLOYMENTS, namespace, desired as unknown as Draft, { tolerate: ['AlreadyExists'] })]
-  const argsOf = ({ spec }: Deployment) => String(spec.template.spec!.containers[0]!.args)
+  if (!found) return [create(DEPLOYMENTS, namespace, desired, { tolerate: ['AlreadyExists'] })]
+  const argsOf = ({ spec }: Pick<Deployment, 'spec'> | typeof desired) =>
+    String(spec.template.spec!.containers[0]!.args)
   return argsOf(found) === argsOf(desired) ? [] : [update(DEPLOYMENTS, { ...found, spec: desired.spec } as Deployment)]
 }
 

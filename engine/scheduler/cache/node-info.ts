@@ -43,13 +43,23 @@ function buildNodeInfo(node: Node): NodeInfo {
 
 /** Builds the record, reusing the unchanged fields of the previous one. */
 export function nodeInfoOf(node: Node, before?: NodeInfo): NodeInfo {
-  const current: Record<string, unknown> = { ...buildNodeInfo(node) }
-  if (!before) return current as unknown as NodeInfo
+  const current = buildNodeInfo(node)
+  if (!before) return current
   let changed = false
-  for (const field of Object.keys(current)) {
-    const old = before[field as keyof NodeInfo]
-    if (equalJson(old, current[field])) current[field] = old
-    else changed = true
+  const reuse = <Field extends keyof NodeInfo>(field: Field): NodeInfo[Field] => {
+    if (equalJson(before[field], current[field])) return before[field]
+    changed = true
+    return current[field]
   }
-  return changed ? (current as unknown as NodeInfo) : before
+  const merged: NodeInfo = {
+    name: reuse('name'),
+    labels: reuse('labels'),
+    taints: reuse('taints'),
+    unschedulable: reuse('unschedulable'),
+    allocatable: reuse('allocatable'),
+    allowedPods: reuse('allowedPods'),
+    images: reuse('images'),
+    features: reuse('features'),
+  }
+  return changed ? merged : before
 }

@@ -1,9 +1,15 @@
 import { expect, test } from 'vitest'
-import type { Pod } from '../objects.ts'
+import type { Node, Pod } from '../objects.ts'
 import { callFilter, callPrioritize, type ExtenderRequest, type ExtenderResponse } from './extender.ts'
 
-const pod = { metadata: { name: 'p', namespace: 'default', uid: '1' }, spec: { containers: [] } } as unknown as Pod
-const nodes = ['a', 'b'].map((name) => ({ metadata: { name } })) as never
+const metadata = (name: string) => ({ name, uid: '1', resourceVersion: '1', creationTimestamp: '' })
+const pod: Pod = {
+  apiVersion: 'v1',
+  kind: 'Pod',
+  metadata: { ...metadata('p'), namespace: 'default' },
+  spec: { containers: [] },
+}
+const nodes = ['a', 'b'].map((name): Node => ({ apiVersion: 'v1', kind: 'Node', metadata: metadata(name) }))
 const extender = {
   urlPrefix: 'http://10.0.0.1/',
   filterVerb: 'filter',

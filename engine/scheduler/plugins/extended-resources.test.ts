@@ -10,8 +10,10 @@ const containerWithGpus = (name: string, count: number, more = {}) => {
   return { name, resources: { requests: { ...limits, cpu: '10m' }, limits }, ...more }
 }
 
-const pod = {
-  metadata: { name: 'p', namespace: 'default', uid: '1' },
+const pod: Pod = {
+  apiVersion: 'v1',
+  kind: 'Pod',
+  metadata: { name: 'p', namespace: 'default', uid: '1', resourceVersion: '1', creationTimestamp: '' },
   spec: {
     initContainers: [
       containerWithGpus('i', 2),
@@ -21,7 +23,7 @@ const pod = {
     ],
     containers: [containerWithGpus('m', 1), containerWithGpus('n', 2)],
   },
-} as unknown as Pod
+}
 
 const node = (others: object) => ({ allocatable: { others } }) as NodeInfo
 

@@ -8,7 +8,6 @@
  */
 import type { KubeObject } from '../../api/object.ts'
 import type {
-  Pod as ApiPod,
   ContainerExtendedResourceRequest,
   DeviceClass,
   DeviceRequest,
@@ -17,7 +16,7 @@ import type {
 import type { View } from '../../client/controller.ts'
 import type { NodeInfo } from '../cache/node-info.ts'
 import { podUsageOf } from '../cache/pod-usage.ts'
-import type { Pod } from '../objects.ts'
+import type { Container, Pod } from '../objects.ts'
 import { unitsOf } from '../resources.ts'
 
 /** The prefix of the implicit extended resource name of every DeviceClass. */
@@ -69,8 +68,6 @@ export const isProvidedByDra = (served: DraBackedResources, resource: string, { 
   served.has(resource) && !allocatable.others[resource]
 
 type Mapping = ContainerExtendedResourceRequest
-type Container = ApiPod['spec']['containers'][number]
-
 /** A device request for one container, or for several that never run concurrently. */
 interface CountedRequest {
   readonly name: string
@@ -117,7 +114,7 @@ const isLongRunning = (container: Container, at: number, initCount: number): boo
   at >= initCount || container.restartPolicy === 'Always'
 
 /** Regular init containers run one at a time, so the largest of their requests serves all of them. */
-function mapContainers({ spec }: ApiPod, resource: string): RequestsAndMappings {
+function mapContainers({ spec }: Pod, resource: string): RequestsAndMappings {
   const first = spec.initContainers ?? []
   const all = [...first, ...spec.containers].map((container, at) => ({ container, at }))
   const longRunning = all.filter(({ container, at }) => isLongRunning(container, at, first.length))
@@ -167,7 +164,7 @@ export function buildExtendedClaim(
 ): ExtendedResourceClaim | undefined {
   const resources = [...served.keys()].filter((resource) => isProvidedByDra(served, resource, node)).sort()
   if (resources.length === 0) return undefined
-  const parts = resources.map((resource) => ({ resource, ...mapContainers(pod as unknown as ApiPod, resource) }))
+  const parts = resources.map((resource) => ({ resource, ...mapContainers(pod, resource) }))
   const requests = parts.flatMap(({ resource, shares }) =>
     shares.map(({ name, count }): DeviceRequest => {
       const deviceClassName = served.get(resource)!

@@ -19,11 +19,7 @@ const constrainsScheduling = ({
   (persistentVolumeClaim ?? ephemeral ?? gcePersistentDisk ?? awsElasticBlockStore ?? iscsi ?? rbd) !== undefined
 
 /** Whether the Pod has a volume that constrains scheduling. */
-export function hasVolumes({ spec }: Pod): boolean {
-  for (const volume of (spec.volumes ?? []) as unknown as readonly Volume[])
-    if (constrainsScheduling(volume)) return true
-  return false
-}
+export const hasVolumes = ({ spec }: Pod): boolean => spec.volumes?.some(constrainsScheduling) ?? false
 
 const volumePlugin = (
   name: keyof VolumePlugins,
