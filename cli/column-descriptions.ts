@@ -5,7 +5,6 @@
  * Upstream: pkg/printers/internalversion/printers.go
  */
 import { descriptionOf } from '../engine/api/descriptions.ts'
-import { setColumnDescriptions } from '../engine/api/table.ts'
 
 type Descriptions = Readonly<Record<string, string>>
 
@@ -290,10 +289,8 @@ const OMITTED_SUFFIXES = /\n\nPossible enum values:[\s\S]*|(?<=return an error\.
 const fieldDescription = (type: string, field: string): string =>
   (descriptionOf(type, field) ?? '').replace(OMITTED_SUFFIXES, '')
 
-function columnDescription(resource: string, column: string): string {
+export function describeColumn(resource: string, column: string): string {
   const entry = BY_RESOURCE[resource]?.[column] ?? COMMON[column] ?? ''
   const [, type, field] = FIELD.exec(entry) ?? []
   return type ? fieldDescription(type, field!) : entry
 }
-
-export const registerColumnDescriptions = (): void => setColumnDescriptions(columnDescription)

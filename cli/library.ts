@@ -1,9 +1,8 @@
 /** The entry point of the built library. It adds a prebuilt default cluster, the disk, and the texts of `kubectl explain`. */
-import { setDescriptionProvider } from '../engine/api/descriptions.ts'
+import { loadInstalledDescriptions } from './descriptions.ts'
 import { type check as checkInMemory, loadWorld, type World } from '../engine/index.ts'
 import { checkOn } from '../engine/library/check.ts'
 import { clusterFactory } from '../engine/library/cluster.ts'
-import { installedDescriptions } from '../scripts/generate/descriptions.ts'
 import { diskFiles } from './check/files.ts'
 import { findConfig } from './check/find-config.ts'
 
@@ -18,8 +17,6 @@ const hasDisk = typeof globalThis.process?.getBuiltinModule === 'function'
 export const check: typeof checkInMemory = (input, options) =>
   checkOn(hasDisk ? { files: diskFiles, findConfig } : undefined, input, options)
 
-let texts: ReturnType<typeof installedDescriptions> | undefined
-
-setDescriptionProvider(() => (texts ??= installedDescriptions()))
+loadInstalledDescriptions()
 
 export * from '../engine/index.ts'

@@ -5,7 +5,7 @@ import { run as runUntil } from '../engine/cluster/run.ts'
 import type { World } from '../engine/cluster/world.ts'
 import { EPOCH, minutes } from '../engine/std/time.ts'
 import { EXIT, type ParsedArgs, type Subcommand, UsageError } from './command.ts'
-import { bringDescriptions } from './descriptions.ts'
+import { loadInstalledDescriptions } from './descriptions.ts'
 import { liveWorld } from './live-world.ts'
 import { generateCertificates } from './serve/certificates.ts'
 import { kubeconfigText, useKubeconfigCommand, writeKubeconfig } from './serve/kubeconfig.ts'
@@ -56,7 +56,7 @@ function worldAtCurrentTime(args: ParsedArgs): World {
 }
 
 async function run(args: ParsedArgs): Promise<number> {
-  bringDescriptions()
+  loadInstalledDescriptions()
   const port = args.number('port', { min: 0, max: MAX_PORT })
   const speed = args.number('speed', { min: MIN_SPEED, max: MAX_SPEED, isInteger: false })
   const tokenFile = args.text('token-auth-file')

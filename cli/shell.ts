@@ -6,7 +6,7 @@ import { withInternet } from '../engine/cluster/internet.ts'
 import { readStandardInput } from './check/files.ts'
 import { counted } from './check/report/wording.ts'
 import type { ParsedArgs, Subcommand } from './command.ts'
-import { bringDescriptions } from './descriptions.ts'
+import { loadInstalledDescriptions } from './descriptions.ts'
 import { liveWorld } from './live-world.ts'
 import { runInteractive } from './shell/interactive.ts'
 import { playScript } from './shell/play-script.ts'
@@ -31,7 +31,7 @@ async function openTerminal(args: ParsedArgs, speed: number): Promise<number> {
 }
 
 async function run(args: ParsedArgs): Promise<number> {
-  bringDescriptions()
+  loadInstalledDescriptions()
   const speed = args.number('speed', { min: 0.01, max: 1000, isInteger: false })
   const [path] = args.positionals
   if (path === undefined && process.stdin.isTTY) return openTerminal(args, speed)

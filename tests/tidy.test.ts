@@ -39,7 +39,8 @@ test('every lazy module is registered under the name that code requests', () => 
 })
 
 test('the engine has at most eight lazy parts', () => {
-  expect(importsOf('engine/parts/index.ts').length).toBeLessThanOrEqual(8)
+  const parts = importsOf('engine/parts/index.ts').filter((path) => path.startsWith('engine/parts/'))
+  expect(parts.length).toBeLessThanOrEqual(8)
 })
 
 const BANNED: readonly (readonly [pattern: RegExp, instead: string, exemptFile?: string])[] = [

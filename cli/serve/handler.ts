@@ -2,6 +2,7 @@
  * The HTTP request handler, which passes requests to the simulated API server one at a time. Bad input gets a Status
  * error, and neither that nor a client disconnect affects the simulation.
  */
+import { describeColumn } from '../column-descriptions.ts'
 import type { IncomingMessage, ServerResponse } from 'node:http'
 import type { TLSSocket } from 'node:tls'
 import { failure, isStatus, type Status } from '../../engine/api/status.ts'
@@ -58,7 +59,7 @@ export function dispatchRequest({ live }: ServerContext, request: HttpRequest, u
       proxied = { question: question as KubeletRequest, seen: world }
       return {}
     }
-    const [after, response] = answerHttp(world, fact, call)
+    const [after, response] = answerHttp(world, fact, call, describeColumn)
     return [
       callContext.world === world ? after : { ...callContext.world, server: after.server },
       { response, ...proxied },

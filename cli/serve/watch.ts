@@ -4,6 +4,7 @@
  *
  * Upstream: staging/src/k8s.io/apiserver/pkg/endpoints/handlers/watch.go
  */
+import { describeColumn } from '../column-descriptions.ts'
 import type { ServerResponse } from 'node:http'
 import type { Draft } from '../../engine/api/object.ts'
 import { PROTOBUF_TYPE } from '../../engine/apiserver/http/body.ts'
@@ -41,7 +42,7 @@ export function streamWatch(response: ServerResponse, answer: HttpResponse, live
     if (isWaiting || response.writableEnded || (!isDue && world.server.store.revision === revision)) return
     revision = world.server.store.revision
     const [next, events] = nextEvents(watch, world.server.store, world.now)
-    const represented = transformWatchEvents(events, watch, opened.form, world.now, opened.include)
+    const represented = transformWatchEvents(events, watch, opened.form, world.now, opened.include, describeColumn)
     watch = next
     if (events.length > 0) {
       const text = represented.map((event) => encodeEvent(opened, event)).join('')

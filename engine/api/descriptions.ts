@@ -1,19 +1,27 @@
 /**
- * Upstream's descriptions of API types and fields. They are large and rarely read, so the host registers a provider and
- * they are looked up on demand.
- *
- * An asynchronous provider throws until it has loaded. Because `reduce` is pure, the fact is then replayed, and the
- * result does not depend on load timing.
+ * Upstream's descriptions of API types and fields. They are constant data, but large and rarely read, so they are a
+ * lazily loaded part. They are not in the repository: the host loads them from its build output.
  */
+import { isPartLoaded, part, registerPart } from '../std/part.ts'
 import type { TypeName } from './schema.ts'
 
 /** Type → field → text; a type's own text is at ''. */
 export type Descriptions = Readonly<Record<TypeName, Readonly<Record<string, string>>>>
 
-const registry: { way: () => Descriptions } = { way: () => ({}) }
+export const DESCRIPTIONS = 'descriptions'
 
-export function setDescriptionProvider(provider: () => Descriptions): void {
-  registry.way = provider
+/** `texts` may be a getter, so that a host parses the data only when it is first read. */
+interface DescriptionsPart {
+  readonly texts: Descriptions
 }
 
-export const descriptionOf = (type: TypeName, field = ''): string | undefined => registry.way()[type]?.[field]
+const descriptions = part<DescriptionsPart>(DESCRIPTIONS)
+
+export const loadDescriptions = (data: DescriptionsPart): void => registerPart(DESCRIPTIONS, data)
+
+/** For a host without the build output, such as a unit test. */
+export function loadEmptyDescriptionsIfMissing(): void {
+  if (!isPartLoaded(DESCRIPTIONS)) loadDescriptions({ texts: {} })
+}
+
+export const descriptionOf = (type: TypeName, field = ''): string | undefined => descriptions().texts[type]?.[field]

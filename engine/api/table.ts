@@ -30,15 +30,8 @@ export interface Table {
   readonly rows: readonly TableRow[]
 }
 
-/** Returns a column's description, or an empty string if descriptions are not loaded. */
-export type ColumnDescriptions = (resource: ResourceName, column: string) => string
-
-const registry: { texts: ColumnDescriptions } = { texts: () => '' }
-
-/** Only HTTP clients need descriptions, so the HTTP server registers them. */
-export function setColumnDescriptions(texts: ColumnDescriptions): void {
-  registry.texts = texts
-}
+/** Returns a column's description. kubectl never shows them, so only hosts that serve other HTTP clients pass one. */
+export type DescribeColumn = (resource: ResourceName, column: string) => string
 
 const DEFAULT_COLUMNS: readonly Column[] = [
   { name: 'Name', type: 'string', format: 'name' },
@@ -47,16 +40,16 @@ const DEFAULT_COLUMNS: readonly Column[] = [
 
 const defaultRow = ({ metadata }: KubeObject): readonly Cell[] => [metadata.name, metadata.creationTimestamp]
 
-const definitionOf = (column: Column, resource: ResourceName): ColumnDefinition => ({
+const definitionOf = (column: Column, resource: ResourceName, describe?: DescribeColumn): ColumnDefinition => ({
   name: column.name,
   type: column.type,
   format: column.format ?? '',
-  description: column.about ?? registry.texts(resource, column.name),
+  description: column.about ?? describe?.(resource, column.name) ?? '',
   priority: column.wide ? 1 : 0,
 })
 
-export const columnsOf = ({ resource, columns = DEFAULT_COLUMNS }: AnyStrategy): readonly ColumnDefinition[] =>
-  columns.map((column) => definitionOf(column, resource))
+export const columnsOf = ({ resource, columns = DEFAULT_COLUMNS }: AnyStrategy, describe?: DescribeColumn): readonly ColumnDefinition[] =>
+  columns.map((column) => definitionOf(column, resource, describe))
 
 export const cellsOf = (strategy: AnyStrategy, object: KubeObject, nowUnix: Millis): readonly Cell[] =>
   strategy.row ? strategy.row(object as never, nowUnix) : defaultRow(object)

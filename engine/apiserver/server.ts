@@ -3,6 +3,7 @@
  * uids independent of unrelated objects.
  */
 
+import { type DescribeColumn } from '../api/table.ts'
 import { type Draft, type KubeObject, keyFor, type ResourceName } from '../api/object.ts'
 import type { APIService } from '../api/types.generated.ts'
 import { emptyStore, type Store, timesRemoved } from '../etcd/store.ts'
@@ -68,6 +69,8 @@ export interface ServerContext extends At {
   readonly runs?: (program: string) => boolean
   /** The conversion webhook of the custom resource that the request addresses. */
   readonly conversion?: WebhookConversion
+  /** Without it, the columns of built-in Tables have empty descriptions. */
+  readonly describeColumn?: DescribeColumn
   /** Adds fields that are computed on read. Not applied to trusted requests. */
   readonly present?: (resource: ResourceName, object: KubeObject) => KubeObject
 }

@@ -2,7 +2,7 @@
  * The API server's HTTP entry point for external clients such as a real kubectl or a test. Each request is a fact, so
  * it can be saved, shared and replayed.
  */
-
+import type { DescribeColumn } from '../api/table.ts'
 import { jsonText } from '../apiserver/http/json-text.ts'
 import { type HttpRequest, type HttpResponse, header } from '../apiserver/http/message.ts'
 import { serveHttp, type Tokens } from '../apiserver/http/serve-http.ts'
@@ -45,8 +45,14 @@ function serve(
   world: World,
   { request, tokens = NO_TOKENS, ...credentials }: IncomingRequest,
   call?: ServerContext['call'],
+  describeColumn?: DescribeColumn,
 ): Served {
-  const at: ServerContext = { ...atOf(world), ...serverHooksOf(ROUTES, world), ...(call && { call }) }
+  const at: ServerContext = {
+    ...atOf(world),
+    ...serverHooksOf(ROUTES, world),
+    ...(call && { call }),
+    ...(describeColumn && { describeColumn }),
+  }
   const [server, response] = serveHttp(world.server, request, { tokens, ...credentials }, at)
   return [withServer(world, server), response]
 }
@@ -123,8 +129,13 @@ export const ROUTES: Routes = {
 export const onHttpFact = (world: World, fact: HttpFact): World => serve(world, fact)[0]
 
 /** Reduces the fact and also returns the response. The world is unchanged if nothing was written. */
-export function answerHttp(world: World, fact: HttpFact, call?: ServerContext['call']): Served {
-  const [after, response] = serve(world, fact, call)
+export function answerHttp(
+  world: World,
+  fact: HttpFact,
+  call?: ServerContext['call'],
+  describeColumn?: DescribeColumn,
+): Served {
+  const [after, response] = serve(world, fact, call, describeColumn)
   return after === world
     ? [world, response]
     : [dispatchWatchEvents(world, { ...after, happened: world.happened + 1 }), response]

@@ -7,3 +7,6 @@ import './control-plane.ts'
 import './checks.ts'
 import './helm.ts'
 import './kubectl.ts'
+import { loadEmptyDescriptionsIfMissing } from '../api/descriptions.ts'
+
+loadEmptyDescriptionsIfMissing()

@@ -26,5 +26,7 @@ export const part =
   () =>
     (loaded.get(name) ?? missing(name)) as Code
 
-/** Only the files in engine/parts call this. */
+export const isPartLoaded = (name: string): boolean => loaded.has(name)
+
+/** Called by the files in engine/parts, and by hosts for the field descriptions. */
 export const registerPart = (name: string, code: object): void => void loaded.set(name, code)

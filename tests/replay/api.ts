@@ -2,9 +2,10 @@
  * Replays sessions recorded from a real kube-apiserver against the simulated HTTP handler, in process. A session passes
  * if every response matches: status code, headers, body and watch events.
  */
+import { describeColumn } from '../../cli/column-descriptions.ts'
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { bringDescriptions } from '../../cli/descriptions.ts'
+import { loadInstalledDescriptions } from '../../cli/descriptions.ts'
 import type { IncludeObject } from '../../engine/api/table.ts'
 import type { WebhookCall } from '../../engine/apiserver/admission/policies/webhooks.ts'
 import type { ResponseFormat } from '../../engine/apiserver/http/content-negotiation.ts'
@@ -310,7 +311,7 @@ const call =
       ? callWebhook(payload as WebhookCall, received)
       : undefined
 
-const at = (state: ReplayState) => ({ now: state.now, draw: state.world.draw, call: call(state) })
+const at = (state: ReplayState) => ({ now: state.now, draw: state.world.draw, call: call(state), describeColumn })
 
 function send(state: ReplayState, request: RecordedRequest): HttpResponse {
   const [authentication, headers] = credentialsFor(request.as, state)
@@ -339,7 +340,7 @@ function send(state: ReplayState, request: RecordedRequest): HttpResponse {
 /** Collects the pending events of a watch in the negotiated representation. */
 function pollWatch(state: ReplayState, open: OpenWatch): OpenWatch {
   const [watch, events] = nextEvents(open.watch, state.world.server.store, state.now)
-  const delivered = transformWatchEvents(events, open.watch, open.form, state.now, open.include)
+  const delivered = transformWatchEvents(events, open.watch, open.form, state.now, open.include, describeColumn)
   return { ...open, watch, receivedEvents: [...open.receivedEvents, ...delivered] }
 }
 
@@ -521,7 +522,7 @@ const SKIPPED_AREAS = ['openapi']
 /** Replays sessions against clusters built by `makeWorld`. */
 export const replayApiIn = (makeWorld: MakeWorld): Replay =>
   function* (directory, isSelected = () => true) {
-    bringDescriptions()
+    loadInstalledDescriptions()
     const areas = readdirSync(directory, { withFileTypes: true }).filter(
       ({ name }) => !name.includes('.') && !SKIPPED_AREAS.includes(name) && isSelected(name),
     )

@@ -4,7 +4,7 @@
  * are normalized: UIDs, server-set timestamps, generated suffixes and allocated addresses.
  */
 import { join } from 'node:path'
-import { bringDescriptions } from '../../cli/descriptions.ts'
+import { loadInstalledDescriptions } from '../../cli/descriptions.ts'
 import { jsonPatch, type Operation } from '../../engine/api/json-patch.ts'
 import type { KubeObject } from '../../engine/api/object.ts'
 import type { ApiServer } from '../../engine/apiserver/server.ts'
@@ -205,7 +205,7 @@ const AREAS: Readonly<Record<string, (directory: string, server: ApiServer, area
   }
 
 export const replayObjects: Replay = function* (directory, isSelected = () => true) {
-  bringDescriptions()
+  loadInstalledDescriptions()
   const ready = readyServer()
   for (const [area, replay] of Object.entries(AREAS)) if (isSelected(area)) yield* replay(directory, ready, area)
 }

@@ -125,7 +125,7 @@ function toHttpResponse(
   if (typeof response.body === 'string') return rawText(response)
   const transformError = response.watch ? undefined : validateTransform(response.body, format, route.resource)
   if (transformError) return errorResponse(transformError)
-  const tableContext = { resource: route.resource, now: at.now, include }
+  const tableContext = { resource: route.resource, now: at.now, include, describeColumn: at.describeColumn }
   const http = encodeResponse(response.code, transformResponse(response.body, format, tableContext), format, warnings)
   return response.watch ? { ...http, body: undefined, watch: { watch: response.watch, form: format, include } } : http
 }

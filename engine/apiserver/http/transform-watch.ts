@@ -7,7 +7,7 @@
 import type { Draft, KubeObject } from '../../api/object.ts'
 import type { TypeName } from '../../api/schema.ts'
 import { isStatus } from '../../api/status.ts'
-import type { IncludeObject } from '../../api/table.ts'
+import { type IncludeObject, type DescribeColumn } from '../../api/table.ts'
 import { zeroValueOf } from '../../api/zero-value.ts'
 import type { Store } from '../../etcd/store.ts'
 import type { Millis } from '../../std/time.ts'
@@ -29,9 +29,10 @@ export function transformWatchEvents(
   format: ResponseFormat,
   now: Millis,
   include: IncludeObject = 'Metadata',
+  describeColumn?: DescribeColumn,
 ): readonly TransformedEvent[] {
   return events.map((event, index) => {
-    const transformed = transformWatchEvent(event, watch, format, now, include)
+    const transformed = transformWatchEvent(event, watch, format, { now, include, describeColumn })
     const hasSentColumns = index > 0 || watch.hasTold
     if (format.transform !== 'Table' || !hasSentColumns || isStatus(event.object)) return transformed
     return { ...transformed, object: { ...(transformed.object as Draft), columnDefinitions: null } }
@@ -78,14 +79,13 @@ function transformWatchEvent(
   { type, object }: WatchEvent,
   watch: Watch,
   format: ResponseFormat,
-  now: Millis,
-  include: IncludeObject,
+  options: Omit<TableContext, 'resource'>,
 ): TransformedEvent {
   const resource = resourceOfWatch(watch)
   if (isStatus(object)) return { type, object }
   const served = servedIn(resource, watch.version)!
   const versioned = object.apiVersion ? object : { ...object, apiVersion: apiVersionOf(served) }
-  const tableContext = { resource, now, include }
+  const tableContext = { ...options, resource }
   return type === 'BOOKMARK' && format.transform === 'Table'
     ? { type, object: bookmarkTable(versioned, served.type, format, tableContext) }
     : { type, object: transformResponse(versioned, format, tableContext) }

@@ -2,7 +2,7 @@
  * The engine's web worker. It advances the simulation in slices of a few milliseconds, so that commands from the page
  * are handled promptly, and sends frames to the page.
  */
-
+import { DESCRIPTIONS } from '../../../engine/api/descriptions.ts'
 import { openShared, readShared, sharedFrom } from '../../../engine/cluster/history.ts'
 import { urlOfMissingPage, withInternet, withoutInternet } from '../../../engine/cluster/internet.ts'
 import { hashWorld } from '../../../engine/cluster/save.ts'
@@ -11,7 +11,7 @@ import { frameOf, initialSentState, type SentState } from './frames.ts'
 import { fileIn, filesIn, pathOf } from './home.ts'
 import { initialWorldOf, queries } from './initial-world.ts'
 import { fetchPage } from './internet.ts'
-import { DESCRIPTIONS, fetchDescriptions } from './late-texts.ts'
+import { fetchDescriptions } from './late-texts.ts'
 import type { Query, QueryResults, StageOrigin, WorkerCommand, WorkerMessage } from './messages.ts'
 import { loadPart, withParts } from './parts.ts'
 import {
